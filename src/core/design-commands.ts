@@ -1,4 +1,4 @@
-/** A printed command can be pasted, so it names its design. One without a design takes the folder's. */
+/** Formats commands for the user to paste. Each names its design file, because a command without one would use the current folder's. */
 import {shellLine} from './shell-line.ts';
 import {visibleText} from './visible.ts';
 

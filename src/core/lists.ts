@@ -40,5 +40,7 @@ export function indexesWhere<Item>(
 
 /** Returns each pair of items once, with the earlier item first. */
 export function unorderedPairs<Item>(items: readonly Item[]): (readonly [Item, Item])[] {
-	return items.flatMap((one, index) => items.slice(index + 1).map(other => [one, other] as const));
+	return items.flatMap((first, index) =>
+		items.slice(index + 1).map(second => [first, second] as const),
+	);
 }

@@ -10,8 +10,8 @@ export const keysOf = (...values: readonly unknown[]): readonly string[] => [
 	...new Set(values.flatMap(value => (isMapping(value) ? Object.keys(value) : []))),
 ];
 
-export const isSame = (one: unknown, other: unknown): boolean =>
-	stableJson([one ?? null]) === stableJson([other ?? null]);
+export const isSame = (a: unknown, b: unknown): boolean =>
+	stableJson([a ?? null]) === stableJson([b ?? null]);
 
 export function mergePatch(target: unknown, patch: Mapping): Mapping {
 	const entries = keysOf(target, patch).map(key => {

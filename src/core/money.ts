@@ -40,10 +40,10 @@ export function parsePrice(text: string): Price | undefined {
 		return undefined;
 	}
 	const [currency = ''] = new RegExp(CURRENCY).exec(text) ?? [];
-	const [whole = '', cents = '0'] = text
+	const [units = '', cents = '0'] = text
 		.split(/[.,](?=\d\d?(?!\d))/)
 		.map(part => part.replace(/\D/g, ''));
-	return {amount: Number(`${whole}.${cents}`), currency: SYMBOLS[currency] ?? currency};
+	return {amount: Number(`${units}.${cents}`), currency: SYMBOLS[currency] ?? currency};
 }
 
 export const times = ({amount, currency}: Price, count: number): Price => ({
@@ -53,8 +53,8 @@ export const times = ({amount, currency}: Price, count: number): Price => ({
 
 /** Returns one sum for each currency, in the order in which they first occur. */
 export function sumsOf(prices: readonly Price[]): readonly Price[] {
-	return [...groupBy(prices, ({currency}) => currency)].map(([currency, own]) => ({
-		amount: sum(own.map(({amount}) => Math.round(amount * 100))) / 100,
+	return [...groupBy(prices, ({currency}) => currency)].map(([currency, inCurrency]) => ({
+		amount: sum(inCurrency.map(({amount}) => Math.round(amount * 100))) / 100,
 		currency,
 	}));
 }

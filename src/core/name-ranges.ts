@@ -1,8 +1,8 @@
 /** Sorts and abbreviates numbered names. */
 
 /** Compares names so that `node2` comes before `node10`, in every locale. */
-export function naturalOrder(one: string, other: string): number {
-	const [a, b] = [padded(one), padded(other)];
+export function naturalOrder(first: string, second: string): number {
+	const [a, b] = [padded(first), padded(second)];
 	return a < b ? -1 : Number(a > b);
 }
 

@@ -11,9 +11,9 @@ export function nearest(word: string, candidates: readonly string[]): string | u
 	const byLowerCase = new Map(candidates.map(candidate => [candidate.toLowerCase(), candidate]));
 	const wanted = word.toLowerCase();
 	const limit = Math.max(2, Math.floor(word.length / 3));
-	// `switch1` is a slip for `swtich1` rather than for `switch2`, which is another device.
+	// `switch1` is a typo for `swtich1` rather than for `switch2`, which is another device.
 	const sameNumber = [...byLowerCase.keys()].filter(
-		one => digitsOf(one) === digitsOf(wanted) && distance(wanted, one) <= limit,
+		candidate => digitsOf(candidate) === digitsOf(wanted) && distance(wanted, candidate) <= limit,
 	);
 	const best = closest(wanted, sameNumber.length > 0 ? sameNumber : [...byLowerCase.keys()]);
 	// A suggestion that shares no letter with a short word helps nobody.

@@ -120,9 +120,9 @@ function expandList(list: readonly unknown[], {expansion, path, copy}: Position)
 	const isSpread = !isProse(path) && (path.at(-1) !== 'ends' || copy === null);
 	for (const [index, item] of list.entries()) {
 		const at = {expansion, path: [...path, index], copy};
-		for (const one of isSpread && typeof item === 'string' ? spread(item, at) : [item]) {
+		for (const member of isSpread && typeof item === 'string' ? spread(item, at) : [item]) {
 			origins.set(result.length, index);
-			result.push(expand(one, at));
+			result.push(expand(member, at));
 		}
 	}
 	expansion.origins.set(result, origins);

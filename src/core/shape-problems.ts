@@ -144,12 +144,12 @@ export function problemsOfIssue(
 		return [located(unknownKey(kindKey, setting, hints), placeOf(path.with(-1, kindKey), 'key'))];
 	}
 	const example = expectsMapping(issue) || expectsList(issue) ? hints.example?.(path) : undefined;
-	const told =
+	const withExample =
 		example === undefined ? issue : {...issue, message: `${issue.message}, such as \`${example}\``};
 	return [
 		written === undefined
-			? missingKey(told, path, placeOf)
-			: wrongValue(told, {path, written, placeOf}, hints),
+			? missingKey(withExample, path, placeOf)
+			: wrongValue(withExample, {path, written, placeOf}, hints),
 	];
 }
 

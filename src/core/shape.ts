@@ -44,7 +44,7 @@ export function checkShape<Schema extends z.ZodType>(
 	const problems: Problem[] = [];
 	const mended: DocumentPath[] = [];
 	const moves: Move[] = [];
-	const told = new Set<string>();
+	const reported = new Set<string>();
 	const placeOf: PlaceOf = (path, part) => document.placeOf(writtenPath(path, moves), part);
 	let {value} = document;
 	for (let round = 0; round < ROUNDS_MAX; round += 1) {
@@ -60,11 +60,11 @@ export function checkShape<Schema extends z.ZodType>(
 		}
 		const keyOf = (issue: Issue): string =>
 			JSON.stringify([issue.code === 'unrecognized_keys', writtenPath(pathOf(issue), moves)]);
-		const issues = parsed.issues.filter(issue => !told.has(keyOf(issue)));
+		const issues = parsed.issues.filter(issue => !reported.has(keyOf(issue)));
 		if (issues.length === 0) break;
 		const mending = mend(parsed.value, issues, hints);
 		for (const issue of issues) {
-			told.add(keyOf(issue));
+			reported.add(keyOf(issue));
 			// A key that is missing only because it is misspelt or misplaced is reported once.
 			if (
 				mending.moves.some(
@@ -73,7 +73,7 @@ export function checkShape<Schema extends z.ZodType>(
 						pathOf(issue).every((step, index) => step === to[index]),
 				)
 			) {
-				told.delete(keyOf(issue));
+				reported.delete(keyOf(issue));
 			} else if (
 				!isMadeUp(issue, parsed.value, valueAt(document.value, writtenPath(pathOf(issue), moves)))
 			) {

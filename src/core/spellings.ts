@@ -9,7 +9,7 @@ export type Refusal = {readonly path: DocumentPath; readonly expected: string | 
 
 const QUOTED_SCALAR = /^(?:-?(?:0|[1-9]\d*)(?:\.\d+)?|true|false)$/;
 
-/** Nothing is nothing in every unit. */
+/** Zero needs no unit, because it is the same in all of them. */
 const ZEROS: readonly (readonly [keys: RegExp, zero: string])[] = [
 	[/^(?:loss|badLoss|goodToBad|badToGood|duplicate|reorder|corrupt|changedPerDay)$/, '0%'],
 	[/^(?:oneWayDelay|delay|jitter|relayDelay|addedRtt|edgePort|at|after|hold)$/, '0ms'],

@@ -4,8 +4,12 @@
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Picks the form that agrees with a count, or with the length of a list: `is` or `are`. */
-export function oneOrMany(count: number | readonly unknown[], one: string, many: string): string {
-	return (typeof count === 'number' ? count : count.length) === 1 ? one : many;
+export function oneOrMany(
+	count: number | readonly unknown[],
+	singular: string,
+	plural: string,
+): string {
+	return (typeof count === 'number' ? count : count.length) === 1 ? singular : plural;
 }
 
 /** Formats a count with its noun, such as `1 node` or `3 nodes`. */

@@ -128,7 +128,7 @@ function convertMap(map: YAMLMap, path: DocumentPath, walk: Walk): unknown {
 	const result = mergedValues(pairs.filter(isMerge), path, walk);
 	walk.places.record(path, 'value', placeOfNode(map, walk));
 	const ownKeys = new Set<string>();
-	for (const pair of pairs.filter(one => !isMerge(one))) {
+	for (const pair of pairs.filter(candidate => !isMerge(candidate))) {
 		const key = keyText(pair, path, walk);
 		if (key !== undefined && ownKeys.has(key)) {
 			walk.problems.push({

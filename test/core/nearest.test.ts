@@ -7,7 +7,7 @@ test('a word that resembles none of the candidates gets no suggestion', t => {
 	t.is(nearest('anything', []), undefined);
 });
 
-test('a slip of the finger and a wrong case are seen through', t => {
+test('a typo and a wrong case are recognised', t => {
 	t.is(nearest('serveur', ['switch1', 'serveur1']), 'serveur1');
 	t.is(nearest('adress', ['gateway', 'address']), 'address');
 	t.is(nearest('EnsureMulticast', ['ensuremulticast']), 'ensuremulticast');

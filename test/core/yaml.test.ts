@@ -18,7 +18,7 @@ function codesOf(text: string, limits = YAML_LIMITS): readonly string[] {
 	return problemsOf(text, limits).map(({code, place}) => `${code} ${place?.line}:${place?.column}`);
 }
 
-test('an empty file is told as such', t => {
+test('an empty file is reported as such', t => {
 	t.deepEqual(codesOf(''), ['empty-document 1:1']);
 	t.deepEqual(codesOf('# only a comment\n'), ['empty-document 1:1']);
 	t.deepEqual(codesOf('null\n'), ['empty-document 1:1']);

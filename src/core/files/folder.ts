@@ -50,7 +50,7 @@ export async function writeFolder(folder: string, fill: Fill): Promise<boolean> 
 /** Removes what a killed run left. Writing takes seconds, so a folder untouched for ten minutes has no writer. */
 async function removeAbandoned(parent: string): Promise<void> {
 	const names = await readdir(parent).catch(() => []);
-	for (const name of names.filter(one => /^\.ringproof-unfinished-[\da-f]{12}$/.test(one))) {
+	for (const name of names.filter(entry => /^\.ringproof-unfinished-[\da-f]{12}$/.test(entry))) {
 		const found = await lstat(join(parent, name)).catch(() => null);
 		if (found !== null && Date.now() - found.mtimeMs > ABANDONED_AFTER_MS) {
 			await rm(join(parent, name), {recursive: true, force: true}).catch(() => undefined);

@@ -12,11 +12,11 @@ import {nearestExisting, withFileErrors} from './write.ts';
  * @throws RingproofError (69) where one file would replace another
  */
 export async function requireDistinct(folder: string, paths: readonly string[]): Promise<void> {
-	for (const [one, other] of caseTwins(paths)) {
-		if (await ignoresCase(dirname(join(folder, one)))) {
+	for (const [path, other] of caseTwins(paths)) {
+		if (await ignoresCase(dirname(join(folder, path)))) {
 			throw unavailable(
 				'cannot-write',
-				`\`${one}\` and \`${other}\` cannot both be written to \`${folder}\`, because its file system ignores the case of names.`,
+				`\`${path}\` and \`${other}\` cannot both be written to \`${folder}\`, because its file system ignores the case of names.`,
 				{remedy: 'Rename one of them in the design, or name a folder on a case-sensitive disk.'},
 			);
 		}
@@ -53,11 +53,11 @@ export async function freePath(file: string): Promise<string> {
 export async function ignoresCase(folder: string): Promise<boolean> {
 	const parent = await nearestExisting(await realPlace(folder));
 	const name = `.trial-${randomBytes(6).toString('hex')}`;
-	const [trial, twin] = [join(parent, name), join(parent, name.toUpperCase())];
+	const [trial, upperCased] = [join(parent, name), join(parent, name.toUpperCase())];
 	return withFileErrors(folder, async () => {
 		await writeFile(trial, '', {flag: 'wx'});
 		try {
-			return (await nearestExisting(twin)) === twin;
+			return (await nearestExisting(upperCased)) === upperCased;
 		} finally {
 			await rm(trial, {force: true});
 		}

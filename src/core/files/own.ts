@@ -1,4 +1,4 @@
-/** The tool's own files: nobody's checkout can put others in their place. */
+/** Reads the files that ship with the tool. They are found from its installation, so a user's checkout cannot replace them. */
 import {createHash} from 'node:crypto';
 import {existsSync, readdirSync, readFileSync} from 'node:fs';
 import {readFile} from 'node:fs/promises';
@@ -50,7 +50,7 @@ function compiledDigest(): string {
 	const names = readdirSync(ownPlace('build/src/'), {recursive: true, encoding: 'utf8'}).map(
 		withSlashes,
 	);
-	for (const name of names.filter(one => /^(?!bundle\/|library\/).*\.js$/.test(one)).sort()) {
+	for (const name of names.filter(file => /^(?!bundle\/|library\/).*\.js$/.test(file)).sort()) {
 		hash.update(readFileSync(ownPlace(`build/src/${name}`)));
 	}
 	return hash.digest('hex').slice(0, 16);

@@ -26,9 +26,9 @@ const LINK_FILE_BYTES_MAX = 300;
  * @throws RingproofError (65) when a link on the way leads elsewhere
  */
 export async function realPlace(path: string): Promise<string> {
-	const whole = isAbsolute(path) ? resolve(path) : resolve(workingFolder(), path);
-	let place = parse(whole).root;
-	let steps = stepsOf(whole);
+	const absolute = isAbsolute(path) ? resolve(path) : resolve(workingFolder(), path);
+	let place = parse(absolute).root;
+	let steps = stepsOf(absolute);
 	let linkCount = 0;
 	for (let step = steps.shift(); step !== undefined; step = steps.shift()) {
 		const next = join(place, step);

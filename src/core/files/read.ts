@@ -56,9 +56,9 @@ export async function readPacked(
 	const {unpack} = await import('./unpack.ts');
 	const bytes = await readBytes(file, what, bytesMax);
 	try {
-		return (await unpack(file, bytes, options)).map(({name, bytes: own}) => ({
+		return (await unpack(file, bytes, options)).map(({name, bytes: content}) => ({
 			name,
-			text: own === null ? null : decoderFor(own).decode(own),
+			text: content === null ? null : decoderFor(content).decode(content),
 		}));
 	} catch {
 		throw unreadable(

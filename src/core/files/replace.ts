@@ -101,9 +101,9 @@ export async function hasContent(file: string): Promise<boolean> {
 }
 
 /** Whether two paths name one file, through whatever links. */
-export async function isSameFile(one: string, other: string): Promise<boolean> {
+export async function isSameFile(path: string, other: string): Promise<boolean> {
 	const [a, b] = await Promise.all(
-		[one, other].map(path => stat(path, {bigint: true}).catch(() => null)),
+		[path, other].map(path => stat(path, {bigint: true}).catch(() => null)),
 	);
 	return a?.ino !== undefined && a.ino === b?.ino && a.dev === b.dev;
 }

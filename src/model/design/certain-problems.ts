@@ -21,8 +21,8 @@ export function certainProblems(
 	{spec, refused, isFinished}: CompiledDraft,
 ): readonly LocatedProblem[] {
 	const lacksNames = mayLackNames(spec, refused);
-	const isWired = hasWholeHardware(spec, refused);
-	const hasWholeOverlays = refused.every(
+	const isWired = isHardwareIntact(spec, refused);
+	const areOverlaysIntact = refused.every(
 		([section]) => section !== 'servers' && section !== 'overlays',
 	);
 	return problems.filter(problem => {
@@ -32,7 +32,7 @@ export function certainProblems(
 			meant,
 		} = problem;
 		if (isWired && (section === 'servers' || section === 'cables')) return true;
-		if (hasWholeOverlays && section === 'overlays' && code === 'address-missing') return true;
+		if (areOverlaysIntact && section === 'overlays' && code === 'address-missing') return true;
 		// Where a definition could not be read, only a misspelling of a known name is surely a mistake.
 		if (lacksNames) return code === 'unknown-name' && meant !== undefined;
 		return isFinished || showsInUnfinished(problem);
@@ -64,7 +64,7 @@ const mayLackNames = (spec: DesignSpec, refused: readonly DocumentPath[]): boole
 	});
 
 /** Whether the servers and their cables were read as they are meant, so that any mistake in them is certain. */
-const hasWholeHardware = (spec: DesignSpec, refused: readonly DocumentPath[]): boolean =>
+const isHardwareIntact = (spec: DesignSpec, refused: readonly DocumentPath[]): boolean =>
 	refused.every(path => {
 		const [section, part = 'preset'] = path;
 		// These parts of the stack decide which roles and addresses the servers may have.

@@ -11,10 +11,10 @@ export type KeyDifference = {
 	readonly after: unknown;
 };
 
-/** Lists the differences between two designs. A part that `isWhole` accepts is one difference, however many of its keys differ. */
+/** Lists the differences between two designs. A part that `countsAsOne` accepts is one difference, however many of its keys differ. */
 export function designDifferences(
 	designs: Omit<KeyDifference, 'path'>,
-	isWhole: (difference: KeyDifference) => boolean = () => false,
+	countsAsOne: (difference: KeyDifference) => boolean = () => false,
 ): readonly KeyDifference[] {
 	const compare = (difference: KeyDifference): readonly KeyDifference[] => {
 		const {path, before, after} = difference;
@@ -22,14 +22,14 @@ export function designDifferences(
 			return [];
 		}
 		// A section that only one design has is listed by its entries.
-		const [own, other] = [before, after].map(value =>
+		const [entriesBefore, entriesAfter] = [before, after].map(value =>
 			entriesOf(value === undefined && path.length === 1 ? {} : value),
 		);
-		if (own === undefined || other === undefined || isWhole(difference)) {
+		if (entriesBefore === undefined || entriesAfter === undefined || countsAsOne(difference)) {
 			return [difference];
 		}
-		return [...new Set([...own.keys(), ...other.keys()])].flatMap(key =>
-			compare({path: [...path, key], before: own.get(key), after: other.get(key)}),
+		return [...new Set([...entriesBefore.keys(), ...entriesAfter.keys()])].flatMap(key =>
+			compare({path: [...path, key], before: entriesBefore.get(key), after: entriesAfter.get(key)}),
 		);
 	};
 	return compare({path: [], ...designs});

@@ -17,6 +17,7 @@ export const DESIGN_HINTS: Hints = {
 	standIn: path => STAND_INS.get(shapeOf(path)),
 };
 
+/** Values for missing keys, so that the rest of the design can still be checked. */
 const STAND_INS = new Map<string, unknown>([
 	['schemaVersion', 1],
 	['name', 'design'],

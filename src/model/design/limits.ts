@@ -32,7 +32,8 @@ type Counted = {readonly part: Part; readonly path: DocumentPath};
 
 const OF_SERVER = ['interfaces', 'routes'] as const;
 
-export const isOfServer = (part: string): boolean => OF_SERVER.some(own => own === part);
+export const isOfServer = (part: string): boolean =>
+	OF_SERVER.some(serverPart => serverPart === part);
 
 /** Counts the entries of a design as it was written, whatever mistakes they have. */
 export function limitProblems(design: unknown, placeOf: PlaceOf): readonly Problem[] {

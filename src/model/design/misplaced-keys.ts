@@ -8,6 +8,7 @@ import type {YamlDocument} from '../../core/yaml.ts';
 import {NAMED_STORE_KINDS} from './examples.ts';
 import {plainWord, rightWord} from './usual-words.ts';
 
+/** `place` matches the path of the mapping that holds the key, and `words` the key in lower case without dashes or underscores. */
 type Misplaced = readonly [
 	place: RegExp,
 	words: RegExp,

@@ -9,6 +9,7 @@ import type {DocumentPath} from '../../core/places.ts';
 import {isMapping, RANGE} from '../../core/ranges.ts';
 import {readYaml} from '../../core/yaml.ts';
 
+/** A possible typo, such as a switch that is defined as `swtich1` and used as `switch1`. */
 export type Slip = {
 	/** The design's text with the correction. */
 	readonly corrected: string;
@@ -38,7 +39,7 @@ export function possibleSlips(source: string, file: string, problems: readonly P
 	);
 	const wanted = [...new Set(named)].slice(0, 50);
 	const troubledLines = new Set(problems.map(({place}) => place?.line));
-	const slipOf = (
+	const correct = (
 		{text, place}: Word,
 		meant: string,
 		problem: Problem,
@@ -62,13 +63,13 @@ export function possibleSlips(source: string, file: string, problems: readonly P
 			wanted.some(name => stemOf(name) === stemOf(word.text));
 		return meant === null || !isRelated
 			? []
-			: [{...slipOf(word, meant, rangeProblem(word.text, meant)), explainsMin: 1}];
+			: [{...correct(word, meant, rangeProblem(word.text, meant)), explainsMin: 1}];
 	});
 	const names = words
 		.filter(({isKey}) => isKey)
 		.flatMap(word =>
 			[...new Set(wanted.flatMap(name => respelt(word.text, name) ?? []))].map(meant => ({
-				...slipOf(word, meant, nameProblem(word.text, meant)),
+				...correct(word, meant, nameProblem(word.text, meant)),
 				explainsMin: 2,
 			})),
 		);
@@ -89,7 +90,7 @@ function wordsOf(source: string, file: string): readonly Word[] {
 		};
 		const walk = (value: unknown, path: DocumentPath): void => {
 			if (typeof value === 'string') addWord(value, path);
-			if (Array.isArray(value)) value.forEach((item, index) => walk(item, [...path, index]));
+			if (Array.isArray(value)) value.forEach((member, index) => walk(member, [...path, index]));
 			for (const [key, inner] of isMapping(value) ? Object.entries(value) : []) {
 				addWord(key, [...path, key], inner);
 				walk(inner, [...path, key]);
@@ -107,8 +108,8 @@ const isVlanName = (text: string, keys: ReadonlySet<string>): boolean =>
 	keys.has(/^(.+\d)\.\d+$/.exec(text)?.[1] ?? '');
 
 function asRange(text: string): string | null {
-	const [whole, stem = '', first = '', last = ''] = MISWRITTEN_RANGE.exec(text) ?? [];
-	const meant = `${stem}${first}..${last}${text.slice(whole?.length)}`;
+	const [matched, stem = '', first = '', last = ''] = MISWRITTEN_RANGE.exec(text) ?? [];
+	const meant = `${stem}${first}..${last}${text.slice(matched?.length)}`;
 	return Number(first) < Number(last) && meant !== text ? meant : null;
 }
 

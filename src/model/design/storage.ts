@@ -165,7 +165,9 @@ export function targetNames(spec: WithStack): readonly string[] {
 /** The server's interfaces that carry paths to iSCSI or NVMe/TCP disks, and no other part of the stack. Those can be bound to a NIC. */
 export function boundPathPorts({stack}: WithStack, server: string): readonly string[] {
 	const portsOf = (over: Over | Over[] | undefined): readonly string[] =>
-		[over ?? []].flat().flatMap(one => (typeof one === 'string' ? one : (one[server] ?? [])));
+		[over ?? []]
+			.flat()
+			.flatMap(entry => (typeof entry === 'string' ? entry : (entry[server] ?? [])));
 	const used = writtenStores({stack}).filter(({holders, clients = []}) =>
 		[...holders, ...clients].includes(server),
 	);

@@ -13,17 +13,21 @@ export function withFibreChannel(wiring: Wiring, answers: Answers): Wiring {
 	const {servers, switches = {}, cables = {}} = structuredClone(wiring);
 	const users = machinesOf(answers).filter(({kind}) => kind === 'node' || kind === 'controller');
 	for (const fabric of [1, 2]) {
-		const own = new Set<string>();
+		const fabricSwitches = new Set<string>();
 		for (const {name} of users) {
 			const {site, interfaces = {}} = servers[name] ?? {};
 			const to = `${site === undefined ? '' : `${site}-`}fc-switch${fabric}`;
-			own.add(to);
+			fabricSwitches.add(to);
 			switches[to] = site === undefined ? {} : {site};
 			interfaces[`fc${fabric}`] = {kind: 'hba'};
 			cables[`${name}-fc${fabric}`] = {ends: [`${name}.fc${fabric}`, to], rate: RATE};
 		}
-		if (own.size > 1) {
-			cables[`fc-line${fabric}`] = {ends: [...own], length: trunkRoute(answers).length, rate: RATE};
+		if (fabricSwitches.size > 1) {
+			cables[`fc-line${fabric}`] = {
+				ends: [...fabricSwitches],
+				length: trunkRoute(answers).length,
+				rate: RATE,
+			};
 		}
 	}
 	return {...wiring, servers, switches, cables, forStorage: ['fc1', 'fc2']};

@@ -71,10 +71,13 @@ function replicaPlacements(
 /** The fewest nodes that have the memory for one node's guests between them. */
 function replicaNodeCount(answers: Answers): number {
 	const {nodes, guests = nodes, nodeMemory} = answers;
-	const own = Math.ceil(guests / nodes);
+	const guestsPerNode = Math.ceil(guests / nodes);
 	const availableGib = nodeMemory === undefined ? Infinity : gib(nodeMemory);
 	let count = REPLICA_NODES_MIN;
-	while (count < nodes && memoryGibFor(answers, own + Math.ceil(own / count)) > availableGib) {
+	while (
+		count < nodes &&
+		memoryGibFor(answers, guestsPerNode + Math.ceil(guestsPerNode / count)) > availableGib
+	) {
 		count += 1;
 	}
 	return count;
@@ -86,7 +89,7 @@ function replicaNodeCount(answers: Answers): number {
  */
 function replicaTargets({nodes, where}: Answers, node: number): readonly number[] {
 	const firstPlace = Math.ceil(nodes / 2);
-	const isInFirst = (one: number): boolean => one < firstPlace;
+	const isInFirst = (index: number): boolean => index < firstPlace;
 	const leavesPlace =
 		(where === 'rooms' || where === 'sites') && (nodes % 2 === 0 || !isInFirst(node));
 	if (!leavesPlace) {

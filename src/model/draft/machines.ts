@@ -117,12 +117,12 @@ function machine(
 /** A hoster's storage box shows as one server. Where a place may fail, each has an array. */
 export function controllersOf(answers: Answers): readonly DraftMachine[] {
 	const {storage, where, controllers} = answers;
-	const each = where === 'rented' || controllers === 'one' ? 1 : 2;
-	const count = storage === 'san' ? each * (survivesSite(answers) ? 2 : 1) : 0;
+	const perArray = where === 'rented' || controllers === 'one' ? 1 : 2;
+	const count = storage === 'san' ? perArray * (survivesSite(answers) ? 2 : 1) : 0;
 	return Array.from({length: count}, (_, index) =>
 		machine(
 			{name: where === 'rented' ? 'san' : `san${index + 1}`, kind: 'controller', host: 101 + index},
-			{place: index < each ? 0 : 1, usesStorageNetwork: hasNetworkStorage(answers)},
+			{place: index < perArray ? 0 : 1, usesStorageNetwork: hasNetworkStorage(answers)},
 		),
 	);
 }

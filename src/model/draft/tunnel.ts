@@ -23,7 +23,7 @@ export function tunnelOver(underlay: string, answers: Answers): OverlaySpec {
 	const members = machines.map(({name}) => name);
 	const [server = '', ...clients] = members;
 	const underlays = machines.map(
-		one => [one.name, one.kind === 'node' ? underlay : 'eth0'] as const,
+		machine => [machine.name, machine.kind === 'node' ? underlay : 'eth0'] as const,
 	);
 	// On the owner's premises, the first subnets are those of corosync's NICs and of storage.
 	const net = answers.where === 'rented' ? '10.2.0' : '10.9.0';

@@ -90,13 +90,13 @@ export function ownWiring(answers: Answers, notes: Notes): Wiring {
  */
 function linksOf(places: readonly Place[], answers: Answers): readonly string[] {
 	const {corosync, storage} = portPlanOf(answers);
-	const own = corosync.map(({name}) => name);
+	const corosyncNics = corosync.map(({name}) => name);
 	if (answers.network === 'mesh') {
 		// The direct cables keep quorum when the switch fails.
-		return [own[0] ?? 'vmbr0', own[1] ?? 'lo'];
+		return [corosyncNics[0] ?? 'vmbr0', corosyncNics[1] ?? 'lo'];
 	}
 	const shared = ['vmbr0', ...(storage.length > 0 ? storageInterfaces(answers).toReversed() : [])];
-	return [...(places.length > 1 ? own.toReversed() : own), ...shared].slice(0, 2);
+	return [...(places.length > 1 ? corosyncNics.toReversed() : corosyncNics), ...shared].slice(0, 2);
 }
 
 function placesOf(answers: Answers): readonly [Place, ...Place[]] {
@@ -143,12 +143,12 @@ function peerLinks(places: readonly Place[], answers: Answers): Cables {
 	const cables: Cables = {};
 	for (const {
 		site,
-		switches: [one = '', other],
+		switches: [first = '', second],
 	} of places) {
 		const lag = site === undefined ? 'peer' : `${site}-peer`;
-		if (other !== undefined) {
+		if (second !== undefined) {
 			for (const number of [1, 2]) {
-				cables[`${lag}${number}`] = {ends: [one, other], rate: fastRate(answers), lag};
+				cables[`${lag}${number}`] = {ends: [first, second], rate: fastRate(answers), lag};
 			}
 		}
 	}

@@ -41,7 +41,7 @@ export function nextAddress(spec: DesignSpec, like: string): string {
 		addressesIn(spec).map(address => parseAddress(withPrefix(address))?.address),
 	);
 	const host =
-		freeHostFrom(start, one => one === start.address || taken.has(one)) ??
+		freeHostFrom(start, candidate => candidate === start.address || taken.has(candidate)) ??
 		refuse(`The subnet ${subnetOf(start)} has no free address.`);
 	return like.includes('/') ? `${host}/${start.prefixLength}` : host;
 }

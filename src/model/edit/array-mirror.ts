@@ -39,13 +39,13 @@ function moveToSite(spec: DesignSpec, controller: string, site: string) {
 	const isAtSite = (end: string): boolean => spec.switches?.[end]?.site === site;
 	const cables = linesAt(spec, controller);
 	const lines = cables.map(cable => {
-		const [own, old] = endsFrom(cable, controller);
+		const [controllerEnd, old] = endsFrom(cable, controller);
 		const line =
-			linesAt(spec, old).find(one => {
-				const [, far] = endsFrom(one, old);
+			linesAt(spec, old).find(candidate => {
+				const [, far] = endsFrom(candidate, old);
 				return Object.hasOwn(spec.switches ?? {}, far) && isAtSite(far) !== isAtSite(old);
 			}) ?? refuse(`No line leads from \`${old}\` to a switch at ${site}.`);
-		entryOf(spec.cables, cable.name).ends = [own, endsFrom(line, old)[1]];
+		entryOf(spec.cables, cable.name).ends = [controllerEnd, endsFrom(line, old)[1]];
 		return entryOf(spec.cables, line.name);
 	});
 	return {rate: cables[0]?.settings['rate'], ...longestRoute(lines)};

@@ -99,7 +99,11 @@ function replaceWithArray(spec: DesignSpec, server: string): void {
 export function replaceAllWithArray(spec: DesignSpec, servers: readonly string[]): void {
 	const [first = '', ...others] = servers;
 	for (const [name, {devices = [], cables}] of Object.entries(spec.sharedRisks ?? {})) {
-		if (cables === undefined && devices.length > 1 && devices.every(one => servers.includes(one))) {
+		if (
+			cables === undefined &&
+			devices.length > 1 &&
+			devices.every(device => servers.includes(device))
+		) {
 			drop(spec.sharedRisks, name);
 		}
 	}
@@ -151,7 +155,7 @@ function attachController(
 			settings: copyOf(line.settings),
 		});
 	}
-	for (const {disk} of writtenDisks(spec).filter(one => one.disk.target === array)) {
+	for (const {disk} of writtenDisks(spec).filter(written => written.disk.target === array)) {
 		addDiskPath(disk, hostPort);
 	}
 	return `Added ${added}, with a cable to a new port in each host.`;
@@ -165,8 +169,10 @@ export function addDiskPath(disk: WrittenDisk['disk'], port: string): void {
 
 /** Returns a view of the design in which the controllers are listed as servers too. */
 export function listingControllers(spec: DesignSpec): DesignSpec {
-	const controllers = Object.values(spec.arrays ?? {}).flatMap(({site, controllers: own}) =>
-		Object.entries(own).map(([name, one]) => [name, {...one, site, role: 'bystander'}] as const),
+	const controllers = Object.values(spec.arrays ?? {}).flatMap(({site, controllers: ofArray}) =>
+		Object.entries(ofArray).map(
+			([name, controller]) => [name, {...controller, site, role: 'bystander'}] as const,
+		),
 	);
 	return {...spec, servers: {...spec.servers, ...Object.fromEntries(controllers)}};
 }

@@ -22,14 +22,14 @@ import {
 } from './spec.ts';
 
 /** Adds a cable between two devices, and returns its name. */
-export function addCable(spec: DesignSpec, [one, other]: readonly [string, string]): string {
-	if (one === other) {
-		refuse(`A cable needs two devices, and both ends are at \`${one}\`.`);
+export function addCable(spec: DesignSpec, [from, to]: readonly [string, string]): string {
+	if (from === to) {
+		refuse(`A cable needs two devices, and both ends are at \`${from}\`.`);
 	}
-	const first = endAt(spec, one, other);
+	const first = endAt(spec, from, to);
 	return writeLine(spec, {
-		ends: [first, endAt(spec, other, first)],
-		settings: routeBetween(spec, [one, other]),
+		ends: [first, endAt(spec, to, first)],
+		settings: routeBetween(spec, [from, to]),
 	});
 }
 
@@ -156,7 +156,7 @@ export const freeInterface = (spec: DesignSpec, servers: readonly string[], like
 function addressBeside(
 	spec: DesignSpec,
 	far: string,
-	own: readonly InterfaceSpec[],
+	serverInterfaces: readonly InterfaceSpec[],
 ): InterfaceSpec {
 	if (Object.hasOwn(spec.providers ?? {}, far)) {
 		return routedAddress(spec);
@@ -170,6 +170,6 @@ function addressBeside(
 	if (known === undefined) {
 		return {address: `${freshSubnet(spec)}.1/24`};
 	}
-	const isThere = own.some(({address = ''}) => overlaps(address, known));
+	const isThere = serverInterfaces.some(({address = ''}) => overlaps(address, known));
 	return isThere ? {} : {address: nextAddress(spec, known)};
 }

@@ -50,7 +50,7 @@ export function addFirewall(spec: DesignSpec, network: Network): string {
 	const firewall = entryOf(spec.servers, name);
 	firewall.role = 'firewall';
 	setSupplies(firewall, suppliesOf(entryOf(spec.servers, like)));
-	Object.values(firewall.interfaces).forEach(own => drop(own, 'gateway'));
+	Object.values(firewall.interfaces).forEach(settings => drop(settings, 'gateway'));
 	const lan = entryOf(firewall.interfaces, port);
 	lan.address =
 		gateway === undefined
@@ -95,7 +95,7 @@ function plugIntoInternet(spec: DesignSpec, name: string): string {
 
 export const wanOf = (spec: DesignSpec, firewall: string) =>
 	Object.entries(entryOf(spec.servers, firewall).interfaces).find(
-		([, own]) => own.gateway !== undefined,
+		([, settings]) => settings.gateway !== undefined,
 	);
 
 /** Adds a dedicated uplink for a firewall that has none, or shares one through a switch. */
@@ -144,7 +144,7 @@ export function addSecondFirewall(spec: DesignSpec, first: string): string {
 	const {overlays} = copyOf({overlays: spec.overlays});
 	addServer(spec, first, second);
 	set(spec, {path: ['overlays'], value: overlays});
-	keepVpnOnFirst(spec, {first, second, shared, own: hostOf(lan)});
+	keepVpnOnFirst(spec, {first, second, shared, firstAddress: hostOf(lan)});
 	const [track] = wanOf(spec, first) ?? [];
 	set(spec, {path: ['addresses', vip, 'track'], value: track});
 	if (track !== undefined && linesAt(spec, second).some(({section}) => section === 'uplinks')) {
@@ -170,21 +170,23 @@ export const vpnNote = (spec: DesignSpec, first: string): string =>
 		? ''
 		: ` The VPN does not fail over: route the subnets behind it through ${first}’s own address.`;
 
-type Pair = Readonly<Record<'first' | 'second' | 'shared' | 'own', string>>;
+type Pair = Readonly<Record<'first' | 'second' | 'shared' | 'firstAddress', string>>;
 
 /** Routes the subnets behind the VPN through the first firewall's own address, on the standby and on all that used the shared address. */
-function keepVpnOnFirst(spec: DesignSpec, {first, second, shared, own}: Pair): void {
+function keepVpnOnFirst(spec: DesignSpec, {first, second, shared, firstAddress}: Pair): void {
 	const gateway = hostOf({address: shared});
 	const tunnelSubnets = tunnelsOf(spec, first).flatMap(([, {subnet}]) => subnet ?? []);
 	const farSubnets = Object.entries(entryOf(spec.servers, first).routes ?? {})
 		.filter(([, hop]) => tunnelSubnets.some(subnet => isInSubnet(hop, subnet)))
 		.map(([subnet]) => subnet);
 	for (const [name, server] of Object.entries(spec.servers)) {
-		const usesGateway = Object.values(server.interfaces).some(one => one.gateway === gateway);
+		const usesGateway = Object.values(server.interfaces).some(
+			settings => settings.gateway === gateway,
+		);
 		for (const subnet of [...farSubnets, ...tunnelSubnets]) {
 			const hop = server.routes?.[subnet];
 			if (name === second || hop === gateway || (usesGateway && hop === undefined)) {
-				(server.routes ??= {})[subnet] = own;
+				(server.routes ??= {})[subnet] = firstAddress;
 			}
 		}
 	}
@@ -196,14 +198,14 @@ function lanOf(spec: DesignSpec, name: string): readonly [string, InterfaceSpec]
 		.filter(line => line.section === 'uplinks' && !isPrivate(spec, endsFrom(line, name)[1]))
 		.map(line => nicOf(endsFrom(line, name)[0]));
 	const inside = Object.entries(entryOf(spec.servers, name).interfaces).filter(
-		([nic, own]) =>
-			own.address !== undefined && own.gateway === undefined && !outside.includes(nic),
+		([nic, settings]) =>
+			settings.address !== undefined && settings.gateway === undefined && !outside.includes(nic),
 	);
 	const gateways = Object.values(spec.servers)
 		.flatMap(({interfaces}: ServerSpec) => Object.values(interfaces))
 		.map(({gateway}) => gateway);
 	return (
-		inside.find(([, own]) => gateways.includes(hostOf(own))) ??
+		inside.find(([, settings]) => gateways.includes(hostOf(settings))) ??
 		inside[0] ??
 		refuse(`\`${name}\` has no address on the guests’ side.`)
 	);
@@ -232,14 +234,14 @@ function useOtherSide(spec: DesignSpec, second: string): void {
 	if (only === undefined || more.length > 0) {
 		return;
 	}
-	const [own, far] = endsFrom(only, second);
+	const [firewallEnd, far] = endsFrom(only, second);
 	const neighbours = linesAt(spec, far)
 		.map(line => endsFrom(line, far)[1])
 		.filter(end => Object.hasOwn(spec.switches ?? {}, end));
 	const siteOf = (name: string) => spec.switches?.[name]?.site;
 	const neighbour = neighbours.find(name => siteOf(name) !== siteOf(far)) ?? neighbours[0];
 	if (neighbour !== undefined && Object.hasOwn(spec.switches ?? {}, far)) {
-		entryOf(spec.cables, only.name).ends = [own, neighbour];
+		entryOf(spec.cables, only.name).ends = [firewallEnd, neighbour];
 		set(spec, {
 			path: ['servers', second, 'site'],
 			value: entryOf(spec.switches, neighbour).site ?? copy.site,

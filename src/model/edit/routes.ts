@@ -12,8 +12,8 @@ export function siteOf(spec: DesignSpec, end: string): string | undefined {
 }
 
 export function joinsSites(spec: DesignSpec, ends: readonly string[]): boolean {
-	const [one, other] = ends.map(end => siteOf(spec, end));
-	return one !== undefined && other !== undefined && one !== other;
+	const [site, otherSite] = ends.map(end => siteOf(spec, end));
+	return site !== undefined && otherSite !== undefined && site !== otherSite;
 }
 
 /** Returns the route of the slowest of these cables: by their stated delays, and then by their lengths. */

@@ -41,8 +41,13 @@ export function addServer(
 		...settings
 	} = entryOf(spec.servers, like);
 	const nodeids = Object.values(spec.servers).map((server, index) => server.nodeid ?? index + 1);
-	const own = nodeid === undefined ? {} : {nodeid: Math.max(...nodeids) + 1};
-	wireLike(spec, {like, name, ports: Object.keys(interfaces), settings: {...own, ...settings}});
+	const numbering = nodeid === undefined ? {} : {nodeid: Math.max(...nodeids) + 1};
+	wireLike(spec, {
+		like,
+		name,
+		ports: Object.keys(interfaces),
+		settings: {...numbering, ...settings},
+	});
 	joinLike(spec, {like, name});
 	if (nodesOf(spec).includes(name)) {
 		joinReplicas(spec, like, name);
@@ -109,8 +114,8 @@ function wireLike(spec: DesignSpec, {like, name, ports, settings}: Copy): void {
 		}
 	}
 	for (const line of linesAt(spec, like)) {
-		const [own, far] = endsFrom(line, like);
-		if (!ports.includes(nicOf(own))) {
+		const [serverEnd, far] = endsFrom(line, like);
+		if (!ports.includes(nicOf(serverEnd))) {
 			continue;
 		}
 		if (isDirect(spec, line)) {
@@ -119,7 +124,7 @@ function wireLike(spec: DesignSpec, {like, name, ports, settings}: Copy): void {
 			);
 		}
 		writeLine(spec, {
-			ends: [`${name}.${nicOf(own)}`, far],
+			ends: [`${name}.${nicOf(serverEnd)}`, far],
 			settings: copyOf(line.settings),
 			...(line.name.includes(like) && {name: line.name.replace(like, name)}),
 		});
@@ -179,9 +184,11 @@ function entryLike(
 	}
 	if (path.startsWith('hosts.')) {
 		const ports = Object.values(entryOf(spec.servers, name).interfaces);
-		const own = ports.map(({address = ''}) => address).filter(address => address !== '');
-		const beside = own.find(address => isInSubnet((value as {address: string}).address, address));
-		return {address: (beside ?? own[0])?.split('/')[0]};
+		const addresses = ports.map(({address = ''}) => address).filter(address => address !== '');
+		const beside = addresses.find(address =>
+			isInSubnet((value as {address: string}).address, address),
+		);
+		return {address: (beside ?? addresses[0])?.split('/')[0]};
 	}
 	return path.startsWith('stack.sanlock.')
 		? Math.max(...Object.values(spec.stack.sanlock?.hosts ?? {})) + 1

@@ -41,8 +41,8 @@ export function pair(spec: DesignSpec, {id, partner}: Pairing): string {
 	unpair(spec, partner.id);
 	const taken = Object.values(spec.switches ?? {}).map(({mlag, stack}) => mlag ?? stack ?? '');
 	const name = freeName(partner.as === 'mlag' ? 'pair' : 'stack', taken);
-	for (const one of [id, partner.id]) {
-		const settings = entryOf(spec.switches, one);
+	for (const member of [id, partner.id]) {
+		const settings = entryOf(spec.switches, member);
 		Object.assign(settings, {[partner.as]: name}, partner.as === 'mlag' && {keepalive: true});
 	}
 	return joinSwitches(spec, id, partner.id);
@@ -58,18 +58,22 @@ export function unpair(spec: DesignSpec, id: string): void {
 }
 
 /** Joins two switches with a LAG of two cables, at the highest rate that `one` has. Does nothing if a cable already joins them. */
-export function joinSwitches(spec: DesignSpec, one: string, other: string): string {
-	if (linesAt(spec, one).some(line => endsFrom(line, one)[1] === other)) {
+export function joinSwitches(spec: DesignSpec, first: string, second: string): string {
+	if (linesAt(spec, first).some(line => endsFrom(line, first)[1] === second)) {
 		return '';
 	}
 	const lag = freeLag(spec, 'peer');
-	const [rate] = linesAt(spec, one)
+	const [rate] = linesAt(spec, first)
 		.flatMap(({name}) => spec.cables?.[name]?.rate ?? [])
 		.toSorted((a, b) => (parseRateBps(b) ?? 0) - (parseRateBps(a) ?? 0));
 	for (const number of [1, 2]) {
-		writeLine(spec, {ends: [one, other], settings: copyOf({rate, lag}), name: `${lag}-${number}`});
+		writeLine(spec, {
+			ends: [first, second],
+			settings: copyOf({rate, lag}),
+			name: `${lag}-${number}`,
+		});
 	}
-	return `Two cables join ${one} and ${other}.`;
+	return `Two cables join ${first} and ${second}.`;
 }
 
 type NewNetwork = {

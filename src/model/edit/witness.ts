@@ -150,7 +150,7 @@ function atHoster(
 		interfaceAt(spec, end)?.gateway === undefined ? undefined : plugsBeneath(spec, end)[0]?.far,
 	);
 	const [provider = ''] = providers;
-	if (!providers.every(one => one === provider) || !isRouted(spec, provider)) {
+	if (!providers.every(candidate => candidate === provider) || !isRouted(spec, provider)) {
 		return null;
 	}
 	const place = publicPlace(spec, ends, provider);
@@ -323,15 +323,20 @@ type Leg = Plug & {readonly settings: Partial<CableSpec>};
 /** A cable carries the voter's VLAN as the voter's own cable does. */
 function legLike(plug: Plug, settings: Partial<CableSpec>): Leg {
 	const {vlans, mtu} = plug.cable;
-	const own = plug.tag === undefined && vlans?.untagged !== undefined;
-	return {...plug, settings: {...settings, mtu, vlans: own ? {untagged: vlans.untagged} : vlans}};
+	const isUntagged = plug.tag === undefined && vlans?.untagged !== undefined;
+	return {
+		...plug,
+		settings: {...settings, mtu, vlans: isUntagged ? {untagged: vlans.untagged} : vlans},
+	};
 }
 
 /** One cable to a switch that survives all the failures, or else one to each of two switches. */
 function inOneRoom(plugs: readonly Plug[], {isLost, isInWritePath}: WitnessNeeds): readonly Leg[] {
 	const safe = plugs.findLast(({far}) => isLost?.(far) !== true);
 	const chosen =
-		safe === undefined ? [...groupBy(plugs, ({far}) => far).values()].map(([one]) => one) : [safe];
+		safe === undefined
+			? [...groupBy(plugs, ({far}) => far).values()].map(([first]) => first)
+			: [safe];
 	return chosen
 		.slice(-2)
 		.map(plug => legLike(plug, {rate: isInWritePath === true ? plug.cable.rate : GIGABIT}));
@@ -340,11 +345,11 @@ function inOneRoom(plugs: readonly Plug[], {isLost, isInWritePath}: WitnessNeeds
 /** The witness joins what already connects the sites: a provider's network, or a switch at a third site. Otherwise it gets a line to each. */
 function atThirdSite(spec: DesignSpec, plugs: readonly Plug[], {isInWritePath}: WitnessNeeds) {
 	const bySite = [...groupBy(plugs, ({device}) => siteOf(spec, device))].slice(0, 2);
-	const reached = bySite.map(([, own]) => reachedFrom(spec, own));
+	const reached = bySite.map(([, sitePlugs]) => reachedFrom(spec, sitePlugs));
 	const sites = plugs.map(({device}) => siteOf(spec, device));
 	const [like] = plugs as [Plug, ...Plug[]];
 	const shared = devicesOf(spec)
-		.filter(device => reached.every(own => own.has(device)))
+		.filter(device => reached.every(devices => devices.has(device)))
 		.sort();
 	const provider = shared.find(device => Object.hasOwn(spec.providers ?? {}, device));
 	const there = shared.find(device => ![undefined, ...sites].includes(siteOf(spec, device)));
@@ -410,7 +415,7 @@ function connectLegs(
 ): string | undefined {
 	const {interfaces, addressed} = portsOf(legs);
 	entryOf(draft.servers, name).interfaces = interfaces;
-	const [own = '', other] = Object.entries(addressed).map(([port, leg], index) => {
+	const [firstAddress = '', secondAddress] = Object.entries(addressed).map(([port, leg], index) => {
 		const address =
 			hostNumber === undefined
 				? nextAddress(draft, leg.address)
@@ -426,14 +431,16 @@ function connectLegs(
 			settings: copyOf(settings),
 		}),
 	);
-	if (other === undefined) {
+	if (secondAddress === undefined) {
 		return undefined;
 	}
 	// The second site reaches the witness's first address over its own line, and not through the first site.
 	entryOf(draft.servers, name).forwards = true;
-	const [address = '', hop] = [own, other].map(one => one.split('/')[0]);
+	const [address = '', hop] = [firstAddress, secondAddress].map(
+		withPrefix => withPrefix.split('/')[0],
+	);
 	for (const {device} of ends.filter(end =>
-		overlaps(interfaceAt(draft, end)?.address ?? '', other),
+		overlaps(interfaceAt(draft, end)?.address ?? '', secondAddress),
 	)) {
 		set(draft, {path: ['servers', device, 'routes', hostRoute(address)], value: hop});
 	}

@@ -97,7 +97,9 @@ export function compileDraft(
 		name: spec.name,
 		title: spec.title ?? spec.name,
 		assumptions: [
-			...(spec.assumptions ?? []).map(one => (typeof one === 'string' ? one : one.text)),
+			...(spec.assumptions ?? []).map(assumption =>
+				typeof assumption === 'string' ? assumption : assumption.text,
+			),
 			...unconfirmed.filter(({confirmed}) => !confirmed).map(({text}) => text),
 		],
 		unconfirmed,

@@ -49,7 +49,7 @@ function restored(
 	const parsed = parseRequirement(line.text);
 	const owners = Object.keys(STORED_SOURCES) as OwnersOrigin[];
 	const origin =
-		owners.find(one => STORED_SOURCES[one] === line.source) ??
+		owners.find(owner => STORED_SOURCES[owner] === line.source) ??
 		Object.entries(PROFILES).find(([name]) => name === profile)?.[1].origin ??
 		'other-platform';
 	return 'code' in parsed ? [] : [{...parsed, ...line, origin}];

@@ -51,7 +51,7 @@ export function isInSubnet(address: string, subnet: string): boolean {
 
 /** Whether a gateway is outside the subnets of all these addresses, as hosters deliver it beside a /32, or as fe80::1. */
 export const isOffSubnet = (gateway: string, addresses: readonly InterfaceAddress[]): boolean =>
-	addresses.every(own => !isInSubnet(gateway, subnetOf(own)));
+	addresses.every(held => !isInSubnet(gateway, subnetOf(held)));
 
 /** RFC 1918, the carriers' shared range of RFC 6598, and unique local addresses. */
 const PRIVATE_RANGES = [
@@ -94,11 +94,11 @@ export function freeHostFrom(
 	{address, prefixLength, family}: InterfaceAddress,
 	isTaken: (host: string) => boolean,
 ): string | null {
-	const own = new (family === 4 ? Address4 : Address6)(`${address}/${prefixLength}`);
-	const start = own.startAddress().bigInt();
-	const size = own.endAddress().bigInt() - start + 1n;
+	const parsed = new (family === 4 ? Address4 : Address6)(`${address}/${prefixLength}`);
+	const start = parsed.startAddress().bigInt();
+	const size = parsed.endAddress().bigInt() - start + 1n;
 	for (let step = 0n; step < size; step += 1n) {
-		const offset = (own.bigInt() - start + step) % size;
+		const offset = (parsed.bigInt() - start + step) % size;
 		// A /31 has no network or broadcast address (RFC 3021).
 		const isEdge = size > 2n && (offset === 0n || offset === size - 1n);
 		const host = (family === 4 ? Address4 : Address6).fromBigInt(start + offset).correctForm();

@@ -3,7 +3,7 @@ import type {PortVlans} from './layer2.types.ts';
 
 export const DEFAULT_VLAN = 1;
 
-/** What a port without `vlans` does, said with VLANs. */
+/** The VLAN settings that are equivalent to a port without `vlans`. */
 export const DEFAULT_PORT_VLANS: PortVlans = {untagged: DEFAULT_VLAN, tagged: 'all'};
 
 /** The VLAN that a frame belongs to inside the bridge; `null`: the port drops it. */

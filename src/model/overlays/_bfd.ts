@@ -50,7 +50,7 @@ function wholeMs(written: string): number {
 	return Math.max(1, Math.round(parseDurationMs(written) ?? 0));
 }
 
-/** How long an end waits for the next message, both being set alike, before it gives the other up (RFC 5880, 6.8.4). */
+/** How long an end waits for the next message, if both have the same settings, before it gives the other up (RFC 5880, 6.8.4). */
 export function bfdDetectionMs({minTxMs, minRxMs, multiplier}: BfdOptions): number {
 	return multiplier * Math.max(minTxMs, minRxMs);
 }

@@ -65,7 +65,7 @@ export function peersOf(overlay: Overlay, device: DeviceId): readonly OverlayMem
 		.map(({a, b}) => memberOf(overlay, a === device ? b : a));
 }
 
-/** Members that are all alike, from the list of their names under this key of the overlay's section. */
+/** Members that all have the same role, from the list of their names under this key of the overlay's section. */
 export function peersFrom(key: string, names: readonly string[]): readonly NamedMember[] {
 	return names.map((name, index) => ({name, role: 'peer', path: [key, index]}));
 }

@@ -104,7 +104,9 @@ export const vxlan: OverlayDefinition<'vxlan', typeof shape, VxlanOptions> = {
 /** The kernel's VXLANs listen on all addresses of a family, so two underlays do not keep them apart (vxlan_config_validate). */
 function refusal({id, members, options}: Vxlan, earlier: readonly Vxlan[]): TunnelFlaw | null {
 	const {vni, port} = options;
-	for (const other of earlier.filter(one => one.options.vni === vni && one.options.port === port)) {
+	for (const other of earlier.filter(
+		candidate => candidate.options.vni === vni && candidate.options.port === port,
+	)) {
 		const both = members.find(({device, underlayAddress}) =>
 			other.members.some(
 				end => end.device === device && isIpv6(end.underlayAddress) === isIpv6(underlayAddress),

@@ -132,7 +132,7 @@ function configText(
 	me: OverlayMember,
 ): string {
 	const {port, persistentKeepaliveMs} = overlay.options;
-	const own = keysOf(secrets, me.device);
+	const localKeys = keysOf(secrets, me.device);
 	const peers = peersOf(overlay, me.device).flatMap(peer => {
 		const endpoint = bracketed(peer.underlayAddress);
 		const allowed = [
@@ -152,7 +152,12 @@ function configText(
 				: [`PersistentKeepalive = ${inSeconds(persistentKeepaliveMs)}`]),
 		];
 	});
-	const lines = ['[Interface]', `PrivateKey = ${own.privateKey}`, `ListenPort = ${port}`, ...peers];
+	const lines = [
+		'[Interface]',
+		`PrivateKey = ${localKeys.privateKey}`,
+		`ListenPort = ${port}`,
+		...peers,
+	];
 	return `${lines.join('\n')}\n`;
 }
 

@@ -39,7 +39,9 @@ export const virtualParts = memoize((network: Network): ReadonlySet<string> => {
 		...guests.flatMap(({machine, server}) =>
 			network.cables.filter(cable => farEnd(cable, machine) === server),
 		),
-		...standInCables(network).flatMap(one => (failsByItself(network, one) ? [] : one.cable)),
+		...standInCables(network).flatMap(standIn =>
+			failsByItself(network, standIn) ? [] : standIn.cable,
+		),
 	];
 	return new Set([
 		...guests.flatMap(({machine, highlyAvailable}) => (highlyAvailable ? `server:${machine}` : [])),

@@ -1,4 +1,4 @@
-/** The scores with which Pacemaker places guests, in the live lab and in the runbook alike. */
+/** The scores with which Pacemaker places guests, both in the live lab and in the runbook. */
 import type {DeviceId} from '../../core/ids.ts';
 import {reachableHosts} from '../network/queries/moved-guests.ts';
 import type {Guest} from '../network/workload.types.ts';

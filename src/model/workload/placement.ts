@@ -107,14 +107,14 @@ function recover(
 					other => results.has(other) && guest.togetherWith.includes(other.name),
 				);
 				// Pacemaker moves them all. In Proxmox VE each goes where most of the others are, which may bring this one back.
-				for (const one of partners.length === 0 ? [] : [...partners, guest]) {
-					const from = nodeOf(one);
+				for (const member of partners.length === 0 ? [] : [...partners, guest]) {
+					const from = nodeOf(member);
 					const to =
-						one.triesLowerTiers === true
+						member.triesLowerTiers === true
 							? node
-							: nodeToKeep(one, view, {node: from, leftNode: null});
+							: nodeToKeep(member, view, {node: from, leftNode: null});
 					if (to !== null && to !== from) {
-						start(one, to);
+						start(member, to);
 					}
 				}
 			}

@@ -39,7 +39,7 @@ export function failoverIpsOf(network: Network): readonly FailoverIp[] {
 		const [guest] = guests;
 		const tie = possibleHosts(guest)
 			.map(node => addressTieAt(network, guest, node))
-			.find(one => one?.kind === 'provider');
+			.find(candidate => candidate?.kind === 'provider');
 		return tie === undefined ? [] : {provider: tie.provider, guests};
 	});
 }

@@ -39,12 +39,12 @@ type Use = {readonly role: string; readonly end: PortRef};
 
 /** An interface's own use decides, and then that of the interfaces above it. */
 const rolesByPort = memoize((network: Network): ReadonlyMap<string, string> => {
-	const own = usesOf(network).filter(({end}) => lookupOf(network).ports.has(portKey(end)));
-	const beneath = own.flatMap(({role, end}) =>
+	const direct = usesOf(network).filter(({end}) => lookupOf(network).ports.has(portKey(end)));
+	const beneath = direct.flatMap(({role, end}) =>
 		portsBeneath(network, end).map(({name}) => ({role, end: {device: end.device, port: name}})),
 	);
 	return new Map(
-		[...own, ...beneath].map(({role, end}) => [portKey(end), role] as const).reverse(),
+		[...direct, ...beneath].map(({role, end}) => [portKey(end), role] as const).reverse(),
 	);
 });
 

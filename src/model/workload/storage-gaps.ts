@@ -52,7 +52,7 @@ function unjoinedEnds(network: Network, {froms, tos, needsOnePeer}: Traffic): re
 export function oddPair<End>(
 	pairs: readonly (readonly [End, End])[],
 ): readonly [End, End] | undefined {
-	const bothWays = pairs.flatMap(([one, other]) => [[one, other] as const, [other, one] as const]);
+	const bothWays = pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]);
 	const [most] = [...groupBy(bothWays, ([end]) => end).values()].sort(
 		(a, b) => b.length - a.length,
 	);
@@ -62,12 +62,12 @@ export function oddPair<End>(
 /** Returns the servers that can use each store while nothing has failed. */
 export const usersAsBuilt = memoize((network: Network) =>
 	memoize((store: Store): ReadonlySet<DeviceId> => {
-		const connected = (one: DeviceId, other: DeviceId, index = 0): boolean => {
-			const [from, to] = [one, other].map(id =>
+		const connected = (node: DeviceId, other: DeviceId, index = 0): boolean => {
+			const [from, to] = [node, other].map(id =>
 				allNetworksOf(store)[index]?.find(({device}) => device === id),
 			);
 			return (
-				one === other ||
+				node === other ||
 				(from !== undefined && to !== undefined && areEndsJoined(network, [from, to]))
 			);
 		};
@@ -109,4 +109,4 @@ function otherEndsOf(store: Store): Traffic {
 }
 
 const sideTrafficOf = ({sideConnections = []}: Store): readonly Traffic[] =>
-	sideConnections.map(([own, outside]) => ({froms: [outside], tos: [own]}));
+	sideConnections.map(([inside, outside]) => ({froms: [outside], tos: [inside]}));

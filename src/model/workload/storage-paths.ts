@@ -10,7 +10,7 @@ import {sharedStores} from './storage/index.ts';
 /** Returns the paths between every two ends that exchange data; pairs that do not reach each other are left out. */
 export const storagePaths = memoize((network: Network): readonly StoragePath[] =>
 	sharedStores(network)
-		.flatMap(({name: store, traffic}) => traffic.map(one => ({...one, store})))
+		.flatMap(({name: store, traffic}) => traffic.map(exchange => ({...exchange, store})))
 		.flatMap(({froms, tos, ...traffic}) =>
 			froms.flatMap(from =>
 				tos

@@ -104,8 +104,8 @@ test('an end that hears nothing goes down after its row of missing messages, and
 	// Its last message was up to an interval old.
 	t.true(noticedMs <= 3 * 200 + WIRE_MS && noticedMs >= 3 * 200 - 200 * EARLY, `${noticedMs} ms`);
 	t.is(second?.end, 1);
-	const toldMs = (second?.atMs ?? 0) - (first?.atMs ?? 0);
-	t.true(toldMs <= 200 * EARLY + WIRE_MS, `${toldMs} ms`);
+	const betweenEndsMs = (second?.atMs ?? 0) - (first?.atMs ?? 0);
+	t.true(betweenEndsMs <= 200 * EARLY + WIRE_MS, `${betweenEndsMs} ms`);
 	deaf.clear();
 	pass(3000);
 	t.deepEqual(

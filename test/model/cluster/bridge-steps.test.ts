@@ -15,7 +15,7 @@ import {
 	HELLO_MS,
 	MAX_AGE_MS,
 	oneBridge,
-	own,
+	sentBpdu,
 } from './_support/one-bridge.ts';
 
 test('a bridge without links is its own root and has nothing to say', t => {
@@ -55,43 +55,43 @@ test('a bridge without links is its own root and has nothing to say', t => {
 });
 
 test('with RSTP a new port proposes, and opens as an edge when nobody answers', t => {
-	const one = oneBridge(true, 1);
-	t.deepEqual(one.take(), [own(0)]);
-	t.is(one.port(0).edgeDueMs, EDGE_DELAY_MS);
-	t.is(one.port(0).stateDueMs, MAX_AGE_MS);
-	t.false(isSettled(one.bridge));
-	one.until(EDGE_DELAY_MS - 1);
-	t.deepEqual(one.take(), [own(0), own(0)]);
-	one.until(EDGE_DELAY_MS);
-	t.deepEqual(one.take(), [['forwards', 0, true]]);
-	t.true(isSettled(one.bridge));
-	one.until(100 + 2 * HELLO_MS);
-	t.deepEqual(one.take(), [own(0, {proposal: false, learning: true})]);
-	t.is(one.bridge.helloDueMs, 100 + 3 * HELLO_MS);
+	const bench = oneBridge(true, 1);
+	t.deepEqual(bench.take(), [sentBpdu(0)]);
+	t.is(bench.port(0).edgeDueMs, EDGE_DELAY_MS);
+	t.is(bench.port(0).stateDueMs, MAX_AGE_MS);
+	t.false(isSettled(bench.bridge));
+	bench.until(EDGE_DELAY_MS - 1);
+	t.deepEqual(bench.take(), [sentBpdu(0), sentBpdu(0)]);
+	bench.until(EDGE_DELAY_MS);
+	t.deepEqual(bench.take(), [['forwards', 0, true]]);
+	t.true(isSettled(bench.bridge));
+	bench.until(100 + 2 * HELLO_MS);
+	t.deepEqual(bench.take(), [sentBpdu(0, {proposal: false, learning: true})]);
+	t.is(bench.bridge.helloDueMs, 100 + 3 * HELLO_MS);
 });
 
 test('with STP a port listens and learns for a forward delay each, and then forwards', t => {
-	const one = oneBridge(false, 1);
-	t.deepEqual(one.take(), [own(0, {rapid: false, proposal: false})]);
-	t.is(one.port(0).edgeDueMs, Infinity);
-	one.until(FORWARD_DELAY_MS - 1);
-	t.is(one.port(0).state, 'discarding');
-	one.until(2 * FORWARD_DELAY_MS - 1);
-	t.is(one.port(0).state, 'learning');
-	one.take();
-	one.until(2 * FORWARD_DELAY_MS);
-	t.deepEqual(one.take(), [['forwards', 0, true]]);
+	const bench = oneBridge(false, 1);
+	t.deepEqual(bench.take(), [sentBpdu(0, {rapid: false, proposal: false})]);
+	t.is(bench.port(0).edgeDueMs, Infinity);
+	bench.until(FORWARD_DELAY_MS - 1);
+	t.is(bench.port(0).state, 'discarding');
+	bench.until(2 * FORWARD_DELAY_MS - 1);
+	t.is(bench.port(0).state, 'learning');
+	bench.take();
+	bench.until(2 * FORWARD_DELAY_MS);
+	t.deepEqual(bench.take(), [['forwards', 0, true]]);
 });
 
 test('a link that changes nothing is no news, and one that is lost closes its port', t => {
-	const one = oneBridge(true, 1);
-	one.until(EDGE_DELAY_MS);
-	one.take();
-	setLink(one.bridge, {port: one.port(0), linked: true}, 4000);
-	t.deepEqual(one.take(), []);
-	setLink(one.bridge, {port: one.port(0), linked: false}, 4000);
-	t.deepEqual(one.take(), [['forwards', 0, false]]);
-	const {role, state, stateDueMs, edge, edgeDueMs} = one.port(0);
+	const bench = oneBridge(true, 1);
+	bench.until(EDGE_DELAY_MS);
+	bench.take();
+	setLink(bench.bridge, {port: bench.port(0), linked: true}, 4000);
+	t.deepEqual(bench.take(), []);
+	setLink(bench.bridge, {port: bench.port(0), linked: false}, 4000);
+	t.deepEqual(bench.take(), [['forwards', 0, false]]);
+	const {role, state, stateDueMs, edge, edgeDueMs} = bench.port(0);
 	t.deepEqual(
 		{role, state, stateDueMs, edge, edgeDueMs},
 		{role: 'disabled', state: 'discarding', stateDueMs: Infinity, edge: false, edgeDueMs: Infinity},
@@ -100,11 +100,11 @@ test('a link that changes nothing is no news, and one that is lost closes its po
 
 test('the better root is followed over the cheapest way, then the better speaker, then its port', t => {
 	const chosen = (...vectors: readonly Vector[]) => {
-		const one = oneBridge(true, vectors.length);
+		const bench = oneBridge(true, vectors.length);
 		vectors.forEach((vector, port) => {
-			one.port(port).heard = vector;
+			bench.port(port).heard = vector;
 		});
-		const {root, rootCost, rootPort} = findRoot(one.bridge);
+		const {root, rootCost, rootPort} = findRoot(bench.bridge);
 		return [root, rootCost, rootPort?.number];
 	};
 	t.deepEqual(chosen([3, 10, 8, 0], [2, 99, 9, 0]), [2, 99 + COST, 1]);
@@ -118,64 +118,64 @@ test('the better root is followed over the cheapest way, then the better speaker
 });
 
 test('with RSTP a new root port forwards at once and agrees, when what is behind has been shut', t => {
-	const one = oneBridge(true);
-	one.until(EDGE_DELAY_MS);
-	one.port(1).edge = false;
-	one.take();
-	one.hear(0, [2, 0, 2, 7], {proposal: true, nowMs: 3500});
+	const bench = oneBridge(true);
+	bench.until(EDGE_DELAY_MS);
+	bench.port(1).edge = false;
+	bench.take();
+	bench.hear(0, [2, 0, 2, 7], {proposal: true, nowMs: 3500});
 	const vector: Vector = [2, COST, 5, 1];
-	t.deepEqual(one.take(), [
-		own(1, {vector, ageMs: 1000, proposal: false, learning: true}),
+	t.deepEqual(bench.take(), [
+		sentBpdu(1, {vector, ageMs: 1000, proposal: false, learning: true}),
 		['forwards', 1, false],
-		own(1, {vector, ageMs: 1000, proposal: true}),
+		sentBpdu(1, {vector, ageMs: 1000, proposal: true}),
 		agreement([2, 0, 2, 7]),
 	]);
-	t.is(one.port(0).role, 'root');
-	t.is(one.port(0).heardUntilMs, 3500 + 3 * HELLO_MS);
-	t.is(one.port(1).stateDueMs, 3500 + HELLO_MS);
-	t.is(one.port(1).edgeDueMs, 3500 + EDGE_DELAY_MS);
+	t.is(bench.port(0).role, 'root');
+	t.is(bench.port(0).heardUntilMs, 3500 + 3 * HELLO_MS);
+	t.is(bench.port(1).stateDueMs, 3500 + HELLO_MS);
+	t.is(bench.port(1).edgeDueMs, 3500 + EDGE_DELAY_MS);
 	// The neighbour's agreement opens it; one to other news does not.
-	one.hear(1, [2, COST, 5, 0], {agreement: true, nowMs: 3600});
-	t.deepEqual(one.take(), []);
-	one.hear(1, [2, COST, 5, 1], {agreement: true, nowMs: 3600});
-	t.deepEqual(one.take(), [['forwards', 1, true]]);
-	t.true(one.port(1).agreed);
+	bench.hear(1, [2, COST, 5, 0], {agreement: true, nowMs: 3600});
+	t.deepEqual(bench.take(), []);
+	bench.hear(1, [2, COST, 5, 1], {agreement: true, nowMs: 3600});
+	t.deepEqual(bench.take(), [['forwards', 1, true]]);
+	t.true(bench.port(1).agreed);
 	// What has agreed stays open when the same root proposes again.
-	one.hear(0, [2, 0, 2, 7], {proposal: true, nowMs: 3700});
-	t.deepEqual(one.take(), [agreement([2, 0, 2, 7])]);
+	bench.hear(0, [2, 0, 2, 7], {proposal: true, nowMs: 3700});
+	t.deepEqual(bench.take(), [agreement([2, 0, 2, 7])]);
 });
 
 test('edges stay open when a bridge agrees', t => {
-	const one = oneBridge(true);
-	one.until(EDGE_DELAY_MS);
-	one.take();
-	t.true(one.port(1).edge);
-	one.hear(0, [2, 0, 2, 7], {proposal: true, nowMs: 3500});
-	t.is(one.port(1).state, 'forwarding');
+	const bench = oneBridge(true);
+	bench.until(EDGE_DELAY_MS);
+	bench.take();
+	t.true(bench.port(1).edge);
+	bench.hear(0, [2, 0, 2, 7], {proposal: true, nowMs: 3500});
+	t.is(bench.port(1).state, 'forwarding');
 });
 
 test('a worse bridge that has opened its end is disputed: the port starts over at each of its words', t => {
-	const one = oneBridge(true);
-	one.until(EDGE_DELAY_MS);
-	one.take();
+	const bench = oneBridge(true);
+	bench.until(EDGE_DELAY_MS);
+	bench.take();
 	const worse: Vector = [6, 0, 6, 0];
-	one.hear(0, worse, {nowMs: 3500});
-	t.deepEqual(one.take(), [own(0, {proposal: false, learning: true})], 'it only asks');
-	one.hear(0, worse, {learning: true, nowMs: 4000});
-	t.deepEqual(one.take(), [['forwards', 0, false], own(0)]);
-	t.is(one.port(0).stateDueMs, 4000 + HELLO_MS);
-	one.hear(0, worse, {learning: true, nowMs: 5900});
-	t.is(one.port(0).stateDueMs, 5900 + HELLO_MS);
-	t.is(one.port(1).state, 'forwarding');
+	bench.hear(0, worse, {nowMs: 3500});
+	t.deepEqual(bench.take(), [sentBpdu(0, {proposal: false, learning: true})], 'it only asks');
+	bench.hear(0, worse, {learning: true, nowMs: 4000});
+	t.deepEqual(bench.take(), [['forwards', 0, false], sentBpdu(0)]);
+	t.is(bench.port(0).stateDueMs, 4000 + HELLO_MS);
+	bench.hear(0, worse, {learning: true, nowMs: 5900});
+	t.is(bench.port(0).stateDueMs, 5900 + HELLO_MS);
+	t.is(bench.port(1).state, 'forwarding');
 });
 
 test('only news count: better ones, or the same speaker’s', t => {
 	const heard = (rapid: boolean, first: Vector, second: Vector) => {
-		const one = oneBridge(rapid);
-		one.hear(0, first);
-		one.take();
-		one.hear(0, second, {nowMs: 2000});
-		return one.port(0).heard;
+		const bench = oneBridge(rapid);
+		bench.hear(0, first);
+		bench.take();
+		bench.hear(0, second, {nowMs: 2000});
+		return bench.port(0).heard;
 	};
 	const known: Vector = [2, 10, 3, 7];
 	const better: Vector = [2, 9, 9, 9];
@@ -193,21 +193,21 @@ test('only news count: better ones, or the same speaker’s', t => {
 });
 
 test('a worse word at a designated port is answered with the own', t => {
-	const one = oneBridge(true, 1);
-	one.take();
-	one.hear(0, [6, 0, 6, 0]);
-	t.deepEqual(one.take(), [own(0)]);
-	t.is(one.port(0).edgeDueMs, 1000 + EDGE_DELAY_MS);
-	t.is(one.port(0).role, 'designated');
+	const bench = oneBridge(true, 1);
+	bench.take();
+	bench.hear(0, [6, 0, 6, 0]);
+	t.deepEqual(bench.take(), [sentBpdu(0)]);
+	t.is(bench.port(0).edgeDueMs, 1000 + EDGE_DELAY_MS);
+	t.is(bench.port(0).role, 'designated');
 });
 
 test('too old news, those of RSTP where STP is spoken, and any without a link are dropped', t => {
-	const one = oneBridge(false, 1);
-	one.hear(0, [2, 0, 2, 0], {ageMs: MAX_AGE_MS});
-	one.hear(0, [2, 0, 2, 0], {rapid: true});
-	t.is(one.port(0).heard, null);
-	one.hear(0, [2, 0, 2, 0], {ageMs: MAX_AGE_MS - 1});
-	t.is(one.port(0).heardUntilMs, 1000 + 1);
+	const bench = oneBridge(false, 1);
+	bench.hear(0, [2, 0, 2, 0], {ageMs: MAX_AGE_MS});
+	bench.hear(0, [2, 0, 2, 0], {rapid: true});
+	t.is(bench.port(0).heard, null);
+	bench.hear(0, [2, 0, 2, 0], {ageMs: MAX_AGE_MS - 1});
+	t.is(bench.port(0).heardUntilMs, 1000 + 1);
 	const off = oneBridge(true, 1);
 	setLink(off.bridge, {port: off.port(0), linked: false}, 500);
 	off.hear(0, [2, 0, 2, 0]);
@@ -215,40 +215,40 @@ test('too old news, those of RSTP where STP is spoken, and any without a link ar
 });
 
 test('with STP the root’s news are passed on at once, a tick and the time held older', t => {
-	const one = oneBridge(false);
-	one.take();
-	one.hear(0, [2, 0, 2, 7], {ageMs: 100});
+	const bench = oneBridge(false);
+	bench.take();
+	bench.hear(0, [2, 0, 2, 7], {ageMs: 100});
 	const vector: Vector = [2, COST, 5, 1];
-	const passed = (ageMs: number) => own(1, {rapid: false, vector, ageMs, proposal: false});
-	t.deepEqual(one.take(), [passed(100 + 1000 / 256)]);
+	const passed = (ageMs: number) => sentBpdu(1, {rapid: false, vector, ageMs, proposal: false});
+	t.deepEqual(bench.take(), [passed(100 + 1000 / 256)]);
 	// It says nothing on its own, but answers who knows less.
-	one.until(5000);
-	t.deepEqual(one.take(), []);
-	one.hear(1, [6, 0, 6, 0], {nowMs: 5000});
-	t.deepEqual(one.take(), [passed(100 + 4000 + 1000 / 256)]);
+	bench.until(5000);
+	t.deepEqual(bench.take(), []);
+	bench.hear(1, [6, 0, 6, 0], {nowMs: 5000});
+	t.deepEqual(bench.take(), [passed(100 + 4000 + 1000 / 256)]);
 	// As old as the maximum age it is kept to itself.
-	one.port(0).heardAgeMs = MAX_AGE_MS - 1000 / 256;
-	one.port(0).heardAtMs = 5000;
-	one.hear(1, [6, 0, 6, 0], {nowMs: 5000});
-	t.deepEqual(one.take(), []);
-	one.until(1000 + MAX_AGE_MS - 100 - 1);
-	t.is(one.bridge.root, 2);
-	one.until(1000 + MAX_AGE_MS - 100);
-	t.is(one.bridge.root, 5);
-	t.is(one.port(0).heard, null);
-	t.is(one.port(0).role, 'designated');
+	bench.port(0).heardAgeMs = MAX_AGE_MS - 1000 / 256;
+	bench.port(0).heardAtMs = 5000;
+	bench.hear(1, [6, 0, 6, 0], {nowMs: 5000});
+	t.deepEqual(bench.take(), []);
+	bench.until(1000 + MAX_AGE_MS - 100 - 1);
+	t.is(bench.bridge.root, 2);
+	bench.until(1000 + MAX_AGE_MS - 100);
+	t.is(bench.bridge.root, 5);
+	t.is(bench.port(0).heard, null);
+	t.is(bench.port(0).role, 'designated');
 });
 
 test('the worse end of a spare wire blocks, and listens anew when it is needed', t => {
-	const one = oneBridge(true);
-	one.hear(0, [2, 0, 2, 0]);
-	one.hear(1, [2, 0, 3, 0]);
-	t.deepEqual([one.port(0).role, one.port(1).role], ['root', 'alternate']);
-	t.is(one.port(1).state, 'discarding');
-	one.take();
-	setLink(one.bridge, {port: one.port(0), linked: false}, 1500);
-	t.is(one.port(1).role, 'root');
-	t.deepEqual(one.take(), [
+	const bench = oneBridge(true);
+	bench.hear(0, [2, 0, 2, 0]);
+	bench.hear(1, [2, 0, 3, 0]);
+	t.deepEqual([bench.port(0).role, bench.port(1).role], ['root', 'alternate']);
+	t.is(bench.port(1).state, 'discarding');
+	bench.take();
+	setLink(bench.bridge, {port: bench.port(0), linked: false}, 1500);
+	t.is(bench.port(1).role, 'root');
+	t.deepEqual(bench.take(), [
 		['forwards', 0, false],
 		['forwards', 1, true],
 	]);
@@ -270,32 +270,32 @@ test('the worse end of a spare wire blocks, and listens anew when it is needed',
 });
 
 test('a neighbour with STP is spoken to in STP, and its port takes the full delays', t => {
-	const one = oneBridge(true, 1);
-	one.take();
-	one.hear(0, [6, 0, 6, 0], {rapid: false});
-	t.deepEqual(one.take(), [own(0, {rapid: false, proposal: false})]);
-	t.true(one.port(0).oldNeighbour);
-	one.until(1000 + EDGE_DELAY_MS);
-	t.false(one.port(0).edge);
-	t.is(one.port(0).state, 'discarding');
-	one.until(MAX_AGE_MS);
-	t.is(one.port(0).state, 'learning');
-	t.is(one.port(0).stateDueMs, MAX_AGE_MS + FORWARD_DELAY_MS);
+	const bench = oneBridge(true, 1);
+	bench.take();
+	bench.hear(0, [6, 0, 6, 0], {rapid: false});
+	t.deepEqual(bench.take(), [sentBpdu(0, {rapid: false, proposal: false})]);
+	t.true(bench.port(0).oldNeighbour);
+	bench.until(1000 + EDGE_DELAY_MS);
+	t.false(bench.port(0).edge);
+	t.is(bench.port(0).state, 'discarding');
+	bench.until(MAX_AGE_MS);
+	t.is(bench.port(0).state, 'learning');
+	t.is(bench.port(0).stateDueMs, MAX_AGE_MS + FORWARD_DELAY_MS);
 	const root = oneBridge(true, 1);
 	root.hear(0, [2, 0, 2, 0], {rapid: false, ageMs: 500});
 	t.is(root.port(0).heardUntilMs, 1000 + MAX_AGE_MS - 500);
 });
 
 test('what led to the root has to ask again when the way there changes sides', t => {
-	const one = oneBridge(true);
-	one.hear(0, [2, 0, 3, 0]);
-	one.take();
-	t.is(one.port(0).state, 'forwarding');
-	one.hear(1, [1, 0, 1, 0], {nowMs: 2000});
-	t.is(one.port(0).role, 'designated');
-	t.is(one.port(0).state, 'discarding');
-	t.is(one.port(0).stateDueMs, 2000 + HELLO_MS);
-	t.deepEqual(one.take().slice(0, 2), [
+	const bench = oneBridge(true);
+	bench.hear(0, [2, 0, 3, 0]);
+	bench.take();
+	t.is(bench.port(0).state, 'forwarding');
+	bench.hear(1, [1, 0, 1, 0], {nowMs: 2000});
+	t.is(bench.port(0).role, 'designated');
+	t.is(bench.port(0).state, 'discarding');
+	t.is(bench.port(0).stateDueMs, 2000 + HELLO_MS);
+	t.deepEqual(bench.take().slice(0, 2), [
 		['forwards', 0, false],
 		['forwards', 1, true],
 	]);

@@ -59,10 +59,10 @@ test('never do all three wires of the triangle forward at both ends', t => {
 		for (let second = 0; second < 60; second += 1) {
 			net.pass(1000);
 			const open = new Set(forwarding(net));
-			const whole = TRIANGLE.filter(wire =>
+			const forwardingWires = TRIANGLE.filter(wire =>
 				wire.every(([bridge, port]) => open.has(`${bridge}.${port}`)),
 			);
-			t.true(whole.length < 3, `after ${net.nowMs()} ms`);
+			t.true(forwardingWires.length < 3, `after ${net.nowMs()} ms`);
 		}
 	}
 });

@@ -112,9 +112,9 @@ test('three monitors that all answer are in quorum at once, the lowest rank lead
 });
 
 test('one monitor alone is its own quorum', t => {
-	const one = monitors(1);
-	one.pass(100);
-	t.deepEqual(one.says(), ['leader 0']);
+	const single = monitors(1);
+	single.pass(100);
+	t.deepEqual(single.says(), ['leader 0']);
 });
 
 test('an isolated leader is out, and the others have another after a lost lease and an election', t => {

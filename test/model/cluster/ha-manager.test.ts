@@ -29,29 +29,29 @@ test('times are those of Proxmox VE', t => {
 });
 
 test('a manager leads while it has the lock, and not from a node that waits to be fenced', t => {
-	const one = oneHaNode();
-	const manager = createManager(one.node);
-	one.world.quorate = false;
+	const haNode = oneHaNode();
+	const manager = createManager(haNode.node);
+	haNode.world.quorate = false;
 	t.is(managerRound(manager), 5000);
 	t.is(manager.state, 'waiting');
-	one.world.quorate = true;
-	one.order('fence');
+	haNode.world.quorate = true;
+	haNode.order('fence');
 	t.is(managerRound(manager), 5000);
-	one.order('fence', {node: 'b'});
+	haNode.order('fence', {node: 'b'});
 	manager.lastOnlineMs.set('c', 5);
 	t.is(managerRound(manager), 10_000);
 	t.is(manager.state, 'master');
 	t.false(manager.lastOnlineMs.has('c'));
-	t.is(one.take()[0], 'feed manager');
+	t.is(haNode.take()[0], 'feed manager');
 	manager.lastOnlineMs.set('c', 5);
 	managerRound(manager);
 	t.true(manager.lastOnlineMs.has('c'));
-	one.take();
-	one.files.locks.set(MANAGER_LOCK, {owner: 'b', renewedMs: 1000});
+	haNode.take();
+	haNode.files.locks.set(MANAGER_LOCK, {owner: 'b', renewedMs: 1000});
 	const waits = Array.from({length: 6}, () => managerRound(manager));
 	t.deepEqual(waits, [1000, 1000, 1000, 1000, 1000, 5000]);
 	t.is(manager.state, 'waiting');
-	t.deepEqual(one.take(), ['close manager']);
+	t.deepEqual(haNode.take(), ['close manager']);
 	const again = Array.from({length: 6}, () => managerRound(manager));
 	t.is(again[5], 1000);
 	t.is(manager.state, 'slave');
@@ -59,13 +59,13 @@ test('a manager leads while it has the lock, and not from a node that waits to b
 });
 
 test('a manager that ends gives its lock back', t => {
-	const one = oneHaNode();
-	const manager = createManager(one.node);
+	const haNode = oneHaNode();
+	const manager = createManager(haNode.node);
 	managerRound(manager);
-	one.take();
+	haNode.take();
 	endManager(manager);
-	t.deepEqual(one.take(), ['close manager']);
-	t.is(owned(one.files, MANAGER_LOCK), undefined);
+	t.deepEqual(haNode.take(), ['close manager']);
+	t.is(owned(haNode.files, MANAGER_LOCK), undefined);
 	t.is(manager.state, 'waiting');
 });
 

@@ -5,7 +5,7 @@ import {createManager, managerRound} from '../../../src/model/cluster/ha/manager
 import {oneHaNode} from './_support/one-ha-node.ts';
 
 test('quiet rounds look at no guest, and one that stops is started again', t => {
-	const one = oneHaNode();
+	const haNode = oneHaNode();
 	let looks = 0;
 	const services = Array.from({length: 200}, (_, index) => ({
 		get name() {
@@ -20,21 +20,21 @@ test('quiet rounds look at no guest, and one that stops is started again', t => 
 	}));
 	const isRunning = (name: string): boolean => {
 		looks += 1;
-		return one.running.has(name);
+		return haNode.running.has(name);
 	};
-	const node = {...one.node, services, isRunning};
+	const node = {...haNode.node, services, isRunning};
 	const [manager, agent] = [createManager(node), createAgent(node)];
 	const rounds = (count: number): number => {
 		looks = 0;
 		for (let round = 0; round < count; round += 1) {
-			one.world.nowMs += managerRound(manager);
+			haNode.world.nowMs += managerRound(manager);
 			agentRound(agent);
 		}
 		return looks;
 	};
 	t.true(rounds(3) >= services.length);
 	t.is(rounds(100), 0);
-	one.running.delete('vm7');
+	haNode.running.delete('vm7');
 	rounds(1);
-	t.is(one.running.size, services.length);
+	t.is(haNode.running.size, services.length);
 });

@@ -48,57 +48,57 @@ function oneInitiator(config: InitiatorConfig) {
 }
 
 function loggedIn(config: InitiatorConfig) {
-	const one = oneInitiator(config);
-	one.after({type: 'start'});
-	one.answer({kind: 'login'});
-	return one;
+	const bench = oneInitiator(config);
+	bench.after({type: 'start'});
+	bench.answer({kind: 'login'});
+	return bench;
 }
 
 test('a login is repeated after 1, 2 and 4 s, and after the rest of its 15 s and a pause of 3 s', t => {
-	const one = oneInitiator(KERNEL);
-	t.is(one.initiator.phase, 'stopped');
+	const bench = oneInitiator(KERNEL);
+	t.is(bench.initiator.phase, 'stopped');
 	const waitsMs = [1000, 2000, 4000, 15_000 - 7000 + REOPEN_MS];
-	t.deepEqual(one.after({type: 'start'}), [
+	t.deepEqual(bench.after({type: 'start'}), [
 		['send', 'login'],
 		['set', 'login', waitsMs[0]],
 	]);
 	for (const waitMs of [...waitsMs.slice(1), waitsMs[0]]) {
-		t.deepEqual(one.timer('login'), [
+		t.deepEqual(bench.timer('login'), [
 			['send', 'login'],
 			['set', 'login', waitMs],
 		]);
 	}
-	t.deepEqual(one.answer({kind: 'login'}), [
+	t.deepEqual(bench.answer({kind: 'login'}), [
 		['cancel', 'login'],
 		['cancel', 'replacement'],
 		['set', 'nop', NOP_MS],
 	]);
-	t.is(one.initiator.loginTries, 0);
-	t.deepEqual(one.answer({kind: 'login'}), []);
+	t.is(bench.initiator.loginTries, 0);
+	t.deepEqual(bench.answer({kind: 'login'}), []);
 });
 
 test('requests are numbered, sent, and come back each to its own', t => {
-	const one = loggedIn(QEMU);
-	t.deepEqual(one.submit('first'), [
+	const bench = loggedIn(QEMU);
+	t.deepEqual(bench.submit('first'), [
 		['send', 1, 'first'],
 		['set', 'retransmit', RETRANSMIT_MS],
 	]);
-	t.deepEqual(one.submit('second'), [['send', 2, 'second']]);
-	t.deepEqual(one.answer({kind: 'request', number: 2, body: 'read'}), [['done', 'second', true]]);
-	t.deepEqual(one.answer({kind: 'request', number: 2, body: 'again'}), []);
-	t.deepEqual(one.answer({kind: 'request', number: 1, body: 'read'}), [
+	t.deepEqual(bench.submit('second'), [['send', 2, 'second']]);
+	t.deepEqual(bench.answer({kind: 'request', number: 2, body: 'read'}), [['done', 'second', true]]);
+	t.deepEqual(bench.answer({kind: 'request', number: 2, body: 'again'}), []);
+	t.deepEqual(bench.answer({kind: 'request', number: 1, body: 'read'}), [
 		['done', 'first', true],
 		['cancel', 'retransmit'],
 	]);
 });
 
 test('what is open is sent again after twice the time each time, up to two minutes', t => {
-	const one = loggedIn(QEMU);
-	one.submit('first');
-	one.submit('second');
+	const bench = loggedIn(QEMU);
+	bench.submit('first');
+	bench.submit('second');
 	const waits: unknown[] = [];
 	for (let tries = 0; tries < 11; tries += 1) {
-		const words = one.timer('retransmit');
+		const words = bench.timer('retransmit');
 		t.deepEqual(words.slice(0, 2), [
 			['send', 1, 'first'],
 			['send', 2, 'second'],
@@ -109,8 +109,8 @@ test('what is open is sent again after twice the time each time, up to two minut
 		Math.min(RETRANSMIT_MS * 2 ** (index + 1), 120_000),
 	);
 	t.deepEqual(waits, doubled);
-	one.answer({kind: 'nop'});
-	t.is(one.initiator.retransmitMs, RETRANSMIT_MS);
+	bench.answer({kind: 'nop'});
+	t.is(bench.initiator.retransmitMs, RETRANSMIT_MS);
 });
 
 test('the kernel asks after 5 s of silence and gives up after 5 s more, qemu after the third', t => {
@@ -141,22 +141,22 @@ test('the kernel asks after 5 s of silence and gives up after 5 s more, qemu aft
 });
 
 test('a refusal ends the session, and the next login comes after a pause', t => {
-	const one = loggedIn({...KERNEL, replacementTimeoutMs: null});
-	t.deepEqual(one.after({type: 'refused'}), [
+	const bench = loggedIn({...KERNEL, replacementTimeoutMs: null});
+	t.deepEqual(bench.after({type: 'refused'}), [
 		['cancel', 'nop'],
 		['cancel', 'retransmit'],
 		['set', 'login', REOPEN_MS],
 	]);
-	t.deepEqual(one.after({type: 'refused'}), []);
-	t.deepEqual(one.answer({kind: 'nop'}), []);
+	t.deepEqual(bench.after({type: 'refused'}), []);
+	t.deepEqual(bench.answer({kind: 'nop'}), []);
 });
 
 test('while it recovers requests stand still, and are sent when the login is answered', t => {
-	const one = loggedIn(KERNEL);
-	one.submit('before');
-	one.after({type: 'refused'});
-	t.deepEqual(one.submit('meanwhile'), []);
-	t.deepEqual(one.answer({kind: 'login'}), [
+	const bench = loggedIn(KERNEL);
+	bench.submit('before');
+	bench.after({type: 'refused'});
+	t.deepEqual(bench.submit('meanwhile'), []);
+	t.deepEqual(bench.answer({kind: 'login'}), [
 		['cancel', 'login'],
 		['cancel', 'replacement'],
 		['set', 'nop', NOP_MS],
@@ -164,19 +164,19 @@ test('while it recovers requests stand still, and are sent when the login is ans
 		['send', 2, 'meanwhile'],
 		['set', 'retransmit', RETRANSMIT_MS],
 	]);
-	t.is(one.initiator.unanswered, 0);
+	t.is(bench.initiator.unanswered, 0);
 });
 
 test('after the replacement timeout everything fails, until a login is answered', t => {
-	const one = loggedIn(KERNEL);
-	one.submit('open');
-	one.after({type: 'refused'});
-	t.deepEqual(one.timer('replacement'), [['done', 'open', false]]);
-	t.deepEqual(one.submit('new'), [['done', 'new', false]]);
-	one.answer({kind: 'login'});
-	t.is(one.initiator.phase, 'logged-in');
-	t.deepEqual(one.submit('good')[0], ['send', 2, 'good']);
-	t.deepEqual(one.after({type: 'stop'}), [['done', 'good', false]]);
-	t.deepEqual(one.submit('late'), [['done', 'late', false]]);
-	t.deepEqual(one.answer({kind: 'login'}), []);
+	const bench = loggedIn(KERNEL);
+	bench.submit('open');
+	bench.after({type: 'refused'});
+	t.deepEqual(bench.timer('replacement'), [['done', 'open', false]]);
+	t.deepEqual(bench.submit('new'), [['done', 'new', false]]);
+	bench.answer({kind: 'login'});
+	t.is(bench.initiator.phase, 'logged-in');
+	t.deepEqual(bench.submit('good')[0], ['send', 2, 'good']);
+	t.deepEqual(bench.after({type: 'stop'}), [['done', 'good', false]]);
+	t.deepEqual(bench.submit('late'), [['done', 'late', false]]);
+	t.deepEqual(bench.answer({kind: 'login'}), []);
 });

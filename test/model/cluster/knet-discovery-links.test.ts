@@ -87,7 +87,7 @@ test('a probe that cannot be sent makes its link useless until a discovery has e
 	// Back, with a path that no probe of the interface's size gets through: the heartbeat works, and nothing is carried.
 	interfaceBytes = 1500;
 	const silenceMs = 800 + 2 * RTT_MS;
-	const patience = [2, 4, 8, 16, 32, 64, 128].reduce((sum, one) => sum + one, 0);
+	const patience = [2, 4, 8, 16, 32, 64, 128].reduce((sum, timeouts) => sum + timeouts, 0);
 	withPath(knet, beganMs + patience * silenceMs, 1400);
 	t.true(knet.link.connected);
 	t.deepEqual(knet.peer.active, []);

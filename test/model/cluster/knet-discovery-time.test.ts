@@ -6,7 +6,7 @@ const pingTimeoutMs = 800;
 const SECRET = {encrypted: true, family: 4} as const;
 const PLAIN = {encrypted: false, family: 4} as const;
 /** Of an encrypted probe that does not arrive, as multiples of the ping timeout: 2, 4 … 128. */
-const WHOLE_PATIENCE = 254;
+const TOTAL_PATIENCE = 254;
 
 test('a path as wide as its interface is looked at in no time', t => {
 	for (const framing of [SECRET, PLAIN]) {
@@ -18,7 +18,7 @@ test('each size that does not arrive costs one ping timeout, and an encrypted on
 	const narrow = {pingTimeoutMs, interfaceBytes: 1500, pathBytes: 1499};
 	t.is(
 		discoveryMs({...narrow, framing: SECRET}),
-		WHOLE_PATIENCE * pingTimeoutMs,
+		TOTAL_PATIENCE * pingTimeoutMs,
 		'half way down all arrives, up to a block below what does not',
 	);
 	t.is(discoveryMs({...narrow, framing: PLAIN}), pingTimeoutMs);
@@ -44,5 +44,5 @@ test('an encrypted look at the size that tinc leaves of 1500 takes the patience 
 	}
 	const lookMs = discoveryMs({framing: SECRET, pingTimeoutMs, interfaceBytes: 1500, pathBytes});
 	t.is(lookMs, waited * pingTimeoutMs);
-	t.true(waited > 2 * WHOLE_PATIENCE, `${waited}`);
+	t.true(waited > 2 * TOTAL_PATIENCE, `${waited}`);
 });

@@ -61,9 +61,10 @@ test('an encrypted probe is sent again with twice the patience each time before 
 	withPath(knet, beganMs + 300 * silenceMs, 1499);
 	const patience = [2, 4, 8, 16, 32, 64, 128];
 	const sentMs = patience.map(
-		(_, index) => beganMs + silenceMs * patience.slice(0, index).reduce((sum, one) => sum + one, 0),
+		(_, index) =>
+			beganMs + silenceMs * patience.slice(0, index).reduce((sum, timeouts) => sum + timeouts, 0),
 	);
-	const lostMs = beganMs + silenceMs * patience.reduce((sum, one) => sum + one, 0);
+	const lostMs = beganMs + silenceMs * patience.reduce((sum, timeouts) => sum + timeouts, 0);
 	const probes = probesOf(knet);
 	t.deepEqual(probes.slice(0, 8), [
 		...sentMs.map(atMs => ({atMs, bytes: 1500})),

@@ -1,7 +1,7 @@
 import test from 'ava';
 import {
 	cutFromQnetd,
-	firstTold,
+	firstNotifiedAtMs,
 	killNode,
 	nodeOf,
 	quorate,
@@ -58,8 +58,10 @@ test('the loser of a split has confirmed its NACK before the winner gets its ACK
 	const confirmed = lines.indexOf('1>qnetd vote-info-reply', nack);
 	const ack = lines.indexOf('qnetd>2 vote-info ack', nack);
 	t.true(nack >= 0 && nack < confirmed && confirmed < ack, lines.join('\n'));
-	const lostAtMs = firstTold(nodeOf(arbiter, 1), {quorate: false, members: '1'}, cutAtMs) ?? 0;
-	const keptAtMs = firstTold(nodeOf(arbiter, 2), {quorate: true, members: '2'}, cutAtMs) ?? 0;
+	const lostAtMs =
+		firstNotifiedAtMs(nodeOf(arbiter, 1), {quorate: false, members: '1'}, cutAtMs) ?? 0;
+	const keptAtMs =
+		firstNotifiedAtMs(nodeOf(arbiter, 2), {quorate: true, members: '2'}, cutAtMs) ?? 0;
 	// One way for the NACK to come, one for its confirmation, one for the ACK: the loser is first.
 	t.true(keptAtMs - lostAtMs <= 3 * ONE_WAY_DELAY_MS + 2 * EXCHANGE_MS);
 	t.true(lostAtMs - cutAtMs <= MEMBERSHIP_MS + EXCHANGE_MS);
@@ -76,8 +78,12 @@ test('two halves are quorate at once when the winner loses qnetd after the split
 		const cutAtMs = arbiter.nowMs;
 		cutFromQnetd(arbiter, 2);
 		passTime(arbiter, 30_000);
-		const gainedAtMs = firstTold(nodeOf(arbiter, 1), {quorate: true, members: '1'}, cutAtMs);
-		const lostAtMs = firstTold(nodeOf(arbiter, 2), {quorate: false, members: '2'}, cutAtMs);
+		const gainedAtMs = firstNotifiedAtMs(
+			nodeOf(arbiter, 1),
+			{quorate: true, members: '1'},
+			cutAtMs,
+		);
+		const lostAtMs = firstNotifiedAtMs(nodeOf(arbiter, 2), {quorate: false, members: '2'}, cutAtMs);
 		if (gainedAtMs === undefined || lostAtMs === undefined) {
 			t.fail(`no change of quorum with the cut ${restMs} ms after a heartbeat`);
 			return;
@@ -102,8 +108,10 @@ test('the overlap shrinks by what the winner still said after its last heartbeat
 	const cutAtMs = arbiter.nowMs;
 	cutFromQnetd(arbiter, 2);
 	passTime(arbiter, 30_000);
-	const gainedAtMs = firstTold(nodeOf(arbiter, 1), {quorate: true, members: '1'}, cutAtMs) ?? 0;
-	const lostAtMs = firstTold(nodeOf(arbiter, 2), {quorate: false, members: '2'}, cutAtMs) ?? 0;
+	const gainedAtMs =
+		firstNotifiedAtMs(nodeOf(arbiter, 1), {quorate: true, members: '1'}, cutAtMs) ?? 0;
+	const lostAtMs =
+		firstNotifiedAtMs(nodeOf(arbiter, 2), {quorate: false, members: '2'}, cutAtMs) ?? 0;
 	const expectedMs = ECHO_MISSED_MS - DEAD_PEER_MS - sinceHeartbeatMs;
 	t.true(Math.abs(lostAtMs - gainedAtMs - expectedMs) <= 2 * EXCHANGE_MS);
 });
@@ -119,8 +127,10 @@ test('both cuts at once: the survivor waits for qnetd to give up the other, who 
 	splitNodes(arbiter, [1], [2]);
 	cutFromQnetd(arbiter, 2);
 	passTime(arbiter, 30_000);
-	const keptAtMs = firstTold(nodeOf(arbiter, 1), {quorate: true, members: '1'}, cutAtMs) ?? 0;
-	const lostAtMs = firstTold(nodeOf(arbiter, 2), {quorate: false, members: '2'}, cutAtMs) ?? 0;
+	const keptAtMs =
+		firstNotifiedAtMs(nodeOf(arbiter, 1), {quorate: true, members: '1'}, cutAtMs) ?? 0;
+	const lostAtMs =
+		firstNotifiedAtMs(nodeOf(arbiter, 2), {quorate: false, members: '2'}, cutAtMs) ?? 0;
 	t.true(Math.abs(keptAtMs - cutAtMs - (DEAD_PEER_MS - sinceHeartbeatMs)) <= EXCHANGE_MS);
 	t.true(Math.abs(lostAtMs - cutAtMs - (ECHO_MISSED_MS - sinceHeartbeatMs)) <= EXCHANGE_MS);
 	// Until then node 2's services still hold the ring of both for quorate.
@@ -135,7 +145,8 @@ test('a survivor is quorate when ring and qnetd have both given up its peer', t 
 		const killedAtMs = arbiter.nowMs;
 		killNode(arbiter, 1);
 		passTime(arbiter, 20_000);
-		const keptAtMs = firstTold(nodeOf(arbiter, 2), {quorate: true, members: '2'}, killedAtMs) ?? 0;
+		const keptAtMs =
+			firstNotifiedAtMs(nodeOf(arbiter, 2), {quorate: true, members: '2'}, killedAtMs) ?? 0;
 		const expectedMs = Math.max(MEMBERSHIP_MS, DEAD_PEER_MS - sinceHeartbeatMs);
 		t.true(Math.abs(keptAtMs - killedAtMs - expectedMs) <= EXCHANGE_MS, `${keptAtMs - killedAtMs}`);
 	}

@@ -13,73 +13,73 @@ import {
 } from './_support/one-qnetd.ts';
 
 test('ffsplit wants the configuration and the members before it judges', t => {
-	const one = oneQnetd();
-	introduce(one, 1, {configured: [1, 2]});
+	const qnetd = oneQnetd();
+	introduce(qnetd, 1, {configured: [1, 2]});
 	const ringId = {nodeid: 1, seq: 0};
-	t.deepEqual(lastAnswer(one), {type: 'config-reply', ringId, vote: 'ask-later'});
-	one.hear(1, {type: 'quorum', quorate: true});
-	t.deepEqual(lastAnswer(one), {type: 'quorum-reply', ringId, vote: 'no-change'});
-	one.hear(1, {type: 'config', initial: false, nodeids: [1, 2]});
-	t.deepEqual(lastAnswer(one), {type: 'config-reply', ringId, vote: 'ask-later'});
-	report(one, {nodeid: 1, ring: 4, members: [1]});
+	t.deepEqual(lastAnswer(qnetd), {type: 'config-reply', ringId, vote: 'ask-later'});
+	qnetd.hear(1, {type: 'quorum', quorate: true});
+	t.deepEqual(lastAnswer(qnetd), {type: 'quorum-reply', ringId, vote: 'no-change'});
+	qnetd.hear(1, {type: 'config', initial: false, nodeids: [1, 2]});
+	t.deepEqual(lastAnswer(qnetd), {type: 'config-reply', ringId, vote: 'ask-later'});
+	report(qnetd, {nodeid: 1, ring: 4, members: [1]});
 	const later = {nodeid: 1, seq: 4};
 	t.deepEqual(
-		one.take().flatMap(word => ('to' in word ? [word.message] : [])),
+		qnetd.take().flatMap(word => ('to' in word ? [word.message] : [])),
 		[
 			{type: 'vote-info', sequence: 1, ringId: later, vote: 'ack'},
 			{type: 'membership-reply', ringId: later, vote: 'no-change'},
 		],
 	);
-	one.hear(1, {type: 'config', initial: true, nodeids: [1, 2]});
-	t.deepEqual(lastAnswer(one), {type: 'config-reply', ringId: later, vote: 'ask-later'});
+	qnetd.hear(1, {type: 'config', initial: true, nodeids: [1, 2]});
+	t.deepEqual(lastAnswer(qnetd), {type: 'config-reply', ringId: later, vote: 'ask-later'});
 });
 
 test('losers confirm one by one, and only a confirmation of the last vote counts', t => {
-	const one = oneQnetd();
+	const qnetd = oneQnetd();
 	for (const nodeid of FOUR) {
-		introduce(one, nodeid, {configured: FOUR});
+		introduce(qnetd, nodeid, {configured: FOUR});
 	}
 	for (const node of halves()) {
-		report(one, node);
-		one.take();
+		report(qnetd, node);
+		qnetd.take();
 	}
 	for (const nodeid of FOUR) {
-		one.hear(nodeid, {type: 'vote-info-reply', sequence: 99});
+		qnetd.hear(nodeid, {type: 'vote-info-reply', sequence: 99});
 	}
 	t.deepEqual(
-		one.take().filter(word => 'to' in word),
+		qnetd.take().filter(word => 'to' in word),
 		[],
 	);
-	const sequence = (nodeid: number): number => one.qnetd.clients.get(nodeid)?.voteSequence ?? NaN;
+	const sequence = (nodeid: number): number => qnetd.qnetd.clients.get(nodeid)?.voteSequence ?? NaN;
 	const confirm = (nodeid: number) => {
-		one.hear(nodeid, {type: 'vote-info-reply', sequence: sequence(nodeid)});
-		return one.take().flatMap(word => ('to' in word ? [`${word.to} ${word.message.type}`] : []));
+		qnetd.hear(nodeid, {type: 'vote-info-reply', sequence: sequence(nodeid)});
+		return qnetd.take().flatMap(word => ('to' in word ? [`${word.to} ${word.message.type}`] : []));
 	};
-	t.is(one.qnetd.clusters.get('lab')?.handing, 'nacks');
+	t.is(qnetd.qnetd.clusters.get('lab')?.handing, 'nacks');
 	t.deepEqual(confirm(3), []);
 	t.deepEqual(confirm(4), ['1 vote-info', '2 vote-info']);
-	t.is(one.qnetd.clusters.get('lab')?.handing, 'acks');
+	t.is(qnetd.qnetd.clusters.get('lab')?.handing, 'acks');
 	t.deepEqual(confirm(1), []);
-	t.is(one.qnetd.clusters.get('lab')?.handing, 'acks');
+	t.is(qnetd.qnetd.clusters.get('lab')?.handing, 'acks');
 	t.deepEqual(confirm(2), []);
-	t.is(one.qnetd.clusters.get('lab')?.handing, 'nothing');
+	t.is(qnetd.qnetd.clusters.get('lab')?.handing, 'nothing');
 });
 
 /** Which nodes have the vote in the end when these connected nodes have reported. */
 function winners(spec: ClusterSpec, nodes: readonly NodeSpec[], before = nodes): readonly number[] {
-	const one = oneQnetd();
+	const qnetd = oneQnetd();
 	for (const {nodeid} of nodes) {
-		introduce(one, nodeid, spec);
+		introduce(qnetd, nodeid, spec);
 	}
-	const told = new Map<number, string>();
+	const lastVotes = new Map<number, string>();
 	for (const node of [...before, ...nodes]) {
-		report(one, node);
-		for (const vote of votesHandedOut(one)) {
+		report(qnetd, node);
+		for (const vote of votesHandedOut(qnetd)) {
 			const [nodeid = '', word = ''] = vote.split(' ');
-			told.set(Number(nodeid), word);
+			lastVotes.set(Number(nodeid), word);
 		}
 	}
-	return [...told].filter(([, word]) => word === 'ack').map(([nodeid]) => nodeid);
+	return [...lastVotes].filter(([, word]) => word === 'ack').map(([nodeid]) => nodeid);
 }
 
 test('more than half of the configured nodes win, less do not', t => {
@@ -117,26 +117,26 @@ test('with the option, the half that had the vote keeps it', t => {
 		[1, 2],
 		[3, 4],
 	];
-	const whole = FOUR.map(nodeid => ({nodeid, ring: 4, members: FOUR}));
-	t.deepEqual(winners(keep, halves(), whole), lower);
+	const healthy = FOUR.map(nodeid => ({nodeid, ring: 4, members: FOUR}));
+	t.deepEqual(winners(keep, halves(), healthy), lower);
 	t.deepEqual(winners(keep, halves(), ONLY_UPPER), upper);
 	t.deepEqual(winners({configured: FOUR}, halves(), ONLY_UPPER), lower);
 });
 
 test('the option counts where every node has it', t => {
-	const one = oneQnetd();
+	const qnetd = oneQnetd();
 	for (const nodeid of FOUR) {
-		introduce(one, nodeid, {configured: FOUR, keepActivePartition: nodeid !== 4});
+		introduce(qnetd, nodeid, {configured: FOUR, keepActivePartition: nodeid !== 4});
 	}
-	ONLY_UPPER.forEach(node => report(one, node));
-	votesHandedOut(one);
-	const cluster = one.qnetd.clusters.get('lab');
+	ONLY_UPPER.forEach(node => report(qnetd, node));
+	votesHandedOut(qnetd);
+	const cluster = qnetd.qnetd.clusters.get('lab');
 	t.deepEqual(cluster?.quoratePartition, [3, 4]);
 	// With equal halves the tie-break node's wins, unless all four ask for the one that had the vote.
 	for (const nodeid of FOUR) {
-		report(one, {nodeid, ring: 8, members: nodeid < 3 ? [1, 2] : [3, 4]});
+		report(qnetd, {nodeid, ring: 8, members: nodeid < 3 ? [1, 2] : [3, 4]});
 	}
-	votesHandedOut(one);
+	votesHandedOut(qnetd);
 	t.deepEqual(cluster?.quoratePartition, [1, 2]);
 });
 

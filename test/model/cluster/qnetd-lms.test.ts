@@ -16,84 +16,84 @@ const LMS = {algorithm: 'lms', configured: FOUR} as const;
 
 /** What lms answers the last of these to report, when all others have. */
 function lmsAnswer(tieBreaker: QdeviceTieBreaker, nodes: readonly NodeSpec[]): string | undefined {
-	const one = oneQnetd();
+	const qnetd = oneQnetd();
 	for (const {nodeid} of nodes) {
-		introduce(one, nodeid, {...LMS, tieBreaker});
+		introduce(qnetd, nodeid, {...LMS, tieBreaker});
 	}
 	// Twice, so that nobody is a newcomer and every ring is known.
 	for (const node of [...nodes, ...nodes]) {
-		one.take();
-		report(one, node);
+		qnetd.take();
+		report(qnetd, node);
 	}
-	const answer = lastAnswer(one);
+	const answer = lastAnswer(qnetd);
 	return answer !== undefined && 'vote' in answer ? answer.vote : undefined;
 }
 
 test('lms lets the larger part win, then the tie-break node', t => {
-	const [one, two, three, four] = halves();
-	if (one === undefined || two === undefined || three === undefined || four === undefined) {
+	const [first, second, third, fourth] = halves();
+	if (first === undefined || second === undefined || third === undefined || fourth === undefined) {
 		t.fail();
 		return;
 	}
-	t.is(lmsAnswer('lowest', [one]), 'ack');
-	t.is(lmsAnswer('lowest', [three, four, one, two]), 'ack');
-	t.is(lmsAnswer('lowest', [one, two, three, four]), 'nack');
-	t.is(lmsAnswer('highest', [one, two, three, four]), 'ack');
-	t.is(lmsAnswer('highest', [three, four, one, two]), 'nack');
-	t.is(lmsAnswer('lowest', [one, three, four]), 'ack');
-	t.is(lmsAnswer('highest', [three, four, one]), 'nack');
+	t.is(lmsAnswer('lowest', [first]), 'ack');
+	t.is(lmsAnswer('lowest', [third, fourth, first, second]), 'ack');
+	t.is(lmsAnswer('lowest', [first, second, third, fourth]), 'nack');
+	t.is(lmsAnswer('highest', [first, second, third, fourth]), 'ack');
+	t.is(lmsAnswer('highest', [third, fourth, first, second]), 'nack');
+	t.is(lmsAnswer('lowest', [first, third, fourth]), 'ack');
+	t.is(lmsAnswer('highest', [third, fourth, first]), 'nack');
 	// Only the named node itself wins, not its partition.
-	t.is(lmsAnswer({nodeid: 4}, [one, two, three, four]), 'ack');
-	t.is(lmsAnswer({nodeid: 3}, [one, two, three, four]), 'nack');
+	t.is(lmsAnswer({nodeid: 4}, [first, second, third, fourth]), 'ack');
+	t.is(lmsAnswer({nodeid: 3}, [first, second, third, fourth]), 'nack');
 });
 
 test('lms waits a quarter of a heartbeat for the others of the ring, and then tells by itself', t => {
-	const one = oneQnetd();
+	const qnetd = oneQnetd();
 	for (const nodeid of [1, 2]) {
-		introduce(one, nodeid, LMS);
+		introduce(qnetd, nodeid, LMS);
 	}
-	report(one, {nodeid: 1, ring: 4, members: [1, 2]});
-	one.take();
-	report(one, {nodeid: 2, ring: 8, members: [1, 2]});
+	report(qnetd, {nodeid: 1, ring: 4, members: [1, 2]});
+	qnetd.take();
+	report(qnetd, {nodeid: 2, ring: 8, members: [1, 2]});
 	const ringId = {nodeid: 1, seq: 8};
-	t.deepEqual(one.take(), [
+	t.deepEqual(qnetd.take(), [
 		{arms: 'dead-peer', of: 2, delayMs: 1.5 * HEARTBEAT_MS},
 		{cancels: 'algorithm', of: 2},
 		{arms: 'algorithm', of: 2, delayMs: HEARTBEAT_MS / 4},
 		{to: 2, message: {type: 'membership-reply', ringId, vote: 'wait-for-reply'}},
 	]);
-	one.expire(2, 'algorithm');
-	t.deepEqual(one.take(), [
+	qnetd.expire(2, 'algorithm');
+	t.deepEqual(qnetd.take(), [
 		{cancels: 'algorithm', of: 2},
 		{arms: 'algorithm', of: 2, delayMs: HEARTBEAT_MS / 4},
 	]);
-	report(one, {nodeid: 1, ring: 8, members: [1, 2]});
-	one.take();
-	one.expire(2, 'algorithm');
-	t.deepEqual(one.take(), [
+	report(qnetd, {nodeid: 1, ring: 8, members: [1, 2]});
+	qnetd.take();
+	qnetd.expire(2, 'algorithm');
+	t.deepEqual(qnetd.take(), [
 		{cancels: 'algorithm', of: 2},
 		{to: 2, message: {type: 'vote-info', sequence: 1, ringId, vote: 'ack'}},
 	]);
-	one.hear(2, {type: 'quorum', quorate: true});
-	t.deepEqual(lastAnswer(one), {type: 'quorum-reply', ringId, vote: 'ack'});
+	qnetd.hear(2, {type: 'quorum', quorate: true});
+	t.deepEqual(lastAnswer(qnetd), {type: 'quorum-reply', ringId, vote: 'ack'});
 });
 
 test('under lms a newcomer takes no vote from a part that has one', t => {
-	const one = oneQnetd();
-	introduce(one, 2, LMS);
-	report(one, {nodeid: 2, ring: 4, members: [2]});
-	report(one, {nodeid: 2, ring: 4, members: [2]});
-	t.like(lastAnswer(one), {vote: 'ack'});
-	introduce(one, 1, {...LMS, ring: 8});
-	report(one, {nodeid: 1, ring: 8, members: [1]});
-	t.like(lastAnswer(one), {vote: 'nack'});
-	one.take();
-	one.hear(1, {type: 'quorum', quorate: true});
-	t.like(lastAnswer(one), {vote: 'nack'});
-	t.is(one.qnetd.clients.get(1)?.lastResult, undefined);
+	const qnetd = oneQnetd();
+	introduce(qnetd, 2, LMS);
+	report(qnetd, {nodeid: 2, ring: 4, members: [2]});
+	report(qnetd, {nodeid: 2, ring: 4, members: [2]});
+	t.like(lastAnswer(qnetd), {vote: 'ack'});
+	introduce(qnetd, 1, {...LMS, ring: 8});
+	report(qnetd, {nodeid: 1, ring: 8, members: [1]});
+	t.like(lastAnswer(qnetd), {vote: 'nack'});
+	qnetd.take();
+	qnetd.hear(1, {type: 'quorum', quorate: true});
+	t.like(lastAnswer(qnetd), {vote: 'nack'});
+	t.is(qnetd.qnetd.clients.get(1)?.lastResult, undefined);
 	// The part that had it gone, it may win.
-	one.lose(2);
-	one.take();
-	one.hear(1, {type: 'quorum', quorate: true});
-	t.like(lastAnswer(one), {vote: 'ack'});
+	qnetd.lose(2);
+	qnetd.take();
+	qnetd.hear(1, {type: 'quorum', quorate: true});
+	t.like(lastAnswer(qnetd), {vote: 'ack'});
 });

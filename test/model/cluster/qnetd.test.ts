@@ -13,23 +13,23 @@ const init = {
 } as const;
 
 test('a connection has three minutes to introduce itself, a node one and a half of its heartbeats', t => {
-	const one = oneQnetd();
-	one.accept(7);
-	t.deepEqual(one.take(), [{arms: 'dead-peer', of: 7, delayMs: 1.5 * 120_000}]);
-	one.hear(7, {type: 'preinit', clusterName: 'lab'});
-	t.deepEqual(one.take(), [
+	const qnetd = oneQnetd();
+	qnetd.accept(7);
+	t.deepEqual(qnetd.take(), [{arms: 'dead-peer', of: 7, delayMs: 1.5 * 120_000}]);
+	qnetd.hear(7, {type: 'preinit', clusterName: 'lab'});
+	t.deepEqual(qnetd.take(), [
 		{arms: 'dead-peer', of: 7, delayMs: 1.5 * 120_000},
 		{to: 7, message: {type: 'preinit-reply'}},
 	]);
-	one.hear(7, init);
-	t.deepEqual(one.take(), [
+	qnetd.hear(7, init);
+	t.deepEqual(qnetd.take(), [
 		{arms: 'dead-peer', of: 7, delayMs: 1.5 * 120_000},
 		{arms: 'dead-peer', of: 7, delayMs: 1.5 * HEARTBEAT_MS},
 		{to: 7, message: {type: 'init-reply', refusal: undefined}},
 	]);
-	one.hear(7, {type: 'set-option', keepActivePartition: true});
-	one.hear(7, {type: 'echo-request', sequence: 5});
-	t.deepEqual(one.take(), [
+	qnetd.hear(7, {type: 'set-option', keepActivePartition: true});
+	qnetd.hear(7, {type: 'echo-request', sequence: 5});
+	t.deepEqual(qnetd.take(), [
 		{arms: 'dead-peer', of: 7, delayMs: 1.5 * HEARTBEAT_MS},
 		{to: 7, message: {type: 'set-option-reply'}},
 		{arms: 'dead-peer', of: 7, delayMs: 1.5 * HEARTBEAT_MS},
@@ -39,14 +39,14 @@ test('a connection has three minutes to introduce itself, a node one and a half 
 
 /** What a second node hears that introduces itself so after the first did as in `first`. */
 function refusal(first: object, second: object): string | undefined {
-	const one = oneQnetd();
+	const qnetd = oneQnetd();
 	for (const [connection, changes] of [first, second].entries()) {
-		one.accept(connection);
-		one.hear(connection, {type: 'preinit', clusterName: 'lab'});
-		one.take();
-		one.hear(connection, {...init, nodeid: connection + 1, ...changes});
+		qnetd.accept(connection);
+		qnetd.hear(connection, {type: 'preinit', clusterName: 'lab'});
+		qnetd.take();
+		qnetd.hear(connection, {...init, nodeid: connection + 1, ...changes});
 	}
-	const reply = one.take().flatMap(word => ('to' in word ? [word.message] : []))[0];
+	const reply = qnetd.take().flatMap(word => ('to' in word ? [word.message] : []))[0];
 	return reply?.type === 'init-reply' ? (reply.refusal ?? 'let in') : undefined;
 }
 
@@ -61,24 +61,24 @@ test('a node is turned away that is there already, or is configured otherwise th
 });
 
 test('who is turned away has no part in the cluster’s votes', t => {
-	const one = oneQnetd();
-	introduce(one, 1, {configured: [1, 2]});
-	introduce(one, 2, {configured: [1, 2], algorithm: 'lms'});
+	const qnetd = oneQnetd();
+	introduce(qnetd, 1, {configured: [1, 2]});
+	introduce(qnetd, 2, {configured: [1, 2], algorithm: 'lms'});
 	t.deepEqual(
-		one.qnetd.clusters.get('lab')?.clients.map(({nodeid}) => nodeid),
+		qnetd.qnetd.clusters.get('lab')?.clients.map(({nodeid}) => nodeid),
 		[1],
 	);
 });
 
 test('clusters of other names do not know each other', t => {
-	const one = oneQnetd();
+	const qnetd = oneQnetd();
 	for (const [connection, clusterName] of ['lab', 'works'].entries()) {
-		one.accept(connection);
-		one.hear(connection, {type: 'preinit', clusterName});
-		one.hear(connection, init);
+		qnetd.accept(connection);
+		qnetd.hear(connection, {type: 'preinit', clusterName});
+		qnetd.hear(connection, init);
 	}
 	t.deepEqual(
-		[...one.qnetd.clusters.values()].map(({name, clients}) => [name, clients.length]),
+		[...qnetd.qnetd.clusters.values()].map(({name, clients}) => [name, clients.length]),
 		[
 			['lab', 1],
 			['works', 1],
@@ -87,38 +87,38 @@ test('clusters of other names do not know each other', t => {
 });
 
 test('who has not been let in gets no vote', t => {
-	const one = oneQnetd();
-	one.accept(1);
-	one.take();
-	report(one, {nodeid: 1, ring: 4, members: [1]});
-	t.deepEqual(one.take(), [{arms: 'dead-peer', of: 1, delayMs: 1.5 * 120_000}]);
+	const qnetd = oneQnetd();
+	qnetd.accept(1);
+	qnetd.take();
+	report(qnetd, {nodeid: 1, ring: 4, members: [1]});
+	t.deepEqual(qnetd.take(), [{arms: 'dead-peer', of: 1, delayMs: 1.5 * 120_000}]);
 });
 
 test('a node that is gone is forgotten, and its cluster with the last of them', t => {
 	for (const leave of [
-		(one: OneQnetd) => {
-			one.lose(1);
+		(qnetd: OneQnetd) => {
+			qnetd.lose(1);
 		},
-		(one: OneQnetd) => {
-			one.expire(1, 'dead-peer');
+		(qnetd: OneQnetd) => {
+			qnetd.expire(1, 'dead-peer');
 		},
 	]) {
-		const one = oneQnetd();
-		introduce(one, 1, {configured: [1, 2]});
-		introduce(one, 2, {configured: [1, 2]});
-		one.take();
-		leave(one);
-		const gone = one.take().filter(word => !('to' in word));
+		const qnetd = oneQnetd();
+		introduce(qnetd, 1, {configured: [1, 2]});
+		introduce(qnetd, 2, {configured: [1, 2]});
+		qnetd.take();
+		leave(qnetd);
+		const gone = qnetd.take().filter(word => !('to' in word));
 		t.deepEqual(gone, [
 			{cancels: 'dead-peer', of: 1},
 			{cancels: 'algorithm', of: 1},
 			{disconnects: 1},
 		]);
-		t.deepEqual([...one.qnetd.clients.keys()], [2]);
-		t.deepEqual([...one.qnetd.clusters.keys()], ['lab']);
-		one.hear(1, {type: 'echo-request', sequence: 1});
-		t.deepEqual(one.take(), []);
-		one.lose(2);
-		t.is(one.qnetd.clusters.size, 0);
+		t.deepEqual([...qnetd.qnetd.clients.keys()], [2]);
+		t.deepEqual([...qnetd.qnetd.clusters.keys()], ['lab']);
+		qnetd.hear(1, {type: 'echo-request', sequence: 1});
+		t.deepEqual(qnetd.take(), []);
+		qnetd.lose(2);
+		t.is(qnetd.qnetd.clusters.size, 0);
 	}
 });

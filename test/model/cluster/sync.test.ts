@@ -42,71 +42,71 @@ function oneSync() {
 }
 
 test('each guest is processed and activated in turn, when all have said so', t => {
-	const one = oneSync();
-	startSync(one.state, MEMBERS, RING);
-	t.deepEqual(one.take(), ['send sync-build 8', 'init first 1+2 8', 'init late 1+2 8']);
-	t.is(one.state.stage, 'build');
-	one.hear(1, 'sync-build');
-	t.deepEqual(one.take(), []);
-	t.true(syncTokenSent(one.state));
-	t.deepEqual(one.take(), []);
-	one.hear(2, 'sync-build');
-	t.deepEqual(one.take(), ['token']);
-	t.true(syncTokenSent(one.state));
-	t.deepEqual(one.take(), ['process first', 'send sync-barrier 8']);
+	const bench = oneSync();
+	startSync(bench.state, MEMBERS, RING);
+	t.deepEqual(bench.take(), ['send sync-build 8', 'init first 1+2 8', 'init late 1+2 8']);
+	t.is(bench.state.stage, 'build');
+	bench.hear(1, 'sync-build');
+	t.deepEqual(bench.take(), []);
+	t.true(syncTokenSent(bench.state));
+	t.deepEqual(bench.take(), []);
+	bench.hear(2, 'sync-build');
+	t.deepEqual(bench.take(), ['token']);
+	t.true(syncTokenSent(bench.state));
+	t.deepEqual(bench.take(), ['process first', 'send sync-barrier 8']);
 	// Once its turn is over it is not processed again.
-	t.true(syncTokenSent(one.state));
-	t.deepEqual(one.take(), []);
-	one.hear(2, 'sync-barrier');
-	t.deepEqual(one.take(), []);
-	one.hear(1, 'sync-barrier');
-	t.deepEqual(one.take(), ['activate first', 'token']);
-	t.false(syncTokenSent(one.state));
-	t.false(syncTokenSent(one.state));
-	t.deepEqual(one.take(), ['process late', 'process late']);
-	one.getReady();
-	t.true(syncTokenSent(one.state));
-	t.deepEqual(one.take(), ['process late', 'send sync-barrier 8']);
-	one.hear(1, 'sync-barrier');
-	one.hear(2, 'sync-barrier');
-	t.deepEqual(one.take(), ['activate late', 'completed']);
-	t.is(one.state.stage, 'done');
+	t.true(syncTokenSent(bench.state));
+	t.deepEqual(bench.take(), []);
+	bench.hear(2, 'sync-barrier');
+	t.deepEqual(bench.take(), []);
+	bench.hear(1, 'sync-barrier');
+	t.deepEqual(bench.take(), ['activate first', 'token']);
+	t.false(syncTokenSent(bench.state));
+	t.false(syncTokenSent(bench.state));
+	t.deepEqual(bench.take(), ['process late', 'process late']);
+	bench.getReady();
+	t.true(syncTokenSent(bench.state));
+	t.deepEqual(bench.take(), ['process late', 'send sync-barrier 8']);
+	bench.hear(1, 'sync-barrier');
+	bench.hear(2, 'sync-barrier');
+	t.deepEqual(bench.take(), ['activate late', 'completed']);
+	t.is(bench.state.stage, 'done');
 });
 
 test('a new ring starts from the first service, and words for the old one are void', t => {
-	const one = oneSync();
-	one.hear(1, 'sync-build');
-	t.deepEqual(one.take(), []);
-	startSync(one.state, MEMBERS, OLD_RING);
-	one.hear(1, 'sync-build', OLD_RING);
-	one.hear(2, 'sync-build', OLD_RING);
-	syncTokenSent(one.state);
-	one.hear(1, 'sync-barrier', OLD_RING);
-	one.hear(2, 'sync-barrier', OLD_RING);
-	t.is(one.state.turn, 1);
-	one.hear(1, 'sync-barrier', OLD_RING);
-	startSync(one.state, [1, 2, 3], RING);
-	one.take();
-	t.is(one.state.turn, 0);
+	const bench = oneSync();
+	bench.hear(1, 'sync-build');
+	t.deepEqual(bench.take(), []);
+	startSync(bench.state, MEMBERS, OLD_RING);
+	bench.hear(1, 'sync-build', OLD_RING);
+	bench.hear(2, 'sync-build', OLD_RING);
+	syncTokenSent(bench.state);
+	bench.hear(1, 'sync-barrier', OLD_RING);
+	bench.hear(2, 'sync-barrier', OLD_RING);
+	t.is(bench.state.turn, 1);
+	bench.hear(1, 'sync-barrier', OLD_RING);
+	startSync(bench.state, [1, 2, 3], RING);
+	bench.take();
+	t.is(bench.state.turn, 0);
 	for (const member of [1, 2, 3]) {
-		one.hear(member, 'sync-build', OLD_RING);
+		bench.hear(member, 'sync-build', OLD_RING);
 	}
-	one.hear(2, 'sync-build');
-	one.hear(3, 'sync-build');
-	t.deepEqual(one.take(), []);
-	one.hear(1, 'sync-build');
-	t.deepEqual(one.take(), ['token']);
-	t.true(syncTokenSent(one.state));
-	t.deepEqual(one.take(), ['process first', 'send sync-barrier 8']);
+	bench.hear(2, 'sync-build');
+	bench.hear(3, 'sync-build');
+	t.deepEqual(bench.take(), []);
+	bench.hear(1, 'sync-build');
+	t.deepEqual(bench.take(), ['token']);
+	t.true(syncTokenSent(bench.state));
+	t.deepEqual(bench.take(), ['process first', 'send sync-barrier 8']);
 });
 
 test('before the first ring there is nothing to do', t => {
-	const one = oneSync();
-	t.true(syncTokenSent(one.state));
-	one.state.stage = 'process';
-	t.true(syncTokenSent(one.state));
-	t.deepEqual(one.take(), []);
-	t.is(one.state.stage, 'process');
+	const bench = oneSync();
+	t.true(syncTokenSent(bench.state));
+	bench.state.stage = 'process';
+	t.true(syncTokenSent(bench.state));
+	t.deepEqual(bench.take(), []);
+	t.is(bench.state.stage, 'process');
 });
 
 test('messages have the lengths of corosync’s structures', t => {

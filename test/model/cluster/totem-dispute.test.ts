@@ -9,28 +9,28 @@ import {TIMERS, type OneTotem} from './_support/one-totem.ts';
 const STRANGER = join(4, {proc: [1, 2, 3, 4], failed: [1]});
 
 /** The stranger repeats itself every 10 ms, and this member's timers run; returns how many JOINs this member sent. */
-function disputeFor(one: OneTotem, fromMs: number, durationMs: number): number {
-	const before = one.said.multicast.length;
+function disputeFor(totem: OneTotem, fromMs: number, durationMs: number): number {
+	const before = totem.output.multicast.length;
 	for (let nowMs = fromMs; nowMs < fromMs + durationMs; nowMs += 10) {
-		if (nextDeadlineMs(one.state) <= nowMs) {
-			expireTotem(one.state, one.at(nowMs));
+		if (nextDeadlineMs(totem.state) <= nowMs) {
+			expireTotem(totem.state, totem.at(nowMs));
 		}
-		receiveTotem(one.state, STRANGER, one.at(nowMs));
+		receiveTotem(totem.state, STRANGER, totem.at(nowMs));
 	}
-	return one.said.multicast.length - before;
+	return totem.output.multicast.length - before;
 }
 
 test('a dispute goes on at the pace of the join timer, not at that of its answers', t => {
-	const one = gathering(2);
-	disputeFor(one, NOW_MS, 500);
-	const sent = disputeFor(one, NOW_MS + 500, 1000);
+	const totem = gathering(2);
+	disputeFor(totem, NOW_MS, 500);
+	const sent = disputeFor(totem, NOW_MS + 500, 1000);
 	t.is(sent, 1000 / TIMERS.joinMs);
-	t.deepEqual(one.state.consensus, [2]);
-	t.true((one.state.deadlinesMs[TIMER.consensus] ?? 0) > NOW_MS + 1400);
+	t.deepEqual(totem.state.consensus, [2]);
+	t.true((totem.state.deadlinesMs[TIMER.consensus] ?? 0) > NOW_MS + 1400);
 });
 
 test('who disputes for long goes on without the others', t => {
-	const one = gathering(2);
-	disputeFor(one, NOW_MS, 60 * TIMERS.consensusMs);
-	t.true(one.state.failed.includes(4));
+	const totem = gathering(2);
+	disputeFor(totem, NOW_MS, 60 * TIMERS.consensusMs);
+	t.true(totem.state.failed.includes(4));
 });

@@ -18,7 +18,7 @@ test('everybody counts idle visits; the representative then keeps the token for 
 	t.is(deadlinesMs[TIMER.merge], NOW_MS + TIMERS.mergeMs);
 	expireTotem(first.state, first.at(NOW_MS + TIMERS.holdMs));
 	t.deepEqual(
-		first.said.unicast.map(({to}) => to),
+		first.output.unicast.map(({to}) => to),
 		[2],
 	);
 	// The count stands still then, so that an idle ring repeats itself.
@@ -37,15 +37,15 @@ test('everybody counts idle visits; the representative then keeps the token for 
 });
 
 test('who has something to say asks the representative to let the token go, once', t => {
-	const one = oneTotem(2);
+	const totem = oneTotem(2);
 	for (let visits = 1; visits <= 30; visits += 1) {
-		visit(one);
+		visit(totem);
 	}
-	t.true(one.state.tokenHeld);
-	sendTotem(one.state, SEND, one.at(NOW_MS));
-	sendTotem(one.state, SEND, one.at(NOW_MS));
+	t.true(totem.state.tokenHeld);
+	sendTotem(totem.state, SEND, totem.at(NOW_MS));
+	sendTotem(totem.state, SEND, totem.at(NOW_MS));
 	const cancel = {kind: 'hold-cancel', from: 2, ring: RING} as const;
-	t.deepEqual(one.said.multicast, [{message: cancel, flush: true}]);
+	t.deepEqual(totem.output.multicast, [{message: cancel, flush: true}]);
 	const first = oneTotem(1);
 	for (let visits = 1; visits <= 31; visits += 1) {
 		visit(first);
@@ -53,24 +53,24 @@ test('who has something to say asks the representative to let the token go, once
 	receiveTotem(first.state, cancel, first.at(NOW_MS + 10));
 	t.is(first.state.seqUnchanged, 0);
 	t.deepEqual(
-		first.said.unicast.map(({to, message}) => [to, message.kind]),
+		first.output.unicast.map(({to, message}) => [to, message.kind]),
 		[[2, 'token']],
 	);
 	t.is(first.state.deadlinesMs[TIMER.retransmit], NOW_MS + 10 + TIMERS.retransmitMs);
-	receiveTotem(one.state, cancel, one.at(NOW_MS + 10));
-	t.is(one.state.seqUnchanged, 0);
+	receiveTotem(totem.state, cancel, totem.at(NOW_MS + 10));
+	t.is(totem.state.seqUnchanged, 0);
 	receiveTotem(first.state, {...cancel, ring: {...RING, seq: 4}}, first.at(NOW_MS + 20));
-	t.is(first.said.unicast.length, 1);
+	t.is(first.output.unicast.length, 1);
 });
 
 test('a repeated message ends the hold only where the configuration asks for it', t => {
 	const heldAfter = (cancelHoldOnRetransmit: boolean): boolean => {
-		const one = oneTotem(2, {cancelHoldOnRetransmit});
+		const totem = oneTotem(2, {cancelHoldOnRetransmit});
 		for (let visits = 1; visits <= 30; visits += 1) {
-			visit(one);
+			visit(totem);
 		}
-		visit(one, {retransmits: [SEQ + 5]});
-		return one.state.tokenHeld;
+		visit(totem, {retransmits: [SEQ + 5]});
+		return totem.state.tokenHeld;
 	};
 	t.true(heldAfter(false));
 	t.false(heldAfter(true));

@@ -115,7 +115,7 @@ test('timers that are not given are those of corosync.conf(5), those that are gi
 	t.is(given.mergeMs, 200);
 	t.is(given.sendJoinMs, 0);
 	t.is(given.consensusMs, 1200);
-	const own = {
+	const written = {
 		tokenMs: 2000,
 		tokenCoefficientMs: 100,
 		tokenRetransmitsBeforeLossConst: 9,
@@ -124,11 +124,11 @@ test('timers that are not given are those of corosync.conf(5), those that are gi
 		mergeMs: 300,
 		sendJoinMs: 80,
 	};
-	const {tokenCoefficientMs, tokenRetransmitsBeforeLossConst, ...stand} = own;
-	t.like(totemTimers(own, 2), stand);
-	t.is(totemTimers(own, 5).tokenMs, own.tokenMs + (5 - 2) * tokenCoefficientMs);
+	const {tokenCoefficientMs, tokenRetransmitsBeforeLossConst, ...stand} = written;
+	t.like(totemTimers(written, 2), stand);
+	t.is(totemTimers(written, 5).tokenMs, written.tokenMs + (5 - 2) * tokenCoefficientMs);
 	t.is(
-		totemTimers(own, 2).retransmitMs,
+		totemTimers(written, 2).retransmitMs,
 		Math.trunc(2000 / (tokenRetransmitsBeforeLossConst + 0.2)),
 	);
 });

@@ -32,8 +32,8 @@ test('the sums of a configuration count the device as expected and needed', t =>
 
 test('without its device a cluster of odd size may lose no node', t => {
 	const config = evenConfig(3, {device: {model: 'net'}});
-	const whole = wholeCluster(config, true);
-	const withoutQnetd = afterLoss(config, whole, {members: whole.members, deviceCasts: false});
+	const healthy = wholeCluster(config, true);
+	const withoutQnetd = afterLoss(config, healthy, {members: healthy.members, deviceCasts: false});
 	t.true(withoutQnetd.quorate);
 	const two = afterLoss(config, withoutQnetd, {members: new Set([1, 2]), deviceCasts: false});
 	t.false(two.quorate);
@@ -46,10 +46,10 @@ test('the halves of an even split are forecast with and without a tie breaker', 
 		{config: plain, expected: [false, false]},
 		{config: withTieBreaker, expected: [true, false]},
 	]) {
-		const whole = wholeCluster(config, false);
+		const healthy = wholeCluster(config, false);
 		const halves = [new Set([1, 2]), new Set([3, 4])];
 		t.deepEqual(
-			halves.map(members => afterLoss(config, whole, {members, deviceCasts: false}).quorate),
+			halves.map(members => afterLoss(config, healthy, {members, deviceCasts: false}).quorate),
 			expected,
 		);
 	}

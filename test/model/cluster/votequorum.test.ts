@@ -119,11 +119,11 @@ test('last_man_standing lowers the quorum once its window has passed', t => {
 	settle(three);
 	t.deepEqual([...(three[0]?.timers ?? [])], [['last-man-standing', 10_000]]);
 	for (const node of three) expire(node, 'last-man-standing');
-	const two = pick(nodes, 1, 2);
-	settle(two);
+	const second = pick(nodes, 1, 2);
+	settle(second);
 	// 3 expected votes need 2; without the window the quorum would still be 3 of 4.
-	t.deepEqual(quorateOf(two), [true, true]);
-	for (const node of two) expire(node, 'last-man-standing');
+	t.deepEqual(quorateOf(second), [true, true]);
+	for (const node of second) expire(node, 'last-man-standing');
 	settle(pick(nodes, 1));
 	t.is(nodes[0]?.quorate, false);
 });
@@ -132,9 +132,9 @@ test('last_man_standing loses quorum when the next node goes within the window',
 	const nodes = startRingNodes(evenConfig(4, {lastManStanding: true}), [1, 2, 3, 4]);
 	settle(nodes);
 	settle(pick(nodes, 1, 2, 3));
-	const two = pick(nodes, 1, 2);
-	settle(two);
-	t.deepEqual(quorateOf(two), [false, false]);
+	const second = pick(nodes, 1, 2);
+	settle(second);
+	t.deepEqual(quorateOf(second), [false, false]);
 });
 
 test('last_man_standing with a tie breaker and wait_for_all goes down to one node', t => {
@@ -184,44 +184,44 @@ const pairWithDevice = (): RingNode[] => {
 
 test('a QDevice keeps the node that it votes for quorate', t => {
 	const nodes = pairWithDevice();
-	const [one, two] = nodes;
-	if (one === undefined || two === undefined) throw new Error('no pair');
-	t.is(quorumStatus(one.vq).totalVotes, 3);
-	t.is(quorumStatus(one.vq).quorumVotes, 2);
-	t.false(settle([one]));
-	t.false(settle([two]));
-	t.deepEqual([...one.timers], [['qdevice', 30_000]]);
+	const [first, second] = nodes;
+	if (first === undefined || second === undefined) throw new Error('no pair');
+	t.is(quorumStatus(first.vq).totalVotes, 3);
+	t.is(quorumStatus(first.vq).quorumVotes, 2);
+	t.false(settle([first]));
+	t.false(settle([second]));
+	t.deepEqual([...first.timers], [['qdevice', 30_000]]);
 	// Both still show the quorum of the old ring while the device has not spoken.
 	t.deepEqual(quorateOf(nodes), [true, true]);
-	t.is(pollDevice(one.vq, one.vq.ringId, true), 'accepted');
-	t.is(pollDevice(two.vq, two.vq.ringId, false), 'accepted');
-	t.true(finishSync([one]));
-	t.true(finishSync([two]));
+	t.is(pollDevice(first.vq, first.vq.ringId, true), 'accepted');
+	t.is(pollDevice(second.vq, second.vq.ringId, false), 'accepted');
+	t.true(finishSync([first]));
+	t.true(finishSync([second]));
 	t.deepEqual(quorateOf(nodes), [true, false]);
 });
 
 test('a poll for an older ring is refused and a silent device loses its vote', t => {
 	const nodes = pairWithDevice();
-	const [one] = nodes;
-	if (one === undefined) throw new Error('no node');
-	const oldRing = one.vq.ringId;
-	settle([one]);
-	t.is(pollDevice(one.vq, oldRing, true), 'stale-ring');
-	expire(one, 'qdevice');
-	t.true(finishSync([one]));
-	t.is(one.quorate, false);
+	const [first] = nodes;
+	if (first === undefined) throw new Error('no node');
+	const oldRing = first.vq.ringId;
+	settle([first]);
+	t.is(pollDevice(first.vq, oldRing, true), 'stale-ring');
+	expire(first, 'qdevice');
+	t.true(finishSync([first]));
+	t.is(first.quorate, false);
 });
 
 test('a device that stops polling is dropped after its timeout and when it unregisters', t => {
 	const nodes = pairWithDevice();
-	const [one, two] = nodes;
-	if (one === undefined || two === undefined) throw new Error('no pair');
-	t.deepEqual([...one.timers], [['qdevice', 10_000]]);
-	expire(one, 'qdevice');
-	t.is(quorumStatus(one.vq).totalVotes, 2);
-	unregisterDevice(two.vq);
+	const [first, second] = nodes;
+	if (first === undefined || second === undefined) throw new Error('no pair');
+	t.deepEqual([...first.timers], [['qdevice', 10_000]]);
+	expire(first, 'qdevice');
+	t.is(quorumStatus(first.vq).totalVotes, 2);
+	unregisterDevice(second.vq);
 	exchange(nodes);
-	t.is(pollDevice(two.vq, two.vq.ringId, true), 'not-registered');
+	t.is(pollDevice(second.vq, second.vq.ringId, true), 'not-registered');
 	t.deepEqual(quorateOf(nodes), [true, true]);
 });
 

@@ -55,22 +55,22 @@ function oneDaemon(config: AddressConfig) {
 }
 
 test('a daemon that does not run does nothing', t => {
-	const one = oneDaemon(VRRP);
-	t.deepEqual(one.timer(), []);
-	t.deepEqual(one.hear({priority: 200}), []);
-	t.deepEqual(one.hear({priority: 0}), []);
-	t.deepEqual(one.stop(), []);
+	const bench = oneDaemon(VRRP);
+	t.deepEqual(bench.timer(), []);
+	t.deepEqual(bench.hear({priority: 200}), []);
+	t.deepEqual(bench.hear({priority: 0}), []);
+	t.deepEqual(bench.stop(), []);
 });
 
 test('a backup waits for its down time, and then holds and advertises', t => {
-	const one = oneDaemon(VRRP);
-	t.deepEqual(one.start(), [['timer', VRRP_DOWN_MS]]);
-	t.deepEqual(one.timer(), [['advertise', 100, 1000], ['hold'], ['timer', 1000]]);
-	t.deepEqual(one.timer(), [
+	const bench = oneDaemon(VRRP);
+	t.deepEqual(bench.start(), [['timer', VRRP_DOWN_MS]]);
+	t.deepEqual(bench.timer(), [['advertise', 100, 1000], ['hold'], ['timer', 1000]]);
+	t.deepEqual(bench.timer(), [
 		['advertise', 100, 1000],
 		['timer', 1000],
 	]);
-	t.deepEqual(one.stop(), [['advertise', 0, 1000], ['release']]);
+	t.deepEqual(bench.stop(), [['advertise', 0, 1000], ['release']]);
 	const carp = oneDaemon(CARP);
 	t.deepEqual(carp.start(), [['timer', CARP_DOWN_MS]]);
 	const nextMs = 1000 + CARP_SKEW_MS;
@@ -79,12 +79,12 @@ test('a backup waits for its down time, and then holds and advertises', t => {
 });
 
 test('a VRRP backup listens to its equals and betters, and takes a goodbye for a short wait', t => {
-	const one = oneDaemon(VRRP);
-	one.start();
-	t.deepEqual(one.hear({priority: 101}), [['timer', VRRP_DOWN_MS]]);
-	t.deepEqual(one.hear({priority: 100}), [['timer', VRRP_DOWN_MS]]);
-	t.deepEqual(one.hear({priority: 99}), []);
-	t.deepEqual(one.hear({priority: 0}), [['timer', VRRP_SKEW_MS]]);
+	const bench = oneDaemon(VRRP);
+	bench.start();
+	t.deepEqual(bench.hear({priority: 101}), [['timer', VRRP_DOWN_MS]]);
+	t.deepEqual(bench.hear({priority: 100}), [['timer', VRRP_DOWN_MS]]);
+	t.deepEqual(bench.hear({priority: 99}), []);
+	t.deepEqual(bench.hear({priority: 0}), [['timer', VRRP_SKEW_MS]]);
 	const carp = oneDaemon(CARP);
 	carp.start();
 	t.deepEqual(carp.hear({priority: 1, nextMs: 9000}), [['timer', CARP_DOWN_MS]]);
@@ -92,10 +92,10 @@ test('a VRRP backup listens to its equals and betters, and takes a goodbye for a
 
 test('a VRRP master gives way to a higher priority, or to a higher address of its own priority', t => {
 	const heard = (advertisement: Partial<Advertisement>) => {
-		const one = oneDaemon(VRRP);
-		one.start();
-		one.timer();
-		return one.hear(advertisement);
+		const bench = oneDaemon(VRRP);
+		bench.start();
+		bench.timer();
+		return bench.hear(advertisement);
 	};
 	const givesWay = [['release'], ['timer', VRRP_DOWN_MS]];
 	t.deepEqual(heard({priority: 101, tieBreak: 1}), givesWay);
@@ -112,10 +112,10 @@ test('a VRRP master gives way to a higher priority, or to a higher address of it
 test('a CARP master gives way to who advertises more often, or to a lower address', t => {
 	const ownMs = 1000 + CARP_SKEW_MS;
 	const heard = (nextMs: number, tieBreak: number) => {
-		const one = oneDaemon(CARP);
-		one.start();
-		one.timer();
-		return one.hear({nextMs, tieBreak});
+		const bench = oneDaemon(CARP);
+		bench.start();
+		bench.timer();
+		return bench.hear({nextMs, tieBreak});
 	};
 	const givesWay = [['release'], ['timer', CARP_DOWN_MS]];
 	t.deepEqual(heard(ownMs - 1, 9), givesWay);

@@ -20,9 +20,9 @@ const CARP: AddressConfig = {...VRRP, protocol: 'carp'};
 function started(config: AddressConfig) {
 	const done: string[] = [];
 	let waitsMs = NaN;
-	const said: Advertisement[] = [];
+	const advertised: Advertisement[] = [];
 	const daemon = createAddressDaemon(config, {
-		advertise: advertisement => said.push(advertisement),
+		advertise: advertisement => advertised.push(advertisement),
 		setTimer: delayMs => {
 			waitsMs = delayMs;
 		},
@@ -32,7 +32,7 @@ function started(config: AddressConfig) {
 	handleAddress(daemon, {type: 'start'});
 	return {
 		done,
-		said,
+		advertised,
 		waitsMs: () => waitsMs,
 		timer: () => {
 			handleAddress(daemon, {type: 'timer'});
@@ -70,18 +70,18 @@ test('CARP’s skew also stretches its advertisements, VRRP’s does not', t => 
 
 for (const config of [VRRP, CARP]) {
 	test(`${config.protocol}: whoever hears nobody holds the address`, t => {
-		const one = started(config);
-		t.deepEqual(one.done, []);
-		one.timer();
-		t.deepEqual(one.done, ['hold']);
-		t.is(one.said.length, 1);
+		const bench = started(config);
+		t.deepEqual(bench.done, []);
+		bench.timer();
+		t.deepEqual(bench.done, ['hold']);
+		t.is(bench.advertised.length, 1);
 	});
 
 	test(`${config.protocol}: a backup that hears the master goes on waiting`, t => {
-		const one = started(config);
-		one.hear({});
-		t.is(one.waitsMs(), masterDownMs(config));
-		t.deepEqual(one.done, []);
+		const bench = started(config);
+		bench.hear({});
+		t.is(bench.waitsMs(), masterDownMs(config));
+		t.deepEqual(bench.done, []);
 	});
 }
 
@@ -103,12 +103,12 @@ test('VRRP: of equals the higher address stays, CARP: the lower', t => {
 		[VRRP, 2],
 		[CARP, 0],
 	] as const) {
-		const one = started(config);
-		one.timer();
-		one.hear({tieBreak: 1});
-		t.deepEqual(one.done, ['hold'], config.protocol);
-		one.hear({tieBreak});
-		t.deepEqual(one.done, ['hold', 'release'], config.protocol);
+		const bench = started(config);
+		bench.timer();
+		bench.hear({tieBreak: 1});
+		t.deepEqual(bench.done, ['hold'], config.protocol);
+		bench.hear({tieBreak});
+		t.deepEqual(bench.done, ['hold', 'release'], config.protocol);
 	}
 });
 
@@ -117,7 +117,7 @@ test('VRRP: a master that stops says so, and the backup waits for its skew only'
 	master.timer();
 	master.stop();
 	t.deepEqual(master.done, ['hold', 'release']);
-	t.is(master.said.at(-1)?.priority, 0);
+	t.is(master.advertised.at(-1)?.priority, 0);
 	const backup = started(VRRP);
 	backup.hear({priority: 0});
 	t.is(backup.waitsMs(), (156 * 1000) / 256);
@@ -129,6 +129,6 @@ test('CARP: a master that stops goes without a word', t => {
 	const master = started(CARP);
 	master.timer();
 	master.stop();
-	t.is(master.said.length, 1);
+	t.is(master.advertised.length, 1);
 	t.deepEqual(master.done, ['hold', 'release']);
 });

@@ -94,7 +94,7 @@ test('`quorum` in a scenario is one mistake, for `quorate`', t => {
 	);
 });
 
-test('a mistake is told once, with its line and the corrected line', t => {
+test('a mistake is reported once, with its line and the corrected line', t => {
 	const screen = screenOf(DRAFT);
 	t.is(screen.match(/`speed` is not a key/g)?.length, 1);
 	t.regex(screen, /`speed`.*same mistake is on line 13\. Write `rate`/);

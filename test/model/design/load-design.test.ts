@@ -6,7 +6,7 @@ import {DESIGN_LIMITS} from '../../../src/model/design/limits.ts';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {problemsOf, shippedText, SMALLEST_DESIGN} from '../../_support/networks.ts';
 
-/** \`code line:column\`, in the order told. */
+/** \`code line:column\`, in the order reported. */
 function codes(problems: readonly Problem[]): readonly string[] {
 	return problems.map(({code, place}) => `${code} ${place?.line}:${place?.column}`);
 }
@@ -29,7 +29,7 @@ test('a mistake ends with exit code 65', t => {
 	t.is(error.exitCode, EXIT.invalidInput);
 });
 
-test('a misspelt key is told with the key that was meant and all valid ones', t => {
+test('a misspelt key is reported with the key that was meant and all valid ones', t => {
 	const problem = only(
 		SMALLEST_DESIGN.replace('eth0: {address: 10.0.0.2', 'eth0: {adress: 10.0.0.2'),
 	);
@@ -91,7 +91,7 @@ test('an interface name is as long as the kernel allows and no longer', t => {
 	t.is(only(named('a'.repeat(16))).code, 'wrong-name');
 });
 
-test('a kind that does not exist is told with those that do', t => {
+test('a kind that does not exist is reported with those that do', t => {
 	const text = `${SMALLEST_DESIGN}overlays:\n  vpn: {kind: openvp, server: a}\n`;
 	const problem = only(text);
 	t.deepEqual(codes([problem]), ['unknown-value 11:15']);
@@ -123,7 +123,7 @@ test('mistakes of form and of meaning come in one list, in the file’s order', 
 });
 
 test('what was mended in passing brings no echo', t => {
-	// Without the address the uplink would be told a second time, as one without an address.
+	// Without the address the uplink would be reported a second time, as one without an address.
 	const text = `schemaVersion: 1
 name: x
 title: x
@@ -136,7 +136,7 @@ stack: {preset: none}
 	t.deepEqual(codes(problemsOf(text)), ['wrong-form 6:36']);
 });
 
-test('a form that is wholly wrong is told without guessing further', t => {
+test('a form that is wholly wrong is reported without guessing further', t => {
 	t.deepEqual(codes(problemsOf('- a\n- b\n')), ['wrong-form 1:1']);
 	t.deepEqual(codes(problemsOf('just text\n')), ['wrong-form 1:1']);
 	t.is(
@@ -169,7 +169,7 @@ test('names that every object inherits are names like others', t => {
 	);
 });
 
-test('no broken variant of a shipped design makes anything but told mistakes (long)', t => {
+test('no broken variant of a shipped design makes anything but reported mistakes (long)', t => {
 	const text = shippedText('openvpn-three-node');
 	const property = fc.property(
 		fc.nat(text.length - 1),

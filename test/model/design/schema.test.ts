@@ -10,7 +10,7 @@ type Schema = z.core.JSONSchema.JSONSchema;
 /** The paths of all keys below a schema whose description is missing. */
 function undescribed(schema: Schema, path: string): readonly string[] {
 	const properties = Object.entries(schema.properties ?? {}) as [string, Schema][];
-	const own = properties.flatMap(([key, property]) => [
+	const ofProperties = properties.flatMap(([key, property]) => [
 		...(property.description === undefined ? [`${path}.${key}`] : []),
 		...undescribed(property, `${path}.${key}`),
 	]);
@@ -20,7 +20,7 @@ function undescribed(schema: Schema, path: string): readonly string[] {
 		...(schema.anyOf ?? []),
 		...(schema.oneOf ?? []),
 	].filter((value): value is Schema => typeof value === 'object' && !Array.isArray(value));
-	return [...own, ...inner.flatMap(value => undescribed(value, path))];
+	return [...ofProperties, ...inner.flatMap(value => undescribed(value, path))];
 }
 
 test('every key of the design document is described for editors', t => {

@@ -43,7 +43,7 @@ function errorsOf(text: string): readonly string[] {
 	}
 }
 
-const SLIPS: readonly (readonly [right: string, wrong: string, said: RegExp])[] = [
+const TYPOS: readonly (readonly [right: string, wrong: string, expected: RegExp])[] = [
 	['  switch1:', '  swtich1:', /:12:3: .*`swtich1`.*`switch1`/],
 	['  switch1:', '  Switch1:', /:12:3: .*`Switch1`.*`switch1`/],
 	['  switch1:', '  switch11:', /:12:3: .*`switch11`.*`switch1`/],
@@ -57,15 +57,15 @@ const SLIPS: readonly (readonly [right: string, wrong: string, said: RegExp])[] 
 	['[node1..3]', '[node1-3]', /:24:16: .*Write `node1\.\.3`/],
 ];
 
-for (const [right, wrong, said] of SLIPS) {
-	test(`one slip is one error: ${wrong.trim() || 'a switch that is left out'}`, t => {
+for (const [right, wrong, expected] of TYPOS) {
+	test(`one typo is one error: ${wrong.trim() || 'a switch that is left out'}`, t => {
 		const errors = errorsOf(DESIGN.replace(right, wrong));
 		t.is(errors.length, 1, errors.join('\n'));
-		t.regex(errors[0] ?? '', said);
+		t.regex(errors[0] ?? '', expected);
 	});
 }
 
-test('two slips are two errors, and a name with a hyphen is no slip', t => {
+test('two typos are two errors, and a name with a hyphen is no typo', t => {
 	const twice = DESIGN.replace('  switch1:', '  swtich1:').replace('[node1..3]', '[node1-3]');
 	t.is(errorsOf(twice).length, 2);
 	t.deepEqual(errorsOf(DESIGN.replace('peer:', 'switch1-2:')), []);

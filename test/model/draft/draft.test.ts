@@ -210,7 +210,7 @@ test('nodes are sized so that all guests fit with one node down', t => {
 			result.checks.filter(({id, status}) => status === 'fail' && id !== 'release-supported'),
 			[],
 		);
-		t.regex(text, /node1\.\.5:[^]*guest1\.\.\d+:/, 'what is alike is written once');
+		t.regex(text, /node1\.\.5:[^]*guest1\.\.\d+:/, 'equal entries are written once');
 	}
 });
 
@@ -235,7 +235,10 @@ test('a draft names its users, and keeps each of its guesses for the report', t 
 		const {text, questions} = init(answers);
 		const result = withoutAdvice(text);
 		t.is(result.users?.basis, 'stated');
-		t.deepEqual(result.design.assumptions.toSorted(), questions.map(one => one.text).toSorted());
+		t.deepEqual(
+			result.design.assumptions.toSorted(),
+			questions.map(question => question.text).toSorted(),
+		);
 	}
 });
 

@@ -103,8 +103,8 @@ test('a distance stands for a place', t => {
 		{where: 'sites', places: ['48.14, 11.58', '15km']},
 		{where: 'rented', places: ['15,0 KM']},
 	] as const) {
-		const [one, other] = networkOf(answers).sites.flatMap(({location}) => location ?? []);
-		t.is(one && other && Math.round(greatCircleKm(one, other)), 15);
+		const [location, other] = networkOf(answers).sites.flatMap(({location}) => location ?? []);
+		t.is(location && other && Math.round(greatCircleKm(location, other)), 15);
 		t.false(init(answers).unanswered.some(({answer}) => answer === 'places'));
 	}
 	t.is(verdictOf({where: 'sites', places: ['900km']}), 'not-ready');
@@ -126,7 +126,7 @@ test('a draft starts on a supported release, and an ended one gets one note', t 
 	t.deepEqual([notesOf({}), notesOf({storage: 'gluster'})], [[], ['note']]);
 });
 
-test('a distance in another unit, or with a separator for thousands, is told how to be written', t => {
+test('a distance in another unit, or with a separator for thousands, gets advice on how to write it', t => {
 	for (const place of ['10 miles', '800 m', '1,500 km', 'ca. 15 km']) {
 		const {text} = init({where: 'sites', places: ['15km']});
 		t.throws(

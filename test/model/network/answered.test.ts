@@ -60,7 +60,7 @@ test('a question goes away in a design that has another answer', t => {
 	for (const [base, answer] of cases) {
 		const before = draftFrom(base, true);
 		const [name] = Object.keys(answer);
-		const {text = ''} = before.unanswered.find(one => one.answer === name) ?? {};
+		const {text = ''} = before.unanswered.find(question => question.answer === name) ?? {};
 		const {assumptions, unconfirmed} = specOf(base);
 		t.true(networkOf(before.text).assumptions.includes(text), name);
 		t.false(

@@ -21,7 +21,7 @@ ${more.defaults ?? ''}
 stack: {preset: proxmox-ve-9}
 `;
 
-test('a mean time between failures of nothing is refused, and told once for a kind', t => {
+test('a mean time between failures of nothing is refused, and reported once for a kind', t => {
 	const zero = '{mtbf: 0h, mttr: 1h}';
 	const codes = (text: string): readonly string[] => problemsOf(text).map(({code}) => code);
 	t.deepEqual(codes(design({server: `, reliability: ${zero}`})), ['reliability-without-time']);
@@ -37,8 +37,8 @@ test('a thing’s own figures win over those of its kind, and those over the too
 			defaults: 'reliability: {server: {mtbf: 2000h, mttr: 5h}}',
 		}),
 	);
-	const own = domain(network, 'server:a').reliability;
-	t.deepEqual(own, {mtbfMs: 1000 * HOUR_MS, mttrMs: 3 * HOUR_MS, source: 'the design'});
+	const ofServer = domain(network, 'server:a').reliability;
+	t.deepEqual(ofServer, {mtbfMs: 1000 * HOUR_MS, mttrMs: 3 * HOUR_MS, source: 'the design'});
 	const ofKind = domain(network, 'server:b').reliability;
 	t.deepEqual(ofKind, {mtbfMs: 2000 * HOUR_MS, mttrMs: 5 * HOUR_MS, source: 'the design'});
 	const assumed = domain(network, 'switch:sw').reliability;

@@ -29,9 +29,9 @@ test('each wrong word is found where it stands', t => {
 		['toString: max < 5s', 'toString', /Known/],
 	] as const;
 	for (const [line, word, remedy] of wrong) {
-		const {offset, remedy: told} = mistakeOf(line);
+		const {offset, remedy: reported} = mistakeOf(line);
 		t.is(offset, line.indexOf(word), line);
-		t.regex(told, remedy, line);
+		t.regex(reported, remedy, line);
 	}
 });
 

@@ -42,9 +42,12 @@ for (const [requirements, origins] of Object.entries(ORIGINS)) {
 
 	test(`rewording the citations of {${requirements}} changes no judgement`, t => {
 		const {network} = check(design(requirements));
-		for (const one of [network, withRttGate(network, 2)]) {
-			const lines = one.requirements.lines.map(line => ({...line, source: 'reworded'}));
-			t.deepEqual(decided({...one, requirements: {...one.requirements, lines}}), decided(one));
+		for (const variant of [network, withRttGate(network, 2)]) {
+			const lines = variant.requirements.lines.map(line => ({...line, source: 'reworded'}));
+			t.deepEqual(
+				decided({...variant, requirements: {...variant.requirements, lines}}),
+				decided(variant),
+			);
 		}
 	});
 }

@@ -52,15 +52,15 @@ test('every node passes frames on, and has the public keys of all', t => {
 		made.overlay.relays,
 		made.overlay.members.map(({device}) => device),
 	);
-	for (const [place, own] of [0, 1, 2].entries()) {
-		const daemon = sampleDaemon(made, own);
+	for (const [place, memberIndex] of [0, 1, 2].entries()) {
+		const daemon = sampleDaemon(made, memberIndex);
 		for (const peer of ['n1', 'n2', 'n3']) {
 			t.true(linesOf(daemon, `hosts/${peer}`).includes(`public key of ${peer}`), String(place));
 		}
 		const keys = daemon.files.filter(({text}) => text.startsWith('private key'));
 		t.deepEqual(
 			keys.map(({text, mode}) => [text, mode]),
-			[[`private key of n${own + 1}\n`, 0o600]],
+			[[`private key of n${memberIndex + 1}\n`, 0o600]],
 		);
 	}
 });

@@ -74,7 +74,7 @@ test('the export gives each connection its addresses, and the import reads them 
 			{name: 'n1/etc/drbd.d/r0.res', text},
 		]).spec;
 	const doubts = (text: string) =>
-		(importOf(text).unconfirmed ?? []).filter(one => one.text.includes('drbdadm status'));
+		(importOf(text).unconfirmed ?? []).filter(entry => entry.text.includes('drbdadm status'));
 	t.deepEqual(importOf(resource).stack.drbd?.['r0']?.over, {n1: 'eth1', n2: 'eth1', third: 'eth0'});
 	t.is(doubts(resource).length, 0);
 	// With one address for each host, the tie-breaker has no route back to the direct cable.

@@ -28,7 +28,7 @@ test('Ceph does without one host on its cluster network, but not without that ne
 			runs: () => true,
 			isQuorate: () => true,
 			hasLink: () => true,
-			connected: (one, other, index) => index !== 1 || !isCut([one, other]),
+			connected: (device, other, index) => index !== 1 || !isCut([device, other]),
 		}).users.length;
 	t.is(
 		users(pair => pair.includes('pve1')),

@@ -35,9 +35,9 @@ test('a flow that is held back elsewhere leaves its share to the others', t => {
 });
 
 test('no queue builds up behind one cable of the same rate, but behind two', t => {
-	const [one, other, last] = [gigabit('one'), gigabit('other'), gigabit('last')];
-	t.is(queuedBy([over([one, last])]), 'one');
-	t.is(queuedBy([over([one, last]), over([other, last])]), 'last');
+	const [first, second, last] = [gigabit('one'), gigabit('other'), gigabit('last')];
+	t.is(queuedBy([over([first, last])]), 'one');
+	t.is(queuedBy([over([first, last]), over([second, last])]), 'last');
 });
 
 test('opposite flows fill their queues in turn, and a chain of flows does not', t => {
@@ -65,8 +65,8 @@ test('migration takes its own network, else that of the names, of the gateway, o
 	t.deepEqual(portsOf(loadedDesign(), 'migration'), ['eth0']);
 	t.deepEqual(portsOf(gateway, 'migration'), ['eth1']);
 	t.deepEqual(portsOf(loadedDesign({more: hosts}), 'migration'), ['eth1']);
-	const own = `${hosts}\ntraffic: {migration: {over: eth0}}`;
-	t.deepEqual(portsOf(loadedDesign({more: own}), 'migration'), ['eth0']);
+	const withMigrationNetwork = `${hosts}\ntraffic: {migration: {over: eth0}}`;
+	t.deepEqual(portsOf(loadedDesign({more: withMigrationNetwork}), 'migration'), ['eth0']);
 });
 
 test('replication follows migration unless it has a network of its own', t => {
@@ -148,10 +148,10 @@ test('a container is read whole for each backup, unless its metadata is compared
 		const job = jobsOf(networkOf(text)).find(({kind}) => kind === 'backup');
 		return Math.round(job?.repeat?.durationMs ?? NaN);
 	};
-	const wholeMs = (600e9 * 8000) / 1e9;
-	t.is(repeatMs(', kind: container'), wholeMs);
-	t.is(repeatMs(', kind: container', ', changeDetection: metadata'), wholeMs / 100);
-	t.is(repeatMs(''), wholeMs / 100);
+	const fullReadMs = (600e9 * 8000) / 1e9;
+	t.is(repeatMs(', kind: container'), fullReadMs);
+	t.is(repeatMs(', kind: container', ', changeDetection: metadata'), fullReadMs / 100);
+	t.is(repeatMs(''), fullReadMs / 100);
 });
 
 test('after a trunk fails, storage traffic meets corosync on the other', t => {

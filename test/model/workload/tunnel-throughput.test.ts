@@ -22,7 +22,8 @@ function rebuildMegabits(text: string): readonly number[] {
 	return [...new Set(shareCables(routed).ratesBps.map(bps => Math.round(bps / 1e6)))];
 }
 
-const checkOf = (text: string, id: string) => withoutAdvice(text).checks.find(one => one.id === id);
+const checkOf = (text: string, id: string) =>
+	withoutAdvice(text).checks.find(result => result.id === id);
 
 test('each kind’s typical throughput lies within its range', t => {
 	for (const {kind, throughput} of OVERLAYS) {
@@ -58,12 +59,12 @@ test('beside a stream in each direction on 1 Gbit/s, the forecast is near the sl
 	const publishedMs = {wireguard: 3.0, zerotier: 3.6, tinc: 13.6, tailscale: 17.4};
 	for (const [kind, ms] of Object.entries(publishedMs)) {
 		const network = networkOf(tunnelledDesign({kind, cableRate: '1Gbit'}));
-		const [typicalMs = 0, highMs = 0] = [network, withSlowestTunnels(network)].map(one => {
-			const flows = flowsOf(one).filter(
+		const [typicalMs = 0, highMs = 0] = [network, withSlowestTunnels(network)].map(variant => {
+			const flows = flowsOf(variant).filter(
 				({kind: traffic, from, to}) =>
 					traffic === 'rebuild' && from.device !== 'n3' && to.device !== 'n3',
 			);
-			return worstInUse(one, {loads: [{kind: 'rebuild', node: null, flows}]})?.rttMs;
+			return worstInUse(variant, {loads: [{kind: 'rebuild', node: null, flows}]})?.rttMs;
 		});
 		t.true(typicalMs > 0.7 * ms && typicalMs < 1.3 * ms, `${kind}: ${typicalMs} ms`);
 		t.true(kind === 'wireguard' || highMs > ms, `${kind}: up to ${highMs} ms`);

@@ -49,16 +49,20 @@ export function hearPing(
 }
 
 /** Whether one should lead rather than the other. */
-export function isBetter(monitor: Monitor, one: number, other: number): boolean {
-	const ahead = scoreOf(monitor, one) - scoreOf(monitor, other) || pastLead(monitor, one, other);
-	return ahead === 0 ? one < other : ahead > 0;
+export function isBetter(monitor: Monitor, rank: number, other: number): boolean {
+	const ahead = scoreOf(monitor, rank) - scoreOf(monitor, other) || pastLead(monitor, rank, other);
+	return ahead === 0 ? rank < other : ahead > 0;
 }
 
-function pastLead({config: {pastScore}, connections}: Monitor, one: number, other: number): number {
+function pastLead(
+	{config: {pastScore}, connections}: Monitor,
+	rank: number,
+	other: number,
+): number {
 	const misses = (from: number, to: number): boolean =>
 		connections.reports.get(from)?.alive.includes(to) === false;
-	return pastScore !== undefined && misses(one, other) && misses(other, one)
-		? pastScore(one) - pastScore(other)
+	return pastScore !== undefined && misses(rank, other) && misses(other, rank)
+		? pastScore(rank) - pastScore(other)
 		: 0;
 }
 

@@ -24,7 +24,7 @@ import {
 
 /** What the pool's daemons would find if they tried now. */
 export type Surroundings = {
-	/** `ended`: it said so, or its host refuses connections. `silent`: no power, or frozen. */
+	/** `ended`: it announced its stop, or its host refuses connections. `silent`: no power, or frozen. */
 	readonly osds: readonly ('runs' | 'ended' | 'silent')[];
 	/** Pairs of powered hosts between which packets do not get there and back, in both orders. */
 	readonly apart: Readonly<Record<'front' | 'back', readonly Pair[]>>;
@@ -73,10 +73,10 @@ export function createPool(osdCount: number, reportersMin: number, random: () =>
 /** Lets the OSDs and the monitors act on what they find. */
 export function advancePool(pool: Pool, around: Surroundings, nowMs: number): void {
 	const unheard = unheardPeers(around);
-	pool.osds.forEach((osd, own) => {
-		if (around.osds[own] === 'runs') {
-			keepMonitor(pool, osd, {monitors: around.monitors[own] ?? [], nowMs});
-			notePeers(pool, osd, {unheard: unheard[own] ?? new Set(), nowMs});
+	pool.osds.forEach((osd, osdIndex) => {
+		if (around.osds[osdIndex] === 'runs') {
+			keepMonitor(pool, osd, {monitors: around.monitors[osdIndex] ?? [], nowMs});
+			notePeers(pool, osd, {unheard: unheard[osdIndex] ?? new Set(), nowMs});
 		} else {
 			osd.reportsAtMs.clear();
 			osd.markedDownAtMs = [];
@@ -85,26 +85,26 @@ export function advancePool(pool: Pool, around: Surroundings, nowMs: number): vo
 	if (!around.canCommit) {
 		return;
 	}
-	const hasMonitor = (osd: Osd, own: number): boolean =>
-		around.osds[own] === 'runs' && osd.monitor !== null && osd.huntsAtMs === null;
+	const hasMonitor = (osd: Osd, osdIndex: number): boolean =>
+		around.osds[osdIndex] === 'runs' && osd.monitor !== null && osd.huntsAtMs === null;
 	const heard = pool.osds.filter(hasMonitor);
-	pool.osds.forEach((osd, own) => {
-		osd.lastBeaconMs = hasMonitor(osd, own) || heard.length === 0 ? nowMs : osd.lastBeaconMs;
+	pool.osds.forEach((osd, osdIndex) => {
+		osd.lastBeaconMs = hasMonitor(osd, osdIndex) || heard.length === 0 ? nowMs : osd.lastBeaconMs;
 		const isUp = osd.isUp
-			? !isMarkedDown(pool, own, {around, heard, nowMs})
-			: hasMonitor(osd, own) && isHealthy(pool, own, unheard[own] ?? new Set());
+			? !isMarkedDown(pool, osdIndex, {around, heard, nowMs})
+			: hasMonitor(osd, osdIndex) && isHealthy(pool, osdIndex, unheard[osdIndex] ?? new Set());
 		if (isUp !== osd.isUp) {
-			if (!isUp && around.osds[own] === 'runs') {
+			if (!isUp && around.osds[osdIndex] === 'runs') {
 				const recent = osd.markedDownAtMs.filter(atMs => nowMs - atMs <= MARK_DOWN_PERIOD_MS);
 				osd.markedDownAtMs = [...recent, nowMs];
 			}
 			osd.isUp = isUp;
 			osd.reportsAtMs.clear();
-			pool.osds.forEach(({reportsAtMs}) => reportsAtMs.delete(own));
+			pool.osds.forEach(({reportsAtMs}) => reportsAtMs.delete(osdIndex));
 			pool.peeredAtMs = null;
 		}
 	});
-	if (pool.osds.every((osd, own) => !osd.isUp || hasMonitor(osd, own))) {
+	if (pool.osds.every((osd, osdIndex) => !osd.isUp || hasMonitor(osd, osdIndex))) {
 		pool.peeredAtMs ??= nowMs + PEERING_MS;
 	}
 }
@@ -149,7 +149,7 @@ function keepMonitor({random}: Pool, osd: Osd, {monitors, nowMs}: Session): void
 			? (osd.huntsAtMs ?? nowMs + MONITOR_TIMEOUT_MS + (random() - random()) * MONITOR_PING_MS)
 			: null;
 	if (state === 'refuses' || nowMs >= (osd.huntsAtMs ?? Infinity)) {
-		const serving = indexesWhere(monitors, one => one === 'serves');
+		const serving = indexesWhere(monitors, monitorState => monitorState === 'serves');
 		osd.monitor = serving[Math.floor(random() * serving.length)] ?? null;
 		osd.huntsAtMs = null;
 	}
@@ -190,7 +190,7 @@ function isMarkedDown(
 	return isFailed && osds.filter(({isUp}) => isUp).length >= UP_RATIO_MIN * osds.length;
 }
 
-function isHealthy({osds}: Pool, own: number, unheard: ReadonlySet<number>): boolean {
-	const peers = indexesWhere(osds, ({isUp}) => isUp).filter(host => host !== own);
+function isHealthy({osds}: Pool, osdIndex: number, unheard: ReadonlySet<number>): boolean {
+	const peers = indexesWhere(osds, ({isUp}) => isUp).filter(host => host !== osdIndex);
 	return peers.filter(peer => !unheard.has(peer)).length >= HEALTHY_RATIO_MIN * peers.length;
 }

@@ -37,7 +37,9 @@ export function mayWrite(
  */
 export function isSplitBrain(blames: Blames, arbiter: number | null): boolean {
 	const blamed = blamedBy(blames);
-	return blamed.size > 0 && ![...blames.keys()].some(one => one !== arbiter && !blamed.has(one));
+	return (
+		blamed.size > 0 && ![...blames.keys()].some(brick => brick !== arbiter && !blamed.has(brick))
+	);
 }
 
 /** The blames that can be mended now: the blamed brick is there, and a good copy too. */

@@ -1,4 +1,4 @@
-/** The cluster file system's part in it: files that are alike at all nodes of a partition, and locks that run out. */
+/** What HA needs of the cluster file system: files that are the same on all nodes of a partition, and locks that expire. */
 import type {HaFiles, HaNode, ServiceEntry} from './ha.types.ts';
 import {LOCK_LIFETIME_MS, wholeSecondsMs} from './times.ts';
 

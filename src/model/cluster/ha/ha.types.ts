@@ -28,7 +28,7 @@ export type ServiceEntry = {
 	readonly node: string;
 	/** `migrate`: where to. */
 	readonly target: string | null;
-	/** Changes with every order, so that a result is told from that of an earlier one. */
+	/** Changes with every order, so that a result cannot be mistaken for that of an earlier order. */
 	readonly uid: number;
 	/** Where it could not be started. */
 	readonly failedNodes: readonly string[];

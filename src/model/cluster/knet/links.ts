@@ -26,7 +26,7 @@ export function connectLink(state: KnetState, {peer, link}: PeerLink, turn: Knet
 	turn.sink.linkChanged(peer.nodeid, link.number, true);
 }
 
-/** The peer has been silent for too long (threads_heartbeat.c:24); said again while it stays so, it changes nothing. */
+/** The peer has been silent for too long (threads_heartbeat.c:24); a repeated call changes nothing while it stays silent. */
 export function disconnectLink(state: KnetState, {peer, link}: PeerLink, turn: KnetTurn): void {
 	link.probedMs = -Infinity;
 	link.pongs = 0;

@@ -10,7 +10,7 @@ export function findRoot(bridge: Bridge): Pick<Bridge, 'root' | 'rootCost' | 'ro
 		}
 		const [root, cost, speaker, speakerPort] = port.heard;
 		const news = [root, cost + port.cost, speaker, speakerPort, port.number];
-		// What it has said itself, and hears again over another port, leads nowhere.
+		// The bridge's own message, heard again on another port, is no path to the root.
 		if (speaker !== bridge.id && compareNews(news, bestNews) < 0) {
 			bestNews = news;
 			rootPort = port;

@@ -20,10 +20,10 @@ export type LacpEnd = {
 	status: 'current' | 'expired' | 'defaulted';
 	attached: boolean;
 	attachDueMs: number;
-	/** What the other end said of itself; as little as possible while it is not known. */
+	/** The state that the other end last reported, or the most cautious one while that is unknown. */
 	partner: LacpState;
-	/** What the other end knows of this one, as far as this one knows. */
-	told: LacpState | null;
+	/** This end's state as the partner has it: the one last sent, or the one that the partner last echoed. */
+	knownToPartner: LacpState | null;
 	txDueMs: number;
 	rxDueMs: number;
 };
@@ -48,7 +48,7 @@ export function createLacpEnd({
 		attached: false,
 		attachDueMs: Infinity,
 		partner: NOBODY,
-		told: null,
+		knownToPartner: null,
 		txDueMs: Infinity,
 		rxDueMs: Infinity,
 	};
@@ -81,7 +81,7 @@ export function receiveLacpdu(end: LacpEnd, {actor, partner}: Lacpdu, nowMs: num
 	}
 	end.status = 'current';
 	end.rxDueMs = nowMs + LACP_TIMES.missed * periodMs(end.fast);
-	end.told = partner;
+	end.knownToPartner = partner;
 	end.partner = actor;
 	settle(end, nowMs);
 }
@@ -131,10 +131,11 @@ function settle(end: LacpEnd, nowMs: number): void {
 		end.attached = true;
 		end.attachDueMs = Infinity;
 	}
-	const isNews = end.told?.attached !== end.attached || end.told.fast !== end.fast;
+	const isNews =
+		end.knownToPartner?.attached !== end.attached || end.knownToPartner.fast !== end.fast;
 	if (end.carrier && (end.txDueMs <= nowMs || isNews)) {
 		const actor = {attached: end.attached, fast: end.fast};
-		end.told = actor;
+		end.knownToPartner = actor;
 		end.txDueMs = nowMs + periodMs(end.partner.fast);
 		end.send({actor, partner: end.partner});
 	}

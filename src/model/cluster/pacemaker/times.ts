@@ -3,7 +3,7 @@
 /** pacemaker-controld(7), dc-deadtime: so long a node that starts waits for a controller to speak up, before it calls an election. */
 export const DC_DEADTIME_MS = 20_000;
 
-/** How often a controller looks around here; the real one is told. */
+/** How often the modelled controller polls its surroundings. The real one is notified of changes. */
 export const ROUND_MS = 500;
 
 /**

@@ -1,6 +1,6 @@
 /**
  * The cast vote timer: while qnetd's last word was a vote, votequorum is polled with it every
- * interval, and at once whenever it is said again (qdevice-net-cast-vote-timer.c).
+ * interval, and at once whenever it is repeated (qdevice-net-cast-vote-timer.c).
  */
 import {type QdeviceVote} from './qdevice.types.ts';
 import {type QdeviceClient} from './client-state.ts';

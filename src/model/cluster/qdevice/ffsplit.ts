@@ -50,19 +50,19 @@ const isPending = (clients: readonly QnetdClient[], vote: 'ack' | 'nack'): boole
 
 const isStable = (clients: readonly QnetdClient[]): boolean =>
 	clients.every(
-		one =>
-			clients.every(other => isSubset(one.configNodeids, other.configNodeids)) &&
-			one.nodeids.every(nodeid => {
+		client =>
+			clients.every(other => isSubset(client.configNodeids, other.configNodeids)) &&
+			client.nodeids.every(nodeid => {
 				const member = clients.find(client => client.nodeid === nodeid);
 				return (
 					member === undefined ||
-					(sameRing(one.ringId, member.ringId) && isSubset(one.nodeids, member.nodeids))
+					(sameRing(client.ringId, member.ringId) && isSubset(client.nodeids, member.nodeids))
 				);
 			}),
 	);
 
-const isSubset = (part: readonly number[], whole: readonly number[]): boolean =>
-	part.every(nodeid => whole.includes(nodeid));
+const isSubset = (part: readonly number[], superset: readonly number[]): boolean =>
+	part.every(nodeid => superset.includes(nodeid));
 
 /** Sends this round's votes, and the next round's where nobody has to confirm any. */
 const handOut = (
@@ -103,9 +103,9 @@ const isBetter = (
 ): boolean => {
 	const half = challenger.configNodeids.length / 2;
 	if (challenger.nodeids.length !== half) return challenger.nodeids.length > half;
-	const own = connectedIn(challenger, clients);
+	const challengers = connectedIn(challenger, clients);
 	const others = best === undefined ? [] : connectedIn(best, clients);
-	if (own.length !== others.length) return own.length > others.length;
+	if (challengers.length !== others.length) return challengers.length > others.length;
 	if (best !== undefined) {
 		const wasActive = activePartition.includes(challenger.nodeid);
 		if (wasActive !== activePartition.includes(best.nodeid)) return wasActive;

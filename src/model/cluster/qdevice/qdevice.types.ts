@@ -59,5 +59,4 @@ export type QnetdMessage =
 	  }
 	| {readonly type: 'echo-reply'; readonly sequence: number};
 
-export const sameRing = (one: RingId, other: RingId): boolean =>
-	one.nodeid === other.nodeid && one.seq === other.seq;
+export const sameRing = (a: RingId, b: RingId): boolean => a.nodeid === b.nodeid && a.seq === b.seq;

@@ -161,13 +161,8 @@ const findRefusal = (
 	return undefined;
 };
 
-const sameTieBreaker = (
-	{tieBreaker: one}: QnetdClient,
-	{tieBreaker: other}: QnetdClient,
-): boolean =>
-	typeof one === 'object' && typeof other === 'object'
-		? one.nodeid === other.nodeid
-		: one === other;
+const sameTieBreaker = ({tieBreaker: a}: QnetdClient, {tieBreaker: b}: QnetdClient): boolean =>
+	typeof a === 'object' && typeof b === 'object' ? a.nodeid === b.nodeid : a === b;
 
 const join = (qnetd: Qnetd, client: QnetdClient): void => {
 	const name = client.clusterName;

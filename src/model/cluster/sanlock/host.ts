@@ -29,7 +29,7 @@ export type SanlockHost = {
 	readonly config: SanlockConfig;
 	readonly sink: SanlockSink;
 	phase: 'stopped' | 'joining' | 'member' | 'ending';
-	/** Counts joins, so that an answer to an earlier time's request is told apart. */
+	/** Counts joins, so that a late answer to a request of an earlier join is recognised. */
 	session: number;
 	generation: number;
 	lastSuccessMs: number;

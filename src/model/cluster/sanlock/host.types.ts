@@ -24,7 +24,7 @@ export type SanlockSink = {
 	readonly setTimer: (timer: SanlockTimer, delayMs: number) => void;
 	/** The lease is held, and the guest starts. */
 	readonly run: (guest: string) => void;
-	/** Said every second until the guest has ended. */
+	/** Repeated every second until the guest has ended. */
 	readonly end: (guest: string, signal: 'TERM' | 'KILL') => void;
 	/** Until when the watchdog is to be kept from firing; `null`: this host has nothing to guard any more. */
 	readonly guard: (untilMs: number | null) => void;

@@ -1,6 +1,6 @@
 /**
  * What lies on the disk: a lease for each host number, which its host renews, and one for each guest with who has it.
- * A host's generation grows with every time that it comes back, so that what it had before is told from what it has now.
+ * A host's generation grows with every time that it comes back, which distinguishes its old leases from its current ones.
  */
 
 export type HostLease = {readonly timestamp: number; readonly generation: number};

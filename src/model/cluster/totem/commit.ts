@@ -65,20 +65,20 @@ function saveOldRing(state: TotemState): void {
  */
 function withOwnEntry(state: TotemState, token: CommitToken): CommitToken {
 	state.receivedAll = state.aru === state.highSeqReceived;
-	const own: CommitEntry = {
+	const localEntry: CommitEntry = {
 		ring: state.oldRing,
 		aru: state.oldAru,
 		receivedAll: state.receivedAll,
 	};
-	const entries = [...token.entries, own];
-	const together = entries.filter(entry => sameRing(entry.ring, own.ring));
+	const entries = [...token.entries, localEntry];
+	const together = entries.filter(entry => sameRing(entry.ring, localEntry.ring));
 	const highestAru = Math.max(...together.map(entry => entry.aru));
-	const lacks = (entry: CommitEntry): boolean =>
-		sameRing(entry.ring, own.ring) && entry.aru < highestAru;
-	state.receivedAll = state.receivedAll && !lacks(own);
+	const missesMessages = (entry: CommitEntry): boolean =>
+		sameRing(entry.ring, localEntry.ring) && entry.aru < highestAru;
+	state.receivedAll = state.receivedAll && !missesMessages(localEntry);
 	return {
 		...token,
 		index: token.index + 1,
-		entries: entries.map(entry => (lacks(entry) ? {...entry, receivedAll: false} : entry)),
+		entries: entries.map(entry => (missesMessages(entry) ? {...entry, receivedAll: false} : entry)),
 	};
 }

@@ -32,7 +32,7 @@ export type TotemReport =
 	/** "Process pause detected, flushing membership messages." */
 	| {readonly kind: 'pause'; readonly pausedMs: number};
 
-/** A new ring in force. Messages recovered from the old one were delivered before this is told. */
+/** A new ring in force. Messages recovered from the old one were delivered before this is reported. */
 export type MembershipChange = {
 	readonly ring: RingId;
 	readonly members: NodeSet;

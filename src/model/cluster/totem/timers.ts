@@ -48,7 +48,7 @@ export const TOTEM_LIMITS = {
 	maxMessages: 17,
 	/** Token visits before a missing message is asked for again. */
 	missCount: 5,
-	/** Rotations with a standing received-up-to before a node declares itself failed. */
+	/** Rotations with an unchanged all-received-up-to (aru) before a node declares itself failed. */
 	failReceive: 2500,
 	/** Rotations with an unchanged sequence number before the representative holds the token. */
 	seqnoUnchanged: 30,

@@ -17,7 +17,7 @@ export const BY_CURRENT_NODES: Recalculation = {allowDecrease: true, byCurrentNo
 /** Works out expected votes and quorum afresh, then whether this node is quorate. */
 export const recalculate = (vq: Votequorum, how: Recalculation): void => {
 	const present = countPresent(vq);
-	if (present.votes > vq.own.expectedVotes) vq.own.expectedVotes = present.votes;
+	if (present.votes > vq.self.expectedVotes) vq.self.expectedVotes = present.votes;
 	trackExpectedVotes(vq);
 	const forcedExpected = how.byCurrentNodes ? present.voters : 0;
 	const ballot = calculateQuorum(vq, {allowDecrease: how.allowDecrease, forcedExpected});
@@ -43,8 +43,8 @@ const countPresent = (vq: Votequorum): {votes: number; voters: number} => {
 
 const trackExpectedVotes = (vq: Votequorum): void => {
 	if (!vq.config.allowDownscale) return;
-	if (vq.own.expectedVotes <= vq.trackedExpectedVotes) return;
-	vq.trackedExpectedVotes = vq.own.expectedVotes;
+	if (vq.self.expectedVotes <= vq.trackedExpectedVotes) return;
+	vq.trackedExpectedVotes = vq.self.expectedVotes;
 	vq.sink.storeExpectedVotes(vq.trackedExpectedVotes);
 };
 
@@ -67,7 +67,7 @@ const calculateQuorum = (vq: Votequorum, question: QuorumQuestion): Ballot => {
 		voters += 1;
 		if (peer.expectedVotes > expectedVotes) expectedVotes = peer.expectedVotes;
 	}
-	if (hasFlag(vq.own, NODE_FLAGS.qdeviceCastVote)) {
+	if (hasFlag(vq.self, NODE_FLAGS.qdeviceCastVote)) {
 		totalVotes += vq.deviceVotes;
 		voters += 1;
 	}
@@ -97,12 +97,12 @@ export const expectOfMembers = (vq: Votequorum, expectedVotes: number): void => 
 /** Decides and, outside of a synchronisation, announces (votequorum.c:1034-1126). */
 const decideQuorate = (vq: Votequorum, totalVotes: number): void => {
 	if (vq.config.waitForAll && vq.waitForAllPending) {
-		if (totalVotes !== vq.own.expectedVotes) return;
+		if (totalVotes !== vq.self.expectedVotes) return;
 		setWaitForAllPending(vq, false);
 	}
 	const wasQuorate = vq.quorate;
 	vq.quorate = hasQuorum(vq, totalVotes);
-	setFlag(vq.own, NODE_FLAGS.quorate, vq.quorate);
+	setFlag(vq.self, NODE_FLAGS.quorate, vq.quorate);
 	if (vq.config.waitForAll) setWaitForAllPending(vq, !vq.quorate);
 	if (vq.quorate !== wasQuorate && !vq.syncInProgress) {
 		vq.sink.notifyQuorum(vq.members, vq.ringId, vq.quorate);
@@ -117,7 +117,7 @@ const hasQuorum = (vq: Votequorum, totalVotes: number): boolean => {
 	if (vq.config.tieBreaker.kind === 'none') return false;
 	const tie = isTie({
 		totalVotes,
-		expectedVotes: vq.own.expectedVotes,
+		expectedVotes: vq.self.expectedVotes,
 		quorumVotes: vq.quorumVotes,
 		members: vq.members.length,
 		previousMembers: vq.previousMembers.length,

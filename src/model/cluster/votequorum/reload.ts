@@ -6,16 +6,16 @@ import {setWaitForAllPending, type Votequorum} from './state.ts';
 
 /** The keys that are read only at the start have to be the same in `config` as before. */
 export const reloadVotequorum = (vq: Votequorum, config: QuorumConfig): void => {
-	const expectedBefore = vq.own.expectedVotes;
+	const expectedBefore = vq.self.expectedVotes;
 	vq.config = config;
-	vq.own.expectedVotes = Math.max(config.expectedVotes, vq.trackedExpectedVotes);
-	vq.expectedVotesBarrier = vq.own.expectedVotes;
+	vq.self.expectedVotes = Math.max(config.expectedVotes, vq.trackedExpectedVotes);
+	vq.expectedVotesBarrier = vq.self.expectedVotes;
 	vq.deviceVotes = config.device?.votes ?? 0;
 	if (!config.waitForAll) setWaitForAllPending(vq, false);
 	sendOwnInfo(vq);
 	sendDeviceInfo(vq);
-	if (vq.own.expectedVotes !== expectedBefore) {
-		vq.sink.multicast({type: 'expected-votes', votes: vq.own.expectedVotes});
+	if (vq.self.expectedVotes !== expectedBefore) {
+		vq.sink.multicast({type: 'expected-votes', votes: vq.self.expectedVotes});
 	}
 };
 

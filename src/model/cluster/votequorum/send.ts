@@ -3,7 +3,7 @@ import {QDEVICE_NODEID} from './votequorum.types.ts';
 
 /** Tells the ring about this node as it is now; what changes later needs another message. */
 export const sendOwnInfo = (vq: Votequorum): void => {
-	const {nodeid, votes, expectedVotes, flags} = vq.own;
+	const {nodeid, votes, expectedVotes, flags} = vq.self;
 	vq.sink.multicast({type: 'nodeinfo', nodeid, votes, expectedVotes, flags});
 };
 

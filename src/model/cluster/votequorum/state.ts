@@ -21,7 +21,7 @@ export type Votequorum = {
 	readonly nodeid: number;
 	config: QuorumConfig;
 	readonly sink: VotequorumSink;
-	readonly own: Peer;
+	readonly self: Peer;
 	/** Every node ever heard of, the own one first. Dead ones stay, with what was last known. */
 	readonly peers: Peer[];
 	/** Falls for good once any node is seen to have more than one vote. */
@@ -63,7 +63,7 @@ export const initialState = (options: VotequorumOptions): Votequorum => {
 	const {nodeid, config, sink} = options;
 	const stored = config.allowDownscale ? (options.storedExpectedVotes ?? 0) : 0;
 	const expectedVotes = stored > 0 ? stored : config.expectedVotes;
-	const own: Peer = {
+	const localPeer: Peer = {
 		nodeid,
 		state: 'member',
 		votes: config.nodeVotes.get(nodeid) ?? 1,
@@ -74,8 +74,8 @@ export const initialState = (options: VotequorumOptions): Votequorum => {
 		nodeid,
 		config,
 		sink,
-		own,
-		peers: [own],
+		self: localPeer,
+		peers: [localPeer],
 		lastManStanding: config.lastManStanding,
 		deviceVotes: config.device?.votes ?? 0,
 		quorumVotes: 0,
@@ -111,5 +111,5 @@ export const setFlag = (peer: Peer, flag: number, on: boolean): void => {
 /** The pending state lives twice: in the instance, and in the flags that its messages carry. */
 export const setWaitForAllPending = (vq: Votequorum, pending: boolean): void => {
 	vq.waitForAllPending = pending;
-	setFlag(vq.own, NODE_FLAGS.waitForAllPending, pending);
+	setFlag(vq.self, NODE_FLAGS.waitForAllPending, pending);
 };

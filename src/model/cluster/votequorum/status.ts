@@ -6,13 +6,13 @@ import {NODE_FLAGS, type QuorumStatus} from './votequorum.types.ts';
  * corosync's clients were last told.
  */
 export const quorumStatus = (vq: Votequorum): QuorumStatus => {
-	let totalVotes = hasFlag(vq.own, NODE_FLAGS.qdeviceCastVote) ? vq.deviceVotes : 0;
+	let totalVotes = hasFlag(vq.self, NODE_FLAGS.qdeviceCastVote) ? vq.deviceVotes : 0;
 	for (const peer of vq.peers) {
 		if (peer.state === 'member') totalVotes += peer.votes;
 	}
 	return {
 		quorate: vq.quorate,
-		expectedVotes: vq.own.expectedVotes,
+		expectedVotes: vq.self.expectedVotes,
 		totalVotes,
 		quorumVotes: vq.quorumVotes,
 		members: vq.members,

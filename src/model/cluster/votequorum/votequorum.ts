@@ -59,7 +59,7 @@ export const beginSync = (vq: Votequorum, members: readonly number[], ringId: Ri
 	vq.syncInProgress = true;
 	vq.syncInfoSent = false;
 	vq.waitsForDevicePoll = false;
-	if (members.length > 1) setFlag(vq.own, NODE_FLAGS.first, false);
+	if (members.length > 1) setFlag(vq.self, NODE_FLAGS.first, false);
 	const someoneLeft = buryMissing(vq, members);
 	armLastManStanding(vq, members.length, someoneLeft);
 	vq.previousMembers = vq.members;
@@ -102,7 +102,7 @@ export const processSync = (vq: Votequorum): boolean => {
 		vq.sink.notifyRing(vq.members, vq.ringId);
 		vq.syncInfoSent = true;
 	}
-	return !(hasFlag(vq.own, NODE_FLAGS.qdeviceRegistered) && vq.waitsForDevicePoll);
+	return !(hasFlag(vq.self, NODE_FLAGS.qdeviceRegistered) && vq.waitsForDevicePoll);
 };
 
 /** Ends a synchronisation: from here on the quorum state holds for the new ring. */
@@ -147,7 +147,7 @@ const takeNodeInfo = (vq: Votequorum, message: NodeInfoMessage): void => {
 	dropLastManStanding(vq, peer);
 	const changed =
 		isNew ||
-		peer === vq.own ||
+		peer === vq.self ||
 		hasFlag(peer, NODE_FLAGS.first) ||
 		peer.votes !== votes ||
 		peer.expectedVotes !== expectedVotes ||
@@ -185,10 +185,10 @@ const updatePeer = (vq: Votequorum, peer: Peer, message: NodeInfoMessage): Recal
 	const senderQuorate = hasFlag(peer, NODE_FLAGS.quorate);
 	if (!vq.quorate && senderQuorate) {
 		if (how === KEEP) how = ALLOW_DECREASE;
-		vq.own.expectedVotes = message.expectedVotes;
+		vq.self.expectedVotes = message.expectedVotes;
 	}
 	peer.expectedVotes =
-		senderQuorate || vq.config.allowDownscale ? message.expectedVotes : vq.own.expectedVotes;
+		senderQuorate || vq.config.allowDownscale ? message.expectedVotes : vq.self.expectedVotes;
 	return how;
 };
 
@@ -216,6 +216,6 @@ export const timerExpired = (vq: Votequorum, timer: VotequorumTimer): void => {
  */
 export const leave = (vq: Votequorum): void => {
 	if (!vq.config.allowDownscale) return;
-	setFlag(vq.own, NODE_FLAGS.leaving, true);
+	setFlag(vq.self, NODE_FLAGS.leaving, true);
 	sendOwnInfo(vq);
 };

@@ -96,9 +96,9 @@ function hear(daemon: AddressDaemon, heard: Advertisement): void {
 }
 
 /** Whether the other master is the one to stay. */
-function isBetter(heard: Advertisement, own: AddressConfig): boolean {
-	const mine = advertisementOf(own);
-	if (own.protocol === 'vrrp') {
+function isBetter(heard: Advertisement, config: AddressConfig): boolean {
+	const mine = advertisementOf(config);
+	if (config.protocol === 'vrrp') {
 		return (
 			heard.priority > mine.priority ||
 			(heard.priority === mine.priority && heard.tieBreak > mine.tieBreak)

@@ -15,7 +15,7 @@ export type AddressConfig = {
 	readonly tieBreak: number;
 };
 
-/** What one daemon tells the others; they are told nothing else. */
+/** The only message that the daemons exchange. */
 export type Advertisement = {
 	/** VRRP; 0: the sender steps down. */
 	readonly priority: number;

@@ -2,8 +2,8 @@
 import * as z from 'zod';
 import {bool, deviceName, duration, reference} from './fields.ts';
 
-const atEach = (one: z.ZodString, what: string) =>
-	z.union([one, z.record(deviceName, one)], {
+const atEach = (value: z.ZodString, what: string) =>
+	z.union([value, z.record(deviceName, value)], {
 		error: `${what}: one for all nodes, or a mapping of nodes to it`,
 	});
 

@@ -21,9 +21,9 @@ export function withoutWork<Schema extends z.ZodType>(schema: Schema): Schema {
 
 /** Returns the effect that is marked on the key at this path, or on a key above it. */
 export function effectAt(schema: z.core.$ZodType, path: readonly string[]): KeyEffect | undefined {
-	const own = effects.get(schema)?.effect;
-	if (own !== undefined) {
-		return own;
+	const declared = effects.get(schema)?.effect;
+	if (declared !== undefined) {
+		return declared;
 	}
 	if (schema instanceof z.ZodOptional) {
 		return effectAt(schema.unwrap(), path);

@@ -99,7 +99,7 @@ function tailOf(gap: string, {kind, indent}: Spot): string {
 export function joined(layout: Layout, entries: readonly NewEntry[]): string {
 	const {text, start, end, spot, entries: old} = layout;
 	if (entries.length === old.length && entries.every(({before}, index) => before === old[index])) {
-		const gaps = [start, ...old.map(one => one.end)].map((from, index) =>
+		const gaps = [start, ...old.map(entry => entry.end)].map((from, index) =>
 			text.slice(from, old[index]?.start ?? end),
 		);
 		return gaps.map((gap, index) => gap + (entries[index]?.body ?? '')).join('');
@@ -130,11 +130,11 @@ function leadOf({spot, entries: old}: Layout, entries: readonly NewEntry[], inde
 	const [first] = old;
 	const laterLead = (entry: Entry | undefined): string | undefined =>
 		entry === first ? undefined : entry?.lead;
-	const own = laterLead(entries[index]?.before);
-	if (index === 0) return own?.includes('#') === true ? own : (first?.lead ?? '');
+	const previousLead = laterLead(entries[index]?.before);
+	if (index === 0) return previousLead?.includes('#') === true ? previousLead : (first?.lead ?? '');
 	const neighbours = [...entries.slice(index).map(({before}) => before), old.at(-1)];
 	return (
-		own ??
+		previousLead ??
 		spacedLike(
 			neighbours.map(laterLead).find(lead => lead !== undefined),
 			spot,

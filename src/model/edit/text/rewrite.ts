@@ -98,9 +98,9 @@ function aliasText({anchors}: Writer, {source}: Alias, {value, spot}: Change): s
 	const anchored = anchors.get(source);
 	if (isEqual(anchored, value)) return `*${source}`;
 	if (!isMapping(anchored) || !isMapping(value) || !fits(anchored, value)) return null;
-	const own = Object.keys(value).filter(key => !isEqual(anchored[key], value[key]));
-	const entries = own.map(key => entryText(key, value[key], {...spot, kind: 'line'}));
-	return own.length < Object.keys(value).length
+	const overridden = Object.keys(value).filter(key => !isEqual(anchored[key], value[key]));
+	const entries = overridden.map(key => entryText(key, value[key], {...spot, kind: 'line'}));
+	return overridden.length < Object.keys(value).length
 		? `{${[`<<: *${source}`, ...entries].join(', ')}}`
 		: null;
 }
@@ -155,10 +155,13 @@ function keptMerges(writer: Writer, {entries: written, spot}: Layout, value: Map
 	const entries = merges.map(({before, node}) => {
 		const {start, end} = spanOf(text, node);
 		// A mapping that is written out behind `<<` may have anchors and aliases of its own.
-		const own = isMap(node)
+		const patchedText = isMap(node)
 			? patched(writer, node, {old: heldBy(node), value: heldBy(node), spot})
 			: null;
-		return {before, body: text.slice(before.start, start) + (own ?? text.slice(start, end))};
+		return {
+			before,
+			body: text.slice(before.start, start) + (patchedText ?? text.slice(start, end)),
+		};
 	});
 	return {value: merged, entries};
 }

@@ -16,9 +16,9 @@ export function giveRoutersAddresses(devices: DraftDevices, segments: readonly S
 		for (const {device, port} of ends) {
 			for (const hop of nextHopsOf(device, port)) {
 				const home = port.addresses.find(address => isInSubnet(hop, subnetOf(address)));
-				const own = home ?? parseAddress(hop, 'host');
-				if (own !== null) {
-					gateways.set(hop, {...own, address: hop});
+				const template = home ?? parseAddress(hop, 'host');
+				if (template !== null) {
+					gateways.set(hop, {...template, address: hop});
 				}
 			}
 		}
@@ -44,13 +44,13 @@ const nextHopsOf = (device: DraftDevice, {name, gateway}: DraftPort): readonly s
 export function neighbourKinds(
 	devices: DraftDevices,
 	segments: readonly Segment[],
-	own: PortRef,
+	end: PortRef,
 ): readonly DraftDevice['kind'][] {
 	const segment = segments.find(({ports}) =>
-		ports.some(({device, port}) => device === own.device && port === own.port),
+		ports.some(({device, port}) => device === end.device && port === end.port),
 	);
 	return (segment?.ports ?? [])
-		.filter(({device}) => device !== own.device)
+		.filter(({device}) => device !== end.device)
 		.flatMap(({device}) => devices.get(device)?.kind ?? []);
 }
 
@@ -186,7 +186,7 @@ function checkOffSubnetGateways(
 	for (const {ports} of segments) {
 		const [first] = ports.flatMap(ref => {
 			const {device, port} = draftPort(devices, ref.device, ref.port);
-			const hop = nextHopsOf(device, port).find(one => isOffSubnet(one, port.addresses));
+			const hop = nextHopsOf(device, port).find(nextHop => isOffSubnet(nextHop, port.addresses));
 			if (device.kind !== 'server' || hop === undefined) return [];
 			const others = neighbourKinds(devices, segments, ref);
 			const isShared = others.includes('server');

@@ -116,14 +116,14 @@ const OUTSIDE_REMEDY =
 	'Choose a gateway in that subnet, or widen the prefix. If your hoster’s gateway is outside it, write the address with /32.';
 
 /** A single address has no subnet for its gateway, and IPv6 routers are mostly named by their link-local address. */
-const mayUseOffSubnet = (own: InterfaceAddress, router: InterfaceAddress): boolean =>
-	own.family === router.family &&
-	(own.prefixLength === router.prefixLength || isLinkLocal(router.address));
+const mayUseOffSubnet = (held: InterfaceAddress, router: InterfaceAddress): boolean =>
+	held.family === router.family &&
+	(held.prefixLength === router.prefixLength || isLinkLocal(router.address));
 
 /** The interface's address from which it reaches this router. */
 const addressFor = (router: InterfaceAddress, addresses: readonly InterfaceAddress[]) =>
-	addresses.find(own => isInSubnet(router.address, subnetOf(own))) ??
-	addresses.find(own => mayUseOffSubnet(own, router));
+	addresses.find(held => isInSubnet(router.address, subnetOf(held))) ??
+	addresses.find(held => mayUseOffSubnet(held, router));
 
 function gateway(
 	compilation: Compilation,

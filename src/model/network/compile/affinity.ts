@@ -1,4 +1,4 @@
-/** Which guests the HA manager keeps apart or together; what one says of another holds for both. */
+/** Which guests the HA manager keeps apart or together; a rule that one guest states about another holds for both. */
 import {memoize} from '../../../core/memoize.ts';
 import type {DocumentPath} from '../../../core/places.ts';
 import type {Guest} from '../workload.types.ts';

@@ -43,7 +43,7 @@ const WEIGHTY_GUESSES: readonly (readonly [question: RegExp, text: string])[] = 
 /** Names those guesses of `init` that can decide the verdict, and that nobody has changed or confirmed since. */
 export const weightyGuesses = ({assumptions}: Network): readonly string[] =>
 	WEIGHTY_GUESSES.flatMap(([question, text]) =>
-		assumptions.some(one => question.test(one)) ? text : [],
+		assumptions.some(assumption => question.test(assumption)) ? text : [],
 	);
 
 const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked) => boolean])[] = [
@@ -100,7 +100,9 @@ const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked)
 	[
 		/^(?:Which public addresses and gateways do the servers have|Does each node have a public address)\?/,
 		({network}) =>
-			!network.segments.some(({subnets}) => subnets.some(one => overlaps(one, PLACEHOLDER_RANGE))),
+			!network.segments.some(({subnets}) =>
+				subnets.some(subnet => overlaps(subnet, PLACEHOLDER_RANGE)),
+			),
 	],
 	[
 		/^Are the 5 ms that Proxmox VE allows enough\?/,

@@ -113,6 +113,6 @@ function writtenPath(spec: DesignSpec, path: DocumentPath): DocumentPath {
 		const isOfArray = rest[0] === 'site' || rest[0] === 'power';
 		return [...(isOfArray ? controller.slice(0, 2) : controller), ...rest];
 	}
-	const array = Object.keys(spec.arrays ?? {}).find(one => chassisName(one) === name);
+	const array = Object.keys(spec.arrays ?? {}).find(arrayName => chassisName(arrayName) === name);
 	return part === 'sharedRisks' && array !== undefined ? ['arrays', array, ...rest] : path;
 }

@@ -79,7 +79,7 @@ function mirrorOf(compilation: Compilation, devices: DraftDevices, {name, spec}:
 		const overPath = [...path, 'over', ...(Array.isArray(spec.over) ? [index] : [])];
 		return sides.flatMap(controllers => {
 			const ends = controllers.flatMap(controller => findEnd(controller, over) ?? []);
-			// One controller of each array has to be on the link; `endsOf` reports that none is.
+			// One controller of each array has to be on the link; `resolveEnds` reports that none is.
 			const names = controllers.slice(0, 1).map(({id}) => String(id));
 			return ends.length > 0
 				? ends

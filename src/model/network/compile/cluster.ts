@@ -1,16 +1,15 @@
 /** Compiles the design's stack into corosync's configuration, with every default resolved. */
+import {counted} from '../../../core/text.ts';
 import type {StackSpec} from '../../design/design.types.ts';
-import {STACK_PRESETS, type CorosyncDefaults} from '../../design/presets/stacks.ts';
-import type {Cluster, ClusterMember} from '../cluster.types.ts';
+import {type CorosyncDefaults, STACK_PRESETS} from '../../design/presets/stacks.ts';
+import type {Cluster, ClusterMember, QuorumSettings} from '../cluster.types.ts';
 import {hasHaManager} from '../queries/moved-guests.ts';
 import {RETRANSMIT_MS_MIN, retransmitMsOf, totemSettings} from '../totem-timers.ts';
-import {counted} from '../../../core/text.ts';
-import {report, type Compilation} from './compilation.ts';
+import {type Compilation, report} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
 import {compileFencing} from './fencing.ts';
 import {isOn} from './flag.ts';
 import {compileQdevice} from './qdevice.ts';
-import {quorumSettings} from './quorum.ts';
 import {compileRings} from './rings.ts';
 
 type Totem = NonNullable<NonNullable<StackSpec['corosync']>['totem']>;
@@ -157,4 +156,51 @@ function compileMembers(compilation: Compilation, devices: DraftDevices): readon
 			votes: specs[id]?.votes ?? 1,
 		}))
 		.sort((a, b) => a.nodeid - b.nodeid);
+}
+
+type QuorumSpec = NonNullable<NonNullable<StackSpec['corosync']>['quorum']>;
+
+/** Resolves votequorum's keys. Whether they go together is judged by `model/cluster/votequorum`, not here. */
+function quorumSettings(
+	compilation: Compilation,
+	spec: QuorumSpec,
+	{members, writesTwoNode}: {members: readonly ClusterMember[]; writesTwoNode: boolean},
+): QuorumSettings {
+	const tieBreaker = spec.auto_tie_breaker_node ?? 'lowest';
+	const nodeids = typeof tieBreaker === 'number' ? [tieBreaker] : tieBreaker;
+	if (typeof nodeids !== 'string') {
+		checkNodeids(compilation, nodeids, members);
+	}
+	return {
+		expectedVotes: spec.expected_votes ?? null,
+		twoNode: isOn(spec.two_node) ?? (writesTwoNode && isLonePair(spec, members)),
+		waitForAll: isOn(spec.wait_for_all) ?? null,
+		autoTieBreaker: isOn(spec.auto_tie_breaker) ?? false,
+		autoTieBreakerNode: nodeids,
+		lastManStanding: isOn(spec.last_man_standing) ?? false,
+		// votequorum(5): the window is 10 s unless it is set.
+		lastManStandingWindowMs: spec.last_man_standing_window ?? 10_000,
+		allowDownscale: isOn(spec.allow_downscale) ?? false,
+	};
+}
+
+/** Two nodes, and nothing that could decide between them. */
+function isLonePair(spec: QuorumSpec, members: readonly ClusterMember[]): boolean {
+	return members.length === 2 && spec.device === undefined && isOn(spec.auto_tie_breaker) !== true;
+}
+
+function checkNodeids(
+	compilation: Compilation,
+	nodeids: readonly number[],
+	members: readonly ClusterMember[],
+): void {
+	for (const nodeid of nodeids) {
+		if (!members.some(member => member.nodeid === nodeid)) {
+			report(compilation, ['stack', 'corosync', 'quorum', 'auto_tie_breaker_node'], {
+				code: 'unknown-nodeid',
+				message: `No node has the nodeid ${nodeid}.`,
+				remedy: `Known: ${members.map(member => `${member.nodeid} (${member.device})`).join(', ')}.`,
+			});
+		}
+	}
 }

@@ -34,8 +34,8 @@ export function report(compilation: Compilation, path: DocumentPath, mistake: Mi
 
 /** Whether a problem at or below this path was already reported, so that its consequences need not be. */
 export function isTold(compilation: Compilation, path: DocumentPath): boolean {
-	const told = [...compilation.refused, ...compilation.problems.map(problem => problem.path)];
-	return told.some(at => at.length >= path.length && isRelatedPath(at, path));
+	const reported = [...compilation.refused, ...compilation.problems.map(problem => problem.path)];
+	return reported.some(at => at.length >= path.length && isRelatedPath(at, path));
 }
 
 export type Named = {

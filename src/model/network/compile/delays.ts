@@ -22,7 +22,9 @@ export function compileDelays(compilation: Compilation, parts: Parts): Delays {
 	});
 	return {
 		cables: Object.fromEntries(entries),
-		tunnels: Object.fromEntries(overlays.map(one => [one.id, tunnelParts(one, guesses)])),
+		tunnels: Object.fromEntries(
+			overlays.map(overlay => [overlay.id, tunnelParts(overlay, guesses)]),
+		),
 		pings: [],
 		pingsSetAside: [],
 	};

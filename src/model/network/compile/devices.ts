@@ -94,8 +94,8 @@ function draftServer(compilation: Compilation, name: string, spec: ServerSpec): 
  * Returns the smaller of a NIC's own MTU and its bond's. On a real node, either can win, depending on the order in
  * which they are set.
  */
-const nicMtu = (own: number | undefined, ofBond: number | undefined): number | undefined =>
-	own === undefined ? ofBond : Math.min(own, ofBond ?? own);
+const nicMtu = (ofNic: number | undefined, ofBond: number | undefined): number | undefined =>
+	ofNic === undefined ? ofBond : Math.min(ofNic, ofBond ?? ofNic);
 
 /**
  * Returns the MTU that a NIC gets from its bond (Documentation/networking/bonding.rst). A bond without one takes the

@@ -45,7 +45,7 @@ export function compilePaths(
 		form: 'list',
 	});
 	const fabrics: readonly Fabric[] = Array.isArray(over)
-		? over.map((one, index) => ({over: one, overPath: [...path, 'over', index], isOnly: false}))
+		? over.map((entry, index) => ({over: entry, overPath: [...path, 'over', index], isOnly: false}))
 		: [{over, overPath: [...path, 'over'], isOnly: true}];
 	const used = fabrics.map(fabric => {
 		const named = hosts.filter(({id}) => fabric.isOnly || nameOn(fabric.over, id) !== undefined);

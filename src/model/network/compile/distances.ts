@@ -10,14 +10,13 @@
  * several uplinks each: those of one site then seem as far apart as the sites.
  */
 import {groupBy} from '../../../core/group-by.ts';
-import type {SiteId} from '../../../core/ids.ts';
+import type {DeviceId, SiteId} from '../../../core/ids.ts';
 import {maxOf, minOf, sum} from '../../../core/lists.ts';
 import {carrierOf, isSpanned, locationsOf, spanMsOf} from '../delays/crossings.ts';
 import {distanceRange, lightMs} from '../delays/distance.ts';
 import type {Carrier} from '../delays/table.ts';
-import type {Cable, Network} from '../network.types.ts';
+import type {Cable, Device, Network} from '../network.types.ts';
 import {deviceOf} from '../queries/lookup.ts';
-import {roundTripMsOf, type SiteRoute, siteRoutes} from './site-routes.ts';
 
 /** A cable between a site and a device that has none. */
 type Spoke = {readonly cable: Cable; readonly site: SiteId; readonly carrier: Carrier};
@@ -40,12 +39,12 @@ export function withDistances(network: Network): Network {
 
 /** Whether stated lengths and delays already say how far this cable leads. */
 function isAccountedFor(network: Network, cable: Cable, routes: readonly SiteRoute[]): boolean {
-	const own = routes.filter(
+	const startingHere = routes.filter(
 		({cables}) => cables[0] === cable && cables.every(({kind}) => kind === 'cable'),
 	);
-	return own.length === 0
+	return startingHere.length === 0
 		? spanMsOf(network, cable) !== null
-		: own.every(({cables}) => isSpanned(network, {cables, carrier: 'cable'}));
+		: startingHere.every(({cables}) => isSpanned(network, {cables, carrier: 'cable'}));
 }
 
 /** Lengthens the first cable of each route that is faster than light. Sites with few cables go first, so that their own traffic suffers least. */
@@ -153,4 +152,47 @@ function starShares(sites: readonly SiteId[], star: Star): ReadonlyMap<SiteId, n
 		shares.set(site, Math.max(0, ...uncoveredMs));
 	}
 	return shares;
+}
+
+type SiteRoute = {
+	readonly sites: readonly [from: SiteId, to: SiteId];
+	readonly cables: readonly Cable[];
+};
+
+const roundTripMsOf = ({impairment: {aToB, bToA}}: Cable): number =>
+	aToB.oneWayDelayMs + bToA.oneWayDelayMs;
+
+/** Finds the fastest routes between placed sites through devices without a place: one for each pair of a leaving and an entering cable. */
+function siteRoutes(network: Network): readonly SiteRoute[] {
+	const placed = new Set(network.sites.flatMap(({id, location}) => (location === null ? [] : id)));
+	const placeOf = ({site}: Device): SiteId | null =>
+		site !== null && placed.has(site) ? site : null;
+	const hops = network.cables.flatMap(cable => {
+		const [a, b] = [deviceOf(network, cable.a.device), deviceOf(network, cable.b.device)];
+		return [
+			{cable, from: a, to: b},
+			{cable, from: b, to: a},
+		];
+	});
+	const leaving = groupBy(hops, ({from}) => from.id);
+	const totalMs = ({cables}: Pick<SiteRoute, 'cables'>): number => sum(cables.map(roundTripMsOf));
+	return hops.flatMap(first => {
+		const home = placeOf(first.from);
+		const routes: SiteRoute[] = [];
+		const seen = new Set<DeviceId>();
+		const open = [{to: first.to, cables: [first.cable]}];
+		for (let next = open.pop(); home !== null && next !== undefined; next = open.pop()) {
+			const {to, cables} = next;
+			const site = placeOf(to);
+			if (site !== null && site !== home) {
+				routes.push({sites: [home, site], cables});
+			} else if (site === null && !seen.has(to.id) && (to.kind !== 'server' || to.forwards)) {
+				seen.add(to.id);
+				const onward = leaving.get(to.id) ?? [];
+				open.push(...onward.map(hop => ({to: hop.to, cables: [...cables, hop.cable]})));
+				open.sort((a, b) => totalMs(b) - totalMs(a));
+			}
+		}
+		return routes;
+	});
 }

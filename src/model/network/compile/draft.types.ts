@@ -24,7 +24,7 @@ type Draft<Kind extends {ports: unknown}> = Omit<Kind, 'ports'> & {
 };
 
 export type DraftServer = Omit<Draft<Server>, 'routes'> & {
-	/** Resolved when its tunnels' ports are there. */
+	/** Filled in once the ports of the server's tunnels have been added. */
 	routes: Server['routes'];
 };
 export type DraftSwitch = Omit<Draft<Switch>, 'implementation' | 'dropsBpdus'> & {

@@ -97,23 +97,23 @@ export function withSideConnections(network: Network): Network {
 function sideConnectionsOf(network: Network, {nodes, copies}: DrbdResource): readonly EndPair[] {
 	const outside = nodes
 		.slice(copies)
-		.filter(peer => nodes.slice(0, copies).some(own => endTowards(network, own, peer) !== own));
+		.filter(peer => nodes.slice(0, copies).some(end => endTowards(network, end, peer) !== end));
 	const inside = nodes.filter(end => !outside.includes(end));
 	return outside.flatMap((peer, index) =>
-		[...inside, ...outside.slice(0, index)].map((own): EndPair => [
-			endTowards(network, own, peer),
+		[...inside, ...outside.slice(0, index)].map((end): EndPair => [
+			endTowards(network, end, peer),
 			peer,
 		]),
 	);
 }
 
 /** Returns the node's own end, unless only the interface by which it routes to the peer gets an answer. */
-function endTowards(network: Network, own: StackEnd, peer: StackEnd): StackEnd {
-	const {port, gateway} = routeOf(network, own.device, peer.address) ?? {};
+function endTowards(network: Network, end: StackEnd, peer: StackEnd): StackEnd {
+	const {port, gateway} = routeOf(network, end.device, peer.address) ?? {};
 	const address = port === undefined ? null : sourceAddress(port, peer.address, gateway);
-	if (port === undefined || address === null || areEndsJoined(network, [own, peer])) {
-		return own;
+	if (port === undefined || address === null || areEndsJoined(network, [end, peer])) {
+		return end;
 	}
-	const routed = {device: own.device, port: port.name, address};
-	return areEndsJoined(network, [routed, peer]) ? routed : own;
+	const routed = {device: end.device, port: port.name, address};
+	return areEndsJoined(network, [routed, peer]) ? routed : end;
 }

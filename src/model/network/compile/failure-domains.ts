@@ -1,4 +1,4 @@
-/** Failure together: every device, cable, site, provider, the hub of every star, and what the design declares. */
+/** Compiles the sets of parts that fail together: every device, cable, site, provider, the hub of every star, and what the design declares. */
 import {cableId, deviceId, type CableId, type DeviceId} from '../../../core/ids.ts';
 import type {
 	Cable,

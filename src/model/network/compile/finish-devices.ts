@@ -1,4 +1,4 @@
-/** Ports get their hardware addresses, and devices leave what only compiling needed behind. */
+/** Gives ports their hardware addresses, and drops the fields of devices that only the compiler needed. */
 import type {Device, Port} from '../network.types.ts';
 import type {DraftDevice, DraftDevices, DraftPort} from './draft.types.ts';
 

@@ -44,14 +44,14 @@ function behindItsGateway(network: Network, guest: Guest): Guest {
 	const written = guest.users?.ports ?? [];
 	const hosts = [...new Set([guest.server, ...guest.group])];
 	const ports = hosts.flatMap(host => {
-		const own = written.filter(({device}) => device === host);
-		return (own.length > 0 ? own : guestPortsOf(network, host).ports).slice(0, 1);
+		const hostPorts = written.filter(({device}) => device === host);
+		return (hostPorts.length > 0 ? hostPorts : guestPortsOf(network, host).ports).slice(0, 1);
 	});
 	const named = guest.users?.gateway ?? null;
 	const ways = ports.map(port => attachmentAt(network, wayOutOf(network, port, []) ?? port));
-	const own = ways.find(({port}) => port.device === guest.server);
+	const atHome = ways.find(({port}) => port.device === guest.server);
 	const way = ways
-		.filter(other => named !== null || own === undefined || !isForeign(network, own, other))
+		.filter(other => named !== null || atHome === undefined || !isForeign(network, atHome, other))
 		.find(
 			({gateway}) =>
 				gateway !== null && (named === null || gatewayName(named) === gatewayName(gateway)),
@@ -64,13 +64,14 @@ function behindItsGateway(network: Network, guest: Guest): Guest {
 }
 
 /** Whether a guest's own node has another way out than this one: its hoster's router, or a network of its own at another place. */
-function isForeign(network: Network, own: Attachment, other: Attachment): boolean {
+function isForeign(network: Network, atHome: Attachment, other: Attachment): boolean {
 	const placeOf = ({port: {device}}: Attachment): string =>
 		String([deviceOf(network, device).site, isRented(network, [device])]);
 	const networkOf = ({port}: Attachment): string =>
 		String([port.port, portOf(network, port).gateway]);
 	return (
-		own !== other &&
-		(own.at.length > 0 || (placeOf(own) !== placeOf(other) && networkOf(own) !== networkOf(other)))
+		atHome !== other &&
+		(atHome.at.length > 0 ||
+			(placeOf(atHome) !== placeOf(other) && networkOf(atHome) !== networkOf(other)))
 	);
 }

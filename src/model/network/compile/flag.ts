@@ -1,4 +1,4 @@
-/** corosync's switches as a truth value; `undefined` where the file does not say. */
+/** Reads one of corosync's flags as a boolean. Returns `undefined` if the design does not set it. */
 export function isOn(flag: boolean | number | string | undefined): boolean | undefined {
 	return flag === undefined
 		? undefined

@@ -68,20 +68,20 @@ function staticRoute(
 		report(compilation, path, {code: 'route-invalid', message, remedy});
 		return null;
 	};
-	const own = addressesOf(server).map(subnetOf);
-	if (own.includes(subnet)) {
+	const serverSubnets = addressesOf(server).map(subnetOf);
+	if (serverSubnets.includes(subnet)) {
 		return refuse(`\`${server.id}\` is in ${subnet} itself.`, 'Remove the route.');
 	}
 	const next = nextHop(server, subnet, written);
 	if (next === null) {
 		const isUnrouted = server.ports.some(
-			one => isSingleIn(subnet, one) && !routedPorts.includes(one),
+			candidate => isSingleIn(subnet, candidate) && !routedPorts.includes(candidate),
 		);
 		return refuse(
 			`\`${server.id}\` cannot reach ${subnet} by way of ${via}.`,
 			isUnrouted
 				? SINGLE_REMEDY
-				: `The next hop is a neighbour, with the same version of IP: an address in ${own.join(' or ')}.`,
+				: `The next hop is a neighbour, with the same version of IP: an address in ${serverSubnets.join(' or ')}.`,
 		);
 	}
 	const {gateway, port} = next;
@@ -109,7 +109,7 @@ function nextHop(
 	}
 	const port =
 		ports.find(({addresses}) => !isOffSubnet(gateway, addresses)) ??
-		routedPorts.find(one => !owners.has(gateway) && isSingleIn(subnet, one));
+		routedPorts.find(routedPort => !owners.has(gateway) && isSingleIn(subnet, routedPort));
 	return port === undefined ? null : {gateway, port};
 }
 

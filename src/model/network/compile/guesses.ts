@@ -32,7 +32,7 @@ export function compileGuesses({spec}: Compilation, {cables, devices}: Parts): G
 	const those = (isGuessed: (cable: Cable) => boolean) =>
 		cables.filter(isGuessed).map(({id}) => id);
 	return {
-		stated: (spec.assumptions ?? []).filter(one => typeof one !== 'string'),
+		stated: (spec.assumptions ?? []).filter(assumption => typeof assumption !== 'string'),
 		'switch-buffer': those(cable => !states(cable, 'queue')),
 		'server-queue': those(({id}) => own(spec.cables, id)?.serverQueue === undefined),
 		'line-delay': those(

@@ -17,7 +17,7 @@ type Written = {
 
 const KEYS = ['users', 'network', 'gateway', 'addressMovesIn'] as const;
 
-/** `null`: the design says nothing about it. What it leaves out is guessed by `accessOf`. */
+/** Returns `null` if the design says nothing about the guest's users. What it leaves out is guessed by `accessOf`. */
 export function guestUsers(
 	compilation: Compilation,
 	devices: DraftDevices,
@@ -71,7 +71,7 @@ function portAt(
 			name === undefined
 				? `No interface of \`${host}\` is named for the guest’s network.`
 				: `\`${host}\` has no interface \`${name}\`.`,
-		remedy: `Write \`network\`: one of ${server.ports.map(({name: own}) => `\`${own}\``).join(', ')}, and for each server its own where they differ.`,
+		remedy: `Write \`network\`: one of ${server.ports.map(({name: portName}) => `\`${portName}\``).join(', ')}, and for each server its own where they differ.`,
 	});
 	return null;
 }

@@ -65,7 +65,7 @@ function checkIsFree(
 	{address, path}: {address: string | undefined; path: DocumentPath},
 ): void {
 	for (const {id, ports} of devices.values()) {
-		if (ports.some(port => port.addresses.some(own => own.address === address))) {
+		if (ports.some(port => port.addresses.some(held => held.address === address))) {
 			report(compilation, path, {
 				code: 'duplicate-address',
 				message: `\`${id}\` has the address ${address ?? ''} all the time.`,
@@ -220,7 +220,7 @@ export function compileGuests(compilation: Compilation, devices: DraftDevices): 
 		const storage = storageName(compilation, spec.storage ?? 'local', [...path, 'storage']);
 		const replication = replicationOf(compilation, devices, {spec, path});
 		if (server === undefined) {
-			// The wrong names of its group show in the same run.
+			// The group is still resolved, so that its unknown names are reported in the same run.
 			const {group = []} = spec;
 			serversOf(compilation, devices, {
 				path: [...path, 'group'],

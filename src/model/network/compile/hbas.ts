@@ -22,7 +22,9 @@ export function numberHbas(
 	if (hbas.length === 0) {
 		return;
 	}
-	const segmentOf = new Map(segments.flatMap(one => one.ports.map(port => [portKey(port), one])));
+	const segmentOf = new Map(
+		segments.flatMap(segment => segment.ports.map(port => [portKey(port), segment])),
+	);
 	const fabrics = groupBy(hbas, ({ref}) => segmentOf.get(portKey(ref))?.id ?? portKey(ref));
 	for (const [fabric, members] of [...fabrics.values()].entries()) {
 		checkFabric(compilation, members, segmentOf.get(portKey(members[0].ref))?.ports ?? []);
@@ -39,7 +41,7 @@ const interfacesOf = ({spec}: Compilation, device: string) =>
 
 function checkKeys(compilation: Compilation, {ref, port}: Hba): void {
 	const interfaces = interfacesOf(compilation, ref.device);
-	for (const key of IP_KEYS.filter(one => interfaces[ref.port]?.[one] !== undefined)) {
+	for (const key of IP_KEYS.filter(ipKey => interfaces[ref.port]?.[ipKey] !== undefined)) {
 		report(compilation, [...port.path, key], {
 			code: 'key-out-of-place',
 			message: `An HBA carries no IP, so it has no \`${key}\`.`,

@@ -1,4 +1,4 @@
-/** A line's settings: the design's words over the provider's over the preset's over these defaults. */
+/** Compiles a line's settings. Its own keys come first, then its provider's, then those of the provider's preset, and last these defaults. */
 import {LINE_LIMITS, LINE_PHRASES} from '../../../core/line-limits.ts';
 import type {DocumentPath} from '../../../core/places.ts';
 import {
@@ -34,7 +34,7 @@ export function defaultImpairment(mtuBytes: number): Impairment {
 	return {...CABLE_DEFAULTS, mtuBytes};
 }
 
-/** `base` with what the spec says over it. */
+/** Returns `base`, overridden by the settings that the design states. */
 export function withWritten(base: Impairment, spec: ImpairmentSpec): Impairment {
 	return {
 		oneWayDelayMs: read(spec.oneWayDelay, parseDurationMs) ?? base.oneWayDelayMs,
@@ -73,7 +73,7 @@ function checkLimits(
 	{oneWayDelayMs, rateBps, queueBytes}: Impairment,
 ): void {
 	checkRate(compilation, [...path, 'rate'], rateBps);
-	// A jitter above its delay is told as such, so that the delay bounds both.
+	// A jitter above its delay is reported as a mistake, so that the delay bounds both.
 	if (oneWayDelayMs > LINE_LIMITS.delayMsMax) {
 		report(compilation, [...path, 'oneWayDelay'], {
 			code: 'out-of-range',

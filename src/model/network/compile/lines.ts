@@ -50,7 +50,7 @@ function compileCable({compilation, devices}: Plug, name: string, spec: CableSpe
 	const serverCount = [a, b].filter(({device}) => device.kind === 'server').length;
 	const parts = cableParts(spec, {serverCount, rateBps: withWritten(base, spec).rateBps});
 	const written = withWritten({...base, oneWayDelayMs: oneWayMsOf(parts)}, spec);
-	// No stated delay beats light.
+	// A stated delay cannot be shorter than light needs for the length.
 	const forward = {...written, oneWayDelayMs: Math.max(written.oneWayDelayMs, lengthMs(spec) / 2)};
 	const cable = line(compilation, {id, kind: 'cable', a, b, path, forward, spec});
 	const sent = (from: End, to: End, impairment: Impairment): Impairment => {

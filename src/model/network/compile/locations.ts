@@ -16,7 +16,7 @@ export function locate(
 		return {location: atDistance(compilation, site, km)};
 	}
 	if (place === null) {
-		const isOrigin = places.some(one => one.km !== null) && originOf(places)?.name === site;
+		const isOrigin = places.some(placed => placed.km !== null) && originOf(places)?.name === site;
 		return {location: isOrigin ? {...NOWHERE, title: site, name: site} : null};
 	}
 	const reading = readPlace(place);
@@ -54,8 +54,8 @@ const NOWHERE = {latitude: 0, longitude: 0, isExact: true};
 function atDistance(compilation: Compilation, site: string, km: number): Location | null {
 	const places = writtenPlaces(compilation);
 	const origin = originOf(places);
-	const position = places.filter(one => one.km !== null).findIndex(({name}) => name === site);
-	const hasTowns = places.some(one => one.place !== null && one.km === null);
+	const position = places.filter(placed => placed.km !== null).findIndex(({name}) => name === site);
+	const hasTowns = places.some(placed => placed.place !== null && placed.km === null);
 	if (origin === undefined || (origin.place === null && hasTowns) || position >= DISTANCES_MAX) {
 		report(compilation, ['sites', site, 'place'], {
 			code: 'distance-without-origin',

@@ -53,11 +53,11 @@ export function uplinkParts(
 	presetMs: number,
 ): readonly DelayPart[] {
 	const wired = published({id: 'provider', title: 'the provider’s network'}, WIRED.uplink);
-	const own = mediumPart(spec, {serverCount: 1}) ?? {
+	const part = mediumPart(spec, {serverCount: 1}) ?? {
 		...wired,
 		typicalMs: Math.min(presetMs, wired.typicalMs),
 	};
-	return [{...own, kind: 'line'}];
+	return [{...part, kind: 'line'}];
 }
 
 function mediumPart(

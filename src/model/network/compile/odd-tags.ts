@@ -35,8 +35,8 @@ export function separateOddTags(
 
 /** Between equally common sets of tags, the first server's counts. */
 function usualTags(uplinks: readonly {server: string; tag: number}[]): readonly number[] {
-	const sets = [...groupBy(uplinks, ({server}) => server).values()].map(own =>
-		own.map(({tag}) => tag).toSorted((a, b) => a - b),
+	const sets = [...groupBy(uplinks, ({server}) => server).values()].map(serverUplinks =>
+		serverUplinks.map(({tag}) => tag).toSorted((a, b) => a - b),
 	);
 	const [commonest] = [...groupBy(sets, String).values()].toSorted((a, b) => b.length - a.length);
 	return commonest?.[0] ?? [];

@@ -219,11 +219,15 @@ function joinMember(
 /** Of several addresses, a tunnel uses one in a subnet that all members share, and prefers the one in the gateway's subnet. */
 function underlayAddress({addresses, gateway}: DraftPort, {underlays}: Joining): string {
 	const ofFamily = addresses.filter(({family}) => family === addresses[0]?.family);
-	const shared = ofFamily.filter(one =>
-		underlays.every(port => port.addresses.some(({address}) => isInSubnet(address, subnetOf(one)))),
+	const shared = ofFamily.filter(candidate =>
+		underlays.every(port =>
+			port.addresses.some(({address}) => isInSubnet(address, subnetOf(candidate))),
+		),
 	);
 	const candidates = shared.length > 0 ? shared : ofFamily;
-	const routed = candidates.find(one => gateway !== null && isInSubnet(gateway, subnetOf(one)));
+	const routed = candidates.find(
+		candidate => gateway !== null && isInSubnet(gateway, subnetOf(candidate)),
+	);
 	return (routed ?? candidates[0])?.address ?? '';
 }
 

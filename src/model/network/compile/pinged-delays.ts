@@ -23,7 +23,7 @@ const tunnelName = (id: string): string => `tunnel ${id}`;
 export function withPingedDelays(network: Network, pings: readonly PingedPaths[]): Network {
 	const isTunnelled = ({paths}: PingedPaths): boolean =>
 		paths.some(({steps}) => steps.some(({kind}) => kind === 'tunnel'));
-	const beneath = pings.filter(one => !isTunnelled(one));
+	const beneath = pings.filter(ping => !isTunnelled(ping));
 	const pinged = new Set(
 		beneath.flatMap(({paths}) => paths.flatMap(path => crossedBy(network, path))),
 	);
@@ -66,7 +66,11 @@ function fitted(network: Network, pings: readonly PingedPaths[], settled: Readon
 			const all = crossedBy(network, path);
 			const choices = choicesOf(network, {path, paths, settled}).map(names => ({ping, all, names}));
 			return (
-				choices.find(one => one.names.length > 0 && leftMs(one) > 0) ?? {ping, all, names: all}
+				choices.find(choice => choice.names.length > 0 && leftMs(choice) > 0) ?? {
+					ping,
+					all,
+					names: all,
+				}
 			);
 		}),
 	);
@@ -130,12 +134,12 @@ function pingedCable(
 	trips: readonly Trip[],
 	delayOf: (name: string) => number,
 ): Cable {
-	const own = trips.filter(({all}) => all.includes(cable.id));
-	if (own.length === 0) {
+	const crossingTrips = trips.filter(({all}) => all.includes(cable.id));
+	if (crossingTrips.length === 0) {
 		return cable;
 	}
 	const oneWayDelayMs = rounded(delayOf(cable.id) / 2);
-	const shares = own.map(({ping, all}) => {
+	const shares = crossingTrips.map(({ping, all}) => {
 		const cablesMs = sum(all.filter(name => !name.startsWith(tunnelName(''))).map(delayOf));
 		const share = cablesMs === 0 ? 0 : oneWayDelayMs / cablesMs;
 		return {
@@ -144,7 +148,10 @@ function pingedCable(
 		};
 	});
 	// Jitter is at most the delay. The answer takes a longer tail from the ping itself.
-	const jitterMs = Math.min(oneWayDelayMs, rounded(Math.max(...shares.map(one => one.jitterMs))));
+	const jitterMs = Math.min(
+		oneWayDelayMs,
+		rounded(Math.max(...shares.map(share => share.jitterMs))),
+	);
 	const pinged = (way: Impairment): Impairment => ({
 		...way,
 		oneWayDelayMs,

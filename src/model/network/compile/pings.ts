@@ -20,8 +20,8 @@ type Entry = {readonly spec: PingSpec; readonly path: DocumentPath};
 /** Returns the network with its pings, and with the delays, jitter and loss that they show. */
 export function withPings(compilation: Compilation, network: Network): Network {
 	const compiled = (compilation.spec.pings ?? []).flatMap((spec, index) => {
-		const one = compilePing(compilation, network, {spec, path: ['pings', index]});
-		return one === null ? [] : [{...one, index}];
+		const result = compilePing(compilation, network, {spec, path: ['pings', index]});
+		return result === null ? [] : [{...result, index}];
 	});
 	if (compiled.length === 0) {
 		return network;
@@ -53,7 +53,7 @@ function fittedTo(network: Network, entries: readonly Compiled[]): Network {
 		pinged,
 		entries.map(({ping, paths}) => ({
 			ping,
-			paths: paths.filter(one => pingOn(pinged, one) === ping),
+			paths: paths.filter(path => pingOn(pinged, path) === ping),
 		})),
 	);
 }
@@ -85,28 +85,31 @@ function withRunsAddedUp(entries: readonly Compiled[]): readonly Compiled[] {
 
 function compilePing(compilation: Compilation, network: Network, entry: Entry) {
 	const figures = figuresOf(compilation, entry);
-	const own = reportedPath(compilation, network, entry);
-	if (figures === null || own === undefined) {
+	const measured = reportedPath(compilation, network, entry);
+	if (figures === null || measured === undefined) {
 		return null;
 	}
-	const sites = [own.from.site, own.to.site] as const;
+	const sites = [measured.from.site, measured.to.site] as const;
 	const isOfSites =
 		namesSites(network, entry.spec) || (!sites.includes(null) && sites[0] !== sites[1]);
-	const ends = isOfSites ? sites.filter(site => site !== null) : [own.from.id, own.to.id];
-	const makeUps = [own.there, own.back].map(path => makeUpOf(network, path));
-	const isAlike = (path: Path): boolean =>
-		(areOnOneNetwork(network, path.fromPort, own.there.fromPort) &&
+	const ends = isOfSites ? sites.filter(site => site !== null) : [measured.from.id, measured.to.id];
+	const makeUps = [measured.there, measured.back].map(path => makeUpOf(network, path));
+	const isEquivalent = (path: Path): boolean =>
+		(areOnOneNetwork(network, path.fromPort, measured.there.fromPort) &&
 			makeUps.includes(makeUpOf(network, path))) ||
-		extendsTunnel(network, own.there, path);
+		extendsTunnel(network, measured.there, path);
 	const inSites = sites.map(site => serversIn(network, site));
-	const others = isOfSites ? pathsBetween(network, inSites, isAlike) : [];
-	const stoodFor = [own, ...others.filter(({from, to}) => from !== own.from || to !== own.to)];
+	const others = isOfSites ? pathsBetween(network, inSites, isEquivalent) : [];
+	const stoodFor = [
+		measured,
+		...others.filter(({from, to}) => from !== measured.from || to !== measured.to),
+	];
 	const hops = stoodFor.flatMap(({there, back}) =>
-		[there, back].flatMap(one => hopsOf(network, one)),
+		[there, back].flatMap(path => hopsOf(network, path)),
 	);
 	const cables = [...new Set(hops.map(({cable}) => cable.id))];
 	const extended = others
-		.filter(({there}) => extendsTunnel(network, own.there, there))
+		.filter(({there}) => extendsTunnel(network, measured.there, there))
 		.flatMap(({there, back}) => [there, back].map(path => makeUpOf(network, path)));
 	const ping: Ping = {
 		between: namesOf(entry.spec),
@@ -122,8 +125,8 @@ function compilePing(compilation: Compilation, network: Network, entry: Entry) {
 		addsUp: entry.spec.addsUp === true,
 		objection:
 			doubtOf(entry.spec) ??
-			moveOf(entry.spec, crossedBy(network, own)) ??
-			contradictionOf(network, own, ping.usualMs),
+			moveOf(entry.spec, crossedBy(network, measured)) ??
+			contradictionOf(network, measured, ping.usualMs),
 	};
 }
 
@@ -133,9 +136,9 @@ function extendsTunnel(network: Network, pinged: Path, path: Path): boolean {
 		steps
 			.flatMap(step => (step.kind === 'tunnel' ? [step.overlay, step.from, step.to] : []))
 			.join();
-	const partsOf = (one: Path): string => {
-		const hops = hopsOf(network, one);
-		const lines = crossingsOn(network, one).flatMap(({cables}) => cables.map(({id}) => id));
+	const partsOf = (described: Path): string => {
+		const hops = hopsOf(network, described);
+		const lines = crossingsOn(network, described).flatMap(({cables}) => cables.map(({id}) => id));
 		return JSON.stringify([lines, peculiaritiesOf(network, hops)]);
 	};
 	return (
@@ -173,8 +176,8 @@ function moveOf(
 }
 
 /** Whether two servers' ports serve the same corosync link. Other ports have to share their name or their subnet. */
-function areOnOneNetwork(network: Network, one: PortRef, other: PortRef): boolean {
-	const [ring, otherRing] = [one, other].map(ref =>
+function areOnOneNetwork(network: Network, port: PortRef, other: PortRef): boolean {
+	const [ring, otherRing] = [port, other].map(ref =>
 		network.cluster?.rings.find(({addresses}) =>
 			addresses.some(({device, port}) => device === ref.device && port === ref.port),
 		),
@@ -183,7 +186,7 @@ function areOnOneNetwork(network: Network, one: PortRef, other: PortRef): boolea
 		return ring === otherRing;
 	}
 	const subnetsOf = (ref: PortRef) => portOf(network, ref).addresses.map(subnetOf);
-	return one.port === other.port || subnetsOf(one).some(net => subnetsOf(other).includes(net));
+	return port.port === other.port || subnetsOf(port).some(net => subnetsOf(other).includes(net));
 }
 
 const namesOf = ({between: [first = '', second = '']}: PingSpec) => [first, second] as const;

@@ -56,7 +56,7 @@ function suppliesOf(compilation: Compilation, device: DraftDevice): readonly str
 	);
 }
 
-/** A device that was forgotten would survive every feed without a word. Sites without any feed are left out on purpose. */
+/** A device that was forgotten would silently survive the loss of every feed. Sites without any feed are left out on purpose. */
 export function powerAssumptions(network: Network): readonly string[] {
 	const isFed = (id: DeviceId): boolean => feedsOf(network, id).length > 0;
 	const virtual = new Set(network.workload.services.map(({machine}) => machine));

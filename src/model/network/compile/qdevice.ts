@@ -73,16 +73,18 @@ function arbiterAddress(
 	host: DraftServer,
 	written: string | undefined,
 ): string | null {
-	const own = host.ports.flatMap(port => port.addresses.map(({address}) => address));
+	const hostAddresses = host.ports.flatMap(port => port.addresses.map(({address}) => address));
 	const address = written ?? publicPort(host)?.addresses[0]?.address;
-	if (address !== undefined && own.includes(address)) {
+	if (address !== undefined && hostAddresses.includes(address)) {
 		return address;
 	}
 	report(compilation, [...PATH, 'net', written === undefined ? 'host' : 'address'], {
 		code: 'arbiter-address',
 		message: `\`${host.id}\` has ${address === undefined ? 'no address' : `no interface with the address ${address}`}.`,
 		remedy:
-			own.length === 0 ? 'Give one of its interfaces an address.' : `It has ${own.join(', ')}.`,
+			hostAddresses.length === 0
+				? 'Give one of its interfaces an address.'
+				: `It has ${hostAddresses.join(', ')}.`,
 	});
 	return null;
 }

@@ -1,4 +1,4 @@
-/** How often a failure domain fails: the thing's own word, else the design's for its kind, else the tool's assumption. */
+/** How often a failure domain fails: the part's own figure, or else the design's figure for its kind, or else the tool's assumption. */
 import {bug} from '../../../core/errors.ts';
 import {type DocumentPath, formatPath} from '../../../core/places.ts';
 import {parseDurationMs} from '../../../core/units.ts';
@@ -59,7 +59,7 @@ function placeNamed(spec: DesignSpec, word: string, name: string): Place | undef
 	return isFeed ? {part: 'power', kind: null} : own(PLACES, word);
 }
 
-/** `null`: nothing is written there, or nothing that makes sense; the latter is reported. */
+/** Returns `null` if no figures are written there, or if they are invalid. Invalid ones are reported. */
 function read(compilation: Compilation, written: Written, path: DocumentPath): Reliability | null {
 	if (written === undefined) {
 		return null;
@@ -67,11 +67,11 @@ function read(compilation: Compilation, written: Written, path: DocumentPath): R
 	const mtbfMs = parseDurationMs(written.mtbf) ?? 0;
 	const place = [...path, 'mtbf'];
 	if (mtbfMs === 0) {
-		// What holds for a whole kind is read once for each thing of it, and told once.
-		const isTold = compilation.problems.some(
+		// The figure for a kind is read again for each part of that kind, but a mistake in it is reported only once.
+		const isReported = compilation.problems.some(
 			problem => formatPath(problem.path) === formatPath(place),
 		);
-		if (isTold) {
+		if (isReported) {
 			return null;
 		}
 		report(compilation, place, {

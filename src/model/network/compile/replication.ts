@@ -20,9 +20,9 @@ export function replicationOf(
 	if (replication === undefined) {
 		return null;
 	}
-	const own = [...path, 'replication'];
+	const replicationPath = [...path, 'replication'];
 	if (storage !== 'local' && !isTold(compilation, [...path, 'storage'])) {
-		report(compilation, own, {
+		report(compilation, replicationPath, {
 			code: 'replicated-shared-disk',
 			message: `The disk lies on \`${storage}\`, which other servers reach without a replica.`,
 			remedy: 'Leave `replication` out, or write `storage: local`.',
@@ -31,7 +31,7 @@ export function replicationOf(
 	}
 	// A range of guests shares one list, so it may name a guest's own server beside others.
 	if (replication.to.every(name => name === server)) {
-		report(compilation, [...own, 'to', 0], {
+		report(compilation, [...replicationPath, 'to', 0], {
 			code: 'replica-at-home',
 			message: `\`${server}\` holds the disk itself.`,
 			remedy: 'Name other servers.',
@@ -39,7 +39,7 @@ export function replicationOf(
 	}
 	const everyMs = parseDurationMs(replication.every ?? EVERY) ?? 0;
 	if (everyMs < EVERY_MS_MIN) {
-		report(compilation, [...own, 'every'], {
+		report(compilation, [...replicationPath, 'every'], {
 			code: 'replication-too-often',
 			message: `pvesr runs a job at most once a minute, not every ${replication.every ?? EVERY}.`,
 			remedy: 'Write `1min` or more.',
@@ -47,7 +47,7 @@ export function replicationOf(
 	}
 	const targets = serversOf(compilation, devices, {
 		names: replication.to,
-		path: [...own, 'to'],
+		path: [...replicationPath, 'to'],
 		form: 'list',
 	});
 	return {devices: targets.map(({id}) => id).filter(id => id !== server), everyMs};

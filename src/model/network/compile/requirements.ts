@@ -1,4 +1,4 @@
-/** The profile's requirements with the design's own over them. */
+/** Compiles the requirements: those of the profile, overridden by the design's own. */
 import {parseDurationMs} from '../../../core/units.ts';
 import {PROFILES, type Profile} from '../../design/presets/profiles.ts';
 import {STACK_PRESETS} from '../../design/presets/stacks.ts';
@@ -16,13 +16,13 @@ export function compileRequirements(
 	const {schemaVersion, stack, requirements = {}, acceptRegressions} = compilation.spec;
 	const profile = requirements.profile ?? STACK_PRESETS[stack.preset].profile;
 	const {lines, origin}: Profile = PROFILES[profile];
-	const own = (requirements.lines ?? []).flatMap(
+	const designLines = (requirements.lines ?? []).flatMap(
 		(text, index) => designLine(compilation, text, index) ?? [],
 	);
 	const inherited = lines
 		.map(line => profileLine(line, origin))
-		.filter(line => !own.some(mine => isSameFigure(mine, line)));
-	const all = [...ownGate(compilation), ...inherited, ...own];
+		.filter(line => !designLines.some(mine => isSameFigure(mine, line)));
+	const all = [...ownGate(compilation), ...inherited, ...designLines];
 	const hasDefault =
 		schemaVersion === 2 &&
 		cluster !== null &&

@@ -127,7 +127,7 @@ function ringAddress(
 	return address;
 }
 
-/** Silent when an interface of the server has been refused: then that is why. */
+/** Reports nothing if an interface of the server was already refused, because that explains the missing address. */
 function reportNoAddress(
 	compilation: Compilation,
 	path: DocumentPath,
@@ -138,7 +138,7 @@ function reportNoAddress(
 	}
 }
 
-/** A name that no member knows is told once. */
+/** A name that no member knows is reported once. */
 function reportUnknown(
 	compilation: Compilation,
 	path: DocumentPath,
@@ -157,7 +157,7 @@ function reportUnknown(
 	}
 }
 
-/** Silent when the overlay itself could not be compiled: its own mistakes have been told. */
+/** Reports nothing if the overlay itself could not be compiled, because its own mistakes have been reported. */
 function reportNoMember(
 	compilation: Compilation,
 	path: DocumentPath,
@@ -192,7 +192,7 @@ function checkFamilies(
 	}
 }
 
-/** corosync derives a group from the cluster's name; a fixed one a link serves the same and reads better. */
+/** corosync derives a group from the cluster's name; a fixed group for each link works as well and is easier to read. */
 function multicastAddress(compilation: Compilation, parts: WrittenRing): string {
 	const {link, linkNumber, path, addresses} = parts;
 	const usesIpv6 = addresses.some(({address}) => isIpv6(address));

@@ -11,7 +11,7 @@ export function withRouterCables(network: Network): Network {
 	}
 	const failureDomains = network.failureDomains.map(domain => {
 		const lost = standIns.filter(
-			one => domain.kind === 'cable' && isLostWith(network, one, domain),
+			standIn => domain.kind === 'cable' && isLostWith(network, standIn, domain),
 		);
 		return {...domain, cables: [...domain.cables, ...lost.map(({cable}) => cable.id)]};
 	});

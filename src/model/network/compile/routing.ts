@@ -88,8 +88,8 @@ function joinServer(
 	server: DraftServer,
 ): RoutingServer | null {
 	const path = [...PATH, 'addresses', server.id];
-	const own = addresses[server.id] ?? '';
-	const address = hostAddress(compilation, `${own}/${addressBits(own)}`, path);
+	const serverAddress = addresses[server.id] ?? '';
+	const address = hostAddress(compilation, `${serverAddress}/${addressBits(serverAddress)}`, path);
 	const nics = server.ports.filter(({name}) => over.includes(name));
 	if (address === null) {
 		return null;

@@ -15,7 +15,7 @@ import {tagOutside} from '../vlan.ts';
 import type {DraftDevice, DraftPort, DraftSwitch} from './draft.types.ts';
 import {createUnion, type Union} from './union.ts';
 
-/** Compiled or still being so. */
+/** A finished device, or one that is still being compiled. */
 type AnyDevice = Device | DraftDevice;
 type AnySwitch = Switch | DraftSwitch;
 type AnyPort = Device['ports'][number] | DraftPort;
@@ -31,7 +31,7 @@ export function compileSegments(wiring: Wiring): readonly Segment[] {
 	const tags = tagsOf(wiring.devices);
 	const groups = groupsOf(wiring, joinPoints(wiring, tags), tags);
 	const segments = groups.map(group => segmentOf(wiring.devices, group));
-	// What consists of a tunnel alone stands behind what is wired.
+	// Segments that consist only of a tunnel are listed after the wired ones.
 	const isTunnel = ({id}: Segment): boolean => id.startsWith('overlay:');
 	return [...segments.filter(segment => !isTunnel(segment)), ...segments.filter(isTunnel)];
 }
@@ -94,15 +94,15 @@ function joinStack(
 	{device, port, over}: {device: AnyDevice; port: AnyPort; over: PortStack},
 	tag: number,
 ): void {
-	const own = portPoint(device.id, port.name, tag);
+	const upperPoint = portPoint(device.id, port.name, tag);
 	if (over.kind === 'vlan') {
 		union.join(portPoint(device.id, port.name, 0), portPoint(device.id, over.port, over.tag));
 	} else if (over.kind === 'bond') {
 		for (const name of over.ports.filter(nic => !hasVlanInterface(device, nic, tag))) {
-			union.join(own, portPoint(device.id, name, tag));
+			union.join(upperPoint, portPoint(device.id, name, tag));
 		}
 	} else {
-		joinBridge(union, {key: own, device, names: over.ports}, tag);
+		joinBridge(union, {key: upperPoint, device, names: over.ports}, tag);
 	}
 }
 
@@ -197,7 +197,7 @@ function segmentOf(devices: Devices, group: Group): Segment {
 	};
 }
 
-/** Named after what holds it together, so that the name says something and stays when other parts change. */
+/** Names a segment after what holds it together, so that the name is meaningful and stays when other parts change. */
 function segmentId({ports, switches, cables, overlays}: Group): string {
 	const [firstSwitch] = switches;
 	const [firstCable] = cables;

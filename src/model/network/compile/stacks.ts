@@ -155,9 +155,11 @@ function nameVlans(compilation: Compilation, {server, port, spec, path}: Part): 
 			part: 'key',
 		});
 		if (known && below !== undefined) {
-			const own = portVlans(vlans);
+			const portSettings = portVlans(vlans);
 			below.vlans =
-				own?.untagged === DEFAULT_VLAN && hasOwnVlan ? {...own, isBridgesOwn: true} : own;
+				portSettings?.untagged === DEFAULT_VLAN && hasOwnVlan
+					? {...portSettings, isBridgesOwn: true}
+					: portSettings;
 		}
 	}
 }

@@ -1,5 +1,5 @@
 /**
- * What stands for a bought switch in the live lab, by what the switch has to do. A Linux bridge speaks STP and asks for
+ * Chooses the software that stands in for a hardware switch in the live lab. A Linux bridge speaks STP and asks for
  * listeners; Open vSwitch speaks RSTP and LACP, forgets listeners that nobody asks, and needs no module of the kernel for
  * VLANs; its flows make several switches act as one.
  */

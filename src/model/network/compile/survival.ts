@@ -1,4 +1,4 @@
-/** Which failures the design has to survive: its purpose, or the one that its guests speak for, with the design's changes. */
+/** Compiles which failures the design has to survive: those of its stated purpose, or of one inferred from its guests, with its exceptions. */
 import {suggest} from '../../../core/nearest.ts';
 import {parseDurationMs} from '../../../core/units.ts';
 import {PROVIDER_PRESETS, type ProviderPreset} from '../../design/presets/providers.ts';
@@ -23,7 +23,7 @@ export function compileSurvival(compilation: Compilation, parts: Parts): Surviva
 		named === undefined
 			? purposeOf(compilation, parts)
 			: {purpose: named, why: '`requirements.purpose` names it'};
-	// Who rents everything from one company has no second network to go on with.
+	// A cluster that is rented from one company has no second network to fall back on.
 	const isOnlyProvider = hasOneProvider(compilation, parts);
 	checkAccepted(compilation, parts.failureDomains);
 	const written = FAILURE_CLASSES.filter(kind => survive[kind] !== undefined);
@@ -123,7 +123,7 @@ const whyHa = ({services = {}}: Compilation['spec']): string =>
 function checkAccepted(compilation: Compilation, failureDomains: readonly FailureDomain[]): void {
 	const known = failureDomains.map(({id}) => id);
 	for (const id of Object.keys(compilation.spec.requirements?.accept ?? {})) {
-		// The judge knows the checks.
+		// The ids of checks are validated in `judge`, which has their registry.
 		if (!known.includes(id) && !id.startsWith('check:')) {
 			report(compilation, ['requirements', 'accept', id], {
 				code: 'unknown-name',

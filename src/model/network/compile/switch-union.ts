@@ -48,7 +48,7 @@ const pairSettings = ({initDelay = '', reloadTimer = '', lacpIdFallback = false}
 
 function checkMlagKeys(compilation: Compilation, spec: SwitchSpec, path: DocumentPath): void {
 	if (spec.mlag === undefined) {
-		for (const key of MLAG_KEYS.filter(one => spec[one] !== undefined)) {
+		for (const key of MLAG_KEYS.filter(mlagKey => spec[mlagKey] !== undefined)) {
 			report(compilation, [...path, key], {
 				code: 'mlag-key-without-pair',
 				message: `Only a switch of an MLAG pair has \`${key}\`.`,

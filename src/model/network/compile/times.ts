@@ -4,7 +4,7 @@ import type {Network} from '../network.types.ts';
 import {TIME_ASSUMPTIONS} from '../times.ts';
 import {report, type Compilation} from './compilation.ts';
 
-/** Runs wait for these times, so a slip of the unit would keep them busy for days. */
+/** Runs wait for these times, so a wrong unit would keep them busy for days. */
 const TIME_MS_MAX = 3_600_000;
 
 export function compileTimes(compilation: Compilation): Pick<Network, 'times'> {

@@ -54,7 +54,7 @@ export function zoned(
 }
 
 /**
- * A host that reaches some targets of a disk is healthy without the others, so paths that never worked are none. A host that
+ * A host that reaches some targets of a disk is healthy without the others, so paths that never worked are dropped. A host that
  * reaches no target keeps its paths, and the checks report it.
  */
 export function withWorkingPaths(network: Network): Network {
@@ -83,7 +83,7 @@ function withoutDeadPaths(network: Network, disk: SharedDisk): SharedDisk {
 	const paths = multipath.paths.map(({target, initiators}) => ({
 		target,
 		initiators: initiators.filter(
-			host => !dead.some(one => one.host === host && one.target === target),
+			host => !dead.some(deadPath => deadPath.host === host && deadPath.target === target),
 		),
 	}));
 	const idle = new Map(dead.map(({host}) => [portKey(host), host]));

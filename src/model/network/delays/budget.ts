@@ -32,12 +32,13 @@ export type Budget = DelayRange & {
 export function budgetOf(network: Network, there: Path, back: Path = there): Budget {
 	const out = partsOn(network, there);
 	const both = [...out, ...(back === there ? out : partsOn(network, back))];
-	const own = [...groupBy(both, ({id}) => id).values()].map(same => ({
+	const averaged = [...groupBy(both, ({id}) => id).values()].map(same => ({
 		...same[0],
 		...totalOf(same, 1 / 2),
 	}));
 	const pings = pingsOn(network, there);
-	const parts = pings.length > 0 ? own : [...own, ...slowPingParts(network, there, own)];
+	const parts =
+		pings.length > 0 ? averaged : [...averaged, ...slowPingParts(network, there, averaged)];
 	const [slowReplies = null] = pings.flatMap(ping => slowRepliesText(ping) ?? []);
 	return {...totalOf(parts), parts, pings, slowReplies};
 }
@@ -82,7 +83,7 @@ function designedParts(network: Network, path: Path): readonly DelayPart[] {
 	const tunnels = path.steps.filter(step => step.kind === 'tunnel');
 	const parts = [
 		...hopsOf(network, {steps: cables}).flatMap(hop => cableParts(network, hop)),
-		...ownCrossings(network, path).flatMap(one => distanceParts(network, one)),
+		...ownCrossings(network, path).flatMap(crossing => distanceParts(network, crossing)),
 		...tunnels.flatMap(step => [
 			...partsOn(network, step.path),
 			...(network.delays.tunnels[step.overlay] ?? []),
@@ -157,12 +158,14 @@ const SLOW_PING = 'slow-ping-through-tunnel';
 function slowPingParts(
 	network: Network,
 	path: Path,
-	own: readonly DelayPart[],
+	parts: readonly DelayPart[],
 ): readonly DelayPart[] {
 	const [ping] = pingsAlong(network, path, network.delays.pings)
-		.filter(one => !isBelowTarget(topMs(one)) && isThroughDirectTunnel(network, one))
+		.filter(
+			candidate => !isBelowTarget(topMs(candidate)) && isThroughDirectTunnel(network, candidate),
+		)
 		.toSorted((a, b) => topMs(b) - topMs(a));
-	const slowerMs = ping === undefined ? 0 : topMs(ping) - (totalOf(own).highMs ?? Infinity);
+	const slowerMs = ping === undefined ? 0 : topMs(ping) - (totalOf(parts).highMs ?? Infinity);
 	if (ping === undefined || slowerMs <= 0) {
 		return [];
 	}

@@ -57,7 +57,7 @@ export function ownCrossings(network: Network, {steps}: Path): readonly Crossing
 			stretches.at(-1)?.push(step);
 		}
 	}
-	return stretches.flatMap(one => crossingsOf(network, hopsOf(network, {steps: one})));
+	return stretches.flatMap(stretch => crossingsOf(network, hopsOf(network, {steps: stretch})));
 }
 
 /** A server without a site may be anywhere, unless the server at the other end has none either. */
@@ -89,7 +89,7 @@ function crossingsOf(network: Network, hops: readonly Hop[]): readonly Crossing[
 
 function carrierAmong(network: Network, cables: readonly Cable[]): Carrier {
 	const carriers = cables.map(cable => carrierOf(cable, deviceOf(network, cable.b.device)));
-	return (['internet', 'provider'] as const).find(one => carriers.includes(one)) ?? 'cable';
+	return (['internet', 'provider'] as const).find(carrier => carriers.includes(carrier)) ?? 'cable';
 }
 
 /** Returns the places of two sites, or `null` unless both have one. */
@@ -133,6 +133,8 @@ export function isSpanned(
 	const open = cables.filter(cable => spanMsOf(network, cable) === null);
 	return (
 		open.length === 0 ||
-		(carrier === 'cable' && cables.some(isLong) && open.every(one => endsAtServer(network, one)))
+		(carrier === 'cable' &&
+			cables.some(isLong) &&
+			open.every(cable => endsAtServer(network, cable)))
 	);
 }

@@ -74,9 +74,8 @@ export function lightMsOn(network: Network, path: Path): number {
 }
 
 /** The ends are in the order of their sites' names, so that both directions give the same title. */
-function placedWay(network: Network, [one, other]: PlacedWay['ends']): PlacedWay | null {
-	const ends =
-		(one.site ?? '') < (other.site ?? '') ? ([one, other] as const) : ([other, one] as const);
+function placedWay(network: Network, [from, to]: PlacedWay['ends']): PlacedWay | null {
+	const ends = (from.site ?? '') < (to.site ?? '') ? ([from, to] as const) : ([to, from] as const);
 	const locations = locationsOf(network, [ends[0].site, ends[1].site]);
 	return locations && {ends, locations};
 }

@@ -17,7 +17,7 @@ export function fittedDelaysMs(
 	startMs: (name: string) => number,
 ): ReadonlyMap<string, number> {
 	const sumsByName = groupBy(
-		sums.flatMap((one, index) => one.names.map(name => ({name, index}))),
+		sums.flatMap((total, index) => total.names.map(name => ({name, index}))),
 		({name}) => name,
 	);
 	const delaysMs = new Map(
@@ -28,8 +28,8 @@ export function fittedDelaysMs(
 			({names, totalMs}) =>
 				Math.max(DELAY_MS_MIN, totalMs) / sum(names.map(name => delaysMs.get(name) ?? 0)),
 		);
-		for (const [name, own] of sumsByName) {
-			const ratio = sum(own.map(({index}) => ratios[index] ?? 1)) / own.length;
+		for (const [name, containing] of sumsByName) {
+			const ratio = sum(containing.map(({index}) => ratios[index] ?? 1)) / containing.length;
 			delaysMs.set(name, (delaysMs.get(name) ?? 0) * ratio);
 		}
 	}

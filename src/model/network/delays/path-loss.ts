@@ -21,29 +21,31 @@ export type PathLoss = {
 /** Returns the loss of one direction, or of a round trip if the way back is given too. */
 export function pathLoss(network: Network, there: Path, back?: Path): PathLoss {
 	const paths = back === undefined ? [there] : [there, back];
-	const lossIn = (one: Network): number =>
-		combined(paths.map(path => pathFigures(one, path).lossRatio));
+	const lossIn = (variant: Network): number =>
+		combined(paths.map(path => pathFigures(variant, path).lossRatio));
 	const [fitted, stated] = [lossIn(network), lossIn(withStatedLoss(network))];
 	if (fitted === stated) {
 		return {ratio: stated, source: null, hasPingedCables: false};
 	}
 	// A few replies without a loss disprove none.
-	const own = pingsOn(network, there).filter(ping => ping.lossRatio > 0 || ping.p99MsMax !== null);
+	const lossPings = pingsOn(network, there).filter(
+		ping => ping.lossRatio > 0 || ping.p99MsMax !== null,
+	);
 	const cables = hopsOf(network, there).map(({cable}) => cable.id);
 	const pings =
-		own.length > 0
-			? own
+		lossPings.length > 0
+			? lossPings
 			: network.delays.pings.filter(ping => ping.cables.some(id => cables.includes(id)));
 	const [ping] = pings.toSorted((a, b) => b.lossRatio - a.lossRatio);
 	const shareOf = (ratio: number): number =>
 		back === undefined ? 1 - Math.sqrt(1 - ratio) : ratio;
 	const pinged =
-		own.length > 0
-			? shareOf(combined(own.map(({lossRatio}) => lossRatio)))
+		lossPings.length > 0
+			? shareOf(combined(lossPings.map(({lossRatio}) => lossRatio)))
 			: Math.min(fitted, shareOf(ping?.lossRatio ?? 1));
 	return ping === undefined || pinged <= stated
 		? {ratio: Math.max(stated, pinged), source: null, hasPingedCables: true}
-		: {ratio: pinged, source: {ping, isOwn: own.length === 1}, hasPingedCables: true};
+		: {ratio: pinged, source: {ping, isOwn: lossPings.length === 1}, hasPingedCables: true};
 }
 
 const combined = (ratios: readonly number[]): number =>

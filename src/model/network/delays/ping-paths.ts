@@ -22,7 +22,7 @@ export function pingedPath(network: Network, {between, over}: Named): BothWays |
 	);
 	const peculiarityCount = ({there}: BothWays): number =>
 		peculiaritiesOf(network, hopsOf(network, there)).length;
-	const named = pathsBetween(network, sides, one => isOver(one, over));
+	const named = pathsBetween(network, sides, path => isOver(path, over));
 	// Servers behind the routers of a VPN have no path beneath it.
 	const paths =
 		named.length === 0 && over === undefined ? pathsBetween(network, sides, () => true) : named;
@@ -37,8 +37,8 @@ export function pingedPath(network: Network, {between, over}: Named): BothWays |
 export function crossedBy(network: Network, {from, to, there}: BothWays): string[] {
 	const hops = hopsOf(network, there);
 	const sites = new Set([from, to, ...hops.map(hop => hop.to)].flatMap(({site}) => site ?? []));
-	const lines = crossingsOn(network, there).flatMap(one =>
-		one.carrier === 'cable' ? one.cables : [],
+	const lines = crossingsOn(network, there).flatMap(crossing =>
+		crossing.carrier === 'cable' ? crossing.cables : [],
 	);
 	const crossed = [
 		...(sites.size > 1 ? [...sites].map(site => `site ${site}`) : []),
@@ -86,7 +86,7 @@ function isOver({fromPort, steps}: Path, over: string | undefined): boolean {
 
 /** Lists a server's addresses: those of corosync's links first, each followed by the addresses beneath tunnels. */
 function addressesOf(network: Network, {id, ports}: Device, portName?: string): readonly string[] {
-	const own = ports
+	const portAddresses = ports
 		.filter(({name}) => portName === undefined || name === portName)
 		.flatMap(({addresses}) => addresses.map(({address}) => address));
 	const members = network.overlays.flatMap(overlay => overlay.members);
@@ -98,5 +98,7 @@ function addressesOf(network: Network, {id, ports}: Device, portName?: string): 
 				.filter(member => member.device === id && member.port === port)
 				.map(({underlayAddress}) => underlayAddress),
 		]);
-	return [...new Set([...preferred.filter(address => own.includes(address)), ...own])];
+	return [
+		...new Set([...preferred.filter(address => portAddresses.includes(address)), ...portAddresses]),
+	];
 }

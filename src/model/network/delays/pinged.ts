@@ -15,25 +15,25 @@ export const pingOn = (network: Network, path: Path): Ping | undefined =>
 const knownPings = memoize((network: Network) =>
 	memoize((path: Path): Ping | null => {
 		const hops = hopsOf(network, path);
-		const standing = standingFor(network, path, network.delays.pings);
-		const crossedAll = standing.filter(({cables}) =>
+		const applicable = pingsApplyingTo(network, path, network.delays.pings);
+		const crossedAll = applicable.filter(({cables}) =>
 			hops.every(({cable}) => cables.includes(cable.id)),
 		);
-		const pings = crossedAll.length > 0 ? crossedAll : standing;
+		const pings = crossedAll.length > 0 ? crossedAll : applicable;
 		const isOwn = ({between}: Ping): boolean =>
-			[hops[0]?.from, hops.at(-1)?.to].every(one => between.includes(one?.id ?? ''));
+			[hops[0]?.from, hops.at(-1)?.to].every(end => between.includes(end?.id ?? ''));
 		return pings.findLast(isOwn) ?? pings.toSorted((a, b) => topMs(b) - topMs(a))[0] ?? null;
 	}),
 );
 
 export const setAsideOn = (network: Network, path: Path): readonly Ping[] =>
-	standingFor(network, path, network.delays.pingsSetAside);
+	pingsApplyingTo(network, path, network.delays.pingsSetAside);
 
 /**
  * A ping stands for a path between its ends if it crossed all of that path's cables. Where a path has a line between sites
  * or a tunnel, that is what the ping measured, and the cables within a site may be others.
  */
-function standingFor(network: Network, path: Path, pings: readonly Ping[]): readonly Ping[] {
+function pingsApplyingTo(network: Network, path: Path, pings: readonly Ping[]): readonly Ping[] {
 	return pingsAlong(network, path, pings).filter(({makeUps}) =>
 		makeUps.includes(makeUpOf(network, path)),
 	);

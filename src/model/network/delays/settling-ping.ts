@@ -28,8 +28,8 @@ export function settlingPingOf(
 	{from, to, path}: PingedEnds,
 ): SettlingPing | null {
 	const taken = pathTo(network, {from: from.device, address: to.address});
-	const cablesOf = (one: Path): string =>
-		hopsOf(network, one)
+	const cablesOf = (candidate: Path): string =>
+		hopsOf(network, candidate)
 			.map(({cable}) => cable.id)
 			.join(' ');
 	const isIp = addressesOf(network, to.device).includes(to.address);
@@ -64,6 +64,8 @@ function siteStoodFor(network: Network, from: DeviceId, path: Path): string | nu
 		.filter(device => device.kind === 'server' && device.site === site && device.id !== from)
 		.flatMap(({id}) => addressesOf(network, id))
 		.flatMap(address => pathTo(network, {from, address}) ?? [])
-		.filter(one => overOf(one) === overOf(path));
-	return paths.every(one => makeUpOf(network, one) === makeUpOf(network, path)) ? site : null;
+		.filter(candidate => overOf(candidate) === overOf(path));
+	return paths.every(candidate => makeUpOf(network, candidate) === makeUpOf(network, path))
+		? site
+		: null;
 }

@@ -41,10 +41,10 @@ export function readCoordinates(place: string): PlaceReading | null {
 		};
 	}
 	const groups = FORMS.map(form => form.exec(text)).find(match => match !== null) ?? [];
-	const one = angleOf(groups.slice(1));
-	const other = angleOf(groups.slice(1 + GROUPS_OF_ANGLE));
-	const [latitude, longitude] = isLongitude(one) ? [other, one] : [one, other];
-	const areTwoAxes = !isLongitude(latitude) && isLongitude(longitude) === (one.hemisphere !== '');
+	const first = angleOf(groups.slice(1));
+	const second = angleOf(groups.slice(1 + GROUPS_OF_ANGLE));
+	const [latitude, longitude] = isLongitude(first) ? [second, first] : [first, second];
+	const areTwoAxes = !isLongitude(latitude) && isLongitude(longitude) === (first.hemisphere !== '');
 	// An angle that could not be read is NaN, and so is not within its limit either.
 	const isOnEarth =
 		Math.abs(latitude.degrees) <= LATITUDE_MAX && Math.abs(longitude.degrees) <= LONGITUDE_MAX;

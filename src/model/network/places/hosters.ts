@@ -105,10 +105,11 @@ export function hosterLocation(place: string): Location | null {
 		/^(?:(hetzner|ovh|scaleway|digitalocean)(?: ?cloud)?[ ,:/-]+)?(.*)$/s.exec(
 			place.trim().toLowerCase(),
 		) ?? [];
-	const found = LOCATIONS.find(one =>
+	const found = LOCATIONS.find(location =>
 		hoster === undefined
-			? one.spellings.test(code)
-			: hoster === one.hoster && (one.spellings.test(code) || code === one.town.toLowerCase()),
+			? location.spellings.test(code)
+			: hoster === location.hoster &&
+				(location.spellings.test(code) || code === location.town.toLowerCase()),
 	);
 	return found?.location ?? null;
 }

@@ -167,8 +167,8 @@ function clearlyMeant(key: string, [first, ...others]: readonly Town[]): Town | 
 	return others.some(isRival) ? undefined : first;
 }
 
-const isSameTown = (one: Town, other: Town): boolean =>
-	Math.hypot(one.latitude - other.latitude, one.longitude - other.longitude) < SAME_TOWN_DEGREES;
+const isSameTown = (town: Town, other: Town): boolean =>
+	Math.hypot(town.latitude - other.latitude, town.longitude - other.longitude) < SAME_TOWN_DEGREES;
 
 function isRatherAnArea(place: string, town: Town | undefined): boolean {
 	const key = nameKey(place);
@@ -194,7 +194,7 @@ function spellingOf(town: Town): string {
 
 function choicesText(towns: readonly Town[]): string {
 	const distinct = towns.filter(
-		(town, index) => !towns.slice(0, index).some(one => isSameTown(one, town)),
+		(town, index) => !towns.slice(0, index).some(earlier => isSameTown(earlier, town)),
 	);
 	const choices = distinct
 		.slice(0, CANDIDATES_SHOWN)
@@ -244,7 +244,7 @@ function unknownPlace(place: string): PlaceMistake {
 			remedy: `Write ${choicesText(elsewhere)}`,
 		};
 	}
-	const code = LONG_CODES.find(one => distance(one, place.toLowerCase()) <= 1);
+	const code = LONG_CODES.find(longCode => distance(longCode, place.toLowerCase()) <= 1);
 	const spellings = ROOM_WORDS.has(nameKey(name)) ? [] : nearSpellings(nameKey(name));
 	const guesses = code === undefined ? spellings : [`\`${code}\``];
 	return {

@@ -31,8 +31,10 @@ export function arraysServing({arrays}: Workload, disk: SharedDisk): readonly St
 	const direct = arrays.filter(({controllers}) => controllers.some(id => serving.includes(id)));
 	const rank = ({mirror}: StorageArray): number => (mirror?.isPreferred === false ? 1 : 0);
 	return arrays
-		.filter(array => direct.some(one => one === array || one.mirror?.partner === array.name))
-		.sort((one, other) => rank(one) - rank(other));
+		.filter(array =>
+			direct.some(served => served === array || served.mirror?.partner === array.name),
+		)
+		.sort((a, b) => rank(a) - rank(b));
 }
 
 function isAppliance({services}: Workload, {id, role, forwards}: Server): boolean {

@@ -8,8 +8,8 @@ export function cablesBeneath(
 	device: DeviceId,
 	name: string,
 ): readonly CableId[] {
-	const own = network.devices.find(({id}) => id === device)?.ports ?? [];
-	if (own.every(port => port.name !== name)) {
+	const devicePorts = network.devices.find(({id}) => id === device)?.ports ?? [];
+	if (devicePorts.every(port => port.name !== name)) {
 		return [];
 	}
 	const {cable, over} = portOf(network, {device, port: name});

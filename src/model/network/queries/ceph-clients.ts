@@ -15,8 +15,8 @@ export const withoutWayToCeph = memoize((network: Network): ReadonlySet<DeviceId
 	const isRouted = (server: DeviceId): boolean =>
 		monitors.some(monitor => {
 			const {device, port, address} = monitor;
-			const own = routeOf(network, server, address)?.port.addresses ?? [];
-			return own.some(
+			const sourceAddresses = routeOf(network, server, address)?.port.addresses ?? [];
+			return sourceAddresses.some(
 				client =>
 					portOf(network, monitor).gateway !== null ||
 					routeOf(network, device, client.address)?.port.name === port ||

@@ -1,6 +1,6 @@
 /**
- * Where CRUSH puts the copies of an object, and what is left of them. Placement looks random, so among thousands of objects
- * there is always one whose copies all lay where it hurts most: that one decides.
+ * Where CRUSH puts the copies of an object, and what is left of them. Placement is pseudo-random, so among thousands of objects
+ * one always has its copies in the worst places. The results are those for that object.
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../network.types.ts';
@@ -54,14 +54,15 @@ export function copyLayout({devices, workload}: Pick<Network, 'devices' | 'workl
 	return {copies, minSize, isStretched, places} satisfies CopyLayout;
 }
 
-/** Why writes wait, `null`: every object has the copies that a write needs. */
+/** Why writes wait: some object has fewer copies left than a write needs. */
 export type CopyShortage = {
-	/** The site that lacks them; `null`: it is their number in the whole cluster. */
+	/** In stretch mode, the site that has no copy left. It is `null` if the cluster as a whole has too few. */
 	readonly site: string | null;
 	readonly left: number;
 	readonly needed: number;
 };
 
+/** Returns `null` if every object has the copies that a write needs. */
 export function shortageOf<Machine>(
 	{copies, minSize, isStretched, places}: CopyLayout<Machine>,
 	isThere: (machine: Machine) => boolean,
@@ -79,11 +80,11 @@ export function shortageOf<Machine>(
 	return bare === undefined ? null : {site: bare.title, left: 0, needed: 1};
 }
 
-/** The most copies of one object on such hosts. */
+/** Returns the most copies of one object that can lie on the hosts that are counted. */
 function copiesIn<Machine>(
 	{hosts, copiesMax}: CopyPlace<Machine>,
-	isSuch: (machine: Machine) => boolean,
+	isCounted: (machine: Machine) => boolean,
 ): number {
-	const such = hosts.filter(({host}) => isSuch(host));
-	return Math.min(copiesMax, sum(such.map(host => host.copiesMax)));
+	const counted = hosts.filter(({host}) => isCounted(host));
+	return Math.min(copiesMax, sum(counted.map(host => host.copiesMax)));
 }

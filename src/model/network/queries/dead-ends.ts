@@ -1,4 +1,4 @@
-/** Finds interfaces that lead nowhere on one node, while the same interface of another node does. On all nodes, that may be meant. */
+/** Finds interfaces that lead nowhere on one node, while the same interface of another node does. If none does, that may be intended. */
 import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import {cableOf, deviceOf, memberIds, namesBelow, portKey, portOf, portRefsOf} from './lookup.ts';
@@ -6,7 +6,7 @@ import {cableOf, deviceOf, memberIds, namesBelow, portKey, portOf, portRefsOf} f
 type DeadEnd = {
 	/** Where the frames end: at a bridge without ports, or at a VLAN that is in none of the hoster's networks. */
 	readonly last: PortRef;
-	/** The interface of another node that leads on. */
+	/** The counterpart on another node, which does lead somewhere. */
 	readonly model: PortRef;
 };
 
@@ -18,7 +18,7 @@ export function deadEndAt(network: Network, port: PortRef): DeadEnd | undefined 
 const deadEnds = memoize((network: Network): ReadonlyMap<string, DeadEnd> => {
 	const ends = memberIds(network)
 		.flatMap(node => portRefsOf(network, node))
-		.map(port => ({port, last: lastOf(network, port)}));
+		.map(port => ({port, last: findLastPort(network, port)}));
 	const open = ends.filter(({last}) => last === undefined).map(({port}) => port);
 	return new Map(
 		ends.flatMap(({port, last}) => {
@@ -34,14 +34,16 @@ function counterpartAmong(
 	port: PortRef,
 	candidates: readonly PortRef[],
 ): PortRef | undefined {
-	const isAmong = (ports: readonly PortRef[], one: PortRef): boolean =>
-		ports.some(other => other.device === one.device && other.port === one.port);
+	const isAmong = (ports: readonly PortRef[], wanted: PortRef): boolean =>
+		ports.some(other => other.device === wanted.device && other.port === wanted.port);
 	const guest = workload.services.find(({users}) => isAmong(users?.ports ?? [], port));
-	return candidates.find(one => one.port === port.port || isAmong(guest?.users?.ports ?? [], one));
+	return candidates.find(
+		candidate => candidate.port === port.port || isAmong(guest?.users?.ports ?? [], candidate),
+	);
 }
 
 /** Returns `undefined` if the port's frames get to a NIC, a tunnel or an uplink. A routed network takes no tagged frames. */
-function lastOf(network: Network, port: PortRef): PortRef | undefined {
+function findLastPort(network: Network, port: PortRef): PortRef | undefined {
 	const {cable, over} = portOf(network, port);
 	if (cable !== null || over === null) {
 		return undefined;
@@ -50,7 +52,7 @@ function lastOf(network: Network, port: PortRef): PortRef | undefined {
 	if (below.length === 0 || (over.kind === 'vlan' && below.every(nic => isRouted(network, nic)))) {
 		return port;
 	}
-	const lasts = below.map(lower => lastOf(network, lower));
+	const lasts = below.map(lower => findLastPort(network, lower));
 	return lasts.includes(undefined) ? undefined : lasts[0];
 }
 

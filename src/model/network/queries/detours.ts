@@ -37,7 +37,7 @@ export function ringDetours(network: Network, tried: FailureSelection = 'all'): 
 	return detoursOf(network, ways, tried);
 }
 
-/** The same after one failure of each kind. */
+/** Returns corosync's detours for one failure of each interchangeable group. */
 export const distinctRingDetours = memoize((network: Network) => ringDetours(network, 'distinct'));
 
 /** Finds new paths for those that each failure touches. Pairs without any remaining path are left out. */
@@ -58,7 +58,7 @@ export function detoursOf(
 		tried === 'all'
 			? network.failureDomains.map(failure => [failure, 1] as const)
 			: [...distinctFailures(network)];
-	return failures.flatMap(([failure, alike]) => {
+	return failures.flatMap(([failure, equivalentCount]) => {
 		const removal = removalOf([failure]);
 		const touched = new Set([...hitBy(network, removal)].flatMap(need => needing.get(need) ?? []));
 		const hit = [...touched].sort((a, b) => a - b).flatMap(index => storage[index] ?? []);
@@ -74,7 +74,9 @@ export function detoursOf(
 			// One search from a server that lost its only cable is cheaper than a search towards it from every other.
 			const isLost = hitsOf(to) > hitsOf(from) && wayOf(to, from) === null;
 			const path = isLost ? null : wayOf(from, to);
-			return path === null ? [] : [{...way, path, failure, usual: way.path, alike}];
+			return path === null
+				? []
+				: [{...way, path, failure, usual: way.path, alike: equivalentCount}];
 		});
 	});
 }

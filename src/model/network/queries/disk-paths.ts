@@ -24,7 +24,7 @@ export function pathsFrom(
 	host: DeviceId,
 ): readonly {readonly own: StackEnd; readonly target: StackEnd}[] {
 	return (disk.multipath?.paths ?? [disk]).flatMap(({target, initiators}) =>
-		initiators.filter(({device}) => device === host).map(own => ({own, target})),
+		initiators.filter(({device}) => device === host).map(initiator => ({own: initiator, target})),
 	);
 }
 
@@ -55,11 +55,13 @@ export function tryingMsOf(disk: SharedDisk): {first: number | null; again: numb
 }
 
 /** Whether paths have to be bound to this NIC of a host: Linux would send by another one in the same subnet. */
-export const needsBinding = (network: Network, own: PortRef): boolean =>
-	portsSharingSubnets(network).has(portKey(own));
+export const needsBinding = (network: Network, initiator: PortRef): boolean =>
+	portsSharingSubnets(network).has(portKey(initiator));
 
 export const hasBoundPaths = (network: Network, disk: SharedDisk): boolean =>
-	pathsOf(disk).some(({initiators}) => initiators.some(own => needsBinding(network, own)));
+	pathsOf(disk).some(({initiators}) =>
+		initiators.some(initiator => needsBinding(network, initiator)),
+	);
 
 /** The addresses of the target that a host logs in to. */
 export const portalsFrom = (disk: SharedDisk, host: DeviceId): readonly string[] =>

@@ -12,7 +12,7 @@ export const interchangeableDomains = memoize((network: Network) =>
 /** The first of each group in the design's order, with the size of its group. */
 export const distinctFailures = memoize((network: Network): ReadonlyMap<FailureDomain, number> => {
 	const groupOf = new Map(
-		interchangeableDomains(network).flatMap(group => group.map(one => [one, group] as const)),
+		interchangeableDomains(network).flatMap(group => group.map(domain => [domain, group] as const)),
 	);
 	const groups = new Set<unknown>();
 	const distinct = new Map<FailureDomain, number>();
@@ -33,8 +33,8 @@ export function distinctServers(
 ): readonly DeviceId[] {
 	const distinct = distinctFailures(network);
 	const repeats = new Set(
-		network.failureDomains.flatMap(one =>
-			one.kind === 'device' && !distinct.has(one) ? one.devices : [],
+		network.failureDomains.flatMap(domain =>
+			domain.kind === 'device' && !distinct.has(domain) ? domain.devices : [],
 		),
 	);
 	return servers.filter(server => !repeats.has(server));

@@ -6,12 +6,12 @@ export const meshOf = ({nodes, sideConnections}: DrbdResource): readonly StackEn
 	nodes.filter(end => sideConnections.every(([, outside]) => outside.device !== end.device));
 
 /** Returns the ends of the connection between two nodes, in their order. */
-export function connectionOf({sideConnections}: DrbdResource, [one, other]: EndPair): EndPair {
+export function connectionOf({sideConnections}: DrbdResource, [end, other]: EndPair): EndPair {
 	const joins = ([from, to]: EndPair): boolean =>
-		from.device === one.device && to.device === other.device;
+		from.device === end.device && to.device === other.device;
 	const bothWays = sideConnections.flatMap(([a, b]): EndPair[] => [
 		[a, b],
 		[b, a],
 	]);
-	return bothWays.find(joins) ?? [one, other];
+	return bothWays.find(joins) ?? [end, other];
 }

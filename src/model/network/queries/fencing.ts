@@ -6,7 +6,7 @@ import {portKey} from './lookup.ts';
 import {hearersOf} from './path.ts';
 import type {Removal} from './removal.ts';
 
-/** Members whose order to fence this one gets to its device. */
+/** Returns the members that can reach the target's fence device. */
 export function fencersOf(
 	network: Network,
 	target: DeviceId,

@@ -83,8 +83,8 @@ export function overlaysOn(network: Network, {steps}: Path): readonly Overlay[] 
 }
 
 function pathMtuBytes(network: Network, path: Path): number {
-	const own = (path.legs ?? [path]).map(leg => stackMtuBytes(network, leg));
-	return Math.min(...own, ...path.steps.map(step => stepMtuBytes(network, step)));
+	const legMtus = (path.legs ?? [path]).map(leg => stackMtuBytes(network, leg));
+	return Math.min(...legMtus, ...path.steps.map(step => stepMtuBytes(network, step)));
 }
 
 /** Returns the smallest MTU between the sender's address and its cable. A receiver checks the size only at its NIC. */

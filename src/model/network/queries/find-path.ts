@@ -19,7 +19,7 @@ import {hopsBetween, routedEnds, type Hop, type RoutedEnds} from './routed-hops.
 import {type Route, routerTakes} from './routes.ts';
 import type {View} from './view.types.ts';
 
-/** `null`: no packet gets there. Asking for an own address is a mistake of the caller. */
+/** Returns a packet's path, or `null` if it does not arrive. Throws if the address is the sender's own. */
 export function findPath(view: View, question: PathQuestion): Path | null {
 	const {network, lookup, removal, paths} = view;
 	const {from, address} = question;
@@ -128,11 +128,11 @@ function arrivalAt(view: View, start: PortRef, target: PortRef): Arrival | undef
 	return hearers.get(portKey(target));
 }
 
-/** Once the servers have found out what is broken. */
+/** Returns the path through a routed mesh, once its routing protocol has noticed the failures. */
 function acrossServers(view: View, ends: RoutedEnds): Path | null {
 	const heard = ({from, to}: Hop): Arrival | undefined =>
 		findHearers(view, from, {multicast: false}).get(portKey(to));
-	// Whoever does not hear a neighbour's hellos has no neighbour there.
+	// Two servers are neighbours only while each hears the other's hellos.
 	const isNeighbour = (hop: Hop): boolean =>
 		heard(hop) !== undefined && heard({from: hop.to, to: hop.from}) !== undefined;
 	const hops = hopsBetween(view.network, ends, isNeighbour) ?? [];

@@ -11,7 +11,7 @@ export function exchangeMs({deadMs}: Pick<Routing, 'deadMs'>): number {
 	return 2 * deadMs;
 }
 
-/** Whether fabricd ever gets beyond that. If not, each new neighbour waits for a gap between two attempts. */
+/** Whether fabricd ever completes its first exchange. If not, each new neighbour waits for a gap between two attempts. */
 export function endsFirstExchange(routing: Routing): boolean {
 	return routing.protocol !== 'openfabric' || exchangeMs(routing) > EXCHANGE_MS_MIN;
 }

@@ -44,7 +44,7 @@ export function floodBy(view: View, start: PortRef, flood: Flood): ReadonlyMap<s
 	return loops.size > 0 ? new Map() : arrivals;
 }
 
-/** Switches and servers with bridges that a frame from this port comes to by two ways: it goes round for ever. */
+/** Returns the switches and bridging servers that a frame from this port reaches twice, which means that it circles for ever. */
 export function loopsFrom(view: View, start: PortRef): ReadonlySet<DeviceId> {
 	return spread(view, start, {multicast: false, member: 0, towards: null}).loops;
 }
@@ -149,7 +149,7 @@ function reached(
 	return end === undefined ? null : {end, spot: {from: how.from, step: how.step, port}};
 }
 
-type Entry = {
+type TunnelEntry = {
 	readonly id: OverlayId;
 	readonly from: Arrival;
 	readonly device: DeviceId;
@@ -158,7 +158,7 @@ type Entry = {
 
 function throughTunnels(
 	view: View,
-	{id, from, device, except}: Entry,
+	{id, from, device, except}: TunnelEntry,
 ): readonly Reached<NetworkEnd, Arrival>[] {
 	const ends: Reached<NetworkEnd, Arrival>[] = [];
 	for (const tunnel of tunnelsFrom(overlayOf(view.network, id), device)) {

@@ -31,6 +31,6 @@ const cacheOf = memoize(
 		new Map(devices.map(({id}) => [id, new Map<DeviceId | null, readonly string[]>()])),
 );
 
-/** A server's bridge over several ports does; one over a bond alone does not. */
+/** Whether a device forwards frames. A server does if it has a bridge over several ports; a bridge over a single bond does not count. */
 export const passesFramesOn = ({kind, ports}: Device): boolean =>
 	kind !== 'server' || ports.some(({over}) => over?.kind === 'bridge' && over.ports.length > 1);

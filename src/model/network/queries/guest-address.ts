@@ -106,7 +106,9 @@ function subnetTie(network: Network, guest: Guest, server: DeviceId): AddressTie
 		if (
 			from !== undefined &&
 			to !== undefined &&
-			!oldSubnets.some(one => newSubnets.some(other => one === other || overlaps(one, other))) &&
+			!oldSubnets.some(subnet =>
+				newSubnets.some(other => subnet === other || overlaps(subnet, other)),
+			) &&
 			!newPorts.some(port => areJoined(network, [old, port], {isNamed}))
 		) {
 			return {kind: 'subnet', from, to, server};

@@ -58,7 +58,7 @@ export function isBridged(network: Network, ref: PortRef): boolean {
 		: over?.kind === 'bridge';
 }
 
-/** The first rule that any port meets decides. */
+/** Guesses the guests' ports by the rules below, in their order. The first rule that any port meets decides. */
 const cabledGuestPorts = memoize((network: Network) =>
 	memoize(({id: server, ports}: Device): GuestPorts => {
 		const {masters} = lookupOf(network);
@@ -148,7 +148,9 @@ function gatewaysAt(network: Network, ref: PortRef): readonly GuestGateway[] {
 	const moving = network.workload.addresses.filter(
 		({address, holders}) =>
 			holders.some(holder => heard.has(portKey(holder))) &&
-			(named === null ? holders.every(({device}) => routes(network, device)) : address === named),
+			(named === null
+				? holders.every(({device}) => isForwarder(network, device))
+				: address === named),
 	);
 	if (moving.length > 0) {
 		return moving.map(({name}) => ({kind: 'address', address: name}));
@@ -156,7 +158,7 @@ function gatewaysAt(network: Network, ref: PortRef): readonly GuestGateway[] {
 	const routers = [...heard.values()]
 		.filter(
 			({port}) =>
-				routes(network, port.device) &&
+				isForwarder(network, port.device) &&
 				portOf(network, port).addresses.some(({address}) => named === null || address === named),
 		)
 		.map(({port}) => port.device);
@@ -165,12 +167,12 @@ function gatewaysAt(network: Network, ref: PortRef): readonly GuestGateway[] {
 
 /** Most designs have neither a gateway nor a provider, and need no search through a broadcast domain for one. */
 const hasForwarder = memoize((network: Network) =>
-	network.devices.some(({id}) => routes(network, id)),
+	network.devices.some(({id}) => isForwarder(network, id)),
 );
 
 const hasProvider = memoize(({devices}: Network) => devices.some(({kind}) => kind === 'router'));
 
-function routes(network: Network, id: DeviceId): boolean {
+function isForwarder(network: Network, id: DeviceId): boolean {
 	const device = deviceOf(network, id);
 	return device.kind === 'server' && device.forwards;
 }

@@ -1,6 +1,6 @@
 /**
- * Which parts of a network could change places, their names apart, without anybody noticing: same neighbours, figures,
- * votes and kinds of guests, up to the same symmetry. What the failure of one shows, the failure of the other would show too.
+ * Finds the parts of a network that differ only in their names: they have the same neighbours, figures, votes and kinds of guests.
+ * The failure of one such part shows what the failure of any other would, so one run is enough for all.
  */
 import type {CableId, DeviceId, OverlayId} from '../../../core/ids.ts';
 import type {Network} from '../network.types.ts';
@@ -21,7 +21,7 @@ export type Part = {
 
 /**
  * Sorts parts into groups of interchangeable ones; the first of a group carries at least the load of each of the others.
- * Parts of one group are proven alike; two groups may still be alike where a symmetry is too intricate to be found.
+ * The parts of one group are proven equivalent. Two groups may be equivalent too, if their symmetry is too intricate to be found.
  */
 export function interchangeable<P extends Part>(
 	network: Network,
@@ -31,23 +31,26 @@ export function interchangeable<P extends Part>(
 	const kinds: {readonly look: string; readonly first: Groups; readonly members: P[]}[] = [];
 	for (const part of parts) {
 		const groups = groupsOf(verticesOf(names, part), graph.colours);
-		const look = groups.map(({key, members}) => `${key} ${members.length}`).join('\n');
+		const signature = groups.map(({key, members}) => `${key} ${members.length}`).join('\n');
 		const kind = kinds.find(
-			known => known.look === look && canExchange(graph, known.first, groups),
+			known => known.look === signature && canExchange(graph, known.first, groups),
 		);
 		if (kind === undefined) {
-			kinds.push({look, first: groups, members: [part]});
+			kinds.push({look: signature, first: groups, members: [part]});
 		} else {
 			kind.members.push(part);
 		}
 	}
-	return kinds.flatMap(({members}) => byLoad(network, members));
+	return kinds.flatMap(({members}) => splitByLoad(network, members));
 }
 
 /** A node with few or small guests never stands for one with more or larger ones. */
-function byLoad<P extends Part>(network: Network, alike: readonly P[]): readonly (readonly P[])[] {
+function splitByLoad<P extends Part>(
+	network: Network,
+	symmetric: readonly P[],
+): readonly (readonly P[])[] {
 	const groups: {readonly load: ToPlace; readonly members: P[]}[] = [];
-	const loaded = alike.map(part => ({part, load: loadBehind(network, part)}));
+	const loaded = symmetric.map(part => ({part, load: loadBehind(network, part)}));
 	for (const {part, load} of loaded.sort((a, b) => heaviestFirst(a.load, b.load))) {
 		const group = groups.find(known => covers(known.load, load));
 		if (group === undefined) {

@@ -7,10 +7,10 @@ import {questionFrom} from './routes.ts';
 
 export function areEndsJoined(
 	network: Network,
-	[one, other]: EndPair,
+	[end, other]: EndPair,
 	removal = NOTHING_REMOVED,
 ): boolean {
 	const reaches = (from: StackEnd, to: StackEnd): boolean =>
 		pathTo(network, questionFrom(network, from, to.address), removal) !== null;
-	return one.device === other.device || (reaches(one, other) && reaches(other, one));
+	return end.device === other.device || (reaches(end, other) && reaches(other, end));
 }

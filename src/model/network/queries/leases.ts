@@ -66,7 +66,7 @@ function placeOfLeases({sanlock, sharedDisks, gluster}: Workload): LeasePlace | 
 	if (disk !== undefined) {
 		return {disk, volume: null};
 	}
-	const volume = gluster.find(one => sanlock?.storage === storeOf(one));
+	const volume = gluster.find(candidate => sanlock?.storage === storeOf(candidate));
 	const isMountedByAll = sanlock?.hosts.every(
 		host => volume?.clients.some(({device}) => device === host.device) === true,
 	);

@@ -18,13 +18,13 @@ export const leavesOf = memoize((network: Network) =>
 	),
 );
 
-/** The servers that are leaves of the cables. They may have tunnels, and relay between those. */
+/** The servers that are leaves if only cables count. They may have tunnels, and relay between those. */
 const underlayLeavesOf = memoize((network: Network) =>
 	withCables(network.devices.filter(device => isLeaf(network, device))),
 );
 
 /**
- * Returns the servers whose failure or cables make up a removal, if all are leaves of the cables. Then every path that crosses
+ * Returns the servers whose failure or cables make up a removal, if all are leaves of the underlay. Then every path that crosses
  * neither a tunnel nor one of them stays as it is. Returns `null` for any other removal.
  */
 export function underlayLeavesIn(network: Network, removal: Removal): ReadonlySet<DeviceId> | null {

@@ -134,7 +134,7 @@ function takesSender(network: Network, {route: {port}, target}: Leg, first: Leg)
 		receiver.kind === 'server' &&
 		receiver.routes.some(
 			({subnet, gateway}) =>
-				isInSubnet(sender, subnet) && port.addresses.some(own => own.address === gateway),
+				isInSubnet(sender, subnet) && port.addresses.some(held => held.address === gateway),
 		)
 	);
 }

@@ -48,7 +48,7 @@ export type Plug = {
 	readonly to: PortRef;
 };
 
-/** Made once a network and kept as long as it lives. */
+/** Returns the network's indexes, which are built once for each network. */
 export const lookupOf = memoize(buildLookup);
 
 /** The cluster's nodes in nodeid order; none without a cluster. */
@@ -106,11 +106,11 @@ function buildLookup(network: Network): Lookup {
 	const ports = new Map<string, Port>();
 	const serverPorts = new Map<string, PortRef>();
 	for (const device of network.devices) {
-		const own = new Map<string, NetworkEnd>();
+		const deviceEnds = new Map<string, NetworkEnd>();
 		for (const port of device.ports) {
 			const ref = {device: device.id, port: port.name};
-			const end = {key: portKey(ref), port, device: {device, ends: own}};
-			own.set(port.name, end);
+			const end = {key: portKey(ref), port, device: {device, ends: deviceEnds}};
+			deviceEnds.set(port.name, end);
 			ends.set(end.key, end);
 			ports.set(end.key, port);
 			for (const {address} of device.kind === 'server' ? pathAddresses(port) : []) {

@@ -14,10 +14,10 @@ export type RingEnd = Ring['addresses'][number];
 
 export type Ends = {readonly from: RingEnd; readonly to: RingEnd};
 
-/** `group`: how the multicast arrives; `null`: the transport sends none. */
+/** `path` is that of unicast. `group` says how multicast arrives, and is `null` if the transport sends none. */
 export type MessageRoute = {readonly path: Path; readonly group: Arrival | null};
 
-/** `null`: they do not get there. */
+/** Returns how one member's messages reach another, or `null` if they do not. */
 export function messageRoute(
 	network: Network,
 	{from, to}: Ends,

@@ -56,8 +56,8 @@ function groupOf(network: Network, union: SwitchUnion, switches: readonly Switch
 	const peers = links.filter(({far}) => members.includes(far));
 	const outer = links.filter(link => !peers.includes(link));
 	const aggregates = [...new Set(outer.flatMap(({aggregate}) => aggregate ?? []))].map(name => {
-		const own = outer.filter(({aggregate}) => aggregate === name);
-		return {name, ports: portsOf(own), cables: own.map(({cable}) => cable)};
+		const bundled = outer.filter(({aggregate}) => aggregate === name);
+		return {name, ports: portsOf(bundled), cables: bundled.map(({cable}) => cable)};
 	});
 	return {
 		kind: union.kind,
@@ -86,13 +86,13 @@ function linksOf(network: Network, {id: device, ports}: Switch): readonly Link[]
 		if (plug === undefined) {
 			return [];
 		}
-		const own = masters.get(key);
+		const master = masters.get(key);
 		const aggregate =
-			own?.over?.kind === 'bond' ? (own.over.lag ?? null) : bondAt(network, plug.to);
+			master?.over?.kind === 'bond' ? (master.over.lag ?? null) : bondAt(network, plug.to);
 		return [
 			{
 				cable: plug.cable.id,
-				port: {device, port: own?.name ?? name},
+				port: {device, port: master?.name ?? name},
 				far: plug.to.device,
 				aggregate,
 			},
@@ -176,10 +176,12 @@ function partsOf(
 		.map(id => [id]);
 	for (const cable of peerCables.filter(id => !isCut(id))) {
 		const {a, b} = cableOf(network, cable);
-		const [one, other] = parts.filter(part => part.includes(a.device) || part.includes(b.device));
-		if (one !== undefined && other !== undefined) {
-			one.push(...other);
-			parts = parts.filter(part => part !== other);
+		const [first, second] = parts.filter(
+			part => part.includes(a.device) || part.includes(b.device),
+		);
+		if (first !== undefined && second !== undefined) {
+			first.push(...second);
+			parts = parts.filter(part => part !== second);
 		}
 	}
 	return parts.sort((a, b) => b.length - a.length);

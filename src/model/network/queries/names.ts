@@ -43,7 +43,8 @@ function managementAddress(network: Network, {id, ports}: Server): string | unde
 function inNicOrder(ports: Server['ports']): Server['ports'] {
 	const placeOf = ({name, over}: Server['ports'][number]): number =>
 		ports.findIndex(
-			one => one.name === name || (over?.kind === 'bond' && over.ports.includes(one.name)),
+			candidate =>
+				candidate.name === name || (over?.kind === 'bond' && over.ports.includes(candidate.name)),
 		);
 	return ports.toSorted((a, b) => placeOf(a) - placeOf(b));
 }

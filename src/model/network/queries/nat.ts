@@ -93,7 +93,7 @@ export function natInTheWay(network: Network, overlay: Overlay, ends: Ends): rea
 		case 'one-end':
 			return hidden.length > 1 ? hidden : [];
 		case 'calling-end':
-			return hidden.length > 1 ? hidden : hidden.filter(one => !calls(network, overlay, one));
+			return hidden.length > 1 ? hidden : hidden.filter(end => !calls(network, overlay, end));
 		case 'client':
 			return hidden.filter(({end}) => memberOf(overlay, end).role === 'server');
 		case 'no-end':

@@ -14,10 +14,10 @@ export type NeededDaemons = {
 	readonly daemons: 'tunnels' | 'network' | 'all';
 };
 
-type Asked = Pick<Network, 'cluster' | 'devices' | 'overlays' | 'routing' | 'workload'>;
+type NetworkParts = Pick<Network, 'cluster' | 'devices' | 'overlays' | 'routing' | 'workload'>;
 
 /** A design runs with the daemons of its own release, unless that lacks one of them: then with those of Debian 12. */
-export function neededDaemons(network: Asked): NeededDaemons {
+export function neededDaemons(network: NetworkParts): NeededDaemons {
 	const debian = network.cluster?.debian ?? 12;
 	return {
 		debian: debian === 11 && isBeyondDebian11(network) ? 12 : debian,
@@ -26,10 +26,13 @@ export function neededDaemons(network: Asked): NeededDaemons {
 }
 
 /**
- * It has no ucarp, no wireguard-go for kernels without WireGuard, a qemu (5.2) that cannot show a shared disk as a file, and a
+ * Debian 11 has no ucarp, no wireguard-go for kernels without WireGuard, a qemu (5.2) that cannot show a shared disk as a file, and a
  * Ceph (14) that knows classic elections only.
  */
-function isBeyondDebian11({overlays, workload: {ceph, sharedDisks, addresses}}: Asked): boolean {
+function isBeyondDebian11({
+	overlays,
+	workload: {ceph, sharedDisks, addresses},
+}: NetworkParts): boolean {
 	return (
 		sharedDisks.length > 0 ||
 		(ceph !== null && ceph.elections !== 'classic') ||
@@ -38,7 +41,7 @@ function isBeyondDebian11({overlays, workload: {ceph, sharedDisks, addresses}}: 
 	);
 }
 
-function sizeFor(network: Asked): NeededDaemons['daemons'] {
+function sizeFor(network: NetworkParts): NeededDaemons['daemons'] {
 	const {cluster, routing, workload} = network;
 	if (hasStorage(workload) || runsPacemaker(network)) {
 		return 'all';
@@ -65,7 +68,7 @@ export function runsPacemaker(network: Pick<Network, 'cluster' | 'workload'>): b
 	);
 }
 
-const hasOpenVswitch = ({devices, overlays}: Asked): boolean =>
+const hasOpenVswitch = ({devices, overlays}: NetworkParts): boolean =>
 	overlays.some(isOpenVswitchPort) || devices.some(isOpenVswitch);
 
 export function isOpenVswitch(device: Device): boolean {

@@ -9,7 +9,7 @@ import {portOf} from './lookup.ts';
 import {serversWithStrictArp} from './shared-segments.ts';
 import {memoize} from '../../../core/memoize.ts';
 
-/** The owner's port that packets for the address come to, asked for from `asking`; where they belong unless that is elsewhere. */
+/** Returns the port that answers ARP from `asking`. That is `owner`, unless only another NIC of the same server hears the request. */
 export function answeringPort(
 	network: Network,
 	asking: PortRef,
@@ -27,7 +27,7 @@ export function answeringPort(
 		return owner;
 	}
 	const takesIp = (port: PortRef): boolean =>
-		portOf(network, port).addresses.some(own => !isIpv6(own.address));
+		portOf(network, port).addresses.some(held => !isIpv6(held.address));
 	return hearing.find(port => isOwners(port) && takesIp(port)) ?? owner;
 }
 

@@ -7,7 +7,7 @@ import type {Arrival, Path, PathQuestion} from './path.types.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {viewOf} from './view.ts';
 
-/** `null`: no packet gets there. Asking for an own address is a mistake of the caller. */
+/** Returns a packet's path, or `null` if it does not arrive. Throws if the address is the sender's own. */
 export function pathTo(
 	network: Network,
 	question: PathQuestion,
@@ -39,7 +39,7 @@ export function broadcastLoops(
 	return [...new Set(nics.flatMap(nic => [...loopsFrom(view, nic)]))].sort();
 }
 
-/** The same for the frames of one port. */
+/** Returns the devices at which the frames from one port circle in the healthy network. */
 export function loopsBeyond(network: Network, port: PortRef): readonly DeviceId[] {
 	return [...loopsFrom(viewOf(network, NOTHING_REMOVED), port)].sort();
 }

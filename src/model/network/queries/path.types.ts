@@ -18,7 +18,7 @@ export type Path = {
 	readonly steps: readonly PathStep[];
 	/** The devices in the order of travel, both ends included; only a tunnel's own path knows the devices beneath it. */
 	readonly devices: readonly DeviceId[];
-	/** Where servers forward it: from each to the next. */
+	/** If servers forward the packet, the path from each of them to the next. */
 	readonly legs?: readonly Path[];
 };
 
@@ -33,7 +33,7 @@ export type PathStep =
 			readonly path: Path;
 	  };
 
-/** How a frame came to a port: over the last step from another arrival. Only where it began has neither. */
+/** How a frame came to a port: by `step` from the arrival `from`. Both are `null` at the port where the frame started. */
 export type Arrival = {
 	readonly port: PortRef;
 	readonly from: Arrival | null;

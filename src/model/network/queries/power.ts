@@ -4,7 +4,7 @@ import type {Network, PowerFeed} from '../network.types.ts';
 
 type Powered = Pick<Network, 'power'>;
 
-/** Empty: the design does not say. */
+/** Returns a device's power feeds, or none if the design does not state them. */
 export function feedsOf({power}: Powered, device: DeviceId): readonly PowerFeed[] {
 	return power.filter(({devices}) => devices.includes(device));
 }

@@ -6,12 +6,14 @@ import {portOf} from './lookup.ts';
 export function probedPorts(
 	network: Network,
 	{device, probe}: AddressHolder,
-): readonly [own: PortRef, gateway: PortRef] | null {
+): readonly [holder: PortRef, gateway: PortRef] | null {
 	if (probe === null) {
 		return null;
 	}
 	const gateway = network.segments
 		.find(({ports}) => ports.some(end => end.device === device && end.port === probe.port))
-		?.ports.find(end => portOf(network, end).addresses.some(own => own.address === probe.address));
+		?.ports.find(end =>
+			portOf(network, end).addresses.some(held => held.address === probe.address),
+		);
 	return gateway === undefined ? null : [{device, port: probe.port}, gateway];
 }

@@ -50,19 +50,19 @@ export function multicastHearers(
 /** For every running member the others that it exchanges corosync's messages with. Itself is not among them. */
 export type Reach = ReadonlyMap<DeviceId, ReadonlySet<DeviceId>>;
 
-/** Unicast both ways on at least one link, and, where the transport is `udp`, multicast both ways too. */
+/** Two members reach each other if unicast passes both ways on at least one link. The transport `udp` needs multicast both ways too. */
 export function memberReach(network: Network, removal: Removal = NOTHING_REMOVED): Reach {
 	const strangers = strangersAmong(network, removal);
 	const members = [...strangers.keys()];
 	return new Map(
-		[...strangers].map(([own, others]) => [
-			own,
-			new Set(members.filter(member => member !== own && !others.has(member))),
+		[...strangers].map(([memberId, others]) => [
+			memberId,
+			new Set(members.filter(member => member !== memberId && !others.has(member))),
 		]),
 	);
 }
 
-/** The same for one pair. */
+/** Whether two members reach each other, by the rule of `memberReach`. */
 export function exchangeMessages(
 	network: Network,
 	pair: readonly [DeviceId, DeviceId],

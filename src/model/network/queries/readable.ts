@@ -1,4 +1,4 @@
-/** Where strangers could read or change what passes: networks that others use too, unless a tunnel encrypts it. */
+/** Where outsiders could read or change what passes: networks that others use too, unless a tunnel encrypts it. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../network.types.ts';
 import {deviceOf, overlayOf} from './lookup.ts';

@@ -39,6 +39,6 @@ export function ringMtus(network: Network): readonly RingMtu[] {
 /** corosync sends what the interface takes, unless its configuration says less. */
 export function sentBytesMax(network: Network, end: RingEnd): number {
 	const {transport, knetMtuBytes} = network.cluster ?? {};
-	const own = transport === 'knet' ? (knetMtuBytes ?? Infinity) : Infinity;
-	return Math.min(portOf(network, end).mtuBytes, own);
+	const configuredBytes = transport === 'knet' ? (knetMtuBytes ?? Infinity) : Infinity;
+	return Math.min(portOf(network, end).mtuBytes, configuredBytes);
 }

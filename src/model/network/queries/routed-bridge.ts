@@ -47,5 +47,5 @@ function isMeantToBeCabled(network: Network, bridge: PortRef): boolean {
 		.flatMap(({ports}) => ports)
 		.filter(port => !isRoutedBridge(port))
 		.flatMap(({addresses}) => addresses.map(subnetOf))
-		.some(other => subnets.some(own => overlaps(own, other)));
+		.some(other => subnets.some(subnet => overlaps(subnet, other)));
 }

@@ -15,8 +15,8 @@ export type RoutedEnds = {readonly from: RoutingServer; readonly to: RoutingServ
 /** `null`: the address is none that these servers have a route to. */
 export function routedEnds({routing}: Network, {from, address}: PathQuestion): RoutedEnds | null {
 	const to = routing?.servers.find(server => server.address === address);
-	const own = routing?.servers.find(({device}) => device === from);
-	return to === undefined || own === undefined ? null : {from: own, to};
+	const sender = routing?.servers.find(({device}) => device === from);
+	return to === undefined || sender === undefined ? null : {from: sender, to};
 }
 
 /**
@@ -50,8 +50,8 @@ export function hopsBetween(
 export function neighbourHops({routing, segments}: Network, device: DeviceId): readonly Hop[] {
 	const isRouting = ({device: id, port}: PortRef): boolean =>
 		routing?.servers.some(server => server.device === id && server.ports.includes(port)) === true;
-	const own = routing?.servers.find(server => server.device === device)?.ports ?? [];
-	return own.flatMap(port => {
+	const routedPorts = routing?.servers.find(server => server.device === device)?.ports ?? [];
+	return routedPorts.flatMap(port => {
 		const segment = segments.find(({ports}) =>
 			ports.some(end => end.device === device && end.port === port),
 		);
@@ -69,7 +69,7 @@ export function routingDaemon(routing: Routing): 'fabricd' | 'ospfd' | 'ospf6d' 
 	return routing.protocol !== 'ospf' ? 'fabricd' : routesIpv6(routing) ? 'ospf6d' : 'ospfd';
 }
 
-/** What a server's kernel is told beforehand, where no daemon finds it out. */
+/** The settings of a server's kernel that have to be configured, because no routing daemon makes them. */
 type RoutedKernel = {
 	/**
 	 * Interfaces that borrow the loopback's address. OSPF needs one to speak over IPv4. Neighbours that ask for that address on a
@@ -87,21 +87,22 @@ export function routedKernel(
 	hasStrictArp: boolean,
 ): RoutedKernel {
 	const {routing} = network;
-	const own = routing?.servers.find(({device}) => device === id);
-	if (!routing || own === undefined) {
+	const routingServer = routing?.servers.find(({device}) => device === id);
+	if (!routing || routingServer === undefined) {
 		return {borrowing: [], fixed: []};
 	}
-	const meshPorts = ports.filter(({name}) => own.ports.includes(name));
+	const meshPorts = ports.filter(({name}) => routingServer.ports.includes(name));
 	const bare = meshPorts.filter(({addresses}) => addresses.length === 0);
 	// A fixed route has no next hop, so its neighbour is asked for the loopback's address whatever its NIC has.
-	const borrowers = isIpv6(own.address)
+	const borrowers = isIpv6(routingServer.address)
 		? {openfabric: [], ospf: [], static: meshPorts}
 		: {openfabric: hasStrictArp ? bare : [], ospf: bare, static: hasStrictArp ? meshPorts : []};
-	const others = routing.protocol === 'static' ? routing.servers.filter(to => to !== own) : [];
+	const others =
+		routing.protocol === 'static' ? routing.servers.filter(to => to !== routingServer) : [];
 	return {
 		borrowing: borrowers[routing.protocol].map(({name}) => name),
 		fixed: others.flatMap(to => {
-			const [hop] = hopsBetween(network, {from: own, to}, () => true) ?? [];
+			const [hop] = hopsBetween(network, {from: routingServer, to}, () => true) ?? [];
 			return hop === undefined ? [] : [{address: to.address, port: hop.from.port}];
 		}),
 	};

@@ -38,12 +38,12 @@ export function isRoutedThroughTunnel(network: Network, question: Question): boo
 
 /** A switch has no address, so the routers that are plugged into its network stand for its users. */
 function portsOfUsers(network: Network, {place, removal}: Question): readonly PortRef[] {
-	const own = portRefsOf(network, place);
+	const placePorts = portRefsOf(network, place);
 	const {kind} = deviceOf(network, place);
 	if (kind !== 'switch') {
-		return kind === 'server' ? own : [];
+		return kind === 'server' ? placePorts : [];
 	}
-	const heard = own.map(start => hearersOf(network, start, {removal, multicast: false}));
+	const heard = placePorts.map(start => hearersOf(network, start, {removal, multicast: false}));
 	return network.devices
 		.filter(device => device.kind === 'server' && device.forwards)
 		.flatMap(({id}) => portRefsOf(network, id))

@@ -15,7 +15,7 @@ export type Route = {
 
 type TableEntry = {readonly subnet: string; readonly route: Route};
 
-/** `null`: no route leads there. As the kernel chooses: the longest prefix, else the default gateway of the family. */
+/** Chooses a route as the kernel does: the longest prefix, or else the family's default gateway. Returns `null` if there is none. */
 export function routeOf(network: Network, from: DeviceId, address: string): Route | null {
 	const device = deviceOf(network, from);
 	const fits = subnetTests(network);
@@ -31,8 +31,8 @@ export function routeOf(network: Network, from: DeviceId, address: string): Rout
 
 /** A router takes packets for its own gateway address, and by proxy ARP those for a neighbour on the port's subnet. */
 export function routerTakes(port: Port, {gateway}: Route, address: string): boolean {
-	return port.addresses.some(own =>
-		gateway === null ? isInSubnet(address, subnetOf(own)) : own.address === gateway,
+	return port.addresses.some(held =>
+		gateway === null ? isInSubnet(address, subnetOf(held)) : held.address === gateway,
 	);
 }
 
@@ -41,7 +41,7 @@ const tableOf = memoize((device: Device): readonly TableEntry[] => {
 	const written = device.kind === 'server' ? device.routes : [];
 	return device.ports
 		.flatMap((port): readonly TableEntry[] => [
-			...pathAddresses(port).map(own => ({subnet: subnetOf(own), route: {port, gateway: null}})),
+			...pathAddresses(port).map(held => ({subnet: subnetOf(held), route: {port, gateway: null}})),
 			...written
 				.filter(route => route.port === port.name)
 				.map(({subnet, gateway}) => ({subnet, route: {port, gateway}})),
@@ -49,7 +49,7 @@ const tableOf = memoize((device: Device): readonly TableEntry[] => {
 		.sort((a, b) => prefixLengthOf(b.subnet) - prefixLengthOf(a.subnet));
 });
 
-/** Whether an address lies in a subnet, which every server asks about the same few. */
+/** A cached `isInSubnet`, because all servers ask about the same few subnets and addresses. */
 const subnetTests = memoize<Network, (subnet: string, address: string) => boolean>(() => {
 	const known = new Map<string, Map<string, boolean>>();
 	return (subnet, address) => {
@@ -64,7 +64,7 @@ const subnetTests = memoize<Network, (subnet: string, address: string) => boolea
 });
 
 /**
- * For packets from this port's address. An array with several ports in one subnet answers on the port that was
+ * Returns the question for packets from this port's address. An array with several ports in one subnet answers on the port that was
  * asked, and a host binds each path to its NIC.
  */
 export function questionFrom(network: Network, from: PortRef, address: string): PathQuestion {
@@ -102,7 +102,9 @@ export function routeFor(
 	{from, address, port: name}: PathQuestion,
 ): Route | null {
 	const port =
-		name === undefined ? undefined : deviceOf(network, from).ports.find(one => one.name === name);
+		name === undefined
+			? undefined
+			: deviceOf(network, from).ports.find(candidate => candidate.name === name);
 	return port !== undefined && subnetsOf(port).some(subnet => isInSubnet(address, subnet))
 		? {port, gateway: null}
 		: routeOf(network, from, address);
@@ -116,8 +118,8 @@ const prefixLengthOf = (subnet: string): number => Number(subnet.split('/')[1]);
  */
 export function sourceAddress(port: Port, target: string, gateway = port.gateway): string | null {
 	const family = familyOf(target);
-	const candidates = port.addresses.filter(own => own.family === family);
+	const candidates = port.addresses.filter(held => held.family === family);
 	const beside = (address: string | null) =>
-		candidates.find(own => address !== null && isInSubnet(address, subnetOf(own)));
+		candidates.find(held => address !== null && isInSubnet(address, subnetOf(held)));
 	return (beside(target) ?? beside(gateway) ?? candidates[0])?.address ?? null;
 }

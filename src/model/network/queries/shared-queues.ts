@@ -13,8 +13,8 @@ import type {CableDirection} from './removal.ts';
 type DirectedCable = {readonly cable: Cable; readonly direction: CableDirection};
 
 /** Returns the direction whose rate and queue stand for this one. Most stand for themselves. */
-const queueOwner = (network: Network, own: DirectedCable): DirectedCable =>
-	ownersOf(network)[own.direction].get(own.cable.id) ?? own;
+const queueOwner = (network: Network, directed: DirectedCable): DirectedCable =>
+	ownersOf(network)[directed.direction].get(directed.cable.id) ?? directed;
 
 const ownersOf = memoize((network: Network) => {
 	const owners = {aToB: new Map<CableId, DirectedCable>(), bToA: new Map<CableId, DirectedCable>()};
@@ -77,7 +77,7 @@ const reversed = ({cable, direction}: DirectedCable): DirectedCable => ({
 });
 
 /** Returns the queues that a frame passes on this direction: the shared one, and its own if that is slower. */
-export function queuesOf(network: Network, own: DirectedCable): readonly DirectedCable[] {
-	const owner = queueOwner(network, own);
-	return rateOf(own) < rateOf(owner) ? [owner, own] : [owner];
+export function queuesOf(network: Network, directed: DirectedCable): readonly DirectedCable[] {
+	const owner = queueOwner(network, directed);
+	return rateOf(directed) < rateOf(owner) ? [owner, directed] : [owner];
 }

@@ -53,10 +53,10 @@ export const serversWithStrictArp = memoize(
 			...network.segments.flatMap(({ports}) =>
 				[...groupBy(ports, ({device}) => device)]
 					.filter(
-						([device, own]) =>
-							own.length > 1 &&
+						([device, devicePorts]) =>
+							devicePorts.length > 1 &&
 							deviceOf(network, device).kind === 'server' &&
-							own.some(port => ipv4SubnetsOf(network, port).length > 0),
+							devicePorts.some(port => ipv4SubnetsOf(network, port).length > 0),
 					)
 					.map(([device]) => device),
 			),
@@ -64,13 +64,13 @@ export const serversWithStrictArp = memoize(
 );
 
 /** Whether traffic to one of two different interfaces may arrive on the other. */
-export function shareSegment(network: Network, one: PortRef, other: PortRef): boolean {
+export function shareSegment(network: Network, port: PortRef, other: PortRef): boolean {
 	return (
-		one.device === other.device &&
-		one.port !== other.port &&
+		port.device === other.device &&
+		port.port !== other.port &&
 		sharedSegments(network).some(
 			({server, ports}) =>
-				server === one.device && ports.includes(one.port) && ports.includes(other.port),
+				server === port.device && ports.includes(port.port) && ports.includes(other.port),
 		)
 	);
 }

@@ -74,7 +74,7 @@ function isDisputed(
 	);
 }
 
-/** The best one first: its rank is what bridges compare. */
+/** Returns the bridges that speak STP or RSTP, ordered by priority and then by hardware address. A bridge's rank is its index here. */
 export const speakingBridges = memoize(findSpeakingBridges);
 
 function findSpeakingBridges(network: Network): readonly SpeakingBridge[] {
@@ -101,13 +101,16 @@ function switchBridge(network: Network, device: Switch): readonly SpeakingBridge
 	const group = switchGroups(network).find(({members}) => members.includes(device.id));
 	const {members = [device.id], peerPorts = [], aggregates = []} = group ?? {};
 	const switches = members.map(id => deviceOf(network, id));
-	if (switches.find(one => one.kind === 'switch' && one.spanningTree !== 'none') !== device) {
+	if (
+		switches.find(candidate => candidate.kind === 'switch' && candidate.spanningTree !== 'none') !==
+		device
+	) {
 		return [];
 	}
 	const shared = aggregates.map(({ports}) => ports);
 	const taken = new Set([...peerPorts, ...shared.flat()].map(portKey));
 	const single = switches
-		.flatMap(one => bridgedPorts(one).map(port => ({device: one.id, port})))
+		.flatMap(member => bridgedPorts(member).map(port => ({device: member.id, port})))
 		.filter(port => !taken.has(portKey(port)));
 	return speaking(network, device.id, {
 		name: '',
@@ -154,8 +157,8 @@ function portCost(rateBps: number | null | undefined): number {
 }
 
 /**
- * For each port itself and all that it hears on its wire: a bridge that no longer hears a better one opens its port,
- * though its own frames may still get through.
+ * Returns for each port the ports that it hears on its wire, itself included. Hearing can be one-way: a bridge that no longer hears a
+ * better one opens its port, although its own frames may still get through.
  */
 function wiresOf(
 	view: View,
@@ -184,7 +187,7 @@ type Belief = {
 	readonly rootPort: BridgePort | null;
 };
 
-/** Every bridge begins as its own root and takes over better news until nobody hears any. */
+/** Every bridge begins as its own root, and adopts any better priority vector that it hears, until nothing changes. */
 function settle(
 	ports: readonly BridgePort[],
 	wires: ReadonlyMap<string, readonly BridgePort[]>,
@@ -195,15 +198,15 @@ function settle(
 		cost: 0,
 		rootPort: null,
 	}));
-	// News travels one bridge a round, so that as many rounds as bridges are enough.
+	// A vector travels one bridge a round, so that as many rounds as bridges are enough.
 	for (let round = 0; round < bridgeCount; round += 1) {
 		const before = beliefs;
-		beliefs = before.map((_, rank) => believe(rank, {ports, wires, beliefs: before}));
+		beliefs = before.map((_, rank) => nextBelief(rank, {ports, wires, beliefs: before}));
 	}
 	return beliefs;
 }
 
-function believe(
+function nextBelief(
 	rank: number,
 	parts: {
 		readonly ports: readonly BridgePort[];
@@ -217,15 +220,21 @@ function believe(
 		belief: {root: rank, cost: 0, rootPort: null},
 	};
 	for (const port of ports.filter(({bridgeRank}) => bridgeRank === rank)) {
-		const teller = designated(wires.get(port.key) ?? [], beliefs);
-		const told = teller === null ? undefined : beliefs[teller.bridgeRank];
-		if (teller === null || told === undefined || teller.bridgeRank === rank) {
+		const designatedPort = designated(wires.get(port.key) ?? [], beliefs);
+		const heard = designatedPort === null ? undefined : beliefs[designatedPort.bridgeRank];
+		if (designatedPort === null || heard === undefined || designatedPort.bridgeRank === rank) {
 			continue;
 		}
-		const cost = told.cost + port.cost;
-		const news = [told.root, cost, teller.bridgeRank, teller.portRank, port.portRank];
-		if (isBefore(news, best.news)) {
-			best = {news, belief: {root: told.root, cost, rootPort: port}};
+		const cost = heard.cost + port.cost;
+		const vector = [
+			heard.root,
+			cost,
+			designatedPort.bridgeRank,
+			designatedPort.portRank,
+			port.portRank,
+		];
+		if (isBefore(vector, best.news)) {
+			best = {news: vector, belief: {root: heard.root, cost, rootPort: port}};
 		}
 	}
 	return best.belief;
@@ -236,9 +245,9 @@ function designated(wire: readonly BridgePort[], beliefs: readonly Belief[]): Br
 	let best: {port: BridgePort; news: readonly number[]} | null = null;
 	for (const port of wire) {
 		const {root = 0, cost = 0} = beliefs[port.bridgeRank] ?? {};
-		const news = [root, cost, port.bridgeRank, port.portRank];
-		if (best === null || isBefore(news, best.news)) {
-			best = {port, news};
+		const vector = [root, cost, port.bridgeRank, port.portRank];
+		if (best === null || isBefore(vector, best.news)) {
+			best = {port, news: vector};
 		}
 	}
 	return best?.port ?? null;

@@ -23,7 +23,7 @@ export const standInCables = memoize(({workload, cables}: Network): readonly Sta
 					const far = farEnd(cable, machine);
 					return far === null || far === server
 						? []
-						: {guest, cable, real: cables.filter(own => farEnd(own, server) === far)};
+						: {guest, cable, real: cables.filter(candidate => farEnd(candidate, server) === far)};
 				});
 	}),
 );

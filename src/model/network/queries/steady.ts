@@ -1,4 +1,4 @@
-/** Whether a removal only takes ways away and opens none, so that whatever does not need what is removed stays as it is. */
+/** Decides whether a removal only breaks paths and opens no new ones. If so, every path that avoids the removed parts stays as it is. */
 import type {Network, PortRef} from '../network.types.ts';
 import {passesFramesOn} from './flooded-ports.ts';
 import {deviceOf, lookupOf, portKey} from './lookup.ts';
@@ -10,9 +10,9 @@ import {viewOf} from './view.ts';
 import {memoize} from '../../../core/memoize.ts';
 
 /**
- * New ways open where a loop is broken that drowned everything, where a spanning tree settles on other ports, and where a
- * bond takes its next NIC: that one may lead elsewhere, and into a loop if its server passes frames on. A split
- * MLAG pair also takes ways that never needed its peer link.
+ * New paths open when a loop that flooded the network is broken, when a spanning tree settles on other ports, and when a bond moves to
+ * its next NIC. That NIC may lead elsewhere, or into a loop if its server passes frames on. A split MLAG pair also breaks paths that never
+ * used its peer link. `reachesAll` says that no path is missing in the healthy network, so that a bond's next NIC cannot add one.
  */
 export function onlyTakesAway(
 	network: Network,
@@ -69,7 +69,7 @@ function mayMoveOthers(network: Network, nic: PortRef): boolean {
 	);
 }
 
-/** Ports of dead cables aside, which nobody hears either way. */
+/** Whether the spanning trees block the same ports as before. The ports of dead cables do not count, because they carry nothing anyway. */
 function keepsTrees(network: Network, removal: Removal): boolean {
 	if (speakingPorts(network).size === 0) {
 		return true;

@@ -1,9 +1,9 @@
 /**
- * Which members do not exchange corosync's messages. In a cluster that works these are few pairs, so that they say with
- * little what everybody's reach says with much.
+ * Finds the "strangers": pairs of members that cannot exchange corosync's messages. A working cluster has few, so listing them is much
+ * cheaper than listing whom each member reaches.
  *
- * The whole network is asked about every pair once, and each pair's ways are noted. Of a removal only the pairs are asked
- * again whose ways need what is removed: a dead cable concerns its own server, not the other thousands of pairs.
+ * The routes of all pairs are searched once in the healthy network, and the parts that each route needs are recorded. After a failure,
+ * only the pairs that needed a failed part are searched again. A dead cable thus concerns its own server, not thousands of other pairs.
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Cluster} from '../cluster.types.ts';
@@ -26,24 +26,24 @@ type Pair = {
 	readonly needs: readonly (readonly Need[] | null)[];
 };
 
-type Whole = {
+type HealthyPairs = {
 	readonly cluster: Cluster;
 	/** The ends of each ring. */
 	readonly ends: readonly ReadonlyMap<DeviceId, RingEnd>[];
 	readonly pairs: readonly Pair[];
 	readonly strangers: readonly Pair[];
-	/** Pairs by what one of their ways needs. */
+	/** For each part, the pairs that have a route over it. */
 	readonly needing: ReadonlyMap<Need, readonly Pair[]>;
 };
 
 /** Empty without a cluster. */
 export function strangersAmong(network: Network, removal: Removal = NOTHING_REMOVED): Strangers {
-	const whole = wholeOf(network);
-	const members = whole === null ? [] : memberIds(whole);
+	const healthy = healthyPairsOf(network);
+	const members = healthy === null ? [] : memberIds(healthy);
 	const strangers = new Map(
 		members.filter(id => !removal.devices.has(id)).map(id => [id, new Set<DeviceId>()]),
 	);
-	for (const {a, b} of whole === null ? [] : strangePairs(network, whole, removal)) {
+	for (const {a, b} of healthy === null ? [] : findStrangerPairs(network, healthy, removal)) {
 		if (!removal.devices.has(a) && !removal.devices.has(b)) {
 			strangers.get(a)?.add(b);
 			strangers.get(b)?.add(a);
@@ -52,29 +52,37 @@ export function strangersAmong(network: Network, removal: Removal = NOTHING_REMO
 	return strangers;
 }
 
-function strangePairs(network: Network, whole: Whole, removal: Removal): readonly Pair[] {
+function findStrangerPairs(
+	network: Network,
+	healthy: HealthyPairs,
+	removal: Removal,
+): readonly Pair[] {
 	if (removal === NOTHING_REMOVED) {
-		return whole.strangers;
+		return healthy.strangers;
 	}
-	const reachesAll = whole.strangers.length === 0;
-	// Messages need their querier, though it may be on none of their ways.
+	const reachesAll = healthy.strangers.length === 0;
+	// Multicast depends on the IGMP querier, which may be on none of the routes. Then all pairs are searched again.
 	if (canLoseQuerier(network) || !onlyTakesAway(network, removal, {reachesAll})) {
-		return parted(network, whole, {pairs: whole.pairs, removal, hits: null});
+		return findPartedPairs(network, healthy, {pairs: healthy.pairs, removal, hits: null});
 	}
 	const hits = hitBy(network, removal);
-	const pairs = [...new Set([...hits].flatMap(hit => whole.needing.get(hit) ?? []))];
-	return [...whole.strangers, ...parted(network, whole, {pairs, removal, hits})];
+	const pairs = [...new Set([...hits].flatMap(hit => healthy.needing.get(hit) ?? []))];
+	return [...healthy.strangers, ...findPartedPairs(network, healthy, {pairs, removal, hits})];
 }
 
-type Doubt = {
+type Recheck = {
 	readonly pairs: readonly Pair[];
 	readonly removal: Removal;
-	/** What is gone, where ways that do not need it are sure to be left; `null`: nothing is sure. */
+	/** The failed parts, if every route that avoids them still works. It is `null` if any route may have changed. */
 	readonly hits: ReadonlySet<Need> | null;
 };
 
 /** Returns those of the given pairs that no ring connects any more. */
-function parted(network: Network, whole: Whole, {pairs, removal, hits}: Doubt): readonly Pair[] {
+function findPartedPairs(
+	network: Network,
+	healthy: HealthyPairs,
+	{pairs, removal, hits}: Recheck,
+): readonly Pair[] {
 	const {devices} = removal;
 	const inDoubt = pairs.filter(({a, b}) => !devices.has(a) && !devices.has(b));
 	const counts = new Map<DeviceId, number>();
@@ -82,9 +90,9 @@ function parted(network: Network, whole: Whole, {pairs, removal, hits}: Doubt): 
 		counts.set(a, (counts.get(a) ?? 0) + 1);
 		counts.set(b, (counts.get(b) ?? 0) + 1);
 	}
-	const options = {removal, transport: whole.cluster.transport};
+	const options = {removal, transport: healthy.cluster.transport};
 	const joins = ({a, b}: Pair, ends: ReadonlyMap<DeviceId, RingEnd>): boolean => {
-		// Whoever is in doubt with most others is asked first: if it is cut off, one answer serves them all.
+		// The search starts at the member that is in more of the pairs. If that one is cut off, one cached search answers them all.
 		const [first, second] = (counts.get(a) ?? 0) < (counts.get(b) ?? 0) ? [b, a] : [a, b];
 		const [from, to] = [ends.get(first), ends.get(second)];
 		return (
@@ -98,15 +106,15 @@ function parted(network: Network, whole: Whole, {pairs, removal, hits}: Doubt): 
 		const isSure = pair.needs.some(
 			needs => hits !== null && needs?.some(need => hits.has(need)) === false,
 		);
-		return !isSure && !whole.ends.some(ends => joins(pair, ends));
+		return !isSure && !healthy.ends.some(ends => joins(pair, ends));
 	});
 }
 
-const wholeOf = memoize(
-	(network: Network) => network.cluster && askWhole(network, network.cluster),
+const healthyPairsOf = memoize(
+	(network: Network) => network.cluster && findHealthyPairs(network, network.cluster),
 );
 
-function askWhole(network: Network, cluster: Cluster): Whole {
+function findHealthyPairs(network: Network, cluster: Cluster): HealthyPairs {
 	const {members, rings, transport} = cluster;
 	const ends = rings.map(({addresses}) => new Map(addresses.map(end => [end.device, end])));
 	const options = {removal: NOTHING_REMOVED, transport};

@@ -16,12 +16,12 @@ const TREES_MAX = 6;
 
 /** Returns the network under each other root that may win, if that blocks other cables. Of equal trees only one is listed. */
 export const otherTrees = memoize((network: Network): readonly RootChoice[] => {
-	const own = blockedCables(network);
+	const blockedAsBuilt = blockedCables(network);
 	const trees = new Map<string, RootChoice>();
-	for (const root of own === '' ? [] : possibleRoots(network)) {
+	for (const root of blockedAsBuilt === '' ? [] : possibleRoots(network)) {
 		const rooted = withRoot(network, root);
 		const blocked = blockedCables(rooted);
-		if (blocked !== own && !trees.has(blocked) && trees.size < TREES_MAX) {
+		if (blocked !== blockedAsBuilt && !trees.has(blocked) && trees.size < TREES_MAX) {
 			trees.set(blocked, {root, network: rooted});
 		}
 	}
@@ -66,7 +66,9 @@ function withRoot(network: Network, root: SpeakingBridge): Network {
 				};
 	return {
 		...network,
-		devices: network.devices.map(one => (one.id === root.device ? preferred(one) : one)),
+		devices: network.devices.map(device =>
+			device.id === root.device ? preferred(device) : device,
+		),
 	};
 }
 

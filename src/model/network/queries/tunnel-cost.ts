@@ -33,7 +33,9 @@ export function tunnelCost(
 	].flatMap(path => (path === null ? [] : overlaysOn(network, path)));
 	const guessed = network.guesses['tunnel-delay'];
 	const totalMs = (costMs: (overlay: Overlay) => number): number => {
-		const costsMs = crossed.map(one => (guessed.includes(one.id) ? costMs(one) : one.addedRttMs));
+		const costsMs = crossed.map(overlay =>
+			guessed.includes(overlay.id) ? costMs(overlay) : overlay.addedRttMs,
+		);
 		// Each direction has half of a round trip's cost.
 		return Number((sum(costsMs) / 2).toFixed(6));
 	};

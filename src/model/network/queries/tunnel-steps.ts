@@ -39,21 +39,23 @@ const tunnelsByMember = memoize((overlay: Overlay) => {
 export function stepThrough(view: View, tunnel: OutgoingTunnel): PathStep | null {
 	const {overlay, name, from} = tunnel;
 	const to = tunnel.to.device;
-	const {removal, like} = view;
+	const {removal, reusable} = view;
 	const {overlays, tunnels, devices} = removal;
 	if (overlays.has(overlay.id) || tunnels.has(name) || devices.has(from) || devices.has(to)) {
 		return null;
 	}
-	const isUntouched = like !== null && !like.except.has(from) && !like.except.has(to);
+	const isUntouched = reusable !== null && !reusable.except.has(from) && !reusable.except.has(to);
 	return (
-		(isUntouched ? stepsOnCables(like.whole)(tunnel) : null) ?? findStep(view, tunnel)?.step ?? null
+		(isUntouched ? stepsOnCables(reusable.healthy)(tunnel) : null) ??
+		findStep(view, tunnel)?.step ??
+		null
 	);
 }
 
 /** The steps through the living tunnels that lie in no other tunnel. Most failures leave nearly all of them alone. */
-const stepsOnCables = memoize((whole: View) =>
+const stepsOnCables = memoize((healthy: View) =>
 	memoize((tunnel: OutgoingTunnel): PathStep | null => {
-		const found = findStep(whole, tunnel);
+		const found = findStep(healthy, tunnel);
 		const isOnCables = ({steps}: Path): boolean => steps.every(({kind}) => kind === 'cable');
 		return found?.paths.every(isOnCables) === true ? found.step : null;
 	}),

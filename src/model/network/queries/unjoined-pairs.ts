@@ -30,7 +30,7 @@ export function unjoinedByAll(
 ): readonly NodePair[] {
 	const unjoined = unjoinedPairs(network);
 	const misses = (ring: Ring, pair: NodePair): boolean =>
-		unjoined(ring).some(([one, other]) => pair.includes(one) && pair.includes(other));
+		unjoined(ring).some(([a, b]) => pair.includes(a) && pair.includes(b));
 	return first === undefined
 		? []
 		: unjoined(first).filter(pair => others.every(ring => misses(ring, pair)));
@@ -39,6 +39,6 @@ export function unjoinedByAll(
 /** The links that connect all nodes. If none does, all are returned, because they may do so together. */
 export const workingLinks = memoize((network: Network): readonly Ring[] => {
 	const rings = network.cluster?.rings ?? [];
-	const whole = rings.filter(ring => unjoinedPairs(network)(ring).length === 0);
-	return whole.length > 0 ? whole : rings;
+	const complete = rings.filter(ring => unjoinedPairs(network)(ring).length === 0);
+	return complete.length > 0 ? complete : rings;
 });

@@ -46,8 +46,8 @@ export function userRoutes(network: Network): readonly UserRoute[] {
 	);
 }
 
-function routeFrom(network: Network, guest: Guest, own: PortRef): UserRoute | null {
-	const {port: bridge, gateway: named} = attachmentOf(network, guest, own);
+function routeFrom(network: Network, guest: Guest, guestPort: PortRef): UserRoute | null {
+	const {port: bridge, gateway: named} = attachmentOf(network, guest, guestPort);
 	const usersDevice = deviceOfUsers(network, guest.users?.at ?? []);
 	if (usersDevice === null || usersDevice === bridge.device) {
 		return null;

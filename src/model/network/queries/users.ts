@@ -76,7 +76,7 @@ export type Visit = {
 	/** The server that runs it. */
 	readonly server: DeviceId;
 	readonly removal: Removal;
-	/** Who holds the gateway's address, where a run tells; its daemons' rules decide otherwise. */
+	/** The holders of the gateway's address, as observed in a run. If absent, they are worked out from the rules of its daemons. */
 	readonly holders?: ReadonlySet<DeviceId>;
 };
 
@@ -140,7 +140,7 @@ export function whyUnreached(network: Network, visit: Visit): Unreached | null {
 	return found;
 }
 
-/** Guests that are attached alike share one answer for each server. */
+/** Guests with the same attachment share one answer for each server. */
 const answers = memoize<Network, (removal: Removal) => Map<string, ByServer>>(() =>
 	memoize(() => new Map()),
 );
@@ -149,8 +149,8 @@ type ByServer = Map<DeviceId, Unreached | null>;
 
 /** Returns one guest of each group for which `whyUnreached` gives the same answer on their own node. */
 export function differentlyAttached(guests: readonly Guest[]): readonly Guest[] {
-	return [...groupBy(guests, attachmentKey).values()].flatMap(alike => [
-		...new Map(alike.map(guest => [guest.server, guest])).values(),
+	return [...groupBy(guests, attachmentKey).values()].flatMap(sameAttachment => [
+		...new Map(sameAttachment.map(guest => [guest.server, guest])).values(),
 	]);
 }
 
@@ -182,7 +182,7 @@ function findReason(network: Network, visit: Visit): Unreached | null {
 			? null
 			: cutOff({kind: 'no-switch', server});
 	}
-	const why = attachments.map(way => reasonOn(network, way, visit)).find(one => one !== null);
+	const why = attachments.map(way => reasonOn(network, way, visit)).find(reason => reason !== null);
 	const hasNoLink =
 		why?.extent === 'all-users' &&
 		attachments.every(
@@ -209,7 +209,7 @@ function reasonOn(
 					outsideUsersVlan(network, places, {port, removal}));
 	}
 	const routers =
-		gateway.kind === 'server' ? [gateway.device] : routersOf(network, gateway.address, visit);
+		gateway.kind === 'server' ? [gateway.device] : currentHolders(network, gateway.address, visit);
 	const inside = routers.filter(router => hears(network, {from: router, port, removal}));
 	if (inside.length === 0) {
 		return cutOff({kind: 'no-gateway', server, gateway: gatewayName(gateway)});
@@ -218,8 +218,9 @@ function reasonOn(
 	const reasons = inside.map(router =>
 		missedPlaces(network, places, {
 			reaches: from =>
-				portRefsOf(network, router).some(own => hears(network, {from, port: own, removal})) ||
-				isRoutedBy(network, router, {from, port, removal}),
+				portRefsOf(network, router).some(routerPort =>
+					hears(network, {from, port: routerPort, removal}),
+				) || isRoutedBy(network, router, {from, port, removal}),
 			reason: missed => ({kind: 'gateway-cut-off', router, holdsAddress, places: missed}),
 		}),
 	);
@@ -232,7 +233,9 @@ type At = Pick<Call, 'port' | 'removal'>;
 const isRoutedBy = (network: Network, router: DeviceId, {from, port, removal}: Call): boolean =>
 	network.overlays.length > 0 &&
 	portRefsOf(network, router)
-		.filter(own => hearersOf(network, port, {removal, multicast: false}).has(portKey(own)))
+		.filter(routerPort =>
+			hearersOf(network, port, {removal, multicast: false}).has(portKey(routerPort)),
+		)
 		.some(inside => isRoutedThroughTunnel(network, {place: from, inside, removal}));
 
 const missedFrom = (network: Network, places: readonly DeviceId[], at: At): Unreached | null =>
@@ -286,17 +289,17 @@ export function hasVlans(network: Network, id: DeviceId): boolean {
 export const gatewayName = (gateway: GuestGateway): string =>
 	gateway.kind === 'server' ? gateway.device : gateway.address;
 
-/** A switch that also was the guest's last link is the cluster's own, and a provider is one that the cluster chose. */
+/** The users' switch or machine has failed. That counts against the cluster if it was also the guest's last link, or is a provider. */
 function usersDown(
 	network: Network,
 	{port, at}: Pick<Attachment, 'port' | 'at'>,
 	removal: Removal,
 ): Unreached {
-	const isTheirOwn =
+	const isUsersOwn =
 		hasLink(network, port, removal) && at.every(id => deviceOf(network, id).kind !== 'router');
 	return {
 		reason: {kind: 'users-down', places: at},
-		extent: isTheirOwn ? 'users-down' : 'all-users',
+		extent: isUsersOwn ? 'users-down' : 'all-users',
 	};
 }
 
@@ -338,7 +341,7 @@ function missedPlaces(
 }
 
 /** Who holds the address: as a run says, or the best of those that run and hear each other. */
-function routersOf(network: Network, name: string, visit: Visit): readonly DeviceId[] {
+function currentHolders(network: Network, name: string, visit: Visit): readonly DeviceId[] {
 	const address = network.workload.addresses.find(candidate => candidate.name === name);
 	if (address === undefined) {
 		return [];

@@ -1,4 +1,4 @@
-/** Views are kept for the whole network, for the removal that is asked about at present, and for a few that concern all servers. */
+/** Builds and caches views. The cache holds the healthy network, the latest removal, and a few removals that concern all servers. */
 import type {DeviceId, OverlayId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../network.types.ts';
@@ -12,13 +12,13 @@ import {speakingPorts, treeBlockedPorts} from './spanning-tree.ts';
 import type {View} from './view.types.ts';
 
 /**
- * Whoever tries thousands of removals asks everything about one before the next, and a memory for each would cost more
- * to collect than it saves.
+ * A caller that tries thousands of removals finishes with one before it begins the next. A view for each would cost more in garbage
+ * collection than it saves.
  */
 const VIEWS = new WeakMap<Network, Views>();
 
 type Views = {
-	readonly whole: View;
+	readonly healthy: View;
 	last: {readonly removal: Removal; readonly view: View};
 	/** The cached views, by `coreKey`. Several checks ask about each, and search the paths of all pairs in it. */
 	readonly core: Map<string, View>;
@@ -30,20 +30,20 @@ const CORE_VIEWS_MAX = 4;
 export function viewOf(network: Network, removal: Removal): View {
 	let views = VIEWS.get(network);
 	if (views === undefined) {
-		const whole = settledView(network, NOTHING_REMOVED);
-		views = {whole, last: {removal: NOTHING_REMOVED, view: whole}, core: new Map()};
+		const healthy = settledView(network, NOTHING_REMOVED);
+		views = {healthy, last: {removal: NOTHING_REMOVED, view: healthy}, core: new Map()};
 		VIEWS.set(network, views);
 	}
 	if (removal === NOTHING_REMOVED) {
-		return views.whole;
+		return views.healthy;
 	}
 	if (views.last.removal !== removal) {
-		views.last = {removal, view: keptView(network, removal, views.core)};
+		views.last = {removal, view: cachedView(network, removal, views.core)};
 	}
 	return views.last.view;
 }
 
-function keptView(network: Network, removal: Removal, kept: Views['core']): View {
+function cachedView(network: Network, removal: Removal, kept: Views['core']): View {
 	const key = coreKey(network, removal);
 	const view = (key === null ? undefined : kept.get(key)) ?? settledView(network, removal);
 	if (key !== null && kept.size < CORE_VIEWS_MAX) {
@@ -70,15 +70,15 @@ function coreKey(network: Network, removal: Removal): string | null {
 }
 
 /**
- * The trees settle twice: first over cables, which is what tunnels run on, then with the tunnels that live on the result.
+ * Returns the view after the spanning trees have settled. They settle twice: first over cables alone, then with the tunnels that work on those.
  */
 function settledView(network: Network, removal: Removal): View {
 	const speaking = speakingPorts(network);
 	if (speaking.size === 0) {
 		return newView(network, removal, new Set());
 	}
-	const deaf: View = {...newView(network, removal, speaking), underlayPath: () => null};
-	const onCables = newView(network, removal, treeBlockedPorts(deaf));
+	const withoutTunnels: View = {...newView(network, removal, speaking), underlayPath: () => null};
+	const onCables = newView(network, removal, treeBlockedPorts(withoutTunnels));
 	const hasTunnels = network.overlays.some(overlay =>
 		overlay.members.some(({device, port}) => speaking.has(`${device}.${port}`)),
 	);
@@ -92,8 +92,8 @@ function settledView(network: Network, removal: Removal): View {
 	return newView(network, removal, treeBlockedPorts(withTunnels));
 }
 
-/** Only tunnels make use of it. A spanning tree may move any path. */
-function likenessOf(network: Network, removal: Removal): View['like'] {
+/** Returns the healthy view if its paths beneath tunnels can be reused. With a spanning tree they cannot, because a failure may move any path. */
+function reusableViewFor(network: Network, removal: Removal): View['reusable'] {
 	if (
 		removal === NOTHING_REMOVED ||
 		network.overlays.length === 0 ||
@@ -102,7 +102,7 @@ function likenessOf(network: Network, removal: Removal): View['like'] {
 		return null;
 	}
 	const except = underlayLeavesIn(network, removal);
-	return except && {whole: viewOf(network, NOTHING_REMOVED), except};
+	return except && {healthy: viewOf(network, NOTHING_REMOVED), except};
 }
 
 /** How deeply the tunnels of entangled overlays may lie in each other. It is a guess; GRE in tinc is two deep. */
@@ -113,17 +113,20 @@ const entangledIn = memoize((network: Network): ReadonlySet<OverlayId> =>
 );
 
 function newView(network: Network, removal: Removal, blockedPorts: ReadonlySet<string>): View {
-	const like = likenessOf(network, removal);
+	const reusable = reusableViewFor(network, removal);
 	const mlag = mlagState(network, {
 		isDown: device => removal.devices.has(device),
 		isCut: cable => removal.cables.has(cable) || removal.oneWayCuts.has(cable),
 	});
-	return nestedView({network, removal, blockedPorts, mlag, like, bonds: new Map()}, NESTING_MAX);
+	return nestedView(
+		{network, removal, blockedPorts, mlag, reusable, bonds: new Map()},
+		NESTING_MAX,
+	);
 }
 
 /** Returns the same view with other NICs in use in its bonds. */
 export function viewWithBonds(view: View, bonds: View['bonds']): View {
-	return nestedView({...view, bonds, like: null}, NESTING_MAX);
+	return nestedView({...view, bonds, reusable: null}, NESTING_MAX);
 }
 
 /**
@@ -131,10 +134,10 @@ export function viewWithBonds(view: View, bonds: View['bonds']): View {
  * tunnel, then in one with those that were found alive there, and so on, `depth` times.
  */
 function nestedView(
-	state: Pick<View, 'network' | 'removal' | 'blockedPorts' | 'mlag' | 'bonds' | 'like'>,
+	state: Pick<View, 'network' | 'removal' | 'blockedPorts' | 'mlag' | 'bonds' | 'reusable'>,
 	depth: number,
 ): View {
-	const {network, removal, blockedPorts, mlag, bonds, like} = state;
+	const {network, removal, blockedPorts, mlag, bonds, reusable} = state;
 	let beneath: View | undefined;
 	const view: View = {
 		network,
@@ -143,7 +146,7 @@ function nestedView(
 		mlag,
 		blockedPorts,
 		bonds,
-		like,
+		reusable,
 		paths: new Map(),
 		floods: new Map(),
 		searchedFrom: new Set(),
@@ -155,7 +158,7 @@ function nestedView(
 			if (depth === 0) {
 				return null;
 			}
-			beneath ??= nestedView({...state, like: null}, Math.min(depth, entangled.size) - 1);
+			beneath ??= nestedView({...state, reusable: null}, Math.min(depth, entangled.size) - 1);
 			return beneath.underlayPath(overlay, question) ?? findPath(beneath, question);
 		},
 	};

@@ -1,4 +1,4 @@
-/** A network with something out of order, and what has been found out about it so far. */
+/** A view is a network without its failed parts, together with a cache of the paths that were searched in it. */
 import type {DeviceId, OverlayId} from '../../../core/ids.ts';
 import type {Network} from '../network.types.ts';
 import type {Course} from './legs.ts';
@@ -20,8 +20,8 @@ export type View = {
 	readonly floods: Map<string, ReadonlyMap<string, Arrival>>;
 	/** The ports, as `device.port`, from which a frame to one server has been followed. */
 	readonly searchedFrom: Set<string>;
-	/** The whole network, if this one differs from it only at the given leaves of the cables. */
-	readonly like: {readonly whole: View; readonly except: ReadonlySet<DeviceId>} | null;
+	/** The healthy view, whose paths beneath tunnels still hold unless they end at a server in `except`. It is `null` if none can be reused. */
+	readonly reusable: {readonly healthy: View; readonly except: ReadonlySet<DeviceId>} | null;
 	/** How the packets of an overlay's tunnels travel. */
 	readonly underlayPath: (overlay: OverlayId, question: PathQuestion) => Path | null;
 };

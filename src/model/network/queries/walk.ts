@@ -8,7 +8,7 @@
  * On the way in, a VLAN interface gets the frames with its tag before the bond or bridge that its parent belongs to
  * (Linux, net/core/dev.c, __netif_receive_skb_core: vlan_do_receive runs before the rx_handler).
  *
- * What the frame meets is the ground's: the design with something taken away, or the simulator's network at this moment.
+ * The caller's `Ground` decides what the frame meets: the design without its failed parts, or the simulator's network at this moment.
  */
 import {bug} from '../../../core/errors.ts';
 import type {DeviceId, OverlayId} from '../../../core/ids.ts';
@@ -264,8 +264,12 @@ function rise<End extends AtPort<End>, Spot>(walk: Walk<End, Spot>, frame: Frame
 		}
 	} else if (master?.over?.kind === 'bridge') {
 		const {name, over} = master;
-		const own = beside(end, name);
-		enterBridge(walk, {key: own.key, ports: over.ports, settings: over, own}, frame);
+		const bridgeEnd = beside(end, name);
+		enterBridge(
+			walk,
+			{key: bridgeEnd.key, ports: over.ports, settings: over, hostEnd: bridgeEnd},
+			frame,
+		);
 	} else if (tag === 0) {
 		ground.land(spot, end);
 	}
@@ -277,7 +281,7 @@ type Bridge<End> = {
 	readonly ports: readonly string[];
 	readonly settings: Snooper | null;
 	/** The server's own interface on its bridge. */
-	readonly own?: End;
+	readonly hostEnd?: End;
 };
 
 function enterBridge<End extends AtPort<End>, Spot>(
@@ -294,8 +298,8 @@ function enterBridge<End extends AtPort<End>, Spot>(
 	const vlan = ground.blockedPorts.has(end.key) ? null : vlanInside(end.port.vlans, tag);
 	if (vlan !== null && flood(walk, bridge, {end, tag: vlan, spot})) {
 		ground.onPass(spot, end);
-		if (bridge.own !== undefined) {
-			rise(walk, {end: bridge.own, tag: vlan, spot});
+		if (bridge.hostEnd !== undefined) {
+			rise(walk, {end: bridge.hostEnd, tag: vlan, spot});
 		}
 	}
 }

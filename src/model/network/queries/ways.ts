@@ -1,4 +1,4 @@
-/** Everything that a path or a frame's way depends on, for a removal to be held against. */
+/** Lists the parts that a path needs and the parts that a removal hits. A path can break only if the two lists overlap. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Cable, Device, Network} from '../network.types.ts';
 import {cableOf, deviceOf, lookupOf, overlayOf} from './lookup.ts';
@@ -7,7 +7,7 @@ import {pathTo} from './path.ts';
 import type {PathStep} from './path.types.ts';
 import {tunnelName, type Removal} from './removal.ts';
 
-/** Overlays and tunnels are words, such as `overlay vpn`. */
+/** A part that a path depends on. Overlays and tunnels are strings, such as `overlay vpn`. */
 export type Need = Device | Cable | string;
 
 /** What this removal takes away, wholly or in part. */
@@ -45,7 +45,7 @@ function needsOfTunnel(network: Network, {overlay, from, to, path}: TunnelStep):
 	const back = pathTo(network, underlayQuestion(network, overlayOf(network, overlay), ends));
 	return [
 		`overlay ${overlay}`,
-		// By whichever of its ends the design names it first.
+		// A tunnel's name depends on which end the design lists first, so both orders are needed.
 		`tunnel ${tunnelName(overlay, {a: from, b: to})}`,
 		`tunnel ${tunnelName(overlay, {a: to, b: from})}`,
 		...needsOfPath(network, path),

@@ -1,7 +1,6 @@
 /**
- * Sorts the vertices of a graph by what can be seen from them: two get one colour only if they say the same and have
- * equally many neighbours of every colour (colour refinement). What differs in colour cannot change places; what has one
- * colour may, or may not.
+ * Colour refinement: two vertices get the same colour only if they have the same content and equally many neighbours of every colour.
+ * Vertices of different colours cannot be exchanged. Whether those of one colour can is for `exchange.ts` to prove.
  */
 import type {Graph} from './graph.ts';
 
@@ -9,27 +8,29 @@ import type {Graph} from './graph.ts';
 export type Colours = readonly number[];
 
 export function coloursOf({words, edges}: Graph): Colours {
-	const labels = numbered(edges.flatMap(own => own.map(({label}) => label)));
-	let colours = numbered(words);
+	const labels = numberDistinct(edges.flatMap(vertexEdges => vertexEdges.map(({label}) => label)));
+	let colours = numberDistinct(words);
 	for (;;) {
 		const before = colours;
 		let edgeIndex = -1;
-		const seen = before.map((own, vertex) => {
+		const signatures = before.map((colour, vertex) => {
 			// One number stands for an edge's label and its neighbour's colour, because long texts are slow to sort.
 			const around = (edges[vertex] ?? []).map(({to}) => {
 				edgeIndex += 1;
 				return (labels[edgeIndex] ?? 0) * words.length + (before[to] ?? 0);
 			});
-			return `${own} ${around.sort((a, b) => a - b).join(' ')}`;
+			return `${colour} ${around.sort((a, b) => a - b).join(' ')}`;
 		});
-		colours = numbered(seen);
-		if (countOf(colours) === countOf(before)) {
+		colours = numberDistinct(signatures);
+		// A round can only split colours, so the same count means that nothing has changed.
+		if (countColours(colours) === countColours(before)) {
 			return colours;
 		}
 	}
 }
 
-function numbered(texts: readonly string[]): number[] {
+/** Gives equal texts equal numbers: `['a', 'b', 'a']` becomes `[0, 1, 0]`. */
+function numberDistinct(texts: readonly string[]): number[] {
 	const numbers = new Map<string, number>();
 	return texts.map(text => {
 		const number = numbers.get(text) ?? numbers.size;
@@ -38,4 +39,4 @@ function numbered(texts: readonly string[]): number[] {
 	});
 }
 
-const countOf = (colours: Colours): number => new Set(colours).size;
+const countColours = (colours: Colours): number => new Set(colours).size;

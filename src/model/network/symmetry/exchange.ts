@@ -1,8 +1,10 @@
 /**
- * Tries to exchange vertices of a graph without changing it. An exchange moves each vertex to its partner's place and the
- * partner to its own, and leaves all others where they are. Whoever is exchanged takes its neighbours along: they are the
- * partner's neighbours too, or change places with them. A successful attempt is a proof. A failed one proves nothing, for
- * only the first choice among equal partners is tried with each of them.
+ * Tries to exchange vertices of a graph without changing the graph. An exchange swaps some vertices with their partners, and leaves all
+ * others where they are. When two vertices are swapped, each neighbour has to be common to both, or be swapped too. For example, swapping
+ * two nodes also swaps their cables, while their common switch stays.
+ *
+ * A successful attempt proves a symmetry. A failed one proves nothing: where a vertex has several possible partners, the search
+ * backtracks over the first such choice only.
  */
 import type {Colours} from './colours.ts';
 import type {Edge, Graph} from './graph.ts';
@@ -17,10 +19,10 @@ export type ColouredGraph = {
 export type Group = {readonly key: string; readonly members: readonly number[]};
 
 export function grouped({edges}: Graph, colours: Colours): ColouredGraph {
-	return {colours, around: edges.map(own => groupsOf(own, colours))};
+	return {colours, around: edges.map(vertexEdges => groupsOf(vertexEdges, colours))};
 }
 
-/** Returns groups in the order of their keys, so that the groups of vertices that look alike stand beside each other. */
+/** Returns groups in the order of their keys, so that two vertices of one colour have their matching groups at the same index. */
 export function groupsOf(edges: readonly Edge[], colours: Colours): readonly Group[] {
 	const groups = new Map<string, number[]>();
 	for (const {label, to} of edges) {
@@ -58,28 +60,29 @@ export function canExchange(
 		for (const vertex of attempt.paired.splice(certainCount)) {
 			attempt.partners[vertex] = NOBODY;
 		}
-		return complete(attempt, open, choice);
+		return completeGreedily(attempt, open, choice);
 	});
 }
 
 const NOBODY = -1;
 
-/** Two groups of neighbours that have to become each other. */
+/** Two groups of neighbours. Each vertex of `a` needs a partner in `b`. */
 type Task = {readonly a: readonly number[]; readonly b: readonly number[]};
 
 const DONE: Task = {a: [], b: []};
 
-/** It has typed arrays, because a mesh of 32 nodes takes millions of tasks. */
+/** The state of one search. It has typed arrays, because a mesh of 32 nodes takes millions of tasks. */
 type Attempt = {
 	readonly around: ColouredGraph['around'];
-	/** Both ways; who stays is its own partner. */
+	/** The partner of each vertex, or `NOBODY` while it has none. A vertex that stays in place is its own partner. */
 	readonly partners: Int32Array;
-	/** Those with a partner, in the order in which they got it. */
+	/** The vertices that have a partner, in the order in which they got it. Backtracking undoes the end of this list. */
 	readonly paired: number[];
-	/** Grows with everybody who moves. */
+	/** The queue of tasks. Each pair that is swapped adds tasks for its neighbours. */
 	readonly tasks: Task[];
-	/** The second group of the present task: `round` while a member is free, and its negative once it is taken. */
+	/** Marks the vertices in `b` of the current task: `round` while a vertex is free, and `-round` once it is taken. */
 	readonly marks: Int32Array;
+	/** Counts the tasks, so that `marks` never has to be cleared. */
 	round: number;
 };
 
@@ -87,8 +90,8 @@ function addTasks({tasks}: Attempt, a: readonly Group[], b: readonly Group[]): v
 	a.forEach(({members}, index) => tasks.push({a: members, b: b[index]?.members ?? []}));
 }
 
-/** Gives the first open vertex this partner, and each later one the first that is free. */
-function complete(attempt: Attempt, first: readonly Task[], choice: number): boolean {
+/** Pairs the first unpaired vertex with `choice`, and each later one with its first free candidate. Returns whether all got a partner. */
+function completeGreedily(attempt: Attempt, first: readonly Task[], choice: number): boolean {
 	let open: readonly Task[] | null = first;
 	while (open?.[0] !== undefined) {
 		const {a, b} = open[0];
@@ -105,7 +108,7 @@ function settleAll(attempt: Attempt): readonly Task[] | null {
 	for (const task of attempt.tasks) {
 		const rest =
 			task.a.length === 1 && task.b.length === 1
-				? settleLast(attempt, task)
+				? settleSinglePair(attempt, task)
 				: settle(attempt, task);
 		if (rest === null) {
 			open = null;
@@ -119,7 +122,7 @@ function settleAll(attempt: Attempt): readonly Task[] | null {
 	return open;
 }
 
-/** Pairs those of whom it is clear; gives the others, or `null` where no exchange is possible. */
+/** Pairs the vertices that have a partner already or can stay in place. Returns a task for the rest, or `null` if no exchange is possible. */
 function settle(attempt: Attempt, {a, b}: Task): Task | null {
 	const {partners, marks} = attempt;
 	attempt.round += 1;
@@ -127,23 +130,23 @@ function settle(attempt: Attempt, {a, b}: Task): Task | null {
 	for (const other of b) {
 		marks[other] = free;
 	}
-	const left: number[] = [];
-	for (const one of a) {
-		const stays = partners[one] === NOBODY && Math.abs(marks[one] ?? 0) === free;
-		const partner = stays ? one : (partners[one] ?? NOBODY);
+	const unpaired: number[] = [];
+	for (const vertex of a) {
+		const stays = partners[vertex] === NOBODY && Math.abs(marks[vertex] ?? 0) === free;
+		const partner = stays ? vertex : (partners[vertex] ?? NOBODY);
 		if (partner === NOBODY) {
-			left.push(one);
-		} else if (marks[partner] === free && pair(attempt, one, partner)) {
+			unpaired.push(vertex);
+		} else if (marks[partner] === free && pair(attempt, vertex, partner)) {
 			marks[partner] = -free;
 		} else {
 			return null;
 		}
 	}
-	return restOf(attempt, {a: left, b});
+	return withoutTaken(attempt, {a: unpaired, b});
 }
 
 /** Leaves out the members of the second group that are taken. */
-function restOf(attempt: Attempt, {a, b: all}: Task): Task | null {
+function withoutTaken(attempt: Attempt, {a, b: all}: Task): Task | null {
 	const {partners, marks, round} = attempt;
 	const b: number[] = [];
 	for (const other of all) {
@@ -155,23 +158,23 @@ function restOf(attempt: Attempt, {a, b: all}: Task): Task | null {
 	if (a.length !== b.length || b.some(other => partners[other] !== NOBODY)) {
 		return null;
 	}
-	return a.length === 1 ? settleLast(attempt, {a, b}) : {a, b};
+	return a.length === 1 ? settleSinglePair(attempt, {a, b}) : {a, b};
 }
 
-function settleLast(attempt: Attempt, {a, b}: Task): Task | null {
+function settleSinglePair(attempt: Attempt, {a, b}: Task): Task | null {
 	return pair(attempt, a[0] ?? NOBODY, b[0] ?? NOBODY) ? DONE : null;
 }
 
-/** `false`: one of them has another partner already. */
-function pair(attempt: Attempt, one: number, other: number): boolean {
+/** Makes two vertices partners. Returns `false` if one of them already has another partner. */
+function pair(attempt: Attempt, vertex: number, other: number): boolean {
 	const {partners, around} = attempt;
-	if (partners[one] === NOBODY && partners[other] === NOBODY) {
-		partners[one] = other;
-		partners[other] = one;
-		attempt.paired.push(one, other);
-		if (one !== other) {
-			addTasks(attempt, around[one] ?? [], around[other] ?? []);
+	if (partners[vertex] === NOBODY && partners[other] === NOBODY) {
+		partners[vertex] = other;
+		partners[other] = vertex;
+		attempt.paired.push(vertex, other);
+		if (vertex !== other) {
+			addTasks(attempt, around[vertex] ?? [], around[other] ?? []);
 		}
 	}
-	return partners[one] === other;
+	return partners[vertex] === other;
 }

@@ -1,31 +1,33 @@
 /**
- * A document as a graph: one vertex a record, one a name, and an edge for every mention of a name in a record. Figures and
- * texts colour the record that they stand in. Whoever exchanges vertices of this graph without changing it has renamed
- * things without changing what the document says.
+ * Turns the nameless form of a network (`nameless.ts`) into a graph. Each record and each name is a vertex, and each mention of a name
+ * in a record is an edge. All other values become the content of their record's vertex. For example, `{cable: 'c1', kind: 'uplink'}` is a
+ * vertex with the content `.kind=uplink`, and has an edge labelled `.cable` to the vertex of the name `cable c1`.
+ *
+ * An exchange of vertices that leaves the graph unchanged is thus a renaming that leaves the document's meaning unchanged.
  */
 import {KINDS_OF_NAMES, SAYS_NOTHING, WITHOUT_ORDER} from './nameless.ts';
 
 export type Graph = {
-	/** What each vertex's record says, apart from names. */
+	/** The content of each vertex: a record's plain values, or the kind of a name. */
 	readonly words: readonly string[];
 	/** The edges of each vertex. */
 	readonly edges: readonly (readonly Edge[])[];
-	/** Vertices by `nameKey`. */
+	/** The vertices of names, by `vertexKey`. */
 	readonly names: ReadonlyMap<string, number>;
 };
 
 export type Edge = {readonly label: string; readonly to: number};
 
-type Draft = {
+type GraphDraft = {
 	readonly words: string[];
 	readonly edges: Edge[][];
 	readonly names: Map<string, number>;
-	/** What records say in words of their own. */
+	/** The strings under keys that are not known to hold names. Any of them may be a name nevertheless. */
 	readonly texts: {readonly text: string; readonly from: number; readonly label: string}[];
 };
 
 /** Where a value was found: in which record, under which key, and which device's ports are meant there. */
-type Place = {
+type Position = {
 	readonly record: number;
 	readonly key: string;
 	readonly path: string;
@@ -35,10 +37,10 @@ type Place = {
 export const nameKey = (kind: string, name: string): string => `${kind} ${name}`;
 
 export function graphOf(document: object): Graph {
-	const draft: Draft = {words: [], edges: [], names: new Map(), texts: []};
+	const draft: GraphDraft = {words: [], edges: [], names: new Map(), texts: []};
 	addRecord(draft, document, '');
 	for (const {text, ...mention} of draft.texts) {
-		// A thing that is mentioned in a way unknown here keeps its name.
+		// A name under an unlisted key ties its part to this record, whose content has the name itself. So that part is not exchanged.
 		for (const kind of new Set(Object.values(KINDS_OF_NAMES))) {
 			const to = draft.names.get(nameKey(kind, text));
 			if (to !== undefined) {
@@ -49,17 +51,17 @@ export function graphOf(document: object): Graph {
 	return draft;
 }
 
-function addVertex({words, edges}: Draft, word: string): number {
+function addVertex({words, edges}: GraphDraft, content: string): number {
 	edges.push([]);
-	return words.push(word) - 1;
+	return words.push(content) - 1;
 }
 
-function connect({edges}: Draft, {from, to, label}: Edge & {readonly from: number}): void {
+function connect({edges}: GraphDraft, {from, to, label}: Edge & {readonly from: number}): void {
 	edges[from]?.push({label: `>${label}`, to});
 	edges[to]?.push({label: `<${label}`, to: from});
 }
 
-function addRecord(draft: Draft, record: object, outerDevice: string): number {
+function addRecord(draft: GraphDraft, record: object, outerDevice: string): number {
 	const vertex = addVertex(draft, '');
 	const device =
 		'device' in record && typeof record.device === 'string' ? record.device : outerDevice;
@@ -67,43 +69,43 @@ function addRecord(draft: Draft, record: object, outerDevice: string): number {
 	return vertex;
 }
 
-function addFields(draft: Draft, fields: object, place: Place): void {
+function addFields(draft: GraphDraft, fields: object, position: Position): void {
 	for (const [key, value] of Object.entries(fields)) {
 		if (!SAYS_NOTHING.has(key)) {
-			addValue(draft, value, {...place, key, path: `${place.path}.${key}`});
+			addValue(draft, value, {...position, key, path: `${position.path}.${key}`});
 		}
 	}
 }
 
-function addValue(draft: Draft, value: unknown, place: Place): void {
+function addValue(draft: GraphDraft, value: unknown, position: Position): void {
 	if (Array.isArray(value)) {
-		const isOrdered = !WITHOUT_ORDER.has(place.key);
+		const isOrdered = !WITHOUT_ORDER.has(position.key);
 		value.forEach((member: unknown, index) => {
-			const path = isOrdered ? `${place.path}[${index}]` : place.path;
-			addMember(draft, member, {...place, path});
+			const path = isOrdered ? `${position.path}[${index}]` : position.path;
+			addMember(draft, member, {...position, path});
 		});
 	} else if (value instanceof Map) {
 		for (const [device, entry] of value as ReadonlyMap<string, unknown>) {
-			addMember(draft, {device, entry}, place);
+			addMember(draft, {device, entry}, position);
 		}
 	} else if (typeof value === 'object' && value !== null) {
-		addFields(draft, value, place);
+		addFields(draft, value, position);
 	} else {
-		addWord(draft, value, place);
+		addScalar(draft, value, position);
 	}
 }
 
-/** Records in a list are vertices of their own, so that their order need not count. */
-function addMember(draft: Draft, member: unknown, place: Place): void {
+/** Adds a member of a list. A record gets a vertex of its own, so that its position in the list can be ignored. */
+function addMember(draft: GraphDraft, member: unknown, position: Position): void {
 	if (typeof member === 'object' && member !== null) {
-		const to = addRecord(draft, member, place.device);
-		connect(draft, {from: place.record, to, label: place.path});
+		const to = addRecord(draft, member, position.device);
+		connect(draft, {from: position.record, to, label: position.path});
 	} else {
-		addWord(draft, member, place);
+		addScalar(draft, member, position);
 	}
 }
 
-function addWord(draft: Draft, value: unknown, {record, key, path, device}: Place): void {
+function addScalar(draft: GraphDraft, value: unknown, {record, key, path, device}: Position): void {
 	const kind = KINDS_OF_NAMES[key];
 	if (typeof value === 'string' && kind !== undefined) {
 		const name = nameKey(kind, kind === 'port' ? `${device}.${value}` : value);

@@ -1,6 +1,6 @@
 /**
- * Guests in the search for symmetry. How a guest behaves (its storage, its rules, its users) makes its node a different one.
- * How many guests a node has, and how large they are, only makes it a heavier one: that is compared apart, as a load.
+ * Describes guests for the search for symmetries. A guest's behaviour (its storage, rules and users) distinguishes its node from nodes
+ * without such a guest. The number and size of a node's guests do not: they are compared separately, as the node's load.
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Guest} from '../workload.types.ts';
@@ -18,7 +18,7 @@ export function guestKinds(guests: readonly Guest[]): readonly object[] {
 	return [...kinds.values()].map(({behaviour, homes}) => ({...behaviour, devices: [...homes]}));
 }
 
-/** "Its own node first, then any" is one rule, whichever node that is. */
+/** Returns a guest without its name, size and home. "Prefer the home node, then any other" counts as one rule, whichever node is home. */
 function behaviourOf(guest: Guest): object {
 	const {name, title, server, cpuCores, memoryBytes, diskBytes, group, tiers, users, ...rest} =
 		guest;
@@ -38,7 +38,7 @@ function behaviourOf(guest: Guest): object {
 	};
 }
 
-/** What has to find a new place when nodes fail. */
+/** The guests that have to restart elsewhere when nodes fail: their total memory, the memory of the largest, and their number. */
 export type ToPlace = {
 	readonly memoryBytes: number;
 	readonly largestBytes: number;
@@ -57,6 +57,6 @@ export function loadOf(guests: readonly Guest[]): ToPlace {
 export const covers = (a: ToPlace, b: ToPlace): boolean =>
 	a.memoryBytes >= b.memoryBytes && a.largestBytes >= b.largestBytes && a.count >= b.count;
 
-/** An order in which no load stands behind one that it covers, unless they are equal. */
+/** Sorts loads so that each comes before all lighter ones that it covers. */
 export const heaviestFirst = (a: ToPlace, b: ToPlace): number =>
 	b.memoryBytes - a.memoryBytes || b.largestBytes - a.largestBytes || b.count - a.count;

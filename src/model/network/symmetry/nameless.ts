@@ -1,21 +1,29 @@
 /**
- * Rewrites a network for the search for symmetries. Each name is put under a key that shows its kind, and anything
- * that order or numbering decides is made explicit. Two parts are interchangeable if swapping their names leaves this
- * form unchanged.
+ * Rewrites a network into its "nameless form", a plain document that `graph.ts` turns into a graph for the search for symmetries.
+ * Each name is put under a key that shows its kind, and anything that order or numbering decides is made explicit. Two parts are
+ * interchangeable if swapping their names leaves this form unchanged. The failure of only one of them then has to be tested.
+ *
+ * For example, the cable `{id: 'c1', a, b}` becomes `{cable: 'c1', ends: [a, b]}`. The key `cable` marks `c1` as a name, and `ends` is
+ * listed as unordered, so it no longer matters which end was written first.
+ *
+ * The three lists below have to follow `Network` and the types within it, and the compiler does not check them. They match a key at
+ * any depth of the form. When you add a nested field, decide whether it holds a name, is an unordered list, or has no effect. A missing
+ * entry is safe: fewer parts are found interchangeable, so more runs are made. A wrong entry can hide a failure that differs from the tested one.
  */
 import {familyOf} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import {kindOf} from '../../overlays/index.ts';
 import type {Cluster} from '../cluster.types.ts';
-import type {Cable, Device, InterfaceAddress, Network, Port} from '../network.types.ts';
+import type {Cable, Device, InterfaceAddress, Network, Overlay, Port} from '../network.types.ts';
 import {firstMaster} from '../queries/moved-guests.ts';
-import {speakingBridges} from '../queries/spanning-tree.ts';
 import {NOTHING_REMOVED} from '../queries/removal.ts';
+import {speakingBridges} from '../queries/spanning-tree.ts';
+import {stepThrough, tunnelsFrom} from '../queries/tunnel-steps.ts';
 import {viewOf} from '../queries/view.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import {guestKinds} from './guests.ts';
-import {namelessOverlay} from './overlays.ts';
 
-/** The keys whose strings are names, with the kind of part that they name. All other strings are plain values. */
+/** The keys whose strings are names, with the kind of part that they name. All other strings are plain values, which no swap may change. */
 export const KINDS_OF_NAMES: Readonly<Record<string, string>> = {
 	device: 'device',
 	devices: 'device',
@@ -65,7 +73,6 @@ export const WITHOUT_ORDER: ReadonlySet<string> = new Set([
 	'switches',
 	'subnets',
 	'blocked',
-
 	'routes',
 	'monitors',
 	'osdHosts',
@@ -83,7 +90,28 @@ export const WITHOUT_ORDER: ReadonlySet<string> = new Set([
 /** The keys that do not affect behaviour, such as titles and unique numbers. */
 export const SAYS_NOTHING: ReadonlySet<string> = new Set(['title', 'source', 'mac', 'hostId']);
 
-export function namelessForm(network: Network): object {
+/** The keys of `Network` that the search does not see. A new key is a type error until it is listed here or added to the form. */
+type IgnoredKey =
+	| 'name'
+	| 'title'
+	| 'file'
+	| 'assumptions'
+	| 'unconfirmed'
+	| 'guesses'
+	| 'delays'
+	| 'routing'
+	| 'power'
+	| 'requirements'
+	| 'prices'
+	| 'lineRentsEur'
+	| 'times';
+
+type NamelessForm = Record<
+	Exclude<keyof Network, IgnoredKey> | 'services' | 'master' | 'neighbourhoods' | 'trees',
+	unknown
+>;
+
+export function namelessForm(network: Network): NamelessForm {
 	const {sites, devices, cables, overlays, segments, cluster, names, failureDomains} = network;
 	const {services, ceph, ...workload} = network.workload;
 	return {
@@ -95,9 +123,10 @@ export function namelessForm(network: Network): object {
 		failureDomains: failureDomains.map(({id, ...domain}) => domain),
 		names: names.map(({name, ...found}) => ({...found, device: name})),
 		cluster: cluster && namelessCluster(cluster),
-		// The monitor of the lowest rank leads; which of the others would be next makes no difference to anybody.
+		// Ceph's first monitor is the leader, so it is marked. The order of the other monitors does not matter.
 		workload: {...workload, ceph: ceph && {...ceph, leader: ceph.monitors.slice(0, 1)}},
 		services: guestKinds(services),
+		// The priority switches move to `switches`, a key that holds an unordered list of device names.
 		traffic: {
 			...network.traffic,
 			prioritySwitches: null,
@@ -105,7 +134,7 @@ export function namelessForm(network: Network): object {
 		},
 		master: {device: firstMaster(network)},
 		neighbourhoods: neighbourhoodsOf(network),
-		trees: treesOf(network),
+		trees: spanningTreeForm(network),
 	};
 }
 
@@ -113,10 +142,10 @@ function namelessDevice({id, ports, ...device}: Device): object {
 	return {...device, device: id, ports: ports.map(namelessPort)};
 }
 
-/** Rewrites a port. Its addresses keep their order, because the first is the source address. */
+/** Rewrites a port. `held` and `inOrder` are ordered lists: the first address is the source address, and a bond prefers its first NIC. */
 function namelessPort({name, over, addresses, ...port}: Port): object {
-	const isOfSeveral = over !== null && over.kind !== 'vlan';
-	const stack = isOfSeveral ? {...over, ports: null, inOrder: over.ports} : over;
+	const isBondOrBridge = over !== null && over.kind !== 'vlan';
+	const stack = isBondOrBridge ? {...over, ports: null, inOrder: over.ports} : over;
 	return {...port, port: name, over: stack, held: addresses};
 }
 
@@ -132,12 +161,12 @@ function namelessCable({id, kind, a, b, impairment: {aToB, bToA}}: Cable): objec
 }
 
 /**
- * Rewrites the cluster without nodeids. Only the lowest, which represents the ring and breaks ties, and those that
- * settings name are marked.
+ * Rewrites the cluster without nodeids, which would make every node unique. `lowest` marks the node that represents the ring and breaks
+ * ties by default. `decides` marks the nodes that a tie-breaker setting names instead.
  */
 function namelessCluster({members, quorum, qdevice, ...cluster}: Cluster): object {
 	const {autoTieBreakerNode, ...votes} = quorum;
-	const byRule = (rule: 'lowest' | 'highest' | number): readonly DeviceId[] =>
+	const membersNamedBy = (rule: 'lowest' | 'highest' | number): readonly DeviceId[] =>
 		rule === 'lowest'
 			? []
 			: rule === 'highest'
@@ -147,9 +176,9 @@ function namelessCluster({members, quorum, qdevice, ...cluster}: Cluster): objec
 	return {
 		...cluster,
 		quorum: votes,
-		members: members.map(({device, votes: own}) => ({device, votes: own})),
+		members: members.map(({device, votes: memberVotes}) => ({device, votes: memberVotes})),
 		lowest: members[0]?.device ?? null,
-		decides: [...rules, ...(qdevice === null ? [] : [qdevice.tieBreaker])].flatMap(byRule),
+		decides: [...rules, ...(qdevice === null ? [] : [qdevice.tieBreaker])].flatMap(membersNamedBy),
 		qdevice: qdevice && {...qdevice, tieBreaker: null},
 	};
 }
@@ -157,33 +186,60 @@ function namelessCluster({members, quorum, qdevice, ...cluster}: Cluster): objec
 /** Lists the addresses in each subnet, which is all that matters to routing tables. */
 function neighbourhoodsOf({devices, workload}: Network): readonly object[] {
 	const held = devices.flatMap(({ports}) => ports.flatMap(({addresses}) => addresses));
-	const moving = workload.addresses.map(({address, prefixLength}): InterfaceAddress => {
+	const virtual = workload.addresses.map(({address, prefixLength}): InterfaceAddress => {
 		return {address, prefixLength, family: familyOf(address)};
 	});
-	const inside = new Map([...held, ...moving].map(own => [subnetOf(own), new Set<string>()]));
+	const inside = new Map(
+		[...held, ...virtual].map(address => [subnetOf(address), new Set<string>()]),
+	);
 	const lengths = new Set(held.map(({prefixLength}) => prefixLength));
-	for (const own of [...held, ...moving]) {
+	for (const entry of [...held, ...virtual]) {
 		for (const prefixLength of lengths) {
-			if (own.family === 6 || prefixLength <= 32) {
-				inside.get(subnetOf({...own, prefixLength}))?.add(own.address);
+			if (entry.family === 6 || prefixLength <= 32) {
+				inside.get(subnetOf({...entry, prefixLength}))?.add(entry.address);
 			}
 		}
 	}
 	for (const {subnet} of devices.flatMap(device =>
 		device.kind === 'server' ? device.routes : [],
 	)) {
-		const all = [...held, ...moving].map(({address}) => address);
+		const all = [...held, ...virtual].map(({address}) => address);
 		inside.set(subnet, new Set(all.filter(address => isInSubnet(address, subnet))));
 	}
 	return [...inside].map(([subnet, addresses]) => ({subnet, inside: [...addresses]}));
 }
 
-/** Describes the spanning tree. If it blocks ports, the order of all bridges matters. */
-function treesOf(network: Network): object {
+/** Describes the spanning tree. If it blocks ports, the ranks of all bridges matter. Otherwise only the root is marked. */
+function spanningTreeForm(network: Network): object {
 	const blocked = [...viewOf(network, NOTHING_REMOVED).blockedPorts].map(key => {
 		const dot = key.indexOf('.');
 		return {device: key.slice(0, dot), port: key.slice(dot + 1)};
 	});
 	const bridges = speakingBridges(network).map(({device}) => device);
 	return {blocked, bridges: blocked.length === 0 ? bridges.slice(0, 1) : bridges};
+}
+
+/** A mesh up to this size keeps its tunnels in the form, although that may cost more runs. Those are cheap, and each may show a race between daemons. */
+const SMALL_MESH_MEMBERS_MAX = 16;
+
+/** Leaves out the tunnels of a large full mesh. They distinguish no member, and among hundreds of them the search misses most symmetries. */
+function namelessOverlay(network: Network, overlay: Overlay): object {
+	const {id, tunnels, ...rest} = overlay;
+	if (overlay.members.length > SMALL_MESH_MEMBERS_MAX && isFullMesh(network, overlay)) {
+		const options = kindOf(overlay).optionsOfFullMesh?.(overlay.options) ?? overlay.options;
+		return {...rest, overlay: id, options};
+	}
+	const ends = tunnels.map(({a, b}) => ({ends: [{device: a}, {device: b}]}));
+	return {...rest, overlay: id, tunnels: ends};
+}
+
+/** Whether every two members have a tunnel that works, so that nobody relays while nothing is broken. */
+function isFullMesh(network: Network, overlay: Overlay): boolean {
+	const view = viewOf(network, NOTHING_REMOVED);
+	return overlay.members.every(({device}) => {
+		const working = tunnelsFrom(overlay, device).filter(
+			tunnel => stepThrough(view, tunnel) !== null,
+		);
+		return working.length === overlay.members.length - 1;
+	});
 }

@@ -95,13 +95,13 @@ export function stretchSites({workload: {ceph}, devices}: Network): readonly Str
 			return server?.kind === 'server' ? {server, osds} : [];
 		},
 	);
-	return [...groupBy(hosts, ({server}) => server.site ?? '')].map(([site, own]) => {
-		const sizes = own.flatMap(({server}) => server.resources?.diskBytes ?? []);
+	return [...groupBy(hosts, ({server}) => server.site ?? '')].map(([site, siteHosts]) => {
+		const sizes = siteHosts.flatMap(({server}) => server.resources?.diskBytes ?? []);
 		return {
 			site,
-			hosts: own.map(({server}) => server.id),
-			osds: sum(own.map(({osds}) => osds)),
-			diskBytes: sizes.length === own.length ? sum(sizes) : null,
+			hosts: siteHosts.map(({server}) => server.id),
+			osds: sum(siteHosts.map(({osds}) => osds)),
+			diskBytes: sizes.length === siteHosts.length ? sum(sizes) : null,
 		};
 	});
 }

@@ -66,7 +66,7 @@ export function diskStore(disk: SharedDisk, workload: Workload, traits: Traits):
 	};
 }
 
-/** Returns the traffic on the sync links, which carry every write. Vendors often cable each controller to its twin only. */
+/** Returns the traffic on the sync links, which carry every write. Vendors often cable each controller only to its counterpart. */
 function mirrorTraffic([preferred]: readonly StorageArray[]): Store['traffic'] {
 	return (preferred?.mirror?.syncNetworks ?? []).map(ends => ({
 		title: `the mirror of ${preferred?.name ?? ''}`,

@@ -150,15 +150,18 @@ function leaderOf(
 	state: StorageState,
 ): DeviceId | undefined {
 	const running = devicesOf(monitors).filter(server => state.runs(server, 'ceph-mon'));
-	const reach = (one: DeviceId): number =>
-		running.filter(other => state.connected(one, other)).length;
-	const first = running.find(one => one !== tiebreaker && 2 * reach(one) > monitors.length);
+	const reach = (monitor: DeviceId): number =>
+		running.filter(other => state.connected(monitor, other)).length;
+	const first = running.find(
+		monitor => monitor !== tiebreaker && 2 * reach(monitor) > monitors.length,
+	);
 	if (first === undefined || elections === 'classic') {
 		return first;
 	}
 	const harm = (monitor: DeviceId): number => harmOfLeader(network, monitor, state.isQuorate);
 	const rivals = running.filter(
-		one => one !== tiebreaker && !state.connected(first, one) && reach(one) === reach(first),
+		monitor =>
+			monitor !== tiebreaker && !state.connected(first, monitor) && reach(monitor) === reach(first),
 	);
 	return rivals.find(rival => harm(rival) > harm(first)) ?? first;
 }
@@ -187,8 +190,8 @@ function isPartlyConnected(
  * other partition it returns `null`: the OSDs then stay up or flap, and writes hang.
  */
 function markedDown(hosts: readonly DeviceId[], state: StorageState): readonly DeviceId[] | null {
-	const peers = (one: DeviceId): number =>
-		hosts.filter(other => other !== one && state.connected(one, other, CLUSTER_NETWORK)).length;
+	const peers = (host: DeviceId): number =>
+		hosts.filter(other => other !== host && state.connected(host, other, CLUSTER_NETWORK)).length;
 	const down = hosts.filter(host => hosts.length > 1 && peers(host) === 0);
 	const up = hosts.filter(host => !down.includes(host));
 	return up.every(host => peers(host) === up.length - 1) ? down : null;

@@ -86,9 +86,9 @@ function trafficOf(resource: DrbdResource, guests: readonly Guest[]): Store['tra
 	return [
 		{...common, froms: diskful, tos: diskful},
 		...sideConnections
-			.filter(([own]) => devicesOf(diskful).includes(own.device))
+			.filter(([inside]) => devicesOf(diskful).includes(inside.device))
 			.filter(([, outside]) => guests.some(({server}) => server === outside.device))
-			.map(([own, outside]) => ({...common, froms: [outside], tos: [own]})),
+			.map(([inside, outside]) => ({...common, froms: [outside], tos: [inside]})),
 	];
 }
 
@@ -119,12 +119,12 @@ function availability(
 	const nodes = devicesOf(resource.nodes);
 	const {copies, quorum, allowsTwoPrimaries} = resource;
 	const rule = {copies, quorum, diskless: nodes.length - copies};
-	const connected = (one: DeviceId, other: DeviceId): boolean => {
+	const connected = (node: DeviceId, other: DeviceId): boolean => {
 		// The mesh is the first network, and the side connections follow it.
 		const side = resource.sideConnections.findIndex(pair =>
-			[one, other].every(node => devicesOf(pair).includes(node)),
+			[node, other].every(node => devicesOf(pair).includes(node)),
 		);
-		return state.connected(one, other, side + 1);
+		return state.connected(node, other, side + 1);
 	};
 	const users = nodes.filter(node => {
 		const count = (peers: readonly DeviceId[]): number =>
@@ -133,9 +133,9 @@ function availability(
 		return hasQuorum(rule, {...seen, outdated: 0}, true);
 	});
 	const arePartitioned = (writers: readonly DeviceId[]): boolean =>
-		writers.some(one => writers.some(other => !connected(one, other)));
-	const meetAt = (thirds: readonly DeviceId[], one: DeviceId, other: DeviceId): boolean =>
-		thirds.some(third => connected(one, third) && connected(other, third));
+		writers.some(writer => writers.some(other => !connected(writer, other)));
+	const meetAt = (thirds: readonly DeviceId[], node: DeviceId, other: DeviceId): boolean =>
+		thirds.some(third => connected(node, third) && connected(other, third));
 	const outdates = outdatesCopies(resource) && !isFenced(resource);
 	// Without quorum, a node that has no news of the Primary at all may write.
 	const isOutdated = ({server}: Guest, node: DeviceId): boolean =>
@@ -161,7 +161,7 @@ function availability(
 	}
 	if (guests.length === 0) {
 		// A third node that still sees the Primary refuses a second promotion.
-		const allMeet = users.every(one => users.every(other => meetAt(nodes, one, other)));
+		const allMeet = users.every(user => users.every(other => meetAt(nodes, user, other)));
 		return {users, isSplit: !(outdates && allMeet)};
 	}
 	const writers = guests.map(guest =>
@@ -181,10 +181,10 @@ function writersOf(
 	users: readonly DeviceId[],
 	{isQuorate}: StorageState,
 ): readonly DeviceId[] {
-	const own = users.filter(node => node === server);
+	const atHome = users.filter(node => node === server);
 	if (!highlyAvailable || isQuorate(server)) {
-		return own;
+		return atHome;
 	}
 	const successors = group.filter(node => users.includes(node) && isQuorate(node));
-	return own.length === 0 ? successors.slice(0, 1) : [...own, ...successors];
+	return atHome.length === 0 ? successors.slice(0, 1) : [...atHome, ...successors];
 }

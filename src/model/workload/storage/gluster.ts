@@ -85,15 +85,17 @@ function availability(volume: GlusterVolume, state: StorageState): Availability 
 	const writers = volume.clients
 		.map(({device}) => ({
 			device,
-			reached: served.filter(one => state.connected(device, one)).map(one => bricks.indexOf(one)),
+			reached: served
+				.filter(brick => state.connected(device, brick))
+				.map(brick => bricks.indexOf(brick)),
 		}))
 		.filter(({reached}) =>
 			mayWrite(new Set(reached), {bricks: bricks.length, quorum: volume.quorum}),
 		);
 	return {
 		users: devicesOf(writers),
-		isSplit: writers.some(one =>
-			writers.some(other => one.reached.every(brick => !other.reached.includes(brick))),
+		isSplit: writers.some(writer =>
+			writers.some(other => writer.reached.every(brick => !other.reached.includes(brick))),
 		),
 	};
 }

@@ -153,7 +153,7 @@ export type StorageState = {
 	/** Whether the port's server has power, and a cable below the port has a link. */
 	readonly hasLink: (port: StackEnd) => boolean;
 	/** Whether both servers have power and reach each other, on the entry of `allNetworksOf` with this index. */
-	readonly connected: (one: DeviceId, other: DeviceId, network?: number) => boolean;
+	readonly connected: (device: DeviceId, other: DeviceId, network?: number) => boolean;
 	/** A shortcut for large clusters: whether every two of these are `connected` on the first network. */
 	readonly connectsAll?: (servers: readonly DeviceId[]) => boolean;
 };

@@ -109,9 +109,9 @@ function unchangedRoutes(view: View, lane: number): Lane {
 	if (lost === null) {
 		return () => null;
 	}
-	const whole = viewOf(network, NOTHING_REMOVED);
-	const healthy = lanesIn(whole)[lane];
-	const isTreeMoved = [...blockedPorts].some(port => !whole.blockedPorts.has(port));
+	const healthyView = viewOf(network, NOTHING_REMOVED);
+	const healthy = lanesIn(healthyView)[lane];
+	const isTreeMoved = [...blockedPorts].some(port => !healthyView.blockedPorts.has(port));
 	if (healthy === undefined || isTreeMoved || mlag.isDualActive) {
 		return () => null;
 	}
@@ -226,7 +226,7 @@ const channelsOf = memoize((network: Network) => {
 	for (const cable of network.cables) {
 		for (const direction of ['aToB', 'bToA'] as const) {
 			const queues = queuesOf(network, {cable, direction}).flatMap(
-				one => channels[one.direction].get(one.cable.id) ?? [],
+				queue => channels[queue.direction].get(queue.cable.id) ?? [],
 			);
 			channels[direction].get(cable.id)?.queues.push(...queues);
 		}

@@ -146,13 +146,13 @@ function reads(
 	return [...byStore].flatMap(([name, guests]) => {
 		const {dataHosts = [], networks = []} = findStore(network, name) ?? {};
 		const isLocal = dataHosts.includes(node);
-		const own = (name === 'ceph' ? networks.slice(0, 1) : networks)
+		const nodeEnds = (name === 'ceph' ? networks.slice(0, 1) : networks)
 			.flat()
 			.filter(({device}) => device === node);
 		const flows = flowsOf(network).filter(
 			({kind, from, address}) =>
 				kind === 'disks' &&
-				own.some(end => end.address === address) &&
+				nodeEnds.some(end => end.address === address) &&
 				dataHosts.includes(from.device),
 		);
 		const localRatio = name === 'ceph' ? 1 / dataHosts.length : 1;
@@ -171,11 +171,13 @@ export function replicationJob(network: Network): Job | null {
 			);
 			return {flow, bytes: diskBytesOf(guests)};
 		});
-	const inTurn = [...groupBy(transfers, ({flow}) => flow.from.device).values()].map(own => {
-		const bounds = own.map(transfer => streamBound(network, transfer));
-		const durationMs = sum(bounds.map(bound => bound.durationMs));
-		return {durationMs, bottleneck: longest(bounds)?.bottleneck ?? null};
-	});
+	const inTurn = [...groupBy(transfers, ({flow}) => flow.from.device).values()].map(
+		nodeTransfers => {
+			const bounds = nodeTransfers.map(transfer => streamBound(network, transfer));
+			const durationMs = sum(bounds.map(bound => bound.durationMs));
+			return {durationMs, bottleneck: longest(bounds)?.bottleneck ?? null};
+		},
+	);
 	const bytes = sum(transfers.map(transfer => transfer.bytes));
 	const job = jobOf({kind: 'replication', title: 'A full replication', bytes}, [
 		cableBound(network, transfers),
@@ -224,7 +226,9 @@ function cableBound(network: Network, transfers: readonly Transfer[]): Bound {
 /** Returns the time for one connection over the fastest bond members. */
 function streamBound(network: Network, {flow, bytes}: Transfer): Bound {
 	const [best = NO_BOUND] = lanesOf(network, NOTHING_REMOVED)
-		.flatMap(lane => longest((lane(flow)?.channels ?? []).map(one => boundOf(one, bytes))) ?? [])
+		.flatMap(
+			lane => longest((lane(flow)?.channels ?? []).map(channel => boundOf(channel, bytes))) ?? [],
+		)
 		.sort((a, b) => a.durationMs - b.durationMs);
 	const limitedMs = sendingMs(bytes, flow.limitBps);
 	return limitedMs > best.durationMs ? {durationMs: limitedMs, bottleneck: null} : best;

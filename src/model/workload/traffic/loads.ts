@@ -42,7 +42,7 @@ function variantsOf(kind: Load['kind'], flows: readonly Flow[]): readonly Load[]
 			byNode.get(flow.to.device)?.push(flow);
 		}
 	}
-	const single = [...byNode].map(([node, own]) => ({kind, node, flows: own}));
+	const single = [...byNode].map(([node, nodeFlows]) => ({kind, node, flows: nodeFlows}));
 	if (kind === 'migration') {
 		return [...single, ...single.flatMap(toOneTarget)];
 	}

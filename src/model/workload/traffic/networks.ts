@@ -28,8 +28,8 @@ export const migrationEnds = (network: Network): readonly StackEnd[] =>
  * replicate).
  */
 export function replicationEnds(network: Network): readonly StackEnd[] {
-	const own = hasReplicationNetwork(network) ? network.traffic.replication.ends : null;
-	return own ?? migrationEnds(network);
+	const dedicated = hasReplicationNetwork(network) ? network.traffic.replication.ends : null;
+	return dedicated ?? migrationEnds(network);
 }
 
 export type Move = {readonly guest: Guest; readonly from: DeviceId; readonly to: DeviceId};
@@ -65,8 +65,8 @@ const loginPairs = (network: Network, move: Move): Pairs =>
 		: [];
 
 function pairAmong(ends: readonly StackEnd[], {from, to}: Move): EndPair | null {
-	const [one, other] = [from, to].map(node => ends.find(({device}) => device === node));
-	return one === undefined || other === undefined ? null : [one, other];
+	const [source, target] = [from, to].map(node => ends.find(({device}) => device === node));
+	return source === undefined || target === undefined ? null : [source, target];
 }
 
 /** Returns the backup server's address that a node uses, or `undefined` if it reaches none or is that server. */

@@ -216,7 +216,7 @@ export function channelsOfLinks(
 	const ends = rings.flatMap(endsOf);
 	return new Set(
 		lanesOf(network, NOTHING_REMOVED).flatMap(lane =>
-			ends.flatMap(one => lane(one)?.channels ?? []),
+			ends.flatMap(end => lane(end)?.channels ?? []),
 		),
 	);
 }
@@ -263,8 +263,10 @@ function slowestIn(
 		for (const {pair, idleMs, channels} of delayed) {
 			const queuedMs = channels.reduce((total, channel) => total + waitIn(channel), 0);
 			if (queuedMs > 0 && idleMs + queuedMs > (worst?.rttMs ?? 0) + TIE_MS) {
-				const queues = channels.filter(one => full.has(one)).sort((a, b) => waitIn(b) - waitIn(a));
-				const waits = queues.flatMap(one => full.get(one) ?? []);
+				const queues = channels
+					.filter(channel => full.has(channel))
+					.sort((a, b) => waitIn(b) - waitIn(a));
+				const waits = queues.flatMap(queue => full.get(queue) ?? []);
 				worst = {load, failure, pair, idleMs, rttMs: idleMs + queuedMs, queues, waits};
 			}
 		}
@@ -299,10 +301,10 @@ const endsOf = (ring: Ring): readonly FlowEnds[] =>
 	pairsOf(ring).flatMap(({there, back}) => [there, back]);
 
 const pairsOf = memoize(({addresses}: Ring) =>
-	unorderedPairs(addresses).map(([one, other]) => ({
-		pair: [one.device, other.device] as const,
-		there: {from: one, to: other, address: other.address},
-		back: {from: other, to: one, address: one.address},
+	unorderedPairs(addresses).map(([a, b]) => ({
+		pair: [a.device, b.device] as const,
+		there: {from: a, to: b, address: b.address},
+		back: {from: b, to: a, address: a.address},
 	})),
 );
 

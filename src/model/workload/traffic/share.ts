@@ -122,7 +122,9 @@ function fillsOf<C extends Channel>(
 	const opposed = held.filter(
 		({channels}) => channels.length > 1 && ways.has(wayOf(channels.toReversed())),
 	);
-	for (const channel of opposed.flatMap(({channels}) => channels).filter(one => fills.has(one))) {
+	for (const channel of opposed
+		.flatMap(({channels}) => channels)
+		.filter(candidate => fills.has(candidate))) {
 		fills.set(channel, TWO_WAY);
 	}
 	return fills;

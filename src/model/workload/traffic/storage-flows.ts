@@ -64,8 +64,8 @@ function drbdExchanges(resource: DrbdResource, network: Network): readonly Excha
 		{kind: 'rebuild', ones: diskful, others: diskful},
 		{kind: 'disks', ones: [...diskful, ...diskless], others: diskful},
 		...sideConnections
-			.filter(([own, outside]) => devicesOf(diskful).includes(own.device) && writes(outside))
-			.map(([own, outside]): Exchange => ({kind: 'disks', ones: [outside], others: [own]})),
+			.filter(([inside, outside]) => devicesOf(diskful).includes(inside.device) && writes(outside))
+			.map(([inside, outside]): Exchange => ({kind: 'disks', ones: [outside], others: [inside]})),
 	];
 }
 

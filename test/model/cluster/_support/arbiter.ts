@@ -217,12 +217,12 @@ export const quorateNow = (node: ArbiterNode | undefined): boolean | undefined =
 	node?.history.at(-1)?.quorate;
 
 /** When the node's services were first told this about these members, after `sinceMs`. */
-export const firstTold = (
+export const firstNotifiedAtMs = (
 	node: ArbiterNode | undefined,
-	told: {readonly quorate: boolean; readonly members: string},
+	wanted: {readonly quorate: boolean; readonly members: string},
 	sinceMs: number,
 ): number | undefined =>
 	node?.history.find(
 		entry =>
-			entry.atMs >= sinceMs && entry.quorate === told.quorate && entry.members === told.members,
+			entry.atMs >= sinceMs && entry.quorate === wanted.quorate && entry.members === wanted.members,
 	)?.atMs;

@@ -68,9 +68,9 @@ export function bridgeNet({rapid, wires, machines = []}: NetOptions): BridgeNet 
 	);
 	const link = ([bridge, port]: Plug, linked: boolean): void => {
 		const owner = bridges[bridge];
-		const own = owner?.ports[port];
-		if (owner !== undefined && own !== undefined) {
-			setLink(owner, {port: own, linked}, nowMs);
+		const bridgePort = owner?.ports[port];
+		if (owner !== undefined && bridgePort !== undefined) {
+			setLink(owner, {port: bridgePort, linked}, nowMs);
 		}
 	};
 	const step = (untilMs: number): boolean => {
@@ -82,9 +82,9 @@ export function bridgeNet({rapid, wires, machines = []}: NetOptions): BridgeNet 
 		if (letter !== undefined) {
 			const [bridge, port] = letter.to;
 			const owner = bridges[bridge];
-			const own = owner?.ports[port];
-			if (owner !== undefined && own !== undefined) {
-				receiveBpdu(owner, own, {bpdu: letter.bpdu, nowMs});
+			const bridgePort = owner?.ports[port];
+			if (owner !== undefined && bridgePort !== undefined) {
+				receiveBpdu(owner, bridgePort, {bpdu: letter.bpdu, nowMs});
 			}
 			return true;
 		}

@@ -17,24 +17,24 @@ export const join = (from: number, changes: Partial<JoinMessage> = {}): JoinMess
 });
 
 export function hear(
-	one: OneTotem,
+	totem: OneTotem,
 	...messages: readonly Parameters<typeof receiveTotem>[1][]
 ): void {
 	for (const message of messages) {
-		receiveTotem(one.state, message, one.at(NOW_MS));
+		receiveTotem(totem.state, message, totem.at(NOW_MS));
 	}
 }
 
-export const reportsOf = ({said}: OneTotem): readonly string[] =>
-	said.reports.map(({kind}) => kind);
+export const reportsOf = ({output}: OneTotem): readonly string[] =>
+	output.reports.map(({kind}) => kind);
 
 /** A member that looks for others after 3 has said goodbye. */
 export function gathering(nodeid: number, options?: Parameters<typeof oneTotem>[1]): OneTotem {
-	const one = oneTotem(nodeid, options);
-	hear(one, join(3, {leaving: true, proc: [1, 2], failed: [3]}));
-	one.said.reports.length = 0;
-	one.said.multicast.length = 0;
-	return one;
+	const totem = oneTotem(nodeid, options);
+	hear(totem, join(3, {leaving: true, proc: [1, 2], failed: [3]}));
+	totem.output.reports.length = 0;
+	totem.output.multicast.length = 0;
+	return totem;
 }
 
 export const entry = (changes: Partial<CommitToken['entries'][number]> = {}) => ({
@@ -60,28 +60,28 @@ export const commitToken = (
 /** What a gathering member 2, with such counts of its own, makes of the first one's commit token. */
 export function committed(
 	first: Partial<CommitToken['entries'][number]>,
-	own: {aru: number; high: number},
+	local: {aru: number; high: number},
 ) {
-	const one = gathering(2);
-	Object.assign(one.state, {aru: own.aru, highSeqReceived: own.high});
-	hear(one, commitToken([entry(first)]));
-	const [sent] = one.said.unicast;
+	const totem = gathering(2);
+	Object.assign(totem.state, {aru: local.aru, highSeqReceived: local.high});
+	hear(totem, commitToken([entry(first)]));
+	const [sent] = totem.output.unicast;
 	return {
-		one,
+		totem,
 		received: sent?.message.kind === 'commit-token' ? sent.message.entries : [],
 		to: sent?.to,
 	};
 }
 
 /** Member 2 once the commit token came round, with such counts before. */
-export function recovering(entries = [entry(), entry()], own = {aru: SEQ, high: SEQ}): OneTotem {
-	const {one} = committed(entries[0] ?? {}, own);
-	one.said.unicast.length = 0;
-	one.said.reports.length = 0;
-	hear(one, commitToken(entries));
-	return one;
+export function recovering(entries = [entry(), entry()], local = {aru: SEQ, high: SEQ}): OneTotem {
+	const {totem} = committed(entries[0] ?? {}, local);
+	totem.output.unicast.length = 0;
+	totem.output.reports.length = 0;
+	hear(totem, commitToken(entries));
+	return totem;
 }
 
 /** The token of the new ring, as it comes for the so many-th time. */
-export const newToken = (one: OneTotem, visit: number, changes: object = {}) =>
-	one.token({ring: NEXT_RING, seq: 0, aru: 0, tokenSeq: visit, ...changes});
+export const newToken = (totem: OneTotem, visit: number, changes: object = {}) =>
+	totem.token({ring: NEXT_RING, seq: 0, aru: 0, tokenSeq: visit, ...changes});

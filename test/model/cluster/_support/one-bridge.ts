@@ -41,8 +41,8 @@ export function oneBridge(rapid: boolean, ports = 2) {
 		}
 		return found;
 	};
-	for (const own of bridge.ports) {
-		setLink(bridge, {port: own, linked: true}, 0);
+	for (const bridgePort of bridge.ports) {
+		setLink(bridge, {port: bridgePort, linked: true}, 0);
 	}
 	return {
 		bridge,
@@ -71,7 +71,7 @@ export function oneBridge(rapid: boolean, ports = 2) {
 }
 
 /** What it says of itself on a port, as the best root that it knows of; the changes are what differs from that. */
-export const own = (port: number, changes: Partial<Bpdu> = {}): readonly unknown[] => [
+export const sentBpdu = (port: number, changes: Partial<Bpdu> = {}): readonly unknown[] => [
 	'send',
 	port,
 	{
@@ -87,4 +87,4 @@ export const own = (port: number, changes: Partial<Bpdu> = {}): readonly unknown
 
 /** The answer on port 0 to a better bridge that proposes itself. */
 export const agreement = (vector: Vector): readonly unknown[] =>
-	own(0, {vector, proposal: false, agreement: true});
+	sentBpdu(0, {vector, proposal: false, agreement: true});

@@ -36,7 +36,7 @@ export type OneKnet = {
 	readonly peer: KnetPeer;
 	readonly link: KnetLink;
 	readonly sink: KnetSink;
-	/** What was said since this was last asked. */
+	/** The output since the last call. */
 	readonly take: () => readonly Word[];
 	/** Expires what is due until then, one deadline after the other; resolves no packet. */
 	readonly until: (atMs: number) => void;
@@ -72,15 +72,15 @@ export function oneKnet(
 		},
 		0,
 	);
-	const said: Word[] = [];
+	const output: Word[] = [];
 	let nowMs = 0;
 	const sink: KnetSink = {
-		transmit: (packet, way) => said.push({atMs: nowMs, says: 'transmit', sent: {packet, way}}),
+		transmit: (packet, way) => output.push({atMs: nowMs, says: 'transmit', sent: {packet, way}}),
 		deliver: message => {
 			const name = message.kind === 'data' ? String(message.payload) : message.kind;
-			said.push({atMs: nowMs, says: 'deliver', name});
+			output.push({atMs: nowMs, says: 'deliver', name});
 		},
-		linkChanged: (_peer, link, up) => said.push({atMs: nowMs, says: up ? 'up' : 'down', link}),
+		linkChanged: (_peer, link, up) => output.push({atMs: nowMs, says: up ? 'up' : 'down', link}),
 		interfaceMtuBytes: () =>
 			typeof interfaceMtuBytes === 'number' ? interfaceMtuBytes : interfaceMtuBytes(),
 	};
@@ -113,18 +113,20 @@ export function oneKnet(
 		peer,
 		link,
 		sink,
-		take: () => said.splice(0),
+		take: () => output.splice(0),
 		until,
 		hear,
 		answering: (untilMs, rttMs, isHeard = () => true) => {
 			const coming: {readonly atMs: number; readonly packet: KnetPacket}[] = [];
-			let heard = said.length;
+			let heard = output.length;
 			for (;;) {
-				for (const word of said.slice(heard)) {
+				for (const word of output.slice(heard)) {
 					const asked = askedBy(word).filter(isHeard);
-					coming.push(...asked.map(one => ({atMs: word.atMs + rttMs, packet: answerTo(one)})));
+					coming.push(
+						...asked.map(question => ({atMs: word.atMs + rttMs, packet: answerTo(question)})),
+					);
 				}
-				heard = said.length;
+				heard = output.length;
 				const [first] = coming;
 				if (first !== undefined && first.atMs <= Math.min(untilMs, nextKnetDeadlineMs(state))) {
 					coming.shift();

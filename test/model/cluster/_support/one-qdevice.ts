@@ -72,12 +72,12 @@ export const ringFormed = (ringId = RING): QdeviceInput => ({
 });
 
 /** A daemon that qnetd knows and has answered with a vote. */
-export function attached(one: OneQdevice, vote: 'ack' | 'nack' = 'ack'): OneQdevice {
-	one.handle(ringFormed(), {type: 'quorum-notified', quorate: true});
-	one.handle({type: 'connected'});
-	one.hear({type: 'preinit-reply'});
-	one.hear({type: 'init-reply', refusal: undefined});
-	one.hear({type: 'vote-info', sequence: 1, ringId: RING, vote});
-	one.take();
-	return one;
+export function attached(qdevice: OneQdevice, vote: 'ack' | 'nack' = 'ack'): OneQdevice {
+	qdevice.handle(ringFormed(), {type: 'quorum-notified', quorate: true});
+	qdevice.handle({type: 'connected'});
+	qdevice.hear({type: 'preinit-reply'});
+	qdevice.hear({type: 'init-reply', refusal: undefined});
+	qdevice.hear({type: 'vote-info', sequence: 1, ringId: RING, vote});
+	qdevice.take();
+	return qdevice;
 }

@@ -68,17 +68,17 @@ export type ClusterSpec = {
 };
 
 /** Lets a node in, on the connection of its own number. */
-export function introduce(one: OneQnetd, nodeid: number, spec: ClusterSpec): void {
+export function introduce(qnetd: OneQnetd, nodeid: number, spec: ClusterSpec): void {
 	const {
 		algorithm = 'ffsplit',
 		tieBreaker = 'lowest',
 		keepActivePartition = false,
 		ring = 0,
 	} = spec;
-	one.accept(nodeid);
-	one.hear(nodeid, {type: 'preinit', clusterName: 'lab'});
+	qnetd.accept(nodeid);
+	qnetd.hear(nodeid, {type: 'preinit', clusterName: 'lab'});
 	const ringId = {nodeid, seq: ring};
-	one.hear(nodeid, {
+	qnetd.hear(nodeid, {
 		type: 'init',
 		nodeid,
 		algorithm,
@@ -86,21 +86,21 @@ export function introduce(one: OneQnetd, nodeid: number, spec: ClusterSpec): voi
 		heartbeatMs: HEARTBEAT_MS,
 		ringId,
 	});
-	one.hear(nodeid, {type: 'set-option', keepActivePartition});
-	one.hear(nodeid, {type: 'config', initial: true, nodeids: spec.configured});
+	qnetd.hear(nodeid, {type: 'set-option', keepActivePartition});
+	qnetd.hear(nodeid, {type: 'config', initial: true, nodeids: spec.configured});
 }
 
-export function report(one: OneQnetd, node: NodeSpec): void {
+export function report(qnetd: OneQnetd, node: NodeSpec): void {
 	const {nodeid, members} = node;
 	const ringId = {nodeid: Math.min(...members), seq: node.ring};
-	one.hear(nodeid, {type: 'membership', ringId, nodeids: members});
+	qnetd.hear(nodeid, {type: 'membership', ringId, nodeids: members});
 }
 
 /** Confirms every vote that is on its way until there is none; the votes by node, in their order. */
-export function votesHandedOut(one: OneQnetd): readonly string[] {
+export function votesHandedOut(qnetd: OneQnetd): readonly string[] {
 	const votes: string[] = [];
 	for (;;) {
-		const open = one
+		const open = qnetd
 			.take()
 			.flatMap(word => ('to' in word && word.message.type === 'vote-info' ? [word] : []));
 		if (open.length === 0) {
@@ -109,15 +109,15 @@ export function votesHandedOut(one: OneQnetd): readonly string[] {
 		for (const {to, message} of open) {
 			if (message.type === 'vote-info') {
 				votes.push(`${to} ${message.vote}`);
-				one.hear(to, {type: 'vote-info-reply', sequence: message.sequence});
+				qnetd.hear(to, {type: 'vote-info-reply', sequence: message.sequence});
 			}
 		}
 	}
 }
 
 /** The answer to the last message. */
-export function lastAnswer(one: OneQnetd) {
-	return one
+export function lastAnswer(qnetd: OneQnetd) {
+	return qnetd
 		.take()
 		.flatMap(word => ('to' in word ? [word.message] : []))
 		.at(-1);

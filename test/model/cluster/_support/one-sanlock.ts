@@ -28,7 +28,7 @@ export type OneSanlock = {
 	readonly expire: (timer: SanlockTimer, afterMs?: number) => void;
 	/** What it did since this was last asked. */
 	readonly take: () => readonly Word[];
-	/** The last that it said of itself. */
+	/** The state that it last reported. */
 	readonly view: () => {readonly renews: boolean; readonly alive: readonly number[]} | null;
 	readonly phase: () => string;
 };
@@ -46,8 +46,8 @@ export function oneSanlock(config: SanlockConfig): OneSanlock {
 		run: guest => words.push(['run', guest]),
 		end: (guest, signal) => words.push(['end', guest, signal]),
 		guard: untilMs => words.push(['guard', untilMs]),
-		says: said => {
-			view = said;
+		says: reported => {
+			view = reported;
 		},
 	});
 	const answer = (outcome: 'done' | 'error' = 'done'): void => {

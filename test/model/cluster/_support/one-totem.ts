@@ -20,7 +20,7 @@ import {
 } from '../../../../src/model/cluster/totem/timers.ts';
 import {receiveTotem} from '../../../../src/model/cluster/totem/totem.ts';
 
-export type Said = {
+export type TotemOutput = {
 	readonly unicast: {readonly to: number; readonly message: TotemMessage}[];
 	readonly multicast: {readonly message: TotemMessage; readonly flush: boolean}[];
 	readonly delivered: DataMessage[];
@@ -33,7 +33,7 @@ export type Said = {
 
 export type OneTotem = {
 	readonly state: TotemState;
-	readonly said: Said;
+	readonly output: TotemOutput;
 	/** What the application answers to the callback that it asked for. */
 	answer: boolean;
 	/** Whether messages wait in the socket. */
@@ -73,7 +73,7 @@ export function oneTotem(
 	Object.assign(state, {ring: RING, oldRing: RING, ...counts, ...lists, tokenSeq: 100});
 	Object.assign(state, {tokenTarget: next, waitsForTransitionAck: false});
 	state.queue.released = SEQ;
-	const said: Said = {
+	const output: TotemOutput = {
 		unicast: [],
 		multicast: [],
 		delivered: [],
@@ -84,22 +84,22 @@ export function oneTotem(
 		callbacks: 0,
 	};
 	const sink: TotemSink = {
-		unicast: (to, message) => said.unicast.push({to, message}),
-		multicast: (message, flush) => said.multicast.push({message, flush}),
-		deliver: message => said.delivered.push(message),
-		membership: change => said.memberships.push(change),
-		report: report => said.reports.push(report),
+		unicast: (to, message) => output.unicast.push({to, message}),
+		multicast: (message, flush) => output.multicast.push({message, flush}),
+		deliver: message => output.delivered.push(message),
+		membership: change => output.memberships.push(change),
+		report: report => output.reports.push(report),
 		tokenSent: () => {
-			said.callbacks += 1;
-			return one.answer;
+			output.callbacks += 1;
+			return totem.answer;
 		},
-		storeRing: ring => said.storedRings.push(ring),
-		drainMulticast: () => one.hasQueued,
-		sleep: durationMs => said.sleptMs.push(durationMs),
+		storeRing: ring => output.storedRings.push(ring),
+		drainMulticast: () => totem.hasQueued,
+		sleep: durationMs => output.sleptMs.push(durationMs),
 	};
-	const one: OneTotem = {
+	const totem: OneTotem = {
 		state,
-		said,
+		output,
 		answer: true,
 		hasQueued: false,
 		at: nowMs => ({nowMs, sink}),
@@ -126,16 +126,16 @@ export function oneTotem(
 			wraps: null,
 		}),
 	};
-	return one;
+	return totem;
 }
 
 /** When the token comes, in the tests of one visit. */
 export const NOW_MS = 5000;
 
 /** Gives the token to the member and returns it as it was passed on. */
-export function visit(one: OneTotem, changes?: Parameters<OneTotem['token']>[0]) {
-	one.said.unicast.length = 0;
-	receiveTotem(one.state, one.token(changes), one.at(NOW_MS));
-	const [sent] = one.said.unicast;
+export function visit(totem: OneTotem, changes?: Parameters<OneTotem['token']>[0]) {
+	totem.output.unicast.length = 0;
+	receiveTotem(totem.state, totem.token(changes), totem.at(NOW_MS));
+	const [sent] = totem.output.unicast;
 	return sent?.message.kind === 'token' ? sent.message : null;
 }

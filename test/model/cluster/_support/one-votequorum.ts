@@ -51,7 +51,7 @@ export function oneNode(
 			beginSync(vq, members, {nodeid: 1, seq});
 			processSync(vq);
 			for (const nodeid of members) {
-				const flags = nodeid === 1 ? vq.own.flags : 0;
+				const flags = nodeid === 1 ? vq.self.flags : 0;
 				deliver(vq, nodeid, info(nodeid, {expectedVotes: count, flags, ...changes}));
 			}
 			activateSync(vq);
@@ -73,18 +73,18 @@ export const deviceInfo = (votes: number): NodeInfoMessage =>
 
 /** Two nodes whose device is registered and, with a vote, casts it. */
 export function withDevice(cast: boolean | null) {
-	const one = oneNode(2, {device: DEVICE});
-	one.form([1, 2]);
-	registerDevice(one.vq);
-	deliver(one.vq, 1, {type: 'qdevice-register'});
+	const node = oneNode(2, {device: DEVICE});
+	node.form([1, 2]);
+	registerDevice(node.vq);
+	deliver(node.vq, 1, {type: 'qdevice-register'});
 	if (cast !== null) {
-		pollDevice(one.vq, RING, cast);
+		pollDevice(node.vq, RING, cast);
 	}
-	deliver(one.vq, 1, {
+	deliver(node.vq, 1, {
 		...info(1),
-		expectedVotes: one.vq.own.expectedVotes,
-		flags: one.vq.own.flags,
+		expectedVotes: node.vq.self.expectedVotes,
+		flags: node.vq.self.flags,
 	});
-	one.take();
-	return one;
+	node.take();
+	return node;
 }

@@ -130,10 +130,12 @@ const replay = (recorded: RecordedCase, seeds: readonly number[]): Answer[] => {
 
 const IDLE_SEED = 0;
 
-const sameAnswer = (one: Answer | undefined, other: Answer): boolean => {
-	if (one === undefined) return false;
+const sameAnswer = (answer: Answer | undefined, other: Answer): boolean => {
+	if (answer === undefined) return false;
 	const keys = Object.keys(other);
-	return keys.length === Object.keys(one).length && keys.every(key => one[key] === other[key]);
+	return (
+		keys.length === Object.keys(answer).length && keys.every(key => answer[key] === other[key])
+	);
 };
 
 /** A machine whose processes run and whose timers fire at odd moments, the same for a seed. */

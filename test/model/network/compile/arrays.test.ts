@@ -33,7 +33,9 @@ const load = (text: string) => loadNetwork(text, 'array.yaml');
 
 function pathsOf(text: string, host: string): readonly string[] {
 	return load(text).workload.sharedDisks.flatMap(disk =>
-		pathsFrom(disk, deviceId(host)).map(({own, target}) => `${own.port} ${portKey(target)}`),
+		pathsFrom(disk, deviceId(host)).map(
+			({own: initiator, target}) => `${initiator.port} ${portKey(target)}`,
+		),
 	);
 }
 

@@ -6,7 +6,7 @@ import {lanDesign} from '../../../_support/lan-design.ts';
 import {networkOf, shippedNetwork, SMALLEST_DESIGN} from '../../../_support/networks.ts';
 import {WHOLE_DESIGN} from '../../../_support/mistakes.ts';
 
-const whole = () => networkOf(WHOLE_DESIGN);
+const completeNetwork = () => networkOf(WHOLE_DESIGN);
 
 /** The design with one text exchanged. */
 function changed(from: string, to: string) {
@@ -17,18 +17,18 @@ function changed(from: string, to: string) {
 }
 
 test('the same text gives the same network', t => {
-	t.is(stableJson(whole()), stableJson(whole()));
+	t.is(stableJson(completeNetwork()), stableJson(completeNetwork()));
 });
 
 test('servers come first, then switches, then routers', t => {
 	t.deepEqual(
-		whole().devices.map(({kind, id}) => `${kind} ${id}`),
+		completeNetwork().devices.map(({kind, id}) => `${kind} ${id}`),
 		['server a', 'server b', 'server q', 'switch sw', 'router hoster'],
 	);
 });
 
 test('every port has a hardware address of its own, unicast and locally administered', t => {
-	const macs = whole().devices.flatMap(({ports}) => ports.map(({mac}) => mac));
+	const macs = completeNetwork().devices.flatMap(({ports}) => ports.map(({mac}) => mac));
 	t.is(new Set(macs).size, macs.length);
 	for (const mac of macs) {
 		t.regex(mac, /^([0-9a-f]{2}:){5}[0-9a-f]{2}$/);
@@ -38,13 +38,13 @@ test('every port has a hardware address of its own, unicast and locally administ
 });
 
 test('no port name is longer than the kernel allows', t => {
-	for (const {ports} of whole().devices) {
+	for (const {ports} of completeNetwork().devices) {
 		t.true(ports.every(({name}) => name.length <= 15));
 	}
 });
 
 test('a router answers at the gateway addresses of what hangs on it', t => {
-	const {ports} = device(whole(), 'hoster');
+	const {ports} = device(completeNetwork(), 'hoster');
 	t.deepEqual(
 		ports.map(({addresses}) =>
 			addresses.map(({address, prefixLength}) => `${address}/${prefixLength}`),
@@ -54,7 +54,7 @@ test('a router answers at the gateway addresses of what hangs on it', t => {
 });
 
 test('a switch joins its cables into one segment, each uplink is one of its own, an overlay too', t => {
-	const segments = whole().segments.map(({id, ports}) => [
+	const segments = completeNetwork().segments.map(({id, ports}) => [
 		id,
 		ports.map(port => `${port.device}.${port.port}`).join(' '),
 	]);
@@ -68,9 +68,9 @@ test('a switch joins its cables into one segment, each uplink is one of its own,
 });
 
 test('a segment carries multicast only where every switch and cable of it does', t => {
-	const carries = (network: ReturnType<typeof whole>) =>
+	const carries = (network: ReturnType<typeof completeNetwork>) =>
 		network.segments.find(({id}) => id === 'switch:sw')?.carriesMulticast;
-	t.true(carries(whole()));
+	t.true(carries(completeNetwork()));
 	t.false(carries(changed('sw: {site: dc}', 'sw: {site: dc, multicast: false}')));
 	t.false(carries(changed('[a.eth1, sw]', '[a.eth1, sw], multicast: false')));
 	t.false(carries(changed('[a.eth1, sw]', '[a.eth1, sw], reverse: {multicast: false}')));
@@ -153,11 +153,11 @@ stack: {preset: none}
 });
 
 test('an overlay leaves through the interface with the default gateway unless it names another', t => {
-	const shown = (network: ReturnType<typeof whole>) =>
+	const shown = (network: ReturnType<typeof completeNetwork>) =>
 		overlay(network, 'vpn').members.map(
 			({underlayPort, underlayAddress}) => `${underlayPort} ${underlayAddress}`,
 		);
-	t.deepEqual(shown(whole()), ['eth0 198.51.100.10', 'eth0 203.0.113.10']);
+	t.deepEqual(shown(completeNetwork()), ['eth0 198.51.100.10', 'eth0 203.0.113.10']);
 	const inside = changed('kind: openvpn', 'kind: openvpn\n    underlay: eth1');
 	t.deepEqual(shown(inside), ['eth1 10.0.0.1', 'eth1 10.0.0.2']);
 });
@@ -205,7 +205,7 @@ test('written timers win over computed ones', t => {
 });
 
 test('a qdevice has one vote with ffsplit and one less than the members with lms', t => {
-	const two = whole().cluster?.qdevice;
+	const two = completeNetwork().cluster?.qdevice;
 	t.is(two?.algorithm, 'ffsplit');
 	t.is(two?.votes, 1);
 	t.is(two?.address, '192.0.2.10');
@@ -230,13 +230,13 @@ test('corosync’s switches may be written in each of its forms', t => {
 		const quorum = changed('quorum: {', `quorum: {wait_for_all: ${written}, `).cluster?.quorum;
 		t.is(quorum?.waitForAll, expected, written);
 	}
-	t.is(whole().cluster?.quorum.waitForAll, null);
+	t.is(completeNetwork().cluster?.quorum.waitForAll, null);
 });
 
 test('a requirement of the design replaces the profile’s of the same figure, and only that', t => {
-	const texts = (network: ReturnType<typeof whole>) =>
+	const texts = (network: ReturnType<typeof completeNetwork>) =>
 		network.requirements.lines.map(({text}) => text);
-	t.true(texts(whole()).includes('rtt: p99 < 5ms'), 'another statistic stands beside it');
+	t.true(texts(completeNetwork()).includes('rtt: p99 < 5ms'), 'another statistic stands beside it');
 	const stricter = changed('rtt: p95 < 1ms', 'rtt: p99 < 1ms');
 	t.false(texts(stricter).includes('rtt: p99 < 5ms'));
 	t.true(texts(stricter).includes('rtt: p99 < 1ms'));
@@ -244,7 +244,7 @@ test('a requirement of the design replaces the profile’s of the same figure, a
 });
 
 test('failure domains are every device, cable, provider, site, star and declared risk', t => {
-	const network = whole();
+	const network = completeNetwork();
 	t.deepEqual(
 		network.failureDomains.map(({id}) => id),
 		[
@@ -270,7 +270,7 @@ test('failure domains are every device, cable, provider, site, star and declared
 });
 
 test('the internet is no failure domain: by its name, by its preset or because the design says so', t => {
-	const providers = (network: ReturnType<typeof whole>) =>
+	const providers = (network: ReturnType<typeof completeNetwork>) =>
 		network.failureDomains.filter(({kind}) => kind === 'provider').length;
 	t.is(providers(changed('preset: routed', 'preset: internet')), 0);
 	t.is(providers(changed('preset: routed', 'preset: routed, scope: internet')), 0);

@@ -102,5 +102,5 @@ const MISTAKES: readonly Mistake[] = [
 ];
 
 for (const mistake of MISTAKES) {
-	test(`${mistake.what} is told where it stands`, tellsWhereItStands, mistake);
+	test(`${mistake.what} is reported where it stands`, tellsWhereItStands, mistake);
 }

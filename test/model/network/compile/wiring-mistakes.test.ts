@@ -219,5 +219,5 @@ test('the design itself has no mistakes', t => {
 });
 
 for (const mistake of MISTAKES) {
-	test(`${mistake.what} is told where it stands`, tellsWhereItStands, mistake);
+	test(`${mistake.what} is reported where it stands`, tellsWhereItStands, mistake);
 }

@@ -233,7 +233,7 @@ const MISTAKES: readonly Mistake[] = [
 ];
 
 for (const mistake of MISTAKES) {
-	test(`${mistake.what} is told with its place`, t => {
+	test(`${mistake.what} is reported with its place`, t => {
 		tellsWhereItStands(t, mistake);
 	});
 }

@@ -60,7 +60,7 @@ test('guests, votes and settings that name a node make a server another one', t 
 	t.true(kindsIn(lan([['corosync:', quorum]])).includes('server:node2 server:node3 server:node4'));
 });
 
-test('sites that are built alike can change places with all that stands in them', t => {
+test('sites that are built the same way can change places with all that stands in them', t => {
 	const network = draw({
 		servers: ['n1:home', 'n2:paris', 'n3:paris', 'n4:rome', 'n5:rome'],
 		switches: ['home', 'paris', 'rome'],
@@ -106,7 +106,7 @@ const testedServers = (text: string): readonly string[] =>
 	kindsIn(networkOf(text)).flatMap(kind => /^server:(\S+)/.exec(kind)?.[1] ?? []);
 
 for (const kind of ['tinc', 'wireguard'] as const) {
-	test(`the members of a large ${kind} mesh are alike, unless their cables differ`, t => {
+	test(`the members of a large ${kind} mesh are interchangeable, unless their cables differ`, t => {
 		const text = meshDesign(17, kind);
 		t.deepEqual(testedServers(text), ['node1', 'node2']);
 		const slow = 'far: {ends: [node17.eth0, lan], rate: 10Gbit, oneWayDelay: 5ms}, node1..16-lan';

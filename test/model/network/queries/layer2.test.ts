@@ -69,8 +69,8 @@ test('a trunk passes the VLANs that it names, to the interface with their tag', 
 		VLANS.replace('tagged: [20]', 'tagged: all').replace('10.0.20.3/24', '10.0.30.3/24'),
 	);
 	t.is(way(both, ['c', '10.0.30.4']), 'cc ct');
-	const one = networkOf(VLANS.replace('10.0.20.3/24', '10.0.30.3/24'));
-	t.is(way(one, ['c', '10.0.30.4']), 'none', 'the trunk does not pass 30');
+	const changed = networkOf(VLANS.replace('10.0.20.3/24', '10.0.30.3/24'));
+	t.is(way(changed, ['c', '10.0.30.4']), 'none', 'the trunk does not pass 30');
 });
 
 test('each VLAN is a segment of its own', t => {

@@ -30,15 +30,15 @@ function askedOneByOne(network: Network, removed: Removal): Strangers {
 }
 
 const shown = (strangers: Strangers): readonly string[] =>
-	[...strangers].map(([own, others]) => `${own}: ${[...others].sort().join(' ')}`);
+	[...strangers].map(([member, others]) => `${member}: ${[...others].sort().join(' ')}`);
 
 /** One to three things out of order, of every kind that a removal knows. */
 function drawRemoval(network: Network, prng: Prng): Removal {
 	const some = <Thing>(things: readonly Thing[], chance: number): readonly Thing[] =>
 		things.filter(() => prng.below(1000) < (1000 * chance) / Math.max(1, things.length));
 	const {devices, cables, overlays} = network;
-	const tunnels = overlays.flatMap(({id, tunnels: own}) =>
-		own.map(tunnel => tunnelName(id, tunnel)),
+	const tunnels = overlays.flatMap(({id, tunnels: overlayTunnels}) =>
+		overlayTunnels.map(tunnel => tunnelName(id, tunnel)),
 	);
 	return removal({
 		devices: some(devices, 0.7).map(({id}) => id),

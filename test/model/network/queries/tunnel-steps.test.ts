@@ -1,4 +1,4 @@
-/** After most failures, the search keeps the paths beneath the tunnels that it found in the whole network. */
+/** After most failures, the search keeps the paths beneath the tunnels that it found in the healthy network. */
 import test from 'ava';
 import {init} from '../../../../src/app/init/init.ts';
 import {findPath} from '../../../../src/model/network/queries/find-path.ts';
