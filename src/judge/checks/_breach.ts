@@ -1,4 +1,4 @@
-/** How grave it is to break a rule that Proxmox or Ceph has written down. */
+/** Helpers for the checks of rules that Proxmox or Ceph has written down: whether a rule applies, and how severe it is to break it. */
 import type {Network} from '../../model/network/network.types.ts';
 import {hasHaManager} from '../../model/network/queries/moved-guests.ts';
 import type {CheckOutcome} from './check.types.ts';
@@ -15,6 +15,6 @@ export const asNote = (outcome: CheckOutcome): CheckOutcome => ({
 	values: {...outcome.values, ...switches({isNote: true})},
 });
 
-/** What only makes a cluster slow or wasteful is a risk for a company, and a note at home. */
+/** For a flaw that only makes a cluster slow or wasteful: it becomes a note in a home design, and stays a risk in any other. */
 export const noteAtHome = ({requirements}: Network, outcome: CheckOutcome): CheckOutcome =>
 	requirements.survival.purpose.startsWith('home') ? asNote(outcome) : outcome;

@@ -1,4 +1,4 @@
-/** The connections that a design needs and lacks before anything fails, followed from router to router and beneath tunnels. */
+/** Finds the routes that a design needs, but that carry no packet even before anything fails. A leg is the part of a route up to the next router. */
 import {memoize} from '../../core/memoize.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {virtualGateways} from '../../model/network/queries/address-holders.ts';
@@ -13,44 +13,46 @@ import {unjoinedPairs} from '../../model/network/queries/unjoined-pairs.ts';
 import {storageGaps} from '../../model/workload/storage-gaps.ts';
 import {hasNoCable, type LostFrames, lostFrames} from './_lost-frames.ts';
 
-/** Each direction of corosync, storage, a pair of routers and the QDevice in which no packet arrives. */
+/** Lists each sender and destination between which no packet arrives: for corosync, storage, routers that share an address, and the QDevice. */
 export const brokenRoutes = memoize((network: Network): readonly PathQuestion[] => {
-	const ofRings = (network.cluster?.rings ?? []).flatMap(ring =>
+	const ringEnds = (network.cluster?.rings ?? []).flatMap(ring =>
 		unjoinedPairs(network)(ring).map(pair =>
 			ring.addresses.filter(({device}) => pair.includes(device)),
 		),
 	);
-	const ofRouters = [...virtualGateways(network).values()].map(({holders}) => holders);
+	const routerEnds = [...virtualGateways(network).values()].map(({holders}) => holders);
 	const between = [
-		...ofRings,
-		...ofRouters,
+		...ringEnds,
+		...routerEnds,
 		...storageGaps(network).flatMap(({pairs}) => pairs),
 	].flatMap(ends => ends.flatMap(({device}) => ends.map(({address}) => ({from: device, address}))));
 	const {serverPorts} = lookupOf(network);
-	return [...between, ...ofQdevice(network), ...ofStandbys(network)].filter(
+	return [...between, ...listQdeviceRoutes(network), ...listStandbyRoutes(network)].filter(
 		question =>
 			serverPorts.get(question.address)?.device !== question.from &&
 			pathTo(network, question) === null,
 	);
 });
 
-function ofQdevice(network: Network): readonly PathQuestion[] {
+function listQdeviceRoutes(network: Network): readonly PathQuestion[] {
 	const qdevice = network.cluster?.qdevice;
 	if (!qdevice) {
 		return [];
 	}
-	const inTouch = arbiterReach(network);
+	const connectedNodes = arbiterReach(network);
 	return memberIds(network)
-		.filter(node => !inTouch.has(node))
+		.filter(node => !connectedNodes.has(node))
 		.flatMap(from => {
-			const there = {from, address: qdevice.address};
-			const source = senderAddress(network, there);
-			return source === null ? [there] : [there, answerQuestion(network, qdevice.device, source)];
+			const outbound = {from, address: qdevice.address};
+			const source = senderAddress(network, outbound);
+			return source === null
+				? [outbound]
+				: [outbound, answerQuestion(network, qdevice.device, source)];
 		});
 }
 
 /** Each router that may become the nodes' gateway has to reach the QDevice. */
-function ofStandbys(network: Network): readonly PathQuestion[] {
+function listStandbyRoutes(network: Network): readonly PathQuestion[] {
 	const address = network.cluster?.qdevice?.address;
 	if (address === undefined) {
 		return [];
@@ -73,7 +75,7 @@ export const portsOfLeg = ({from, route, target}: Leg): readonly [PortRef, PortR
 	target,
 ];
 
-/** The legs of a route that pass nothing. A tunnel stands for the legs beneath it. */
+/** Lists the legs of a route that carry no packet. A leg through a tunnel is replaced by the legs that the tunnel's own packets take. */
 export function deadLegs(network: Network, question: PathQuestion): readonly Leg[] {
 	const beneath = (leg: Leg): readonly Leg[] => {
 		const overlay = leg.route.port.overlay && overlayOf(network, leg.route.port.overlay);

@@ -1,4 +1,4 @@
-/** The failures that checks warn of, as ids of the impact table, and the words that several of them share. */
+/** Helpers for a check's `caveats`, which attach warnings to rows of the impact table. A row's id names its failure, such as `server:node1`. */
 import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {interchangeableDomains} from '../../model/network/queries/distinct-failures.ts';
 import {plugsBelow} from '../../model/network/queries/guest-network.ts';
@@ -20,7 +20,7 @@ export function silencingFailures(network: Network, port: PortRef): readonly str
 	return [`server:${port.device}`, ...(cables.length === 1 ? cables : [])];
 }
 
-/** The failures that lead to a pause: those that silence a brick, or the loss of an array's controller. */
+/** The failures that make a store pause its I/O: those that silence a Gluster brick, or the loss of an array's controller. */
 export const pausingFailures = (
 	network: Network,
 	{store, volume}: StoragePause,
@@ -29,7 +29,7 @@ export const pausingFailures = (
 		? (findStore(network, store)?.dataHosts ?? []).map(host => `server:${host}`)
 		: volume.bricks.flatMap(brick => silencingFailures(network, brick));
 
-/** A failure with all that are interchangeable with it, since checks try only one of them. */
+/** Returns a failure and all that are equivalent to it, such as the same cable of identical nodes. A check tries only one of such a group. */
 export const withAlike = (network: Network, failure: string): readonly string[] =>
 	interchangeableDomains(network)
 		.find(group => group.some(({id}) => id === failure))

@@ -1,4 +1,4 @@
-/** The figures of a check that other code reads. A result keeps them among the check's `values`, like the switches. */
+/** Typed access to those of a check's `values` that other code reads. The names are keys in a saved result, so they must not change. */
 import type {CheckId} from '../../model/network/check-ids.ts';
 import type {CheckOutcome} from './check.types.ts';
 
@@ -6,19 +6,19 @@ export type Figures = {
 	/** The round trip that the check is about, and the same with its jitter or under load. */
 	readonly rttMs?: number;
 	readonly rttMsMax?: number | null;
-	/** The round trips of a run. */
+	/** The median and the 99th percentile of the round trips in a run. */
 	readonly p50Ms?: number | null;
 	readonly p99Ms?: number | null;
 	/** The p99 without what the lab's host may have added. */
 	readonly p99MsMin?: number | null;
-	/** What a lab showed at real speed beyond the cables' delays. */
+	/** How much longer than the cables' delays a round trip took in a lab that ran at real speed. */
 	readonly beyondCablesMs?: number;
-	/** The round trip up to which the platform tolerates a miss of its limit in this cluster. */
+	/** The longest round trip that the platform tolerates in a cluster of this size, although it is above the platform's limit. */
 	readonly toleratedMs?: number;
 	readonly hostWasBusy?: boolean;
 	/** The check has no answer, because the lab may have caused what it saw. */
 	readonly untrusted?: boolean;
-	/** The slowest path that a failure leaves to corosync. */
+	/** The round trip on the slowest path that corosync is left with after one failure. */
 	readonly ringRttMsMax?: number | null;
 	/** The round trip on the fallback link under load. */
 	readonly fallbackRttMsMax?: number;
@@ -42,7 +42,7 @@ export type Figures = {
 	readonly link?: number;
 	/** The port beneath every corosync link. */
 	readonly sharedPort?: string;
-	/** The failures that take every corosync link, and those that a weak spot makes harmful. Both are read with `idsIn`. */
+	/** The ids of the failures that cut every corosync link, and of those that do harm because of this check's flaw. Read both with `splitFailureIds`. */
 	readonly shared?: string;
 	readonly harmfulFailures?: string;
 	/** The raw space that Ceph needs, and what it has after the worst loss of a node whose copies it rebuilds. */
@@ -57,7 +57,7 @@ export const figures = (set: Figures): CheckOutcome['values'] => set;
 
 export const figuresOf = ({values}: WithValues): Figures => values;
 
-/** The figures of one check in a result. There are none if the release that saved it lacked the check. */
+/** The figures of one check in a result. They are empty if the release that saved the result did not have that check. */
 export const figuresIn = (
 	checks: readonly (WithValues & {readonly id: string})[],
 	id: CheckId,

@@ -1,4 +1,4 @@
-/** Finds the nodes that may run a guest and are off that guest's network, before anything has failed. */
+/** Finds the nodes that may run a guest but are not connected to that guest's network, even before anything has failed. */
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
@@ -28,16 +28,17 @@ import type {MissingPath} from './_missing-path.types.ts';
 import {oddInterface} from './_odd-interface.ts';
 import {describeUnreached} from '../../model/network/queries/unreached-text.ts';
 
-/** Guests that are attached alike and may run on the same nodes, with their interfaces there. */
-type Attached = {
+/** Guests with the same node, the same possible hosts and the same users. `ports` are the interfaces that they use on those hosts. */
+type GuestGroup = {
 	readonly guests: readonly [Guest, ...Guest[]];
 	readonly ports: readonly PortRef[];
 };
 
-type Fault = Pick<LostFrames, 'why' | 'remedy'> & {readonly isCertain: boolean};
+/** Why a port is cut off. Without `isCertain`, that rests on a guess, so users are only reported as possibly cut off. */
+type PortFault = Pick<LostFrames, 'why' | 'remedy'> & {readonly isCertain: boolean};
 
 export function missingGuestPaths(network: Network): readonly MissingPath[] {
-	const all = attachedGuests(network);
+	const all = groupGuestsByAttachment(network);
 	const everyPort = [
 		...groupBy(
 			all.flatMap(({ports}) => ports),
@@ -48,76 +49,88 @@ export function missingGuestPaths(network: Network): readonly MissingPath[] {
 		attached.ports.flatMap(port => {
 			const ends = everyPort.filter(
 				other =>
-					attached.ports.some(own => portKey(own) === portKey(other)) ||
+					attached.ports.some(guestPort => portKey(guestPort) === portKey(other)) ||
 					isSameLan(network, [port, other]),
 			);
-			const fault = faultAt(network, {attached, port, ends});
+			const fault = findPortFault(network, {attached, port, ends});
 			return fault === undefined ? [] : {...fault, port, ends, guests: attached.guests};
 		}),
 	);
 	const paths = [...groupBy(found, ({port}) => portKey(port)).values()].map(
-		(alike): MissingPath => {
-			const certain = alike.filter(({isCertain}) => isCertain);
-			const {port, ends, why, remedy, guests} = certain[0] ?? alike[0];
+		(faults): MissingPath => {
+			const certain = faults.filter(({isCertain}) => isCertain);
+			const {port, ends, why, remedy, guests} = certain[0] ?? faults[0];
 			const text = `nobody reaches ${guests[0].name} on ${port.device}, because ${why}`;
 			const doubt = `users may not reach ${guests[0].name} on ${port.device}, because ${why}`;
-			const needing = certain.flatMap(one => one.guests);
-			return {use: 'guests', port, ends, text: certain[0] ? text : doubt, remedy, guests: needing};
+			const affectedGuests = certain.flatMap(fault => fault.guests);
+			return {
+				use: 'guests',
+				port,
+				ends,
+				text: certain[0] ? text : doubt,
+				remedy,
+				guests: affectedGuests,
+			};
 		},
 	);
 	return paths.toSorted((a, b) => b.guests.length - a.guests.length);
 }
 
-/** A guest that is a machine of the design has interfaces of its own. A node in another subnet is a matter of the guest's address. */
-function attachedGuests(network: Network): readonly Attached[] {
-	const guests = network.workload.services.filter(one => one.machine === null || statesUsers(one));
-	const kinds = groupBy(guests, guest =>
+/**
+ * A guest that is itself a server of the design, such as a virtual firewall, has its own interfaces, and is left out unless it names its users.
+ * A host in another subnet is left out too: the guest's address is the problem there, and not a missing path.
+ */
+function groupGuestsByAttachment(network: Network): readonly GuestGroup[] {
+	const guests = network.workload.services.filter(
+		guest => guest.machine === null || statesUsers(guest),
+	);
+	const groups = groupBy(guests, guest =>
 		JSON.stringify([guest.server, possibleHosts(guest), guest.users]),
 	);
-	return [...kinds.values()].map(alike => {
-		const [guest] = alike;
+	return [...groups.values()].map(group => {
+		const [guest] = group;
 		const portsOn = (host: DeviceId): readonly PortRef[] => {
 			const {basis, attachments} = accessOf(network, guest, host);
 			return basis === 'unknown' || lastingTieAt(network, guest, host)?.kind === 'subnet'
 				? []
 				: attachments.map(({port}) => port);
 		};
-		return {guests: alike, ports: possibleHosts(guest).flatMap(portsOn)};
+		return {guests: group, ports: possibleHosts(guest).flatMap(portsOn)};
 	});
 }
 
-/** Interfaces of one name at one site are taken to be meant as one network. */
-const isSameLan = (network: Network, [one, other]: readonly [PortRef, PortRef]): boolean =>
-	one.port === other.port &&
-	deviceOf(network, one.device).site === deviceOf(network, other.device).site;
+/** Interfaces with the same name at the same site, such as `vmbr0` of two nodes, are assumed to belong to one network. */
+const isSameLan = (network: Network, [port, other]: readonly [PortRef, PortRef]): boolean =>
+	port.port === other.port &&
+	deviceOf(network, port.device).site === deviceOf(network, other.device).site;
 
-type Place = {
-	readonly attached: Attached;
+type GuestPort = {
+	readonly attached: GuestGroup;
 	readonly port: PortRef;
 	/** The guests' interfaces that should be on one network with it. */
 	readonly ends: readonly PortRef[];
 };
 
-function faultAt(network: Network, place: Place): Fault | undefined {
+function findPortFault(network: Network, place: GuestPort): PortFault | undefined {
 	const {attached, port, ends} = place;
 	const [guest] = attached.guests;
 	const unreached = whyUnreached(network, {guest, server: port.device, removal: NOTHING_REMOVED});
-	const slip = oddInterface(network, port, ends) ?? lostInBond(network, port, ends);
-	if (slip !== undefined) {
-		return {...slip, isCertain: isShownPort(network, guest, port)};
+	const misconfiguration = oddInterface(network, port, ends) ?? lostInBond(network, port, ends);
+	if (misconfiguration !== undefined) {
+		return {...misconfiguration, isCertain: isShownPort(network, guest, port)};
 	}
 	if (statesUsers(guest) && unreached === null) {
-		// The users of a switch are in one VLAN, which a path from that switch does not show.
-		return apartFromOthers(network, place);
+		// Users at a switch are in one VLAN. A path from that switch may use any VLAN, so the port is also compared with those of the other nodes.
+		return findGapToPeers(network, place);
 	}
-	// A design has no VLAN tags of guests, so they may use any VLAN that an untagged bridge passes.
+	// A design does not state the guests' own VLAN tags, so an untagged bridge that has a link may carry them in any VLAN, and is not suspected.
 	const isSuspect = tagOf(network, port) !== 0 || !hasLink(network, port, NOTHING_REMOVED);
-	const own = isSuspect ? lostAt(network, port, ends) : undefined;
-	if (own !== undefined) {
-		return {...own, isCertain: isShownPort(network, guest, port)};
+	const portFault = isSuspect ? lostAt(network, port, ends) : undefined;
+	if (portFault !== undefined) {
+		return {...portFault, isCertain: isShownPort(network, guest, port)};
 	}
 	if (unreached === null) {
-		return apartFromOthers(network, place) ?? withoutGateway(network, port);
+		return findGapToPeers(network, place) ?? findGapToGateway(network, port);
 	}
 	return {
 		why: describeUnreached(unreached.reason).text,
@@ -126,7 +139,7 @@ function faultAt(network: Network, place: Place): Fault | undefined {
 	};
 }
 
-/** A guest that names its users does not take its node's gateway, so a key may be missing and no cable. */
+/** Returns the remedy. A guest that names its users does not inherit its node's gateway, so its `gateway` key may be all that is missing. */
 function describeConnection(network: Network, guest: Guest, port: PortRef): string {
 	const router = findRouter(network, port);
 	return router !== undefined && statesUsers(guest) && guest.users?.gateway === null
@@ -137,8 +150,14 @@ function describeConnection(network: Network, guest: Guest, port: PortRef): stri
 const findRouter = (network: Network, port: PortRef): PortRef | undefined =>
 	lookupOf(network).serverPorts.get(portOf(network, port).gateway ?? '');
 
-/** Switches that the design does not join may meet at a router that it leaves out, so only a wrong VLAN is certain. */
-function apartFromOthers(network: Network, {attached, port, ends}: Place): Fault | undefined {
+/**
+ * Finds why a port does not reach the same network's ports on at least half of the nodes. A missing trunk is never certain, because two
+ * switches may be joined by a router that the design leaves out.
+ */
+function findGapToPeers(
+	network: Network,
+	{attached, port, ends}: GuestPort,
+): PortFault | undefined {
 	const [guest] = attached.guests;
 	const isNamed = (guest.users?.ports.length ?? 0) > 0;
 	const others = ends.filter(
@@ -164,8 +183,8 @@ function apartFromOthers(network: Network, {attached, port, ends}: Place): Fault
 	);
 }
 
-/** Finds a gateway that is a server of the design, and does not hear the port. */
-function withoutGateway(network: Network, port: PortRef): Fault | undefined {
+/** Finds why the port's frames do not reach its gateway, if that gateway is a server of the design. */
+function findGapToGateway(network: Network, port: PortRef): PortFault | undefined {
 	const router = findRouter(network, port);
 	if (router === undefined) {
 		return undefined;

@@ -36,11 +36,11 @@ export type GuestAbsence = {
 	readonly run: ScenarioRun;
 	readonly guest: string;
 	readonly longestMs: number;
-	/** The outages that count against the design. */
+	/** The periods in which the guest was down, from the fault on, or from its repair on if `waitsForRepair` is set. */
 	readonly outages: readonly Span[];
 	/** Whether the guest ran again: before the repair if the cluster kept quorum, or else by the end of the run. */
 	readonly isBack: boolean;
-	/** Whether the fault took quorum until its repair, so that only the time after it is counted. */
+	/** Whether the cluster had no quorum until the repair, so that only the time after it is counted. */
 	readonly waitsForRepair: boolean;
 };
 
@@ -48,7 +48,7 @@ export type Reset = {
 	readonly run: ScenarioRun;
 	readonly node: DeviceId;
 	/** Whether another node was quorate and could take over the guests. */
-	readonly isOfUse: boolean;
+	readonly othersHadQuorum: boolean;
 };
 
 /** Returns the runs that record where guests run. Those of the live lab do not. */
@@ -56,17 +56,20 @@ export function runsWithGuests(runs: readonly ScenarioRun[]): readonly ScenarioR
 	return runs.filter(recordsGuests);
 }
 
-/** Returns the single faults that hit a whole cluster, in the runs that record its guests. */
-function observed(network: Network, runs: readonly ScenarioRun[]): readonly ObservedFault[] {
+/** Returns the single faults that hit a healthy cluster, in the runs that record its guests. */
+function observeSingleFaults(
+	network: Network,
+	runs: readonly ScenarioRun[],
+): readonly ObservedFault[] {
 	return singleFaults(network, observationsOf(network, runsWithGuests(runs)));
 }
 
 /** Returns the downtime of each HA guest in each single fault that is not accepted, even if the guest was never down. */
 export function absences(network: Network, runs: readonly ScenarioRun[]): readonly GuestAbsence[] {
-	const all = observed(network, runs);
+	const all = observeSingleFaults(network, runs);
 	const accepted = acceptedRuns(network, runs);
 	const required = all.filter(({run}) => !accepted.has(run.id));
-	// A design that requires nothing still gets a report on its guests.
+	// If the design accepts the failure of any component, or every fault that was run, all faults count, so that its guests are still reported on.
 	return (
 		network.requirements.survival.survive.component === 'accept' || required.length === 0
 			? all
@@ -74,42 +77,44 @@ export function absences(network: Network, runs: readonly ScenarioRun[]): readon
 	).flatMap(observation =>
 		downtimeOf(network, observation.run)
 			.guests.filter(({isManaged}) => isManaged)
-			.map(guest => absence(observation, guest)),
+			.map(guest => measureDowntime(observation, guest)),
 	);
 }
 
 /** Returns a guest's downtime in one fault. If quorum is lost until the repair, nothing can start earlier, so only the time after it counts. */
-function absence(
+function measureDowntime(
 	{run, timeline, fault, quorate}: ObservedFault,
 	{name: guest, away}: GuestInRun,
 ): GuestAbsence {
 	const keepsQuorum = quorate.length > 0;
 	const fromMs = keepsQuorum ? fault.fromMs : fault.toMs;
-	const askedMs = keepsQuorum ? timeline.repairMs : timeline.toMs;
+	const deadlineMs = keepsQuorum ? timeline.repairMs : timeline.toMs;
 	return {
 		run,
 		guest,
 		longestMs: outageWithin(away, {fromMs, toMs: timeline.toMs}).longestMs,
 		outages: clip(away, {fromMs, toMs: timeline.toMs}),
 		waitsForRepair: !keepsQuorum,
-		isBack: !away.some(gap => gap.fromMs <= askedMs && gap.toMs >= askedMs),
+		isBack: !away.some(gap => gap.fromMs <= deadlineMs && gap.toMs >= deadlineMs),
 	};
 }
 
-/** Every reset by a watchdog in single faults. */
+/** Lists every reset of a node by its watchdog, in the runs of single faults. */
 export function resets(network: Network, runs: readonly ScenarioRun[]): readonly Reset[] {
-	return observed(network, runs).flatMap(({run}) => resetsIn(network, run));
+	return observeSingleFaults(network, runs).flatMap(({run}) => listResetsInRun(network, run));
 }
 
-function resetsIn({cluster}: Network, run: ScenarioRun): readonly Reset[] {
+function listResetsInRun({cluster}: Network, run: ScenarioRun): readonly Reset[] {
 	const beliefs = followBeliefs(memberIds({cluster}));
 	return inOrder(run.events).flatMap((event): readonly Reset[] => {
 		const now = beliefs.see(event);
 		if (!isReset(event)) {
 			return [];
 		}
-		const isOfUse = [...now].some(([node, belief]) => node !== event.node && isQuorate(belief));
-		return [{run, node: event.node, isOfUse}];
+		const othersHadQuorum = [...now].some(
+			([node, belief]) => node !== event.node && isQuorate(belief),
+		);
+		return [{run, node: event.node, othersHadQuorum}];
 	});
 }
 
@@ -118,24 +123,25 @@ export function inWords(found: readonly Reset[]): readonly string[] {
 	return [...new Set(found.map(({node, run}) => `${node} in ${run.id}`))];
 }
 
+/** A period in which one guest ran on several nodes at once. */
 export type Double = {
 	readonly run: ScenarioRun;
 	readonly guest: string;
 	readonly nodes: readonly DeviceId[];
 	readonly lengthMs: number;
-	/** The same as a phrase. */
+	/** `lengthMs` as a phrase for a sentence. */
 	readonly length: string;
 	/** Whether the nodes write to one disk, and not each to a replica. */
 	readonly sharesDisk: boolean;
 };
 
-/** Every time that a guest ran on several servers, the longest first. */
+/** Lists every time that a guest ran on several servers, the longest first. `by` says what is followed: the running guest, or its sanlock lease. */
 export function guestsTwice(
 	network: Network,
 	runs: readonly ScenarioRun[],
 	by: 'service' | 'lease',
 ): readonly Double[] {
-	const doubles = runs.flatMap(run =>
+	const overlaps = runs.flatMap(run =>
 		network.workload.services.flatMap(({name: guest, storage}) =>
 			ranTwice(run, by, guest).map(span => ({
 				run,
@@ -147,5 +153,5 @@ export function guestsTwice(
 			})),
 		),
 	);
-	return doubles.sort((a, b) => b.lengthMs - a.lengthMs);
+	return overlaps.sort((a, b) => b.lengthMs - a.lengthMs);
 }

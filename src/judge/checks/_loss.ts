@@ -1,6 +1,6 @@
 /**
  * How much loss a path may have. Measured with corosync 3.1.7: at 0.5 % on each uplink an ordered write takes 101 ms
- * instead of 2, at 1 % memberships begin to change. Storage is held to the same.
+ * instead of 2, and at 1 % memberships begin to change. The same limit applies to storage.
  */
 export const LOSS_RATIO_MAX = 0.005;
 

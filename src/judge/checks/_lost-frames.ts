@@ -20,7 +20,7 @@ export type LostFrames = {
 	/** A clause to follow "because". */
 	readonly why: string;
 	readonly remedy: string;
-	/** Both interfaces are set up alike, and their switches are not joined. */
+	/** Set if both interfaces are in the same subnet and VLAN, but no trunk carries that VLAN between their switches. */
 	readonly isBetweenSwitches?: true;
 };
 
@@ -33,9 +33,9 @@ export function lostFrames(
 	pair: readonly [PortRef, PortRef],
 	peers: readonly PortRef[] = pair,
 ): LostFrames | null {
-	const [one, other] = pair;
+	const [end, other] = pair;
 	return (
-		lostAt(network, one, peers) ??
+		lostAt(network, end, peers) ??
 		lostAt(network, other, peers) ??
 		lostBetween(network, pair) ??
 		null
@@ -46,7 +46,7 @@ export function lostFrames(
 export const hasNoCable = (network: Network, end: PortRef): boolean =>
 	!isInTunnel(network, end) && plugsBeneath(network, end).length === 0;
 
-/** Returns a fault that one interface has by itself. */
+/** Finds a fault at one interface alone: another VLAN interface takes its frames, it is misconfigured or unplugged, or its switch ports refuse its VLAN. */
 export function lostAt(
 	network: Network,
 	end: PortRef,
@@ -63,24 +63,26 @@ export function lostAt(
 	if (isInTunnel(network, end)) {
 		return undefined;
 	}
-	const odd = oddInterface(network, end, peers);
-	if (odd !== undefined) {
-		return odd;
+	const misconfiguration = oddInterface(network, end, peers);
+	if (misconfiguration !== undefined) {
+		return misconfiguration;
 	}
 	if (hasNoCable(network, end)) {
-		const alike = peers.filter(peer => peer.port === port && hasNoCable(network, peer));
-		const nodes = listed([...new Set([device, ...alike.map(peer => peer.device)])]);
+		const unplugged = peers.filter(peer => peer.port === port && hasNoCable(network, peer));
+		const nodes = listed([...new Set([device, ...unplugged.map(peer => peer.device)])]);
 		return {why: `${port} of ${nodes} has no cable`, remedy: `Plug in ${port} of ${nodes}.`};
 	}
 	const tag = tagOf(network, end);
-	const isRefused = (one: PortRef): boolean =>
-		tagOf(network, one) === tag &&
-		!isInTunnel(network, one) &&
-		plugsBeneath(network, one).every(plug => vlanAt(network, plug, tag) === null);
+	const isRefused = (candidate: PortRef): boolean =>
+		tagOf(network, candidate) === tag &&
+		!isInTunnel(network, candidate) &&
+		plugsBeneath(network, candidate).every(plug => vlanAt(network, plug, tag) === null);
 	if (!isRefused(end)) {
 		return undefined;
 	}
-	const plugs = [end, ...peers.filter(isRefused)].flatMap(one => plugsBeneath(network, one));
+	const plugs = [end, ...peers.filter(isRefused)].flatMap(refused =>
+		plugsBeneath(network, refused),
+	);
 	const cables = [...new Set(plugs.map(({cable}) => cable.id))];
 	const ports = `the switch ${oneOrMany(cables, 'port', 'ports')} of ${listed(cables)}`;
 	const frames = tag === 0 ? 'untagged frames' : `VLAN ${tag}`;
@@ -105,18 +107,19 @@ export function frameTaker(network: Network, end: PortRef) {
 	return vlan && {tag, vlan: vlan.name, receiver: masters.get(keyOf(vlan.name))?.name ?? vlan.name};
 }
 
+/** Finds a fault between two interfaces: different subnets without a route, different VLANs, or no trunk between their switches. */
 export function lostBetween(
 	network: Network,
 	ends: readonly [PortRef, PortRef],
 ): LostFrames | undefined {
-	const [one, other] = ends;
+	const [first, second] = ends;
 	const [subnet, otherSubnet] = ends.map(end => portOf(network, end).addresses.map(subnetOf)[0]);
-	const isOneSegment = segmentAt(network, one) === segmentAt(network, other);
+	const isOneSegment = segmentAt(network, first) === segmentAt(network, second);
 	if (subnet !== otherSubnet) {
 		return isOneSegment
 			? {
-					why: `${one.device} is in the subnet ${subnet ?? ''} and ${other.device} in ${otherSubnet ?? ''}, with no route between them`,
-					remedy: `Give ${one.device} and ${other.device} addresses in one subnet.`,
+					why: `${first.device} is in the subnet ${subnet ?? ''} and ${second.device} in ${otherSubnet ?? ''}, with no route between them`,
+					remedy: `Give ${first.device} and ${second.device} addresses in one subnet.`,
 				}
 			: undefined;
 	}
@@ -126,7 +129,7 @@ export function lostBetween(
 	}
 	if (here.vlan !== there.vlan) {
 		return {
-			why: `the switch port of ${one.device} is in VLAN ${here.vlan}, and that of ${other.device} in VLAN ${there.vlan}`,
+			why: `the switch port of ${first.device} is in VLAN ${here.vlan}, and that of ${second.device} in VLAN ${there.vlan}`,
 			remedy: `Put the switch ports of ${here.cable} and ${there.cable} into one VLAN.`,
 		};
 	}
@@ -134,7 +137,7 @@ export function lostBetween(
 	return here.at === there.at
 		? undefined
 		: {
-				why: `${one.device} is plugged into ${here.at} and ${other.device} into ${there.at}, and no trunk between them carries ${frames}`,
+				why: `${first.device} is plugged into ${here.at} and ${second.device} into ${there.at}, and no trunk between them carries ${frames}`,
 				remedy: `Plug both into one switch, or carry ${frames} between ${here.at} and ${there.at}.`,
 				isBetweenSwitches: true,
 			};
@@ -186,6 +189,6 @@ const isInTunnel = (network: Network, end: PortRef): boolean =>
 export const tagOf = (network: Network, end: PortRef): number =>
 	portsBeneath(network, end).flatMap(({over}) => (over?.kind === 'vlan' ? over.tag : []))[0] ?? 0;
 
-/** An uplink from a VLAN interface is that VLAN itself. */
+/** Returns the VLAN that frames with this tag enter at the far end, or `null` if they are refused. An uplink from a VLAN interface passes its tag. */
 const vlanAt = (network: Network, {cable, to}: Plug, tag: number): number | null =>
 	portOf(network, cable.a).over?.kind === 'vlan' ? tag : vlanInside(portOf(network, to).vlans, tag);

@@ -1,4 +1,4 @@
-/** The one rule for a missing path: it is one finding that names the node and the port, and it blocks if a guest needs it. */
+/** Turns missing paths into a check's outcome, which names the node and the port. It blocks the design if a guest needs the path. */
 import {listed} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {portKey} from '../../model/network/queries/lookup.ts';
@@ -12,7 +12,10 @@ import {failed} from './_outcome.ts';
 import type {CheckOutcome} from './check.types.ts';
 import {switches} from './_switches.ts';
 
-/** The check that reports each use. If one NIC serves several, the first that blocks speaks for the later ones. */
+/**
+ * The check that reports a missing path of each use. The order matters: if one unplugged NIC carries both corosync and storage,
+ * `storage-reachable` joins the finding of `cluster-forms`, provided that `cluster-forms` blocks.
+ */
 const REPORTED_BY: readonly (readonly [PathUse, CheckId])[] = [
 	['corosync', 'cluster-forms'],
 	['storage', 'storage-reachable'],
@@ -39,9 +42,9 @@ export function missingPathOutcome(network: Network, check: CheckId): CheckOutco
 	if (first === undefined) {
 		return null;
 	}
-	const followsFrom = speakerFor(network, paths, check);
+	const followsFrom = findEarlierCheck(network, paths, check);
 	const words = {
-		reason: `Even before anything fails, ${first.text}.${consequenceText(first)}`,
+		reason: `Even before anything fails, ${first.text}.${describeConsequence(first)}`,
 		remedy: [...new Set(paths.map(({remedy}) => remedy))].join(' '),
 	};
 	return {
@@ -57,7 +60,7 @@ export function missingPathOutcome(network: Network, check: CheckId): CheckOutco
 const isNeeded = ({guests, isNeededWithoutGuests = false}: MissingPath): boolean =>
 	guests.length > 0 || isNeededWithoutGuests;
 
-function consequenceText({use, guests}: MissingPath): string {
+function describeConsequence({use, guests}: MissingPath): string {
 	const consequence = CONSEQUENCES[use];
 	return consequence === undefined || guests.length === 0
 		? ''
@@ -65,7 +68,7 @@ function consequenceText({use, guests}: MissingPath): string {
 }
 
 /** Finds an earlier check that blocks because of the NICs beneath all of these paths. */
-function speakerFor(
+function findEarlierCheck(
 	network: Network,
 	paths: readonly MissingPath[],
 	check: CheckId,
@@ -76,9 +79,9 @@ function speakerFor(
 			: portsBeneath(network, port)
 					.filter(isNic)
 					.map(({name}) => portKey({...port, port: name}));
-	const own = REPORTED_BY.findIndex(([, id]) => id === check);
-	return REPORTED_BY.slice(0, own).find(([use]) => {
-		const told = missingPaths(network, use).filter(isNeeded).flatMap(nicsOf);
-		return paths.every(path => nicsOf(path).some(nic => told.includes(nic)));
+	const checkIndex = REPORTED_BY.findIndex(([, id]) => id === check);
+	return REPORTED_BY.slice(0, checkIndex).find(([use]) => {
+		const reportedNics = missingPaths(network, use).filter(isNeeded).flatMap(nicsOf);
+		return paths.every(path => nicsOf(path).some(nic => reportedNics.includes(nic)));
 	})?.[1];
 }

@@ -6,7 +6,7 @@ export type PathUse = 'corosync' | 'storage' | 'replication' | 'guests' | 'backu
 /** A path that the design needs, and lacks before anything has failed. */
 export type MissingPath = {
 	readonly use: PathUse;
-	/** The interface that is off its network, or `null` if the node has none there. */
+	/** The interface that is cut off from its network, or `null` if the node has none there. */
 	readonly port: PortRef | null;
 	/** A server that the port does not reach. */
 	readonly peer?: string;

@@ -1,4 +1,4 @@
-/** Nodes behind different NAT routers reach each other only through a tunnel. No route helps, and nobody lays lines between clouds. */
+/** Detects nodes behind different NAT routers that no tunnel joins. Advice to add a route or a cable would not help them. */
 import type {DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';

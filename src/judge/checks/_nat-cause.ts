@@ -12,12 +12,12 @@ type NatCause = {readonly why: string; readonly remedy: string};
 /** Returns `null` if NAT blocks no tunnel on the way of these packets. */
 export function natCause(network: Network, question: PathQuestion): NatCause | null {
 	const [cause = null] = courseOf(network, question).legs.flatMap(
-		leg => causeOn(network, leg) ?? [],
+		leg => findCauseOnLeg(network, leg) ?? [],
 	);
 	return cause;
 }
 
-function causeOn(network: Network, {from, route, target}: Leg): NatCause | null {
+function findCauseOnLeg(network: Network, {from, route, target}: Leg): NatCause | null {
 	const id = segmentAt(network, {device: from, port: route.port.name})?.overlay ?? null;
 	if (id === null) {
 		return null;
@@ -28,7 +28,7 @@ function causeOn(network: Network, {from, route, target}: Leg): NatCause | null 
 	const hidden = (direct.length > 0 ? direct : overlay.tunnels)
 		.map(({a, b}) => natInTheWay(network, overlay, {from: a, to: b}))
 		.find(({length}) => length > 0);
-	return hidden === undefined ? null : wordsFor(overlay, hidden);
+	return hidden === undefined ? null : describeCause(overlay, hidden);
 }
 
 const NEEDS: Readonly<Record<Overlay['mayBeBehindNat'], string>> = {
@@ -39,7 +39,7 @@ const NEEDS: Readonly<Record<Overlay['mayBeBehindNat'], string>> = {
 	'both-ends': 'no public address',
 };
 
-function wordsFor(overlay: Overlay, hidden: readonly HiddenEnd[]): NatCause {
+function describeCause(overlay: Overlay, hidden: readonly HiddenEnd[]): NatCause {
 	const {id, kind, mayBeBehindNat, members} = overlay;
 	const isOverIpv6 = members.some(({underlayAddress}) => isIpv6(underlayAddress));
 	const ends = hidden.map(({end}) => end);

@@ -1,4 +1,4 @@
-/** The one list of the paths that a design needs and lacks. What the design leaves unsaid is assumed to be there. */
+/** Lists the paths that a design needs, but does not have even before anything fails. Whatever the design does not describe is assumed to work. */
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
@@ -37,22 +37,25 @@ export const missingPathCount = (network: Network): number =>
 	Object.values(FINDERS).flatMap(find => find(network)).length;
 
 const FINDERS: Readonly<Record<PathUse, (network: Network) => readonly MissingPath[]>> = {
-	corosync: memoize(ofCorosync),
-	storage: memoize((network: Network) => [...ofStorage(network), ...ofCephClients(network)]),
-	replication: memoize(ofReplication),
+	corosync: memoize(findCorosyncGaps),
+	storage: memoize((network: Network) => [
+		...findStorageGaps(network),
+		...findCephClientGaps(network),
+	]),
+	replication: memoize(findReplicationGaps),
 	guests: memoize(missingGuestPaths),
-	backup: memoize(ofBackup),
+	backup: memoize(findBackupGaps),
 };
 
 type Gap = {
-	/** The end that is off the network, and one that it misses. */
+	/** The interface that is cut off from the network, and one that it does not reach. */
 	readonly pair: readonly [PortRef, PortRef];
 	readonly ends: readonly PortRef[];
-	/** The network's name, to follow "on". */
+	/** The network's name as it follows "on" in a sentence, such as `the backup network`. */
 	readonly title: string;
 };
 
-function described(
+function describeGap(
 	network: Network,
 	{pair, ends, title}: Gap,
 ): Omit<MissingPath, 'use' | 'guests'> {
@@ -72,37 +75,37 @@ function described(
 	};
 }
 
-/** Guests need a link only if no other one connects the same nodes. */
-function ofCorosync(network: Network): readonly MissingPath[] {
+/** A broken corosync link affects the guests only if some pair of nodes is connected by no link at all. */
+function findCorosyncGaps(network: Network): readonly MissingPath[] {
 	const rings = network.cluster?.rings ?? [];
 	const guests = unjoinedByAll(network, rings).length > 0 ? network.workload.services : [];
 	return rings.flatMap(ring => {
 		const {addresses: ends, linkNumber} = ring;
-		const [one, other] = (oddPair(unjoinedPairs(network)(ring)) ?? []).map(node =>
+		const [end, other] = (oddPair(unjoinedPairs(network)(ring)) ?? []).map(node =>
 			ends.find(({device}) => device === node),
 		);
 		const title = `corosync’s link ${linkNumber}`;
-		return one === undefined || other === undefined
+		return end === undefined || other === undefined
 			? []
-			: {use: 'corosync', ...described(network, {pair: [one, other], ends, title}), guests};
+			: {use: 'corosync', ...describeGap(network, {pair: [end, other], ends, title}), guests};
 	});
 }
 
-/** A dead spare path or a missing copy leaves the guests their disks. */
-function ofStorage(network: Network): readonly MissingPath[] {
+/** A gap affects only the guests that have no path to their disk on some host. A dead spare path or an unreachable copy affects none. */
+function findStorageGaps(network: Network): readonly MissingPath[] {
 	return storageGaps(network).map(({store, pair, ends}) => ({
 		use: 'storage',
-		...described(network, {pair, ends, title: `the network of ${storeText(store.name)}`}),
+		...describeGap(network, {pair, ends, title: `the network of ${storeText(store.name)}`}),
 		guests: guestsOn(network.workload, store.name).filter(guest =>
 			possibleHosts(guest).some(host => lacksPathToDisk(network, guest, host)),
 		),
-		// A design without guests is judged by its storage.
+		// In a design without guests, the path is needed if no server can use the store.
 		isNeededWithoutGuests:
 			network.workload.services.length === 0 && usersAsBuilt(network)(store).size === 0,
 	}));
 }
 
-function ofCephClients(network: Network): readonly MissingPath[] {
+function findCephClientGaps(network: Network): readonly MissingPath[] {
 	const isCutOff = (host: DeviceId): boolean => withoutWayToCeph(network).has(host);
 	const guests = guestsOn(network.workload, 'ceph').filter(guest =>
 		possibleHosts(guest).some(isCutOff),
@@ -114,29 +117,35 @@ function ofCephClients(network: Network): readonly MissingPath[] {
 }
 
 /** Without its replica, a guest with HA has no disk to restart from. */
-function ofReplication(network: Network): readonly MissingPath[] {
+function findReplicationGaps(network: Network): readonly MissingPath[] {
 	const ends = replicationEnds(network);
 	const endOf = (node: DeviceId): StackEnd | undefined => ends.find(({device}) => device === node);
 	const jobs = network.workload.services.flatMap(guest =>
 		(guest.replication?.devices ?? []).map(to => ({guest, nodes: [guest.server, to] as const})),
 	);
 	const lacksEnd = ({nodes}: Job): boolean => nodes.some(node => endOf(node) === undefined);
-	const unjoined = [...groupBy(jobs, ({nodes}) => nodes.join()).values()].flatMap(alike => {
-		const [{guest, nodes}] = alike;
+	const unjoined = [...groupBy(jobs, ({nodes}) => nodes.join()).values()].flatMap(pairJobs => {
+		const [{guest, nodes}] = pairJobs;
 		const pair = replicationPairs(network, {guest, from: nodes[0], to: nodes[1]}).find(
 			needed => needed !== null && !areEndsJoined(network, needed),
 		);
-		return pair ? {pair, alike} : [];
+		return pair ? {pair, pairJobs} : [];
 	});
-	const pair = oddPair(unjoined.map(one => one.pair));
+	const pair = oddPair(unjoined.map(gap => gap.pair));
 	if (pair !== undefined) {
-		const path = described(
+		const path = describeGap(
 			network,
 			ends.includes(pair[0])
 				? {pair, ends, title: 'the network for replication'}
 				: {pair, ends: managementEnds(network), title: 'the management network'},
 		);
-		return [{use: 'replication', ...path, guests: withHa(unjoined.flatMap(({alike}) => alike))}];
+		return [
+			{
+				use: 'replication',
+				...path,
+				guests: haGuests(unjoined.flatMap(({pairJobs}) => pairJobs)),
+			},
+		];
 	}
 	const {replication, migration} = network.traffic;
 	const outside = (replication.ends ?? migration.ends) === null ? [] : jobs.filter(lacksEnd);
@@ -145,17 +154,17 @@ function ofReplication(network: Network): readonly MissingPath[] {
 	const remedy = `Give ${listed(nodes)} a port on that network, or replicate over another one.`;
 	return outside.length === 0
 		? []
-		: [{use: 'replication', port: null, ends, text, remedy, guests: withHa(outside)}];
+		: [{use: 'replication', port: null, ends, text, remedy, guests: haGuests(outside)}];
 }
 
 type Job = {readonly guest: Guest; readonly nodes: readonly DeviceId[]};
 
-const withHa = (jobs: readonly Job[]): readonly Guest[] => [
+const haGuests = (jobs: readonly Job[]): readonly Guest[] => [
 	...new Set(jobs.map(({guest}) => guest).filter(({highlyAvailable}) => highlyAvailable)),
 ];
 
-/** A guest runs without its backup. */
-function ofBackup(network: Network): readonly MissingPath[] {
+/** Guests still run without their backup, so the missing path lists no guests and never blocks. */
+function findBackupGaps(network: Network): readonly MissingPath[] {
 	const targets = network.traffic.backup?.ends ?? [];
 	const nodes = [...guestsByNode(network).keys()].filter(
 		node => node !== targets[0]?.device && backupEnd(network, node) === undefined,
@@ -172,7 +181,8 @@ function ofBackup(network: Network): readonly MissingPath[] {
 		}),
 	);
 	const [pair] = pairs;
-	const path = pair && described(network, {pair, ends: pairs.flat(), title: 'the backup network'});
+	const path =
+		pair && describeGap(network, {pair, ends: pairs.flat(), title: 'the backup network'});
 	return [
 		{
 			use: 'backup',

@@ -1,4 +1,4 @@
-/** Explains why a node's interface is off a network that the same interface of the other nodes is on. */
+/** Finds an interface that is set up differently from its counterparts on other nodes: it leads nowhere, or has another VLAN tag at a hoster. */
 import {asName} from '../../core/text.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {deadEndAt} from '../../model/network/queries/dead-ends.ts';
@@ -11,9 +11,9 @@ export const oddInterface = (
 	network: Network,
 	end: PortRef,
 	peers: readonly PortRef[],
-): Cause | undefined => deadEnd(network, end) ?? oddTag(network, end, peers);
+): Cause | undefined => findDeadEnd(network, end) ?? findWrongTag(network, end, peers);
 
-function deadEnd(network: Network, end: PortRef): Cause | undefined {
+function findDeadEnd(network: Network, end: PortRef): Cause | undefined {
 	const {last, model} = deadEndAt(network, end) ?? {};
 	if (last === undefined || model === undefined) {
 		return undefined;
@@ -27,19 +27,23 @@ function deadEnd(network: Network, end: PortRef): Cause | undefined {
 		: {why: `${where} has no port`, remedy: `Give ${where} its port, as on ${model.device}.`};
 }
 
-function oddTag(network: Network, end: PortRef, peers: readonly PortRef[]): Cause | undefined {
-	const own = taggedUplinks(network, end).find(({isApart}) => isApart);
+function findWrongTag(
+	network: Network,
+	end: PortRef,
+	peers: readonly PortRef[],
+): Cause | undefined {
+	const mistagged = taggedUplinks(network, end).find(({isApart}) => isApart);
 	const usual =
-		own &&
+		mistagged &&
 		peers
 			.flatMap(peer => taggedUplinks(network, peer))
-			.find(({provider, isApart}) => provider === own.provider && !isApart);
-	if (own === undefined || usual === undefined) {
+			.find(({provider, isApart}) => provider === mistagged.provider && !isApart);
+	if (mistagged === undefined || usual === undefined) {
 		return undefined;
 	}
-	const where = `${own.port} of ${own.device}`;
+	const where = `${mistagged.port} of ${mistagged.device}`;
 	return {
-		why: `${where} has the VLAN tag ${own.tag}, while ${usual.device} has ${usual.tag} on ${asName(own.provider)}`,
+		why: `${where} has the VLAN tag ${mistagged.tag}, while ${usual.device} has ${usual.tag} on ${asName(mistagged.provider)}`,
 		remedy: `Give ${where} the VLAN tag ${usual.tag}.`,
 	};
 }

@@ -13,7 +13,7 @@ export function passed(evidence: Evidence, reason: string, values: Values = {}):
 	return {status: 'pass', evidence, reason, remedy: null, values};
 }
 
-/** Gives a pass the title of what was tested, where the check's own title would claim more. */
+/** Replaces the check's title in one outcome, for example where the usual title of a pass would claim more than was tested. */
 export const titled = (title: string, outcome: CheckOutcome): CheckOutcome => ({...outcome, title});
 
 export function failed(
@@ -45,7 +45,7 @@ export function failed(
 export const askForRun = (network: Pick<Network, 'file'> = {}): string =>
 	`Run \`${formatCommand('prove', network)}\` to test this.`;
 
-/** The outcome when no evidence decides the check. It never counts as a pass. Without a remedy, it awaits a run. */
+/** The outcome when no evidence decides the check. It never counts as a pass. Without a remedy, it asks for a run of `prove`. */
 export function unknown(
 	reason: string,
 	remedy?: string,
@@ -57,13 +57,13 @@ export function unknown(
 		: {...open, remedy, values: {}};
 }
 
-/** The reason of a check that waits for the answer to an open question of the design. */
+/** Builds the `reason` and `question` of a check that waits for an open question of the design. `text` is the question, and `rest` follows it. */
 export const askQuestion = (text: string, rest: string) => ({
 	reason: rest === '' ? text : `${text} ${rest}`,
 	question: {text, rest},
 });
 
-/** Gives an outcome another remedy, so that it no longer awaits what the first one asked for. */
+/** Replaces an outcome's remedy, and removes `awaits` and `request`, which described the old one. */
 export function withRemedy<Outcome extends Pick<CheckOutcome, 'remedy' | 'awaits'>>(
 	outcome: Outcome,
 	remedy: string,
@@ -79,7 +79,7 @@ export function notApplicable(reason: string): CheckOutcome {
 	return {status: 'not-applicable', evidence: 'static', reason, remedy: null, values: {}};
 }
 
-/** The outcome when the check applies, but what another check reports keeps it from testing anything. */
+/** The outcome when the check applies to the design, but a flaw that is reported elsewhere keeps it from testing anything. */
 export function untested<Outcome extends Pick<CheckOutcome, 'status' | 'reason' | 'values'>>(
 	outcome: Outcome,
 	because: string,

@@ -26,16 +26,16 @@ const MEMBERS_EXHAUSTIVE_MAX = 12;
 
 export type PossibleSplit = {
 	readonly reason: string;
-	/** What it takes: one partition, a boot during one, or a longer series of events. The last is only a risk. */
+	/** What has to happen for the split: one partition, a boot during one, or a longer series of events. The last is only a risk. */
 	readonly takes: 'partition' | 'boot' | 'series';
-	/** The key of corosync.conf that allows it, if the sum of the votes does not. */
+	/** The option in corosync.conf that makes the split possible. It is absent if the votes alone allow it. */
 	readonly option?: string;
 };
 
 /** Describes how votequorum's rules let both sides have quorum, or returns `null` if they do not. */
 export function possibleSplit(cluster: Cluster): PossibleSplit | null {
-	const running = bothQuorate(cluster, isQuorateAlone);
-	const halves = running ?? bothQuorate(cluster, isQuorateAfterBoot);
+	const running = findQuorateHalves(cluster, isQuorateAlone);
+	const halves = running ?? findQuorateHalves(cluster, isQuorateAfterBoot);
 	if (halves === null) {
 		return findSplitByOption(cluster);
 	}
@@ -46,7 +46,7 @@ export function possibleSplit(cluster: Cluster): PossibleSplit | null {
 		: {reason, takes: 'partition'};
 }
 
-/** With these options, quorum depends on what a node has seen, and nodes that were apart have seen different things. */
+/** Finds an option that makes quorum depend on the memberships that a node saw earlier. Nodes that were apart may then both claim quorum. */
 function findSplitByOption(cluster: Cluster): PossibleSplit | null {
 	const result = quorumConfigOf(cluster);
 	const voters = cluster.members.filter(({votes}) => votes > 0);
@@ -68,7 +68,7 @@ function findSplitByOption(cluster: Cluster): PossibleSplit | null {
 }
 
 function findSplitByTie({tieBreaker, expectedVotes}: QuorumConfig): PossibleSplit | null {
-	// Half of an odd sum is rounded down, so that a tie can stand beside a majority.
+	// One fixed tie-breaker node is safe only with an even sum. Half of 5 votes is rounded down, so 2 votes count as a tie while 3 are a majority.
 	const isFixedTie =
 		tieBreaker.kind === 'list' && tieBreaker.nodeids.length === 1 && expectedVotes % 2 === 0;
 	return tieBreaker.kind === 'none' || isFixedTie
@@ -77,11 +77,11 @@ function findSplitByTie({tieBreaker, expectedVotes}: QuorumConfig): PossibleSpli
 }
 
 /** Returns two groups of nodes that would both be quorate, or `null` if there are none. */
-function bothQuorate(
+function findQuorateHalves(
 	cluster: Cluster,
 	isQuorate: typeof isQuorateAlone,
 ): readonly (readonly DeviceId[])[] | null {
-	for (const group of partings(cluster)) {
+	for (const group of listPartitionSides(cluster)) {
 		const rest = memberIds({cluster}).filter(device => !group.includes(device));
 		if (isQuorate(cluster, group) && isQuorate(cluster, rest)) {
 			return [group, rest];
@@ -91,7 +91,7 @@ function bothQuorate(
 }
 
 /** Lists one side of each partition. The first node is always on the other side. */
-function partings({members}: Cluster): readonly (readonly DeviceId[])[] {
+function listPartitionSides({members}: Cluster): readonly (readonly DeviceId[])[] {
 	const [, ...others] = members.map(({device}) => device);
 	if (members.length > MEMBERS_EXHAUSTIVE_MAX) {
 		return others.map((_, index) => others.slice(index));

@@ -1,4 +1,4 @@
-/** The answers of probes, picked by kind and by whether anything was broken at the time. */
+/** Picks the results of probes, such as pings, out of the histories of runs. */
 import type {ProbeResult} from '../../engines/interface/probe.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 
@@ -9,7 +9,7 @@ export type ProbeReading<K extends Kind> = {
 	readonly result: Extract<ProbeResult, {kind: K}>;
 };
 
-/** Answers from the network as designed: no fault was in force. */
+/** Lists the results of one kind of probe that were recorded while no fault was active. */
 export function answersInPeace<K extends Kind>(
 	runs: readonly ScenarioRun[],
 	kind: K,

@@ -28,39 +28,39 @@ type Pair = readonly [DeviceId, DeviceId];
 export function causeOf(network: Network, ring: Ring, [a, b]: Pair): ReachCause | null {
 	const [from, to] = [a, b].map(device => ring.addresses.find(end => end.device === device));
 	if (from === undefined || to === undefined) {
-		return noPath(ring, [a, b]);
+		return describeNoPath(ring, [a, b]);
 	}
 	const path = ringPath(network, {from, to});
 	if (path === null || ringPath(network, {from: to, to: from}) === null) {
 		return (
-			missingRelay(network, ring, [a, b]) ??
-			loop(network, from, b) ??
-			wrongRouting(network, from, to) ??
-			framesLost(network, ring, [from, to]) ??
-			noPath(ring, [a, b])
+			findMissingRelay(network, ring, [a, b]) ??
+			findBroadcastLoop(network, from, b) ??
+			findRoutingCause(network, from, to) ??
+			findLayer2Cause(network, ring, [from, to]) ??
+			describeNoPath(ring, [a, b])
 		);
 	}
 	if (network.cluster?.transport !== 'udp') {
 		return null;
 	}
-	const deaf = [
+	const unheardPair = [
 		[a, b],
 		[b, a],
 	].find(
-		([speaker, hearer]) =>
-			speaker !== undefined &&
-			hearer !== undefined &&
-			!multicastHearers(network, {ring, from: speaker}).has(hearer),
+		([sender, receiver]) =>
+			sender !== undefined &&
+			receiver !== undefined &&
+			!multicastHearers(network, {ring, from: sender}).has(receiver),
 	);
-	return deaf === undefined ? null : blockedMulticast(network, path, [a, b]);
+	return unheardPair === undefined ? null : describeBlockedMulticast(network, path, [a, b]);
 }
 
 /** Reports a dead leg, NAT that blocks a tunnel, or else a wrong route in either direction. */
-function wrongRouting(network: Network, from: RingEnd, to: RingEnd): ReachCause | null {
+function findRoutingCause(network: Network, from: RingEnd, to: RingEnd): ReachCause | null {
 	const question = {from: from.device, address: to.address};
 	const obstacle = lostOnRoute(network, question) ?? natCause(network, question);
 	return obstacle === null
-		? (wrongRoute(network, from, to) ?? wrongRoute(network, to, from))
+		? (findWrongRoute(network, from, to) ?? findWrongRoute(network, to, from))
 		: {
 				kind: 'no-path',
 				sentence: `${from.device} cannot reach ${to.device}, because ${obstacle.why}`,
@@ -68,7 +68,7 @@ function wrongRouting(network: Network, from: RingEnd, to: RingEnd): ReachCause 
 			};
 }
 
-function framesLost(
+function findLayer2Cause(
 	network: Network,
 	ring: Ring,
 	ends: readonly [RingEnd, RingEnd],
@@ -84,7 +84,7 @@ function framesLost(
 	);
 }
 
-function missingRelay(network: Network, ring: Ring, pair: Pair): ReachCause | null {
+function findMissingRelay(network: Network, ring: Ring, pair: Pair): ReachCause | null {
 	const overlay = overlayBeneath(network, ring);
 	const hub = overlay?.members.find(({role}) => role === 'server');
 	const clients = (overlay?.members ?? []).filter(({role}) => role === 'client');
@@ -100,7 +100,7 @@ function missingRelay(network: Network, ring: Ring, pair: Pair): ReachCause | nu
 }
 
 /** Reports a broadcast loop, which crowds out all other traffic. */
-function loop(network: Network, from: PortRef, to: DeviceId): ReachCause | null {
+function findBroadcastLoop(network: Network, from: PortRef, to: DeviceId): ReachCause | null {
 	const loops = loopsBeyond(network, from);
 	return loops.length === 0
 		? null
@@ -112,7 +112,7 @@ function loop(network: Network, from: PortRef, to: DeviceId): ReachCause | null 
 }
 
 /** Reports a missing or wrong route, in a network in which servers forward packets. */
-function wrongRoute(network: Network, from: RingEnd, to: RingEnd): ReachCause | null {
+function findWrongRoute(network: Network, from: RingEnd, to: RingEnd): ReachCause | null {
 	const isRouted = network.devices.some(device => device.kind === 'server' && device.forwards);
 	if (!isRouted || ringPath(network, {from, to}) !== null) {
 		return null;
@@ -147,11 +147,11 @@ function wrongRoute(network: Network, from: RingEnd, to: RingEnd): ReachCause | 
 }
 
 function subnetAt(network: Network, end: RingEnd): string {
-	const own = portOf(network, end).addresses.find(({address}) => address === end.address);
-	return own === undefined ? end.address : subnetOf(own);
+	const portAddress = portOf(network, end).addresses.find(({address}) => address === end.address);
+	return portAddress === undefined ? end.address : subnetOf(portAddress);
 }
 
-function noPath(ring: Ring, [a, b]: Pair): ReachCause {
+function describeNoPath(ring: Ring, [a, b]: Pair): ReachCause {
 	return {
 		kind: 'no-path',
 		sentence: `${a} cannot reach ${b} on link ${ring.linkNumber} (${ring.over})`,
@@ -160,8 +160,8 @@ function noPath(ring: Ring, [a, b]: Pair): ReachCause {
 	};
 }
 
-function blockedMulticast(network: Network, path: Path, [a, b]: Pair): ReachCause {
-	const where = path.steps.flatMap(step => blocksAt(network, step));
+function describeBlockedMulticast(network: Network, path: Path, [a, b]: Pair): ReachCause {
+	const where = path.steps.flatMap(step => listMulticastBlocks(network, step));
 	const routers = path.devices
 		.map(id => deviceOf(network, id))
 		.filter(device => device.kind !== 'server' && !device.carriesMulticast)
@@ -178,7 +178,7 @@ function blockedMulticast(network: Network, path: Path, [a, b]: Pair): ReachCaus
 	};
 }
 
-function blocksAt(network: Network, step: PathStep): readonly string[] {
+function listMulticastBlocks(network: Network, step: PathStep): readonly string[] {
 	if (step.kind === 'tunnel') {
 		return overlayOf(network, step.overlay).carriesMulticast ? [] : [`the overlay ${step.overlay}`];
 	}

@@ -1,8 +1,8 @@
-/** The findings of the impact table, as the reason of a check. */
+/** Turns the findings of the impact table into the reason and the values of a check. */
 import type {RowFinding} from '../impact/judging.ts';
 import {listed} from '../../core/text.ts';
 
-/** Further findings are counted; the table has them all. */
+/** So many findings are quoted in full. Of the others, only the failures are named. */
 const FINDINGS_MAX = 3;
 
 export function findingsText(findings: readonly RowFinding[]): string {

@@ -1,4 +1,4 @@
-/** A remedy that asks for a round trip, and says what to do if that is too slow. Readers that need one of the two take it from here. */
+/** A remedy in two parts: `question` asks the user to measure a round trip, and `wayOut` says what to do if it is too slow. */
 import * as z from 'zod';
 
 export const requestSchema = z

@@ -1,4 +1,4 @@
-/** Requirement lines, as the checks compare them with figures. */
+/** Looks up the design's limits, such as `rtt: p99 < 5ms`, compares figures with them, and formats them. */
 import {formatDurationMs} from '../../core/units.ts';
 import {percent} from './_words.ts';
 import type {Network, Requirement} from '../../model/network/network.types.ts';
@@ -10,7 +10,7 @@ export function requirementsFor(
 	return network.requirements.lines.filter(line => line.metric === metric);
 }
 
-/** Of several limits on a metric with one statistic, the lowest decides. */
+/** Returns the lowest of the limits on a metric. It ignores their statistics, so it is the strictest only if they all have the same. */
 export const lowestLimit = (
 	network: Network,
 	metric: Requirement['metric'],
@@ -32,7 +32,7 @@ export function isMet({relation, value}: Requirement, figure: number): boolean {
 
 const RELATION_WORDS = {'<': 'below', '<=': 'at most', '>': 'above', '>=': 'at least'} as const;
 
-/** `below 5 ms`, `at most 0.1 %`. The sentence around it says of what. */
+/** Formats a limit without its metric, such as `below 5 ms` or `at most 0.1 %`. */
 export function limitText({relation, statistic, value}: Requirement): string {
 	const quantity = statistic === 'ratio' ? percent : formatDurationMs;
 	return `${RELATION_WORDS[relation]} ${quantity(value)}`;

@@ -1,4 +1,4 @@
-/** What two members need on every link of the ring, though they are alive without it. */
+/** Finds the parts, such as a switch, that all corosync links between two nodes depend on. */
 import type {FailureDomain, Network} from '../../model/network/network.types.ts';
 import {removalOf} from '../../model/network/queries/removal.ts';
 import {strangersAmong} from '../../model/network/queries/strangers.ts';
@@ -6,7 +6,7 @@ import {singleFailures} from '../impact/judging.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
 
-/** What is no member itself, and takes two living members out of each other's reach on every link. */
+/** Lists the single failures that stop no node, but leave two nodes unable to reach each other on any link. */
 export function sharedParts(network: Network): readonly FailureDomain[] {
 	const members = memberIds(network);
 	return singleFailures(network).filter(domain => {
@@ -18,7 +18,7 @@ export function sharedParts(network: Network): readonly FailureDomain[] {
 	});
 }
 
-/** Whether something may fail on one link while another carries the ring. */
+/** Whether corosync has several working links, and no such part is shared by all of them. */
 export function isCoveredByAnotherLink(network: Network): boolean {
 	return workingLinks(network).length > 1 && sharedParts(network).length === 0;
 }

@@ -1,8 +1,8 @@
-/** Faults that a cluster should get over by itself. */
+/** Selects the faults that a cluster should recover from by itself. */
 import type {Network} from '../../model/network/network.types.ts';
 import {type ObservedFault, singleFailures} from '../impact/judging.ts';
 
-/** What takes away exactly one failure domain, or only one daemon. A cut made of several cables is no single failure, and traffic is none. */
+/** Keeps the faults that take out one failure domain, or have just one effect, such as a killed daemon. A cut of several cables, or load, is left out. */
 export function singleFaults(
 	network: Network,
 	observations: readonly ObservedFault[],

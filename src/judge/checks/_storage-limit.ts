@@ -19,23 +19,23 @@ export const USUAL_STORAGE_LIMIT: Requirement = {
 		'Red Hat OpenShift Data Foundation, stretch clusters: at most 10 ms of round trip between zones with data.',
 };
 
-/** The owner's lines, or else the usual limit. Without corosync, `--max-rtt` holds for the storage too. The lowest comes first. */
+/** Returns the design's `storage-rtt` limits, or else the usual one, the lowest first. Without corosync, `--max-rtt` applies to the storage too. */
 export function storageLimits(network: Network): readonly Requirement[] {
-	const own = requirementsFor(network, 'storage-rtt');
-	const gates = network.cluster === null ? network.requirements.lines.filter(isRttGate) : [];
-	return [...gates, ...(own.length > 0 ? own : [USUAL_STORAGE_LIMIT])].sort(
+	const stated = requirementsFor(network, 'storage-rtt');
+	const mandatory = network.cluster === null ? network.requirements.lines.filter(isRttGate) : [];
+	return [...mandatory, ...(stated.length > 0 ? stated : [USUAL_STORAGE_LIMIT])].sort(
 		(a, b) => a.value - b.value,
 	);
 }
 
-/** The ranges of those paths that a write waits for. */
+/** Returns the delay budget, which is the range of the round trip, of each path that a write waits for. Asynchronous replication is left out. */
 export const awaitedBudgets = (
 	network: Network,
-	ways: readonly StoragePath[],
+	routes: readonly StoragePath[],
 ): readonly PairBudget[] =>
-	ways
+	routes
 		.filter(({isAsynchronous}) => isAsynchronous !== true)
-		.map(way => ({...way, ...budgetOf(network, way.path)}));
+		.map(route => ({...route, ...budgetOf(network, route.path)}));
 
 export const storageBudgets = memoize((network: Network) =>
 	awaitedBudgets(network, storagePaths(network)),

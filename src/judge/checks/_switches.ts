@@ -1,19 +1,19 @@
-/** What a check tells the findings about its outcome. A result keeps these switches among the check's `values`. */
+/** Typed flags by which a check tells the scoring how to treat its outcome. They are saved among the check's `values`, so their names must not change. */
 import type {CheckId} from '../../model/network/check-ids.ts';
 import type {CheckOutcome} from './check.types.ts';
 
-type Switches = {
-	/** It changes neither the verdict nor the score. */
+type OutcomeFlags = {
+	/** The outcome is only a note, which changes neither the verdict nor the score. */
 	readonly isNote?: boolean;
 	/** What is unknown matters only once something has failed. */
 	readonly isAfterFailure?: boolean;
 	/** Round trips miss the limit even when idle, so only the loss of packets under load is open. */
 	readonly isSlowAtRest?: boolean;
-	/** The slowest round trip under load needs a failure. */
+	/** The slowest round trip under load occurs only after a failure. */
 	readonly afterFailure?: boolean;
-	/** It joins no other finding. */
+	/** The outcome gets a finding of its own, and is never merged into another. */
 	readonly standsAlone?: boolean;
-	/** It joins the finding of this check, and no other. */
+	/** The outcome is merged into the finding of the named check, and into no other. */
 	readonly followsFrom?: CheckId;
 	/** A link stays full for so long that watchdogs reset nodes. */
 	readonly resetsNodes?: boolean;
@@ -25,7 +25,7 @@ type Switches = {
 	readonly isShortJob?: boolean;
 	/** The flaw lies beneath every corosync link. */
 	readonly isEveryLink?: boolean;
-	/** The limit is open, but the typical figure misses it. */
+	/** It is unknown whether the limit is met, but the typical figure misses it. */
 	readonly isLikelyMissed?: boolean;
 	/** One failure can bring corosync onto the link. */
 	readonly isFallback?: boolean;
@@ -35,13 +35,13 @@ type Switches = {
 	readonly isLoss?: boolean;
 	/** The root of the spanning tree decides a round trip. */
 	readonly changesLatency?: boolean;
-	/** It applies to the design, but another check reports what keeps it from being tested. */
+	/** The check applies to the design, but a flaw that is reported elsewhere keeps it from testing anything. */
 	readonly isUntested?: boolean;
 	/** The flaw lets a node without the others have quorum. */
 	readonly risksQuorum?: boolean;
 	/** A node that has lost all others may keep quorum, and is then not reset. */
 	readonly oneNodeCanKeepQuorum?: boolean;
-	/** The live lab cannot answer it. */
+	/** The live lab cannot answer this check. */
 	readonly simulatorOnly?: boolean;
 	/** Guests are unreachable on their own node, before anything fails. */
 	readonly isAtHome?: boolean;
@@ -53,11 +53,11 @@ type Switches = {
 
 type Values = CheckOutcome['values'];
 
-/** Returns switches as `values`. A misspelt name does not compile. */
-export const switches = (set: Switches): Values => set;
+/** Returns flags as `values`. A misspelt name does not compile. */
+export const switches = (flags: OutcomeFlags): Values => flags;
 
 export const switchesOf = ({
 	values,
 }: {
 	readonly values: Readonly<Record<string, unknown>>;
-}): Switches => values;
+}): OutcomeFlags => values;

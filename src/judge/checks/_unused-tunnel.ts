@@ -1,4 +1,4 @@
-/** Nodes behind different routers may be joined by a tunnel that corosync does not use. No route and no cable joins their LANs. */
+/** Finds a tunnel that already joins nodes which no corosync link joins, for example in two LANs behind different routers, and advises using it. */
 import type {DeviceId} from '../../core/ids.ts';
 import {asName} from '../../core/text.ts';
 import {idleLimitsOf} from '../../model/network/default-limit.ts';
@@ -23,17 +23,17 @@ type UnusedTunnel = {
 };
 
 /** Returns the tunnel that joins two nodes through the internet, if no corosync link joins them. */
-function unusedTunnelOf(network: Network, [from, to]: Pair): UnusedTunnel | null {
+function findUnusedTunnelBetween(network: Network, [from, to]: Pair): UnusedTunnel | null {
 	const addresses = deviceOf(network, to).ports.flatMap(port => port.addresses);
 	const tunnels = addresses.flatMap(({address}) => {
 		const path = pathTo(network, {from, address});
-		const step = path?.steps.find(one => one.kind === 'tunnel');
-		const isOwn = network.overlays.some(
+		const step = path?.steps.find(candidate => candidate.kind === 'tunnel');
+		const joinsBoth = network.overlays.some(
 			({id, members}) =>
 				id === step?.overlay &&
 				[from, to].every(node => members.some(({device}) => device === node)),
 		);
-		if (path === null || step === undefined || !isOwn || !crossesInternet(network, path)) {
+		if (path === null || step === undefined || !joinsBoth || !crossesInternet(network, path)) {
 			return [];
 		}
 		const port = portOf(network, path.fromPort);
@@ -48,16 +48,16 @@ function unusedTunnelOf(network: Network, [from, to]: Pair): UnusedTunnel | null
 	return isRented(network, [from, to]) ? null : (tunnels.find(isUnused) ?? null);
 }
 
-/** The same for the first pair that no link joins. */
+/** Returns the first such tunnel among the pairs of nodes that no corosync link joins. */
 export function unusedTunnel(network: Network): UnusedTunnel | null {
 	const pairs = unjoinedByAll(network, network.cluster?.rings ?? []);
-	return pairs.flatMap(pair => unusedTunnelOf(network, pair) ?? [])[0] ?? null;
+	return pairs.flatMap(pair => findUnusedTunnelBetween(network, pair) ?? [])[0] ?? null;
 }
 
 export const movingText = ({overlay}: UnusedTunnel): string =>
 	`Move corosync’s first link to the tunnel ${asName(overlay)}, which already joins the nodes.`;
 
-/** Says to use that tunnel, or to split the cluster if it is too slow. Returns `null` without one. */
+/** Advises moving corosync to the unused tunnel, or splitting the cluster if that is too slow. Returns `null` if there is no such tunnel. */
 export function unusedTunnelAdvice(network: Network): string | null {
 	const tunnel = unusedTunnel(network);
 	if (tunnel === null) {

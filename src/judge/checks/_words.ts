@@ -13,12 +13,12 @@ export function addVote(votes: number): string {
 export const OPEN_LOOP =
 	'Enable spanning tree on every switch and bridge of the loop, or remove a cable from it.';
 
-/** Milliseconds to a thousandth: what the probes resolve. */
+/** Rounds to a microsecond, which is the resolution of the probes. */
 export function roundedMs(durationMs: number): number {
 	return Number(durationMs.toFixed(3));
 }
 
-/** `0.5 %`; at most three digits. */
+/** Formats a ratio with at most three significant digits, such as `0.5 %`. */
 export function percent(ratio: number): string {
 	return `${Number((ratio * 100).toPrecision(3))} %`;
 }
@@ -26,7 +26,7 @@ export function percent(ratio: number): string {
 export const CONFIRM =
 	'Correct the design if needed, then add `confirmed: true` to the entry under `unconfirmed`.';
 
-/** A round limit that a latency meets, for an example: 20 for 12 ms, 100 for 65 ms. */
+/** Returns a round number above a latency, to suggest as a limit: 20 for 12 ms, 100 for 65 ms. */
 export function roundLimitMs(latencyMs: number): number {
 	const decade = 10 ** Math.floor(Math.log10(Math.max(1, latencyMs)));
 	return (
@@ -35,16 +35,16 @@ export function roundLimitMs(latencyMs: number): number {
 	);
 }
 
-/** `19 were tested, 65 taken from an identical part and 21 forecast.` */
+/** Says what the rows of the impact table rest on, such as `19 were tested, 65 taken from an identical part and 21 forecast.` */
 export function testedText(
 	rows: readonly {readonly runs: readonly string[]; readonly sameAs?: string | undefined}[],
 ): string {
 	const forecast = rows.filter(({runs}) => runs.length === 0).length;
-	const alike = rows.filter(({sameAs}) => sameAs !== undefined).length;
-	const tested = rows.length - forecast - alike;
+	const copied = rows.filter(({sameAs}) => sameAs !== undefined).length;
+	const tested = rows.length - forecast - copied;
 	const parts = [
 		`${tested} ${oneOrMany(tested, 'was', 'were')} tested`,
-		...(alike === 0 ? [] : [`${alike} taken from an identical part`]),
+		...(copied === 0 ? [] : [`${copied} taken from an identical part`]),
 		...(forecast === 0 ? [] : [`${forecast} forecast`]),
 	];
 	return forecast === rows.length ? 'All are forecast, none was tested.' : `${joined(parts)}.`;

@@ -1,4 +1,4 @@
-/** One rule and its verdict. A check sees the network and the histories, never an engine. */
+/** The types of a check, which judges one rule, and of its outcome. A check sees the network and the histories, never an engine. */
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -49,20 +49,20 @@ export type CheckOutcome = {
 	readonly values: Readonly<Record<string, number | string | boolean | null>>;
 };
 
-/** What a check knows of some failures that the impact table does not: it shows only the state in which a cluster settles. */
+/** A warning on rows of the impact table. The table shows only the state in which a cluster settles, so it misses a risk such as a slow failover. */
 export type Caveat = {
 	/** Ids of rows in the impact table. */
 	readonly failures: readonly string[];
-	/** A few words for each cell that it concerns. */
+	/** The warning in a few words, for each column that it concerns. */
 	readonly cells: Readonly<Partial<Record<Aspect, string>>>;
 	readonly cutsOffNodes?: true;
-	/** It only informs, whatever the check's status is. */
+	/** The caveat is only information and no warning, whatever the check's status is. */
 	readonly isHarmless?: true;
 };
 
 export type Check = {
 	readonly id: CheckId;
-	/** The check's title when it passes and when it fails, and the claim that is in doubt where only the state after a failure is unknown. */
+	/** The check's title when it passes and when it fails. `afterFailure` names what is in doubt if only the state after a failure is unknown. */
 	readonly titles: {readonly pass: string; readonly fail: string; readonly afterFailure?: string};
 	readonly category: Category;
 	/** Where the rule comes from: a document, or an upstream file. */
@@ -79,7 +79,7 @@ export type Check = {
 	readonly explains?: readonly CheckId[];
 	/** The scenarios that show the harm which this check predicts. Where it fails, the default suite runs them too. */
 	readonly shownBy?: readonly string[];
-	/** The single failures that its outcome is about. The table ticks none that it warns of. */
+	/** Returns the warnings that an outcome puts on single failures. The impact table shows no tick for a failure with a warning. */
 	readonly caveats?: (
 		network: Network,
 		outcome: Pick<CheckOutcome, 'status' | 'values'>,

@@ -28,14 +28,14 @@ export const bfdIsHeard: Check = {
 		if (watched.length === 0) {
 			return notApplicable(TEXT.noBfd);
 		}
-		const idle = watched.filter(overlay => !isHeard(network, overlay)).map(({id}) => id);
-		const values = {withBfd: watched.length, unheard: idle.join(', ')};
-		return idle.length === 0
+		const ignored = watched.filter(overlay => !reactsToBfd(network, overlay)).map(({id}) => id);
+		const values = {withBfd: watched.length, unheard: ignored.join(', ')};
+		return ignored.length === 0
 			? passed('static', TEXT.heard(watched.map(({id}) => id)), values)
 			: failed(
 					'static',
 					{
-						reason: TEXT.ignored(idle),
+						reason: TEXT.ignored(ignored),
 						remedy: TEXT.remedy,
 					},
 					values,
@@ -43,6 +43,6 @@ export const bfdIsHeard: Check = {
 	},
 };
 
-function isHeard(network: Network, {members}: Overlay): boolean {
+function reactsToBfd(network: Network, {members}: Overlay): boolean {
 	return members.every(member => treeAt(network, member) === 'rstp');
 }

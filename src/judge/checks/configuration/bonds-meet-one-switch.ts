@@ -152,7 +152,7 @@ function aggregatesOf(network: Network, {id, ports}: Device): readonly Aggregate
 			const plug = plugs.get(portKey({device: id, port}));
 			return plug === undefined ? [] : [plug.to.device];
 		});
-		const devices = [...new Set([...far, ...farFromPeers(network, id, over)])].map(device =>
+		const devices = [...new Set([...far, ...listFarEndsOfLag(network, id, over)])].map(device =>
 			deviceOf(network, device),
 		);
 		return [{id: `${id}.${name}`, over, far: devices}];
@@ -160,7 +160,11 @@ function aggregatesOf(network: Network, {id, ports}: Device): readonly Aggregate
 }
 
 /** Returns the devices that the same LAG leads to from all switches of an MLAG pair or a stack. */
-function farFromPeers(network: Network, device: DeviceId, {lag}: BondPort): readonly DeviceId[] {
+function listFarEndsOfLag(
+	network: Network,
+	device: DeviceId,
+	{lag}: BondPort,
+): readonly DeviceId[] {
 	const group = switchGroups(network).find(({members}) => members.includes(device));
 	return (group?.aggregates.find(({name}) => name === lag)?.cables ?? [])
 		.map(cable => cableOf(network, cable))

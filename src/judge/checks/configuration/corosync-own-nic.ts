@@ -14,7 +14,7 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 
 const TEXT = {
-	own: (link: string) => `No guest, storage or migration uses the NICs of ${link}.`,
+	dedicated: (link: string) => `No guest, storage or migration uses the NICs of ${link}.`,
 	shared: (link: string, uses: readonly string[]) =>
 		`Corosync’s ${link} shares its NICs with ${joined(uses)}. Proxmox VE recommends a NIC of its own.`,
 	guessed: 'The design does not say which network migration uses.',
@@ -61,7 +61,7 @@ export const corosyncOwnNic: Check = {
 		const kinds = kindsOn(link.addresses);
 		const name = `link ${link.linkNumber} (${link.over})`;
 		if (kinds.size === 0) {
-			return passed('static', TEXT.own(name));
+			return passed('static', TEXT.dedicated(name));
 		}
 		// Replication follows the migration network, unless the design gives it one.
 		const isOnlyMigration = [...kinds].every(
@@ -77,14 +77,14 @@ export const corosyncOwnNic: Check = {
 		);
 		const remedy = isOnlyMigration
 			? TEXT.moveMigration
-			: ownNicAdvice(network, ({addresses}) => kindsOn(addresses).size === 0);
+			: adviseDedicatedNic(network, ({addresses}) => kindsOn(addresses).size === 0);
 		const values = {linkNumber: link.linkNumber, sharedWith: [...uses].join(', ')};
 		return asNote(failed('static', {reason: TEXT.shared(name, [...uses]), remedy}, values));
 	},
 };
 
-/** A link that has NICs of its own comes before a purchase, even if it is dead. */
-function ownNicAdvice(network: Network, isFree: (link: Ring) => boolean): string {
+/** Prefers an existing link with dedicated NICs, even one that has to be repaired first, to buying new NICs. */
+function adviseDedicatedNic(network: Network, isFree: (link: Ring) => boolean): string {
 	const working = workingLinks(network).find(isFree);
 	if (working !== undefined) {
 		return TEXT.prefer(working.linkNumber);
@@ -93,13 +93,13 @@ function ownNicAdvice(network: Network, isFree: (link: Ring) => boolean): string
 	return dead === undefined ? TEXT.addNic : TEXT.repair(dead.linkNumber);
 }
 
-/** Migration follows the nodes' names. A design shows their addresses by stating them, or by a gateway beside them. */
+/** By default, migration uses the addresses of the nodes' names. Those are a guess unless the design has `hosts`, or a gateway on these interfaces. */
 const isMigrationNetworkGuessed = (network: Network): boolean =>
 	network.traffic.migration.ends === null &&
 	network.names.length === 0 &&
 	migrationEnds(network).every(end => portOf(network, end).gateway === null);
 
-/** The kinds of traffic on each NIC. A design that lists no guests has them on its guests' bridge all the same. */
+/** The kinds of traffic on each NIC. If the design lists no guests, their traffic is still assumed on each node's bridge for guests. */
 function kindsOnNics(network: Network): ReadonlyMap<string, ReadonlySet<TrafficKind>> {
 	const unlisted = network.workload.services.length > 0 ? [] : (network.cluster?.members ?? []);
 	const uses = [

@@ -1,10 +1,14 @@
 import {familyOf, isIpv6} from '../../../core/address-family.ts';
-import type {Cluster} from '../../../model/network/cluster.types.ts';
-import type {Device} from '../../../model/network/network.types.ts';
-import type {Check} from '../check.types.ts';
-import {failed, notApplicable} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
-import {refusedTunnels, staleAddresses} from './_tunnel-flaws.ts';
+import type {Cluster} from '../../../model/network/cluster.types.ts';
+import type {Device, Network, OverlayMember} from '../../../model/network/network.types.ts';
+import {memberIds, portOf} from '../../../model/network/queries/lookup.ts';
+import {accessOf} from '../../../model/network/queries/users.ts';
+import {bridgeOf} from '../../../model/overlays/_common.ts';
+import type {TunnelFlaw} from '../../../model/overlays/_overlay.types.ts';
+import {kindOf, refusalOf} from '../../../model/overlays/index.ts';
+import {failed, notApplicable} from '../_outcome.ts';
+import type {Check} from '../check.types.ts';
 
 const TEXT = {
 	nothing: 'The design uses nothing that its stack is known to lack.',
@@ -52,9 +56,9 @@ export const featuresSupported: Check = {
 			...(unheld.length > 0 ? [TEXT.ucarp(unheld.map(({name}) => name))] : []),
 			...(bonds.length > 0 ? [TEXT.bonds(bonds)] : []),
 			...(cluster !== null && mixesFamilies(cluster) ? [TEXT.families(cluster.transport)] : []),
-			...refusedTunnels(network),
+			...findRefusedTunnels(network),
 		];
-		const stale = staleAddresses(network);
+		const stale = findStaleMacFlaws(network);
 		const problems = [...blocking, ...(lacksGluster ? [TEXT.gluster] : []), ...stale];
 		if (problems.length === 0) {
 			return notApplicable(TEXT.nothing);
@@ -85,4 +89,32 @@ function strayOvsBonds({id, ports}: Device): readonly string[] {
 		.filter(({over}) => over?.kind === 'bond' && ['balance-slb', 'balance-tcp'].includes(over.mode))
 		.filter(({name}) => !inOvs.includes(name))
 		.map(({name}) => `${id}.${name}`);
+}
+
+/** Finds the tunnels whose software refuses their settings. */
+const findRefusedTunnels = ({overlays}: Network): readonly TunnelFlaw[] =>
+	overlays.flatMap(overlay => refusalOf(overlays, overlay) ?? []);
+
+/** Finds the client-server tunnels that keep a stale MAC address, and so cut a guest off when it migrates from a client to the server. */
+const findStaleMacFlaws = (network: Network): readonly TunnelFlaw[] =>
+	network.overlays.flatMap(overlay => {
+		const server = overlay.members.find(({role}) => role === 'server');
+		const flaw = server && kindOf(overlay).staleAddresses?.(overlay, server.device);
+		if (!server || !flaw) {
+			return [];
+		}
+		const withGuests = overlay.members.filter(member => bridgesGuests(network, member));
+		return withGuests.includes(server) && withGuests.length > 1 ? flaw : [];
+	});
+
+/** Whether a member is a node whose guests are on the bridge of its tunnel, or in a VLAN of that bridge. */
+function bridgesGuests(network: Network, member: OverlayMember): boolean {
+	const bridge = bridgeOf(network, member);
+	if (bridge === null || !memberIds(network).includes(member.device)) {
+		return false;
+	}
+	return network.workload.services
+		.flatMap(guest => accessOf(network, guest, member.device).attachments)
+		.map(({port, routedBridge = port}) => portOf(network, routedBridge))
+		.some(({name, over}) => (over?.kind === 'vlan' ? over.port : name) === bridge.name);
 }

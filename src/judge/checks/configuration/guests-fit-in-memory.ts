@@ -54,7 +54,7 @@ export const guestsFitInMemory: Check = {
 		const reason = TEXT.figures(...tightest);
 		const values = {overcommitted: over.length};
 		if (over.length > 0) {
-			// A container's figure is a ceiling that it seldom reaches; a virtual machine fills its memory with cache.
+			// Only virtual machines can block. A container's memory is a ceiling that it seldom reaches; a virtual machine fills its memory with cache.
 			const machines = services.filter(({kind}) => kind === 'vm');
 			const gate = servers.some(
 				([id, {totalBytes}]) =>

@@ -16,7 +16,7 @@ const TEXT = {
 		'Bridge fewer guests to the hoster’s network: put the others behind a router or into a VXLAN, or add a node.',
 };
 
-/** What one port of a node sends into a provider's network, with all nodes up or without `lost`. */
+/** The number of MAC addresses that one port of a node uses in a provider's network after the node `lost` has failed. With `null`, all nodes are up. */
 type PortLoad = {
 	readonly node: DeviceId;
 	readonly lost: DeviceId | null;
@@ -36,7 +36,7 @@ export const macAddressesFit: Check = {
 	gate: true,
 	judge({network}) {
 		const hasLimit = network.devices.some(
-			one => one.kind === 'switch' && one.macsPerPortMax !== undefined,
+			device => device.kind === 'switch' && device.macsPerPortMax !== undefined,
 		);
 		const cases = hasLimit ? [null, ...memberIds(network)] : [];
 		const [fullest] = cases
@@ -72,9 +72,9 @@ function loadsWithout(network: Network, lost: DeviceId | null): readonly PortLoa
 					: [],
 		);
 	});
-	return [...groupBy(senders, ({node, nic}) => `${node} ${nic}`).values()].map(same => ({
-		...same[0],
+	return [...groupBy(senders, ({node, nic}) => `${node} ${nic}`).values()].map(portSenders => ({
+		...portSenders[0],
 		lost,
-		macs: same.length + 1,
+		macs: portSenders.length + 1,
 	}));
 }

@@ -23,7 +23,7 @@ const TEXT = {
 		`Set the \`mtu\` of ${id} to 1500 or less: ${kind} carries no jumbo frames.`,
 };
 
-/** A path, with the size of the largest packet that is sent on it and of the largest that arrives whole. */
+/** A path, with the size of the largest packet that is sent on it and of the largest that arrives unfragmented. */
 type PacketPath = {
 	readonly title: string;
 	readonly sentBytes: number;
@@ -47,12 +47,16 @@ export const pathMtu: Check = {
 	gate: true,
 	finds: ['mtu'],
 	judge({network}) {
-		const ways = [...jumboWays(network), ...tunnelWays(network), ...storageWays(network)];
+		const ways = [
+			...listJumboPaths(network),
+			...listTunnelPaths(network),
+			...listStoragePaths(network),
+		];
 		if (ways.length === 0) {
 			return notApplicable(TEXT.nothing);
 		}
 		const afterFailures = distinctStorageDetours(network).map(detour => {
-			const way = storageWay(network, detour);
+			const way = toPacketPath(network, detour);
 			return {
 				...way,
 				title: `${way.title}, after ${detour.failure.title} fails,`,
@@ -90,7 +94,7 @@ export const pathMtu: Check = {
 };
 
 /** Returns the tunnels whose MTU is more than their software carries. */
-const jumboWays = ({overlays}: Network): readonly PacketPath[] =>
+const listJumboPaths = ({overlays}: Network): readonly PacketPath[] =>
 	overlays
 		.filter(overlay => carriedBytesMax(overlay) < overlay.innerMtuBytes)
 		.map(overlay => ({
@@ -103,7 +107,7 @@ const jumboWays = ({overlays}: Network): readonly PacketPath[] =>
 		}));
 
 /** Returns the underlay path of each tunnel, with the size of its largest packet after encapsulation. */
-function tunnelWays(network: Network): readonly PacketPath[] {
+function listTunnelPaths(network: Network): readonly PacketPath[] {
 	return network.overlays.flatMap(overlay =>
 		overlay.tunnels.flatMap(({a, b}) => {
 			const path = pathTo(network, underlayQuestion(network, overlay, {from: a, to: b}));
@@ -125,11 +129,11 @@ function tunnelWays(network: Network): readonly PacketPath[] {
 	);
 }
 
-function storageWays(network: Network): readonly PacketPath[] {
-	return storagePaths(network).map(way => storageWay(network, way));
+function listStoragePaths(network: Network): readonly PacketPath[] {
+	return storagePaths(network).map(way => toPacketPath(network, way));
 }
 
-function storageWay(network: Network, way: StoragePath): PacketPath {
+function toPacketPath(network: Network, way: StoragePath): PacketPath {
 	return {
 		title: `Traffic of ${way.title} from ${way.from.device} to ${way.to.device}`,
 		...packetSizes(network, way),

@@ -53,16 +53,16 @@ export const resolvedNames: Check = {
 		if (wrong === undefined) {
 			return passed(evidence, TEXT.right(values.members), {...values, wrong: 0});
 		}
-		const dead = [wrong, ...others].find(name => stopsProxmox(network, name));
-		if (dead !== undefined) {
+		const fatal = [wrong, ...others].find(name => stopsProxmox(network, name));
+		if (fatal !== undefined) {
 			return {
 				...failed(
 					evidence,
 					{
-						reason: TEXT.loopback(dead),
-						remedy: TEXT.map(dead),
+						reason: TEXT.loopback(fatal),
+						remedy: TEXT.map(fatal),
 					},
-					{...values, name: dead.name, at: dead.at, address: dead.address ?? 'nothing'},
+					{...values, name: fatal.name, at: fatal.at, address: fatal.address ?? 'nothing'},
 				),
 				gate: true,
 			};
@@ -96,7 +96,7 @@ function wrongNames(network: Network, answers: readonly NameAnswer[]): readonly 
 	return members.flatMap(name => {
 		const rings = ringAddresses(network, name);
 		return members.flatMap(at => {
-			const answer = answers.find(one => one.at === at && one.name === name);
+			const answer = answers.find(candidate => candidate.at === at && candidate.name === name);
 			const address = answer?.address ?? null;
 			return address !== null &&
 				(rings.includes(address) || leadsToNode(network, {at, name, address}))
@@ -107,7 +107,7 @@ function wrongNames(network: Network, answers: readonly NameAnswer[]): readonly 
 							name,
 							address,
 							ringAddress: rings[0] ?? '',
-							why: meaningOf(network, {name, address}),
+							why: describeResolution(network, {name, address}),
 						},
 					];
 		});
@@ -132,7 +132,7 @@ function ringAddresses({cluster}: Network, member: DeviceId): readonly string[] 
 	);
 }
 
-function meaningOf(
+function describeResolution(
 	network: Network,
 	{name, address}: {readonly name: DeviceId; readonly address: string | null},
 ): string {
@@ -143,9 +143,11 @@ function meaningOf(
 		return `resolves to the loopback address ${address}`;
 	}
 	const owner = network.devices.find(({ports}) =>
-		ports.some(({addresses}) => addresses.some(one => one.address === address)),
+		ports.some(({addresses}) => addresses.some(assigned => assigned.address === address)),
 	);
-	const port = owner?.ports.find(({addresses}) => addresses.some(one => one.address === address));
+	const port = owner?.ports.find(({addresses}) =>
+		addresses.some(assigned => assigned.address === address),
+	);
 	if (owner === undefined || port === undefined) {
 		return `resolves to ${address}, which no server has`;
 	}

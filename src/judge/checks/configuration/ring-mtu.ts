@@ -19,19 +19,19 @@ const TEXT = {
 	passes: (bytes: number, linkNumber: number) =>
 		`Packets of ${bytes} bytes pass between the nodes on link ${linkNumber}`,
 	onlyPreferred: 'Full-size packets pass on the link that corosync prefers',
-	narrowSpare: ({linkNumber, pair, pathBytes}: HeardPair) =>
+	narrowSpare: ({linkNumber, pair, pathBytes}: ReachablePair) =>
 		` On link ${linkNumber}, at most ${pathBytes} bytes pass between ${pair}.`,
-	lost: ({pair, pathBytes}: HeardPair, sender: string) =>
+	lost: ({pair, pathBytes}: ReachablePair, sender: string) =>
 		`At most ${pathBytes} bytes pass between ${pair}, but ${sender}`,
-	gist: ({pair, pathBytes}: HeardPair) =>
+	gist: ({pair, pathBytes}: ReachablePair) =>
 		`Packets above ${pathBytes} bytes are lost between ${pair}.`,
 	tooLarge: 'Full-size packets do not fit corosync’s tunnel',
-	tooLargeGist: ({pathBytes}: HeardPair, {id}: Overlay) =>
+	tooLargeGist: ({pathBytes}: ReachablePair, {id}: Overlay) =>
 		`Packets above ${pathBytes} bytes do not fit the tunnel ${id}.`,
 	knetMtu: (bytes: number) => `knet_mtu lets corosync send up to ${bytes}`,
 	interfaces: (bytes: number) => `the interfaces send up to ${bytes}`,
-	discovery: (lookMs: number) =>
-		` With encryption, corosync then needs ${formatDurationMs(lookMs)} per peer to find the MTU; a link that flaps meanwhile forwards no traffic until then.`,
+	discovery: (searchMs: number) =>
+		` With encryption, corosync then needs ${formatDurationMs(searchMs)} per peer to find the MTU; a link that flaps meanwhile forwards no traffic until then.`,
 	splits: ({id, overheadBytes}: Overlay) =>
 		`; the tunnel ${id} adds ${overheadBytes} bytes and fragments larger packets`,
 	refuses: ({id}: Overlay) =>
@@ -40,7 +40,7 @@ const TEXT = {
 	keyRace: ({kind}: Overlay, designBytes: number) =>
 		` By the design, ${designBytes} bytes pass. ` +
 		`The likely cause is a race in ${kind}’s key exchange, which strikes by chance at a start and leaves it with too small a size.`,
-	restart: ({kind}: Overlay, {pair}: HeardPair) =>
+	restart: ({kind}: Overlay, {pair}: ReachablePair) =>
 		'Do not lower the MTU for this. After a start, ping between the nodes with full-size packets (ping -M do). ' +
 		`Where they fail, as between ${pair} here, restart ${kind} on the node that sends them. ` +
 		'That interrupts its tunnels, so do it on one node at a time.',
@@ -57,7 +57,7 @@ type PairMtu = {
 	readonly pathBytes: number | null;
 };
 
-type HeardPair = PairMtu & {readonly pathBytes: number};
+type ReachablePair = PairMtu & {readonly pathBytes: number};
 
 export const ringMtu: Check = {
 	id: 'ring-mtu',
@@ -86,59 +86,62 @@ export const ringMtu: Check = {
 			})),
 		);
 		return measured.length === 0
-			? judged(input, byDesign(network), 'static')
-			: judged(input, measured, evidenceOf(answers.map(({run}) => run)));
+			? judgeMtus(input, forecastMtus(network), 'static')
+			: judgeMtus(input, measured, evidenceOf(answers.map(({run}) => run)));
 	},
 };
 
-function judged(
+function judgeMtus(
 	{network}: CheckInput,
 	pairs: readonly PairMtu[],
 	evidence: CheckOutcome['evidence'],
 ): CheckOutcome {
-	// A pair of which nothing at all came through has no MTU: the check cluster-forms says why.
-	const heard = pairs.flatMap(pair =>
+	// A pair between which no packet arrived has no MTU. The check cluster-forms reports that.
+	const reachable = pairs.flatMap(pair =>
 		pair.pathBytes === null ? [] : [{...pair, pathBytes: pair.pathBytes}],
 	);
 	// A small MTU on a fallback link matters only after the preferred link has failed.
 	const first = preferredOf(network.cluster?.rings ?? [])?.linkNumber;
-	const onFirst = heard.filter(({linkNumber}) => linkNumber === first);
-	const [narrowest] = (onFirst.length > 0 ? onFirst : heard).toSorted(
+	const onFirst = reachable.filter(({linkNumber}) => linkNumber === first);
+	const [narrowest] = (onFirst.length > 0 ? onFirst : reachable).toSorted(
 		(a, b) => a.pathBytes - a.sentBytes - (b.pathBytes - b.sentBytes),
 	);
 	if (narrowest === undefined) {
 		return unknown(TEXT.nothingPassed, FORM_FIRST, evidence);
 	}
 	const {pair, sentBytes: port, pathBytes} = narrowest;
-	const lookMs = knetLookMs(network, narrowest);
+	const searchMs = knetDiscoveryMs(network, narrowest);
 	const values = {
 		pair,
 		pathBytes,
 		portBytes: port,
 		...overheadOf(network),
-		...(lookMs === null ? {} : figures({discoveryMs: lookMs})),
+		...(searchMs === null ? {} : figures({discoveryMs: searchMs})),
 	};
 	if (pathBytes >= port) {
-		const reason = `${TEXT.passes(port, narrowest.linkNumber)}${splitWords(network)}.`;
-		const spare = heard.find(one => one.pathBytes < one.sentBytes);
+		const reason = `${TEXT.passes(port, narrowest.linkNumber)}${describeFragmentation(network)}.`;
+		const spare = reachable.find(candidate => candidate.pathBytes < candidate.sentBytes);
 		return spare === undefined
 			? passed(evidence, reason, values)
 			: titled(TEXT.onlyPreferred, passed(evidence, reason + TEXT.narrowSpare(spare), values));
 	}
-	const {title, ...words} = tooNarrowWords(network, narrowest, {lookMs, evidence});
+	const {title, ...words} = describeSmallMtu(network, narrowest, {searchMs, evidence});
 	const outcome = failed(evidence, words, values);
 	return title === undefined ? outcome : titled(title, outcome);
 }
 
-function tooNarrowWords(
+function describeSmallMtu(
 	network: Network,
-	narrowest: HeardPair,
-	{lookMs, evidence}: {readonly lookMs: number | null; readonly evidence: CheckOutcome['evidence']},
+	narrowest: ReachablePair,
+	{
+		searchMs,
+		evidence,
+	}: {readonly searchMs: number | null; readonly evidence: CheckOutcome['evidence']},
 ) {
 	const tunnel = refusingTunnel(network, narrowest);
-	const limit = TEXT.lost(narrowest, senderWords(network, narrowest.sentBytes));
-	const discovery = lookMs === null ? '' : TEXT.discovery(lookMs);
-	const race = evidence === 'measured' ? keyRaceOf(network, narrowest) : null;
+	const limit = TEXT.lost(narrowest, describeSender(network, narrowest.sentBytes));
+	const discovery = searchMs === null ? '' : TEXT.discovery(searchMs);
+	const race = evidence === 'measured' ? findKeyRace(network, narrowest) : null;
 	const remedy = TEXT.remedy(race?.designBytes ?? narrowest.pathBytes, hasKnetMtu(network));
 	if (race !== null) {
 		const {overlay, designBytes} = race;
@@ -164,21 +167,21 @@ function tooNarrowWords(
  * Returns the link's tunnel if it can lose a race for its keys, and less passes than the design allows. tinc's own probes then go
  * unanswered, so it keeps the largest size that it had found until then (tinc 1.0 net_packet.c, send_mtu_probe).
  */
-function keyRaceOf(network: Network, {linkNumber, pathBytes}: HeardPair) {
+function findKeyRace(network: Network, {linkNumber, pathBytes}: ReachablePair) {
 	const overlay = tunnelOfLink(network, linkNumber);
 	const onLink = ringMtus(network).filter(({ring}) => ring.linkNumber === linkNumber);
-	const designBytes = onLink.length === 0 ? 0 : minOf(onLink.map(one => one.pathBytes));
+	const designBytes = onLink.length === 0 ? 0 : minOf(onLink.map(mtu => mtu.pathBytes));
 	return overlay !== undefined && overlay.lateStartMsMax > 0 && pathBytes < designBytes
 		? {overlay, designBytes}
 		: null;
 }
 
 function tunnelOfLink(network: Network, linkNumber: number): Overlay | undefined {
-	const ring = network.cluster?.rings.find(one => one.linkNumber === linkNumber);
+	const ring = network.cluster?.rings.find(link => link.linkNumber === linkNumber);
 	return ring && overlayBeneath(network, ring);
 }
 
-function byDesign(network: Network): readonly PairMtu[] {
+function forecastMtus(network: Network): readonly PairMtu[] {
 	return ringMtus(network).map(({from, to, ring, sentBytes, pathBytes}) => ({
 		pair: `${from.device} and ${to.device}`,
 		linkNumber: ring.linkNumber,
@@ -194,7 +197,10 @@ function sentBytes(network: Network, path: string, device: string): number {
 }
 
 /** Returns how long encrypted kronosnet takes to discover a smaller path MTU, or `null` if that slow search does not apply. */
-function knetLookMs({cluster}: Network, {pathBytes, sentBytes: port}: HeardPair): number | null {
+function knetDiscoveryMs(
+	{cluster}: Network,
+	{pathBytes, sentBytes: port}: ReachablePair,
+): number | null {
 	if (
 		cluster?.transport !== 'knet' ||
 		!cluster.secauth ||
@@ -214,7 +220,7 @@ function knetLookMs({cluster}: Network, {pathBytes, sentBytes: port}: HeardPair)
 	});
 }
 
-function senderWords({cluster}: Network, bytes: number): string {
+function describeSender({cluster}: Network, bytes: number): string {
 	return cluster?.knetMtuBytes === bytes ? TEXT.knetMtu(bytes) : TEXT.interfaces(bytes);
 }
 
@@ -228,7 +234,7 @@ function overheadOf(network: Network): Readonly<Record<string, number>> {
 }
 
 /** Returns a note if corosync's tunnel fragments oversized packets, which then arrive as two packets instead of one. */
-function splitWords(network: Network): string {
+function describeFragmentation(network: Network): string {
 	const overlay = ringOverlay(network);
 	return overlay?.splitsLargePackets === true ? TEXT.splits(overlay) : '';
 }
@@ -236,7 +242,7 @@ function splitWords(network: Network): string {
 /** Returns the link's tunnel if it fragments or refuses what is too large. Packets beyond what its software carries are just lost. */
 function refusingTunnel(
 	network: Network,
-	{linkNumber, sentBytes: bytes}: HeardPair,
+	{linkNumber, sentBytes: bytes}: ReachablePair,
 ): Overlay | undefined {
 	const overlay = tunnelOfLink(network, linkNumber);
 	return overlay?.honoursDontFragment === true && bytes <= carriedBytesMax(overlay)

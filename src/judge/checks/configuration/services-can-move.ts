@@ -1,17 +1,22 @@
-import {counted, listed, oneOrMany} from '../../../core/text.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import type {Network} from '../../../model/network/network.types.ts';
-import type {Cluster} from '../../../model/network/cluster.types.ts';
-import {fenceAgentOf} from '../../../model/network/queries/fencing.ts';
-import type {Guest} from '../../../model/network/workload.types.ts';
-import {leasedDisk} from '../../../model/network/queries/leases.ts';
-import {movedGuests, reachableHosts} from '../../../model/network/queries/moved-guests.ts';
-import type {Check, CheckOutcome} from '../check.types.ts';
-import {failed, notApplicable, passed, titled} from '../_outcome.ts';
+import {counted, listed, oneOrMany} from '../../../core/text.ts';
 import {guestsText} from '../../../engines/outcome/words.ts';
-import {addVote} from '../_words.ts';
+import {RELOCATIONS_MAX} from '../../../model/cluster/ha/times.ts';
+import type {Cluster} from '../../../model/network/cluster.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {fenceAgentOf} from '../../../model/network/queries/fencing.ts';
+import {leasedDisk} from '../../../model/network/queries/leases.ts';
+import {
+	movedGuests,
+	possibleHosts,
+	reachableHosts,
+} from '../../../model/network/queries/moved-guests.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
+import {coresOf, cpuFit} from '../../../model/workload/cpus.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
-import {wideGuestsOutcome} from './_wide-guests.ts';
+import {failed, notApplicable, passed, titled, unknown} from '../_outcome.ts';
+import {addVote} from '../_words.ts';
+import type {Check, CheckOutcome} from '../check.types.ts';
 
 export const servicesCanMove: Check = {
 	id: 'services-can-move',
@@ -26,33 +31,33 @@ export const servicesCanMove: Check = {
 	followsFrom: ['services-run-once'],
 	finds: ['votes', 'pinned', 'disk-access'],
 	judge({network}) {
-		const [failover, cpus] = [failoverOutcome(network), wideGuestsOutcome(network)];
+		const [failover, cpus] = [judgeFailover(network), judgeGuestCpus(network)];
 		const rankOf = ({status, gate}: CheckOutcome): number =>
 			Number(gate === true) + Number(status === 'fail');
 		return cpus === null || rankOf(failover) > rankOf(cpus) ? failover : cpus;
 	},
 };
 
-function failoverOutcome(network: Network): CheckOutcome {
+function judgeFailover(network: Network): CheckOutcome {
 	const leased = leasedDisk(network.workload)?.guests.map(({name}) => name) ?? [];
-	// Leases need no cluster; they have checks of their own.
-	const named = network.workload.services.filter(
+	// Guests under sanlock leases fail over without a cluster, and other checks judge them.
+	const haGuests = network.workload.services.filter(
 		({highlyAvailable, name}) =>
 			highlyAvailable && !(network.cluster === null && leased.includes(name)),
 	);
 	const isFenced = fenceAgentOf(network.cluster) !== null;
-	if (named.length === 0 && network.cluster?.haFencing !== true) {
+	if (haGuests.length === 0 && network.cluster?.haFencing !== true) {
 		return notApplicable('The design has no HA guests.');
 	}
-	const problems = PROBLEMS.flatMap(problem => problem(network, named) ?? []);
-	const values = {services: named.length, problems: problems.length};
+	const problems = PROBLEM_FINDERS.flatMap(problem => problem(network, haGuests) ?? []);
+	const values = {services: haGuests.length, problems: problems.length};
 	const [first] = problems;
 	return first === undefined
 		? titled(
 				'HA guests are set up to fail over, with fencing',
 				passed(
 					'static',
-					`${counted(named.length, 'HA guest')} may run on another node with ${oneOrMany(named, 'its disk', 'their disks')}, ` +
+					`${counted(haGuests.length, 'HA guest')} may run on another node with ${oneOrMany(haGuests, 'its disk', 'their disks')}, ` +
 						`and ${isFenced ? 'fencing is configured' : 'a watchdog fences a lost node'}.`,
 					values,
 				),
@@ -63,7 +68,7 @@ function failoverOutcome(network: Network): CheckOutcome {
 					{reason: problems.map(({reason}) => reason).join(' '), remedy: first.remedy ?? null},
 					values,
 				),
-				gate: problems.some(({isPromiseEmpty}) => isPromiseEmpty === true),
+				gate: problems.some(({neverRestarts}) => neverRestarts === true),
 			};
 }
 
@@ -71,59 +76,59 @@ type Problem = {
 	readonly reason: string;
 	readonly remedy?: string;
 	/** Whether nothing at all restarts the guest on another node, although the design calls it highly available. */
-	readonly isPromiseEmpty?: true;
+	readonly neverRestarts?: true;
 };
-type Find = (network: Network, named: readonly Guest[]) => Problem | null;
+type ProblemFinder = (network: Network, haGuests: readonly Guest[]) => Problem | null;
 
 /** The fewest votes that HA needs. With fewer, losing one vote loses quorum, and no guest can move. */
 const VOTES_MIN = 3;
 
-const PROBLEMS: readonly Find[] = [
-	(network, named) =>
+const PROBLEM_FINDERS: readonly ProblemFinder[] = [
+	(network, haGuests) =>
 		network.cluster === null
 			? {
-					isPromiseEmpty: true,
-					reason: `No cluster manages ${namesOf(network, named)}: the stack has no corosync.`,
+					neverRestarts: true,
+					reason: `No cluster manages ${namesOf(network, haGuests)}: the stack has no corosync.`,
 					remedy: 'Run a cluster with corosync, or do without HA for these guests.',
 				}
 			: null,
-	(network, named) =>
+	(network, haGuests) =>
 		network.cluster?.haFencing === false && fenceAgentOf(network.cluster) === null
 			? {
-					reason: `Nothing fences the nodes, so an isolated node may keep running ${namesOf(network, named)}.`,
+					reason: `Nothing fences the nodes, so an isolated node may keep running ${namesOf(network, haGuests)}.`,
 					remedy:
 						network.cluster.fencing === null
 							? 'Give every node a watchdog and set `haFencing: true`.'
 							: 'Give `fencing` an `agent`, and leave `stonith-enabled` on.',
 				}
 			: null,
-	({cluster}, named) =>
-		cluster !== null && named.length === 0
+	({cluster}, haGuests) =>
+		cluster !== null && haGuests.length === 0
 			? {
 					reason: '`haFencing` is set, but there are no HA guests, so no watchdog is armed.',
 					remedy: 'Set `highlyAvailable: true` on the guests that need it.',
 				}
 			: null,
-	(network, named) => {
-		const bound = movedGuests(network).filter(guest => reachableHosts(guest).length < 2);
-		return named.length > 0 && bound.length > 0
+	(network, haGuests) => {
+		const pinned = movedGuests(network).filter(guest => reachableHosts(guest).length < 2);
+		return haGuests.length > 0 && pinned.length > 0
 			? {
-					reason: `Because of a local disk or a \`group\` of one, ${namesOf(network, bound)} can run on one node only.`,
+					reason: `Because of a local disk or a \`group\` of one, ${namesOf(network, pinned)} can run on one node only.`,
 				}
 			: null;
 	},
 	network => {
 		const lost = movedGuests(network).filter(
-			guest => guest.replication === null && blindHosts(network, guest).length > RELOCATIONS,
+			guest => guest.replication === null && hostsWithoutDisk(network, guest).length > RELOCATIONS,
 		);
 		const [first] = lost;
 		return first === undefined
 			? null
 			: {
-					isPromiseEmpty: true,
+					neverRestarts: true,
 					reason:
-						`The HA manager may start ${first.name} on ${listed(blindHosts(network, first))}, ` +
-						`where ${first.storage} is not available, and stops trying after two attempts.${alsoFor(network, lost)}`,
+						`The HA manager may start ${first.name} on ${listed(hostsWithoutDisk(network, first))}, ` +
+						`where ${first.storage} is not available, and stops trying after two attempts.${describeOtherGuests(network, lost)}`,
 					remedy:
 						'Give every node in the `group` access to the disk, or remove the ones without it.',
 				};
@@ -136,17 +141,17 @@ const PROBLEMS: readonly Find[] = [
 		return first === undefined
 			? null
 			: {
-					isPromiseEmpty: true,
+					neverRestarts: true,
 					reason:
 						`The HA manager may start ${first.name} on ${listed(hostsWithoutReplica(first))}, ` +
-						`where there is no replica of the disk, and cannot move it on from there.${alsoFor(network, lost)}`,
+						`where there is no replica of the disk, and cannot move it on from there.${describeOtherGuests(network, lost)}`,
 					remedy:
 						'Replicate to every node in the `group`, or limit the `group` to those with a replica.',
 				};
 	},
-	({cluster}, named) => {
+	({cluster}, haGuests) => {
 		const votes = (cluster?.members.length ?? 0) + (cluster?.qdevice?.votes ?? 0);
-		return cluster !== null && named.length > 0 && votes < VOTES_MIN && !isPacemakerPair(cluster)
+		return cluster !== null && haGuests.length > 0 && votes < VOTES_MIN && !isPacemakerPair(cluster)
 			? {
 					reason: cluster.quorum.twoNode
 						? 'With `two_node`, a node cannot tell a dead peer from a cut cable, so both nodes may start the same guests.'
@@ -164,7 +169,7 @@ const isPacemakerPair = ({fencing, quorum}: Cluster): boolean => fencing !== nul
 const RELOCATIONS = 1;
 
 /** The nodes on which HA may start the guest, but which lack its disk. Every member can reach Ceph. */
-function blindHosts(network: Network, {server, group, storage}: Guest): readonly DeviceId[] {
+function hostsWithoutDisk(network: Network, {server, group, storage}: Guest): readonly DeviceId[] {
 	const clients = findStore(network, storage)?.clients ?? group;
 	return group.filter(host => host !== server && !clients.includes(host));
 }
@@ -174,7 +179,7 @@ function hostsWithoutReplica(guest: Guest): readonly DeviceId[] {
 	return guest.group.filter(host => !reachableHosts(guest).includes(host));
 }
 
-const alsoFor = (network: Network, [, ...others]: readonly Guest[]): string =>
+const describeOtherGuests = (network: Network, [, ...others]: readonly Guest[]): string =>
 	others.length === 0
 		? ''
 		: ` The same can happen to ${others.length > 3 ? `${others.length} other guests` : namesOf(network, others)}.`;
@@ -184,4 +189,53 @@ function namesOf(network: Network, guests: readonly Guest[]): string {
 		network,
 		guests.map(({name}) => name),
 	);
+}
+
+const CPU_RULE = 'Proxmox VE starts no VM with more virtual CPUs than its node has threads.';
+
+/**
+ * Judges the VMs that have more virtual CPUs than a possible host has cores, or returns `null` if every VM fits. A VM that is too large blocks
+ * if it cannot start on its own node, or if HA can run out of attempts or of nodes before it finds one that is large enough.
+ */
+function judgeGuestCpus(network: Network): CheckOutcome | null {
+	const oversized = listGuestsByCpuFit(network, 'too-wide');
+	const stuck = oversized.find(
+		({guest, nodes}) =>
+			nodes.includes(guest.server) ||
+			nodes.length > (guest.maxRelocate ?? RELOCATIONS_MAX) ||
+			nodes.length === possibleHosts(guest).length - 1,
+	);
+	const worst = stuck ?? oversized[0];
+	if (worst !== undefined) {
+		const remedy = `Give ${listed(oversized.map(({guest}) => guest.name))} no more virtual CPUs than ${worst.node} has threads.`;
+		return {
+			...failed(
+				'static',
+				{reason: `${worst.figures}. ${CPU_RULE}`, remedy},
+				{tooWide: oversized.length},
+			),
+			title: 'A VM has more CPUs than a node can start',
+			gate: stuck !== undefined,
+		};
+	}
+	const [uncertain] = listGuestsByCpuFit(network, 'needs-threads');
+	return uncertain === undefined
+		? null
+		: unknown(
+				`${uncertain.figures}, so it starts there only with two threads on a core. ${CPU_RULE}`,
+				`Run \`nproc\` on ${uncertain.node}, and write its threads as \`cpuCores\`.`,
+			);
+}
+
+function listGuestsByCpuFit(network: Network, fit: ReturnType<typeof cpuFit>) {
+	return network.workload.services.flatMap(guest => {
+		const nodes = possibleHosts(guest).filter(node => cpuFit(network, guest, node) === fit);
+		const [node] = nodes;
+		if (node === undefined) {
+			return [];
+		}
+		const cores = counted(coresOf(network, node) ?? 0, 'core');
+		const figures = `${guest.name} has ${guest.cpuCores} virtual CPUs, and ${node} has ${cores}`;
+		return {guest, nodes, node, figures};
+	});
 }

@@ -33,10 +33,10 @@ export const subnetsKeptApart: Check = {
 				? passed('static', TEXT.apart)
 				: notApplicable(TEXT.oneInterface);
 		}
-		const alike = shared.filter(
+		const samePorts = shared.filter(
 			({segment, ports}) => segment === first.segment && ports.join() === first.ports.join(),
 		);
-		const servers = alike.map(({server}) => server);
+		const servers = samePorts.map(({server}) => server);
 		return failed(
 			'static',
 			{

@@ -29,15 +29,15 @@ export const tunnelsAreEncrypted: Check = {
 	gate: false,
 	followsFrom: ['ring-on-public-network'],
 	judge({network}) {
-		const bare = network.overlays.filter(({encrypts}) => !encrypts);
+		const unencrypted = network.overlays.filter(({encrypts}) => !encrypts);
 		if (network.overlays.length === 0) {
 			return notApplicable(TEXT.noTunnels);
 		}
-		const exposed = bare.flatMap(overlay => {
-			const places = placesUnder(network, overlay);
+		const exposed = unencrypted.flatMap(overlay => {
+			const places = publicNetworksUnder(network, overlay);
 			return places.length === 0 ? [] : [`${overlay.id} (over ${joined(places)})`];
 		});
-		const values = {unencrypted: bare.map(({id}) => id).join(', '), exposed: exposed.length};
+		const values = {unencrypted: unencrypted.map(({id}) => id).join(', '), exposed: exposed.length};
 		if (exposed.length > 0) {
 			return failed(
 				'static',
@@ -50,14 +50,14 @@ export const tunnelsAreEncrypted: Check = {
 		}
 		return passed(
 			'static',
-			bare.length === 0 ? TEXT.encrypted : TEXT.privateOnly(bare.map(({id}) => id)),
+			unencrypted.length === 0 ? TEXT.encrypted : TEXT.privateOnly(unencrypted.map(({id}) => id)),
 			values,
 		);
 	},
 };
 
 /** The public networks that the tunnels' own packets cross. */
-function placesUnder(network: Network, overlay: Overlay): readonly string[] {
+function publicNetworksUnder(network: Network, overlay: Overlay): readonly string[] {
 	const crossed = overlay.tunnels.flatMap(({a, b}) => {
 		const path = pathTo(network, underlayQuestion(network, overlay, {from: a, to: b}));
 		return path === null ? [] : readableAt(network, path);

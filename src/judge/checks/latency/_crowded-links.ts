@@ -1,4 +1,4 @@
-/** Finds the times of a run at which a load left corosync no free link. It goes by the run's own faults, which no check knows. */
+/** Finds the periods of a run in which load filled every link that corosync had left. Unlike the checks, it takes the run's own faults into account. */
 import type {Effect} from '../../../engines/interface/effect.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {FaultSpan} from '../../../engines/interface/timeline.ts';
@@ -16,11 +16,11 @@ export type EffectSpan = Pick<FaultSpan, 'fromMs' | 'toMs' | 'effects'>;
 export type LoadedSpan = {
 	readonly fromMs: number;
 	readonly effects: readonly Effect[];
-	/** The links that corosync had left at its end. */
+	/** The corosync links that were still usable at the end of this period. */
 	readonly links: readonly Ring[];
 };
 
-/** A full queue whose `loss` the scenario states does drop packets, so it leaves no doubt. */
+/** Whether an effect fills a queue but drops nothing, unlike a real full queue. If the scenario states a `loss`, the run does show the drops. */
 export const isLosslessQueue = (effect: Effect): effect is Effect & {readonly kind: 'impair'} =>
 	effect.kind === 'impair' && effect.fills !== undefined && (effect.settings.lossRatio ?? 0) === 0;
 
@@ -69,7 +69,10 @@ function linksLeft(network: Network, {events}: ScenarioRun, untilMs: number): re
 export const isCrowded = (network: Network, {links, effects}: LoadedSpan): boolean =>
 	links.length > 0 && links.every(ring => isFull(network, ring, effects));
 
-/** Storage, and a full queue of no stated source, leave room for corosync on a cable that is fast enough to share. */
+/**
+ * Whether the effects fill a queue in which this link has no priority. Storage traffic, and a queue that the scenario simply declares full, count
+ * only on a cable that is slower than `sharedRateBpsMin`. Any other traffic counts on every cable.
+ */
 function isFull(network: Network, ring: Ring, effects: readonly Effect[]): boolean {
 	const isExposed = ({isPrioritised}: RouteChannel): boolean => !isPrioritised;
 	const isSlow = (queue: RouteChannel): boolean =>
@@ -81,7 +84,7 @@ function isFull(network: Network, ring: Ring, effects: readonly Effect[]): boole
 	const flows = flowsIn(effects);
 	const loads = flows.slice(0, 1).map(({kind}) => ({kind, node: null, flows}));
 	const isStorage = flows.every(({kind}) => kind === 'disks' || kind === 'rebuild');
-	return [null, ...failuresIn(effects)]
+	return [null, ...mergeFailures(effects)]
 		.flatMap(
 			failure => worstRoundTrip(network, {ring, loads, failure, withoutBursts: true})?.queues ?? [],
 		)
@@ -89,7 +92,7 @@ function isFull(network: Network, ring: Ring, effects: readonly Effect[]): boole
 }
 
 /** Returns all cut cables and dead devices as one failure, which may move flows and corosync onto one member of a bond. */
-function failuresIn(effects: readonly Effect[]): readonly FailureDomain[] {
+function mergeFailures(effects: readonly Effect[]): readonly FailureDomain[] {
 	const cables = effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : []));
 	const devices = effects.flatMap(effect => (effect.kind === 'device' ? effect.device : []));
 	const rest = {id: 'faults', title: 'the faults', overlays: [], reliability: null};

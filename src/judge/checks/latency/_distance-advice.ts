@@ -1,6 +1,6 @@
 /**
- * What to build when the slowest corosync path is too slow. Nobody can move two places closer together, so a cluster has to end
- * at its site, unless its nodes are rented. A radio or a power line gives way to a cable. The buyer's sheet prints this advice too, so it names no key.
+ * Advice for a corosync path that is too slow because of its distance or its medium. Distant nodes should form separate clusters, or be rented
+ * at one site. Wi-Fi or a power line should be replaced by a cable. The buyer's sheet prints this advice too, so it names no key of the design.
  */
 import {groupBy} from '../../../core/group-by.ts';
 import {minOf, sum} from '../../../core/lists.ts';
@@ -23,12 +23,12 @@ import {largest, ringBudgets} from './_ranges.ts';
 import {rentedApart, rentingText} from './_rented-apart.ts';
 
 /** The media that people use where they have not laid a cable. */
-const MAKESHIFTS = ['wifi', 'powerline', 'moca'] as const;
+const SLOW_MEDIA = ['wifi', 'powerline', 'moca'] as const;
 
 /** A part of a path is to blame if it makes up at least this share of the path's delay. */
 const BLAMED_SHARE_MIN = 0.5;
 
-/** In a design without sites, a line with this one-way delay is taken to leave its site. Light travels 100 km in it. */
+/** In a design without sites, a line with this one-way delay is taken to leave its site. Light travels 100 km of fibre in that time. */
 const LONG_LINE_MS = 0.5;
 
 /** Returns `null` unless the slowest path is slow because it leaves a site. */
@@ -52,9 +52,9 @@ export function distanceAdvice(network: Network): string | null {
 type Distance = {
 	/** The sites on the path, or `null` if the design names fewer than two. */
 	readonly where: string | null;
-	/** Whether light alone takes too long between their places. */
+	/** Whether even light, on the direct way between the sites, would miss the goal. */
 	readonly isOutOfReach: boolean;
-	/** Whether light alone misses the goal over the stated lengths of its lines. */
+	/** Whether the stated lengths of the path's lines are enough to miss the goal. */
 	readonly isTooLong: boolean;
 	/** Where to rent the far nodes instead, as a clause. */
 	readonly renting: string | null;
@@ -79,7 +79,7 @@ export function blamedDistance(network: Network): Distance | null {
 		return leavesSite && makeshiftOf(network, cable) === undefined;
 	};
 	// Nodes that another network joins quickly are not far apart.
-	if (!isToBlame(hops, isLongDistance) || fasterNetworks(network).length > 0) {
+	if (!causesMostDelay(hops, isLongDistance) || fasterNetworks(network).length > 0) {
 		return null;
 	}
 	const apart = rentedApart(network);
@@ -95,8 +95,8 @@ export function blamedDistance(network: Network): Distance | null {
 
 /** The round trip that advice aims at: the owner's own limit, or else 2 ms. */
 function goalMs(network: Network): number {
-	const own = requirementsFor(network, 'rtt').filter(isOwnersLimit);
-	return own.length === 0 ? TARGET_RTT_MS : minOf(own.map(({value}) => value));
+	const ownerLimits = requirementsFor(network, 'rtt').filter(isOwnersLimit);
+	return ownerLimits.length === 0 ? TARGET_RTT_MS : minOf(ownerLimits.map(({value}) => value));
 }
 
 export const goalText = (network: Network): string => formatDurationMs(goalMs(network));
@@ -134,14 +134,14 @@ export function cableAdvice(network: Network): string | null {
 	const hops = slowest === undefined ? [] : hopsOf(network, slowest);
 	const media = new Set(hops.flatMap(({cable}) => makeshiftOf(network, cable) ?? []));
 	const titles = [...media].map(medium => MEDIUM_DELAYS[medium].title);
-	return isToBlame(hops, ({cable}) => makeshiftOf(network, cable) !== undefined)
+	return causesMostDelay(hops, ({cable}) => makeshiftOf(network, cable) !== undefined)
 		? `Use an Ethernet cable instead of ${joined(titles)}.`
 		: null;
 }
 
-/** Returns the medium of one of the owner's own cables, if an Ethernet cable could replace it. */
+/** Returns a cable's medium if it is Wi-Fi, powerline or MoCA, which Ethernet could replace. An uplink to a provider never counts. */
 export const makeshiftOf = ({delays}: Network, {id, kind}: Cable) =>
-	MAKESHIFTS.find(medium => kind === 'cable' && delays.cables[id]?.medium === medium);
+	SLOW_MEDIA.find(medium => kind === 'cable' && delays.cables[id]?.medium === medium);
 
 /** The path with the longest delay between two nodes, on the links that corosync uses. */
 const slowestPath = (network: Network): Path | undefined =>
@@ -150,7 +150,7 @@ const slowestPath = (network: Network): Path | undefined =>
 const delayMsOf = ({cable: {impairment}}: Hop): number =>
 	(impairment.aToB.oneWayDelayMs + impairment.bToA.oneWayDelayMs) / 2;
 
-function isToBlame(hops: readonly Hop[], isSuspect: (hop: Hop) => boolean): boolean {
+function causesMostDelay(hops: readonly Hop[], isSuspect: (hop: Hop) => boolean): boolean {
 	const suspectMs = sum(hops.filter(isSuspect).map(delayMsOf));
 	return suspectMs > 0 && suspectMs >= BLAMED_SHARE_MIN * sum(hops.map(delayMsOf));
 }

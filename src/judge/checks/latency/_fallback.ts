@@ -20,7 +20,7 @@ import {requirementsFor} from '../_requirements.ts';
 
 export type LoadedFallback = {readonly ring: Ring; readonly trip: LoadedRoundTrip};
 
-/** `dead`: the link misses at least one pair of nodes. The other pairs may still use it. */
+/** Says how corosync uses a link. It is `dead` if at least one pair of nodes has no path on it, although other pairs may still use it. */
 export function linkUse(network: Network, ring: Ring): 'active' | 'spare' | 'dead' {
 	if (unjoinedPairs(network)(ring).length > 0) {
 		return 'dead';
@@ -39,7 +39,7 @@ export const fallbackLinks = memoize((network: Network): readonly Ring[] => {
 	);
 });
 
-/** The paths that single failures leave on the links in use. Those of spare links count only against a limit of the owner's. */
+/** The detours that corosync's links take after single failures. Those of spare links are included only if the owner has set a limit on round trips. */
 export const judgedRingDetours = memoize((network: Network): readonly Detour[] => {
 	const addresses = new Set(
 		linksInUse(network).flatMap(ring => ring.addresses.map(end => end.address)),

@@ -8,10 +8,10 @@ import {pathTo} from '../../../model/network/queries/path.ts';
 import {isBelowTarget} from '../../../model/network/two-ms.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 
-/** A slow link moves only to a network with at most this share of its delay. Less than that is the same distance. */
+/** Another network counts as faster only if its delay is below this share of the link's. With a smaller gain, it is taken to span the same distance. */
 export const DELAY_SHARE_MAX = 0.5;
 
-/** Returns the interfaces of one name that join all nodes within 2 ms, and much faster than the link in use. */
+/** Finds the interfaces, such as `eth1` of every node, that join all nodes with a round trip below 2 ms, and are much faster than the link in use. */
 export const fasterNetworks = memoize((network: Network) => {
 	const nodes = memberIds(network);
 	const [names = [], ...others] = nodes.map(node =>
@@ -24,7 +24,7 @@ export const fasterNetworks = memoize((network: Network) => {
 		0,
 	);
 	return names
-		.filter(name => others.every(own => own.includes(name)))
+		.filter(name => others.every(portNames => portNames.includes(name)))
 		.map(port => ({port, ends: nodes.map(device => ({device, port}))}))
 		.filter(({ends}) => {
 			const delayMs = delayMsOf(network, ends);

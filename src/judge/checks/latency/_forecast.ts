@@ -1,4 +1,4 @@
-/** The idle round trip that `check` and a simulated `prove` both give, so that the two never differ at the edge of a limit. */
+/** Forecasts the idle round trip. `check` and a simulated `prove` both report this figure, so that they agree even when it is very close to a limit. */
 import {maxOf, sum} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
@@ -10,7 +10,7 @@ import {EXCESS_MS_MIN, isPinged, type LinkBudget, ringBudgets} from './_ranges.t
 /** A probe's 64 bytes with their UDP, IP and Ethernet headers. */
 const FRAME_BYTES = 106;
 
-/** Quantiles of the normal distribution, which a sum of cables' jitter comes close to. At the tail they err on the slow side. */
+/** How many standard deviations each percentile lies above the median. The cables' summed jitter is nearly normal; the tail values are rounded up. */
 const DEVIATIONS: Partial<Record<Requirement['statistic'], number>> = {
 	p50: 0,
 	p95: 1.68,
@@ -25,8 +25,8 @@ export function forecastRttMs(
 ): number {
 	const deviations = DEVIATIONS[statistic];
 	const figures = budgets.map(budget => {
-		const {delayMs, jitterMsMax, deviationMs, wireMs} = splitTrip(network)(budget);
-		// The jitter of a pinged path stands for the ping's tail, and the ping has its time on the wires already.
+		const {delayMs, jitterMsMax, deviationMs, wireMs} = roundTripParts(network)(budget);
+		// On a pinged path, the jitter represents the ping's slow replies and counts in full. A ping also includes the time to send the frame (`wireMs`).
 		const isSpread = deviations !== undefined && budget.pings.length === 0;
 		const jitterMs = isSpread ? Math.min(jitterMsMax, deviations * deviationMs) : jitterMsMax;
 		return delayMs + jitterMs + (wireMs < EXCESS_MS_MIN || isPinged(budget) ? 0 : wireMs);
@@ -37,32 +37,32 @@ export function forecastRttMs(
 /** What the simulator adds at most in the switch, router or node at the end of each cable. A design's delays include that already. */
 const FORWARDING_MS_MAX = 0.02;
 
-/** Whether a simulated round trip shows something that the forecast lacks, such as a detour. The time on the wires is known only roughly. */
+/** Whether a simulated round trip is too long for the forecast to explain, as after a detour. The time to send a frame is rough, so it counts twice. */
 export function exceedsForecast(
 	network: Network,
 	rttMs: number,
 	budgets = ringBudgets(network),
 ): boolean {
 	return budgets.every(budget => {
-		const {delayMs, jitterMsMax, wireMs, cableCount} = splitTrip(network)(budget);
+		const {delayMs, jitterMsMax, wireMs, cableCount} = roundTripParts(network)(budget);
 		const slackMs = wireMs + cableCount * FORWARDING_MS_MAX + EXCESS_MS_MIN;
 		return rttMs >= delayMs + jitterMsMax + wireMs + slackMs;
 	});
 }
 
-const splitTrip = memoize((network: Network) =>
+const roundTripParts = memoize((network: Network) =>
 	memoize(({path, back}: LinkBudget) => {
-		const ways = [path, back];
-		const jittersMs = ways
-			.flatMap(way => impairmentsOn(network, way))
+		const directions = [path, back];
+		const jittersMs = directions
+			.flatMap(direction => impairmentsOn(network, direction))
 			.map(({jitterMs}) => jitterMs);
 		return {
-			delayMs: sum(ways.map(way => pathFigures(network, way).oneWayDelayMs)),
+			delayMs: sum(directions.map(direction => pathFigures(network, direction).oneWayDelayMs)),
 			cableCount: jittersMs.length,
 			jitterMsMax: sum(jittersMs),
 			// Each cable's jitter is uniform.
 			deviationMs: Math.hypot(...jittersMs) / Math.sqrt(3),
-			wireMs: sum(ways.map(way => calculateWireMs(network, way))),
+			wireMs: sum(directions.map(direction => calculateWireMs(network, direction))),
 		};
 	}),
 );

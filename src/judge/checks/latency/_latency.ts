@@ -86,7 +86,7 @@ export function userspaceSwitches(network: Network): readonly DeviceId[] {
 	);
 }
 
-/** The idle round trips that runs took on these links, with the tunnels' part in each. */
+/** Lists the idle round trips that runs measured on these links, each with the delay that is assumed for its tunnels. */
 export function idlePairs(
 	{network, runs}: CheckInput,
 	links: readonly Ring[] = linksInUse(network),
@@ -122,7 +122,7 @@ export type IdlePair = {
 	readonly tunnels: TunnelCost | null;
 };
 
-/** A lab's figure counts without what its host may have added. */
+/** Returns a pair's p99. For a live lab, the delay that its host may have added is taken off. */
 export const certainP99Ms = ({run, pair}: IdlePair): number =>
 	(run.evidence === 'measured' ? atLeast(pair) : pair).p99Ms ?? 0;
 

@@ -18,9 +18,11 @@ import {switches} from '../_switches.ts';
 import {figures} from '../_figures.ts';
 
 export type LoadFigures = {
+	/** The slowest forecast round trip on the links in use, or `null` if no judged traffic delays corosync. */
 	readonly trip: LoadedRoundTrip | null;
-	/** The round trip under traffic that does not count against this design, where that is slower. */
+	/** The round trip under traffic that the design does not declare, and that is therefore not judged. It is `null` unless it is slower than `trip`. */
 	readonly undeclared: LoadedRoundTrip | null;
+	/** What the runs measured under load, or `null` if none did. */
 	readonly observed: LoadedAnswer | null;
 	readonly fallback: LoadedFallback | null;
 };
@@ -29,13 +31,16 @@ export function loadFiguresOf({network, runs}: CheckInput): LoadFigures {
 	const trip = roundTripInUse(network);
 	return {
 		trip,
-		undeclared: undeclaredOf(network, trip),
+		undeclared: findSlowerUndeclaredTrip(network, trip),
 		observed: slowestUnderLoad(runs, linksInUse(network)),
 		fallback: loadedFallback(network),
 	};
 }
 
-function undeclaredOf(network: Network, judged: LoadedRoundTrip | null): LoadFigures['undeclared'] {
+function findSlowerUndeclaredTrip(
+	network: Network,
+	judged: LoadedRoundTrip | null,
+): LoadFigures['undeclared'] {
 	const loads = loadsOf(network).filter(load => !judgedLoadsOf(network).includes(load));
 	const trips = linksInUse(network).map(ring =>
 		worstRoundTrip(network, {ring, loads, failure: null}),

@@ -1,4 +1,4 @@
-/** Holds the round trips under load against the limits, and says whether a miss resets nodes. */
+/** Compares the round trips under load with the limits, and says whether a miss resets nodes. */
 import {bug} from '../../../core/errors.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
@@ -29,11 +29,11 @@ import {freeLink, remedyFor, trafficRemedy, unlimitedRemedy} from './_load-advic
 import {keptFull, type LoadFigures} from './_load-figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 
-/** The p99 with typical buffers, or that of a run if it is higher. The answer on latency has the range around it. */
-const typicalText = ({rttMs}: LoadedRoundTrip, seenMs = 0): string =>
+/** Formats the p99 that is forecast for typical switch buffers, or that of a run if it is higher. The result's answer on latency gives the range. */
+const formatTypicalRtt = ({rttMs}: LoadedRoundTrip, seenMs = 0): string =>
 	formatRoundTrips(Math.max(roundedMs(rttMs), seenMs));
 
-/** What a run showed of the judged load. A run takes the worst load, declared or not. */
+/** Returns the p99 that a run measured under the judged load, or 0. A run applies the worst load, so its figure is unusable if that one is undeclared. */
 const seenMsOf = ({observed, undeclared}: Pick<LoadFigures, 'observed' | 'undeclared'>): number =>
 	undeclared === null ? (observed?.p99Ms ?? 0) : 0;
 
@@ -54,7 +54,7 @@ const TEXT = {
 		`Round trips are not ${limitText(limit)} even when idle, which the check ring-latency judges.`,
 	shared: (storage: string) => `${storage} shares corosync’s only link. `,
 	forecast: (trip: LoadedRoundTrip, seenMs: number) =>
-		`Round trips between ${trip.pair.join(' and ')} typically reach ${typicalText(trip, seenMs)} when ${loadCause(trip)}`,
+		`Round trips between ${trip.pair.join(' and ')} typically reach ${formatTypicalRtt(trip, seenMs)} when ${loadCause(trip)}`,
 	observed: ({p99Ms}: LoadedAnswer) =>
 		`Under load, one round trip in a hundred takes ${formatRoundTrips(p99Ms)} or more`,
 	observedAtMost: ({p99Ms}: LoadedAnswer) =>
@@ -62,68 +62,70 @@ const TEXT = {
 	required: (limit: Requirement) => `; required: ${limitText(limit)}.`,
 	fallback: ({linkNumber, over}: Ring, trip: LoadedRoundTrip, limit: Requirement) =>
 		`If corosync falls back to link ${linkNumber} (${over}), ` +
-		`its round trips typically reach ${typicalText(trip)} when ${loadCause(trip)}; required: ${limitText(limit)}.`,
+		`its round trips typically reach ${formatTypicalRtt(trip)} when ${loadCause(trip)}; required: ${limitText(limit)}.`,
 };
 
-/** An outcome, and what its reason tells already. */
-type ToldOutcome = CheckOutcome & {readonly told?: NamedTrips};
+/** An outcome, with the round trips that its reason already mentions, so that a caller who adds to the reason does not repeat them. */
+type LoadOutcome = CheckOutcome & {readonly reported?: NamedTrips};
 
 export type NamedTrips = {
-	/** The round trip whose load it names. */
+	/** The round trip whose load the reason names. */
 	readonly trip: LoadedRoundTrip;
-	/** The traffic without a limit that it warns of. */
+	/** The round trip under traffic without a bandwidth limit, if the reason warns of that. */
 	readonly unlimited?: LoadedRoundTrip;
 };
 
 export function outcomeOf(
 	input: CheckInput,
 	{trip, undeclared, observed, fallback}: LoadFigures,
-): ToldOutcome {
+): LoadOutcome {
 	const {network} = input;
 	const limits = requirementsFor(network, 'rtt');
 	const missed = limits.filter(limit => misses(trip, limit));
 	const unlimited = resetsNodes(network) ? unlimitedOnEveryLink(network) : null;
 	if (trip !== null && missed.length > 0) {
 		const seenMs = seenMsOf({observed: unlessSkewed(network, observed), undeclared});
-		const slow = tooSlow(network, {trip, seenMs}, missed);
+		const slow = describeMiss(network, {trip, seenMs}, missed);
 		return unlimited !== null && isBurst(trip)
 			? {
 					...slow,
 					reason: `${RESET_TEXT.unlimited(unlimited)} ${slow.reason}`,
-					told: {trip, unlimited},
+					reported: {trip, unlimited},
 				}
-			: {...slow, told: {trip}};
+			: {...slow, reported: {trip}};
 	}
 	const idleMs = idleP99Ms(input);
-	const seen = limits.find(limit => isMet(limit, idleMs) && !isMet(limit, observed?.p99Ms ?? 0));
-	// A run takes the worst load, declared or not.
-	if (observed !== null && seen !== undefined && undeclared === null) {
-		const reason = `${TEXT.observed(observed)}${TEXT.required(seen)}`;
-		const remedy = remedyFor(network, trip, seen);
-		return {...failed(evidenceOf([observed.run]), {reason, remedy}), gate: isRttGate(seen)};
+	const missedInRun = limits.find(
+		limit => isMet(limit, idleMs) && !isMet(limit, observed?.p99Ms ?? 0),
+	);
+	// A run applies the worst load, even an undeclared one. Its figure can fail the check only if that load is a declared one.
+	if (observed !== null && missedInRun !== undefined && undeclared === null) {
+		const reason = `${TEXT.observed(observed)}${TEXT.required(missedInRun)}`;
+		const remedy = remedyFor(network, trip, missedInRun);
+		return {...failed(evidenceOf([observed.run]), {reason, remedy}), gate: isRttGate(missedInRun)};
 	}
-	const spare = slowFallback(network, fallback, unlimited === null);
+	const spare = judgeFallback(network, fallback, unlimited === null);
 	if (spare !== null) {
 		return spare;
 	}
-	const missedAtRest = limitMissedAtRest(input, trip);
+	const missedWhenIdle = findIdleMiss(input, trip);
 	if (unlimited !== null) {
-		return mayDropPackets(unlimited, missedAtRest !== undefined);
+		return describePossibleLoss(unlimited, missedWhenIdle !== undefined);
 	}
-	return missedAtRest === undefined
-		? holds({trip, observed: unlessSkewed(network, observed), undeclared}, limits)
-		: notApplicable(TEXT.slowAtRest(missedAtRest));
+	return missedWhenIdle === undefined
+		? describePass({trip, observed: unlessSkewed(network, observed), undeclared}, limits)
+		: notApplicable(TEXT.slowAtRest(missedWhenIdle));
 }
 
 /** Returns the strictest limit, if even idle round trips miss it. */
-function limitMissedAtRest(input: CheckInput, trip: LoadFigures['trip']): Requirement | undefined {
-	const restMs = Math.max(atRestMs(input), trip?.idleMs ?? 0);
+function findIdleMiss(input: CheckInput, trip: LoadFigures['trip']): Requirement | undefined {
+	const idleMs = Math.max(idleRttMs(input), trip?.idleMs ?? 0);
 	const [limit] = requirementsFor(input.network, 'rtt').toSorted((a, b) => a.value - b.value);
-	return limit === undefined || isMet(limit, restMs) ? undefined : limit;
+	return limit === undefined || isMet(limit, idleMs) ? undefined : limit;
 }
 
-/** Where even idle round trips miss the limit, the limit is no open question. The loss of packets still is. */
-function mayDropPackets(trip: LoadedRoundTrip, isSlowAtRest: boolean): CheckOutcome {
+/** Unlimited traffic may make corosync lose packets. If even idle round trips miss the limit, the title asks only about that loss, and not the limit. */
+function describePossibleLoss(trip: LoadedRoundTrip, isSlowAtRest: boolean): CheckOutcome {
 	return {
 		...unknown(RESET_TEXT.unlimited(trip), unlimitedRemedy(trip)),
 		...(isSlowAtRest && {title: TEXT.keepsPackets, gist: TEXT.mayLosePackets(trip)}),
@@ -131,7 +133,7 @@ function mayDropPackets(trip: LoadedRoundTrip, isSlowAtRest: boolean): CheckOutc
 	};
 }
 
-function holds(
+function describePass(
 	{trip, observed, undeclared}: Omit<LoadFigures, 'fallback'>,
 	limits: readonly Requirement[],
 ): CheckOutcome {
@@ -148,32 +150,36 @@ function holds(
 	return undeclared === null ? outcome : titled(TEXT.onlyDeclared, outcome);
 }
 
-function tooSlow(
+function describeMiss(
 	network: Network,
 	{trip, seenMs}: {readonly trip: LoadedRoundTrip; readonly seenMs: number},
 	missed: readonly Requirement[],
 ): CheckOutcome {
-	const asked = missed.find(isRttGate);
-	const everywhere = missed.find(limit => freeLink(network, limit) === undefined);
-	const limit = asked ?? everywhere ?? missed[0] ?? bug('A round trip is too slow for no limit.');
+	const mandatory = missed.find(isRttGate);
+	const missedOnEveryLink = missed.find(limit => freeLink(network, limit) === undefined);
+	const limit =
+		mandatory ?? missedOnEveryLink ?? missed[0] ?? bug('A round trip is too slow for no limit.');
 	const isFull =
-		asked === undefined &&
-		everywhere !== undefined &&
+		mandatory === undefined &&
+		missedOnEveryLink !== undefined &&
 		resetsNodes(network) &&
-		misses(keptFull(network, trip), everywhere);
-	const resets = isFull && staysFull(network, trip, everywhere);
-	const reason = `${sharedText(network, trip)}${TEXT.forecast(trip, seenMs)}${TEXT.required(limit)}${resets ? RESET_TEXT.watchdog : ''}`;
+		misses(keptFull(network, trip), missedOnEveryLink);
+	const resets = isFull && staysFull(network, trip, missedOnEveryLink);
+	const reason = `${describeSharedLink(network, trip)}${TEXT.forecast(trip, seenMs)}${TEXT.required(limit)}${resets ? RESET_TEXT.watchdog : ''}`;
 	return {
 		...failed(
 			'static',
 			{reason, remedy: remedyFor(network, trip, limit)},
 			switches({resetsNodes: resets, ...(isFull !== resets && {isShortJob: true})}),
 		),
-		gate: asked !== undefined || (resets && network.requirements.survival.purpose !== 'home'),
+		gate: mandatory !== undefined || (resets && network.requirements.survival.purpose !== 'home'),
 	};
 }
 
-/** Whether more than short jobs keep the link too slow. Those count too against an owner's limit, and where no bandwidth limit would help. */
+/**
+ * Whether the link stays too slow for long enough to reset nodes. Short jobs and bursts do not count, except against a limit that the owner
+ * has set, or on a medium such as Wi-Fi, where no bandwidth limit would help.
+ */
 function staysFull(network: Network, trip: LoadedRoundTrip, limit: Requirement): boolean {
 	if (requirementsFor(network, 'rtt').some(isOwnersLimit) || crossesSlowMedium(network)) {
 		return true;
@@ -186,7 +192,7 @@ function staysFull(network: Network, trip: LoadedRoundTrip, limit: Requirement):
 }
 
 /** Says that storage shares the only corosync link. That is the real flaw, while the latency figure may rest on a guessed buffer size. */
-function sharedText(network: Network, {load}: LoadedRoundTrip): string {
+function describeSharedLink(network: Network, {load}: LoadedRoundTrip): string {
 	const isStorage = load.kind === 'disks' || load.kind === 'rebuild';
 	return isStorage && workingLinks(network).length === 1
 		? TEXT.shared(network.workload.ceph === null ? 'Storage traffic' : 'Ceph')
@@ -194,7 +200,7 @@ function sharedText(network: Network, {load}: LoadedRoundTrip): string {
 }
 
 /** A spare link that is too slow even when idle is reported by spare-links. */
-function slowFallback(
+function judgeFallback(
 	network: Network,
 	fallback: LoadFigures['fallback'],
 	mayNote: boolean,
@@ -216,7 +222,7 @@ function slowFallback(
 	return hasRttGate(network) ? slow : asNote(slow);
 }
 
-function atRestMs(input: CheckInput): number {
+function idleRttMs(input: CheckInput): number {
 	const {network} = input;
 	const runMs = idleP99Ms(input);
 	const isInLab = idlePairs(input).some(({run}) => run.evidence === 'measured');

@@ -1,4 +1,4 @@
-/** Round trips while bulk traffic runs: those that a run took, and whether a forecast misses a limit. */
+/** Round trips while bulk traffic runs: those that a run measured, and whether a forecast misses a limit. */
 import {busySigns} from '../../../engines/interface/busyness.ts';
 import type {RttPair} from '../../../engines/interface/probe.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';

@@ -1,4 +1,4 @@
-/** What follows from idle round trips that miss a limit: whether that blocks, the way out, and what to write to live with it. */
+/** Builds the outcome for idle round trips that miss a limit: whether it blocks, how to get faster, and how to accept the latency instead. */
 import {maxOf} from '../../../core/lists.ts';
 import {isDefaultLimit} from '../../../model/network/default-limit.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -18,20 +18,20 @@ export function missedLimit(
 	miss: Miss,
 	{evidence, reason, values}: Pick<CheckOutcome, 'evidence' | 'reason' | 'values'>,
 ): CheckOutcome {
-	const acceptance = withPlatformWarning(acceptanceOf(network, miss), network, miss.rttMs);
+	const acceptance = withPlatformWarning(describeAcceptance(network, miss), network, miss.rttMs);
 	const texts = {reason, remedy: slowPathAdvice(network), acceptance};
 	const tolerance = hasTolerance(network, miss.limit) && figures({toleratedMs: TOLERATED.rttMs});
 	return {...failed(evidence, texts, {...values, ...tolerance}), gate: isBinding(network, miss)};
 }
 
-/** An offer to accept a round trip names the platform's own limit, if it is beyond that. */
+/** Adds a warning to the advice on accepting a round trip, if that round trip is beyond the platform's own limit. */
 export function withPlatformWarning(offer: string, network: Network, rttMs: number): string {
 	const warning = beyondPlatformText(network, rttMs);
 	return warning === null ? offer : `${offer} But ${warning}.`;
 }
 
-/** In place of the default, the design can state its platform's profile, unless that would block too. */
-function acceptanceOf(network: Network, {limit, rttMs}: Miss): string {
+/** Says what to write to accept the latency. If the default limit is missed, that is the platform's profile, unless its limit would block too. */
+function describeAcceptance(network: Network, {limit, rttMs}: Miss): string {
 	const lineFor = (ms: number): string =>
 		`"${limit.metric}: ${limit.statistic} ${limit.relation} ${roundLimitMs(ms)}ms"`;
 	if (!isDefaultLimit(limit)) {
@@ -47,7 +47,7 @@ function acceptanceOf(network: Network, {limit, rttMs}: Miss): string {
 	return `To accept this latency instead, write \`${entry}\` under \`requirements\`.`;
 }
 
-/** An owner's limit has to hold up to the high end of each range, and on the fallback link too. */
+/** The round trip that a suggested limit must allow. An owner's limit applies up to the high end of each range, and on fallback links too. */
 function slowestBoundMs(network: Network): number {
 	const fallbacks = fallbackLinks(network).flatMap(ring => linkBudgets(network)(ring));
 	return maxOf(

@@ -1,4 +1,4 @@
-/** Scenarios that raised one setting of the ring's cables step by step, and what the cluster said at each step. */
+/** Reads ramps: scenarios that raise the delay or the loss of corosync's cables step by step, to see at which step the membership breaks. */
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Effect} from '../../../engines/interface/effect.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
@@ -20,7 +20,7 @@ export type RampStep = {
 	readonly lastedMs: number;
 	/** The number of pairs of nodes whose probes came back. */
 	readonly answeredPairs: number;
-	/** The slowest of those pairs' median round trips; `null`: nothing came back. */
+	/** The slowest of those pairs' median round trips, or `null` if no probe came back. */
 	readonly rttP50Ms: number | null;
 	/** A token was lost or a new membership formed while the setting was in force. */
 	readonly broke: boolean;
@@ -61,10 +61,10 @@ export function rampSteps(
 /** Finds the first step that broke the membership, and the largest smaller value that it survived before. */
 export function findRampLimits(steps: readonly RampStep[]) {
 	const broken = steps.find(({broke}) => broke);
-	const calm = steps
+	const survived = steps
 		.slice(0, broken && steps.indexOf(broken))
 		.filter(({value}) => value < (broken?.value ?? Infinity));
-	return {held: largest(calm, ({value}) => value), broken};
+	return {held: largest(survived, ({value}) => value), broken};
 }
 
 /** Probes give up after a second. A longer round trip is estimated from the last two steps at which all pairs answered. */
@@ -107,13 +107,18 @@ export const describeLossRamp = (network: Network, steps: readonly RampStep[]): 
 		setting: `${percent(value)} loss per cable`,
 	}));
 
-/** Words a step's value alone, and with what it is a value of. */
-type StepWords = (step: RampStep) => {readonly figure: string; readonly setting: string};
+/** Formats a step's value alone (`figure`: "1 %"), and with its meaning (`setting`: "1 % loss per cable"). */
+type StepDescriber = (step: RampStep) => {readonly figure: string; readonly setting: string};
 
 /** Which packets are lost is chance, so this says what the run saw and calls no value safe. */
-function describeRamp(network: Network, steps: readonly RampStep[], word: StepWords): string {
+function describeRamp(
+	network: Network,
+	steps: readonly RampStep[],
+	describeStep: StepDescriber,
+): string {
 	const {held, broken} = findRampLimits(steps);
-	const inFull = (step: RampStep): string => `${word(step).setting} on ${namePlace(network, step)}`;
+	const inFull = (step: RampStep): string =>
+		`${describeStep(step).setting} on ${describeImpairedPart(network, step)}`;
 	if (held === undefined) {
 		return broken === undefined ? '' : `memberships changed at ${inFull(broken)}`;
 	}
@@ -122,11 +127,11 @@ function describeRamp(network: Network, steps: readonly RampStep[], word: StepWo
 		return lasted;
 	}
 	const isSamePlace = String(held.cables) === String(broken.cables);
-	return `${lasted}, and changed at ${isSamePlace ? word(broken).figure : inFull(broken)}`;
+	return `${lasted}, and changed at ${isSamePlace ? describeStep(broken).figure : inFull(broken)}`;
 }
 
 /** Names the links whose cables a step impaired, or else those cables. "Only" says that corosync had a further link. */
-function namePlace(network: Network, {cables}: RampStep): string {
+function describeImpairedPart(network: Network, {cables}: RampStep): string {
 	const links = workingLinks(network);
 	const impaired = (network.cluster?.rings ?? []).filter(link => {
 		const beneath = [...cablesBeneathLinks(network, [link])];
@@ -140,15 +145,15 @@ function namePlace(network: Network, {cables}: RampStep): string {
 	return `${oneOrMany(impaired, 'link', 'links')} ${numbers}${hasOther ? ' only' : ''}`;
 }
 
-/** The one value that all effects set, and set nothing else by; `null`: this is no step of such a ramp. */
+/** Returns the value that all effects give to this setting. It is `null` if they differ or change anything else, as the fault is then no ramp step. */
 function settingOf(effects: readonly Effect[], setting: keyof Impairment): number | null {
 	const values = effects.map(effect => {
 		if (effect.kind !== 'impair') {
 			return null;
 		}
 		const {settings, extraDelay} = effect;
-		const own = {...settings, ...(extraDelay && {oneWayDelayMs: extraDelay.ms})};
-		return Object.keys(own).join() === setting ? own[setting] : null;
+		const changed = {...settings, ...(extraDelay && {oneWayDelayMs: extraDelay.ms})};
+		return Object.keys(changed).join() === setting ? changed[setting] : null;
 	});
 	const [first] = values;
 	return typeof first === 'number' && values.every(value => value === first) ? first : null;

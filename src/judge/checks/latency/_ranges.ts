@@ -1,4 +1,7 @@
-/** The range of the idle round trips between nodes, the part that decides, and how to settle it. */
+/**
+ * The range in which the idle round trip between two nodes lies. A budget splits a path into parts, such as cables, switches and tunnels, each
+ * with a low, a typical and a high delay. Where a limit lies inside the range, this file names the most uncertain part, and how to measure it.
+ */
 import {maxOf, sum, unorderedPairs} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
@@ -39,11 +42,12 @@ export const linkBudgets = memoize((network: Network) =>
 	),
 );
 
-/** The same on the links that corosync uses. */
+/** The budgets of all pairs of nodes on the links that corosync uses. */
 export const ringBudgets = memoize((network: Network): readonly LinkBudget[] =>
 	linksInUse(network).flatMap(ring => linkBudgets(network)(ring)),
 );
 
+/** The high end of a range. A `highMs` of `null` means that there is no upper bound. */
 export const highOf = ({highMs}: Pick<DelayRange, 'highMs'>): number => highMs ?? Infinity;
 
 /** Returns the first of the items for which the figure is largest. */
@@ -57,6 +61,7 @@ export function largest<Item>(items: readonly Item[], figure: (item: Item) => nu
 const jitterOf = ({parts}: Budget): number =>
 	sum(parts.filter(({kind}) => kind === 'jitter').map(({typicalMs}) => typicalMs));
 
+/** Whether the design states the delay of every part, so that none is estimated. */
 export const isStated = ({parts}: Budget): boolean => parts.every(({basis}) => basis === 'stated');
 
 /** Whether a ping measured the whole path. Other parts then only widen its range upwards. */
@@ -64,7 +69,7 @@ export const isPinged = ({parts}: Budget): boolean =>
 	parts.some(({kind}) => kind === 'ping') &&
 	parts.every(({kind, typicalMs}) => kind === 'ping' || typicalMs === 0);
 
-/** Pings and jitter count with their p99. Where there are any, this finds the slowest of these paths by its usual reply instead. */
+/** A budget counts pings and jitter at their p99. If there are any, this returns the slowest path's usual round trip, which leaves that tail out. */
 export function findUsualReply(
 	budgets: readonly Budget[],
 	excessMs = 0,
@@ -79,7 +84,7 @@ export function findUsualReply(
 /** A round trip at the typical delays, by the forecast or by a run. */
 export type Figure = {readonly figureMs: number; readonly isInLab: boolean};
 
-/** A run's excess over the design counts from here on. Below, it is the time that a ping's bits take on the wire. */
+/** The least by which a run must exceed the design's round trip to count as slower. A smaller excess is only the time to send the probe's bits. */
 export const EXCESS_MS_MIN = 0.05;
 
 /** The most that a simulated probe's bits take on slow lines, which is a guess. A larger excess has another cause, such as a detour. */
@@ -97,8 +102,8 @@ export function countedFigure(network: Network, {figureMs, isInLab}: Figure): Fi
 }
 
 /**
- * Returns the range in which the slowest of these pairs' round trips lies. Whatever a run shows beyond the forecast counts at both ends,
- * except for the simulator's time on the wires, which a ping has already.
+ * Returns the range in which the slowest of these pairs' round trips lies. If a run is slower than the design, both ends are raised by that excess.
+ * On a pinged path, a simulated excess that is only the time to send the bits is not added, because the ping includes that time.
  */
 export function restRange(
 	network: Network,
@@ -108,18 +113,18 @@ export function restRange(
 	if (ringBudgets(network).every(isStated)) {
 		return {lowMs: figureMs, highMs: figureMs};
 	}
-	const beyondMs = figureMs - (designedRttMsMax(network) ?? figureMs);
+	const excessMs = figureMs - (designedRttMsMax(network) ?? figureMs);
 	const isWireTime = !isInLab && addsOnlyWireTime(network, figureMs);
-	const beyondOf = (budget: Budget): number => (isPinged(budget) && isWireTime ? 0 : beyondMs);
+	const excessOf = (budget: Budget): number => (isPinged(budget) && isWireTime ? 0 : excessMs);
 	return {
 		lowMs: roundedMs(
-			maxOf(budgets.map(one => one.lowMs + Math.max(0, jitterOf(one) + beyondOf(one)))),
+			maxOf(budgets.map(budget => budget.lowMs + Math.max(0, jitterOf(budget) + excessOf(budget)))),
 		),
-		highMs: roundedMs(maxOf(budgets.map(one => highOf(one) + Math.max(0, beyondOf(one))))),
+		highMs: roundedMs(maxOf(budgets.map(budget => highOf(budget) + Math.max(0, excessOf(budget))))),
 	};
 }
 
-/** Whether a ping was taken between this very pair or names its sites, and does not only stand for it. */
+/** Whether a ping was taken between these two nodes or their sites. Otherwise the budget borrows the ping of another pair. */
 export function isOwnPing(network: Network, {from, to, pings}: PairBudget): boolean {
 	const isNamed = ({between}: Ping, {device}: PairBudget['from']): boolean =>
 		between.includes(device) || between.includes(deviceOf(network, device).site ?? '');
@@ -132,7 +137,7 @@ export const decidingPart = ({parts}: Budget): DelayPart | undefined =>
 
 export const rangeText = ({lowMs, highMs}: DelayRange): string => formatRoundTrips(lowMs, highMs);
 
-/** Says which part leaves a round trip open. */
+/** Says which part of the path makes its round trip uncertain. */
 export function decidingText(budget: Budget): string {
 	const part = decidingPart(budget);
 	if (part === undefined) {
@@ -141,15 +146,15 @@ export function decidingText(budget: Budget): string {
 	const ping = budget.parts.find(({kind}) => kind === 'ping');
 	if (ping !== undefined && (part.kind === 'ping' || part.kind === 'short-ping')) {
 		const isShort = budget.pings.some(({p99MsMax}) => p99MsMax === null);
-		const lack = isShort ? 'too few replies to settle that' : 'replies on both sides of that';
-		return budget.slowReplies ?? `${capital(ping.title)} has ${lack}.`;
+		const flaw = isShort ? 'too few replies to settle that' : 'replies on both sides of that';
+		return budget.slowReplies ?? `${capital(ping.title)} has ${flaw}.`;
 	}
 	return part.highMs === null
 		? `That depends on ${part.title}, which the design does not state.`
 		: `That depends on ${part.title}, which can add ${rangeText(part)}.`;
 }
 
-/** Says what settles an open round trip: a key of the design where one is missing, and the ping that is enough. */
+/** Says how to make an uncertain round trip certain: which missing key to add to the design, or which ping to run. */
 export function settlingText(network: Network, budget: PairBudget): string {
 	const {from, to} = budget;
 	const found = pingFor(network, budget);
@@ -157,8 +162,8 @@ export function settlingText(network: Network, budget: PairBudget): string {
 	if (part === MISSING_LINK) {
 		return ADD_THE_LINK;
 	}
-	const homeless = [from, to].filter(({device}) => deviceOf(network, device).site === null);
-	const places = `${homeless.length > 0 ? 'each server a `site` and ' : ''}each site a \`place\``;
+	const withoutSite = [from, to].filter(({device}) => deviceOf(network, device).site === null);
+	const places = `${withoutSite.length > 0 ? 'each server a `site` and ' : ''}each site a \`place\``;
 	const keys = part?.kind === 'route' ? places : `${places} or the cable between them a \`length\``;
 	const lacksKey = part?.basis === 'unknown' && part.kind !== 'short-ping';
 	if (found === null) {
@@ -173,11 +178,11 @@ export function settlingText(network: Network, budget: PairBudget): string {
 const pingFor = (network: Network, budget: PairBudget): SettlingPing | null =>
 	settlingPingOf(network, budget) ?? pingOverSameLines(network, budget);
 
-/** No ping takes a detour while nothing has failed, but another corosync link may cross the same lines between the sites. */
+/** A detour cannot be pinged while nothing has failed. This finds a ping on another corosync link that crosses the same lines between the sites. */
 function pingOverSameLines(network: Network, {from, to, path}: PairBudget): SettlingPing | null {
-	const linesOf = (one: Path): string =>
+	const linesOf = (route: Path): string =>
 		String(
-			crossingsOn(network, one)
+			crossingsOn(network, route)
 				.flatMap(({cables}) => cables.map(({id}) => id))
 				.sort(),
 		);
@@ -202,12 +207,12 @@ const hasUnmeasuredFibre = (network: Network, {parts, path}: PairBudget): boolea
 	parts.some(({kind, basis}) => kind === 'distance' && basis === 'published') &&
 	crossingsOn(network, path).some(({carrier}) => carrier === 'cable');
 
-/** Without a site, a ping stands for its own pair only. */
+/** Counts the other pairs that are still uncertain. Between nodes without a `site`, a ping applies only to the pair that it was taken on. */
 function otherPairsText(network: Network, budget: PairBudget): string {
-	const isOpen = (one: PairBudget): boolean =>
-		spansTarget(one) &&
-		[one.from, one.to].every(({device}) => deviceOf(network, device).site === null);
-	const others = ringBudgets(network).filter(one => one !== budget && isOpen(one)).length;
+	const isOpen = (pair: PairBudget): boolean =>
+		spansTarget(pair) &&
+		[pair.from, pair.to].every(({device}) => deviceOf(network, device).site === null);
+	const others = ringBudgets(network).filter(pair => pair !== budget && isOpen(pair)).length;
 	return others === 0 || !ringBudgets(network).some(other => other === budget)
 		? ''
 		: ` That leaves ${counted(others, 'other pair')}. If the nodes have one \`site\`, a ping stands for all that are cabled alike.`;

@@ -1,4 +1,4 @@
-/** Rented nodes can be rented somewhere else, which ends a distance without a further server. */
+/** Finds nodes that are rented at different sites. Renting them all at one site removes the distance, and needs no further server. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {asName, listed} from '../../../core/text.ts';
@@ -19,7 +19,7 @@ export function asksToSurviveSite({requirements}: Network): boolean {
 	return candidates === undefined && ['run', 'restart'].includes(survive.site);
 }
 
-/** Whether each node is plugged into a hoster's own network. One that has only the internet, or an access line, may stand with its owner. */
+/** Whether each node is plugged into a hoster's own network. One that has only the internet, or an access line, may be on its owner's premises. */
 export function isAtHoster(network: Network): boolean {
 	const uplinks = network.cables.filter(
 		cable =>
@@ -30,15 +30,15 @@ export function isAtHoster(network: Network): boolean {
 }
 
 /**
- * Returns `null` unless the nodes are rented at several sites that the owner can do without. Where no purpose is stated, that is so
- * only if one site has most nodes, since the cluster does not survive its loss anyway.
+ * Returns `null` unless the nodes are rented at several sites, and the design need not survive the loss of one. If it states no purpose, that is
+ * assumed only where one site has most of the nodes, because the cluster would not survive the loss of that site anyway.
  */
 export function rentedApart(network: Network): RentedApart | null {
 	const nodes = memberIds(network);
 	const bySite = groupBy(nodes, node => deviceOf(network, node).site);
 	const [[id, near] = [null, []]] = [...bySite].sort(([, a], [, b]) => b.length - a.length);
-	const site = network.sites.find(one => one.id === id);
-	const far = nodes.filter(node => !near.some(one => one === node));
+	const site = network.sites.find(candidate => candidate.id === id);
+	const far = nodes.filter(node => !near.some(nearNode => nearNode === node));
 	const isGuessed = network.requirements.survival.candidates !== undefined;
 	const needsSites = isGuessed ? far.length >= near.length : asksToSurviveSite(network);
 	return site === undefined ||
@@ -50,6 +50,6 @@ export function rentedApart(network: Network): RentedApart | null {
 		: {site, near, far};
 }
 
-/** The instruction as a clause. */
+/** Returns the advice as a clause, such as `rent node3 at fsn1, the same site as node1 and node2`. */
 export const rentingText = ({site, near, far}: RentedApart): string =>
 	`rent ${listed(far)} at ${asName(site.title)}, the same site as ${listed(near)}`;

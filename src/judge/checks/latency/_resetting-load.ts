@@ -1,6 +1,6 @@
 /**
- * A test cannot pass under a load that can cost nodes their quorum, or under one that was not run. Neither engine loses packets as
- * such a cluster does: the simulator's full queues only delay them, and the lab runs one TCP stream for each flow.
+ * Withdraws a test's passes if its load could cost real nodes their quorum, or if part of the load was not run. Neither engine loses packets as
+ * a real cluster does: the simulator's full queues only delay them, and the lab runs just one TCP stream for each flow.
  */
 import {deviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
@@ -59,29 +59,29 @@ export function loadDoubts(network: Network, run: ScenarioRun): readonly LoadDou
 	if (spans.length === 0) {
 		return [];
 	}
-	const check = warningCheck(network);
+	const check = findWarningCheck(network);
 	const isDamaged = faults.some(({effects}) => !effects.every(isLoad));
 	const isWarnedOf = ({effects}: LoadedSpan): boolean =>
 		check !== null &&
 		(fillsLinkCable(network, effects) || fillsLink(network, flowsIn(effects), isDamaged));
-	const harm = check === null ? 'cost nodes their quorum' : `reset nodes (check ${check})`;
+	const consequence = check === null ? 'cost nodes their quorum' : `reset nodes (check ${check})`;
 	const blindSpot = BLIND_SPOTS[run.evidence === 'measured' ? 'measured' : 'simulated'];
 	const withoutGuests = spans.filter(({effects}) =>
 		effects.some(effect => effect.kind === 'load' && effect.lacksGuests === true),
 	);
-	const ofQuorum = followsQuorum(network);
+	const dependsOnQuorum = matchQuorumClaims(network);
 	const doubt = (span: LoadedSpan | undefined, found: string, affects: LoadDoubt['affects']) =>
 		span === undefined ? [] : [{sinceMs: span.fromMs, found, affects}];
 	return [
 		...doubt(
 			spans.find(span => isWarnedOf(span) || isCrowded(network, span)),
-			`this load fills corosync’s link and can ${harm}, but ${blindSpot}; give corosync a link of its own`,
-			ofQuorum,
+			`this load fills corosync’s link and can ${consequence}, but ${blindSpot}; give corosync a link of its own`,
+			dependsOnQuorum,
 		),
 		...doubt(
 			withoutGuests.find(({links}) => guestsMayFill(network, links)),
 			WITHOUT_GUESTS,
-			ofQuorum,
+			dependsOnQuorum,
 		),
 		...doubt(
 			withoutGuests.find(({links}) => links.some(ring => guestsMayFill(network, [ring]))),
@@ -92,9 +92,9 @@ export function loadDoubts(network: Network, run: ScenarioRun): readonly LoadDou
 }
 
 /** A reset changes neither the size of packets nor their round trips, and commands answer for themselves. */
-const UNAFFECTED: ReadonlySet<string> = new Set(['mtu', 'round-trip', 'command']);
+const CLAIMS_UNAFFECTED_BY_RESETS: ReadonlySet<string> = new Set(['mtu', 'round-trip', 'command']);
 
-const OF_COROSYNC: ReadonlySet<string> = new Set([
+const COROSYNC_CLAIMS: ReadonlySet<string> = new Set([
 	'quorate',
 	'memberships',
 	'without-quorum',
@@ -102,10 +102,10 @@ const OF_COROSYNC: ReadonlySet<string> = new Set([
 	'config',
 ]);
 
-/** Returns the test for claims that a lost quorum can break. Guests and storage notice it only if nodes are then fenced. */
-function followsQuorum(network: Network): LoadDoubt['affects'] {
+/** Returns a predicate for the kinds of claim that a lost quorum can break. Guests and storage notice it only if nodes are then fenced. */
+function matchQuorumClaims(network: Network): LoadDoubt['affects'] {
 	const isFenced = movedGuests(network).length > 0 || (network.cluster?.fencing ?? null) !== null;
-	return kind => (isFenced ? !UNAFFECTED.has(kind) : OF_COROSYNC.has(kind));
+	return kind => (isFenced ? !CLAIMS_UNAFFECTED_BY_RESETS.has(kind) : COROSYNC_CLAIMS.has(kind));
 }
 
 /** Whether guests of an unknown network may be on a port that shares a cable with each of these links. */
@@ -119,12 +119,14 @@ function guestsMayFill(network: Network, links: readonly Ring[]): boolean {
 	return (
 		links.length > 0 &&
 		ports.some(port =>
-			cables.every(own => plugsBelow(network, port).some(({cable}) => own.has(cable.id))),
+			cables.every(linkCables =>
+				plugsBelow(network, port).some(({cable}) => linkCables.has(cable.id)),
+			),
 		)
 	);
 }
 
-/** Withdraws each pass that came after the load began. */
+/** Turns a passed claim into `unknown` if a doubt affects its kind and began before the claim was judged. */
 export function unlessLoadResets(
 	claims: readonly JudgedClaim[],
 	doubts: readonly LoadDoubt[],
@@ -140,13 +142,13 @@ export function unlessLoadResets(
 }
 
 /** Returns the id of the check which says that load can reset this design's nodes, or `null`. */
-const warningCheck = memoize((network: Network): string | null => {
+const findWarningCheck = memoize((network: Network): string | null => {
 	if (!resetsNodes(network)) {
 		return null;
 	}
 	const check = [ringAndStorage, ringUnderLoad].find(({judge}) => {
 		const found = switchesOf(judge({network, runs: []}));
-		// A test may run a short job for as long as it likes.
+		// A job that is too short to reset nodes in the design counts too, because a test can keep it running for any time.
 		return found.resetsNodes === true || found.isShortJob === true;
 	});
 	return (check ?? (unlimitedOnEveryLink(network) && ringUnderLoad))?.id ?? null;
@@ -170,7 +172,7 @@ function fillsLinkCable(network: Network, effects: readonly Effect[]): boolean {
 	);
 }
 
-/** Another fault may move the flows or corosync, so each single failure is then tried too. */
+/** Whether the flows fill a link in use. If the run has other faults (`isDamaged`), paths may have moved, so every single failure is tried too. */
 function fillsLink(network: Network, flows: readonly Flow[], isDamaged: boolean): boolean {
 	const loads = flows.slice(0, 1).map(({kind}) => ({kind, node: null, flows}));
 	const question = {loads, withoutBursts: true};

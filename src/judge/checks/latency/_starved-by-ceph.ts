@@ -51,6 +51,6 @@ export function bottleneckBeneathTunnels(network: Network): RouteChannel | null 
 	return cephBottleneck({...network, overlays});
 }
 
-/** The forecast's rebuild shares a daemon's one thread between both directions. A new disk is filled in one, which then has all of it. */
+/** The top of a tunnel's range of throughput. It is doubled if both directions share one thread, because a new disk is filled in one direction only. */
 const fastestRateBps = (overlay: Overlay): number =>
 	kindOf(overlay).throughput.rangeBps[1] * (overlay.queue.isShared ? 2 : 1);

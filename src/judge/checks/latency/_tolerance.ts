@@ -18,7 +18,7 @@ export const TOLERATED = {rttMs: 10, members: 3};
 /** The manual has said so since it raised its limit to 5 ms, during version 7. The limit of 2 ms had no exception. */
 const BEFORE_TOLERANCE = new Set<string | undefined>(['proxmox-ve-5', 'proxmox-ve-6']);
 
-/** Whether the limit is today's of Proxmox VE, and the cluster is small enough to miss it a little. */
+/** Whether this is the limit of current Proxmox VE, and the cluster is small enough that the manual tolerates round trips of up to `TOLERATED.rttMs`. */
 export const hasTolerance = ({cluster, requirements}: Network, limit: Requirement): boolean =>
 	limit.origin === 'proxmox' &&
 	!isDefaultLimit(limit) &&

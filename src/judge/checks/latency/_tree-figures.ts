@@ -1,4 +1,4 @@
-/** Compares the spanning trees that different roots give, by the figures that the answers rest on. */
+/** Compares the spanning trees that different roots give, by the round trips, packet loss and rates that the verdict depends on. */
 import {maxOf, minOf, sum} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {formatRateBps, formatRoundTrips} from '../../../core/quantity-text.ts';
@@ -23,7 +23,7 @@ export type TreeFigure = {
 	readonly subject: string;
 	readonly text: string;
 	readonly rank: number;
-	/** The round trip between nodes, if it is one that a yes on latency rests on. */
+	/** The round trip between nodes. It is set only for the figures that decide whether the design meets its limit on latency. */
 	readonly rttMs?: number | undefined;
 };
 
@@ -32,25 +32,28 @@ export type Tree = RootChoice & {readonly figures: readonly TreeFigure[]};
 /** Returns the design's own tree and the others whose answers differ from it, the best first, or none if the root changes nothing. */
 export const differingTrees = memoize((network: Network): readonly Tree[] => {
 	const others = otherTrees(network);
-	const own = others.length === 0 ? [] : figuresOf(network);
+	const designedFigures = others.length === 0 ? [] : listTreeFigures(network);
 	const differing = others
-		.map(choice => ({...choice, figures: figuresOf(choice.network)}))
-		.filter(({figures}) => figures.some(({rank}, index) => rank !== own[index]?.rank));
+		.map(choice => ({...choice, figures: listTreeFigures(choice.network)}))
+		.filter(({figures}) => figures.some(({rank}, index) => rank !== designedFigures[index]?.rank));
 	const [first] = differing;
 	if (first === undefined) {
 		return [];
 	}
-	const trees = [{root: rootAmong(network, first.root), network, figures: own}, ...differing];
-	const lossesOf = ({figures}: Tree): number =>
+	const trees = [
+		{root: rootAmong(network, first.root), network, figures: designedFigures},
+		...differing,
+	];
+	const countWorseFigures = ({figures}: Tree): number =>
 		sum(
 			trees.map(
 				other => figures.filter(({rank}, index) => rank > (other.figures[index]?.rank ?? 0)).length,
 			),
 		);
-	return trees.toSorted((a, b) => lossesOf(a) - lossesOf(b));
+	return trees.toSorted((a, b) => countWorseFigures(a) - countWorseFigures(b));
 });
 
-function figuresOf(network: Network): readonly TreeFigure[] {
+function listTreeFigures(network: Network): readonly TreeFigure[] {
 	const limitsMs = [TARGET_RTT_MS, ...requirementsFor(network, 'rtt').map(({value}) => value)];
 	const roundTrip = (subject: string, rttMs: number): TreeFigure => ({
 		subject,
@@ -61,7 +64,7 @@ function figuresOf(network: Network): readonly TreeFigure[] {
 		rank: limitsMs.filter(limitMs => rttMs >= limitMs).length,
 		rttMs,
 	});
-	const ofLinks = (network.cluster?.rings ?? []).flatMap(ring => {
+	const linkFigures = (network.cluster?.rings ?? []).flatMap(ring => {
 		const budgets = linkBudgets(network)(ring);
 		const link = `corosync link ${ring.linkNumber}`;
 		const idleMs = maxOf(budgets.map(highOf), 0);
@@ -81,7 +84,7 @@ function figuresOf(network: Network): readonly TreeFigure[] {
 			},
 		];
 	});
-	return [...ofLinks, ...bulkFigures(network)];
+	return [...linkFigures, ...bulkFigures(network)];
 }
 
 function bulkFigures(network: Network): readonly TreeFigure[] {

@@ -1,4 +1,4 @@
-/** What would make idle round trips fast enough, or that nothing at these places can. Every miss has such a sentence. */
+/** Advice on how to make idle round trips fast enough, or the statement that nothing can at these sites. There is advice for every missed limit. */
 import {crossesInternet} from '../../../model/network/delays/crossings.ts';
 import {pingOn} from '../../../model/network/delays/pinged.ts';
 import {settlingPingOf} from '../../../model/network/delays/settling-ping.ts';
@@ -11,44 +11,49 @@ import {largest, type PairBudget, ringBudgets} from './_ranges.ts';
 import {isAtHoster} from './_rented-apart.ts';
 import {mayStayStretched} from './_tolerance.ts';
 
-/** Either what to do as a clause, or whole sentences. */
-type WayOut = {readonly clause: string} | {readonly sentences: string};
+/** Advice, either as a clause that still needs an opening such as "To meet 2 ms,", or as complete sentences. */
+type SpeedUp = {readonly clause: string} | {readonly sentences: string};
 
 /** The advice where a limit is missed. */
 export const slowPathAdvice = (network: Network): string =>
-	asAdvice(network, mayStayStretched(network) ? belowTwoMs(network) : belowLimit(network));
+	asAdvice(
+		network,
+		mayStayStretched(network) ? findSpeedUpForTwoMs(network) : findSpeedUpForLimit(network),
+	);
 
-/** The same where the platform allows the round trip. A stretched cluster then works, so nobody is told to give it up. */
-export const adviceForTwoMs = (network: Network): string => asAdvice(network, belowTwoMs(network));
+/** The advice where only the goal of 2 ms is missed. The platform allows the round trip, so the advice never calls the stretched cluster unworkable. */
+export const adviceForTwoMs = (network: Network): string =>
+	asAdvice(network, findSpeedUpForTwoMs(network));
 
-/** The two as they follow the request for a ping. */
-export const ifTooSlow = (network: Network): string => asCondition(belowLimit(network));
+/** The same two kinds of advice, beginning with "If replies are too slow", to follow a request for a ping. */
+export const ifTooSlow = (network: Network): string => asCondition(findSpeedUpForLimit(network));
 
-export const ifNotBelowTwoMs = (network: Network): string => asCondition(belowTwoMs(network));
+export const ifNotBelowTwoMs = (network: Network): string =>
+	asCondition(findSpeedUpForTwoMs(network));
 
 /** Finds the advice above in a step that an earlier release has stored without its `request`. */
 export function waysOutIn(request: string, network: Network): readonly string[] {
 	const ways = [ifTooSlow, ifNotBelowTwoMs, adviceForTwoMs].map(way => way(network));
 	const found = [...new Set(ways)].filter(way => request.includes(way));
-	// A condition can hold the plain advice word for word.
+	// The form with "If replies are too slow" can contain the plain advice word for word. Only the longer match is kept.
 	return found.filter(way => !found.some(other => other !== way && other.includes(way)));
 }
 
-const asAdvice = (network: Network, way: WayOut): string =>
+const asAdvice = (network: Network, way: SpeedUp): string =>
 	'clause' in way ? `To meet ${goalText(network)}, ${way.clause}.` : way.sentences;
 
-const asCondition = (way: WayOut): string =>
+const asCondition = (way: SpeedUp): string =>
 	`If replies are too slow${'clause' in way ? `, ${way.clause}.` : `: ${way.sentences}`}`;
 
-function belowLimit(network: Network): WayOut {
+function findSpeedUpForLimit(network: Network): SpeedUp {
 	const sentences = distanceAdvice(network);
-	return sentences === null ? withinSite(network) : {sentences};
+	return sentences === null ? findSpeedUpWithinSite(network) : {sentences};
 }
 
-function belowTwoMs(network: Network): WayOut {
+function findSpeedUpForTwoMs(network: Network): SpeedUp {
 	const distance = blamedDistance(network);
 	if (distance === null) {
-		return withinSite(network);
+		return findSpeedUpWithinSite(network);
 	}
 	const {where, isOutOfReach, isTooLong, renting} = distance;
 	if (renting !== null) {
@@ -68,11 +73,13 @@ function belowTwoMs(network: Network): WayOut {
 	};
 }
 
-function withinSite(network: Network): WayOut {
-	const spiky = ringBudgets(network).find(({slowReplies}) => slowReplies !== null);
+function findSpeedUpWithinSite(network: Network): SpeedUp {
+	const withSlowReplies = ringBudgets(network).find(({slowReplies}) => slowReplies !== null);
 	const sentences =
 		cableAdvice(network) ??
-		(spiky === undefined ? null : (pingBeneathText(network, spiky) ?? SLOW_REPLIES_ADVICE));
+		(withSlowReplies === undefined
+			? null
+			: (pingBeneathText(network, withSlowReplies) ?? SLOW_REPLIES_ADVICE));
 	return sentences === null ? {clause: shorterPathText(network)} : {sentences};
 }
 

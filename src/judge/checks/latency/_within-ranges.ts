@@ -1,4 +1,4 @@
-/** Corrects an answer at the typical delays by the ranges: a limit is missed only if even their low ends miss it. */
+/** Most delays are known only as ranges. This corrects an outcome that was judged at typical delays: a miss is certain only if the low ends miss too. */
 import {certainMs} from '../../../model/network/delays/budget.ts';
 import {isDefaultLimit} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
@@ -45,7 +45,7 @@ export function certainMiss(
 	figure: Figure,
 ): CertainMiss | null {
 	const [miss] = limits.flatMap(limit => {
-		const budget = largest(ringBudgets(network), one => certainMs(one, limit.statistic));
+		const budget = largest(ringBudgets(network), pair => certainMs(pair, limit.statistic));
 		const lowMs = budget === undefined ? 0 : certainMs(budget, limit.statistic);
 		return budget === undefined || isMet(limit, lowMs) ? [] : [{limit, budget, lowMs}];
 	});
@@ -74,9 +74,11 @@ const isOfSlowReplies = ({slowReplies, pings}: PairBudget, limit: Requirement): 
 	slowReplies !== null && pings.every(({usualMs}) => isMet(limit, usualMs));
 
 /**
- * Leaves an answer open that the ranges do not bear out: a miss that their low ends would avoid, or a pass where a run's
- * excess lifts their high ends over the limit. High ends that miss a limit by themselves are an assumption that matters.
- * Only one answer is named for each assumption, so the default of 2 ms is left open here, as a risk.
+ * Turns an outcome into `unknown` if the ranges do not support it. That is so for a miss that the low ends would avoid, such as a typical 6 ms
+ * in a range of 3 to 9 ms against a limit of 5 ms. It is also so for a pass, if what a run measured beyond the design lifts the high ends over the limit.
+ *
+ * If the high ends miss a limit by themselves, the pass stays, and the result lists the delay as an assumption that matters. Each assumption
+ * names only one answer, though, so the default limit of 2 ms becomes `unknown` here, without blocking.
  */
 export function unlessOpen(
 	network: Network,
@@ -98,10 +100,10 @@ export function unlessOpen(
 	if (open === undefined || lowMs === highMs || limits.some(limit => !isMet(limit, lowMs))) {
 		return outcome;
 	}
-	const opened = withoutAnswer(network, {budget, range: {lowMs, highMs}, limit: open}, outcome);
+	const undecided = askForPing(network, {budget, range: {lowMs, highMs}, limit: open}, outcome);
 	// An excess that would be tolerated even if it were certain is a risk, and holds up no verdict.
 	const mayBlock = isMetAtHighEnd(open) && isBinding(network, {limit: open, rttMs: highMs});
-	return isFailed || mayBlock ? opened : {...opened, gate: false};
+	return isFailed || mayBlock ? undecided : {...undecided, gate: false};
 }
 
 type OpenLimit = {
@@ -110,8 +112,8 @@ type OpenLimit = {
 	readonly limit: Requirement;
 };
 
-/** Asks for the ping. A likely miss keeps its way out. */
-function withoutAnswer(
+/** Returns an `unknown` outcome that asks for a ping. If the typical delays missed the limit, it also says what to do if the ping is too slow. */
+function askForPing(
 	network: Network,
 	{budget, range, limit}: OpenLimit,
 	{status, evidence, values, gate, acceptance}: CheckOutcome,

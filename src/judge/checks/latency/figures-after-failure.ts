@@ -32,10 +32,10 @@ const TEXT = {
 				? []
 				: [`storage keeps its limit for latency on ${counted(storage, 'detour')}`]),
 		].join(', and ')}.`,
-	slow: ({failure, title, from, to, rttMs}: Backup, limit: string) =>
+	slow: ({failure, title, from, to, rttMs}: BackupPath, limit: string) =>
 		`After ${failure.title} fails, ${title} typically has a round trip of ${formatRoundTrips(roundedMs(rttMs))} ` +
 		`between ${from.device} and ${to.device}; ${limit}.`,
-	lossy: ({failure, title, from, to, lossRatio}: Backup) =>
+	lossy: ({failure, title, from, to, lossRatio}: BackupPath) =>
 		`After ${failure.title} fails, ${title} loses ${percent(lossRatio)} of its packets ` +
 		`between ${from.device} and ${to.device}; limit: below ${percent(LOSS_RATIO_MAX)}.`,
 	required: (limit: Requirement) => `required: ${limitText(limit)}`,
@@ -46,7 +46,7 @@ const TEXT = {
 		'Give the backup path the quality of the first one, or plan for a slow cluster until the repair.',
 };
 
-type Backup = Detour & {
+type BackupPath = Detour & {
 	readonly rttMs: number;
 	readonly rttMsMax: number;
 	readonly lossRatio: number;
@@ -63,21 +63,21 @@ export const figuresAfterFailure: Check = {
 	source:
 		'The limits of the paths without a failure: the design’s requirements, and what corosync did over delayed and lossy cables in the lab.',
 	gate: true,
-	caveats: (network, {status}) => (status === 'fail' ? caveatsOf(network) : []),
+	caveats: (network, {status}) => (status === 'fail' ? listCaveats(network) : []),
 	judge({network}) {
 		if (!isImpaired(network)) {
 			return notApplicable(TEXT.noDetours);
 		}
-		const ring = backupsAmong(network, judgedRingDetours(network));
-		const storage = backupsAmong(network, distinctStorageDetours(network));
+		const ring = listWorseDetours(network, judgedRingDetours(network));
+		const storage = listWorseDetours(network, distinctStorageDetours(network));
 		const [worst] = [...ringProblems(network, ring), ...storageProblems(network, storage)].sort(
 			(a, b) => Number(b.breaks) - Number(a.breaks),
 		);
 		if (worst === undefined) {
-			const count = countOf([...ring, ...storage]);
+			const count = countPaths([...ring, ...storage]);
 			return count === 0
 				? notApplicable(TEXT.noDetours)
-				: passed('static', TEXT.holds(countOf(ring), countOf(storage)), {
+				: passed('static', TEXT.holds(countPaths(ring), countPaths(storage)), {
 						paths: count,
 						...ringValues(ring),
 					});
@@ -100,30 +100,31 @@ export const figuresAfterFailure: Check = {
 	},
 };
 
-const countOf = (backups: readonly Backup[]): number => sum(backups.map(({alike}) => alike));
+const countPaths = (backups: readonly BackupPath[]): number => sum(backups.map(({alike}) => alike));
 
-/** The check names the worst failure. Every other whose backup path misses a limit is marked too. */
-function caveatsOf(network: Network): readonly Caveat[] {
+/** The check's reason names only the worst failure. These caveats mark every failure whose backup path misses a limit. */
+function listCaveats(network: Network): readonly Caveat[] {
 	const kinds = [
 		['management', judgedRingDetours(network), ringProblems, 'holds;'],
 		['storage', distinctStorageDetours(network), storageProblems, 'storage'],
 	] as const;
 	return kinds.flatMap(([aspect, detours, problemsOf, opening]) =>
-		[...groupBy(backupsAmong(network, detours), ({failure}) => failure.id)].flatMap(([id, own]) =>
-			problemsOf(network, own).map(({backup, isLoss}) => {
-				const harm =
-					isLoss === true
-						? `packet loss ${percent(backup.lossRatio)}`
-						: `round trips about ${formatRoundTrips(roundedMs(backup.rttMs))}`;
-				const text = `${opening} ${harm}`;
-				return {failures: withAlike(network, id), cells: {[aspect]: text}};
-			}),
+		[...groupBy(listWorseDetours(network, detours), ({failure}) => failure.id)].flatMap(
+			([id, failureBackups]) =>
+				problemsOf(network, failureBackups).map(({backup, isLoss}) => {
+					const effect =
+						isLoss === true
+							? `packet loss ${percent(backup.lossRatio)}`
+							: `round trips about ${formatRoundTrips(roundedMs(backup.rttMs))}`;
+					const text = `${opening} ${effect}`;
+					return {failures: withAlike(network, id), cells: {[aspect]: text}};
+				}),
 		),
 	);
 }
 
 /** The slowest path that corosync is left with after one failure. */
-function ringValues(backups: readonly Backup[]): CheckOutcome['values'] {
+function ringValues(backups: readonly BackupPath[]): CheckOutcome['values'] {
 	const slowest = worstBy(backups, ({rttMsMax}) => rttMsMax);
 	return {
 		...figures({ringRttMsMax: slowest === null ? null : roundedMs(slowest.rttMsMax)}),
@@ -132,7 +133,7 @@ function ringValues(backups: readonly Backup[]): CheckOutcome['values'] {
 }
 
 type Problem = {
-	readonly backup: Backup;
+	readonly backup: BackupPath;
 	readonly reason: string;
 	readonly breaks: boolean;
 	readonly isLoss?: true;
@@ -149,7 +150,7 @@ function isImpaired({cables}: Network): boolean {
 }
 
 /** Returns the detours that are worse than the usual path. Both directions count as equal, since their difference is small beside the limits. */
-function backupsAmong(network: Network, detours: readonly Detour[]): readonly Backup[] {
+function listWorseDetours(network: Network, detours: readonly Detour[]): readonly BackupPath[] {
 	return detours.flatMap(detour => {
 		const {oneWayDelayMs, jitterMs, lossRatio} = pathFigures(network, detour.path);
 		const usual = pathFigures(network, detour.usual);
@@ -166,10 +167,10 @@ function backupsAmong(network: Network, detours: readonly Detour[]): readonly Ba
 	});
 }
 
-const misses = ({rttMs, rttMsMax}: Backup, limit: Requirement): boolean =>
+const misses = ({rttMs, rttMsMax}: BackupPath, limit: Requirement): boolean =>
 	!isMet(limit, isRttGate(limit) ? rttMsMax : rttMs);
 
-function ringProblems(network: Network, backups: readonly Backup[]): readonly Problem[] {
+function ringProblems(network: Network, backups: readonly BackupPath[]): readonly Problem[] {
 	const limits = requirementsFor(network, 'rtt');
 	const breaksAtMs = latencyMeaning(network, 0)?.breaksAtRttMs ?? Infinity;
 	const slowest = worstBy(backups, ({rttMs}) => rttMs);
@@ -193,7 +194,7 @@ function ringProblems(network: Network, backups: readonly Backup[]): readonly Pr
 	];
 }
 
-function storageProblems(network: Network, backups: readonly Backup[]): readonly Problem[] {
+function storageProblems(network: Network, backups: readonly BackupPath[]): readonly Problem[] {
 	const awaited = backups.filter(({isAsynchronous}) => isAsynchronous !== true);
 	const slowest = worstBy(awaited, ({rttMs}) => rttMs);
 	if (slowest === null) {
@@ -211,7 +212,7 @@ function storageProblems(network: Network, backups: readonly Backup[]): readonly
 		}));
 }
 
-function lossProblems(backups: readonly Backup[]): readonly Problem[] {
+function lossProblems(backups: readonly BackupPath[]): readonly Problem[] {
 	const worst = worstBy(backups, ({lossRatio}) => lossRatio);
 	return worst === null || worst.lossRatio < LOSS_RATIO_MAX
 		? []
@@ -225,6 +226,9 @@ function lossProblems(backups: readonly Backup[]): readonly Problem[] {
 			];
 }
 
-function worstBy(backups: readonly Backup[], figure: (backup: Backup) => number): Backup | null {
+function worstBy(
+	backups: readonly BackupPath[],
+	figure: (backup: BackupPath) => number,
+): BackupPath | null {
 	return [...backups].sort((a, b) => figure(b) - figure(a))[0] ?? null;
 }

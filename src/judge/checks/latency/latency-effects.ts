@@ -49,27 +49,27 @@ export const latencyEffects: Check = {
 		if (network.cluster === null) {
 			return NO_CLUSTER;
 		}
-		const round = roundTrip(input);
-		const meaning = round === null ? null : latencyMeaning(network, round.rttMs);
-		if (round === null || meaning === null) {
+		const trip = findSlowestRoundTrip(input);
+		const meaning = trip === null ? null : latencyMeaning(network, trip.rttMs);
+		if (trip === null || meaning === null) {
 			return NO_PATH;
 		}
 		const {rotationMs, orderedWriteMs, breaksAtRttMs, resendsAboveRotationMs} = meaning;
 		const ramp = rampSteps(network, runs, 'oneWayDelayMs');
-		const evidence = evidenceOf([...round.runs, ...ramp.map(({run}) => run)]);
+		const evidence = evidenceOf([...trip.runs, ...ramp.map(({run}) => run)]);
 		const values = {
-			rttMs: roundedMs(round.rttMs),
-			...figures({p99Ms: round.p99Ms}),
-			...round.tunnels,
-			...(round.hostWasBusy && {hostWasBusy: true}),
+			rttMs: roundedMs(trip.rttMs),
+			...figures({p99Ms: trip.p99Ms}),
+			...trip.tunnels,
+			...(trip.hostWasBusy && {hostWasBusy: true}),
 			designedRttMsMax: designedRttMsMax(network),
 			rotationMs: roundedMs(rotationMs),
 			orderedWriteMs: roundedMs(orderedWriteMs),
 			breaksAtRttMs: roundedMs(breaksAtRttMs),
 			...rampValues(ramp),
 		};
-		const summary = TEXT.figures(round.rttMs, meaning);
-		const limit = `${TEXT.limit(meaning)}${rampWords(network, ramp, meaning)}`;
+		const summary = TEXT.figures(trip.rttMs, meaning);
+		const limit = `${TEXT.limit(meaning)}${describeRampResult(network, ramp, meaning)}`;
 		if (rotationMs > resendsAboveRotationMs) {
 			return failed(
 				evidence,
@@ -85,12 +85,12 @@ export const latencyEffects: Check = {
 };
 
 /** Returns the slowest pair's round trip, from a run with reliable figures or else from the design. */
-function roundTrip(input: CheckInput) {
+function findSlowestRoundTrip(input: CheckInput) {
 	const answered = idlePairs(input).filter(({pair}) => pair.p50Ms !== null);
 	const hostWasBusy = answered.some(({isSkewed}) => isSkewed);
 	const [slowest] = answered.toSorted((a, b) => (b.pair.p99Ms ?? 0) - (a.pair.p99Ms ?? 0));
 	if (slowest === undefined || hostWasBusy) {
-		const designed = byDesign(input.network);
+		const designed = slowestDesignedPair(input.network);
 		return (
 			designed && {
 				rttMs: designed.rttMs,
@@ -110,7 +110,7 @@ function roundTrip(input: CheckInput) {
 	};
 }
 
-function byDesign(network: Network): SlowestPair | null {
+function slowestDesignedPair(network: Network): SlowestPair | null {
 	return slowestPairs(network).toSorted((a, b) => b.rttMs - a.rttMs)[0] ?? null;
 }
 
@@ -118,14 +118,14 @@ function rampValues(ramp: readonly RampStep[]): Readonly<Record<string, number |
 	return ramp.length === 0
 		? {}
 		: {
-				wholeUpToRttMs: wholeUpTo(ramp),
+				wholeUpToRttMs: longestSurvivedRttMs(ramp),
 				brokeAtRttMs: ramp.find(({broke}) => broke)?.rttP50Ms ?? null,
 				brokeAtDelayMs: ramp.find(({broke}) => broke)?.value ?? null,
 			};
 }
 
-/** The formula is an upper bound, and a ramp can break sooner. */
-function rampWords(
+/** Adds what a scenario with rising delays showed. The calculated `breaksAtRttMs` is an upper bound, so the membership may have broken sooner. */
+function describeRampResult(
 	network: Network,
 	ramp: readonly RampStep[],
 	{breaksAtRttMs}: LatencyMeaning,
@@ -138,9 +138,9 @@ function rampWords(
 }
 
 /** Returns the longest round trip of the ramp before the membership first broke. */
-function wholeUpTo(ramp: readonly RampStep[]): number | null {
+function longestSurvivedRttMs(ramp: readonly RampStep[]): number | null {
 	const firstBreak = ramp.findIndex(({broke}) => broke);
-	const whole = firstBreak === -1 ? ramp : ramp.slice(0, firstBreak);
-	const trips = whole.flatMap(({rttP50Ms}) => rttP50Ms ?? []);
+	const survived = firstBreak === -1 ? ramp : ramp.slice(0, firstBreak);
+	const trips = survived.flatMap(({rttP50Ms}) => rttP50Ms ?? []);
 	return trips.length === 0 ? null : maxOf(trips);
 }

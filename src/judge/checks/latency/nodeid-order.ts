@@ -29,7 +29,7 @@ export const nodeidOrder: Check = {
 		if (cluster === null || different.size < 2 || different.has(null)) {
 			return notApplicable(TEXT.oneSite);
 		}
-		const hops = changes(sites);
+		const hops = countSiteChanges(sites);
 		const values = {longHops: hops, longHopsMin: different.size, order: sites.join(', ')};
 		return hops === different.size
 			? passed('static', TEXT.best(hops), values)
@@ -45,6 +45,6 @@ export const nodeidOrder: Check = {
 };
 
 /** Counts how often the token crosses between sites in one rotation, including from the last node back to the first. */
-function changes(sites: readonly (SiteId | null)[]): number {
+function countSiteChanges(sites: readonly (SiteId | null)[]): number {
 	return sites.filter((site, index) => site !== sites[(index + 1) % sites.length]).length;
 }

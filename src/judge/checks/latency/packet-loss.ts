@@ -46,12 +46,12 @@ export const packetLoss: Check = {
 			return NO_CLUSTER;
 		}
 		const isOwn = ({source}: Loss): number => Number(source?.isOwn === true);
-		const [worst] = lossesOf(input).toSorted((a, b) => b.ratio - a.ratio || isOwn(b) - isOwn(a));
-		return worst === undefined ? NO_PATH : judged(input, worst);
+		const [worst] = listLosses(input).toSorted((a, b) => b.ratio - a.ratio || isOwn(b) - isOwn(a));
+		return worst === undefined ? NO_PATH : judgeLoss(input, worst);
 	},
 };
 
-function judged({network, runs}: CheckInput, worst: Loss): CheckOutcome {
+function judgeLoss({network, runs}: CheckInput, worst: Loss): CheckOutcome {
 	const {source, evidence} = worst;
 	const requirement = lowestLimit(network, 'loss');
 	const isGood =
@@ -78,13 +78,16 @@ function judged({network, runs}: CheckInput, worst: Loss): CheckOutcome {
 			};
 }
 
-/** The runs answer for each pair, unless they only draw again what a ping has measured. */
-function lossesOf(input: CheckInput): readonly Loss[] {
+/**
+ * Lists the loss of each pair as the runs' probes counted it, or by the design if there are none. Where a real ping gave the cables their
+ * loss, the ping's figure is used, because a run would only be a random sample of it.
+ */
+function listLosses(input: CheckInput): readonly Loss[] {
 	const {network, runs} = input;
 	const pinged =
 		network.delays.statedLoss === undefined
 			? []
-			: fromDesign(network).filter(({hasPingedCables}) => hasPingedCables);
+			: forecastPairLosses(network).filter(({hasPingedCables}) => hasPingedCables);
 	const answers = answersInPeace(runs, 'rtt').filter(({result}) => result.path.startsWith('ring:'));
 	const evidence = evidenceOf(answers.map(({run}) => run));
 	const probed = answers.flatMap(({result}) =>
@@ -104,11 +107,11 @@ function lossesOf(input: CheckInput): readonly Loss[] {
 				evidence,
 			})),
 	);
-	return probed.length === 0 ? fromDesign(network) : [...probed, ...pinged];
+	return probed.length === 0 ? forecastPairLosses(network) : [...probed, ...pinged];
 }
 
 /** Returns the packet loss between each two nodes according to the design, counting both directions of a round trip. */
-function fromDesign(network: Network): readonly DesignedLoss[] {
+function forecastPairLosses(network: Network): readonly DesignedLoss[] {
 	return (network.cluster?.rings ?? []).flatMap(({addresses, linkNumber}) =>
 		unorderedPairs(addresses).flatMap(([from, to]): readonly DesignedLoss[] => {
 			const there = ringPath(network, {from, to});

@@ -43,7 +43,7 @@ const TEXT = {
 	oneOfSeveral: 'One of the links that corosync uses is free of storage traffic',
 	ownVlans: 'Give corosync and storage a VLAN each.',
 	prefer: ({linkNumber}: Ring) => `Give link ${linkNumber} the highest \`knet_link_priority\`.`,
-	whileFull: ({p50Ms}: Full) =>
+	whileFull: ({p50Ms}: SaturatedRtt) =>
 		`; round trips took ${formatDurationMs(p50Ms)} with storage saturating the cables`,
 	offTheTunnel: (overlay: string) =>
 		`Take Ceph or corosync off tunnel ${overlay}, and give it cables of its own. Faster NICs do not speed up a tunnel’s software.`,
@@ -66,12 +66,12 @@ export const ringAndStorage: Check = {
 	followsFrom: ['ring-under-load'],
 	explains: ['ring-under-load'],
 	judge(input) {
-		const outcome = outcomeOf(input);
+		const outcome = judgeSharing(input);
 		return outcome.status === 'fail' && !loadMatters(input.network) ? asNote(outcome) : outcome;
 	},
 };
 
-function outcomeOf(input: CheckInput): CheckOutcome {
+function judgeSharing(input: CheckInput): CheckOutcome {
 	const {network} = input;
 	const {cluster} = network;
 	if (cluster === null) {
@@ -88,15 +88,15 @@ function outcomeOf(input: CheckInput): CheckOutcome {
 	}));
 	const free = shares.filter(({shared}) => shared.length === 0);
 	const titles = joined([...new Set(storage.map(({title}) => title))]);
-	const full = roundTripsWhileFull(input.runs);
+	const saturated = findSaturatedRtt(input.runs);
 	const shared = [...new Set(shares.flatMap(share => share.shared))];
 	const values = {
 		links: shares.length,
 		freeLinks: free.length,
 		shared: shared.join(', '),
-		...(full !== null && {fullP50Ms: roundedMs(full.p50Ms)}),
+		...(saturated !== null && {fullP50Ms: roundedMs(saturated.p50Ms)}),
 	};
-	const evidence = full === null ? 'static' : evidenceOf([full.run]);
+	const evidence = saturated === null ? 'static' : evidenceOf([saturated.run]);
 	const [first] = free;
 	const used = preferredLink({...cluster, rings: workingLinks(network)});
 	if (first !== undefined && used !== undefined && !free.some(({ring}) => ring === used)) {
@@ -108,21 +108,29 @@ function outcomeOf(input: CheckInput): CheckOutcome {
 		);
 	}
 	if (first === undefined) {
-		const reason = `${TEXT.shared(shared, titles)}${fullWords(full)}.`;
-		return blockingIfSlow(network, failed(evidence, {reason, remedy: TEXT.remedy}, values), full);
+		const reason = `${TEXT.shared(shared, titles)}${describeSaturatedRtt(saturated)}.`;
+		return blockingIfSlow(
+			network,
+			failed(evidence, {reason, remedy: TEXT.remedy}, values),
+			saturated,
+		);
 	}
-	const link = used ?? firstApart(network, free) ?? first.ring;
-	const apart = passed(evidence, `${TEXT.free(link, titles)}${fullWords(full)}.`, values);
+	const link = used ?? findLinkInOtherSegment(network, free) ?? first.ring;
+	const apart = passed(
+		evidence,
+		`${TEXT.free(link, titles)}${describeSaturatedRtt(saturated)}.`,
+		values,
+	);
 	// Without a preferred link, corosync uses the shared ones too.
 	const usesShared = shares.some(share => share.shared.length > 0 && used === undefined);
-	return unlessOneSegment(
+	return failIfOneSegment(
 		network,
 		{link, titles},
 		usesShared ? titled(TEXT.oneOfSeveral, apart) : apart,
 	);
 }
 
-function unlessOneSegment(
+function failIfOneSegment(
 	network: Network,
 	{link, titles}: {readonly link: Ring; readonly titles: string},
 	apart: CheckOutcome,
@@ -137,13 +145,17 @@ function unlessOneSegment(
 }
 
 /** Turns the risk of a shared link into a blocking failure if the link is too slow for Ceph. */
-function blockingIfSlow(network: Network, risk: CheckOutcome, full: Full | null): CheckOutcome {
+function blockingIfSlow(
+	network: Network,
+	risk: CheckOutcome,
+	saturated: SaturatedRtt | null,
+): CheckOutcome {
 	const typical = cephBottleneck(network);
 	const bottleneck = typical ?? bottleneckBeneathTunnels(network);
 	if (bottleneck === null) {
 		return risk;
 	}
-	const condition = typical === null ? TEXT.ifTunnelKeepsUp : fullWords(full);
+	const condition = typical === null ? TEXT.ifTunnelKeepsUp : describeSaturatedRtt(saturated);
 	const reason = TEXT.starved(workingLinks(network).length, bottleneck, condition);
 	const remedy = bottleneck.cable === null ? TEXT.offTheTunnel(bottleneck.overlay) : TEXT.remedy;
 	return {
@@ -159,26 +171,29 @@ function preferredLink({transport, linkMode, rings}: Cluster): Ring | undefined 
 		: undefined;
 }
 
-function firstApart(network: Network, links: readonly {readonly ring: Ring}[]): Ring | undefined {
+function findLinkInOtherSegment(
+	network: Network,
+	links: readonly {readonly ring: Ring}[],
+): Ring | undefined {
 	return links.find(({ring}) => !sharesSegmentWithStorage(network, ring))?.ring;
 }
 
 function sharesSegmentWithStorage(network: Network, {addresses}: Ring): boolean {
 	const ends = sharedStores(network).flatMap(({networks}) => networks.flat());
-	return addresses.some(own => ends.some(end => shareSegment(network, own, end)));
+	return addresses.some(ringEnd => ends.some(end => shareSegment(network, ringEnd, end)));
 }
 
 function cablesOfRing(network: Network, ring: Ring): readonly CableId[] {
 	return [...new Set(ringPaths(network, [ring]).flatMap(cablesOf))];
 }
 
-type Full = {readonly run: ScenarioRun; readonly p50Ms: number};
+type SaturatedRtt = {readonly run: ScenarioRun; readonly p50Ms: number};
 
 /**
  * Returns the round trip of the slowest pair on the fastest link while storage saturated its cables. knet stays on a congested
  * link as long as its heartbeats arrive, but a free link can be given a higher priority.
  */
-function roundTripsWhileFull(runs: readonly ScenarioRun[]): Full | null {
+function findSaturatedRtt(runs: readonly ScenarioRun[]): SaturatedRtt | null {
 	const run = runs.find(({scenario, status}) => scenario === SCENARIO && status === 'completed');
 	const links = (run?.events ?? []).flatMap(event =>
 		event.kind === 'probe' && event.result.kind === 'rtt'
@@ -189,6 +204,6 @@ function roundTripsWhileFull(runs: readonly ScenarioRun[]): Full | null {
 	return run === undefined || !Number.isFinite(p50Ms) ? null : {run, p50Ms};
 }
 
-function fullWords(full: Full | null): string {
-	return full === null ? '' : TEXT.whileFull(full);
+function describeSaturatedRtt(saturated: SaturatedRtt | null): string {
+	return saturated === null ? '' : TEXT.whileFull(saturated);
 }

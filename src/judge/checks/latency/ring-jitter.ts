@@ -40,13 +40,15 @@ export const ringJitter: Check = {
 			return notApplicable(TEXT.noLimit);
 		}
 		const links = [...linksInUse(network), ...fallbackLinks(network)];
-		const simulated = fromRuns(idlePairs(input, links), required);
+		const simulated = judgeRuns(idlePairs(input, links), required);
 		const pings = new Set(links.flatMap(linkBudgets(network)).flatMap(budget => budget.pings));
-		return simulated.status === 'fail' ? simulated : (fromPings([...pings], required) ?? simulated);
+		return simulated.status === 'fail'
+			? simulated
+			: (judgePings([...pings], required) ?? simulated);
 	},
 };
 
-function fromRuns(answers: readonly IdlePair[], required: readonly Requirement[]): CheckOutcome {
+function judgeRuns(answers: readonly IdlePair[], required: readonly Requirement[]): CheckOutcome {
 	const figures = required.flatMap(line =>
 		answers.map(({pair}) => ({line, pair, ms: spreadMs(pair, line.statistic) ?? Infinity})),
 	);
@@ -64,8 +66,8 @@ function fromRuns(answers: readonly IdlePair[], required: readonly Requirement[]
 		: failed(evidence, {reason, remedy: TEXT.remedy}, values);
 }
 
-/** No run repeats a ping's slow replies. Returns `null` unless these miss a limit, or may miss it. */
-function fromPings(pings: readonly Ping[], required: readonly Requirement[]): CheckOutcome | null {
+/** Judges the design's real pings, whose slow replies no run reproduces. Returns `null` if they certainly meet every limit. */
+function judgePings(pings: readonly Ping[], required: readonly Requirement[]): CheckOutcome | null {
 	const spreads = required.flatMap(line =>
 		pings.map(ping => {
 			const isOfAll = line.statistic === 'max';

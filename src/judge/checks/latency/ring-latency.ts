@@ -88,15 +88,15 @@ export const ringLatency: Check = {
 
 function judgeIdle(input: CheckInput, requirements: readonly Requirement[]): CheckOutcome {
 	const {network} = input;
-	const asked = idlePairs(input);
-	if (asked.length === 0) {
-		return withinRanges(network, requirements, judgeWithoutProbes(input, requirements));
+	const probedPairs = idlePairs(input);
+	if (probedPairs.length === 0) {
+		return correctByRanges(network, requirements, judgeWithoutProbes(input, requirements));
 	}
-	const probed = fromProbes(input, requirements, asked);
+	const probed = judgeProbes(input, requirements, probedPairs);
 	if (!repeatsForecast(network, probed)) {
-		return withinRanges(network, requirements, probed);
+		return correctByRanges(network, requirements, probed);
 	}
-	const forecast = withinRanges(network, requirements, fromDesign(network, requirements));
+	const forecast = correctByRanges(network, requirements, judgeDesign(network, requirements));
 	const values = {...probed.values, ...forecast.values};
 	const widest = largest(ringBudgets(network), highOf);
 	if (widest !== undefined && isPinged(widest)) {
@@ -108,21 +108,21 @@ function judgeIdle(input: CheckInput, requirements: readonly Requirement[]): Che
 
 function judgeWithoutProbes(input: CheckInput, requirements: readonly Requirement[]): CheckOutcome {
 	const hasRun = input.runs.some(({status}) => status === 'completed');
-	const byDesign = fromDesign(input.network, requirements);
+	const byDesign = judgeDesign(input.network, requirements);
 	// Most scenarios time no round trips, and their pipeline must still notice a design that has become too slow.
 	return !hasRun || byDesign.status === 'fail'
 		? byDesign
 		: unknown(TEXT.notMeasured, 'Run the scenario steady-state.');
 }
 
-/** The simulator only runs on the design's delays and pings. So those answer, unless it finds a longer path. */
+/** Whether a simulated run only reproduced the design's delays and pings. The forecast then decides. A run that found a longer path decides itself. */
 const repeatsForecast = (network: Network, probed: CheckOutcome): boolean =>
 	probed.evidence === 'simulated' &&
 	probed.status !== 'unknown' &&
 	!exceedsForecast(network, figuresOf(probed).p99Ms ?? 0);
 
-/** A limit is missed for certain if the low ends of the ranges miss it. If only the typical delays do, the answer is open. */
-function withinRanges(
+/** A limit is missed for certain if the low ends of the ranges miss it. If only the typical delays do, the outcome is `unknown`. */
+function correctByRanges(
 	network: Network,
 	limits: readonly Requirement[],
 	typical: CheckOutcome,
@@ -136,7 +136,7 @@ function withinRanges(
 		isInLab: typical.evidence === 'measured',
 	});
 	if (miss === null) {
-		// A pass already holds at the lab's upper bound. Only what the host cannot have caused comes on top of the ranges.
+		// A pass holds even with the delay that the lab's host may have added. Only the rest of the figure (`p99MsMin`) may raise the ranges.
 		const figureMs = typical.status === 'pass' ? (p99MsMin ?? typicalMs) : typicalMs;
 		return figureMs === null ? typical : unlessOpen(network, {limits, figureMs}, typical);
 	}
@@ -147,7 +147,7 @@ function withinRanges(
 }
 
 /** Judges the latency from the delays of cables and tunnels only, without queues and the switches' processing. */
-function fromDesign(network: Network, requirements: readonly Requirement[]): CheckOutcome {
+function judgeDesign(network: Network, requirements: readonly Requirement[]): CheckOutcome {
 	const slowest = slowestPairs(network).toSorted(
 		(a, b) => b.rttMs + b.jitterMs - (a.rttMs + a.jitterMs),
 	)[0];
@@ -175,7 +175,7 @@ function fromDesign(network: Network, requirements: readonly Requirement[]): Che
 	return missed === undefined
 		? passed(
 				'static',
-				`${ping === undefined ? figure : TEXT.byPing(ping)}; required: ${listOf(requirements)}.`,
+				`${ping === undefined ? figure : TEXT.byPing(ping)}; required: ${formatLimits(requirements)}.`,
 				values,
 			)
 		: missedLimit(
@@ -185,23 +185,23 @@ function fromDesign(network: Network, requirements: readonly Requirement[]): Che
 			);
 }
 
-type Figure = IdlePair & {
+type JudgedPair = IdlePair & {
 	readonly requirement: Requirement;
 	readonly ms: number;
 	readonly met: boolean;
 };
 
-function fromProbes(
+function judgeProbes(
 	{network}: CheckInput,
 	requirements: readonly Requirement[],
 	pairs: readonly IdlePair[],
 ): CheckOutcome {
 	const evidence = evidenceOf(pairs.map(({run}) => run));
-	const poor = pairs.find(({pair}) => pair.received < SAMPLES_MIN)?.pair;
-	if (poor !== undefined) {
-		return unknown(TEXT.tooFew(poor), TEXT.seeLoss, evidence);
+	const undersampled = pairs.find(({pair}) => pair.received < SAMPLES_MIN)?.pair;
+	if (undersampled !== undefined) {
+		return unknown(TEXT.tooFew(undersampled), TEXT.seeLoss, evidence);
 	}
-	const worst = requirements.map(requirement => worstFor(requirement, pairs));
+	const worst = requirements.map(requirement => judgeSlowestPair(requirement, pairs));
 	const decisive =
 		worst.find(({met}) => !met) ?? worst[0] ?? bug('A requirement without a figure.');
 	const {pair, ms, requirement, isSkewed} = decisive;
@@ -224,7 +224,7 @@ function fromProbes(
 	}
 	const slow =
 		evidence === 'measured' && pair.slowMotion === undefined ? userspaceSwitches(network) : [];
-	const byCables = fromDesign(network, requirements);
+	const byCables = judgeDesign(network, requirements);
 	if (slow.length > 0 && byCables.status === 'pass') {
 		return {
 			...unknown(
@@ -239,8 +239,8 @@ function fromProbes(
 	return missedLimit(network, {limit: requirement, rttMs: ms}, {evidence, reason, values});
 }
 
-/** Describes a measured figure. For skewed round trips it gives only the bound that decides. */
-function figureText({pair, ms, met, isSkewed, requirement: {statistic}}: Figure): string {
+/** Describes a measured figure. If the lab's host was busy, it gives only the bound that decides: the upper for a pass, the lower for a miss. */
+function figureText({pair, ms, met, isSkewed, requirement: {statistic}}: JudgedPair): string {
 	if (!isSkewed) {
 		return TEXT.measured(pair, ms, statistic);
 	}
@@ -250,7 +250,7 @@ function figureText({pair, ms, met, isSkewed, requirement: {statistic}}: Figure)
 	return TEXT.skewed(pair, statistic, bound);
 }
 
-const partsText = ({pair, ms, tunnels, isSkewed}: Figure): string =>
+const partsText = ({pair, ms, tunnels, isSkewed}: JudgedPair): string =>
 	tunnels === null || isSkewed ? '' : ` ${TEXT.parts(ms - beyondCablesMs(pair), tunnels)}`;
 
 function realSpeedValues(pair: RttPair): CheckOutcome['values'] {
@@ -265,7 +265,7 @@ function realSpeedSentence(pair: RttPair): string {
 	return text === null ? '' : ` At real speed ${text}.`;
 }
 
-function worstFor(requirement: Requirement, pairs: readonly IdlePair[]): Figure {
+function judgeSlowestPair(requirement: Requirement, pairs: readonly IdlePair[]): JudgedPair {
 	const timed = pairs.map(idle => ({...idle, ms: statisticOf(idle.pair, requirement.statistic)}));
 	const [worst] = timed.sort((a, b) => b.ms - a.ms);
 	if (worst === undefined) {
@@ -284,6 +284,6 @@ function statisticOf(pair: RttPair, statistic: Requirement['statistic']): number
 	return figure;
 }
 
-function listOf(requirements: readonly Requirement[]): string {
+function formatLimits(requirements: readonly Requirement[]): string {
 	return [...new Set(requirements.map(limitText))].join(', ');
 }

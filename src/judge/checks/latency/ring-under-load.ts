@@ -1,15 +1,23 @@
 import type {Network} from '../../../model/network/network.types.ts';
+import {interchangeableDomains} from '../../../model/network/queries/distinct-failures.ts';
 import {hasRttGate, withoutRttGate} from '../../../model/network/rtt-gate.ts';
-import {loadsOf} from '../../../model/workload/traffic/loads.ts';
+import {judgedLoadsOf, loadsOf} from '../../../model/workload/traffic/loads.ts';
+import {
+	healthyRoundTrips,
+	linksInUse,
+	type LoadedRoundTrip,
+	worstRoundTrip,
+} from '../../../model/workload/traffic/round-trips.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
-import type {Check, CheckOutcome} from '../check.types.ts';
-import {NO_CLUSTER, notApplicable} from '../_outcome.ts';
-import {loadMatters, resetsNodes, unlessSkewed, loadCause} from './_loaded.ts';
-import {loadCaveats} from './_load-caveats.ts';
 import {asNote} from '../_breach.ts';
+import {RESET_CELLS} from '../_caveats.ts';
+import {NO_CLUSTER, notApplicable} from '../_outcome.ts';
+import {requirementsFor} from '../_requirements.ts';
 import {switches, switchesOf} from '../_switches.ts';
+import type {Caveat, Check, CheckOutcome} from '../check.types.ts';
 import {keptFull, type LoadFigures, loadFiguresOf, valuesOf} from './_load-figures.ts';
-import {outcomeOf, RESET_TEXT, type NamedTrips} from './_load-outcome.ts';
+import {type NamedTrips, outcomeOf, RESET_TEXT} from './_load-outcome.ts';
+import {loadCause, loadMatters, misses, resetsNodes, unlessSkewed} from './_loaded.ts';
 
 const TEXT = {
 	noTraffic: 'The design has no guests or storage whose traffic crosses a cable.',
@@ -27,7 +35,7 @@ export const ringUnderLoad: Check = {
 	source:
 		'pve-docs, pvecm, Migration Network: other traffic on corosync’s network disrupts it. A full queue adds its size over the cable’s rate.',
 	gate: false,
-	caveats: loadCaveats,
+	caveats: listLoadCaveats,
 	judge(input) {
 		const {network} = input;
 		if (network.cluster === null) {
@@ -37,8 +45,8 @@ export const ringUnderLoad: Check = {
 			return notApplicable(TEXT.noTraffic);
 		}
 		const found = loadFiguresOf(input);
-		const {told, ...plain} = outcomeOf(input, found);
-		const outcome = withResetWarning(network, inProportion(network, found, plain), told);
+		const {reported, ...plain} = outcomeOf(input, found);
+		const outcome = withResetWarning(network, downgradeIfHarmless(network, found, plain), reported);
 		return {
 			...outcome,
 			values: {
@@ -50,10 +58,14 @@ export const ringUnderLoad: Check = {
 };
 
 /**
- * Nodes are reset by a link that stays full. So a delay is only a note without HA, or if limited traffic causes it in
- * bursts. A mandatory limit is held against every delay.
+ * Only a link that stays full resets nodes. So a miss is downgraded to a note if there is no HA, or if rate-limited traffic causes it only in
+ * bursts. It is never downgraded if the owner has made the limit mandatory.
  */
-function inProportion(network: Network, {trip}: LoadFigures, outcome: CheckOutcome): CheckOutcome {
+function downgradeIfHarmless(
+	network: Network,
+	{trip}: LoadFigures,
+	outcome: CheckOutcome,
+): CheckOutcome {
 	if (outcome.status !== 'fail' || hasRttGate(network)) {
 		return outcome;
 	}
@@ -67,11 +79,14 @@ function inProportion(network: Network, {trip}: LoadFigures, outcome: CheckOutco
 	return keptFull(network, trip) === null ? noted(TEXT.onlyBursts) : outcome;
 }
 
-/** A mandatory limit is missed by bursts and what-ifs too, which reset no node. What does reset nodes is the same with and without it. */
+/**
+ * A mandatory limit can also be missed by loads that reset no node, such as bursts. So the design is judged again without that limit, and any
+ * warning of resets is added from there. `reported` holds the loads that the reason already names.
+ */
 function withResetWarning(
 	network: Network,
 	outcome: CheckOutcome,
-	told?: NamedTrips,
+	reported?: NamedTrips,
 ): CheckOutcome {
 	const needsWarning = outcome.status === 'fail' && switchesOf(outcome).resetsNodes !== true;
 	if (!needsWarning || !hasRttGate(network) || !resetsNodes(network)) {
@@ -81,7 +96,7 @@ function withResetWarning(
 	const usual = ringUnderLoad.judge({network: plain, runs: []});
 	const {resetsNodes: resets, isShortJob} = switchesOf(usual);
 	if (resets === true && outcome.gate === true) {
-		const isSameLoad = [told?.trip, told?.unlimited].some(
+		const isSameLoad = [reported?.trip, reported?.unlimited].some(
 			trip => trip !== undefined && loadCause(trip) === usual.values['cause'],
 		);
 		return {
@@ -94,12 +109,37 @@ function withResetWarning(
 	}
 	return {
 		...outcome,
-		reason: outcome.reason + unlimitedWarning(plain, told),
+		reason: outcome.reason + unlimitedWarning(plain, reported),
 		values: {...outcome.values, ...(isShortJob === true && switches({isShortJob}))},
 	};
 }
 
-function unlimitedWarning(network: Network, told: NamedTrips | undefined): string {
-	const unlimited = told?.unlimited === undefined ? unlimitedOnEveryLink(network) : null;
+function unlimitedWarning(network: Network, reported: NamedTrips | undefined): string {
+	const unlimited = reported?.unlimited === undefined ? unlimitedOnEveryLink(network) : null;
 	return unlimited === null ? '' : ` ${RESET_TEXT.unlimited(unlimited)}`;
+}
+
+const LOAD_WARNING = 'at risk: load can fill the link';
+
+/** Warns of the failures that bring bulk traffic onto a corosync link which is fast enough until then. */
+function listLoadCaveats(
+	network: Network,
+	outcome: Pick<CheckOutcome, 'status' | 'values'>,
+): readonly Caveat[] {
+	const {afterFailure, isNote, resetsNodes} = switchesOf(outcome);
+	if (outcome.status !== 'fail' || afterFailure !== true || isNote === true) {
+		return [];
+	}
+	const rings = linksInUse(network);
+	const limits = requirementsFor(network, 'rtt').filter(limit =>
+		rings.every(ring => !misses(healthyRoundTrips(network).get(ring) ?? null, limit)),
+	);
+	const isTooSlow = (trip: LoadedRoundTrip | null) => limits.some(limit => misses(trip, limit));
+	const loads = judgedLoadsOf(network);
+	const failures = (limits.length === 0 ? [] : interchangeableDomains(network))
+		.filter(([failure = null]) =>
+			rings.some(ring => isTooSlow(worstRoundTrip(network, {ring, loads, failure}))),
+		)
+		.flatMap(group => group.map(({id}) => id));
+	return [{failures, cells: {management: LOAD_WARNING, ...(resetsNodes === true && RESET_CELLS)}}];
 }

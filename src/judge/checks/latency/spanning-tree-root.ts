@@ -36,27 +36,34 @@ export const spanningTreeRoot: Check = {
 			return notApplicable(TEXT.oneTree);
 		}
 		const trees = differingTrees(network);
-		const [best, worst, own] = [trees[0], trees.at(-1), trees.find(one => one.network === network)];
-		if (best === undefined || worst === undefined || own === undefined) {
+		const [best, worst, assumed] = [
+			trees[0],
+			trees.at(-1),
+			trees.find(tree => tree.network === network),
+		];
+		if (best === undefined || worst === undefined || assumed === undefined) {
 			return passed('static', TEXT.same);
 		}
-		const [bad, good] = difference(worst, best) ?? [];
-		const reason = [TEXT.guess(own.root), bad && good ? TEXT.differs([best, worst], good, bad) : []]
+		const [bad, good] = findDifference(worst, best) ?? [];
+		const reason = [
+			TEXT.guess(assumed.root),
+			bad && good ? TEXT.differs([best, worst], good, bad) : [],
+		]
 			.flat()
 			.join(' ');
 		const values = {
-			root: own.root.device,
+			root: assumed.root.device,
 			bestRoot: best.root.device,
 			...switches({changesLatency: changesLatency(trees)}),
 		};
-		return missesDemand(network, own, trees)
+		return limitRestsOnGuess(network, assumed, trees)
 			? {...unknown(reason, TEXT.remedy(best)), gate: true, values}
 			: failed('static', {reason, remedy: TEXT.remedy(best)}, values);
 	},
 };
 
 /** Returns the first figure in which one tree is worse than another, for both. */
-function difference(worse: Tree, better: Tree): readonly [TreeFigure, TreeFigure] | undefined {
+function findDifference(worse: Tree, better: Tree): readonly [TreeFigure, TreeFigure] | undefined {
 	const pairs = worse.figures.map(
 		(figure, index) => [figure, better.figures[index] ?? figure] as const,
 	);
@@ -72,13 +79,13 @@ const changesLatency = ([first, ...others]: readonly Tree[]): boolean =>
 		),
 	);
 
-/** Whether a demanded limit is kept only because of the guess. */
-function missesDemand(network: Network, own: Tree, trees: readonly Tree[]): boolean {
+/** Whether a mandatory limit is met with the assumed root, but missed with some other root. */
+function limitRestsOnGuess(network: Network, assumed: Tree, trees: readonly Tree[]): boolean {
 	return requirementsFor(network, 'rtt')
 		.filter(isRttGate)
 		.some(limit => {
 			const keeps = ({figures}: Tree): boolean =>
 				figures.every(({rttMs = 0}) => isMet(limit, rttMs));
-			return keeps(own) && !trees.every(keeps);
+			return keeps(assumed) && !trees.every(keeps);
 		});
 }

@@ -31,8 +31,8 @@ const TEXT = {
 	holds: (links: readonly Ring[], limit: Requirement | undefined) =>
 		`Every node reaches every other on the spare ${listed(links.map(nameOf))}${limit === undefined ? '' : `, with idle round trips ${limitText(limit)}`}.`,
 	slowTitle: 'A spare corosync link is slower than the limit',
-	dead: (ring: Ring, nodes: readonly string[], isWhole: boolean) =>
-		`Corosync’s ${nameOf(ring)} ${isWhole ? 'connects no two nodes' : `does not reach ${listed(nodes)}`}, so it cannot take over.`,
+	dead: (ring: Ring, nodes: readonly string[], connectsNone: boolean) =>
+		`Corosync’s ${nameOf(ring)} ${connectsNone ? 'connects no two nodes' : `does not reach ${listed(nodes)}`}, so it cannot take over.`,
 	connect: ({over}: Ring, nodes: readonly string[]) =>
 		`Check the cable, the VLAN and the address of ${over} on ${listed(nodes)}.`,
 	range: (ring: Ring, budget: PairBudget, limit: Requirement) =>
@@ -64,38 +64,38 @@ export const spareLinks: Check = {
 		if (unjoinedByAll(network, rings).length > 0) {
 			return notApplicable(TEXT.noCluster);
 		}
-		const flaws = unused.flatMap(ring => deadLink(network, ring) ?? slowLink(input, ring) ?? []);
-		return (
-			gravestWithAll(flaws) ?? passed('static', TEXT.holds(unused, lowestLimit(network, 'rtt')))
+		const flaws = unused.flatMap(
+			ring => judgeDeadLink(network, ring) ?? judgeSlowLink(input, ring) ?? [],
 		);
+		return mergeFlaws(flaws) ?? passed('static', TEXT.holds(unused, lowestLimit(network, 'rtt')));
 	},
 };
 
-/** Returns the gravest flaw, with the reasons of all of them. */
-function gravestWithAll(flaws: readonly CheckOutcome[]): CheckOutcome | undefined {
+/** Returns the most severe flaw, with the reasons of all of them. */
+function mergeFlaws(flaws: readonly CheckOutcome[]): CheckOutcome | undefined {
 	const rankOf = ({gate, status, values}: CheckOutcome): number =>
 		4 * Number(gate === true) +
 		2 * Number(switchesOf({values}).isNote !== true) +
 		Number(status === 'fail');
 	const sorted = flaws.toSorted((a, b) => rankOf(b) - rankOf(a));
-	const [gravest] = sorted;
+	const [worst] = sorted;
 	const hasAny = (name: 'isDead' | 'isFallback'): boolean =>
 		flaws.some(flaw => switchesOf(flaw)[name] === true);
 	return (
-		gravest && {
-			...gravest,
-			...(gravest.status === 'fail' && !hasAny('isDead') && {title: TEXT.slowTitle}),
+		worst && {
+			...worst,
+			...(worst.status === 'fail' && !hasAny('isDead') && {title: TEXT.slowTitle}),
 			reason: sorted.map(({reason}) => reason).join(' '),
 			remedy: sorted.map(({remedy}) => remedy).join(' '),
 			values: {
-				...gravest.values,
+				...worst.values,
 				...switches({isDead: hasAny('isDead'), isFallback: hasAny('isFallback')}),
 			},
 		}
 	);
 }
 
-function deadLink(network: Network, ring: Ring): CheckOutcome | null {
+function judgeDeadLink(network: Network, ring: Ring): CheckOutcome | null {
 	const pairs = unjoinedPairs(network)(ring);
 	const [first] = pairs;
 	if (first === undefined) {
@@ -103,30 +103,30 @@ function deadLink(network: Network, ring: Ring): CheckOutcome | null {
 	}
 	const nodes = ring.addresses.map(({device}) => device);
 	const missCount = (node: string): number =>
-		pairs.filter(pair => pair.some(one => one === node)).length;
+		pairs.filter(pair => pair.some(member => member === node)).length;
 	// A node that is cut off misses more pairs than the nodes that only miss it.
 	const most = Math.max(...nodes.map(missCount));
 	const apart = nodes.filter(node => missCount(node) === most);
-	const isWhole = nodes.every(node => missCount(node) === nodes.length - 1);
+	const connectsNone = nodes.every(node => missCount(node) === nodes.length - 1);
 	const cause = causeOf(network, ring, first);
 	const isExplained = cause !== null && cause.isPlain !== true;
 	return failed(
 		'static',
 		{
-			reason: `${TEXT.dead(ring, apart, isWhole)}${isExplained ? ` The cause is that ${cause.sentence}.` : ''}`,
+			reason: `${TEXT.dead(ring, apart, connectsNone)}${isExplained ? ` The cause is that ${cause.sentence}.` : ''}`,
 			remedy: isExplained ? cause.remedy : TEXT.connect(ring, apart),
 		},
 		{...figures({link: ring.linkNumber}), ...switches({isDead: true})},
 	);
 }
 
-/** A slow spare link is better than none, so it is a note. A limit that the owner demands blocks if one failure can bring corosync onto it. */
-function slowLink(input: CheckInput, ring: Ring): CheckOutcome | null {
+/** A slow spare link is better than none, so it is a note. It blocks if it misses a limit of the owner's and one failure can move corosync onto it. */
+function judgeSlowLink(input: CheckInput, ring: Ring): CheckOutcome | null {
 	const {network} = input;
 	const isFallback = fallbackLinks(network).includes(ring);
 	const isBinding = (limit: Requirement): boolean => isFallback && isOwnersLimit(limit);
 	const outcomes = requirementsFor(network, 'rtt').flatMap(limit => {
-		const outcome = certainMiss(input, ring, limit) ?? openMiss(network, ring, limit);
+		const outcome = judgeCertainMiss(input, ring, limit) ?? judgePossibleMiss(network, ring, limit);
 		return outcome === null ? [] : {...outcome, gate: isBinding(limit)};
 	});
 	const outcome = outcomes.find(({gate}) => gate) ?? outcomes[0];
@@ -140,11 +140,11 @@ function slowLink(input: CheckInput, ring: Ring): CheckOutcome | null {
 	return outcome.gate || hasRttGate(network) ? slow : asNote(slow);
 }
 
-function certainMiss(input: CheckInput, ring: Ring, limit: Requirement): CheckOutcome | null {
+function judgeCertainMiss(input: CheckInput, ring: Ring, limit: Requirement): CheckOutcome | null {
 	const budgets = linkBudgets(input.network)(ring);
 	const isStated = ({parts}: PairBudget): boolean => parts.every(({basis}) => basis === 'stated');
 	// Stated jitter is certain to occur in the slowest round trips.
-	const leastMs = (one: PairBudget): number => (isStated(one) ? highOf(one) : one.lowMs);
+	const leastMs = (pair: PairBudget): number => (isStated(pair) ? highOf(pair) : pair.lowMs);
 	const budget = largest(budgets, leastMs);
 	if (budget === undefined) {
 		return null;
@@ -155,14 +155,14 @@ function certainMiss(input: CheckInput, ring: Ring, limit: Requirement): CheckOu
 		const reason = `${TEXT.range(ring, budget, limit)} ${TEXT.mostly(title)}`;
 		return failed('static', {reason, remedy});
 	}
-	// A run has the typical delays, so it proves a miss only where the whole range meets the limit.
+	// A run uses the typical delays, which are estimates. So its miss is certain only if no delay within the ranges could explain it.
 	const seen = largest(idlePairs(input, [ring]), certainP99Ms);
 	const isOfRun =
 		seen !== undefined &&
 		(seen.run.evidence === 'measured' ||
 			exceedsForecast(input.network, certainP99Ms(seen), budgets));
 	const seenMs = isOfRun ? certainP99Ms(seen) : forecastRttMs(input.network, 'p99', budgets);
-	const isExcess = !isMet(limit, seenMs) && budgets.every(one => isMet(limit, highOf(one)));
+	const isExcess = !isMet(limit, seenMs) && budgets.every(pair => isMet(limit, highOf(pair)));
 	return isExcess
 		? failed(isOfRun ? seen.run.evidence : 'static', {
 				reason: TEXT.range(ring, {...budget, lowMs: seenMs, highMs: seenMs}, limit),
@@ -171,7 +171,7 @@ function certainMiss(input: CheckInput, ring: Ring, limit: Requirement): CheckOu
 		: null;
 }
 
-function openMiss(network: Network, ring: Ring, limit: Requirement): CheckOutcome | null {
+function judgePossibleMiss(network: Network, ring: Ring, limit: Requirement): CheckOutcome | null {
 	const budget = largest(linkBudgets(network)(ring), highOf);
 	return budget === undefined || isMet(limit, highOf(budget))
 		? null

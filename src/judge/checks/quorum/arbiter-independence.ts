@@ -55,7 +55,7 @@ export const arbiterIndependence: Check = {
 			const risk = {reason: TEXT.shared(arbiter, shared), remedy: TEXT.remedy};
 			return failed('static', risk, {...values, ...figures({harmfulFailures: idsOf(shared)})});
 		}
-		const [place] = placesOnTheWay(network, cluster);
+		const [place] = listTransitDomains(network, cluster);
 		if (place === undefined) {
 			const outcome = passed('static', TEXT.independent(arbiter), values);
 			const isWithAll = wholeClusterDomains(network).some(({devices}) => devices.includes(host));
@@ -67,7 +67,7 @@ export const arbiterIndependence: Check = {
 			{
 				...values,
 				reachedThrough: place.id,
-				...figures({harmfulFailures: idsOf(cutsWithin(network, place))}),
+				...figures({harmfulFailures: idsOf(listCuttingFailures(network, place))}),
 			},
 		);
 	},
@@ -82,7 +82,7 @@ const noneReaches = (network: Network, nodes: readonly DeviceId[], removal: Remo
 	nodes.every(node => !reachesArbiter(network, node, removal));
 
 /** The sites, racks and nodes through which the other nodes reach the QDevice, and without which they need its vote. The largest comes first. */
-function placesOnTheWay(network: Network, cluster: Cluster): readonly FailureDomain[] {
+function listTransitDomains(network: Network, cluster: Cluster): readonly FailureDomain[] {
 	return singleFailures(network)
 		.filter(place => {
 			const others = nodesOutside(network, place);
@@ -97,8 +97,8 @@ function placesOnTheWay(network: Network, cluster: Cluster): readonly FailureDom
 		.sort((a, b) => b.devices.length - a.devices.length);
 }
 
-/** The failures of the place and of its parts that take the QDevice from the other nodes. */
-function cutsWithin(network: Network, place: FailureDomain): readonly FailureDomain[] {
+/** Lists the failures of this site, rack or node, and of the devices in it, that cut the other nodes off from the QDevice. */
+function listCuttingFailures(network: Network, place: FailureDomain): readonly FailureDomain[] {
 	const others = nodesOutside(network, place);
 	return singleFailures(network).filter(
 		part =>

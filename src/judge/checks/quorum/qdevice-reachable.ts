@@ -39,27 +39,29 @@ export const qdeviceReachable: Check = {
 		if (qdevice === null) {
 			return notApplicable(TEXT.noDevice);
 		}
-		const inTouch = arbiterReach(network);
-		const cutOff = memberIds(network).filter(node => !inTouch.has(node));
+		const connectedNodes = arbiterReach(network);
+		const cutOff = memberIds(network).filter(node => !connectedNodes.has(node));
 		const values = {arbiter: qdevice.device, cutOff: cutOff.join(', ')};
 		const [first] = cutOff;
 		if (first === undefined) {
 			return passed('static', TEXT.reached(qdevice), values);
 		}
-		const what = inTouch.size === 0 ? TEXT.byNone(qdevice) : TEXT.notBy(cutOff, qdevice);
+		const what = connectedNodes.size === 0 ? TEXT.byNone(qdevice) : TEXT.notBy(cutOff, qdevice);
 		const {why, remedy} =
 			lostOnRoute(network, {from: first, address: qdevice.address}) ??
 			natCause(network, {from: first, address: qdevice.address}) ??
-			obstacleOf(network, first, qdevice);
+			findObstacle(network, first, qdevice);
 		return failed('static', {reason: `${what}: ${why}.`, remedy}, values);
 	},
 };
 
-function obstacleOf(network: Network, node: DeviceId, {device, address}: QDevice) {
-	const [own] = deviceOf(network, device).ports.flatMap(({overlay, addresses}) =>
-		addresses.filter(one => one.address === address).map(one => ({overlay, subnet: subnetOf(one)})),
+function findObstacle(network: Network, node: DeviceId, {device, address}: QDevice) {
+	const [arbiterPort] = deviceOf(network, device).ports.flatMap(({overlay, addresses}) =>
+		addresses
+			.filter(assigned => assigned.address === address)
+			.map(assigned => ({overlay, subnet: subnetOf(assigned)})),
 	);
-	const {overlay = null, subnet = address} = own ?? {};
+	const {overlay = null, subnet = address} = arbiterPort ?? {};
 	if (overlay !== null) {
 		return overlayOf(network, overlay).members.some(member => member.device === node)
 			? {
@@ -82,7 +84,7 @@ function obstacleOf(network: Network, node: DeviceId, {device, address}: QDevice
 		};
 	}
 	const near = deviceOf(network, node).ports.find(({addresses}) =>
-		addresses.some(one => subnetOf(one) === subnet),
+		addresses.some(assigned => subnetOf(assigned) === subnet),
 	);
 	const far = lookupOf(network).serverPorts.get(address);
 	return near !== undefined

@@ -20,8 +20,8 @@ const TEXT = {
 };
 
 /**
- * Both ends of a cable that was silent forward when it is mended, until the next hello of either: 2 s. Three hellos are
- * what RSTP itself waits for a neighbour (IEEE 802.1D-2004, 17.21.23), so what lasts longer is not being opened.
+ * When a silent cable is repaired, both its ends forward until the next hello, which causes a storm of up to 2 s. RSTP itself waits three hellos
+ * for a neighbour (IEEE 802.1D-2004, 17.21.23). A storm that lasts longer means that spanning tree is not breaking the loop.
  */
 const STORM_MS_MAX = 3 * 2000;
 
@@ -76,11 +76,11 @@ export const broadcastLoopsKeptOpen: Check = {
 type Storm = {
 	readonly run: ScenarioRun;
 	readonly durationMs: number;
-	/** What the history says of it. */
+	/** The text of the history's note on the storm. */
 	readonly text: string;
 };
 
-/** `null`: there was none in any run. */
+/** Returns `null` if no run had a storm. */
 function longestStorm(runs: readonly ScenarioRun[]): Storm | null {
 	const storms = runs.flatMap(stormsIn);
 	return storms.reduce<Storm | null>(
@@ -90,7 +90,7 @@ function longestStorm(runs: readonly ScenarioRun[]): Storm | null {
 	);
 }
 
-/** A storm lasts until the history says that the loop is open again, whatever it takes in meanwhile, or to the run's end. */
+/** A storm lasts until a note with no devices says that the loop is broken, or until the run ends. If it spreads meanwhile, it is still one storm. */
 function stormsIn(run: ScenarioRun): readonly Storm[] {
 	const storms: Storm[] = [];
 	let begun: {readonly atMs: number; readonly text: string} | null = null;

@@ -1,17 +1,21 @@
-import {counted} from '../../../core/text.ts';
+import type {DeviceId} from '../../../core/ids.ts';
 import {maxOf, unorderedPairs} from '../../../core/lists.ts';
+import {counted} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {standings} from '../../impact/forecast/index.ts';
+import {followBeliefs, isWhole} from '../../../engines/interface/beliefs.ts';
+import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
+import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
+import {aroundPhase, inOrder} from '../../../engines/interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {Check, CheckOutcome} from '../check.types.ts';
-import {startsOf, type Start} from './_formation.ts';
-import {CANNOT_START, evidenceOf, failed, NO_CLUSTER, passed} from '../_outcome.ts';
-import {ADD_A_TUNNEL, lacksTunnel} from '../_missing-tunnel.ts';
-import {unusedTunnelAdvice} from '../_unused-tunnel.ts';
-import {causeOf, type ReachCause} from '../_reach-causes.ts';
-import {roundedMs} from '../_words.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {standings} from '../../impact/forecast/index.ts';
 import {figures} from '../_figures.ts';
+import {ADD_A_TUNNEL, lacksTunnel} from '../_missing-tunnel.ts';
+import {CANNOT_START, evidenceOf, failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {causeOf, type ReachCause} from '../_reach-causes.ts';
+import {unusedTunnelAdvice} from '../_unused-tunnel.ts';
+import {roundedMs} from '../_words.ts';
+import type {Check, CheckOutcome} from '../check.types.ts';
 
 const TEXT = {
 	reachable: (members: number) => `All ${members} nodes reach each other on a common link.`,
@@ -44,12 +48,12 @@ export const clusterForms: Check = {
 		if (cluster === null) {
 			return NO_CLUSTER;
 		}
-		const starts = startsOf(network, runs);
-		return starts.length === 0 ? fromDesign(network) : fromStarts(network, starts);
+		const starts = listStarts(network, runs);
+		return starts.length === 0 ? judgeDesign(network) : judgeStarts(network, starts);
 	},
 };
 
-function fromDesign(network: Network): CheckOutcome {
+function judgeDesign(network: Network): CheckOutcome {
 	const forecast = standings(network, []);
 	const count = network.cluster?.members.length ?? 0;
 	if (forecast === null) {
@@ -60,7 +64,7 @@ function fromDesign(network: Network): CheckOutcome {
 			members: count,
 		});
 	}
-	const {cause, reason, remedy} = explain(network);
+	const {cause, reason, remedy} = explainFailure(network);
 	return failed(
 		'static',
 		{reason: TEXT.neverForms(reason), remedy},
@@ -68,27 +72,29 @@ function fromDesign(network: Network): CheckOutcome {
 	);
 }
 
-function fromStarts(network: Network, starts: readonly Start[]): CheckOutcome {
+function judgeStarts(network: Network, starts: readonly ClusterStart[]): CheckOutcome {
 	const evidence = evidenceOf(starts.map(({run}) => run));
 	const count = network.cluster?.members.length ?? 0;
-	const good = starts.filter(({whole}) => whole);
+	const successful = starts.filter(({hasFormed}) => hasFormed);
 	const slowestMs = maxOf(
-		good.map(({tookMs}) => tookMs ?? 0),
+		successful.map(({tookMs}) => tookMs ?? 0),
 		0,
 	);
 	const values = {
 		members: count,
 		starts: starts.length,
-		formed: good.length,
+		formed: successful.length,
 		slowestMs: roundedMs(slowestMs),
 	};
-	if (good.length === starts.length) {
+	if (successful.length === starts.length) {
 		return passed(evidence, TEXT.formed(count, starts.length, slowestMs), values);
 	}
 	const largest = maxOf(starts.map(start => start.largest));
-	const {cause, reason, remedy} = explain(network);
+	const {cause, reason, remedy} = explainFailure(network);
 	const seen =
-		good.length === 0 ? TEXT.largest(largest, count) : TEXT.sometimes(good.length, starts.length);
+		successful.length === 0
+			? TEXT.largest(largest, count)
+			: TEXT.sometimes(successful.length, starts.length);
 	return failed(
 		evidence,
 		{reason: `${seen}; ${reason}.`, remedy},
@@ -97,7 +103,7 @@ function fromStarts(network: Network, starts: readonly Start[]): CheckOutcome {
 }
 
 /** Explains the first pair of nodes that cannot reach each other. A missing client-to-client path takes precedence over other causes. */
-function explain(network: Network): Readonly<Record<'cause' | 'reason' | 'remedy', string>> {
+function explainFailure(network: Network): Readonly<Record<'cause' | 'reason' | 'remedy', string>> {
 	const cluster = network.cluster;
 	const members = memberIds({cluster});
 	const pairs = unorderedPairs(members);
@@ -122,4 +128,58 @@ function explain(network: Network): Readonly<Record<'cause' | 'reason' | 'remedy
 				reason: cause.sentence,
 				remedy: lacksTunnel(network) ? ADD_A_TUNNEL : (unusedTunnelAdvice(network) ?? cause.remedy),
 			};
+}
+
+/** How the cluster came together in one run, before anything was broken. */
+type ClusterStart = {
+	readonly run: ScenarioRun;
+	readonly hasFormed: boolean;
+	/** The time from the last node's start until all have joined. It is `null` if no start was seen, or they never all joined. */
+	readonly tookMs: number | null;
+	/** The largest membership that anybody reported. */
+	readonly largest: number;
+};
+
+/** Returns a start for each run whose bring-up phase ended with corosync running on every member. */
+function listStarts(network: Network, runs: readonly ScenarioRun[]): readonly ClusterStart[] {
+	return runs.flatMap(run => readStart(network, run) ?? []);
+}
+
+function readStart({cluster}: Network, run: ScenarioRun): ClusterStart | null {
+	const {upToEnd, hasEnded} = aroundPhase(inOrder(run.events), 'bring-up');
+	const members = memberIds({cluster});
+	const bringUp = followBringUp(upToEnd, members);
+	if (!hasEnded || !bringUp.allRun) {
+		return null;
+	}
+	const {startedAtMs, formedAtMs, largest} = bringUp;
+	const tookMs =
+		startedAtMs === null || formedAtMs === null ? null : Math.max(0, formedAtMs - startedAtMs);
+	return {run, hasFormed: formedAtMs !== null, tookMs, largest};
+}
+
+type BringUp = {
+	readonly allRun: boolean;
+	/** The last start of a member. */
+	readonly startedAtMs: number | null;
+	/** The time from which all nodes stayed in one cluster until the end of the bring-up, or `null` if they were not in one at its end. */
+	readonly formedAtMs: number | null;
+	readonly largest: number;
+};
+
+function followBringUp(events: readonly HistoryEvent[], members: readonly DeviceId[]): BringUp {
+	const follower = followBeliefs(members);
+	let startedAtMs: number | null = null;
+	let formedAtMs: number | null = null;
+	let largest = 0;
+	for (const event of events) {
+		const beliefs = follower.see(event);
+		if (event.kind === 'daemon' && event.daemon === 'corosync' && event.state === 'started') {
+			startedAtMs = event.atMs;
+		}
+		formedAtMs = isWhole(beliefs) ? (formedAtMs ?? event.atMs) : null;
+		largest = Math.max(largest, ...[...beliefs.values()].map(belief => belief.members.length));
+	}
+	const allRun = [...follower.read([]).values()].every(({state}) => state === 'running');
+	return {allRun: allRun && members.length > 0, startedAtMs, formedAtMs, largest};
 }

@@ -19,7 +19,7 @@ const TEXT = {
 
 type Loss = {readonly ratio: number; readonly pair: string; readonly sent: number | null};
 
-type Found = {readonly losses: readonly Loss[]; readonly evidence: CheckOutcome['evidence']};
+type LossReport = {readonly losses: readonly Loss[]; readonly evidence: CheckOutcome['evidence']};
 
 export const multicastLoss: Check = {
 	id: 'multicast-loss',
@@ -34,30 +34,30 @@ export const multicastLoss: Check = {
 	judge(input) {
 		const {network} = input;
 		// A profile's limit applies only to a transport that uses multicast.
-		const asked = requirementsFor(network, 'multicast-loss').filter(
+		const limits = requirementsFor(network, 'multicast-loss').filter(
 			line => isOwnersLimit(line) || network.cluster?.transport === 'udp',
 		);
-		const [line] = asked;
+		const [line] = limits;
 		if (network.cluster === null || line === undefined) {
 			return notApplicable(TEXT.notNeeded);
 		}
-		const {losses, evidence} = lossesOf(input);
+		const {losses, evidence} = findLosses(input);
 		const [worst] = [...losses].sort((a, b) => b.ratio - a.ratio);
 		return worst === undefined
 			? unknown(TEXT.notCounted, 'Run the scenario steady-state.')
-			: judged(asked, worst, evidence);
+			: judgeLoss(limits, worst, evidence);
 	},
 };
 
-function judged(
-	asked: readonly Requirement[],
+function judgeLoss(
+	limits: readonly Requirement[],
 	worst: Loss,
 	evidence: CheckOutcome['evidence'],
 ): CheckOutcome {
-	const required = asked.map(limitText).join(' and ');
+	const required = limits.map(limitText).join(' and ');
 	const reason = TEXT.loss(worst, required);
 	const values = {lossRatio: worst.ratio, pair: worst.pair, packets: worst.sent};
-	return asked.every(line => isMet(line, worst.ratio))
+	return limits.every(line => isMet(line, worst.ratio))
 		? passed(evidence, reason, values)
 		: failed(
 				evidence,
@@ -69,16 +69,16 @@ function judged(
 			);
 }
 
-/** A run only draws the loss of pings again, so it then counts only where nothing arrived. */
-function lossesOf(input: CheckInput): Found {
-	const probed = fromProbes(input);
-	const isRedrawn =
+/** Prefers the runs' probes to the design. If real pings gave the cables their loss, a run only samples that, and counts only if a pair lost everything. */
+function findLosses(input: CheckInput): LossReport {
+	const probed = readProbedLosses(input);
+	const repeatsPings =
 		input.network.delays.statedLoss !== undefined &&
 		probed?.losses.every(({ratio}) => ratio < 1) === true;
-	return probed === null || isRedrawn ? fromDesign(input.network) : probed;
+	return probed === null || repeatsPings ? forecastMulticastLosses(input.network) : probed;
 }
 
-function fromProbes({runs}: CheckInput): Found | null {
+function readProbedLosses({runs}: CheckInput): LossReport | null {
 	const answers = answersInPeace(runs, 'multicast').filter(({result}) =>
 		result.path.startsWith('ring:'),
 	);
@@ -98,7 +98,7 @@ function fromProbes({runs}: CheckInput): Found | null {
 }
 
 /** Returns the losses according to the design. They count one direction only, because multicast packets get no reply. */
-function fromDesign(network: Network): Found {
+function forecastMulticastLosses(network: Network): LossReport {
 	const losses = (network.cluster?.rings ?? []).flatMap(ring =>
 		ring.addresses.flatMap(from => {
 			const hearers = multicastHearers(network, {ring, from: from.device});

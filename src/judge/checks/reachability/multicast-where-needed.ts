@@ -29,7 +29,7 @@ const TEXT = {
 	trace: 'Trace where the frames are dropped, with the multicast probe on the underlay.',
 };
 
-type Deaf = {readonly from: DeviceId; readonly to: DeviceId; readonly linkNumber: number};
+type UnheardPair = {readonly from: DeviceId; readonly to: DeviceId; readonly linkNumber: number};
 
 export const multicastWhereNeeded: Check = {
 	id: 'multicast-where-needed',
@@ -52,15 +52,15 @@ export const multicastWhereNeeded: Check = {
 		const answers = answersInPeace(runs, 'multicast').filter(({result}) =>
 			result.path.startsWith('ring:'),
 		);
-		const asked = answers.flatMap(({result}) => result.pairs).length;
-		const found = asked === 0 ? fromDesign(network) : fromProbes(network, answers, asked);
-		return found.status === 'pass' ? lasting(network, found) : found;
+		const pairCount = answers.flatMap(({result}) => result.pairs).length;
+		const found = pairCount === 0 ? judgeDesign(network) : judgeProbes(network, answers, pairCount);
+		return found.status === 'pass' ? failIfMulticastStops(network, found) : found;
 	},
 };
 
-function fromDesign(network: Network): CheckOutcome {
+function judgeDesign(network: Network): CheckOutcome {
 	const {members = [], rings = []} = network.cluster ?? {};
-	const deaf = rings.flatMap(ring =>
+	const unheard = rings.flatMap(ring =>
 		members.flatMap(({device: from}) => {
 			const hearers = multicastHearers(network, {ring, from});
 			return members
@@ -69,19 +69,19 @@ function fromDesign(network: Network): CheckOutcome {
 		}),
 	);
 	const reason = TEXT.reaches(rings.map(({over}) => over));
-	return deaf.length === 0
+	return unheard.length === 0
 		? passed('static', reason, {deafPairs: 0})
-		: failed('static', explain(network, deaf), {deafPairs: deaf.length});
+		: failed('static', explain(network, unheard), {deafPairs: unheard.length});
 }
 
 /** Fails the check if multicast works at first but will stop, because of storm control or a missing IGMP querier. */
-function lasting(network: Network, found: CheckOutcome): CheckOutcome {
+function failIfMulticastStops(network: Network, found: CheckOutcome): CheckOutcome {
 	const rings = network.cluster?.rings ?? [];
-	const narrow = tooNarrow(network);
-	if (narrow.length > 0) {
+	const throttling = listThrottlingSwitches(network);
+	if (throttling.length > 0) {
 		return failed('static', {
-			reason: TEXT.stormControl(narrow),
-			remedy: TEXT.raiseLimit(narrow),
+			reason: TEXT.stormControl(throttling),
+			remedy: TEXT.raiseLimit(throttling),
 		});
 	}
 	const forgetful = [...new Set(rings.flatMap(ring => forgetfulBridges(network, ring)))];
@@ -97,7 +97,7 @@ function lasting(network: Network, found: CheckOutcome): CheckOutcome {
 const JOINS_PER_S = 20;
 
 /** Lists the switches on corosync's networks whose multicast limit is below what one node sends. */
-function tooNarrow(network: Network): readonly DeviceId[] {
+function listThrottlingSwitches(network: Network): readonly DeviceId[] {
 	const ends = (network.cluster?.rings ?? []).flatMap(({addresses}) => addresses);
 	const switches = network.segments
 		.filter(({ports}) =>
@@ -111,26 +111,29 @@ function tooNarrow(network: Network): readonly DeviceId[] {
 	});
 }
 
-function fromProbes(
+function judgeProbes(
 	network: Network,
 	answers: readonly ProbeReading<'multicast'>[],
-	asked: number,
+	pairCount: number,
 ): CheckOutcome {
 	const evidence = evidenceOf(answers.map(({run}) => run));
-	const deaf = answers.flatMap(({result}) =>
+	const unheard = answers.flatMap(({result}) =>
 		result.pairs
 			.filter(({heard}) => !heard)
 			.map(({from, to}) => ({from, to, linkNumber: Number(result.path.slice('ring:'.length))})),
 	);
-	const beneath = underlayWord(network, answers);
-	const values = {pairsAsked: asked, deafPairs: deaf.length};
-	return deaf.length === 0
-		? passed(evidence, TEXT.heard(asked, beneath), values)
-		: failed(evidence, explain(network, deaf), values);
+	const beneath = describeTunnelRole(network, answers);
+	const values = {pairsAsked: pairCount, deafPairs: unheard.length};
+	return unheard.length === 0
+		? passed(evidence, TEXT.heard(pairCount, beneath), values)
+		: failed(evidence, explain(network, unheard), values);
 }
 
-/** Says what the tunnel is for, where one carries the ring. */
-function underlayWord(network: Network, answers: readonly ProbeReading<'multicast'>[]): string {
+/** Adds that multicast passed through the tunnel, if the design has one and a provider forwards no multicast itself. */
+function describeTunnelRole(
+	network: Network,
+	answers: readonly ProbeReading<'multicast'>[],
+): string {
 	const isTunnelled = network.overlays.length > 0;
 	const providers = network.devices.filter(
 		device => device.kind === 'router' && !device.carriesMulticast,
@@ -142,9 +145,9 @@ function underlayWord(network: Network, answers: readonly ProbeReading<'multicas
 
 function explain(
 	network: Network,
-	deaf: readonly Deaf[],
+	unheard: readonly UnheardPair[],
 ): {readonly reason: string; readonly remedy: string} {
-	const [first] = deaf;
+	const [first] = unheard;
 	const ring = network.cluster?.rings.find(({linkNumber}) => linkNumber === first?.linkNumber);
 	if (first === undefined || ring === undefined) {
 		throw new Error('A pair that does not hear each other belongs to a ring.');
@@ -154,5 +157,5 @@ function explain(
 		remedy: TEXT.trace,
 	};
 
-	return {reason: TEXT.deaf(deaf.length, cause.sentence), remedy: cause.remedy};
+	return {reason: TEXT.deaf(unheard.length, cause.sentence), remedy: cause.remedy};
 }

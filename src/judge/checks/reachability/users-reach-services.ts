@@ -25,8 +25,8 @@ export const usersReachServices: Check = {
 	followsFrom: ['cluster-forms', 'storage-reachable'],
 	judge({network, runs}) {
 		const packets = probeResultsIn(runs);
-		const visits = visitsOf(network, packets);
-		const cutOff = visits.filter(({why}) => why !== null);
+		const placements = judgePlacements(network, packets);
+		const cutOff = placements.filter(({why}) => why !== null);
 		const missing = missingPathOutcome(network, 'users-reach-services');
 		if (missing !== null) {
 			const paths = missingPathsOf(network, 'users-reach-services');
@@ -34,7 +34,7 @@ export const usersReachServices: Check = {
 				guests.some(({server}) => server === port?.device),
 			);
 			const unreached = Math.max(cutOff.length, paths.length);
-			const places = Math.max(visits.length, unreached);
+			const places = Math.max(placements.length, unreached);
 			return {
 				...missing,
 				...(!isAtHome && {title: 'A node is off its guests’ network'}),
@@ -42,15 +42,17 @@ export const usersReachServices: Check = {
 				values: {places, unreached, ...switches({isAtHome}), ...missing.values},
 			};
 		}
-		if (visits.length === 0) {
+		if (placements.length === 0) {
 			return notApplicable('No guest of the design says where its users are.');
 		}
 		const [first] = cutOff;
-		const values = {places: visits.length, unreached: cutOff.length};
-		const evidence = (first === undefined ? visits : [first]).every(({isObserved}) => isObserved)
+		const values = {places: placements.length, unreached: cutOff.length};
+		const evidence = (first === undefined ? placements : [first]).every(
+			({isObserved}) => isObserved,
+		)
 			? packets.evidence
 			: 'static';
-		const tested = new Set(visits.map(({name}) => name)).size;
+		const tested = new Set(placements.map(({name}) => name)).size;
 		const reached = passed(
 			evidence,
 			`Users reach ${counted(tested, 'guest')} on every node that may run them.`,
@@ -67,7 +69,7 @@ export const usersReachServices: Check = {
 					`Nobody reaches ${first.name} on ${first.place}, though nothing is broken: ` +
 					`${first.why ?? ''}.${
 						cutOff.length > 1
-							? ` In all, users are cut off in ${cutOff.length} of the ${visits.length} places where guests may run.`
+							? ` In all, users are cut off in ${cutOff.length} of the ${placements.length} places where guests may run.`
 							: ''
 					}`,
 				remedy: `Connect the guest’s network on ${first.place} to its users or its gateway, or leave ${first.place} out of its \`group\`.`,
@@ -78,7 +80,7 @@ export const usersReachServices: Check = {
 };
 
 /** Judges each guest with named users on every node that may run it: by the probes of the runs, or else by the design. */
-function visitsOf(network: Network, packets: ProbeResults) {
+function judgePlacements(network: Network, packets: ProbeResults) {
 	return network.workload.services.filter(statesUsers).flatMap(guest => {
 		const {name, server, group, highlyAvailable} = guest;
 		return (highlyAvailable ? group : [server]).map(place => {

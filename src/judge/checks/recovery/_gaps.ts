@@ -1,7 +1,6 @@
-/** The failures after which corosync has no path for a while, although one is left, and how the impact table words them. */
+/** The failures after which corosync has no path for a while, although one is left, and the warnings on them in the impact table. */
 import {groupBy} from '../../../core/group-by.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import {broadcastRelays} from '../../../model/network/queries/broadcast-relays.ts';
 import {distinctRingDetours} from '../../../model/network/queries/detours.ts';
@@ -22,15 +21,12 @@ type Gap = {
 	readonly isSilent: boolean;
 };
 
-/** How long corosync waits for a node before it forms a membership without it. */
-export const timeoutMs = ({totem}: Cluster): number => totem.effectiveTokenMs + totem.consensusMs;
-
 export function gapCaveat({failures, ms, isSilent}: Gap, resetsNodes = false): Caveat {
 	const management = `at risk for ${formatDurationMs(ms)}${isSilent ? ' if it fails with its link up' : ''}`;
 	return {failures, cells: {management, ...(resetsNodes && RESET_CELLS)}, cutsOffNodes: true};
 }
 
-/** The tunnels that carry corosync. A mesh's tunnels to other machines than nodes carry none of it, unless the mesh is partial. */
+/** Lists the failures of the tunnels that carry corosync. If all nodes have direct tunnels to each other, those to other machines are left out. */
 export function tunnelGaps(network: Network, msOf: (overlay: Overlay) => number): readonly Gap[] {
 	const overlays = workingLinks(network).flatMap(ring => overlayBeneath(network, ring) ?? []);
 	const nodes = new Set(memberIds(network));
@@ -62,26 +58,26 @@ function multicastGaps(network: Network, msOf: (overlay: Overlay) => number): re
 /** The failures that LACP, a spanning tree or routing covers in more than this time, while no other corosync link does. */
 export function failoverGaps(network: Network, limitMs: number): readonly Gap[] {
 	const slow = uncoveredKeepers(network).filter(({silentMs}) => silentMs > limitMs);
-	return [...groupBy(slow, ({silentMs}) => silentMs)].map(([ms, alike]) => ({
+	return [...groupBy(slow, ({silentMs}) => silentMs)].map(([ms, failovers]) => ({
 		failures: [
-			...coveredBy(
+			...listCoveredFailures(
 				network,
-				alike.filter(({switches}) => switches === undefined),
+				failovers.filter(({switches}) => switches === undefined),
 			),
-			...new Set(alike.flatMap(({switches = []}) => switches.map(id => `switch:${id}`))),
+			...new Set(failovers.flatMap(({switches = []}) => switches.map(id => `switch:${id}`))),
 		],
 		ms,
 		isSilent: true,
 	}));
 }
 
-/** A bond may have corosync on any of its cables. A spanning tree or routing covers only a cable that has a detour. */
-function coveredBy(network: Network, keepers: readonly Keeper[]): readonly string[] {
-	const detoured = keepers.every(({isBond}) => isBond === true)
+/** Lists the failures that these mechanisms recover from: any cable of a bond, but for a spanning tree or routing only the cables with a detour. */
+function listCoveredFailures(network: Network, failovers: readonly Keeper[]): readonly string[] {
+	const detoured = failovers.every(({isBond}) => isBond === true)
 		? []
 		: [...new Set(distinctRingDetours(network).map(({failure}) => failure.id))];
 	const hasDetour = new Set(detoured.flatMap(id => withAlike(network, id)));
-	return keepers.flatMap(({covers, isBond}) =>
+	return failovers.flatMap(({covers, isBond}) =>
 		covers.flatMap(part => {
 			if (!('overlay' in part)) {
 				return cableFailuresAt(network, part).filter(id => isBond === true || hasDetour.has(id));

@@ -93,7 +93,8 @@ export function sharedBonds(network: Network): readonly Keeper[] {
 	const [first = [], ...others] = workingLinks(network).map(ring => keepersOf(network, ring));
 	return first.filter(
 		({title, isBond}) =>
-			isBond === true && others.every(keepers => keepers.some(one => one.title === title)),
+			isBond === true &&
+			others.every(failovers => failovers.some(failover => failover.title === title)),
 	);
 }
 
@@ -150,7 +151,9 @@ export function readyAfterMs(network: Network, ring: Ring): number {
 export function aloneReadyAfterMs(network: Network, ring: Ring): number {
 	const cables = new Set(ringPaths(network, [ring]).flatMap(cablesOf));
 	const timers = switchGroups(network)
-		.filter(({aggregates}) => aggregates.some(one => one.cables.some(id => cables.has(id))))
+		.filter(({aggregates}) =>
+			aggregates.some(aggregate => aggregate.cables.some(id => cables.has(id))),
+		)
 		.flatMap(({members}) => members.map(id => deviceOf(network, id)))
 		.map(device => (device.kind === 'switch' ? (device.union?.reloadTimerMs ?? 0) : 0));
 	return Math.max(0, ...timers);
@@ -186,7 +189,7 @@ function lacpAt(network: Network, end: PortRef): Keeper | null {
 		: 0;
 	const periodMs = rate === 'fast' ? LACP_TIMES.fastMs : LACP_TIMES.slowMs;
 	return {
-		title: `${capital(rate)} LACP on ${named(end.device, bond)}`,
+		title: `${capital(rate)} LACP on ${formatPort(end.device, bond)}`,
 		silentMs: LACP_TIMES.missed * periodMs + renegotiationMs,
 		carrierMs: renegotiationMs,
 		isBond: true,
@@ -198,7 +201,7 @@ function lacpAt(network: Network, end: PortRef): Keeper | null {
 	};
 }
 
-function named(device: DeviceId, {name}: Port): string {
+function formatPort(device: DeviceId, {name}: Port): string {
 	return `${name} of ${device}`;
 }
 

@@ -13,11 +13,11 @@ import {isCoveredByAnotherLink} from '../_shared-parts.ts';
 import {type Keeper, keepersOf, sharedBonds} from './_switching.ts';
 
 export type Uncovered = Keeper & {
-	/** Set if another link covers for each of the bond's cables, but not for these switches at their ends. */
+	/** Set if another corosync link avoids the bond's cables, but crosses these switches at their ends. The failover then matters only if one hangs. */
 	readonly switches?: readonly DeviceId[];
 };
 
-/** The slowest comes first, and among equals the one for which a silent cable is enough. */
+/** Lists these failovers, the slowest first. Among equally slow ones, those that a silent cable triggers come before those that need a hung switch. */
 export function uncoveredKeepers(network: Network): readonly Uncovered[] {
 	if (isCoveredByAnotherLink(network)) {
 		return sharedBonds(network);
@@ -27,7 +27,9 @@ export function uncoveredKeepers(network: Network): readonly Uncovered[] {
 	return links
 		.flatMap(ring => {
 			const others = links.filter(link => link !== ring).map(link => partsOf(network, link));
-			return keepersOf(network, ring).flatMap(keeper => uncovered(network, keeper, others) ?? []);
+			return keepersOf(network, ring).flatMap(
+				failover => findUncoveredPart(network, failover, others) ?? [],
+			);
 		})
 		.sort((a, b) => b.silentMs - a.silentMs || needsSwitch(a) - needsSwitch(b));
 }
@@ -36,7 +38,7 @@ export function uncoveredKeepers(network: Network): readonly Uncovered[] {
 export const switchesText = (switches: readonly DeviceId[]): string =>
 	`switch ${joined(switches.map(asName), 'or')}`;
 
-/** Says why corosync's other links do not help. It is empty if the findings on those links say so. */
+/** Says why corosync's other links do not help. It is empty if there is no independent link, which other findings report. */
 export function whyUncovered(network: Network, {switches}: Pick<Uncovered, 'switches'>): string {
 	if (switches !== undefined) {
 		return `Another corosync link covers for that bond’s cables, but not if ${switchesText(switches)} hangs with its ports up. `;
@@ -44,10 +46,10 @@ export function whyUncovered(network: Network, {switches}: Pick<Uncovered, 'swit
 	return isCoveredByAnotherLink(network) ? 'Every corosync link runs over that bond. ' : '';
 }
 
-type Parts = {readonly cables: ReadonlySet<Cable>; readonly devices: ReadonlySet<DeviceId>};
+type LinkParts = {readonly cables: ReadonlySet<Cable>; readonly devices: ReadonlySet<DeviceId>};
 
 /** What a link's packets may cross. A bond may put them on any of its cables. */
-function partsOf(network: Network, ring: Ring): Parts {
+function partsOf(network: Network, ring: Ring): LinkParts {
 	const onPaths = [...new Set(ringPaths(network, [ring]).flatMap(cablesOf))].map(id =>
 		cableOf(network, id),
 	);
@@ -65,17 +67,23 @@ function partsOf(network: Network, ring: Ring): Parts {
 	};
 }
 
-/** LACP covers a bond's cables and the switches at their ends. That matters only for those which all other links cross too. */
-function uncovered(network: Network, keeper: Keeper, others: readonly Parts[]): Uncovered | null {
-	const plugs = keeper.covers.flatMap(part => ('overlay' in part ? [] : plugsBelow(network, part)));
+/** Returns `null` for a bond if some other link avoids each of its cables and switches, since corosync then never waits for its LACP. */
+function findUncoveredPart(
+	network: Network,
+	failover: Keeper,
+	others: readonly LinkParts[],
+): Uncovered | null {
+	const plugs = failover.covers.flatMap(part =>
+		'overlay' in part ? [] : plugsBelow(network, part),
+	);
 	if (
-		keeper.isBond !== true ||
+		failover.isBond !== true ||
 		plugs.some(({cable}) => others.every(({cables}) => cables.has(cable)))
 	) {
-		return keeper;
+		return failover;
 	}
 	const switches = [...new Set(plugs.map(({to}) => to.device))].filter(
 		id => deviceOf(network, id).kind === 'switch' && others.every(({devices}) => devices.has(id)),
 	);
-	return switches.length === 0 ? null : {...keeper, switches};
+	return switches.length === 0 ? null : {...failover, switches};
 }

@@ -25,8 +25,8 @@ import {switches} from '../_switches.ts';
 const TEXT = {
 	noLeases: 'No watchdog guards leases on a shared disk.',
 	libiscsi: 'qemu accesses the disk itself, so a hung guest can be killed at any time.',
-	figures: (disk: string, letsGoMs: number, resetMs: number) =>
-		`I/O to ${disk} fails ${formatDurationMs(letsGoMs)} after its path is lost; the watchdog can fire after ${formatDurationMs(resetMs)}`,
+	figures: (disk: string, ioFailsMs: number, resetMs: number) =>
+		`I/O to ${disk} fails ${formatDurationMs(ioFailsMs)} after its path is lost; the watchdog can fire after ${formatDurationMs(resetMs)}`,
 	queues: (disk: string, setting: string) =>
 		`I/O to ${disk} waits forever once no path is left (\`${setting}\`), and no signal ends a process meanwhile: the watchdog resets the node.`,
 	retry: 'Set `no_path_retry` to `fail` or to a few checks.',
@@ -59,9 +59,11 @@ export const hungStorageVsWatchdog: Check = {
 		if (leased === null || leased.guests.length === 0) {
 			return notApplicable(TEXT.noLeases);
 		}
-		const ofWatchdog = leased.watchdog ? againstWatchdog(leased) : notApplicable(TEXT.noLeases);
+		const watchdogOutcome = leased.watchdog ? judgeWatchdog(leased) : notApplicable(TEXT.noLeases);
 		const pause = pauseBeyondLeases(network);
-		return pause === undefined ? ofWatchdog : leasesExpire(network, {leased, pause}, ofWatchdog);
+		return pause === undefined
+			? watchdogOutcome
+			: describeLeaseExpiry(network, {leased, pause}, watchdogOutcome);
 	},
 	caveats(network) {
 		const pause = pauseBeyondLeases(network);
@@ -82,31 +84,33 @@ export function pauseBeyondLeases(network: Network): StoragePause | undefined {
 			);
 }
 
-function leasesExpire(
+function describeLeaseExpiry(
 	network: Network,
 	{leased, pause}: {readonly leased: LeasedDisk; readonly pause: StoragePause},
-	ofWatchdog: CheckOutcome,
+	watchdogOutcome: CheckOutcome,
 ): CheckOutcome {
 	const {pauseMs, volume} = pause;
 	const leaseMs = toleratedPauseMs(leased.ioTimeoutMs);
 	const longer = TEXT.ioTimeout(Math.floor(pauseMs / toleratedPauseMs(1000)) + 1);
-	const alsoResets = ofWatchdog.status === 'fail';
+	const alsoResets = watchdogOutcome.status === 'fail';
 	const remedy =
 		volume === null
-			? `Raise ${longer}${alsoResets ? ` ${ofWatchdog.remedy ?? ''}` : ''}`
+			? `Raise ${longer}${alsoResets ? ` ${watchdogOutcome.remedy ?? ''}` : ''}`
 			: `${shorterPingTimeout(volume, Math.min(leaseMs, shortestDiskTimeoutMs(network)))} Or raise ${longer}`;
-	const reason = TEXT.kills(pause, leaseMs) + (alsoResets ? ` ${ofWatchdog.reason}` : '');
-	const values = {...ofWatchdog.values, pauseMs, leaseMs, ...switches({losesLeases: true})};
-	// A pause that not even a fresh lease outlasts needs no bad luck.
+	const reason = TEXT.kills(pause, leaseMs) + (alsoResets ? ` ${watchdogOutcome.reason}` : '');
+	const values = {...watchdogOutcome.values, pauseMs, leaseMs, ...switches({losesLeases: true})};
+	// If even a lease that was just renewed expires during the pause, the guests are killed every time, and not only with bad timing.
 	const gate =
 		pauseMs > renewalFailMs(leased.ioTimeoutMs) &&
 		network.requirements.survival.survive.component !== 'accept';
 	return {...failed('static', {reason, remedy}, values), title: TEXT.expires, gate};
 }
 
-function againstWatchdog(leased: LeasedDisk): CheckOutcome {
+function judgeWatchdog(leased: LeasedDisk): CheckOutcome {
 	const resetMs = resetAfterMs(leased.ioTimeoutMs);
-	return leased.disk === null ? onGluster(leased.volume, resetMs) : onDisk(leased.disk, resetMs);
+	return leased.disk === null
+		? judgeGluster(leased.volume, resetMs)
+		: judgeSharedDisk(leased.disk, resetMs);
 }
 
 function iscsiRemedy(noPathWaitMs: number, limitMs: number): string {
@@ -121,18 +125,18 @@ const resetAfterMs = (ioTimeoutMs: number): number =>
 	toleratedPauseMs(ioTimeoutMs) + WATCHDOG_MS - WATCHDOG_TEST_MS;
 
 /** Judges a Gluster volume, whose clients fail their requests to a silent brick after up to twice `network.ping-timeout`. */
-function onGluster(volume: GlusterVolume, resetMs: number): CheckOutcome {
+function judgeGluster(volume: GlusterVolume, resetMs: number): CheckOutcome {
 	const {name, pingTimeoutMs} = volume;
-	const letsGoMs = stallMsMax(pingTimeoutMs);
-	const values = {letsGoMs, resetMs};
-	const figures = TEXT.figures(name, letsGoMs, resetMs);
+	const ioFailsMs = stallMsMax(pingTimeoutMs);
+	const values = {letsGoMs: ioFailsMs, resetMs};
+	const figures = TEXT.figures(name, ioFailsMs, resetMs);
 	const remedy = shorterPingTimeout(volume, resetMs);
-	return letsGoMs < resetMs
+	return ioFailsMs < resetMs
 		? passed('static', `${figures}.`, values)
 		: failed('static', {reason: `${figures}. ${TEXT.late}.`, remedy}, values);
 }
 
-function onDisk(disk: SharedDisk, resetMs: number): CheckOutcome {
+function judgeSharedDisk(disk: SharedDisk, resetMs: number): CheckOutcome {
 	if (disk.initiator === 'libiscsi') {
 		return passed('static', TEXT.libiscsi);
 	}
@@ -144,10 +148,10 @@ function onDisk(disk: SharedDisk, resetMs: number): CheckOutcome {
 	}
 	const {silenceMs, answerMs} = SESSION_TIMING[disk.initiator];
 	const noticedMs = silenceMs + answerMs;
-	const letsGoMs = noticedMs + disk.replacementTimeoutMs + noPathWaitMs;
-	const values = {letsGoMs, resetMs};
-	const figures = TEXT.figures(disk.name, letsGoMs, resetMs);
-	return letsGoMs < resetMs
+	const ioFailsMs = noticedMs + disk.replacementTimeoutMs + noPathWaitMs;
+	const values = {letsGoMs: ioFailsMs, resetMs};
+	const figures = TEXT.figures(disk.name, ioFailsMs, resetMs);
+	return ioFailsMs < resetMs
 		? passed('static', `${figures}.`, values)
 		: failed(
 				'static',

@@ -37,20 +37,22 @@ export const leasesMove: Check = {
 		if (leased === null || leased.guests.length === 0) {
 			return notApplicable(TEXT.noLeases);
 		}
-		const seen = runs.flatMap(run => outagesIn(network, run, leased));
-		if (seen.length === 0) {
+		const outages = runs.flatMap(run => outagesIn(network, run, leased));
+		if (outages.length === 0) {
 			return unknown(TEXT.untested);
 		}
-		const evidence = evidenceOf(seen.map(({run}) => run));
-		const left = seen.filter(({isLeft}) => isLeft);
-		const longest = seen.reduce((worst, one) => (one.outageMs > worst.outageMs ? one : worst));
-		const values = {left: left.length, longestMs: roundedMs(longest.outageMs)};
-		return left.length === 0
-			? passed(evidence, TEXT.moved(longest, seen.length), values)
+		const evidence = evidenceOf(outages.map(({run}) => run));
+		const stranded = outages.filter(({isStranded}) => isStranded);
+		const longest = outages.reduce((worst, outage) =>
+			outage.outageMs > worst.outageMs ? outage : worst,
+		);
+		const values = {left: stranded.length, longestMs: roundedMs(longest.outageMs)};
+		return stranded.length === 0
+			? passed(evidence, TEXT.moved(longest, outages.length), values)
 			: failed(
 					evidence,
 					{
-						reason: describeWorstRun(left, (cases, test) =>
+						reason: describeWorstRun(stranded, (cases, test) =>
 							TEXT.left(
 								cases.map(({guest}) => guest),
 								test,
@@ -68,7 +70,7 @@ type Outage = {
 	readonly guest: string;
 	readonly outageMs: number;
 	/** Whether the guest was still down when the faults ended, although it could have run. */
-	readonly isLeft: boolean;
+	readonly isStranded: boolean;
 };
 
 /** The outage of each guest that ran when the first fault came. The time after the faults ended is left out. */
@@ -87,6 +89,6 @@ function outagesIn(network: Network, run: ScenarioRun, leased: LeasedDisk): read
 		const away = heldSpans(run, 'lease', name).filter(({nodes}) => nodes.length === 0);
 		const {longestMs, isOpen} = outageWithin(away, within);
 		const reachesDisk = hosts.some(host => views?.get(host)?.state === 'available');
-		return {run, guest: name, outageMs: longestMs, isLeft: isOpen && reachesDisk};
+		return {run, guest: name, outageMs: longestMs, isStranded: isOpen && reachesDisk};
 	});
 }

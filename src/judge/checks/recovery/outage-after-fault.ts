@@ -50,16 +50,16 @@ export const outageAfterFault: Check = {
 		const observations = singleFaults(network, observationsOf(network, runs));
 		return observations.length === 0
 			? unknown(TEXT.untested)
-			: judged(network, requirement, observations);
+			: judgeOutages(network, requirement, observations);
 	},
 };
 
-function judged(
+function judgeOutages(
 	network: Network,
 	requirement: Requirement,
 	observations: readonly ObservedFault[],
 ): CheckOutcome {
-	const outages = observations.map(observation => ({observation, ms: ownOutageMs(observation)}));
+	const outages = observations.map(observation => ({observation, ms: judgedOutageMs(observation)}));
 	const [longest] = [...outages].sort((a, b) => b.ms - a.ms);
 	if (longest === undefined) {
 		bug('No outage was observed.');
@@ -101,7 +101,7 @@ function judged(
  * Returns the outage that this check judges. If quorum is lost until the repair, only the time after it counts, because
  * quorum-through-every-single-failure reports the loss itself.
  */
-function ownOutageMs({quorate, outageMs, outageAfterHealMs}: ObservedFault): number {
+function judgedOutageMs({quorate, outageMs, outageAfterHealMs}: ObservedFault): number {
 	return quorate.length > 0 ? outageMs : outageAfterHealMs;
 }
 

@@ -18,7 +18,7 @@ const TEXT = {
 		`Fencing reset ${resets}, with no node left to take the guests over. That breaks no requirement.`,
 	useful: (resets: readonly string[]) =>
 		`Each time a node was reset, other nodes had quorum: ${listed(resets)}.`,
-	vain: (resets: string) =>
+	useless: (resets: string) =>
 		`Fencing reset ${resets}: guests are killed with no node left to take them over.`,
 	keepQuorum: 'Fix the loss of quorum first.',
 	disarm: ' Before work on the network, run `ha-manager crm-command disarm-ha freeze`.',
@@ -42,8 +42,8 @@ export const resetsLeaveACluster: Check = {
 		if (movedGuests(network).length === 0 || (!haFencing && fencing === null)) {
 			return notApplicable(TEXT.noWatchdog);
 		}
-		const seen = runsWithGuests(runs);
-		if (seen.length === 0) {
+		const guestRuns = runsWithGuests(runs);
+		if (guestRuns.length === 0) {
 			return leftToSimulator(network, TEXT.untested);
 		}
 		const all = resets(network, runs);
@@ -51,14 +51,16 @@ export const resetsLeaveACluster: Check = {
 		const accepted = new Set(
 			rows.filter(({status}) => status === 'accepted').flatMap(row => row.runs),
 		);
-		const vain = all.filter(({isOfUse, run}) => !isOfUse && !accepted.has(run.id));
-		const values = {resets: all.length, inVain: vain.length, nodes: inWords(vain).join(', ')};
-		return vain.length === 0
-			? {...withoutRequiredHarm(network, all), evidence: evidenceOf(seen), values}
+		const useless = all.filter(
+			({othersHadQuorum, run}) => !othersHadQuorum && !accepted.has(run.id),
+		);
+		const values = {resets: all.length, inVain: useless.length, nodes: inWords(useless).join(', ')};
+		return useless.length === 0
+			? {...describePass(network, all), evidence: evidenceOf(guestRuns), values}
 			: failed(
-					evidenceOf(vain.map(({run}) => run)),
+					evidenceOf(useless.map(({run}) => run)),
 					{
-						reason: describeResets(network, vain, TEXT.vain),
+						reason: describeResets(network, useless, TEXT.useless),
 						remedy: remedyFor(network),
 					},
 					values,
@@ -66,9 +68,9 @@ export const resetsLeaveACluster: Check = {
 	},
 };
 
-/** A failure that need not be survived may still reset every node. */
-function withoutRequiredHarm(network: Network, all: readonly Reset[]): CheckOutcome {
-	const allowed = all.filter(({isOfUse}) => !isOfUse);
+/** The check passes even if a failure resets every node, provided that the design accepts that failure. The title then says so. */
+function describePass(network: Network, all: readonly Reset[]): CheckOutcome {
+	const allowed = all.filter(({othersHadQuorum}) => !othersHadQuorum);
 	return allowed.length > 0
 		? titled(TEXT.allowedTitle, passed('static', describeResets(network, allowed, TEXT.allowed)))
 		: passed('static', all.length === 0 ? TEXT.noReset : TEXT.useful(inWords(all)));

@@ -43,9 +43,9 @@ export const sbdSettings: Check = {
 	finds: ['unfenced'],
 	judge({network: {cluster, workload}}) {
 		if (cluster?.fencing?.agent === 'fence_sbd') {
-			const timeouts = withDisk(cluster.fencing);
+			const timeouts = judgeDiskBased(cluster.fencing);
 			return timeouts.status === 'pass'
-				? (slowPaths(cluster.fencing, workload) ?? timeouts)
+				? (judgeMultipath(cluster.fencing, workload) ?? timeouts)
 				: timeouts;
 		}
 		if (cluster?.fencing?.agent !== 'fence_watchdog') {
@@ -53,11 +53,11 @@ export const sbdSettings: Check = {
 		}
 		return cluster.quorum.twoNode
 			? failed('static', {reason: TEXT.pair, remedy: TEXT.addWitness})
-			: diskless(cluster.fencing);
+			: judgeDiskless(cluster.fencing);
 	},
 };
 
-function withDisk(fencing: Fencing): CheckOutcome {
+function judgeDiskBased(fencing: Fencing): CheckOutcome {
 	const values = {msgwaitMs: msgwaitMs(fencing), stonithTimeoutMs: fencing.timeoutMs};
 	const delayMs = Math.max(...fencing.devices.map(device => device.delayMs));
 	if (fencing.timeoutMs > values.msgwaitMs + delayMs) {
@@ -70,7 +70,7 @@ function withDisk(fencing: Fencing): CheckOutcome {
 }
 
 /** Checks that sbd's watchdog outlasts the time that multipath takes to detect a failed path (sbd(8), SBD_WATCHDOG_TIMEOUT). */
-function slowPaths(fencing: Fencing, {sharedDisks}: Workload): CheckOutcome | null {
+function judgeMultipath(fencing: Fencing, {sharedDisks}: Workload): CheckOutcome | null {
 	const disk = sharedDisks.find(
 		({store, multipath}) => store === fencing.disk && multipath !== null,
 	);
@@ -85,7 +85,7 @@ function slowPaths(fencing: Fencing, {sharedDisks}: Workload): CheckOutcome | nu
 	return {...failed('static', words, {failoverMs, watchdogMs: fencing.watchdogMs}), gate: false};
 }
 
-function diskless(fencing: Fencing): CheckOutcome {
+function judgeDiskless(fencing: Fencing): CheckOutcome {
 	const {watchdogMs, assumedAfterMs} = fencing;
 	const values = {watchdogMs, assumedAfterMs};
 	if (assumedAfterMs >= 2 * watchdogMs) {

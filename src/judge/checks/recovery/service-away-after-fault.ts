@@ -43,15 +43,15 @@ export const serviceAwayAfterFault: Check = {
 			return notApplicable(TEXT.noLimit);
 		}
 		const bootMs = timeMs(network, 'guest-boot');
-		const seen = absences(network, runs).map(one => ({
-			...one,
-			longestMs: one.longestMs > 0 ? one.longestMs + bootMs : 0,
+		const downtimes = absences(network, runs).map(downtime => ({
+			...downtime,
+			longestMs: downtime.longestMs > 0 ? downtime.longestMs + bootMs : 0,
 		}));
-		const [longest] = [...seen].sort((a, b) => b.longestMs - a.longestMs);
+		const [longest] = [...downtimes].sort((a, b) => b.longestMs - a.longestMs);
 		if (longest === undefined) {
 			return leftToSimulator(network, TEXT.untested);
 		}
-		const evidence = evidenceOf(seen.map(({run}) => run));
+		const evidence = evidenceOf(downtimes.map(({run}) => run));
 		const values = figures({longestMs: roundedMs(longest.longestMs), limitMs: requirement.value});
 
 		const reason =
@@ -59,11 +59,11 @@ export const serviceAwayAfterFault: Check = {
 		if (!longest.isBack || !isMet(requirement, longest.longestMs)) {
 			return failed(evidence, {reason, remedy: TEXT.remedy}, values);
 		}
-		const condition = conditionOf(network, seen, requirement.value - bootMs);
+		const condition = findTimeCondition(network, downtimes, requirement.value - bootMs);
 		return condition === undefined
 			? {
 					...passed(evidence, reason, values),
-					...(seen.some(({waitsForRepair}) => waitsForRepair) && {title: TEXT.afterRepair}),
+					...(downtimes.some(({waitsForRepair}) => waitsForRepair) && {title: TEXT.afterRepair}),
 				}
 			: {
 					...unknown(
@@ -76,9 +76,9 @@ export const serviceAwayAfterFault: Check = {
 	},
 };
 
-/** Returns how long an assumed boot or fence may take, for the longest outage that waited for one. */
-function conditionOf(network: Network, seen: readonly GuestAbsence[], limitMs: number) {
-	const [condition] = seen
+/** Returns how long an assumed time, such as a boot or a fence, may be without breaking the limit. The longest outage is tried first. */
+function findTimeCondition(network: Network, downtimes: readonly GuestAbsence[], limitMs: number) {
+	const [condition] = downtimes
 		.toSorted((a, b) => b.longestMs - a.longestMs)
 		.flatMap(({run, guest, outages}) => {
 			const limited = outages.map(span => ({

@@ -60,10 +60,10 @@ export const servicesComeBack: Check = {
 		if (movedGuests(network).length === 0) {
 			return notApplicable(TEXT.noServices);
 		}
-		const seen = absences(network, runs);
-		const [longest] = [...seen].sort((a, b) => b.longestMs - a.longestMs);
+		const downtimes = absences(network, runs);
+		const [longest] = [...downtimes].sort((a, b) => b.longestMs - a.longestMs);
 		const fenced = resets(network, runs);
-		const values = {...awayByRun(seen), reset: inWords(fenced).join(', ')};
+		const values = {...downtimeByRun(downtimes), reset: inWords(fenced).join(', ')};
 		const rows = consequencesOf(network, runs) ?? [];
 		const down = rows.filter(row => keepsHaGuestsDown({network, runs}, row));
 		if (down[0] !== undefined) {
@@ -72,9 +72,9 @@ export const servicesComeBack: Check = {
 		if (longest === undefined) {
 			return leftToSimulator(network, TEXT.untested);
 		}
-		const evidence = evidenceOf(seen.map(({run}) => run));
-		// The table allows these failures, or it ends before the repair after which the guests stayed away.
-		const stranded = seen.filter(({isBack}) => !isBack);
+		const evidence = evidenceOf(downtimes.map(({run}) => run));
+		// The impact table has not reported these guests: it allows the failure, or they stayed down after the repair, which the table does not cover.
+		const stranded = downtimes.filter(({isBack}) => !isBack);
 		if (stranded.length > 0) {
 			return failed(
 				evidence,
@@ -94,7 +94,7 @@ export const servicesComeBack: Check = {
 				values,
 			);
 		}
-		const faults = new Set(seen.map(({run}) => run.id)).size;
+		const faults = new Set(downtimes.map(({run}) => run.id)).size;
 		const lasting = rows.filter(
 			row => !isCombination(row) && haGuestsDown({network, runs}, row).length > 0,
 		);
@@ -102,7 +102,7 @@ export const servicesComeBack: Check = {
 		const exceptions = lasting.length === 0 ? '' : TEXT.exceptions(lasting);
 		const outcome = passed(
 			evidence,
-			`${TEXT.longest(longest, faults)}; ${watchdogsOf(fenced)}.${exceptions}`,
+			`${TEXT.longest(longest, faults)}; ${describeResets(fenced)}.${exceptions}`,
 			values,
 		);
 		return required.length === 0 ? outcome : untested(outcome, TEXT.losesMore(required));
@@ -132,15 +132,15 @@ function haGuestsDown({network, runs}: CheckInput, row: Row): readonly Loss[] {
 	);
 }
 
-function watchdogsOf(fenced: readonly Reset[]): string {
+function describeResets(fenced: readonly Reset[]): string {
 	const nodes = [...new Set(fenced.map(({node}) => node))].sort();
 	return nodes.length === 0 ? TEXT.noWatchdog : TEXT.watchdogs(fenced.length, nodes);
 }
 
 /** Returns the longest downtime of any guest in each run. */
-function awayByRun(seen: readonly GuestAbsence[]): Readonly<Record<string, number>> {
+function downtimeByRun(downtimes: readonly GuestAbsence[]): Readonly<Record<string, number>> {
 	const longest: Record<string, number> = {};
-	for (const {run, longestMs} of seen) {
+	for (const {run, longestMs} of downtimes) {
 		const key = `awayMs ${run.id}`;
 		longest[key] = Math.max(longest[key] ?? 0, roundedMs(longestMs));
 	}

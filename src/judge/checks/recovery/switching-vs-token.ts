@@ -2,7 +2,8 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed, titled} from '../_outcome.ts';
-import {failoverGaps, gapCaveat, timeoutMs} from './_gaps.ts';
+import {failoverGaps, gapCaveat} from './_gaps.ts';
+import {reformMsOf} from './_reform.ts';
 import {keepersOf, COVERED_TITLE} from './_switching.ts';
 import {uncoveredKeepers, whyUncovered} from './_uncovered.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
@@ -34,7 +35,7 @@ export const switchingVsToken: Check = {
 	followsFrom: ['switching-vs-watchdog'],
 	caveats: (network, {status}) =>
 		status === 'fail' && network.cluster !== null
-			? failoverGaps(network, timeoutMs(network.cluster)).map(gap => gapCaveat(gap))
+			? failoverGaps(network, reformMsOf(network.cluster)).map(gap => gapCaveat(gap))
 			: [],
 	judge({network}) {
 		const {cluster} = network;
@@ -49,7 +50,7 @@ export const switchingVsToken: Check = {
 		}
 		const [uncovered] = uncoveredKeepers(network);
 		const {title, silentMs, carrierMs, remedy} = uncovered ?? slowest;
-		const reformMs = timeoutMs(cluster);
+		const reformMs = reformMsOf(cluster);
 		const values = {...figures({silentMs}), carrierMs, tokenAndConsensusMs: reformMs};
 		const summary = TEXT.figures(title, silentMs, reformMs);
 		if (uncovered === undefined) {
@@ -57,7 +58,7 @@ export const switchingVsToken: Check = {
 			return silentMs <= reformMs ? covered : titled(COVERED_TITLE, covered);
 		}
 		return silentMs <= reformMs
-			? passed('static', `${summary}. ${costOf(cluster, silentMs)}`, values)
+			? passed('static', `${summary}. ${describeEffect(cluster, silentMs)}`, values)
 			: failed(
 					'static',
 					{
@@ -73,7 +74,7 @@ export const switchingVsToken: Check = {
  * Says whether corosync notices a failover. kronosnet drops a link after half the token timeout, and a lost token forces a new
  * membership even if no node leaves.
  */
-function costOf({transport, totem}: Cluster, silentMs: number): string {
+function describeEffect({transport, totem}: Cluster, silentMs: number): string {
 	const unnoticedMs = transport === 'knet' ? totem.effectiveTokenMs / 2 : totem.effectiveTokenMs;
 	return silentMs < unnoticedMs ? TEXT.unnoticed : TEXT.tokenLost;
 }

@@ -14,16 +14,16 @@ import {figures} from '../_figures.ts';
 const TEXT = {
 	noWatchdog: 'No watchdog resets nodes of this design.',
 	noFailover: 'The corosync path has no spanning tree, LACP or tunnel.',
-	figures: ({title, silentMs}: Mender, safeMs: number) =>
+	figures: ({title, silentMs}: Recovery, safeMs: number) =>
 		`${title} needs up to ${formatDurationMs(silentMs)} to recover from a silent failure; the watchdog allows an outage of ${formatDurationMs(safeMs)}`,
 	otherLink: 'Another corosync link covers the gap.',
 	late: 'Healthy nodes can be reset before the network recovers.',
-	gist: ({title, silentMs, switches}: Mender) =>
+	gist: ({title, silentMs, switches}: Recovery) =>
 		`${title} can take ${formatDurationMs(silentMs)} to recover${switches === undefined ? '' : ` if ${switchesText(switches)} hangs`}, and nodes are then reset.`,
 	tunnelRemedy: (id: string) => `Shorten the timers of ${id}, or take corosync off that tunnel`,
 };
 
-type Mender = Pick<Uncovered, 'title' | 'silentMs' | 'remedy' | 'switches'>;
+type Recovery = Pick<Uncovered, 'title' | 'silentMs' | 'remedy' | 'switches'>;
 
 export const switchingVsWatchdog: Check = {
 	id: 'switching-vs-watchdog',
@@ -44,7 +44,7 @@ export const switchingVsWatchdog: Check = {
 		const safeMs = safeOutageMs(network.cluster.totem.effectiveTokenMs);
 		const tunnels = isCoveredByAnotherLink(network)
 			? []
-			: tunnelGaps(network, overlay => tunnelMender(overlay).silentMs).filter(
+			: tunnelGaps(network, overlay => tunnelRecovery(overlay).silentMs).filter(
 					({ms}) => ms > safeMs,
 				);
 		return [...tunnels, ...failoverGaps(network, safeMs)].map(gap => gapCaveat(gap, true));
@@ -54,7 +54,7 @@ export const switchingVsWatchdog: Check = {
 			return notApplicable(TEXT.noWatchdog);
 		}
 		const links = workingLinks(network);
-		const tunnels = links.flatMap(ring => overlayBeneath(network, ring) ?? []).map(tunnelMender);
+		const tunnels = links.flatMap(ring => overlayBeneath(network, ring) ?? []).map(tunnelRecovery);
 		const slowest = slowestOf([...links.flatMap(ring => keepersOf(network, ring)), ...tunnels]);
 		if (slowest === undefined) {
 			return notApplicable(TEXT.noFailover);
@@ -64,31 +64,31 @@ export const switchingVsWatchdog: Check = {
 			...uncoveredKeepers(network),
 			...(isCoveredByAnotherLink(network) ? [] : tunnels),
 		]);
-		const mender = uncovered ?? slowest;
-		const values = {...figures({mendsMs: mender.silentMs}), watchdogMs: safeMs};
-		const summary = TEXT.figures(mender, safeMs);
+		const recovery = uncovered ?? slowest;
+		const values = {...figures({mendsMs: recovery.silentMs}), watchdogMs: safeMs};
+		const summary = TEXT.figures(recovery, safeMs);
 		if (uncovered === undefined) {
 			const covered = passed('static', `${summary}. ${TEXT.otherLink}`, values);
-			return mender.silentMs <= safeMs ? covered : titled(COVERED_TITLE, covered);
+			return recovery.silentMs <= safeMs ? covered : titled(COVERED_TITLE, covered);
 		}
-		return mender.silentMs <= safeMs
+		return recovery.silentMs <= safeMs
 			? passed('static', `${summary}.`, values)
 			: failed(
 					'static',
 					{
-						reason: `${summary}. ${whyUncovered(network, mender)}${TEXT.late}`,
-						gist: TEXT.gist(mender),
-						remedy: `${mender.remedy}.`,
+						reason: `${summary}. ${whyUncovered(network, recovery)}${TEXT.late}`,
+						gist: TEXT.gist(recovery),
+						remedy: `${recovery.remedy}.`,
 					},
 					values,
 				);
 	},
 };
 
-const slowestOf = (menders: readonly Mender[]): Mender | undefined =>
-	menders.toSorted((a, b) => b.silentMs - a.silentMs)[0];
+const slowestOf = (recoveries: readonly Recovery[]): Recovery | undefined =>
+	recoveries.toSorted((a, b) => b.silentMs - a.silentMs)[0];
 
-function tunnelMender({id, kind, recovery}: Overlay): Mender {
+function tunnelRecovery({id, kind, recovery}: Overlay): Recovery {
 	return {
 		title: `The ${kind} tunnel ${id}`,
 		silentMs: recovery.peerLossNoticedMsMax,

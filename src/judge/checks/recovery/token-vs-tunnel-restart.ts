@@ -5,7 +5,8 @@ import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
-import {gapCaveat, timeoutMs, tunnelGaps} from './_gaps.ts';
+import {gapCaveat, tunnelGaps} from './_gaps.ts';
+import {reformMsOf} from './_reform.ts';
 import {figures} from '../_figures.ts';
 
 const recoveryText = (ms: number): string =>
@@ -41,7 +42,7 @@ export const tokenVsTunnelRestart: Check = {
 	gate: false,
 	followsFrom: ['switching-vs-watchdog'],
 	caveats(network) {
-		const limitMs = network.cluster === null ? Infinity : timeoutMs(network.cluster);
+		const limitMs = network.cluster === null ? Infinity : reformMsOf(network.cluster);
 		return tunnelGaps(network, recoveryMs)
 			.filter(({ms}) => ms > 0)
 			.map(gap =>
@@ -65,7 +66,7 @@ export const tokenVsTunnelRestart: Check = {
 		if (carriers.length < workingLinks(network).length) {
 			return notApplicable(TEXT.otherLink);
 		}
-		const reformMs = timeoutMs(cluster);
+		const reformMs = reformMsOf(cluster);
 		const values = {
 			...figures({tunnelMs: slowest.ms}),
 			tokenAndConsensusMs: reformMs,

@@ -44,19 +44,19 @@ export const diskPathsIndependent: Check = {
 		if (disks.length === 0) {
 			return notApplicable(TEXT.onePath);
 		}
-		const elements = failuresOf(network).filter(element => !isSmallPart(element));
-		const found = standings(network, elements);
+		const failures = failuresOf(network).filter(failure => !isSmallPart(failure));
+		const found = standings(network, failures);
 		if (found === null) {
 			return CANNOT_START;
 		}
 		const losses = disks.flatMap(disk =>
-			elements.flatMap((element, index) => {
+			failures.flatMap((failure, index) => {
 				const after = found.after[index];
 				const users =
-					after === undefined || isOwnFailure(disk, element)
+					after === undefined || takesAllControllers(disk, failure)
 						? []
-						: cutOff(disk, found.whole, after);
-				return users.length === 0 ? [] : [{disk, users, title: element.title}];
+						: listCutOffServers(disk, found.whole, after);
+				return users.length === 0 ? [] : [{disk, users, title: failure.title}];
 			}),
 		);
 		const [first] = losses;
@@ -104,17 +104,17 @@ function usersInOneSegment(network: Network, disk: SharedDisk): readonly string[
 }
 
 /** Whether the failure takes all of the disk's controllers, in which case its paths are not to blame. */
-function isOwnFailure(disk: SharedDisk, {damage}: Failure): boolean {
+function takesAllControllers(disk: SharedDisk, {damage}: Failure): boolean {
 	const dead = [...(damage.devices ?? [])];
 	return controllersOf(disk).every(id => dead.includes(id));
 }
 
-/** Servers that run and have lost the disk. */
-function cutOff(
+/** Lists the servers that could use the disk before the failure, and still run after it but cannot use the disk. */
+function listCutOffServers(
 	{store}: SharedDisk,
-	whole: SurvivingState,
+	healthy: SurvivingState,
 	after: SurvivingState,
 ): readonly string[] {
-	const before = [...(whole.users.get(store) ?? [])];
+	const before = [...(healthy.users.get(store) ?? [])];
 	return before.filter(id => after.powered.has(id) && after.users.get(store)?.has(id) !== true);
 }

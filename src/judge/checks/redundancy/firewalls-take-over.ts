@@ -42,7 +42,7 @@ export const firewallsTakeOver: Check = {
 	gate: false,
 	caveats: (network, {status}) =>
 		firewallPairs(network)
-			.filter(pair => status === 'fail' && !pair.sharesOneLine && flawOf(network, pair) !== null)
+			.filter(pair => status === 'fail' && !pair.sharesOneLine && findFlaw(network, pair) !== null)
 			.map(({inside, outside}) => ({
 				failures: outside
 					.filter(({device}) => device === rankedHolders(inside)[0]?.device)
@@ -53,19 +53,19 @@ export const firewallsTakeOver: Check = {
 		const pairs = firewallPairs(network);
 		return pairs.length === 0
 			? notApplicable(TEXT.noPair)
-			: (pairs.map(pair => flawOf(network, pair)).find(flaw => flaw !== null) ??
+			: (pairs.map(pair => findFlaw(network, pair)).find(flaw => flaw !== null) ??
 					passed('static', TEXT.fine));
 	},
 };
 
-function flawOf(network: Network, pair: FirewallPair): CheckOutcome | null {
+function findFlaw(network: Network, pair: FirewallPair): CheckOutcome | null {
 	const {inside, outside, sharesOneLine, outsideAddress} = pair;
 	const names = listed(outside.map(({device}) => device));
 	const port = outside[0]?.port ?? '';
 	if (sharesOneLine) {
 		return outsideAddress === undefined
 			? failed('static', {reason: TEXT.noOutside(names), remedy: TEXT.share(port)})
-			: partingOf(inside, outsideAddress);
+			: findSplitAddresses(inside, outsideAddress);
 	}
 	return inside.holders.every(({probe}) => probe !== null) || isLineAccepted(network, pair)
 		? null
@@ -79,7 +79,10 @@ function flawOf(network: Network, pair: FirewallPair): CheckOutcome | null {
  * Checks whether the outside address can end up on a different firewall from the gateway address. The impact table covers the
  * opposite case, in which guests are behind a dead uplink.
  */
-function partingOf(inside: FloatingAddress, outside: FloatingAddress): CheckOutcome | null {
+function findSplitAddresses(
+	inside: FloatingAddress,
+	outside: FloatingAddress,
+): CheckOutcome | null {
 	const [[gateway], [other]] = [rankedHolders(inside), rankedHolders(outside)];
 	if (gateway === undefined || gateway.device !== other?.device) {
 		return failed('static', {reason: TEXT.crossed(inside, outside), remedy: TEXT.samePriorities});

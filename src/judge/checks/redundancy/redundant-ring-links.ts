@@ -141,19 +141,21 @@ function sharedPort(network: Network, links: readonly Ring[]): SharedPort | null
 				.flatMap(end => portsBeneath(network, end))
 				.filter(({over, overlay}) => (over === null ? overlay === null : over.kind === 'bond')),
 		);
-		const commonTo = (one: readonly Port[], other: readonly Port[]) =>
-			one.filter(port => other.includes(port));
-		const areApart = stacks.some(one => stacks.some(other => commonTo(one, other).length === 0));
+		const commonTo = (stack: readonly Port[], other: readonly Port[]) =>
+			stack.filter(port => other.includes(port));
+		const areApart = stacks.some(stack =>
+			stacks.some(other => commonTo(stack, other).length === 0),
+		);
 		const [port] = commonTo(stacks[0] ?? [], stacks[1] ?? []);
 		return areApart || port === undefined ? [] : {node, port};
 	});
 	const [first] = found;
-	const alike = found.filter(({port}) => port.name === first?.port.name);
-	return first === undefined ? null : {port: first.port, nodes: alike.map(({node}) => node)};
+	const withSamePort = found.filter(({port}) => port.name === first?.port.name);
+	return first === undefined ? null : {port: first.port, nodes: withSamePort.map(({node}) => node)};
 }
 
 function areInOneSegment(network: Network, [first, ...others]: readonly Ring[]): boolean {
-	return (first?.addresses ?? []).some(own =>
-		others.every(({addresses}) => addresses.some(other => shareSegment(network, own, other))),
+	return (first?.addresses ?? []).some(end =>
+		others.every(({addresses}) => addresses.some(other => shareSegment(network, end, other))),
 	);
 }

@@ -33,19 +33,19 @@ export const servicesOutliveTheirStorage: Check = {
 	gate: false,
 	finds: ['storage-host'],
 	judge({network, runs}) {
-		const users = usersOf({network, runs});
+		const users = listDiskUses({network, runs});
 		if (users.length === 0) {
 			return notApplicable(TEXT.noServices);
 		}
 		const {services} = network.workload;
-		const alone = users.filter(({lost}) => lost.length > 0);
-		const lost = [...new Set(alone.flatMap(user => user.lost))];
+		const fragile = users.filter(({lost}) => lost.length > 0);
+		const lost = [...new Set(fragile.flatMap(user => user.lost))];
 		const values = {disks: users.length, servicesLost: lost.length, services: services.length};
 		const serving = users.flatMap(({disk}) => arraysServing(network.workload, disk));
 		const unmirrored = [...new Set(serving)]
 			.filter(({mirror}) => mirror === null)
 			.map(({name}) => name);
-		if (alone.length === 0) {
+		if (fragile.length === 0) {
 			return users.every(({needed}) => needed.length === 0)
 				? passed('static', TEXT.several(unmirrored), values)
 				: titled(TEXT.localTitle, passed('static', TEXT.local, values));
@@ -54,7 +54,7 @@ export const servicesOutliveTheirStorage: Check = {
 			'static',
 			{
 				reason: TEXT.alone(
-					[...new Set(alone.flatMap(({needed}) => needed))],
+					[...new Set(fragile.flatMap(({needed}) => needed))],
 					guestsText(network, lost),
 					lost.length,
 				),
@@ -65,7 +65,7 @@ export const servicesOutliveTheirStorage: Check = {
 	},
 };
 
-type Used = {
+type DiskUse = {
 	readonly disk: SharedDisk;
 	/** The controllers whose failure makes the disk unavailable. */
 	readonly needed: readonly string[];
@@ -73,7 +73,7 @@ type Used = {
 	readonly lost: readonly string[];
 };
 
-function usersOf({network, runs}: CheckInput): readonly Used[] {
+function listDiskUses({network, runs}: CheckInput): readonly DiskUse[] {
 	const {sharedDisks, services} = network.workload;
 	return sharedDisks.flatMap(disk => {
 		const users = services.filter(({storage}) => storage === disk.store);

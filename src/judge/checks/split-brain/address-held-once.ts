@@ -44,7 +44,7 @@ export const addressHeldOnce: Check = {
 		const [first] = twice;
 		const values = {addresses: addresses.length, heldTwice: twice.length};
 		return first === undefined
-			? (twoGateways(network, runs, values) ?? passed('static', TEXT.once, values))
+			? (judgeDoubleGateway(network, runs, values) ?? passed('static', TEXT.once, values))
 			: failed(
 					'static',
 					{
@@ -60,7 +60,7 @@ export const addressHeldOnce: Check = {
  * Two gateways with one address damage no data. If that ends by itself, the impact table counts only an interruption, which the
  * requirements may allow. It is a risk all the same.
  */
-function twoGateways(
+function judgeDoubleGateway(
 	network: Network,
 	runs: readonly ScenarioRun[],
 	values: CheckOutcome['values'],
@@ -91,6 +91,6 @@ function twoGateways(
 }
 
 function remedyFor({devices}: Network): string {
-	const deaf = devices.filter(device => device.kind !== 'server' && !device.carriesMulticast);
-	return deaf.length === 0 ? TEXT.sameVlan : TEXT.multicast(deaf.map(({id}) => id));
+	const blocking = devices.filter(device => device.kind !== 'server' && !device.carriesMulticast);
+	return blocking.length === 0 ? TEXT.sameVlan : TEXT.multicast(blocking.map(({id}) => id));
 }

@@ -47,20 +47,22 @@ export const servicesRunOnce: Check = {
 		if (movedGuests(network).length === 0) {
 			return notApplicable(TEXT.noServices);
 		}
-		const seen = runsWithGuests(runs);
-		const doubles = guestsTwice(network, seen, 'service');
-		const [longest] = doubles;
+		const guestRuns = runsWithGuests(runs);
+		const overlaps = guestsTwice(network, guestRuns, 'service');
+		const [longest] = overlaps;
 		const {cluster} = network;
 		if (isUnfenced(network)) {
-			return unfenced(longest === undefined ? null : withDouble(doubles, longest, TEXT.remedy));
+			return describeMissingFencing(
+				longest === undefined ? null : describeOverlaps(overlaps, longest, TEXT.remedy),
+			);
 		}
 		const split =
 			cluster?.haFencing === true && !isFencedFirst(cluster) ? possibleSplit(cluster) : null;
 		if (longest !== undefined) {
-			return withDouble(doubles, longest, split === null ? TEXT.remedy : TEXT.oneQuorum);
+			return describeOverlaps(overlaps, longest, split === null ? TEXT.remedy : TEXT.oneQuorum);
 		}
 		return split === null || split.takes === 'series'
-			? without(network, seen)
+			? judgeWithoutOverlap(network, guestRuns)
 			: failed(
 					'static',
 					{reason: `${split.reason} ${TEXT.bothQuorate}`, remedy: TEXT.oneQuorum},
@@ -74,31 +76,35 @@ const isUnfenced = ({cluster}: Network): boolean =>
 	!isFencedFirst(cluster) &&
 	cluster?.fencing?.agent !== 'fence_watchdog';
 
-function withDouble(doubles: readonly Double[], longest: Double, remedy: string): CheckOutcome {
-	const scenarios = [...new Set(doubles.map(double => double.run.id))];
+function describeOverlaps(
+	overlaps: readonly Double[],
+	longest: Double,
+	remedy: string,
+): CheckOutcome {
+	const scenarios = [...new Set(overlaps.map(overlap => overlap.run.id))];
 	return failed(
-		evidenceOf(doubles.map(double => double.run)),
+		evidenceOf(overlaps.map(overlap => overlap.run)),
 		{reason: TEXT.twice(longest), remedy},
 		{
-			twice: doubles.length,
+			twice: overlaps.length,
 			longestMs: roundedMs(longest.lengthMs),
 			scenarios: scenarios.join(', '),
 		},
 	);
 }
 
-function without({cluster}: Network, seen: readonly ScenarioRun[]): CheckOutcome {
-	const values = {twice: 0, scenarios: seen.length};
+function judgeWithoutOverlap({cluster}: Network, guestRuns: readonly ScenarioRun[]): CheckOutcome {
+	const values = {twice: 0, scenarios: guestRuns.length};
 	if (cluster?.fencing?.agent === 'fence_watchdog' && !isFencedFirst(cluster)) {
 		return failed('static', {reason: TEXT.early, remedy: TEXT.waitLonger}, {twice: 0});
 	}
-	return seen.length === 0
+	return guestRuns.length === 0
 		? passed('static', isFencedFirst(cluster) ? TEXT.fencedFirst : TEXT.byTimers, values)
-		: passed(evidenceOf(seen), TEXT.once(seen.length), values);
+		: passed(evidenceOf(guestRuns), TEXT.once(guestRuns.length), values);
 }
 
-/** No repair of the votes cures missing fencing, so it joins no other finding. */
-function unfenced(shown: CheckOutcome | null): CheckOutcome {
+/** No change to the votes makes up for missing fencing, so this outcome is not merged into another check's finding. */
+function describeMissingFencing(shown: CheckOutcome | null): CheckOutcome {
 	const reason = [TEXT.noFencing, ...(shown === null ? [] : [shown.reason])].join(' ');
 	const values = {twice: 0, ...shown?.values, ...switches({standsAlone: true})};
 	return failed(shown?.evidence ?? 'static', {reason, remedy: TEXT.remedy}, values);

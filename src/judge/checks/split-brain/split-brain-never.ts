@@ -51,8 +51,8 @@ export const splitBrainNever: Check = {
 		const [worst] = overlaps;
 		const found =
 			worst === undefined
-				? withoutOverlap(input, runs)
-				: withOverlap(input.network, overlaps, worst);
+				? judgeWithoutOverlap(input, runs)
+				: describeOverlaps(input.network, overlaps, worst);
 		if (found.status !== 'fail') {
 			return found;
 		}
@@ -66,16 +66,20 @@ export const splitBrainNever: Check = {
 	},
 };
 
-type Found = Overlap & {readonly run: ScenarioRun};
+type RunOverlap = Overlap & {readonly run: ScenarioRun};
 
 /** Lists the lasting split brains in these runs, the longest first. */
-function overlapsIn(network: Network, runs: readonly ScenarioRun[]): readonly Found[] {
+function overlapsIn(network: Network, runs: readonly ScenarioRun[]): readonly RunOverlap[] {
 	return runs
 		.flatMap(run => lastingSplits(network, run).map(overlap => ({...overlap, run})))
 		.sort((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs));
 }
 
-function withOverlap(network: Network, overlaps: readonly Found[], worst: Found): CheckOutcome {
+function describeOverlaps(
+	network: Network,
+	overlaps: readonly RunOverlap[],
+	worst: RunOverlap,
+): CheckOutcome {
 	const scenarios = new Set(overlaps.map(({run}) => run.id));
 	const longestMs = worst.toMs - worst.fromMs;
 	const groups = worst.groups.map(nodeids => listed(namesOf(network.cluster, nodeids)));
@@ -87,7 +91,7 @@ function withOverlap(network: Network, overlaps: readonly Found[], worst: Found)
 				groups,
 				length: describeSplitLength(network, worst.run, worst),
 			}),
-			remedy: againstSplitBrain(network.cluster),
+			remedy: adviseOnSplitBrain(network.cluster),
 		},
 		{
 			overlaps: overlaps.length,
@@ -98,7 +102,7 @@ function withOverlap(network: Network, overlaps: readonly Found[], worst: Found)
 	);
 }
 
-function withoutOverlap({network}: CheckInput, runs: readonly ScenarioRun[]): CheckOutcome {
+function judgeWithoutOverlap({network}: CheckInput, runs: readonly ScenarioRun[]): CheckOutcome {
 	const {cluster} = network;
 	const split = cluster === null ? null : possibleSplit(cluster);
 	if (split !== null) {
@@ -107,7 +111,7 @@ function withoutOverlap({network}: CheckInput, runs: readonly ScenarioRun[]): Ch
 			: {
 					...failed(
 						'static',
-						{reason: split.reason, remedy: againstSplitBrain(cluster)},
+						{reason: split.reason, remedy: adviseOnSplitBrain(cluster)},
 						{overlaps: 0},
 					),
 					gate: split.takes !== 'series',
@@ -128,7 +132,7 @@ function namesOf(cluster: Cluster | null, nodeids: readonly number[]): readonly 
 	);
 }
 
-function againstSplitBrain(cluster: Cluster | null): string {
+function adviseOnSplitBrain(cluster: Cluster | null): string {
 	if (cluster === null) {
 		return NO_CLUSTER.reason;
 	}

@@ -9,11 +9,11 @@ export type StorageOutages = {
 	readonly all: readonly Row[];
 	/** The outages that the requirements forbid. */
 	readonly violated: readonly Row[];
-	/** A sentence on the others, to follow a passing reason; empty without any. */
+	/** A sentence on the outages that are allowed, to append to the reason of a pass. It is empty if there are none. */
 	readonly note: string;
 };
 
-/** `null`: there is no table, because corosync refuses its configuration. */
+/** Returns `null` if there is no impact table, because corosync refuses its configuration. */
 export function storageOutages(
 	{network, runs}: CheckInput,
 	isRelevant: (row: Row) => boolean,

@@ -83,11 +83,11 @@ export const capacityWithOneNodeDown: Check = {
 				? {...unknown(TEXT.sizeUnknown, TEXT.addSizes), gate: false}
 				: notApplicable(TEXT.notRebuilt);
 		}
-		const tightest = tightestRoom(network, disks);
+		const tightest = findTightestCapacity(network, disks);
 		if (tightest === undefined) {
 			return notApplicable(TEXT.noDisks);
 		}
-		const outcome = judged(tightest);
+		const outcome = judgeCapacity(tightest);
 		const [risk] =
 			outcome.status === 'pass' ? groups.flatMap(group => fillRisks(network, group, disks)) : [];
 		return risk === undefined ? outcome : {...failed('static', risk, outcome.values), gate: false};
@@ -101,35 +101,42 @@ export const capacityWithOneNodeDown: Check = {
 export function cephReserveBytes(network: Network): number | null {
 	const {ceph} = network.workload;
 	const disks = ceph && ceph.osdHosts.length > 0 ? disksOf(network, ceph) : null;
-	const rooms = disks ? rebuildGroups(network).map(group => roomOf(network, group, disks)) : [];
-	const freeIn = (room: Room): number => room.diskBytes * FULL_RATIO - room.neededBytes;
-	const [tightest] = rooms.toSorted((a, b) => freeIn(a) / a.copies - freeIn(b) / b.copies);
+	const capacities = disks
+		? rebuildGroups(network).map(group => capacityOf(network, group, disks))
+		: [];
+	const freeIn = (capacity: Capacity): number =>
+		capacity.diskBytes * FULL_RATIO - capacity.neededBytes;
+	const [tightest] = capacities.toSorted((a, b) => freeIn(a) / a.copies - freeIn(b) / b.copies);
 	if (tightest === undefined) {
 		return null;
 	}
 	// Every site gets its copies of new data, so the fullest one limits them all.
 	const copiesLeft =
-		sum(rooms.map(({copies}) => copies)) - Number(!rooms.every(({isRebuilt}) => isRebuilt));
+		sum(capacities.map(({copies}) => copies)) -
+		Number(!capacities.every(({isRebuilt}) => isRebuilt));
 	const freeBytes = freeIn(tightest);
 	return freeBytes < 0 ? freeBytes : (freeBytes * copiesLeft) / tightest.copies;
 }
 
-const tightestRoom = (network: Network, disks: ReadonlyMap<DeviceId, number>): Room | undefined =>
+const findTightestCapacity = (
+	network: Network,
+	disks: ReadonlyMap<DeviceId, number>,
+): Capacity | undefined =>
 	rebuildGroups(network)
-		.map(group => roomOf(network, group, disks))
+		.map(group => capacityOf(network, group, disks))
 		.toSorted((a, b) => a.diskBytes - a.neededBytes - (b.diskBytes - b.neededBytes))[0];
 
-type Room = Pick<Figures, 'site' | 'isRebuilt'> & {
+type Capacity = Pick<Figures, 'site' | 'isRebuilt'> & {
 	readonly copies: number;
 	readonly neededBytes: number;
 	readonly diskBytes: number;
 };
 
-function roomOf(
+function capacityOf(
 	{workload}: Network,
 	group: RebuildGroup,
 	disks: ReadonlyMap<DeviceId, number>,
-): Room {
+): Capacity {
 	const guests = workload.services.filter(({storage}) => storage === 'ceph');
 	return {
 		site: group.site,
@@ -142,7 +149,7 @@ function roomOf(
 
 /** Finds the risks that exist with all nodes up: a failed disk cannot be rebuilt, or Ceph warns all the time. */
 function fillRisks(network: Network, group: RebuildGroup, disks: ReadonlyMap<DeviceId, number>) {
-	const {neededBytes} = roomOf(network, group, disks);
+	const {neededBytes} = capacityOf(network, group, disks);
 	const allBytes = rawBytes(group, disks);
 	const fillRatio = neededBytes / allBytes;
 	const lost = usableWithoutOneOsd(network, group, disks);
@@ -158,7 +165,7 @@ function fillRisks(network: Network, group: RebuildGroup, disks: ReadonlyMap<Dev
 		: [];
 }
 
-function judged({neededBytes, diskBytes, isRebuilt, site}: Room): CheckOutcome {
+function judgeCapacity({neededBytes, diskBytes, isRebuilt, site}: Capacity): CheckOutcome {
 	const neededGiB = Math.ceil(neededBytes / GIB);
 	const thereGiB = Math.floor((diskBytes * FULL_RATIO) / GIB);
 	const values = figures({neededGiB, thereGiB});

@@ -18,7 +18,7 @@ const TEXT = {
 /** Disks of one nominal size differ by less than this, such as 3.84 TB and 4 TB. */
 const SIZE_RATIO_MAX = 1.1;
 
-/** From this ratio on, a breach is more than a note. It is a judgement, as Proxmox VE gives no figure. */
+/** From this ratio on, an uneven spread is more than a note. It is a judgement, as Proxmox VE gives no figure. */
 const RISK_RATIO = 2;
 
 type Share = {readonly host: string; readonly amount: number};

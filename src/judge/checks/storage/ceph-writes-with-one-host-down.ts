@@ -37,10 +37,12 @@ export const cephWritesWithOneHostDown: Check = {
 			return notApplicable(TEXT.none);
 		}
 		const {osdHosts, size, minSize} = ceph;
-		// Asking for every copy makes each shortage say how many are left.
-		const whole = {...layout, minSize: layout.copies, isStretched: false};
+		// `shortageOf` counts the remaining copies only if there are fewer than `minSize`. Requiring every copy makes it count after any loss.
+		const needingAllCopies = {...layout, minSize: layout.copies, isStretched: false};
 		const left = minOf(
-			osdHosts.map(({device}) => shortageOf(whole, host => host !== device)?.left ?? layout.copies),
+			osdHosts.map(
+				({device}) => shortageOf(needingAllCopies, host => host !== device)?.left ?? layout.copies,
+			),
 		);
 		const values = {hosts: osdHosts.length, size, minSize, copiesWithOneHostDown: left};
 		const reason = TEXT.left(left, size, minSize);

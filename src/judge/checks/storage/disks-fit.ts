@@ -39,13 +39,13 @@ export const disksFit: Check = {
 		const values = {servers: stated.length, overfull: over.length};
 		const arrayWith = ({server}: DiskUsage): string | undefined =>
 			network.workload.arrays.find(({controllers}) => controllers.includes(server))?.name;
-		const namesOf = (some: readonly DiskUsage[]): readonly string[] => [
-			...new Set(some.map(one => arrayWith(one) ?? one.server)),
+		const namesOf = (holders: readonly DiskUsage[]): readonly string[] => [
+			...new Set(holders.map(holder => arrayWith(holder) ?? holder.server)),
 		];
 		const array = arrayWith(tightest);
 		const figures = array === undefined ? TEXT.figures(tightest) : TEXT.array(array, tightest);
 		if (over.length === 0) {
-			const unstated = namesOf(usage.filter(one => !stated.includes(one)));
+			const unstated = namesOf(usage.filter(holder => !stated.includes(holder)));
 			const fits = passed('static', figures + TEXT.unchecked(unstated), values);
 			const isComplete =
 				unstated.length === 0 && network.workload.services.every(({diskBytes}) => diskBytes > 0);

@@ -16,7 +16,7 @@ const TEXT = {
 	addSizes: 'Give each guest its `disk` size.',
 	fullFits: ({durationMs, bottleneck}: Job, everyMs: number) =>
 		`Even a full backup fits into the interval of ${formatDurationMs(everyMs)}: ` +
-		`it needs at least ${formatDurationMs(durationMs)}, limited by ${limiter(bottleneck)}.`,
+		`it needs at least ${formatDurationMs(durationMs)}, limited by ${describeBottleneck(bottleneck)}.`,
 	fullIsLate: ({durationMs}: Job, everyMs: number) =>
 		`A full backup needs at least ${formatDurationMs(durationMs)} and backups run every ${formatDurationMs(everyMs)}, so it depends on how much data changes.`,
 	addChanges:
@@ -25,14 +25,14 @@ const TEXT = {
 	lags: 'The replicas never catch up, so a failover may lose any amount of data.',
 	metadata:
 		'Each backup reads all files of a container; set `traffic.backup.changeDetection: metadata` to skip unchanged ones.',
-	takes: ({kind, repeat}: Repeated) =>
+	takes: ({kind, repeat}: RepeatedJob) =>
 		`Each ${kind} needs at least ${formatDurationMs(repeat.durationMs)}, ` +
-		`limited by ${limiter(repeat.bottleneck)}, and runs every ${formatDurationMs(repeat.everyMs)}.`,
-	remedy: ({kind, repeat: {bottleneck}}: Repeated) =>
+		`limited by ${describeBottleneck(repeat.bottleneck)}, and runs every ${formatDurationMs(repeat.everyMs)}.`,
+	remedy: ({kind, repeat: {bottleneck}}: RepeatedJob) =>
 		`${fasterText(kind, bottleneck)}${kind === 'backup' ? '; or back up incrementally or less often' : ''}.`,
 };
 
-const limiter = (bottleneck: Job['bottleneck']): string =>
+const describeBottleneck = (bottleneck: Job['bottleneck']): string =>
 	bottleneck === null ? 'its bandwidth limit' : channelTitle(bottleneck);
 
 function fasterText(kind: Job['kind'], bottleneck: Job['bottleneck']): string {
@@ -44,7 +44,7 @@ function fasterText(kind: Job['kind'], bottleneck: Job['bottleneck']): string {
 		: `Move the ${kind} to a faster network, or replace cable ${bottleneck.cable} with a faster one`;
 }
 
-type Repeated = Job & {readonly repeat: NonNullable<Job['repeat']>};
+type RepeatedJob = Job & {readonly repeat: NonNullable<Job['repeat']>};
 
 /** The check's values hold every job's duration, whatever its status, for the reports and `compare`. */
 export const jobsFinishInTime: Check = {
@@ -60,18 +60,18 @@ export const jobsFinishInTime: Check = {
 	judge({network}) {
 		const jobs = jobsOf(network);
 		const values = jobs.flatMap(job => Object.entries(valuesOf(job)));
-		const timed = judged(network, jobs);
+		const timed = judgeJobs(network, jobs);
 		const missing = timed.gate === true ? null : missingPathOutcome(network, 'jobs-finish-in-time');
 		const outcome = missing === null ? timed : {...missing, title: TEXT.noBackup};
 		return {...outcome, values: {...Object.fromEntries(values), ...outcome.values}};
 	},
 };
 
-function judged(network: Network, jobs: readonly Job[]): CheckOutcome {
+function judgeJobs(network: Network, jobs: readonly Job[]): CheckOutcome {
 	const {backup} = network.traffic;
 	const nodes = backup === null ? [] : [...guestsByNode(network).keys()];
 	const senders = nodes.filter(node => node !== backup?.ends[0]?.device);
-	const repeated = jobs.filter((job): job is Repeated => job.repeat !== null);
+	const repeated = jobs.filter((job): job is RepeatedJob => job.repeat !== null);
 	const late = repeated.filter(({repeat}) => repeat.durationMs > repeat.everyMs);
 	if (late.length > 0) {
 		const [reason, remedy] = [late.map(TEXT.takes).join(' '), late.map(TEXT.remedy).join(' ')];
@@ -85,29 +85,29 @@ function judged(network: Network, jobs: readonly Job[]): CheckOutcome {
 	}
 	if (senders.length > 0 && !repeated.some(({kind}) => kind === 'backup')) {
 		const full = jobs.find(({kind}) => kind === 'backup');
-		return byFullCopy(full, backup?.everyMs ?? 0, repeated);
+		return judgeByFullCopy(full, backup?.everyMs ?? 0, repeated);
 	}
 	return repeated.length === 0
 		? notApplicable(TEXT.noJobs)
-		: inTime(repeated, repeated.map(TEXT.takes));
+		: describePass(repeated, repeated.map(TEXT.takes));
 }
 
 /** Judges a backup by its full copy. An incremental one sends no more, so the daily change matters only if the full copy takes too long. */
-function byFullCopy(
+function judgeByFullCopy(
 	full: Job | undefined,
 	everyMs: number,
-	others: readonly Repeated[],
+	others: readonly RepeatedJob[],
 ): CheckOutcome {
 	if (full === undefined) {
 		return asNote(unknown(TEXT.noSizes, TEXT.addSizes));
 	}
 	return full.durationMs > everyMs
 		? unknown(TEXT.fullIsLate(full, everyMs), TEXT.addChanges)
-		: inTime([full, ...others], [TEXT.fullFits(full, everyMs), ...others.map(TEXT.takes)]);
+		: describePass([full, ...others], [TEXT.fullFits(full, everyMs), ...others.map(TEXT.takes)]);
 }
 
 /** Only the network is timed, and only for the jobs whose size is known. */
-function inTime(jobs: readonly Job[], sentences: readonly string[]): CheckOutcome {
+function describePass(jobs: readonly Job[], sentences: readonly string[]): CheckOutcome {
 	const kinds = [...new Set(jobs.map(({kind}) => `${kind}s`))];
 	return titled(
 		`The network is fast enough for the ${kinds.join(' and ')}`,
@@ -122,5 +122,5 @@ function readsUnchangedFiles({traffic: {backup}, workload}: Network): boolean {
 
 function valuesOf(job: Job): CheckOutcome['values'] {
 	const title = `${job.title} (${formatBytes(job.bytes)})`;
-	return jobValues({...job, title, limitedBy: limiter(job.bottleneck)});
+	return jobValues({...job, title, limitedBy: describeBottleneck(job.bottleneck)});
 }

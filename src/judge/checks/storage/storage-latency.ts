@@ -17,7 +17,7 @@ import {decidingPart, highOf, settlingText} from '../latency/_ranges.ts';
 
 const TEXT = {
 	noStorage: 'No write waits for the network.',
-	rtt: ({title, from, to, rttMs}: Far, limit: string) =>
+	rtt: ({title, from, to, rttMs}: TimedPath, limit: string) =>
 		`${capital(title)} has a round trip of ${formatDurationMs(rttMs)} between ${from.device} and ${to.device}; required: ${limit}.`,
 	slow: (rttMs: number) =>
 		` Every guest write waits that long, so one thread manages at most ${Math.floor(1000 / rttMs)} writes per second.`,
@@ -43,7 +43,7 @@ export const storageLatency: Check = {
 	judge({network}) {
 		const outcomes = storageLimits(network).flatMap(limit => {
 			const slowest = slowestPair(network, limit);
-			return slowest === null ? [] : against(network, limit, slowest);
+			return slowest === null ? [] : judgeLimit(network, limit, slowest);
 		});
 		return (
 			outcomes.find(({status}) => status === 'fail') ?? outcomes[0] ?? notApplicable(TEXT.noStorage)
@@ -51,7 +51,7 @@ export const storageLatency: Check = {
 	},
 };
 
-function against(network: Network, limit: Requirement, slowest: Far): CheckOutcome {
+function judgeLimit(network: Network, limit: Requirement, slowest: TimedPath): CheckOutcome {
 	const {from, to, rttMs, slowReplies} = slowest;
 	const reason = TEXT.rtt(slowest, limitText(limit));
 	const values = {rttMs, from: from.device, to: to.device};
@@ -79,13 +79,13 @@ const isMissOnlyEstimated = (network: Network, limit: Requirement): boolean =>
 		isMet(limit, decidingPart(budget)?.basis === 'stated' ? highOf(budget) : budget.lowMs),
 	);
 
-/** `slowReplies` is set where a ping's slow replies make the figure. */
-type Far = StoragePath & {readonly rttMs: number; readonly slowReplies: string | null};
+/** A storage path with its round trip. `slowReplies` is a sentence on a ping's slow replies if they cause that figure, and otherwise `null`. */
+type TimedPath = StoragePath & {readonly rttMs: number; readonly slowReplies: string | null};
 
-function slowestPair(network: Network, limit: Requirement): Far | null {
+function slowestPair(network: Network, limit: Requirement): TimedPath | null {
 	const pairs = storagePaths(network)
 		.filter(({isAsynchronous}) => isAsynchronous !== true)
-		.flatMap((way): readonly Far[] => {
+		.flatMap((way): readonly TimedPath[] => {
 			const back = pathTo(network, {from: way.to.device, address: way.from.address});
 			if (back === null) {
 				return [];

@@ -57,8 +57,8 @@ export const storageRate: Check = {
 		if (slowest === null) {
 			return notApplicable(TEXT.noRate);
 		}
-		const ofCeph = storagePaths(network).filter(({store}) => store === 'ceph');
-		const ceph = slowestOf(network, ofCeph);
+		const cephPaths = storagePaths(network).filter(({store}) => store === 'ceph');
+		const ceph = slowestOf(network, cephPaths);
 		if (slowest.rateBps < RATE_BPS_MIN) {
 			const remedy = remedyFor(slowest, ceph === null ? TEXT.remedy : TEXT.cephRemedy);
 			return failed('static', {reason: TEXT.rate(slowest), remedy}, valuesOf(slowest));
@@ -82,16 +82,16 @@ const remedyFor = ({tunnel}: Slowest, onCables: string): string =>
 
 /** Returns the slowest storage path. If that is fast enough, a path that is too slow after a single failure is returned instead. */
 function slowestPath(network: Network): Slowest | null {
-	const today = slowestOf(network, storagePaths(network));
-	if (today === null || today.rateBps < RATE_BPS_MIN) {
-		return today;
+	const healthy = slowestOf(network, storagePaths(network));
+	if (healthy === null || healthy.rateBps < RATE_BPS_MIN) {
+		return healthy;
 	}
 	const detours = distinctStorageDetours(network).map(({title, failure, ...way}) => ({
 		...way,
 		title: `After ${failure.title} fails, ${title}`,
 	}));
-	const reserve = slowestOf(network, detours);
-	return reserve !== null && reserve.rateBps < RATE_BPS_MIN ? reserve : today;
+	const afterFailure = slowestOf(network, detours);
+	return afterFailure !== null && afterFailure.rateBps < RATE_BPS_MIN ? afterFailure : healthy;
 }
 
 function slowestOf(network: Network, ways: readonly StoragePath[]): Slowest | null {

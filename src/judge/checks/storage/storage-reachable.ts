@@ -7,7 +7,7 @@ import type {Check} from '../check.types.ts';
 
 const TEXT = {
 	none: 'The design has no shared storage.',
-	whole: 'All servers of each storage network reach each other.',
+	reachable: 'All servers of each storage network reach each other.',
 	noReplicas: 'Replicas cannot be sent',
 	noPath: 'Storage has no path',
 };
@@ -28,7 +28,7 @@ export const storageReachable: Check = {
 		if (outcome === null) {
 			return sharedStores(network).length === 0
 				? notApplicable(TEXT.none)
-				: passed('static', TEXT.whole);
+				: passed('static', TEXT.reachable);
 		}
 		const paths = missingPathsOf(network, 'storage-reachable');
 		const values = {

@@ -55,7 +55,7 @@ export const storageVotersApart: Check = {
 	},
 };
 
-/** A domain that holds them all takes the storage with it however the votes are spread. */
+/** Whether at least half of the voters are lost, but not all. Losing all of them, as with the only site, is no fault of how the votes are spread. */
 function takesHalf(lost: readonly DeviceId[], voters: readonly DeviceId[]): boolean {
 	const count = voters.filter(device => lost.includes(device)).length;
 	return 2 * count >= voters.length && count < voters.length;
