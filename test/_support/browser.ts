@@ -28,7 +28,7 @@ export function startBrowser(): Promise<Browser> {
 
 export type Opened = {
 	readonly page: Page;
-	/** What the page said, tried to load or asked: an undisturbed report does none of it. */
+	/** What the page logged, tried to load or asked: an undisturbed report does none of it. */
 	readonly incidents: readonly string[];
 };
 

@@ -1,4 +1,4 @@
-/** Histories told in a few words, as an engine would have recorded them. */
+/** Builds histories from a few calls, as an engine would have recorded them. */
 import {deviceId} from '../../src/core/ids.ts';
 import type {Effect} from '../../src/engines/interface/effect.types.ts';
 import type {Evidence} from '../../src/engines/interface/engine.types.ts';

@@ -11,7 +11,7 @@ import type {Network} from '../../src/model/network/network.types.ts';
 type Script = {
 	/** From the start of the last member, or from a heal, to one membership of all; `null`: never. */
 	readonly formsAfterMs: number | null;
-	/** Without a whole cluster, a new membership as often as this; `null`: silence. */
+	/** Without a healthy cluster, a new membership as often as this; `null`: silence. */
 	readonly flapsEveryMs?: number | null;
 	/** Called on each effect set; may throw. */
 	readonly onApply?: (id: string) => void;

@@ -110,7 +110,7 @@ const result = {
 	schedules,
 };
 
-/** The target is for cores that nobody else uses: there the two columns of seconds are alike. */
+/** The target is for cores that nobody else uses: there the two columns of seconds are similar. */
 function pairsHead(): string {
 	return [
 		`All pairs ${isOnce ? 'once' : 'in both orders'} on ${result.cores} cores, target ${TARGET_PAIRS_SECONDS} s:`,

@@ -23,7 +23,7 @@ async function againstItself(): Promise<PairedRuns> {
 	return {network, measured: await simulated(), simulated: await simulated()};
 }
 
-/** The measured side with other events, as if the lab had said something else. */
+/** The measured side with other events, as if the lab had recorded something else. */
 function altered(
 	tried: PairedRuns,
 	alter: (event: HistoryEvent) => readonly HistoryEvent[],
@@ -35,7 +35,7 @@ function altered(
 test('The simulator agrees with itself', async t => {
 	const {runCount, answerCount, verdictCount, disagreements} = compare(await againstItself());
 	t.deepEqual(disagreements, [], tableOf(disagreements));
-	// One steady state, one partition, and a crash of the first node and of one of the two that are alike.
+	// One steady state, one partition, and a crash of the first node and of one of the two that are equivalent.
 	t.is(runCount, 4);
 	t.true(answerCount > runCount && verdictCount > 0);
 });

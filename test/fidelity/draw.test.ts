@@ -42,7 +42,7 @@ test('Every drawn design can be simulated and every drawn schedule run to its en
 	}
 });
 
-test('A mistake on the command line is told with the word that is wrong', t => {
+test('A mistake on the command line is reported with the word that is wrong', t => {
 	t.like(readOptions(['--random', 'many']), {
 		mistake: '--random takes a whole number from 1 on, not "many".',
 	});

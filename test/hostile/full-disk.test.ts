@@ -48,7 +48,7 @@ test('half a document is no success (long)', async t => {
 	t.is(gone.code, 1, 'a reader that has enough is no fault');
 });
 
-test('a disk that fills up while a search runs is told as such, and no fault of the tool (long)', async t => {
+test('a disk that fills up while a search runs is reported as such, and no fault of the tool (long)', async t => {
 	const out = await ownFolder(t);
 	const explore =
 		'ulimit -f 4; "$1" "$2" explore "$3" --simulate none --depth 1 --quiet --out "$4"';
@@ -57,7 +57,7 @@ test('a disk that fills up while a search runs is told as such, and no fault of 
 	t.regex(stderr, /^error\[cannot-write\]: .*\n$/);
 });
 
-test('a folder that cannot hold the result is told before anything runs (long)', async t => {
+test('a folder that cannot hold the result is reported before anything runs (long)', async t => {
 	const folder = await ownFolder(t);
 	const out = join(folder, 'file');
 	await writeFile(out, 'mine\n');

@@ -89,7 +89,7 @@ test('a file’s name and a result’s words are shown, never obeyed', async t =
 	}
 });
 
-test('of another kind of document no line is told', async t => {
+test('of another kind of document no line is quoted', async t => {
 	const file = join(await ownFolder(t), 'settings.yaml');
 	await writeFile(file, 'PASSWORD: one\nTOKEN_OF_US: two\n');
 	for (const args of [

@@ -121,7 +121,7 @@ for (const mode of ['no-carrier', 'silent'] as const) {
 			t.true(await pings(lab, 'n2', '10.5.0.1'));
 			const healedFrom = lab.engine.history().length;
 			await lab.engine.heal('cut');
-			// The cluster never noticed the cut, so it is whole long before the bond has its port back; the next cut needs a port to lose.
+			// The cluster never noticed the cut, so it is healthy long before the bond has its port back; the next cut needs a port to lose.
 			const isBack = await lab.engine.waitFor(
 				{title: 'n1 has eth0 back', holds: history => history.some(isAttachedAfter(healedFrom))},
 				60_000,

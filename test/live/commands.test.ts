@@ -1,4 +1,4 @@
-/** Commands in a lab's containers: what they are told and say, and that nothing of them is left. A launcher that stayed would keep this file from ending. */
+/** Commands in a lab's containers: their input and output, and that nothing of them is left. A launcher that stayed would keep this file from ending. */
 import test from 'ava';
 import type {Container} from 'dockerode';
 import {connectDocker} from '../../src/engines/docker/client.ts';
@@ -47,7 +47,7 @@ test('words arrive as they are, and both outputs and the exit code come back', a
 	t.is((await endless).exitCode, -1);
 });
 
-test('long outputs stay whole and apart, and every kind of end is told', async t => {
+test('long outputs stay complete and apart, and every kind of end is reported', async t => {
 	const container = await started();
 	t.teardown(async () => {
 		await container.remove({force: true});
@@ -76,7 +76,7 @@ test('long outputs stay whole and apart, and every kind of end is told', async t
 	});
 });
 
-test('a file that several write at once is whole for each of them', async t => {
+test('a file that several write at once is complete for each of them', async t => {
 	const container = await started();
 	t.teardown(async () => {
 		await container.remove({force: true});

@@ -1,5 +1,5 @@
 /**
- * What a good engineer would say of an OpenVPN design, said by `prove` from what the real daemons did. The stars of three
+ * What a good engineer would say of an OpenVPN design, reported by `prove` from what the real daemons did. The stars of three
  * are judged live by the contract tests, which compare every check's answer.
  */
 import {writeFile} from 'node:fs/promises';

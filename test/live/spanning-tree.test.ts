@@ -77,7 +77,7 @@ async function reroutedAtMs(lab: Lab, from: number): Promise<number | null> {
 	return lab.engine.history().find(isRerouted)?.atMs ?? null;
 }
 
-/** The cluster is whole before the tree is as it was, and a cut in between would change no port. */
+/** The cluster is healthy before the tree is as it was, and a cut in between would change no port. */
 async function heal({engine}: Lab, id: string): Promise<string> {
 	await engine.heal(id);
 	const holds = (history: readonly HistoryEvent[]): boolean => {

@@ -1,4 +1,4 @@
-/** On the real daemons, a test ends alike wherever it stands in a lab, and whether a file or the library drives it. */
+/** On the real daemons, a test has the same result wherever it stands in a lab, and whether a file or the library drives it. */
 import {setTimeout} from 'node:timers/promises';
 import test from 'ava';
 import {stringify} from 'yaml';

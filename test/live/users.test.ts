@@ -88,7 +88,7 @@ test.serial('users get to a guest through whichever firewall is its gateway', as
 	const holds = (history: readonly HistoryEvent[]): boolean =>
 		[...(followWorkload().read(history).holders.get('address:wan') ?? [])].join() === 'fw2';
 	t.is(await engine.waitFor({title: 'fw2 is the gateway', holds}, WAIT_MS_MAX), 'met');
-	// The takeover may be over within the 1.5 s that users wait for an answer; an outage that lasts is told after them.
+	// The takeover may be over within the 1.5 s that users wait for an answer; an outage that lasts is reported after them.
 	await engine.pass(3000);
 	t.true(await comesToBe(t.context, 'shop', 'reached'));
 	await engine.heal('pulled');

@@ -15,7 +15,7 @@ const openOf = ({verdict, findings}: Result) => ({
 });
 
 for (let seed = 1; seed <= DRAWS; seed += 1) {
-	test.serial(`home ${seed} is judged alike with and without its router`, async t => {
+	test.serial(`home ${seed} is judged the same with and without its router`, async t => {
 		const home = drawHome(seed);
 		const without = openOf(withoutAdvice(homeDesign(home)));
 		for (const router of ROUTERS) {

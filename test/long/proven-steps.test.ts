@@ -1,4 +1,4 @@
-/** The needed steps of a proof make the design ready, none is spare, and their harm is told. */
+/** The needed steps of a proof make the design ready, none is spare, and their drawbacks are reported. */
 import {readdirSync, readFileSync} from 'node:fs';
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';

@@ -154,7 +154,7 @@ law('a leading wait, or an earlier test, changes no outcome', async (t, {design,
 });
 
 law(
-	'a fault that has to show does, or is said to touch nothing',
+	'a fault that has to show does, or is reported to touch nothing',
 	async (t, {nodes, network, run}) => {
 		const target = `node:${nodes.at(-1)}`;
 		const ramp = {ramp: 'impairment', target};
@@ -274,7 +274,7 @@ law('nothing is green on a cluster that does not form', async (t, {design, netwo
 });
 
 law(
-	'a limit that nothing can meet is judged, or said to be unused',
+	'a limit that nothing can meet is judged, or reported as unused',
 	async (t, {design, result, run}) => {
 		const told = ({findings, answers}: typeof result) => [
 			findings.map(({id, state}) => id + state),

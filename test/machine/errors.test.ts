@@ -1,4 +1,4 @@
-/** What breaks a lab from outside is told as one error, and what happened up to there is kept. */
+/** What breaks a lab from outside is reported as one error, and what happened up to there is kept. */
 import {execFile, spawn} from 'node:child_process';
 import {once} from 'node:events';
 import {mkdir, readdir, readFile, rm} from 'node:fs/promises';

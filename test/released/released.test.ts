@@ -1,4 +1,4 @@
-/** What a release offered keeps working, and what it stored opens whole. */
+/** What a release offered keeps working, and what it stored opens without loss. */
 import {execFileSync} from 'node:child_process';
 import {readdirSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
@@ -73,7 +73,7 @@ const SAVED_RUNS = {
 
 for (const [name, version] of Object.entries(SAVED_RUNS)) {
 	const isOldestOrNewest = name === 'run-1' || name === `run-${LAST_RELEASE}`;
-	test(`the saved ${name} of version ${version} opens whole, renders, and is judged again${longUnless(isOldestOrNewest)}`, async t => {
+	test(`the saved ${name} of version ${version} opens without loss, renders, and is judged again${longUnless(isOldestOrNewest)}`, async t => {
 		const folder = join(await stored(t), name);
 		const {schemaVersion, ...written} = JSON.parse(read(folder, 'result.json')) as {
 			schemaVersion: number;
@@ -90,7 +90,7 @@ for (const [name, version] of Object.entries(SAVED_RUNS)) {
 	});
 }
 
-test('a saved test in version 2 opens whole, and its scenario still passes', async t => {
+test('a saved test in version 2 opens without loss, and its scenario still passes', async t => {
 	const folder = join(await stored(t), 'tested-f2a37d37');
 	const run = await readRun(folder);
 	t.like(run.result, JSON.parse(read(folder, 'result.json')) as object);
@@ -122,7 +122,7 @@ test('released designs and scenarios load, and scenarios are found by their name
 	}
 });
 
-test('released explorations open whole, and search journals merge (long)', async t => {
+test('released explorations open without loss, and search journals merge (long)', async t => {
 	const folder = await stored(t);
 	for (const release of RELEASES) {
 		const ownRun = `run-${release}`;

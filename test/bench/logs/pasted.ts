@@ -39,7 +39,7 @@ export const PASTES: Readonly<Record<string, Paste>> = {
 	},
 };
 
-/** A cause at its nodes, `cannot tell`, or what is said where nothing seems to have gone wrong. */
+/** A cause at its nodes, `cannot tell`, or what is reported where nothing seems to have gone wrong. */
 export function gistOf(explanation: Explanation): string {
 	const isOpen = /^Cannot tell|cannot show/.test(noLossText(explanation));
 	const story = explanation.outage ?? explanation.unrest;

@@ -26,7 +26,7 @@ export function isSilent(words: string): boolean {
 export function answersOf(network: Network, run: ScenarioRun): readonly Answer[] {
 	const told = tell(network, run);
 	const at = (point: string, words: string): Answer => ({run: run.id, point, words});
-	// The last wait of the steps is their end, which is told with the votes.
+	// The last wait of the steps is their end, which is reported with the votes.
 	const stepWaits = waitsOf(run, 'faults').slice(0, -1);
 	return [
 		at('outcome', run.status),
@@ -92,7 +92,7 @@ function viewOf(
 	return `${node} ${frozen}${quorate} with ${members.join(' ')}${count}`;
 }
 
-/** What `corosync-quorumtool` said at the end of the phase that ends with this history. */
+/** What `corosync-quorumtool` printed at the end of the phase that ends with this history. */
 function votesIn(seen: readonly HistoryEvent[], phase: Phase): readonly QuorumState[] {
 	const begin = seen.findLastIndex(
 		event => event.kind === 'phase' && event.phase === phase && event.state === 'begin',

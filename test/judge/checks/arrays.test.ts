@@ -4,7 +4,8 @@ import {arrayDesign} from '../../_support/realistic/arrays.ts';
 import {tells} from '../../_support/tells.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
 
-const checkOf = (text: string, id: string) => withoutAdvice(text).checks.find(one => one.id === id);
+const checkOf = (text: string, id: string) =>
+	withoutAdvice(text).checks.find(candidate => candidate.id === id);
 
 function statusesOf(text: string, ids: readonly string[]) {
 	const {consequences} = withoutAdvice(text);

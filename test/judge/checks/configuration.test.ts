@@ -10,8 +10,8 @@ const network = shippedNetwork('openvpn-two-node');
 const [from, to] = [deviceId('serveur1'), deviceId('serveur2')];
 
 const probed = (mtuBytes: number | null) =>
-	ran('steady-state', told => {
-		told.at(0).probe({kind: 'mtu', path: 'ring:0', pairs: [{from, to, mtuBytes}]});
+	ran('steady-state', story => {
+		story.at(0).probe({kind: 'mtu', path: 'ring:0', pairs: [{from, to, mtuBytes}]});
 	});
 
 test('a path that carries less than the interface sends is found, by design and by probe', t => {
@@ -24,10 +24,10 @@ test('a path that carries less than the interface sends is found, by design and 
 	if (vpn === undefined) {
 		throw new Error('no overlay');
 	}
-	const whole = {...network, overlays: [{...vpn, splitsLargePackets: false}]};
+	const unfragmented = {...network, overlays: [{...vpn, splitsLargePackets: false}]};
 	// 1500 bytes of the uplink, less what the tunnel adds.
-	t.is(outcome('ring-mtu', whole).values['pathBytes'], 1500 - vpn.overheadBytes);
-	t.is(outcome('ring-mtu', whole).status, 'fail');
+	t.is(outcome('ring-mtu', unfragmented).values['pathBytes'], 1500 - vpn.overheadBytes);
+	t.is(outcome('ring-mtu', unfragmented).status, 'fail');
 });
 
 test('a narrow path costs an encrypted kronosnet minutes, and says how wide the interfaces may be', t => {
@@ -51,11 +51,11 @@ test('a narrow path costs an encrypted kronosnet minutes, and says how wide the 
 test('a size that tinc kept from a lost key race is a risk, but no reason to lower the MTU to it', t => {
 	const judged = (name: string) => {
 		const mesh = shippedNetwork(name);
-		const [one = from, other = to] = mesh.cluster?.members.map(({device}) => device) ?? [];
-		const run = ran('steady-state', told => {
-			told
+		const [sender = from, other = to] = mesh.cluster?.members.map(({device}) => device) ?? [];
+		const run = ran('steady-state', story => {
+			story
 				.at(0)
-				.probe({kind: 'mtu', path: 'ring:0', pairs: [{from: one, to: other, mtuBytes: 988}]});
+				.probe({kind: 'mtu', path: 'ring:0', pairs: [{from: sender, to: other, mtuBytes: 988}]});
 		});
 		return outcome('ring-mtu', mesh, [{...run, evidence: 'measured'}]);
 	};

@@ -40,16 +40,16 @@ test('two nodes need a delay, or both are gone', t => {
 	const both = fenced(PAIR);
 	t.is(outcome('fencing-race', both).status, 'fail');
 	t.is(guests(both, 'switch:sw')?.consequence, 'down');
-	const one = fenced({
+	const withDelay = fenced({
 		...PAIR,
 		fencing: 'agent: fence_ipmilan, at: mg, pcmk_delay_base: {n1: 10s}',
 	});
-	const race = outcome('fencing-race', one);
+	const race = outcome('fencing-race', withDelay);
 	t.is(race.status, 'pass');
 	tells(t, race.reason, ['n1', '10 s']);
-	t.is(guests(one, 'switch:sw')?.consequence, 'unnoticed', 'its only guest runs on n1');
+	t.is(guests(withDelay, 'switch:sw')?.consequence, 'unnoticed', 'its only guest runs on n1');
 	t.is(outcome('fencing-race', fenced()).status, 'not-applicable');
-	t.is(outcome('services-can-move', one).status, 'pass');
+	t.is(outcome('services-can-move', withDelay).status, 'pass');
 });
 
 test('guests run once only where a lost node is powered off first', t => {

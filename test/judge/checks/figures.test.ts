@@ -73,12 +73,12 @@ const impair = (settings: Partial<Impairment>, cable = 'uplink1'): Effect => ({
 
 /** The steps seen when one fault with these effects lasts from 10 to 100. */
 function steps(effects: readonly Effect[], story: Parameters<typeof ran>[1] = () => undefined) {
-	const run = ran('ramp', told => {
-		told.at(0).whole([A, B]);
-		told.at(10).fault('step', 'start', effects);
-		story(told);
-		told.at(100).fault('step', 'heal', effects);
-		told.at(200).phase('faults', 'end');
+	const run = ran('ramp', history => {
+		history.at(0).whole([A, B]);
+		history.at(10).fault('step', 'start', effects);
+		story(history);
+		history.at(100).fault('step', 'heal', effects);
+		history.at(200).phase('faults', 'end');
 	});
 	return rampSteps(network, [run], 'lossRatio').map(({value, rttP50Ms, broke}) => ({
 		value,
@@ -100,28 +100,28 @@ test('a step of a ramp sets one setting to one value on all of its cables', t =>
 
 test('what happens while the step is in force is its own', t => {
 	const effects = [impair({lossRatio: 0.1})];
-	const measured = steps(effects, told => {
-		told.at(10).rtt(A, B, {p50Ms: 900, sent: 1000, received: 0});
-		told.at(50).rtt(A, B, {p50Ms: 3, sent: 100, received: 90});
-		told.at(100).rtt(B, A, {p50Ms: 5, sent: 300, received: 210});
-		told.at(150).tokenLost(A);
+	const measured = steps(effects, history => {
+		history.at(10).rtt(A, B, {p50Ms: 900, sent: 1000, received: 0});
+		history.at(50).rtt(A, B, {p50Ms: 3, sent: 100, received: 90});
+		history.at(100).rtt(B, A, {p50Ms: 5, sent: 300, received: 210});
+		history.at(150).tokenLost(A);
 	});
 	const [step] = measured;
 	t.is(step?.rttP50Ms, 5);
 	t.false(step?.broke ?? true);
 	t.true(
-		steps(effects, told => {
-			told.at(100).tokenLost(A);
+		steps(effects, history => {
+			history.at(100).tokenLost(A);
 		})[0]?.broke ?? false,
 	);
 	t.true(
-		steps(effects, told => {
-			told.at(50).membership(A, [1]);
+		steps(effects, history => {
+			history.at(50).membership(A, [1]);
 		})[0]?.broke ?? false,
 	);
 	t.false(
-		steps(effects, told => {
-			told.at(10).tokenLost(A);
+		steps(effects, history => {
+			history.at(10).tokenLost(A);
 		})[0]?.broke ?? true,
 	);
 });

@@ -12,7 +12,7 @@ const flawed = (name: string): string =>
 	readFileSync(`test/fixtures/reality/flawed/${name}.yaml`, 'utf8');
 
 function finding(text: string, id = 'required-failures-survived') {
-	const found = check(text).result.checks.find(one => one.id === id);
+	const found = check(text).result.checks.find(candidate => candidate.id === id);
 	return {...found, reason: found?.reason ?? '', remedy: found?.remedy ?? ''};
 }
 
@@ -82,7 +82,7 @@ test('a guest whose whole group is lost is not blamed on quorum', t => {
 	);
 });
 
-test('a room that reaches the QDevice only through the other is told so', t => {
+test('a room that reaches the QDevice only through the other is reported', t => {
 	const text = readFileSync('topology/gallery/two-rooms.yaml', 'utf8').replace(
 		/.*room2-office.*\n/,
 		'',
@@ -176,7 +176,7 @@ test('guests that stall until slow LACP gives a link up are reported', async t =
 	t.regex(otherHarm[0]?.text ?? '', /guests.* are stalled without Ceph/);
 });
 
-test('members that all join and fall apart again are not said to be too few (long)', async t => {
+test('members that all join and fall apart again are not reported as too few (long)', async t => {
 	const text = readFileSync('test/fixtures/reality/flawed/a11-token-too-short.yaml', 'utf8');
 	const {checks} = (await prove(text)).result;
 	t.regex(

@@ -10,18 +10,18 @@ import {tells} from '../../_support/tells.ts';
 const star = shippedNetwork('openvpn-three-node');
 const members = ['serveur1', 'serveur2', 'serveur3'] as const;
 
-/** A start of all three; `whole`: they meet 300 ms later. */
-function start(id: string, whole: boolean): ScenarioRun {
-	return ran(id, told => {
-		told.at(0).phase('bring-up', 'begin');
+/** A start of all three nodes. With `allJoin`, they form one cluster 300 ms later. */
+function start(id: string, allJoin: boolean): ScenarioRun {
+	return ran(id, story => {
+		story.at(0).phase('bring-up', 'begin');
 		for (const member of members) {
-			told.at(10).corosync(member, 'started');
+			story.at(10).corosync(member, 'started');
 		}
 		for (const [index, member] of members.entries()) {
-			const together = whole ? [1, 2, 3] : index < 2 ? [1, 2] : [3];
-			told.at(310).formed(member, together, together.length > 1);
+			const together = allJoin ? [1, 2, 3] : index < 2 ? [1, 2] : [3];
+			story.at(310).formed(member, together, together.length > 1);
 		}
-		told.at(400).phase('bring-up', 'end');
+		story.at(400).phase('bring-up', 'end');
 	});
 }
 
@@ -42,32 +42,32 @@ test('a cluster that forms only sometimes does not pass', t => {
 	tells(t, reason, ['1', '2']);
 });
 
-test('the slowest start is told when all of them worked', t => {
+test('the slowest start is reported when all of them worked', t => {
 	const {status, values} = outcome('cluster-forms', star, [start('a', true), start('b', true)]);
 	t.is(status, 'pass');
 	t.is(values['slowestMs'], 310 - 10);
 });
 
 test('a run that began with one member alone says nothing about forming', t => {
-	const alone = ran('cold-start-one-node', told => {
-		told.at(0).phase('bring-up', 'begin');
-		told.at(10).corosync('serveur1', 'started');
-		told.at(20).formed('serveur1', [1], false);
-		told.at(400).phase('bring-up', 'end');
+	const alone = ran('cold-start-one-node', story => {
+		story.at(0).phase('bring-up', 'begin');
+		story.at(10).corosync('serveur1', 'started');
+		story.at(20).formed('serveur1', [1], false);
+		story.at(400).phase('bring-up', 'end');
 	});
 	t.is(outcome('cluster-forms', star, [alone]).evidence, 'static');
 });
 
 test('a fault in the moment of forming is after it', t => {
 	const network = shippedNetwork('openvpn-two-node');
-	const run = ran('node-crash:serveur1', told => {
-		told.at(0).phase('bring-up', 'begin');
-		told.at(0).corosync('serveur1', 'started');
-		told.at(0).corosync('serveur2', 'started');
-		told.at(300).formed('serveur1', [1, 2], true);
-		told.at(300).formed('serveur2', [1, 2], true);
-		told.at(300).phase('bring-up', 'end');
-		told.at(300).device('serveur1', 'killed');
+	const run = ran('node-crash:serveur1', story => {
+		story.at(0).phase('bring-up', 'begin');
+		story.at(0).corosync('serveur1', 'started');
+		story.at(0).corosync('serveur2', 'started');
+		story.at(300).formed('serveur1', [1, 2], true);
+		story.at(300).formed('serveur2', [1, 2], true);
+		story.at(300).phase('bring-up', 'end');
+		story.at(300).device('serveur1', 'killed');
 	});
 	t.is(outcome('cluster-forms', network, [run]).status, 'pass');
 });
@@ -76,21 +76,21 @@ test('one pair that does not hear the group fails, with the place where it stops
 	const open = shippedNetwork('openvpn-two-node-public-ring');
 	const [from, to] = [deviceId('serveur1'), deviceId('serveur2')];
 	const probed = (heard: boolean) =>
-		ran('steady', told => {
+		ran('steady', story => {
 			const pairs = [
 				{from, to, heard, sent: 200, received: heard ? 200 : 0},
 				{from: to, to: from, heard: true, sent: 200, received: 200},
 			];
-			told.at(0).probe({kind: 'multicast', path: 'ring:0', pairs});
+			story.at(0).probe({kind: 'multicast', path: 'ring:0', pairs});
 		});
 	const deaf = outcome('multicast-where-needed', open, [probed(false)]);
 	t.is(deaf.status, 'fail');
 	tells(t, deaf.reason, ['1', 'hoster']);
 	t.is(outcome('multicast-where-needed', open, [probed(true)]).status, 'pass');
 	// What the underlay does not carry is no fault while the ring has its tunnel.
-	const beneath = ran('steady', told => {
+	const beneath = ran('steady', story => {
 		const pairs = [{from, to, heard: false, sent: 0, received: 0}];
-		told.at(0).probe({kind: 'multicast', path: 'underlay', pairs});
+		story.at(0).probe({kind: 'multicast', path: 'underlay', pairs});
 	});
 	t.is(
 		outcome('multicast-where-needed', shippedNetwork('openvpn-two-node'), [beneath]).status,

@@ -10,7 +10,8 @@ import {tells} from '../../_support/tells.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 
 const design = (body: string): string => `schemaVersion: 1\nname: limits\ntitle: Limits\n${body}`;
-const outcome = (text: string, id: string) => withoutAdvice(text).checks.find(one => one.id === id);
+const outcome = (text: string, id: string) =>
+	withoutAdvice(text).checks.find(candidate => candidate.id === id);
 const remedyOf = (text: string, id: string) =>
 	check(text).result.findings.find(({checks}) => checks.includes(id))?.remedy;
 
@@ -229,7 +230,7 @@ test('a reboot takes the registry’s time, or the design’s, and a stated boot
 		);
 	const passes = async (times: string, limit: string): Promise<boolean> => {
 		const {result} = await proveWithoutAdvice(timed(times), {scenarios: [reboot(limit)]});
-		return result.tests?.every(one => one.outcome === 'passed') === true;
+		return result.tests?.every(testResult => testResult.outcome === 'passed') === true;
 	};
 	t.false(await passes('', '45s'));
 	t.true(await passes('serverBoot: 20s', '45s'));

@@ -9,15 +9,15 @@ const network = networkOf(rentedWithDelays());
 const [A, B] = ['serveur1', 'serveur2'] as const;
 
 test('a scenario that measured nothing leaves the latency unknown', t => {
-	const quiet = ran('quiet', told => {
-		told.at(0).whole([A, B]);
+	const quiet = ran('quiet', story => {
+		story.at(0).whole([A, B]);
 	});
 	t.is(outcome('ring-latency', network, [quiet]).status, 'unknown');
 });
 
 test('too few round trips say nothing about one in a hundred', t => {
-	const thin = ran('thin', told => {
-		told.at(0).rtt(A, B, {sent: 2000, received: 99});
+	const thin = ran('thin', story => {
+		story.at(0).rtt(A, B, {sent: 2000, received: 99});
 	});
 	const {status, reason} = outcome('ring-latency', network, [thin]);
 	t.is(status, 'unknown');
@@ -25,8 +25,8 @@ test('too few round trips say nothing about one in a hundred', t => {
 });
 
 test('a p99 above the limit fails with the figures, though the median keeps it', t => {
-	const slow = ran('slow', told => {
-		told.at(0).rtt(A, B, {p50Ms: 1.5, p99Ms: 2.5, maxMs: 7});
+	const slow = ran('slow', story => {
+		story.at(0).rtt(A, B, {p50Ms: 1.5, p99Ms: 2.5, maxMs: 7});
 	});
 	const {status, evidence, reason, values} = outcome('ring-latency', network, [slow]);
 	t.is(status, 'fail');
@@ -36,28 +36,28 @@ test('a p99 above the limit fails with the figures, though the median keeps it',
 });
 
 test('a missed limit names the round trips', t => {
-	const slow = ran('slow', told => {
-		told.at(0).rtt(A, B, {p50Ms: 8, p99Ms: 9});
+	const slow = ran('slow', story => {
+		story.at(0).rtt(A, B, {p50Ms: 8, p99Ms: 9});
 	});
 	const {reason} = outcome('ring-latency', network, [slow]);
 	tells(t, reason, ['9 ms', '8 ms']);
 });
 
 test('round trips during a fault are not the design’s', t => {
-	const ramp = ran('ramp', told => {
-		told.at(0).rtt(A, B);
-		told.at(1).fault('slow', 'start', []);
-		told.at(2).rtt(A, B, {p99Ms: 600});
-		told.at(3).fault('slow', 'heal', []);
+	const ramp = ran('ramp', story => {
+		story.at(0).rtt(A, B);
+		story.at(1).fault('slow', 'start', []);
+		story.at(2).rtt(A, B, {p99Ms: 600});
+		story.at(3).fault('slow', 'heal', []);
 	});
 	t.is(outcome('ring-latency', network, [ramp]).status, 'pass');
 });
 
 test('a panel that was late itself makes a failure unknown, but never a pass', t => {
 	const late = (p99Ms: number) =>
-		ran('late', told => {
-			told.at(0).rtt(A, B, {p99Ms});
-			told.at(1).panelLate(900);
+		ran('late', story => {
+			story.at(0).rtt(A, B, {p99Ms});
+			story.at(1).panelLate(900);
 		});
 	t.is(judged('ring-latency', network, [late(2.5)]).status, 'unknown');
 	t.is(judged('ring-latency', network, [late(1.2)]).status, 'pass');
@@ -80,8 +80,8 @@ test('what Open vSwitch in user space adds leaves a missed limit open, in the la
 	const probed = (evidence: 'measured' | 'simulated') =>
 		ran(
 			'steady-state',
-			told => {
-				told.at(0).rtt('hv1', 'hv2', figures);
+			story => {
+				story.at(0).rtt('hv1', 'hv2', figures);
 			},
 			evidence,
 		);
@@ -96,9 +96,9 @@ test('what Open vSwitch in user space adds leaves a missed limit open, in the la
 
 test('the slowest pair decides', t => {
 	const three = shippedNetwork('openvpn-three-node-client-to-client');
-	const run = ran('steady', told => {
-		told.at(0).rtt('serveur1', 'serveur2');
-		told.at(0).rtt('serveur2', 'serveur3', {p99Ms: 2.2});
+	const run = ran('steady', story => {
+		story.at(0).rtt('serveur1', 'serveur2');
+		story.at(0).rtt('serveur2', 'serveur3', {p99Ms: 2.2});
 	});
 	tells(t, outcome('ring-latency', three, [run]).reason, ['serveur2', 'serveur3']);
 });
@@ -116,15 +116,15 @@ test('the ramp tells how far the membership held and where it broke', t => {
 						settings: {oneWayDelayMs},
 					},
 				];
-	const run = ran('latency-ramp', told => {
-		told.at(0).whole([A, B]);
-		told.at(10).fault('d1', 'start', step(150));
-		told.at(20).rtt(A, B, {p50Ms: 600});
-		told.at(30).fault('d1', 'heal', []);
-		told.at(30).fault('d2', 'start', step(400));
-		told.at(1500).tokenLost(A);
-		told.at(2000).rtt(A, B, {p50Ms: 1600});
-		told.at(2100).fault('d2', 'heal', []);
+	const run = ran('latency-ramp', story => {
+		story.at(0).whole([A, B]);
+		story.at(10).fault('d1', 'start', step(150));
+		story.at(20).rtt(A, B, {p50Ms: 600});
+		story.at(30).fault('d1', 'heal', []);
+		story.at(30).fault('d2', 'start', step(400));
+		story.at(1500).tokenLost(A);
+		story.at(2000).rtt(A, B, {p50Ms: 1600});
+		story.at(2100).fault('d2', 'heal', []);
 	});
 	const {reason, values} = outcome('latency-effects', network, [run]);
 	t.like(values, {wholeUpToRttMs: 600, brokeAtDelayMs: 400});
@@ -133,8 +133,8 @@ test('the ramp tells how far the membership held and where it broke', t => {
 
 test('half a percent of loss is too much, and a lost packet in a thousand is not', t => {
 	const lossy = (received: number) =>
-		ran('lossy', told => {
-			told.at(0).rtt(A, B, {sent: 1000, received});
+		ran('lossy', story => {
+			story.at(0).rtt(A, B, {sent: 1000, received});
 		});
 	t.is(outcome('packet-loss', network, [lossy(995)]).status, 'fail');
 	t.is(outcome('packet-loss', network, [lossy(999)]).status, 'pass');
@@ -151,8 +151,8 @@ test('jitter is only asked for where the design limits it', t => {
 	});
 	t.is(outcome('ring-jitter', limited).status, 'unknown');
 	const run = (p99Ms: number) =>
-		ran('steady', told => {
-			told.at(0).rtt(A, B, {p50Ms: 1, p99Ms});
+		ran('steady', story => {
+			story.at(0).rtt(A, B, {p50Ms: 1, p99Ms});
 		});
 	t.is(outcome('ring-jitter', limited, [run(1.2)]).status, 'pass');
 	t.is(outcome('ring-jitter', limited, [run(1.4)]).status, 'fail');
@@ -163,8 +163,8 @@ test('jitter is only asked for where the design limits it', t => {
 		value: 5,
 		text: 'jitter: max < 5ms',
 	});
-	const spike = ran('steady', told => {
-		told.at(0).rtt(A, B, {p50Ms: 1, p99Ms: 1.2, maxMs: 7});
+	const spike = ran('steady', story => {
+		story.at(0).rtt(A, B, {p50Ms: 1, p99Ms: 1.2, maxMs: 7});
 	});
 	tells(t, outcome('ring-jitter', twice, [spike]).reason, ['6 ms']);
 	t.is(outcome('ring-jitter', twice, [spike]).status, 'fail', 'each line is asked');

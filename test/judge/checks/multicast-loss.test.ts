@@ -17,15 +17,15 @@ function probed(received: number, sent = 200): ScenarioRun {
 		{from, to, heard: received > 0, sent: received > 0 ? sent : 0, received},
 		{from: to, to: from, heard: true, sent: 200, received: 200},
 	];
-	return ran('steady', told => {
-		told.at(0).probe({kind: 'multicast', path: 'ring:0', pairs});
+	return ran('steady', story => {
+		story.at(0).probe({kind: 'multicast', path: 'ring:0', pairs});
 	});
 }
 
 test('one lost packet of two hundred keeps a limit of 1 %, two of them do not', t => {
-	const one = outcome('multicast-loss', udp, [probed(199)]);
-	t.is(one.status, 'pass');
-	t.is(one.evidence, 'measured');
+	const withOneLoss = outcome('multicast-loss', udp, [probed(199)]);
+	t.is(withOneLoss.status, 'pass');
+	t.is(withOneLoss.evidence, 'measured');
 	const two = outcome('multicast-loss', udp, [probed(198)]);
 	t.is(two.status, 'fail', 'below 1 % is asked for, and 1 % is not below');
 	tells(t, two.reason, ['1 %', '200', 'serveur1', 'serveur2']);
@@ -39,8 +39,8 @@ test('a group that is not heard at all has lost everything', t => {
 
 test('a history that counted no packets leaves it unknown', t => {
 	const pairs = [{from, to, heard: true, sent: 0, received: 0}];
-	const old = ran('steady', told => {
-		told.at(0).probe({kind: 'multicast', path: 'ring:0', pairs});
+	const old = ran('steady', story => {
+		story.at(0).probe({kind: 'multicast', path: 'ring:0', pairs});
 	});
 	t.is(outcome('multicast-loss', udp, [old]).status, 'unknown');
 });

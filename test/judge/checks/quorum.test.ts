@@ -45,29 +45,29 @@ test('what a fault takes away counts, not what it is called', t => {
 		direction: 'both',
 		mode: 'no-carrier',
 	}));
-	const run = ran('by-hand', told => {
-		told.at(0).whole(nodes);
-		told.at(0).fault('cuts', 'start', effects);
+	const run = ran('by-hand', story => {
+		story.at(0).whole(nodes);
+		story.at(0).fault('cuts', 'start', effects);
 		for (const [index, node] of nodes.entries()) {
-			told.at(4000).formed(node, [index + 1], false);
+			story.at(4000).formed(node, [index + 1], false);
 		}
-		told.at(9000).phase('faults', 'begin');
-		told.at(9000).phase('faults', 'end');
+		story.at(9000).phase('faults', 'begin');
+		story.at(9000).phase('faults', 'end');
 	});
 	t.is(outcome(CHECK, reference, [run]).values['lost'], 'switch:switch1');
 });
 
 test('a cut in one direction is no failure domain', t => {
-	const run = ran('one-way', told => {
-		told.at(0).whole(nodes);
-		told.at(0).phase('faults', 'begin');
-		told
+	const run = ran('one-way', story => {
+		story.at(0).whole(nodes);
+		story.at(0).phase('faults', 'begin');
+		story
 			.at(0)
 			.fault('cut', 'start', [
 				{kind: 'cut', cable: cableId('node1-switch1'), direction: 'aToB', mode: 'silent'},
 			]);
-		told.at(4000).formed('node1', [1], false);
-		told.at(9000).phase('faults', 'end');
+		story.at(4000).formed('node1', [1], false);
+		story.at(9000).phase('faults', 'end');
 	});
 	t.is(outcome(CHECK, reference, [run]).values['confirmedByRuns'], 0);
 });

@@ -26,7 +26,7 @@ type Story = {
 	readonly effects?: readonly Effect[];
 	readonly healAtMs: number;
 	/** Of one membership of all; `null`: never again. */
-	readonly wholeAtMs: number | null;
+	readonly reformedAtMs: number | null;
 };
 
 /** Broken at 1 s; the quorum is lost at 3.2 s. */
@@ -34,31 +34,31 @@ function outage({
 	id = 'uplink-down:uplink1',
 	effects = cut,
 	healAtMs,
-	wholeAtMs,
+	reformedAtMs,
 }: Story): ScenarioRun {
-	const endMs = Math.max(healAtMs, wholeAtMs ?? 0, 3200) + 12_000;
-	return ran(id, told => {
-		told.at(0).whole(NODES);
-		told.at(1000).phase('faults', 'begin');
-		told.at(1000).fault('fault', 'start', effects);
+	const endMs = Math.max(healAtMs, reformedAtMs ?? 0, 3200) + 12_000;
+	return ran(id, story => {
+		story.at(0).whole(NODES);
+		story.at(1000).phase('faults', 'begin');
+		story.at(1000).fault('fault', 'start', effects);
 		const heal = (): void => {
-			told.at(healAtMs).fault('fault', 'heal', effects);
+			story.at(healAtMs).fault('fault', 'heal', effects);
 		};
 		if (healAtMs < 3200) {
 			heal();
 		}
-		told.at(3200).formed('serveur1', [1], false);
-		told.at(3200).formed('serveur2', [2], false);
-		told.at(6400).phase('faults', 'end');
+		story.at(3200).formed('serveur1', [1], false);
+		story.at(3200).formed('serveur2', [2], false);
+		story.at(6400).phase('faults', 'end');
 		if (healAtMs >= 3200) {
 			heal();
 		}
-		if (wholeAtMs !== null) {
+		if (reformedAtMs !== null) {
 			for (const node of NODES) {
-				told.at(wholeAtMs).formed(node, [1, 2], true);
+				story.at(reformedAtMs).formed(node, [1, 2], true);
 			}
 		}
-		told.at(endMs).phase('settle', 'end');
+		story.at(endMs).phase('settle', 'end');
 	});
 }
 
@@ -68,7 +68,7 @@ test('a daemon whose restart costs two minutes misses the limit of 50 s', t => {
 		id: 'vpn-daemon-restarts',
 		effects: daemonDies,
 		healAtMs: 2000,
-		wholeAtMs: 121_000,
+		reformedAtMs: 121_000,
 	});
 	const {status, reason, remedy, values} = outcome('outage-after-fault', network, [run]);
 	t.is(status, 'fail');
@@ -81,7 +81,7 @@ test('a daemon whose restart costs two minutes misses the limit of 50 s', t => {
 });
 
 test('48 s without quorum are within the limit, and a risk where a watchdog resets nodes', t => {
-	const runs = [outage({effects: daemonDies, healAtMs: 2000, wholeAtMs: 3200 + 48_000})];
+	const runs = [outage({effects: daemonDies, healAtMs: 2000, reformedAtMs: 3200 + 48_000})];
 	const withWatchdog = (haFencing: boolean) =>
 		outcome('outage-after-fault', withCluster(network, {haFencing}), runs);
 	t.like(withWatchdog(false), {status: 'pass'});
@@ -89,14 +89,14 @@ test('48 s without quorum are within the limit, and a risk where a watchdog rese
 });
 
 test('as long as the fault lasts is the fault’s own time', t => {
-	const run = outage({healAtMs: 90_000, wholeAtMs: 91_500});
+	const run = outage({healAtMs: 90_000, reformedAtMs: 91_500});
 	const {status, values} = outcome('outage-after-fault', network, [run]);
 	t.is(status, 'pass');
 	t.is(values['longestMs'], 91_500 - 90_000);
 });
 
 test('a quorum that was not back when the watching ended is neither good nor bad', t => {
-	const run = outage({healAtMs: 7000, wholeAtMs: null});
+	const run = outage({healAtMs: 7000, reformedAtMs: null});
 	t.is(outcome('outage-after-fault', network, [run]).status, 'unknown');
 	const together = outcome('comes-together-again', network, [run]);
 	t.is(together.status, 'fail');
@@ -104,8 +104,8 @@ test('a quorum that was not back when the watching ended is neither good nor bad
 });
 
 test('nothing broken is nothing known', t => {
-	const steady = ran('steady-state', told => {
-		told.at(0).whole(NODES);
+	const steady = ran('steady-state', story => {
+		story.at(0).whole(NODES);
 	});
 	t.is(outcome('outage-after-fault', network, [steady]).status, 'unknown');
 	t.is(outcome('comes-together-again', network, [steady]).status, 'unknown');
@@ -120,12 +120,12 @@ test('a cut that is no single failure does not count as an outage', t => {
 		direction: 'both',
 		mode: 'silent',
 	}));
-	const run = ran('servers-apart', told => {
-		told.at(0).whole(['node1', 'node2', 'node3']);
-		told.at(1000).phase('faults', 'begin');
-		told.at(1000).fault('cut', 'start', effects);
-		told.at(5000).formed('node1', [1], false);
-		told.at(9000).phase('faults', 'end');
+	const run = ran('servers-apart', story => {
+		story.at(0).whole(['node1', 'node2', 'node3']);
+		story.at(1000).phase('faults', 'begin');
+		story.at(1000).fault('cut', 'start', effects);
+		story.at(5000).formed('node1', [1], false);
+		story.at(9000).phase('faults', 'end');
 	});
 	t.is(outcome('outage-after-fault', three, [run]).status, 'unknown');
 });

@@ -171,8 +171,8 @@ test('the reference passes every check that applies to it', async t => {
 for (const {what, edits, turns} of CHANGES) {
 	test(`${what}: exactly what it concerns turns`, async t => {
 		const {verdict, score, checks} = await judged(networkOf(changed(edits)));
-		const told = checks.map(({id, status, reason}) => `${id}: ${status}, ${reason}`).join('\n');
-		t.deepEqual(worseThanPass(checks), turns.toSorted(), told);
+		const summary = checks.map(({id, status, reason}) => `${id}: ${status}, ${reason}`).join('\n');
+		t.deepEqual(worseThanPass(checks), turns.toSorted(), summary);
 		t.not(verdict, 'ready');
 		t.true(score < (await reference).score);
 	});

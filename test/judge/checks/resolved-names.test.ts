@@ -36,15 +36,15 @@ test('one server with an /etc/hosts of its own is enough', t => {
 
 test('a member that is the loopback address to itself does not start; to others it is only not found', t => {
 	// As Debian's installer writes /etc/hosts; pmxcfs refuses it.
-	const own = of(hosts('{address: 10.1.0.1, except: {serveur1: 127.0.1.1}}'));
-	t.is(own.gate, true);
-	t.is(own.values['at'], 'serveur1');
+	const onItself = of(hosts('{address: 10.1.0.1, except: {serveur1: 127.0.1.1}}'));
+	t.is(onItself.gate, true);
+	t.is(onItself.values['at'], 'serveur1');
 	const other = of(hosts('{address: 10.1.0.1, except: {serveur2: 127.0.1.1}}'));
 	t.is(other.status, 'fail');
 	t.not(other.gate, true);
 });
 
-test('a name that is left out is missed, and nothing is said where no names are given', t => {
+test('a name that is left out is missed, and nothing is reported where no names are given', t => {
 	tells(t, of(TEXT.replace(/^ {2}serveur2: \{address: 10.*\n/m, '')).reason, [
 		'serveur1',
 		'serveur2',
@@ -58,15 +58,15 @@ test('what a lab’s servers find counts more than what the design says', t => {
 	const answers = network.names.map((name): NameAnswer =>
 		name.at === SERVEUR2 ? {...name, address: null} : name,
 	);
-	const run = ran('steady-state', told => {
-		told.at(0).probe({kind: 'names', answers});
+	const run = ran('steady-state', story => {
+		story.at(0).probe({kind: 'names', answers});
 	});
 	const {status, reason} = outcome('resolved-names', network, [run]);
 	t.is(status, 'fail');
 	tells(t, reason, ['serveur2', 'serveur1']);
 });
 
-test('each container is told what the design says that names mean there', t => {
+test('each container resolves names as the design states for it', t => {
 	const network = networkOf(hosts('{address: 10.1.0.1, except: {serveur1: 127.0.1.1}}'));
 	t.deepEqual(hostsLines(network, device(network, 'serveur1')), [
 		'127.0.1.1 serveur1',
@@ -93,7 +93,7 @@ test('names are asked for only where the design says what they mean', t => {
 	t.is(asked(TEXT.replace(/^hosts:\n.*\n.*\n/m, '')), 0);
 });
 
-test('a name of no server and what is no address are told with their place', t => {
+test('a name of no server and what is no address are reported with their place', t => {
 	const [unknown] = problemsOf(hosts('{address: 10.1.0.1, except: {serveur3: 10.1.0.1}}'));
 	t.is(unknown?.code, 'unknown-name');
 	t.regex(unknown?.message ?? '', /`serveur3` is not a server/);

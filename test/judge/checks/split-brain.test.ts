@@ -13,12 +13,12 @@ const network = shippedNetwork('openvpn-two-node');
 function overlapping(durationMs: number, evidence: Evidence): ScenarioRun {
 	return ran(
 		'servers-apart',
-		told => {
-			told.at(0).whole(['serveur1', 'serveur2']);
-			told.at(2000).formed('serveur1', [1], true);
-			told.at(2000).formed('serveur2', [2], true);
-			told.at(2000 + durationMs).quorum('serveur2', false);
-			told.at(90_000).phase('faults', 'end');
+		story => {
+			story.at(0).whole(['serveur1', 'serveur2']);
+			story.at(2000).formed('serveur1', [1], true);
+			story.at(2000).formed('serveur2', [2], true);
+			story.at(2000 + durationMs).quorum('serveur2', false);
+			story.at(90_000).phase('faults', 'end');
 		},
 		evidence,
 	);

@@ -67,8 +67,8 @@ test('runs without a contradiction confirm the rule, runs without storage say no
 	tells(t, found.reason, ['1 scenario']);
 	t.deepEqual(found.values, {splitBrains: 0, scenarios: 1});
 	const silent = outcome(ID, network, [
-		ran('silent', told => {
-			told.at(0).tokenLost('a');
+		ran('silent', story => {
+			story.at(0).tokenLost('a');
 		}),
 	]);
 	t.is(silent.status, 'unknown');

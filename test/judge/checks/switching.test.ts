@@ -181,18 +181,18 @@ test('storage with large packets over a narrow cable fails', t => {
 test('a tunnel that splits its packets loses none, one that does not loses the large ones', t => {
 	t.is(judged(shippedText('openvpn-two-node'), 'path-mtu').status, 'pass');
 	const network = shippedNetwork('openvpn-two-node');
-	const whole = {
+	const unfragmented = {
 		...network,
 		overlays: network.overlays.map(overlay => ({...overlay, splitsLargePackets: false})),
 	};
 	const check = CHECKS.find(({id}) => id === 'path-mtu');
-	const outcome = check?.judge({network: whole, runs: []});
+	const outcome = check?.judge({network: unfragmented, runs: []});
 	const [overlay] = network.overlays;
 	t.is(outcome?.status, 'fail');
 	t.is(outcome?.values['sentBytes'], (overlay?.innerMtuBytes ?? 0) + (overlay?.overheadBytes ?? 0));
 });
 
-test('what the network below takes is told with the protocol, its time and the better setting', t => {
+test('the failover time of the network below is reported with the protocol, its time and the better setting', t => {
 	tells(t, judged(shippedText('campus-san'), 'switching-vs-token').reason, [
 		'bond1',
 		'hv1',
@@ -210,7 +210,7 @@ test('what the network below takes is told with the protocol, its time and the b
 	});
 });
 
-test('of ways that lose packets the one that is furthest too narrow is told', t => {
+test('of the paths that lose packets, the one whose MTU falls shortest is reported', t => {
 	const text = shippedText('campus-san').replace(
 		'{ends: [blades2, access], vlans: {tagged: [5]}, mtu: 9000,',
 		'{ends: [blades2, access], vlans: {tagged: [5]}, mtu: 1500,',
@@ -219,9 +219,9 @@ test('of ways that lose packets the one that is furthest too narrow is told', t 
 	tells(t, reason, ['9000 bytes', '1500']);
 	tells(t, remedy, ['1500']);
 	t.like(values, {sentBytes: 9000, passesBytes: 1500});
-	const whole = judged(shippedText('campus-san'), 'path-mtu');
-	tells(t, whole.reason, ['5']);
-	t.deepEqual(whole.values, {ways: 5, split: 0});
+	const fitting = judged(shippedText('campus-san'), 'path-mtu');
+	tells(t, fitting.reason, ['5']);
+	t.deepEqual(fitting.values, {ways: 5, split: 0});
 	const split = judged(shippedText('openvpn-two-node'), 'path-mtu');
 	tells(t, split.reason, ['1']);
 	t.deepEqual(split.values, {ways: 1, split: 1});

@@ -8,7 +8,7 @@ import {bridgedTunnel, jumboTunnel, tunnelledDesign} from '../../_support/tunnel
 import {exported} from '../../operations/_support/runbook.ts';
 
 const judged = (id: string, text: string) =>
-	CHECKS.find(one => one.id === id)?.judge({network: networkOf(text), runs: []});
+	CHECKS.find(candidate => candidate.id === id)?.judge({network: networkOf(text), runs: []});
 
 const withKeepalive = (interval: string, timeout: string): string =>
 	tunnelledDesign({

@@ -18,7 +18,7 @@ const HA_ON_CEPH = {
 const judged = (text: string, maxRttMs?: number) =>
 	outcome('ring-under-load', withRttGate(networkOf(text), maxRttMs));
 
-const standing = (text: string, maxRttMs?: number): string => {
+const statusOf = (text: string, maxRttMs?: number): string => {
 	const {status, gate} = judged(text, maxRttMs);
 	return status === 'fail' ? (gate === true ? 'not ready' : 'risk') : status;
 };
@@ -32,7 +32,7 @@ test('a miss names the traffic and the cable', t => {
 		'n2-slow',
 	]);
 	const small = loadedDesign(HA_ON_CEPH).replace('n$n.eth0, sw1]', 'n$n.eth0, sw1], queue: 220kB');
-	t.is(standing(small), 'pass');
+	t.is(statusOf(small), 'pass');
 });
 
 test('unlimited traffic on the only link is open at any buffer size while watchdogs are armed', t => {
@@ -42,12 +42,12 @@ test('unlimited traffic on the only link is open at any buffer size while watchd
 			more: `traffic: {migration: {over: eth1}, backup: {to: pbs${limit}}}`,
 			...options,
 		}).replace('n$n.eth0, sw1]', 'n$n.eth0, sw1], queue: 10kB, serverQueue: 10kB');
-	t.is(standing(backedUp({})), 'unknown');
+	t.is(statusOf(backedUp({})), 'unknown');
 	tells(t, judged(backedUp({})).reason, ['backup', 'watchdogs']);
-	t.is(standing(backedUp({}, ', limit: 200Mbit')), 'pass');
-	t.is(standing(backedUp({guest: ''})), 'pass');
-	t.is(standing(backedUp({links: '{over: eth0}, {over: eth1}'})), 'pass');
-	t.is(standing(backedUp({switches: 'corosyncPriority: true'})), 'pass');
+	t.is(statusOf(backedUp({}, ', limit: 200Mbit')), 'pass');
+	t.is(statusOf(backedUp({guest: ''})), 'pass');
+	t.is(statusOf(backedUp({links: '{over: eth0}, {over: eth1}'})), 'pass');
+	t.is(statusOf(backedUp({switches: 'corosyncPriority: true'})), 'pass');
 });
 
 test('limits that each fit count as none where together they fill the cable', t => {
@@ -56,42 +56,42 @@ test('limits that each fit count as none where together they fill the cable', t 
 			guest: 'highlyAvailable: true',
 			more: `traffic: {migration: {limit: 300Mbit}, backup: {to: pbs, limit: ${backup}}}`,
 		});
-	t.is(standing(limited('300Mbit')), 'pass');
-	t.is(standing(limited('400Mbit')), 'unknown');
+	t.is(statusOf(limited('300Mbit')), 'pass');
+	t.is(statusOf(limited('400Mbit')), 'unknown');
 });
 
 test('a home is not judged by a migration that nobody declared, unless it demands a round trip', t => {
 	const slow = (purpose: string) =>
 		loadedDesign({purpose}).replace('n$n.eth0, sw1]', 'n$n.eth0, sw1], rate: 100Mbit');
-	t.is(standing(slow('company')), 'risk');
-	t.is(standing(slow('home')), 'pass');
+	t.is(statusOf(slow('company')), 'risk');
+	t.is(statusOf(slow('home')), 'pass');
 	t.is(judged(slow('home')).values['undeclaredRttMsMax'], 10.64);
 	t.like(judged(slow('home')).values, {rttMsMax: 10.64, onlyUndeclared: true});
 	t.true(['idleMs', 'bufferBytes', 'cause'].every(key => key in judged(slow('home')).values));
 	const {tone, text} = latencyAnswer(withoutAdvice(slow('home')));
 	t.is(tone, 'accepted');
 	tells(t, text, ['when idle', 'shares the link']);
-	t.is(standing(slow('home'), 2), 'not ready');
+	t.is(statusOf(slow('home'), 2), 'not ready');
 });
 
 test('a miss is fatal only with armed watchdogs and no free link, and never at home', t => {
-	t.is(standing(loadedDesign(HA_ON_CEPH)), 'not ready');
-	t.is(standing(loadedDesign({...HA_ON_CEPH, guest: 'storage: ceph'})), 'risk');
-	t.is(standing(loadedDesign({...HA_ON_CEPH, purpose: 'home'})), 'risk');
+	t.is(statusOf(loadedDesign(HA_ON_CEPH)), 'not ready');
+	t.is(statusOf(loadedDesign({...HA_ON_CEPH, guest: 'storage: ceph'})), 'risk');
+	t.is(statusOf(loadedDesign({...HA_ON_CEPH, purpose: 'home'})), 'risk');
 	const twoLinks = loadedDesign({...HA_ON_CEPH, links: '{over: eth0}, {over: eth1}'});
-	t.is(standing(twoLinks), 'risk');
+	t.is(statusOf(twoLinks), 'risk');
 	tells(t, judged(twoLinks).remedy, ['link 1', 'knet_link_priority']);
 });
 
 test('--max-rtt and requirements.maxRtt judge the round trip under load', t => {
-	t.is(standing(loadedDesign()), 'pass');
-	t.is(standing(loadedDesign(), 1), 'not ready');
-	t.is(standing(loadedDesign({purpose: 'company, maxRtt: 1ms'})), 'not ready');
-	t.is(standing(loadedDesign({more: 'traffic: {migration: {over: eth1}}'}), 1), 'pass');
+	t.is(statusOf(loadedDesign()), 'pass');
+	t.is(statusOf(loadedDesign(), 1), 'not ready');
+	t.is(statusOf(loadedDesign({purpose: 'company, maxRtt: 1ms'})), 'not ready');
+	t.is(statusOf(loadedDesign({more: 'traffic: {migration: {over: eth1}}'}), 1), 'pass');
 });
 
 test('traffic that meets corosync after a failure counts', t => {
-	t.is(standing(TWO_TRUNKS, 2), 'not ready');
+	t.is(statusOf(TWO_TRUNKS, 2), 'not ready');
 	tells(t, judged(TWO_TRUNKS, 2).reason, ['after cable a']);
 });
 
@@ -100,7 +100,7 @@ test('a loaded spare link is a risk only against a demanded limit', t => {
 		...HA_ON_CEPH,
 		links: '{over: eth0}, {over: eth1, knet_link_priority: 9}',
 	});
-	t.is(standing(text, 2), 'risk');
+	t.is(statusOf(text, 2), 'risk');
 	t.is(latencyAnswer(withoutAdvice(text)).tone, 'pass');
 	t.false(
 		withoutAdvice(text).findings.some(
@@ -121,7 +121,7 @@ test('a loaded third link counts only if one failure takes the first two', t => 
 			.replace('  pbs-slow:', `  n1..3-second: {ends: [n$n.eth3, ${hub}]}\n$&`)
 			.replace('  sw1..4: {}', hub === 'sw3' ? '  sw1..3: {}' : '$&');
 	t.like(judged(withSecondLinkOn('sw3')), {status: 'fail', values: {fallbackLink: 2}});
-	t.is(standing(withSecondLinkOn('sw4')), 'pass');
+	t.is(statusOf(withSecondLinkOn('sw4')), 'pass');
 });
 
 test('the answer has the larger of the simulated and the forecast figure', async t => {
@@ -137,5 +137,5 @@ test('the answer has the larger of the simulated and the forecast figure', async
 
 test('round trips that are too slow at rest get no tick under load', t => {
 	const far = loadedDesign().replace('n$n.eth0, sw1]', 'n$n.eth0, sw1], oneWayDelay: 16ms');
-	t.is(standing(far), 'not-applicable');
+	t.is(statusOf(far), 'not-applicable');
 });

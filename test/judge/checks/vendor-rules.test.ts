@@ -239,18 +239,22 @@ for (const [rule, design, id, state] of RULES) {
 	test(`a breach is reported: ${rule}`, t => {
 		const result = judged(design);
 		const findings = result.findings;
-		const found = JSON.stringify(findings.map(one => [one.id, one.state, ...one.checks]));
+		const found = JSON.stringify(
+			findings.map(finding => [finding.id, finding.state, ...finding.checks]),
+		);
 		t.is(findings.find(({checks}) => checks.includes(id))?.state, state, found);
-		t.is(result.checks.find(one => one.id === id)?.status, 'fail');
+		t.is(result.checks.find(candidate => candidate.id === id)?.status, 'fail');
 	});
 }
 
 test('the checks of these rules cite the vendor', t => {
 	// The limit of a round trip has its source in the requirement, and a split brain is judged by its harm.
-	const own = RULES.map(([, , id]) => id).filter(
+	const vendorIds = RULES.map(([, , id]) => id).filter(
 		id => id !== 'ring-latency' && id !== 'split-brain-never',
 	);
-	for (const {id, source} of CHECKS.filter(one => own.some(other => other === one.id))) {
+	for (const {id, source} of CHECKS.filter(candidate =>
+		vendorIds.some(other => other === candidate.id),
+	)) {
 		t.regex(source, /pve-docs|Ceph/, id);
 	}
 });
@@ -305,7 +309,7 @@ test('Proxmox VE’s rules are not held against another platform', t => {
 	t.deepEqual(new Set(statuses.map(({status}) => status)), new Set(['not-applicable']));
 });
 
-test('a QDevice beside three nodes is not said to split the votes evenly', t => {
+test('a QDevice beside three nodes is not reported to split the votes evenly', t => {
 	const titleOf = (design: string) =>
 		judged(design).checks.find(({id}) => id === 'even-votes')?.title ?? '';
 	t.regex(titleOf(book(...QDEVICE)), /QDevice/);

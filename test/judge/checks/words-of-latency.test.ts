@@ -1,4 +1,4 @@
-/** The whole sentences of the checks on latency and loss, and their figures at the bounds. */
+/** The complete sentences of the checks on latency and loss, and their figures at the bounds. */
 import test from 'ava';
 import {cableId} from '../../../src/core/ids.ts';
 import type {Effect} from '../../../src/engines/interface/effect.types.ts';
@@ -26,11 +26,11 @@ function impaired(settings: Partial<Impairment>): Network {
 }
 
 const measured = (figures: Partial<RttPair>, id = 'steady'): ScenarioRun =>
-	ran(id, told => {
-		told.at(0).rtt(A, B, figures);
+	ran(id, story => {
+		story.at(0).rtt(A, B, figures);
 	});
 
-test('loss is told with its share, its pair and its limit, by the design or of how many', t => {
+test('loss is reported with its share, its pair and its limit, by the design or of how many', t => {
 	// Two cables there and two back: 1 − 0.999⁴ of the round trips are lost.
 	const cablesPassed = 4;
 	const ratio = 1 - 0.999 ** cablesPassed;
@@ -48,11 +48,11 @@ test('loss is told with its share, its pair and its limit, by the design or of h
 });
 
 test('the worst pair’s loss decides, and pairs of which nothing is known are left out', t => {
-	const run = ran('steady', told => {
-		told.at(0).rtt(A, B, {sent: 1000, received: 999});
-		told.at(1).rtt(B, A, {sent: 1000, received: 998});
-		told.at(2).rtt(A, B, {sent: 1000, received: 0});
-		told.at(3).rtt(A, B, {sent: 0, received: 0});
+	const run = ran('steady', story => {
+		story.at(0).rtt(A, B, {sent: 1000, received: 999});
+		story.at(1).rtt(B, A, {sent: 1000, received: 998});
+		story.at(2).rtt(A, B, {sent: 1000, received: 0});
+		story.at(3).rtt(A, B, {sent: 0, received: 0});
 	});
 	const {values} = outcome('packet-loss', network, [run]);
 	t.deepEqual(values, {lossRatio: 0.002, pair: 'serveur2 and serveur1', samples: 1000});
@@ -75,8 +75,8 @@ test('a requirement of the design takes the place of the usual limit of loss', t
 
 /** A ramp of one setting on the cable of serveur1, a step each second; the ring breaks at the given values. */
 function ramp(setting: keyof Impairment, values: readonly number[], breaks: readonly number[]) {
-	return ran('ramp', told => {
-		told.at(0).whole([A, B]);
+	return ran('ramp', story => {
+		story.at(0).whole([A, B]);
 		values.forEach((value, index) => {
 			const atMs = 1000 * (index + 1);
 			const effects: readonly Effect[] = [
@@ -87,14 +87,14 @@ function ramp(setting: keyof Impairment, values: readonly number[], breaks: read
 					settings: {[setting]: value},
 				},
 			];
-			told.at(atMs).fault(`step${index}`, 'start', effects);
-			told.at(atMs + 100).rtt(A, B, {p50Ms: 2 * value, sent: 100, received: 90});
+			story.at(atMs).fault(`step${index}`, 'start', effects);
+			story.at(atMs + 100).rtt(A, B, {p50Ms: 2 * value, sent: 100, received: 90});
 			if (breaks.includes(value)) {
-				told.at(atMs + 200).tokenLost(A);
+				story.at(atMs + 200).tokenLost(A);
 			}
-			told.at(atMs + 900).fault(`step${index}`, 'heal', effects);
+			story.at(atMs + 900).fault(`step${index}`, 'heal', effects);
 		});
-		told.at(20_000).phase('faults', 'end');
+		story.at(20_000).phase('faults', 'end');
 	});
 }
 
@@ -136,15 +136,15 @@ test('the slowest link’s design figures stand in for what was not measured', t
 	}
 });
 
-test('a ramp is told up to its first break, with or without one', t => {
+test('a ramp is reported up to its first break, with or without one', t => {
 	const broken = outcome('latency-effects', network, [
 		ramp('oneWayDelayMs', [10, 100, 400, 200], [400]),
 	]);
 	tells(t, broken.reason, ['200 ms', '800 ms']);
 	t.like(broken.values, {wholeUpToRttMs: 200, brokeAtDelayMs: 400});
-	const whole = outcome('latency-effects', network, [ramp('oneWayDelayMs', [100, 10], [])]);
-	tells(t, whole.reason, ['200 ms']);
-	t.like(whole.values, {wholeUpToRttMs: 200, brokeAtDelayMs: null});
+	const unbroken = outcome('latency-effects', network, [ramp('oneWayDelayMs', [100, 10], [])]);
+	tells(t, unbroken.reason, ['200 ms']);
+	t.like(unbroken.values, {wholeUpToRttMs: 200, brokeAtDelayMs: null});
 	const atOnce = outcome('latency-effects', network, [ramp('oneWayDelayMs', [10], [10])]);
 	tells(t, atOnce.reason, ['20 ms']);
 	t.notRegex(atOnce.reason, /lasted/);
@@ -168,7 +168,7 @@ test('the design’s cables with their jitter, and its tunnel, have to keep ever
 	t.is(outcome('ring-latency', limited(4.2, 0.5)).status, 'fail');
 });
 
-test('a hundred round trips are enough, and every figure is told', t => {
+test('a hundred round trips are enough, and every figure is reported', t => {
 	const few = (received: number) =>
 		outcome('ring-latency', network, [measured({sent: 2000, received, p99Ms: 1.2})]);
 	t.is(few(99).status, 'unknown');
@@ -197,8 +197,8 @@ test('a hundred round trips are enough, and every figure is told', t => {
 });
 
 test('a probe that asked no pair has measured nothing', t => {
-	const nobody = ran('steady', told => {
-		told.at(0).probe({kind: 'rtt', path: 'ring:0', pairs: []});
+	const nobody = ran('steady', story => {
+		story.at(0).probe({kind: 'rtt', path: 'ring:0', pairs: []});
 	});
 	const {status} = outcome('ring-latency', network, [nobody]);
 	t.is(status, 'unknown');

@@ -1,4 +1,4 @@
-/** The whole sentences of the check on outages, and its figures at the bounds. */
+/** The complete sentences of the check on outages, and its figures at the bounds. */
 import test from 'ava';
 import {cableId, deviceId} from '../../../src/core/ids.ts';
 import type {Effect} from '../../../src/engines/interface/effect.types.ts';
@@ -16,25 +16,25 @@ const cut: readonly Effect[] = [
 	{kind: 'cut', cable: cableId('uplink1'), direction: 'both', mode: 'silent'},
 ];
 
-/** Cut at 1 s, without quorum from 3 s on, mended at 10 s; whole again at the given time, or never. */
-function uplinkDown(wholeAtMs: number | null, id = 'uplink-down:uplink1'): ScenarioRun {
-	return ran(id, told => {
-		told.at(0).whole([A, B]);
-		told.at(1000).phase('faults', 'begin');
-		told.at(1000).fault('cut', 'start', cut);
-		told.at(3000).formed(A, [1], false);
-		told.at(3000).formed(B, [2], false);
-		told.at(9000).phase('faults', 'end');
-		told.at(10_000).fault('cut', 'heal', cut);
-		if (wholeAtMs !== null) {
-			told.at(wholeAtMs).formed(A, [1, 2], true);
-			told.at(wholeAtMs).formed(B, [1, 2], true);
+/** Cut at 1 s, without quorum from 3 s on, repaired at 10 s; healthy again at the given time, or never. */
+function uplinkDown(reformedAtMs: number | null, id = 'uplink-down:uplink1'): ScenarioRun {
+	return ran(id, story => {
+		story.at(0).whole([A, B]);
+		story.at(1000).phase('faults', 'begin');
+		story.at(1000).fault('cut', 'start', cut);
+		story.at(3000).formed(A, [1], false);
+		story.at(3000).formed(B, [2], false);
+		story.at(9000).phase('faults', 'end');
+		story.at(10_000).fault('cut', 'heal', cut);
+		if (reformedAtMs !== null) {
+			story.at(reformedAtMs).formed(A, [1, 2], true);
+			story.at(reformedAtMs).formed(B, [1, 2], true);
 		}
-		told.at(80_000).phase('settle', 'end');
+		story.at(80_000).phase('settle', 'end');
 	});
 }
 
-test('the longest outage is told with its run, its limit and how many faults were tried', t => {
+test('the longest outage is reported with its run, its limit and how many faults were tried', t => {
 	const limitMs = 50_000;
 	const kept = outcome(OUTAGE, network, [uplinkDown(10_000 + limitMs - 1)]);
 	t.is(kept.status, 'pass');
@@ -75,7 +75,7 @@ test('a daemon that is killed counts as a fault of its own, two effects without 
 		daemon: 'corosync',
 		action: 'kill',
 	});
-	const told = (effects: readonly Effect[]) =>
+	const runWith = (effects: readonly Effect[]) =>
 		ran('daemons', story => {
 			story.at(0).whole([A, B]);
 			story.at(1000).phase('faults', 'begin');
@@ -87,6 +87,6 @@ test('a daemon that is killed counts as a fault of its own, two effects without 
 			story.at(7000).formed(B, [1, 2], true);
 			story.at(20_000).phase('settle', 'end');
 		});
-	t.is(outcome(OUTAGE, network, [told([daemon(A)])]).status, 'pass');
-	t.is(outcome(OUTAGE, network, [told([daemon(A), daemon(B)])]).status, 'unknown');
+	t.is(outcome(OUTAGE, network, [runWith([daemon(A)])]).status, 'pass');
+	t.is(outcome(OUTAGE, network, [runWith([daemon(A), daemon(B)])]).status, 'unknown');
 });

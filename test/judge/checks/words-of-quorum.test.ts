@@ -1,4 +1,4 @@
-/** The whole sentences of the checks on quorum: a figure in them that is wrong misleads whoever reads it. */
+/** The complete sentences of the checks on quorum: a figure in them that is wrong misleads whoever reads it. */
 import test from 'ava';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
@@ -67,20 +67,20 @@ const SPLIT = 'split-brain-never';
 const overlap = (id: string, forMs: number): ScenarioRun =>
 	ran(
 		id,
-		told => {
-			told.at(0).whole(['n1', 'n2', 'n3', 'n4']);
-			told.at(2000).formed('n1', [1, 2], true);
-			told.at(2000).formed('n2', [1, 2], true);
-			told.at(2000).formed('n3', [3, 4], true);
-			told.at(2000).formed('n4', [3, 4], true);
-			told.at(2000 + forMs).quorum('n3', false);
-			told.at(2000 + forMs).quorum('n4', false);
-			told.at(30_000).phase('faults', 'end');
+		story => {
+			story.at(0).whole(['n1', 'n2', 'n3', 'n4']);
+			story.at(2000).formed('n1', [1, 2], true);
+			story.at(2000).formed('n2', [1, 2], true);
+			story.at(2000).formed('n3', [3, 4], true);
+			story.at(2000).formed('n4', [3, 4], true);
+			story.at(2000 + forMs).quorum('n3', false);
+			story.at(2000 + forMs).quorum('n4', false);
+			story.at(30_000).phase('faults', 'end');
 		},
 		'simulated',
 	);
 
-test('the longest of several overlaps is told, with their sum and their runs', t => {
+test('the longest of several overlaps is reported, with their sum and their runs', t => {
 	const {reason, values} = outcome(SPLIT, onOneSwitch(4), [
 		overlap('short', 11_000),
 		overlap('long', 13_000),
@@ -96,8 +96,8 @@ test('the longest of several overlaps is told, with their sum and their runs', t
 
 test('runs without an overlap confirm the rule, empty ones are no runs', t => {
 	const network = onOneSwitch(3);
-	const calm = ran('calm', told => {
-		told.at(0).whole(['n1', 'n2', 'n3']);
+	const calm = ran('calm', story => {
+		story.at(0).whole(['n1', 'n2', 'n3']);
 	});
 	const found = outcome(SPLIT, network, [calm, ran('empty', () => undefined)]);
 	t.is(found.status, 'pass');
@@ -109,12 +109,12 @@ test('the arbiter’s own remedy is to place it better', t => {
 	const qdevice = shippedNetwork('reference-two-node-qdevice');
 	const run = ran(
 		'apart',
-		told => {
-			told.at(0).whole(['node1', 'node2']);
-			told.at(2000).formed('node1', [1], true);
-			told.at(2000).formed('node2', [2], true);
-			told.at(15_000).quorum('node2', false);
-			told.at(30_000).phase('faults', 'end');
+		story => {
+			story.at(0).whole(['node1', 'node2']);
+			story.at(2000).formed('node1', [1], true);
+			story.at(2000).formed('node2', [2], true);
+			story.at(15_000).quorum('node2', false);
+			story.at(30_000).phase('faults', 'end');
 		},
 		'simulated',
 	);

@@ -1,4 +1,4 @@
-/** The whole sentences of the checks on who reaches whom, and what is there only once. */
+/** The complete sentences of the checks on who reaches whom, and what is there only once. */
 import test from 'ava';
 import {causeOf} from '../../../src/judge/checks/_reach-causes.ts';
 import {deviceId} from '../../../src/core/ids.ts';
@@ -13,7 +13,7 @@ import {tells} from '../../_support/tells.ts';
 const two = shippedNetwork('openvpn-two-node');
 const [A, B] = ['serveur1', 'serveur2'] as const;
 
-test('votes are counted, halved and told', t => {
+test('votes are counted, halved and reported', t => {
 	tells(t, outcome('even-votes', two).reason, ['2']);
 	const heavier = withCluster(two, {
 		members: (two.cluster?.members ?? []).map(member => ({...member, votes: 3})),
@@ -26,29 +26,29 @@ test('votes are counted, halved and told', t => {
 });
 
 /** A start of both members at 10 ms, together from the given time on. */
-const start = (id: string, wholeAtMs: number): ScenarioRun =>
-	ran(id, told => {
-		told.at(0).phase('bring-up', 'begin');
-		told.at(10).corosync(A, 'started');
-		told.at(10).corosync(B, 'started');
-		told.at(wholeAtMs).formed(A, [1, 2], true);
-		told.at(wholeAtMs).formed(B, [1, 2], true);
-		told.at(5000).phase('bring-up', 'end');
+const start = (id: string, formedAtMs: number): ScenarioRun =>
+	ran(id, story => {
+		story.at(0).phase('bring-up', 'begin');
+		story.at(10).corosync(A, 'started');
+		story.at(10).corosync(B, 'started');
+		story.at(formedAtMs).formed(A, [1, 2], true);
+		story.at(formedAtMs).formed(B, [1, 2], true);
+		story.at(5000).phase('bring-up', 'end');
 	});
 
-test('starts are counted, and the slowest is told', t => {
+test('starts are counted, and the slowest is reported', t => {
 	const {reason, values} = outcome('cluster-forms', two, [start('a', 310), start('b', 1010)]);
 	tells(t, reason, ['2', '1 s']);
 	t.deepEqual(values, {members: 2, starts: 2, formed: 2, slowestMs: 1000});
 	tells(t, outcome('cluster-forms', two, [start('a', 10)]).reason, ['2', '1']);
 	tells(t, outcome('cluster-forms', two).reason, ['2']);
-	const apart = ran('apart', told => {
-		told.at(0).phase('bring-up', 'begin');
-		told.at(10).corosync(A, 'started');
-		told.at(10).corosync(B, 'started');
-		told.at(300).formed(A, [1], false);
-		told.at(300).formed(B, [2], false);
-		told.at(5000).phase('bring-up', 'end');
+	const apart = ran('apart', story => {
+		story.at(0).phase('bring-up', 'begin');
+		story.at(10).corosync(A, 'started');
+		story.at(10).corosync(B, 'started');
+		story.at(300).formed(A, [1], false);
+		story.at(300).formed(B, [2], false);
+		story.at(5000).phase('bring-up', 'end');
 	});
 	const never = outcome('cluster-forms', two, [apart]);
 	tells(t, never.reason, ['1', '2']);
@@ -71,7 +71,7 @@ test('a loop is the cause only for those whose frames run into it', t => {
 	t.false(other.reason.includes('spare'));
 });
 
-test('the cause of a missing way is told for what it is', t => {
+test('the cause of a missing way is reported for what it is', t => {
 	const star = shippedNetwork('openvpn-three-node');
 	const [ring] = star.cluster?.rings ?? [];
 	if (ring === undefined) {
@@ -93,7 +93,7 @@ test('the cause of a missing way is told for what it is', t => {
 	t.is(cause(knet, 'serveur1', 'serveur2'), null);
 });
 
-test('multicast that stops is told with the place: provider, switch, overlay or cable', t => {
+test('multicast that stops is reported with the place: provider, switch, overlay or cable', t => {
 	const open = shippedNetwork('openvpn-two-node-public-ring');
 	const {reason, values} = outcome('multicast-where-needed', open);
 	tells(t, reason, ['2', 'serveur1', 'serveur2', 'hoster']);
@@ -108,12 +108,12 @@ test('multicast that stops is told with the place: provider, switch, overlay or 
 
 test('probes of the ring’s own path are counted, with the tunnel that makes them pass', t => {
 	const [from, to] = [deviceId(A), deviceId(B)];
-	const run = ran('steady', told => {
+	const run = ran('steady', story => {
 		const pairs = [
 			{from, to, heard: true, sent: 100, received: 100},
 			{from: to, to: from, heard: true, sent: 100, received: 100},
 		];
-		told.at(0).probe({kind: 'multicast', path: 'ring:0', pairs});
+		story.at(0).probe({kind: 'multicast', path: 'ring:0', pairs});
 	});
 	const {reason, values} = outcome('multicast-where-needed', two, [run]);
 	tells(t, reason, ['2', 'hoster']);
@@ -128,7 +128,7 @@ test('probes of the ring’s own path are counted, with the tunnel that makes th
 	tells(t, outcome('multicast-where-needed', {...two, overlays: []}, [run]).reason, ['2']);
 });
 
-test('the ring’s MTU is told with the tunnel’s overhead', t => {
+test('the ring’s MTU is reported with the tunnel’s overhead', t => {
 	const {reason, values} = outcome('ring-mtu', two);
 	const overhead = two.overlays[0]?.overheadBytes ?? NaN;
 	tells(t, reason, ['1500 bytes', 'vpn', `${overhead} bytes`]);
@@ -142,13 +142,13 @@ test('the ring’s MTU is told with the tunnel’s overhead', t => {
 	tells(t, san.reason, ['1500 bytes', 'link 0']);
 	t.deepEqual(san.values, {pair: 'hv1 and hv2', pathBytes: 1500, portBytes: 1500});
 	const [from, to] = [deviceId(A), deviceId(B)];
-	const probed = ran('steady', told => {
+	const probed = ran('steady', story => {
 		const pairs = [
 			{from, to, mtuBytes: 1450},
 			{from: to, to: from, mtuBytes: 1400},
 			{from, to, mtuBytes: null},
 		];
-		told.at(0).probe({kind: 'mtu', path: 'ring:0', pairs});
+		story.at(0).probe({kind: 'mtu', path: 'ring:0', pairs});
 	});
 	tells(t, outcome('ring-mtu', two, [probed]).reason, [
 		'serveur2',
@@ -166,13 +166,13 @@ test('tunnels that do not encrypt are counted, and fine on private networks', t 
 	const open = outcome('tunnels-are-encrypted', bare(two));
 	tells(t, open.reason, ['vpn', 'hoster']);
 	t.deepEqual(open.values, {unencrypted: 'vpn', exposed: 1});
-	const own = {
+	const privateNetwork = {
 		...bare(two),
 		devices: two.devices.map(device =>
 			device.kind === 'router' ? {...device, scope: 'private' as const} : device,
 		),
 	};
-	const kept = outcome('tunnels-are-encrypted', own);
+	const kept = outcome('tunnels-are-encrypted', privateNetwork);
 	t.is(kept.status, 'pass');
 	tells(t, kept.reason, ['vpn']);
 	t.deepEqual(kept.values, {unencrypted: 'vpn', exposed: 0});

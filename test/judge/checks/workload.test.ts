@@ -158,7 +158,7 @@ test('copies further apart than 10 ms make every write wait, unless the owner sa
 	t.is(status('storage-latency', accepted), 'pass');
 });
 
-test('storage over a line that loses packets is told, and from 1 % on it is a reason', t => {
+test('storage over a line that loses packets is reported, and from 1 % on it is a reason', t => {
 	const lossy = (loss: string): string =>
 		ceph('osds: {a: 1, b: 1, c: 1}').replace(
 			'oneWayDelay: 0.1ms',

@@ -1,4 +1,4 @@
-/** Two servers with drawn interface stacks, on one or two switches with drawn ports. Some have a slip, as people make them. */
+/** Two servers with drawn interface stacks, on one or two switches with drawn ports. Some have a typical misconfiguration. */
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {RingproofError} from '../../../src/core/errors.ts';
 import {createPrng, type Prng} from '../../../src/core/prng.ts';

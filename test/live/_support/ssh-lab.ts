@@ -48,7 +48,7 @@ lldpd -I '*,!br*,!vmbr*'`;
 const CHRONY = `chronyd -x -u root 'local stratum 5' 'allow 127.0.0.1' 'port 11123' 'cmdport 0' 'bindcmdaddress /' 'pidfile /run/server.pid'
 chronyd -x -u root 'server 127.0.0.1 port 11123 iburst minpoll -2 maxpoll 0' 'port 0'`;
 
-/** A TAP device reports the speed that it is told. */
+/** A TAP device reports the speed that is set on it. */
 function serverScript(network: Network, server: Device): string {
 	const speeds = server.ports.flatMap(({name, cable}) => {
 		const rateBps = cable === null ? null : cableOf(network, cable).impairment.aToB.rateBps;
