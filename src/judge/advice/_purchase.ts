@@ -20,125 +20,95 @@ export type Rung = (typeof RUNGS)[keyof typeof RUNGS];
 
 /** The items that a repair can buy. The weights are not prices: they only rank repairs, and a setting weighs 1. */
 const PURCHASE_ITEMS = {
-	sites: {one: 'additional site', many: 'additional sites', weight: 6, costTier: RUNGS.redesign},
-	servers: {one: 'server', many: 'servers', weight: 12, costTier: RUNGS.redesign},
+	sites: {one: 'additional site', many: 'additional sites', weight: 6, tier: RUNGS.redesign},
+	servers: {one: 'server', many: 'servers', weight: 12, tier: RUNGS.redesign},
 	// The rent of the server that it replaces ends, so it weighs nothing.
 	replacements: {
 		one: 'rented server in place of a present one',
 		many: 'rented servers in place of present ones',
 		weight: 0,
-		costTier: RUNGS.cables,
+		tier: RUNGS.cables,
 	},
-	smallMachines: {
-		one: 'small server',
-		many: 'small servers',
-		weight: 2,
-		costTier: RUNGS.smallParts,
-	},
-	switches: {one: 'switch', many: 'switches', weight: 3, costTier: RUNGS.purchase},
+	smallMachines: {one: 'small server', many: 'small servers', weight: 2, tier: RUNGS.smallParts},
+	switches: {one: 'switch', many: 'switches', weight: 3, tier: RUNGS.purchase},
 	// This tier is low because the repair raises it with `costTierMin`: only the repair knows whether the present switches are likely to do.
 	mlagSwitches: {
 		one: 'MLAG switch (if yours lacks MLAG)',
 		many: 'MLAG switches (if yours lack MLAG)',
 		weight: 3,
-		costTier: RUNGS.cables,
+		tier: RUNGS.cables,
 	},
 	// The next two replace present switches, which may turn out to be good enough. So they weigh nothing, and only the cost tier counts them.
 	mlagPeers: {
 		one: 'more switch (if yours lacks MLAG)',
 		many: 'more switches (if yours lack MLAG)',
 		weight: 0,
-		costTier: RUNGS.purchase,
+		tier: RUNGS.purchase,
 	},
 	fasterSwitches: {
 		one: 'faster switch (if yours lacks such ports)',
 		many: 'faster switches (if yours lack such ports)',
 		weight: 0,
-		costTier: RUNGS.purchase,
+		tier: RUNGS.purchase,
 	},
-	smallSwitches: {
-		one: 'small switch',
-		many: 'small switches',
-		weight: 0.5,
-		costTier: RUNGS.smallParts,
-	},
-	firewalls: {one: 'firewall', many: 'firewalls', weight: 4, costTier: RUNGS.purchase},
+	smallSwitches: {one: 'small switch', many: 'small switches', weight: 0.5, tier: RUNGS.smallParts},
+	firewalls: {one: 'firewall', many: 'firewalls', weight: 4, tier: RUNGS.purchase},
 	arrays: {
 		one: 'array with two controllers',
 		many: 'arrays with two controllers',
 		weight: 20,
-		costTier: RUNGS.redesign,
+		tier: RUNGS.redesign,
 	},
 	// Few boxes with one controller take a second.
 	controllers: {
 		one: 'array with two controllers (if yours takes no second one)',
 		many: 'arrays with two controllers (if yours take no second one)',
 		weight: 8,
-		costTier: RUNGS.purchase,
+		tier: RUNGS.purchase,
 	},
-	uplinks: {
-		one: 'line to a provider',
-		many: 'lines to providers',
-		weight: 4,
-		costTier: RUNGS.redesign,
-	},
+	uplinks: {one: 'line to a provider', many: 'lines to providers', weight: 4, tier: RUNGS.redesign},
 	upgrades: {
 		one: 'faster port at the provider',
 		many: 'faster ports at the provider',
 		weight: 4,
-		costTier: RUNGS.redesign,
+		tier: RUNGS.redesign,
 	},
-	networks: {
-		one: 'provider network',
-		many: 'provider networks',
-		weight: 4,
-		costTier: RUNGS.purchase,
-	},
-	subnets: {one: 'public subnet', many: 'public subnets', weight: 0.15, costTier: RUNGS.purchase},
-	addresses: {one: 'failover IP', many: 'failover IPs', weight: 0.2, costTier: RUNGS.purchase},
-	lines: {
-		one: 'line between sites',
-		many: 'lines between sites',
-		weight: 4,
-		costTier: RUNGS.redesign,
-	},
-	slowLines: {one: 'slow line', many: 'slow lines', weight: 2, costTier: RUNGS.redesign},
-	racks: {one: 'rack or room', many: 'racks or rooms', weight: 2, costTier: RUNGS.purchase},
+	networks: {one: 'provider network', many: 'provider networks', weight: 4, tier: RUNGS.purchase},
+	subnets: {one: 'public subnet', many: 'public subnets', weight: 0.15, tier: RUNGS.purchase},
+	addresses: {one: 'failover IP', many: 'failover IPs', weight: 0.2, tier: RUNGS.purchase},
+	lines: {one: 'line between sites', many: 'lines between sites', weight: 4, tier: RUNGS.redesign},
+	slowLines: {one: 'slow line', many: 'slow lines', weight: 2, tier: RUNGS.redesign},
+	racks: {one: 'rack or room', many: 'racks or rooms', weight: 2, tier: RUNGS.purchase},
 	routes: {
 		one: 'separate cable route',
 		many: 'separate cable routes',
 		weight: 2,
-		costTier: RUNGS.purchase,
+		tier: RUNGS.purchase,
 	},
-	powerFeeds: {
-		one: 'UPS or circuit',
-		many: 'UPSs or circuits',
-		weight: 2,
-		costTier: RUNGS.purchase,
-	},
-	supplies: {one: 'power supply', many: 'power supplies', weight: 0.3, costTier: RUNGS.smallParts},
-	pdus: {one: 'switched PDU', many: 'switched PDUs', weight: 2, costTier: RUNGS.purchase},
-	osds: {one: 'disk for an OSD', many: 'disks for OSDs', weight: 0.5, costTier: RUNGS.purchase},
+	powerFeeds: {one: 'UPS or circuit', many: 'UPSs or circuits', weight: 2, tier: RUNGS.purchase},
+	supplies: {one: 'power supply', many: 'power supplies', weight: 0.3, tier: RUNGS.smallParts},
+	pdus: {one: 'switched PDU', many: 'switched PDUs', weight: 2, tier: RUNGS.purchase},
+	osds: {one: 'disk for an OSD', many: 'disks for OSDs', weight: 0.5, tier: RUNGS.purchase},
 	pools: {
 		one: 'set of disks for a ZFS pool',
 		many: 'sets of disks for ZFS pools',
 		weight: 0.5,
-		costTier: RUNGS.purchase,
+		tier: RUNGS.purchase,
 	},
-	nics: {one: 'NIC port', many: 'NIC ports', weight: 0.2, costTier: RUNGS.smallParts},
-	hbas: {one: 'HBA port', many: 'HBA ports', weight: 0.4, costTier: RUNGS.purchase},
-	cables: {one: 'cable', many: 'cables', weight: 0.05, costTier: RUNGS.cables},
+	nics: {one: 'NIC port', many: 'NIC ports', weight: 0.2, tier: RUNGS.smallParts},
+	hbas: {one: 'HBA port', many: 'HBA ports', weight: 0.4, tier: RUNGS.purchase},
+	cables: {one: 'cable', many: 'cables', weight: 0.05, tier: RUNGS.cables},
 	memoryGiB: {
 		one: 'GiB of memory',
 		many: 'GiB of memory in total',
 		weight: 1 / 128,
-		costTier: RUNGS.purchase,
+		tier: RUNGS.purchase,
 	},
 	diskGiB: {
 		one: 'GiB of disk space',
 		many: 'GiB of disk space',
 		weight: 1 / 2000,
-		costTier: RUNGS.purchase,
+		tier: RUNGS.purchase,
 	},
 } as const;
 
@@ -183,7 +153,7 @@ type Ranked = {readonly purchase: Purchase; readonly rungMin?: Rung};
 /** Returns the highest cost tier among the things that a repair buys, or its `costTierMin` if that is higher. */
 export function rungOf({purchase, rungMin: costTierMin = RUNGS.free}: Ranked): number {
 	const bought = ITEM_KINDS.filter(name => (purchase[name] ?? 0) > 0).map(
-		name => PURCHASE_ITEMS[name].costTier,
+		name => PURCHASE_ITEMS[name].tier,
 	);
 	return Math.max(costTierMin, ...bought);
 }
