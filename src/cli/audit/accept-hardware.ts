@@ -6,7 +6,7 @@ import {stableJson} from '../../core/stable-json.ts';
 import {readInput} from '../../core/files/read.ts';
 import {isJson} from '../../model/edit/text/style.ts';
 import {writeOutput} from '../runs/write-output.ts';
-import type {AuditFlags} from './audit-design.ts';
+import type {AuditFlags} from './flags.types.ts';
 import {indented, sshAsker} from '../collect/ssh.ts';
 import {interruptible} from '../interruption.ts';
 import {acceptanceText} from './acceptance-text.ts';

@@ -1,4 +1,4 @@
-/** An acceptance test in a terminal. */
+/** Formats the result of an acceptance test for a terminal. */
 import {groupBy} from '../../core/group-by.ts';
 import type {Acceptance, AcceptanceCheck} from '../../operations/acceptance/acceptance.types.ts';
 import {HOW_TO_READ} from '../../operations/acceptance/checks/networks.ts';
@@ -12,9 +12,9 @@ const TONES = {pass: 'pass', fail: 'fail', unmeasured: 'unknown'} as const;
 
 export function acceptanceText(acceptance: Acceptance, width: number): string {
 	const {headline, design, measuredAt, checks, findings, notes, notCovered} = acceptance;
-	const rows = [...groupBy(checks, ({network}) => network)].flatMap(([network, own]) => [
+	const rows = [...groupBy(checks, ({network}) => network)].flatMap(([network, networkChecks]) => [
 		...(network === null ? [] : [[network, '', '']]),
-		...own.map(rowOf),
+		...networkChecks.map(rowOf),
 	]);
 	const blocks = [
 		list([

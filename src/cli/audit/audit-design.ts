@@ -8,16 +8,8 @@ import type {Comparison, Difference} from '../../operations/audit/audit.ts';
 import {nothingToImport, readImported} from '../import/import-files.ts';
 import type {Terminal} from '../text/terminal.ts';
 import {visibleText} from '../../report/markup.ts';
-import {askNodes, type NodeFlags} from '../collect/collect.ts';
-
-export type AuditFlags = NodeFlags & {
-	readonly json?: boolean;
-	readonly measure?: boolean;
-	readonly load?: boolean;
-	readonly output?: string;
-	readonly force?: boolean;
-	readonly writeDesign?: string;
-};
+import {askNodes} from '../collect/collect.ts';
+import type {AuditFlags} from './flags.types.ts';
 
 type Wanted = AuditFlags & {readonly design: string; readonly files: readonly string[]};
 

@@ -1,5 +1,5 @@
 /** `ringproof audit DESIGN`: whether the running cluster, or the delivered hardware, matches the design that was proven. */
-import type {AuditFlags} from './audit-design.ts';
+import type {AuditFlags} from './flags.types.ts';
 import type {CliCommand} from '../command.types.ts';
 import {designArgument} from '../options/design.ts';
 import {withApiOptions} from '../collect/api-options.ts';
