@@ -26,18 +26,18 @@ export type TriedSet = {
 	readonly evidence: 'static' | 'simulated';
 	/** Whether the set makes a design ready that was not, even if risks remain. */
 	readonly turns: boolean;
-	/** Ids of checks that pass now and did not, and the other way round. */
+	/** The ids of the checks that pass only with these changes (`mends`), and of those that no longer pass with them (`breaks`). */
 	readonly mends: readonly string[];
 	readonly breaks: readonly string[];
 	/** The monthly price of all its changes, or `null` if some prices are unknown. */
 	readonly monthlyEur: number | null;
 	/** What to buy for all its changes together, such as `1 switch` and `5 cables`. */
 	readonly toBuy: readonly string[];
-	/** The same part by part, with speeds and the ends of cables. It is left out if nothing is bought. */
+	/** The same list part by part, with speeds and the ends of cables. It is left out if nothing is bought. */
 	readonly parts?: NonNullable<Result['nextSteps'][number]['parts']>;
 	/** The difference in hardware, price and downtime to the design as it is. */
 	readonly tradeOff?: TradeOff;
-	/** What users still lose in the failures that these changes ease. */
+	/** What users still lose in the failures that these changes improve. */
 	readonly stillLost?: string;
 	/** The failover that these changes give up. */
 	readonly lostFailover?: string;
@@ -49,7 +49,7 @@ export type TriedSet = {
 	readonly downtimeReason?: string;
 };
 
-/** A gate that no set of changes makes pass. */
+/** A blocking check that no set of changes makes pass. */
 export type Unrepaired = {
 	readonly check: CheckId;
 	readonly reason: string;
@@ -78,12 +78,12 @@ export type Advice = {
 	readonly score: number;
 	/** Set if only the forecast judged the unchanged design, which happens for a large cluster that it finds not ready. */
 	readonly evidence?: 'static';
-	/** Up to three sets that turn the verdict in the simulator, first the result's next steps, unless only those do harm. */
+	/** Up to three sets that make the design ready in the simulator. The result's next steps come first, unless they do harm and another set does not. */
 	readonly turning: readonly TriedSet[];
 	/** If no set makes the design ready, the one that leaves the fewest problems, provided that any helps. */
 	readonly nearest: TriedSet | null;
 	readonly unrepaired: readonly Unrepaired[];
-	/** For a design that is ready, the sets that remove a risk in the simulator, first the result's next steps, unless only those do harm. */
+	/** For a design that is ready, the sets that remove a risk in the simulator, ordered like `turning`. */
 	readonly improving: readonly TriedSet[];
 	/** What is left to decide after the chosen set, or in a ready design for which there is none. */
 	readonly risksLeft?: readonly RiskLeft[];

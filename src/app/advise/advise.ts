@@ -1,4 +1,7 @@
-/** Finds the changes that make a design ready, and what they repair, cost and weaken. */
+/**
+ * Finds sets of changes that make a design ready ("turning" sets, as they turn the verdict), or that remove risks from a ready design ("improving"
+ * sets). It says what each set repairs, costs and weakens.
+ */
 import {workAlone} from '../../judge/explore/run/alone.ts';
 import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts';
 import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
@@ -53,7 +56,7 @@ export async function advise(
 		onProgress: (done, total) => onProgress({kind: 'share', done, total}),
 	});
 	onProgress({kind: 'end', status: 'completed', reason: null});
-	const turning = turningSets(tried);
+	const turning = listSetsThatMakeReady(tried);
 	const {base, candidates} = tried;
 	const improving = isReady(base)
 		? harmlessFirst(
@@ -78,7 +81,9 @@ export async function advise(
 		score: capScore(base.judgement).score,
 		...(base.text === null && {evidence: 'static'}),
 		turning: turning.map(describe),
-		...(isReady(base) || turning.length > 0 ? {nearest: null, unrepaired: []} : whatIsLeft(tried)),
+		...(isReady(base) || turning.length > 0
+			? {nearest: null, unrepaired: []}
+			: describeUnrepaired(tried)),
 		improving: improving.map(describe),
 		...left,
 		tried: candidates.map(describe),
@@ -105,11 +110,17 @@ function commandFor({file, network}: Design, seed: number): string {
 }
 
 /**
- * Returns the sets that make the design ready: first the next steps, then by effort. Other sets are dropped if a subset is
- * enough. Those that do no harm go first.
+ * Returns the sets that make the design ready: first the result's next steps, then the others by effort. One of the others is dropped if a subset of it
+ * is enough. Sets that do no harm move to the front.
  */
-function turningSets({base, first: [lead], candidates}: ProvenRepairs): readonly Candidate[] {
-	const ready = isReady(base) ? [] : candidates.filter(set => set !== lead && turns(set, base));
+function listSetsThatMakeReady({
+	base,
+	first: [nextStepsSet],
+	candidates,
+}: ProvenRepairs): readonly Candidate[] {
+	const ready = isReady(base)
+		? []
+		: candidates.filter(set => set !== nextStepsSet && turns(set, base));
 	const others = ready
 		.filter(
 			set =>
@@ -117,19 +128,19 @@ function turningSets({base, first: [lead], candidates}: ProvenRepairs): readonly
 		)
 		.toSorted((a, b) => byEffort(base)(a, b) || b.judgement.score - a.judgement.score);
 	const all = [
-		...(lead === undefined || isReady(base) ? [] : [lead]),
+		...(nextStepsSet === undefined || isReady(base) ? [] : [nextStepsSet]),
 		...unbeatenFirst(orderByDowntime(others)),
 	];
 	return harmlessFirst(all, base);
 }
 
 /** Reports what stays unrepaired after the set with the fewest problems, or in the design itself if no set helps. */
-function whatIsLeft({
+function describeUnrepaired({
 	base,
 	forecast,
 	candidates,
 }: ProvenRepairs): Pick<Advice, 'nearest' | 'unrepaired'> {
-	// The forecast alone cannot tell that a set without problems is any good.
+	// A set without problems counts only if it was simulated (`text` is set), since the forecast alone cannot confirm it.
 	const known = candidates
 		.filter(({problems, text}) => problems.length > 0 || text !== null)
 		.filter(

@@ -1,6 +1,6 @@
 /**
- * Nodes that are too far apart get one answer, which is to split the cluster. No later step builds on the stretched one,
- * but its data is kept safe until then.
+ * Advice for a cluster whose nodes are too far apart, and which has to be split into one cluster per site. Until then, the only repairs offered are
+ * those that keep its data safe, since other purchases would be wasted on the stretched cluster.
  */
 import {RUNGS} from '../../judge/advice/_purchase.ts';
 import {distanceAdvice} from '../../judge/checks/latency/_distance-advice.ts';
@@ -23,10 +23,10 @@ import {lifts} from './planned-repair.ts';
 import {type Search, searchFrom, type Variant} from './search.ts';
 import {type Stage, stageOf} from './stages.ts';
 
-const SETTLED = untried(
+const SETTLED_BY_SPLIT = untried(
 	'Splitting the cluster settles the loss of quorum too, so buy nothing for it. You then restore a lost site’s guests by hand.',
 );
-const LATER = untried(
+const CHECK_AFTER_SPLIT = untried(
 	'Split the cluster first, and check each part before you buy anything for this.',
 );
 
@@ -50,19 +50,19 @@ const CHECKS_OF_TWO_WRITERS: ReadonlySet<string> = new Set<CheckId>([
 	'lease-held-once',
 ]);
 
-const tooFarIn = ({design, judgement}: Variant): Finding | undefined =>
-	judgement.findings.find(one => asksForSplit(one, design.network));
+const findTooFarFinding = ({design, judgement}: Variant): Finding | undefined =>
+	judgement.findings.find(finding => asksForSplit(finding, design.network));
 
 const needOf = (findings: readonly Finding[]): NextStep['need'] =>
 	findings.some(isFatal) ? 'needed' : 'recommended';
 
 /**
- * Plans the repairs of a design. A distance that blocks comes first in any plan, and one that is only a risk has to as well. If no
- * edit removes it, the plan only guards against a split brain.
+ * Plans the repairs of a design, and begins with the distance if its nodes are too far apart. A distance that blocks comes first in any plan, and one
+ * that is only a risk is put first here. If no edit removes the distance, the plan only guards against a split brain.
  */
 export function planAroundSplit(judgement: Judgement, search: Search): RepairPlan {
 	const {base} = search;
-	const finding = tooFarIn(base);
+	const finding = findTooFarFinding(base);
 	if (finding === undefined) {
 		return planRepairs(judgement, search);
 	}
@@ -70,8 +70,8 @@ export function planAroundSplit(judgement: Judgement, search: Search): RepairPla
 		const plan = planRepairs(judgement, search);
 		return plan.whole === base ? planUntilSplit(search) : plan;
 	}
-	const after = findRepair(search, {finding, rungMax: RUNGS.smallParts, isUrgent: true});
-	if (after === undefined || tooFarIn(after) !== undefined) {
+	const after = findRepair(search, {finding, tierMax: RUNGS.smallParts, isUrgent: true});
+	if (after === undefined || findTooFarFinding(after) !== undefined) {
 		return planUntilSplit(search);
 	}
 	const split = stageOf(search, finding, [base, after]);
@@ -80,30 +80,30 @@ export function planAroundSplit(judgement: Judgement, search: Search): RepairPla
 		return {...rest, needed: [split, ...rest.needed]};
 	}
 	const recommended = [split, ...rest.recommended].filter(
-		stage => stage.after.proposals.length <= RECOMMENDED_MAX,
+		step => step.after.proposals.length <= RECOMMENDED_MAX,
 	);
 	return {needed: [], recommended, unblocked: base, whole: recommended.at(-1)?.after ?? base};
 }
 
-/** Repairs what can let both sides write. Beyond the platform's own limit, nothing but small parts is bought for that. */
+/** Repairs only what could let both sites write to the same data. If the round trip exceeds the platform's own limit, at most small parts are bought. */
 function planUntilSplit(search: Search): RepairPlan {
-	const stages: Stage[] = [];
-	const current = (): Variant => stages.at(-1)?.after ?? search.base;
-	const rungMax = isWithinPlatform(search.base.design.network)
+	const steps: Stage[] = [];
+	const current = (): Variant => steps.at(-1)?.after ?? search.base;
+	const tierMax = isWithinPlatform(search.base.design.network)
 		? RUNGS.lastResort
 		: RUNGS.smallParts;
 	const tried = new Set<string>();
 	const nextFinding = (): Finding | undefined =>
-		toActOn(current().judgement).find(one => isOfSplitBrain(one) && !tried.has(one.id));
+		toActOn(current().judgement).find(finding => isOfSplitBrain(finding) && !tried.has(finding.id));
 	for (let finding = nextFinding(); finding !== undefined; finding = nextFinding()) {
 		tried.add(finding.id);
 		const before = current();
-		const after = findRepair(searchFrom(before, search), {finding, rungMax, isUrgent: true});
+		const after = findRepair(searchFrom(before, search), {finding, tierMax, isUrgent: true});
 		if (after !== undefined) {
-			stages.push(stageOf(search, finding, [before, after]));
+			steps.push(stageOf(search, finding, [before, after]));
 		}
 	}
-	return {needed: stages, recommended: [], unblocked: current(), whole: current()};
+	return {needed: steps, recommended: [], unblocked: current(), whole: current()};
 }
 
 const isWithinPlatform = (network: Network): boolean =>
@@ -114,24 +114,27 @@ const isOfSplitBrain = (finding: Finding): boolean =>
 	(CAUSES_OF_TWO_WRITERS.has(finding.cause) ||
 		finding.checks.some(id => CHECKS_OF_TWO_WRITERS.has(id)));
 
-/** Returns the finding that asks for a split which no step makes. The split is needed if anything blocks. */
+/** Returns the finding that asks for a split, if no repair step makes that split. The split is `needed` if any finding blocks. */
 export function pendingSplit(
 	findings: readonly Finding[],
 	network: Network,
 ): {readonly finding: Finding; readonly need: NextStep['need']} | undefined {
-	const finding = findings.find(one => one.repair === undefined && asksForSplit(one, network));
+	const finding = findings.find(
+		candidate => candidate.repair === undefined && asksForSplit(candidate, network),
+	);
 	return finding && {finding, need: needOf(findings)};
 }
 
-/** Unless the plan ends the distance, the split becomes its remedy, and the other findings wait for that. */
+/** Unless the plan removes the distance, makes the split the remedy of that finding, and defers the other findings until after it. */
 export function afterSplit(
 	findings: readonly Finding[],
 	network: Network,
 	plan: RepairPlan | null,
 ): readonly Finding[] {
-	const tooFar = findings.find(one => asksForSplit(one, network));
-	const isEnded = plan !== null && plan.whole.proposals.length > 0 && !tooFarIn(plan.whole);
-	if (tooFar === undefined || isEnded) {
+	const tooFar = findings.find(finding => asksForSplit(finding, network));
+	const isDistanceRemoved =
+		plan !== null && plan.whole.proposals.length > 0 && !findTooFarFinding(plan.whole);
+	if (tooFar === undefined || isDistanceRemoved) {
 		return findings;
 	}
 	const remedy = untried(distanceAdvice(network) ?? '');
@@ -139,14 +142,14 @@ export function afterSplit(
 		if (finding === tooFar) {
 			return {...withoutRepair(finding), remedy};
 		}
-		const hasStep = plan?.needed.some(stage => lifts(stage, finding)) === true;
+		const hasStep = plan?.needed.some(step => lifts(step, finding)) === true;
 		const isKept = hasStep || (isOfSplitBrain(finding) && isWithinPlatform(network));
-		return isKept ? finding : waiting(finding, tooFar, network);
+		return isKept ? finding : deferUntilSplit(finding, tooFar, network);
 	});
 }
 
-/** Replaces the remedies that the split settles, and those that may cost money. Free repairs and questions stay. */
-function waiting(finding: Finding, {id}: Finding, network: Network): Finding {
+/** Replaces a remedy that the split makes unnecessary, or that may cost money, by a pointer to the split. Free repairs and questions stay. */
+function deferUntilSplit(finding: Finding, {id}: Finding, network: Network): Finding {
 	const {state, toBuy} = finding;
 	if (state === 'note' || isQuestion(finding)) {
 		return finding;
@@ -158,14 +161,17 @@ function waiting(finding: Finding, {id}: Finding, network: Network): Finding {
 	if (state === 'accepted') {
 		return {...withoutRepair(finding), remedy: null};
 	}
-	const later = {...withoutRepair(finding), remedy: isSettled ? SETTLED : LATER};
+	const later = {
+		...withoutRepair(finding),
+		remedy: isSettled ? SETTLED_BY_SPLIT : CHECK_AFTER_SPLIT,
+	};
 	return isRiskToData(finding) && !isSettled ? later : {...later, waitsFor: id};
 }
 
 const isQuestion = ({unanswered, repair}: Finding): boolean =>
 	unanswered === true && repair === undefined;
 
-/** The first screen leaves out what waits, and must not leave out such a risk. */
+/** Such a finding gets no `waitsFor`, because the summary hides the findings that have it. */
 const isRiskToData = ({state, harm}: Finding): boolean => state === 'to-decide' && harm === 'data';
 
 function withoutRepair(finding: Finding): Finding {
@@ -174,7 +180,10 @@ function withoutRepair(finding: Finding): Finding {
 	return rest;
 }
 
-/** Single nodes need no quorum. A cluster that is left at a site may still lose it, unless it was another site that took it. */
+/**
+ * Whether the split removes this loss of quorum. It does if each site is left with a single node, which needs no quorum, or if only the loss of a whole
+ * site causes it.
+ */
 function isSettledBySplit({cause, failures}: Finding, network: Network): boolean {
 	const sites = memberIds(network).map(node => deviceOf(network, node).site);
 	const leavesSingleNodes = new Set(sites).size === sites.length;

@@ -1,4 +1,7 @@
-/** What advice tolerates of the changes that a repair makes. Both judgements are of one kind: two forecasts, or two proofs. */
+/**
+ * Judges whether a repair makes a result's three answers (quorum, guests and latency) better or worse. `before` and `after` are always of the same kind:
+ * two forecasts, or two proofs.
+ */
 import {
 	type AnswerChange,
 	answerChanges,
@@ -11,7 +14,7 @@ import {isUnformed} from '../../judge/scoring/answers/standing.ts';
 import {listWorse} from '../compare/changes.ts';
 import {isFastButForSpare} from '../../judge/scoring/answers/latency.ts';
 
-/** What blocks now and did not before. A new part that fails for a cause that blocked already is no new finding. */
+/** Returns the findings that block now and did not before. A new part that fails for a cause that already blocked does not count as new. */
 export const newlyFatal = (before: Judgement, after: Judgement): readonly Finding[] =>
 	listWorse('finding', before, after).flatMap(({finding, isNewHarm}) =>
 		isNewHarm && isFatal(finding) ? finding : [],
@@ -26,7 +29,7 @@ export function worsenedAnswers(before: Judgement, after: Judgement): readonly Q
 			);
 }
 
-/** Whether one of the answers that a finding stands behind is better. A finding behind no answer needs to improve none. */
+/** Whether the repair improves one of the answers that cite this finding. It is also true if no answer cites the finding. */
 export function improvesAnswer(finding: Finding, before: Judgement, after: Judgement): boolean {
 	const changes = answerChanges(before, after).filter(change =>
 		change.before.findings.includes(finding.id),
@@ -36,13 +39,16 @@ export function improvesAnswer(finding: Finding, before: Judgement, after: Judge
 		changes.some(
 			change =>
 				trendOf(change, before, after) > 0 ||
-				isLessGrave(finding, change.question, after) ||
+				isLessSevere(finding, change.question, after) ||
 				(change.question === 'latency' && isFaster(before, after)),
 		)
 	);
 }
 
-/** Is positive if an answer is better afterwards, and negative if it is worse. The mark decides, and where it cannot, the failures do. */
+/**
+ * Is positive if an answer is better afterwards, and negative if it is worse. The answer's mark, such as `pass` or `fail`, decides. If that is unchanged
+ * or does not count, the harm of the failures decides.
+ */
 const trendOf = (change: AnswerChange, before: Judgement, after: Judgement): number =>
 	(isDoubtHarmless(change, before, after) ||
 	(change.question === 'latency' && [before, after].every(isFastButForSpare))
@@ -50,8 +56,8 @@ const trendOf = (change: AnswerChange, before: Judgement, after: Judgement): num
 		: change.markTrend) || change.harmTrend;
 
 /**
- * Whether an answer is unknown without the repair being to blame: the doubt was there before, behind a graver exception or until a
- * run settles it, or it is about the unmeasured lines of a link that relieves a loaded one.
+ * Whether an answer is `unknown` on one side without the repair being to blame. Either the open question existed before, for example hidden behind a
+ * worse finding, or it is about the unmeasured latency of a new link that relieves a loaded one.
  */
 function isDoubtHarmless(change: AnswerChange, before: Judgement, after: Judgement): boolean {
 	const {question, before: earlier, after: later} = change;
@@ -65,19 +71,19 @@ function isDoubtHarmless(change: AnswerChange, before: Judgement, after: Judgeme
 }
 
 /** Whether the answer no longer rests on this finding, or only on a milder case of its failures. */
-function isLessGrave(
+function isLessSevere(
 	{id, state, failures}: Finding,
 	question: Question,
 	after: Judgement,
 ): boolean {
-	const behind = after.answers[question]?.findings ?? [];
+	const findingIdsOfAnswer = after.answers[question]?.findings ?? [];
 	return !after.findings.some(
 		other =>
-			behind.includes(other.id) &&
+			findingIdsOfAnswer.includes(other.id) &&
 			other.state === state &&
 			(failures.length === 0
 				? other.id === id
-				: failures.every(one => other.failures.includes(one))),
+				: failures.every(failureId => other.failures.includes(failureId))),
 	);
 }
 

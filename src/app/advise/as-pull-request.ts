@@ -1,4 +1,4 @@
-/** What a pipeline would say of a suggestion, if a pull request made its changes. */
+/** Compares a suggestion with the unchanged design as `prove --baseline` would, if a pull request made its changes. */
 import {FOLDERS_DESIGN} from '../../core/design-commands.ts';
 import type {ProofForSearch} from '../../judge/explore/run/prove-network.ts';
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
@@ -11,7 +11,10 @@ import type {TriedSet} from './advice.types.ts';
 import type {Candidate} from './prove-repairs.ts';
 import {triedSetOf} from './tried-set.ts';
 
-/** Adds to a set the drawbacks that no row of the table shows, and the ids to accept. That takes a proof of both designs. */
+/**
+ * Describes a set of changes, and adds the drawbacks that the impact table does not show and the ids for `acceptRegressions`. These are left out if the
+ * unchanged design was not simulated (`base.text` is `null`).
+ */
 export async function judgeAsPullRequest(
 	candidate: Candidate,
 	base: Candidate,
@@ -21,7 +24,7 @@ export async function judgeAsPullRequest(
 	if (base.text === null) {
 		return set;
 	}
-	const [earlier, proof] = [toProof(base, seed), toProof(candidate, seed)];
+	const [earlier, proof] = [toComparableProof(base, seed), toComparableProof(candidate, seed)];
 	const {result, bySeeds} = await compareWithBaseline(
 		proof,
 		{baseline: earlier.result, earlier},
@@ -52,7 +55,7 @@ const describeDrawback = (change: DesignChange): string =>
 		? `The test “${change.title}” then does more harm: ${change.now}. ${change.helps ?? ''}`.trim()
 		: describeChange(change);
 
-function toProof({design: {network}, judgement, text}: Candidate, seed: number) {
+function toComparableProof({design: {network}, judgement, text}: Candidate, seed: number) {
 	const {runs = [], ...judged}: Judgement & Pick<ProofForSearch, 'runs'> = judgement;
 	const engine = {kind: 'simulator', evidence: 'simulated', versions: {}, notes: []} as const;
 	const design = {file: FOLDERS_DESIGN, text: text ?? '', network};

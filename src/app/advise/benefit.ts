@@ -16,28 +16,31 @@ import {isNoCure} from './still-lost.ts';
 
 type Repair = {readonly finding: Finding; readonly before: Variant; readonly after: Variant};
 
-/** Both are guesses. Failure rates are rough, so a smaller rise means nothing, and only a large gain justifies a higher price. */
+/**
+ * Downtime has `risen` above 1.05 times the old figure, and a repair is `worthMore` money if it leaves less than half. Both are guesses: failure rates
+ * are rough, so small differences mean nothing.
+ */
 const DOWNTIME_RATIO = {risen: 1.05, worthMore: 0.5};
 
 /** Is `NaN` for a design without guests, so that no comparison holds. */
-const minutesOf = ({judgement}: Variant): number =>
+const downtimeMinutesOf = ({judgement}: Variant): number =>
 	judgement.yearlyDowntime?.range?.total.typical ?? NaN;
 
 export const raisesDowntime = (before: Variant, after: Variant): boolean =>
-	minutesOf(after) > DOWNTIME_RATIO.risen * minutesOf(before);
+	downtimeMinutesOf(after) > DOWNTIME_RATIO.risen * downtimeMinutesOf(before);
 
 /** The figure that a suggestion shows. It leaves out the room of a one-room cluster, whose outages no step changes. */
 const shownMinutesOf = (set: Variant): number =>
-	set.judgement.yearlyDowntime?.range?.withoutRoom?.typical ?? minutesOf(set);
+	set.judgement.yearlyDowntime?.range?.withoutRoom?.typical ?? downtimeMinutesOf(set);
 
-/** A set on no higher rung is of like cost if it weighs at most this much more. */
-const LIKE_COST_RATIO = 1.25;
+/** A set in the same or a lower cost tier has a similar cost if its weight, a rough relative price, is at most this many times the other's. */
+const SIMILAR_COST_RATIO = 1.25;
 
-/** Keeps the order of the sets, except that none stands before one of like cost that leaves clearly less downtime. */
+/** Keeps the order of the sets, except that a set of similar cost with clearly less downtime moves ahead. */
 export function orderByDowntime<Set extends Variant>(sets: readonly Set[]): readonly Set[] {
 	const isBetter = (set: Set, other: Set): boolean =>
 		rungOfSet(set) <= rungOfSet(other) &&
-		weightOfSet(set) <= LIKE_COST_RATIO * weightOfSet(other) &&
+		weightOfSet(set) <= SIMILAR_COST_RATIO * weightOfSet(other) &&
 		shownMinutesOf(other) > DOWNTIME_RATIO.risen * shownMinutesOf(set);
 	const [head] = sets;
 	if (head === undefined) {
@@ -49,57 +52,66 @@ export function orderByDowntime<Set extends Variant>(sets: readonly Set[]): read
 	return [first, ...orderByDowntime(sets.filter(set => set !== first))];
 }
 
-/** Whether a dearer set of repairs saves so much downtime that it is the better buy. */
-export const isWorthMore = (dearer: Variant, cheaper: Variant): boolean =>
+/** Whether a more expensive set of repairs saves so much downtime that it is the better buy. It never is for a home cluster. */
+export const isWorthMore = (costlier: Variant, cheaper: Variant): boolean =>
 	!isHome(cheaper.design) &&
-	!isOutOfProportion(dearer, cheaper) &&
-	minutesOf(dearer) < DOWNTIME_RATIO.worthMore * minutesOf(cheaper);
+	!isOutOfProportion(costlier, cheaper) &&
+	downtimeMinutesOf(costlier) < DOWNTIME_RATIO.worthMore * downtimeMinutesOf(cheaper);
 
-/** Whether it buys more than small parts, saves users no guest, and adds to their downtime. */
+/** Whether a repair buys more than small parts, and yet protects no data, saves users no guest, and adds to their downtime. */
 export const isBadBuy = ({finding, before, after}: Repair): boolean =>
 	rungOfSet(addedTo(before, after)) >= RUNGS.purchase &&
 	finding.harm !== 'data' &&
-	minutesOf(after) > minutesOf(before) &&
+	downtimeMinutesOf(after) > downtimeMinutesOf(before) &&
 	isNoCure(finding, before, after);
 
 /** The changes that can save guests too, where another corosync link saves only quorum. */
-const CURES = [witness, moveCables, secondTrunk, secondSwitch, secondSupply, separateRisk];
+const GUEST_SAVING_CHANGES = [
+	witness,
+	moveCables,
+	secondTrunk,
+	secondSwitch,
+	secondSupply,
+	separateRisk,
+];
 
 const isAmong = (changes: readonly Change[], proposal: Proposal): boolean =>
 	changes.some(({id}) => id === proposal.id.split(':')[0]);
 
-/** Counts the failures that reset every node. It shows a gain that another blocker still hides in the downtime. */
-const resetsIn = ({judgement}: Variant): number =>
+/** Counts the failures that reset every node. This shows a gain even while another blocker dominates the downtime. */
+const countClusterResets = ({judgement}: Variant): number =>
 	judgement.consequences.filter(({resetsNodes}) => resetsNodes === true).length;
 
-/** What it takes to replace the cheapest repair of a blocker. */
-type Rival = {
-	readonly rungMax: number;
+/** The terms on which another repair may replace a blocker's cheapest one: its highest cost tier, which changes to try, and when it wins. */
+type Challenge = {
+	readonly tierMax: number;
 	readonly tries: (proposal: Proposal) => boolean;
 	readonly wins: (other: Variant) => boolean;
 };
 
 /**
- * A repair that only keeps quorum gives way to a purchase that keeps the guests too. A new line between sites gives way to a witness that
- * saves much more downtime. Returns `undefined` if the repair stands, as it always does at home.
+ * Says which other repairs may beat a blocker's cheapest one, `after`. A repair that only keeps quorum can lose to a purchase that keeps the guests too.
+ * A new line between sites can lose to a witness that saves much more downtime. Returns `undefined` if nothing else needs to be tried, as is always the
+ * case for a home cluster.
  */
-export function rivalOf({finding, before, after}: Repair): Rival | undefined {
+export function rivalOf({finding, before, after}: Repair): Challenge | undefined {
 	if (isHome(before.design) || isOfCheck(finding)) {
 		return undefined;
 	}
-	const own = addedTo(before, after);
-	const {lines = 0} = totalOf(own.proposals.map(({purchase}) => purchase));
-	const isWeak = finding.cause !== 'votes' && isNoCure(finding, before, after);
-	const cures = (other: Variant): boolean =>
-		isWeak && !isNoCure(finding, before, other) && !raisesDowntime(after, other);
+	const added = addedTo(before, after);
+	const {lines = 0} = totalOf(added.proposals.map(({purchase}) => purchase));
+	const savesOnlyQuorum = finding.cause !== 'votes' && isNoCure(finding, before, after);
+	const savesGuests = (other: Variant): boolean =>
+		savesOnlyQuorum && !isNoCure(finding, before, other) && !raisesDowntime(after, other);
 	const savesMore = (other: Variant): boolean =>
-		isWorthMore(other, after) || resetsIn(other) < resetsIn(after);
-	return isWeak || (lines > 0 && finding.cause === 'partition')
+		isWorthMore(other, after) || countClusterResets(other) < countClusterResets(after);
+	return savesOnlyQuorum || (lines > 0 && finding.cause === 'partition')
 		? {
-				rungMax: Math.max(rungOfSet(own), RUNGS.purchase),
-				tries: proposal => isAmong(isWeak ? CURES : [witness], proposal),
+				tierMax: Math.max(rungOfSet(added), RUNGS.purchase),
+				tries: proposal => isAmong(savesOnlyQuorum ? GUEST_SAVING_CHANGES : [witness], proposal),
 				wins: other =>
-					!isOutOfProportion(addedTo(before, other), own) && (cures(other) || savesMore(other)),
+					!isOutOfProportion(addedTo(before, other), added) &&
+					(savesGuests(other) || savesMore(other)),
 			}
 		: undefined;
 }

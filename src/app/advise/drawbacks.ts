@@ -12,80 +12,91 @@ import {isFree} from './effort.ts';
 import {lifts} from './planned-repair.ts';
 import {stillLost, stillLostText} from './still-lost.ts';
 
-/** The last change of a stage stands for the harm of the whole stage. */
+/** Returns the drawbacks of one change of a repair step. The harm of the step as a whole is reported with its last change. */
 export function drawbacksOf(
 	proposal: Proposal,
-	stage: Stage,
+	repairStep: Stage,
 	plan: RepairPlan,
 ): Pick<NextStep, 'drawback' | 'briefDrawback' | 'stillLost' | 'newRisks'> {
 	const {weakens} = proposal;
-	if (proposal !== stage.proposals.at(-1)) {
+	if (proposal !== repairStep.proposals.at(-1)) {
 		return {drawback: weakens};
 	}
-	const isNeeded = plan.needed.includes(stage);
-	const end = isNeeded ? plan.unblocked : stage.after;
-	const lost = lostIn(stage, end);
-	const {text: harm, newRisks} = isNeeded ? neededHarm(stage, plan) : harmIn(stage);
-	const rows = (isNeeded ? neededStillLost(stage, plan) : stillLostIn(stage)).filter(row =>
-		isClaimed(row, stage),
+	const isNeeded = plan.needed.includes(repairStep);
+	const end = isNeeded ? plan.unblocked : repairStep.after;
+	const lost = findLostFailoverIn(repairStep, end);
+	const {text: harm, newRisks} = isNeeded ? neededHarm(repairStep, plan) : harmIn(repairStep);
+	const rows = (isNeeded ? neededStillLost(repairStep, plan) : stillLostIn(repairStep)).filter(
+		row => isClaimed(row, repairStep),
 	);
 	const left = stillLostText(rows, end.judgement);
-	const downtime = isDearer(stage, plan) ? risenDowntimeText(stage) : null;
+	const downtime = addsDowntime(repairStep, plan) ? risenDowntimeText(repairStep) : null;
 	return {
-		drawback: sentences(weakens, left, lost?.text, harm, downtime),
-		...(lost?.isOfCables === true && {briefDrawback: sentences(weakens, left, harm, downtime)}),
+		drawback: joinSentences(weakens, left, lost?.text, harm, downtime),
+		...(lost?.isOfCables === true && {briefDrawback: joinSentences(weakens, left, harm, downtime)}),
 		...(newRisks.length > 0 && {newRisks}),
 		...(rows.length > 0 && {stillLost: rows.map(({id}) => id)}),
 	};
 }
 
 /** Whether a purchase raises the downtime, and no other needed step makes up for that. */
-const isDearer = (stage: Stage, {needed, unblocked}: RepairPlan): boolean =>
-	!isFree(stage) &&
-	raisesDowntime(stage.before, stage.after) &&
-	(!needed.includes(stage) || raisesDowntime((needed[0] ?? stage).before, unblocked));
+const addsDowntime = (repairStep: Stage, {needed, unblocked}: RepairPlan): boolean =>
+	!isFree(repairStep) &&
+	raisesDowntime(repairStep.before, repairStep.after) &&
+	(!needed.includes(repairStep) || raisesDowntime((needed[0] ?? repairStep).before, unblocked));
 
-/** A step against load may keep quorum in some failure on the way. Nobody takes it for that failure's cure. */
-const isClaimed = ({id, old}: ChangedRow, stage: Stage): boolean =>
+/**
+ * Whether the step could be taken for this failure's repair. A step against load that happens to keep quorum in an allowed failure could not, so it need
+ * not say what is still lost there.
+ */
+const isClaimed = ({id, old}: ChangedRow, repairStep: Stage): boolean =>
 	old.status === 'violated' ||
-	stage.before.judgement.findings.some(one => one.failures.includes(id) && lifts(stage, one));
+	repairStep.before.judgement.findings.some(
+		finding => finding.failures.includes(id) && lifts(repairStep, finding),
+	);
 
-type Change = Pick<Stage, 'before' | 'after'>;
+type BeforeAndAfter = Pick<Stage, 'before' | 'after'>;
 
-/** The drawback of a finding's repair that is no step. `isRestTold`: its remedy says already what is left of the risk. */
-export const repairDrawback = (change: Change, isRestTold: boolean): string | null =>
-	sentences(
+/** The drawback of a repair that is not among the next steps. With `isRestDescribed`, its remedy already says what is left of the risk. */
+export const repairDrawback = (change: BeforeAndAfter, isRestDescribed: boolean): string | null =>
+	joinSentences(
 		...change.after.proposals.map(({weakens}) => weakens),
-		isRestTold ? null : stillLostText(stillLostIn(change), change.after.judgement),
-		lostIn(change)?.text,
+		isRestDescribed ? null : stillLostText(stillLostIn(change), change.after.judgement),
+		findLostFailoverIn(change)?.text,
 		harmIn(change).text,
 	);
 
-/** A finding whose repair consists of steps has their drawbacks, which may rest on a proof. */
+/** A finding whose repair consists of next steps gets their drawbacks, which may come from a simulation. */
 export function withStepsDrawback(finding: Finding, steps: readonly NextStep[]): Finding {
-	const own = steps.filter(({change = ''}) => finding.repair?.includes(change) === true);
-	const drawback = sentences(...own.map(step => step.drawback));
+	const repairSteps = steps.filter(({change = ''}) => finding.repair?.includes(change) === true);
+	const drawback = joinSentences(...repairSteps.map(step => step.drawback));
 	return drawback === null || finding.drawback !== undefined ? finding : {...finding, drawback};
 }
 
-const sentences = (...texts: readonly (string | null | undefined)[]): string | null =>
+const joinSentences = (...texts: readonly (string | null | undefined)[]): string | null =>
 	texts.filter(Boolean).join(' ') || null;
 
-/** A failover that is back by the `end` of the steps is not lost. */
-const lostIn = ({before, after}: Change, end = after) =>
+/** Returns the failover that a step gives up, unless the design `end`, after the later steps, has it again. */
+const findLostFailoverIn = ({before, after}: BeforeAndAfter, end = after) =>
 	lostFailover(before.judgement, after.judgement) && lostFailover(before.judgement, end.judgement);
 
-const stillLostIn = ({before, after}: Change) => stillLost(before.judgement, after.judgement);
+const stillLostIn = ({before, after}: BeforeAndAfter) =>
+	stillLost(before.judgement, after.judgement);
 
-/** What is still lost after all needed steps goes to the first one that eases the failure, or else to the last. */
-function neededStillLost(stage: Stage, {needed, unblocked, proof}: RepairPlan) {
-	const {before} = needed[0] ?? stage;
+/**
+ * Returns this step's share of the failures in which guests are still lost after all needed steps. Each belongs to the first step that improves it, or
+ * else to the last step, since `findIndex` then gives -1.
+ */
+function neededStillLost(repairStep: Stage, {needed, unblocked, proof}: RepairPlan) {
+	const {before} = needed[0] ?? repairStep;
 	const rows = proof
 		? stillLost(proof.before, proof.after)
 		: stillLostIn({before, after: unblocked});
-	const eased = rows.length === 0 ? [] : needed.map(({after}) => stillLostIn({before, after}));
+	const rowsByStep = rows.length === 0 ? [] : needed.map(({after}) => stillLostIn({before, after}));
 	return rows.filter(
-		({id}) => stage === needed.at(eased.findIndex(own => own.some(row => row.id === id))),
+		({id}) =>
+			repairStep ===
+			needed.at(rowsByStep.findIndex(stepRows => stepRows.some(row => row.id === id))),
 	);
 }
 
@@ -94,28 +105,36 @@ const describeHarm = (harm: Harm, after: Judgement) => ({
 	newRisks: harm.findings.map(({id}) => id),
 });
 
-function harmIn(stage: Change) {
-	const {before, after} = stage;
-	const harm = harmBetween(before.judgement, after.judgement, lostIn(stage)?.rows ?? []);
+function harmIn(repairStep: BeforeAndAfter) {
+	const {before, after} = repairStep;
+	const harm = harmBetween(
+		before.judgement,
+		after.judgement,
+		findLostFailoverIn(repairStep)?.rows ?? [],
+	);
 	return describeHarm(harm, after.judgement);
 }
 
 /**
- * The needed steps are all taken, so only the harm that is left after the last one counts. It goes to the stage after which the
- * forecast first has it, or else to the last. What still blocks is told after the steps.
+ * Returns this step's share of the harm of the needed steps. They are all taken, so only the harm that is left after the last one counts. It belongs to
+ * the step after which the forecast first shows it, or else to the last step. Findings that still block are reported elsewhere.
  */
-function neededHarm(stage: Stage, {needed, unblocked, proof}: RepairPlan) {
-	const forecast = (needed[0] ?? stage).before.judgement;
+function neededHarm(repairStep: Stage, {needed, unblocked, proof}: RepairPlan) {
+	const forecast = (needed[0] ?? repairStep).before.judgement;
 	const {before, after} = proof ?? {before: forecast, after: unblocked.judgement};
-	const told = needed.flatMap(one => lostIn(one, unblocked)?.rows ?? []);
-	const {failures, findings} = harmBetween(before, after, told);
+	const describedRows = needed.flatMap(
+		neededStep => findLostFailoverIn(neededStep, unblocked)?.rows ?? [],
+	);
+	const {failures, findings} = harmBetween(before, after, describedRows);
 	const earlier = failures.length + findings.length === 0 ? [] : needed.slice(0, -1);
-	const harms = earlier.map(one => harmBetween(forecast, one.after.judgement, told));
-	const isOwn = (kind: keyof Harm, id: string): boolean =>
-		stage === needed.at(harms.findIndex(harm => harm[kind].some(one => one.id === id)));
-	const own = {
-		failures: failures.filter(({id}) => isOwn('failures', id)),
-		findings: findings.filter(({id, state}) => state !== 'blocks' && isOwn('findings', id)),
+	const harms = earlier.map(earlierStep =>
+		harmBetween(forecast, earlierStep.after.judgement, describedRows),
+	);
+	const isOfThisStep = (kind: keyof Harm, id: string): boolean =>
+		repairStep === needed.at(harms.findIndex(harm => harm[kind].some(entry => entry.id === id)));
+	const attributed = {
+		failures: failures.filter(({id}) => isOfThisStep('failures', id)),
+		findings: findings.filter(({id, state}) => state !== 'blocks' && isOfThisStep('findings', id)),
 	};
-	return describeHarm(own, after);
+	return describeHarm(attributed, after);
 }

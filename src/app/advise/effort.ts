@@ -1,4 +1,7 @@
-/** Which of two sets of repairs is less work and money. */
+/**
+ * Compares sets of repairs by work and money. A cost tier is a coarse class, from free settings through cables and small parts up to a redesign. A
+ * weight is a rough relative price, which orders the sets within a tier.
+ */
 import type {Proposal} from '../../judge/advice/_change.ts';
 import {
 	buysAll,
@@ -27,10 +30,10 @@ export const isFree = (set: Changes): boolean => rungOfSet(set) === RUNGS.free;
 export const cheaperSetFirst = (a: Changes, b: Changes): number =>
 	rungOfSet(a) - rungOfSet(b) || weightOfSet(a) - weightOfSet(b);
 
-export const includes = (whole: Changes, part: Changes): boolean =>
-	part.proposals.every(({id}) => whole.proposals.some(other => other.id === id));
+export const includes = (set: Changes, subset: Changes): boolean =>
+	subset.proposals.every(({id}) => set.proposals.some(other => other.id === id));
 
-/** The lowest rung comes first, and within a rung the sets that add no finding. */
+/** Returns a comparator: the lowest cost tier first, then the sets that fail no further check, and then the lowest weight. */
 export function byEffort(base: RepairSet): (a: RepairSet, b: RepairSet) => number {
 	const before = failedChecks(base);
 	const addsFinding = (set: RepairSet): number =>
@@ -47,7 +50,7 @@ const failedChecks = ({judgement}: RepairSet): readonly string[] =>
 const purchaseOf = ({proposals}: RepairSet): Purchase =>
 	totalOf(proposals.map(({purchase}) => purchase));
 
-/** Nobody would order it beside the other, which is less work, buys nothing else, and leaves no more findings or drawbacks. */
+/** Whether nobody would choose `set` over `other`, which is cheaper, buys nothing extra, scores no lower, and has no further findings or drawbacks. */
 export function isWaste(set: RepairSet, other: RepairSet): boolean {
 	const findings = failedChecks(set);
 	const drawbacks = new Set(set.proposals.map(({weakens}) => weakens));
@@ -71,7 +74,7 @@ function beats(set: RepairSet, other: RepairSet): boolean {
 	);
 }
 
-/** Keeps the order of the sets, except that none stands before one that beats it. */
+/** Keeps the order of the sets, except that none comes before one that beats it. */
 export function unbeatenFirst<Set extends RepairSet>(sets: readonly Set[]): readonly Set[] {
 	const first = sets.find(set => !sets.some(other => beats(other, set)));
 	return first === undefined ? sets : [first, ...unbeatenFirst(sets.filter(set => set !== first))];
@@ -92,7 +95,7 @@ export function harmlessFirst<Set extends RepairSet>(
 	return [...first, ...sets.filter(set => !first.includes(set))];
 }
 
-/** A second choice may cost twice as much as a set that is ready, plus a server and a switch, so that a setting has alternatives. */
+/** An alternative may cost twice as much as a set that is ready, plus a server and a switch. Without that allowance, a free setting would have none. */
 const ALTERNATIVE = {
 	factorMax: 2,
 	allowance: weightOf({servers: 1, switches: 1}),

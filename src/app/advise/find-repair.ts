@@ -1,4 +1,4 @@
-/** Finds the repair of a finding on the lowest rung. */
+/** Finds the repair of a finding in the lowest cost tier. The tiers run from free settings through cables and small parts up to a redesign. */
 import {RUNGS} from '../../judge/advice/_purchase.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
@@ -19,7 +19,10 @@ import {
 import {rivalOf} from './benefit.ts';
 import {isOfOnlySite} from './still-lost.ts';
 
-/** The checks whose finding another repair can only hide: a second link beside a dead one or a slow bond, or storage of another kind. */
+/**
+ * Checks that always need a repair of their own, because another finding's repair would only hide the problem: a second link beside a dead link or a
+ * slow bond, or storage of another kind.
+ */
 const HIDDEN_BY_OTHERS: ReadonlySet<string> = new Set<FindingId>([
 	'cluster-forms',
 	'corosync-lacp-rate',
@@ -40,8 +43,8 @@ export function findRepairs(
 	const {base, left} = search;
 	const found = new Map<Finding, Variant>();
 	const costsNothing = (variant: Variant): boolean => isFree(addedTo(base, variant));
-	// Another finding's repair costs nothing more if it is free, or is needed anyway.
-	const sharedFor = (finding: Finding): Variant | undefined =>
+	// Reuses another finding's repair if that adds no cost, because it is free or a blocker needs it anyway.
+	const findSharedRepair = (finding: Finding): Variant | undefined =>
 		[...(needsOwnRepair(finding) ? [] : found)]
 			.flatMap(([other, variant]) =>
 				(isFatal(other) && mayCost(finding, base)) || costsNothing(variant) ? variant : [],
@@ -53,10 +56,10 @@ export function findRepairs(
 		// Findings that have no repair must not use up the forecasts of the first one that has.
 		const isFirst = found.size === 0 && finding.state !== 'accepted';
 		left.forecasts = Math.max(left.forecasts, isFirst ? FORECASTS_PER_FINDING : 0);
-		const rungMax = mayCost(finding, base) ? RUNGS.lastResort : RUNGS.free;
-		const shared = sharedFor(finding);
+		const tierMax = mayCost(finding, base) ? RUNGS.lastResort : RUNGS.free;
+		const shared = findSharedRepair(finding);
 		const variant =
-			shared ?? findRepair(search, {finding, rungMax, isUrgent: isFirst || isFatal(finding)});
+			shared ?? findRepair(search, {finding, tierMax, isUrgent: isFirst || isFatal(finding)});
 		if (variant !== undefined) {
 			found.set(finding, variant);
 			if (shared === undefined) {
@@ -67,31 +70,31 @@ export function findRepairs(
 	return found;
 }
 
-type Wanted = {
+type RepairRequest = {
 	readonly finding: Finding;
-	readonly rungMax: number;
+	readonly tierMax: number;
 	/** Whether it may use the reserve of forecasts. */
 	readonly isUrgent: boolean;
 };
 
-/** Returns the cheapest repair of a finding, unless it blocks and a dearer one is worth more to the owner. */
-export function findRepair(search: Search, wanted: Wanted): Variant | undefined {
+/** Returns the cheapest repair of a finding. For a blocker, it may return a more expensive one that is worth more to the owner. */
+export function findRepair(search: Search, wanted: RepairRequest): Variant | undefined {
 	const {base} = search;
 	const {finding} = wanted;
-	const after = cheapestRepair(search, wanted);
-	const rival = after && isFatal(finding) ? rivalOf({finding, before: base, after}) : undefined;
-	if (rival === undefined) {
+	const after = findCheapestRepair(search, wanted);
+	const challenge = after && isFatal(finding) ? rivalOf({finding, before: base, after}) : undefined;
+	if (challenge === undefined) {
 		return after;
 	}
 	const isMet = ({judgement}: Variant): boolean => isGoodEnough(finding, base.judgement, judgement);
 	for (const other of tryRepairs(searchFrom(base, search), {
 		finding,
 		isMet,
-		tries: rival.tries,
-		rungMax: () => Math.min(rival.rungMax, wanted.rungMax),
+		tries: challenge.tries,
+		tierMax: () => Math.min(challenge.tierMax, wanted.tierMax),
 		mayUseReserve: () => false,
 	})) {
-		if (isMet(other) && rival.wins(other) && !isAvoidablyHarmful(base, other)) {
+		if (isMet(other) && challenge.wins(other) && !isAvoidablyHarmful(base, other)) {
 			return other;
 		}
 	}
@@ -99,24 +102,27 @@ export function findRepair(search: Search, wanted: Wanted): Variant | undefined 
 }
 
 /**
- * Returns the cheapest repair that removes the finding, or else the first that makes it smaller. Nothing is bought for a risk that
- * a free repair makes smaller. A blocker's repair that does harm gives way to one on the same rung that does none.
+ * Returns the cheapest repair that removes the finding, or else the first that makes it smaller. Nothing is bought for a risk that a free repair makes
+ * smaller. If a blocker's repair does other harm, the search goes on up to the same cost tier for one that does none.
  */
-function cheapestRepair(search: Search, {finding, rungMax, isUrgent}: Wanted): Variant | undefined {
+function findCheapestRepair(
+	search: Search,
+	{finding, tierMax, isUrgent}: RepairRequest,
+): Variant | undefined {
 	const {base} = search;
 	let partial: Variant | undefined;
 	let harmful: Variant | undefined;
 	const isMet = ({judgement}: Variant): boolean => isGoodEnough(finding, base.judgement, judgement);
-	const highestRung = (): number => {
+	const highestTier = (): number => {
 		if (harmful !== undefined) {
 			return rungOfSet(addedTo(base, harmful));
 		}
-		return partial && isFree(addedTo(base, partial)) ? RUNGS.free : rungMax;
+		return partial && isFree(addedTo(base, partial)) ? RUNGS.free : tierMax;
 	};
 	for (const variant of tryRepairs(search, {
 		finding,
 		isMet,
-		rungMax: highestRung,
+		tierMax: highestTier,
 		mayUseReserve: () => isUrgent && (harmful ?? partial) === undefined,
 	})) {
 		if (!isMet(variant)) {
@@ -130,7 +136,7 @@ function cheapestRepair(search: Search, {finding, rungMax, isUrgent}: Wanted): V
 	return harmful ?? partial;
 }
 
-/** Redesigns, such as two kinds of storage, differ in much more than their harm. */
+/** Whether a repair does harm that is a reason to look for another. Redesigns, such as two kinds of storage, differ in too much to be chosen by that. */
 const isAvoidablyHarmful = (base: Variant, variant: Variant): boolean =>
 	rungOfSet(addedTo(base, variant)) < RUNGS.redesign &&
 	isHarmful(base.judgement, variant.judgement);

@@ -8,10 +8,13 @@ import {CHECKS} from '../../judge/checks/index.ts';
 import {outcomeOf} from '../../judge/scoring/ask.ts';
 import {failureKind, isOfKind} from '../../model/network/failure-ids.ts';
 
-/** Failures of one kind, such as the cables of equal nodes, mostly end alike. A first look takes only this many. */
+/** Failures of one kind, such as the cables of identical nodes, mostly have the same outcome. A first look samples only this many. */
 const FAILURES_OF_A_KIND_MAX = 4;
 
-/** Says what a changed design has left of a problem. Cold starts and pairs need a full forecast, and count as solved until then. */
+/**
+ * Says how much of a problem a changed design solves. Cold starts and pairs of failures need a full forecast, and count as solved until then. With
+ * `isRequired`, it is enough that the problem no longer blocks.
+ */
 export function firstLook(
 	{problem, isRequired}: {readonly problem: Flaw; readonly isRequired: boolean},
 	{network}: DesignAsWritten,
@@ -33,8 +36,8 @@ export function firstLook(
 	const ids = problem.hits.flatMap(({id, after}) =>
 		after === null || isOfKind(id, 'together') ? [] : id,
 	);
-	const sample = [...groupBy([...new Set(ids)], id => failureKind({id})).values()].flatMap(alike =>
-		alike.slice(0, FAILURES_OF_A_KIND_MAX),
+	const sample = [...groupBy([...new Set(ids)], id => failureKind({id})).values()].flatMap(
+		sameKind => sameKind.slice(0, FAILURES_OF_A_KIND_MAX),
 	);
 	const causes = sample.length === 0 ? [] : causesByFailure(network, sample, isRequired).values();
 	const unsolved = [...causes].filter(left => left.some(cause => cause === problem.cause));

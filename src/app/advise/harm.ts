@@ -1,4 +1,4 @@
-/** The harm that repairs do on the way: failures that cost more, and risks that are new. Both judgements are forecasts, or both proofs. */
+/** The side effects of repairs: failures that cost more, and risks that are new. Both judgements are forecasts, or both are proofs. */
 import {describeHigherCost} from '../../judge/impact/changes/index.ts';
 import {type Row, severityOf} from '../../judge/impact/index.ts';
 import {partsText} from '../../judge/impact/words/index.ts';
@@ -8,7 +8,7 @@ import type {Judgement} from '../../judge/scoring/judge.ts';
 import {listWorse} from '../compare/changes.ts';
 import {lostFailover} from './lost-failover.ts';
 
-/** A failure's row afterwards, with the one before. */
+/** A failure's row in the impact table after the repairs, with its row before them as `old`. */
 export type ChangedRow = Row & {readonly old: Row};
 
 export type Harm = {
@@ -17,26 +17,30 @@ export type Harm = {
 };
 
 /**
- * `told` are the failures whose higher cost has its own words already. A cluster that does not start or form has nothing to
- * spoil: a repair only brings its other risks to light.
+ * `describedRows` are left out, because the caller describes their higher cost itself. A cluster that does not start or form cannot get worse: a repair
+ * only brings its other risks to light.
  */
-export function harmBetween(before: Judgement, after: Judgement, told: readonly Row[]): Harm {
+export function harmBetween(
+	before: Judgement,
+	after: Judgement,
+	describedRows: readonly Row[],
+): Harm {
 	if (isUnformed(before) || before.consequences.length === 0) {
 		return {failures: [], findings: []};
 	}
-	const toldIds = new Set(told.map(({id}) => id));
+	const describedIds = new Set(describedRows.map(({id}) => id));
 	const failures = listWorse('failure', before, after).flatMap(({row, old}) =>
-		old === undefined || toldIds.has(row.id) ? [] : {...row, old},
+		old === undefined || describedIds.has(row.id) ? [] : {...row, old},
 	);
-	const costlier = new Set([...toldIds, ...failures.map(({id}) => id)]);
+	const costlier = new Set([...describedIds, ...failures.map(({id}) => id)]);
 	const findings = listWorse('finding', before, after).flatMap(({finding, isNewHarm}) => {
-		const isTold = !isOfCheck(finding) && finding.failures.some(id => costlier.has(id));
-		return isNewHarm && !isTold ? finding : [];
+		const isDescribed = !isOfCheck(finding) && finding.failures.some(id => costlier.has(id));
+		return isNewHarm && !isDescribed ? finding : [];
 	});
 	return {failures, findings};
 }
 
-/** Whether repairs do harm that speaks against them. The failover that any second corosync link gives up does not. */
+/** Whether the repairs' side effects count against them. The failover that every second corosync link gives up does not count. */
 export function isHarmful(before: Judgement, after: Judgement): boolean {
 	const lost = lostFailover(before, after);
 	const {failures, findings} = harmBetween(

@@ -15,8 +15,11 @@ export function whyDowntimeRises(before: Candidate, after: Candidate): string | 
 	if (minutes === null || minutes[1] <= minutes[0] || texts[0] === texts[1]) {
 		return undefined;
 	}
-	const [earlier, now] = [costsOf(before.design.network), costsOf(after.design.network)];
-	const growthOf = (id: string): number => minutesOf(now, id) - minutesOf(earlier, id);
+	const [earlier, now] = [
+		listDowntimeCosts(before.design.network),
+		listDowntimeCosts(after.design.network),
+	];
+	const growthOf = (id: string): number => worstMinutesOf(now, id) - worstMinutesOf(earlier, id);
 	const [worst] = after.judgement.consequences
 		.map(row => ({row, growth: growthOf(row.id)}))
 		.filter(({growth}) => growth > 0)
@@ -35,14 +38,16 @@ export function whyDowntimeRises(before: Candidate, after: Candidate): string | 
 }
 
 /** The minutes a year that each failure costs each guest. */
-function costsOf(network: Network) {
+function listDowntimeCosts(network: Network) {
 	const outages = (forecastLosses(network) ?? []).flatMap(forecast =>
 		guestOutagesOf(forecast).map(outage => ({...outage, failure: forecast.failure})),
 	);
-	return [...awayTimes(network, outages).values()].flatMap(own => downtimeBy(own).causes);
+	return [...awayTimes(network, outages).values()].flatMap(
+		guestOutages => downtimeBy(guestOutages).causes,
+	);
 }
 
-const minutesOf = (costs: ReturnType<typeof costsOf>, id: string): number =>
+const worstMinutesOf = (costs: ReturnType<typeof listDowntimeCosts>, id: string): number =>
 	maxOf(
 		costs.filter(({failure}) => failure.id === id).map(({minutes}) => minutes),
 		0,

@@ -1,4 +1,4 @@
-/** The failover that a repair gives up. */
+/** Finds the failures after which guests restarted by themselves before a repair, and no longer do. */
 import {losesRecovery} from '../../judge/impact/changes/index.ts';
 import type {Row} from '../../judge/impact/index.ts';
 import {partsText} from '../../judge/impact/words/index.ts';
@@ -9,7 +9,7 @@ import {listWorse} from '../compare/changes.ts';
 type LostFailover = {
 	readonly text: string;
 	readonly rows: readonly Row[];
-	/** Whether only nodes' cables are concerned. Any second corosync link does that, so it is no reason against one. */
+	/** Whether only nodes' cables are concerned. Every second corosync link has that effect, so it is no reason against one. */
 	readonly isOfCables: boolean;
 };
 

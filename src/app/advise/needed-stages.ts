@@ -1,4 +1,7 @@
-/** Finds the lightest list of repairs that lifts a design's blockers. */
+/**
+ * Finds the cheapest list of repair steps after which no finding blocks the design. A repair step is the repair of one finding, and a blocker is a
+ * finding that keeps the design from being ready. All designs are judged by the forecast, without a simulation.
+ */
 import {RUNGS, weightOf} from '../../judge/advice/_purchase.ts';
 import {mayStayStretched} from '../../judge/checks/latency/_tolerance.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
@@ -14,13 +17,13 @@ import {addedTo, type Search, searchFrom, type Variant, withChanges} from './sea
 import {slipStages} from './slip-stages.ts';
 import {type Blockers, type Planned, type Stage, stageOf, withoutSpare} from './stages.ts';
 
-/** A design that needs more repairs than this has to be drawn anew. */
-const NEEDED_MAX = 6;
+/** A design that needs more repair steps than this should be redesigned instead. */
+const NEEDED_STEPS_MAX = 6;
 
-/** How many of the lesser blockers are each tried as the first one. */
+/** How many other blockers are each tried as the first one to repair, in place of the worst. */
 const OTHER_ORDERS_MAX = 2;
 
-/** A distance that misses only the 2 ms asks for no split. */
+/** Whether the finding says that nodes are so far apart that the cluster has to be split. Missing only the 2 ms target is no reason for that. */
 export const asksForSplit = (finding: Finding, network: Network): boolean =>
 	isTooFar(finding, network) && !mayStayStretched(network);
 
@@ -28,101 +31,129 @@ export const hasToSplit = ({design, judgement}: Variant): boolean =>
 	judgement.findings.some(finding => asksForSplit(finding, design.network));
 
 /**
- * Corrects the slips, and then repairs the gravest blocker first. That can make the next repair dearer than the one that its
- * finding names, so a list that buys more than small parts is also tried with each of those repairs first. A setting that changes
- * no failure's cost makes nothing dearer. The first repair can also rule out the only cure of another failure, which then goes first.
+ * Returns the repair steps that the design needs. It first corrects misconfigurations, where one node differs from the others by mistake, and then
+ * repairs the blockers, the worst first.
+ * The order matters: if the first repair takes a node's last spare port, the second may have to buy a NIC. So other orders are tried too, if the list
+ * buys more than small parts or leaves a failure unrepaired. The list with the fewest blockers left wins, and then the cheapest, unless a more expensive
+ * order saves much more downtime.
  */
 export function neededStages(search: Search, blockersOf: Blockers): readonly Stage[] {
-	const endOf = (stages: readonly Stage[]): Variant => stages.at(-1)?.after ?? search.base;
-	const slips = slipStages(search, NEEDED_MAX, blockersOf);
-	const usual = completed(search, slips, blockersOf);
-	if (usual.length <= slips.length) {
-		return usual;
+	const designAfter = (steps: readonly Stage[]): Variant => steps.at(-1)?.after ?? search.base;
+	const corrections = slipStages(search, NEEDED_STEPS_MAX, blockersOf);
+	const worstFirst = addRemainingSteps(search, corrections, blockersOf);
+	if (worstFirst.length <= corrections.length) {
+		return worstFirst;
 	}
-	const rivals = usual
-		.slice(slips.length)
+	// A free setting that changes no failure's cost cannot make another repair more expensive.
+	const orderSensitive = worstFirst
+		.slice(corrections.length)
 		.filter(({before, after}) => !hasSameCosts(before, after));
-	const hasChoice = rivals.length > 1 && rungOfSet(endOf(usual)) >= RUNGS.purchase;
-	const leftBy = (stages: readonly Stage[]): number => blockersOf(endOf(stages)).length;
-	const isStuck =
-		rivals.length > 0 && blockersOf(endOf(usual)).some(({cause}) => cause !== undefined);
-	const isWayOut = (other: readonly Stage[]): boolean => isStuck && leftBy(other) === 0;
-	const reordered = (hasChoice || isStuck ? repairable(endOf(slips), blockersOf) : [])
-		.filter(({id}) => id !== usual[slips.length]?.finding.id)
+	const mayBeCheaper =
+		orderSensitive.length > 1 && rungOfSet(designAfter(worstFirst)) >= RUNGS.purchase;
+	const countBlockersLeft = (steps: readonly Stage[]): number =>
+		blockersOf(designAfter(steps)).length;
+	const isDeadEnd =
+		orderSensitive.length > 0 &&
+		blockersOf(designAfter(worstFirst)).some(({cause}) => cause !== undefined);
+	const resolvesDeadEnd = (other: readonly Stage[]): boolean =>
+		isDeadEnd && countBlockersLeft(other) === 0;
+	const reordered = (
+		mayBeCheaper || isDeadEnd ? listRepairableBlockers(designAfter(corrections), blockersOf) : []
+	)
+		.filter(({id}) => id !== worstFirst[corrections.length]?.finding.id)
 		.slice(0, OTHER_ORDERS_MAX)
-		.flatMap(finding => stageFor(search, endOf(slips), finding) ?? [])
-		.map(first => completed(search, [...slips, first], blockersOf))
-		.filter(other => hasChoice || isWayOut(other));
-	const others = reordered.filter(
-		other => isWayOut(other) || isWorthReordering(endOf(other), endOf(usual)),
+		.flatMap(finding => findStepFor(search, designAfter(corrections), finding) ?? [])
+		.map(first => addRemainingSteps(search, [...corrections, first], blockersOf))
+		.filter(other => mayBeCheaper || resolvesDeadEnd(other));
+	const worthReordering = reordered.filter(
+		other =>
+			resolvesDeadEnd(other) || isWorthReordering(designAfter(other), designAfter(worstFirst)),
 	);
-	// A slip that is only a risk goes first too, if the other steps would build around it.
-	const lesser = slipStages(searchFrom(endOf(slips), search), NEEDED_MAX);
-	const corrected =
-		lesser.length === 0 ? [] : [completed(search, [...slips, ...lesser], blockersOf)];
-	const [lightest = usual] = [...corrected, usual, ...others].toSorted(
-		(a, b) => leftBy(a) - leftBy(b) || weightOfSet(endOf(a)) - weightOfSet(endOf(b)),
+	// A misconfiguration that does not block is also tried first, since the other steps may otherwise buy parts to work around it.
+	const riskCorrections = slipStages(
+		searchFrom(designAfter(corrections), search),
+		NEEDED_STEPS_MAX,
+	);
+	const withRiskCorrections =
+		riskCorrections.length === 0
+			? []
+			: [addRemainingSteps(search, [...corrections, ...riskCorrections], blockersOf)];
+	const [cheapest = worstFirst] = [...withRiskCorrections, worstFirst, ...worthReordering].toSorted(
+		(a, b) =>
+			countBlockersLeft(a) - countBlockersLeft(b) ||
+			weightOfSet(designAfter(a)) - weightOfSet(designAfter(b)),
 	);
 	const isBetterBuy = (other: readonly Stage[]): boolean =>
-		leftBy(other) <= leftBy(lightest) && isWorthMore(endOf(other), endOf(lightest));
-	return reordered.find(isBetterBuy) ?? lightest;
+		countBlockersLeft(other) <= countBlockersLeft(cheapest) &&
+		isWorthMore(designAfter(other), designAfter(cheapest));
+	return reordered.find(isBetterBuy) ?? cheapest;
 }
 
-/** The gravest cause gives up its first place for a list that saves at least a switch, and leaves no more risk. */
-const isWorthReordering = (other: Variant, usual: Variant): boolean =>
-	weightOfSet(usual) - weightOfSet(other) >= weightOf({switches: 1}) - weightOf() &&
-	scoreGain(usual.judgement, other.judgement) >= 0;
+/** Whether another order saves at least the price of a switch, without a lower score. Otherwise the worst blocker stays first. */
+const isWorthReordering = (other: Variant, worstFirst: Variant): boolean =>
+	weightOfSet(worstFirst) - weightOfSet(other) >= weightOf({switches: 1}) - weightOf() &&
+	scoreGain(worstFirst.judgement, other.judgement) >= 0;
 
-/** Returns the needed stages with the recommended ones that lift a blocker, or `undefined` if none does. */
+/**
+ * A recommended step may happen to remove a blocker, and is then needed. Returns the needed steps plus the recommended ones up to the last such step, or
+ * `undefined` if there is none.
+ */
 export function withLiftingStages(
 	search: Search,
 	{needed, recommended}: Planned,
 	blockersOf: Blockers,
 ): readonly Stage[] | undefined {
 	const last = recommended.findLastIndex(({before, after}) =>
-		blockersOf(before).some(one => isFatal(one) && !leftOf(one, after.judgement).some(isFatal)),
+		blockersOf(before).some(
+			blocker => isFatal(blocker) && !leftOf(blocker, after.judgement).some(isFatal),
+		),
 	);
 	return last === -1
 		? undefined
-		: completed(search, [...needed, ...recommended.slice(0, last + 1)], blockersOf);
+		: addRemainingSteps(search, [...needed, ...recommended.slice(0, last + 1)], blockersOf);
 }
 
-/** Adds a repair for the gravest blocker that has one, until none is left. Nothing is repaired in a cluster that has to be split. */
-function completed(
+/**
+ * Extends `first` by a step for the worst blocker that has a repair, until none is left, and drops the changes that have become redundant. Returns no
+ * steps if a blocker has no repair and the cluster has to be split.
+ */
+function addRemainingSteps(
 	search: Search,
 	first: readonly Stage[],
 	blockersOf: Blockers,
 ): readonly Stage[] {
-	const stages = [...first];
-	const hopeless = new Set<string>();
-	while (stages.length < NEEDED_MAX) {
-		const current = stages.at(-1)?.after ?? search.base;
-		const finding = repairable(current, blockersOf).find(({id}) => !hopeless.has(id));
+	const steps = [...first];
+	const unrepairableIds = new Set<string>();
+	while (steps.length < NEEDED_STEPS_MAX) {
+		const current = steps.at(-1)?.after ?? search.base;
+		const finding = listRepairableBlockers(current, blockersOf).find(
+			({id}) => !unrepairableIds.has(id),
+		);
 		if (finding === undefined) {
 			break;
 		}
-		const stage = stageFor(search, current, finding);
-		if (stage !== undefined) {
-			stages.push(stage);
+		const step = findStepFor(search, current, finding);
+		if (step !== undefined) {
+			steps.push(step);
 		} else if (hasToSplit(current)) {
 			return [];
 		} else {
-			hopeless.add(finding.id);
+			unrepairableIds.add(finding.id);
 		}
 	}
-	return withoutSpare(search, stages, blockersOf);
+	return withoutSpare(search, steps, blockersOf);
 }
 
-/** Guests that stop come before guests that are only out of reach, and so get the spare ports. */
-const repairable = (variant: Variant, blockersOf: Blockers): readonly Finding[] =>
+/** Blockers that only cut users off from running guests (the cause `users`) come last, so that the more urgent repairs get the spare ports. */
+const listRepairableBlockers = (variant: Variant, blockersOf: Blockers): readonly Finding[] =>
 	blockersOf(variant)
 		.filter(finding => wantsRepair(finding, variant.judgement))
 		.toSorted((a, b) => Number(a.cause === 'users') - Number(b.cause === 'users'));
 
-function stageFor(search: Search, before: Variant, finding: Finding): Stage | undefined {
-	const wanted = {finding, rungMax: RUNGS.lastResort, isUrgent: true};
+function findStepFor(search: Search, before: Variant, finding: Finding): Stage | undefined {
+	const wanted = {finding, tierMax: RUNGS.lastResort, isUrgent: true};
 	const after =
-		carriedOver(search, before, finding) ?? findRepair(searchFrom(before, search), wanted);
+		reuseBaseRepair(search, before, finding) ?? findRepair(searchFrom(before, search), wanted);
 	return after && stageOf(search, finding, [before, after]);
 }
 
@@ -131,12 +162,17 @@ const hasSameCosts = (before: Variant, after: Variant): boolean =>
 	isFree(addedTo(before, after)) &&
 	JSON.stringify(before.judgement.consequences) === JSON.stringify(after.judgement.consequences);
 
-/** Failures that cost the same as in the search's base need the same repair, so that search is not repeated. */
-function carriedOver(search: Search, before: Variant, finding: Finding): Variant | undefined {
+/**
+ * Saves a search: if every failure still costs what it did in the search's base design, the repair that was found there is tried again. Returns
+ * `undefined` if there is no such repair, or if it is not enough here.
+ */
+function reuseBaseRepair(search: Search, before: Variant, finding: Finding): Variant | undefined {
 	const {base, repairs} = search;
-	const isAlike = finding.cause !== undefined && hasSameCosts(base, before);
-	const twin = isAlike ? base.judgement.findings.find(({id}) => id === finding.id) : undefined;
-	const known = twin && repairs.get(twin);
+	const isEquivalent = finding.cause !== undefined && hasSameCosts(base, before);
+	const counterpart = isEquivalent
+		? base.judgement.findings.find(({id}) => id === finding.id)
+		: undefined;
+	const known = counterpart && repairs.get(counterpart);
 	const after =
 		known && withChanges(search, [...before.proposals, ...addedTo(base, known).proposals]);
 	return after && isGoodEnough(finding, before.judgement, after.judgement) ? after : undefined;

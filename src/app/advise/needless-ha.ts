@@ -6,8 +6,8 @@ import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 
 /**
- * Returns the advice to take the HA guests out of HA, if they are the minority and a failure of the network resets other guests
- * with them. It is no repair, because they then stay down with their node, and only their owner can weigh that.
+ * Returns the advice to take the HA guests out of HA, if they are at most half of the guests and a failure of the network resets other guests with them.
+ * It is not offered as a repair, because they then stay down with their node, and only their owner can weigh that.
  */
 export function needlessHaAdvice(network: Network, rows: readonly Row[]): string | null {
 	const managed = movedGuests(network);

@@ -1,4 +1,7 @@
-/** Writes a plan of repairs as `nextSteps`, together with the open questions and the advice that no forecast can try. */
+/**
+ * Writes a repair plan as the result's `nextSteps`, with one entry for each change. These are the "tried" steps, which a forecast has checked. Findings
+ * without a repair add "untried" steps: open questions, and advice that no forecast can try.
+ */
 import {formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
 import {manualTakeover} from '../../judge/advice/general/_general-advice.ts';
 import {pairTakeover} from '../../judge/advice/general/_pair-takeover.ts';
@@ -45,7 +48,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 type Need = NextStep['need'];
 
 type WithRemedies = Judgement & {
-	/** The findings whose remedy is advice, in place of what the judge asked for. */
+	/** The findings whose original remedy has been replaced, by a repair or by advice. */
 	readonly advisedIds?: readonly Finding['id'][];
 	/** The changes of each finding's repair. */
 	readonly changesByFinding?: ReadonlyMap<Finding['id'], readonly Proposal[]>;
@@ -58,8 +61,8 @@ export function nextStepsOf(
 	plan: RepairPlan | null,
 ): Pick<Result, 'nextSteps' | 'afterNeededSteps'> {
 	const tried = (need: Need) =>
-		plan?.[need].flatMap(stage => stepsOf(stage, plan, judgement)) ?? [];
-	const needed = withProvenLifts(tried('needed'), judgement, plan?.proof?.after);
+		plan?.[need].flatMap(repairStep => toNextSteps(repairStep, plan, judgement)) ?? [];
+	const needed = withProvenRemovals(tried('needed'), judgement, plan?.proof?.after);
 	const recommended = tried('recommended');
 	const covered = new Set([...needed, ...recommended].flatMap(({findings}) => findings));
 	const others = judgement.findings.filter(
@@ -72,25 +75,28 @@ export function nextStepsOf(
 			: {network: plan.whole.design.network, judgement: plan.whole.judgement};
 	const untried = (need: Need, isWanted: (finding: Finding) => boolean) =>
 		others.filter(isWanted).flatMap(finding => {
-			const speaker = speakerFor(finding, others.filter(isWanted), built.judgement);
-			return untriedStep({judgement, built}, speaker, need).map(step => ({
+			const representative = findRepresentative(finding, others.filter(isWanted), built.judgement);
+			return untriedStep({judgement, built}, representative, need).map(step => ({
 				...step,
-				...describeUnplanned(judgement.changesByFinding?.get(speaker.id), step, plan),
+				...describeUnplanned(judgement.changesByFinding?.get(representative.id), step, plan),
 				findings: [finding.id],
 			}));
 		});
 	const split = pendingSplit(judgement.findings, network);
 	const isSplitStep = (finding: Finding, need: Need) =>
 		finding === split?.finding && need === split.need;
-	const asked = untried('needed', one => one.state === 'blocks' || isSplitStep(one, 'needed'));
-	const advised = untried('recommended', one =>
-		split === undefined ? isWorthAStep(one, judgement) : isSplitStep(one, 'recommended'),
+	const untriedNeeded = untried(
+		'needed',
+		finding => finding.state === 'blocks' || isSplitStep(finding, 'needed'),
+	);
+	const untriedRecommended = untried('recommended', finding =>
+		split === undefined ? isWorthAStep(finding, judgement) : isSplitStep(finding, 'recommended'),
 	);
 	const steps = withoutRepeats([
 		...(split === undefined
-			? [...needed, ...asked]
-			: splitFirst([...needed, ...asked], split.finding)),
-		...fewRecommended(advised, recommended, judgement),
+			? [...needed, ...untriedNeeded]
+			: splitFirst([...needed, ...untriedNeeded], split.finding)),
+		...chooseRecommended(untriedRecommended, recommended, judgement),
 	]);
 	return {
 		nextSteps: withWorkaround(steps, {network, judgement}).map(step =>
@@ -98,8 +104,8 @@ export function nextStepsOf(
 		),
 		...(plan !== null &&
 			needed.length > 0 &&
-			asked.length === 0 &&
-			afterNeeded(judgement, plan, covered)),
+			untriedNeeded.length === 0 &&
+			describeAfterNeeded(judgement, plan, covered)),
 	};
 }
 
@@ -117,32 +123,41 @@ function describeUnplanned(
 		: {};
 }
 
-/** A blocker that only runs show is unknown to the forecast. If the proof of the steps no longer has it, the last of them stands for it. */
-function withProvenLifts(
+/** The forecast does not know a blocker that only runs show. If the simulation of the needed steps no longer has it, the last step gets the credit. */
+function withProvenRemovals(
 	needed: readonly NextStep[],
 	judgement: Judgement,
 	proof: Judgement | undefined,
 ): readonly NextStep[] {
 	const blocks = ({state}: Finding): boolean => state === 'blocks';
-	const lifted = toActOn(judgement)
-		.filter(one => proof !== undefined && blocks(one) && !leftOf(one, proof).some(blocks))
+	const removedIds = toActOn(judgement)
+		.filter(
+			finding => proof !== undefined && blocks(finding) && !leftOf(finding, proof).some(blocks),
+		)
 		.filter(({id}) => needed.every(({findings}) => !findings.includes(id)))
 		.map(({id}) => id);
 	return needed.map(step =>
-		step === needed.at(-1) ? {...step, findings: [...step.findings, ...lifted]} : step,
+		step === needed.at(-1) ? {...step, findings: [...step.findings, ...removedIds]} : step,
 	);
 }
 
-/** The tried steps may leave a finding's failures with the cause of another finding. That one's advice then stands for both. */
-function speakerFor(finding: Finding, others: readonly Finding[], after: Judgement): Finding {
-	const twin = twinOf(finding, after);
-	const hasNewCause = twin?.cause !== undefined && twin.cause !== finding.cause;
-	const isSpeaker = (other: Finding): boolean =>
-		other.cause === twin?.cause && twinOf(other, after) === twin;
-	return (hasNewCause ? others.find(isSpeaker) : undefined) ?? finding;
+/**
+ * Returns the finding whose advice to give for this one. After the tried steps, its failures may have the cause of another finding, whose advice then
+ * covers both.
+ */
+function findRepresentative(
+	finding: Finding,
+	others: readonly Finding[],
+	after: Judgement,
+): Finding {
+	const counterpart = twinOf(finding, after);
+	const hasNewCause = counterpart?.cause !== undefined && counterpart.cause !== finding.cause;
+	const isRepresentative = (other: Finding): boolean =>
+		other.cause === counterpart?.cause && twinOf(other, after) === counterpart;
+	return (hasNewCause ? others.find(isRepresentative) : undefined) ?? finding;
 }
 
-/** The other needed steps keep the stretched cluster safe meanwhile. */
+/** Puts the split of the cluster first, and marks the other needed steps as measures for the time until then. */
 const splitFirst = (steps: readonly NextStep[], {id}: Finding): readonly NextStep[] => [
 	...steps.filter(({reasonOf}) => reasonOf === id),
 	...steps
@@ -153,10 +168,10 @@ const splitFirst = (steps: readonly NextStep[], {id}: Finding): readonly NextSte
 ];
 
 /**
- * A slip comes first. Free advice and questions go before the other tried steps, and other advice after them. The tried ones stay
- * whole, since `advise` applies them. The way out of a miss of 2 ms is never left out.
+ * Chooses and orders the recommended steps: corrections of misconfigurations, free advice and questions, the other tried steps, and then the other
+ * advice. No tried step is dropped, since `advise` applies them all. Advice fills the remaining places, first that on how to meet 2 ms.
  */
-function fewRecommended(
+function chooseRecommended(
 	advised: readonly NextStep[],
 	tried: readonly NextStep[],
 	judgement: Judgement,
@@ -167,11 +182,11 @@ function fewRecommended(
 		.toSorted((a, b) => isOfMiss(b) - isOfMiss(a) || Number(b.isFree) - Number(a.isFree))
 		.slice(0, Math.max(0, RECOMMENDED_MAX - tried.length));
 	const chosen = advised.filter(step => best.includes(step));
-	const slips = tried.filter(({change = ''}) => change.split(':')[0] === correctSlip.id);
+	const corrections = tried.filter(({change = ''}) => change.split(':')[0] === correctSlip.id);
 	return [
-		...slips,
+		...corrections,
 		...chosen.filter(step => step.isFree),
-		...tried.filter(step => !slips.includes(step)),
+		...tried.filter(step => !corrections.includes(step)),
 		...chosen.filter(step => !step.isFree),
 	];
 }
@@ -185,10 +200,10 @@ function isWorthAStep(finding: Finding, judgement: Judgement): boolean {
 			(state === 'to-decide' && !isGuess(finding, judgement.assumed))
 		);
 	}
-	const isGrave = (harm === 'data' || harm === 'every-guest') && finding.failures.length === 0;
+	const isSevere = (harm === 'data' || harm === 'every-guest') && finding.failures.length === 0;
 	return (
 		state === 'to-decide' &&
-		(isGrave ||
+		(isSevere ||
 			isOfHostNames(finding) ||
 			finding === wayOutFinding(judgement) ||
 			needsManualStep(finding, judgement))
@@ -198,14 +213,16 @@ function isWorthAStep(finding: Finding, judgement: Judgement): boolean {
 /** A wrong name breaks migration and replication without any failure, and a line in /etc/hosts corrects it. */
 const isOfHostNames = ({id}: Finding): boolean => id === 'resolved-names';
 
-function afterNeeded(
+function describeAfterNeeded(
 	judgement: Judgement,
 	{unblocked, proof}: RepairPlan,
 	covered: ReadonlySet<string>,
 ): Pick<Judgement, 'afterNeededSteps'> {
 	const after = proof?.after ?? unblocked.judgement;
 	const left = toActOn(after);
-	const unrepaired = toActOn(judgement).find(one => one.state === 'blocks' && !covered.has(one.id));
+	const unrepaired = toActOn(judgement).find(
+		finding => finding.state === 'blocks' && !covered.has(finding.id),
+	);
 	// That nothing was run blocks a proof, but no forecast.
 	const open = [...left, ...(proof === undefined ? [] : after.findings)];
 	const blocker = unrepaired ?? open.find(({state}) => state === 'blocks');
@@ -221,31 +238,35 @@ function afterNeeded(
 	};
 }
 
-function stepsOf(stage: Stage, plan: RepairPlan, judgement: Judgement): readonly NextStep[] {
-	const need = plan.needed.includes(stage) ? 'needed' : 'recommended';
-	const {finding, proposals, before} = stage;
-	const own = judgement.findings.filter(one => lifts(stage, one));
-	const shown = own.find(one => isMadeFor(stage, one));
+function toNextSteps(
+	repairStep: Stage,
+	plan: RepairPlan,
+	judgement: Judgement,
+): readonly NextStep[] {
+	const need = plan.needed.includes(repairStep) ? 'needed' : 'recommended';
+	const {finding, proposals, before} = repairStep;
+	const resolved = judgement.findings.filter(other => lifts(repairStep, other));
+	const shown = resolved.find(other => isMadeFor(repairStep, other));
 	const reason =
 		shown === undefined
-			? {why: whyOf(finding, before.judgement), reasonOf: null, laterRisk: finding.id}
-			: {why: whyOf(shown, judgement), reasonOf: shown.id};
-	const isRemovedBy = (index: number, one: Finding): boolean =>
-		[...stage.between, stage.after].findIndex(
+			? {why: describeReason(finding, before.judgement), reasonOf: null, laterRisk: finding.id}
+			: {why: describeReason(shown, judgement), reasonOf: shown.id};
+	const isRemovedBy = (index: number, target: Finding): boolean =>
+		[...repairStep.between, repairStep.after].findIndex(
 			next =>
 				next !== undefined &&
-				isGone(one, next.judgement) &&
-				!isStillTrue(one, judgement, next.judgement),
+				isGone(target, next.judgement) &&
+				!isStillTrue(target, judgement, next.judgement),
 		) === index;
 	return proposals.map((proposal, index) => ({
 		need,
 		text: proposal.title,
-		...(sideEffectReason(stage, index) ?? reason),
+		...(sideEffectReason(repairStep, index) ?? reason),
 		...listPurchases([proposal]),
 		isFree: isFree({proposals: [proposal]}),
-		...drawbacksOf(proposal, stage, plan),
-		findings: own.map(({id}) => id),
-		removes: own.filter(one => isRemovedBy(index, one)).map(({id}) => id),
+		...drawbacksOf(proposal, repairStep, plan),
+		findings: resolved.map(({id}) => id),
+		removes: resolved.filter(other => isRemovedBy(index, other)).map(({id}) => id),
 		kind: 'repair',
 		change: proposal.id,
 		...formerIdsOf([proposal]),
@@ -266,10 +287,11 @@ function sideEffectReason(
 	}
 	const harms = sideEffectsOf(before.judgement, judgement);
 	const next = (between[index] ?? after).judgement;
-	const harm = harms.find(one => !leftOf(one, next).some(({id}) => id === one.id)) ?? harms[0];
+	const harm =
+		harms.find(effect => !leftOf(effect, next).some(({id}) => id === effect.id)) ?? harms[0];
 	return harm === undefined
 		? null
-		: {why: whyOf(harm, judgement), reasonOf: null, laterRisk: harm.id};
+		: {why: describeReason(harm, judgement), reasonOf: null, laterRisk: harm.id};
 }
 
 /** Adds the takeover by hand to the step that gives a pair its third vote, unless it is a step already. */
@@ -277,11 +299,11 @@ function withWorkaround(
 	steps: readonly NextStep[],
 	{network, judgement}: Judged,
 ): readonly NextStep[] {
-	const workaround = judgement.findings.some(one => needsManualStep(one, judgement))
+	const workaround = judgement.findings.some(other => needsManualStep(other, judgement))
 		? null
 		: pairTakeover(network);
-	const lacksVotes = (one: Finding): boolean =>
-		rowsOf(one, judgement).some(({part, cause}) => part === 'node' && cause === 'votes');
+	const lacksVotes = (other: Finding): boolean =>
+		rowsOf(other, judgement).some(({part, cause}) => part === 'node' && cause === 'votes');
 	const finding = workaround === null ? undefined : toActOn(judgement).find(lacksVotes);
 	const third =
 		finding &&
@@ -313,12 +335,12 @@ function untriedStep(
 	need: Need,
 ): readonly NextStep[] {
 	const {id, remedy, repair} = finding;
-	// A repair that the plan has passed over is left to `advise`. A miss of 2 ms still gets its way out.
+	// A repair that the plan did not choose is left to `advise`. Only a design that misses 2 ms still gets advice here.
 	const isPassedOver = repair !== undefined && need === 'recommended';
 	if (remedy === null || (isPassedOver && finding.missesTwoMs !== true)) {
 		return [];
 	}
-	const why = whyOf(finding, judgement);
+	const why = describeReason(finding, judgement);
 	const step = {
 		need,
 		why,
@@ -346,8 +368,8 @@ function untriedStep(
 		: [{...advice, text: adviceIn(remedy)}];
 }
 
-/** The figures of load rest on guessed buffers. What resets nodes is the link that stays full. */
-function whyOf(finding: Finding, judgement: Judgement): string {
+/** Returns the reason for a step. For load on corosync's link, it names the mechanism instead of the finding's figures, which rest on guessed buffers. */
+function describeReason(finding: Finding, judgement: Judgement): string {
 	const {id, unanswered, checks} = finding;
 	const {gate, values = {}} = judgement.checks.find(check => check.id === id) ?? {};
 	const isOfLoad = id === 'ring-under-load' || id === 'ring-and-storage';

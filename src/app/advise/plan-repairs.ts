@@ -1,6 +1,6 @@
 /**
- * Makes one list of repairs for a design. Each is found, tried and priced on top of those before it: first what lifts the blockers,
- * and then a few that an engineer would make anyway.
+ * Makes one list of repair steps for a design. Each is found, forecast and priced on top of those before it. The needed steps remove the blocking
+ * findings, and a few recommended ones, which an engineer would take anyway, follow.
  */
 
 import {REPAIRED_NOTES} from '../../judge/advice/_problems.ts';
@@ -30,18 +30,18 @@ import {isGrave, isWorthMoney, smallRungFor} from './worth-buying.ts';
 export type RepairPlan = {
 	readonly needed: readonly Stage[];
 	readonly recommended: readonly Stage[];
-	/** The design after the needed stages, and after all of them. */
+	/** The design after the needed steps (`unblocked`), and after all steps (`final`). */
 	readonly unblocked: Variant;
 	readonly whole: Variant;
-	/** The simulator's judgements of the unchanged design and of `unblocked`, if the needed stages were simulated. */
+	/** The simulator's judgements of the unchanged design and of `unblocked`, if the needed steps were simulated. */
 	readonly proof?: Readonly<Record<'before' | 'after', Judgement>>;
 };
 
 /** `judgement` is the forecast of the search's base, or a proof of it. A proof decides what blocks. */
 export function planRepairs(judgement: Judgement, search: Search): RepairPlan {
 	const blockersOf = blockersBy(judgement, search.base.judgement);
-	const isRunOnly = (one: Finding): boolean =>
-		one.state === 'blocks' && !twinOf(one, search.base.judgement);
+	const isRunOnly = (finding: Finding): boolean =>
+		finding.state === 'blocks' && !twinOf(finding, search.base.judgement);
 	const planFor = (needed: readonly Stage[]): RepairPlan => {
 		const left = blockersOf(needed.at(-1)?.after ?? search.base);
 		const mayBuy = left.length === 0 && !toActOn(judgement).some(isRunOnly);
@@ -55,38 +55,41 @@ export function planRepairs(judgement: Judgement, search: Search): RepairPlan {
 	return other !== undefined && weightOfSet(other.whole) < weightOfSet(plan.whole) ? other : plan;
 }
 
-/** Completes the needed stages with the recommended ones. */
+/** Completes a plan by adding the recommended steps to the needed ones. */
 export function planAfter(
 	search: Search,
 	needed: readonly Stage[],
 	{judgement, mayBuy}: {readonly judgement: Judgement; readonly mayBuy: boolean},
 ): RepairPlan {
 	const unblocked = needed.at(-1)?.after ?? search.base;
-	const keptPlaces = keptPlacesFor(judgement, unblocked.judgement);
-	const countMax = hasToSplit(unblocked) ? 0 : RECOMMENDED_MAX - keptPlaces;
-	const wishes = recommendedStages(searchFrom(unblocked, search), {countMax, mayBuy});
-	const recommended = withoutNeedless(search, wishes);
+	const reservedPlaces = countReservedPlaces(judgement, unblocked.judgement);
+	const countMax = hasToSplit(unblocked) ? 0 : RECOMMENDED_MAX - reservedPlaces;
+	const suggested = findRecommendedSteps(searchFrom(unblocked, search), {countMax, mayBuy});
+	const recommended = withoutNeedless(search, suggested);
 	return {needed, recommended, unblocked, whole: recommended.at(-1)?.after ?? unblocked};
 }
 
-/** A manual takeover, or the ping that settles the latency, keeps a place in the list. */
-const asksFirst = (judgement: Judgement): boolean =>
+/** Whether the short list of recommended steps has to keep a place for a manual takeover, or for the ping that would answer the latency question. */
+const needsPlaceForAdvice = (judgement: Judgement): boolean =>
 	toActOn(judgement).some(
-		one => needsManualStep(one, judgement) || isOpenLatency(one, judgement),
+		finding => needsManualStep(finding, judgement) || isOpenLatency(finding, judgement),
 	) || judgement.answers.latency?.mark === 'unknown';
 
-/** The way out of a miss of 2 ms keeps one too, since it may be advice that no forecast can try. A ping is then part of it. */
-function keptPlacesFor(judgement: Judgement, unblocked: Judgement): number {
+/** Advice on how to meet 2 ms gets a place too, since no forecast may be able to try it. That advice includes the ping. */
+function countReservedPlaces(judgement: Judgement, unblocked: Judgement): number {
 	return missesTwoMs(unblocked)
-		? 1 + Number(toActOn(judgement).some(one => needsManualStep(one, judgement)))
-		: Number(asksFirst(judgement));
+		? 1 + Number(toActOn(judgement).some(finding => needsManualStep(finding, judgement)))
+		: Number(needsPlaceForAdvice(judgement));
 }
 
-/** Returns the test for what still blocks in a forecast. That includes a risk which the runs have shown to block. */
+/**
+ * Returns a function that lists what still blocks in a forecast. That includes a finding which the forecast takes for a mere risk, but which the runs in
+ * `judgement` have shown to block.
+ */
 export function blockersBy(judgement: Judgement, forecast: Judgement): Blockers {
 	const shown = toActOn(judgement).filter(isFatal);
-	const twins = shown.flatMap(finding => twinOf(finding, forecast) ?? []);
-	const proven = new Set(twins.filter(({state}) => state !== 'blocks').map(({id}) => id));
+	const counterparts = shown.flatMap(finding => twinOf(finding, forecast) ?? []);
+	const proven = new Set(counterparts.filter(({state}) => state !== 'blocks').map(({id}) => id));
 	const isReady = toActOn(judgement).every(({state}) => state !== 'blocks');
 	return variant =>
 		isReady
@@ -95,31 +98,33 @@ export function blockersBy(judgement: Judgement, forecast: Judgement): Blockers 
 }
 
 /**
- * Takes the slips, then what is free or needs small parts, the gravest risk first, and keeps one place for the purchase that removes a risk to every
- * guest or to data. Nothing is bought while a blocker is open.
+ * First corrects misconfigurations. Then it takes the repairs that are free or need small parts, the worst risk first. The last place goes to a purchase
+ * that removes a risk to every guest or to data, if there is one. Without `mayBuy`, all steps are free.
  */
-function recommendedStages(
+function findRecommendedSteps(
 	search: Search,
 	{countMax, mayBuy}: {readonly countMax: number; readonly mayBuy: boolean},
 ): readonly Stage[] {
-	const stages = [...slipStages(search, countMax)];
+	const steps = [...slipStages(search, countMax)];
 	const tried = new Set<string>();
-	const current = (): Variant => stages.at(-1)?.after ?? search.base;
+	const current = (): Variant => steps.at(-1)?.after ?? search.base;
 	const count = (): number => addedTo(search.base, current()).proposals.length;
-	const addOne = (isPurchase: boolean): boolean => {
+	const addStep = (isPurchase: boolean): boolean => {
 		const before = current();
-		for (const finding of risksOf(before.judgement).filter(one => !isPurchase || isGrave(one))) {
+		for (const finding of listRisks(before.judgement).filter(
+			risk => !isPurchase || isGrave(risk),
+		)) {
 			const key = `${finding.id} ${isPurchase}`;
 			const wanted = isPurchase ? RUNGS.feature : smallRungFor(finding, before);
-			const rungMax = mayBuy && isWorthMoney(finding, before) ? wanted : RUNGS.free;
+			const tierMax = mayBuy && isWorthMoney(finding, before) ? wanted : RUNGS.free;
 			const after = tried.has(key)
 				? undefined
-				: findRepair({...search, base: before}, {finding, rungMax, isUrgent: isGrave(finding)});
+				: findRepair({...search, base: before}, {finding, tierMax, isUrgent: isGrave(finding)});
 			tried.add(key);
-			const stage = after && stageOf(search, finding, [before, after]);
-			if (stage !== undefined && isWorthIt(stage, countMax - count())) {
-				const free = displacedStage(search, stage, countMax - count());
-				stages.push(free ?? stage);
+			const step = after && stageOf(search, finding, [before, after]);
+			if (step !== undefined && isWorthIt(step, countMax - count())) {
+				const free = findFreeStepInstead(search, step, countMax - count());
+				steps.push(free ?? step);
 				if (free !== undefined) {
 					tried.delete(key);
 				}
@@ -130,26 +135,30 @@ function recommendedStages(
 	};
 	let isGrowing = true;
 	while (isGrowing && count() < countMax - 1) {
-		isGrowing = addOne(false);
+		isGrowing = addStep(false);
 	}
-	if (count() < countMax && !(mayBuy && addOne(true))) {
-		addOne(false);
+	if (count() < countMax && !(mayBuy && addStep(true))) {
+		addStep(false);
 	}
-	return stages;
+	return steps;
 }
 
-/** Returns the free repair of another risk that this purchase would remove on the way. It goes first, since the owner may not buy. */
-function displacedStage(search: Search, purchase: Stage, room: number): Stage | undefined {
+/** Returns the free repair of another risk that this purchase would also remove. It goes first, since the owner may decide against the purchase. */
+function findFreeStepInstead(
+	search: Search,
+	purchase: Stage,
+	placesLeft: number,
+): Stage | undefined {
 	const {before} = purchase;
 	const risks = (isFree(purchase) ? [] : toActOn(before.judgement)).filter(
-		one => one !== purchase.finding && leftOf(one, purchase.after.judgement).length === 0,
+		risk => risk !== purchase.finding && leftOf(risk, purchase.after.judgement).length === 0,
 	);
 	for (const finding of risks) {
 		const after = findRepair(
 			{...search, base: before},
-			{finding, rungMax: RUNGS.free, isUrgent: true},
+			{finding, tierMax: RUNGS.free, isUrgent: true},
 		);
-		const fits = after !== undefined && addedTo(before, after).proposals.length <= room;
+		const fits = after !== undefined && addedTo(before, after).proposals.length <= placesLeft;
 		if (fits && isRepaired(finding, before.judgement, after.judgement)) {
 			return stageOf(search, finding, [before, after]);
 		}
@@ -157,27 +166,34 @@ function displacedStage(search: Search, purchase: Stage, room: number): Stage | 
 	return undefined;
 }
 
-/** A purchase has to remove the risk, and a free step may also make it smaller. Nobody is sent after a feature that the present hardware may lack. */
-function isWorthIt(stage: Stage, room: number): boolean {
-	const {finding, proposals, before, after} = stage;
+/**
+ * A purchase has to remove the risk, while a free step may just make it smaller. A step that needs a feature which the present switches may lack, such
+ * as QoS, is not recommended.
+ */
+function isWorthIt(step: Stage, placesLeft: number): boolean {
+	const {finding, proposals, before, after} = step;
 	const removesRisk =
 		isRepaired(finding, before.judgement, after.judgement) ||
 		leftOf(finding, after.judgement).every(({cause}) => cause !== finding.cause);
-	const isWish = proposals.some(
+	const needsUnknownFeature = proposals.some(
 		({rungMin, purchase}) => rungMin === RUNGS.feature && (purchase.switches ?? 0) === 0,
 	);
 	return (
-		proposals.length <= room && !isWish && (isFree(stage) || (removesRisk && !isBadBuy(stage)))
+		proposals.length <= placesLeft &&
+		!needsUnknownFeature &&
+		(isFree(step) || (removesRisk && !isBadBuy(step)))
 	);
 }
 
-/** The findings that may get a recommended step, the gravest first. */
-function risksOf(judgement: Judgement): readonly Finding[] {
+/** The findings that may get a recommended step, the worst first. */
+function listRisks(judgement: Judgement): readonly Finding[] {
 	const open = toActOn(judgement)
 		.filter(({state}) => state === 'to-decide')
 		.sort((a, b) => urgencyOf(b) - urgencyOf(a) || (b.scoreCost ?? 0) - (a.scoreCost ?? 0));
 	const notes = judgement.findings.filter(({id}) => id in REPAIRED_NOTES);
-	return [...open, ...acceptedIn(judgement), ...notes].filter(one => wantsRepair(one, judgement));
+	return [...open, ...acceptedIn(judgement), ...notes].filter(finding =>
+		wantsRepair(finding, judgement),
+	);
 }
 
 /**

@@ -1,4 +1,4 @@
-/** A finding that a step lifts has that step as its repair, so that a result has one plan. */
+/** Matches findings to the steps of the repair plan, so that a finding's remedy and the result's next steps name the same repair. */
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, UNTESTED} from '../../judge/scoring/findings/read.ts';
 import type {RepairPlan} from './plan-repairs.ts';
@@ -7,42 +7,44 @@ import {type Search, type Variant, withChanges} from './search.ts';
 import type {Stage} from './stages.ts';
 import {isOfOnlySite} from './still-lost.ts';
 
-/** Whether the stage was made for this finding of the unchanged design. */
-export const isMadeFor = ({finding, before}: Stage, one: Finding): boolean =>
-	twinOf(one, before.judgement)?.id === finding.id;
+/** Whether the step was made for this finding of the unchanged design. */
+export const isMadeFor = ({finding, before}: Stage, original: Finding): boolean =>
+	twinOf(original, before.judgement)?.id === finding.id;
 
-/** Whether the stage was made for this finding, or removes or unblocks it on the way. */
-export function lifts(stage: Stage, one: Finding): boolean {
-	const twin = one.state === 'note' ? undefined : twinOf(one, stage.before.judgement);
-	const rest = twin === undefined ? [one] : leftOf(twin, stage.after.judgement);
-	const isEased = twin !== undefined && isFatal(twin) && !rest.some(isFatal);
+/** Whether the step was made for this finding of the unchanged design, or happens to remove it or to stop it from blocking. */
+export function lifts(step: Stage, original: Finding): boolean {
+	const counterpart =
+		original.state === 'note' ? undefined : twinOf(original, step.before.judgement);
+	const rest = counterpart === undefined ? [original] : leftOf(counterpart, step.after.judgement);
+	const isUnblocked = counterpart !== undefined && isFatal(counterpart) && !rest.some(isFatal);
 	return (
-		one.id !== UNTESTED &&
-		!isOfOnlySite(one, stage.after) &&
-		(isMadeFor(stage, one) || rest.length === 0 || isEased)
+		original.id !== UNTESTED &&
+		!isOfOnlySite(original, step.after) &&
+		(isMadeFor(step, original) || rest.length === 0 || isUnblocked)
 	);
 }
 
-/** Returns the design after the first stage that lifts the finding. The stages before it are made only if it does not work without them. */
+/** Returns the design after the first step that resolves the finding. The earlier steps are included only if it does not work without them. */
 export function plannedRepair(
 	finding: Finding,
 	{needed, recommended}: RepairPlan,
 	search: Search,
 ): Variant | undefined {
-	const lifting = [...needed, ...recommended].filter(one => lifts(one, finding));
+	const resolving = [...needed, ...recommended].filter(candidate => lifts(candidate, finding));
 	// One step may only change what a check finds, and leave it to a later step to remove that.
-	const stage = lifting.find(one => !isStillFound(finding, one.after)) ?? lifting[0];
-	if (stage === undefined || stage.before.proposals.length === 0) {
-		return stage?.after;
+	const step = resolving.find(candidate => !isStillFound(finding, candidate.after)) ?? resolving[0];
+	if (step === undefined || step.before.proposals.length === 0) {
+		return step?.after;
 	}
 	const {judgement} = search.base;
-	const twin = twinOf(finding, judgement) ?? finding;
-	const alone = withChanges(search, stage.proposals);
+	const counterpart = twinOf(finding, judgement) ?? finding;
+	const alone = withChanges(search, step.proposals);
 	const works =
 		alone !== undefined &&
-		[isGoodEnough, makesSmaller].some(helps => helps(twin, judgement, alone.judgement));
-	return works ? alone : stage.after;
+		[isGoodEnough, makesSmaller].some(helps => helps(counterpart, judgement, alone.judgement));
+	return works ? alone : step.after;
 }
 
 const isStillFound = ({id, state, failures}: Finding, {judgement}: Variant): boolean =>
-	failures.length === 0 && judgement.findings.some(one => one.id === id && one.state === state);
+	failures.length === 0 &&
+	judgement.findings.some(other => other.id === id && other.state === state);

@@ -1,6 +1,6 @@
 /**
- * Tests the needed steps of a plan in the simulator. A blocker that only runs show may go with another step, or may need one that the
- * forecast does not ask for. So the fewest steps that the forecast allows are proven first, and more are added while a proof blocks.
+ * Tests the needed steps of a plan in the simulator. A blocker that only runs show may disappear with one of the steps, or may need a step that the
+ * forecast does not ask for. So the fewest steps that the forecast allows are simulated first, and more are added while something blocks.
  */
 import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
@@ -12,9 +12,9 @@ import {leftOf} from './repair-outcome.ts';
 import {type Search, searchFrom, type Variant} from './search.ts';
 import {type Stage, withoutChange} from './stages.ts';
 
-type Stages = readonly Stage[];
+type Steps = readonly Stage[];
 
-type Trial = {readonly stages: Stages; readonly judgement: Judgement};
+type Trial = {readonly steps: Steps; readonly judgement: Judgement};
 
 type Request = {
 	/** The simulated proof of the unchanged design. */
@@ -33,86 +33,86 @@ export async function provePlan(plan: RepairPlan, request: Request): Promise<Rep
 	if (left.proofs === 0 || plan.needed.length === 0 || !mayBeReady(work, plan.needed)) {
 		return plan;
 	}
-	const first = await trialOf(work, fewestByForecast(work, plan.needed));
+	const first = await simulateTrial(work, fewestByForecast(work, plan.needed));
 	if (first === null) {
 		return plan;
 	}
-	const ready = await untilReady(work, first);
-	const {stages, judgement} = ready === null ? first : await withoutSpareChanges(work, ready);
+	const ready = await extendUntilReady(work, first);
+	const {steps, judgement} = ready === null ? first : await withoutSpareChanges(work, ready);
 	const proven =
-		keyOf(stages) === keyOf(plan.needed) && ready !== null
+		keyOf(steps) === keyOf(plan.needed) && ready !== null
 			? plan
-			: planAfter(search, stages, {judgement: before, mayBuy: ready !== null});
+			: planAfter(search, steps, {judgement: before, mayBuy: ready !== null});
 	return {...proven, proof: {before, after: judgement}};
 }
 
-const endOf = ({search}: Work, stages: Stages): Variant => stages.at(-1)?.after ?? search.base;
+const designAfter = ({search}: Work, steps: Steps): Variant => steps.at(-1)?.after ?? search.base;
 
-const keyOf = (stages: Stages): string =>
-	String(stages.flatMap(({proposals}) => proposals.map(({id}) => id)));
+const keyOf = (steps: Steps): string =>
+	String(steps.flatMap(({proposals}) => proposals.map(({id}) => id)));
 
 const blocks = ({state}: Finding): boolean => state === 'blocks';
 
-/** Whether the forecast has nothing against these stages, except what the runs of the unchanged design have overruled. */
-function mayBeReady(work: Work, stages: Stages): boolean {
+/** Whether the forecast finds no blocker after these steps, apart from those that the runs of the unchanged design have disproved. */
+function mayBeReady(work: Work, steps: Steps): boolean {
 	const overruled = toActOn(work.search.base.judgement).filter(
-		one => blocks(one) && !leftOf(one, work.before).some(blocks),
+		finding => blocks(finding) && !leftOf(finding, work.before).some(blocks),
 	);
-	return toActOn(endOf(work, stages).judgement)
+	return toActOn(designAfter(work, steps).judgement)
 		.filter(blocks)
-		.every(({id}) => overruled.some(one => one.id === id));
+		.every(({id}) => overruled.some(finding => finding.id === id));
 }
 
 /** Yields the lists with one change less that may still be ready. The steps of a cluster that has to be split all stay. */
-function* shorterLists(work: Work, stages: Stages): Generator<Stages> {
-	const changes = hasToSplit(work.search.base) ? [] : stages.flatMap(({proposals}) => proposals);
+function* shorterLists(work: Work, steps: Steps): Generator<Steps> {
+	const changes = hasToSplit(work.search.base) ? [] : steps.flatMap(({proposals}) => proposals);
 	for (const change of changes.length > 1 ? changes.toReversed() : []) {
-		const shorter = withoutChange(work.search, stages, change);
+		const shorter = withoutChange(work.search, steps, change);
 		if (shorter !== undefined && mayBeReady(work, shorter)) {
 			yield shorter;
 		}
 	}
 }
 
-/** The last stage that is left stays whole, since the unchanged design is known to block. */
-function fewestByForecast(work: Work, stages: Stages): Stages {
-	const [shorter] = stages.length > 1 ? shorterLists(work, stages) : [];
-	return shorter === undefined ? stages : fewestByForecast(work, shorter);
+/** Drops changes for as long as the forecast allows it. A single remaining step is not shortened, since the unchanged design is known to block. */
+function fewestByForecast(work: Work, steps: Steps): Steps {
+	const [shorter] = steps.length > 1 ? shorterLists(work, steps) : [];
+	return shorter === undefined ? steps : fewestByForecast(work, shorter);
 }
 
-/** Returns `null` once the proofs are used up. */
-async function trialOf(work: Work, stages: Stages): Promise<Trial | null> {
-	const known = work.trials.get(keyOf(stages));
+/** Returns `null` once the budget of simulations is used up, or if the changed design cannot be simulated. */
+async function simulateTrial(work: Work, steps: Steps): Promise<Trial | null> {
+	const known = work.trials.get(keyOf(steps));
 	if (known !== undefined || work.left.proofs === 0) {
 		return known ?? null;
 	}
 	work.left.proofs -= 1;
-	const proof = await work.prove(endOf(work, stages));
+	const proof = await work.prove(designAfter(work, steps));
 	if (proof === null) {
 		return null;
 	}
-	const trial = {stages, judgement: proof.judgement};
-	work.trials.set(keyOf(stages), trial);
+	const trial = {steps, judgement: proof.judgement};
+	work.trials.set(keyOf(steps), trial);
 	return trial;
 }
 
 /** Adds the repairs of what a proof shows to block. Returns `null` if they do not make the design ready. */
-async function untilReady(work: Work, trial: Trial): Promise<Trial | null> {
+async function extendUntilReady(work: Work, trial: Trial): Promise<Trial | null> {
 	if (isReady(trial)) {
 		return trial;
 	}
-	const end = endOf(work, trial.stages);
+	const end = designAfter(work, trial.steps);
 	const more =
 		work.left.proofs === 0
 			? []
 			: neededStages(searchFrom(end, work.search), blockersBy(trial.judgement, end.judgement));
-	const next = more.length === 0 ? null : await trialOf(work, [...trial.stages, ...more]);
-	return next && untilReady(work, next);
+	const next = more.length === 0 ? null : await simulateTrial(work, [...trial.steps, ...more]);
+	return next && extendUntilReady(work, next);
 }
 
 async function withoutSpareChanges(work: Work, ready: Trial): Promise<Trial> {
-	for (const shorter of shorterLists(work, ready.stages)) {
-		const trial = await trialOf(work, shorter);
+	for (const shorter of shorterLists(work, ready.steps)) {
+		const trial = await simulateTrial(work, shorter);
 		if (trial !== null && isReady(trial)) {
 			return withoutSpareChanges(work, trial);
 		}

@@ -1,6 +1,6 @@
 /**
- * Chains repairs until nothing blocks, and proves each such set in the simulator. What a proof finds is repaired in turn. The
- * first set is the result's list of next steps.
+ * Builds sets of changes after which the forecast finds no blocker, and proves each set in the simulator. What such a proof finds is repaired in turn.
+ * The first set is the result's list of next steps.
  */
 import {blockingProblems, type Flaw} from '../../judge/advice/_problems.ts';
 import type {WorkerPool} from '../../judge/explore/run/worker-pool.types.ts';
@@ -49,7 +49,7 @@ export type ProvenRepairs = {
 	readonly base: Candidate;
 	/** The unchanged design by the forecast alone. */
 	readonly forecast: Variant;
-	/** The proven sets that do what the next steps say, the whole list first. For a ready design, the other repairs of its findings follow. */
+	/** The proven sets that contain the next steps, beginning with the complete list. For a ready design, the other repairs of its findings follow. */
 	readonly first: readonly Candidate[];
 	/** All candidates, in the order in which they were tried. */
 	readonly candidates: readonly Candidate[];
@@ -87,8 +87,8 @@ export async function proveRepairs(request: Request): Promise<ProvenRepairs> {
 	const plan = await provePlan(planAroundSplit(before, search), {before, search, prove});
 	// The forecast's findings come first, since those that only runs show often follow from them.
 	const first = await (isReady(base)
-		? againstRisks(work, base, plan)
-		: untilReady(work, {start: isRefused ? forecast : base, base, plan}));
+		? proveRiskRepairs(work, base, plan)
+		: proveUntilReady(work, {start: isRefused ? forecast : base, base, plan}));
 	const forecasts = [...work.search.variants.values()].filter(set => isAllowed(work, set));
 	const all = [...forecasts.map(set => candidateOf(set, null)), ...work.proven];
 	return {
@@ -99,10 +99,13 @@ export async function proveRepairs(request: Request): Promise<ProvenRepairs> {
 	};
 }
 
-type Outset = {readonly start: Variant; readonly base: Variant; readonly plan: RepairPlan};
+type StartingPoint = {readonly start: Variant; readonly base: Variant; readonly plan: RepairPlan};
 
 /** Proves sets until enough of them are ready. Returns those that begin with the needed steps. */
-async function untilReady(work: Work, {start, base, plan}: Outset): Promise<readonly Candidate[]> {
+async function proveUntilReady(
+	work: Work,
+	{start, base, plan}: StartingPoint,
+): Promise<readonly Candidate[]> {
 	const {budget, proven} = work;
 	const planned = [...new Set([plan.whole, plan.unblocked])].filter(
 		set => plan.needed.length > 0 && blockersOf(set).length === 0 && isAllowed(work, set),
@@ -133,7 +136,7 @@ async function untilReady(work: Work, {start, base, plan}: Outset): Promise<read
 	);
 }
 
-/** Takes the next sets that are worth a proof: new ones, which nobody would call needless beside those that are `ready`. */
+/** Takes up to `count` sets that are worth a proof: not yet proven, and neither a superset of a `ready` set nor clearly worse than one. */
 function nextSets(
 	{proven}: Work,
 	{sources, ready, count}: {sources: Iterator<Variant>[]; ready: readonly Variant[]; count: number},
@@ -165,18 +168,18 @@ function* unblockedSets(work: Work, parent: Variant): Generator<Variant> {
 	}
 }
 
-/** Yields the repair that the first repairable finding names, and then the other ways to make it stop blocking. */
+/** Yields the repair of the first blocker that has one, and then the other ways to stop it from blocking. If none has one, all blockers are searched. */
 function* repairsOfFirstBlocker(
 	work: Work,
 	parent: Variant,
-	[named]: Remedies,
+	[firstRepair]: Remedies,
 ): Generator<Variant> {
-	const found = new Set(named === undefined ? [] : [named[1]]);
+	const found = new Set(firstRepair === undefined ? [] : [firstRepair[1]]);
 	yield* found;
-	for (const finding of named === undefined ? blockersOf(parent) : [named[0]]) {
+	for (const finding of firstRepair === undefined ? blockersOf(parent) : [firstRepair[0]]) {
 		const isMet = ({judgement}: Variant) => isUnblocked(finding, parent.judgement, judgement);
 		const mayUseReserve = (): boolean => found.size === 0 && hasForecasts(work);
-		const goal = {finding, isMet, isByPrice: true, rungMax: () => RUNGS.lastResort, mayUseReserve};
+		const goal = {finding, isMet, isByPrice: true, tierMax: () => RUNGS.lastResort, mayUseReserve};
 		for (const set of hasForecasts(work) ? tryRepairs(searchFrom(parent, work.search), goal) : []) {
 			if (isMet(set) && !found.has(set)) {
 				found.add(set);
@@ -190,7 +193,7 @@ function* repairsOfFirstBlocker(
  * For a design that is ready, proves its next steps, and the other repairs that its findings name. A finding that only a run shows
  * gets its cheapest change.
  */
-async function againstRisks(
+async function proveRiskRepairs(
 	work: Work,
 	base: Candidate,
 	plan: RepairPlan,
@@ -200,13 +203,13 @@ async function againstRisks(
 	const repairs = repairsOf(judgement, search);
 	const ofRuns = searchFrom(base, search);
 	const findings = [...new Set([...toActOn(judgement), ...repairs.keys()])].filter(
-		one => !needsManualStep(one, judgement),
+		finding => !needsManualStep(finding, judgement),
 	);
 	const single = findings.flatMap(finding => {
 		const goal = {
 			finding,
 			isMet: () => true,
-			rungMax: () => RUNGS.lastResort,
+			tierMax: () => RUNGS.lastResort,
 			mayUseReserve: () => false,
 		};
 		const [set] = repairs.has(finding)
@@ -237,14 +240,14 @@ async function againstRisks(
 	);
 }
 
-/** Returns the small parts against an allowed failure, which a home's next steps leave out. */
+/** Returns a repair with small parts for a failure that a home cluster may accept. The next steps leave such purchases out. */
 function optionalPurchase(search: Search, shown: Finding): Variant | undefined {
 	const {base} = search;
 	const finding = twinOf(shown, base.judgement);
 	return finding !== undefined && isAllowedAtHome(finding, base)
 		? findRepair(searchFrom(base, search), {
 				finding,
-				rungMax: smallRungFor(finding, base),
+				tierMax: smallRungFor(finding, base),
 				isUrgent: false,
 			})
 		: undefined;

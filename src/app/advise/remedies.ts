@@ -48,13 +48,13 @@ const ONE_SITE = untried(
 type Advised = Judgement & Pick<Result, 'nextSteps'>;
 
 /** The outcome of the search for repairs. */
-type Searched = {
+type SearchOutcome = {
 	readonly search: Search;
 	readonly repairs: ReturnType<typeof repairsOf>;
 	readonly plan: RepairPlan;
 };
 
-/** The steps are only forecast. */
+/** Adds the remedies and the next steps. The steps are checked only by the forecast. */
 export function withRemedies(
 	design: Pick<Design, 'text' | 'network'>,
 	judgement: Judgement,
@@ -62,7 +62,7 @@ export function withRemedies(
 	return withSearched(design.network, judgement, searchRepairs(design, judgement));
 }
 
-/** The same for a proof of the whole design, whose needed steps are simulated too. */
+/** Like `withRemedies`, for a proof of the whole design. The needed steps are simulated too. */
 export async function withProvenRemedies(
 	design: Design,
 	judgement: Judgement,
@@ -81,7 +81,7 @@ export async function withProvenRemedies(
 	return withSearched(design.network, judgement, {...searched, plan});
 }
 
-/** Returns the simulator's proof, or `null` if it lacks a blocker that a live lab found. It then cannot confirm a repair. */
+/** Returns the simulator's judgement of the design. Returns `null` if it misses a blocker that a live lab found, as it then cannot confirm a repair. */
 async function asSimulated(
 	judgement: Judgement,
 	simulate: () => Promise<Judgement>,
@@ -91,7 +91,9 @@ async function asSimulated(
 	}
 	const simulated = await simulate();
 	const blocks = ({state}: Finding): boolean => state === 'blocks';
-	return toActOn(judgement).every(one => !blocks(one) || leftOf(one, simulated).some(blocks))
+	return toActOn(judgement).every(
+		finding => !blocks(finding) || leftOf(finding, simulated).some(blocks),
+	)
 		? simulated
 		: null;
 }
@@ -99,9 +101,9 @@ async function asSimulated(
 function searchRepairs(
 	{text, network}: Pick<Design, 'text' | 'network'>,
 	judgement: Judgement,
-): Searched | null {
+): SearchOutcome | null {
 	const isSmall = (network.cluster?.members.length ?? 0) <= MEMBERS_MAX;
-	const isWanted = isSmall && toRepair(judgement).length > 0;
+	const isWanted = isSmall && listFindingsToRepair(judgement).length > 0;
 	// A saved run may hold a design that only an earlier version could read.
 	const spec = isWanted ? draftDesign(text, 'design.yaml').spec : null;
 	if (spec === null) {
@@ -114,13 +116,17 @@ function searchRepairs(
 	);
 }
 
-const searchedBy = (search: Search, judgement: Judgement): Searched => ({
+const searchedBy = (search: Search, judgement: Judgement): SearchOutcome => ({
 	search,
 	repairs: repairsOf(judgement, search),
 	plan: planAroundSplit(judgement, search),
 });
 
-function withSearched(network: Network, judgement: Judgement, searched: Searched | null): Advised {
+function withSearched(
+	network: Network,
+	judgement: Judgement,
+	searched: SearchOutcome | null,
+): Advised {
 	const plan = searched?.plan ?? null;
 	const forecast = searched?.search.base.judgement ?? judgement;
 	const fixes = searched && fixesOf(judgement, searched);
@@ -141,8 +147,10 @@ function withSearched(network: Network, judgement: Judgement, searched: Searched
 		return advice === null ? finding : {...finding, remedy: untried(advice)};
 	});
 	const findings = afterSplit(advised, network, plan);
-	const own = new Map(judgement.findings.map(({id, remedy}) => [id, remedy]));
-	const advisedIds = findings.filter(({id, remedy}) => remedy !== own.get(id)).map(({id}) => id);
+	const originalRemedies = new Map(judgement.findings.map(({id, remedy}) => [id, remedy]));
+	const advisedIds = findings
+		.filter(({id, remedy}) => remedy !== originalRemedies.get(id))
+		.map(({id}) => id);
 	const changesByFinding = new Map(
 		[...(fixes ?? [])]
 			.filter(([finding]) =>
@@ -154,38 +162,38 @@ function withSearched(network: Network, judgement: Judgement, searched: Searched
 	return {
 		...judgement,
 		findings: findings.map(finding => withStepsDrawback(finding, steps.nextSteps)),
-		checks: judgement.checks.map(check => asFindingsSay(check, findings, plan)),
+		checks: judgement.checks.map(check => withRemediesOfFindings(check, findings, plan)),
 		...steps,
 	};
 }
 
 type Fix = {
 	readonly base: Variant;
-	/** Whether `repaired` consists of steps, which have their own drawbacks. */
+	/** Whether all changes of `repaired` are among the next steps, which have their own drawbacks. */
 	readonly isPlanned: boolean;
 	readonly repaired: Variant;
 	/** The repair that the finding would get by itself, where a step takes its place. */
 	readonly alternative: Variant | undefined;
 };
 
-/** Returns for each finding the step that lifts it, or else a repair of its own. */
+/** Returns for each finding the planned step that resolves it, or else a repair of its own. */
 function fixesOf(
 	judgement: Judgement,
-	{search, repairs, plan}: Searched,
+	{search, repairs, plan}: SearchOutcome,
 ): ReadonlyMap<Finding, Fix> {
 	const open = new Set(toActOn(judgement));
 	const fixes = new Map<Finding, Fix>();
 	for (const finding of judgement.findings) {
-		const own = repairs.get(finding);
-		const needsFix = open.has(finding) || own !== undefined;
-		const repaired = (needsFix ? plannedRepair(finding, plan, search) : undefined) ?? own;
+		const ownRepair = repairs.get(finding);
+		const needsFix = open.has(finding) || ownRepair !== undefined;
+		const repaired = (needsFix ? plannedRepair(finding, plan, search) : undefined) ?? ownRepair;
 		if (repaired !== undefined) {
-			const isOther = own?.proposals.some(({id}) => !isIn(plan.whole, id)) === true;
+			const isOther = ownRepair?.proposals.some(({id}) => !isIn(plan.whole, id)) === true;
 			fixes.set(finding, {
 				base: search.base,
 				isPlanned: repaired.proposals.every(({id}) => isIn(plan.whole, id)),
 				repaired,
-				alternative: isOther && own !== repaired ? own : undefined,
+				alternative: isOther && ownRepair !== repaired ? ownRepair : undefined,
 			});
 		}
 	}
@@ -209,14 +217,16 @@ export function repairsOf(
 	search: Search,
 ): ReadonlyMap<Finding, Variant | undefined> {
 	const {judgement: forecast} = search.base;
-	const pairs = toRepair(judgement).flatMap(finding => {
-		const twin = twinOf(finding, forecast);
-		// Only an accepted twin is sure to get a free repair.
-		const fits = finding.state !== 'accepted' || twin?.state === 'accepted';
-		return twin !== undefined && fits ? [{finding, twin}] : [];
+	const pairs = listFindingsToRepair(judgement).flatMap(finding => {
+		const counterpart = twinOf(finding, forecast);
+		// The repair of an accepted finding must be free, which is certain only if the forecast's finding is accepted too.
+		const fits = finding.state !== 'accepted' || counterpart?.state === 'accepted';
+		return counterpart !== undefined && fits ? [{finding, twin: counterpart}] : [];
 	});
-	const repairs = findRepairs(search, [...new Set(pairs.map(({twin}) => twin))]);
-	return new Map(pairs.map(({finding, twin}) => [finding, repairs.get(twin)]));
+	const repairs = findRepairs(search, [
+		...new Set(pairs.map(({twin: counterpart}) => counterpart)),
+	]);
+	return new Map(pairs.map(({finding, twin: counterpart}) => [finding, repairs.get(counterpart)]));
 }
 
 /** The repairs that the last search found for a network, so that applying one of them needs no second search. */
@@ -239,27 +249,29 @@ export function changesOfRepair(
 
 /** Whether a run and the forecast blame different causes for a failure's harm. The forecast's repair then does not apply. */
 function isOtherHarm(finding: Finding, forecast: Judgement): boolean {
-	const twin = finding.cause === undefined ? undefined : twinOf(finding, forecast);
-	return twin !== undefined && twin.cause !== finding.cause && finding.unanswered !== true;
+	const counterpart = finding.cause === undefined ? undefined : twinOf(finding, forecast);
+	return (
+		counterpart !== undefined && counterpart.cause !== finding.cause && finding.unanswered !== true
+	);
 }
 
-const toRepair = (judgement: Judgement): readonly Finding[] =>
+const listFindingsToRepair = (judgement: Judgement): readonly Finding[] =>
 	[
 		...toActOn(judgement),
 		...acceptedIn(judgement),
 		...judgement.findings.filter(({id}) => id in REPAIRED_NOTES),
-	].filter(one => wantsRepair(one, judgement));
+	].filter(finding => wantsRepair(finding, judgement));
 
 function withFix(finding: Finding, {base, repaired, isPlanned, alternative}: Fix): Finding {
 	const drawbackOf = (after: Variant, {leavesRisk}: Finding): Pick<Finding, 'drawback'> => {
 		const drawback = repairDrawback({before: base, after}, leavesRisk === true);
 		return drawback === null ? {} : {drawback};
 	};
-	const own = withRepair(finding, repaired);
+	const withMainRepair = withRepair(finding, repaired);
 	const other = alternative && withRepair(finding, alternative);
 	return {
-		...own,
-		...(!isPlanned && drawbackOf(repaired, own)),
+		...withMainRepair,
+		...(!isPlanned && drawbackOf(repaired, withMainRepair)),
 		...(other && {
 			alternative: {
 				remedy: other.remedy,
@@ -298,7 +310,9 @@ function withAdvice(finding: Finding, network: Network, judgement: Judgement): F
 	if (unanswered === true && remedy !== null) {
 		return finding;
 	}
-	const check = TABLE_READERS.has(id) ? undefined : judgement.checks.find(one => one.id === id);
+	const check = TABLE_READERS.has(id)
+		? undefined
+		: judgement.checks.find(candidate => candidate.id === id);
 	if (needsManualStep(finding, judgement)) {
 		const {text, danger} = manualTakeover(network, rows);
 		return {...finding, remedy: untried(`${text} ${danger}`)};
@@ -312,7 +326,7 @@ function withAdvice(finding: Finding, network: Network, judgement: Judgement): F
 
 /** A finding about guests without HA has its cause only in its id. */
 const causeOf = ({id, state, cause}: Finding, [worst]: readonly Row[]): Cause | undefined =>
-	cause ?? worst?.cause ?? CAUSES.find(one => id === `failures:${state}:${one}`);
+	cause ?? worst?.cause ?? CAUSES.find(candidate => id === `failures:${state}:${candidate}`);
 
 /** Returns the check's remedy without the way to accept the risk, which a finding has in a separate field. */
 const ownAdvice = ({remedy, advice = remedy}: CheckResult): string | null => advice;
@@ -321,25 +335,33 @@ const TABLE_READERS = new Set<string>(
 	CHECKS.flatMap(({id, readsTable}) => (readsTable === true ? id : [])),
 );
 
-/** Gives a check the remedies of its findings, if it reads the impact table, stands for a finding or passes after the steps. */
-function asFindingsSay(
+/**
+ * Gives a failed check the remedies of its findings. That applies if they are accepted or wait for a split, or if the check reads the impact table, is a
+ * repairable finding itself, or passes after the steps.
+ */
+function withRemediesOfFindings(
 	check: CheckResult,
 	findings: readonly Finding[],
 	plan: RepairPlan | null,
 ): CheckResult {
-	const own = findings.filter(({checks}) => checks.includes(check.id));
-	const isAccepted = own.length > 0 && own.every(({state}) => state === 'accepted');
-	const isOwnFinding = checkHasRepairs(check.id) && own.some(({id}) => id === check.id);
-	const waits = own.some(({waitsFor}) => waitsFor !== undefined);
-	const isLifted =
-		own.some(({repair}) => repair !== undefined) &&
+	const checkFindings = findings.filter(({checks}) => checks.includes(check.id));
+	const isAccepted =
+		checkFindings.length > 0 && checkFindings.every(({state}) => state === 'accepted');
+	const isOwnFinding = checkHasRepairs(check.id) && checkFindings.some(({id}) => id === check.id);
+	const waits = checkFindings.some(({waitsFor}) => waitsFor !== undefined);
+	const passesAfterSteps =
+		checkFindings.some(({repair}) => repair !== undefined) &&
 		plan?.whole.judgement.checks.some(({id, status}) => id === check.id && status === 'pass');
-	const follows = [isAccepted, waits, TABLE_READERS.has(check.id), isOwnFinding, isLifted].includes(
-		true,
-	);
-	if (check.status !== 'fail' || !follows) {
+	const takesFindingsRemedy = [
+		isAccepted,
+		waits,
+		TABLE_READERS.has(check.id),
+		isOwnFinding,
+		passesAfterSteps,
+	].includes(true);
+	if (check.status !== 'fail' || !takesFindingsRemedy) {
 		return check;
 	}
-	const repairs = own.flatMap(({remedy}) => remedy ?? []);
+	const repairs = checkFindings.flatMap(({remedy}) => remedy ?? []);
 	return {...check, remedy: remedyText({repairs, acceptance: check.acceptance ?? null})};
 }

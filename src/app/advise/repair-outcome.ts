@@ -28,7 +28,7 @@ export const wantsRepair = (finding: Finding, judgement: Judgement): boolean =>
 			)
 		: !needsManualStep(finding, judgement);
 
-/** Whether the finding is a lost site whose guests are started by hand, which needs no purchase. */
+/** Whether the finding is about a lost site whose guests are started by hand, which needs no purchase. */
 export const needsManualStep = (finding: Finding, judgement: Judgement): boolean =>
 	rowsOf(finding, judgement)[0]?.resumesByHand === true;
 
@@ -40,7 +40,10 @@ export function isOpenLatency({id, unanswered}: Finding, {answers}: Judgement): 
 	);
 }
 
-/** The finding whose step says what would meet 2 ms: the miss itself, or the question whether it is within the platform's limit. */
+/**
+ * Returns the finding whose step says how to meet 2 ms: `ring-latency` if that is open, or else the one that reports the miss. `undefined` means no
+ * miss.
+ */
 export function wayOutFinding(judgement: Judgement): Finding | undefined {
 	const open = toActOn(judgement);
 	const miss = open.find(({missesTwoMs}) => missesTwoMs === true);
@@ -50,18 +53,18 @@ export function wayOutFinding(judgement: Judgement): Finding | undefined {
 export const acceptedIn = (judgement: Judgement): readonly Finding[] =>
 	judgement.findings.filter(({state}) => state === 'accepted');
 
-/** The findings that still report the same check, or one of the same failures for whatever cause. */
+/** Returns what is left of a finding in `after`: the findings that report the same check, or one of the same failures for whatever cause. */
 export function leftOf(
 	{id, state, failures, checks}: Finding,
 	after: Judgement,
 ): readonly Finding[] {
 	const isOfCheck = failures.length === 0 || checks[0] === id;
 	const isTolerated = state === 'accepted' || state === 'note';
-	const alike = isTolerated ? after.findings.filter(other => other.state === state) : [];
-	return [...toActOn(after), ...alike].filter(other =>
+	const tolerated = isTolerated ? after.findings.filter(other => other.state === state) : [];
+	return [...toActOn(after), ...tolerated].filter(other =>
 		isOfCheck
 			? other.id === id || other.checks.includes(id)
-			: other.failures.some(one => failures.includes(one)),
+			: other.failures.some(failureId => failures.includes(failureId)),
 	);
 }
 
@@ -72,7 +75,7 @@ export function isGone(finding: Finding, after: Judgement): boolean {
 	return !isFound && leftOf({...finding, state: 'accepted'}, after).length === 0;
 }
 
-/** A finding that has only become a note, with the same title and figures, is not fixed. A check's switches only say how grave it is. */
+/** Whether a finding is still there with the same title and figures, if only as a note. A check's boolean values only set its severity, and are ignored. */
 export function isStillTrue({id, title}: Finding, before: Judgement, after: Judgement): boolean {
 	const valuesIn = ({checks}: Judgement) => checks.find(check => check.id === id)?.values ?? {};
 	return (
@@ -104,7 +107,7 @@ export const isRepaired = (finding: Finding, before: Judgement, after: Judgement
 	leftOf(finding, after).length === 0 &&
 	!isOnlyAccepted(finding, before, after) &&
 	!hasMoved(finding, before, after) &&
-	!isOutOfSight(finding, before, after) &&
+	!isHiddenByGap(finding, before, after) &&
 	improvesAnswer(finding, before, after) &&
 	isNoWorse(before, after);
 
@@ -114,7 +117,8 @@ export function makesSmaller(finding: Finding, before: Judgement, after: Judgeme
 	const isSmaller =
 		isReduced(finding, rest) &&
 		(scoreGain(before, after) > 0 || keepsQuorum(finding, before, after));
-	const isBetter = (isEased(finding, rest) || isSmaller) && improvesAnswer(finding, before, after);
+	const isBetter =
+		(isDowngraded(finding, rest) || isSmaller) && improvesAnswer(finding, before, after);
 	return (isBetter || isNarrowed(finding, before, after)) && isNoWorse(before, after);
 }
 
@@ -126,7 +130,7 @@ export function isGoodEnough(finding: Finding, before: Judgement, after: Judgeme
 	if (isFatal(finding)) {
 		return (
 			isUnblocked(finding, before, after) &&
-			!isOutOfSight(finding, before, after) &&
+			!isHiddenByGap(finding, before, after) &&
 			!hasMoved(finding, before, after)
 		);
 	}
@@ -146,7 +150,7 @@ export const isUnblocked = (finding: Finding, before: Judgement, after: Judgemen
  * Whether the finding no longer blocks, but something else is left to decide: other harm of its failures, a guess, or a lesser
  * case of its check.
  */
-const isEased = (finding: Finding, rest: readonly Finding[]): boolean =>
+const isDowngraded = (finding: Finding, rest: readonly Finding[]): boolean =>
 	isFatal(finding) &&
 	rest.length > 0 &&
 	rest.every(
@@ -182,16 +186,19 @@ const keepsQuorum = (finding: Finding, before: Judgement, after: Judgement): boo
 const isNoWorse = (before: Judgement, after: Judgement): boolean =>
 	scoreGain(before, after) >= 0 && doesNoHarm(before, after);
 
-/** More exceptions under the same mark are a drawback that the step names, and no reason to withhold it. */
+/**
+ * Returns the questions whose answer is so much worse that the repair is not offered. If the answer on guests keeps its mark and no more data is at
+ * risk, further exceptions in it are only a drawback that the step names.
+ */
 export const spoiledAnswers = (before: Judgement, after: Judgement) =>
 	worsenedAnswers(before, after).filter(
 		question =>
 			question !== 'guests' ||
 			before.answers.guests?.mark !== after.answers.guests?.mark ||
-			endangersData(after) > endangersData(before),
+			countRisksToData(after) > countRisksToData(before),
 	);
 
-const endangersData = (judgement: Judgement): number =>
+const countRisksToData = (judgement: Judgement): number =>
 	toActOn(judgement).filter(({harm}) => harm === 'data').length;
 
 const doesNoHarm = (before: Judgement, after: Judgement): boolean =>
@@ -214,20 +221,25 @@ function isOnlyAccepted({id, state}: Finding, before: Judgement, after: Judgemen
 function hasMoved({state, cause, failures}: Finding, before: Judgement, after: Judgement): boolean {
 	const known = new Set(before.consequences.map(({id}) => id));
 	const present = new Set(after.consequences.map(({id}) => id));
-	const alike = toActOn(after)
+	const similarFailures = toActOn(after)
 		.filter(other => other.state === state && other.cause === cause)
 		.flatMap(other => other.failures);
-	const isRenamed = failures.some(id => !present.has(id)) && alike.some(id => !known.has(id));
+	const isRenamed =
+		failures.some(id => !present.has(id)) && similarFailures.some(id => !known.has(id));
 	const kinds = new Set(failures.map(id => failureKind({id})));
 	return (
-		isRenamed || (scoreGain(before, after) <= 0 && alike.some(id => kinds.has(failureKind({id}))))
+		isRenamed ||
+		(scoreGain(before, after) <= 0 && similarFailures.some(id => kinds.has(failureKind({id}))))
 	);
 }
 
 /** Whether the harm is gone only because the changed design no longer tells enough to judge it. */
-function isOutOfSight({questions}: Finding, before: Judgement, after: Judgement): boolean {
+function isHiddenByGap({questions}: Finding, before: Judgement, after: Judgement): boolean {
 	const known = new Set(before.findings.map(({id}) => id));
 	return after.findings.some(
-		gap => isGap(gap) && !known.has(gap.id) && gap.questions.some(one => questions.includes(one)),
+		gap =>
+			isGap(gap) &&
+			!known.has(gap.id) &&
+			gap.questions.some(question => questions.includes(question)),
 	);
 }

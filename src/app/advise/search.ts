@@ -1,6 +1,6 @@
 /**
- * The search for repairs, which all commands share. It makes a finding's repairs on copies of the design, the cheapest first,
- * and the forecast judges each copy. A repair that helps but is not enough is extended by another.
+ * The search for repairs, which all commands share. It makes a finding's repairs on copies of the design, the cheapest first, and the forecast judges
+ * each copy. A repair that helps but is not enough is extended by another. Forecasts are slow, so each search has a budget of them.
  */
 import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
 import {type Flaw, problemsOf} from '../../judge/advice/_problems.ts';
@@ -17,7 +17,7 @@ import {escapesProof} from './escapes-proof.ts';
 import {firstLook} from './first-look.ts';
 import {leftOf, sideEffectsOf} from './repair-outcome.ts';
 
-/** A design with changes, and its judgement. */
+/** A candidate design: the changes (`proposals`) that lead to it from the user's design, and its judgement. */
 export type Variant = {
 	readonly design: DesignAsWritten;
 	readonly proposals: readonly Proposal[];
@@ -27,11 +27,12 @@ export type Variant = {
 /** A search that starts from one design. Several findings try the same repairs, so the maps keep what they lead to. */
 export type Search = {
 	readonly base: Variant;
-	/** The changed designs, by the data that the edits leave. */
+	/** The compiled designs, by the JSON of their edited data. `null` marks an invalid edit, and a missing key one that was not tried yet. */
 	readonly designs: Map<string, DesignAsWritten | null>;
 	readonly variants: Map<DesignAsWritten, Variant>;
 	/** The repair that each finding of the base got from a search of its own. */
 	readonly repairs: Map<Finding, Variant>;
+	/** The remaining budget. The `reserve` is for urgent findings whose cheapest repairs have failed. */
 	readonly left: {forecasts: number; reserve: number};
 };
 
@@ -39,22 +40,25 @@ export type Goal = {
 	readonly finding: Finding;
 	/** Whether a variant needs no further change. */
 	readonly isMet: (variant: Variant) => boolean;
-	/** Whether the price alone sets the order, so that a free last resort is among the choices. */
+	/** Whether to order by price alone and ignore the cost tiers, so that a free last resort is tried early. */
 	readonly isByPrice?: boolean;
 	/** Which changes may be tried. By default, all. */
 	readonly tries?: (proposal: Proposal) => boolean;
-	/** These two are asked before each step, because what has been found so far changes the answers. */
-	readonly rungMax: () => number;
+	/**
+	 * The highest cost tier to try, and whether the reserve may be used. They are asked before each attempt, since the answers depend on what has been
+	 * found.
+	 */
+	readonly tierMax: () => number;
 	readonly mayUseReserve: () => boolean;
 };
 
-/** One more change to a variant. `proposals` are those of the parent, and then this one. */
-type Step = Pick<Variant, 'proposals'> & {
+/** One more change to try on a variant. `proposals` are those of the parent, and then this one. */
+type Attempt = Pick<Variant, 'proposals'> & {
 	readonly parent: Variant;
 	readonly proposal: Proposal;
 	readonly problem: Flaw;
 	readonly isRequired: boolean;
-	/** Whether a first look showed that some of the problem stays. */
+	/** Whether the change is known to leave some of the problem. */
 	readonly isPartial: boolean;
 };
 
@@ -83,27 +87,32 @@ export function* tryRepairs(search: Search, goal: Goal): Generator<Variant> {
 	const forOthers = Math.max(0, left.forecasts - FORECASTS_PER_FINDING);
 	const hasForecasts = (): boolean =>
 		left.forecasts > forOthers || (goal.mayUseReserve() && left.reserve > 0);
-	let steps = hasForecasts() ? stepsFrom(base, [goal.finding]) : [];
+	let attempts = hasForecasts() ? listAttempts(base, [goal.finding]) : [];
 	const seen = new Set([base.design]);
 	while (hasForecasts()) {
 		const usesReserve = left.forecasts <= forOthers;
-		steps = steps.filter(
-			step =>
-				rungOfSet(addedTo(base, step)) <= goal.rungMax() && goal.tries?.(step.proposal) !== false,
+		attempts = attempts.filter(
+			attempt =>
+				rungOfSet(addedTo(base, attempt)) <= goal.tierMax() &&
+				goal.tries?.(attempt.proposal) !== false,
 		);
-		const step = steps.sort((usesReserve ? nearerFirst : cheaperFirst)(base, goal)).shift();
-		if (step === undefined) {
+		const attempt = attempts
+			.sort((usesReserve ? promisingFirst : cheaperFirst)(base, goal))
+			.shift();
+		if (attempt === undefined) {
 			return;
 		}
 		const known = variants.size;
-		const variant = variantAfter(search, step);
+		const variant = variantAfter(search, attempt);
 		left[usesReserve ? 'reserve' : 'forecasts'] -= variants.size - known;
 		if (variant === 'partial') {
-			steps.push({...step, isPartial: true});
+			attempts.push({...attempt, isPartial: true});
 		} else if (variant !== 'useless' && !seen.has(variant.design)) {
 			seen.add(variant.design);
 			yield variant;
-			steps.push(...(goal.isMet(variant) ? [] : furtherSteps(base, goal.finding, {step, variant})));
+			attempts.push(
+				...(goal.isMet(variant) ? [] : listFurtherAttempts(base, goal.finding, {attempt, variant})),
+			);
 		}
 	}
 }
@@ -114,32 +123,32 @@ export const addedTo = (base: Variant, {proposals}: Pick<Variant, 'proposals'>) 
 });
 
 const cheaperFirst = (base: Variant, {isByPrice = false}: Goal) => {
-	const rungOf = (step: Step): number => (isByPrice ? 0 : rungOfSet(addedTo(base, step)));
-	const costOf = (step: Step): number =>
-		weightOfSet(addedTo(base, step)) * (step.isPartial ? PARTIAL_COST_FACTOR : 1);
-	const drawbacksOf = ({proposals}: Step): number =>
+	const tierOf = (attempt: Attempt): number => (isByPrice ? 0 : rungOfSet(addedTo(base, attempt)));
+	const costOf = (attempt: Attempt): number =>
+		weightOfSet(addedTo(base, attempt)) * (attempt.isPartial ? PARTIAL_COST_FACTOR : 1);
+	const drawbacksOf = ({proposals}: Attempt): number =>
 		proposals.filter(({weakens}) => weakens !== null).length;
-	return (a: Step, b: Step): number =>
-		rungOf(a) - rungOf(b) || costOf(a) - costOf(b) || drawbacksOf(a) - drawbacksOf(b);
+	return (a: Attempt, b: Attempt): number =>
+		tierOf(a) - tierOf(b) || costOf(a) - costOf(b) || drawbacksOf(a) - drawbacksOf(b);
 };
 
-/** Every single repair comes first, and then those that extend the set with the best score. */
-const nearerFirst =
+/** Every single repair comes first, and then those that extend the set with the best score. This is the order for the reserve. */
+const promisingFirst =
 	(base: Variant, goal: Goal) =>
-	(a: Step, b: Step): number =>
+	(a: Attempt, b: Attempt): number =>
 		Number(a.parent !== base) - Number(b.parent !== base) ||
 		scoreGain(a.parent.judgement, b.parent.judgement) ||
 		cheaperFirst(base, goal)(a, b);
 
-/** Forecasts the changed design, unless a first look shows that the step does not solve its problem. */
-function variantAfter(search: Search, step: Step): Variant | 'useless' | 'partial' {
-	const design = designAfter(search, step.parent.design, step.proposal);
+/** Forecasts the changed design, unless a quick check (`firstLook`) shows that the attempt does not solve its problem. */
+function variantAfter(search: Search, attempt: Attempt): Variant | 'useless' | 'partial' {
+	const design = designAfter(search, attempt.parent.design, attempt.proposal);
 	if (design === null) {
 		return 'useless';
 	}
 	const isKnown = search.variants.has(design);
-	const look = isKnown || step.isPartial ? 'solved' : firstLook(step, design);
-	return look === 'solved' ? forecastOf(search, design, step.proposals) : look;
+	const look = isKnown || attempt.isPartial ? 'solved' : firstLook(attempt, design);
+	return look === 'solved' ? forecastOf(search, design, attempt.proposals) : look;
 }
 
 /** Forecasts a set of changes that begins with those of the base, outside the budget. Returns `undefined` if they do not fit. */
@@ -167,7 +176,7 @@ export function leavesBlocker(
 	);
 }
 
-/** Makes the changes that the base lacks, each with the words and parts for the design that it meets. */
+/** Makes the changes that the base lacks. Each is derived again for the design that it now applies to, since its title and parts may differ there. */
 function applyChanges(
 	search: Search,
 	proposals: readonly Proposal[],
@@ -220,24 +229,26 @@ function forecastOf(
 const idsOf = ({proposals}: Pick<Variant, 'proposals'>): string =>
 	String(proposals.map(({id}) => id));
 
-/** The repairs for what a step has left of the finding, and for the harm that it has done. A step that did not help gets none. */
-function furtherSteps(
+/** Lists the repairs for what an attempt has left of the finding, and for its side effects. An attempt that did not help is not extended. */
+function listFurtherAttempts(
 	base: Variant,
 	finding: Finding,
-	{step, variant}: {readonly step: Step; readonly variant: Variant},
-): readonly Step[] {
+	{attempt, variant}: {readonly attempt: Attempt; readonly variant: Variant},
+): readonly Attempt[] {
 	const {design, judgement} = variant;
 	const rest = leftOf(finding, judgement);
 	const items = new Set(
-		rest.flatMap(one => problemsOf(design.network, judgement, one)).flatMap(one => one.items),
+		rest
+			.flatMap(remaining => problemsOf(design.network, judgement, remaining))
+			.flatMap(problem => problem.items),
 	);
-	const hasHelped = step.problem.items.some(item => !items.has(item));
+	const hasHelped = attempt.problem.items.some(problemItem => !items.has(problemItem));
 	return hasHelped && addedTo(base, variant).proposals.length < CHANGES_MAX
-		? stepsFrom(variant, [...rest, ...sideEffectsOf(base.judgement, judgement)])
+		? listAttempts(variant, [...rest, ...sideEffectsOf(base.judgement, judgement)])
 		: [];
 }
 
-function stepsFrom(parent: Variant, findings: readonly Finding[]): Step[] {
+function listAttempts(parent: Variant, findings: readonly Finding[]): Attempt[] {
 	const {design, judgement} = parent;
 	return findings.flatMap(finding =>
 		problemsOf(design.network, judgement, finding).flatMap(problem =>

@@ -1,4 +1,7 @@
-/** A slip is corrected, and not built around: where one node differs from the others, the plan first makes it like them. */
+/**
+ * Corrects misconfigurations before any other repair, so that nothing is bought to work around one. A misconfiguration is a setting in which one node
+ * differs from the others, such as its MTU. The correction makes the node like the others.
+ */
 import {NO_PROBLEM} from '../../judge/advice/_problems.ts';
 import {proposalsOf} from '../../judge/advice/index.ts';
 import {correctSlip} from '../../judge/advice/slips/correct-slip.ts';
@@ -17,42 +20,49 @@ export function slipStages(
 	countMax: number,
 	findingsOf = ({judgement}: Variant): readonly Finding[] => toActOn(judgement),
 ): readonly Stage[] {
-	const stages: Stage[] = [];
-	while (stages.length < countMax) {
-		const before = stages.at(-1)?.after ?? search.base;
-		const stage = bestCorrection(search, before, findingsOf(before));
-		if (stage === undefined) {
+	const steps: Stage[] = [];
+	while (steps.length < countMax) {
+		const before = steps.at(-1)?.after ?? search.base;
+		const step = findBestCorrection(search, before, findingsOf(before));
+		if (step === undefined) {
 			break;
 		}
-		stages.push(stage);
+		steps.push(step);
 	}
-	return stages;
+	return steps;
 }
 
-/** Either node of a pair may be the odd one, and two slips may hide a swap, so the best outcome decides. */
-function bestCorrection(
+/**
+ * Tries each possible correction, since either of two nodes may be the wrong one, and two mistakes may really be one swap. The one that leaves the
+ * fewest missing paths wins, and then the best score.
+ */
+function findBestCorrection(
 	search: Search,
 	before: Variant,
 	findings: readonly Finding[],
 ): Stage | undefined {
 	const proposals =
 		findings.length === 0 ? [] : proposalsOf(correctSlip, before.design, NO_PROBLEM);
-	const stages = proposals.flatMap(proposal => {
+	const steps = proposals.flatMap(proposal => {
 		const after = withChanges(search, [...before.proposals, proposal]);
-		const finding = after && findings.find(one => isCorrected(one, before, after));
+		const finding = after && findings.find(candidate => isCorrected(candidate, before, after));
 		return after && finding ? stageOf(search, finding, [before, after]) : [];
 	});
-	return stages.toSorted(
-		({after: a}, {after: b}) => missingIn(a) - missingIn(b) || scoreGain(a.judgement, b.judgement),
+	return steps.toSorted(
+		({after: a}, {after: b}) =>
+			countMissingPaths(a) - countMissingPaths(b) || scoreGain(a.judgement, b.judgement),
 	)[0];
 }
 
-/** A missing path hides what failures would cost. So a blocker that shows once the path is back is not the correction's fault. */
+/**
+ * While a path is missing, the forecast cannot see what failures on it would cost. So a correction that restores a path counts even if a new blocker
+ * then shows.
+ */
 const isCorrected = (finding: Finding, before: Variant, after: Variant): boolean =>
 	isGoodEnough(finding, before.judgement, after.judgement) ||
 	(isFatal(finding) &&
 		!leftOf(finding, after.judgement).some(isFatal) &&
-		missingIn(after) < missingIn(before));
+		countMissingPaths(after) < countMissingPaths(before));
 
-const missingIn = ({design}: Variant): number =>
+const countMissingPaths = ({design}: Variant): number =>
 	missingPathCount(design.network) + brokenRoutes(design.network).length;

@@ -1,4 +1,4 @@
-/** The stages of a plan of repairs, and the ways in which a later one makes an earlier one needless. */
+/** The steps of a repair plan, and the ways to drop a step or a purchase that a later step makes redundant. */
 import {isHome, type Proposal} from '../../judge/advice/_change.ts';
 import {deriveProposal} from '../../judge/advice/_proposal.ts';
 import {weightOf} from '../../judge/advice/_purchase.ts';
@@ -8,17 +8,18 @@ import {leftOf, twinOf} from './repair-outcome.ts';
 import {addedTo, leavesBlocker, type Search, type Variant, withChanges} from './search.ts';
 import {isNoCure} from './still-lost.ts';
 
-/** The repair of one finding. It may take several changes. */
+/** The repair of one finding. It may take several changes to the design (`proposals`). */
 export type Stage = {
 	/** The finding as the design `before` has it. */
 	readonly finding: Finding;
 	readonly proposals: readonly Proposal[];
 	readonly before: Variant;
-	/** The design after each change but the last. */
+	/** The design after each change but the last. An entry is `undefined` if the changes up to there give no usable design. */
 	readonly between: readonly (Variant | undefined)[];
 	readonly after: Variant;
 };
 
+/** Returns the findings that count as blocking in a design, the worst first. */
 export type Blockers = (variant: Variant) => readonly Finding[];
 
 export function stageOf(
@@ -35,84 +36,91 @@ export function stageOf(
 	return {finding, proposals, before, between, after};
 }
 
-/** Makes these changes in turn, from `start` on. Returns `undefined` if they do not fit it. */
-function restaged(
+/** Makes the changes of these steps in turn, beginning with the design `start`. Returns `undefined` if they do not fit it. */
+function replaySteps(
 	search: Search,
 	start: Variant,
 	wanted: readonly Pick<Stage, 'finding' | 'proposals'>[],
 ): readonly Stage[] | undefined {
-	const stages: Stage[] = [];
-	for (const {finding, proposals} of wanted.filter(one => one.proposals.length > 0)) {
-		const before = stages.at(-1)?.after ?? start;
+	const steps: Stage[] = [];
+	for (const {finding, proposals} of wanted.filter(entry => entry.proposals.length > 0)) {
+		const before = steps.at(-1)?.after ?? start;
 		const after = withChanges(search, [...before.proposals, ...proposals]);
 		if (after === undefined) {
 			return undefined;
 		}
-		stages.push(stageOf(search, reasonFor(finding, [before, after]), [before, after]));
+		steps.push(stageOf(search, findReason(finding, [before, after]), [before, after]));
 	}
-	return stages;
+	return steps;
 }
 
-/** A change may have been made for the harm of one that is now left out. Its reason is then what it removes without that one. */
-const reasonFor = (finding: Finding, [before, after]: readonly [Variant, Variant]): Finding =>
+/**
+ * Returns the finding that a replayed step is for. Its original finding may have been the side effect of a step that is now left out, and then any
+ * finding that the step removes takes its place.
+ */
+const findReason = (finding: Finding, [before, after]: readonly [Variant, Variant]): Finding =>
 	twinOf(finding, before.judgement) ??
-	toActOn(before.judgement).find(one => leftOf(one, after.judgement).length === 0) ??
+	toActOn(before.judgement).find(other => leftOf(other, after.judgement).length === 0) ??
 	finding;
 
-/** Returns the test whether other changes leave no blocker that these stages do not leave. */
-function asGoodAs(search: Search, stages: readonly Stage[], blockersOf: Blockers) {
-	const reached = stages.at(-1)?.after ?? search.base;
-	const left = new Set(blockersOf(reached).flatMap(({id, failures}) => [id, ...failures]));
-	const lifting = stages.filter(
+/** Returns a test for another list of changes: whether it removes every blocker that these steps remove, and adds none. */
+function makeSufficiencyTest(search: Search, steps: readonly Stage[], blockersOf: Blockers) {
+	const reached = steps.at(-1)?.after ?? search.base;
+	const stillBlocking = new Set(blockersOf(reached).flatMap(({id, failures}) => [id, ...failures]));
+	const unblocking = steps.filter(
 		({finding: {id, state, failures}}) =>
-			state === 'blocks' && [id, ...failures].every(one => !left.has(one)),
+			state === 'blocks' && [id, ...failures].every(key => !stillBlocking.has(key)),
 	);
 	return (proposals: readonly Proposal[]): boolean => {
-		const missing = lifting.filter(stage => stage.proposals.some(one => !proposals.includes(one)));
-		if (missing.some(stage => leavesBlocker(search, proposals, stage))) {
+		const missing = unblocking.filter(step =>
+			step.proposals.some(proposal => !proposals.includes(proposal)),
+		);
+		if (missing.some(step => leavesBlocker(search, proposals, step))) {
 			return false;
 		}
 		const other = withChanges(search, proposals);
 		return (
 			other !== undefined &&
-			blockersOf(other).every(({id, failures}) => [id, ...failures].every(one => left.has(one)))
+			blockersOf(other).every(({id, failures}) =>
+				[id, ...failures].every(key => stillBlocking.has(key)),
+			)
 		);
 	};
 }
 
 /**
- * Leaves out each needed change that a later one has made needless: with a second firewall, the first needs no second power supply.
- * It does the same with a purchase within a change. A slip is corrected anyway.
+ * Drops each needed change that a later one has made redundant: with a second firewall, the first needs no second power supply. It also replaces a
+ * change by a form of it that buys less, where that is enough. The correction of a misconfiguration is never dropped.
  */
 export function withoutSpare(
 	search: Search,
-	stages: readonly Stage[],
+	steps: readonly Stage[],
 	blockersOf: Blockers,
 ): readonly Stage[] {
-	const isEnough = asGoodAs(search, stages, blockersOf);
-	const changes = stages.flatMap(({proposals}) => proposals);
-	for (const [change, substitutes] of listSavings(stages)) {
+	const isEnough = makeSufficiencyTest(search, steps, blockersOf);
+	const changes = steps.flatMap(({proposals}) => proposals);
+	for (const [change, substitutes] of listSavings(steps)) {
 		const others = changes.flatMap(other => (other === change ? substitutes : other));
 		const kept = isEnough([...search.base.proposals, ...others])
-			? replaceChange(search, stages, [change, substitutes])
+			? replaceChange(search, steps, [change, substitutes])
 			: undefined;
 		if (kept !== undefined) {
 			return withoutSpare(search, kept, blockersOf);
 		}
 	}
-	return stages;
+	return steps;
 }
 
 type Replacement = readonly [change: Proposal, substitutes: readonly Proposal[]];
 
-/** Yields each change but the last with no substitute, and then each with one that buys less. */
-function* listSavings(stages: readonly Stage[]): Generator<Replacement> {
-	for (const change of stages.flatMap(({proposals}) => proposals).slice(0, -1)) {
+/** Yields the savings to try: first dropping each change but the last, and then replacing each change by a form that buys less. */
+function* listSavings(steps: readonly Stage[]): Generator<Replacement> {
+	for (const change of steps.flatMap(({proposals}) => proposals).slice(0, -1)) {
 		if (change.correctsSlip !== true) {
 			yield [change, []];
 		}
 	}
-	for (const {proposals, before, between} of stages) {
+	for (const {proposals, before, between} of steps) {
 		for (const [index, change] of proposals.entries()) {
 			const {design} = between[index - 1] ?? before;
 			for (const leaner of change.listLeaner?.() ?? []) {
@@ -128,72 +136,80 @@ function* listSavings(stages: readonly Stage[]): Generator<Replacement> {
 /** Returns `undefined` if the other changes do not fit without this one. */
 export const withoutChange = (
 	search: Search,
-	stages: readonly Stage[],
+	steps: readonly Stage[],
 	change: Proposal,
-): readonly Stage[] | undefined => replaceChange(search, stages, [change, []]);
+): readonly Stage[] | undefined => replaceChange(search, steps, [change, []]);
 
 const replaceChange = (
 	search: Search,
-	stages: readonly Stage[],
+	steps: readonly Stage[],
 	[change, substitutes]: Replacement,
 ) =>
-	restaged(
+	replaySteps(
 		search,
 		search.base,
-		stages.map(({finding, proposals}) => ({
+		steps.map(({finding, proposals}) => ({
 			finding,
 			proposals: proposals.flatMap(other => (other === change ? substitutes : other)),
 		})),
 	);
 
-const correctsSlip = ({proposals}: Stage): boolean =>
-	proposals.some(one => one.correctsSlip === true);
+const correctsMisconfiguration = ({proposals}: Stage): boolean =>
+	proposals.some(proposal => proposal.correctsSlip === true);
 
 export type Planned = Readonly<Record<'needed' | 'recommended', readonly Stage[]>>;
 
-/** Returns the needed stages with a free recommended one in place of one of them, if that lifts the same blockers and cures as much. */
+/**
+ * Returns the needed steps with one of them replaced by a free recommended step, provided that this removes the same blockers and, except at home, saves
+ * guests for as many findings. Returns `undefined` if there is no such replacement.
+ */
 export function withFreeSubstitute(
 	search: Search,
 	{needed, recommended}: Planned,
 	blockersOf: Blockers,
 ): readonly Stage[] | undefined {
-	const isEnough = asGoodAs(search, needed, blockersOf);
+	const isEnough = makeSufficiencyTest(search, needed, blockersOf);
 	const choices = recommended
 		.filter(isFree)
 		.flatMap(({proposals}) =>
 			needed
-				.filter(stage => !correctsSlip(stage))
-				.map(replaced => needed.map(stage => (stage === replaced ? {...stage, proposals} : stage))),
+				.filter(step => !correctsMisconfiguration(step))
+				.map(replaced => needed.map(step => (step === replaced ? {...step, proposals} : step))),
 		);
-	const uncuredBy = (after = search.base): number =>
+	const countSavingNoGuests = (after = search.base): number =>
 		needed.filter(({finding}) => isNoCure(finding, search.base, after)).length;
-	const curesAsMuch = (proposals: readonly Proposal[]): boolean =>
+	const savesAsManyGuests = (proposals: readonly Proposal[]): boolean =>
 		isHome(search.base.design) ||
-		uncuredBy(withChanges(search, proposals)) <= uncuredBy(needed.at(-1)?.after);
-	const chosen = choices.find(stages => {
-		const proposals = stages.flatMap(stage => stage.proposals);
-		return isEnough(proposals) && curesAsMuch(proposals);
+		countSavingNoGuests(withChanges(search, proposals)) <=
+			countSavingNoGuests(needed.at(-1)?.after);
+	const chosen = choices.find(steps => {
+		const proposals = steps.flatMap(step => step.proposals);
+		return isEnough(proposals) && savesAsManyGuests(proposals);
 	});
-	return chosen && restaged(search, search.base, chosen);
+	return chosen && replaySteps(search, search.base, chosen);
 }
 
-const isAvoidable = (stage: Stage): boolean =>
-	!correctsSlip(stage) && (!isFree(stage) || stage.proposals.some(({weakens}) => weakens !== null));
+/** Whether a step costs money or has a drawback. The correction of a misconfiguration is always worth making. */
+const isAvoidable = (step: Stage): boolean =>
+	!correctsMisconfiguration(step) &&
+	(!isFree(step) || step.proposals.some(({weakens}) => weakens !== null));
 
 /**
- * Leaves out a recommended purchase, or a setting with a drawback, whose risk the stages after it remove too. A setting gives way
- * only to what is free, since the owner may not make the purchase.
+ * Drops the first recommended purchase, or setting with a drawback, whose risk the later steps remove anyway. A setting is dropped only in favour of
+ * free steps, since the owner may decide against a purchase.
  */
-export function withoutNeedless(search: Search, stages: readonly Stage[]): readonly Stage[] {
-	const start = stages[0]?.before ?? search.base;
-	for (const [index, stage] of stages.entries()) {
-		const rivals = stages.slice(index + 1).filter(later => isFree(later) || !isFree(stage));
-		const end = isAvoidable(stage) ? restaged(search, stage.before, rivals)?.at(-1) : undefined;
-		const isNeedless = end !== undefined && leftOf(stage.finding, end.after.judgement).length === 0;
-		const others = isNeedless ? restaged(search, start, stages.toSpliced(index, 1)) : undefined;
+export function withoutNeedless(search: Search, steps: readonly Stage[]): readonly Stage[] {
+	const start = steps[0]?.before ?? search.base;
+	for (const [index, step] of steps.entries()) {
+		const laterSteps = steps.slice(index + 1).filter(later => isFree(later) || !isFree(step));
+		const end = isAvoidable(step)
+			? replaySteps(search, step.before, laterSteps)?.at(-1)
+			: undefined;
+		const isNeedless = end !== undefined && leftOf(step.finding, end.after.judgement).length === 0;
+		const others = isNeedless ? replaySteps(search, start, steps.toSpliced(index, 1)) : undefined;
 		if (others !== undefined) {
 			return others;
 		}
 	}
-	return stages;
+	return steps;
 }

@@ -1,4 +1,7 @@
-/** What users still lose in a failure that repairs were made for. Keeping quorum does not bring a guest back to them. */
+/**
+ * Finds the failures that a repair improves, but in which users still lose guests. For example, a second corosync link keeps quorum when the only main
+ * switch fails, but the guests behind that switch stay unreachable. A row is one failure in the impact table.
+ */
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
 import {oneOrMany} from '../../core/text.ts';
@@ -12,43 +15,46 @@ import type {ChangedRow} from './harm.ts';
 import {countLost, countStopped} from './lost-guests.ts';
 import type {Variant} from './search.ts';
 
-const isNoBetter = (row: ChangedRow): boolean => countLost(row) >= countLost(row.old);
+const losesAsManyGuests = (row: ChangedRow): boolean => countLost(row) >= countLost(row.old);
 
-/** Whether a part that several nodes share cuts users off from guests that run. */
+/** Only a cable or uplink of a single node has a `role`. Any other part, such as a switch or a cable between two nodes, counts as shared. */
+const isOfSharedPart = (row: Row): boolean => row.role === undefined;
+
 const cutsUsersOff = (row: Row): boolean =>
-	row.role === undefined && countLost(row) > countStopped(row);
+	isOfSharedPart(row) && countLost(row) > countStopped(row);
 
 /**
- * Returns the failures that the repairs have eased, but in which users lose as many guests as before, or are cut off from some. A dead
- * node is left out, since the answer on guests says whether its own restart.
+ * Returns the failures that the repairs have improved, but in which users lose as many guests as before, or a shared part cuts them off from running
+ * guests. A failed node is left out, because the result's answer on guests already says whether that node's guests restart.
  */
 export function stillLost(before: Judgement, after: Judgement): readonly ChangedRow[] {
-	const costly = new Map(
+	const rowsWithLostGuests = new Map(
 		before.consequences.flatMap(row =>
 			row.part !== 'node' && countLost(row) > 0 ? [[row.id, row] as const] : [],
 		),
 	);
 	return after.consequences
 		.flatMap(row => {
-			const old = costly.get(row.id);
+			const old = rowsWithLostGuests.get(row.id);
 			return old === undefined ? [] : {...row, old};
 		})
-		.filter(row => isEased(row) && (isNoBetter(row) || cutsUsersOff(row)));
+		.filter(row => isImproved(row) && (losesAsManyGuests(row) || cutsUsersOff(row)));
 }
 
-const isEased = (row: ChangedRow): boolean =>
+/** Whether the requirements allow the failure now, and it violated them before, or it now keeps quorum or stops fewer guests. */
+const isImproved = (row: ChangedRow): boolean =>
 	row.status !== 'violated' &&
 	(row.old.status === 'violated' || gainsQuorum(row) || countStopped(row) < countStopped(row.old));
 
 const gainsQuorum = (row: ChangedRow): boolean => losesQuorum(row.old) && !losesQuorum(row);
 
-/** Whether users lose as many guests as before in one of the finding's failures. */
+/** Whether the repair improves one of the finding's failures, but users lose as many guests in it as before. */
 export const isNoCure = ({failures}: Finding, before: Variant, after: Variant): boolean =>
 	stillLost(before.judgement, after.judgement).some(
-		row => failures.includes(row.id) && isNoBetter(row),
+		row => failures.includes(row.id) && losesAsManyGuests(row),
 	);
 
-/** Whether a risk has left the table only because the whole cluster now stands at the site that fails. */
+/** Whether a risk is gone only because the whole cluster is now at the site that fails. The loss of a cluster's only site is never judged. */
 export const isOfOnlySite = ({state, failures}: Finding, {design}: Variant): boolean =>
 	state !== 'blocks' &&
 	failures.some(id => isOfKind(id, 'site')) &&
@@ -56,16 +62,17 @@ export const isOfOnlySite = ({state, failures}: Finding, {design}: Variant): boo
 		({id, judgedBy}) => judgedBy === 'never' && failures.includes(id),
 	);
 
+/** Returns sentences such as "If switch1 fails, quorum then holds, but 4 guests are still unreachable.", or `null` without rows. */
 export function stillLostText(rows: readonly ChangedRow[], after: Judgement): string | null {
 	const byEffect = groupBy(rows, row =>
 		countStopped(row) === countLost(row) ? 'down' : 'unreachable',
 	);
-	const sentences = [...byEffect].map(([effect, alike]) => {
-		const most = maxOf(alike.map(countLost));
-		const count = alike.every(row => countLost(row) === most) ? most : `up to ${most}`;
-		const gain = alike.every(gainsQuorum) ? 'quorum then holds, but ' : '';
+	const sentences = [...byEffect].map(([effect, group]) => {
+		const most = maxOf(group.map(countLost));
+		const count = group.every(row => countLost(row) === most) ? most : `up to ${most}`;
+		const gain = group.every(gainsQuorum) ? 'quorum then holds, but ' : '';
 		const guests = `${count} ${oneOrMany(most, 'guest is', 'guests are')}`;
-		return `If ${partsText(alike, after.consequences)} fails, ${gain}${guests} still ${effect}.`;
+		return `If ${partsText(group, after.consequences)} fails, ${gain}${guests} still ${effect}.`;
 	});
 	return sentences.join(' ') || null;
 }

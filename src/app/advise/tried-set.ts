@@ -23,11 +23,11 @@ import {capScore} from '../../judge/scoring/score.ts';
 export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 	const {proposals, judgement, text} = candidate;
 	const isOpen = (status: string | undefined): boolean => status === 'fail' || status === 'unknown';
-	const turned = (
-		isMeant: (before: string | undefined, after: string) => boolean,
+	const listChangedChecks = (
+		isWanted: (before: string | undefined, after: string) => boolean,
 	): readonly string[] =>
 		judgement.checks
-			.filter(({id, status}) => isMeant(statusIn(base.judgement, id), status))
+			.filter(({id, status}) => isWanted(statusIn(base.judgement, id), status))
 			.map(({id}) => id);
 	return {
 		changes: proposals.map(({id, formerIds = [], title, costs, monthlyEur, weakens}) => ({
@@ -43,11 +43,11 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 		score: capScore(judgement).score,
 		evidence: text === null ? 'static' : 'simulated',
 		turns: isReady(candidate) && !isReady(base),
-		mends: turned(
+		mends: listChangedChecks(
 			(before, after) =>
 				after === 'pass' && (base.text === null ? before === 'fail' : isOpen(before)),
 		),
-		breaks: turned((before, after) =>
+		breaks: listChangedChecks((before, after) =>
 			text === null ? after === 'fail' && before !== 'fail' : isOpen(after) && before === 'pass',
 		),
 		monthlyEur: proposals.reduce<number | null>(
@@ -109,7 +109,7 @@ export function risksLeftIn(candidate: Candidate): readonly RiskLeft[] {
 	});
 }
 
-/** The gates that still fail; where none does, those without an answer. `tried` are sets that were made from this one. */
+/** Describes the blocking checks that still fail, or if none does, those without an answer. `tried` are sets that were made from this one. */
 export function unrepairedOf(
 	{design, judgement, problems}: Candidate,
 	tried: readonly Candidate[] = [],
@@ -133,14 +133,14 @@ export function unrepairedOf(
 			return {
 				check: id,
 				reason,
-				why: wayOut ?? shortfallOf(tried, {id, reason}) ?? known ?? why,
+				why: wayOut ?? describeShortfall(tried, {id, reason}) ?? known ?? why,
 				remedy,
 			};
 		});
 }
 
 /** Describes the first simulated set that removes this reason, but fails the same gate for another one. */
-function shortfallOf(
+function describeShortfall(
 	tried: readonly Candidate[],
 	gate: {readonly id: string; readonly reason: string},
 ): string | undefined {

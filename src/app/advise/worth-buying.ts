@@ -16,7 +16,10 @@ export function isAllowedAtHome(finding: Finding, {design, judgement}: Variant):
 	return isHome(design) && finding.harm !== 'data' && (isAllowed || finding.state === 'accepted');
 }
 
-/** Whether a switch may fail, and is a risk only because quorum goes with it. Without HA that stops no guest, so nothing is bought. */
+/**
+ * Whether the requirements accept the loss of a shared part, such as a switch, which is a risk only because quorum goes with it. Without HA, that stops
+ * no guest, so nothing is bought.
+ */
 const costsOnlyQuorum = (finding: Finding, {design, judgement}: Variant): boolean =>
 	finding.cause === 'partition' &&
 	!loadMatters(design.network) &&
@@ -26,8 +29,8 @@ export const isGrave = ({state, harm}: Finding): boolean =>
 	state === 'to-decide' && (harm === 'data' || harm === 'every-guest');
 
 /**
- * Parts are bought for a second corosync link only where HA rests on the first. Nothing else is bought for an accepted risk, or for
- * a failure that takes only some guests.
+ * Returns the highest cost tier for a small recommended step: small parts, or free. Parts for a second corosync link are bought only where a loss of
+ * quorum resets nodes. Other parts are bought only for an open risk that concerns a check, the votes, data or every guest.
  */
 export function smallRungFor(finding: Finding, {design: {network}}: Variant): number {
 	const {id, state, checks, failures} = finding;
