@@ -44,6 +44,7 @@ export const options = <Options>(
 	further: OptionSchemas<Omit<Options, keyof typeof COMMON_OPTIONS>>,
 ): z.ZodType => z.object({...COMMON_OPTIONS, ...further});
 
+/** Wraps a function with a check of its arguments. */
 export function checked<Args extends unknown[], Answer>(
 	name: string,
 	signature: Signature,
@@ -87,7 +88,7 @@ export function readArguments(name: string, signature: Signature, given: readonl
 			`\`${path.map(String).join('.')}\` of \`${name}\` is wrong: ${why.replace(/^Invalid \w+: /, '')}.`,
 			`Call it as \`${name}(${Object.keys(signature).join(', ')})\`.`,
 		);
-	const doubts: RingproofError[] = [];
+	const optionErrors: RingproofError[] = [];
 	const readOption = (key: string, value: unknown, schema: z.ZodType): unknown => {
 		const number = asNumber(value);
 		if (number !== null && schema.safeParse(number).success) {
@@ -97,25 +98,25 @@ export function readArguments(name: string, signature: Signature, given: readonl
 		if (issue === undefined) {
 			return value;
 		}
-		const doubt = wrong(['options', key, ...issue.path], issue.message);
+		const optionError = wrong(['options', key, ...issue.path], issue.message);
 		// An unknown choice is an error, because it would otherwise silently run as another choice.
 		if (issue.code === 'invalid_value') {
-			throw doubt;
+			throw optionError;
 		}
-		doubts.push(doubt);
-		warn(doubt.problems[0]?.message ?? '');
+		optionErrors.push(optionError);
+		warn(optionError.problems[0]?.message ?? '');
 		return value;
 	};
 	const readOptions = (value: unknown, shape: Signature): object => {
 		const entries = Object.keys(shape).flatMap(key => {
-			const own: unknown = Reflect.get(Object(value) as object, key);
+			const optionValue: unknown = Reflect.get(Object(value) as object, key);
 			const schema = shape[key];
-			return own === undefined || own === null || schema === undefined
+			return optionValue === undefined || optionValue === null || schema === undefined
 				? []
-				: [[key, readOption(key, own, schema)] as const];
+				: [[key, readOption(key, optionValue, schema)] as const];
 		});
 		const keys = typeof value === 'object' && value !== null ? Object.keys(value) : [];
-		for (const key of keys.filter(one => !Object.hasOwn(shape, one))) {
+		for (const key of keys.filter(givenKey => !Object.hasOwn(shape, givenKey))) {
 			warn(
 				`\`${name}\` has no option \`${key}\`, and ignores it. ${suggest(key, Object.keys(shape), 'Options')}`,
 			);
@@ -138,7 +139,7 @@ export function readArguments(name: string, signature: Signature, given: readonl
 		}
 		return value;
 	});
-	return {args, blame: error => (error instanceof TypeError ? (doubts[0] ?? error) : error)};
+	return {args, blame: error => (error instanceof TypeError ? (optionErrors[0] ?? error) : error)};
 }
 
 /** Converts a string of digits, as read from an environment variable, or a bigint to a number. */
@@ -148,6 +149,6 @@ function asNumber(value: unknown): number | null {
 }
 
 export function warn(text: string): void {
-	// oxlint-disable-next-line no-console -- the one way to a caller's eyes that Node.js and browsers share
+	// oxlint-disable-next-line no-console -- the only way to warn a caller that works in both Node.js and browsers
 	console.warn(`ringproof: ${text}`);
 }

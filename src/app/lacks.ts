@@ -1,10 +1,10 @@
-/** Reports what an engine cannot do for a design, as an error or as a note beside the result. */
+/** Reports the features of a design that an engine does not support: as an error if it cannot run the design, or else as a note beside the result. */
 import {EXIT, RingproofError} from '../core/errors.ts';
 import type {Engine, EngineKind, Lack} from '../engines/interface/engine.types.ts';
 import {STACK_PRESETS} from '../model/design/presets/stacks.ts';
 import type {Network} from '../model/network/network.types.ts';
 
-type Asked = Pick<Engine, 'kind' | 'lacks'>;
+type AskedEngine = Pick<Engine, 'kind' | 'lacks'>;
 
 type LeftOutPart = {readonly what: string; readonly note: string};
 
@@ -14,8 +14,8 @@ const NAMES: Readonly<Record<EngineKind, string>> = {
 };
 
 /** Returns the missing feature that keeps the engine from running the design at all, if there is one. */
-export async function wholeLack(engine: Asked): Promise<Lack | undefined> {
-	return (await engine.lacks()).find(isWhole);
+export async function wholeLack(engine: AskedEngine): Promise<Lack | undefined> {
+	return (await engine.lacks()).find(preventsRun);
 }
 
 /**
@@ -23,14 +23,14 @@ export async function wholeLack(engine: Asked): Promise<Lack | undefined> {
  *
  * @throws RingproofError (69) with everything that the engine lacks for its network
  */
-export async function requireAble(engine: Asked): Promise<readonly LeftOutPart[]> {
+export async function requireAble(engine: AskedEngine): Promise<readonly LeftOutPart[]> {
 	const lacks = await engine.lacks();
 	const name = NAMES[engine.kind];
-	const whole = lacks.filter(isWhole);
-	if (whole.length > 0) {
+	const blocking = lacks.filter(preventsRun);
+	if (blocking.length > 0) {
 		throw new RingproofError(
 			EXIT.unavailable,
-			whole.map(({what, why, remedy}) => ({
+			blocking.map(({what, why, remedy}) => ({
 				code: 'engine-lacks',
 				message: `The ${name} lacks ${what}: ${why}`,
 				remedy,
@@ -43,9 +43,9 @@ export async function requireAble(engine: Asked): Promise<readonly LeftOutPart[]
 	}));
 }
 
-const isWhole = ({isPartial}: Lack): boolean => isPartial !== true;
+const preventsRun = ({isPartial}: Lack): boolean => isPartial !== true;
 
-/** No Debian release that a lab can run has corosync 2. */
+/** Returns a note if a lab ran corosync 3 in place of corosync 2, which no Debian release that a lab can run has. */
 export function standInNotes({kind}: Engine, {cluster}: Network): readonly string[] {
 	const preset = Object.entries(STACK_PRESETS).find(([name]) => name === cluster?.preset)?.[1];
 	return kind === 'docker' && preset?.corosync?.version === 2

@@ -1,8 +1,8 @@
-/** Gives a library's caller `waiting` only between a `begin` and its `end`, although a proof goes on after its last scenario. */
+/** Makes sure that a library's caller gets a `waiting` event only between a `begin` and its `end`, although a proof goes on after its last scenario. */
 import type {OnProgress, Progress} from './progress.types.ts';
 
 /**
- * The last planned scenario ends only with that further work, so that a caller who counts steps still gets the planned number.
+ * The `end` of the last planned scenario is held back until that further work is done, so that a caller who counts steps still gets the planned number.
  * Any other wait between steps, as a live lab has them, gets a step of its own.
  */
 export async function withWaitingInSteps<Done>(
@@ -12,27 +12,27 @@ export async function withWaitingInSteps<Done>(
 	let scenariosLeft = 0;
 	let isInStep = false;
 	let heldEnd: Progress | null = null;
-	const tell = (progress: Progress): void => {
+	const emit = (progress: Progress): void => {
 		if (isBoundary(progress)) isInStep = progress.kind === 'begin';
 		onProgress(progress);
 	};
 	const release = (): void => {
 		const end = heldEnd;
 		heldEnd = null;
-		if (end !== null) tell(end);
+		if (end !== null) emit(end);
 	};
 	try {
 		return await work(progress => {
 			if (isBoundary(progress)) release();
 			if (progress.kind === 'plan') scenariosLeft = progress.scenarios;
 			if (progress.kind === 'waiting' && !isInStep) {
-				tell({kind: 'begin', title: 'evaluating'});
+				emit({kind: 'begin', title: 'evaluating'});
 				heldEnd = {kind: 'end', status: 'completed', reason: null};
 			}
 			const endsScenario = progress.kind === 'end' && progress.story !== undefined;
 			if (endsScenario) scenariosLeft -= 1;
 			if (endsScenario && scenariosLeft === 0) heldEnd = progress;
-			else tell(progress);
+			else emit(progress);
 		});
 	} finally {
 		release();

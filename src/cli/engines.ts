@@ -80,13 +80,13 @@ async function chooseEngines({
 				notes: [`Simulated, because a live lab lacks ${leftOut.what}.`],
 			};
 		}
-		const lack = await wholeLack(await engineOf('docker', guard)(options));
-		return lack === undefined
+		const unsupported = await wholeLack(await engineOf('docker', guard)(options));
+		return unsupported === undefined
 			? {kinds: ['docker'], notes: []}
 			: {
 					kinds: ['simulator'],
 					notes: [
-						`Simulated, because a live lab lacks ${lack.what}: ${lack.why} ${lack.remedy}`.trim(),
+						`Simulated, because a live lab lacks ${unsupported.what}: ${unsupported.why} ${unsupported.remedy}`.trim(),
 					],
 				};
 	}

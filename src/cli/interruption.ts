@@ -27,7 +27,7 @@ export async function interruptible(
 	const {signal} = controller;
 	const cleanUps: (() => Promise<void>)[] = [];
 	const cleanUp = async (): Promise<void> => {
-		await Promise.all(cleanUps.map(one => one()));
+		await Promise.all(cleanUps.map(runCleanUp => runCleanUp()));
 	};
 	const onSignal = (): void => {
 		if (signal.aborted) {
@@ -37,8 +37,8 @@ export async function interruptible(
 		terminal.err('Interrupted, cleaning up. Press Ctrl-C again to stop immediately.');
 		controller.abort();
 	};
-	const onInterrupt = (one: () => Promise<void>): void => {
-		if (cleanUps.push(one) === 1) {
+	const onInterrupt = (newCleanUp: () => Promise<void>): void => {
+		if (cleanUps.push(newCleanUp) === 1) {
 			for (const name of SIGNALS) {
 				process.on(name, onSignal);
 			}

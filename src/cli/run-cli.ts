@@ -63,7 +63,7 @@ export async function runCli(argv: readonly string[], given: Terminal): Promise<
 				// This goes to standard error, because scripts expect only the version on standard output.
 				terminal.err(generations());
 			}
-			// Commander has told the user already; help and version are no errors.
+			// Commander has printed its message already. Help and version are not errors.
 			return error.exitCode === 0 ? EXIT.ready : EXIT.usage;
 		}
 		return tellFailure(error, {...terminal, err: tellError});

@@ -1,4 +1,4 @@
-/** Several designs in one command: each is told by itself, a table closes, and the gravest outcome is the exit code. */
+/** Runs one command on several designs. Each gets its own output, a table sums them up, and the worst outcome is the exit code. */
 import {EXIT, RingproofError} from '../core/errors.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
 import {columns} from './text/columns.ts';
@@ -17,7 +17,7 @@ export type SeveralOptions = {
 };
 
 /** The exit codes, from the most serious to the least. */
-const GRAVITY: readonly number[] = [
+const EXIT_CODES_BY_SEVERITY: readonly number[] = [
 	EXIT.interrupted,
 	EXIT.internal,
 	EXIT.unavailable,
@@ -30,7 +30,7 @@ const GRAVITY: readonly number[] = [
 
 type Row = {readonly file: string; readonly exitCode: number; readonly result: Result | null};
 
-/** Gives the results in the designs' order and the exit code of the gravest. */
+/** Returns the results in the designs' order, and the worst exit code. */
 export async function eachDesign(
 	files: readonly string[],
 	work: (file: string) => Promise<Concluded>,
@@ -51,9 +51,9 @@ export async function eachDesign(
 	if (rows.length > 1 && !options.quiet) {
 		options.terminal.out(`\n${table(rows, options.terminal.columns)}`);
 	}
-	const gravest = GRAVITY.find(code => rows.some(({exitCode}) => exitCode === code));
+	const worst = EXIT_CODES_BY_SEVERITY.find(code => rows.some(({exitCode}) => exitCode === code));
 	return {
-		exitCode: gravest ?? EXIT.ready,
+		exitCode: worst ?? EXIT.ready,
 		results: rows.flatMap(({result}) => (result === null ? [] : [result])),
 	};
 }

@@ -23,26 +23,31 @@ test('every function answers a wrong first argument with an error that names it'
 	}
 });
 
-test('the usual mistakes are told with what would be right', async t => {
-	const told = (message: RegExp, name: string, ...args: unknown[]) =>
+test('the usual mistakes are reported with what would be right', async t => {
+	const rejectsWith = (message: RegExp, name: string, ...args: unknown[]) =>
 		t.throwsAsync(call(name, ...args), {instanceOf: errorClass, message});
-	await told(/"utf8"/, 'check', Buffer.from(DESIGN));
-	await told(/options\.engine.*liveLab/, 'prove', DESIGN, {engine: 'docker'});
-	await told(/scenarios\.0.*findScenario/, 'prove', DESIGN, {scenarios: ['node-crash']});
-	await told(/options\.depth/, 'explore', DESIGN, {depth: 9});
-	await told(/the `result` of a run/, 'compare', library.check(DESIGN), library.check(DESIGN));
+	await rejectsWith(/"utf8"/, 'check', Buffer.from(DESIGN));
+	await rejectsWith(/options\.engine.*liveLab/, 'prove', DESIGN, {engine: 'docker'});
+	await rejectsWith(/scenarios\.0.*findScenario/, 'prove', DESIGN, {scenarios: ['node-crash']});
+	await rejectsWith(/options\.depth/, 'explore', DESIGN, {depth: 9});
+	await rejectsWith(
+		/the `result` of a run/,
+		'compare',
+		library.check(DESIGN),
+		library.check(DESIGN),
+	);
 });
 
 /** Runs the calls, and gives what they warned of. */
 async function warningsOf(calls: () => unknown): Promise<string> {
-	const said: string[] = [];
-	const warn = mock.method(console, 'warn', (text: string) => said.push(text));
+	const warnings: string[] = [];
+	const warn = mock.method(console, 'warn', (text: string) => warnings.push(text));
 	try {
 		await calls();
 	} finally {
 		warn.mock.restore();
 	}
-	return said.join('\n');
+	return warnings.join('\n');
 }
 
 const SHORT =
@@ -66,22 +71,22 @@ test.serial('a worker pool is taken as `workers`, and under its released name', 
 
 test.serial('calls that worked in earlier releases work, without a warning', async t => {
 	const scenarios = [await call('loadScenario', SHORT, 0, [SHORT])];
-	const said = await warningsOf(async () => {
+	const warnings = await warningsOf(async () => {
 		const nulls = {signal: null, hireCrew: null, onBroken: null, notes: null, versions: null};
 		t.like(await proved({scenarios, labs: 0, seed: '7', ...nulls}), {seed: 7, outcome: 'passed'});
 		for (const name of ['check', 'openDesign', 'exportDesign']) {
 			await t.notThrowsAsync(call(name, DESIGN, 0, [DESIGN]), name);
 		}
 	});
-	t.is(said, '');
+	t.is(warnings, '');
 });
 
 test.serial('an unknown or odd option gets a warning, and the call goes on', async t => {
-	const said = await warningsOf(async () => {
+	const warnings = await warningsOf(async () => {
 		t.is((await proved({scenario: SHORT, sead: 3, seed: 'abc'})).outcome, 'passed');
 	});
-	t.regex(said, /`prove` has no option `sead`.*`seed`/);
-	t.regex(said, /`options.seed` of `prove` is wrong/);
+	t.regex(warnings, /`prove` has no option `sead`.*`seed`/);
+	t.regex(warnings, /`options.seed` of `prove` is wrong/);
 });
 
 test('`scenario` takes a text, a shipped name or a loaded scenario, alone or in a list', async t => {

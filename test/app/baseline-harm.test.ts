@@ -132,8 +132,8 @@ test('harm that only the changed design’s lab saw leaves the comparison open',
 		const evidence = 'measured' as const;
 		return {
 			...result,
-			scenarios: result.scenarios.map(one => ({...one, evidence})),
-			otherHarm: result.otherHarm?.map(one => ({...one, evidence})),
+			scenarios: result.scenarios.map(scenario => ({...scenario, evidence})),
+			otherHarm: result.otherHarm?.map(harm => ({...harm, evidence})),
 		};
 	};
 	const [fast, slow] = [await inLab(FAST), await inLab(SLOW)];

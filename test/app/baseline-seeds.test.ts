@@ -22,7 +22,7 @@ function redShare(before: number, after: number): number {
 			rule,
 		),
 	);
-	return verdicts.filter(one => one?.isWorse === true).length / verdicts.length;
+	return verdicts.filter(verdict => verdict?.isWorse === true).length / verdicts.length;
 }
 
 test('chance seldom excuses a clear rise, and seldom fails a design that is no worse', t => {

@@ -146,7 +146,9 @@ for (const name of ['openvpn-two-node', 'tinc-three-node', 'gallery/rented-wireg
 					files.map(({path, mode, text}) => ({path, mode, content: text})),
 				);
 				const nodes = new Map([[device, {device: {id: device}, container} as LabNode]]);
-				const kept = recordsOf({nodes} satisfies Pick<Lab, 'nodes'>).flatMap(one => one.files);
+				const kept = recordsOf({nodes} satisfies Pick<Lab, 'nodes'>).flatMap(
+					records => records.files,
+				);
 				const key = identity.kind === 'certificate' ? identity.privateKeyPem : identity.privateKey;
 				t.true(files.some(({text}) => text.includes(key)));
 				t.true(kept.some(({path}) => path.endsWith('.conf')));

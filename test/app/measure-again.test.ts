@@ -35,13 +35,13 @@ function liveEngine(isBusy: (scenario: string) => boolean, stallMs = 0): Engine 
 	};
 }
 
-const said: string[] = [];
+const notes: string[] = [];
 const work: PlannedWork = {
 	network,
 	plans: planRuns(NAMES.map(findScenario), {network, seed: 1}),
 	onProgress: progress => {
 		if (progress.kind === 'note') {
-			said.push(progress.text);
+			notes.push(progress.text);
 		}
 	},
 };
@@ -78,7 +78,7 @@ test('only what was spoilt is measured again, and takes the place of what it was
 		liveEngine(() => false),
 	);
 	t.is(engines(), 1);
-	t.regex(said.at(-1) ?? '', /steady-state/);
+	t.regex(notes.at(-1) ?? '', /steady-state/);
 	t.deepEqual(
 		result.runs.map(({id}) => id),
 		ran.runs.map(({id}) => id),
@@ -137,18 +137,18 @@ async function inLabs(
 	};
 	const engine = (): Engine => {
 		const {isSlow = false, stallMs = 0} = labs.shift() ?? {};
-		const own = createSimulator({
+		const simulator = createSimulator({
 			network: isSlow ? slow : design.network,
 			seed: 1,
 			onProgress: () => undefined,
 		});
 		const record: Engine['record'] = happening => {
 			if (happening.kind === 'scenario' && happening.state === 'end') {
-				own.record({kind: 'note', topic: 'machine-load', text: '', values: {stallMs}});
+				simulator.record({kind: 'note', topic: 'machine-load', text: '', values: {stallMs}});
 			}
-			own.record(happening);
+			simulator.record(happening);
 		};
-		return {...own, kind: 'docker', evidence: 'measured', record};
+		return {...simulator, kind: 'docker', evidence: 'measured', record};
 	};
 	const scenario = `schemaVersion: 2
 steps: [{fault: node-kill, target: 'node:n1'}, {expect: {${expect}}}]`;

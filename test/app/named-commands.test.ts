@@ -76,7 +76,7 @@ test('a narrow screen does not part a ping from its tunnel', t => {
 
 const remedyOf = (error: RingproofError): string => error.problems[0]?.remedy ?? '';
 
-test('a ping to an unknown address is told of the tunnel', t => {
+test('a ping to an unknown address gets a hint about the tunnel', t => {
 	const design = shippedText('openvpn-two-node');
 	const output = '64 bytes from 192.0.2.9: icmp_seq=1 ttl=64 time=0.7 ms\n';
 	const between = ['serveur1', 'serveur2'];

@@ -409,8 +409,8 @@ rtt min/avg/max/mdev = 20.0/20.5/21.0/0.2 ms`;
 	}
 	t.deepEqual(pinged('10.99.0.2', {between: ['firewall1', 'firewall2']}), used);
 	const {isUsed, notes} = pinged('10.2.0.50', {between: ['node1', 'firewall2']});
-	const [, one = '', other = '', over] =
+	const [, first = '', other = '', over] =
 		/--between (\S+) (\S+) --over (\w+)/.exec(notes.join()) ?? [];
 	t.false(isUsed);
-	t.deepEqual(pinged('10.2.0.50', {between: [one, other], over}), used);
+	t.deepEqual(pinged('10.2.0.50', {between: [first, other], over}), used);
 });

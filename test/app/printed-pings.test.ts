@@ -30,11 +30,11 @@ function followed(t: ExecutionContext, text: string): readonly string[] {
 	const asked: string[] = [];
 	let design = openDesign(text);
 	for (let printed = printedIn(design); printed !== undefined; printed = printedIn(design)) {
-		const {address = '', on, one = '', other = '', over} = printed;
+		const {address = '', on, one: first = '', other = '', over} = printed;
 		const {network} = design;
 		const from = network.devices.find(({id}) => id === on);
 		const path = from && pathTo(network, {from: from.id, address});
-		if (!path || asked.includes(`${one} ${other} ${over}`)) {
+		if (!path || asked.includes(`${first} ${other} ${over}`)) {
 			t.fail(`${on} cannot ping ${address}, or has done so already.`);
 			break;
 		}
@@ -45,9 +45,9 @@ function followed(t: ExecutionContext, text: string): readonly string[] {
 			'1000 packets transmitted, 1000 received',
 			`rtt min/avg/max/mdev = ${ms}/${ms}/${ms}/0.000 ms`,
 		].join('\n');
-		const pinged = addPing(design, output, {between: [one, other], over});
+		const pinged = addPing(design, output, {between: [first, other], over});
 		t.deepEqual(pinged.notes, []);
-		asked.push(`${one} ${other} ${over}`);
+		asked.push(`${first} ${other} ${over}`);
 		({design} = pinged);
 	}
 	t.true(isSettled(design), `after ${asked.join(', ')}`);

@@ -17,7 +17,7 @@ const measured = ({runs}: Proof): readonly string[] =>
 		evidence === 'measured' && status === 'completed' ? id : [],
 	);
 
-test('two sites are split, and the failure behind the gravest finding runs too', async t => {
+test('two sites are split, and the failure behind the worst finding runs too', async t => {
 	const proof = await quick(TWO_HALLS);
 	t.is(proof.result.findings[0]?.failures[0], 'switch:third-switch');
 	t.deepEqual(measured(proof), ['steady-state', 'switch-down:third-switch', 'halves-apart']);

@@ -60,7 +60,7 @@ test('the actionâ€™s step proves, annotates, sums up and ends with the verdictâ€
 			GITHUB_STEP_SUMMARY: 'summary.md',
 		},
 	});
-	t.is(status, 65, 'a file that is not there is graver than a design that is not ready');
+	t.is(status, 65, 'a file that is not there is worse than a design that is not ready');
 	t.regex(stdout, /^::error file=design\.yaml,line=\d+,col=\d+,title=.*::/m);
 	t.regex(stderr, /cannot be read/);
 	const summary = readFileSync(join(cwd, 'summary.md'), 'utf8');

@@ -29,8 +29,8 @@ test('a page plays the outage, and what is masked names no node', async t => {
 	const page = await readFile(file, 'utf8');
 	t.regex(page, /data-replay="[^"]+/, stderr);
 	t.regex(page, /id="scenario-logs"/);
-	for (const told of [stdout, page]) {
-		t.notRegex(told, /pve[123]\b/);
-		t.regex(told, /node-1 kernel: igb .*eno1 NIC Link is Down/);
+	for (const output of [stdout, page]) {
+		t.notRegex(output, /pve[123]\b/);
+		t.regex(output, /node-1 kernel: igb .*eno1 NIC Link is Down/);
 	}
 });

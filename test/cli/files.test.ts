@@ -30,7 +30,7 @@ const DESIGN = 'topology/gallery/two-nodes-and-a-pi.yaml';
 
 const program = buildProgram('0', {} as GuardedTerminal);
 const optionsOf = (name: string) =>
-	program.commands.find(one => one.name() === name)?.options ?? [];
+	program.commands.find(command => command.name() === name)?.options ?? [];
 
 test('a file that is read is never the output', async t => {
 	const folder = await ownFolder(t);

@@ -10,10 +10,10 @@ import {memoryTerminal} from '../_support/terminal.ts';
 const {result} = check(shippedText('openvpn-two-node'));
 
 test('the first answer says that it is simulated, with its verdict', t => {
-	const {terminal, said} = memoryTerminal();
+	const {terminal, said: written} = memoryTerminal();
 	tellFirstAnswer(result, terminal);
-	t.regex(said.err, /^Simulated: Not ready/);
-	t.true(said.err.includes(result.reasons[0] ?? '-'));
+	t.regex(written.err, /^Simulated: Not ready/);
+	t.true(written.err.includes(result.reasons[0] ?? '-'));
 });
 
 test('an estimate is given in minutes, and a short one in seconds', t => {
@@ -22,9 +22,9 @@ test('an estimate is given in minutes, and a short one in seconds', t => {
 });
 
 test('the live lab confirms the verdict, or names each check that it changed', t => {
-	const {terminal, said} = memoryTerminal();
+	const {terminal, said: written} = memoryTerminal();
 	tellConfirmation(result, result, terminal);
-	t.regex(said.err, /confirm the simulated verdict; (\d+) of \1 checks/);
+	t.regex(written.err, /confirm the simulated verdict; (\d+) of \1 checks/);
 
 	const [first, ...others] = result.checks;
 	if (first === undefined) {
@@ -33,8 +33,8 @@ test('the live lab confirms the verdict, or names each check that it changed', t
 	const other = {...first, status: first.status === 'pass' ? 'fail' : 'pass'} as const;
 	const live: Result = {...result, verdict: 'inconclusive', checks: [other, ...others]};
 	tellConfirmation(result, live, terminal);
-	t.regex(said.err, /change the verdict from Not ready to Inconclusive/);
-	t.true(said.err.includes(`${first.id}: simulated`));
+	t.regex(written.err, /change the verdict from Not ready to Inconclusive/);
+	t.true(written.err.includes(`${first.id}: simulated`));
 });
 
 test('a proof opens with the verdict of the forecast', async t => {

@@ -12,14 +12,14 @@ const REPORTS = 'test/fixtures/reports/grove';
 
 test('a folder of reports becomes a design that `check` takes (long)', async t => {
 	const file = join(await ownFolder(t), 'cluster.yaml');
-	const told = await ringproof(['import', REPORTS, '--purpose', 'home-ha', '-o', file]);
-	t.is(told.exitCode, 0, told.stderr);
-	t.is(told.stdout, '');
-	t.regex(told.stderr, /^3 nodes: alder, birch and cedar$/m);
-	t.regex(told.stderr, /^ {2}1\. Do all networks go through one switch\?/m);
+	const outcome = await ringproof(['import', REPORTS, '--purpose', 'home-ha', '-o', file]);
+	t.is(outcome.exitCode, 0, outcome.stderr);
+	t.is(outcome.stdout, '');
+	t.regex(outcome.stderr, /^3 nodes: alder, birch and cedar$/m);
+	t.regex(outcome.stderr, /^ {2}1\. Do all networks go through one switch\?/m);
 	const checked = await ringproofHere(['check', file, '--quiet']);
 	t.regex(checked.stdout, /Inconclusive, not scored/);
-	t.regex(told.stderr, /^Inconclusive, not scored/m, 'both say the same');
+	t.regex(outcome.stderr, /^Inconclusive, not scored/m, 'both say the same');
 });
 
 test('without a file the design alone is on standard output', async t => {
@@ -51,8 +51,8 @@ test('what describes no cluster is refused with what would', async t => {
 
 test('an exported design is a folder a machine, with a runbook and no key', async t => {
 	const out = join(await ownFolder(t), 'rollout');
-	const told = await ringproofHere(['export', 'topology/openvpn-two-node.yaml', '--out', out]);
-	t.is(told.exitCode, 0, told.stderr);
+	const outcome = await ringproofHere(['export', 'topology/openvpn-two-node.yaml', '--out', out]);
+	t.is(outcome.exitCode, 0, outcome.stderr);
 	const read = (path: string): Promise<string> => readFile(join(out, path), 'utf8');
 	const runbook = await read('RUNBOOK.md');
 	t.regex(runbook, /pvecm create openvpn-two --nodeid 1 --ring0_addr 10\.1\.0\.1/);

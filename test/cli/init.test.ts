@@ -41,11 +41,11 @@ test('init names the answers that a design of the gallery ignores', async t => {
 test('init starts from a design of the gallery, and keeps its comments', async t => {
 	const file = join(await ownFolder(t), 'cluster.yaml');
 	const {exitCode, stdout} = await ringproofHere(['init', '--like', 'two-rooms', '-o', file]);
-	const [gallery, own] = await Promise.all(
+	const [gallery, created] = await Promise.all(
 		['topology/gallery/two-rooms.yaml', file].map(path => readFile(path, 'utf8')),
 	);
-	t.is(own?.split('\n').slice(1).join('\n'), gallery?.split('\n').slice(1).join('\n'));
-	t.regex(own ?? '', /^# Made by `ringproof init --like two-rooms`/);
+	t.is(created?.split('\n').slice(1).join('\n'), gallery?.split('\n').slice(1).join('\n'));
+	t.regex(created ?? '', /^# Made by `ringproof init --like two-rooms`/);
 	t.is(exitCode, EXIT.ready);
 	t.regex(stdout, /Two rooms/i);
 });

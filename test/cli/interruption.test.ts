@@ -15,7 +15,7 @@ type Ended = {readonly exitCode: number | null; readonly stderr: string};
 async function guarded(
 	t: ExecutionContext,
 	cleaning: string,
-	onText: (said: string, kill: (signal: NodeJS.Signals) => void) => void,
+	onText: (output: string, kill: (signal: NodeJS.Signals) => void) => void,
 ): Promise<Ended> {
 	const module = (name: string): string => JSON.stringify(new URL(name, import.meta.url).href);
 	const file = join(await ownFolder(t), 'guarded.mjs');
@@ -44,13 +44,13 @@ async function guarded(
 }
 
 for (const signal of ['SIGINT', 'SIGTERM'] as const) {
-	test(`${signal} cleans up, says so, and ends with 130; the error that it caused is not told`, async t => {
+	test(`${signal} cleans up, says so, and ends with 130; the error that it caused is not reported`, async t => {
 		let sent = false;
 		const {exitCode, stderr} = await guarded(
 			t,
 			`process.stderr.write('cleaned\\n');`,
-			(said, kill) => {
-				if (!sent && said.includes('working')) {
+			(output, kill) => {
+				if (!sent && output.includes('working')) {
 					sent = true;
 					kill(signal);
 				}
@@ -68,8 +68,11 @@ test('a second signal leaves at once and says how to clean', async t => {
 	const {exitCode, stderr} = await guarded(
 		t,
 		`process.stderr.write('cleaning\\n'); await new Promise(() => undefined);`,
-		(said, kill) => {
-			if ((sent === 0 && said.includes('working')) || (sent === 1 && said.includes('cleaning\n'))) {
+		(output, kill) => {
+			if (
+				(sent === 0 && output.includes('working')) ||
+				(sent === 1 && output.includes('cleaning\n'))
+			) {
 				sent += 1;
 				kill('SIGINT');
 			}

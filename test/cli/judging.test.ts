@@ -73,7 +73,7 @@ test('prove: the same seed gives the same histories and the same judgement, byte
 	for (const out of folders) {
 		await ringproofHere(['prove', DESIGN, ...args, '--out', out]);
 	}
-	const [one, two] = await Promise.all(
+	const [first, second] = await Promise.all(
 		folders.map(async out => {
 			const names = await readdir(join(out, 'latest', 'history'));
 			const texts = names.map(name => readFile(join(out, 'latest', 'history', name), 'utf8'));
@@ -81,19 +81,19 @@ test('prove: the same seed gives the same histories and the same judgement, byte
 			return {names, texts: await Promise.all(texts), checks: result.checks, score: result.score};
 		}),
 	);
-	t.true((one?.texts.join('').length ?? 0) > 0);
-	t.deepEqual(one, two);
+	t.true((first?.texts.join('').length ?? 0) > 0);
+	t.deepEqual(first, second);
 });
 
 test('prove: the command in the result repeats the run', async t => {
 	const out = await ownFolder(t);
-	const own = join(out, 'it’s mine.yaml');
-	await writeFile(own, await readFile(DESIGN, 'utf8'));
+	const ownFile = join(out, 'it’s mine.yaml');
+	await writeFile(ownFile, await readFile(DESIGN, 'utf8'));
 	const args = ['--engine', 'simulator', '--scenario', 'steady-state', '--out', out, '--json'];
-	const {stdout} = await ringproofHere(['prove', own, ...args]);
+	const {stdout} = await ringproofHere(['prove', ownFile, ...args]);
 	t.is(
 		resultIn(stdout).command,
-		`ringproof prove '${own}' --engine simulator --scenario steady-state --seed 1`,
+		`ringproof prove '${ownFile}' --engine simulator --scenario steady-state --seed 1`,
 	);
 });
 

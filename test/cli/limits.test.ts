@@ -118,11 +118,11 @@ const SCENARIOS: Readonly<Record<string, string>> = {
 /** One error with the row's code, the file and a place in it, and nothing on standard output. */
 function isRefusal({exitCode, stdout, stderr}: Ran, {code}: LimitRow, file: string): string | null {
 	const first = stderr.split('\n')[0] ?? '';
-	const isTold =
+	const isReported =
 		first.startsWith(`${file}:`) && /^:\d+:\d+: error\[/.test(first.slice(file.length));
 	return exitCode === EXIT.invalidInput &&
 		stdout === '' &&
-		isTold &&
+		isReported &&
 		first.includes(`error[${code ?? ''}]`)
 		? null
 		: `exit ${exitCode}: ${stderr}${stdout}`.slice(0, 500);
@@ -157,7 +157,7 @@ test('a scenario beyond each limit is refused with its place, before an engine i
 	);
 	for (const row of SCENARIO_ROWS) {
 		await writeFile(file, SCENARIOS[row.what] ?? '');
-		const told = await ringproofHere([
+		const outcome = await ringproofHere([
 			'prove',
 			DESIGN,
 			'--engine',
@@ -165,7 +165,7 @@ test('a scenario beyond each limit is refused with its place, before an engine i
 			'--scenario',
 			file,
 		]);
-		t.is(isRefusal(told, row, file), null, row.what);
+		t.is(isRefusal(outcome, row, file), null, row.what);
 	}
 });
 
@@ -197,12 +197,12 @@ test('a file that is too large is not read, whatever it is', async t => {
 });
 
 test('a device is not read at all', async t => {
-	const told = await ringproofHere(['check', '/dev/zero']);
-	t.is(told.exitCode, EXIT.invalidInput);
-	t.regex(told.stderr, /error\[unreadable-file\].*It is a device or a pipe/);
+	const outcome = await ringproofHere(['check', '/dev/zero']);
+	t.is(outcome.exitCode, EXIT.invalidInput);
+	t.regex(outcome.stderr, /error\[unreadable-file\].*It is a device or a pipe/);
 });
 
-test('a folder, a missing file and a file below a file are told as such', async t => {
+test('a folder, a missing file and a file below a file are reported as such', async t => {
 	const folder = await ownFolder(t);
 	for (const args of [
 		['check', folder],
@@ -251,8 +251,8 @@ test('a folder of too many files is not imported (long)', async t => {
 	await Promise.all(names.map(name => writeFile(name, '')));
 	const row = KEPT_ROWS.find(({what}) => what === 'files to import');
 	t.truthy(row);
-	const told = await ringproofHere(['import', folder]);
-	t.is(row && isRefusal(told, row, names.at(-1) ?? ''), null);
+	const outcome = await ringproofHere(['import', folder]);
+	t.is(row && isRefusal(outcome, row, names.at(-1) ?? ''), null);
 });
 
 test('options beyond their limits are usage errors that say the limit', async t => {
@@ -309,7 +309,7 @@ test('threads that are no number are refused, wherever they are asked for', asyn
 	}
 });
 
-test('a count of `init` that is out of range is told the true range', async t => {
+test('a count of `init` that is out of range gets the true range in its error', async t => {
 	for (const [flag, count, range] of [
 		['--nodes', '33', /from 2 to 32/],
 		['--nodes', '1', /from 2 to 32/],

@@ -45,7 +45,7 @@ function findingsIn(text: string): unknown {
 // In a whole run, `ringproof` is the bundled package and `ringproofHere` the compiled checkout.
 test('a search that is split and merged finds what the whole search finds', async t => {
 	const out = await ownFolder(t);
-	const whole = await ringproof(['explore', ...SEARCH, '--json', '--out', out]);
+	const unsplit = await ringproof(['explore', ...SEARCH, '--json', '--out', out]);
 	const second = await ringproof(['explore', ...SEARCH, '--shard', '2/2', '--out', out]);
 	t.is(second.exitCode, 0, second.stderr);
 	const parts = [(await firstPart).journal, second.stdout.trim()];
@@ -53,9 +53,9 @@ test('a search that is split and merged finds what the whole search finds', asyn
 	t.is(half.exitCode, 65);
 	t.regex(half.stderr, /parts-missing.*\d+ of \d+ cases have no answer/);
 	const merged = await ringproofHere(['merge', ...parts, '--json', '--quiet', '--out', out]);
-	t.is(merged.exitCode, whole.exitCode, merged.stderr);
+	t.is(merged.exitCode, unsplit.exitCode, merged.stderr);
 	t.notRegex(merged.stderr, /another build/);
-	t.deepEqual(findingsIn(merged.stdout), findingsIn(whole.stdout));
+	t.deepEqual(findingsIn(merged.stdout), findingsIn(unsplit.stdout));
 });
 
 test('a planted part that answers a case differently is refused, and a pipeline trusts no journal', async t => {
@@ -75,10 +75,10 @@ test('a planted part that answers a case differently is refused, and a pipeline 
 
 test('an interrupted search goes on from what it has found, though its last line was cut off', async t => {
 	const out = await ownFolder(t);
-	const {journal: whole} = await firstPart;
-	const lines = (await readFile(whole, 'utf8')).split('\n');
+	const {journal: fullJournal} = await firstPart;
+	const lines = (await readFile(fullJournal, 'utf8')).split('\n');
 	const kept = lines.slice(0, 4).join('\n');
-	const journal = join(out, basename(whole));
+	const journal = join(out, basename(fullJournal));
 	await writeFile(journal, `${kept}\n${(lines[4] ?? '').slice(0, 20)}`);
 	const args = ['explore', ...SEARCH.filter(word => word !== '--quiet'), '--out', out];
 	const again = await ringproof([...args, '--shard', '1/2']);

@@ -7,7 +7,7 @@ import {memoryTerminal} from '../_support/terminal.ts';
 const outcome = (exitCode: number): Concluded => ({exitCode, result: sampleResult()});
 const broken = invalidInput([{code: 'unknown-name', message: 'There is no such thing.'}]);
 
-test('the gravest outcome is the exit code, whatever the order', async t => {
+test('the worst outcome is the exit code, whatever the order', async t => {
 	const {terminal} = memoryTerminal();
 	const codes = [EXIT.ready, EXIT.inconclusive, EXIT.notReady, EXIT.readyWithRisks];
 	for (const order of [codes, [...codes].reverse()]) {
@@ -37,8 +37,8 @@ test('a broken design ends the command unless it is told to go on', async t => {
 	t.deepEqual(seen, ['bad']);
 });
 
-test('told to go on, it tells the mistakes, runs the rest and says so in the table', async t => {
-	const {terminal, said} = memoryTerminal();
+test('told to go on, it reports the mistakes, runs the rest and says so in the table', async t => {
+	const {terminal, said: written} = memoryTerminal();
 	const {exitCode, results} = await eachDesign(
 		['bad', 'good'],
 		file => (file === 'bad' ? Promise.reject(broken) : Promise.resolve(outcome(EXIT.ready))),
@@ -46,18 +46,18 @@ test('told to go on, it tells the mistakes, runs the rest and says so in the tab
 	);
 	t.is(exitCode, EXIT.invalidInput);
 	t.is(results.length, 1);
-	t.regex(said.err, /error\[unknown-name\]/);
-	t.regex(said.out, /bad +invalid\n.*good +Not ready +58 of 100/);
+	t.regex(written.err, /error\[unknown-name\]/);
+	t.regex(written.out, /bad +invalid\n.*good +Not ready +58 of 100/);
 });
 
 test('each line of the table ends with the reason that decided, as far as the terminal is wide', async t => {
 	const [reason = ''] = sampleResult().reasons;
 	const table = async (columns: number): Promise<readonly string[]> => {
-		const {terminal, said} = memoryTerminal();
+		const {terminal, said: written} = memoryTerminal();
 		const work = (): Promise<Concluded> => Promise.resolve(outcome(EXIT.ready));
 		const options = {terminal: {...terminal, columns}, keepGoing: false, quiet: false};
 		await eachDesign(['a', 'b'], work, options);
-		return said.out.split('\n').filter(line => line.includes('58 of 100'));
+		return written.out.split('\n').filter(line => line.includes('58 of 100'));
 	};
 	const [wide = ''] = await table(1000);
 	t.true(wide.endsWith(reason), wide);
@@ -80,11 +80,11 @@ test('a fault of the tool itself is never passed over', async t => {
 });
 
 test('one design gets no table', async t => {
-	const {terminal, said} = memoryTerminal();
+	const {terminal, said: written} = memoryTerminal();
 	await eachDesign(['a'], () => Promise.resolve(outcome(EXIT.ready)), {
 		terminal,
 		keepGoing: false,
 		quiet: false,
 	});
-	t.is(said.out, '');
+	t.is(written.out, '');
 });

@@ -19,13 +19,13 @@ async function registry(t: ExecutionContext, version: string): Promise<string> {
 const ask = async (address: string) => ringproofHere(['update-check', '--registry', address]);
 
 test('update-check compares this version with the newest of the registry', async t => {
-	const own = await toolVersion();
-	const current = await ask(await registry(t, own));
+	const installed = await toolVersion();
+	const current = await ask(await registry(t, installed));
 	t.is(current.exitCode, EXIT.ready);
-	t.is(current.stdout.trim(), `${own} is the newest version.`);
+	t.is(current.stdout.trim(), `${installed} is the newest version.`);
 	const old = await ask(`${await registry(t, '10.0.0')}/`);
 	t.is(old.exitCode, 1);
-	t.is(old.stdout.trim(), `10.0.0 is out; this is ${own}.`);
+	t.is(old.stdout.trim(), `10.0.0 is out; this is ${installed}.`);
 	t.is((await ask(await registry(t, '0.0.9'))).exitCode, EXIT.ready);
 });
 

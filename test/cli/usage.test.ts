@@ -77,14 +77,14 @@ test('help and version are answers: on standard output, with exit code 0', async
 
 for (const name of commandNames()) {
 	test(`the help of ${name} has examples that the command line takes`, async t => {
-		const {terminal, said} = memoryTerminal();
+		const {terminal, said: written} = memoryTerminal();
 		t.is(await runCli([name, '--help'], terminal), 0);
-		const examples = said.out.slice(said.out.search(/^Examples.*:$/m));
-		t.true(examples.includes(`  ringproof ${name}`), said.out);
-		const known = new Set(said.out.match(/--[a-z-]+/g));
+		const examples = written.out.slice(written.out.search(/^Examples.*:$/m));
+		t.true(examples.includes(`  ringproof ${name}`), written.out);
+		const known = new Set(written.out.match(/--[a-z-]+/g));
 		for (const option of examples.matchAll(new RegExp(`ringproof ${name} .*`, 'g'))) {
-			const [own = ''] = option[0].split(' -- ');
-			for (const word of own.match(/ --[a-z-]+/g) ?? []) {
+			const [optionPart = ''] = option[0].split(' -- ');
+			for (const word of optionPart.match(/ --[a-z-]+/g) ?? []) {
 				t.true(known.has(word.trim()), word);
 			}
 		}

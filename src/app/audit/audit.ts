@@ -29,7 +29,10 @@ export function audit(
 	return compareWithRunning(network, withRealGateways(found, spec, network), imported);
 }
 
-/** An export also sets `arp_ignore` where the design does not ask for it, but an imported cluster was not built from one. */
+/**
+ * Returns the servers that should have `arp_ignore`. An export also sets it where the design does not ask for it, but an imported cluster was not built
+ * from an export.
+ */
 const strictServers = (design: Design): readonly string[] =>
 	isImported(design)
 		? design.network.devices.flatMap(device =>

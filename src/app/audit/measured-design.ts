@@ -1,4 +1,4 @@
-/** A design with the measured pings, and the measured speeds in place of its own. What was not measured stays as it is. */
+/** Writes measured pings and link speeds into a design's text. What was not measured stays as it is. */
 import {groupBy} from '../../core/group-by.ts';
 import {minOf} from '../../core/lists.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';

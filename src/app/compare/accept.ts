@@ -1,4 +1,4 @@
-/** Applies a design's `acceptRegressions`. An entry counts only if the baseline lacks it, so that it cannot excuse a later edit. */
+/** Applies a design's `acceptRegressions`. An entry counts only if it is new or reworded since the baseline, so that it cannot cover a later edit. */
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import {REQUIRED} from '../../judge/scoring/findings/of-failures.ts';
 import type {Blocker} from '../../judge/scoring/pipeline.ts';

@@ -1,4 +1,4 @@
-/** Decides a pipeline by what got worse since a baseline. `--baseline` and `--against` differ only in where they get theirs. */
+/** Decides whether a pipeline passes, by what got worse since a baseline. `--baseline` and `--against` differ only in where the baseline comes from. */
 import {EXIT, isFailure} from '../../core/errors.ts';
 import {unpairedNotes} from '../../judge/impact/changes/index.ts';
 import {hasGrown} from '../../judge/scoring/changes/of-checks.ts';
@@ -30,7 +30,7 @@ export type BaselineOptions = {
 	readonly baseline: Result;
 	/** Whether it is from another build or other scenarios. */
 	readonly isOutdated?: boolean;
-	/** The names of the tests that start the user's services. `earlier` ran today's services, so it excuses none of their failures. */
+	/** The names of the tests that start the user's services. `earlier` ran with today's services, so a failure counts even if it fails there too. */
 	readonly serviceTests?: readonly string[];
 	/** The names of tests that were removed since the baseline, and that it has not run either. */
 	readonly removedTests?: readonly string[];
@@ -38,7 +38,10 @@ export type BaselineOptions = {
 	readonly earlier?: EarlierDesign | undefined;
 };
 
-/** Repeats in both designs what may be chance, and returns the result with the pipeline's answer. The notes are in the result too. */
+/**
+ * Compares a proof with its baseline, and returns the result with the pipeline's answer. Runs that may have failed by chance are first repeated in both
+ * designs.
+ */
 export async function compareWithBaseline(
 	proof: Pick<ReportInput, 'network' | 'runs' | 'result'>,
 	options: BaselineOptions,
@@ -73,7 +76,7 @@ type Changed = JudgedDesign & {readonly result: Result};
 export function decideByBaseline(changed: Changed, options: BaselineOptions): Pipeline {
 	const {result} = changed;
 	const {baseline, isOutdated = false} = options;
-	const {worse, ...news} = isOutdated
+	const {worse, ...newKnowledgeField} = isOutdated
 		? separateNewKnowledge(changed, options)
 		: {worse: findWorse(changed, options)};
 	const {left, ...acceptance} = acceptRegressions(worse, baseline, result);
@@ -85,12 +88,12 @@ export function decideByBaseline(changed: Changed, options: BaselineOptions): Pi
 	return {
 		...concludePipeline('baseline', [...left, ...untried]),
 		...acceptance,
-		...news,
+		...newKnowledgeField,
 		...(removedTests.length > 0 && {removedTests}),
 	};
 }
 
-/** All that is worse than in a baseline which was judged by the same rules. */
+/** Returns everything that is worse than in a baseline which was judged by the same rules. */
 function findWorse(changed: Changed, options: BaselineOptions): Worse {
 	const {result, bySeeds} = changed;
 	const baseline = options.earlier?.result ?? options.baseline;
@@ -105,7 +108,10 @@ function findWorse(changed: Changed, options: BaselineOptions): Worse {
 	return {blockers, changes};
 }
 
-/** Compares with a baseline from another build or other scenarios. Both designs are judged alike, so no other difference is due to an edit. */
+/**
+ * Compares with a baseline from another build or other scenarios. It separates what the user's edit made worse, which blocks, from what only a newer
+ * Ringproof finds (`newKnowledge`), which does not.
+ */
 function separateNewKnowledge(changed: Changed, options: BaselineOptions) {
 	const {result, bySeeds} = changed;
 	const {baseline, earlier, serviceTests = []} = options;
@@ -117,8 +123,10 @@ function separateNewKnowledge(changed: Changed, options: BaselineOptions) {
 	const ofServices = testsOf(result).filter(({name}) => serviceTests.includes(name));
 	const mayBeEdited = expectationIds(result, [...editedTests(baseline, result), ...ofServices]);
 	const known = new Set([...baseline.checks, ...expectationsOf(result)].map(({id}) => id));
-	const isOfEdit = ({id}: Blocker) => known.has(id) && !isDueToNewRule(id, baseline, result);
-	const worse = earlier ? findWorse(changed, options) : {changes, blockers: found.filter(isOfEdit)};
+	const isDueToEdit = ({id}: Blocker) => known.has(id) && !isDueToNewRule(id, baseline, result);
+	const worse = earlier
+		? findWorse(changed, options)
+		: {changes, blockers: found.filter(isDueToEdit)};
 	const others = found.filter(other => worse.blockers.every(({id}) => id !== other.id));
 	const isUpdated = baseline.inputs === undefined || baseline.inputs.build !== result.inputs?.build;
 	return {
@@ -144,7 +152,7 @@ const REVISED_CHECKS: ReadonlySet<string> = new Set<CheckId>([
 	'ring-under-load',
 ]);
 
-/** Without the earlier design, a stricter rule cannot be told from an edit. Figures and the table of failures are still compared. */
+/** Without the earlier design, the effect of a stricter rule looks like that of an edit. Figures and the table of failures are still compared. */
 function isDueToNewRule(id: string, baseline: Result, result: Result): boolean {
 	const [old, now] = [baseline, result].map(({checks}) => checks.find(check => check.id === id));
 	const isLarger = old !== undefined && now !== undefined && hasGrown(old, now);

@@ -1,4 +1,4 @@
-/** Which changes since a baseline stop a pipeline. What a run of fewer scenarios did not try does not. */
+/** Decides which changes since a baseline stop a pipeline. An answer that is unknown only because fewer scenarios ran does not. */
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import {REQUIRED} from '../../judge/scoring/findings/of-failures.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
@@ -17,18 +17,18 @@ export function listBlockingChanges(
 	return listChanges(before, after, {direction: 'worse'}).filter(change => {
 		const mayBeUntried = skipsScenarios && change.status === 'unknown';
 		if (change.kind === 'check') {
-			return !(mayBeUntried && lacksRun(change.old, change.check));
+			return !(mayBeUntried && hasLostRun(change.old, change.check));
 		}
 		if (change.kind === 'failure') {
 			// Results before version 4 have no table to compare with.
-			return consequences.length > 0 && !(mayBeUntried && lacksRun(change.old, change.row));
+			return consequences.length > 0 && !(mayBeUntried && hasLostRun(change.old, change.row));
 		}
 		const isComparable = !mayBeUntried && hasRebuiltFindings !== true && change.status !== 'slight';
 		return isComparable || change.kind === 'harm' || change.kind === 'protection';
 	});
 }
 
-/** Returns the checks that got worse, gates first. The failures that cost more are one of them. */
+/** Returns a blocker for each check that got worse, the blocking checks first. All failures that cost more share one blocker, with the id `REQUIRED`. */
 export function checkBlockers(
 	changes: readonly DesignChange[],
 	{checks}: Compared,
@@ -98,7 +98,7 @@ function leavesOutScenarios({scenarios: old}: Compared, {named, scenarios}: Comp
 type WithEvidence = Pick<CheckResult, 'evidence'>;
 
 /** Whether a run answered the baseline's question, and none has answered it now. */
-const lacksRun = (old: WithEvidence | undefined, now: WithEvidence): boolean =>
+const hasLostRun = (old: WithEvidence | undefined, now: WithEvidence): boolean =>
 	(old?.evidence ?? 'static') !== 'static' && now.evidence === 'static';
 
 export const failureBlockers = (changes: readonly DesignChange[]): readonly Blocker[] =>

@@ -1,6 +1,6 @@
 /**
- * Chance is no regression. Where a simulated run has failed or done harm, both designs repeat it with the same further seeds, until it
- * is clear whether the earlier one does so as often. The result itself stays as it is, so a test still fails on one seed.
+ * Keeps a failure by chance from counting as a regression. Where a simulated run has failed or done harm, both designs repeat it with the same further
+ * seeds, until it is clear whether the earlier design fails as often. The result itself is not changed, so a test still fails on one seed.
  */
 import {groupBy} from '../../core/group-by.ts';
 import {memoize} from '../../core/memoize.ts';
@@ -31,16 +31,16 @@ import {
 export type EarlierDesign = {
 	readonly network: Network;
 	readonly result: Result;
-	/** The names of the tests whose failures the earlier design may excuse. */
+	/** The names of the tests that are the same in both designs. Only their failures are repeated in the earlier design. */
 	readonly sameTests?: ReadonlySet<string>;
 };
 
 type Changed = Pick<Proof, 'network' | 'runs' | 'result'>;
 
-type Part = ScenarioResult['expectations'][number];
+type JudgedExpectation = ScenarioResult['expectations'][number];
 
-/** A failure in the default suite has no expectation. */
-type Miss = Failure & {readonly part?: Part};
+/** A failure of a run, with the expectation that it missed as `part`. A failure in the default suite has no expectation. */
+type Miss = Failure & {readonly part?: JudgedExpectation};
 
 type Found = Decided<Miss> & {readonly run: ScenarioRun; readonly isInResult: boolean};
 
@@ -57,11 +57,11 @@ export async function compareBySeeds(
 	const found: Found[] = [];
 	const passing = new Map<ScenarioRun, ScenarioRun>();
 	for (const {run, failuresIn} of result.engine.kind === 'simulator'
-		? suspectsOf(changed, earlier)
+		? listRunsToRepeat(changed, earlier)
 		: []) {
 		const seed = seedOf(run, result);
 		const {failures, passed = run} = await tryInBoth({run, seed, failuresIn}, samplers);
-		found.push(...failures.map(one => ({...one, run, isInResult: one.seed === seed})));
+		found.push(...failures.map(failure => ({...failure, run, isInResult: failure.seed === seed})));
 		if (passed !== run && failures.every(({isWorse}) => !isWorse)) {
 			passing.set(run, {...passed, id: run.id});
 		}
@@ -75,15 +75,15 @@ export async function compareBySeeds(
 			passing.size === 0
 				? result
 				: {...result, ...judge({network, runs: runs.map(run => passing.get(run) ?? run)})},
-		blockers: ofOtherSeeds(found),
+		blockers: findBlockersInOtherSeeds(found),
 		harm: await findWorseHarm(changed, earlier.result, samplers),
 		notes: [...new Set([...groupBy(found, ({run}) => run).values()].flatMap(tallyNotes))],
 	};
 }
 
-function tallyNotes(own: readonly Found[]): readonly string[] {
-	const worse = own.filter(({isWorse}) => isWorse);
-	const deciding = (worse.length > 0 ? worse : own).find(({seeds, before, after}) =>
+function tallyNotes(ofOneRun: readonly Found[]): readonly string[] {
+	const worse = ofOneRun.filter(({isWorse}) => isWorse);
+	const deciding = (worse.length > 0 ? worse : ofOneRun).find(({seeds, before, after}) =>
 		[before, after].some(count => count > 0 && count < seeds),
 	);
 	const verdict = worse.length > 0 ? 'which is worse' : 'so chance can explain it';
@@ -91,42 +91,45 @@ function tallyNotes(own: readonly Found[]): readonly string[] {
 }
 
 /** One blocker for each written expectation that is worse, although the result's own run meets it. */
-function ofOtherSeeds(found: readonly Found[]): readonly Blocker[] {
-	const worse = found.flatMap(({part, ...one}) => (one.isWorse && part ? {...one, part} : []));
+function findBlockersInOtherSeeds(found: readonly Found[]): readonly Blocker[] {
+	const worse = found.flatMap(({part, ...miss}) => (miss.isWorse && part ? {...miss, part} : []));
 	const written = groupBy(
 		worse,
 		({run, part}) => `${run.scenario}, ${part.moment}: ${part.key ?? part.claim}`,
 	);
 	return [...written].flatMap(([id, all]) => {
 		const status = all.some(({part}) => part.status === 'fail') ? 'fail' : 'unknown';
-		const own = all.filter(({part}) => part.status === status);
-		const [first] = own;
-		if (first === undefined || own.some(({isInResult}) => isInResult)) {
+		const withStatus = all.filter(({part}) => part.status === status);
+		const [first] = withStatus;
+		if (first === undefined || withStatus.some(({isInResult}) => isInResult)) {
 			return [];
 		}
 		const {title, part, seed} = first;
-		const claims = listed([...new Set(own.map(one => `“${one.part.claim}”`))], 2);
+		const claims = listed([...new Set(withStatus.map(miss => `“${miss.part.claim}”`))], 2);
 		const how = status === 'fail' ? 'fails' : 'is not confirmed';
 		const reason = `In “${title}”, \`${part.key ?? part.claim}\` ${how} ${describeTally(first)} (${claims}). \`--seed ${seed}\` shows it.`;
 		return {id: `seeds:${id}`, status, reason};
 	});
 }
 
-type Suspect = {
+type RunToRepeat = {
 	readonly run: ScenarioRun;
 	readonly failuresIn: (run: ScenarioRun) => readonly Miss[];
 };
 
-function suspectsOf(changed: Changed, earlier: EarlierDesign): readonly Suspect[] {
+function listRunsToRepeat(changed: Changed, earlier: EarlierDesign): readonly RunToRepeat[] {
 	const statusBefore = statusesIn(earlier.result, changed.result);
 	const isSameDesign = earlier.result.design.sha256 === changed.result.design.sha256;
 	const unmet = expectationsOf(changed.result).filter(
-		one =>
-			one.status !== 'pass' &&
-			// The same design has no excuse for an expectation that its baseline lacks.
-			!(isSameDesign && statusBefore(one) === undefined) &&
+		expectation =>
+			expectation.status !== 'pass' &&
+			// If the design is unchanged, an expectation that the baseline lacks is new, and its failure always counts.
+			!(isSameDesign && statusBefore(expectation) === undefined) &&
 			// An open question that both have, or a failure of the very same design, leaves nothing to find out.
-			!(statusBefore(one) === one.status && (isSameDesign || one.status === 'unknown')),
+			!(
+				statusBefore(expectation) === expectation.status &&
+				(isSameDesign || expectation.status === 'unknown')
+			),
 	);
 	const failed = changed.runs.filter(({id}) => unmet.some(({run}) => run === id));
 	// A test tries no further seed after a failure, so its other targets have not had theirs.
@@ -134,7 +137,7 @@ function suspectsOf(changed: Changed, earlier: EarlierDesign): readonly Suspect[
 		status === 'completed' &&
 		test?.isRepeated === false &&
 		failed.some(run => run.scenario === scenario);
-	const failuresIn = missesOf(changed, earlier);
+	const failuresIn = makeMissFinder(changed, earlier);
 	return changed.runs.flatMap(run => {
 		if (run.test === undefined) {
 			return harmInSomeSeeds(run, changed);
@@ -145,7 +148,7 @@ function suspectsOf(changed: Changed, earlier: EarlierDesign): readonly Suspect[
 }
 
 /** A scenario of the default suite is repeated only if it has passed with some seeds. */
-function harmInSomeSeeds(run: ScenarioRun, changed: Changed): readonly Suspect[] {
+function harmInSomeSeeds(run: ScenarioRun, changed: Changed): readonly RunToRepeat[] {
 	const {failed = [], tried = []} = run.seeds ?? {};
 	if (failed.length === 0 || failed.length === tried.length) {
 		return [];
@@ -159,7 +162,7 @@ function harmInSomeSeeds(run: ScenarioRun, changed: Changed): readonly Suspect[]
 	return [{run, failuresIn: () => [{key: run.id, isIn, isForbidden: true}]}];
 }
 
-const keyOf = ({moment, key, claim}: Part, guest: string | undefined): string =>
+const keyOf = ({moment, key, claim}: JudgedExpectation, guest: string | undefined): string =>
 	[moment, key, guest ?? claim].join();
 
 const partsIn = memoize((network: Network) =>
@@ -168,14 +171,17 @@ const partsIn = memoize((network: Network) =>
 	),
 );
 
-/** Finds every expectation that a run does not meet. */
-function missesOf({network, result}: Changed, earlier: EarlierDesign): Suspect['failuresIn'] {
-	const missOf = (part: Part): Miss => {
+/** Returns a function that finds every expectation that a run does not meet. */
+function makeMissFinder(
+	{network, result}: Changed,
+	earlier: EarlierDesign,
+): RunToRepeat['failuresIn'] {
+	const missOf = (part: JudgedExpectation): Miss => {
 		const {guest, status} = part;
 		const oldGuest = earlierGuests(earlier.result, result).get(guest ?? '')?.name ?? guest;
 		const isIn: Failure['isIn'] = (other, side) =>
 			(partsIn(side)(other).get(keyOf(part, side === network ? guest : oldGuest)) ?? []).some(
-				one => one.status === 'fail' || one.status === status,
+				expectation => expectation.status === 'fail' || expectation.status === status,
 			);
 		return {key: `${status} ${keyOf(part, guest)}`, isIn, isForbidden: true, part};
 	};

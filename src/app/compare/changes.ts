@@ -1,4 +1,4 @@
-/** The one answer to "what got worse?". A pipeline blocks on this list, `compare` ranks by it, and advice names drawbacks from it. */
+/** Lists what got worse or better between two designs. A pipeline blocks on this list, `compare` ranks by it, and advice takes its drawbacks from it. */
 import {memoize} from '../../core/memoize.ts';
 import {
 	costlierFailures,

@@ -1,4 +1,4 @@
-/** Sets two results side by side, as JSON has them. Unlike the list of changes, it matches parts only by their names. */
+/** Sets two results side by side, in the form of the JSON output. Unlike `listChanges`, it matches parts only by their names. */
 import {bug} from '../../core/errors.ts';
 import {maxOf} from '../../core/lists.ts';
 import {capital} from '../../core/text.ts';
@@ -22,45 +22,45 @@ import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 const COMPARISON_SCHEMA_VERSION = 1;
 
 /** Compares two results. Checks keep the first result's order, and those that only the second has come last. */
-export function compareResults(one: Result, two: Result): Comparison {
-	const ids = new Set([...one.checks, ...two.checks].map(({id}) => id));
+export function compareResults(first: Result, second: Result): Comparison {
+	const ids = new Set([...first.checks, ...second.checks].map(({id}) => id));
 	return {
 		schemaVersion: COMPARISON_SCHEMA_VERSION,
-		designs: [one.design.file, two.design.file],
-		titles: [one.design.title, two.design.title],
-		verdict: [one.verdict, two.verdict],
-		isUntested: [foundNoFlaw(one), foundNoFlaw(two)],
-		score: [one.score, two.score],
-		guests: [one.users?.guests ?? null, two.users?.guests ?? null],
-		knowsUsers: [one.users?.basis !== 'unknown', two.users?.basis !== 'unknown'],
-		findings: [onlyIn(one, two), onlyIn(two, one)],
-		evidence: [one.engine.evidence, two.engine.evidence],
-		seed: [one.seed, two.seed],
-		categories: one.categories.map(({category, score}) => ({
+		designs: [first.design.file, second.design.file],
+		titles: [first.design.title, second.design.title],
+		verdict: [first.verdict, second.verdict],
+		isUntested: [foundNoFlaw(first), foundNoFlaw(second)],
+		score: [first.score, second.score],
+		guests: [first.users?.guests ?? null, second.users?.guests ?? null],
+		knowsUsers: [first.users?.basis !== 'unknown', second.users?.basis !== 'unknown'],
+		findings: [onlyIn(first, second), onlyIn(second, first)],
+		evidence: [first.engine.evidence, second.engine.evidence],
+		seed: [first.seed, second.seed],
+		categories: first.categories.map(({category, score}) => ({
 			category,
-			score: [score, two.categories.find(other => other.category === category)?.score ?? null],
+			score: [score, second.categories.find(other => other.category === category)?.score ?? null],
 		})),
-		latency: [latencyOf(one), latencyOf(two)],
-		figures: compareFigures(one, two),
-		failures: compareFailures(one, two),
-		...(one.hardware &&
-			two.hardware && {
+		latency: [latencyOf(first), latencyOf(second)],
+		figures: compareFigures(first, second),
+		failures: compareFailures(first, second),
+		...(first.hardware &&
+			second.hardware && {
 				tradeOff: tradeOffOfOffers(
-					{...one, hardware: one.hardware},
-					{...two, hardware: two.hardware},
+					{...first, hardware: first.hardware},
+					{...second, hardware: second.hardware},
 				),
-				totals: [totalOf(one.hardware), totalOf(two.hardware)],
+				totals: [totalOf(first.hardware), totalOf(second.hardware)],
 			}),
 		checks: [...ids].map(id => {
 			const find = ({checks}: Result): CheckResult | undefined =>
 				checks.find(check => check.id === id);
-			const compared = compareCheck(find(one), find(two));
+			const compared = compareCheck(find(first), find(second));
 			// Without a guest network, the single points of failure on it are no longer seen.
 			const isBlind =
 				id === 'single-points-of-failure' &&
-				two.users?.basis === 'unknown' &&
-				one.users?.basis !== 'unknown';
-			return isBlind && one.users !== undefined && compared.change === 'better'
+				second.users?.basis === 'unknown' &&
+				first.users?.basis !== 'unknown';
+			return isBlind && first.users !== undefined && compared.change === 'better'
 				? {...compared, change: 'other' as const}
 				: compared;
 		}),
@@ -74,7 +74,7 @@ function latencyOf(result: Result): Comparison['latency'][number] {
 	}
 	const {belowTarget, limitMs, idle, afterFailure, loaded} = latency;
 	const isTypical = [idle, afterFailure, loaded].some(
-		one => one !== null && one.highMs !== one.typicalMs,
+		range => range !== null && range.highMs !== range.typicalMs,
 	);
 	return {belowTarget, isTypical, limitMs};
 }
@@ -106,7 +106,7 @@ const PAUSE = {
 	limitedBy: null,
 } as const;
 
-function compareFigures(one: Result, two: Result): readonly FigureComparison[] {
+function compareFigures(resultA: Result, resultB: Result): readonly FigureComparison[] {
 	const figuresOf = (result: Result) => [
 		...latencyFigures(result).map(({label, when, ms}) => ({
 			kind: 'round-trip' as const,
@@ -122,8 +122,10 @@ function compareFigures(one: Result, two: Result): readonly FigureComparison[] {
 			ms: durationMs,
 			limitedBy,
 		})),
-		...((pauseMs(one) ?? 0) + (pauseMs(two) ?? 0) === 0 ? [] : [{...PAUSE, ms: pauseMs(result)}]),
-		...(dataLostMs(one) === 0 && dataLostMs(two) === 0
+		...((pauseMs(resultA) ?? 0) + (pauseMs(resultB) ?? 0) === 0
+			? []
+			: [{...PAUSE, ms: pauseMs(result)}]),
+		...(dataLostMs(resultA) === 0 && dataLostMs(resultB) === 0
 			? []
 			: [
 					{
@@ -135,7 +137,7 @@ function compareFigures(one: Result, two: Result): readonly FigureComparison[] {
 					},
 				]),
 	];
-	const sides = [figuresOf(one), figuresOf(two)];
+	const sides = [figuresOf(resultA), figuresOf(resultB)];
 	return [...new Map(sides.flat().map(figure => [figure.title, figure]))].map(
 		([title, {kind, subject}]) => {
 			const [first, second] = sides.map(side => side.find(figure => figure.title === title));
@@ -164,13 +166,15 @@ function dataLostMs({consequences}: Result): number | null {
 	return lost.dataLostUnbounded === true ? null : (lost.dataLostMs ?? 0);
 }
 
-function compareFailures(one: Result, two: Result): readonly FailureComparison[] {
-	const rows = [...two.consequences, ...one.consequences];
+function compareFailures(resultA: Result, resultB: Result): readonly FailureComparison[] {
+	const rows = [...resultB.consequences, ...resultA.consequences];
 	const ids = [...new Set(rows.map(({id}) => id))];
-	const worse = [costlierIn(one, two), costlierIn(two, one)] as const;
+	const worse = [costlierIn(resultA, resultB), costlierIn(resultB, resultA)] as const;
 	return ids
 		.map((id): FailureComparison => {
-			const sides = [one, two].map(({consequences}) => consequences.find(row => row.id === id));
+			const sides = [resultA, resultB].map(({consequences}) =>
+				consequences.find(row => row.id === id),
+			);
 			const [first, second] = sides;
 			return {
 				id,
@@ -196,18 +200,21 @@ const costlierIn = (result: Result, other: Result): ReadonlyMap<string, string> 
 const rankOfFailure = ({consequence: [, after], violated}: FailureComparison): number =>
 	(violated[1] ? CONSEQUENCES.length : 0) + (after === null ? -1 : CONSEQUENCES.indexOf(after));
 
-function compareCheck(one: CheckResult | undefined, two: CheckResult | undefined): CheckComparison {
-	const known = one ?? two ?? bug('A check that is compared is known to one side at least.');
+function compareCheck(
+	first: CheckResult | undefined,
+	second: CheckResult | undefined,
+): CheckComparison {
+	const known = first ?? second ?? bug('A check that is compared is known to one side at least.');
 	const {id, gate} = known;
-	// The title of a pass reads right before `fail → pass` and `pass → fail` alike.
-	const {title} = [one, two].find(check => check?.status === 'pass') ?? known;
-	const status: Side<Status | null> = [one?.status ?? null, two?.status ?? null];
+	// The title of the passing side is used, since it suits both `fail → pass` and `pass → fail`.
+	const {title} = [first, second].find(check => check?.status === 'pass') ?? known;
+	const status: Side<Status | null> = [first?.status ?? null, second?.status ?? null];
 	return {
 		id,
 		title,
 		gate,
 		status,
-		reason: [one?.reason ?? null, two?.reason ?? null],
+		reason: [first?.reason ?? null, second?.reason ?? null],
 		change: changeBetween(...status),
 	};
 }
@@ -219,12 +226,12 @@ const RANKS: Readonly<Record<Status, number | null>> = {
 	'not-applicable': null,
 };
 
-function changeBetween(one: Status | null, two: Status | null): CheckComparison['change'] {
-	if (one === two) {
+function changeBetween(first: Status | null, second: Status | null): CheckComparison['change'] {
+	if (first === second) {
 		return 'same';
 	}
-	const before = one && RANKS[one];
-	const after = two && RANKS[two];
+	const before = first && RANKS[first];
+	const after = second && RANKS[second];
 	if (before === null || after === null) {
 		return 'other';
 	}

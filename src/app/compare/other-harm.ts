@@ -1,4 +1,7 @@
-/** Finds the shipped scenarios outside the table that do more harm than in the earlier design, which runs them again for that. */
+/**
+ * Finds the shipped scenarios that have no row in the impact table and do more harm than in the earlier design. The earlier design runs them again for
+ * the comparison.
+ */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {
 	backgroundOf,
@@ -40,15 +43,15 @@ export async function findWorseHarm(
 		const run =
 			seen.evidence === 'measured' ? await samplers.after.repeat(seen, seedOf(seen, result)) : seen;
 		if (run === undefined || otherHarmIn(run, before, after).length === 0) {
-			found.push(...newHarmInLab(baseline, result).filter(one => one.id === `harm:${id}`));
+			found.push(...newHarmInLab(baseline, result).filter(harm => harm.id === `harm:${id}`));
 		} else {
-			found.push(...(await ifWorse(run, {before, after}, samplers)));
+			found.push(...(await confirmWorseHarm(run, {before, after}, samplers)));
 		}
 	}
 	return found;
 }
 
-async function ifWorse(
+async function confirmWorseHarm(
 	run: ScenarioRun,
 	{
 		before,
@@ -66,17 +69,17 @@ async function ifWorse(
 	}
 	const aim = aimAtSameCut(run, before.network, after.network);
 	const ofSameCut = aim && (await samplers.before.aimed(plan => hold(aim(plan))).repeat(run, seed));
-	const news = otherHarmIn(run, before, after).flatMap((harm, index) => {
+	const newHarms = otherHarmIn(run, before, after).flatMap((harm, index) => {
 		const isIn: Failure['isIn'] = (other, network) =>
 			doesAsMuch({harm, of: after.network, beside: lossesIn(after.network, run)}, other, network);
 		const isKnown = [old, ofSameCut ?? old].some(other => isIn(other, before.network));
 		return isKnown ? [] : {key: String(index), isIn, isForbidden: false, harm};
 	});
-	if (news.length === 0) {
+	if (newHarms.length === 0) {
 		return [];
 	}
 	const {failures} = await tryInBoth(
-		{run, seed, failuresIn: () => news},
+		{run, seed, failuresIn: () => newHarms},
 		{...samplers, before: held},
 	);
 	const worse = failures.filter(({isWorse}) => isWorse);
@@ -89,7 +92,7 @@ async function ifWorse(
 		now: worstFirst(after.network, losses) ?? describeLoss(after.network, tally.harm[0]),
 		was: worstFirst(before.network, lossesIn(before.network, asLong)),
 		noLongerReset: findLostResets(after.network, losses, {old: asLong, now: run}),
-		// What makes a partition rarer does not undo the edit.
+		// No remedy is given for a partition: making it rarer would not undo the edit.
 		helps: run.tags.includes('partition') ? null : backgroundOf(after.network, run).helps,
 		tally,
 	}));

@@ -39,7 +39,7 @@ export function rankDesigns(pair: Side<ReportInput & JudgedDesign>): RankedPair 
 function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']): 0 | 1 | null {
 	const {comparison, pair} = compared;
 	const has = (weight: Advantage['weight']) => (side: 0 | 1) =>
-		advantages[side].some(one => one.weight === weight);
+		advantages[side].some(advantage => advantage.weight === weight);
 	const {verdict, knowsUsers} = comparison;
 	const results = [pair[0].result, pair[1].result] as const;
 	// The score also counts the harm that a design makes milder without removing it.
@@ -48,12 +48,12 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 	const failing = SIDES.filter(side => verdict[side] === 'not-ready');
 	if (failing.length > 0) {
 		// A verdict that only accepts the same flaw, or applies a looser limit, is no reason.
-		return only(
+		return theOnlySide(
 			side => !failing.includes(side) && unsharedFindings(compared, otherSide(side)).some(isFatal),
 		);
 	}
 	if (SIDES.every(has('grave'))) {
-		return only(
+		return theOnlySide(
 			side =>
 				isSurelyCheaper(comparison, side) &&
 				!has('scope')(otherSide(side)) &&
@@ -63,7 +63,7 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 	}
 	if (SIDES.some(has('grave'))) {
 		// A design without a guest network may only seem safer.
-		return only(
+		return theOnlySide(
 			side =>
 				has('grave')(side) &&
 				(knowsUsers[side] || !knowsUsers[otherSide(side)]) &&
@@ -74,21 +74,21 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 		return null;
 	}
 	if (SIDES.some(has('target'))) {
-		return only(has('target'));
+		return theOnlySide(has('target'));
 	}
 	const cheaper = cheaperSide(comparison);
 	if (SIDES.some(has('safer'))) {
 		// Whether a small gain in safety is worth a higher price is for the buyer to say.
-		const safer = only(has('safer'));
+		const safer = theOnlySide(has('safer'));
 		return safer === null || cheaper === otherSide(safer) || carriesMoreRisk(safer) ? null : safer;
 	}
 	return cheaper === null
-		? only(side => has('minor')(side) && !carriesMoreRisk(side))
-		: only(side => isSurelyCheaper(comparison, side));
+		? theOnlySide(side => has('minor')(side) && !carriesMoreRisk(side))
+		: theOnlySide(side => isSurelyCheaper(comparison, side));
 }
 
 /** Returns the side of which something is true, or `null` if it is true of both or of neither. */
-function only(isTrue: (side: 0 | 1) => boolean): 0 | 1 | null {
+function theOnlySide(isTrue: (side: 0 | 1) => boolean): 0 | 1 | null {
 	const [side = null, second] = SIDES.filter(isTrue);
 	return second === undefined ? side : null;
 }

@@ -1,4 +1,7 @@
-/** Gives the earlier design the same fault for the same time. A scenario chooses its target and its end anew for each design. */
+/**
+ * Makes a run in the earlier design suffer the same fault for the same time as in the changed one. Otherwise a scenario would choose its target and its
+ * end anew for each design.
+ */
 import type {Effect} from '../../engines/interface/effect.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {runTimeline} from '../../engines/interface/timeline.ts';
@@ -20,8 +23,8 @@ export function aimAtSameCut(
 	}
 	const now = cableOf(after, cut.cable);
 	const endsOf = ({a, b}: Cable): string => [a.device, b.device].sort().join();
-	const alike = before.cables.filter(cable => endsOf(cable) === endsOf(now));
-	const old = alike.length === 1 ? alike[0] : alike.find(({id}) => id === now.id);
+	const sameEnds = before.cables.filter(cable => endsOf(cable) === endsOf(now));
+	const old = sameEnds.length === 1 ? sameEnds[0] : sameEnds.find(({id}) => id === now.id);
 	if (old === undefined) {
 		return null;
 	}

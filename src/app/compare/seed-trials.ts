@@ -1,4 +1,4 @@
-/** Repeats one run in two designs with the same seeds, and keeps every attempt until each failure in any of them is decided. */
+/** Repeats one run in two designs with the same seeds, until it is clear for each failure whether the changed design has it more often. */
 import {bug} from '../../core/errors.ts';
 import {FILL_IN_SUFFIX} from '../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
@@ -18,7 +18,7 @@ export type SamplingOptions = Pick<ProveOptions, 'scenarios' | 'every' | 'signal
 
 /** One way in which a run has failed, and how to see that in another run of either design. */
 export type Failure = {
-	/** It is the same in every seed. */
+	/** Identifies the failure across seeds. */
 	readonly key: string;
 	readonly isIn: (run: ScenarioRun, network: Network) => boolean;
 	/** Whether one occurrence fails a proof, as that of an expectation does. */
@@ -29,13 +29,13 @@ type Sampler = {
 	readonly network: Network;
 	/** Returns `undefined` if the design has no such run. */
 	readonly repeat: (run: ScenarioRun, seed: number) => Promise<ScenarioRun | undefined>;
-	/** The same with each plan changed. */
+	/** Returns a sampler that first changes each plan with `aim`. */
 	readonly aimed: (aim: (plan: PlannedRun) => PlannedRun) => Sampler;
 };
 
 export type Samplers = {readonly before: Sampler; readonly after: Sampler};
 
-/** A run's id without its seed, and without the mark of a run that fills in for a lab. */
+/** A run's id without its seed, and without the suffix of a simulated run that fills in for a lab. */
 export const plannedId = ({id}: ScenarioRun): string =>
 	id.replace(/~seed\d+/, '').replace(FILL_IN_SUFFIX, '');
 
@@ -77,33 +77,33 @@ function findPlan(plans: readonly PlannedRun[], id: string): PlannedRun | undefi
 	return found.find(({refusal}) => refusal === null) ?? found[0];
 }
 
-type Trial<Own> = {
+type Trial<Kind> = {
 	readonly run: ScenarioRun;
 	/** The run's own seed. The others count up from it. */
 	readonly seed: number;
 	/** The failures in a run of the changed design. */
-	readonly failuresIn: (run: ScenarioRun) => readonly Own[];
+	readonly failuresIn: (run: ScenarioRun) => readonly Kind[];
 };
 
 /** A failure as its first seed showed it. */
-export type Decided<Own> = Own &
+export type Decided<Kind> = Kind &
 	Tally & {readonly seed: number; readonly isWorse: boolean; readonly title: string};
 
-type TrialOutcome<Own> = {
-	readonly failures: readonly Decided<Own>[];
+type TrialOutcome<Kind> = {
+	readonly failures: readonly Decided<Kind>[];
 	/** A run of the changed design that has none of them. */
 	readonly passed?: ScenarioRun | undefined;
 };
 
-export async function tryInBoth<Own extends Failure>(
-	{run, seed, failuresIn}: Trial<Own>,
+export async function tryInBoth<Kind extends Failure>(
+	{run, seed, failuresIn}: Trial<Kind>,
 	{before, after}: Samplers,
-): Promise<TrialOutcome<Own>> {
-	const looks = looksUpTo(Math.floor(SAMPLING_WORK_MAX / workOf(after.network, [run])));
+): Promise<TrialOutcome<Kind>> {
+	const checkpoints = looksUpTo(Math.floor(SAMPLING_WORK_MAX / workOf(after.network, [run])));
 	const attempts: {readonly old: ScenarioRun; readonly now: ScenarioRun}[] = [];
-	const seen = new Map<string, Own & {readonly seed: number}>();
+	const seen = new Map<string, Kind & {readonly seed: number}>();
 	const changed = [run];
-	for (const count of looks) {
+	for (const count of checkpoints) {
 		while (changed.length < count) {
 			const now = await after.repeat(run, seed + changed.length);
 			if (now === undefined) {
@@ -130,9 +130,9 @@ export async function tryInBoth<Own extends Failure>(
 			const draws = attempts.map(
 				({old, now}) => [isIn(old, before.network), isIn(now, after.network)] as const,
 			);
-			// A rarity that only the further seeds of another failure bring up would not have failed the test.
+			// A rare failure that shows only in the extra seeds, which another failure asked for, would not have failed the test.
 			const weighed = weigh(draws, {
-				looks,
+				looks: checkpoints,
 				isForbidden: isForbidden && failure.seed < seed + SEEDS.min,
 			});
 			return weighed === null ? [] : [{...failure, ...weighed, title}];

@@ -1,4 +1,4 @@
-/** A design with proposals carried out: as a value for the search, and as text that keeps all else as it stood. */
+/** Applies proposed changes to a design: to its data for the search, or to its text, where comments and layout are kept. */
 import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
 import {blockingProblems} from '../../judge/advice/_problems.ts';
 import {generalProposals, repairsFor} from '../../judge/advice/index.ts';
@@ -19,7 +19,7 @@ export type ChangedDesign = {
 	readonly proposals: readonly Proposal[];
 };
 
-/** The repairs for what the forecast holds against a design, then what can be offered for any design. */
+/** Returns the repairs for the problems that block in the forecast, and then the changes that can be offered for any design. */
 export function proposalsFor(text: string, network: Network): readonly Proposal[] {
 	const design: DesignAsWritten = {spec: specOf(text), network};
 	const problems = blockingProblems(network, judge({network, runs: []}));
@@ -31,13 +31,15 @@ export function proposalsFor(text: string, network: Network): readonly Proposal[
 }
 
 /**
- * Carries out the changes of these ids one after the other, each as it is proposed for what the ones before have made of
- * the design. `null`: one of them makes no sense any more, or the outcome is no valid design.
+ * Applies the changes with these ids in turn. Each is proposed anew for the design that the earlier ones have left. Returns `null` if one of them is no
+ * longer proposed, or if the outcome is not a valid design.
  */
 export function changeDesign(design: Design, ids: readonly string[]): ChangedDesign | null {
 	let changed: ChangedDesign = {...design, proposals: []};
 	for (const id of ids) {
-		const proposal = proposalsFor(changed.text, changed.network).find(one => one.id === id);
+		const proposal = proposalsFor(changed.text, changed.network).find(
+			candidate => candidate.id === id,
+		);
 		const next = proposal && withProposals({...changed, file: design.file}, [proposal]);
 		if (!next) {
 			return null;
@@ -47,7 +49,7 @@ export function changeDesign(design: Design, ids: readonly string[]): ChangedDes
 	return changed;
 }
 
-/** `null`: the changes do not fit this design, which is no mistake of its author. */
+/** Applies the changes to the design's text. Returns `null` if they do not fit, which is not an error of the design's author. */
 export function withProposals(
 	design: Design,
 	proposals: readonly Proposal[],

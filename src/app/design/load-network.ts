@@ -14,7 +14,7 @@ import {oneOrMany} from '../../core/text.ts';
 export function loadNetwork(text: string, file: string): Network {
 	const {network, problems} = compiled(text, file);
 	if (network === null || problems.length > 0) {
-		const all = withExcerpts(inFileOrder(withoutEchoes(text, file, problems)), text);
+		const all = withExcerpts(inFileOrder(withoutFollowUpErrors(text, file, problems)), text);
 		throw invalidInput(oncePerWord(all));
 	}
 	return {...network, file};
@@ -44,21 +44,21 @@ function compiled(
 /** The most corrections to try. Each costs one more compilation. */
 const CORRECTIONS_TRIED_MAX = 8;
 
-/** A slip is reported in place of the errors that its correction removes, provided that the correction causes no new one. */
-function withoutEchoes(
+/** Reports a typo in place of the errors that follow from it. That is tested by compiling the corrected text, which must have no new error. */
+function withoutFollowUpErrors(
 	text: string,
 	file: string,
 	problems: readonly Problem[],
 ): readonly Problem[] {
 	const lines = new Set(problems.map(({place}) => place?.line));
-	const slips = possibleSlips(text, file, problems).slice(0, CORRECTIONS_TRIED_MAX);
-	for (const {corrected, problem, explainsMin} of slips) {
+	const typos = possibleSlips(text, file, problems).slice(0, CORRECTIONS_TRIED_MAX);
+	for (const {corrected, problem, explainsMin} of typos) {
 		const left = compiled(corrected, file).problems;
 		if (
 			problems.length - left.length >= explainsMin &&
 			left.every(({place}) => lines.has(place?.line))
 		) {
-			return [problem, ...(left.length > 0 ? withoutEchoes(corrected, file, left) : [])];
+			return [problem, ...(left.length > 0 ? withoutFollowUpErrors(corrected, file, left) : [])];
 		}
 	}
 	return problems;
@@ -96,11 +96,11 @@ function inFileOrder(problems: readonly Problem[]): readonly Problem[] {
 function oncePerPlace(
 	problems: readonly (Problem & {readonly path?: DocumentPath})[],
 ): readonly Problem[] {
-	const alike = groupBy(problems, ({place, code, word = '', expected = '', path = []}) =>
+	const copies = groupBy(problems, ({place, code, word = '', expected = '', path = []}) =>
 		JSON.stringify([place, code, [word, expected, path.join('.')].map(withoutNumbers)]),
 	);
 	// A schema error has no path. It occurs once in the file, however many copies the range makes.
-	return [...alike.values()].map(([{path, ...first}, ...others]) =>
+	return [...copies.values()].map(([{path, ...first}, ...others]) =>
 		others.length === 0 || path === undefined || first.meant !== undefined
 			? first
 			: {...first, message: `${first.message} The same holds for ${others.length} more.`},

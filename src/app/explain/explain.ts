@@ -1,4 +1,4 @@
-/** The logs of a cluster’s nodes in, what was lost, why and what follows from it out. */
+/** Explains an outage from the logs of a cluster's nodes: what was lost, why, and what follows from it. */
 import {invalid, usage} from '../../core/errors.ts';
 import {nodelistOf} from '../../operations/explain/reading/nodelist.ts';
 import {compareClocks} from '../../operations/explain/reading/clocks.ts';
@@ -20,16 +20,16 @@ import type {OnProgress} from '../progress.types.ts';
 
 export type LogFile = {
 	readonly name: string;
-	/** Pieces of its text, cut anywhere. */
+	/** The file's text in chunks, which may end in the middle of a line. */
 	readonly text: Iterable<string> | AsyncIterable<string>;
 };
 
 export type ExplainOptions = {
 	/** The cluster that wrote the logs: its failures are simulated, and the one that explains the logs is named. */
 	readonly design?: string | Design;
-	/** Where the design's text stands, for messages. */
+	/** The design's file name, for messages. */
 	readonly file?: string;
-	/** Logs leave the year out: it is the last one that is not in the future. */
+	/** Gives the year, which many logs leave out. The latest year that puts a line in the past is assumed. */
 	readonly clock?: Clock;
 	/** Whether hosts, addresses and people get other names, in quoted lines as well. */
 	readonly mask?: boolean;
@@ -42,11 +42,11 @@ export type Explained = {
 	/** The outage as a run, and the network that it is drawn on. */
 	readonly run: ScenarioRun;
 	readonly network: Network;
-	/** The text of that network’s design: the given one, or one that the logs were put on. */
+	/** The text of that network's design: the given one, or one that was made up from the logs. */
 	readonly design: string;
 };
 
-/** @throws RingproofError (65) when no line is of a log, or the design is of another one */
+/** @throws RingproofError (65) if no line is a log line, or if the design is of another cluster */
 export async function explain(
 	logs: Iterable<LogFile> | AsyncIterable<LogFile>,
 	options: ExplainOptions = {},
@@ -57,7 +57,7 @@ export async function explain(
 	for await (const {name, text} of logs) {
 		await readLines(text, writer.file(name), signal);
 	}
-	const {merged, nodelist} = placed(writer.finish(), {design, mask});
+	const {merged, nodelist} = nameNodes(writer.finish(), {design, mask});
 	const clocks = compareClocks(merged);
 	const log = clusterLogOf(merged, nodelist, clocks);
 	const {network, text} = design ?? stageFor(nodelist);
@@ -80,10 +80,10 @@ export async function explain(
 
 type Placing = {readonly design: Design | null; readonly mask: boolean};
 
-function placed(merged: MergedLog, {design, mask}: Placing): NamedLog {
+function nameNodes(merged: MergedLog, {design, mask}: Placing): NamedLog {
 	const nodelist = nodelistOf(merged);
 	if (merged.since === null) {
-		throw nothingSaid(merged);
+		throw noLogLinesError(merged);
 	}
 	if (design !== null && mask) {
 		throw usage(
@@ -119,7 +119,7 @@ async function readLines(
 	}
 }
 
-function nothingSaid({lineCount}: MergedLog): Error {
+function noLogLinesError({lineCount}: MergedLog): Error {
 	return invalid(
 		'no-cluster-in-the-logs',
 		lineCount === 0

@@ -1,4 +1,10 @@
-/** Which failure of the design explains the logs: all single ones are tried, and pairs where none of them does. */
+/**
+ * Names the failure of a design that best explains the logs of an outage. Each single failure is simulated, and its logs are compared with the real
+ * ones. If none is similar enough, pairs of failures are tried too.
+ * Logs are compared as sets of "marks", which `operations/explain/design/marks.ts` builds. A mark is a string of a node's id and something that this
+ * node logged: `1 link 2/0` means that node 1 lost node 2 on link 0, and `1 port eno1` that its NIC eno1 lost its link. The "likeness" of two sets runs
+ * from 0, for no common mark, to 1, for equal sets.
+ */
 import {firstOfEach} from '../../core/group-by.ts';
 import type {Explanation, NamedCause} from '../../operations/explain/explanation.types.ts';
 import type {ClusterLog} from '../../operations/explain/reading/cluster-log.ts';
@@ -25,14 +31,15 @@ import {whatPrevents} from './what-prevents.ts';
 import type {Design} from '../design/design.ts';
 
 /** Pairs are tried only if no single failure reaches this likeness. */
-const ALONE_ENOUGH = 0.8;
+const SINGLE_LIKENESS_MIN = 0.8;
 /** How many of the best-fitting single failures are combined into pairs. */
-const HALVES_MAX = 10;
+const PAIRED_FAILURES_MAX = 10;
+/** A pair is named only if its likeness exceeds that of the best single failure by more than this. */
 const PAIR_GAIN_MIN = 0.1;
 const SHOWN_MAX = 5;
 
 /** Caches the simulated single failures, which serve for every outage of one cluster. */
-const SINGLES = new WeakMap<Network, readonly SimulatedFailure<SuspectFailure>[]>();
+const SINGLE_FAILURES_CACHE = new WeakMap<Network, readonly SimulatedFailure<SuspectFailure>[]>();
 
 export async function nameCause(
 	design: Design,
@@ -41,7 +48,7 @@ export async function nameCause(
 ): Promise<NamedCause> {
 	const {network} = design;
 	const story = explanation.outage ?? explanation.unrest;
-	const {suspects, triedCount} = await suspectsFor(network, log, {
+	const {suspects, triedCount} = await rankSuspects(network, log, {
 		firstMs: story?.first?.atMs ?? null,
 		options,
 	});
@@ -52,33 +59,34 @@ export async function nameCause(
 		suspects: suspects.slice(0, SHOWN_MAX).map(({failures, likeness: share, decider}) => ({
 			titles: failures.map(({title}) => title),
 			likeness: Number(share.toFixed(2)),
-			decider: decider === null ? null : deciderText(decider, log),
+			decider: decider === null ? null : describeDecider(decider, log),
 		})),
 		scenario: best === undefined ? null : textOf(best),
 		preventedBy: best === undefined ? [] : await whatPrevents(design, best, options.signal),
 	};
 }
 
-async function suspectsFor(
+async function rankSuspects(
 	network: Network,
 	log: ClusterLog,
 	{firstMs, options}: {readonly firstMs: number | null; readonly options: TryOptions},
 ): Promise<{readonly suspects: readonly Suspect<SuspectFailure>[]; readonly triedCount: number}> {
-	const seen = knownTo(network, marksSeen(log, firstMs));
-	const speaking = new Set(
+	const seen = withoutUnknownPorts(network, marksSeen(log, firstMs));
+	const nodesWithLog = new Set(
 		log.nodelist.members.filter(({hasLog}) => hasLog).map(({nodeid}) => nodeid),
 	);
 	const singles =
-		SINGLES.get(network) ?? (await tryFailures(network, candidatesOf(network), options));
-	SINGLES.set(network, singles);
-	const alone = rank(seen, singles, speaking);
+		SINGLE_FAILURES_CACHE.get(network) ??
+		(await tryFailures(network, candidatesOf(network), options));
+	SINGLE_FAILURES_CACHE.set(network, singles);
+	const alone = rank(seen, singles, nodesWithLog);
 	const aloneBest = alone[0]?.likeness ?? 0;
 	const pairs =
-		aloneBest >= ALONE_ENOUGH
+		aloneBest >= SINGLE_LIKENESS_MIN
 			? []
-			: await tryFailures(network, likelyPairs(seen, singles, speaking), options);
+			: await tryFailures(network, listLikelyPairs(seen, singles, nodesWithLog), options);
 	// A pair counts only if it explains clearly more than the best single failure.
-	const together = rank(seen, pairs, speaking).filter(
+	const together = rank(seen, pairs, nodesWithLog).filter(
 		({likeness: share}) => share > aloneBest + PAIR_GAIN_MIN,
 	);
 	return {
@@ -88,7 +96,7 @@ async function suspectsFor(
 }
 
 /** Drops the marks of unknown ports, since NICs may have other names in the design than on the node. */
-function knownTo({devices}: Network, marks: Marks): Marks {
+function withoutUnknownPorts({devices}: Network, marks: Marks): Marks {
 	const ports = new Set(devices.flatMap(device => device.ports.map(({name}) => name)));
 	return new Set(
 		[...marks].filter(mark => {
@@ -98,25 +106,29 @@ function knownTo({devices}: Network, marks: Marks): Marks {
 	);
 }
 
-function likelyPairs(
+function listLikelyPairs(
 	seen: Marks,
 	singles: readonly SimulatedFailure<SuspectFailure>[],
-	speaking: ReadonlySet<number>,
+	nodesWithLog: ReadonlySet<number>,
 ): readonly SuspectFailure[] {
 	const visible = (marks: Marks): Marks =>
-		new Set([...marks].filter(mark => speaking.has(nodeOf(mark))));
-	const alike = singles
+		new Set([...marks].filter(mark => nodesWithLog.has(nodeOf(mark))));
+	const similar = singles
 		.map(({failure, marks}) => ({failure, marks, share: likeness(seen, visible(marks))}))
 		.filter(({share}) => share > 0)
 		.sort((a, b) => b.share - a.share);
-	// Of failures that no line tells apart, one stands for all.
-	const halves = firstOfEach(alike, ({marks}) => [...marks].sort().join()).slice(0, HALVES_MAX);
-	return halves.flatMap(({failure}, index) =>
-		halves.slice(index + 1).map(other => pairOf(failure, other.failure)),
+	// Failures that leave the same marks are represented by the first of them.
+	const bestSingles = firstOfEach(similar, ({marks}) => [...marks].sort().join()).slice(
+		0,
+		PAIRED_FAILURES_MAX,
+	);
+	return bestSingles.flatMap(({failure}, index) =>
+		bestSingles.slice(index + 1).map(other => pairOf(failure, other.failure)),
 	);
 }
 
-const LINES: readonly (readonly [pattern: RegExp, line: string])[] = [
+/** Turns a mark, without its node's id, into the log line that the user should look for. A new kind of mark needs an entry, or is shown as it is. */
+const LOG_LINE_BY_MARK: readonly (readonly [pattern: RegExp, line: string])[] = [
 	[/^link (\d+)\/(\d+)$/, 'link: host: $1 link: $2 is down'],
 	[/^without (\d+)$/, 'A new membership … left: $1'],
 	[/^port (\S+)$/, '$1 … Link is Down'],
@@ -130,9 +142,13 @@ const LINES: readonly (readonly [pattern: RegExp, line: string])[] = [
 	[/^daemon-stopped$/, 'Node was shut down by a signal'],
 ];
 
-function deciderText({nodeid, mark}: Decider, {nodelist}: ClusterLog): string {
+/** Asks for the log that would tell equally likely failures apart. The mark `abrupt` has no line: it means that the log just stops. */
+function describeDecider({nodeid, mark}: Decider, {nodelist}: ClusterLog): string {
 	const node = nodelist.members.find(member => member.nodeid === nodeid)?.name ?? String(nodeid);
-	const [pattern, line] = LINES.find(([candidate]) => candidate.test(mark)) ?? [/.*/, mark];
+	const [pattern, line] = LOG_LINE_BY_MARK.find(([candidate]) => candidate.test(mark)) ?? [
+		/.*/,
+		mark,
+	];
 	return mark === 'abrupt'
 		? `The log of ${node} would tell some of them apart: does it stop without a shutdown?`
 		: `The log of ${node} would tell some of them apart: does it say \`${mark.replace(pattern, line)}\`?`;

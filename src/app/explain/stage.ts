@@ -1,4 +1,4 @@
-/** A design of a cluster of which only the logs are known: who its members are, and one network a link. */
+/** Makes up a design for a cluster of which only the logs are known. It has the logs' members, and one switch for each corosync link. */
 import {maxOf} from '../../core/lists.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import type {Nodelist, Member} from '../../operations/explain/reading/nodelist.ts';
@@ -8,7 +8,7 @@ import {type Design, openDesign} from '../design/design.ts';
 const address = (link: number, index: number): string =>
 	`10.${link}.${Math.floor(index / 250)}.${(index % 250) + 1}/16`;
 
-/** A cluster has two members at least, also where the logs speak of one. */
+/** A design needs at least two members, so this one is added if the logs name only one. */
 const UNKNOWN: Member = {name: 'another-node', nodeid: 0, hasLog: false, isWitness: false};
 
 export function stageFor({members: known, linkCount}: Nodelist): Design {

@@ -1,4 +1,7 @@
-/** Every failure that a design can have, simulated, with what each would leave in the nodes’ logs. */
+/**
+ * Simulates every failure that a design can have, and collects the marks that each leaves in the nodes' logs. A mark is a short string for one logged
+ * event, such as `1 link 2/0`: node 1 lost node 2 on link 0.
+ */
 import {bug} from '../../core/errors.ts';
 import {nodelistOf} from '../../operations/explain/reading/nodelist.ts';
 import {compareClocks} from '../../operations/explain/reading/clocks.ts';
@@ -51,9 +54,9 @@ function outsideMenu(network: Network): readonly SingleStep[] {
 	].filter(step => isRealisable(network, step));
 }
 
-export const pairOf = (one: SuspectFailure, two: SuspectFailure): SuspectFailure => ({
-	title: `${one.title} and ${two.title}`,
-	steps: [...one.steps, ...two.steps],
+export const pairOf = (first: SuspectFailure, second: SuspectFailure): SuspectFailure => ({
+	title: `${first.title} and ${second.title}`,
+	steps: [...first.steps, ...second.steps],
 });
 
 export async function tryFailures(
@@ -76,7 +79,7 @@ export async function tryFailures(
 		count += 1;
 		onTried?.(count, failures.length);
 	}
-	// What leaves no trace cannot be what these logs show.
+	// A failure that leaves no mark cannot be the one that the logs show.
 	return tried.filter(({marks}) => marks.size > 0);
 }
 
@@ -133,11 +136,11 @@ export function marksSeen(log: ClusterLog, firstMs: number | null): Marks {
 	const {observations} = log;
 	const fromMs = firstMs === null ? -Infinity : firstMs - LEAD_MS;
 	const begin =
-		observations.find(({kind, atMs}) => BAD.has(kind) && atMs >= fromMs)?.atMs ?? firstMs;
+		observations.find(({kind, atMs}) => TROUBLE_KINDS.has(kind) && atMs >= fromMs)?.atMs ?? firstMs;
 	return begin === null ? new Set() : marksOf(log, nodeStopsOf(log), begin);
 }
 
-const BAD: ReadonlySet<string> = new Set([
+const TROUBLE_KINDS: ReadonlySet<string> = new Set([
 	'link-down',
 	'port-down',
 	'token-lost',

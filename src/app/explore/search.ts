@@ -106,14 +106,14 @@ export async function affordable(
 		return options;
 	}
 	const engine = createSimulator({network, seed, onProgress: () => undefined});
-	const lack = await wholeLack(engine);
-	if (lack === undefined) {
+	const unsupported = await wholeLack(engine);
+	if (unsupported === undefined) {
 		return options;
 	}
 	if (schedules > 0) {
 		await requireAble(engine);
 	}
-	const text = `Forecast only, as the simulator lacks ${lack.what}: ${lack.why}`;
+	const text = `Forecast only, as the simulator lacks ${unsupported.what}: ${unsupported.why}`;
 	onProgress({kind: 'note', text});
 	return {...options, simulate: 'none'};
 }

@@ -26,6 +26,6 @@ export function fittedDraft(
 		: plain;
 }
 
-/** An answer beyond what a design allows is reported by whoever opens the draft, with its line. */
+/** Returns `null` if an answer is beyond what a design allows. That error is reported with its line when the draft is opened. */
 const networkOf = ({text}: Draft): Network | null =>
 	unlessRefused(() => loadNetwork(text, 'cluster.yaml'));

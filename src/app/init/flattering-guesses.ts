@@ -1,4 +1,4 @@
-/** Finds the guesses of a draft on which its ready verdict rests. */
+/** Finds the guesses of a draft without which it would not be ready. */
 import {judge} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {type Answers, flagOf} from '../../model/draft/answers.types.ts';
@@ -6,7 +6,7 @@ import type {Draft} from '../../model/draft/draft.ts';
 import {loadNetwork} from '../design/load-network.ts';
 import {init} from './init.ts';
 
-/** Returns each guess with its option, such as `--ports 2`, whose common value makes the draft not ready by the forecast. */
+/** Returns each guess whose common worse value would make the draft not ready by the forecast, with the option for that value, such as `--ports 2`. */
 export function flatteringGuesses(
 	given: Partial<Answers>,
 	{unanswered}: Draft,

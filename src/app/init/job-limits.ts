@@ -28,7 +28,7 @@ export function jobLimitsFor(
 	return isBetter ? limits : null;
 }
 
-/** A tunnel is full long before its cable. At a hoster, scheduled jobs may share the link that corosync prefers. */
+/** Whether jobs may fill corosync's first link. A tunnel is full long before its cable is, and at a hoster, scheduled jobs may share that link. */
 function mayFillFirstLink(answers: Answers): boolean {
 	const hasJobs = answers.storage === 'zfs' || answers.backupEvery !== undefined;
 	return isTunnelOnly(answers) || (answers.where === 'rented' && isHa(answers) && hasJobs);

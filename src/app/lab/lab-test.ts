@@ -1,4 +1,4 @@
-/** A user's test as a run: it is judged and reported by the same code as a scenario. */
+/** Treats a user's test as a run, so that it is judged and reported by the same code as a scenario. */
 import {EXIT, type Problem, RingproofError} from '../../core/errors.ts';
 import type {LabEngine} from '../../engines/interface/engine.types.ts';
 import type {Expectation} from '../../engines/interface/expectation.types.ts';
@@ -35,7 +35,7 @@ export type LabTest = {
 	readonly thrown: Set<string>;
 };
 
-/** The run up to now, with the notes by which the checks know a busy host. */
+/** Returns the run up to now. It first records the host's load, so that the checks can allow for a busy host. */
 export function runOf(
 	{engine, scenario}: LabTest,
 	options?: {readonly goesOn: boolean},
@@ -49,9 +49,11 @@ export async function requireMet(
 	test: LabTest,
 	expectation: Expectation,
 ): Promise<readonly ClaimResult[]> {
-	const whole = await runOf(test, {goesOn: true});
-	const own = (whole.expectations ?? []).filter(({moment}) => moment === expectation.moment);
-	const run = {...whole, expectations: own};
+	const fullRun = await runOf(test, {goesOn: true});
+	const ofThisMoment = (fullRun.expectations ?? []).filter(
+		({moment}) => moment === expectation.moment,
+	);
+	const run = {...fullRun, expectations: ofThisMoment};
 	const {claims: all = [], cause = null} = judgeTests(test.design.network, [run]).tests?.[0] ?? {};
 	const claims = all.filter(({moment}) => !isOfRun(moment));
 	const splits = all.filter(claim => claim.key === SPLIT_BRAIN_KEY && isNewHarm(test, claim));
@@ -106,7 +108,7 @@ export function requireUnharmed(test: LabTest, run: ScenarioRun): void {
 export function requireKept(test: LabTest, run: ScenarioRun, due: readonly Expectation[]): void {
 	const {network} = test.design;
 	const moments = new Set(due.map(({moment}) => moment));
-	test.watched = test.watched.filter(one => !due.includes(one));
+	test.watched = test.watched.filter(expectation => !due.includes(expectation));
 	const {claims = [], cause = null} = judgeTests(network, [run]).tests?.[0] ?? {};
 	const missed = claims.filter(({moment, status}) => moments.has(moment) && status !== 'pass');
 	if (missed.length > 0) {
@@ -114,9 +116,12 @@ export function requireKept(test: LabTest, run: ScenarioRun, due: readonly Expec
 		const isFirst = claims.find(({status}) => status === 'fail') === missed[0];
 		throw errorOf(test, missed, isFirst ? cause : null);
 	}
-	const cutShort = judgeExpectations(network, run).filter(one => one.cutShortMs !== undefined);
-	for (const {claim, moment, key} of claims.filter(one => moments.has(one.moment))) {
-		const {cutShortMs} = cutShort.find(one => one.moment === moment && one.asked.key === key) ?? {};
+	const cutShort = judgeExpectations(network, run).filter(
+		judged => judged.cutShortMs !== undefined,
+	);
+	for (const {claim, moment, key} of claims.filter(result => moments.has(result.moment))) {
+		const {cutShortMs} =
+			cutShort.find(judged => judged.moment === moment && judged.asked.key === key) ?? {};
 		if (cutShortMs !== undefined) {
 			warn(`\`${claim}\` passes, but ${cutShortWords(cutShortMs)}. Call \`settle()\` after it.`);
 		}

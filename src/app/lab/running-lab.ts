@@ -106,7 +106,7 @@ function endingOf(test: LabTest): Ending {
 	const {engine, scenario, watched} = test;
 	const open = scenario.watched();
 	// An expectation that has thrown needs no more time.
-	const hasThrown = open.length > 0 && !open.some(one => watched.includes(one));
+	const hasThrown = open.length > 0 && !open.some(expectation => watched.includes(expectation));
 	if (hasThrown || !scenario.isUnfinished()) {
 		return {run: runOf(test), removed: engine.down(), isWatching: false};
 	}
@@ -124,8 +124,9 @@ function endingOf(test: LabTest): Ending {
  */
 async function judgeWatched(test: LabTest): Promise<void> {
 	const due = test.watched.filter(
-		one =>
-			!test.scenario.isWatching(one) && (one.withinMs !== null || one.isAboutActiveFaults === true),
+		expectation =>
+			!test.scenario.isWatching(expectation) &&
+			(expectation.withinMs !== null || expectation.isAboutActiveFaults === true),
 	);
 	if (due.length > 0) {
 		requireKept(test, await runOf(test, {goesOn: true}), due);
@@ -221,8 +222,8 @@ function clusterMembers(
 		}),
 		partitions: member('partitions', {}, () => partitions('partitions()')),
 		quorate: member('quorate', {}, async () => {
-			const quorate = (await partitions('quorate()')).flatMap(one =>
-				one.quorate ? one.nodes : [],
+			const quorate = (await partitions('quorate()')).flatMap(partition =>
+				partition.quorate ? partition.nodes : [],
 			);
 			return memberIds(design.network).filter(node => quorate.includes(node));
 		}),

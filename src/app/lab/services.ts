@@ -1,4 +1,4 @@
-/** Starts a compose file for a user's test, and gives each container the members that Testcontainers' have. */
+/** Starts a compose file for a user's test, and gives each container the same methods as a container of Testcontainers. */
 import {unavailable, usage} from '../../core/errors.ts';
 import {
 	type ComposedContainer,

@@ -1,4 +1,4 @@
-/** Starts a live lab that a test of the user's own drives: its containers on the nodes, its faults, its assertions. */
+/** Starts a live lab that a user's own test drives, with the test's containers on the nodes, and its faults and assertions. */
 import * as z from 'zod';
 import {unavailable} from '../../core/errors.ts';
 import {formatDurationMs} from '../../core/units.ts';

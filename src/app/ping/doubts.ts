@@ -1,4 +1,4 @@
-/** What speaks against the pair and path that a run is taken for. */
+/** Finds reasons to doubt that a run of `ping` was between the servers, and over the path, that it is taken for. */
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import type {PingRun} from '../../operations/pings/output/ping-run.types.ts';
@@ -27,7 +27,7 @@ const isGateway = (network: Network, name: string): boolean =>
 	name === GATEWAY_NAME ||
 	serversOf(network).some(({ports}) => ports.some(({gateway}) => gateway === name));
 
-/** The owner may know better, so none of these is an error. `over` is the path that was named, if any. */
+/** Returns where the design's addresses contradict the stated pair or path (`over`). These are no errors, since the owner may know better. */
 export function doubtsOf(
 	network: Network,
 	{run, between, over: found}: PingPlace & {readonly run: PingRun},
@@ -76,8 +76,8 @@ export function hopDoubts(network: Network, run: PingRun): readonly string[] {
 function isNameOf(name: string, asked: string): boolean {
 	const octets = /^[\d.]+$/.test(asked) ? asked.split('.') : [];
 	const numbers = `.${name.match(/\d+/g)?.join('.')}.`;
-	const hasOctets = [octets, octets.toReversed()].some(one =>
-		numbers.includes(`.${one.join('.')}.`),
+	const hasOctets = [octets, octets.toReversed()].some(order =>
+		numbers.includes(`.${order.join('.')}.`),
 	);
 	const isCutOff = name.length >= NAME_CHARACTERS_SHOWN && asked.startsWith(name);
 	return name === asked || name.startsWith(`${asked}.`) || isCutOff || hasOctets;

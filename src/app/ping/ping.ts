@@ -69,32 +69,32 @@ export function addPing(
 	const changed = editDesignData(text, spec => {
 		older = putPings(spec, network, measurements);
 	});
-	const pings = measurements.map((one, index) => {
+	const pings = measurements.map((measurement, index) => {
 		const {replaced = [], addedTo = []} = older[index] ?? {};
-		const isEnough = one.figures.received + repliesIn(addedTo) >= REPLIES_FOR_P99;
+		const isEnough = measurement.figures.received + repliesIn(addedTo) >= REPLIES_FOR_P99;
 		return {
-			between: one.between,
-			over: one.over ?? null,
-			program: one.program,
-			...one.figures,
+			between: measurement.between,
+			over: measurement.over ?? null,
+			program: measurement.program,
+			...measurement.figures,
 			replaced,
 			addedTo,
-			settlingCommands: isEnough ? [] : settlingCommandsFor(network, one),
+			settlingCommands: isEnough ? [] : settlingCommandsFor(network, measurement),
 		};
 	});
 	const design = reopened(changed, file);
-	const said = [
+	const allNotes = [
 		...notes,
 		...measurements.flatMap(notesOf),
 		...contradictions(design, placed),
-		...new Set(placed.flatMap(one => unusedNotes(design.network, one))),
+		...new Set(placed.flatMap(place => unusedNotes(design.network, place))),
 	];
-	return {design, pings, notes: said};
+	return {design, pings, notes: allNotes};
 }
 
 /** Says which of the new pings the design contradicts. Those in doubt have a note already. */
 function contradictions({text, network}: Design, placed: readonly PlacedRuns[]): readonly string[] {
-	const keys = placed.flatMap(one => (one.doubts.length > 0 ? [] : keyOfPlace(network, one)));
+	const keys = placed.flatMap(place => (place.doubts.length > 0 ? [] : keyOfPlace(network, place)));
 	return network.delays.pingsSetAside.flatMap(({index, between, reason, remedy}) => {
 		const {over, doubt} = specOf(text).pings?.[index] ?? {};
 		const isNew = doubt === undefined && keys.includes(keyOfPlace(network, {between, over}));
@@ -151,7 +151,7 @@ function settlingCommandsFor(
 	return program === 'windows' ? [unix, windows] : [unix];
 }
 
-/** The places of the problems are left out, because they are in a text that nobody has seen. */
+/** Opens the edited design. An error has no line number, because it would refer to a text that the user has never seen. */
 function reopened(text: string, file: string): Design {
 	try {
 		return openDesign(text, file);

@@ -53,25 +53,30 @@ export function placeRuns(
 	const wanted = target === undefined ? all : runsTo(target, all);
 	const runs = withoutCopies(wanted);
 	// A log has thousands of runs with the same ends, so the first of them is placed for all.
-	const alike = new Map([...groupBy(runs, endsOf).values()].map(group => [group[0], group]));
-	const candidates = runsOfPairs(network, [...alike.keys()]);
-	const found = pair === null ? inferred(network, candidates) : stated(network, candidates, pair);
-	const doubtsIn = (one: PlacedRun): readonly string[] => [
-		...doubtsOf(network, one, over),
-		...(pair === null ? senderDoubts(network, one) : []),
+	const byFirstRun = new Map([...groupBy(runs, endsOf).values()].map(group => [group[0], group]));
+	const candidates = runsOfPairs(network, [...byFirstRun.keys()]);
+	const found =
+		pair === null ? inferPairs(network, candidates) : placeOnStatedPair(network, candidates, pair);
+	const doubtsIn = (placedRun: PlacedRun): readonly string[] => [
+		...doubtsOf(network, placedRun, over),
+		...(pair === null ? senderDoubts(network, placedRun) : []),
 		// Whoever names the last row of an mtr as the target has checked it.
-		...(target === undefined ? hopDoubts(network, one.run) : []),
+		...(target === undefined ? hopDoubts(network, placedRun.run) : []),
 	];
-	const runsOf = ({run}: PlacedRun): Runs => alike.get(run) ?? [run];
-	const groups = groupBy(found, one => keyOfPlace(network, {...one, over: over ?? one.over}));
+	const runsOf = ({run}: PlacedRun): Runs => byFirstRun.get(run) ?? [run];
+	const groups = groupBy(found, placedRun =>
+		keyOfPlace(network, {...placedRun, over: over ?? placedRun.over}),
+	);
 	const placed = [...groups.values()].map(([first, ...others]) => ({
 		between: first.between,
 		over: over ?? first.over,
 		runs: withSmallestPackets([...runsOf(first), ...others.flatMap(runsOf)]),
 		doubts: [...new Set([first, ...others].flatMap(doubtsIn))],
 	}));
-	const others = [...alike.keys()].filter(run => !found.some(one => one.run === run));
-	const larger = found.flatMap(runsOf).length - placed.flatMap(one => one.runs).length;
+	const others = [...byFirstRun.keys()].filter(
+		run => !found.some(placedRun => placedRun.run === run),
+	);
+	const larger = found.flatMap(runsOf).length - placed.flatMap(group => group.runs).length;
 	const copies = wanted.length - runs.length;
 	const leftOut = [
 		...(others.length === 0 ? [] : [`the pings to ${targetsText(others)}`]),
@@ -82,7 +87,7 @@ export function placeRuns(
 		placed,
 		notes: [
 			...leftOut.map(what => `Left out: ${what}.`),
-			...placed.flatMap(one => tunnelNotes(network, one)),
+			...placed.flatMap(group => tunnelNotes(network, group)),
 		],
 	};
 }
@@ -151,10 +156,10 @@ function pairOf(network: Network, between: readonly string[]): PingPlace['betwee
 			suggest(unknown, names, 'Servers and sites'),
 		);
 	}
-	const [one, other] = between;
-	const isPair = one !== other || sites?.includes(one ?? '') === true;
-	if (one !== undefined && other !== undefined && between.length === 2 && isPair)
-		return [one, other];
+	const [first, other] = between;
+	const isPair = first !== other || sites?.includes(first ?? '') === true;
+	if (first !== undefined && other !== undefined && between.length === 2 && isPair)
+		return [first, other];
 	throw invalid(
 		'not-a-pair',
 		'A ping runs between two servers or two sites.',
@@ -162,7 +167,7 @@ function pairOf(network: Network, between: readonly string[]): PingPlace['betwee
 	);
 }
 
-function inferred(network: Network, runs: readonly PingRun[]): readonly PlacedRun[] {
+function inferPairs(network: Network, runs: readonly PingRun[]): readonly PlacedRun[] {
 	const placed = runs.flatMap(run => {
 		const to = endNamed(network, run.to);
 		if (to === null) return [];
@@ -188,7 +193,7 @@ function inferred(network: Network, runs: readonly PingRun[]): readonly PlacedRu
 	);
 }
 
-function stated(
+function placeOnStatedPair(
 	network: Network,
 	runs: readonly PingRun[],
 	between: PingPlace['between'],

@@ -1,4 +1,4 @@
-/** Reads the text of a ping whole, or refuses it. */
+/** Reads the output of a ping program, and refuses it unless all of it is understood. */
 import {invalid, invalidInput, type Problem} from '../../core/errors.ts';
 import {FILE_LIMITS, PING_LINES_MAX} from '../../core/files/limits.ts';
 import {formatBytes} from '../../core/quantity-text.ts';
@@ -29,16 +29,16 @@ export function runsIn(output: string, file: string | undefined): readonly PingR
 	}
 	const {runs, unread} = readPings(lines);
 	const sent = runs.filter(run => hasTimes(run) || countsOf(run).sent > 0);
-	const [half] = unread;
+	const [unreadLine] = unread;
 	if (sent.length === 0) {
 		const message = `${name} ${output.trim() === '' ? 'is empty' : 'has no reply and no summary of a ping'}.`;
 		const remedy = `${WHAT_IS_READ} fping prints its summary on standard error, so add \`2>&1\`.`;
 		throw invalidInput([{code: 'no-ping', message, remedy}]);
 	}
-	if (half === undefined) return sent;
-	const message = `Line ${half.number} looks like a part of a ping, but is not understood. Lost or slow replies may be in it.`;
+	if (unreadLine === undefined) return sent;
+	const message = `Line ${unreadLine.number} looks like a part of a ping, but is not understood. Lost or slow replies may be in it.`;
 	const remedy = `${WHAT_IS_READ} Copy it to its last line. For any other program, write the figures under \`pings\`.`;
-	throw invalidInput([at(file, half.number, {code: 'unread-ping', message, remedy})]);
+	throw invalidInput([at(file, unreadLine.number, {code: 'unread-ping', message, remedy})]);
 }
 
 /** @throws RingproofError (65) if one of the runs of a path is damaged, or if none has a reply */

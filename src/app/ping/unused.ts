@@ -8,7 +8,9 @@ import {ringPath} from '../../model/network/queries/reach.ts';
 import type {PingPlace} from '../../operations/pings/paths.ts';
 
 export function unusedNotes(network: Network, {between}: PingPlace): readonly string[] {
-	const ping = network.delays.pings.findLast(one => String(one.between) === String(between));
+	const ping = network.delays.pings.findLast(
+		candidate => String(candidate.between) === String(between),
+	);
 	if (ping?.isOfSites !== true || ping.ends[0] === ping.ends[1]) {
 		return [];
 	}

@@ -27,9 +27,10 @@ export function draftChange(old: Design, next: Design, start: Start): Plan {
  * created, and an upgrade does not change them.
  */
 function asOfRelease(design: Design, old: Design): Design {
-	const [preset, own] = [old, design].map(({network}) => network.cluster?.preset ?? '');
+	const [preset, newPreset] = [old, design].map(({network}) => network.cluster?.preset ?? '');
 	const isUpgrade =
-		preset !== own && [preset, own].every(name => name?.startsWith('proxmox-ve-') === true);
+		preset !== newPreset &&
+		[preset, newPreset].every(name => name?.startsWith('proxmox-ve-') === true);
 	return isUpgrade ? patchedDesign(design, {stack: {preset}}) : design;
 }
 

@@ -1,4 +1,4 @@
-/** The failures of a run on a busy host that no later run may take back. The judge has already allowed for the host's load in them. */
+/** Finds the failures of a run on a busy host that a second run must not overrule. The judge has already allowed for the host's load in them. */
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {splitBrainsIn} from '../../engines/outcome/harm/split-brains.ts';
@@ -21,14 +21,14 @@ const isLastingDamage = (event: HistoryEvent): boolean =>
 	(event.kind === 'health' && event.afterRepair !== undefined && !event.isHealthy) ||
 	(event.kind === 'command' && !event.isMet && !event.isLate);
 
-/** What a run would have failed on a quiet host. */
+/** Lists the checks or expectations that a run would have failed if its host had not been busy. */
 export function excusedMisses(network: Network, run: ScenarioRun): readonly string[] {
 	if (!isTest(run)) {
 		return judge({network, runs: [run]}).checks.flatMap(check =>
 			figuresOf(check).untrusted === true ? `the check ${check.id}` : [],
 		);
 	}
-	// The host's load excuses nothing in a simulated run.
+	// The run is judged as if simulated, because no allowance for host load is made then.
 	return assessRun(network, {...run, evidence: 'simulated'}).rows.flatMap(
 		({status, claim, found}) => (status === 'fail' ? `\`${claim}\` (${found})` : []),
 	);

@@ -2,7 +2,10 @@
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 
-/** Returns what the lab does not honour of them. @throws RingproofError (65) for their mistakes */
+/**
+ * Returns notes on the parts of the files that the lab ignores.
+ * @throws RingproofError (65) for mistakes in the files
+ */
 export async function composeNotes(
 	{containers}: Engine,
 	plans: readonly PlannedRun[],

@@ -15,6 +15,7 @@ import {listedLines} from '../../model/network/default-limit.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
 import {capScore} from '../../judge/scoring/score.ts';
 
+/** What a proof or a forecast has produced, before it is judged. */
 export type Found = {
 	readonly design: Design;
 	readonly runs: readonly ScenarioRun[];
@@ -26,7 +27,7 @@ export type Found = {
 	readonly command: string;
 };
 
-/** The next steps are only forecast. */
+/** Judges the runs and adds the next steps, which are checked only by the forecast. */
 export function conclude(found: Found): ReportInput {
 	const {design, runs} = found;
 	return inputOf(found, withRemedies(design, judge({network: design.network, runs})));
@@ -99,9 +100,9 @@ function serviceImages(runs: readonly ScenarioRun[]): Readonly<Record<string, st
 				: [],
 		);
 	return Object.fromEntries(
-		[...groupBy(images, ({key}) => key)].map(([key, own]) => [
+		[...groupBy(images, ({key}) => key)].map(([key, sameKey]) => [
 			key,
-			[...new Set(own.map(({text}) => text))].join(' and '),
+			[...new Set(sameKey.map(({text}) => text))].join(' and '),
 		]),
 	);
 }
@@ -118,7 +119,7 @@ function scaleNotes(runs: readonly ScenarioRun[]): readonly string[] {
 	return [...new Set(texts)];
 }
 
-/** One sentence however many scenarios it was; each says for itself what was the matter. */
+/** Returns one note for all scenarios that host load has skewed. Each scenario's own result has the details. */
 function trustNotes(scenarios: Result['scenarios']): readonly string[] {
 	const busy = scenarios.filter(({untrusted}) => untrusted !== null);
 	const measured = scenarios.filter(

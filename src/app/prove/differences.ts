@@ -5,14 +5,14 @@ import {outcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
 
 /** Returns one line per difference, with the first result's value before the second's. The list is empty if they agree. */
 export function differences(
-	one: Result,
-	two: Result,
+	resultA: Result,
+	resultB: Result,
 	[first, second]: readonly [first: string, second: string],
 ): readonly string[] {
 	const line = (what: string, a: string, b: string): readonly string[] =>
 		a === b ? [] : [`${what}: ${first} ${a}, ${second} ${b}`];
-	const scenarios = one.scenarios.flatMap(scenario => {
-		const other = two.scenarios.find(({id}) => id === scenario.id);
+	const scenarios = resultA.scenarios.flatMap(scenario => {
+		const other = resultB.scenarios.find(({id}) => id === scenario.id);
 		const alone = isFillIn(scenario) ? [] : [`${scenario.id}: only ${first}`];
 		return other === undefined
 			? alone
@@ -30,32 +30,36 @@ export function differences(
 							)),
 				];
 	});
-	const checks = one.checks.flatMap(check => {
-		const other = two.checks.find(({id}) => id === check.id)?.status ?? 'not there';
+	const checks = resultA.checks.flatMap(check => {
+		const other = resultB.checks.find(({id}) => id === check.id)?.status ?? 'not there';
 		return line(`check ${check.id}`, check.status, other);
 	});
-	const claims = testsOf(one).flatMap(({name, claims: own}) => {
-		const others = two.tests?.find(test => test.name === name)?.claims ?? [];
-		return own.flatMap(({moment, key, claim, status}) => {
+	const claims = testsOf(resultA).flatMap(({name, claims: testClaims}) => {
+		const others = resultB.tests?.find(test => test.name === name)?.claims ?? [];
+		return testClaims.flatMap(({moment, key, claim, status}) => {
 			const other = others.find(row => row.moment === moment && row.key === key);
 			return other === undefined ? [] : line(`${name}, ${moment}: ${claim}`, status, other.status);
 		});
 	});
-	const outcome = outcomeOf(one);
+	const outcome = outcomeOf(resultA);
 	if (outcome !== null) {
-		return [...line('outcome', outcome, outcomeOf(two) ?? two.verdict), ...claims, ...scenarios];
+		return [
+			...line('outcome', outcome, outcomeOf(resultB) ?? resultB.verdict),
+			...claims,
+			...scenarios,
+		];
 	}
-	return [...line('verdict', one.verdict, two.verdict), ...claims, ...scenarios, ...checks];
+	return [...line('verdict', resultA.verdict, resultB.verdict), ...claims, ...scenarios, ...checks];
 }
 
-/** The expectations that both results judge alike, but with different figures. */
+/** Lists the expectations that have the same status in both results, but different figures. */
 export function differentFigures(
-	one: Result,
-	two: Result,
+	resultA: Result,
+	resultB: Result,
 	[first, second]: readonly [first: string, second: string],
 ): readonly string[] {
-	return testsOf(one).flatMap(({name, claims}) => {
-		const others = two.tests?.find(test => test.name === name)?.claims ?? [];
+	return testsOf(resultA).flatMap(({name, claims}) => {
+		const others = resultB.tests?.find(test => test.name === name)?.claims ?? [];
 		return claims.flatMap(({moment, key, claim, status, found}) => {
 			const other = others.find(row => row.moment === moment && row.key === key);
 			return other?.status !== status || other.found === found

@@ -19,7 +19,7 @@ type Request = {
 	readonly workers?: StartWorkers | undefined;
 	/** The scenarios that the user named. */
 	readonly scenarios: readonly Scenario[] | undefined;
-	/** The same, if their tests are to be tried with several seeds. */
+	/** The named scenarios, if their tests are to be tried with several seeds. */
 	readonly unseeded?: readonly Scenario[] | undefined;
 	readonly quick?: boolean;
 };
@@ -39,9 +39,9 @@ export async function shareWork(
 	work: PlannedWork,
 	request: Request,
 ): Promise<Share> {
-	const whole = {inLab: work.plans, simulated: [], evidence: engine.evidence, notesOn: () => []};
+	const allInLab = {inLab: work.plans, simulated: [], evidence: engine.evidence, notesOn: () => []};
 	if (engine.kind !== 'docker' || request.scenarios !== undefined) {
-		return whole;
+		return allInLab;
 	}
 	const {network} = work;
 	const missing = (await engine.lacks()).filter(({isSimulated}) => isSimulated === true);
@@ -49,7 +49,7 @@ export async function shareWork(
 	const hasGaps = missing.length > 0;
 	if (request.quick !== true) {
 		const runs = hasGaps ? await simulated(work, {...request, what: joined(parts)}) : [];
-		return {...whole, simulated: besideLab(runs, work.plans, hasGaps)};
+		return {...allInLab, simulated: besideLab(runs, work.plans, hasGaps)};
 	}
 	const plans = withSiteSplit(network, work.plans);
 	const what = joined([...parts, 'the scenarios that the lab does not run']);
@@ -124,9 +124,9 @@ export async function fillInTests(
 			return other ?? run;
 		}
 		const fromSimulator = [...new Set(openClaims(run))];
-		return [run, asFillIn(other)].map(one => ({
-			...one,
-			test: one.test && {...one.test, fromSimulator},
+		return [run, asFillIn(other)].map(part => ({
+			...part,
+			test: part.test && {...part.test, fromSimulator},
 		}));
 	});
 }

@@ -11,11 +11,11 @@ export async function keepingFinished<Ran>(
 	run: (work: PlannedWork) => Promise<Ran>,
 ): Promise<Ran> {
 	const finished: ScenarioRun[] = [];
-	const onRun = (one: ScenarioRun): void => {
-		if (one.events.length > 0) {
-			finished.push(one);
+	const onRun = (finishedRun: ScenarioRun): void => {
+		if (finishedRun.events.length > 0) {
+			finished.push(finishedRun);
 		}
-		work.onRun?.(one);
+		work.onRun?.(finishedRun);
 	};
 	let keeping: Promise<void> | undefined;
 	const keep = (): void => {

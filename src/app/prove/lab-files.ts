@@ -54,16 +54,18 @@ export function separateLabFiles(recorded: readonly ScenarioRun[]): {
 	const fileCount = sum(recorded.map(run => loggingDevices(run).length));
 	const bytesMax = Math.min(LOG_BYTES_MAX.file, LOG_BYTES_MAX.total / Math.max(1, fileCount));
 	const labFiles = [...configFiles(recorded)];
-	const runs = recorded.map((whole, index): ScenarioRun => {
+	const runs = recorded.map((recordedRun, index): ScenarioRun => {
 		// What has been worked out about a run is cached by its identity, so it is not copied without need.
-		if (!('records' in whole)) {
-			return whole;
+		if (!('records' in recordedRun)) {
+			return recordedRun;
 		}
-		const {records: _, ...run} = whole;
+		const {records: _, ...run} = recordedRun;
 		const folder = `${LOGS_FOLDER}/${runNumber(index)}-${fileName(run.id)}`;
-		const logs = loggingDevices(whole).map(device => logFile(device, run, {folder, bytesMax}));
+		const logs = loggingDevices(recordedRun).map(device =>
+			logFile(device, run, {folder, bytesMax}),
+		);
 		labFiles.push(...logs.map(({path, lines}) => ({path, text: textOf(lines)})));
-		return logs.length === 0 ? run : {...run, logs: keptLogs(whole, logs)};
+		return logs.length === 0 ? run : {...run, logs: keptLogs(recordedRun, logs)};
 	});
 	return {runs, labFiles};
 }
@@ -115,7 +117,7 @@ function keptLogs(run: ScenarioRun, files: readonly LogFile[]): KeptLogs {
 	const {events} = run;
 	const lastLines = lastLinesOf(run);
 	const fromMs = (events.find(({kind}) => kind === 'fault') ?? events[0])?.atMs ?? 0;
-	const telling = files.flatMap(({path, lines}) =>
+	const significant = files.flatMap(({path, lines}) =>
 		lines
 			.flatMap(({text, entry}, index) =>
 				entry !== null && entry.atMs >= fromMs && signsOf(entry.program, entry.text).length > 0
@@ -128,7 +130,7 @@ function keptLogs(run: ScenarioRun, files: readonly LogFile[]): KeptLogs {
 		files: files.map(({path}) => path),
 		failedChecks: [],
 		...(lastLines.length > 0 && {lastLines}),
-		excerpt: telling
+		excerpt: significant
 			.sort((a, b) => a.atMs - b.atMs)
 			.slice(0, EXCERPT_LINES_MAX)
 			.map(({quote}) => quote),

@@ -7,7 +7,7 @@ import {simulated} from './fill-in.ts';
 import {behindGravestFinding} from './quick-plans.ts';
 import type {PlannedWork} from './run-planned.ts';
 
-/** There are no results without a corosync that ran. */
+/** Returns nothing if the design has no corosync, or if nothing ran. */
 export async function labResults(
 	runs: readonly ScenarioRun[],
 	work: PlannedWork,
@@ -17,11 +17,11 @@ export async function labResults(
 	if (network.cluster === null || runs.length === 0) {
 		return {};
 	}
-	const gravest = behindGravestFinding(result, work.plans, {network, runs});
-	const inLab = labRunsOf(network, runs, gravest?.id);
+	const worst = behindGravestFinding(result, work.plans, {network, runs});
+	const inLab = labRunsOf(network, runs, worst?.id);
 	const plans = work.plans.filter(({id}) => Object.values(inLab).some(run => run?.id === id));
 	// As named scenarios, they keep the seed of the lab.
 	const request = {seed: result.seed, scenarios: [], what: 'the same scenarios'};
-	const twins = await simulated({...work, plans, onProgress: () => undefined}, request);
-	return {inLab: labRows(network, inLab, {...result, simulated: twins})};
+	const counterparts = await simulated({...work, plans, onProgress: () => undefined}, request);
+	return {inLab: labRows(network, inLab, {...result, simulated: counterparts})};
 }

@@ -1,4 +1,4 @@
-/** A lab that is too large for its host erases no scenario that has finished. The others get one more lab, which runs alone. */
+/** Keeps the finished scenarios when a further lab turns out too large for its host. The remaining ones run in a single new lab. */
 import {hasProblem, RingproofError} from '../../core/errors.ts';
 import {counted, listed} from '../../core/text.ts';
 import {LAB_HAS_RUNS, LAB_TOO_LARGE} from '../../engines/docker/self-check/codes.ts';

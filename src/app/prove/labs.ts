@@ -19,7 +19,7 @@ export type LabsRequest = {
 	/** How many labs may run side by side. */
 	readonly labs: number;
 	readonly freshEngine: () => Promise<Engine>;
-	/** How long each step is expected to take, for the progress bar. Without it, the scenarios count alike. */
+	/** How long each step is expected to take, for the progress bar. Without it, most scenarios count the same. */
 	readonly expected?: ExpectedTimes | null;
 	/** Whether one more lab fits beside those running, which may take seconds to find out. By default it always fits. */
 	readonly hasRoom?: ((runningLabs: number) => Promise<boolean>) | undefined;
@@ -97,21 +97,21 @@ export async function runInLabs(
 	};
 	const fits = async (otherCount: number): Promise<boolean> =>
 		runnableCount(open) >= OPEN_SCENARIOS_MIN && (await hasRoom?.(otherCount + 1)) === true;
-	const {queueOf, added} = growing({open, others, count, failure, fits, startLab});
-	const measured = turn();
+	const {queueOf, added} = createGrowingQueues({open, others, count, failure, fits, startLab});
+	const measured = createLatch();
 	const queues = queuesOf(plans, {open, measured, second: queueOf(1)});
 	if (queues.idle !== null) {
 		startLab(queues.idle.queue);
 		// A lab that fails to start must not keep the first one waiting.
-		others[0]?.catch(queues.idle.begun.come);
+		others[0]?.catch(queues.idle.begun.release);
 	}
-	const own = queues.first(() => {
+	const firstQueue = queues.first(() => {
 		isMeasuring = false;
 		while (others.length < (hasRoom === undefined ? count - 1 : 1)) {
 			startLab(queueOf(others.length + 1));
 		}
 	});
-	const [ran] = await Promise.allSettled([runLab(first, own).finally(measured.come)]);
+	const [ran] = await Promise.allSettled([runLab(first, firstQueue).finally(measured.release)]);
 	await added();
 	const ended = [ran, ...(await Promise.allSettled(others))];
 	if (ran.status === 'rejected' || ended.some(({status}) => status === 'rejected')) {
@@ -138,7 +138,7 @@ type Growth = {
 };
 
 /** Gives the queues of the other labs by their number, from 1. Whenever the newest takes a scenario, one more lab may join. */
-function growing({open, others, count, failure, fits, startLab}: Growth) {
+function createGrowingQueues({open, others, count, failure, fits, startLab}: Growth) {
 	let adding = Promise.resolve();
 	const addAfter = async (number: number): Promise<void> => {
 		const isNewest = (): boolean => others.length === number && !failure.signal.aborted;
@@ -176,12 +176,12 @@ function collectingIn(runs: ScenarioRun[], work: PlannedWork, failed: AbortSigna
 
 type Queues = {
 	readonly first: (startOthers: () => void) => AsyncGenerator<PlannedRun>;
-	readonly idle: {readonly queue: AsyncGenerator<PlannedRun>; readonly begun: Turn} | null;
+	readonly idle: {readonly queue: AsyncGenerator<PlannedRun>; readonly begun: Latch} | null;
 };
 
 type SharedPlans = {
 	readonly open: PlannedRun[];
-	readonly measured: Turn;
+	readonly measured: Latch;
 	/** The open plans that the second lab takes. */
 	readonly second: AsyncIterable<PlannedRun>;
 };
@@ -190,14 +190,14 @@ type SharedPlans = {
 function queuesOf(plans: readonly PlannedRun[], {open, measured, second}: SharedPlans): Queues {
 	const index = open.findIndex(isIdle);
 	const [idle] = index === -1 ? [] : open.splice(index, 1);
-	const begun = turn();
+	const begun = createLatch();
 	return {
 		first: async function* (startOthers) {
 			if (idle !== undefined) {
-				await begun.came;
+				await begun.released;
 			}
 			yield* plans.filter(runsAlone);
-			measured.come();
+			measured.release();
 			startOthers();
 			yield* takenFrom(open);
 		},
@@ -207,9 +207,9 @@ function queuesOf(plans: readonly PlannedRun[], {open, measured, second}: Shared
 				: {
 						begun,
 						queue: (async function* () {
-							begun.come();
+							begun.release();
 							yield idle;
-							await measured.came;
+							await measured.released;
 							yield* second;
 						})(),
 					},
@@ -226,12 +226,13 @@ async function* takenFrom(open: PlannedRun[], onTaken?: () => void): AsyncGenera
 	}
 }
 
-type Turn = {readonly came: Promise<void>; readonly come: () => void};
+/** A promise, `released`, that another part of the code resolves by calling `release`. */
+type Latch = {readonly released: Promise<void>; readonly release: () => void};
 
-function turn(): Turn {
-	let come = (): void => undefined;
-	const came = new Promise<void>(resolve => {
-		come = resolve;
+function createLatch(): Latch {
+	let release = (): void => undefined;
+	const released = new Promise<void>(resolve => {
+		release = resolve;
 	});
-	return {came, come};
+	return {released, release};
 }

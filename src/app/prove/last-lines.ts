@@ -9,7 +9,7 @@ const SHOWN_MAX = {containers: 3, lines: 10, characters: 300};
 
 /** Of several crashes, the first one counts: the later ones often follow from it. */
 export function lastLinesOf(run: ScenarioRun): NonNullable<KeptLogs['lastLines']> {
-	const troubles = [...crashesIn(run), ...checksAfterRepair(run).filter(one => !one.isHealthy)];
+	const troubles = [...crashesIn(run), ...checksAfterRepair(run).filter(check => !check.isHealthy)];
 	return [...groupBy(troubles, nameOf)]
 		.flatMap(([container, [trouble]]) => {
 			// A line can arrive after the news of the exit, so all up to the next start belong to it.

@@ -1,4 +1,4 @@
-/** The lines of a device's log as they are shown and saved. Ringproof's own stand between dashes, as journalctl's do. */
+/** Formats the lines of a device's log as they are shown and saved. Ringproof's own lines are set between dashes, like those of journalctl. */
 import {groupBy} from '../../core/group-by.ts';
 import {sum} from '../../core/lists.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';

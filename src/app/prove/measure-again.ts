@@ -27,28 +27,28 @@ type Request = {
 /** After so many second runs that stalled as well, the host is taken to stay overloaded. */
 const STALLED_AGAIN_MAX = 2;
 
-/** A failure that the host's load does not explain stands, whichever run has it. The notes name what a replaced run had missed. */
+/** A failure that the host's load does not explain is kept, whichever run has it. The notes say what a replaced run had failed. */
 export async function measureAgain(
 	first: Ran,
 	{work, freshEngine, includesTimes}: Request,
 ): Promise<MeasuredAgain> {
 	const {network, plans, onProgress} = work;
 	const hasStalled = (run: ScenarioRun): boolean => stallOf(network, run) !== null;
-	const isSpoilt = (run: ScenarioRun): boolean =>
+	const isSkewed = (run: ScenarioRun): boolean =>
 		includesTimes ? distrustOf(network, run) !== null : hasStalled(run);
-	const stalled = first.runs.filter(run => isSpoilt(run) && !hasCertainFailure(network, run));
+	const stalled = first.runs.filter(run => isSkewed(run) && !hasCertainFailure(network, run));
 	// A large lab can stall its own host, and would do so again.
 	if (stalled.length === 0 || !(includesTimes || leavesDoubt(network, {...first, stalled}))) {
 		return {...first, notes: []};
 	}
-	const spoilt = stalled.map(({id}) => id);
+	const skewedIds = stalled.map(({id}) => id);
 	onProgress({
 		kind: 'note',
-		text: `Running ${spoilt.join(', ')} once more, alone: the host was busy.`,
+		text: `Running ${skewedIds.join(', ')} once more, alone: the host was busy.`,
 	});
 	// A lab whose cluster did not form skips its other scenarios.
 	const skipped = first.runs.filter(({skippedAsNotUp}) => skippedAsNotUp).map(({id}) => id);
-	const again = plans.filter(({id}) => spoilt.includes(id) || skipped.includes(id));
+	const again = plans.filter(({id}) => skewedIds.includes(id) || skipped.includes(id));
 	const second: ScenarioRun[] = [];
 	function* queue(): Generator<PlannedRun> {
 		for (const plan of again) {
@@ -65,7 +65,7 @@ export async function measureAgain(
 	}).then(() => [], brokenLabNotes);
 	const mayReplace = (run: ScenarioRun): boolean =>
 		run.events.length > 0 &&
-		(!isSpoilt(run) || hasCertainFailure(network, run)) &&
+		(!isSkewed(run) || hasCertainFailure(network, run)) &&
 		!first.runs.some(
 			earlier =>
 				earlier.id === run.id && !isTest(earlier) && takesFailureBack(network, [earlier, run]),

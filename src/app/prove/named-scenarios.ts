@@ -11,21 +11,21 @@ type Named = {
 	readonly scenario?: ScenarioSource | readonly ScenarioSource[] | undefined;
 };
 
-/** `undefined`: none was named, so the default suite runs. */
+/** Returns `undefined` if no scenario was named, so that the default suite runs. */
 export function namedScenarios({scenarios, scenario}: Named): readonly Scenario[] | undefined {
 	const all =
 		scenario === undefined ? scenarios : [...(scenarios ?? []), ...[scenario].flat().map(loaded)];
 	return all && withOwnSources(all);
 }
 
-/** A test is known by its source. Texts have no file, and all get the same name for one, so the later ones are numbered. */
+/** A test is identified by its `source` file. All scenarios that were given as text have the same placeholder there, so the later ones are numbered. */
 function withOwnSources(scenarios: readonly Scenario[]): readonly Scenario[] {
-	return scenarios.map((one, index) => {
-		const {source} = one;
+	return scenarios.map((scenario, index) => {
+		const {source} = scenario;
 		const {length} = scenarios.slice(0, index).filter(other => other.source === source);
-		return source === undefined || length === 0 || one.isShipped === true
-			? one
-			: {...one, source: source.replace(/(?=\.\w+$|$)/, `-${length + 1}`)};
+		return source === undefined || length === 0 || scenario.isShipped === true
+			? scenario
+			: {...scenario, source: source.replace(/(?=\.\w+$|$)/, `-${length + 1}`)};
 	});
 }
 

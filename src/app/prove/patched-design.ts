@@ -1,4 +1,4 @@
-/** The design with what a scenario adds to it for the time of its run. */
+/** Applies a scenario's `designPatch`, which changes the design for that scenario's run only. */
 import {invalidInput} from '../../core/errors.ts';
 import {keysOf, mergePatch} from '../../core/merge-patch.ts';
 import type {Mapping} from '../../core/ranges.ts';
@@ -30,7 +30,7 @@ export function designFor(design: Design, scenarios: readonly Scenario[] = []): 
 export function patchedDesign({file, text}: Design, patch: Mapping): Design {
 	const patched = editDesignData(text, spec => {
 		const merged = mergePatch(spec, patch);
-		for (const key of keysOf(spec).filter(own => !Object.hasOwn(merged, own))) {
+		for (const key of keysOf(spec).filter(name => !Object.hasOwn(merged, name))) {
 			Reflect.deleteProperty(spec, key);
 		}
 		Object.defineProperties(spec, Object.getOwnPropertyDescriptors(merged));

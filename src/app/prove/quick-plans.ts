@@ -1,6 +1,6 @@
 /**
- * What `prove --quick` measures of the suite: latency, a partition, a cut link, blocked multicast, and the failure behind the gravest
- * finding. Nothing is asked twice.
+ * Chooses what `prove --quick` measures of the suite: latency, a partition, a cut link, blocked multicast, and the failure behind the worst finding. No
+ * run repeats another.
  */
 import type {CableId} from '../../core/ids.ts';
 import {partitionsAfter} from '../../engines/interface/partitions.ts';
@@ -35,7 +35,7 @@ export function quickPlans(
 		runnable.filter(({scenario}) => scenario === name),
 	);
 	const input = {network, runs: simulated};
-	const gravest = behindGravestFinding(judge(input), runnable, input);
+	const worst = behindGravestFinding(judge(input), runnable, input);
 	const sidesOf = (plan: PlannedRun | undefined): string | undefined => {
 		const run = simulated.find(({id}) => id === plan?.id);
 		const sides = run && partitionsAfter(network, aroundPhase(run.events, 'faults').upToEnd);
@@ -43,23 +43,20 @@ export function quickPlans(
 	};
 	const cuts = runnable.filter(plan => cutsLinkInUse(network, plan));
 	const cut =
-		cuts.find(plan => plan === gravest) ?? cuts.find(plan => isTrunk(network, plan)) ?? cuts[0];
+		cuts.find(plan => plan === worst) ?? cuts.find(plan => isTrunk(network, plan)) ?? cuts[0];
 	const repeatsSplit = (plan: PlannedRun): boolean =>
 		split !== undefined &&
 		CUT_SCENARIOS.includes(plan.scenario) &&
 		(cutCables(plan).join() === cutCables(split).join() ||
-			(plan !== gravest && simulated.length > 0 && sidesOf(plan) === sidesOf(split)));
-	const chosen = [
-		...[cut, gravest].filter(plan => plan !== undefined && !repeatsSplit(plan)),
-		split,
-	];
+			(plan !== worst && simulated.length > 0 && sidesOf(plan) === sidesOf(split)));
+	const chosen = [...[cut, worst].filter(plan => plan !== undefined && !repeatsSplit(plan)), split];
 	const named = (name: string) => plans.filter(({scenario}) => scenario === name);
 	// kronosnet is slow to give up a link that has only just come up, so the cut comes before all that disturbs the links.
 	const inOrder = [...named(SCENARIO_OF.latency), ...chosen, ...named(SCENARIO_OF.multicast)];
 	return [...new Set(inOrder)].filter(plan => plan !== undefined);
 }
 
-/** The first finding that a failure is behind decides. A failure that the design accepts is not worth the lab's time. */
+/** Returns the planned run behind the worst finding that has one. A failure that the design accepts is not worth the lab's time. */
 export function behindGravestFinding(
 	judged: Pick<Result, 'findings' | 'consequences'>,
 	plans: readonly PlannedRun[],
@@ -79,7 +76,7 @@ export function behindGravestFinding(
 
 /** The ids of the single failures whose run is enough to fail a check. */
 function failingAlone(id: string, {network, runs}: CheckInput): readonly string[] {
-	const check = CHECKS.find(one => one.id === id && one.readsTable !== true);
+	const check = CHECKS.find(candidate => candidate.id === id && candidate.readsTable !== true);
 	return runs
 		.filter(run => run.tags.includes('single-failure'))
 		.flatMap(run => {
@@ -123,9 +120,9 @@ export function withSiteSplit(
 	const site = members
 		.map(({device}) => siteOf(device))
 		.find(
-			one =>
-				one !== null &&
-				2 * memberVotes(members.filter(({device}) => siteOf(device) === one)) ===
+			candidate =>
+				candidate !== null &&
+				2 * memberVotes(members.filter(({device}) => siteOf(device) === candidate)) ===
 					memberVotes(members),
 		);
 	const refused = plans.find(({scenario, refusal}) => scenario === name && refusal !== null);

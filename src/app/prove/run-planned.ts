@@ -58,7 +58,7 @@ async function runInOneLab(
 	const newRecords = engine.records && followRecords(engine.records);
 	const withRecords = (run: ScenarioRun): ScenarioRun =>
 		newRecords === undefined ? run : {...run, records: newRecords()};
-	const tellOnly = (error: unknown): void => {
+	const noteError = (error: unknown): void => {
 		onProgress({kind: 'note', text: `Besides, ${messageOf(error)}`});
 	};
 	try {
@@ -87,10 +87,10 @@ async function runInOneLab(
 		if (signal?.aborted !== true) {
 			const why = messageOf(error);
 			const runs = [...earlier, ...done, ...cutShort(engine, {plans, done, why}).map(withRecords)];
-			await onBroken?.({runs, why}).catch(tellOnly);
+			await onBroken?.({runs, why}).catch(noteError);
 		}
 		// The error that broke the lab is thrown, even if removing the lab fails too.
-		await engine.down().catch(tellOnly);
+		await engine.down().catch(noteError);
 		throw error;
 	}
 }
@@ -110,7 +110,7 @@ type Cut = {
 	readonly why: string;
 };
 
-/** The scenario in which the engine failed, with its history up to there; none when it failed before the first. */
+/** Returns the scenario in which the engine failed, with its history up to then, or nothing if it failed before the first. */
 function cutShort(engine: Engine, {plans, done, why}: Cut): readonly ScenarioRun[] {
 	const lastSeq = done.findLast(({events}) => events.length > 0)?.events.at(-1)?.seq ?? -1;
 	const since = engine.history().filter(({seq}) => seq > lastSeq);
@@ -143,8 +143,8 @@ function cutShort(engine: Engine, {plans, done, why}: Cut): readonly ScenarioRun
 export function messageOf(error: unknown): string {
 	return error instanceof RingproofError
 		? error.problems
-				.map(one => [one.message, ...quotedLines(one)].join('\n'))
-				.join(error.problems.some(one => 'quoted' in one) ? '\n' : ' ')
+				.map(problem => [problem.message, ...quotedLines(problem)].join('\n'))
+				.join(error.problems.some(problem => 'quoted' in problem) ? '\n' : ' ')
 		: error instanceof Error
 			? error.message
 			: String(error);

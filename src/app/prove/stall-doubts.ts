@@ -1,4 +1,4 @@
-/** Tells whether the host's stalls have left anything open. Waiting for a processor only adds delay, so what has passed stands. */
+/** Decides whether the host's stalls have left any result in doubt. Waiting for a processor only adds delay, so what has passed remains valid. */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {figuresOf} from '../../judge/checks/_figures.ts';
 import {toActOn} from '../../judge/scoring/findings/read.ts';
@@ -12,12 +12,12 @@ export function leavesDoubt(network: Network, {runs, stalled}: Runs): boolean {
 	if (stalled.some(run => isTest(run) || run.status !== 'completed')) {
 		return true;
 	}
-	const whole = judge({network, runs});
+	const withAllRuns = judge({network, runs});
 	const known = toActOn(judge({network, runs: runs.filter(run => !stalled.includes(run))}));
 	const isNew = ({id, state}: (typeof known)[number]): boolean =>
 		known.every(other => other.id !== id || other.state !== state);
 	return (
-		whole.checks.some(check => figuresOf(check).untrusted === true) ||
-		toActOn(whole).some(finding => finding.unanswered !== true && isNew(finding))
+		withAllRuns.checks.some(check => figuresOf(check).untrusted === true) ||
+		toActOn(withAllRuns).some(finding => finding.unanswered !== true && isNew(finding))
 	);
 }

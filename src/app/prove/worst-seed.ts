@@ -9,7 +9,7 @@ import {slowerLacpRate} from '../../model/network/bond-timing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type PlannedWork, reportRun} from './run-planned.ts';
 
-/** Eight seeds miss a failure of every second run once in 256 times. */
+/** With eight seeds, a failure that happens in every second run is missed once in 256 times. */
 const SEEDS_MAX = 8;
 
 /**
@@ -43,10 +43,14 @@ export async function withWorstSeeds(
 	trial: Trial,
 ): Promise<readonly ScenarioRun[]> {
 	const worst = new Map<string, ScenarioRun>();
-	const unseeded = trial.scenarios.filter(one => isTestScenario(one) && one.seeds === undefined);
+	const unseeded = trial.scenarios.filter(
+		scenario => isTestScenario(scenario) && scenario.seeds === undefined,
+	);
 	for (const {name, source = name} of unseeded) {
-		const own = first.filter(({test, status}) => test?.source === source && status === 'completed');
-		for (const run of own.length === 0 ? [] : await worstOfSeeds(own, trial)) {
+		const scenarioRuns = first.filter(
+			({test, status}) => test?.source === source && status === 'completed',
+		);
+		for (const run of scenarioRuns.length === 0 ? [] : await worstOfSeeds(scenarioRuns, trial)) {
 			worst.set(run.id, run);
 		}
 	}
@@ -57,7 +61,7 @@ async function worstOfSeeds(
 	first: readonly ScenarioRun[],
 	{work: {network, signal, onProgress}, scenarios, seed, run}: Trial,
 ): Promise<readonly ScenarioRun[]> {
-	// Without another seed, a failure stands as it is.
+	// A test that has failed already needs no further seed.
 	if (outcomeOfRuns(network, first) === 'failed') {
 		return first;
 	}
@@ -69,10 +73,10 @@ async function worstOfSeeds(
 		signal?.throwIfAborted();
 		onProgress({kind: 'waiting', text: `${first[0]?.scenario ?? ''} with seed ${other}`});
 		const jobs = jobsOf(planNamed(scenarios, {network, seed: other}), other);
-		const own = jobs.filter(({plan}) => first.some(({id}) => id === plan.id));
-		const runs = await Promise.all(own.map(job => run(job)));
+		const sameJobs = jobs.filter(({plan}) => first.some(({id}) => id === plan.id));
+		const runs = await Promise.all(sameJobs.map(job => run(job)));
 		tries.set(other, runs);
-		const failed = runs.find(one => outcomeOfRuns(network, [one]) === 'failed');
+		const failed = runs.find(seedRun => outcomeOfRuns(network, [seedRun]) === 'failed');
 		if (failed !== undefined) {
 			onProgress({kind: 'begin', title: `${failed.title}, seed ${other}`});
 			reportRun(failed, {network, onProgress});
@@ -81,13 +85,13 @@ async function worstOfSeeds(
 	}
 	const seeds = {
 		tried: [...tries.keys()],
-		passed: [...tries].flatMap(([one, runs]) =>
-			outcomeOfRuns(network, runs) === 'passed' ? one : [],
+		passed: [...tries].flatMap(([triedSeed, runs]) =>
+			outcomeOfRuns(network, runs) === 'passed' ? triedSeed : [],
 		),
 	};
-	return first.map(one => {
-		const others = [...tries.values()].flat().filter(({id}) => id === one.id);
-		const {test, ...worst} = worstRun(network, [one, ...others]);
+	return first.map(firstRun => {
+		const others = [...tries.values()].flat().filter(({id}) => id === firstRun.id);
+		const {test, ...worst} = worstRun(network, [firstRun, ...others]);
 		return {...worst, test: test && {...test, seeds}};
 	});
 }

@@ -22,7 +22,7 @@ export function adviceDocument(advice: Advice, chosen = 1): Document {
 	const tone = turning.length > 0 ? 'pass' : VERDICT_TONES[advice.verdict];
 	return {
 		title: design.title,
-		meta: `Currently: ${standingOf(advice)}.`,
+		meta: `Currently: ${describeStatus(advice)}.`,
 		blocks: [
 			{kind: 'answer', tone, word: conclusionOf(advice)},
 			text(advice.isAccessUnchecked === true ? NO_GUEST_NETWORK : null),
@@ -45,7 +45,7 @@ export function adviceDocument(advice: Advice, chosen = 1): Document {
 export const isReady = ({verdict}: Advice): boolean =>
 	verdict === 'ready' || verdict === 'ready-with-risks';
 
-const standingOf = (judged: Advice | TriedSet): string =>
+const describeStatus = (judged: Advice | TriedSet): string =>
 	standingWords(judged) +
 	(judged.evidence === 'static'
 		? ' by the forecast'
@@ -88,8 +88,8 @@ function withoutTurning(advice: Advice): Blocks {
 		: [setSection('This comes closest', nearest), section('Still open', list(left))];
 }
 
-const isPartOf = ({changes}: TriedSet, whole: TriedSet): boolean =>
-	changes.every(({id}) => whole.changes.some(one => one.id === id));
+const isPartOf = ({changes}: TriedSet, superset: TriedSet): boolean =>
+	changes.every(({id}) => superset.changes.some(change => change.id === id));
 
 function suggestionSection(
 	set: TriedSet,
@@ -117,7 +117,7 @@ function setSection(name: string, set: TriedSet): Section {
 	const {changes, mends, breaks, tradeOff, downtimeReason, stillLost, lostFailover, harm} = set;
 	const drawback = [stillLost, lostFailover, harm].filter(Boolean).join(' ');
 	return section(
-		`${name}: ${standingOf(set)}`,
+		`${name}: ${describeStatus(set)}`,
 		list(
 			changes.map(({title, weakens}) => ({
 				text: title,

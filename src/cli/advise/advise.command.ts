@@ -1,4 +1,4 @@
-/** `ringproof advise DESIGN`: which changes turn the verdict, what they mend, cost and weaken. */
+/** `ringproof advise DESIGN`: which changes make a design ready, and what they repair, cost and weaken. */
 import type {AdviseFlags} from './advise-design.ts';
 import type {CliCommand} from '../command.types.ts';
 import {designArgument} from '../options/design.ts';

@@ -1,4 +1,4 @@
-/** What `check` does with its flags: the checks see the network and no history. */
+/** Runs `check` with the given flags. The checks see only the network, and no history of a run. */
 import {exitCodeOf} from '../../judge/scoring/verdict.ts';
 import {check} from '../../app/check/check.ts';
 import type {Design} from '../../app/design/design.ts';
@@ -39,7 +39,7 @@ export async function checkAll(
 		},
 		{terminal, keepGoing, quiet: json || quiet},
 	);
-	const lines = collecting(scenarios, one => checkScenario(one, designs)).flat();
+	const lines = collecting(scenarios, scenario => checkScenario(scenario, designs)).flat();
 	for (const line of [...lines, ...(await Promise.all(scenarios.map(checkPlacement))).flat()]) {
 		terminal[json ? 'err' : 'out'](line);
 	}

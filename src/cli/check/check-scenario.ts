@@ -65,9 +65,9 @@ export async function checkPlacement({file, text}: YamlFile): Promise<readonly s
 	const problems = placementProblems(services, Object.keys(compose.place));
 	if (problems.length > 0) {
 		throw invalidInput(
-			problems.map(one => ({
-				...one,
-				message: `${files[0]}: ${one.message}`,
+			problems.map(problem => ({
+				...problem,
+				message: `${files[0]}: ${problem.message}`,
 				...(place && {place}),
 			})),
 		);

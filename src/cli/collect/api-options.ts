@@ -1,7 +1,7 @@
 /** The flags by which `import` and `audit` read a cluster through Proxmox VE's API. */
 import type {Program} from '../exiting-command.ts';
 
-/** The token is no flag: other users of a machine see its command lines. */
+/** The token is not a flag, because other users of a machine can see its command lines. */
 export const TOKEN_VARIABLE = 'PVE_API_TOKEN';
 
 export type ApiFlags = {

@@ -1,4 +1,4 @@
-/** What a running cluster says of itself, for `import`, `audit` and `plan`: over the API and SSH. */
+/** Collects a running cluster's configuration and state over the API and SSH, for `import`, `audit` and `plan`. */
 import {loadNetwork} from '../../app/design/load-network.ts';
 import {RingproofError} from '../../core/errors.ts';
 import {multicastPlans, multicastScript} from '../../operations/collect/multicast-test.ts';
@@ -69,7 +69,9 @@ async function measureBetween(
 ): Promise<void> {
 	const {text, reported} = importFiles(readings.flatMap(filesOf));
 	if (text === null) return;
-	const byNode = new Map(readings.map(one => [importFiles(filesOf(one)).reported[0], one]));
+	const byNode = new Map(
+		readings.map(reading => [importFiles(filesOf(reading)).reported[0], reading]),
+	);
 	const network = loadNetwork(text, 'the nodes');
 	const runOn = async (node: string, script: Script): Promise<void> => {
 		const reading = byNode.get(node);

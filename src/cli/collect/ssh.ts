@@ -1,4 +1,4 @@
-/** Scripts on nodes, with the user's own SSH keys and settings. */
+/** Runs scripts on nodes, with the user's own SSH keys and settings. */
 import {joined} from '../../core/text.ts';
 import {unavailable} from '../../core/errors.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';

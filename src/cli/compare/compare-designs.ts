@@ -1,4 +1,4 @@
-/** What `compare` does: two results, from a simulation, the designs alone or kept runs, and where they differ. */
+/** Runs `compare`: gets two results, from a simulation, a forecast or saved runs, and prints where they differ. */
 import {extname} from 'node:path';
 import {listWorse} from '../../app/compare/changes.ts';
 import {rankProofs} from '../../app/compare/rank.ts';
@@ -52,11 +52,11 @@ export async function compareDesigns(
 	const {quiet = false} = flags;
 	const progress = createProgress(terminal, {quiet});
 	return interruptible(terminal, async guard => {
-		const one = await runOf(first, flags, {progress, guard});
-		const two = await runOf(second, flags, {progress, guard});
-		const ranked = await rankProofs([one, two], {signal: guard.signal});
+		const firstRun = await runOf(first, flags, {progress, guard});
+		const secondRun = await runOf(second, flags, {progress, guard});
+		const ranked = await rankProofs([firstRun, secondRun], {signal: guard.signal});
 		await show(ranked, flags, terminal);
-		const isLessReady = listWorse('verdict', one.result, two.result).length > 0;
+		const isLessReady = listWorse('verdict', firstRun.result, secondRun.result).length > 0;
 		return isLessReady ? EXIT.notReady : EXIT.ready;
 	});
 }
@@ -64,9 +64,9 @@ export async function compareDesigns(
 /** Outputs the comparison. Beside a file, the terminal still gets its own form. */
 async function show(ranked: RankedPair, flags: CompareFlags, terminal: Terminal): Promise<void> {
 	const {output, force, json = false, all = false} = flags;
-	const [one, two] = ranked.pair;
+	const [first, second] = ranked.pair;
 	const screen = (colour: boolean): string => {
-		const changes = designChanges(one.designText, two.designText);
+		const changes = designChanges(first.designText, second.designText);
 		return documentText(comparisonDocument(ranked, {all, changes}), {
 			width: terminal.columns,
 			colour,

@@ -8,16 +8,18 @@ import {designDifferences, type KeyDifference} from '../../model/design/differen
 /** Such as `servers.{node1 to node4}.interfaces.eth2: added` and `stack.corosync.token: 3s → 10s`. */
 export function designChanges(first: string, second: string): readonly string[] {
 	const differences = designDifferences({before: specOf(first), after: specOf(second)});
-	const keyOf = (one: KeyDifference): string =>
-		JSON.stringify([one.path.with(1, ''), changeText(one)]);
-	return [...groupBy(differences, one => (one.path.length === 1 ? one : keyOf(one))).values()].map(
-		same => {
-			const [{path}] = same;
-			const names = same.map(one => one.path[1] ?? '');
-			const shown = same.length === 1 ? path : path.with(1, `{${namesText(names)}}`);
-			return `${shown.join('.')}: ${changeText(same[0])}`;
-		},
-	);
+	const keyOf = (difference: KeyDifference): string =>
+		JSON.stringify([difference.path.with(1, ''), changeText(difference)]);
+	return [
+		...groupBy(differences, difference =>
+			difference.path.length === 1 ? difference : keyOf(difference),
+		).values(),
+	].map(same => {
+		const [{path}] = same;
+		const names = same.map(difference => difference.path[1] ?? '');
+		const shown = same.length === 1 ? path : path.with(1, `{${namesText(names)}}`);
+		return `${shown.join('.')}: ${changeText(same[0])}`;
+	});
 }
 
 const isBranch = (value: unknown): boolean => typeof value === 'object' && value !== null;

@@ -1,4 +1,4 @@
-/** What `explore` does with its flags: search, then conclude, unless this is one part of a search only. */
+/** Runs `explore`: searches, and then builds the result, unless this is only one part of a search. */
 import {exploreCommand} from '../../app/explore/explore.ts';
 import {affordable, requirePlan, search, type Searched} from '../../app/explore/search.ts';
 import {EXIT, RingproofError} from '../../core/errors.ts';
@@ -47,7 +47,7 @@ export async function exploreDesign(
 	return interruptible(terminal, async guard => {
 		const version = await toolVersion();
 		const beganAtMs = performance.now();
-		// Said before a file is begun for it.
+		// A design with nothing to explore is refused before a journal file is created for it.
 		const plan = requirePlan(design, options, onProgress);
 		const request = {design, options, shard, toolVersion: version, fresh, folder: out};
 		const journal = await openJournal(request);
@@ -61,7 +61,7 @@ export async function exploreDesign(
 			terminal.out(journal.file);
 			return EXIT.ready;
 		}
-		// Its algebra takes two seconds to load, which one part of many has no use for.
+		// This module takes two seconds to load, and a single part of a search does not need it.
 		const {keepSearch} = await import('./keep-search.ts');
 		const kept = await keepSearch({
 			design,
@@ -83,7 +83,7 @@ export async function exploreDesign(
 	});
 }
 
-/** There the folder comes from a checkout, and could bring false answers along. */
+/** In a pipeline, the folder comes from a checkout, so a journal in it could hold false answers. */
 const isPipeline = (): boolean => (process.env['CI'] ?? '') !== '';
 
 function shardOf(text: string | undefined): Shard {
@@ -115,7 +115,7 @@ function optionsOf({depth, simulate, random, seed}: ExploreFlags): SearchOptions
 	return {depth: Number(depth) as SearchOptions['depth'], simulate, schedules: random, seed};
 }
 
-/** Random schedules a minute; `null` where more than those was searched. */
+/** Returns the random schedules searched per minute, or `null` if the search also did other work. */
 function paceOf(
 	{plan}: Searched,
 	{schedules, durationMs}: {readonly schedules: number; readonly durationMs: number},

@@ -1,4 +1,4 @@
-/** One search on the machines of a batch system: handed in as parts, followed, and put together here. */
+/** Runs one search on a batch system: submits it in parts, waits for them, and merges their answers here. */
 import {resolve} from 'node:path';
 import {unavailable} from '../../core/errors.ts';
 import type {SearchOptions} from '../../judge/explore/run/search-plan.ts';

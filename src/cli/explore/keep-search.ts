@@ -1,4 +1,4 @@
-/** A finished search, kept in a folder; and kept anew with the answers of the real daemons where those are asked. */
+/** Saves a finished search in a folder, and saves it again with the live lab's answers if those were asked for. */
 import {concludeSearch, type WholeSearch} from '../../app/explore/conclude-search.ts';
 import {confirm} from '../../app/explore/confirm.ts';
 import {uninterrupted} from '../../core/files/folder.ts';

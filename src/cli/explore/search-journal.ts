@@ -1,4 +1,4 @@
-/** The journal that a search keeps on disk: the same search in the same folder finds its own again and goes on. */
+/** The journal that a search keeps on disk. The same search in the same folder finds it again, and resumes. */
 import {createHash} from 'node:crypto';
 import {join} from 'node:path';
 import type {Design} from '../../app/design/design.ts';

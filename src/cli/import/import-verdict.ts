@@ -48,7 +48,7 @@ function guessedPurpose({requirements, readyFor}: Result): Pick<Verdicts, 'guess
 
 /** Why the verdict is inconclusive: open questions, or only that nothing has been simulated yet. */
 function nextStepOf({checks}: Result): string | null {
-	const statusOf = (id: CheckId) => checks.find(one => one.id === id)?.status;
+	const statusOf = (id: CheckId) => checks.find(result => result.id === id)?.status;
 	if (statusOf('import-confirmed') === 'unknown')
 		return 'The verdict waits for the open questions. Add the files that they name, or answer them: at a terminal, import asks when `--purpose` is left out.';
 	return statusOf('required-failures-survived') === 'pass'

@@ -20,7 +20,7 @@ export type Replies = Partial<Answers> & {
 	/** Corosync is to run over a tunnel, whose kind is asked for next. */
 	readonly wantsTunnel?: true;
 	/** The replies to the questions for places. An empty one ends them. */
-	readonly placesSaid?: readonly string[];
+	readonly placeReplies?: readonly string[];
 	/** The first half of the purpose. */
 	readonly restart?: keyof typeof PURPOSE_QUESTIONS.restart.choices;
 };

@@ -40,7 +40,8 @@ function assumptionLines(
 ): readonly string[] {
 	const width = Math.max(0, ...unanswered.map(({brief}) => brief.length));
 	const others = questions.filter(
-		({text, weight}) => weight >= SHOWN_WEIGHT_MIN && !unanswered.some(one => one.text === text),
+		({text, weight}) =>
+			weight >= SHOWN_WEIGHT_MIN && !unanswered.some(question => question.text === text),
 	);
 	return [
 		wrap('It assumes what follows, and lists that under `assumptions` and `unconfirmed`:'),

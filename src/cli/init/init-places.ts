@@ -7,19 +7,19 @@ import type {Step} from './init-prompts.ts';
 /** Asks for one place, unless an earlier reply was empty or a distance. */
 export const placeStep = (index: number): Step => ({
 	isOpen(known) {
-		const {where, isSpread, places, placesSaid = []} = known;
+		const {where, isSpread, places, placeReplies = []} = known;
 		return (
 			(where === 'sites' || isSpread === true) &&
 			places === undefined &&
 			index < placeQuestions(known).length &&
-			placesSaid.every(said => said !== '' && distanceKmOf(said) === null)
+			placeReplies.every(reply => reply !== '' && distanceKmOf(reply) === null)
 		);
 	},
 	prompt: known => ({
 		text: `${placeQuestions(known)[index] ?? ''} Give ${PLACE_FORMS}, or press Enter to leave it open.`,
 		keepsCase: true,
 		parse: reply =>
-			hintAt(reply) === null ? {placesSaid: [...(known.placesSaid ?? []), reply]} : undefined,
+			hintAt(reply) === null ? {placeReplies: [...(known.placeReplies ?? []), reply]} : undefined,
 		help: reply => hintAt(reply) ?? '',
 	}),
 });

@@ -47,14 +47,14 @@ export async function askOpen(
 		return {answers: given, awaitsPlaces: false};
 	}
 	const hasGallery = Object.keys(given).length === 0;
-	const said = new Map<Step, Replies>();
+	const repliesByStep = new Map<Step, Replies>();
 	const done: Step[] = [];
 	const known = (): Replies =>
-		withImplied(done.reduce((all, step) => ({...all, ...said.get(step)}), given));
+		withImplied(done.reduce((all, step) => ({...all, ...repliesByStep.get(step)}), given));
 	const ahead = (): readonly Step[] =>
 		STEPS.filter(step => !done.includes(step) && step.isOpen(known()));
 	for (let [step] = ahead(); step !== undefined; [step] = ahead()) {
-		const prompt = step.prompt(known(), said.get(step) ?? {});
+		const prompt = step.prompt(known(), repliesByStep.get(step) ?? {});
 		const isFirst = done.length === 0;
 		const commands: readonly Command[] = isFirst && hasGallery ? ['back', 'gallery'] : ['back'];
 		const hint = isFirst ? (hasGallery ? GALLERY_HINT : '') : BACK_HINT;
@@ -68,7 +68,7 @@ export async function askOpen(
 				return {like};
 			}
 		} else {
-			said.set(step, reply);
+			repliesByStep.set(step, reply);
 			done.push(step);
 		}
 	}
@@ -80,10 +80,10 @@ function outcomeOf(replies: Replies): Outcome {
 		isSpread,
 		restart: _restart,
 		wantsTunnel: _wantsTunnel,
-		placesSaid = [],
+		placeReplies = [],
 		...answers
 	} = replies;
-	const places = placesSaid.filter(place => place !== '');
+	const places = placeReplies.filter(place => place !== '');
 	// One place would hold for all nodes, which are known to be in several.
 	const isPlaced = places.length > 0 && (isSpread !== true || sitePlaces({places}).length > 1);
 	return {answers: isPlaced ? {...answers, places} : answers, awaitsPlaces: isSpread === true};

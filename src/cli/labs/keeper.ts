@@ -24,20 +24,20 @@ import {
 } from './keeper-messages.ts';
 
 /** Sends news to the `up` command. Errors are ignored, since nobody listens once the lab is up or the command was killed. */
-const tell = (news: KeeperNews): Promise<void> =>
+const sendNews = (news: KeeperNews): Promise<void> =>
 	new Promise(resolve => process.send?.(news, () => resolve()));
 
 export async function keepLab(terminal: Terminal): Promise<number> {
 	// If the command exits before the lab is up, nobody knows the lab's name, so the lab must be removed.
 	const giveUp = (): void => void process.kill(process.pid, 'SIGTERM');
 	process.once('disconnect', giveUp);
-	void tell({kind: 'listening'});
+	void sendNews({kind: 'listening'});
 	const [order] = (await once(process, 'message')) as [KeeperOrder];
 	let closed = Promise.resolve();
 	const exitCode = await interruptible(terminal, async guard => {
 		const outcome = await outcomeOf(async () => {
 			const {network} = openDesign(order.text, order.file);
-			const onProgress = (text: string): void => void tell({kind: 'waiting', text});
+			const onProgress = (text: string): void => void sendNews({kind: 'waiting', text});
 			const engine = createDockerEngine({network, seed: order.seed, onProgress});
 			await requireAble(engine);
 			guard.onInterrupt(engine.down);
@@ -45,7 +45,7 @@ export async function keepLab(terminal: Terminal): Promise<number> {
 			return engine.run;
 		});
 		process.off('disconnect', giveUp);
-		await tell({kind: 'outcome', outcome});
+		await sendNews({kind: 'outcome', outcome});
 		return EXIT.ready;
 	});
 	if (exitCode === EXIT.ready) {
@@ -56,9 +56,9 @@ export async function keepLab(terminal: Terminal): Promise<number> {
 
 async function build(engine: DockerEngine, network: Network, order: KeeperOrder): Promise<Mailbox> {
 	const inStep = async (text: string, work: () => Promise<void>): Promise<void> => {
-		await tell({kind: 'begin', text});
+		await sendNews({kind: 'begin', text});
 		await work();
-		await tell({kind: 'end'});
+		await sendNews({kind: 'end'});
 	};
 	const bringUp = async ({members}: ScenarioLab): Promise<void> => {
 		if (order.cluster && members.length > 0) {

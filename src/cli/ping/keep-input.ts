@@ -33,7 +33,7 @@ export async function standardInput(terminal: Terminal): Promise<string | null> 
 		terminal.status('reading the ping from standard input');
 	}
 	try {
-		const text = await wholeText(input);
+		const text = await readToEnd(input);
 		return timer !== undefined && text === '' ? null : text;
 	} finally {
 		clearTimeout(timer);
@@ -43,7 +43,7 @@ export async function standardInput(terminal: Terminal): Promise<string | null> 
 	}
 }
 
-async function wholeText(input: PassThrough): Promise<string> {
+async function readToEnd(input: PassThrough): Promise<string> {
 	let text = '';
 	for await (const piece of textOf(input, {file: 'Standard input', onBytes: () => undefined})) {
 		text += piece;

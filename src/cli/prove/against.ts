@@ -87,7 +87,7 @@ const isSamePlace = async (a: string, b: string): Promise<boolean> =>
 type Pair = {
 	readonly changed: ReadScenario;
 	readonly earlier: ReadScenario | undefined;
-	/** Whether a failure of the copy excuses one now. Any other test has to pass. */
+	/** Whether a failure is no regression if the copy has it too. Any other test has to pass. */
 	readonly excuses: boolean;
 };
 
@@ -110,9 +110,11 @@ function removedAmong(
 	folder: string,
 	{scenarios}: ProvedChange,
 ): readonly string[] {
-	const added = scenarios.filter(one => !copies.some(copy => isSameFile(folder, copy, one)));
+	const added = scenarios.filter(
+		scenario => !copies.some(copy => isSameFile(folder, copy, scenario)),
+	);
 	const isKept = (copy: ReadScenario): boolean =>
-		scenarios.some(one => one.text === copy.text || isSameFile(folder, copy, one)) ||
+		scenarios.some(scenario => scenario.text === copy.text || isSameFile(folder, copy, scenario)) ||
 		added.some(({name}) => name === copy.name);
 	return copies.filter(copy => !isKept(copy)).map(({name}) => name);
 }

@@ -114,7 +114,9 @@ export function tellRegressions(
 	const regressions = regressionsOf(result, blockers);
 	for (const {id, reason} of regressions) {
 		// Several checks can fail with one sentence.
-		const first = regressions.find(one => now.has(one.id) && one.reason === reason)?.id ?? id;
+		const first =
+			regressions.find(regression => now.has(regression.id) && regression.reason === reason)?.id ??
+			id;
 		// A check can be worse and keep its status, as when the failures that it allows cost more.
 		const [was, is] = [before.get(id), now.get(id)];
 		const change =

@@ -193,7 +193,8 @@ async function namedTests({
 	against,
 }: DesignProof): Promise<Pick<ProveOptions, 'scenarios' | 'seeds'>> {
 	const read = await readScenarios(names);
-	const scenarios = against === undefined ? read : read.map(one => onSide(one, 'changed'));
+	const scenarios =
+		against === undefined ? read : read.map(scenario => onSide(scenario, 'changed'));
 	if (seeds !== undefined && !hasTests(scenarios)) {
 		throw usage(
 			'seeds-without-test',
@@ -248,7 +249,7 @@ async function proveAndKeep(
 			return keepPartial(finished);
 		},
 	});
-	for (const {cable, missedFrames} of captures.filter(one => one.missedFrames > 0)) {
+	for (const {cable, missedFrames} of captures.filter(capture => capture.missedFrames > 0)) {
 		progress.note(`The capture of ${cable} was full: ${missedFrames} frames more.`);
 	}
 	const found = {...run.result, inputs: inputsOf(design, options.scenarios)};
@@ -272,10 +273,10 @@ async function comparisonFor(
 	{scenarios = [], ...options}: ProveOptions,
 	{baseline, against, scenarios: names, progress: {note}}: DesignProof,
 ): Promise<BaselineOptions | undefined> {
-	const proveAlike = async (earlier: Design, chosen = scenarios): Promise<Result> => {
+	const proveWithSameOptions = async (earlier: Design, chosen = scenarios): Promise<Result> => {
 		const named = chosen.length === 0 ? {} : {scenarios: chosen};
 		return (await proveForVerdict(earlier, {...options, ...named, captures: []})).result;
 	};
-	const change = {...proved, names, scenarios, prove: proveAlike, note};
+	const change = {...proved, names, scenarios, prove: proveWithSameOptions, note};
 	return against ? baselineIn(against, change) : baseline && openBaseline(baseline, change);
 }

@@ -32,7 +32,7 @@ type Call = {readonly command: string; readonly args: readonly string[]; readonl
 /** Checks that the output files may be replaced. This runs before any work, so that no measurement is wasted. */
 export async function requireOutputsReplaceable(call: Call): Promise<void> {
 	const {output, html, scenario, writeDesign} = call.flags;
-	for (const file of [output, html, scenario, writeDesign].filter(one => one !== undefined)) {
+	for (const file of [output, html, scenario, writeDesign].filter(path => path !== undefined)) {
 		if (!(await hasContent(file))) continue;
 		if (await isInput(file, call)) {
 			throw notOverwritten(file, 'this command takes it as an input');
@@ -83,7 +83,7 @@ async function sourcesOfReport({args, flags}: Call): Promise<readonly string[]> 
 	const names = [DESIGN_FILE, HEADS_FILE, EXPLORATION_FILE, HISTORY_FOLDER];
 	if (flags.format !== 'json') names.push(RESULT_FILE);
 	const sources: string[] = [];
-	for (const named of [...args, flags.exploration].filter(one => one !== undefined)) {
+	for (const named of [...args, flags.exploration].filter(path => path !== undefined)) {
 		const folder = (await kindOf(named)) === 'folder' ? named : dirname(named);
 		sources.push(...(await filesIn(names.map(name => join(folder, name)))));
 	}

@@ -1,4 +1,4 @@
-/** A design's file, read once: what is compiled is what is kept. */
+/** Reads a design's file once, so that the text that is compiled is also the one that a run saves. */
 import type {Design} from '../../app/design/design.ts';
 import {invalid} from '../../core/errors.ts';
 import {documentKind} from '../../engines/scenario/document-kind.ts';

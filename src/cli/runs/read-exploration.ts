@@ -1,4 +1,4 @@
-/** Bringing what was explored to a kept run of the same design. */
+/** Adds a saved exploration to a saved run of the same design. */
 import assert from 'node:assert/strict';
 import {join} from 'node:path';
 import {invalidInput, usage} from '../../core/errors.ts';

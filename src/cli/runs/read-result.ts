@@ -33,7 +33,7 @@ export async function readBaseline(file: string): Promise<readonly Result[]> {
 	} catch {
 		throw broken(file, 'It is not JSON.', 'Use the file as `ringproof prove --json` wrote it.');
 	}
-	return (Array.isArray(value) ? value : [value]).map(one => resultOf(one, file));
+	return (Array.isArray(value) ? value : [value]).map(document => resultOf(document, file));
 }
 
 /** The baseline's result for this design, by its name. */

@@ -35,7 +35,7 @@ export const setup: CliCommand = (program, terminal) => {
 			try {
 				await provideLabs({...flags, images: files.length === 0 ? [{}] : images});
 			} catch (error) {
-				if (!isLack(error)) {
+				if (!isSetupError(error)) {
 					throw error;
 				}
 				if (error.log !== undefined) {
@@ -60,6 +60,6 @@ async function neededBy(file: string): Promise<NeededDaemons> {
 /** What lab/setup throws where a step cannot be done here. */
 type SetupError = Error & {readonly remedy: string | undefined; readonly log: string | undefined};
 
-function isLack(error: unknown): error is SetupError {
+function isSetupError(error: unknown): error is SetupError {
 	return error instanceof Error && 'remedy' in error;
 }

@@ -9,12 +9,12 @@ const LIMIT_MS = 10_000;
 const IS_OLD = 1;
 
 export async function checkUpdate(registry: string, terminal: Terminal): Promise<number> {
-	const [own, newest] = [await toolVersion(), await newestVersion(registry)];
-	if (!isOlder(own, newest)) {
-		terminal.out(`${own} is the newest version.`);
+	const [installed, newest] = [await toolVersion(), await newestVersion(registry)];
+	if (!isOlder(installed, newest)) {
+		terminal.out(`${installed} is the newest version.`);
 		return EXIT.ready;
 	}
-	terminal.out(`${newest} is out; this is ${own}.`);
+	terminal.out(`${newest} is out; this is ${installed}.`);
 	terminal.err('  → npm install --ignore-scripts --global ringproof');
 	return IS_OLD;
 }
@@ -41,8 +41,8 @@ async function newestVersion(registry: string): Promise<string> {
 	return version;
 }
 
-function isOlder(one: string, other: string): boolean {
-	const [ours, theirs] = [one, other].map(version => version.split('.').map(Number));
+function isOlder(candidate: string, other: string): boolean {
+	const [ours, theirs] = [candidate, other].map(version => version.split('.').map(Number));
 	const differing = ours?.findIndex((part, index) => part !== theirs?.[index]) ?? -1;
 	return differing >= 0 && (ours?.[differing] ?? 0) < (theirs?.[differing] ?? 0);
 }

@@ -86,7 +86,9 @@ function styleOf({state, quorum}: NodeView, paint: ChalkInstance): ChalkInstance
 }
 
 function linksDown({cables, overlays}: Network, moment: Moment): string {
-	const tunnels = overlays.flatMap(({id, tunnels: own}) => own.map(({a, b}) => `${id} ${a}–${b}`));
+	const tunnels = overlays.flatMap(({id, tunnels: overlayTunnels}) =>
+		overlayTunnels.map(({a, b}) => `${id} ${a}–${b}`),
+	);
 	const names = [...cables.map(({id}): string => id), ...tunnels];
 	return names
 		.filter((_, index) => ([...moment.cables, ...moment.tunnels][index] ?? 'up') !== 'up')

@@ -1,4 +1,4 @@
-/** One line a happening, for people who watch a lab. */
+/** Describes each event in one line, for people who watch a lab. */
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 
 type Words = {
@@ -12,7 +12,7 @@ const DEVICE_WORDS = {
 	frozen: 'is stalled',
 } as const;
 
-/** What is left out here says nothing to a person who watches. */
+/** Events that are left out here are of no interest to a person who watches. */
 const WORDS: Words = {
 	fault: ({action, title}) => `${action === 'start' ? 'broken' : 'repaired'}: ${title}`,
 	device: ({device, state}) => `${device}: ${DEVICE_WORDS[state]}`,
@@ -25,13 +25,13 @@ const WORDS: Words = {
 	note: ({text}) => text,
 };
 
-/** `null`: nothing that a person would want to read. */
+/** Returns `null` for an event that is not worth showing. */
 export function happeningWords(event: HistoryEvent): string | null {
 	const words = WORDS[event.kind] as ((event: HistoryEvent) => string | null) | undefined;
 	return words?.(event) ?? null;
 }
 
-/** `12.3 s`, to the width of an hour. */
+/** Formats a time such as `12.3 s`, padded to the width that an hour needs. */
 export function clockText(atMs: number): string {
 	return `${(atMs / 1000).toFixed(1)} s`.padStart(8);
 }

@@ -9,15 +9,15 @@ import {shippedText} from '../../_support/networks.ts';
 import {memoryTerminal} from '../../_support/terminal.ts';
 
 test('a step leaves one line without a tick, and quiet progress none', t => {
-	const {terminal, said} = memoryTerminal();
+	const {terminal, said: written} = memoryTerminal();
 	const progress = createProgress(terminal, {quiet: false});
 	progress.begin('lab');
 	progress.waiting('two nodes');
 	progress.end();
 	progress.begin('Cut');
 	progress.end({failed: true, note: 'the panel is gone'});
-	t.regex(said.err, /^lab: done {2}[\d.]+ \S+\n✕ Cut: the panel is gone {2}[\d.]+ \S+\n$/);
-	t.true(said.status.some(text => text.includes('lab: two nodes')));
+	t.regex(written.err, /^lab: done {2}[\d.]+ \S+\n✕ Cut: the panel is gone {2}[\d.]+ \S+\n$/);
+	t.true(written.status.some(text => text.includes('lab: two nodes')));
 	const quiet = memoryTerminal();
 	const silent = createProgress(quiet.terminal, {quiet: true});
 	silent.begin('lab');
@@ -50,7 +50,7 @@ test('a proof fills its bar and leaves no line, unless its scenarios are asked f
 });
 
 test('a simulated proof and a live one in several labs fill one bar, forward only', async t => {
-	const {terminal, said} = memoryTerminal({interactive: true});
+	const {terminal, said: written} = memoryTerminal({interactive: true});
 	const line = createProgress(terminal, {quiet: false});
 	const text = shippedText('openvpn-two-node');
 	await prove(text, {onProgress: tellProgress(line, {span: {from: 0, to: 0.1}})});
@@ -60,13 +60,13 @@ test('a simulated proof and a live one in several labs fill one bar, forward onl
 		onProgress: tellProgress(line, {span: {from: 0.1, to: 1}}),
 	});
 	const percentOf = (status: string): number => Number(/(\d+) % {2}/.exec(status)?.[1] ?? NaN);
-	const percents = said.status.map(percentOf).filter(percent => !Number.isNaN(percent));
+	const percents = written.status.map(percentOf).filter(percent => !Number.isNaN(percent));
 	t.deepEqual([percents[0], percents.at(-1)], [0, 100]);
 	t.deepEqual(
 		percents,
 		percents.toSorted((a, b) => a - b),
 	);
-	const atSteadyState = said.status
+	const atSteadyState = written.status
 		.filter(status => status.endsWith('Steady state'))
 		.map(percentOf);
 	t.true((atSteadyState.at(-1) ?? 0) > 10, 'the lab’s bring-up counts');

@@ -36,8 +36,8 @@ test('a shell reads the command line as the very words that it was made of', t =
 	);
 });
 
-test('every problem is told, with its code and remedy, and the error’s own exit code is given', t => {
-	const {terminal, said} = memoryTerminal();
+test('every problem is reported, with its code and remedy, and the error’s own exit code is given', t => {
+	const {terminal, said: written} = memoryTerminal();
 	const place = {file: 'a.yaml', line: 3, column: 7};
 	const error = invalidInput([
 		{code: 'unknown-name', message: 'First.', remedy: 'Mend it.', place},
@@ -45,23 +45,23 @@ test('every problem is told, with its code and remedy, and the error’s own exi
 	]);
 	t.is(tellFailure(error, terminal), EXIT.invalidInput);
 	t.is(
-		said.err,
+		written.err,
 		'a.yaml:3:7: error[unknown-name]: First. Mend it.\nerror[address-in-use]: Second.\n',
 	);
 	t.is(tellFailure(unavailable('docker-unavailable', 'x'), terminal), EXIT.unavailable);
 });
 
 test('ten thousand problems are cut to a number that can be read', t => {
-	const {terminal, said} = memoryTerminal();
+	const {terminal, said: written} = memoryTerminal();
 	const problems = Array.from({length: 10_000}, () => ({code: 'x', message: 'Y.'}));
 	tellFailure(invalidInput(problems), terminal);
-	t.is(said.err.split('\n').length, 50 + 2);
-	t.regex(said.err, /and 9950 more\n$/);
+	t.is(written.err.split('\n').length, 50 + 2);
+	t.regex(written.err, /and 9950 more\n$/);
 });
 
-test('a fault of the tool is told briefly and without a stack', t => {
-	const {terminal, said} = memoryTerminal();
+test('a fault of the tool is reported briefly and without a stack', t => {
+	const {terminal, said: written} = memoryTerminal();
 	t.is(tellFailure(new Error('the ring has no member \u001B[2J'), terminal), EXIT.internal);
-	t.regex(said.err, /^internal error: the ring has no member �\[2J\n/);
-	t.notRegex(said.err, /at .*\.js:\d+/);
+	t.regex(written.err, /^internal error: the ring has no member �\[2J\n/);
+	t.notRegex(written.err, /at .*\.js:\d+/);
 });

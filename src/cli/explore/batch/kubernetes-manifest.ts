@@ -11,7 +11,7 @@ export type SearchJob = {
 	readonly command: string;
 };
 
-/** Where a pod says that its part is answered, and is told that the answers are fetched. */
+/** The files by which a pod signals that its part is done, and learns that its answers have been fetched. */
 const ANSWERED = '/parts/answered';
 export const FETCHED = '/parts/fetched';
 

@@ -32,7 +32,9 @@ export function requireHealthy(pods: readonly SeenPod[]): void {
 /** @throws RingproofError (69) where the Job has ended, and so will start no more pods */
 export function requireActive({metadata, status}: Job): void {
 	const end = status?.conditions?.find(
-		one => ['Failed', 'FailureTarget', 'Complete'].includes(one.type) && one.status === 'True',
+		condition =>
+			['Failed', 'FailureTarget', 'Complete'].includes(condition.type) &&
+			condition.status === 'True',
 	);
 	if (end !== undefined) {
 		throw unavailable(

@@ -14,8 +14,8 @@ const ATTEMPTS_MAX = 15;
 
 export const submitToSlurm: Submit = async ({file, options, parts, folder}) => {
 	// In the single executable, Node.js and the script are the same path, which must appear only once.
-	const own = shellLine([...new Set(process.argv.slice(0, 2))]);
-	const search = exploreCommand(resolve(file), options).replace(/^ringproof/, own);
+	const executable = shellLine([...new Set(process.argv.slice(0, 2))]);
+	const search = exploreCommand(resolve(file), options).replace(/^ringproof/, executable);
 	const command = `${search} ${shellLine(['--shard', 'auto', '--out', folder, '--quiet'])}`;
 	const array = ['--parsable', '--job-name=ringproof', `--array=1-${parts}`];
 	const log = `--output=${join(folder, 'part-%a.log')}`;
@@ -25,7 +25,7 @@ export const submitToSlurm: Submit = async ({file, options, parts, folder}) => {
 	return {
 		name: id,
 		follow: async ({signal, onLeft}) => {
-			for (let left = parts; left > 0; left = await leftOf(id, signal)) {
+			for (let left = parts; left > 0; left = await countUnfinishedParts(id, signal)) {
 				onLeft(left);
 				await delay(POLL_MS, undefined, {signal});
 			}
@@ -37,7 +37,7 @@ export const submitToSlurm: Submit = async ({file, options, parts, folder}) => {
 };
 
 /** Counts the job's unfinished parts. It retries, since a busy or restarting controller fails requests while the job runs on. */
-async function leftOf(id: string, signal: AbortSignal): Promise<number> {
+async function countUnfinishedParts(id: string, signal: AbortSignal): Promise<number> {
 	for (let attempt = 1; ; attempt += 1) {
 		try {
 			const states = await slurm('squeue', ['--noheader', '--array', `--job=${id}`, '--format=%T']);
