@@ -65,9 +65,11 @@ test('every design gets the verdict that it says (long)', async t => {
 		.array()
 		.parse(JSON.parse(stdout))
 		.map(({verdict}) => verdict);
-	const said = await Promise.all(GALLERY.map(async name => (await galleryEntry(name)).verdict));
+	const statedVerdicts = await Promise.all(
+		GALLERY.map(async name => (await galleryEntry(name)).verdict),
+	);
 	t.deepEqual(
 		GALLERY.map((name, index) => `${name}: ${verdicts[index] ?? ''}`),
-		GALLERY.map((name, index) => `${name}: ${said[index] ?? ''}`),
+		GALLERY.map((name, index) => `${name}: ${statedVerdicts[index] ?? ''}`),
 	);
 });

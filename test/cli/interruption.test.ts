@@ -10,7 +10,7 @@ type Ended = {readonly exitCode: number | null; readonly stderr: string};
 
 /**
  * A process that is under guard and works for ever. It says `working` once it can be interrupted; `cleaning` is what its
- * clean-up does. `onText` gets everything it has said so far, and the process to send signals to.
+ * clean-up does. `onText` gets its output so far, and the process to send signals to.
  */
 async function guarded(
 	t: ExecutionContext,

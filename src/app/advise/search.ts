@@ -2,18 +2,21 @@
  * The search for repairs, which all commands share. It makes a finding's repairs on copies of the design, the cheapest first, and the forecast judges
  * each copy. A repair that helps but is not enough is extended by another. Forecasts are slow, so each search has a budget of them.
  */
+import {isSimulated} from '../../engines/simulator/lacks.ts';
 import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
+import {editedSpec} from '../../judge/advice/_edited.ts';
 import {type Flaw, problemsOf} from '../../judge/advice/_problems.ts';
 import {refitProposal} from '../../judge/advice/_proposal.ts';
 import {repairsFor} from '../../judge/advice/index.ts';
+import {ringBudgets} from '../../judge/checks/latency/_ranges.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
-import {editedSpec} from '../../judge/advice/_edited.ts';
+import {sharesSlowPing} from '../../model/network/delays/budget.ts';
+import type {Network} from '../../model/network/network.types.ts';
 import {compiledEdit} from '../design/changed-design.ts';
 import {budgetFor} from './budget.ts';
 import {rungOfSet, weightOfSet} from './effort.ts';
-import {escapesProof} from './escapes-proof.ts';
 import {firstLook} from './first-look.ts';
 import {leftOf, sideEffectsOf} from './repair-outcome.ts';
 
@@ -102,9 +105,9 @@ export function* tryRepairs(search: Search, goal: Goal): Generator<Variant> {
 		if (attempt === undefined) {
 			return;
 		}
-		const known = variants.size;
+		const countBefore = variants.size;
 		const variant = variantAfter(search, attempt);
-		left[usesReserve ? 'reserve' : 'forecasts'] -= variants.size - known;
+		left[usesReserve ? 'reserve' : 'forecasts'] -= variants.size - countBefore;
 		if (variant === 'partial') {
 			attempts.push({...attempt, isPartial: true});
 		} else if (variant !== 'useless' && !seen.has(variant.design)) {
@@ -263,3 +266,14 @@ function listAttempts(parent: Variant, findings: readonly Finding[]): Attempt[] 
 		),
 	);
 }
+
+/**
+ * Whether a change would look good only because less is known afterwards: the simulator can no longer run the design, or corosync moves to an unmeasured
+ * path that shares a part with a slow ping.
+ */
+const escapesProof = (before: Network, after: Network): boolean =>
+	(!isSimulated(after) && isSimulated(before)) ||
+	(usesDoubtedPath(after) && !usesDoubtedPath(before));
+
+const usesDoubtedPath = (network: Network): boolean =>
+	network.delays.pings.length > 0 && ringBudgets(network).some(sharesSlowPing);

@@ -1,24 +1,28 @@
 /** A candidate of the search as `advise` reports it. */
 import {formatCommand} from '../../core/design-commands.ts';
+import {maxOf} from '../../core/lists.ts';
 import {listPurchases} from '../../judge/advice/_proposal.ts';
 import {shoppingList, totalOf} from '../../judge/advice/_purchase.ts';
 import {whyNoRepair} from '../../judge/advice/index.ts';
-import {isCheckId} from '../../model/network/check-ids.ts';
 import {slowPathAdvice} from '../../judge/checks/latency/_way-out.ts';
-import {hardwareOf} from '../../report/summary/hardware.ts';
-import {type TradeOff, tradeOffOf} from '../../report/summary/trade-off.ts';
+import {awayTimes, downtimeBy, recoversByItself, staysDown} from '../../judge/impact/index.ts';
+import {forecastLosses, guestOutagesOf} from '../../judge/impact/judging.ts';
+import {gistOf, isOfCheck, missesTwoMs} from '../../judge/scoring/findings/read.ts';
+import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
+import {capScore} from '../../judge/scoring/score.ts';
+import {isCheckId} from '../../model/network/check-ids.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {comparedDowntime} from '../../report/summary/downtime.ts';
+import {hardwareOf} from '../../report/summary/hardware.ts';
+import {countedRisks} from '../../report/summary/risks.ts';
+import {type TradeOff, tradeOffOf} from '../../report/summary/trade-off.ts';
+import type {RiskLeft, TriedSet, Unrepaired} from './advice.types.ts';
 import {harmBetween, harmText} from './harm.ts';
-import {whyDowntimeRises} from './longer-outage.ts';
 import {lostFailover} from './lost-failover.ts';
 import {isReady} from './proofs.ts';
 import type {Candidate} from './prove-repairs.ts';
-import {gistOf, isOfCheck, missesTwoMs} from '../../judge/scoring/findings/read.ts';
-import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
-import {countedRisks} from '../../report/summary/risks.ts';
-import type {RiskLeft, TriedSet, Unrepaired} from './advice.types.ts';
 import {stillLost, stillLostText} from './still-lost.ts';
-import {capScore} from '../../judge/scoring/score.ts';
 
 export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 	const {proposals, judgement, text} = candidate;
@@ -153,3 +157,50 @@ function describeShortfall(
 	}
 	return undefined;
 }
+
+/** Explains a rise in yearly downtime by the failure whose cost has grown most. Returns `undefined` unless the figure that is shown has risen. */
+function whyDowntimeRises(before: Candidate, after: Candidate): string | undefined {
+	const {texts, minutes} = comparedDowntime([
+		before.judgement.yearlyDowntime ?? null,
+		after.judgement.yearlyDowntime ?? null,
+	]);
+	if (minutes === null || minutes[1] <= minutes[0] || texts[0] === texts[1]) {
+		return undefined;
+	}
+	const [earlier, now] = [
+		listDowntimeCosts(before.design.network),
+		listDowntimeCosts(after.design.network),
+	];
+	const growthOf = (id: string): number => worstMinutesOf(now, id) - worstMinutesOf(earlier, id);
+	const [worst] = after.judgement.consequences
+		.map(row => ({row, growth: growthOf(row.id)}))
+		.filter(({growth}) => growth > 0)
+		.toSorted((a, b) => b.growth - a.growth);
+	if (worst === undefined) {
+		return undefined;
+	}
+	const {id, title, reason} = worst.row;
+	const old = before.judgement.consequences.find(row => row.id === id);
+	return [
+		`The downtime rises mainly because the loss of ${title} now costs more${reason === null ? '' : `: ${reason}`}.`,
+		...(old && recoversByItself(old) && staysDown(worst.row)
+			? ['Without this change, the guests come back by themselves.']
+			: []),
+	].join(' ');
+}
+
+/** The minutes a year that each failure costs each guest. */
+function listDowntimeCosts(network: Network) {
+	const outages = (forecastLosses(network) ?? []).flatMap(forecast =>
+		guestOutagesOf(forecast).map(outage => ({...outage, failure: forecast.failure})),
+	);
+	return [...awayTimes(network, outages).values()].flatMap(
+		guestOutages => downtimeBy(guestOutages).causes,
+	);
+}
+
+const worstMinutesOf = (costs: ReturnType<typeof listDowntimeCosts>, id: string): number =>
+	maxOf(
+		costs.filter(({failure}) => failure.id === id).map(({minutes}) => minutes),
+		0,
+	);

@@ -5,11 +5,13 @@
  *   config/pve2/etc/corosync/corosync.conf   the configuration that ran
  *   config/pve2/etc/corosync/corosync.conf.07   another version, first used in the seventh scenario
  */
+import {groupBy} from '../../core/group-by.ts';
 import {sum} from '../../core/lists.ts';
 import type {DeviceRecords, KeptLogs} from '../../engines/interface/records.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {signsOf} from '../../engines/logs/words/index.ts';
-import {lastLinesOf} from './last-lines.ts';
+import {checksAfterRepair} from '../../engines/outcome/containers/container-health.ts';
+import {crashesIn, lifeEventsIn, nameOf} from '../../engines/outcome/containers/container-life.ts';
 import {bytesOf, type Line, logLines, markLines, shortened} from './log-lines.ts';
 
 /** A file of a saved run, with its path below the run's folder. */
@@ -135,4 +137,30 @@ function keptLogs(run: ScenarioRun, files: readonly LogFile[]): KeptLogs {
 			.slice(0, EXCERPT_LINES_MAX)
 			.map(({quote}) => quote),
 	};
+}
+
+const SHOWN_MAX = {containers: 3, lines: 10, characters: 300};
+
+/**
+ * Picks what the containers wrote last before they crashed, or while they stayed unhealthy. Of several crashes, the first one
+ * counts, since the later ones often follow from it.
+ */
+function lastLinesOf(run: ScenarioRun): NonNullable<KeptLogs['lastLines']> {
+	const troubles = [...crashesIn(run), ...checksAfterRepair(run).filter(check => !check.isHealthy)];
+	return [...groupBy(troubles, nameOf)]
+		.flatMap(([container, [trouble]]) => {
+			// A line can arrive after the news of the exit, so all up to the next start belong to it.
+			const next = lifeEventsIn(run).find(
+				event => nameOf(event) === container && event.atMs > trouble.atMs,
+			);
+			const {log = []} = run.records?.find(({device}) => device === trouble.node) ?? {};
+			const lines = log
+				.filter(
+					({program, atMs}) => program === trouble.container && atMs < (next?.atMs ?? Infinity),
+				)
+				.slice(-SHOWN_MAX.lines)
+				.map(({text}) => text.trimEnd().slice(0, SHOWN_MAX.characters));
+			return lines.length === 0 ? [] : {container, lines};
+		})
+		.slice(0, SHOWN_MAX.containers);
 }

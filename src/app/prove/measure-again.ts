@@ -1,16 +1,18 @@
 /** Measures the scenarios that host load skewed once more, alone in a fresh lab. */
 import {EXIT, isFailure} from '../../core/errors.ts';
 import {listed} from '../../core/text.ts';
-import type {Network} from '../../model/network/network.types.ts';
 import {stallOf} from '../../engines/interface/busyness.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
+import {figuresOf} from '../../judge/checks/_figures.ts';
+import {toActOn} from '../../judge/scoring/findings/read.ts';
+import {judge} from '../../judge/scoring/judge.ts';
 import {isTest} from '../../judge/scoring/tests/assess-run.ts';
 import {distrustOf} from '../../judge/scoring/trust.ts';
+import type {Network} from '../../model/network/network.types.ts';
 import {excusedMisses, hasCertainFailure, takesFailureBack} from './certain-failure.ts';
-import {messageOf, runPlanned, type PlannedWork, type Ran} from './run-planned.ts';
-import {leavesDoubt} from './stall-doubts.ts';
+import {messageOf, type PlannedWork, type Ran, runPlanned} from './run-planned.ts';
 
 export type MeasuredAgain = Ran & {
 	/** What a reader of the result must know about it. */
@@ -108,4 +110,21 @@ function brokenLabNotes(error: unknown): readonly string[] {
 		throw error;
 	}
 	return [`The lab for the second runs ended with an error: ${messageOf(error)}`];
+}
+
+type Runs = {readonly runs: readonly ScenarioRun[]; readonly stalled: readonly ScenarioRun[]};
+
+/** Whether the host's stalls have left any result in doubt. Waiting for a processor only adds delay, so what has passed remains valid. */
+function leavesDoubt(network: Network, {runs, stalled}: Runs): boolean {
+	if (stalled.some(run => isTest(run) || run.status !== 'completed')) {
+		return true;
+	}
+	const withAllRuns = judge({network, runs});
+	const known = toActOn(judge({network, runs: runs.filter(run => !stalled.includes(run))}));
+	const isNew = ({id, state}: (typeof known)[number]): boolean =>
+		known.every(other => other.id !== id || other.state !== state);
+	return (
+		withAllRuns.checks.some(check => figuresOf(check).untrusted === true) ||
+		toActOn(withAllRuns).some(finding => finding.unanswered !== true && isNew(finding))
+	);
 }

@@ -6,8 +6,11 @@ import {
 	GUESTS_MAX,
 	isAsked,
 	isNetworkRate,
+	isTitle,
 	NODES,
 	PART_QUESTIONS,
+	PLACE_FORMS,
+	placeQuestions,
 	PURPOSE_QUESTIONS,
 	QUESTIONS,
 	THIRD_MACHINE_QUESTION,
@@ -17,6 +20,8 @@ import {
 import {isTunnelOnly} from '../../model/draft/machines.ts';
 import {MESH_NODES, meshPortsMin} from '../../model/draft/mesh.ts';
 import {fastestPort, PORT_FORMS, readPorts} from '../../model/draft/ports.ts';
+import {distanceKmOf} from '../../model/network/places/distances.ts';
+import {readPlace} from '../../model/network/places/read-place.ts';
 import {
 	type Choice,
 	choicesFor,
@@ -25,9 +30,41 @@ import {
 	RESTART_CHOICES,
 	withAnyTunnel,
 } from './init-choices.ts';
-import {placeStep} from './init-places.ts';
 import {listPrompt, type Prompt, type Step} from './init-prompts.ts';
 import {spelledMemory, spelledRate} from './init-replies.ts';
+
+/** Asks for the place of one site or rented node, unless an earlier reply was empty or a distance. */
+const placeStep = (index: number): Step => ({
+	isOpen(known) {
+		const {where, isSpread, places, placeReplies = []} = known;
+		return (
+			(where === 'sites' || isSpread === true) &&
+			places === undefined &&
+			index < placeQuestions(known).length &&
+			placeReplies.every(reply => reply !== '' && distanceKmOf(reply) === null)
+		);
+	},
+	prompt: known => ({
+		text: `${placeQuestions(known)[index] ?? ''} Give ${PLACE_FORMS}, or press Enter to leave it open.`,
+		keepsCase: true,
+		parse: reply =>
+			hintAt(reply) === null ? {placeReplies: [...(known.placeReplies ?? []), reply]} : undefined,
+		help: reply => hintAt(reply) ?? '',
+	}),
+});
+
+/** Returns what is wrong with a reply for a place, or `null`. */
+function hintAt(reply: string): string | null {
+	if (!isTitle(reply)) {
+		return reply === '' ? null : `Give ${PLACE_FORMS}.`;
+	}
+	const reading = distanceKmOf(reply) === null ? readPlace(reply) : null;
+	if (reading === null || 'location' in reading) {
+		return null;
+	}
+	const {message, remedy} = 'doubt' in reading ? reading.doubt : reading.mistake;
+	return `${message} ${remedy}`;
+}
 
 const choiceStep = (name: 'where' | 'network' | 'storage'): Step => ({
 	isOpen: known => known[name] === undefined,

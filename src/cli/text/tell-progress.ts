@@ -1,7 +1,7 @@
 /** Shows a use case's progress events on the terminal's progress line. */
 import type {OnProgress, Progress} from '../../app/progress.types.ts';
+import {formatDurationMs} from '../../core/units.ts';
 import type {ProgressLine, StepOutcome} from './progress.ts';
-import {shareTeller} from './search-progress.ts';
 
 type Options = {
 	/** Whether every scenario that ran leaves a line. A failed one always does. */
@@ -21,12 +21,12 @@ export function tellProgress(
 	line: ProgressLine,
 	{listsScenarios = false, span = {from: 0, to: 1}, prefix = ''}: Options = {},
 ): OnProgress {
-	let tellShare = shareTeller(line);
+	let tellShare = makeShareReporter(line);
 	let suite: Suite | null = null;
 	const begin = (title: string): void => {
 		line.share(suite === null ? null : span.from + (span.to - span.from) * ratioOf(suite));
 		line.begin(prefix + title);
-		tellShare = shareTeller(line);
+		tellShare = makeShareReporter(line);
 	};
 	return progress => {
 		switch (progress.kind) {
@@ -76,5 +76,31 @@ function outcomeOf(
 		...(reason !== null && {note: reason}),
 		...(typeof story === 'string' && {story}),
 		...(durationMs !== undefined && {tookMs: durationMs}),
+	};
+}
+
+/** More often than this the line would only flicker. */
+const REDRAW_MS = 500;
+
+type Share = {readonly done: number; readonly total: number};
+
+/** Shows how far a search is: the share done, the rate and the time that is left. */
+function makeShareReporter(line: ProgressLine): (share: Share) => void {
+	let began: {readonly atMs: number; readonly done: number} | undefined;
+	let drawnAtMs = 0;
+	return ({done, total}) => {
+		const nowMs = performance.now();
+		began ??= {atMs: nowMs, done};
+		if (nowMs - drawnAtMs < REDRAW_MS && done < total) {
+			return;
+		}
+		drawnAtMs = nowMs;
+		line.share(total === 0 ? null : done / total);
+		const perSecond = (1000 * (done - began.done)) / (nowMs - began.atMs);
+		const rate =
+			perSecond > 0 && Number.isFinite(perSecond)
+				? `, ${Number(perSecond.toPrecision(3))} a second, ${formatDurationMs((1000 * (total - done)) / perSecond)} left`
+				: '';
+		line.waiting(`${done} of ${total}${rate}`);
 	};
 }

@@ -111,13 +111,13 @@ function thingLines(
 }
 
 function eventLines(history: readonly HistoryEvent[], count: number): readonly Line[] {
-	const told: Line[] = [];
-	for (let index = history.length - 1; index >= 0 && told.length < count; index -= 1) {
+	const newestFirst: Line[] = [];
+	for (let index = history.length - 1; index >= 0 && newestFirst.length < count; index -= 1) {
 		const event = history[index];
 		const words = event === undefined ? null : happeningWords(event);
 		if (event !== undefined && words !== null) {
-			told.push([`${clockText(event.atMs)}  ${words}`]);
+			newestFirst.push([`${clockText(event.atMs)}  ${words}`]);
 		}
 	}
-	return told.reverse();
+	return newestFirst.reverse();
 }
