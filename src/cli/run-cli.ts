@@ -49,11 +49,11 @@ export async function runCli(argv: readonly string[], given: Terminal): Promise<
 		terminal.err(OVERVIEW);
 		return EXIT.usage;
 	}
-	const tellError = (text: string): void => terminal.err(withoutSecrets(text, argv));
+	const printError = (text: string): void => terminal.err(withoutSecrets(text, argv));
 	try {
 		const program = buildProgram(await toolVersion(), terminal);
 		for (const command of [program, ...program.commands]) {
-			command.configureOutput({outputError: text => tellError(text.trimEnd())});
+			command.configureOutput({outputError: text => printError(text.trimEnd())});
 		}
 		await program.parseAsync([...argv], {from: 'user'});
 		return program.exitCode;
@@ -66,7 +66,7 @@ export async function runCli(argv: readonly string[], given: Terminal): Promise<
 			// Commander has printed its message already. Help and version are not errors.
 			return error.exitCode === 0 ? EXIT.ready : EXIT.usage;
 		}
-		return tellFailure(error, {...terminal, err: tellError});
+		return tellFailure(error, {...terminal, err: printError});
 	}
 }
 

@@ -1,4 +1,4 @@
-/** Proves a design with a set of changes in the simulator, for `prove` and `advise` alike. */
+/** Proves a design with a set of changes in the simulator, for both `prove` and `advise`. */
 import {isSimulated} from '../../engines/simulator/lacks.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import type {Network} from '../../model/network/network.types.ts';

@@ -221,12 +221,10 @@ export function repairsOf(
 		const counterpart = twinOf(finding, forecast);
 		// The repair of an accepted finding must be free, which is certain only if the forecast's finding is accepted too.
 		const fits = finding.state !== 'accepted' || counterpart?.state === 'accepted';
-		return counterpart !== undefined && fits ? [{finding, twin: counterpart}] : [];
+		return counterpart !== undefined && fits ? [{finding, counterpart}] : [];
 	});
-	const repairs = findRepairs(search, [
-		...new Set(pairs.map(({twin: counterpart}) => counterpart)),
-	]);
-	return new Map(pairs.map(({finding, twin: counterpart}) => [finding, repairs.get(counterpart)]));
+	const repairs = findRepairs(search, [...new Set(pairs.map(({counterpart}) => counterpart))]);
+	return new Map(pairs.map(({finding, counterpart}) => [finding, repairs.get(counterpart)]));
 }
 
 /** The repairs that the last search found for a network, so that applying one of them needs no second search. */

@@ -51,11 +51,11 @@ export async function importFilesTo(
 		terminal.out(stableJson(imported, 2));
 		return EXIT.ready;
 	}
-	await tellImport({...imported, text}, {output, hasAsked: answered !== null}, terminal);
+	await printImport({...imported, text}, {output, hasAsked: answered !== null}, terminal);
 	return EXIT.ready;
 }
 
-async function tellImport(
+async function printImport(
 	imported: Imported & {readonly text: string},
 	{output, hasAsked}: {readonly output: string | undefined; readonly hasAsked: boolean},
 	terminal: Terminal,

@@ -80,7 +80,7 @@ export async function proveAll(
 				if (simulated !== undefined && proved.length === 1) {
 					tellConfirmation(simulated, result, terminal);
 				}
-				tellDifferences(proved, terminal);
+				printDifferences(proved, terminal);
 				if (baseline !== undefined) {
 					tellNewKnowledge(baseline, {result, files}, terminal);
 				}
@@ -122,7 +122,7 @@ function cableNamed(network: Network, name: string): CableId {
 }
 
 /** After a run on both engines, prints where the simulator disagrees with the live lab, whose verdict counts. */
-function tellDifferences([live, simulated]: readonly Proved[], terminal: Terminal): void {
+function printDifferences([live, simulated]: readonly Proved[], terminal: Terminal): void {
 	if (live === undefined || simulated === undefined) {
 		return;
 	}

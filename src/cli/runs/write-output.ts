@@ -35,7 +35,7 @@ export async function writeOutput(
 	const syntax = SYNTAXES[format];
 	if (syntax !== undefined) return writeAsItIs(file, withChecksum(text, command, syntax), writer);
 	const [copy] = await replaceListedFiles(dirname(file), [{path: basename(file), text}], {force});
-	tellCopy(file, copy ?? null, terminal);
+	printCopyNote(file, copy ?? null, terminal);
 }
 
 /** Writes a design, which has a checksum only if nothing in it is the user's own work. */
@@ -44,9 +44,9 @@ export async function writeAsItIs(
 	content: string | Uint8Array,
 	{command, force = false, terminal}: Writer,
 ): Promise<void> {
-	tellCopy(file, await replaceFile(file, content, {command, force}), terminal);
+	printCopyNote(file, await replaceFile(file, content, {command, force}), terminal);
 }
 
-function tellCopy(file: string, copy: string | null, terminal: Terminal): void {
+function printCopyNote(file: string, copy: string | null, terminal: Terminal): void {
 	if (copy !== null) terminal.err(visibleLine(`The earlier ${file} is kept as ${copy}.`));
 }

@@ -19,7 +19,7 @@ const PROBLEMS_MAX = 50;
 export function tellFailure(error: unknown, terminal: Terminal): ExitCode {
 	const known = error instanceof RingproofError ? error : unfinishedInstallation(error);
 	if (known !== undefined) {
-		tellProblems(known.problems, terminal);
+		printProblems(known.problems, terminal);
 		return known.exitCode;
 	}
 	const message = error instanceof Error ? error.message : String(error);
@@ -33,7 +33,7 @@ export function tellFailure(error: unknown, terminal: Terminal): ExitCode {
 	return EXIT.internal;
 }
 
-function tellProblems(problems: readonly Problem[], terminal: Terminal): void {
+function printProblems(problems: readonly Problem[], terminal: Terminal): void {
 	const shown = problems.slice(0, PROBLEMS_MAX);
 	for (const [index, problem] of shown.entries()) {
 		terminal.err(visibleText(formatProblem(problem)));

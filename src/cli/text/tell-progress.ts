@@ -21,12 +21,12 @@ export function tellProgress(
 	line: ProgressLine,
 	{listsScenarios = false, span = {from: 0, to: 1}, prefix = ''}: Options = {},
 ): OnProgress {
-	let tellShare = makeShareReporter(line);
+	let showShare = makeShareReporter(line);
 	let suite: Suite | null = null;
 	const begin = (title: string): void => {
 		line.share(suite === null ? null : span.from + (span.to - span.from) * ratioOf(suite));
 		line.begin(prefix + title);
-		tellShare = makeShareReporter(line);
+		showShare = makeShareReporter(line);
 	};
 	return progress => {
 		switch (progress.kind) {
@@ -41,7 +41,7 @@ export function tellProgress(
 				break;
 			case 'share':
 				if (suite === null) {
-					tellShare(progress);
+					showShare(progress);
 				} else {
 					suite.ownRatio = progress.done / progress.total;
 				}

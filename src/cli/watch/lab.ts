@@ -33,7 +33,7 @@ const STEP_MS = 250;
 export async function watchLab(engine: Engine, options: WatchLabOptions): Promise<void> {
 	const {network, forMs, keys, show, onEvent, pace, signal} = options;
 	const lab = createLab(engine, network);
-	const things = thingsOf(network);
+	const parts = thingsOf(network);
 	const follower = followRun(network, {events: []});
 	const broken = new Set<string>();
 	let seen = 0;
@@ -46,14 +46,14 @@ export async function watchLab(engine: Engine, options: WatchLabOptions): Promis
 		}
 		seen = history.length;
 		const moment = follower.moment(engine.nowMs());
-		show({network, evidence: engine.evidence, moment, things, broken, chosen, history});
+		show({network, evidence: engine.evidence, moment, parts, broken, chosen, history});
 	};
 	if (lab.members.length > 0) {
 		await engine.startCluster(lab.members);
 		await lab.waitForWhole(patienceFor(network).formLimitMs);
 	}
-	for (const thing of options.broken) {
-		await toggle(lab, thing, broken);
+	for (const part of options.broken) {
+		await toggle(lab, part, broken);
 	}
 	const endMs = engine.nowMs() + (forMs ?? Infinity);
 	while (!signal.aborted && engine.nowMs() < endMs) {
@@ -61,10 +61,10 @@ export async function watchLab(engine: Engine, options: WatchLabOptions): Promis
 			if (key === 'quit') {
 				return;
 			}
-			chosen = movedBy(key, chosen, things.length);
-			const thing = things[chosen];
-			if (key === 'toggle' && thing !== undefined) {
-				await toggle(lab, thing, broken);
+			chosen = movedBy(key, chosen, parts.length);
+			const part = parts[chosen];
+			if (key === 'toggle' && part !== undefined) {
+				await toggle(lab, part, broken);
 			} else if (key === 'heal') {
 				broken.clear();
 				await lab.healAll();
@@ -79,12 +79,12 @@ export async function watchLab(engine: Engine, options: WatchLabOptions): Promis
 	refresh();
 }
 
-async function toggle(lab: ScenarioLab, thing: BreakablePart, broken: Set<string>): Promise<void> {
-	if (broken.delete(thing.id)) {
-		await lab.heal(thing.id);
+async function toggle(lab: ScenarioLab, part: BreakablePart, broken: Set<string>): Promise<void> {
+	if (broken.delete(part.id)) {
+		await lab.heal(part.id);
 	} else {
-		broken.add(thing.id);
-		const {id, fault, title, effects} = thing;
+		broken.add(part.id);
+		const {id, fault, title, effects} = part;
 		await lab.start({id, fault, title, effects}, null);
 	}
 }

@@ -26,15 +26,15 @@ export function thingsOf(network: Network): readonly BreakablePart[] {
 }
 
 /** Finds a part by its id, such as `uplink:uplink1`, or else by its name. */
-export function chosenThing(things: readonly BreakablePart[], word: string): BreakablePart {
-	const found = things.find(({id}) => id === word) ?? things.find(({name}) => name === word);
+export function chosenThing(parts: readonly BreakablePart[], word: string): BreakablePart {
+	const found = parts.find(({id}) => id === word) ?? parts.find(({name}) => name === word);
 	if (found === undefined) {
 		throw usage(
 			'unknown-thing',
 			`The design has nothing that is called \`${word}\` and can fail.`,
 			suggest(
 				word,
-				things.flatMap(({id, name}) => [name, id]),
+				parts.flatMap(({id, name}) => [name, id]),
 				'Things',
 			),
 		);

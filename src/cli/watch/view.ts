@@ -15,7 +15,7 @@ export type Watched = {
 	/** `simulated` or `measured`. */
 	readonly evidence: Evidence;
 	readonly moment: Moment;
-	readonly things: readonly BreakablePart[];
+	readonly parts: readonly BreakablePart[];
 	/** The ids of the parts that are broken now. */
 	readonly broken: ReadonlySet<string>;
 	readonly chosen: number;
@@ -32,11 +32,11 @@ const EVENTS_MIN = 3;
 /** Renders the screen in at most `rows` lines, none wider than `columns`. */
 export function watchLines(watched: Watched, {columns, rows, colour}: Size): readonly string[] {
 	const paint = new Chalk({level: colour ? 1 : 0});
-	const {network, moment, things, history} = watched;
+	const {network, moment, parts, history} = watched;
 	const nodes = nodeLines(watched, paint);
 	const room = Math.max(2, rows - FIXED_ROWS);
-	const thingRows = Math.min(things.length, Math.max(2, room - nodes.length - EVENTS_MIN));
-	const eventRows = Math.max(0, room - nodes.length - thingRows);
+	const partRows = Math.min(parts.length, Math.max(2, room - nodes.length - EVENTS_MIN));
+	const eventRows = Math.max(0, room - nodes.length - partRows);
 	const down = linksDown(network, moment);
 	const lines: readonly Line[] = [
 		[`${network.title} (${EVIDENCE_TAGS[watched.evidence]})`, paint.bold],
@@ -45,7 +45,7 @@ export function watchLines(watched: Watched, {columns, rows, colour}: Size): rea
 		...nodes,
 		[''],
 		['Possible faults', paint.bold],
-		...thingLines(watched, thingRows, paint),
+		...partLines(watched, partRows, paint),
 		[''],
 		['Latest events', paint.bold],
 		...eventLines(history, eventRows),
@@ -96,16 +96,16 @@ function linksDown({cables, overlays}: Network, moment: Moment): string {
 }
 
 /** Renders the visible part of the list, with the selected part in the middle. */
-function thingLines(
-	{things, broken, chosen}: Watched,
+function partLines(
+	{parts, broken, chosen}: Watched,
 	count: number,
 	paint: ChalkInstance,
 ): readonly Line[] {
-	const first = Math.max(0, Math.min(things.length - count, chosen - Math.floor(count / 2)));
-	return things.slice(first, first + count).map((thing, index): Line => {
+	const first = Math.max(0, Math.min(parts.length - count, chosen - Math.floor(count / 2)));
+	return parts.slice(first, first + count).map((part, index): Line => {
 		const isChosen = first + index === chosen;
-		const isBroken = broken.has(thing.id);
-		const text = `${isChosen ? '›' : ' '} ${isBroken ? '✕' : ' '} ${thing.title}`;
+		const isBroken = broken.has(part.id);
+		const text = `${isChosen ? '›' : ' '} ${isBroken ? '✕' : ' '} ${part.title}`;
 		return isBroken ? [text, paint.red] : isChosen ? [text, paint.bold] : [text];
 	});
 }

@@ -32,8 +32,8 @@ export async function watchDesign(
 	terminal: Terminal,
 ): Promise<number> {
 	const {network} = await readDesign(file);
-	const things = thingsOf(network);
-	const broken = (flags.break ?? []).map(word => chosenThing(things, word));
+	const parts = thingsOf(network);
+	const broken = (flags.break ?? []).map(word => chosenThing(parts, word));
 	const {stdin, stdout} = process;
 	const onScreen = stdin.isTTY && stdout.isTTY && flags.json !== true;
 	const progress = createProgress(terminal, {quiet: false});
