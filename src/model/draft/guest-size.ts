@@ -1,4 +1,4 @@
-/** Sizes the guests where nobody did. They shrink to fit the nodes that were given, so that a guess neither blocks nor buys. */
+/** Sizes the guests where nobody did. They shrink to fit the nodes that were given, so that a guess neither fails a check nor calls for more hardware. */
 import {ASSUMPTIONS, MONITOR_MEMORY_BYTES, zfsCacheBytes} from '../network/assumptions.ts';
 import {type Answers, GUEST_SIZE} from './answers.types.ts';
 import {mostRunning, nodeLoad} from './guests.ts';
@@ -7,7 +7,7 @@ import {OSDS_PER_NODE} from './storage.ts';
 
 const GIB = 2 ** 30;
 
-/** Chosen: what a small container needs. Nodes without that much for each guest are too small, whatever the guests are. */
+/** What a small container needs; the figure is chosen, not measured. Nodes without that much for each guest are too small, whatever the guests are. */
 const SMALLEST_GIB = 1 / 16;
 
 export function withGuestSize(answers: Answers): Answers & typeof GUEST_SIZE {

@@ -41,7 +41,7 @@ export function isTunnelOnly(answers: Partial<Answers>): boolean {
 	return vpn !== undefined && (where === 'rented' ? !hasHostersNetwork : line !== 'own');
 }
 
-/** Whoever has a third machine gets an odd number of votes. If that is not known, so does whoever asks for redundancy. */
+/** Whether an arbiter makes the votes odd. It does if the owner has a third machine or, where that is unknown, asks for redundancy. */
 export function hasArbiter(answers: Answers): boolean {
 	const {thirdMachine} = answers;
 	const wantsRedundancy = !hasOneSwitch(answers) || isHa(answers) || survivesSite(answers);

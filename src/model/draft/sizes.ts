@@ -1,7 +1,7 @@
 /** Sizes that can be bought. */
 import {parseSizeBytes} from '../../core/units.ts';
 
-/** How full disks may get, chosen. */
+/** How full disks may get. The figure is chosen, not measured. */
 export const DISK_FILL_RATIO = 0.75;
 
 export const gib = (size: string): number => (parseSizeBytes(size) ?? 0) / 2 ** 30;

@@ -1,4 +1,4 @@
-/** The design as a file that a person goes on with: comments say where a value comes from, questions stand where their answer belongs. */
+/** Writes a design as a file for a person to edit. Comments say where a value comes from, and each question is placed where its answer belongs. */
 import {Document, isCollection, isMap, isPair, isScalar, type Node, visit} from 'yaml';
 import type {DocumentPath} from '../../core/places.ts';
 import type {DesignSpec} from '../design/design.types.ts';

@@ -60,7 +60,7 @@ export function makeBond(
 	interfaces[bond] = {kind: 'bond', ports: [nic, second], mode, ...lacp, ...upper};
 }
 
-/** One that has no use on any of the servers, or a new one. */
+/** Picks a NIC that has no use on any of the servers, or names a new one. */
 function secondNic(spec: DesignSpec, servers: readonly string[], nic: string): string {
 	const all = servers.map(name => entryOf(spec.servers, name).interfaces);
 	const isSpare = (name: string): boolean =>

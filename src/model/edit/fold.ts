@@ -2,10 +2,10 @@
 import {NO_PLACES} from '../../core/places.ts';
 import {expandRanges, isMapping, RANGE, type Mapping} from '../../core/ranges.ts';
 
-/** Fewer are easier to read written out. */
+/** The fewest entries that are folded into a range. Fewer are easier to read written out. */
 const RUN_MIN = 3;
 
-/** The order of their entries decides nothing. That of servers gives the node ids. */
+/** The sections in which the order of entries does not matter. That of servers does, because it gives the node ids. */
 const UNORDERED = new Set(['cables', 'uplinks']);
 
 export const expanded = (value: unknown): unknown =>

@@ -1,4 +1,4 @@
-/** Where a design names a device, an interface, a cable or a guest. A server may be called `ceph` or `eth0`, so the place decides. */
+/** Where a design names a device, an interface, a cable or a guest. A server may be called `ceph` or `eth0`, so a name is recognised by its path. */
 import type {DesignSpec} from '../design/design.types.ts';
 import {WRITTEN_KINDS} from '../design/storage.ts';
 import {deviceOf, drop, renameKey} from './spec.ts';

@@ -1,4 +1,4 @@
-/** What all edits ask of a design, whose ranges are written out. */
+/** Helpers that all edits share. They read and change a design whose ranges are expanded. */
 import {invalidInput, RingproofError} from '../../core/errors.ts';
 import type {DesignSpec, ServerSpec} from '../design/design.types.ts';
 
@@ -11,7 +11,7 @@ export function refuse(message: string): never {
 	throw invalidInput([{code: 'edit-refused', message}]);
 }
 
-/** `null`: the design does not allow the edit. */
+/** Returns `null` if the design does not allow the edit. */
 export function unlessRefused<Result>(edit: () => Result): Result | null {
 	try {
 		return edit();

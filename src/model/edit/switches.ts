@@ -57,7 +57,7 @@ export function unpair(spec: DesignSpec, id: string): void {
 	}
 }
 
-/** Joins two switches with a LAG of two cables, at the highest rate that `one` has. Does nothing if a cable already joins them. */
+/** Joins two switches with a LAG of two cables, at the highest rate that `first` has. Does nothing if a cable already joins them. */
 export function joinSwitches(spec: DesignSpec, first: string, second: string): string {
 	if (linesAt(spec, first).some(line => endsFrom(line, first)[1] === second)) {
 		return '';

@@ -38,7 +38,7 @@ export const failureKind = ({id}: {readonly id: string}): IdKind =>
 /** Returns the id without its kind, such as `pve1` for `server:pve1`. */
 export const nameInId = ({id}: {readonly id: string}): string => id.slice(id.indexOf(':') + 1);
 
-/** Splits `daemon:pve1/corosync` into the name `pve1` and the detail `corosync`. A whole part has no detail. */
+/** Splits `daemon:pve1/corosync` into the name `pve1` and the detail `corosync`. An id such as `server:pve1` has no detail. */
 export function partInId(failure: {readonly id: string}) {
 	const [name = '', detail] = nameInId(failure).split('/');
 	return {name, detail};

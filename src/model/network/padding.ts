@@ -1,14 +1,14 @@
 /**
- * Tunnels that look for the largest packet that they carry whole, and that pad what they carry to blocks of their cipher
- * (tinc 1.0, route.c, route_mac): a packet that may not be split is refused above that size, any other one is split.
+ * Packet sizes in tunnels that probe for the largest packet that they carry unfragmented, and pad it to the blocks of their cipher
+ * (tinc 1.0, route.c, route_mac). Above that size, a packet with the don't-fragment bit is refused, and any other is fragmented.
  */
 import type {Overlay} from './network.types.ts';
 
 export type Padding = {
 	readonly blockBytes: number;
-	/** What is in the blocks beside the inner IP packet, at least. */
+	/** The fewest bytes that the cipher's blocks hold besides the inner IP packet. */
 	readonly innerBytes: number;
-	/** What stands around the blocks. */
+	/** The bytes outside the cipher's blocks. */
 	readonly outerBytes: number;
 };
 

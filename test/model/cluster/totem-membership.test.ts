@@ -97,10 +97,10 @@ test('members of one old ring compare what they have of it, whoever has less is 
 	const equal = committed({}, {aru: SEQ, high: SEQ});
 	t.is(equal.to, 1);
 	t.deepEqual(equal.received, [entry(), entry()]);
-	t.true(equal.one.state.receivedAll);
+	t.true(equal.totem.state.receivedAll);
 	const less = committed({aru: SEQ + 2}, {aru: SEQ, high: SEQ});
 	t.deepEqual(less.received, [entry({aru: SEQ + 2}), entry({receivedAll: false})]);
-	t.false(less.one.state.receivedAll);
+	t.false(less.totem.state.receivedAll);
 	const more = committed({}, {aru: SEQ + 1, high: SEQ + 1});
 	t.deepEqual(more.received, [entry({receivedAll: false}), entry({aru: SEQ + 1})]);
 	const gap = committed({}, {aru: SEQ, high: SEQ + 3});
@@ -191,7 +191,7 @@ test('messages and merge detection of other rings start the search where the sen
 		const searching = gathering(2);
 		hear(searching, foreign);
 		t.deepEqual(reportsOf(searching), ['gather']);
-		const {one: committing} = committed({}, {aru: SEQ, high: SEQ});
+		const {totem: committing} = committed({}, {aru: SEQ, high: SEQ});
 		committing.output.reports.length = 0;
 		hear(committing, foreign);
 		t.deepEqual(committing.output.reports, []);

@@ -27,7 +27,7 @@ export function pathLoss(network: Network, there: Path, back?: Path): PathLoss {
 	if (fitted === stated) {
 		return {ratio: stated, source: null, hasPingedCables: false};
 	}
-	// A few replies without a loss disprove none.
+	// A few replies without a loss do not disprove a loss.
 	const lossPings = pingsOn(network, there).filter(
 		ping => ping.lossRatio > 0 || ping.p99MsMax !== null,
 	);

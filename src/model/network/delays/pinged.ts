@@ -30,7 +30,7 @@ export const setAsideOn = (network: Network, path: Path): readonly Ping[] =>
 	pingsApplyingTo(network, path, network.delays.pingsSetAside);
 
 /**
- * A ping stands for a path between its ends if it crossed all of that path's cables. Where a path has a line between sites
+ * A ping applies to a path between its ends if it crossed all of that path's cables. Where a path has a line between sites
  * or a tunnel, that is what the ping measured, and the cables within a site may be others.
  */
 function pingsApplyingTo(network: Network, path: Path, pings: readonly Ping[]): readonly Ping[] {

@@ -68,7 +68,7 @@ export function readCoordinates(place: string): PlaceReading | null {
 	};
 }
 
-/** Replaces typographic and full-width signs and decimal commas, and drops invisible marks, quotes, brackets and the scheme of a `geo:` address (RFC 5870). */
+/** Replaces typographic and full-width signs and decimal commas. Drops invisible marks, quotes, brackets and the scheme `geo:` (RFC 5870). */
 function plain(place: string): string {
 	const text = place
 		.toUpperCase()

@@ -1,4 +1,4 @@
-/** Tells a server's NICs from the interfaces that need no cable. */
+/** Distinguishes a server's NICs from the interfaces that need no cable. */
 import type {Port} from '../network.types.ts';
 import {LOOPBACK} from '../routing.types.ts';
 

@@ -46,7 +46,7 @@ export function usableBytes(group: RebuildGroup, disks: ReadonlyMap<DeviceId, nu
 }
 
 /**
- * The same after the worst loss of one OSD, or `null` if no host has several. Without a spare host, the copies of a lost OSD can
+ * The usable bytes after the worst loss of one OSD, or `null` if no host has several. Without a spare host, the copies of a lost OSD can
  * only go to the other OSDs of its own host.
  */
 export function usableWithoutOneOsd(

@@ -1,4 +1,4 @@
-/** Tells the traffic that can keep a link full until a watchdog fires from the jobs that end before that. */
+/** Separates the traffic that can keep a link full until a watchdog fires from the jobs that end sooner. */
 import {WATCHDOG_CLIENT_MS} from '../../cluster/ha/times.ts';
 import type {Network} from '../../network/network.types.ts';
 import type {TrafficKind} from '../../network/traffic.types.ts';

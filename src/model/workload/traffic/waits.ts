@@ -2,7 +2,7 @@
  * How long corosync can wait in each queue under one load. These are bounds: every queue is taken at its fullest.
  *
  * A bandwidth limit does not pace. It is an allowance for each 100 ms, which is sent at full speed (QEMU, migration/migration-stats.c,
- * BUFFER_DELAY, and block/block-copy.c, BLOCK_COPY_SLICE_TIME). Replication and guests' NICs are assumed to burst alike.
+ * BUFFER_DELAY, and block/block-copy.c, BLOCK_COPY_SLICE_TIME). Replication and guests' NICs are assumed to burst in the same way.
  */
 import {sum} from '../../../core/lists.ts';
 import type {RouteChannel, Lane} from './channels.ts';
