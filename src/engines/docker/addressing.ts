@@ -1,5 +1,5 @@
 /**
- * What a device is told once its cables are plugged, as a pure function. The panel has made the NICs, with their MTU
+ * The commands that a device gets once its cables are plugged, as a pure function. The panel has made the NICs, with their MTU
  * and hardware address; this makes bonds, bridges and VLANs of them, and gives them their addresses and routes.
  */
 import type {Device, Network, Port, Router, Server} from '../../model/network/network.types.ts';

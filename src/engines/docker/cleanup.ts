@@ -43,13 +43,22 @@ export async function listLabs(
 	const runs = [...new Set(containers.map(runOf))].sort();
 	const labs = await Promise.all(
 		runs.map(async run => {
-			const own = containers.filter(container => runOf(container) === run);
-			const state = await stateOf(client, own);
-			const isSurvey = state === 'owned' && own.every(container => roleOf(container) === 'survey');
-			const design = own[0]?.Labels[LABEL.design] ?? '';
+			const runContainers = containers.filter(container => runOf(container) === run);
+			const state = await stateOf(client, runContainers);
+			const isSurvey =
+				state === 'owned' && runContainers.every(container => roleOf(container) === 'survey');
+			const design = runContainers[0]?.Labels[LABEL.design] ?? '';
 			return isSurvey && !withSurveys
 				? []
-				: [{run, design, state, devices: devicesIn(own), attached: attachedIn(own)}];
+				: [
+						{
+							run,
+							design,
+							state,
+							devices: devicesIn(runContainers),
+							attached: attachedIn(runContainers),
+						},
+					];
 		}),
 	);
 	return labs.flat();

@@ -81,11 +81,11 @@ export async function killDevice(lab: Lab, node: LabNode): Promise<void> {
 
 /** The kernel closes the connections of processes that die, and would tell their peers what a server without power cannot. */
 async function muteCables(lab: Lab, {device}: LabNode, isMute: boolean): Promise<void> {
-	const own = pluggedNetwork(lab.network, lab.active()).cables.filter(
+	const serverCables = pluggedNetwork(lab.network, lab.active()).cables.filter(
 		({a, b}) => device.kind === 'server' && [a.device, b.device].includes(device.id),
 	);
 	await Promise.all(
-		own.map(cable => {
+		serverCables.map(cable => {
 			const cut = {kind: 'cut', cable: cable.id, direction: 'both', mode: 'silent'} as const;
 			return setCable(
 				lab,

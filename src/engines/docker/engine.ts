@@ -253,8 +253,8 @@ function followBringUp(session: Session, edge: 'begin' | 'end'): void {
 function noteHostLoad({journal, live}: Session): void {
 	if (live !== null) {
 		const note = live.lateness.note();
-		for (const one of [...(note === null ? [] : [note]), live.load.note(journal.nowMs())]) {
-			journal.record(one);
+		for (const happening of [...(note === null ? [] : [note]), live.load.note(journal.nowMs())]) {
+			journal.record(happening);
 		}
 	}
 }

@@ -23,8 +23,8 @@ export function labelsFor(
 	role: 'attached' | 'host' | 'mailbox',
 ): Record<string, string> {
 	const shared = Object.values<string>(LABEL).filter(key => key !== LABEL.device);
-	const own = Object.entries(ofDevice).filter(([key]) => shared.includes(key));
-	return {...Object.fromEntries(own), [LABEL.role]: role};
+	const sharedLabels = Object.entries(ofDevice).filter(([key]) => shared.includes(key));
+	return {...Object.fromEntries(sharedLabels), [LABEL.role]: role};
 }
 
 /** The owner of a detached lab, which only `down` removes. */

@@ -25,17 +25,26 @@ const SIMULATED = {
 } as const;
 
 export async function findLacks(client: DockerClient, network: Network): Promise<readonly Lack[]> {
-	const machine = await machineLacks(client, network).catch((error: unknown): readonly Lack[] => {
-		if (!(error instanceof RingproofError)) {
-			throw error;
-		}
-		return error.problems.map(({message, remedy = ''}) => ({what: 'Docker', why: message, remedy}));
-	});
+	const machine = await unsupportedByMachine(client, network).catch(
+		(error: unknown): readonly Lack[] => {
+			if (!(error instanceof RingproofError)) {
+				throw error;
+			}
+			return error.problems.map(({message, remedy = ''}) => ({
+				what: 'Docker',
+				why: message,
+				remedy,
+			}));
+		},
+	);
 	return [...machine, ...networkLacks(network)];
 }
 
 /** @throws RingproofError where Docker does not answer, or starts no container */
-async function machineLacks(client: DockerClient, network: Network): Promise<readonly Lack[]> {
+async function unsupportedByMachine(
+	client: DockerClient,
+	network: Network,
+): Promise<readonly Lack[]> {
 	await requireDocker(client);
 	const image = await imageFor(client, network);
 	if (image === null) {
@@ -53,14 +62,14 @@ async function machineLacks(client: DockerClient, network: Network): Promise<rea
 		...driverLacks(survey, TUN),
 		...(mountsVolumes(labNetwork(network)) ? driverLacks(survey, FUSE) : []),
 		...userNamespaceLacks(survey, network),
-		...releaseLacks(network, image),
+		...unsupportedRelease(network, image),
 		...kernelLacks(needs, missing),
 		...neighbourLacks(labNetwork(network), family => survey.neighboursMax[family]),
 	];
 }
 
 /** Reports that the image has the daemons of another Debian release than the stack. */
-function releaseLacks(network: Network, image: BuiltImage): readonly Lack[] {
+function unsupportedRelease(network: Network, image: BuiltImage): readonly Lack[] {
 	const debian = network.cluster?.debian ?? image.debian;
 	if (image.debian === debian) {
 		return [];
@@ -83,24 +92,24 @@ function releaseLacks(network: Network, image: BuiltImage): readonly Lack[] {
 /** Lists the features of a design that the live lab does not build on any machine. */
 export function networkLacks(network: Network): readonly Lack[] {
 	return [
-		...network.devices.flatMap(deviceLacks),
+		...network.devices.flatMap(unsupportedOnDevice),
 		...layer2Lacks(network),
-		...tunnelLacks(network),
-		...initiatorLacks(labNetwork(network)),
+		...unsupportedTunnels(network),
+		...unsupportedInitiators(labNetwork(network)),
 		...storesLeftOut(network).map(({what, why}) => ({what, why, ...SIMULATED})),
-		...leaseLacks(network),
+		...unsupportedLeaseWatchdog(network),
 		...workloadLacks(network),
-		...guestLacks(network),
-		...replicationLacks(network),
+		...unsupportedFailover(network),
+		...unsupportedReplication(network),
 	];
 }
 
-function tunnelLacks({overlays}: Network): readonly Lack[] {
+function unsupportedTunnels({overlays}: Network): readonly Lack[] {
 	return overlays.flatMap(overlay => {
 		const {kind, notInLab} = kindOf(overlay);
 		const refused = refusalOf(overlays, overlay);
-		const lack = refused === null ? notInLab : {why: refused.reason, remedy: refused.remedy};
-		return lack === undefined ? [] : [{what: `the ${kind} network ${overlay.id}`, ...lack}];
+		const reason = refused === null ? notInLab : {why: refused.reason, remedy: refused.remedy};
+		return reason === undefined ? [] : [{what: `the ${kind} network ${overlay.id}`, ...reason}];
 	});
 }
 
@@ -108,7 +117,7 @@ function tunnelLacks({overlays}: Network): readonly Lack[] {
  * Reports HA failover that the lab cannot run. Debian has no package of Proxmox VE's HA manager, and sbd needs a
  * watchdog device.
  */
-function guestLacks(network: Network): readonly Lack[] {
+function unsupportedFailover(network: Network): readonly Lack[] {
 	return movedGuests(network).length === 0 || runsPacemaker(network)
 		? []
 		: [
@@ -123,7 +132,7 @@ function guestLacks(network: Network): readonly Lack[] {
 			];
 }
 
-function replicationLacks({workload}: Network): readonly Lack[] {
+function unsupportedReplication({workload}: Network): readonly Lack[] {
 	return workload.services.every(({replication}) => replication === null)
 		? []
 		: [
@@ -137,7 +146,7 @@ function replicationLacks({workload}: Network): readonly Lack[] {
 }
 
 /** Reports the kernel's storage clients. They need modules and exist once per machine, so a container cannot have its own. */
-function initiatorLacks({workload: {sharedDisks}}: Network): readonly Lack[] {
+function unsupportedInitiators({workload: {sharedDisks}}: Network): readonly Lack[] {
 	const shares = sharedDisks
 		.filter(({initiator}) => initiator === 'nfs')
 		.map(({name}): Lack => ({
@@ -146,16 +155,18 @@ function initiatorLacks({workload: {sharedDisks}}: Network): readonly Lack[] {
 			remedy: 'Take what comes after 3 minutes without the server from the simulator.',
 			isPartial: true,
 		}));
-	return [...shares, ...iscsiLacks(sharedDisks)];
+	return [...shares, ...unsupportedIscsi(sharedDisks)];
 }
 
-function iscsiLacks(sharedDisks: Network['workload']['sharedDisks']): readonly Lack[] {
+function unsupportedIscsi(sharedDisks: Network['workload']['sharedDisks']): readonly Lack[] {
 	return sharedDisks
 		.filter(({initiator}) => initiator === 'open-iscsi')
-		.map(disk => (disk.multipath === null ? openIscsiLack(disk) : multipathLack(disk)));
+		.map(disk =>
+			disk.multipath === null ? unsupportedOpenIscsi(disk) : unsupportedMultipath(disk),
+		);
 }
 
-function openIscsiLack({name}: SharedDisk): Lack {
+function unsupportedOpenIscsi({name}: SharedDisk): Lack {
 	return {
 		what: `open-iscsi for the disk ${name}`,
 		why: 'the kernel’s initiator cannot run in containers; the lab logs in with libiscsi, whose requests wait forever.',
@@ -164,7 +175,7 @@ function openIscsiLack({name}: SharedDisk): Lack {
 	};
 }
 
-function multipathLack({name}: SharedDisk): Lack {
+function unsupportedMultipath({name}: SharedDisk): Lack {
 	return {
 		what: `dm-multipath for the disk ${name}`,
 		why: 'it and open-iscsi belong to the kernel, which all containers share; the lab logs in over every path with libiscsi and writes over each by itself.',
@@ -175,7 +186,7 @@ function multipathLack({name}: SharedDisk): Lack {
 }
 
 /** Reports sanlock's watchdog, which a container does not have. */
-function leaseLacks({workload}: Network): readonly Lack[] {
+function unsupportedLeaseWatchdog({workload}: Network): readonly Lack[] {
 	return leasedDisk(workload)?.watchdog === true
 		? [
 				{
@@ -191,7 +202,7 @@ function leaseLacks({workload}: Network): readonly Lack[] {
 /** The largest MTU of a TAP device, and so of a NIC in the lab (lab/panel/ethernet.h). */
 const MTU_BYTES_MAX = 65_521;
 
-function deviceLacks(device: Device): readonly Lack[] {
+function unsupportedOnDevice(device: Device): readonly Lack[] {
 	if (device.kind === 'router' && device.carriesMulticast) {
 		return [
 			{

@@ -14,7 +14,7 @@ const DRIVERS = {
 
 export function driverLacks({devices}: Survey, device: keyof typeof DRIVERS): readonly Lack[] {
 	const {what, module} = DRIVERS[device];
-	const lacks = {
+	const unsupportedByState = {
 		usable: [],
 		absent: [
 			{
@@ -31,7 +31,7 @@ export function driverLacks({devices}: Survey, device: keyof typeof DRIVERS): re
 			},
 		],
 	};
-	return lacks[devices[device]];
+	return unsupportedByState[devices[device]];
 }
 
 /** The same rules keep the patch panel from the nodes' namespaces, so no lab would start. */

@@ -3,9 +3,42 @@ import type {Container} from 'dockerode';
 import {OUTPUT_LIMITS} from '../interface/output-limits.ts';
 import type {ConfigFile, DeviceRecords, LogEntry} from '../interface/records.types.ts';
 import type {Lab, LabNode} from './lab.ts';
+import {keepNewest} from './newest.ts';
 import {lineSplitter} from './processes/exec.ts';
-import {openProgramLog, type ProgramLog} from './program-log.ts';
 import type {TarFile} from './tar.ts';
+
+/** The log of one program on one device. It keeps its beginning and its end, so that no flood of lines erases either. */
+type ProgramLog = {
+	/** `length` is that of the line as it arrived. */
+	readonly add: (entry: LogEntry, length: number) => void;
+	readonly entries: () => readonly LogEntry[];
+};
+
+/** What a line counts besides its text, so that very short lines cannot fill the memory. */
+const LINE_OVERHEAD = 40;
+
+function openProgramLog(): ProgramLog {
+	const beginning: LogEntry[] = [];
+	const end = keepNewest<LogEntry>(OUTPUT_LIMITS.logEnd);
+	let room: number = OUTPUT_LIMITS.logBeginning;
+	return {
+		add: (entry, length) => {
+			if (room > 0) {
+				beginning.push(entry);
+				room -= length + LINE_OVERHEAD;
+			} else {
+				end.push(entry, length + LINE_OVERHEAD);
+			}
+		},
+		entries: () => {
+			const {count: leftOut} = end.forgotten();
+			const rest = end
+				.items()
+				.map((entry, index) => (index === 0 && leftOut > 0 ? {...entry, leftOut} : entry));
+			return [...beginning, ...rest];
+		},
+	};
+}
 
 type Recorded = {
 	/** Each program has its own log, so that none pushes out another's lines. */
@@ -73,8 +106,8 @@ export function lastLogLines(
 	programs: readonly string[],
 	count: number,
 ): readonly string[] {
-	const own = logOf(recordedIn(container)).filter(({program}) => programs.includes(program));
-	return own.slice(-count).map(({text}) => text.trim());
+	const entries = logOf(recordedIn(container)).filter(({program}) => programs.includes(program));
+	return entries.slice(-count).map(({text}) => text.trim());
 }
 
 /** Remembers the configuration among the files that were written into a container. */

@@ -29,7 +29,7 @@ export function spareAddress(network: Network, instrument: Instrument, offset: n
 
 const spareBlock = memoize((network: Network): string => {
 	const used = [...new Set(usedSubnets(network))].filter(subnet => !isIpv6(subnet));
-	const block = BLOCKS.find(one => !used.some(subnet => overlaps(one, subnet)));
+	const block = BLOCKS.find(candidate => !used.some(subnet => overlaps(candidate, subnet)));
 	if (block === undefined) {
 		const message = 'The design’s subnets leave the live lab no addresses for its probes.';
 		const remedy = 'Give the interfaces longer prefixes, or use `--engine simulator`.';

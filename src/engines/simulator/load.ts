@@ -58,8 +58,8 @@ function updateMidway(world: World): void {
 
 /** Recalculates queues and rates from the active flows and the current routes. */
 export function updateLoad(world: World): void {
-	const own = {kind: 'load', flows: OWN_FLOWS.get(world) ?? []} as const;
-	const flows = activeFlows([...activeEffects(world), own]);
+	const simulatorLoad = {kind: 'load', flows: OWN_FLOWS.get(world) ?? []} as const;
+	const flows = activeFlows([...activeEffects(world), simulatorLoad]);
 	if (flows.length === 0 && !LOADED.has(world)) {
 		return;
 	}
@@ -132,13 +132,13 @@ function channelsOf(world: World): ReadonlyMap<Wire, readonly WireChannel[]> {
 				},
 			]),
 		);
-	const own = {aToB: along('aToB'), bToA: along('bToA')};
+	const byDirection = {aToB: along('aToB'), bToA: along('bToA')};
 	const channels = new Map<Wire, readonly WireChannel[]>();
 	for (const line of fabric.lines) {
 		for (const direction of ['aToB', 'bToA'] as const) {
 			const wire = line[direction];
 			const queues = queuesOf(network, {cable: line.cable, direction}).flatMap(
-				one => own[one.direction].get(one.cable.id) ?? [],
+				queue => byDirection[queue.direction].get(queue.cable.id) ?? [],
 			);
 			queues.forEach(({wires}) => wires.push(wire));
 			channels.set(wire, queues);

@@ -35,7 +35,7 @@ import {createWorld, type World} from './world.ts';
 import {addGuestMachines} from './workload/guest-machines.ts';
 
 export type SimulatorOptions = EngineOptions & {
-	/** How fast the machines are; those of the live lab unless said otherwise. */
+	/** How fast the machines are. The default is the speed of the live lab's machines. */
 	readonly profile?: MachineProfile;
 };
 
@@ -161,7 +161,7 @@ function createSession({network, seed, profile = LAB_PROFILE}: SimulatorOptions)
 
 function resetsDueMs({ha}: Session): ReadonlyMap<DeviceId, number> {
 	const due = [...(ha?.watchdogs ?? [])].map(
-		([own, watchdog]) => [own, resetDueMs(watchdog)] as const,
+		([node, watchdog]) => [node, resetDueMs(watchdog)] as const,
 	);
 	return new Map(due.filter(([, atMs]) => atMs !== Infinity));
 }

@@ -62,9 +62,9 @@ export async function placeOn({container}: LabNode): Promise<Omit<AttachPlace, '
 }
 
 export async function removeAttached(lab: Lab, ids: readonly string[]): Promise<void> {
-	const own = allAttached(lab).filter(one => ids.includes(one.attached.container.id));
+	const removed = allAttached(lab).filter(entry => ids.includes(entry.attached.container.id));
 	await Promise.all(
-		own.map(async ({attached}) => {
+		removed.map(async ({attached}) => {
 			await untilExitIsRecorded(attached);
 			attached.life.isOver = true;
 		}),
@@ -72,7 +72,7 @@ export async function removeAttached(lab: Lab, ids: readonly string[]): Promise<
 	await Promise.all(
 		ids.map(id => unlessGone(lab.client.getContainer(id).remove({force: true, v: true}))),
 	);
-	for (const {node, attached} of own) {
+	for (const {node, attached} of removed) {
 		forget(node, attached);
 	}
 }
@@ -110,7 +110,7 @@ export function adoptAll(lab: Lab, created: readonly Created[]): Promise<readonl
 		}
 		const hasNewNames = created.some(({request}) => request.names.length > 0);
 		await writeHosts(lab, hasNewNames || hasLostNames ? allAttached(lab) : joined);
-		return Promise.all(joined.map(one => connect(lab, one)));
+		return Promise.all(joined.map(entry => connect(lab, entry)));
 	});
 }
 
@@ -163,7 +163,7 @@ async function connect(lab: Lab, {node, attached}: OnNode): Promise<Adopted> {
 /** The wait for the port would otherwise take the first container's answer for the second one's. */
 async function requireFree(node: LabNode, name: string, port: number): Promise<void> {
 	for (const {container, request, held} of node.attached) {
-		const hasPort = request.ports.some(one => one.port === port);
+		const hasPort = request.ports.some(exposed => exposed.port === port);
 		if (hasPort && (held !== null || (await stateOf(container))?.Status !== 'exited')) {
 			throw portInUse([request.name, name], {node: node.device.id, port});
 		}
@@ -212,7 +212,7 @@ async function forgetRemoved(lab: Lab): Promise<boolean> {
 
 function forget(node: LabNode, attached: AttachedContainer): void {
 	attached.connections.forEach(({close}) => close());
-	node.attached.splice(0, Infinity, ...node.attached.filter(one => one !== attached));
+	node.attached.splice(0, Infinity, ...node.attached.filter(other => other !== attached));
 }
 
 /** Closes every mapped port and its connections, and stops following the logs. */

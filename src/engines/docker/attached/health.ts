@@ -32,12 +32,12 @@ export async function checkHealth(lab: Lab, all: readonly OnNode[]): Promise<voi
 	const {history, nowMs, pass} = lab.journal;
 	const noticedMs = (lastFaultEvent(history())?.atMs ?? -Infinity) + NOTICE_MS;
 	await Promise.all(
-		all.map(async one => {
-			const check = await healthCheckOf(one);
+		all.map(async entry => {
+			const check = await healthCheckOf(entry);
 			if (check !== null) {
 				const beginMs = nowMs();
 				await pass(Math.max(0, noticedMs - beginMs));
-				await recordHealth(lab, one, {...check, beginMs});
+				await recordHealth(lab, entry, {...check, beginMs});
 			}
 		}),
 	);
@@ -46,7 +46,7 @@ export async function checkHealth(lab: Lab, all: readonly OnNode[]): Promise<voi
 /** The container's health check, from the compose file or the image. */
 async function healthCheckOf({attached}: OnNode): Promise<HealthCheck | null> {
 	const config: HealthConfig = await attached.container.inspect().then(
-		({Config: {Healthcheck: own}}) => own ?? {},
+		({Config: {Healthcheck: healthcheck}}) => healthcheck ?? {},
 		(error: unknown) => (statusOf(error) === 404 ? {} : Promise.reject(error as Error)),
 	);
 	const [kind, ...rest] = config.Test ?? [];

@@ -24,7 +24,7 @@ export function keepOutput(nowMs: () => number): KeptOutput {
 					.join('');
 				const {last} = forgotten();
 				const isCut = last !== undefined && last.atMs >= fromMs;
-				// The rest of a line must not pass for a whole one.
+				// The rest of a line must not pass for a complete one.
 				const isInLine = isCut && !last.text.endsWith('\n');
 				return {isCut, text: isInLine ? text.slice(text.indexOf('\n') + 1) : text};
 			};

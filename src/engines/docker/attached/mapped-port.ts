@@ -55,8 +55,10 @@ export async function mapPort(lab: Lab, mapping: Mapping): Promise<PortListener>
 /** On its own node a service may listen on the loopback interface, or on any one of the node's addresses. */
 function serviceAddresses({network}: Lab, {node, client}: Mapping): readonly string[] {
 	if (client === node) {
-		const own = node.device.ports.flatMap(({addresses}) => addresses.map(({address}) => address));
-		return ['127.0.0.1', ...own, '::1'];
+		const nodeAddresses = node.device.ports.flatMap(({addresses}) =>
+			addresses.map(({address}) => address),
+		);
+		return ['127.0.0.1', ...nodeAddresses, '::1'];
 	}
 	const address = addressOf(network, {server: node.device.id, at: client.device.id});
 	return address === undefined ? [] : [address];

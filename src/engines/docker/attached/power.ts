@@ -9,14 +9,14 @@ import {setPaused} from '../pause.ts';
 export async function moveAttached(lab: Lab, node: LabNode, to: RunState): Promise<void> {
 	await Promise.all(
 		node.attached.map(async attached => {
-			const own = effectiveContainer(
+			const containerState = effectiveContainer(
 				{name: attached.request.name, node: node.device.id},
 				lab.active(),
 			);
-			if (to === 'running' && own === 'frozen' && attached.held === 'down') {
+			if (to === 'running' && containerState === 'frozen' && attached.held === 'down') {
 				await move(attached, 'running');
 			}
-			await move(attached, to === 'running' ? own : to);
+			await move(attached, to === 'running' ? containerState : to);
 		}),
 	);
 }

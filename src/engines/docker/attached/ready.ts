@@ -35,14 +35,14 @@ export async function untilReady(lab: Lab, wanted: string): Promise<void> {
 
 /** @throws RingproofError (69) with each container that does not serve, because one is often the reason for another */
 export async function awaitServices(all: readonly OnNode[]): Promise<void> {
-	const failed: {readonly one: OnNode; readonly why: string}[] = [];
+	const failed: {readonly entry: OnNode; readonly why: string}[] = [];
 	const firstFailure = new AbortController();
 	await Promise.race([
 		Promise.all(
-			all.map(async one => {
-				const why = await whyNotServing(one.attached);
+			all.map(async entry => {
+				const why = await whyNotServing(entry.attached);
 				if (why !== null) {
-					failed.push({one, why});
+					failed.push({entry, why});
 					firstFailure.abort();
 				}
 			}),
@@ -50,7 +50,7 @@ export async function awaitServices(all: readonly OnNode[]): Promise<void> {
 		// The others may wait for the failed one for as long as their health checks allow.
 		once(firstFailure.signal, 'abort').then(() => sleep(OTHERS_MS, undefined, {ref: false})),
 	]);
-	const problems = await Promise.all(failed.map(({one, why}) => problemOf(one, why)));
+	const problems = await Promise.all(failed.map(({entry, why}) => problemOf(entry, why)));
 	if (problems.length > 0) {
 		throw new RingproofError(EXIT.unavailable, problems);
 	}
@@ -101,12 +101,12 @@ async function untilHealthy(container: Container): Promise<void> {
 		const state = await stateOf(container);
 		const health = healthOf(state);
 		if (health === 'unhealthy') {
-			const said =
+			const output =
 				state?.Health?.Log.at(-1)
 					?.Output.trim()
 					.replaceAll(/\s+/g, ' ')
 					.slice(-HEALTH_CHARACTERS_SHOWN) ?? '';
-			throw new Error(`its health check fails${said === '' ? '' : ` with "${said}"`}`);
+			throw new Error(`its health check fails${output === '' ? '' : ` with "${output}"`}`);
 		}
 		if (health !== 'starting') {
 			return;

@@ -144,7 +144,7 @@ async function startInLab(
 			return withHooks(created, inLab);
 		},
 		connectToNetwork: () => Promise.resolve(),
-		logs: own => adopted.get(own.id)?.follow() ?? client.container.logs(own),
+		logs: logged => adopted.get(logged.id)?.follow() ?? client.container.logs(logged),
 	});
 	const started = await isAttached.run(true, start, overriding(client, {container}));
 	const restart = started.restart.bind(started);
@@ -178,7 +178,7 @@ const overriding = <Base extends object>(base: Base, members: Partial<Base>): Ba
 
 /**
  * Testcontainers reads the mapped ports from the container's description, at its start and at each restart. A stop while the
- * node is down changes nothing in Docker, so the lab is told of it.
+ * node is down changes nothing in Docker, so the lab is notified of it.
  */
 function withHooks(container: Container, {ports: mapped, keepStopped}: Adopted): Container {
 	const stop = container.stop.bind(container);

@@ -176,7 +176,9 @@ async function sharedBase(
 		...(await basesOf(changed)),
 		...changed.map(({image = ''}) => withTag(image)),
 	]);
-	for (const base of bases.filter(one => used.has(one) && !isPinned(one, earlierText + text))) {
+	for (const base of bases.filter(
+		candidate => used.has(candidate) && !isPinned(candidate, earlierText + text),
+	)) {
 		if (!(await isBeyondPipeline(docker, base))) {
 			return `is built on ${base} on both sides, which the pipeline may have made`;
 		}

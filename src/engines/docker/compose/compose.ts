@@ -106,17 +106,17 @@ export async function startCompose(lab: Lab, request: ComposeRequest): Promise<C
 		ownHosts,
 		imagePrefix: name,
 	});
-	const own: Own = {lab, rewritten, ownHosts, file, folder, name};
+	const inLab: InLab = {lab, rewritten, ownHosts, file, folder, name};
 	const remove = async (): Promise<void> => {
 		await removeAttached(
 			lab,
-			(await containersOf(own)).map(({Id: id}) => id),
+			(await containersOf(inLab)).map(({Id: id}) => id),
 		);
 		await Promise.all([...ownHosts.values()].map(host => host.remove()));
 		await removeVolumes(lab.client, `${PROJECT_LABEL}=${name}`);
 	};
 	try {
-		const containers = rewritten.instances.length === 0 ? [] : await start(own);
+		const containers = rewritten.instances.length === 0 ? [] : await start(inLab);
 		const started = allAttached(lab).filter(({attached}) =>
 			containers.some(({id}) => id === attached.container.id),
 		);
@@ -125,7 +125,7 @@ export async function startCompose(lab: Lab, request: ComposeRequest): Promise<C
 		await remove();
 		throw error;
 	} finally {
-		await renameBuilt(own, lastingPrefix);
+		await renameBuilt(inLab, lastingPrefix);
 	}
 }
 
@@ -133,8 +133,10 @@ export async function startCompose(lab: Lab, request: ComposeRequest): Promise<C
  * A run builds under names of its own, so that it cannot start what another run has built meanwhile. Afterwards the images get
  * names that every run uses, which keeps the build's cache and leaves no more images.
  */
-async function renameBuilt({lab, rewritten, name}: Own, lastingPrefix: string): Promise<void> {
-	for (const {image} of Object.values(rewritten.builds).filter(one => one.image.startsWith(name))) {
+async function renameBuilt({lab, rewritten, name}: InLab, lastingPrefix: string): Promise<void> {
+	for (const {image} of Object.values(rewritten.builds).filter(build =>
+		build.image.startsWith(name),
+	)) {
 		const [repo = '', tag = 'latest'] = image.replace(name, lastingPrefix.toLowerCase()).split(':');
 		await unlessGone(lab.client.getImage(image).tag({repo, tag}));
 		await unlessGone(lab.client.getImage(image).remove());
@@ -145,19 +147,19 @@ async function createOwnHosts(
 	lab: Lab,
 	services: Project['services'],
 	{nodes}: ComposeRequest,
-): Promise<Own['ownHosts']> {
+): Promise<InLab['ownHosts']> {
 	const hosts = new Map<string, OwnHost>();
 	for (const [name, service] of placed(services, nodes)) {
-		const own = nodes.get(name) ?? [];
-		for (const node of needsOwnHost(service, own) ? own : []) {
-			const hostname = ownHostname(service, own) ?? node;
+		const serviceNodes = nodes.get(name) ?? [];
+		for (const node of needsOwnHost(service, serviceNodes) ? serviceNodes : []) {
+			const hostname = ownHostname(service, serviceNodes) ?? node;
 			hosts.set(onNode(name, node), await createOwnHost(lab, nodeOf(lab, node), hostname));
 		}
 	}
 	return hosts;
 }
 
-type Own = {
+type InLab = {
 	readonly lab: Lab;
 	readonly rewritten: LabProject;
 	readonly ownHosts: ReadonlyMap<string, OwnHost>;
@@ -167,22 +169,22 @@ type Own = {
 	readonly name: string;
 };
 
-const containersOf = ({lab, name}: Own) =>
+const containersOf = ({lab, name}: InLab) =>
 	lab.client.listContainers({all: true, filters: {label: [`${PROJECT_LABEL}=${name}`]}});
 
-async function start(own: Own): Promise<Composed['containers']> {
-	const {lab, rewritten, ownHosts} = own;
+async function start(inLab: InLab): Promise<Composed['containers']> {
+	const {lab, rewritten, ownHosts} = inLab;
 	const {document, builds} = rewritten;
 	if (Object.keys(builds).length > 0) {
-		await compose(own, ['build'], builds);
+		await compose(inLab, ['build'], builds);
 	}
 	await Promise.all([...ownHosts.values()].map(host => host.start()));
 	// Compose 1 waits for the conditions of `depends_on` even when it starts nothing, and so would wait forever.
 	const services = Object.fromEntries(
 		Object.entries(document.services).map(([key, service]) => [key, {...service, depends_on: {}}]),
 	);
-	await compose(own, ['up', '--no-start', '--no-build'], services);
-	const listed = await containersOf(own);
+	await compose(inLab, ['up', '--no-start', '--no-build'], services);
+	const listed = await containersOf(inLab);
 	const created = rewritten.instances.map(({key, node, request, isOneOff}) => {
 		const id = listed.find(({Labels: labels}) => labels[SERVICE_LABEL] === key)?.Id;
 		if (id === undefined) {
@@ -201,20 +203,20 @@ async function start(own: Own): Promise<Composed['containers']> {
 		};
 	});
 	const adopted = await adoptAll(lab, created);
-	const attached = allAttached(lab).filter(one =>
-		created.some(({id}) => id === one.attached.container.id),
+	const attached = allAttached(lab).filter(entry =>
+		created.some(({id}) => id === entry.attached.container.id),
 	);
 	try {
-		await compose(own, ['up', '--detach', '--no-recreate', '--no-build']);
+		await compose(inLab, ['up', '--detach', '--no-recreate', '--no-build']);
 		await lab.journal.pass(FIRST_MOMENT_MS);
 	} finally {
 		// If Compose fails because a service does, that service's log says more than Compose.
 		await awaitServices(attached);
 	}
-	for (const one of attached) {
-		await untilExitIsRecorded(one.attached);
-		one.attached.life.mayFinish = created.some(
-			({id, isOneOff}) => isOneOff && id === one.attached.container.id,
+	for (const entry of attached) {
+		await untilExitIsRecorded(entry.attached);
+		entry.attached.life.mayFinish = created.some(
+			({id, isOneOff}) => isOneOff && id === entry.attached.container.id,
 		);
 	}
 	return created.map(({node, id, request}, index) => ({
@@ -226,7 +228,7 @@ async function start(own: Own): Promise<Composed['containers']> {
 }
 
 async function compose(
-	{rewritten, file, folder, name}: Own,
+	{rewritten, file, folder, name}: InLab,
 	words: readonly string[],
 	services: Readonly<Record<string, unknown>> = rewritten.document.services,
 ): Promise<void> {

@@ -70,7 +70,9 @@ export function labProject(project: Project, setting: Setting): LabProject {
 	return {
 		document: {
 			...without(project, ['name', 'networks']),
-			services: Object.fromEntries(all.map(one => [one.key, serviceOnNode(one, project, setting)])),
+			services: Object.fromEntries(
+				all.map(instance => [instance.key, serviceOnNode(instance, project, setting)]),
+			),
 			volumes: Object.fromEntries(volumes),
 		},
 		builds: buildsOf(project, setting),
@@ -149,11 +151,12 @@ function serviceOnNode(
 		depends_on: Object.fromEntries(dependencies),
 		volumes: service.volumes.map(({short, ...mount}) => {
 			const {type, source = ''} = mount;
-			const own = type === 'volume' && isOwnVolume(project, source) ? onNode(source, node) : null;
+			const volume =
+				type === 'volume' && isOwnVolume(project, source) ? onNode(source, node) : null;
 			if (short !== undefined) {
-				return (own ?? source) + short.slice(source.length);
+				return (volume ?? source) + short.slice(source.length);
 			}
-			return own === null ? mount : {...mount, source: own};
+			return volume === null ? mount : {...mount, source: volume};
 		}),
 	};
 }

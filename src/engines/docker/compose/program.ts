@@ -67,9 +67,11 @@ function start({
 			words,
 			{env, timeout: limitMs, maxBuffer: 2 ** 28},
 			(error, stdout, stderr) => {
-				const said = stderr.trim().split('\n').slice(-COMPLAINT_LINES_MAX).join('\n');
+				const lastLines = stderr.trim().split('\n').slice(-COMPLAINT_LINES_MAX).join('\n');
 				const complaint =
-					error?.killed === true ? `It did not end within ${limitMs / 60_000} min. ${said}` : said;
+					error?.killed === true
+						? `It did not end within ${limitMs / 60_000} min. ${lastLines}`
+						: lastLines;
 				resolve({isDone: error === null, stdout, complaint});
 			},
 		);

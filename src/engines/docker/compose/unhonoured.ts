@@ -35,14 +35,14 @@ const ABLE: Abilities = {givesOwnHost: true};
 /** A service on several nodes keeps their names, so that its containers can tell each other apart. */
 export const ownHostname = (
 	{hostname}: Service,
-	own: readonly unknown[] = [],
-): string | undefined => (own.length === 1 ? hostname : undefined);
+	serviceNodes: readonly unknown[] = [],
+): string | undefined => (serviceNodes.length === 1 ? hostname : undefined);
 
 /** Compose runs a `pre_start` hook in a further container, which the lab never sees. It has the /etc/hosts of the one whose network it shares. */
-export const needsOwnHost = (service: Service, own: readonly unknown[] = []): boolean =>
+export const needsOwnHost = (service: Service, serviceNodes: readonly unknown[] = []): boolean =>
 	service['read_only'] === true ||
 	'pre_start' in service ||
-	ownHostname(service, own) !== undefined;
+	ownHostname(service, serviceNodes) !== undefined;
 
 export function problemsOf(
 	{services}: Project,
@@ -96,7 +96,7 @@ function refusalsOf(name: string, service: Service, nodes: Nodes): readonly Refu
 			]);
 		}
 	}
-	for (const key of ['volumes_from', 'provider', 'models'].filter(one => one in service)) {
+	for (const key of ['volumes_from', 'provider', 'models'].filter(refused => refused in service)) {
 		refusals.push([
 			key,
 			'it needs something that is no part of the node',
@@ -138,7 +138,9 @@ export function notesOf(
 			services.set(note, [...(services.get(note) ?? []), name]);
 		}
 	}
-	const ignored = new Set(placed(project.services, nodes).flatMap(([, one]) => ignoredKeys(one)));
+	const ignored = new Set(
+		placed(project.services, nodes).flatMap(([, service]) => ignoredKeys(service)),
+	);
 	const keys = joined([...ignored].map(key => `\`${key}\``));
 	return [
 		...[...services].map(
@@ -175,11 +177,12 @@ function ignoredKeys(service: Service): readonly string[] {
 
 function hostNotes(
 	service: Service,
-	own: readonly unknown[] | undefined,
+	serviceNodes: readonly unknown[] | undefined,
 	{givesOwnHost}: Abilities,
 ): readonly string[] {
 	const isLost =
-		service.hostname !== undefined && (!givesOwnHost || ownHostname(service, own) === undefined);
+		service.hostname !== undefined &&
+		(!givesOwnHost || ownHostname(service, serviceNodes) === undefined);
 	const why = givesOwnHost ? 'the service runs on several nodes' : 'Podman runs the lab';
 	const result = 'each container has its node’s name, so name the servers as the service expects';
 	return [
@@ -207,7 +210,7 @@ function volumeNotes({volumes}: Service, project: Project, nodes: Nodes): readon
 			.map(([name]) => nodes.get(name) ?? []);
 		const key = `volumes: ${source}`;
 		if (type === 'volume' && isOwnVolume(project, source)) {
-			const differ = new Set(users.map(own => own.toSorted().join())).size > 1;
+			const differ = new Set(users.map(userNodes => userNodes.toSorted().join())).size > 1;
 			return when(
 				differ,
 				key,

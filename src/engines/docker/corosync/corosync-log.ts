@@ -48,13 +48,13 @@ function configChanges(message: string, state: State): readonly Happening[] {
 	if (link !== undefined) {
 		state.movedLink = undefined;
 	}
-	const [, highest, own] =
+	const [, highest, local] =
 		/^Received config version \((\d+)\) is different than my config version \((\d+)\)/.exec(
 			message,
 		) ?? [];
 	return [
 		...(link === undefined ? [] : [refusedAddresses(node, Number(link))]),
-		...(own === undefined ? [] : [outdatedVersion(node, Number(own), Number(highest))]),
+		...(local === undefined ? [] : [outdatedVersion(node, Number(local), Number(highest))]),
 	];
 }
 

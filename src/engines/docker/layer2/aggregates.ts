@@ -35,7 +35,9 @@ export function switchPorts(network: Network, device: Switch): readonly SwitchPo
 }
 
 function aggregatesOf(network: Network, aSwitch: Switch): readonly Aggregate[] {
-	const own = new Set(aSwitch.ports.flatMap(({over}) => (over?.kind === 'bond' ? over.ports : [])));
+	const bonded = new Set(
+		aSwitch.ports.flatMap(({over}) => (over?.kind === 'bond' ? over.ports : [])),
+	);
 	const bonds = network.devices.flatMap(({id, ports}) =>
 		ports.flatMap(({over}) => {
 			if (over?.kind !== 'bond' || !isAggregated(over.mode)) {
@@ -46,7 +48,7 @@ function aggregatesOf(network: Network, aSwitch: Switch): readonly Aggregate[] {
 			);
 			const ports = portsAt(aSwitch, cables);
 			// Of an aggregate between two switches each has a bond of its own.
-			return id !== aSwitch.id && ports.some(({name}) => own.has(name)) ? [] : [{over, ports}];
+			return id !== aSwitch.id && ports.some(({name}) => bonded.has(name)) ? [] : [{over, ports}];
 		}),
 	);
 	return bonds

@@ -24,9 +24,9 @@ export function layer2Lacks(network: Network): readonly Lack[] {
 	return network.devices.flatMap(device => {
 		switch (device.kind) {
 			case 'switch':
-				return [...bridgeLacks(device.id, device), ...mlagLacks(network, device)];
+				return [...unsupportedOnBridge(device.id, device), ...unsupportedMlag(network, device)];
 			case 'server':
-				return serverLacks(device);
+				return unsupportedOnServer(device);
 			case 'router':
 				return [];
 		}
@@ -88,34 +88,34 @@ function serverNeeds(server: Server): readonly Need[] {
 
 type Bridge = Pick<Switch, 'implementation' | 'spanningTree' | 'igmpQuerier'>;
 
-function bridgeLacks(
+function unsupportedOnBridge(
 	who: string,
 	{implementation, spanningTree, igmpQuerier}: Bridge,
 ): readonly Lack[] {
-	const lacks: Lack[] = [];
+	const unsupported: Lack[] = [];
 	if (implementation === 'linux-bridge' && spanningTree === 'rstp') {
-		lacks.push({
+		unsupported.push({
 			what: `RSTP on ${who}`,
 			why: 'the kernel’s bridge speaks STP only, and STP is thirty times slower.',
 			remedy: 'Set it to `openvswitch`, which speaks RSTP, or use the simulator.',
 		});
 	}
 	if (implementation === 'openvswitch' && igmpQuerier) {
-		lacks.push({
+		unsupported.push({
 			what: `an IGMP querier on ${who}`,
 			why: 'Open vSwitch snoops but never asks.',
 			remedy: 'Set it to `linux-bridge`, or use the simulator.',
 		});
 	}
-	return lacks;
+	return unsupported;
 }
 
-function serverLacks(server: Server): readonly Lack[] {
+function unsupportedOnServer(server: Server): readonly Lack[] {
 	return server.ports.flatMap(port => {
 		const {over, name} = port;
 		const who = `${server.id}.${name}`;
 		if (over?.kind === 'bridge') {
-			return bridgeLacks(who, over);
+			return unsupportedOnBridge(who, over);
 		}
 		if (over?.kind !== 'bond') {
 			return [];
@@ -142,7 +142,7 @@ function serverLacks(server: Server): readonly Lack[] {
 	});
 }
 
-function mlagLacks(network: Network, {id, implementation, union}: Switch): readonly Lack[] {
+function unsupportedMlag(network: Network, {id, implementation, union}: Switch): readonly Lack[] {
 	const member = memberOf(network, id);
 	if (member === undefined) {
 		return [];
@@ -163,22 +163,24 @@ function mlagLacks(network: Network, {id, implementation, union}: Switch): reado
 }
 
 /** Whether the switches at the ends of the aggregate with these cables are connected without it. */
-function isInLoop(network: Network, own: readonly CableId[]): boolean {
-	const whole = switchGroups(network)
+function isInLoop(network: Network, memberCables: readonly CableId[]): boolean {
+	const aggregateCables = switchGroups(network)
 		.flatMap(({aggregates}) => aggregates)
-		.filter(({cables}) => cables.some(cable => own.includes(cable)))
+		.filter(({cables}) => cables.some(cable => memberCables.includes(cable)))
 		.flatMap(({cables}) => cables);
 	const trunks = network.cables.flatMap(({id, a, b}) => {
 		const ends = [a, b].map(({device}) => deviceOf(network, device));
 		return ends.every(({kind}) => kind === 'switch') ? [{id, ends: ends.map(logicalSwitch)}] : [];
 	});
-	const [from, to] = trunks.find(({id}) => whole.includes(id))?.ends ?? [];
+	const [from, to] = trunks.find(({id}) => aggregateCables.includes(id))?.ends ?? [];
 	if (from === undefined || to === undefined) {
 		return false;
 	}
 	const reached = new Set([from]);
 	for (const at of reached) {
-		const onward = trunks.filter(({id, ends}) => !whole.includes(id) && ends.includes(at));
+		const onward = trunks.filter(
+			({id, ends}) => !aggregateCables.includes(id) && ends.includes(at),
+		);
 		onward.flatMap(({ends}) => ends).forEach(end => reached.add(end));
 	}
 	return reached.has(to);

@@ -37,7 +37,7 @@ export type BridgedPort = {
 };
 
 export function linuxBridge(
-	own: Bridging,
+	bridging: Bridging,
 	ports: readonly BridgedPort[],
 	missing: MissingFeatures,
 ): readonly ToolCall[] {
@@ -55,7 +55,7 @@ export function linuxBridge(
 			return filter === null ? [] : userSpaceFilter(port, filter, takenTags(port));
 		}),
 		...kernelBridge(
-			own,
+			bridging,
 			ports.map(port => ({
 				...port,
 				name: filterOf(port) === null ? port.name : filterName(port),
@@ -67,8 +67,8 @@ export function linuxBridge(
 
 const EVERY_FRAME: PortVlans = {...DEFAULT_PORT_VLANS, isBridgesOwn: true};
 
-function kernelBridge(own: Bridging, ports: readonly BridgedPort[]): readonly ToolCall[] {
-	const {name, mac, mtuBytes, spanningTree, priority, igmpSnooping, igmpQuerier} = own;
+function kernelBridge(bridging: Bridging, ports: readonly BridgedPort[]): readonly ToolCall[] {
+	const {name, mac, mtuBytes, spanningTree, priority, igmpSnooping, igmpQuerier} = bridging;
 	const tree = spanningTree === 'none' ? 'none' : 'stp';
 	const filtering = needsVlanFiltering(ports);
 	return [
@@ -93,7 +93,7 @@ function kernelBridge(own: Bridging, ports: readonly BridgedPort[]): readonly To
 			igmpQuerier ? '1' : '0',
 			...(filtering ? ['vlan_filtering', '1'] : []),
 		),
-		...ports.flatMap(port => joinBridge(own, port)),
+		...ports.flatMap(port => joinBridge(bridging, port)),
 		...(filtering ? ports.flatMap(vlanSteps) : []),
 		// The bridge itself must be in all VLANs, so that VLAN interfaces on top of it work.
 		...(filtering ? [bridge('vlan', 'add', 'dev', name, 'vid', '2-4094', 'self')] : []),

@@ -86,7 +86,7 @@ function isUp(
 		: port.nics.some(({name}) => states.get(name) === 'attached');
 }
 
-/** What bonds and the spanning tree have said of each port since the switch booted. */
+/** What bonds and the spanning tree have reported about each port since the switch booted. */
 function portStates(
 	history: readonly HistoryEvent[],
 	{device: {id}}: Member,

@@ -27,7 +27,7 @@ export function mlagFlows(network: Network, member: Member, state: GroupState): 
 		const {shared, isPeerLink} = port;
 		return shared === null
 			? !isPeerLink || links.has(port)
-			: [origin, ...reached].find(one => hasLink(one, shared)) === member;
+			: [origin, ...reached].find(candidate => hasLink(candidate, shared)) === member;
 	};
 	const peerPorts = member.ports.filter(({isPeerLink}) => isPeerLink);
 	const fromPeer = (entry: MemberPort): readonly string[] =>

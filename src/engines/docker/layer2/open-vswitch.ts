@@ -25,16 +25,16 @@ export type OvsBridge = Bridging & {
 	readonly ports: readonly OvsPort[];
 };
 
-export function ovsBridge(own: OvsBridge): readonly ToolCall[] {
-	const {name, mac, mtuBytes, internal, ports, igmpSnooping} = own;
+export function ovsBridge(bridge: OvsBridge): readonly ToolCall[] {
+	const {name, mac, mtuBytes, internal, ports, igmpSnooping} = bridge;
 	return [
 		ovs('add-br', name),
 		ovs('set', 'bridge', name, 'datapath_type=netdev', `other-config:hwaddr=${quoted(mac)}`),
 		ovs('set', 'interface', name, `mtu_request=${mtuBytes}`),
 		...(igmpSnooping ? [snooping(name)] : []),
-		...treeOf(own),
+		...treeOf(bridge),
 		...internal.flatMap(port => internalPort(name, port)),
-		...ports.flatMap(port => [...cablePort(name, port), ...placeOf(port), ...costOf(own, port)]),
+		...ports.flatMap(port => [...cablePort(name, port), ...placeOf(port), ...costOf(bridge, port)]),
 	];
 }
 

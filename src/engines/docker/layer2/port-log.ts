@@ -160,7 +160,7 @@ export function kernelBridgeReader(device: DeviceId, ports: readonly Port[] = []
 	return line => {
 		const [, stamp = '', name = '', bridge = '', word = ''] =
 			/^\[([^\]]+)\] \d+: ([^:@\s]+)\S* .*\bmaster (\S+) state (\w+)/.exec(line) ?? [];
-		const port = ports.find(one => filterName(one) === name)?.name ?? name;
+		const port = ports.find(candidate => filterName(candidate) === name)?.name ?? name;
 		const state = STATES[word];
 		if (state === undefined || last.get(port) === state) {
 			return null;

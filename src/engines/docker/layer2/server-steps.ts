@@ -212,7 +212,7 @@ export function movedAddresses(
 const bridgeName = ({name}: Port): string => `phy-${name}`.slice(0, 15);
 
 function tunnelBridge(port: Port): readonly ToolCall[] {
-	const own = {
+	const bridging = {
 		name: bridgeName(port),
 		// The bridge needs another MAC address than its NIC, and the design's all begin with 02:72.
 		mac: port.mac.replace(/^02:72/, '02:73'),
@@ -224,5 +224,5 @@ function tunnelBridge(port: Port): readonly ToolCall[] {
 		internal: [],
 	};
 	const nic = {name: port.name, vlans: port.vlans, costs: {stp: 0, rstp: 0}, bond: null};
-	return [...ovsBridge({...own, ports: [nic]}), up(own.name)];
+	return [...ovsBridge({...bridging, ports: [nic]}), up(bridging.name)];
 }

@@ -29,7 +29,7 @@ export function switchSteps(
 	if (member !== undefined) {
 		return memberSteps(network, member);
 	}
-	const own = bridgeOf(device);
+	const bridging = bridgeOf(device);
 	const ports = switchPorts(network, device);
 	const isOvs = device.implementation === 'openvswitch';
 	const bonds = ports.flatMap((port, index) => {
@@ -37,7 +37,7 @@ export function switchSteps(
 			return [];
 		}
 		return isOvs || missing.has('bonding')
-			? userSpaceBond(port, port.bond, {system: own.mac, key: index + 1, firstPort: 1})
+			? userSpaceBond(port, port.bond, {system: bridging.mac, key: index + 1, firstPort: 1})
 			: kernelBond(port, port.bond);
 	});
 	const bridged = ports.map(port => ({
@@ -48,14 +48,14 @@ export function switchSteps(
 	return [
 		...bonds,
 		...(isOvs
-			? ovsBridge({...own, internal: [], ports: bridged})
+			? ovsBridge({...bridging, internal: [], ports: bridged})
 			: linuxBridge(
-					own,
+					bridging,
 					bridged.map(port => ({...port, cost: port.costs.stp})),
 					missing,
 				)),
 		...(isOvs && passesBpdusOn(network, device)
-			? [ovs('set', 'bridge', own.name, 'other-config:forward-bpdu=true')]
+			? [ovs('set', 'bridge', bridging.name, 'other-config:forward-bpdu=true')]
 			: []),
 	];
 }
@@ -79,7 +79,7 @@ function memberSteps(
 	network: Network,
 	{device, primary, rank, ports}: Member,
 ): readonly ToolCall[] {
-	const own = {
+	const bridging = {
 		...bridgeOf(device),
 		spanningTree: primary.spanningTree,
 		priority: primary.bridgePriority,
@@ -89,7 +89,8 @@ function memberSteps(
 			? []
 			: userSpaceBond(port, port.bond, {
 					// The design's addresses have 72 there: the group is a system of its own.
-					system: port.shared === null ? own.mac : bridgeOf(primary).mac.replace(/^02:72/, '02:74'),
+					system:
+						port.shared === null ? bridging.mac : bridgeOf(primary).mac.replace(/^02:72/, '02:74'),
 					key: (port.shared ?? index) + 1,
 					firstPort: rank * PORTS_PER_MEMBER + 1,
 				}),
@@ -105,7 +106,7 @@ function memberSteps(
 	});
 	return [
 		...bonds,
-		...ovsBridge({...own, internal: [], ports: bridged}),
+		...ovsBridge({...bridging, internal: [], ports: bridged}),
 		...ports.flatMap(roleSettings),
 	];
 }
@@ -144,7 +145,7 @@ export function portSteps(
 	device: Switch,
 	name: string,
 ): readonly ToolCall[] {
-	const port = switchPorts(network, device).find(one => one.name === name);
+	const port = switchPorts(network, device).find(candidate => candidate.name === name);
 	if (
 		port === undefined ||
 		device.implementation === 'openvswitch' ||

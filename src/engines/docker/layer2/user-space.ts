@@ -30,7 +30,7 @@ export type LacpIdentity = {
 };
 
 export function userSpaceBond(
-	own: Interface,
+	bond: Interface,
 	{mode, lacpRate, ports}: Pick<BondPort, 'mode' | 'lacpRate' | 'ports'>,
 	atSwitch?: LacpIdentity,
 ): readonly ToolCall[] {
@@ -46,14 +46,17 @@ export function userSpaceBond(
 				]),
 	];
 	return [
-		...tapDevice(own),
+		...tapDevice(bond),
 		...ports.map(withoutArp),
-		{tool: 'rp-bond', words: [...options, MODES[mode], own.name, ...ports]},
+		{tool: 'rp-bond', words: [...options, MODES[mode], bond.name, ...ports]},
 	];
 }
 
-export function userSpaceVlan(own: Interface, {port, tag}: VlanPort): readonly ToolCall[] {
-	return [...tapDevice(own), {tool: 'rp-vlan', words: ['interface', own.name, port, String(tag)]}];
+export function userSpaceVlan(vlan: Interface, {port, tag}: VlanPort): readonly ToolCall[] {
+	return [
+		...tapDevice(vlan),
+		{tool: 'rp-vlan', words: ['interface', vlan.name, port, String(tag)]},
+	];
 }
 
 /**

@@ -143,9 +143,9 @@ function openWire({requests, answers, carrierError}: PanelConnection): Wire {
 		(await carrierError?.().catch(() => null)) ?? unavailable('panel-gone', message);
 	const fail = (reason: Error): void => {
 		gone ??= reason;
-		for (const [id, one] of waiting) {
+		for (const [id, pending] of waiting) {
 			settle(waiting, id);
-			void goneError(`${reason.message} (${one.command})`).then(one.reject);
+			void goneError(`${reason.message} (${pending.command})`).then(pending.reject);
 		}
 	};
 	requests.on('error', fail);
@@ -192,17 +192,17 @@ function openWire({requests, answers, carrierError}: PanelConnection): Wire {
 
 /** Removes a pending request and returns it, or `undefined` if it has already timed out. */
 function settle(waiting: Map<number, Waiting>, id: number): Waiting | undefined {
-	const one = waiting.get(id);
-	clearTimeout(one?.timer);
+	const pending = waiting.get(id);
+	clearTimeout(pending?.timer);
 	waiting.delete(id);
-	return one;
+	return pending;
 }
 
-function answer(one: Waiting | undefined, reply: Reply): void {
+function answer(pending: Waiting | undefined, reply: Reply): void {
 	if (reply.ok) {
-		one?.resolve(reply.result);
+		pending?.resolve(reply.result);
 	} else {
 		const {code, message} = reply.error ?? {code: 'unknown', message: 'No reason was given.'};
-		one?.reject(unavailable(`panel-${code}`, `${one.command}: ${message}`));
+		pending?.reject(unavailable(`panel-${code}`, `${pending.command}: ${message}`));
 	}
 }

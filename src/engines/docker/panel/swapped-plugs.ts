@@ -40,8 +40,8 @@ export async function changePlugs(lab: Lab, {before, after}: EffectsChange): Pro
 	}
 }
 
-const isSame = (one: PortRef, other: PortRef | undefined): boolean =>
-	one.device === other?.device && one.port === other.port;
+const isSame = (end: PortRef, other: PortRef | undefined): boolean =>
+	end.device === other?.device && end.port === other.port;
 
 async function joinSwitch(lab: Lab, {device: id, port}: PortRef): Promise<void> {
 	const {device, container, pid} = nodeOf(lab, id);

@@ -1,14 +1,33 @@
 /** Creates the lab's cables in the patch panel, and plugs them into the containers. */
-import {bug} from '../../../core/errors.ts';
 import {isIpv6} from '../../../core/address-family.ts';
-import {type CableState, effectiveCable} from '../../interface/effective.ts';
+import {bug} from '../../../core/errors.ts';
 import type {Cable, PortRef} from '../../../model/network/network.types.ts';
 import {uplinksOfOneNic} from '../../../model/network/queries/shared-queues.ts';
 import {skipsQueue} from '../../../model/workload/traffic/channels.ts';
-import {nodeOf, type Lab} from '../lab.ts';
+import {type CableState, effectiveCable, type WireState} from '../../interface/effective.ts';
+import {type Lab, nodeOf} from '../lab.ts';
 import {scaledOrder, scaledWire} from '../traffic/scale.ts';
-import {panelSettings} from './panel-settings.ts';
 import type {PanelEnd, PanelSettings} from './panel.types.ts';
+
+/** The panel's words for a direction's state; a field that is not given stays as it is in the panel. */
+function panelSettings({
+	oneWayDelayMs,
+	jitterMs,
+	...same
+}: Partial<WireState>): Partial<PanelSettings> {
+	return {
+		...same,
+		...(oneWayDelayMs !== undefined && {oneWayDelayUs: microseconds(oneWayDelayMs)}),
+		...(jitterMs !== undefined && {jitterUs: microseconds(jitterMs)}),
+	};
+}
+
+/** The longest delay that the panel takes. A full queue in front of a very slow cable can exceed it. */
+const DELAY_MS_MAX = 60_000;
+
+function microseconds(ms: number): number {
+	return Math.round(Math.min(ms, DELAY_MS_MAX) * 1000);
+}
 
 /** Puts the cable into the panel and plugs its ends; an end whose device is down stays open until it boots. */
 export async function addCable(lab: Lab, cable: Cable): Promise<void> {

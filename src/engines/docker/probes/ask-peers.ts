@@ -94,15 +94,15 @@ export async function placeQuestions(
 			const answers = answersIn(await command.output);
 			return {
 				pairs: peers.map((to): AskedPair => {
-					const answer = answers.find(one => one['to'] === to.address) ?? null;
+					const answer = answers.find(reply => reply['to'] === to.address) ?? null;
 					return {from, to, answer};
 				}),
-				remarks: answers.filter(one => one['to'] === undefined),
+				remarks: answers.filter(reply => reply['to'] === undefined),
 			};
 		});
 		return {
-			pairs: asked.flatMap(one => one.pairs),
-			remarks: asked.flatMap(one => one.remarks),
+			pairs: asked.flatMap(prober => prober.pairs),
+			remarks: asked.flatMap(prober => prober.remarks),
 		};
 	};
 }

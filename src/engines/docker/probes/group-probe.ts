@@ -57,7 +57,7 @@ export async function probeMulticast(
 		await Promise.all(
 			placed.map(async ({end, command}) => {
 				const heard = (answersIn(await command.output)[0]?.['heard'] ?? []) as readonly Heard[];
-				return [end, new Map(heard.map(one => [one.id, one]))] as const;
+				return [end, new Map(heard.map(sender => [sender.id, sender]))] as const;
 			}),
 		),
 	);

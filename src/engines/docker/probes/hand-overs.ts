@@ -65,13 +65,13 @@ function passesBelow(lab: Built, ref: PortRef): number {
 	if (isOvsBridge(port) || ovsOwner(deviceOf(network, ref.device), port) !== null) {
 		return 1;
 	}
-	const own = [
+	const passesHere = [
 		vlans !== null && missing.has('vlan-filtering'),
 		stack?.kind === 'bond' && missing.has('bonding'),
 		stack?.kind === 'vlan' && missing.has('vlans'),
 	].filter(Boolean).length;
 	const passes = namesBelow(stack).map(name => passesBelow(lab, {device: ref.device, port: name}));
-	return own + maxOf(passes, 0);
+	return passesHere + maxOf(passes, 0);
 }
 
 /** The processes of a switch or a server that forwards the packet. It comes in through one port and leaves through another. */

@@ -51,11 +51,11 @@ export function hostPace(
 	const probers = remarks.flatMap(remark => summaryIn(remark, 'latenessUs'));
 	const typical = (name: 'min' | 'p50'): number =>
 		nearestRank(
-			handOvers.map(one => one[name]).toSorted((a, b) => a - b),
+			handOvers.map(handOver => handOver[name]).toSorted((a, b) => a - b),
 			50,
 		) ?? 0;
 	const worst = (name: keyof LateUs): number =>
-		maxOf([panel, ...probers, ...handOvers].map(one => one[name]));
+		maxOf([panel, ...probers, ...handOvers].map(figures => figures[name]));
 	return {
 		handOverUs: {min: typical('min'), p50: typical('p50')},
 		lateUs: {p50: worst('p50'), p99: worst('p99'), max: worst('max')},

@@ -95,12 +95,12 @@ async function probeNames(lab: Lab): Promise<ProbeResult> {
 	const asked = await Promise.all(
 		[...new Set(names.map(({at}) => at))].map(async at => {
 			const node = nodeOf(lab, at);
-			const own = names.filter(name => name.at === at).map(({name}) => name);
+			const namesHere = names.filter(name => name.at === at).map(({name}) => name);
 			const {stdout} = canRun(node)
-				? await execute(node.container, ['getent', 'hosts', ...own])
+				? await execute(node.container, ['getent', 'hosts', ...namesHere])
 				: {stdout: ''};
 			const lines = stdout.split('\n').map(line => line.trim().split(/\s+/));
-			return own.map(name => ({
+			return namesHere.map(name => ({
 				at,
 				name,
 				address: lines.find(([, ...found]) => found.includes(name))?.[0] ?? null,

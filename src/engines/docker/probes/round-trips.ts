@@ -54,10 +54,14 @@ export function merged(
 	first: readonly RoundTrips[],
 	again: readonly RoundTrips[],
 ): readonly RoundTrips[] {
-	return first.map(one => {
-		const more = again.find(({from, to}) => from === one.from && to === one.to);
+	return first.map(pairTrips => {
+		const more = again.find(({from, to}) => from === pairTrips.from && to === pairTrips.to);
 		return more === undefined
-			? one
-			: {...one, sent: one.sent + more.sent, rttsUs: [...one.rttsUs, ...more.rttsUs]};
+			? pairTrips
+			: {
+					...pairTrips,
+					sent: pairTrips.sent + more.sent,
+					rttsUs: [...pairTrips.rttsUs, ...more.rttsUs],
+				};
 	});
 }

@@ -115,11 +115,11 @@ async function measureAsItRuns(
 		lab.journal.record(slowHost(pace));
 	}
 	const handOvers = handOversUnder(lab);
-	return trips.map(one => {
+	return trips.map(pairTrips => {
 		const pair = rttPair(
-			lab.traffic.connections.length > 0 ? withDesignedTunnels(lab, probe, one) : one,
+			lab.traffic.connections.length > 0 ? withDesignedTunnels(lab, probe, pairTrips) : pairTrips,
 		);
-		const mostUs = labWork(pace, handOvers(one)).mostUs / lab.traffic.scale.slowdown;
+		const mostUs = labWork(pace, handOvers(pairTrips)).mostUs / lab.traffic.scale.slowdown;
 		return {...pair, labMsMax: Math.min(Math.round(mostUs) / 1000, pair.minMs ?? 0)};
 	});
 }

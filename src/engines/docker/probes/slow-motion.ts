@@ -69,7 +69,7 @@ export async function measureInSlowMotion(
 	const first = await askPunctualRound(lab, pairs, realProbe);
 	const answered = first.trips.filter(({rttsUs}) => rttsUs.length > 0);
 	const slowestMs = maxOf(
-		answered.map(one => rttPair(one).p50Ms ?? 0),
+		answered.map(pairTrips => rttPair(pairTrips).p50Ms ?? 0),
 		0,
 	);
 	const scale = slowMotionScale(lab.network, lab.active(), slowestMs);
@@ -100,8 +100,8 @@ export async function measureInSlowMotion(
 		text: 'Idle round trips were timed in slow motion, which leaves out the time that the lab’s own software takes. Any other delay at real speed counts.',
 		values: {factor: scale.slowdown},
 	});
-	const byPair = new Map(answered.map((one, index) => [one, measured[index]]));
-	return first.trips.map(one => byPair.get(one) ?? rttPair(one));
+	const byPair = new Map(answered.map((pairTrips, index) => [pairTrips, measured[index]]));
+	return first.trips.map(pairTrips => byPair.get(pairTrips) ?? rttPair(pairTrips));
 }
 
 /** The probe at real speed. It is so rare that it builds no queue of its own on a slow cable. */

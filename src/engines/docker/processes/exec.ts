@@ -8,14 +8,14 @@ export type {Words} from './launcher.ts';
 
 /** Runs a command to its end. A non-zero exit code is the caller's to judge. */
 export async function execute(container: Container, words: Words): Promise<CommandResult> {
-	const said = {stdout: '', stderr: ''};
+	const printed = {stdout: '', stderr: ''};
 	const {run} = await launcherOf(container);
 	const exitCode = await run({
 		words,
-		onStdout: text => (said.stdout += text),
-		onStderr: text => (said.stderr += text),
+		onStdout: text => (printed.stdout += text),
+		onStderr: text => (printed.stderr += text),
 	});
-	return {exitCode, ...said};
+	return {exitCode, ...printed};
 }
 
 /** Like `execute`, but returns `null` if the command has not ended in time. It is left to end with its container. */
@@ -54,10 +54,10 @@ export async function executeOwn(container: Container, words: Words): Promise<Co
 export async function executeOrThrow(container: Container, words: Words): Promise<string> {
 	const {exitCode, stdout, stderr} = await executeOwn(container, words);
 	if (exitCode !== 0) {
-		const said = (stderr.trim() || stdout.trim()).slice(-2000);
+		const printed = (stderr.trim() || stdout.trim()).slice(-2000);
 		throw unavailable(
 			'lab-command-failed',
-			`\`${words.join(' ')}\` in the lab ended with ${exitCode}: ${said}`,
+			`\`${words.join(' ')}\` in the lab ended with ${exitCode}: ${printed}`,
 		);
 	}
 	return stdout;

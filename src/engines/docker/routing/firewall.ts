@@ -91,9 +91,11 @@ function unheardHolders(
 	return network.workload.addresses
 		.filter(({kind}) => kind === 'ucarp')
 		.filter(({holders}) =>
-			holders.some(one => one.device === device && filtered.includes(one.port)),
+			holders.some(holder => holder.device === device && filtered.includes(holder.port)),
 		)
-		.flatMap(({holders}) => holders.filter(one => one.device !== device).map(one => one.address));
+		.flatMap(({holders}) =>
+			holders.filter(holder => holder.device !== device).map(holder => holder.address),
+		);
 }
 
 /** Addresses outside tunnels. */

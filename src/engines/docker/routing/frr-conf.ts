@@ -20,7 +20,7 @@ function openfabric(routing: Routing, server: RoutingServer): readonly string[] 
 				'openfabric csnp-interval 2',
 			]),
 		),
-		// The timers of Proxmox’s page “Full Mesh Network for Ceph Server”: a change is told within a second.
+		// The timers of Proxmox’s page “Full Mesh Network for Ceph Server”: a change is announced within a second.
 		...section('router openfabric 1', [
 			`net 49.0001.${systemId(routerId(routing, server))}.00`,
 			'lsp-gen-interval 1',

@@ -8,17 +8,17 @@ import {ip} from '../layer2/steps.ts';
 import type {ToolCall} from '../layer2/steps.types.ts';
 
 export function loopbackSteps(network: Network, server: Server): readonly ToolCall[] {
-	const own = network.routing?.servers.find(({device}) => device === server.id);
-	if (own === undefined) {
+	const router = network.routing?.servers.find(({device}) => device === server.id);
+	if (router === undefined) {
 		return [];
 	}
 	const {borrowing, fixed} = routedKernel(network, server, hasStrictArp(network, server));
 	return [
 		...[LOOPBACK, ...borrowing].map(name =>
-			ip('address', 'replace', `${own.address}/${addressBits(own.address)}`, 'dev', name),
+			ip('address', 'replace', `${router.address}/${addressBits(router.address)}`, 'dev', name),
 		),
 		...fixed.map(({address, port}) =>
-			ip('route', 'replace', address, 'dev', port, 'src', own.address),
+			ip('route', 'replace', address, 'dev', port, 'src', router.address),
 		),
 	];
 }

@@ -2,20 +2,61 @@
  * Before the first fault, every path that the forecast has must carry packets. If one stays silent, either the lab or the forecast is
  * wrong, and no verdict could be trusted.
  */
+import {isIpv6} from '../../../core/address-family.ts';
 import {type RingproofError, unavailable} from '../../../core/errors.ts';
+import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {counted} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {followWorkload} from '../../interface/workload-state.ts';
-import type {Lab} from '../lab.ts';
+import {type Lab, nodeOf} from '../lab.ts';
+import {CONTAINERS_AT_ONCE, inParallel} from '../parallel.ts';
+import {answersIn} from '../probes/ask-peers.ts';
 import {startResponders} from '../probes/responders.ts';
+import {executeOwn} from '../processes/exec.ts';
 import {beginHandshakes} from '../tunnels/first-handshakes.ts';
 import type {UserPath} from '../workload/user-paths.ts';
 import {ENGINES_DISAGREE} from './codes.ts';
 import {type DaemonPath, expectedPaths, type PathEnd} from './expected-paths.ts';
-import {silentPaths} from './silent-paths.ts';
+
+/** rp-probe first sends a probe that pays for ARP. It then waits a second at most for the one that counts. */
+const ONE_PROBE = ['rp-probe', 'ping', '--count', '1', '--timeout-ms', '1000'] as const;
+
+type Question = {readonly path: DaemonPath; readonly from: PathEnd; readonly to: string};
+
+/**
+ * Probes each path once, from one end, and returns those that stayed silent. The responders have to run at both ends. The ends take
+ * turns from round to round, because a tunnel behind NAT opens only from the inside.
+ */
+async function silentPaths(
+	lab: Lab,
+	paths: readonly DaemonPath[],
+	round: number,
+): Promise<readonly DaemonPath[]> {
+	const questions = paths.flatMap(path => questionOf(path, round));
+	const byProber = groupBy(questions, ({from, to}) =>
+		[from.device, from.address, isIpv6(to)].join(),
+	);
+	const silent = await inParallel([...byProber.values()], CONTAINERS_AT_ONCE, async proberPairs => {
+		const [{from}] = proberPairs;
+		const {stdout} = await executeOwn(nodeOf(lab, from.device).container, [
+			...ONE_PROBE,
+			...(from.address === null ? [] : ['--from', from.address]),
+			...[...new Set(proberPairs.map(({to}) => to))].flatMap(to => ['--to', to]),
+		]);
+		const answered = answersIn(stdout).filter(({received}) => received === 1);
+		return proberPairs.filter(({to}) => !answered.some(answer => answer['to'] === to));
+	});
+	return silent.flat().map(({path}) => path);
+}
+
+function questionOf(path: DaemonPath, round: number): Question | readonly [] {
+	const [end, other] = path.ends;
+	const [from, to] = round % 2 === 0 || end.address === null ? [end, other] : [other, end];
+	return to.address === null ? [] : {path, from, to: to.address};
+}
 
 /** Switches, routes and tunnels have had their own waits by then. This is a chosen time for what is left, such as ARP on a busy host. */
 const SILENCE_MS_MAX = 30_000;
@@ -110,8 +151,8 @@ const limitMs = ({overlays, workload}: Network): number =>
 const endText = ({device, address}: PathEnd): string =>
 	address === null ? device : `${device} (${address})`;
 
-const daemonPathText = ({title, ends: [one, other]}: DaemonPath): string =>
-	`between ${endText(one)} and ${endText(other)} on ${title}`;
+const daemonPathText = ({title, ends: [end, other]}: DaemonPath): string =>
+	`between ${endText(end)} and ${endText(other)} on ${title}`;
 
 const userPathText = ({services: [name], guest, users: [users]}: UserPath): string =>
 	`between ${name} on ${guest.port} of ${guest.device} and its users${users === undefined ? '' : ` at ${users.device}`}`;

@@ -85,7 +85,7 @@ function joinedPaths(
 }
 
 function isReached(network: Network, {services: [name], guest: {device}}: UserPath): boolean {
-	const guest = network.workload.services.find(one => one.name === name);
+	const guest = network.workload.services.find(service => service.name === name);
 	return (
 		guest !== undefined &&
 		whyUnreached(network, {guest, server: device, removal: NOTHING_REMOVED}) === null

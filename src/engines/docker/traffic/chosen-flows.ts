@@ -17,10 +17,10 @@ export function chosenFlows(active: readonly Effect[]): readonly Flow[] {
 	const countEach = Math.max(2, Math.floor(FLOWS_MAX / bySender.length));
 	// Each sender begins one receiver further on, and spaces its flows evenly, so that all receivers get their part.
 	const chosen = new Set(
-		bySender.flatMap((own, sender) =>
+		bySender.flatMap((sent, sender) =>
 			Array.from(
 				{length: countEach},
-				(_, index) => own[(sender + Math.floor((index * own.length) / countEach)) % own.length],
+				(_, index) => sent[(sender + Math.floor((index * sent.length) / countEach)) % sent.length],
 			),
 		),
 	);

@@ -63,8 +63,8 @@ function endsOf(
 	const port = ['--port', String(FIRST_PORT + index)];
 	const fromAddress = spareAddress(network, 'flows', 2 * index);
 	const toAddress = spareAddress(network, 'flows', 2 * index + 1);
-	const borrow = (verb: string, own: string, name: string): readonly Words[] =>
-		address === null ? [['ip', 'address', verb, `${own}/31`, 'dev', name]] : [];
+	const borrow = (verb: string, borrowed: string, name: string): readonly Words[] =>
+		address === null ? [['ip', 'address', verb, `${borrowed}/31`, 'dev', name]] : [];
 	// The kernel hands over 64 kB at once, which would overflow a scaled buffer.
 	const segments = (count: number): Words => [
 		'ip',

@@ -200,7 +200,9 @@ function channelsOf(network: Network, ends: readonly FlowEnds[]): readonly Cable
 	const lanes = lanesOf(network, NOTHING_REMOVED);
 	return [
 		...new Set(
-			lanes.flatMap(lane => ends.flatMap(each => lane(each)?.channels.filter(isCable) ?? [])),
+			lanes.flatMap(lane =>
+				ends.flatMap(flowEnds => lane(flowEnds)?.channels.filter(isCable) ?? []),
+			),
 		),
 	];
 }

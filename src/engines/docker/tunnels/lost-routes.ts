@@ -22,7 +22,9 @@ export async function setLostRoutes(
 	};
 	for (const {members} of lab.network.overlays) {
 		const server = members.find(({role}) => role === 'server');
-		const clients = members.filter(one => one.role === 'client' && hasNoRoute(one, touched));
+		const clients = members.filter(
+			member => member.role === 'client' && hasNoRoute(member, touched),
+		);
 		for (const client of clients.filter(({device}) => runs(device))) {
 			const script = hasNoRoute(client, active) ? SCRIPT.lose : SCRIPT.restore;
 			const {container} = nodeOf(lab, client.device);

@@ -99,7 +99,7 @@ async function startOverlay(lab: Lab, overlay: Overlay): Promise<void> {
 		return;
 	}
 	const begin = (isServer: boolean): Promise<unknown> =>
-		Promise.all(starts.filter(one => one.isServer === isServer).map(({start}) => start()));
+		Promise.all(starts.filter(starter => starter.isServer === isServer).map(({start}) => start()));
 	await begin(true);
 	await awaitServers(lab, overlay);
 	await begin(false);

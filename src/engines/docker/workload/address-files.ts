@@ -31,7 +31,7 @@ export function addressFiles(address: FloatingAddress, holder: AddressHolder) {
 export function addressCommand(
 	daemon: DaemonName,
 	address: FloatingAddress,
-	{port, address: own, advskew}: AddressHolder,
+	{port, address: holderAddress, advskew}: AddressHolder,
 ): Words {
 	const path = `${FOLDER}/${address.name}`;
 	if (address.kind === 'keepalived') {
@@ -40,7 +40,7 @@ export function addressCommand(
 	return [
 		'ucarp',
 		`--interface=${port}`,
-		`--srcip=${own}`,
+		`--srcip=${holderAddress}`,
 		`--addr=${address.address}`,
 		`--xparam=${address.address}/${address.prefixLength}`,
 		`--vhid=${address.routerId}`,
@@ -55,7 +55,7 @@ export function addressCommand(
 
 function keepalivedConf(
 	{name, address, prefixLength, routerId, intervalMs, unicast, holders}: FloatingAddress,
-	{device, port, address: own, priority, tracked, probe}: AddressHolder,
+	{device, port, address: holderAddress, priority, tracked, probe}: AddressHolder,
 ): string {
 	const peers = holders.filter(holder => holder.device !== device);
 	const further = tracked.filter(name => name !== port);
@@ -84,7 +84,7 @@ function keepalivedConf(
 		`  advert_int ${intervalMs / 1000}`,
 		...(unicast
 			? [
-					`  unicast_src_ip ${own}`,
+					`  unicast_src_ip ${holderAddress}`,
 					'  unicast_peer {',
 					...peers.map(peer => `    ${peer.address}`),
 					'  }',

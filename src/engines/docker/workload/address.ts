@@ -47,8 +47,9 @@ async function startHolder(
 	const start = async (): Promise<void> => {
 		await observer.start();
 		await awaitSubscription(node.container, observerName(address));
-		const own = addressCommand(daemon, address, holder);
-		const command: Words = address.kind === 'ucarp' ? [...BEHIND_FIREWALL, ...own] : own;
+		const daemonCommand = addressCommand(daemon, address, holder);
+		const command: Words =
+			address.kind === 'ucarp' ? [...BEHIND_FIREWALL, ...daemonCommand] : daemonCommand;
 		const program = address.kind === 'keepalived' ? 'Keepalived_vrrp' : 'ucarp';
 		await runDaemon(lab, node, {daemon, command, program, onLine: () => undefined});
 	};

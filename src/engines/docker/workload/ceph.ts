@@ -110,11 +110,11 @@ async function startMonitor(lab: Lab, node: LabNode, ceph: Ceph): Promise<void> 
 type Status = {readonly state: string; readonly quorum: readonly number[]};
 
 function watchMonitor(lab: Lab, node: LabNode, ceph: Ceph): Observer {
-	let said = '';
+	let lastReported = '';
 	const say = (quorum: readonly number[]): void => {
 		const members = quorum.flatMap(rank => ceph.monitors[rank]?.device ?? []);
-		if (said !== members.join(' ') || said === '') {
-			said = members.join(' ');
+		if (lastReported !== members.join(' ') || lastReported === '') {
+			lastReported = members.join(' ');
 			const state = members.length > 0 ? 'available' : 'blocked';
 			lab.journal.record({kind: 'storage', node: node.device.id, store: 'ceph', state, members});
 		}

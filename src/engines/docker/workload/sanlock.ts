@@ -142,15 +142,15 @@ function findingTeller(
 	{device: {id: node}}: LabNode,
 ): (finding: Finding) => void {
 	let held: readonly string[] = [];
-	let said = '';
+	let lastReported = '';
 	return finding => {
 		const state = finding.renews ? 'available' : 'blocked';
 		const members = hosts.flatMap(({device, hostId}) =>
 			finding.alive.includes(hostId) ? [device] : [],
 		);
 		const text = `${state} ${members.join(' ')}`;
-		if (text !== said) {
-			said = text;
+		if (text !== lastReported) {
+			lastReported = text;
 			journal.record({kind: 'storage', node, store: 'sanlock', state, members});
 		}
 		for (const {name} of guests) {

@@ -82,7 +82,7 @@ export async function startSharedDisks(lab: Lab, disks: readonly SharedDisk[]): 
 	await Promise.all([...targets].map(device => startServers(lab, device, disks)));
 	await Promise.all(
 		disks.flatMap(disk =>
-			disk.initiators.map((own, index) => startInitiator(lab, disk, {own, index})),
+			disk.initiators.map((initiator, index) => startInitiator(lab, disk, {initiator, index})),
 		),
 	);
 }
@@ -105,10 +105,10 @@ async function startServers(
 	}
 }
 
-type Part = {readonly own: StackEnd; readonly index: number};
+type Part = {readonly initiator: StackEnd; readonly index: number};
 
-async function startInitiator(lab: Lab, disk: SharedDisk, {own, index}: Part): Promise<void> {
-	const node = nodeOf(lab, own.device);
+async function startInitiator(lab: Lab, disk: SharedDisk, {initiator, index}: Part): Promise<void> {
+	const node = nodeOf(lab, initiator.device);
 	await putFiles(node.container, [
 		{path: OBSERVER, content: await observerProgram('iscsi-disk'), mode: 0o644},
 	]);
@@ -116,7 +116,7 @@ async function startInitiator(lab: Lab, disk: SharedDisk, {own, index}: Part): P
 	const start = async (): Promise<void> => {
 		await runDaemon(lab, node, {
 			daemon: disk.store,
-			command: initiatorWords(lab.network, disk, own.device),
+			command: initiatorWords(lab.network, disk, initiator.device),
 			onLine: () => undefined,
 			isOrdinary: true,
 		});

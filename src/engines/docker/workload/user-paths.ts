@@ -16,10 +16,10 @@ export type UserPath = Omit<UserRoute, 'service'> & {
 };
 
 export const userPaths = memoize((network: Network): readonly UserPath[] => {
-	const alike = groupBy(userRoutes(network), ({guest, users, gateway}) =>
+	const groups = groupBy(userRoutes(network), ({guest, users, gateway}) =>
 		JSON.stringify([guest, users, gateway]),
 	);
-	return [...alike.values()].map(([{service, ...path}, ...others]) => ({
+	return [...groups.values()].map(([{service, ...path}, ...others]) => ({
 		...path,
 		services: [service, ...others.map(other => other.service)],
 	}));

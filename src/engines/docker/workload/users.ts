@@ -111,12 +111,12 @@ function usersSteps(
 	device: DeviceId,
 	{way, addresses}: AddressedRoute,
 ): readonly ToolCall[] {
-	const own = way.users.filter(port => port.device === device);
+	const devicePorts = way.users.filter(port => port.device === device);
 	const isSwitch = deviceOf(network, device).kind === 'switch';
 	const prefixLength = way.gateway === null ? 30 : 32;
 	return [
-		...(own.length > 0 && isSwitch ? [ip('link', 'set', SWITCH_BRIDGE, 'up')] : []),
-		...own.map(port =>
+		...(devicePorts.length > 0 && isSwitch ? [ip('link', 'set', SWITCH_BRIDGE, 'up')] : []),
+		...devicePorts.map(port =>
 			ip(
 				'address',
 				'replace',

@@ -44,7 +44,7 @@ export type HaContext = {
 
 export function startHa(world: World, host: Host, context: HaContext): void {
 	const {ha, corosync} = context;
-	const own = host.server.id;
+	const localNode = host.server.id;
 	let isFrozen = false;
 	const timers = createTimers<'agent' | 'manager'>(world, () => isFrozen);
 	const watchdog = createWatchdog();
@@ -59,14 +59,14 @@ export function startHa(world: World, host: Host, context: HaContext): void {
 		endManager(manager);
 		timers.cancelAll();
 		guard.end();
-		ha.watchdogs.delete(own);
+		ha.watchdogs.delete(localNode);
 		ended(world.nowMs);
 	};
 	const kill = (): void => {
 		timers.cancelAll();
 		if (!host.device.powered) {
 			guard.end();
-			ha.watchdogs.delete(own);
+			ha.watchdogs.delete(localNode);
 		} else if (watchdog.fedMs.size > 0) {
 			watchdog.brokenMs = world.nowMs;
 			guard.look();
@@ -76,7 +76,7 @@ export function startHa(world: World, host: Host, context: HaContext): void {
 		kill,
 		stop: (_atMs, whenEnded) => {
 			ended = whenEnded;
-			if (ha.dismissed.has(own)) {
+			if (ha.dismissed.has(localNode)) {
 				dismissAgent(agent);
 				end();
 			} else {
@@ -96,12 +96,12 @@ export function startHa(world: World, host: Host, context: HaContext): void {
 		},
 	};
 	noteBoot(world, host, ha);
-	ha.agents.set(own, agent);
-	ha.isQuorate.set(own, () => corosync()?.quorum.quorate === true);
-	host.endGuests = () => losePowerOf(world, ha, own);
+	ha.agents.set(localNode, agent);
+	ha.isQuorate.set(localNode, () => corosync()?.quorum.quorate === true);
+	host.endGuests = () => losePowerOf(world, ha, localNode);
 	daemonStarted(world, host, {name: 'pve-ha-manager', daemon});
 	const lead = () => (yieldsFirstElection(world, node) ? LOCK_RETRY_MS : managerRound(manager));
-	const common = {own, timers, pmxcfs, end};
+	const common = {localNode, timers, pmxcfs, end};
 	runRounds(world, {...common, name: 'manager', round: lead});
 	runRounds(world, {...common, name: 'agent', round: () => agentRound(agent)});
 }
@@ -194,7 +194,9 @@ function isMaintained(world: World, {dropped}: Ha, node: DeviceId): boolean {
 	const active = activeEffects(world);
 	const disarmed = active.findIndex(({kind}) => kind === 'ha-disarmed');
 	const requests = active.filter(effect => effect.kind === 'maintenance' && effect.device === node);
-	for (const request of requests.filter(one => disarmed !== -1 && active.indexOf(one) > disarmed)) {
+	for (const request of requests.filter(
+		candidate => disarmed !== -1 && active.indexOf(candidate) > disarmed,
+	)) {
 		dropped.add(request);
 	}
 	return requests.some(request => !dropped.has(request));

@@ -110,8 +110,8 @@ function keepTicking(world: World, ha: Ha): void {
 /** Sends one tick's worth of each migration that has a worker and a path. */
 function transfer(world: World, ha: Ha): void {
 	const {network} = world;
-	const isAborted = (one: Migration): boolean =>
-		one.powerCycles !== powerCyclesOf(world, one) || one.stalledMs > STALL_MS_MAX;
+	const isAborted = (migration: Migration): boolean =>
+		migration.powerCycles !== powerCyclesOf(world, migration) || migration.stalledMs > STALL_MS_MAX;
 	for (const migration of unfinished(ha).filter(isAborted)) {
 		end(world, ha, migration);
 	}

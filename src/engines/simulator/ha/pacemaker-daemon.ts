@@ -22,7 +22,7 @@ type Context = HaContext & {readonly fencing: Fencing};
 
 export function startPacemaker(world: World, host: Host, context: Context): void {
 	const {ha, fencing, corosync} = context;
-	const own = host.server.id;
+	const localNode = host.server.id;
 	const cycle = host.powerCycles;
 	let isFrozen = false;
 	const timers = createTimers<'round'>(world, () => isFrozen);
@@ -33,7 +33,7 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 			resetHost(world, host, ha.beforePowerChanges);
 		}
 	};
-	const isResetDue = createGuard(world, own, context);
+	const isResetDue = createGuard(world, localNode, context);
 	const round = (): void => {
 		const ring = corosync();
 		if (isResetDue()) {
@@ -49,7 +49,7 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 	const daemon: Daemon = {
 		kill: () => {
 			timers.cancelAll();
-			ha.joined.delete(own);
+			ha.joined.delete(localNode);
 			if (hasSbd && host.device.powered) {
 				after(world, SBD_SILENCE_MS + fencing.watchdogMs, reset);
 			}
@@ -57,13 +57,13 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 		// It ends what runs here, and says so: nobody has to be fenced for that.
 		stop: (atMs, ended) => {
 			timers.cancelAll();
-			ha.joined.delete(own);
+			ha.joined.delete(localNode);
 			ha.services.forEach(({name: guest}) => {
-				stopService(world, {ha, guest, on: own});
+				stopService(world, {ha, guest, on: localNode});
 			});
 			const files = node.files();
 			files.version += 1;
-			files.leaving.add(own);
+			files.leaving.add(localNode);
 			ended(atMs);
 		},
 		freeze: () => {
@@ -82,7 +82,7 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 		},
 	};
 	host.endGuests = () => {
-		losePowerOf(world, ha, own);
+		losePowerOf(world, ha, localNode);
 	};
 	daemonStarted(world, host, {name: 'pacemaker', daemon});
 	timers.arm('round', ROUND_MS, round);
@@ -91,7 +91,7 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 /** Whether the node has to reset itself, since it had quorum and lost it. */
 function createGuard(
 	world: World,
-	own: DeviceId,
+	localNode: DeviceId,
 	{fencing, cluster, corosync}: Context,
 ): () => boolean {
 	const {agent, withoutQuorum, watchdogMs} = fencing;
@@ -101,7 +101,7 @@ function createGuard(
 	const membersMin = cluster.quorum.twoNode ? 2 : 1;
 	// With a disk, sbd needs the cluster only once it cannot read that any more.
 	const needsCluster = (): boolean =>
-		agent === 'fence_watchdog' || (agent === 'fence_sbd' && !readsDisk(world, own));
+		agent === 'fence_watchdog' || (agent === 'fence_sbd' && !readsDisk(world, localNode));
 	return () => {
 		const quorum = corosync()?.quorum;
 		const isQuorate = quorum?.quorate === true;
@@ -134,7 +134,7 @@ function nodeOf(
 	host: Host,
 	{ha, cluster, fencing, corosync}: Context,
 ): PacemakerNode {
-	const own = host.server.id;
+	const localNode = host.server.id;
 	const online = (): readonly DeviceId[] => {
 		const members = corosync()?.quorum.members ?? [];
 		return cluster.members
@@ -145,7 +145,7 @@ function nodeOf(
 			.map(({device}) => device);
 	};
 	return {
-		name: own,
+		name: localNode,
 		services: ha.services,
 		get members() {
 			return (corosync()?.cluster ?? cluster).members.map(({device}) => device);
@@ -157,7 +157,7 @@ function nodeOf(
 		isMaintained: name =>
 			activeEffects(world).some(effect => effect.kind === 'maintenance' && effect.device === name),
 		// Unlike Proxmox VE's, its files can be written without quorum.
-		files: () => viewFiles(ha.replicas, own, [...new Set([own, ...online()])]),
+		files: () => viewFiles(ha.replicas, localNode, [...new Set([localNode, ...online()])]),
 		stoppedServices: () => stoppedServices(world),
 		otherGuests: name => ha.otherGuests.get(name) ?? 0,
 		isRunning: (guest, on) => isRunning({ha, guest, on: deviceId(on)}),

@@ -24,7 +24,7 @@ const START_MS = 30_000;
 
 type Daemon = {
 	readonly name: WatchdogClient;
-	readonly own: DeviceId;
+	readonly localNode: DeviceId;
 	readonly timers: Timers<WatchdogClient>;
 	readonly pmxcfs: Pmxcfs;
 	/** Returns how long to wait for the next round; `null`: there is none, and `end` follows. */
@@ -32,8 +32,11 @@ type Daemon = {
 	readonly end: () => void;
 };
 
-export function runRounds(world: World, {name, own, timers, pmxcfs, round, end}: Daemon): void {
-	const prng = world.prng.fork(`${name} ${own} ${world.nowMs}`);
+export function runRounds(
+	world: World,
+	{name, localNode, timers, pmxcfs, round, end}: Daemon,
+): void {
+	const prng = world.prng.fork(`${name} ${localNode} ${world.nowMs}`);
 	const random = (): number => prng.next();
 	const sleep = (durationMs: number, then: () => void): void => {
 		timers.arm(name, durationMs, then);

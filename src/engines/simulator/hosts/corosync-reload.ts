@@ -7,7 +7,7 @@ import {quorumConfig, timersOf} from './corosync-config.ts';
 import type {Corosync} from './corosync.types.ts';
 import {daemonExited} from './daemons.ts';
 
-/** Takes the node's own local file, whole or not at all. */
+/** Applies the node's local file, either completely or not at all. */
 export function reloadConfig(corosync: Corosync): void {
 	const {world, host, totem, cluster: before} = corosync;
 	const config = host.disk.config ?? before;
@@ -58,10 +58,10 @@ export function checkConfigVersion(corosync: Corosync): void {
 		return;
 	}
 	corosync.highestConfigVersion = null;
-	const own = cluster.configVersion ?? highest;
+	const local = cluster.configVersion ?? highest;
 	const daemon = host.running.get('corosync');
-	if (own < highest && daemon !== undefined) {
-		world.journal.record(outdatedVersion(host.server.id, own, highest), corosync.turn.nowMs);
+	if (local < highest && daemon !== undefined) {
+		world.journal.record(outdatedVersion(host.server.id, local, highest), corosync.turn.nowMs);
 		after(world, 0, atMs => {
 			daemon.stop(atMs, () => {
 				daemonExited(world, host, {name: 'corosync', daemon});

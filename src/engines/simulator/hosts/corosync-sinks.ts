@@ -23,7 +23,7 @@ import type {Corosync} from './corosync.types.ts';
 import {type Payload, sendPayload} from './payload.ts';
 import {scattered} from './scattered.ts';
 
-/** Gives the corosync that is being put together; called only once it is whole. */
+/** Returns the corosync that is being put together. It is called only once that is complete. */
 export type Self = () => Corosync;
 
 export function totemSink(self: Self): TotemSink {

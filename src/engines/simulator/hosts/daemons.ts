@@ -34,7 +34,7 @@ type PromptDaemon = {
 
 export type NamedDaemon = {readonly name: DaemonName; readonly daemon: Daemon};
 
-/** The daemon has ended by itself; nothing is said of one that was ended before. */
+/** Records that the daemon has ended by itself. Nothing is recorded for one that was ended before. */
 export function daemonExited(world: World, host: Host, {name, daemon}: NamedDaemon): void {
 	if (host.running.get(name) === daemon) {
 		host.running.delete(name);

@@ -41,10 +41,11 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 	const from = ringEnd(cluster, host.device);
 	const routeTo = (address: string): RouteNode | null => world.router.unicast(host.device, address);
 	const arrive = arriveAtCorosync(world);
-	const own = followRingInterface(options, cluster);
-	const groupWay = (): RouteNode | null => (own.isBound() ? world.router.multicast(from) : null);
+	const ringInterface = followRingInterface(options, cluster);
+	const groupWay = (): RouteNode | null =>
+		ringInterface.isBound() ? world.router.multicast(from) : null;
 
-	listen(options, () => cluster.transport !== 'udp' || own.isBound());
+	listen(options, () => cluster.transport !== 'udp' || ringInterface.isBound());
 
 	const send = (route: RouteNode | null, body: Datagram, startMs: number): void => {
 		if (route !== null) {
@@ -54,7 +55,7 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 	};
 
 	const sendTo = ({device, address}: Peer, body: Datagram, atMs: number): void => {
-		if (own.sendsTo(device, atMs)) {
+		if (ringInterface.sendsTo(device, atMs)) {
 			send(routeTo(address), body, atMs);
 		}
 	};
@@ -66,7 +67,7 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 		const peer = peers.find(candidate => candidate.nodeid === to);
 		if (peer !== undefined) {
 			sendTo(peer, body, atMs);
-		} else if (to === nodeid && own.exists()) {
+		} else if (to === nodeid && ringInterface.exists()) {
 			loopBack(body, atMs);
 		}
 	};
@@ -89,16 +90,16 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 	return {
 		unicast,
 		multicast,
-		deadlineMs: own.deadlineMs,
-		expire: own.expire,
+		deadlineMs: ringInterface.deadlineMs,
+		expire: ringInterface.expire,
 		membershipChanged: members => {
-			own.setAlone(members.length === 1);
+			ringInterface.setAlone(members.length === 1);
 			for (const peer of peers) {
 				peer.active = members.includes(peer.nodeid);
 			}
 		},
 		tokenLost: atMs => {
-			own.rebind(atMs);
+			ringInterface.rebind(atMs);
 			// corosync reopens its sockets, and so joins the group again (totemudp.c: timer_function_netif_check_timeout).
 			if (cluster.transport === 'udp' && peers.some(({active}) => active)) {
 				host.joinedGroupMs = atMs;
@@ -155,8 +156,8 @@ export function arriveAtCorosync(world: World): Arrive {
 }
 
 function ringEnd(cluster: Cluster, device: FabricDevice): PortEnd {
-	const own =
+	const ringAddress =
 		cluster.rings[0]?.addresses.find(address => address.device === device.device.id) ??
 		bug(`${device.device.id} has no port on the first ring`);
-	return endAt(device, own.port);
+	return endAt(device, ringAddress.port);
 }

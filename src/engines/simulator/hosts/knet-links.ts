@@ -88,7 +88,7 @@ export function createKnetLinks(node: Node, cluster: Cluster): KnetLinks {
 				// kronosnet's sockets forbid fragmentation (IP_PMTUDISC_PROBE, transport_common.c:322).
 				launch(
 					world.queue,
-					{sender: 'corosync', packetBytes, multicast: false, isWhole: true, body, arrive},
+					{sender: 'corosync', packetBytes, multicast: false, dontFragment: true, body, arrive},
 					{route: link.route, startMs},
 				);
 			}
@@ -175,12 +175,12 @@ function hasLink({rings}: Cluster, link: Link, sender: DeviceId): boolean {
 function linksOf(
 	{hosts}: World,
 	{rings, members}: Cluster,
-	own: DeviceId,
+	localNode: DeviceId,
 ): readonly (Link | undefined)[] {
 	// Every packet looks its link up, and a sparse array is much faster at that than a map.
 	const links: (Link | undefined)[] = [];
 	for (const ring of rings) {
-		const ownAddress = addressOn(ring, own);
+		const ownAddress = addressOn(ring, localNode);
 		for (const {nodeid, device} of members) {
 			const peer = hosts.get(device);
 			const address = addressOn(ring, device);

@@ -15,7 +15,7 @@ export function takeEquallyLong(a: RouteNode | undefined, b: RouteNode | undefin
 		return a === b;
 	}
 	if (a.kind === 'wire' && b.kind === 'wire') {
-		return areAlike(a.wire, b.wire) && takeEquallyLong(a.next, b.next);
+		return areEquivalent(a.wire, b.wire) && takeEquallyLong(a.next, b.next);
 	}
 	if (a.kind === 'gate' && b.kind === 'gate') {
 		return a.gate.delayMs === b.gate.delayMs && takeEquallyLong(a.next[0], b.next[0]);
@@ -23,7 +23,7 @@ export function takeEquallyLong(a: RouteNode | undefined, b: RouteNode | undefin
 	return a.kind === b.kind;
 }
 
-const areAlike = (a: Wire, b: Wire): boolean =>
+const areEquivalent = (a: Wire, b: Wire): boolean =>
 	a.delayMs === b.delayMs &&
 	a.state.rateBps === b.state.rateBps &&
 	a.state.mtuBytes === b.state.mtuBytes;
@@ -55,8 +55,8 @@ export function createExpress(queue: Happenings, arrive: Arrive): Arrive {
 		queue.push(atMs, {
 			kind: 'call',
 			call: () => {
-				for (const each of places) {
-					arrive(each, body, atMs);
+				for (const destination of places) {
+					arrive(destination, body, atMs);
 				}
 			},
 			sender: 'corosync',

@@ -66,8 +66,8 @@ export function createFabric(network: Network, prng: Prng): Fabric {
 	const devices = network.devices.map(createDevice);
 	const ends = new Map<string, PortEnd>();
 	const owners = new Map<string, PortEnd>();
-	for (const {device, ends: own} of devices) {
-		for (const end of own.values()) {
+	for (const {device, ends: deviceEnds} of devices) {
+		for (const end of deviceEnds.values()) {
 			ends.set(end.key, end);
 			for (const {address} of device.kind === 'server' ? pathAddresses(end.port) : []) {
 				owners.set(address, end);
@@ -233,7 +233,9 @@ export function setParted(fabric: Fabric, active: readonly Effect[]): void {
 		fabric.parted.add(pair);
 	}
 	fabric.dropped.clear();
-	for (const id of new Set(active.flatMap(one => (one.kind === 'drop' ? one.servers : [])))) {
+	for (const id of new Set(
+		active.flatMap(effect => (effect.kind === 'drop' ? effect.servers : [])),
+	)) {
 		fabric.dropped.set(id, new Set(droppedAddresses(fabric.network, id, active)));
 	}
 	fabric.version += 1;

@@ -31,7 +31,7 @@ export type Gate = {
 	readonly delayMs: number;
 	/** Looked at when the packet gets there. */
 	readonly passes: (atMs: number, packet: PacketFacts) => boolean;
-	/** Whether the packet has to be there before it can be told if it passes, because others count. */
+	/** Whether `passes` can only be decided when the packet has arrived, because the answer depends on other packets. */
 	readonly counts: boolean;
 	/** Only its device's power decides, and a packet leaves no trace in it. */
 	readonly isPassive?: true;
@@ -63,7 +63,7 @@ export type PacketFacts = {
 	readonly packetBytes: number;
 	readonly multicast: boolean;
 	/** It bears the don't-fragment bit. */
-	readonly isWhole?: true;
+	readonly dontFragment?: true;
 };
 
 export type Packet<Body = unknown> = PacketFacts & {

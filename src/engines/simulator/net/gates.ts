@@ -32,8 +32,9 @@ export function createGates(world: World): Gates {
 		forwarder: ({device, port}, {extraBytes}) => ({
 			delayMs: world.profile.routerMs,
 			// For a tunnelled packet only the outer header counts, and it allows fragmentation.
-			passes: (_atMs, {isWhole, packetBytes}) =>
-				device.powered && !(isWhole === true && extraBytes === 0 && packetBytes > port.mtuBytes),
+			passes: (_atMs, {dontFragment, packetBytes}) =>
+				device.powered &&
+				!(dontFragment === true && extraBytes === 0 && packetBytes > port.mtuBytes),
 			counts: false,
 		}),
 		stack: (start, around) => {

@@ -357,7 +357,7 @@ function acrossLayerTwo(
 	const routeBy = (hashed: string): RouteNode | null =>
 		explore(net, {start, kind: 'unicast', flow: hashed, around, land, to}).route;
 	// Behind a split MLAG pair a lucky hash proves nothing.
-	return net.fabric.mlag.isDualActive && EXTREME_FLOWS.some(one => routeBy(one) === null)
+	return net.fabric.mlag.isDualActive && EXTREME_FLOWS.some(extreme => routeBy(extreme) === null)
 		? null
 		: behind(net.gates.stack(start, around), routeBy(flow));
 }

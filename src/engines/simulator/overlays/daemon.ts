@@ -1,4 +1,4 @@
-/** What the simulated daemons of all kinds of tunnel do alike. */
+/** What the simulated daemons of all kinds of tunnel have in common. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
 import {daemonStarted, promptDaemon} from '../hosts/daemons.ts';

@@ -22,7 +22,7 @@ type Peers = {
 	readonly world: World;
 	readonly overlay: Overlay;
 	readonly nodes: ReadonlyMap<DeviceId, Node>;
-	/** What each end said last, as `node peer`. */
+	/** What each end reported last, keyed by `node peer`. */
 	readonly up: Set<string>;
 };
 

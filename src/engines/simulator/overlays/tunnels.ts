@@ -2,16 +2,88 @@
 import {bug} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
-import type {DaemonName} from '../../interface/effect.types.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
 import {underlayQuestion} from '../../../model/network/queries/nat.ts';
+import {memberOf} from '../../../model/overlays/_common.ts';
+import {pieceBytesMax} from '../../../model/overlays/index.ts';
 import {tunnelChannelsAt} from '../../../model/workload/traffic/tunnel-channels.ts';
+import type {DaemonName} from '../../interface/effect.types.ts';
 import type {OverlayRouting, Quest} from '../net/explore.types.ts';
 import type {FabricDevice, PortEnd} from '../net/fabric.types.ts';
-import type {Gate, PacketFacts, RouteNode} from '../net/frames.ts';
+import {type Around, BARE, type Gate, type PacketFacts, type RouteNode} from '../net/frames.ts';
+import {versionOnCables} from '../net/route-versions.ts';
 import type {World} from '../world.ts';
 import {throughQueue} from './tunnel-wires.ts';
-import {createUnderlayRoutes} from './underlay-routes.ts';
+
+type Ends = {readonly from: FabricDevice; readonly to: FabricDevice};
+
+/** Finds the route on the underlay, with `last` behind it. `around` is what outer tunnels have added to the frame so far. */
+type FindRoute = (ends: Ends, around: Around, last: RouteNode) => RouteNode | null;
+
+/** The limit on the overhead of nested tunnels. It ends the recursion for a tunnel that would carry its own packets. */
+const EXTRA_BYTES_MAX = 1000;
+
+const OPEN_END: RouteNode = {kind: 'arrival', place: -1};
+
+/** Caches the routes of a tunnel's packets, because a mesh changes its paths far more often than the cables beneath it change. */
+function createUnderlayRoutes(world: World, overlay: Overlay): FindRoute {
+	const {fabric} = world;
+	const find: FindRoute = ({from, to}, around, last) => {
+		const outer = wrap(overlay, from, around);
+		const ends = {from: from.device.id, to: to.device.id};
+		const {address, via} = underlayQuestion(world.network, overlay, ends);
+		return outer.extraBytes > EXTRA_BYTES_MAX
+			? null
+			: world.router.unicast(from, address, {around: outer, last, via});
+	};
+	const kept = new Map<number, {readonly version: number; readonly route: RouteNode}>();
+	return (ends, around, last) => {
+		if (around !== BARE) {
+			return find(ends, around, last);
+		}
+		const key = ends.from.index * fabric.devices.length + ends.to.index;
+		const version = versionOnCables(fabric, ends.from, ends.to);
+		const known = kept.get(key);
+		if (known?.version === version) {
+			return continued(known.route, last);
+		}
+		const {tunnelsAsked} = fabric;
+		const route = find(ends, around, OPEN_END);
+		if (route !== null && fabric.tunnelsAsked === tunnelsAsked) {
+			kept.set(key, {version, route});
+		}
+		return route && continued(route, last);
+	};
+}
+
+/** Copies a route, and puts `last` in the place of its end. */
+function continued(node: RouteNode, last: RouteNode): RouteNode {
+	switch (node.kind) {
+		case 'arrival':
+			return last;
+		case 'wire': {
+			const {wire, extraBytes, pieceBytesMax} = node;
+			return {kind: 'wire', wire, extraBytes, pieceBytesMax, next: continued(node.next, last)};
+		}
+		case 'gate':
+			return {kind: 'gate', gate: node.gate, next: node.next.map(next => continued(next, last))};
+		case 'turns':
+			return {kind: 'turns', turns: {taken: 0}, next: node.next.map(next => continued(next, last))};
+	}
+}
+
+function wrap(overlay: Overlay, from: FabricDevice, around: Around): Around {
+	const {underlayPort} = memberOf(overlay, from.device.id);
+	const underlay = from.device.ports.find(({name}) => name === underlayPort);
+	return {
+		extraBytes: around.extraBytes + overlay.overheadBytes,
+		pieceBytesMax: Math.min(
+			around.pieceBytesMax + overlay.overheadBytes,
+			overlay.splitsLargePackets ? (underlay?.mtuBytes ?? Infinity) : Infinity,
+			pieceBytesMax(overlay),
+		),
+	};
+}
 
 /** The current state of an overlay's tunnels, which is queried when a frame reaches one. */
 export type TunnelState = {
@@ -20,7 +92,7 @@ export type TunnelState = {
 	/** Whether the daemon at `to` accepts frames from `from`. */
 	readonly receives: (from: DeviceId, to: DeviceId) => boolean;
 	/** Returns the largest packet that `from` sends to `to` without fragmenting it. By default there is no limit. */
-	readonly wholeBytesMax?: (from: DeviceId, to: DeviceId) => number;
+	readonly unfragmentedBytesMax?: (from: DeviceId, to: DeviceId) => number;
 };
 
 type Options = {
@@ -73,8 +145,8 @@ export function connectTunnels(options: Options): OverlayRouting {
 			const way = underlayRoutes({from, to}, around, last);
 			const takes = (load: PacketFacts): boolean =>
 				state.sends(a, b) &&
-				(!isUncuttable(load) ||
-					load.packetBytes + around.extraBytes <= (state.wholeBytesMax?.(a, b) ?? Infinity));
+				(!forbidsFragments(load) ||
+					load.packetBytes + around.extraBytes <= (state.unfragmentedBytesMax?.(a, b) ?? Infinity));
 			const sentAfterMs = daemonPassMs(overlay) + overlay.relayDelayMs;
 			const queued = way && throughQueue(world, tunnelChannelsAt(overlay, a).sending, way);
 			return queued && {kind: 'gate', gate: gate(takes, sentAfterMs), next: [queued]};
@@ -87,6 +159,6 @@ function otherEnds({tunnels}: Overlay): (from: DeviceId) => readonly DeviceId[] 
 }
 
 /** Whether a packet must not be fragmented. Multicast packets are exempt. */
-function isUncuttable({isWhole, multicast}: PacketFacts): boolean {
-	return isWhole === true && !multicast;
+function forbidsFragments({dontFragment, multicast}: PacketFacts): boolean {
+	return dontFragment === true && !multicast;
 }

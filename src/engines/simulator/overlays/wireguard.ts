@@ -4,7 +4,7 @@
  *   handshake ──120 s──▶ whoever began it begins the next one ──60 s without an answer──▶ no session: nothing passes
  *
  * An end without an answer tries again every 5 s. So a cut that outlasts the session ends up to 5 s later for the tunnel,
- * and one whose packets pass in one direction only is a whole one from then on. A machine that has restarted begins anew
+ * and a cut of one direction then blocks both. A machine that has restarted begins anew
  * with its first packet. A cluster sends all the time, so nobody waits for something to send.
  *
  * Sources: the WireGuard paper, 6.1 to 6.4; wireguard-go, device/constants.go and timers.go.

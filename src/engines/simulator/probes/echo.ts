@@ -6,7 +6,7 @@ import {canAnswer, type ProbeEnd} from './ends.ts';
 /** Sends one packet there and one back; `answered` gets the time that both spent under way, without the answering. */
 export function echo(
 	world: World,
-	{from, to, packetBytes, isWhole, answerBytes, answered}: Echo,
+	{from, to, packetBytes, dontFragment, answerBytes, answered}: Echo,
 ): void {
 	const sentMs = world.nowMs;
 	const there = world.router.unicast(from.port.device, to.address);
@@ -36,7 +36,7 @@ export function echo(
 			launch(world.queue, answer, {route: back, startMs});
 		},
 	};
-	launch(world.queue, isWhole === true ? {...packet, isWhole} : packet, {
+	launch(world.queue, dontFragment === true ? {...packet, dontFragment} : packet, {
 		route: there,
 		startMs: sentMs,
 	});
@@ -47,7 +47,7 @@ export type Echo = {
 	readonly to: ProbeEnd;
 	readonly packetBytes: number;
 	/** It may not be split on the way. */
-	readonly isWhole?: true;
+	readonly dontFragment?: true;
 	readonly answerBytes: number;
 	readonly answered: (rttMs: number) => void;
 };

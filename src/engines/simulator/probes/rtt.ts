@@ -41,7 +41,7 @@ export function probeRtt(context: ProbeContext, probe: RttProbe): ProbeResult {
 			version: -1,
 		}));
 		askTogether(context, asked, {...probe, intervalMs});
-		return asked.map(each => rttPair(each, probe.count));
+		return asked.map(pairTrips => rttPair(pairTrips, probe.count));
 	});
 	return {kind: 'rtt', path: probe.path, pairs};
 }

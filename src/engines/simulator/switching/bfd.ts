@@ -3,29 +3,46 @@
  * session that is down takes the tunnel's port from the bridge's RSTP as a lost link would (ofproto-dpif.c, port_run and
  * may_enable_port). Nothing else of Open vSwitch asks: a bridge without RSTP goes on using the port.
  */
+import type {DeviceId} from '../../../core/ids.ts';
 import {
 	bfdDeadlineMs,
+	type BfdEnd,
+	type BfdMessage,
 	createBfdEnd,
 	expireBfd,
 	isBfdUp,
 	powerBfd,
 	receiveBfd,
-	type BfdEnd,
-	type BfdMessage,
 } from '../../../model/cluster/layer2/bfd.ts';
-import type {DeviceId} from '../../../core/ids.ts';
-import type {BfdOptions} from '../../../model/overlays/_bfd.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
+import type {BfdOptions} from '../../../model/overlays/_bfd.ts';
 import {memberOf} from '../../../model/overlays/_common.ts';
 import {quantised} from '../clock.ts';
 import type {PortEnd} from '../net/fabric.types.ts';
-import {launch, type Packet} from '../net/frames.ts';
+import {BARE, launch, type Packet, type RouteNode} from '../net/frames.ts';
 import type {World} from '../world.ts';
-import {BFD_BYTES, bfdWay} from './bfd-way.ts';
 import type {BfdNode, BfdSession} from './switching.types.ts';
 import {wakeAt} from './wake.ts';
 
-/** Until they have power, all sessions are off; `changed` is told when one has come up or gone down. */
+/** RFC 5880, 4.1, and the headers of UDP and IPv4. */
+const BFD_BYTES = 24 + 8 + 20;
+
+/** A session knows by itself whom it talks to. */
+const OTHER_END: RouteNode = {kind: 'arrival', place: -1};
+
+/** Returns the present route of a session's messages, through the tunnel from one of its ends to the other. */
+function bfdWay(world: World, {overlay, nodes}: BfdSession, from: 0 | 1): RouteNode | null {
+	const node = nodes[from];
+	const {version} = world.fabric;
+	if (node.way?.version !== version) {
+		const ends = {from: node.end.device, to: nodes[from === 0 ? 1 : 0].end.device};
+		const route = world.overlays.get(overlay)?.tunnel(ends, BARE, OTHER_END) ?? null;
+		node.way = {version, route};
+	}
+	return node.way.route;
+}
+
+/** Until they have power, all sessions are off; `changed` is called when one has come up or gone down. */
 export function createBfd(world: World, changed: () => void): readonly BfdSession[] {
 	return world.network.overlays.flatMap(overlay => {
 		const {bfd, tunnels} = overlay;
@@ -35,7 +52,7 @@ export function createBfd(world: World, changed: () => void): readonly BfdSessio
 	});
 }
 
-/** Whether anything at the port says that its tunnel is dead. */
+/** Whether the port's BFD session is up. A port without BFD counts as up, because nothing there would notice a dead tunnel. */
 export function isHeard({switching}: World, end: PortEnd): boolean {
 	const node = switching.bfdPorts.get(end.key);
 	return node === undefined || isBfdUp(node.machine);

@@ -29,7 +29,7 @@ import {wakeAt} from './wake.ts';
 /** IEEE 802.1AX-2014, 6.4.2.3: 110 bytes behind the Ethernet header. */
 const LACPDU_BYTES = 110;
 
-/** Every bond of the network, without power as yet; `changed` is told when NICs have gone or come. */
+/** Every bond of the network, without power as yet; `changed` is called when NICs have gone or come. */
 export function createBonding(world: World, changed: () => void): readonly BondNode[] {
 	return [...new Set(world.fabric.bonds.values())].map((bond): BondNode => {
 		const review = (): void => {
@@ -193,7 +193,7 @@ function isLinuxBond({mode}: BondPort): boolean {
 	return mode === '802.3ad';
 }
 
-/** Lets the ends do something, and then happen what they said. */
+/** Runs `doing` on the state machines at a link's ends, and then sends the messages that they have produced. */
 function act(world: World, {link, atMs}: Moment, doing: () => void): void {
 	doing();
 	for (const {from, message} of link.outbox.splice(0)) {

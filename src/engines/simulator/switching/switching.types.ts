@@ -30,7 +30,7 @@ export type Switching = {
 export type Neighbours = {
 	/** The pending change of each hop: whether its server will know the neighbour, and from when. */
 	readonly turns: Map<string, {readonly known: boolean; readonly atMs: number}>;
-	/** The neighbour over which a server reaches another, by both, as the history was told last. */
+	/** The neighbour over which a server reaches another, keyed by both, as last recorded in the history. */
 	readonly routes: Map<string, DeviceId | null>;
 };
 
@@ -40,7 +40,7 @@ export type BridgeNode = {
 	readonly devices: readonly FabricDevice[];
 	/** The physical ports behind each port number. */
 	readonly ends: readonly (readonly PortEnd[])[];
-	/** What the machine has said and is not done yet. */
+	/** The outputs of the state machine that have not been carried out yet. */
 	readonly outbox: {
 		readonly forwards: {readonly port: number; readonly forwards: boolean}[];
 		readonly messages: {readonly port: number; readonly bpdu: Bpdu}[];
@@ -72,7 +72,7 @@ export type LacpLink = {
 	readonly far: LacpEnd;
 	readonly there: Wire;
 	readonly back: Wire;
-	/** What the ends have said and is not sent yet. */
+	/** The messages of the two ends that have not been sent yet. */
 	readonly outbox: {readonly from: 'near' | 'far'; readonly message: Lacpdu}[];
 	/** The switch at the far end has left its pair's LACP system id. */
 	hasOtherPartner: boolean;
@@ -85,7 +85,7 @@ export type LacpLink = {
 export type BfdSession = {
 	readonly overlay: OverlayId;
 	readonly nodes: readonly [BfdNode, BfdNode];
-	/** What the ends have said and is not sent yet. */
+	/** The messages of the two ends that have not been sent yet. */
 	readonly outbox: {readonly from: 0 | 1; readonly message: BfdMessage}[];
 	/** Has the bridges look at their ports. */
 	readonly changed: () => void;

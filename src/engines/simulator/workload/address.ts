@@ -205,18 +205,18 @@ function watchLine(
 	holder: AddressHolder,
 	tell: (isAnswered: boolean) => void,
 ): void {
-	const [own, gateway] = probedPorts(world.network, holder)?.map(world.fabric.endOf) ?? [];
+	const [localEnd, gateway] = probedPorts(world.network, holder)?.map(world.fabric.endOf) ?? [];
 	const {probe} = holder;
-	if (probe === null || own === undefined || gateway === undefined) {
+	if (probe === null || localEnd === undefined || gateway === undefined) {
 		return;
 	}
 	const passes = (from: PortEnd, to: PortEnd): boolean =>
 		isWayOpen(world.router.neighbour(from, to), PING_BYTES);
 	const latest: boolean[] = [];
 	const ping = (): void => {
-		latest.unshift(passes(own, gateway) && passes(gateway, own));
+		latest.unshift(passes(localEnd, gateway) && passes(gateway, localEnd));
 		latest.splice(probe.count);
-		if (latest.every(one => one === latest[0])) {
+		if (latest.every(result => result === latest[0])) {
 			tell(latest.includes(true));
 		}
 		timers.arm('probe', probe.intervalMs, ping);

@@ -86,16 +86,16 @@ export function hasArpFailed({path: {world, from, to}, entry}: Backoff): boolean
 	// A port that loses its link forgets its neighbours at once.
 	const hasEntry =
 		world.nowMs < (entry.failedMs ?? Infinity) && isLinked(fabric, endAt(from.host.device, name));
-	const passesArp = (one: TcpEnd, other: TcpEnd): boolean =>
-		reaches(world, one, other) ||
-		isDropped(fabric, one.host.device, other.address) ||
-		isParted(fabric, one.host.device, other.host.device);
+	const passesArp = (end: TcpEnd, other: TcpEnd): boolean =>
+		reaches(world, end, other) ||
+		isDropped(fabric, end.host.device, other.address) ||
+		isParted(fabric, end.host.device, other.host.device);
 	return usesArp && !hasEntry && !passesArp(from, to) && !passesArp(to, from);
 }
 
 /** Whether a segment gets there, and its acknowledgement back. */
-export const carriesTcp = (world: World, one: TcpEnd, other: TcpEnd): boolean =>
-	reaches(world, one, other) && reaches(world, other, one);
+export const carriesTcp = (world: World, end: TcpEnd, other: TcpEnd): boolean =>
+	reaches(world, end, other) && reaches(world, other, end);
 
 export const reaches = (world: World, from: TcpEnd, to: TcpEnd): boolean =>
 	from.host === to.host ||

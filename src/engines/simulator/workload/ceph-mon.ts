@@ -3,13 +3,68 @@ import {bug} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {createMonitor, handleMonitor} from '../../../model/cluster/ceph-mon/monitor.ts';
 import type {MonitorMessage, MonitorSink} from '../../../model/cluster/ceph-mon/monitor.types.ts';
-import type {Ceph} from '../../../model/network/workload.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import type {Ceph, StackEnd} from '../../../model/network/workload.types.ts';
 import {harmOfLeader} from '../../../model/workload/storage/_ceph-election.ts';
 import type {Host} from '../hosts/host.ts';
-import type {World} from '../world.ts';
-import {openStream} from './ceph-streams.ts';
+import {hostOf, type World} from '../world.ts';
+import {type Backoff, carriesTcp, hasRetransmitted, startBackoff, type TcpPath} from './backoff.ts';
 import {addProcess, type DaemonLogic, type Process} from './process.ts';
+
+/** A monitor's TCP connection to another. What it sends while the path is down arrives, in order, with the next retransmission after the repair. */
+type Stream = {
+	readonly send: (message: unknown) => void;
+	/** Call it for each message from the peer. */
+	readonly noteHeard: () => void;
+};
+
+/** A small message of Ceph's protocol with its headers. */
+const MESSAGE_BYTES = 400;
+
+function openStream(process: Process, localEnd: StackEnd, peer: StackEnd): Stream {
+	const {world, host, timers, unicast} = process;
+	const {address} = peer;
+	const path: TcpPath = {
+		world,
+		from: {host, address: localEnd.address},
+		to: {host: hostOf(world, peer.device), address},
+		prng: world.prng.fork(`ceph-mon ${localEnd.device} ${peer.device} ${world.nowMs}`),
+	};
+	const timer = `retransmit ${peer.device}`;
+	const peerDaemon = () => path.to.host.running.get('ceph-mon');
+	const unsent: unknown[] = [];
+	/** The process at the other end. A connection does not outlive it, and the next one opens its own. */
+	let connectedTo: ReturnType<typeof peerDaemon>;
+	const isConnected = (): boolean => connectedTo !== undefined && connectedTo === peerDaemon();
+	const post = (message: unknown): void => unicast({address}, message, MESSAGE_BYTES);
+	const keepTrying = (backoff: Backoff): void => {
+		timers.arm(timer, Math.ceil(backoff.dueMs - world.nowMs), () => {
+			if (!isConnected()) {
+				unsent.length = 0;
+			} else if (hasRetransmitted(backoff) && carriesTcp(world, path.from, path.to)) {
+				unsent.splice(0).forEach(post);
+			} else {
+				keepTrying(backoff);
+			}
+		});
+	};
+	return {
+		send: message => {
+			if (!isConnected() || (unsent.length === 0 && carriesTcp(world, path.from, path.to))) {
+				post(message);
+			} else if (unsent.push(message) === 1) {
+				keepTrying(startBackoff(path, world.nowMs));
+			}
+		},
+		noteHeard: () => {
+			if (!isConnected()) {
+				connectedTo = peerDaemon();
+				unsent.length = 0;
+				timers.cancel(timer);
+			}
+		},
+	};
+}
 
 /** From starting the daemon to its first probe; rocksdb opens its files in that time. */
 const START_MS = 500;
@@ -33,8 +88,8 @@ export function addMonitor(world: World, host: Host, part: Part): void {
 function run(process: Process, part: Part): DaemonLogic {
 	const {ceph, rank} = part;
 	const {timers, world, host} = process;
-	const own = ceph.monitors[rank] ?? bug(`Ceph has no monitor of rank ${rank}`);
-	const streams = ceph.monitors.map(peer => openStream(process, own, peer));
+	const localEnd = ceph.monitors[rank] ?? bug(`Ceph has no monitor of rank ${rank}`);
+	const streams = ceph.monitors.map(peer => openStream(process, localEnd, peer));
 	const say = (quorum: readonly number[]): void => {
 		world.journal.record({
 			kind: 'storage',

@@ -37,7 +37,9 @@ export function watchCephNetwork(world: World, ends: readonly TcpEnd[], name: st
 			return from && to ? startBackoff({world, from, to, prng}, world.nowMs) : [];
 		});
 	const forgetEnded = (): boolean => {
-		const ended = [...silences].filter(([, one]) => one.hasPath && one.backoffs.length === 0);
+		const ended = [...silences].filter(
+			([, silence]) => silence.hasPath && silence.backoffs.length === 0,
+		);
 		ended.forEach(([key]) => silences.delete(key));
 		return ended.length > 0;
 	};
@@ -62,15 +64,15 @@ export function watchCephNetwork(world: World, ends: readonly TcpEnd[], name: st
 		retransmit: () => {
 			for (const silence of silences.values()) {
 				silence.backoffs = silence.backoffs.filter(
-					one => !(hasRetransmitted(one) && silence.hasPath),
+					backoff => !(hasRetransmitted(backoff) && silence.hasPath),
 				);
 			}
 			return silences.size > 0 && forgetEnded();
 		},
 		apart: () =>
-			[...silences.values()].flatMap(({pair: [one, other]}): Pair[] => [
-				[one, other],
-				[other, one],
+			[...silences.values()].flatMap(({pair: [node, other]}): Pair[] => [
+				[node, other],
+				[other, node],
 			]),
 	};
 }
@@ -91,10 +93,10 @@ function pairsWithoutPath(world: World, ends: readonly TcpEnd[]): readonly Pair[
 	) {
 		return [];
 	}
-	return powered.flatMap(([one, from], place) =>
+	return powered.flatMap(([node, from], place) =>
 		powered
 			.slice(place + 1)
 			.filter(([, to]) => !carriesTcp(world, from, to))
-			.map(([other]): Pair => [one, other]),
+			.map(([other]): Pair => [node, other]),
 	);
 }

@@ -153,7 +153,7 @@ function forgetFlapping({world, flapped}: Cluster, pool: Pool): void {
 
 /** Returns a function that records changes in each client's view of the pool. A client without power counts as blocked. */
 function reporter({world, fronts}: Cluster) {
-	const said = new Map<Host, {readonly powerCycles: number; readonly names: string}>();
+	const lastReported = new Map<Host, {readonly powerCycles: number; readonly names: string}>();
 	return (blocked: ReturnType<typeof blockedClients>, up: readonly DeviceId[]): void => {
 		const upNames = up.join(' ');
 		for (const [index, {host}] of fronts.entries()) {
@@ -162,9 +162,9 @@ function reporter({world, fronts}: Cluster) {
 			const members = isBlocked ? [] : up;
 			const {powerCycles} = host;
 			const names = isBlocked ? '' : upNames;
-			const before = said.get(host);
+			const before = lastReported.get(host);
 			if (!host.frozen && (before?.powerCycles !== powerCycles || before.names !== names)) {
-				said.set(host, {powerCycles, names});
+				lastReported.set(host, {powerCycles, names});
 				world.journal.record({
 					kind: 'storage',
 					node: host.server.id,
@@ -217,7 +217,7 @@ type Paths = Pick<Surroundings, 'apart'> & {
 function surroundingsOf({backs, monitors, quorums, stopped}: Cluster, paths: Paths): Surroundings {
 	const quorumOf = ({host}: TcpEnd): readonly DeviceId[] =>
 		isRunning(host) ? (quorums.get(host.server.id) ?? []) : [];
-	const isWhole = (quorum: readonly DeviceId[]): boolean =>
+	const isAgreed = (quorum: readonly DeviceId[]): boolean =>
 		quorum.length > 0 &&
 		monitors.every(
 			end => !quorum.includes(end.host.server.id) || quorumOf(end).length === quorum.length,
@@ -230,12 +230,12 @@ function surroundingsOf({backs, monitors, quorums, stopped}: Cluster, paths: Pat
 	};
 	return {
 		osds: backs.map(stateOf),
-		canCommit: monitors.map(quorumOf).some(isWhole),
+		canCommit: monitors.map(quorumOf).some(isAgreed),
 		apart: paths.apart,
-		monitors: backs.map((_, own) =>
+		monitors: backs.map((_, osd) =>
 			monitors.map((end, rank) =>
 				(!isRunning(end.host) && !stopped.has(`${end.host.server.id} ceph-mon`)) ||
-				!paths.reachesMonitor(own, rank)
+				!paths.reachesMonitor(osd, rank)
 					? 'silent'
 					: quorumOf(end).length > 0
 						? 'serves'

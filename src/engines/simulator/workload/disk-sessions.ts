@@ -1,4 +1,5 @@
 /** A server's sessions with those who hold a shared disk: one, or one for each path with dm-multipath above them. */
+import type {DeviceId} from '../../../core/ids.ts';
 import {
 	createInitiator,
 	handleInitiator,
@@ -10,22 +11,74 @@ import {
 	expireMultipath,
 	giveUp,
 	lookForNewPaths,
-	type MultipathState,
 	type MultipathSink,
+	type MultipathState,
 	submitToPaths,
 } from '../../../model/cluster/iscsi/multipath.ts';
-import type {DeviceId} from '../../../core/ids.ts';
+import {SESSION_TIMING} from '../../../model/cluster/iscsi/timing.ts';
+import {SYN_RETRIES} from '../../../model/cluster/tcp.ts';
 import {controllersOf, pathsFrom, tryingMsOf} from '../../../model/network/queries/disk-paths.ts';
 import {diskServer} from '../../../model/network/queries/disk-server.ts';
 import type {SharedDisk, StackEnd} from '../../../model/network/workload.types.ts';
 import {quantised} from '../clock.ts';
 import type {Host} from '../hosts/host.ts';
+import {hostOf} from '../world.ts';
 import {type Arrays, hasLink} from './array.ts';
-import type {OpenDisk} from './disk.types.ts';
+import {
+	type Backoff,
+	carriesTcp,
+	hasArpFailed,
+	hasRetransmitted,
+	startBackoff,
+	startOpening,
+} from './backoff.ts';
 import {type Rank, SESSION_TIMERS} from './disk-writer.ts';
+import type {OpenDisk} from './disk.types.ts';
 import {HEADER_BYTES, type TargetReply, type TargetRequest} from './iscsi-target.ts';
-import {patientLogin} from './patient-login.ts';
 import type {Process} from './process.ts';
+
+const {silenceMs, keepalivesOpenMax, answerMs} = SESSION_TIMING.libiscsi;
+
+/** How long a path has been silent when its session ends. The ARP entry has aged since then. */
+const SILENT_MS = silenceMs + keepalivesOpenMax * answerMs;
+
+type Login = (localEnd: StackEnd, portal: StackEnd, post: () => void) => void;
+
+/**
+ * Returns the function to call for each login that the initiator would begin. `post` sends one. A login has no timeout of its own:
+ * libiscsi leaves the number of SYNs to the kernel (lib/socket.c, tcp_syncnt), so an attempt to connect backs off for two minutes,
+ * unless ARP fails. No other attempt begins meanwhile.
+ */
+function patientLogin({world, host, timers}: Process, timer: string): Login {
+	const prng = world.prng.fork(`${timer} ${host.server.id} ${world.nowMs}`);
+	let phase: 'closed' | 'opening' | 'connected' = 'closed';
+	let last: Backoff | null = null;
+	const attempt = (backoff: Backoff, post: () => void, retries: number): void => {
+		const {from, to} = backoff.path;
+		post();
+		if (carriesTcp(world, from, to)) {
+			phase = 'connected';
+		} else if (retries >= SYN_RETRIES || hasArpFailed(backoff)) {
+			phase = 'closed';
+		} else {
+			phase = 'opening';
+			timers.arm(timer, Math.ceil(backoff.dueMs - world.nowMs), () => {
+				hasRetransmitted(backoff);
+				attempt(backoff, post, retries + 1);
+			});
+		}
+	};
+	return (localEnd, portal, post) => {
+		if (phase !== 'opening') {
+			const from = {host, address: localEnd.address};
+			const to = {host: hostOf(world, portal.device), address: portal.address};
+			const path = {world, from, to, prng};
+			const before = phase === 'connected' ? startBackoff(path, world.nowMs - SILENT_MS) : last;
+			last = startOpening(path, before);
+			attempt(last, post, 0);
+		}
+	};
+}
 
 type Part = {
 	readonly disk: SharedDisk;
@@ -36,7 +89,7 @@ type Part = {
 
 type OpenSession = {
 	readonly session: Initiator;
-	readonly own: StackEnd;
+	readonly localEnd: StackEnd;
 	/** A share's address may move. */
 	readonly target: () => StackEnd;
 };
@@ -46,20 +99,22 @@ const BLOCK_BYTES = 4096;
 
 export function openSessions(process: Process, part: Part): OpenDisk {
 	const {disk, device, arrays} = part;
-	const sessions = pathsFrom(disk, device).map(({own, target: first}, path): OpenSession => {
-		const target = (): StackEnd => (disk.standby.length === 0 ? first : arrays.portalOf(disk));
-		const session: Initiator = createInitiator(
-			{
-				kind: disk.initiator,
-				replacementTimeoutMs: disk.replacementTimeoutMs,
-				tryingMs: tryingMsOf(disk),
-			},
-			sinkOf(process, {...part, own, target, path}, input => {
-				handleInitiator(session, input);
-			}),
-		);
-		return {session, own, target};
-	});
+	const sessions = pathsFrom(disk, device).map(
+		({own: localEnd, target: first}, path): OpenSession => {
+			const target = (): StackEnd => (disk.standby.length === 0 ? first : arrays.portalOf(disk));
+			const session: Initiator = createInitiator(
+				{
+					kind: disk.initiator,
+					replacementTimeoutMs: disk.replacementTimeoutMs,
+					tryingMs: tryingMsOf(disk),
+				},
+				sinkOf(process, {...part, localEnd, target, path}, input => {
+					handleInitiator(session, input);
+				}),
+			);
+			return {session, localEnd, target};
+		},
+	);
 	const multipath = disk.multipath && aboveSessions(process, part, sessions);
 	for (const {session} of sessions) {
 		handleInitiator(session, {type: 'start'});
@@ -115,8 +170,8 @@ export function openSessions(process: Process, part: Part): OpenDisk {
 function watchLinks({world, timers}: Process, sessions: readonly OpenSession[]): () => void {
 	const look = (): void => {
 		timers.arm('links', 0, () => {
-			for (const {session, own, target} of sessions) {
-				if (!hasLink(world, own) || !hasLink(world, target())) {
+			for (const {session, localEnd, target} of sessions) {
+				if (!hasLink(world, localEnd) || !hasLink(world, target())) {
 					handleInitiator(session, {type: 'refused'});
 				}
 			}
@@ -164,11 +219,11 @@ type Session = Part & Omit<OpenSession, 'session'> & {readonly path: number};
 
 function sinkOf(
 	process: Process,
-	{disk, own, target, path, rank}: Session,
+	{disk, localEnd, target, path, rank}: Session,
 	handle: (input: Parameters<typeof handleInitiator>[1]) => void,
 ): InitiatorSink {
 	const {world, timers, unicast, host} = process;
-	const writeBytes = bytesOfWrite(host, own);
+	const writeBytes = bytesOfWrite(host, localEnd);
 	const login = disk.initiator === 'libiscsi' ? patientLogin(process, `connect ${path}`) : null;
 	return {
 		send: message => {
@@ -176,15 +231,19 @@ function sinkOf(
 			const portal = target();
 			const request: TargetRequest = {
 				disk: disk.store,
-				address: own.address,
+				address: localEnd.address,
 				portal,
 				path,
 				message,
 			};
 			const post = (): void =>
-				unicast({address: portal.address, daemon: diskServer(disk), from: own}, request, bytes);
+				unicast(
+					{address: portal.address, daemon: diskServer(disk), from: localEnd},
+					request,
+					bytes,
+				);
 			if (message.kind === 'login' && login !== null) {
-				login(own, portal, post);
+				login(localEnd, portal, post);
 			} else {
 				post();
 			}
@@ -205,7 +264,7 @@ function sinkOf(
 }
 
 /** TCP fills its segments: where the path carries less than the server's interface says, logins pass and writes do not. */
-function bytesOfWrite({server}: Host, own: StackEnd): number {
-	const mtuBytes = server.ports.find(({name}) => name === own.port)?.mtuBytes ?? 0;
+function bytesOfWrite({server}: Host, localEnd: StackEnd): number {
+	const mtuBytes = server.ports.find(({name}) => name === localEnd.port)?.mtuBytes ?? 0;
 	return Math.min(BLOCK_BYTES + HEADER_BYTES, mtuBytes);
 }

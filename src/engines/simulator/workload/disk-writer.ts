@@ -22,14 +22,14 @@ export const SESSION_TIMERS = ['retransmit', 'nop', 'login', 'replacement', 'giv
 
 type Written = {
 	readonly disk: SharedDisk;
-	readonly own: StackEnd;
+	readonly localEnd: StackEnd;
 	readonly rank: Rank;
 };
 
 export function keepWriting(process: Process, opened: OpenDisk, written: Written): DiskWriter {
 	const {timers, world} = process;
-	const {rank, disk, own} = written;
-	const writerRank = pathsFrom(disk, own.device).length * SESSION_TIMERS.length;
+	const {rank, disk, localEnd} = written;
+	const writerRank = pathsFrom(disk, localEnd.device).length * SESSION_TIMERS.length;
 	const ranks = writerRank + (disk.multipath === null ? 1 : 3);
 	const voice = storeVoice(process, disk.store);
 	const say: DiskWriter['say'] = state =>

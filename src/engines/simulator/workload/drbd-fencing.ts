@@ -12,7 +12,7 @@ const HANDLER_TIMEOUT_MS = 90_000;
 export type LostPeer = {
 	readonly device: DeviceId;
 	readonly heardMs: number;
-	/** It has said goodbye, and marked its own copy as outdated. */
+	/** It has disconnected in order, and marked its own copy as outdated. */
 	readonly isOutdated: boolean;
 };
 

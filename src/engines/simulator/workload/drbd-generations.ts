@@ -22,26 +22,26 @@ export function afterWrite(
 	return new Map([...known, ...next]);
 }
 
-const isAhead = (one: Counts, other: Counts | undefined): boolean =>
-	[...one].some(([writer, count]) => count > (other?.get(writer) ?? 0));
+const isAhead = (counts: Counts, other: Counts | undefined): boolean =>
+	[...counts].some(([writer, count]) => count > (other?.get(writer) ?? 0));
 
-export const lacksWrites = (own: Generations, newer: Generations, disk: string): boolean =>
-	isAhead(newer.get(disk) ?? new Map(), own.get(disk));
+export const lacksWrites = (copy: Generations, newer: Generations, disk: string): boolean =>
+	isAhead(newer.get(disk) ?? new Map(), copy.get(disk));
 
 /** Whether each of two copies has writes to some disk that the other lacks. */
-export const haveDiverged = (one: Generations, other: Generations): boolean =>
-	[...one].some(([disk, counts]) => {
+export const haveDiverged = (copy: Generations, other: Generations): boolean =>
+	[...copy].some(([disk, counts]) => {
 		const theirs = other.get(disk);
 		return theirs !== undefined && isAhead(counts, theirs) && isAhead(theirs, counts);
 	});
 
 /** Returns a copy's generations after a resync. That is the same object if it lacked nothing. */
-export function afterResync(own: Generations, source: Generations): Generations {
+export function afterResync(copy: Generations, source: Generations): Generations {
 	const newer = [...source]
-		.filter(([disk, counts]) => isAhead(counts, own.get(disk)))
+		.filter(([disk, counts]) => isAhead(counts, copy.get(disk)))
 		.map(([disk, counts]): [string, Counts] => [
 			disk,
-			new Map([...(own.get(disk) ?? []), ...counts].sort(([, a], [, b]) => a - b)),
+			new Map([...(copy.get(disk) ?? []), ...counts].sort(([, a], [, b]) => a - b)),
 		]);
-	return newer.length === 0 ? own : new Map([...own, ...newer]);
+	return newer.length === 0 ? copy : new Map([...copy, ...newer]);
 }

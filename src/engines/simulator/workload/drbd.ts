@@ -72,7 +72,7 @@ type Peer = {
 
 export type DrbdPart = {
 	readonly resource: DrbdResource;
-	readonly own: StackEnd;
+	readonly localEnd: StackEnd;
 	/** Returns the disks that guests on this node write now, or `null` if the design names no guest. */
 	readonly written: () => readonly string[] | null;
 	readonly fencing: PeerFencing;
@@ -116,7 +116,7 @@ const isOutdated = ({generations, elsewhere}: Metadata, disk: string): boolean =
 function run(process: Process, part: DrbdPart, metadata: Metadata): DaemonLogic {
 	const {nodes, copies} = part.resource;
 	const peers = nodes.map((end, index): Peer => ({
-		end: connectionOf(part.resource, [part.own, end])[1],
+		end: connectionOf(part.resource, [part.localEnd, end])[1],
 		hasCopy: index < copies,
 		state: 'away',
 		heardMs: process.world.nowMs,
@@ -126,7 +126,7 @@ function run(process: Process, part: DrbdPart, metadata: Metadata): DaemonLogic 
 		waitingSinceMs: null,
 		generations: null,
 	}));
-	const isOwn = ({end}: Peer): boolean => end.device === part.own.device;
+	const isOwn = ({end}: Peer): boolean => end.device === part.localEnd.device;
 	const node: Node = {
 		...part,
 		process,
@@ -173,10 +173,10 @@ const connected = ({peers}: Pick<Node, 'peers'>): readonly Peer[] =>
 	peers.filter(({state}) => state === 'connected');
 
 function send(node: Node, peer: Peer, kind: Message['kind']): void {
-	const {process, own} = node;
+	const {process, localEnd} = node;
 	const message: Message = {
 		kind,
-		from: own.device,
+		from: localEnd.device,
 		to: peer.end.device,
 		sees: connected(node).map(({end}) => end.device),
 		generations: kind === 'write' ? node.writing : node.metadata.generations,
@@ -186,8 +186,8 @@ function send(node: Node, peer: Peer, kind: Message['kind']): void {
 }
 
 /** Returns the payload of a full TCP segment. */
-function mtuOf({process, resource, own}: Node, peer: Peer): number {
-	const [from] = connectionOf(resource, [own, peer.end]);
+function mtuOf({process, resource, localEnd}: Node, peer: Peer): number {
+	const [from] = connectionOf(resource, [localEnd, peer.end]);
 	const port = process.host.server.ports.find(({name}) => name === from.port);
 	return (port?.mtuBytes ?? 1500) - HEADER_BYTES;
 }
@@ -251,7 +251,7 @@ function hearOfPrimary(node: Node, {from, generations}: Message): void {
 function meet(node: Node, peer: Peer, message: Message): void {
 	catchUp(node, peer, message);
 	if (peer.hasCopy && node.hasCopy) {
-		node.fencing.release(node.own.device, peer.end.device);
+		node.fencing.release(node.localEnd.device, peer.end.device);
 	}
 	peer.state = 'connected';
 	peer.waitingSinceMs = null;
@@ -322,7 +322,8 @@ function look(node: Node): void {
 	const disks = node.hasQuorum ? disksToWrite(node) : [];
 	const isBarred = disks.some(disk => isOutdated(node.metadata, disk));
 	node.isSuspended =
-		isBarred || (disks.length > 0 && !node.fencing.allows(node.own.device, disks, lostPeers(node)));
+		isBarred ||
+		(disks.length > 0 && !node.fencing.allows(node.localEnd.device, disks, lostPeers(node)));
 	if (disks.length > 0 && !node.isSuspended && peers.every(({askedMs}) => askedMs === null)) {
 		write(node, disks);
 	}
@@ -383,7 +384,7 @@ function mayWrite({peers, hasCopy, hasQuorum: had, resource}: Node): boolean {
  * first of the connected nodes. Without quorum, it first waits until the node has met every other copy, as `drbdadm wait-connect` does.
  */
 function disksToWrite(node: Node): readonly string[] {
-	const {resource, own, written, hasCopy} = node;
+	const {resource, localEnd, written, hasCopy} = node;
 	const disks = written();
 	if (disks !== null) {
 		return disks.length > 0 && resource.allowsTwoPrimaries ? ['all'] : disks;
@@ -394,7 +395,7 @@ function disksToWrite(node: Node): readonly string[] {
 	const order = resource.nodes.map(({device}) => device);
 	// A promotion needs the consent of every peer, and one that still sees the Primary refuses.
 	const known = connected(node).flatMap(({end, sees}) => [end.device, ...sees]);
-	const isSecond = known.some(device => order.indexOf(device) < order.indexOf(own.device));
+	const isSecond = known.some(device => order.indexOf(device) < order.indexOf(localEnd.device));
 	return hasCopy && (resource.allowsTwoPrimaries || !isSecond) ? ['all'] : [];
 }
 
@@ -404,11 +405,11 @@ function write(node: Node, disks: readonly string[]): void {
 	if (copies.some(({waitingSinceMs}) => waitingSinceMs !== null)) {
 		return;
 	}
-	const {metadata, own, resource} = node;
+	const {metadata, localEnd, resource} = node;
 	const reached = connected({peers: copies});
 	node.writing =
 		reached.length < copies.length
-			? afterWrite(metadata.generations, own.device, disks)
+			? afterWrite(metadata.generations, localEnd.device, disks)
 			: metadata.generations;
 	if (reached.length === 0) {
 		metadata.generations = node.writing;
@@ -445,9 +446,9 @@ function judge(node: Node): void {
 }
 
 function say(node: Node, state: StoreState): void {
-	const {own, hasCopy} = node;
+	const {localEnd, hasCopy} = node;
 	const reached = connected(node).filter(peer => peer.hasCopy);
-	const members = [...(hasCopy ? [own.device] : []), ...reached.map(({end}) => end.device)];
+	const members = [...(hasCopy ? [localEnd.device] : []), ...reached.map(({end}) => end.device)];
 	const waits = node.resource.isAsynchronous
 		? []
 		: node.peers.flatMap(peer => peer.waitingSinceMs ?? []);

@@ -60,7 +60,7 @@ function isRefused(
 	const withData = volume.arbiter ? blames.slice(0, -1) : blames;
 	return (
 		!mayBeWrittenApart(volume) &&
-		withData.every((_, brick) => missed.includes(brick) || blames.some(own => own.has(brick)))
+		withData.every((_, brick) => missed.includes(brick) || blames.some(blamed => blamed.has(brick)))
 	);
 }
 

@@ -40,7 +40,7 @@ type Link = BrickConnection & {
 type Client = {
 	readonly process: Process;
 	readonly volume: GlusterVolume;
-	readonly own: StackEnd;
+	readonly localEnd: StackEnd;
 	readonly links: readonly Link[];
 	readonly dropsAfterMs: number;
 	/** The connected bricks. The set is replaced whenever it changes. */
@@ -52,7 +52,7 @@ type Client = {
 	splitSinceMs: number | null;
 	/** The bricks that have the last write of this server's guests. No guest can have started while there are none. */
 	written: ReadonlySet<number>;
-	said: {readonly state: StoreState; readonly reached: ReadonlySet<number>} | null;
+	lastReported: {readonly state: StoreState; readonly reached: ReadonlySet<number>} | null;
 	readonly voice: StoreVoice;
 };
 
@@ -69,14 +69,14 @@ export type GlusterMount = {
 export function addGlusterClient(
 	world: World,
 	host: Host,
-	part: {readonly volume: GlusterVolume; readonly own: StackEnd},
+	part: {readonly volume: GlusterVolume; readonly localEnd: StackEnd},
 ): GlusterMount {
 	let mounted: Client | null = null;
 	addProcess(world, host, {
 		name: `gluster:${part.volume.name}`,
 		startMs: START_MS,
 		begin: process => {
-			const client = createClient(process, part.volume, part.own);
+			const client = createClient(process, part.volume, part.localEnd);
 			mounted = client;
 			return run(client, () => {
 				mounted = null;
@@ -95,12 +95,12 @@ export function addGlusterClient(
 	};
 }
 
-function createClient(process: Process, volume: GlusterVolume, own: StackEnd): Client {
+function createClient(process: Process, volume: GlusterVolume, localEnd: StackEnd): Client {
 	const {world, host} = process;
-	const prng = world.prng.fork(`${process.name} ${own.device} ${world.nowMs}`);
+	const prng = world.prng.fork(`${process.name} ${localEnd.device} ${world.nowMs}`);
 	const links = volume.bricks.map(({device, address}): Link => {
 		const [from, to] = [
-			{host, address: own.address},
+			{host, address: localEnd.address},
 			{host: hostOf(world, device), address},
 		];
 		return {...createConnection({world, from, to, prng}), answered: 0, blamed: NOBODY};
@@ -108,7 +108,7 @@ function createClient(process: Process, volume: GlusterVolume, own: StackEnd): C
 	return {
 		process,
 		volume,
-		own,
+		localEnd,
 		links,
 		dropsAfterMs: drawDropMs(volume.pingTimeoutMs, world.seed, prng),
 		reached: NOBODY,
@@ -116,7 +116,7 @@ function createClient(process: Process, volume: GlusterVolume, own: StackEnd): C
 		requests: [],
 		splitSinceMs: null,
 		written: NOBODY,
-		said: null,
+		lastReported: null,
 		voice: storeVoice(process, `gluster:${volume.name}`),
 	};
 }
@@ -181,7 +181,7 @@ const isHeldUp = ({links, process: {world}}: Client): boolean =>
 type Wish = Pick<BrickRequest, 'kind'> & Partial<Pick<BrickRequest, 'missed' | 'mended'>>;
 
 function ask(
-	{process, volume, own, number}: Client,
+	{process, volume, localEnd, number}: Client,
 	brick: number,
 	{kind, missed = NONE, mended = NONE}: Wish,
 ): void {
@@ -189,7 +189,7 @@ function ask(
 	if (end === undefined) {
 		return;
 	}
-	const {address} = own;
+	const {address} = localEnd;
 	const request: BrickRequest = {
 		volume: volume.name,
 		brick,
@@ -265,8 +265,8 @@ function write(client: Client): void {
 			link.waitingSinceMs = process.world.nowMs;
 			link.lastWrite = {kind: 'write', missed};
 		}
-		const own = mended.flatMap(([from, blamed]) => (from === brick ? [blamed] : []));
-		ask(client, brick, {kind: 'write', missed, mended: own});
+		const mendedHere = mended.flatMap(([from, blamed]) => (from === brick ? [blamed] : []));
+		ask(client, brick, {kind: 'write', missed, mended: mendedHere});
 	}
 }
 
@@ -305,12 +305,12 @@ function refuseWrites(client: Client): void {
 }
 
 function say(client: Client, state: StoreState): void {
-	const {volume, reached, said} = client;
-	if (said?.state === state && said.reached === reached) {
+	const {volume, reached, lastReported} = client;
+	if (lastReported?.state === state && lastReported.reached === reached) {
 		return;
 	}
 	const members = [...reached].flatMap(brick => volume.bricks[brick]?.device ?? []);
-	client.said = {state, reached};
+	client.lastReported = {state, reached};
 	const waits = client.links.flatMap(({waitingSinceMs}) => waitingSinceMs ?? []);
 	client.voice.say(state, members, Math.min(client.process.world.nowMs, ...waits));
 }

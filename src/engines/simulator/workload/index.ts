@@ -92,10 +92,10 @@ function addGluster(gluster: readonly GlusterVolume[], {world, beforePowerChange
 	for (const volume of gluster) {
 		const openLeases =
 			leased?.volume === volume ? createLeaseFile(world, volume, splitBrainRepairMs(leased)) : null;
-		for (const own of volume.clients) {
-			const host = hostOf(world, own.device);
-			const mount = addGlusterClient(world, host, {volume, own});
-			const hostId = leased?.hosts.find(({device}) => device === own.device)?.hostId;
+		for (const localEnd of volume.clients) {
+			const host = hostOf(world, localEnd.device);
+			const mount = addGlusterClient(world, host, {volume, localEnd});
+			const hostId = leased?.hosts.find(({device}) => device === localEnd.device)?.hostId;
 			if (leased !== null && openLeases !== null && hostId !== undefined) {
 				addSanlock(world, host, {leased, hostId, access: openLeases(mount), beforePowerChanges});
 			}
@@ -106,8 +106,10 @@ function addGluster(gluster: readonly GlusterVolume[], {world, beforePowerChange
 const membershipTest =
 	(corosyncOf: Context['corosyncOf']) =>
 	(node: DeviceId, peer: DeviceId): boolean => {
-		const [own, other] = [corosyncOf(node), corosyncOf(peer)];
-		return own !== undefined && own.totem.members.includes(other?.nodeid ?? 0) && ringCarries(own);
+		const [local, other] = [corosyncOf(node), corosyncOf(peer)];
+		return (
+			local !== undefined && local.totem.members.includes(other?.nodeid ?? 0) && ringCarries(local)
+		);
 	};
 
 function addDrbdResources(drbd: readonly DrbdResource[], {world, ha, corosyncOf}: Context): void {
@@ -118,20 +120,20 @@ function addDrbdResources(drbd: readonly DrbdResource[], {world, ha, corosyncOf}
 			runsPacemaker: ha !== null,
 			sharesMembership: membershipTest(corosyncOf),
 		});
-		for (const own of resource.nodes) {
+		for (const localEnd of resource.nodes) {
 			const isHere = ({name, server}: Guest): boolean =>
 				ha?.designed.has(name) === true
-					? isRunning({ha, guest: name, on: own.device})
-					: server === own.device;
+					? isRunning({ha, guest: name, on: localEnd.device})
+					: server === localEnd.device;
 			const written = (): readonly string[] | null =>
 				guests.length === 0 ? null : guests.filter(isHere).map(({name}) => name);
-			const {isOutdated} = addDrbd(world, hostOf(world, own.device), {
+			const {isOutdated} = addDrbd(world, hostOf(world, localEnd.device), {
 				resource,
-				own,
+				localEnd,
 				written,
 				fencing,
 			});
-			ha?.refusesDisk.push((guest, on) => on === own.device && isOutdated(guest));
+			ha?.refusesDisk.push((guest, on) => on === localEnd.device && isOutdated(guest));
 		}
 	}
 }
@@ -156,10 +158,10 @@ function addSharedDisks(
 		}
 	}
 	for (const disk of sharedDisks) {
-		for (const own of disk.initiators) {
-			const host = hostOf(world, own.device);
-			const access = addDiskInitiator(world, host, {disk, own, arrays});
-			const hostId = leased?.hosts.find(({device}) => device === own.device)?.hostId;
+		for (const localEnd of disk.initiators) {
+			const host = hostOf(world, localEnd.device);
+			const access = addDiskInitiator(world, host, {disk, localEnd, arrays});
+			const hostId = leased?.hosts.find(({device}) => device === localEnd.device)?.hostId;
 			if (leased?.disk === disk && hostId !== undefined) {
 				addSanlock(world, host, {leased, hostId, access, beforePowerChanges});
 			}

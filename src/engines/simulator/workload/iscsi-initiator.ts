@@ -11,18 +11,22 @@ import {addProcess} from './process.ts';
 /** From starting the initiator to its first login. */
 const START_MS = 200;
 
-type Part = {readonly disk: SharedDisk; readonly own: StackEnd; readonly arrays: Arrays};
+type Part = {readonly disk: SharedDisk; readonly localEnd: StackEnd; readonly arrays: Arrays};
 
-export function addDiskInitiator(world: World, host: Host, {disk, own, arrays}: Part): DiskAccess {
+export function addDiskInitiator(
+	world: World,
+	host: Host,
+	{disk, localEnd, arrays}: Part,
+): DiskAccess {
 	let running: OpenDisk | null = null;
 	addProcess(world, host, {
 		name: disk.store,
 		startMs: START_MS,
 		begin: process => {
 			const rank = {value: 0};
-			const opened = openSessions(process, {disk, device: own.device, rank, arrays});
+			const opened = openSessions(process, {disk, device: localEnd.device, rank, arrays});
 			running = opened;
-			const writer = keepWriting(process, opened, {disk, own, rank});
+			const writer = keepWriting(process, opened, {disk, localEnd, rank});
 			const end = (): void => {
 				running = null;
 				opened.stop();

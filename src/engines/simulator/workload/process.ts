@@ -1,4 +1,4 @@
-/** A daemon of the storage or of a moving address: its time to start, its timers, its packets, its standing still. */
+/** A daemon of the storage or of a moving address: its time to start, its timers, its packets, and what happens while it is frozen. */
 import type {DaemonName} from '../../interface/effect.types.ts';
 import type {Port, PortRef} from '../../../model/network/network.types.ts';
 import {sourceAddress} from '../../../model/network/queries/routes.ts';

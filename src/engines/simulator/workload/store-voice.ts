@@ -20,31 +20,31 @@ export type StoreVoice = {
 export function storeVoice({world, host}: Process, store: string): StoreVoice {
 	const {journal} = world;
 	const subject = {kind: 'storage', node: host.server.id, store} as const;
-	let said: {readonly state: StoreState; readonly members: readonly DeviceId[]} | null = null;
-	let saidText = '';
+	let last: {readonly state: StoreState; readonly members: readonly DeviceId[]} | null = null;
+	let lastText = '';
 	let longest = {faults: world.active, waitMs: 0};
 	return {
 		say: (state, members, waitingSinceMs) => {
 			const text = `${state} ${members.join(' ')}`;
-			if (text === saidText) {
+			if (text === lastText) {
 				return;
 			}
-			if (state === 'blocked' && said?.state === 'available' && waitingSinceMs !== undefined) {
+			if (state === 'blocked' && last?.state === 'available' && waitingSinceMs !== undefined) {
 				recordStampedChange(journal, {...subject, state, members}, waitingSinceMs);
 			} else {
 				journal.record({...subject, state, members});
 			}
-			said = {state, members};
-			saidText = text;
+			last = {state, members};
+			lastText = text;
 		},
 		noteWrite: sentMs => {
 			const waitMs = world.nowMs - sentMs;
 			// On a slow or lossy line one write waits after the other, so only the longest under the same faults is news.
 			const knownMs = longest.faults === world.active ? longest.waitMs : 0;
-			if (said?.state === 'available' && waitMs > Math.max(WRITE_INTERVAL_MS, knownMs + 1)) {
+			if (last?.state === 'available' && waitMs > Math.max(WRITE_INTERVAL_MS, knownMs + 1)) {
 				longest = {faults: world.active, waitMs};
 				recordStampedChange(journal, {...subject, state: 'blocked', members: []}, sentMs);
-				journal.record({...subject, ...said});
+				journal.record({...subject, ...last});
 			}
 		},
 	};

@@ -18,7 +18,7 @@ export type Node = TunnelProcess & {
 	readonly member: OverlayMember;
 	readonly sessions: Map<DeviceId, OpenvpnSession>;
 	running: boolean;
-	/** Whether this start has said that it works. */
+	/** Whether the daemon has reported since its last start that it works. */
 	ready: boolean;
 	/** A client's attempts since it was last connected, as OpenVPN counts them. */
 	failures: number;

@@ -32,9 +32,9 @@ export function works(node: Node | undefined): boolean {
 }
 
 export function isUp({nodes}: Openvpn, a: DeviceId, b: DeviceId): boolean {
-	const one = nodes.get(a)?.sessions.get(b);
-	const other = nodes.get(b)?.sessions.get(a);
-	return one?.up === true && other?.up === true && one.attempt === other.attempt;
+	const atA = nodes.get(a)?.sessions.get(b);
+	const atB = nodes.get(b)?.sessions.get(a);
+	return atA?.up === true && atB?.up === true && atA.attempt === atB.attempt;
 }
 
 /** Connects a client to its server, and retries until that works. */

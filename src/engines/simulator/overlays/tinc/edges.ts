@@ -1,5 +1,5 @@
 /**
- * What a tinc node makes of the edges that it is told of (protocol_edge.c).
+ * How a tinc node handles the edges that its peers announce (protocol_edge.c).
  *
  * Every request bears a random number, which stays the same when it is passed on, and a node drops a request that it has seen
  * (protocol.c, seen_request). Without that, the news that an edge has come and gone would chase each other round the mesh.
@@ -13,7 +13,7 @@ import type {EdgeRequest, Meta, Tinc, TincNode} from './tinc.types.ts';
 
 type Received<Kind> = {readonly meta: Meta; readonly message: EdgeRequest & {readonly kind: Kind}};
 
-/** A node corrects what is said about its own edges. An edge that it knows already goes no further. */
+/** A node corrects wrong announcements of its own edges. An edge that it knows already goes no further. */
 export function takeEdge(tinc: Tinc, node: TincNode, {meta, message}: Received<'add-edge'>): void {
 	if (!isFirstSight(tinc, node, message)) {
 		return;

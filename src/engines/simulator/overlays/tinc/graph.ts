@@ -66,15 +66,15 @@ export function hasReverse(graph: Graph, {from, to}: Ends): boolean {
 }
 
 /** Returns the next hop to each reachable node, for frames that cannot be sent directly. */
-export function nextHops(graph: Graph, own: DeviceId): ReadonlyMap<DeviceId, DeviceId> {
+export function nextHops(graph: Graph, root: DeviceId): ReadonlyMap<DeviceId, DeviceId> {
 	const hops = new Map<DeviceId, DeviceId>();
-	const queue = [own];
+	const queue = [root];
 	for (const here of queue) {
 		if (queue.length === graph.rows.length) {
 			break;
 		}
 		for (const edge of rowOf(graph, here)) {
-			if (edge !== undefined && edge.to !== own && !hops.has(edge.to) && hasReverse(graph, edge)) {
+			if (edge !== undefined && edge.to !== root && !hops.has(edge.to) && hasReverse(graph, edge)) {
 				hops.set(edge.to, hops.get(here) ?? edge.to);
 				queue.push(edge.to);
 			}
@@ -86,20 +86,20 @@ export function nextHops(graph: Graph, own: DeviceId): ReadonlyMap<DeviceId, Dev
 /** Returns the neighbours of `own` in the spanning tree of the nodes that it reaches. Among equal weights, the names decide. */
 export function treeNeighbours(
 	graph: Graph,
-	own: DeviceId,
+	root: DeviceId,
 	weightOf: (edge: Edge) => number,
 ): ReadonlySet<DeviceId> {
 	const ordered = allEdges(graph)
 		.filter(edge => hasReverse(graph, edge))
 		.map(edge => ({...edge, weight: weightOf(edge)}))
 		.sort((a, b) => a.weight - b.weight);
-	const reached = new Set([own]);
+	const reached = new Set([root]);
 	const joins = ({from, to}: Edge): boolean => reached.has(from) !== reached.has(to);
 	const neighbours = new Set<DeviceId>();
 	for (let next = ordered.find(joins); next !== undefined; next = ordered.find(joins)) {
 		reached.add(next.from).add(next.to);
-		if (next.from === own || next.to === own) {
-			neighbours.add(next.from === own ? next.to : next.from);
+		if (next.from === root || next.to === root) {
+			neighbours.add(next.from === root ? next.to : next.from);
 		}
 	}
 	return neighbours;

@@ -1,4 +1,20 @@
-/** tinc's meta connections: how they begin, are pinged and end, and what is said over them. */
+/**
+ * tinc's meta connections: the TCP connections over which its daemons exchange pings, keys and edges. An edge is one direction of
+ * an active connection, and each node finds its routes in its own graph of all edges.
+ *
+ *   opening ──TCP connects──▶ authenticating ──both ACKs──▶ active ──closed, replaced, or a ping times out──▶ gone
+ *
+ * An accepted connection begins at `authenticating`, and any state can end in `gone`. Timers are never cancelled, so each one checks
+ * the state when it fires.
+ *
+ * The functions change a `TincNode` in place, and the other files of this folder share that object:
+ * - `connections` has every connection that is not gone, and `active` has the active one for each peer. Only this file changes them.
+ * - `backoffMs` has the last pause before a retry, by peer. `tinc.ts` sets it to 0 when the daemon starts.
+ * - `graph` gets the node's own edges here, and those of other nodes in `edges.ts`. Call `updateReach` after adding or deleting an
+ *   edge: it derives `hops` and `peers` from the graph.
+ * - `keysFor`, `frameBytesMax`, `pastRequests` and `overdue` are filled elsewhere, and only cleared here. The first two decide which
+ *   frames pass, so `invalidateTincRoutes` has to follow a change of them.
+ */
 import type {DeviceId} from '../../../../core/ids.ts';
 import {wholeSecondsMs} from '../../../../model/cluster/ha/times.ts';
 import {connect, type Connection, type ConnectionEvents} from '../../hosts/connection.ts';
@@ -18,8 +34,8 @@ const RETRY_STEP_MS = 5000;
 const RETRY_MS_MAX = 900_000;
 
 /**
- * An attempt is due at a whole second, and begins when the next packet wakes the daemon (net.c, main_loop). How soon that is, is a
- * guess. Two attempts that cross close each other, and without this chance they would cross again every time.
+ * A retry is due at a whole second, but begins only when the next packet wakes the daemon (net.c, main_loop). This limit on that delay
+ * is a guess. Two nodes that connect to each other at once close both connections, and without a random delay they would always do so.
  */
 const WAKES_WITHIN_MS = 100;
 
@@ -35,7 +51,7 @@ const LAST_AUTH_STEP = 6;
 /** RSA with 2048 bits: making or opening a challenge takes the lab's machine about as long as this. */
 const AUTH_STEP_MS = 2;
 
-/** Unless somebody has connected meanwhile, whose connection then counts as this node's own. */
+/** Opens a connection to a peer. If the peer has connected first, that connection is kept, and this node will retry when it ends. */
 export function connectTo(tinc: Tinc, node: TincNode, peer: DeviceId): void {
 	const {world, overlay, nodes} = tinc;
 	const present = node.active.get(peer);
@@ -65,7 +81,7 @@ export function connectTo(tinc: Tinc, node: TincNode, peer: DeviceId): void {
 		},
 		lost: () => {
 			if (meta !== null) {
-				terminate(tinc, node, {meta, report: true});
+				terminate(tinc, node, {meta, announcesLoss: true});
 			}
 		},
 	};
@@ -83,12 +99,13 @@ function awaitArpFailure(tinc: Tinc, node: TincNode, {meta, target}: Attempt): v
 	if (tinc.reportsUnreachable && silentMs >= NEIGHBOUR_TRUSTED_MS) {
 		later(node, ARP_FAILS_MS, () => {
 			if (meta.state === 'opening' && failsArp(tinc, node, target)) {
-				terminate(tinc, node, {meta, report: true});
+				terminate(tinc, node, {meta, announcesLoss: true});
 			}
 		});
 	}
 }
 
+/** Registers an incoming connection, and returns its event handlers. Its peer is unknown until the first `auth` message. */
 export function accept(tinc: Tinc, node: TincNode, connection: Connection): ConnectionEvents {
 	const meta = newMeta(connection, {peer: null, isOutgoing: false, nowMs: tinc.world.nowMs});
 	meta.state = 'authenticating';
@@ -99,18 +116,18 @@ export function accept(tinc: Tinc, node: TincNode, connection: Connection): Conn
 			takeSegment(tinc, node, {meta, segment});
 		},
 		lost: () => {
-			terminate(tinc, node, {meta, report: true});
+			terminate(tinc, node, {meta, announcesLoss: true});
 		},
 	};
 }
 
-type Beginning = {
+type NewMetaOptions = {
 	readonly peer: DeviceId | null;
 	readonly isOutgoing: boolean;
 	readonly nowMs: number;
 };
 
-function newMeta(connection: Connection, {peer, isOutgoing, nowMs}: Beginning): Meta {
+function newMeta(connection: Connection, {peer, isOutgoing, nowMs}: NewMetaOptions): Meta {
 	return {
 		connection,
 		buffer: [],
@@ -124,7 +141,7 @@ function newMeta(connection: Connection, {peer, isOutgoing, nowMs}: Beginning): 
 	};
 }
 
-/** The daemon is gone: its kernel has closed everything already. */
+/** Clears a node's state when its daemon has ended. The kernel has closed the connections already, so nothing is sent or retried. */
 export function dropAll(tinc: Tinc, node: TincNode): void {
 	for (const meta of node.connections) {
 		if (meta.state === 'active' && meta.peer !== null) {
@@ -142,11 +159,11 @@ export function dropAll(tinc: Tinc, node: TincNode): void {
 	node.hops = new Map();
 	node.peers.clear();
 	node.backoffMs.clear();
-	purge(tinc, node);
+	forgetAllNodes(tinc, node);
 }
 
-/** A node without any connection forgets all others, and so tells nobody their old edges later (net.c, build_fdset and purge). */
-function purge(tinc: Tinc, node: TincNode): void {
+/** A node without any connection forgets all other nodes, so it cannot spread their old edges later (net.c, build_fdset and purge). */
+function forgetAllNodes(tinc: Tinc, node: TincNode): void {
 	deleteAllEdges(node.graph);
 	if (node.keysFor.size > 0 || node.frameBytesMax.size > 0) {
 		node.keysFor.clear();
@@ -155,7 +172,10 @@ function purge(tinc: Tinc, node: TincNode): void {
 	}
 }
 
-/** net.c, check_dead_connections: looked at once in every `PingTimeout`, in whole seconds. */
+/**
+ * Pings idle connections, and ends those whose ping or authentication has timed out (net.c, check_dead_connections). It runs once in
+ * every `PingTimeout`, and counts in whole seconds.
+ */
 export function checkConnections(tinc: Tinc, node: TincNode): void {
 	const {world, options} = tinc;
 	for (const meta of [...node.connections]) {
@@ -167,7 +187,7 @@ export function checkConnections(tinc: Tinc, node: TincNode): void {
 			continue;
 		}
 		if (meta.state !== 'active' || meta.pinged) {
-			terminate(tinc, node, {meta, report: true});
+			terminate(tinc, node, {meta, announcesLoss: true});
 		} else if (silentMs >= options.pingIntervalMs) {
 			meta.pinged = true;
 			meta.lastPingMs = world.nowMs;
@@ -177,8 +197,8 @@ export function checkConnections(tinc: Tinc, node: TincNode): void {
 }
 
 /**
- * If a connection has gone silent since the previous check, its last ping counts as answered at that check. This happens
- * once, so that a flapping line is still pinged.
+ * Produces the worst case, in which a line fails just after a ping and is noticed last. If a connection has gone silent since the previous
+ * check, its last ping counts as answered at that check. This happens once, so that a flapping line is still pinged.
  */
 function movePing(tinc: Tinc, {id}: TincNode, meta: Meta): void {
 	const {peer} = meta;
@@ -191,10 +211,10 @@ function movePing(tinc: Tinc, {id}: TincNode, meta: Meta): void {
 	}
 }
 
-type Ending = {readonly meta: Meta; readonly report: boolean};
+type Termination = {readonly meta: Meta; readonly announcesLoss: boolean};
 
-/** `report`: the others are told that the edge is gone. */
-function terminate(tinc: Tinc, node: TincNode, {meta, report}: Ending): void {
+/** Closes a connection, deletes its edge, and retries if it was outgoing. With `announcesLoss`, the other peers get a `del-edge`. */
+function terminate(tinc: Tinc, node: TincNode, {meta, announcesLoss: report}: Termination): void {
 	if (meta.state === 'gone') {
 		return;
 	}
@@ -218,14 +238,14 @@ function terminate(tinc: Tinc, node: TincNode, {meta, report}: Ending): void {
 		}
 	}
 	if (node.connections.size === 0) {
-		purge(tinc, node);
+		forgetAllNodes(tinc, node);
 	}
 	if (meta.isOutgoing && peer !== null) {
-		retry(tinc, node, peer);
+		scheduleRetry(tinc, node, peer);
 	}
 }
 
-function retry(tinc: Tinc, node: TincNode, peer: DeviceId): void {
+function scheduleRetry(tinc: Tinc, node: TincNode, peer: DeviceId): void {
 	const waitMs = Math.min((node.backoffMs.get(peer) ?? 0) + RETRY_STEP_MS, RETRY_MS_MAX);
 	node.backoffMs.set(peer, waitMs);
 	const {nowMs} = tinc.world;
@@ -235,10 +255,10 @@ function retry(tinc: Tinc, node: TincNode, peer: DeviceId): void {
 	});
 }
 
-type Step = {readonly meta: Meta; readonly step: number};
+type AuthStep = {readonly meta: Meta; readonly step: number};
 
-/** Sends one step of the authentication when it has been worked out. */
-function authenticate(tinc: Tinc, node: TincNode, {meta, step}: Step): void {
+/** Sends one step of the authentication, after the time that its cryptography takes. */
+function authenticate(tinc: Tinc, node: TincNode, {meta, step}: AuthStep): void {
 	const {world} = tinc;
 	later(node, AUTH_STEP_MS, () => {
 		if (meta.state === 'authenticating') {
@@ -252,13 +272,13 @@ type Segment = {readonly meta: Meta; readonly segment: unknown};
 
 function takeSegment(tinc: Tinc, node: TincNode, {meta, segment}: Segment): void {
 	for (const message of segment as readonly MetaMessage[]) {
-		take(tinc, node, {meta, message});
+		takeMessage(tinc, node, {meta, message});
 	}
 }
 
 type Received = {readonly meta: Meta; readonly message: MetaMessage};
 
-function take(tinc: Tinc, node: TincNode, {meta, message}: Received): void {
+function takeMessage(tinc: Tinc, node: TincNode, {meta, message}: Received): void {
 	if (meta.state === 'gone') {
 		return;
 	}
@@ -295,14 +315,14 @@ function take(tinc: Tinc, node: TincNode, {meta, message}: Received): void {
 
 type Authentication = {readonly meta: Meta; readonly message: MetaMessage & {kind: 'auth'}};
 
-/** The last two steps are both ends' ACK, after which each takes the connection for active. */
+/** Answers a step of the authentication with the next one. Steps 5 and 6 are the ACKs, and an end that receives one activates the connection. */
 function takeAuth(tinc: Tinc, node: TincNode, {meta, message}: Authentication): void {
 	const {from, step, weight} = message;
 	meta.peer = from;
 	if (step >= LAST_AUTH_STEP - 1) {
 		if (step < LAST_AUTH_STEP) {
-			const own = Math.floor(tinc.world.nowMs - meta.startMs);
-			tell(node, meta, {kind: 'auth', from: node.id, step: step + 1, weight: own});
+			const localWeight = Math.floor(tinc.world.nowMs - meta.startMs);
+			tell(node, meta, {kind: 'auth', from: node.id, step: step + 1, weight: localWeight});
 		}
 		activate(tinc, node, {meta, peer: from, weight});
 	} else {
@@ -312,11 +332,14 @@ function takeAuth(tinc: Tinc, node: TincNode, {meta, message}: Authentication): 
 
 type Activation = {readonly meta: Meta; readonly peer: DeviceId; readonly weight: number};
 
-/** A second connection with the same node takes the place of the first. */
+/**
+ * Makes a connection active, in place of an earlier one with the same peer. The peer gets all known edges, and all peers get the new
+ * one. Its weight is the mean of the milliseconds that the two ends measured for setting the connection up.
+ */
 function activate(tinc: Tinc, node: TincNode, {meta, peer, weight}: Activation): void {
 	const former = node.active.get(peer);
 	if (former !== undefined) {
-		terminate(tinc, node, {meta: former, report: false});
+		terminate(tinc, node, {meta: former, announcesLoss: false});
 	}
 	meta.state = 'active';
 	node.active.set(peer, meta);
@@ -324,8 +347,8 @@ function activate(tinc: Tinc, node: TincNode, {meta, peer, weight}: Activation):
 	for (const edge of allEdges(node.graph)) {
 		tell(node, meta, {kind: 'listed-edge', edge});
 	}
-	const own = Math.floor(tinc.world.nowMs - meta.startMs);
-	const edge: Edge = {from: node.id, to: peer, weight: Math.floor((weight + own) / 2)};
+	const localWeight = Math.floor(tinc.world.nowMs - meta.startMs);
+	const edge: Edge = {from: node.id, to: peer, weight: Math.floor((weight + localWeight) / 2)};
 	addEdge(node.graph, edge);
 	tellAll(node, {kind: 'add-edge', edge});
 	updateReach(tinc, node, edge);

@@ -168,7 +168,7 @@ function send(tinc: Tinc, node: TincNode, {to, kind, bytes}: Message): void {
 		sender: daemonName(overlay),
 		packetBytes,
 		multicast: false,
-		isWhole: true,
+		dontFragment: true,
 		body: {kind, from: node.id, bytes},
 		arrive: (_place, body, atMs) => {
 			if (opens(target, node.id, key)) {

@@ -1,4 +1,4 @@
-/** What frames that go straight to a node over UDP are sealed with, and whether it opens there. */
+/** The key that encrypts frames which go straight to a node over UDP, and whether that node can decrypt them. */
 import type {DeviceId} from '../../../../core/ids.ts';
 import {isAnswered} from './sizes.ts';
 import type {TincPeer, TincNode} from './tinc.types.ts';
@@ -8,12 +8,12 @@ export function straightKey(peer: TincPeer): number | null {
 	return isAnswered(peer) ? peer.key : null;
 }
 
-/** Whether a node can open what another one has sealed with this key. */
+/** Whether a node can decrypt what another one has encrypted with this key. */
 export function opens({keysFor}: TincNode, from: DeviceId, key: number): boolean {
 	return keysFor.get(from) === key;
 }
 
-/** What goes over the connection that two nodes share always opens. */
+/** Whether the receiver can decrypt the sender's frames. It always can if they go over the meta connection between the two. */
 export function isHeard(from: TincNode | undefined, to: TincNode | undefined): boolean {
 	const peer = to === undefined ? undefined : from?.peers.get(to.id);
 	const key = peer === undefined ? null : straightKey(peer);

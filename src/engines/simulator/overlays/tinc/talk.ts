@@ -1,4 +1,4 @@
-/** What a tinc node says to others over its meta connections, and that frames take other ways from now on. */
+/** Sends a tinc node's messages over its meta connections, and invalidates the cached routes of frames. */
 import type {DeviceId} from '../../../../core/ids.ts';
 import {noteChangeInTunnels} from '../../net/route-versions.ts';
 import {after} from '../../world.ts';
@@ -7,7 +7,7 @@ import type {Meta, MetaMessage, Tinc, TincNode} from './tinc.types.ts';
 /** A request about an edge takes about 50 bytes, and a TCP segment holds 1448. */
 const MESSAGES_PER_SEGMENT = 28;
 
-/** Ways that were worked out before are no longer the ones. */
+/** Marks the cached routes through tunnels as outdated. */
 export function changed({world}: Tinc): void {
 	noteChangeInTunnels(world.fabric);
 }
@@ -36,7 +36,7 @@ function flush({buffer, connection}: Meta): void {
 	}
 }
 
-/** Over all connections but the one that it came from. */
+/** Sends a message over all active connections, except the one that it came from. */
 export function tellAll(node: TincNode, message: MetaMessage, source: Meta | null = null): void {
 	for (const meta of node.active.values()) {
 		if (meta !== source) {

@@ -59,7 +59,7 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 			state: {
 				sends: from => works(from),
 				receives: (from, to) => works(to) && isHeard(nodes.get(from), nodes.get(to)),
-				wholeBytesMax: (from, to) => wholeBytesMax(nodes.get(from), to),
+				unfragmentedBytesMax: (from, to) => wholeBytesMax(nodes.get(from), to),
 			},
 			neighbours: (from, kind) => {
 				const node = nodes.get(from);

@@ -28,7 +28,7 @@ export type TincNode = TunnelProcess & {
 	socket: Socket | null;
 	/** Timers that have run out while the daemon was frozen. */
 	readonly overdue: (() => void)[];
-	/** All edges that it has been told of, its own included. */
+	/** All edges that it knows, its own included. */
 	readonly graph: Graph;
 	/** The next hop to each node that it reaches. */
 	hops: ReadonlyMap<DeviceId, DeviceId>;
@@ -39,14 +39,14 @@ export type TincNode = TunnelProcess & {
 	readonly active: Map<DeviceId, Meta>;
 	/** The connections with messages in their buffer. */
 	readonly unflushed: Meta[];
-	/** By the node that it connects to: how much the next attempt waits longer than 5 s. */
+	/** For each node that it connects to, the pause before the last retry. The next pause is 5 s longer. */
 	readonly backoffMs: Map<DeviceId, number>;
 	/** When it sent the last ping over a connection that it has lost since, by the peer. */
 	readonly lostMs: Map<DeviceId, number>;
 	readonly peers: Map<DeviceId, TincPeer>;
 	/** Counts the keys that it has made. */
 	keysMade: number;
-	/** The newest key that it has made for each other node: what is sealed with another one it throws away. */
+	/** The newest key that it has made for each other node: it drops what is encrypted with any other key. */
 	readonly keysFor: Map<DeviceId, number>;
 	/** The largest frame that it takes for each other node, once that is not the largest of all (tinc: `mtu`). */
 	readonly frameBytesMax: Map<DeviceId, number>;
@@ -56,7 +56,7 @@ export type TincNode = TunnelProcess & {
 export type Meta = {
 	readonly connection: Connection;
 	readonly buffer: MetaMessage[];
-	/** Known from the start on the side that connects. */
+	/** The side that connects knows it from the start. On the other side it is `null` until the first `auth` message. */
 	peer: DeviceId | null;
 	/** Whether this node tries again when it ends. */
 	isOutgoing: boolean;
@@ -82,7 +82,7 @@ export type TincPeer = {
 	isProbing: boolean;
 	/** If set, its present sleep counts from this time. */
 	sleepsFromMs?: number | undefined;
-	/** Nothing that was planned for an earlier acquaintance happens. */
+	/** Set when the node forgets this peer, so that timers which still hold this object do nothing. */
 	gone: boolean;
 };
 
