@@ -21,7 +21,9 @@ export function containersNamed(
 	all: readonly ContainerOnNode[],
 	wanted: string,
 ): readonly ContainerOnNode[] {
-	const found = all.filter(one => [one.name, containerText(one)].includes(wanted));
+	const found = all.filter(container =>
+		[container.name, containerText(container)].includes(wanted),
+	);
 	if (found.length > 0) {
 		return found;
 	}

@@ -132,14 +132,16 @@ function controllerTargets(network: Network): readonly Target[] {
 
 /** A hoster's private network is a provider too, although it is built as a switch. */
 function providerTargets(network: Network): readonly Target[] {
-	const hosted = network.failureDomains.flatMap(one =>
-		one.kind === 'provider' ? one.devices : [],
+	const hosted = network.failureDomains.flatMap(domain =>
+		domain.kind === 'provider' ? domain.devices : [],
 	);
 	// The internet is a router too, but no failure domain.
 	const owned = network.devices.filter(({kind, id}) => kind === 'router' || hosted.includes(id));
-	const byProvider = groupBy(owned, one => (one.kind === 'router' ? one.provider : one.id));
-	return [...byProvider].map(([provider, own]) => {
-		const devices = own.map(({id}) => id);
+	const byProvider = groupBy(owned, device =>
+		device.kind === 'router' ? device.provider : device.id,
+	);
+	return [...byProvider].map(([provider, providerDevices]) => {
+		const devices = providerDevices.map(({id}) => id);
 		return {
 			kind: 'provider',
 			selector: `provider:${provider}`,

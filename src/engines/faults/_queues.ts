@@ -9,11 +9,11 @@ import {notRealisable} from './_fault.ts';
 export function directionsOf(
 	{cables}: Network,
 	cable: CableId,
-): readonly {readonly direction: CableDirection; readonly own: Impairment}[] {
+): readonly {readonly direction: CableDirection; readonly designed: Impairment}[] {
 	return cables
 		.filter(({id}) => id === cable)
 		.flatMap(({impairment}) =>
-			(['aToB', 'bToA'] as const).map(direction => ({direction, own: impairment[direction]})),
+			(['aToB', 'bToA'] as const).map(direction => ({direction, designed: impairment[direction]})),
 		);
 }
 

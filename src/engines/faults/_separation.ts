@@ -110,7 +110,7 @@ function withoutNeedless(wanted: Separation, cuts: readonly CableId[]): readonly
 		// through.
 		const isJoined = (pair: readonly [DeviceId, DeviceId]): boolean =>
 			wanted.networks === 'corosync' && before.get(pair[0])?.has(pair[1]) === true
-				? cases.some(one => exchangeMessages(network, pair, one))
+				? cases.some(gone => exchangeMessages(network, pair, gone))
 				: isConnected(network, pair, cut.cables);
 		const {a, b} = cableOf(network, cable);
 		const likeliest = across.filter(pair => pair.includes(a.device) || pair.includes(b.device));
@@ -132,7 +132,7 @@ function withEachActivePart(network: Network, cut: Removal): readonly Removal[] 
 			const parts = [...new Set(members.flatMap(id => leaders.get(id) ?? []))];
 			const alone = (parts.length > 1 ? parts : []).flatMap(leader => {
 				const unused = members.filter(id => leaders.get(id) !== leader);
-				return cases.map(one => removal({...one, devices: [...one.devices, ...unused]}));
+				return cases.map(gone => removal({...gone, devices: [...gone.devices, ...unused]}));
 			});
 			return [...cases, ...alone];
 		},

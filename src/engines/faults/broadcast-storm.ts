@@ -23,14 +23,15 @@ export const broadcastStorm = defineFault({
 	details: ({loss}) => setting('loss', loss, shareText),
 	start: ({network, targets, params: {loss = LOSS_RATIO}}) =>
 		[...new Set(targets.flatMap(({name}) => flooded(network, name)))].flatMap(cable =>
-			directionsOf(network, cable).map(({direction, own}): Effect => ({
+			directionsOf(network, cable).map(({direction, designed}): Effect => ({
 				kind: 'impair',
 				cable,
 				direction,
 				settings: {
 					lossRatio: loss,
 					// A cable without a rate has no queue that could fill.
-					oneWayDelayMs: own.oneWayDelayMs + (own.rateBps === null ? 0 : waitingMs(cable, own)),
+					oneWayDelayMs:
+						designed.oneWayDelayMs + (designed.rateBps === null ? 0 : waitingMs(cable, designed)),
 				},
 				fills: {queueBytes: null},
 			})),
@@ -52,7 +53,7 @@ function flooded({segments, devices, cables}: Network, name: string): readonly C
 	const switches = new Set(
 		segments
 			.filter(segment => segment.switches.some(id => id === name))
-			.flatMap(one => one.switches),
+			.flatMap(segment => segment.switches),
 	);
 	return cables
 		.filter(({a, b}) => switches.has(a.device) || switches.has(b.device))

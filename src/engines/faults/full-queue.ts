@@ -47,12 +47,12 @@ function filled(
 ): readonly Effect[] {
 	return directionsOf(network, id)
 		.filter(({direction}) => asked === 'both' || asked === direction)
-		.map(({direction, own}) => ({
+		.map(({direction, designed}) => ({
 			kind: 'impair',
 			cable: id,
 			direction,
 			settings: {
-				oneWayDelayMs: own.oneWayDelayMs + waitingMs(id, own, queue),
+				oneWayDelayMs: designed.oneWayDelayMs + waitingMs(id, designed, queue),
 				...(loss !== undefined && {lossRatio: loss}),
 			},
 			fills: {queueBytes: queue ?? null},

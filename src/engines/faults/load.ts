@@ -30,9 +30,9 @@ export const load = defineFault({
 		const loads = loadsOf(network)
 			.filter(({kind}) => traffic === 'worst' || kind === traffic)
 			.filter(({node}) => node === null || nodes.has(node))
-			.map(each => ({
-				...each,
-				flows: each.flows.filter(({from, to}) => nodes.has(from.device) || nodes.has(to.device)),
+			.map(source => ({
+				...source,
+				flows: source.flows.filter(({from, to}) => nodes.has(from.device) || nodes.has(to.device)),
 			}))
 			.filter(({flows}) => flows.length > 0);
 		const trips = linksInUse(network).map(ring =>

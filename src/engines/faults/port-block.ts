@@ -26,10 +26,10 @@ export const portBlock = defineFault({
 	],
 	start: ({targets, params: {port, protocol, mode}}) =>
 		[...new Set(targets.flatMap(({devices}) => devices))].flatMap(device =>
-			(protocol === 'both' ? (['tcp', 'udp'] as const) : [protocol]).map(one => ({
+			(protocol === 'both' ? (['tcp', 'udp'] as const) : [protocol]).map(blocked => ({
 				kind: 'block-port',
 				device,
-				protocol: one,
+				protocol: blocked,
 				portNumber: port,
 				mode,
 			})),

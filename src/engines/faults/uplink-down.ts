@@ -15,14 +15,14 @@ export const uplinkDown = defineFault({
 			network.cables.filter(cable => cable.kind === 'uplink').map(cable => cable.id),
 		);
 		return targets.flatMap(({cables, selector}) => {
-			const own = cables.filter(cable => uplinks.has(cable));
-			if (own.length === 0) {
+			const targetUplinks = cables.filter(cable => uplinks.has(cable));
+			if (targetUplinks.length === 0) {
 				throw notRealisable(
 					`"${selector}" has no uplink to a provider.`,
 					'Use cable-cut for a cable inside a site.',
 				);
 			}
-			return cuts(own, mode);
+			return cuts(targetUplinks, mode);
 		});
 	},
 });

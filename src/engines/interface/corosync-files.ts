@@ -33,9 +33,9 @@ export const refusedAddresses = (node: DeviceId, link: number): ConfigChange => 
 });
 
 /** Returns the event for a node that starts with an old config_version (exec/cmap.c, cmap_sync_activate). */
-export const outdatedVersion = (node: DeviceId, own: number, highest: number): ConfigChange => ({
+export const outdatedVersion = (node: DeviceId, local: number, highest: number): ConfigChange => ({
 	kind: 'config',
 	node,
 	state: 'outdated',
-	text: `started with config_version ${own} while the cluster ran ${highest}, so corosync exited`,
+	text: `started with config_version ${local} while the cluster ran ${highest}, so corosync exited`,
 });

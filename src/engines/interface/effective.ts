@@ -51,7 +51,7 @@ export function effectiveCable(
 	cable: Cable,
 	active: readonly Effect[],
 ): CableState {
-	const own = active.filter(effect => 'cable' in effect && effect.cable === cable.id);
+	const cableEffects = active.filter(effect => 'cable' in effect && effect.cable === cable.id);
 	const ends = [cable.a.device, cable.b.device];
 	const blocksMulticast =
 		ends.some(device => neverCarriesMulticast(deviceOf(network, device))) ||
@@ -63,10 +63,10 @@ export function effectiveCable(
 		);
 	return {
 		carrier:
-			!own.some(effect => effect.kind === 'cut' && effect.mode === 'no-carrier') &&
+			!cableEffects.some(effect => effect.kind === 'cut' && effect.mode === 'no-carrier') &&
 			!isSuspended(network, cable, active),
-		aToB: wire(cable.impairment.aToB, {own, direction: 'aToB', blocksMulticast}),
-		bToA: wire(cable.impairment.bToA, {own, direction: 'bToA', blocksMulticast}),
+		aToB: wire(cable.impairment.aToB, {cableEffects, direction: 'aToB', blocksMulticast}),
+		bToA: wire(cable.impairment.bToA, {cableEffects, direction: 'bToA', blocksMulticast}),
 	};
 }
 
@@ -156,12 +156,12 @@ export function droppedAddresses(
 	device: DeviceId,
 	active: readonly Effect[],
 ): readonly string[] {
-	const own = new Set(addressesOf(network, device));
+	const deviceAddresses = new Set(addressesOf(network, device));
 	return active
 		.flatMap(effect =>
 			effect.kind === 'drop' && effect.servers.includes(device) ? effect.addresses : [],
 		)
-		.filter(address => !own.has(address));
+		.filter(address => !deviceAddresses.has(address));
 }
 
 export const addressesOf = (network: Network, device: DeviceId): readonly string[] =>
@@ -173,10 +173,10 @@ export const blockedPorts = (device: DeviceId, active: readonly Effect[]) =>
 
 /** The MTU of a server's interface: the youngest effect's, or the design's. */
 export function effectiveMtuBytes(device: DeviceId, port: Port, active: readonly Effect[]): number {
-	const own = active
+	const youngest = active
 		.filter(effect => effect.kind === 'mtu')
 		.findLast(effect => effect.device === device && effect.port === port.name);
-	return own?.mtuBytes ?? port.mtuBytes;
+	return youngest?.mtuBytes ?? port.mtuBytes;
 }
 
 /** The bulk flows that run; one that several effects name runs once. */
@@ -187,10 +187,10 @@ export function activeFlows(active: readonly Effect[]): readonly Flow[] {
 
 /** Whether the device runs under the active effects. */
 export function effectiveDevice(device: DeviceId, active: readonly Effect[]): RunState {
-	const own = active.filter(isOfPower).filter(effect => effect.device === device);
-	const [firstFeed] = own.flatMap(effect => (effect.kind === 'supply' ? effect.feed : []));
+	const powerEffects = active.filter(isOfPower).filter(effect => effect.device === device);
+	const [firstFeed] = powerEffects.flatMap(effect => (effect.kind === 'supply' ? effect.feed : []));
 	return worst(
-		own.flatMap(effect =>
+		powerEffects.flatMap(effect =>
 			effect.kind === 'device' ? effect.action : effect.feed === firstFeed ? [] : 'kill',
 		),
 	);
@@ -223,13 +223,16 @@ export function effectiveContainer(
 }
 
 type WireOptions = {
-	readonly own: readonly Effect[];
+	readonly cableEffects: readonly Effect[];
 	readonly direction: Exclude<Direction, 'both'>;
 	readonly blocksMulticast: boolean;
 };
 
-function wire(design: Impairment, {own, direction, blocksMulticast}: WireOptions): WireState {
-	const here = own.filter(
+function wire(
+	design: Impairment,
+	{cableEffects, direction, blocksMulticast}: WireOptions,
+): WireState {
+	const here = cableEffects.filter(
 		effect =>
 			'direction' in effect && (effect.direction === 'both' || effect.direction === direction),
 	);

@@ -121,12 +121,13 @@ export type Condition = {
 	readonly isTimed?: true;
 };
 
+/** A feature of a design that an engine does not support. */
 export type Lack = {
 	readonly what: string;
 	readonly why: string;
 	readonly remedy: string;
 	/** Set if the engine can run the rest of the design. The results for this part then stay unknown. */
 	readonly isPartial?: true;
-	/** Whether a proof with the default suite takes the missing part from the simulator. This applies to partial lacks. */
+	/** Whether a proof with the default suite takes the missing part from the simulator. This applies only with `isPartial`. */
 	readonly isSimulated?: true;
 };

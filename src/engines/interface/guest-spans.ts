@@ -53,7 +53,9 @@ const folded = memoize((history: ScenarioRun['events']) => {
 	const workload = followWorkload();
 	const {holders} = workload.read([]);
 	const idle = new Set<DeviceId>();
-	for (const event of events.filter(one => one.kind === 'device' || one.kind === 'holder')) {
+	for (const event of events.filter(
+		candidate => candidate.kind === 'device' || candidate.kind === 'holder',
+	)) {
 		if (event.kind === 'device') {
 			idle[event.state === 'running' ? 'delete' : 'add'](event.device);
 		}

@@ -15,6 +15,6 @@ export function partsNotUp(
 }
 
 function partText(name: string): string {
-	const [, kind, own] = /^(address|lease):(.*)/.exec(name) ?? [];
-	return kind === undefined ? storeText(name) : `the ${kind} ${own ?? ''}`;
+	const [, kind, partName] = /^(address|lease):(.*)/.exec(name) ?? [];
+	return kind === undefined ? storeText(name) : `the ${kind} ${partName ?? ''}`;
 }

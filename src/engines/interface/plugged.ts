@@ -21,9 +21,10 @@ export function pluggedNetwork(network: Network, active: readonly Effect[]): Net
 	};
 }
 
-function swapped(cables: readonly Cable[], {cables: [one, other]}: Swap): readonly Cable[] {
-	const first = cables.find(({id}) => id === one) ?? bug(`The network has no cable ${one}`);
-	const second = cables.find(({id}) => id === other) ?? bug(`The network has no cable ${other}`);
+function swapped(cables: readonly Cable[], {cables: [firstId, secondId]}: Swap): readonly Cable[] {
+	const first = cables.find(({id}) => id === firstId) ?? bug(`The network has no cable ${firstId}`);
+	const second =
+		cables.find(({id}) => id === secondId) ?? bug(`The network has no cable ${secondId}`);
 	const ends = farEnds(first, second);
 	return cables.map(cable =>
 		cable === first

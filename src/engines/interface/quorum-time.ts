@@ -76,7 +76,7 @@ function walk({node, spans}: NodeTimeline): (atMs: number) => QuorateNode | null
 export function disjointGroups(witnesses: readonly QuorateNode[]): readonly (readonly number[])[] {
 	const all = witnesses.map(({members}) => members);
 	// A node that has not noticed a split yet overlaps both sides, so the choice must not begin with its membership.
-	const first = all.find(one => all.some(other => areDisjoint(one, other)));
+	const first = all.find(group => all.some(other => areDisjoint(group, other)));
 	const groups = first === undefined ? [] : [first];
 	for (const members of all) {
 		if (groups.every(group => areDisjoint(group, members))) {
@@ -86,14 +86,17 @@ export function disjointGroups(witnesses: readonly QuorateNode[]): readonly (rea
 	return groups;
 }
 
-const areDisjoint = (one: readonly number[], other: readonly number[]): boolean =>
-	one !== other && one.every(nodeid => !other.includes(nodeid));
+const areDisjoint = (group: readonly number[], other: readonly number[]): boolean =>
+	group !== other && group.every(nodeid => !other.includes(nodeid));
 
-function merged<S extends Span>(spans: readonly S[], alike: (a: S, b: S) => boolean): readonly S[] {
+function merged<S extends Span>(
+	spans: readonly S[],
+	areEquivalent: (a: S, b: S) => boolean,
+): readonly S[] {
 	const result: S[] = [];
 	for (const span of spans) {
 		const last = result.at(-1);
-		if (last?.toMs === span.fromMs && alike(last, span)) {
+		if (last?.toMs === span.fromMs && areEquivalent(last, span)) {
 			result[result.length - 1] = {...last, toMs: span.toMs};
 		} else {
 			result.push(span);

@@ -49,12 +49,14 @@ function brokenRings(
 		]),
 	);
 	for (const event of inOrder(run.events)) {
-		const own = 'node' in event ? rings.get(event.node) : undefined;
-		if (own !== undefined && event.kind === 'membership') {
-			own.spans.push({fromMs: own.brokenMs, toMs: event.atMs});
-			Object.assign(own, {members: event.members, sinceMs: event.atMs, brokenMs: Infinity});
-		} else if (own !== undefined && event.kind === 'token-lost') {
-			for (const ring of [...rings.values()].filter(({members}) => members.includes(own.nodeid))) {
+		const nodeRing = 'node' in event ? rings.get(event.node) : undefined;
+		if (nodeRing !== undefined && event.kind === 'membership') {
+			nodeRing.spans.push({fromMs: nodeRing.brokenMs, toMs: event.atMs});
+			Object.assign(nodeRing, {members: event.members, sinceMs: event.atMs, brokenMs: Infinity});
+		} else if (nodeRing !== undefined && event.kind === 'token-lost') {
+			for (const ring of [...rings.values()].filter(({members}) =>
+				members.includes(nodeRing.nodeid),
+			)) {
 				ring.brokenMs = Math.min(ring.brokenMs, Math.max(ring.sinceMs, event.atMs - tokenMs));
 			}
 		}

@@ -7,7 +7,7 @@
 export const WAITED = {
 	settled: 'settled',
 	rampHold: 'the membership changes',
-	/** How the condition begins if the wait was for the whole cluster. The number of its members follows. */
+	/** How the condition begins if the wait was for a healthy cluster. The number of its members follows. */
 	allJoined: 'one quorate membership of all',
 	/** The same without corosync. */
 	workloadWhole: 'storage and addresses whole',

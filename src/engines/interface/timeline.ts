@@ -56,7 +56,7 @@ function foldRun(network: Network, events: Events): RunTimeline {
 	const fromMs = events.at(0)?.atMs ?? 0;
 	const toMs = events.at(-1)?.atMs ?? fromMs;
 	const members = network.cluster?.members ?? [];
-	const own = eventsBySubject(
+	const eventsByNode = eventsBySubject(
 		events,
 		members.map(({device}) => device),
 	);
@@ -72,7 +72,7 @@ function foldRun(network: Network, events: Events): RunTimeline {
 		nodes: members.map(({device, nodeid}) => ({
 			node: device,
 			nodeid,
-			spans: beliefSpans(own.get(device) ?? [], device, {fromMs, toMs}),
+			spans: beliefSpans(eventsByNode.get(device) ?? [], device, {fromMs, toMs}),
 		})),
 	};
 }

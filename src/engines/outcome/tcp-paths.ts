@@ -58,9 +58,9 @@ function pathsUnder(network: Network, {effects, devices}: Broken, isPort: IsPort
 	);
 	const noticed = removal({devices, cables: unplugged});
 	const lost = dead.size === noticed.cables.size ? noticed : removal({devices, cables: dead});
-	const pathsOf = ([one, other]: EndPair, gone: Removal): readonly (Path | null)[] => [
-		pathTo(network, questionFrom(network, one, other.address), gone),
-		pathTo(network, questionFrom(network, other, one.address), gone),
+	const pathsOf = ([end, other]: EndPair, gone: Removal): readonly (Path | null)[] => [
+		pathTo(network, questionFrom(network, end, other.address), gone),
+		pathTo(network, questionFrom(network, other, end.address), gone),
 	];
 	const ownCables = ({device, port}: StackEnd) => cablesBeneath(network, device, port);
 	const isTunnelInDoubt = effects.some(

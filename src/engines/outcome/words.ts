@@ -27,8 +27,8 @@ export function guestsText({workload: {services}}: Network, names: readonly stri
 	if (home === undefined || otherHomes.length > 0) {
 		return `${wanted.size} of ${services.length} guests`;
 	}
-	const isWhole = services.every(({name, server}) => server !== home || wanted.has(name));
-	return `${isWhole ? 'the ' : ''}${wanted.size} guests of ${home}`;
+	const isEveryGuest = services.every(({name, server}) => server !== home || wanted.has(name));
+	return `${isEveryGuest ? 'the ' : ''}${wanted.size} guests of ${home}`;
 }
 
 /** Names nodes, as in `pve1 and pve2`, `4 of 5 nodes`, `both nodes`, `all 5 nodes`. */

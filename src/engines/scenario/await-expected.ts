@@ -63,7 +63,7 @@ export async function awaitExpected(
 	const kept = faultsToKeep(lab, atStep);
 	lab.keep(kept);
 	if (isOfCluster && withinMs === null) {
-		await awaitTemporary(lab, kept, one => one.isBoot);
+		await awaitTemporary(lab, kept, temporary => temporary.isBoot);
 	}
 	const expectation = withOthers(lab, timed);
 	lab.reached.set(planned, expectation);
@@ -112,7 +112,7 @@ function startSeqOf({lab, expectation, turnSeq}: Awaited): number {
 	if (expectation.since === undefined) {
 		return beginSeq;
 	}
-	const reached = new Map([...lab.reached.values()].map(one => [one.moment, one]));
+	const reached = new Map([...lab.reached.values()].map(earlier => [earlier.moment, earlier]));
 	const first = history.find(
 		event =>
 			event.seq >= beginSeq &&
@@ -180,9 +180,11 @@ function withoutHit(lab: ScenarioLab, {unlessHit, ...claim}: Claim): Claim | nul
 async function awaitTemporary(
 	lab: ScenarioLab,
 	kept: readonly string[],
-	isWanted: (one: Temporary) => boolean,
+	isWanted: (temporary: Temporary) => boolean,
 ): Promise<void> {
-	const awaited = lab.temporary().filter(one => !kept.includes(one.fault.id) && isWanted(one));
+	const awaited = lab
+		.temporary()
+		.filter(temporary => !kept.includes(temporary.fault.id) && isWanted(temporary));
 	if (awaited.length > 0) {
 		await passUnder(lab, kept, Math.max(...awaited.map(({leftMs}) => leftMs)));
 	}
@@ -201,7 +203,7 @@ async function untilSettled(awaited: Awaited, holds: Holds): Promise<void> {
 		const changedMs = expectsOutage && !holds(lab.engine.history()) ? sinceMs : steadySinceMs;
 		return changedMs !== undefined && !(await hasReactedTo(lab, {patience, changedMs}));
 	};
-	await awaitTemporary(lab, kept, one => isAwaited(lab, one, expectation));
+	await awaitTemporary(lab, kept, temporary => isAwaited(lab, temporary, expectation));
 	while (
 		(await untilQuietUnder(awaited)) === 'limit' &&
 		lab.comesAgain(kept) &&

@@ -44,7 +44,7 @@ export function dueAtMs(entry: Active | undefined): number {
 	return Math.max(Math.min(entry.healAtMs, entry.turnAtMs), keptUntilMs);
 }
 
-/** An expectation is judged at the last moment of its faults, so they have to wait for it. */
+/** Creates the functions that keep faults in force. An expectation is judged just before its faults end, so their end has to wait for it. */
 export function keeping(
 	active: ReadonlyMap<string, Active>,
 	{nowMs}: Engine,

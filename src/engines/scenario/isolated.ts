@@ -70,7 +70,7 @@ export function createJobRunner(
 		}
 		if (!showsStart && needsWhole(plan, session.lab)) {
 			session.failedStarts = neverForms.has(seed) ? FAILED_STARTS_MAX : 0;
-			while (session.condition !== 'whole' && session.failedStarts < FAILED_STARTS_MAX) {
+			while (session.condition !== 'healthy' && session.failedStarts < FAILED_STARTS_MAX) {
 				// A start that ends in an error is made again within the run, which reports it.
 				if ((await bringUp(plan, session).catch(() => null)) === null) {
 					break;

@@ -63,7 +63,7 @@ export type ScenarioLab = Agenda & {
 	readonly probe: (probe: Probe) => Promise<ProbeResult>;
 	/** Records the current state of storage and addresses, so that a run's history is complete without earlier runs. */
 	readonly retellWorkload: () => void;
-	/** Waits until all nodes are in one quorate membership, and storage, addresses and guests are healthy. Migrations extend a limit that no user has written. */
+	/** Waits for one quorate membership of all nodes, and healthy storage, addresses and guests. Migrations extend a limit that no user has written. */
 	readonly waitForWhole: (limitMs: number, isWritten?: boolean) => Promise<'met' | 'limit'>;
 	/** Whether the next scenario would find every guest where the design has it. */
 	readonly isAsDesigned: () => boolean;
@@ -92,7 +92,7 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 	const workload = followWorkload();
 	const movesGuests = runsHaManager(engine, members);
 	const unwatched = storesLeftOut(engine, network);
-	const isAllWhole = (history: readonly HistoryEvent[]): boolean =>
+	const isAllHealthy = (history: readonly HistoryEvent[]): boolean =>
 		(network.cluster === null || isWhole(listedOnly(lab, beliefs.read(history)))) &&
 		isWorkloadWhole(network, workload.read(history), unwatched) &&
 		(!movesGuests || areGuestsHome(network, workload.read(history)));
@@ -134,8 +134,8 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 			}
 		},
 		waitForWhole: async (limitMs, isWritten = false) => {
-			const title = wholeTitle(lab);
-			const wait = () => agenda.waitFor({title, holds: isAllWhole}, limitMs);
+			const title = healthyWaitTitle(lab);
+			const wait = () => agenda.waitFor({title, holds: isAllHealthy}, limitMs);
 			return waited(title, await (isWritten ? wait() : migrations.outlast(wait)));
 		},
 		isAsDesigned: () =>
@@ -231,7 +231,7 @@ function followStopped(
 	};
 }
 
-const wholeTitle = (lab: ScenarioLab): string =>
+const healthyWaitTitle = (lab: ScenarioLab): string =>
 	lab.network.cluster === null
 		? WAITED.workloadWhole
 		: `${WAITED.allJoined} ${listedMembers(lab).length} members`;

@@ -1,4 +1,7 @@
-/** What an expectation waits for before it is judged: boots and restarts, and the faults that are about to end. */
+/**
+ * What an expectation waits for before it is judged: boots and restarts, and the faults that are about to end. A fault's last moment is
+ * the time at which it is due to end or to pause. A fault with `for: 10s` is kept in force at that time until the expectation is judged.
+ */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Claim, Expectation} from '../interface/expectation.types.ts';
 import {describesOutage} from '../outcome/expectations/claims.ts';
@@ -9,27 +12,30 @@ import type {ScenarioLab} from './lab.ts';
 export function temporaryFaultsOf(lab: ScenarioLab, {claims}: Expectation): readonly string[] {
 	return lab
 		.temporary()
-		.filter(one => !one.isBoot && !isAwaitedRestart(lab, one, claims))
+		.filter(temporary => !temporary.isBoot && !isAwaitedRestart(lab, temporary, claims))
 		.map(({fault}) => fault.id);
 }
 
 /** Whether an expectation without `within` waits for the end of this fault or boot. In version 1, it does for any node that `quorate` names. */
 export function isAwaited(
 	lab: ScenarioLab,
-	one: Temporary,
+	temporary: Temporary,
 	{isAboutActiveFaults, claims}: Expectation,
 ): boolean {
 	return isAboutActiveFaults === true
-		? isAwaitedRestart(lab, one, claims)
+		? isAwaitedRestart(lab, temporary, claims)
 		: hitsNeededNode(
 				lab,
-				one,
+				temporary,
 				claims.filter(({kind}) => kind === 'quorate'),
 			);
 }
 
-const isAwaitedRestart = (lab: ScenarioLab, one: Temporary, claims: readonly Claim[]): boolean =>
-	one.fault.fault.endsWith('-restart') && hitsNeededNode(lab, one, claims);
+const isAwaitedRestart = (
+	lab: ScenarioLab,
+	temporary: Temporary,
+	claims: readonly Claim[],
+): boolean => temporary.fault.fault.endsWith('-restart') && hitsNeededNode(lab, temporary, claims);
 
 function hitsNeededNode(
 	{members}: ScenarioLab,
@@ -66,7 +72,7 @@ export function faultsToKeep(lab: ScenarioLab, expectation: Expectation): readon
 	return isAboutActiveFaults === true && keeps ? temporaryFaultsOf(lab, expectation) : [];
 }
 
-/** A ramp's time is up when its expectations come, and they are about its last value. So a deadline gives them no more time. */
+/** Removes `within` from an expectation after a ramp. It is about the ramp's last value, whose time is already up, so it cannot wait. */
 export function withDeadline(lab: ScenarioLab, expectation: Expectation): Expectation {
 	const {isAboutActiveFaults, claims} = expectation;
 	const isUnderRamp = lab.activeFaults().some(({ramp}) => ramp !== undefined);
@@ -85,7 +91,7 @@ export async function passUnder(
 	await lab.pass(Math.max(0, Math.min(durationMs, lab.lastMomentMs(kept) - lab.engine.nowMs())));
 }
 
-/** A flap counts as down, so this waits until each of these faults is in force. */
+/** Waits until none of these faults is in a pause. An expectation about a flapping cable is about the time when it is down. */
 export async function untilInForce(lab: ScenarioLab, kept: readonly string[]): Promise<void> {
 	const pausesMs = lab
 		.temporary()

@@ -1,4 +1,4 @@
-/** A cluster with two corosync links is whole again as soon as one is back. A fault that then hits the other would hit nothing. */
+/** A cluster with two corosync links looks healthy as soon as one is back. A fault that then hits the link that is still down would do nothing. */
 import type {HistoryEvent} from '../interface/history.types.ts';
 
 /** Whether a corosync link that once worked is down at the end of the history. */

@@ -88,8 +88,10 @@ export async function repeatRoundTrips(
 	untilMs = Infinity,
 ): Promise<void> {
 	const {engine} = lab;
-	const due = watched.filter(one => one.isAboutActiveFaults === true && isOutdated(lab, one));
-	const claims = due.flatMap(one => one.claims);
+	const due = watched.filter(
+		expectation => expectation.isAboutActiveFaults === true && isOutdated(lab, expectation),
+	);
+	const claims = due.flatMap(expectation => expectation.claims);
 	const temporary = lab.temporary();
 	const spareMs = Math.min(
 		Math.min(untilMs, lab.lastMomentMs(temporary.map(({fault}) => fault.id))) - engine.nowMs(),
@@ -131,7 +133,11 @@ export async function wouldMiss(lab: ScenarioLab, claims: readonly Claim[]): Pro
 		happenings.push({kind: 'probe', result: await engine.probe(probe)});
 	}
 	happenings.push(...(await surveyFor(lab, measured)));
-	const later = happenings.map((one): HistoryEvent => ({...one, seq: 0, atMs: engine.nowMs()}));
+	const later = happenings.map((happening): HistoryEvent => ({
+		...happening,
+		seq: 0,
+		atMs: engine.nowMs(),
+	}));
 	return measured.some(
 		claim => measuredAnswer(claim, {network, events: engine.history(), later}).status === 'fail',
 	);

@@ -4,10 +4,12 @@ import type {Needs} from './scenario.types.ts';
 
 /** Returns a sentence on what the design lacks for the scenario, or `null` if it lacks nothing. */
 export function unmetNeed(needs: Needs, network: Network): string | null {
-	return LACKS.map(lack => lack(needs, network)).find(sentence => sentence !== null) ?? null;
+	return (
+		NEED_CHECKS.map(check => check(needs, network)).find(sentence => sentence !== null) ?? null
+	);
 }
 
-const LACKS: readonly ((needs: Needs, network: Network) => string | null)[] = [
+const NEED_CHECKS: readonly ((needs: Needs, network: Network) => string | null)[] = [
 	({membersMin}, network) => {
 		const members = nodesOf(network).length;
 		return members < membersMin
@@ -49,10 +51,10 @@ function hasMulticastTunnel({cluster, overlays, workload}: Network): boolean {
 
 /** Explains why selectors find nothing, in the design's terms. */
 export function nothingFor(selectors: readonly string[]): string {
-	return [...new Set(selectors.map(lackOf))].join(' ');
+	return [...new Set(selectors.map(describeMissingTarget))].join(' ');
 }
 
-function lackOf(selector: string): string {
+function describeMissingTarget(selector: string): string {
 	const [, link] = /^ring:(\d)$/.exec(selector) ?? [];
 	const word = selector.replace(/^(each:|all:|any-one-)/, '');
 	return link === undefined

@@ -22,7 +22,7 @@ export type Quietness = {
 
 export type Patience = Quietness & {
 	/** The time without a lost token after which a complete ring counts as stable. A break shows within one token timeout. */
-	readonly wholeQuietMs: number;
+	readonly healthyQuietMs: number;
 	/** A cluster that has not settled after this time is taken to be looping. */
 	readonly settleLimitMs: number;
 	/** The longest wait from a cold start or a repair until all nodes are members. */
@@ -89,7 +89,8 @@ export function patienceFor(
 	return {
 		quietMs,
 		quietMsOnceNoticed: quietAfterMs(0),
-		wholeQuietMs: Math.max(cluster?.totem.effectiveTokenMs ?? 0, pathsBackMs(network)) + MARGIN_MS,
+		healthyQuietMs:
+			Math.max(cluster?.totem.effectiveTokenMs ?? 0, pathsBackMs(network)) + MARGIN_MS,
 		settleLimitMs: 3 * (quietMs + guestsMs) + START_MS,
 		formLimitMs: formMs + keyMs,
 		recoveryLimitMs: formMs + Math.max(tunnelsMs, keyMs, mountsMs),
@@ -103,7 +104,10 @@ type Repaired = {readonly network: Network; readonly timersLeftMs: () => number}
 export const recoveryMs = ({timersLeftMs}: Repaired, patience: Patience): number =>
 	Math.max(patience.recoveryLimitMs, timersLeftMs() + patience.formLimitMs);
 
-/** The same where time is dear. A wait that outlasts the tunnels' keepalives counts as an answer, so it has to outlast their pauses too. */
+/**
+ * The shorter wait of a live lab without `recovery: full`. If a wait outlasts the tunnels' keepalives, its timeout counts as a failure to
+ * recover. So it then has to outlast their pauses between attempts too.
+ */
 export function briefRecoveryMs(
 	{network, timersLeftMs}: Repaired,
 	{formLimitMs}: Patience,

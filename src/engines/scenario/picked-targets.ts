@@ -6,7 +6,7 @@ import {interchangeable} from '../../model/network/queries/interchangeable.ts';
 import {joined} from '../../core/text.ts';
 
 /** A picked target, with the names of the interchangeable ones that it stands for. */
-export type Picked = {readonly target: Target; readonly alike: readonly string[]};
+export type Picked = {readonly target: Target; readonly standsFor: readonly string[]};
 
 export function pickTargets(
 	network: Network,
@@ -14,7 +14,7 @@ export function pickTargets(
 	which: 'every' | 'one-of-each-kind',
 ): readonly Picked[] {
 	if (which === 'every') {
-		return targets.map(target => ({target, alike: []}));
+		return targets.map(target => ({target, standsFor: []}));
 	}
 	const parts = targets.map(target => ({
 		target,
@@ -25,7 +25,7 @@ export function pickTargets(
 	return interchangeable(network, parts).flatMap(([first, ...others]) =>
 		first === undefined
 			? []
-			: [{target: first.target, alike: others.map(({target}) => target.name)}],
+			: [{target: first.target, standsFor: others.map(({target}) => target.name)}],
 	);
 }
 
@@ -33,10 +33,11 @@ export function pickTargets(
 const NAMED_MAX = 3;
 
 /** Names a target, as in `node2`, or `node2 (the same for node3 and node4)`. */
-export function pickedName({target: {name}, alike}: Picked): string {
-	if (alike.length === 0) {
+export function pickedName({target: {name}, standsFor}: Picked): string {
+	if (standsFor.length === 0) {
 		return name;
 	}
-	const others = alike.length > NAMED_MAX ? `${String(alike.length)} others` : joined(alike);
+	const others =
+		standsFor.length > NAMED_MAX ? `${String(standsFor.length)} others` : joined(standsFor);
 	return `${name} (the same for ${others})`;
 }

@@ -36,7 +36,7 @@ export function planExpected(
 	expected: Expected,
 	aim: ExpectedAim,
 ): Pick<Expectation, 'withinMs' | 'since' | 'claims' | 'written'> {
-	const one = <Name extends keyof Expected>(
+	const claimFor = <Name extends keyof Expected>(
 		key: Name,
 		claimOf: (value: NonNullable<Expected[Name]>) => readonly [text: string, claim: Claim | null],
 	): readonly Written[] => {
@@ -49,35 +49,35 @@ export function planExpected(
 		return [{key, text: `${key}: ${text}`, path: [key], claims: isJudged ? [claim] : []}];
 	};
 	const nodes = (key: 'quorate' | 'reset'): readonly Written[] =>
-		one(key, value => {
-			const own = key === 'reset' ? {...aim, waitsForStep: false} : aim;
-			const members = membersIn(value, own, key);
+		claimFor(key, value => {
+			const keyAim = key === 'reset' ? {...aim, waitsForStep: false} : aim;
+			const members = membersIn(value, keyAim, key);
 			// Selectors that find no node would otherwise mean the same as `none`.
 			const isEmpty = members.length === 0 && !value.includes('none');
 			return [
 				listText(value),
-				isEmpty ? null : {kind: key, nodes: members, ...pendingOthers(value, own)},
+				isEmpty ? null : {kind: key, nodes: members, ...pendingOthers(value, keyAim)},
 			];
 		});
 	const guestsMax = (key: 'downtimeMax' | 'stallMax', kind: 'downtime' | 'stall') =>
-		one(key, durationMsMax => [formatDurationMs(durationMsMax), {kind, durationMsMax}]);
+		claimFor(key, durationMsMax => [formatDurationMs(durationMsMax), {kind, durationMsMax}]);
 	const all = [
 		...nodes('quorate'),
 		...KINDS.flatMap(kind => placeClaims(expected[kind.key], kind, aim)),
 		...nodes('reset'),
-		...one('splitBrain', text => [text, {kind: 'split-brain'}]),
-		...one('membershipsMax', countMax => [String(countMax), {kind: 'memberships', countMax}]),
-		...one('withoutQuorumMax', durationMsMax => [
+		...claimFor('splitBrain', text => [text, {kind: 'split-brain'}]),
+		...claimFor('membershipsMax', countMax => [String(countMax), {kind: 'memberships', countMax}]),
+		...claimFor('withoutQuorumMax', durationMsMax => [
 			formatDurationMs(durationMsMax),
 			{kind: 'without-quorum', durationMsMax},
 		]),
 		...guestsMax('downtimeMax', 'downtime'),
 		...guestsMax('stallMax', 'stall'),
-		...one('config', state => [state, {kind: 'config', isApplied: state === 'applied'}]),
-		...one('links', text => [text, {kind: 'links'}]),
-		...one('mtu', text => [text, {kind: 'mtu'}]),
+		...claimFor('config', state => [state, {kind: 'config', isApplied: state === 'applied'}]),
+		...claimFor('links', text => [text, {kind: 'links'}]),
+		...claimFor('mtu', text => [text, {kind: 'mtu'}]),
 		...expectedCommand(expected, aim).map(command => ({...command, path: [command.key]})),
-		...one('roundTripMax', rttMsMax => [`${rttMsMax} ms`, {kind: 'round-trip', rttMsMax}]),
+		...claimFor('roundTripMax', rttMsMax => [`${rttMsMax} ms`, {kind: 'round-trip', rttMsMax}]),
 	];
 	return {
 		withinMs: expected.within ?? null,
@@ -212,8 +212,8 @@ function pendingOthers(selectors: readonly string[], aim: ExpectedAim): Pick<Cla
 		return {};
 	}
 	const named = selectors
-		.filter(one => one !== OTHERS && one !== 'none')
-		.flatMap(one => aim.devicesOf(one));
+		.filter(selector => selector !== OTHERS && selector !== 'none')
+		.flatMap(selector => aim.devicesOf(selector));
 	return {unlessHit: [...aim.hit].filter(device => !named.includes(device))};
 }
 

@@ -124,7 +124,7 @@ function differsInVersionTwo(
 	}
 	const cutsOf = (some: readonly Effect[]): string =>
 		some
-			.flatMap(one => (one.kind === 'cut' ? one.cable : []))
+			.flatMap(effect => (effect.kind === 'cut' ? effect.cable : []))
 			.sort()
 			.join();
 	return cutsOf(effects) !== cutsOf(fault.start({...request, schemaVersion: 2}));

@@ -28,7 +28,8 @@ export function planNamed(
 	planRuns(scenarios, {network, seed, areNamed: true});
 	// A user's scenario that expects nothing asks for a verdict, and the shipped ones beside it then count towards that.
 	const wantsVerdict = scenarios.some(
-		one => one.isShipped !== true && !isTestScenario(one) && one.compose === undefined,
+		scenario =>
+			scenario.isShipped !== true && !isTestScenario(scenario) && scenario.compose === undefined,
 	);
 	return withDistinctIds(
 		scenarios.flatMap(scenario =>
@@ -134,7 +135,7 @@ function withBegin(steps: readonly PlannedStep[]): readonly PlannedStep[] {
 
 /** Gives a step's faults and expectations names that are unique to this turn. */
 function forTurn(step: PlannedStep, turn: string): PlannedStep {
-	const own = <Named extends {readonly id: string}>(named: Named): Named => ({
+	const withTurnId = <Named extends {readonly id: string}>(named: Named): Named => ({
 		...named,
 		id: `${named.id}@${turn}`,
 	});
@@ -151,12 +152,15 @@ function forTurn(step: PlannedStep, turn: string): PlannedStep {
 		};
 	}
 	if (step.kind === 'fault') {
-		return {...step, fault: own(step.fault)};
+		return {...step, fault: withTurnId(step.fault)};
 	}
 	if (step.kind === 'ramp') {
-		return {...step, faults: step.faults.map(one => ({...own(one), ramp: `${one.ramp}@${turn}`}))};
+		return {
+			...step,
+			faults: step.faults.map(fault => ({...withTurnId(fault), ramp: `${fault.ramp}@${turn}`})),
+		};
 	}
-	return step.kind === 'heal' || step.kind === 'job' ? own(step) : step;
+	return step.kind === 'heal' || step.kind === 'job' ? withTurnId(step) : step;
 }
 
 /** Makes the ids of runs unique, because a copied scenario file often keeps its `name`. */

@@ -132,7 +132,7 @@ function planScenario(
 function planPicked(aim: Aim, picked: Picked): PlannedRun {
 	const run = planRun({...aim, each: picked.target});
 	const title = `${aim.scenario.title}: ${pickedName(picked)}`;
-	return picked.alike.length === 0 ? run : {...run, title, standsFor: picked.alike};
+	return picked.standsFor.length === 0 ? run : {...run, title, standsFor: picked.standsFor};
 }
 
 function planRun(aim: Aim): PlannedRun {

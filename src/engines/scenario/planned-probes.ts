@@ -30,11 +30,11 @@ export function plannedProbes(
 	return (
 		pathsOf(where, network)
 			// Only corosync links have a multicast group.
-			.filter(each => kind !== 'multicast' || each !== 'servers')
-			.map(each =>
+			.filter(probedPath => kind !== 'multicast' || probedPath !== 'servers')
+			.map(probedPath =>
 				kind === 'rtt'
-					? {kind, path: each, count: bounded(count, network), intervalMs}
-					: {kind, path: each},
+					? {kind, path: probedPath, count: bounded(count, network), intervalMs}
+					: {kind, path: probedPath},
 			)
 	);
 }

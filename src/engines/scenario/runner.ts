@@ -48,8 +48,8 @@ export type RunnerOptions = {
 	readonly signal?: AbortSignal;
 };
 
-/** A cluster is `cold` if no member runs, `whole` if all run as one cluster, and `unclear` otherwise. */
-type Condition = 'cold' | 'whole' | 'unclear';
+/** A cluster is `cold` if no member runs, `healthy` if all run as one cluster, and `unclear` otherwise. */
+type Condition = 'cold' | 'healthy' | 'unclear';
 
 /** The number of failed cluster starts in a row after which the runner gives up. A single failure may be bad luck. */
 export const FAILED_STARTS_MAX = 2;
@@ -156,8 +156,8 @@ async function perform(
 	const started = await inPhase(lab, 'bring-up', () => prepare(plan, session));
 	const {patience} = session;
 	// A cluster that did not form before the first fault will not form after the repair either.
-	const mayBeWhole = session.condition === 'whole' || started.size < listedMembers(lab).length;
-	if (session.condition !== 'whole' && needsWhole(plan, lab)) {
+	const mayBeHealthy = session.condition === 'healthy' || started.size < listedMembers(lab).length;
+	if (session.condition !== 'healthy' && needsWhole(plan, lab)) {
 		return {reason: notUpReason(lab, patience.formLimitMs)};
 	}
 	let endedEarly = false;
@@ -195,7 +195,7 @@ async function perform(
 	const repairedMs = Math.min(unbrokenAtMs, lab.engine.nowMs());
 	await inPhase(lab, 'settle', async () => {
 		await lab.awaitBoots();
-		if (mayBeWhole) {
+		if (mayBeHealthy) {
 			await settle(plan, session, started);
 		}
 		if (plan.expectAfterRepair !== undefined) {
@@ -263,7 +263,11 @@ export async function bringUp(plan: PlannedRun, session: Session): Promise<Set<D
 	const {lab} = session;
 	const started = new Set(plan.startNodes);
 	const hasItsFiles = lab.files?.shared === plan.changes?.first && !isEdited(lab);
-	if (session.condition === 'whole' && hasItsFiles && started.size === listedMembers(lab).length) {
+	if (
+		session.condition === 'healthy' &&
+		hasItsFiles &&
+		started.size === listedMembers(lab).length
+	) {
 		return started;
 	}
 	if (session.condition !== 'cold') {
@@ -284,7 +288,7 @@ export async function bringUp(plan: PlannedRun, session: Session): Promise<Set<D
 async function awaitForming(session: Session): Promise<void> {
 	const {lab} = session;
 	const outcome = await lab.waitForWhole(session.patience.formLimitMs);
-	session.condition = outcome === 'met' ? 'whole' : 'unclear';
+	session.condition = outcome === 'met' ? 'healthy' : 'unclear';
 	session.failedStarts = outcome === 'met' ? 0 : session.failedStarts + 1;
 	lab.neverForms = session.failedStarts >= FAILED_STARTS_MAX;
 	if (outcome === 'met') {
@@ -334,7 +338,7 @@ async function settle(
 	const limitMs = isFull ? recoveryMs(lab, patience) : briefRecoveryMs(lab, patience);
 	const outcome = await lab.waitForWhole(lab.neverForms ? patience.formLimitMs : limitMs);
 	if (outcome === 'met') {
-		const quietMs = patience.wholeQuietMs;
+		const quietMs = patience.healthyQuietMs;
 		const quiet = await lab.waitForQuiet(
 			{quietMs, quietMsOnceNoticed: quietMs, ignoresTimers: true},
 			patience.settleLimitMs,
@@ -346,7 +350,7 @@ async function settle(
 		}
 		session.condition =
 			quiet === 'met' && lab.isAsDesigned() && !hasLostLink(lab.engine.history())
-				? 'whole'
+				? 'healthy'
 				: 'unclear';
 	}
 }
@@ -380,7 +384,7 @@ function nothingToBreak(plan: PlannedRun, {failedStarts, lab}: Session): string 
 	return failedStarts >= FAILED_STARTS_MAX && needsWhole(plan, lab) ? skippedReason(lab) : null;
 }
 
-/** Whether a fault is meant to hit the whole cluster while it runs. */
+/** Whether a fault is meant to hit a healthy cluster, in which all members run. */
 export function needsWhole(
 	{startNodes, steps, changes}: PlannedRun,
 	{members, hasState}: ScenarioLab,
@@ -400,14 +404,14 @@ function outcomeOf(
 	const {events} = outcome;
 	const durationMs = (events.at(-1)?.atMs ?? 0) - (events.at(0)?.atMs ?? 0);
 	const {id, scenario, title, tags, standsFor = [], test} = plan;
-	const told = {id, scenario, title, tags, standsFor, evidence: engine.evidence, durationMs};
-	const expectations = expectationsOf(plan).map(one => reached.get(one) ?? one);
-	return {...told, expectations, ...(test && {test}), ...outcome};
+	const head = {id, scenario, title, tags, standsFor, evidence: engine.evidence, durationMs};
+	const expectations = expectationsOf(plan).map(planned => reached.get(planned) ?? planned);
+	return {...head, expectations, ...(test && {test}), ...outcome};
 }
 
 export function expectationsOf({steps, expectAfterRepair}: PlannedRun): readonly Expectation[] {
 	return [
 		...steps.flatMap(step => (step.kind === 'expect' ? step.expectation : [])),
-		...[expectAfterRepair, checkOfJobs(steps)].filter(one => one !== undefined),
+		...[expectAfterRepair, checkOfJobs(steps)].filter(expectation => expectation !== undefined),
 	];
 }

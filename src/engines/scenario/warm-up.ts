@@ -1,4 +1,4 @@
-/** Lets new corosync links age before a fault hits them, so that a test ends alike wherever it stands in a lab. */
+/** Lets new corosync links age before a fault hits them, so that a test has the same result however long its lab has been running. */
 import type {HistoryEvent} from '../interface/history.types.ts';
 import type {ScenarioLab} from './lab.ts';
 

@@ -173,7 +173,7 @@ function usualSpeakerOf(rest: string): Spoken {
 	const usual = /^(?:([\w.-]+(?: +\d+)?) +)?([\w@./-]+)(?:\(pam_\w+\))?(?:\[(\d+)\])?:(?: |$)/.exec(
 		rest,
 	);
-	const [whole = '', host = null, program = '', pid] = usual ?? [];
+	const [prefix = '', host = null, program = '', pid] = usual ?? [];
 	if (host === null) {
 		const nameless = NAMELESS.find(([name, words]) => name !== program && words.test(rest));
 		if (nameless !== undefined) {
@@ -188,27 +188,29 @@ function usualSpeakerOf(rest: string): Spoken {
 				pid: pid === undefined ? null : Number(pid),
 				// syslog has the kernel’s own stamp as well, and on SUSE the thread or CPU that wrote the line.
 				message: rest
-					.slice(whole.length)
+					.slice(prefix.length)
 					.replace(/^\s*(?:\[ *\d+\.\d{6}\](?:\[ *[TC]\d+\])? )?/, ''),
 			};
 }
 
 /** pacemaker.log: `[812] n1    pengine:  warning: …` up to version 1.1, `n1 pacemaker-fenced [812] (log_op) notice: …` after it. */
 function pacemakerIn(rest: string): Spoken | null {
-	const [whole, host = null, program = ''] =
+	const [prefix, host = null, program = ''] =
 		/^\[\d+\] ([\w.-]+) +([\w-]+): +/.exec(rest) ??
 		/^([\w.-]+) +([\w-]+) *\[\d+\] \(\S+\)\s+/.exec(rest) ??
 		[];
-	return whole === undefined ? null : {host, program, pid: null, message: rest.slice(whole.length)};
+	return prefix === undefined
+		? null
+		: {host, program, pid: null, message: rest.slice(prefix.length)};
 }
 
 /** Parses a resource agent's line, such as `n1 Filesystem(data)[812]: ERROR: …`. */
 function agentIn(rest: string): Spoken | null {
-	const [whole, host = null, resource = '', pid] =
+	const [prefix, host = null, resource = '', pid] =
 		/^(?:([\w.-]+) +)?[\w./-]+\(([\w.:@-]+)\)\[(\d+)\]: +/.exec(rest) ?? [];
-	return whole === undefined
+	return prefix === undefined
 		? null
-		: {host, program: AGENT, pid: Number(pid), message: `${resource} ${rest.slice(whole.length)}`};
+		: {host, program: AGENT, pid: Number(pid), message: `${resource} ${rest.slice(prefix.length)}`};
 }
 
 /** Parses a line of corosync's own log by its subsystem name. What precedes that name differs between versions. */

@@ -38,9 +38,9 @@ function numbersOf(lines: readonly string[], count: number): readonly number[] {
 	const lists = lines.map(line => line.split(' ').filter(Boolean));
 	const isPiece = (text: string, index: number): boolean =>
 		lists[index + 1]?.[0]?.startsWith(text) === true;
-	const whole =
+	const withoutPieces =
 		lists.flat().length === count
 			? lists
 			: lists.map((list, index) => (isPiece(list.at(-1) ?? '', index) ? list.slice(0, -1) : list));
-	return whole.flat().map(Number);
+	return withoutPieces.flat().map(Number);
 }

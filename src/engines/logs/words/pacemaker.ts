@@ -83,9 +83,9 @@ export const PACEMAKER: readonly Rule[] = [
 	{
 		pattern:
 			/Peer (\S+) was not terminated \(\w+\) by [^:]*: ([^|(]*)|Operation '?(?:reboot|off)'? (?:of|targeting) (\S+) (?:by|on) .*?: (?:Error occurred \((?=\w))?(No such device|No fence device|No route to host|Timer expired|Generic Pacemaker error|Error)/,
-		sign: ([one = '', why = '', two = '', result = '']) => ({
+		sign: ([peer = '', why = '', target = '', result = '']) => ({
 			kind: 'fence-failed',
-			names: [one || two],
+			names: [peer || target],
 			what: (why || result).trim(),
 		}),
 	},

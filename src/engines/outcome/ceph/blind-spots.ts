@@ -75,9 +75,9 @@ const memoized = memoize((network: Network) =>
 				states.set(event.device, event.state);
 			}
 			const found = new Map(
-				[...lostOsds(network, now, states), ...unprovenHosts(network, now)].map(one => [
-					`${one.kind} ${one.node}`,
-					{...one, fromMs: event.atMs, seq: event.seq},
+				[...lostOsds(network, now, states), ...unprovenHosts(network, now)].map(spot => [
+					`${spot.kind} ${spot.node}`,
+					{...spot, fromMs: event.atMs, seq: event.seq},
 				]),
 			);
 			for (const [key, opening] of open) {

@@ -75,14 +75,14 @@ function findUsers(network: Network, broken: Broken, quorum: readonly DeviceId[]
 	// Monitors that keep their quorum have got around the dead cables between them.
 	const bypassed = new Set<CableId>(unorderedPairs(monitors).flatMap(paths.cablesBetween));
 	const isPowered = (server: DeviceId): boolean => !broken.devices.includes(server);
-	const reach = (one: DeviceId, other: DeviceId, index = 0) => {
+	const reach = (node: DeviceId, other: DeviceId, index = 0) => {
 		const ends = index === 0 ? ceph.publicNetwork : ceph.clusterNetwork;
-		const [from, to] = [one, other].map(id => ends.find(({device}) => device === id));
-		if (from === undefined || to === undefined || ![one, other].every(isPowered)) {
+		const [from, to] = [node, other].map(id => ends.find(({device}) => device === id));
+		if (from === undefined || to === undefined || ![node, other].every(isPowered)) {
 			return 'no';
 		}
 		const found = from === to ? 'yes' : paths.reach([from, to], bypassed);
-		const areInQuorum = index === 0 && quorum.includes(one) && quorum.includes(other);
+		const areInQuorum = index === 0 && quorum.includes(node) && quorum.includes(other);
 		return found === 'unknown' && areInQuorum ? 'yes' : found;
 	};
 	const routedReach = (pair: EndPair) => {
@@ -90,8 +90,10 @@ function findUsers(network: Network, broken: Broken, quorum: readonly DeviceId[]
 			return paths.reach(pair, bypassed);
 		}
 		// The design does not describe the router, so only the server's own cables are known.
-		const own = cablesBeneath(network, pair[0].device, pair[0].port);
-		const isHit = broken.effects.some(effect => 'cable' in effect && own.includes(effect.cable));
+		const portCables = cablesBeneath(network, pair[0].device, pair[0].port);
+		const isHit = broken.effects.some(
+			effect => 'cable' in effect && portCables.includes(effect.cable),
+		);
 		return isHit || broken.effects.some(effect => 'servers' in effect) ? 'unknown' : 'yes';
 	};
 	const usersWith = (isEnough: (found: ReturnType<typeof reach>) => boolean) => {
@@ -100,7 +102,7 @@ function findUsers(network: Network, broken: Broken, quorum: readonly DeviceId[]
 			runs: server => quorum.includes(server),
 			isQuorate: () => true,
 			hasLink: ({device}) => isPowered(device),
-			connected: (one, other, index) => isEnough(reach(one, other, index)),
+			connected: (node, other, index) => isEnough(reach(node, other, index)),
 		});
 		const hasWay = (server: DeviceId): boolean =>
 			devicesOf(ceph.publicNetwork).includes(server) ||
@@ -121,7 +123,7 @@ function routedPairs(network: Network, {monitors}: Ceph, device: DeviceId): read
 		if (port === undefined || address === undefined || address === null) {
 			return [];
 		}
-		const own: StackEnd = {device, port: port.name, address};
-		return [[own, monitor]];
+		const clientEnd: StackEnd = {device, port: port.name, address};
+		return [[clientEnd, monitor]];
 	});
 }

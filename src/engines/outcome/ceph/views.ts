@@ -53,8 +53,8 @@ export function withCephViews(
 		// Where the engine runs OSDs, its clients show whether the pool takes writes at all.
 		const takesWrites = pool === undefined || monitorsInQuorum(views, idle).length > 0;
 		for (const node of unwatched) {
-			const own = views.get(node) ?? {state: 'available', members};
-			views.set(node, takesWrites && possible.has(node) ? own : {...own, state: 'blocked'});
+			const view = views.get(node) ?? {state: 'available', members};
+			views.set(node, takesWrites && possible.has(node) ? view : {...view, state: 'blocked'});
 		}
 		unproven.push(
 			...unwatched.filter(node => views.get(node)?.state === 'available' && !certain.has(node)),

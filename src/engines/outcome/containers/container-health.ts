@@ -16,7 +16,9 @@ const healthEventsIn = ({events}: Run): readonly HealthEvent[] =>
 /** Each time that a container became unhealthy, or healthy again. */
 export function healthChanges(run: Run): readonly HealthEvent[] {
 	return [...groupBy(healthEventsIn(run), nameOf).values()]
-		.flatMap(own => own.filter((event, at) => event.isHealthy !== (own[at - 1]?.isHealthy ?? true)))
+		.flatMap(checks =>
+			checks.filter((event, at) => event.isHealthy !== (checks[at - 1]?.isHealthy ?? true)),
+		)
 		.sort((a, b) => a.atMs - b.atMs);
 }
 
@@ -24,7 +26,7 @@ export function healthChanges(run: Run): readonly HealthEvent[] {
 export function unhealthyAt(run: Run, atMs: number): readonly HealthEvent[] {
 	const before = healthChanges(run).filter(event => event.atMs <= atMs);
 	return [...groupBy(before, nameOf).values()]
-		.flatMap(own => own.slice(-1))
+		.flatMap(checks => checks.slice(-1))
 		.filter(({isHealthy}) => !isHealthy);
 }
 
@@ -40,6 +42,6 @@ export function healthWords(event: HealthEvent): string {
 /** A clause on a container that has not recovered. */
 export function unrecoveredWords(check: HealthEvent): string {
 	const {waitedMs = 0, output = ''} = check.afterRepair ?? {};
-	const said = output === '' ? '' : ` with "${output.replaceAll(/\s+/g, ' ')}"`;
-	return `the health check of ${nameOf(check)} still failed${said} ${formatDurationMs(waitedMs)} after the repair`;
+	const withOutput = output === '' ? '' : ` with "${output.replaceAll(/\s+/g, ' ')}"`;
+	return `the health check of ${nameOf(check)} still failed${withOutput} ${formatDurationMs(waitedMs)} after the repair`;
 }

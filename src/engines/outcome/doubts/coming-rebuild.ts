@@ -9,8 +9,12 @@ import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
 import {expectsHealth, isCounted} from '../expectations/claims.ts';
 import {situationAfter} from '../situation.ts';
 
-export function withComingRebuild(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
-	if (answer.status !== 'pass' || !isExposed(one.network, claim) || !isRebuildDue(claim, one)) {
+export function withComingRebuild(answer: ClaimAnswer, claim: Claim, context: Case): ClaimAnswer {
+	if (
+		answer.status !== 'pass' ||
+		!isExposed(context.network, claim) ||
+		!isRebuildDue(claim, context)
+	) {
 		return answer;
 	}
 	const words = 'Ceph’s rebuild was still to come';

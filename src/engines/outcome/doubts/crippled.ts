@@ -36,10 +36,10 @@ export function cripplingBy(
 ): Crippling {
 	const impairments = effects.filter(effect => effect.kind === 'impair');
 	const costs = new Map(
-		[...groupBy(impairments, ({cable}) => cable)].map(([id, own]) => {
-			const {aToB, bToA} = effectiveCable(network, cableOf(network, id), own);
+		[...groupBy(impairments, ({cable}) => cable)].map(([id, cableEffects]) => {
+			const {aToB, bToA} = effectiveCable(network, cableOf(network, id), cableEffects);
 			const ways = [aToB, bToA].map(settings => costOf({settings}));
-			const isThrottled = own.some(({settings}) => settings.rateBps !== undefined);
+			const isThrottled = cableEffects.some(({settings}) => settings.rateBps !== undefined);
 			const rateBps = Math.min(aToB.rateBps ?? Infinity, bToA.rateBps ?? Infinity);
 			return [
 				id,
@@ -54,23 +54,25 @@ export function cripplingBy(
 	);
 	const along = (cables: readonly CableId[]): string | null => {
 		const ids = [...new Set(cables)].filter(id => costs.has(id));
-		const own = ids.flatMap(id => costs.get(id) ?? []);
-		const say = (one: string, many: string): string =>
+		const cableCosts = ids.flatMap(id => costs.get(id) ?? []);
+		const say = (singular: string, plural: string): string =>
 			oneOrMany(
 				ids,
-				`the cable ${joined(ids)} ${one}`,
-				`the cables ${joined(ids)} together ${many}`,
+				`the cable ${joined(ids)} ${singular}`,
+				`the cables ${joined(ids)} together ${plural}`,
 			);
-		if (own.some(({isDead}) => isDead)) {
+		if (cableCosts.some(({isDead}) => isDead)) {
 			return null;
 		}
-		if (own.reduce((lost, {lossRatio}) => lost + (1 - lost) * lossRatio, 0) >= LOSS_RATIO_MIN) {
+		if (
+			cableCosts.reduce((lost, {lossRatio}) => lost + (1 - lost) * lossRatio, 0) >= LOSS_RATIO_MIN
+		) {
 			return say('loses many packets', 'lose many packets');
 		}
-		if (sum(own.map(({oneWayDelayMs}) => oneWayDelayMs)) >= ONE_WAY_DELAY_MS_MIN) {
+		if (sum(cableCosts.map(({oneWayDelayMs}) => oneWayDelayMs)) >= ONE_WAY_DELAY_MS_MIN) {
 			return say('delays packets by a second or more', 'delay packets by a second or more');
 		}
-		return own.some(({sendingMs}) => sendingMs >= ONE_WAY_DELAY_MS_MIN)
+		return cableCosts.some(({sendingMs}) => sendingMs >= ONE_WAY_DELAY_MS_MIN)
 			? say('has a very low rate', 'have a very low rate')
 			: null;
 	};

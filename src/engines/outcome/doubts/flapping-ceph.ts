@@ -15,8 +15,8 @@ const FLAP_MS = 60_000;
 
 const DOUBT = `real Ceph has stalled up to ${formatDurationMs(LONGER_MS)} longer than the simulated one while a cable flapped`;
 
-export function unlessCephFlaps(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
-	const {network, run, mark, expectation} = one;
+export function unlessCephFlaps(answer: ClaimAnswer, claim: Claim, context: Case): ClaimAnswer {
+	const {network, run, mark, expectation} = context;
 	if (
 		answer.status !== 'pass' ||
 		run.evidence === 'measured' ||

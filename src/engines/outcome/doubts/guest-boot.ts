@@ -14,14 +14,14 @@ const BOOT_MS_MIN = 5000;
 const uncountedBootMs = (network: Network): number =>
 	Math.min(BOOT_MS_MIN, slowestMs(network, 'guest-boot') - timeMs(network, 'guest-boot'));
 
-/** A limit that no boot can meet has no answer. */
+/** Makes the answer unknown if the limit was kept only because the run counted no time for the guest's boot. */
 export function unlessBootIsLeftOut(
 	answer: ClaimAnswer,
-	one: Pick<Case, 'network' | 'run'>,
+	context: Pick<Case, 'network' | 'run'>,
 	outages: readonly LimitedOutage[],
 ): ClaimAnswer {
 	const isTooTight = (outage: LimitedOutage): boolean =>
-		outage.spareMs < uncountedBootMs(one.network) && hasBooted(one, outage);
+		outage.spareMs < uncountedBootMs(context.network) && hasBooted(context, outage);
 	return answer.status === 'pass' && outages.some(isTooTight)
 		? {
 				status: 'unknown',

@@ -18,19 +18,23 @@ import {storesBehind} from './left-out-stores.ts';
 import {mtuGap} from '../expectations/mtu-answer.ts';
 import {cripplingBy, NEEDED_BYTES} from './crippled.ts';
 
-export function unlessStorageIsImpaired(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
+export function unlessStorageIsImpaired(
+	answer: ClaimAnswer,
+	claim: Claim,
+	context: Case,
+): ClaimAnswer {
 	if (
 		answer.status !== 'pass' ||
-		one.run.evidence === 'measured' ||
+		context.run.evidence === 'measured' ||
 		('at' in claim && claim.at === 'none')
 	) {
 		return answer;
 	}
-	const needed = storesBehind(one.network, claim, answer);
+	const needed = storesBehind(context.network, claim, answer);
 	const doubts =
 		needed.length === 0
 			? []
-			: doubtsOf(one)(['stall', 'downtime'].includes(claim.kind) ? EVER : NOW);
+			: doubtsOf(context)(['stall', 'downtime'].includes(claim.kind) ? EVER : NOW);
 	const found = doubts.find(({store}) => needed.includes(store))?.found;
 	return found === undefined ? answer : {status: 'unknown', found};
 }

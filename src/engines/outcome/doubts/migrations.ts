@@ -12,27 +12,27 @@ import {cripplingBy, isSlight, NEEDED_BYTES} from './crippled.ts';
 export function unlessMigrationIsUnproven(
 	answer: ClaimAnswer,
 	claim: Claim,
-	one: Case,
+	context: Case,
 ): ClaimAnswer {
 	const isOfPlace =
 		(claim.kind === 'service' || claim.kind === 'users') && typeof claim.at !== 'string';
 	if (answer.status !== 'pass' || (!isOfPlace && claim.kind !== 'downtime')) {
 		return answer;
 	}
-	const {network, run, mark, expectation} = one;
-	const own = migrationsOf(network, run).filter(
+	const {network, run, mark, expectation} = context;
+	const relevant = migrationsOf(network, run).filter(
 		({guest, fromMs}) => fromMs <= mark.atMs && (!isOfPlace || guest.name === claim.name),
 	);
 	const hasDeadline = isOfPlace && expectation.withinMs !== null;
-	const timed = own.filter(({toMs}) => hasDeadline && toMs >= mark.sinceMs);
+	const timed = relevant.filter(({toMs}) => hasDeadline && toMs >= mark.sinceMs);
 	const [found] = [
-		...own.flatMap(migration => whyMayStall(one, migration) ?? []),
-		...timed.flatMap(migration => whyMayBeSlower(one, migration) ?? []),
+		...relevant.flatMap(migration => whyMayStall(context, migration) ?? []),
+		...timed.flatMap(migration => whyMayBeSlower(context, migration) ?? []),
 	];
 	if (found !== undefined) {
 		return {status: 'unknown', found};
 	}
-	const [caveat] = timed.flatMap(migration => whatTimeAssumes(one, migration) ?? []);
+	const [caveat] = timed.flatMap(migration => whatTimeAssumes(context, migration) ?? []);
 	return caveat === undefined ? answer : {caveat, ...answer};
 }
 
@@ -45,21 +45,21 @@ function pathOf({network, run}: Case, migration: MigrationInRun, pairsOf: typeof
 
 const INTACT = {effects: [], devices: []};
 
-function whyMayStall(one: Case, migration: MigrationInRun): string | null {
-	const {effects, pairs, cables} = pathOf(one, migration, migrationPairs);
+function whyMayStall(context: Case, migration: MigrationInRun): string | null {
+	const {effects, pairs, cables} = pathOf(context, migration, migrationPairs);
 	const addresses = new Set(pairs.flat().map(({address}) => address));
-	const gap = mtuGap(one.network, effects, address => addresses.has(address));
+	const gap = mtuGap(context.network, effects, address => addresses.has(address));
 	const obstacle =
 		(gap && `the cable ${gap.cable} passes only ${gap.bytes} of ${gap.sentBytes} bytes`) ??
-		cripplingBy(one.network, effects, NEEDED_BYTES.disk).along(cables) ??
+		cripplingBy(context.network, effects, NEEDED_BYTES.disk).along(cables) ??
 		(migration.isUnproven ? 'a fault drops packets while links stay up' : null);
 	return obstacle === null
 		? null
 		: `${obstacle}, which can stall a migration, but no engine sends its data`;
 }
 
-function whyMayBeSlower(one: Case, migration: MigrationInRun): string | null {
-	const {effects, cables} = pathOf(one, migration, migrationDataPairs);
+function whyMayBeSlower(context: Case, migration: MigrationInRun): string | null {
+	const {effects, cables} = pathOf(context, migration, migrationDataPairs);
 	const impaired = effects
 		.filter(effect => effect.kind === 'impair')
 		.find(effect => cables.includes(effect.cable) && !isSlight({effects: [effect]}));

@@ -40,8 +40,12 @@ const OF_THE_RING: ReadonlySet<Claim['kind']> = new Set([
 
 const isStuck = memoize(({events, mark}: Case) => isRetransmitting(events, mark.atMs));
 
-export function unlessRetransmitting(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
-	return answer.status === 'pass' && OF_THE_RING.has(claim.kind) && isStuck(one)
+export function unlessRetransmitting(
+	answer: ClaimAnswer,
+	claim: Claim,
+	context: Case,
+): ClaimAnswer {
+	return answer.status === 'pass' && OF_THE_RING.has(claim.kind) && isStuck(context)
 		? {
 				status: 'unknown',
 				found:

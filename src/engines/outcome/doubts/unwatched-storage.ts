@@ -20,19 +20,22 @@ import {storesBehind} from './left-out-stores.ts';
 /** An answer may have been watched beyond its expectation. */
 type Answer = ClaimAnswer & Partial<Pick<Case, 'mark'>>;
 
-export function unlessCephIsUnwatched(answer: Answer, claim: Claim, one: Case): ClaimAnswer {
-	if (answer.status === 'unknown' || !storesBehind(one.network, claim, answer).includes('ceph')) {
+export function unlessCephIsUnwatched(answer: Answer, claim: Claim, context: Case): ClaimAnswer {
+	if (
+		answer.status === 'unknown' ||
+		!storesBehind(context.network, claim, answer).includes('ceph')
+	) {
 		return answer;
 	}
-	const {atMs, seq} = answer.mark ?? one.mark;
-	const spots = blindSpots(one.network, one.run)
+	const {atMs, seq} = answer.mark ?? context.mark;
+	const spots = blindSpots(context.network, context.run)
 		.filter(spot => spot.fromMs < atMs || spot.seq < seq)
 		.sort((a, b) => b.stallMsMax - a.stallMsMax);
 	if (claim.kind === 'stall' || claim.kind === 'downtime') {
 		return limitAnswer(answer, claim, spots);
 	}
 	const isUp = 'at' in claim && (answer.status === 'pass') !== (claim.at === 'none');
-	return isUp ? stateAnswer(answer, claim, {one, spots}) : answer;
+	return isUp ? stateAnswer(answer, claim, {context, spots}) : answer;
 }
 
 function limitAnswer(
@@ -53,23 +56,23 @@ function limitAnswer(
 function stateAnswer(
 	answer: ClaimAnswer,
 	claim: Extract<Claim, {at: unknown}>,
-	{one, spots}: {readonly one: Case; readonly spots: readonly BlindSpot[]},
+	{context, spots}: {readonly context: Case; readonly spots: readonly BlindSpot[]},
 ): ClaimAnswer {
-	const unproven = unprovenNodes(claim, one);
+	const unproven = unprovenNodes(claim, context);
 	if (unproven.length > 0) {
 		return {status: 'unknown', found: noPathWords(unproven)};
 	}
-	const {withinMs} = one.expectation;
+	const {withinMs} = context.expectation;
 	const pauses = spots.filter(({kind}) => kind === 'osds');
 	const endOf = ({fromMs, stallMsMax}: BlindSpot): number => fromMs + stallMsMax;
-	const deadlineMs = withinMs === null ? Infinity : one.mark.sinceMs + withinMs;
+	const deadlineMs = withinMs === null ? Infinity : context.mark.sinceMs + withinMs;
 	const late = pauses.find(spot => endOf(spot) > deadlineMs);
 	if (late !== undefined) {
 		return {status: 'unknown', found: blindSpotWords(late)};
 	}
 	return withPause(
 		answer,
-		pauses.find(spot => endOf(spot) > one.mark.sinceMs),
+		pauses.find(spot => endOf(spot) > context.mark.sinceMs),
 	);
 }
 
@@ -80,9 +83,9 @@ const withPause = (answer: ClaimAnswer, spot: BlindSpot | undefined): ClaimAnswe
 
 const situationOf = memoize(({network, events}: Case) => situationAfter(network, events));
 
-function unprovenNodes({kind, name, at}: Extract<Claim, {at: unknown}>, one: Case) {
-	const now = situationOf(one);
-	const asked = kind === 'storage' ? at : guestHosts(one.network, name, now);
+function unprovenNodes({kind, name, at}: Extract<Claim, {at: unknown}>, context: Case) {
+	const now = situationOf(context);
+	const asked = kind === 'storage' ? at : guestHosts(context.network, name, now);
 	return now.unprovenCephUsers.filter(node => typeof asked === 'string' || asked.includes(node));
 }
 
@@ -117,8 +120,12 @@ export function unwatchedStall(
 const SEEN_IN_LAB_MS = 2000;
 
 /** In the live lab, a tighter limit on stalls holds only if no fault came near the guests' storage. */
-export function unlessStallIsTooShort(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
-	const {network, run, events} = one;
+export function unlessStallIsTooShort(
+	answer: ClaimAnswer,
+	claim: Claim,
+	context: Case,
+): ClaimAnswer {
+	const {network, run, events} = context;
 	const isTight = claim.kind === 'stall' && claim.durationMsMax < SEEN_IN_LAB_MS;
 	if (!isTight || answer.status !== 'pass' || run.evidence !== 'measured') {
 		return answer;
@@ -149,9 +156,9 @@ const isOfCorosync = (effect: Effect): boolean =>
 export function unlessServerQuorumIsLost(
 	answer: ClaimAnswer,
 	claim: Claim,
-	one: Case,
+	context: Case,
 ): ClaimAnswer {
-	const {network, run, events} = one;
+	const {network, run, events} = context;
 	const isUp = (answer.status === 'pass') === !('at' in claim && claim.at === 'none');
 	const volumes = network.workload.gluster.filter(({serverQuorum}) => serverQuorum);
 	if (run.evidence === 'measured' || answer.status === 'unknown' || !isUp || volumes.length === 0) {
@@ -159,12 +166,12 @@ export function unlessServerQuorumIsLost(
 	}
 	const needed = storesBehind(network, claim, answer);
 	const faultSeq = events.find(({kind}) => kind === 'fault')?.seq ?? Infinity;
-	const watch = one.span.watchOf(claim);
+	const watch = context.span.watchOf(claim);
 	const covered = 'at' in claim ? watch : [...events.filter(({seq}) => seq > faultSeq), ...watch];
 	const volume = volumes.find(({name, bricks}) => {
 		const store = `gluster:${name}`;
 		const views = [
-			...(('at' in claim ? situationOf(one).workload.stores.get(store) : null)?.values() ?? []),
+			...(('at' in claim ? situationOf(context).workload.stores.get(store) : null)?.values() ?? []),
 			...covered.filter(event => event.kind === 'storage').filter(event => event.store === store),
 		];
 		return (

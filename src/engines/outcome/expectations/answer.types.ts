@@ -30,7 +30,7 @@ export type ClaimAnswer = {
 	readonly someUsers?: string | null | undefined;
 	/** How long after the last change the claim was still false. */
 	readonly watchedMs?: number;
-	/** Whether it is a wrong answer and not a late one, so that a busy host is no excuse. */
+	/** Whether it is a wrong answer and not a late one, so that a busy host cannot explain it. */
 	readonly isCertain?: boolean;
 	/** A command that did not answer as expected, as it was written, and the end of its output. */
 	readonly command?: {readonly line: string; readonly output: string};
@@ -38,6 +38,7 @@ export type ClaimAnswer = {
 	readonly failedAtMs?: number;
 };
 
+/** The event that the driver records at the moment at which an expectation is judged. */
 export type Mark = HistoryEvent & {readonly kind: 'expectation'};
 
 /** An expectation, and what happened around the moment at which it is judged. */
@@ -53,6 +54,10 @@ export type Case = {
 	readonly span: CoveredSpan;
 };
 
+/**
+ * The part of the history that an expectation is about. Its watch is the time after the mark in which its claims have to keep holding.
+ * A limit is a claim such as `downtimeMax`, and a state is one such as `quorate`.
+ */
 export type CoveredSpan = {
 	/** The events that limits count up to the mark. */
 	readonly before: readonly HistoryEvent[];
@@ -66,7 +71,7 @@ export type CoveredSpan = {
 	readonly needsSettling: boolean;
 };
 
-/** What a claim needs that is measured once. */
+/** The input for judging a claim that is measured once, such as `roundTripMax`. */
 export type Measurement = Pick<Case, 'network' | 'events' | 'later'>;
 
 export type JudgedClaim = ClaimAnswer & {

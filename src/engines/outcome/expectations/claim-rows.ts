@@ -46,7 +46,7 @@ export function claimRows(
 		const {moment, turn = null, place} = expectation;
 		const byKey = groupBy(byExpectation.get(expectation) ?? [], keyOf);
 		const written = expectation.written ?? [...byKey.keys()].map(key => ({key, text: key, place}));
-		return written.toSorted(inFileOrder).map(({key, text, place: own}): ClaimRow => {
+		return written.toSorted(inFileOrder).map(({key, text, place: writtenPlace}): ClaimRow => {
 			const group = byKey.get(key) ?? [];
 			const [first] = group;
 			const within = first && expectation.written ? deadlineWords(first) : '';
@@ -55,7 +55,7 @@ export function claimRows(
 				turn,
 				key,
 				claim: text + within,
-				place: own,
+				place: writtenPlace,
 				...answerOf(network, run, {key, group}),
 			};
 		});
@@ -84,10 +84,10 @@ function answerOf(
 	{key, group}: {readonly key: string; readonly group: readonly JudgedClaim[]},
 ): Pick<ClaimRow, 'status' | 'found' | 'cannotFail' | 'measured' | 'limit' | 'worst'> {
 	const status = (['fail', 'unknown', 'pass'] as const).find(wanted =>
-		group.some(one => one.status === wanted),
+		group.some(judged => judged.status === wanted),
 	);
 	const deciding = group
-		.filter(one => one.status === status)
+		.filter(judged => judged.status === status)
 		.sort((a, b) => (b.measured ?? Number.MAX_VALUE) - (a.measured ?? Number.MAX_VALUE));
 	const [worst] = deciding;
 	const noDanger = missingDanger(network, key);
@@ -106,7 +106,7 @@ function answerOf(
 	}
 	const caveat =
 		worst.cutShortMs === undefined
-			? deciding.find(one => one.caveat !== undefined)?.caveat
+			? deciding.find(judged => judged.caveat !== undefined)?.caveat
 			: cutShortWords(worst.cutShortMs);
 	const note = caveat === undefined ? '' : `; ${caveat}`;
 	return {...common, found: findingWords(network, run, {worst, deciding, limit}) + note};
@@ -193,7 +193,7 @@ function placedWords(
 	all: readonly JudgedClaim[],
 ): string {
 	const who = (some: readonly JudgedClaim[]): string => {
-		const names = some.flatMap(one => ('name' in one.asked ? one.asked.name : []));
+		const names = some.flatMap(judged => ('name' in judged.asked ? judged.asked.name : []));
 		return asked.kind === 'address' || asked.kind === 'storage'
 			? named(names)
 			: guestsText(network, names);

@@ -29,11 +29,15 @@ function answersTo(claim: CommandClaim, {events, expectation}: Case): readonly A
 export const NOT_FOUND_LINE = /^\S*sh: .* not found$/m;
 
 /** A command that was not found proves nothing, unless the test expects just that. */
-export function unlessCommandIsMissing(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
+export function unlessCommandIsMissing(
+	answer: ClaimAnswer,
+	claim: Claim,
+	context: Case,
+): ClaimAnswer {
 	if (answer.status !== 'pass' || claim.kind !== 'command' || claim.exitCode === 127) {
 		return answer;
 	}
-	const [line] = answersTo(claim, one).flatMap(({output}) => NOT_FOUND_LINE.exec(output) ?? []);
+	const [line] = answersTo(claim, context).flatMap(({output}) => NOT_FOUND_LINE.exec(output) ?? []);
 	const where = containerText({name: claim.container, node: claim.node});
 	return line === undefined
 		? answer
@@ -43,9 +47,9 @@ export function unlessCommandIsMissing(answer: ClaimAnswer, claim: Claim, one: C
 			};
 }
 
-export function commandAnswer(claim: CommandClaim, one: Case): ClaimAnswer {
-	const {events, expectation} = one;
-	const answers = answersTo(claim, one);
+export function commandAnswer(claim: CommandClaim, context: Case): ClaimAnswer {
+	const {events, expectation} = context;
+	const answers = answersTo(claim, context);
 	const [first, answered] = [answers[0], answers.at(-1)];
 	if (first === undefined || answered === undefined) {
 		return {status: 'unknown', found: 'the command was not run'};

@@ -38,8 +38,8 @@ function difference({sharedVersion, nodes}: ConfigSurvey): string | null {
 			: `the local file (config_version ${fileVersion}) was not the shared one`;
 	});
 	const first = texts.find(text => text !== null);
-	const alike = nodes.filter((_, index) => texts[index] === first).map(({node}) => node);
-	return first === undefined ? null : `${first} on ${named(alike)}`;
+	const withSameText = nodes.filter((_, index) => texts[index] === first).map(({node}) => node);
+	return first === undefined ? null : `${first} on ${named(withSameText)}`;
 }
 
 export function linksAnswer({later}: Measurement): ClaimAnswer {

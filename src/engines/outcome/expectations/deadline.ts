@@ -1,6 +1,7 @@
 /** Enforces `within`. The judge of each key says only since when its claim is known to be true. */
 import type {Case, ClaimAnswer} from './answer.types.ts';
 
+/** The time from which a claim, or a part of it, is known to be true. */
 export type Arrival = {
 	readonly atMs: number;
 	/** What to say if that is too late. */
@@ -9,7 +10,7 @@ export type Arrival = {
 	readonly isUncertain?: true;
 };
 
-/** Takes a pass back if it came after the deadline. An earlier step may have lasted beyond that, so the expectation's moment says nothing. */
+/** Revokes a pass if the claim came true after the deadline. An earlier step may have lasted beyond that, so being true when judged is not enough. */
 export function unlessLate(
 	answer: ClaimAnswer,
 	{mark, expectation}: Pick<Case, 'mark' | 'expectation'>,
@@ -26,6 +27,6 @@ export function unlessLate(
 		: {status: 'fail', ...deciding.late, failedAtMs: deadlineMs};
 }
 
-/** A stored run without a recorded deadline keeps its reading, in which only states, knet's links and the end of a fault could be late. */
+/** Whether the run recorded its deadline. Older runs did not, and are judged as before: only states, knet's links and a fault's end can be late. */
 export const recordsDeadline = ({mark}: {readonly mark: Case['mark'] | null}): boolean =>
 	mark?.deadlineMs !== undefined;

@@ -1,4 +1,7 @@
-/** Finds where a state that was true at its moment is first false in its watch. */
+/**
+ * Finds where a state, such as `quorate`, first becomes false in its watch: the time after its expectation in which it has to keep
+ * holding. A position is an index into the events, and a stretch is a range of positions in which the state is true, false or unknown.
+ */
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {lengthOf} from '../../interface/spans.ts';
 import {isSlight} from '../doubts/crippled.ts';
@@ -10,55 +13,57 @@ import type {Loss} from './kept-answer.ts';
 import {faultsInForce} from './span.ts';
 import {type Gap, gapsIn, type Stretch} from './truth.ts';
 
-type Kept = {
+type WatchedState = {
 	readonly claim: MomentaryClaim;
 	readonly stretches: readonly Stretch[];
 };
 
 /**
- * A hand-over is too short to be a loss. An outage that came about under faults, such as `quorate: others`, may end with any of them.
- * From then on it is asked only at the last moments at which they are all in force again, and what it needs has to keep working while
- * other faults last.
+ * Returns the first loss of the state, if there is one. A brief hand-over does not count.
+ *
+ * A claim that describes an outage only has to hold while the faults that caused it are all in force. For example, `quorate: others`
+ * may become false when the killed node is back. If those faults come and go, the claim is checked again just before each further
+ * end. And as long as any fault lasts, the parts that the claim expects to work have to keep working.
  */
-export function firstLoss(one: Case, {claim, stretches}: Kept): Loss | undefined {
-	const {network, events, span} = one;
+export function firstLoss(context: Case, {claim, stretches}: WatchedState): Loss | undefined {
+	const {network, events, span} = context;
 	const watch = span.watchOf(claim);
 	const moment = events.length;
 	const end = moment + watch.length;
 	const causes = describesOutage(network, claim)
 		? causesOf(events, cameAboutAt({claim, stretches}, moment))
 		: [];
-	const {lastMoments, lastOfAny} = causes.length === 0 ? NO_ENDS : endsOf(one, {watch, causes});
-	const [owedUntil = end] = lastMoments;
+	const {lastMoments, lastOfAny} = causes.length === 0 ? NO_ENDS : endsOf(context, {watch, causes});
+	const [requiredUntil = end] = lastMoments;
 	const covers = ({from, to}: Gap, position: number): boolean => from <= position && position < to;
-	const falseOnes = stretches.filter(({status, from}) => status === 'false' && from > moment);
+	const falseStretches = stretches.filter(({status, from}) => status === 'false' && from > moment);
 	const [loss] = [
-		...gapsIn(falseOnes).filter(
+		...gapsIn(falseStretches).filter(
 			gap =>
-				(gap.from <= owedUntil && lengthOf(gap) >= HARM_MS.outage) ||
-				[owedUntil, ...lastMoments].some(position => covers(gap, position)),
+				(gap.from <= requiredUntil && lengthOf(gap) >= HARM_MS.outage) ||
+				[requiredUntil, ...lastMoments].some(position => covers(gap, position)),
 		),
-		...gapsIn(falseOnes.filter(({mayBeRecovery}) => mayBeRecovery !== true)).filter(
-			gap => gap.from <= lastOfAny && lengthOf(gap) >= HARM_MS.noticed && gap.from > owedUntil,
+		...gapsIn(falseStretches.filter(({mayBeRecovery}) => mayBeRecovery !== true)).filter(
+			gap => gap.from <= lastOfAny && lengthOf(gap) >= HARM_MS.noticed && gap.from > requiredUntil,
 		),
 	].sort((a, b) => a.from - b.from);
-	const [longest] = falseOnes
+	const [longest] = falseStretches
 		.filter(({from}) => loss !== undefined && covers(loss, from) && from <= end)
 		.sort((a, b) => lengthOf(b) - lengthOf(a));
 	return loss && longest && {fromMs: loss.fromMs, why: longest.why};
 }
 
 /**
- * The position at which a state came about. A mere interruption, such as a stall of the guest's disk, brings nothing about: the guest is
- * then where it was before. Storage has no place to come from.
+ * Returns the position at which a state became true. The end of a mere interruption, such as a stall of a guest's disk, does not count,
+ * because the guest is then where it was before. A store does not move, so for storage the end of any outage counts.
  */
-function cameAboutAt({claim, stretches}: Kept, moment: number): number {
+function cameAboutAt({claim, stretches}: WatchedState, moment: number): number {
 	const missed = stretches.filter(
 		({status, from}) =>
 			from <= moment && (expectsHealth(claim) ? status === 'false' : status !== 'true'),
 	);
 	const wasElsewhere = ({from, to}: Gap): boolean =>
-		missed.some(one => one.mayBeRecovery === true && from <= one.from && one.from < to);
+		missed.some(miss => miss.mayBeRecovery === true && from <= miss.from && miss.from < to);
 	const gaps = gapsIn(missed);
 	const last = gaps.findLast(
 		gap => claim.kind === 'storage' || !expectsHealth(claim) || wasElsewhere(gap),
@@ -66,16 +71,16 @@ function cameAboutAt({claim, stretches}: Kept, moment: number): number {
 	return (last ?? gaps[0])?.to ?? 0;
 }
 
-/** The faults in force that may have brought about what came true at a position. */
+/** The faults in force that had begun by a position, and so may have caused a state that became true there. */
 function causesOf(events: readonly HistoryEvent[], since: number): readonly string[] {
 	const begun = new Set(
 		events.slice(0, since + 1).flatMap(event => (event.kind === 'fault' ? stepIdOf(event) : [])),
 	);
-	return graveFaults(events).filter(id => begun.has(id));
+	return severeFaults(events).filter(id => begun.has(id));
 }
 
 /** The ids of the faults in force after these events, without those that are too slight to take anything away. */
-const graveFaults = (events: readonly HistoryEvent[]): readonly string[] =>
+const severeFaults = (events: readonly HistoryEvent[]): readonly string[] =>
 	faultsInForce(events).flatMap(fault => (isSlight(fault) ? [] : stepIdOf(fault)));
 
 const NO_ENDS = {lastMoments: [], lastOfAny: 0};
@@ -85,7 +90,7 @@ function endsOf(
 	{events}: Case,
 	{watch, causes}: {readonly watch: readonly HistoryEvent[]; readonly causes: readonly string[]},
 ) {
-	const inForce = new Set(graveFaults(events));
+	const inForce = new Set(severeFaults(events));
 	const missing = new Set<string>();
 	const lastMoments: number[] = [];
 	let lastOfAny = events.length;

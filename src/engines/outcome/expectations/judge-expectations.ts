@@ -35,7 +35,7 @@ const NO_HA_MANAGER: ClaimAnswer = {
 	needsSimulator: true,
 };
 
-/** A pass needs evidence, and this is where it is asked for. Each of these may take a pass back, or add what it does not show. */
+/** Each of these checks that the run has evidence for a pass. It may revoke the pass, or add a caveat on what the run does not show. */
 const RESERVATIONS = [
 	unlessStoreIsLeftOut,
 	unlessCommandIsMissing,
@@ -69,15 +69,20 @@ function judgeOne(
 	const found = caseOf(network, run, expectation);
 	const hasHaManager = recordsGuests(run);
 	const states = found && stateAnswers(claims.filter(isMomentary), found);
-	const judged = (claim: Claim, one: Case): Pick<JudgedClaim, 'mark'> & ClaimAnswer => {
+	const judged = (claim: Claim, context: Case): Pick<JudgedClaim, 'mark'> & ClaimAnswer => {
 		if (!isObservable(network, claim, hasHaManager)) {
-			return {mark: one.mark, ...NO_HA_MANAGER};
+			return {mark: context.mark, ...NO_HA_MANAGER};
 		}
-		const answer = isMomentary(claim) ? (states?.get(claim) ?? NOT_REACHED) : answerOf(claim, one);
-		const marked = {mark: markOf(claim, answer, one), ...answer};
+		const answer = isMomentary(claim)
+			? (states?.get(claim) ?? NOT_REACHED)
+			: answerOf(claim, context);
+		const marked = {mark: markOf(claim, answer, context), ...answer};
 		return {
 			mark: marked.mark,
-			...RESERVATIONS.reduce<ClaimAnswer>((soFar, reserve) => reserve(soFar, claim, one), marked),
+			...RESERVATIONS.reduce<ClaimAnswer>(
+				(soFar, reserve) => reserve(soFar, claim, context),
+				marked,
+			),
 		};
 	};
 	return claims.map(asked => ({
@@ -90,14 +95,14 @@ function judgeOne(
 	}));
 }
 
-function answerOf(claim: Exclude<Claim, MomentaryClaim>, one: Case): ClaimAnswer {
+function answerOf(claim: Exclude<Claim, MomentaryClaim>, context: Case): ClaimAnswer {
 	if (isCounted(claim)) {
-		return limitAnswer(claim, one);
+		return limitAnswer(claim, context);
 	}
-	return isMeasured(claim) ? timelyAnswer(claim, one) : commandAnswer(claim, one);
+	return isMeasured(claim) ? timelyAnswer(claim, context) : commandAnswer(claim, context);
 }
 
-/** A limit accounts for the harm up to the end of its watch, and so does a state that has not kept holding. */
+/** Moves the expectation's mark to the end of the time whose harm this answer covers. For a limit, or a state that was lost, that is its watch's end. */
 function markOf(claim: Claim, {hasHeld = false}: ClaimAnswer, {mark, span}: Case): Mark {
 	const watch = hasHeld || isCounted(claim) ? span.watchOf(claim) : [];
 	const ended = new Set(watch.flatMap(event => (event.kind === 'fault' ? event.id : [])));

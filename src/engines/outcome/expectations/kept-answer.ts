@@ -1,4 +1,7 @@
-/** A state can be true before the cluster has noticed a fault, or before the fault has done its harm. So it has to last through its watch. */
+/**
+ * A state can be true before the cluster has noticed a fault, or before the fault has done its harm. For example, all nodes still report
+ * quorum just after a cable is cut. So a state has to last through its watch, which is the time from its expectation to the next change.
+ */
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {Case, ClaimAnswer} from './answer.types.ts';
@@ -11,21 +14,23 @@ export type Loss = {readonly fromMs: number; readonly why: string};
 /** Completes the answer to a state that was true in time. */
 export function keptAnswer(
 	answer: ClaimAnswer,
-	one: Case,
+	context: Case,
 	{claim, loss}: {readonly claim: Claim; readonly loss: Loss | undefined},
 ): ClaimAnswer {
 	const {measured = 0} = answer;
 	if (loss !== undefined) {
-		const held = formatDurationMs(loss.fromMs - one.mark.sinceMs - measured);
+		const held = formatDurationMs(loss.fromMs - context.mark.sinceMs - measured);
 		const found = `it held for only ${held}, and then ${loss.why}`;
 		return {status: 'fail', found, failedAtMs: loss.fromMs, hasHeld: true};
 	}
-	const {cutShortMs} = measured === 0 ? cutShort(one, claim) : {};
-	if (cutShortMs !== undefined && one.span.needsSettling) {
+	const {cutShortMs} = measured === 0 ? cutShort(context, claim) : {};
+	if (cutShortMs !== undefined && context.span.needsSettling) {
 		const found = `${cutShortWords(cutShortMs)}; give the next change a later time, or none`;
 		return {status: 'unknown', found};
 	}
-	const end = describesOutage(one.network, claim) ? undefined : one.span.watchOf(claim).at(-1);
+	const end = describesOutage(context.network, claim)
+		? undefined
+		: context.span.watchOf(claim).at(-1);
 	return {
 		...answer,
 		...(cutShortMs !== undefined && {cutShortMs}),

@@ -19,19 +19,19 @@ import {
 type RoundTrip = Extract<Claim, {kind: 'round-trip'}>;
 
 /** Completes the answer to round trips that were short enough in time. */
-export function keptRoundTrips(answer: ClaimAnswer, one: Case, claim: RoundTrip): ClaimAnswer {
-	const watch = one.span.watchOf(claim);
-	const repeats = repeatsIn(watch, one);
+export function keptRoundTrips(answer: ClaimAnswer, context: Case, claim: RoundTrip): ClaimAnswer {
+	const watch = context.span.watchOf(claim);
+	const repeats = repeatsIn(watch, context);
 	for (const repeat of repeats) {
 		const again = roundTripAnswer(claim.rttMsMax, repeat);
-		const {atMs} = repeat.later[0] ?? one.mark;
-		const found = `it held at first, but after ${formatDurationMs(atMs - one.mark.sinceMs)} ${again.found}`;
+		const {atMs} = repeat.later[0] ?? context.mark;
+		const found = `it held at first, but after ${formatDurationMs(atMs - context.mark.sinceMs)} ${again.found}`;
 		if (again.status === 'fail') {
 			return {...again, found, failedAtMs: atMs, hasHeld: true};
 		}
 	}
-	const found = unmeasuredReturn(one, {watch, repeats});
-	return found === null ? {...answer, ...cutShort(one, claim)} : {status: 'unknown', found};
+	const found = unmeasuredReturn(context, {watch, repeats});
+	return found === null ? {...answer, ...cutShort(context, claim)} : {status: 'unknown', found};
 }
 
 /** A measurement has one probe for each link, so it begins wherever the first link is probed. */
@@ -59,14 +59,14 @@ function repeatsIn(
 type Watched = {readonly watch: readonly HistoryEvent[]; readonly repeats: readonly Measurement[]};
 
 /** A cable that was down at each measurement may be up in between while it is impaired, as under a flap. Nothing shows its round trips then. */
-function unmeasuredReturn(one: Case, {watch, repeats}: Watched): string | null {
-	const {network, events, later} = one;
+function unmeasuredReturn(context: Case, {watch, repeats}: Watched): string | null {
+	const {network, events, later} = context;
 	const situation = followSituation(network);
 	situation.read(events);
 	// Faults that end together leave no time between them.
 	const states = new Map(watch.map(event => [event.atMs, situation.see(event).broken]));
 	const [measured, watched] = [
-		[one, ...repeats].map(measurement => situationAfter(network, measurement.events).broken),
+		[context, ...repeats].map(measurement => situationAfter(network, measurement.events).broken),
 		[...new Set(states.values())],
 	].map(all => all.map(broken => impairedCables(network, broken, () => true)));
 	for (const pair of probedPairs(later)) {

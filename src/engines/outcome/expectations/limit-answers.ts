@@ -37,9 +37,9 @@ type Covered = Case & {
 	readonly watched: Span;
 };
 
-export function limitAnswer(claim: CountedClaim, one: Case): ClaimAnswer {
-	const answer = countedAnswer(claim, one);
-	return answer.status === 'pass' ? {...answer, ...cutShort(one, claim)} : answer;
+export function limitAnswer(claim: CountedClaim, context: Case): ClaimAnswer {
+	const answer = countedAnswer(claim, context);
+	return answer.status === 'pass' ? {...answer, ...cutShort(context, claim)} : answer;
 }
 
 function countedAnswer(claim: CountedClaim, given: Case): ClaimAnswer {
@@ -48,18 +48,18 @@ function countedAnswer(claim: CountedClaim, given: Case): ClaimAnswer {
 	const [begin = mark, end = mark] = [counted[0], counted.at(-1)];
 	const {repairMs, toMs: runEndMs} = runTimeline(network, run);
 	const toMs = span.endsInHeal ? end.atMs : end.atMs <= repairMs ? repairMs : runEndMs;
-	const one = {...given, counted, end, watched: {fromMs: begin.atMs, toMs}};
+	const covered = {...given, counted, end, watched: {fromMs: begin.atMs, toMs}};
 	switch (claim.kind) {
 		case 'reset':
-			return resetAnswer(claim.nodes, one);
+			return resetAnswer(claim.nodes, covered);
 		case 'memberships':
-			return membershipAnswer(claim.countMax, one);
+			return membershipAnswer(claim.countMax, covered);
 		case 'without-quorum':
-			return quorumAnswer(claim.durationMsMax, one);
+			return quorumAnswer(claim.durationMsMax, covered);
 		case 'downtime':
-			return unlessWritesFailed(downtimeAnswer(claim, one), one);
+			return unlessWritesFailed(downtimeAnswer(claim, covered), covered);
 		case 'stall':
-			return guestsAnswer(claim, one);
+			return guestsAnswer(claim, covered);
 		case 'split-brain':
 			return splitBrainAnswer(network, run, {fromMs: begin.atMs, end});
 	}
@@ -72,45 +72,45 @@ const middleOf = ({fromMs, toMs}: Span): number => (fromMs + toMs) / 2;
 /** A limit is kept or missed only if it is so with any plausible time of a boot or a fence. */
 function withAnyTime(
 	answer: ClaimAnswer,
-	one: Case,
+	context: Case,
 	outages: readonly LimitedOutage[],
 ): ClaimAnswer {
 	const tooLong = outages.filter(({spareMs}) => spareMs < 0);
 	return answer.status === 'fail'
 		? unlessFasterWouldHold(
 				answer,
-				tooLong.map(outage => waitBehindOutage(one, outage)),
+				tooLong.map(outage => waitBehindOutage(context, outage)),
 			)
-		: unlessTimeIsAssumed(answer, one, outages);
+		: unlessTimeIsAssumed(answer, context, outages);
 }
 
 /** An expected reset is due at the expectation's moment, or at its deadline if that is earlier. */
-function resetAnswer(wanted: readonly DeviceId[], one: Covered): ClaimAnswer {
-	const due = resetNodes(one.span.before);
+function resetAnswer(wanted: readonly DeviceId[], covered: Covered): ClaimAnswer {
+	const due = resetNodes(covered.span.before);
 	const isMissing = wanted.some(node => !due.includes(node));
-	const resets = one.counted.filter(isReset);
+	const resets = covered.counted.filter(isReset);
 	const nodes = resetNodes(resets);
 	const unwanted = resets.filter(({node}) => !wanted.includes(node));
 	const isLate = isMissing && wanted.every(node => nodes.includes(node));
 	const answer = {
 		status: statusOf(!isMissing && unwanted.length === 0),
 		found: `${named(nodes)} ${nodes.length > 1 ? 'were' : 'was'} reset${isLate ? ', but too late' : ''}`,
-		failedAtMs: (unwanted[0] ?? one.mark).atMs,
+		failedAtMs: (unwanted[0] ?? covered.mark).atMs,
 	};
-	const arrivals = (recordsDeadline(one) ? wanted : []).map(node => {
+	const arrivals = (recordsDeadline(covered) ? wanted : []).map(node => {
 		const {atMs = -Infinity} = resets.find(reset => reset.node === node) ?? {};
-		const afterMs = Math.max(0, atMs - one.mark.sinceMs);
+		const afterMs = Math.max(0, atMs - covered.mark.sinceMs);
 		return {atMs, late: {found: `${node} was reset only after ${formatDurationMs(afterMs)}`}};
 	});
 	return unlessFasterWouldHold(
-		unlessLate(answer, one, arrivals),
-		isMissing ? [] : unwanted.map(({atMs}) => waitBehindHarm(one, atMs)),
+		unlessLate(answer, covered, arrivals),
+		isMissing ? [] : unwanted.map(({atMs}) => waitBehindHarm(covered, atMs)),
 	);
 }
 
-function membershipAnswer(countMax: number, one: Covered): ClaimAnswer {
+function membershipAnswer(countMax: number, covered: Covered): ClaimAnswer {
 	const counts = new Map<string, Map<string, number>>();
-	for (const event of one.counted) {
+	for (const event of covered.counted) {
 		if (event.kind === 'membership') {
 			const rings = counts.get(event.node) ?? new Map<string, number>();
 			counts.set(
@@ -125,11 +125,11 @@ function membershipAnswer(countMax: number, one: Covered): ClaimAnswer {
 		status: statusOf(measured <= countMax),
 		found: most === undefined ? 'there was none' : `${most[0]} went through ${measured}`,
 		measured,
-		failedAtMs: [...(most?.[1].values() ?? [])][countMax] ?? one.mark.atMs,
+		failedAtMs: [...(most?.[1].values() ?? [])][countMax] ?? covered.mark.atMs,
 	};
 	const blamed = [...counts.values()]
 		.filter(({size}) => size > countMax)
-		.map(rings => waitBehindMemberships(one, {timesMs: [...rings.values()], countMax}));
+		.map(rings => waitBehindMemberships(covered, {timesMs: [...rings.values()], countMax}));
 	return unlessFasterWouldHold(answer, blamed);
 }
 
@@ -141,17 +141,17 @@ const openAtMs = ({fromMs}: Span, {mark, end}: Covered): number =>
 	fromMs <= mark.atMs ? mark.atMs : end.atMs;
 
 /** An outage counts in full, as a guest's does. */
-function quorumAnswer(durationMsMax: number, one: Covered): ClaimAnswer {
-	const {network, run, end, watched} = one;
+function quorumAnswer(durationMsMax: number, covered: Covered): ClaimAnswer {
+	const {network, run, end, watched} = covered;
 	const timeline = runTimeline(network, run);
 	const last = complement(quorateSpans(timeline), watched).find(
-		span => hadBegun(span, one) && end.atMs <= span.toMs,
+		span => hadBegun(span, covered) && end.atMs <= span.toMs,
 	);
 	if (last?.toMs === watched.toMs && lengthOf(last) >= HARM_MS.outage) {
 		return {
-			status: isCutOff(one) && lengthOf(last) <= durationMsMax ? 'unknown' : 'fail',
+			status: isCutOff(covered) && lengthOf(last) <= durationMsMax ? 'unknown' : 'fail',
 			found: `no node had quorum for ${formatDurationMs(lengthOf(last))}, and it had not come back`,
-			failedAtMs: openAtMs(last, one),
+			failedAtMs: openAtMs(last, covered),
 		};
 	}
 	const longest = longestLossOfQuorum(timeline.nodes, {...watched, toMs: last?.toMs ?? end.atMs});
@@ -167,7 +167,7 @@ function quorumAnswer(durationMsMax: number, one: Covered): ClaimAnswer {
 	};
 	return withAnyTime(
 		answer,
-		one,
+		covered,
 		measured === 0 ? [] : [{span: longest, spareMs: durationMsMax - measured}],
 	);
 }
@@ -178,10 +178,10 @@ const GUEST_WORDS = {
 };
 
 /** The outages that began within the span, the longest first. */
-function guestOutages(kind: 'downtime' | 'stall', one: Covered) {
-	const {network, run, watched} = one;
+function guestOutages(kind: 'downtime' | 'stall', covered: Covered) {
+	const {network, run, watched} = covered;
 	const isCounted = ({fromMs}: Span): boolean =>
-		one.expectation.since === undefined || fromMs >= watched.fromMs;
+		covered.expectation.since === undefined || fromMs >= watched.fromMs;
 	const bootMs = timeMs(network, 'guest-boot');
 	return downtimeOf(network, run)
 		.guests.flatMap(guest =>
@@ -189,7 +189,7 @@ function guestOutages(kind: 'downtime' | 'stall', one: Covered) {
 				(kind === 'downtime' ? downSpans(network, run, guest) : guest.hung).filter(isCounted),
 				watched,
 			)
-				.filter(span => hadBegun(span, one) && lengthOf(span) >= HARM_MS.outage)
+				.filter(span => hadBegun(span, covered) && lengthOf(span) >= HARM_MS.outage)
 				.map(span => {
 					const hasStopped = kind === 'downtime' && hasStoppedIn(guest, span);
 					return {
@@ -209,26 +209,26 @@ function guestOutages(kind: 'downtime' | 'stall', one: Covered) {
  */
 function guestsAnswer(
 	{kind, durationMsMax}: Extract<Claim, {kind: 'downtime' | 'stall'}>,
-	one: Covered,
+	covered: Covered,
 ): ClaimAnswer {
-	const {network, watched} = one;
-	const outages = guestOutages(kind, one);
+	const {network, watched} = covered;
+	const outages = guestOutages(kind, covered);
 	const [longest] = outages;
 	if (longest === undefined) {
 		return {status: 'pass', found: GUEST_WORDS[kind].none, measured: 0};
 	}
-	const told = (some: typeof outages): string => {
+	const describeOutages = (some: typeof outages): string => {
 		const names = some.map(({name}) => name);
 		const what = some.some(({hasStopped}) => hasStopped) ? 'stopped for' : GUEST_WORDS[kind].some;
 		return `${guestsText(network, names)} ${what} ${lengthText(some)}`;
 	};
 	const open = outages.filter(({span}) => span.toMs === watched.toMs);
 	if (open[0] !== undefined) {
-		const isCutShort = isCutOff(one) && longest.longestMs <= durationMsMax;
+		const isCutShort = isCutOff(covered) && longest.longestMs <= durationMsMax;
 		return {
 			status: isCutShort ? 'unknown' : 'fail',
-			found: `${told(open)} and had not come back`,
-			failedAtMs: openAtMs(open[0].span, one),
+			found: `${describeOutages(open)} and had not come back`,
+			failedAtMs: openAtMs(open[0].span, covered),
 		};
 	}
 	const tooLong = outages.filter(({longestMs}) => longestMs > durationMsMax);
@@ -239,7 +239,7 @@ function guestsAnswer(
 		lengthOf(longest.span) + slowestMs(network, 'guest-boot') > durationMsMax;
 	const answer = {
 		status: statusOf(tooLong.length === 0),
-		found: `${told(shown)}${isBootLeftOut ? ' plus the guest’s own boot' : ''}`,
+		found: `${describeOutages(shown)}${isBootLeftOut ? ' plus the guest’s own boot' : ''}`,
 		measured: longest.longestMs,
 		failedAtMs: middleOf(longest.span),
 	};
@@ -248,8 +248,8 @@ function guestsAnswer(
 		span,
 		spareMs: durationMsMax - longestMs,
 	}));
-	const timed = withAnyTime(answer, one, limited);
-	return kind === 'downtime' ? unlessBootIsLeftOut(timed, one, limited) : timed;
+	const timed = withAnyTime(answer, covered, limited);
+	return kind === 'downtime' ? unlessBootIsLeftOut(timed, covered, limited) : timed;
 }
 
 /**

@@ -16,43 +16,43 @@ export type MeasuredClaim = Extract<Claim, {kind: 'config' | 'links' | 'mtu' | '
 export const isMeasured = (claim: Claim): claim is MeasuredClaim =>
 	['config', 'links', 'mtu', 'round-trip'].includes(claim.kind);
 
-export function measuredAnswer(claim: MeasuredClaim, one: Measurement): ClaimAnswer {
+export function measuredAnswer(claim: MeasuredClaim, context: Measurement): ClaimAnswer {
 	switch (claim.kind) {
 		case 'config':
-			return configAnswer(claim.isApplied, one);
+			return configAnswer(claim.isApplied, context);
 		case 'links':
-			return linksAnswer(one);
+			return linksAnswer(context);
 		case 'mtu':
-			return mtuAnswer(one);
+			return mtuAnswer(context);
 		case 'round-trip':
-			return roundTripAnswer(claim.rttMsMax, one);
+			return roundTripAnswer(claim.rttMsMax, context);
 	}
 }
 
 /** Judges a measurement together with its deadline and its watch. */
-export function timelyAnswer(claim: MeasuredClaim, one: Case): ClaimAnswer {
-	const answer = unlessLate(measuredAnswer(claim, one), one, arrivalsOf(claim, one));
+export function timelyAnswer(claim: MeasuredClaim, context: Case): ClaimAnswer {
+	const answer = unlessLate(measuredAnswer(claim, context), context, arrivalsOf(claim, context));
 	if (answer.status !== 'pass' || claim.kind === 'config' || claim.kind === 'mtu') {
 		return answer;
 	}
 	if (claim.kind === 'round-trip') {
-		return keptRoundTrips(answer, one, claim);
+		return keptRoundTrips(answer, context, claim);
 	}
-	const [loss] = one.span.watchOf(claim).flatMap(event => {
+	const [loss] = context.span.watchOf(claim).flatMap(event => {
 		const why = lostLink(event);
 		return why === null ? [] : {fromMs: event.atMs, why};
 	});
-	return keptAnswer(answer, one, {claim, loss});
+	return keptAnswer(answer, context, {claim, loss});
 }
 
-/** A measurement shows only the time since the last event that bears on it. */
-function arrivalsOf(claim: MeasuredClaim, one: Case): readonly Arrival[] {
+/** Returns since when the claim is known to be true. A measurement says nothing about the time before the last event that could change its result. */
+function arrivalsOf(claim: MeasuredClaim, context: Case): readonly Arrival[] {
 	const last = (isWanted: (event: HistoryEvent) => boolean): number =>
-		one.events.findLast(isWanted)?.atMs ?? -Infinity;
+		context.events.findLast(isWanted)?.atMs ?? -Infinity;
 	const linkMs = last(event => event.kind === 'knet-link' && event.state === 'up');
 	const faultMs = last(({kind}) => kind === 'fault');
 	if (claim.kind === 'links') {
-		return [backAt(one, linkMs, 'the last link'), ...votesOf(one, faultMs)];
+		return [backAt(context, linkMs, 'the last link'), ...votesOf(context, faultMs)];
 	}
 	const clusterMs =
 		claim.kind === 'config'
@@ -63,23 +63,23 @@ function arrivalsOf(claim: MeasuredClaim, one: Case): readonly Arrival[] {
 			: linkMs;
 	return [
 		unseenBefore(faultMs, 'a fault had ended in between'),
-		...(claim.kind !== 'mtu' && recordsDeadline(one)
+		...(claim.kind !== 'mtu' && recordsDeadline(context)
 			? [unseenBefore(clusterMs, 'the cluster had changed in between')]
 			: []),
 	];
 }
 
 /** No daemon logs the QDevice's vote. A scenario's file follows it all along, and a test in JavaScript sees it only at this step. */
-function votesOf(one: Case, faultMs: number): readonly Arrival[] {
-	const {network, mark} = one;
-	if (!recordsDeadline(one) || (network.cluster?.qdevice ?? null) === null) {
+function votesOf(context: Case, faultMs: number): readonly Arrival[] {
+	const {network, mark} = context;
+	if (!recordsDeadline(context) || (network.cluster?.qdevice ?? null) === null) {
 		return [];
 	}
 	const why = 'nothing shows when the QDevice’s vote was back';
 	const {lackedVoteMs} = mark;
 	if (lackedVoteMs !== undefined) {
 		const seenMs = lackedVoteMs === 0 ? 0 : Math.min(lackedVoteMs + LOOK_EVERY_MS, mark.atMs);
-		return [backAt(one, lackedVoteMs, 'the last vote'), unseenBefore(seenMs, why)];
+		return [backAt(context, lackedVoteMs, 'the last vote'), unseenBefore(seenMs, why)];
 	}
 	return faultMs === -Infinity ? [] : [unseenBefore(mark.atMs - MEASURING_MS, why)];
 }

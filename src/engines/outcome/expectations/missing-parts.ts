@@ -5,21 +5,22 @@ import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {hasMtuPair} from './mtu-answer.ts';
 
-type Lack = (network: Network) => string | null;
+type WhyMissing = (network: Network) => string | null;
 
-const corosync: Lack = ({cluster}) => (cluster === null ? 'the design has no corosync' : null);
+const corosync: WhyMissing = ({cluster}) =>
+	cluster === null ? 'the design has no corosync' : null;
 
-const guests: Lack = ({workload}) =>
+const guests: WhyMissing = ({workload}) =>
 	workload.services.length === 0 ? 'the design has no guests' : null;
 
-const guestOnSharedStorage: Lack = network => {
+const guestOnSharedStorage: WhyMissing = network => {
 	const shared = new Set(storesOf(network).map(({store}) => store));
 	return network.workload.services.some(({storage}) => shared.has(storage))
 		? null
 		: 'no guest has its disks on shared storage';
 };
 
-const resetter: Lack = network =>
+const resetter: WhyMissing = network =>
 	movedGuests(network).length > 0 ||
 	(network.cluster?.fencing ?? null) !== null ||
 	leasedDisk(network.workload) !== null
@@ -27,7 +28,7 @@ const resetter: Lack = network =>
 		: 'nothing resets a node in a design without HA guests, fencing or leases';
 
 /** By the key of an expectation. `roundTripMax` is missing, because its probes find out whether there are two ends. */
-const LACKS: Readonly<Record<string, Lack>> = {
+const NEEDED_PARTS: Readonly<Record<string, WhyMissing>> = {
 	quorate: corosync,
 	membershipsMax: corosync,
 	withoutQuorumMax: corosync,
@@ -48,17 +49,17 @@ const LACKS: Readonly<Record<string, Lack>> = {
 };
 
 /** These expectations rule out a harm. Their subject exists, but nothing in the design can do that harm to it. */
-const LACKS_OF_DANGER: Readonly<Record<string, Lack>> = {
+const NEEDED_DANGERS: Readonly<Record<string, WhyMissing>> = {
 	reset: resetter,
 	stallMax: guestOnSharedStorage,
 };
 
 /** Says what the design lacks for a key of an expectation to be judged, or returns `null`. */
 export function missingPart(network: Network, key: string): string | null {
-	return Object.hasOwn(LACKS, key) ? (LACKS[key]?.(network) ?? null) : null;
+	return Object.hasOwn(NEEDED_PARTS, key) ? (NEEDED_PARTS[key]?.(network) ?? null) : null;
 }
 
 /** Says why the harm that a key of an expectation rules out cannot happen in this design, or returns `null`. */
 export function missingDanger(network: Network, key: string): string | null {
-	return Object.hasOwn(LACKS_OF_DANGER, key) ? (LACKS_OF_DANGER[key]?.(network) ?? null) : null;
+	return Object.hasOwn(NEEDED_DANGERS, key) ? (NEEDED_DANGERS[key]?.(network) ?? null) : null;
 }

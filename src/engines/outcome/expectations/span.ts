@@ -3,6 +3,9 @@
  * the judge knows the version of a test.
  *
  *     first step ──── before ──── moment ──── watch ──── next change
+ *
+ * The moment is when the expectation is judged, and the mark is the event that records it. A limit, such as `downtimeMax`, counts both
+ * parts. A state, such as `quorate`, has to be true at the moment, and to stay true during the watch.
  */
 import type {Claim, Expectation} from '../../interface/expectation.types.ts';
 import type {FaultEvent, HistoryEvent} from '../../interface/history.types.ts';
@@ -25,20 +28,22 @@ type Marked = {
 	readonly after: Events;
 };
 
-export function coveredSpan(one: Marked): CoveredSpan {
-	const watchOf = one.expectation.isAboutActiveFaults === true ? underFaults : inVersionOne;
-	const beginSeq = one.mark.startSeq ?? beginInOlderRun(one)?.seq ?? 0;
-	return {before: one.events.filter(({seq}) => seq >= beginSeq), ...watchOf(one)};
+export function coveredSpan(marked: Marked): CoveredSpan {
+	const watchOf =
+		marked.expectation.isAboutActiveFaults === true ? watchInVersionTwo : watchInVersionOne;
+	const beginSeq = marked.mark.startSeq ?? beginInOlderRun(marked)?.seq ?? 0;
+	return {before: marked.events.filter(({seq}) => seq >= beginSeq), ...watchOf(marked)};
 }
 
-/** Where the driver has not recorded the start, a turn begins at the last expectation of the previous turn. */
+/** Finds the start in an older run, which did not record it. If the steps repeat for each target, a turn starts at the previous turn's last mark. */
 function beginInOlderRun({
 	run,
 	events,
 	expectation: {turn, since},
 }: Marked): HistoryEvent | undefined {
 	const marks = events.filter(event => event.kind === 'expectation');
-	const expectationAt = ({moment}: Mark) => run.expectations?.find(one => one.moment === moment);
+	const expectationAt = ({moment}: Mark) =>
+		run.expectations?.find(candidate => candidate.moment === moment);
 	return (
 		marks.findLast(mark => turn !== undefined && expectationAt(mark)?.turn !== turn) ??
 		marks.find(mark => since !== undefined && !isRunStep(expectationAt(mark))) ??
@@ -49,27 +54,28 @@ function beginInOlderRun({
 type Watch = Omit<CoveredSpan, 'before'>;
 
 /** Version 2: everything is watched until the next change. A state is watched beyond its faults only if the cluster had not settled under them. */
-function underFaults(one: Marked): Watch {
-	const {watch, rest} = aroundWatchEnd(one);
+function watchInVersionTwo(marked: Marked): Watch {
+	const {watch, rest} = aroundWatchEnd(marked);
 	const lastEnd = watch.findLastIndex(({kind}) => kind === 'fault');
-	const upToEnd = [...one.events, ...watch.slice(0, lastEnd + 1)];
+	const upToEnd = [...marked.events, ...watch.slice(0, lastEnd + 1)];
 	const lastStart = upToEnd.findLastIndex(
 		event => event.kind === 'fault' && event.action === 'start',
 	);
-	const hadShown =
+	const hadSettled =
 		lastEnd !== -1 &&
 		faultsInForce(upToEnd).length === 0 &&
 		upToEnd.slice(lastStart).some(isSettling);
-	const states = hadShown ? watch.slice(0, lastEnd + 1) : watch;
-	// That something is down is a passing state, which a failover may end. But no harmless fault may catch it on its way.
-	const isHurried =
-		one.expectation.withinMs === null &&
-		faultsInForce(one.events).some(
-			fault => one.mark.about?.includes(fault.id) === true && isSlight(fault),
+	const states = hadSettled ? watch.slice(0, lastEnd + 1) : watch;
+	// A claim that something is down need not last, because a failover may end it. But without `within` and under a slight fault, such as
+	// a little delay, it has to last. That fault's end decides the moment, and could otherwise catch a failover halfway.
+	const isUnderSlightFault =
+		marked.expectation.withinMs === null &&
+		faultsInForce(marked.events).some(
+			fault => marked.mark.about?.includes(fault.id) === true && isSlight(fault),
 		);
 	const next = rest.find(({kind}) => kind === 'fault' || kind === 'phase');
 	const hasToLast = (claim: Claim): boolean =>
-		expectsHealth(claim) || claim.kind === 'round-trip' || isHurried;
+		expectsHealth(claim) || claim.kind === 'round-trip' || isUnderSlightFault;
 	return {
 		watchOf: claim => (isCounted(claim) ? watch : hasToLast(claim) ? states : []),
 		endsInHeal: next?.kind === 'fault' && next.action === 'heal' && !isEarlyEnd(watch.at(-1)),
@@ -82,8 +88,8 @@ function underFaults(one: Marked): Watch {
  * Version 1: the last expectations are watched while any fault lasts. Earlier ones are watched only for what held from the start of
  * their `within`, and until a fault ends. Nothing is watched after a later expectation of the same subject.
  */
-function inVersionOne(one: Marked): Watch {
-	const {watch, rest} = aroundWatchEnd(one);
+function watchInVersionOne(marked: Marked): Watch {
+	const {watch, rest} = aroundWatchEnd(marked);
 	const isLast = !rest.some(
 		event =>
 			event.kind === 'expectation' &&
@@ -95,14 +101,14 @@ function inVersionOne(one: Marked): Watch {
 		watch.flatMap((event, index) => (event.kind === 'fault' ? [[stepIdOf(event), index]] : [])),
 	);
 	const untilFirstEnd =
-		one.expectation.withinMs === null ? [] : watch.slice(0, Math.min(...ends.values()));
-	const isOver = ends.size > 0 && faultsInForce([...one.events, ...watch]).length === 0;
+		marked.expectation.withinMs === null ? [] : watch.slice(0, Math.min(...ends.values()));
+	const isOver = ends.size > 0 && faultsInForce([...marked.events, ...watch]).length === 0;
 	const untilLastEnd = isOver ? watch.slice(0, Math.max(...ends.values())) : watch;
 	const [states, limits] = isLast ? [untilLastEnd, watch] : [untilFirstEnd, untilFirstEnd];
 	const moments = new Set(
 		limits.flatMap(event => (event.kind === 'expectation' ? event.moment : [])),
 	);
-	const later = (one.run.expectations ?? []).filter(({moment}) => moments.has(moment));
+	const later = (marked.run.expectations ?? []).filter(({moment}) => moments.has(moment));
 	const replaced = new Set(later.flatMap(({claims}) => claims.map(subjectOf)));
 	const watchOf = (claim: Claim): Events =>
 		isCounted(claim) ? limits : expectsHealth(claim) ? states : [];

@@ -26,9 +26,9 @@ import {type Gap, gapsIn, type Stretch, stretchesOf} from './truth.ts';
 
 export function stateAnswers(
 	claims: readonly MomentaryClaim[],
-	one: Case,
+	context: Case,
 ): ReadonlyMap<MomentaryClaim, ClaimAnswer> {
-	const {network, events, mark, later, span} = one;
+	const {network, events, mark, later, span} = context;
 	// After a missed deadline the run goes on, to measure how long the recovery takes.
 	const ranOn = later.slice(0, later.findIndex(endsLateWait) + 1);
 	const after = claims
@@ -36,7 +36,10 @@ export function stateAnswers(
 		.reduce((longest, watch) => (watch.length > longest.length ? watch : longest), ranOn);
 	const all = stretchesOf(network, claims, claims.length === 0 ? [] : [...events, mark, ...after]);
 	return new Map(
-		[...all].map(([claim, stretches]) => [claim, stateAnswer({...one, claim, stretches, ranOn})]),
+		[...all].map(([claim, stretches]) => [
+			claim,
+			stateAnswer({...context, claim, stretches, ranOn}),
+		]),
 	);
 }
 
@@ -89,7 +92,8 @@ function missed(state: State, then: Stretch): ClaimAnswer {
 	const {fromMs = -Infinity, to = Infinity, toMs = 0} = gapsUpTo(state, end).at(-1) ?? {};
 	// The row gives the reason at the moment, so it must not say that this lasted longer than it did.
 	const other = stretches.find(
-		one => one.from > then.from && one.why !== found && lengthOf(one) >= HARM_MS.outage,
+		stretch =>
+			stretch.from > then.from && stretch.why !== found && lengthOf(stretch) >= HARM_MS.outage,
 	);
 	const untilMs = Math.min((ranOn.at(-1) ?? mark).atMs, other?.fromMs ?? Infinity);
 	const figure = to <= end ? {measured: tookMs(state, toMs)} : {watchedMs: untilMs - mark.sinceMs};

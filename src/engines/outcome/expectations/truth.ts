@@ -26,7 +26,7 @@ type Truth = Pick<ClaimAnswer, 'isDown' | 'someUsers' | 'lacksMemory'> & {
 	readonly moveMs?: number;
 };
 
-/** A part of the history with one truth. It lasts from the event at the position `from` up to the one at `to`. */
+/** A part of the history in which a claim stays true, false or unknown. It lasts from the event at the index `from` up to the one at `to`. */
 export type Stretch = Truth & Span & {readonly from: number; readonly to: number};
 
 const UNSEEN: Stretch = {
@@ -127,7 +127,7 @@ function guestFacts(
 		: {someUsers: someUsers(network, guest, now)};
 }
 
-/** Whether everything works that the claim wants to, wherever that is. */
+/** Whether everything that the claim expects to work does so, even if in another place than expected. */
 function stillWorks(network: Network, claim: MomentaryClaim, now: Situation): boolean {
 	if (claim.kind === 'quorate') {
 		return claim.nodes.every(node => isQuorate(now.beliefs.get(node)));
@@ -150,7 +150,7 @@ function mayChange(claim: MomentaryClaim, event: HistoryEvent): boolean {
 
 export type Gap = Pick<Stretch, 'from' | 'to' | 'fromMs' | 'toMs'>;
 
-/** Joins those of some stretches that follow each other. */
+/** Merges adjacent stretches into one gap each. */
 export function gapsIn(stretches: readonly Stretch[]): readonly Gap[] {
 	const gaps: Gap[] = [];
 	for (const {from, to, fromMs, toMs} of stretches) {

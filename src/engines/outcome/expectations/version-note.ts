@@ -49,7 +49,7 @@ function otherScript({asked, moment}: JudgedClaim): string | null {
 function otherCuts({events}: ScenarioRun): string | undefined {
 	const fault = events
 		.filter(event => event.kind === 'fault')
-		.find(one => one.differsInVersionTwo === true);
+		.find(faultEvent => faultEvent.differsInVersionTwo === true);
 	return (
 		fault && `cut other cables for “${fault.title}”, so that its largest side stays plugged in`
 	);
@@ -57,8 +57,10 @@ function otherCuts({events}: ScenarioRun): string | undefined {
 
 /** Judges the same history by the longer watch of version 2. */
 function laterFailure(network: Network, run: ScenarioRun): string | undefined {
-	const expectations = (run.expectations ?? []).map(one =>
-		one.moment === MOMENTS.afterRepair ? one : {...one, isAboutActiveFaults: true as const},
+	const expectations = (run.expectations ?? []).map(expectation =>
+		expectation.moment === MOMENTS.afterRepair
+			? expectation
+			: {...expectation, isAboutActiveFaults: true as const},
 	);
 	const failed = judgeExpectations(network, {...run, expectations}).find(
 		({status}) => status === 'fail',
@@ -70,11 +72,11 @@ function laterFailure(network: Network, run: ScenarioRun): string | undefined {
 const AT_ONCE_MS = 250;
 
 function longerWatch({events}: ScenarioRun, claim: JudgedClaim): string | null {
-	const own = events.find(event => event.kind === 'expectation' && event.moment === claim.moment);
+	const mark = events.find(event => event.kind === 'expectation' && event.moment === claim.moment);
 	const end = events.findLast(
 		event => event.kind === 'waited' && event.covers?.includes(claim.moment) === true,
 	);
-	const isAtOnce = own !== undefined && end !== undefined && end.atMs - own.atMs < AT_ONCE_MS;
+	const isAtOnce = mark !== undefined && end !== undefined && end.atMs - mark.atMs < AT_ONCE_MS;
 	const next = events.find(
 		({seq, kind}) => seq > (end?.seq ?? 0) && ['fault', 'daemon', 'phase'].includes(kind),
 	);

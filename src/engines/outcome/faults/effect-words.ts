@@ -35,7 +35,7 @@ const WORDS: Words = {
 	noout: ({device}) => ['set noout for', device],
 	'guests-off': ({guests}) => ['shut down', ...guests],
 	'guests-moved': ({guests, to}) => [`gave ${to} the guests`, ...guests],
-	part: ({servers: [one, other]}) => [`dropped the packets between ${one} and`, other],
+	part: ({servers: [server, other]}) => [`dropped the packets between ${server} and`, other],
 	drop: () => ['dropped the packets between', 'the sides, as a firewall rule would'],
 	'block-port': ({device, portNumber, mode}) => [
 		`${mode === 'drop' ? 'dropped' : 'rejected'} the packets to port ${portNumber} at`,
@@ -53,13 +53,13 @@ export function effectClauses(network: Network, effects: readonly Effect[]): rea
 		const deed = spedUp(network, [effect]) === null ? usual : 'changed';
 		return subjects.map(subject => ({deed, subject, effect}));
 	});
-	return [...groupBy(all, ({deed}) => deed)].map(([deed, alike]) => {
-		const subjects = [...new Set(alike.map(({subject}) => subject))];
-		const [{effect}] = alike;
+	return [...groupBy(all, ({deed}) => deed)].map(([deed, group]) => {
+		const subjects = [...new Set(group.map(({subject}) => subject))];
+		const [{effect}] = group;
 		const links = effect.kind === 'cut' ? linkWords(effect, subjects.length) : '';
 		return `${deed} ${named(subjects)}${directionWords(
 			network,
-			alike.map(one => one.effect),
+			group.map(clause => clause.effect),
 		)}${links}`;
 	});
 }

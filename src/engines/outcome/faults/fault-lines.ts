@@ -39,13 +39,13 @@ export function faultLinesOf(network: Network, run: ScenarioRun): readonly Fault
 	const timeline = runTimeline(network, run);
 	const events = run.events.filter(event => event.kind === 'fault');
 	const bySteps = groupBy(events, event => event.ramp ?? stepIdOf(event));
-	return [...bySteps.values()].map(own => {
-		const [first] = own;
-		const starts = own.filter(({action}) => action === 'start');
+	return [...bySteps.values()].map(stepEvents => {
+		const [first] = stepEvents;
+		const starts = stepEvents.filter(({action}) => action === 'start');
 		const event = starts.at(-1) ?? first;
 		const {toMs} = timeline.faults.find(({id}) => id === event.id) ?? timeline;
 		const latest = new Map(
-			events.filter(({seq}) => seq < first.seq).map(one => [one.id, one.action]),
+			events.filter(({seq}) => seq < first.seq).map(previous => [previous.id, previous.action]),
 		);
 		const earlier = timeline.faults.filter(({id}) => latest.get(id) === 'start');
 		return lineOf({
@@ -80,7 +80,11 @@ function lineOf(injected: Injected): FaultLine {
 		unusedByCorosync(network, effects),
 		touchedNothing ? null : bootSentence(injected),
 	];
-	return {title, text: `${sentences.filter(one => one !== null).join('. ')}.`, touchedNothing};
+	return {
+		title,
+		text: `${sentences.filter(sentence => sentence !== null).join('. ')}.`,
+		touchedNothing,
+	};
 }
 
 function lengthWords({event, count, span}: Injected): string {
@@ -124,7 +128,9 @@ const isUnused = ({network, run: {events}, event, span}: Injected): boolean =>
 
 function downSentence({network, event, earlier}: Injected): string | null {
 	const inForce = earlier.flatMap(({effects}) => effects);
-	const down = [...new Set(event.effects.flatMap(one => alreadyDown(network, one, inForce) ?? []))];
+	const down = [
+		...new Set(event.effects.flatMap(effect => alreadyDown(network, effect, inForce) ?? [])),
+	];
 	return down.length === 0 ? null : `${named(down)} ${oneOrMany(down, 'was', 'were')} already down`;
 }
 
@@ -133,19 +139,27 @@ function bootSentence({network, run, event, span}: Injected): string | null {
 	const {effects, fault} = event;
 	// A device that kept running on its other power supply has not booted.
 	const boots = (event.boots ?? []).filter(({device}) =>
-		run.events.some(one => one.kind === 'device' && one.device === device && one.atMs > span.toMs),
+		run.events.some(
+			later => later.kind === 'device' && later.device === device && later.atMs > span.toMs,
+		),
 	);
-	const end = run.events.findLast(one => one.kind === 'fault' && one.id === event.id) ?? event;
+	const end =
+		run.events.findLast(candidate => candidate.kind === 'fault' && candidate.id === event.id) ??
+		event;
 	const isJudgedLater = run.events.some(
-		one =>
-			one.seq > end.seq && one.atMs >= span.toMs && (one.kind === 'expectation' || 'covers' in one),
+		later =>
+			later.seq > end.seq &&
+			later.atMs >= span.toMs &&
+			(later.kind === 'expectation' || 'covers' in later),
 	);
 	if (!isJudgedLater || fault.endsWith('-restart')) {
 		return null;
 	}
 	const unstated = effects
-		.flatMap(one =>
-			one.kind === 'device' && one.action !== 'freeze' ? deviceOf(network, one.device) : [],
+		.flatMap(effect =>
+			effect.kind === 'device' && effect.action !== 'freeze'
+				? deviceOf(network, effect.device)
+				: [],
 		)
 		.flatMap(({kind}) =>
 			kind === 'router'

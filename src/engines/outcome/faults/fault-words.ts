@@ -87,7 +87,7 @@ function isAfterRamp({events}: ScenarioRun, mark: Mark): boolean {
 	const last = before.at(-1);
 	const begun = before
 		.filter(event => event.kind === 'fault')
-		.findLast(one => one.action === 'start');
+		.findLast(fault => fault.action === 'start');
 	return (
 		last?.kind === 'fault' && last !== begun && last.id === begun?.id && last.ramp !== undefined
 	);

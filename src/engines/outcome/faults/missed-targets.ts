@@ -25,12 +25,12 @@ export function alreadyDown(
 		// The loss of its carrier is news to a cable that was only silent.
 		const takesCarrier = effect.kind === 'cut' && effect.mode === 'no-carrier';
 		const isCut = earlier
-			.filter(one => one.kind === 'cut')
+			.filter(earlierEffect => earlierEffect.kind === 'cut')
 			.some(
-				one =>
-					one.cable === id &&
-					one.direction === 'both' &&
-					(one.mode === 'no-carrier' || !takesCarrier),
+				cut =>
+					cut.cable === id &&
+					cut.direction === 'both' &&
+					(cut.mode === 'no-carrier' || !takesCarrier),
 			);
 		return isCut ? id : offAmong([a.device, b.device]);
 	}

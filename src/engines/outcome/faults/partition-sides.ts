@@ -36,7 +36,9 @@ export const isPartition = ({fault}: {readonly fault: string}): boolean =>
 
 const partedBy = memoize((network: Network) =>
 	memoize((effects: readonly Effect[]): Parted => {
-		const cut = removal({cables: effects.flatMap(one => (one.kind === 'cut' ? one.cable : []))});
+		const cut = removal({
+			cables: effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])),
+		});
 		const nodes = nodesOf(network);
 		const dropped = new Map(nodes.map(node => [node, droppedAddresses(network, node, effects)]));
 		const reaches = (from: DeviceId, address: string): boolean =>
@@ -47,7 +49,9 @@ const partedBy = memoize((network: Network) =>
 				.ports.filter(({addresses}) => addresses.some(({address}) => reaches(from, address)))
 				.map(({name}) => name);
 		const isLost = (pair: Pair): boolean =>
-			effects.some(one => one.kind === 'drop' && pair.every(node => one.servers.includes(node))) ||
+			effects.some(
+				effect => effect.kind === 'drop' && pair.every(node => effect.servers.includes(node)),
+			) ||
 			(network.cluster === null
 				? openPorts(pair).length === 0
 				: !exchangeMessages(network, pair, cut));
@@ -91,8 +95,8 @@ export function sideSentences(network: Network, effects: readonly Effect[]): rea
 }
 
 /** A pass about a store says so if a partition left that store's network alone. */
-export function withUnpartedStores(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
-	const {network, run, mark} = one;
+export function withUnpartedStores(answer: ClaimAnswer, claim: Claim, context: Case): ClaimAnswer {
+	const {network, run, mark} = context;
 	if (answer.status !== 'pass' || !['storage', 'stall', 'split-brain'].includes(claim.kind)) {
 		return answer;
 	}

@@ -127,10 +127,10 @@ function twiceIn(spans: readonly Held[], harmlessMs: number): readonly Held[] {
 		return several;
 	}
 	return union(several)
-		.filter(whole => lengthOf(whole) > harmlessMs)
-		.map(whole => {
-			const parts = several.filter(part => clip([part], whole).length > 0);
-			return {...whole, nodes: [...new Set(parts.flatMap(({nodes}) => nodes))]};
+		.filter(joinedSpan => lengthOf(joinedSpan) > harmlessMs)
+		.map(joinedSpan => {
+			const parts = several.filter(part => clip([part], joinedSpan).length > 0);
+			return {...joinedSpan, nodes: [...new Set(parts.flatMap(({nodes}) => nodes))]};
 		});
 }
 

@@ -26,9 +26,12 @@ export function outagesOf(network: Network, run: ScenarioRun, steps: Span): read
 	const guestNames = new Set(guests.map(({name}) => name));
 	const phrase = (subjects: readonly Named[], what: () => string): readonly string[] => {
 		const names = subjects.map(({name}) => name);
-		const own = names.filter(name => guestNames.has(name));
+		const guestsAmong = names.filter(name => guestNames.has(name));
 		const others = names.filter(name => !guestNames.has(name));
-		const who = [...others, ...(own.length > 3 ? [guestsText(network, own)] : own)];
+		const who = [
+			...others,
+			...(guestsAmong.length > 3 ? [guestsText(network, guestsAmong)] : guestsAmong),
+		];
 		return who.length === 0 ? [] : [`${joined(who)} ${what()}`];
 	};
 	const {stopped, stalled, readOnly, untimed} = sortedOutages(network, run, steps);
@@ -85,10 +88,12 @@ function sortedOutages(network: Network, run: ScenarioRun, steps: Span) {
 		isOfMonitors || hasUnseenPause(network, run, steps)
 			? [{name: 'ceph'}, ...running.filter(({guest}) => guest.storage === 'ceph')]
 			: [];
-	const untimed = onCeph.filter(({name}) => !stalled.some(one => one.isOpen && one.name === name));
+	const untimed = onCeph.filter(
+		({name}) => !stalled.some(outage => outage.isOpen && outage.name === name),
+	);
 	return {
 		stopped,
-		stalled: stalled.filter(({name}) => !untimed.some(one => one.name === name)),
+		stalled: stalled.filter(({name}) => !untimed.some(guest => guest.name === name)),
 		readOnly: all.filter(({name}) => failed.has(name)),
 		untimed,
 	};

@@ -81,9 +81,9 @@ export function someUsers(
 }
 
 /** Sums up `someUsers` for several guests. */
-export function whoseUsers(each: readonly (string | null)[]): string | null {
-	const [first = null, ...others] = new Set(each);
-	return each.includes(null) ? null : others.length === 0 ? first : 'some users';
+export function whoseUsers(perGuest: readonly (string | null)[]): string | null {
+	const [first = null, ...others] = new Set(perGuest);
+	return perGuest.includes(null) ? null : others.length === 0 ? first : 'some users';
 }
 
 function visitOf(running: RunningGuest, {workload, broken}: Situation): Visit {
@@ -111,7 +111,9 @@ export function doubtAbout(
 	if (basis === 'unknown') {
 		return 'the design does not say which network the guests are on; give them `users`';
 	}
-	const own = attachments.flatMap(({port}) => plugsBelow(network, port)).map(({cable}) => cable.id);
+	const plugged = attachments
+		.flatMap(({port}) => plugsBelow(network, port))
+		.map(({cable}) => cable.id);
 	const isShared = (id: CableId): boolean => {
 		const {a, b} = cableOf(network, id);
 		return ![a, b].some(end => hostsOf(network).includes(end.device));
@@ -119,7 +121,7 @@ export function doubtAbout(
 	const {effects} = situation.broken;
 	const {impaired, along} = cripplingOfUsers(network)(situation.broken);
 	// The users' packets cross one of the node's cables, and may cross any that belongs to no node.
-	const [near, far] = [impaired.filter(id => own.includes(id)), impaired.filter(isShared)];
+	const [near, far] = [impaired.filter(id => plugged.includes(id)), impaired.filter(isShared)];
 	const [how] = [
 		...[...near, ...far].map(id => [id]),
 		...near.flatMap(id => far.map(other => [id, other])),
@@ -128,7 +130,7 @@ export function doubtAbout(
 		return `${how}, and no packets of users were sent to see whether they get through`;
 	}
 	const isOnTheWay = (effect: Effect): boolean =>
-		!('cable' in effect) || own.includes(effect.cable) || isShared(effect.cable);
+		!('cable' in effect) || plugged.includes(effect.cable) || isShared(effect.cable);
 	return effects.filter(keepsLinksUp).some(isOnTheWay)
 		? 'the fault keeps links up, and no packets of users were sent to see whether they get around it'
 		: null;

@@ -59,15 +59,18 @@ function faultLines(events: readonly FaultEvent[]): readonly KeyEvent[] {
 	const bySteps = groupBy(events, stepIdOf);
 	return events.flatMap(event => {
 		const {atMs, title, action} = event;
-		const own = bySteps.get(stepIdOf(event)) ?? [];
-		const times = own.filter(one => one.action === 'start').length;
+		const stepEvents = bySteps.get(stepIdOf(event)) ?? [];
+		const times = stepEvents.filter(stepEvent => stepEvent.action === 'start').length;
 		if (action === 'heal') {
 			const isReplaced =
 				event.ramp !== undefined &&
-				events.findLast(one => one.ramp === event.ramp && one.action === 'start')?.id !== event.id;
-			return event === own.at(-1) && !isReplaced ? {atMs, text: `${title} ends`} : [];
+				events.findLast(other => other.ramp === event.ramp && other.action === 'start')?.id !==
+					event.id;
+			return event === stepEvents.at(-1) && !isReplaced ? {atMs, text: `${title} ends`} : [];
 		}
-		return event === own[0] ? {atMs, text: times > 1 ? `${title}, ${times} times` : title} : [];
+		return event === stepEvents[0]
+			? {atMs, text: times > 1 ? `${title}, ${times} times` : title}
+			: [];
 	});
 }
 

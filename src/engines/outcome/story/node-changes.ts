@@ -24,13 +24,13 @@ export function nodeChanges(
 		const isShown = (atMs: number): boolean =>
 			flaps.some(({fromMs, toMs}) => fromMs <= atMs && atMs <= toMs) ||
 			changes.some(change => atMs <= change.atMs && change.atMs - atMs <= HARM_MS.recount);
-		const own = {kind: 'nodes', name: node.node} as const;
+		const subject = {kind: 'nodes', name: node.node} as const;
 		return [
 			...flaps.flatMap(flap => flapChanges(network, node, flap)),
 			...changes,
 			...(countsMemberships ? memberships : [])
 				.filter(atMs => !isShown(atMs))
-				.map(atMs => ({...own, atMs, what: 'in a new membership'})),
+				.map(atMs => ({...subject, atMs, what: 'in a new membership'})),
 		];
 	});
 	const fences = run.events.flatMap((event): readonly Change[] => {
@@ -46,7 +46,7 @@ export function nodeChanges(
 	return [...quorum, ...fences, ...configs];
 }
 
-/** A ring that forms anew with the same members shows in nothing else. */
+/** Lists the lost tokens. They are the only sign of a ring that forms again with the same members. */
 export const lostTokens = ({events}: ScenarioRun): readonly Change[] =>
 	events
 		.filter(event => event.kind === 'token-lost')
@@ -97,7 +97,7 @@ function flapsAmong(network: Network, timesMs: readonly number[]): readonly Span
 	return union(timesMs.map(fromMs => ({fromMs, toMs: fromMs + gapMs})))
 		.map(({fromMs, toMs}) => timesMs.filter(atMs => fromMs <= atMs && atMs < toMs))
 		.filter(({length}) => length >= FLAPPING_MEMBERSHIPS_MIN)
-		.map(own => ({fromMs: Math.min(...own), toMs: Math.max(...own)}));
+		.map(burstMs => ({fromMs: Math.min(...burstMs), toMs: Math.max(...burstMs)}));
 }
 
 /** Whether some node's membership was still changing all the time at this moment. */

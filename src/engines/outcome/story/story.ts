@@ -142,8 +142,8 @@ function isUnnoticed({cluster}: Network, {events}: ScenarioRun, steps: Span): bo
 }
 
 function keptQuorum({nodes}: RunTimeline, node: DeviceId, steps: Span): boolean {
-	const own = nodes.filter(one => one.node === node);
-	return lengthOf(longestLossOfQuorum(own, steps)) === 0;
+	const ofNode = nodes.filter(entry => entry.node === node);
+	return lengthOf(longestLossOfQuorum(ofNode, steps)) === 0;
 }
 
 /** Describes a stall that clearly outlasted the loss of quorum. Nodes still report quorum while they wait for a lost token. */
@@ -171,20 +171,21 @@ function resetWords(network: Network, {events}: ScenarioRun): readonly string[] 
 /** Describes the recovery, if a node had been missing. */
 function recoveryWords(timeline: RunTimeline, steps: Span): readonly string[] {
 	const {nodes, toMs} = timeline;
-	const wholeSinceMs = Math.max(
+	const healthySinceMs = Math.max(
 		...nodes.map(({spans}) => {
 			const last = spans.at(-1);
-			const isWhole = last !== undefined && isQuorate(last) && last.members.length === nodes.length;
-			return isWhole ? last.fromMs : Infinity;
+			const isHealthy =
+				last !== undefined && isQuorate(last) && last.members.length === nodes.length;
+			return isHealthy ? last.fromMs : Infinity;
 		}),
 	);
-	if (nodes.length === 0 || wholeSinceMs <= steps.toMs || toMs <= steps.toMs) {
+	if (nodes.length === 0 || healthySinceMs <= steps.toMs || toMs <= steps.toMs) {
 		return [];
 	}
 	return [
-		wholeSinceMs === Infinity
+		healthySinceMs === Infinity
 			? 'not all joined again after the repair'
-			: `all joined again ${formatDurationMs(wholeSinceMs - steps.toMs)} after the repair`,
+			: `all joined again ${formatDurationMs(healthySinceMs - steps.toMs)} after the repair`,
 	];
 }
 

@@ -47,7 +47,7 @@ export function workloadChanges(
 				...edges(subject, guest.twice, ['running twice', 'no longer running twice']),
 			];
 		}),
-		...failed.flatMap(one => placeChanges(run, one)),
+		...failed.flatMap(failure => placeChanges(run, failure)),
 		...(isAsked('users') ? userChanges(network, run) : []),
 	];
 }

@@ -109,17 +109,17 @@ async function awaitAnswers(
 	while (open.length > 0) {
 		const waitedMs = engine.nowMs() - beginMs;
 		const isTimeUp = engine.nowMs() >= endMs;
-		open = open.filter(one => {
-			const {isFinal, ...answer} = one.look();
+		open = open.filter(awaited => {
+			const {isFinal, ...answer} = awaited.look();
 			if (!isFinal && !isTimeUp) {
 				return true;
 			}
-			const {node, container, job} = one.claim;
+			const {node, container, job} = awaited.claim;
 			// At the end of the limit, a service may be about to recover.
 			const isLate = !answer.isMet && (!isFinal || round.isAskedAgain === true);
-			one.end?.();
+			awaited.end?.();
 			engine.record({kind: 'command', node, container, job, ...round, waitedMs, isLate, ...answer});
-			met.push(...(answer.isMet ? [{...one, waitedMs}] : []));
+			met.push(...(answer.isMet ? [{...awaited, waitedMs}] : []));
 			return false;
 		});
 		if (open.length > 0) {

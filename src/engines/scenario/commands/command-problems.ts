@@ -10,7 +10,9 @@ type Run = Extract<Step, {kind: 'run'}>;
 
 export function problemsOfCommands(steps: readonly Step[], placeOf: PlaceOf): readonly Problem[] {
 	return steps.flatMap((step, index) => {
-		const jobs = steps.slice(0, index).flatMap(one => (one.kind === 'run' ? (one.id ?? []) : []));
+		const jobs = steps
+			.slice(0, index)
+			.flatMap(earlier => (earlier.kind === 'run' ? (earlier.id ?? []) : []));
 		const problem =
 			step.kind === 'run'
 				? problemOfRun(step, jobs)
@@ -59,8 +61,8 @@ function problemOfExpected(expected: Expected, jobs: readonly string[]): Problem
 	const {run, in: container, job} = expected;
 	const namesCommand = (run ?? container) !== undefined;
 	if (job === undefined) {
-		const isWhole = run !== undefined && container !== undefined;
-		return isWhole || !(namesCommand || expectsAnswer(expected))
+		const isComplete = run !== undefined && container !== undefined;
+		return isComplete || !(namesCommand || expectsAnswer(expected))
 			? null
 			: {
 					code: 'missing-key',

@@ -20,27 +20,27 @@ const SILENT_MS_MIN = 1000;
 
 export function jobAnswer(claim: CommandClaim, job: Job, changes: Changes): Answer {
 	const state = job.state();
-	const whole = answerOf(claim, state);
+	const sinceStart = answerOf(claim, state);
 	if (claim.way === 'no-failure') {
 		const isMet = ['running', 'interrupted'].includes(state.progress) || state.exitCode === 0;
-		return {...whole, isMet, isFinal: true};
+		return {...sinceStart, isMet, isFinal: true};
 	}
 	const expectsEnd = claim.exitCode !== null;
-	if (expectsEnd && !whole.isMet) {
-		return whole;
+	if (expectsEnd && !sinceStart.isMet) {
+		return sinceStart;
 	}
 	const {lastMetMs, hasMissedAll} = faultsOfJob(job, changes.history());
 	if (expectsEnd && hasMissedAll) {
-		return {...whole, isMet: false, remark: 'before-fault'};
+		return {...sinceStart, isMet: false, remark: 'before-fault'};
 	}
 	// A job's end may well come before the repair of the fault that it ran through.
 	const sinceMs = expectsEnd ? lastMetMs : changes.sinceMs;
 	const isAllRecent = claim.outputMatches === null || job.startedAtMs >= sinceMs;
-	return isAllRecent ? whole : recentAnswer(claim, job, {...changes, sinceMs});
+	return isAllRecent ? sinceStart : recentAnswer(claim, job, {...changes, sinceMs});
 }
 
 function recentAnswer(claim: CommandClaim, job: Job, {sinceMs, enactedAfter}: Changes): Answer {
-	const fromMs = isNews(claim, job, sinceMs) ? sinceMs : enactedAfter(sinceMs) + IN_FLIGHT_MS;
+	const fromMs = isFirstMatch(claim, job, sinceMs) ? sinceMs : enactedAfter(sinceMs) + IN_FLIGHT_MS;
 	const recent = answerOf({...claim, output: null}, job.state({fromMs}));
 	return !recent.isMet && matches(claim, job.state()) ? {remark: 'old-match', ...recent} : recent;
 }
@@ -61,8 +61,8 @@ function faultsOfJob({startedAtMs, state}: Job, history: readonly HistoryEvent[]
 	};
 }
 
-/** A line that arrives while a change takes effect may be about the time before it, unless the job never printed the like. */
-function isNews(claim: CommandClaim, job: Job, sinceMs: number): boolean {
+/** Whether the job ran for a while before the change without printing a match. If not, a line during the change may be about the time before it. */
+function isFirstMatch(claim: CommandClaim, job: Job, sinceMs: number): boolean {
 	const before = job.state({toMs: sinceMs});
 	return sinceMs - job.startedAtMs >= SILENT_MS_MIN && !before.isCut && !matches(claim, before);
 }

@@ -43,7 +43,7 @@ export function placedNodes(network: Network, placement: Placement): ComposeRequ
 }
 
 export const containersOf = (nodes: ComposeRequest['nodes']): readonly ContainerOnNode[] =>
-	[...nodes].flatMap(([name, own]) => own.map(node => ({name, node})));
+	[...nodes].flatMap(([name, serviceNodes]) => serviceNodes.map(node => ({name, node})));
 
 const wordsOf = ({run}: WrittenCommand, {scenario}: CommandAim): readonly string[] =>
 	typeof run === 'string' ? shellWords(run, scenario.schemaVersion === 2) : run;

@@ -54,12 +54,12 @@ export async function openClusterFiles(
 	};
 	for (const {device} of network.cluster.members) {
 		const nodes = [...new Set([...first.nodes, device])];
-		const own = {
+		const localFile = {
 			...first,
 			nodes,
 			settings: first.nodes.includes(device) ? first.settings : network.cluster,
 		};
-		await writeLocal(files, device, own);
+		await writeLocal(files, device, localFile);
 	}
 	return files;
 }
@@ -196,7 +196,7 @@ export async function restartDaemons(
 }
 
 export function noteUnlisted(files: ClusterFiles, started: readonly DeviceId[]): void {
-	for (const node of started.filter(one => !files.shared.nodes.includes(one))) {
+	for (const node of started.filter(candidate => !files.shared.nodes.includes(candidate))) {
 		record(files, node, {
 			state: 'unlisted',
 			text: 'started corosync without being in the cluster’s node list',
@@ -229,7 +229,9 @@ export async function survey(files: ClusterFiles): Promise<ConfigSurvey> {
 				.filter(
 					({linkNumber}) =>
 						peer !== node &&
-						config?.connected.some(one => one.peer === nodeid && one.link === linkNumber) !== true,
+						config?.connected.some(
+							connection => connection.peer === nodeid && connection.link === linkNumber,
+						) !== true,
 				)
 				.map(({linkNumber: link}) => ({peer, link})),
 		);

@@ -19,7 +19,7 @@ export function changesConfig({configBefore, steps, expectAfterRepair}: Scenario
 	return (
 		configBefore !== undefined ||
 		steps.some(({kind}) => kind === 'config' || kind === 'corosync') ||
-		expected.some(one => (one?.config ?? one?.links) !== undefined)
+		expected.some(expectation => (expectation?.config ?? expectation?.links) !== undefined)
 	);
 }
 

@@ -133,11 +133,13 @@ function qdeviceOf(
 	}
 	const {host = qdevice.device, algorithm = qdevice.algorithm, votes = qdevice.votes} = written;
 	const arbiter = arbiterNamed(network, host);
-	const own = arbiter.ports.flatMap(port => port.addresses.map(({address}) => address));
+	const arbiterAddresses = arbiter.ports.flatMap(port =>
+		port.addresses.map(({address}) => address),
+	);
 	const isDesigned = arbiter.id === qdevice.device;
-	const address = written.address ?? (isDesigned ? qdevice.address : (own[0] ?? ''));
-	if (!own.includes(address)) {
-		throw wrongName(`${host} does not have the address "${address}".`, address, own);
+	const address = written.address ?? (isDesigned ? qdevice.address : (arbiterAddresses[0] ?? ''));
+	if (!arbiterAddresses.includes(address)) {
+		throw wrongName(`${host} does not have the address "${address}".`, address, arbiterAddresses);
 	}
 	return {
 		device: arbiter.id,
@@ -153,7 +155,9 @@ function qdeviceOf(
 }
 
 function arbiterNamed(network: Network, host: string): Device {
-	const arbiters = network.devices.filter(one => one.kind === 'server' && one.role === 'arbiter');
+	const arbiters = network.devices.filter(
+		device => device.kind === 'server' && device.role === 'arbiter',
+	);
 	const arbiter = arbiters.find(({id}) => id === host);
 	if (arbiter === undefined) {
 		throw wrongName(

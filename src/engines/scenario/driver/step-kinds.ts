@@ -47,7 +47,7 @@ export const STEP_KINDS: Readonly<Record<(PlannedStep | Step)['kind'], StepKind>
 
 export const isDelayed = ({atMs, afterMs}: PlannedStep): boolean => (atMs ?? afterMs) > 0;
 
-/** A wait of no length is no more than a look. */
+/** Whether a step only observes the cluster. That includes a wait of 0 ms. */
 export const onlyLooks = (step: PlannedStep): boolean =>
 	step.kind === 'wait' && typeof step.until === 'object'
 		? step.until.durationMs === 0

@@ -52,8 +52,8 @@ export function versionTwoRules(lab: ScenarioLab, isJudged = (): boolean => true
 			if (isDelayed(step)) {
 				noteTime();
 			}
-			const isOwed = STEP_KINDS[step.kind].isChange && watch.awaitsSettling() && !isTimed;
-			const before = endsUntimedFault(step) ? reaction(lab) : isOwed ? [REACT] : [];
+			const mustReactFirst = STEP_KINDS[step.kind].isChange && watch.awaitsSettling() && !isTimed;
+			const before = endsUntimedFault(step) ? reactionSteps(lab) : mustReactFirst ? [REACT] : [];
 			if (before.length > 0 || statesTime(step, lab)) {
 				noteTime();
 			}
@@ -71,10 +71,10 @@ export function versionTwoRules(lab: ScenarioLab, isJudged = (): boolean => true
 			const isRecovering = hasNewRepair && lab.lastingFaults().length === 0;
 			const settles =
 				watch.awaitsSettling() || hasNewDaemons || isRecovering || lab.untilLastEndMs() > 0;
-			return [...(settles ? [LET_END, SETTLE] : []), ...(hasUntimed ? reaction(lab) : [])];
+			return [...(settles ? [LET_END, SETTLE] : []), ...(hasUntimed ? reactionSteps(lab) : [])];
 		},
 		noteOwnWait: watch => {
-			// The time that a test's own assertions take after an expectation is no length.
+			// The time that a test's own assertions take after an expectation does not count as a fault's length.
 			if (!watch.awaitsSettling()) {
 				untimed.clear();
 			}
@@ -83,7 +83,7 @@ export function versionTwoRules(lab: ScenarioLab, isJudged = (): boolean => true
 	};
 }
 
-/** Under a fault, `formed` takes no time: the nodes look joined until they notice it. */
+/** Whether a step lets time pass. A wait for `formed` under a fault does not: the nodes look joined until they notice the fault. */
 function statesTime(step: PlannedStep, lab: ScenarioLab): boolean {
 	if (step.kind === 'wait' && typeof step.until === 'object') {
 		return step.until.durationMs > 0;
@@ -94,8 +94,8 @@ function statesTime(step: PlannedStep, lab: ScenarioLab): boolean {
 	return step.kind === 'ramp';
 }
 
-/** The steps that let the cluster react. The lab cannot see when a user's service has, so that gets a fixed time. */
-function reaction({engine, enactedAtMs}: ScenarioLab): readonly PlannedStep[] {
+/** The steps that let the cluster react. The lab cannot see when a user's service has reacted, so services get a fixed time. */
+function reactionSteps({engine, enactedAtMs}: ScenarioLab): readonly PlannedStep[] {
 	const leftMs = enactedAtMs() + SERVICES_NOTICE_MS - engine.nowMs();
 	const hasServices = (engine.containers?.list().length ?? 0) > 0;
 	return hasServices && leftMs > 0 ? [waitOf(leftMs), REACT] : [REACT];

@@ -16,7 +16,7 @@ export type Watch = {
 	readonly has: (expectation: Expectation) => boolean;
 	/** Whether one of them has to keep holding until the cluster has settled, even beyond a `heal`. */
 	readonly awaitsSettling: () => boolean;
-	/** Is called as each step begins. A change ends the watch, and an expectation opens it. */
+	/** Called as each step begins. A step that changes something, such as a fault, ends the watch, and an expectation opens it. */
 	readonly see: (step: PlannedStep) => Promise<void>;
 	/** Returns the event that would end the watch now. There is none if it is not open. */
 	readonly ending: () => Promise<readonly Happening[]>;
@@ -41,7 +41,8 @@ export function createWatch(lab: ScenarioLab, hasReacted: () => Promise<boolean>
 			),
 		);
 	};
-	const awaitsSettling = (): boolean => open.some(one => one.isAboutActiveFaults === true);
+	const awaitsSettling = (): boolean =>
+		open.some(expectation => expectation.isAboutActiveFaults === true);
 	const ending: Watch['ending'] = async () => {
 		if (open.length === 0) {
 			return [];

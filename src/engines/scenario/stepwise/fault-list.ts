@@ -51,7 +51,7 @@ export function openFaultList(engine: Engine, agenda: Agenda): FaultList {
 				fault: fault.fault,
 				title: fault.title,
 				ageMs: engine.nowMs() - startedAtMs(fault),
-				leftMs: agenda.temporary().find(one => one.fault === fault)?.leftMs ?? null,
+				leftMs: agenda.temporary().find(temporary => temporary.fault === fault)?.leftMs ?? null,
 			})),
 		activeSteps: () => inForce().map(({step}) => step),
 		ids: () => [...new Set(entries.map(({id}) => id))],

@@ -13,7 +13,9 @@ export function changingInTurn(engine: Engine): EngineInTurn {
 	const latest = new Map<string, Promise<unknown>>();
 	const inTurn = (id: string, change: () => Promise<void>): Promise<void> => {
 		const subjects = subjectsOf.get(id) ?? [];
-		const done = Promise.allSettled(subjects.flatMap(one => latest.get(one) ?? [])).then(change);
+		const done = Promise.allSettled(subjects.flatMap(subject => latest.get(subject) ?? [])).then(
+			change,
+		);
 		for (const subject of subjects) {
 			latest.set(subject, done);
 		}

@@ -369,13 +369,13 @@ async function runSoFar(state: State, goesOn: boolean): Promise<ScenarioRun> {
 		status: 'completed',
 		reason: null,
 		durationMs: nowMs,
-		expectations: expectations.map(one => lab.reached.get(one) ?? one),
+		expectations: expectations.map(planned => lab.reached.get(planned) ?? planned),
 		...(isJudged(state) && {
 			test: {...test, ...harmRules(failOnHarm), isSkipped: false, isRepeated: false},
 		}),
 		...(hasChanged(state) && !hasSettled && {endedEarly: true}),
 		events: closedHistory(
-			[...engine.history(), ...ending.map(one => ({...one, seq: 0, atMs: nowMs}))],
+			[...engine.history(), ...ending.map(happening => ({...happening, seq: 0, atMs: nowMs}))],
 			{scenario: NAME, nowMs, repair},
 		),
 	};

@@ -45,6 +45,6 @@ export function closedHistory(
 const renumbered = (events: readonly HistoryEvent[]): readonly HistoryEvent[] =>
 	events.map((event, seq) =>
 		event.kind === 'expectation' && event.startSeq !== undefined
-			? {...event, seq, startSeq: events.findIndex(one => one.seq === event.startSeq)}
+			? {...event, seq, startSeq: events.findIndex(start => start.seq === event.startSeq)}
 			: {...event, seq},
 	);

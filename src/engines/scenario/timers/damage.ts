@@ -78,13 +78,14 @@ export const removalBy = memoize((damage: Damage): Removal => {
 			? effect
 			: [],
 	);
-	const isWhole = ({cable, direction}: (typeof cuts)[number]): boolean =>
-		direction === 'both' || cuts.some(one => one.cable === cable && one.direction !== direction);
+	const cutsBothWays = ({cable, direction}: (typeof cuts)[number]): boolean =>
+		direction === 'both' ||
+		cuts.some(other => other.cable === cable && other.direction !== direction);
 	return removal({
 		devices: [...damage.idle.keys()].filter(device => isOff(damage, device)),
-		cables: cuts.filter(isWhole).map(({cable}) => cable),
+		cables: cuts.filter(cutsBothWays).map(({cable}) => cable),
 		oneWayCuts: cuts.flatMap(cut =>
-			cut.direction === 'both' || isWhole(cut) ? [] : [[cut.cable, cut.direction] as const],
+			cut.direction === 'both' || cutsBothWays(cut) ? [] : [[cut.cable, cut.direction] as const],
 		),
 		multicastBlockedAt: effects.flatMap(effect =>
 			effect.kind === 'block-multicast' && effect.overlay === undefined ? effect.device : [],
@@ -92,7 +93,7 @@ export const removalBy = memoize((damage: Damage): Removal => {
 	});
 });
 
-/** Makes a timer's list of a function of the damage alone, which is worked out once for each. */
+/** Wraps a function that depends only on the damage for use in a timer, and memoizes it for each `Damage`. */
 export function byDamage<List>(
 	listOf: (damage: Damage) => List,
 ): (now: {readonly damage: Damage}) => List {
