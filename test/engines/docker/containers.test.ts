@@ -48,12 +48,17 @@ test('a device can be called like a helper of the lab', t => {
 
 test('the lab sets its own limit of open files, within what the Docker daemon grants', t => {
 	const limitsWith = (openFilesMax: number) => {
-		const own = {...identity, openFilesMax};
+		const limited = {...identity, openFilesMax};
 		return [
 			...devices.map(device =>
-				deviceSpec(device, {identity: own, sharesNics: false, mountsVolumes: false, shares: null}),
+				deviceSpec(device, {
+					identity: limited,
+					sharesNics: false,
+					mountsVolumes: false,
+					shares: null,
+				}),
 			),
-			panelSpec({identity: own, seed: 1, holdsCpuLatency: false, hasUnconfinedNodes: false}),
+			panelSpec({identity: limited, seed: 1, holdsCpuLatency: false, hasUnconfinedNodes: false}),
 		].flatMap(({HostConfig: host}) => [host?.Ulimits?.[0]?.Soft, host?.Ulimits?.[0]?.Hard]);
 	};
 	t.deepEqual(new Set(limitsWith(1_073_741_816)), new Set([65_536]));

@@ -68,7 +68,7 @@ for (const [what, nodeids] of [
 	['a number cut in two', Array.from({length: 30}, (_, index) => 2 + index)],
 	['four lines of long numbers', Array.from({length: 60}, (_, index) => 95 + index)],
 ] as const) {
-	test(`A membership of many members is read whole: ${what}`, t => {
+	test(`A membership of many members is read completely: ${what}`, t => {
 		const lines = listLines('Sync members', nodeids);
 		t.true(lines.length > 1);
 		const formed = 'A new membership (1.5) was formed. Members joined:';

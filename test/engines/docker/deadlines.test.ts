@@ -10,7 +10,7 @@ const UNAVAILABLE = 69;
 const SHORT = {answerMs: 300, pingMs: 100} as const;
 const silent = (): void => undefined;
 
-test('a daemon that never answers is told as one error, by every kind of request', async t => {
+test('a daemon that never answers is reported as one error, by every kind of request', async t => {
 	const client = (await fakeDocker(t, silent)).connect(SHORT);
 	const container = client.getContainer('0123456789abcdef');
 	const requests = [

@@ -41,7 +41,7 @@ test('Where nothing was measured, the whole time since the restart counts', asyn
 	t.like(figuresOf(lateness), {p99Us: 300, maxUs: 4000});
 });
 
-test('Where something was measured, the p99 is of that time, and the worst frame of the whole', async t => {
+test('Where something was measured, the p99 is of that time, and the worst frame of the whole time', async t => {
 	const bench = panel();
 	const lateness = latenessOf(bench, CABLES);
 	await lateness.restart();

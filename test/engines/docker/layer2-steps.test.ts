@@ -53,7 +53,7 @@ test('RSTP is refused on a Linux bridge, and a querier on Open vSwitch', t => {
 	t.deepEqual(whats('sw: {kind: openvswitch, spanningTree: rstp}'), []);
 });
 
-test('A bond is told off in the wrong place, and is the kernel’s or Open vSwitch’s in the right one', t => {
+test('A bond is refused in the wrong place, and is the kernel’s or Open vSwitch’s in the right one', t => {
 	const alone = design({interfaces: bondOf('balance-tcp')});
 	t.deepEqual(
 		layer2Lacks(alone).map(({what}) => what),
@@ -83,7 +83,7 @@ test('Two switches share their LACP system and key only as an MLAG pair', t => {
 });
 
 test('An aggregate of an MLAG pair that the spanning tree would have to block is refused', t => {
-	const lacks = (more: string): readonly string[] =>
+	const unsupportedWith = (more: string): readonly string[] =>
 		layer2Lacks(
 			design({
 				switches:
@@ -91,8 +91,11 @@ test('An aggregate of an MLAG pair that the spanning tree would have to block is
 				cables: `one: {ends: [n1.eth0, c]}, ab: {ends: [a, b]}, ac: {ends: [a, c], lag: up}, bc: {ends: [b, c], lag: up}${more}`,
 			}),
 		).map(({what}) => what);
-	t.deepEqual(lacks(''), []);
-	t.deepEqual(lacks(', spare: {ends: [a, c]}'), ['MLAG or stacking on a', 'MLAG or stacking on b']);
+	t.deepEqual(unsupportedWith(''), []);
+	t.deepEqual(unsupportedWith(', spare: {ends: [a, c]}'), [
+		'MLAG or stacking on a',
+		'MLAG or stacking on b',
+	]);
 });
 
 test('The switch’s ports under a bond with LACP are one bond there too, at the same pace', t => {

@@ -9,11 +9,11 @@ const KERNEL_DEFAULT = 1024;
 
 test('a ring whose members are more neighbours than the kernel keeps is refused, with what to do', t => {
 	const needed = 33 * 32;
-	const [lack, ...others] = neighbourLacks(lanCluster(33), () => KERNEL_DEFAULT);
+	const [unsupported, ...others] = neighbourLacks(lanCluster(33), () => KERNEL_DEFAULT);
 	t.deepEqual(others, []);
-	t.regex(lack?.why ?? '', new RegExp(`need ${String(needed)} entries .* takes 1024`));
+	t.regex(unsupported?.why ?? '', new RegExp(`need ${String(needed)} entries .* takes 1024`));
 	// The next power of two that leaves as much again for others.
-	t.regex(lack?.remedy ?? '', /sysctl -w net\.ipv4\.neigh\.default\.gc_thresh3=4096/);
+	t.regex(unsupported?.remedy ?? '', /sysctl -w net\.ipv4\.neigh\.default\.gc_thresh3=4096/);
 });
 
 test('a ring that the table has room for lacks nothing, nor does one where its size is unknown', t => {
@@ -35,6 +35,7 @@ test('the labs that run side by side fit into the table together', t => {
 });
 
 test('the peers of a storage network need entries too', t => {
-	const lacksWith = (limit: number) => neighbourLacks(networkOf(glusterDesign(true)), () => limit);
-	t.deepEqual([lacksWith(3 * 2).length, lacksWith(3 * 2 - 1).length], [0, 1]);
+	const unsupportedWith = (limit: number) =>
+		neighbourLacks(networkOf(glusterDesign(true)), () => limit);
+	t.deepEqual([unsupportedWith(3 * 2).length, unsupportedWith(3 * 2 - 1).length], [0, 1]);
 });

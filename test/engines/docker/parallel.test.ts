@@ -17,7 +17,7 @@ test('Results keep their order, and never more than the limit are at work', asyn
 	t.is(atWorkMax, 2);
 });
 
-test('The first failure is the whole’s failure', async t => {
+test('The first failure fails the whole batch', async t => {
 	const work = (item: number): Promise<number> =>
 		item === 2 ? Promise.reject(new Error('two')) : Promise.resolve(item);
 	await t.throwsAsync(inParallel([1, 2, 3], 1, work), {message: 'two'});

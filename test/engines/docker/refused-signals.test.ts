@@ -5,17 +5,20 @@ import {signalLacks} from '../../../src/engines/docker/machine-lacks.ts';
 const STACKED = 'docker-default//&unconfined (enforce)';
 
 test('a stacked AppArmor label is named with the version of Docker that allows it', t => {
-	const [lack] = signalLacks({allowsSignals: false, securityLabel: STACKED});
-	t.regex(lack?.why ?? '', /AppArmor .* docker-default\/\/&unconfined,/);
-	t.regex(lack?.remedy ?? '', /29\.10\.1/);
+	const [unsupported] = signalLacks({allowsSignals: false, securityLabel: STACKED});
+	t.regex(unsupported?.why ?? '', /AppArmor .* docker-default\/\/&unconfined,/);
+	t.regex(unsupported?.remedy ?? '', /29\.10\.1/);
 });
 
-test('a stacked label is no lack once Docker’s profile allows it', t => {
+test('a stacked label is supported once Docker’s profile allows it', t => {
 	t.deepEqual(signalLacks({allowsSignals: true, securityLabel: STACKED}), []);
 });
 
-test('a refusal under a plain label is a lack that an update is not said to fix', t => {
-	const lacks = signalLacks({allowsSignals: false, securityLabel: 'docker-default (enforce)'});
-	t.is(lacks.length, 1);
-	t.notRegex(lacks[0]?.remedy ?? '', /29\.10\.1/);
+test('a refusal under a plain label is reported as unsupported, without the advice to update', t => {
+	const unsupported = signalLacks({
+		allowsSignals: false,
+		securityLabel: 'docker-default (enforce)',
+	});
+	t.is(unsupported.length, 1);
+	t.notRegex(unsupported[0]?.remedy ?? '', /29\.10\.1/);
 });

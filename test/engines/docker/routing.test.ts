@@ -39,13 +39,13 @@ test('fixed routes lead to each neighbour by the card between them', t => {
 	);
 });
 
-test('a new route and a lost one are told with the neighbour that they lead over', t => {
+test('a new route and a lost one are reported with the neighbour that they lead over', t => {
 	const read = routeReader(network, deviceId('n1'));
 	const line = '10.15.15.2 nhid 14 via 10.15.15.3 dev eth2 proto openfabric metric 20 onlink';
 	const route = {kind: 'route', node: 'n1', peer: 'n2'};
-	const told = (text: string): unknown => read(text)?.happening;
-	t.deepEqual(told(`[2026-12-21T08:52:31.704133] ${line}`), {...route, via: 'n3'});
-	t.deepEqual(told(`[2026-12-21T08:52:35.120450] Deleted ${line}`), {...route, via: null});
+	const happeningOf = (text: string): unknown => read(text)?.happening;
+	t.deepEqual(happeningOf(`[2026-12-21T08:52:31.704133] ${line}`), {...route, via: 'n3'});
+	t.deepEqual(happeningOf(`[2026-12-21T08:52:35.120450] Deleted ${line}`), {...route, via: null});
 	t.is(read('[2026-12-21T08:52:35.120450] 10.1.0.0/24 dev eth0 scope link'), null);
 });
 

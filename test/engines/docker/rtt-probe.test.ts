@@ -66,14 +66,14 @@ test('No more pairs are asked again than half a minute suffices for', t => {
 	t.is(doubtfulAmong(trips).length, (30 * 2000) / 1000);
 });
 
-test('What was measured first and again counts alike', t => {
-	const [one, other] = [end(1), end(2)];
-	const first = [pairWith(one, 118, 7000, 8000), pairWith(other, 120)];
-	const [both, alone] = merged(first, [pairWith(one, 880)]).map(rttPair);
+test('What was measured first and again counts equally', t => {
+	const [prober, other] = [end(1), end(2)];
+	const first = [pairWith(prober, 118, 7000, 8000), pairWith(other, 120)];
+	const [both, alone] = merged(first, [pairWith(prober, 880)]).map(rttPair);
 	t.like(both, {sent: 1000, received: 1000, p99Ms: 0.5, maxMs: 8});
 	t.like(alone, {sent: 120, received: 120});
 	// Twelve late ones of a thousand are more than one in a hundred, whenever they came.
 	const late = Array.from({length: 10}, () => 9000);
-	const [slow] = merged(first, [pairWith(one, 870, ...late)]).map(rttPair);
+	const [slow] = merged(first, [pairWith(prober, 870, ...late)]).map(rttPair);
 	t.is(slow?.p99Ms, 8);
 });

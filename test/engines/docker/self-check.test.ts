@@ -43,13 +43,13 @@ for (const [address, gateway] of [
 			...port.addresses.map(subnetOf),
 			...(port.gateway === null ? [] : [`${port.gateway}/32`]),
 		]);
-		const own = Array.from({length: 600}, (_, offset) => [
+		const spares = Array.from({length: 600}, (_, offset) => [
 			spareAddress(network, 'users', offset),
 			spareAddress(network, 'flows', offset),
 		]).flat();
-		t.is(new Set(own).size, own.length);
+		t.is(new Set(spares).size, spares.length);
 		t.deepEqual(
-			own.filter(one => taken.some(subnet => isInSubnet(one, subnet))),
+			spares.filter(spare => taken.some(subnet => isInSubnet(spare, subnet))),
 			[],
 		);
 	});

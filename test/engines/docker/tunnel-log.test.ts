@@ -37,7 +37,7 @@ const LINES = {
 	unreachable: '2026-11-21 08:51:55 SIGUSR1[soft,network-unreachable] received, process restarting',
 };
 
-test('A server’s tunnel is up when its data channel has keys, and down once, however often that is said', t => {
+test('A server’s tunnel is up when its data channel has keys, and down once, however often that is logged', t => {
 	const reader = tunnelLogReader(star, server);
 	t.deepEqual(reader.read(LINES.serverStarted), []);
 	t.deepEqual(reader.read(LINES.connected), []);

@@ -89,7 +89,7 @@ test('a port is shut at a switch only, and both ends see it', t => {
 	t.is(problem.code, 'fault-not-realisable');
 });
 
-test('a restarted switch comes back by itself, after three minutes unless told otherwise', t => {
+test('a restarted switch comes back by itself, after three minutes by default', t => {
 	const restart = FAULTS.find(({kind}) => kind === 'switch-restart');
 	t.is(restart?.healsAfterMs(restart.params.parse({}), star), 180_000);
 	t.is(restart?.healsAfterMs(restart.params.parse({downFor: '5s'}), star), 5000);
@@ -121,16 +121,16 @@ test('a shared risk takes its machines and its cables at once', t => {
 });
 
 test('four servers on one switch cannot be parted two and two', t => {
-	const one = draw({
+	const network = draw({
 		servers: ['a', 'b', 'c', 'd'],
 		switches: ['sw'],
 		cables: ['a-sw', 'b-sw', 'c-sw', 'd-sw'],
 	});
-	const problem = problemOf(() => aim(one, 'partition', {target: 'half'}));
+	const problem = problemOf(() => aim(network, 'partition', {target: 'half'}));
 	t.is(problem.code, 'fault-not-realisable');
 	t.regex(problem.message, /c and d from a and b/);
 	// One node against three needs its own cable only.
-	t.deepEqual(cutCables(aim(one, 'partition', {target: 'node:d'})), ['d-sw']);
+	t.deepEqual(cutCables(aim(network, 'partition', {target: 'node:d'})), ['d-sw']);
 });
 
 test('a server cannot be on both sides, and a side needs a server', t => {
@@ -186,10 +186,14 @@ test('two nodes of a triangle lose each other and keep the third', t => {
 });
 
 test('two nodes that share their only way to the third cannot lose each other alone', t => {
-	const one = draw({servers: ['a', 'b', 'c'], switches: ['sw'], cables: ['a-sw', 'b-sw', 'c-sw']});
+	const network = draw({
+		servers: ['a', 'b', 'c'],
+		switches: ['sw'],
+		cables: ['a-sw', 'b-sw', 'c-sw'],
+	});
 	for (const target of [['node:a', 'node:b'], ['node:a'], ['node:a', 'node:a']]) {
 		t.is(
-			problemOf(() => aim(one, 'non-transitive-partition', {target})).code,
+			problemOf(() => aim(network, 'non-transitive-partition', {target})).code,
 			'fault-not-realisable',
 		);
 	}

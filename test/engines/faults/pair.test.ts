@@ -15,7 +15,7 @@ const ONE_PAIR = /Sides: [\w-]+ \| [\w-]+, and each still reaches/;
 function sidesIn(design: string, {areNamed = false} = {}) {
 	const network = networkOf(design);
 	const [plan] = planRuns([findScenario('one-pair-apart')], {network, seed: 1, areNamed});
-	const step = plan?.steps.find(one => one.kind === 'fault');
+	const step = plan?.steps.find(candidate => candidate.kind === 'fault');
 	return step && sideSentences(network, step.fault.effects)[0];
 }
 
@@ -31,7 +31,7 @@ test('wherever the shipped scenario runs in a working cluster, it parts one pair
 	);
 	t.true(sides.length > 20);
 	t.deepEqual(
-		sides.filter(one => !ONE_PAIR.test(one)),
+		sides.filter(side => !ONE_PAIR.test(side)),
 		[],
 	);
 });
@@ -48,10 +48,10 @@ for (const [where, design, target] of [
 ] as const) {
 	test(`${where}, a test drops the packets between the two`, async t => {
 		const steps = [{fault: 'non-transitive-partition', target}];
-		const own = await chaosTest(design, {steps, expect: {quorate: 'members'}});
-		t.is(own.outcome, 'failed');
-		t.regex(own.lines, /firewall rule/);
-		t.regex(own.lines, ONE_PAIR);
+		const tested = await chaosTest(design, {steps, expect: {quorate: 'members'}});
+		t.is(tested.outcome, 'failed');
+		t.regex(tested.lines, /firewall rule/);
+		t.regex(tested.lines, ONE_PAIR);
 		t.regex(sidesIn(design, {areNamed: true}) ?? '', ONE_PAIR);
 	});
 }

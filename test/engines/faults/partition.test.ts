@@ -32,11 +32,11 @@ test('single nodes, and a lone range of all nodes, stay a side each', async t =>
 test('the named node of a pair is the one that loses the QDevice', async t => {
 	for (const node of ['pve1', 'pve2']) {
 		const steps = [{fault: 'partition', target: node}];
-		const one = await chaosTest(gallery('two-nodes-and-a-pi'), {
+		const tested = await chaosTest(gallery('two-nodes-and-a-pi'), {
 			steps,
 			expect: {quorate: 'others'},
 		});
-		t.is(one.outcome, 'passed', one.lines);
+		t.is(tested.outcome, 'passed', tested.lines);
 	}
 });
 
@@ -65,9 +65,12 @@ test('a hoster’s private network is a provider, and still a switch', async t =
 		{fault: 'switch-down', target: 'switch:vlan4000'},
 	];
 	for (const fault of faults) {
-		const one = await chaosTest(gallery('vswitch'), {steps: [fault], expect: {links: 'connected'}});
-		t.regex(one.lines, /vlan4000/);
-		t.is(one.outcome, 'failed');
+		const tested = await chaosTest(gallery('vswitch'), {
+			steps: [fault],
+			expect: {links: 'connected'},
+		});
+		t.regex(tested.lines, /vlan4000/);
+		t.is(tested.outcome, 'failed');
 	}
 });
 

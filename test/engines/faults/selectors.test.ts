@@ -39,7 +39,7 @@ test('a text that is no selector is refused', t => {
 	}
 });
 
-test('every form that is told of has the form of a selector', t => {
+test('every form that is listed has the form of a selector', t => {
 	for (const form of selectorForms()) {
 		t.regex(form.replace('NUMBER', '0'), SELECTOR_PATTERN);
 	}

@@ -105,7 +105,7 @@ const WITH_UPLINK = CEPH_CLUSTER.replace(
 const TARGETS = {cable: ['cable:ring1', 'cable:ring2'], switch: 'switch:ring'};
 
 for (const {kind, params, accepts} of FAULTS.filter(
-	one => Object.keys(one.params.shape).length > 0,
+	fault => Object.keys(fault.params.shape).length > 0,
 )) {
 	test(`two steps of ${kind} that do different things read differently`, t => {
 		const settings = SETTINGS[kind] ?? {};
@@ -124,8 +124,9 @@ for (const {kind, params, accepts} of FAULTS.filter(
 				const line = [title, forMs, ...effectClauses(network, effects)].join();
 				return {line, deed: JSON.stringify([effects, rhythm, forMs])};
 			});
-			const count = (part: 'line' | 'deed'): number => new Set(seen.map(one => one[part])).size;
-			// Firewall rules are told by the sentences about the sides, and have no link that could go down.
+			const count = (part: 'line' | 'deed'): number =>
+				new Set(seen.map(wording => wording[part])).size;
+			// Firewall rules are described by the sentences about the sides, and have no link that could go down.
 			const isByRules = seen.every(({line}) => line.includes('as a firewall rule would'));
 			t.true(
 				isByRules || (count('deed') === values.length && count('line') === values.length),
@@ -219,7 +220,7 @@ test('in version 2, the order of a partition’s sides changes nothing, and the 
 
 const kill = {fault: 'node-kill', target: 'n1'};
 
-for (const [slip, steps, remedy] of [
+for (const [mistake, steps, remedy] of [
 	['a misspelt target', [{...kill, target: 'm1'}, {expect: {quorate: 'others'}}], /`n1`/],
 	[
 		'a misspelt fault that is healed',
@@ -246,7 +247,7 @@ for (const [slip, steps, remedy] of [
 		/Shorten the fault/,
 	],
 ] as const) {
-	test(`${slip} gets one true error`, t => {
+	test(`${mistake} gets one true error`, t => {
 		const {problems} = t.throws(() => planned(CLUSTER, steps, 1), {instanceOf: RingproofError});
 		t.is(problems.length, 1);
 		t.regex(problems[0]?.remedy ?? '', remedy);

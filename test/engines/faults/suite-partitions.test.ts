@@ -24,9 +24,11 @@ function assertSplits(t: ExecutionContext, network: Network): number {
 		const cables = steps
 			.flatMap(step => (step.kind === 'fault' ? step.fault.effects : []))
 			.flatMap(effect => (effect.kind === 'cut' ? effect.cable : []));
-		const cases = [[], ...unusable.map(one => [one])].map(devices => removal({cables, devices}));
+		const cases = [[], ...unusable.map(device => [device])].map(devices =>
+			removal({cables, devices}),
+		);
 		const joined = unorderedPairs(members).filter(pair =>
-			cases.some(one => exchangeMessages(network, pair, one)),
+			cases.some(gone => exchangeMessages(network, pair, gone)),
 		);
 		const side = new Set(members.slice(0, 1));
 		for (const node of side) {
@@ -66,7 +68,7 @@ stack: {preset: proxmox-ve-9, corosync: {links: [{over: bond0}]}}
 
 test('in every shipped design (long)', t => {
 	for (const folder of ['', 'gallery/']) {
-		for (const file of readdirSync(`topology/${folder}`).filter(one => one.endsWith('.yaml'))) {
+		for (const file of readdirSync(`topology/${folder}`).filter(name => name.endsWith('.yaml'))) {
 			assertSplits(t, shippedNetwork(folder + file.replace('.yaml', '')));
 		}
 	}

@@ -9,10 +9,10 @@ import {tell} from '../../_support/history.ts';
 const network = draw({servers: ['a', 'b'], cables: ['a-b']});
 
 test('a frozen node keeps its belief, a killed one loses it', t => {
-	const history = tell(told => {
-		told.at(0).whole(['a', 'b']);
-		told.at(10).device('a', 'frozen');
-		told.at(10).device('b', 'killed');
+	const history = tell(teller => {
+		teller.at(0).whole(['a', 'b']);
+		teller.at(10).device('a', 'frozen');
+		teller.at(10).device('b', 'killed');
 	});
 	const beliefs = followBeliefs([deviceId('a'), deviceId('b')]).read(history);
 	t.deepEqual(beliefs.get(deviceId('a')), {state: 'frozen', quorum: 'yes', members: [1, 2]});
@@ -21,11 +21,11 @@ test('a frozen node keeps its belief, a killed one loses it', t => {
 
 test('a log line that was read late counts at its own time', t => {
 	const {nodes} = runTimeline(network, {
-		events: tell(told => {
-			told.at(0).whole(['a', 'b']);
-			told.at(100).membership('a', [1]);
-			told.at(90).quorum('b', false);
-			told.at(200).phase('faults', 'end');
+		events: tell(teller => {
+			teller.at(0).whole(['a', 'b']);
+			teller.at(100).membership('a', [1]);
+			teller.at(90).quorum('b', false);
+			teller.at(200).phase('faults', 'end');
 		}),
 	});
 	t.deepEqual(
@@ -41,9 +41,9 @@ test('a probe during a membership change repeats the old quorum, and is not beli
 	const node = deviceId('a');
 	const after = (quorate: boolean) =>
 		followBeliefs([node]).read(
-			tell(told => {
-				told.at(0).whole(['a', 'b']);
-				told.at(10).membership('a', [1]);
+			tell(teller => {
+				teller.at(0).whole(['a', 'b']);
+				teller.at(10).membership('a', [1]);
 				const state = {
 					node,
 					running: true,
@@ -53,7 +53,7 @@ test('a probe during a membership change repeats the old quorum, and is not beli
 					totalVotes: 2,
 					quorumVotes: 2,
 				};
-				told.at(20).probe({kind: 'quorum', nodes: [state]});
+				teller.at(20).probe({kind: 'quorum', nodes: [state]});
 			}),
 		);
 	t.is(after(true).get(node)?.quorum, 'counting');

@@ -24,8 +24,8 @@ test('where only the own monitor is dead, Ceph is as the others say it is', t =>
 	const {see} = followWorkload();
 	[a, b, c].forEach(node => see(says(node, [a, b, c])));
 	see(monitor(a, 'killed'));
-	const one = see(says(a, []));
-	t.is(one.stores.get('ceph')?.get(a)?.state, 'available');
+	const afterFirst = see(says(a, []));
+	t.is(afterFirst.stores.get('ceph')?.get(a)?.state, 'available');
 
 	see(monitor(b, 'killed'));
 	const two = see(says(c, []));

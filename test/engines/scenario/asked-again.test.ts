@@ -110,7 +110,7 @@ test('in version 2, a command without a deadline is asked while its fault is in 
 		for (const version of [1, 2]) {
 			const head = `schemaVersion: ${version}, name: a, title: a, purpose: a, compose: {place: {api: node2}}`;
 			const scenario = `{${head}, steps: [${fault(', for: 500ms')}, ${steps.join()}]}`;
-			const engine = withService((_, own) => Number(isCut(own)), false);
+			const engine = withService((_, simulator) => Number(isCut(simulator)), false);
 			outcomes.push((await prove(design, {seed: 1, scenario, engine})).result.outcome);
 		}
 		t.deepEqual(outcomes, ['passed', 'failed'], steps.join());

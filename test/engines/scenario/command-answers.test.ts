@@ -12,7 +12,7 @@ import {jobAnswer} from '../../../src/engines/scenario/commands/job-answer.ts';
 import type {Job, ScenarioLab} from '../../../src/engines/scenario/lab.ts';
 import {tell} from '../../_support/history.ts';
 
-const claim = (own: Partial<CommandClaim>): CommandClaim => ({
+const claim = (overrides: Partial<CommandClaim>): CommandClaim => ({
 	kind: 'command',
 	container: 'db',
 	node: deviceId('a'),
@@ -22,7 +22,7 @@ const claim = (own: Partial<CommandClaim>): CommandClaim => ({
 	exitCode: null,
 	output: null,
 	outputMatches: null,
-	...own,
+	...overrides,
 });
 
 type End = Pick<CommandState, 'progress' | 'exitCode' | 'endedAtMs'>;
@@ -50,9 +50,9 @@ const HISTORY = tell(({at}) => {
 	at(REPAIR_MS).fault('cut', 'heal', []);
 });
 
-function verdict(own: Partial<CommandClaim>, job: Job, sinceMs = FAULT_MS): string {
+function verdict(overrides: Partial<CommandClaim>, job: Job, sinceMs = FAULT_MS): string {
 	const history = () => HISTORY.filter(({atMs}) => atMs <= sinceMs);
-	const {isMet, remark} = jobAnswer(claim(own), job, {
+	const {isMet, remark} = jobAnswer(claim(overrides), job, {
 		sinceMs,
 		history,
 		enactedAfter: ms => ms + 1000,

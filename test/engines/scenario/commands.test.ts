@@ -63,7 +63,9 @@ steps: [{${command}}, {expect: {${command}}}]
 expect: {${command}}
 expectAfterRepair: {${command}}`;
 		const [plan] = planRuns([loadScenario(scenarioText(body))], {network: design.network, seed: 1});
-		const claims = (plan === undefined ? [] : expectationsOf(plan)).flatMap(one => one.claims);
+		const claims = (plan === undefined ? [] : expectationsOf(plan)).flatMap(
+			expectation => expectation.claims,
+		);
 		t.deepEqual(
 			claims.map(claim => claim.kind === 'command' && [claim.words[1], claim.output]),
 			Array.from({length: 4}, () => [text, text]),

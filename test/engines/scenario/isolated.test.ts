@@ -21,7 +21,7 @@ test('one thread and three give the same proof (long)', async t => {
 	t.is(JSON.stringify([pooled.result, pooled.runs]), JSON.stringify([alone.result, alone.runs]));
 });
 
-test('a scenario runs alike by itself and after others', async t => {
+test('a scenario runs the same by itself and after others', async t => {
 	const faultsOf = async (...names: string[]) => {
 		const {runs} = await prove(companyDesign(3, 6), {scenarios: names.map(findScenario)});
 		const events = runs.at(-1)?.events ?? [];

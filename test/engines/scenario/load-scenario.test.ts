@@ -21,7 +21,7 @@ function problemsOf(text: string): readonly string[] {
 	}
 }
 
-test('every mistake of a file is told at once, each with its place', t => {
+test('every mistake of a file is reported at once, each with its place', t => {
 	const problems = problemsOf(`schemaVersion: 1
 name: My Scenario
 title: Mine

@@ -181,7 +181,7 @@ test('a fault with a duration heals in time, in the middle of a wait', async t =
 		),
 		{engine, network},
 	);
-	// The cluster is whole after 100 ms, then the fault starts.
+	// The cluster is healthy after 100 ms, then the fault starts.
 	t.true(engine.calls.includes('heal cut at 600'), engine.calls.join('\n'));
 });
 
@@ -192,7 +192,7 @@ test('a cluster counts as formed only after what lasts for a set time has ended'
 		plans(scenario('restart', [cut, {kind: 'wait', until: 'formed', limitMs: null}])),
 		{engine, network},
 	);
-	// Its members say nothing of the cut: they looked whole all the time.
+	// Its members say nothing of the cut: they looked healthy all the time.
 	t.true(engine.calls.includes('heal cut at 20100'), engine.calls.join('\n'));
 	t.true(run?.events.some(({kind, atMs}) => kind === 'waited' && atMs >= 20_100));
 });

@@ -55,10 +55,10 @@ test('expectations get the same answers as in a scenario file', async t => {
 	const text = JSON.stringify({schemaVersion: 1, name: 'a', title: 'a', purpose: 'a', steps});
 	const plans = planNamed([loadScenario(text)], {network, seed: 1});
 	const fromFile = await runScenarios(plans, {engine: await simulator(), network});
-	const own = answers(await (await stepwise(steps)).runSoFar());
-	t.deepEqual(own, fromFile.flatMap(answers));
+	const stepwiseAnswers = answers(await (await stepwise(steps)).runSoFar());
+	t.deepEqual(stepwiseAnswers, fromFile.flatMap(answers));
 	t.deepEqual(
-		own?.map(answer => answer.slice(0, 4)),
+		stepwiseAnswers?.map(answer => answer.slice(0, 4)),
 		['pass', 'pass', 'fail', 'fail', 'pass'],
 	);
 });

@@ -45,12 +45,12 @@ test('the final limits cover every drop-out of a flapping link', async t => {
 	const times = 6;
 	const steps = [{fault: 'cable-flap', target: 'cable:lan3', down: '10s', up: '40s', times}];
 	for (const more of [{}, {within: '1s'}]) {
-		const one = await chaosTest(smallCluster({nodes: 3}), {
+		const tested = await chaosTest(smallCluster({nodes: 3}), {
 			steps,
 			expect: {membershipsMax: 4, ...more},
 		});
-		t.like(one.claims, [{status: 'fail', measured: 2 * times}]);
-		t.like(one.timeline[0], {
+		t.like(tested.claims, [{status: 'fail', measured: 2 * times}]);
+		t.like(tested.timeline[0], {
 			atMs: 0,
 			text: `Flapping of lan3, 10 s down and 40 s up, ${times} times`,
 		});
@@ -59,11 +59,11 @@ test('the final limits cover every drop-out of a flapping link', async t => {
 
 test('the watch adds no time to the limit of the recovery', async t => {
 	const steps = [{fault: 'node-kill', target: 'n3', for: '1min'}, {expect: {quorate: 'others'}}];
-	const one = await chaosTest(WITH_HA, {
+	const tested = await chaosTest(WITH_HA, {
 		steps,
 		expectAfterRepair: {quorate: 'members', within: '100ms'},
 	});
-	t.like(one.claims, [{status: 'pass'}, {status: 'fail'}]);
+	t.like(tested.claims, [{status: 'pass'}, {status: 'fail'}]);
 });
 
 test('round trips are judged at a ramp’s last value, and other rows say that it was over', async t => {

@@ -66,7 +66,9 @@ async function settling(text: string, fault: object, watched = '5min') {
 		events.findIndex(({kind}) => kind === 'fault'),
 		events.findIndex(({kind}) => kind === 'expectation'),
 	);
-	const end = during.findIndex(one => one.kind === 'waited' && one.condition === WAITED.settled);
+	const end = during.findIndex(
+		event => event.kind === 'waited' && event.condition === WAITED.settled,
+	);
 	const changesIn = (some: typeof during) => some.filter(({kind}) => CHANGES.includes(kind));
 	return {
 		tookMs: (during[end]?.atMs ?? Infinity) - (during[0]?.atMs ?? 0),
@@ -139,7 +141,7 @@ test('the timer of a node without quorum lasts until its watchdog has reset it',
 	const endMs = watchTimers(networkOf(WITH_HA), {movesGuests: true})(
 		events.slice(
 			0,
-			events.findLastIndex((one, index) => index < reset && one.kind === 'quorum') + 1,
+			events.findLastIndex((event, index) => index < reset && event.kind === 'quorum') + 1,
 		),
 	);
 	t.true(endMs >= (events[reset]?.atMs ?? Infinity));

@@ -39,7 +39,7 @@ function faultsOf({events}: ScenarioRun, action: 'start' | 'heal') {
 
 test('a design without storage, jumbo frames, an address or an arbiter is passed over, with the reason', async t => {
 	const network = shippedNetwork('openvpn-two-node');
-	for (const [scenario, lack] of [
+	for (const [scenario, reason] of [
 		['storage-fills-the-ring', /No storage traffic/],
 		['jumbo-meets-1500', /jumbo frames/],
 		['address-moves', /no virtual IP/],
@@ -47,7 +47,7 @@ test('a design without storage, jumbo frames, an address or an arbiter is passed
 	] as const) {
 		const run = await runOf(t, scenario, network);
 		t.is(run.status, 'not-applicable');
-		t.regex(run.reason ?? '', lack);
+		t.regex(run.reason ?? '', reason);
 	}
 });
 
@@ -102,8 +102,10 @@ test('full cables hold up a ring that shares them and leave another one alone', 
 	t.is(busy.evidence, 'simulated');
 	// 250 000 bytes at 1 Gbit/s are 2 ms of waiting; there and back a packet meets two such queues each way.
 	t.true(Number(busy.values['fullP50Ms']) > 8 && Number(busy.values['fullP50Ms']) < 10);
-	const own = shippedNetwork('reference-three-node');
-	const free = outcome('ring-and-storage', own, [await runOf(t, 'storage-fills-the-ring', own)]);
+	const reference = shippedNetwork('reference-three-node');
+	const free = outcome('ring-and-storage', reference, [
+		await runOf(t, 'storage-fills-the-ring', reference),
+	]);
 	t.is(free.status, 'pass');
 	t.true(Number(free.values['fullP50Ms']) < 1);
 });

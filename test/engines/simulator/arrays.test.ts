@@ -30,10 +30,10 @@ async function waits(shape: Partial<ArrayShape>, ...faults: readonly (readonly E
 		await sim.pass(60_000);
 	}
 	return ['node1', 'node2'].map(node => {
-		const said = sim.history().filter(event => event.kind === 'storage');
-		const own = said.filter(event => event.node === deviceId(node));
-		const last = own.findLastIndex(({state}) => state !== 'available');
-		const backMs = own[last + 1]?.atMs ?? Infinity;
+		const reports = sim.history().filter(event => event.kind === 'storage');
+		const nodeReports = reports.filter(event => event.node === deviceId(node));
+		const last = nodeReports.findLastIndex(({state}) => state !== 'available');
+		const backMs = nodeReports[last + 1]?.atMs ?? Infinity;
 		return Math.max(0, backMs - faultMs) / 1000;
 	});
 }
@@ -43,7 +43,7 @@ const isAbout = (actual: number | undefined, expected: number): boolean =>
 	Math.abs((actual ?? NaN) - expected) <= 1;
 
 test('a lost path costs its protocol’s timeouts', async t => {
-	// Silence, the wait for a keepalive's answer, and then fast_io_fail_tmo. An HBA is told at once.
+	// Silence, the wait for a keepalive's answer, and then fast_io_fail_tmo. An HBA is notified at once.
 	for (const [protocol, expected] of [
 		['iscsi', 5 + 5 + 5],
 		['nvme', 2.5 + 12],

@@ -54,13 +54,13 @@ test('with BFD a dead tunnel is bypassed before the token is missed, without it 
 	t.true(slow.tokenLosses > 0);
 });
 
-test('both ends tell of the session, and the tree takes the tunnel back when it is whole', async t => {
+test('both ends report the session, and the tree takes the tunnel back when it is healthy', async t => {
 	const running = await formed(greMeshText({bfd: BFD}));
 	const {sim, nodes} = running;
 	const fromMs = sim.nowMs();
 	await sim.apply('lost', LOST);
 	await sim.pass(5000);
-	const told = (node: typeof N1, state: 'up' | 'down', sinceMs: number): number =>
+	const reportedAfterMs = (node: typeof N1, state: 'up' | 'down', sinceMs: number): number =>
 		firstAfterMs(
 			sim.history(),
 			sinceMs,
@@ -71,14 +71,14 @@ test('both ends tell of the session, and the tree takes the tunnel back when it 
 				event.state === state,
 		);
 	for (const node of [N1, N3]) {
-		const ms = told(node, 'down', fromMs);
+		const ms = reportedAfterMs(node, 'down', fromMs);
 		t.true(ms <= DETECTION_MS + 10 && ms >= DETECTION_MS - 200, `${node}: ${ms} ms`);
 	}
 	const healedMs = sim.nowMs();
 	await sim.heal('lost');
 	await sim.pass(20_000);
 	t.true(
-		told(N3, 'up', healedMs) <= 2 * 1000 + 50,
+		reportedAfterMs(N3, 'up', healedMs) <= 2 * 1000 + 50,
 		'the ends ask once a second while they are down',
 	);
 	t.deepEqual([...sim.world.fabric.blockedPorts], ['n3.gre23']);

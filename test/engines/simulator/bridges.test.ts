@@ -32,7 +32,7 @@ function tokenLosses({sim}: Running, sinceMs: number): number {
 	return sim.history().filter(({kind, atMs}) => kind === 'token-lost' && atMs >= sinceMs).length;
 }
 
-test('a loop without a spanning tree is a broadcast storm: told, survived by the simulator, and over with the loop', async t => {
+test('a loop without a spanning tree is a broadcast storm: reported, survived by the simulator, and over with the loop', async t => {
 	const running = simulate(bridgedText({spanningTree: 'none'}));
 	const {sim, nodes} = running;
 	await sim.up();

@@ -17,7 +17,7 @@ async function simulated(text: string, id: string, seeds = 1): Promise<readonly 
 
 /** Stalls fall into two groups, by whether an OSD has to find another monitor, and a median would jump between them. */
 const mean = (values: readonly number[]): number =>
-	values.reduce((sum, one) => sum + one, 0) / values.length;
+	values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /** Seconds in the live lab of this design, with Ceph 16.2.15. */
 const MEASURED = {

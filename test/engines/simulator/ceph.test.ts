@@ -5,7 +5,7 @@ import type {Simulator} from '../../../src/engines/simulator/simulator.ts';
 import {cephDesign, stretchDesign} from '../../_support/workload-designs.ts';
 import {storageUp} from './_support/storage.ts';
 
-/** What each monitor said last: its quorum, or a dash. */
+/** What each monitor reported last: its quorum, or a dash. */
 function says({history}: Simulator): readonly string[] {
 	const views = followWorkload().read(history()).stores.get('ceph');
 	return ['a', 'b', 'c'].map(name => views?.get(deviceId(name))?.members.join('') ?? 'gone');

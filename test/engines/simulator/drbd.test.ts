@@ -6,8 +6,12 @@ import {storageUp} from './_support/storage.ts';
 
 const MAJORITY = 'diskless: [c], quorum: majority';
 
-/** What this node said from that time on: the state, the copies that it reaches, and the time passed. */
-function said({history}: Simulator, node: string, sinceMs: number): readonly (string | number)[][] {
+/** What this node reported from that time on: the state, the copies that it reaches, and the time passed. */
+function reportsOf(
+	{history}: Simulator,
+	node: string,
+	sinceMs: number,
+): readonly (string | number)[][] {
 	return history().flatMap(event =>
 		event.kind === 'storage' && event.node === deviceId(node) && event.atMs >= sinceMs
 			? [[event.state, event.members.join(' '), event.atMs - sinceMs]]
@@ -16,7 +20,7 @@ function said({history}: Simulator, node: string, sinceMs: number): readonly (st
 }
 
 const states = (sim: Simulator, node: string, sinceMs: number): readonly unknown[] =>
-	said(sim, node, sinceMs).map(([state]) => state);
+	reportsOf(sim, node, sinceMs).map(([state]) => state);
 
 async function cut(sim: Simulator, server: string): Promise<number> {
 	await sim.apply('cut', [
@@ -27,11 +31,11 @@ async function cut(sim: Simulator, server: string): Promise<number> {
 
 test('two nodes without quorum both write when they lose each other, and their copies differ', async t => {
 	const sim = await storageUp(drbdDesign());
-	t.deepEqual(said(sim, 'a', 0).at(-1)?.slice(0, 2), ['available', 'a b']);
+	t.deepEqual(reportsOf(sim, 'a', 0).at(-1)?.slice(0, 2), ['available', 'a b']);
 	const cutMs = await cut(sim, 'b');
 	await sim.pass(60_000);
 	// The stall counts from the first write that waits, which is sent at the moment of the cut.
-	const [held, alone] = said(sim, 'a', cutMs - 1);
+	const [held, alone] = reportsOf(sim, 'a', cutMs - 1);
 	t.deepEqual([held?.[0], alone?.[0], alone?.[1]], ['blocked', 'available', 'a']);
 	// The last answer is at most 0.5 s old: 10 s until a ping, half a second for its answer, looked at twice a second.
 	const stillMs = Number(alone?.[2]);
@@ -46,12 +50,12 @@ test('with a diskless third node only the side that reaches it goes on', async t
 	const sim = await storageUp(drbdDesign(MAJORITY));
 	const cutMs = await cut(sim, 'a');
 	await sim.pass(60_000);
-	t.deepEqual(said(sim, 'a', cutMs).at(-1)?.slice(0, 2), ['blocked', 'a']);
-	t.deepEqual(said(sim, 'b', cutMs).at(-1)?.slice(0, 2), ['available', 'b']);
+	t.deepEqual(reportsOf(sim, 'a', cutMs).at(-1)?.slice(0, 2), ['blocked', 'a']);
+	t.deepEqual(reportsOf(sim, 'b', cutMs).at(-1)?.slice(0, 2), ['available', 'b']);
 	await sim.heal('cut');
 	await sim.pass(20_000);
 	t.false([...states(sim, 'a', cutMs), ...states(sim, 'b', cutMs)].includes('split-brain'));
-	t.deepEqual(said(sim, 'a', cutMs).at(-1)?.slice(0, 2), ['available', 'a b']);
+	t.deepEqual(reportsOf(sim, 'a', cutMs).at(-1)?.slice(0, 2), ['available', 'a b']);
 });
 
 test('without quorum requests fail where the resource says so', async t => {
@@ -81,7 +85,7 @@ test('copies without quorum and guests diverge neither at the start nor when a n
 		await sim.pass(30_000);
 		await sim.heal('off');
 		await sim.pass(300_000);
-		t.deepEqual(said(sim, server, 0).at(-1)?.slice(0, 1), ['available']);
+		t.deepEqual(reportsOf(sim, server, 0).at(-1)?.slice(0, 1), ['available']);
 		t.false([...states(sim, 'a', 0), ...states(sim, 'b', 0)].includes('split-brain'));
 	}
 });

@@ -159,15 +159,15 @@ async function underLoss(lossRatio: number, seed: number) {
 test('Loss hurts ordered delivery as measured: 101 ms at 0.5 %, 199 ms at 1 %, with changes of membership', async t => {
 	const seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 	const half = await Promise.all(seeds.map(seed => underLoss(0.005, seed)));
-	const one = await Promise.all(seeds.map(seed => underLoss(0.01, seed)));
+	const atOnePercent = await Promise.all(seeds.map(seed => underLoss(0.01, seed)));
 	const five = await Promise.all(seeds.map(seed => underLoss(0.05, seed)));
 	const halfMs = median(half.map(({medianMs}) => medianMs));
-	const oneMs = median(one.map(({medianMs}) => medianMs));
+	const oneMs = median(atOnePercent.map(({medianMs}) => medianMs));
 	// One measured run each; so few lost tokens scatter by a third.
 	t.true(Math.abs(halfMs - 101) < 101 / 3, `${halfMs} ms at 0.5 %`);
 	t.true(Math.abs(oneMs - 199) < 199 / 3, `${oneMs} ms at 1 %`);
 	t.true(median(five.map(({medianMs}) => medianMs)) > 1.5 * oneMs);
-	t.true(one.some(({formed: count}) => count > 0));
+	t.true(atOnePercent.some(({formed: count}) => count > 0));
 });
 
 // Until the last one counts again. Its membership is there some rotations earlier, which is most of the time on such lines.

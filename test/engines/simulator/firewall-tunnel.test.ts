@@ -15,7 +15,7 @@ test('bridges at three ends of a mesh are no loop, and a cable beside the mesh m
 	t.deepEqual(broadcastLoops(networkOf(looped)), ['firewall1', 'firewall2']);
 });
 
-test('nodes behind the firewalls form a cluster, which ends at a dead line and is whole after it', async t => {
+test('nodes behind the firewalls form a cluster, which ends at a dead line and is healthy after it', async t => {
 	const running = await formed(TEXT);
 	const {sim, nodes} = running;
 	t.true(allSee(sim.history(), nodes, 2));

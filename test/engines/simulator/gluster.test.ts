@@ -10,7 +10,7 @@ import {outcome} from '../../_support/judged.ts';
 import {glusterDesign} from '../../_support/workload-designs.ts';
 import {storageUp} from './_support/storage.ts';
 
-/** What the clients on a and b said last. */
+/** What the clients on a and b reported last. */
 function says({history}: Simulator): readonly string[] {
 	const views = followWorkload().read(history()).stores.get('gluster:vms');
 	return ['a', 'b'].map(name => {

@@ -5,8 +5,11 @@ import type {Simulator} from '../../../src/engines/simulator/simulator.ts';
 import {diskDesign} from '../../_support/workload-designs.ts';
 import {storageUp} from './_support/storage.ts';
 
-/** What the writer on `a` said from this time on, with the time passed since. */
-function said({history}: Simulator, sinceMs: number): readonly (readonly [StoreState, number])[] {
+/** What the writer on `a` reported from this time on, with the time passed since. */
+function writerReports(
+	{history}: Simulator,
+	sinceMs: number,
+): readonly (readonly [StoreState, number])[] {
 	return history().flatMap(event =>
 		event.kind === 'storage' && event.node === deviceId('a') && event.atMs >= sinceMs
 			? [[event.state, event.atMs - sinceMs] as const]
@@ -21,10 +24,10 @@ async function cutPath(sim: Simulator): Promise<number> {
 
 test('a silent cut holds writes up until the replacement timeout, and then fails them', async t => {
 	const sim = await storageUp(diskDesign('replacement_timeout: 30'));
-	t.is(said(sim, 0).at(-1)?.[0], 'available');
+	t.is(writerReports(sim, 0).at(-1)?.[0], 'available');
 	const cutMs = await cutPath(sim);
 	await sim.pass(60_000);
-	const [blocked, failed, ...rest] = said(sim, cutMs);
+	const [blocked, failed, ...rest] = writerReports(sim, cutMs);
 	t.deepEqual([blocked?.[0], failed?.[0], rest], ['blocked', 'failed', []]);
 	// A write begins at most 0.5 s after the cut, and the stall counts from there.
 	t.true(blocked !== undefined && blocked[1] <= 500, String(blocked));
@@ -44,7 +47,7 @@ test('a path that comes back in time costs no error, and one that comes back lat
 		// A login is tried again within 8 + 3 s at most.
 		await sim.pass(12_000);
 		t.deepEqual(
-			said(sim, cutMs).map(([state]) => state),
+			writerReports(sim, cutMs).map(([state]) => state),
 			[...expected],
 		);
 	}
@@ -55,12 +58,12 @@ test('libiscsi waits for ever', async t => {
 	const cutMs = await cutPath(sim);
 	await sim.pass(600_000);
 	t.deepEqual(
-		said(sim, cutMs).map(([state]) => state),
+		writerReports(sim, cutMs).map(([state]) => state),
 		['blocked'],
 	);
 	await sim.heal('cut');
 	await sim.pass(12_000);
-	t.is(said(sim, cutMs).at(-1)?.[0], 'available');
+	t.is(writerReports(sim, cutMs).at(-1)?.[0], 'available');
 });
 
 test('a target that loses its power stops everybody, and serves them again after its boot', async t => {
@@ -71,7 +74,7 @@ test('a target that loses its power stops everybody, and serves them again after
 	await sim.heal('power');
 	await sim.pass(30_000);
 	t.deepEqual(
-		said(sim, killedMs).map(([state]) => state),
+		writerReports(sim, killedMs).map(([state]) => state),
 		['blocked', 'available'],
 	);
 });
@@ -83,7 +86,7 @@ test('a cut of a second stalls a write, and fails none', async t => {
 	await sim.heal('cut');
 	await sim.pass(10_000);
 	t.deepEqual(
-		said(sim, cutMs).map(([state]) => state),
+		writerReports(sim, cutMs).map(([state]) => state),
 		['blocked', 'available'],
 	);
 });

@@ -8,7 +8,7 @@ import {allSee, formed, lanText} from './_support/lan.ts';
 
 const LOSS_MS = 20_000;
 /** With a token of 3 s and 125 ms a node: some disputes of six consensus timeouts each on average. */
-const WHOLE_MS_MAX = 600_000;
+const HEALTHY_MS_MAX = 600_000;
 /** All four share one processor, which may have other work. */
 const TEST_MS_MAX = 300_000;
 /** Every member asks all others twenty times a second while it looks for them; twice that leaves room for the rest. */
@@ -39,7 +39,7 @@ for (const nodeCount of [7, 9, 16, 32]) {
 					(history.findLast(({kind}) => kind === 'membership')?.atMs ?? 0) > sinceMs &&
 					allSee(history, nodes, nodeCount),
 			},
-			WHOLE_MS_MAX,
+			HEALTHY_MS_MAX,
 		);
 		t.is(outcome, 'met');
 		const perSecond = (1000 * (sim.world.eventCount - eventCount)) / (sim.nowMs() - sinceMs);

@@ -5,11 +5,11 @@ import type {Simulator} from '../../../src/engines/simulator/simulator.ts';
 import {multipathDesign} from '../../_support/workload-designs.ts';
 import {storageUp} from './_support/storage.ts';
 
-type Said = readonly [StoreState, string, number];
+type WriterReport = readonly [StoreState, string, number];
 
-/** What the writer on `a` said from this time on: the state, the controllers that it reaches, and the time passed. */
-function said({history}: Simulator, sinceMs: number): readonly Said[] {
-	return history().flatMap((event): readonly Said[] =>
+/** What the writer on `a` reported from this time on: the state, the controllers that it reaches, and the time passed. */
+function writerReports({history}: Simulator, sinceMs: number): readonly WriterReport[] {
+	return history().flatMap((event): readonly WriterReport[] =>
 		event.kind === 'storage' && event.node === deviceId('a') && event.atMs > sinceMs
 			? [[event.state, event.members.join(' '), event.atMs - sinceMs]]
 			: [],
@@ -26,10 +26,10 @@ async function kill(sim: Simulator, ...controllers: readonly string[]): Promise<
 
 test('when the preferred controller dies, writes stand still for 15 s at most and go on over the other', async t => {
 	const sim = await storageUp(multipathDesign());
-	t.deepEqual(said(sim, 0).at(-1)?.slice(0, 2), ['available', 'ca cb']);
+	t.deepEqual(writerReports(sim, 0).at(-1)?.slice(0, 2), ['available', 'ca cb']);
 	const killedMs = await kill(sim, 'ca');
 	await sim.pass(60_000);
-	const [blocked, available, ...rest] = said(sim, killedMs);
+	const [blocked, available, ...rest] = writerReports(sim, killedMs);
 	t.deepEqual(
 		[blocked?.[0], available?.[0], available?.[1], rest],
 		['blocked', 'available', 'cb', []],
@@ -39,7 +39,7 @@ test('when the preferred controller dies, writes stand still for 15 s at most an
 	t.true(stillMs >= 14_000 && stillMs <= 15_100, String(stillMs));
 	await sim.heal('power');
 	await sim.pass(40_000);
-	t.deepEqual(said(sim, killedMs).at(-1)?.slice(0, 2), ['available', 'ca cb']);
+	t.deepEqual(writerReports(sim, killedMs).at(-1)?.slice(0, 2), ['available', 'ca cb']);
 });
 
 test('the other controller is missed by nobody', async t => {
@@ -47,7 +47,7 @@ test('the other controller is missed by nobody', async t => {
 	const killedMs = await kill(sim, 'cb');
 	await sim.pass(60_000);
 	t.deepEqual(
-		said(sim, killedMs).map(([state, members]) => [state, members]),
+		writerReports(sim, killedMs).map(([state, members]) => [state, members]),
 		[['available', 'ca']],
 	);
 });
@@ -60,7 +60,7 @@ test('with one switch dead, the disk is used over the other', async t => {
 	const cutMs = sim.nowMs();
 	await sim.pass(60_000);
 	t.deepEqual(
-		said(sim, cutMs).map(([state]) => state),
+		writerReports(sim, cutMs).map(([state]) => state),
 		['blocked', 'available'],
 	);
 });
@@ -74,12 +74,12 @@ for (const [retry, states] of [
 		const sim = await storageUp(multipathDesign(retry));
 		const killedMs = await kill(sim, 'ca', 'cb');
 		await sim.pass(300_000);
-		const told = said(sim, killedMs);
+		const reports = writerReports(sim, killedMs);
 		t.deepEqual(
-			told.map(([state]) => state),
+			reports.map(([state]) => state),
 			[...states],
 		);
-		const failedMs = told[1]?.[2] ?? 0;
+		const failedMs = reports[1]?.[2] ?? 0;
 		if (retry === 'no_path_retry: 4') {
 			// Four checks, 5 s apart, later than without.
 			t.true(failedMs >= 34_000 && failedMs <= 35_100, String(failedMs));
@@ -88,6 +88,6 @@ for (const [retry, states] of [
 		}
 		await sim.heal('power');
 		await sim.pass(40_000);
-		t.deepEqual(said(sim, killedMs).at(-1)?.slice(0, 2), ['available', 'ca cb']);
+		t.deepEqual(writerReports(sim, killedMs).at(-1)?.slice(0, 2), ['available', 'ca cb']);
 	});
 }

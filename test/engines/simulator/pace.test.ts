@@ -127,9 +127,9 @@ const rampWith = (tags: string, more = '') =>
 
 test('a ramp that reaches the limit of JOINs keeps what it found, and does not count as completed', async t => {
 	const options = {scenario: rampWith('ramp'), seed: 1};
-	const whole = await prove(lanText({nodeCount: 3}), options);
+	const uncut = await prove(lanText({nodeCount: 3}), options);
 	const cut = await prove(lanText({nodeCount: 3}), {...options, engine: limitedTo(100)});
-	const [full, short] = [whole.result.scenarios[0], cut.result.scenarios[0]];
+	const [full, short] = [uncut.result.scenarios[0], cut.result.scenarios[0]];
 	t.like(full, {status: 'completed', reason: null});
 	t.like(short, {status: 'failed', happened: full?.happened, faults: full?.faults.slice(0, 2)});
 	t.regex(short?.reason ?? '', /simulation-limit.*not tested.*changed at 50 %/);

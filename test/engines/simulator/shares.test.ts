@@ -17,8 +17,11 @@ const CUT: readonly Effect[] = [
 ];
 const POWER: readonly Effect[] = [{kind: 'device', device: deviceId('nas'), action: 'kill'}];
 
-/** What the writer on `a` said from this time on, with the time passed since. */
-function said({history}: Simulator, sinceMs: number): readonly (readonly [StoreState, number])[] {
+/** What the writer on `a` reported from this time on, with the time passed since. */
+function writerReports(
+	{history}: Simulator,
+	sinceMs: number,
+): readonly (readonly [StoreState, number])[] {
 	return history().flatMap(event =>
 		event.kind === 'storage' && event.node === deviceId('a') && event.atMs >= sinceMs
 			? [[event.state, event.atMs - sinceMs] as const]
@@ -36,7 +39,7 @@ test('NFS waits for its server as long as that is away, and goes on', async t =>
 		// A connection is tried again 32 s after the last try at most.
 		await sim.pass(40 * SECOND);
 		t.deepEqual(
-			said(sim, goneMs).map(([state]) => state),
+			writerReports(sim, goneMs).map(([state]) => state),
 			['blocked', 'available'],
 		);
 	}
@@ -50,7 +53,7 @@ test('TCP notices the repair only when it sends again, which is later the longer
 	const healedMs = sim.nowMs();
 	await sim.pass(SILENCE_MS);
 	// 0.2 s doubled nine times: the segments go 51 s and 102 s after the first.
-	const [back] = said(sim, healedMs);
+	const [back] = writerReports(sim, healedMs);
 	t.is(back?.[0], 'available');
 	t.true(back !== undefined && back[1] > 41 * SECOND && back[1] < 44 * SECOND, String(back));
 });
@@ -60,11 +63,11 @@ test('SMB fails what waits after three minutes, and can be used again later', as
 	await sim.apply('gone', CUT);
 	const goneMs = sim.nowMs();
 	await sim.pass(SILENCE_MS + 5 * SECOND);
-	const [blocked, failed] = said(sim, goneMs);
+	const [blocked, failed] = writerReports(sim, goneMs);
 	t.is(blocked?.[0], 'blocked');
 	t.is(failed?.[0], 'failed');
 	t.true(failed !== undefined && Math.abs(failed[1] - SILENCE_MS) <= SECOND, String(failed));
 	await sim.heal('gone');
 	await sim.pass(40 * SECOND);
-	t.is(said(sim, goneMs).at(-1)?.[0], 'available');
+	t.is(writerReports(sim, goneMs).at(-1)?.[0], 'available');
 });

@@ -56,8 +56,8 @@ test('The same design, calls and seed give the same history byte for byte', asyn
 
 test('Simulations beside each other do not disturb one another', async t => {
 	const alone = await eventful(THREE, 3);
-	const [one, other] = await Promise.all([eventful(THREE, 3), eventful(THREE, 4)]);
-	t.is(one, alone);
+	const [history, other] = await Promise.all([eventful(THREE, 3), eventful(THREE, 4)]);
+	t.is(history, alone);
 	t.not(other, alone);
 });
 

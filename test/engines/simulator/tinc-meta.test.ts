@@ -52,7 +52,7 @@ const lossAt = (node: string): Effect => ({
 	settings: {lossRatio: 0.3},
 });
 
-test('news of edges dies out after any fault, and the mesh is whole again', async t => {
+test('news of edges dies out after any fault, and the mesh is complete again', async t => {
 	const faults = [[cut('n1', 'aToB')], [cut('n2', 'bToA')], ['n1', 'n2', 'n3'].map(lossAt)];
 	for (const nodes of [4, 6]) {
 		for (const [index, fault] of faults.entries()) {
@@ -91,7 +91,7 @@ test('a frozen daemon makes no attempt to connect, and makes up for it when it r
 });
 
 test('after a cut of 15 minutes, the seeds cover attempts that ARP ends early and attempts that time out', async t => {
-	const wholeAfterS = async (seed: number): Promise<number> => {
+	const healthyAfterS = async (seed: number): Promise<number> => {
 		const sim = await meshOf({nodes: 3, pingS: 10, timeoutS: 5}, seed);
 		await sim.apply('cut', [cut('n2')]);
 		await sim.pass(900_000);
@@ -101,14 +101,14 @@ test('after a cut of 15 minutes, the seeds cover attempts that ARP ends early an
 		return (sim.nowMs() - healedMs) / 1000;
 	};
 	// The pauses add up to 855 s before the 18th attempt, which follows 17 attempts of 3 or 5 s and the 5 to 15 s until the first.
-	// In the lab the cluster was whole after 26 s.
+	// In the lab the cluster was healthy after 26 s.
 	for (const [seed, leastS, mostS] of [
 		[1, 15, 26],
 		[2, 15, 26],
 		[3, 45, 56],
 		[4, 45, 56],
 	] as const) {
-		const seconds = await wholeAfterS(seed);
+		const seconds = await healthyAfterS(seed);
 		t.true(seconds >= leastS && seconds <= mostS, `seed ${seed}: ${seconds} s`);
 	}
 });

@@ -28,7 +28,7 @@ async function running(design: string): Promise<Running> {
 const daemonOf = (device: DeviceId) =>
 	[{kind: 'daemon', device, daemon: 'overlay:admin', action: 'kill'}] as const;
 
-/** What a node last said of its tunnel to a peer. */
+/** What a node last reported about its tunnel to a peer. */
 function tunnel(history: readonly HistoryEvent[], node: DeviceId, peer: DeviceId): string {
 	const last = history.findLast(
 		event => event.kind === 'tunnel' && event.node === node && event.peer === peer,

@@ -84,7 +84,9 @@ test('a cluster has not settled while a node without its tap still reports quoru
 	const steps = [{fault: 'daemon-kill', daemon: 'overlay', target: 'node3'}, {wait: 'settled'}];
 	const expect = {quorate: ['node1', 'node2']};
 	const {failed, events} = await chaosTest(star({transport: 'udp'}), {steps, expect});
-	const settled = events.findIndex(one => one.kind === 'waited' && one.condition === 'settled');
+	const settled = events.findIndex(
+		event => event.kind === 'waited' && event.condition === 'settled',
+	);
 	t.deepEqual(stuckNodes(events.slice(0, settled)), ['node3']);
 	t.deepEqual(failed, []);
 });
@@ -92,7 +94,7 @@ test('a cluster has not settled while a node without its tap still reports quoru
 test('on kronosnet a node without its tap forms a membership of its own', async t => {
 	const {events} = await chaosTest(star({}), {steps: killOf('node3', 40), expect: NO_SPLIT});
 	t.deepEqual(stuckNodes(events), []);
-	t.true(events.some(one => one.kind === 'quorum' && one.node === 'node3' && !one.quorate));
+	t.true(events.some(event => event.kind === 'quorum' && event.node === 'node3' && !event.quorate));
 });
 
 test('a new tap is reached only once the old ARP entry has failed, unless its node speaks first', async t => {

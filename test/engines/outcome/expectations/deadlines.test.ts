@@ -80,9 +80,14 @@ test('a reset has its deadline, even if an earlier step lasted beyond it', async
 
 	const withoutRecords = (event: HistoryEvent): HistoryEvent =>
 		event.kind === 'expectation' ? {...event, startSeq: undefined, deadlineMs: undefined} : event;
-	const stored = late.runs.map(one => ({...one, events: one.events.map(withoutRecords)}));
+	const stored = late.runs.map(storedRun => ({
+		...storedRun,
+		events: storedRun.events.map(withoutRecords),
+	}));
 	t.deepEqual(
-		stored.flatMap(one => judgeExpectations(late.network, one)).map(({status}) => status),
+		stored
+			.flatMap(storedRun => judgeExpectations(late.network, storedRun))
+			.map(({status}) => status),
 		['pass', 'pass'],
 		'a stored run keeps its reading',
 	);
@@ -220,11 +225,11 @@ test('a test settles only when a node that was reset has booted, however long th
 	const order = runs
 		.flatMap(({events}) => events)
 		.filter(
-			one =>
-				(one.kind === 'fence' && one.state === 'reset') ||
-				['device', 'expectation'].includes(one.kind),
+			event =>
+				(event.kind === 'fence' && event.state === 'reset') ||
+				['device', 'expectation'].includes(event.kind),
 		)
-		.map(one => ('state' in one ? one.state : one.kind));
+		.map(event => ('state' in event ? event.state : event.kind));
 	t.deepEqual(order.slice(order.indexOf('reset')), ['reset', 'killed', 'running', 'expectation']);
 });
 

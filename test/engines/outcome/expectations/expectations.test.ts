@@ -47,8 +47,8 @@ function judged(
 		readonly withinMs?: number | null;
 	} = {},
 ): JudgedClaim {
-	const run = ran('crash', told => {
-		story(told);
+	const run = ran('crash', teller => {
+		story(teller);
 	});
 	const moment = 'step 2';
 	const events = run.events.filter(event => event.atMs <= atMs);
@@ -95,9 +95,9 @@ test('what came about too late fails, although it is true in the end', t => {
 });
 
 test('what happens after the moment does not count', t => {
-	const lostLater: Story = told => {
-		crash(told);
-		told.at(JUDGED_MS + 1).quorum('a', false);
+	const lostLater: Story = teller => {
+		crash(teller);
+		teller.at(JUDGED_MS + 1).quorum('a', false);
 	};
 	t.is(judged(quorate(a, b), {story: lostLater}).status, 'pass');
 });

@@ -74,7 +74,7 @@ const CASES: readonly (readonly [
 	],
 	['a vote that stays does not', PAIR, [IDLE, expect({links: 'connected'}, '1s')], 'passed'],
 	[
-		'memory that lacks after the deadline fails `services`',
+		'a memory shortage after the deadline fails `services`',
 		PAIR,
 		[{...KILL, fault: 'node-maintenance'}, expect({services: 'running'}, '1s')],
 		'failed',

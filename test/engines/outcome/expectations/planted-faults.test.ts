@@ -254,9 +254,9 @@ for (const {expect, design, holdsAfter = '', failsAfter, isOpenAfter = []} of Ob
 
 test('what breaks after the limit is the expectation’s failure, and no other harm', async t => {
 	const body = `steps: [${cut('ring1')}]\nexpect: {services: running, reset: none, within: 20s}`;
-	const [one] = (await chaos(body, {design: DESIGN})).result.tests ?? [];
-	t.like(one, {claims: [{status: 'fail'}, {status: 'fail'}]});
-	t.deepEqual(one?.harm, []);
+	const [tested] = (await chaos(body, {design: DESIGN})).result.tests ?? [];
+	t.like(tested, {claims: [{status: 'fail'}, {status: 'fail'}]});
+	t.deepEqual(tested?.harm, []);
 });
 
 test('what passed within its limit may end with the next change, or with what is expected next', async t => {

@@ -24,7 +24,7 @@ async function claimsOf(text: string, steps: string, expect: string) {
 	return {outcome: result.outcome, claims: result.tests?.[0]?.claims ?? []};
 }
 
-for (const [lack, text, steps, keys] of [
+for (const [missing, text, steps, keys] of [
 	[
 		'corosync, guests and storage',
 		ADDRESS_ONLY,
@@ -40,7 +40,7 @@ for (const [lack, text, steps, keys] of [
 		'quorate: others, reset: others, services: {web: others}',
 	],
 ] as const) {
-	test(`without ${lack}, no expectation about them is judged`, async t => {
+	test(`without ${missing}, no expectation about them is judged`, async t => {
 		const {outcome, claims} = await claimsOf(text, steps, `expect: {${keys}}`);
 		t.is(outcome, 'could-not-tell');
 		t.deepEqual(

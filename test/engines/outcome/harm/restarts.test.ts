@@ -13,11 +13,11 @@ test('without fencing, a guest whose node is cut off is down for its boot, which
 	const ranTwice = new Set<boolean>();
 	for (let seed = 1; seed <= 10; seed += 1) {
 		const body = `steps: [{fault: cable-cut, target: 'cable:c1'}]\nexpect: {downtimeMax: 0s}`;
-		const [one] = (await chaos(body, {design: UNFENCED, seed})).result.tests ?? [];
-		t.is(one?.outcome, 'failed', `seed ${seed}`);
-		t.true((one?.claims[0]?.measured ?? 0) > BOOT_MS);
+		const [tested] = (await chaos(body, {design: UNFENCED, seed})).result.tests ?? [];
+		t.is(tested?.outcome, 'failed', `seed ${seed}`);
+		t.true((tested?.claims[0]?.measured ?? 0) > BOOT_MS);
 		ranTwice.add(
-			one?.claims.some(({key, status}) => key === 'splitBrain' && status === 'fail') === true,
+			tested?.claims.some(({key, status}) => key === 'splitBrain' && status === 'fail') === true,
 		);
 	}
 	// Pacemaker 2.1 does both in the lab: the old copy ends between 2 s before and 1.5 s after the new one starts.

@@ -3,13 +3,13 @@ import test from 'ava';
 import {CEPH_CLUSTER, chaosTest} from '../../../_support/chaos.ts';
 import {shippedText} from '../../../_support/networks.ts';
 
-async function told(design: string, body: object) {
+async function keyEventsAfter(design: string, body: object) {
 	const {timeline, cause, claims} = await chaosTest(design, body);
 	return {lines: timeline.map(({text}) => text), timeline, cause: cause ?? '', claims};
 }
 
 test('a membership that keeps changing is shown, with the time in which nobody has quorum', async t => {
-	const {lines} = await told(shippedText('tinc-three-node'), {
+	const {lines} = await keyEventsAfter(shippedText('tinc-three-node'), {
 		steps: [{fault: 'route-loss', target: ['node1', 'node2']}, {wait: '2min'}],
 		expect: {membershipsMax: 0},
 	});
@@ -18,7 +18,7 @@ test('a membership that keeps changing is shown, with the time in which nobody h
 });
 
 test('storage that comes back for some nodes names the one that it does not come back for', async t => {
-	const {lines} = await told(shippedText('gallery/company-san'), {
+	const {lines} = await keyEventsAfter(shippedText('gallery/company-san'), {
 		steps: [
 			{fault: 'cable-cut', target: 'cable:node1-iscsi1', mode: 'no-carrier'},
 			{wait: '1min'},
@@ -39,14 +39,17 @@ test('storage that comes back for some nodes names the one that it does not come
 
 test('an outage that begins as a stall begins so in the timeline too', async t => {
 	const cut = {fault: 'partition', target: ['node1']};
-	const {timeline, claims} = await told(CEPH_CLUSTER, {steps: [cut], expect: {downtimeMax: '1s'}});
-	const own = timeline.filter(({text}) => text.startsWith('the 4 guests of node1'));
+	const {timeline, claims} = await keyEventsAfter(CEPH_CLUSTER, {
+		steps: [cut],
+		expect: {downtimeMax: '1s'},
+	});
+	const guestLines = timeline.filter(({text}) => text.startsWith('the 4 guests of node1'));
 	t.deepEqual(
-		own.map(({text}) => text.replace('the 4 guests of node1 ', '')),
+		guestLines.map(({text}) => text.replace('the 4 guests of node1 ', '')),
 		['waiting for storage', 'stopped', 'running again'],
 	);
 	t.is(
-		Math.round((own.at(-1)?.atMs ?? 0) - (own[0]?.atMs ?? 0)),
+		Math.round((guestLines.at(-1)?.atMs ?? 0) - (guestLines[0]?.atMs ?? 0)),
 		Math.round(claims[0]?.measured ?? 0),
 	);
 	t.true(timeline.some(({text}) => text === 'ceph usable again, but not for node1'));
@@ -57,7 +60,7 @@ for (const [mode, why] of [
 	['no-carrier', 'node2 cannot reach office'],
 ] as const) {
 	test(`users who are cut off by a ${mode} cut are in the timeline, because ${why}`, async t => {
-		const {lines, cause} = await told(CEPH_CLUSTER, {
+		const {lines, cause} = await keyEventsAfter(CEPH_CLUSTER, {
 			steps: [{fault: 'cable-cut', target: 'cable:office2', mode}],
 			expect: {users: 'reached'},
 		});
@@ -67,7 +70,7 @@ for (const [mode, why] of [
 }
 
 test('a guest that runs in the wrong place is shown there', async t => {
-	const {lines, claims} = await told(CEPH_CLUSTER, {
+	const {lines, claims} = await keyEventsAfter(CEPH_CLUSTER, {
 		steps: [{fault: 'node-kill', target: 'node:node1'}],
 		expect: {services: {vm1: 'node:node1'}},
 	});
@@ -77,7 +80,7 @@ test('a guest that runs in the wrong place is shown there', async t => {
 
 test('the resets are the cause when no node runs corosync after them', async t => {
 	const steps = ['ring', 'storage'].map(name => ({fault: 'switch-down', target: `switch:${name}`}));
-	const {cause} = await told(CEPH_CLUSTER, {
+	const {cause} = await keyEventsAfter(CEPH_CLUSTER, {
 		steps,
 		expect: {quorate: 'members', within: '90s'},
 	});

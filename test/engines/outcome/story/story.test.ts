@@ -35,7 +35,7 @@ test('a crash: who was left, how long without quorum, and when all were back', t
 	);
 });
 
-test('partitions that are quorate at once come first, and one that never re-forms is told', t => {
+test('partitions that are quorate at once come first, and one that never re-forms is reported', t => {
 	const run = ran('cut', ({at}) => {
 		at(0).whole(NAMES);
 		at(1000).phase('faults', 'begin');
