@@ -31,7 +31,7 @@ export function cableRateTipping(network: Network): Tipping | null {
 		return null;
 	}
 	const at = (bps: number): Network =>
-		changed(network, fast, way => ({...way, rateBps: Math.min(way.rateBps ?? bps, bps)}));
+		withChangedCables(network, fast, way => ({...way, rateBps: Math.min(way.rateBps ?? bps, bps)}));
 	const lost = lostClaims(network, at(lowestBps), [
 		...requirementsFor(network, 'rtt').map(underLoad),
 		passing(jobsFinishInTime, 'Backups and replications finish in time'),
@@ -62,7 +62,7 @@ export function lostClaims(
 	return lost.some(({isDemanded}) => isDemanded) ? lost.filter(({isDemanded}) => isDemanded) : lost;
 }
 
-function changed(
+function withChangedCables(
 	network: Network,
 	cables: readonly Cable[],
 	change: (way: Impairment) => Impairment,
@@ -84,6 +84,7 @@ export const underLoad = (limit: Requirement): Claim => ({
 	holds: network => !misses(roundTripInUse(network), limit),
 });
 
+/** The claim that a check does not fail. */
 export const passing = ({id, judge}: Check, words: string): Claim => ({
 	check: id,
 	isDemanded: false,

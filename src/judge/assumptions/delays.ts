@@ -44,7 +44,7 @@ export function delayText(network: Network, id: DelayAssumptionId): string | nul
 	const open = ringBudgets(network)
 		.flatMap(({parts}) => parts)
 		.filter(part => assumptionOf(part) === id && ['published', 'unknown'].includes(part.basis));
-	const part = largest(open, one => highOf(one) - one.lowMs);
+	const part = largest(open, candidate => highOf(candidate) - candidate.lowMs);
 	if (part === undefined || part.lowMs === part.highMs) {
 		return null;
 	}
@@ -55,7 +55,7 @@ export function delayText(network: Network, id: DelayAssumptionId): string | nul
 
 /** Returns the answer that changes within the ranges, if a part of this kind decides it. */
 export function delayTipping(network: Network, id: DelayAssumptionId): Tipping | null {
-	const found = openClaim(network);
+	const found = findOpenClaim(network);
 	const part = found && decidingPart(found.budget);
 	if (!found || !part || assumptionOf(part) !== id) {
 		return null;
@@ -65,13 +65,13 @@ export function delayTipping(network: Network, id: DelayAssumptionId): Tipping |
 		check,
 		// Between the sites of a provider there may be a continent, so no verdict can rest on such a guess.
 		isDemanded: isDemanded || part.kind === 'route',
-		changesAt: tippingValue(id, part, found),
+		changesAt: thresholdValue(id, part, found),
 		text: `${capital(subject)} between ${budget.from.device} and ${budget.to.device} may exceed ${formatDurationMs(limitMs)}. ${decidingText(budget)}`,
 		...askAbout(network, found),
 	};
 }
 
-/** Nodes whose distance certainly takes half of the limit are told what follows if it takes all. */
+/** Asks for the real delay. If even the lowest delay takes half of the limit, it also says what to do should the limit be missed. */
 function askAbout(
 	network: Network,
 	{check, budget, limitMs}: OpenClaim,
@@ -95,32 +95,32 @@ type OpenClaim = Pick<Tipping, 'check' | 'isDemanded'> & {
 };
 
 /** Returns the most important claim that the ranges leave open. One that the owner demanded comes first. */
-const openClaim = memoize((network: Network): OpenClaim | null => {
+const findOpenClaim = memoize((network: Network): OpenClaim | null => {
 	const limits = requirementsFor(network, 'rtt').toSorted((a, b) => a.value - b.value);
 	const claims = [
-		...limits.flatMap(limit => atRest(network, limit) ?? []),
-		...limits.flatMap(limit => underLoad(network, limit) ?? afterFailure(network, limit) ?? []),
-		...storageLimits(network).flatMap(limit => ofStorage(network, limit) ?? []),
+		...limits.flatMap(limit => idleClaim(network, limit) ?? []),
+		...limits.flatMap(limit => loadedClaim(network, limit) ?? detourClaim(network, limit) ?? []),
+		...storageLimits(network).flatMap(limit => storageClaim(network, limit) ?? []),
 	];
 	const first = claims.find(({isDemanded}) => isDemanded) ?? claims[0] ?? null;
 	// The default of 2 ms changes nothing about load, detours and storage, so it never hides a claim about them.
 	const {defaultLimit} = network.requirements;
 	const isAboutIdle = first === null || first.check === 'ring-latency';
 	return (
-		(defaultLimit !== undefined && isAboutIdle ? atRest(network, defaultLimit) : null) ?? first
+		(defaultLimit !== undefined && isAboutIdle ? idleClaim(network, defaultLimit) : null) ?? first
 	);
 });
 
 /** Returns the pair whose range reaches furthest beyond a limit that its low end meets. Stated jitter alone leaves nothing open. */
-function straddling(budgets: readonly PairBudget[], meets: (ms: number) => boolean) {
+function findStraddlingBudget(budgets: readonly PairBudget[], meets: (ms: number) => boolean) {
 	const isOpen = (budget: Budget): boolean => decidingPart(budget)?.basis !== 'stated';
 	const widest = largest(budgets.filter(isOpen), highOf);
 	const isMissedAnyway = budgets.some(({lowMs}) => !meets(lowMs));
 	return widest === undefined || isMissedAnyway || meets(highOf(widest)) ? null : widest;
 }
 
-function atRest(network: Network, limit: Requirement): OpenClaim | null {
-	const budget = straddling(ringBudgets(network), ms => isMet(limit, ms));
+function idleClaim(network: Network, limit: Requirement): OpenClaim | null {
+	const budget = findStraddlingBudget(ringBudgets(network), ms => isMet(limit, ms));
 	return (
 		budget && {
 			check: 'ring-latency',
@@ -133,7 +133,7 @@ function atRest(network: Network, limit: Requirement): OpenClaim | null {
 	);
 }
 
-function underLoad(network: Network, limit: Requirement): OpenClaim | null {
+function loadedClaim(network: Network, limit: Requirement): OpenClaim | null {
 	const budget = largest(ringBudgets(network), highOf);
 	const trip = roundTripInUse(network);
 	if (budget === undefined || trip === null || !isMet(limit, highOf(budget))) {
@@ -157,9 +157,9 @@ export const detourBudgets = memoize((network: Network): readonly PairBudget[] =
 	judgedRingDetours(network).map(way => ({...way, ...budgetOf(network, way.path)})),
 );
 
-function afterFailure(network: Network, limit: Requirement): OpenClaim | null {
-	const budget = straddling(detourBudgets(network), ms => isMet(limit, ms));
-	const holdsAtRest = ringBudgets(network).every(one => isMet(limit, highOf(one)));
+function detourClaim(network: Network, limit: Requirement): OpenClaim | null {
+	const budget = findStraddlingBudget(detourBudgets(network), ms => isMet(limit, ms));
+	const holdsAtRest = ringBudgets(network).every(ringBudget => isMet(limit, highOf(ringBudget)));
 	return budget === null || !holdsAtRest
 		? null
 		: {
@@ -172,11 +172,11 @@ function afterFailure(network: Network, limit: Requirement): OpenClaim | null {
 			};
 }
 
-function ofStorage(network: Network, limit: Requirement): OpenClaim | null {
+function storageClaim(network: Network, limit: Requirement): OpenClaim | null {
 	const meets = (ms: number): boolean => isMet(limit, ms);
-	const idle = straddling(storageBudgets(network), meets);
+	const idle = findStraddlingBudget(storageBudgets(network), meets);
 	const detours = isRttGate(limit) ? distinctStorageDetours(network) : [];
-	const budget = idle ?? straddling(awaitedBudgets(network, detours), meets);
+	const budget = idle ?? findStraddlingBudget(awaitedBudgets(network, detours), meets);
 	return (
 		budget && {
 			check: idle === null ? 'figures-after-failure' : 'storage-latency',
@@ -193,9 +193,9 @@ function ofStorage(network: Network, limit: Requirement): OpenClaim | null {
  * Returns the value at which the limit is reached if only this kind of delay grows: a cable's one-way delay, a tunnel's
  * cost, or the factor on the lines' typical delay.
  */
-function tippingValue(id: DelayAssumptionId, part: DelayPart, claim: OpenClaim): number {
-	const ofKind = claim.budget.parts.filter(one => assumptionOf(one) === id);
-	const typicalMs = maxOf([sum(ofKind.map(one => one.typicalMs)), WIRED.nic.typicalMs / 100]);
+function thresholdValue(id: DelayAssumptionId, part: DelayPart, claim: OpenClaim): number {
+	const ofKind = claim.budget.parts.filter(candidate => assumptionOf(candidate) === id);
+	const typicalMs = maxOf([sum(ofKind.map(delay => delay.typicalMs)), WIRED.nic.typicalMs / 100]);
 	const factor = Math.max(0, typicalMs + claim.limitMs - claim.typicalMs) / typicalMs;
 	const unit = {
 		'line-delay': 1,

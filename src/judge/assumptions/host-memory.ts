@@ -67,7 +67,7 @@ export function hostMemoryTipping(network: Network): Tipping | null {
 		check: guestsFitInMemory.id,
 		isDemanded: false,
 		changesAt,
-		...afterFailure(at(worstBytes)),
+		...flagIfOnlyAfterFailure(at(worstBytes)),
 		text: `The guests fit, also after a failure, only if a node keeps at most ${formatBytes(changesAt)} of memory for itself.`,
 		question:
 			network.workload.ceph === null
@@ -103,14 +103,14 @@ export function osdMemoryTipping(network: Network): Tipping | null {
 	}
 	const changesAt = Math.floor(fittingGib * GIB);
 	const lead =
-		shortages(network, judgedLosses(network)) === 0
+		countShortages(network, judgedLosses(network)) === 0
 			? 'The guests fit, also after a failure, only if an OSD takes at most'
 			: 'Even fewer guests fit if an OSD takes more than';
 	return {
 		check: guestsFitInMemory.id,
 		isDemanded: false,
 		changesAt,
-		...afterFailure(at(highestOsdBytes / GIB)),
+		...flagIfOnlyAfterFailure(at(highestOsdBytes / GIB)),
 		text:
 			`${lead} ${formatGiB(changesAt)} of memory. ` +
 			`Proxmox recommends ${formatGiB(highestOsdBytes)}.`,
@@ -118,20 +118,20 @@ export function osdMemoryTipping(network: Network): Tipping | null {
 	};
 }
 
-const afterFailure = (worst: Network): Pick<Tipping, 'isAfterFailure'> =>
+const flagIfOnlyAfterFailure = (worst: Network): Pick<Tipping, 'isAfterFailure'> =>
 	guestsFitInMemory.judge({network: worst, runs: []}).status === 'fail'
 		? {}
 		: {isAfterFailure: true};
 
-/** Returns the highest value at which the guests fit as well as on the guess, or `null` if the whole range does no harm. */
+/** Returns the highest value at which the guests fit as well as on the guess, or `null` if no value in the range does harm. */
 function lastFitting(
 	network: Network,
 	at: (value: number) => Network,
 	[guess, worst]: readonly [number, number],
 ): number | null {
 	const losses = judgedLosses(network);
-	const before = shortages(network, losses);
-	const holds = (value: number): boolean => shortages(at(value), losses) <= before;
+	const before = countShortages(network, losses);
+	const holds = (value: number): boolean => countShortages(at(value), losses) <= before;
 	return holds(worst) || !isWorse(at(worst), network) ? null : lastHolding(guess, worst, holds);
 }
 
@@ -153,7 +153,7 @@ function judgedLosses(network: Network): readonly (readonly DeviceId[])[] {
 	const homes = new Set(network.workload.services.map(({server}) => server));
 	const isSiteAccepted = network.requirements.survival.survive.site === 'accept';
 	return interchangeableDomains(network)
-		.flatMap(alike => alike.slice(0, 1))
+		.flatMap(group => group.slice(0, 1))
 		.filter(
 			({kind, devices}) =>
 				devices.some(id => homes.has(id)) && !(kind === 'site' && isSiteAccepted),
@@ -165,9 +165,9 @@ function judgedLosses(network: Network): readonly (readonly DeviceId[])[] {
  * Counts overcommitted servers, and losses after which a guest finds no memory. This uses only placement, which is
  * much cheaper than the impact table.
  */
-function shortages(network: Network, losses: readonly (readonly DeviceId[])[]): number {
+function countShortages(network: Network, losses: readonly (readonly DeviceId[])[]): number {
 	const overcommitted = network.devices.filter(({id}) => freeMemoryBytes(network, id) < 0);
-	const lacking = losses.filter(lost => {
+	const withoutMemory = losses.filter(lost => {
 		const fates = guestFates(network, {
 			isUp: server => !lost.includes(server),
 			isQuorate: () => true,
@@ -176,15 +176,15 @@ function shortages(network: Network, losses: readonly (readonly DeviceId[])[]): 
 		});
 		return [...fates.values()].some(({target}) => ['too-large', 'no-memory'].includes(target.kind));
 	});
-	return overcommitted.length + lacking.length;
+	return overcommitted.length + withoutMemory.length;
 }
 
 /** Whether `worse` violates more of the design's requirements than `network` does. */
 function isWorse(worse: Network, network: Network): boolean {
-	const flaws = (one: Network): number =>
-		(consequencesOf(one, []) ?? []).filter(({status}) => status === 'violated').length +
-		Number(guestsFitInMemory.judge({network: one, runs: []}).status === 'fail');
-	return missesServerFailure(worse, network) || flaws(worse) > flaws(network);
+	const countViolations = (candidate: Network): number =>
+		(consequencesOf(candidate, []) ?? []).filter(({status}) => status === 'violated').length +
+		Number(guestsFitInMemory.judge({network: candidate, runs: []}).status === 'fail');
+	return missesServerFailure(worse, network) || countViolations(worse) > countViolations(network);
 }
 
 /** Whether `worse` does not survive the loss of a server that `network` survives. That is the usual case, and needs no whole table. */

@@ -27,7 +27,7 @@ import {TIME_USES} from './times.ts';
 import {tunnelRatesText, tunnelRateTipping} from './tunnel-rate.ts';
 import {loadMatters} from '../checks/latency/_loaded.ts';
 
-type Use = {
+type AssumptionUse = {
 	/** Describes the assumption for this design, or returns `null` if the result does not depend on it. */
 	readonly text: (network: Network) => string | null;
 	/**
@@ -48,12 +48,12 @@ const waitsIn = (network: Network, id: 'switch-buffer' | 'server-queue'): boolea
 			network.guesses[id].includes(cable),
 	) === true;
 
-const delayUse = (id: DelayAssumptionId): Use => ({
+const delayUse = (id: DelayAssumptionId): AssumptionUse => ({
 	text: network => delayText(network, id),
 	tipping: network => delayTipping(network, id),
 });
 
-export const USES: Readonly<Record<AssumptionId | DelayAssumptionId, Use>> = {
+export const USES: Readonly<Record<AssumptionId | DelayAssumptionId, AssumptionUse>> = {
 	'switch-buffer': {
 		text: network =>
 			waitsIn(network, 'switch-buffer')
@@ -114,7 +114,7 @@ function ratesText({cables, guesses}: Network): string | null {
 	return `${guessed.length === cables.length ? 'The cables' : 'Cables without a stated rate'} have a speed of ${speeds}.`;
 }
 
-function tippingOf(network: Network, {tipping}: Use): Tipping | null {
+function findThreshold(network: Network, {tipping}: AssumptionUse): Tipping | null {
 	const found = tipping?.(network) ?? null;
 	return found?.check === 'ring-under-load' && !loadMatters(network)
 		? {...found, isNote: true}
@@ -125,7 +125,7 @@ function tippingOf(network: Network, {tipping}: Use): Tipping | null {
 export const assumedOf = memoize((network: Network): readonly Assumed[] =>
 	(Object.keys(USES) as (keyof typeof USES)[])
 		.flatMap((id): Assumed[] => {
-			const matters = tippingOf(network, USES[id]);
+			const matters = findThreshold(network, USES[id]);
 			const text = USES[id].text(network);
 			if (matters === null) {
 				return text === null ? [] : [{id, text}];

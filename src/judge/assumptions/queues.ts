@@ -26,16 +26,18 @@ const SERVER = ASSUMPTIONS['server-queue'];
 const SWITCH = ASSUMPTIONS['switch-buffer'];
 
 export function serverQueueTipping(network: Network): Tipping | null {
-	const found = searched(network, SERVER, bytes => sizes(network, SWITCH.typical, bytes));
+	const found = findQueueThreshold(network, SERVER, bytes =>
+		queueSizes(network, SWITCH.typical, bytes),
+	);
 	if (found === null) {
 		return null;
 	}
-	const {limit, tipping} = found;
+	const {limit, tipping: threshold} = found;
 	return {
-		...tipping,
-		...(!tipping.isDemanded && {isNote: true}),
+		...threshold,
+		...(!threshold.isDemanded && {isNote: true}),
 		text:
-			`${roundTripsStay(limit)} under load only if a node’s NIC queues at most ${formatBytes(tipping.changesAt)}; ` +
+			`${roundTripsStay(limit)} under load only if a node’s NIC queues at most ${formatBytes(threshold.changesAt)}; ` +
 			`${formatBytes(SERVER.typical)} is typical.`,
 		question: `Measure them with \`${formatCommand('audit', network)} --measure --load\`, or give corosync its own cables.`,
 	};
@@ -47,17 +49,19 @@ export function serverQueueTipping(network: Network): Tipping | null {
  */
 export function switchBufferTipping(network: Network): Tipping | null {
 	const serverBytes = serverQueueTipping(network) === null ? SERVER.range[1] : SERVER.typical;
-	const found = searched(network, SWITCH, bytes => sizes(network, bytes, serverBytes));
+	const found = findQueueThreshold(network, SWITCH, bytes =>
+		queueSizes(network, bytes, serverBytes),
+	);
 	if (found === null) {
 		return null;
 	}
-	const {limit, tipping, queues} = found;
-	const isNote = !tipping.isDemanded;
+	const {limit, tipping: threshold, queues} = found;
+	const isNote = !threshold.isDemanded;
 	return {
-		...tipping,
+		...threshold,
 		...(isNote && {isNote}),
 		text:
-			`${roundTripsStay(limit)} under load only if a switch port buffers at most ${formatBytes(tipping.changesAt)}; ` +
+			`${roundTripsStay(limit)} under load only if a switch port buffers at most ${formatBytes(threshold.changesAt)}; ` +
 			`${formatBytes(SWITCH.typical)} is typical.`,
 		question: bufferQuestion(network, queues, isNote),
 	};
@@ -88,21 +92,21 @@ const cablesAtSwitches = (network: Network, queues: LoadedRoundTrip['queues']) =
 
 /** The guessed queues at both ends of their ranges. */
 export const extremeSizes = (network: Network) => ({
-	smallest: sizes(network, SWITCH.range[0], SERVER.range[0]),
-	largest: sizes(network, SWITCH.range[1], SERVER.range[1]),
+	smallest: queueSizes(network, SWITCH.range[0], SERVER.range[0]),
+	largest: queueSizes(network, SWITCH.range[1], SERVER.range[1]),
 });
 
-const knownSizes = memoize<Network, Map<string, Sizes>>(() => new Map());
+const cachedSizes = memoize<Network, Map<string, Sizes>>(() => new Map());
 
 /** Equal sizes give the same function, so that the search for the worst round trip runs once for them. */
-function sizes(network: Network, switchBytes: number, serverBytes: number): Sizes {
+function queueSizes(network: Network, switchBytes: number, serverBytes: number): Sizes {
 	const key = `${switchBytes} ${serverBytes}`;
-	const known = knownSizes(network).get(key) ?? newSizes(network, switchBytes, serverBytes);
-	knownSizes(network).set(key, known);
+	const known = cachedSizes(network).get(key) ?? createSizes(network, switchBytes, serverBytes);
+	cachedSizes(network).set(key, known);
 	return known;
 }
 
-function newSizes({guesses}: Network, switchBytes: number, serverBytes: number): Sizes {
+function createSizes({guesses}: Network, switchBytes: number, serverBytes: number): Sizes {
 	const [ports, nics] = [new Set(guesses['switch-buffer']), new Set(guesses['server-queue'])];
 	return ({cable, isServerQueue, queueBytes, rateBps}) => {
 		if (cable === null) {
@@ -117,7 +121,7 @@ function newSizes({guesses}: Network, switchBytes: number, serverBytes: number):
 	};
 }
 
-function searched(
+function findQueueThreshold(
 	network: Network,
 	{typical, range: [, highest]}: typeof SERVER | typeof SWITCH,
 	sizesAt: (bytes: number) => Sizes,
@@ -125,7 +129,7 @@ function searched(
 	const limits = openLimits(network);
 	const worstAt = (bytes: number) => worstWithSizes(network)(sizesAt(bytes));
 	const worst = limits.length === 0 ? null : worstAt(highest);
-	const limit = limits.find(one => misses(worst, one));
+	const limit = limits.find(candidate => misses(worst, candidate));
 	if (limit === undefined) {
 		return null;
 	}

@@ -10,9 +10,9 @@ import {timeMs} from '../../model/network/times.ts';
 import type {Tipping} from './assumed.schema.ts';
 
 export const takeoverTipping = (network: Network): Tipping | null =>
-	leasesLost(network) ?? disksTimedOut(network);
+	findLeaseThreshold(network) ?? findDiskTimeoutThreshold(network);
 
-function leasesLost({workload, guesses}: Network): Tipping | null {
+function findLeaseThreshold({workload, guesses}: Network): Tipping | null {
 	const leased = leasedDisk(workload);
 	// Leases on Gluster depend on no array.
 	if (leased?.volume !== null || leased.guests.length === 0) {
@@ -35,7 +35,7 @@ function leasesLost({workload, guesses}: Network): Tipping | null {
 }
 
 /** Finds the takeover time at which guests' disks time out. Only file servers are known to pause that long. */
-function disksTimedOut(network: Network): Tipping | null {
+function findDiskTimeoutThreshold(network: Network): Tipping | null {
 	const {workload, guesses} = network;
 	const array = workload.sharedDisks
 		.filter(({protection, store}) => protection === 'files' && guestsOn(workload, store).length > 0)

@@ -44,7 +44,9 @@ function withTunnelsAt(network: Network, bps: number): Network {
 	const tunnels = loadedTunnels(network);
 	return {
 		...network,
-		overlays: network.overlays.map(one => (tunnels.includes(one) ? slowed(one) : one)),
+		overlays: network.overlays.map(overlay =>
+			tunnels.includes(overlay) ? slowed(overlay) : overlay,
+		),
 	};
 }
 
@@ -61,7 +63,7 @@ export function tunnelRateTipping(network: Network): Tipping | null {
 	if (claim === undefined) {
 		return null;
 	}
-	const lowestBps = minOf(tunnels.map(one => lowestBpsOf(network, one)));
+	const lowestBps = minOf(tunnels.map(tunnel => lowestBpsOf(network, tunnel)));
 	const typicalBps = maxOf(tunnels.map(({rateBps}) => rateBps));
 	const changesAt = [
 		...RATES_BPS.filter(bps => bps > lowestBps && bps < typicalBps),
@@ -78,7 +80,7 @@ export function tunnelRateTipping(network: Network): Tipping | null {
 			question: `Measure them with \`${formatCommand('audit', network)} --measure --load\`, or take the bulk traffic off the tunnel.`,
 		};
 	}
-	const slower = tunnels.filter(one => lowestBpsOf(network, one) < changesAt);
+	const slower = tunnels.filter(tunnel => lowestBpsOf(network, tunnel) < changesAt);
 	return {
 		check,
 		isDemanded,

@@ -1,6 +1,5 @@
-/**
- * Every set of up to `depth` failures, each judged. What two failures together do is kept for all pairs; of three, what
- * none of their pairs does.
+/** Forecasts quorum for every set of up to `depth` failures. An element is one failure, referred to by its index in the model. The
+ * outcome of every pair is kept. A set of three is kept only if it causes an event that none of its pairs does.
  */
 import {
 	CLUSTER_OUTCOMES,
@@ -16,7 +15,7 @@ export const EVENTS = ['no-quorum', 'split-brain'] as const;
 
 export type Event = (typeof EVENTS)[number];
 
-/** Elements, by their numbers, whose failure together brings the event about while no smaller part of them does. */
+/** A set of failures that causes the event, while none of its subsets does. */
 export type CutSet = {
 	readonly event: Event;
 	readonly elements: readonly number[];
@@ -50,7 +49,7 @@ export type WalkOptions = {
 export function exploreAll(model: StaticModel, {depth, onProgress}: WalkOptions): QuorumForecast {
 	const count = model.elements.length;
 	const walker = createWalker(model);
-	const search: Search = {
+	const search: WalkState = {
 		count,
 		walker,
 		baseline: walker.verdict(),
@@ -60,7 +59,7 @@ export function exploreAll(model: StaticModel, {depth, onProgress}: WalkOptions)
 		tally: Array.from({length: depth + 1}, () => CLUSTER_OUTCOMES.map(() => 0)),
 		tick: progressTick(onProgress),
 	};
-	note(search, 0, search.baseline);
+	countOutcome(search, 0, search.baseline);
 	walkSingles(search);
 	if (depth > 1) {
 		walkPairs(search);
@@ -72,7 +71,7 @@ export function exploreAll(model: StaticModel, {depth, onProgress}: WalkOptions)
 	return {depth, baseline, singles, pairs, cutSets, tally};
 }
 
-type Search = {
+type WalkState = {
 	readonly count: number;
 	readonly walker: Walker;
 	readonly baseline: OutcomeCode;
@@ -91,20 +90,20 @@ export function progressTick(onProgress: WalkOptions['onProgress']): (judged: nu
 	};
 }
 
-function walkSingles(search: Search): void {
+function walkSingles(search: WalkState): void {
 	const {count, walker, baseline, singles} = search;
 	for (let first = 0; first < count; first += 1) {
 		walker.push(first);
 		const verdict = walker.verdict();
 		walker.pop();
 		singles[first] = verdict;
-		note(search, 1, verdict);
+		countOutcome(search, 1, verdict);
 		keepCut(search, {elements: [first], verdict, known: eventsOf(baseline)});
 	}
 	search.tick(count);
 }
 
-function walkPairs(search: Search): void {
+function walkPairs(search: WalkState): void {
 	const {count, walker, baseline, singles, pairs} = search;
 	for (let first = 0; first < count; first += 1) {
 		walker.push(first);
@@ -114,7 +113,7 @@ function walkPairs(search: Search): void {
 			const verdict = walker.verdict();
 			walker.pop();
 			pairs[first * count + second] = verdict;
-			note(search, 2, verdict);
+			countOutcome(search, 2, verdict);
 			const fresh = eventsOf(verdict) & ~(known | eventsOf(singles[second] ?? 0));
 			if (fresh !== 0) {
 				keepCut(search, {elements: [first, second], verdict, known: ~fresh});
@@ -125,10 +124,11 @@ function walkPairs(search: Search): void {
 	}
 }
 
-function walkTriples(search: Search): void {
+function walkTriples(search: WalkState): void {
 	const {count, walker, baseline, singles, pairs} = search;
 	const single = (element: number): number => eventsOf(singles[element] ?? 0);
-	const pair = (one: number, other: number): number => eventsOf(pairs[one * count + other] ?? 0);
+	const pair = (lower: number, higher: number): number =>
+		eventsOf(pairs[lower * count + higher] ?? 0);
 	for (let first = 0; first < count; first += 1) {
 		walker.push(first);
 		for (let second = first + 1; second < count; second += 1) {
@@ -138,7 +138,7 @@ function walkTriples(search: Search): void {
 				walker.push(third);
 				const verdict = walker.verdict();
 				walker.pop();
-				note(search, 3, verdict);
+				countOutcome(search, 3, verdict);
 				const fresh =
 					eventsOf(verdict) & ~(known | single(third) | pair(first, third) | pair(second, third));
 				if (fresh !== 0) {
@@ -152,14 +152,14 @@ function walkTriples(search: Search): void {
 	}
 }
 
-function note({tally}: Search, size: number, verdict: OutcomeCode): void {
+function countOutcome({tally}: WalkState, size: number, verdict: OutcomeCode): void {
 	const row = tally[size];
 	if (row) {
 		row[verdict & 7] = (row[verdict & 7] ?? 0) + 1;
 	}
 }
 
-/** Events as bits, in the order of `EVENTS`. */
+/** Returns the events of an outcome as bits, in the order of `QUORUM_EVENTS`. */
 function eventsOf(verdict: OutcomeCode): number {
 	switch (outcomeOf(verdict)) {
 		case 'whole':
@@ -174,7 +174,7 @@ function eventsOf(verdict: OutcomeCode): number {
 }
 
 function keepCut(
-	{cutSets}: Search,
+	{cutSets}: WalkState,
 	{elements, verdict, known}: {elements: readonly number[]; verdict: OutcomeCode; known: number},
 ): void {
 	const fresh = eventsOf(verdict) & ~known;

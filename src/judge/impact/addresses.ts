@@ -37,9 +37,9 @@ export function addressLosses(network: Network, {damage}: Failure): readonly Los
 			const detail = {kind: 'address-held-twice', address: address.address, holders} as const;
 			return [{...common, consequence: isGateway(network, address) ? 'down' : 'corrupts', detail}];
 		}
-		// Holders that still hear each other are on the network, so it is the address's only user that is cut off.
-		const isCore = groups.some(({holders}) => holders.length > 1);
-		if (reached.length === 0 && before.length > 0 && !isCore) {
+		// If several holders still hear each other, their network works. Then it is the address's only user that is cut off, which is no loss of the address.
+		const holdersHearEachOther = groups.some(({holders}) => holders.length > 1);
+		if (reached.length === 0 && before.length > 0 && !holdersHearEachOther) {
 			const detail = {kind: 'address-unreachable', address: address.address} as const;
 			return [
 				{
@@ -81,7 +81,7 @@ function leadsToGuests(network: Network, name: string): boolean {
 }
 
 /**
- * Excuses an unreachable address in two cases. If its holders run and nobody hears them, the users' network has failed, and a
+ * Exempts an unreachable address from the requirements in two cases. If its holders run and nobody hears them, the users' network has failed, and a
  * second holder cannot help. If it is the guests' gateway, their users' losses are judged instead, as with a single firewall.
  * Otherwise a second firewall would make the verdict worse.
  */
@@ -115,9 +115,12 @@ export function groupsOf(
 	removal: Removal,
 ): readonly HolderGroup[] {
 	const running = rankedHolders(address).filter(({device}) => !removal.devices.has(device));
-	const groups: (HolderGroup & {holders: DeviceId[]; told: ReadonlyMap<string, unknown>})[] = [];
+	const groups: (HolderGroup & {
+		holders: DeviceId[];
+		multicastHearers: ReadonlyMap<string, unknown>;
+	})[] = [];
 	for (const holder of running) {
-		const group = groups.find(({told}) => told.has(portKey(holder)));
+		const group = groups.find(({multicastHearers}) => multicastHearers.has(portKey(holder)));
 		if (group !== undefined) {
 			group.holders.push(holder.device);
 			continue;
@@ -126,14 +129,14 @@ export function groupsOf(
 		groups.push({
 			holders: [holder.device],
 			// VRRP (RFC 5798, 5.1.1.2) and CARP speak to a multicast group, unless keepalived has `unicast_peer`.
-			told: hearersOf(network, holder, {removal, multicast: !address.unicast}),
+			multicastHearers: hearersOf(network, holder, {removal, multicast: !address.unicast}),
 			isReached: isUsed(network, holder, {heard, removal, holders: address.holders}),
 		});
 	}
 	return groups;
 }
 
-type Around = {
+type HolderContext = {
 	readonly heard: ReadonlyMap<string, unknown>;
 	readonly removal: Removal;
 	readonly holders: FloatingAddress['holders'];
@@ -146,14 +149,15 @@ type Around = {
 function isUsed(
 	network: Network,
 	holder: FloatingAddress['holders'][number],
-	{heard, removal, holders}: Around,
+	{heard, removal, holders}: HolderContext,
 ): boolean {
 	const segment = network.segments.find(({ports}) =>
 		ports.some(({device, port}) => device === holder.device && port === holder.port),
 	);
 	const others = (segment?.ports ?? []).filter(
 		({device}) =>
-			!holders.some(one => one.device === device) && segment?.switches.includes(device) !== true,
+			!holders.some(candidate => candidate.device === device) &&
+			segment?.switches.includes(device) !== true,
 	);
 	if (others.length > 0) {
 		return others.some(port => heard.has(portKey(port)));

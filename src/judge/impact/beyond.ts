@@ -1,4 +1,4 @@
-/** Rows for what `explore` tries, judged by the same requirements as the table. */
+/** Builds rows for the failures and combinations that `explore` tries, judged by the same requirements as the impact table. */
 import {memoize} from '../../core/memoize.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -13,7 +13,7 @@ import {rowOf} from './row.ts';
 import type {Failure} from './catalogue/failure.types.ts';
 import {failuresOf, findFailure} from './catalogue/failures.ts';
 
-/** `runs` made this element fail and nothing else. `undefined`: it holds the whole design, and is not judged. */
+/** Judges one failure, which is the only fault in each of `runs`. Returns `undefined` if it is not judged, such as a site that holds the whole design. */
 export function rowOfElement(
 	network: Network,
 	id: string,
@@ -25,7 +25,11 @@ export function rowOfElement(
 	}
 	// A history alone does not tell which small part failed, such as one direction of a cable. Its harm to users and addresses would go unseen.
 	const removal = removalBy([forecast.failure.damage]);
-	const seen = observationsOf(network, runs).map(one => ({...one, removal, failures: [id]}));
+	const seen = observationsOf(network, runs).map(observation => ({
+		...observation,
+		removal,
+		failures: [id],
+	}));
 	return rowOf(network, costOf(network, forecast, seen));
 }
 
@@ -36,7 +40,7 @@ const forecastsById = memoize((network: Network) => {
 	return new Map(forecasts.map(forecast => [forecast.failure.id, forecast]));
 });
 
-/** The forecast for each set of elements that fail together. */
+/** Returns a forecast row for each set of failures, given by their ids, that happen together. */
 export function rowsOfCombinations(
 	network: Network,
 	sets: readonly (readonly string[])[],
@@ -47,29 +51,32 @@ export function rowsOfCombinations(
 			? []
 			: combine(network, first, others);
 	});
-	// With hundreds of guests a row takes milliseconds to word, and thousands of sets have the same losses.
-	const worded = new Map<Loss | undefined, {readonly forecast: Forecast; readonly row: Row}>();
+	// With hundreds of guests a row's texts take milliseconds to build. Thousands of sets have the same losses, so their row is reused.
+	const rowsByFirstGuestLoss = new Map<
+		Loss | undefined,
+		{readonly forecast: Forecast; readonly row: Row}
+	>();
 	return (forecastOf(network, failures) ?? []).map(forecast => {
 		const {failure, losses} = forecast;
 		const firstGuest = losses.find(({aspect}) => aspect === 'guests');
-		const known = worded.get(firstGuest);
+		const known = rowsByFirstGuestLoss.get(firstGuest);
 		if (
 			known?.row.class === failure.class &&
 			known.row.demand === demandOn(network.requirements.survival, failure) &&
-			areSame(known.forecast.losses, losses)
+			areSameLosses(known.forecast.losses, losses)
 		) {
 			return {...known.row, id: failure.id, title: failure.title};
 		}
 		const row = rowOf(network, costOf(network, forecast, []));
-		worded.set(firstGuest, {forecast, row});
+		rowsByFirstGuestLoss.set(firstGuest, {forecast, row});
 		return row;
 	});
 }
 
-function areSame(one: readonly Loss[], other: readonly Loss[]): boolean {
+function areSameLosses(losses: readonly Loss[], other: readonly Loss[]): boolean {
 	return (
-		one.length === other.length &&
-		one.every(
+		losses.length === other.length &&
+		losses.every(
 			(loss, at) => loss === other[at] || JSON.stringify(loss) === JSON.stringify(other[at]),
 		)
 	);

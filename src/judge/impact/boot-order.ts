@@ -15,7 +15,7 @@ import type {BootDeadlock} from './loss-detail.types.ts';
 
 /** Finds a deadlock in a cold start in which `missing` does not boot. Returns `null` if physical machines would do no better than the guests. */
 export function bootDeadlock(network: Network, missing: DeviceId | null): BootDeadlock | null {
-	const without = (off: readonly GuestMachine[]): SurvivingState | undefined => {
+	const stateWithout = (off: readonly GuestMachine[]): SurvivingState | undefined => {
 		const devices = [...off.map(({machine}) => machine), ...(missing === null ? [] : [missing])];
 		const state = failureFrom({
 			id: 'boot',
@@ -28,23 +28,23 @@ export function bootDeadlock(network: Network, missing: DeviceId | null): BootDe
 	};
 	let off = guestMachines(network).filter(({machine}) => machine !== missing);
 	while (off.length > 0) {
-		const standing = without(off);
-		if (standing === undefined) {
+		const surviving = stateWithout(off);
+		if (surviving === undefined) {
 			return null;
 		}
-		const fates = fatesAfter(network, {standing, removal: NOTHING_REMOVED}, new Set());
+		const fates = fatesAfter(network, {standing: surviving, removal: NOTHING_REMOVED}, new Set());
 		const waiting = off.filter(
-			guest => lacksQuorum(network, guest, standing) || !isRunningAfter(fates.get(guest)),
+			guest => waitsForQuorum(network, guest, surviving) || !isRunningAfter(fates.get(guest)),
 		);
 		if (waiting.length === off.length) {
-			return deadlockOf(network, off, standing);
+			return explainDeadlock(network, off, surviving);
 		}
 		off = waiting;
 	}
 	return null;
 }
 
-const lacksQuorum = (
+const waitsForQuorum = (
 	network: Network,
 	guest: GuestMachine,
 	{powered, quorate}: SurvivingState,
@@ -54,21 +54,21 @@ const lacksQuorum = (
 	quorate?.has(guest.server) === false;
 
 /** Finds what the stopped guest machines wait for. One that is merely lost with its host is no deadlock, unless quorum needs it. */
-function deadlockOf(
+function explainDeadlock(
 	network: Network,
 	off: readonly GuestMachine[],
-	standing: SurvivingState,
+	surviving: SurvivingState,
 ): BootDeadlock | null {
 	const machines = off.map(({machine}) => machine);
-	const inquorate = off.find(guest => lacksQuorum(network, guest, standing));
+	const inquorate = off.find(guest => waitsForQuorum(network, guest, surviving));
 	if (inquorate !== undefined) {
 		const {server, machine: guest} = inquorate;
 		return {kind: 'guest-needs-quorum', server, guest, machines};
 	}
-	if (standing.quorate?.size === 0) {
+	if (surviving.quorate?.size === 0) {
 		return {kind: 'voter-lost-with-host', machines};
 	}
-	const diskless = off.find(({server}) => standing.powered.has(server));
+	const diskless = off.find(({server}) => surviving.powered.has(server));
 	return diskless === undefined
 		? null
 		: {kind: 'guest-needs-store', guest: diskless.machine, store: diskless.storage, machines};

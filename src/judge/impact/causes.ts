@@ -1,4 +1,4 @@
-/** Which losses of a failure explain the others. */
+/** Finds the root causes among the losses of one failure. If a switch costs quorum and guests stop because of that, the lost quorum is the root. */
 import type {Network} from '../../model/network/network.types.ts';
 import type {Aspect, Cause, Loss} from './consequence.types.ts';
 
@@ -13,9 +13,8 @@ const DEFAULT_CAUSES: Readonly<Record<Aspect, Cause>> = {
 	users: 'users',
 };
 
-/**
- * Everything that has to be repaired so that `harmful` is gone; those are among `all` losses of one failure. Lost quorum and
- * lost storage explain the guests. The way to the users counts where nothing but paths is lost.
+/** Lists what has to be repaired to remove the `harmful` losses, which are some of `all` losses of one failure. Lost quorum and lost
+ * storage explain the guests' losses. The users' path counts too, unless something other than a network path is to blame.
  */
 export function rootLosses(
 	network: Network,
@@ -28,12 +27,12 @@ export function rootLosses(
 		network.workload.services.filter(({name}) => names.has(name)).map(({storage}) => storage),
 	);
 	const guestsNeedQuorum = guests.length > 0 && network.cluster?.haFencing !== false;
-	const beneath = all.filter(
+	const underlying = all.filter(
 		loss =>
 			(loss.aspect === 'management' && (guestsNeedQuorum || harmful.includes(loss))) ||
 			(loss.aspect === 'storage' && (stores.has(loss.store) || harmful.includes(loss))),
 	);
-	const roots = (beneath.length > 0 ? beneath : guests).flatMap(causesOf);
+	const roots = (underlying.length > 0 ? underlying : guests).flatMap(causesOf);
 	const unreached = roots.every(({cause}) => PATH_CAUSES.includes(cause))
 		? harmful.filter(({aspect}) => aspect === 'users' || aspect === 'addresses')
 		: [];
@@ -51,25 +50,25 @@ const PATH_CAUSES: readonly Cause[] = [
 function causesOf(loss: Loss): readonly RootLoss[] {
 	const {aspect, consequence, cause, secondCause} = loss;
 	const first = cause ?? (consequence === 'interrupted' ? 'slow' : DEFAULT_CAUSES[aspect]);
-	return [first, ...(secondCause === undefined ? [] : [secondCause])].map(one => ({
-		cause: one,
+	return [first, ...(secondCause === undefined ? [] : [secondCause])].map(rootCause => ({
+		cause: rootCause,
 		loss,
 	}));
 }
 
-/** What explains the others comes first: data, then quorum, then storage, then what hangs on them. */
+/** An aspect comes before those that depend on it: quorum, then storage, then what needs them. */
 const ROOTS_FIRST: readonly Aspect[] = ['management', 'storage', 'addresses', 'guests', 'users'];
 
-/** Groups the deciding losses by aspect. Aspects that lose nothing are left out. */
+/** Groups the losses that damage data, or else all noticed ones, by aspect. Aspects that lose nothing are left out. */
 export function groupDecidingLosses(losses: readonly Loss[]): readonly (readonly Loss[])[] {
 	const corrupting = losses.filter(({consequence}) => consequence === 'corrupts');
 	const harmful = losses.filter(({consequence}) => consequence !== 'unnoticed');
 	return ROOTS_FIRST.map(aspect =>
 		(corrupting.length > 0 ? corrupting : harmful).filter(loss => loss.aspect === aspect),
-	).filter(own => own.length > 0);
+	).filter(aspectLosses => aspectLosses.length > 0);
 }
 
-/** The cause of `losses`. Those that only follow from others find it among `all` of their failure. */
+/** Returns the root cause of `losses`. If they name none, because they only follow from others, it is taken from `all` losses of their failure. */
 export function causeOf(losses: readonly Loss[], all: readonly Loss[]): Cause | undefined {
 	const [root = []] = groupDecidingLosses(losses);
 	const [first] = root;

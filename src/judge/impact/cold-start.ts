@@ -14,13 +14,13 @@ import type {Cause, Loss} from './consequence.types.ts';
 import type {ColdStartDetail} from './loss-detail.types.ts';
 
 export type ColdStart = {
-	/** `null`: all servers boot. */
+	/** The server that stays off, or `null` if all servers boot. */
 	readonly missing: DeviceId | null;
-	/** Where it fails. `circular`: a machine that the cluster needs is one of its guests. */
+	/** The cause if the start fails. `circular` means that a machine which the cluster needs is one of its own guests. */
 	readonly cause: Cause;
-	/** Why the others do not start; `null`: they do. */
+	/** Why the forecast says that the others do not start, or `null` if it says that they do. */
 	readonly forecast: ColdStartDetail | null;
-	/** `null`: no run tried it. */
+	/** What a run showed, or `null` if no run tried this start. */
 	readonly seen: {readonly run: ScenarioRun; readonly isQuorate: boolean} | null;
 };
 
@@ -28,14 +28,21 @@ export function coldStarts(network: Network, runs: readonly ScenarioRun[]): read
 	const {cluster} = network;
 	const config = cluster === null ? null : quorumConfigOf(cluster);
 	const deadlocks = deadlocksOf(network);
-	const always = deadlocks.get(null) ?? null;
-	if (always !== null) {
-		return [{missing: null, cause: 'circular', forecast: always, seen: powerCutIn(network, runs)}];
+	const deadlockWithAll = deadlocks.get(null) ?? null;
+	if (deadlockWithAll !== null) {
+		return [
+			{
+				missing: null,
+				cause: 'circular',
+				forecast: deadlockWithAll,
+				seen: findPowerCutRun(network, runs),
+			},
+		];
 	}
 	if (cluster === null || config?.ok !== true) {
 		return [];
 	}
-	const seen = runs.flatMap(run => startWithoutOne(cluster, run) ?? []);
+	const seen = runs.flatMap(run => readStartWithoutMember(cluster, run) ?? []);
 	return cluster.members.map(({device, nodeid}) => {
 		const others = cluster.members.map(member => member.nodeid).filter(other => other !== nodeid);
 		const start = coldStart(config.config, {
@@ -46,13 +53,13 @@ export function coldStarts(network: Network, runs: readonly ScenarioRun[]): read
 			? {kind: 'waits-for-all'}
 			: {kind: 'boots-with-too-few-votes', votes: start.totalVotes, needed: start.quorumVotes};
 		const deadlock = start.quorate ? (deadlocks.get(device) ?? null) : null;
-		// The scenario leaves the missing node's storage running, so it tells about quorum only.
-		const shown = deadlock?.kind === 'guest-needs-store' ? [] : seen;
+		// The scenario leaves the missing node's storage running, so its runs are evidence for quorum only.
+		const relevantRuns = deadlock?.kind === 'guest-needs-store' ? [] : seen;
 		return {
 			missing: device,
-			cause: deadlock === null ? quorumCause(start) : 'circular',
+			cause: deadlock === null ? findQuorumCause(start) : 'circular',
 			forecast: start.quorate ? deadlock : withoutQuorum,
-			seen: shown.find(({missing}) => missing === device) ?? null,
+			seen: relevantRuns.find(({missing}) => missing === device) ?? null,
 		};
 	});
 }
@@ -68,8 +75,8 @@ export const coldStartLoss = ({forecast, seen}: ColdStart): Loss => ({
 	evidence: seen?.run.evidence ?? 'static',
 });
 
-/** With enough votes, only a run can fail: the nodes do not find each other. */
-function quorumCause({quorate, totalVotes, quorumVotes}: ReturnType<typeof coldStart>): Cause {
+/** A start with enough votes can fail only in a run, where the nodes do not find each other. */
+function findQuorumCause({quorate, totalVotes, quorumVotes}: ReturnType<typeof coldStart>): Cause {
 	return quorate ? 'unstable' : totalVotes < quorumVotes ? 'votes' : 'wait-for-all';
 }
 
@@ -79,7 +86,7 @@ const deadlocksOf = memoize((network: Network) => {
 });
 
 /** Whether every machine that is a guest ran again after all nodes had lost power. */
-function powerCutIn(network: Network, runs: readonly ScenarioRun[]): ColdStart['seen'] {
+function findPowerCutRun(network: Network, runs: readonly ScenarioRun[]): ColdStart['seen'] {
 	const run = runs.find(({id, status}) => id === 'cold-start-all' && status === 'completed');
 	const changes = run?.events.filter(event => event.kind === 'device') ?? [];
 	const last = guestMachines(network).flatMap(
@@ -90,8 +97,8 @@ function powerCutIn(network: Network, runs: readonly ScenarioRun[]): ColdStart['
 		: {run, isQuorate: last.every(({state}) => state === 'running')};
 }
 
-/** A run that broke nothing and never started one of the members; `null`: it is another one. */
-function startWithoutOne({members}: NonNullable<Network['cluster']>, run: ScenarioRun) {
+/** Reads a run that had no fault and left exactly one node off. Returns `null` for any other run. */
+function readStartWithoutMember({members}: NonNullable<Network['cluster']>, run: ScenarioRun) {
 	const {upToEnd: events, hasEnded} = aroundPhase(run.events, 'faults');
 	if (!hasEnded || run.status !== 'completed' || events.some(({kind}) => kind === 'fault')) {
 		return null;

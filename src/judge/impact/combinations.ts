@@ -17,7 +17,7 @@ export const FAILURES_JUDGED_MAX = 2;
 export const failuresDemanded = ({relation, value}: Requirement): number =>
 	relation === '>' ? value + 1 : value;
 
-/** Where `failures-survived` asks for two: pairs that cost too much, of failures that are survived alone. */
+/** Lists the pairs that cost too much although each of their failures is survived alone. It is empty unless `failures-survived` asks for two or more. */
 export const violatingPairs = memoize((network: Network): readonly Forecast[] => {
 	const {lines, survival} = network.requirements;
 	if (!lines.some(line => line.metric === 'failures-survived' && failuresDemanded(line) >= 2)) {
@@ -26,7 +26,7 @@ export const violatingPairs = memoize((network: Network): readonly Forecast[] =>
 	const violates = ({failure, losses}: Forecast): boolean =>
 		beyondDemand(losses, demandOn(survival, failure), survival).length > 0;
 	const singles = (forecastLosses(network) ?? [])
-		.filter(one => !violates(one) && !isSmallPart(one.failure))
+		.filter(forecast => !violates(forecast) && !isSmallPart(forecast.failure))
 		.map(({failure}) => failure);
 	const found: Forecast[] = [];
 	for (const [index, first] of singles.entries()) {

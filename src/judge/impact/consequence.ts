@@ -1,4 +1,4 @@
-/** Compares what failures cost, and says which losses have an excuse. */
+/** Classifies and compares what failures cost, and says which losses are exempt from the requirements. */
 import {maxOf} from '../../core/lists.ts';
 import type {
 	Aspect,
@@ -12,54 +12,57 @@ import type {
 } from './consequence.types.ts';
 import {CONSEQUENCES} from './row.schema.ts';
 
-export const excusedIf = (isExcused: boolean): Excuse => (isExcused ? 'never-promised' : 'none');
+export const excusedIf = (isExempt: boolean): Excuse => (isExempt ? 'never-promised' : 'none');
 
-/** The excuse for a guest that is down, and that people can start elsewhere. */
+/** The exemption for a guest that is down, and that people can start elsewhere. `isManaged` says whether HA should have done that. */
 export const startableExcuse = ({isManaged}: {readonly isManaged: boolean}): Excuse =>
 	isManaged ? 'manual-start' : 'never-promised';
 
-export function worse(one: Consequence, other: Consequence): Consequence {
-	return CONSEQUENCES.indexOf(one) >= CONSEQUENCES.indexOf(other) ? one : other;
+export function worse(first: Consequence, second: Consequence): Consequence {
+	return CONSEQUENCES.indexOf(first) >= CONSEQUENCES.indexOf(second) ? first : second;
 }
 
-type Costing = {readonly consequence: Consequence};
+type WithConsequence = {readonly consequence: Consequence};
 
-export const severityOf = ({consequence}: Costing): number => CONSEQUENCES.indexOf(consequence);
+export const severityOf = ({consequence}: WithConsequence): number =>
+	CONSEQUENCES.indexOf(consequence);
 
-export const isNoticed = ({consequence}: Costing): boolean => consequence !== 'unnoticed';
+export const isNoticed = ({consequence}: WithConsequence): boolean => consequence !== 'unnoticed';
 
 /** Whether everything keeps running, but nothing can be started, moved or changed. */
-export const freezesCluster = ({consequence}: Costing): boolean => consequence === 'frozen';
+export const freezesCluster = ({consequence}: WithConsequence): boolean => consequence === 'frozen';
 
-export const recoversByItself = ({consequence}: Costing): boolean => consequence === 'interrupted';
+export const recoversByItself = ({consequence}: WithConsequence): boolean =>
+	consequence === 'interrupted';
 
-export const staysDown = ({consequence}: Costing): boolean => consequence === 'down';
+export const staysDown = ({consequence}: WithConsequence): boolean => consequence === 'down';
 
-export const damagesData = ({consequence}: Costing): boolean => consequence === 'corrupts';
+export const damagesData = ({consequence}: WithConsequence): boolean => consequence === 'corrupts';
 
-type OfAspect = {readonly aspect: Aspect};
+type WithAspect = {readonly aspect: Aspect};
 
-export const isQuorumLoss = ({aspect}: OfAspect): boolean => aspect === 'management';
+export const isQuorumLoss = ({aspect}: WithAspect): boolean => aspect === 'management';
 
-export const isStorageLoss = ({aspect}: OfAspect): boolean => aspect === 'storage';
+export const isStorageLoss = ({aspect}: WithAspect): boolean => aspect === 'storage';
 
 /** Whether a guest itself stops or pauses. */
-export const isGuestLoss = ({aspect}: OfAspect): boolean => aspect === 'guests';
+export const isGuestLoss = ({aspect}: WithAspect): boolean => aspect === 'guests';
 
 /** Whether a loss is that of a guest, or of its users' path to it. */
-export const isAboutGuest = ({aspect}: OfAspect): boolean =>
+export const isAboutGuest = ({aspect}: WithAspect): boolean =>
 	aspect === 'guests' || aspect === 'users';
 
 export const findCell = ({cells}: Pick<Row, 'cells'>, aspect: Aspect): Cell | undefined =>
 	cells.find(cell => cell.aspect === aspect);
 
-export function worstOf(costs: readonly Costing[]): Consequence {
+export function worstOf(costs: readonly WithConsequence[]): Consequence {
 	return costs.reduce<Consequence>(
 		(worst, {consequence}) => worse(worst, consequence),
 		'unnoticed',
 	);
 }
 
+/** Whether quorum, storage, an address or the users' path is lost until somebody acts. */
 export const stopsMoreThanGuests = ({aspect, consequence, origin}: Loss | Cell): boolean =>
 	aspect !== 'guests' &&
 	origin === undefined &&
@@ -69,7 +72,7 @@ export const stopsMoreThanGuests = ({aspect, consequence, origin}: Loss | Cell):
 export const isRestart = ({aspect, consequence, cause}: Loss): boolean =>
 	aspect === 'guests' && consequence === 'interrupted' && cause !== 'storage-path';
 
-/** Whether `loss` is graver than `other`, or equally grave and longer. */
+/** Whether `loss` is more severe than `other`, or equally severe and longer. */
 export function isWorse(loss: Loss, other: Loss): boolean {
 	return loss.consequence === other.consequence
 		? (loss.lastsMs ?? Infinity) > (other.lastsMs ?? Infinity)
@@ -89,7 +92,7 @@ export const pausedShares = ({cells}: Row): readonly Share[] =>
 		({consequence, restarts}) => consequence === 'interrupted' && restarts !== true,
 	);
 
-/** The most that any of them loses. */
+/** Returns the largest data loss among these losses. */
 export function dataLostOf(losses: readonly DataLost[]): DataLost {
 	if (losses.some(({dataLostUnbounded}) => dataLostUnbounded === true)) {
 		return {dataLostUnbounded: true};
@@ -120,9 +123,12 @@ export function comparedCost(row: Row, other: Row): 'similar' | 'milder' | 'diff
 		...row.cells.map((cell, index) => severityOf(cell) - severityOf(other.cells[index] ?? cell)),
 		Number(row.resetsNodes === true) - Number(other.resetsNodes === true),
 	];
-	// A sentence about the writes that a replica lacks says nothing of a guest that has no replica.
-	const [own, others] = [dataFateOf(row), dataFateOf(other)];
-	if (gaps.some(gap => gap > 0) || (others.losesWrites && own.lacksCopy && !others.lacksCopy)) {
+	// A guest without a replica loses its disk, which a sentence about the last writes of replicated guests would not cover.
+	const [rowFate, otherFate] = [dataFateOf(row), dataFateOf(other)];
+	if (
+		gaps.some(gap => gap > 0) ||
+		(otherFate.losesWrites && rowFate.lacksCopy && !otherFate.lacksCopy)
+	) {
 		return 'different';
 	}
 	return gaps.some(gap => gap < 0) ? 'milder' : 'similar';

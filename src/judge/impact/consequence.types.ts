@@ -13,13 +13,13 @@ import type {
 	subjectsSchema,
 } from './row.schema.ts';
 
-/**
- * How grave a loss is. `unnoticed`: nobody notices. `frozen`: everything keeps running, but nothing can be started, moved or
+/** How severe a loss is. `unnoticed`: nobody notices. `frozen`: everything keeps running, but nothing can be started, moved or
  * changed. `interrupted`: guests stop and recover automatically. `down`: they stop until somebody acts. `corrupts`: copies of
  * data diverge, a guest runs twice, or a service's address is held twice.
  */
 export type Consequence = (typeof CONSEQUENCES)[number];
 
+/** What a failure can harm, which is a column of the impact table. `management` is the cluster's quorum. */
 export type Aspect = (typeof ASPECTS)[number];
 
 export type Cause = (typeof CAUSES)[number];
@@ -52,13 +52,13 @@ export type Loss = {
 	readonly mayLastLonger?: true | undefined;
 	/** Marks an interruption that includes the time in which the guest's address is rerouted. */
 	readonly waitsForAddress?: true | undefined;
-	/** Marks the restart of a guest whose own node is lost. Without HA, it would stay down with an excuse. */
+	/** Marks the restart of a guest whose own node is lost. Without HA, it would stay down, and that would be allowed. */
 	readonly isOfLostNode?: boolean | undefined;
 	/** The longest span of recent writes that a guest loses when it starts from a replica. */
 	readonly dataLostMs?: number | undefined;
 	/** Whether the data loss has no bound, because the replica never catches up. */
 	readonly dataLostUnbounded?: true | undefined;
-	/** Marks a `manual-start` loss in which the failed part is not the guest's node's own, or is in a bond there. Such a loss breaks the promise of HA. */
+	/** Marks a `manual-start` loss that is caused by a shared part, such as a switch, or by one cable of a bond. The level `restart` does not allow it. */
 	readonly bySharedPart?: true | undefined;
 	/** Marks a loss of quorum after which running nodes are reset. */
 	readonly resetsNodes?: true | undefined;
@@ -79,9 +79,10 @@ export type DataLost = Pick<Loss, 'dataLostMs' | 'dataLostUnbounded'>;
 
 export type LossOrigin = (typeof ORIGINS)[number];
 
+/** One column of a row: the worst that the failure does to one aspect, with its text. */
 export type Cell = DeepReadonly<z.infer<typeof cellSchema>>;
 
-/** What a failure costs each of some guests, stores or addresses. */
+/** The guests, stores or addresses of a cell that a failure costs the same, and that cost. */
 export type Share = NonNullable<Cell['shares']>[number];
 
 /** What the failures of a design can harm. */

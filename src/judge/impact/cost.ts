@@ -1,4 +1,4 @@
-/** What each single failure will cost, from the design alone. */
+/** Forecasts what each failure costs, from the design alone and without a run. */
 import type {DeviceId} from '../../core/ids.ts';
 import {isOfStack} from '../../model/network/failure-ids.ts';
 import {removalBy} from './forecast/damage.ts';
@@ -29,7 +29,7 @@ export type Forecast = {
 	readonly losses: readonly Loss[];
 	/** What is left of the cluster. */
 	readonly standing: SurvivingState;
-	/** Whether a lost site costs nothing more than `run` allows, once somebody has lowered the expected votes at the other. */
+	/** Marks a lost site whose cost is within the level `run` once somebody has lowered the expected votes at the other site. */
 	readonly resumesByHand?: true;
 };
 
@@ -42,21 +42,21 @@ export const forecastLosses = memoize((network: Network) =>
 
 /** Forecasts any list of failures, such as one direction of a cable, or two failures at once. */
 export function forecastOf(network: Network, failures: readonly Failure[]): Forecasts {
-	const found = standings(network, failures) ?? withoutStorage(network, failures);
+	const found = standings(network, failures) ?? statesWithoutCluster(network, failures);
 	if (found === null) {
 		return null;
 	}
-	const guestsAfter = newGuestLosses(network, found.whole);
+	const guestsAfter = createGuestForecaster(network, found.whole);
 	return failures.map((failure, index) => {
-		const standing = found.after[index] ?? found.whole;
-		const losses = withGuestMachines(network, {failure, standing}, stage =>
+		const surviving = found.after[index] ?? found.whole;
+		const losses = withGuestMachines(network, {failure, standing: surviving}, stage =>
 			lossesAfter(
 				network,
 				{standing: stage.standing, whole: found.whole, guestsAfter},
 				stage.failure,
 			),
 		);
-		const forecast = {failure, losses: withRouterGuest(network, losses), standing};
+		const forecast = {failure, losses: withRouterGuest(network, losses), standing: surviving};
 		return resumesByHand(network, forecast, found.whole)
 			? {...forecast, resumesByHand: true}
 			: forecast;
@@ -65,28 +65,33 @@ export function forecastOf(network: Network, failures: readonly Failure[]): Fore
 
 function resumesByHand(
 	network: Network,
-	{failure, losses, standing}: Forecast,
-	whole: SurvivingState,
+	{failure, losses, standing: surviving}: Forecast,
+	healthy: SurvivingState,
 ): boolean {
 	const hasCopies = network.workload.services.some(
 		({storage, replication}) => storage !== 'local' || replication !== null,
 	);
-	const lacksVotes = losses.some(({aspect, cause}) => aspect === 'management' && cause === 'votes');
-	if (failure.class !== 'site' || !hasCopies || !lacksVotes) {
+	const hasTooFewVotes = losses.some(
+		({aspect, cause}) => aspect === 'management' && cause === 'votes',
+	);
+	if (failure.class !== 'site' || !hasCopies || !hasTooFewVotes) {
 		return false;
 	}
 	const [left, ...others] = partitionsOf(network, failure.dead, removalBy([failure.damage]));
 	if (left === undefined || others.length > 0) {
 		return false;
 	}
-	const lowered = {...standing, quorate: new Set(left), outcome: 'reduced'} as const;
+	const lowered = {...surviving, quorate: new Set(left), outcome: 'reduced'} as const;
 	const guestsAfter = (after: After) => guestLosses(network, after);
-	const rest = lossesAfter(network, {standing: lowered, whole, guestsAfter}, failure);
+	const rest = lossesAfter(network, {standing: lowered, whole: healthy, guestsAfter}, failure);
 	return beyondDemand(rest, 'run', network.requirements.survival).length === 0;
 }
 
 /** Returns the surviving states of a design that has floating addresses, but no cluster or shared storage. */
-function withoutStorage(network: Network, failures: readonly Failure[]): SurvivingStates | null {
+function statesWithoutCluster(
+	network: Network,
+	failures: readonly Failure[],
+): SurvivingStates | null {
 	const {cluster, workload} = network;
 	if (cluster !== null || workload.addresses.length === 0) {
 		return null;
@@ -102,27 +107,27 @@ function withoutStorage(network: Network, failures: readonly Failure[]): Survivi
 	return {whole: without(new Set()), after: failures.map(({dead}) => without(dead))};
 }
 
-type Change = {readonly standing: SurvivingState; readonly whole: SurvivingState};
+type StateChange = {readonly standing: SurvivingState; readonly whole: SurvivingState};
 
 /** Returns a function for the guests' losses that did not exist before the failure. It caches, because most failures leave one of a few states. */
-function newGuestLosses(
+function createGuestForecaster(
 	network: Network,
-	whole: SurvivingState,
+	healthy: SurvivingState,
 ): (after: After) => readonly Loss[] {
-	const intact = {standing: whole, dead: new Set<DeviceId>(), removal: NOTHING_REMOVED};
+	const intact = {standing: healthy, dead: new Set<DeviceId>(), removal: NOTHING_REMOVED};
 	const before = new Set(guestLosses(network, intact).map(({subject}) => subject));
-	const workOut = (after: After): readonly Loss[] =>
+	const findNewLosses = (after: After): readonly Loss[] =>
 		guestLosses(network, after).filter(({subject}) => !before.has(subject));
 	if (fenceAgentOf(network.cluster) !== null) {
 		// Who can fence whom depends on the paths that are left as well.
-		return workOut;
+		return findNewLosses;
 	}
 	const known = new Map<string, readonly Loss[]>();
 	return after => {
 		const {powered, quorate, users, outdated = [], outcome} = after.standing;
 		const sets = [after.dead, powered, quorate ?? [], outdated, ...users.values()];
 		const key = [outcome, ...sets.map(set => [...set].join())].join(' ');
-		const losses = known.get(key) ?? workOut(after);
+		const losses = known.get(key) ?? findNewLosses(after);
 		known.set(key, losses);
 		return losses;
 	};
@@ -131,28 +136,28 @@ function newGuestLosses(
 function lossesAfter(
 	network: Network,
 	{
-		standing,
-		whole,
+		standing: surviving,
+		whole: healthy,
 		guestsAfter,
-	}: Change & {readonly guestsAfter: (after: After) => readonly Loss[]},
+	}: StateChange & {readonly guestsAfter: (after: After) => readonly Loss[]},
 	failure: Failure,
 ): readonly Loss[] {
 	const {dead, damage, unpowered} = failure;
 	const removal = removalBy([damage]);
-	const after: After = {standing, dead, removal, unpowered};
+	const after: After = {standing: surviving, dead, removal, unpowered};
 	const guests = guestsAfter(after);
 	return [
-		...[...userLosses(network, {removal, guests, quorate: standing.quorate}), ...guests].map(loss =>
-			asBlamed(network, failure, loss),
+		...[...userLosses(network, {removal, guests, quorate: surviving.quorate}), ...guests].map(
+			loss => adjustForFailedPart(network, failure, loss),
 		),
-		...storageLosses(network, {standing, whole}, failure),
+		...storageLosses(network, {standing: surviving, whole: healthy}, failure),
 		...addressLosses(network, failure),
 		...managementLosses(network, after, failure),
 	];
 }
 
-/** Weighs a guest's loss by the part that failed. */
-function asBlamed(network: Network, failure: Failure, loss: Loss): Loss {
+/** Makes a guest's loss count for less or for more, depending on the part that failed. */
+function adjustForFailedPart(network: Network, failure: Failure, loss: Loss): Loss {
 	// A stack fails as a whole when it restarts, and then comes back. Unless the design names its users, their wait is only a risk.
 	if (isOfStack(failure.id) && loss.aspect === 'users' && loss.forecastOnly === true) {
 		return {...loss, excuse: 'never-promised', assumed: true};
@@ -163,7 +168,7 @@ function asBlamed(network: Network, failure: Failure, loss: Loss): Loss {
 		: loss;
 }
 
-/** Whether the failed part is shared, such as a controller, a switch or a cable between them, rather than a cable of the guest's node or its router's. */
+/** Whether the failed part is shared, such as a controller, a switch or a cable between them, and not a cable of the guest's or its router's node. */
 function isSharedPart(network: Network, failure: Failure, guest: string): boolean {
 	const {workload, cables} = network;
 	const server = workload.services.find(({name}) => name === guest)?.server;
@@ -200,10 +205,10 @@ function defeatsBond(network: Network, {parts, damage}: Failure, loss: Loss): bo
 
 function managementLosses(
 	network: Network,
-	{standing, dead, removal}: After,
+	{standing: surviving, dead, removal}: After,
 	{damage}: Failure,
 ): readonly Loss[] {
-	const {quorate, outcome} = standing;
+	const {quorate, outcome} = surviving;
 	if (quorate === null || outcome === 'whole' || outcome === 'reduced') {
 		return [];
 	}
@@ -213,14 +218,16 @@ function managementLosses(
 		excuse: excusedIf(!losesMember(network, dead)),
 		lastsMs: null,
 	} as const;
-	const reset = resetNodes(network, {standing, removal});
+	const reset = resetNodes(network, {standing: surviving, removal});
 	if (outcome === 'split') {
 		// The engines run Pacemaker only for HA guests, so without any, no run shows its fencing.
-		const isUnrun = awaitsFence(network.cluster) && movedGuests(network).length === 0;
-		const fenced = isUnrun ? fencedInSplit(network, {standing, removal}) : reset;
+		const isNeverSimulated = awaitsFence(network.cluster) && movedGuests(network).length === 0;
+		const fenced = isNeverSimulated
+			? fencedInSplit(network, {standing: surviving, removal})
+			: reset;
 		return splitLoss(network, {reset: fenced, quorate}).map(loss => ({
 			...common,
-			...(isUnrun && {forecastOnly: true as const}),
+			...(isNeverSimulated && {forecastOnly: true as const}),
 			cause: 'split-brain',
 			...loss,
 		}));

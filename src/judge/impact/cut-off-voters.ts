@@ -14,7 +14,7 @@ type Vote = {
 };
 
 /**
- * Returns the running voters that are apart from the largest part of each of their networks. It returns none unless they are
+ * Returns the running voters that are cut off from the largest part of each of their networks. It returns none unless they are
  * half of the voters or more, because only then do they explain a lost majority.
  */
 export function cutOffVoters(

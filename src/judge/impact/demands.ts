@@ -1,4 +1,7 @@
-/** Decides whether a failure costs more than the requirements allow. */
+/**
+ * Decides whether a failure costs more than the requirements allow. A demand is the level that they set for a failure: one of
+ * `restart`, `run`, `frozen` and `accept`, the strictest first. The type `Survival` says what each allows.
+ */
 import type {Survival} from '../../model/design/presets/purposes.ts';
 import {FAILOVER_IP_MOVES_MS} from '../../model/design/presets/providers.ts';
 import type {SurvivalDemands} from '../../model/network/network.types.ts';
@@ -7,10 +10,10 @@ import type {Failure} from './catalogue/failure.types.ts';
 import {isLenientHome} from './home.ts';
 
 export function demandOn(demands: SurvivalDemands, failure: Failure): Survival {
-	const {class: kind, whole, parts, isSingleController = false} = failure;
+	const {class: kind, acceptId, parts, isSingleController = false} = failure;
 	// An owner who accepts a failure accepts any combination with it.
-	const wholes = [whole, ...parts.map(part => part.whole)];
-	if (wholes.some(id => Object.hasOwn(demands.accepted, id))) {
+	const acceptIds = [acceptId, ...parts.map(part => part.acceptId)];
+	if (acceptIds.some(id => Object.hasOwn(demands.accepted, id))) {
 		return 'accept';
 	}
 	if (isLenientHome(demands) && [failure, ...parts].some(part => part.networkPart === 'router')) {
@@ -43,7 +46,7 @@ export function demandFor(
 	return isHomeCable && beyondDemand(losses, demand, demands).length > 0 ? 'accept' : demand;
 }
 
-/** Under `two-sites`, guests are started by hand, and lowering the expected votes is part of that work. A written level is taken at its word. */
+/** Under `two-sites`, guests are started by hand, and lowering the expected votes is part of that work. A level that the design sets applies as written. */
 export const allowsManualTakeover = ({purpose, written = []}: SurvivalDemands): boolean =>
 	purpose === 'two-sites' && !written.includes('site');
 
@@ -53,7 +56,9 @@ export const allowsManualTakeover = ({purpose, written = []}: SurvivalDemands): 
  * violation.
  */
 export function leftToPeople(losses: readonly Loss[], demand: Survival): readonly Loss[] {
-	return demand === 'restart' ? losses.filter(({excuse}) => excuse === 'manual-start') : [];
+	return demand === 'restart'
+		? losses.filter(({excuse: exemption}) => exemption === 'manual-start')
+		: [];
 }
 
 /** The losses that exceed what the requirements allow. */
@@ -64,18 +69,18 @@ export function beyondDemand(
 ): readonly Loss[] {
 	const judged = isLenientHome(demands) ? losses.filter(({byRouter}) => byRouter !== true) : losses;
 	return judged.filter(loss => {
-		const {consequence, excuse, bySharedPart} = loss;
+		const {consequence, excuse: exemption, bySharedPart} = loss;
 		switch (consequence) {
 			case 'unnoticed':
 				return false;
 			case 'corrupts':
 				return true;
 			case 'frozen':
-				return demand === 'restart' || (demand === 'run' && excuse === 'none');
+				return demand === 'restart' || (demand === 'run' && exemption === 'none');
 			case 'interrupted':
 				return demand !== 'accept' && lastsTooLong(loss, demand, demands);
 			case 'down':
-				return excuse === 'none'
+				return exemption === 'none'
 					? demand !== 'accept'
 					: demand === 'restart' && bySharedPart === true;
 		}
@@ -89,9 +94,8 @@ function lastsTooLong(loss: Loss, demand: Survival, demands: SurvivalDemands): b
 	return !mayStayDown && loss.lastsMs !== null && loss.lastsMs > allowedMs(loss, demands);
 }
 
-/**
- * How long an interruption may last. The owner's limit replaces the purpose's, to which a rerouted address adds the time that
- * hosters need. A shorter limit of the owner's has a check of its own, which sees everything but that address.
+/** Returns how long an interruption may last. That is the purpose's limit, or the owner's if it is longer: a shorter one has a check of its own.
+ * That check does not see a rerouted address, so there the owner's limit always applies. Without one, the time that hosters need is added.
  */
 export function allowedMs(
 	{waitsForAddress}: Loss,

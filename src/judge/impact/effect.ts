@@ -1,4 +1,4 @@
-/** The one reader of the impact table. It needs only a stored row, so it serves the saved runs of every release. */
+/** Reads what a row of the impact table means, so that other folders need not test its cells. It works on the stored rows of every release. */
 import {maxOf} from '../../core/lists.ts';
 import {memoize} from '../../core/memoize.ts';
 import {
@@ -57,10 +57,10 @@ export function countLostGuests(row: Row, total: number): number {
 }
 
 /** The part of a row that says what users lose. A run that has no row has only cells. */
-type UsersView = Pick<Row, 'cells'> & Partial<Row>;
+type PartialRow = Pick<Row, 'cells'> & Partial<Row>;
 
 /** Whether users lose every guest of a running cluster for too long. */
-export function takesEveryGuest(row: UsersView, total: number): boolean {
+export function takesEveryGuest(row: PartialRow, total: number): boolean {
 	const outage = readUsersOutage(row);
 	return outage?.isOwnSwitch === false && outage.count === total;
 }
@@ -80,7 +80,7 @@ function readQuorum(row: Row): FailureEffect['quorum'] {
 	return {state: cell.awaitsFence === true ? 'awaits-fence' : 'lost', ...common};
 }
 
-function readUsersOutage(row: UsersView): UsersOutage | null {
+function readUsersOutage(row: PartialRow): UsersOutage | null {
 	const cell = findCell(row, 'users');
 	if (cell === undefined || !isLostForTooLong(row, cell)) {
 		return null;
@@ -97,7 +97,7 @@ function readUsersOutage(row: UsersView): UsersOutage | null {
 			};
 }
 
-function countLateGuests({cells}: UsersView): number {
+function countLateGuests({cells}: PartialRow): number {
 	const shares = cells.filter(isAboutGuest).flatMap(cell => cell.shares ?? []);
 	return new Set(shares.flatMap(({violates, names}) => (violates === true ? names : []))).size;
 }
@@ -123,7 +123,7 @@ function readService(row: Row, aspect: 'storage' | 'addresses'): ServiceEffect |
 			};
 }
 
-function isLostForTooLong({status, cause, isQuorumIgnored}: UsersView, cell: Cell): boolean {
+function isLostForTooLong({status, cause, isQuorumIgnored}: PartialRow, cell: Cell): boolean {
 	// Such a row blocks for its lost quorum, however soon the guests are back.
 	const blocksForQuorum = isQuorumIgnored === true && cause === 'votes';
 	return cell.consequence === 'interrupted'

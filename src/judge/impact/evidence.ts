@@ -20,7 +20,7 @@ export type Cost = {
 	readonly forecast: Forecast;
 	readonly losses: readonly Loss[];
 	/** Forecast losses that a run could have shown and did not. */
-	readonly denied: readonly Loss[];
+	readonly contradicted: readonly Loss[];
 	readonly evidence: Evidence;
 	/** The best evidence for each aspect. An aspect that is not listed has only the forecast. */
 	readonly covered: ReadonlyMap<Aspect, Evidence>;
@@ -34,7 +34,7 @@ const keyOf = ({aspect, subject}: Loss): string => joinKey(aspect, subject);
 const bySubject = (losses: readonly Loss[]) => new Map(losses.map(loss => [keyOf(loss), loss]));
 
 export function costOf(network: Network, forecast: Forecast, seen: readonly ObservedFault[]): Cost {
-	const told = evidenceBySubject(network, seen);
+	const subjectEvidence = evidenceBySubject(network, seen);
 	const predicted = bySubject(forecast.losses);
 	const observed = seen.flatMap(observation => {
 		const {evidence} = observation.run;
@@ -44,12 +44,12 @@ export function costOf(network: Network, forecast: Forecast, seen: readonly Obse
 				loss =>
 					evidence === 'measured' ||
 					loss.consequence === 'corrupts' ||
-					told.get(keyOf(loss)) !== 'measured',
+					subjectEvidence.get(keyOf(loss)) !== 'measured',
 			)
 			.map(loss => {
 				const known = predicted.get(keyOf(loss));
 				const why = known
-					? explained(loss, known)
+					? withForecastExplanation(loss, known)
 					: withMtuCause(network, forecast.failure.id, loss);
 				const ofGuest = predicted.get(joinKey('guests', loss.subject));
 				const isOfGuest = loss.aspect === 'guests' || loss.aspect === 'users';
@@ -61,19 +61,23 @@ export function costOf(network: Network, forecast: Forecast, seen: readonly Obse
 			});
 	});
 	const untested = forecast.losses.filter(
-		loss => loss.forecastOnly === true || !told.has(keyOf(loss)),
+		loss => loss.forecastOnly === true || !subjectEvidence.has(keyOf(loss)),
 	);
 	const losses = withRouterGuest(network, worstBySubject([...observed, ...untested]));
 	const harmed = bySubject(losses.filter(({consequence}) => consequence !== 'unnoticed'));
 	return {
 		forecast,
 		losses: withoutStandbys(network, losses),
-		denied: forecast.losses.filter(loss => !harmed.has(keyOf(loss))),
-		evidence: best(seen.map(({run}) => run.evidence)),
+		contradicted: forecast.losses.filter(loss => !harmed.has(keyOf(loss))),
+		evidence: bestEvidence(seen.map(({run}) => run.evidence)),
 		covered: new Map(
 			ASPECTS.map(aspect => [
 				aspect,
-				best([...told].filter(([key]) => key.startsWith(aspect)).map(([, evidence]) => evidence)),
+				bestEvidence(
+					[...subjectEvidence]
+						.filter(([key]) => key.startsWith(aspect))
+						.map(([, evidence]) => evidence),
+				),
 			]),
 		),
 		runs: seen.map(({run}) => run.id),
@@ -92,21 +96,21 @@ function evidenceBySubject(
 	network: Network,
 	seen: readonly ObservedFault[],
 ): ReadonlyMap<string, Evidence> {
-	const told = new Map<string, Evidence>();
+	const evidence = new Map<string, Evidence>();
 	for (const {run} of seen.filter(({lasted}) => lasted)) {
 		for (const key of toldSubjects(network, run)) {
-			told.set(key, told.get(key) === 'measured' ? 'measured' : run.evidence);
+			evidence.set(key, evidence.get(key) === 'measured' ? 'measured' : run.evidence);
 		}
 	}
-	return told;
+	return evidence;
 }
 
-function best(kinds: readonly Evidence[]): Evidence {
+function bestEvidence(kinds: readonly Evidence[]): Evidence {
 	return (['measured', 'simulated'] as const).find(kind => kinds.includes(kind)) ?? 'static';
 }
 
 /** Adds the forecast's explanation to an observed loss: why it happens, and whether the guest could be started elsewhere by hand. */
-function explained(loss: Loss, forecast: Loss): Loss {
+function withForecastExplanation(loss: Loss, forecast: Loss): Loss {
 	return forecast.consequence === loss.consequence && loss.lastsMs === null
 		? {
 				...loss,
@@ -135,6 +139,7 @@ function worseOf(loss: Loss, known: Loss): Loss {
 		: worse;
 }
 
+/** Whether `loss` is worse than `known`. Of two equal losses, the one without an exemption is worse. */
 function replaces(loss: Loss, known: Loss): boolean {
 	return loss.consequence === known.consequence && loss.lastsMs === known.lastsMs
 		? loss.excuse === 'none' && known.excuse !== 'none'
@@ -146,26 +151,26 @@ function replaces(loss: Loss, known: Loss): boolean {
  * guests and capacity. It takes the durations from those runs, and whatever differed from their forecast.
  */
 export function costByAnalogy(forecast: Forecast, tested: Cost): Cost {
-	const kindOf = ({aspect, consequence, excuse}: Loss): string =>
-		joinKey(joinKey(aspect, consequence), excuse);
+	const kindOf = ({aspect, consequence, excuse: exemption}: Loss): string =>
+		joinKey(joinKey(aspect, consequence), exemption);
 	const predicted = bySubject(tested.forecast.losses);
 	const predictedKinds = new Set(tested.forecast.losses.map(kindOf));
 	const found = new Map(
 		[...new Set(tested.losses.map(kindOf))].map(kind => {
-			const alike = tested.losses.filter(loss => kindOf(loss) === kind);
+			const sameKind = tested.losses.filter(loss => kindOf(loss) === kind);
 			return [
 				kind,
 				{
-					evidence: alike[0]?.evidence,
+					evidence: sameKind[0]?.evidence,
 					lastsMs: maxOf(
-						alike.map(({lastsMs}) => lastsMs ?? 0),
+						sameKind.map(({lastsMs}) => lastsMs ?? 0),
 						0,
 					),
 				},
 			];
 		}),
 	);
-	const own = forecast.losses.flatMap(loss => {
+	const confirmed = forecast.losses.flatMap(loss => {
 		const seen = found.get(kindOf(loss));
 		if (loss.forecastOnly === true || !predictedKinds.has(kindOf(loss))) {
 			return loss;
@@ -181,7 +186,7 @@ export function costByAnalogy(forecast: Forecast, tested: Cost): Cost {
 	});
 	const {id, title} = tested.forecast.failure;
 	const counterparts = swappedGuests(forecast, tested.forecast);
-	const surprises = tested.losses
+	const unpredicted = tested.losses
 		.filter(loss => {
 			const known = predicted.get(keyOf(loss));
 			return known === undefined || kindOf(known) !== kindOf(loss);
@@ -195,7 +200,7 @@ export function costByAnalogy(forecast: Forecast, tested: Cost): Cost {
 					}
 				: loss,
 		);
-	return {...tested, forecast, sameAs: id, losses: worstBySubject([...own, ...surprises])};
+	return {...tested, forecast, sameAs: id, losses: worstBySubject([...confirmed, ...unpredicted])};
 }
 
 /** Pairs the guests that only this failure hits with those that only the tested failure hit, because their roles are swapped. */

@@ -15,6 +15,7 @@ import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {Removal} from '../../model/network/queries/removal.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 
+/** The situation after a failure: what is left of the cluster, and which parts of the network have failed. */
 export type Lost = {
 	readonly standing: SurvivingState;
 	readonly removal: Removal;
@@ -34,12 +35,12 @@ export function fencedNodes(network: Network, lost: Lost): ReadonlySet<DeviceId>
 	if (outcome === 'split') {
 		return fencedInSplit(network, lost);
 	}
-	const isByItself = cluster.fencing?.withoutQuorum === 'suicide';
+	const resetsItself = cluster.fencing?.withoutQuorum === 'suicide';
 	return new Set(
 		running.filter(
 			id =>
 				isResetBySbd(network, id, lost) ||
-				(quorate?.has(id) === false && (isByItself || hasQuorateFencer(network, id, lost))),
+				(quorate?.has(id) === false && (resetsItself || hasQuorateFencer(network, id, lost))),
 		),
 	);
 }
@@ -49,7 +50,7 @@ export const fencedInSplit = (network: Network, lost: Lost): ReadonlySet<DeviceI
 	new Set(
 		memberIds(network)
 			.filter(id => lost.standing.powered.has(id))
-			.filter(id => isResetBySbd(network, id, lost) || isShotFirst(network, id, lost)),
+			.filter(id => isResetBySbd(network, id, lost) || losesFencingRace(network, id, lost)),
 	);
 
 /** What two sides with quorum lose if neither can fence the other. */
@@ -64,9 +65,13 @@ export const WAITS_FOR_FENCE = {
  * Whether sbd resets a node, which survives only with its disk or with quorum (sbd-inquisitor.c). With `two_node`, quorum
  * counts only while the peer is there.
  */
-function isResetBySbd(network: Network, id: DeviceId, {standing, removal}: Lost): boolean {
+function isResetBySbd(
+	network: Network,
+	id: DeviceId,
+	{standing: surviving, removal}: Lost,
+): boolean {
 	const {cluster} = network;
-	const {quorate, outcome} = standing;
+	const {quorate, outcome} = surviving;
 	const agent = fenceAgentOf(cluster);
 	if (cluster === null || quorate === null || agent === 'fence_ipmilan') {
 		return false;
@@ -79,7 +84,7 @@ function isResetBySbd(network: Network, id: DeviceId, {standing, removal}: Lost)
 }
 
 /** Whether this node loses the fencing race between two quorate nodes. The earlier request wins, and with equal delays both are fenced. */
-function isShotFirst(network: Network, id: DeviceId, {removal}: Lost): boolean {
+function losesFencingRace(network: Network, id: DeviceId, {removal}: Lost): boolean {
 	const {cluster} = network;
 	const delayOf = (member: DeviceId): number => fenceDeviceOf(cluster, member)?.delayMs ?? 0;
 	return (
@@ -94,10 +99,10 @@ function isShotFirst(network: Network, id: DeviceId, {removal}: Lost): boolean {
 export const hasQuorateFencer = (
 	network: Network,
 	id: DeviceId,
-	{standing, removal}: Lost,
+	{standing: surviving, removal}: Lost,
 ): boolean =>
 	fencersOf(network, id, removal).some(
-		member => standing.powered.has(member) && standing.quorate?.has(member) === true,
+		member => surviving.powered.has(member) && surviving.quorate?.has(member) === true,
 	);
 
 /** Whether the quorate nodes can confirm that this node is off. Without fencing they assume it. */

@@ -1,4 +1,4 @@
-/** One finding for each cause: which failures, and what they cost. */
+/** Groups rows of the impact table into one finding for each cause, and words which failures it covers and what they cost. */
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
@@ -18,16 +18,16 @@ export type RowFinding = {
 /** Groups rows into one finding for each cause, the worst first. `all` is the whole table. */
 export function findingsOf(rows: readonly Row[], all: readonly Row[]): readonly RowFinding[] {
 	const byCause = groupBy(rows.toSorted(worseFirst), ({cause}) => cause ?? 'not-restarted');
-	return [...byCause].map(([cause, alike]) => ({
+	return [...byCause].map(([cause, group]) => ({
 		cause,
-		rows: alike,
-		text: findingText(alike, all),
+		rows: group,
+		text: findingText(group, all),
 	}));
 }
 
 /** Orders rows with the worst first. A server comes before its daemon and before a cold start without it, because it says more. */
 function worseFirst(a: Row, b: Row): number {
-	const isDerived = ({id}: Row): number => Number(wholeOf(id) !== id);
+	const isPartOfLarger = ({id}: Row): number => Number(wholeOf(id) !== id);
 	const width = ({cells}: Row): number =>
 		maxOf(
 			cells.map(({count = 0}) => count),
@@ -35,7 +35,7 @@ function worseFirst(a: Row, b: Row): number {
 		);
 	return (
 		Number(b.status === 'violated') - Number(a.status === 'violated') ||
-		isDerived(a) - isDerived(b) ||
+		isPartOfLarger(a) - isPartOfLarger(b) ||
 		severityOf(b) - severityOf(a) ||
 		width(b) - width(a)
 	);
@@ -53,18 +53,18 @@ function findingText([first, ...others]: RowFinding['rows'], all: readonly Row[]
 	);
 	const compared = (['similar', 'milder'] as const).flatMap(relation => {
 		const families = [...groupBy(unnamed.get(relation) ?? [], familyOf).values()];
-		const also = families.map(family => alsoText(family, {named, all}));
+		const also = families.map(family => describeFamily(family, {named, all}));
 		return also.length === 0 ? [] : `The result is ${relation} for ${joined(also)}.`;
 	});
 	// A failure that is worse in some respect gets a sentence of its own.
 	const different = unnamed.get('different');
-	const own = different === undefined ? [] : [findingText(different, all)];
+	const separateSentences = different === undefined ? [] : [findingText(different, all)];
 	const subject = inSentence(failuresText(named, all));
 	const opening =
 		first.class === 'cold-start'
 			? `In a ${subject}`
 			: `If ${subject} fail${isPair(first) ? 's at the same time' : 's'}`;
-	return [`${opening}, ${cost}.`, ...compared, ...own].join(' ');
+	return [`${opening}, ${cost}.`, ...compared, ...separateSentences].join(' ');
 }
 
 const isPair = (row: Row): boolean => failureKind(row) === 'together';
@@ -73,7 +73,7 @@ const isPair = (row: Row): boolean => failureKind(row) === 'together';
 const familyOf = (row: Row): string =>
 	failureKind(row) === 'daemon' ? `daemon/${partInId(row).detail ?? ''}` : partName(row);
 
-function alsoText(
+function describeFamily(
 	[first, ...others]: RowFinding['rows'],
 	{named, all}: {readonly named: RowFinding['rows']; readonly all: readonly Row[]},
 ): string {
@@ -93,9 +93,10 @@ function alsoText(
 /** Describes a row's cost in words that follow "If pve1 fails,". */
 function costText({reason, cells, class: kind, cause, isQuorumIgnored}: Row): string {
 	const stopped = cells.filter(stopsMoreThanGuests).toReversed();
-	const own = cells.filter(cell => cell.origin === 'users' || cell.aspect === 'guests');
-	const told = stopped.length > 0 ? stopped : own.filter(cell => cell.text !== '').slice(0, 1);
-	const text = reason ?? told.map(cell => cell.text).join('; ');
+	const guestCells = cells.filter(cell => cell.origin === 'users' || cell.aspect === 'guests');
+	const reported =
+		stopped.length > 0 ? stopped : guestCells.filter(cell => cell.text !== '').slice(0, 1);
+	const text = reason ?? reported.map(cell => cell.text).join('; ');
 	const cluster = cells.find(({aspect}) => aspect === 'management');
 	const goesOn = cause === 'split-brain' || isQuorumIgnored === true;
 	return cluster?.consequence === 'frozen' && cluster.text === text && !goesOn

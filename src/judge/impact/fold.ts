@@ -1,4 +1,4 @@
-/** Rows that say the same of things of one kind, as one: twelve cables that nobody would miss are one line. */
+/** Merges the rows of one kind of part that have the same cost. For example, twelve cables whose failure nobody notices become one line. */
 import {sum} from '../../core/lists.ts';
 import {dataFateOf, restartsBeside, dataLostOf} from './consequence.ts';
 import type {Cell, Row} from './consequence.types.ts';
@@ -14,7 +14,7 @@ export type FoldedRow = {
 
 const ORDER: readonly Row['status'][] = ['violated', 'unclear', 'accepted', 'survived'];
 
-/** What decided comes first, then in the rows' own order. */
+/** Merges the rows. Violations come first, and lines of the same status keep the order of their rows. */
 export function foldRows(rows: readonly Row[]): readonly FoldedRow[] {
 	const folded = new Map<string, {kind: string; rows: [Row, ...Row[]]}>();
 	for (const row of rows) {
@@ -53,13 +53,13 @@ export function pickExample(rows: readonly [Row, ...Row[]]): Row {
 	return rows.reduce((longest, row) => (pausesMs(row) > pausesMs(longest) ? row : longest));
 }
 
-/** Returns the worst cell of each aspect. A cell from another failure than that of the guests says which, as its figure may differ from theirs. */
+/** Returns the worst cell of each aspect. A cell that comes from another failure than the guests' cell names it, as their figures may differ. */
 export function worstCells(rows: readonly [Row, ...Row[]]): readonly Cell[] {
 	const cells = rows[0].cells.map((cell, index) =>
 		rows.reduce((worst, row) => worstCell(worst, row.cells[index] ?? worst), cell),
 	);
 	const has = (row: Row, {aspect, text}: Cell): boolean =>
-		row.cells.some(own => own.aspect === aspect && own.text === text);
+		row.cells.some(candidate => candidate.aspect === aspect && candidate.text === text);
 	const guests = cells.find(({aspect}) => aspect === 'guests');
 	const leading = guests && rows.find(row => has(row, guests));
 	return cells.map(cell => {
@@ -71,8 +71,8 @@ export function worstCells(rows: readonly [Row, ...Row[]]): readonly Cell[] {
 }
 
 /** Merges two cells into the longer one, preferring a known duration to an unknown one. */
-function worstCell(one: Cell, other: Cell): Cell {
-	const longer = (other.lastsMs ?? 0) > (one.lastsMs ?? 0) ? other : one;
-	const shares = [...(one.shares ?? []), ...(other.shares ?? [])];
-	return {...longer, ...dataLostOf([one, other]), ...(shares.length > 0 && {shares})};
+function worstCell(first: Cell, second: Cell): Cell {
+	const longer = (second.lastsMs ?? 0) > (first.lastsMs ?? 0) ? second : first;
+	const shares = [...(first.shares ?? []), ...(second.shares ?? [])];
+	return {...longer, ...dataLostOf([first, second]), ...(shares.length > 0 && {shares})};
 }

@@ -19,9 +19,12 @@ export function groupGuests(row: Row): GuestGroups {
 
 type GuestCells = {readonly guests: Cell; readonly users: Cell};
 
-const needsPeople = (cost: Cell | Share): boolean => staysDown(cost) || damagesData(cost);
+const needsIntervention = (cost: Cell | Share): boolean => staysDown(cost) || damagesData(cost);
 
-/** A guest can have two shares: its own, and that of the path to it. If it restarts in 2 min and its address follows in 4, it counts as a restart of 4 min. */
+/**
+ * Groups the guests by the names in the cells' `shares`. A guest can be named twice: for its own loss, and for that of the path to it.
+ * If it restarts in 2 min and its address follows in 4, it counts as a restart of 4 min.
+ */
 function groupByNames({guests, users}: GuestCells): GuestGroups {
 	const ofGuests = guests.shares ?? [];
 	const ofPaths = (users.shares ?? []).filter(
@@ -42,11 +45,11 @@ function groupByNames({guests, users}: GuestCells): GuestGroups {
 			? null
 			: toGroup({...longest, ...dataLost, restarts}, members.size);
 	};
-	const stopped = take(ofGuests.filter(needsPeople));
+	const stopped = take(ofGuests.filter(needsIntervention));
 	return {
 		// The standby of a router VM has no share, but its cell counts it.
 		stopped: stopped && {...stopped, count: Math.max(stopped.count, guests.count ?? 0)},
-		unreachable: take(ofPaths.filter(needsPeople)),
+		unreachable: take(ofPaths.filter(needsIntervention)),
 		restarted: take(
 			ofGuests.filter(({restarts}) => restarts === true),
 			true,
@@ -57,7 +60,7 @@ function groupByNames({guests, users}: GuestCells): GuestGroups {
 
 /** Results before 0.9.0 name no guests, and count only those that a failure hits hardest. */
 function groupByCounts({guests, users}: GuestCells): GuestGroups {
-	const stopped = needsPeople(guests) ? toGroup(guests) : null;
+	const stopped = needsIntervention(guests) ? toGroup(guests) : null;
 	const cutOffCount = (users.count ?? 0) - (stopped?.count ?? 0);
 	const isCutOff =
 		staysDown(users) && users.origin === undefined && (stopped === null || cutOffCount > 0);

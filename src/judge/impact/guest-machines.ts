@@ -7,20 +7,24 @@ import {HA_RESTART_MS} from './guests.ts';
 import type {Failure} from './catalogue/failure.types.ts';
 import {timeMs} from '../../model/network/times.ts';
 
-type Stage = {readonly failure: Failure; readonly standing: SurvivingState};
+type FailureState = {readonly failure: Failure; readonly standing: SurvivingState};
 
 /** Returns the losses, including those from stopped guest machines. A loss that ends when such a machine restarts is an interruption. */
 export function withGuestMachines(
 	network: Network,
-	{failure, standing}: Stage,
-	lossesAt: (stage: Stage) => readonly Loss[],
+	{failure, standing: surviving}: FailureState,
+	lossesAt: (stage: FailureState) => readonly Loss[],
 ): readonly Loss[] {
-	const lasting = lossesWithStopped(network, {failure, standing}, lossesAt);
-	if (standing.duringFailover === undefined) {
+	const lasting = lossesWithStopped(network, {failure, standing: surviving}, lossesAt);
+	if (surviving.duringFailover === undefined) {
 		return lasting;
 	}
 	const known = new Set(lasting.map(({aspect, subject}) => `${aspect}:${subject}`));
-	const passing = lossesWithStopped(network, {failure, standing: standing.duringFailover}, lossesAt)
+	const temporary = lossesWithStopped(
+		network,
+		{failure, standing: surviving.duringFailover},
+		lossesAt,
+	)
 		.filter(({aspect, subject}) => !known.has(`${aspect}:${subject}`))
 		.map((loss): Loss =>
 			loss.consequence === 'down'
@@ -33,24 +37,24 @@ export function withGuestMachines(
 					}
 				: loss,
 		);
-	return [...lasting, ...passing];
+	return [...lasting, ...temporary];
 }
 
 function lossesWithStopped(
 	network: Network,
-	{failure, standing}: Stage,
-	lossesAt: (stage: Stage) => readonly Loss[],
+	{failure, standing: surviving}: FailureState,
+	lossesAt: (stage: FailureState) => readonly Loss[],
 ): readonly Loss[] {
 	const stopped = guestMachines(network).filter(
-		({machine}) => !standing.powered.has(machine) && !failure.dead.has(machine),
+		({machine}) => !surviving.powered.has(machine) && !failure.dead.has(machine),
 	);
 	if (stopped.length === 0) {
-		return lossesAt({failure, standing});
+		return lossesAt({failure, standing: surviving});
 	}
 	const dead = new Set([...failure.dead, ...stopped.map(({machine}) => machine)]);
 	const damage = {...failure.damage, devices: [...dead]};
 	const stoppedMachines = stopped.map(({machine, server}) => ({machine, server}));
-	return lossesAt({failure: {...failure, dead, damage}, standing}).map(loss =>
+	return lossesAt({failure: {...failure, dead, damage}, standing: surviving}).map(loss =>
 		loss.aspect === 'guests' ? loss : {...loss, detail: {...loss.detail, stoppedMachines}},
 	);
 }

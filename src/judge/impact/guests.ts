@@ -1,4 +1,4 @@
-/** What a failure costs the guests: the result of placement, as losses. */
+/** Forecasts what a failure costs the guests: which nodes are reset, where their guests can restart, and why some cannot. */
 import type {DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
 import type {SurvivingState} from './forecast/standing.types.ts';
@@ -18,6 +18,7 @@ import {timeMs} from '../../model/network/times.ts';
 /** The time until a lost node's guests restart, which is about two minutes (pve-docs, ha-manager). */
 export const HA_RESTART_MS = 120_000;
 
+/** The situation after a failure, with the machines that it stopped. */
 export type After = Lost & {
 	/** Machines without power because of the failure. */
 	readonly dead: ReadonlySet<DeviceId>;
@@ -34,7 +35,7 @@ export function guestLosses(network: Network, after: After): readonly Loss[] {
 	return network.workload.services.flatMap((guest): Loss | readonly Loss[] => {
 		const fate = fates.get(guest);
 		if (fate?.kind === 'stopped') {
-			return cutOff(loss(guest, 'down', {kind: 'stopped-without-quorum'}), after);
+			return withPartitionCause(guestLoss(guest, 'down', {kind: 'stopped-without-quorum'}), after);
 		}
 		if (fate?.kind === 'no-disk') {
 			const isStartable = stranded.size === 1 && fate.target.kind === 'node';
@@ -45,14 +46,16 @@ export function guestLosses(network: Network, after: After): readonly Loss[] {
 		if (fate === undefined) {
 			return [];
 		}
-		const found = restarted(network, guest, {after, fate, reset});
-		return fate.kind === 'lost' && !after.dead.has(guest.server) ? cutOff(found, after) : found;
+		const found = restartLoss(network, guest, {after, fate, reset});
+		return fate.kind === 'lost' && !after.dead.has(guest.server)
+			? withPartitionCause(found, after)
+			: found;
 	});
 }
 
 /** Adds `partition` as a cause when the guest's node has lost quorum. If all nodes have, the cluster's own loss gives the cause. */
-function cutOff(found: Loss, {standing}: After): Loss {
-	if (standing.outcome !== 'reduced') {
+function withPartitionCause(found: Loss, {standing: surviving}: After): Loss {
+	if (surviving.outcome !== 'reduced') {
 		return found;
 	}
 	return found.cause === undefined
@@ -60,6 +63,7 @@ function cutOff(found: Loss, {standing}: After): Loss {
 		: {...found, secondCause: 'partition'};
 }
 
+/** Returns what becomes of each guest that does not simply keep running. */
 export function fatesAfter(
 	network: Network,
 	lost: Lost,
@@ -126,39 +130,42 @@ export function isCutOffAlone(
 type Restart = {readonly after: After; readonly fate: Fate; readonly reset: ReadonlySet<DeviceId>};
 
 /** The loss of a guest whose node is gone. It is restarted by the cluster, by hand, or not at all. */
-function restarted(network: Network, guest: Guest, restart: Restart): Loss {
+function restartLoss(network: Network, guest: Guest, restart: Restart): Loss {
 	const {server} = guest;
 	const {after, fate, reset} = restart;
 	const {kind, target} = fate;
 	const isDead = after.dead.has(server);
 	const isNodeLost = isDead || isCutOffAlone(after.standing, reset);
-	const excuse = excusedIf(isNodeLost);
+	const exemption = excusedIf(isNodeLost);
 	if (kind === 'lost' && guest.storage === 'local' && guest.replication === null) {
-		return {...loss(guest, 'down', {kind: 'local-disk', isNodeReset: !isDead}), excuse};
+		return {
+			...guestLoss(guest, 'down', {kind: 'local-disk', isNodeReset: !isDead}),
+			excuse: exemption,
+		};
 	}
 	if (target.kind !== 'node') {
-		return refused(network, guest, {...restart, refusal: target});
+		return refusedStartLoss(network, guest, {...restart, refusal: target});
 	}
 	const started =
 		kind === 'failover'
 			? {
-					...loss(guest, 'interrupted', {kind: 'fails-over'}),
+					...guestLoss(guest, 'interrupted', {kind: 'fails-over'}),
 					lastsMs: (recoveryMs(network, server) ?? HA_RESTART_MS) + timeMs(network, 'guest-boot'),
 					mayLastLonger: true as const,
 					isOfLostNode: isNodeLost,
 				}
-			: {...loss(guest, 'down', {kind: 'needs-manual-start'}), excuse};
+			: {...guestLoss(guest, 'down', {kind: 'needs-manual-start'}), excuse: exemption};
 	return fromReplica(network, started, guest);
 }
 
-function refused(
+function refusedStartLoss(
 	network: Network,
 	guest: Guest,
 	{after, fate, reset, refusal}: Restart & {readonly refusal: Refusal},
 ): Loss {
 	const isBySbd = refusal.kind === 'no-quorum' && resetsSurvivors(network, after, reset);
 	return {
-		...loss(
+		...guestLoss(
 			guest,
 			'down',
 			isBySbd
@@ -173,13 +180,13 @@ function refused(
 /** Whether sbd resets the surviving nodes although they have quorum. */
 function resetsSurvivors(
 	network: Network,
-	{standing}: After,
+	{standing: surviving}: After,
 	reset: ReadonlySet<DeviceId>,
 ): boolean {
-	const quorate = [...(standing.quorate ?? [])];
+	const quorate = [...(surviving.quorate ?? [])];
 	return (
 		haManagerOf(network) === 'pacemaker' &&
-		standing.outcome !== 'split' &&
+		surviving.outcome !== 'split' &&
 		quorate.length > 0 &&
 		quorate.every(node => reset.has(node))
 	);
@@ -208,7 +215,7 @@ function refusalCause(refusal: Refusal): Cause | undefined {
 	}
 }
 
-/** Whether a run can show this refusal. No engine fills memory, or tells a lone server's power cut from its crash. */
+/** Whether a run can show this refusal. No engine models memory, or distinguishes the power cut of a single server from its crash. */
 const isShownByRuns = ({kind}: Refusal, {unpowered, dead}: After): boolean =>
 	kind === 'unfenced'
 		? unpowered?.size !== 1 || dead.size > 1
@@ -217,7 +224,7 @@ const isShownByRuns = ({kind}: Refusal, {unpowered, dead}: After): boolean =>
 /** Returns the loss of a guest that cannot reach its disk from `server`. */
 export function withoutDisk(guest: Guest, server?: DeviceId): Loss {
 	const detail = {kind: 'cut-off-from-disk', ...(server !== undefined && {server})} as const;
-	return Object.assign(loss(guest, 'down', detail), {
+	return Object.assign(guestLoss(guest, 'down', detail), {
 		cause: 'storage-path',
 		store: guest.storage,
 	} as const);
@@ -234,6 +241,6 @@ export function fromReplica(network: Network, started: Loss, {replication}: Gues
 	return {...started, ...lost};
 }
 
-function loss({name}: Guest, consequence: Loss['consequence'], detail: GuestDetail): Loss {
+function guestLoss({name}: Guest, consequence: Loss['consequence'], detail: GuestDetail): Loss {
 	return {aspect: 'guests', consequence, subject: name, excuse: 'none', detail, lastsMs: null};
 }

@@ -1,6 +1,5 @@
-/**
- * A home's purpose accepts the loss of its switch. With it, it accepts the parts whose loss does no more harm: the switch's
- * cables, and the router with its cables and its line.
+/** The purposes for a home accept that its only switch fails. So they also accept the failures that do no more harm than that: those of
+ * the switch's cables, and of the router with its cables and its uplink. This file finds these parts.
  */
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
@@ -12,7 +11,7 @@ import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {Loss} from './consequence.types.ts';
 
-/** Whether the purpose is a home's, and the design has made neither switches nor single parts stricter. */
+/** Whether the purpose is a home's, and the design neither requires surviving a switch nor sets a level for single components. */
 export function isLenientHome({purpose, survive, written = []}: SurvivalDemands): boolean {
 	return (
 		purpose.startsWith('home') && survive.shared === 'accept' && !written.includes('component')

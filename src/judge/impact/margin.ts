@@ -1,4 +1,4 @@
-/** How close a run came to a limit: with other timing it might have crossed it. */
+/** Measures how close a run came to a time limit. With other timing, a run that came close might have exceeded it. */
 import {maxOf} from '../../core/lists.ts';
 import {splitBrainSpans} from '../../engines/interface/quorum-time.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
@@ -19,7 +19,7 @@ export function limitUsed(network: Network, run: ScenarioRun): number {
 		const isSingle = failures.length > 0 || fault.effects.length === 1;
 		return [
 			longestMsOf(overlaps) / HARM_MS.noticed,
-			...(isSingle ? outageShares(network, observation) : []),
+			...(isSingle ? outageLimitRatios(network, observation) : []),
 		];
 	});
 	return maxOf(
@@ -28,7 +28,7 @@ export function limitUsed(network: Network, run: ScenarioRun): number {
 	);
 }
 
-function outageShares(network: Network, observation: ObservedFault): readonly number[] {
+function outageLimitRatios(network: Network, observation: ObservedFault): readonly number[] {
 	const {lines, survival} = network.requirements;
 	const limitsOf = (name: string) =>
 		lines.filter(({metric}) => metric === name).map(({value}) => value);

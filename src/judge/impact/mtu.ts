@@ -1,4 +1,4 @@
-/** Storage that stands still because its path loses large packets. The forecast sees only whether there is a path. */
+/** Explains storage that stalls because its path drops large packets. The forecast misses that, as it checks only whether a path exists. */
 import type {Network} from '../../model/network/network.types.ts';
 import {losesNoSize, pathFigures} from '../../model/network/queries/figures.ts';
 import {overlayOf, portOf} from '../../model/network/queries/lookup.ts';
@@ -8,10 +8,10 @@ import type {Loss} from './consequence.types.ts';
 
 export function packetSizes(network: Network, {to, path}: StoragePath) {
 	return {
-		// What the other end takes it has said in its TCP handshake, so that the smaller of both MTUs is sent.
+		// Each end announces its segment size in the TCP handshake, so packets have the smaller of the two MTUs.
 		sentBytes: Math.min(portOf(network, path.fromPort).mtuBytes, portOf(network, to).mtuBytes),
 		passesBytes: pathFigures(network, path).mtuBytes,
-		// A router or a tunnel that tells the sender what passes loses no TCP.
+		// TCP adapts if a router or a tunnel reports the path's MTU to the sender.
 		splits:
 			losesNoSize(network, path) ||
 			path.steps.some(

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import {FAILURE_CLASSES, SURVIVALS} from '../../model/design/presets/purposes.ts';
 
-/** The consequences of a failure, from the mildest to the gravest. */
+/** The consequences of a failure, from the mildest to the most severe. */
 export const CONSEQUENCES = ['unnoticed', 'frozen', 'interrupted', 'down', 'corrupts'] as const;
 
 /** What a failure can harm. `users` is about whether people reach the guests. */

@@ -22,12 +22,12 @@ export function rowOf(network: Network, cost: Cost, demands = network.requiremen
 	const {failure} = forecast;
 	const isManual = forecast.resumesByHand === true && allowsManualTakeover(demands);
 	const demand = isManual ? 'accept' : demandFor(demands, failure, found);
-	const wrong = beyondDemand(found, demand, demands);
-	const denied = beyondDemand(cost.denied, demand, demands);
+	const violating = beyondDemand(found, demand, demands);
+	const contradicted = beyondDemand(cost.contradicted, demand, demands);
 	const accepted = demand === 'accept' ? beyondDemand(found, 'run', demands) : [];
-	const status = statusOf(wrong, denied, accepted);
-	const judged = {wrong, denied, found, byHand: leftToPeople(found, demand)};
-	const cause = causeOf(harmOf(judged, accepted), [...found, ...denied]);
+	const status = statusOf(violating, contradicted, accepted);
+	const judged = {violating, contradicted, found, byHand: leftToPeople(found, demand)};
+	const cause = causeOf(chooseReportedLosses(judged, accepted), [...found, ...contradicted]);
 	const part = partOf(network, failure);
 	return {
 		id: failure.id,
@@ -42,41 +42,42 @@ export function rowOf(network: Network, cost: Cost, demands = network.requiremen
 		runs: cost.runs,
 		...(cost.sameAs !== undefined && {sameAs: cost.sameAs}),
 		reason: reasonOf(network, status, judged),
-		...marksOf(cost),
+		...flagsOf(cost),
 		...(ignoresQuorum(network.cluster) && {isQuorumIgnored: true}),
 		...(isManual && {resumesByHand: true}),
 		...(cause && {cause}),
 	};
 }
 
-const marksOf = ({
+const flagsOf = ({
 	forecast,
 	losses,
 }: Cost): Pick<Row, 'resetsNodes' | 'lacksReporters' | 'losesLeases'> => ({
 	...([...forecast.losses, ...losses].some(({resetsNodes}) => resetsNodes) && {resetsNodes: true}),
-	...(forecast.losses.some(lacksReporters) && {lacksReporters: true}),
+	...(forecast.losses.some(hasTooFewReporters) && {lacksReporters: true}),
 	...(losses.some(({losesLease}) => losesLease) && {losesLeases: true}),
 });
 
-const lacksReporters = ({detail}: Loss): boolean =>
+const hasTooFewReporters = ({detail}: Loss): boolean =>
 	detail.kind === 'store-shortage' && detail.shortage.missing === 'reporters';
 
+/** Builds one cell for each aspect that the design has, from its worst losses. `covered` gives the evidence for an aspect that loses nothing. */
 export function cellsOf(
 	network: Network,
 	losses: readonly Loss[],
 	covered: Cost['covered'] = new Map(),
 ): readonly Cell[] {
 	return ASPECTS.filter(aspect => hasAspect(network, aspect)).map(aspect => {
-		const own =
+		const aspectLosses =
 			aspect === 'users' ? withGuestLosses(losses) : losses.filter(loss => loss.aspect === aspect);
-		const consequence = worstOf(own);
+		const consequence = worstOf(aspectLosses);
 		const lengthOf = ({lastsMs}: Loss): number => lastsMs ?? Number.MAX_SAFE_INTEGER;
-		const worst = own
+		const worst = aspectLosses
 			.filter(loss => loss.consequence === consequence)
 			.sort((a, b) => lengthOf(b) - lengthOf(a));
 		const [longest] = worst;
 		const clauses = lossClauses(network, worst);
-		const isUnknown = lacksModel(network, aspect, worst);
+		const isUnknown = cannotBeJudged(network, aspect, worst);
 		const evidence = longest === undefined ? covered.get(aspect) : longest.evidence;
 		return {
 			aspect,
@@ -87,8 +88,8 @@ export function cellsOf(
 			evidence: (isUnknown && longest === undefined ? undefined : evidence) ?? 'static',
 			...(consequence !== 'unnoticed' && {count: worst.length}),
 			...restartOf(worst, losses),
-			...dataLostOf(own),
-			...(aspect === 'guests' && disksOf(network, own)),
+			...dataLostOf(aspectLosses),
+			...(aspect === 'guests' && disksOf(network, aspectLosses)),
 			...originOf(worst),
 			...fenceMarkOf(worst),
 			...(isUnknown && {unknown: true as const}),
@@ -104,12 +105,16 @@ const fenceMarkOf = (worst: readonly Loss[]): Pick<Cell, 'awaitsFence'> =>
 function withShares(
 	network: Network,
 	cells: readonly Cell[],
-	{found, wrong}: Judged,
+	{found, violating}: JudgedLosses,
 ): readonly Cell[] {
-	const violating = new Set(wrong);
+	const violatingSet = new Set(violating);
 	return cells.map(cell => {
-		const own = found.filter(({aspect}) => aspect === cell.aspect && aspect !== 'management');
-		return own.length === 0 ? cell : {...cell, shares: sharesOf(network, own, violating)};
+		const cellLosses = found.filter(
+			({aspect}) => aspect === cell.aspect && aspect !== 'management',
+		);
+		return cellLosses.length === 0
+			? cell
+			: {...cell, shares: sharesOf(network, cellLosses, violatingSet)};
 	});
 }
 
@@ -147,16 +152,16 @@ function restartOf(
 
 /** Returns the origin of a cell's losses. The network path to the guests is blamed if it causes any of them. */
 function originOf(losses: readonly Loss[]): Pick<Cell, 'origin' | 'assumed'> {
-	const own = losses.filter(({origin}) => origin === undefined);
-	if (own.length > 0) {
-		return own.every(({assumed}) => assumed === true) ? {assumed: true} : {};
+	const pathLosses = losses.filter(({origin}) => origin === undefined);
+	if (pathLosses.length > 0) {
+		return pathLosses.every(({assumed}) => assumed === true) ? {assumed: true} : {};
 	}
-	const isTheirs = losses.some(({origin}) => origin === 'users');
-	return losses.length === 0 ? {} : {origin: isTheirs ? 'users' : 'guests'};
+	const isUsersSide = losses.some(({origin}) => origin === 'users');
+	return losses.length === 0 ? {} : {origin: isUsersSide ? 'users' : 'guests'};
 }
 
 /** Whether the design lacks the data to judge an aspect: a guest network for the users, or OSDs for how long writes to Ceph wait. */
-function lacksModel(network: Network, aspect: Aspect, worst: readonly Loss[]): boolean {
+function cannotBeJudged(network: Network, aspect: Aspect, worst: readonly Loss[]): boolean {
 	const consequence = worstOf(worst);
 	if (aspect === 'users') {
 		return consequence === 'unnoticed' && basisOf(network).basis === 'unknown';
@@ -180,20 +185,26 @@ function hasAspect({cluster, workload}: Network, aspect: Aspect): boolean {
 	}
 }
 
-type Judged = Readonly<Record<'wrong' | 'denied' | 'found' | 'byHand', readonly Loss[]>>;
+/**
+ * `found` has all losses of the failure. Of these, `violating` exceed the requirements, and `byHand` are HA guests that somebody has to
+ * move. `contradicted` would exceed the requirements, but were only forecast, and the runs did not show them.
+ */
+type JudgedLosses = Readonly<
+	Record<'violating' | 'contradicted' | 'found' | 'byHand', readonly Loss[]>
+>;
 
-function reasonOf(network: Network, status: RowStatus, losses: Judged): string | null {
-	const {wrong, denied, found, byHand} = losses;
+function reasonOf(network: Network, status: RowStatus, losses: JudgedLosses): string | null {
+	const {violating, contradicted, found, byHand} = losses;
 	switch (status) {
 		case 'violated':
-			if (wrong.every(({consequence}) => consequence === 'interrupted')) {
-				return tooLongText(network, wrong);
+			if (violating.every(({consequence}) => consequence === 'interrupted')) {
+				return tooLongText(network, violating);
 			}
-			return wrong.every(({bySharedPart}) => bySharedPart === true)
-				? unmovedText(network, wrong)
-				: worstFirst(network, wrong);
+			return violating.every(({bySharedPart}) => bySharedPart === true)
+				? unmovedText(network, violating)
+				: worstFirst(network, violating);
 		case 'unclear':
-			return `the forecast was that ${worstFirst(network, denied) ?? ''}, but in the runs this did not happen`;
+			return `the forecast was that ${worstFirst(network, contradicted) ?? ''}, but in the runs this did not happen`;
 		case 'accepted':
 			return worstFirst(network, found);
 		case 'survived':
@@ -212,23 +223,25 @@ const unmovedText = (network: Network, losses: readonly Loss[]): string =>
 	`${worstFirst(network, losses) ?? ''}, and HA does not move a guest while its node is up`;
 
 /** The losses that a finding about this failure reports. The guests of a dead node alone make no finding. */
-function harmOf(
-	{wrong, denied, found, byHand}: Judged,
+function chooseReportedLosses(
+	{violating, contradicted, found, byHand}: JudgedLosses,
 	accepted: readonly Loss[],
 ): readonly Loss[] {
 	const stopped = found.filter(stopsMoreThanGuests);
-	return [wrong, denied, byHand, stopped, accepted].find(losses => losses.length > 0) ?? [];
+	return (
+		[violating, contradicted, byHand, stopped, accepted].find(losses => losses.length > 0) ?? []
+	);
 }
 
 function statusOf(
-	wrong: readonly Loss[],
-	denied: readonly Loss[],
+	violating: readonly Loss[],
+	contradicted: readonly Loss[],
 	accepted: readonly Loss[],
 ): RowStatus {
-	if (wrong.length > 0) {
+	if (violating.length > 0) {
 		return 'violated';
 	}
-	if (denied.length > 0) {
+	if (contradicted.length > 0) {
 		return 'unclear';
 	}
 	return accepted.length > 0 ? 'accepted' : 'survived';

@@ -1,4 +1,7 @@
-/** A cell shows the worst that a failure does. Its shares keep what it costs each guest, store or address, so that the worst hides no other. */
+/**
+ * A cell of the impact table shows only the worst that a failure does. Its `shares` keep the cost for every guest, store or address,
+ * such as "vm1 and vm4 are down" beside "vm2 restarts in 3 min".
+ */
 import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {accessOf} from '../../model/network/queries/users.ts';
@@ -9,47 +12,47 @@ import type {Loss, Share, Subjects} from './consequence.types.ts';
 import {isStoppedStandby} from './standby.ts';
 import {usedGuests} from './users.ts';
 
-/** `losses` are of one aspect, and `wrong` are those that the requirements do not allow. */
+/** Groups the losses of one aspect by their cost. `violating` are those that the requirements do not allow. */
 export function sharesOf(
 	network: Network,
 	losses: readonly Loss[],
-	wrong: ReadonlySet<Loss>,
+	violating: ReadonlySet<Loss>,
 ): readonly Share[] {
 	const groups: [Loss, ...Loss[]][] = [];
-	for (const loss of losses.filter(one => !isStoppedStandby(network, one))) {
-		const alike = groups.findLast(
-			([first]) => costsTheSame(first, loss) && wrong.has(first) === wrong.has(loss),
+	for (const loss of losses.filter(candidate => !isStoppedStandby(network, candidate))) {
+		const sameCost = groups.findLast(
+			([first]) => costsTheSame(first, loss) && violating.has(first) === violating.has(loss),
 		);
-		if (alike === undefined) {
+		if (sameCost === undefined) {
 			groups.push([loss]);
 		} else {
-			alike.push(loss);
+			sameCost.push(loss);
 		}
 	}
-	return groups.map(own => {
-		const [first] = own;
+	return groups.map(group => {
+		const [first] = group;
 		return {
-			names: own.map(({subject}) => subject),
+			names: group.map(({subject}) => subject),
 			consequence: first.consequence,
 			lastsMs: first.lastsMs,
 			...(isRestart(first) && {restarts: true}),
 			...dataLostOf([first]),
 			evidence: first.evidence ?? 'static',
-			...(wrong.has(first) && {violates: true}),
+			...(violating.has(first) && {violates: true}),
 		};
 	});
 }
 
 /** It compares fields and builds no key, because the search for repairs makes thousands of rows. */
-const costsTheSame = (one: Loss, other: Loss): boolean =>
-	one.lastsMs === other.lastsMs &&
-	one.consequence === other.consequence &&
-	one.dataLostMs === other.dataLostMs &&
-	one.dataLostUnbounded === other.dataLostUnbounded &&
-	one.evidence === other.evidence &&
-	isRestart(one) === isRestart(other);
+const costsTheSame = (loss: Loss, other: Loss): boolean =>
+	loss.lastsMs === other.lastsMs &&
+	loss.consequence === other.consequence &&
+	loss.dataLostMs === other.dataLostMs &&
+	loss.dataLostUnbounded === other.dataLostUnbounded &&
+	loss.evidence === other.evidence &&
+	isRestart(loss) === isRestart(other);
 
-/** A guest without a path to its disk is left out. It never runs, so no failure costs it anything. */
+/** Lists what failures can harm. A guest without a path to its disk is left out. It never runs, so no failure costs it anything. */
 export const subjectsOf = memoize((network: Network): Subjects => {
 	const {services, addresses} = network.workload;
 	const used = new Set(usedGuests(network));
@@ -59,11 +62,11 @@ export const subjectsOf = memoize((network: Network): Subjects => {
 			.map(guest => {
 				const {name, server, storage, replication, vmid, highlyAvailable} = guest;
 				const sizes = [guest.cpuCores, guest.memoryBytes, guest.diskBytes];
-				const ownDisks = replication === null ? 'local' : 'replicated';
+				const localDisks = replication === null ? 'local' : 'replicated';
 				return {
 					name,
 					server,
-					disks: storage === 'local' ? ownDisks : 'shared',
+					disks: storage === 'local' ? localDisks : 'shared',
 					isReached: used.has(guest) && accessOf(network, guest, server).basis !== 'unknown',
 					...(vmid !== undefined && {vmid}),
 					...(sizes.some(size => size > 0) && {shape: [guest.kind, ...sizes].join(' ')}),

@@ -1,4 +1,4 @@
-/** The single failures that a design is asked about, and which of them a scenario has really caused. */
+/** Lists the single failures that a design is judged by, and matches a scenario's fault to the failure that it causes. */
 import type {CableId, DeviceId, OverlayId} from '../../core/ids.ts';
 import type {Effect} from '../../engines/interface/effect.types.ts';
 import {effectiveDevice} from '../../engines/interface/effective.ts';
@@ -8,30 +8,32 @@ import {isOnlooker} from './catalogue/failures.ts';
 /** Every failure domain that can fail while a part of the cluster is left, in the network's order. */
 export function singleFailures(network: Network): readonly FailureDomain[] {
 	return network.failureDomains.filter(
-		domain => !holdsWholeCluster(network, domain) && !isOnlooker(network, domain),
+		domain => !holdsEveryMember(network, domain) && !isOnlooker(network, domain),
 	);
 }
 
-/** Places that hold every member: no cluster of this design outlives them, whatever its votes are. */
+/** Lists the failure domains that contain every node. The cluster cannot survive them, whatever its votes are. */
 export function wholeClusterDomains(network: Network): readonly FailureDomain[] {
-	return network.failureDomains.filter(domain => holdsWholeCluster(network, domain));
+	return network.failureDomains.filter(domain => holdsEveryMember(network, domain));
 }
 
-function holdsWholeCluster({cluster}: Network, {devices}: FailureDomain): boolean {
+function holdsEveryMember({cluster}: Network, {devices}: FailureDomain): boolean {
 	const members = cluster?.members ?? [];
 	return members.length > 1 && members.every(({device}) => devices.includes(device));
 }
 
-/**
- * The same for what a fault did; `null` where it only made something worse, or broke something that is no failure domain.
- */
+/** Returns the `signatureOfDomain` of what a fault broke, or `null` if it only degraded something or broke what is no failure domain. */
 export function signatureOfEffects(network: Network, effects: readonly Effect[]): string | null {
-	const lost: Lost = {devices: [], cables: [], overlays: []};
+	const lost: LostParts = {devices: [], cables: [], overlays: []};
 	const isKilled = (device: DeviceId): boolean => effectiveDevice(device, effects) === 'killed';
 	for (const effect of effects) {
 		if (effect.kind === 'device' || (effect.kind === 'supply' && isKilled(effect.device))) {
 			lost.devices.push(effect.device);
-		} else if (effect.kind === 'cut' && effect.direction === 'both' && isSeen(network, effect)) {
+		} else if (
+			effect.kind === 'cut' &&
+			effect.direction === 'both' &&
+			countsAsBrokenCable(network, effect)
+		) {
 			lost.cables.push(effect.cable);
 		} else if (effect.kind !== 'supply') {
 			const overlay = effect.kind === 'daemon' ? hubOf(network, effect) : null;
@@ -44,24 +46,26 @@ export function signatureOfEffects(network: Network, effects: readonly Effect[])
 	return signatureOfDomain(network, lost);
 }
 
-/** A cable that breaks takes the link down at both ends; between providers and servers nobody relies on that. */
-function isSeen({cables}: Network, {cable, mode}: Extract<Effect, {kind: 'cut'}>): boolean {
+/** A cut is the cable's usual failure only if the link goes down. On an uplink any cut is, because nothing relies on its link state. */
+function countsAsBrokenCable(
+	{cables}: Network,
+	{cable, mode}: Extract<Effect, {kind: 'cut'}>,
+): boolean {
 	return mode === 'no-carrier' || cables.some(({id, kind}) => id === cable && kind === 'uplink');
 }
 
-type Lost = {
+type LostParts = {
 	readonly devices: DeviceId[];
 	readonly cables: CableId[];
 	readonly overlays: OverlayId[];
 };
 
-/**
- * What is dead: equal texts for equal losses, however they came about. A dead switch or router is the same as all its
- * cables dead; a dead server is more than that.
+/** Returns a key that is equal for failures which break the same things. A dead switch or router has the same key as a cut of all its
+ * cables. A dead server does not, because it stops too.
  */
 export function signatureOfDomain(
 	network: Network,
-	{devices, cables, overlays}: {readonly [K in keyof Lost]: readonly Lost[K][number][]},
+	{devices, cables, overlays}: {readonly [K in keyof LostParts]: readonly LostParts[K][number][]},
 ): string {
 	const dead = new Set(devices);
 	const servers = network.devices
@@ -73,7 +77,7 @@ export function signatureOfDomain(
 	return JSON.stringify([servers, lines, [...new Set(overlays)].sort()]);
 }
 
-/** The overlay whose centre this daemon is; `null`: it is none. */
+/** Returns the overlay whose hub this daemon is, or `null` if it is no hub. */
 function hubOf(
 	network: Network,
 	{device, daemon}: Extract<Effect, {kind: 'daemon'}>,

@@ -21,8 +21,11 @@ export function withoutStandbys(network: Network, losses: readonly Loss[]): read
 		: losses;
 }
 
-export const isStoppedStandby = (network: Network, {subject, consequence, excuse}: Loss): boolean =>
-	consequence === 'down' && excuse === 'never-promised' && standbysOf(network).has(subject);
+export const isStoppedStandby = (
+	network: Network,
+	{subject, consequence, excuse: exemption}: Loss,
+): boolean =>
+	consequence === 'down' && exemption === 'never-promised' && standbysOf(network).has(subject);
 
 const standbysOf = memoize((network: Network): ReadonlySet<string> => {
 	const machines = network.workload.addresses

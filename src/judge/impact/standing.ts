@@ -1,6 +1,6 @@
-/**
- * Who answers for the harm of a failure that does not block. The owner accepts a risk by name or by its class, and a purpose that
- * they stated allows some. What Ringproof allows on its own is left to decide, and so is lost quorum outside a home.
+/** Decides whether the harm of a failure blocks, is accepted, is left for the owner to decide, or is only a note. The owner accepts a risk
+ * by its name or by its class, and a purpose that they stated allows some. Harm that only Ringproof's defaults allow is left to decide,
+ * and so is lost quorum outside a home.
  */
 import {PURPOSES} from '../../model/design/presets/purposes.ts';
 import type {Network, SurvivalDemands} from '../../model/network/network.types.ts';
@@ -24,7 +24,7 @@ export type RiskState =
 
 const TO_DECIDE = {state: 'to-decide', isGuess: false} as const;
 
-/** `null`: everything is back by itself, and in time. */
+/** Returns `null` if there is no risk, because everything recovers by itself and in time. */
 export function standingOf(network: Network, row: Row, losses: readonly Loss[]): RiskState | null {
 	const {survival} = network.requirements;
 	if (row.status === 'violated' || row.status === 'unclear') {
@@ -46,18 +46,18 @@ export function standingOf(network: Network, row: Row, losses: readonly Loss[]):
 	if (isOnlySite(network, row)) {
 		return {state: 'note'};
 	}
-	return risksQuorum ? TO_DECIDE : byRequirements(network, row, losses);
+	return risksQuorum ? TO_DECIDE : judgeByRequirements(network, row, losses);
 }
 
-/** Outside a home, neither a purpose nor a level for a whole class settles that a single failure loses quorum. A cold start has no name to list. */
+/** Outside a home, a failure that costs quorum must be listed under `requirements.accept`. A cold start is exempt, as it has no name to list. */
 const needsAcceptanceByName = ({purpose}: SurvivalDemands, row: Row): boolean =>
 	!purpose.startsWith('home') && row.class !== 'cold-start' && losesQuorum(row);
 
-function byRequirements(network: Network, row: Row, losses: readonly Loss[]): RiskState {
-	const standing = byDemand(network, row, losses);
-	return standing.state === 'to-decide' && isAllowedWithSwitch(network, row, losses)
+function judgeByRequirements(network: Network, row: Row, losses: readonly Loss[]): RiskState {
+	const riskState = judgeByDemand(network, row, losses);
+	return riskState.state === 'to-decide' && isAllowedWithSwitch(network, row, losses)
 		? {state: 'accepted', by: 'purpose', because: null}
-		: standing;
+		: riskState;
 }
 
 /** Whether a home loses its router or a cable of its switch, or has no other harm than that its router stops with a node. */
@@ -69,16 +69,16 @@ function isAllowedWithSwitch(network: Network, row: Row, losses: readonly Loss[]
 		return true;
 	}
 	const others = losses.filter(({byRouter}) => byRouter !== true);
-	const lacksHa = row.demand === 'restart' && restartedGuests(network).length === 0;
+	const hasNoHaGuests = row.demand === 'restart' && restartedGuests(network).length === 0;
 	return (
 		others.length < losses.length &&
-		!lacksHa &&
+		!hasNoHaGuests &&
 		!others.some(stopsMoreThanGuests) &&
 		leftToPeople(others, row.demand).length === 0
 	);
 }
 
-function byDemand(network: Network, row: Row, losses: readonly Loss[]): RiskState {
+function judgeByDemand(network: Network, row: Row, losses: readonly Loss[]): RiskState {
 	if (row.demand === 'restart') {
 		// Where some guests are HA-managed, leaving the others out was a choice.
 		const isChosen =
@@ -92,10 +92,10 @@ function byDemand(network: Network, row: Row, losses: readonly Loss[]): RiskStat
 	if (row.demand !== 'accept' && (leavesSubnet || cutsOffSeveralNodes(network, losses))) {
 		return TO_DECIDE;
 	}
-	return byClass(network.requirements.survival, row);
+	return judgeByClass(network.requirements.survival, row);
 }
 
-/** A site with every node in it has a row only because an arbiter stands elsewhere. A cluster in one room has none. */
+/** Whether this is the accepted loss of the site that holds every node. It has a row only because some other server, such as an arbiter, is elsewhere. */
 export function isOnlySite({cluster, devices}: Network, {id, status}: Row): boolean {
 	const siteOf = (name: string) => devices.find(device => device.id === name)?.site;
 	return (
@@ -105,7 +105,7 @@ export function isOnlySite({cluster, devices}: Network, {id, status}: Row): bool
 	);
 }
 
-function byClass(survival: SurvivalDemands, row: Row): RiskState {
+function judgeByClass(survival: SurvivalDemands, row: Row): RiskState {
 	if (
 		survival.written?.includes(row.class) === true &&
 		survival.survive[row.class] === row.demand
@@ -120,14 +120,14 @@ function byClass(survival: SurvivalDemands, row: Row): RiskState {
 		: {state: 'to-decide', isGuess: true};
 }
 
-/** No purpose speaks of an array, and a company's says nothing of the rooms or the provider that it happens to have. */
+/** No purpose covers the loss of an array, and the purposes for a company do not cover the loss of a site or a provider. */
 function purposeAllows({purpose}: SurvivalDemands, {class: kind, demand}: Row): boolean {
 	const isPlace = kind === 'site' || kind === 'provider';
-	const isSilent = kind === 'array' || (isPlace && purpose.startsWith('company'));
-	return purpose === 'none' || (!isSilent && PURPOSES[purpose].survive[kind] === demand);
+	const isNotCovered = kind === 'array' || (isPlace && purpose.startsWith('company'));
+	return purpose === 'none' || (!isNotCovered && PURPOSES[purpose].survive[kind] === demand);
 }
 
-/** One node that its users do not reach is as good as dead, which every purpose provides for. */
+/** Whether users lose the running guests of more than one node. A single unreachable node is like a dead one, which every purpose covers. */
 function cutsOffSeveralNodes({workload}: Network, losses: readonly Loss[]): boolean {
 	const unreached = new Set(
 		losses

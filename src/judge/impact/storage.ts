@@ -10,11 +10,11 @@ import {removalBy} from './forecast/damage.ts';
 import type {SurvivingState} from './forecast/standing.types.ts';
 import type {CutOffVoters} from './loss-detail.types.ts';
 
-type Change = {readonly standing: SurvivingState; readonly whole: SurvivingState};
+type StateChange = {readonly standing: SurvivingState; readonly whole: SurvivingState};
 
 export function storageLosses(
 	network: Network,
-	{standing, whole}: Change,
+	{standing: surviving, whole: healthy}: StateChange,
 	failure: Failure,
 ): readonly Loss[] {
 	return sharedStores(network).flatMap((store): readonly Loss[] => {
@@ -26,19 +26,19 @@ export function storageLosses(
 			excuse: 'none',
 			lastsMs: null,
 		} as const;
-		if (standing.apart.has(name) && !whole.apart.has(name)) {
+		if (surviving.apart.has(name) && !healthy.apart.has(name)) {
 			return [
 				{...common, consequence: 'corrupts', cause: 'diverged', detail: {kind: 'copies-diverge'}},
 			];
 		}
-		const users = standing.users.get(name) ?? new Set();
-		const without = [...(whole.users.get(name) ?? [])].filter(
-			server => standing.powered.has(server) && !users.has(server),
+		const users = surviving.users.get(name) ?? new Set();
+		const without = [...(healthy.users.get(name) ?? [])].filter(
+			server => surviving.powered.has(server) && !users.has(server),
 		);
 		if (without.length === 0) {
 			return [];
 		}
-		if (name === 'ceph' && hasOtherSiteThanQuorum(network, standing)) {
+		if (name === 'ceph' && hasOtherSiteThanQuorum(network, surviving)) {
 			// A run shows only one of the monitors' choices.
 			const detail = {kind: 'sites-disagree'} as const;
 			return [{...common, consequence: 'down', cause: 'storage-side', detail, forecastOnly: true}];
@@ -51,7 +51,11 @@ export function storageLosses(
 		if (!without.some(isWanted) || (users.size > 0 && guests.length > 0)) {
 			return [];
 		}
-		const why = whyLost(network, store, {without, failure, state: withAllPaths(standing, failure)});
+		const why = whyLost(network, store, {
+			without,
+			failure,
+			state: withAllPaths(surviving, failure),
+		});
 		if (users.size === 0) {
 			return [{...common, consequence: 'down', ...why}];
 		}
@@ -61,7 +65,7 @@ export function storageLosses(
 	});
 }
 
-/** Whether some nodes have quorum, and only others have a stretched Ceph. */
+/** Whether the QDevice and the tiebreaker of a stretched Ceph have chosen different sites, so that no node has both quorum and storage. */
 function hasOtherSiteThanQuorum(
 	{cluster, workload}: Network,
 	{quorate, users}: SurvivingState,
@@ -84,11 +88,11 @@ function withAllPaths({powered}: SurvivingState, {damage}: Failure): StorageStat
 		runs: (server, daemon) => powered.has(server) && stopped[daemon]?.includes(server) !== true,
 		isQuorate: () => true,
 		hasLink: ({device}) => powered.has(device),
-		connected: (one, other) => powered.has(one) && powered.has(other),
+		connected: (from, to) => powered.has(from) && powered.has(to),
 	};
 }
 
-type Lost = {
+type StoreLoss = {
 	readonly without: readonly DeviceId[];
 	readonly failure: Failure;
 	readonly state: StorageState;
@@ -97,7 +101,7 @@ type Lost = {
 function whyLost(
 	network: Network,
 	store: Store,
-	{without, failure, state}: Lost,
+	{without, failure, state}: StoreLoss,
 ): Pick<Loss, 'detail' | 'cause' | 'secondCause'> & Partial<Pick<Loss, 'subject'>> {
 	const [shortage, second] = store.shortages?.(network, state) ?? [];
 	if (shortage !== undefined) {

@@ -19,7 +19,7 @@ export function worstOutageOf(rows: readonly Row[]) {
 	const lengthOf = ({lastsMs}: Cell): number => lastsMs ?? Number.MAX_SAFE_INTEGER;
 	const [worst] = rows
 		.filter(({status}) => status !== 'accepted')
-		// Harm to assumed users never makes a row accepted, though its failure may be.
+		// A failure that the owner accepts keeps the status `survived` if it only harms assumed users, so it is left out here.
 		.filter(
 			({demand, cells}) => demand !== 'accept' || cells.every(({assumed}) => assumed !== true),
 		)
@@ -38,38 +38,44 @@ export function worstOutageOf(rows: readonly Row[]) {
 	if (worst === undefined) {
 		return undefined;
 	}
-	const {aspect, lastsMs, text, gravest = text, evidence = worst.row.evidence} = worst.cell;
+	const {
+		aspect,
+		lastsMs,
+		text,
+		gravest: worstText = text,
+		evidence = worst.row.evidence,
+	} = worst.cell;
 	return {
 		failure: worst.row.id,
 		title: worst.row.title,
 		aspect,
 		lastsMs,
-		// Its lesser harm may be worse in another failure.
-		text: gravest,
+		// The cell's milder harm is left out, because another failure may be worse in that respect.
+		text: worstText,
 		evidence,
 	};
 }
 
-/** Worst first. A node that is cut off and reset alone costs what its crash would, and is left out. */
+/** Lists the harm in runs without a row, the worst first. A node that is cut off and reset alone costs what its crash would, and is left out. */
 export function otherHarmOf(network: Network, runs: readonly ScenarioRun[], rows: readonly Row[]) {
 	const inTable = new Set(rows.flatMap(row => row.runs));
 	return runs
 		.filter(({id}) => !inTable.has(id))
-		.flatMap(run => harmIn(network, run, longStallMs(rows)) ?? [])
+		.flatMap(run => summariseHarm(network, run, longStallMs(rows)) ?? [])
 		.sort((a, b) => severityOf(b) - severityOf(a) || b.resets.length - a.resets.length);
 }
 
-function harmIn(network: Network, run: ScenarioRun, longMs: number) {
+function summariseHarm(network: Network, run: ScenarioRun, longMs: number) {
 	const resets = resetNodes(run.events).toSorted();
 	const resetGuests = new Set(
 		network.workload.services.filter(({server}) => resets.includes(server)).map(({name}) => name),
 	);
 	const losses = observationsOf(network, [run])
 		.filter(observation => !stopsEveryNode(network, observation))
-		.flatMap(observation => notable(network, observedLosses(network, observation), longMs))
+		.flatMap(observation => notableLosses(network, observedLosses(network, observation), longMs))
 		// The text begins with the resets.
 		.map(({detail: {resetNodes: _, ...detail}, ...loss}): Loss => ({...loss, detail}))
-		// What stood still until its node was reset has lost nothing more by that.
+		// A guest that waited for its disk until its node was reset is covered by that reset.
 		.filter(
 			({aspect, subject, lastsMs, cause}) =>
 				aspect !== 'guests' ||
@@ -105,18 +111,18 @@ function stopsEveryNode({cluster}: Network, {domain, fault}: ObservedFault): boo
 }
 
 /** Stalls differ by this factor from run to run. */
-const SPREAD = 1.25;
+const STALL_SPREAD = 1.25;
 
-/** A stall of storage is news where guests' disks time out, and no row of the table has one as long. */
+/** Returns the length above which a storage stall is reported: guests' disks time out, and no row of the table has one as long. */
 function longStallMs(rows: readonly Row[]): number {
 	const stalls = rows.flatMap(({cells}) => cells.filter(({aspect}) => aspect === 'storage'));
 	return maxOf(
-		stalls.map(({lastsMs}) => SPREAD * (lastsMs ?? 0)),
+		stalls.map(({lastsMs}) => STALL_SPREAD * (lastsMs ?? 0)),
 		HARM_MS.diskTimeout,
 	);
 }
 
-function notable(
+function notableLosses(
 	{requirements}: Network,
 	losses: readonly Loss[],
 	longMs: number,

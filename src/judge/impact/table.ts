@@ -1,6 +1,12 @@
-/**
- * Builds the impact table: each single failure, its cost, and whether the requirements allow that cost. For each subject, runs
- * take precedence over the forecast. A row is unclear if a run shows less harm than the forecast.
+/** Builds the impact table: each single failure, its cost, and whether the requirements allow that cost. Four types make up the table:
+ *
+ * - A `Loss` is one thing that a failure costs, such as "vm1 is down for 3 min".
+ * - A `FailureCost` has all losses of one failure. For each guest, store or address, runs take precedence over the forecast (`evidence.ts`).
+ * - A `Row` is that cost judged by the requirements (`row.ts`), and is what a result stores. It is unclear if a run shows less harm than the forecast.
+ * - A `Cell` is one column of a row. It sums up the losses of one aspect, such as the guests or the storage.
+ *
+ * Each `cached…` function takes one argument at a time, because `memoize` remembers one argument by its identity. So
+ * `cachedRow(network)(demands)(cost)` is `judgeRow(network, cost, demands)`, computed once. `memoizeByList` compares a list by its items.
  */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network, SurvivalDemands} from '../../model/network/network.types.ts';
@@ -26,17 +32,17 @@ export function consequencesOf(
 	runs: readonly ScenarioRun[],
 	demands = network.requirements.survival,
 ): readonly Row[] | null {
-	return tables(network)(runs)(demands);
+	return cachedTables(network)(runs)(demands);
 }
 
 /** Caches the tables, because several checks and the report ask for the same rows. */
-const tables = memoize((network: Network) =>
+const cachedTables = memoize((network: Network) =>
 	memoizeByList((runs: readonly ScenarioRun[]) => {
 		const costs = costsOf(network, runs);
 		return memoize(
 			(demands: SurvivalDemands) =>
 				costs && [
-					...costs.map(cost => knownRows(network)(demands)(cost)),
+					...costs.map(cost => cachedRow(network)(demands)(cost)),
 					...coldStartRows(network, runs, demands),
 				],
 		);
@@ -49,7 +55,7 @@ export function isSinglePoint({id, class: kind, cells, status, reason}: Row): bo
 		kind !== 'cold-start' &&
 		!isCombination({id}) &&
 		(status === 'violated' ||
-			// HA guests hang until somebody moves them.
+			// A survived row has a reason only if HA guests hang until somebody moves them.
 			(status === 'survived' && reason !== null) ||
 			cells.some(stopsMoreThanGuests))
 	);
@@ -57,12 +63,12 @@ export function isSinglePoint({id, class: kind, cells, status, reason}: Row): bo
 
 export const isCombination = ({id}: Pick<Row, 'id'>): boolean => isOfKind(id, 'together');
 
-/** The losses behind the rows, cold starts aside. */
+/** Returns the cost behind each row except the cold starts, or `null` if there is no table. */
 export function costsOf(network: Network, runs: readonly ScenarioRun[]): readonly Cost[] | null {
-	return knownCosts(network)(runs);
+	return cachedCostLists(network)(runs);
 }
 
-/** The losses behind one row. */
+/** Returns the losses behind the row with this id. */
 export function lossesOf(
 	network: Network,
 	runs: readonly ScenarioRun[],
@@ -71,26 +77,27 @@ export function lossesOf(
 	return costsOf(network, runs)?.find(({forecast}) => forecast.failure.id === id)?.losses ?? [];
 }
 
-const knownCosts = memoize((network: Network) =>
-	memoizeByList((runs: readonly ScenarioRun[]) => workOutCosts(network, runs)),
+const cachedCostLists = memoize((network: Network) =>
+	memoizeByList((runs: readonly ScenarioRun[]) => computeCosts(network, runs)),
 );
 
 /** Caches each failure's cost. A proof makes tables for the forecast, for all runs and for single runs, and most costs are the same in each. */
-const knownCost = memoize((network: Network) =>
+const cachedCost = memoize((network: Network) =>
 	memoize((forecast: Forecast) =>
 		memoizeByList((seen: readonly ObservedFault[]) => costOf(network, forecast, seen)),
 	),
 );
 
-const knownAnalogy = memoize((forecast: Forecast) =>
+const cachedCostByAnalogy = memoize((forecast: Forecast) =>
 	memoize((tested: Cost) => costByAnalogy(forecast, tested)),
 );
 
-const knownRows = memoize((network: Network) =>
+const cachedRow = memoize((network: Network) =>
 	memoize((demands: SurvivalDemands) => memoize((cost: Cost) => rowOf(network, cost, demands))),
 );
 
-function workOutCosts(network: Network, runs: readonly ScenarioRun[]): readonly Cost[] | null {
+/** Combines each forecast with its runs. Of interchangeable parts, such as identical nodes, only one is broken in a run, and the others go by that run. */
+function computeCosts(network: Network, runs: readonly ScenarioRun[]): readonly Cost[] | null {
 	const forecasts = forecastLosses(network);
 	if (forecasts === null) {
 		return null;
@@ -101,16 +108,16 @@ function workOutCosts(network: Network, runs: readonly ScenarioRun[]): readonly 
 			const {id} = forecast.failure;
 			return [
 				id,
-				knownCost(network)(forecast)(observations.filter(({failures}) => failures.includes(id))),
+				cachedCost(network)(forecast)(observations.filter(({failures}) => failures.includes(id))),
 			];
 		}),
 	);
 	for (const group of observations.length === 0 ? [] : interchangeableDomains(network)) {
-		const alike = group.flatMap(({id}) => costs.get(id) ?? []);
-		const tested = alike.find(cost => cost.runs.length > 0);
-		for (const {forecast, runs: own} of alike) {
-			if (tested !== undefined && own.length === 0) {
-				costs.set(forecast.failure.id, knownAnalogy(forecast)(tested));
+		const groupCosts = group.flatMap(({id}) => costs.get(id) ?? []);
+		const tested = groupCosts.find(cost => cost.runs.length > 0);
+		for (const {forecast, runs: costRuns} of groupCosts) {
+			if (tested !== undefined && costRuns.length === 0) {
+				costs.set(forecast.failure.id, cachedCostByAnalogy(forecast)(tested));
 			}
 		}
 	}
@@ -123,18 +130,18 @@ function coldStartRows(
 	runs: readonly ScenarioRun[],
 	survival: SurvivalDemands,
 ): readonly Row[] {
-	// two_node brings wait_for_all along on purpose: it keeps two nodes that boot apart from both starting everything.
-	const isMeant = network.cluster?.quorum.twoNode === true;
-	const demandOn = (missing: string | null) =>
-		missing !== null && (isMeant || Object.hasOwn(survival.accepted, `server:${missing}`))
+	// two_node turns on wait_for_all on purpose: it keeps two nodes that boot without seeing each other from both starting every guest.
+	const waitsByDesign = network.cluster?.quorum.twoNode === true;
+	const demandWithout = (missing: string | null) =>
+		missing !== null && (waitsByDesign || Object.hasOwn(survival.accepted, `server:${missing}`))
 			? 'accept'
 			: survival.survive['cold-start'];
 	return coldStarts(network, runs).flatMap((start): readonly Row[] => {
 		const {missing, forecast, cause, seen} = start;
-		const demand = demandOn(missing);
+		const demand = demandWithout(missing);
 		const isLost = seen === null ? forecast !== null : !seen.isQuorate;
-		const isDenied = forecast !== null && !isLost;
-		if (!isLost && !isDenied) {
+		const isContradicted = forecast !== null && !isLost;
+		if (!isLost && !isContradicted) {
 			return [];
 		}
 		const loss = coldStartLoss(start);
@@ -144,7 +151,7 @@ function coldStartRows(
 				...coldStartName(missing),
 				class: 'cold-start',
 				demand,
-				status: demand === 'accept' ? 'accepted' : isDenied ? 'unclear' : 'violated',
+				status: demand === 'accept' ? 'accepted' : isContradicted ? 'unclear' : 'violated',
 				consequence: 'down',
 				cells: cellsOf(network, [
 					{...loss, aspect: 'guests', consequence: 'down', subject: 'all'},
@@ -152,7 +159,7 @@ function coldStartRows(
 				]),
 				evidence: seen?.run.evidence ?? 'static',
 				runs: seen === null ? [] : [seen.run.id],
-				reason: isDenied
+				reason: isContradicted
 					? `the forecast was that ${text}, but in the run this did not happen`
 					: text,
 				cause,
@@ -161,7 +168,7 @@ function coldStartRows(
 	});
 }
 
-/** Runs of failures whose cost the owner accepts: no check may hold that cost against the design. */
+/** Returns the ids of the runs that show only failures which the owner accepts. No check may fail because of such a run. */
 export function acceptedRuns(network: Network, runs: readonly ScenarioRun[]): ReadonlySet<string> {
 	const rows = consequencesOf(network, runs) ?? [];
 	const required = new Set(rows.filter(({demand}) => demand !== 'accept').flatMap(row => row.runs));

@@ -1,4 +1,4 @@
-/** Single failures that keep members from fencing others. */
+/** Forecasts which single failures keep Pacemaker from fencing a node. The guests of a lost node restart only once it has been fenced. */
 import {removalBy} from './forecast/damage.ts';
 import {standings} from './forecast/standing.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -7,40 +7,42 @@ import {memberIds} from '../../model/network/queries/lookup.ts';
 import {hasQuorateFencer, isBmcDead} from './fenced.ts';
 import {tableFailuresOf} from './catalogue/failures.ts';
 
-type Unfenced = {
-	/** Failures that take a member and leave nobody with quorum who could fence it. */
+/** Each list holds the titles of failures. */
+type FencingGaps = {
+	/** Failures that stop or cut off a node which no node with quorum can then fence. */
 	readonly fatal: readonly string[];
-	/** Those of them that take the power of the member's BMC. */
+	/** Those of them in which the node's BMC loses power too, such as a power feed that supplies both. */
 	readonly unpowered: readonly string[];
-	/** Failures that take no member, but after which some could not be fenced. */
+	/** Failures that every node survives, but that leave some node without a way to be fenced, such as the loss of the BMCs' switch. */
 	readonly idle: readonly string[];
 };
 
-/** `null`: no fence device has to be reached. */
-export function unfencedFailures(network: Network): Unfenced | null {
+/** Returns `null` if fencing needs no device on the network, or if there is no forecast. */
+export function unfencedFailures(network: Network): FencingGaps | null {
 	const {cluster} = network;
-	const isReached = cluster?.fencing?.devices.some(({at}) => at.length > 0) === true;
-	if (cluster === null || !isReached) {
+	const usesFenceDevices = cluster?.fencing?.devices.some(({at}) => at.length > 0) === true;
+	if (cluster === null || !usesFenceDevices) {
 		return null;
 	}
 	const failures = tableFailuresOf(network);
-	const found = standings(network, failures);
-	if (found === null) {
+	const states = standings(network, failures);
+	if (states === null) {
 		return null;
 	}
 	const fatal: string[] = [];
 	const unpowered: string[] = [];
 	const idle: string[] = [];
 	failures.forEach((failure, index) => {
-		const standing = found.after[index] ?? found.whole;
+		const surviving = states.after[index] ?? states.whole;
 		const removal = removalBy([failure.damage]);
-		const {quorate} = standing;
+		const {quorate} = surviving;
+		// A failure that costs quorum everywhere is a matter for the checks on votes.
 		if (quorate === null || quorate.size === 0) {
 			return;
 		}
 		const members = memberIds({cluster});
 		const lost = members.filter(member => !quorate.has(member));
-		const after = {standing, removal, unpowered: failure.unpowered};
+		const after = {standing: surviving, removal, unpowered: failure.unpowered};
 		if (lost.some(member => isBmcDead(network, member, after))) {
 			unpowered.push(failure.title);
 			fatal.push(failure.title);

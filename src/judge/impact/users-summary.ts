@@ -34,6 +34,7 @@ export const OUTAGE_STANDINGS = [
 ] as const;
 
 type OutageAcceptance = {
+	/** The outage's status. Results store it under this key. */
 	readonly standing: (typeof OUTAGE_STANDINGS)[number];
 	/** The design's own reason for accepting it. */
 	readonly acceptedBecause: string | null;
@@ -43,22 +44,22 @@ export function usersSummaryOf(network: Network, rows: readonly Row[]) {
 	const guests = network.workload.services.length;
 	const stopping = rows.flatMap(row => {
 		const outage = readEffect(row).usersOutage;
-		return outage === null ? [] : {row, outage, ...standingOf(network, row, outage)};
+		return outage === null ? [] : {row, outage, ...judgeOutage(network, row, outage)};
 	});
-	const told = new Set(withoutEchoingDaemons(stopping.map(({row}) => row)));
-	const alike = groupBy(
-		stopping.filter(({row}) => told.has(row)),
-		({row, outage, standing, acceptedBecause}) =>
+	const reported = new Set(withoutEchoingDaemons(stopping.map(({row}) => row)));
+	const groups = groupBy(
+		stopping.filter(({row}) => reported.has(row)),
+		({row, outage, standing: status, acceptedBecause}) =>
 			[
 				failureKind(row),
-				standing,
+				status,
 				acceptedBecause,
 				outage.guestsRun,
 				outage.isOwnSwitch,
 				countLostGuests(row, guests) === guests,
 			].join(' '),
 	);
-	const outages = [...alike.values()].map(([first, ...others]) => ({
+	const outages = [...groups.values()].map(([first, ...others]) => ({
 		failures: [first, ...others].map(({row}) => row.id),
 		title: failuresText([first.row, ...others.map(({row}) => row)], rows),
 		guests: maxOf([first, ...others].map(({row}) => countLostGuests(row, guests))),
@@ -66,31 +67,32 @@ export function usersSummaryOf(network: Network, rows: readonly Row[]) {
 		standing: first.standing,
 		acceptedBecause: first.acceptedBecause,
 	}));
-	const rankOf = ({standing}: OutageAcceptance): number => OUTAGE_STANDINGS.indexOf(standing);
-	const isTheirs = ({standing}: OutageAcceptance): number => Number(standing === 'users-side');
+	const rankOf = ({standing: status}: OutageAcceptance): number => OUTAGE_STANDINGS.indexOf(status);
+	const isUsersSide = ({standing: status}: OutageAcceptance): number =>
+		Number(status === 'users-side');
 	return {
 		...basisOf(network),
 		guests,
 		outages: outages.sort(
-			(a, b) => isTheirs(a) - isTheirs(b) || b.guests - a.guests || rankOf(a) - rankOf(b),
+			(a, b) => isUsersSide(a) - isUsersSide(b) || b.guests - a.guests || rankOf(a) - rankOf(b),
 		),
 	};
 }
 
-function standingOf(
+function judgeOutage(
 	{requirements: {survival}}: Network,
 	row: Row,
 	outage: UsersOutage,
 ): OutageAcceptance {
-	const of = (standing: OutageAcceptance['standing']): OutageAcceptance => ({
-		standing,
+	const withoutReason = (status: OutageAcceptance['standing']): OutageAcceptance => ({
+		standing: status,
 		acceptedBecause: null,
 	});
 	if (row.status === 'violated' || row.status === 'unclear') {
-		return of(row.status === 'violated' ? 'not-allowed' : 'unclear');
+		return withoutReason(row.status === 'violated' ? 'not-allowed' : 'unclear');
 	}
 	if (outage.isOwnSwitch) {
-		return of('users-side');
+		return withoutReason('users-side');
 	}
 	const entry = wholeOf(row.id);
 	if (Object.hasOwn(survival.accepted, entry)) {
@@ -102,7 +104,7 @@ function standingOf(
 		row.class !== 'provider' &&
 		survival.survive[row.class] === 'accept' &&
 		PURPOSES[survival.purpose].survive[row.class] !== 'accept';
-	return of(isRelaxed ? 'design' : outage.isAssumed ? 'assumed' : 'purpose');
+	return withoutReason(isRelaxed ? 'design' : outage.isAssumed ? 'assumed' : 'purpose');
 }
 
 type Basis = {

@@ -23,7 +23,7 @@ import {
 import type {Guest} from '../../model/network/workload.types.ts';
 import {lacksPathToDisk} from '../../model/workload/storage-gaps.ts';
 import {isWorse, startableExcuse} from './consequence.ts';
-import type {Loss} from './consequence.types.ts';
+import type {Excuse, Loss} from './consequence.types.ts';
 
 /**
  * The guests that users reach while nothing is broken, whether the design names these users or not. A guest that is a machine
@@ -50,12 +50,12 @@ type AfterFailure = {
 export function userLosses(network: Network, after: AfterFailure): readonly Loss[] {
 	const {removal} = after;
 	const {running, samples, moved} = exposedGuests(network)(after.guests);
-	const isAnyCutOff = samples.some(guest => cutOff(network, guest, removal) !== null);
+	const isAnyCutOff = samples.some(guest => cutOffLoss(network, guest, removal) !== null);
 	return (isAnyCutOff ? running : moved).flatMap(({guest, guestLoss}) => {
 		const loss =
 			guestLoss === undefined
-				? cutOff(network, guest, removal)
-				: movedAway(network, guest, {...after, guestLoss});
+				? cutOffLoss(network, guest, removal)
+				: movedGuestLoss(network, guest, {...after, guestLoss});
 		if (loss === null) {
 			return [];
 		}
@@ -107,21 +107,25 @@ type Certainty = {readonly holdsForAnyUsers?: true};
 
 type UserLoss = Loss & Certainty;
 
-/** Passes on that a loss needs no guess of the users, where the design does not name them. */
+/** Marks a loss that happens wherever the users are, such as a bridge without any link. That matters only if the design does not name them. */
 const certaintyOf = (guest: Guest, isCertain = false): Certainty =>
 	isCertain && !statesUsers(guest) ? {holdsForAnyUsers: true} : {};
 
 /** Returns the loss if users cannot reach a guest that stays on its node, or else `null`. */
-function cutOff(network: Network, guest: Guest, removal: Removal): UserLoss | null {
+function cutOffLoss(network: Network, guest: Guest, removal: Removal): UserLoss | null {
 	const why = whyUnreached(network, {guest, server: guest.server, removal});
 	return (
 		why && {...unreachedLoss(network, guest, {why, removal}), ...certaintyOf(guest, why.hasNoLink)}
 	);
 }
 
-type Cut = {readonly why: Unreached; readonly removal: Removal};
+type UnreachedAfter = {readonly why: Unreached; readonly removal: Removal};
 
-export function unreachedLoss(network: Network, guest: Guest, {why, removal}: Cut): Loss {
+export function unreachedLoss(
+	network: Network,
+	guest: Guest,
+	{why, removal}: UnreachedAfter,
+): Loss {
 	const {name} = guest;
 	const reason = findGatewayReason(network, guest, {why, removal}) ?? why.reason;
 	return {
@@ -131,7 +135,7 @@ export function unreachedLoss(network: Network, guest: Guest, {why, removal}: Cu
 		lastsMs: null,
 		excuse:
 			why.extent === 'all-users' && needsNoGuess(guest, why)
-				? excuseOfServer(network, guest, removal)
+				? exemptionForNode(network, guest, removal)
 				: 'never-promised',
 		detail: {kind: 'unreachable', reason, isForAll: why.extent !== 'some-users'},
 		cause: 'users',
@@ -143,7 +147,7 @@ export function unreachedLoss(network: Network, guest: Guest, {why, removal}: Cu
 function findGatewayReason(
 	network: Network,
 	{machine, users}: Guest,
-	{why: {reason}, removal}: Cut,
+	{why: {reason}, removal}: UnreachedAfter,
 ): UnreachedReason | null {
 	const gateway = users?.gateway ?? null;
 	const blamesGateway = reason.kind === 'no-gateway' || reason.kind === 'gateway-cut-off';
@@ -155,15 +159,17 @@ function findGatewayReason(
 		: null;
 }
 
-/** Excuses the loss if only the guest's node, or that of its router VM, is cut off from the users. No more is required than if that node had died. */
-function excuseOfServer(network: Network, guest: Guest, removal: Removal): Loss['excuse'] {
-	const isServersOwn =
+/** Exempts the loss if only the guest's node, or that of its router VM, is cut off from the users. No more is required than if that node had died. */
+function exemptionForNode(network: Network, guest: Guest, removal: Removal): Excuse {
+	const isLimitedToNode =
 		hasOnlyItsCables(network, guest.server, removal) ||
 		cutsOnlyRoutersNode(network, removal) ||
 		hostsOf(network).some(
 			server => server !== guest.server && whyUnreached(network, {guest, server, removal}) === null,
 		);
-	return isServersOwn ? startableExcuse({isManaged: movedGuests(network).includes(guest)}) : 'none';
+	return isLimitedToNode
+		? startableExcuse({isManaged: movedGuests(network).includes(guest)})
+		: 'none';
 }
 
 function hasOnlyItsCables(
@@ -180,7 +186,7 @@ function hasOnlyItsCables(
 const UNREACHED = {aspect: 'users', consequence: 'down', cause: 'users', lastsMs: null} as const;
 
 /** Returns the users' loss for a guest that restarts on another node. Its address has to follow, and its users have to reach that node. */
-function movedAway(
+function movedGuestLoss(
 	network: Network,
 	guest: Guest,
 	{removal, quorate, guestLoss}: AfterFailure & {readonly guestLoss: Loss},
@@ -191,7 +197,7 @@ function movedAway(
 	const places = tiers.map(tier => tier.filter(canStart)).find(tier => tier.length > 0) ?? [];
 	const lasting = places.flatMap(host => lastingTieAt(network, guest, host) ?? []);
 	const [tie] = lasting;
-	// A rented node has no router of the owner's before it, which the design might leave out.
+	// At a hoster the loss is certain. Elsewhere, the owner may have a router that moves the address and that the design leaves out.
 	const atHoster = certaintyOf(guest, tie !== undefined && isRented(network, [server]));
 	if (tie?.kind === 'subnet') {
 		const isCertain = lasting.length === places.length;

@@ -1,4 +1,4 @@
-/** Why quorum is gone, where counting votes explains it. */
+/** Counts votes: which nodes keep quorum when they are cut off, and why a failure costs quorum. */
 import {
 	afterLoss,
 	afterWindow,
@@ -80,8 +80,8 @@ function keepsQuorum(
 	const nodeids = cluster.members
 		.filter(({device}) => members.includes(device))
 		.map(({nodeid}) => nodeid);
-	const whole = wholeCluster(config, cluster.qdevice !== null);
-	return afterWindow(config, afterLoss(config, whole, {members: new Set(nodeids), deviceCasts}))
+	const healthy = wholeCluster(config, cluster.qdevice !== null);
+	return afterWindow(config, afterLoss(config, healthy, {members: new Set(nodeids), deviceCasts}))
 		.quorate;
 }
 
@@ -131,9 +131,9 @@ export function partitionsOf(
 	const ends = network.cluster?.rings.flatMap(({addresses}) => addresses) ?? [];
 	const groups: DeviceId[][] = [];
 	for (const node of memberIds(network).filter(member => !gone.has(member))) {
-		const own = ends.filter(({device}) => device === node);
+		const nodeEnds = ends.filter(({device}) => device === node);
 		const group = groups.find(
-			([from]) => from !== undefined && own.some(({address}) => reaches({from, address})),
+			([from]) => from !== undefined && nodeEnds.some(({address}) => reaches({from, address})),
 		);
 		if (group === undefined) {
 			groups.push([node]);

@@ -53,7 +53,7 @@ export function yearlyDowntimeOf(
 			.map(failure => ({failure, guests, lastsMs: null})),
 	];
 	const away = awayTimes(network, outages);
-	const minutes = [...away.values()].map(own => downtimeBy(own).minutes);
+	const minutes = [...away.values()].map(outageMs => downtimeBy(outageMs).minutes);
 	const unrated = unratedAmong([...new Set(outages.map(({failure}) => failure))], away);
 	return {
 		minutesPerYear: Number(Math.min(maxOf(minutes), MINUTES_A_YEAR).toFixed(3)),
@@ -79,9 +79,9 @@ function rangeOf(network: Network, away: AwayTimes): DowntimeRange {
 	const roomReliability = room?.reliability ?? (isUnnamed ? RELIABILITY_PRESETS.site : null);
 	const partsAt = (end: RangeEnd): number =>
 		maxOf(
-			[...away.values()].map(own =>
+			[...away.values()].map(outageMs =>
 				sum(
-					[...own].map(([failure, ms]) =>
+					[...outageMs].map(([failure, ms]) =>
 						failure === room ? 0 : minutesAYear(failure.reliability, ms, end),
 					),
 				),
@@ -107,16 +107,16 @@ export type AwayTimes = ReadonlyMap<string, ReadonlyMap<Failure, number>>;
 export function awayTimes({workload}: Network, outages: readonly RatedOutage[]): AwayTimes {
 	const times = new Map(workload.services.map(({name}) => [name, new Map<Failure, number>()]));
 	for (const {failure, guests, lastsMs} of outages) {
-		for (const own of guests.flatMap(guest => times.get(guest) ?? [])) {
-			own.set(failure, Math.max(own.get(failure) ?? 0, lastsMs ?? Infinity));
+		for (const outageMs of guests.flatMap(guest => times.get(guest) ?? [])) {
+			outageMs.set(failure, Math.max(outageMs.get(failure) ?? 0, lastsMs ?? Infinity));
 		}
 	}
 	return times;
 }
 
 /** Returns one guest's downtime in minutes a year, from the rate of each failure and the length of its outage. */
-export function downtimeBy(own: ReadonlyMap<Failure, number>) {
-	const causes = [...own].map(([failure, ms]) => ({
+export function downtimeBy(outageMs: ReadonlyMap<Failure, number>) {
+	const causes = [...outageMs].map(([failure, ms]) => ({
 		failure,
 		minutes: minutesAYear(failure.reliability, ms, 'typical'),
 	}));
@@ -128,7 +128,7 @@ export function unratedAmong(failures: readonly Failure[], times: AwayTimes) {
 	return failures
 		.filter(failure => failure.reliability === null && !isSmallPart(failure))
 		.map(failure => {
-			const away = [...times.values()].flatMap(own => own.get(failure) ?? []);
+			const away = [...times.values()].flatMap(outageMs => outageMs.get(failure) ?? []);
 			const down = away.filter(lastsMs => lastsMs === Infinity).length;
 			return {failure, guestsDown: down, guestsInterrupted: away.length - down};
 		})

@@ -17,7 +17,11 @@ import {withoutAdvice} from '../../_support/without-advice.ts';
 function judged(text: string, id: string) {
 	const {result} = check(text);
 	const matters = result.assumed?.find(assumed => assumed.id === id)?.matters;
-	return {result, matters, check: (name: string) => result.checks.find(one => one.id === name)};
+	return {
+		result,
+		matters,
+		check: (name: string) => result.checks.find(checkResult => checkResult.id === name),
+	};
 }
 
 /** Ceph and corosync share 10 Gbit/s. */
@@ -46,7 +50,7 @@ test('a demanded limit that holds only on a guessed buffer is unanswered', t => 
 	t.is(dependenceText(atHome), 'This depends on guessed buffers.');
 });
 
-test('the stated value replaces the guess, and the answer changes where the finding said', t => {
+test('the stated value replaces the guess, and the answer changes at the finding’s threshold', t => {
 	const stated = (queue: string) =>
 		judged(
 			shared('company, maxRtt: 2ms', `, oneWayDelay: 0.1ms, queue: ${queue}, serverQueue: 260kB`),

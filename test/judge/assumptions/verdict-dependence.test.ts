@@ -1,4 +1,4 @@
-/** What the verdict is said to depend on. */
+/** Which assumptions a result names as those that its verdict depends on. */
 import test from 'ava';
 import {check} from '../../../src/app/index.ts';
 import {dependenceText} from '../../../src/report/summary/assumed.ts';

@@ -7,7 +7,7 @@ import {
 	type System,
 } from '../../../src/judge/explore/availability/markov.ts';
 
-/** All parts fail once in `mtbf` and are away for `mttr`; so many failed at once stop the whole. */
+/** All parts fail once in `mtbf` and are away for `mttr`; so many failed at once stop the system. */
 function kOutOf(count: number, stoppedBy: number, depth: number): System {
 	return {
 		parts: Array.from({length: count}, () => ({mtbf: 900, mttr: 100})),
@@ -23,7 +23,7 @@ const AWAY = 0.1;
 
 const near = (a: number, b: number): boolean => Math.abs(a - b) <= 1e-9 * Math.abs(b);
 
-test('a single part stops the whole for as long as it is away', t => {
+test('a single part stops the system for as long as it is away', t => {
 	const {lowerRatio, lossRate} = standstillOf(kOutOf(1, 1, 1));
 	t.true(near(lowerRatio, AWAY));
 	// One loss in each cycle of 900 + 100.

@@ -21,10 +21,10 @@ function searchOf(design: number | string, options = OPTIONS) {
 		throw new Error('The design has a cluster.');
 	}
 	const numbersOf = (...ids: string[]) =>
-		ids.map(id => plan.elements.findIndex(one => one.id === id)).sort((a, b) => a - b);
+		ids.map(id => plan.elements.findIndex(element => element.id === id)).sort((a, b) => a - b);
 	const groupOf = (...ids: string[]) =>
 		plan.groups.find(({sample, others}) =>
-			[sample, ...others].some(one => one.join() === numbersOf(...ids).join()),
+			[sample, ...others].some(failing => failing.join() === numbersOf(...ids).join()),
 		);
 	return {network, plan, options, numbersOf, groupOf};
 }

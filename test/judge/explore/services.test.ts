@@ -1,4 +1,4 @@
-/** Services in time: what the forecast calls up is away until the HA manager has started it elsewhere. */
+/** A guest that the forecast counts as running after a failure is still down until the HA manager has started it elsewhere. */
 import test from 'ava';
 import {findingsOf} from '../../../src/judge/explore/conclude/findings.ts';
 import {createPerformer} from '../../../src/judge/explore/run/perform.ts';
@@ -30,7 +30,7 @@ function serviceIn({services}: Case, name: string): Case['services'][number] {
 	return found;
 }
 
-/** What a search says of these failures, each alone, of which it asks the simulator. */
+/** Returns the findings of a search that simulates each of these failures alone. */
 async function explored(
 	ids: readonly string[],
 	design = DESIGN,
@@ -81,7 +81,7 @@ test('a guest whose server dies or is cut off is up by the forecast, and away fo
 	// Every 1004 h the server fails, once in a hundred years the cable: it adds less than a hundredth.
 	const perYear = (365.25 * 24) / 1004;
 	const dead = simulated.filter(({elements}) => elements.join() === 'server:n2');
-	const [awayMs = 0] = dead.map(one => serviceIn(one, 's2').awayMs);
+	const [awayMs = 0] = dead.map(simulatedCase => serviceIn(simulatedCase, 's2').awayMs);
 	const ratio = (found?.answeringMinutesPerYear ?? 0) / ((perYear * awayMs) / 60_000);
 	t.true(ratio >= 1 && ratio < 1.01, `${ratio}`);
 });

@@ -7,7 +7,7 @@ import {shippedNetwork} from '../../_support/networks.ts';
 
 const SEED = 1;
 
-test('a place becomes a machine of it, a switch one of its cables, a machine its daemon', t => {
+test('a site is simplified to one of its machines, a switch to one of its cables, a machine to its daemon', t => {
 	const network = shippedNetwork('reference-two-node-qdevice');
 	const written = (fault: string, target: string): readonly string[] =>
 		simplerSteps(network, {fault, target, params: {}}).map(
@@ -28,7 +28,7 @@ test('a place becomes a machine of it, a switch one of its cables, a machine its
 	t.deepEqual(written('cable-cut', 'cable:node1-switch1'), []);
 });
 
-test('whatever is made simpler comes to an end', t => {
+test('simplifying a fault again and again comes to an end', t => {
 	const network = shippedNetwork('reference-two-node-qdevice');
 	const depthOf = (
 		fault: string,
@@ -47,7 +47,7 @@ test('whatever is made simpler comes to an end', t => {
 	t.is(depthOf('node-freeze', 'node:node1', {}), 3);
 });
 
-test('a storage that a whole network’s death writes apart is shrunk to one cable, on every seed that it was seen on (long)', async t => {
+test('a storage split brain from the loss of an entire network is shrunk to one cable, on every seed that it was seen on (long)', async t => {
 	const network = shippedNetwork('dedibox-gluster');
 	const schedule: Schedule = {
 		events: [
@@ -98,7 +98,7 @@ test('a qnetd that restarts before the members miss each other lets both halves 
 	const {tokenMs} = {tokenMs: network.cluster?.totem.effectiveTokenMs ?? 0};
 	t.true(await splits(withoutArbiter('daemon-kill', tokenMs - 1000)));
 	t.false(await splits(withoutArbiter('daemon-kill', tokenMs + 2000)));
-	// The real machine takes longer to boot than the simulated one, and did not split: a margin that is told.
+	// The real machine takes longer to boot than the simulated one, and did not split. So the result reports whether longer faults still do.
 	t.true(await splits(withoutArbiter('node-kill', 1000)));
 	t.false(await splits(withoutArbiter('node-kill', 2000)));
 });

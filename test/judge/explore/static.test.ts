@@ -17,7 +17,7 @@ import {expectedAfter} from './_support/reference.ts';
 import {randomNetwork} from './_support/random-design.ts';
 import {failuresOf} from '../../../src/judge/impact/catalogue/failures.ts';
 
-/** A verdict has its outcome in the lowest three bits. */
+/** An outcome code has its outcome in the lowest three bits. */
 const membersWithoutQuorum = (verdict: number): number => verdict >>> 3;
 
 function modelOf(network: Network): StaticModel {
@@ -87,7 +87,7 @@ test('random networks come together in the simulator where the forecast says so,
 		const network = randomNetwork(seed);
 		const {cluster, workload} = network;
 		if (cluster?.qdevice !== null || workload.ceph !== null) {
-			// qnetd refuses what ffsplit cannot count, and storage is whole for everybody only: questions of their own.
+			// qnetd refuses what ffsplit cannot count, and storage counts as healthy only if every server can use it. Both are tested separately.
 			continue;
 		}
 		const forecast = after(network, []) === 'whole';
@@ -209,7 +209,7 @@ stack:
   corosync: {links: [{over: eth0}, {over: eth1}]}
 `;
 
-test('members that reach each other only over different links are whole where each pair has one', t => {
+test('members that reach each other only over different links form one cluster where each pair has one', t => {
 	const network = networkOf(THREE_ON_TWO_LINKS);
 	t.is(after(network, ['cable:a1']), 'whole');
 	t.is(after(network, ['switch:sw1', 'cable:a2']), 'reduced');

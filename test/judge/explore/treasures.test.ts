@@ -1,6 +1,5 @@
-/**
- * What the field knows to go wrong, found without being told where: each search has the budget that its test states, and
- * knows nothing but the design.
+/** Random search must find failures that are well known from real clusters. Each search gets only the design, and the number of
+ * schedules that its test states.
  */
 import {readFileSync} from 'node:fs';
 import test from 'ava';

@@ -30,7 +30,7 @@ function after(network: Network, ids: readonly string[]): readonly string[] {
 	);
 }
 
-test('two copies without an arbiter are written apart by whatever parts them, with one they are not', t => {
+test('two copies without an arbiter diverge in any partition, and with one they do not', t => {
 	const two = networkOf(glusterDesign(false));
 	t.deepEqual(after(two, []), []);
 	t.deepEqual(after(two, ['cable:c-a']), ['storage-split gluster:vms']);
@@ -131,7 +131,7 @@ test('the guests of a dead server run elsewhere while there is room for them', t
 	]);
 });
 
-test('three failures are told only where no two of them are enough', t => {
+test('three failures are reported only where no two of them are enough', t => {
 	const network = networkOf(cephDesign(5));
 	const model = compileStatic(network, failuresOf(network));
 	if (model === null) {

@@ -21,7 +21,7 @@ test('an untested node interrupts its own guests, and not those of the tested no
 	);
 });
 
-test('when a Ceph node fails, only its own guests are said to restart', async t => {
+test('when a Ceph node fails, only its own guests are reported to restart', async t => {
 	const {text} = init({
 		nodes: 3,
 		guests: 6,

@@ -8,17 +8,17 @@ import {networkOf} from '../../_support/networks.ts';
 const blocks = (text: string): boolean =>
 	judge({network: networkOf(text), runs: []}).verdict === 'not-ready';
 
-const SLIPS = {
+const TYPOS = {
 	'another tag': ['4020', '4002'],
 	'no uplink into the private network': [/n3-in:.*/, ''],
 	'a bridge without its port': ['[vlan]', '[]'],
 } as const;
 
-for (const [name, slip] of Object.entries(SLIPS)) {
+for (const [name, typo] of Object.entries(TYPOS)) {
 	test(`one node with ${name} blocks, and the first step makes it like the others`, t => {
 		for (const guest of ['', 'network: vmbr1', 'network: vmbr1, users: inside']) {
 			t.false(blocks(atHoster({guest})));
-			const {verdict, nextSteps, afterNeededSteps} = check(atHoster({guest, slip})).result;
+			const {verdict, nextSteps, afterNeededSteps} = check(atHoster({guest, slip: typo})).result;
 			t.is(verdict, 'not-ready', guest);
 			t.regex(nextSteps[0]?.text ?? '', /of n3.*as on the other nodes/);
 			t.is(afterNeededSteps?.blocker, null);
@@ -26,8 +26,8 @@ for (const [name, slip] of Object.entries(SLIPS)) {
 	});
 }
 
-test('Scaleway’s tag for each server, and a bridge that is internal on every node, are no slips', t => {
-	t.false(blocks(atHoster({preset: 'scaleway-elastic-metal', slip: SLIPS['another tag']})));
+test('Scaleway’s tag for each server, and a bridge that is internal on every node, are no misconfigurations', t => {
+	t.false(blocks(atHoster({preset: 'scaleway-elastic-metal', slip: TYPOS['another tag']})));
 	t.false(blocks(atHoster({guest: 'network: vmbr1'}).replaceAll('[vlan]', '[]')));
 });
 

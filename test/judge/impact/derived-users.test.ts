@@ -84,7 +84,8 @@ const BONDED = {
 const resultOf = (parts: Parts): Result => check(design(parts)).result;
 const rowOf = ({consequences}: Result, id: string) => consequences.find(row => row.id === id);
 const lostWith = ({users}: Result) => users?.outages.flatMap(({failures}) => failures);
-const statusOf = ({checks}: Result, id: string) => checks.find(one => one.id === id)?.status;
+const statusOf = ({checks}: Result, id: string) =>
+	checks.find(checkResult => checkResult.id === id)?.status;
 
 test('harm to assumed users is a named risk, and only a bridge without any link fails a design', t => {
 	const result = resultOf(FIREWALL);
@@ -115,12 +116,12 @@ test('a bridge without an address is taken for the guests’, before that of the
 
 test('the users’ own switch is not the cluster’s fault, unless the guests hang on it too', t => {
 	const offices = `${BONDED.cables}\nup1: {ends: [office1, lan1]}\nup2: {ends: [office2, lan2]}`;
-	const one = resultOf({...BONDED, cables: offices, guest: ', users: office1'});
-	t.like(rowOf(one, 'switch:office1'), {
+	const oneOffice = resultOf({...BONDED, cables: offices, guest: ', users: office1'});
+	t.like(rowOf(oneOffice, 'switch:office1'), {
 		status: 'survived',
 		cells: [{consequence: 'down', origin: 'users'}],
 	});
-	t.is(rowOf(one, 'switch:lan1')?.status, 'violated');
+	t.is(rowOf(oneOffice, 'switch:lan1')?.status, 'violated');
 	const two = resultOf({...BONDED, cables: offices, guest: ', users: [office1, office2]'});
 	t.is(rowOf(two, 'switch:office1')?.cells[0]?.consequence, 'unnoticed');
 	t.like(rowOf(two, 'switch:lan1'), {status: 'survived', cells: [{consequence: 'down'}]});

@@ -11,7 +11,7 @@ import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.t
 import {blockingChecks} from '../../_support/worse-checks.ts';
 
 const fixture = (name: string): string => readFileSync(`test/fixtures/impact/${name}.yaml`, 'utf8');
-const statusOf = ({checks}: Result, id: string) => checks.find(one => one.id === id)?.status;
+const statusOf = ({checks}: Result, id: string) => checks.find(check => check.id === id)?.status;
 const only = (name: string) => ({scenarios: [findScenario(name)]});
 const COMPANY = companyDesign(3, 6);
 const PLAIN = {
@@ -174,13 +174,13 @@ services:
 requirements: {purpose: home}
 `);
 	const copied = ', replication: {to: [pve2], every: 15min}';
-	const [both, one, none] = [pair(copied, copied), pair(copied, ''), pair('', '')];
+	const [both, onlyFirst, none] = [pair(copied, copied), pair(copied, ''), pair('', '')];
 	const reasons = (before: typeof both, after: typeof both) =>
 		blockingChecks(before, after)
 			.map(({reason}) => reason)
 			.join();
 	t.regex(reasons(both, none), /\(files and mail: no copy on another node any more/);
-	t.regex(reasons(both, one), /\(mail: no copy on another node any more/);
+	t.regex(reasons(both, onlyFirst), /\(mail: no copy on another node any more/);
 	t.notRegex(reasons(none, both), /cost more/);
 });
 

@@ -161,7 +161,7 @@ test('members that lose each other and no guest may stand still until the repair
 	t.is(row(armed, 'cable:n1-sw0').status, 'violated');
 });
 
-test('a guest that hangs on its storage while its server runs is left to people, and said so', t => {
+test('a guest that hangs on its storage while its server runs needs a manual start, and the row says so', t => {
 	const text = ON_CEPH('8GiB', ', highlyAvailable: true').map(line =>
 		line.replace('over: eth0', 'over: eth1'),
 	);

@@ -1,4 +1,4 @@
-/** A law over drafts and slips in their VLANs: naming the users removes no finding. */
+/** A law over drafts and misconfigurations of their VLANs: naming the users removes no finding. */
 import test from 'ava';
 import {init} from '../../../src/app/init/init.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
@@ -17,17 +17,17 @@ const DRAFTS: readonly Partial<Answers>[] = [
 	{nodes: 4, where: 'rooms', network: 'redundant', storage: 'zfs', purpose: 'company-ha'},
 ];
 
-type Slip = (cables: NonNullable<DesignSpec['cables']>) => void;
+type Misconfiguration = (cables: NonNullable<DesignSpec['cables']>) => void;
 
 const inVlan =
-	(untagged: number, ...names: readonly string[]): Slip =>
+	(untagged: number, ...names: readonly string[]): Misconfiguration =>
 	cables => {
 		for (const name of names) {
 			entryOf(cables, name).vlans = {untagged};
 		}
 	};
 
-const SLIPS: Readonly<Record<string, Slip>> = {
+const MISCONFIGURATIONS: Readonly<Record<string, Misconfiguration>> = {
 	'both ports': inVlan(20, 'node2-guests1', 'node2-guests2'),
 	'both ports of the first node': inVlan(20, 'node1-guests1', 'node1-guests2'),
 	'both ports in corosync’s VLAN': inVlan(11, 'node2-guests1', 'node2-guests2'),
@@ -63,19 +63,21 @@ function withoutUsers(spec: DesignSpec): DesignSpec {
 }
 
 for (const answers of DRAFTS) {
-	test(`named users hide no slip in the draft for ${Object.values(answers).join(' ')} (long)`, t => {
+	test(`named users hide no misconfiguration in the draft for ${Object.values(answers).join(' ')} (long)`, t => {
 		const sound = specOf(init(answers).text);
 		const known = [...harmIn(sound), ...harmIn(withoutUsers(sound))];
 		t.deepEqual(
 			harmIn(sound).filter(harm => /^(as built|switch:|cable:)/.test(harm)),
 			[],
 		);
-		for (const [name, slip] of Object.entries(SLIPS)) {
+		for (const [name, misconfigure] of Object.entries(MISCONFIGURATIONS)) {
 			const flawed = JSON.parse(JSON.stringify(sound)) as DesignSpec;
-			slip(flawed.cables ?? {});
+			misconfigure(flawed.cables ?? {});
 			const named = harmIn(flawed);
 			const unnamed = harmIn(withoutUsers(flawed)).filter(harm => !known.includes(harm));
-			const hidden = named.includes('as built') ? [] : unnamed.filter(one => !named.includes(one));
+			const hidden = named.includes('as built')
+				? []
+				: unnamed.filter(finding => !named.includes(finding));
 			t.deepEqual(hidden, [], name);
 			t.true(
 				named.some(harm => !known.includes(harm)),

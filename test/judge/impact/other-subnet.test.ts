@@ -96,9 +96,9 @@ test('a tagged VLAN between the switches joins the bridges, unless it is the nod
 			'[pve$n.eno1, switch$n]',
 			'[pve$n.eno1, switch$n], vlans: {untagged: 1, tagged: [30]}',
 		);
-	const own = ', vmbr0.30: {kind: vlan, of: vmbr0, tag: 30, address: 10.30.0.$n/24}';
+	const guestVlan = ', vmbr0.30: {kind: vlan, of: vmbr0, tag: 30, address: 10.30.0.$n/24}';
 	t.is(usersAfterCrash(stretched(''))?.consequence, 'interrupted');
-	t.is(usersAfterCrash(stretched(own))?.consequence, 'down');
+	t.is(usersAfterCrash(stretched(guestVlan))?.consequence, 'down');
 });
 
 test('in a run the guest restarts, and its guessed users are cut off', async t => {
@@ -110,7 +110,7 @@ test('in a run the guest restarts, and its guessed users are cut off', async t =
 		{design: buildings()},
 	);
 	const statuses = result.scenarios.flatMap(({expectations}) =>
-		expectations.map(one => one.status),
+		expectations.map(expectation => expectation.status),
 	);
 	t.deepEqual([...new Set(statuses)], ['pass']);
 });

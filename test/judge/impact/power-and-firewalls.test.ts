@@ -43,22 +43,24 @@ test('a feed takes only the devices that have no other one', t => {
 
 test('both feeds together take the devices with two supplies, in both forecasts', t => {
 	const network = networkOf(design().replace('{power: ups$n}', '{}'));
-	const [one, other] = ['ups1', 'ups2'].map(feed => findFailure(network, `shared-risk:${feed}`));
+	const [firstFeed, secondFeed] = ['ups1', 'ups2'].map(feed =>
+		findFailure(network, `shared-risk:${feed}`),
+	);
 	const elements = failuresOf(network);
 	const model = compileStatic(network, elements);
-	if (one === undefined || other === undefined || model === null) {
+	if (firstFeed === undefined || secondFeed === undefined || model === null) {
 		throw new Error('The design has two feeds and a cluster.');
 	}
-	t.deepEqual([...combine(network, one, [other]).dead], ['node1', 'node2', 'node3']);
+	t.deepEqual([...combine(network, firstFeed, [secondFeed]).dead], ['node1', 'node2', 'node3']);
 	const walker = createWalker(model);
 	const outcome = () => CLUSTER_OUTCOMES[walker.verdict()];
-	const whole = outcome();
-	walker.push(elements.indexOf(one));
-	t.is(outcome(), whole);
-	walker.push(elements.indexOf(other));
-	t.not(outcome(), whole);
+	const healthy = outcome();
+	walker.push(elements.indexOf(firstFeed));
+	t.is(outcome(), healthy);
+	walker.push(elements.indexOf(secondFeed));
+	t.not(outcome(), healthy);
 	walker.pop();
-	t.is(outcome(), whole);
+	t.is(outcome(), healthy);
 });
 
 test('in a run, nodes stop with their second feed and boot when either is back', async t => {

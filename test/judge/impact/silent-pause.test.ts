@@ -87,7 +87,7 @@ test('the forecast says that guests may pause, and judges as it does with fast L
 	t.is(slow.answers.guests?.mark, fast.answers.guests?.mark);
 });
 
-test('a graver silent failure of another cable does not hide the pause', t => {
+test('a more severe silent failure of another cable does not hide the pause', t => {
 	const result = withoutAdvice(cephOnLacp('slow', 'active-backup'));
 	for (const text of [guestsCellOf(result, CABLE), result.answers.guests?.text ?? '']) {
 		t.regex(text, /unreachable if .*; all 3 may pause/);

@@ -107,7 +107,7 @@ test('packets that were really sent have the last word', async t => {
 	if (run === undefined || fault === undefined) {
 		throw new Error('no run of line2');
 	}
-	const told = (...words: readonly (readonly [afterMs: number, reached: boolean])[]) => ({
+	const runWithReach = (...words: readonly (readonly [afterMs: number, reached: boolean])[]) => ({
 		...run,
 		evidence: 'measured' as const,
 		events: [
@@ -122,16 +122,18 @@ test('packets that were really sent have the last word', async t => {
 			})),
 		],
 	});
-	const seen = row(network, 'uplink:line2', [told([-1, true], [500, false])]);
+	const seen = row(network, 'uplink:line2', [runWithReach([-1, true], [500, false])]);
 	t.is(users(seen), 'down');
 	t.is(seen.evidence, 'measured');
-	const short = row(network, 'uplink:line2', [told([-1, true], [500, false], [1500, true])]);
+	const short = row(network, 'uplink:line2', [
+		runWithReach([-1, true], [500, false], [1500, true]),
+	]);
 	t.is(users(short), 'unnoticed');
 	// A way that only the design has is none.
 	const check = (...runs: readonly ScenarioRun[]) => outcome('users-reach-services', network, runs);
 	t.like(check(run), {status: 'pass', evidence: 'static'});
-	t.like(check(told([-1, true], [500, false])), {status: 'pass', evidence: 'measured'});
-	t.like(check(told([-1, false])), {status: 'fail', evidence: 'measured'});
+	t.like(check(runWithReach([-1, true], [500, false])), {status: 'pass', evidence: 'measured'});
+	t.like(check(runWithReach([-1, false])), {status: 'fail', evidence: 'measured'});
 });
 
 test('a guest whose network is a bridge over a VXLAN keeps its users when it moves', async t => {
@@ -185,7 +187,7 @@ test('a server that users do not reach counts if the HA manager may choose it, w
 	t.is(row(networkOf(withGroup('{pve1: 3, pve2: 2, pve3: 1}')), 'server:pve1').status, 'survived');
 });
 
-test('a guest is not given the answer of one that is attached alike on another server', t => {
+test('a guest is not given the answer of one that is attached in the same way on another server', t => {
 	const network = networkOf(`
 schemaVersion: 1
 name: pair

@@ -109,7 +109,7 @@ function systemOf(
 			mtbf: mtbfMs / YEAR_MS,
 			mttr: mttrMs / YEAR_MS,
 		})),
-		isStopped: stopper(
+		isStopped: createStopTest(
 			cutSets,
 			rated.map(({number}) => number),
 		),
@@ -123,7 +123,7 @@ export function shareOfTimeFailed({reliability}: Failure): number {
 }
 
 /** Returns a test of whether a set of failed parts contains a cut set. Parts are numbered among those with a failure rate. */
-function stopper(
+function createStopTest(
 	cutSets: AvailabilityRequest['cutSets'],
 	ratedNumbers: readonly number[],
 ): System['isStopped'] {

@@ -1,31 +1,29 @@
-/** How long a Markov chain runs before it ends. */
+/** Computes the mean time until a continuous-time Markov chain ends. */
 import type {BigNumber} from 'mathjs';
 import mathjs from 'mathjs/lib/browser/math.js';
 
 export type Chain = {
-	/** By state, the rates to every state. The rates from a state to itself do not count. */
+	/** `rates[from][to]` is the rate of that transition. The rate from a state to itself is ignored. */
 	readonly rates: readonly (readonly number[])[];
-	/** By state, the rate at which the chain ends there. */
+	/** For each state, the rate at which the chain ends from there. */
 	readonly endingRates: readonly number[];
 };
 
-/**
- * Repairs are up to 10¹⁰ times quicker than failures, which costs the equations twenty digits for two failures at once:
- * doubles have sixteen. What is smaller than the tolerances counts as zero.
+/** Repairs are up to 10¹⁰ times quicker than failures, so the equations lose twenty digits for two failures at once, and a double has only
+ * sixteen. Values below the tolerances count as zero.
  */
 const PRECISION = {precision: 64, relTol: 1e-50, absTol: 1e-60};
 
-/** Orders rows and columns for the fewest entries that elimination adds, by those of the matrix and its transpose. */
+/** The ordering for mathjs's `slu` that keeps the factors sparse, by the pattern of the matrix plus its transpose. */
 const ORDER_BY_SUM = 1;
 /** A pivot on the diagonal is taken unless it is that much smaller than the largest of its column. */
 const PIVOT_THRESHOLD = 0.001;
 
 const math = mathjs.create(PRECISION);
 
-/**
- * Mean time from the first state to the end, in the unit of the rates' inverse; infinite where the chain has no end.
+/** Returns the mean time from the first state to the end, in the inverse unit of the rates. It is infinite if the chain never ends.
  *
- * Row by row: rate out × time from here − Σ rate to a state × time from there = 1.
+ * Each state gives one equation: rate out × time from here − Σ rate to a state × time from there = 1.
  */
 export function meanTimeToEnd({rates, endingRates}: Chain): number {
 	if (endingRates.every(rate => rate === 0)) {

@@ -80,7 +80,7 @@ export function guestDowntimeOf(request: GuestDowntimeRequest): GuestDowntime | 
 
 const atMostAYear = (minutes: number): number => Math.min(minutes, MINUTES_A_YEAR);
 
-/** Replaces the search's indexes by failures. Guests that are placed alike share one list, which is converted only once. */
+/** Replaces the search's indexes by failures. Guests that the same failures stop share one list, which is converted only once. */
 function cutSetsByGuest({failures, cuts: searchResults}: GuestDowntimeRequest): CutSetsByGuest {
 	const toCutSets = memoize((cuts: readonly Cut[]) =>
 		cuts.map(({elements}) => elements.flatMap(index => failures[index] ?? [])),

@@ -1,24 +1,24 @@
-/** The same system lived through for a long time: failures and repairs drawn one by one, and the standstill counted. */
+/** Cross-checks the formulas of `markov.ts` by a Monte Carlo run: it draws failures and repairs one by one, and counts the time that the system is down. */
 import type {Prng} from '../../../core/prng.ts';
 import type {System} from './markov.ts';
 
 export type LongRun = {
-	/** Share of the time that was a standstill. */
+	/** The share of the time in which the system was down. */
 	readonly ratio: number;
-	/** One standard deviation of that, from the spread between stretches of the run. */
+	/** The standard error of that share, from the spread between the batches of the run. */
 	readonly standardError: number;
 	readonly losses: number;
 };
 
-/** The run is counted in stretches of the same length, whose spread tells how far chance may have moved the mean. */
-const STRETCHES = 20;
+/** The run is divided into this many batches of equal length. Their spread shows how far chance may have moved the mean. */
+const BATCHES = 20;
 
 export function liveThrough(
 	{parts, isStopped}: Pick<System, 'parts' | 'isStopped'>,
 	{time, prng}: {readonly time: number; readonly prng: Prng},
 ): LongRun {
-	const stretch = time / STRETCHES;
-	const stopped = new Array<number>(STRETCHES).fill(0);
+	const batchLength = time / BATCHES;
+	const stopped = new Array<number>(BATCHES).fill(0);
 	const rates = parts.map(({mtbf}) => 1 / mtbf);
 	const failed = new Set<number>();
 	let now = 0;
@@ -28,7 +28,7 @@ export function liveThrough(
 		const total = rates.reduce((sum, rate) => sum + rate, 0);
 		const next = total === 0 ? time : Math.min(time, now - Math.log(1 - prng.next()) / total);
 		if (isDown) {
-			addSpan(stopped, {from: now, to: next, stretch});
+			addSpan(stopped, {from: now, to: next, batchLength});
 		}
 		now = next;
 		const part = drawnPart(rates, prng.next() * total);
@@ -41,10 +41,10 @@ export function liveThrough(
 		isDown = isStopped([...failed].sort((a, b) => a - b));
 		losses += isDown && !wasDown && now < time ? 1 : 0;
 	}
-	const shares = stopped.map(sum => sum / stretch);
-	const mean = shares.reduce((sum, share) => sum + share, 0) / STRETCHES;
-	const variance = shares.reduce((sum, share) => sum + (share - mean) ** 2, 0) / (STRETCHES - 1);
-	return {ratio: mean, standardError: Math.sqrt(variance / STRETCHES), losses};
+	const shares = stopped.map(sum => sum / batchLength);
+	const mean = shares.reduce((sum, share) => sum + share, 0) / BATCHES;
+	const variance = shares.reduce((sum, share) => sum + (share - mean) ** 2, 0) / (BATCHES - 1);
+	return {ratio: mean, standardError: Math.sqrt(variance / BATCHES), losses};
 }
 
 function drawnPart(rates: readonly number[], point: number): number {
@@ -56,15 +56,19 @@ function drawnPart(rates: readonly number[], point: number): number {
 	return found === -1 ? rates.length - 1 : found;
 }
 
-/** A standstill may reach over the end of a stretch. */
+/** Adds a span of downtime to the batches that it overlaps. */
 function addSpan(
 	stopped: number[],
-	{from, to, stretch}: {readonly from: number; readonly to: number; readonly stretch: number},
+	{
+		from,
+		to,
+		batchLength,
+	}: {readonly from: number; readonly to: number; readonly batchLength: number},
 ): void {
 	let begin = from;
 	while (begin < to) {
-		const index = Math.min(STRETCHES - 1, Math.floor(begin / stretch + 1e-9));
-		const end = index === STRETCHES - 1 ? to : Math.min(to, (index + 1) * stretch);
+		const index = Math.min(BATCHES - 1, Math.floor(begin / batchLength + 1e-9));
+		const end = index === BATCHES - 1 ? to : Math.min(to, (index + 1) * batchLength);
 		stopped[index] = (stopped[index] ?? 0) + end - begin;
 		begin = end > begin ? end : to;
 	}

@@ -1,6 +1,5 @@
-/**
- * Things that fail and are repaired independently of each other, at constant rates, and the sets of failures that stop
- * the cluster. States are the sets of failed things; those of more than `depth` at once are not told apart.
+/** Computes the availability of a system whose parts fail and are repaired independently, at constant rates. A state is a set of
+ * failed parts. States with more than `depth` of them are not examined, which gives a lower and an upper bound.
  *
  *   P(set)  = Π unavailability of what failed × Π availability of the rest       (product form, exact)
  *   stopped ≥ Σ P(set) over sets of at most `depth` that stop it
@@ -10,24 +9,24 @@
 import {meanTimeToEnd} from './first-passage.ts';
 
 export type Rated = {
-	/** Mean time from a repair to the next failure, and from a failure to its repair; any unit, the same everywhere. */
+	/** The mean time from a repair to the next failure. `mttr` is that from a failure to its repair. All parts must use the same unit. */
 	readonly mtbf: number;
 	readonly mttr: number;
 };
 
 export type System = {
 	readonly parts: readonly Rated[];
-	/** Whether the failure of these parts, by their numbers in ascending order, stops the whole. */
+	/** Whether the failure of these parts, by their numbers in ascending order, stops the system. */
 	readonly isStopped: (failed: readonly number[]) => boolean;
 	/** Sets of more failures than this are not looked at. */
 	readonly depth: number;
 };
 
 export type Standstill = {
-	/** Share of the time, between these bounds. */
+	/** The share of the time in which the system is stopped lies between these bounds. */
 	readonly lowerRatio: number;
 	readonly upperRatio: number;
-	/** A unit of time. */
+	/** How often the system stops in one unit of time. */
 	readonly lossRate: number;
 };
 
@@ -54,7 +53,7 @@ export function standstillOf({parts, isStopped, depth}: System): Standstill {
 	};
 }
 
-/** The rate of the failures that would stop it now. */
+/** Returns the total rate of the further failures that would each stop the system in this state. */
 function stoppingRate(
 	{parts, isStopped}: Pick<System, 'parts' | 'isStopped'>,
 	failed: readonly number[],
@@ -66,13 +65,11 @@ function stoppingRate(
 	);
 }
 
-/** The chain's rates grow with the square of its states; so many are dealt with within a second. */
+/** The matrix grows with the square of the number of states. A chain of this size is solved within a second. */
 const CHAIN_STATES_MAX = 600;
 
-/**
- * Mean time from everything working to the first standstill: the absorbing chain over all sets of at most `depth`
- * failures. More failures at once count as a standstill, so it is a lower bound.
- * `null`: nothing stops it, or the chain is too large.
+/** Returns the mean time from a healthy system to its first stop, by an absorbing chain over all sets of at most `depth` failures. More
+ * failures at once count as a stop, so it is a lower bound. Returns `null` if nothing stops the system, or the chain is too large.
  */
 export function meanTimeToStop({parts, isStopped, depth}: System): number | null {
 	const states: (readonly number[])[] = [];
@@ -112,7 +109,7 @@ function withPart(failed: readonly number[], part: number): readonly number[] {
 	return [...failed, part].sort((a, b) => a - b);
 }
 
-/** The empty set first, then by size and in ascending order. */
+/** Yields every set of at most `size` of the numbers below `count`, the smaller sets first. */
 function* setsUpTo(count: number, size: number): Generator<readonly number[]> {
 	for (let length = 0; length <= Math.min(size, count); length += 1) {
 		yield* setsOf(length, 0, count);

@@ -1,6 +1,5 @@
-/**
- * Everything that is out of order when an element has failed, also what the element does not name: a dead server's
- * daemons, cables and tunnels. Two cases with the same closure are one case.
+/** Lists everything that a failure breaks, also indirectly: a dead server's daemons, cables and tunnels are dead too. Two sets of
+ * failures with the same closure are equivalent, such as a server alone and that server together with its cable.
  */
 import type {CableId, DeviceId, OverlayId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -16,20 +15,20 @@ const DEAD_WITH_THE_MACHINE = [
 	'glusterd',
 ] as const;
 
-/** Words such as `dead:a`, `cut:c1/aToB`, in no particular order. */
+/** Returns a key for each broken thing, such as `dead:a` or `cut:c1/aToB`. */
 export function closureOf(network: Network, damage: DamageParts): ReadonlySet<string> {
 	const {devices = [], cables = [], oneWayCuts = [], overlays = [], tunnels = []} = damage;
 	return new Set([
-		...[...devices].flatMap(device => wordsOfDevice(network, device)),
+		...[...devices].flatMap(device => keysOfDevice(network, device)),
 		...[...cables].flatMap(bothWays),
 		...[...oneWayCuts].map(([cable, direction]) => `cut:${cable}/${direction}`),
-		...[...overlays].flatMap(id => wordsOfOverlay(network, id)),
+		...[...overlays].flatMap(id => keysOfOverlay(network, id)),
 		...[...tunnels].map(tunnel => `tunnel:${tunnel}`),
-		...wordsOfDaemons(damage),
+		...keysOfDaemons(damage),
 	]);
 }
 
-function wordsOfDaemons({
+function keysOfDaemons({
 	corosync = [],
 	qdevice = [],
 	qnetd = false,
@@ -47,7 +46,7 @@ function wordsOfDaemons({
 	];
 }
 
-function wordsOfDevice(network: Network, device: DeviceId): readonly string[] {
+function keysOfDevice(network: Network, device: DeviceId): readonly string[] {
 	const {cables, overlays, cluster} = network;
 	const isAt = ({a, b}: {readonly a: DeviceId; readonly b: DeviceId}): boolean =>
 		a === device || b === device;
@@ -57,13 +56,13 @@ function wordsOfDevice(network: Network, device: DeviceId): readonly string[] {
 		...cables.filter(({a, b}) => isAt({a: a.device, b: b.device})).flatMap(({id}) => bothWays(id)),
 		...overlays.flatMap(({id, members, tunnels}) =>
 			members.some(member => member.device === device && member.role === 'server')
-				? wordsOfOverlay(network, id)
+				? keysOfOverlay(network, id)
 				: tunnels.filter(isAt).map(tunnel => `tunnel:${tunnelName(id, tunnel)}`),
 		),
 	];
 }
 
-function wordsOfOverlay({overlays}: Network, id: OverlayId): readonly string[] {
+function keysOfOverlay({overlays}: Network, id: OverlayId): readonly string[] {
 	const tunnels = overlays.find(overlay => overlay.id === id)?.tunnels ?? [];
 	return [`overlay:${id}`, ...tunnels.map(tunnel => `tunnel:${tunnelName(id, tunnel)}`)];
 }

@@ -7,7 +7,7 @@ import {rowSchema} from '../../impact/index.ts';
 export const figureSchema = z.number().nonnegative();
 
 export const caseFindingSchema = z.object({
-	/** The settled outcome while all failures last, or `null` if the cluster was never whole before them. */
+	/** The settled outcome while all failures last, or `null` if the cluster was never healthy before them. */
 	outcome: z.enum(CLUSTER_OUTCOMES).nullable(),
 	/** The longest time that two parts without a common member were quorate at once, repairs included. */
 	overlapMs: figureSchema,
@@ -18,7 +18,7 @@ export const caseFindingSchema = z.object({
 	outageAfterRepairMs: figureSchema,
 	/** The time from the repair until all nodes have joined, or `null` if they did not within the cluster's own timeouts. */
 	restoredMs: figureSchema.nullable(),
-	/** Stores that no server can use, at rest while all of the failures last. */
+	/** The stores that no server can use once the cluster has settled with all failures in effect. */
 	storesLost: z.array(z.string()),
 	/** What this run cost, judged by the impact table's rule. Only a single failure has a row. */
 	row: rowSchema.optional(),
@@ -30,14 +30,14 @@ const guestFindingSchema = z.object({
 	service: z.string(),
 	/** The longest time that no server ran it, from the first failure to the repair. */
 	awayMs: figureSchema,
-	/** Whether a server runs it at rest, while all of the failures last. */
+	/** Whether a server runs it once the cluster has settled with all failures in effect. */
 	isBack: z.boolean(),
 	/** The longest time that several servers ran it at once. */
 	twiceMs: figureSchema,
 });
 
 export const guestsFindingSchema = z.object({
-	/** The findings of the guests, in the design's order. The list is empty if the cluster was never whole before the failures. */
+	/** The findings of the guests, in the design's order. The list is empty if the cluster was never healthy before the failures. */
 	services: z.array(guestFindingSchema),
 	/** What this run cost, judged by the impact table's rule. Only a single failure has a row. */
 	row: rowSchema.optional(),

@@ -1,7 +1,5 @@
-/**
- * What becomes of the guests that a cluster moves: the same failures once more, with the HA manager. In a run of its
- * own, because a server that its watchdog resets starts its daemons again: what is said of the quorum would no longer be
- * about the failures alone.
+/** Simulates a case with the HA manager, to see what becomes of the HA guests. This is a separate run from the one that judges quorum.
+ * A watchdog's reset restarts a node's daemons, so the quorum in this run does not result from the failures alone.
  */
 import {downtimeOf, outageWithin} from '../../../engines/outcome/harm/downtime.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';

@@ -1,4 +1,4 @@
-/** What the members' beliefs, and the stores, amount to when nothing moves, in the words of the static judge. */
+/** Reads from a run in which state the cluster and its stores settled, on the same scale as the forecast's outcomes. */
 import {type Belief, followBeliefs} from '../../../engines/interface/beliefs.ts';
 import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
 import {inOrder, aroundPhase} from '../../../engines/interface/timeline.ts';
@@ -18,9 +18,8 @@ export type Rest = {
 	readonly storesLost: readonly string[];
 };
 
-/**
- * One for each wait for rest while faults were in force, in their order. A wait that ran into its limit is `unsettled`,
- * whatever was believed at that moment. Without corosync only the stores count.
+/** Returns one state for each time that the run waited for the cluster to settle during its faults. A wait that timed out gives
+ * `unsettled`, whatever the nodes believed at that moment. Without corosync only the stores count.
  */
 export function restsOf(network: Network, events: readonly HistoryEvent[]): readonly Rest[] {
 	const beliefs = followBeliefs(memberIds(network));
@@ -55,10 +54,10 @@ function lostStores(network: Network, {stores}: WorkloadState): readonly string[
 function outcomeOfBeliefs(beliefs: readonly Belief[]): ClusterOutcome {
 	const running = beliefs.filter(({state}) => state === 'running');
 	const quorate = running.filter(({quorum}) => quorum === 'yes');
-	const isApart = quorate.some(one =>
-		quorate.some(other => one.members.every(nodeid => !other.members.includes(nodeid))),
+	const isSplit = quorate.some(belief =>
+		quorate.some(other => belief.members.every(nodeid => !other.members.includes(nodeid))),
 	);
-	if (isApart) {
+	if (isSplit) {
 		return 'split';
 	}
 	if (quorate.length === 0) {

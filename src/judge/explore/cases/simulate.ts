@@ -1,6 +1,5 @@
-/**
- * Failures in the simulator, one after the other: each strikes when the cluster has come to rest after the one before,
- * then all are repaired at once. Every case has a lab of its own, so that none depends on which were run before it.
+/** Simulates a case, which is a list of failures. Each strikes once the cluster has settled after the one before, and then all are
+ * repaired at once. Every case has its own simulator, so that none depends on those that ran before it.
  */
 import {bug} from '../../../core/errors.ts';
 import {maxOf} from '../../../core/lists.ts';
@@ -25,10 +24,10 @@ import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 
 export type CaseRequest = {
-	/** What each failure does, in the order in which they strike; none: the cluster as it is built. */
+	/** The effects of each failure, in the order in which they strike. An empty list runs the cluster without any failure. */
 	readonly failures: readonly (readonly Effect[])[];
 	readonly seed: number;
-	/** The id of what fails, where that is one element. */
+	/** The id of the failure, if there is only one. The run is then also judged as a row of the impact table. */
 	readonly element?: string | undefined;
 };
 
@@ -148,7 +147,7 @@ function outagesAround(
 	};
 }
 
-/** The runner waits for the whole cluster after its repairs, and says in the history how that ended. */
+/** Returns the time from the repair until all nodes had joined, or `null` if the runner's wait for that timed out. */
 function restoredMs({events}: ScenarioRun, healMs: number): number | null {
 	const {during} = aroundPhase(events, 'settle');
 	const waited = during.find(

@@ -1,4 +1,4 @@
-/** What a search tried beyond `prove`, where it costs more than the same requirements allow. */
+/** Finds the failures and combinations that cost more than the requirements allow, and that the table of `prove` does not report. */
 import type {Failure} from '../../impact/catalogue/index.ts';
 import {type Row, severityOf} from '../../impact/index.ts';
 import {rowOfElement, rowsOfCombinations} from '../../impact/judging.ts';
@@ -14,7 +14,7 @@ export type Search = {
 	readonly table: readonly Row[];
 };
 
-/** Single failures first, the gravest first. What contains a failure that costs too much alone is no news. */
+/** Lists single failures and then combinations, each the most severe first. A combination is left out if one of its failures costs too much alone. */
 export function beyondOf({network, elements, answers, cuts, table}: Search): readonly Row[] {
 	const isViolated = ({status}: Row): boolean => status === 'violated';
 	const required = new Set(table.map(({id}) => id));
@@ -26,7 +26,7 @@ export function beyondOf({network, elements, answers, cuts, table}: Search): rea
 		})
 		.filter(isViolated);
 	const fatal = new Set([...known, ...singles.map(({id}) => id)]);
-	const distinct = [...new Set(cuts.map(own => own.cuts))].flat();
+	const distinct = [...new Set(cuts.map(eventCuts => eventCuts.cuts))].flat();
 	const sets = [...new Map(distinct.map(cut => [cut.elements.join(), cut.elements])).values()]
 		.map(numbers => numbers.flatMap(number => elements[number]?.id ?? []))
 		.filter(ids => ids.length > 1 && !ids.some(id => fatal.has(id)));

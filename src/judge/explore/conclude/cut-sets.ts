@@ -1,4 +1,4 @@
-/** The smallest sets of failures behind each event, once the simulator has had its say. */
+/** Finds the minimal cut sets, from forecast and simulation: the smallest sets of failures that cause an event, such as lost quorum or a stopped guest. */
 import {groupBy} from '../../../core/group-by.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {type QuorumForecast as Static, EVENTS, type Event} from '../exhaustive.ts';
@@ -10,14 +10,14 @@ import type {CaseVerdict, Verdicts} from './verdicts.ts';
 type Evidence = 'static' | 'simulated';
 
 export type Cut = {
-	/** Numbers of elements, ascending. */
+	/** The indexes of the failures, in ascending order. */
 	readonly elements: readonly number[];
 	readonly evidence: Evidence;
 };
 
 export type EventCuts = {
 	readonly event: Event | WorkloadEvent;
-	/** The store or guest; `null`: the cluster's quorum. */
+	/** The store or guest, or `null` if the event is about quorum. */
 	readonly subject: string | null;
 	/** Guests that the same failures stop share one list. */
 	readonly cuts: readonly Cut[];
@@ -25,7 +25,7 @@ export type EventCuts = {
 
 export type FoundCut = Omit<EventCuts, 'cuts'> & Cut;
 
-/** Whether the case brings the event about; a membership that does not come to rest has no quorum to rely on. */
+/** Whether the case causes the event. A membership that never settles counts as having no quorum. */
 export function bringsAbout({outcome, isSplit}: CaseVerdict, event: Event): boolean {
 	return event === 'split-brain' ? isSplit : outcome === 'lost' || outcome === 'unsettled';
 }
@@ -35,49 +35,49 @@ export type CutSetRequest = {
 	readonly forecast: Static;
 	readonly workload: WorkloadForecast;
 	readonly elements: readonly Failure[];
-	/** Somebody counts votes. */
+	/** Whether the design has corosync. */
 	readonly hasQuorum: boolean;
 };
 
-type Question = Pick<FoundCut, 'event' | 'subject'> & {
+type CutQuestion = Pick<FoundCut, 'event' | 'subject'> & {
 	/** Questions with the same key have the same answer. */
 	readonly key: string;
-	/** `null`: the case does not bring it about. */
+	/** Returns the evidence that a case causes the event, or `null` if it does not. */
 	readonly evidenceIn: (verdict: CaseVerdict) => Evidence | null;
-	/** Forecast sets of three. */
+	/** The sets of three failures that cause the event according to the forecast. */
 	readonly triples: readonly (readonly number[])[];
 };
 
-/**
- * Each event's after the other's, smaller sets first, of equal size those of whole servers, cables and places first;
- * none where the event has happened before any failure.
+/** Returns the cut sets of each event. Smaller sets come first, and among equal ones those with the fewest small parts, such as daemons.
+ * An event that happens even without a failure has none.
  */
 export function cutSetsOf(request: CutSetRequest): readonly EventCuts[] {
 	const {verdicts, elements} = request;
 	const known = new Map<string, readonly Cut[]>();
-	const workOut = (question: Question): readonly Cut[] =>
+	const findCuts = (question: CutQuestion): readonly Cut[] =>
 		question.evidenceIn(verdicts.baseline) === null
 			? cutsFor(question, verdicts).toSorted(
 					(a, b) =>
-						a.elements.length - b.elements.length || finer(a, elements) - finer(b, elements),
+						a.elements.length - b.elements.length ||
+						countSmallParts(a, elements) - countSmallParts(b, elements),
 				)
 			: [];
 	return questionsOf(request).map(question => {
 		const {event, subject, key} = question;
-		const cuts = known.get(key) ?? workOut(question);
+		const cuts = known.get(key) ?? findCuts(question);
 		known.set(key, cuts);
 		return {event, subject, cuts};
 	});
 }
 
-function questionsOf(request: CutSetRequest): readonly Question[] {
+function questionsOf(request: CutSetRequest): readonly CutQuestion[] {
 	const {forecast, workload, hasQuorum, verdicts} = request;
 	const {baseline, singles, pairs, triples: simulated} = verdicts;
 	const all = [baseline, ...singles, ...pairs.values(), ...simulated.values()];
 	const distinct = [...new Set(all.map(({troubles}) => troubles))].filter(({size}) => size > 0);
 	const triplesOf = groupBy(workload.triples, ({subject}) => subject);
 	return [
-		...(hasQuorum ? EVENTS : []).map((event): Question => ({
+		...(hasQuorum ? EVENTS : []).map((event): CutQuestion => ({
 			event,
 			subject: null,
 			key: event,
@@ -86,7 +86,7 @@ function questionsOf(request: CutSetRequest): readonly Question[] {
 				.filter(cut => cut.event === event && cut.elements.length > 2)
 				.map(cut => cut.elements),
 		})),
-		...workload.subjects.map(({event, name}, subject): Question => {
+		...workload.subjects.map(({event, name}, subject): CutQuestion => {
 			const triples = (triplesOf.get(subject) ?? []).map(cut => cut.elements);
 			return {
 				event,
@@ -100,7 +100,7 @@ function questionsOf(request: CutSetRequest): readonly Question[] {
 }
 
 function cutsFor(
-	{evidenceIn, triples}: Question,
+	{evidenceIn, triples}: CutQuestion,
 	{singles, pairs, triples: simulated}: Verdicts,
 ): readonly Cut[] {
 	const cuts: Cut[] = [];
@@ -108,7 +108,8 @@ function cutsFor(
 	const keep = (elements: readonly number[], evidence: Evidence): void => {
 		// Sets have three elements at most, so these are all of their proper subsets.
 		const isMinimal = !elements.some(
-			one => kept.has(String(one)) || kept.has(elements.filter(other => other !== one).join()),
+			element =>
+				kept.has(String(element)) || kept.has(elements.filter(other => other !== element).join()),
 		);
 		if (isMinimal) {
 			kept.add(elements.join());
@@ -131,7 +132,7 @@ function cutsFor(
 	return cuts;
 }
 
-function finer(cut: Cut, elements: readonly Failure[]): number {
+function countSmallParts(cut: Cut, elements: readonly Failure[]): number {
 	return cut.elements.filter(number => isSmallPart(elements[number])).length;
 }
 

@@ -57,7 +57,7 @@ export function findingsOf(request: FindingsRequest): Findings {
 	const idsOf = (numbers: readonly number[]): readonly string[] =>
 		numbers.flatMap(number => elements[number]?.id ?? []);
 	const sampling = samplingOf(request);
-	const guestDowntime = isSound(request, verdicts)
+	const guestDowntime = isHealthyAsBuilt(request, verdicts)
 		? guestDowntimeOf({network, failures: elements, outages: request.guestOutages, cuts})
 		: undefined;
 	return {
@@ -89,7 +89,7 @@ export function findingsOf(request: FindingsRequest): Findings {
 						elements,
 						cutSets: cuts
 							.filter(({event}) => event === 'no-quorum')
-							.flatMap(own => own.cuts.map(cut => cut.elements)),
+							.flatMap(eventCuts => eventCuts.cuts.map(cut => cut.elements)),
 						outages: outagesOf(request),
 						depth: options.depth,
 						seed: options.seed,
@@ -111,7 +111,7 @@ export function findingsOf(request: FindingsRequest): Findings {
 }
 
 /** Whether the cluster is healthy without any failure. Otherwise yearly figures are meaningless. */
-function isSound(request: FindingsRequest, verdicts: Verdicts): boolean {
+function isHealthyAsBuilt(request: FindingsRequest, verdicts: Verdicts): boolean {
 	const {network} = request;
 	const reached = new Set(usedGuests(network));
 	return (
@@ -149,13 +149,13 @@ function baselineOf(
 		return {forecast, outcome: forecast, evidence: 'static', reason};
 	}
 	// Without a fault, the only question is whether the cluster formed.
-	const isWhole = finding.restoredMs !== null;
-	const outcome = isWhole ? 'whole' : forecast === 'whole' ? 'unsettled' : forecast;
+	const hasFormed = finding.restoredMs !== null;
+	const outcome = hasFormed ? 'whole' : forecast === 'whole' ? 'unsettled' : forecast;
 	return {
 		forecast,
 		outcome,
 		evidence: 'simulated',
-		reason: isWhole ? 'The cluster forms.' : 'The cluster never forms, even without faults.',
+		reason: hasFormed ? 'The cluster forms.' : 'The cluster never forms, even without faults.',
 	};
 }
 

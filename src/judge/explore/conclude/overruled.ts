@@ -1,4 +1,4 @@
-/** Single failures beyond `prove` that the forecast and the simulator judge differently. */
+/** Finds the single failures outside the table of `prove` that the forecast and the simulator judge differently. */
 import {severityOf} from '../../impact/index.ts';
 import {rowOfElement} from '../../impact/judging.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';

@@ -6,7 +6,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {type Bits, hasBit, type Subject} from '../../impact/forecast/index.ts';
 import type {CaseFinding, GuestFinding} from '../cases/finding.schema.ts';
 
-/** The subjects in trouble, by their numbers, each with what says so. */
+/** Maps the index of each lost store or guest to the evidence for its loss. */
 export type Troubles = ReadonlyMap<number, 'static' | 'simulated'>;
 
 export type TroubleRequest = {
@@ -40,8 +40,8 @@ function troublesOf(
 	network: Pick<Network, 'workload' | 'cluster'>,
 	{subjects, forecast, findings, services}: TroubleRequest,
 ): Troubles {
-	const told = findings.filter(({outcome}) => outcome !== null);
-	const simulatedStores = told.length === 0 ? [] : storesOf(network).map(({store}) => store);
+	const completed = findings.filter(({outcome}) => outcome !== null);
+	const simulatedStores = completed.length === 0 ? [] : storesOf(network).map(({store}) => store);
 	// These runs have no HA manager, so no guest is started on a second copy.
 	const mayRestart = movedGuests(network).length > 0;
 	const away = new Set(services.flatMap(({service, isBack}) => (isBack ? [] : service)));
@@ -53,7 +53,7 @@ function troublesOf(
 			event === 'service-down'
 				? away.has(name)
 				: isSimulated &&
-					told.some(({storesLost, storesSplit}) =>
+					completed.some(({storesLost, storesSplit}) =>
 						(event === 'storage-lost' ? storesLost : storesSplit).includes(name),
 					);
 		if (isSeen) {
@@ -62,7 +62,7 @@ function troublesOf(
 			isForecast &&
 			(!isSimulated || (event === 'storage-split' && mayRestart) || name === 'ceph')
 		) {
-			// The forecast's alone: how many copies a write finds in Ceph, and whether a guest finds its disk and room.
+			// Only the forecast knows whether Ceph has enough copies for a write, and whether a guest finds its disk and enough memory.
 			troubles.set(number, 'static');
 		}
 	});

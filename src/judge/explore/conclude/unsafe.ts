@@ -3,7 +3,7 @@ import type {Exploration} from '../../scoring/exploration.schema.ts';
 import {isHarmful} from '../random/properties.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 
-/** What fails a search whatever the verdict is; `null`: nothing does. */
+/** Names the danger that fails an exploration whatever the design's verdict is, or returns `null` if it found none. */
 export function unsafeFinding({
 	beyond = [],
 	cutSets,

@@ -1,4 +1,4 @@
-/** The violations of a random search: which are worth shrinking, and what is told of each. */
+/** Chooses which of the random schedules that violated a property are shrunk and reported. */
 import type {Network} from '../../../model/network/network.types.ts';
 import type {WorkerPool} from '../run/worker-pool.types.ts';
 import type {ShrunkSchedule} from '../random/shrink.ts';
@@ -16,7 +16,7 @@ export type FoundViolation = ShrunkSchedule & {
 	readonly eventsBefore: number;
 };
 
-/** For each property the schedules with the fewest events are shrunk: more of them end in the same few causes. */
+/** This many of the shortest schedules are shrunk for each property. Further ones would shrink to the same few causes. */
 const SHRUNK_PER_PROPERTY = 4;
 
 export type ViolationsRequest = {
@@ -26,7 +26,7 @@ export type ViolationsRequest = {
 	readonly pool: WorkerPool;
 };
 
-/** Depends on the answers alone, not on who found them, so that a search that was split finds the same. */
+/** The result depends only on the answers, so a search that was split into shards finds the same violations. */
 export async function shrinkViolations(
 	request: ViolationsRequest,
 ): Promise<readonly FoundViolation[]> {
@@ -40,7 +40,7 @@ export async function shrinkViolations(
 			return {...shrunk, property, number, eventsBefore};
 		}),
 	);
-	return withoutTwins(found);
+	return withoutDuplicates(found);
 }
 
 /** Counts the schedules that violated each property. */
@@ -72,10 +72,10 @@ function shortest(request: ViolationsRequest, property: Property): readonly Cand
 		.slice(0, SHRUNK_PER_PROPERTY);
 }
 
-/** Schedules that shrank to the same faults at other times are one finding; the shortest stays. */
-function withoutTwins(found: readonly FoundViolation[]): readonly FoundViolation[] {
-	const essence = ({property, schedule}: FoundViolation): string =>
-		JSON.stringify([property, schedule.events.map(blowOf)]);
+/** Keeps only the first of the schedules that shrank to the same faults and differ only in their times. */
+function withoutDuplicates(found: readonly FoundViolation[]): readonly FoundViolation[] {
+	const keyOf = ({property, schedule}: FoundViolation): string =>
+		JSON.stringify([property, schedule.events.map(faultOf)]);
 	return found
 		.toSorted(
 			(a, b) =>
@@ -83,9 +83,12 @@ function withoutTwins(found: readonly FoundViolation[]): readonly FoundViolation
 				a.schedule.events.length - b.schedule.events.length ||
 				a.number - b.number,
 		)
-		.filter((one, index, all) => all.findIndex(other => essence(other) === essence(one)) === index);
+		.filter(
+			(violation, index, all) =>
+				all.findIndex(other => keyOf(other) === keyOf(violation)) === index,
+		);
 }
 
-function blowOf({fault, target, params}: ScheduleEvent): readonly unknown[] {
+function faultOf({fault, target, params}: ScheduleEvent): readonly unknown[] {
 	return [fault, target, params];
 }

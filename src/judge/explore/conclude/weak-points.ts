@@ -1,4 +1,4 @@
-/** The single points of failure of the impact table with their rates, the one that costs most first. */
+/** Lists the impact table's single points of failure with their expected downtime. */
 import {FAILURE_KINDS} from '../../../model/network/failure-ids.ts';
 import type {Failure} from '../../impact/catalogue/index.ts';
 import {
@@ -16,7 +16,7 @@ import type {FoundCut} from './cut-sets.ts';
 
 type WeakPoint = Exploration['weakPoints'][number];
 
-/** What is not allowed comes first, then what takes most guests away, then by expected minutes a year. */
+/** They are ordered by whether they cause a split brain, then by whether they are violations, then by lost guests, and then by minutes a year. */
 export function weakPointsOf(
 	network: Network,
 	table: readonly Row[],
@@ -28,8 +28,8 @@ export function weakPointsOf(
 	const singles = cuts.filter(cut => cut.elements.length === 1);
 	const points = elements.flatMap((element, index) => {
 		const row = weak.get(element.id);
-		const own = singles.filter(cut => cut.elements[0] === index);
-		return row === undefined ? [] : pointOf(network, element, {row, own});
+		const elementCuts = singles.filter(cut => cut.elements[0] === index);
+		return row === undefined ? [] : pointOf(network, element, {row, own: elementCuts});
 	});
 	const guestsLost = ({element}: WeakPoint): number => guestsLostIn(weak.get(element));
 	return points.toSorted(
@@ -50,20 +50,20 @@ function guestsLostIn(row: Row | undefined): number {
 function pointOf(
 	network: Network,
 	failure: Failure,
-	{row, own}: {readonly row: Row; readonly own: readonly FoundCut[]},
+	{row, own: elementCuts}: {readonly row: Row; readonly own: readonly FoundCut[]},
 ): WeakPoint {
 	const {id, kind, title, dead, reliability} = failure;
-	const lastsUntilRepair = own.length > 0 || staysDown(row);
+	const lastsUntilRepair = elementCuts.length > 0 || staysDown(row);
 	const minutes = reliability === null ? null : MINUTES_A_YEAR * shareOfTimeFailed(failure);
 	return {
 		element: id,
 		kind,
 		title,
-		events: own.map(({event, subject}) => ({event, subject})),
+		events: elementCuts.map(({event, subject}) => ({event, subject})),
 		status: row.status,
 		reason: row.reason,
 		holdsEverything: participants(network).every(device => dead.has(device)),
-		minutesPerYear: own.some(({event}) => event === 'no-quorum') ? minutes : null,
+		minutesPerYear: elementCuts.some(({event}) => event === 'no-quorum') ? minutes : null,
 		outageMinutesPerYear: lastsUntilRepair ? minutes : null,
 	};
 }

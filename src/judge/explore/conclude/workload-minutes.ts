@@ -1,4 +1,4 @@
-/** What each store and guest is expected to be away, and what that rests on. */
+/** Estimates the minutes a year for which each store and guest is down, and gives the evidence for each figure. */
 import {groupBy} from '../../../core/group-by.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {storesOf} from '../../../engines/interface/workload-state.ts';
@@ -31,7 +31,8 @@ export function workloadOf(request: WorkloadRequest): Exploration['workload'] {
 		),
 	);
 	return subjects.map(({event, name}) => {
-		const cuts = all.find(own => own.event === event && own.subject === name)?.cuts ?? [];
+		const cuts =
+			all.find(eventCuts => eventCuts.event === event && eventCuts.subject === name)?.cuts ?? [];
 		const seen = findings.map(byGuest => byGuest.get(name)?.[0]);
 		const isMoved = event === 'service-down' && seen.some(finding => finding !== undefined);
 		const outages = seen.map(finding => ({failureMs: finding?.awayMs ?? 0, repairMs: 0}));

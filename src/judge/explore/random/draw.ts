@@ -1,6 +1,5 @@
-/**
- * Draws schedules by swarm testing: in each of them some groups of faults are off and the others weigh wildly different,
- * so that rare mixtures come up that an even mixture would drown (Groce, Zhang, Eide, Chen and Regehr, ISSTA 2012).
+/** Draws schedules by swarm testing (Groce, Zhang, Eide, Chen and Regehr, ISSTA 2012). Each schedule turns some groups of faults off and
+ * gives the others very different weights, so that mixtures come up which equal weights would hardly ever draw.
  */
 import {createPrng, type Prng} from '../../../core/prng.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -9,7 +8,7 @@ import type {Menu, MenuGroup} from './menu.ts';
 import type {SingleStep, Schedule, ScheduleEvent} from './schedule.types.ts';
 
 const EVENTS_MAX = 8;
-/** The shortest gap and the shortest fault: shorter ones are one event for every timer of corosync (30 ms at least). */
+/** The shortest gap and the shortest fault. corosync's timers run for at least 30 ms, so they could not tell much shorter ones apart. */
 const SHORTEST_MS = 50;
 /** The heaviest group weighs 2 ^ 6 times as much as the lightest. */
 const WEIGHT_STEPS = 7;
@@ -23,23 +22,23 @@ export type DrawRequest = {
 	readonly menu: Menu;
 	readonly network: Network;
 	readonly seed: number;
-	/** Every number has its own schedule, whichever were drawn before. */
+	/** The schedule's number. With the same seed it always gives the same schedule, whichever others were drawn before. */
 	readonly number: number;
 };
 
 export function drawSchedule({menu, network, seed, number}: DrawRequest): Schedule {
 	const prng = createPrng(seed, `schedule ${number}`);
-	// Times span what the cluster's own timers span: shorter than a token, longer than its whole answer to a failure.
+	// Times range from less than the token timeout to more than the cluster needs to settle after a failure.
 	const longestMs = 2 * patienceFor(network).quietMs;
 	const swarm = swarmOf(menu, prng);
 	const count = 1 + prng.below(EVENTS_MAX);
 	const events: ScheduleEvent[] = [];
 	let atMs = 0;
 	for (let index = 0; index < count; index += 1) {
-		const {step, passing} = drawStep(swarm, events, prng);
-		const lasts = prng.next() < LASTING_RATIO && !passing;
-		events.push({...step, atMs, forMs: lasts ? null : spreadMs(prng, longestMs)});
-		atMs += prng.next() < TOGETHER_RATIO ? 0 : spreadMs(prng, longestMs);
+		const {step, isTemporary} = drawStep(swarm, events, prng);
+		const lasts = prng.next() < LASTING_RATIO && !isTemporary;
+		events.push({...step, atMs, forMs: lasts ? null : drawDurationMs(prng, longestMs)});
+		atMs += prng.next() < TOGETHER_RATIO ? 0 : drawDurationMs(prng, longestMs);
 	}
 	return {events};
 }
@@ -59,12 +58,12 @@ function drawStep(
 	swarm: readonly Weighted[],
 	before: readonly ScheduleEvent[],
 	prng: Prng,
-): {readonly step: SingleStep; readonly passing: boolean} {
+): {readonly step: SingleStep; readonly isTemporary: boolean} {
 	const again =
 		prng.next() < AGAIN_RATIO ? before[prng.below(Math.max(1, before.length))] : undefined;
 	if (again !== undefined) {
 		const {fault, target, params} = again;
-		return {step: {fault, target, params}, passing: fault === 'impairment'};
+		return {step: {fault, target, params}, isTemporary: fault === 'impairment'};
 	}
 	const total = swarm.reduce((sum, {weight}) => sum + weight, 0);
 	let left = prng.next() * total;
@@ -77,10 +76,10 @@ function drawStep(
 	if (group === undefined || step === undefined) {
 		throw new Error('A network without anything to break cannot be searched.');
 	}
-	return {step, passing: group.passing};
+	return {step, isTemporary: group.isTemporary};
 }
 
-/** Evenly over the orders of magnitude; whole milliseconds. */
-function spreadMs(prng: Prng, longestMs: number): number {
+/** Draws a time in whole milliseconds, evenly on a logarithmic scale. */
+function drawDurationMs(prng: Prng, longestMs: number): number {
 	return Math.round(SHORTEST_MS * (longestMs / SHORTEST_MS) ** prng.next());
 }

@@ -12,8 +12,8 @@ import {
 export type MenuGroup = {
 	readonly name: string;
 	readonly steps: readonly SingleStep[];
-	/** They always end by themselves: as they are, nothing could come to rest. */
-	readonly passing: boolean;
+	/** Whether these faults must end by themselves, because the cluster could never settle while they last. */
+	readonly isTemporary: boolean;
 };
 
 const DAEMONS = [
@@ -29,7 +29,7 @@ export type Menu = readonly MenuGroup[];
 
 /** Returns the faults that can run on this network. Empty groups are left out. */
 export function menuFor(network: Network): Menu {
-	return draft(network)
+	return draftMenu(network)
 		.map(group => ({...group, steps: group.steps.filter(step => isRealisable(network, step))}))
 		.filter(({steps}) => steps.length > 0);
 }
@@ -38,7 +38,7 @@ export function menuFor(network: Network): Menu {
  * The catalogue's failures, and other ways in which the same parts can fail. What has no entry of its own, such as the internet or
  * a virtual cable, is broken too: it may matter together with another fault.
  */
-function draft(network: Network): Menu {
+function draftMenu(network: Network): Menu {
 	const steps = [
 		...network.devices.map(powerOffStep),
 		...failuresOf(network).flatMap(failure => failure.steps),
@@ -72,16 +72,16 @@ function draft(network: Network): Menu {
 		slow: onCables('impairment', [{delay: '50ms'}, {delay: '300ms'}]),
 		lossy: onCables('impairment', [{loss: '5%'}, {loss: '40%'}]),
 	};
-	return Object.entries(groups).map(([name, own]) => ({
+	return Object.entries(groups).map(([name, groupSteps]) => ({
 		name,
-		steps: own,
-		passing: own.some(({fault}) => fault === 'impairment'),
+		steps: groupSteps,
+		isTemporary: groupSteps.some(({fault}) => fault === 'impairment'),
 	}));
 }
 
 const hasOneTarget = (step: FaultStep): step is SingleStep => typeof step.target === 'string';
 
-/** Another fault at the same targets, once with each set of parameters. */
+/** Returns a function that aims another fault at the targets of these steps, once with each set of parameters. */
 const variantsOf =
 	(steps: readonly SingleStep[]) =>
 	(fault: string, params: readonly SingleStep['params'][] = [{}]): readonly SingleStep[] =>

@@ -32,11 +32,11 @@ export const isHarmful = (property: Property): boolean => property !== 'quorum-o
 
 export type Violation = {
 	readonly property: Property;
-	/** The longest overlap, or how long was watched in vain. */
+	/** The longest overlap or split, or how long the run waited for a state that never came. */
 	readonly figureMs: number;
 };
 
-/** Empty for a run that ended before its first fault: such a cluster has nothing that a fault could break. */
+/** Lists the properties that a run violates. A run that did not complete, as when the cluster never formed, violates none. */
 export function violationsOf(network: Network, run: ScenarioRun): readonly Violation[] {
 	if (run.status !== 'completed') {
 		return [];
@@ -47,10 +47,10 @@ export function violationsOf(network: Network, run: ScenarioRun): readonly Viola
 		'split-brain-never': splitMs,
 		'quorum-overlap-never': splitMs > 0 ? 0 : overlapMs,
 		'storage-split-never': longestContradictionMs(run),
-		'comes-to-rest': vainWaitMs(run, 'faults', WAITED.settled),
+		'comes-to-rest': timedOutWaitMs(run, 'faults', WAITED.settled),
 		'comes-together-again': Math.max(
-			vainWaitMs(run, 'settle', WAITED.allJoined),
-			vainWaitMs(run, 'settle', WAITED.workloadWhole),
+			timedOutWaitMs(run, 'settle', WAITED.allJoined),
+			timedOutWaitMs(run, 'settle', WAITED.workloadWhole),
 		),
 	};
 	return PROPERTIES.filter(property => figures[property] > 0).map(property => ({
@@ -59,7 +59,7 @@ export function violationsOf(network: Network, run: ScenarioRun): readonly Viola
 	}));
 }
 
-/** How long a server went on finding copies that contradict each other; a moment at least where one did. */
+/** Returns the longest time for which a server reported a split brain of a store. It is at least 1 ms if any did. */
 function longestContradictionMs({events}: ScenarioRun): number {
 	const sorted = inOrder(events);
 	const endMs = sorted.at(-1)?.atMs ?? 0;
@@ -78,8 +78,8 @@ function longestContradictionMs({events}: ScenarioRun): number {
 	return maxOf(lengths, 0);
 }
 
-/** How long the phase waited for this in vain; 0: it came about, or nobody waited. */
-function vainWaitMs({events}: ScenarioRun, phase: Phase, condition: string): number {
+/** Returns how long the phase had run when its wait for this condition timed out. It is 0 if the condition was met, or nothing waited for it. */
+function timedOutWaitMs({events}: ScenarioRun, phase: Phase, condition: string): number {
 	const inPhase = aroundPhase(events, phase).during;
 	const waited = inPhase.findLast(
 		event => event.kind === 'waited' && event.condition.startsWith(condition),

@@ -1,13 +1,13 @@
-/** A schedule as a scenario file: what is tried in the simulator is the very text that a person can replay. */
+/** Writes a schedule as a scenario file. The search runs this same text, so a user can replay exactly what it found. */
 import {Document} from 'yaml';
 import type {Schedule, ScheduleEvent} from './schedule.types.ts';
 
 export type ScenarioWords = {
-	/** Kebab-case. */
+	/** The scenario's name, in kebab-case. */
 	readonly name: string;
 	readonly title: string;
 	readonly purpose: string;
-	/** Stands above the document, a line each. */
+	/** The lines of the comment at the top of the file. */
 	readonly comment: readonly string[];
 };
 
@@ -18,13 +18,12 @@ export const SCRATCH_WORDS: ScenarioWords = {
 	comment: [],
 };
 
-/**
- * The cluster has its rest after the last event, once those faults have healed that heal by themselves: what then still
- * moves, moves for ever.
+/** The scenario ends with a wait for the cluster to settle, which starts once every temporary fault has healed. A cluster that still
+ * changes after that will never settle.
  */
 export function scenarioText({events}: Schedule, words: ScenarioWords): string {
 	const {name, title, purpose, comment} = words;
-	const steps = [...events.map(stepOf), {wait: 'settled', at: written(quietFromMs(events))}];
+	const steps = [...events.map(stepOf), {wait: 'settled', at: formatTime(quietFromMs(events))}];
 	const document = new Document({
 		schemaVersion: 1,
 		name,
@@ -43,8 +42,8 @@ function stepOf({fault, target, params, atMs, forMs}: ScheduleEvent): Record<str
 		fault,
 		target,
 		...params,
-		...(forMs !== null && {for: written(forMs)}),
-		at: written(atMs),
+		...(forMs !== null && {for: formatTime(forMs)}),
+		at: formatTime(atMs),
 	};
 }
 
@@ -52,6 +51,6 @@ function quietFromMs(events: readonly ScheduleEvent[]): number {
 	return Math.max(0, ...events.map(({atMs, forMs}) => atMs + (forMs ?? 0)));
 }
 
-function written(durationMs: number): string {
+function formatTime(durationMs: number): string {
 	return durationMs % 1000 === 0 ? `${durationMs / 1000}s` : `${durationMs}ms`;
 }

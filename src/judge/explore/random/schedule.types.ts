@@ -7,7 +7,7 @@ export type SingleStep = Omit<FaultStep, 'target'> & {readonly target: string};
 export type ScheduleEvent = SingleStep & {
 	/** The time since the schedule began, in whole milliseconds. */
 	readonly atMs: number;
-	/** `null`: until everything is healed at the end. */
+	/** How long the fault lasts, or `null` if it lasts until everything is healed at the end. */
 	readonly forMs: number | null;
 };
 

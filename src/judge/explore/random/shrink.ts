@@ -38,7 +38,7 @@ const LONGER_MS = 1000;
 const VIOLATION_MS_MIN = 1000;
 const ROUND_MS = [60_000, 10_000, 5000, 1000, 500, 100, 10] as const;
 
-type Circumstance = {
+type Variation = {
 	readonly seed: number;
 	/** The time added to every fault that ends by itself. */
 	readonly longerMs: number;
@@ -48,7 +48,7 @@ type Trial = {
 	readonly network: Network;
 	readonly property: Property;
 	/** The variations under which a schedule must fail. The first is the one that the search used. */
-	readonly circumstances: readonly Circumstance[];
+	readonly variations: readonly Variation[];
 	/** The shortest violation that counts. */
 	readonly atLeastMs: number;
 };
@@ -83,7 +83,7 @@ export async function shrinkSchedule(
 		figureMs: await violationMs(trial, best),
 		sameOnOtherSeeds: await onOtherSeeds(trial, {schedule: best, seed}),
 		withLongerFaults: endsByItself(best)
-			? (await violationMs({...trial, circumstances: [{seed, longerMs: LONGER_MS}]}, best)) > 0
+			? (await violationMs({...trial, variations: [{seed, longerMs: LONGER_MS}]}, best)) > 0
 			: null,
 	};
 }
@@ -93,30 +93,30 @@ async function trialFor(
 	network: Network,
 	{schedule, property, seed}: ShrinkRequest,
 ): Promise<Trial> {
-	const own: Circumstance = {seed, longerMs: 0};
-	const begin: Trial = {network, property, circumstances: [own], atLeastMs: 0};
+	const original: Variation = {seed, longerMs: 0};
+	const begin: Trial = {network, property, variations: [original], atLeastMs: 0};
 	const atLeastMs = Math.min(await violationMs(begin, schedule), VIOLATION_MS_MIN);
 	const margins = [
-		...Array.from({length: MARGIN_SEEDS}, (_, other) => ({...own, seed: seed + 1 + other})),
-		...(endsByItself(schedule) ? [{...own, longerMs: LONGER_MS}] : []),
+		...Array.from({length: MARGIN_SEEDS}, (_, other) => ({...original, seed: seed + 1 + other})),
+		...(endsByItself(schedule) ? [{...original, longerMs: LONGER_MS}] : []),
 	];
-	const kept: Circumstance[] = [];
+	const kept: Variation[] = [];
 	for (const margin of margins) {
-		if ((await violationMs({...begin, circumstances: [margin], atLeastMs}, schedule)) > 0) {
+		if ((await violationMs({...begin, variations: [margin], atLeastMs}, schedule)) > 0) {
 			kept.push(margin);
 		}
 	}
-	return {...begin, circumstances: [own, ...kept], atLeastMs};
+	return {...begin, variations: [original, ...kept], atLeastMs};
 }
 
-/** How long the violation lasts under the first circumstance, or 0 if it is absent or too short under any of them. */
+/** How long the violation lasts under the first variation, or 0 if it is absent or too short under any of them. */
 async function violationMs(
-	{network, property, circumstances, atLeastMs}: Trial,
+	{network, property, variations, atLeastMs}: Trial,
 	schedule: Schedule,
 ): Promise<number> {
 	const figures: number[] = [];
-	for (const {seed, longerMs} of circumstances) {
-		const {violations} = await trySchedule(network, longer(schedule, longerMs), seed);
+	for (const {seed, longerMs} of variations) {
+		const {violations} = await trySchedule(network, withLongerFaults(schedule, longerMs), seed);
 		const figureMs = violations.find(violation => violation.property === property)?.figureMs ?? 0;
 		if (figureMs === 0 || figureMs < atLeastMs) {
 			return 0;
@@ -126,7 +126,7 @@ async function violationMs(
 	return figures[0] ?? 0;
 }
 
-function longer({events}: Schedule, longerMs: number): Schedule {
+function withLongerFaults({events}: Schedule, longerMs: number): Schedule {
 	return {
 		events: events.map(event => ({
 			...event,
@@ -145,8 +145,8 @@ async function onOtherSeeds(
 ): Promise<ShrunkSchedule['sameOnOtherSeeds']> {
 	let failed = 0;
 	for (let other = seed + 1; other <= seed + OTHER_SEEDS; other += 1) {
-		const circumstances = [{seed: other, longerMs: 0}];
-		const figureMs = await violationMs({...trial, circumstances, atLeastMs: 0}, schedule);
+		const variations = [{seed: other, longerMs: 0}];
+		const figureMs = await violationMs({...trial, variations, atLeastMs: 0}, schedule);
 		failed += figureMs > 0 ? 1 : 0;
 	}
 	return {failed, tried: OTHER_SEEDS};
@@ -175,7 +175,7 @@ function* simplerEvents(network: Network, event: ScheduleEvent): Generator<Sched
 		if (event.fault !== 'impairment') {
 			yield {...event, forMs: null};
 		}
-		for (const forMs of rounder(event.forMs)) {
+		for (const forMs of rounderTimes(event.forMs)) {
 			yield {...event, forMs};
 		}
 	}
@@ -193,7 +193,7 @@ function* earlierSchedules(events: readonly ScheduleEvent[], index: number): Gen
 		return;
 	}
 	const gapMs = event.atMs - before.atMs;
-	for (const shorterMs of gapMs === 0 ? [] : [0, ...rounder(gapMs)]) {
+	for (const shorterMs of gapMs === 0 ? [] : [0, ...rounderTimes(gapMs)]) {
 		const shiftMs = shorterMs - gapMs;
 		yield {
 			events: events.map((other, place) =>
@@ -204,7 +204,7 @@ function* earlierSchedules(events: readonly ScheduleEvent[], index: number): Gen
 }
 
 /** Yields rounder versions of a time, the roundest first. */
-function* rounder(valueMs: number): Generator<number> {
+function* rounderTimes(valueMs: number): Generator<number> {
 	for (const stepMs of ROUND_MS) {
 		const roundMs = Math.round(valueMs / stepMs) * stepMs;
 		if (roundMs === valueMs) {

@@ -1,25 +1,24 @@
-/** Faults that are plainer than another one and hit no more than it does. */
+/** Lists simpler replacements for a fault, with which a schedule is shrunk. None breaks more than the original does. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {SingleStep} from './schedule.types.ts';
 
-const PLAINER_FAULTS: Readonly<Record<string, string>> = {
+const SIMPLER_FAULTS: Readonly<Record<string, string>> = {
 	'node-stop': 'node-kill',
 	'node-freeze': 'node-kill',
 	'daemon-freeze': 'daemon-kill',
 };
 
-/**
- * Each is simpler by some measure that never goes back: a place becomes one of the servers in it, a switch or a network
- * one of its cables, a server one daemon or one cable, another fault its plainer relative, and many words fewer ones.
+/** A site becomes one of its servers or switches, a switch or a provider one of its cables, and a server its cluster daemon. A stop or a
+ * freeze becomes a kill, and a cut loses its parameters. No replacement leads back to an earlier step, so shrinking always ends.
  */
 export function simplerSteps(network: Network, step: SingleStep): readonly SingleStep[] {
 	const {fault, target, params} = step;
-	const plainer = PLAINER_FAULTS[fault];
+	const simpler = SIMPLER_FAULTS[fault];
 	const isPlainCable = fault === 'cable-cut' && Object.keys(params).length === 0;
 	return [
 		...smallerTargets(network, step),
-		...(plainer === undefined ? [] : [{fault: plainer, target, params}]),
+		...(simpler === undefined ? [] : [{fault: simpler, target, params}]),
 		...(fault === 'cable-cut' && !isPlainCable ? [{fault, target, params: {}}] : []),
 	];
 }
@@ -37,14 +36,14 @@ function smallerTargets(network: Network, {fault, target}: SingleStep): readonly
 		case 'partition':
 			return cutsAt(network, name as DeviceId);
 		case 'node-kill':
-			return deaths(network, target, name);
+			return daemonKills(network, target, name);
 		default:
 			return [];
 	}
 }
 
 /** Returns the steps that kill the cluster's daemon on this server. */
-function deaths({cluster}: Network, target: string, name: string): readonly SingleStep[] {
+function daemonKills({cluster}: Network, target: string, name: string): readonly SingleStep[] {
 	const isMember = cluster?.members.some(({device}) => device === name) === true;
 	const isArbiter = cluster?.qdevice?.device === name;
 	const daemon = isMember ? 'corosync' : isArbiter ? 'corosync-qnetd' : null;

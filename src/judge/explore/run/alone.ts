@@ -1,15 +1,15 @@
-/** A pool of nobody else: this thread answers one job after the other. Runs wherever JavaScript does. */
+/** Returns a pool without worker threads, which answers one job after the other in this thread. It also works in a browser. */
 import type {WorkerPool, PoolSetting} from './worker-pool.types.ts';
 import {createPerformer} from './perform.ts';
 
 export function workAlone(setting: PoolSetting): WorkerPool {
 	const perform = createPerformer(setting);
 	let last: Promise<unknown> = Promise.resolve();
-	let isDismissed = false;
+	let isDisposed = false;
 	return {
 		ask: job => {
 			const answer = last.then(() => {
-				if (isDismissed) {
+				if (isDisposed) {
 					throw new Error('Nobody waits for this case any more.');
 				}
 				return perform(job);
@@ -18,7 +18,7 @@ export function workAlone(setting: PoolSetting): WorkerPool {
 			return answer;
 		},
 		[Symbol.asyncDispose]: () => {
-			isDismissed = true;
+			isDisposed = true;
 			return Promise.resolve();
 		},
 	};

@@ -1,4 +1,4 @@
-/** Answers one job. Pure but for the time that it takes: the same setting and job give the same answer anywhere. */
+/** Answers one job of a search. The same setting and job give the same answer in any thread and on any machine. */
 import {effectsOfSteps} from '../../../engines/scenario/step-effects.ts';
 import {simulateGuests} from '../cases/guests.ts';
 import {type CaseRequest, simulateCase} from '../cases/simulate.ts';

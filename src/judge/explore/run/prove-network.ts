@@ -1,4 +1,4 @@
-/** The default suite on the simulator, judged; the design alone where the simulator lacks something for it. */
+/** Runs the default suite in the simulator and judges it. If the simulator does not support the design, only the design is judged. */
 import {withOtherSeeds} from '../../scoring/seeds.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -56,9 +56,9 @@ export async function runSuite(
 	if (!starts || !isSimulated(network)) {
 		return [];
 	}
-	const each = every ? 'every' : 'one-of-each-kind';
+	const targets = every ? 'every' : 'one-of-each-kind';
 	const jobs = jobsOf(
-		planRuns(loadDefaultSuite(predictedHarm(network)), {network, seed, each}),
+		planRuns(loadDefaultSuite(predictedHarm(network)), {network, seed, each: targets}),
 		seed,
 	);
 	const runs = isParallel ? await Promise.all(jobs.map(job => run(job))) : await inTurn(jobs, run);

@@ -1,6 +1,5 @@
-/**
- * What a search has found so far, on disk: a head that says which search it is, then one line an answer. A search that
- * was interrupted goes on from it, a shard of a search is one, and `ringproof merge` puts shards together.
+/** Reads and writes a search's journal: a first line that identifies the search, and then one line for each answer. An interrupted search
+ * resumes from its journal. Each shard of a search writes one too, and `ringproof merge` combines them.
  */
 import {dirname} from 'node:path';
 import * as z from 'zod';
@@ -38,7 +37,7 @@ const answerSchema = z.union([
 
 const lineSchema = z.object({key: z.string(), answer: answerSchema});
 
-/** Which search it is; equal heads are the same search, whichever machine runs it. */
+/** Identifies a search, whichever machine runs it. */
 export type JournalHead = z.infer<typeof headSchema>;
 
 export type SearchJournal = {
@@ -46,12 +45,12 @@ export type SearchJournal = {
 	readonly answers: ReadonlyMap<string, TaskResult>;
 };
 
-/** Throws invalid input (65) for a text that is no journal; `file` is where it stood. */
+/** Throws an error for invalid input (exit code 65) if the text is no journal. `file` is only for that error's message. */
 export function parseJournal(text: string, file: string): SearchJournal {
 	const [first = '', ...rest] = text.split('\n');
 	const head = headSchema.safeParse(jsonOf(first));
 	if (!head.success) {
-		throw broken(file, 1);
+		throw brokenJournalError(file, 1);
 	}
 	const answers = new Map<string, TaskResult>();
 	rest.forEach((line, index) => {
@@ -60,7 +59,7 @@ export function parseJournal(text: string, file: string): SearchJournal {
 			answers.set(read.data.key, read.data.answer);
 		} else if (index < rest.length - 1) {
 			// Only the last line may be cut off, where the search was killed while it wrote.
-			throw broken(file, index + 2);
+			throw brokenJournalError(file, index + 2);
 		}
 	});
 	return {head: head.data, answers};
@@ -80,10 +79,10 @@ export async function appendAnswers(
 	await addTo(file, lines.join(''));
 }
 
-export function isSameSearch(one: JournalHead, other: JournalHead): boolean {
-	const essence = ({toolVersion, design, options}: JournalHead): string =>
+export function isSameSearch(head: JournalHead, other: JournalHead): boolean {
+	const keyOf = ({toolVersion, design, options}: JournalHead): string =>
 		stableJson({toolVersion, text: design.text, options});
-	return essence(one) === essence(other);
+	return keyOf(head) === keyOf(other);
 }
 
 function jsonOf(line: string): unknown {
@@ -94,7 +93,7 @@ function jsonOf(line: string): unknown {
 	}
 }
 
-function broken(file: string, line: number): Error {
+function brokenJournalError(file: string, line: number): Error {
 	return invalidInput([
 		{
 			code: 'broken-journal',

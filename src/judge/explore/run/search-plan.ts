@@ -1,4 +1,4 @@
-/** Which tasks a search consists of. The list hangs on the design and the options alone, so that shards agree about it. */
+/** Plans the tasks of a search. The list depends only on the design and the options, so that all shards get the same one. */
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {dualSuppliedBy} from '../../../model/network/queries/power.ts';
@@ -19,21 +19,21 @@ export const SIMULATE_CHOICES = ['none', 'timed', 'all'] as const;
 export type SearchOptions = {
 	readonly depth: Depth;
 	readonly simulate: (typeof SIMULATE_CHOICES)[number];
-	/** Random schedules. */
+	/** The number of random schedules. */
 	readonly schedules: number;
 	readonly seed: number;
 };
 
 type SimulatedPair = readonly [first: number, second: number];
 
-/** Both orders of so many sets of three take some minutes; what lies beyond is forecast only, and said. */
+/** Simulating this many sets of three in both orders takes some minutes. Further ones are only forecast, and the result notes that. */
 const TRIPLES_SIMULATED_MAX = 1000;
 
 export type SearchPlan = {
 	readonly elements: readonly Failure[];
 	readonly forecast: QuorumForecast;
 	readonly workload: WorkloadForecast;
-	/** The sets of three that are simulated, and how many the forecast names that would be worth it. */
+	/** The sets of three that are simulated. `triplesTimed` counts all whose outcome depends on timing, which may be more. */
 	readonly triples: readonly TripleForecast[];
 	readonly triplesTimed: number;
 	/** The pair or single element whose case also stands for a pair. The key is first × count + second. */
@@ -43,7 +43,7 @@ export type SearchPlan = {
 	readonly tasks: readonly Task[];
 };
 
-/** `null`: the design has neither a cluster nor storage nor guests, or a cluster that corosync would refuse. */
+/** Returns `null` if the design has no cluster, storage or guests, or has a cluster that corosync would refuse. */
 export function planSearch(
 	network: Network,
 	options: SearchOptions,
@@ -56,24 +56,25 @@ export function planSearch(
 	}
 	const {depth, simulate, schedules} = options;
 	// Every set of failures is forecast twice: for quorum, then for storage and guests.
-	const sets = setCount(elements.length, depth);
+	const sets = countSets(elements.length, depth);
 	const total = model.workload.subjects.length === 0 ? sets : 2 * sets;
 	const forecast = exploreAll(model, {depth, onProgress: done => onProgress({done, total})});
 	const workload = forecastWorkload(model, depth, done => onProgress({done: sets + done, total}));
 	const timed = simulate === 'none' ? [] : timedTriples(network, model, {forecast, workload});
 	const triples = timed.slice(0, TRIPLES_SIMULATED_MAX);
-	const sameAs = depth > 1 ? alikePairs(network, elements) : new Map<number, readonly number[]>();
-	const asking: Asking = {network, elements, forecast, sameAs, simulate};
+	const sameAs =
+		depth > 1 ? findEquivalentPairs(network, elements) : new Map<number, readonly number[]>();
+	const context: CaseContext = {network, elements, forecast, sameAs, simulate};
 	const cases =
 		simulate === 'none'
 			? []
 			: [
 					[],
-					...singlesAsked(asking),
-					...(depth > 1 ? pairsAsked(asking) : []),
+					...singlesToSimulate(context),
+					...(depth > 1 ? pairsToSimulate(context) : []),
 					...triples.map(({elements: set}) => set),
 				];
-	const groups = simulate === 'timed' ? groupCases({...asking, workload}, cases) : [];
+	const groups = simulate === 'timed' ? groupCases({...context, workload}, cases) : [];
 	const deferred = new Set(groups.flatMap(({others}) => others));
 	const inOneOrder = new Set(groups.filter(group => group.isOneOrder).map(({sample}) => sample));
 	return {
@@ -86,7 +87,7 @@ export function planSearch(
 		groups,
 		tasks: [
 			...tasksOf(
-				asking,
+				context,
 				cases.filter(failing => !deferred.has(failing)),
 				inOneOrder,
 			),
@@ -95,15 +96,15 @@ export function planSearch(
 	};
 }
 
-/** Sets of one to `depth` elements. */
-function setCount(count: number, depth: Depth): number {
+/** Counts the sets of one to `depth` failures. */
+function countSets(count: number, depth: Depth): number {
 	const pairs = (count * (count - 1)) / 2;
 	return count + (depth > 1 ? pairs : 0) + (depth > 2 ? (pairs * (count - 2)) / 3 : 0);
 }
 
-/** Several failures in both orders, as the second meets what the first has left. */
+/** Returns the tasks for these cases. Several failures are also run in reverse order, because each meets the state that the one before has left. */
 export function tasksOf(
-	asking: Pick<Asking, 'network' | 'elements' | 'forecast'>,
+	context: Pick<CaseContext, 'network' | 'elements' | 'forecast'>,
 	cases: readonly (readonly number[])[],
 	inOneOrder: ReadonlySet<readonly number[]> = new Set(),
 ): readonly Task[] {
@@ -112,21 +113,21 @@ export function tasksOf(
 	);
 	return [
 		...failures.map(elements => ({kind: 'failures' as const, elements})),
-		...guestCases(asking, failures).map(elements => ({kind: 'services' as const, elements})),
+		...guestCases(context, failures).map(elements => ({kind: 'services' as const, elements})),
 	];
 }
 
-type Asking = Pick<SearchOptions, 'simulate'> &
+type CaseContext = Pick<SearchOptions, 'simulate'> &
 	Pick<SearchPlan, 'elements' | 'forecast' | 'sameAs'> & {readonly network: Network};
 
-function singlesAsked(asking: Asking): readonly (readonly number[])[] {
-	return [...asking.elements.keys()].filter(isRealisable(asking)).map(index => [index]);
+function singlesToSimulate(context: CaseContext): readonly (readonly number[])[] {
+	return [...context.elements.keys()].filter(isRealisable(context)).map(index => [index]);
 }
 
-function pairsAsked(asking: Asking): readonly (readonly number[])[] {
-	const {network, elements, forecast, sameAs, simulate} = asking;
+function pairsToSimulate(context: CaseContext): readonly (readonly number[])[] {
+	const {network, elements, forecast, sameAs, simulate} = context;
 	const count = elements.length;
-	const mayFail = [...elements.keys()].map(isRealisable(asking));
+	const mayFail = [...elements.keys()].map(isRealisable(context));
 	return [...pairsOf(count)].flatMap(([first, second]) => {
 		const place = first * count + second;
 		if (sameAs.has(place) || mayFail[first] !== true || mayFail[second] !== true) {
@@ -140,12 +141,11 @@ function pairsAsked(asking: Asking): readonly (readonly number[])[] {
 	});
 }
 
-/**
- * After each failure alone, and after those of the simulated pairs of whole machines, cables and places that leave some
- * members without the others: then watchdogs fire, and time decides. Where all that is left has quorum together, or nothing has, the forecast knows the end.
+/** Chooses the cases that are also simulated with the HA manager: every single failure, and the pairs without small parts that leave some
+ * running nodes without quorum. Watchdogs fire in those, so timing decides. If all running nodes have quorum, or none, the forecast is enough.
  */
 function guestCases(
-	{network, elements, forecast}: Pick<Asking, 'network' | 'elements' | 'forecast'>,
+	{network, elements, forecast}: Pick<CaseContext, 'network' | 'elements' | 'forecast'>,
 	failures: readonly (readonly number[])[],
 ): readonly (readonly number[])[] {
 	if (movedGuests(network).length === 0) {
@@ -166,7 +166,7 @@ function guestCases(
 	});
 }
 
-function isRealisable({elements}: Asking): (index: number) => boolean {
+function isRealisable({elements}: CaseContext): (index: number) => boolean {
 	return index => elements[index]?.areStepsExact === true;
 }
 
@@ -178,15 +178,14 @@ export function* pairsOf(count: number): Generator<SimulatedPair> {
 	}
 }
 
-/**
- * Pairs that leave the same things working as one of their elements alone, or as an earlier pair: a machine and its
- * cable, a switch and all that hangs on it.
+/** Maps a pair to the single failure or earlier pair that breaks exactly the same things, so that it needs no run of its own. For example,
+ * a server together with its cable is equivalent to the server alone.
  */
-function alikePairs(
+function findEquivalentPairs(
 	network: Network,
 	elements: readonly Failure[],
 ): ReadonlyMap<number, readonly number[]> {
-	// A feed is like nothing else while devices survive it: they stop with their other feed.
+	// A power feed of devices with two supplies is equivalent to no other failure, because they stop if their other feed fails too.
 	const closures = elements.map(
 		({id, damage}) =>
 			new Set([
@@ -200,7 +199,7 @@ function alikePairs(
 		const signature = signatureOf(closure);
 		known.set(signature, known.get(signature) ?? [index]);
 	});
-	const alike = new Map<number, readonly number[]>();
+	const equivalents = new Map<number, readonly number[]>();
 	for (const pair of pairsOf(count)) {
 		const [first, second] = pair;
 		const union = new Set([...(closures[first] ?? []), ...(closures[second] ?? [])]);
@@ -209,10 +208,10 @@ function alikePairs(
 		if (same === undefined) {
 			known.set(signature, pair);
 		} else {
-			alike.set(first * count + second, same);
+			equivalents.set(first * count + second, same);
 		}
 	}
-	return alike;
+	return equivalents;
 }
 
 function signatureOf(closure: ReadonlySet<string>): string {

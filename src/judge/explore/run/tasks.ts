@@ -1,20 +1,20 @@
-/** The pieces that a search is cut into. Each is answered by itself, whoever answers it, and has a key of its own. */
+/** The tasks that a search consists of. Each can be answered independently, by any thread or shard, and has a unique key. */
 import type {CaseFinding, GuestsFinding} from '../cases/finding.schema.ts';
 import type {ScheduleFinding} from '../random/try-schedule.ts';
 
 export type Task =
 	| {
 			readonly kind: 'failures';
-			/** Numbers in `elementsOf(network)`, in the order in which they fail; none: the cluster as it is built. */
+			/** Indexes into `failuresOf(network)`, in the order in which they fail. An empty list runs the cluster without any failure. */
 			readonly elements: readonly number[];
 	  }
 	| {
-			/** The same with the HA manager: what becomes of the guests that it moves. */
+			/** Failures with the HA manager running, to see what becomes of the HA guests. */
 			readonly kind: 'services';
 			readonly elements: readonly number[];
 	  }
 	| {
-			/** One random schedule, which its number and the search's seed say everything about. */
+			/** One random schedule, which is drawn from its number and the search's seed. */
 			readonly kind: 'schedule';
 			readonly number: number;
 	  };

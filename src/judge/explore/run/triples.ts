@@ -1,4 +1,4 @@
-/** Which sets of three failures are worth a simulation: those that the forecast tells of and that hang on time. */
+/** Chooses the sets of three failures to simulate: the forecast's minimal cut sets whose outcome depends on timing. */
 import type {Network} from '../../../model/network/network.types.ts';
 import {
 	type Bits,
@@ -12,10 +12,10 @@ import type {QuorumForecast} from '../exhaustive.ts';
 import type {WorkloadForecast} from '../workload/exhaustive.ts';
 
 export type TripleForecast = {
-	/** Ascending. */
+	/** The indexes of the failures, in ascending order. */
 	readonly elements: readonly number[];
 	readonly forecast: ClusterOutcome;
-	/** Subjects of the workload, by their numbers. */
+	/** The indexes of the workload's subjects that the forecast says are lost. */
 	readonly troubles: Bits;
 };
 
@@ -32,16 +32,16 @@ export function timedTriples(
 	const distinct = new Map(named.map(elements => [elements.join(), elements]));
 	const walker = createWalker(model);
 	return [...distinct.values()]
-		.toSorted((a, b) => a.map((one, at) => one - (b[at] ?? 0)).find(Boolean) ?? 0)
+		.toSorted((a, b) => a.map((element, at) => element - (b[at] ?? 0)).find(Boolean) ?? 0)
 		.flatMap((elements): readonly TripleForecast[] => {
 			const failing = elements.flatMap(number => model.elements[number] ?? []);
 			elements.forEach(walker.push);
 			const outcome = outcomeOf(walker.verdict());
 			const troubles = walker.troubles().slice();
 			elements.forEach(walker.pop);
-			const isAsked =
+			const needsSimulation =
 				failing.every(({areStepsExact}) => areStepsExact) &&
 				whyTimed(network, failing, outcome) !== null;
-			return isAsked ? [{elements, forecast: outcome, troubles}] : [];
+			return needsSimulation ? [{elements, forecast: outcome, troubles}] : [];
 		});
 }

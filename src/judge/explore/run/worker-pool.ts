@@ -9,30 +9,29 @@ type Waiting = {
 	readonly reject: (error: Error) => void;
 };
 
-type Member = {
+type Thread = {
 	readonly worker: Worker;
-	/** The job that it is at; `null`: none. */
+	/** The job that it is working on, or `null` if it is free. */
 	current: Waiting | null;
 };
 
-/**
- * Room for what a simulation makes and soon forgets, three spaces of 32 MiB: so that less of it is still in use when
- * the heap's young part is full. Measured: a tenth of the processor's time less than with Node's 16 MiB.
+/** A simulation allocates many short-lived objects. With three semi-spaces of 32 MiB, fewer of them are still alive at each collection.
+ * That was measured to save a tenth of the processor time, compared with Node's 16 MiB.
  */
 const RESOURCES = {maxYoungGenerationSizeMb: 96};
 
-/** `size`: threads, or `null` for one a core. None runs before the first job. */
+/** `size` is the number of threads, or `null` for one on each core. Threads start only when there are jobs for them. */
 export function startWorkers(setting: PoolSetting, size: number | null): WorkerPool {
 	const count = Math.max(1, size ?? availableParallelism());
-	const members: Member[] = [];
+	const threads: Thread[] = [];
 	const queue: {readonly job: Job; readonly waiting: Waiting}[] = [];
 	let nextId = 0;
 
 	const assign = (): void => {
 		while (queue.length > 0) {
 			const free =
-				members.find(({current}) => current === null) ??
-				(members.length < count ? hire() : undefined);
+				threads.find(({current}) => current === null) ??
+				(threads.length < count ? startThread() : undefined);
 			const next = free && queue.shift();
 			if (free === undefined || next === undefined) {
 				return;
@@ -43,20 +42,20 @@ export function startWorkers(setting: PoolSetting, size: number | null): WorkerP
 		}
 	};
 
-	const hire = (): Member => {
+	const startThread = (): Thread => {
 		const worker = new Worker(entryPoint('judge/explore/run/worker'), {
 			workerData: setting,
 			resourceLimits: RESOURCES,
 		});
-		const member: Member = {worker, current: null};
-		const leave = (error: Error): void => {
-			member.current?.reject(error);
-			member.current = null;
-			members.splice(members.indexOf(member), 1);
+		const thread: Thread = {worker, current: null};
+		const dropThread = (error: Error): void => {
+			thread.current?.reject(error);
+			thread.current = null;
+			threads.splice(threads.indexOf(thread), 1);
 		};
 		worker.on('message', (message: AnswerMessage) => {
-			const {current} = member;
-			member.current = null;
+			const {current} = thread;
+			thread.current = null;
 			if ('error' in message) {
 				current?.reject(new Error(`A case could not be simulated. ${message.error}`));
 			} else {
@@ -64,14 +63,14 @@ export function startWorkers(setting: PoolSetting, size: number | null): WorkerP
 			}
 			assign();
 		});
-		worker.on('error', leave);
+		worker.on('error', dropThread);
 		worker.on('exit', code => {
-			if (member.current !== null) {
-				leave(new Error(`A worker thread ended with ${code} in the middle of a case.`));
+			if (thread.current !== null) {
+				dropThread(new Error(`A worker thread ended with ${code} in the middle of a case.`));
 			}
 		});
-		members.push(member);
-		return member;
+		threads.push(thread);
+		return thread;
 	};
 
 	return {
@@ -81,7 +80,7 @@ export function startWorkers(setting: PoolSetting, size: number | null): WorkerP
 				assign();
 			}),
 		[Symbol.asyncDispose]: async () => {
-			await Promise.all(members.map(({worker}) => worker.terminate()));
+			await Promise.all(threads.map(({worker}) => worker.terminate()));
 		},
 	};
 }

@@ -37,7 +37,7 @@ export type JobAnswer<J extends Job> = J extends {readonly kind: 'shrink'}
 			? ScenarioRun
 			: TaskResult;
 
-/** Whoever answers the jobs of a search: threads, or this one. */
+/** Answers the jobs of a search, in worker threads or in the calling thread. */
 export type WorkerPool = AsyncDisposable & {
 	/** Waits for a free thread first. */
 	readonly ask: <J extends Job>(job: J) => Promise<JobAnswer<J>>;

@@ -1,4 +1,4 @@
-/** One thread of the pool: answers jobs until it is told to end. */
+/** One thread of the pool: it answers jobs until it is terminated. */
 import {parentPort, workerData} from 'node:worker_threads';
 import type {AnswerMessage, PoolSetting, Job, JobAnswer, JobMessage} from './worker-pool.types.ts';
 import type {Performer} from './perform.ts';
@@ -26,7 +26,7 @@ parentPort?.on('message', ({id, job}: JobMessage) => {
 		})
 		.then(message => parentPort?.postMessage(message))
 		.catch(() => {
-			// Whoever asked is gone; the thread ends with it.
+			// The answer could not be sent to the parent thread, so this thread ends.
 			parentPort?.close();
 		});
 });

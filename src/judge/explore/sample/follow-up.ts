@@ -8,10 +8,10 @@ import {tasksOf} from '../run/search-plan.ts';
 import type {Task} from '../run/tasks.ts';
 import {type CaseGroup, forecastOfCase} from './groups.ts';
 
-/** Runs that can only improve on the forecast are made up to this many: about a minute of processor time at 8 nodes. */
+/** Groups whose sample was better than its forecast are simulated only if they need at most this many runs: about a minute of processor time at 8 nodes. */
 const IMPROVING_RUNS_MAX = 1000;
 
-/** `answers` has those of the plan's own tasks; further ones make no difference. */
+/** Returns the tasks to run after the plan's own. It reads only the answers to those, so further answers do not change the list. */
 export function followUpTasks(request: VerdictRequest): readonly Task[] {
 	const {network, plan} = request;
 	const compared = plan.groups.map(group => ({group, result: sampleResult(request, group)}));
@@ -40,15 +40,15 @@ export function sampleResult(request: VerdictRequest, {sample}: CaseGroup): Samp
 }
 
 /** Whether one verdict is worse than the other in any respect. */
-function isWorse(one: CaseVerdict, other: CaseVerdict): boolean {
+function isWorse(verdict: CaseVerdict, other: CaseVerdict): boolean {
 	return (
-		CLUSTER_OUTCOMES.indexOf(one.outcome) > CLUSTER_OUTCOMES.indexOf(other.outcome) ||
-		((one.isSplit || one.hasOverlap) && !other.isSplit) ||
-		[...one.troubles.keys()].some(subject => !other.troubles.has(subject))
+		CLUSTER_OUTCOMES.indexOf(verdict.outcome) > CLUSTER_OUTCOMES.indexOf(other.outcome) ||
+		((verdict.isSplit || verdict.hasOverlap) && !other.isSplit) ||
+		[...verdict.troubles.keys()].some(subject => !other.troubles.has(subject))
 	);
 }
 
-/** What no forecast shows: a guest that runs twice, and the failover after a single failure, which the yearly figures count. */
+/** Whether a run shows what no forecast does: a guest that runs twice, or the cost of a single failure, which the yearly figures count. */
 function hurtsGuests({elements, simulated}: CaseVerdict): boolean {
 	return simulated.some(({finding, services}) => {
 		const guests = services?.services ?? [];

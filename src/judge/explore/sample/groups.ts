@@ -11,13 +11,13 @@ import type {QuorumForecast} from '../exhaustive.ts';
 import type {WorkloadForecast} from '../workload/exhaustive.ts';
 import {similarityOf} from './similarity.ts';
 
-/** Numbers of elements, ascending. */
+/** The indexes of the failures that happen together, in ascending order. */
 type Case = readonly number[];
 
 export type CaseGroup = {
 	readonly sample: Case;
 	readonly others: readonly Case[];
-	/** The sample is a pair that is simulated in one order at first: the forecast sees no harm, and nothing in the design remembers. */
+	/** Whether the sample is a pair that first runs in one order only, because the forecast sees no harm and nothing in the design depends on the order. */
 	readonly isOneOrder: boolean;
 };
 
@@ -32,7 +32,7 @@ export type GroupRequest = {
 const SINGLES_UNSAMPLED_MAX = 150;
 const PAIRS_UNSAMPLED_MAX = 2500;
 
-/** Servers, switches and daemons are few, and each has its own guests. */
+/** The kinds of single failure that are sampled. Servers, switches and daemons are not: they are few, and each affects other guests. */
 const SAMPLED_SINGLES: readonly string[] = ['cable', 'uplink', 'one-way'];
 
 /** Groups the single failures and pairs that are to be simulated. A case that is in no group is simulated itself. */
@@ -50,7 +50,7 @@ export function groupCases(request: GroupRequest, cases: readonly Case[]): reado
 		return [];
 	}
 	const {keyOf, areNeighbours, rolesAt} = similarityOf(network, elements);
-	const lossesOf = lossWords(request.workload);
+	const lossesOf = createLossKey(request.workload);
 	const hasMemory = whyTimed(network, [], 'whole') !== null;
 	const groups = groupBy(sampled, failing => {
 		const {verdict, troubles} = forecastOfCase(request, failing);
@@ -83,8 +83,8 @@ export function forecastOfCase(
 	return {verdict: forecast.pairs[place] ?? 0, troubles: workload.pairs.get(place)};
 }
 
-/** Which stores are lost, and whether any guest is: guests have other names on every node. */
-function lossWords({subjects, baseline}: WorkloadForecast): (troubles?: Bits) => string {
+/** The key says which stores are lost, but of guests only whether any is, since the same failure on another node hits other guests. */
+function createLossKey({subjects, baseline}: WorkloadForecast): (troubles?: Bits) => string {
 	const stores = [...subjects.keys()].filter(number => subjects[number]?.event !== 'service-down');
 	return troubles =>
 		troubles === undefined || isSame(troubles, baseline)

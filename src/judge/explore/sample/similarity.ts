@@ -54,20 +54,24 @@ export function similarityOf(network: Network, elements: readonly Failure[]): Si
 	const descriptionsOf = (failing: readonly number[]): readonly Described[] =>
 		failing.flatMap(number => described[number] ?? []);
 	// A pair's key has both shapes, and the parts that both failures involve.
-	const pairKey = (one: Described, other: Described): string => {
-		const common = [...one.parts].flatMap(([name, part]) =>
-			other.parts.has(name) ? [`${part}/${other.parts.get(name) ?? ''}`] : [],
+	const pairKey = (first: Described, second: Described): string => {
+		const common = [...first.parts].flatMap(([name, part]) =>
+			second.parts.has(name) ? [`${part}/${second.parts.get(name) ?? ''}`] : [],
 		);
-		return `${one.shape} ${other.shape} ${common.sort().join()}`;
+		return `${first.shape} ${second.shape} ${common.sort().join()}`;
 	};
 	return {
 		keyOf: failing => {
-			const [one, other] = descriptionsOf(failing).toSorted((a, b) => a.shape - b.shape);
-			return one === undefined || other === undefined ? String(one?.shape) : pairKey(one, other);
+			const [first, second] = descriptionsOf(failing).toSorted((a, b) => a.shape - b.shape);
+			return first === undefined || second === undefined
+				? String(first?.shape)
+				: pairKey(first, second);
 		},
 		areNeighbours: failing => {
-			const [one, other] = descriptionsOf(failing);
-			const steps = one?.positions.flatMap(a => other?.positions.map(b => Math.abs(a - b)) ?? []);
+			const [first, second] = descriptionsOf(failing);
+			const steps = first?.positions.flatMap(
+				a => second?.positions.map(b => Math.abs(a - b)) ?? [],
+			);
 			return steps?.some(step => step === 1 || step === members.length - 1) === true;
 		},
 		rolesAt: failing => descriptionsOf(failing).reduce((sum, failure) => sum + failure.roles, 0),

@@ -6,11 +6,14 @@ import {sampleResult} from './follow-up.ts';
 
 type Sampling = NonNullable<Exploration['sampling']>;
 
-/** `null`: every case that depends on time was simulated. */
+/** Returns `null` if every case that depends on timing was simulated. */
 export function samplingOf(request: VerdictRequest): Sampling | null {
 	const {plan, answers} = request;
 	const left = plan.groups
-		.map(group => ({group, cases: group.others.filter(one => caseAnswer(answers, one) === null)}))
+		.map(group => ({
+			group,
+			cases: group.others.filter(failing => caseAnswer(answers, failing) === null),
+		}))
 		.filter(({cases}) => cases.length > 0);
 	const count = (groups: typeof left): number =>
 		groups.reduce((sum, {cases}) => sum + cases.length, 0);

@@ -1,4 +1,4 @@
-/** Every set of up to `depth` failures, judged for storage and guests. */
+/** Forecasts which stores and guests are lost, for every set of up to `depth` failures. */
 import {
 	add,
 	type Bits,
@@ -17,12 +17,12 @@ import {type Depth, type WalkOptions, progressTick} from '../exhaustive.ts';
 
 export type WorkloadForecast = {
 	readonly subjects: readonly Subject[];
-	/** Subjects in trouble, by their numbers: before anything fails, and by element. */
+	/** The indexes of the subjects that are lost before anything fails. `singles` has the same for each single failure. */
 	readonly baseline: Bits;
 	readonly singles: readonly Bits[];
 	/** The forecast of every pair of elements, at `first * count + second` with first < second; empty at depth 1. */
 	readonly pairs: ReadonlyMap<number, Bits>;
-	/** Sets of three that bring the trouble about while no smaller part of them does. */
+	/** The sets of three failures that lose a subject which none of their subsets loses. */
 	readonly triples: readonly {readonly subject: number; readonly elements: readonly number[]}[];
 };
 
@@ -39,14 +39,14 @@ export function forecastWorkload(
 	}
 	const walker = createWalker(model);
 	const baseline = walker.troubles().slice();
-	const singles = model.elements.map((_, element) => within(walker, element, ask));
+	const singles = model.elements.map((_, element) => withFailed(walker, element, readTroubles));
 	const tick = progressTick(onProgress);
 	tick(count);
 	const pairs = new Map<number, Bits>();
 	for (let first = 0; depth > 1 && first < count; first += 1) {
-		within(walker, first, () => {
+		withFailed(walker, first, () => {
 			for (let second = first + 1; second < count; second += 1) {
-				pairs.set(first * count + second, within(walker, second, ask));
+				pairs.set(first * count + second, withFailed(walker, second, readTroubles));
 			}
 		});
 		tick(count - first - 1);
@@ -55,11 +55,11 @@ export function forecastWorkload(
 	return {...forecast, triples: depth > 2 ? walkTriples(walker, {count, tick}, forecast) : []};
 }
 
-function ask(walker: Walker): Bits {
+function readTroubles(walker: Walker): Bits {
 	return walker.troubles().slice();
 }
 
-function within<Answer>(
+function withFailed<Answer>(
 	walker: Walker,
 	element: number,
 	question: (walker: Walker) => Answer,
@@ -78,7 +78,7 @@ function walkTriples(
 	const cuts: {subject: number; elements: readonly number[]}[] = [];
 	const fresh = bitsOf(wordsFor(subjects.length), []);
 	const known = bitsOf(wordsFor(subjects.length), []);
-	const learn = (bits: Bits | undefined): void => {
+	const addKnown = (bits: Bits | undefined): void => {
 		if (bits !== undefined) {
 			add(known, bits);
 		}
@@ -86,10 +86,10 @@ function walkTriples(
 	const judge = (elements: readonly [number, number, number]): void => {
 		const [first, second, third] = elements;
 		copy(known, baseline);
-		elements.forEach(element => learn(singles[element]));
-		learn(pairs.get(first * count + second));
-		learn(pairs.get(first * count + third));
-		learn(pairs.get(second * count + third));
+		elements.forEach(element => addKnown(singles[element]));
+		addKnown(pairs.get(first * count + second));
+		addKnown(pairs.get(first * count + third));
+		addKnown(pairs.get(second * count + third));
 		copy(fresh, walker.troubles());
 		remove(fresh, known);
 		if (!isEmpty(fresh)) {
@@ -101,11 +101,11 @@ function walkTriples(
 		}
 	};
 	for (let first = 0; first < count; first += 1) {
-		within(walker, first, () => {
+		withFailed(walker, first, () => {
 			for (let second = first + 1; second < count; second += 1) {
-				within(walker, second, () => {
+				withFailed(walker, second, () => {
 					for (let third = second + 1; third < count; third += 1) {
-						within(walker, third, () => judge([first, second, third]));
+						withFailed(walker, third, () => judge([first, second, third]));
 					}
 				});
 				tick(count - second - 1);

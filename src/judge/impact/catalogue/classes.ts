@@ -1,4 +1,4 @@
-/** Which line of the requirements a failure domain falls under. */
+/** Sorts failures into the classes for which `requirements.survive` sets a level, such as `component`, `shared` and `site`. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {asName} from '../../../core/text.ts';
 import type {FailureClass} from '../../../model/design/presets/purposes.ts';
@@ -19,7 +19,7 @@ export function classOf(network: Network, domain: FailureDomain): FailureClass {
 		case 'provider':
 			return domain.kind;
 		case 'shared-risk':
-			return isOneServers(network, domain) ? 'component' : 'shared';
+			return isNodeWithQdevice(network, domain) ? 'component' : 'shared';
 		case 'device':
 			return domain.devices.every(id => onlyForwards(network, id)) ? 'shared' : 'component';
 		case 'cable':
@@ -31,7 +31,7 @@ export function classOf(network: Network, domain: FailureDomain): FailureClass {
 /** Returns the everyday word for a failed server or shared risk, such as `node` or `power feed`, or the role of a node's cable. */
 export function partOf(network: Network, failure: Failure): Pick<Row, 'part' | 'role'> {
 	const {id, kind, class: failureClass, dead} = failure;
-	const [device] = kind === 'server' ? [...dead].map(one => deviceOf(network, one)) : [];
+	const [device] = kind === 'server' ? [...dead].map(deviceId => deviceOf(network, deviceId)) : [];
 	const server = device?.kind === 'server' ? device : undefined;
 	const parts = {
 		node: server?.role === 'member',
@@ -39,7 +39,9 @@ export function partOf(network: Network, failure: Failure): Pick<Row, 'part' | '
 		array: failureClass === 'array' && dead.size > 0,
 		controller:
 			kind === 'server' &&
-			network.workload.arrays.some(({controllers}) => controllers.some(one => dead.has(one))),
+			network.workload.arrays.some(({controllers}) =>
+				controllers.some(controller => dead.has(controller)),
+			),
 		'power feed': network.power.some(({domain}) => domain === id),
 	};
 	const [part] = Object.entries(parts).find(([, applies]) => applies) ?? [];
@@ -92,7 +94,7 @@ export function hasWorkload({workload}: Network, id: DeviceId): boolean {
  * Whether a shared risk takes exactly one node and the QDevice, as when they share a plug or the QDevice is a guest of that
  * node. This counts as the node's failure, which is the very loss that a QDevice is meant to cover.
  */
-function isOneServers({cluster}: Network, {devices: inside, cables}: FailureDomain): boolean {
+function isNodeWithQdevice({cluster}: Network, {devices: inside, cables}: FailureDomain): boolean {
 	const members = inside.filter(id => cluster?.members.some(({device}) => device === id) === true);
 	const arbiter = cluster?.qdevice?.device;
 	return (
@@ -152,12 +154,12 @@ function isArrayLost(network: Network, {devices, cables}: FailureDomain): boolea
  */
 function isArray({devices, workload}: Network, ids: readonly DeviceId[]): boolean {
 	const stores = sharedStores({workload});
-	const isWhole = stores
+	const areAllControllers = stores
 		.filter(({isReplicated}) => !isReplicated)
 		.map(({dataHosts}) => dataHosts)
 		.some(all => all.length === ids.length && all.every(id => ids.includes(id)));
 	return (
-		isWhole &&
+		areAllControllers &&
 		ids.every(id => {
 			const device = devices.find(candidate => candidate.id === id);
 			return (

@@ -13,7 +13,7 @@ export function combine(network: Network, first: Failure, others: readonly Failu
 	const all = [first, ...others];
 	const leniency = (failure: Failure): number =>
 		SURVIVALS.indexOf(demandOn(network.requirements.survival, failure));
-	const lenient = all.reduce((one, other) => (leniency(other) > leniency(one) ? other : one));
+	const lenient = all.reduce((most, other) => (leniency(other) > leniency(most) ? other : most));
 	const withoutFeed = unpoweredBy(
 		network,
 		all.map(({id}) => id),
@@ -25,7 +25,7 @@ export function combine(network: Network, first: Failure, others: readonly Failu
 		class: lenient.class,
 		...(lenient.isSingleController && {isSingleController: true}),
 		judgedBy: 'explore',
-		whole: lenient.whole,
+		acceptId: lenient.acceptId,
 		parts: all,
 		damage: mergeDamage([...all.map(({damage}) => damage), {devices: withoutFeed}]),
 		dead: new Set([...all.flatMap(({dead}) => [...dead]), ...withoutFeed]),
@@ -36,7 +36,7 @@ export function combine(network: Network, first: Failure, others: readonly Failu
 	};
 }
 
-/** The combination that `combine` gives this id. */
+/** Rebuilds a combination from its id, such as `together:server:a+server:b`. */
 export function findCombination(network: Network, id: string): Failure | undefined {
 	const ids = isOfKind(id, 'together') ? idsCombinedIn({id}) : [];
 	const [first, ...others] = ids.flatMap(part => findFailure(network, part) ?? []);

@@ -19,7 +19,7 @@ export type Failure = {
 	readonly kind: FailureKind | 'combination';
 	/** The failed part's name, worded to follow `the failure of`. */
 	readonly title: string;
-	/** Which line of the requirements says what it may cost. */
+	/** The key of `requirements.survive` that says what it may cost. */
 	readonly class: FailureClass;
 	/** Whether the failure is of the class `array`, but the guests' storage is one server without a second controller. */
 	readonly isSingleController?: true;
@@ -31,7 +31,7 @@ export type Failure = {
 	 */
 	readonly judgedBy: 'table' | 'explore' | 'never';
 	/** The entry of `requirements.accept` that covers it: its own id, the cable of a one-way cut, the server of a daemon. */
-	readonly whole: string;
+	readonly acceptId: string;
 	/** The single failures of a combination; empty for a single failure. */
 	readonly parts: readonly Failure[];
 	/** What the forecast takes out of the network. */

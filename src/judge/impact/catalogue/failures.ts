@@ -61,7 +61,9 @@ function domainFailure(network: Network, domain: FailureDomain): Failure {
 	const kind = kindOf(network, domain);
 	const isController =
 		kind === 'server' &&
-		network.workload.arrays.some(({controllers}) => controllers.some(one => devices.includes(one)));
+		network.workload.arrays.some(({controllers}) =>
+			controllers.some(controller => devices.includes(controller)),
+		);
 	const networkPart = networkPartOf(network, domain);
 	return {
 		id,
@@ -76,7 +78,7 @@ function domainFailure(network: Network, domain: FailureDomain): Failure {
 		...(isSingleController(network, domain) && {isSingleController: true}),
 		...(networkPart !== null && {networkPart}),
 		judgedBy: kind === 'site' && holdsEveryServer(network, domain) ? 'never' : 'table',
-		whole: id,
+		acceptId: id,
 		parts: [],
 		damage: {devices, cables, overlays},
 		dead: new Set(devices),
@@ -87,7 +89,7 @@ function domainFailure(network: Network, domain: FailureDomain): Failure {
 	};
 }
 
-/** A server that its owner calls `arbiter1` needs no second word for it. */
+/** Avoids the title `arbiter arbiter1`. */
 const nameArbiter = (name: string): string =>
 	name.startsWith('arbiter') ? name : `arbiter ${name}`;
 

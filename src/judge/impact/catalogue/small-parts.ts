@@ -9,9 +9,9 @@ import type {Failure} from './failure.types.ts';
 import {faultStep, powerOffStep} from './steps.ts';
 import {wholeOf} from '../../../model/network/failure-ids.ts';
 
-type Entry = Pick<Failure, 'id' | 'kind' | 'title' | 'damage' | 'steps'> & Partial<Failure>;
+type FailureDraft = Pick<Failure, 'id' | 'kind' | 'title' | 'damage' | 'steps'> & Partial<Failure>;
 
-/** Half a cable has the class of its cable among `domains`, and multicast that of its switch or provider. */
+/** Lists these failures. A one-way cut takes its class from its cable's failure in `domains`, and blocked multicast from its switch's or provider's. */
 export function smallPartFailures(
 	network: Network,
 	domains: readonly Failure[],
@@ -31,11 +31,11 @@ export function smallPartFailures(
 }
 
 /** Completes a failure. By default it is a component with a row in the table, takes no server down, and has no failure rate. */
-export function failureFrom(entry: Entry): Failure {
+export function failureFrom(entry: FailureDraft): Failure {
 	return {
 		class: 'component',
 		judgedBy: 'table',
-		whole: wholeOf(entry.id),
+		acceptId: wholeOf(entry.id),
 		parts: [],
 		dead: new Set(entry.damage.devices),
 		unpowered: new Set(),
@@ -47,24 +47,24 @@ export function failureFrom(entry: Entry): Failure {
 
 type Classes = ReadonlyMap<string, Failure['class']>;
 
-function oneWayCuts({id, kind, a, b}: Cable, classes: Classes): readonly Entry[] {
-	const whole = `${kind}:${id}`;
+function oneWayCuts({id, kind, a, b}: Cable, classes: Classes): readonly FailureDraft[] {
+	const cableFailureId = `${kind}:${id}`;
 	const directions = [
 		{direction: 'aToB', from: a, to: b},
 		{direction: 'bToA', from: b, to: a},
 	] as const;
 	return directions.map(({direction, from, to}) => ({
-		id: `${whole}/${direction}`,
+		id: `${cableFailureId}/${direction}`,
 		kind: 'one-way',
 		title: `${kind} ${id} from ${from.device} to ${to.device} only`,
-		class: classes.get(whole) ?? 'component',
+		class: classes.get(cableFailureId) ?? 'component',
 		judgedBy: 'explore',
 		damage: {oneWayCuts: [[id, direction]]},
 		steps: [faultStep('cable-cut', `cable:${id}`, {direction})],
 	}));
 }
 
-function singleTunnels(network: Network, overlay: Overlay): readonly Entry[] {
+function singleTunnels(network: Network, overlay: Overlay): readonly FailureDraft[] {
 	return (overlay.hasSparePaths ? [] : overlay.tunnels).map(tunnel => ({
 		id: `tunnel:${tunnelName(overlay.id, tunnel)}`,
 		kind: 'tunnel',
@@ -73,11 +73,10 @@ function singleTunnels(network: Network, overlay: Overlay): readonly Entry[] {
 	}));
 }
 
-/**
- * One daemon of a mesh takes all its tunnels along. A star's centre is a failure domain already, and a daemon with one
- * tunnel is that tunnel.
+/** Lists the failures of a mesh's daemons, each of which stops all its tunnels. Two kinds are left out, because they are listed
+ * already: the hub of a star is a failure domain, and the failure of a daemon with one tunnel is that tunnel's.
  */
-function meshDaemons(network: Network, overlay: Overlay): readonly Entry[] {
+function meshDaemons(network: Network, overlay: Overlay): readonly FailureDraft[] {
 	return overlay.members
 		.filter(({role, device}) => role !== 'server' && tunnelsAt(overlay, device).length > 1)
 		.map(({device}) => ({
@@ -91,7 +90,7 @@ function meshDaemons(network: Network, overlay: Overlay): readonly Entry[] {
 const tunnelsAt = ({tunnels}: Overlay, device: DeviceId): readonly Tunnel[] =>
 	tunnels.filter(({a, b}) => a === device || b === device);
 
-/** Tunnels stop with the daemon at an end that has no others. Without such a daemon, the routes beneath them have to fail. */
+/** A scenario breaks tunnels by killing the daemon at an end that has no other tunnels. Without one, it cuts the routes beneath them, which breaks more. */
 function tunnelLoss(
 	{overlays}: Network,
 	overlay: Overlay,
@@ -99,8 +98,10 @@ function tunnelLoss(
 ): Pick<Failure, 'damage' | 'steps' | 'areStepsExact'> {
 	const damage = {tunnels: lost.map(tunnel => tunnelName(overlay.id, tunnel))};
 	const end = overlay.members.findLast(({device}) => {
-		const own = tunnelsAt(overlay, device);
-		return own.length === lost.length && own.every(tunnel => lost.includes(tunnel));
+		const deviceTunnels = tunnelsAt(overlay, device);
+		return (
+			deviceTunnels.length === lost.length && deviceTunnels.every(tunnel => lost.includes(tunnel))
+		);
 	})?.device;
 	if (end === undefined || !hasDaemon(overlay)) {
 		const steps = lost.map(({a, b}) => faultStep('route-loss', [`node:${a}`, `node:${b}`]));
@@ -117,7 +118,7 @@ function tunnelLoss(
 	};
 }
 
-function daemon(device: DeviceId, name: string, damage: DamageParts): Entry {
+function daemonFailure(device: DeviceId, name: string, damage: DamageParts): FailureDraft {
 	return {
 		id: `daemon:${device}/${name}`,
 		kind: 'daemon',
@@ -127,29 +128,33 @@ function daemon(device: DeviceId, name: string, damage: DamageParts): Entry {
 	};
 }
 
-function clusterDaemons({cluster}: Network): readonly Entry[] {
+function clusterDaemons({cluster}: Network): readonly FailureDraft[] {
 	const {members = [], qdevice = null} = cluster ?? {};
 	return [
-		...members.map(({device}) => daemon(device, 'corosync', {corosync: [device]})),
+		...members.map(({device}) => daemonFailure(device, 'corosync', {corosync: [device]})),
 		...(qdevice === null
 			? []
 			: [
-					...members.map(({device}) => daemon(device, 'corosync-qdevice', {qdevice: [device]})),
-					daemon(qdevice.device, 'corosync-qnetd', {qnetd: true}),
+					...members.map(({device}) =>
+						daemonFailure(device, 'corosync-qdevice', {qdevice: [device]}),
+					),
+					daemonFailure(qdevice.device, 'corosync-qnetd', {qnetd: true}),
 				]),
 	];
 }
 
-function storageDaemons({workload: {ceph, gluster}}: Network): readonly Entry[] {
+function storageDaemons({workload: {ceph, gluster}}: Network): readonly FailureDraft[] {
 	const bricks = gluster.flatMap(volume => volume.bricks.map(({device}) => device));
 	return [
-		...(ceph?.monitors ?? []).map(({device}) => daemon(device, 'ceph-mon', {monitors: [device]})),
-		...[...new Set(bricks)].map(device => daemon(device, 'glusterd', {glusterd: [device]})),
+		...(ceph?.monitors ?? []).map(({device}) =>
+			daemonFailure(device, 'ceph-mon', {monitors: [device]}),
+		),
+		...[...new Set(bricks)].map(device => daemonFailure(device, 'glusterd', {glusterd: [device]})),
 	];
 }
 
 /** Only corosync's `udp` transport uses multicast. */
-function multicastBlocks({cluster, devices}: Network, classes: Classes): readonly Entry[] {
+function multicastBlocks({cluster, devices}: Network, classes: Classes): readonly FailureDraft[] {
 	if (cluster?.transport !== 'udp') {
 		return [];
 	}

@@ -1,4 +1,4 @@
-/** How the faults come about that no requirement asks for, and what helps against them. */
+/** Explains the faults that no requirement covers, such as a hung switch: how they come about, and what helps against them. */
 import {formatCommand} from '../../../core/design-commands.ts';
 import type {FaultEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
@@ -21,8 +21,8 @@ export type FaultBackground = {readonly how: string; readonly helps: string};
 export function backgroundOf(network: Network, {events}: ScenarioRun): FaultBackground {
 	const fault = events.find(event => event.kind === 'fault');
 	return (
-		(fault && beyondLacp(network, fault)) ??
-		backgrounds(network).get(fault?.fault ?? '') ?? {
+		(fault && explainSilentFault(network, fault)) ??
+		backgroundsByFault(network).get(fault?.fault ?? '') ?? {
 			how: `The scenario injects it: ${fault?.title ?? 'see its steps'}.`,
 			helps: `The scenario’s timeline shows what stopped first; \`${formatCommand('explore', network)}\` finds what else leads there.`,
 		}
@@ -35,8 +35,11 @@ const SILENT_CABLE =
 	'A dirty fibre, a failing transceiver or a broken wire pair drops frames while the link stays up';
 const SHUT_PORT = 'If it happens, shut the port down.';
 
-/** LACP helps only a bond that lacks it. Multipath and routing watch their own paths. */
-function beyondLacp(network: Network, {fault, effects}: FaultEvent): FaultBackground | undefined {
+/** Explains a silent fault against which LACP is no help, as on an uplink, a multipath cable or a routed link. `undefined` means that the default text fits. */
+function explainSilentFault(
+	network: Network,
+	{fault, effects}: FaultEvent,
+): FaultBackground | undefined {
 	const cables = effects.flatMap(effect => {
 		if (effect.kind === 'device') {
 			return network.cables.filter(({a, b}) => [a.device, b.device].includes(effect.device));
@@ -110,7 +113,7 @@ function isMultipathCable(network: Network, {id, a, b}: Cable): boolean {
 	);
 }
 
-function backgrounds(network: Network): ReadonlyMap<string, FaultBackground> {
+function backgroundsByFault(network: Network): ReadonlyMap<string, FaultBackground> {
 	const links = workingLinks(network).length;
 	const other = hasNodeWithoutRack(network) ? 'another network' : 'other switches';
 	const addLink = links < 2 ? `Add a second corosync link over ${other}. ` : '';

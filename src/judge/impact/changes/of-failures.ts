@@ -20,23 +20,27 @@ export function costlierFailures(
 	after: WithTable,
 ): readonly Identified<CostlierFailure>[] {
 	const {rows} = tableOf(before.consequences);
-	const pairs = before.subjects && after.subjects && pairsOf(before, after);
+	const pairs = before.subjects && after.subjects && pairSubjects(before, after);
 	return after.consequences.flatMap(row => {
 		const old = rows.get(row.id);
-		// A cold start keeps all guests down alike.
+		// A cold start keeps every guest down, so there is nothing to compare guest by guest.
 		const how =
 			pairs === undefined || row.class === 'cold-start'
 				? howWorse(old, row)
-				: howWorseForAny({old, row}, pairs, () => findKnownRisks(row, before, after).length > 0);
+				: describeWorseRow({old, row}, pairs, () => findKnownRisks(row, before, after).length > 0);
 		const status = row.status === 'unclear' ? 'unknown' : 'fail';
 		return how === null ? [] : {id: `failure:${row.id}`, status, row, old, how};
 	});
 }
 
-/** A subject in one aspect. It has no `old` if it is new. */
-type Pair = {readonly aspect: Aspect; readonly old: Subject | undefined; readonly now: Subject};
+/** A guest, store or address in the earlier design and in the present one. It has no `old` if it is new. */
+type SubjectPair = {
+	readonly aspect: Aspect;
+	readonly old: Subject | undefined;
+	readonly now: Subject;
+};
 
-function pairsOf(before: WithTable, after: WithTable): readonly Pair[] {
+function pairSubjects(before: WithTable, after: WithTable): readonly SubjectPair[] {
 	const earlier = earlierGuests(before, after);
 	const guests = guestsOf(after);
 	return [
@@ -55,9 +59,8 @@ function pairsOf(before: WithTable, after: WithTable): readonly Pair[] {
 	];
 }
 
-/**
- * A guest takes its risks along to another node, and a new guest shares those of the others. Returns the earlier failures of like parts
- * that did what this one does now, if it is only for such guests that it does harm.
+/** Returns the earlier rows which show that this row's harm is not new. That applies only if guests that it hits have moved or are new.
+ * For example, vm1 stopped with pve1 and now runs on pve2: that it stops with pve2 is the risk that the earlier row of pve1 had.
  */
 export function findKnownRisks(row: Row, before: WithTable, after: WithTable): readonly Row[] {
 	const similar = (tableOf(before.consequences).byKind.get(partName(row)) ?? []).filter(
@@ -67,17 +70,17 @@ export function findKnownRisks(row: Row, before: WithTable, after: WithTable): r
 			worseStatus(earlier, row) === null &&
 			worseCell(earlier, row, SHARED_ASPECTS) === null,
 	);
-	const hit = (similar.length > 0 && before.subjects ? pairsOf(before, after) : []).filter(
+	const hit = (similar.length > 0 && before.subjects ? pairSubjects(before, after) : []).filter(
 		({aspect, now}) => shareOf(row, aspect, now.name) !== undefined,
 	);
 	const same = before.consequences.filter(({id}) => id === row.id);
-	const hasArrived = ({old, now}: Pair): boolean =>
+	const hasArrived = ({old, now}: SubjectPair): boolean =>
 		old
 			? same.length > 0
 				? old.server !== now.server
 				: !staysPut(old, now)
 			: row.class === 'component';
-	const isKnown = (pair: Pair): boolean => {
+	const isKnown = (pair: SubjectPair): boolean => {
 		const {aspect, old, now} = pair;
 		// A new node pauses the other nodes' guests as any node did.
 		const rows =
@@ -91,43 +94,45 @@ export function findKnownRisks(row: Row, before: WithTable, after: WithTable): r
 
 const SHARED_ASPECTS = ['storage', 'addresses', 'management'] as const;
 
-function howWorseForAny(
+function describeWorseRow(
 	{old, row}: Omit<CostlierFailure, 'how'>,
-	pairs: readonly Pair[],
+	pairs: readonly SubjectPair[],
 	isKnown: () => boolean,
 ): string | null {
 	const hit = pairs.filter(({aspect, now}) => shareOf(row, aspect, now.name) !== undefined);
-	// A new guest may suffer what the owner accepts. Whether any other does more than before shows below.
+	// A new guest may suffer a failure that the owner accepts. `describeWorseSubjects` still reports any other guest that is worse off.
 	const isAcceptedForNewGuest =
-		row.status === 'accepted' && old?.demand === 'accept' && hit.some(one => one.old === undefined);
+		row.status === 'accepted' &&
+		old?.demand === 'accept' &&
+		hit.some(pair => pair.old === undefined);
 	const status = worseStatus(old, row);
 	return (
 		(status === null || isAcceptedForNewGuest || isKnown() ? null : status) ??
-		worseSubjects(row, hit) ??
+		describeWorseSubjects(row, hit) ??
 		worseCell(old, row, SHARED_ASPECTS)
 	);
 }
 
 /** Names the subjects that are worse off in the first way that is found, and counts the others. */
-function worseSubjects(row: Row, hit: readonly Pair[]): string | null {
+function describeWorseSubjects(row: Row, hit: readonly SubjectPair[]): string | null {
 	const worse = hit.flatMap(pair => {
-		const how = howWorseFor(row, pair);
+		const how = describeWorseSubject(row, pair);
 		return how === null ? [] : {...pair, how};
 	});
-	const [alike] = groupBy(worse, ({aspect, how}) => `${aspect} ${how}`).values();
-	if (alike === undefined) {
+	const [firstGroup] = groupBy(worse, ({aspect, how}) => `${aspect} ${how}`).values();
+	if (firstGroup === undefined) {
 		return null;
 	}
-	const [{aspect, how}] = alike;
-	const names = alike.map(({old, now}) =>
+	const [{aspect, how}] = firstGroup;
+	const names = firstGroup.map(({old, now}) =>
 		old === undefined || old.name === now.name ? now.name : `${now.name} in place of ${old.name}`,
 	);
-	const more = new Set(worse.map(({now}) => now.name)).size - alike.length;
+	const more = new Set(worse.map(({now}) => now.name)).size - firstGroup.length;
 	return `${aspect === 'users' ? 'users of ' : ''}${named(names)}: ${how}${more > 0 ? `, and ${more} more worse off` : ''}`;
 }
 
 /** A new guest had no cost to compare with. It counts only where the requirements do not allow its loss. */
-function howWorseFor(row: Row, {aspect, old, now}: Pair): string | null {
+function describeWorseSubject(row: Row, {aspect, old, now}: SubjectPair): string | null {
 	if (old !== undefined) {
 		const how = howCostlier(old, now, {row, aspect});
 		const hasLostHa = old.highlyAvailable === true && now.highlyAvailable === false;

@@ -20,23 +20,30 @@ import {worstBySubject} from '../evidence.ts';
 export type OtherHarm = readonly [Loss, ...Loss[]];
 
 export const lossesIn = (network: Network, run: ScenarioRun): readonly Loss[] =>
-	observationsOf(network, [run]).flatMap(one => observedLosses(network, one));
+	observationsOf(network, [run]).flatMap(observation => observedLosses(network, observation));
 
-/** The grave harm that a run of the changed design does to what the earlier design had too. */
+/** Lists the severe harm in a run of the changed design. Only guests, stores and addresses that both designs have count. */
 export function otherHarmIn(
 	run: ScenarioRun,
 	before: WithNetwork,
 	after: WithNetwork,
 ): readonly OtherHarm[] {
-	const losses = lossesIn(after.network, run).filter(isGrave).filter(isOfBoth(before, after));
+	const losses = lossesIn(after.network, run)
+		.filter(isSevere)
+		.filter(existsInBothDesigns(before, after));
 	const kinds = groupBy(losses, loss =>
 		[victimOf(loss), loss.consequence, isFailover(loss)].join(),
 	);
 	// A node that is cut off and reset alone costs what its crash would.
-	return [...kinds.values()].filter(own => !isFailover(own[0]) || widthOf(after.network, own) > 1);
+	return [...kinds.values()].filter(
+		group => !isFailover(group[0]) || countPlaces(after.network, group) > 1,
+	);
 }
 
-/** Whether a run does about as much harm. It does unless `harm` is graver, much longer, or hits at least twice as many nodes and two more. */
+/**
+ * Whether a run of `network` does about as much harm as `harm`. It does unless `harm` is more severe, much longer, or hits at least
+ * twice as many nodes and two more. `of` is the network in which `harm` was seen, and `beside` has the losses of that run.
+ */
 export function doesAsMuch(
 	{
 		harm,
@@ -57,18 +64,18 @@ export function doesAsMuch(
 	) {
 		return true;
 	}
-	// A guest that is down in both designs does not excuse the stall of another.
-	const graver = beside.filter(
+	// A guest that is down in both designs must not be counted as the match for another guest's stall.
+	const moreSevere = beside.filter(
 		loss => victimOf(loss) === victimOf(harm[0]) && severityOf(loss) > severityOf(harm[0]),
 	);
-	const spent = new Set(graver.map(({subject}) => subject));
-	harm.forEach(({subject}) => spent.delete(subject));
+	const worseHit = new Set(moreSevere.map(({subject}) => subject));
+	harm.forEach(({subject}) => worseHit.delete(subject));
 	const losses = lossesIn(network, run).filter(
-		loss => !spent.has(loss.subject) || severityOf(loss) <= severityOf(harm[0]),
+		loss => !worseHit.has(loss.subject) || severityOf(loss) <= severityOf(harm[0]),
 	);
 	const longestFirst = harm.toSorted((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0));
 	return [...groupBy(longestFirst, loss => placeOf(of, loss)).values()].every(([loss], index) => {
-		const width = widthOf(
+		const width = countPlaces(
 			network,
 			losses.filter(other => isAsBad(other, loss)),
 		);
@@ -76,7 +83,7 @@ export function doesAsMuch(
 	});
 }
 
-/** Explains harm that comes from a sounder cluster network: the baseline's guests failed over only because their node was reset. */
+/** Lists the nodes that were reset in the old run and now keep their guests down. With a better cluster network no node is reset, so no guest fails over. */
 export function findLostResets(
 	network: Network,
 	harm: readonly Loss[],
@@ -92,16 +99,16 @@ export function findLostResets(
 function isAsBad(other: Loss, loss: Loss): boolean {
 	// A cluster that only takes no changes is better off than one that stopped guests.
 	if (loss.consequence === 'frozen' && isAboutGuest(other)) {
-		return isGrave(other) && !isFailover(other);
+		return isSevere(other) && !isFailover(other);
 	}
-	const isAsGrave = severityOf(other) >= severityOf(loss) || loss.consequence === 'interrupted';
-	return victimOf(other) === victimOf(loss) && isAsGrave && howSlower(other, loss) === null;
+	const isAsSevere = severityOf(other) >= severityOf(loss) || loss.consequence === 'interrupted';
+	return victimOf(other) === victimOf(loss) && isAsSevere && howSlower(other, loss) === null;
 }
 
-const isGrave = ({consequence, excuse, lastsMs}: Loss): boolean =>
+const isSevere = ({consequence, excuse: exemption, lastsMs}: Loss): boolean =>
 	consequence === 'interrupted'
 		? (lastsMs ?? Infinity) > HARM_MS.diskTimeout
-		: consequence === 'frozen' || (consequence !== 'unnoticed' && excuse !== 'never-promised');
+		: consequence === 'frozen' || (consequence !== 'unnoticed' && exemption !== 'never-promised');
 
 /** A guest restarts, or its users wait for a path to it. */
 const isFailover = (loss: Loss): boolean =>
@@ -113,11 +120,11 @@ const victimOf = (loss: Loss): string =>
 const placeOf = (network: Network, loss: Loss): string =>
 	(isAboutGuest(loss) ? guestNamed(network, loss.subject)?.server : undefined) ?? loss.subject;
 
-const widthOf = (network: Network, losses: readonly Loss[]): number =>
+const countPlaces = (network: Network, losses: readonly Loss[]): number =>
 	new Set(losses.map(loss => placeOf(network, loss))).size;
 
-/** A scenario aims at one node, so a guest that has moved may only have come into its way. One that has gained HA restarts by intent. */
-function isOfBoth(before: WithNetwork, after: WithNetwork): (loss: Loss) => boolean {
+/** Leaves out guests that have moved, which may only have landed on the scenario's target, and those whose HA setting has changed. */
+function existsInBothDesigns(before: WithNetwork, after: WithNetwork): (loss: Loss) => boolean {
 	const earlier = earlierGuests(before.result, after.result);
 	const guests = new Map(guestsOf(after.result).map(guest => [guest.name, guest]));
 	return ({aspect, subject}) => {

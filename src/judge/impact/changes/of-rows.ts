@@ -6,7 +6,7 @@ import type {Aspect, Cell, Row, RowStatus} from '../consequence.types.ts';
 import {dataLostText} from '../words/amounts.ts';
 import {ASPECTS} from '../row.schema.ts';
 
-const RANKS: Readonly<Record<RowStatus, number>> = {
+const STATUS_RANKS: Readonly<Record<RowStatus, number>> = {
 	survived: 0,
 	accepted: 1,
 	unclear: 2,
@@ -16,15 +16,14 @@ const RANKS: Readonly<Record<RowStatus, number>> = {
 /** An outage counts as longer only if it more than doubles and grows by this much. HA recovery takes 110 to 200 s, depending on the seed. */
 const LONGER_MS = 20_000;
 
-/**
- * Says briefly how a row got worse, or returns `null` if it did not. A new failure counts unless it is survived. It sees only the worst
- * guest of each cell, and serves for results that have no more.
+/** Says briefly how a row got worse, or returns `null` if it did not. A new failure counts unless it is survived. It compares only the
+ * worst guest of each cell, which is all that older results store.
  */
 export const howWorse = (before: Row | undefined, after: Row): string | null =>
 	worseStatus(before, after) ?? worseCell(before, after, ASPECTS);
 
 export function worseStatus(before: Row | undefined, after: Row): string | null {
-	return RANKS[after.status] > RANKS[before?.status ?? 'survived']
+	return STATUS_RANKS[after.status] > STATUS_RANKS[before?.status ?? 'survived']
 		? `${before === undefined ? 'new' : `was ${before.status}`}, now ${after.status}: ${after.reason ?? after.consequence}`
 		: null;
 }
@@ -47,23 +46,24 @@ export function worseCell(
 			return [];
 		}
 		// A forecast knows no failover pauses, and a cell without evidence was stored before stalls were counted.
-		const isTimedAlike = old.evidence === cell.evidence && !lacksPauses(earlier);
-		const slower = isTimedAlike ? howSlower(old, cell) : null;
-		const was = stateWords(old, earlier);
+		const areTimesComparable = old.evidence === cell.evidence && !lacksPauses(earlier);
+		const slower = areTimesComparable ? howSlower(old, cell) : null;
+		const was = describeEarlierState(old, earlier);
 		return (
-			howGraver({old, was}, cell, after.status) ??
-			lostCopies(old, cell) ??
+			describeWorseConsequence({old, was}, cell, after.status) ??
+			describeLostCopies(old, cell) ??
 			(slower === null ? [] : `${cell.aspect}: ${slower}`)
 		);
 	});
 	return first;
 }
 
+/** Whether a row does not know how long its storage pauses. */
 export const lacksPauses = (cells: readonly Cell[]): boolean =>
 	cells.some(({aspect, unknown}) => aspect === 'storage' && unknown === true);
 
-/** One aspect that a failure spares does not make the failure unnoticed, least of all if the running guests are cut off. */
-function stateWords({aspect, consequence}: Cell, cells: readonly Cell[]): string {
+/** Describes a cell of the earlier row. Guests that kept running are not called unaffected if their users could not reach them. */
+function describeEarlierState({aspect, consequence}: Cell, cells: readonly Cell[]): string {
 	if (consequence !== 'unnoticed') {
 		return `was ${consequence}`;
 	}
@@ -73,7 +73,7 @@ function stateWords({aspect, consequence}: Cell, cells: readonly Cell[]): string
 		: 'was unaffected';
 }
 
-function howGraver(
+function describeWorseConsequence(
 	{old, was}: {readonly old: Cell; readonly was: string},
 	cell: Cell,
 	status: RowStatus,
@@ -81,16 +81,18 @@ function howGraver(
 	const {aspect, consequence, count = 0} = cell;
 	const {count: oldCount = count} = old;
 	if (consequence !== old.consequence) {
-		const isGraver = severityOf(cell) > severityOf(old) && consequence !== 'interrupted';
-		return isGraver ? `${aspect}: ${was}, now ${consequence}: ${cell.gravest ?? cell.text}` : null;
+		const isMoreSevere = severityOf(cell) > severityOf(old) && consequence !== 'interrupted';
+		return isMoreSevere
+			? `${aspect}: ${was}, now ${consequence}: ${cell.gravest ?? cell.text}`
+			: null;
 	}
 	if (status === 'violated' && count > oldCount) {
 		return `${aspect}: ${count} ${consequence}, was ${oldCount}`;
 	}
-	return moreDataLost(old, cell);
+	return describeMoreDataLost(old, cell);
 }
 
-function moreDataLost(old: Cell, cell: Cell): string | null {
+function describeMoreDataLost(old: Cell, cell: Cell): string | null {
 	// A guest that gains a replica starts to lose its last writes, where it used to lose its disk.
 	const gainsCopies =
 		(cell.disks?.withoutCopy ?? 0) < (old.disks?.withoutCopy ?? 0) && dataLostMsOf(old) === 0;
@@ -106,7 +108,7 @@ export const dataLostMsOf = ({
 	dataLostUnbounded === true ? Infinity : dataLostMs;
 
 /** Reports guests that had a replica or shared disks, and now have their only copy on their node. A new guest does not count. */
-function lostCopies(old: Cell, cell: Cell): string | null {
+function describeLostCopies(old: Cell, cell: Cell): string | null {
 	if (cell.disks === undefined || cell.disks.withoutCopy === 0) {
 		return null;
 	}
@@ -144,18 +146,18 @@ export function hidesCost(row: Row | undefined, other: Row | undefined): boolean
 	);
 }
 
-/** Names what has become graver, or else what takes longer. */
+/** Names what has become more severe, or else what takes longer. */
 export function describeHigherCost(old: Row, {reason, cells}: Row): string {
 	const pairs = cells
 		.toSorted((a, b) => severityOf(b) - severityOf(a))
 		.map(cell => ({cell, was: old.cells.find(({aspect}) => aspect === cell.aspect) ?? cell}));
-	const graver = pairs.find(({cell, was}) => severityOf(cell) > severityOf(was))?.cell;
+	const moreSevere = pairs.find(({cell, was}) => severityOf(cell) > severityOf(was))?.cell;
 	const slower = pairs.find(({cell, was}) => (cell.lastsMs ?? 0) > 2 * (was.lastsMs ?? Infinity));
-	if (graver === undefined && slower !== undefined) {
+	if (moreSevere === undefined && slower !== undefined) {
 		const [now, was] = [slower.cell, slower.was].map(({lastsMs}) => formatDurationMs(lastsMs ?? 0));
 		return `the outage lasts ${now} instead of ${was}`;
 	}
-	return graver?.gravest ?? graver?.text ?? reason ?? pairs[0]?.cell.text ?? '';
+	return moreSevere?.gravest ?? moreSevere?.text ?? reason ?? pairs[0]?.cell.text ?? '';
 }
 
 /** Whether users got their guests back without anybody's help, and no longer do. */

@@ -15,9 +15,9 @@ export function withRenamedParts<
 	for (const fits of [hitsTheSame, costsTheSame]) {
 		const paired = new Set(newIds.values());
 		for (const row of added.filter(({id}) => !paired.has(id))) {
-			const twin = gone.find(old => !newIds.has(old.id) && fits(old, row));
-			if (twin !== undefined) {
-				newIds.set(twin.id, row.id);
+			const counterpart = gone.find(old => !newIds.has(old.id) && fits(old, row));
+			if (counterpart !== undefined) {
+				newIds.set(counterpart.id, row.id);
 			}
 		}
 	}
@@ -27,26 +27,29 @@ export function withRenamedParts<
 		: {
 				...before,
 				consequences: before.consequences.map(row => ({...row, id: renamed(row.id)})),
-				findings: before.findings.map(one => ({...one, failures: one.failures.map(renamed)})),
+				findings: before.findings.map(finding => ({
+					...finding,
+					failures: finding.failures.map(renamed),
+				})),
 			};
 }
 
-function rowsOnlyIn(one: WithTable, other: WithTable): readonly Row[] {
+function rowsOnlyIn(table: WithTable, other: WithTable): readonly Row[] {
 	const ids = new Set(other.consequences.map(({id}) => id));
-	return one.consequences.filter(({id}) => !ids.has(id));
+	return table.consequences.filter(({id}) => !ids.has(id));
 }
 
 const costsTheSame = (old: Row, row: Row): boolean =>
 	partName(old) === partName(row) &&
 	old.status === row.status &&
 	old.cause === row.cause &&
-	harmOf(old) === harmOf(row) &&
+	lastingHarmKey(old) === lastingHarmKey(row) &&
 	howWorse(old, row) === null;
 
 const hitsTheSame = (old: Row, row: Row): boolean =>
-	costsTheSame(old, row) && victimsOf(old) === victimsOf(row);
+	costsTheSame(old, row) && victimsKey(old) === victimsKey(row);
 
-const victimsOf = ({cells}: Row): string =>
+const victimsKey = ({cells}: Row): string =>
 	cells
 		.flatMap(({shares = []}) => shares)
 		.filter(({consequence, restarts}) => restarts === true || consequence === 'down')
@@ -54,8 +57,8 @@ const victimsOf = ({cells}: Row): string =>
 		.sort()
 		.join();
 
-/** A short pause differs from run to run, and is left to `howWorse`. */
-const harmOf = ({cells}: Row): string =>
+/** Leaves out interruptions, because a short pause differs from run to run. `describeRowRegression` compares those. */
+const lastingHarmKey = ({cells}: Row): string =>
 	cells
 		.filter(({consequence}) => consequence !== 'unnoticed' && consequence !== 'interrupted')
 		.map(({aspect, consequence, count}) => `${aspect} ${consequence} ${count ?? 0}`)

@@ -1,24 +1,24 @@
-/** Finds each guest of a judgement in an earlier one. A guest that is gone is taken to have been renamed only if a new one looks like it. */
+/** Pairs the guests of a result with those of an earlier one. A guest that is gone is taken to have been renamed only if a new one looks like it. */
 import {memoize} from '../../../core/memoize.ts';
 import {named} from '../../../engines/outcome/words.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {WithNetwork, WithTable} from './compared.types.ts';
 import {howCostlier, type Subject, tableOf} from './subject-costs.ts';
 
-/** The earlier guest for each present name. A new guest has none. */
+/** Maps the name of each present guest to its counterpart in the earlier result. A new guest has no entry. */
 export const earlierGuests = (before: WithTable, after: WithTable): ReadonlyMap<string, Subject> =>
-	known(before)(after);
+	pairGuests(before)(after);
 
 export const guestsOf = ({subjects, consequences}: WithTable): readonly Subject[] =>
 	(subjects?.guests ?? []).map(guest => ({...guest, table: tableOf(consequences)}));
 
-const known = memoize((before: WithTable) =>
+const pairGuests = memoize((before: WithTable) =>
 	memoize((after: WithTable) => {
 		const gone = new Map(guestsOf(before).map(guest => [guest.name, guest]));
 		const found = new Map<string, Subject>();
 		for (const fits of MATCHES) {
 			for (const now of guestsOf(after).filter(({name}) => !found.has(name))) {
-				const old = [...gone.values()].find(one => fits(one, now));
+				const old = [...gone.values()].find(candidate => fits(candidate, now));
 				if (old !== undefined) {
 					found.set(now.name, old);
 					gone.delete(old.name);
@@ -44,7 +44,7 @@ const hasSameVmid: Match = (old, now) => old.vmid !== undefined && old.vmid === 
 const hasOtherVmid: Match = (old, now) =>
 	old.vmid !== undefined && now.vmid !== undefined && old.vmid !== now.vmid;
 
-/** A node that is gone may have been renamed too. */
+/** Whether a guest is still on its node. If the old node no longer exists, it may only have been renamed, so the guest counts as not moved. */
 export const staysPut: Match = (old, now) =>
 	old.server === now.server || !now.table.rows.has(`server:${old.server ?? ''}`);
 
@@ -53,15 +53,18 @@ const hasSameShape: Match = (old, now) =>
 	old.shape === now.shape || old.highlyAvailable === undefined || now.highlyAvailable === undefined;
 
 /** One name is the other with further words, as in `db` and `shop-db`. */
-const hasLikeName: Match = (old, now) => {
-	const [one, other] = [old.name.split(/[-_.]/), now.name.split(/[-_.]/)];
-	return one.every(word => other.includes(word)) || other.every(word => one.includes(word));
+const hasSimilarName: Match = (old, now) => {
+	const [oldWords, newWords] = [old.name.split(/[-_.]/), now.name.split(/[-_.]/)];
+	return (
+		oldWords.every(word => newWords.includes(word)) ||
+		newWords.every(word => oldWords.includes(word))
+	);
 };
 
-const isTwin: Match = (old, now) =>
+const isCounterpart: Match = (old, now) =>
 	!hasOtherVmid(old, now) && hasSameShape(old, now) && staysPut(old, now);
 
-const isMovedTwin: Match = (old, now) =>
+const isMovedCounterpart: Match = (old, now) =>
 	!hasOtherVmid(old, now) &&
 	old.shape !== undefined &&
 	old.shape === now.shape &&
@@ -69,27 +72,27 @@ const isMovedTwin: Match = (old, now) =>
 
 const isNamesake: Match = (old, now) =>
 	!hasOtherVmid(old, now) &&
-	hasLikeName(old, now) &&
+	hasSimilarName(old, now) &&
 	(hasSameShape(old, now) || staysPut(old, now));
 
-/** Among guests that look equally alike, those that no failure tells apart are paired first. */
-const closestFirst = (looksAlike: Match): readonly Match[] => [
-	(old, now) => looksAlike(old, now) && costsTheSame(old, now),
-	(old, now) => looksAlike(old, now) && isNoWorse(old, now),
-	looksAlike,
+/** Among equally similar guests, those that every failure costs the same are paired first. */
+const closestFirst = (isSimilar: Match): readonly Match[] => [
+	(old, now) => isSimilar(old, now) && costsTheSame(old, now),
+	(old, now) => isSimilar(old, now) && isNoWorse(old, now),
+	isSimilar,
 ];
 
 const SURE_MATCHES: readonly Match[] = [
 	(old, now) => old.name === now.name,
 	hasSameVmid,
-	...closestFirst((old, now) => isNamesake(old, now) && isTwin(old, now)),
-	(old, now) => isTwin(old, now) && costsTheSame(old, now),
+	...closestFirst((old, now) => isNamesake(old, now) && isCounterpart(old, now)),
+	(old, now) => isCounterpart(old, now) && costsTheSame(old, now),
 	...closestFirst(isNamesake),
-	...closestFirst(isTwin),
-	...closestFirst(isMovedTwin),
+	...closestFirst(isCounterpart),
+	...closestFirst(isMovedCounterpart),
 ];
 
-/** The earlier name for each present one, where the pair rests on more than a cost, which unrelated guests often share. */
+/** Maps present names to earlier ones. It leaves out the pairs that were matched only by cost, because unrelated guests often cost the same. */
 export function pairSameGuests(before: WithTable, after: WithTable): ReadonlyMap<string, string> {
 	const pairs = guestsOf(after).flatMap(now => {
 		const old = earlierGuests(before, after).get(now.name);
@@ -98,7 +101,7 @@ export function pairSameGuests(before: WithTable, after: WithTable): ReadonlyMap
 	return new Map(pairs);
 }
 
-/** From the surest match on. The last two pair unlike guests, so that a cost that the design had already is not new. */
+/** The rules for pairing, the surest first. The last two pair dissimilar guests, so that a cost that the design had already is not reported as new. */
 const MATCHES: readonly Match[] = [...SURE_MATCHES, costsTheSame, isNoWorse];
 
 /** Names the guests that could hide a rename, because some are gone and others are new. */

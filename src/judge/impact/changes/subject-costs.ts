@@ -36,24 +36,30 @@ const sharesByName = memoize(
 export const shareOf = (row: Row, aspect: Aspect, name: string): Share | undefined =>
 	sharesByName(row).get(aspect)?.get(name);
 
-type Place = {readonly row: Row; readonly aspect: Aspect};
+type TablePosition = {readonly row: Row; readonly aspect: Aspect};
 
-/**
- * Says how a failure costs a subject more than it did, or returns `null`. A guest that has moved takes its failures along, so its new
- * node may cost it what its old node did. The same goes for a part that has replaced another.
+/** Says how a failure costs a subject more than it did, or returns `null`. If vm1 has moved from pve1 to pve2, the failure of pve2 may
+ * cost it as much as that of pve1 did. In the same way, a new part may cost as much as the part of its kind that it replaces.
  */
-export function howCostlier(old: Subject, now: Subject, {row, aspect}: Place): string | null {
+export function howCostlier(
+	old: Subject,
+	now: Subject,
+	{row, aspect}: TablePosition,
+): string | null {
 	if (
 		shareOf(row, aspect, now.name) === undefined ||
 		(aspect === 'users' && old.isReached !== true)
 	) {
 		return null;
 	}
-	const than = (earlier: Row): string | null =>
-		howMore(costOf(old, {row: earlier, aspect}), costOf(now, {row, aspect}));
+	const compareWith = (earlier: Row): string | null =>
+		describeIncrease(
+			readSubjectCost(old, {row: earlier, aspect}),
+			readSubjectCost(now, {row, aspect}),
+		);
 	const same = old.table.rows.get(row.id);
-	const how = same && than(same);
-	if (how === null || (same !== undefined && isOldHarm(old, now, {row, aspect, same}))) {
+	const how = same && compareWith(same);
+	if (how === null || (same !== undefined && onlyChangedVictim(old, now, {row, aspect, same}))) {
 		return null;
 	}
 	const hasMoved = old.server !== now.server;
@@ -64,35 +70,47 @@ export function howCostlier(old: Subject, now: Subject, {row, aspect}: Place): s
 		}
 		return (
 			hasMoved &&
-			howMore(costOf(now, {row: later, aspect}), costOf(old, {row: earlier, aspect})) !== null
+			describeIncrease(
+				readSubjectCost(now, {row: later, aspect}),
+				readSubjectCost(old, {row: earlier, aspect}),
+			) !== null
 		);
 	};
 	const others = (old.table.byKind.get(partName(row)) ?? []).filter(isLeftBehind);
 	const [costliest] = [...(same === undefined ? [] : [same]), ...others]
-		.map(earlier => costOf(old, {row: earlier, aspect}))
+		.map(earlier => readSubjectCost(old, {row: earlier, aspect}))
 		.sort(costlierFirst);
-	return costliest === undefined || others.map(than).includes(null) ? null : than(costliest.row);
+	return costliest === undefined || others.map(compareWith).includes(null)
+		? null
+		: compareWith(costliest.row);
 }
 
 /** Whether an earlier failure cost the subject at least as much. */
 export const didCostAsMuch = (
 	old: Subject,
 	now: Subject,
-	place: Place & {readonly earlier: Row},
-): boolean => howMore(costOf(old, {...place, row: place.earlier}), costOf(now, place)) === null;
+	place: TablePosition & {readonly earlier: Row},
+): boolean =>
+	describeIncrease(
+		readSubjectCost(old, {...place, row: place.earlier}),
+		readSubjectCost(now, place),
+	) === null;
 
-const costlierFirst = (a: Cost, b: Cost): number =>
+const costlierFirst = (a: SubjectCost, b: SubjectCost): number =>
 	severityOf(b) - severityOf(a) ||
 	dataLostMsOf(b) - dataLostMsOf(a) ||
 	(b.lastsMs ?? 0) - (a.lastsMs ?? 0);
 
-/**
- * Whether a run's harm only has another victim than before. Timing decides which node is reset, and a row that is taken from a like part
- * knows only roughly whose guests pause. This excuses no guest that the failure stopped before too.
+/** Whether a run shows the same harm as before, but to another guest. Timing decides which node is reset, and a row that is derived from
+ * an identical part knows only roughly whose guests pause. This never applies to a guest that the failure stopped before too.
  */
-function isOldHarm(old: Subject, now: Subject, place: Place & {readonly same: Row}): boolean {
+function onlyChangedVictim(
+	old: Subject,
+	now: Subject,
+	place: TablePosition & {readonly same: Row},
+): boolean {
 	const {aspect, same} = place;
-	const [was, is] = [costOf(old, {row: same, aspect}), costOf(now, place)];
+	const [was, is] = [readSubjectCost(old, {row: same, aspect}), readSubjectCost(now, place)];
 	if (is.evidence === 'static' || !isPause(was) || (aspect !== 'guests' && aspect !== 'users')) {
 		return false;
 	}
@@ -101,21 +119,21 @@ function isOldHarm(old: Subject, now: Subject, place: Place & {readonly same: Ro
 	);
 	return shares.some(share => {
 		const other = {...share, row: same, disks: is.disks};
-		const isSpared = (name: string): boolean => isPause(costOf({...now, name}, place));
+		const isSpared = (name: string): boolean => isPause(readSubjectCost({...now, name}, place));
 		const isVacant = isPause(is)
 			? was.consequence === 'unnoticed' && share.consequence === 'interrupted'
 			: share.names.some(isSpared);
-		return share.evidence !== 'static' && isVacant && howMore(other, is) === null;
+		return share.evidence !== 'static' && isVacant && describeIncrease(other, is) === null;
 	});
 }
 
 /** Whether a guest at most waits, and goes on by itself. */
-const isPause = ({consequence, restarts}: Cost): boolean =>
+const isPause = ({consequence, restarts}: SubjectCost): boolean =>
 	consequence === 'unnoticed' || (consequence === 'interrupted' && restarts !== true);
 
-type Cost = Omit<Share, 'names'> & {readonly row: Row; readonly disks: Subject['disks']};
+type SubjectCost = Omit<Share, 'names'> & {readonly row: Row; readonly disks: Subject['disks']};
 
-function costOf({name, disks}: Subject, {row, aspect}: Place): Cost {
+function readSubjectCost({name, disks}: Subject, {row, aspect}: TablePosition): SubjectCost {
 	const share =
 		shareOf(row, aspect, name) ?? (aspect === 'users' ? shareOf(row, 'guests', name) : undefined);
 	const {names: _, ...cost} = share ?? {...UNAFFECTED, evidence: row.evidence};
@@ -124,25 +142,25 @@ function costOf({name, disks}: Subject, {row, aspect}: Place): Cost {
 
 const UNAFFECTED = {names: [], consequence: 'unnoticed', lastsMs: null} as const;
 
-function howMore(old: Cost, now: Cost): string | null {
+function describeIncrease(old: SubjectCost, now: SubjectCost): string | null {
 	if (severityOf(now) > severityOf(old) && now.consequence !== 'interrupted') {
 		const was = old.consequence === 'unnoticed' ? 'unaffected' : old.consequence;
 		return `was ${was}, now ${now.consequence}`;
 	}
-	const isBeyond =
+	const isNewViolation =
 		now.violates === true && old.violates !== true && severityOf(now) >= severityOf(old);
 	// A forecast knows no failover pauses.
-	const isTimedAlike =
+	const areTimesComparable =
 		(old.evidence === now.evidence || old.row.evidence === now.row.evidence) &&
 		!lacksPauses(old.row.cells);
 	return (
-		moreDataLost(old, now) ??
-		(isTimedAlike ? howSlower(old, now) : null) ??
-		(isBeyond ? `${now.consequence}, which is no longer allowed` : null)
+		describeMoreDataLost(old, now) ??
+		(areTimesComparable ? howSlower(old, now) : null) ??
+		(isNewViolation ? `${now.consequence}, which is no longer allowed` : null)
 	);
 }
 
-function moreDataLost(old: Cost, now: Cost): string | null {
+function describeMoreDataLost(old: SubjectCost, now: SubjectCost): string | null {
 	if (old.disks === undefined || old.disks === 'local') {
 		return null;
 	}

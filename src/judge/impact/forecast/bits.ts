@@ -1,7 +1,5 @@
-/**
- * Sets of small numbers as bits, 32 to a word. All sets that meet in an operation are made for the same size. The
- * functions change their first argument in place: the explorer answers hundreds of thousands of questions a second and
- * makes no garbage on the way.
+/** Sets of small numbers as bits, 32 to a word. All sets in one operation must have the same length. A function that changes a set
+ * changes its first argument in place, because `explore` judges hundreds of thousands of cases a second and must not allocate for each.
  */
 export type Bits = Uint32Array;
 
@@ -51,10 +49,10 @@ export function add(bits: Bits, more: Bits): void {
 	}
 }
 
-/** Adds what is in both of the others. */
-export function addCommon(bits: Bits, one: Bits, other: Bits): void {
+/** Adds the members that are in both `first` and `second`. */
+export function addCommon(bits: Bits, first: Bits, second: Bits): void {
 	for (let word = 0; word < bits.length; word += 1) {
-		bits[word] = (bits[word] ?? 0) | ((one[word] ?? 0) & (other[word] ?? 0));
+		bits[word] = (bits[word] ?? 0) | ((first[word] ?? 0) & (second[word] ?? 0));
 	}
 }
 
@@ -73,26 +71,26 @@ export function isEmpty(bits: Bits): boolean {
 	return true;
 }
 
-/** Whether every member of `part` is in `whole`. */
-export function includesAll(whole: Bits, part: Bits): boolean {
+/** Whether every member of `part` is in `superset`. */
+export function includesAll(superset: Bits, part: Bits): boolean {
 	for (let word = 0; word < part.length; word += 1) {
-		if (((part[word] ?? 0) & ~(whole[word] ?? 0)) !== 0) {
+		if (((part[word] ?? 0) & ~(superset[word] ?? 0)) !== 0) {
 			return false;
 		}
 	}
 	return true;
 }
 
-export function isSame(one: Bits, other: Bits): boolean {
-	for (let word = 0; word < one.length; word += 1) {
-		if (one[word] !== other[word]) {
+export function isSame(first: Bits, second: Bits): boolean {
+	for (let word = 0; word < first.length; word += 1) {
+		if (first[word] !== second[word]) {
 			return false;
 		}
 	}
 	return true;
 }
 
-/** A map's key, which is equal for equal sets in the same order. */
+/** Returns a key for a map. It is equal for equal sets in the same order. */
 export function keyOfBits(sets: readonly Bits[]): string {
 	const halves: number[] = [];
 	for (const bits of sets) {
@@ -111,12 +109,12 @@ export function countBits(bits: Bits): number {
 	return count;
 }
 
-/** −1 where the set is empty. */
+/** Returns the smallest member, or −1 if the set is empty. */
 export function firstBit(bits: Bits): number {
 	return nextBit(bits, 0);
 }
 
-/** The smallest member that is at least `from`; −1 where there is none. */
+/** Returns the smallest member that is at least `from`, or −1 if there is none. */
 export function nextBit(bits: Bits, from: number): number {
 	let word = from >>> 5;
 	let rest = (bits[word] ?? 0) & (-1 << (from & 31));
@@ -130,7 +128,7 @@ export function nextBit(bits: Bits, from: number): number {
 	return word * WORD_BITS + (31 - Math.clz32(rest & -rest));
 }
 
-/** The first member that is not in `seen`; −1 where there is none. */
+/** Returns the smallest member that is not in `seen`, or −1 if there is none. */
 export function firstUnseen(bits: Bits, seen: Bits): number {
 	for (let word = 0; word < bits.length; word += 1) {
 		const fresh = (bits[word] ?? 0) & ~(seen[word] ?? 0);
@@ -141,7 +139,7 @@ export function firstUnseen(bits: Bits, seen: Bits): number {
 	return -1;
 }
 
-/** The usual sum of neighbouring bits, then pairs, then nibbles. */
+/** Counts the set bits of a word by adding up neighbouring bits, then pairs, then nibbles. */
 function countWord(word: number): number {
 	const pairs = word - ((word >>> 1) & 0x55555555);
 	const nibbles = (pairs & 0x33333333) + ((pairs >>> 2) & 0x33333333);

@@ -1,11 +1,11 @@
-/** What failures together take away: of the network, and of the daemons that count votes on it. */
+/** What a failure takes away: parts of the network, and daemons on servers that keep running. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {removal, type Removal} from '../../../model/network/queries/removal.ts';
 
 export type DamageParts = Parameters<typeof removal>[0] & {
 	/** Members whose corosync is dead while the server runs on, and still relays for others. */
 	readonly corosync?: readonly DeviceId[];
-	/** Members that cast no device vote whatever the arbiter says. */
+	/** Members whose corosync-qdevice is dead, so that they cannot cast the QDevice's vote. */
 	readonly qdevice?: readonly DeviceId[];
 	readonly qnetd?: boolean;
 	/** Servers whose ceph-mon, or whose glusterd with its bricks, is dead while the server runs on. */
@@ -13,7 +13,7 @@ export type DamageParts = Parameters<typeof removal>[0] & {
 	readonly glusterd?: readonly DeviceId[];
 };
 
-/** What the damage takes from the network. A cable that is cut one way by one part and the other way by another is cut. */
+/** Merges the damage of several failures into what the network loses. A cable that loses one direction in each of two failures counts as cut. */
 export function removalBy(parts: readonly DamageParts[]): Removal {
 	const cuts = parts.flatMap(({oneWayCuts = []}) => [...oneWayCuts]);
 	const both = cuts.filter(([cable, direction]) =>

@@ -1,4 +1,4 @@
-/** What each failure of a list leaves of the cluster. */
+/** Forecasts what is left of the cluster after each failure of a list. */
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {compileStatic} from './model/model.ts';
@@ -11,6 +11,7 @@ import {standingOf} from './workload/troubles.ts';
 export type {SurvivingState};
 
 export type SurvivingStates = {
+	/** The state while nothing has failed. */
 	readonly whole: SurvivingState;
 	/** The state after each failure, in the order of the list. */
 	readonly after: readonly SurvivingState[];
@@ -23,14 +24,14 @@ export function standings(network: Network, elements: readonly Failure[]): Survi
 		return null;
 	}
 	const walker = createWalker(model);
-	const standing = (stage?: Stage): SurvivingState =>
+	const readState = (stage?: Stage): SurvivingState =>
 		standingOf(model.workload, walker.look(stage));
 	return {
-		whole: standing(),
+		whole: readState(),
 		after: elements.map((_, element) => {
 			walker.push(element);
-			const left = standing();
-			const duringFailover = guestMachines(network).length > 0 ? standing('failover') : left;
+			const left = readState();
+			const duringFailover = guestMachines(network).length > 0 ? readState('failover') : left;
 			walker.pop();
 			return duringFailover.powered.size < left.powered.size ? {...left, duringFailover} : left;
 		}),

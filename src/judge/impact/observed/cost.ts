@@ -36,10 +36,10 @@ import {timeMs} from '../../../model/network/times.ts';
 
 /** The losses that a run showed, from the first fault to the end of the steps. */
 export function observedLosses(network: Network, observation: ObservedFault): readonly Loss[] {
-	return memoized(network)(observation);
+	return cachedLosses(network)(observation);
 }
 
-const memoized = memoize((network: Network) =>
+const cachedLosses = memoize((network: Network) =>
 	memoize((observation: ObservedFault): readonly Loss[] => {
 		const within: Span = {fromMs: observation.fault.fromMs, toMs: observation.endOfStepsMs};
 		return [
@@ -48,9 +48,13 @@ const memoized = memoize((network: Network) =>
 			...observedStorage(network, observation.run, within),
 			...hungGuests(network, observation.run, within),
 			// Which holders are reachable is known only if the fault matches a failure of the network.
-			...(observation.failures.length === 0 ? [] : addresses(network, observation, within)),
-			...management(network, observation, within).map(loss => withResets(observation, loss)),
-			...resetGuests(network, observation),
+			...(observation.failures.length === 0
+				? []
+				: observedAddressLosses(network, observation, within)),
+			...observedQuorumLosses(network, observation, within).map(loss =>
+				withResets(observation, loss),
+			),
+			...resetGuestLosses(network, observation),
 			...expiredLeases(network, observation, within),
 		];
 	}),
@@ -114,7 +118,11 @@ function measureOutage(
 }
 
 /** The losses of floating addresses. Two holders do harm only if some machine can reach both. */
-function addresses(network: Network, observation: ObservedFault, within: Span): readonly Loss[] {
+function observedAddressLosses(
+	network: Network,
+	observation: ObservedFault,
+	within: Span,
+): readonly Loss[] {
 	return network.workload.addresses.flatMap((address): readonly Loss[] => {
 		const {groups, away, twice} = whoHeld(network, address, observation);
 		const {longestMs: gapMs, isOpen} = outageWithin(away, within);
@@ -152,7 +160,7 @@ function addresses(network: Network, observation: ObservedFault, within: Span): 
 	});
 }
 
-/** When none and when two of the holders that users can reach held the address. */
+/** Finds when the address had no holder that users can reach, and when it had two. */
 export function whoHeld(
 	network: Network,
 	address: FloatingAddress,
@@ -161,7 +169,7 @@ export function whoHeld(
 	// A holder that was repaired during the steps may have taken the address back.
 	const groups = groupsOf(network, address, lasted ? removal : NOTHING_REMOVED);
 	const reached = groups.filter(({isReached}) => isReached);
-	// Holders that still hear each other are on the network, so it is the address's only user that is cut off.
+	// If several holders still hear each other, their network works. Then it is the address's only user that is cut off, and these holders count.
 	const core = groups.filter(({holders}) => holders.length > 1);
 	const heard = new Set<DeviceId>(
 		(reached.length > 0 ? reached : core).flatMap(({holders}) => holders),
@@ -200,7 +208,11 @@ function splitLosses(
 		: [{...split, consequence: 'frozen', excuse: 'never-promised'}];
 }
 
-function management(network: Network, observation: ObservedFault, within: Span): readonly Loss[] {
+function observedQuorumLosses(
+	network: Network,
+	observation: ObservedFault,
+	within: Span,
+): readonly Loss[] {
 	const {timeline, settled, quorate, fault, domain} = observation;
 	if (timeline.nodes.length === 0) {
 		return [];
@@ -217,7 +229,7 @@ function management(network: Network, observation: ObservedFault, within: Span):
 	if (longestSplit !== undefined) {
 		return splitLosses(network, observation.run, longestSplit).map(loss => ({...common, ...loss}));
 	}
-	// Storage that keeps electing also runs the wait into its timeout.
+	// The wait for the cluster to settle also times out if only the storage keeps electing, so the membership itself must have changed.
 	const hasChanged = timeline.nodes.some(({spans}) => clip(spans, within).length > 1);
 	if (!settled && hasChanged) {
 		const detail = {kind: 'membership-flaps'} as const;
@@ -254,17 +266,17 @@ function withResets({run, timeline, domain, endOfStepsMs}: ObservedFault, loss: 
 }
 
 /** Returns the losses of the guests that stop when their node is reset, and that no HA manager moves. */
-function resetGuests(network: Network, observation: ObservedFault): readonly Loss[] {
+function resetGuestLosses(network: Network, observation: ObservedFault): readonly Loss[] {
 	const moved = new Set(restartedGuests(network));
 	const reset = new Set(resetNodes(observation.run.events));
-	const excuse = excusedIf(isCutOffAlone({quorate: new Set(observation.quorate)}, reset));
+	const exemption = excusedIf(isCutOffAlone({quorate: new Set(observation.quorate)}, reset));
 	return network.workload.services
 		.filter(guest => reset.has(guest.server) && !moved.has(guest))
 		.map(({name}) => ({
 			aspect: 'guests',
 			consequence: 'down',
 			subject: name,
-			excuse,
+			excuse: exemption,
 			detail: {kind: 'stopped-by-reset'},
 			lastsMs: null,
 		}));
@@ -272,19 +284,19 @@ function resetGuests(network: Network, observation: ObservedFault): readonly Los
 
 /** Returns the subjects that a run reports on, such as `guests:web`. All others are known only from the forecast. */
 export function toldSubjects(network: Network, run: ScenarioRun): ReadonlySet<string> {
-	const told = new Set<string>(network.cluster === null ? [] : ['management:cluster']);
+	const subjects = new Set<string>(network.cluster === null ? [] : ['management:cluster']);
 	for (const {name} of toldUsers(network, run)) {
-		told.add(`users:${name}`);
+		subjects.add(`users:${name}`);
 	}
 	for (const event of run.events) {
 		if (event.kind === 'storage') {
-			told.add(`storage:${event.store}`);
+			subjects.add(`storage:${event.store}`);
 		} else if (event.kind === 'holder') {
 			const [kind, name] = event.of.split(':', 2);
 			if (kind === 'service' || kind === 'address') {
-				told.add(`${kind === 'service' ? 'guests' : 'addresses'}:${name ?? ''}`);
+				subjects.add(`${kind === 'service' ? 'guests' : 'addresses'}:${name ?? ''}`);
 			}
 		}
 	}
-	return told;
+	return subjects;
 }

@@ -19,14 +19,14 @@ import {signatureOfDomain, signatureOfEffects} from '../single-failures.ts';
 import {type Removal, removalOf} from '../../../model/network/queries/removal.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 
-/** A run with exactly one fault, which hit a whole cluster and gave it time to react. */
+/** A run with exactly one fault, which hit a healthy cluster and gave it time to react. */
 export type ObservedFault = {
 	readonly run: ScenarioRun;
 	readonly timeline: RunTimeline;
 	readonly fault: FaultSpan;
 	/** The failure domain that failed, or `null` if the fault removed something else or only degraded it. */
 	readonly domain: FailureDomain | null;
-	/** What the fault took out of the network, as far as `failures` say. */
+	/** The parts of `domain`, which the fault took out of the network. It is empty if there is no such domain. */
 	readonly removal: Removal;
 	/** The ids of the rows that it is evidence for. */
 	readonly failures: readonly string[];
@@ -50,10 +50,10 @@ export function observationsOf(
 	network: Network,
 	runs: readonly ScenarioRun[],
 ): readonly ObservedFault[] {
-	return runs.flatMap(run => observations(network)(run) ?? []);
+	return runs.flatMap(run => cachedObservations(network)(run) ?? []);
 }
 
-const observations = memoize((network: Network) =>
+const cachedObservations = memoize((network: Network) =>
 	memoize((run: ScenarioRun) => observe(network, run)),
 );
 
@@ -90,7 +90,7 @@ function observe(network: Network, run: ScenarioRun): ObservedFault | null {
 	}
 	const events = inOrder(run.events);
 	const {upToEnd, hasEnded} = aroundPhase(events, 'faults');
-	if (!hasEnded || !metWholeCluster(network, events)) {
+	if (!hasEnded || !wasHealthyBeforeFault(network, events)) {
 		return null;
 	}
 	const after = followBeliefs(memberIds(network)).read(upToEnd);
@@ -113,7 +113,7 @@ function observe(network: Network, run: ScenarioRun): ObservedFault | null {
 	};
 }
 
-function metWholeCluster(network: Network, events: readonly HistoryEvent[]): boolean {
+function wasHealthyBeforeFault(network: Network, events: readonly HistoryEvent[]): boolean {
 	const fault = events.findIndex(({kind}) => kind === 'fault');
 	const beliefs = followBeliefs(memberIds(network)).read(events.slice(0, fault));
 	return network.cluster === null || isWhole(beliefs);
@@ -128,15 +128,15 @@ export function cameToRest({events}: ScenarioRun): boolean {
 	return last?.kind !== 'waited' || last.outcome === 'met';
 }
 
-/** The time until the cluster stayed whole. It may still be whole when a short fault ends, and fall apart afterwards. */
+/** Returns the time until the cluster was healthy for good. It may still be healthy when a short fault ends, and fall apart afterwards. */
 function restoredMs({cluster}: Network, run: ScenarioRun, fault: FaultSpan): number | null {
 	if (!fault.healed) {
 		return null;
 	}
 	const beliefs = followBeliefs(memberIds({cluster}));
-	let wholeSinceMs: number | null = null;
+	let healthySinceMs: number | null = null;
 	for (const event of inOrder(run.events)) {
-		wholeSinceMs = isWhole(beliefs.see(event)) ? (wholeSinceMs ?? event.atMs) : null;
+		healthySinceMs = isWhole(beliefs.see(event)) ? (healthySinceMs ?? event.atMs) : null;
 	}
-	return wholeSinceMs === null ? null : Math.max(0, wholeSinceMs - fault.toMs);
+	return healthySinceMs === null ? null : Math.max(0, healthySinceMs - fault.toMs);
 }

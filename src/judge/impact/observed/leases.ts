@@ -1,4 +1,4 @@
-/** What a run showed of guests that sanlock killed on a running host, and that nobody has promised to restart. */
+/** Reads from a run which guests without HA were killed by sanlock while their host kept running. */
 import {clip} from '../../../engines/interface/spans.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
 import {downtimeOf, outageWithin} from '../../../engines/outcome/harm/downtime.ts';
@@ -26,7 +26,7 @@ export function expiredLeases(
 		.guests.filter(({isLeased, away}) => isLeased === true && clip(away, within).length > 0)
 		.filter(({guest}) => !restartedGuests(network).includes(guest) && !hasStopped(guest.server))
 		.map(({guest, away}) => ({guest, isCutOff: !lasted || outageWithin(away, within).isOpen}));
-	// One host that has lost its storage is as good as dead.
+	// If only one host has lost its storage, that counts like its crash, so the loss of its guests is exempt.
 	const cutOffHosts = new Set(
 		killed.flatMap(({guest, isCutOff}) => (isCutOff ? guest.server : [])),
 	);

@@ -47,7 +47,7 @@ export function observedStorage(network: Network, run: ScenarioRun, within: Span
 }
 
 /** Leaves out the hangs that are a part of a restart by HA, unless they last to the end. */
-function ownHangs(downtime: GuestInRun, within: Span): readonly Span[] {
+function hangsApartFromRestarts(downtime: GuestInRun, within: Span): readonly Span[] {
 	const restarts =
 		downtime.isManaged || downtime.isLeased === true ? outagesWithHangs(downtime) : [];
 	return downtime.hung.filter(
@@ -60,7 +60,10 @@ export function hungGuests(network: Network, run: ScenarioRun, within: Span): re
 	const {guests, stores} = downtimeOf(network, run);
 	const readOnly = readOnlyGuests(network, run, within.toMs);
 	const hung = guests
-		.map(downtime => ({guest: downtime.guest, ...outageWithin(ownHangs(downtime, within), within)}))
+		.map(downtime => ({
+			guest: downtime.guest,
+			...outageWithin(hangsApartFromRestarts(downtime, within), within),
+		}))
 		.filter(({guest, longestMs}) => longestMs > HARM_MS.noticed || readOnly.has(guest.name));
 	const down = hung.filter(({guest, isOpen}) => isOpen || readOnly.has(guest.name));
 	const isOneServer = new Set(down.map(({guest}) => guest.server)).size === 1;
@@ -84,8 +87,12 @@ export function hungGuests(network: Network, run: ScenarioRun, within: Span): re
 			};
 		}
 		// The guest can be started by hand on a node that still reaches the disk.
-		const excuse =
+		const exemption =
 			isOneServer && !lost.has(storage) ? startableExcuse({isManaged: moved.has(guest)}) : 'none';
-		return {...withoutDisk(guest), excuse, ...(!isOpen && {detail: {kind: 'writes-fail'}})};
+		return {
+			...withoutDisk(guest),
+			excuse: exemption,
+			...(!isOpen && {detail: {kind: 'writes-fail'}}),
+		};
 	});
 }

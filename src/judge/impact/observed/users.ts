@@ -1,6 +1,5 @@
-/**
- * Whether users got through in a run: by their packets where those were real, else by where the guest ran and who held its
- * gateway's address, over what was left of the network.
+/** Reads from a run whether users reached their guests. Where the run sent real packets, those decide. Otherwise the path is traced over
+ * what was left of the network, from where the guest ran and which server held its gateway's address.
  */
 import {memoize} from '../../../core/memoize.ts';
 import type {DeviceId} from '../../../core/ids.ts';
@@ -21,17 +20,17 @@ import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {addressMoveMs} from '../../../engines/outcome/harm/reach.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 
-/** Guests of which a run says anything that their users would notice. */
+/** Lists the guests with stated users for which the run recorded enough to tell whether those users reached them. */
 export function toldUsers(network: Network, run: Pick<ScenarioRun, 'events'>): readonly Guest[] {
 	const tellsMoves = recordsGuests(run);
-	const told = new Set(
+	const reported = new Set(
 		run.events.flatMap(event =>
 			event.kind === 'holder' ? [event.of] : event.kind === 'reach' ? [event.service] : [],
 		),
 	);
 	return network.workload.services.filter(statesUsers).filter(guest => {
-		const isTold = told.has(gatewayKey(guest)) || told.has(guest.name);
-		return isHa(network, guest) ? tellsMoves || (isTold && staysPut(run, guest)) : isTold;
+		const isReported = reported.has(gatewayKey(guest)) || reported.has(guest.name);
+		return isHa(network, guest) ? tellsMoves || (isReported && staysPut(run, guest)) : isReported;
 	});
 }
 
@@ -61,16 +60,16 @@ const answeredBefore = (run: ScenarioRun, guest: Guest, faultMs: number): boolea
 		event => event.kind === 'reach' && event.reached && event.atMs <= faultMs,
 	);
 
-type Look = {
+type GuestObservation = {
 	readonly guest: Guest;
 	readonly observation: ObservedFault;
 	readonly within: Span;
 };
 
-function lossOf(network: Network, look: Look): Loss | null {
+function lossOf(network: Network, look: GuestObservation): Loss | null {
 	const {guest, observation} = look;
 	const {removal} = observation;
-	const {awayMs, why, at} = followed(network, look, removal);
+	const {awayMs, why, at} = followAccess(network, look, removal);
 	// A guest that does not run has a loss of its own.
 	if (at === null || removal.devices.has(at)) {
 		return null;
@@ -97,16 +96,20 @@ function lossOf(network: Network, look: Look): Loss | null {
 			};
 }
 
-type Followed = {
+type AccessHistory = {
 	/** The longest time without a way from its users to the guest. */
 	readonly awayMs: number;
-	/** Why there is none when the steps are done; `null`: there is one. */
+	/** Why users have no way to the guest when the steps are done, or `null` if they have one. */
 	readonly why: Unreached | null;
-	/** Where it runs then. */
+	/** The node on which the guest runs then, or `null` if it runs nowhere. */
 	readonly at: DeviceId | null;
 };
 
-function followed(network: Network, {guest, observation, within}: Look, broken: Removal): Followed {
+function followAccess(
+	network: Network,
+	{guest, observation, within}: GuestObservation,
+	broken: Removal,
+): AccessHistory {
 	const {fault, run} = observation;
 	const workload = followWorkload();
 	const gap: {sinceMs: number | null; longestMs: number} = {sinceMs: null, longestMs: 0};
@@ -114,12 +117,12 @@ function followed(network: Network, {guest, observation, within}: Look, broken: 
 		gap.longestMs = Math.max(gap.longestMs, gap.sinceMs === null ? 0 : atMs - gap.sinceMs);
 	};
 	const stopped = new Set<DeviceId>();
-	let now: Pick<Followed, 'why' | 'at'> = {why: null, at: guest.server};
+	let now: Pick<AccessHistory, 'why' | 'at'> = {why: null, at: guest.server};
 	const see = (state: WorkloadState, atMs: number): void => {
 		const failed = atMs >= fault.fromMs && atMs < fault.toMs ? broken : NOTHING_REMOVED;
 		const removal =
 			stopped.size === 0 ? failed : {...failed, devices: new Set([...failed.devices, ...stopped])};
-		now = stateOf(network, guest, {state, removal, run});
+		now = accessAt(network, guest, {state, removal, run});
 		look(atMs);
 		gap.sinceMs = now.why === null ? null : (gap.sinceMs ?? atMs);
 	};
@@ -145,17 +148,17 @@ function followed(network: Network, {guest, observation, within}: Look, broken: 
 
 const CHANGES: readonly HistoryEvent['kind'][] = ['holder', 'reach', 'fault', 'device'];
 
-type Moment = {
+type RunMoment = {
 	readonly state: WorkloadState;
 	readonly removal: Removal;
 	readonly run: Pick<ScenarioRun, 'events'>;
 };
 
-function stateOf(
+function accessAt(
 	network: Network,
 	guest: Guest,
-	{state: {holders, reached}, removal, run}: Moment,
-): Pick<Followed, 'why' | 'at'> {
+	{state: {holders, reached}, removal, run}: RunMoment,
+): Pick<AccessHistory, 'why' | 'at'> {
 	const isMoved = isHa(network, guest) && eventIndex(run).tellsMoves;
 	const leased = holders.get(`lease:${guest.name}`);
 	const [at = null] = isMoved
@@ -178,7 +181,7 @@ const RUNS_NOWHERE: Unreached = {reason: {kind: 'runs-nowhere'}, extent: 'all-us
 
 const NO_ANSWER: Unreached = {reason: {kind: 'no-answer'}, extent: 'all-users'};
 
-/** What a `holder` event's `of` says of the guest's gateway; of nothing where that does not move. */
+/** Returns the `of` of the `holder` events about the guest's gateway. It is empty, and so matches no event, unless the gateway is a floating address. */
 function gatewayKey({users}: Guest): string {
 	const gateway = users?.gateway;
 	return gateway?.kind === 'address' ? `address:${gateway.address}` : '';

@@ -23,7 +23,7 @@ import {dependsOnHash, goesUnnoticed} from './watchers.ts';
 
 type Sources = {
 	readonly runs: readonly ScenarioRun[];
-	/** The ids of the parts that corosync gets around only after the watchdog may have fired, if they keep their links. */
+	/** The ids of the parts whose silent failure interrupts corosync for so long that the watchdog may fire. */
 	readonly slowFailovers: ReadonlySet<string>;
 };
 
@@ -73,11 +73,11 @@ type PartSources = Pick<Sources, 'slowFailovers'> & {
 	readonly observed: readonly ObservedHarm[];
 	/** Reads the harm of a lost link. */
 	readonly readUsual: () => Harm;
-	/** Lists what loses more by this harm than by a lost link. */
+	/** Lists the respects, such as `quorum` or `guests`, in which this harm is worse than that of a lost link. */
 	readonly compare: (id: string, harm: Harm) => SilentCost['worseFor'];
 };
 
-/** A run that shows less than the forecast may have been lucky, so the forecast then stands. */
+/** Returns the worst of the forecast and the runs, since a run that shows less may have been lucky. It is `undefined` if a lost link costs as much. */
 function findSilentCost(
 	network: Network,
 	failure: Failure,
@@ -129,7 +129,7 @@ function resetEveryNode(network: Network): Harm {
 	};
 }
 
-/** Any other failure settles as it does with a lost link, and needs no second forecast. */
+/** Forecasts the silent failures that the network does not react to. Any other ends as it does with a lost link, and needs no second forecast. */
 const forecastSilently = memoize((network: Network): ReadonlyMap<string, Forecast> => {
 	const unnoticed = tableFailuresOf(network)
 		.filter(failure => listSilentCables(network, failure).some(id => goesUnnoticed(network, id)))

@@ -1,4 +1,4 @@
-/** Reads what a failure costs in the terms of a silent one, and compares two such costs. */
+/** Compares a silent failure, in which a cable or a switch keeps its links up, with the usual failure of the same part, in which the links go down. */
 import {maxOf} from '../../../core/lists.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -28,7 +28,7 @@ export function readHarm(row: Row, nodesCutOff: number): Harm {
 			restarted: sizeOf(guests.restarted),
 		},
 		pause: readLongPause(row),
-		// A row is survived if only nodes lose the store whose guests do not use it.
+		// A row is survived if the store is lost only on nodes whose guests do not use it.
 		stopsStorage:
 			(storage?.state === 'down' || storage?.state === 'damaged') && row.status !== 'survived',
 		evidence: row.evidence,

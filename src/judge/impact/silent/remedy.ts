@@ -1,4 +1,4 @@
-/** The cheapest way to make a design notice silent cables. Each is a setting of hardware that it has. */
+/** Chooses the cheapest way to detect a cable that drops frames while its link stays up. No remedy needs new hardware. */
 import type {CableId} from '../../../core/ids.ts';
 import {slowerLacpRate} from '../../../model/network/bond-timing.ts';
 import type {Network} from '../../../model/network/network.types.ts';

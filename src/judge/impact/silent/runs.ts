@@ -14,7 +14,7 @@ import {type Harm, readHarm} from './harm.ts';
 
 export type ObservedHarm = Harm & {readonly isOneWay?: boolean};
 
-/** Returns them by the id of the part's row. A run that is evidence for a row already is left out. */
+/** Groups these runs by the id of the part's row. A run that is evidence for a row already is left out. */
 export function findSilentRuns(
 	network: Network,
 	runs: readonly ScenarioRun[],
@@ -49,7 +49,7 @@ const isSilentCut = ({fault: {effects}, failures, lasted}: ObservedFault): boole
 const listCutCables = ({fault}: ObservedFault) =>
 	new Set(fault.effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])));
 
-type Table = {
+type RowLookup = {
 	readonly findForecast: (id: string) => Forecast | undefined;
 	/** Whether this is more than the part costs with a lost link. */
 	readonly isWorse: (id: string, harm: Harm) => boolean;
@@ -59,7 +59,7 @@ type Table = {
 export function observeHarm(
 	network: Network,
 	silentRuns: ReadonlyMap<string, readonly ObservedFault[]>,
-	{findForecast, isWorse}: Table,
+	{findForecast, isWorse}: RowLookup,
 ): ReadonlyMap<string, readonly ObservedHarm[]> {
 	const read = (cost: Cost, {quorate, fault}: ObservedFault): ObservedHarm => ({
 		...readHarm(rowOf(network, cost), memberIds(network).length - quorate.length),

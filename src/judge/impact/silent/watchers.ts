@@ -1,4 +1,4 @@
-/** What goes by the link state of a cable alone, and so keeps using one that is silent. */
+/** Finds the bonds and floating addresses that watch only a cable's link state, and so keep using a cable that silently drops frames. */
 import type {CableId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {BondPort} from '../../../model/network/layer2.types.ts';

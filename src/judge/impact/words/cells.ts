@@ -42,7 +42,7 @@ export function cellText(cell: Cell): string {
 	].join('; ');
 }
 
-/** Guests that stay down do not speak for those that restart. */
+/** Mentions the guests that restart in a failure that leaves others down. */
 function withRestarts(word: string, cell: Cell): string {
 	const restarted = restartsBeside(cell);
 	return restarted === undefined
@@ -93,8 +93,8 @@ export const describeUnreachable = (row: Row): string | null =>
 		: null;
 
 export function describeAddressLoss(row: Row): string {
-	const {gravest, text = ''} = findCell(row, 'addresses') ?? {};
-	return gravest ?? text;
+	const {gravest: worstText, text = ''} = findCell(row, 'addresses') ?? {};
+	return worstText ?? text;
 }
 
 /** Lists what checks know of these failures beyond their effect, either on quorum or on everything else. */

@@ -55,7 +55,7 @@ export const failuresText = (
 	example = rows[0],
 ): string => nameFailures(rows, all, example).text;
 
-/** The same for the middle of a sentence, where it may be one of several alternatives. */
+/** Names failures as `failuresText` does, but for the middle of a sentence, where they may be one of several alternatives. */
 export function failuresPhrase(rows: readonly [Named, ...Named[]], all: readonly Named[]): Phrase {
 	const {text, hasOr} = nameFailures(rows, all, rows[0]);
 	return {text: inSentence(text), hasOr};
@@ -73,10 +73,10 @@ function nameFailures(
 	const kindOf = commonName(rows);
 	const kind = kindOf(first);
 	const {prefix, names} = namesOf(rows);
-	const isWhole = all.filter(row => kindOf(row) === kind).length === rows.length;
+	const isEveryOfKind = all.filter(row => kindOf(row) === kind).length === rows.length;
 	// Nobody knows what “either of the 2 shared risks” are.
 	const lengthMax = kind === 'shared-risk' ? 80 : 40;
-	if (names.length <= NAMES_MAX - Number(isWhole) && names.join('').length <= lengthMax) {
+	if (names.length <= NAMES_MAX - Number(isEveryOfKind) && names.join('').length <= lengthMax) {
 		return {text: withKind(prefix, names), hasOr: true};
 	}
 	const any = rows.length === 2 ? 'either' : 'any';
@@ -84,7 +84,7 @@ function nameFailures(
 		return plainPhrase(`${prefix}${any}${kind === 'daemon' ? '' : ' one'} of ${rows.length} nodes`);
 	}
 	const things = kindName(kind, rows.length);
-	if (isWhole) {
+	if (isEveryOfKind) {
 		return plainPhrase(`${any} of the ${rows.length} ${things}`);
 	}
 	const hint = rangeOrExample(names, rows.indexOf(example));
@@ -99,11 +99,11 @@ function rangeOrExample(names: readonly string[], example: number): string {
 /** Drops a daemon's failure if its server's failure is listed too, and costs no less in any respect. */
 export function withoutEchoingDaemons(rows: readonly Row[]): readonly Row[] {
 	const byId = new Map(rows.map(row => [row.id, row]));
-	const echoes = ({cells}: Row, server: Row | undefined): boolean =>
+	const addsNothing = ({cells}: Row, server: Row | undefined): boolean =>
 		server !== undefined &&
 		cells.every((cell, index) => severityOf(cell) <= severityOf(server.cells[index] ?? cell));
 	return rows.filter(
-		row => failureKind(row) !== 'daemon' || !echoes(row, byId.get(wholeOf(row.id))),
+		row => failureKind(row) !== 'daemon' || !addsNothing(row, byId.get(wholeOf(row.id))),
 	);
 }
 
@@ -111,10 +111,10 @@ export function withoutEchoingDaemons(rows: readonly Row[]): readonly Row[] {
 export function partsPhrase(rows: readonly Row[], all: readonly Named[]): Phrase {
 	const kinds = [...groupBy(withoutEchoingDaemons(rows), partName).values()];
 	return alternatives(
-		kinds.map(alike =>
-			failureKind(alike[0]) === 'cold-start'
-				? nameMissingNodes(alike.map(nameInId))
-				: failuresPhrase(alike, all),
+		kinds.map(group =>
+			failureKind(group[0]) === 'cold-start'
+				? nameMissingNodes(group.map(nameInId))
+				: failuresPhrase(group, all),
 		),
 	);
 }
@@ -148,9 +148,9 @@ export function withoutRepeatedKind(row: Named): string {
 	if (prefix !== '' && name.includes(prefix.trim())) {
 		return asName(name);
 	}
-	const {name: own} = partInId(row);
-	return ` ${row.title}`.endsWith(` ${own}`)
-		? row.title.slice(0, -own.length) + asName(own)
+	const {name: idName} = partInId(row);
+	return ` ${row.title}`.endsWith(` ${idName}`)
+		? row.title.slice(0, -idName.length) + asName(idName)
 		: row.title;
 }
 

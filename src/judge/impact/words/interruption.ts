@@ -1,10 +1,10 @@
-/** Outages in the words of the one who waits. Timers and the moment of a failure move them by many seconds, so they are rounded up. */
+/** Words the length of an outage. It varies by many seconds with timers and the moment of the failure, so it is rounded up. */
 import {oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {LOCK_LIFETIME_MS, ROUND_MS} from '../../../model/cluster/ha/times.ts';
 import type {Interruption} from '../effect.types.ts';
 
-/** Up to which time each step holds. */
+/** Each entry is a time and the step to which times up to it are rounded. */
 const STEPS_MS = [
 	[5000, 1000],
 	[30_000, 5000],

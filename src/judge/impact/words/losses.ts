@@ -17,7 +17,7 @@ const CLAUSES_MAX = 2;
 const lossesText = (network: Network, losses: readonly Loss[]): string =>
 	lossClauses(network, losses).join('; ');
 
-/** `losses` are of one aspect. The gravest and longest comes first. */
+/** Returns clauses for the losses of one aspect, the most severe and longest first. */
 export function lossClauses(network: Network, losses: readonly Loss[]): readonly string[] {
 	const lengthOf = ({lastsMs}: Loss): number => lastsMs ?? Number.MAX_SAFE_INTEGER;
 	const sorted = losses.toSorted(
@@ -28,21 +28,21 @@ export function lossClauses(network: Network, losses: readonly Loss[]): readonly
 	);
 	// A run sees only that a store is gone; the count of its copies says why.
 	const explained = new Set(losses.filter(({cause}) => cause === 'copies').map(({store}) => store));
-	const told = sorted.filter(
+	const reported = sorted.filter(
 		({subject, consequence}) => !explained.has(subject) || consequence === 'corrupts',
 	);
-	const groups = groupBy(told, loss => {
+	const groups = groupBy(reported, loss => {
 		const [single, plural] = wordLoss(network, loss);
 		return plural ?? loss.cause ?? single;
 	});
-	return [...groups.values()].slice(0, CLAUSES_MAX).map(alike => clause(network, alike));
+	return [...groups.values()].slice(0, CLAUSES_MAX).map(group => describeGroup(network, group));
 }
 
 /** What the other guests lose with their gateway matters more than the gateway itself. */
 const isOfGateway = ({detail}: Loss): boolean =>
 	detail.kind === 'unreachable' && detail.reason.kind === 'is-gateway';
 
-function clause(network: Network, losses: readonly [Loss, ...Loss[]]): string {
+function describeGroup(network: Network, losses: readonly [Loss, ...Loss[]]): string {
 	const [first, ...others] = losses;
 	const [text, plural] = wordLoss(network, first);
 	if (others.length === 0) {
@@ -52,7 +52,7 @@ function clause(network: Network, losses: readonly [Loss, ...Loss[]]): string {
 	const isGuests = aspect === 'guests' || aspect === 'users';
 	if (plural === undefined) {
 		return isGuests
-			? `${text}, and ${likewise(others)}`
+			? `${text}, and ${describeOthers(others)}`
 			: joined([...new Set(losses.map(loss => describeLoss(network, loss)))]);
 	}
 	const subjects = losses.map(({subject}) => subject);
@@ -72,8 +72,8 @@ function durationText({lastsMs, mayLastLonger}: Loss): string {
 	return mayLastLonger === true ? ` for ${time} or more` : ` for up to ${time}`;
 }
 
-/** Where each guest has figures of its own, the first one's stand for the others. */
-function likewise(others: readonly Loss[]): string {
+/** Names the further guests without their figures, after a clause that gave those of the first. */
+function describeOthers(others: readonly Loss[]): string {
 	const who =
 		others.length > 2
 			? `${others.length} other guests`
@@ -84,22 +84,22 @@ function likewise(others: readonly Loss[]): string {
 		: `${who} ${isOne ? 'is' : 'are'} ${others[0]?.aspect === 'guests' ? 'down' : 'unreachable'} too`;
 }
 
-/** The root of the harm and its first effect; `null`: there is no harm. */
+/** Describes the root of the harm and then its main effect, or returns `null` if there is no harm. */
 export function worstFirst(network: Network, losses: readonly Loss[]): string | null {
 	const aspects = groupDecidingLosses(losses);
-	const [gravest] = aspects;
-	// What people feel, rather than the next link of the chain.
+	const [rootGroup] = aspects;
+	// The effect on guests is preferred to that on storage or addresses, because it is what people notice.
 	const effect = aspects.slice(1).find(([first]) => first?.aspect === 'guests') ?? aspects[1];
-	if (gravest === undefined) {
+	if (rootGroup === undefined) {
 		return null;
 	}
 	// Storage that has lost its own servers stays down when quorum is repaired, so it is a second root.
-	const storage = aspects.slice(1).flat().filter(lacksServers);
-	const root = [...gravest, ...storage];
-	const text = [gravest, storage]
-		.flatMap(own => (own.length === 0 ? [] : lossesText(network, own)))
+	const storage = aspects.slice(1).flat().filter(isStoreWithoutServers);
+	const root = [...rootGroup, ...storage];
+	const text = [rootGroup, storage]
+		.flatMap(group => (group.length === 0 ? [] : lossesText(network, group)))
 		.join('; ');
-	if (effect === undefined || effect.every(lacksServers)) {
+	if (effect === undefined || effect.every(isStoreWithoutServers)) {
 		return text;
 	}
 	if (root.some(stopsMoreThanGuests) && effect.every(loss => followsFrom(root, loss))) {
@@ -114,16 +114,19 @@ export function worstFirst(network: Network, losses: readonly Loss[]): string | 
 	return [...new Set([text, lossesText(network, effect)])].join('; ');
 }
 
-const lacksServers = ({aspect, cause}: Loss): boolean =>
+const isStoreWithoutServers = ({aspect, cause}: Loss): boolean =>
 	aspect === 'storage' && (cause === 'copies' || cause === 'monitors' || cause === 'storage-host');
 
-/** A guest that is down for no cause of its own. */
-function followsFrom(root: readonly Loss[], {aspect, consequence, excuse, cause}: Loss): boolean {
+/** Whether a guest is down only because of the root losses. */
+function followsFrom(
+	root: readonly Loss[],
+	{aspect, consequence, excuse: exemption, cause}: Loss,
+): boolean {
 	const isRootStorage = root.some(loss => loss.aspect === 'storage');
 	return (
 		aspect === 'guests' &&
 		consequence === 'down' &&
-		excuse === 'none' &&
+		exemption === 'none' &&
 		(cause === undefined || (cause === 'storage-path' && isRootStorage))
 	);
 }

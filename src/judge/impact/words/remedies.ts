@@ -7,13 +7,13 @@ import {wholeOf} from '../../../model/network/failure-ids.ts';
 export type Remedy = {
 	/** Sentences, the most urgent first. */
 	readonly repairs: readonly string[];
-	/** `null`: the risk is allowed already, or cannot be accepted. */
+	/** How to accept the risk, or `null` if it is allowed already or cannot be accepted. */
 	readonly acceptance: string | null;
 };
 
 const REPAIRS_SHOWN_MAX = 3;
 
-/** `null`: there is nothing to say. */
+/** Joins the remedy's sentences, or returns `null` if it has none. */
 export function remedyText({repairs, acceptance}: Remedy): string | null {
 	const shown = [...new Set(repairs)].slice(0, REPAIRS_SHOWN_MAX);
 	return [...shown, ...(acceptance === null ? [] : [acceptance])].join(' ') || null;
@@ -31,7 +31,7 @@ export function acceptableIds({failureDomains}: Network, rows: readonly Row[]): 
 	return [...new Set(ids)].filter(id => failureDomains.some(domain => domain.id === id));
 }
 
-/** Failures are accepted by name: their class would also accept every other server or switch. */
+/** Says how to accept these failures by name. Accepting their class would also accept every other server or switch. */
 export function acceptanceOf(network: Network, rows: readonly Row[]): string | null {
 	if (rows.length === 0 || rows.some(({consequence}) => consequence === 'corrupts')) {
 		return null;

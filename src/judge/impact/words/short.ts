@@ -49,7 +49,7 @@ export function quorumEffect(rows: readonly Row[]): string {
 	return lost.some(({resetsNodes}) => resetsNodes) ? 'lost, nodes reset' : 'lost';
 }
 
-/** The causes that the other cells do not tell. */
+/** The words for the causes that the table's other columns do not show. */
 const CAUSE_WORDS: Readonly<Partial<Record<Cause, string>>> = {
 	monitors: 'too few Ceph monitors',
 	copies: 'too few copies',
@@ -91,38 +91,41 @@ function describeEffect(
 	{aspect, guests}: Subject,
 ): readonly string[] {
 	const worst = rows.reduce((a, b) => (severityOf(b) > severityOf(a) ? b : a));
-	const [lasting, passing] =
+	const [lasting, temporary] =
 		aspect === 'guests'
 			? [describeLostGuests(rows, combined, guests), describeInterruptions(combined, guests)]
 			: [stops(combined, aspect) ? ['stops'] : [], []];
 	if (damagesData(worst)) {
-		return [`data at risk${because(worst)}`, ...lasting, ...passing];
+		return [`data at risk${causeSuffix(worst)}`, ...lasting, ...temporary];
 	}
 	if (worst.status === 'unclear') {
 		return ['unknown: forecast and run differ'];
 	}
 	if (lasting.length > 0) {
-		const why = worst.resumesByHand === true ? ' until started by hand' : because(worst);
-		return withCause([...lasting, ...passing], why);
+		const why = worst.resumesByHand === true ? ' until started by hand' : causeSuffix(worst);
+		return withCause([...lasting, ...temporary], why);
 	}
 	if (aspect === 'guests' && stops(combined, 'storage')) {
-		return [passing.length === 0 ? 'keep running, but storage stops' : 'storage stops', ...passing];
+		return [
+			temporary.length === 0 ? 'keep running, but storage stops' : 'storage stops',
+			...temporary,
+		];
 	}
 	return withCause(
-		passing.length === 0 ? [describeBriefPause(combined, aspect)] : passing,
-		PASSING_CAUSES.has(worst.cause) ? because(worst) : '',
+		temporary.length === 0 ? [describeBriefPause(combined, aspect)] : temporary,
+		TEMPORARY_CAUSES.has(worst.cause) ? causeSuffix(worst) : '',
 	);
 }
 
 /** The causes that are worth naming where everything comes back by itself. */
-const PASSING_CAUSES: ReadonlySet<Cause | undefined> = new Set(['address', 'slow'] as const);
+const TEMPORARY_CAUSES: ReadonlySet<Cause | undefined> = new Set(['address', 'slow'] as const);
 
 const withCause = ([first = '', ...others]: readonly string[], why: string): readonly string[] => [
 	first + why,
 	...others,
 ];
 
-function because(row: Row): string {
+function causeSuffix(row: Row): string {
 	const words = causeWords(row);
 	return words === undefined ? '' : `: ${words}`;
 }

@@ -68,7 +68,7 @@ export function describeSilentCause(group: SilentGroup, all: readonly Row[]): st
 	return `${isNamed ? failuresText(group, all) : 'a cable'} ${describeWay(group)}`;
 }
 
-/** The same for a sentence, which has room to say what a hang is. */
+/** Returns `if switch1 hangs with its links up`. It is for a sentence, which has room to say what a hang is. */
 export const explainSilentCause = (group: SilentGroup, all: readonly Row[]): string =>
 	`if ${describeSilentCause(group, all)}${group[0].silent.way === 'hung-switch' ? ' with its links up' : ''}`;
 
@@ -124,7 +124,7 @@ function describePause(group: SilentGroup, guestCount: number): string {
 		: interruptionText(pause, guestCount);
 }
 
-/** Whether guests only wait for their disks. A graver failure of another part does not speak for that one. */
+/** Whether guests only wait for their disks. Such a group is worth naming even beside a more severe failure of another part. */
 export const onlyPauses = ([{silent}]: SilentGroup): boolean =>
 	silent.pause !== undefined && !silent.worseFor.includes('guests');
 

@@ -18,9 +18,9 @@ export function disagreements(model: StaticModel, failed: readonly number[]): re
 		pathTo(network, {from: from.device, address: to.address}, removal) !== null;
 	const meet = (ends: readonly StackEnd[], a: DeviceId, b: DeviceId): boolean =>
 		ends.some(
-			one =>
-				one.device === a &&
-				ends.some(other => other.device === b && reaches(one, other) && reaches(other, one)),
+			end =>
+				end.device === a &&
+				ends.some(other => other.device === b && reaches(end, other) && reaches(other, end)),
 		);
 	const host = network.cluster?.qdevice?.device;
 	const kinds: [string, typeof arbiter, (a: DeviceId, b: DeviceId) => boolean][] = [

@@ -89,8 +89,8 @@ function drawSwitches({prng, switches, cables}: Draw): void {
 	}
 	for (let from = 0; from < count; from += 1) {
 		for (let to = from + 1; to < count; to += 1) {
-			for (let twin = 0; chance(prng, twin === 0 ? 0.6 : 0.1); twin += 1) {
-				cables[`t${from}${to}${twin}`] = {
+			for (let parallel = 0; chance(prng, parallel === 0 ? 0.6 : 0.1); parallel += 1) {
+				cables[`t${from}${to}${parallel}`] = {
 					ends: [`sw${from}`, `sw${to}`],
 					...(chance(prng, 0.1) && {multicast: false, reverse: {multicast: true}}),
 				};

@@ -1,6 +1,6 @@
 /**
  * What becomes of a cluster after failures, worked out the long way: the network's queries packet by packet, votequorum's
- * forecast node by node, qnetd's own decisions message by message. Shares no code with the explorer's bits.
+ * forecast node by node, qnetd's own decisions message by message. It shares no code with the forecast's sets of bits.
  */
 import {decideFfsplit, confirmFfsplit} from '../../../../src/model/cluster/qdevice/ffsplit.ts';
 import {hasVotingDevice} from '../../../../src/model/cluster/qdevice/config.ts';

@@ -105,17 +105,17 @@ function cheaperThanTheirCables(network: Network, rows: readonly Row[]): readonl
 		);
 }
 
-function compareVerdicts(one: Result, other: Result): readonly string[] {
-	const changed = one.checks.flatMap((first, index) => {
+function compareVerdicts(result: Result, other: Result): readonly string[] {
+	const changed = result.checks.flatMap((first, index) => {
 		const second = other.checks[index] ?? first;
 		return first.status === second.status && first.gate === second.gate
 			? []
 			: `${first.id}: ${(first.status === 'fail' ? first : second).reason}`;
 	});
-	return one.verdict === other.verdict && one.score === other.score
+	return result.verdict === other.verdict && result.score === other.score
 		? []
 		: [
-				`renaming: ${one.verdict} ${one.score} becomes ${other.verdict} ${other.score}; ${changed.join(' ')}`,
+				`renaming: ${result.verdict} ${result.score} becomes ${other.verdict} ${other.score}; ${changed.join(' ')}`,
 			];
 }
 

@@ -20,10 +20,10 @@ export function milderThanRuns({network, runs, result}: Proven): string[] {
 				.filter(({id}) => row.runs.includes(id))
 				.flatMap(run => {
 					const seen = replay(network, run);
-					const one = {network, result, row, seen};
+					const testCase = {network, result, row, seen};
 					return [
-						...network.workload.services.flatMap(guest => ofGuest(one, guest)),
-						...ofCluster(one),
+						...network.workload.services.flatMap(guest => ofGuest(testCase, guest)),
+						...ofCluster(testCase),
 					].map(breach => `${row.id} in ${run.id}: ${breach}`);
 				}),
 		);
@@ -38,7 +38,7 @@ const breachesOf = (rules: readonly Rule[]) =>
 	rules.flatMap(([breach, ...conditions]) => (conditions.every(Boolean) ? breach : []));
 
 /** Returns `null` for a guest that never runs, and for the standby of a router, which serves nobody. */
-function toldOf({network, result, row}: Case, {name, machine}: Guest) {
+function reportedCostOf({network, result, row}: Case, {name, machine}: Guest) {
 	const share = cellOf(row, 'guests')?.shares?.find(({names}) => names.includes(name));
 	const isStandby =
 		share === undefined && machine !== null && network.workload.addresses.length > 0;
@@ -48,14 +48,14 @@ function toldOf({network, result, row}: Case, {name, machine}: Guest) {
 		: {consequence: 'unnoticed', lastsMs: 0, restarts: false, ...share};
 }
 
-function ofGuest(one: Case, guest: Guest) {
-	const [{network, result, row, seen}, {name, kind}] = [one, guest];
-	const told = toldOf(one, guest);
-	if (told === null) {
+function ofGuest(testCase: Case, guest: Guest) {
+	const [{network, result, row, seen}, {name, kind}] = [testCase, guest];
+	const reported = reportedCostOf(testCase, guest);
+	if (reported === null) {
 		return [];
 	}
-	const comesBack = !['down', 'corrupts'].includes(told.consequence);
-	const toldMs = (told.lastsMs ?? 0) + 1;
+	const comesBack = !['down', 'corrupts'].includes(reported.consequence);
+	const reportedMs = (reported.lastsMs ?? 0) + 1;
 	const [stoppedMs, stalledMs] = [
 		seen.longestMs(`${name} stopped`),
 		seen.longestMs(`${name} stalled`),
@@ -67,11 +67,11 @@ function ofGuest(one: Case, guest: Guest) {
 	const isTicked = [comesBack, row.status === 'survived', row.warning === undefined];
 	const promisedMs = STOP_MS + 1000 * (restartWithinS ?? 0);
 	return breachesOf([
-		['ran twice', seen.longestMs(`${name} twice`) > 0, told.consequence !== 'corrupts'],
+		['ran twice', seen.longestMs(`${name} twice`) > 0, reported.consequence !== 'corrupts'],
 		['stayed down', staysDown, comesBack],
-		['was restarted', stoppedMs > STOP_MS, comesBack, told.restarts !== true],
-		['was stopped for longer', stoppedMs > Math.max(STOP_MS, toldMs), comesBack],
-		['stalled for longer', stalledMs > Math.max(PAUSE_MS, toldMs), comesBack],
+		['was restarted', stoppedMs > STOP_MS, comesBack, reported.restarts !== true],
+		['was stopped for longer', stoppedMs > Math.max(STOP_MS, reportedMs), comesBack],
+		['stalled for longer', stalledMs > Math.max(PAUSE_MS, reportedMs), comesBack],
 		['stalled beyond its disk timeout', ...timesOut, ...isTicked],
 		['stayed down, and the answer is yes', staysDown, state === 'yes'],
 		['timed out, and the answer is yes', ...timesOut, state === 'yes'],
@@ -184,6 +184,7 @@ function conditionsOf(network: Network, state: State, before: Map<string, number
 			nodes.length > 0 && hasFailed && `${name} read-only`,
 		];
 	});
-	const lacksQuorum = network.cluster?.members.every(({device}) => inquorate.has(device)) === true;
-	return [...ofGuests, lacksQuorum && 'no quorum'].filter(key => key !== false);
+	const isWithoutQuorum =
+		network.cluster?.members.every(({device}) => inquorate.has(device)) === true;
+	return [...ofGuests, isWithoutQuorum && 'no quorum'].filter(key => key !== false);
 }

@@ -42,7 +42,7 @@ export async function listSilentBreaches(network: Network): Promise<readonly str
 	});
 }
 
-/** Such a row says what may happen, and no run can refute that. A pause that may happen excuses no other harm. */
+/** Such a row says what may happen, and no run can refute that. If only a pause is uncertain, the row's other harm is still compared. */
 const isLeftOpen = ({warning, silent}: Row): boolean =>
 	warning?.cutsOffNodes === true || (silent?.dependsOnChance === true && !isOnlyPause(silent));
 

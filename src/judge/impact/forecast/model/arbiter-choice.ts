@@ -1,6 +1,5 @@
-/**
- * To whom qnetd gives the device's vote once everything has come to rest: the end of the exchange that
- * `src/model/cluster/qdevice` models message by message. Nodes out of touch with qnetd have no vote from it.
+/** Forecasts which partition gets the QDevice's vote once the cluster has settled. That is the result of the exchange which
+ * `src/model/cluster/qdevice` models message by message. A node without a session with qnetd gets no vote from it.
  */
 import {type Bits, clearAll, copy, countBits, hasBit, isEmpty, setBit} from '../bits.ts';
 import type {Ballot, VotingDevice} from './ballot.ts';
@@ -34,7 +33,7 @@ export function castDeviceVote(
 	}
 }
 
-/** More than half of the configured nodes win; of two halves the one with more nodes in touch, then the preferred node's. */
+/** Applies ffsplit: more than half of the configured nodes win. Of two halves, the one with more sessions wins, and then that of the preferred node. */
 function betterHalf(
 	{memberCount}: Ballot,
 	{preference}: VotingDevice,
@@ -62,9 +61,8 @@ function largestParties(parties: readonly Party[]): readonly Party[] {
 	return parties.filter(({inTouch}) => countBits(inTouch) === most);
 }
 
-/**
- * The partition of the first preferred node that is in touch. Where the file names the node, qnetd lets only that node
- * itself win and not its partition (qnetd-algo-lms.c:262).
+/** Breaks a tie of lms in favour of the partition of the first preferred node that has a session. If corosync.conf names that node by
+ * its id, qnetd gives the vote to the node alone and not to its partition (qnetd-algo-lms.c:262).
  */
 function breakTie(
 	{preference, isNamed}: VotingDevice,

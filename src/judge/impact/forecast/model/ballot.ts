@@ -1,5 +1,5 @@
 /**
- * Decides which partitions of a previously whole cluster are quorate, with the servers given by number. The rules are
+ * Decides which partitions of a previously healthy cluster are quorate, with the servers given by number. The rules are
  * votequorum's own (`src/model/cluster/votequorum/rules.ts`). A test compares the answers with `forecast.ts`, which applies the
  * rules node by node.
  */
@@ -23,7 +23,7 @@ export type Ballot = {
 	/** The votes needed for quorum with more than two voters. `neededByTwoVotes` applies to two or fewer. */
 	readonly neededVotes: number;
 	readonly neededByTwoVotes: number;
-	/** Whether wait_for_all is still waiting, so that only the whole cluster can be quorate. */
+	/** Whether wait_for_all is still waiting, so that quorum needs every vote. */
 	readonly isPending: boolean;
 	readonly tieBreak: TieBreak | null;
 	readonly device: VotingDevice | null;
@@ -37,8 +37,9 @@ type TieBreak =
 export type VotingDevice = {
 	readonly votes: number;
 	readonly algorithm: 'ffsplit' | 'lms';
-	/** The numbers of the servers whose partition wins a tie, in order of preference, or of the one that the file names. */
+	/** The numbers of the servers whose partition wins a tie, in order of preference, or of the one that corosync.conf names. */
 	readonly preference: readonly number[];
+	/** Whether `tie_breaker` is a node id, rather than `lowest` or `highest`. */
 	readonly isNamed: boolean;
 };
 
@@ -53,22 +54,22 @@ export function compileBallot(
 		return null;
 	}
 	const {config} = result;
-	const whole = wholeCluster(config, config.device !== undefined);
+	const healthy = wholeCluster(config, config.device !== undefined);
 	const serverOf = (nodeid: number): number => {
 		const member = cluster.members.find(candidate => candidate.nodeid === nodeid);
 		return member === undefined ? -1 : (servers.get(member.device) ?? -1);
 	};
 	const votes = new Int32Array(servers.size);
-	for (const {nodeid, votes: own} of cluster.members) {
-		votes[serverOf(nodeid)] = own;
+	for (const {nodeid, votes: nodeVotes} of cluster.members) {
+		votes[serverOf(nodeid)] = nodeVotes;
 	}
 	const needed = (voters: number): number =>
 		quorumVotesOf({
-			expectedVotes: whole.expectedVotes,
+			expectedVotes: healthy.expectedVotes,
 			totalVotes: 0,
 			voters,
 			twoNode: config.twoNode,
-			floorVotes: whole.quorumVotes,
+			floorVotes: healthy.quorumVotes,
 		});
 	const kinds = new Set(cluster.members.map(member => member.votes));
 	return {
@@ -79,33 +80,33 @@ export function compileBallot(
 		memberCount: cluster.members.length,
 		votes,
 		evenVotes: kinds.size === 1 ? (cluster.members[0]?.votes ?? 0) : 0,
-		expectedVotes: whole.expectedVotes,
+		expectedVotes: healthy.expectedVotes,
 		neededVotes: needed(3),
 		neededByTwoVotes: needed(2),
-		isPending: whole.waitForAllPending,
-		tieBreak: tieBreakOf(config, whole, serverOf),
-		device: deviceOf(cluster, config, serverOf),
+		isPending: healthy.waitForAllPending,
+		tieBreak: compileTieBreak(config, healthy, serverOf),
+		device: compileVotingDevice(cluster, config, serverOf),
 	};
 }
 
-function tieBreakOf(
+function compileTieBreak(
 	{tieBreaker}: QuorumConfig,
-	whole: ReturnType<typeof wholeCluster>,
+	healthy: ReturnType<typeof wholeCluster>,
 	serverOf: (nodeid: number) => number,
 ): TieBreak | null {
 	switch (tieBreaker.kind) {
 		case 'none':
 			return null;
 		case 'lowest':
-			return {kind: 'one', server: serverOf(whole.lowestNodeid)};
+			return {kind: 'one', server: serverOf(healthy.lowestNodeid)};
 		case 'highest':
-			return {kind: 'one', server: serverOf(whole.highestNodeid)};
+			return {kind: 'one', server: serverOf(healthy.highestNodeid)};
 		case 'list':
 			return {kind: 'list', servers: tieBreaker.nodeids.map(serverOf)};
 	}
 }
 
-function deviceOf(
+function compileVotingDevice(
 	cluster: Cluster,
 	{device}: QuorumConfig,
 	serverOf: (nodeid: number) => number,

@@ -1,6 +1,6 @@
-/**
- * Machines that are guests stop with their host or their disk, which may cost quorum or storage, and so further such machines.
- * One is restarted only if the HA manager can do that while all of them are down: that is where a circular dependency shows.
+/** Follows a failure through the machines of the design that are guests, such as a virtual firewall. They stop with their host or their
+ * disk, which may cost quorum or storage, and so stop further ones. A machine restarts only if the HA manager can start it while all
+ * of them are down. So a firewall VM that corosync's own traffic passes through stays down.
  */
 import type {GuestMachine} from '../../../../model/workload/guest-machines.ts';
 import {isRunningAfter} from '../../../../model/workload/placement.ts';
@@ -17,9 +17,9 @@ export type CascadeSteps = {
 /** `failover`: before the HA manager has restarted anything. `settled`: afterwards. */
 export type Stage = 'failover' | 'settled';
 
-/** Asks with the machines stopped that are down at that stage, and leaves everything as it was. */
+/** Stops the machines that are down at this stage, calls `ask`, and then undoes the stops. */
 export function withCascade<Answer>(steps: CascadeSteps, stage: Stage, ask: () => Answer): Answer {
-	const first = spread(steps, []);
+	const first = stopUntilStable(steps, []);
 	let {count} = first;
 	const undoAll = (): void => {
 		for (; count > 0; count -= 1) {
@@ -31,19 +31,19 @@ export function withCascade<Answer>(steps: CascadeSteps, stage: Stage, ask: () =
 	);
 	if (stage === 'settled' && restarted.length > 0) {
 		undoAll();
-		count = spread(steps, restarted).count;
+		count = stopUntilStable(steps, restarted).count;
 	}
 	const answer = ask();
 	undoAll();
 	return answer;
 }
 
-function spread(steps: CascadeSteps, restarted: readonly GuestMachine[]) {
+function stopUntilStable(steps: CascadeSteps, restarted: readonly GuestMachine[]) {
 	const stopped: GuestMachine[] = [];
 	for (;;) {
 		const fates = steps.fates();
 		const next = [...fates.keys()].filter(
-			one => !stopped.includes(one) && !restarted.includes(one),
+			machine => !stopped.includes(machine) && !restarted.includes(machine),
 		);
 		if (next.length === 0) {
 			return {count: stopped.length, fates};

@@ -24,14 +24,12 @@ import {type Ballot, isQuorate} from './ballot.ts';
 /** What becomes of the cluster, the worst last. */
 export const CLUSTER_OUTCOMES = ['whole', 'reduced', 'unsettled', 'lost', 'split'] as const;
 
-/**
- * `whole`: all members that still run are quorate together. `reduced`: some are cut off, the others go on. `unsettled`:
- * members with enough votes hang together but not all with each other, and corosync does not relay. `lost`: no quorum.
- * `split`: two partitions are quorate.
+/** `whole`: all members that still run are quorate together. `reduced`: some are cut off, and the others go on. `unsettled`: members with
+ * enough votes are connected, but not each with every other, and corosync does not relay. `lost`: no quorum. `split`: two partitions are quorate.
  */
 export type ClusterOutcome = (typeof CLUSTER_OUTCOMES)[number];
 
-/** An outcome's number in `CLUSTER_OUTCOMES`, and 8 for every running member that is without quorum. */
+/** The lowest three bits are an index into `CLUSTER_OUTCOMES`. The higher bits count the running members that have no quorum. */
 export type OutcomeCode = number;
 
 export function outcomeOf(verdict: OutcomeCode): ClusterOutcome {
@@ -40,7 +38,7 @@ export function outcomeOf(verdict: OutcomeCode): ClusterOutcome {
 
 export type Judge = {
 	readonly ballot: Ballot;
-	/** Memory of its own, so that judging makes no garbage. */
+	/** Buffers that every judgement reuses, so that it allocates nothing. */
 	readonly memory: {
 		readonly left: Bits;
 		readonly casters: Bits;
@@ -51,6 +49,7 @@ export type Judge = {
 	};
 };
 
+/** Running members that are connected, directly or through other members. */
 export type Island = Party & {
 	/** Every member reaches every other one. */
 	complete: boolean;
@@ -87,12 +86,12 @@ export function createJudge(ballot: Ballot): Judge {
 export function judgeReach(judge: Judge, situation: QuorumBits): OutcomeCode {
 	if (isEmpty(situation.alive)) {
 		clearAll(judge.memory.quorate);
-		return verdictOf('lost', 0);
+		return encodeOutcome('lost', 0);
 	}
 	return judgeIslands(judge, situation.alive, findIslands(judge, situation));
 }
 
-/** Fills the judge's islands and gives their number. */
+/** Writes the islands into the judge's buffers, and returns how many there are. */
 function findIslands({memory}: Judge, situation: QuorumBits): number {
 	const {left, islands} = memory;
 	const {alive, inTouch} = situation;
@@ -101,7 +100,7 @@ function findIslands({memory}: Judge, situation: QuorumBits): number {
 	for (let first = firstBit(left); first !== -1; first = firstBit(left)) {
 		const island = islands[count] ?? bug('More islands than members.');
 		count += 1;
-		gather(island, {situation, first, seen: memory.seen});
+		growIsland(island, {situation, first, seen: memory.seen});
 		copy(island.inTouch, island.members);
 		keep(island.inTouch, inTouch);
 		remove(left, island.members);
@@ -109,8 +108,8 @@ function findIslands({memory}: Judge, situation: QuorumBits): number {
 	return count;
 }
 
-/** `first` is the lowest member of its island. */
-function gather(
+/** Collects the members that are connected to `first`, which must be the lowest of them. */
+function growIsland(
 	island: Island,
 	{situation, first, seen}: {situation: QuorumBits; first: number; seen: Bits},
 ): void {
@@ -143,7 +142,7 @@ function judgeIslands({ballot, memory}: Judge, alive: Bits, count: number): Outc
 	}
 	clearAll(quorate);
 	let quorateIslands = 0;
-	let hopefulIslands = 0;
+	let unsettledIslands = 0;
 	for (let index = 0; index < count; index += 1) {
 		const island = islands[index];
 		if (island === undefined) {
@@ -154,23 +153,23 @@ function judgeIslands({ballot, memory}: Judge, alive: Bits, count: number): Outc
 			addQuorate(ballot, island, {casters, quorate});
 			quorateIslands += countBits(quorate) > before ? 1 : 0;
 		} else if (isQuorate(ballot, island.members, device !== null && !isEmpty(island.inTouch))) {
-			hopefulIslands += 1;
+			unsettledIslands += 1;
 		}
 	}
 	const withoutQuorum = countBits(alive) - countBits(quorate);
 	if (quorateIslands > 1) {
-		return verdictOf('split', withoutQuorum);
+		return encodeOutcome('split', withoutQuorum);
 	}
-	if (hopefulIslands > 0) {
-		return verdictOf('unsettled', withoutQuorum);
+	if (unsettledIslands > 0) {
+		return encodeOutcome('unsettled', withoutQuorum);
 	}
 	if (quorateIslands === 0) {
-		return verdictOf('lost', withoutQuorum);
+		return encodeOutcome('lost', withoutQuorum);
 	}
-	return verdictOf(isSame(quorate, alive) ? 'whole' : 'reduced', withoutQuorum);
+	return encodeOutcome(isSame(quorate, alive) ? 'whole' : 'reduced', withoutQuorum);
 }
 
-/** Each member counts the device's vote only where it casts it itself. */
+/** Adds the island's quorate members. A member counts the QDevice's vote only if qnetd has granted it to that member. */
 function addQuorate(
 	ballot: Ballot,
 	{members}: Island,
@@ -187,6 +186,6 @@ function addQuorate(
 	}
 }
 
-function verdictOf(outcome: ClusterOutcome, withoutQuorum: number): OutcomeCode {
+function encodeOutcome(outcome: ClusterOutcome, withoutQuorum: number): OutcomeCode {
 	return CLUSTER_OUTCOMES.indexOf(outcome) | (withoutQuorum << 3);
 }

@@ -1,7 +1,6 @@
-/**
- * Who is connected to whom after a set of failures, from as few path searches as possible. Whether two servers are
- * connected does not depend on what fails at other leaves. So where several leaves have failures, each leaf's row is that
- * of the case with its own failures alone, which is cached, and only the pairs among those leaves are searched again.
+/** Finds which servers are connected after a set of failures, with as few path searches as possible. A leaf is a server that relays for
+ * no other, so its failures change only its own connections. If cables of pve1 and of pve2 fail, the row of each comes from the
+ * cached case with its own cable alone, and only the pair pve1–pve2 is searched again.
  */
 import {groupBy} from '../../../../core/group-by.ts';
 import type {DeviceId} from '../../../../core/ids.ts';
@@ -20,12 +19,12 @@ const CACHE_ENTRIES_MAX = 200_000;
 /** With failures at more leaves, as in a whole rack, searching all pairs at once is quicker. */
 const LEAVES_MAX = 3;
 
-/** Shared by all walkers of a model. */
+/** Returns the connections for each kind of traffic. All walkers of a model share them, and so their caches. */
 export const connectionsOf = memoize((model: StaticModel) => {
 	const {network, workload} = model;
 	const pieces = piecesOf(model);
 	const arbiter = network.cluster?.qdevice?.device;
-	const cached = (traffic: PairTraffic): Connections => connections(model, pieces, traffic);
+	const cached = (traffic: PairTraffic): Connections => createConnections(model, pieces, traffic);
 	return {
 		corosync: cached(corosyncTraffic(network)),
 		arbiter: arbiter === undefined ? null : cached(arbiterTraffic(network, arbiter)),
@@ -33,13 +32,13 @@ export const connectionsOf = memoize((model: StaticModel) => {
 	};
 });
 
-function connections(
+function createConnections(
 	model: StaticModel,
 	{of, removalOf}: Pieces,
 	traffic: PairTraffic,
 ): Connections {
 	const {servers} = model;
-	const {empty, rowsOf, copyRow, put} = tablesOf(model);
+	const {empty, rowsOf, copyRow, put} = createTableHelpers(model);
 	const tables = boundedCache<Bits>();
 	const pairs = boundedCache<boolean>();
 	const searched = (pieces: readonly Piece[]): Bits =>
@@ -48,10 +47,10 @@ function connections(
 			traffic.connected(removalOf(pieces)).forEach(pair => put(table, pair, true));
 			return table;
 		});
-	const withLeaf = (shared: readonly Piece[], leaf: DeviceId, own: readonly Piece[]): Bits =>
-		tables([...shared, ...own], () => {
+	const withLeaf = (shared: readonly Piece[], leaf: DeviceId, leafPieces: readonly Piece[]): Bits =>
+		tables([...shared, ...leafPieces], () => {
 			const table = searched(shared).slice();
-			const connects = traffic.connects(removalOf([...shared, ...own]));
+			const connects = traffic.connects(removalOf([...shared, ...leafPieces]));
 			for (const other of servers.keys()) {
 				put(table, [leaf, other], other !== leaf && connects([leaf, other]));
 			}
@@ -64,16 +63,18 @@ function connections(
 		const {pieces, areIndependent} = of(failed);
 		const byLeaf = groupBy(pieces.filter(matters), ({atLeaf}) => atLeaf?.leaf);
 		const shared = byLeaf.get(undefined) ?? [];
-		const leaves = [...byLeaf].flatMap(([leaf, own]) => (leaf === undefined ? [] : {leaf, own}));
+		const leaves = [...byLeaf].flatMap(([leaf, leafPieces]) =>
+			leaf === undefined ? [] : {leaf, leafPieces},
+		);
 		if (!areIndependent || leaves.length > LEAVES_MAX) {
 			answer.set(searched(pieces));
 			return rows;
 		}
 		answer.set(searched(shared));
-		leaves.forEach(({leaf, own}, index) => {
-			copyRow(answer, withLeaf(shared, leaf, own), leaf);
+		leaves.forEach(({leaf, leafPieces}, index) => {
+			copyRow(answer, withLeaf(shared, leaf, leafPieces), leaf);
 			for (const earlier of leaves.slice(0, index)) {
-				const both = [...shared, ...earlier.own, ...own];
+				const both = [...shared, ...earlier.leafPieces, ...leafPieces];
 				const pair = [earlier.leaf, leaf] as const;
 				const isConnected = pairs(both, () => traffic.connects(removalOf(both))(pair));
 				put(answer, pair, isConnected);
@@ -92,38 +93,38 @@ function mayAffect({mayUse}: PairTraffic, {atLeaf}: Piece): boolean {
 	);
 }
 
-/** A table is the rows of all servers in one array, and symmetric. */
-function tablesOf({servers, words}: StaticModel) {
+/** A table is a symmetric matrix of bits in one array, with one row for each server. */
+function createTableHelpers({servers, words}: StaticModel) {
 	type Pair = readonly [DeviceId, DeviceId];
 	const rowBits = words * 32;
-	const place = (one: DeviceId, other: DeviceId): number =>
-		(servers.get(one) ?? 0) * rowBits + (servers.get(other) ?? 0);
+	const place = (server: DeviceId, other: DeviceId): number =>
+		(servers.get(server) ?? 0) * rowBits + (servers.get(other) ?? 0);
 	return {
 		empty: (): Bits => new Uint32Array(servers.size * words),
 		rowsOf: (table: Bits): readonly Bits[] =>
 			[...servers.values()].map(row => table.subarray(row * words, (row + 1) * words)),
-		/** And with it the server's column. */
+		/** Copies a server's row, and its column too. */
 		copyRow: (table: Bits, from: Bits, server: DeviceId): void => {
-			const own = servers.get(server) ?? 0;
+			const row = servers.get(server) ?? 0;
 			for (let other = 0; other < servers.size; other += 1) {
-				const write = hasBit(from, own * rowBits + other) ? setBit : clearBit;
-				write(table, own * rowBits + other);
-				write(table, other * rowBits + own);
+				const write = hasBit(from, row * rowBits + other) ? setBit : clearBit;
+				write(table, row * rowBits + other);
+				write(table, other * rowBits + row);
 			}
 		},
-		put: (table: Bits, [one, other]: Pair, isConnected: boolean): void => {
+		put: (table: Bits, [server, other]: Pair, isConnected: boolean): void => {
 			const write = isConnected ? setBit : clearBit;
-			write(table, place(one, other));
-			write(table, place(other, one));
+			write(table, place(server, other));
+			write(table, place(other, server));
 		},
 	};
 }
 
-function boundedCache<Value>(): (pieces: readonly Piece[], workOut: () => Value) => Value {
+function boundedCache<Value>(): (pieces: readonly Piece[], compute: () => Value) => Value {
 	const known = new Map<string, Value>();
-	return (pieces, workOut) => {
+	return (pieces, compute) => {
 		const key = keyOf(pieces);
-		const answer = known.get(key) ?? workOut();
+		const answer = known.get(key) ?? compute();
 		if (known.size >= CACHE_ENTRIES_MAX) {
 			known.clear();
 		}

@@ -18,7 +18,7 @@ export type LeafDamage = {
 	readonly silentCables: readonly CableId[];
 };
 
-/** `null`: some of the damage is at no leaf, so it may affect anybody. A dead daemon changes no path, and is left out. */
+/** Splits damage by leaf. Returns `null` if some of it is at no leaf, and so may affect any server. A dead daemon changes no path, and is left out. */
 export function damageByLeaf(network: Network, damage: DamageParts): readonly LeafDamage[] | null {
 	const {servers, byCable} = leavesOf(network);
 	const {devices, cables, oneWayCuts, silentCables, overlays, tunnels, multicastBlockedAt} =
@@ -42,9 +42,8 @@ export function damageByLeaf(network: Network, damage: DamageParts): readonly Le
 		}));
 }
 
-/**
- * The one way in which leaves affect others: a running member of an MLAG pair or a stack counts as hung once all of its
- * cables are cut.
+/** Whether a running member of an MLAG pair or a stack has lost all its cables, and so counts as hung. This is the only way in which
+ * failures at leaves can affect other servers.
  */
 export function isolatesSwitch(network: Network, {devices, cables, oneWayCuts}: Removal): boolean {
 	return switchGroups(network).some(({members}) =>

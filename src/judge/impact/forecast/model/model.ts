@@ -1,6 +1,5 @@
-/**
- * A network and its elements, compiled for asking the same question millions of times: these elements have failed, what
- * becomes of the cluster? Sets of servers are bits, everything else is a number.
+/** A network and its possible failures, compiled so that the forecast can judge millions of combinations. An element is one of these
+ * failures, and is referred to by its index. Servers are numbered too, and a set of servers is a set of bits.
  */
 import type {DeviceId} from '../../../../core/ids.ts';
 import type {Network} from '../../../../model/network/network.types.ts';
@@ -17,8 +16,9 @@ export type StaticModel = {
 	readonly elements: readonly Failure[];
 	/** Each server's number, in the network's order. */
 	readonly servers: ReadonlyMap<DeviceId, number>;
+	/** The length of a set of servers, in words of 32 bits. */
 	readonly words: number;
-	/** `null`: the network has no corosync, only storage and guests. */
+	/** The voting rules, or `null` if the network has no corosync, only storage and guests. */
 	readonly ballot: Ballot | null;
 	readonly workload: WorkloadModel;
 	/** The damage of each element, followed by that of each guest machine, and then that of each entry of `feedPairs`. */
@@ -29,7 +29,7 @@ export type StaticModel = {
 /** Two elements that are power feeds, and the devices that stop only when both have failed. */
 type FeedPair = {readonly elements: readonly number[]; readonly devices: readonly DeviceId[]};
 
-/** `null`: nothing of the network can be lost, or corosync would refuse its quorum section. */
+/** Returns `null` if the network has no cluster, storage or guests, or if corosync would refuse its quorum section. */
 export function compileStatic(network: Network, elements: readonly Failure[]): StaticModel | null {
 	const {cluster} = network;
 	const ids = network.devices.filter(({kind}) => kind === 'server').map(({id}) => id);
@@ -54,12 +54,12 @@ function feedPairsOf(network: Network, elements: readonly Failure[]): readonly F
 		.map(({id}, element) => ({element, id, devices: dualSuppliedBy(network, id)}))
 		.filter(({devices}) => devices.length > 0);
 	return feeds
-		.flatMap(one =>
+		.flatMap(feed =>
 			feeds
-				.filter(other => other.element > one.element && other.id !== one.id)
+				.filter(other => other.element > feed.element && other.id !== feed.id)
 				.map(other => ({
-					elements: [one.element, other.element],
-					devices: one.devices.filter(device => other.devices.includes(device)),
+					elements: [feed.element, other.element],
+					devices: feed.devices.filter(device => other.devices.includes(device)),
 				})),
 		)
 		.filter(({devices}) => devices.length > 0);

@@ -29,8 +29,8 @@ export function corosyncTraffic(network: Network): PairTraffic {
 	const unicast = rings.map(({addresses}) => trafficAmong(network, addresses));
 	return {
 		connected: removal =>
-			[...memberReach(network, removal)].flatMap(([one, others]) =>
-				[...others].map(other => [one, other] as const),
+			[...memberReach(network, removal)].flatMap(([server, others]) =>
+				[...others].map(other => [server, other] as const),
 			),
 		connects: removal => {
 			if (transport === 'udp') {
@@ -49,9 +49,9 @@ export function arbiterTraffic(network: Network, arbiter: DeviceId): PairTraffic
 		connected: removal => [...arbiterReach(network, removal)].map(member => [arbiter, member]),
 		connects:
 			removal =>
-			([one, other]) =>
-				(one === arbiter || other === arbiter) &&
-				reachesArbiter(network, one === arbiter ? other : one, removal),
+			([server, other]) =>
+				(server === arbiter || other === arbiter) &&
+				reachesArbiter(network, server === arbiter ? other : server, removal),
 		mayUse: () => true,
 	};
 }
@@ -63,8 +63,8 @@ export function trafficAmong(network: Network, ends: readonly StackEnd[]): PairT
 		const getsThrough = stillReaches(network, removal);
 		const reaches = (from: StackEnd, to: StackEnd): boolean =>
 			getsThrough(questionFrom(network, from, to.address));
-		return ([one, other]) =>
-			(endsOf.get(one) ?? []).some(here =>
+		return ([server, other]) =>
+			(endsOf.get(server) ?? []).some(here =>
 				(endsOf.get(other) ?? []).some(there => reaches(here, there) && reaches(there, here)),
 			);
 	};

@@ -1,4 +1,7 @@
-/** A model's failures cut into numbered pieces: what fails at one leaf, or a whole failure that may affect anybody. */
+/**
+ * Cuts a model's failures into numbered pieces, by which path searches are cached. A piece is either what fails at one leaf, which is
+ * a server that relays for no other, or an entire failure that may affect any server.
+ */
 import {sum} from '../../../../core/lists.ts';
 import type {Removal} from '../../../../model/network/queries/removal.ts';
 import {removalBy, type DamageParts} from '../damage.ts';
@@ -30,8 +33,8 @@ export function piecesOf({network, damages}: StaticModel): Pieces {
 	};
 	const byElement = damages.map(
 		(damage, element) =>
-			damageByLeaf(network, damage)?.map(own =>
-				pieceOf(JSON.stringify(own), {damage: own, atLeaf: own}),
+			damageByLeaf(network, damage)?.map(leafDamage =>
+				pieceOf(JSON.stringify(leafDamage), {damage: leafDamage, atLeaf: leafDamage}),
 			) ?? [pieceOf(String(element), {damage, atLeaf: null})],
 	);
 	const merged = (pieces: readonly Piece[]): Removal => removalBy(pieces.map(({damage}) => damage));
@@ -40,7 +43,7 @@ export function piecesOf({network, damages}: StaticModel): Pieces {
 		({cables = [], oneWayCuts = []}) => [...cables, ...oneWayCuts].length,
 	);
 	return {
-		of: keepingLast(String, (failed: readonly number[]) => {
+		of: memoizeLast(String, (failed: readonly number[]) => {
 			const pieces = failed.flatMap(element => byElement[element] ?? []);
 			const cuts = sum(failed.map(element => cutCounts[element] ?? 0));
 			return {
@@ -49,7 +52,7 @@ export function piecesOf({network, damages}: StaticModel): Pieces {
 			};
 		}),
 		// The network's queries remember their answers by the removal's identity.
-		removalOf: keepingLast(keyOf, merged),
+		removalOf: memoizeLast(keyOf, merged),
 	};
 }
 
@@ -57,15 +60,15 @@ export function keyOf(pieces: readonly Piece[]): string {
 	return pieces.map(({number}) => number).join();
 }
 
-function keepingLast<Question, Value>(
+function memoizeLast<Question, Value>(
 	nameOf: (question: Question) => string,
-	workOut: (question: Question) => Value,
+	compute: (question: Question) => Value,
 ): (question: Question) => Value {
 	let last: {readonly key: string; readonly answer: Value} | null = null;
 	return question => {
 		const key = nameOf(question);
 		if (last?.key !== key) {
-			last = {key, answer: workOut(question)};
+			last = {key, answer: compute(question)};
 		}
 		return last.answer;
 	};

@@ -29,7 +29,7 @@ export function allRunning({words, ballot}: StaticModel): Running {
 	};
 }
 
-/** A set that the damage leaves alone is shared with `before`. */
+/** Returns what still runs after this damage. A set that does not change is shared with `before`, and not copied. */
 export function runningAfter(
 	{servers}: StaticModel,
 	before: Running,

@@ -1,4 +1,7 @@
-/** Walks from case to case by adding and taking back one failure at a time. */
+/**
+ * Forecasts one set of failures after another, by keeping the failed parts on a stack. For example, `push(3); push(7); verdict()`
+ * judges the model's failures 3 and 7 together, and `pop(); push(8)` moves on to 3 and 8.
+ */
 import {bug} from '../../../../core/errors.ts';
 import type {DeviceId} from '../../../../core/ids.ts';
 import {addCommon, bitsOf, type Bits, clearAll, hasBit, keep} from '../bits.ts';
@@ -19,14 +22,14 @@ import {allRunning, type Running, runningAfter} from './running.ts';
 import {removalBy} from '../damage.ts';
 
 export type Walker = {
-	/** One more element fails; by its number in the model. */
+	/** Adds a failure, given by its index in the model. */
 	readonly push: (element: number) => void;
-	/** The last one works again. */
+	/** Takes back the failure that was added last. */
 	readonly pop: () => void;
 	readonly verdict: () => OutcomeCode;
-	/** The workload's subjects that are in trouble, by their numbers; holds until the next question. */
+	/** Returns the indexes of the workload's subjects that are lost or split. The next call to the walker may overwrite the result. */
 	readonly troubles: () => Bits;
-	/** Everything about this case in the model's numbers; holds until the next question. */
+	/** Returns the full state of this case. The next call to the walker may overwrite the result. */
 	readonly look: (stage?: Stage) => WorkloadCase & {
 		/** The servers that can use each store. */
 		readonly users: readonly Bits[];
@@ -57,7 +60,7 @@ export function createWalker(model: StaticModel): Walker {
 	};
 }
 
-/** The second of two feeds also takes the devices that have a supply on each. */
+/** When the second of two power feeds fails, this also stops the devices that have a supply on each. */
 function withFeedPairs({feedPairs, damages}: StaticModel, walker: Walker): Walker {
 	if (feedPairs.length === 0) {
 		return walker;
@@ -86,7 +89,7 @@ function withFeedPairs({feedPairs, damages}: StaticModel, walker: Walker): Walke
 	};
 }
 
-/** Beyond the elements and the guests' machines, every damage is one of lost power. */
+/** Lists the devices that lose power in one entry of `damages`. The last entries are those of the pairs of feeds. */
 function unpoweredAt({elements, damages, feedPairs}: StaticModel, element: number): DeviceId[] {
 	const pair = feedPairs[element - (damages.length - feedPairs.length)];
 	return [...(elements[element]?.unpowered ?? pair?.devices ?? [])];
@@ -124,12 +127,12 @@ function createPlainWalker(model: StaticModel, workload: WorkloadJudge): Walker 
 		verdict: () => quorum?.verdict(path, running) ?? verdictWithoutVotes(model, troubles()),
 		troubles,
 		look: () => {
-			const it = workloadCase();
+			const current = workloadCase();
 			return {
-				...it,
+				...current,
 				users: workload.users,
 				outdated: workload.outdated,
-				troubles: judgeWorkload(workload, it),
+				troubles: judgeWorkload(workload, current),
 			};
 		},
 	};
@@ -146,7 +149,7 @@ type QuorumJudge = {
 	readonly quorate: Bits;
 };
 
-/** `null`: nobody counts votes. */
+/** Returns `null` if the design has no corosync. */
 function createQuorumJudge(model: StaticModel): QuorumJudge | null {
 	const {network, servers, words, ballot} = model;
 	if (ballot === null) {

@@ -1,4 +1,4 @@
-/** A network's storage in the numbers of a static model. */
+/** Compiles a network's stores and guests for the forecast, which refers to servers and networks by index. */
 import type {DeviceId} from '../../../../core/ids.ts';
 import type {Network} from '../../../../model/network/network.types.ts';
 import type {StackEnd} from '../../../../model/network/workload.types.ts';
@@ -14,7 +14,7 @@ export type WorkloadModel = {
 	readonly network: Network;
 	readonly servers: ReadonlyMap<DeviceId, number>;
 	readonly subjects: readonly Subject[];
-	/** Ends that exchange packets with each other; stores with the same ends share one of these. */
+	/** The storage networks, each as the interfaces that exchange packets. Stores that use the same interfaces share an entry. */
 	readonly nets: readonly (readonly StackEnd[])[];
 	readonly stores: readonly StoreModel[];
 };
@@ -33,7 +33,7 @@ export function compileWorkload(
 	const nets: (readonly StackEnd[])[] = [];
 	const netOf = (ends: readonly StackEnd[]): number => {
 		const distinct = ends.filter(
-			(end, index) => ends.findIndex(other => isSame(end, other)) === index,
+			(end, index) => ends.findIndex(other => isSameEnd(end, other)) === index,
 		);
 		const known = nets.findIndex(net => hasSameEnds(net, distinct));
 		return known === -1 ? nets.push(distinct) - 1 : known;
@@ -46,10 +46,13 @@ export function compileWorkload(
 	return {network, servers, subjects: subjectsOf(network), nets, stores};
 }
 
-function hasSameEnds(one: readonly StackEnd[], other: readonly StackEnd[]): boolean {
-	return one.length === other.length && one.every(end => other.some(end2 => isSame(end, end2)));
+function hasSameEnds(ends: readonly StackEnd[], other: readonly StackEnd[]): boolean {
+	return (
+		ends.length === other.length &&
+		ends.every(end => other.some(candidate => isSameEnd(end, candidate)))
+	);
 }
 
-function isSame(one: StackEnd, other: StackEnd): boolean {
-	return one.device === other.device && one.address === other.address;
+function isSameEnd(end: StackEnd, other: StackEnd): boolean {
+	return end.device === other.device && end.address === other.address;
 }

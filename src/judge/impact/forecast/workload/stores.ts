@@ -1,4 +1,4 @@
-/** The model's bits, as the storage kinds ask for them. */
+/** Translates the forecast's sets of bits into the `StorageState` from which each kind of storage decides who can use it. */
 import type {DeviceId} from '../../../../core/ids.ts';
 import {hasLink} from '../../../../model/network/queries/guest-network.ts';
 import type {Removal} from '../../../../model/network/queries/removal.ts';
@@ -6,13 +6,13 @@ import type {StorageDaemon, StorageState} from '../../../../model/workload/stora
 import {type Bits, bitsOf, clearBit, hasBit, includesAll, setBit} from '../bits.ts';
 import type {StoreModel, WorkloadModel} from './model.ts';
 
-/** Servers by their numbers. */
+/** What runs and what is connected in one case. Each set holds the numbers of servers. */
 export type WorkloadMoment = {
 	/** Machines that run. */
 	readonly powered: Bits;
 	readonly withMonitor: Bits;
 	readonly withGlusterd: Bits;
-	/** Members in a part that has the quorum; `null`: nobody counts votes. */
+	/** The members of the quorate partitions, or `null` if the design has no corosync. */
 	readonly quorate: Bits | null;
 	/** The servers that each server reaches in both directions. The first index is the network, and the second is the server. */
 	readonly reach: readonly (readonly Bits[])[];
@@ -37,9 +37,9 @@ export function storageState(
 		runs: (server, daemon) => hasServer(model, running[daemon] ?? powered, server),
 		isQuorate: server => quorate === null || hasServer(model, quorate, server),
 		hasLink: port => isPowered(port.device) && hasLink(model.network, port, failed().removal),
-		connected(one, other, network = 0) {
-			const row = reach[nets[network] ?? -1]?.[model.servers.get(one) ?? -1];
-			return isPowered(one) && isPowered(other) && (one === other || hasServer(model, row, other));
+		connected(from, to, network = 0) {
+			const row = reach[nets[network] ?? -1]?.[model.servers.get(from) ?? -1];
+			return isPowered(from) && isPowered(to) && (from === to || hasServer(model, row, to));
 		},
 		connectsAll(servers) {
 			const numbers = servers.map(server => model.servers.get(server) ?? -1);

@@ -1,4 +1,4 @@
-/** What besides the quorum a failure can cost: shared storage and guests, each a subject of its own. */
+/** Lists what a failure can cost besides quorum. A subject is one such event for one store or guest, such as `storage-lost` for Ceph. */
 import type {Network} from '../../../../model/network/network.types.ts';
 import {sharedStores} from '../../../../model/workload/storage/index.ts';
 

@@ -29,12 +29,12 @@ export type WorkloadJudge = {
 	/** One bit for each subject in trouble. The next call of `judgeWorkload` overwrites it. */
 	readonly troubles: Bits;
 	/** Guests that are down, by the state of the servers. Most sets of failures leave one of a few states. */
-	readonly cache: Map<string, Guests>;
+	readonly cache: Map<string, GuestVerdicts>;
 	/** Caches each store's availability by what runs and is connected, so that failures which leave the same state are judged once. */
 	readonly availabilities: Map<string, Availability>;
 };
 
-type Guests = {
+type GuestVerdicts = {
 	/** One bit for each guest that is down, at its subject's number. */
 	readonly down: Bits;
 	readonly machines: ReadonlyMap<GuestMachine, Fate>;
@@ -44,7 +44,7 @@ export type WorkloadCase = {
 	readonly verdict: OutcomeCode;
 	readonly moment: WorkloadMoment;
 	/** Returns the failed parts. Only fence devices and shares that move need them, so they are computed on demand. */
-	readonly failed: () => Omit<Lost, 'standing'>;
+	readonly failed: () => Pick<Lost, 'removal' | 'unpowered'>;
 };
 
 export function createWorkloadJudge(model: WorkloadModel, words: number): WorkloadJudge {
@@ -58,13 +58,13 @@ export function createWorkloadJudge(model: WorkloadModel, words: number): Worklo
 	};
 }
 
-/** The subjects that are in trouble, by their numbers in the model. */
-export function judgeWorkload(judge: WorkloadJudge, it: WorkloadCase): Bits {
+/** Returns the indexes of the subjects that are in trouble: the stores that are lost or split, and the guests that are down. */
+export function judgeWorkload(judge: WorkloadJudge, workloadCase: WorkloadCase): Bits {
 	const {model, users, outdated, troubles} = judge;
 	outdated.length = 0;
 	clearAll(troubles);
 	model.stores.forEach((store, index) => {
-		const found = availabilityOf(judge, store, it);
+		const found = availabilityOf(judge, store, workloadCase);
 		const bits = users[index] ?? bitsOf(0, []);
 		clearAll(bits);
 		found.users.forEach(server => setBit(bits, model.servers.get(server) ?? 0));
@@ -79,7 +79,7 @@ export function judgeWorkload(judge: WorkloadJudge, it: WorkloadCase): Bits {
 			}
 		}
 	});
-	add(troubles, judgeGuests(judge, it).down);
+	add(troubles, judgeGuests(judge, workloadCase).down);
 	return troubles;
 }
 
@@ -110,15 +110,15 @@ function availabilityOf(
 }
 
 /** Judges the guests in the case that `judgeWorkload` last saw. It uses `fatesAfter`, as the impact table does. */
-export function judgeGuests(judge: WorkloadJudge, it: WorkloadCase): Guests {
+export function judgeGuests(judge: WorkloadJudge, workloadCase: WorkloadCase): GuestVerdicts {
 	const {model, users, outdated, troubles, cache} = judge;
 	const {network} = model;
-	const {verdict, moment} = it;
+	const {verdict, moment} = workloadCase;
 	if (cache.size >= CACHE_ENTRIES_MAX) {
 		cache.clear();
 	}
 	const lost = (): Lost => ({
-		...it.failed(),
+		...workloadCase.failed(),
 		standing: standingOf(model, {verdict, moment, users, outdated, troubles}),
 	});
 	const outcome = outcomeOf(verdict);
@@ -130,7 +130,7 @@ export function judgeGuests(judge: WorkloadJudge, it: WorkloadCase): Guests {
 		keyOfBits([moment.powered, moment.quorate ?? moment.powered, ...users]) +
 		fencing +
 		outdated.join();
-	const guests = cache.get(key) ?? guestsOf(model, fatesAfter(network, lost()));
+	const guests = cache.get(key) ?? toGuestVerdicts(model, fatesAfter(network, lost()));
 	cache.set(key, guests);
 	return guests;
 }
@@ -140,7 +140,10 @@ function fencingKey(network: Network, lost: Lost): string {
 	return `${[...reset].join()} ${unfencedNodes(network, lost, reset).join()}`;
 }
 
-function guestsOf({network, subjects}: WorkloadModel, fates: ReadonlyMap<Guest, Fate>): Guests {
+function toGuestVerdicts(
+	{network, subjects}: WorkloadModel,
+	fates: ReadonlyMap<Guest, Fate>,
+): GuestVerdicts {
 	const {services} = network.workload;
 	const first = subjects.length - services.length;
 	const down = bitsOf(
@@ -154,13 +157,13 @@ function guestsOf({network, subjects}: WorkloadModel, fates: ReadonlyMap<Guest, 
 	return {down, machines: new Map(machines)};
 }
 
-type Judged = Pick<WorkloadCase, 'verdict' | 'moment'> &
+type JudgedCase = Pick<WorkloadCase, 'verdict' | 'moment'> &
 	Pick<WorkloadJudge, 'users' | 'outdated' | 'troubles'>;
 
 /** Converts a judged case from bits to names. */
 export function standingOf(
 	{servers, stores, subjects}: WorkloadModel,
-	{verdict, moment, users, outdated, troubles}: Judged,
+	{verdict, moment, users, outdated, troubles}: JudgedCase,
 ): SurvivingState {
 	const named = (bits: Bits): ReadonlySet<DeviceId> =>
 		new Set([...servers.keys()].filter((_, number) => hasBit(bits, number)));
