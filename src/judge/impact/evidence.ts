@@ -19,7 +19,7 @@ import {withoutStandbys} from './standby.ts';
 export type Cost = {
 	readonly forecast: Forecast;
 	readonly losses: readonly Loss[];
-	/** Forecast losses that a run could have shown and did not. */
+	/** The forecast losses that a run could have shown and did not. */
 	readonly contradicted: readonly Loss[];
 	readonly evidence: Evidence;
 	/** The best evidence for each aspect. An aspect that is not listed has only the forecast. */

@@ -2,16 +2,22 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {dualSuppliedBy} from '../../../model/network/queries/power.ts';
+import {type Failure, failuresOf, isSmallPart} from '../../impact/catalogue/index.ts';
+import {
+	type Bits,
+	type ClusterOutcome,
+	compileStatic,
+	createWalker,
+	outcomeOf,
+	type StaticModel,
+} from '../../impact/forecast/index.ts';
 import {closureOf} from '../cases/closure.ts';
 import {whyTimed} from '../cases/timed.ts';
 import {type Depth, exploreAll, type QuorumForecast} from '../exhaustive.ts';
-import {type Failure, failuresOf, isSmallPart} from '../../impact/catalogue/index.ts';
-import {compileStatic, outcomeOf} from '../../impact/forecast/index.ts';
-import {forecastWorkload, type WorkloadForecast} from '../workload/exhaustive.ts';
 import {type CaseGroup, groupCases} from '../sample/groups.ts';
+import {forecastWorkload, type WorkloadForecast} from '../workload/exhaustive.ts';
 import type {SearchProgress} from './search.ts';
 import type {Task} from './tasks.ts';
-import {timedTriples, type TripleForecast} from './triples.ts';
 
 /** `timed`: simulate single failures, and of the double ones those whose outcome depends on time. */
 export const SIMULATE_CHOICES = ['none', 'timed', 'all'] as const;
@@ -60,7 +66,7 @@ export function planSearch(
 	const total = model.workload.subjects.length === 0 ? sets : 2 * sets;
 	const forecast = exploreAll(model, {depth, onProgress: done => onProgress({done, total})});
 	const workload = forecastWorkload(model, depth, done => onProgress({done: sets + done, total}));
-	const timed = simulate === 'none' ? [] : timedTriples(network, model, {forecast, workload});
+	const timed = simulate === 'none' ? [] : findTimedTriples(network, model, {forecast, workload});
 	const triples = timed.slice(0, TRIPLES_SIMULATED_MAX);
 	const sameAs =
 		depth > 1 ? findEquivalentPairs(network, elements) : new Map<number, readonly number[]>();
@@ -216,4 +222,39 @@ function findEquivalentPairs(
 
 function signatureOf(closure: ReadonlySet<string>): string {
 	return [...closure].sort().join(' ');
+}
+
+type TripleForecast = {
+	/** The indexes of the failures, in ascending order. */
+	readonly elements: readonly number[];
+	readonly forecast: ClusterOutcome;
+	/** The indexes of the workload's subjects that the forecast says are lost. */
+	readonly troubles: Bits;
+};
+
+/** Chooses the sets of three to simulate: the forecast's minimal cut sets whose outcome depends on timing, ordered by their indexes. */
+function findTimedTriples(
+	network: Network,
+	model: StaticModel,
+	{forecast, workload}: {readonly forecast: QuorumForecast; readonly workload: WorkloadForecast},
+): readonly TripleForecast[] {
+	const named = [
+		...forecast.cutSets.map(({elements}) => elements),
+		...workload.triples.map(({elements}) => elements),
+	].filter(({length}) => length > 2);
+	const distinct = new Map(named.map(elements => [elements.join(), elements]));
+	const walker = createWalker(model);
+	return [...distinct.values()]
+		.toSorted((a, b) => a.map((element, at) => element - (b[at] ?? 0)).find(Boolean) ?? 0)
+		.flatMap((elements): readonly TripleForecast[] => {
+			const failing = elements.flatMap(number => model.elements[number] ?? []);
+			elements.forEach(walker.push);
+			const outcome = outcomeOf(walker.verdict());
+			const troubles = walker.troubles().slice();
+			elements.forEach(walker.pop);
+			const needsSimulation =
+				failing.every(({areStepsExact}) => areStepsExact) &&
+				whyTimed(network, failing, outcome) !== null;
+			return needsSimulation ? [{elements, forecast: outcome, troubles}] : [];
+		});
 }

@@ -35,7 +35,7 @@ const SILENT_CABLE =
 	'A dirty fibre, a failing transceiver or a broken wire pair drops frames while the link stays up';
 const SHUT_PORT = 'If it happens, shut the port down.';
 
-/** Explains a silent fault against which LACP is no help, as on an uplink, a multipath cable or a routed link. `undefined` means that the default text fits. */
+/** Explains a silent fault that LACP cannot help against, as on an uplink or a routed link. Returns `undefined` if the default text fits. */
 function explainSilentFault(
 	network: Network,
 	{fault, effects}: FaultEvent,

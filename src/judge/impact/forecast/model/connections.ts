@@ -4,11 +4,14 @@
  */
 import {groupBy} from '../../../../core/group-by.ts';
 import type {DeviceId} from '../../../../core/ids.ts';
+import {sum} from '../../../../core/lists.ts';
 import {memoize} from '../../../../core/memoize.ts';
+import type {Removal} from '../../../../model/network/queries/removal.ts';
 import {type Bits, clearBit, hasBit, setBit} from '../bits.ts';
+import {type DamageParts, removalBy} from '../damage.ts';
+import {cutsToIsolateSwitch, damageByLeaf, isolatesSwitch, type LeafDamage} from './leaves.ts';
 import type {StaticModel} from './model.ts';
 import {arbiterTraffic, corosyncTraffic, type PairTraffic, trafficAmong} from './packets.ts';
-import {keyOf, type Piece, type Pieces, piecesOf} from './pieces.ts';
 
 /** Takes the failed elements, and returns the servers that each server is connected to. The rows are valid until the next call. */
 type Connections = (failed: readonly number[]) => readonly Bits[];
@@ -22,7 +25,7 @@ const LEAVES_MAX = 3;
 /** Returns the connections for each kind of traffic. All walkers of a model share them, and so their caches. */
 export const connectionsOf = memoize((model: StaticModel) => {
 	const {network, workload} = model;
-	const pieces = piecesOf(model);
+	const pieces = cutIntoPieces(model);
 	const arbiter = network.cluster?.qdevice?.device;
 	const cached = (traffic: PairTraffic): Connections => createConnections(model, pieces, traffic);
 	return {
@@ -123,12 +126,79 @@ function createTableHelpers({servers, words}: StaticModel) {
 function boundedCache<Value>(): (pieces: readonly Piece[], compute: () => Value) => Value {
 	const known = new Map<string, Value>();
 	return (pieces, compute) => {
-		const key = keyOf(pieces);
+		const key = keyOfPieces(pieces);
 		const answer = known.get(key) ?? compute();
 		if (known.size >= CACHE_ENTRIES_MAX) {
 			known.clear();
 		}
 		known.set(key, answer);
 		return answer;
+	};
+}
+
+/** Path searches are cached by pieces. A piece is either what fails at one leaf, or an entire failure that may affect any server. */
+type Piece = {
+	/** Equal damage at a leaf has one number, whichever element it is part of. */
+	readonly number: number;
+	readonly damage: DamageParts;
+	readonly atLeaf: LeafDamage | null;
+};
+
+type Pieces = {
+	/** Returns the pieces of the failed elements. With `areIndependent`, a failure at one leaf does not affect the connections among others. */
+	readonly of: (failed: readonly number[]) => {
+		readonly pieces: readonly Piece[];
+		readonly areIndependent: boolean;
+	};
+	readonly removalOf: (pieces: readonly Piece[]) => Removal;
+};
+
+function cutIntoPieces({network, damages}: StaticModel): Pieces {
+	const known = new Map<string, Piece>();
+	const pieceOf = (key: string, parts: Omit<Piece, 'number'>): Piece => {
+		const piece = known.get(key) ?? {number: known.size, ...parts};
+		known.set(key, piece);
+		return piece;
+	};
+	const byElement = damages.map(
+		(damage, element) =>
+			damageByLeaf(network, damage)?.map(leafDamage =>
+				pieceOf(JSON.stringify(leafDamage), {damage: leafDamage, atLeaf: leafDamage}),
+			) ?? [pieceOf(String(element), {damage, atLeaf: null})],
+	);
+	const merged = (pieces: readonly Piece[]): Removal => removalBy(pieces.map(({damage}) => damage));
+	const isolatingCuts = cutsToIsolateSwitch(network);
+	const cutCounts = damages.map(
+		({cables = [], oneWayCuts = []}) => [...cables, ...oneWayCuts].length,
+	);
+	return {
+		of: memoizeLast(String, (failed: readonly number[]) => {
+			const pieces = failed.flatMap(element => byElement[element] ?? []);
+			const cuts = sum(failed.map(element => cutCounts[element] ?? 0));
+			return {
+				pieces,
+				areIndependent: cuts < isolatingCuts || !isolatesSwitch(network, merged(pieces)),
+			};
+		}),
+		// The network's queries remember their answers by the removal's identity.
+		removalOf: memoizeLast(keyOfPieces, merged),
+	};
+}
+
+function keyOfPieces(pieces: readonly Piece[]): string {
+	return pieces.map(({number}) => number).join();
+}
+
+function memoizeLast<Question, Value>(
+	nameOf: (question: Question) => string,
+	compute: (question: Question) => Value,
+): (question: Question) => Value {
+	let last: {readonly key: string; readonly answer: Value} | null = null;
+	return question => {
+		const key = nameOf(question);
+		if (last?.key !== key) {
+			last = {key, answer: compute(question)};
+		}
+		return last.answer;
 	};
 }

@@ -4,7 +4,9 @@
  */
 import {bug} from '../../../../core/errors.ts';
 import type {DeviceId} from '../../../../core/ids.ts';
-import {addCommon, bitsOf, type Bits, clearAll, hasBit, keep} from '../bits.ts';
+import {guestMachines} from '../../../../model/workload/guest-machines.ts';
+import {addCommon, type Bits, bitsOf, clearAll, clearBit, hasBit, keep} from '../bits.ts';
+import {type DamageParts, removalBy} from '../damage.ts';
 import {
 	createWorkloadJudge,
 	judgeGuests,
@@ -13,13 +15,10 @@ import {
 	type WorkloadCase,
 	type WorkloadJudge,
 } from '../workload/troubles.ts';
-import {guestMachines} from '../../../../model/workload/guest-machines.ts';
-import {CLUSTER_OUTCOMES, createJudge, judgeReach, type OutcomeCode} from './cluster-outcome.ts';
-import type {StaticModel} from './model.ts';
-import {connectionsOf} from './connections.ts';
 import {type CascadeSteps, type Stage, withCascade} from './cascade.ts';
-import {allRunning, type Running, runningAfter} from './running.ts';
-import {removalBy} from '../damage.ts';
+import {CLUSTER_OUTCOMES, createJudge, judgeReach, type OutcomeCode} from './cluster-outcome.ts';
+import {connectionsOf} from './connections.ts';
+import type {StaticModel} from './model.ts';
 
 export type Walker = {
 	/** Adds a failure, given by its index in the model. */
@@ -170,5 +169,50 @@ function createQuorumJudge(model: StaticModel): QuorumJudge | null {
 			return judgeReach(judge, {alive, reach: corosync(failed), inTouch});
 		},
 		quorate: judge.memory.quorate,
+	};
+}
+
+/** Which servers and daemons still run. Each set holds the numbers of servers in the model. */
+type Running = {
+	readonly powered: Bits;
+	/** Members that run, with their corosync. */
+	readonly alive: Bits;
+	/** Members whose qdevice daemon runs. */
+	readonly casting: Bits;
+	/** Servers whose ceph-mon, and whose glusterd, would run where they have one. */
+	readonly withMonitor: Bits;
+	readonly withGlusterd: Bits;
+	readonly hasQnetd: boolean;
+};
+
+function allRunning({words, ballot}: StaticModel): Running {
+	const everybody = new Uint32Array(words).fill(0xffffffff);
+	const members = ballot?.members ?? new Uint32Array(words);
+	return {
+		powered: everybody,
+		alive: members,
+		casting: members,
+		withMonitor: everybody,
+		withGlusterd: everybody,
+		hasQnetd: true,
+	};
+}
+
+/** Returns what still runs after this damage. A set that does not change is shared with `before`, and not copied. */
+function runningAfter({servers}: StaticModel, before: Running, damage: DamageParts): Running {
+	const without = (set: Bits, gone: Iterable<DeviceId> = []): Bits => {
+		const numbers = [...gone].flatMap(id => servers.get(id) ?? []);
+		const left = numbers.length === 0 ? set : set.slice();
+		numbers.forEach(number => clearBit(left, number));
+		return left;
+	};
+	const {devices} = damage;
+	return {
+		powered: without(before.powered, devices),
+		alive: without(without(before.alive, devices), damage.corosync),
+		casting: without(before.casting, damage.qdevice),
+		withMonitor: without(without(before.withMonitor, devices), damage.monitors),
+		withGlusterd: without(without(before.withGlusterd, devices), damage.glusterd),
+		hasQnetd: before.hasQnetd && damage.qnetd !== true,
 	};
 }
