@@ -40,10 +40,7 @@ export function isOpenLatency({id, unanswered}: Finding, {answers}: Judgement): 
 	);
 }
 
-/**
- * Returns the finding whose step says how to meet 2 ms: `ring-latency` if that is open, or else the one that reports the miss. `undefined` means no
- * miss.
- */
+/** Returns the finding whose step says how to meet 2 ms: `ring-latency` if that is open, or else the one that reports the miss. `undefined` means no miss. */
 export function wayOutFinding(judgement: Judgement): Finding | undefined {
 	const open = toActOn(judgement);
 	const miss = open.find(({missesTwoMs}) => missesTwoMs === true);

@@ -47,10 +47,7 @@ export type Goal = {
 	readonly isByPrice?: boolean;
 	/** Which changes may be tried. By default, all. */
 	readonly tries?: (proposal: Proposal) => boolean;
-	/**
-	 * The highest cost tier to try, and whether the reserve may be used. They are asked before each attempt, since the answers depend on what has been
-	 * found.
-	 */
+	/** The highest cost tier to try, and whether the reserve may be used. Both are asked before each attempt, as they depend on what was found. */
 	readonly tierMax: () => number;
 	readonly mayUseReserve: () => boolean;
 };
