@@ -26,7 +26,7 @@ export function placesIn({result, designText}: ReportInput): (finding: Finding) 
 	const named = namedThings(value);
 	const start: Place = {file: result.design.file, line: 1, column: 1};
 	return ({failures, checks: [id]}) => {
-		const check = result.checks.find(one => one.id === id);
+		const check = result.checks.find(candidate => candidate.id === id);
 		const parts = failures.map(failure => named.get(failure)).filter(path => path !== undefined);
 		const paths =
 			parts.length > 0 || check === undefined
@@ -35,7 +35,9 @@ export function placesIn({result, designText}: ReportInput): (finding: Finding) 
 		const section = check && placeOf(SECTIONS_OF[check.category], 'key');
 		// The parts of a range, such as `node1..3`, are all written in one place, and SARIF forbids a place twice.
 		const places = paths.flatMap(path => placeOf(path, 'key') ?? []);
-		const distinct = new Map(places.map(one => [`${one.line}:${one.column}`, one]));
+		const distinct = new Map(
+			places.map(location => [`${location.line}:${location.column}`, location]),
+		);
 		const [place = section ?? start, ...related] = distinct.values();
 		return {place, related: related.slice(0, RELATED_MAX)};
 	};

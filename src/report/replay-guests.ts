@@ -18,16 +18,16 @@ export type GuestSpan = Held & {readonly trouble?: 'stalled' | 'unreachable'};
 
 export type GuestHistory = {readonly guest: string; readonly spans: readonly GuestSpan[]};
 
-/** Returns the history of every guest of which the run tells, as consecutive spans. */
+/** Returns the history of every guest that the run has data for, as consecutive spans. */
 export function guestHistories(
 	network: Network,
 	run: ScenarioRun,
-	whole: Span,
+	period: Span,
 ): readonly GuestHistory[] {
 	const recorded = new Map(guestTimelines(network, run).map(({guest, spans}) => [guest, spans]));
-	const guests = downtimeOf(network, run).guests.map(one => ({
-		...one,
-		spans: recorded.get(one.name) ?? spansAtHome(one, whole),
+	const guests = downtimeOf(network, run).guests.map(downtime => ({
+		...downtime,
+		spans: recorded.get(downtime.name) ?? spansAtHome(downtime, period),
 	}));
 	const cutOff = cutOffSpans(network, run, guests);
 	return guests.map(({guest, spans, hung}) => ({
@@ -39,10 +39,10 @@ export function guestHistories(
 }
 
 /** A guest without HA shares the fate of its server. */
-function spansAtHome({guest, away}: GuestInRun, whole: Span): readonly Held[] {
+function spansAtHome({guest, away}: GuestInRun, period: Span): readonly Held[] {
 	return [
-		...clip(away, whole).map(span => ({...span, nodes: []})),
-		...complement(away, whole).map(span => ({...span, nodes: [guest.server]})),
+		...clip(away, period).map(span => ({...span, nodes: []})),
+		...complement(away, period).map(span => ({...span, nodes: [guest.server]})),
 	].sort((a, b) => a.fromMs - b.fromMs);
 }
 
@@ -61,7 +61,7 @@ function split(
 	].sort((a, b) => a.fromMs - b.fromMs);
 }
 
-/** Guests with the same home and the same users are reached alike, so that one of them stands for all. */
+/** A key for how a guest is attached. Guests with the same home and the same users are reached the same way, so one of them stands for all. */
 const attachmentOf = memoize(({server, users, machine}: Guest) =>
 	JSON.stringify([server, users, machine]),
 );

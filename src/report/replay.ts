@@ -113,13 +113,13 @@ function containersAt(
 	atMs: number,
 ): readonly ContainersView[] {
 	return devices.map(({id}) => {
-		const own = bands.flatMap(({name, node, stretches}) => {
+		const containers = bands.flatMap(({name, node, stretches}) => {
 			const now = node === id ? stretches.findLast(({fromMs}) => fromMs <= atMs) : undefined;
 			return now === undefined ? [] : {name, ...now};
 		});
 		return {
-			text: own.map(({name, text}) => `${name} ${text}`).join(', '),
-			trouble: own.find(({trouble}) => trouble !== undefined)?.trouble ?? '',
+			text: containers.map(({name, text}) => `${name} ${text}`).join(', '),
+			trouble: containers.find(({trouble}) => trouble !== undefined)?.trouble ?? '',
 		};
 	});
 }
@@ -262,8 +262,8 @@ const DEVICE_STATES = {
 } as const;
 
 /** Returns the same key for both ends of a tunnel, since either end may be the only one to notice that it is down. */
-function tunnelKey(overlay: string, one: string, two: string): string {
-	return [overlay, ...[one, two].sort()].join('\u0000');
+function tunnelKey(overlay: string, from: string, to: string): string {
+	return [overlay, ...[from, to].sort()].join('\u0000');
 }
 
 /** Numbers the memberships in the order of their first appearance. The whole cluster is 0. */
@@ -299,7 +299,7 @@ function cableState(network: Network, cable: Cable, active: readonly Effect[]): 
 	return sameWire(aToB, usual.aToB) && sameWire(bToA, usual.bToA) ? 'up' : 'worse';
 }
 
-/** Whether the cable is whole, but has no link because a device at its end has no power. */
+/** Whether the cable is intact, but has no link because a device at its end has no power. */
 export function isDark(network: Network, moment: Moment, index: number): boolean {
 	const cable = network.cables[index];
 	return (

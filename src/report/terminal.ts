@@ -85,7 +85,7 @@ function afterComparison(result: Result, options: TerminalOptions): string {
 function resultScreen(result: Result, options: TerminalOptions): string {
 	const {reportPath, verbose = false} = options;
 	const screen = screenOf(options);
-	const whole = (blocks: readonly Lines[]): string =>
+	const compose = (blocks: readonly Lines[]): string =>
 		blocksText([
 			...blocks,
 			result.engine.notes.flatMap(note => hanging('Note: ', note, screen)),
@@ -93,11 +93,11 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 		]);
 	if (outcomeOf(result) !== null) {
 		const blocks = testScreen(result, screen, verbose);
-		const text = whole(blocks);
-		return scrolls(text) ? whole([...blocks, testHeadline(result, screen)]) : text;
+		const text = compose(blocks);
+		return scrolls(text) ? compose([...blocks, testHeadline(result, screen)]) : text;
 	}
 	const tests = testBlocks(result, screen, verbose);
-	const own =
+	const namedScenarios =
 		result.named === true ? namedLines(result, verbose ? Infinity : NAMED_LINES_MAX, screen) : [];
 	if (verbose) {
 		const head = [
@@ -105,9 +105,9 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 			...scoreCapLines(result, screen),
 			...standingLines(result, screen),
 		];
-		return whole([
+		return compose([
 			...tests,
-			own,
+			namedScenarios,
 			head,
 			inLabLines(result, screen),
 			...detailBlocks(result, screen),
@@ -117,7 +117,7 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 	if (result.named === true && result.verdict === 'inconclusive') {
 		return blocksText([
 			...tests,
-			own,
+			namedScenarios,
 			dimmed(`${capital(triedText(result))}. ${notJudgedText(result)}`, screen),
 			closing,
 		]);
@@ -130,7 +130,7 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 	// The three answers cover all failures, so a run of named scenarios leaves them out.
 	const answers =
 		result.named === true
-			? own
+			? namedScenarios
 			: [
 					...answerLines(result, screen),
 					...pingLines(result, screen),
@@ -138,7 +138,7 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 				];
 	const upper =
 		result.named === true
-			? [...tests, own, head]
+			? [...tests, namedScenarios, head]
 			: [head, ...tests, answers, inLabLines(result, screen), failureLines(result, screen)];
 	const blocks = [...upper, stepLines(result, screen), noteLines(result, screen)];
 	const text = blocksText([...blocks, closing]);
@@ -154,7 +154,7 @@ function headlineParts(result: Result, screen: Screen) {
 	const points = score === null ? '' : `  ${score} of 100`;
 	const isSkewed = scenarios.some(({untrusted}) => untrusted !== null);
 	const isQuick =
-		engine.evidence === 'simulated' && scenarios.some(one => one.evidence === 'measured');
+		engine.evidence === 'simulated' && scenarios.some(scenario => scenario.evidence === 'measured');
 	const evidence =
 		(isQuick ? 'partly in the lab' : EVIDENCE_TAGS[engine.evidence]) +
 		(isSkewed ? ' on a busy host' : '');
@@ -203,9 +203,9 @@ const pingLines = (result: Result, screen: Screen): Lines =>
 
 /** Names the guesses that can turn the verdict, unless a step or a risk does, and the assumption that a blocker rests on. */
 function dependenceLines(result: Result, screen: Screen): Lines {
-	const isTold = (check: string): boolean => toActOn(result).some(({id}) => id === check);
+	const isReported = (check: string): boolean => toActOn(result).some(({id}) => id === check);
 	const canTurn = result.assumed?.some(
-		({matters}) => matters !== undefined && matters.isNote !== true && !isTold(matters.check),
+		({matters}) => matters !== undefined && matters.isNote !== true && !isReported(matters.check),
 	);
 	const isShown = canTurn === true || result.verdict === 'not-ready';
 	return isShown ? dimmed(dependenceText(result, 'The verdict') ?? '', screen) : [];

@@ -155,12 +155,12 @@ export const EVIDENCE_TAGS: Readonly<Record<Evidence, string>> = {
 export function evidenceCounts(
 	rows: readonly {readonly evidence: Evidence; readonly sameAs?: string | undefined}[],
 ): string {
-	const alike = 'taken from an identical part';
+	const fromIdentical = 'taken from an identical part';
 	const tags = rows.map(({evidence, sameAs}) =>
-		sameAs === undefined ? EVIDENCE_TAGS[evidence] : alike,
+		sameAs === undefined ? EVIDENCE_TAGS[evidence] : fromIdentical,
 	);
-	return [EVIDENCE_TAGS.measured, EVIDENCE_TAGS.simulated, alike, EVIDENCE_TAGS.static]
-		.map(tag => ({tag, count: tags.filter(one => one === tag).length}))
+	return [EVIDENCE_TAGS.measured, EVIDENCE_TAGS.simulated, fromIdentical, EVIDENCE_TAGS.static]
+		.map(tag => ({tag, count: tags.filter(other => other === tag).length}))
 		.filter(({count}) => count > 0)
 		.map(({tag, count}, index) => `${index === 0 ? counted(count, 'failure') : count} ${tag}`)
 		.join(', ');

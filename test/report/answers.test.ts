@@ -44,7 +44,7 @@ const SLOW_STANDBY = JSON.stringify({
 });
 
 const fact = (answer: QuestionAnswer | undefined, label: string): string =>
-	answer?.facts.find(one => one.label === label)?.text ?? '';
+	answer?.facts.find(entry => entry.label === label)?.text ?? '';
 
 test('latency is given healthy and after the worst failure, against 2 ms and the verdict’s limit', t => {
 	const [latency] = answersOf(check(SLOW_STANDBY).result);

@@ -122,7 +122,7 @@ test('a design that fails is headed by the reason', t => {
 	);
 });
 
-test('a lasting loss is told before guests that restart by themselves', t => {
+test('a lasting loss is reported before guests that restart by themselves', t => {
 	const node = check(SAN).result.consequences.find(({part}) => part === 'node');
 	const beside = (aspect: 'addresses' | 'storage', text: string): string => {
 		const lost = {aspect, consequence: 'down', text, lastsMs: null} as const;

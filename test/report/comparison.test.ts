@@ -100,9 +100,18 @@ test('no difference is given between currencies, or against a design without pri
 });
 
 test('the page credits the survival of a failure that the other design accepts', t => {
-	const [one, two] = [shippedText('gallery/company-san'), shippedText('gallery/two-firewalls')];
-	t.regex(compared(one, two).page, /In favour of the second[^#]*✓ Survives the loss of an uplink/);
-	t.regex(compared(two, one).page, /In favour of the first[^#]*✓ Survives the loss of an uplink/);
+	const [first, second] = [
+		shippedText('gallery/company-san'),
+		shippedText('gallery/two-firewalls'),
+	];
+	t.regex(
+		compared(first, second).page,
+		/In favour of the second[^#]*✓ Survives the loss of an uplink/,
+	);
+	t.regex(
+		compared(second, first).page,
+		/In favour of the first[^#]*✓ Survives the loss of an uplink/,
+	);
 });
 
 const SITES = shippedText('gallery/two-sites-10ms').replace(
@@ -157,11 +166,11 @@ test('the better design is the same in either order, and is never one that is no
 		const {better} = conclusionOf(rankDesigns(pair));
 		return better === null ? null : pair[better].result;
 	};
-	for (const [index, one] of inputs.entries()) {
-		t.is(betterOf(one, one), null);
+	for (const [index, input] of inputs.entries()) {
+		t.is(betterOf(input, input), null);
 		for (const two of inputs.slice(index + 1)) {
-			const better = betterOf(one, two);
-			t.true(better === betterOf(two, one), `${one.network.name}, ${two.network.name}`);
+			const better = betterOf(input, two);
+			t.true(better === betterOf(two, input), `${input.network.name}, ${two.network.name}`);
 			t.not(better?.verdict, 'not-ready');
 		}
 	}

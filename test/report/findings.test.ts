@@ -180,9 +180,9 @@ function parseCsv(text: string): readonly (readonly string[])[] {
 	const rows: string[][] = [];
 	let row: string[] = [];
 	let end = 0;
-	for (const [whole, content = '', ending] of text.matchAll(cell)) {
+	for (const [match, content = '', ending] of text.matchAll(cell)) {
 		row.push(content.startsWith('"') ? content.slice(1, -1).replace(/""/g, '"') : content);
-		end += whole.length;
+		end += match.length;
 		if (ending === '\r\n') {
 			rows.push(row);
 			row = [];

@@ -62,7 +62,7 @@ test('nothing is settled while a blocker has only free recommended steps', t => 
 	t.is(shownSteps({...rest, nextSteps}).closing, null);
 });
 
-test('a risk that a step removes on the way is told beneath that step', t => {
+test('a risk that a step removes on the way is reported beneath that step', t => {
 	const [step] = blocked.nextSteps;
 	const [model] = blocked.findings;
 	if (!t.truthy(step) || !t.truthy(model)) return;
@@ -97,7 +97,7 @@ test('the mark of what is allowed comes with a key, unless an answer explains it
 });
 
 test('page 1 marks what is only noted like what is allowed', t => {
-	const findings = blocked.findings.map(one => ({...one, state: 'note' as const}));
+	const findings = blocked.findings.map(finding => ({...finding, state: 'note' as const}));
 	const result = {...blocked, findings};
 	t.true(shortTable(result).lines.some(({tone}) => tone === 'note'));
 	const table = JSON.stringify(whatIfTable(result));

@@ -57,7 +57,7 @@ test('junit: a missed requirement is a failure, no answer an error, a risk skipp
 		answers.filter(({tone}) => tone !== 'pass').length;
 	const cases = answers.length + findings.length + checks.length + scenarios.length;
 	const names = elementNames(xml);
-	const count = (name: string): number => names.filter(own => own === name).length;
+	const count = (name: string): number => names.filter(other => other === name).length;
 	t.is(count('failure'), failed);
 	t.is(count('error'), unknown + broken);
 	t.is(count('skipped'), skipped);

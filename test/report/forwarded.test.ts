@@ -36,7 +36,7 @@ for (const folder of [
 			const sentences = sentencesIn(page);
 			t.true(sentences.length > 5);
 			t.deepEqual(
-				sentences.filter((one, index) => sentences.indexOf(one) < index),
+				sentences.filter((sentence, index) => sentences.indexOf(sentence) < index),
 				[],
 			);
 			t.notRegex(page, /`ringproof |\.yaml/);

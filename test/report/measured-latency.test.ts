@@ -13,9 +13,9 @@ const {result, network} = check(rentedWithDelays());
 
 function summaryOf(figures: Partial<RttPair>) {
 	const runs = [
-		ran('steady-state', told => {
-			told.at(0).rtt('serveur1', 'serveur2', figures);
-			told.at(1).panelLate(9000);
+		ran('steady-state', history => {
+			history.at(0).rtt('serveur1', 'serveur2', figures);
+			history.at(1).panelLate(9000);
 		}),
 	];
 	const judgement = judge({network, runs});
@@ -53,8 +53,8 @@ test('only what the host cannot have caused comes on top of the published ranges
 		const atLeast = {p50Ms: atLeastMs, p95Ms: atLeastMs, p99Ms: atLeastMs, maxMs: atLeastMs};
 		const slowMotion = {factor: 50, labMs: 0.4, tunnelMs: 0.2, atLeast};
 		const runs = [
-			ran('steady-state', told => {
-				told
+			ran('steady-state', history => {
+				history
 					.at(0)
 					.rtt('node1', 'node2', {minMs: atLeastMs, p50Ms: atLeastMs, p99Ms: 1.2, slowMotion});
 			}),

@@ -76,7 +76,9 @@ for (const answers of DRAFTS) {
 		const design = openDesign(draft.text);
 		t.deepEqual(breachesOf(design), []);
 		// The guessed speed is forecast at both ends of its range, and has a sentence of its own.
-		const weighty = draft.unanswered.filter(one => one.worse !== undefined && !one.assumption);
+		const weighty = draft.unanswered.filter(
+			question => question.worse !== undefined && !question.assumption,
+		);
 		t.true(weightyGuesses(design.network).length >= weighty.length);
 	});
 }
@@ -210,7 +212,7 @@ test('page 1 names the guess that decides the verdict, until the design answers 
 	t.notRegex(textOf({...answers, controllers: 'two'}, false), /controllers/);
 });
 
-test('the ramp of delays is told in round trips, with the same figures in its scenario and its check', async t => {
+test('the ramp of delays is reported in round trips, with the same figures in its scenario and its check', async t => {
 	const {result} = await prove(loadedDesign(), {scenarios: [ownCopyOf('latency-ramp')]});
 	const happened = result.scenarios.find(({id}) => id.includes('latency-ramp'))?.happened;
 	// A round trip crosses two cables twice, and the last step has 400 ms on each.
@@ -220,6 +222,7 @@ test('the ramp of delays is told in round trips, with the same figures in its sc
 
 test('the heading of the findings does not stand empty', t => {
 	const result = withoutAdvice(loadedDesign());
-	const saysNone = (one: Result) => JSON.stringify(findingsSection(one, [])).includes('None:');
+	const saysNone = (judged: Result) =>
+		JSON.stringify(findingsSection(judged, [])).includes('None:');
 	t.deepEqual([saysNone({...result, findings: []}), saysNone(result)], [true, false]);
 });

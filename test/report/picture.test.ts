@@ -136,16 +136,16 @@ test('in two rooms with six nodes every cable of a node is one straight line', t
 	);
 });
 
-test('equal rooms are drawn alike at every width', t => {
+test('equal rooms are drawn identically at every width', t => {
 	for (let width = 280; width < 1300; width += 60) {
 		const {sites, boxes} = pictureOf(rooms, {detail: 'every-part', width, boxWidth: 108});
-		const [one, two] = ['room1', 'room2'].map(room => {
+		const [first, second] = ['room1', 'room2'].map(room => {
 			const frame = sites.find(({id}) => id === room);
-			const own = boxes.filter(({devices}) => devices[0].site === room);
-			const rows = [...new Set(own.map(({y}) => y))].sort((a, b) => a - b);
-			return own.map(box => [box.x - (frame?.x ?? 0), box.width, rows.indexOf(box.y)]);
+			const roomBoxes = boxes.filter(({devices}) => devices[0].site === room);
+			const rows = [...new Set(roomBoxes.map(({y}) => y))].sort((a, b) => a - b);
+			return roomBoxes.map(box => [box.x - (frame?.x ?? 0), box.width, rows.indexOf(box.y)]);
 		});
-		t.deepEqual(one, two, `${width} px`);
+		t.deepEqual(first, second, `${width} px`);
 	}
 });
 

@@ -168,7 +168,7 @@ test.serial(
 				...devices.flatMap(({ports}) => ports.map(port => ({id: port.name}))),
 			];
 			// An answer, the table and a step name the part that decides, which can be a cable.
-			const said = new Set(
+			const mentioned = new Set(
 				(await page.locator('.sheet > :not(#plan, #verdict, #what-if, #reasons)').allInnerTexts())
 					.join(' ')
 					.split(/[^\w-]/),
@@ -176,7 +176,7 @@ test.serial(
 			t.deepEqual(
 				ids.filter(
 					({id}) =>
-						/\d/.test(id) && said.has(id) && !devices.some(device => String(device.id) === id),
+						/\d/.test(id) && mentioned.has(id) && !devices.some(device => String(device.id) === id),
 				),
 				[],
 				name,

@@ -30,7 +30,7 @@ function drawn(ranges: readonly Range[], [lowMs, highMs]: Range) {
 	return {markup, endsMs, goesOn: markup.includes('class="onward"')};
 }
 
-test('the bar has the low ends first, and ends at the high end of the whole', t => {
+test('the bar has the low ends first, and ends at the high end of the total', t => {
 	t.like(
 		drawn(
 			[

@@ -73,7 +73,9 @@ test('the example of a row for many cables is the one whose pause the row shows'
 		const cells = row.cells.map(cell => ({...cell, lastsMs}));
 		return row.id.includes('-ceph') ? {...row, evidence: 'measured' as const, cells} : row;
 	});
-	const titles = failureTable({findings: [], checks: [], consequences}).lines.map(one => one.title);
+	const titles = failureTable({findings: [], checks: [], consequences}).lines.map(
+		line => line.title,
+	);
 	t.true(titles.includes(`any of 10 cables (such as ${slowest})`), titles.join('; '));
 });
 

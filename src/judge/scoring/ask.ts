@@ -8,35 +8,39 @@ import {switchesOf} from '../checks/_switches.ts';
 type Runs = CheckInput['runs'];
 
 /**
- * A live proof can have simulated runs too. Where a scenario ran in both engines, the measured run answers if it can, but data at
- * risk counts whichever engine showed it. A scenario that was only simulated, as most are in a quick proof, always counts.
+ * Evaluates a check. A proof in the live lab can have simulated runs too. Where a scenario ran in both engines, the measured run answers if it can,
+ * but a split brain counts whichever engine showed it. A scenario that was only simulated, as most are in a quick proof, always counts.
  */
 export function outcomeOf(check: Check, {network, runs}: CheckInput): CheckOutcome {
-	const ask = (asked: Runs): CheckOutcome => memoized(network)(asked)(check);
+	const ask = (asked: Runs): CheckOutcome => cachedOutcomes(network)(asked)(check);
 	const {measured, simulated, eachScenarioOnce} = byEngine(runs);
 	if (check.readsTable === true || measured.length === 0 || simulated.length === 0) {
 		return ask(runs);
 	}
-	const [live, modelled] = [ask(measured), ask(simulated)];
+	const [live, ofSimulator] = [ask(measured), ask(simulated)];
 	const isDataAtRisk =
-		check.category === 'split-brain' && modelled.status === 'fail' && live.status !== 'fail';
+		check.category === 'split-brain' && ofSimulator.status === 'fail' && live.status !== 'fail';
 	const isUnanswered = live.evidence === 'static' || switchesOf(live).simulatorOnly === true;
 	if (isUnanswered || isDataAtRisk) {
-		return modelled;
+		return ofSimulator;
 	}
-	const whole = eachScenarioOnce.length > measured.length ? ask(eachScenarioOnce) : live;
-	return saysMore(check, whole, live) ? whole : live;
+	const overAllScenarios = eachScenarioOnce.length > measured.length ? ask(eachScenarioOnce) : live;
+	return isMoreInformative(check, overAllScenarios, live) ? overAllScenarios : live;
 }
 
 /**
- * A check of recovery states its longest time, and no split brain is ruled out by the lab's few scenarios alone. So both need all
- * scenarios even where those do not change their status.
+ * Whether the outcome over all scenarios should replace that of the lab's runs alone. It does if it is worse. If both are equally severe, it still
+ * does for a check of recovery, which states its longest time, and for a passed check of split brain, which the lab's few scenarios cannot rule out.
  */
-function saysMore(check: Check, whole: CheckOutcome, live: CheckOutcome): boolean {
-	const worseBy = severityOf(check, whole) - severityOf(check, live);
-	const isAboutAll =
+function isMoreInformative(
+	check: Check,
+	overAllScenarios: CheckOutcome,
+	live: CheckOutcome,
+): boolean {
+	const worseBy = severityOf(check, overAllScenarios) - severityOf(check, live);
+	const needsAllScenarios =
 		check.category === 'recovery' || (check.category === 'split-brain' && live.status === 'pass');
-	return worseBy > 0 || (worseBy === 0 && isAboutAll);
+	return worseBy > 0 || (worseBy === 0 && needsAllScenarios);
 }
 
 function severityOf(check: Check, {status, gate = check.gate}: CheckOutcome): number {
@@ -54,12 +58,15 @@ const byEngine = memoize((runs: Runs) => ({
 	eachScenarioOnce: runs.filter(run => !isFillIn(run)),
 }));
 
-const memoized = memoize((network: Network) =>
-	memoizeByList((runs: Runs) => memoize((check: Check) => guarded(check, {network, runs}))),
+/** Caches each outcome by network, list of runs and check. */
+const cachedOutcomes = memoize((network: Network) =>
+	memoizeByList((runs: Runs) =>
+		memoize((check: Check) => runCatchingCrashes(check, {network, runs})),
+	),
 );
 
 /** Runs a check, and turns a crash into the status `unknown`, so that the other checks still run. */
-function guarded(check: Check, input: CheckInput): CheckOutcome {
+function runCatchingCrashes(check: Check, input: CheckInput): CheckOutcome {
 	try {
 		return check.judge(input);
 	} catch (error) {

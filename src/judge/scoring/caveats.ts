@@ -1,7 +1,7 @@
 /**
- * A row of the impact table shows the state in which a cluster settles. Checks know more: how long a tunnel needs to find the path
- * that is left, or how slow that path is. This writes it into the rows, so that no table ticks a failure which the result warns of.
- * It changes neither a row's status nor a finding.
+ * Adds caveats to the rows of the impact table. A row shows the state in which a cluster settles, but checks know more: how long a tunnel needs to
+ * find the remaining path, or how slow that path is. Without the caveat, the table would show a tick for a failure that the result warns of. A
+ * caveat changes neither a row's status nor a finding.
  */
 import {groupBy} from '../../core/group-by.ts';
 import {formatRoundTrips} from '../../core/quantity-text.ts';
@@ -24,55 +24,67 @@ import {LINK_GAP} from './findings/of-gaps.ts';
 import {STATES} from './findings/schema.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 
-type Found = Caveat & {readonly finding: Finding | undefined};
+type CaveatWithFinding = Caveat & {readonly finding: Finding | undefined};
 
 type Judged = WithFindings & {readonly answers: {readonly latency?: LatencyAnswer | undefined}};
 
+/** Each row gets at most one caveat: the one with the most severe finding, and of those the one that covers most cells. */
 export function withCaveats(
 	network: Network,
 	judged: Judged,
 	rules: readonly Check[],
 ): readonly Row[] {
 	const found = [
-		...ofWholeCluster(judged),
-		...ofChecks(network, judged, rules),
-		...ofDetours(network, judged),
-		...ofDiskTimeout(network, judged),
+		...caveatsOfFormation(judged),
+		...caveatsOfChecks(network, judged, rules),
+		...caveatsOfDetours(network, judged),
+		...caveatsOfDiskTimeout(network, judged),
 	].toSorted(
 		(a, b) => rankOf(a) - rankOf(b) || Object.keys(b.cells).length - Object.keys(a.cells).length,
 	);
-	const gravest = new Map(
+	const worstByFailure = new Map(
 		found.toReversed().flatMap(caveat => caveat.failures.map(id => [id, caveat] as const)),
 	);
 	const findings = findingsByFailure(judged);
 	return judged.consequences.map(row => {
-		const caveat = gravest.get(row.id);
-		const own = findings.get(row.id);
+		const caveat = worstByFailure.get(row.id);
+		const rowFinding = findings.get(row.id);
 		// A failure that is known to do worse needs no caveat.
-		const isWorse = losesQuorum(row) || own?.state === 'blocks';
-		return caveat === undefined || isWorse ? row : marked(row, caveat);
+		const isWorse = losesQuorum(row) || rowFinding?.state === 'blocks';
+		return caveat === undefined || isWorse ? row : withCaveat(row, caveat);
 	});
 }
 
-const rankOf = ({finding, isHarmless}: Found): number =>
+const rankOf = ({finding, isHarmless}: CaveatWithFinding): number =>
 	isHarmless === true ? STATES.length : STATES.indexOf(finding?.state ?? 'note');
 
-function ofChecks(network: Network, judged: Judged, rules: readonly Check[]): readonly Found[] {
+function caveatsOfChecks(
+	network: Network,
+	judged: Judged,
+	rules: readonly Check[],
+): readonly CaveatWithFinding[] {
 	return rules.flatMap(({id, caveats}) => {
 		const outcome = caveats && judged.checks.find(check => check.id === id);
 		if (caveats === undefined || (outcome?.status !== 'pass' && outcome?.status !== 'fail')) {
 			return [];
 		}
-		const own = judged.findings.filter(({checks}) => checks.includes(id));
-		const finding = own.find(isOpen) ?? own[0];
+		const checkFindings = judged.findings.filter(({checks}) => checks.includes(id));
+		const finding = checkFindings.find(isOpen) ?? checkFindings[0];
 		return caveats(network, outcome).map(caveat => ({...caveat, finding}));
 	});
 }
 
-/** The detours that alone take round trips beyond the target. They need miss no limit, so only the answer on latency may tell of them. */
-function ofDetours(network: Network, {answers: {latency}, findings}: Judged): readonly Found[] {
+/**
+ * Caveats for the failures whose detour takes round trips beyond 2 ms although the idle path stays below. They may miss no limit, and then have no
+ * finding.
+ */
+function caveatsOfDetours(
+	network: Network,
+	{answers: {latency}, findings}: Judged,
+): readonly CaveatWithFinding[] {
 	const finding = findings.find(
-		one => one.id === latency?.about && hasCheck(one.checks, 'figures-after-failure'),
+		candidate =>
+			candidate.id === latency?.about && hasCheck(candidate.checks, 'figures-after-failure'),
 	);
 	const {idle = null, afterFailure = null} = latency ?? {};
 	if (
@@ -83,27 +95,34 @@ function ofDetours(network: Network, {answers: {latency}, findings}: Judged): re
 	) {
 		return [];
 	}
-	return [...groupBy(judgedDetours(network), ({failure}) => failure.id)].flatMap(([id, own]) => {
-		const range = slowestOf([idle, ...own]);
-		const management = `holds; round trips ${formatRoundTrips(range.lowMs, range.highMs)}`;
-		return mayMissTarget(range)
-			? {failures: withAlike(network, id), cells: {management}, finding}
-			: [];
-	});
+	return [...groupBy(judgedDetours(network), ({failure}) => failure.id)].flatMap(
+		([id, detours]) => {
+			const range = slowestOf([idle, ...detours]);
+			const management = `holds; round trips ${formatRoundTrips(range.lowMs, range.highMs)}`;
+			return mayMissTarget(range)
+				? {failures: withAlike(network, id), cells: {management}, finding}
+				: [];
+		},
+	);
 }
 
-function ofDiskTimeout(network: Network, {findings, consequences}: Judged): readonly Found[] {
-	const finding = findings.find(one => one.id === DISK_TIMEOUT && isOpen(one));
+function caveatsOfDiskTimeout(
+	network: Network,
+	{findings, consequences}: Judged,
+): readonly CaveatWithFinding[] {
+	const finding = findings.find(candidate => candidate.id === DISK_TIMEOUT && isOpen(candidate));
 	const cells = {storage: 'disks may time out'};
 	return finding === undefined
 		? []
 		: [{failures: timingOutFailures(network, consequences), cells, finding}];
 }
 
-/** No row shows that quorum holds if the cluster does not form, or if the design lacks corosync's link. */
-function ofWholeCluster({findings, consequences}: Judged): readonly Found[] {
+/** A caveat for every row if the cluster does not form or the design lacks corosync's link, because no row may then claim that quorum holds. */
+function caveatsOfFormation({findings, consequences}: Judged): readonly CaveatWithFinding[] {
 	const missing = findings.find(({id}) => id === LINK_GAP.id);
-	const unformed = findings.find(one => isOpen(one) && hasCheck(one.checks, 'cluster-forms'));
+	const unformed = findings.find(
+		candidate => isOpen(candidate) && hasCheck(candidate.checks, 'cluster-forms'),
+	);
 	const finding = missing ?? unformed;
 	const management =
 		missing === undefined && unformed?.unanswered !== true ? 'no full cluster' : 'unknown';
@@ -119,7 +138,7 @@ function ofWholeCluster({findings, consequences}: Judged): readonly Found[] {
 			];
 }
 
-function marked(row: Row, {cells, cutsOffNodes, isHarmless, finding}: Found): Row {
+function withCaveat(row: Row, {cells, cutsOffNodes, isHarmless, finding}: CaveatWithFinding): Row {
 	const withText = (cell: Cell): Cell => {
 		const caveat = cells[cell.aspect];
 		return caveat === undefined || staysDown(cell) ? cell : {...cell, caveat};

@@ -10,7 +10,7 @@ const BLOCKING: ReadonlySet<string> = new Set([
 	'required-failures-survived',
 ]);
 
-/** It does if its worse values block the design, or if its better ones leave nothing to decide. */
+/** A guess decides the verdict if its worse values block the design, or if its better ones leave no finding to act on. */
 export function decidesVerdict({matters}: Assumed, result: Pick<Result, 'findings'>): boolean {
 	return (
 		matters !== undefined &&

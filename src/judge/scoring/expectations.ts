@@ -6,13 +6,17 @@ import {REQUIREMENTS_KEY} from './tests/schema.ts';
 
 /** Returns one finding for each written expectation that fails or has no answer. */
 export function expectationDrafts(scenarios: readonly ScenarioResult[]): readonly FindingDraft[] {
-	// What a shipped scenario finds by the design's requirements is a finding already.
-	const written = scenarios.filter(one =>
-		one.expectations.every(({key}) => key !== REQUIREMENTS_KEY),
+	// A shipped scenario without written expectations is judged by the design's requirements. What it finds has a finding already.
+	const written = scenarios.filter(scenario =>
+		scenario.expectations.every(({key}) => key !== REQUIREMENTS_KEY),
 	);
 	return written.flatMap(({id, expectations, evidence}) => {
 		const unmet = expectations.filter(({status}) => status !== 'pass');
-		const byClaim = groupBy(unmet, one => `${one.status} ${one.moment} ${one.key ?? one.claim}`);
+		const byClaim = groupBy(
+			unmet,
+			expectation =>
+				`${expectation.status} ${expectation.moment} ${expectation.key ?? expectation.claim}`,
+		);
 		return [...byClaim.values()].map(([{status, moment, claim, found}, ...others], index) => {
 			const more = others.length === 0 ? '' : ` The same goes for ${others.length} more.`;
 			return {

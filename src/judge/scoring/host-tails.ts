@@ -1,6 +1,6 @@
 /**
- * Takes out of idle round trips what the host may have added. A measurement in slow motion has its own lower bounds. At real
- * speed, only the cables' jitter and the daemons' processing make one round trip slower than the next, so the rest is the host's.
+ * Removes from idle round trips the delay that the lab's host may have added. A measurement in slow motion has its own lower bounds. At real speed,
+ * only the cables' jitter and the daemons' processing make one round trip slower than the next, so any further spread is the host's.
  */
 import {answersInPeace} from '../checks/_probes.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
@@ -20,7 +20,7 @@ export function withoutHostTails(
 	const spreadMs = PROCESSING_SPREAD_MS + cableSpreadMs(network);
 	const measured = runs.filter(({evidence}) => evidence === 'measured');
 	const trimmed = (pair: RttPair): RttPair =>
-		pair.slowMotion === undefined ? cut(pair, spreadMs) : atLeast(pair);
+		pair.slowMotion === undefined ? capTail(pair, spreadMs) : atLeast(pair);
 	const withTails = new Set<unknown>(
 		answersInPeace(measured, 'rtt')
 			.map(({result}) => result)
@@ -39,10 +39,7 @@ export function withoutHostTails(
 		: runs.map(run => ({...run, events: run.events.map(withoutTails)}));
 }
 
-/**
- * Reduces a skewed run to the lower bounds of its idle round trips. Its losses are dropped, because the host may have
- * caused them.
- */
+/** Reduces a run on an overloaded host to the lower bounds of its idle round trips. Its losses are dropped, because the host may have caused them. */
 export function certainRoundTrips(run: ScenarioRun): ScenarioRun {
 	const idle = new Set<unknown>(answersInPeace([run], 'rtt').map(({result}) => result));
 	const events = run.events
@@ -75,7 +72,7 @@ function mayHoldFramesBack(line: Impairment): boolean {
 	);
 }
 
-function cut(pair: RttPair, spreadMs: number): RttPair {
+function capTail(pair: RttPair, spreadMs: number): RttPair {
 	const limited = (ms: number | null): number | null =>
 		ms === null || pair.p50Ms === null ? ms : Math.min(ms, pair.p50Ms + spreadMs);
 	return {

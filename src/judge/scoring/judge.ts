@@ -59,7 +59,7 @@ export type Judgement = Pick<
 > &
 	Partial<Pick<Result, 'nextSteps'>>;
 
-/** A judgement or a whole result, as a comparison takes it. */
+/** A judgement or a complete result, as a comparison takes it. */
 export type Compared = Judgement & Partial<Result>;
 
 /** Judges a design. The same network and runs always give the same judgement. */
@@ -115,7 +115,7 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 	};
 }
 
-/** The impact table has the runs of its own checks. Any other run can still block, by a check that judges them all. */
+/** Summarizes each run, with the mandatory checks that it fails. Checks that read the impact table are left out, because its rows already name their runs. */
 function summariseRuns(
 	{network, runs}: CheckInput,
 	checks: readonly Check[],
@@ -188,7 +188,7 @@ function purposesMet(
 		.map(({purpose}) => purpose);
 }
 
-/** Titles an unanswered check with its doubt. */
+/** Gives an unanswered check a title that says so: `Unknown whether …`. */
 function withTrueTitle(result: CheckResult, check: Check | undefined): CheckResult {
 	if (result.status !== 'unknown' || check === undefined) {
 		return result;

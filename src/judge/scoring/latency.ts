@@ -1,4 +1,4 @@
-/** Sums up the round trip at rest for a result. */
+/** Builds a result's `latency`: the idle round trip of the slowest pair of nodes, as a range with its budget, which is the list of delays along the path. */
 import {maxOf} from '../../core/lists.ts';
 import {hopsOf} from '../../model/network/delays/crossings.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -28,7 +28,7 @@ import {formatRoundTrips} from '../../core/quantity-text.ts';
 import {fallbackLinks} from '../checks/latency/_fallback.ts';
 import {exceedsForecast, forecastRttMs} from '../checks/latency/_forecast.ts';
 
-const bounded = (ms: number): number | null => (ms === Infinity ? null : roundedMs(ms));
+const nullIfUnbounded = (ms: number): number | null => (ms === Infinity ? null : roundedMs(ms));
 
 /** Returns `undefined` if no two nodes have a path to each other. */
 export function latencyOf(network: Network, checks: readonly CheckResult[]): Latency | undefined {
@@ -44,18 +44,20 @@ export function latencyOf(network: Network, checks: readonly CheckResult[]): Lat
 	const excess = excessParts(roundedMs(figureMs - designedMs), basis);
 	const figure = isExact ? {figureMs, isInLab} : countedFigure(network, {figureMs, isInLab});
 	const {lowMs, highMs} = restRange(network, figure);
-	const own = restRange(network, figure, [budget]);
-	const isApart =
+	const pairOnly = restRange(network, figure, [budget]);
+	const hasSeparateRange =
 		(isPinged(budget) || isStated(budget)) &&
-		formatRoundTrips(own.lowMs, own.highMs) !== formatRoundTrips(lowMs, highMs);
+		formatRoundTrips(pairOnly.lowMs, pairOnly.highMs) !== formatRoundTrips(lowMs, highMs);
 	const seenMs = isInLab ? typicalMs : 0;
 	return {
 		from: budget.from.device,
 		to: budget.to.device,
 		lowMs,
 		typicalMs: Math.min(highMs, Math.max(lowMs, typicalMs)),
-		highMs: bounded(Math.max(highMs, seenMs, unexplainedBoundMs(checks))),
-		...(isApart && {own: {lowMs: own.lowMs, highMs: bounded(own.highMs)}}),
+		highMs: nullIfUnbounded(Math.max(highMs, seenMs, unexplainedBoundMs(checks))),
+		...(hasSeparateRange && {
+			own: {lowMs: pairOnly.lowMs, highMs: nullIfUnbounded(pairOnly.highMs)},
+		}),
 		parts: [
 			...budget.parts.map(({id: _, ...part}) => part),
 			...(isPinged(budget) && !isInLab ? [] : excess),
@@ -63,7 +65,7 @@ export function latencyOf(network: Network, checks: readonly CheckResult[]): Lat
 		...otherPingsOf(budget, budgets),
 		isMeasuredOnHardware: budget.parts.every(({kind}) => kind === 'ping' || kind === 'short-ping'),
 		assumesOneSite: assumesOneSite(network, budget),
-		highMsAfterFailure: bounded(maxOf(findRemainingBudgets(network).map(highOf), highMs)),
+		highMsAfterFailure: nullIfUnbounded(maxOf(findRemainingBudgets(network).map(highOf), highMs)),
 		deciding: decidingText(budget),
 		settling: settlingText(network, budget),
 	};
@@ -100,8 +102,8 @@ function idleFigures(network: Network, checks: readonly CheckResult[]) {
 }
 
 /**
- * The lab's upper bound, if real speed showed more than the cables and a busy host left it open why. That can be within the
- * design's own limit, and still above the target.
+ * Returns the lab's p99 if it exceeded the cables' delays at real speed and a busy host may be the cause, and otherwise 0. That figure can be within
+ * the design's own limit, and still above the target.
  */
 function unexplainedBoundMs(checks: readonly CheckResult[]): number {
 	const ring = checks.find(({id, status}) => id === 'ring-latency' && status === 'pass');
@@ -111,7 +113,7 @@ function unexplainedBoundMs(checks: readonly CheckResult[]): number {
 
 /** Returns the pair that is certainly above the target, or else the one that can be the slowest. Of pairs that share a ping, it is the pinged one. */
 function slowestOf(network: Network, all: readonly PairBudget[]): PairBudget | undefined {
-	const budgets = [...all.filter(one => isOwnPing(network, one)), ...all];
+	const budgets = [...all.filter(budget => isOwnPing(network, budget)), ...all];
 	const certain = largest(budgets, ({lowMs}) => lowMs);
 	if (certain === undefined || missesTarget(certain)) {
 		return certain;
@@ -119,7 +121,7 @@ function slowestOf(network: Network, all: readonly PairBudget[]): PairBudget | u
 	// Short pings leave several pairs with the same high end. Their replies then say which is slower.
 	const highestMs = maxOf(budgets.map(highOf));
 	return largest(
-		budgets.filter(one => highOf(one) === highestMs),
+		budgets.filter(budget => highOf(budget) === highestMs),
 		({lowMs}) => roundedMs(lowMs),
 	);
 }

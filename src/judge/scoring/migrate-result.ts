@@ -19,7 +19,11 @@ const STEPS: ReadonlyMap<unknown, Step> = new Map<unknown, Step>([
 	[1, old => ({...old, schemaVersion: 2, requirements: null})],
 	[
 		2,
-		old => ({...old, schemaVersion: 3, scenarios: withEach(old['scenarios'], {untrusted: null})}),
+		old => ({
+			...old,
+			schemaVersion: 3,
+			scenarios: addToEachScenario(old['scenarios'], {untrusted: null}),
+		}),
 	],
 	[
 		3,
@@ -28,7 +32,11 @@ const STEPS: ReadonlyMap<unknown, Step> = new Map<unknown, Step>([
 			schemaVersion: 4,
 			consequences: [],
 			requirements: withPurpose(old),
-			scenarios: withEach(old['scenarios'], {happened: null, expectations: [], standsFor: []}),
+			scenarios: addToEachScenario(old['scenarios'], {
+				happened: null,
+				expectations: [],
+				standsFor: [],
+			}),
 		}),
 	],
 ]);
@@ -37,8 +45,8 @@ function withPurpose({requirements}: Document): unknown {
 	return isMapping(requirements) ? {...requirements, purpose: null} : requirements;
 }
 
-/** What the older version did not know of a scenario, added to each. */
-function withEach(scenarios: unknown, added: Document): unknown {
+/** Adds to each scenario the fields that the older version did not store. */
+function addToEachScenario(scenarios: unknown, added: Document): unknown {
 	return Array.isArray(scenarios)
 		? scenarios.map((scenario: unknown) =>
 				isMapping(scenario) ? {...scenario, ...added} : scenario,

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 import {requestSchema} from '../checks/_request.ts';
 
+/** The most steps that are listed beyond the needed ones. */
 export const RECOMMENDED_MAX = 3;
 
 /** How the `why` of untried advice ends. */

@@ -10,11 +10,14 @@ export type {Blocker, Pipeline};
 
 export const pipelineOf = (result: Result): Pipeline => result.pipeline ?? decide(result, false);
 
-/** Stores the answer where `strict` changes it, so that reports rendered later agree with the exit code. */
+/**
+ * Stores the pipeline's outcome if `strict` is set, so that reports rendered later agree with the exit code. Without it, `pipelineOf` can derive the
+ * outcome.
+ */
 export const withPipeline = ({pipeline: _, ...result}: Result, {strict = false}): Result =>
 	strict ? {...result, pipeline: decide(result, strict)} : result;
 
-/** Whether a blocker is one that no check or expectation of the result stands for. */
+/** Whether a blocker is about the judgement itself, such as the verdict or a worse answer, and not about one check or expectation. */
 export const isOfJudgement = ({id}: Pick<Blocker, 'id'>): boolean =>
 	/^(?:verdict$|(?:finding|answer|harm|protection|seeds):)/.test(id);
 
@@ -31,7 +34,11 @@ export const expectationId = (
 /** Returns every expectation of every scenario, with the id that it would have as a blocker. */
 export const expectationsOf = ({scenarios}: Pick<Result, 'scenarios'>) =>
 	scenarios.flatMap(({id, expectations}) =>
-		expectations.map(one => ({...one, run: id, id: expectationId(id, one)})),
+		expectations.map(expectation => ({
+			...expectation,
+			run: id,
+			id: expectationId(id, expectation),
+		})),
 	);
 
 /** Whether an expectation as it is written fails the pipeline: one that is no worse than in the baseline does not. */
@@ -79,9 +86,9 @@ const unmetExpectations = (result: Result): readonly Blocker[] =>
 	expectationsOf(result).flatMap(({id, status, found}) => blockerOf({id, status, reason: found}));
 
 export function blockerOf(
-	one: Pick<Blocker, 'id'> & Pick<CheckResult, 'status' | 'reason'>,
+	outcome: Pick<Blocker, 'id'> & Pick<CheckResult, 'status' | 'reason'>,
 ): readonly Blocker[] {
-	const {id, status, reason} = one;
+	const {id, status, reason} = outcome;
 	return status === 'fail' || status === 'unknown' ? [{id, status, reason}] : [];
 }
 

@@ -1,4 +1,4 @@
-/** A check that predicts resets does not block, so the test that would show them has to run. */
+/** Lists the scenarios that would show the harm which a failed check predicts. Such a check does not block by itself, so these scenarios have to run. */
 import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {CHECKS} from '../checks/index.ts';

@@ -1,6 +1,6 @@
 /**
- * What checks take for granted. Where that does not hold, a check that found no flaw has tested nothing, so its pass is withdrawn. It
- * gets no finding, because another check reports the cause. A flaw that it did find stands.
+ * The premises of checks, such as that the cluster forms. If a premise does not hold, a check that found no flaw has tested nothing, so its pass is
+ * withdrawn. It gets no finding, because another check reports the cause. A flaw that it did find still counts.
  */
 import type {CheckId} from '../../model/network/check-ids.ts';
 import {idleLimitsOf} from '../../model/network/default-limit.ts';
@@ -20,7 +20,7 @@ type Facts = {
 	readonly failed: (id: CheckId) => CheckResult | undefined;
 };
 
-/** Returns what is lacking as a clause, or `null` if the premise holds. */
+/** Returns a clause that says why the premise does not hold, or `null` if it holds. */
 type Premise = (facts: Facts) => string | null;
 
 const clusterForms: Premise = ({network, failed}) => {
@@ -43,7 +43,10 @@ const distancesAreKnown: Premise = ({network}) => {
 	return part === undefined ? null : `the design does not state ${part.title}`;
 };
 
-/** Checks judge the typical delays, and only one of them asks about a range that reaches beyond the limit. */
+/**
+ * The premise that no path's range reaches beyond a limit, unless the design states the deciding delay. Checks judge the typical delays, and could
+ * pass regardless.
+ */
 function withinLimits(
 	budgets: readonly PairBudget[],
 	limits: readonly Requirement[],
@@ -115,11 +118,11 @@ export function withoutUntestedPasses(
 ): readonly CheckResult[] {
 	const facts: Facts = {
 		network,
-		failed: id => results.find(one => one.id === id && one.status === 'fail'),
+		failed: id => results.find(result => result.id === id && result.status === 'fail'),
 	};
 	return results.map(result => {
 		const premises = result.status === 'pass' ? (PREMISES[result.id] ?? []) : [];
-		const [lack] = premises.flatMap(premise => premise(facts) ?? []);
-		return lack === undefined ? result : untested(result, lack);
+		const [unmet] = premises.flatMap(premise => premise(facts) ?? []);
+		return unmet === undefined ? result : untested(result, unmet);
 	});
 }

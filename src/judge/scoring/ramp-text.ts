@@ -1,4 +1,4 @@
-/** A scenario that raises loss or delay step by step asks how much of it the cluster takes. */
+/** Words the result of a ramp: a scenario that raises loss or delay step by step, to find how much of it the cluster tolerates. */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {describeDelayRamp, describeLossRamp, rampSteps} from '../checks/latency/_ramps.ts';

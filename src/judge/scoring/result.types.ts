@@ -16,5 +16,5 @@ export type Verdict = Result['verdict'];
 export type CategoryScore = Result['categories'][number];
 export type CheckResult = Result['checks'][number];
 export type ScenarioResult = Result['scenarios'][number];
-/** What a node said of its quorum. */
+/** The quorum state that a node reported. */
 export type NodeSummary = ScenarioResult['settled'][number];

@@ -30,7 +30,7 @@ const KIND_FACTORS: Readonly<Record<string, number>> = {
 };
 
 /** The weight of lost quorum, with which no guest can start. It adds to that of the guests that stop. */
-const FROZEN_SHARE = 0.3;
+const LOST_QUORUM_SHARE = 0.3;
 /** The weight of a cable failure that resets a healthy node, whose guests are back in minutes. */
 const NEEDLESS_RESET_SHARE = 0.5;
 /** The weight of damaged data, which is worse than any outage. */
@@ -67,7 +67,7 @@ function lastingShare(network: Network, row: Row): number {
 		takesGuests(row) ? countLostGuests(row, total) / total : 0,
 		isNeedlessReset(row) ? NEEDLESS_RESET_SHARE : 0,
 	);
-	return share + (quorum?.isFrozen === true ? FROZEN_SHARE : 0);
+	return share + (quorum?.isFrozen === true ? LOST_QUORUM_SHARE : 0);
 }
 
 const isNeedlessReset = (row: Row): boolean =>
@@ -76,7 +76,7 @@ const isNeedlessReset = (row: Row): boolean =>
 /** Returns a check's risk points. A check without an answer counts half. */
 export function checkPoints(check: CheckResult): number {
 	const {id, status, gate, category} = check;
-	const weight = CATEGORY_WEIGHTS.find(one => one.category === category)?.weight ?? 0;
+	const weight = CATEGORY_WEIGHTS.find(entry => entry.category === category)?.weight ?? 0;
 	if (isNoted(check)) {
 		return 0;
 	}

@@ -48,7 +48,7 @@ export function scoreOf(
 	const costOfAPoint = (highest - lowest) / (HALFWAY_POINTS + points);
 	// The findings that decide the verdict share the points between 100 and the top of its band.
 	const deciding = drafts.filter(
-		verdict === 'not-ready' ? isFatal : one => one.state === 'blocks' || one === capping,
+		verdict === 'not-ready' ? isFatal : draft => draft.state === 'blocks' || draft === capping,
 	);
 	return {
 		verdict,
@@ -56,27 +56,32 @@ export function scoreOf(
 		findings: drafts
 			.map((draft): Finding => {
 				const {riskPoints, ...finding} = draft;
-				const fall = deciding.includes(draft) ? (100 - highest) / deciding.length : 0;
+				const bandCost = deciding.includes(draft) ? (100 - highest) / deciding.length : 0;
 				// A missing run keeps the verdict open, but it is no flaw of the design.
 				const state = draft.id === UNTESTED && draft.state === 'blocks' ? 'note' : draft.state;
-				return {...finding, state, scoreCost: rounded(fall + riskPoints * costOfAPoint)};
+				return {...finding, state, scoreCost: rounded(bandCost + riskPoints * costOfAPoint)};
 			})
 			.sort(graverFirst),
 		reasons: reasonsOf(drafts, checks),
 		categories: CATEGORY_WEIGHTS.map(({category, weight}): CategoryScore => {
-			const own = applicable(checks.filter(check => check.category === category));
-			return {category, weight, score: passedShare(own), status: worstStatus(own)};
+			const categoryChecks = applicable(checks.filter(check => check.category === category));
+			return {
+				category,
+				weight,
+				score: passedShare(categoryChecks),
+				status: worstStatus(categoryChecks),
+			};
 		}),
 	};
 }
 
-/** Returns the finding that keeps a ready design from the top of its band. */
+/** Finds the finding that caps a ready design's score at 79, if there is one. */
 export const cappingOf = <
-	One extends Pick<Finding, 'missesTwoMs' | 'probablyMissesTwoMs' | 'capsScore'>,
+	Candidate extends Pick<Finding, 'missesTwoMs' | 'probablyMissesTwoMs' | 'capsScore'>,
 >(
-	findings: readonly One[],
+	findings: readonly Candidate[],
 	verdict: Verdict,
-): One | undefined =>
+): Candidate | undefined =>
 	BANDS[verdict][1] > CAPPED_SCORE_MAX
 		? findings.find(
 				finding => finding.missesTwoMs ?? finding.probablyMissesTwoMs ?? finding.capsScore,
@@ -94,8 +99,8 @@ export function findDoubtedAnswers({answers, storageLatency}: Answered) {
 }
 
 /**
- * Moves a ready design with latency or quorum in doubt into the lower band, at the same place within it. Call this only on what
- * is shown: the search for repairs compares scores, and would otherwise buy parts to leave the band.
+ * Caps the score of a ready design whose latency or quorum is in doubt, by scaling 70–100 down to 70–79. Call this only on a result that is shown:
+ * the search for repairs compares scores, and would otherwise buy parts just to lift the cap.
  */
 export function capScore<Judged extends Scored & Answered>(judged: Judged): Judged {
 	const {findings, verdict, score} = judged;
@@ -124,12 +129,12 @@ export function capScore<Judged extends Scored & Answered>(judged: Judged): Judg
 }
 
 /**
- * Positive if the second result is the better one. A forecast that only waits for a run is in a lower band than one that
- * needs none, so those two are compared by their risks.
+ * The gain in score, which is positive if the second result is better. A forecast that only waits for a run is in a lower band than one that needs
+ * none, so those two are compared by their risk points.
  */
 export function scoreGain(before: Scored, after: Scored): number {
-	const isUnblocked = [before, after].every(one =>
-		one.findings.every(({state}) => state !== 'blocks'),
+	const isUnblocked = [before, after].every(result =>
+		result.findings.every(({state}) => state !== 'blocks'),
 	);
 	return isUnblocked && (before.verdict === 'inconclusive') !== (after.verdict === 'inconclusive')
 		? rounded(riskPointsIn(before) - riskPointsIn(after))
@@ -138,11 +143,12 @@ export function scoreGain(before: Scored, after: Scored): number {
 
 type Scored = Pick<Result, 'findings' | 'verdict' | 'score'>;
 
+/** Recovers the risk points from a stored score, by inverting the formula of `scoreOf`. */
 function riskPointsIn(result: Scored): number {
 	const costs = result.findings.map(({id, scoreCost = 0}) => (id === UNTESTED ? 0 : scoreCost));
-	const fall =
+	const bandCost =
 		cappingOf(result.findings, result.verdict) === undefined ? 0 : 100 - CAPPED_SCORE_MAX;
-	return (HALFWAY_POINTS * (sum(costs) - fall)) / (result.score - BANDS[result.verdict][0]);
+	return (HALFWAY_POINTS * (sum(costs) - bandCost)) / (result.score - BANDS[result.verdict][0]);
 }
 
 function verdictOf(drafts: readonly FindingDraft[]): Verdict {

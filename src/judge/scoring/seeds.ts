@@ -12,18 +12,21 @@ import {harmOf, isRare} from './timing-risks.ts';
 const FURTHER_SEEDS = 4;
 
 /** A run that uses this share of a limit is close to it. */
-const CLOSE = 0.8;
+const CLOSE_SHARE = 0.8;
 
-/** The closest ones stand for the others. */
+/** Only this many of the runs that are closest to a limit are repeated. */
 const CLOSE_RUNS_MAX = 3;
 
 type Seeds = {
-	/** That of the runs so far; the following ones are tried. */
+	/** The seed of the runs so far. The repeats use the numbers that follow it. */
 	readonly seed: number;
 	readonly rerun: (id: string, seed: number) => Promise<readonly ScenarioRun[]>;
 };
 
-/** The same scenarios, each with its worst run. Stops once the design is not ready whatever the seed. */
+/**
+ * Returns the same scenarios, each with its worst run over the seeds. It stops at the first failure that is not rare, because the design is then not
+ * ready.
+ */
 export async function withOtherSeeds(
 	input: CheckInput,
 	{seed, rerun}: Seeds,
@@ -36,7 +39,7 @@ export async function withOtherSeeds(
 			const again = (await rerun(first.id, other)).filter(({status}) => status === 'completed');
 			tries.push(...again.map(run => ({seed: other, run})));
 		}
-		const worst = worstTry(input, tries) ?? first;
+		const worst = pickWorstRun(input, tries) ?? first;
 		repeated.set(first, worst);
 		if (worst.seeds?.failed.length !== 0 && !isRare(network, worst)) {
 			break;
@@ -58,7 +61,7 @@ function worthRepeating(input: CheckInput): readonly ScenarioRun[] {
 	const close = runs
 		.filter(run => !failing.includes(run))
 		.map(run => ({run, used: limitUsed(network, run)}))
-		.filter(({used}) => used >= CLOSE)
+		.filter(({used}) => used >= CLOSE_SHARE)
 		.sort((a, b) => b.used - a.used);
 	return [...failing, ...close.slice(0, CLOSE_RUNS_MAX).map(({run}) => run)];
 }
@@ -75,13 +78,13 @@ export function checksOfSeeds(input: CheckInput): readonly Check[] {
 	);
 }
 
-function worstTry(
+function pickWorstRun(
 	input: CheckInput,
 	tries: readonly {readonly seed: number; readonly run: ScenarioRun}[],
 ): ScenarioRun | undefined {
 	const checks = checksOfSeeds(input);
 	const failed = tries
-		.map(one => ({...one, harm: harmOf(input.network, one.run, checks)}))
+		.map(attempt => ({...attempt, harm: harmOf(input.network, attempt.run, checks)}))
 		.filter(({harm}) => harm !== null)
 		.sort((a, b) => Number(b.harm?.dataAtRisk) - Number(a.harm?.dataAtRisk));
 	const worst = failed[0] ?? tries[0];

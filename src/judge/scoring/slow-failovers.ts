@@ -1,4 +1,4 @@
-/** The parts that corosync gets around only after the watchdog may have fired, if they fail with their links up. */
+/** Finds the parts whose silent failure (with the links up) takes so long to fail over that the watchdog may reset nodes first. */
 import type {Network} from '../../model/network/network.types.ts';
 import {plugsBelow} from '../../model/network/queries/guest-network.ts';
 import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
@@ -6,7 +6,7 @@ import {keepersOf} from '../checks/recovery/_switching.ts';
 import {switchingVsWatchdog} from '../checks/recovery/switching-vs-watchdog.ts';
 import type {CheckResult} from './result.types.ts';
 
-/** Returns the ids of their rows. */
+/** Returns the ids of these parts' rows in the impact table. */
 export function listSlowFailovers(
 	network: Network,
 	checks: readonly CheckResult[],
@@ -23,7 +23,10 @@ export function listSlowFailovers(
 	]);
 }
 
-/** One link covers for another's cables. But if each has a slow bond into one switch, their hashes may all choose that switch. */
+/**
+ * Lists the switches that every corosync link reaches over a slow bond. One link covers for another's cables, but all bonds' hashes may choose the
+ * same switch.
+ */
 function listSharedSwitches(network: Network, watchdogMs: number): readonly string[] {
 	const [first = [], ...others] = workingLinks(network).map(ring =>
 		keepersOf(network, ring)

@@ -12,13 +12,13 @@ import {failsGate, outcomeOf} from './ask.ts';
 import type {Result} from './result.types.ts';
 import {predictedHarm} from './predicted-harm.ts';
 
-/** The same arrays each time, since answers are memoized by them. */
-const alone = memoize((run: ScenarioRun) => [run]);
+/** Returns the same one-element array for a run each time, because the checks' outcomes are memoized by their list of runs. */
+const singleRunList = memoize((run: ScenarioRun) => [run]);
 const NO_RUNS: readonly ScenarioRun[] = [];
 
-/** Why this run by itself fails one of the mandatory checks; `null`: it does not. */
+/** Says why this run alone fails one of the mandatory checks that the design passes without any run. Returns `null` if it fails none. */
 export function harmOf(network: Network, run: ScenarioRun, checks: readonly Check[] = CHECKS) {
-	const input = {network, runs: alone(run)};
+	const input = {network, runs: singleRunList(run)};
 	const failed = checks.filter(
 		check => failsGate(check, input) && !failsGate(check, {network, runs: NO_RUNS}),
 	);
@@ -44,11 +44,11 @@ export const findFailedGates = (
 	checks: readonly Check[],
 ): readonly string[] =>
 	checks.flatMap(check => {
-		const input = {network, runs: alone(run)};
+		const input = {network, runs: singleRunList(run)};
 		return failsGate(check, input) && outcomeOf(check, input).evidence !== 'static' ? check.id : [];
 	});
 
-/** It fails with fewer than half of the seeds, puts no data at risk, and is not what a check of the design predicts. */
+/** Whether a run's failure is rare: it occurs with fewer than half of the seeds, puts no data at risk, and is not what a check of the design predicts. */
 export function isRare(network: Network, run: ScenarioRun): boolean {
 	const {failed = [], tried = []} = run.seeds ?? {};
 	return (
@@ -59,7 +59,7 @@ export function isRare(network: Network, run: ScenarioRun): boolean {
 	);
 }
 
-/** A mandatory check that fails in rare runs alone still fails, as a risk with its frequency. */
+/** Adds to a failed check how often it failed, if that depends on the seed. If only rare runs fail it, it is a risk and no longer blocks. */
 export function withFrequency(
 	check: Check,
 	outcome: CheckOutcome,

@@ -23,7 +23,7 @@ export function distrustOf(network: Network, run: ScenarioRun): string | null {
 }
 
 /**
- * Whether a millisecond now and then changes a figure of the run. Outages last seconds, and of a ramp's round trips only
+ * Whether an occasional millisecond of delay changes a figure of the run, as it does a p99. Outages last seconds, and of a ramp's round trips only
  * the medians and the losses count, which hold on a busy machine (`npm run bench busy`).
  */
 function usesTails({tags, events}: ScenarioRun): boolean {
@@ -33,9 +33,13 @@ function usesTails({tags, events}: ScenarioRun): boolean {
 	);
 }
 
-/** Leaves a failure or a likely miss open, and names the host's load, if it rests only on unreliable runs. */
-export function trusted(category: Category, outcome: CheckOutcome, asking: Asking): CheckOutcome {
-	const doubt = doubtAbout(category, outcome, asking);
+/** Turns a failure or a likely miss into `unknown`, and names the host's load, if it rests only on unreliable runs. */
+export function trusted(
+	category: Category,
+	outcome: CheckOutcome,
+	rejudging: Rejudging,
+): CheckOutcome {
+	const doubt = doubtAbout(category, outcome, rejudging);
 	return doubt === null
 		? outcome
 		: {
@@ -50,42 +54,47 @@ export function trusted(category: Category, outcome: CheckOutcome, asking: Askin
 const isLikelyMissed = (outcome: CheckOutcome): boolean =>
 	switchesOf(outcome).isLikelyMissed === true;
 
-function doubtAbout(category: Category, outcome: CheckOutcome, asking: Asking): string | null {
+function doubtAbout(
+	category: Category,
+	outcome: CheckOutcome,
+	rejudging: Rejudging,
+): string | null {
 	if (outcome.status !== 'fail') {
-		return isLikelyMissed(outcome) ? overloadBehind(category, outcome, asking) : null;
+		return isLikelyMissed(outcome) ? overloadBehind(category, outcome, rejudging) : null;
 	}
 	return (
-		overloadBehind(category, outcome, asking) ??
-		(category === 'latency' ? tailsBehind(asking) : null)
+		overloadBehind(category, outcome, rejudging) ??
+		(category === 'latency' ? tailsBehind(rejudging) : null)
 	);
 }
 
-type Asking = {readonly input: CheckInput; readonly ask: (input: CheckInput) => CheckOutcome};
+/** A check's input, and a function that evaluates the same check on another input. */
+type Rejudging = {readonly input: CheckInput; readonly ask: (input: CheckInput) => CheckOutcome};
 
-/** The host load that may explain a failed check, or `null` if the check fails just as gravely without the skewed runs. */
+/** The host load that may explain a failed check, or `null` if the check fails just as severely without the skewed runs. */
 function overloadBehind(
 	category: Category,
 	{status, gate}: CheckOutcome,
-	{input, ask}: Asking,
+	{input, ask}: Rejudging,
 ): string | null {
 	const {network, runs} = input;
-	const spoilt = runs.flatMap(run => {
+	const skewed = runs.flatMap(run => {
 		const signs = busySigns(network, run).filter(
 			({spoils}) => spoils === 'behaviour' || category === 'latency',
 		);
 		return signs.length === 0 ? [] : [{run, signs}];
 	});
-	const [first] = spoilt;
+	const [first] = skewed;
 	if (first === undefined) {
 		return null;
 	}
-	const others = runs.filter(run => !spoilt.some(one => one.run === run));
+	const others = runs.filter(run => !skewed.some(entry => entry.run === run));
 	const stillFails = (remaining: readonly ScenarioRun[]): boolean => {
 		const without = ask({network, runs: remaining});
 		const isAsBad = without.status === 'fail' || (status !== 'fail' && isLikelyMissed(without));
 		return isAsBad && (without.gate !== false || gate === false);
 	};
-	const certain = category === 'latency' ? spoilt.map(({run}) => certainRoundTrips(run)) : [];
+	const certain = category === 'latency' ? skewed.map(({run}) => certainRoundTrips(run)) : [];
 	if (stillFails(others) || (certain.length > 0 && stillFails([...others, ...certain]))) {
 		return null;
 	}
@@ -97,7 +106,7 @@ function overloadBehind(
  * Returns a doubt if only the slowest round trips fail the check. The lab misses some stalls, such as those of a
  * tunnel daemon or the kernel.
  */
-function tailsBehind({input, ask}: Asking): string | null {
+function tailsBehind({input, ask}: Rejudging): string | null {
 	const runs = withoutHostTails(input.network, input.runs);
 	return runs === input.runs || ask({...input, runs}).status === 'fail'
 		? null

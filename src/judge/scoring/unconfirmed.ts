@@ -51,11 +51,11 @@ type Entry = {
 	readonly checks?: readonly string[] | undefined;
 };
 
-/** The open entries that keep a verdict inconclusive. One that has the worse answer does so only while it may explain a failure. */
-export function awaitedEntries<Own extends Entry>(
-	entries: readonly Own[],
+/** Lists the entries of `unconfirmed` that keep a verdict inconclusive. One that already assumes the worst case counts only if it may explain a failure. */
+export function awaitedEntries<Given extends Entry>(
+	entries: readonly Given[],
 	result: Result,
-): readonly Own[] {
+): readonly Given[] {
 	const waiting = result.checks.filter(
 		({id, gate, awaits}) => gate && awaits === 'confirmation' && id !== 'import-confirmed',
 	);

@@ -1,4 +1,4 @@
-/** What speaks for one design against the other. Both sides are asked alike, so the order of the two never changes the outcome. */
+/** Lists what speaks for one design against the other. Both sides get the same questions, so the order of the two never changes the outcome. */
 import {stableJson} from '../../core/stable-json.ts';
 import {counted, joined} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
@@ -31,28 +31,28 @@ export type Advantage = {
 /** The smallest ratio that counts as a difference. The models cannot resolve smaller ones. */
 const RATIO_MIN = 1.2;
 
-/** Failure rates are rough, so a yearly downtime is grave only if it is twice the other, and longer by this much. */
-const GRAVE_MINUTES = 30;
+/** Failure rates are rough, so a difference in yearly downtime is severe only if one is twice the other, and longer by this many minutes. */
+const SEVERE_MINUTES = 30;
 
 /** Lists a design's advantages by importance: flaws, data, risks, downtime, then speed. */
 export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Advantage[] {
 	const {comparison, pair} = compared;
 	const {figures, guests, knowsUsers} = comparison;
 	const other = otherSide(side);
-	const [own, others] = [guests[side] ?? 0, guests[other] ?? Infinity];
+	const [guestCount, others] = [guests[side] ?? 0, guests[other] ?? Infinity];
 	const avoided = avoidedFindings(compared, side);
 	const ofFindings = (state: Finding['state']) =>
 		findingAdvantage(
-			avoided.filter(one => one.state === state),
+			avoided.filter(finding => finding.state === state),
 			pair[other],
 		);
 	const isData = ({kind}: FigureComparison): boolean => kind === 'data-lost';
 	const longest = ({ms}: FigureComparison): number => Math.max(ms[0] ?? 0, ms[1] ?? 0);
 	// The failures on the users' path count only if both designs have one, or neither has.
-	const isAlike = knowsUsers[0] === knowsUsers[1];
+	const haveSameScope = knowsUsers[0] === knowsUsers[1];
 	const scope = [
-		own > others && `runs ${counted(own, 'guest')} instead of ${others}`,
-		!isAlike && knowsUsers[side] && 'says how users reach the guests',
+		guestCount > others && `runs ${counted(guestCount, 'guest')} instead of ${others}`,
+		!haveSameScope && knowsUsers[side] && 'says how users reach the guests',
 	].filter(text => text !== false);
 	const drawbacks = listDrawbacks(compared, other);
 	const weighty = [
@@ -60,7 +60,9 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 		...figures.filter(isData).flatMap(figure => figureAdvantage(figure, side)),
 		...ofFindings('to-decide'),
 		...quorumAdvantage(pair, side, avoided),
-		...(isAlike ? [...survivalAdvantage(pair, side), ...downtimeAdvantage(comparison, side)] : []),
+		...(haveSameScope
+			? [...survivalAdvantage(pair, side), ...downtimeAdvantage(comparison, side)]
+			: []),
 		...targetAdvantage(comparison, side),
 		...scope.map(text => ({weight: 'scope' as const, text})),
 		...drawbacks
@@ -71,7 +73,9 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 	const isUnnamed = weighty.every(({weight}) => weight === 'minor');
 	return [
 		...weighty,
-		...(isUnnamed && isAlike && areJudgedAlike(compared) ? smallerMerit(drawbacks) : []),
+		...(isUnnamed && haveSameScope && haveSameRequirements(compared)
+			? smallerMerit(drawbacks)
+			: []),
 		// A pause differs too much between two runs of one design to speak for either.
 		...figures
 			.filter(figure => !isData(figure) && figure.kind !== 'pause')
@@ -80,7 +84,7 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 	];
 }
 
-/** Where nothing graver speaks for a design, one other thing does that a pipeline would not let it lose. Checks say least. */
+/** If nothing more important speaks for a design, names one other point in which the other design would be a regression. Checks are the last choice. */
 const smallerMerit = (drawbacks: readonly DesignChange[]): readonly Advantage[] =>
 	drawbacks
 		.filter(
@@ -91,8 +95,8 @@ const smallerMerit = (drawbacks: readonly DesignChange[]): readonly Advantage[] 
 		.slice(0, 1)
 		.map(change => ({weight: 'safer', text: describeMerit(change)}));
 
-/** A design that is asked less, or accepts more, is no safer for it. */
-function areJudgedAlike({comparison, pair}: ComparedPair): boolean {
+/** Whether both designs have the same requirements. One that is asked less, or accepts more, has fewer findings without being safer. */
+function haveSameRequirements({comparison, pair}: ComparedPair): boolean {
 	const [first, second] = pair.map(({network, result}) =>
 		stableJson([network.requirements.survival, result.engine.evidence]),
 	);
@@ -100,9 +104,11 @@ function areJudgedAlike({comparison, pair}: ComparedPair): boolean {
 }
 
 function targetAdvantage({latency}: Comparison, side: 0 | 1): readonly Advantage[] {
-	const [own, other] = [latency[side]?.belowTarget, latency[otherSide(side)]?.belowTarget];
-	const text = `${own === 'yes' ? 'stays' : 'probably stays'} below ${TARGET_RTT_MS} ms`;
-	return other === 'no' && (own === 'yes' || own === 'probably') ? [{weight: 'target', text}] : [];
+	const [belowTarget, other] = [latency[side]?.belowTarget, latency[otherSide(side)]?.belowTarget];
+	const text = `${belowTarget === 'yes' ? 'stays' : 'probably stays'} below ${TARGET_RTT_MS} ms`;
+	return other === 'no' && (belowTarget === 'yes' || belowTarget === 'probably')
+		? [{weight: 'target', text}]
+		: [];
 }
 
 function findingAdvantage(findings: readonly Finding[], other: ReportInput): readonly Advantage[] {
@@ -120,7 +126,7 @@ function findingAdvantage(findings: readonly Finding[], other: ReportInput): rea
 	const which =
 		length === 1 ? `${nounOf(first, 1)} (${what})` : `${nounOf(first, length)} (such as ${what})`;
 	const details = entriesOf(findings).map(
-		([one]) => `Avoids ${nounOf(one, 1)} of the other: ${findingText(one, other)}`,
+		([finding]) => `Avoids ${nounOf(finding, 1)} of the other: ${findingText(finding, other)}`,
 	);
 	return [{weight: 'grave', text: `avoids ${which}`, details}];
 }
@@ -137,9 +143,9 @@ function quorumAdvantage(
 	avoided: readonly Finding[],
 ): readonly Advantage[] {
 	const other = pair[otherSide(side)];
-	const told = new Set(avoided.flatMap(({failures}) => failures));
+	const reported = new Set(avoided.flatMap(({failures}) => failures));
 	const milder = pair[side].result.consequences.filter(
-		row => staysDown(row) && !losesQuorum(row) && !told.has(row.id),
+		row => staysDown(row) && !losesQuorum(row) && !reported.has(row.id),
 	);
 	const worse = other.result.consequences.find(
 		row => losesQuorum(row) && milder.some(({id}) => id === row.id),
@@ -162,7 +168,7 @@ function survivalAdvantage(pair: Side<ReportInput>, side: 0 | 1): readonly Advan
 	return parts.length === 0 ? [] : [{weight: 'grave', text, details}];
 }
 
-const isClearlyLess = (own: number, other: number): boolean => other > RATIO_MIN * own;
+const isClearlyLess = (value: number, other: number): boolean => other > RATIO_MIN * value;
 
 /** Compares the yearly downtimes, if both count the same failures. */
 function downtimeAdvantage({tradeOff}: Comparison, side: 0 | 1): readonly Advantage[] {
@@ -172,16 +178,16 @@ function downtimeAdvantage({tradeOff}: Comparison, side: 0 | 1): readonly Advant
 	if (minutes === null) {
 		return [];
 	}
-	const [own, others] = [minutes[side], minutes[other]];
+	const [sideMinutes, others] = [minutes[side], minutes[other]];
 	const unrated = new Set(downtime[other]?.unrated);
 	const isSure = (downtime[side]?.unrated ?? []).every(part => unrated.has(part));
-	if (!isSure || others - own < 1 || !isClearlyLess(own, others)) {
+	if (!isSure || others - sideMinutes < 1 || !isClearlyLess(sideMinutes, others)) {
 		return [];
 	}
 	const what = `the expected yearly downtime${isWithoutRoom ? ', apart from the room’s,' : ''}`;
 	return [
 		{
-			weight: others >= Math.max(2 * own, own + GRAVE_MINUTES) ? 'grave' : 'minor',
+			weight: others >= Math.max(2 * sideMinutes, sideMinutes + SEVERE_MINUTES) ? 'grave' : 'minor',
 			text: `cuts ${what} from ${texts[other]} to ${texts[side]}`,
 			isFigure: true,
 		},
@@ -189,19 +195,19 @@ function downtimeAdvantage({tradeOff}: Comparison, side: 0 | 1): readonly Advant
 }
 
 function figureAdvantage({kind, subject, ms}: FigureComparison, side: 0 | 1): readonly Advantage[] {
-	const [own, other] = [ms[side], ms[otherSide(side)]];
+	const [sideMs, other] = [ms[side], ms[otherSide(side)]];
 	// A difference between round trips below a millisecond does not matter to a buyer.
-	if (own === null || other === null || !isClearlyLess(own, other) || other < 1) {
+	if (sideMs === null || other === null || !isClearlyLess(sideMs, other) || other < 1) {
 		return [];
 	}
-	const [from, to] = [formatDurationMs(other), formatDurationMs(own)];
+	const [from, to] = [formatDurationMs(other), formatDurationMs(sideMs)];
 	if (kind !== 'data-lost') {
 		const typically = kind === 'round-trip' ? 'typically ' : '';
 		const text = `${typically}cuts ${subject} from ${from} to ${to}`;
 		return [{weight: 'minor', text, isFigure: true}];
 	}
 	const text =
-		own === 0
+		sideMs === 0
 			? `loses no data in a failover instead of up to ${from}`
 			: `cuts ${subject} from ${from} to ${to}`;
 	return [{weight: 'grave', text}];

@@ -33,14 +33,14 @@ export function conclusionOf(ranked: RankedPair): Conclusion {
 		];
 		return {better, headline: tieText(comparison, advantages), reasons: prose(reasons)};
 	}
-	const [own, others] = better === 0 ? [first, second] : [second, first];
+	const [winner, others] = better === 0 ? [first, second] : [second, first];
 	const {clause, note} = costText(comparison, better);
 	const isAsSafe =
 		listDrawbacks(ranked, better).length === 0 &&
-		comparison.verdict.every(one => one !== 'not-ready') &&
+		comparison.verdict.every(verdict => verdict !== 'not-ready') &&
 		advantages[better].every(({weight}) => weight === 'minor' || weight === 'target');
 	const reasons = [
-		claimText('It', isAsSafe ? ['is no less safe', ...own.slice(0, 1)] : own, clause),
+		claimText('It', isAsSafe ? ['is no less safe', ...winner.slice(0, 1)] : winner, clause),
 		note,
 		missesTwoMs(pair[better].result) ? null : missedTargetText(comparison, better),
 		claimText('The other', others, null),
@@ -52,13 +52,13 @@ export function conclusionOf(ranked: RankedPair): Conclusion {
 	return {better, headline, reasons: prose(reasons)};
 }
 
-/** No design is preferred in silence if it misses 2 ms within its owner's limit, or may miss it where the other does not. */
+/** Warns that the better design misses 2 ms although it meets its owner's limit, or that it may miss 2 ms where the other does not. */
 function missedTargetText({latency}: Comparison, better: 0 | 1): string | null {
-	const [own, other] = [latency[better]?.belowTarget, latency[otherSide(better)]?.belowTarget];
-	if (own === 'no') {
+	const [winner, other] = [latency[better]?.belowTarget, latency[otherSide(better)]?.belowTarget];
+	if (winner === 'no') {
 		return `${other === 'no' ? 'Neither stays' : 'But it does not stay'} below ${TARGET_RTT_MS} ms.`;
 	}
-	return own === 'unknown' && other === 'yes'
+	return winner === 'unknown' && other === 'yes'
 		? `But it is unknown whether it stays below ${TARGET_RTT_MS} ms.`
 		: null;
 }
@@ -72,14 +72,14 @@ function claimText(name: string, offers: readonly string[], cost: string | null)
 	return claims.length === 0 ? null : `${name} ${claims.join('. It ')}.`;
 }
 
-/** A small difference is not named in the same breath as a grave one. */
+/** Chooses the advantages to name. A small difference is not named together with a severe one. */
 function namedOf(advantages: readonly Advantage[]): readonly string[] {
 	const weighty = advantages.filter(({weight}) => weight !== 'minor');
 	return (weighty.length > 0 ? weighty : advantages).slice(0, NAMED_MAX).map(({text}) => text);
 }
 
 function tieText({verdict}: Comparison, advantages: Side<readonly Advantage[]>): string {
-	if (verdict.every(one => one === 'not-ready')) {
+	if (verdict.every(sideVerdict => sideVerdict === 'not-ready')) {
 		return 'Neither is ready';
 	}
 	return advantages.every(({length}) => length > 0)
@@ -87,22 +87,24 @@ function tieText({verdict}: Comparison, advantages: Side<readonly Advantage[]>):
 		: 'Neither is clearly better';
 }
 
-/** `names` and the sentence begin with the side `lead`. */
+/** Compares the verdicts. The sentence begins with the side `lead`, whose name comes first in `names`. */
 function readinessText(pair: Side<ReportInput>, names: Side<string>, lead: 0 | 1): string | null {
-	const [own, other] = [standingOf(pair[lead].result), standingOf(pair[otherSide(lead)].result)];
-	const [one, two] = [own, other].map(
-		standing => `${standing.isUntested ? 'has' : 'is'} ${standingWords(standing).toLowerCase()}`,
+	const [leader, other] = [standingOf(pair[lead].result), standingOf(pair[otherSide(lead)].result)];
+	const [first, second] = [leader, other].map(
+		facts => `${facts.isUntested ? 'has' : 'is'} ${standingWords(facts).toLowerCase()}`,
 	);
-	if (one !== two) {
-		return `${names[0]} ${one}; ${names[1]} ${two}.`;
+	if (first !== second) {
+		return `${names[0]} ${first}; ${names[1]} ${second}.`;
 	}
-	return own.verdict === 'not-ready' ? null : `Both have the verdict “${standingWords(own)}”.`;
+	return leader.verdict === 'not-ready'
+		? null
+		: `Both have the verdict “${standingWords(leader)}”.`;
 }
 
-/** A guessed purpose asks the same of a design as a stated one. The oldest results have none. */
+/** Whether the designs were judged for different purposes, guessed or stated. The oldest results have none. */
 export function haveOtherGoals(results: readonly Result[]): boolean {
-	const [one, two] = results.map(({requirements}) => requirements?.purpose?.name);
-	return one !== undefined && two !== undefined && one !== two;
+	const [first, second] = results.map(({requirements}) => requirements?.purpose?.name);
+	return first !== undefined && second !== undefined && first !== second;
 }
 
 const goalsText = (pair: Side<ReportInput>): string | null =>
@@ -112,15 +114,15 @@ const goalsText = (pair: Side<ReportInput>): string | null =>
 
 /** The designs' titles, or their files if they have the same title. */
 function quotedNames(comparison: Comparison): Side<string> {
-	const [one, two] = comparison.titles;
-	return one === two ? namesOf(comparison) : [`“${one}”`, `“${two}”`];
+	const [firstTitle, secondTitle] = comparison.titles;
+	return firstTitle === secondTitle ? namesOf(comparison) : [`“${firstTitle}”`, `“${secondTitle}”`];
 }
 
-/** The files' own names, where these tell them apart. */
+/** The files' names without their folders, if those tell the two designs apart. */
 export function namesOf({designs}: Comparison): readonly [string, string] {
-	const [one = '', two = ''] = designs.map(path => path.split(/[/\\]/).at(-1));
-	if (one !== two) {
-		return [one, two];
+	const [first = '', second = ''] = designs.map(path => path.split(/[/\\]/).at(-1));
+	if (first !== second) {
+		return [first, second];
 	}
-	return designs[0] === designs[1] ? [`${one} (first)`, `${two} (second)`] : designs;
+	return designs[0] === designs[1] ? [`${first} (first)`, `${second} (second)`] : designs;
 }

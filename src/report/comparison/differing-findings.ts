@@ -1,4 +1,4 @@
-/** Which findings set two designs apart. Every form of a comparison asks here, so that none calls a renamed flaw a gain. */
+/** Decides which findings set two designs apart. Every format of a comparison uses this, so that none takes a renamed flaw for a gain. */
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import {isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
@@ -11,8 +11,8 @@ import type {ComparedPair, Comparison} from './comparison.types.ts';
 const EVER_PRESENT: ReadonlySet<string> = new Set(['site', 'firewall', 'uplink', 'power feed']);
 
 /** Whether both verdicts hold round trips to the same limit. */
-export const haveOneLimit = ({latency: [one, two]}: Comparison): boolean =>
-	one === null || two === null || one.limitMs === two.limitMs;
+export const haveOneLimit = ({latency: [first, second]}: Comparison): boolean =>
+	first === null || second === null || first.limitMs === second.limitMs;
 
 /** What is worse in this design than in the other. */
 export const listDrawbacks = ({changes}: ComparedPair, side: 0 | 1): readonly DesignChange[] =>
@@ -21,22 +21,24 @@ export const listDrawbacks = ({changes}: ComparedPair, side: 0 | 1): readonly De
 	);
 
 /**
- * The findings of a design that the other one does not have, not even on parts with other names. A flaw of which the other
- * has only a risk left counts too, unless it is the other's goal that asks for less.
+ * The findings of a design that the other one does not have, not even on parts with other names. A blocker that is only a risk in the other design
+ * counts too, if both have the same purpose.
  */
 export function ownFindings(compared: ComparedPair, side: 0 | 1): readonly Finding[] {
-	const [one, two] = compared.pair.map(({result}) => result.requirements?.purpose?.name);
+	const [firstPurpose, secondPurpose] = compared.pair.map(
+		({result}) => result.requirements?.purpose?.name,
+	);
 	const changes = listDrawbacks(compared, side).filter(change => change.kind === 'finding');
-	return changes.filter(isOnlyHere).flatMap(({finding, wasAlike}) => {
-		const state = wasAlike?.state ?? 'note';
-		const isGraver = state === 'to-decide' && isFatal(finding) && one === two;
-		return state === 'note' || isGraver ? finding : [];
+	return changes.filter(isOnlyHere).flatMap(({finding, wasOfSameKind}) => {
+		const state = wasOfSameKind?.state ?? 'note';
+		const isWorse = state === 'to-decide' && isFatal(finding) && firstPurpose === secondPurpose;
+		return state === 'note' || isWorse ? finding : [];
 	});
 }
 
 /** The findings of one design that the other could show too, and does not. */
 export const unsharedFindings = (compared: ComparedPair, side: 0 | 1): readonly Finding[] =>
-	ownFindings(compared, side).filter(one => !isOutOfSight(one, compared.comparison, side));
+	ownFindings(compared, side).filter(finding => !isOutOfSight(finding, compared.comparison, side));
 
 /** The other design's findings that count in favour of this one. */
 export function avoidedFindings(compared: ComparedPair, side: 0 | 1): readonly Finding[] {

@@ -54,12 +54,12 @@ export function comparisonDocument(
 	const {headline, reasons} = conclusionOf(ranked);
 	const findings = [ownFindings(ranked, 0), ownFindings(ranked, 1)];
 	const names = namesOf(comparison);
-	const isWhole = all || isPage;
-	const max = isWhole ? Infinity : ITEMS_MAX;
+	const isComplete = all || isPage;
+	const max = isComplete ? Infinity : ITEMS_MAX;
 	// A finding says better than its check what is wrong.
-	const told = new Set(findings.flat().flatMap(finding => finding.checks));
+	const reported = new Set(findings.flat().flatMap(finding => finding.checks));
 	const shown = checks.filter(
-		({id, change}) => all || ((change === 'better' || change === 'worse') && !told.has(id)),
+		({id, change}) => all || ((change === 'better' || change === 'worse') && !reported.has(id)),
 	);
 	const merits = ranked.changes
 		.filter(change => change.kind === 'protection' || change.kind === 'harm')
@@ -71,11 +71,11 @@ export function comparisonDocument(
 			table(['', ...names], [...quoteRows(comparison), ...figureRows(comparison, results, all)]),
 			aside(notesOf(comparison, all).join(' ')),
 			...answerSections(results, names),
-			...findings.map((own, side) =>
+			...findings.map((sideFindings, side) =>
 				section(
 					`Only in ${names[side] ?? ''}`,
 					list(
-						own.map(one => findingItem(one)),
+						sideFindings.map(finding => findingItem(finding)),
 						max,
 					),
 				),
@@ -86,7 +86,7 @@ export function comparisonDocument(
 			tradeOff === undefined ? null : section('Hardware', list(hardwareTexts(tradeOff), max)),
 			section('Changed in the design', list(changes, max)),
 			aside(
-				`Evidence: ${[...new Set(evidence)].map(one => EVIDENCE_TAGS[one]).join(' and ')}. ${NOT_COMPARED}${isWhole ? '' : ` ${rest}`}`,
+				`Evidence: ${[...new Set(evidence)].map(kind => EVIDENCE_TAGS[kind]).join(' and ')}. ${NOT_COMPARED}${isComplete ? '' : ` ${rest}`}`,
 			),
 		],
 	};
@@ -97,10 +97,10 @@ function answerSections(results: Side<Result>, names: Side<string>): Blocks {
 	const answers = results.flatMap((result, side) =>
 		answersOf(result).map(({question, tone, text}) => ({question, tone, text, label: names[side]})),
 	);
-	return [...groupBy(answers, ({question}) => question)].map(([question, own]) => {
-		const [one, two] = own;
-		const isSame = one.text === two?.text && one.tone === two.tone;
-		return section(question, list(isSame ? [{...one, label: 'Both'}] : own));
+	return [...groupBy(answers, ({question}) => question)].map(([question, sideAnswers]) => {
+		const [first, second] = sideAnswers;
+		const isSame = first.text === second?.text && first.tone === second.tone;
+		return section(question, list(isSame ? [{...first, label: 'Both'}] : sideAnswers));
 	});
 }
 
@@ -126,43 +126,50 @@ function figureRows(
 		...(haveOtherGoals(results)
 			? [['Goal', ...results.map(({requirements}) => requirements?.purpose?.name ?? '')]]
 			: []),
-		['Score', ...score.map((one, side) => (isScored(side) ? scoreText(one) : 'not scored'))],
+		[
+			'Score',
+			...score.map((sideScore, side) => (isScored(side) ? scoreText(sideScore) : 'not scored')),
+		],
 		['Guests', ...guests.map(count => String(count ?? 'unknown'))],
 		['Downtime per year', ...downtime.map(downtimeText)],
 		[typical.label, ...typical.texts],
 	];
 	// Guests notice the storage's pause, so it is shown even if both designs have it.
-	const shown = figures.filter(one => all || one.kind === 'pause' || isTelling(one));
+	const shown = figures.filter(figure => all || figure.kind === 'pause' || isTelling(figure));
 	return [
-		...rows.filter(([, one, two]) => all || one !== two),
-		...shown.map(one => figureRow(one, all)),
+		...rows.filter(([, first, second]) => all || first !== second),
+		...shown.map(figure => figureRow(figure, all)),
 	];
 }
 
-/** Whether two figures differ by more than the few percent that two runs of one design do. The answers tell the round trips. */
-const isTelling = ({kind, ms: [one, two]}: FigureComparison): boolean =>
+/** Whether two figures differ by more than the few percent that two runs of one design do. Round trips never count, because the answers give them. */
+const isTelling = ({kind, ms: [first, second]}: FigureComparison): boolean =>
 	kind !== 'round-trip' &&
-	one !== null &&
-	two !== null &&
-	Math.abs(one - two) > 0.05 * Math.max(one, two);
+	first !== null &&
+	second !== null &&
+	Math.abs(first - second) > 0.05 * Math.max(first, second);
 
 function figureRow({title, ms, limitedBy}: FigureComparison, all: boolean): readonly string[] {
-	const cells = ms.map((one, side) => {
+	const cells = ms.map((sideMs, side) => {
 		const limit = all ? (limitedBy[side] ?? null) : null;
-		if (one === null || one === 0) {
-			return one === 0 ? 'none' : '–';
+		if (sideMs === null || sideMs === 0) {
+			return sideMs === 0 ? 'none' : '–';
 		}
-		return formatDurationMs(one) + (limit === null ? '' : `, limited by ${limit}`);
+		return formatDurationMs(sideMs) + (limit === null ? '' : `, limited by ${limit}`);
 	});
 	return [title, ...cells];
 }
 
 function notesOf(comparison: Comparison, all: boolean): readonly string[] {
 	const {tradeOff, figures} = comparison;
-	const [one, two] = tradeOff === undefined ? [] : comparedDowntime(tradeOff.downtime).texts;
-	const hasTransfers = figures.some(own => own.kind === 'transfer' && (all || isTelling(own)));
+	const [first, second] = tradeOff === undefined ? [] : comparedDowntime(tradeOff.downtime).texts;
+	const hasTransfers = figures.some(
+		figure => figure.kind === 'transfer' && (all || isTelling(figure)),
+	);
 	return [
-		...(tradeOff !== undefined && (all || one !== two) ? downtimeNotes(tradeOff.downtime) : []),
+		...(tradeOff !== undefined && (all || first !== second)
+			? downtimeNotes(tradeOff.downtime)
+			: []),
 		...latencyNotes(comparison, all),
 		...(hasTransfers ? ['Transfers take at least this long.'] : []),
 	];
@@ -170,12 +177,12 @@ function notesOf(comparison: Comparison, all: boolean): readonly string[] {
 
 function latencyNotes(comparison: Comparison, all: boolean): readonly string[] {
 	const {latency, figures} = comparison;
-	const isShown = figures.some(one => one.kind === 'round-trip');
+	const isShown = figures.some(figure => figure.kind === 'round-trip');
 	const limits = latency
-		.map(one => one?.limitMs ?? null)
+		.map(sideLatency => sideLatency?.limitMs ?? null)
 		.map(ms => (ms === null ? 'none' : formatDurationMs(ms)));
 	return [
-		...(all && isShown && latency.some(one => one?.isTypical === true)
+		...(all && isShown && latency.some(sideLatency => sideLatency?.isTypical === true)
 			? ['Round trips are typical figures, since they rest on guessed buffers or delays.']
 			: []),
 		...(haveOneLimit(comparison)
@@ -194,14 +201,16 @@ function failureItems({comparison, changes}: RankedPair): readonly Item[] {
 	const telling = comparison.failures.filter(
 		({id, consequence}) => !consequence.includes(null) || costlier.has(id),
 	);
-	const alike = groupBy(telling, one => JSON.stringify([failureKind(one), changeOf(one)]));
-	return [...alike.values()].map(rows => ({...changeOf(rows[0]), label: failuresText(rows, [])}));
+	const groups = groupBy(telling, failure =>
+		JSON.stringify([failureKind(failure), changeOf(failure)]),
+	);
+	return [...groups.values()].map(rows => ({...changeOf(rows[0]), label: failuresText(rows, [])}));
 }
 
 function changeOf(failure: FailureComparison): Item {
 	const {consequence, violated, worse, unknown} = failure;
-	const [before, after] = consequence.map((one, side) => {
-		const word = one === null ? 'not there' : CONSEQUENCE_WORDS[one];
+	const [before, after] = consequence.map((sideConsequence, side) => {
+		const word = sideConsequence === null ? 'not there' : CONSEQUENCE_WORDS[sideConsequence];
 		return unknown[side] === true ? `${word} or worse` : word;
 	});
 	const isOpen = unknown[1] && worse[1] === null;

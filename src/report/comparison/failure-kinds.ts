@@ -28,11 +28,14 @@ export type FailureKind = {
 
 /** Lists the kinds that either design has, the worst first. */
 export function failureKindsOf([first, second]: Side<ReportInput>): readonly FailureKind[] {
-	const [one, two] = [outcomesOf(first), outcomesOf(second)];
+	const [firstOutcomes, secondOutcomes] = [outcomesOf(first), outcomesOf(second)];
 	const worstRank = ({outcomes}: FailureKind): number =>
 		Math.min(...outcomes.map(outcome => toneRank(outcome?.tone ?? 'pass')));
-	return [...new Set([...one.keys(), ...two.keys()])]
-		.map((part): FailureKind => ({part, outcomes: [one.get(part) ?? null, two.get(part) ?? null]}))
+	return [...new Set([...firstOutcomes.keys(), ...secondOutcomes.keys()])]
+		.map((part): FailureKind => ({
+			part,
+			outcomes: [firstOutcomes.get(part) ?? null, secondOutcomes.get(part) ?? null],
+		}))
 		.sort((a, b) => worstRank(a) - worstRank(b));
 }
 
@@ -51,9 +54,9 @@ function outcomesOf({result, network}: ReportInput): ReadonlyMap<string, Outcome
 		.map(row => ({row, tone: toneOf(row, findings.get(row.id))}))
 		.sort((a, b) => toneRank(a.tone) - toneRank(b.tone));
 	return new Map(
-		[...groupBy(rated, ({row}) => kindText(row, network))].map(([part, own]) => {
-			const [{tone, row: worst}] = own;
-			const rows = own.map(({row}) => row);
+		[...groupBy(rated, ({row}) => kindText(row, network))].map(([part, ofKind]) => {
+			const [{tone, row: worst}] = ofKind;
+			const rows = ofKind.map(({row}) => row);
 			const effect = [effectText(rows, network.workload.services.length), caveatText(worst)]
 				.filter(Boolean)
 				.join(' ');

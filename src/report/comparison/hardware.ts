@@ -1,4 +1,4 @@
-/** The pieces that the second design adds, drops or changes. */
+/** Describes the hardware that the second design adds, drops or changes. */
 import {priceText} from '../../core/money.ts';
 import type {HardwareItem} from '../summary/hardware.ts';
 import {namesText} from '../summary/order.ts';

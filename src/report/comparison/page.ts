@@ -57,11 +57,11 @@ export function comparisonPage(ranked: RankedPair, all = false): Document {
 
 /** Only what concerns outages or lost data gets a tick. */
 function advantageSections({better, advantages}: RankedPair, all: boolean): Blocks {
-	const sections = advantages.map((own, side) =>
+	const sections = advantages.map((sideAdvantages, side) =>
 		section(
 			`In favour of the ${side === 0 ? 'first' : 'second'}`,
 			list(
-				own.flatMap(({weight, text, details = [`${capital(text)}.`]}) =>
+				sideAdvantages.flatMap(({weight, text, details = [`${capital(text)}.`]}) =>
 					details.map((words): Item => ({tone: weight === 'grave' ? 'pass' : null, text: words})),
 				),
 				all ? Infinity : ADVANTAGES_MAX,
@@ -103,8 +103,8 @@ function overviewRows({totals}: Comparison, pair: Pair): readonly TableRow[] {
 	const questions = [...groupBy(answers.flat(), ({id}) => id)].map(([id, [{question}]]) =>
 		rowOf(
 			question,
-			answers.map(own => {
-				const answer = own.find(one => one.id === id);
+			answers.map(sideAnswers => {
+				const answer = sideAnswers.find(candidate => candidate.id === id);
 				return answer ? {tone: answer.tone, text: answer.text} : NOTHING;
 			}),
 		),
@@ -136,7 +136,7 @@ function verdictCell(input: ReportInput): Cell {
 	};
 }
 
-/** Names a goal that both designs have, and warns of different limits. The conclusion tells of different goals. */
+/** Names a goal that both designs have, and warns of different limits. Different goals are reported in the conclusion. */
 function standardText(comparison: Comparison, [first, second]: Pair): string {
 	const goal = goalText(first.result);
 	const isShared = goal === goalText(second.result);
@@ -149,10 +149,15 @@ function standardText(comparison: Comparison, [first, second]: Pair): string {
 		.join(' ');
 }
 
-/** Whether the designs differ in it, or either one does not survive it. A node's row is always shown, since it has the storage's pause. */
-const isTelling = ({outcomes: [one, two]}: FailureKind): boolean =>
-	[one, two].some(outcome => outcome !== null && (outcome.tone !== 'pass' || outcome.isOfNode)) ||
-	(one !== null && two !== null && one.effect !== two.effect);
+/**
+ * Whether a kind of failure gets a row: the designs differ in it, or one does not survive it. A node's row is always shown, since it has the
+ * storage's pause.
+ */
+const isTelling = ({outcomes: [first, second]}: FailureKind): boolean =>
+	[first, second].some(
+		outcome => outcome !== null && (outcome.tone !== 'pass' || outcome.isOfNode),
+	) ||
+	(first !== null && second !== null && first.effect !== second.effect);
 
 const failureTable = (kinds: readonly FailureKind[]): Table =>
 	table(
@@ -171,11 +176,11 @@ const failureTable = (kinds: readonly FailureKind[]): Table =>
 		),
 	);
 
-/** What the table of failures cannot tell, once if that holds for both designs. */
+/** What the table of failures does not cover. If that is the same for both designs, it is said once. */
 function gapsText(pair: Pair): string {
 	const gaps = pair.map(({result}) => gapsOf(result).join(' '));
-	const own = gaps.flatMap((words, side) => (words === '' ? [] : `${SIDES[side]}: ${words}`));
-	return gaps[0] === gaps[1] ? (gaps[0] ?? '') : own.join(' ');
+	const labelled = gaps.flatMap((words, side) => (words === '' ? [] : `${SIDES[side]}: ${words}`));
+	return gaps[0] === gaps[1] ? (gaps[0] ?? '') : labelled.join(' ');
 }
 
 function partsTable(pair: Pair): Table {
@@ -190,7 +195,7 @@ function partsTable(pair: Pair): Table {
 	return table(['Parts', ...SIDES], rows);
 }
 
-/** Joins two lists. A name that only the second has follows the same name as there. */
+/** Merges two lists of names. A name that only the second has keeps its predecessor: [a, c] and [a, b] give [a, b, c]. */
 function interleaved(first: readonly string[], second: readonly string[]): readonly string[] {
 	const names = [...first];
 	for (const [index, name] of second.entries()) {
@@ -209,8 +214,8 @@ function partsCell(items: readonly HardwareItem[]): Cell {
 	const kinds = [...groupBy(items, ({specification}) => specification)];
 	const details = kinds
 		.filter(([specification]) => specification !== '')
-		.map(([specification, alike]) =>
-			kinds.length === 1 ? specification : `${pieceCount(alike)} × ${specification}`,
+		.map(([specification, pieces]) =>
+			kinds.length === 1 ? specification : `${pieceCount(pieces)} × ${specification}`,
 		)
 		.join('; ');
 	const {amounts} = orderOf(items);

@@ -23,7 +23,7 @@ function whyIncomparable({tradeOff, totals}: Comparison): string | null {
 	if (!totals.every(hasPrices)) {
 		return totals.some(hasPrices) ? 'Only one of them has prices.' : 'Neither has prices.';
 	}
-	return tradeOff.price.some(one => tradeOff.price.some(two => one.amount * two.amount < 0))
+	return tradeOff.price.some(price => tradeOff.price.some(other => price.amount * other.amount < 0))
 		? 'The prices are in different currencies, which are not converted.'
 		: null;
 }

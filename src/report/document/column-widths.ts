@@ -4,7 +4,7 @@ import {wrapped} from '../wrap.ts';
 type Rows = readonly (readonly string[])[];
 
 /** The width of a column's longest word, and the most that it is given. */
-type Limits = {readonly least: number; readonly whole: number};
+type Limits = {readonly least: number; readonly most: number};
 
 /** A table keeps its even columns unless others save this many lines. */
 const SAVED_LINES_MIN = 2;
@@ -17,16 +17,16 @@ export function columnWidths(rows: Rows, room: number): readonly number[] | null
 	const columns = (rows[0] ?? []).map((_, index) => rows.map(row => row[index] ?? ''));
 	const limits = columns.map(cells => ({
 		least: longest(cells.flatMap(cell => cell.split(' '))),
-		whole: longest(cells),
+		most: longest(cells),
 	}));
 	const even = fitted(limits, room);
 	if (even === null) {
 		return null;
 	}
-	const narrowed = limits.flatMap(({least, whole}, index) => {
-		const others = longest((columns[index] ?? []).filter(({length}) => length < whole));
+	const narrowed = limits.flatMap(({least, most}, index) => {
+		const others = longest((columns[index] ?? []).filter(({length}) => length < most));
 		const widths = fitted(
-			limits.with(index, {least, whole: Math.max(others, Math.ceil(whole / 2))}),
+			limits.with(index, {least, most: Math.max(others, Math.ceil(most / 2))}),
 			room,
 		);
 		return widths === null ? [] : {widths, height: heightOf(rows, widths)};
@@ -45,7 +45,7 @@ const longest = (texts: readonly string[]): number =>
 
 function fitted(limits: readonly Limits[], room: number): readonly number[] | null {
 	for (let cap = room; cap > 0; cap -= 1) {
-		const widths = limits.map(({least, whole}) => Math.max(least, Math.min(whole, cap)));
+		const widths = limits.map(({least, most}) => Math.max(least, Math.min(most, cap)));
 		if (sum(widths) <= room) {
 			return widths;
 		}

@@ -30,7 +30,10 @@ export function documentText({title, meta, blocks}: Document, options: ScreenOpt
 	const {bold, dim} = screen.paint;
 	const [head, body] =
 		first?.kind === 'answer'
-			? [[...conclusionLines(first, place), ...paragraph(title, place).map(one => dim(one))], rest]
+			? [
+					[...conclusionLines(first, place), ...paragraph(title, place).map(line => dim(line))],
+					rest,
+				]
 			: [paragraph(title, place).map(line => bold(line)), shown];
 	const source = paragraph(meta ?? '', place).map(line => dim(line));
 	return [[...head, ...source], ...body.map(block => linesOf(block, place))]
@@ -117,7 +120,7 @@ const startsApart = (
 	block.kind === 'section'
 		? block.role === 'step' || block.role === 'way-back'
 		: (role === 'step' || role === 'way-back') &&
-			[block, before].some(one => one?.kind === 'commands');
+			[block, before].some(neighbour => neighbour?.kind === 'commands');
 
 function itemLines(item: PlainItem, bullet: string, place: Place): Lines {
 	const {label, text, tone, details = []} = item;

@@ -8,7 +8,7 @@ import type {NodeTimeline, Span} from '../../engines/interface/timeline.ts';
 import type {GuestHistory, GuestSpan} from '../replay-guests.ts';
 import type {Band, Look, Stretch} from './bands.types.ts';
 
-/** More member ids than this are counted. */
+/** With more member ids than this, only their number is shown. */
 const IDS_MAX = 6;
 
 export function nodeBands(nodes: readonly NodeTimeline[]): readonly Band[] {
@@ -46,28 +46,28 @@ export function guestBands(
 		hosts?.get(guest) ?? spans.flatMap(({nodes}) => nodes)[0] ?? 'no node';
 	return [...groupBy(guests, hostOf)]
 		.sort(([a], [b]) => naturalOrder(a, b))
-		.map(([host, own]) => ({
+		.map(([host, hostGuests]) => ({
 			kind: 'guests',
 			host,
-			label: own.length === 1 ? own[0].guest : `guests of ${host}`,
+			label: hostGuests.length === 1 ? hostGuests[0].guest : `guests of ${host}`,
 			nodeid: null,
-			stretches: guestStretches(host, own),
+			stretches: guestStretches(host, hostGuests),
 		}));
 }
 
 export type StoreOutages = {readonly name: string; readonly away: readonly Span[]};
 
 /** Returns a band for each store, since running guests stall while no node can use their storage. */
-export function storageBands(stores: readonly StoreOutages[], whole: Span): readonly Band[] {
+export function storageBands(stores: readonly StoreOutages[], period: Span): readonly Band[] {
 	const usable = {state: 'quorate', text: 'usable', sentence: 'usable'} as const;
 	const stalled = {state: 'inquorate', text: 'stalled', sentence: 'no node can use it'} as const;
 	return stores.map(({name, away}) => {
-		const gaps = clip(away, whole);
+		const gaps = clip(away, period);
 		const stretches = gaps.flatMap((gap, index) => [
-			{fromMs: gaps[index - 1]?.toMs ?? whole.fromMs, toMs: gap.fromMs, ...usable},
+			{fromMs: gaps[index - 1]?.toMs ?? period.fromMs, toMs: gap.fromMs, ...usable},
 			{...gap, ...stalled},
 		]);
-		const last = {fromMs: gaps.at(-1)?.toMs ?? whole.fromMs, toMs: whole.toMs, ...usable};
+		const last = {fromMs: gaps.at(-1)?.toMs ?? period.fromMs, toMs: period.toMs, ...usable};
 		return {
 			kind: 'storage',
 			host: name,

@@ -8,9 +8,9 @@ import {inOrder, type RunTimeline} from '../../engines/interface/timeline.ts';
 import {nameOf} from '../../engines/outcome/containers/container-life.ts';
 import type {Band, Stretch} from './bands.types.ts';
 
-type Own = HistoryEvent & {readonly kind: 'container' | 'health' | 'command'};
+type ContainerEvent = HistoryEvent & {readonly kind: 'container' | 'health' | 'command'};
 
-const isOwn = (event: HistoryEvent): event is Own =>
+const isContainerEvent = (event: HistoryEvent): event is ContainerEvent =>
 	event.kind === 'container' || event.kind === 'health' || event.kind === 'command';
 
 /** What a container does. `trouble` is one word for a container that is not well. */
@@ -23,17 +23,17 @@ export function containerBands(
 	{events}: ScenarioRun,
 	timeline: RunTimeline,
 ): readonly ContainerBand[] {
-	return [...groupBy(inOrder(events.filter(isOwn)).filter(isOwn), nameOf)]
+	return [...groupBy(inOrder(events.filter(isContainerEvent)).filter(isContainerEvent), nameOf)]
 		.sort(([a], [b]) => naturalOrder(a, b))
-		.map(([label, own]) => ({
+		.map(([label, containerEvents]) => ({
 			kind: 'container',
-			name: own[0].container,
-			node: own[0].node,
+			name: containerEvents[0].container,
+			node: containerEvents[0].node,
 			host: label,
 			label,
 			nodeid: null,
-			stretches: stretchesOf(own, timeline),
-			marks: own
+			stretches: stretchesOf(containerEvents, timeline),
+			marks: containerEvents
 				.filter(event => event.kind === 'command')
 				.map(({atMs, isMet, moment}) => ({
 					atMs,
@@ -45,10 +45,10 @@ export function containerBands(
 
 /** Docker reports nothing of a frozen container, so the faults say when it was. */
 function stretchesOf(
-	own: readonly [Own, ...Own[]],
+	events: readonly [ContainerEvent, ...ContainerEvent[]],
 	{faults, toMs}: RunTimeline,
 ): ContainerBand['stretches'] {
-	const [{container, node}] = own;
+	const [{container, node}] = events;
 	const freezes = faults.filter(({effects}) =>
 		effects.some(
 			effect =>
@@ -57,10 +57,10 @@ function stretchesOf(
 				effect.action === 'freeze',
 		),
 	);
-	const changes = own.filter(event => event.kind !== 'command');
+	const changes = events.filter(event => event.kind !== 'command');
 	const edges = [
 		...changes.map(({atMs}) => atMs),
-		...freezes.flatMap(one => [one.fromMs, one.toMs]),
+		...freezes.flatMap(freeze => [freeze.fromMs, freeze.toMs]),
 	];
 	return [...new Set(edges)]
 		.sort((a, b) => a - b)
@@ -70,13 +70,13 @@ function stretchesOf(
 				return [];
 			}
 			const look = lookAfter(last);
-			const isFrozen = freezes.some(one => one.fromMs <= fromMs && fromMs < one.toMs);
+			const isFrozen = freezes.some(freeze => freeze.fromMs <= fromMs && fromMs < freeze.toMs);
 			const shown = isFrozen && look.state !== 'down' ? FROZEN : look;
 			return {fromMs, toMs: all[index + 1] ?? toMs, ...shown, sentence: shown.text};
 		});
 }
 
-function lookAfter(event: Exclude<Own, {kind: 'command'}>): ContainerLook {
+function lookAfter(event: Exclude<ContainerEvent, {kind: 'command'}>): ContainerLook {
 	if (event.kind === 'health') {
 		return event.isHealthy
 			? {state: 'quorate', text: 'healthy'}

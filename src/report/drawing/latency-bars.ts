@@ -30,7 +30,7 @@ const EXCUSES = {
 
 type Bar = Range & {
 	readonly label: string;
-	/** `null` for the idle range, which the answer itself tells. */
+	/** It is `null` for the idle range, which the answer's own text describes. */
 	readonly when: string | null;
 	/** Why it may lie beyond the limit. */
 	readonly excuse?: string;
@@ -85,7 +85,10 @@ function allowanceSentences({mark, limitMs}: LatencyAnswer, bars: readonly Bar[]
 		: excuses;
 }
 
-/** Idle and loaded are always drawn, a failure's path if it is slower than both or misses the target, and the idle fallback link if it does. */
+/**
+ * Lists the bars. Idle and loaded are always drawn. The path after a failure is added if it is slower than both or misses the target, and so is the
+ * idle fallback link if it misses the target.
+ */
 function barsOf(answer: LatencyAnswer): readonly Bar[] {
 	const {idle, loaded, afterFailure} = answer;
 	if (idle === null) {

@@ -127,9 +127,9 @@ export function replayStage(network: Network, moment: Moment): Markup {
 	// The bus of a switch follows that switch's state.
 	const buses = [
 		...groupBy(picture.buses, ({from, overlay}) => (overlay === null ? from : null)),
-	].map(([from, own]) => {
+	].map(([from, segments]) => {
 		const index = network.devices.findIndex(({id}) => id === from);
-		const body = shapes(own.map(busShape));
+		const body = shapes(segments.map(busShape));
 		return index === -1 ? body : markup`<g ${part(index, 'bus')}>${body}</g>`;
 	});
 	const lines = picture.lines

@@ -87,7 +87,7 @@ const classOf = ({highMs}: Part, index: number): string =>
 type Piece = {readonly className: string; readonly title: string; readonly lengthMs: number};
 
 /** Lists the bar's pieces from left to right. Those without an end come last, so that they hide no other. */
-function piecesOf({parts, highMs: wholeMs}: Latency): readonly Piece[] {
+function piecesOf({parts, highMs: totalMs}: Latency): readonly Piece[] {
 	const named = parts.map((part, index) => ({...part, className: classOf(part, index)}));
 	const least = named.map(({className, title, lowMs}) => ({className, title, lengthMs: lowMs}));
 	const added = named
@@ -100,7 +100,7 @@ function piecesOf({parts, highMs: wholeMs}: Latency): readonly Piece[] {
 	const pieces = [...least, ...added];
 	const drawnMs = sum(pieces.map(({lengthMs}) => lengthMs));
 	// The bar must end where the answer's range does, which also covers the other pairs and a run's figure.
-	const restMs = drawnMs === Infinity ? 0 : (wholeMs ?? Infinity) - drawnMs;
+	const restMs = drawnMs === Infinity ? 0 : (totalMs ?? Infinity) - drawnMs;
 	return [...pieces, {className: 'open-ended pale', title: 'other pairs', lengthMs: restMs}].filter(
 		({lengthMs}) => lengthMs > 0,
 	);

@@ -11,7 +11,7 @@ export function px(value: number): string {
 
 const GRAPHEMES = new Intl.Segmenter('en', {granularity: 'grapheme'});
 
-/** The text, cut to about this many characters with an ellipsis; the drawing's `<title>` has it whole. */
+/** The text, cut to about this many characters with an ellipsis. The drawing's `<title>` has it in full. */
 export function shortened(text: string, charactersMax: number): string {
 	if (text.length <= charactersMax) {
 		return text;

@@ -56,7 +56,7 @@ export function timelineDrawing(timeline: History, label: string, id: string): M
 		storageBands(timeline.stores ?? [], timeline),
 		guestBands(timeline.services, timeline.hosts),
 		timeline.containers ?? [],
-	].flatMap(own => rowsOf(own, scale));
+	].flatMap(bands => rowsOf(bands, scale));
 	const height = top + rows.length * BAND_HEIGHT + 6;
 	const hatch = `${id}-hatch`;
 	return svg({width: SHEET_WIDTH, height, label, className: 'timeline'}, [
@@ -85,14 +85,14 @@ export function commandMark(isMet: boolean, {x, y}: Point): Markup {
 
 /** Bands that look the same to the pixel share a row. Each container keeps its own. */
 function rowsOf(bands: readonly Band[], scale: Scale): readonly Row[] {
-	const alike = groupBy(
+	const identical = groupBy(
 		bands.map(band => ({band, drawn: snapped(band.stretches, scale)})),
 		({band, drawn}) =>
 			bands.length > UNFOLDED_MAX && band.kind !== 'container'
 				? drawn.map(({x, state, text}) => `${x} ${state} ${text}`).join()
 				: band.host,
 	);
-	return [...alike.values()].map(([first, ...others]) => ({
+	return [...identical.values()].map(([first, ...others]) => ({
 		bands: [first.band, ...others.map(({band}) => band)],
 		drawn: first.drawn,
 	}));
@@ -172,7 +172,7 @@ function bandRow({bands, drawn}: Row, top: number, hatch: string): Markup {
 			return markup`<rect ${look(state)} x="${x}" y="${y}" width="${width}" height="${height}"><title>${sentence}, ${formatDurationMs(toMs - fromMs)}</title></rect>${fits ? markup`<text class="band-text on-${state}" x="${px(x + width / 2)}" y="${top + 16}">${text}</text>` : null}`;
 		});
 	const [{nodeid, label}, second] = bands;
-	return markup`<g class="band"><text class="row-name" x="${GUTTER - 10}" y="${top + 16}" text-anchor="end"><title>${nameRanges(bands.map(({label}) => label)).join(', ')}</title>${rowLabel(bands)}${nodeid === null || second !== undefined || /\d+$/.exec(label)?.[0] === String(nodeid) ? null : markup` <tspan class="nodeid">${nodeid}</tspan>`}</text>${wide}${[...narrow].map(([state, own]) => markup`<path ${look(state)} d="${own.map(({x, width}) => `M${x} ${y}h${width}v${height}h-${width}z`).join('')}"/>`)}</g>`;
+	return markup`<g class="band"><text class="row-name" x="${GUTTER - 10}" y="${top + 16}" text-anchor="end"><title>${nameRanges(bands.map(({label}) => label)).join(', ')}</title>${rowLabel(bands)}${nodeid === null || second !== undefined || /\d+$/.exec(label)?.[0] === String(nodeid) ? null : markup` <tspan class="nodeid">${nodeid}</tspan>`}</text>${wide}${[...narrow].map(([state, slivers]) => markup`<path ${look(state)} d="${slivers.map(({x, width}) => `M${x} ${y}h${width}v${height}h-${width}z`).join('')}"/>`)}</g>`;
 }
 
 function rowLabel(bands: Row['bands']): string {

@@ -22,7 +22,7 @@ type ExplanationOptions = {
 	/** The commands to run next. */
 	readonly next: readonly string[];
 	/** Whether to include every log line and longer lists, for which a page has room. */
-	readonly isWhole?: boolean;
+	readonly isComplete?: boolean;
 };
 
 const SUSPECTS_MAX = 3;
@@ -34,27 +34,30 @@ export const explanationText = (
 
 export function explanationDocument(
 	explanation: Explanation,
-	{next, isWhole = false}: ExplanationOptions,
+	{next, isComplete = false}: ExplanationOptions,
 ): Document {
 	const {logs, outage, unrest, otherOutages, planned, cause} = explanation;
-	const told = outage ?? unrest;
+	const incident = outage ?? unrest;
 	const periods = (title: string, all: readonly Period[]): Block =>
 		section(
 			title,
 			list(
-				all.map(one => `${dayTimeText(logs, one.fromMs)} ${one.text}`),
-				isWhole ? 20 : 3,
+				all.map(period => `${dayTimeText(logs, period.fromMs)} ${period.text}`),
+				isComplete ? 20 : 3,
 			),
 		);
 	return {
 		title:
-			`What happened${onDay(logs, told?.fromMs ?? logs.fromMs)}, ` +
+			`What happened${onDay(logs, incident?.fromMs ?? logs.fromMs)}, ` +
 			`by the logs of ${logs.members.filter(({hasLog}) => hasLog).length} of ${logs.members.length} nodes`,
 		blocks: [
 			outage === null ? text(noLossText(explanation)) : null,
-			...(told === null
+			...(incident === null
 				? []
-				: [lossSection(told, explanation), ...storySections(told, explanation, isWhole)]),
+				: [
+						lossSection(incident, explanation),
+						...storySections(incident, explanation, isComplete),
+					]),
 			warningSection(explanation),
 			section(
 				'Not understood, so not cleared',
@@ -67,7 +70,7 @@ export function explanationDocument(
 			periods('Planned, and no outage', planned.filter(isSure)),
 			periods(
 				'Stopped on purpose; a failed start would not show in these logs',
-				planned.filter(one => !isSure(one)),
+				planned.filter(entry => !isSure(entry)),
 			),
 			section('Clocks', list([...clockLines(logs), ...timeNotes(logs)])),
 		],
@@ -87,7 +90,7 @@ function lossSection(story: ExplainedOutage, {outage, logs}: Explanation): Block
 function storySections(
 	outage: ExplainedOutage,
 	explanation: Explanation,
-	isWhole: boolean,
+	isComplete: boolean,
 ): Blocks {
 	const {logs} = explanation;
 	const {first, chain, nextTime, besides, runnersUp} = outage;
@@ -103,7 +106,7 @@ function storySections(
 		first && section(firstTitle(explanation, first), ...steps([first]), text(first.where)),
 		section(
 			explanation.outage === null ? 'What followed' : 'How it led to the outage',
-			...steps(chain, isWhole),
+			...steps(chain, isComplete),
 		),
 		section('For next time', list(nextTime)),
 		section(runnersUpTitle(first), ...steps(runnersUp)),

@@ -22,12 +22,12 @@ export type ExplanationInput = {
 	readonly network: Network;
 };
 
-/** More would be no table to read; the logs have them all. */
+/** The most log lines in the table. More would be unreadable, and the logs have them all. */
 const LINES_MAX = 400;
 
 export function explanationPage(input: ExplanationInput): Promise<string> {
 	const {logs} = input.explanation;
-	const {title, blocks} = explanationDocument(input.explanation, {next: [], isWhole: true});
+	const {title, blocks} = explanationDocument(input.explanation, {next: [], isComplete: true});
 	const members = logs.members.map(({name, nodeid, hasLog}) => [
 		name,
 		String(nodeid),

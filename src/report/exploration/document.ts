@@ -35,7 +35,7 @@ type Extent = {
 	readonly summaries: readonly ('combinations' | 'downtime')[] | 'details';
 };
 
-const WHOLE: Extent = {itemsMax: 12, rarerMax: 12, summaries: 'details'};
+const FULL_EXTENT: Extent = {itemsMax: 12, rarerMax: 12, summaries: 'details'};
 
 /** The levels of detail for a terminal. The first that fits the screen is used, or else the last. */
 const SCREEN_EXTENTS: readonly Extent[] = [
@@ -60,7 +60,7 @@ export function explorationText(
 	options: {readonly width: number; readonly colour: boolean; readonly verbose: boolean},
 ): string {
 	let shown = '';
-	for (const extent of options.verbose ? [WHOLE] : SCREEN_EXTENTS) {
+	for (const extent of options.verbose ? [FULL_EXTENT] : SCREEN_EXTENTS) {
 		const document = explorationDocument(exploration, extent);
 		const again = scrolls(documentText(document, options)) ? conclusionOf(exploration) : null;
 		const blocks = [
@@ -73,7 +73,7 @@ export function explorationText(
 	return shown;
 }
 
-export function explorationDocument(exploration: Exploration, extent = WHOLE): Document {
+export function explorationDocument(exploration: Exploration, extent = FULL_EXTENT): Document {
 	const {design, simulate} = exploration;
 	const {itemsMax, summaries} = extent;
 	// If no summary of combinations covers the rarer cases, the worst of them is kept for as long as any summary is.
@@ -112,7 +112,7 @@ export function explorationDocument(exploration: Exploration, extent = WHOLE): D
 }
 
 function detailBlocks(exploration: Exploration): Blocks {
-	const max = WHOLE.itemsMax;
+	const max = FULL_EXTENT.itemsMax;
 	const combined = combinationSections(exploration, max);
 	const more = combined.length - HARMS_MAX;
 	return [

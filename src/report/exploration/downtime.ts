@@ -59,8 +59,8 @@ function guestBlocks(
 			? `more than ${yearlyText(Math.max(minutesPerYear.lower, 1 / 60))} a year`
 			: `${yearlyRange(minutesPerYear)} a year (${percentAvailable(minutesPerYear.upper)} available)`;
 	const parts = [...groupBy(unrated, part => harmWords(part, guests))].map(
-		([words, alike]) =>
-			`${named(nameRanges(titlesOf(alike.map(({failure}) => failure))))} (${words})`,
+		([words, group]) =>
+			`${named(nameRanges(titlesOf(group.map(({failure}) => failure))))} (${words})`,
 	);
 	const largest = causes
 		.filter(cause => cause.minutesPerYear >= CAUSE_SHARE_MIN * minutesPerYear.lower)
@@ -136,12 +136,12 @@ function workloadItems({workload}: Exploration): readonly Item[] {
 				: {...rest, minutesPerYear, failover: answeringMinutesPerYear ?? 0},
 		)
 		.sort((a, b) => b.minutesPerYear.upper + b.failover - a.minutesPerYear.upper - a.failover);
-	const alike = groupBy(rated, ({event, minutesPerYear, failover, evidence}) => {
+	const byWords = groupBy(rated, ({event, minutesPerYear, failover, evidence}) => {
 		const moving = failover === 0 ? '' : `, and ${yearlyText(failover)} of failover`;
 		return `${EVENT_WORDS[event]}, ${yearlyRange(minutesPerYear)} a year${moving} (${EVIDENCE_TAGS[evidence]})`;
 	});
-	return [...alike].map(([words, own]) => ({
-		label: named(nameRanges(own.map(({subject}) => subject))),
+	return [...byWords].map(([words, group]) => ({
+		label: named(nameRanges(group.map(({subject}) => subject))),
 		text: words,
 	}));
 }

@@ -40,7 +40,7 @@ export function weakPointsBlock(exploration: Exploration, max: number): Block | 
 		const finding = findingOf(point);
 		return finding === undefined ? (isAllowed(point) ? 'risk' : 'fail') : findingTone(finding);
 	};
-	// Each finding gets one item, in the words of its gravest failure.
+	// Each finding gets one item, in the words of its worst failure.
 	const groups = groupBy(
 		ranked,
 		point => findingOf(point)?.id ?? toneOf(point) + costWords(point, false),
@@ -51,15 +51,15 @@ export function weakPointsBlock(exploration: Exploration, max: number): Block | 
 	const findings = sorted.flatMap(([first]) => findingOf(first) ?? []);
 	const items = sorted.map((points): Item => {
 		const [first] = points;
-		const alike = points.filter(point => costWords(point, false) === costWords(first, false));
-		const others = points.filter(point => !alike.includes(point));
+		const sameCost = points.filter(point => costWords(point, false) === costWords(first, false));
+		const others = points.filter(point => !sameCost.includes(point));
 		const also = [...groupBy(others, point => relationOf(point, first, exploration))]
-			.map(([relation, own]) => ` The result is ${relation} for ${named(namesOf(own))}.`)
+			.map(([relation, related]) => ` The result is ${relation} for ${named(namesOf(related))}.`)
 			.join('');
 		return {
 			tone: toneOf(first),
-			label: named(namesOf(alike), 'or'),
-			text: `${costWords(first, alike.length > 1)}.${also}`,
+			label: named(namesOf(sameCost), 'or'),
+			text: `${costWords(first, sameCost.length > 1)}.${also}`,
 			details: [remedyLine(findingOf(first), findings)],
 		};
 	});
@@ -140,11 +140,11 @@ export function beyondSection(exploration: Exploration, max: number): Block | nu
 	const titlesOf = titlesIn(exploration);
 	const items = foldRows(beyond).map(({rows: [row, ...others]}): Item => {
 		const parts = idsCombinedIn(row);
-		const alike = others.length === 0 ? '' : `; ${others.length} more like it`;
+		const moreNote = others.length === 0 ? '' : `; ${others.length} more like it`;
 		return {
 			tone: damagesData(row) ? 'fail' : 'risk',
 			label: parts.length > 1 ? titlesOf(parts).join(' together with ') : row.title,
-			text: `${row.reason ?? ''} (${EVIDENCE_TAGS[row.evidence]}${alike})`,
+			text: `${row.reason ?? ''} (${EVIDENCE_TAGS[row.evidence]}${moreNote})`,
 		};
 	});
 	// The conclusion counts these cases, so a heading with nothing but a count would add nothing.
@@ -157,7 +157,7 @@ export function beyondSection(exploration: Exploration, max: number): Block | nu
 	);
 }
 
-const HARMS_GRAVEST_FIRST: readonly Cut['event'][] = [
+const HARMS_WORST_FIRST: readonly Cut['event'][] = [
 	'storage-split',
 	'split-brain',
 	'storage-lost',
@@ -168,7 +168,7 @@ const HARMS_GRAVEST_FIRST: readonly Cut['event'][] = [
 /** For each kind of harm, the number of combinations that cause it, and one of them. */
 export function combinationSummary(exploration: Exploration): Block {
 	const titlesOf = titlesIn(exploration);
-	const items = HARMS_GRAVEST_FIRST.flatMap(harm => {
+	const items = HARMS_WORST_FIRST.flatMap(harm => {
 		const cuts = exploration.cutSets.filter(
 			({event, elements}) => event === harm && elements.length > 1,
 		);
@@ -189,16 +189,16 @@ export function combinationSummary(exploration: Exploration): Block {
 export function combinationSections(exploration: Exploration, max: number): Blocks {
 	const titlesOf = titlesIn(exploration);
 	const isBrief = briefSplitMs(exploration) !== null;
-	const isGrave = ({event}: Cut): number =>
+	const isSevere = ({event}: Cut): number =>
 		Number(event === 'storage-split' || (event === 'split-brain' && !isBrief));
 	const together = exploration.cutSets.filter(({elements}) => elements.length > 1);
 	const bySubject = groupBy(together, ({event, subject}) => `${event} ${subject ?? ''}`);
 	// Stores or guests that the same combinations bring down share a section.
-	const bySets = groupBy(bySubject.values(), own =>
-		JSON.stringify(own.map(({event, elements}) => [event, elements])),
+	const bySets = groupBy(bySubject.values(), subjectCuts =>
+		JSON.stringify(subjectCuts.map(({event, elements}) => [event, elements])),
 	);
 	return [...bySets.values()]
-		.sort(([[a]], [[b]]) => isGrave(b) - isGrave(a))
+		.sort(([[a]], [[b]]) => isSevere(b) - isSevere(a))
 		.map(groups => {
 			const [cuts] = groups;
 			const brief = isBrief && cuts[0].event === 'split-brain' ? 'a brief ' : '';

@@ -139,8 +139,8 @@ export function titlesIn({
 /** Names a weak point's events, such as `loss of quorum and guest outage (web and mail)`. */
 export function eventWords(events: Exploration['weakPoints'][number]['events']): string {
 	return joined(
-		[...groupBy(events, ({event}) => event)].map(([event, own]) => {
-			const subjects = own.flatMap(({subject}) => subject ?? []);
+		[...groupBy(events, ({event}) => event)].map(([event, sameEvent]) => {
+			const subjects = sameEvent.flatMap(({subject}) => subject ?? []);
 			return (
 				EVENT_WORDS[event] + (subjects.length === 0 ? '' : ` (${named(nameRanges(subjects))})`)
 			);

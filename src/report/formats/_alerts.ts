@@ -42,18 +42,20 @@ export function alertsOf(input: ReportInput): readonly Alert[] {
 	const expectations = testsOf(result).flatMap(test =>
 		testAlerts(result, test).map(alert => ({...common, ...alert, place: alert.place ?? place})),
 	);
-	// A test was not asked about the design.
+	// A run of tests says nothing about the design, so its findings raise no alerts.
 	const findings = rule === 'test' ? [] : findingAlerts(input);
 	const shown = new Set([
 		...expectationsOf(result).map(({id}) => id),
-		...findings.flatMap(one => (one.level === 'error' ? [...one.checks, blockerIdOf(one)] : [])),
+		...findings.flatMap(alert =>
+			alert.level === 'error' ? [...alert.checks, blockerIdOf(alert)] : [],
+		),
 	]);
 	const others = blockers
 		.filter(({id}) => !shown.has(id))
-		.map(one => {
-			const isTest = testsOf(result).some(({name}) => name === one.id);
-			const own = isTest ? 'expectation' : isOfJudgement(one) ? 'verdict' : one.id;
-			return {...common, ...one, rule: own, title: one.id, level: 'error' as const};
+		.map(blocker => {
+			const isTest = testsOf(result).some(({name}) => name === blocker.id);
+			const ruleId = isTest ? 'expectation' : isOfJudgement(blocker) ? 'verdict' : blocker.id;
+			return {...common, ...blocker, rule: ruleId, title: blocker.id, level: 'error' as const};
 		});
 	const accepted = describeAcceptances(result).map(({id, text: reason}): Alert => ({
 		...common,
@@ -76,14 +78,14 @@ function findingAlerts(input: ReportInput): readonly (Alert & Pick<Finding, 'che
 	const unspoken = result.checks
 		.filter(({id, status}) => (status === 'fail' || status === 'unknown') && !spoken.has(id))
 		.map(check => ({...findingOfCheck(check), title: checkTitle(check)}));
-	const own = toActOn({...result, findings: listed}).filter(
+	const open = toActOn({...result, findings: listed}).filter(
 		({id}) => !id.startsWith('expectation:'),
 	);
-	return [...own, ...unspoken].map(finding => {
+	return [...open, ...unspoken].map(finding => {
 		const {id, state, checks, title, text, acceptance, unanswered, evidence} = finding;
 		const fails =
 			(state === 'blocks' || rule !== 'verdict') &&
-			blockers.some(one => checks.includes(one.id) || one.id === blockerIdOf(finding));
+			blockers.some(blocker => checks.includes(blocker.id) || blocker.id === blockerIdOf(finding));
 		return {
 			id,
 			checks,

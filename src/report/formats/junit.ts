@@ -32,12 +32,12 @@ export const junit: ReportFormat = {
 };
 
 function render(result: Result): string {
-	const own = outcomeOf(result) === null ? designSuites(result) : [regressionSuite(result)];
+	const mainSuites = outcomeOf(result) === null ? designSuites(result) : [regressionSuite(result)];
 	const suites = [
 		...testSuites(result),
 		removedSuite(result),
 		acceptedSuite(result),
-		...own,
+		...mainSuites,
 	].filter(({cases}) => cases.length > 0);
 	const all = suites.flatMap(suite => suite.cases);
 	const document = markup`<?xml version="1.0" encoding="UTF-8"?>
@@ -50,7 +50,9 @@ ${suites.map(suite => suiteElement(suite, result))}</testsuites>
 /** Against a baseline, a test also fails on checks that got worse. */
 function regressionSuite(result: Result): Suite {
 	const checks = new Set<string>(result.checks.map(({id}) => id));
-	const worse = pipelineOf(result).blockers.filter(one => checks.has(one.id) || isOfJudgement(one));
+	const worse = pipelineOf(result).blockers.filter(
+		blocker => checks.has(blocker.id) || isOfJudgement(blocker),
+	);
 	return {name: 'Worse than the baseline', cases: worse.map(blockerCase)};
 }
 
@@ -77,7 +79,7 @@ function designSuites(result: Result): readonly Suite[] {
 	const pipeline = pipelineOf(result);
 	const gated = ({name, cases}: Suite): Suite => ({
 		name,
-		cases: cases.map(one => gatedCase(one, pipeline)),
+		cases: cases.map(testCase => gatedCase(testCase, pipeline)),
 	});
 	const scenarios = {name: 'Scenarios', cases: result.scenarios.map(scenarioCase)};
 	const verdict = pipeline.blockers.filter(isOfJudgement);
@@ -99,22 +101,22 @@ const NOT_BLOCKING: Readonly<Record<Exclude<Pipeline['rule'], 'baseline'>, strin
 	test: 'Not asked by this test',
 };
 
-function gatedCase(one: JunitCase, pipeline: Pipeline): JunitCase {
+function gatedCase(testCase: JunitCase, pipeline: Pipeline): JunitCase {
 	const {blockers, rule} = pipeline;
 	const why = rule === 'baseline' ? describeTolerated(pipeline) : NOT_BLOCKING[rule];
-	const own = blockers.filter(({id}) => id === one.name);
-	const [blocker] = own;
+	const caseBlockers = blockers.filter(({id}) => id === testCase.name);
+	const [blocker] = caseBlockers;
 	if (blocker !== undefined) {
-		const reasons = [...new Set(own.map(({reason}) => reason))].join(' ');
-		const message = one.reason === reasons ? one.message : reasons;
-		return {...one, outcome: blockerCase(blocker).outcome, message};
+		const reasons = [...new Set(caseBlockers.map(({reason}) => reason))].join(' ');
+		const message = testCase.reason === reasons ? testCase.message : reasons;
+		return {...testCase, outcome: blockerCase(blocker).outcome, message};
 	}
-	return one.outcome === 'failure' || one.outcome === 'error'
-		? {...one, outcome: 'skipped', message: `${why}. ${one.message}`}
-		: one;
+	return testCase.outcome === 'failure' || testCase.outcome === 'error'
+		? {...testCase, outcome: 'skipped', message: `${why}. ${testCase.message}`}
+		: testCase;
 }
 
-/** The checks behind an answer fail the pipeline; the answer itself only never passes without being a yes. */
+/** An answer's case passes only if it is a yes. It never fails the pipeline itself: the checks behind it do. */
 function answerCase(answer: QuestionAnswer): JunitCase {
 	return {
 		name: answer.question,
@@ -176,7 +178,7 @@ function suiteElement({name, cases, outcome: ownOutcome}: Suite, result: Result)
 	const answer = Object.entries<string | number>(
 		outcome === null ? {verdict: result.verdict, score: result.score} : {outcome},
 	);
-	const total = cases.reduce((sum, {seconds: own = 0}) => sum + own, 0);
+	const total = cases.reduce((sum, {seconds: caseSeconds = 0}) => sum + caseSeconds, 0);
 	return markup`	<testsuite name="${name}" ${counts(cases)} skipped="${countCases(cases, 'skipped')}" time="${seconds(total * 1000)}" timestamp="${result.startedAt}">
 		<properties>
 			<property name="seed" value="${result.seed}"/>
@@ -189,10 +191,10 @@ ${cases.map(testCase => caseElement(testCase, name))}	</testsuite>
 }
 
 function caseElement(
-	{name, outcome, message, details = '', seconds: own = 0}: JunitCase,
+	{name, outcome, message, details = '', seconds: caseSeconds = 0}: JunitCase,
 	suite: string,
 ): Markup {
-	const open = markup`		<testcase classname="ringproof.${suite}" name="${name}" time="${seconds(own * 1000)}"`;
+	const open = markup`		<testcase classname="ringproof.${suite}" name="${name}" time="${seconds(caseSeconds * 1000)}"`;
 	// GitLab shows only an element's text, and not its attribute `message`.
 	const text = [message, details].filter(part => part !== '').join('\n');
 	switch (outcome) {

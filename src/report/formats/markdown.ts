@@ -24,17 +24,17 @@ export const markdown: ReportFormat = {
 /** A comparison with a baseline decides the job, so it follows the answer at once, and comes before it if the job fails. */
 function documentOf(input: ReportInput): Document {
 	const {result} = input;
-	const whole = isTestReport(input) ? testDocument(input, false) : verdictDocument(input);
+	const complete = isTestReport(input) ? testDocument(input, false) : verdictDocument(input);
 	const comparison = baselineSection(result);
-	const [answer = null, ...rest] = whole.blocks;
+	const [answer = null, ...rest] = complete.blocks;
 	if (comparison === null) {
-		return whole;
+		return complete;
 	}
 	if (pipelineOf(result).exitCode === 0 || isTestReport(input)) {
-		return {...whole, blocks: [answer, comparison, section('This design', ...rest)]};
+		return {...complete, blocks: [answer, comparison, section('This design', ...rest)]};
 	}
 	const title = `${pipelineWords(result) ?? ''}: ${result.design.title}`;
-	return {...whole, title, blocks: [comparison, section('This design', answer, ...rest)]};
+	return {...complete, title, blocks: [comparison, section('This design', answer, ...rest)]};
 }
 
 function verdictDocument(input: ReportInput): Document {

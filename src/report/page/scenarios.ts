@@ -19,20 +19,20 @@ import {gravestRun, type MarkedScenario, markedScenarios} from '../summary/scena
 import {resetNodes} from '../../engines/outcome/harm/incidents.ts';
 import {anchor, replayLink} from './parts.ts';
 
-/** What the timelines may take of the page; the least telling scenarios go without. */
+/** The timelines' share of the page's size. The least important scenarios get none. */
 const TIMELINE_CHARACTERS_MAX = 700_000;
 
 /** From this number on, scenarios with the same story share one row, which opens to show them. */
 const MERGED_MIN = 3;
 
-/** The timeline of the table's gravest failure, which is the only one on paper. `ranked`: the runs with a history. */
+/** The timeline of the table's worst failure, which is the only one on paper. `ranked` has the runs with a history. */
 export function timelineSection(
 	{result, network}: ReportInput,
 	ranked: readonly ScenarioRun[],
 ): Section | null {
-	const gravest = gravestRun(result);
-	const run = ranked.find(({id}) => id === gravest);
-	const scenario = markedScenarios(result).find(({id}) => id === gravest);
+	const worstId = gravestRun(result);
+	const run = ranked.find(({id}) => id === worstId);
+	const scenario = markedScenarios(result).find(({id}) => id === worstId);
 	if (run === undefined || scenario === undefined) {
 		return null;
 	}
@@ -44,7 +44,7 @@ export function timelineSection(
 	};
 }
 
-/** `ranked`: the runs with a history, the most telling first. */
+/** `ranked` has the runs with a history, the most important first. */
 export function scenarioEntries(
 	{result, network}: ReportInput,
 	ranked: readonly ScenarioRun[],
@@ -60,14 +60,14 @@ export function scenarioEntries(
 		const evidence = [drawing(timelines.get(id)), ...evidenceOf(scenario, network, runs.get(id))];
 		return {...scenarioItem(scenario, result), entry: {id: anchor('scenario', id), evidence}};
 	};
-	const mergedEntry = (alike: readonly [MarkedScenario, ...MarkedScenario[]]): Item => ({
-		...scenarioItem(alike[0], result),
-		label: `${alike.length} scenarios, such as “${alike[0].title}”`,
-		entry: {id: anchor('alike', alike[0].id), evidence: [list(alike.map(entryOf))]},
+	const mergedEntry = (similar: readonly [MarkedScenario, ...MarkedScenario[]]): Item => ({
+		...scenarioItem(similar[0], result),
+		label: `${similar.length} scenarios, such as “${similar[0].title}”`,
+		entry: {id: anchor('alike', similar[0].id), evidence: [list(similar.map(entryOf))]},
 	});
 	return scenarios =>
-		[...groupBy(scenarios, likenessOf).values()].flatMap(alike =>
-			alike.length < MERGED_MIN ? alike.map(entryOf) : mergedEntry(alike),
+		[...groupBy(scenarios, likenessOf).values()].flatMap(similar =>
+			similar.length < MERGED_MIN ? similar.map(entryOf) : mergedEntry(similar),
 		);
 }
 
@@ -75,7 +75,7 @@ export function scenarioEntries(
 const isSteady = ({faults, settled}: ScenarioResult): boolean =>
 	faults.length === 0 && settled.every(({quorate}) => quorate);
 
-/** Only harmless scenarios are ever alike. */
+/** The key by which scenarios are merged into one row. Only harmless ones ever share a key. */
 function likenessOf(scenario: MarkedScenario): string | MarkedScenario {
 	const {tone, status, untrusted, evidence, happened} = scenario;
 	const isQuiet =
@@ -171,6 +171,9 @@ function beliefsText(nodes: readonly NodeSummary[]): string {
 		running ? `${quorate ? 'quorate' : 'not quorate'} in a partition of ${members.length}` : 'down',
 	);
 	return [...groups]
-		.map(([belief, own]) => `${nameRanges(own.map(({node}) => node)).join(', ')}: ${belief}`)
+		.map(
+			([belief, believers]) =>
+				`${nameRanges(believers.map(({node}) => node)).join(', ')}: ${belief}`,
+		)
 		.join('; ');
 }

@@ -1,4 +1,4 @@
-/** What the picture shows: a box for each device, or for each set of servers that are wired alike, and their links. */
+/** What the picture shows: a box for each device, or for each set of servers with the same wiring, and their links. */
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges, naturalOrder} from '../../core/name-ranges.ts';
@@ -38,7 +38,7 @@ export function diagramOf(network: Network, options: PictureOptions & Arrangemen
 		options.foldsAll ||
 		(options.detail === 'overview' &&
 			devices.filter(({kind}) => kind === 'server').length > UNFOLDED_MAX);
-	const alike = groupBy(devices, device =>
+	const equivalent = groupBy(devices, device =>
 		isFolded && device.kind === 'server' && !isStorage(network, device)
 			? JSON.stringify([
 					device.site,
@@ -50,7 +50,9 @@ export function diagramOf(network: Network, options: PictureOptions & Arrangemen
 				])
 			: device.id,
 	);
-	const boxes = (options.foldsAll ? [...alike.values()] : withEndsShown([...alike.values()]))
+	const boxes = (
+		options.foldsAll ? [...equivalent.values()] : withEndsShown([...equivalent.values()])
+	)
 		.toSorted(([a], [b]) => devices.indexOf(a) - devices.indexOf(b))
 		.map(set => ({
 			...boxOf(network, set, groups),

@@ -31,7 +31,7 @@ export function legendOf(network: Network): Legend {
 				({device, port}) =>
 					devices
 						.get(device)
-						?.ports.find(own => own.name === port)
+						?.ports.find(candidate => candidate.name === port)
 						?.addresses.map(subnetOf) ?? [],
 			),
 		),
@@ -146,7 +146,9 @@ function carriedSubnets(
 	const routed = routing?.servers.find(server => server.device === device.id)?.ports ?? [];
 	const names = new Set([port]);
 	for (const name of names) {
-		for (const upper of device.ports.filter(own => namesBelow(own.over).includes(name))) {
+		for (const upper of device.ports.filter(candidate =>
+			namesBelow(candidate.over).includes(name),
+		)) {
 			names.add(upper.name);
 		}
 		if (routed.includes(name)) {

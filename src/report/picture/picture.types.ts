@@ -19,7 +19,7 @@ export type LegendEntry = {
 	readonly label?: string;
 };
 
-/** One device, or several servers that are wired alike. */
+/** One device, or several servers with the same wiring. */
 export type Box = {
 	readonly id: string;
 	readonly devices: readonly [Device, ...Device[]];

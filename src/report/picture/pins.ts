@@ -41,8 +41,10 @@ export const centreOf = ({x, width}: Pick<Slot, 'x' | 'width'>): number => x + w
 export function netsOf(links: readonly Link[], rows: Rows): readonly Net[] {
 	const nets = [...groupBy(links, link => busOf(link, rows) ?? link).values()]
 		// A bus of two would look like a cable between its two servers.
-		.flatMap(own => (own.length === 2 && own[0].overlay === null ? own.map(link => [link]) : [own]))
-		.map(own => netOf(own, rows));
+		.flatMap(group =>
+			group.length === 2 && group[0].overlay === null ? group.map(link => [link]) : [group],
+		)
+		.map(group => netOf(group, rows));
 	const pins = nets.flatMap(net => net.pins);
 	for (const side of groupBy(pins, ({box, channel}) => `${box} ${channel}`).values()) {
 		spread(side);
@@ -50,7 +52,9 @@ export function netsOf(links: readonly Link[], rows: Rows): readonly Net[] {
 	const straight = straighten(nets);
 	for (const net of nets) {
 		for (const pin of net.pins.filter(
-			one => (one.slot.row < one.channel || one.slot.isBar === true) && !straight.has(one),
+			candidate =>
+				(candidate.slot.row < candidate.channel || candidate.slot.isBar === true) &&
+				!straight.has(candidate),
 		)) {
 			pin.x = clearPlace(pin, net, nets);
 		}

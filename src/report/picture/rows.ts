@@ -97,16 +97,18 @@ function bandsOf(
 	{units, diagram}: {readonly units: readonly Unit[]; readonly diagram: Diagram},
 	widthMax: number,
 ): readonly (readonly Column[])[] {
-	const columnOf = (own: readonly Unit[]): Column[] => {
+	const columnOf = (columnUnits: readonly Unit[]): Column[] => {
 		const column = {
-			site: own[0]?.site,
-			units: own,
-			gutter: gutterOf(own, diagram),
+			site: columnUnits[0]?.site,
+			units: columnUnits,
+			gutter: gutterOf(columnUnits, diagram),
 			width: Infinity,
 		};
 		const width =
-			diagram.lower === null ? Math.max(...own.map(unit => unit.width)) : neededWidth(column);
-		return own.length === 0 ? [] : [{...column, width}];
+			diagram.lower === null
+				? Math.max(...columnUnits.map(unit => unit.width))
+				: neededWidth(column);
+		return columnUnits.length === 0 ? [] : [{...column, width}];
 	};
 	const isShared = ({site, tier}: Unit): boolean =>
 		site === undefined &&
@@ -147,7 +149,7 @@ function hasServersWithoutSite(units: readonly Unit[], tier: number): boolean {
 	);
 }
 
-/** The same for sites that have to be drawn alike. */
+/** The same for sites that have to look identical. */
 const shapeOf = ({site, units, gutter}: Column): string =>
 	JSON.stringify([site === undefined, gutter, units.map(({tier, width}) => [tier, width])]);
 
@@ -185,7 +187,7 @@ function widen(band: readonly Column[], widthMax: number): void {
 		if (most === 0) {
 			break;
 		}
-		for (const column of band.filter(one => wraps(one) === most)) {
+		for (const column of band.filter(candidate => wraps(candidate) === most)) {
 			column.width += 4;
 		}
 	}

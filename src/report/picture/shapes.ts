@@ -96,8 +96,8 @@ export function nameShapes(box: Rectangle & Box, names: readonly string[]): read
 /** The letters of the feeds and shared risks that each box and cable depends on. */
 export function letterShapes({boxes, lines, risks}: Picture): readonly Shape[] {
 	return [
-		...boxes.flatMap(({x, y, isStorage, risks: own}) =>
-			own.flatMap((risk, index) =>
+		...boxes.flatMap(({x, y, isStorage, risks: boxRisks}) =>
+			boxRisks.flatMap((risk, index) =>
 				letter(risk, {
 					x: x + 12 + Math.floor(index / 2) * LETTER_SIZE,
 					y: y + 13 + (index % 2) * LETTER_SIZE + (isStorage ? LID_HEIGHT : 0),

@@ -29,7 +29,7 @@ export const neighboursIn = memoize((network: Network) => {
 			[a.device, b.device] as const,
 			[b.device, a.device] as const,
 		]),
-		([own]) => own,
+		([device]) => device,
 	);
 	return ({id}: Device): readonly Device[] =>
 		(ends.get(id) ?? []).map(([, other]) => deviceOf(network, other));
@@ -38,13 +38,13 @@ export const neighboursIn = memoize((network: Network) => {
 /** Sites without nodes that are cabled to the sites with nodes. They stand above those, in the middle. */
 export const witnessSites = memoize((network: Network): ReadonlySet<string> => {
 	const rooms = new Set(network.devices.filter(isMember).map(({site}) => site));
-	const isWitness = (own: readonly Device[]): boolean =>
-		own.length <= 3 &&
-		own.some(isHost) &&
-		own.flatMap(neighboursIn(network)).some(({site}) => site !== null && rooms.has(site));
+	const isWitness = (devices: readonly Device[]): boolean =>
+		devices.length <= 3 &&
+		devices.some(isHost) &&
+		devices.flatMap(neighboursIn(network)).some(({site}) => site !== null && rooms.has(site));
 	return new Set(
-		[...groupBy(network.devices, ({site}) => site)].flatMap(([site, own]) =>
-			rooms.size > 1 && site !== null && !rooms.has(site) && isWitness(own) ? [site] : [],
+		[...groupBy(network.devices, ({site}) => site)].flatMap(([site, devices]) =>
+			rooms.size > 1 && site !== null && !rooms.has(site) && isWitness(devices) ? [site] : [],
 		),
 	);
 });
@@ -54,42 +54,49 @@ export function lowerSwitches(network: Network, groups: readonly Group[]): Reado
 	const switches = network.devices
 		.filter(({kind}) => kind !== 'server')
 		.toSorted((a, b) => naturalOrder(a.id, b.id));
-	const access = switches.filter(one =>
-		neighbours(one).some(other => isHost(other) && other.site === one.site),
+	const access = switches.filter(device =>
+		neighbours(device).some(other => isHost(other) && other.site === device.site),
 	);
 	// Cables from a core switch would have to pass the servers.
 	const hasCore = switches.some(
-		one =>
-			one.kind === 'switch' &&
-			!access.includes(one) &&
-			neighbours(one).filter(other => access.includes(other)).length > 2,
+		device =>
+			device.kind === 'switch' &&
+			!access.includes(device) &&
+			neighbours(device).filter(other => access.includes(other)).length > 2,
 	);
-	const lowerOf = (own: readonly [Device, ...Device[]]): readonly Device[] => {
-		if (witnessSites(network).has(own[0].site ?? '')) {
-			return own;
+	const lowerOf = (siteSwitches: readonly [Device, ...Device[]]): readonly Device[] => {
+		if (witnessSites(network).has(siteSwitches[0].site ?? '')) {
+			return siteSwitches;
 		}
 		const isMultiHomed = (host: Device): boolean =>
-			own.filter(one => neighbours(host).includes(one)).length > 1;
+			siteSwitches.filter(device => neighbours(host).includes(device)).length > 1;
 		if (hasCore || !network.devices.filter(isHost).some(isMultiHomed)) {
 			return [];
 		}
-		if (own.length === 2) {
-			return own.toSorted((a, b) => Number(isUplinked(b)) - Number(isUplinked(a))).slice(1);
+		if (siteSwitches.length === 2) {
+			return siteSwitches
+				.toSorted((a, b) => Number(isUplinked(b)) - Number(isUplinked(a)))
+				.slice(1);
 		}
 		const leavesSite = (unit: readonly Device[]): number =>
 			Number(
-				unit.some(one => isUplinked(one) || neighbours(one).some(({site}) => site !== one.site)),
+				unit.some(
+					device => isUplinked(device) || neighbours(device).some(({site}) => site !== device.site),
+				),
 			);
 		const units = [
-			...groupBy(own, one => groups.find(({members}) => members.includes(one.id)) ?? one).values(),
+			...groupBy(
+				siteSwitches,
+				device => groups.find(({members}) => members.includes(device.id)) ?? device,
+			).values(),
 		];
 		return units
 			.toSorted((a, b) => leavesSite(b) - leavesSite(a) || b.length - a.length)
 			.slice(Math.ceil(units.length / 2))
 			.flat();
 	};
-	const isUplinked = (one: Device): boolean =>
-		neighbours(one).some(other => other.kind === 'router' || isGateway(other));
+	const isUplinked = (device: Device): boolean =>
+		neighbours(device).some(other => other.kind === 'router' || isGateway(other));
 	return new Set(
 		[...groupBy(access, ({site}) => site).values()].flatMap(lowerOf).map(({id}) => id),
 	);

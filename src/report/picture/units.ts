@@ -71,7 +71,7 @@ function tierOf(network: Network, boxes: Unit['boxes'], {lower}: Diagram): numbe
 	if (device.kind === 'server') {
 		// Gateways stand together, beside the servers if one of them is cabled to a switch below those.
 		const isBeside = network.devices.some(
-			one => isGateway(one) && one.site === device.site && neighbours(one).some(isLower),
+			other => isGateway(other) && other.site === device.site && neighbours(other).some(isLower),
 		);
 		return isGateway(device) && !isBeside ? TIERS.gateway : TIERS.server;
 	}
@@ -79,16 +79,18 @@ function tierOf(network: Network, boxes: Unit['boxes'], {lower}: Diagram): numbe
 		return TIERS.lower;
 	}
 	// In a flat network every cable ends at a server, and providers stand beside the switches.
-	const isFlat = network.devices.every(one =>
-		one.kind === 'server' ? !isGateway(one) : neighbours(one).every(({kind}) => kind === 'server'),
+	const isFlat = network.devices.every(other =>
+		other.kind === 'server'
+			? !isGateway(other)
+			: neighbours(other).every(({kind}) => kind === 'server'),
 	);
 	if (device.kind === 'router' && !isFlat) {
 		return TIERS.provider;
 	}
-	if (peers.some(isGateway) && peers.every(one => isGateway(one) || one.kind === 'router')) {
+	if (peers.some(isGateway) && peers.every(peer => isGateway(peer) || peer.kind === 'router')) {
 		return TIERS.outside;
 	}
-	return peers.some(one => one.kind === 'server' && !isGateway(one)) ? TIERS.access : TIERS.core;
+	return peers.some(peer => peer.kind === 'server' && !isGateway(peer)) ? TIERS.access : TIERS.core;
 }
 
 export const LETTER_SIZE = 16;

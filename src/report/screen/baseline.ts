@@ -65,33 +65,35 @@ function regressionsByCause(result: Result): Blocks {
 	// Several checks can report the same finding. The first of them stands for the others.
 	const byFinding = groupBy(
 		regressionsOf(result, pipelineOf(result).blockers),
-		one => findingOf(one, result) ?? one,
+		regression => findingOf(regression, result) ?? regression,
 	);
-	const speakers = [...byFinding.values()].map(([first]) => first);
-	const sameFlaw = groupBy(speakers, one => {
-		const finding = findingOf(one, result);
+	const representatives = [...byFinding.values()].map(([first]) => first);
+	const sameFlaw = groupBy(representatives, regression => {
+		const finding = findingOf(regression, result);
 		// Findings have the same cause if one repair removes them.
-		return finding?.repair === undefined ? one : finding.remedy;
+		return finding?.repair === undefined ? regression : finding.remedy;
 	});
 	const byCause = groupBy(sameFlaw.values(), ([{cause}]) => cause);
-	return [...byCause].map(([cause, own]) => {
-		const items = list(own.map(regressions => itemOf(regressions, result)));
-		const [[{command}]] = own;
+	return [...byCause].map(([cause, flaws]) => {
+		const items = list(flaws.map(regressions => itemOf(regressions, result)));
+		const [[{command}]] = flaws;
 		return cause === null
 			? items
 			: section(`Cause: ${cause}`, items, command === null ? null : commands([command]));
 	});
 }
 
-/** The finding that is new, or the gravest finding of a check that got worse. */
+/** The finding that is new, or the most severe finding of a check that got worse. */
 function findingOf({id}: Regression, result: Result): Finding | undefined {
-	return result.findings.find(one => one.checks.includes(id) || blockerIdOf(one) === id);
+	return result.findings.find(
+		finding => finding.checks.includes(id) || blockerIdOf(finding) === id,
+	);
 }
 
 /** Describes a flaw's first regression in full, and lists the others by title. */
 function itemOf([first, ...others]: readonly [Regression, ...Regression[]], result: Result): Item {
 	const {id, status, reason} = first;
-	const check = result.checks.find(one => one.id === id);
+	const check = result.checks.find(candidate => candidate.id === id);
 	if (isOfJudgement(first)) {
 		const remedy = wholeRemedy(findingOf(first, result) ?? {remedy: null});
 		const details = remedy === null ? [] : [text(`→ ${remedy}`)];
@@ -101,13 +103,15 @@ function itemOf([first, ...others]: readonly [Regression, ...Regression[]], resu
 		return {tone: status, text: id, details: [aside(reason)]};
 	}
 	const titles = others.map(other => {
-		const own = result.checks.find(one => one.id === other.id && one.status === other.status);
-		return `“${own?.title ?? other.reason}”`;
+		const otherCheck = result.checks.find(
+			candidate => candidate.id === other.id && candidate.status === other.status,
+		);
+		return `“${otherCheck?.title ?? other.reason}”`;
 	});
 	const notes = result.findings.filter(({state}) => state === 'note');
 	const remedies = new Set(
-		[...toActOn(result), ...notes].flatMap(one =>
-			one.checks.includes(id) ? (wholeRemedy(one) ?? []) : [],
+		[...toActOn(result), ...notes].flatMap(finding =>
+			finding.checks.includes(id) ? (wholeRemedy(finding) ?? []) : [],
 		),
 	);
 	return {

@@ -14,7 +14,7 @@ import {purposeText, readyForText, triedText} from '../summary/standing.ts';
 import {dimmed, type Lines, type Screen} from './lines.ts';
 import {stepBlocks} from '../sheet/steps.ts';
 
-/** Below the verdict. */
+/** The lines below the verdict: for which purposes it holds, and how much was tried. */
 export function standingLines(result: Result, screen: Screen): Lines {
 	const {engine, seed, durationMs} = result;
 	const took = engine.kind === 'static' ? '' : `, seed ${seed}, ${formatDurationMs(durationMs)}`;

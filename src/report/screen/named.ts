@@ -4,7 +4,7 @@ import {SCENARIO_STATUS_WORDS} from '../words.ts';
 import {gravestScenarios} from '../summary/scenarios.ts';
 import {dimmed, hanging, type Screen} from './lines.ts';
 
-/** The gravest scenario is shown whole, and the others while they fit into `linesMax` lines. A scenario with expectations has a block of its own. */
+/** The worst scenario is shown in full, and the others while they fit into `linesMax` lines. A scenario with expectations has a block of its own. */
 export function namedLines(result: Result, linesMax: number, screen: Screen): readonly string[] {
 	const skipped = result.scenarios.filter(({status}) => status === 'not-applicable');
 	const blocks = [...gravestScenarios(result), ...skipped]

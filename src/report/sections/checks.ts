@@ -17,18 +17,19 @@ const OF_THE_TABLE: readonly string[] = [
 	'storage-through-every-single-failure',
 ] satisfies readonly CheckId[];
 
-type Place = 'listed' | 'told' | 'passed';
+type Place = 'listed' | 'reported' | 'passed';
 
 /** Lists the checks that warn of something that no finding says, and those of a live lab. The others are counted, and unfold. */
 export function checksSection(result: Result): Section {
 	const {checks, requirements} = result;
 	const applicable = checks.filter(({status}) => status !== 'not-applicable');
 	const places = groupBy(applicable, check => placeOf(check, result));
-	const listOf = (own: readonly CheckResult[]) => list(own.map(one => checkItem(one, result)));
-	const [told, passed] = [places.get('told') ?? [], places.get('passed') ?? []];
+	const listOf = (group: readonly CheckResult[]) =>
+		list(group.map(check => checkItem(check, result)));
+	const [reported, passed] = [places.get('reported') ?? [], places.get('passed') ?? []];
 	const listed = places.get('listed') ?? [];
-	const categories = [...groupBy(passed, ({category}) => category)].map(([category, own]) =>
-		section(CATEGORY_WORDS[category], listOf(own)),
+	const categories = [...groupBy(passed, ({category}) => category)].map(
+		([category, categoryChecks]) => section(CATEGORY_WORDS[category], listOf(categoryChecks)),
 	);
 	const passedInLab = listed.filter(({status}) => status === 'pass');
 	const warnings = listed.filter(({status}) => status !== 'pass');
@@ -41,7 +42,7 @@ export function checksSection(result: Result): Section {
 			'Checks',
 			aside(addsToFindings ? 'Each warning here belongs to a finding above.' : null),
 			listOf([...warnings, ...passedInLab]),
-			counter('Reported as findings', told.length, listOf(told)),
+			counter('Reported as findings', reported.length, listOf(reported)),
 			counter(passedInLab.length === 0 ? 'Passed' : 'Also passed', passed.length, ...categories),
 			{
 				...section('Requirements', table(['Requirement', 'Source'], required)),
@@ -57,11 +58,11 @@ function placeOf(check: CheckResult, result: Result): Place {
 	if (check.status === 'pass') {
 		return check.evidence === 'measured' ? 'listed' : 'passed';
 	}
-	return isTold(check, result) ? 'told' : 'listed';
+	return isReported(check, result) ? 'reported' : 'listed';
 }
 
-/** Whether a finding has the check's words, or tells the failures that the check sums up. */
-function isTold({id, status, reason}: CheckResult, {findings}: Result): boolean {
+/** Whether a finding has the check's words, or reports the failures that the check sums up. */
+function isReported({id, status, reason}: CheckResult, {findings}: Result): boolean {
 	const isSum = status === 'fail' && OF_THE_TABLE.includes(id);
 	return findings.some(
 		({id: findingId, text, quotes = [], checks, failures}) =>

@@ -71,12 +71,12 @@ export function harmSections(result: Result): readonly Section[] {
 	return (['blocking', 'timing', 'beyond'] as const).map(kind => {
 		const items = all
 			.filter(harm => harm.kind === kind)
-			.map(({tone, title, text: words, evidence, background, scenario}, index, own) => ({
+			.map(({tone, title, text: words, evidence, background, scenario}, index, ofKind) => ({
 				tone,
 				label: title,
 				link: ran.has(scenario) ? anchor('scenario', scenario) : undefined,
 				text: `${words} (${evidence})`,
-				details: [aside(background === own[index - 1]?.background ? null : background)],
+				details: [aside(background === ofKind[index - 1]?.background ? null : background)],
 			}));
 		return {...section(HARM_WORDS[kind], list(items)), id: `harm-${kind}`};
 	});

@@ -44,8 +44,8 @@ export function findingSections(
 	result: Result,
 	runs: readonly ScenarioRun[] = [],
 ): readonly Section[] {
-	return [...groupBy(result.findings, stateHeading)].map(([heading, own]) =>
-		section(heading, list(own.map(finding => wholeItem(finding, result, runs)))),
+	return [...groupBy(result.findings, stateHeading)].map(([heading, findings]) =>
+		section(heading, list(findings.map(finding => detailedItem(finding, result, runs)))),
 	);
 }
 
@@ -60,7 +60,7 @@ export function findingItem(finding: Finding, assumed?: Result['assumed']): Item
 	};
 }
 
-function wholeItem(finding: Finding, result: Result, runs: readonly ScenarioRun[]): Item {
+function detailedItem(finding: Finding, result: Result, runs: readonly ScenarioRun[]): Item {
 	const {alternative, acceptance, accepted} = finding;
 	const item = findingItem(finding, result.assumed);
 	const cost = shownScore(result) === null ? null : scoreCostText(finding, result);

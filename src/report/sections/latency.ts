@@ -34,7 +34,8 @@ function linkBlocks(result: Result): Blocks {
 }
 
 function sourceText(latency: Latency | undefined): string {
-	const has = (basis: string): boolean => latency?.parts.some(one => one.basis === basis) === true;
+	const has = (basis: string): boolean =>
+		latency?.parts.some(part => part.basis === basis) === true;
 	const pings = has('pinged') ? ' with your pings' : '';
 	const run = has('lab') || has('simulated') ? ', with what the run added to the active link' : '';
 	return `forecast${pings}${run}`;

@@ -45,7 +45,7 @@ function logBlocks({logs}: ScenarioRun): Blocks {
 /** Links to the logs of the measured scenarios that a finding rests on, each with the place of its first relevant line. */
 export function logLinks(finding: Finding, result: Result, runs: readonly ScenarioRun[]): List {
 	const items = scenariosBehind(finding, result, runs).flatMap(id => {
-		const run = runs.find(one => one.id === id);
+		const run = runs.find(candidate => candidate.id === id);
 		if (run?.logs === undefined) {
 			return [];
 		}

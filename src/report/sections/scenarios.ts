@@ -10,18 +10,18 @@ import {type MarkedScenario, markedScenarios} from '../summary/scenarios.ts';
 /** Makes the items of one list. Those of the HTML report open to their timelines. */
 export type ScenarioItems = (scenarios: readonly MarkedScenario[]) => readonly Item[];
 
-type Place = 'listed' | 'told' | 'routine' | 'uneventful';
+type Place = 'listed' | 'reported' | 'routine' | 'uneventful';
 
-/** Lists the unusual scenarios that nothing else tells, and those of a live lab. The others are counted, and unfold. */
+/** Lists the unusual scenarios that no other section reports, and those of a live lab. The others are counted, and unfold. */
 export function scenariosSection(
 	result: Result,
-	itemsOf: ScenarioItems = some => some.map(one => scenarioItem(one, result)),
+	itemsOf: ScenarioItems = some => some.map(scenario => scenarioItem(scenario, result)),
 ): Section {
-	const places = groupBy(markedScenarios(result), one => placeOf(one, result));
+	const places = groupBy(markedScenarios(result), scenario => placeOf(scenario, result));
 	const listed = places.get('listed') ?? [];
 	const folded = (place: Place, title: string): Section => {
-		const own = places.get(place) ?? [];
-		return counter(title, own.length, list(itemsOf(own)));
+		const placed = places.get(place) ?? [];
+		return counter(title, placed.length, list(itemsOf(placed)));
 	};
 	const skipped = result.scenarios
 		.filter(({status}) => status === 'not-applicable')
@@ -30,7 +30,7 @@ export function scenariosSection(
 		...section(
 			'Scenarios',
 			list(itemsOf(listed)),
-			folded('told', 'Covered by the failures above'),
+			folded('reported', 'Covered by the failures above'),
 			folded('routine', 'Other partitions and cold starts'),
 			folded('uneventful', 'Uneventful'),
 			counter('Not applicable', skipped.length, list(skipped)),
@@ -62,9 +62,11 @@ function placeOf(scenario: MarkedScenario, {scenarios, named}: Result): Place {
 		return 'listed';
 	}
 	if (tone !== null) {
-		return 'told';
+		return 'reported';
 	}
-	const isLikeSteady = scenarios.some(one => one.faults.length === 0 && one.happened === happened);
+	const isLikeSteady = scenarios.some(
+		other => other.faults.length === 0 && other.happened === happened,
+	);
 	if (isLikeSteady && settled.every(({quorate}) => quorate)) {
 		return 'uneventful';
 	}

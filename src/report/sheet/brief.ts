@@ -71,7 +71,7 @@ function meaningOf(input: ReportInput): string {
 	return text === null ? MISSES_GOAL : text + describeOtherOutages(reason, input);
 }
 
-/** One part does not speak for the others that also take every guest, or the reader would repair only that one. */
+/** Names the other parts whose failure also takes every guest. Otherwise the reader would repair only the one that is named. */
 function describeOtherOutages({failures: [named]}: Finding, input: ReportInput): string {
 	const {result, network} = input;
 	const rows = toActOn(result)

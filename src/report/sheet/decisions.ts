@@ -5,7 +5,7 @@ import {type Finding, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {ReportInput} from '../report.types.ts';
 import {plainPartText} from './part-names.ts';
 
-/** Groups the findings that share one repair, the gravest first. */
+/** Groups the findings that share one repair, the most severe first. */
 export const entriesOf = (
 	findings: readonly Finding[],
 ): readonly (readonly [Finding, ...Finding[]])[] => [

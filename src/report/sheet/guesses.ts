@@ -7,7 +7,10 @@ import type {Blocks} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
 
-/** What the buyer has to confirm, and in small print whether other guesses matter. Those are written for an engineer, and are left out. */
+/**
+ * The only place where the first page mentions guesses: those that the buyer has to confirm, and in small print whether others matter. The others
+ * are written for an engineer, and are not listed.
+ */
 export function guessBlocks(input: ReportInput): Blocks {
 	const toConfirm = [decidingGuessText(input), madeUpText(input.network)];
 	return [

@@ -32,11 +32,11 @@ const LINES = new Set(['cable', 'uplink']);
 export function plainPartText(row: Row, {result, network}: Design): string {
 	const part = partName(row);
 	const isOnlyOne = result.consequences.filter(other => partName(other) === part).length === 1;
-	const own =
+	const name =
 		isOnlyOne && !VAGUE_PARTS.has(part)
 			? `the ${NOUNS[part] ?? part}`
 			: (roleText(row, network) ?? inSentence(withoutRepeatedKind(row)));
-	return UNNAMED_PARTS[part] ?? own;
+	return UNNAMED_PARTS[part] ?? name;
 }
 
 /** Names a part by its kind, such as `a switch`. A part whose kind says too little keeps its own name. */
@@ -55,7 +55,7 @@ export function kindText(row: Row, network: Network): string {
 function roleText(row: Row, network: Network): string | null {
 	const {cables, cluster} = network;
 	const arrays = arraysOf(network);
-	const array = arrays.find(one => chassisOf(network, one)?.id === row.id);
+	const array = arrays.find(candidate => chassisOf(network, candidate)?.id === row.id);
 	if (array !== undefined) {
 		return `the whole storage array${arrays.length === 1 ? '' : ` “${array.title}”`}`;
 	}

@@ -34,7 +34,7 @@ export function purchaseText(network: Network): string {
 	const platform = Object.entries(STACK_PRESETS).find(([name]) => name === cluster?.preset)?.[1]
 		.platform;
 	const servers = network.devices.filter(({kind}) => kind === 'server');
-	const whole =
+	const subject =
 		cluster === null
 			? `network of ${counted(servers.length, 'server')}`
 			: `${platform ?? 'corosync'} cluster of ${counted(cluster.members.length, 'node')}`;
@@ -50,7 +50,7 @@ export function purchaseText(network: Network): string {
 	const guests =
 		kinds.length === 0 ? '' : ` for ${joined(kinds)} (“${oneOrMany(services, 'guest', 'guests')}”)`;
 	const storage = stores.length === 0 ? '' : `, with storage on ${joined(stores)}`;
-	return `A ${whole}${guests}${storage}.${sitesText(network)}${witnessText(network)}`;
+	return `A ${subject}${guests}${storage}.${sitesText(network)}${witnessText(network)}`;
 }
 
 /** Says how far apart the nodes are, if they stand at several sites: by their places, or else by the longest line between them. */
@@ -62,10 +62,10 @@ function sitesText(network: Network): string {
 		return '';
 	}
 	const places = sites.flatMap(({location}) => location ?? []);
-	const apartKm = places.flatMap(one => places.map(two => greatCircleKm(one, two)));
+	const apartKm = places.flatMap(place => places.map(other => greatCircleKm(place, other)));
 	const linesKm = network.cables.flatMap(({id, a, b}) => {
-		const [one, two] = [siteOf(a.device), siteOf(b.device)];
-		const isBetween = one !== two && used.has(one) && used.has(two);
+		const [siteA, siteB] = [siteOf(a.device), siteOf(b.device)];
+		const isBetween = siteA !== siteB && used.has(siteA) && used.has(siteB);
 		return isBetween ? (network.delays.cables[id]?.lengthMs ?? 0) / LIGHT_MS_PER_KM : [];
 	});
 	const [apart, line] = [maxOf(apartKm, 0), maxOf(linesKm, 0)];
@@ -90,7 +90,7 @@ function witnessText(network: Network): string {
 	const lines = network.cables.flatMap(({a, b}) => {
 		const sites = [a, b].map(({device}) => siteOf(device));
 		return sites.includes(site)
-			? sites.filter(one => one !== null).filter(one => used.has(one))
+			? sites.filter(candidate => candidate !== null).filter(candidate => used.has(candidate))
 			: [];
 	});
 	const to = [...new Set(lines)].map(asName);
@@ -118,8 +118,8 @@ export function priceSection({network, result}: ReportInput): Section {
 			({item}) => item,
 		).values(),
 	];
-	const nameOf = (alike: (typeof kinds)[number]): string =>
-		`${pieceCount(alike)}${TIMES}${itemText(alike)}`;
+	const nameOf = (pieces: (typeof kinds)[number]): string =>
+		`${pieceCount(pieces)}${TIMES}${itemText(pieces)}`;
 	const parts = text(`${kinds.map(nameOf).join(' · ')}.`);
 	if (amounts === null) {
 		return {...section('What it is made of', parts), id: 'prices'};
@@ -128,7 +128,7 @@ export function priceSection({network, result}: ReportInput): Section {
 		const total = {...text(`${amounts}.`), label: 'Total by the quote'};
 		return {...section('What it costs', parts, total, aside(gaps.join(' '))), id: 'prices'};
 	}
-	const rows = kinds.map(alike => [nameOf(alike), orderOf(alike).amounts ?? 'no price']);
+	const rows = kinds.map(pieces => [nameOf(pieces), orderOf(pieces).amounts ?? 'no price']);
 	const total = {cells: ['Total', amounts], isTotal: true};
 	const prices = {...table(['Part', 'Price'], [...rows, total]), figures: ['Price']};
 	return {...section('What it costs', prices, aside(gaps.join(' '))), id: 'prices'};

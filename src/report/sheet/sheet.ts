@@ -84,7 +84,7 @@ const whatIfBlocks = (result: Result): Blocks => [
 	]),
 ];
 
-/** It is only a note, but nobody should buy a cluster without knowing it. */
+/** Ended support is only a note, but nobody should buy a cluster without knowing of it. */
 const endedSupport = (result: Result) =>
 	result.findings
 		.filter(({id, state}) => id === 'release-supported' && state === 'note')

@@ -42,7 +42,7 @@ function acceptanceText(finding: Finding | undefined): string | null {
 	return by === 'purpose' ? ALLOWED : 'Accepted, with no reason given';
 }
 
-/** What the table cannot tell, in sentences. */
+/** Sentences on what the table does not cover. */
 export function gapsOf(result: Result): readonly string[] {
 	const {consequences} = result;
 	const hasOtherFlaw = toActOn(result).some(

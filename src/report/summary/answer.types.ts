@@ -2,7 +2,7 @@
 import type {Judged as Decided} from '../../judge/scoring/answers/answers.types.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 
-/** `fail`, `risk`, `accepted` and `note` are the states of a finding. */
+/** The severity of something that is shown, which chooses its mark and its colour. `fail`, `risk`, `accepted` and `note` are the states of a finding. */
 export type Tone = 'pass' | 'note' | 'accepted' | 'risk' | 'fail' | 'unknown';
 
 export type Fact = {readonly label: string; readonly text: string};

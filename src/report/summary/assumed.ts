@@ -60,8 +60,8 @@ const guessedText = (assumed: Assumed): string | null =>
 	names(assumed).length === 0 ? null : `guessed ${joined(names(assumed))}`;
 
 /**
- * Says whether the verdict depends on guesses, or returns `null` if nothing was guessed or the result is older. A guess is tried only
- * at its worse end, so none makes a design ready that is not. Such a design is told which of its own assumptions a blocker rests on.
+ * Says whether the verdict depends on guesses, or returns `null` if nothing was guessed or the result is older. A guess is tried only at its worse
+ * end, so none makes a design ready that is not. For such a design, the text names the assumptions of its own that a blocker rests on.
  */
 export function dependenceText(
 	result: Pick<Result, 'assumed' | 'verdict' | 'findings' | 'decidingGuesses'>,
@@ -117,7 +117,7 @@ export function decidingGuessText({
 
 function premisesText(assumed: Assumed, blockers: Result['findings']): string | null {
 	const sentences = assumed.flatMap(({text, checks = []}) => {
-		const blocker = blockers.find(one => one.checks.some(id => checks.includes(id)));
+		const blocker = blockers.find(finding => finding.checks.some(id => checks.includes(id)));
 		return blocker === undefined ? [] : `“${blocker.title}” rests on an assumption: ${text}`;
 	});
 	return sentences.join(' ') || null;

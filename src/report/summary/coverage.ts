@@ -63,14 +63,14 @@ function gapsOf({consequences, scenarios}: Result): readonly string[] {
 		consequences.filter(({evidence}) => evidence === 'static'),
 		partName,
 	);
-	const alike = new Set(scenarios.flatMap(({standsFor}) => standsFor)).size;
+	const identicalCount = new Set(scenarios.flatMap(({standsFor}) => standsFor)).size;
 	const broken = scenarios.filter(({status}) => status === 'failed');
 	return [
 		broken.length > 0 &&
 			`${counted(broken.length, 'scenario')} that failed to run, the first being “${broken[0]?.title ?? ''}”.`,
 		forecast.size > 0 &&
 			`Only forecast: the failure of ${[...forecast.values()].map(rows => failuresText(rows, consequences)).join('; ')}.`,
-		alike > 0 &&
-			`${counted(alike, 'part')} that ${oneOrMany(alike, 'is', 'are')} identical to a tested one. \`--every\` tests all.`,
+		identicalCount > 0 &&
+			`${counted(identicalCount, 'part')} that ${oneOrMany(identicalCount, 'is', 'are')} identical to a tested one. \`--every\` tests all.`,
 	].filter(text => text !== false);
 }

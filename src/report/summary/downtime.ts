@@ -63,22 +63,22 @@ type ComparedDowntime = {
 };
 
 /** Compares the typical figures. Both rest on the same rates, so their difference says more than their ranges do. */
-export function comparedDowntime([one, two]: Pair): ComparedDowntime {
+export function comparedDowntime([first, second]: Pair): ComparedDowntime {
 	const roomMinutes = (side: Side): number | null =>
 		side?.range?.withoutRoom ? side.range.total.typical - side.range.withoutRoom.typical : null;
-	const isWithoutRoom = Math.abs((roomMinutes(one) ?? NaN) - (roomMinutes(two) ?? NaN)) < 0.01;
+	const isWithoutRoom = Math.abs((roomMinutes(first) ?? NaN) - (roomMinutes(second) ?? NaN)) < 0.01;
 	const minutesOf = ({range, minutesPerYear}: YearlyDowntime): number =>
 		(isWithoutRoom ? range?.withoutRoom : range?.total)?.typical ?? minutesPerYear;
 	const textOf = (side: Side): string =>
 		side === null
 			? 'unknown'
 			: `${isOpenEnded(side) ? 'at least ' : ''}${roughText(minutesOf(side))}`;
-	const isAlike =
-		one !== null && two !== null && countedKinds(one).join() === countedKinds(two).join();
+	const isComparable =
+		first !== null && second !== null && countedKinds(first).join() === countedKinds(second).join();
 	return {
 		label: `Expected downtime per year${isWithoutRoom ? ', excluding outages of the whole site' : ''}`,
-		texts: [textOf(one), textOf(two)],
-		minutes: isAlike ? [minutesOf(one), minutesOf(two)] : null,
+		texts: [textOf(first), textOf(second)],
+		minutes: isComparable ? [minutesOf(first), minutesOf(second)] : null,
 		isWithoutRoom,
 	};
 }
@@ -102,23 +102,23 @@ export function downtimeNotes([first, second]: Pair): readonly string[] {
 
 /** Names the parts that a figure leaves out, once if both leave out the same. */
 function unratedNotes(pair: Pair): readonly string[] {
-	const [one, two] = pair.map(side =>
+	const [first, second] = pair.map(side =>
 		side === null || side.unrated.length === 0 ? null : named(side.unrated),
 	);
 	const note = (where: string, parts: string | null = null): readonly string[] =>
 		parts === null ? [] : [`Not counted${where}, for lack of a failure rate: ${parts}.`];
-	return one === two
-		? note('', one)
-		: [...note(' in the first figure', one), ...note(' in the second figure', two)];
+	return first === second
+		? note('', first)
+		: [...note(' in the first figure', first), ...note(' in the second figure', second)];
 }
 
 /** Names the kinds of failure that only one figure counts. A real uplink can fail even if the design does not name it. */
 const onlyCounted = (
 	which: string,
-	own: YearlyDowntime,
+	downtime: YearlyDowntime,
 	other: YearlyDowntime,
 ): readonly string[] =>
-	countedKinds(own)
+	countedKinds(downtime)
 		.filter(kind => !countedKinds(other).includes(kind))
 		.map(
 			kind =>

@@ -67,16 +67,16 @@ export type FailureTable = {
 export function failureTable(result: WithFindings): FailureTable {
 	const {consequences: rows} = result;
 	const findings = findingsByRow(result);
-	const standingOf = (row: Row): ToneAndWord => {
+	const statusOf = (row: Row): ToneAndWord => {
 		const finding = findings.get(row.id);
 		const tone = toneOf(row, finding);
 		return {tone, outcome: isAllowedByPurpose(finding) ? 'allowed' : OUTCOME_WORDS[tone]};
 	};
 	return {
 		aspects: rows[0]?.cells.map(({aspect}) => aspect) ?? [],
-		lines: [...groupBy(rows, row => standingOf(row).outcome).values()]
-			.flatMap(alike =>
-				foldRows(alike).map(folded => lineOf(folded.rows, rows, standingOf(alike[0]))),
+		lines: [...groupBy(rows, row => statusOf(row).outcome).values()]
+			.flatMap(sameStatus =>
+				foldRows(sameStatus).map(folded => lineOf(folded.rows, rows, statusOf(sameStatus[0]))),
 			)
 			.sort((a, b) => toneRank(a.tone) - toneRank(b.tone) || cost(b) - cost(a)),
 	};
@@ -87,13 +87,13 @@ const cost = ({cells}: FailureLine): number => Math.max(0, ...cells.map(severity
 function lineOf(
 	rows: readonly [Row, ...Row[]],
 	all: readonly Row[],
-	standing: ToneAndWord,
+	rowStatus: ToneAndWord,
 ): FailureLine {
 	const [first] = rows;
 	const cells = worstCells(rows);
 	return {
 		title: failuresText(rows, all, pickExample(rows)),
-		...standing,
+		...rowStatus,
 		rows,
 		cells,
 		reason:
@@ -115,24 +115,24 @@ function exceptionsText({evidence: ofRow, warning}: Row, cells: readonly Cell[])
 		...(warning === undefined ? [] : [{name: 'warning', evidence: 'static' as const}]),
 	].filter(({evidence}) => evidence !== ofRow);
 	return [...groupBy(others, ({evidence}) => evidence)]
-		.map(([evidence, own]) => `${joined(own.map(({name}) => name))} ${EVIDENCE_TAGS[evidence]}`)
+		.map(([evidence, group]) => `${joined(group.map(({name}) => name))} ${EVIDENCE_TAGS[evidence]}`)
 		.join(', ');
 }
 
-/** The finding that gives each row its mark: its own, or a graver one that warns of its failure. */
+/** The finding that gives each row its mark: its own, or a more severe one that warns of its failure. */
 export function findingsByRow(result: WithFindings): ReadonlyMap<string, Finding> {
 	const findings = new Map(findingsByFailure(result));
 	for (const {id, warning} of result.consequences) {
-		const warns = warning && result.findings.find(one => one.id === warning.finding);
-		const own = findings.get(id);
-		if (warns !== undefined && (own === undefined || graverFirst(warns, own) < 0)) {
+		const warns = warning && result.findings.find(finding => finding.id === warning.finding);
+		const current = findings.get(id);
+		if (warns !== undefined && (current === undefined || graverFirst(warns, current) < 0)) {
 			findings.set(id, warns);
 		}
 	}
 	return findings;
 }
 
-/** The findings of older results name no failures. What stays down or frozen in those is harm that nobody decided on. */
+/** The mark of a row. In older results no finding names a failure, so there whatever stays down or frozen counts as harm that nobody decided on. */
 export function toneOf({status, cells, warning}: Row, finding: Finding | undefined): Tone {
 	if (finding !== undefined) {
 		return findingTone(finding);

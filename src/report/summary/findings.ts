@@ -78,18 +78,18 @@ function doubtClause(result: WithVerdict): string {
 
 function countedVerdict(result: WithVerdict): string {
 	const {length} = toActOn(result);
-	const standing = standingOf(result);
-	const words = standingWords(standing);
-	if (!standing.isUntested && result.verdict !== 'ready-with-risks') {
+	const facts = standingOf(result);
+	const words = standingWords(facts);
+	if (!facts.isUntested && result.verdict !== 'ready-with-risks') {
 		return words;
 	}
 	if (length === 0) {
-		return standing.isUntested ? 'No flaw found so far' : words;
+		return facts.isUntested ? 'No flaw found so far' : words;
 	}
-	if (standing.missesTwoMs) {
+	if (facts.missesTwoMs) {
 		return length > 1 ? `${words} and has ${counted(length - 1, 'more risk')}` : words;
 	}
-	return `${standing.isUntested ? `${words},` : 'Ready, with'} ${counted(length, 'risk')}`;
+	return `${facts.isUntested ? `${words},` : 'Ready, with'} ${counted(length, 'risk')}`;
 }
 
 /** Whether a finding is unanswered because its answer changes within the range of a guess. */
@@ -99,7 +99,10 @@ export const isGuess = (
 ): boolean =>
 	(unanswered === true || state === 'note') && assumed.some(({matters}) => matters?.check === id);
 
-/** Says where a finding's repair stands in the plan. One that is no step competes only with accepting the risk. */
+/**
+ * The label before a finding's repair, which says where it stands among the next steps. A repair that is not a step is only an alternative to
+ * accepting the risk.
+ */
 export function fixLabel({id, repair}: Finding, {nextSteps}: Pick<Result, 'nextSteps'>): string {
 	const isPlanned = nextSteps.some(({findings}) => findings.includes(id));
 	return isPlanned || repair === undefined ? 'Fix' : 'Optional fix';
@@ -114,12 +117,12 @@ export function scoreCostText(
 	{findings, score}: Pick<Result, 'findings' | 'score'>,
 ): string | null {
 	const fractionOf = ({scoreCost: cost = 0}: Finding): number => cost % 1;
-	const whole = sum(findings.map(({scoreCost: cost = 0}) => Math.floor(cost)));
+	const roundedDownSum = sum(findings.map(({scoreCost: cost = 0}) => Math.floor(cost)));
 	const isRoundedUp = findings
-		.filter(one => fractionOf(one) > 0)
+		.filter(other => fractionOf(other) > 0)
 		.toSorted((a, b) => fractionOf(b) - fractionOf(a))
-		.slice(0, Math.max(0, 100 - Math.round(score) - whole))
-		.some(one => one.id === id);
+		.slice(0, Math.max(0, 100 - Math.round(score) - roundedDownSum))
+		.some(other => other.id === id);
 	const points = Math.floor(scoreCost) + Number(isRoundedUp);
 	return points === 0 ? null : `−${counted(points, 'point')}`;
 }

@@ -45,8 +45,8 @@ export function guestFacts(judged: Judged): readonly Fact[] {
 }
 
 function othersText(outages: readonly UsersOutage[], judged: Judged): string {
-	return [...groupBy(outages, outage => standingText(outage, judged))]
-		.map(([standing, alike]) => `${named(alike.map(({title}) => title))}: ${standing}`)
+	return [...groupBy(outages, outage => statusText(outage, judged))]
+		.map(([status, group]) => `${named(group.map(({title}) => title))}: ${status}`)
 		.join('; ');
 }
 
@@ -54,12 +54,12 @@ function outageText(outage: UsersOutage, users: UsersSummary, judged: Judged): s
 	const state = outage.guestsRun ? 'unreachable' : 'down';
 	const isSame = outage.failures.length === 1 || outage.guests === users.guests;
 	const guests = countGuests({most: outage.guests, isSame}, users.guests, 'long');
-	return `${outage.title}: ${guests} ${state}; ${standingText(outage, judged)}`;
+	return `${outage.title}: ${guests} ${state}; ${statusText(outage, judged)}`;
 }
 
 /** The status of an outage, in the words of the impact table. */
-function standingText({failures: [id]}: UsersOutage, judged: Judged): string {
-	const row = judged.consequences.find(one => one.id === id);
+function statusText({failures: [id]}: UsersOutage, judged: Judged): string {
+	const row = judged.consequences.find(candidate => candidate.id === id);
 	const finding = findingsByFailure(judged).get(id ?? '');
 	if (finding?.accepted === undefined) {
 		return row === undefined ? '' : OUTCOME_WORDS[toneOf(row, finding)];

@@ -78,7 +78,7 @@ export function hardwareOf(network: Network): readonly HardwareItem[] {
 	return [...groupBy(items, ({item}) => item).values()].flat();
 }
 
-/** Pieces that one would order as one item, whatever their prices are. Switches are alike however many of their ports are in use. */
+/** Groups the pieces that one would order as one item, whatever their prices are. Switches count as equal however many of their ports are in use. */
 export function equalPieces(network: Network): readonly (readonly [Piece, ...Piece[]])[] {
 	const likeness = ({item, specification, speedBps, name}: Piece): string =>
 		[item, specification, speedBps, isUnlike(item) ? name : ''].join('|');

@@ -63,11 +63,15 @@ export function harmsOf(result: Result): readonly OtherHarm[] {
 export function harmsByScenario(result: Result): readonly OtherHarm[] {
 	const groups = groupBy(harmsOf(result), ({kind, title}) => `${kind} ${title}`);
 	return [...groups.values()].flatMap(harms => {
-		const [worst, twin, third] = harms;
-		if (twin === undefined || third !== undefined || worst.evidence === twin.evidence) {
+		const [worst, counterpart, third] = harms;
+		if (
+			counterpart === undefined ||
+			third !== undefined ||
+			worst.evidence === counterpart.evidence
+		) {
 			return harms;
 		}
-		const also = `${capital(twin.evidence)}: ${twin.text}.`;
+		const also = `${capital(counterpart.evidence)}: ${counterpart.text}.`;
 		return {...worst, background: `${also} ${worst.background}`.trim()};
 	});
 }

@@ -5,7 +5,10 @@ import {PROFILES} from '../../model/design/presets/profiles.ts';
 import {isDefaultLimit} from '../../model/network/default-limit.ts';
 import {findRttLimit} from '../../model/network/platform-limit.ts';
 
-/** The engineer is also told what to write. Returns `null` if that limit does not block, and for the buyer also if the platform's own is missed. */
+/**
+ * Describes the way out, and for the engineer also what to write. Returns `null` if that limit does not block, and for the buyer also if the
+ * platform's own limit is missed.
+ */
 export function describeLatencyWayOut(result: Result, reader: 'buyer' | 'engineer'): string | null {
 	const finding = result.findings.find(
 		({id, state}) => id === 'ring-latency' && state === 'blocks',

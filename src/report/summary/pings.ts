@@ -11,8 +11,8 @@ export function otherPingsText({latency}: Result): string | null {
 	if (latency === undefined || first === undefined) {
 		return null;
 	}
-	const [one, other] = first.between;
-	const where = one === other ? `within ${one}` : `between ${one} and ${other}`;
+	const [from, to] = first.between;
+	const where = from === to ? `within ${from}` : `between ${from} and ${to}`;
 	const used =
 		others.length === 0
 			? `Your ping ${where} (usually ${formatRoundTrips(first.usualMs)}) was used`

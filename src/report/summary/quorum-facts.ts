@@ -25,7 +25,7 @@ export function quorumFacts({checks, consequences}: Judged, answer: QuorumAnswer
 	const kept = others.filter(row => !unclear.includes(row) && !atRisk.includes(row));
 	const listed = (rows: readonly Row[]): string =>
 		[...groupBy(rows, partName).values()]
-			.map(alike => failuresText(alike, consequences))
+			.map(sameKind => failuresText(sameKind, consequences))
 			.join('; ');
 	return [
 		{
@@ -58,11 +58,11 @@ function kindsText(rows: readonly Row[], all: readonly Row[]): string {
 		length,
 		total: totals.get(kind)?.length ?? length,
 	}));
-	const whole = kinds
+	const completeKinds = kinds
 		.filter(({length, total}) => length === total)
 		.map(({kind}) => kindName(kind, 1));
 	return [
-		...(whole.length === 0 ? [] : [`any one ${joined(whole, 'or')}`]),
+		...(completeKinds.length === 0 ? [] : [`any one ${joined(completeKinds, 'or')}`]),
 		...kinds
 			.filter(({length, total}) => length < total)
 			.map(({kind, length, total}) => `${length} of ${total} ${kindName(kind, total)}`),

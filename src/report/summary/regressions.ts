@@ -39,6 +39,11 @@ export function regressionsOf(result: Result, blockers: readonly Blocker[]): rea
 	}
 	return [
 		...expectations,
-		...[...left.values()].map(one => ({...one, parts: [one], cause: null, command: null})),
+		...[...left.values()].map(regression => ({
+			...regression,
+			parts: [regression],
+			cause: null,
+			command: null,
+		})),
 	];
 }

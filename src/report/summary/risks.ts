@@ -1,4 +1,4 @@
-/** Where the first screen tells each risk. One counts as told only if its own words are printed. */
+/** Decides where the first screen reports each risk. A risk counts as reported only if its own words are printed. */
 import {
 	type Finding,
 	gistOf,
@@ -18,16 +18,16 @@ export function countedRisks(result: WithFindings): readonly Finding[] {
 		: open.filter(({state}) => state === 'to-decide');
 }
 
-/** The risks that neither the table, the answer on latency nor the reason of a step tells. */
+/** The risks that are reported neither in the table, nor in the answer on latency, nor as the reason of a step. */
 export const untoldRisks = (result: Result): readonly Finding[] =>
 	countedRisks(result).filter(
-		one =>
-			one.waitsFor === undefined &&
-			!isToldAbove(one, result) &&
-			!result.nextSteps.some(step => reasonOf(step) === one.id),
+		risk =>
+			risk.waitsFor === undefined &&
+			!isToldAbove(risk, result) &&
+			!result.nextSteps.some(step => reasonOf(step) === risk.id),
 	);
 
-/** The id of the finding that a step's reason tells. Earlier releases did not store it, and listed the gravest finding first. */
+/** The id of the finding that is a step's reason, or `null` if it has none. Earlier releases did not store it, but listed the most severe finding first. */
 export const reasonOf = ({reasonOf: id, findings}: NextStep): string | null =>
 	id === undefined ? (findings[0] ?? null) : id;
 

@@ -47,7 +47,7 @@ const testedLines = (result: Result): readonly FailureLine[] =>
 /** Whether a run was aimed at the row's own part. The loss of a node also stands for that of its site, if it is alone there. */
 const isAimedAt = (row: Row, run: string): boolean => run.endsWith(`:${nameInId(row)}`);
 
-/** Gives each run the mark of the failure that it was aimed at, or else of the gravest one that it stands for. */
+/** Gives each run the mark of the failure that it was aimed at, or else of the worst one that it stands for. */
 function tonesInTable(result: Result): readonly (readonly [string, Tone])[] {
 	const marks = testedLines(result)
 		.toReversed()
@@ -77,7 +77,7 @@ export function runOfLine({rows}: FailureLine, {scenarios}: Result): string | un
 		.find(run => scenarios.some(({id, status}) => id === run && status === 'completed'));
 }
 
-/** The run of the gravest failure that was tested: one that blocks, and otherwise the one with the worst and widest harm, even if that is accepted. */
+/** The run of the worst failure that was tested: one that blocks, and otherwise the one with the worst and widest harm, even if that is accepted. */
 export function gravestRun(result: Result): string | undefined {
 	const lines = testedLines(result).toSorted(
 		(a, b) =>
@@ -88,14 +88,14 @@ export function gravestRun(result: Result): string | undefined {
 	return lines.flatMap(line => runOfLine(line, result) ?? [])[0];
 }
 
-const GRAVEST_FIRST = ['fail', 'unknown', 'risk', 'accepted', 'note', null, 'pass'];
+const WORST_FIRST = ['fail', 'unknown', 'risk', 'accepted', 'note', null, 'pass'];
 
 export const gravestScenarios = (result: Result): readonly MarkedScenario[] =>
 	markedScenarios(result).toSorted(
-		(a, b) => GRAVEST_FIRST.indexOf(a.tone) - GRAVEST_FIRST.indexOf(b.tone),
+		(a, b) => WORST_FIRST.indexOf(a.tone) - WORST_FIRST.indexOf(b.tone),
 	);
 
-/** Orders the scenarios' ids by importance: the gravest failure, the harm beyond the table, then by their marks. */
+/** Orders the scenarios' ids by importance: the worst failure, the harm beyond the table, then by their marks. */
 export function rankedIds(result: Result): readonly string[] {
 	const ids = new Set(gravestScenarios(result).map(({id}) => id));
 	const named = [gravestRun(result) ?? [], harmsOf(result).map(harm => harm.scenario)].flat();

@@ -211,13 +211,13 @@ const mergedLines = (groups: readonly Group[], all: readonly Row[]): readonly Sh
 		...groupBy(groups, ({tone, effects, finding}) =>
 			JSON.stringify([tone, effects, finding?.accepted]),
 		).values(),
-	].map(alike => ({
-		tone: alike[0].tone,
-		cells: [partsText(namedGroups(alike, all).map(({part}) => part)), ...alike[0].effects],
-		rows: alike.flatMap(({rows}) => rows),
+	].map(group => ({
+		tone: group[0].tone,
+		cells: [partsText(namedGroups(group, all).map(({part}) => part)), ...group[0].effects],
+		rows: group.flatMap(({rows}) => rows),
 		finding:
-			alike.map(({finding}) => finding).find(finding => finding?.harm !== undefined) ??
-			alike[0].finding,
+			group.map(({finding}) => finding).find(finding => finding?.harm !== undefined) ??
+			group[0].finding,
 	}));
 
 /** A daemon is not named beside hardware whose failure does the same, unless it costs quorum and its server does not. */

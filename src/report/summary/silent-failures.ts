@@ -1,4 +1,4 @@
-/** Where the tables tell of cables and switches that cost more if they fail with their links up. */
+/** Adds silent failures to the tables: cables and switches that cost more if they fail with their links up. */
 import {groupBy} from '../../core/group-by.ts';
 import {isQuorumLoss, type Row} from '../../judge/impact/index.ts';
 import {

@@ -51,11 +51,11 @@ export function triedText({scenarios, engine}: Result): string {
 	const completed = scenarios.filter(({status}) => status === 'completed');
 	const measured = completed.filter(({evidence}) => evidence === 'measured').length;
 	const evidence = measured > 0 ? 'measured' : engine.evidence;
-	const own = completed.filter(scenario => scenario.evidence === evidence).length;
+	const count = completed.filter(scenario => scenario.evidence === evidence).length;
 	const broken = scenarios.filter(({status}) => status === 'failed').length;
 	return [
-		`${counted(own, 'scenario')} ${EVIDENCE_WORDS[evidence]}`,
-		...(own === completed.length ? [] : [`${completed.length - own} simulated`]),
+		`${counted(count, 'scenario')} ${EVIDENCE_WORDS[evidence]}`,
+		...(count === completed.length ? [] : [`${completed.length - count} simulated`]),
 		...(broken === 0 ? [] : [`${broken} failed to run`]),
 	].join(', ');
 }

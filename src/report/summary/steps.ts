@@ -24,7 +24,7 @@ export type ShownStep = {
 };
 
 export type ShownSteps = {
-	/** The risks that neither the table, an answer nor a step tells. */
+	/** The risks that neither the table, an answer nor a step reports. */
 	readonly otherRisks: readonly {readonly tone: Tone; readonly text: string}[];
 	readonly needed: readonly ShownStep[];
 	/** The blockers that have no step, what the design is after the needed steps, and what can be done without them. */
@@ -41,13 +41,13 @@ export function shownSteps(result: Result): ShownSteps {
 		({id, waitsFor}) => !covered.has(id) && waitsFor === undefined,
 	);
 	const stuck = left.filter(({state}) => state === 'blocks');
-	const untold = untoldRisks(result);
+	const unreported = untoldRisks(result);
 	const removerOf = ({id}: Finding) => steps.find(({removes = []}) => removes.includes(id));
 	const shown = steps.map(step =>
 		shownStep(
 			result,
 			step,
-			untold.filter(one => removerOf(one) === step),
+			unreported.filter(risk => removerOf(risk) === step),
 		),
 	);
 	// Round trips that miss 2 ms, or may, can still call for other servers or lines.
@@ -57,18 +57,18 @@ export function shownSteps(result: Result): ShownSteps {
 		isSettled &&
 		result.named !== true &&
 		steps.every(({isFree}) => isFree) &&
-		closingText(countedRisks(result).filter(one => removerOf(one) === undefined));
+		closingText(countedRisks(result).filter(risk => removerOf(risk) === undefined));
 	return {
-		otherRisks: untold
-			.filter(one => removerOf(one) === undefined)
-			.map(one => ({
-				tone: findingTone(one),
-				text: afterAskedQuestion(one.id, steps, result) ?? riskText(one, result),
+		otherRisks: unreported
+			.filter(risk => removerOf(risk) === undefined)
+			.map(risk => ({
+				tone: findingTone(risk),
+				text: afterAskedQuestion(risk.id, steps, result) ?? riskText(risk, result),
 			})),
 		needed: shown.filter((_, index) => steps[index]?.need === 'needed'),
 		outcome: [
 			...(stuck.length > 0
-				? stuck.map(one => `No repair is known for this: ${mainText(one, result)}`)
+				? stuck.map(finding => `No repair is known for this: ${mainText(finding, result)}`)
 				: outcomeOf(result)),
 			...steps.flatMap(({need, workaround}) => (need === 'needed' ? (workaround ?? []) : [])),
 		],
@@ -87,10 +87,12 @@ function witnessText({findings, consequences, nextSteps}: Result): string | null
 	const isTied = (row: Row): boolean =>
 		row.cause === 'votes' &&
 		losesQuorum(row) &&
-		findings.some(one => one.cause === 'votes' && one.failures.includes(row.id) && isLeft(one));
-	// Sites that are too far apart are told to split the cluster.
+		findings.some(
+			finding => finding.cause === 'votes' && finding.failures.includes(row.id) && isLeft(finding),
+		);
+	// For sites that are too far apart, the advice is to split the cluster instead.
 	const isTooSlow = findings.some(
-		one => one.id === 'ring-latency' && isOpen(one) && one.unanswered !== true,
+		finding => finding.id === 'ring-latency' && isOpen(finding) && finding.unanswered !== true,
 	);
 	return !isTooSlow && sites.length === 2 && sites.every(isTied)
 		? 'To keep quorum when a site fails, you would need a witness (QDevice) at a third site.'
@@ -131,7 +133,9 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 		step.need === 'recommended' && workaround,
 		alsoRemoved.length > 0 &&
 			`Also removes ${oneOrMany(alsoRemoved, 'this risk', `${alsoRemoved.length} risks`)}:`,
-		...alsoRemoved.map(one => afterAskedQuestion(one.id, earlier, result) ?? riskText(one, result)),
+		...alsoRemoved.map(
+			risk => afterAskedQuestion(risk.id, earlier, result) ?? riskText(risk, result),
+		),
 	];
 	return {
 		number: index + 1,
@@ -142,7 +146,7 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 	};
 }
 
-/** A risk that an earlier step adds has been told as that step's drawback. */
+/** A risk that an earlier step adds has already been named as that step's drawback. */
 function reasonAfter(step: NextStep, earlier: readonly NextStep[], result: Result): string {
 	const adder = earlier.findIndex(({newRisks = []}) => newRisks.some(id => id === step.laterRisk));
 	if (adder !== -1) {
@@ -175,7 +179,7 @@ function isReasonKnown(result: Result, step: NextStep, earlier: readonly NextSte
 	const isOnlyDrawback =
 		step.need === 'recommended' && step.drawback !== null && finding.failures.length === 0;
 	return (
-		earlier.some(one => reasonOf(one) === finding.id) ||
+		earlier.some(earlierStep => reasonOf(earlierStep) === finding.id) ||
 		(isToldAbove(finding, result) && !isOnlyDrawback)
 	);
 }
@@ -189,8 +193,8 @@ function benefitText(
 	result: Result,
 	{need, drawback, findings, stillLost = []}: NextStep,
 ): string | null {
-	const failures = result.findings.flatMap(one =>
-		findings.includes(one.id) ? one.failures.slice(0, 1) : [],
+	const failures = result.findings.flatMap(finding =>
+		findings.includes(finding.id) ? finding.failures.slice(0, 1) : [],
 	);
 	const rows = result.consequences.filter(
 		({id}) => failures.includes(id) && !stillLost.includes(id),

@@ -36,8 +36,8 @@ export function tradeOffOf(first: Side, second: Side): TradeOff {
 			? []
 			: {before: earlier, after: piece};
 	});
-	const onlyIn = (own: typeof before, other: typeof before): readonly HardwareItem[] =>
-		[...own].flatMap(([name, piece]) => (other.has(name) ? [] : piece));
+	const onlyIn = (pieces: typeof before, other: typeof before): readonly HardwareItem[] =>
+		[...pieces].flatMap(([name, piece]) => (other.has(name) ? [] : piece));
 	const [gone, come] = [onlyIn(before, after), onlyIn(after, before)];
 	const [added, removed] = [surplus(come, gone), surplus(gone, come)];
 	const changed = [
@@ -86,12 +86,12 @@ export function tradeOffOfOffers(first: Side, second: Side): TradeOff {
 	if (![...first.hardware, ...second.hardware].some(isQuote)) {
 		return byParts;
 	}
-	const [one, two] = [totalOf(first.hardware), totalOf(second.hardware)];
-	const price = sumsOf([...two.price, ...one.price.map(total => times(total, -1))]);
+	const [firstTotal, secondTotal] = [totalOf(first.hardware), totalOf(second.hardware)];
+	const price = sumsOf([...secondTotal.price, ...firstTotal.price.map(total => times(total, -1))]);
 	return {
 		...byParts,
 		price: price.filter(({amount}) => amount !== 0),
-		unpriced: one.unpriced + two.unpriced,
+		unpriced: firstTotal.unpriced + secondTotal.unpriced,
 	};
 }
 
@@ -140,8 +140,8 @@ function surplus(
 
 /** Formats a price difference, such as `+3,050 EUR, not counting 4 parts without a price`. */
 export function priceChangeText({price, monthlyEur, unpriced}: TradeOff): string {
-	const signed = (one: Price): string =>
-		`${one.amount < 0 ? '−' : '+'}${priceText({...one, amount: Math.abs(one.amount)})}`;
+	const signed = (difference: Price): string =>
+		`${difference.amount < 0 ? '−' : '+'}${priceText({...difference, amount: Math.abs(difference.amount)})}`;
 	const amounts = [
 		...price.map(signed),
 		...(monthlyEur === 0 ? [] : [`${signed({amount: monthlyEur, currency: 'EUR'})} a month`]),

@@ -61,15 +61,15 @@ export function testSuites(result: Result): readonly Suite[] {
 function secondsOf({scenarios, durationMs}: Result, {runs}: TestResult): number {
 	const totalMs = (some: Result['scenarios'], isLive: boolean): number =>
 		sum(some.filter(run => (run.evidence === 'measured') === isLive).map(run => run.durationMs));
-	const own = scenarios.filter(({id}) => runs.includes(id));
+	const testScenarios = scenarios.filter(({id}) => runs.includes(id));
 	const restMs = Math.max(0, durationMs - totalMs(scenarios, true));
-	const share = totalMs(own, false) / Math.max(1, totalMs(scenarios, false));
-	return (totalMs(own, true) + share * restMs) / 1000;
+	const share = totalMs(testScenarios, false) / Math.max(1, totalMs(scenarios, false));
+	return (totalMs(testScenarios, true) + share * restMs) / 1000;
 }
 
 /** One run answers all cases, and CI systems add their times up. */
 const withSeconds = (seconds: number, cases: readonly JunitCase[]): readonly JunitCase[] =>
-	cases.map(one => ({...one, seconds: seconds / cases.length}));
+	cases.map(testCase => ({...testCase, seconds: seconds / cases.length}));
 
 function claimCase(result: Result, test: TestResult, claim: ClaimResult): JunitCase {
 	const {moment, status, found, place} = claim;

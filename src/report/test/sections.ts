@@ -59,11 +59,11 @@ export const testItem = (test: TestResult): Item => ({
 export function testSection(test: TestResult, chart?: Markup): Section {
 	const {word, tone} = standingOf(test);
 	const replay = replayOf(test);
-	const claims = test.claims.map(one => ({
-		tone: one.status === 'not-applicable' ? null : one.status,
-		label: `${one.moment}: ${one.claim}`,
+	const claims = test.claims.map(claim => ({
+		tone: claim.status === 'not-applicable' ? null : claim.status,
+		label: `${claim.moment}: ${claim.claim}`,
 		text: '',
-		details: [aside(one.found), commandBlock(one)],
+		details: [aside(claim.found), commandBlock(claim)],
 	}));
 	return {
 		...section(

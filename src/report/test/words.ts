@@ -17,7 +17,7 @@ import type {Tone} from '../summary/answer.types.ts';
 /** `tone` is `null` for what was skipped. */
 export type TestMark = {readonly word: string; readonly tone: Tone | null};
 
-const STANDINGS: Readonly<Record<TestResult['outcome'], TestMark>> = {
+const MARKS: Readonly<Record<TestResult['outcome'], TestMark>> = {
 	passed: {word: 'Passed', tone: 'pass'},
 	failed: {word: 'Failed', tone: 'fail'},
 	'could-not-tell': {word: 'Could not tell', tone: 'unknown'},
@@ -27,7 +27,7 @@ const STANDINGS: Readonly<Record<TestResult['outcome'], TestMark>> = {
 export function standingOf({outcome, harm}: Pick<TestResult, 'outcome' | 'harm'>): TestMark {
 	return outcome === 'passed' && harm.length > 0
 		? {word: 'Passed with harm', tone: 'risk'}
-		: STANDINGS[outcome];
+		: MARKS[outcome];
 }
 
 export type Headline = {readonly word: string; readonly tone: Tone; readonly summary: string};
@@ -61,7 +61,7 @@ function summaryOf(tests: readonly TestResult[]): string {
 	const [failed, open] = [count('fail'), count('unknown')];
 	const certain = claims.filter(({cannotFail}) => cannotFail === true).length;
 	const idle = tests.flatMap(({faults = []}) => [
-		...new Set(faults.filter(one => one.touchedNothing).map(({title}) => title)),
+		...new Set(faults.filter(fault => fault.touchedNothing).map(({title}) => title)),
 	]);
 	const unfinished = tests.filter(
 		test => test.outcome === 'could-not-tell' && test.reason !== null,
@@ -106,13 +106,16 @@ const FAULT_LINES_MAX = 6;
 
 /** What the faults of the worst run did, and those of other runs that touched nothing. */
 export function faultFacts({faults = [], worstRun}: TestResult): readonly TestFact[] {
-	const own = faults.filter(({run}) => run === worstRun);
+	const ofWorstRun = faults.filter(({run}) => run === worstRun);
 	const keyOf = ({title, touchedNothing}: (typeof faults)[number]) => `${touchedNothing} ${title}`;
-	const elsewhere = new Map(faults.map(one => [keyOf(one), one]));
-	own.forEach(one => elsewhere.delete(keyOf(one)));
-	const further = [...own.slice(FAULT_LINES_MAX), ...elsewhere.values()];
-	const shown = [...own.slice(0, FAULT_LINES_MAX), ...further.filter(one => one.touchedNothing)];
-	const size = further.filter(one => !one.touchedNothing).length;
+	const elsewhere = new Map(faults.map(fault => [keyOf(fault), fault]));
+	ofWorstRun.forEach(fault => elsewhere.delete(keyOf(fault)));
+	const further = [...ofWorstRun.slice(FAULT_LINES_MAX), ...elsewhere.values()];
+	const shown = [
+		...ofWorstRun.slice(0, FAULT_LINES_MAX),
+		...further.filter(fault => fault.touchedNothing),
+	];
+	const size = further.filter(fault => !fault.touchedNothing).length;
 	return [
 		...shown.map(({text}) => ['Fault', text] as const),
 		...(size === 0
@@ -173,9 +176,10 @@ export function closingFacts({
 	worstRun,
 }: TestResult): readonly TestFact[] {
 	const which = runs.length === 1 ? '' : ` (${worstRun})`;
-	const isTold = timeline.length > 0 || claims.some(({found}) => found.startsWith(happened ?? ''));
+	const isReported =
+		timeline.length > 0 || claims.some(({found}) => found.startsWith(happened ?? ''));
 	return [
-		...(happened === null || isTold ? [] : [['Observed', happened + which] as const]),
+		...(happened === null || isReported ? [] : [['Observed', happened + which] as const]),
 		...(unwatched === null ? [] : [['Not shown', unwatched] as const]),
 		...(versionNote === undefined ? [] : [['Note', versionNote] as const]),
 	];
@@ -193,7 +197,7 @@ export const timelineTitle = ({runs, worstRun}: TestResult): string =>
 export const timelineRows = ({timeline}: TestResult): readonly TestFact[] =>
 	timeline.map(({atMs, text}) => [testTimeText(atMs), text]);
 
-/** `null` where there is nothing to look into. */
+/** The command that repeats a test, or `null` if it passed or was skipped. */
 export function replayOf(test: TestResult): string | null {
 	const {tone} = standingOf(test);
 	return tone === 'pass' || tone === null ? null : test.command;

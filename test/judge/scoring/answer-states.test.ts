@@ -34,7 +34,7 @@ const FAST = range(0.1, 0.2, 0.9);
 
 const answering =
 	(judged: Judged) =>
-	(own: Partial<RoundTrips>): readonly string[] => {
+	(overrides: Partial<RoundTrips>): readonly string[] => {
 		const trips = {
 			idle: FAST,
 			afterFailure: null,
@@ -44,7 +44,7 @@ const answering =
 			beyondPlatform: null,
 			storage: 'Storage',
 		};
-		const {belowTarget, state} = latencyAnswer(judged, {...trips, ...own});
+		const {belowTarget, state} = latencyAnswer(judged, {...trips, ...overrides});
 		return [belowTarget, state];
 	};
 
@@ -59,7 +59,7 @@ test('an idle range is a yes only if all of it lies below the target', t => {
 
 test('a yes also has to hold after a failure, and typically on the fallback link', t => {
 	const answerTo = answering(onOwnLink());
-	const after = (one: Range) => answerTo({afterFailure: {...one, failure: 'cable'}});
+	const after = (detour: Range) => answerTo({afterFailure: {...detour, failure: 'cable'}});
 	const spare = (idle: Range, isFallback = true) =>
 		answerTo({links: [{link: 1, over: 'eth1', use: 'spare', isFallback, idle, loaded: null}]});
 	t.deepEqual(after(FAST), ['yes', 'yes']);
@@ -81,8 +81,8 @@ test('guessed buffers widen the loaded range to both sides of its typical value'
 
 test('a cluster that does not form has no quorum, whatever its failures do', t => {
 	const judged = withoutFindings();
-	const checks = judged.checks.map(one =>
-		one.id === 'cluster-forms' ? ({...one, status: 'fail'} as const) : one,
+	const checks = judged.checks.map(check =>
+		check.id === 'cluster-forms' ? ({...check, status: 'fail'} as const) : check,
 	);
 	t.not(quorumAnswer(judged, {}).state, 'no');
 	t.is(quorumAnswer({...judged, checks}, {}).state, 'no');
@@ -98,7 +98,7 @@ test('guests that stay down with their node are no yes', t => {
 	t.is(stateWith([...harmless, ...judged.consequences.filter(isWithoutHa)]), 'partly');
 });
 
-const finding = (id: string, own: Partial<Finding>): Finding =>
+const finding = (id: string, overrides: Partial<Finding>): Finding =>
 	({
 		id,
 		title: id,
@@ -106,10 +106,10 @@ const finding = (id: string, own: Partial<Finding>): Finding =>
 		checks: [id],
 		failures: [],
 		questions: [],
-		...own,
+		...overrides,
 	}) as Finding;
 
-test('an answer names the failures of the gravest finding', t => {
+test('an answer names the failures of the most severe finding', t => {
 	const judged = withoutFindings();
 	const rows = judged.consequences.slice(0, 3);
 	const states = ['accepted', 'blocks', 'to-decide'] as const;

@@ -84,7 +84,8 @@ test('with a part less, a baseline passes only if verdict, findings and answers 
 				(less.verdict === 'not-ready' && baseline.verdict !== 'not-ready') ||
 				toActOn(less).some(({id, failures}) => !known.has(failures[0] ?? id)) ||
 				(['latency', 'quorum', 'guests'] as const).some(
-					one => less.answers[one]?.state === 'no' && baseline.answers[one]?.state !== 'no',
+					question =>
+						less.answers[question]?.state === 'no' && baseline.answers[question]?.state !== 'no',
 				);
 			const {exitCode} = decideByBaseline({result: {...baseline, ...less}}, {baseline});
 			t.true(!isWorse || exitCode !== 0, `design ${seed} without ${removal.name}`);
@@ -95,8 +96,8 @@ test('with a part less, a baseline passes only if verdict, findings and answers 
 	t.true(outcomes.includes(true));
 });
 
-const conclusion = (one: string, two: string) => {
-	const pair = [check(one, {file: 'one.yaml'}), check(two, {file: 'two.yaml'})] as const;
+const conclusion = (first: string, second: string) => {
+	const pair = [check(first, {file: 'one.yaml'}), check(second, {file: 'two.yaml'})] as const;
 	return conclusionOf(rankDesigns(pair));
 };
 

@@ -103,22 +103,22 @@ test('each fault has its line, which says if it touched nothing', async t => {
 		{fault: 'port-block', target: 'n2', port: 5405, protocol: 'tcp'},
 		{fault: 'multicast-block', target: 'switch:lan'},
 	];
-	const one = await chaosTest(THREE, {steps, expect: {quorate: 'n2..3'}});
+	const single = await chaosTest(THREE, {steps, expect: {quorate: 'n2..3'}});
 	t.deepEqual(
-		one.faults?.map(({touchedNothing}) => touchedNothing),
+		single.faults?.map(({touchedNothing}) => touchedNothing),
 		[false, true, true, true, true],
 	);
-	t.regex(one.lines, /n1 was already down/);
-	t.regex(headlineOf(one.result).summary, /4 faults touched nothing/);
+	t.regex(single.lines, /n1 was already down/);
+	t.regex(headlineOf(single.result).summary, /4 faults touched nothing/);
 	t.is(
-		faultFacts(one)
+		faultFacts(single)
 			.map(([, text]) => text)
 			.join('\n'),
-		one.lines,
+		single.lines,
 	);
-	const [junit] = testSuites({...one.result, durationMs: 3000})[0]?.cases ?? [];
+	const [junit] = testSuites({...single.result, durationMs: 3000})[0]?.cases ?? [];
 	t.is(junit?.seconds, 3);
-	t.true(one.faults?.every(({text}) => junit?.details?.includes(text) === true));
+	t.true(single.faults?.every(({text}) => junit?.details?.includes(text) === true));
 });
 
 test('a timeline keeps all its faults', async t => {

@@ -22,13 +22,13 @@ const slowLacp = networkOf(
 
 /** The findings for the slow LACP of that design, and for a run that had no quorum for so long. */
 function withOutage(longestMs: number) {
-	const results = judge({network: slowLacp, runs: []}).checks.flatMap((one): CheckResult[] => {
-		if (one.id === 'outage-after-fault') {
-			return [{...one, status: 'fail', evidence: 'simulated', values: {longestMs}}];
+	const results = judge({network: slowLacp, runs: []}).checks.flatMap((result): CheckResult[] => {
+		if (result.id === 'outage-after-fault') {
+			return [{...result, status: 'fail', evidence: 'simulated', values: {longestMs}}];
 		}
-		return one.id === 'switching-vs-watchdog' ? [one] : [];
+		return result.id === 'switching-vs-watchdog' ? [result] : [];
 	});
-	const drafts = results.map(one => ({...findingOfCheck(one), riskPoints: 1}));
+	const drafts = results.map(result => ({...findingOfCheck(result), riskPoints: 1}));
 	return withCausesFirst(drafts, results, slowLacp);
 }
 

@@ -29,7 +29,7 @@ test('a restart that can lose any amount of data puts data at risk', t => {
 	const harmWith = (cell: object) => {
 		const rows = result.consequences.map(row => ({
 			...row,
-			cells: row.cells.map(one => ({...one, ...cell})),
+			cells: row.cells.map(original => ({...original, ...cell})),
 		}));
 		return withHarm(network, draft === undefined ? [] : [{...draft, riskPoints: 0}], {
 			rows,
@@ -45,10 +45,10 @@ test('a round trip that the lab saw widens the range, even if its host may have 
 	const highMsBy = (evidence: 'measured' | 'simulated') =>
 		latencyOf(
 			network,
-			result.checks.map(one =>
-				['latency-effects', 'ring-latency'].includes(one.id)
-					? {...one, evidence, values: {p99Ms: 3, p99MsMin: 0}}
-					: one,
+			result.checks.map(checkResult =>
+				['latency-effects', 'ring-latency'].includes(checkResult.id)
+					? {...checkResult, evidence, values: {p99Ms: 3, p99MsMin: 0}}
+					: checkResult,
 			),
 		)?.highMs;
 	t.is(highMsBy('simulated'), 1.3);

@@ -196,7 +196,7 @@ test('a risk that a check finds is accepted by its name, and what blocks is not'
 				};
 			}),
 		).result;
-	const find = (result: Result, id: string) => result.findings.find(one => one.id === id);
+	const find = (result: Result, id: string) => result.findings.find(finding => finding.id === id);
 	const old = shippedText('gallery/old-pcs');
 	t.regex(find(check(old).result, 'even-votes')?.acceptance ?? '', /`check:even-votes`/);
 	const accepted = accepting(old, 'even-votes');
@@ -217,7 +217,7 @@ test('a risk that a check finds is accepted by its name, and what blocks is not'
 	t.is(find(accepting(blocked, 'ring-latency'), 'ring-latency')?.state, 'blocks');
 });
 
-test('a guess that matters keeps its tipping value in the details, beside graver findings', t => {
+test('a guess that matters keeps its threshold in the details, beside more severe findings', t => {
 	const {result} = check(
 		// A company is guessed to have 10 Gbit/s, which a home may not have.
 		init({storage: 'ceph', purpose: 'company-ha'}).text.replace(
@@ -225,7 +225,7 @@ test('a guess that matters keeps its tipping value in the details, beside graver
 			'purpose: home-ha',
 		),
 	);
-	const [matters] = result.assumed?.flatMap(one => one.matters ?? []) ?? [];
+	const [matters] = result.assumed?.flatMap(assumption => assumption.matters ?? []) ?? [];
 	t.not(toActOn(result)[0]?.id, matters?.check);
 	t.true(
 		terminalSummary(result, {width: 80, colour: false, reportPath: null, verbose: true})

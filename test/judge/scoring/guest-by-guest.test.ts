@@ -108,7 +108,7 @@ test('a guest that is new, renamed, moved or removed is no regression', t => {
 
 const small = (kind: string): string => `${kind}, memory: 1GiB`;
 
-test('a new guest takes the place of a removed one only if they look alike', t => {
+test('a new guest takes the place of a removed one only if they are equivalent', t => {
 	t.is(compared({db: KINDS.ha}, {scratch: small(KINDS.local)}).exitCode, 0);
 	t.is(compared({db: KINDS.ha}, {scratch: 'server: pve2'}).exitCode, 0);
 	t.is(compared({db: KINDS.ha}, {'shop-db': small(KINDS.local)}).exitCode, 1);
@@ -122,7 +122,7 @@ test('an unlike guest that comes or goes hides no harm to a renamed one', t => {
 	t.is(compared({db: KINDS.ha, scratch: small(KINDS.manual)}, {sql: KINDS.manual}).exitCode, 1);
 });
 
-test('a moved guest is told what its old node cost it', t => {
+test('a moved guest is compared with what its old node cost it', t => {
 	const moved = KINDS.seldom.replace('pve3', 'pve2').replace('[pve1, pve2]', '[pve1, pve3]');
 	t.regex(compared({db: KINDS.often}, {db: moved}).blockers[0]?.reason ?? '', /lost, was 5 min/);
 });

@@ -33,7 +33,7 @@ test('two nodes that fence each other are never hidden', t => {
 	tells(t, screenOf(result), ['fence each other', 'neither can fence the other']);
 });
 
-test('a cluster that needs multicast is told so, and udpu ends that (long)', t => {
+test('a cluster that needs multicast gets a note, and udpu ends that (long)', t => {
 	const resultWith = (transport: string): Result =>
 		pair(`preset: corosync-2, corosync: {totem: {transport: ${transport}}}`, 'db: {server: n1}');
 	tells(t, screenOf(resultWith('udp')), ['depends on multicast', 'udpu']);
@@ -70,7 +70,8 @@ requirements: {purpose: company-ha}
 test('a result without stored answers gets the same marks from its figures', t => {
 	for (const name of ['gallery/three-mini-pcs', 'gallery/two-sites-10ms', 'tap-overlay']) {
 		const {answers, ...older} = check(shippedText(name)).result;
-		const marksOf = (all: typeof answers) => Object.values(all).map(one => [one?.state, one?.mark]);
+		const marksOf = (all: typeof answers) =>
+			Object.values(all).map(answer => [answer?.state, answer?.mark]);
 		t.deepEqual(marksOf(upToDate(older).answers), marksOf(answers), name);
 	}
 });

@@ -32,9 +32,9 @@ const split = (atMs: number, [east, west]: readonly [boolean, boolean], voteMs?:
 
 test('a partition says who kept quorum, and what the simulator did if that is something else', t => {
 	const sound = split(8000, [true, false]);
-	const alike = rowOf('partition', sound, split(7500, [true, false]));
-	t.like(alike, {labMs: 7000, simulatedMs: 6500});
-	t.regex(alike?.text ?? '', /^No split brain: e1 and e2 kept .* 7 s \(simulator: 6.5 s\)/);
+	const agreeing = rowOf('partition', sound, split(7500, [true, false]));
+	t.like(agreeing, {labMs: 7000, simulatedMs: 6500});
+	t.regex(agreeing?.text ?? '', /^No split brain: e1 and e2 kept .* 7 s \(simulator: 6.5 s\)/);
 	t.regex(
 		rowOf('partition', split(8000, [false, false]))?.text ?? '',
 		/^No split brain: both sides lost/,

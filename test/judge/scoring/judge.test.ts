@@ -20,7 +20,7 @@ test('a pipeline sees the verdict, and risks only where it is strict', t => {
 	t.deepEqual([EXIT.ready, EXIT.notReady, EXIT.inconclusive, EXIT.readyWithRisks], [0, 1, 2, 3]);
 });
 
-test('whatever a broken check throws is told as it is', t => {
+test('whatever a broken check throws is reported as it is', t => {
 	const throwing = (thrown: unknown): Check => ({
 		id: 'cluster-forms',
 		titles: {pass: 'It does not throw', fail: 'It throws'},
@@ -38,17 +38,17 @@ test('whatever a broken check throws is told as it is', t => {
 });
 
 test('a run is summarised by what the nodes believed before the repair and at its end', t => {
-	const run = ran('uplink-down:uplink1', told => {
-		told.at(0).whole([A, B]);
-		told.at(1000).phase('faults', 'begin');
-		told.at(1000).fault('f', 'start', []);
-		told.at(2000).formed(A, [1], false);
-		told.at(2000).corosync(B, 'stopped');
-		told.at(5000).phase('faults', 'end');
-		told.at(5000).phase('heal', 'begin');
-		told.at(5000).fault('f', 'heal', []);
-		told.at(5000).formed(A, [1, 2], true);
-		told.at(9000).phase('heal', 'end');
+	const run = ran('uplink-down:uplink1', history => {
+		history.at(0).whole([A, B]);
+		history.at(1000).phase('faults', 'begin');
+		history.at(1000).fault('f', 'start', []);
+		history.at(2000).formed(A, [1], false);
+		history.at(2000).corosync(B, 'stopped');
+		history.at(5000).phase('faults', 'end');
+		history.at(5000).phase('heal', 'begin');
+		history.at(5000).fault('f', 'heal', []);
+		history.at(5000).formed(A, [1, 2], true);
+		history.at(9000).phase('heal', 'end');
 	});
 	const {settled, healed, faults} = summariseRun(network, run);
 	t.deepEqual(faults, ['f']);

@@ -28,7 +28,7 @@ requirements: {purpose: home, ${parts.rest ?? ''}}
 }
 
 const usesOf = ({answers}: Result) => answers.latency?.links.map(({use}) => use);
-const findingOf = ({findings}: Result, id: string) => findings.find(one => one.id === id);
+const findingOf = ({findings}: Result, id: string) => findings.find(finding => finding.id === id);
 const screenOf = (result: Result): string =>
 	terminalSummary(result, {width: 400, colour: false, reportPath: null});
 
@@ -118,7 +118,7 @@ for (const [kind, lower, cables] of [
   n1..3-b: {ends: [n$n.eno2, s1], vlans: {tagged: [41, 42]}}`,
 	],
 ] as const) {
-	test(`a home is told that two links on one ${kind} are not independent`, t => {
+	test(`a home is warned that two links on one ${kind} are not independent`, t => {
 		const result = withoutAdvice(`
 schemaVersion: 1
 name: vlans

@@ -67,7 +67,7 @@ for (const [metric, {statistics}] of Object.entries(METRICS)) {
 			const named = unjudgedIn(onSwitch(stack, `lines: ["${line}"]`));
 			t.deepEqual(
 				named.map(({state, text}) => [state, text.includes(line)]),
-				used.some(one => one === metric) ? [] : [['blocks', true]],
+				used.some(usedMetric => usedMetric === metric) ? [] : [['blocks', true]],
 			);
 		}
 	});

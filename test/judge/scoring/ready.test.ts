@@ -72,16 +72,16 @@ requirements: {purpose: home-ha}
 const WITH_HA = 'highlyAvailable: true, replication: {to: [small1, small2]}';
 
 test('a VM with more CPUs than a node has cores is a question, and with more than twice as many it blocks', t => {
-	const standing = (guest: string) => {
+	const statusWith = (guest: string) => {
 		const {status, gate = false} = outcome('services-can-move', networkOf(unequalNodes(guest)));
 		return gate ? 'blocks' : status;
 	};
 	t.deepEqual(
-		[4, 5, 8, 9].map(cpus => standing(`cpuCores: ${cpus}, ${WITH_HA}`)),
+		[4, 5, 8, 9].map(cpus => statusWith(`cpuCores: ${cpus}, ${WITH_HA}`)),
 		['pass', 'unknown', 'unknown', 'blocks'],
 	);
-	t.is(standing('cpuCores: 33'), 'blocks');
-	t.is(standing(`cpuCores: 9, kind: container, ${WITH_HA}`), 'pass');
+	t.is(statusWith('cpuCores: 33'), 'blocks');
+	t.is(statusWith(`cpuCores: 9, kind: container, ${WITH_HA}`), 'pass');
 });
 
 test('no restart is promised on a node that has too few threads', t => {

@@ -38,7 +38,7 @@ const draft = (
 });
 
 test('a better verdict always has the better score', t => {
-	const score = (one: FindingDraft): number => scoreOf([one], []).score;
+	const score = (finding: FindingDraft): number => scoreOf([finding], []).score;
 	t.true(score(draft('blocks', 0)) < score(draft('blocks', 1e9, {unanswered: true})));
 	t.true(score(draft('blocks', 0, {unanswered: true})) < score(draft('to-decide', 1e9)));
 });

@@ -20,15 +20,15 @@ async function judged(bySeed: readonly ScenarioRun[]) {
 }
 
 const overlapFor = (ms: number): ScenarioRun =>
-	ran('apart', told => {
-		told.at(0).whole(names);
-		told.at(1000).phase('faults', 'begin');
-		told.at(1000).fault('cut', 'start', []);
-		told.at(2000).formed('node1', [1], true);
-		told.at(2000).formed('node2', [2, 3], true);
-		told.at(2000).formed('node3', [2, 3], true);
-		told.at(2000 + ms).formed('node1', [1], false);
-		told.at(60_000).phase('faults', 'end');
+	ran('apart', history => {
+		history.at(0).whole(names);
+		history.at(1000).phase('faults', 'begin');
+		history.at(1000).fault('cut', 'start', []);
+		history.at(2000).formed('node1', [1], true);
+		history.at(2000).formed('node2', [2, 3], true);
+		history.at(2000).formed('node3', [2, 3], true);
+		history.at(2000 + ms).formed('node1', [1], false);
+		history.at(60_000).phase('faults', 'end');
 	});
 
 test('a run close to a limit gets more seeds, and data at risk in one of them is not ready', async t => {

@@ -70,17 +70,17 @@ test('steady-state shows its round trip against 2 ms, also beside another scenar
 test('the test adds no finding, and an unchanged copy of the file is the same test', async t => {
 	const pair = smallCluster({nodes: 2, rest: purpose('home')});
 	const text = readFileSync('scenarios/node-crash.yaml', 'utf8');
-	const [copy, own] = [await resultOf(pair, text), await resultOf(pair, `${text}# edited\n`)];
-	t.deepEqual([copy.outcome, own.outcome], ['failed', undefined]);
+	const [copy, edited] = [await resultOf(pair, text), await resultOf(pair, `${text}# edited\n`)];
+	t.deepEqual([copy.outcome, edited.outcome], ['failed', undefined]);
 	t.deepEqual(
 		copy.findings.map(({id}) => id),
-		own.findings.map(({id}) => id),
+		edited.findings.map(({id}) => id),
 	);
 });
 
 test('beside a user’s scenario without expectations, it counts towards the verdict', async t => {
-	const own = scenarioText("steps: [{fault: node-kill, target: 'node:n1'}, {wait: settled}]");
-	const result = await resultOf(HOME, ['node-crash', own]);
+	const custom = scenarioText("steps: [{fault: node-kill, target: 'node:n1'}, {wait: settled}]");
+	const result = await resultOf(HOME, ['node-crash', custom]);
 	t.is(result.tests, undefined);
 	const screen = terminalSummary(result, {width: 200, colour: false, reportPath: null});
 	t.regex(screen, /^ +n2 and n3 kept quorum/m);

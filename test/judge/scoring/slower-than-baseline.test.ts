@@ -6,15 +6,15 @@ import type {Result} from '../../../src/judge/scoring/result.types.ts';
 
 /** Each figure is the round trip of a corosync link. */
 function judged(...rttsMs: readonly number[]) {
-	const each = (write: (link: number, rttMs: number) => string) =>
+	const perLink = (write: (link: number, rttMs: number) => string) =>
 		rttsMs.map((rttMs, link) => write(link, rttMs)).join(', ');
 	return check(`
 schemaVersion: 1
 name: links
-servers: {n1..3: {interfaces: {${each(link => `eth${link}: {address: 10.${link}.0.$n/24}`)}}}}
-switches: {${each(link => `s${link}: {}`)}}
-cables: {${each((link, rttMs) => `n1..3-${link}: {ends: [n$n.eth${link}, s${link}], rate: 10Gbit, oneWayDelay: ${rttMs / 4}ms}`)}}
-stack: {preset: proxmox-ve-9, corosync: {links: [${each(link => `{over: eth${link}}`)}]}}
+servers: {n1..3: {interfaces: {${perLink(link => `eth${link}: {address: 10.${link}.0.$n/24}`)}}}}
+switches: {${perLink(link => `s${link}: {}`)}}
+cables: {${perLink((link, rttMs) => `n1..3-${link}: {ends: [n$n.eth${link}, s${link}], rate: 10Gbit, oneWayDelay: ${rttMs / 4}ms}`)}}
+stack: {preset: proxmox-ve-9, corosync: {links: [${perLink(link => `{over: eth${link}}`)}]}}
 requirements: {purpose: home}`).result;
 }
 
@@ -23,7 +23,7 @@ const worse = (baseline: Result, result: Result) =>
 		.blockers.filter(({status}) => status === 'fail')
 		.map(({id}) => id);
 
-test('a round trip that grows clearly beyond 2 ms is worse, and is told once', t => {
+test('a round trip that grows clearly beyond 2 ms is worse, and is reported once', t => {
 	t.deepEqual(worse(judged(2.1), judged(4.8)), ['answer:latency']);
 	t.deepEqual(worse(judged(1), judged(4.8)), ['answer:latency']);
 	t.deepEqual(worse(judged(2.1), judged(8)), ['ring-latency']);

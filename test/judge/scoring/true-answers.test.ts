@@ -1,11 +1,11 @@
-/** Sound designs are not told of a flaw that they do not have. */
+/** No flaw is reported that a sound design does not have. */
 import test from 'ava';
 import {check, init} from '../../../src/app/index.ts';
 import {tells} from '../../_support/tells.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 
 const statusOf = (text: string, id: string) =>
-	withoutAdvice(text).checks.find(one => one.id === id)?.status;
+	withoutAdvice(text).checks.find(result => result.id === id)?.status;
 
 const pair = (stack: string, more = ''): string => `
 schemaVersion: 2
@@ -99,7 +99,7 @@ test('ZeroTier loses packets only on a line that is too small for its own pieces
 	t.is(statusOf(zerotier(pieceBytes - 1), 'path-mtu'), 'fail');
 });
 
-test('nodes behind NAT routers are told to use a tunnel, and to buy no line', t => {
+test('nodes behind NAT routers are advised to use a tunnel, and to buy no line', t => {
 	const {nextSteps} = check(`
 schemaVersion: 2
 name: clouds

@@ -181,7 +181,7 @@ const pair = (quorum: object, fencing?: object): Result =>
 		}),
 	);
 
-test('an even split is told as the quorum options decide it', t => {
+test('an even split is reported as the quorum options decide it', t => {
 	const reasonOf = (quorum: object): string =>
 		named(pair(quorum, {'stonith-enabled': false}), 'even-votes')?.reason ?? '';
 	t.regex(reasonOf({two_node: false}), /quorum needs 2/);

@@ -74,7 +74,7 @@ test('the limit under load is an open question only if idle round trips meet it'
 			),
 		);
 		const open = result.findings.filter(({id}) => id === 'ring-under-load');
-		return open.map(one => `${one.title}. ${riskText(one, result)}`).join('');
+		return open.map(finding => `${finding.title}. ${riskText(finding, result)}`).join('');
 	};
 	t.regex(
 		wordsAt('0.1ms'),
@@ -88,7 +88,9 @@ test('the limit under load is an open question only if idle round trips meet it'
 
 test('the listed deductions add up to what the score lacks', t => {
 	for (const result of [overDsl, behindFirewall]) {
-		const points = result.findings.map(one => /\d+/.exec(scoreCostText(one, result) ?? '0')?.[0]);
+		const points = result.findings.map(
+			finding => /\d+/.exec(scoreCostText(finding, result) ?? '0')?.[0],
+		);
 		t.is(sum(points.map(Number)), 100 - Math.round(result.score));
 	}
 });
@@ -106,7 +108,7 @@ test('a miss of 2 ms says so where its figures are those of the slowest replies'
 	t.regex(missText('3.4ms'), /3\.4 ms, which/);
 });
 
-test('guests that name their users, but not the firewall before them, are told the missing key', t => {
+test('guests that name their users, but not the firewall before them, get advice on the missing key', t => {
 	const findRemedy = (keys: string) =>
 		withoutAdvice(
 			shippedText('gallery/company-san').replace('disk: 150GB', `disk: 150GB, ${keys}`),

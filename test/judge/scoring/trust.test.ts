@@ -11,14 +11,14 @@ import {networkOf, rentedWithDelays, shippedNetwork} from '../../_support/networ
 
 const network = networkOf(rentedWithDelays());
 
-const quiet = ran('quiet', told => {
-	told.at(0).panelLate(100);
+const quiet = ran('quiet', history => {
+	history.at(0).panelLate(100);
 });
-const late = ran('late', told => {
-	told.at(0).panelLate(900);
+const late = ran('late', history => {
+	history.at(0).panelLate(900);
 });
-const stalled = ran('stalled', told => {
-	told.at(0).stalled('serveur1', 1500);
+const stalled = ran('stalled', history => {
+	history.at(0).stalled('serveur1', 1500);
 });
 
 const fails: CheckOutcome = {
@@ -85,9 +85,9 @@ test('a scenario says why its figures are not to be trusted', t => {
 });
 
 test('late frames mark only a scenario whose slowest round trips the answer uses', t => {
-	const measuring = ran('steady-state', told => {
-		told.at(0).rtt('serveur1', 'serveur2');
-		told.at(1).panelLate(900);
+	const measuring = ran('steady-state', history => {
+		history.at(0).rtt('serveur1', 'serveur2');
+		history.at(1).panelLate(900);
 	});
 	t.regex(distrustOf(network, measuring) ?? '', /900 µs late/);
 	t.is(distrustOf(network, late), null);
@@ -97,7 +97,9 @@ test('late frames mark only a scenario whose slowest round trips the answer uses
 
 test('a p99 that the cables cannot cause is not held against the design, and never passes', t => {
 	const statusWith = (figures: Partial<RttPair>, design = network): string => {
-		const runs = [ran('steady-state', told => told.at(0).rtt('serveur1', 'serveur2', figures))];
+		const runs = [
+			ran('steady-state', history => history.at(0).rtt('serveur1', 'serveur2', figures)),
+		];
 		const input = {network: design, runs};
 		return trusted('latency', ringLatency.judge(input), {input, ask: ringLatency.judge}).status;
 	};
@@ -118,12 +120,12 @@ function slowed(atLeastMs: number, atMostMs: number): ScenarioRun {
 		p99Ms: atMostMs,
 		maxMs: atMostMs,
 	};
-	return ran('steady-state', told => {
-		told.at(0).rtt('serveur1', 'serveur2', {
+	return ran('steady-state', history => {
+		history.at(0).rtt('serveur1', 'serveur2', {
 			...figures,
 			slowMotion: {factor: 40, labMs: 0.3, tunnelMs: 0.2, atLeast},
 		});
-		told.at(1).panelLate(9000);
+		history.at(1).panelLate(9000);
 	});
 }
 
@@ -145,7 +147,7 @@ test('a likely miss that a busy host may have caused is not held against the des
 		const atLeast = {p50Ms: atLeastMs, p95Ms: atLeastMs, p99Ms: atLeastMs, maxMs: atLeastMs};
 		const slowMotion = {factor: 9, labMs: 2.038, tunnelMs: 0, atLeast};
 		const figures = {minMs: 0.85, p50Ms: 2.123, p99Ms: 2.483, maxMs: 2.696, slowMotion};
-		const runs = [ran('steady-state', told => told.at(0).rtt('hv2', 'hv4', figures))];
+		const runs = [ran('steady-state', history => history.at(0).rtt('hv2', 'hv4', figures))];
 		const input = {network: design, runs};
 		return trusted('latency', ringLatency.judge(input), {input, ask: ringLatency.judge});
 	};
@@ -163,7 +165,7 @@ test('idle round trips that the host may have slowed do not set the check under 
 		const atLeast = {p50Ms: atLeastMs, p95Ms: atLeastMs, p99Ms: atLeastMs, maxMs: atLeastMs};
 		const slowMotion = {factor: 40, labMs: 0.3, tunnelMs: 0, atLeast};
 		const figures = {minMs: atLeastMs, p50Ms: atLeastMs, p99Ms: 42, maxMs: 42, slowMotion};
-		const runs = [ran('steady-state', told => told.at(0).rtt('troll', 'orval', figures))];
+		const runs = [ran('steady-state', history => history.at(0).rtt('troll', 'orval', figures))];
 		return ringUnderLoad.judge({network: design, runs}).status;
 	};
 	t.is(statusWith(0.2), 'pass');
@@ -182,9 +184,11 @@ test('of skewed round trips only the bound that decides is stated', t => {
 });
 
 test('at real speed, a miss stands on a busy host where even the fastest round trip is far beyond the limit', t => {
-	const far = ran('steady-state', told => {
-		told.at(0).rtt('serveur1', 'serveur2', {minMs: 60, p50Ms: 61, p95Ms: 70, p99Ms: 80, maxMs: 90});
-		told.at(1).panelLate(9000);
+	const far = ran('steady-state', history => {
+		history
+			.at(0)
+			.rtt('serveur1', 'serveur2', {minMs: 60, p50Ms: 61, p95Ms: 70, p99Ms: 80, maxMs: 90});
+		history.at(1).panelLate(9000);
 	});
 	t.is(latencyOf(far).status, 'fail');
 });
@@ -192,9 +196,9 @@ test('at real speed, a miss stands on a busy host where even the fastest round t
 test('round trips that the lab’s own work may explain fail no design, however long they are', t => {
 	const queuedUp = {minMs: 60, p50Ms: 2000, p95Ms: 4000, p99Ms: 4500, maxMs: 5000};
 	const withLabWork = (labMsMax: number): ScenarioRun =>
-		ran('steady-state', told => {
-			told.at(0).rtt('serveur1', 'serveur2', {...queuedUp, labMsMax});
-			told.at(1).panelLate(9000);
+		ran('steady-state', history => {
+			history.at(0).rtt('serveur1', 'serveur2', {...queuedUp, labMsMax});
+			history.at(1).panelLate(9000);
 		});
 	t.is(latencyOf(withLabWork(60)).status, 'unknown');
 	t.is(latencyOf(withLabWork(1)).status, 'fail');

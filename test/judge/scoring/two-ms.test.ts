@@ -70,12 +70,12 @@ test('one finding stands for the miss, whatever the platform allows', t => {
 });
 
 test('a limit of the owner’s takes the place of the 2 ms', t => {
-	const own = [
+	const ownersLimits = [
 		'maxRtt: 4ms',
 		'lines: ["rtt: p99 < 4ms"]',
 		'accept: {"check:ring-latency": It works.}',
 	];
-	for (const requirements of own) {
+	for (const requirements of ownersLimits) {
 		t.deepEqual(missesIn(apart(3, requirements)), [], requirements);
 	}
 	t.is(forecast(apart(3, 'maxRtt: 2ms')).verdict, 'not-ready');

@@ -12,8 +12,8 @@ const {result, network} = check(design.replace('maxRtt: 2ms', 'maxRtt: 5ms'));
 function toneWith(beyondMs: number) {
 	const ms = 1 + beyondMs;
 	const runs = [
-		ran('steady-state', told => {
-			told.at(0).rtt('node1', 'node2', {
+		ran('steady-state', history => {
+			history.at(0).rtt('node1', 'node2', {
 				minMs: 1,
 				p50Ms: ms,
 				p95Ms: ms,

@@ -69,7 +69,7 @@ test('a stated profile or limit replaces the default, and another line does not'
 	t.is(forecast(apart(2.8, {requirements: 'lines: ["loss: ratio < 1%"]'})).verdict, 'not-ready');
 });
 
-test('the line that a blocked design is told to write lifts the block', t => {
+test('the line that a blocked design is advised to write lifts the block', t => {
 	const lines = [2.8, 8, 30].map(rttMs => {
 		const [, requirements] = /`(.+?)`/.exec(latencyIn(apart(rttMs))?.acceptance ?? '') ?? [];
 		t.not(forecast(apart(rttMs, {requirements})).verdict, 'not-ready');

@@ -87,7 +87,7 @@ export function tableBreaches(result: Result): string[] {
 	]);
 	const shown = new Set(lines.flatMap(line => line.rows.map(({id}) => id)));
 	const lost = rows.filter(row => losesQuorum(row) && row.class !== 'cold-start');
-	const isTold = (id: string): boolean =>
+	const isShown = (id: string): boolean =>
 		shown.has(id) || (shown.has(wholeOf(id)) && lost.some(row => row.id === wholeOf(id)));
 	const paths = rows.filter(row => ['cable', 'uplink', 'tunnel'].includes(failureKind(row)));
 	const {tunnelMs = 0} = figuresIn(result.checks, 'token-vs-tunnel-restart');
@@ -98,7 +98,7 @@ export function tableBreaches(result: Result): string[] {
 		'no failure is ticked that an answer or a finding names': ticked.every(
 			({id, title}) => !named.has(id) && title !== slowDetourOf(answers.latency),
 		),
-		'every failure that costs quorum has a line': lost.every(({id}) => isTold(id)),
+		'every failure that costs quorum has a line': lost.every(({id}) => isShown(id)),
 		'a warning of slow recovery leaves a cable or tunnel without a tick':
 			open.every(({checks}) => !checks.some(id => SLOW_RECOVERY.has(id))) ||
 			paths.length === 0 ||
@@ -134,7 +134,7 @@ export function stricterBreaches(usual: Result, strict: Result): string[] {
 	const isNoBetter = (question: 'quorum' | 'guests'): boolean =>
 		MARKS.indexOf(strict.answers[question]?.mark ?? '') >=
 		MARKS.indexOf(usual.answers[question]?.mark ?? '');
-	const resets = ({checks}: Result) => checks.some(one => switchesOf(one).resetsNodes === true);
+	const resets = ({checks}: Result) => checks.some(check => switchesOf(check).resetsNodes === true);
 	const tellsOfResets = ({checks}: Result) =>
 		checks.some(
 			({category, reason}) => category === 'latency' && reason.includes('watchdogs reset'),

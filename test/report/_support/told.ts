@@ -7,7 +7,7 @@ import {shortTable} from '../../../src/report/summary/short-table.ts';
 export const letters = (text: string): string => text.replaceAll(/[^\p{L}\d]/gu, '').toLowerCase();
 
 /**
- * A finding is told by a step's reason, its line in the table, an answer, or its own words, and a blocker also by the step that
+ * A finding is reported by a step's reason, its line in the table, an answer, or its own words, and a blocker also by the step that
  * lifts it. What waits for a split of the cluster is left out.
  */
 export function untoldIn(shown: string, result: Result): readonly string[] {
@@ -17,9 +17,11 @@ export function untoldIn(shown: string, result: Result): readonly string[] {
 	const {lines} = shortTable(result);
 	const latency = answersOf(result).find(({id}) => id === 'latency');
 	// A question that several findings share is asked once.
-	const partsOf = (one: Finding) =>
-		one.unanswered === true ? gistOf(one, result).split(/(?<=[.?]) /) : [gistOf(one, result)];
-	const isTold = (finding: Finding): boolean =>
+	const partsOf = (candidate: Finding) =>
+		candidate.unanswered === true
+			? gistOf(candidate, result).split(/(?<=[.?]) /)
+			: [gistOf(candidate, result)];
+	const isReported = (finding: Finding): boolean =>
 		result.nextSteps.some(
 			({findings, reasonOf, text, why}) =>
 				(reasonOf === finding.id && says(why)) ||
@@ -34,6 +36,6 @@ export function untoldIn(shown: string, result: Result): readonly string[] {
 		(finding.id === 'ring-under-load' && says('Round trips may exceed the limit when')) ||
 		partsOf(finding).every(says);
 	return toActOn(result)
-		.filter(one => one.waitsFor === undefined && !isTold(one))
+		.filter(candidate => candidate.waitsFor === undefined && !isReported(candidate))
 		.map(({id}) => id);
 }

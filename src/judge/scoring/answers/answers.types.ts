@@ -1,4 +1,4 @@
-/** What the three answers are decided from. */
+/** The inputs of a result's three answers: whether latency is below 2 ms, whether quorum holds, and whether guests stay available. */
 import type {WithFindings} from '../findings/read.ts';
 import type {Result} from '../result.types.ts';
 import type {LatencyAnswer, LinkFigures, Range} from './schema.ts';
@@ -15,11 +15,11 @@ type Sender = {readonly name: string; readonly isPlural?: true};
 export type LoadedRange = NonNullable<LatencyAnswer['loaded']> & {
 	/** The traffic that shares the link, as the subject of a sentence, such as `Backups`. */
 	readonly sender: Sender;
-	/** Whether it is at its worst after a failure. */
+	/** Whether the slowest round trip under load occurs after a failure, and not in the healthy network. */
 	readonly isAfterFailure: boolean;
-	/** What shares the link while nothing has failed, if anything does. */
+	/** The traffic that shares the link even while nothing has failed. It is only looked for if `isAfterFailure` is set. */
 	readonly healthySender?: Sender;
-	/** The cable or tunnel that it fills, or `null` if that is not known. */
+	/** The cable or tunnel that the traffic fills, or `null` if that is not known. */
 	readonly place: string | null;
 	/** Whether guessed buffers widen the range. */
 	readonly dependsOnBuffers: boolean;
@@ -39,7 +39,7 @@ export type RoundTrips = {
 	readonly beyondPlatform: string | null;
 	/** What is known of the ping of the slowest pair, if one measured its whole path. */
 	readonly ping?: Pick<Ping, 'minMs' | 'usualMs'> & {
-		/** It was taken between that pair, and does not only stand for it. */
+		/** Whether the ping was taken between this very pair. Otherwise another pair's ping stands in for it. */
 		readonly isOwn: boolean;
 		readonly coversAllPairs: boolean;
 	};

@@ -1,4 +1,4 @@
-/** Decides the three answers. Every format shows them as they are stored. */
+/** Decides the three answers: latency, quorum and guests. They are stored in the result with their sentences, and every format shows them as they are. */
 import type {AnswerFacts, Judged} from './answers.types.ts';
 import {guestsAnswer} from './guests.ts';
 import {latencyAnswer} from './latency.ts';

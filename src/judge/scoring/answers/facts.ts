@@ -1,4 +1,4 @@
-/** Collects the figures of the answers from the network and its runs. */
+/** Collects the figures for the three answers from the network and its runs: round trips when idle, after a failure and under load. */
 import {maxOf, sum} from '../../../core/lists.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import {idleLimitsOf} from '../../../model/network/default-limit.ts';
@@ -64,8 +64,10 @@ function roundTripsOf(
 	const excessMs = parts.find(({kind}) => kind === 'run')?.typicalMs;
 	const idle = {lowMs, typicalMs, highMs, ...findUsualReply(ringBudgets(network), excessMs)};
 	const afterFailure = afterFailureOf(network, idle);
-	const loaded = loadedInUse(input, {idle, afterFailure});
-	const budget = ringBudgets(network).find(one => one.from.device === from && one.to.device === to);
+	const loaded = loadedRangeInUse(input, {idle, afterFailure});
+	const budget = ringBudgets(network).find(
+		pair => pair.from.device === from && pair.to.device === to,
+	);
 	const isUsuallyFast = budget?.pings.every(({usualMs}) => isBelowTarget(usualMs)) === true;
 	const limitsMs = idleLimitsOf(network.requirements).map(({value}) => value);
 	const isOnlyLinkInUse = (ring: Ring): boolean =>
@@ -101,7 +103,7 @@ function pingFacts(network: Network, budget: PairBudget): Pick<RoundTrips, 'ping
 	return {ping};
 }
 
-/** The range of the slowest of these paths. */
+/** Combines the ranges of several paths into the worst one, by taking the largest low end, typical value and high end. */
 export function slowestOf(ranges: readonly (DelayRange | Range)[]): Range {
 	const highMs = maxOf(ranges.map(highOf));
 	return {
@@ -119,7 +121,10 @@ function detoursOn(network: Network, links: readonly Ring[]) {
 		.map(({path, failure}) => ({...budgetOf(network, path), failure}));
 }
 
-/** A failure can take the active link and a part of a fallback link at once, so the detours of both count against a limit of the owner's. */
+/**
+ * Lists the detours, which are the paths that remain after a single failure, on the links in use and on the fallback links. One failure can take the
+ * active link and a part of a fallback link at once. A fallback link's detour counts only if it is slower than that link usually is.
+ */
 export function judgedDetours(network: Network) {
 	const isSlowerThanItsLink = (ring: Ring) => {
 		const usualMs = maxOf(linkBudgets(network)(ring).map(highOf));
@@ -138,7 +143,10 @@ function afterFailureOf(network: Network, idle: Range): NonNullable<RoundTrips['
 		...findUsualReply([...ringBudgets(network), ...detours]),
 	};
 	const isSlower = highOf(range) > highOf(idle) || range.typicalMs > idle.typicalMs;
-	const worst = largest(detours, one => Math.min(highOf(one), Number.MAX_VALUE) + one.typicalMs);
+	const worst = largest(
+		detours,
+		detour => Math.min(highOf(detour), Number.MAX_VALUE) + detour.typicalMs,
+	);
 	return {...range, failure: isSlower ? (worst?.failure.title ?? null) : null};
 }
 
@@ -151,11 +159,14 @@ function figuresOf(network: Network, ring: Ring): Pick<LinkFigures, 'idle' | 'lo
 		...withEnginesDelay(network, slowestOf(budgets), budgets),
 		...findUsualReply(budgets),
 	};
-	const trips = {typical: typicalOn(network, ring), deepest: deepestOn(network, ring)};
+	const trips = {typical: typicalTripOn(network, ring), deepest: worstCaseTripOn(network, ring)};
 	return {idle, loaded: storedLoad(loadedRange(network, {idle, afterFailure: idle}, trips))};
 }
 
-/** A ping through a tunnel also sets the delays of the link beneath it, which has no ping of its own. The typical figure follows those. */
+/**
+ * Replaces the typical figure with the delay that the engines apply, kept within the range. The two can differ, because a ping through a tunnel also
+ * sets the delays of the link beneath it, which has no ping of its own.
+ */
 function withEnginesDelay(network: Network, range: Range, budgets: readonly PairBudget[]): Range {
 	if (network.delays.pings.length === 0) {
 		return range;
@@ -169,45 +180,45 @@ const hasUndeclaredLoads = (network: Network): boolean =>
 	judgedLoadsOf(network).length < loadsOf(network).length;
 
 /** The worst round trip on a link while nothing has failed. Traffic that nobody declared counts too. */
-const typicalOn = (network: Network, ring: Ring): LoadedRoundTrip | null =>
+const typicalTripOn = (network: Network, ring: Ring): LoadedRoundTrip | null =>
 	hasUndeclaredLoads(network)
 		? worstRoundTrip(network, {ring, loads: loadsOf(network), failure: null})
 		: (healthyRoundTrips(network).get(ring) ?? null);
 
-/** The same with the largest plausible buffers and the slowest plausible tunnels. */
-function deepestOn(network: Network, ring: Ring): LoadedRoundTrip | null {
+/** The worst round trip on a link while nothing has failed, with the largest plausible buffers and the slowest plausible tunnels. */
+function worstCaseTripOn(network: Network, ring: Ring): LoadedRoundTrip | null {
 	const slow = withSlowestTunnels(network);
-	if (slow === network && typicalOn(network, ring) === null) {
+	if (slow === network && typicalTripOn(network, ring) === null) {
 		return null;
 	}
 	const sizeOf = extremeSizes(slow).largest;
 	return worstRoundTrip(slow, {ring, loads: loadsOf(slow), failure: null, sizeOf});
 }
 
-/** Declared traffic also counts after each failure that the links in use survive. */
-function loadedInUse({network, runs}: CheckInput, idle: IdleRanges): LoadedRange | null {
+/** The range under load on the links in use. Traffic that the design declares also counts after each failure that these links survive. */
+function loadedRangeInUse({network, runs}: CheckInput, idle: IdleRanges): LoadedRange | null {
 	const judged = roundTripInUse(network);
 	const slow = withSlowestTunnels(network);
 	const mayQueue = judged !== null || slow !== network;
 	const undeclared = hasUndeclaredLoads(network) ? linksInUse(network) : [];
 	const worst = loadedRange(network, idle, {
-		typical: slowest([judged, ...undeclared.map(ring => typicalOn(network, ring))]),
+		typical: slowest([judged, ...undeclared.map(ring => typicalTripOn(network, ring))]),
 		deepest: slowest([
 			mayQueue ? worstWithSizes(slow)(extremeSizes(slow).largest) : null,
-			...undeclared.map(ring => deepestOn(network, ring)),
+			...undeclared.map(ring => worstCaseTripOn(network, ring)),
 		]),
 	});
-	// The traffic that the verdict rests on is named, even where a what-if is slower.
-	const named = hasRttGate(network) ? null : (unlimitedOnEveryLink(network) ?? judged);
+	// The answer names the traffic that the verdict rests on, even if undeclared traffic would be slower.
+	const decidingTrip = hasRttGate(network) ? null : (unlimitedOnEveryLink(network) ?? judged);
 	const range =
-		worst === null || named === null
+		worst === null || decidingTrip === null
 			? worst
 			: {
 					...worst,
-					sender: senderOf(network, named.load.kind),
-					isAfterFailure: named.failure !== null,
+					sender: senderOf(network, decidingTrip.load.kind),
+					isAfterFailure: decidingTrip.failure !== null,
 				};
-	// A run may be lucky with a bond's hash and tries no failure, so it can only raise the forecast.
+	// A run can only raise the forecast. It tries no failure, and a bond's hash may happen to keep the load off corosync's cable.
 	const seenMs = seenUnderLoadMs({network, runs});
 	const raised = range === null || seenMs <= range.typicalMs ? range : raisedTo(seenMs, range);
 	return withHealthySender(network, raised);
@@ -216,19 +227,24 @@ function loadedInUse({network, runs}: CheckInput, idle: IdleRanges): LoadedRange
 /** The p99 of a run under load, or 0. A simulation that is no slower than when idle shows nothing beyond the forecast. */
 function seenUnderLoadMs({network, runs}: CheckInput): number {
 	const seen = unlessSkewed(network, slowestUnderLoad(runs, linksInUse(network)));
-	const isCopy = seen?.run.evidence === 'simulated' && !exceedsForecast(network, seen.p99Ms);
-	return isCopy ? 0 : (seen?.p99Ms ?? 0);
+	const repeatsForecast =
+		seen?.run.evidence === 'simulated' && !exceedsForecast(network, seen.p99Ms);
+	return repeatsForecast ? 0 : (seen?.p99Ms ?? 0);
 }
 
-/** The slowest case may have a failure although the link is shared all the time. The same traffic is named before any other. */
+/**
+ * If the slowest case needs a failure, adds the traffic that shares the link even in the healthy network. For example, backups may be worst after a
+ * cable fails, while Ceph is on the link all the time. The sender of the slowest case is preferred if it shares the healthy link too.
+ */
 function withHealthySender(network: Network, range: LoadedRange | null): LoadedRange | null {
 	if (range?.isAfterFailure !== true) {
 		return range;
 	}
-	const sharing = (loads: readonly Load[]) =>
+	const slowestTripUnder = (loads: readonly Load[]) =>
 		slowest(linksInUse(network).map(ring => worstRoundTrip(network, {ring, loads, failure: null})));
 	const isSame = ({kind}: Load): boolean => senderOf(network, kind).name === range.sender.name;
-	const trip = sharing(loadsOf(network).filter(isSame)) ?? sharing(loadsOf(network));
+	const trip =
+		slowestTripUnder(loadsOf(network).filter(isSame)) ?? slowestTripUnder(loadsOf(network));
 	return trip === null ? range : {...range, healthySender: senderOf(network, trip.load.kind)};
 }
 
@@ -254,7 +270,7 @@ const SENDERS: Readonly<Partial<Record<Load['kind'], LoadedRange['sender']>>> = 
 const senderOf = (network: Network, kind: Load['kind']): LoadedRange['sender'] =>
 	SENDERS[kind] ?? {name: storageName(network)};
 
-type Trips = Readonly<Record<'typical' | 'deepest', LoadedRoundTrip | null>>;
+type LoadedTrips = Readonly<Record<'typical' | 'deepest', LoadedRoundTrip | null>>;
 
 type IdleRanges = Readonly<Record<'idle' | 'afterFailure', Range>>;
 
@@ -265,16 +281,16 @@ const queuedMs = (trip: LoadedRoundTrip | null): number =>
 function loadedRange(
 	network: Network,
 	{idle, afterFailure}: IdleRanges,
-	{typical, deepest}: Trips,
+	{typical, deepest}: LoadedTrips,
 ): LoadedRange | null {
 	const trip = typical ?? deepest;
 	if (trip === null) {
 		const unnamed = {cause: null, sender: senderOf(network, 'limited'), place: null};
-		const free = {...idle, ...unnamed, isAfterFailure: false, dependsOnBuffers: false};
-		return loadsOf(network).length === 0 ? null : free;
+		const unqueued = {...idle, ...unnamed, isAfterFailure: false, dependsOnBuffers: false};
+		return loadsOf(network).length === 0 ? null : unqueued;
 	}
-	const highEndOf = (one: LoadedRoundTrip | null): number =>
-		highOf(one?.failure ? afterFailure : idle) + queuedMs(one);
+	const highEndOf = (loadedTrip: LoadedRoundTrip | null): number =>
+		highOf(loadedTrip?.failure ? afterFailure : idle) + queuedMs(loadedTrip);
 	const leastMs = queuedMs(typical && resized(typical, extremeSizes(network).smallest));
 	const typicalMs = roundedMs(Math.max(idle.typicalMs, typical?.rttMs ?? 0));
 	const highMs = Math.max(highEndOf(typical), highEndOf(deepest), typicalMs);
@@ -288,16 +304,16 @@ function loadedRange(
 			),
 		}),
 		cause: loadCause(trip),
-		...excuseOf(network, trip),
+		...findExemption(network, trip),
 		sender: senderOf(network, trip.load.kind),
 		isAfterFailure: trip.failure !== null,
-		place: fullestPlace(network, trip),
+		place: describeFullestQueue(network, trip),
 		dependsOnBuffers: queuedMs(deepest) > queuedMs(typical),
 	};
 }
 
-/** A mandatory limit is held against every load. */
-function excuseOf(network: Network, trip: LoadedRoundTrip): Pick<LoadedRange, 'excuse'> {
+/** Says why this load counts against no limit, if it does not. A mandatory round-trip limit, such as `--max-rtt`, applies to every load. */
+function findExemption(network: Network, trip: LoadedRoundTrip): Pick<LoadedRange, 'excuse'> {
 	if (hasRttGate(network)) {
 		return {};
 	}
@@ -311,7 +327,7 @@ function excuseOf(network: Network, trip: LoadedRoundTrip): Pick<LoadedRange, 'e
 }
 
 /** Names the queue in which corosync waits longest. A radio or a power line is named as such, because it is the cause. */
-function fullestPlace(network: Network, trip: LoadedRoundTrip): string {
+function describeFullestQueue(network: Network, trip: LoadedRoundTrip): string {
 	const cable = trip.queues[0]?.cable ?? null;
 	const medium = cable === null ? undefined : makeshiftOf(network, cableOf(network, cable));
 	return medium === undefined

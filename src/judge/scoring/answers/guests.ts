@@ -1,4 +1,4 @@
-/** Do the guests stay available to their users, and which failures stop them? */
+/** Decides the third answer of a result: do the guests stay available to their users, and which failures stop them? */
 import {capital, oneOrMany} from '../../../core/text.ts';
 import {hasCheck} from '../../../model/network/check-ids.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
@@ -40,17 +40,20 @@ import {switchesOf} from '../../checks/_switches.ts';
 
 type Users = NonNullable<Result['users']>;
 
-type Found = {
+type GuestFacts = {
 	readonly users: Users;
+	/** The rows of the impact table in which users lose guests. */
 	readonly stopping: readonly Row[];
+	/** The findings that bear on this answer, the most severe first. */
 	readonly behind: readonly Finding[];
 	/** The longest interruption from which guests recover by themselves, or `null` if none may be promised. */
-	readonly comeback: CombinedGroup | null;
+	readonly recovery: CombinedGroup | null;
+	/** How many guests stay down with their node because they have no HA. */
 	readonly withoutHa: number;
-	/** The largest part whose loss they survive: `node`, or `node or site` if no site's loss stops one of them. */
+	/** The largest part whose loss the guests survive: `node`, or `node or site` if no site's loss stops one of them. */
 	readonly part: string;
 	/** Whether a cable or a switch does worse if it fails with its links up. */
-	readonly isQualified: boolean;
+	readonly hasSilentException: boolean;
 };
 
 export function guestsAnswer(
@@ -60,52 +63,52 @@ export function guestsAnswer(
 ): GuestsAnswer {
 	const stopping = judged.consequences.filter(takesGuests);
 	const behind = findingsBehind(judged, stopping).filter(
-		// What would stop guests says nothing about a design that has none.
+		// In a design without guests, only two findings matter here: that it has none, and that the cluster does not form.
 		({id}) => users.guests > 0 || id === 'gap:guests' || id === 'cluster-forms',
 	);
-	const comeback = comebackOf(judged, {users, stopping, behind});
+	const recovery = findRecovery(judged, {users, stopping, behind});
 	const withoutHa = stopping.some(isWithoutHa) ? guestsWithoutHa : 0;
 	const sites = judged.consequences.filter(row => failureKind(row) === 'site');
 	const isSiteSurvived = (row: Row): boolean =>
 		row.status === 'survived' && !stopping.includes(row);
-	// The sites may be those of a QDevice and a backup server only.
+	// A site counts only if guests restart when it fails. A second site may hold just a QDevice or a backup server.
 	const hasGuests = sites.some(row => readEffect(row).guests.restarted !== null);
 	const part =
 		hasGuests && sites.length > 1 && sites.every(isSiteSurvived) ? 'node or site' : 'node';
-	const isQualified = findGuestsException(judged, users.guests) !== null;
-	const found = {users, stopping, behind, comeback, withoutHa, part, isQualified};
-	const standing = standingOf(ownState(judged, found), behind);
-	const {restarts: isRestart, lastsMs = null, evidence, unknown} = comeback ?? {};
+	const hasSilentException = findGuestsException(judged, users.guests) !== null;
+	const facts = {users, stopping, behind, recovery, withoutHa, part, hasSilentException};
+	const unworded = standingOf(stateFromFailures(judged, facts), behind);
+	const {restarts: isRestart, lastsMs = null, evidence, unknown} = recovery ?? {};
 	const isBounded = isRestart === true && evidence !== 'static' && unknown !== true;
 	return {
-		...wordWithCaveats(standing, {judged, found}, earlier),
+		...wordWithCaveats(unworded, {judged, facts}, earlier),
 		exceptions: stopping.map(({id}) => id),
 		restartWithinS: isBounded && lastsMs !== null ? Math.ceil(lastsMs / 1000) : null,
 		withoutHa,
 	};
 }
 
-/** The answer ends with what a silent failure costs, and with what is unknown without a guest network. */
+/** Words the answer. It ends with what a silent failure (one with the links up) costs, and with what is unknown without a guest network. */
 function wordWithCaveats(
-	standing: UnwordedAnswer,
-	{judged, found}: {readonly judged: Judged; readonly found: Found},
+	unworded: UnwordedAnswer,
+	{judged, facts}: {readonly judged: Judged; readonly facts: GuestFacts},
 	earlier: EarlierAnswers,
 ): Answer & Pick<GuestsAnswer, 'isAccessUnchecked'> {
-	const sentences = sentencesOf(standing.state, judged, found);
-	const silent = findGuestsException(judged, found.users.guests, findDenial(sentences));
+	const sentences = sentencesOf(unworded.state, judged, facts);
+	const silent = findGuestsException(judged, facts.users.guests, findDenial(sentences));
 	const beginsWithAccess =
-		standing.state === 'unknown' &&
-		brokenAnswer(judged, found) === null &&
-		!found.behind.some(isOpen);
+		unworded.state === 'unknown' &&
+		answerBeforeFailures(judged, facts) === null &&
+		!facts.behind.some(isOpen);
 	const access = isAccessUnchecked(judged) && !beginsWithAccess ? ACCESS_UNCHECKED : null;
-	const caveats = [describeException(silent, standing.state), access];
+	const caveats = [describeException(silent, unworded.state), access];
 	return {
-		...worded(qualifyYes(standing, silent), [...sentences, ...caveats], earlier),
+		...worded(qualifyYes(unworded, silent), [...sentences, ...caveats], earlier),
 		...(isAccessUnchecked(judged) && {isAccessUnchecked: true}),
 	};
 }
 
-/** The failure of the users' own switch is not the cluster's, so its note is left out. */
+/** Lists the findings that bear on this answer. A mere note about other failures is left out, such as the one that the users' own switch can fail. */
 function findingsBehind(judged: Judged, stopping: readonly Row[]): readonly Finding[] {
 	const exceptions = new Set(
 		judged.consequences.flatMap(row =>
@@ -120,10 +123,13 @@ function findingsBehind(judged: Judged, stopping: readonly Row[]): readonly Find
 	);
 }
 
-/** A restart is promised only if no check denies it, and the loss of each node ends in one for all guests with HA. */
-function comebackOf(
+/**
+ * Finds the interruption from which guests recover by themselves: a restart, or else a pause. Returns `null` if there is none or if none may be
+ * promised, which is when a check denies the answer, or the loss of some node leaves guests with HA down.
+ */
+function findRecovery(
 	judged: Judged,
-	{users, stopping, behind}: Pick<Found, 'users' | 'stopping' | 'behind'>,
+	{users, stopping, behind}: Pick<GuestFacts, 'users' | 'stopping' | 'behind'>,
 ): CombinedGroup | null {
 	const isDenied =
 		denialAmong(behind) !== undefined ||
@@ -134,16 +140,17 @@ function comebackOf(
 	return isDenied ? null : (restarted ?? paused);
 }
 
-function ownState(judged: Judged, found: Found): State {
-	const {users, behind, withoutHa} = found;
-	const broken = brokenAnswer(judged, found);
+/** The state by the failures and the open questions alone. `decideStateAndMark` makes it worse if a finding blocks. */
+function stateFromFailures(judged: Judged, facts: GuestFacts): State {
+	const {users, behind, withoutHa} = facts;
+	const broken = answerBeforeFailures(judged, facts);
 	if (broken !== null) {
 		return broken.state;
 	}
 	if (leadingQuestion(behind) !== undefined) {
 		return 'unknown';
 	}
-	if (exceptionsOf(judged, found).some(Boolean)) {
+	if (describeExceptions(judged, facts).some(Boolean)) {
 		return 'partly';
 	}
 	if (users.basis === 'unknown' && !behind.some(isOpen)) {
@@ -152,18 +159,18 @@ function ownState(judged: Judged, found: Found): State {
 	return withoutHa === 0 ? 'yes' : 'partly';
 }
 
-function sentencesOf(state: State, judged: Judged, found: Found): Sentences {
-	const [kept, lost] = keptClauses(found);
+function sentencesOf(state: State, judged: Judged, facts: GuestFacts): Sentences {
+	const [kept, lost] = describeSurvival(facts);
 	if (state === 'yes') {
 		return [`${kept}${lost === null ? '' : `, and lose ${lost}`}.`];
 	}
-	const broken = brokenAnswer(judged, found);
+	const broken = answerBeforeFailures(judged, facts);
 	if (broken !== null) {
 		return [broken.sentence];
 	}
-	const [denial, stops] = exceptionsOf(judged, found);
-	const open = gravestSentence(found.behind);
-	const later = laterNodeSentence(found);
+	const [denial, stops] = describeExceptions(judged, facts);
+	const open = gravestSentence(facts.behind);
+	const later = describeNodeFailure(facts);
 	if (state === 'unknown') {
 		return [open ?? ACCESS_UNCHECKED, stops ?? later];
 	}
@@ -171,23 +178,26 @@ function sentencesOf(state: State, judged: Judged, found: Found): Sentences {
 	if (known.length > 0) {
 		return [...known, later].slice(0, 2);
 	}
-	return found.withoutHa === 0
+	return facts.withoutHa === 0
 		? [open, later]
 		: [`${kept}.`, lost === null ? null : `A restart loses ${lost}.`];
 }
 
-/** What a finding says against the answer, and which failures stop guests. */
-function exceptionsOf(judged: Judged, found: Found): readonly [Sentence | null, string | null] {
-	const {users, stopping, behind} = found;
-	const denial = denialSentence(judged, found);
+/** Returns two sentences, each of which may be `null`: what a finding says against the answer, and which failures stop guests. */
+function describeExceptions(
+	judged: Judged,
+	facts: GuestFacts,
+): readonly [Sentence | null, string | null] {
+	const {users, stopping, behind} = facts;
+	const denial = denialSentence(judged, facts);
 	const isLeftToTable = denial !== null && isOutweighed(judged, stopping, behind);
 	return [denial, isLeftToTable ? null : stopSentence(judged, stopping, users.guests)];
 }
 
-/** The answer where no single failure decides it. */
-function brokenAnswer(
+/** The answer if it is settled without looking at any failure, such as when the cluster does not form or there are no guests. Otherwise `null`. */
+function answerBeforeFailures(
 	judged: Judged,
-	{users: {guests}, behind}: Found,
+	{users: {guests}, behind}: GuestFacts,
 ): {readonly state: State; readonly sentence: Sentence} | null {
 	if (isUnformed(judged)) {
 		return {state: 'no', sentence: 'Not assured: the cluster does not form.'};
@@ -206,8 +216,8 @@ function brokenAnswer(
 		: null;
 }
 
-/** What a finding says against the answer, unless the failures that stop guests say something as grave. */
-function denialSentence(judged: Judged, {stopping, behind}: Found): Sentence | null {
+/** What a finding says against the answer. Returns `null` if there is none, or if it does not block while a failure that stops guests does. */
+function denialSentence(judged: Judged, {stopping, behind}: GuestFacts): Sentence | null {
 	if (splitCheckOf(judged.checks)?.gate === true) {
 		return 'Not safe: a split brain can damage their data.';
 	}
@@ -215,7 +225,7 @@ function denialSentence(judged: Judged, {stopping, behind}: Found): Sentence | n
 		stopping.some(({id}) => failures.includes(id));
 	const open = behind.filter(finding => isOpen(finding) && finding.unanswered !== true);
 	const denial = open.find(finding => !stopsGuests(finding));
-	const isOutranked = open.some(one => stopsGuests(one) && isFatal(one));
+	const isOutranked = open.some(finding => stopsGuests(finding) && isFatal(finding));
 	if (denial === undefined || (isOutranked && !isFatal(denial))) {
 		return null;
 	}
@@ -225,26 +235,26 @@ function denialSentence(judged: Judged, {stopping, behind}: Found): Sentence | n
 		: notAssured(denial);
 }
 
-/** What happens to the guests where nothing else is to be said, and how much data a restart loses. */
-function keptClauses({
-	comeback,
+/** Returns two clauses for an answer without other exceptions: what happens to the guests, and how much data a restart loses (`null`: none). */
+function describeSurvival({
+	recovery,
 	withoutHa,
 	users,
 	part,
-	isQualified,
-}: Found): readonly [string, string | null] {
-	const lost = comeback && dataLostText(comeback);
-	if (comeback?.restarts === true) {
+	hasSilentException,
+}: GuestFacts): readonly [string, string | null] {
+	const lost = recovery && dataLostText(recovery);
+	if (recovery?.restarts === true) {
 		const except = withoutHa === 0 ? '' : `, except ${withoutHa} without HA`;
-		return [`${capital(interruptionText(comeback))} if their ${part} fails${except}`, lost];
+		return [`${capital(interruptionText(recovery))} if their ${part} fails${except}`, lost];
 	}
 	if (withoutHa > 0) {
 		return [withoutHaClause(withoutHa, users), null];
 	}
-	const scope = isQualified ? 'if a part loses power or its link' : null;
-	return comeback === null
+	const scope = hasSilentException ? 'if a part loses power or its link' : null;
+	return recovery === null
 		? [`Keep running ${scope ?? 'in any single failure'}`, null]
-		: [`${capital(interruptionText(comeback))} ${scope ?? 'in the worst single failure'}`, lost];
+		: [`${capital(interruptionText(recovery))} ${scope ?? 'in the worst single failure'}`, lost];
 }
 
 const withoutHaClause = (withoutHa: number, {guests}: Users): string =>
@@ -252,16 +262,16 @@ const withoutHaClause = (withoutHa: number, {guests}: Users): string =>
 		? `Without HA, ${oneOrMany(guests, 'it stays down if its', 'they stay down if their')} node fails`
 		: `Those without HA (${withoutHa} of ${guests}) stay down if their node fails`;
 
-/** What the failure of a node does, after a sentence about something graver. */
-function laterNodeSentence({comeback, withoutHa, users, part}: Found): string | null {
-	if (comeback?.restarts !== true) {
+/** What the failure of a node does to guests. This sentence follows one about something more severe. */
+function describeNodeFailure({recovery, withoutHa, users, part}: GuestFacts): string | null {
+	if (recovery?.restarts !== true) {
 		return withoutHa === 0 ? null : `${withoutHaClause(withoutHa, users)}.`;
 	}
-	const lost = dataLostText(comeback);
+	const lost = dataLostText(recovery);
 	const who = withoutHa === 0 ? oneOrMany(users.guests, 'its guests', 'they') : 'those with HA';
 	const others =
 		withoutHa === 0
 			? ''
 			: `; ${withoutHa} without HA ${oneOrMany(withoutHa, 'stays', 'stay')} down`;
-	return `If a ${part} fails, ${who} ${interruptionText(comeback)}${lost === null ? '' : ` and lose ${lost}`}${others}.`;
+	return `If a ${part} fails, ${who} ${interruptionText(recovery)}${lost === null ? '' : ` and lose ${lost}`}${others}.`;
 }

@@ -21,17 +21,17 @@ type Part = Latency['parts'][number];
 
 const LAB_DOUBT = 'The lab saw more delay than the design has, and its host may be the cause.';
 
-export function idleSentences(found: LatencyCase): readonly string[] {
-	const {judged, trips, finding} = found;
+export function idleSentences(latencyCase: LatencyCase): readonly string[] {
+	const {judged, trips, finding} = latencyCase;
 	const isAbove = missesTarget(trips.idle);
-	if (!isAbove && !isMissed(found)) {
-		return unknownSentences(found);
+	if (!isAbove && !isMissed(latencyCase)) {
+		return unknownSentences(latencyCase);
 	}
 	const lead = isAbove ? `Not below ${TARGET}` : 'Too slow';
 	const doubt = finding?.unanswered === true ? ', and unknown whether within the limit' : '';
-	// Where no limit is missed, the limit says more than the cause.
+	// Without a finding no limit is missed. The slow part is then not named, and `latencySentences` names the limit in its place.
 	const cause = trips.slowReplies ?? (finding === undefined ? null : slowPartSentence(judged));
-	const first = `${lead}${doubt}: ${sourcedFigures(found)}.`;
+	const first = `${lead}${doubt}: ${describeFiguresWithBasis(latencyCase)}.`;
 	return cause === null ? [first] : [first, cause];
 }
 
@@ -43,28 +43,28 @@ const figuresText = ({judged: {latency}, trips}: LatencyCase): string =>
 const pairText = ({from, to}: Latency): string => `between ${from} and ${to}`;
 
 /** The slowest pair's own figures with their source, and what other pairs may take. */
-function sourcedFigures(found: LatencyCase): string {
-	const {latency} = found.judged;
+function describeFiguresWithBasis(latencyCase: LatencyCase): string {
+	const {latency} = latencyCase.judged;
 	const figures =
-		latency === undefined || found.trips.ping === undefined
-			? figuresText(found)
-			: `${pingedText(found, pairRange(latency))} ${pairText(latency)}`;
-	return `${figures} (${pairBasisText(found)})${latency === undefined ? '' : otherPairsClause(latency)}`;
+		latency === undefined || latencyCase.trips.ping === undefined
+			? figuresText(latencyCase)
+			: `${pingedText(latencyCase, pairRange(latency))} ${pairText(latency)}`;
+	return `${figures} (${pairBasisText(latencyCase)})${latency === undefined ? '' : otherPairsClause(latency)}`;
 }
 
-/** A range that begins this far above the usual reply does not stand for all replies. */
+/** If a range begins above this multiple of the usual reply, it describes only the slow replies, and the text says so. */
 const TAIL_FACTOR = 1.1;
 
-/** A ping's range is that of its p99. With too few replies, only its low end is the ping's own. */
-function pingedText(found: LatencyCase, range: ReturnType<typeof pairRange>): string {
-	const {minMs = 0, usualMs = 0} = found.trips.ping ?? {};
-	const isBound = range.highMs === null || mayHaveMissedReplies(found);
-	const isTail = range.lowMs > (isBound ? minMs : TAIL_FACTOR * usualMs);
-	const figures = isBound ? `at least ${formatRoundTrips(range.lowMs)}` : rangeText(range);
+/** Words the range of a pinged pair, which is that of its p99. If the ping had too few replies, only the low end was measured: `at least 1.4 ms`. */
+function pingedText(latencyCase: LatencyCase, range: ReturnType<typeof pairRange>): string {
+	const {minMs = 0, usualMs = 0} = latencyCase.trips.ping ?? {};
+	const isLowerBoundOnly = range.highMs === null || mayHaveMissedReplies(latencyCase);
+	const isTail = range.lowMs > (isLowerBoundOnly ? minMs : TAIL_FACTOR * usualMs);
+	const figures = isLowerBoundOnly ? `at least ${formatRoundTrips(range.lowMs)}` : rangeText(range);
 	return isTail ? `slow replies take ${figures}` : figures;
 }
 
-/** A stated delay or a ping has no name that would tell the owner more. */
+/** Names the slowest part of the path, if it is an estimate from published figures. Naming a stated delay or a ping would tell the owner nothing new. */
 function slowPartSentence({latency}: Judged): string | null {
 	const part = largest(latency?.parts ?? [], ({typicalMs}) => typicalMs);
 	return part?.basis === 'published' && part.kind !== 'short-ping'
@@ -72,38 +72,38 @@ function slowPartSentence({latency}: Judged): string | null {
 		: null;
 }
 
-const widthOf = (part: Part): number => highOf(part) - part.lowMs;
+const rangeWidthMs = (part: Part): number => highOf(part) - part.lowMs;
 
-function unknownSentences(found: LatencyCase): readonly string[] {
-	const {judged, trips, limit} = found;
+function unknownSentences(latencyCase: LatencyCase): readonly string[] {
+	const {judged, trips, limit} = latencyCase;
 	const parts = judged.latency?.parts ?? [];
-	const widest = largest(parts, widthOf);
+	const widest = largest(parts, rangeWidthMs);
 	if (trips.slowReplies !== null) {
-		return [`Unknown: ${sourcedFigures(found)}.`, trips.slowReplies];
+		return [`Unknown: ${describeFiguresWithBasis(latencyCase)}.`, trips.slowReplies];
 	}
 	const isRangeFine = highOf(trips.idle) < Math.min(TARGET_RTT_MS, limit?.value ?? Infinity);
 	return widest === undefined || isRangeFine
-		? [`Unknown: ${whyUnconfirmed(judged)}.`, idleSentence(found)]
-		: openRangeSentences(found, parts, widest);
+		? [`Unknown: ${whyUnconfirmed(judged)}.`, idleSentence(latencyCase)]
+		: openRangeSentences(latencyCase, parts, widest);
 }
 
-function openRangeSentences(found: LatencyCase, parts: readonly Part[], widest: Part) {
-	const figures = figuresText(found);
+function openRangeSentences(latencyCase: LatencyCase, parts: readonly Part[], widest: Part) {
+	const figures = figuresText(latencyCase);
 	const ping = parts.find(({kind}) => kind === 'ping');
 	if (
 		ping !== undefined &&
 		widest.highMs !== null &&
 		parts.every(({kind}) => kind !== 'short-ping')
 	) {
-		return [`Unknown: ${sourcedFigures(found)}.`];
+		return [`Unknown: ${describeFiguresWithBasis(latencyCase)}.`];
 	}
 	if (ping !== undefined && widest.kind !== 'route') {
-		const usualMs = found.trips.ping?.usualMs;
+		const usualMs = latencyCase.trips.ping?.usualMs;
 		const usual = usualMs === undefined ? '' : `, typically ${formatRoundTrips(usualMs)},`;
 		// The range is that of all pairs, so its lower end can be another pair's ping.
-		return ping.typicalMs < found.trips.idle.lowMs
+		return ping.typicalMs < latencyCase.trips.idle.lowMs
 			? [
-					`Unknown: ${rangeText(found.trips.idle)}.`,
+					`Unknown: ${rangeText(latencyCase.trips.idle)}.`,
 					'Your pings had too few replies to rule out spikes.',
 				]
 			: [`Unknown: ${figures}.`, `Your ping${usual} had too few replies to rule out spikes.`];
@@ -111,12 +111,12 @@ function openRangeSentences(found: LatencyCase, parts: readonly Part[], widest: 
 	if (widest.highMs === null) {
 		return [`Unknown: the design does not state ${widest.title}.`];
 	}
-	if (parts.some(({basis}) => basis === 'lab') || widthOf(widest) === 0) {
+	if (parts.some(({basis}) => basis === 'lab') || rangeWidthMs(widest) === 0) {
 		return [`Unknown: ${figures}.`, LAB_DOUBT];
 	}
-	const wide = parts.filter(part => 2 * widthOf(part) >= widthOf(widest));
+	const wide = parts.filter(part => 2 * rangeWidthMs(part) >= rangeWidthMs(widest));
 	const titles = joined(wide.slice(0, 2).map(({title}) => title));
-	return [`Unknown: ${figures} (${pairBasisText(found)}), depending on ${titles}.`];
+	return [`Unknown: ${figures} (${pairBasisText(latencyCase)}), depending on ${titles}.`];
 }
 
 function whyUnconfirmed({checks}: Judged): string {

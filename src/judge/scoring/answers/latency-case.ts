@@ -9,7 +9,10 @@ import {spansTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {minOf} from '../../../core/lists.ts';
 import {allRttLimitsIn} from '../../../model/network/stored-requirements.ts';
 
-/** What keeps the answer from a yes. `other`: a finding that is about no figure here. */
+/**
+ * The situation that keeps the answer from a yes: round trips when idle, under load, after a failure, on the fallback link, or on the fallback link
+ * under load. `none`: nothing does. `other`: a finding that is about none of these figures.
+ */
 export type Situation =
 	| 'none'
 	| 'idle'
@@ -33,7 +36,7 @@ export const TARGET = formatRoundTrips(TARGET_RTT_MS);
 export const rangeText = ({lowMs, highMs}: Pick<Range, 'lowMs' | 'highMs'>): string =>
 	formatRoundTrips(lowMs, highMs);
 
-/** Whether a finding says that a limit is missed, and does not only ask. */
+/** Whether a finding says that a limit is missed for certain, as opposed to leaving that open. */
 export const isMissed = ({finding}: LatencyCase): boolean =>
 	finding !== undefined && finding.unanswered !== true;
 
@@ -41,45 +44,52 @@ export const isMissed = ({finding}: LatencyCase): boolean =>
 export const isUndecided = ({finding}: LatencyCase): boolean =>
 	finding?.state === 'blocks' && finding.unanswered === true;
 
-export const idleSentence = (found: LatencyCase): string =>
-	`Idle round trips take ${rangeText(found.trips.idle)} (${basisText(found)}).`;
+export const idleSentence = (latencyCase: LatencyCase): string =>
+	`Idle round trips take ${rangeText(latencyCase.trips.idle)} (${basisText(latencyCase)}).`;
 
 /** Says what kind of figure the idle range of all pairs is. Only a ping is a measurement, and it measures neither load nor a detour. */
-export function basisText(found: LatencyCase, also?: 'under load' | 'after a failure'): string {
+export function basisText(
+	latencyCase: LatencyCase,
+	also?: 'under load' | 'after a failure',
+): string {
 	const {
 		judged: {latency},
 		trips: {ping},
-	} = found;
-	const basis = pairBasis(found);
+	} = latencyCase;
+	const basis = pairBasis(latencyCase);
 	const hasOthers = latency?.own !== undefined && ping?.coversAllPairs !== true;
-	if (basis !== 'estimated' && (hasOthers || mayHaveMissedReplies(found))) {
-		return withConditions(found, `partly ${basis}`);
+	if (basis !== 'estimated' && (hasOthers || mayHaveMissedReplies(latencyCase))) {
+		return withConditions(latencyCase, `partly ${basis}`);
 	}
 	const isMixed =
 		also !== undefined && (basis === 'pinged' || (basis === 'stated' && also === 'under load'));
-	return withConditions(found, isMixed ? `${basis} when idle, estimated ${also}` : basis);
+	return withConditions(latencyCase, isMixed ? `${basis} when idle, estimated ${also}` : basis);
 }
 
-/** The same for the slowest pair alone. */
-export const pairBasisText = (found: LatencyCase): string =>
+/** Says what kind of figure the range of the slowest pair alone is, such as `pinged` or `estimated`. */
+export const pairBasisText = (latencyCase: LatencyCase): string =>
 	withConditions(
-		found,
-		found.trips.ping?.isOwn === false ? 'from the ping of another pair' : pairBasis(found),
+		latencyCase,
+		latencyCase.trips.ping?.isOwn === false
+			? 'from the ping of another pair'
+			: pairBasis(latencyCase),
 	);
 
 function pairBasis({judged: {latency}}: LatencyCase): string {
 	const bases = (latency?.parts ?? [])
 		.filter(({kind}) => kind !== 'short-ping' && kind !== 'run')
 		.map(({basis}) => basis);
-	return ['stated', 'pinged'].find(own => bases.every(basis => basis === own)) ?? 'estimated';
+	return (
+		['stated', 'pinged'].find(candidate => bases.every(basis => basis === candidate)) ?? 'estimated'
+	);
 }
 
-/** Whether the high end of the slowest pair's range is no reply of its ping. */
+/** Whether the slowest pair's ping was too short to show spikes, so that the high end of its range is an estimate and not a reply. */
 export const mayHaveMissedReplies = ({judged: {latency}}: LatencyCase): boolean =>
 	latency?.parts.some(({kind, highMs}) => kind === 'short-ping' && highMs !== 0) === true;
 
-function withConditions(found: LatencyCase, basis: string): string {
-	const {latency} = found.judged;
+function withConditions(latencyCase: LatencyCase, basis: string): string {
+	const {latency} = latencyCase.judged;
 	const conditions = [
 		basis,
 		...(latency?.parts.some(part => part.basis === 'lab') === true
@@ -89,7 +99,10 @@ function withConditions(found: LatencyCase, basis: string): string {
 	];
 	return (
 		conditions.join(', ') +
-		describeMargin(found.trips.idle, minOf(allRttLimitsIn(found.judged).map(({value}) => value)))
+		describeMargin(
+			latencyCase.trips.idle,
+			minOf(allRttLimitsIn(latencyCase.judged).map(({value}) => value)),
+		)
 	);
 }
 

@@ -26,37 +26,39 @@ import {switchesOf} from '../../checks/_switches.ts';
 import {TARGET_RTT_MS, missesTarget, mayMissTarget} from '../../../model/network/two-ms.ts';
 import {rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 
-const SENTENCES: Readonly<Record<Situation, (found: LatencyCase) => Sentences>> = {
+const SENTENCES: Readonly<Record<Situation, (latencyCase: LatencyCase) => Sentences>> = {
 	none: yesSentences,
 	idle: idleSentences,
 	load: loadSentences,
 	failure: failureSentences,
-	fallback: found => fallbackSentences(found, 'idle'),
-	'loaded-fallback': found => fallbackSentences(found, 'loaded'),
+	fallback: latencyCase => fallbackSentences(latencyCase, 'idle'),
+	'loaded-fallback': latencyCase => fallbackSentences(latencyCase, 'loaded'),
 	other: otherSentences,
 };
 
-export function latencySentences(found: LatencyCase): Sentences {
-	const {situation, limit} = found;
-	const main = SENTENCES[situation](found);
-	if (found.trips.beyondPlatform !== null) {
-		return [...main, beyondPlatformSentence(limit, found.trips.beyondPlatform)];
+export function latencySentences(latencyCase: LatencyCase): Sentences {
+	const {situation, limit} = latencyCase;
+	const main = SENTENCES[situation](latencyCase);
+	if (latencyCase.trips.beyondPlatform !== null) {
+		return [...main, beyondPlatformSentence(limit, latencyCase.trips.beyondPlatform)];
 	}
-	const spare = situation.endsWith('fallback') ? null : spareSentence(found.trips);
+	const spare = situation.endsWith('fallback') ? null : spareSentence(latencyCase.trips);
 	const hasRoom = main.length === 1 && situation !== 'load';
 	const isIdleMiss =
 		situation === 'idle' &&
-		(isMissed(found) || isUndecided(found) || toleranceIn(found.judged) !== undefined);
+		(isMissed(latencyCase) ||
+			isUndecided(latencyCase) ||
+			toleranceIn(latencyCase.judged) !== undefined);
 	const isLimitNamed = limit !== undefined && (hasRoom || isIdleMiss || isOwnersLimit(limit));
-	return [...main, (isLimitNamed ? limitSentence(found, limit) : null) ?? spare];
+	return [...main, (isLimitNamed ? limitSentence(latencyCase, limit) : null) ?? spare];
 }
 
-function yesSentences(found: LatencyCase): Sentences {
-	const {idle, loaded, afterFailure} = found.trips;
+function yesSentences(latencyCase: LatencyCase): Sentences {
+	const {idle, loaded, afterFailure} = latencyCase.trips;
 	const highMs = Math.max(...[idle, loaded ?? idle, afterFailure ?? idle].map(highOf));
 	const isDelayed = loaded !== null && loaded.cause !== null;
-	const hasDetour = highMs > highOf(idle) ? 'after a failure' : undefined;
-	const basis = basisText(found, isDelayed ? 'under load' : hasDetour);
+	const detourClause = highMs > highOf(idle) ? 'after a failure' : undefined;
+	const basis = basisText(latencyCase, isDelayed ? 'under load' : detourClause);
 	const figures = `${rangeText({lowMs: idle.lowMs, highMs})} (${basis})`;
 	return loaded === null
 		? [`Below ${TARGET}: ${figures}.`, 'The design has no traffic that could add load.']
@@ -64,51 +66,54 @@ function yesSentences(found: LatencyCase): Sentences {
 }
 
 /** A typical figure is rounded up to a tenth, or from 10 ms on to the nearest whole number, because its range is wide. */
-function aboutText({lowMs, typicalMs, highMs}: Range): string {
+function describeTypical({lowMs, typicalMs, highMs}: Range): string {
 	const tenths = Math.ceil(Number((typicalMs * 10).toFixed(3)));
 	const roundedMs = typicalMs < 10 ? tenths / 10 : Math.round(typicalMs);
 	return lowMs === highMs ? formatRoundTrips(typicalMs) : `about ${formatRoundTrips(roundedMs)}`;
 }
 
-function loadSentences(found: LatencyCase): Sentences {
-	const {judged, trips, finding} = found;
+function loadSentences(latencyCase: LatencyCase): Sentences {
+	const {judged, trips, finding} = latencyCase;
 	const {idle, loaded} = trips;
-	if (loaded !== null && isUndecided(found)) {
+	if (loaded !== null && isUndecided(latencyCase)) {
 		const buffers = loaded.dependsOnBuffers ? ', depending on the buffers' : '';
-		return [`Unknown under load: ${rangeText(loaded)}${buffers}.`, idleSentence(found)];
+		return [`Unknown under load: ${rangeText(loaded)}${buffers}.`, idleSentence(latencyCase)];
 	}
 	if (finding !== undefined && isFatal(finding)) {
-		return [blockingLoadSentence(found)];
+		return [blockingLoadSentence(latencyCase)];
 	}
 	const check = judged.checks.find(({id}) => id === finding?.id);
 	const isOneSegment = check !== undefined && switchesOf(check).isOneSegment === true;
 	return [
-		`Below ${TARGET} when idle: ${rangeText(idle)} (${basisText(found)}).`,
+		`Below ${TARGET} when idle: ${rangeText(idle)} (${basisText(latencyCase)}).`,
 		isOneSegment
-			? `${sharerOf(found).sender.name} traffic may arrive on corosync’s NIC.`
-			: sharingSentence(found),
+			? `${findSharingTraffic(latencyCase).sender.name} traffic may arrive on corosync’s NIC.`
+			: sharingSentence(latencyCase),
 	];
 }
 
 const MAY_DELAY = ', and can delay corosync under load';
 
-function sharingSentence(found: LatencyCase): string {
-	const {sender, when} = sharerOf(found);
-	const always = found.trips.loaded?.healthySender;
-	if (found.finding !== undefined) {
+function sharingSentence(latencyCase: LatencyCase): string {
+	const {sender, when} = findSharingTraffic(latencyCase);
+	const always = latencyCase.trips.loaded?.healthySender;
+	if (latencyCase.finding !== undefined) {
 		return `${sender.name} can fill the link${when}.`;
 	}
-	if (sharesWithStorage(found.judged)) {
-		return `${found.trips.storage} shares the link${MAY_DELAY}.`;
+	if (sharesWithStorage(latencyCase.judged)) {
+		return `${latencyCase.trips.storage} shares the link${MAY_DELAY}.`;
 	}
 	if (always !== undefined && when !== '') {
 		const later = titleAsClause({title: sender.name});
-		return `${always.name} ${verb('share', always)} the link, and after a failure ${later} too.`;
+		return `${always.name} ${conjugate('share', always)} the link, and after a failure ${later} too.`;
 	}
-	return `${sender.name} ${verb('share', sender)} the link${when}${storageEffect(found)}.`;
+	return `${sender.name} ${conjugate('share', sender)} the link${when}${storageEffect(latencyCase)}.`;
 }
 
-/** Without HA, storage on corosync's link is only a note. Its traffic is no guess, so the answer says what follows from it. */
+/**
+ * A clause on the delay that storage causes, if a check about the shared link has failed. Without HA, that check is only a note, but the traffic is
+ * certain.
+ */
 function storageEffect({judged, trips}: LatencyCase): string {
 	const isNoted = judged.checks.some(
 		({id, status}) => status === 'fail' && (id === 'ring-under-load' || id === 'ring-and-storage'),
@@ -117,7 +122,7 @@ function storageEffect({judged, trips}: LatencyCase): string {
 }
 
 /** Who shares corosync's link, and whether only after a failure. */
-function sharerOf({trips: {loaded, storage}, finding}: LatencyCase) {
+function findSharingTraffic({trips: {loaded, storage}, finding}: LatencyCase) {
 	return loaded === null || hasCheck(finding?.checks ?? [], 'ring-and-storage')
 		? {sender: {name: storage}, when: ''}
 		: {sender: loaded.sender, when: isOnlyAfterFailure(loaded) ? ' after a failure' : ''};
@@ -126,14 +131,14 @@ function sharerOf({trips: {loaded, storage}, finding}: LatencyCase) {
 const isOnlyAfterFailure = ({isAfterFailure, sender, healthySender}: LoadedRange): boolean =>
 	isAfterFailure && healthySender?.name !== sender.name;
 
-/** A figure under load is given only against a limit that the owner demands. */
-function blockingLoadSentence(found: LatencyCase): string {
+/** The sentence for load that blocks the design. It gives a figure under load only if the owner has set a mandatory round-trip limit. */
+function blockingLoadSentence(latencyCase: LatencyCase): string {
 	const {
 		judged,
 		trips: {idle, loaded},
-	} = found;
-	const {sender, when} = sharerOf(found);
-	const figures = `${rangeText(idle)} when idle (${basisText(found)})`;
+	} = latencyCase;
+	const {sender, when} = findSharingTraffic(latencyCase);
+	const figures = `${rangeText(idle)} when idle (${basisText(latencyCase)})`;
 	const opening = missesTarget(idle) ? `Not below ${TARGET}: ${figures}` : figures;
 	const subject = titleAsClause({title: sender.name});
 	const moment = loaded?.isAfterFailure === true ? ' after a failure' : '';
@@ -141,36 +146,36 @@ function blockingLoadSentence(found: LatencyCase): string {
 	const harm = resets ? ', and a full link resets nodes' : '';
 	return loaded === null || !rttLimitsIn(judged).some(isRttGate)
 		? `${opening}, but ${subject} can fill the link${when}, and nodes are then reset.`
-		: `${opening}, but ${aboutText(loaded)} when ${subject} ${verb('fill', sender)} ${loaded.place ?? 'the link'}${moment}${harm}.`;
+		: `${opening}, but ${describeTypical(loaded)} when ${subject} ${conjugate('fill', sender)} ${loaded.place ?? 'the link'}${moment}${harm}.`;
 }
 
-const verb = (stem: string, {isPlural}: LoadedRange['sender']): string =>
+const conjugate = (stem: string, {isPlural}: LoadedRange['sender']): string =>
 	isPlural === true ? stem : `${stem}s`;
 
-/** The words before the place or moment at which a range misses the target or the limit. */
-function leadOf(found: LatencyCase, range: Range): string {
-	if (isMissed(found)) {
+/** The opening words for a range that misses the target or the limit, such as `Too slow` in `Too slow on the fallback link`. */
+function leadOf(latencyCase: LatencyCase, range: Range): string {
+	if (isMissed(latencyCase)) {
 		return 'Too slow';
 	}
-	if (isUndecided(found)) {
+	if (isUndecided(latencyCase)) {
 		return 'Unknown';
 	}
 	return missesTarget(range) ? `Not below ${TARGET}` : `May exceed ${TARGET}`;
 }
 
-function failureSentences(found: LatencyCase): Sentences {
-	const {afterFailure} = found.trips;
+function failureSentences(latencyCase: LatencyCase): Sentences {
+	const {afterFailure} = latencyCase.trips;
 	const failure = afterFailure?.failure ?? null;
 	return afterFailure === null || failure === null
-		? otherSentences(found)
+		? otherSentences(latencyCase)
 		: [
-				`${leadOf(found, afterFailure)} if ${failure} fails: ${rangeText(afterFailure)}.`,
-				activeSentence(found, 'Otherwise, round trips take'),
+				`${leadOf(latencyCase, afterFailure)} if ${failure} fails: ${rangeText(afterFailure)}.`,
+				activeSentence(latencyCase, 'Otherwise, round trips take'),
 			];
 }
 
-const activeSentence = (found: LatencyCase, opening: string): string =>
-	`${opening} ${rangeText(found.trips.idle)} when idle (${basisText(found)}).`;
+const activeSentence = (latencyCase: LatencyCase, opening: string): string =>
+	`${opening} ${rangeText(latencyCase.trips.idle)} when idle (${basisText(latencyCase)}).`;
 
 /** The range of the fallback link with the largest high end. */
 const slowestFallback = ({links}: RoundTrips, when: 'idle' | 'loaded'): Range | undefined =>
@@ -179,25 +184,25 @@ const slowestFallback = ({links}: RoundTrips, when: 'idle' | 'loaded'): Range | 
 		highOf,
 	);
 
-function fallbackSentences(found: LatencyCase, when: 'idle' | 'loaded'): Sentences {
-	const range = slowestFallback(found.trips, when);
+function fallbackSentences(latencyCase: LatencyCase, when: 'idle' | 'loaded'): Sentences {
+	const range = slowestFallback(latencyCase.trips, when);
 	if (range === undefined) {
-		return otherSentences(found);
+		return otherSentences(latencyCase);
 	}
 	const figure =
 		when === 'idle'
 			? rangeText(range)
-			: `${rangeText(range)} under load, ${aboutText(range)} with typical buffers`;
+			: `${rangeText(range)} under load, ${describeTypical(range)} with typical buffers`;
 	return [
-		`${leadOf(found, range)} on the fallback link: ${figure}.`,
-		activeSentence(found, 'The active link takes'),
+		`${leadOf(latencyCase, range)} on the fallback link: ${figure}.`,
+		activeSentence(latencyCase, 'The active link takes'),
 	];
 }
 
-function otherSentences(found: LatencyCase): Sentences {
-	const {finding} = found;
-	const say = finding?.unanswered === true ? notConfirmed : notAssured;
-	return [...(finding === undefined ? [] : [say(finding)]), idleSentence(found)];
+function otherSentences(latencyCase: LatencyCase): Sentences {
+	const {finding} = latencyCase;
+	const describe = finding?.unanswered === true ? notConfirmed : notAssured;
+	return [...(finding === undefined ? [] : [describe(finding)]), idleSentence(latencyCase)];
 }
 
 /** An owner who counts on a spare link has to know that it is slow. */
@@ -245,7 +250,7 @@ function nameLimit(
 		: `Your limit is ${formatRoundTrips(owners.value)}, and ${ofProxmox ?? 'the platform’s is'} ${figure}.`;
 }
 
-/** A laxer limit does not hide the platform's own. */
+/** Warns that round trips may exceed the platform's own limit, although the design has set a laxer one. */
 const beyondPlatformSentence = (limit: Requirement | undefined, warning: string): string =>
 	limit === undefined
 		? `${warning}.`

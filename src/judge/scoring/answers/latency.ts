@@ -30,17 +30,17 @@ export function latencyAnswer(judged: Judged, trips: RoundTrips | null): Latency
 		const why = isUnformed(judged)
 			? 'the nodes do not reach each other'
 			: 'no round trip was timed';
-		const nothing = {idle: null, afterFailure: null, loaded: null, links: []};
+		const noFigures = {idle: null, afterFailure: null, loaded: null, links: []};
 		const answer = worded(standingOf('unknown', []), [`Unknown: ${why}.`]);
-		return {...answer, belowTarget: 'unknown', limitMs, ...nothing};
+		return {...answer, belowTarget: 'unknown', limitMs, ...noFigures};
 	}
 	const {idle, afterFailure, links} = trips;
 	const belowTarget = belowTargetOf(trips);
-	const {situation, finding} = subjectOf(judged, trips, behind);
+	const {situation, finding} = chooseSubject(judged, trips, behind);
 	const state = stateOf(trips, situation, finding);
 	const figures = {limitMs, idle, afterFailure, loaded: storedLoad(trips.loaded), links};
-	// The pairs that have a path can show a miss, but no pass.
-	if (state !== 'no' && lacksPath(judged)) {
+	// If some nodes have no path, the other pairs can show that the target is missed, but not that it is met.
+	if (state !== 'no' && hasUnreachablePair(judged)) {
 		return {
 			...worded(standingOf('unknown', behind), ['Unknown: not all nodes reach each other.']),
 			about: null,
@@ -57,7 +57,7 @@ export function latencyAnswer(judged: Judged, trips: RoundTrips | null): Latency
 const strictest = (limits: readonly Requirement[]): Requirement | undefined =>
 	limits.toSorted((a, b) => a.value - b.value)[0];
 
-const lacksPath = ({checks}: Judged): boolean =>
+const hasUnreachablePair = ({checks}: Judged): boolean =>
 	checks.some(
 		({id, values: {cause}}) =>
 			id === 'cluster-forms' &&
@@ -105,7 +105,7 @@ const mayMiss = (range: Range | null): boolean => range !== null && mayMissTarge
 
 const misses = (range: Range | null): boolean => range !== null && !isBelowTarget(range.typicalMs);
 
-/** The ranges beside the idle one that a yes has to cover. Of a spare link, only the typical idle figure counts. */
+/** The ranges under load and after a failure. A yes needs them below the target too. Spare links are looked at separately, and only when idle. */
 const otherRanges = ({loaded, afterFailure}: RoundTrips) =>
 	[
 		['load', loaded],
@@ -128,8 +128,11 @@ function belowTargetOf(trips: RoundTrips): LatencyAnswer['belowTarget'] {
 	return ranges.some(mayMiss) ? 'probably' : 'yes';
 }
 
-/** Returns what the answer begins with: the subject of the gravest finding. An idle range that may miss the target comes before a mere risk. */
-function subjectOf(
+/**
+ * Chooses the situation that the answer begins with, which is that of the most severe open finding. If that finding is only a risk and the idle
+ * range may miss the target, the idle range comes first.
+ */
+function chooseSubject(
 	judged: Judged,
 	trips: RoundTrips,
 	behind: readonly Finding[],
@@ -137,13 +140,15 @@ function subjectOf(
 	const subjects = behind
 		.filter(isOpen)
 		.map(finding => ({finding, situation: situationOfFinding(judged, finding)}));
-	const [gravest] = subjects;
-	if (gravest !== undefined && (gravest.finding.state === 'blocks' || !mayMiss(trips.idle))) {
-		return gravest;
+	const [worst] = subjects;
+	if (worst !== undefined && (worst.finding.state === 'blocks' || !mayMiss(trips.idle))) {
+		return worst;
 	}
 	const isUntested = behind.some(({id}) => id === UNTESTED);
 	const situation = isUntested && !mayMiss(trips.idle) ? 'idle' : situationOfFigures(judged, trips);
-	return subjects.find(one => one.situation === situation) ?? {situation, finding: undefined};
+	return (
+		subjects.find(subject => subject.situation === situation) ?? {situation, finding: undefined}
+	);
 }
 
 function situationOfFigures(judged: Judged, trips: RoundTrips): Situation {
@@ -157,11 +162,11 @@ function situationOfFigures(judged: Judged, trips: RoundTrips): Situation {
 	return situation;
 }
 
-/** One failure brings corosync onto such a link, so it is an exception to a yes even without a finding. */
+/** Whether a fallback link typically misses the target. One failure brings corosync onto it, so it is an exception to a yes even without a finding. */
 const hasSlowFallback = ({links}: RoundTrips): boolean =>
 	links.some(({isFallback, idle}) => isFallback && misses(idle));
 
-/** Whether the answer is a yes, or would be without a spare link that meets the limit but not the target. That is better than none. */
+/** Whether the answer is a yes, or its only exception is a spare link that meets the limit but not the 2 ms. A slow spare link is better than none. */
 export function isFastButForSpare(judged: Pick<Result, 'answers' | 'checks'>): boolean {
 	const {mark, idle = null, loaded = null, afterFailure = null} = judged.answers.latency ?? {};
 	const isSpareTooSlow = judged.checks.some(
@@ -173,7 +178,7 @@ export function isFastButForSpare(judged: Pick<Result, 'answers' | 'checks'>): b
 
 function situationOfFinding(judged: Judged, {checks}: Finding): Situation {
 	const [id, situation = 'other'] = SITUATIONS.find(([check]) => checks.includes(check)) ?? [];
-	const check = judged.checks.find(one => one.id === id);
+	const check = judged.checks.find(result => result.id === id);
 	const isOfFallback =
 		situation === 'load' && check?.status === 'fail' && missesOnlyOnFallback(judged, check);
 	return isOfFallback && !hasCheck(checks, 'ring-and-storage') ? 'loaded-fallback' : situation;

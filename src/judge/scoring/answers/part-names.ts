@@ -23,11 +23,11 @@ const MINOR_KINDS = ['uplink', 'cable', 'tunnel', 'daemon', 'cold-start'];
 
 const rankOf = (row: Row): number => MINOR_KINDS.indexOf(partName(row));
 
-/** The order of the design's lines does not change the text. */
+/** Sorts by kind and id, so that the text does not depend on the order in which the design lists its parts. */
 const inOrder = (a: Row, b: Row): number =>
 	rankOf(a) - rankOf(b) || a.id.length - b.id.length || Number(a.id > b.id) - Number(a.id < b.id);
 
-/** Returns `switch1 or node pve1`, or `switch1 or a node’s Ceph cable`. Those in `others` come last. */
+/** Names the parts of `rows`, and then those of `others`: `switch1 or node pve1`, or `switch1 or a node’s Ceph cable`. `all` is the complete impact table. */
 export function decidingParts(
 	rows: readonly Row[],
 	all: readonly Row[],
@@ -39,22 +39,22 @@ export function decidingParts(
 	const kinds = [...groupBy(parts, partName).values()];
 	const isMixedFew = kinds.length > 1 && parts.length <= NAMES_MAX;
 	const phrases = kinds.map(
-		alike =>
-			rolePhrase(alike, all) ??
+		sameKind =>
+			rolePhrase(sameKind, all) ??
 			// A count would hide which providers are meant, so they are named however long that is.
-			(isMixedFew || (partName(alike[0]) === 'provider' && alike.length <= NAMES_MAX)
-				? anyOf(alike.map(nameOf))
-				: partsPhrase(alike, all)),
+			(isMixedFew || (partName(sameKind[0]) === 'provider' && sameKind.length <= NAMES_MAX)
+				? anyOf(sameKind.map(nameOf))
+				: partsPhrase(sameKind, all)),
 	);
 	const texts = phrases.map(({text}) => text);
-	const fitting = phrases.filter(
+	const withinLength = phrases.filter(
 		(_, index) => index === 0 || texts.slice(0, index + 1).join(', ').length <= LENGTH_MAX,
 	);
-	const isWhole = texts.length <= Math.min(NAMES_MAX, fitting.length + 1);
+	const namesAll = texts.length <= Math.min(NAMES_MAX, withinLength.length + 1);
 	return alternatives(
-		isWhole
+		namesAll
 			? phrases
-			: [...fitting.slice(0, NAMES_MAX - 1), plainPhrase('another part in the table')],
+			: [...withinLength.slice(0, NAMES_MAX - 1), plainPhrase('another part in the table')],
 	).text;
 }
 

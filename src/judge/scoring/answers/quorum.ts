@@ -1,4 +1,4 @@
-/** Does quorum hold in every single failure, and is split brain possible? */
+/** Decides the second answer of a result: does quorum hold in every single failure, and is split brain possible? */
 import {hasCheck} from '../../../model/network/check-ids.ts';
 import {losesQuorum, type Row, splitsQuorum, waitsForFence} from '../../impact/index.ts';
 import {failuresText} from '../../impact/words/index.ts';
@@ -47,23 +47,23 @@ export function quorumAnswer(judged: Judged, earlier: EarlierAnswers): QuorumAns
 		failures.some(id => unclear.includes(id)) ||
 		(splitBrain === 'not-tested' && hasCheck(checks, 'split-brain-never'));
 	const behind = judged.findings.filter(isBehind);
-	const found = {lost, splitBrain, behind, survives: 'Survives any single failure.'};
-	const standing = standingOf(ownState(judged, found), behind);
-	const sentences = sentencesOf(standing.state, judged, found);
+	const facts = {lost, splitBrain, behind, survives: 'Survives any single failure.'};
+	const unworded = standingOf(stateFromFailures(judged, facts), behind);
+	const sentences = sentencesOf(unworded.state, judged, facts);
 	const silent = findQuorumException(judged, findDenial(sentences));
-	// It is part of the sentence on single failures where it is their only exception.
+	// If a silent failure (one with the links up) is the only exception, it goes into the first sentence: `Survives any single failure, except if …`.
 	const isOnlyException =
 		silent?.refutes === true &&
 		lost.length === 0 &&
-		(standing.state === 'yes' || isOnlyUntested(standing.state, found));
+		(unworded.state === 'yes' || isOnlyUntested(unworded.state, facts));
 	const withSilent = isOnlyException
-		? sentencesOf(standing.state, judged, {
-				...found,
+		? sentencesOf(unworded.state, judged, {
+				...facts,
 				survives: `Survives any single failure, ${silent.dependsOnChance === true ? 'but perhaps not' : 'except'} ${silent.cause}.`,
 			})
-		: [...sentences, describeException(silent, standing.state)];
+		: [...sentences, describeException(silent, unworded.state)];
 	return {
-		...worded(qualifyYes(standing, silent), withSilent, earlier),
+		...worded(qualifyYes(unworded, silent), withSilent, earlier),
 		exceptions: lost.map(({id}) => id),
 		// No run has partitioned a cluster that never formed.
 		splitBrain: splitBrain === 'ruled-out' && isUnformed(judged) ? 'not-tested' : splitBrain,
@@ -84,9 +84,11 @@ function splitBrainOf(checks: readonly CheckResult[]): SplitBrain {
 	return isRuledOut ? 'ruled-out' : 'not-tested';
 }
 
-type Found = {
+type QuorumFacts = {
+	/** The rows of the impact table in which quorum is lost. */
 	readonly lost: readonly Row[];
 	readonly splitBrain: SplitBrain;
+	/** The findings that bear on this answer, the most severe first. */
 	readonly behind: readonly Finding[];
 	/** The sentence for a cluster that keeps quorum in every row of the table. */
 	readonly survives: string;
@@ -95,16 +97,17 @@ type Found = {
 const lacksLink = (behind: readonly Finding[]): boolean =>
 	behind.some(({id}) => id === LINK_GAP.id);
 
-const isOnlyUntested = (state: State, {behind}: Found): boolean =>
+const isOnlyUntested = (state: State, {behind}: QuorumFacts): boolean =>
 	state === 'unknown' && !behind.some(isOpen) && !lacksLink(behind);
 
-function ownState(judged: Judged, found: Found): State {
-	const {lost, splitBrain, behind} = found;
+/** The state by the failures and the open questions alone. `decideStateAndMark` makes it worse if a finding blocks. */
+function stateFromFailures(judged: Judged, facts: QuorumFacts): State {
+	const {lost, splitBrain, behind} = facts;
 	const {length: all} = judged.consequences;
 	if (isUnformed(judged)) {
 		return 'no';
 	}
-	const isDenied = denialSentence(judged, found) !== null;
+	const isDenied = denialSentence(judged, facts) !== null;
 	const isUntested = splitBrain === 'not-tested' && !behind.some(isOpen);
 	if (all === 0 || (!isDenied && (leadingQuestion(behind) !== undefined || isUntested))) {
 		return 'unknown';
@@ -115,8 +118,8 @@ function ownState(judged: Judged, found: Found): State {
 	return isDenied || lost.length > 0 ? 'partly' : 'yes';
 }
 
-function sentencesOf(state: State, judged: Judged, found: Found): Sentences {
-	const {lost, splitBrain, behind, survives} = found;
+function sentencesOf(state: State, judged: Judged, facts: QuorumFacts): Sentences {
+	const {lost, splitBrain, behind, survives} = facts;
 	const split = SPLIT_SENTENCES[splitBrain];
 	if (state === 'yes') {
 		return [survives, split];
@@ -127,56 +130,58 @@ function sentencesOf(state: State, judged: Judged, found: Found): Sentences {
 	if (judged.consequences.length === 0) {
 		return [withoutTable(behind)];
 	}
-	const losses = lostSentence(judged, lost);
+	const losses = describeQuorumLosses(judged, lost);
 	if (lacksLink(behind)) {
 		return behind.some(isFatal)
-			? [denialSentence(judged, found) ?? losses ?? gravestSentence(behind)]
+			? [denialSentence(judged, facts) ?? losses ?? gravestSentence(behind)]
 			: ['Unknown: the design does not state the link that corosync uses.'];
 	}
 	if (state === 'unknown') {
 		const open = gravestSentence(behind);
 		return open === null
 			? [split, losses ?? survives]
-			: [open, denialSentence(judged, found) ?? losses];
+			: [open, denialSentence(judged, facts) ?? losses];
 	}
-	return exceptionSentences(judged, found);
+	return exceptionSentences(judged, facts);
 }
 
-function exceptionSentences(judged: Judged, found: Found): Sentences {
-	const {lost, splitBrain, behind} = found;
+function exceptionSentences(judged: Judged, facts: QuorumFacts): Sentences {
+	const {lost, splitBrain, behind} = facts;
 	const split = SPLIT_SENTENCES[splitBrain];
-	const losses = lostSentence(judged, lost);
-	const denial = denialSentence(judged, found);
+	const losses = describeQuorumLosses(judged, lost);
+	const denial = denialSentence(judged, facts);
 	if (denial === null) {
 		return [losses ?? gravestSentence(behind), split];
 	}
-	const told = isOutweighed(judged, lost, behind) ? null : losses;
-	return [denial, told ?? (splitBrain === 'possible' ? null : split)];
+	const namedLosses = isOutweighed(judged, lost, behind) ? null : losses;
+	return [denial, namedLosses ?? (splitBrain === 'possible' ? null : split)];
 }
 
-/** What a check says against the answer, unless the lost failures say something as grave. */
-function denialSentence(judged: Judged, {lost, behind}: Found): Sentence | null {
+/** What a finding says against the answer. Returns `null` if there is none, or if the failures that lose quorum have a finding that is as severe. */
+function denialSentence(judged: Judged, {lost, behind}: QuorumFacts): Sentence | null {
 	const split = splitCheckOf(judged.checks);
 	if (split !== undefined && (split.gate || !behind.some(isFatal))) {
 		return `Split brain is possible: ${titleAsClause(split)}.`;
 	}
-	const open = findingsOn(judged, 'quorum').filter(one => isOpen(one) && one.unanswered !== true);
+	const open = findingsOn(judged, 'quorum').filter(
+		finding => isOpen(finding) && finding.unanswered !== true,
+	);
 	// What is wrong before anything fails comes before any failure.
 	const unreached = open.find(
-		one =>
-			isFatal(one) &&
-			judged.checks.some(({id, category}) => id === one.id && category === 'reachability'),
+		finding =>
+			isFatal(finding) &&
+			judged.checks.some(({id, category}) => id === finding.id && category === 'reachability'),
 	);
 	if (unreached !== undefined) {
 		return notAssured(unreached);
 	}
 	const denial = denialAmong(open) ?? (lost.length === 0 ? open[0] : undefined);
-	const isAsGrave = ({state, failures}: Finding): boolean =>
+	const isAsSevere = ({state, failures}: Finding): boolean =>
 		(state === 'blocks' || state === denial?.state) && lost.some(({id}) => failures.includes(id));
-	return denial === undefined || open.some(isAsGrave) ? null : notAssured(denial);
+	return denial === undefined || open.some(isAsSevere) ? null : notAssured(denial);
 }
 
-function lostSentence(judged: Judged, lost: readonly Row[]): string | null {
+function describeQuorumLosses(judged: Judged, lost: readonly Row[]): string | null {
 	const {consequences: all} = judged;
 	const [first, ...others] = gravestOf(judged, lost);
 	if (first === undefined) {

@@ -1,4 +1,7 @@
-/** What an answer says of cables and switches that fail with their links up. No requirement asks for that, so it changes no mark. */
+/**
+ * What an answer says about silent failures, in which a cable or a switch stops passing frames while its links stay up. No requirement asks that
+ * they are survived, so they never change an answer's mark.
+ */
 import {capital} from '../../../core/text.ts';
 import type {Row} from '../../impact/index.ts';
 import {
@@ -23,7 +26,7 @@ type SilentException = {
 	readonly dependsOnChance?: boolean | undefined;
 };
 
-/** It begins with `But` after a plain yes. */
+/** Words the exception as a sentence, which begins with `But` if it follows a plain yes. */
 export function describeException(exception: SilentException | null, state: State): string | null {
 	if (exception === null) {
 		return null;
@@ -33,7 +36,10 @@ export function describeException(exception: SilentException | null, state: Stat
 	return `${capital(`${state === 'yes' ? 'but ' : ''}${cost}`)} ${cause}${rest}.`;
 }
 
-/** An answer that gives a check's warning of a failure as its reason need not name that failure again. */
+/**
+ * Lists the rows that the answer has not covered yet. If its reason is the check `deniedBy`, the rows in which that check warns of cut-off nodes are
+ * left out.
+ */
 const listUnmentioned = (judged: Judged, deniedBy: string | undefined): readonly Row[] =>
 	isUnformed(judged)
 		? []
@@ -43,7 +49,7 @@ const listUnmentioned = (judged: Judged, deniedBy: string | undefined): readonly
 
 export function findQuorumException(judged: Judged, deniedBy?: string): SilentException | null {
 	const rows = listUnmentioned(judged, deniedBy);
-	// The answer on guests tells of a node that drops out with its guests.
+	// A node that drops out together with its guests is reported in the answer on guests, and not here.
 	const withoutGuests = rows.filter(({silent}) => silent?.worseFor.includes('guests') === false);
 	const [group] = [
 		...groupSilentRows(rows, ['quorum']),
@@ -84,7 +90,7 @@ export function findGuestsException(
 	};
 }
 
-/** A yes that such a failure refutes holds only partly. It keeps its mark, which is what it does to the verdict. */
+/** Turns a yes into `partly` if a silent failure refutes it. The mark stays, because the verdict is not affected. */
 export const qualifyYes = (
 	answer: UnwordedAnswer,
 	exception: SilentException | null,

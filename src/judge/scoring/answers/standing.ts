@@ -1,4 +1,7 @@
-/** What the findings behind an answer make of its state and its mark. */
+/**
+ * Derives an answer's state (yes, partly, unknown, no) and its mark (what it does to the verdict) from the findings that bear on it. Those findings
+ * are called `behind` throughout, and come with the most severe first. The sentences that all three answers share are here too.
+ */
 import type {Row} from '../../impact/index.ts';
 import {isFatal} from '../findings/draft.ts';
 import {isGap} from '../findings/of-gaps.ts';
@@ -30,7 +33,7 @@ export type Sentences = readonly (Sentence | null)[];
 /** The answers that the reader has seen already, by their question. */
 export type EarlierAnswers = Readonly<Record<string, Answer | undefined>>;
 
-/** The findings that bear on a question, the gravest first. */
+/** The findings that bear on a question, the most severe first. */
 export const findingsOn = (judged: WithFindings, question: Question): readonly Finding[] =>
 	judged.findings.filter(({questions}) => questions.includes(question));
 
@@ -58,7 +61,7 @@ export function standingOf(state: State, behind: readonly Finding[]): UnwordedAn
 	if (behind.some(isFatal)) {
 		return {state: 'no', mark: 'fail', findings};
 	}
-	if (state === 'unknown' || behind.some(one => one.state === 'blocks')) {
+	if (state === 'unknown' || behind.some(finding => finding.state === 'blocks')) {
 		return {state: state === 'no' ? state : 'unknown', mark: 'unknown', findings};
 	}
 	if (state === 'yes' && !behind.some(isOpen)) {
@@ -75,9 +78,12 @@ export function standingOf(state: State, behind: readonly Finding[]): UnwordedAn
 export const findDenial = (sentences: Sentences): string | undefined =>
 	sentences.find(sentence => sentence !== null && typeof sentence !== 'string')?.deniedBy;
 
-/** Adds the words, which are chosen after the state so that they cannot contradict it. */
+/**
+ * Adds the text to an answer whose state is decided, so that the two cannot contradict each other. If the first sentence blames a check that an
+ * earlier answer has blamed already, it is shortened: `Not assured, for the same reason as quorum.`
+ */
 export function worded(
-	standing: UnwordedAnswer,
+	unworded: UnwordedAnswer,
 	sentences: Sentences,
 	earlier: EarlierAnswers = {},
 ): Answer {
@@ -94,10 +100,10 @@ export function worded(
 			? `Not assured, for the same reason as ${question}.`
 			: sentence.text;
 	});
-	return {...standing, text: texts.join(' '), ...(deniedBy !== undefined && {deniedBy})};
+	return {...unworded, text: texts.join(' '), ...(deniedBy !== undefined && {deniedBy})};
 }
 
-/** The gravest finding in which a check denies an answer, whatever the table of failures shows. */
+/** Finds the most severe open finding in which a failed check denies an answer, whatever the impact table shows. */
 export const denialAmong = (behind: readonly Finding[]): Finding | undefined =>
 	behind.find(finding => isOpen(finding) && isOfCheck(finding) && finding.unanswered !== true);
 
@@ -109,7 +115,7 @@ export function notAssured(finding: Finding): Sentence {
 	return finding.id === DISK_TIMEOUT ? text : `Not assured if ${finding.title} fails.`;
 }
 
-/** Says which claim is open. */
+/** The sentence for a finding without an answer. It says what is unknown. */
 export function notConfirmed(finding: Finding): string {
 	if (finding.id === DISK_TIMEOUT) {
 		return `Unknown: ${titleAsClause(finding)}.`;
@@ -122,7 +128,7 @@ export function notConfirmed(finding: Finding): string {
 		: `Unknown if ${finding.title} fails.`;
 }
 
-/** Of some failures, those that belong to the findings of the gravest state. */
+/** Keeps those rows whose findings have the most severe state. For example, if one row blocks, the rows that are only to decide are dropped. */
 export function gravestOf(judged: WithFindings, rows: readonly Row[]): readonly Row[] {
 	const findings = findingsByFailure(judged);
 	const rankOf = ({id}: Row): number => STATES.indexOf(findings.get(id)?.state ?? 'note');
@@ -142,10 +148,10 @@ export function toleratedText(judged: WithFindings, ...rows: readonly Row[]): st
 		: ' (allowed)';
 }
 
-/** The open question that an answer begins with, unless a known flaw is at least as grave. */
+/** The unanswered finding that an answer begins with. Returns `undefined` if a known flaw is at least as severe. */
 export function leadingQuestion(behind: readonly Finding[]): Finding | undefined {
-	const [gravest] = behind.filter(isOpen);
-	return gravest?.unanswered === true && !behind.some(isFatal) ? gravest : undefined;
+	const [worst] = behind.filter(isOpen);
+	return worst?.unanswered === true && !behind.some(isFatal) ? worst : undefined;
 }
 
 /** The answer for a design without a table of failures. A flaw that keeps the cluster from starting is a no. */
@@ -154,21 +160,21 @@ export function withoutTable(behind: readonly Finding[]): Sentence {
 	return flaw === undefined ? 'Unknown: no failure was judged.' : notAssured(flaw);
 }
 
-/** Names the gravest open finding, for an answer that is no yes although no failure in the table speaks against it. */
+/** Words the most severe open finding, for an answer that is not a yes although no failure in the table speaks against it. */
 export function gravestSentence(behind: readonly Finding[]): Sentence | null {
-	const gravest = behind.find(isOpen);
-	if (gravest === undefined) {
+	const worst = behind.find(isOpen);
+	if (worst === undefined) {
 		return null;
 	}
-	return gravest.unanswered === true ? notConfirmed(gravest) : notAssured(gravest);
+	return worst.unanswered === true ? notConfirmed(worst) : notAssured(worst);
 }
 
-/** Beside a flaw that blocks, an answer leaves the failures that need no decision to the table. */
+/** Whether an answer should leave these failures unmentioned: they are accepted or allowed, and another flaw blocks the design. */
 export function isOutweighed(
 	judged: WithFindings,
 	rows: readonly Row[],
 	behind: readonly Finding[],
 ): boolean {
-	const [gravest] = gravestOf(judged, rows);
-	return gravest !== undefined && toleratedText(judged, gravest) !== null && behind.some(isFatal);
+	const [worst] = gravestOf(judged, rows);
+	return worst !== undefined && toleratedText(judged, worst) !== null && behind.some(isFatal);
 }

@@ -1,4 +1,4 @@
-/** Which failures take guests from their users. The gravest ones are named, since a count tells nobody what to do. */
+/** Words which failures take guests from their users. The worst ones are named, since a count tells nobody what to do. */
 import {maxOf} from '../../../core/lists.ts';
 import {capital, oneOrMany} from '../../../core/text.ts';
 import {losesQuorum, readEffect, type Row} from '../../impact/index.ts';
@@ -15,42 +15,49 @@ export const isWithoutHa = (row: Row): boolean =>
 	readEffect(row).usersOutage?.guestsRun === false &&
 	!losesQuorum(row);
 
-/** Returns a sentence about the gravest of these failures, or `null` if they do no more than the loss of a node without HA. */
+/** Returns a sentence about the worst of these failures, or `null` if they do no more than the loss of a node without HA. */
 export function stopSentence(
 	judged: Judged,
 	stopping: readonly Row[],
 	guests: number,
 ): string | null {
 	const others = withoutEchoingDaemons(stopping).filter(row => !isWithoutHa(row));
-	const gravest = gravestOf(judged, others);
-	const width = maxOf(gravest.map(widthOf), 0);
-	const first = gravest.find(row => widthOf(row) === width);
-	const stopsAll = width === guests;
-	// What takes some guests adds nothing to the loss of a node, unless it is graver.
-	const isNews = stopsAll || !gravestOf(judged, stopping).some(isWithoutHa);
-	if (first === undefined || !isNews) {
+	const worstRows = gravestOf(judged, others);
+	const mostAffected = maxOf(worstRows.map(countAffectedGuests), 0);
+	const first = worstRows.find(row => countAffectedGuests(row) === mostAffected);
+	const stopsAll = mostAffected === guests;
+	// A failure that takes only some guests is mentioned only if its finding is more severe than that of losing a node without HA.
+	const addsToNodeLoss = stopsAll || !gravestOf(judged, stopping).some(isWithoutHa);
+	if (first === undefined || !addsToNodeLoss) {
 		return null;
 	}
 	if (first.class === 'cold-start') {
 		return `All stay down in a ${first.title}${toleratedText(judged, first) ?? ''}.`;
 	}
 	// Parts of the same kind take some guests too, even if they take fewer.
-	const isAlike = (row: Row): boolean =>
-		widthOf(row) === width || (!stopsAll && widthOf(row) > 0 && partName(row) === partName(first));
-	const alike = gravest.filter(isAlike);
-	const count = {most: width, isSame: alike.every(row => widthOf(row) === width)};
+	const isSimilar = (row: Row): boolean =>
+		countAffectedGuests(row) === mostAffected ||
+		(!stopsAll && countAffectedGuests(row) > 0 && partName(row) === partName(first));
+	const similar = worstRows.filter(isSimilar);
+	const count = {
+		most: mostAffected,
+		isSame: similar.every(row => countAffectedGuests(row) === mostAffected),
+	};
 	// The answer is about guests, so `All 40` needs no noun.
 	const subject = capital(countGuests(count, guests, stopsAll && guests > 2 ? 'short' : 'long'));
-	// A part that stops every guest is named even if a graver one does too.
-	const alsoAll = others.filter(
-		row => stopsAll && widthOf(row) === width && toleratedText(judged, row) === null,
+	// A part that stops every guest is named even if one with a more severe finding does too.
+	const alsoStoppingAll = others.filter(
+		row =>
+			stopsAll && countAffectedGuests(row) === mostAffected && toleratedText(judged, row) === null,
 	);
-	const verbs = [...new Set([...alike, ...alsoAll].map(row => verbOf(row, width)))].sort();
-	const parts = decidingParts(alike, judged.consequences, alsoAll);
-	return `${subject} ${verbs.toReversed().slice(0, 2).join(' or ')} if ${parts} fails${toleratedText(judged, ...alike) ?? ''}.`;
+	const verbs = [
+		...new Set([...similar, ...alsoStoppingAll].map(row => verbOf(row, mostAffected))),
+	].sort();
+	const parts = decidingParts(similar, judged.consequences, alsoStoppingAll);
+	return `${subject} ${verbs.toReversed().slice(0, 2).join(' or ')} if ${parts} fails${toleratedText(judged, ...similar) ?? ''}.`;
 }
 
-function widthOf(row: Row): number {
+function countAffectedGuests(row: Row): number {
 	const count = readEffect(row).usersOutage?.count ?? 0;
 	return count === 'all' ? 0 : count;
 }

@@ -32,7 +32,7 @@ export function storageLatencyAnswer(network: Network, {findings}: WithFindings)
 			: worded(standingOf('partly', []), [NOTHING_WAITS]);
 	}
 	const behind = findings.filter(({checks}) => hasCheck(checks, 'storage-latency'));
-	const {state, lead} = standingBy(slowest);
+	const {state, lead} = judgeIdleBudget(slowest);
 	const {from, to} = slowest;
 	const answer = worded(standingOf(state, behind), [
 		`${lead}: ${rangeText(slowest)} between ${from.device} and ${to.device} (${basisOf(slowest)}${describeMargin(slowest, limit.value)}).`,
@@ -46,7 +46,7 @@ export function storageLatencyAnswer(network: Network, {findings}: WithFindings)
 }
 
 /** The storage's round trips under load are not modelled, so the best answer is about the idle ones. */
-function standingBy(budget: PairBudget) {
+function judgeIdleBudget(budget: PairBudget) {
 	if (missesTarget(budget)) {
 		return {state: 'no', lead: `Not below ${TARGET}`} as const;
 	}

@@ -1,4 +1,4 @@
-/** Without a guest network, a guest that keeps running may still be cut off. That is said beside every verdict. */
+/** Without a guest network, a guest that keeps running may still be cut off from its users. This sentence stands beside every verdict for such a design. */
 import type {Result} from '../result.types.ts';
 
 export const ACCESS_UNCHECKED =

@@ -9,7 +9,7 @@ import type {GraverFinding} from './of-findings.ts';
 import type {LostProtection} from './of-protections.ts';
 import type {SlowerLink} from './of-round-trips.ts';
 
-/** A scenario outside the failure table. `now` and `was` describe its losses. */
+/** A scenario outside the impact table that does more harm than before. `now` and `was` describe its losses. */
 export type WorseHarm = {
 	readonly title: string;
 	readonly now: string;
@@ -17,10 +17,11 @@ export type WorseHarm = {
 	/** The nodes whose guests failed over only because the node was reset, which no longer happens. */
 	readonly noLongerReset?: readonly string[];
 	readonly helps?: string | null;
-	/** It is missing if only a lab saw the harm. */
+	/** How often the harm occurred in each design. It is missing if only a lab saw the harm. */
 	readonly tally?: Tally;
 };
 
+/** The facts that describe each kind of change. */
 export type ChangeFacts = {
 	check: WorseCheck;
 	failure: CostlierFailure;
@@ -34,7 +35,7 @@ export type ChangeFacts = {
 
 export type ChangeKind = keyof ChangeFacts;
 
-/** A change for the better has the facts of the opposite edit, which would be one for the worse. */
+/** One difference between two designs. A change for the better is found by comparing them in reverse, so its facts describe that reverse edit. */
 export type DesignChange<Kind extends ChangeKind = ChangeKind> = {
 	[Key in Kind]: Identified<ChangeFacts[Key]> & {
 		readonly kind: Key;

@@ -62,10 +62,13 @@ export const worseAnswers = (earlier: Answered, later: Answered) =>
 		return markTrend < 0 || harmTrend < 0 ? {...change, id, status: 'slight'} : [];
 	});
 
-/** Storage that stops instead of splitting costs more failures, and is still the better answer. */
+/** Whether a mandatory check about split brain fails. This is compared first: storage that stops instead of splitting loses more failures, but is better. */
 const endangersData = ({checks}: Answered): boolean => splitCheckOf(checks)?.gate === true;
 
-/** An answer names the failures that cost most. It is worse if they cost more or are more, and else better if all together cost less. */
+/**
+ * Compares the costs of two answers' exceptions. The side with more failures of the highest cost is worse: [5, 5] is worse than [5, 1, 1]. If those
+ * are equal, a lower total is better, but a higher total is not worse.
+ */
 function trendOfCosts(before: readonly number[], after: readonly number[]): number {
 	const worst = maxOf([...before, ...after], 0);
 	const countIn = (costs: readonly number[]): number => costs.filter(cost => cost === worst).length;

@@ -11,19 +11,19 @@ export type WorseCheck = {
 	readonly check: CheckResult;
 	/** The earlier result, unless the earlier judgement lacks the check. */
 	readonly old: CheckResult | undefined;
-	/** It failed before too, by a smaller figure. */
+	/** Whether the check failed before too, and the figure by which it fails has grown. */
 	readonly isLarger: boolean;
 };
 
 /** The severity of each status. A check that does not apply counts like a pass. */
-const DISTANCES: Readonly<Record<Status, number>> = {
+const SEVERITIES: Readonly<Record<Status, number>> = {
 	pass: 0,
 	'not-applicable': 0,
 	unknown: 1,
 	fail: 2,
 };
 
-/** A new check counts if it does not pass. */
+/** Lists the checks with a worse status or a clearly larger figure. A check that the earlier judgement lacks counts if it does not pass. */
 export function worseChecks(before: Compared, after: Compared): readonly Identified<WorseCheck>[] {
 	return after.checks.flatMap(check => {
 		const old = before.checks.find(({id}) => id === check.id);
@@ -43,13 +43,13 @@ function hasWorseStatus(old: CheckResult | undefined, check: CheckResult): boole
 		return false;
 	}
 	return (
-		isNowMandatory || isNewFailure || distanceOf(check) > (old === undefined ? 0 : distanceOf(old))
+		isNowMandatory || isNewFailure || severityOf(check) > (old === undefined ? 0 : severityOf(old))
 	);
 }
 
 /** A failed check that is only a note is no worse than one that did not apply, as with a new spare link that is slow. */
-const distanceOf = (check: CheckResult): number =>
-	check.status === 'fail' && isNoted(check) ? 0 : DISTANCES[check.status];
+const severityOf = (check: CheckResult): number =>
+	check.status === 'fail' && isNoted(check) ? 0 : SEVERITIES[check.status];
 
 /** The figures by which a check fails. The larger, the worse. */
 const FIGURES: Readonly<Partial<Record<CheckId, readonly (keyof Figures)[]>>> = {
@@ -59,7 +59,7 @@ const FIGURES: Readonly<Partial<Record<CheckId, readonly (keyof Figures)[]>>> = 
 	'outage-after-fault': ['longestMs'],
 };
 
-/** The growth that is no noise. Forecasts have none, simulations differ from seed to seed, and measurements with the host's load. */
+/** The factor by which a figure must grow to count. Forecasts have no noise, simulations differ from seed to seed, and measurements with the host's load. */
 const GROWTH: Readonly<Record<CheckResult['evidence'], number>> = {
 	static: 1.01,
 	simulated: 1.25,

@@ -15,11 +15,11 @@ import {type Identified, pairSameGuests, type WithNetwork} from '../../impact/ch
 type Edit = {
 	readonly before: Network;
 	readonly after: Network;
-	/** The guests that both designs have. A protection may go together with what it protected. */
+	/** The guests that both designs have. Removing a guest together with its protection is no regression. */
 	readonly guests: readonly {readonly old: Guest; readonly now: Guest}[];
 };
 
-/** Each returns the facts of what was lost, or `null`. */
+/** The function that compares each protection. It returns the facts of what was lost, or `null` if nothing was. */
 const PROTECTIONS = {
 	'anti-affinity': antiAffinity,
 	backup,
@@ -59,11 +59,12 @@ export function lostProtections(
 
 const unlessEmpty = <Item>(items: readonly Item[]) => (items.length === 0 ? null : items);
 
-/** Guests that have no node in common need no rule. */
+/** Lists the pairs of guests that were kept apart and may now share a node. Guests that have no node in common need no rule. */
 function antiAffinity({guests}: Edit) {
 	const nodesOf = ({highlyAvailable, group, server}: Guest) => (highlyAvailable ? group : [server]);
-	const mayMeet = (one: Guest, other: Guest): boolean =>
-		!one.apartFrom.includes(other.name) && nodesOf(one).some(node => nodesOf(other).includes(node));
+	const mayMeet = (guest: Guest, other: Guest): boolean =>
+		!guest.apartFrom.includes(other.name) &&
+		nodesOf(guest).some(node => nodesOf(other).includes(node));
 	const pairs = guests.flatMap(({old, now}, index) =>
 		guests
 			.slice(index + 1)
@@ -98,13 +99,14 @@ function evacuation({before, after, guests}: Edit) {
 	if ([before, after].some(({cluster}) => cluster?.haShutdownPolicy !== 'migrate')) {
 		return null;
 	}
-	const [were, are] = [findSlowEvacuations(before), findSlowEvacuations(after)];
+	const [slowBefore, slowNow] = [findSlowEvacuations(before), findSlowEvacuations(after)];
 	const exposed = guests.filter(
-		({old}) => old.highlyAvailable && !were.some(({node}) => node === old.server),
+		({old}) => old.highlyAvailable && !slowBefore.some(({node}) => node === old.server),
 	);
 	return (
-		are.find(
-			({node}) => were.length < are.length || exposed.some(({now}) => now.server === node),
+		slowNow.find(
+			({node}) =>
+				slowBefore.length < slowNow.length || exposed.some(({now}) => now.server === node),
 		) ?? null
 	);
 }
@@ -115,7 +117,10 @@ const findSlowEvacuations = (network: Network) =>
 		return durationMs > SHUTDOWN_LIMIT_MS ? {node, durationMs} : [];
 	});
 
-/** No check judges a replication whose daily change is unknown. So an edit must not remove that figure, or starve the job without it. */
+/**
+ * Finds a replication that may no longer finish in time. No check can judge one whose daily change is unknown. So it is a regression if an edit
+ * removes that figure, or if without it the full copy takes more than a day at less than half its former speed.
+ */
 function replicationTime({before, after}: Edit) {
 	const everyMs = Math.min(
 		...after.workload.services.flatMap(({replication}) => replication?.everyMs ?? []),
@@ -130,7 +135,7 @@ function replicationTime({before, after}: Edit) {
 	return old.repeat !== null || isStarved ? {fullMs, everyMs} : null;
 }
 
-/** The loss of the last replica shows in the table. A smaller cluster may have no node left for a copy. */
+/** Lists the guests with fewer replicas, unless the cluster has no node left for another. Losing the last replica shows in the impact table instead. */
 function replicas({after, guests}: Edit) {
 	const copiesOf = ({server, replication}: Guest): number =>
 		new Set([server, ...(replication?.devices ?? [])]).size;

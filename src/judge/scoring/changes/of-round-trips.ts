@@ -57,7 +57,7 @@ function slowerSpares(earlier: Compared, later: Compared): readonly Identified<S
 	const spares = links.filter(({use}) => use === 'spare');
 	return spares.flatMap(spare => {
 		const [before, after] = [earlierRange(spare, earlier, links), spare.idle];
-		const limit = after && limits.find(one => !isMet(one, after.typicalMs));
+		const limit = after && limits.find(requirement => !isMet(requirement, after.typicalMs));
 		if (before === null || after === null || !limit) {
 			return [];
 		}
@@ -76,7 +76,9 @@ function earlierRange(
 ): Range | null {
 	const working = earlier.answers.latency?.links.filter(({use}) => use !== 'dead') ?? [];
 	const old =
-		working.find(one => one.over === over) ??
-		working.find(one => one.link === link && later.every(other => other.over !== one.over));
+		working.find(candidate => candidate.over === over) ??
+		working.find(
+			candidate => candidate.link === link && later.every(other => other.over !== candidate.over),
+		);
 	return old?.use === 'active' ? designedRange(earlier) : (old?.idle ?? null);
 }

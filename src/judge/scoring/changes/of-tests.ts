@@ -6,7 +6,10 @@ import type {Result} from '../result.types.ts';
 import {outcomeOf, testsOf} from '../tests/outcome.ts';
 import {type ClaimResult, REQUIREMENTS_KEY, type TestResult} from '../tests/schema.ts';
 
-/** `bySeeds` says for an expectation's id whether further seeds have shown it to be worse. */
+/**
+ * Lists the expectations that do not pass, except those that are no worse than in the baseline. `bySeeds` says for an expectation's id whether
+ * further seeds have shown it to be worse. Without an entry there, the two statuses are compared.
+ */
 export function worseExpectations(
 	baseline: Result,
 	result: Result,
@@ -17,37 +20,49 @@ export function worseExpectations(
 		result.scenarios.flatMap(({id, status}) => (status === 'completed' ? id : [])),
 	);
 	const withAnswers = runsWithAnswers(result);
-	const isExcused = (one: Part): boolean => {
-		const isWorse = bySeeds?.get(one.id);
-		const was = statusBefore(one);
-		const isKnown = isWorse === undefined ? was === 'fail' || was === one.status : !isWorse;
-		return isKnown && (one.status === 'fail' || (ran.has(one.run) && withAnswers.has(one.run)));
+	const isNoWorse = (expectation: RunExpectation): boolean => {
+		const isWorse = bySeeds?.get(expectation.id);
+		const was = statusBefore(expectation);
+		const isKnown = isWorse === undefined ? was === 'fail' || was === expectation.status : !isWorse;
+		return (
+			isKnown &&
+			(expectation.status === 'fail' ||
+				(ran.has(expectation.run) && withAnswers.has(expectation.run)))
+		);
 	};
 	// A baseline from before shipped scenarios were tests has no answers for them. Its checks and failures are compared instead.
 	const shipped = new Set(
 		expectationsOf(result).flatMap(({key, run}) => (key === REQUIREMENTS_KEY ? run : [])),
 	);
 	const answered = new Set(expectationsOf(baseline).map(({run}) => run));
-	return expectationsOf(result).flatMap(one =>
-		isExcused(one) || (shipped.has(one.run) && !answered.has(one.run))
+	return expectationsOf(result).flatMap(expectation =>
+		isNoWorse(expectation) || (shipped.has(expectation.run) && !answered.has(expectation.run))
 			? []
-			: blockerOf({...one, reason: one.found}),
+			: blockerOf({...expectation, reason: expectation.found}),
 	);
 }
 
-type Part = ReturnType<typeof expectationsOf>[number];
+type RunExpectation = ReturnType<typeof expectationsOf>[number];
 
 /** Returns a function that gives an expectation's status in the baseline, where its guest may have had another name. */
-export function statusesIn(baseline: Result, result: Result): (one: Part) => string | undefined {
+export function statusesIn(
+	baseline: Result,
+	result: Result,
+): (expectation: RunExpectation) => string | undefined {
 	const parts = expectationsOf(baseline);
 	const byId = new Map(parts.map(({id, status}) => [id, status]));
-	const keyOf = ({run, moment, key}: Part, guest = ''): string => [run, moment, key, guest].join();
-	const byGuest = new Map(parts.map(one => [keyOf(one, one.guest), one.status]));
-	return one => {
+	const keyOf = ({run, moment, key}: RunExpectation, guest = ''): string =>
+		[run, moment, key, guest].join();
+	const byGuest = new Map(
+		parts.map(expectation => [keyOf(expectation, expectation.guest), expectation.status]),
+	);
+	return expectation => {
 		const old =
-			one.guest === undefined ? undefined : earlierGuests(baseline, result).get(one.guest);
-		const isRenamed = old !== undefined && old.name !== one.guest;
-		return isRenamed ? byGuest.get(keyOf(one, old.name)) : byId.get(one.id);
+			expectation.guest === undefined
+				? undefined
+				: earlierGuests(baseline, result).get(expectation.guest);
+		const isRenamed = old !== undefined && old.name !== expectation.guest;
+		return isRenamed ? byGuest.get(keyOf(expectation, old.name)) : byId.get(expectation.id);
 	};
 }
 
@@ -66,8 +81,8 @@ export function nothingRan(result: Result): readonly Blocker[] {
 }
 
 /**
- * Returns the runs whose open questions a baseline may excuse: those of a simulated test that ran and answered something else.
- * In a lab, an open question comes from a busy host or from what the lab lacks, and may hide any failure.
+ * Returns the runs in which an unknown expectation is tolerated if the baseline has it too: those of a simulated test that answered another claim.
+ * In a lab, an unknown comes from a busy host or from a feature that the lab lacks, and may hide any failure.
  */
 function runsWithAnswers(result: Result): ReadonlySet<string> {
 	const answered = testsOf(result).filter(({claims}) => claims.some(isAnswered));
@@ -81,7 +96,10 @@ const isAnswered = ({status, cannotFail}: ClaimResult): boolean =>
 export function lostTests(baseline: Result, result: Result): readonly Blocker[] {
 	return testsOf(result).flatMap(test => {
 		const earlier = testsOf(baseline).filter(({name}) => name === test.name);
-		const reason = whatIsLost(earlier.flatMap(({claims}) => claims).filter(isAnswered), test);
+		const reason = describeLostClaims(
+			earlier.flatMap(({claims}) => claims).filter(isAnswered),
+			test,
+		);
 		return reason === null ? [] : {id: test.name, status: 'unknown', reason};
 	});
 }
@@ -96,7 +114,7 @@ export function testsOnlyIn(baseline: Result, result: Result): readonly string[]
 	return [...new Set(gone.map(({name}) => name))];
 }
 
-function whatIsLost(answered: readonly ClaimResult[], test: TestResult): string | null {
+function describeLostClaims(answered: readonly ClaimResult[], test: TestResult): string | null {
 	if (test.outcome === 'skipped') {
 		return answered.length === 0
 			? null

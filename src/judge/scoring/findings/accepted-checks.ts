@@ -30,13 +30,13 @@ export function withAcceptedChecks(
 			? {...rest, state: 'accepted', accepted: {by: 'design', because: accepted[entry] ?? null}}
 			: {...rest, acceptance};
 	});
-	const strays = Object.keys(accepted).filter(
+	const unknownEntries = Object.keys(accepted).filter(
 		entry => entry.startsWith(PREFIX) && results.every(({id}) => entryOfCheck(id) !== entry),
 	);
-	return [...judged, ...strays.map(strayNote)];
+	return [...judged, ...unknownEntries.map(noteOnUnknownEntry)];
 }
 
-const strayNote = (entry: string): FindingDraft => ({
+const noteOnUnknownEntry = (entry: string): FindingDraft => ({
 	...PLAIN,
 	id: `accept:${entry}`,
 	state: 'note',

@@ -1,10 +1,10 @@
 /** A finding before the score is known. */
 import {type Finding, STATES} from './schema.ts';
 
-/** `riskPoints` are those of `risk.ts`. */
+/** `riskPoints` measure the finding's risk (see ../risk.ts). `scoreOf` turns them into its `scoreCost`. */
 export type FindingDraft = Omit<Finding, 'scoreCost'> & {readonly riskPoints: number};
 
-/** What a draft has unless it says otherwise. */
+/** The default fields of a draft. */
 export const PLAIN = {
 	remedy: null,
 	checks: [],
@@ -14,24 +14,27 @@ export const PLAIN = {
 	riskPoints: 0,
 } as const satisfies Partial<FindingDraft>;
 
-/** One finding in place of two that have the same cause; the first keeps its words and its state. */
-export function merged(speaker: FindingDraft, other: FindingDraft): FindingDraft {
+/**
+ * Merges two findings that have the same cause. The first keeps its words and its state, and gains the checks, failures, questions and points of the
+ * other.
+ */
+export function merged(primary: FindingDraft, other: FindingDraft): FindingDraft {
 	return {
-		...speaker,
-		checks: [...new Set([...speaker.checks, ...other.checks])],
-		failures: [...speaker.failures, ...other.failures],
-		questions: [...new Set([...speaker.questions, ...other.questions])],
-		riskPoints: speaker.riskPoints + other.riskPoints,
+		...primary,
+		checks: [...new Set([...primary.checks, ...other.checks])],
+		failures: [...primary.failures, ...other.failures],
+		questions: [...new Set([...primary.questions, ...other.questions])],
+		riskPoints: primary.riskPoints + other.riskPoints,
 	};
 }
 
 type Ranked = Pick<Finding, 'state' | 'unanswered'>;
 
-/** Within a state, what is known comes before what is open. */
+/** Sorts findings by state, the most severe first. Within a state, a known flaw comes before an unanswered question. */
 export const graverFirst = (a: Ranked, b: Ranked): number =>
 	STATES.indexOf(a.state) - STATES.indexOf(b.state) ||
 	Number(a.unanswered === true) - Number(b.unanswered === true);
 
-/** It is known to make the design not ready. */
+/** Whether a finding makes the design not ready: it blocks, and is not merely unanswered. */
 export const isFatal = ({state, unanswered}: Ranked): boolean =>
 	state === 'blocks' && unanswered !== true;

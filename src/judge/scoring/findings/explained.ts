@@ -1,6 +1,7 @@
 /**
- * Cause before symptom. A run shows that something goes wrong, and a check of the design knows why. They become one finding,
- * which has the check's words and repair, and is as grave as the symptom.
+ * Merges symptoms into their cause. A run shows that something goes wrong, and a check of the design knows why. For example, a run shows a long
+ * outage, and `switching-vs-token` knows that a bond fails over too slowly. They become one finding, which has the check's words and repair, and is
+ * at least as severe as the symptom.
  */
 import {maxOf} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -16,7 +17,7 @@ import {pauseBeyondLeases} from '../../checks/recovery/hung-storage-vs-watchdog.
 
 type Facts = {
 	readonly network: Network;
-	/** A failed check. It has no values if it did not fail. */
+	/** Returns a check's values if it has failed, and empty values otherwise. */
 	readonly failed: (id: CheckId) => Pick<CheckResult, 'values'>;
 };
 
@@ -24,7 +25,7 @@ type Explains = (symptom: FindingDraft, facts: Facts) => boolean;
 
 const OUTAGE = 'outage-after-fault';
 const RESETS = 'resets-leave-a-cluster';
-const STAYS_APART = 'comes-together-again';
+const DOES_NOT_REJOIN = 'comes-together-again';
 
 /** An outage is corosync's own doing up to this multiple of its token and consensus timeouts. */
 const OWN_TIMERS_FACTOR = 1.5;
@@ -52,7 +53,9 @@ const slowFailover: Explains = ({id, cause, failures}, facts) => {
 			figuresOf(failed('token-vs-tunnel-restart')).tunnelMs,
 		].map(ms => ms ?? 0),
 	);
-	const isOfPaths = failures.every(one => ['cable', 'switch'].includes(failureKind({id: one})));
+	const isOfPaths = failures.every(failure =>
+		['cable', 'switch'].includes(failureKind({id: failure})),
+	);
 	return id === OUTAGE ? isOutageOf(failoverMs, facts) : cause === 'slow' && isOfPaths;
 };
 
@@ -63,13 +66,13 @@ const resetsHealthyNodes: Explains = (symptom, facts) =>
 const unstableMembership: Explains = ({id}, {failed}) =>
 	id === 'cluster-forms'
 		? figuresOf(failed(id)).cause === 'unknown'
-		: [OUTAGE, RESETS, STAYS_APART].includes(id);
+		: [OUTAGE, RESETS, DOES_NOT_REJOIN].includes(id);
 
 /** The checks that can be a cause. A symptom goes to the first one that has failed and explains it. */
 const CAUSES: readonly (readonly [CheckId, Explains])[] = [
 	['qdevice-reachable', ({cause}) => cause === 'qdevice-path'],
 	[
-		// The loss of a server cuts no path between the others, unless they had none but through it.
+		// If the loss of a server cuts the path to storage, the other nodes had no path except through that server.
 		'storage-reachable',
 		({cause, failures}) =>
 			cause === 'storage-path' && failures.some(id => failureKind({id}) === 'server'),
@@ -127,7 +130,9 @@ export function withCausesFirst(
 	results: readonly CheckResult[],
 	network: Network,
 ): readonly FindingDraft[] {
-	const failed = new Map(results.flatMap(one => (one.status === 'fail' ? [[one.id, one]] : [])));
+	const failed = new Map(
+		results.flatMap(result => (result.status === 'fail' ? [[result.id, result]] : [])),
+	);
 	const facts: Facts = {network, failed: id => failed.get(id) ?? {values: {}}};
 	let drafts = found;
 	for (const [id, explains] of CAUSES) {
@@ -142,41 +147,46 @@ export function withCausesFirst(
 	return [...failed.values()].reduce(withWeakSpot, drafts);
 }
 
-/** Puts one finding in the place of the gravest symptom. A check that is a part of some other finding stays there. */
+/** Replaces the symptoms with one finding, at the position of the worst one. Nothing changes if the check was already merged into an unrelated finding. */
 function withCause(
 	drafts: readonly FindingDraft[],
 	check: CheckResult,
 	symptoms: readonly FindingDraft[],
 ): readonly FindingDraft[] {
-	const [gravest] = symptoms.toSorted(graverFirst);
-	const own = drafts.find(({id}) => id === check.id);
-	const isFree = own !== undefined || symptoms.some(({checks}) => checks.includes(check.id));
-	if (gravest === undefined || !isFree) {
+	const [worst] = symptoms.toSorted(graverFirst);
+	const checkDraft = drafts.find(({id}) => id === check.id);
+	const isAvailable =
+		checkDraft !== undefined || symptoms.some(({checks}) => checks.includes(check.id));
+	if (worst === undefined || !isAvailable) {
 		return drafts;
 	}
-	const {acceptance: _, ...cause} = own ?? {...findingOfCheck(check), remedy: null, riskPoints: 0};
+	const {acceptance: _, ...cause} = checkDraft ?? {
+		...findingOfCheck(check),
+		remedy: null,
+		riskPoints: 0,
+	};
 	const joined: FindingDraft = {
 		...symptoms.reduce(merged, cause),
 		explains: symptoms.map(({id}) => id),
 		...(isFatal(cause)
-			? {text: `${cause.text} ${resultText(gravest)}`}
+			? {text: `${cause.text} ${resultText(worst)}`}
 			: {
-					text: `${cause.text} ${gravest.text}`,
-					state: gravest.state,
-					evidence: gravest.evidence,
-					...(isOfCheck(gravest) && {quotes: [gravest.id]}),
+					text: `${cause.text} ${worst.text}`,
+					state: worst.state,
+					evidence: worst.evidence,
+					...(isOfCheck(worst) && {quotes: [worst.id]}),
 				}),
-		...(gravest.cause !== undefined && {cause: gravest.cause}),
+		...(worst.cause !== undefined && {cause: worst.cause}),
 	};
 	return drafts.flatMap(draft => {
-		if (draft === gravest) {
+		if (draft === worst) {
 			return joined;
 		}
-		return draft === own || symptoms.includes(draft) ? [] : draft;
+		return draft === checkDraft || symptoms.includes(draft) ? [] : draft;
 	});
 }
 
-/** A cause that blocks by itself needs no figures of the run. */
+/** Words the symptom briefly, for a cause that blocks by itself and so needs no figures from the run. */
 const resultText = (symptom: FindingDraft): string =>
 	isOfCheck(symptom) ? `As a result, ${titleAsClause(symptom)}.` : symptom.text;
 
@@ -189,21 +199,21 @@ function withWeakSpot(
 	check: CheckResult,
 ): readonly FindingDraft[] {
 	const harmful = idsIn(figuresOf(check).harmfulFailures);
-	const [host] = drafts
+	const [target] = drafts
 		.filter(draft => isOpen(draft) && !isOfCheck(draft) && draft.explains === undefined)
 		.filter(({questions}) => questions.includes('quorum'))
 		.filter(({failures}) => failures.slice(0, 1).some(worst => harmful.includes(worst)))
 		.sort(graverFirst);
-	if (host === undefined) {
+	if (target === undefined) {
 		return drafts;
 	}
-	const own = drafts.find(({id}) => id === check.id);
+	const checkDraft = drafts.find(({id}) => id === check.id);
 	const joined: FindingDraft = {
-		...(own === undefined ? host : merged(host, own)),
-		checks: [...new Set([...host.checks, check.id])],
-		text: `${check.reason} ${host.text}`,
+		...(checkDraft === undefined ? target : merged(target, checkDraft)),
+		checks: [...new Set([...target.checks, check.id])],
+		text: `${check.reason} ${target.text}`,
 		quotes: [check.id],
-		explains: [host.id],
+		explains: [target.id],
 	};
-	return drafts.flatMap(draft => (draft === own ? [] : draft === host ? joined : draft));
+	return drafts.flatMap(draft => (draft === checkDraft ? [] : draft === target ? joined : draft));
 }

@@ -1,4 +1,4 @@
-/** Marks the findings that no short list may leave out, whatever their points are. */
+/** Sets `harm` on the findings that no shortened list may leave out: those that put data at risk, stop every guest, or name a hidden dependency. */
 import type {Network} from '../../../model/network/network.types.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import {damagesData, readEffect, type Row, takesEveryGuest} from '../../impact/index.ts';
@@ -10,7 +10,7 @@ import {figuresOf} from '../../checks/_figures.ts';
 
 type Harm = NonNullable<Finding['harm']>;
 
-/** What a failed check stands for. All checks about split brain put data at risk too. */
+/** The kind of harm that each check means when it fails. Checks about split brain are not listed, because all of them put data at risk. */
 const HARM_OF_CHECK: Readonly<Record<string, Harm | undefined>> = {
 	'shared-disks-protected': 'data',
 	'ceph-keeps-two-copies': 'data',
@@ -27,7 +27,7 @@ const HARM_OF_CHECK: Readonly<Record<string, Harm | undefined>> = {
 	'spare-links': 'hidden-dependency',
 } satisfies Partial<Record<CheckId, Harm>>;
 
-function harmOfCheck({id, category, status, values}: CheckResult): Harm | undefined {
+function classifyCheck({id, category, status, values}: CheckResult): Harm | undefined {
 	if (status !== 'fail') {
 		return status === 'unknown' && id === 'spare-links' ? 'hidden-dependency' : undefined;
 	}
@@ -40,18 +40,18 @@ function harmOfCheck({id, category, status, values}: CheckResult): Harm | undefi
 	return figuresOf({values}).sharedPort === undefined ? HARM_OF_CHECK[id] : 'hidden-dependency';
 }
 
-function harmOfRow({workload}: Network, row: Row): Harm | undefined {
+function classifyRow({workload}: Network, row: Row): Harm | undefined {
 	const {dataLost, guests, usersOutage} = readEffect(row);
 	if (damagesData(row) || dataLost.dataLostUnbounded === true) {
 		return 'data';
 	}
 	const total = workload.services.length;
-	// A restart of all guests is within the goal if it is quick, so `takesEveryGuest` leaves it out.
+	// `takesEveryGuest` leaves out a quick restart of all guests, because that meets the requirements. It still counts here.
 	const restartsAll = guests.restarted?.count === total && usersOutage?.isOwnSwitch !== true;
 	return takesEveryGuest(row, total) || restartsAll ? 'every-guest' : undefined;
 }
 
-const GRAVEST_FIRST: readonly Harm[] = ['data', 'every-guest', 'hidden-dependency'];
+const WORST_FIRST: readonly Harm[] = ['data', 'every-guest', 'hidden-dependency'];
 
 export function withHarm(
 	network: Network,
@@ -59,12 +59,15 @@ export function withHarm(
 	{rows, results}: {readonly rows: readonly Row[]; readonly results: readonly CheckResult[]},
 ): readonly FindingDraft[] {
 	const harms = new Map([
-		...rows.map(row => [row.id, harmOfRow(network, row)] as const),
-		...results.map(check => [check.id, harmOfCheck(check)] as const),
+		...rows.map(row => [row.id, classifyRow(network, row)] as const),
+		...results.map(check => [check.id, classifyCheck(check)] as const),
 	]);
 	return drafts.map(draft => {
-		const own = [draft.harm, ...[...draft.failures, ...draft.checks].map(id => harms.get(id))];
-		const harm = GRAVEST_FIRST.find(one => own.includes(one));
+		const draftHarms = [
+			draft.harm,
+			...[...draft.failures, ...draft.checks].map(id => harms.get(id)),
+		];
+		const harm = WORST_FIRST.find(kind => draftHarms.includes(kind));
 		return harm === undefined ? draft : {...draft, harm};
 	});
 }

@@ -25,8 +25,8 @@ import {unjudgedLimitDrafts} from './of-unjudged-limits.ts';
 import {type ForecastDelays, withShortPingsUnproven} from './short-pings.ts';
 
 /**
- * The gravest first, and data at risk before an outage. A distance that rules the cluster out comes before all of them. `rules`
- * are the checks that gave the results.
+ * Lists the findings, the most severe state first. Within a state, the order is: nodes that are too far apart for one cluster, data at risk, the
+ * loss of a site, and then the rest. `rules` are the checks that gave the results.
  */
 export function listFindings(
 	input: CheckInput,
@@ -52,7 +52,7 @@ export function listFindings(
 	const losesSite = ({failures: [worst = '']}: FindingDraft): number =>
 		Number(isOfKind(worst, 'site'));
 	const tooFar = found.find(draft => isTooFar(draft, network));
-	const rulesOut = ({id}: FindingDraft): number => Number(id === tooFar?.id);
+	const isTooFarRank = ({id}: FindingDraft): number => Number(id === tooFar?.id);
 	const all = [
 		...withAcceptedChecks(found, results, network.requirements.survival.accepted),
 		...deadLabDrafts(input),
@@ -74,7 +74,7 @@ export function listFindings(
 	const drafts = withHarm(network, judged, {rows, results}).toSorted(
 		(a, b) =>
 			graverFirst(a, b) ||
-			rulesOut(b) - rulesOut(a) ||
+			isTooFarRank(b) - isTooFarRank(a) ||
 			endangersData(b) - endangersData(a) ||
 			losesSite(b) - losesSite(a),
 	);

@@ -11,7 +11,7 @@ export type NotUp = Pick<FindingDraft, 'id' | 'title' | 'text' | 'remedy'>;
 /** Returns `null` if a single failure was tested, or if storage, addresses and leases came up. */
 export function whatDidNotComeUp({network, runs}: CheckInput): NotUp | null {
 	const stuck = runs.find(isStuck);
-	if (stuck === undefined || runs.some(hasBrokenAPart)) {
+	if (stuck === undefined || runs.some(hasTestedSingleFailure)) {
 		return null;
 	}
 	const parts = partsNotUp(network, stuck.events);
@@ -26,14 +26,14 @@ export function whatDidNotComeUp({network, runs}: CheckInput): NotUp | null {
 }
 
 /**
- * The finding for a live lab that ran no fault, because it lacked what came up in the simulator. The simulated runs answer every
- * check then, and must not pass in the lab's name.
+ * The finding for a live lab that ran no fault, because something came up only in the simulator. The simulated runs then answer every check, and
+ * without this finding the design would seem to have passed in the lab.
  */
 export function deadLabDrafts({network, runs}: CheckInput): readonly FindingDraft[] {
 	const measured = runs.filter(({evidence}) => evidence === 'measured');
 	const stuck = measured.find(isStuck);
 	const others = runs.filter(run => !measured.includes(run));
-	if (stuck === undefined || measured.some(hasRunAFault) || !others.some(hasBrokenAPart)) {
+	if (stuck === undefined || measured.some(hasRunAFault) || !others.some(hasTestedSingleFailure)) {
 		return [];
 	}
 	// A lab never reports on storage that it cannot run. It always runs Ceph, which is silent until a monitor has started.
@@ -64,8 +64,8 @@ const isStuck = ({status, events}: ScenarioRun): boolean =>
 	events.every(({kind}) => kind !== 'fault') &&
 	events.some(event => event.kind === 'waited' && event.outcome === 'limit');
 
-const hasBrokenAPart = ({status, tags}: ScenarioRun): boolean =>
+const hasTestedSingleFailure = ({status, tags}: ScenarioRun): boolean =>
 	status === 'completed' && tags.includes('single-failure');
 
 const hasRunAFault = (run: ScenarioRun): boolean =>
-	hasBrokenAPart(run) || (run.status === 'completed' && run.tags.includes('partition'));
+	hasTestedSingleFailure(run) || (run.status === 'completed' && run.tags.includes('partition'));

@@ -16,7 +16,7 @@ import {figuresOf, idsIn} from '../../checks/_figures.ts';
 
 type Rule = Partial<Pick<Check, 'id' | 'finds' | 'followsFrom' | 'explains' | 'readsTable'>>;
 
-type Asked = {
+type CheckContext = {
 	readonly file?: string | undefined;
 	readonly results: readonly CheckResult[];
 	readonly rules: readonly Rule[];
@@ -26,12 +26,15 @@ type Asked = {
 };
 
 /** Adds the checks' findings to `found`, which holds those of the expectations and the impact table. */
-export function withChecks(found: readonly FindingDraft[], asked: Asked): readonly FindingDraft[] {
-	const {results, rules} = asked;
-	let drafts = asTableCheckSays(found, results);
+export function withChecks(
+	found: readonly FindingDraft[],
+	context: CheckContext,
+): readonly FindingDraft[] {
+	const {results, rules} = context;
+	let drafts = softenByTableCheck(found, results);
 	const ruleOf = ({id}: CheckResult): Rule => rules.find(rule => rule.id === id) ?? {};
 	const failed = results.filter(({status}) => status === 'fail');
-	// A check that follows from another comes later, so that the other's finding already exists.
+	// A check that follows from another is added later, so that the other's finding already exists.
 	for (const check of failed.toSorted((a, b) => depthOf(a.id, rules) - depthOf(b.id, rules))) {
 		drafts = withFailed(drafts, check, ruleOf(check));
 	}
@@ -42,12 +45,15 @@ export function withChecks(found: readonly FindingDraft[], asked: Asked): readon
 	};
 	const all = withUnanswered(
 		drafts.toSorted((a, b) => order(a) - order(b)),
-		asked,
+		context,
 	);
 	return rules.reduce(withEffectsJoined, all);
 }
 
-/** The findings of the checks that a blocking check explains become part of its own, and the flaw counts once. */
+/**
+ * If this check blocks, merges into its finding those of the checks that it `explains`. Only its own risk points count, so that one flaw is not
+ * counted twice.
+ */
 function withEffectsJoined(
 	drafts: readonly FindingDraft[],
 	{id, explains = []}: Rule,
@@ -64,12 +70,19 @@ function withEffectsJoined(
 		);
 }
 
+/** The length of the chain of checks that this one follows from. A check that reads the impact table has a depth of at least 1. */
 function depthOf(id: string, rules: readonly Rule[]): number {
 	const {followsFrom = [], readsTable} = rules.find(rule => rule.id === id) ?? {};
-	return Math.max(Number(readsTable === true), ...followsFrom.map(one => 1 + depthOf(one, rules)));
+	return Math.max(
+		Number(readsTable === true),
+		...followsFrom.map(cause => 1 + depthOf(cause, rules)),
+	);
 }
 
-/** Drafts a check's finding. A failed check's own remedy is left out, because it was not tried. Only a note keeps it, as no repair is sought for one. */
+/**
+ * Drafts a check's finding. A failed check's own remedy is left out, because no forecast has tried it. A note keeps it as untried advice, since no
+ * repair is searched for a note.
+ */
 const draftOf = (check: CheckResult): FindingDraft => ({
 	...findingOfCheck(check),
 	...(check.status === 'fail' && {
@@ -80,10 +93,10 @@ const draftOf = (check: CheckResult): FindingDraft => ({
 });
 
 /**
- * Replaces the table's blocking findings with its check's milder result. The check knows if rare timing makes them a
- * risk, or an import's guess makes them an open question.
+ * Replaces the blocking findings of the impact table with the result of the check `required-failures-survived`, if that is milder. Only the check
+ * knows that rare timing makes them a risk, or that an import's guess makes them an open question.
  */
-function asTableCheckSays(
+function softenByTableCheck(
 	drafts: readonly FindingDraft[],
 	results: readonly CheckResult[],
 ): readonly FindingDraft[] {
@@ -92,28 +105,29 @@ function asTableCheckSays(
 	if (check === undefined || fatal.length === 0 || (check.status === 'fail' && check.gate)) {
 		return drafts;
 	}
-	return replaced(drafts, fatal, {...draftOf(check), riskPoints: 0});
+	return replaceWithMerged(drafts, fatal, {...draftOf(check), riskPoints: 0});
 }
 
-/** Merges the explained drafts into `speaker`, which takes their place. */
-const replaced = (
+/** Merges the explained drafts into `primary`, which takes their place. */
+const replaceWithMerged = (
 	all: readonly FindingDraft[],
 	explained: readonly FindingDraft[],
-	speaker: FindingDraft,
-) => [...all.filter(draft => !explained.includes(draft)), explained.reduce(merged, speaker)];
+	primary: FindingDraft,
+) => [...all.filter(draft => !explained.includes(draft)), explained.reduce(merged, primary)];
 
+/** Adds a failed check: to the most severe finding that it belongs to, or else as a finding of its own. */
 function withFailed(
 	drafts: readonly FindingDraft[],
 	check: CheckResult,
 	rule: Rule,
 ): readonly FindingDraft[] {
-	const own = draftOf(check);
+	const checkDraft = draftOf(check);
 	const effects: readonly string[] = check.gate ? (rule.explains ?? []) : [];
-	const [host] = drafts
+	const [target] = drafts
 		.filter(draft => !effects.includes(draft.id) && belongsTo(draft, check, rule))
 		.sort(graverFirst);
-	if (host !== undefined) {
-		return drafts.map(draft => (draft === host ? merged(host, own) : draft));
+	if (target !== undefined) {
+		return drafts.map(draft => (draft === target ? merged(target, checkDraft) : draft));
 	}
 	// A mandatory check that finds the cause in the design says more than the failures that show it.
 	const explained = drafts.filter(draft =>
@@ -121,7 +135,7 @@ function withFailed(
 			? draft.failures.length > 0
 			: check.gate && isFatal(draft) && sharesCause(draft, rule),
 	);
-	return replaced(drafts, explained, own);
+	return replaceWithMerged(drafts, explained, checkDraft);
 }
 
 function belongsTo(draft: FindingDraft, check: CheckResult, rule: Rule): boolean {
@@ -131,7 +145,10 @@ function belongsTo(draft: FindingDraft, check: CheckResult, rule: Rule): boolean
 	return belongsByOutcome(draft, check) ?? belongsByRule(draft, check, rule);
 }
 
-/** One outcome of a check may follow from another check, or from nothing else. Returns `null` for all other outcomes. */
+/**
+ * Whether the check belongs to this finding, if its outcome says so itself through `followsFrom` or `standsAlone`. Returns `null` if the check's
+ * rule has to decide.
+ */
 function belongsByOutcome({checks}: FindingDraft, {values}: CheckResult): boolean | null {
 	const {followsFrom, standsAlone: isAlone} = switchesOf({values});
 	return followsFrom !== undefined || isAlone === true
@@ -139,14 +156,14 @@ function belongsByOutcome({checks}: FindingDraft, {values}: CheckResult): boolea
 		: null;
 }
 
-/** A finding takes no check that is graver than itself. */
-const isTooGraveFor = (draft: FindingDraft, check: CheckResult): boolean =>
+/** A check is never merged into a finding that is less severe than the check. */
+const isTooSevereFor = (draft: FindingDraft, check: CheckResult): boolean =>
 	(check.gate && !isFatal(draft)) ||
 	(draft.state === 'note' && draft.failures.length === 0 && !isNoted(check));
 
 function belongsByRule(draft: FindingDraft, check: CheckResult, rule: Rule): boolean {
 	const {gate, category} = check;
-	if (isTooGraveFor(draft, check)) {
+	if (isTooSevereFor(draft, check)) {
 		return false;
 	}
 	if (rule.followsFrom?.some(other => draft.checks.includes(other)) === true) {
@@ -157,14 +174,14 @@ function belongsByRule(draft: FindingDraft, check: CheckResult, rule: Rule): boo
 	}
 	// Accepting a failure accepts the missing redundancy, but not a wrong setting with the same effect.
 	const isAboutParts = category === 'redundancy' || category === 'quorum';
-	const isOpenToIt = draft.state === 'accepted' ? isAboutParts : draft.state !== 'note';
-	return !gate && isOpenToIt && isAbout(draft, check, rule);
+	const mayAbsorb = draft.state === 'accepted' ? isAboutParts : draft.state !== 'note';
+	return !gate && mayAbsorb && isAbout(draft, check, rule);
 }
 
 const isAbout = (draft: FindingDraft, check: CheckResult, rule: Rule): boolean =>
 	sharesCause(draft, rule) || acceptsSharedParts(draft, check);
 
-/** Whether the loss of every part that all corosync links depend on is accepted, whichever harm of it is named first. */
+/** Whether this finding accepts the loss of every part that all corosync links share. The failed check `redundant-ring-links` then adds nothing. */
 const acceptsSharedParts = ({state, failures}: FindingDraft, {id, values}: CheckResult): boolean =>
 	id === 'redundant-ring-links' &&
 	state === 'accepted' &&
@@ -179,17 +196,17 @@ const sharesCause = ({cause}: FindingDraft, {finds = []}: Rule): boolean =>
  */
 function withUnanswered(
 	drafts: readonly FindingDraft[],
-	{file, results, hasRuns, notUp = null}: Asked,
+	{file, results, hasRuns, notUp = null}: CheckContext,
 ): readonly FindingDraft[] {
 	const unknown = results.filter(({status}) => status === 'unknown');
-	const hostOf = ({id}: CheckResult) => drafts.find(({checks}) => checks.includes(id));
+	const findContainingDraft = ({id}: CheckResult) => drafts.find(({checks}) => checks.includes(id));
 	const found = drafts.map(draft =>
 		unknown
-			.filter(check => hostOf(check) === draft)
+			.filter(check => findContainingDraft(check) === draft)
 			.map(draftOf)
 			.reduce(merged, draft),
 	);
-	const open = unknown.filter(check => hostOf(check) === undefined);
+	const open = unknown.filter(check => findContainingDraft(check) === undefined);
 	const isDecided = drafts.some(isFatal);
 	const waiting = open.filter(
 		check =>
@@ -198,7 +215,7 @@ function withUnanswered(
 	const others = [...found, ...open.filter(check => !waiting.includes(check)).map(draftOf)];
 	return waiting.length === 0
 		? others
-		: [...others, {...untested(waiting, others, file), ...(!isDecided && notUp)}];
+		: [...others, {...draftUntested(waiting, others, file), ...(!isDecided && notUp)}];
 }
 
 /**
@@ -213,7 +230,7 @@ const standsAlone = ({id, gate, values}: CheckResult): boolean =>
 const awaitsRun = ({awaits, values}: CheckResult): boolean =>
 	awaits === 'run' || switchesOf({values}).simulatorOnly === true;
 
-function untested(
+function draftUntested(
 	checks: readonly CheckResult[],
 	others: readonly FindingDraft[],
 	file: string | undefined,

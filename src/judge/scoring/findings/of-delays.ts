@@ -19,7 +19,7 @@ export const delayDrafts = (network: Network): readonly FindingDraft[] => [
 
 const isLossy = ({lossRatio}: PingSetAside): boolean => lossRatio >= LOSS_RATIO_MAX;
 
-/** One finding stands for all. Lost packets keep the verdict open, because no other check sees them. */
+/** One finding covers all pings that are set aside. If one of them lost packets, it keeps the verdict open, because no other check sees that loss. */
 function setAsideDrafts({delays: {pingsSetAside}}: Network): readonly FindingDraft[] {
 	const ping = pingsSetAside.find(isLossy) ?? pingsSetAside[0];
 	if (ping === undefined) {
@@ -45,7 +45,7 @@ function setAsideDrafts({delays: {pingsSetAside}}: Network): readonly FindingDra
 	];
 }
 
-/** The question keeps the verdict open where the round trip between nodes is unknown without its answer. */
+/** Asks about each site whose place is doubtful. The question keeps the verdict open if a round trip between nodes has no upper bound. */
 function placeDrafts(network: Network): readonly FindingDraft[] {
 	return network.sites.flatMap(({id, placeQuestion}): readonly FindingDraft[] => {
 		if (placeQuestion === undefined) {
@@ -66,7 +66,10 @@ function placeDrafts(network: Network): readonly FindingDraft[] {
 	});
 }
 
-/** Two rooms may be joined by a cable of unknown length, but no ready verdict rests on one between sites named after distant towns. */
+/**
+ * Asks where a site is if its name suggests a distant town, such as `paris` beside `berlin`, and the distance is unknown. A cable of unknown length
+ * is fine between two rooms, but a design must not be ready on one between towns.
+ */
 function namedSiteDrafts(network: Network): readonly FindingDraft[] {
 	const open = ringBudgets(network).filter(({parts}) =>
 		parts.some(({kind, basis}) => kind === 'distance' && basis === 'unknown'),

@@ -24,12 +24,12 @@ export function multicastDrafts(
 	network: Network,
 	others: readonly FindingDraft[],
 ): readonly FindingDraft[] {
-	const isTold = others.some(
+	const isReported = others.some(
 		({checks, failures}) =>
 			hasCheck(checks, 'multicast-where-needed') ||
 			failures.slice(0, 1).some(id => isOfKind(id, 'multicast')),
 	);
-	const isAtRisk = network.cluster?.transport === 'udp' && !isTold && !isInTunnels(network);
+	const isAtRisk = network.cluster?.transport === 'udp' && !isReported && !isInTunnels(network);
 	return isAtRisk && !isVersionGuessed(network) ? [NEEDS_MULTICAST] : [];
 }
 

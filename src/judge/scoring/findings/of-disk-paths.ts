@@ -9,7 +9,7 @@ import {type FindingDraft, PLAIN} from './draft.ts';
 
 export function diskPathDrafts(network: Network): readonly FindingDraft[] {
 	return network.workload.sharedDisks.flatMap((disk): readonly FindingDraft[] => {
-		const harm = harmWithDefaults(disk);
+		const harm = describeDefaultBehaviour(disk);
 		const returns = disk.keepsTrying ?? isProxmoxIscsi(network, disk);
 		if (harm === null || returns) {
 			return [];
@@ -38,7 +38,7 @@ export function diskPathDrafts(network: Network): readonly FindingDraft[] {
 	});
 }
 
-function harmWithDefaults(disk: SharedDisk): string | null {
+function describeDefaultBehaviour(disk: SharedDisk): string | null {
 	const {first, again} = tryingMsOf({...disk, keepsTrying: false});
 	return first === null
 		? null

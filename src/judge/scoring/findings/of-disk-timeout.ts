@@ -1,4 +1,4 @@
-/** Holds the longest pause of the guests' storage against their disk timeout, whether the design implies that pause or a run saw it. */
+/** Compares the longest pause of the guests' storage with their disk timeout, whether the design implies that pause or a run saw it. */
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
@@ -38,7 +38,7 @@ export function diskTimeoutDrafts(network: Network, rows: readonly Row[]): reado
 	const timeout = isStated
 		? formatDurationMs(timeoutMs)
 		: `often ${formatDurationMs(shortestMs)} or ${formatDurationMs(timeoutMs)}`;
-	const longestMs = Math.max(...all.map(one => one.pauseMs));
+	const longestMs = Math.max(...all.map(pause => pause.pauseMs));
 	const longer = `the disk timeout in the guests above ${formatDurationMs(longestMs)}, and write it as \`times.guestDiskTimeout\`.`;
 	return [
 		{
@@ -70,8 +70,8 @@ export const timingOutFailures = (network: Network, rows: readonly Row[]): reado
 const isVm = (guest: Guest | undefined): boolean => guest?.kind === 'vm';
 
 /**
- * The pauses that the design implies come first, as their cause is known. One that costs the leases is left to that check, because a
- * longer disk timeout would not help.
+ * Lists the pauses of storage. Those that the design implies come first, as their cause is known. A pause that outlasts the hosts' leases is left to
+ * the check `hung-storage-vs-watchdog`, because a longer disk timeout would not help.
  */
 function pausesOf(network: Network, rows: readonly Row[]): readonly Pause[] {
 	const fatal = pauseBeyondLeases(network);
@@ -83,10 +83,11 @@ function pausesOf(network: Network, rows: readonly Row[]): readonly Pause[] {
 			failures: pausingFailures(network, pause),
 			evidence: 'static',
 		}));
-	const told = fatal === undefined ? [] : pausingFailures(network, fatal);
+	const coveredByLeaseCheck = fatal === undefined ? [] : pausingFailures(network, fatal);
 	const seen = rows
 		.filter(
-			({id, demand, status}) => demand !== 'accept' && status !== 'violated' && !told.includes(id),
+			({id, demand, status}) =>
+				demand !== 'accept' && status !== 'violated' && !coveredByLeaseCheck.includes(id),
 		)
 		.flatMap(row => pausesIn(network, row))
 		.sort((a, b) => b.pauseMs - a.pauseMs);

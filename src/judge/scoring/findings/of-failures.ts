@@ -20,36 +20,40 @@ export function failureDrafts(
 	{network, runs}: CheckInput,
 	all: readonly Row[],
 ): readonly FindingDraft[] {
-	const losses = new Map(costsOf(network, runs)?.map(one => [one.forecast.failure.id, one.losses]));
-	const isPoint = (row: Row): boolean => isSinglePoint(row) && !isOnlySite(network, row);
+	const losses = new Map(
+		costsOf(network, runs)?.map(cost => [cost.forecast.failure.id, cost.losses]),
+	);
+	const countsAsSinglePoint = (row: Row): boolean =>
+		isSinglePoint(row) && !isOnlySite(network, row);
 	const harmful = all.flatMap(row => {
-		const standing =
+		const riskState =
 			standingOf(network, row, losses.get(row.id) ?? []) ??
 			// An example is a cable whose loss resets a node, but whose guests are back in time.
 			(rowPoints(network, row) > 0 ? ({state: 'note'} as const) : null);
-		// A node that its users do not reach is the same question as a dead one.
+		// If the purpose is a guess, a node that its users cannot reach raises the same question as a dead one. Dropping the cause puts both in one
+		// finding.
 		const isOneNode =
-			standing?.state === 'to-decide' &&
-			standing.isGuess &&
+			riskState?.state === 'to-decide' &&
+			riskState.isGuess &&
 			row.cause === 'users' &&
 			row.class === 'component';
-		return standing === null ? [] : {row: isOneNode ? {...row, cause: undefined} : row, standing};
+		return riskState === null ? [] : {row: isOneNode ? {...row, cause: undefined} : row, riskState};
 	});
-	const alike = groupBy(harmful, ({row, standing}) =>
-		JSON.stringify([standing, row.status === 'unclear', repairFamilyOf(row)]),
+	const groups = groupBy(harmful, ({row, riskState}) =>
+		JSON.stringify([riskState, row.status === 'unclear', repairFamilyOf(row)]),
 	);
-	const drafts = [...alike.values()].flatMap(group =>
+	const drafts = [...groups.values()].flatMap(group =>
 		findingsOf(
 			group.map(({row}) => row),
 			all,
 		).map(({cause, rows, text}): FindingDraft => ({
-			id: `failures:${group[0].standing.state}:${cause}`,
+			id: `failures:${group[0].riskState.state}:${cause}`,
 			title: partsText(rows, all),
 			text,
-			...answerTo(network, group[0].standing, rows),
+			...describeAcceptance(network, group[0].riskState, rows),
 			checks: [
-				...(group[0].standing.state === 'blocks' ? [REQUIRED] : []),
-				...(network.cluster !== null && rows.some(isPoint) ? [SINGLE_POINTS] : []),
+				...(group[0].riskState.state === 'blocks' ? [REQUIRED] : []),
+				...(network.cluster !== null && rows.some(countsAsSinglePoint) ? [SINGLE_POINTS] : []),
 			],
 			failures: rows.map(({id}) => id),
 			...(rows[0].cause !== undefined && {cause}),
@@ -79,15 +83,15 @@ function repairFamilyOf(row: Row): string | null {
 }
 
 /** Returns a finding's state, and how the owner has accepted it or can do so. */
-function answerTo(
+function describeAcceptance(
 	network: Network,
-	standing: RiskState,
+	riskState: RiskState,
 	rows: readonly [Row, ...Row[]],
 ): Pick<Finding, 'state' | 'unanswered' | 'remedy' | 'acceptance' | 'accepted'> {
 	const [{status}] = rows;
-	const {state} = standing;
-	if (standing.state === 'accepted') {
-		return {state, remedy: null, accepted: {by: standing.by, because: standing.because}};
+	const {state} = riskState;
+	if (riskState.state === 'accepted') {
+		return {state, remedy: null, accepted: {by: riskState.by, because: riskState.because}};
 	}
 	if (state === 'note') {
 		return {state, remedy: null};
@@ -96,7 +100,7 @@ function answerTo(
 		return {state, unanswered: true, remedy: 'Run these scenarios again, with other seeds.'};
 	}
 	const acceptance =
-		standing.state === 'to-decide' && standing.isGuess
+		riskState.state === 'to-decide' && riskState.isGuess
 			? `To accept it, confirm the guessed purpose: write \`requirements.purpose: ${network.requirements.survival.purpose}\`.`
 			: acceptanceOf(network, rows);
 	return {

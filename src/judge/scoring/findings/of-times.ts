@@ -21,7 +21,10 @@ export function timeDrafts(
 	];
 }
 
-/** The owner's limit ends when a guest is started, unless the design says how long guests boot. */
+/**
+ * Notes that guests may miss the owner's limit once their boot is counted. The check counts only until a guest is started, unless the design states
+ * a boot time.
+ */
 function guestBootDrafts(network: Network, restart: CheckResult): readonly FindingDraft[] {
 	const {longestMs, limitMs} = figuresOf(restart);
 	const uncountedMs = slowestMs(network, 'guest-boot') - timeMs(network, 'guest-boot');
@@ -44,7 +47,7 @@ function guestBootDrafts(network: Network, restart: CheckResult): readonly Findi
 	];
 }
 
-/** Nobody is asked for this time, because the runbook has the ports configured as edge ports. */
+/** Notes that the nodes need edge ports. This is not a question for the owner, because the exported runbook has the ports configured that way. */
 function edgePortDrafts(network: Network): readonly FindingDraft[] {
 	const slowMs = slowestMs(network, 'edge-port');
 	if (!network.devices.some(device => device.kind === 'switch' && device.spanningTree === 'rstp')) {
@@ -65,7 +68,7 @@ function edgePortDrafts(network: Network): readonly FindingDraft[] {
 	];
 }
 
-/** Nobody is asked for the names, because the runbook has them set (sanlock 3.8: main.c, setup_host_name; delta_lease.c). */
+/** Notes that sanlock needs fixed host names (sanlock 3.8: main.c, setup_host_name; delta_lease.c). It is no question, because the runbook has them set. */
 function hostNameDrafts({workload: {sanlock}}: Network): readonly FindingDraft[] {
 	if (sanlock === null) {
 		return [];

@@ -1,4 +1,4 @@
-/** What the 2 ms add to the findings where no limit decides: a miss is a risk, and a range on both sides of them is a question. */
+/** Adds the findings about the target of 2 ms, which applies beside any limit. A miss is a risk, and a range on both sides of 2 ms is an open question. */
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
@@ -22,7 +22,7 @@ import {askWithWayOut} from '../../checks/_request.ts';
 
 const TARGET = `${TARGET_RTT_MS} ms`;
 
-/** It weighs as much as a failed check of the latency. */
+/** The risk points for a miss. They equal those of a failed latency check. */
 const MISS_POINTS = 0.2;
 
 /** A limit of the owner's takes the place of the 2 ms. */
@@ -50,7 +50,10 @@ export function withTwoMs(
 		: drafts.map(draft => (draft === tooSlow ? {...draft, missesTwoMs: true} : draft));
 }
 
-/** Where the platform's limit is still open, the request for a ping is the one step about latency, so it says what would meet 2 ms. */
+/**
+ * If it is still unknown whether the platform's limit is met, the request for a ping is the only step about latency. So it also says what would meet
+ * 2 ms.
+ */
 function withWayOut(draft: FindingDraft, network: Network): FindingDraft {
 	const {id, remedy, request} = draft;
 	return id !== 'ring-latency' || remedy === null || request !== undefined
@@ -58,7 +61,10 @@ function withWayOut(draft: FindingDraft, network: Network): FindingDraft {
 		: {...draft, ...askWithWayOut(remedy, adviceForTwoMs(network))};
 }
 
-/** If the design's typical delays miss 2 ms, the question costs what the miss would, and says what to do then. */
+/**
+ * Adds the request for a ping, unless a finding has it already. If the typical delays miss 2 ms, it caps the score as a miss would, and says what to
+ * do then.
+ */
 function withQuestion(
 	drafts: readonly FindingDraft[],
 	network: Network,

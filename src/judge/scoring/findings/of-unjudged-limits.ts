@@ -1,4 +1,4 @@
-/** Names each limit of the owner's that no check has used. Like one whose answer is unknown, it keeps the verdict open. */
+/** Reports each limit of the owner's that no check has used. Like a limit whose answer is unknown, it keeps the verdict open. */
 import {formatCommand} from '../../../core/design-commands.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
@@ -11,15 +11,15 @@ import {type FindingDraft, PLAIN} from './draft.ts';
 import {switchesOf} from '../../checks/_switches.ts';
 
 /** Why a limit was not used, and what to do instead of removing it. */
-type Lack = {readonly why: string; readonly instead: string};
+type Obstacle = {readonly why: string; readonly instead: string};
 
-const NO_COROSYNC: Lack = {why: 'the design has no corosync', instead: 'Add `stack.corosync`'};
+const NO_COROSYNC: Obstacle = {why: 'the design has no corosync', instead: 'Add `stack.corosync`'};
 
 const DESCRIBE_STORAGE = 'Describe the shared storage under `stack`';
 
 /** The check that judges each metric, and what a design lacks if that check does not apply. */
 const JUDGES: Readonly<
-	Record<Exclude<Requirement['metric'], 'failures-survived'>, Lack & {readonly check: CheckId}>
+	Record<Exclude<Requirement['metric'], 'failures-survived'>, Obstacle & {readonly check: CheckId}>
 > = {
 	rtt: {check: 'ring-latency', ...NO_COROSYNC},
 	jitter: {check: 'ring-jitter', ...NO_COROSYNC},
@@ -49,12 +49,12 @@ export function unjudgedLimitDrafts(
 	results: readonly CheckResult[],
 ): readonly FindingDraft[] {
 	const unjudged = network.requirements.lines.filter(isOwnersLimit).flatMap(limit => {
-		const lack = lackOf(limit, network, results);
-		return lack === null ? [] : {limit, ...lack};
+		const obstacle = findObstacle(limit, network, results);
+		return obstacle === null ? [] : {limit, ...obstacle};
 	});
 	return [...groupBy(unjudged, ({why}) => why).values()].map(group => {
 		const [{limit, why, instead}] = group;
-		const names = group.map(one => `\`${asWritten(one.limit)}\``);
+		const names = group.map(entry => `\`${asWritten(entry.limit)}\``);
 		return {
 			...PLAIN,
 			id: `unjudged:${isRttGate(limit) ? 'max-rtt' : limit.metric}`,
@@ -67,13 +67,13 @@ export function unjudgedLimitDrafts(
 	});
 }
 
-function lackOf(
+function findObstacle(
 	limit: Requirement,
 	network: Network,
 	results: readonly CheckResult[],
-): Lack | null {
+): Obstacle | null {
 	if (limit.metric === 'failures-survived') {
-		return lackForFailures(failuresDemanded(limit), network);
+		return findObstacleToFailureCount(failuresDemanded(limit), network);
 	}
 	const judge =
 		isRttGate(limit) && network.cluster === null ? GATE_WITHOUT_COROSYNC : JUDGES[limit.metric];
@@ -81,7 +81,7 @@ function lackOf(
 	return check?.status === 'not-applicable' && switchesOf(check).isUntested !== true ? judge : null;
 }
 
-function lackForFailures(count: number, {requirements, file}: Network): Lack | null {
+function findObstacleToFailureCount(count: number, {requirements, file}: Network): Obstacle | null {
 	const {purpose, written} = requirements.survival;
 	if (count > 0 && purpose === 'none' && written === undefined) {
 		return {why: 'the purpose `none` accepts every failure', instead: 'State another `purpose`'};

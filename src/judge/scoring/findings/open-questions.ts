@@ -6,7 +6,7 @@ import {type FindingDraft, PLAIN} from './draft.ts';
 /** This much risk makes a score of 99. */
 const OPEN_POINTS_MIN = 0.104;
 
-/** The answer about guests says this in any case, so it is a finding only where it has to account for the score. */
+/** The answer about guests already says this. It becomes a finding only where no other finding would explain why the score is below 100. */
 const NO_GUESTS: FindingDraft = {
 	...PLAIN,
 	id: 'gap:guests',

@@ -7,7 +7,7 @@ import {switchesOf} from '../../checks/_switches.ts';
 type Questions = Finding['questions'];
 type ByCheck = Readonly<Partial<Record<CheckId, Questions>>>;
 
-/** The checks that bear on an answer even as a risk. */
+/** The answers that a check bears on whenever it does not pass, even if it does not block. */
 const ALWAYS: ByCheck = {
 	'cluster-forms': ['quorum', 'users'],
 	'qdevice-reachable': ['quorum'],
@@ -35,7 +35,7 @@ const BLOCKING_CATEGORIES: Readonly<Record<CheckResult['category'], Questions>> 
 	configuration: ['users'],
 };
 
-/** The exceptions to their category. */
+/** The blocking checks that deny other answers than their category does. */
 const BLOCKING_CHECKS: ByCheck = {
 	'packet-loss': ['quorum'],
 	'token-vs-stalls': ['quorum', 'users'],
@@ -54,9 +54,9 @@ const BLOCKING_CHECKS: ByCheck = {
 } satisfies Partial<Record<CheckId, Questions>>;
 
 export const questionsOfCheck = (check: CheckResult): Questions =>
-	switchesOf(check).losesLeases === true ? ['users'] : byTables(check);
+	switchesOf(check).losesLeases === true ? ['users'] : lookUpQuestions(check);
 
-function byTables({id, category, gate, status, values}: CheckResult): Questions {
+function lookUpQuestions({id, category, gate, status, values}: CheckResult): Questions {
 	// A flaw beneath every corosync link leaves no way to keep quorum.
 	const {isEveryLink, risksQuorum: isAtRisk} = switchesOf({values});
 	const risksQuorum = category === 'split-brain' || isEveryLink === true || isAtRisk === true;
@@ -72,7 +72,7 @@ function byTables({id, category, gate, status, values}: CheckResult): Questions 
 	return [...new Set([...always, ...deniedBy({id, category, values}), ...ofResets])];
 }
 
-/** Loss on a path that a failure leaves does what any loss does. */
+/** The answers that a blocking check denies. A check that fails by packet loss, such as on a detour, counts like `packet-loss`. */
 function deniedBy({
 	id,
 	category,

@@ -33,7 +33,9 @@ export const missesTwoMs = (result: Pick<Result, 'findings'>): boolean =>
 
 /** The finding for each row of the impact table, by the row's id. */
 export function findingsByFailure(result: WithFindings): ReadonlyMap<string, Finding> {
-	return new Map(result.findings.flatMap(one => one.failures.map(id => [id, one] as const)));
+	return new Map(
+		result.findings.flatMap(finding => finding.failures.map(id => [id, finding] as const)),
+	);
 }
 
 export const rowsOf = ({failures}: Finding, {consequences}: WithFindings) =>
@@ -49,7 +51,10 @@ export function foundNoFlaw(result: WithFindings): boolean {
 	);
 }
 
-/** The check is open only by a guess that nobody is asked about, or it finds a breach of a vendor's rule that does little harm. */
+/**
+ * Whether a check that did not pass is only a note: it depends on a guess that nobody is asked about, or finds a breach of a vendor's rule that does
+ * little harm.
+ */
 export const isNoted = ({status, gate, values}: CheckResult): boolean =>
 	(status === 'unknown' || status === 'fail') && !gate && switchesOf({values}).isNote === true;
 
@@ -92,7 +97,7 @@ export const gistOf = (finding: Finding, judged: WithFindings): string =>
 export const titleAsClause = ({title}: Pick<Finding, 'title'>): string =>
 	title.replace(/^(?!Ceph)[A-Z][a-z]*\b/, word => word.toLowerCase());
 
-/** The title of a check without an answer, from its passing title. A stored one may be worded as a doubt already. */
+/** Turns a check's passing title into `Unknown whether …`. A stored title may begin like that already. */
 export function doubtTitle(title: string): string {
 	const claim = title.replace(/^(Unknown whether|Not confirmed:) /, '');
 	return `Unknown whether ${titleAsClause({title: claim})}`;

@@ -1,6 +1,6 @@
 /**
- * A ping that is too short to show spikes gives the engines their delays, but it proves no limit. So whatever the design has against
- * it without such pings stays open with them.
+ * A ping that is too short to show spikes gives the engines their delays, but it proves no limit. So a finding that the design would have without
+ * such pings stays as an open question. For example, ten fast replies do not clear a line whose estimate misses the limit.
  */
 import type {Network} from '../../../model/network/network.types.ts';
 import {ifTooSlow} from '../../checks/latency/_way-out.ts';
@@ -32,20 +32,25 @@ export function withShortPingsUnproven(
 	if (unpinged === null || latency === undefined) {
 		return drafts;
 	}
-	const still = delayFindings(network, forecastDelays);
-	const [lifted] = delayFindings(unpinged, forecastDelays)
-		.filter(one => !still.some(other => other.id === one.id && isAsGrave(other, one)))
+	const withPings = delayFindings(network, forecastDelays);
+	const [hiddenByPing] = delayFindings(unpinged, forecastDelays)
+		.filter(
+			finding => !withPings.some(other => other.id === finding.id && isAsSevere(other, finding)),
+		)
 		.sort(graverFirst);
-	if (lifted === undefined || drafts.some(one => one.id !== UNTESTED && isAsGrave(one, lifted))) {
+	if (
+		hiddenByPing === undefined ||
+		drafts.some(existing => existing.id !== UNTESTED && isAsSevere(existing, hiddenByPing))
+	) {
 		return drafts;
 	}
 	const question = drafts.find(({id, unanswered}) => id === 'ring-latency' && unanswered === true);
-	const {request: _, ...draft} = question ?? questionAbout(lifted);
+	const {request: _, ...draft} = question ?? questionAbout(hiddenByPing);
 	const asked =
-		lifted.state === 'blocks'
+		hiddenByPing.state === 'blocks'
 			? askWithWayOut(latency.settling, ifTooSlow(network))
 			: {remedy: latency.settling};
-	const raised = {...draft, state: lifted.state, ...asked};
+	const raised = {...draft, state: hiddenByPing.state, ...asked};
 	return [...drafts.filter(other => other !== question), raised];
 }
 
@@ -58,8 +63,8 @@ const questionAbout = ({state, text}: FindingDraft): FindingDraft => ({
 	text: `A ping has too few replies to overrule the estimate. ${text}`,
 });
 
-const isAsGrave = (one: FindingDraft, other: FindingDraft): boolean =>
-	STATES.indexOf(one.state) <= STATES.indexOf(other.state);
+const isAsSevere = (draft: FindingDraft, other: FindingDraft): boolean =>
+	STATES.indexOf(draft.state) <= STATES.indexOf(other.state);
 
 /** What blocks or is to decide because of the network's delays. */
 function delayFindings(network: Network, forecastDelays: ForecastDelays): readonly FindingDraft[] {
@@ -81,10 +86,13 @@ function withoutShortPings(network: Network): Network | null {
 				...network,
 				cables: network.cables.map(cable => {
 					const {aToB, bToA} = cable.impairment;
-					const own = proven.impairments[cable.id];
+					const provenDelays = proven.impairments[cable.id];
 					return {
 						...cable,
-						impairment: {aToB: {...aToB, ...own?.aToB}, bToA: {...bToA, ...own?.bToA}},
+						impairment: {
+							aToB: {...aToB, ...provenDelays?.aToB},
+							bToA: {...bToA, ...provenDelays?.bToA},
+						},
 					};
 				}),
 				overlays: network.overlays.map(overlay => ({...overlay, ...proven.tunnels[overlay.id]})),

@@ -4,7 +4,7 @@ import {distanceAdvice} from '../../checks/latency/_distance-advice.ts';
 import type {Finding} from './schema.ts';
 import {isOpen} from './read.ts';
 
-/** That holds whether the missed limit blocks or is a risk, but not once the owner has accepted it. */
+/** Whether this is that finding. The missed limit may block or be a risk, but it no longer counts once the owner has accepted it. */
 export const isTooFar = (
 	{id, state, unanswered}: Pick<Finding, 'id' | 'state' | 'unanswered'>,
 	network: Network,

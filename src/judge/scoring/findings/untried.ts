@@ -1,6 +1,6 @@
 /** Advice that no forecast has tested: how a result marks it, and how people read it. */
 
-/** Part of the result's format, and so never reworded. */
+/** This prefix is a part of the result's format, so it must never be reworded. */
 const STORED_MARK = 'Not tried: ';
 
 const SHOWN_MARK = 'Suggestion (not simulated): ';

@@ -1,4 +1,4 @@
-/** Words the lab's results, each with the simulator's figure beside its own. */
+/** Words what the live lab showed about latency, a cut link, blocked multicast and a partition, each with the simulator's figure for comparison. */
 import {joined} from '../../../core/text.ts';
 import {stallOf} from '../../../engines/interface/busyness.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
@@ -11,7 +11,7 @@ import {millisecondsText, READERS, type Seen} from './seen.ts';
 
 const IDS = ['latency', 'cut', 'multicast', 'partition'] as const;
 
-/** What a row is read beside: the result's answer on latency, and the simulator's runs under the ids of the lab's. */
+/** What the lab's results are compared with: the result's answer on latency, and the simulator's runs, which have the same ids as the lab's. */
 type Context = Partial<Pick<Result, 'answers' | 'latency'>> & {
 	readonly simulated: readonly ScenarioRun[];
 };
@@ -23,11 +23,16 @@ export function labRows(network: Network, inLab: LabRuns, context: Context): rea
 		if (run?.status !== 'completed') {
 			return {id, text: notRunText(network, id, run), run: null, labMs: null, simulatedMs: null};
 		}
-		const twin = context.simulated.find(one => one.id === run.id && one.status === 'completed');
-		const [seen, modelled] = [READERS[id](network, run), twin && READERS[id](network, twin)];
-		const isAlike = modelled?.clause === seen.clause;
+		const counterpart = context.simulated.find(
+			candidate => candidate.id === run.id && candidate.status === 'completed',
+		);
+		const [seen, modelled] = [
+			READERS[id](network, run),
+			counterpart && READERS[id](network, counterpart),
+		];
+		const hasSameOutcome = modelled?.clause === seen.clause;
 		const sentences = [
-			`${seen.lead}: ${clauseOf(seen)}${modelled ? ` (simulator: ${beside(seen, modelled)})` : ''}.`,
+			`${seen.lead}: ${clauseOf(seen)}${modelled ? ` (simulator: ${describeSimulated(seen, modelled)})` : ''}.`,
 			id === 'latency' && seen.ms !== null && assumptionsText(seen, context),
 			seen.caveat,
 			id === 'partition' && run === inLab.cut && 'This is the same run as the cut link.',
@@ -38,7 +43,7 @@ export function labRows(network: Network, inLab: LabRuns, context: Context): rea
 			text: rowText(network, {id, seen}, sentences.filter(Boolean).join(' ')),
 			run: run.id,
 			labMs: figureOf(seen),
-			simulatedMs: isAlike ? figureOf(modelled) : null,
+			simulatedMs: hasSameOutcome ? figureOf(modelled) : null,
 		};
 	});
 }
@@ -59,7 +64,10 @@ function assumptionsText({tunnelMs = 0}: Seen, context: Context): string {
 	return assumed.length === 0 ? '' : `That assumes ${joined(assumed)}.`;
 }
 
-/** Unless the answer on latency is a yes, the lab's figure must not read like the measurement that settles it. */
+/**
+ * Lists the conditions under which the lab's figure holds. Unless the answer on latency is a yes, the figure must not read like a measurement that
+ * settles it.
+ */
 function conditionsOf({answers: {latency: answer} = {}, latency}: Context): readonly string[] {
 	if (answer === undefined || (answer.state === 'yes' && answer.belowTarget === 'yes')) {
 		return [];
@@ -77,7 +85,7 @@ const figureOf = ({ms}: Seen): number | null => (ms === null ? null : roundedMs(
 const clauseOf = ({clause, ms}: Seen): string =>
 	ms === null ? clause : `${clause} ${millisecondsText(ms)}`;
 
-function beside(seen: Seen, modelled: Seen): string {
+function describeSimulated(seen: Seen, modelled: Seen): string {
 	if (modelled.clause !== seen.clause) {
 		return clauseOf(modelled);
 	}

@@ -1,4 +1,4 @@
-/** Which run of the suite answers each of the lab's questions. */
+/** Picks the run that answers each of the live lab's questions: latency, a cut link, blocked multicast, a partition, and the worst failure. */
 import type {CableId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
@@ -37,11 +37,14 @@ const isFresh = ({events}: ScenarioRun): boolean =>
 
 export type LabRuns = Readonly<Record<LabRow['id'], ScenarioRun | undefined>>;
 
-/** Of several cuts, the one that stalled the cluster longest counts. Without any, a partition that took a single cut answers for both. */
+/**
+ * Of several cuts, one in a cluster that had settled is preferred, and then the one with the longest stall. If no cable was cut alone, a partition
+ * that needed only one cut stands in. `worstRunId` is the run behind the most severe finding.
+ */
 export function labRunsOf(
 	network: Network,
 	runs: readonly ScenarioRun[],
-	gravestId?: string,
+	worstRunId?: string,
 ): LabRuns {
 	const measured = runs.filter(({evidence}) => evidence === 'measured');
 	const named = (name: string) => measured.filter(({scenario}) => scenario === name);
@@ -59,6 +62,6 @@ export function labRunsOf(
 		cut: cut ?? (partition && cutCablesOf(network, partition).length === 1 ? partition : undefined),
 		multicast: named(SCENARIO_OF.multicast)[0],
 		partition,
-		failure: measured.find(run => run.id === gravestId && run !== cut && run !== partition),
+		failure: measured.find(run => run.id === worstRunId && run !== cut && run !== partition),
 	};
 }

@@ -1,4 +1,4 @@
-/** What corosync did in the run of each of the lab's questions. The same code reads the lab's run and the simulator's. */
+/** Reads what corosync did in the run for each of the live lab's questions. The same code reads the lab's run and the simulator's. */
 import {maxOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {isQuorate} from '../../../engines/interface/beliefs.ts';
@@ -23,7 +23,7 @@ import type {LabRow} from './schema.ts';
 export type Seen = {
 	/** The first words, which name the fault or give the answer. */
 	readonly lead: string;
-	/** A clause on what happened. If there is a figure, the clause leads up to it. */
+	/** A clause on what happened. If there is a figure, it follows the clause: `every node lost quorum after` and `7 s`. */
 	readonly clause: string;
 	readonly ms: number | null;
 	/** A sentence on what limits the figure. */
@@ -79,14 +79,14 @@ function underFault(network: Network, run: ScenarioRun) {
 		return {node, before, last: before.at(-1)};
 	});
 	const quorate = nodes.filter(({last}) => isQuorate(last));
-	const others = nodes.filter(one => !quorate.includes(one));
+	const others = nodes.filter(state => !quorate.includes(state));
 	const lostMs = maxOf(
 		others.map(({before}) => before.findLast(isQuorate)?.toMs ?? span.fromMs),
 		span.fromMs,
 	);
 	// A side that needs the QDevice's vote has no quorum until that arrives.
 	const gap = longestLossOfQuorum(
-		timeline.nodes.filter(({node}) => quorate.some(one => one.node === node)),
+		timeline.nodes.filter(({node}) => quorate.some(state => state.node === node)),
 		span,
 	);
 	return {
@@ -96,8 +96,9 @@ function underFault(network: Network, run: ScenarioRun) {
 		others,
 		lostAfterMs: lostMs - span.fromMs,
 		regainedAfterMs: lengthOf(gap) === 0 ? null : gap.toMs - span.fromMs,
-		isWhole: others.length === 0 && nodes.every(({last}) => last?.members.length === nodes.length),
-		who: (some: typeof nodes): string =>
+		isHealthy:
+			others.length === 0 && nodes.every(({last}) => last?.members.length === nodes.length),
+		nameNodes: (some: typeof nodes): string =>
 			nodesText(
 				network,
 				some.map(({node}) => node),
@@ -109,7 +110,7 @@ function cut(network: Network, run: ScenarioRun): Seen {
 	return quorumAfter(network, run, `Without “${named(cutCablesOf(network, run))}”`);
 }
 
-/** The finding may be about storage, so quorum alone could read like good news. */
+/** The run behind the most severe finding. That finding may be about storage, so other outages are named too: quorum alone could read like good news. */
 function failure(network: Network, run: ScenarioRun): Seen {
 	const timeline = runTimeline(network, run);
 	const outages = outagesOf(network, run, timeline.steps ?? timeline);
@@ -120,7 +121,10 @@ function failure(network: Network, run: ScenarioRun): Seen {
 }
 
 function quorumAfter(network: Network, run: ScenarioRun, lead: string): Seen {
-	const {span, quorate, lostAfterMs, regainedAfterMs, isWhole, who} = underFault(network, run);
+	const {span, quorate, lostAfterMs, regainedAfterMs, isHealthy, nameNodes} = underFault(
+		network,
+		run,
+	);
 	if (quorate.length === 0) {
 		return {lead, clause: 'every node lost quorum after', ms: lostAfterMs};
 	}
@@ -129,7 +133,7 @@ function quorumAfter(network: Network, run: ScenarioRun, lead: string): Seen {
 	}
 	const stallMs = lengthOf(longestStall(network, run, span));
 	const verb = regainedAfterMs === null ? 'kept' : 'regained';
-	const kept = `${isWhole ? '' : 'only '}${who(quorate)} ${verb} quorum`;
+	const kept = `${isHealthy ? '' : 'only '}${nameNodes(quorate)} ${verb} quorum`;
 	if (stallMs >= HARM_MS.outage) {
 		return {lead, clause: `${kept}, after a pause of`, ms: stallMs};
 	}
@@ -150,20 +154,20 @@ function quorumAfter(network: Network, run: ScenarioRun, lead: string): Seen {
 }
 
 function multicast(network: Network, run: ScenarioRun): Seen {
-	const {span, quorate, isWhole, who} = underFault(network, run);
+	const {span, quorate, isHealthy, nameNodes} = underFault(network, run);
 	const lead = 'Blocked';
-	if (!isWhole) {
-		const rest = quorate.length === 0 ? 'no node' : `only ${who(quorate)}`;
+	if (!isHealthy) {
+		const rest = quorate.length === 0 ? 'no node' : `only ${nameNodes(quorate)}`;
 		return {lead, clause: `the cluster did not form, and ${rest} had quorum`, ms: null};
 	}
 	const formedMs = maxOf(quorate.map(({last}) => last?.fromMs ?? span.fromMs));
-	return {lead, clause: `${who(quorate)} still joined in`, ms: formedMs - span.fromMs};
+	return {lead, clause: `${nameNodes(quorate)} still joined in`, ms: formedMs - span.fromMs};
 }
 
 function partition(network: Network, run: ScenarioRun): Seen {
 	const faulted = underFault(network, run);
-	const {timeline, span, others, isWhole} = faulted;
-	if (isWhole) {
+	const {timeline, span, others, isHealthy} = faulted;
+	if (isHealthy) {
 		return {lead: 'Unknown', clause: 'the cluster did not split', ms: null};
 	}
 	if (lastingSplits(network, run).length > 0 || others.length === 0) {
@@ -180,14 +184,17 @@ function partition(network: Network, run: ScenarioRun): Seen {
 }
 
 function sides(faulted: ReturnType<typeof underFault>): Pick<Seen, 'clause' | 'ms'> {
-	const {quorate, others, lostAfterMs, regainedAfterMs, who} = faulted;
+	const {quorate, others, lostAfterMs, regainedAfterMs, nameNodes} = faulted;
 	if (quorate.length === 0) {
 		return {clause: 'both sides lost quorum after', ms: lostAfterMs};
 	}
 	return regainedAfterMs === null
-		? {clause: `${who(quorate)} kept quorum, and ${who(others)} lost it after`, ms: lostAfterMs}
+		? {
+				clause: `${nameNodes(quorate)} kept quorum, and ${nameNodes(others)} lost it after`,
+				ms: lostAfterMs,
+			}
 		: {
-				clause: `both sides lost quorum, and only ${who(quorate)} regained it after`,
+				clause: `both sides lost quorum, and only ${nameNodes(quorate)} regained it after`,
 				ms: regainedAfterMs,
 			};
 }

@@ -6,7 +6,10 @@ import {findingsOn, isUnformed, standingOf, worded} from '../answers/standing.ts
 import {ACCESS_UNCHECKED, isAccessUnchecked} from '../answers/unchecked-access.ts';
 import {factsOfOlderResult} from './figures.ts';
 
-/** Version 0.1.0 timed round trips without their ranges, and its first builds had no table of failures. */
+/**
+ * Decides the answers of a result of 0.2.0 or earlier, from the figures that it has. Version 0.1.0 timed round trips without their ranges, and its
+ * first builds had no table of failures.
+ */
 export function rebuiltAnswers(result: Judged): Answers {
 	const answers = decideAnswers(result, factsOfOlderResult(result));
 	const {latency, quorum} = answers;
@@ -19,14 +22,14 @@ export function rebuiltAnswers(result: Judged): Answers {
 	};
 }
 
-/** A flaw that the run did find still counts. Its title cannot be quoted, because those versions worded it as a pass. */
+/** The answer to a question that the old version did not judge. A flaw that the run found still counts, but its title, worded as a pass, cannot be quoted. */
 function notJudged(result: Judged, question: 'latency' | 'quorum'): Answer {
-	const standing = standingOf('unknown', findingsOn(result, question));
+	const unworded = standingOf('unknown', findingsOn(result, question));
 	const opening =
-		standing.state === 'no'
+		unworded.state === 'no'
 			? 'Not assured: this run found a flaw that blocks.'
 			: 'Unknown: the version that saved this run did not judge it.';
-	return worded(standing, [opening, 'Run `ringproof recheck`.']);
+	return worded(unworded, [opening, 'Run `ringproof recheck`.']);
 }
 
 /** Results of 0.10.0 have this text in place of `isAccessUnchecked`, and earlier ones may lack both. */

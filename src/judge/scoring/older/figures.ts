@@ -15,7 +15,8 @@ export function factsOfOlderResult(result: Judged): AnswerFacts {
 	return {trips: roundTripsOf(result), guestsWithoutHa: sum(stopped)};
 }
 
-const valuesOf = ({checks}: Judged, id: CheckId) => checks.find(one => one.id === id)?.values ?? {};
+const valuesOf = ({checks}: Judged, id: CheckId) =>
+	checks.find(check => check.id === id)?.values ?? {};
 
 function figureOf(result: Judged, check: CheckId, name: string): number | null {
 	const value = valuesOf(result, check)[name];
@@ -57,7 +58,7 @@ function loadedOf(result: Judged, idle: Range): LoadedRange | null {
 	const figure = (name: string): number => figureOf(result, 'ring-under-load', name) ?? 0;
 	const ms = Math.max(...['rttMsMax', 'undeclaredRttMsMax', 'p99Ms'].map(figure));
 	const factorOf = (id: AssumptionId): number =>
-		result.assumed?.some(one => one.id === id) === true
+		result.assumed?.some(assumption => assumption.id === id) === true
 			? ASSUMPTIONS[id].range[1] / ASSUMPTIONS[id].typical
 			: 1;
 	const factor = Math.max(factorOf('server-queue'), factorOf('switch-buffer'));

@@ -4,18 +4,18 @@ import {graverFirst, PLAIN} from '../findings/draft.ts';
 import {type Finding, findingOfCheck, UNTESTED} from '../findings/read.ts';
 import type {CheckResult, StoredResult} from '../result.types.ts';
 
-/** What those results wrote into the remedy of a check that waited for a run. Today's wording has no bearing on it. */
+/** The text by which a remedy in a result without findings shows that its check waited for a run. It must stay as it is when today's messages change. */
 const OLDER_RUN_MARK = 'ringproof prove';
 
 const awaitedRun = ({remedy}: CheckResult): boolean => remedy?.includes(OLDER_RUN_MARK) === true;
 
-/** Each of the result's reasons becomes a finding. They come from checks or missed expectations. */
+/** Rebuilds the findings of a result that was saved without them. Each of its reasons, which come from checks or missed expectations, becomes a finding. */
 export function rebuiltFindings(result: StoredResult): readonly Finding[] {
 	const {reasons, checks, verdict} = result;
 	const isForecast = checks.every(({evidence}) => evidence === 'static');
 	const findings = [...new Set(reasons)].flatMap((text, index): Finding | readonly Finding[] => {
-		const own = checks.filter(({reason}) => reason === text);
-		const check = own.find(({status}) => status === 'fail') ?? own[0];
+		const matching = checks.filter(({reason}) => reason === text);
+		const check = matching.find(({status}) => status === 'fail') ?? matching[0];
 		if (check !== undefined) {
 			return check.status === 'pass' ||
 				(isForecast && check.status === 'unknown' && awaitedRun(check))

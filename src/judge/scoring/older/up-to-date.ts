@@ -42,7 +42,7 @@ const stepsFromRemedies = (result: WithFindings): readonly NextStep[] =>
 				};
 	});
 
-/** Results of 0.9.0 have this text in place of `awaitsFence`. Today's wording has no bearing on it. */
+/** Results of 0.9.0 have this text in place of `awaitsFence`. It must stay as it is when today's messages change. */
 const OLDER_FENCE_TEXT = 'both sides keep quorum, but neither can fence the other';
 
 const withFenceMark = (row: Row): Row => ({

@@ -1,4 +1,4 @@
-/** Assesses one run as a test: its answers, their reliability, and any harm that they do not mention. */
+/** Assesses one run as a test: which of its claims hold, whether a busy host makes that unreliable, and any harm that no claim mentions. */
 import {counted} from '../../../core/text.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
@@ -43,8 +43,10 @@ export type Assessed = {
 	readonly run: ScenarioRun;
 	/** There is one expectation for each guest, address and store. */
 	readonly expectations: ScenarioResult['expectations'];
+	/** There is one row for each claim as it is written, and for each further condition that the run missed or was asked about. */
 	readonly rows: readonly ClaimRow[];
 	readonly harm: readonly Harm[];
+	/** A sentence on the harm that this engine cannot show, or `null` if there is none. */
 	readonly unwatched: string | null;
 };
 
@@ -55,34 +57,35 @@ const UNWATCHED =
 export const isTest = ({test, expectations = []}: ScenarioRun): boolean =>
 	test !== undefined || expectations.length > 0;
 
-export const assessRun = (network: Network, run: ScenarioRun): Assessed => memoized(network)(run);
+export const assessRun = (network: Network, run: ScenarioRun): Assessed =>
+	cachedAssessments(network)(run);
 
-const memoized = memoize((network: Network) =>
+const cachedAssessments = memoize((network: Network) =>
 	memoize((run: ScenarioRun): Assessed => {
 		if (!isTest(run)) {
 			return {run, expectations: [], rows: [], harm: [], unwatched: null};
 		}
-		const seen = unlessQueueIsHidden(network, run, believed(network, run));
+		const seen = unlessQueueIsHidden(network, run, judgeAllowingForBusyHost(network, run));
 		const unmentioned = unmentionedHarm(network, run, seen);
 		const judged =
 			run.test?.isByRequirements === true
 				? judgeByRequirements(network, run, unmentioned)
 				: {rows: demandedRoundTrips(network, run), harm: unmentioned};
-		const harm = judged.harm.map(one => ({...one, text: tagged(run, one.text)}));
+		const harm = judged.harm.map(found => ({...found, text: markIfSimulated(run, found.text)}));
 		const doubts = loadDoubts(network, run);
 		const doubt =
 			doubts.find(({affects}) => affects('quorate')) ?? unwatchedStall(network, run, seen);
-		const answers = unlessLoadResets(seen, doubts).filter(claim => isOwn(run, claim));
-		const isBlind = isBlindToGuests(network, run);
+		const answers = unlessLoadResets(seen, doubts).filter(claim => isAnsweredByThisRun(run, claim));
+		const cannotSeeGuests = isBlindToGuests(network, run);
 		const isFilledIn = run.test?.fromSimulator !== undefined && !isFillIn(run);
 		const furtherRows = [
 			...[...brokenPremises(network, run), ...judged.rows].map(row =>
-				runRow({...row, found: tagged(run, row.found), place: null}),
+				runRow({...row, found: markIfSimulated(run, row.found), place: null}),
 			),
 			...splitBrainRows(network, run, answers),
 			...(run.test?.failsOnHarm === true
 				? harmRow(run, harm, {
-						isBlind: isBlind && !isFilledIn,
+						cannotSeeGuests: cannotSeeGuests && !isFilledIn,
 						doubt,
 						stall: stallOf(network, run),
 					})
@@ -91,23 +94,33 @@ const memoized = memoize((network: Network) =>
 		return {
 			run,
 			expectations: [
-				...answers.map(one => ({...partOf({...one, key: one.asked.key}), ...guestOf(one)})),
-				...furtherRows.map(partOf),
+				...answers.map(answer => ({
+					...toExpectationResult({...answer, key: answer.asked.key}),
+					...guestOf(answer),
+				})),
+				...furtherRows.map(toExpectationResult),
 			],
-			rows: [...ownRows(run, claimRows(network, run, answers)), ...furtherRows],
+			rows: [...rowsOfThisEngine(run, claimRows(network, run, answers)), ...furtherRows],
 			harm,
-			unwatched: isBlind && !isFilledIn ? UNWATCHED : null,
+			unwatched: cannotSeeGuests && !isFilledIn ? UNWATCHED : null,
 		};
 	}),
 );
 
-type Part = Assessed['expectations'][number];
+type ExpectationResult = Assessed['expectations'][number];
 
-function partOf({moment, claim, status, found, place, key}: Part): Part {
+function toExpectationResult({
+	moment,
+	claim,
+	status,
+	found,
+	place,
+	key,
+}: ExpectationResult): ExpectationResult {
 	return {moment, claim, status, found, place, ...(key !== undefined && {key})};
 }
 
-const guestOf = ({asked}: JudgedClaim): Pick<Part, 'guest'> =>
+const guestOf = ({asked}: JudgedClaim): Pick<ExpectationResult, 'guest'> =>
 	asked.kind === 'service' || asked.kind === 'users' ? {guest: asked.name} : {};
 
 /** Whether a lab ran the scenario without the HA manager that the design's guests have. */
@@ -117,12 +130,15 @@ export const isBlindToGuests = (network: Network, run: ScenarioRun): boolean =>
 	movedGuests(network).length > 0 &&
 	!recordsGuests(run);
 
-/** Identifies a claim as the scenario writes it, in all its runs and turns. */
+/** Identifies a claim as the scenario writes it, across all its runs and targets: a moment such as `step 2 for node1` loses its target. */
 export const writtenId = ({moment, key}: Pick<ClaimRow, 'moment' | 'key'>): string =>
 	`${moment.replace(/ for .*/, '')} ${key}`;
 
-/** Where both engines ran a test, the lab answers what it can, and the simulator only the rest. */
-function isOwn(
+/**
+ * Whether this run is the one to answer a claim. Where both engines ran a test, the lab answers what it can, and the simulator's fill-in run only
+ * the rest.
+ */
+function isAnsweredByThisRun(
 	run: ScenarioRun,
 	{moment, asked: {key = ''}, needsSimulator}: JudgedClaim,
 ): boolean {
@@ -130,18 +146,20 @@ function isOwn(
 	return isFillIn(run) ? isShared : !isShared || needsSimulator !== true;
 }
 
-/** The lab's rows keep their place even where it has no answer left, so that they stay in the order of the file. */
-function ownRows(run: ScenarioRun, rows: readonly ClaimRow[]): readonly ClaimRow[] {
+/** A fill-in run keeps only the rows that it answered. The lab's run keeps all, even unanswered ones, so that they stay in the order of the file. */
+function rowsOfThisEngine(run: ScenarioRun, rows: readonly ClaimRow[]): readonly ClaimRow[] {
 	return isFillIn(run)
-		? rows.flatMap(row => (row.worst === null ? [] : {...row, found: tagged(run, row.found)}))
+		? rows.flatMap(row =>
+				row.worst === null ? [] : {...row, found: markIfSimulated(run, row.found)},
+			)
 		: rows;
 }
 
-const tagged = (run: ScenarioRun, text: string): string =>
+const markIfSimulated = (run: ScenarioRun, text: string): string =>
 	isFillIn(run) ? `${text} (simulated)` : text;
 
 /** Judges a run's expectations, allowing for a busy host that may have made the cluster miss a limit. */
-function believed(network: Network, run: ScenarioRun): readonly JudgedClaim[] {
+function judgeAllowingForBusyHost(network: Network, run: ScenarioRun): readonly JudgedClaim[] {
 	const claims = judgeExpectations(network, run);
 	if (run.evidence !== 'measured' || claims.every(({status}) => status !== 'fail')) {
 		return claims;
@@ -168,19 +186,22 @@ function believed(network: Network, run: ScenarioRun): readonly JudgedClaim[] {
 		}
 		const best = atBest[index];
 		if (best?.status === 'fail') {
-			// Without a figure, lost round trips are what fails it.
+			// The claim fails even with the lower bounds. If it has no figure, round trips were lost, which a busy host can cause too.
 			return best.measured === undefined ? unlessBusy(best, sign) : claim;
 		}
 		return withQueue[index]?.status === 'fail'
-			? queued(claim, signOnHost)
+			? blameQueue(claim, signOnHost)
 			: {...withoutFigure, status: 'unknown', found: tooClose(sign)};
 	});
 }
 
 const unlessBusy = (claim: JudgedClaim, sign: string | null): JudgedClaim =>
-	sign === null ? claim : {...claim, status: 'unknown', found: excused(claim.found, sign)};
+	sign === null ? claim : {...claim, status: 'unknown', found: withOverloadNote(claim.found, sign)};
 
-/** Beside a user's own traffic, round trips do not pass if a twentieth of them missed the limit at real speed. */
+/**
+ * Withdraws a pass for round trips that ran beside the user's own containers, if a twentieth of them missed the limit at real speed. Their traffic
+ * may have queued.
+ */
 function unlessQueueIsHidden(
 	network: Network,
 	run: ScenarioRun,
@@ -206,8 +227,8 @@ function unlessQueueIsHidden(
 const QUEUE =
 	'a queue or a relay on the path, such as a queue of your own traffic, delayed the slowest round trips';
 
-/** Another run would meet the same queue, so it comes before any doubt about the host. */
-function queued(claim: JudgedClaim, sign: string | undefined): JudgedClaim {
+/** Blames a queue on the path for a missed limit. It is named before any doubt about the host, because another run would meet the same queue. */
+function blameQueue(claim: JudgedClaim, sign: string | undefined): JudgedClaim {
 	const found = `${QUEUE}: ${claim.found}`;
 	return sign === undefined
 		? {...claim, found}
@@ -219,28 +240,28 @@ const tooClose = (sign: string | null): string =>
 		? 'the round trips are too close to the limit for this host to tell'
 		: `the host was overloaded, so the round trips are not known (${sign})`;
 
-const excused = (found: string, sign: string): string =>
+const withOverloadNote = (found: string, sign: string): string =>
 	`${found}, but the host was overloaded (${sign})`;
 
 export const HARM_KEY = 'failOnHarm';
 
-/** The moment of the rows that no step has. */
+/** The `moment` of the rows that belong to no step. */
 export const WHOLE_RUN = 'in the whole run';
 
 type RunRow = ClaimRow & {readonly status: JudgedClaim['status']};
 
 const runRow = (
-	own: Pick<RunRow, 'key' | 'claim' | 'status' | 'found' | 'place'> & Partial<RunRow>,
+	fields: Pick<RunRow, 'key' | 'claim' | 'status' | 'found' | 'place'> & Partial<RunRow>,
 ): RunRow => ({
 	moment: WHOLE_RUN,
 	turn: null,
 	measured: null,
 	limit: null,
 	worst: null,
-	...own,
+	...fields,
 });
 
-/** A split brain fails a test that does not ask about it. Without one there is no row. */
+/** A split brain fails a test even if no claim asks about it, unless the test allows it. There is a row only if one occurred. */
 function splitBrainRows(
 	network: Network,
 	run: ScenarioRun,
@@ -258,8 +279,8 @@ function splitBrainRows(
 	const row = {key: SPLIT_BRAIN_KEY, claim: 'no split brain', place: null};
 	return [
 		stall === null
-			? runRow({...row, status: 'fail', found: tagged(run, found)})
-			: runRow({...row, status: 'unknown', found: excused(found, stall)}),
+			? runRow({...row, status: 'fail', found: markIfSimulated(run, found)})
+			: runRow({...row, status: 'unknown', found: withOverloadNote(found, stall)}),
 	];
 }
 
@@ -268,11 +289,11 @@ function harmRow(
 	run: ScenarioRun,
 	harm: readonly Harm[],
 	{
-		isBlind,
+		cannotSeeGuests,
 		doubt,
 		stall,
 	}: {
-		readonly isBlind: boolean;
+		readonly cannotSeeGuests: boolean;
 		readonly doubt: {readonly found: string} | null;
 		readonly stall: string | null;
 	},
@@ -291,7 +312,7 @@ function harmRow(
 	}
 	if (harm.length > 0) {
 		const found = harm.map(({text}) => text).join('; ');
-		// A crash, or a service that stays unhealthy, is a wrong answer and not a late one.
+		// A busy host only makes things late, so it does not excuse a crash, or a service that stays unhealthy.
 		if (harm.some(({kind}) => kind === 'containers')) {
 			return row('fail', found);
 		}
@@ -299,7 +320,7 @@ function harmRow(
 		if (question !== null) {
 			return row('unknown', found + question);
 		}
-		return stall === null ? row('fail', found) : row('unknown', excused(found, stall));
+		return stall === null ? row('fail', found) : row('unknown', withOverloadNote(found, stall));
 	}
 	if (run.status !== 'completed') {
 		return row('unknown', 'the scenario did not run to its end');
@@ -307,7 +328,7 @@ function harmRow(
 	if (doubt !== null) {
 		return row('unknown', doubt.found);
 	}
-	if (isBlind) {
+	if (cannotSeeGuests) {
 		return row('unknown', 'this engine has no HA manager; use `--engine simulator`');
 	}
 	return run.endedEarly === true
@@ -315,7 +336,7 @@ function harmRow(
 				'unknown',
 				'the steps ended before the cluster had settled; end them with `{wait: settled}`',
 			)
-		: row('pass', tagged(run, `there was none${healthyWords(run)}`));
+		: row('pass', markIfSimulated(run, `there was none${healthyWords(run)}`));
 }
 
 function healthyWords(run: ScenarioRun): string {

@@ -1,4 +1,4 @@
-/** Judges the run of a shipped scenario that has no expectations by what the design requires, as a whole proof would. */
+/** Judges the run of a shipped scenario that has no expectations. It is held to the design's requirements, as it would be in a complete proof. */
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {stallOf} from '../../../engines/interface/busyness.ts';
 import {isFillIn} from '../../../engines/interface/fill-in.ts';
@@ -31,13 +31,13 @@ import {TARGET} from '../answers/latency-case.ts';
 import type {Harm} from './harm.ts';
 import {REQUIREMENTS_KEY, ROUND_TRIP_KEY} from './schema.ts';
 
-type Answer = Pick<ClaimRow, 'found'> & {readonly status: 'pass' | 'fail' | 'unknown'};
+type RowAnswer = Pick<ClaimRow, 'found'> & {readonly status: 'pass' | 'fail' | 'unknown'};
 
-type Judged = {
-	readonly rows: readonly (Answer &
+type RequirementRows = {
+	readonly rows: readonly (RowAnswer &
 		Pick<ClaimRow, 'key' | 'claim' | 'measured' | 'limit'> &
 		Partial<Pick<ClaimRow, 'moment'>>)[];
-	/** What a pass has to name, although the design allows it. */
+	/** The harm that the design allows, but that is still named beside a pass. */
 	readonly harm: readonly Harm[];
 };
 
@@ -46,36 +46,36 @@ export const WITHOUT_FAULTS = 'in the design without faults';
 
 type Input = CheckInput & {readonly run: ScenarioRun};
 
-/** `harm` is all that the run did. A failover that the design promises is none. */
+/** `harm` is all the harm that the run did. It is passed on only if it is notable, which a failover that the design promises is not. */
 export function judgeByRequirements(
 	network: Network,
 	run: ScenarioRun,
 	harm: readonly Harm[],
-): Judged {
+): RequirementRows {
 	if (run.events.length === 0) {
 		return {rows: [], harm: []};
 	}
 	const input = {network, run, runs: [run]};
 	const table = consequencesOf(network, input.runs) ?? [];
-	const own = table.filter(({runs, sameAs}) => runs.length > 0 && sameAs === undefined);
-	// The table says what a failure costs if it lasts, which a short one may not have.
-	const isOver = observationsOf(network, input.runs).some(({lasted}) => !lasted);
-	const told = own.filter(({status}) => !isOver || status !== 'survived');
+	const testedRows = table.filter(({runs, sameAs}) => runs.length > 0 && sameAs === undefined);
+	// The table says what a failure costs if it lasts. If a fault ended early, a survived row may describe what never happened, so it is not quoted.
+	const hasEndedEarly = observationsOf(network, input.runs).some(({lasted}) => !lasted);
+	const reportedRows = testedRows.filter(({status}) => !hasEndedEarly || status !== 'survived');
 	const cost = worstOf([
-		...told.map(row => failureAnswer(input, row)),
+		...reportedRows.map(row => failureAnswer(input, row)),
 		...gateAnswers(input),
 		...loadAnswers(input),
 	]);
 	const story = rampText(network, run) ?? storyOf(network, run) ?? 'nothing was observed';
 	const isNotable =
-		own.some(row => row.status !== 'survived' || isSinglePoint(row)) ||
+		testedRows.some(row => row.status !== 'survived' || isSinglePoint(row)) ||
 		(run.events.some(({kind}) => kind === 'fault') && harm.some(({kind}) => kind === 'quorum')) ||
 		otherHarmOf(network, input.runs, table).length > 0;
 	const costRow = {
 		key: REQUIREMENTS_KEY,
 		claim: 'no more harm than the design allows',
 		...(cost ?? ({status: 'pass', found: story} as const)),
-		measured: longestMs(own),
+		measured: longestMs(testedRows),
 		limit: null,
 	};
 	const trips = roundTrips(input);
@@ -85,7 +85,7 @@ export function judgeByRequirements(
 	};
 }
 
-const worstOf = (answers: readonly Answer[]): Answer | undefined =>
+const worstOf = (answers: readonly RowAnswer[]): RowAnswer | undefined =>
 	answers.find(({status}) => status === 'fail') ??
 	answers.find(({status}) => status === 'unknown') ??
 	answers[0];
@@ -96,7 +96,7 @@ function longestMs(rows: readonly Row[]): number | null {
 	return longest === Infinity ? null : longest;
 }
 
-function failureAnswer({network, run}: Input, row: Row): Answer {
+function failureAnswer({network, run}: Input, row: Row): RowAnswer {
 	const {status} = row;
 	const found = describeRow(row);
 	if (status !== 'violated') {
@@ -126,7 +126,7 @@ const ANSWERED_BY_DESIGN: Readonly<Record<string, readonly CheckId[] | undefined
 };
 
 /** The mandatory checks that this run fails or leaves open. What else they find belongs to the design's verdict. */
-function gateAnswers(input: Input): readonly Answer[] {
+function gateAnswers(input: Input): readonly RowAnswer[] {
 	const {scenario, test} = input.run;
 	const isFilledIn = test?.fromSimulator !== undefined;
 	const asked: readonly string[] = ANSWERED_BY_DESIGN[scenario] ?? [];
@@ -137,11 +137,11 @@ function gateAnswers(input: Input): readonly Answer[] {
 				evidence !== 'static' || (status === 'fail' && asked.includes(id)),
 		)
 		.filter(result => !(isFilledIn && switchesOf(result).simulatorOnly === true))
-		.flatMap(result => objection(result) ?? []);
+		.flatMap(result => answerIfBlocking(result) ?? []);
 }
 
 /** No engine shows whether a cluster survives a load that fills corosync's link. */
-const loadAnswers = ({network, run}: Input): readonly Answer[] =>
+const loadAnswers = ({network, run}: Input): readonly RowAnswer[] =>
 	loadDoubts(network, run)
 		.filter(({affects}) => affects('quorate'))
 		.map(({found}) => ({status: 'unknown', found}));
@@ -153,18 +153,21 @@ function resultOf(check: Check, input: CheckInput): CheckResult {
 	return {id, title: titles.pass, category, gate, source, ...outcome};
 }
 
-const objection = ({gate, status, reason}: CheckResult): Answer | null =>
+const answerIfBlocking = ({gate, status, reason}: CheckResult): RowAnswer | null =>
 	gate && (status === 'fail' || status === 'unknown') ? {status, found: reason} : null;
 
-/** A round trip that is within its limit only by a guess is unknown, as in a whole proof. */
+/** Evaluates the check of round trips. One that is within its limit only by a guess is unknown, as in a complete proof. */
 const roundTripCheck = (input: CheckInput): CheckResult =>
 	withGuesses(
 		resultOf(input.network.cluster === null ? storageLatency : ringLatency, input),
 		assumedOf(input.network),
 	);
 
-/** The idle round trip against 2 ms, if the run timed it or the owner's limit rules it out. Only the design's limits fail it. */
-function roundTrips(input: Input): Judged {
+/**
+ * Compares the idle round trip with 2 ms, if the run timed it or it misses a mandatory limit. Only the design's limits fail the row: missing 2 ms is
+ * named as harm.
+ */
+function roundTrips(input: Input): RequirementRows {
 	const {network} = input;
 	const limit = roundTripCheck(input);
 	const latency = askedLatency(input, limit);
@@ -172,7 +175,7 @@ function roundTrips(input: Input): Judged {
 		return {rows: demandedRoundTrips(network, input.run), harm: []};
 	}
 	const text = againstTarget(latency);
-	const status = objection(limit)?.status ?? 'pass';
+	const status = answerIfBlocking(limit)?.status ?? 'pass';
 	const row = {
 		key: ROUND_TRIP_KEY,
 		moment: WITHOUT_FAULTS,
@@ -197,14 +200,14 @@ function askedLatency(input: Input, limit: CheckResult) {
 		: undefined;
 }
 
-/** Holds `--max-rtt` against the forecast for the sound cluster. A test's own faults may well add delay, which `roundTripMax` is for. */
-export function demandedRoundTrips(network: Network, run: ScenarioRun): Judged['rows'] {
+/** Compares `--max-rtt` with the forecast for the healthy cluster. A test's own faults may well add delay, which `roundTripMax` is for. */
+export function demandedRoundTrips(network: Network, run: ScenarioRun): RequirementRows['rows'] {
 	const limit = rttGateMs(network);
 	if (limit === undefined || run.events.length === 0 || isFillIn(run)) {
 		return [];
 	}
 	const {status, reason} = roundTripCheck({network, runs: []});
-	const answer: Answer =
+	const answer: RowAnswer =
 		status === 'not-applicable'
 			? {
 					status: 'unknown',

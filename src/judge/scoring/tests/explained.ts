@@ -45,20 +45,20 @@ export function explained(network: Network, {run, rows, harm}: Assessed): Explai
 	if (failed !== undefined && failed.key !== HARM_KEY) {
 		return explainedRows(network, run, failures);
 	}
-	const [gravest] = harm;
+	const [worstHarm] = harm;
 	const [crash] = crashesIn(run);
-	if (gravest === undefined) {
+	if (worstHarm === undefined) {
 		return UNEXPLAINED;
 	}
-	const [sick] = unhealthyAt(run, gravest.symptom.atMs);
+	const [unhealthy] = unhealthyAt(run, worstHarm.symptom.atMs);
 	const trouble =
 		(crash && {atMs: crash.atMs, text: lifeWords(crash)}) ??
-		(sick && {atMs: sick.atMs, text: healthWords(sick)});
+		(unhealthy && {atMs: unhealthy.atMs, text: healthWords(unhealthy)});
 	const cause =
-		trouble !== undefined && gravest.kind === 'containers'
+		trouble !== undefined && worstHarm.kind === 'containers'
 			? containerCause(network, run, trouble)
-			: causeOf(network, run, {...gravest.symptom, orFaults: failed !== undefined});
-	const untilMs = trouble === undefined ? gravest.symptom.atMs : Infinity;
+			: causeOf(network, run, {...worstHarm.symptom, orFaults: failed !== undefined});
+	const untilMs = trouble === undefined ? worstHarm.symptom.atMs : Infinity;
 	return {
 		cause,
 		timeline:
@@ -173,7 +173,10 @@ type FailedCommand = {
 	readonly ofFaults: string | null;
 };
 
-/** If the command's own container was down by itself, no fault elsewhere is the cause. Other crashes come before the faults. */
+/**
+ * Explains a failed command. If its own container had crashed or finished, that is the cause. Otherwise other containers' troubles are named before
+ * the faults.
+ */
 function commandCause(
 	network: Network,
 	run: ScenarioRun,

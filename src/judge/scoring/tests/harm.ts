@@ -56,11 +56,14 @@ export type Harm = {
 	readonly symptom: Symptom;
 	/** Ranks harm of one kind: the summed length of outages, or a number of guests. */
 	readonly size?: number;
-	/** For each outage or reset, the assumed time at whose fast end it might not have been harm. */
+	/**
+	 * For each outage or reset, the assumed wait that decided it: with the fastest plausible value, there might have been no harm. `undefined`: no
+	 * such wait.
+	 */
 	readonly waits?: readonly (AssumedWait | undefined)[];
 };
 
-type Look = {
+type WatchedRun = {
 	readonly network: Network;
 	readonly run: ScenarioRun;
 	/** The time from the first step to the end of the run. */
@@ -70,7 +73,7 @@ type Look = {
 	readonly claims: ReadonlyMap<string, readonly JudgedClaim[]>;
 };
 
-/** The gravest first. */
+/** Lists the harm that no answered claim mentions, the most severe kind first. */
 export function unmentionedHarm(
 	network: Network,
 	run: ScenarioRun,
@@ -84,7 +87,7 @@ export function unmentionedHarm(
 		answers.filter(({status}) => status !== 'unknown'),
 		({asked}) => ('name' in asked ? `${asked.kind}:${asked.name}` : asked.kind),
 	);
-	const look = {network, run, watched: {fromMs: steps.fromMs, toMs}, repairMs, claims};
+	const watchedRun = {network, run, watched: {fromMs: steps.fromMs, toMs}, repairMs, claims};
 	return [
 		allowedSplitBrain,
 		dataAtRisk,
@@ -97,11 +100,11 @@ export function unmentionedHarm(
 		noQuorum,
 		resets,
 		configFailed,
-	].flatMap(find => find(look));
+	].flatMap(find => find(watchedRun));
 }
 
-/** In any other test, a split brain has a row. */
-function allowedSplitBrain({network, run, watched, claims}: Look): readonly Harm[] {
+/** Reports a split brain in a test that allows one. Any other test fails with a row of its own for it. */
+function allowedSplitBrain({network, run, watched, claims}: WatchedRun): readonly Harm[] {
 	const hasFailed = claims.get('split-brain')?.some(({status}) => status === 'fail') === true;
 	const found =
 		run.test?.allowsSplitBrain === true && !hasFailed ? splitBrainsIn(network, run, watched) : [];
@@ -114,7 +117,7 @@ function allowedSplitBrain({network, run, watched, claims}: Look): readonly Harm
 	];
 }
 
-function dataAtRisk({network, run, watched, claims}: Look): readonly Harm[] {
+function dataAtRisk({network, run, watched, claims}: WatchedRun): readonly Harm[] {
 	const {addresses} = downtimeOf(network, run);
 	const hasFailedIn = (address: string, {fromMs, toMs}: Span): boolean =>
 		(claims.get(`address:${address}`) ?? []).some(
@@ -136,7 +139,7 @@ function dataAtRisk({network, run, watched, claims}: Look): readonly Harm[] {
 }
 
 /** No expectation can mention a crash, because none is about a container's exit. */
-function crashes({network, run}: Look): readonly Harm[] {
+function crashes({network, run}: WatchedRun): readonly Harm[] {
 	const all = crashesIn(run);
 	const symptom = {atMs: all[0]?.atMs ?? 0, about: 'other'} as const;
 	return crashTexts(all, firstStepMs(network, run)).map(text => ({
@@ -148,7 +151,7 @@ function crashes({network, run}: Look): readonly Harm[] {
 }
 
 /** A service may be unhealthy while a fault lasts. Each was healthy before the first step, or the run would not have begun. */
-function unrecovered({run}: Look): readonly Harm[] {
+function unrecovered({run}: WatchedRun): readonly Harm[] {
 	return checksAfterRepair(run)
 		.filter(({isHealthy}) => !isHealthy)
 		.map(check => ({
@@ -160,8 +163,8 @@ function unrecovered({run}: Look): readonly Harm[] {
 
 type Outage = {readonly name: string; readonly span: Span; readonly bootMs?: number};
 
-function guestsDown(look: Look): readonly Harm[] {
-	const {network, run, watched} = look;
+function guestsDown(watchedRun: WatchedRun): readonly Harm[] {
+	const {network, run, watched} = watchedRun;
 	const outages = downtimeOf(network, run).guests.flatMap(guest => {
 		const {name, hung} = guest;
 		const downs = clip(downSpans(network, run, guest), watched).filter(
@@ -169,14 +172,14 @@ function guestsDown(look: Look): readonly Harm[] {
 		);
 		const stalls = complement(downs, watched)
 			.flatMap(running => clip(hung, running))
-			.filter(span => isLong(look, span));
+			.filter(span => isLong(watchedRun, span));
 		const unmentioned = (spans: readonly Span[], limit: Claim['kind']) =>
 			spans
 				.filter(
 					span =>
-						!['service', 'users'].some(kind => isMentioned(look, `${kind}:${name}`, span)) &&
-						!isLimited(look, limit, span) &&
-						(hasStoppedIn(guest, span) || !isLimited(look, 'stall', span)),
+						!['service', 'users'].some(kind => isMentioned(watchedRun, `${kind}:${name}`, span)) &&
+						!isLimited(watchedRun, limit, span) &&
+						(hasStoppedIn(guest, span) || !isLimited(watchedRun, 'stall', span)),
 				)
 				.map(span => ({
 					name,
@@ -191,22 +194,22 @@ function guestsDown(look: Look): readonly Harm[] {
 		who: (names: readonly string[]) => guestsText(network, names),
 	} as const;
 	return [
-		...harmOf(
-			look,
+		...describeOutages(
+			watchedRun,
 			outages.filter(({isDown}) => isDown),
 			{...wording, about: 'guests', state: 'down'},
 		),
-		...harmOf(
-			look,
+		...describeOutages(
+			watchedRun,
 			outages.filter(({isDown}) => !isDown),
 			{...wording, about: 'storage', state: 'stalled'},
 		),
 	];
 }
 
-/** Guests that run and are out of their users' reach, looked at just before each fault ends. The fault that cuts off most. */
-function usersCutOff(look: Look): readonly Harm[] {
-	const {network, run} = look;
+/** Finds guests that run but are out of their users' reach, by looking just before each fault ends. Only the fault that cuts off most guests is reported. */
+function usersCutOff(watchedRun: WatchedRun): readonly Harm[] {
+	const {network, run} = watchedRun;
 	const {faults} = runTimeline(network, run);
 	const situation = followSituation(network);
 	const found: {
@@ -217,34 +220,35 @@ function usersCutOff(look: Look): readonly Harm[] {
 	for (const event of inOrder(run.events)) {
 		const isEnd = event.kind === 'fault' && event.action === 'heal';
 		const fault = isEnd ? faults.find(({id}) => id === event.id) : undefined;
-		if (fault !== undefined && isLong(look, fault)) {
+		if (fault !== undefined && isLong(watchedRun, fault)) {
 			const now = situation.read([]);
 			const cutOff = network.workload.services.flatMap(({name}) => {
 				const guest = runningGuest(network, name, now);
 				const isCutOff = guest !== null && whyCutOff(network, guest, now) !== null;
-				return isCutOff && !isMentioned(look, `users:${name}`, fault) ? guest : [];
+				return isCutOff && !isMentioned(watchedRun, `users:${name}`, fault) ? guest : [];
 			});
-			const who = whoseUsers(cutOff.map(one => someUsers(network, one, now))) ?? 'users';
+			const who =
+				whoseUsers(cutOff.map(cutOffGuest => someUsers(network, cutOffGuest, now))) ?? 'users';
 			found.push({names: cutOff.map(({guest}) => guest.name), who, fault});
 		}
 		situation.see(event);
 	}
-	const [most] = found.sort((a, b) => b.names.length - a.names.length);
-	const [guest] = most?.names ?? [];
-	if (most === undefined || guest === undefined) {
+	const [widest] = found.sort((a, b) => b.names.length - a.names.length);
+	const [guest] = widest?.names ?? [];
+	if (widest === undefined || guest === undefined) {
 		return [];
 	}
-	const atMs = most.fault.toMs - 1;
+	const atMs = widest.fault.toMs - 1;
 	const broken = brokenWords(faults.filter(fault => lastsTo(fault, atMs)));
-	const text = `${most.who} could not reach ${guestsText(network, most.names)} while ${broken}${assumedWords(network, most.names)}`;
-	const spareMs = HARM_MS.diskTimeout - lengthOf(most.fault);
-	const waits = [waitBehindOutage(look, {span: most.fault, spareMs})];
+	const text = `${widest.who} could not reach ${guestsText(network, widest.names)} while ${broken}${assumedWords(network, widest.names)}`;
+	const spareMs = HARM_MS.diskTimeout - lengthOf(widest.fault);
+	const waits = [waitBehindOutage(watchedRun, {span: widest.fault, spareMs})];
 	return [
-		{kind: 'users', text, symptom: {atMs, about: 'users', guest}, size: most.names.length, waits},
+		{kind: 'users', text, symptom: {atMs, about: 'users', guest}, size: widest.names.length, waits},
 	];
 }
 
-function outOfMemory({network, run, repairMs, claims}: Look): readonly Harm[] {
+function outOfMemory({network, run, repairMs, claims}: WatchedRun): readonly Harm[] {
 	const reported = [...claims.values()]
 		.flat()
 		.flatMap(({asked, lacksMemory}) => (lacksMemory === true && 'name' in asked ? asked.name : []));
@@ -254,24 +258,28 @@ function outOfMemory({network, run, repairMs, claims}: Look): readonly Harm[] {
 		.map(({text}) => ({kind: 'guests', text, symptom: {atMs: repairMs, about: 'other'}}));
 }
 
-function othersDown(look: Look): readonly Harm[] {
-	const {guests, stores, addresses} = downtimeOf(look.network, look.run);
+function othersDown(watchedRun: WatchedRun): readonly Harm[] {
+	const {guests, stores, addresses} = downtimeOf(watchedRun.network, watchedRun.run);
 	const outagesOf = (subjects: typeof addresses, kind: Claim['kind']): readonly Outage[] =>
 		subjects.flatMap(({name, away}) =>
-			clip(away, look.watched)
-				.filter(span => isLong(look, span) && !isMentioned(look, `${kind}:${name}`, span))
+			clip(away, watchedRun.watched)
+				.filter(
+					span => isLong(watchedRun, span) && !isMentioned(watchedRun, `${kind}:${name}`, span),
+				)
 				// A stall that ends by itself counts by what it does to the guests.
-				.filter(span => kind !== 'storage' || guests.length === 0 || lastsTo(span, look.repairMs))
+				.filter(
+					span => kind !== 'storage' || guests.length === 0 || lastsTo(span, watchedRun.repairMs),
+				)
 				.map(span => ({name, span})),
 		);
 	return [
-		...harmOf(look, outagesOf(stores, 'storage'), {
+		...describeOutages(watchedRun, outagesOf(stores, 'storage'), {
 			kind: 'storage',
 			about: 'storage',
 			who: named,
 			state: 'unusable',
 		}),
-		...harmOf(look, outagesOf(addresses, 'address'), {
+		...describeOutages(watchedRun, outagesOf(addresses, 'address'), {
 			kind: 'addresses',
 			about: 'other',
 			who: named,
@@ -280,14 +288,15 @@ function othersDown(look: Look): readonly Harm[] {
 	];
 }
 
-function noQuorum(look: Look): readonly Harm[] {
-	const {network, run, watched} = look;
+function noQuorum(watchedRun: WatchedRun): readonly Harm[] {
+	const {network, run, watched} = watchedRun;
 	const timeline = runTimeline(network, run);
 	const span = longestLossOfQuorum(timeline.nodes, watched);
-	const isTold = isMentioned(look, 'quorate', span) || isLimited(look, 'without-quorum', span);
-	return timeline.nodes.length === 0 || isTold || !isLong(look, span)
+	const isCovered =
+		isMentioned(watchedRun, 'quorate', span) || isLimited(watchedRun, 'without-quorum', span);
+	return timeline.nodes.length === 0 || isCovered || !isLong(watchedRun, span)
 		? []
-		: harmOf(look, [{name: 'the cluster', span}], {
+		: describeOutages(watchedRun, [{name: 'the cluster', span}], {
 				kind: 'quorum',
 				about: 'quorum',
 				who: named,
@@ -295,22 +304,22 @@ function noQuorum(look: Look): readonly Harm[] {
 			});
 }
 
-function resets(look: Look): readonly Harm[] {
-	const {network, run} = look;
+function resets(watchedRun: WatchedRun): readonly Harm[] {
+	const {network, run} = watchedRun;
 	const events = run.events
 		.filter(isReset)
-		.filter(({atMs}) => !isLimited(look, 'reset', {fromMs: atMs, toMs: atMs}));
+		.filter(({atMs}) => !isLimited(watchedRun, 'reset', {fromMs: atMs, toMs: atMs}));
 	const [first] = events;
 	const nodes = resetNodes(events);
 	const text = `${nodesText(network, nodes)} ${oneOrMany(nodes, 'was', 'were')} reset by ${resetterOf(network)}`;
-	const waits = events.map(({atMs}) => waitBehindHarm(look, atMs));
+	const waits = events.map(({atMs}) => waitBehindHarm(watchedRun, atMs));
 	return first === undefined
 		? []
 		: [{kind: 'reset', text, symptom: {atMs: first.atMs, about: 'reset'}, waits}];
 }
 
-/** A refused reload keeps quorum, so nothing else shows it. */
-function configFailed({run, claims}: Look): readonly Harm[] {
+/** Reports trouble with corosync.conf after the last claim about it. A refused reload keeps quorum, so nothing else would show it. */
+function configFailed({run, claims}: WatchedRun): readonly Harm[] {
 	const marksMs = (claims.get('config') ?? []).flatMap(({mark}) => mark?.atMs ?? []);
 	return configTroubles(inOrder(run.events))
 		.filter(({atMs}) => marksMs.every(markMs => markMs < atMs))
@@ -321,8 +330,8 @@ function configFailed({run, claims}: Look): readonly Harm[] {
 		}));
 }
 
-/** Too long to sit out, or ended only by the repair. */
-function isLong({repairMs}: Look, span: Span): boolean {
+/** Whether an outage is harm: it outlasts the guests' disk timeout, or it is not brief and lasts until the repair. */
+function isLong({repairMs}: WatchedRun, span: Span): boolean {
 	return (
 		lengthOf(span) > HARM_MS.diskTimeout ||
 		(lengthOf(span) >= HARM_MS.outage && lastsTo(span, repairMs))
@@ -332,10 +341,11 @@ function isLong({repairMs}: Look, span: Span): boolean {
 const lastsTo = ({fromMs, toMs}: Span, atMs: number): boolean => fromMs < atMs && atMs <= toMs;
 
 /**
- * A claim about a moment mentions the outage that it finds, and one whose end it waited for. It says nothing about a later
- * one, nor about one that only a repair ended.
+ * Whether a claim about this subject covers the outage. It covers one that is under way at its moment, and one whose end it waited for. For example,
+ * a claim that a guest runs within three minutes of a crash covers the restart. It covers neither a later outage, nor an earlier one that only a
+ * repair ended.
  */
-function isMentioned({claims, run}: Look, subject: string, span: Span): boolean {
+function isMentioned({claims, run}: WatchedRun, subject: string, span: Span): boolean {
 	return (claims.get(subject) ?? []).some(({mark}) => {
 		if (mark === null || span.fromMs > mark.atMs || span.toMs <= mark.sinceMs) {
 			return false;
@@ -352,12 +362,16 @@ function isMentioned({claims, run}: Look, subject: string, span: Span): boolean 
 	});
 }
 
-/** Whether a claim about all the time up to its moment limits this span. Time without quorum is counted only up to there. */
-function isLimited({claims, repairMs, run}: Look, kind: Claim['kind'], span: Span): boolean {
+/**
+ * Whether a claim that sets a limit, such as on downtime, covers this span. Such a claim counts the time up to its own moment. So a pass covers a
+ * loss of quorum only if that had ended by then, or the faults had been repaired.
+ */
+function isLimited({claims, repairMs, run}: WatchedRun, kind: Claim['kind'], span: Span): boolean {
 	const neededMs = kind === 'without-quorum' ? Math.min(span.toMs, repairMs) : span.fromMs;
 	const isCounted = ({since}: JudgedClaim['expectation'], {startSeq = 0}: Mark): boolean => {
 		const start = run.events.find(
-			({seq, kind: own}) => seq >= startSeq && (since === undefined || own === 'expectation'),
+			({seq, kind: eventKind}) =>
+				seq >= startSeq && (since === undefined || eventKind === 'expectation'),
 		);
 		return start !== undefined && start.atMs <= (since === undefined ? span.toMs : span.fromMs);
 	};
@@ -376,9 +390,9 @@ type Wording = Pick<Harm, 'kind'> &
 		readonly state: string;
 	};
 
-/** One for those that stayed down, one for those that came back by themselves. */
-function harmOf(
-	{network, run, watched, repairMs}: Look,
+/** Words outages as harm, one for each way in which they ended. Those that lasted until the repair or beyond come before those that ended by themselves. */
+function describeOutages(
+	{network, run, watched, repairMs}: WatchedRun,
 	outages: readonly Outage[],
 	{kind, about, who, state}: Wording,
 ): readonly Harm[] {
@@ -392,21 +406,21 @@ function harmOf(
 		return '';
 	};
 	return [...groupBy(outages, endingOf)]
-		.sort(([one], [other]) => Number(one === '') - Number(other === ''))
-		.map(([ending, own]) => {
-			const names = [...new Set(own.map(({name}) => name))];
-			const lengths = own.map(({span, bootMs = 0}) => ({longestMs: lengthOf(span) + bootMs}));
+		.sort(([ending], [other]) => Number(ending === '') - Number(other === ''))
+		.map(([ending, group]) => {
+			const names = [...new Set(group.map(({name}) => name))];
+			const lengths = group.map(({span, bootMs = 0}) => ({longestMs: lengthOf(span) + bootMs}));
 			const howLong = ending === '' ? `for ${lengthText(lengths)}` : ending;
-			const [{span}] = own;
+			const [{span}] = group;
 			const atMs = lastsTo(span, repairMs) ? repairMs - 1 : (span.fromMs + span.toMs) / 2;
 			const text = `${who(names)} ${oneOrMany(names, 'was', 'were')} ${state} ${howLong}`;
 			const size = lengths.reduce((sum, {longestMs}) => sum + longestMs, 0);
 			// A stop is harm however short it is, and a pause only once guests' disks time out.
 			const harmlessMs = state === 'down' ? 0 : HARM_MS.diskTimeout;
-			const waits = own.map(one =>
+			const waits = group.map(outage =>
 				waitBehindOutage(
 					{network, run},
-					{span: one.span, spareMs: harmlessMs - lengthOf(one.span)},
+					{span: outage.span, spareMs: harmlessMs - lengthOf(outage.span)},
 				),
 			);
 			return {kind, text, symptom: {atMs, about}, size, waits};

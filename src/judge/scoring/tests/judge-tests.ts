@@ -1,4 +1,4 @@
-/** Each scenario that is a test, with all its targets and seeds as one: every claim shows the run in which it fared worst. */
+/** Judges each scenario that is a test. Its runs for all targets and seeds become one result, in which every claim shows the run where it fared worst. */
 import {groupBy} from '../../../core/group-by.ts';
 import {counted} from '../../../core/text.ts';
 import {isFillIn} from '../../../engines/interface/fill-in.ts';
@@ -14,7 +14,7 @@ import {explained} from './explained.ts';
 import {overallOutcome, worstOutcome} from './outcome.ts';
 import type {ClaimResult, TestResult} from './schema.ts';
 
-/** Nothing for a run without tests; no `outcome` where other scenarios ran as well, to prove the design. */
+/** Returns nothing if no scenario was a test. There is no overall `outcome` if other scenarios ran as well, because the verdict then decides. */
 export function judgeTests(
 	network: Network,
 	runs: readonly ScenarioRun[],
@@ -36,7 +36,7 @@ const OUTCOME_RANKS = {failed: 3, 'could-not-tell': 2, passed: 1, skipped: 0};
 export const outcomeOfRuns = (
 	network: Network,
 	runs: readonly ScenarioRun[],
-): TestResult['outcome'] => worstOutcome(runs.map(run => outcomeOf(assessRun(network, run))));
+): TestResult['outcome'] => worstOutcome(runs.map(run => judgeRunOutcome(assessRun(network, run))));
 
 export const worstRun = (
 	network: Network,
@@ -45,11 +45,12 @@ export const worstRun = (
 	worstOf([assessRun(network, first), ...others.map(run => assessRun(network, run))]).run;
 
 function worstOf(all: readonly [Assessed, ...Assessed[]]): Assessed {
-	const harmOfPass = (one: Assessed): number => (outcomeOf(one) === 'passed' ? one.harm.length : 0);
+	const countHarmIfPassed = (assessed: Assessed): number =>
+		judgeRunOutcome(assessed) === 'passed' ? assessed.harm.length : 0;
 	const [worst = all[0]] = all.toSorted(
 		(a, b) =>
-			OUTCOME_RANKS[outcomeOf(b)] - OUTCOME_RANKS[outcomeOf(a)] ||
-			harmOfPass(b) - harmOfPass(a) ||
+			OUTCOME_RANKS[judgeRunOutcome(b)] - OUTCOME_RANKS[judgeRunOutcome(a)] ||
+			countHarmIfPassed(b) - countHarmIfPassed(a) ||
 			limitUsed(b) - limitUsed(a),
 	);
 	return worst;
@@ -59,21 +60,23 @@ function judgeTest(network: Network, all: readonly [Assessed, ...Assessed[]]): T
 	const worst = worstOf(all);
 	const {run} = worst;
 	const {title = run.scenario, failsOnHarm, isRepeated, seeds, command = null} = run.test ?? {};
-	const [unwatched = null] = all.flatMap(one => one.unwatched ?? []);
-	const faults = all.flatMap(one =>
-		faultLinesOf(network, one.run).map(line => ({run: one.run.id, ...line})),
+	const [unwatched = null] = all.flatMap(assessed => assessed.unwatched ?? []);
+	const faults = all.flatMap(assessed =>
+		faultLinesOf(network, assessed.run).map(line => ({run: assessed.run.id, ...line})),
 	);
 	return {
 		name: run.scenario,
 		title,
-		outcome: worstOutcome(all.map(outcomeOf)),
+		outcome: worstOutcome(all.map(judgeRunOutcome)),
 		reason: reasonOf(all),
 		faults,
 		claims: claimsOf(all),
-		// A test that fails on harm has a row for both.
-		...(failsOnHarm === true ? {harm: [], unwatched: null} : {harm: harmOf(all), unwatched}),
+		// A test with `failOnHarm` already reports both in one of its claims.
+		...(failsOnHarm === true
+			? {harm: [], unwatched: null}
+			: {harm: listWorstHarms(all), unwatched}),
 		...versionNoteOf(network, all),
-		runs: all.map(one => one.run.id),
+		runs: all.map(assessed => assessed.run.id),
 		worstRun: run.id,
 		happened: happenedIn(network, run, faults),
 		...explained(network, worst),
@@ -88,19 +91,19 @@ function versionNoteOf(
 	network: Network,
 	all: readonly Assessed[],
 ): Pick<TestResult, 'versionNote'> {
-	const hasPassed = worstOutcome(all.map(outcomeOf)) === 'passed';
+	const hasPassed = worstOutcome(all.map(judgeRunOutcome)) === 'passed';
 	const [note] = hasPassed ? all.flatMap(({run}) => versionNote(network, run) ?? []) : [];
 	return note === undefined ? {} : {versionNote: note};
 }
 
-/** A quiet story must not read as a fault that was survived, if the fault touched nothing. */
+/** Says in one line what happened. It counts the faults that touched nothing, so that they do not read like faults that were survived. */
 function happenedIn(
 	network: Network,
 	run: ScenarioRun,
 	faults: NonNullable<TestResult['faults']>,
 ): string | null {
 	const story = storyOf(network, run);
-	const {length} = faults.filter(one => one.run === run.id && one.touchedNothing);
+	const {length} = faults.filter(fault => fault.run === run.id && fault.touchedNothing);
 	return story === null || length === 0
 		? story
 		: `${story}; ${counted(length, 'fault')} touched nothing`;
@@ -117,7 +120,7 @@ function limitUsed({rows}: Assessed): number {
 }
 
 /** A run whose claims are all about things that the design lacks has tested nothing. */
-function outcomeOf({run, rows}: Assessed): TestResult['outcome'] {
+function judgeRunOutcome({run, rows}: Assessed): TestResult['outcome'] {
 	const has = (wanted: ClaimRow['status']): boolean => rows.some(({status}) => status === wanted);
 	if (has('fail')) {
 		return 'failed';
@@ -142,7 +145,7 @@ function reasonOf(all: readonly Assessed[]): string | null {
 	const unfinished = all.map(({run}) => run).filter(({reason}) => reason !== null);
 	const first = unfinished.find(({test}) => test?.isSkipped !== true) ?? unfinished[0];
 	if (first === undefined) {
-		return all.every(one => outcomeOf(one) === 'skipped')
+		return all.every(assessed => judgeRunOutcome(assessed) === 'skipped')
 			? 'The design has nothing that the expectations are about.'
 			: null;
 	}
@@ -153,27 +156,27 @@ function reasonOf(all: readonly Assessed[]): string | null {
 }
 
 function claimsOf(all: readonly Assessed[]): readonly ClaimResult[] {
-	const rows = all.flatMap(({run, rows: own}) => own.map(row => ({row, run})));
+	const rows = all.flatMap(({run, rows: runRows}) => runRows.map(row => ({row, run})));
 	const byClaim = [...groupBy(rows, ({row}) => writtenId(row)).values()];
 	return byClaim.map(ofBothEngines => {
-		const alike = ofOneEngine(ofBothEngines);
-		const [{row, run} = alike[0]] = alike.toSorted(
+		const claimRows = pickDecidingEngine(ofBothEngines);
+		const [{row, run} = claimRows[0]] = claimRows.toSorted(
 			(a, b) =>
 				RANKS[b.row.status] - RANKS[a.row.status] ||
 				(b.row.measured ?? Number.MAX_VALUE) - (a.row.measured ?? Number.MAX_VALUE),
 		);
 		const {moment, key, claim, status, cannotFail, measured, limit, place, turn} = row;
-		const times = `${alike.length} ${turn === null ? 'runs' : 'turns'}`;
-		const count = alike.filter(one => one.row.status === status).length;
-		const isAlike = alike.every(one => one.row.found === row.found);
+		const times = `${claimRows.length} ${turn === null ? 'runs' : 'turns'}`;
+		const count = claimRows.filter(entry => entry.row.status === status).length;
+		const isSameInAll = claimRows.every(entry => entry.row.found === row.found);
 		const label = labelOf(run, turn);
 		const tally = {
-			pass: isAlike ? `in each of ${times}` : `${label}, the worst of ${times}`,
+			pass: isSameInAll ? `in each of ${times}` : `${label}, the worst of ${times}`,
 			fail: `${label}; failed in ${count} of ${times}`,
 			unknown: `in ${count} of ${times}`,
 			'not-applicable': '',
 		}[status];
-		const found = alike.length === 1 || tally === '' ? row.found : `${row.found} (${tally})`;
+		const found = claimRows.length === 1 || tally === '' ? row.found : `${row.found} (${tally})`;
 		const command = status === 'pass' ? undefined : row.worst?.command;
 		const note = cannotFail && {cannotFail};
 		return {
@@ -193,28 +196,30 @@ function claimsOf(all: readonly Assessed[]): readonly ClaimResult[] {
 
 type RowOfRun = {readonly row: ClaimRow; readonly run: ScenarioRun};
 
-/** If the lab has judged one part of a claim and the simulator the rest, the lab's rows speak only where they are worse. */
-function ofOneEngine(rows: readonly [RowOfRun, ...RowOfRun[]]): readonly [RowOfRun, ...RowOfRun[]] {
-	const rankOf = (own: readonly RowOfRun[]): number =>
-		Math.max(...own.map(({row}) => RANKS[row.status]));
+/** If the lab has judged one part of a claim and the simulator the rest, returns the rows of one engine: the lab's only if they are worse. */
+function pickDecidingEngine(
+	rows: readonly [RowOfRun, ...RowOfRun[]],
+): readonly [RowOfRun, ...RowOfRun[]] {
+	const rankOf = (engineRows: readonly RowOfRun[]): number =>
+		Math.max(...engineRows.map(({row}) => RANKS[row.status]));
 	const byEngine = [...groupBy(rows, ({run}) => isFillIn(run)).values()];
 	return byEngine.toReversed().sort((a, b) => rankOf(b) - rankOf(a))[0] ?? rows;
 }
 
 /** Returns each kind of harm as it appears in the run where it lasted longest. */
-function harmOf(all: readonly Assessed[]): TestResult['harm'] {
+function listWorstHarms(all: readonly Assessed[]): TestResult['harm'] {
 	const found = all.flatMap(({run, harm}) =>
-		[...groupBy(harm, ({kind}) => kind)].map(([kind, own]) => ({run, kind, own})),
+		[...groupBy(harm, ({kind}) => kind)].map(([kind, harms]) => ({run, kind, harms})),
 	);
 	return [...groupBy(found, ({kind}) => kind)].flatMap(([kind, ofBothEngines]) => {
-		const [{run, own} = ofBothEngines[0]] = ofBothEngines.toSorted(
-			(a, b) => (b.own[0].size ?? 0) - (a.own[0].size ?? 0),
+		const [{run, harms} = ofBothEngines[0]] = ofBothEngines.toSorted(
+			(a, b) => (b.harms[0].size ?? 0) - (a.harms[0].size ?? 0),
 		);
-		const runs = ofBothEngines.filter(one => isFillIn(one.run) === isFillIn(run));
-		const count = all.filter(one => isFillIn(one.run) === isFillIn(run)).length;
+		const runs = ofBothEngines.filter(entry => isFillIn(entry.run) === isFillIn(run));
+		const count = all.filter(assessed => isFillIn(assessed.run) === isFillIn(run)).length;
 		const tally =
 			count === 1 ? '' : ` (${labelOf(run)}; such harm in ${runs.length} of ${count} runs)`;
-		return own.map(({text}) => ({kind, text: text + tally}));
+		return harms.map(({text}) => ({kind, text: text + tally}));
 	});
 }
 
@@ -223,7 +228,7 @@ function seedsOf(all: readonly Assessed[]): NonNullable<TestResult['seeds']> {
 	return {
 		tried: bySeed.map(([seed]) => seed),
 		passed: bySeed
-			.filter(([, own]) => worstOutcome(own.map(outcomeOf)) === 'passed')
+			.filter(([, seedRuns]) => worstOutcome(seedRuns.map(judgeRunOutcome)) === 'passed')
 			.map(([seed]) => seed),
 	};
 }

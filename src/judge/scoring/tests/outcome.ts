@@ -4,10 +4,10 @@ import type {Outcome, TestResult} from './schema.ts';
 
 type Tested = Pick<Result, 'outcome' | 'tests' | 'scenarios'>;
 
-const GRAVEST_FIRST = ['failed', 'could-not-tell', 'passed'] as const;
+const WORST_FIRST = ['failed', 'could-not-tell', 'passed'] as const;
 
 export function worstOutcome(outcomes: readonly TestResult['outcome'][]): TestResult['outcome'] {
-	return GRAVEST_FIRST.find(outcome => outcomes.includes(outcome)) ?? 'skipped';
+	return WORST_FIRST.find(outcome => outcomes.includes(outcome)) ?? 'skipped';
 }
 
 /** A run in which nothing ran does not pass. */
@@ -16,7 +16,7 @@ export function overallOutcome(tests: readonly TestResult[]): Outcome {
 	return worst === 'skipped' ? 'could-not-tell' : worst;
 }
 
-/** `null`: the run was to prove the design. */
+/** The overall outcome of a result's tests, or `null` if the run was to prove the design, so that its verdict counts. */
 export function outcomeOf(result: Tested): Outcome | null {
 	if (result.tests !== undefined) {
 		return result.outcome ?? null;
@@ -33,14 +33,22 @@ export function testsOf({tests, scenarios}: Tested): readonly TestResult[] {
 
 const OUTCOMES = {pass: 'passed', fail: 'failed', unknown: 'could-not-tell'} as const;
 
-/** It knows neither which claims were written as one, nor any harm: `recheck` finds both. */
+/**
+ * Builds a test from a scenario that an earlier release saved. That release stored neither which claims were written as one, nor any harm. `recheck`
+ * finds both.
+ */
 function olderTest({id, title, reason, happened, expectations}: ScenarioResult): TestResult {
 	return {
 		name: id,
 		title,
 		outcome: worstOutcome(expectations.map(({status}) => OUTCOMES[status])),
 		reason,
-		claims: expectations.map(one => ({...one, key: one.claim, measured: null, limit: null})),
+		claims: expectations.map(expectation => ({
+			...expectation,
+			key: expectation.claim,
+			measured: null,
+			limit: null,
+		})),
 		harm: [],
 		unwatched:
 			'An earlier release saved this run and did not look for other harm. `ringproof recheck` does.',

@@ -1,4 +1,7 @@
-/** What every test takes for granted: that the cluster forms, and that each fault takes place. Each gets a row only if it is not so. */
+/**
+ * The premises of every test, such as that the cluster forms and that each fault takes place. A premise gets a row in the test's result only if it
+ * does not hold.
+ */
 import {groupBy} from '../../../core/group-by.ts';
 import {followBeliefs, isWhole} from '../../../engines/interface/beliefs.ts';
 import {stallOf} from '../../../engines/interface/busyness.ts';
@@ -22,10 +25,10 @@ export function brokenPremises(network: Network, run: ScenarioRun): readonly Pre
 	return [
 		neverFormed(network, run),
 		deadContainers(network, run),
-		noTime(run),
+		findInstantFault(run),
 		findIgnoredOrder(network, run),
 		findUntriedSplit(network, run),
-	].filter(one => one !== null);
+	].filter(premise => premise !== null);
 }
 
 /** The shipped test tries single partitions, so it cannot clear settings that split the cluster only after more than that. */
@@ -43,7 +46,7 @@ function findUntriedSplit({cluster}: Network, {test, status}: ScenarioRun): Prem
 			};
 }
 
-/** A test that says on which node a guest has to run asks for itself whether the order was carried out. */
+/** Finds a step that the cluster refused to carry out. It is not reported if the test says on which node a guest has to run, because that claim shows it. */
 function findIgnoredOrder(network: Network, run: ScenarioRun): Premise | null {
 	const claims = (run.expectations ?? []).flatMap(expectation => expectation.claims);
 	if (claims.some(claim => claim.kind === 'service' && typeof claim.at !== 'string')) {
@@ -71,12 +74,12 @@ export const NO_TIME_KEY = 'for';
 /** A live lab needs some milliseconds from one step to the next, in which a fault does nothing. It is a guess. */
 const LIVE_STEP_MS = 10;
 
-/** A fault that lasted no time passes nothing. A process or a node that was killed and restarted has had its fault. */
-function noTime({events, evidence}: ScenarioRun): Premise | null {
+/** Finds a fault that ended as it began, and so tested nothing. A kill or a restart does not count, because it does its harm at once. */
+function findInstantFault({events, evidence}: ScenarioRun): Premise | null {
 	const faults = events.filter(event => event.kind === 'fault');
-	const hadNoTime = (own: readonly [FaultEvent, ...FaultEvent[]]): boolean => {
-		const [first, last = first] = [own[0], own.at(-1)];
-		const ends = own.filter(({action}) => action === 'heal');
+	const hadNoTime = (faultEvents: readonly [FaultEvent, ...FaultEvent[]]): boolean => {
+		const [first, last = first] = [faultEvents[0], faultEvents.at(-1)];
+		const ends = faultEvents.filter(({action}) => action === 'heal');
 		const inForceMs = Math.max(...ends.map(end => end.inForceMs ?? end.atMs - first.atMs));
 		const isRestart = endsProcess(first) || first.fault === 'node-restart';
 		const isTooShort = inForceMs <= (evidence === 'measured' ? LIVE_STEP_MS : 0);
@@ -94,21 +97,21 @@ function noTime({events, evidence}: ScenarioRun): Premise | null {
 			};
 }
 
-/** A shipped scenario that waits for the cluster under its fault asks just that, so a start after the repair comes too late. */
+/** Reports a cluster that never formed. A shipped scenario that waits for the cluster during its fault also fails if it forms only after the repair. */
 function neverFormed(network: Network, run: ScenarioRun): Premise | null {
 	// A lab that was not up in time for the first fault may itself be to blame.
 	if (run.status !== 'completed' && run.evidence === 'measured') {
 		return null;
 	}
 	const events = inOrder(run.events);
-	const isForGood = waitedInVain(network, events);
+	const hasNeverFormed = waitedInVain(network, events);
 	const isUnderFault =
 		run.test?.isByRequirements === true &&
 		waitedInVain(network, aroundPhase(events, 'faults').upToEnd);
-	if (!isForGood && !isUnderFault) {
+	if (!hasNeverFormed && !isUnderFault) {
 		return null;
 	}
-	const found = isForGood
+	const found = hasNeverFormed
 		? 'the nodes never joined in one cluster; `prove` without `--scenario` says why'
 		: 'the nodes joined in one cluster only after the repair';
 	const row = {key: 'formed', claim: 'the cluster forms'};
@@ -118,17 +121,22 @@ function neverFormed(network: Network, run: ScenarioRun): Premise | null {
 	}
 	return {
 		...row,
-		status: isForGood && isRecoveryCutShort(network, run) ? 'unknown' : 'fail',
+		status: hasNeverFormed && isRecoveryCutShort(network, run) ? 'unknown' : 'fail',
 		found,
 	};
 }
 
-/** A wait for the cluster also covers storage and guests, and only the nodes that corosync.conf lists. So the memberships have to agree. */
+/**
+ * Whether every wait for the cluster timed out, and the nodes really never joined. A timeout alone does not show that: the wait also covers storage
+ * and guests, and only the nodes that corosync.conf lists. So the memberships in the history are checked too.
+ */
 function waitedInVain(network: Network, events: readonly HistoryEvent[]): boolean {
 	if (network.cluster === null) {
 		return aroundPhase(events, 'bring-up').during.some(
-			one =>
-				one.kind === 'waited' && one.condition === WAITED.workloadWhole && one.outcome === 'limit',
+			event =>
+				event.kind === 'waited' &&
+				event.condition === WAITED.workloadWhole &&
+				event.outcome === 'limit',
 		);
 	}
 	const waits = events

@@ -160,9 +160,9 @@ function stateGuess(text: string, section: string, values: Part): string {
 }
 
 /** The verdict that a forecast would get if its runs showed nothing new. */
-const findGravestState = ({findings}: Result): string =>
-	['blocks', 'to-decide'].find(gravest =>
-		findings.some(({id, state}) => id !== 'untested' && state === gravest),
+const findWorstState = ({findings}: Result): string =>
+	['blocks', 'to-decide'].find(wanted =>
+		findings.some(({id, state}) => id !== 'untested' && state === wanted),
 	) ?? 'ready';
 
 function refuteIndependence(text: string, forecast: Result): Refutations {
@@ -172,8 +172,8 @@ function refuteIndependence(text: string, forecast: Result): Refutations {
 		.map(([name, [section, ...ends]]) => {
 			const turning = ends.find(
 				values =>
-					findGravestState(withoutAdvice(stateGuess(text, section, values))) !==
-					findGravestState(forecast),
+					findWorstState(withoutAdvice(stateGuess(text, section, values))) !==
+					findWorstState(forecast),
 			);
 			return unless(
 				turning === undefined,

@@ -47,7 +47,7 @@ const GUEST_GATES = [
 	'disks-fit',
 ];
 
-const answerTo = (result: Result, id: string) => answersOf(result).find(one => one.id === id);
+const answerTo = (result: Result, id: string) => answersOf(result).find(answer => answer.id === id);
 
 /** An answer's exceptions are these rows, and one that has a tick has none of them. */
 function counts(result: Result, id: 'quorum' | 'guests', isLost: (row: Row) => boolean): boolean {
@@ -126,7 +126,7 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 				has(row, 'users', 'down', 'corrupts') ||
 				(row.status === 'violated' && has(row, 'users', 'interrupted')),
 		),
-	'the marks of the answers are no graver than the verdict': result =>
+	'the marks of the answers are no worse than the verdict': result =>
 		answersOf(result).every(
 			({tone}) =>
 				(tone !== 'fail' || result.verdict === 'not-ready') &&
@@ -209,7 +209,7 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 		const {mark, idle, loaded, afterFailure} = answers.latency ?? {};
 		return (
 			mark !== 'pass' ||
-			[idle, loaded, afterFailure].every(one => !one || (one.highMs ?? Infinity) < 2)
+			[idle, loaded, afterFailure].every(range => !range || (range.highMs ?? Infinity) < 2)
 		);
 	},
 	'only a yes has a tick, and every other answer has its exception in its first sentence': result =>
@@ -252,7 +252,7 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 		result =>
 			storedAnswers(result).every(
 				({mark, findings}) =>
-					findings.every(id => result.findings.some(one => one.id === id)) &&
+					findings.every(id => result.findings.some(finding => finding.id === id)) &&
 					(findings.length > 0 || (mark !== 'fail' && mark !== 'risk')),
 			),
 	'no cable or switch blocks while the purpose accepts a failure that stops as many guests':

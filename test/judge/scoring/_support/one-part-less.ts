@@ -26,7 +26,9 @@ export function removalsOf(spec: DesignSpec): readonly Removal[] {
 		),
 	].map(path => ({name: path.join('.'), path}));
 	const kinds = groupBy(all, ({name}) => name.replace(/\d+/, ''));
-	return [...kinds.values()].flatMap(alike => [...new Set([alike[0], ...alike.slice(-1)])]);
+	return [...kinds.values()].flatMap(sameKind => [
+		...new Set([sameKind[0], ...sameKind.slice(-1)]),
+	]);
 }
 
 /** Returns `null` if the design is refused without that part. */
@@ -48,15 +50,15 @@ export function judgedWithout(spec: DesignSpec, {path}: Removal) {
 /** Says what improves without which part. A cable less is the repair for a loop, so such a design is left out. */
 export function improvementsOf(text: string) {
 	const [spec, network] = [specOf(text), networkOf(text)];
-	const whole = judge({network, runs: []});
+	const complete = judge({network, runs: []});
 	const judged = (broadcastLoops(network).length > 0 ? [] : removalsOf(spec)).flatMap(removal => {
 		const less = judgedWithout(spec, removal);
 		return less === null ? [] : {name: removal.name, less};
 	});
 	const broken = judged.flatMap(({name, less}) => {
 		return [
-			...listWorse('verdict', less, whole).map(() => `the verdict is ${less.verdict}`),
-			...listWorse('answer', less, whole)
+			...listWorse('verdict', less, complete).map(() => `the verdict is ${less.verdict}`),
+			...listWorse('answer', less, complete)
 				.filter(({question, markTrend}) => question !== 'latency' && markTrend < 0)
 				.map(
 					({question, before, after}) => `${question}: “${after.text}” becomes “${before.text}”`,

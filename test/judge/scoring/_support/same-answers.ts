@@ -43,7 +43,7 @@ export async function differingFormats(run: ReportInput): Promise<readonly strin
 			: [`the screen has another mark for ${name}`]),
 		...findings
 			.filter(({id, state}) => ids.includes(id) && state !== 'accepted')
-			.filter(one => !bare(verbose).includes(bare(one.text)))
+			.filter(finding => !bare(verbose).includes(bare(finding.text)))
 			.map(({id}) => `the details hide ${id}, which is behind ${name}`),
 	]);
 }
