@@ -6,7 +6,7 @@ import type {resultSchema} from './result.schema.ts';
 /** A result as any release has saved it. */
 export type StoredResult = DeepReadonly<z.infer<typeof resultSchema>>;
 
-/** What earlier releases did not save, and `upToDate` adds. */
+/** What earlier releases did not save, and `upgradeResult` adds. */
 type Added = 'findings' | 'answers' | 'nextSteps';
 
 export type Result = Omit<StoredResult, Added> & {

@@ -143,7 +143,7 @@ export function scoreGain(before: Scored, after: Scored): number {
 
 type Scored = Pick<Result, 'findings' | 'verdict' | 'score'>;
 
-/** Recovers the risk points from a stored score, by inverting the formula of `scoreOf`. */
+/** Recovers the risk points from a stored score, by inverting the formula of `calculateScore`. */
 function riskPointsIn(result: Scored): number {
 	const costs = result.findings.map(({id, scoreCost = 0}) => (id === UNTESTED ? 0 : scoreCost));
 	const bandCost =

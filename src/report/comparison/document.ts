@@ -1,18 +1,22 @@
 /** Turns a comparison into a readable document: the conclusion first, then only the differences. */
-import {counted} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {priceText} from '../../core/money.ts';
+import {counted} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {damagesData, freezesCluster, staysDown} from '../../judge/impact/index.ts';
 import {CONSEQUENCE_WORDS, failuresText} from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {EVIDENCE_TAGS, scoreText, standingWords, STATUS_WORDS} from '../words.ts';
+import {failureKind} from '../../model/network/failure-ids.ts';
 import {aside, facts, list, section, table} from '../document/blocks.ts';
 import type {Blocks, Document, Item} from '../document/document.types.ts';
 import {findingItem} from '../sections/findings.ts';
-import {standingOf} from '../summary/findings.ts';
 import {answersOf} from '../summary/answers.ts';
 import {comparedDowntime, downtimeNotes, downtimeText} from '../summary/downtime.ts';
-import {failureKind} from '../../model/network/failure-ids.ts';
+import {standingOf} from '../summary/findings.ts';
+import type {HardwareItem} from '../summary/hardware.ts';
+import {namesText} from '../summary/order.ts';
+import type {TradeOff} from '../summary/trade-off.ts';
+import {EVIDENCE_TAGS, scoreText, standingWords, STATUS_WORDS} from '../words.ts';
 import {describeMerit} from './change-text.ts';
 import type {
 	CheckComparison,
@@ -28,9 +32,8 @@ import {
 	NOT_COMPARED,
 	type RankedPair,
 } from './conclusion.ts';
-import {hardwareTexts} from './hardware.ts';
-import {hasPrices, totalCell} from './price.ts';
 import {haveOneLimit, ownFindings} from './differing-findings.ts';
+import {hasPrices, totalCell} from './price.ts';
 
 type Options = {
 	/** Whether to include what is equal in both designs, and what does not apply to one of them. */
@@ -245,3 +248,39 @@ function checkItem({title, status, reason, change, gate}: CheckComparison): Item
 		details: [change === 'same' ? null : facts(reasons)],
 	};
 }
+
+/** Describes the hardware that the second design adds, drops or changes. */
+function hardwareTexts({added, removed, changed}: TradeOff): readonly string[] {
+	const pieces = (verb: string, item: HardwareItem): string => {
+		const facts = factsOf(item)
+			.slice(1)
+			.filter(text => text !== '');
+		return `${verb} ${item.names.length} × ${item.item}${facts.length === 0 ? '' : ` (${facts.join('; ')})`}`;
+	};
+	const differing = (item: HardwareItem, other: HardwareItem): string =>
+		factsOf(item)
+			.filter(text => text !== '' && !factsOf(other).includes(text))
+			.join('; ') || 'not stated';
+	return [
+		...added.map(item => pieces('adds', item)),
+		...removed.map(item => pieces('drops', item)),
+		...changed.map(
+			({before, after}) =>
+				`${namesText(after.names)}: ${differing(before, after)} → ${differing(after, before)}`,
+		),
+	];
+}
+
+const factsOf = ({
+	item,
+	specification,
+	ports,
+	price,
+	monthlyEur,
+}: HardwareItem): readonly string[] => [
+	item,
+	specification,
+	ports && `ports: ${ports}`,
+	price === null ? '' : `${priceText(price)} each`,
+	monthlyEur === null ? '' : `${priceText({amount: monthlyEur, currency: 'EUR'})} a month each`,
+];

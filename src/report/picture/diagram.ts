@@ -1,15 +1,14 @@
 /** What the picture shows: a box for each device, or for each set of servers with the same wiring, and their links. */
-import {memberIds} from '../../model/network/queries/lookup.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges, naturalOrder} from '../../core/name-ranges.ts';
-import type {Device, Network} from '../../model/network/network.types.ts';
-import {wrapped} from '../wrap.ts';
 import {counted} from '../../core/text.ts';
+import type {Device, Network} from '../../model/network/network.types.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
+import {wrapped} from '../wrap.ts';
 import {iconOf} from './icons.ts';
 import {legendOf} from './legend.ts';
 import {linksOf} from './links.ts';
 import type {Box, Diagram, Group, Link, PictureOptions, Risk} from './picture.types.ts';
-import {risksOf} from './risks.ts';
 import {isGateway, isMember} from './sides.ts';
 import {arrayGroups, isStorage, storageWords} from './storage.ts';
 
@@ -184,3 +183,40 @@ function foldedLinks(links: readonly Link[], boxes: readonly Box[]): readonly Li
 		tunnels: same.flatMap(({link}) => link.tunnels),
 	}));
 }
+
+/** With more shared risks than this, only feeds and single points of failure are shown. */
+const RISKS_MAX = 6;
+
+/** Lists the power feeds and other shared risks that the picture shows. An array's chassis is left out, because it has a frame instead. */
+function risksOf(
+	network: Network,
+	groups: readonly Group[],
+	options: PictureOptions,
+): readonly Risk[] {
+	const {marked = new Set(), hidesRisks = false} = options;
+	const others = network.failureDomains.filter(
+		({id, kind}) =>
+			kind === 'shared-risk' &&
+			!network.power.some(({domain}) => domain === id) &&
+			!groups.some(group => group.id === id),
+	);
+	const shown = [
+		...network.power.map(({domain, title, devices}) => ({id: domain, title, devices, cables: []})),
+		...others.filter(
+			({id, devices}) => marked.has(id) || (others.length <= RISKS_MAX && devices.length > 1),
+		),
+	];
+	return hidesRisks
+		? []
+		: shown.map(({id, title, devices, cables}, index) => ({
+				id,
+				title,
+				devices,
+				cables,
+				letter: letterOf(index),
+				icon: index < network.power.length ? 'power' : 'shared-risk',
+			}));
+}
+
+const letterOf = (index: number): string =>
+	index < 26 ? String.fromCodePoint(65 + index) : String(index + 1);

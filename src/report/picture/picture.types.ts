@@ -1,4 +1,4 @@
-/** The topology picture: what is drawn (`Diagram`) and where it stands (`Picture`). All lengths are CSS pixels. */
+/** The topology picture: what is drawn (`Diagram`) and where it stands (`PictureLayout`). All lengths are CSS pixels. */
 import type {Cable, Device} from '../../model/network/network.types.ts';
 import type {ICON_ELEMENTS} from './icon-elements.ts';
 

@@ -1,24 +1,27 @@
 /** The report's first page, for the buyer: the verdict with the three answers, what each failure does, the next steps, and what it costs. */
+import {joined, oneOrMany} from '../../core/text.ts';
 import {gistOf} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {isMadeUp} from '../../model/network/compile/answered.ts';
+import type {Network} from '../../model/network/network.types.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Block, Blocks} from '../document/document.types.ts';
 import {blocksMarkup, prose} from '../document/html.ts';
 import {inLabSection} from '../in-lab.ts';
-import {type Markup, markup} from '../markup.ts';
+import {markup, type Markup} from '../markup.ts';
 import {pictureSection} from '../page/picture.ts';
 import type {ReportInput} from '../report.types.ts';
+import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
+import {explainScoreCap} from '../summary/score-cap.ts';
 import {listSilentRemedies} from '../summary/silent-failures.ts';
-import {shownSteps} from '../summary/steps.ts';
 import {goalText, triedText} from '../summary/standing.ts';
+import {shownSteps} from '../summary/steps.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
 import {answerList, evidenceText, termsText} from './answers.ts';
 import {briefOf} from './brief.ts';
-import {guessBlocks} from './guesses.ts';
 import {priceSection, purchaseText} from './purchase.ts';
 import {buyersStepBlocks} from './steps.ts';
 import {gapsOf, whatIfTable} from './what-if.ts';
-import {explainScoreCap} from '../summary/score-cap.ts';
 
 /** On paper, the gaps share out some of the room that the content leaves. */
 const GAP = markup`<div class="gap"></div>`;
@@ -89,3 +92,34 @@ const endedSupport = (result: Result) =>
 	result.findings
 		.filter(({id, state}) => id === 'release-supported' && state === 'note')
 		.map(finding => ({tone: 'note' as const, text: gistOf(finding, result)}));
+
+/**
+ * The only place where the first page mentions guesses: those that the buyer has to confirm, and in small print whether others matter. The others
+ * are written for an engineer, and are not listed.
+ */
+function guessBlocks(input: ReportInput): Blocks {
+	const toConfirm = [decidingGuessText(input), madeUpText(input.network)];
+	return [
+		text(toConfirm.filter(Boolean).join(' ')),
+		aside(dependenceText(input.result, 'The verdict')),
+	];
+}
+
+const SIZES = [
+	['guestCount', 'the number of guests'],
+	['guestSize', 'the size of a guest'],
+	['nodeMemory', 'the RAM of a node'],
+] as const;
+
+/** Marks the sizes that `init` made up, since the page prints them like any others. */
+function madeUpText(network: Network): string | null {
+	const madeUp = SIZES.flatMap(([size, words]) => (isMadeUp(network, size) ? words : []));
+	// The drafts of earlier releases do not record which cores and disks were given.
+	const areLeftOut = isMadeUp(network, 'nodeCores') || isMadeUp(network, 'nodeDisk');
+	const unstated = areLeftOut
+		? 'Cores and disks are shown only where you stated them.'
+		: 'It also guessed any cores and disks that you did not state.';
+	return madeUp.length === 0
+		? null
+		: `Ringproof guessed ${joined(madeUp)}, so check ${oneOrMany(madeUp, 'it', 'them')} before you order. ${unstated}`;
+}

@@ -1,7 +1,7 @@
 /** A finding before the score is known. */
 import {type Finding, STATES} from './schema.ts';
 
-/** `riskPoints` measure the finding's risk (see ../risk.ts). `scoreOf` turns them into its `scoreCost`. */
+/** `riskPoints` measure the finding's risk (see ../risk.ts). `calculateScore` turns them into its `scoreCost`. */
 export type FindingDraft = Omit<Finding, 'scoreCost'> & {readonly riskPoints: number};
 
 /** The default fields of a draft. */

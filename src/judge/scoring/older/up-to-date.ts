@@ -1,11 +1,23 @@
 /** Gives a result of an earlier release what every later one has, so that no reader has to know its age. */
-import type {Row} from '../../impact/index.ts';
-import {mainText, toActOn, type WithFindings} from '../findings/read.ts';
+import {losesQuorum, type Row} from '../../impact/index.ts';
+import type {Judged} from '../answers/answers.types.ts';
+import {decideAnswers} from '../answers/decide.ts';
+import type {Answer, Answers} from '../answers/schema.ts';
+import {findingsOn, isUnformed, standingOf, worded} from '../answers/standing.ts';
+import {ACCESS_UNCHECKED, isAccessUnchecked} from '../answers/unchecked-access.ts';
+import {graverFirst, PLAIN} from '../findings/draft.ts';
+import {
+	type Finding,
+	findingOfCheck,
+	mainText,
+	toActOn,
+	UNTESTED,
+	type WithFindings,
+} from '../findings/read.ts';
 import {shownRemedy} from '../findings/untried.ts';
 import type {NextStep} from '../next-steps.ts';
-import type {Result, StoredResult} from '../result.types.ts';
-import {rebuiltAnswers, withAccessCaveat} from './answers.ts';
-import {rebuiltFindings} from './findings.ts';
+import type {CheckResult, Result, StoredResult} from '../result.types.ts';
+import {factsOfOlderResult} from './figures.ts';
 
 export function upToDate(stored: StoredResult): Result {
 	const found = {
@@ -51,3 +63,88 @@ const withFenceMark = (row: Row): Row => ({
 		cell.text === OLDER_FENCE_TEXT ? {...cell, awaitsFence: true} : cell,
 	),
 });
+
+/** The text by which a remedy in a result without findings shows that its check waited for a run. It must stay as it is when today's messages change. */
+const OLDER_RUN_MARK = 'ringproof prove';
+
+const awaitedRun = ({remedy}: CheckResult): boolean => remedy?.includes(OLDER_RUN_MARK) === true;
+
+/** Rebuilds the findings of a result that was saved without them. Each of its reasons, which come from checks or missed expectations, becomes a finding. */
+function rebuiltFindings(result: StoredResult): readonly Finding[] {
+	const {reasons, checks, verdict} = result;
+	const isForecast = checks.every(({evidence}) => evidence === 'static');
+	const findings = [...new Set(reasons)].flatMap((text, index): Finding | readonly Finding[] => {
+		const matching = checks.filter(({reason}) => reason === text);
+		const check = matching.find(({status}) => status === 'fail') ?? matching[0];
+		if (check !== undefined) {
+			return check.status === 'pass' ||
+				(isForecast && check.status === 'unknown' && awaitedRun(check))
+				? []
+				: withFailures(findingOfCheck(check), result);
+		}
+		const {riskPoints: _, ...plain} = PLAIN;
+		const isOpen = verdict !== 'not-ready';
+		return {
+			...plain,
+			id: isOpen && isForecast ? UNTESTED : `reason:${index + 1}`,
+			state: 'blocks',
+			...(isOpen && {unanswered: true}),
+			title: text,
+			text,
+		};
+	});
+	return findings.sort(graverFirst);
+}
+
+/** The check of the required failures stands for the rows that break the requirements. */
+function withFailures(finding: Finding, {consequences}: StoredResult): Finding {
+	if (finding.id !== 'required-failures-survived') {
+		return finding;
+	}
+	const violated = consequences.filter(({status}) => status === 'violated');
+	return {
+		...finding,
+		failures: violated.map(({id}) => id),
+		questions: violated.some(losesQuorum) ? ['quorum'] : [],
+	};
+}
+
+/**
+ * Decides the answers of a result of 0.2.0 or earlier, from the figures that it has. Version 0.1.0 timed round trips without their ranges, and its
+ * first builds had no table of failures.
+ */
+function rebuiltAnswers(result: Judged): Answers {
+	const answers = decideAnswers(result, factsOfOlderResult(result));
+	const {latency, quorum} = answers;
+	const isFirstVersion = result.latency === undefined && !isUnformed(result);
+	const lacksTable = isFirstVersion && result.consequences.length === 0;
+	return {
+		...answers,
+		...(latency && isFirstVersion && {latency: {...latency, ...notJudged(result, 'latency')}}),
+		...(quorum && lacksTable && {quorum: {...quorum, ...notJudged(result, 'quorum')}}),
+	};
+}
+
+/** The answer to a question that the old version did not judge. A flaw that the run found still counts, but its title, worded as a pass, cannot be quoted. */
+function notJudged(result: Judged, question: 'latency' | 'quorum'): Answer {
+	const unworded = standingOf('unknown', findingsOn(result, question));
+	const opening =
+		unworded.state === 'no'
+			? 'Not assured: this run found a flaw that blocks.'
+			: 'Unknown: the version that saved this run did not judge it.';
+	return worded(unworded, [opening, 'Run `ringproof recheck`.']);
+}
+
+/** Results of 0.10.0 have this text in place of `isAccessUnchecked`, and earlier ones may lack both. */
+const OLDER_ACCESS_TEXT = 'Unknown whether users reach them: the design has no guest network.';
+
+function withAccessCaveat(answers: Answers, result: Pick<Judged, 'users'>): Answers {
+	const {guests} = answers;
+	if (guests === undefined || guests.isAccessUnchecked === true || !isAccessUnchecked(result)) {
+		return answers;
+	}
+	const text = guests.text.includes(OLDER_ACCESS_TEXT)
+		? guests.text
+		: `${guests.text} ${ACCESS_UNCHECKED}`;
+	return {...answers, guests: {...guests, text, isAccessUnchecked: true}};
+}
