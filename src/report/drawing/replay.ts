@@ -133,7 +133,7 @@ export function replayStage(network: Network, moment: Moment): Markup {
 		return index === -1 ? body : markup`<g ${part(index, 'bus')}>${body}</g>`;
 	});
 	const lines = picture.lines
-		.filter(({own}) => own.length > 0)
+		.filter(line => line.own.length > 0)
 		.map(line => {
 			const [cable] = line.cables;
 			const index =
