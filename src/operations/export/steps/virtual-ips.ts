@@ -45,7 +45,7 @@ export function virtualIpsStep(context: ExportContext): SetupStep | null {
 		packages: all.map(({address, holder}) => ({on: [holder.device], names: [address.kind]})),
 		files: devices.flatMap(device => [
 			...keepalivedFiles(context, device, held(device, 'keepalived')),
-			...held(device, 'ucarp').flatMap(holding => ucarpFiles(context, holding)),
+			...held(device, 'ucarp').flatMap(heldAddress => ucarpFiles(context, heldAddress)),
 		]),
 		commands: runEach(devices, device => {
 			const units = [

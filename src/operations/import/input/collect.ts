@@ -121,9 +121,9 @@ function grouped(pieces: readonly Placed[], keyOf: (piece: Placed) => string) {
 			crowded.set(key, `${key}:${machines.size}`);
 		}
 		const source = crowded.get(key) ?? key;
-		const sourceMachines = machines.get(source) ?? [];
-		sourceMachines.push(piece);
-		machines.set(source, sourceMachines);
+		const sourcePieces = machines.get(source) ?? [];
+		sourcePieces.push(piece);
+		machines.set(source, sourcePieces);
 	}
 	return {machines, crowded};
 }

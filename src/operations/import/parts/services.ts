@@ -111,14 +111,14 @@ export function servicesOf(
 		open.push(...questions.map(question => ({question, id, service})));
 	}
 	for (const [question, [text, mayFail]] of Object.entries(QUESTIONS)) {
-		const asking = open.filter(entry => entry.question === question);
-		const isPinned = asking.some(
+		const affected = open.filter(entry => entry.question === question);
+		const isPinned = affected.some(
 			({service}) => service.storage === undefined && service.replication === undefined,
 		);
-		if (asking.length > 0) {
+		if (affected.length > 0) {
 			notes.questions.push({
 				weight: 89,
-				text: text(listed(asking.map(({id}) => id))),
+				text: text(listed(affected.map(({id}) => id))),
 				path: ['services'],
 				...(mayFail && isPinned && PINNED),
 			});
