@@ -15,8 +15,8 @@ import {type Bracket, checkStep, merged, nodeSelector} from '../procedures/shell
 import {guestsCheck, redundancyCheck} from '../procedures/health.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 
-export const runningMembers = ({design, standing}: Start): readonly DeviceId[] =>
-	memberIds(design).filter(node => standing.quorate?.has(node) === true);
+export const runningMembers = ({design, surviving}: Start): readonly DeviceId[] =>
+	memberIds(design).filter(node => surviving.quorate?.has(node) === true);
 
 type CheckScope = {
 	readonly isNetwork: boolean;
@@ -25,8 +25,8 @@ type CheckScope = {
 };
 
 export function healthCheck(start: Start, {isNetwork, without = []}: CheckScope): Instruction {
-	const {design, down, standing} = start;
-	const off = new Set(design.devices.map(({id}) => id).filter(id => !standing.powered.has(id)));
+	const {design, down, surviving} = start;
+	const off = new Set(design.devices.map(({id}) => id).filter(id => !surviving.powered.has(id)));
 	const {text, commands} = redundancyCheck(design, {
 		members: runningMembers(start),
 		off,
@@ -83,10 +83,10 @@ export const keepsStorage = (before: SurvivingState, after: SurvivingState): boo
 		),
 	);
 
-export const hasAllStorage = ({design, standing}: Start): boolean =>
+export const hasAllStorage = ({design, surviving}: Start): boolean =>
 	sharedStores(design).every(({name, status}) =>
 		status.nodes.every(
-			node => !standing.powered.has(node) || standing.users.get(name)?.has(node) === true,
+			node => !surviving.powered.has(node) || surviving.users.get(name)?.has(node) === true,
 		),
 	);
 

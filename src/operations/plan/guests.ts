@@ -21,7 +21,7 @@ export type Evacuation = {
 type Request = {
 	readonly nodes: readonly DeviceId[];
 	/** The cluster's state while these nodes still run. */
-	readonly standing: SurvivingState;
+	readonly surviving: SurvivingState;
 	/** Nodes that take no guests. */
 	readonly closed: ReadonlySet<DeviceId>;
 	/** Guests that do not run. */
@@ -36,14 +36,14 @@ type Request = {
  */
 export function evacuate(
 	network: Network,
-	{nodes, standing, closed, off, tied}: Request,
+	{nodes, surviving, closed, off, tied}: Request,
 ): Evacuation {
 	const fates = guestFates(network, {
-		isUp: server => standing.powered.has(server) && !nodes.includes(server),
-		isQuorate: server => standing.quorate?.has(server) !== false && !closed.has(server),
+		isUp: server => surviving.powered.has(server) && !nodes.includes(server),
+		isQuorate: server => surviving.quorate?.has(server) !== false && !closed.has(server),
 		isFenced: () => true,
 		isMigration: true,
-		canUse: (store, server) => standing.users.get(store)?.has(server) === true,
+		canUse: (store, server) => surviving.users.get(store)?.has(server) === true,
 	});
 	const moves = new Map<Guest, DeviceId>();
 	const pinned: Guest[] = [];

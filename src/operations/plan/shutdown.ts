@@ -188,11 +188,11 @@ const healthyAgain = (start: Start): Gate => ({
 type Wave = {readonly servers: readonly DeviceId[]; readonly text: string};
 
 /** Groups the machines in shutdown order, so that those that others depend on stop last. Virtual ones stop with the guests. */
-function wavesOf({design, standing}: Start): readonly Wave[] {
+function wavesOf({design, surviving}: Start): readonly Wave[] {
 	const {cluster, workload} = design;
 	const stores = sharedStores(design);
 	const virtual = new Set(guestMachines(design).map(({machine}) => machine));
-	const isUp = (server: DeviceId): boolean => standing.powered.has(server) && !virtual.has(server);
+	const isUp = (server: DeviceId): boolean => surviving.powered.has(server) && !virtual.has(server);
 	const monitors = (workload.ceph?.monitors ?? []).map(({device}) => device);
 	const nodes = [
 		...new Set([

@@ -26,7 +26,8 @@ export type Given = {
 export type Start = Given & {
 	/** The network with the guests where they are now. */
 	readonly network: Network;
-	readonly standing: SurvivingState;
+	/** Which servers have power, quorum and storage when the plan starts. */
+	readonly surviving: SurvivingState;
 	/** What the parts that are down still cost, after the HA manager has done its work. */
 	readonly losses: readonly Loss[];
 	/** Guests that do not run. */
@@ -50,11 +51,11 @@ export function startOf(given: Given): Start {
 	const failure = together(design, down);
 	const failed = forecast(read, failure);
 	const recovered = isHaDisarmed ? read : withGuestsAt(read, failovers(read, failed));
-	const {standing, losses} = recovered === read ? failed : forecast(recovered, failure);
+	const {standing: surviving, losses} = recovered === read ? failed : forecast(recovered, failure);
 	const off = new Set(losses.filter(isGuestLoss).map(({subject}) => subject));
 	const {moves} = evacuate(recovered, {
 		nodes: [...maintenance],
-		standing,
+		surviving,
 		closed: maintenance,
 		off,
 	});
@@ -63,16 +64,16 @@ export function startOf(given: Given): Start {
 		([{name, highlyAvailable}]) => highlyAvailable && live?.guests.has(name) !== true,
 	);
 	const network = withGuestsAt(recovered, new Map(left));
-	return {...given, network, standing, losses, off, isHaDisarmed};
+	return {...given, network, surviving, losses, off, isHaDisarmed};
 }
 
 /** Returns the guests that run on without their disks. */
-export const hangingGuests = ({network, standing, off}: Start): readonly Guest[] =>
+export const hangingGuests = ({network, surviving, off}: Start): readonly Guest[] =>
 	network.workload.services.filter(
 		({name, server, storage}) =>
 			off.has(name) &&
-			standing.powered.has(server) &&
-			standing.users.get(storage)?.has(server) === false,
+			surviving.powered.has(server) &&
+			surviving.users.get(storage)?.has(server) === false,
 	);
 
 /** Returns the network for the forecast, with HA armed or disarmed. */
@@ -104,9 +105,12 @@ export function forecastAll(network: Network, failures: readonly Failure[]): rea
 	return found;
 }
 
-function failovers(network: Network, {failure, standing}: Forecast): Map<Guest, DeviceId> {
+function failovers(
+	network: Network,
+	{failure, standing: surviving}: Forecast,
+): Map<Guest, DeviceId> {
 	const removal = removalBy([failure.damage]);
-	const fates = fatesAfter(network, {standing, removal, unpowered: failure.unpowered});
+	const fates = fatesAfter(network, {standing: surviving, removal, unpowered: failure.unpowered});
 	return new Map(
 		[...fates].flatMap(([guest, {kind, target}]) =>
 			kind === 'failover' && target.kind === 'node' ? [[guest, target.node] as const] : [],

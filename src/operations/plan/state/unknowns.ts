@@ -72,11 +72,11 @@ export function withOtherCephParts(plan: Plan, {live}: Start): Plan {
 /** A warning about a node does not count if that node is down, or is the one to stop. */
 export function withWarnings(
 	plan: Plan,
-	{live, standing}: Start,
+	{live, surviving}: Start,
 	stopped: readonly Failure[],
 ): Plan {
 	const staysOn = (node: DeviceId): boolean =>
-		standing.powered.has(node) && !stopped.some(({dead}) => dead.has(node));
+		surviving.powered.has(node) && !stopped.some(({dead}) => dead.has(node));
 	return (live?.warnings ?? [])
 		.filter(({node}) => node === undefined || staysOn(node))
 		.reduce((sofar, warning) => withCondition(sofar, warning), plan);

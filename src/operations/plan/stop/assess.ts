@@ -26,7 +26,8 @@ export type Assessment = Evacuation & {
 	/** The stop together with what is down already. */
 	readonly failure: Failure;
 	readonly removal: Removal;
-	readonly standing: SurvivingState;
+	/** Which servers have power, quorum and storage during the stop. */
+	readonly surviving: SurvivingState;
 	/** Servers that run now and are off during the stop. */
 	readonly halted: readonly DeviceId[];
 	/** The nodes that keep running but lose quorum. */
@@ -41,7 +42,7 @@ export function assess(start: Start, parts: readonly Failure[]): Assessment {
 	const nodes = parts.filter(isServer).flatMap(({dead}) => [...dead]);
 	const evacuation = evacuate(start.network, {
 		nodes,
-		standing: start.standing,
+		surviving: start.surviving,
 		closed: maintenance,
 		off,
 		tied: start.live?.unmovable,
@@ -52,7 +53,7 @@ export function assess(start: Start, parts: readonly Failure[]): Assessment {
 		together(design, down),
 		failure,
 	]) as readonly [Forecast, Forecast];
-	const {standing} = after;
+	const surviving = after.standing;
 	const removal = removalBy([failure.damage]);
 	const reportedElsewhere = new Set([
 		...evacuation.pinned.map(({name}) => name),
@@ -71,10 +72,10 @@ export function assess(start: Start, parts: readonly Failure[]): Assessment {
 		network,
 		failure,
 		removal,
-		standing,
-		halted: [...start.standing.powered].filter(server => failure.dead.has(server)),
-		outvoted: [...(start.standing.quorate ?? [])].filter(
-			node => standing.powered.has(node) && standing.quorate?.has(node) !== true,
+		surviving,
+		halted: [...start.surviving.powered].filter(server => failure.dead.has(server)),
+		outvoted: [...(start.surviving.quorate ?? [])].filter(
+			node => surviving.powered.has(node) && surviving.quorate?.has(node) !== true,
 		),
 		losses: [...losses, ...addedLosses(usersLeftBehind(start.network, evacuation), losses)],
 		allLosses: after.losses,

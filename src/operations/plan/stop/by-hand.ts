@@ -13,11 +13,11 @@ import type {Assessment} from './assess.ts';
 
 /** The nodes that take guests during the stop. */
 function openNodes({start, halted}: Assessment): readonly DeviceId[] {
-	const {network, standing, maintenance} = start;
+	const {network, surviving, maintenance} = start;
 	return memberIds(network).filter(
 		node =>
-			standing.powered.has(node) &&
-			standing.quorate?.has(node) !== false &&
+			surviving.powered.has(node) &&
+			surviving.quorate?.has(node) !== false &&
 			!halted.includes(node) &&
 			!maintenance.has(node),
 	);
@@ -50,7 +50,7 @@ export function placesByHand(assessment: Assessment): ReadonlyMap<Guest, DeviceI
 				node =>
 					(partnerNode ?? node) === node &&
 					reachableHosts(guest).includes(node) &&
-					start.standing.users.get(guest.storage)?.has(node) !== false &&
+					start.surviving.users.get(guest.storage)?.has(node) !== false &&
 					free(node) >= guest.memoryBytes &&
 					isAllowedByRules(network, guest, node),
 			)

@@ -58,8 +58,8 @@ function doubtsAboutSpace({moves}: Assessment, live: Live): readonly string[] {
 	});
 }
 
-const isInService = ({start, standing}: Assessment, node: DeviceId): boolean =>
-	standing.powered.has(node) && !start.maintenance.has(node);
+const isInService = ({start, surviving}: Assessment, node: DeviceId): boolean =>
+	surviving.powered.has(node) && !start.maintenance.has(node);
 
 /** Lists each move with its possible targets. The HA manager may pick any node in service that the guest's rules allow. */
 export function migrationsOf(assessment: Assessment): readonly Migration[] {

@@ -12,7 +12,7 @@ import type {Assessment} from './assess.ts';
  * a link that exceeds the limit even when idle, only the added delay counts.
  */
 export function migrationDelay({start, moves}: Assessment): string | null {
-	const {design, down, standing} = start;
+	const {design, down, surviving} = start;
 	const limits = design.requirements.lines.filter(({metric}) => metric === 'rtt');
 	const nodes = new Set(
 		[...moves.keys()].filter(({kind}) => kind === 'vm').map(({server}) => server),
@@ -24,7 +24,7 @@ export function migrationDelay({start, moves}: Assessment): string | null {
 	const removal = removalBy([together(design, down).damage]);
 	const rings = (design.cluster?.rings ?? []).filter(({addresses}) => {
 		const [from, ...others] = addresses.filter(
-			({device}) => standing.quorate?.has(device) === true,
+			({device}) => surviving.quorate?.has(device) === true,
 		);
 		return from !== undefined && others.every(to => ringPath(design, {from, to}, removal) !== null);
 	});

@@ -29,11 +29,11 @@ export function liveObjection(assessment: Assessment): Objection | null {
 }
 
 /** Explains a lack of votes by a removed node that corosync still expects. The forecast alone would blame the design. */
-export function staleVotes({start, standing}: Assessment, found: Objection): Objection {
+export function staleVotes({start, surviving}: Assessment, found: Objection): Objection {
 	const {live, network} = start;
 	const {expected = 0, total = 0} = live?.votes ?? {};
 	const known = network.cluster === null ? expected : allVotes(network.cluster);
-	return expected > Math.max(known, total) && standing.quorate?.size === 0
+	return expected > Math.max(known, total) && surviving.quorate?.size === 0
 		? {
 				reason: `corosync expects ${expected} votes, and the design has ${known}; ${found.reason}`,
 				first: 'first remove the node that is gone from corosync’s node list',
@@ -75,7 +75,7 @@ function lastLink(assessment: Assessment, {links}: Live): Objection | null {
 	const broken = links.filter(({isConnected}) => !isConnected);
 	const fatal = broken.find(
 		({ends}) =>
-			ends.every(end => assessment.standing.quorate?.has(end) === true) &&
+			ends.every(end => assessment.surviving.quorate?.has(end) === true) &&
 			!keepsLink(
 				assessment,
 				ends,
@@ -102,7 +102,7 @@ function cephCopies(assessment: Assessment, {ceph, osds}: Live): Objection | nul
 	const downOn = (host: DeviceId): readonly string[] =>
 		(osds?.get(host) ?? []).filter(({isUp, isIn}) => !isUp && (isIn || !isClean)).map(({id}) => id);
 	const isThere = (host: DeviceId): boolean =>
-		assessment.standing.powered.has(host) && !leaving.includes(host);
+		assessment.surviving.powered.has(host) && !leaving.includes(host);
 	const shortage = shortageOf(layout, isThere, host => isThere(host) && downOn(host).length === 0);
 	const hosts = [...(osds?.keys() ?? [])];
 	const others = hosts.filter(isThere).flatMap(downOn);

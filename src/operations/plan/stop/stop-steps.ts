@@ -94,8 +94,8 @@ export function stopSteps(
 }
 
 /** Adds a check of corosync's links, because quorum alone does not show whether a spare link remains. */
-function withLinks(gate: Gate, {start, standing}: Assessment): Gate {
-	const quorate = [...(standing.quorate ?? [])];
+function withLinks(gate: Gate, {start, surviving}: Assessment): Gate {
+	const quorate = [...(surviving.quorate ?? [])];
 	if (start.design.cluster?.transport !== 'knet' || quorate.length < 2) {
 		return gate;
 	}
@@ -108,9 +108,9 @@ function withLinks(gate: Gate, {start, standing}: Assessment): Gate {
 }
 
 /** Returns the servers that keep running but lose access to Ceph. */
-export const cutOffHosts = ({start, standing}: Assessment): readonly DeviceId[] =>
-	[...(start.standing.users.get('ceph') ?? [])].filter(
-		host => standing.powered.has(host) && standing.users.get('ceph')?.has(host) !== true,
+export const cutOffHosts = ({start, surviving}: Assessment): readonly DeviceId[] =>
+	[...(start.surviving.users.get('ceph') ?? [])].filter(
+		host => surviving.powered.has(host) && surviving.users.get('ceph')?.has(host) !== true,
 	);
 
 /** The shortest time assumed for a migration. It applies to a design without sizes or speeds. */
@@ -205,15 +205,16 @@ function whyStaying(assessment: Assessment, guests: readonly Guest[]): string {
 
 /** Returns the check and the expectation during the stop. They describe a safe stop, so that an unsafe one fails in `prove`. */
 function duringGate(assessment: Assessment): Gate {
-	const {start, standing, outvoted, losses} = assessment;
+	const {start, surviving, outvoted, losses} = assessment;
 	const {design} = start;
-	const running = runningMembers(start).filter(node => standing.powered.has(node));
+	const running = runningMembers(start).filter(node => surviving.powered.has(node));
 	const busy = outvotedWithGuests(assessment);
 	const quorate = running.filter(
 		node => losses.some(isQuorumLoss) || !outvoted.includes(node) || busy.includes(node),
 	);
 	const hasStorage =
-		losses.some(isStorageLoss) || (hasAllStorage(start) && keepsStorage(start.standing, standing));
+		losses.some(isStorageLoss) ||
+		(hasAllStorage(start) && keepsStorage(start.surviving, surviving));
 	return {
 		check: duringCheck(assessment, running),
 		expect: expectStep(design, {quorate, hasStorage}),
@@ -222,14 +223,14 @@ function duringGate(assessment: Assessment): Gate {
 
 /** The check during a stop, which tells the operator to expect what the plan predicts. */
 function duringCheck(
-	{start: {design}, standing, losses}: Assessment,
+	{start: {design}, surviving, losses}: Assessment,
 	running: readonly DeviceId[],
 ): Instruction {
-	const quorate = running.filter(node => standing.quorate?.has(node) === true);
+	const quorate = running.filter(node => surviving.quorate?.has(node) === true);
 	const monitors = (design.workload.ceph?.monitors ?? [])
 		.map(({device}) => device)
 		.filter(
-			device => standing.users.get('ceph')?.has(device) === true && !losses.some(isStorageLoss),
+			device => surviving.users.get('ceph')?.has(device) === true && !losses.some(isStorageLoss),
 		);
 	const signs = [
 		design.cluster === null

@@ -69,9 +69,10 @@ function unreadStates(assessment: Assessment, live: Live): readonly string[] {
 
 /** Reports Ceph services that are not modelled and would lose their last daemon. Their users are unknown, so that is a doubt and not a "no". */
 function lastCephDaemons(assessment: Assessment, live: Live): readonly string[] {
-	const {halted, standing} = assessment;
+	const {halted, surviving} = assessment;
 	const leaving = [...halted, ...cutOffHosts(assessment)];
-	const isGone = (host: DeviceId): boolean => leaving.includes(host) || !standing.powered.has(host);
+	const isGone = (host: DeviceId): boolean =>
+		leaving.includes(host) || !surviving.powered.has(host);
 	return live.otherCephServices
 		.filter(({hosts, hasSpare}) =>
 			// Of several daemons without a spare, each is either needed or out of order.
@@ -92,7 +93,7 @@ const unreadHa = (design: Network): string =>
 
 /** Reports two nodes whose links were not read. A link that is down between pve1 and pve2 may also be down between pve1 and pve3. */
 function doubtfulLink(assessment: Assessment, {links}: Live): string | null {
-	const members = [...(assessment.standing.quorate ?? [])];
+	const members = [...(assessment.surviving.quorate ?? [])];
 	const broken = links.filter(({isConnected}) => !isConnected);
 	const pairs = members.flatMap((member, index) =>
 		members.slice(index + 1).map(other => [member, other] as const),
@@ -133,10 +134,10 @@ function unreadParts(assessment: Assessment, live: Live): readonly string[] {
 		);
 		const losesVoter = [...(alone?.standing.quorate ?? [])].some(
 			node =>
-				assessment.standing.quorate?.has(node) === true &&
+				assessment.surviving.quorate?.has(node) === true &&
 				both?.standing.quorate?.has(node) !== true,
 		);
-		const isNeededNow = [...(start.standing.quorate ?? [])].some(
+		const isNeededNow = [...(start.surviving.quorate ?? [])].some(
 			node =>
 				live.votes?.members.has(node) === true && alone?.standing.quorate?.has(node) === false,
 		);
