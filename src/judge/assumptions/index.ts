@@ -114,8 +114,8 @@ function ratesText({cables, guesses}: Network): string | null {
 	return `${guessed.length === cables.length ? 'The cables' : 'Cables without a stated rate'} have a speed of ${speeds}.`;
 }
 
-function findThreshold(network: Network, {tipping}: AssumptionUse): Tipping | null {
-	const found = tipping?.(network) ?? null;
+function findThreshold(network: Network, {tipping: search}: AssumptionUse): Tipping | null {
+	const found = search?.(network) ?? null;
 	return found?.check === 'ring-under-load' && !loadMatters(network)
 		? {...found, isNote: true}
 		: found;

@@ -1,4 +1,5 @@
-/** Forecasts quorum for every set of up to `depth` failures. An element is one failure, referred to by its index in the model. The
+/**
+ * Forecasts quorum for every set of up to `depth` failures. An element is one failure, referred to by its index in the model. The
  * outcome of every pair is kept. A set of three is kept only if it causes an event that none of its pairs does.
  */
 import {

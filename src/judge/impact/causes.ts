@@ -13,7 +13,8 @@ const DEFAULT_CAUSES: Readonly<Record<Aspect, Cause>> = {
 	users: 'users',
 };
 
-/** Lists what has to be repaired to remove the `harmful` losses, which are some of `all` losses of one failure. Lost quorum and lost
+/**
+ * Lists what has to be repaired to remove the `harmful` losses, which are some of `all` losses of one failure. Lost quorum and lost
  * storage explain the guests' losses. The users' path counts too, unless something other than a network path is to blame.
  */
 export function rootLosses(

@@ -13,7 +13,8 @@ import type {
 	subjectsSchema,
 } from './row.schema.ts';
 
-/** How severe a loss is. `unnoticed`: nobody notices. `frozen`: everything keeps running, but nothing can be started, moved or
+/**
+ * How severe a loss is. `unnoticed`: nobody notices. `frozen`: everything keeps running, but nothing can be started, moved or
  * changed. `interrupted`: guests stop and recover automatically. `down`: they stop until somebody acts. `corrupts`: copies of
  * data diverge, a guest runs twice, or a service's address is held twice.
  */

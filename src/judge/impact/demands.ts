@@ -94,7 +94,8 @@ function lastsTooLong(loss: Loss, demand: Survival, demands: SurvivalDemands): b
 	return !mayStayDown && loss.lastsMs !== null && loss.lastsMs > allowedMs(loss, demands);
 }
 
-/** Returns how long an interruption may last. That is the purpose's limit, or the owner's if it is longer: a shorter one has a check of its own.
+/**
+ * Returns how long an interruption may last. That is the purpose's limit, or the owner's if it is longer: a shorter one has a check of its own.
  * That check does not see a rerouted address, so there the owner's limit always applies. Without one, the time that hosters need is added.
  */
 export function allowedMs(

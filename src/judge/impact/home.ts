@@ -1,4 +1,5 @@
-/** The purposes for a home accept that its only switch fails. So they also accept the failures that do no more harm than that: those of
+/**
+ * The purposes for a home accept that its only switch fails. So they also accept the failures that do no more harm than that: those of
  * the switch's cables, and of the router with its cables and its uplink. This file finds these parts.
  */
 import type {CableId, DeviceId} from '../../core/ids.ts';

@@ -60,7 +60,8 @@ type LostParts = {
 	readonly overlays: OverlayId[];
 };
 
-/** Returns a key that is equal for failures which break the same things. A dead switch or router has the same key as a cut of all its
+/**
+ * Returns a key that is equal for failures which break the same things. A dead switch or router has the same key as a cut of all its
  * cables. A dead server does not, because it stops too.
  */
 export function signatureOfDomain(

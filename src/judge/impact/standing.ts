@@ -1,4 +1,5 @@
-/** Decides whether the harm of a failure blocks, is accepted, is left for the owner to decide, or is only a note. The owner accepts a risk
+/**
+ * Decides whether the harm of a failure blocks, is accepted, is left for the owner to decide, or is only a note. The owner accepts a risk
  * by its name or by its class, and a purpose that they stated allows some. Harm that only Ringproof's defaults allow is left to decide,
  * and so is lost quorum outside a home.
  */

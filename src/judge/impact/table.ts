@@ -1,4 +1,5 @@
-/** Builds the impact table: each single failure, its cost, and whether the requirements allow that cost. Four types make up the table:
+/**
+ * Builds the impact table: each single failure, its cost, and whether the requirements allow that cost. Four types make up the table:
  *
  * - A `Loss` is one thing that a failure costs, such as "vm1 is down for 3 min".
  * - A `FailureCost` has all losses of one failure. For each guest, store or address, runs take precedence over the forecast (`evidence.ts`).

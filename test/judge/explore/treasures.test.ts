@@ -1,4 +1,5 @@
-/** Random search must find failures that are well known from real clusters. Each search gets only the design, and the number of
+/**
+ * Random search must find failures that are well known from real clusters. Each search gets only the design, and the number of
  * schedules that its test states.
  */
 import {readFileSync} from 'node:fs';

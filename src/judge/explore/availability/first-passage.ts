@@ -9,7 +9,8 @@ export type Chain = {
 	readonly endingRates: readonly number[];
 };
 
-/** Repairs are up to 10¹⁰ times quicker than failures, so the equations lose twenty digits for two failures at once, and a double has only
+/**
+ * Repairs are up to 10¹⁰ times quicker than failures, so the equations lose twenty digits for two failures at once, and a double has only
  * sixteen. Values below the tolerances count as zero.
  */
 const PRECISION = {precision: 64, relTol: 1e-50, absTol: 1e-60};
@@ -21,7 +22,8 @@ const PIVOT_THRESHOLD = 0.001;
 
 const math = mathjs.create(PRECISION);
 
-/** Returns the mean time from the first state to the end, in the inverse unit of the rates. It is infinite if the chain never ends.
+/**
+ * Returns the mean time from the first state to the end, in the inverse unit of the rates. It is infinite if the chain never ends.
  *
  * Each state gives one equation: rate out × time from here − Σ rate to a state × time from there = 1.
  */

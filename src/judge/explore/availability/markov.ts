@@ -1,4 +1,5 @@
-/** Computes the availability of a system whose parts fail and are repaired independently, at constant rates. A state is a set of
+/**
+ * Computes the availability of a system whose parts fail and are repaired independently, at constant rates. A state is a set of
  * failed parts. States with more than `depth` of them are not examined, which gives a lower and an upper bound.
  *
  *   P(set)  = Π unavailability of what failed × Π availability of the rest       (product form, exact)
@@ -68,7 +69,8 @@ function stoppingRate(
 /** The matrix grows with the square of the number of states. A chain of this size is solved within a second. */
 const CHAIN_STATES_MAX = 600;
 
-/** Returns the mean time from a healthy system to its first stop, by an absorbing chain over all sets of at most `depth` failures. More
+/**
+ * Returns the mean time from a healthy system to its first stop, by an absorbing chain over all sets of at most `depth` failures. More
  * failures at once count as a stop, so it is a lower bound. Returns `null` if nothing stops the system, or the chain is too large.
  */
 export function meanTimeToStop({parts, isStopped, depth}: System): number | null {

@@ -1,4 +1,5 @@
-/** Lists everything that a failure breaks, also indirectly: a dead server's daemons, cables and tunnels are dead too. Two sets of
+/**
+ * Lists everything that a failure breaks, also indirectly: a dead server's daemons, cables and tunnels are dead too. Two sets of
  * failures with the same closure are equivalent, such as a server alone and that server together with its cable.
  */
 import type {CableId, DeviceId, OverlayId} from '../../../core/ids.ts';

@@ -1,4 +1,5 @@
-/** Simulates a case with the HA manager, to see what becomes of the HA guests. This is a separate run from the one that judges quorum.
+/**
+ * Simulates a case with the HA manager, to see what becomes of the HA guests. This is a separate run from the one that judges quorum.
  * A watchdog's reset restarts a node's daemons, so the quorum in this run does not result from the failures alone.
  */
 import {downtimeOf, outageWithin} from '../../../engines/outcome/harm/downtime.ts';

@@ -18,7 +18,8 @@ export type Rest = {
 	readonly storesLost: readonly string[];
 };
 
-/** Returns one state for each time that the run waited for the cluster to settle during its faults. A wait that timed out gives
+/**
+ * Returns one state for each time that the run waited for the cluster to settle during its faults. A wait that timed out gives
  * `unsettled`, whatever the nodes believed at that moment. Without corosync only the stores count.
  */
 export function restsOf(network: Network, events: readonly HistoryEvent[]): readonly Rest[] {

@@ -1,4 +1,5 @@
-/** Simulates a case, which is a list of failures. Each strikes once the cluster has settled after the one before, and then all are
+/**
+ * Simulates a case, which is a list of failures. Each strikes once the cluster has settled after the one before, and then all are
  * repaired at once. Every case has its own simulator, so that none depends on those that ran before it.
  */
 import {bug} from '../../../core/errors.ts';

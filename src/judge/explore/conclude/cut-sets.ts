@@ -48,7 +48,8 @@ type CutQuestion = Pick<FoundCut, 'event' | 'subject'> & {
 	readonly triples: readonly (readonly number[])[];
 };
 
-/** Returns the cut sets of each event. Smaller sets come first, and among equal ones those with the fewest small parts, such as daemons.
+/**
+ * Returns the cut sets of each event. Smaller sets come first, and among equal ones those with the fewest small parts, such as daemons.
  * An event that happens even without a failure has none.
  */
 export function cutSetsOf(request: CutSetRequest): readonly EventCuts[] {

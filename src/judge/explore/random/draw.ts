@@ -1,4 +1,5 @@
-/** Draws schedules by swarm testing (Groce, Zhang, Eide, Chen and Regehr, ISSTA 2012). Each schedule turns some groups of faults off and
+/**
+ * Draws schedules by swarm testing (Groce, Zhang, Eide, Chen and Regehr, ISSTA 2012). Each schedule turns some groups of faults off and
  * gives the others very different weights, so that mixtures come up which equal weights would hardly ever draw.
  */
 import {createPrng, type Prng} from '../../../core/prng.ts';

@@ -18,7 +18,8 @@ export const SCRATCH_WORDS: ScenarioWords = {
 	comment: [],
 };
 
-/** The scenario ends with a wait for the cluster to settle, which starts once every temporary fault has healed. A cluster that still
+/**
+ * The scenario ends with a wait for the cluster to settle, which starts once every temporary fault has healed. A cluster that still
  * changes after that will never settle.
  */
 export function scenarioText({events}: Schedule, words: ScenarioWords): string {

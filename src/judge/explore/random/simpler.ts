@@ -9,7 +9,8 @@ const SIMPLER_FAULTS: Readonly<Record<string, string>> = {
 	'daemon-freeze': 'daemon-kill',
 };
 
-/** A site becomes one of its servers or switches, a switch or a provider one of its cables, and a server its cluster daemon. A stop or a
+/**
+ * A site becomes one of its servers or switches, a switch or a provider one of its cables, and a server its cluster daemon. A stop or a
  * freeze becomes a kill, and a cut loses its parameters. No replacement leads back to an earlier step, so shrinking always ends.
  */
 export function simplerSteps(network: Network, step: SingleStep): readonly SingleStep[] {

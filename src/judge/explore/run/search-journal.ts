@@ -1,4 +1,5 @@
-/** Reads and writes a search's journal: a first line that identifies the search, and then one line for each answer. An interrupted search
+/**
+ * Reads and writes a search's journal: a first line that identifies the search, and then one line for each answer. An interrupted search
  * resumes from its journal. Each shard of a search writes one too, and `ringproof merge` combines them.
  */
 import {dirname} from 'node:path';

@@ -147,7 +147,8 @@ function pairsToSimulate(context: CaseContext): readonly (readonly number[])[] {
 	});
 }
 
-/** Chooses the cases that are also simulated with the HA manager: every single failure, and the pairs without small parts that leave some
+/**
+ * Chooses the cases that are also simulated with the HA manager: every single failure, and the pairs without small parts that leave some
  * running nodes without quorum. Watchdogs fire in those, so timing decides. If all running nodes have quorum, or none, the forecast is enough.
  */
 function guestCases(
@@ -184,7 +185,8 @@ export function* pairsOf(count: number): Generator<SimulatedPair> {
 	}
 }
 
-/** Maps a pair to the single failure or earlier pair that breaks exactly the same things, so that it needs no run of its own. For example,
+/**
+ * Maps a pair to the single failure or earlier pair that breaks exactly the same things, so that it needs no run of its own. For example,
  * a server together with its cable is equivalent to the server alone.
  */
 function findEquivalentPairs(

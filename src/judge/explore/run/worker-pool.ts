@@ -15,7 +15,8 @@ type Thread = {
 	current: Waiting | null;
 };
 
-/** A simulation allocates many short-lived objects. With three semi-spaces of 32 MiB, fewer of them are still alive at each collection.
+/**
+ * A simulation allocates many short-lived objects. With three semi-spaces of 32 MiB, fewer of them are still alive at each collection.
  * That was measured to save a tenth of the processor time, compared with Node's 16 MiB.
  */
 const RESOURCES = {maxYoungGenerationSizeMb: 96};

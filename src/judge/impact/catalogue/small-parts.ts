@@ -73,7 +73,8 @@ function singleTunnels(network: Network, overlay: Overlay): readonly FailureDraf
 	}));
 }
 
-/** Lists the failures of a mesh's daemons, each of which stops all its tunnels. Two kinds are left out, because they are listed
+/**
+ * Lists the failures of a mesh's daemons, each of which stops all its tunnels. Two kinds are left out, because they are listed
  * already: the hub of a star is a failure domain, and the failure of a daemon with one tunnel is that tunnel's.
  */
 function meshDaemons(network: Network, overlay: Overlay): readonly FailureDraft[] {

@@ -59,7 +59,8 @@ function pairSubjects(before: WithTable, after: WithTable): readonly SubjectPair
 	];
 }
 
-/** Returns the earlier rows which show that this row's harm is not new. That applies only if guests that it hits have moved or are new.
+/**
+ * Returns the earlier rows which show that this row's harm is not new. That applies only if guests that it hits have moved or are new.
  * For example, vm1 stopped with pve1 and now runs on pve2: that it stops with pve2 is the risk that the earlier row of pve1 had.
  */
 export function findKnownRisks(row: Row, before: WithTable, after: WithTable): readonly Row[] {

@@ -16,7 +16,8 @@ const STATUS_RANKS: Readonly<Record<RowStatus, number>> = {
 /** An outage counts as longer only if it more than doubles and grows by this much. HA recovery takes 110 to 200 s, depending on the seed. */
 const LONGER_MS = 20_000;
 
-/** Says briefly how a row got worse, or returns `null` if it did not. A new failure counts unless it is survived. It compares only the
+/**
+ * Says briefly how a row got worse, or returns `null` if it did not. A new failure counts unless it is survived. It compares only the
  * worst guest of each cell, which is all that older results store.
  */
 export const howWorse = (before: Row | undefined, after: Row): string | null =>

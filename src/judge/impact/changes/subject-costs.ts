@@ -38,7 +38,8 @@ export const shareOf = (row: Row, aspect: Aspect, name: string): Share | undefin
 
 type TablePosition = {readonly row: Row; readonly aspect: Aspect};
 
-/** Says how a failure costs a subject more than it did, or returns `null`. If vm1 has moved from pve1 to pve2, the failure of pve2 may
+/**
+ * Says how a failure costs a subject more than it did, or returns `null`. If vm1 has moved from pve1 to pve2, the failure of pve2 may
  * cost it as much as that of pve1 did. In the same way, a new part may cost as much as the part of its kind that it replaces.
  */
 export function howCostlier(
@@ -101,7 +102,8 @@ const costlierFirst = (a: SubjectCost, b: SubjectCost): number =>
 	dataLostMsOf(b) - dataLostMsOf(a) ||
 	(b.lastsMs ?? 0) - (a.lastsMs ?? 0);
 
-/** Whether a run shows the same harm as before, but to another guest. Timing decides which node is reset, and a row that is derived from
+/**
+ * Whether a run shows the same harm as before, but to another guest. Timing decides which node is reset, and a row that is derived from
  * an identical part knows only roughly whose guests pause. This never applies to a guest that the failure stopped before too.
  */
 function onlyChangedVictim(

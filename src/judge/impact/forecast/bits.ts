@@ -1,4 +1,5 @@
-/** Sets of small numbers as bits, 32 to a word. All sets in one operation must have the same length. A function that changes a set
+/**
+ * Sets of small numbers as bits, 32 to a word. All sets in one operation must have the same length. A function that changes a set
  * changes its first argument in place, because `explore` judges hundreds of thousands of cases a second and must not allocate for each.
  */
 export type Bits = Uint32Array;

@@ -1,4 +1,5 @@
-/** Reads from a run whether users reached their guests. Where the run sent real packets, those decide. Otherwise the path is traced over
+/**
+ * Reads from a run whether users reached their guests. Where the run sent real packets, those decide. Otherwise the path is traced over
  * what was left of the network, from where the guest ran and which server held its gateway's address.
  */
 import {memoize} from '../../../core/memoize.ts';

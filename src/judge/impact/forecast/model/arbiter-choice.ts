@@ -1,4 +1,5 @@
-/** Forecasts which partition gets the QDevice's vote once the cluster has settled. That is the result of the exchange which
+/**
+ * Forecasts which partition gets the QDevice's vote once the cluster has settled. That is the result of the exchange which
  * `src/model/cluster/qdevice` models message by message. A node without a session with qnetd gets no vote from it.
  */
 import {type Bits, clearAll, copy, countBits, hasBit, isEmpty, setBit} from '../bits.ts';
@@ -61,7 +62,8 @@ function largestParties(parties: readonly Party[]): readonly Party[] {
 	return parties.filter(({inTouch}) => countBits(inTouch) === most);
 }
 
-/** Breaks a tie of lms in favour of the partition of the first preferred node that has a session. If corosync.conf names that node by
+/**
+ * Breaks a tie of lms in favour of the partition of the first preferred node that has a session. If corosync.conf names that node by
  * its id, qnetd gives the vote to the node alone and not to its partition (qnetd-algo-lms.c:262).
  */
 function breakTie(

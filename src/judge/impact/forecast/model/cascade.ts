@@ -1,4 +1,5 @@
-/** Follows a failure through the machines of the design that are guests, such as a virtual firewall. They stop with their host or their
+/**
+ * Follows a failure through the machines of the design that are guests, such as a virtual firewall. They stop with their host or their
  * disk, which may cost quorum or storage, and so stop further ones. A machine restarts only if the HA manager can start it while all
  * of them are down. So a firewall VM that corosync's own traffic passes through stays down.
  */

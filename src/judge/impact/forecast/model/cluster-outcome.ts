@@ -24,7 +24,8 @@ import {type Ballot, isQuorate} from './ballot.ts';
 /** What becomes of the cluster, the worst last. */
 export const CLUSTER_OUTCOMES = ['whole', 'reduced', 'unsettled', 'lost', 'split'] as const;
 
-/** `whole`: all members that still run are quorate together. `reduced`: some are cut off, and the others go on. `unsettled`: members with
+/**
+ * `whole`: all members that still run are quorate together. `reduced`: some are cut off, and the others go on. `unsettled`: members with
  * enough votes are connected, but not each with every other, and corosync does not relay. `lost`: no quorum. `split`: two partitions are quorate.
  */
 export type ClusterOutcome = (typeof CLUSTER_OUTCOMES)[number];

@@ -1,4 +1,5 @@
-/** Finds which servers are connected after a set of failures, with as few path searches as possible. A leaf is a server that relays for
+/**
+ * Finds which servers are connected after a set of failures, with as few path searches as possible. A leaf is a server that relays for
  * no other, so its failures change only its own connections. If cables of pve1 and of pve2 fail, the row of each comes from the
  * cached case with its own cable alone, and only the pair pve1–pve2 is searched again.
  */

@@ -42,7 +42,8 @@ export function damageByLeaf(network: Network, damage: DamageParts): readonly Le
 		}));
 }
 
-/** Whether a running member of an MLAG pair or a stack has lost all its cables, and so counts as hung. This is the only way in which
+/**
+ * Whether a running member of an MLAG pair or a stack has lost all its cables, and so counts as hung. This is the only way in which
  * failures at leaves can affect other servers.
  */
 export function isolatesSwitch(network: Network, {devices, cables, oneWayCuts}: Removal): boolean {

@@ -1,4 +1,5 @@
-/** A network and its possible failures, compiled so that the forecast can judge millions of combinations. An element is one of these
+/**
+ * A network and its possible failures, compiled so that the forecast can judge millions of combinations. An element is one of these
  * failures, and is referred to by its index. Servers are numbered too, and a set of servers is a set of bits.
  */
 import type {DeviceId} from '../../../../core/ids.ts';
