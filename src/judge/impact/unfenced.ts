@@ -29,9 +29,9 @@ export function unfencedFailures(network: Network): FencingGaps | null {
 	if (states === null) {
 		return null;
 	}
-	const fatal: string[] = [];
+	const unfenceable: string[] = [];
 	const unpowered: string[] = [];
-	const idle: string[] = [];
+	const latent: string[] = [];
 	failures.forEach((failure, index) => {
 		const surviving = states.after[index] ?? states.whole;
 		const removal = removalBy([failure.damage]);
@@ -45,15 +45,15 @@ export function unfencedFailures(network: Network): FencingGaps | null {
 		const after = {standing: surviving, removal, unpowered: failure.unpowered};
 		if (lost.some(member => isBmcDead(network, member, after))) {
 			unpowered.push(failure.title);
-			fatal.push(failure.title);
+			unfenceable.push(failure.title);
 		} else if (lost.some(member => !hasQuorateFencer(network, member, after))) {
-			fatal.push(failure.title);
+			unfenceable.push(failure.title);
 		} else if (
 			lost.length === 0 &&
 			members.some(member => fencersOf(network, member, removal).length === 0)
 		) {
-			idle.push(failure.title);
+			latent.push(failure.title);
 		}
 	});
-	return {fatal, unpowered, idle};
+	return {fatal: unfenceable, unpowered, idle: latent};
 }
