@@ -40,7 +40,7 @@ function row(id: AssumptionId): readonly string[] {
 		`${title} (\`${id}\`)`,
 		FORMATS[unit](typical),
 		range.map(FORMATS[unit]).join(' to '),
-		USES[id].tipping === undefined ? atOneValue : 'both ends',
+		USES[id].findThreshold === undefined ? atOneValue : 'both ends',
 		`${howToFind} Write \`${key}\`.`,
 		source,
 	];

@@ -3,7 +3,7 @@ import type {Terminal} from '../../src/cli/text/terminal.ts';
 
 export function memoryTerminal(options: Partial<Terminal> = {}): {
 	readonly terminal: Terminal;
-	readonly said: {out: string; err: string; status: string[]};
+	readonly written: {out: string; err: string; status: string[]};
 } {
 	const said = {out: '', err: '', status: [] as string[]};
 	const terminal: Terminal = {
@@ -22,5 +22,5 @@ export function memoryTerminal(options: Partial<Terminal> = {}): {
 		errColour: false,
 		...options,
 	};
-	return {terminal, said};
+	return {terminal, written: said};
 }

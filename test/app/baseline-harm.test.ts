@@ -83,7 +83,7 @@ test('a store’s pause is no worse than an outage of all guests, but worse than
 			subject: 'ceph',
 			consequence: 'interrupted',
 			lastsMs: 3_600_000,
-			excuse: 'none',
+			exemption: 'none',
 			detail: {kind: 'store-pauses'},
 		},
 	] as const;

@@ -10,7 +10,7 @@ import {memoryTerminal} from '../_support/terminal.ts';
 const {result} = check(shippedText('openvpn-two-node'));
 
 test('the first answer says that it is simulated, with its verdict', t => {
-	const {terminal, said: written} = memoryTerminal();
+	const {terminal, written} = memoryTerminal();
 	tellFirstAnswer(result, terminal);
 	t.regex(written.err, /^Simulated: Not ready/);
 	t.true(written.err.includes(result.reasons[0] ?? '-'));
@@ -22,7 +22,7 @@ test('an estimate is given in minutes, and a short one in seconds', t => {
 });
 
 test('the live lab confirms the verdict, or names each check that it changed', t => {
-	const {terminal, said: written} = memoryTerminal();
+	const {terminal, written} = memoryTerminal();
 	tellConfirmation(result, result, terminal);
 	t.regex(written.err, /confirm the simulated verdict; (\d+) of \1 checks/);
 

@@ -38,7 +38,7 @@ test('a broken design ends the command unless it is told to go on', async t => {
 });
 
 test('told to go on, it reports the mistakes, runs the rest and says so in the table', async t => {
-	const {terminal, said: written} = memoryTerminal();
+	const {terminal, written} = memoryTerminal();
 	const {exitCode, results} = await eachDesign(
 		['bad', 'good'],
 		file => (file === 'bad' ? Promise.reject(broken) : Promise.resolve(outcome(EXIT.ready))),
@@ -53,7 +53,7 @@ test('told to go on, it reports the mistakes, runs the rest and says so in the t
 test('each line of the table ends with the reason that decided, as far as the terminal is wide', async t => {
 	const [reason = ''] = sampleResult().reasons;
 	const table = async (columns: number): Promise<readonly string[]> => {
-		const {terminal, said: written} = memoryTerminal();
+		const {terminal, written} = memoryTerminal();
 		const work = (): Promise<Concluded> => Promise.resolve(outcome(EXIT.ready));
 		const options = {terminal: {...terminal, columns}, keepGoing: false, quiet: false};
 		await eachDesign(['a', 'b'], work, options);
@@ -80,7 +80,7 @@ test('a fault of the tool itself is never passed over', async t => {
 });
 
 test('one design gets no table', async t => {
-	const {terminal, said: written} = memoryTerminal();
+	const {terminal, written} = memoryTerminal();
 	await eachDesign(['a'], () => Promise.resolve(outcome(EXIT.ready)), {
 		terminal,
 		keepGoing: false,

@@ -77,7 +77,7 @@ test('help and version are answers: on standard output, with exit code 0', async
 
 for (const name of commandNames()) {
 	test(`the help of ${name} has examples that the command line takes`, async t => {
-		const {terminal, said: written} = memoryTerminal();
+		const {terminal, written} = memoryTerminal();
 		t.is(await runCli([name, '--help'], terminal), 0);
 		const examples = written.out.slice(written.out.search(/^Examples.*:$/m));
 		t.true(examples.includes(`  ringproof ${name}`), written.out);

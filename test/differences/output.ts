@@ -45,7 +45,7 @@ export async function openBuild(folder: string): Promise<Build> {
 	return async call => {
 		const out = await mkdtemp(join(tmpdir(), 'ringproof-differences-'));
 		try {
-			const {terminal, said} = memoryTerminal();
+			const {terminal, written: said} = memoryTerminal();
 			const args = await Promise.all(call.map(word => withSavedRun(word.replace(OUT, out))));
 			const exitCode = await build.runCli(args, terminal);
 			const texts: (readonly [string, string])[] = [

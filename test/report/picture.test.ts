@@ -152,7 +152,7 @@ test('equal rooms are drawn identically at every width', t => {
 test('no bus joins what stands above its switch with what stands below', t => {
 	for (const width of [360, 1200]) {
 		const {lines, buses, devices} = pictureOf(san, {detail: 'every-part', width});
-		t.true(lines.filter(({to}) => to === 'firewall').every(line => line.own === line.points));
+		t.true(lines.filter(({to}) => to === 'firewall').every(line => line.unsharedPoints === line.points));
 		for (const {from, points} of buses) {
 			t.is(new Set(points.map(({y}) => y > (devices.get(from)?.y ?? 0))).size, 1);
 		}

@@ -68,7 +68,7 @@ export function planAroundSplit(judgement: Judgement, search: Search): RepairPla
 	}
 	if (isFatal(finding)) {
 		const plan = planRepairs(judgement, search);
-		return plan.whole === base ? planUntilSplit(search) : plan;
+		return plan.final === base ? planUntilSplit(search) : plan;
 	}
 	const after = findRepair(search, {finding, tierMax: RUNGS.smallParts, isUrgent: true});
 	if (after === undefined || findTooFarFinding(after) !== undefined) {
@@ -82,7 +82,7 @@ export function planAroundSplit(judgement: Judgement, search: Search): RepairPla
 	const recommended = [split, ...rest.recommended].filter(
 		step => step.after.proposals.length <= RECOMMENDED_MAX,
 	);
-	return {needed: [], recommended, unblocked: base, whole: recommended.at(-1)?.after ?? base};
+	return {needed: [], recommended, unblocked: base, final: recommended.at(-1)?.after ?? base};
 }
 
 /** Repairs only what could let both sites write to the same data. If the round trip exceeds the platform's own limit, at most small parts are bought. */
@@ -103,7 +103,7 @@ function planUntilSplit(search: Search): RepairPlan {
 			steps.push(stageOf(search, finding, [before, after]));
 		}
 	}
-	return {needed: steps, recommended: [], unblocked: current(), whole: current()};
+	return {needed: steps, recommended: [], unblocked: current(), final: current()};
 }
 
 const isWithinPlatform = (network: Network): boolean =>
@@ -133,7 +133,7 @@ export function afterSplit(
 ): readonly Finding[] {
 	const tooFar = findings.find(finding => asksForSplit(finding, network));
 	const isDistanceRemoved =
-		plan !== null && plan.whole.proposals.length > 0 && !findTooFarFinding(plan.whole);
+		plan !== null && plan.final.proposals.length > 0 && !findTooFarFinding(plan.final);
 	if (tooFar === undefined || isDistanceRemoved) {
 		return findings;
 	}

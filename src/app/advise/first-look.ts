@@ -33,7 +33,7 @@ export function firstLook(
 		}
 		return isRequired && !(outcome.gate ?? check.gate) ? 'solved' : 'partial';
 	}
-	const ids = problem.hits.flatMap(({id, after}) =>
+	const ids = problem.losses.flatMap(({id, after}) =>
 		after === null || isOfKind(id, 'together') ? [] : id,
 	);
 	const sample = [...groupBy([...new Set(ids)], id => failureKind({id})).values()].flatMap(

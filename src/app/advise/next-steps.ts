@@ -72,7 +72,7 @@ export function nextStepsOf(
 	const built =
 		plan === null
 			? {network, judgement}
-			: {network: plan.whole.design.network, judgement: plan.whole.judgement};
+			: {network: plan.final.design.network, judgement: plan.final.judgement};
 	const untried = (need: Need, isWanted: (finding: Finding) => boolean) =>
 		others.filter(isWanted).flatMap(finding => {
 			const representative = findRepresentative(finding, others.filter(isWanted), built.judgement);

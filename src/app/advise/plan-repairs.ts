@@ -32,7 +32,7 @@ export type RepairPlan = {
 	readonly recommended: readonly Stage[];
 	/** The design after the needed steps (`unblocked`), and after all steps (`final`). */
 	readonly unblocked: Variant;
-	readonly whole: Variant;
+	readonly final: Variant;
 	/** The simulator's judgements of the unchanged design and of `unblocked`, if the needed steps were simulated. */
 	readonly proof?: Readonly<Record<'before' | 'after', Judgement>>;
 };
@@ -52,7 +52,7 @@ export function planRepairs(judgement: Judgement, search: Search): RepairPlan {
 	const plan = promoted === undefined ? first : planFor(promoted);
 	const simpler = withFreeSubstitute(search, plan, blockersOf);
 	const other = simpler && planFor(simpler);
-	return other !== undefined && weightOfSet(other.whole) < weightOfSet(plan.whole) ? other : plan;
+	return other !== undefined && weightOfSet(other.final) < weightOfSet(plan.final) ? other : plan;
 }
 
 /** Completes a plan by adding the recommended steps to the needed ones. */
@@ -66,7 +66,7 @@ export function planAfter(
 	const countMax = hasToSplit(unblocked) ? 0 : RECOMMENDED_MAX - reservedPlaces;
 	const suggested = findRecommendedSteps(searchFrom(unblocked, search), {countMax, mayBuy});
 	const recommended = withoutNeedless(search, suggested);
-	return {needed, recommended, unblocked, whole: recommended.at(-1)?.after ?? unblocked};
+	return {needed, recommended, unblocked, final: recommended.at(-1)?.after ?? unblocked};
 }
 
 /** Whether the short list of recommended steps has to keep a place for a manual takeover, or for the ping that would answer the latency question. */
@@ -176,7 +176,7 @@ function isWorthIt(step: Stage, placesLeft: number): boolean {
 		isRepaired(finding, before.judgement, after.judgement) ||
 		leftOf(finding, after.judgement).every(({cause}) => cause !== finding.cause);
 	const needsUnknownFeature = proposals.some(
-		({rungMin, purchase}) => rungMin === RUNGS.feature && (purchase.switches ?? 0) === 0,
+		({costTierMin: rungMin, purchase}) => rungMin === RUNGS.feature && (purchase.switches ?? 0) === 0,
 	);
 	return (
 		proposals.length <= placesLeft &&

@@ -107,7 +107,7 @@ async function proveUntilReady(
 	{start, base, plan}: StartingPoint,
 ): Promise<readonly Candidate[]> {
 	const {budget, proven} = work;
-	const planned = [...new Set([plan.whole, plan.unblocked])].filter(
+	const planned = [...new Set([plan.final, plan.unblocked])].filter(
 		set => plan.needed.length > 0 && blockersOf(set).length === 0 && isAllowed(work, set),
 	);
 	const sources: Iterator<Variant>[] = [planned.values(), unblockedSets(work, start)];
@@ -217,15 +217,15 @@ async function proveRiskRepairs(
 			: tryRepairs(ofRuns, goal);
 		return set === undefined ? [] : {finding, set};
 	});
-	const planned = isAllowed(work, plan.whole)
+	const planned = isAllowed(work, plan.final)
 		? plan.recommended.map(({finding}) => ({
 				finding: twinOf(finding, judgement) ?? finding,
-				set: plan.whole,
+				set: plan.final,
 			}))
 		: [];
 	const wanted = [
 		...planned,
-		...single.filter(({set}) => planned.length === 0 || !includes(plan.whole, set)),
+		...single.filter(({set}) => planned.length === 0 || !includes(plan.final, set)),
 	];
 	const sets = [...new Map(wanted.map(({set}) => [keyOf(set), set])).values()];
 	return (await proveAll(work, sets.slice(0, budget.suggestions))).filter(

@@ -132,7 +132,7 @@ function withSearched(
 	const fixes = searched && fixesOf(judgement, searched);
 	const open = new Set(toActOn(judgement));
 	const advised = judgement.findings.map(finding => {
-		if (plan !== null && open.has(finding) && isOfOnlySite(finding, plan.whole)) {
+		if (plan !== null && open.has(finding) && isOfOnlySite(finding, plan.final)) {
 			return {...finding, remedy: ONE_SITE};
 		}
 		const fix = isOtherHarm(finding, forecast) ? undefined : fixes?.get(finding);
@@ -188,10 +188,10 @@ function fixesOf(
 		const needsFix = open.has(finding) || ownRepair !== undefined;
 		const repaired = (needsFix ? plannedRepair(finding, plan, search) : undefined) ?? ownRepair;
 		if (repaired !== undefined) {
-			const isOther = ownRepair?.proposals.some(({id}) => !isIn(plan.whole, id)) === true;
+			const isOther = ownRepair?.proposals.some(({id}) => !isIn(plan.final, id)) === true;
 			fixes.set(finding, {
 				base: search.base,
-				isPlanned: repaired.proposals.every(({id}) => isIn(plan.whole, id)),
+				isPlanned: repaired.proposals.every(({id}) => isIn(plan.final, id)),
 				repaired,
 				alternative: isOther && ownRepair !== repaired ? ownRepair : undefined,
 			});
@@ -349,7 +349,7 @@ function withRemediesOfFindings(
 	const waits = checkFindings.some(({waitsFor}) => waitsFor !== undefined);
 	const passesAfterSteps =
 		checkFindings.some(({repair}) => repair !== undefined) &&
-		plan?.whole.judgement.checks.some(({id, status}) => id === check.id && status === 'pass');
+		plan?.final.judgement.checks.some(({id, status}) => id === check.id && status === 'pass');
 	const takesFindingsRemedy = [
 		isAccepted,
 		waits,

@@ -116,7 +116,7 @@ type Replacement = readonly [change: Proposal, substitutes: readonly Proposal[]]
 /** Yields the savings to try: first dropping each change but the last, and then replacing each change by a form that buys less. */
 function* listSavings(steps: readonly Stage[]): Generator<Replacement> {
 	for (const change of steps.flatMap(({proposals}) => proposals).slice(0, -1)) {
-		if (change.correctsSlip !== true) {
+		if (change.correctsMisconfiguration !== true) {
 			yield [change, []];
 		}
 	}
@@ -155,7 +155,7 @@ const replaceChange = (
 	);
 
 const correctsMisconfiguration = ({proposals}: Stage): boolean =>
-	proposals.some(proposal => proposal.correctsSlip === true);
+	proposals.some(proposal => proposal.correctsMisconfiguration === true);
 
 export type Planned = Readonly<Record<'needed' | 'recommended', readonly Stage[]>>;
 

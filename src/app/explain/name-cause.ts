@@ -114,11 +114,11 @@ function listLikelyPairs(
 	const visible = (marks: Marks): Marks =>
 		new Set([...marks].filter(mark => nodesWithLog.has(nodeOf(mark))));
 	const similar = singles
-		.map(({failure, marks}) => ({failure, marks, share: likeness(seen, visible(marks))}))
+		.map(({failure, signatures: marks}) => ({failure, signatures: marks, share: likeness(seen, visible(marks))}))
 		.filter(({share}) => share > 0)
 		.sort((a, b) => b.share - a.share);
 	// Failures that leave the same marks are represented by the first of them.
-	const bestSingles = firstOfEach(similar, ({marks}) => [...marks].sort().join()).slice(
+	const bestSingles = firstOfEach(similar, ({signatures: marks}) => [...marks].sort().join()).slice(
 		0,
 		PAIRED_FAILURES_MAX,
 	);
@@ -143,7 +143,7 @@ const LOG_LINE_BY_MARK: readonly (readonly [pattern: RegExp, line: string])[] = 
 ];
 
 /** Asks for the log that would tell equally likely failures apart. The mark `abrupt` has no line: it means that the log just stops. */
-function describeDecider({nodeid, mark}: Decider, {nodelist}: ClusterLog): string {
+function describeDecider({nodeid, signature: mark}: Decider, {nodelist}: ClusterLog): string {
 	const node = nodelist.members.find(member => member.nodeid === nodeid)?.name ?? String(nodeid);
 	const [pattern, line] = LOG_LINE_BY_MARK.find(([candidate]) => candidate.test(mark)) ?? [
 		/.*/,

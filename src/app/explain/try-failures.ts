@@ -75,12 +75,12 @@ export async function tryFailures(
 				break;
 			}
 		}
-		tried.push(...outcomes.map(marks => ({failure, marks})));
+		tried.push(...outcomes.map(marks => ({failure, signatures: marks})));
 		count += 1;
 		onTried?.(count, failures.length);
 	}
 	// A failure that leaves no mark cannot be the one that the logs show.
-	return tried.filter(({marks}) => marks.size > 0);
+	return tried.filter(({signatures: marks}) => marks.size > 0);
 }
 
 /** When the failure is injected. It waits out the longer timeouts that kronosnet gives to links that have just come up. */

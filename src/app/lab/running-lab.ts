@@ -173,7 +173,7 @@ function faultMembers(test: LabTest, member: Member): Pick<RunningLab, 'inject' 
 			}
 			await judgeWatched(test);
 			const limitMs = recoveryMs(lab, scenario.patience());
-			return lab.isBroken() || (await lab.waitForWhole(limitMs)) === 'met';
+			return lab.isBroken() || (await lab.waitForHealthy(limitMs)) === 'met';
 		}),
 	};
 }

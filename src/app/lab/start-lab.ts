@@ -97,7 +97,7 @@ async function startLabOn(
 
 async function form(lab: ScenarioLab, {formLimitMs, everyVoteLimitMs}: Patience): Promise<void> {
 	await lab.engine.startCluster(lab.members);
-	if ((await lab.waitForWhole(formLimitMs)) !== 'met') {
+	if ((await lab.waitForHealthy(formLimitMs)) !== 'met') {
 		const message = `The cluster did not form within ${formatDurationMs(formLimitMs)}.`;
 		const remedy = 'Run `ringproof prove DESIGN` to see why.';
 		throw unavailable('cluster-not-formed', message, {remedy});

@@ -50,7 +50,7 @@ export async function watchLab(engine: Engine, options: WatchLabOptions): Promis
 	};
 	if (lab.members.length > 0) {
 		await engine.startCluster(lab.members);
-		await lab.waitForWhole(patienceFor(network).formLimitMs);
+		await lab.waitForHealthy(patienceFor(network).formLimitMs);
 	}
 	for (const part of options.broken) {
 		await toggle(lab, part, broken);

@@ -39,9 +39,9 @@ export function announceWaits(lab: ScenarioLab, announce: (text: string) => void
 			announce(`waiting up to ${seconds(limitMs)} for ${condition.title}`);
 			return plain.waitFor(condition, limitMs);
 		},
-		waitForWhole: (limitMs, isWritten) => {
+		waitForHealthy: (limitMs, isWritten) => {
 			announce(`waiting up to ${seconds(limitMs)} for all nodes to join`);
-			return plain.waitForWhole(limitMs, isWritten);
+			return plain.waitForHealthy(limitMs, isWritten);
 		},
 		waitForQuiet: (quietness, limitMs) => {
 			announce(`waiting until nothing has changed for ${seconds(quietness.quietMs)}`);

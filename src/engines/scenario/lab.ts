@@ -64,7 +64,7 @@ export type ScenarioLab = Agenda & {
 	/** Records the current state of storage and addresses, so that a run's history is complete without earlier runs. */
 	readonly retellWorkload: () => void;
 	/** Waits for one quorate membership of all nodes, and healthy storage, addresses and guests. Migrations extend a limit that no user has written. */
-	readonly waitForWhole: (limitMs: number, isWritten?: boolean) => Promise<'met' | 'limit'>;
+	readonly waitForHealthy: (limitMs: number, isWritten?: boolean) => Promise<'met' | 'limit'>;
 	/** Whether the next scenario would find every guest where the design has it. */
 	readonly isAsDesigned: () => boolean;
 	/**
@@ -133,7 +133,7 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 				engine.record(happening);
 			}
 		},
-		waitForWhole: async (limitMs, isWritten = false) => {
+		waitForHealthy: async (limitMs, isWritten = false) => {
 			const title = healthyWaitTitle(lab);
 			const wait = () => agenda.waitFor({title, holds: isAllHealthy}, limitMs);
 			return waited(title, await (isWritten ? wait() : migrations.outlast(wait)));

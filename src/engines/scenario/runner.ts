@@ -287,7 +287,7 @@ export async function bringUp(plan: PlannedRun, session: Session): Promise<Set<D
 
 async function awaitForming(session: Session): Promise<void> {
 	const {lab} = session;
-	const outcome = await lab.waitForWhole(session.patience.formLimitMs);
+	const outcome = await lab.waitForHealthy(session.patience.formLimitMs);
 	session.condition = outcome === 'met' ? 'healthy' : 'unclear';
 	session.failedStarts = outcome === 'met' ? 0 : session.failedStarts + 1;
 	lab.neverForms = session.failedStarts >= FAILED_STARTS_MAX;
@@ -336,7 +336,7 @@ async function settle(
 	// The simulator always waits for the full recovery, because simulated minutes are cheap.
 	const isFull = plan.recovery === 'full' || lab.engine.kind === 'simulator';
 	const limitMs = isFull ? recoveryMs(lab, patience) : briefRecoveryMs(lab, patience);
-	const outcome = await lab.waitForWhole(lab.neverForms ? patience.formLimitMs : limitMs);
+	const outcome = await lab.waitForHealthy(lab.neverForms ? patience.formLimitMs : limitMs);
 	if (outcome === 'met') {
 		const quietMs = patience.healthyQuietMs;
 		const quiet = await lab.waitForQuiet(

@@ -109,11 +109,11 @@ const NOTHING_KNOWN = {store: null, guests: [], after: null, ports: [], cutPorts
 
 function causesOfFailure(
 	network: Network,
-	{failure, losses, standing}: Forecast,
+	{failure, losses, surviving: standing}: Forecast,
 	harmful: readonly Loss[],
 ): readonly CausedLoss[] {
 	const {id, dead, unpowered, damage} = failure;
-	const after = {standing, dead, unpowered, removal: removalBy([damage])};
+	const after = {surviving: standing, dead, unpowered, removal: removalBy([damage])};
 	if (harmful.length === 0) {
 		// The forecast finds no loss, so only a run showed it. That means that another path is left, but is taken too late.
 		return [{...NOTHING_KNOWN, id, cause: 'slow', after}];

@@ -45,9 +45,9 @@ export type Repair = {
 	/** The drawback, or `null` if there is none. */
 	readonly weakens: string | null;
 	/** The lowest cost tier that it counts as, however little it buys. */
-	readonly rungMin?: Rung;
+	readonly costTierMin?: Rung;
 	/** Whether it corrects a misconfiguration, such as one node's wrong VLAN. Such a step is never replaced by one that works around the mistake. */
-	readonly correctsSlip?: true;
+	readonly correctsMisconfiguration?: true;
 	/** Whether it saves some guests, and so is worth a forecast even if every failure still harms others. */
 	readonly sparesGuests?: true;
 	/** Whether Ceph keeps more copies afterwards, which may take more disks. */

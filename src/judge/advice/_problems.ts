@@ -15,7 +15,7 @@ export type Flaw = {
 	/** The failed check that reports it. */
 	readonly check: CheckId;
 	/** The losses that have this cause. The list is empty if the cause is a check. */
-	readonly hits: readonly CausedLoss[];
+	readonly losses: readonly CausedLoss[];
 	/** The figures that the check reported. It is empty for a problem from the impact table. */
 	readonly values: Readonly<Record<string, unknown>>;
 	/** One key for each thing that is wrong, such as each guest that a failure stops. A repair after which all keys remain has done nothing. */
@@ -26,7 +26,7 @@ export type Flaw = {
 type Judged = Pick<Result, 'checks' | 'consequences'>;
 
 /** An empty problem, which is passed to a change that no finding calls for. */
-export const NO_PROBLEM: Flaw = {cause: REQUIRED, check: REQUIRED, hits: [], values: {}, items: []};
+export const NO_PROBLEM: Flaw = {cause: REQUIRED, check: REQUIRED, losses: [], values: {}, items: []};
 
 /** Returns the problems of the failed checks that block, and of the failures that violate the requirements. */
 export function blockingProblems(
@@ -77,7 +77,7 @@ export const checkItem = ({id, values}: Pick<CheckResult, 'id' | 'values'>): str
 	`${id}: ${JSON.stringify(values)}`;
 
 const problemsOfCheck = ({id, values}: CheckResult): readonly Flaw[] =>
-	isCheckId(id) ? [{cause: id, check: id, hits: [], values, items: [checkItem({id, values})]}] : [];
+	isCheckId(id) ? [{cause: id, check: id, losses: [], values, items: [checkItem({id, values})]}] : [];
 
 function problemsOfRows(
 	network: Network,
@@ -95,6 +95,6 @@ function problemsOfRows(
 		);
 		return causeHits.length === 0
 			? []
-			: [{cause, check: REQUIRED, hits: causeHits, values: {}, items}];
+			: [{cause, check: REQUIRED, losses: causeHits, values: {}, items}];
 	});
 }

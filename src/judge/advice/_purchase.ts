@@ -148,10 +148,10 @@ export const listAsParts = (purchase: Purchase = {}): readonly Part[] =>
 export const inListOrder = (a: Part, b: Part): number =>
 	ITEM_KINDS.indexOf(a.kind) - ITEM_KINDS.indexOf(b.kind);
 
-type Ranked = {readonly purchase: Purchase; readonly rungMin?: Rung};
+type Ranked = {readonly purchase: Purchase; readonly costTierMin?: Rung};
 
 /** Returns the highest cost tier among the things that a repair buys, or its `costTierMin` if that is higher. */
-export function rungOf({purchase, rungMin: costTierMin = RUNGS.free}: Ranked): number {
+export function rungOf({purchase, costTierMin = RUNGS.free}: Ranked): number {
 	const bought = ITEM_KINDS.filter(name => (purchase[name] ?? 0) > 0).map(
 		name => PURCHASE_ITEMS[name].tier,
 	);

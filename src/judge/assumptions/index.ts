@@ -34,7 +34,7 @@ type AssumptionUse = {
 	 * Finds the value at which the result changes. It is absent if the typical value is already the worst, or no
 	 * forecast uses it.
 	 */
-	readonly tipping?: (network: Network) => Tipping | null;
+	readonly findThreshold?: (network: Network) => Tipping | null;
 };
 
 const typicalBytes = (id: AssumptionId): string => formatBytes(ASSUMPTIONS[id].typical);
@@ -50,7 +50,7 @@ const waitsIn = (network: Network, id: 'switch-buffer' | 'server-queue'): boolea
 
 const delayUse = (id: DelayAssumptionId): AssumptionUse => ({
 	text: network => delayText(network, id),
-	tipping: network => delayTipping(network, id),
+	findThreshold: network => delayTipping(network, id),
 });
 
 export const USES: Readonly<Record<AssumptionId | DelayAssumptionId, AssumptionUse>> = {
@@ -59,26 +59,26 @@ export const USES: Readonly<Record<AssumptionId | DelayAssumptionId, AssumptionU
 			waitsIn(network, 'switch-buffer')
 				? `A switch port buffers ${typicalBytes('switch-buffer')}.`
 				: null,
-		tipping: switchBufferTipping,
+		findThreshold: switchBufferTipping,
 	},
 	'server-queue': {
 		text: network =>
 			waitsIn(network, 'server-queue')
 				? `A node’s NIC queues ${typicalBytes('server-queue')}.`
 				: null,
-		tipping: serverQueueTipping,
+		findThreshold: serverQueueTipping,
 	},
 	'cable-delay': delayUse('cable-delay'),
 	'line-delay': delayUse('line-delay'),
 	'tunnel-delay': delayUse('tunnel-delay'),
-	'cable-rate': {text: ratesText, tipping: cableRateTipping},
-	'tunnel-rate': {text: tunnelRatesText, tipping: tunnelRateTipping},
+	'cable-rate': {text: ratesText, findThreshold: cableRateTipping},
+	'tunnel-rate': {text: tunnelRatesText, findThreshold: tunnelRateTipping},
 	takeover: {
 		text: ({guesses: {takeover}}) =>
 			takeover.length > 0
 				? `A takeover in ${joined(takeover)} pauses I/O for ${typicalTime('takeover')}.`
 				: null,
-		tipping: takeoverTipping,
+		findThreshold: takeoverTipping,
 	},
 	'host-memory': {
 		text: network =>
@@ -86,14 +86,14 @@ export const USES: Readonly<Record<AssumptionId | DelayAssumptionId, AssumptionU
 				? `A node keeps ${typicalBytes('host-memory')} of memory for ` +
 					`itself${network.workload.ceph === null ? '' : `, and ${formatBytes(MONITOR_MEMORY_BYTES.typical)} for a Ceph monitor`}.`
 				: null,
-		tipping: hostMemoryTipping,
+		findThreshold: hostMemoryTipping,
 	},
 	'osd-memory': {
 		text: network =>
 			guessesOsdMemory(network)
 				? `An OSD takes ${formatGiB(ASSUMPTIONS['osd-memory'].typical)} of memory.`
 				: null,
-		tipping: osdMemoryTipping,
+		findThreshold: osdMemoryTipping,
 	},
 	'guest-traffic': {
 		text: network =>
@@ -114,7 +114,7 @@ function ratesText({cables, guesses}: Network): string | null {
 	return `${guessed.length === cables.length ? 'The cables' : 'Cables without a stated rate'} have a speed of ${speeds}.`;
 }
 
-function findThreshold(network: Network, {tipping: search}: AssumptionUse): Tipping | null {
+function findThreshold(network: Network, {findThreshold: search}: AssumptionUse): Tipping | null {
 	const found = search?.(network) ?? null;
 	return found?.check === 'ring-under-load' && !loadMatters(network)
 		? {...found, isNote: true}

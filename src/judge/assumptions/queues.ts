@@ -32,7 +32,7 @@ export function serverQueueTipping(network: Network): Tipping | null {
 	if (found === null) {
 		return null;
 	}
-	const {limit, tipping: threshold} = found;
+	const {limit, threshold} = found;
 	return {
 		...threshold,
 		...(!threshold.isDemanded && {isNote: true}),
@@ -55,7 +55,7 @@ export function switchBufferTipping(network: Network): Tipping | null {
 	if (found === null) {
 		return null;
 	}
-	const {limit, tipping: threshold, queues} = found;
+	const {limit, threshold, queues} = found;
 	const isNote = !threshold.isDemanded;
 	return {
 		...threshold,
@@ -147,7 +147,7 @@ function findQueueThreshold(
 	return {
 		limit,
 		queues: worst?.queues ?? [],
-		tipping: {check: 'ring-under-load', changesAt, isDemanded: isRttGate(limit)} as const,
+		threshold: {check: 'ring-under-load', changesAt, isDemanded: isRttGate(limit)} as const,
 	};
 }
 

@@ -26,7 +26,7 @@ export function addressLosses(network: Network, {damage}: Failure): readonly Los
 		const common = {
 			aspect: 'addresses',
 			subject: address.name,
-			excuse: 'none',
+			exemption: 'none',
 			lastsMs: null,
 		} as const;
 		const groups = groupsOf(network, address, removal);
@@ -44,7 +44,7 @@ export function addressLosses(network: Network, {damage}: Failure): readonly Los
 			return [
 				{
 					...common,
-					excuse: excuseOfUnreached(network, address, groups),
+					exemption: excuseOfUnreached(network, address, groups),
 					consequence: 'down',
 					detail,
 				},

@@ -77,7 +77,7 @@ export const coldStartLoss = ({forecast, seen}: ColdStart): Loss => ({
 	aspect: 'management',
 	consequence: 'frozen',
 	subject: 'cluster',
-	excuse: 'none',
+	exemption: 'none',
 	detail: forecast ?? {kind: 'does-not-form'},
 	lastsMs: null,
 	evidence: seen?.run.evidence ?? 'static',
@@ -141,7 +141,7 @@ function findBootDeadlock(network: Network, missing: DeviceId | null): BootDeadl
 		if (surviving === undefined) {
 			return null;
 		}
-		const fates = fatesAfter(network, {standing: surviving, removal: NOTHING_REMOVED}, new Set());
+		const fates = fatesAfter(network, {surviving, removal: NOTHING_REMOVED}, new Set());
 		const waiting = off.filter(
 			guest => waitsForQuorum(network, guest, surviving) || !isRunningAfter(fates.get(guest)),
 		);

@@ -38,7 +38,7 @@ export type Loss = {
 	readonly consequence: Consequence;
 	/** A guest, a store, an address, or `cluster`. */
 	readonly subject: string;
-	readonly excuse: Excuse;
+	readonly exemption: Excuse;
 	/** What happens to the subject. `describeLoss` puts it into words. */
 	readonly detail: LossDetail;
 	/** The cause is absent if this loss follows from another loss of the same failure. */

@@ -28,7 +28,7 @@ export type Forecast = {
 	readonly failure: Failure;
 	readonly losses: readonly Loss[];
 	/** What is left of the cluster. */
-	readonly standing: SurvivingState;
+	readonly surviving: SurvivingState;
 	/** Marks a lost site whose cost is within the level `run` once somebody has lowered the expected votes at the other site. */
 	readonly resumesByHand?: true;
 };
@@ -46,18 +46,18 @@ export function forecastOf(network: Network, failures: readonly Failure[]): Fore
 	if (found === null) {
 		return null;
 	}
-	const guestsAfter = createGuestForecaster(network, found.whole);
+	const guestsAfter = createGuestForecaster(network, found.healthy);
 	return failures.map((failure, index) => {
-		const surviving = found.after[index] ?? found.whole;
-		const losses = withGuestMachines(network, {failure, standing: surviving}, stage =>
+		const surviving = found.after[index] ?? found.healthy;
+		const losses = withGuestMachines(network, {failure, surviving}, stage =>
 			lossesAfter(
 				network,
-				{standing: stage.standing, whole: found.whole, guestsAfter},
+				{surviving: stage.surviving, healthy: found.healthy, guestsAfter},
 				stage.failure,
 			),
 		);
-		const forecast = {failure, losses: withRouterGuest(network, losses), standing: surviving};
-		return resumesByHand(network, forecast, found.whole)
+		const forecast = {failure, losses: withRouterGuest(network, losses), surviving};
+		return resumesByHand(network, forecast, found.healthy)
 			? {...forecast, resumesByHand: true}
 			: forecast;
 	});
@@ -65,7 +65,7 @@ export function forecastOf(network: Network, failures: readonly Failure[]): Fore
 
 function resumesByHand(
 	network: Network,
-	{failure, losses, standing: surviving}: Forecast,
+	{failure, losses, surviving}: Forecast,
 	healthy: SurvivingState,
 ): boolean {
 	const hasCopies = network.workload.services.some(
@@ -83,7 +83,7 @@ function resumesByHand(
 	}
 	const lowered = {...surviving, quorate: new Set(left), outcome: 'reduced'} as const;
 	const guestsAfter = (after: After) => guestLosses(network, after);
-	const rest = lossesAfter(network, {standing: lowered, whole: healthy, guestsAfter}, failure);
+	const rest = lossesAfter(network, {surviving: lowered, healthy, guestsAfter}, failure);
 	return beyondDemand(rest, 'run', network.requirements.survival).length === 0;
 }
 
@@ -102,19 +102,19 @@ function statesWithoutCluster(
 		quorate: null,
 		outcome: 'whole',
 		users: new Map(),
-		apart: new Set(),
+		divergedStores: new Set(),
 	});
-	return {whole: without(new Set()), after: failures.map(({dead}) => without(dead))};
+	return {healthy: without(new Set()), after: failures.map(({dead}) => without(dead))};
 }
 
-type StateChange = {readonly standing: SurvivingState; readonly whole: SurvivingState};
+type StateChange = {readonly surviving: SurvivingState; readonly healthy: SurvivingState};
 
 /** Returns a function for the guests' losses that did not exist before the failure. It caches, because most failures leave one of a few states. */
 function createGuestForecaster(
 	network: Network,
 	healthy: SurvivingState,
 ): (after: After) => readonly Loss[] {
-	const intact = {standing: healthy, dead: new Set<DeviceId>(), removal: NOTHING_REMOVED};
+	const intact = {surviving: healthy, dead: new Set<DeviceId>(), removal: NOTHING_REMOVED};
 	const before = new Set(guestLosses(network, intact).map(({subject}) => subject));
 	const findNewLosses = (after: After): readonly Loss[] =>
 		guestLosses(network, after).filter(({subject}) => !before.has(subject));
@@ -124,7 +124,7 @@ function createGuestForecaster(
 	}
 	const known = new Map<string, readonly Loss[]>();
 	return after => {
-		const {powered, quorate, users, outdated = [], outcome} = after.standing;
+		const {powered, quorate, users, outdated = [], outcome} = after.surviving;
 		const sets = [after.dead, powered, quorate ?? [], outdated, ...users.values()];
 		const key = [outcome, ...sets.map(set => [...set].join())].join(' ');
 		const losses = known.get(key) ?? findNewLosses(after);
@@ -136,21 +136,21 @@ function createGuestForecaster(
 function lossesAfter(
 	network: Network,
 	{
-		standing: surviving,
-		whole: healthy,
+		surviving,
+		healthy,
 		guestsAfter,
 	}: StateChange & {readonly guestsAfter: (after: After) => readonly Loss[]},
 	failure: Failure,
 ): readonly Loss[] {
 	const {dead, damage, unpowered} = failure;
 	const removal = removalBy([damage]);
-	const after: After = {standing: surviving, dead, removal, unpowered};
+	const after: After = {surviving, dead, removal, unpowered};
 	const guests = guestsAfter(after);
 	return [
 		...[...userLosses(network, {removal, guests, quorate: surviving.quorate}), ...guests].map(
 			loss => adjustForFailedPart(network, failure, loss),
 		),
-		...storageLosses(network, {standing: surviving, whole: healthy}, failure),
+		...storageLosses(network, {surviving, healthy}, failure),
 		...addressLosses(network, failure),
 		...managementLosses(network, after, failure),
 	];
@@ -160,9 +160,9 @@ function lossesAfter(
 function adjustForFailedPart(network: Network, failure: Failure, loss: Loss): Loss {
 	// A stack fails as a whole when it restarts, and then comes back. Unless the design names its users, their wait is only a risk.
 	if (isOfStack(failure.id) && loss.aspect === 'users' && loss.forecastOnly === true) {
-		return {...loss, excuse: 'never-promised', assumed: true};
+		return {...loss, exemption: 'never-promised', assumed: true};
 	}
-	return loss.excuse === 'manual-start' &&
+	return loss.exemption === 'manual-start' &&
 		(isSharedPart(network, failure, loss.subject) || defeatsBond(network, failure, loss))
 		? {...loss, bySharedPart: true}
 		: loss;
@@ -205,7 +205,7 @@ function defeatsBond(network: Network, {parts, damage}: Failure, loss: Loss): bo
 
 function managementLosses(
 	network: Network,
-	{standing: surviving, dead, removal}: After,
+	{surviving, dead, removal}: After,
 	{damage}: Failure,
 ): readonly Loss[] {
 	const {quorate, outcome} = surviving;
@@ -215,15 +215,15 @@ function managementLosses(
 	const common = {
 		aspect: 'management',
 		subject: 'cluster',
-		excuse: excusedIf(!losesMember(network, dead)),
+		exemption: excusedIf(!losesMember(network, dead)),
 		lastsMs: null,
 	} as const;
-	const reset = resetNodes(network, {standing: surviving, removal});
+	const reset = resetNodes(network, {surviving, removal});
 	if (outcome === 'split') {
 		// The engines run Pacemaker only for HA guests, so without any, no run shows its fencing.
 		const isNeverSimulated = awaitsFence(network.cluster) && movedGuests(network).length === 0;
 		const fenced = isNeverSimulated
-			? fencedInSplit(network, {standing: surviving, removal})
+			? fencedInSplit(network, {surviving, removal})
 			: reset;
 		return splitLoss(network, {reset: fenced, quorate}).map(loss => ({
 			...common,
@@ -272,7 +272,7 @@ function splitLoss(
 	if (isFencedFirst(network.cluster) && reset.size > 0) {
 		const isAnyLeft = [...quorate].some(member => !reset.has(member));
 		const detail = {kind: 'fenced-together', nodes: [...reset]} as const;
-		return isAnyLeft ? [] : [{excuse: 'none', consequence: 'frozen', detail, resetsNodes: true}];
+		return isAnyLeft ? [] : [{exemption: 'none', consequence: 'frozen', detail, resetsNodes: true}];
 	}
 	if (awaitsFence(network.cluster)) {
 		return [WAITS_FOR_FENCE];
@@ -280,5 +280,5 @@ function splitLoss(
 	const detail = {kind: 'split-brain', sharesGuests: sharesAnything(network)} as const;
 	return detail.sharesGuests
 		? [{consequence: 'corrupts', detail}]
-		: [{excuse: 'never-promised', consequence: 'frozen', detail}];
+		: [{exemption: 'never-promised', consequence: 'frozen', detail}];
 }

@@ -57,7 +57,7 @@ export const allowsManualTakeover = ({purpose, written = []}: SurvivalDemands): 
  */
 export function leftToPeople(losses: readonly Loss[], demand: Survival): readonly Loss[] {
 	return demand === 'restart'
-		? losses.filter(({excuse: exemption}) => exemption === 'manual-start')
+		? losses.filter(({exemption}) => exemption === 'manual-start')
 		: [];
 }
 
@@ -69,7 +69,7 @@ export function beyondDemand(
 ): readonly Loss[] {
 	const judged = isLenientHome(demands) ? losses.filter(({byRouter}) => byRouter !== true) : losses;
 	return judged.filter(loss => {
-		const {consequence, excuse: exemption, bySharedPart} = loss;
+		const {consequence, exemption, bySharedPart} = loss;
 		switch (consequence) {
 			case 'unnoticed':
 				return false;

@@ -117,7 +117,7 @@ function withForecastExplanation(loss: Loss, forecast: Loss): Loss {
 				detail: forecast.detail,
 				cause: forecast.cause,
 				bySharedPart: forecast.bySharedPart,
-				excuse: forecast.excuse === 'none' ? 'none' : loss.excuse,
+				exemption: forecast.exemption === 'none' ? 'none' : loss.exemption,
 			}
 		: loss;
 }
@@ -142,7 +142,7 @@ function worseOf(loss: Loss, known: Loss): Loss {
 /** Whether `loss` is worse than `known`. Of two equal losses, the one without an exemption is worse. */
 function replaces(loss: Loss, known: Loss): boolean {
 	return loss.consequence === known.consequence && loss.lastsMs === known.lastsMs
-		? loss.excuse === 'none' && known.excuse !== 'none'
+		? loss.exemption === 'none' && known.exemption !== 'none'
 		: isWorse(loss, known);
 }
 
@@ -151,7 +151,7 @@ function replaces(loss: Loss, known: Loss): boolean {
  * guests and capacity. It takes the durations from those runs, and whatever differed from their forecast.
  */
 export function costByAnalogy(forecast: Forecast, tested: Cost): Cost {
-	const kindOf = ({aspect, consequence, excuse: exemption}: Loss): string =>
+	const kindOf = ({aspect, consequence, exemption}: Loss): string =>
 		joinKey(joinKey(aspect, consequence), exemption);
 	const predicted = bySubject(tested.forecast.losses);
 	const predictedKinds = new Set(tested.forecast.losses.map(kindOf));

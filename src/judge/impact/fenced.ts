@@ -17,7 +17,7 @@ import {memberIds} from '../../model/network/queries/lookup.ts';
 
 /** The situation after a failure: what is left of the cluster, and which parts of the network have failed. */
 export type Lost = {
-	readonly standing: SurvivingState;
+	readonly surviving: SurvivingState;
 	readonly removal: Removal;
 	/** Servers that have lost their power feed, and so have no standby power either. */
 	readonly unpowered?: ReadonlySet<DeviceId>;
@@ -26,7 +26,7 @@ export type Lost = {
 /** Returns the running nodes that are reset by other nodes or by their own watchdog. Without HA guests, no node is fenced. */
 export function fencedNodes(network: Network, lost: Lost): ReadonlySet<DeviceId> {
 	const {cluster} = network;
-	const {powered, quorate, outcome} = lost.standing;
+	const {powered, quorate, outcome} = lost.surviving;
 	const agent = fenceAgentOf(cluster);
 	if (cluster === null || agent === null || movedGuests(network).length === 0) {
 		return new Set();
@@ -49,13 +49,13 @@ export function fencedNodes(network: Network, lost: Lost): ReadonlySet<DeviceId>
 export const fencedInSplit = (network: Network, lost: Lost): ReadonlySet<DeviceId> =>
 	new Set(
 		memberIds(network)
-			.filter(id => lost.standing.powered.has(id))
+			.filter(id => lost.surviving.powered.has(id))
 			.filter(id => isResetBySbd(network, id, lost) || losesFencingRace(network, id, lost)),
 	);
 
 /** What two sides with quorum lose if neither can fence the other. */
 export const WAITS_FOR_FENCE = {
-	excuse: 'never-promised',
+	exemption: 'never-promised',
 	consequence: 'frozen',
 	cause: 'partition',
 	detail: {kind: 'awaits-fence'},
@@ -68,7 +68,7 @@ export const WAITS_FOR_FENCE = {
 function isResetBySbd(
 	network: Network,
 	id: DeviceId,
-	{standing: surviving, removal}: Lost,
+	{surviving, removal}: Lost,
 ): boolean {
 	const {cluster} = network;
 	const {quorate, outcome} = surviving;
@@ -99,7 +99,7 @@ function losesFencingRace(network: Network, id: DeviceId, {removal}: Lost): bool
 export const hasQuorateFencer = (
 	network: Network,
 	id: DeviceId,
-	{standing: surviving, removal}: Lost,
+	{surviving, removal}: Lost,
 ): boolean =>
 	fencersOf(network, id, removal).some(
 		member => surviving.powered.has(member) && surviving.quorate?.has(member) === true,

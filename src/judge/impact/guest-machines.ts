@@ -7,22 +7,22 @@ import {HA_RESTART_MS} from './guests.ts';
 import type {Failure} from './catalogue/failure.types.ts';
 import {timeMs} from '../../model/network/times.ts';
 
-type FailureState = {readonly failure: Failure; readonly standing: SurvivingState};
+type FailureState = {readonly failure: Failure; readonly surviving: SurvivingState};
 
 /** Returns the losses, including those from stopped guest machines. A loss that ends when such a machine restarts is an interruption. */
 export function withGuestMachines(
 	network: Network,
-	{failure, standing: surviving}: FailureState,
+	{failure, surviving}: FailureState,
 	lossesAt: (stage: FailureState) => readonly Loss[],
 ): readonly Loss[] {
-	const lasting = lossesWithStopped(network, {failure, standing: surviving}, lossesAt);
+	const lasting = lossesWithStopped(network, {failure, surviving}, lossesAt);
 	if (surviving.duringFailover === undefined) {
 		return lasting;
 	}
 	const known = new Set(lasting.map(({aspect, subject}) => `${aspect}:${subject}`));
 	const temporary = lossesWithStopped(
 		network,
-		{failure, standing: surviving.duringFailover},
+		{failure, surviving: surviving.duringFailover},
 		lossesAt,
 	)
 		.filter(({aspect, subject}) => !known.has(`${aspect}:${subject}`))
@@ -31,7 +31,7 @@ export function withGuestMachines(
 				? {
 						...loss,
 						consequence: 'interrupted',
-						excuse: 'none',
+						exemption: 'none',
 						lastsMs: HA_RESTART_MS + timeMs(network, 'guest-boot'),
 						mayLastLonger: true,
 					}
@@ -42,19 +42,19 @@ export function withGuestMachines(
 
 function lossesWithStopped(
 	network: Network,
-	{failure, standing: surviving}: FailureState,
+	{failure, surviving}: FailureState,
 	lossesAt: (stage: FailureState) => readonly Loss[],
 ): readonly Loss[] {
 	const stopped = guestMachines(network).filter(
 		({machine}) => !surviving.powered.has(machine) && !failure.dead.has(machine),
 	);
 	if (stopped.length === 0) {
-		return lossesAt({failure, standing: surviving});
+		return lossesAt({failure, surviving});
 	}
 	const dead = new Set([...failure.dead, ...stopped.map(({machine}) => machine)]);
 	const damage = {...failure.damage, devices: [...dead]};
 	const stoppedMachines = stopped.map(({machine, server}) => ({machine, server}));
-	return lossesAt({failure: {...failure, dead, damage}, standing: surviving}).map(loss =>
+	return lossesAt({failure: {...failure, dead, damage}, surviving}).map(loss =>
 		loss.aspect === 'guests' ? loss : {...loss, detail: {...loss.detail, stoppedMachines}},
 	);
 }

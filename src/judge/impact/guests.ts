@@ -41,7 +41,7 @@ export function guestLosses(network: Network, after: After): readonly Loss[] {
 			const isStartable = stranded.size === 1 && fate.target.kind === 'node';
 			const isManaged = guest.highlyAvailable && network.cluster !== null;
 			const found = withoutDisk(guest, guest.server);
-			return isStartable ? {...found, excuse: startableExcuse({isManaged})} : found;
+			return isStartable ? {...found, exemption: startableExcuse({isManaged})} : found;
 		}
 		if (fate === undefined) {
 			return [];
@@ -54,7 +54,7 @@ export function guestLosses(network: Network, after: After): readonly Loss[] {
 }
 
 /** Adds `partition` as a cause when the guest's node has lost quorum. If all nodes have, the cluster's own loss gives the cause. */
-function withPartitionCause(found: Loss, {standing: surviving}: After): Loss {
+function withPartitionCause(found: Loss, {surviving}: After): Loss {
 	if (surviving.outcome !== 'reduced') {
 		return found;
 	}
@@ -69,7 +69,7 @@ export function fatesAfter(
 	lost: Lost,
 	reset = resetNodes(network, lost),
 ): ReadonlyMap<Guest, Fate> {
-	const {powered, quorate, users, outdated} = lost.standing;
+	const {powered, quorate, users, outdated} = lost.surviving;
 	const isUp = (server: DeviceId): boolean => powered.has(server) && !reset.has(server);
 	const unfenced = unfencedNodes(network, lost, reset);
 	return guestFates(network, {
@@ -89,7 +89,7 @@ export function unfencedNodes(
 ): readonly DeviceId[] {
 	return (network.cluster?.members ?? [])
 		.map(({device}) => device)
-		.filter(server => !lost.standing.powered.has(server) || reset.has(server))
+		.filter(server => !lost.surviving.powered.has(server) || reset.has(server))
 		.filter(server => !isKnownOff(network, server, lost));
 }
 
@@ -97,7 +97,7 @@ export function unfencedNodes(
 export function resetNodes(network: Network, after: Lost): ReadonlySet<DeviceId> {
 	return haManagerOf(network) === 'pacemaker'
 		? fencedNodes(network, after)
-		: resetByWatchdog(network, after.standing);
+		: resetByWatchdog(network, after.surviving);
 }
 
 /** Returns the nodes that their watchdog resets, because an HA guest has armed it and they have no stable quorum. */
@@ -135,12 +135,12 @@ function restartLoss(network: Network, guest: Guest, restart: Restart): Loss {
 	const {after, fate, reset} = restart;
 	const {kind, target} = fate;
 	const isDead = after.dead.has(server);
-	const isNodeLost = isDead || isCutOffAlone(after.standing, reset);
+	const isNodeLost = isDead || isCutOffAlone(after.surviving, reset);
 	const exemption = excusedIf(isNodeLost);
 	if (kind === 'lost' && guest.storage === 'local' && guest.replication === null) {
 		return {
 			...guestLoss(guest, 'down', {kind: 'local-disk', isNodeReset: !isDead}),
-			excuse: exemption,
+			exemption,
 		};
 	}
 	if (target.kind !== 'node') {
@@ -154,7 +154,7 @@ function restartLoss(network: Network, guest: Guest, restart: Restart): Loss {
 					mayLastLonger: true as const,
 					isOfLostNode: isNodeLost,
 				}
-			: {...guestLoss(guest, 'down', {kind: 'needs-manual-start'}), excuse: exemption};
+			: {...guestLoss(guest, 'down', {kind: 'needs-manual-start'}), exemption};
 	return fromReplica(network, started, guest);
 }
 
@@ -180,7 +180,7 @@ function refusedStartLoss(
 /** Whether sbd resets the surviving nodes although they have quorum. */
 function resetsSurvivors(
 	network: Network,
-	{standing: surviving}: After,
+	{surviving}: After,
 	reset: ReadonlySet<DeviceId>,
 ): boolean {
 	const quorate = [...(surviving.quorate ?? [])];
@@ -242,5 +242,5 @@ export function fromReplica(network: Network, started: Loss, {replication}: Gues
 }
 
 function guestLoss({name}: Guest, consequence: Loss['consequence'], detail: GuestDetail): Loss {
-	return {aspect: 'guests', consequence, subject: name, excuse: 'none', detail, lastsMs: null};
+	return {aspect: 'guests', consequence, subject: name, exemption: 'none', detail, lastsMs: null};
 }

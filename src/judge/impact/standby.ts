@@ -23,7 +23,7 @@ export function withoutStandbys(network: Network, losses: readonly Loss[]): read
 
 export const isStoppedStandby = (
 	network: Network,
-	{subject, consequence, excuse: exemption}: Loss,
+	{subject, consequence, exemption}: Loss,
 ): boolean =>
 	consequence === 'down' && exemption === 'never-promised' && standbysOf(network).has(subject);
 

@@ -10,11 +10,11 @@ import {removalBy} from './forecast/damage.ts';
 import type {SurvivingState} from './forecast/standing.types.ts';
 import type {CutOffVoters} from './loss-detail.types.ts';
 
-type StateChange = {readonly standing: SurvivingState; readonly whole: SurvivingState};
+type StateChange = {readonly surviving: SurvivingState; readonly healthy: SurvivingState};
 
 export function storageLosses(
 	network: Network,
-	{standing: surviving, whole: healthy}: StateChange,
+	{surviving, healthy}: StateChange,
 	failure: Failure,
 ): readonly Loss[] {
 	return sharedStores(network).flatMap((store): readonly Loss[] => {
@@ -23,10 +23,10 @@ export function storageLosses(
 			aspect: 'storage',
 			subject: name,
 			store: name,
-			excuse: 'none',
+			exemption: 'none',
 			lastsMs: null,
 		} as const;
-		if (surviving.apart.has(name) && !healthy.apart.has(name)) {
+		if (surviving.divergedStores.has(name) && !healthy.divergedStores.has(name)) {
 			return [
 				{...common, consequence: 'corrupts', cause: 'diverged', detail: {kind: 'copies-diverge'}},
 			];
@@ -61,7 +61,7 @@ export function storageLosses(
 		}
 		// The design names no guest that could be hurt while others still use the store.
 		const detail = {kind: 'store-lost-on', nodes: without} as const;
-		return [{...common, consequence: 'down', cause: why.cause, detail, excuse: 'never-promised'}];
+		return [{...common, consequence: 'down', cause: why.cause, detail, exemption: 'never-promised'}];
 	});
 }
 

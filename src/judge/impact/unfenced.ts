@@ -10,11 +10,11 @@ import {tableFailuresOf} from './catalogue/failures.ts';
 /** Each list holds the titles of failures. */
 type FencingGaps = {
 	/** Failures that stop or cut off a node which no node with quorum can then fence. */
-	readonly fatal: readonly string[];
+	readonly unfenceable: readonly string[];
 	/** Those of them in which the node's BMC loses power too, such as a power feed that supplies both. */
 	readonly unpowered: readonly string[];
 	/** Failures that every node survives, but that leave some node without a way to be fenced, such as the loss of the BMCs' switch. */
-	readonly idle: readonly string[];
+	readonly latent: readonly string[];
 };
 
 /** Returns `null` if fencing needs no device on the network, or if there is no forecast. */
@@ -33,7 +33,7 @@ export function unfencedFailures(network: Network): FencingGaps | null {
 	const unpowered: string[] = [];
 	const latent: string[] = [];
 	failures.forEach((failure, index) => {
-		const surviving = states.after[index] ?? states.whole;
+		const surviving = states.after[index] ?? states.healthy;
 		const removal = removalBy([failure.damage]);
 		const {quorate} = surviving;
 		// A failure that costs quorum everywhere is a matter for the checks on votes.
@@ -42,7 +42,7 @@ export function unfencedFailures(network: Network): FencingGaps | null {
 		}
 		const members = memberIds({cluster});
 		const lost = members.filter(member => !quorate.has(member));
-		const after = {standing: surviving, removal, unpowered: failure.unpowered};
+		const after = {surviving, removal, unpowered: failure.unpowered};
 		if (lost.some(member => isBmcDead(network, member, after))) {
 			unpowered.push(failure.title);
 			unfenceable.push(failure.title);
@@ -55,5 +55,5 @@ export function unfencedFailures(network: Network): FencingGaps | null {
 			latent.push(failure.title);
 		}
 	});
-	return {fatal: unfenceable, unpowered, idle: latent};
+	return {unfenceable, unpowered, latent};
 }

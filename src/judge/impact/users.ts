@@ -66,7 +66,7 @@ export function userLosses(network: Network, after: AfterFailure): readonly Loss
 		const {holdsForAnyUsers, ...forecast} = {...loss, forecastOnly: true as const};
 		return holdsForAnyUsers === true
 			? forecast
-			: {...forecast, excuse: 'never-promised', assumed: true};
+			: {...forecast, exemption: 'never-promised', assumed: true};
 	});
 }
 
@@ -133,7 +133,7 @@ export function unreachedLoss(
 		consequence: 'down',
 		subject: name,
 		lastsMs: null,
-		excuse:
+		exemption:
 			why.extent === 'all-users' && needsNoGuess(guest, why)
 				? exemptionForNode(network, guest, removal)
 				: 'never-promised',

@@ -133,14 +133,14 @@ export function replayStage(network: Network, moment: Moment): Markup {
 		return index === -1 ? body : markup`<g ${part(index, 'bus')}>${body}</g>`;
 	});
 	const lines = picture.lines
-		.filter(line => line.own.length > 0)
+		.filter(line => line.unsharedPoints.length > 0)
 		.map(line => {
 			const [cable] = line.cables;
 			const index =
 				cable === undefined
 					? firstTunnel + (line.tunnels[0] ?? 0)
 					: firstCable + network.cables.indexOf(cable);
-			const {x, y} = middleOf(line.own);
+			const {x, y} = middleOf(line.unsharedPoints);
 			return markup`<g ${part(index, 'link')}><title>${cable?.id ?? line.overlay}</title>${shapes(lineShapes(line))}<path class="cross" d="M${px(x - 6)} ${px(y - 6)} l12 12 m0 -12 l-12 12"/></g>`;
 		});
 	const names = picture.boxes.map(({id}) => id);

@@ -41,7 +41,7 @@ export function topologyDrawing(network: Network, picture: Picture, weak: WeakPo
 	const names = picture.boxes.map(({name}) => name);
 	return svg({...picture.view, label, className: 'topology'}, [
 		shapes([...groundShapes(picture), ...picture.buses.map(busShape)]),
-		...picture.lines.filter(line => line.own.length > 0).map(line => link(line, weak, picture)),
+		...picture.lines.filter(line => line.unsharedPoints.length > 0).map(line => link(line, weak, picture)),
 		shapes(labelShapes(picture)),
 		...picture.boxes.map(box => deviceBox(box, weak, names)),
 		shapes(letterShapes(picture)),
@@ -91,7 +91,7 @@ function link(line: Line, weak: WeakPoints, picture: Picture): Markup {
 		overlay === null
 			? cables.some(({id}) => weak.has(`cable:${id}`))
 			: weak.has(`overlay:${overlay}`);
-	const body = markup`${shapes(lineShapes(line))}${isWeak ? weakMarker(clearOfSiteNames(middleOf(isStraight(line.own) ? line.own : line.own.slice(-2)), picture)) : null}`;
+	const body = markup`${shapes(lineShapes(line))}${isWeak ? weakMarker(clearOfSiteNames(middleOf(isStraight(line.unsharedPoints) ? line.unsharedPoints : line.unsharedPoints.slice(-2)), picture)) : null}`;
 	const mark = isWeak ? ' weak' : '';
 	return overlay === null
 		? markup`<g class="cable${mark}"><title>${cables.map(({id, a, b}) => `${id}: ${a.device} ${a.port} – ${b.device} ${b.port}`).join('; ')}</title>${body}</g>`

@@ -224,8 +224,8 @@ function routed(
 	const lines = links.map(({link, from, to}) => {
 		const points = [...stub(from).toReversed(), ...riser(from.channel, to.channel), ...stub(to)];
 		return links.length === 1
-			? {...link, bus: null, points, own: points}
-			: {...link, points, own: shared.has(to) ? [] : stub(to)};
+			? {...link, bus: null, points, unsharedPoints: points}
+			: {...link, points, unsharedPoints: shared.has(to) ? [] : stub(to)};
 	});
 	const runs = [...new Set(pins.map(({channel}) => channel))].map(channel => {
 		const ends = verticalsIn([net], channel);
@@ -250,7 +250,7 @@ function straightLines(parallel: readonly Link[], at: Rectangles): readonly Line
 		const ends =
 			centreOf(from) < centreOf(to) ? [from.x + from.width, to.x] : [from.x, to.x + to.width];
 		const points = ends.map(x => ({x, y}));
-		return {...link, points, own: points};
+		return {...link, points, unsharedPoints: points};
 	});
 }
 

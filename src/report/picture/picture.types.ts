@@ -85,7 +85,7 @@ export type Line = Link & {
 	/** The line's points, from `from` to `to`. */
 	readonly points: readonly Point[];
 	/** The part that it shares with no other line: where to click and to mark it. Empty in a mesh of tunnels. */
-	readonly own: readonly Point[];
+	readonly unsharedPoints: readonly Point[];
 };
 
 /** The middle of the text's baseline. */

@@ -107,7 +107,7 @@ export function letterShapes({boxes, lines, risks}: Picture): readonly Shape[] {
 		...risks.flatMap(risk =>
 			lines
 				.filter(({cables}) => cables.some(({id}) => risk.cables.includes(id)))
-				.flatMap(line => letter(risk, pointAlong(line.own, 0.3))),
+				.flatMap(line => letter(risk, pointAlong(line.unsharedPoints, 0.3))),
 		),
 	];
 }
@@ -140,8 +140,8 @@ function polyline({overlay, isBond, network}: Link, points: readonly Point[]): S
 /** A line's own part in its network's colour, with a dot where it branches off a bus. */
 export function lineShapes(drawn: Line): readonly Shape[] {
 	const {bus, network, isBond} = drawn;
-	const [branch] = drawn.own;
-	const line = polyline(drawn, drawn.own);
+	const [branch] = drawn.unsharedPoints;
+	const line = polyline(drawn, drawn.unsharedPoints);
 	return bus === null || branch === undefined
 		? [line]
 		: [

@@ -32,7 +32,7 @@ export async function playOn(engine: PlayedEngine, network: Network): Promise<Pl
 		await engine.startCluster(lab.members);
 	}
 	const movesGuests = runsHaManager(engine, lab.members);
-	await lab.waitForWhole(patienceFor(network, {movesGuests}).formLimitMs);
+	await lab.waitForHealthy(patienceFor(network, {movesGuests}).formLimitMs);
 	const beganAtMs = engine.nowMs();
 	const nowMs = (): number => engine.nowMs() - beganAtMs;
 	const eventsFrom = (seq: number): readonly HistoryEvent[] =>

@@ -9,7 +9,7 @@ import {shippedText} from '../../_support/networks.ts';
 import {memoryTerminal} from '../../_support/terminal.ts';
 
 test('a step leaves one line without a tick, and quiet progress none', t => {
-	const {terminal, said: written} = memoryTerminal();
+	const {terminal, written} = memoryTerminal();
 	const progress = createProgress(terminal, {quiet: false});
 	progress.begin('lab');
 	progress.waiting('two nodes');
@@ -22,7 +22,7 @@ test('a step leaves one line without a tick, and quiet progress none', t => {
 	const silent = createProgress(quiet.terminal, {quiet: true});
 	silent.begin('lab');
 	silent.end();
-	t.deepEqual(quiet.said, {out: '', err: '', status: []});
+	t.deepEqual(quiet.written, {out: '', err: '', status: []});
 });
 
 test('a proof fills its bar and leaves no line, unless its scenarios are asked for', async t => {
@@ -34,8 +34,8 @@ test('a proof fills its bar and leaves no line, unless its scenarios are asked f
 	const {result} = await prove(shippedText('openvpn-two-node'), {
 		onProgress: progress => tellers.forEach(tell => tell(progress)),
 	});
-	t.is(plain.said.err, '');
-	const percents = plain.said.status
+	t.is(plain.written.err, '');
+	const percents = plain.written.status
 		.flatMap(text => /(\d+) % {2}/.exec(text)?.[1] ?? [])
 		.map(Number);
 	t.deepEqual([percents[0], percents.at(-1)], [0, 100]);
@@ -45,12 +45,12 @@ test('a proof fills its bar and leaves no line, unless its scenarios are asked f
 	);
 	const ran = result.scenarios.filter(({status}) => status === 'completed');
 	t.true(ran.length < result.scenarios.length);
-	t.is(verbose.said.err.trimEnd().split('\n').length, ran.length);
-	t.false(verbose.said.err.includes('✓'));
+	t.is(verbose.written.err.trimEnd().split('\n').length, ran.length);
+	t.false(verbose.written.err.includes('✓'));
 });
 
 test('a simulated proof and a live one in several labs fill one bar, forward only', async t => {
-	const {terminal, said: written} = memoryTerminal({interactive: true});
+	const {terminal, written} = memoryTerminal({interactive: true});
 	const line = createProgress(terminal, {quiet: false});
 	const text = shippedText('openvpn-two-node');
 	await prove(text, {onProgress: tellProgress(line, {span: {from: 0, to: 0.1}})});

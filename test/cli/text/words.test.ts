@@ -37,7 +37,7 @@ test('a shell reads the command line as the very words that it was made of', t =
 });
 
 test('every problem is reported, with its code and remedy, and the error’s own exit code is given', t => {
-	const {terminal, said: written} = memoryTerminal();
+	const {terminal, written} = memoryTerminal();
 	const place = {file: 'a.yaml', line: 3, column: 7};
 	const error = invalidInput([
 		{code: 'unknown-name', message: 'First.', remedy: 'Mend it.', place},
@@ -52,7 +52,7 @@ test('every problem is reported, with its code and remedy, and the error’s own
 });
 
 test('ten thousand problems are cut to a number that can be read', t => {
-	const {terminal, said: written} = memoryTerminal();
+	const {terminal, written} = memoryTerminal();
 	const problems = Array.from({length: 10_000}, () => ({code: 'x', message: 'Y.'}));
 	tellFailure(invalidInput(problems), terminal);
 	t.is(written.err.split('\n').length, 50 + 2);
@@ -60,7 +60,7 @@ test('ten thousand problems are cut to a number that can be read', t => {
 });
 
 test('a fault of the tool is reported briefly and without a stack', t => {
-	const {terminal, said: written} = memoryTerminal();
+	const {terminal, written} = memoryTerminal();
 	t.is(tellFailure(new Error('the ring has no member \u001B[2J'), terminal), EXIT.internal);
 	t.regex(written.err, /^internal error: the ring has no member �\[2J\n/);
 	t.notRegex(written.err, /at .*\.js:\d+/);

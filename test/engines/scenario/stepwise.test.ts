@@ -29,7 +29,7 @@ async function stepwise(steps: readonly Record<string, unknown>[]) {
 		onNoEffect: () => undefined,
 		bringUp: async (lab, {formLimitMs}) => {
 			await lab.engine.startCluster(lab.members);
-			await lab.waitForWhole(formLimitMs);
+			await lab.waitForHealthy(formLimitMs);
 		},
 	});
 	for (const step of steps) {

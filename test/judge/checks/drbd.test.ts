@@ -25,7 +25,7 @@ function after(text: string, element: string): readonly [string, boolean] {
 	const network = networkOf(text);
 	const elements = failuresOf(network).filter(({id}) => id === element);
 	const left = standings(network, elements)?.after[0];
-	return [[...(left?.users.get('drbd:r0') ?? [])].join(' '), left?.apart.has('drbd:r0') === true];
+	return [[...(left?.users.get('drbd:r0') ?? [])].join(' '), left?.divergedStores.has('drbd:r0') === true];
 }
 
 test('who can write after a failure follows from quorum', t => {

@@ -37,7 +37,7 @@ function failureOf(text: string): RingproofError {
 }
 
 function screenOf(text: string): string {
-	const {terminal, said} = memoryTerminal();
+	const {terminal, written: said} = memoryTerminal();
 	tellFailure(failureOf(text), terminal);
 	return said.err;
 }

@@ -167,7 +167,7 @@ async function runWait(
 		}
 		return;
 	}
-	await lab.waitForWhole(
+	await lab.waitForHealthy(
 		allMs - brokenMs + (limitMs === null && !lab.neverForms ? lab.timersLeftMs() : 0),
 		limitMs !== null,
 	);

@@ -100,4 +100,4 @@ export function replug(draft: DesignSpec, {name, far}: Lead, to: string): void {
 export const mlagCondition = ({switches = {}}: DesignSpec) =>
 	Object.values(switches).some(({mlag}) => mlag !== undefined)
 		? {}
-		: {rungMin: RUNGS.feature, weakens: 'This needs switches that support MLAG.'};
+		: {costTierMin: RUNGS.feature, weakens: 'This needs switches that support MLAG.'};

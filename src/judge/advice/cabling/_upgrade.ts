@@ -22,7 +22,7 @@ export function upgrade({id, slow, gbit}: Upgrade): Repair {
 			),
 			...sentence(uplinks, names => `Order ${gbit} Gbit/s from the provider for ${names}.`),
 		].join(' '),
-		rungMin: RUNGS.redesign,
+		costTierMin: RUNGS.redesign,
 		change: draft =>
 			slow.forEach(cable => Object.assign(lineNamed(draft, cable.id), {rate: `${gbit}Gbit`})),
 	});

@@ -10,7 +10,7 @@ import {bondsOf} from './_bond.ts';
 /** Makes an MLAG pair of a stack, or of two independent switches. The switches of a stack restart together, those of a pair one at a time. */
 export const mlagPair: Change = {
 	id: 'mlag-pair',
-	propose({spec}, {cause, hits: losses}) {
+	propose({spec}, {cause, losses}) {
 		const switches = Object.entries(spec.switches ?? {});
 		if (cause === 'bonds-meet-one-switch') {
 			return proposeNewPair(spec);

@@ -18,7 +18,7 @@ const SERVERS_MAX = 3;
  */
 export const moveCables: Change = {
 	id: 'move-cables',
-	propose(design, {hits: losses}) {
+	propose(design, {losses}) {
 		const {spec} = design;
 		const lost = unique(losses.flatMap(deadOf)).filter(id => isSwitch(spec, id));
 		return [

@@ -16,7 +16,7 @@ import {carriesStorage} from '../traffic/_loaded-link.ts';
 /** Where two corosync links, or two networks of a store, end at the same switch or stack, moves the cables of one of them to another switch. */
 export const ownSwitch: Change = {
 	id: 'own-switch',
-	propose: (design, {hits: losses}) =>
+	propose: (design, {losses}) =>
 		losses
 			// Moving corosync's link does not help users who are cut off.
 			.filter(({cause}) => cause !== 'users')

@@ -69,7 +69,7 @@ function canRentPrivateNetwork(design: DesignAsWritten, servers: readonly string
 }
 
 /** A second private network only helps against the loss of the first. */
-const isWantedByCorosync = ({cause, hits: losses}: Flaw, hasPrivate: boolean): boolean =>
+const isWantedByCorosync = ({cause, losses}: Flaw, hasPrivate: boolean): boolean =>
 	cause !== 'storage-rate' &&
 	cause !== 'ring-on-public-network' &&
 	(!hasPrivate || losses.some(({id}) => isOfKind(id, 'provider')));

@@ -38,7 +38,7 @@ import {secondSwitchText, type Twin} from './_second-switch-text.ts';
 /** Gives each server that depends on one switch or cable a bond with a second NIC, cabled to a switch that survives the failure. */
 export const secondSwitch: Change = withControllers({
 	id: 'second-switch',
-	propose(design, {hits: losses}) {
+	propose(design, {losses}) {
 		const proposals = [true, false].flatMap(
 			usesNeighbours => buildRepair(design, buildPlan(design, losses, usesNeighbours)) ?? [],
 		);

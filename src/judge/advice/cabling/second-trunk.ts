@@ -28,7 +28,7 @@ const pairsText = (added: readonly AddedCable[], separator: string): string =>
 /** Adds a cable between switches that a failure separates: beside the cable that is cut, or around the switch that is lost. */
 export const secondTrunk: Change = {
 	id: 'second-trunk',
-	propose({spec, network}, {cause, hits: losses}) {
+	propose({spec, network}, {cause, losses}) {
 		// Nobody buys a line between two homes that a tunnel joins.
 		if (cause === 'cluster-forms' && unusedTunnel(network) !== null) {
 			return [];

@@ -90,7 +90,7 @@ export function cabledLinks(design: DesignAsWritten, problem: Flaw): readonly Re
 	});
 }
 
-function listWirings(design: DesignAsWritten, {hits: losses}: Flaw): readonly Wiring[] {
+function listWirings(design: DesignAsWritten, {losses}: Flaw): readonly Wiring[] {
 	const {spec, network} = design;
 	const nodes = memberIds(network);
 	const [site, ...otherSites] = new Set(nodes.map(node => siteOf(spec, node)));

@@ -27,7 +27,7 @@ export const secondRingLink: Change = {
 	id: 'second-ring-link',
 	propose(design, problem) {
 		const {cluster} = design.network;
-		const isNeeded = problem.hits.length > 0;
+		const isNeeded = problem.losses.length > 0;
 		const needsKnet = lacksKnet(design);
 		if (cluster === null || (!isNeeded && needsKnet) || cluster.rings.length > LINKS_MAX) {
 			return [];
@@ -124,7 +124,7 @@ const lacksKnet = ({spec, network}: DesignAsWritten): boolean =>
 /** Leaves out the shared risks that no unused network survives, such as the power feed of all switches. If that leaves no loss, all are kept. */
 function dropUnsurvivableRisks(
 	design: DesignAsWritten,
-	{hits: losses}: Flaw,
+	{losses}: Flaw,
 	ports: readonly string[],
 ): readonly CausedLoss[] {
 	const left = losses.filter(

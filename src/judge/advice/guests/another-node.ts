@@ -14,7 +14,7 @@ import {named, repair, unique} from '../_repair.ts';
 /** Adds a spare node, wired and sized like the one whose guests cannot restart. Each site that must take over for another gets one. */
 export const anotherNode: Change = {
 	id: 'another-node',
-	propose({spec, network}, {hits: losses}) {
+	propose({spec, network}, {losses}) {
 		const templates = templatesFor(spec, losses);
 		if (templates.length === 0) {
 			return [];

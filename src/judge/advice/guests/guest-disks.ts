@@ -18,7 +18,7 @@ import {nodesOfRivals} from './_replica-groups.ts';
 export const guestDisks: Change = {
 	id: 'guest-disks',
 	propose(design, problem) {
-		const affected = problem.hits.flatMap(({guests}) => guests);
+		const affected = problem.losses.flatMap(({guests}) => guests);
 		const guests =
 			affected.length > 0
 				? unique(affected)
@@ -113,7 +113,7 @@ function proposeSharedStorage(
 function proposeReplicas(
 	{spec, network}: DesignAsWritten,
 	guests: readonly Guest[],
-	{hits: losses}: Flaw,
+	{losses}: Flaw,
 ): readonly Repair[] {
 	const members = nodesOf(spec);
 	const plans = guests.flatMap(guest => {
@@ -124,7 +124,7 @@ function proposeReplicas(
 			.map(
 				({after}) =>
 					(host: string) =>
-						[...(after?.standing.quorate ?? after?.standing.powered ?? [])].some(
+						[...(after?.surviving.quorate ?? after?.surviving.powered ?? [])].some(
 							left => left === host,
 						),
 			);

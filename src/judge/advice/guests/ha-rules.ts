@@ -30,7 +30,7 @@ const editEachGuest =
 
 const NO_NODE_RULE = {group: undefined, strict: undefined, failback: undefined};
 
-function proposeAnyNode({spec, network}: DesignAsWritten, {hits: losses}: Flaw): readonly Repair[] {
+function proposeAnyNode({spec, network}: DesignAsWritten, {losses}: Flaw): readonly Repair[] {
 	const members = nodesOf(spec);
 	const affected = losses
 		.flatMap(({guests}) => guests)

@@ -14,7 +14,7 @@ const HEADROOM = 1.1;
 /** Gives each node enough memory for its own guests and for those that a failover brings to it. */
 export const moreMemory: Change = {
 	id: 'more-memory',
-	propose({network}, {hits: losses}) {
+	propose({network}, {losses}) {
 		const memory = serverMemory(network);
 		const needs = [memoryBeforeFailure(network), ...memoryAfterFailures(network, losses)]
 			.flatMap(loads => [...loads])
@@ -82,7 +82,7 @@ function memoryAfterFailures(
 					const able = [...hosts].filter(
 						host =>
 							host !== guest.server &&
-							after.standing.powered.has(host) &&
+							after.surviving.powered.has(host) &&
 							(guest.replication?.devices.includes(host) ?? true),
 					);
 					const [emptiest = target.node] = able.toSorted((a, b) => loadOf(a) - loadOf(b));

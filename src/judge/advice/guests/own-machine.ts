@@ -10,7 +10,7 @@ import {drop} from '../../../model/edit/spec.ts';
 export const ownMachine: Change = {
 	id: 'own-machine',
 	propose(design, problem) {
-		const {cause, hits: losses} = problem;
+		const {cause, losses} = problem;
 		const witnesses = thirdVotes(design, problem).map(({holder}) => holder);
 		const guests = guestMachines(design.network)
 			.filter(({machine}) => !witnesses.includes(machine) || !isOnlyWitness(design, machine))

@@ -20,7 +20,7 @@ import {type GuestMachine, guestMachines} from '../../../model/workload/guest-ma
 /** Adds a standby firewall with its own uplink, if users are cut off when a firewall, its cable or its uplink fails. */
 export const secondFirewall: Change = {
 	id: 'second-firewall',
-	propose({spec, network}, {hits: losses}) {
+	propose({spec, network}, {losses}) {
 		const hostOf = (name: string): string =>
 			guestMachines(network).find(({machine}) => machine === name)?.server ?? name;
 		const first = Object.keys(spec.servers).find(

@@ -13,7 +13,7 @@ import {feedsAt, kindOf, plugInto, singlyFed} from './_supplies.ts';
  */
 export const secondSupply: Change = {
 	id: 'second-supply',
-	propose({spec}, {hits: losses}) {
+	propose({spec}, {losses}) {
 		const single = singlyFed(spec);
 		const failed = [...single.keys()].filter(feed =>
 			losses.some(({id}) => id === `shared-risk:${feed}`),

@@ -12,7 +12,7 @@ const GROUPS = 3;
 /** Spreads the parts that share a rack, a power feed or a duct over several of them. Each of those can still fail. */
 export const separateRisk: Change = {
 	id: 'separate-risk',
-	propose({spec, network}, {hits: losses}) {
+	propose({spec, network}, {losses}) {
 		const name = Object.keys(spec.sharedRisks ?? {}).find(risk =>
 			losses.some(({id}) => id === `shared-risk:${risk}`),
 		);

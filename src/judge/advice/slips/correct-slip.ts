@@ -31,7 +31,7 @@ export const correctSlip: Change = {
 			...proposeLargerCableMtu(design),
 		]
 			.slice(0, CORRECTIONS_MAX)
-			.map(proposal => ({...proposal, correctsSlip: true}));
+			.map(proposal => ({...proposal, correctsMisconfiguration: true}));
 	},
 };
 

@@ -13,7 +13,7 @@ const COPIES = 3;
 /** Gives Ceph three copies on separate hosts or sites, of which a write needs two. Surviving the loss of one of two sites is left to `witness`. */
 export const cephRule: Change = {
 	id: 'ceph-rule',
-	propose(design, {hits: losses}) {
+	propose(design, {losses}) {
 		const {ceph} = design.network.workload;
 		if (ceph?.tiebreaker !== null) {
 			return [];

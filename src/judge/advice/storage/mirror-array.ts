@@ -9,7 +9,7 @@ import {repair} from '../_repair.ts';
 /** Mirrors an array that is lost with its site to the site of the surviving nodes. The QDevice's host is the witness. */
 export const mirrorArray: Change = {
 	id: 'mirror-array',
-	propose({spec, network}, {hits: losses}) {
+	propose({spec, network}, {losses}) {
 		const witness = network.cluster?.qdevice?.device;
 		const unmirrored = network.workload.arrays.filter(({mirror}) => mirror === null);
 		return unmirrored.flatMap(({name, site: lost}) => {

@@ -8,7 +8,7 @@ import {named, repair} from '../_repair.ts';
 /** Replaces each array that has one controller, since few of them take a second. Both arrays of a mirror are replaced, and a home's NAS never is. */
 export const secondController: Change = {
 	id: 'second-controller',
-	propose({spec, network}, {hits: losses}) {
+	propose({spec, network}, {losses}) {
 		const {purpose} = network.requirements.survival;
 		const isHome = purpose === 'home' || purpose === 'home-ha';
 		const single = Object.entries(spec.arrays ?? {})

@@ -25,7 +25,7 @@ import {named, repair} from '../_repair.ts';
 /** Every host and every controller gets a path through another switch: by a setting, by moving cables, or by a second network. */
 export const secondPath: Change = withControllers({
 	id: 'second-path',
-	propose: (design, {hits: losses}) =>
+	propose: (design, {losses}) =>
 		multipathDisks(design)
 			.filter(disk => losses.length === 0 || losses.some(({store}) => store === disk.store))
 			.filter(disk => !usesBonds(design, disk) && !isOverTunnel(design.spec, disk))

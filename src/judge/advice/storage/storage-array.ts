@@ -11,7 +11,7 @@ import {named, repair, unique} from '../_repair.ts';
 /** Replaces a single storage server with an array, unless it is rented or its guests can move to Proxmox VE's replication or Ceph. */
 export const storageArray: Change = {
 	id: 'storage-array',
-	propose({spec, network}, {hits: losses}) {
+	propose({spec, network}, {losses}) {
 		const holdsGuests = losses.every(
 			({store}) =>
 				store === null || network.workload.services.some(({storage}) => storage === store),

@@ -40,8 +40,8 @@ export const storageKind: Change = {
 		// With a fourth node to rebuild on, Ceph is preferred to replication, because it loses no writes.
 		const prefersCeph = ceph.length > 0 && nodes > CEPH_MIN.nodes;
 		return [
-			...ceph.map(proposal => ({...proposal, rungMin: RUNGS.redesign})),
-			{...toReplication(design, stores), rungMin: prefersCeph ? RUNGS.lastResort : RUNGS.redesign},
+			...ceph.map(proposal => ({...proposal, costTierMin: RUNGS.redesign})),
+			{...toReplication(design, stores), costTierMin: prefersCeph ? RUNGS.lastResort : RUNGS.redesign},
 		];
 	},
 };
@@ -58,7 +58,7 @@ const isSlowAtHoster = (network: Network): boolean =>
  * Whether a store must be replaced: Gluster on Proxmox VE 9, Ceph on two nodes or on a hoster's slow ports, or a store whose
  * servers are lost in one failure. An array gets a second controller instead.
  */
-function isUnfit(network: Network, store: Store, {cause, hits: losses}: Flaw): boolean {
+function isUnfit(network: Network, store: Store, {cause, losses}: Flaw): boolean {
 	const {name, dataHosts} = store;
 	if (cause === 'features-supported') {
 		return network.cluster?.preset === 'proxmox-ve-9' && name.startsWith('gluster:');

@@ -8,7 +8,7 @@ import {named, repair, unique} from '../_repair.ts';
 /** Widens the zoning. A host that sees one port or controller gets all of that array, and one that sees one array of a mirror gets both. */
 export const zoning: Change = {
 	id: 'zoning',
-	propose: ({spec}, {hits: losses}) =>
+	propose: ({spec}, {losses}) =>
 		writtenDisks(spec).flatMap(({kind, name, disk}) => {
 			const store = `${kind}:${name}`;
 			const zones = Object.entries(disk.zoning ?? {});

@@ -40,7 +40,7 @@ export const priorityQueue: Change = {
 				...(Object.values(spec.switches ?? {}).every(
 					settings => settings.corosyncPriority !== true,
 				) && {
-					rungMin: RUNGS.feature,
+					costTierMin: RUNGS.feature,
 					weakens:
 						'This needs managed switches with priority queues. Measure the effect under load.',
 				}),

@@ -97,7 +97,7 @@ export const storageElsewhere: Change = {
 		const stores = sharedStores(network).filter(
 			({name, networks}) =>
 				networks.length === 1 &&
-				(problem.hits.length === 0 || problem.hits.some(({store}) => store === name)),
+				(problem.losses.length === 0 || problem.losses.some(({store}) => store === name)),
 		);
 		const carriesCorosync = (port: string): boolean =>
 			network.cluster?.rings.some(({over}) => over === port) === true;
@@ -109,7 +109,7 @@ export const storageElsewhere: Change = {
 				)
 				.filter(
 					port =>
-						problem.hits.length === 0 ||
+						problem.losses.length === 0 ||
 						ends.every(({device}) => nicsBeneath(network, {device, port}).length > 1),
 				)
 				.slice(0, 1)
@@ -118,7 +118,7 @@ export const storageElsewhere: Change = {
 						id: `storage-elsewhere:${name}`,
 						title: `Move ${storeText(name)} to ${networkText(network, port)}.`,
 						weakens: `Storage shares ${port} with ${carriesCorosync(port) ? 'corosync' : 'its other traffic'}.`,
-						...(carriesCorosync(port) && {rungMin: RUNGS.lastResort}),
+						...(carriesCorosync(port) && {costTierMin: RUNGS.lastResort}),
 						change: draft => rewriteStorageOvers(draft, () => port, name),
 					}),
 				),
@@ -129,7 +129,7 @@ export const storageElsewhere: Change = {
 function isBetter(
 	network: Network,
 	{ends, port}: {readonly ends: readonly StackEnd[]; readonly port: string},
-	{hits: losses, cause}: Flaw,
+	{losses, cause}: Flaw,
 ): boolean {
 	const removals = [NOTHING_REMOVED, ...losses.flatMap(({after}) => after?.removal ?? [])];
 	return removals.every(removal => {

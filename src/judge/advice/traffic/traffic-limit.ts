@@ -33,7 +33,7 @@ export const trafficLimit: Change = {
 						id: 'traffic-limit',
 						title: titleOf(network, limits),
 						weakens: 'That traffic then takes longer.',
-						...(limits.some(({kind}) => kind === 'guests') && {rungMin: RUNGS.lastResort}),
+						...(limits.some(({kind}) => kind === 'guests') && {costTierMin: RUNGS.lastResort}),
 						change: draft => {
 							for (const {kind, megabits} of limits) {
 								set(draft, {path: ['traffic', kind, 'limit'], value: `${megabits}Mbit`});

@@ -59,7 +59,7 @@ export const encryption: Change = {
 						id: 'encryption:storage',
 						title,
 						// A tunnel between every two servers is more to run, and to fail, than a private network.
-						rungMin: RUNGS.redesign,
+						costTierMin: RUNGS.redesign,
 						weakens: 'Encryption takes processor time and 80 bytes of each packet.',
 						change,
 					}),

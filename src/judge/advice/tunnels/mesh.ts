@@ -5,7 +5,7 @@ import type {Change} from '../_change.ts';
 /** Replaces an OpenVPN star with a tinc mesh, which has no central server, and forwards frames around a dead tunnel. */
 export const mesh: Change = {
 	id: 'mesh',
-	propose: ({spec}, {hits: losses}) =>
+	propose: ({spec}, {losses}) =>
 		Object.entries(spec.overlays ?? {}).flatMap(([id, overlay]) =>
 			!('clients' in overlay) ||
 			overlay.clients.length < 2 ||

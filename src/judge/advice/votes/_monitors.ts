@@ -17,7 +17,7 @@ import {named} from '../_repair.ts';
  */
 export function stretchMonitors(
 	{spec, network}: DesignAsWritten,
-	{hits: losses}: Flaw,
+	{losses}: Flaw,
 ): readonly string[] | null {
 	const {osdHosts = [], monitors = []} = network.workload.ceph ?? {};
 	const hasMonitor = (host: string): number => Number(monitors.some(({device}) => device === host));

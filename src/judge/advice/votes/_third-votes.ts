@@ -88,7 +88,7 @@ function qdeviceVote(design: DesignAsWritten, problem: Flaw): readonly ThirdVote
 					: `quorum-device:${existingHost}`,
 			holder,
 			isMissing: holder === undefined,
-			networks: rankNetworks(design, memberIds({cluster}), {first: rings, hits: problem.hits}),
+			networks: rankNetworks(design, memberIds({cluster}), {first: rings, losses: problem.losses}),
 			isBound: false,
 			mayBeOn: 'file-server',
 			further: () =>
@@ -109,7 +109,7 @@ function qdeviceVote(design: DesignAsWritten, problem: Flaw): readonly ThirdVote
 }
 
 /** Whether a QDevice should be added. It decides between equal halves, so it does not help where a failure takes more than half of the nodes. */
-function lacksQdevice({spec, network}: DesignAsWritten, {cause, hits: losses}: Flaw): boolean {
+function lacksQdevice({spec, network}: DesignAsWritten, {cause, losses}: Flaw): boolean {
 	const nodes = memberIds(network);
 	const takesMost = ({after}: CausedLoss): boolean =>
 		2 * nodes.filter(node => after?.dead.has(node) === true).length > nodes.length;
@@ -126,8 +126,8 @@ function rankNetworks(
 	machines: readonly PortRef['device'][],
 	{
 		first,
-		hits: losses,
-	}: {readonly first: ThirdVote['networks']; readonly hits: readonly CausedLoss[]},
+		losses,
+	}: {readonly first: ThirdVote['networks']; readonly losses: readonly CausedLoss[]},
 ): ThirdVote['networks'] {
 	const {spec, network} = design;
 	const ports = machines.flatMap(device => addressedPorts(network, device));
@@ -222,7 +222,7 @@ const SET_BY_STRETCH_MODE = ['size', 'min_size', 'failure_domain', 'election_str
  */
 function drbdTieBreaker(
 	design: DesignAsWritten,
-	{cause, hits: losses}: Flaw,
+	{cause, losses}: Flaw,
 ): readonly ThirdVote[] {
 	const {spec, network} = design;
 	return network.workload.drbd.flatMap(({name, store, nodes, copies, hasStonith, fencing}) => {
@@ -241,7 +241,7 @@ function drbdTieBreaker(
 			formerId: () => `storage-quorum:${store}`,
 			holder,
 			isMissing: holder === undefined,
-			networks: rankNetworks(design, machines, {first: [ends], hits: losses}),
+			networks: rankNetworks(design, machines, {first: [ends], losses}),
 			isBound: false,
 			mayBeOn: 'node',
 			further: () => (hasMajority ? '' : 'Turn DRBD’s quorum on (`quorum majority`).'),
@@ -279,7 +279,7 @@ function glusterArbiter({network}: DesignAsWritten): readonly ThirdVote[] {
 }
 
 /** Without a witness, only the preferred array of a pair ever continues alone. */
-function mirrorWitnesses(design: DesignAsWritten, {hits: losses}: Flaw): readonly ThirdVote[] {
+function mirrorWitnesses(design: DesignAsWritten, {losses}: Flaw): readonly ThirdVote[] {
 	const {spec, network} = design;
 	return network.workload.arrays.flatMap(({name, mirror}) => {
 		if (mirror?.isPreferred !== true) {
@@ -300,7 +300,7 @@ function mirrorWitnesses(design: DesignAsWritten, {hits: losses}: Flaw): readonl
 			networks:
 				present.length > 0
 					? [present]
-					: rankNetworks(design, controllers, {first: [], hits: losses}),
+					: rankNetworks(design, controllers, {first: [], losses}),
 			isBound: true,
 			assign(draft, host, {port, ends}) {
 				const over = [{device: host, port}, ...ends].map(end => [end.device, end.port] as const);

@@ -26,7 +26,7 @@ import {isOnlyWitness, possibleHosts, seatOf} from './_witness-hosts.ts';
 /** Proposes a server that the design has first, and then one that has to be bought or moved. */
 export function witnessRepairs(design: DesignAsWritten, problem: Flaw): readonly Repair[] {
 	const all = thirdVotes(design, problem);
-	const isLost = (server = ''): boolean => problem.hits.some(loss => isDead(loss, server));
+	const isLost = (server = ''): boolean => problem.losses.some(loss => isDead(loss, server));
 	const misplaced = all.filter(vote => isMisplaced(design, vote));
 	const unplaced = all.filter(
 		vote => vote.isMissing || misplaced.includes(vote) || isLost(vote.holder),

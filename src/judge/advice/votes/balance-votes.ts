@@ -21,7 +21,7 @@ export const balanceVotes: Change = {
 	propose: (design, problem) =>
 		problem.cause === 'even-votes'
 			? evenOutSites(design)
-			: problem.hits
+			: problem.losses
 					.filter(loss => votesAhead(design, loss) > 0 && !isOfKind(loss.id, 'server', 'daemon'))
 					.slice(0, 1)
 					.flatMap(loss => proposeNodesOutside(design, problem, loss)),
@@ -85,7 +85,7 @@ function proposeNodesOutside(
 	addNodes(larger);
 	const {network, problems} = compileDraft(larger, {placeOf: NO_PLACES});
 	const [witness] =
-		problems.length > 0 ? [] : witnessRepairs({spec: larger, network}, {...problem, hits: [loss]});
+		problems.length > 0 ? [] : witnessRepairs({spec: larger, network}, {...problem, losses: [loss]});
 	if (witness === undefined && network.cluster?.qdevice === null) {
 		return [];
 	}

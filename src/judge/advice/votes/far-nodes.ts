@@ -51,8 +51,8 @@ export const farNodes: Change = {
 			repair({
 				id: 'far-nodes',
 				title: sentences.join(' '),
-				...(canBeRented && {rungMin: RUNGS.smallParts}),
-				...(needsCable && {rungMin: RUNGS.lastResort}),
+				...(canBeRented && {costTierMin: RUNGS.smallParts}),
+				...(needsCable && {costTierMin: RUNGS.lastResort}),
 				weakens: `No guest can fail over to ${named(far)} any more.`,
 				change(draft) {
 					far.forEach(node => takeOut(draft, node, near));

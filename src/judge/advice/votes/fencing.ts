@@ -120,7 +120,7 @@ function proposePolicies(
 function proposeDevices(
 	design: DesignAsWritten,
 	present: Fencing,
-	{cause, hits: losses}: Flaw,
+	{cause, losses}: Flaw,
 ): readonly Repair[] {
 	const {spec, network} = design;
 	const {quorum, qdevice = null} = network.cluster ?? {};

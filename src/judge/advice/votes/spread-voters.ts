@@ -13,7 +13,7 @@ import {named, repair} from '../_repair.ts';
 /** Where half or more of the voters of a store or of corosync are behind one switch, plugs some of them into the switches that have the fewest. */
 export const spreadVoters: Change = {
 	id: 'spread-voters',
-	propose: (design, {hits: losses}) =>
+	propose: (design, {losses}) =>
 		losses.flatMap(loss => (isOfKind(loss.id, 'switch') ? spread(design, loss) : [])).slice(0, 1),
 };
 

@@ -36,7 +36,7 @@ const withoutQdevice = (host: string): Repair =>
 	});
 
 /** Gives a second line to a witness that is cabled to one site alone. When that site's switch fails, the other site cannot reach it. */
-function secondLine({spec, network}: DesignAsWritten, {hits: losses}: Flaw): readonly Repair[] {
+function secondLine({spec, network}: DesignAsWritten, {losses}: Flaw): readonly Repair[] {
 	const server = network.cluster?.qdevice?.device ?? network.workload.ceph?.tiebreaker ?? '';
 	const [only, ...others] = plugsOf(spec, server);
 	const loss =

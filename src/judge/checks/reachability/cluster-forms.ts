@@ -59,7 +59,7 @@ function judgeDesign(network: Network): CheckOutcome {
 	if (forecast === null) {
 		return CANNOT_START;
 	}
-	if (forecast.whole.outcome === 'whole') {
+	if (forecast.healthy.outcome === 'whole') {
 		return passed('static', TEXT.reachable(count), {
 			members: count,
 		});

@@ -13,7 +13,7 @@ const TEXT = {
 	addPower:
 		'Give each node two power supplies on different feeds, or fence with sbd. If the fence device has its own power, set `independentPower: true`.',
 	reached: 'Every node that one of these failures takes from the cluster can be fenced.',
-	idle: (failures: readonly string[]) =>
+	latent: (failures: readonly string[]) =>
 		`${TEXT.reached} Nobody can be fenced while one of these is down, so monitor them: ${listed(failures)}.`,
 };
 
@@ -34,7 +34,7 @@ export const fencingReachesLostNodes: Check = {
 		if (found === null) {
 			return notApplicable(TEXT.noDevice);
 		}
-		const {fatal, unpowered, idle} = found;
+		const {unfenceable: fatal, unpowered, latent: idle} = found;
 		const values = {unreached: fatal.length, whileDown: idle.length};
 		if (fatal.length > 0) {
 			const reason = TEXT.unreached(fatal) + (unpowered.length > 0 ? TEXT.unpowered : '');
@@ -44,6 +44,6 @@ export const fencingReachesLostNodes: Check = {
 				values,
 			);
 		}
-		return passed('static', idle.length === 0 ? TEXT.reached : TEXT.idle(idle), values);
+		return passed('static', idle.length === 0 ? TEXT.reached : TEXT.latent(idle), values);
 	},
 };

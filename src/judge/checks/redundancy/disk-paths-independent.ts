@@ -55,7 +55,7 @@ export const diskPathsIndependent: Check = {
 				const users =
 					after === undefined || takesAllControllers(disk, failure)
 						? []
-						: listCutOffServers(disk, found.whole, after);
+						: listCutOffServers(disk, found.healthy, after);
 				return users.length === 0 ? [] : [{disk, users, title: failure.title}];
 			}),
 		);

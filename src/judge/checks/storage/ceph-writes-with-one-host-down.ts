@@ -49,7 +49,7 @@ export const cephWritesWithOneHostDown: Check = {
 		const [outage] = osdHosts.flatMap(({device}) =>
 			lossesOf(network, runs, `server:${device}`)
 				.filter(loss => isStorageLoss(loss) && staysDown(loss))
-				.filter(({store, subject, excuse}) => (store ?? subject) === 'ceph' && excuse === 'none')
+				.filter(({store, subject, exemption: excuse}) => (store ?? subject) === 'ceph' && excuse === 'none')
 				.map(loss => ({device, loss})),
 		);
 		if (outage !== undefined && left >= minSize) {

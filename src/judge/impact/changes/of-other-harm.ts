@@ -105,7 +105,7 @@ function isAsBad(other: Loss, loss: Loss): boolean {
 	return victimOf(other) === victimOf(loss) && isAsSevere && howSlower(other, loss) === null;
 }
 
-const isSevere = ({consequence, excuse: exemption, lastsMs}: Loss): boolean =>
+const isSevere = ({consequence, exemption, lastsMs}: Loss): boolean =>
 	consequence === 'interrupted'
 		? (lastsMs ?? Infinity) > HARM_MS.diskTimeout
 		: consequence === 'frozen' || (consequence !== 'unnoticed' && exemption !== 'never-promised');

@@ -12,7 +12,7 @@ export type {SurvivingState};
 
 export type SurvivingStates = {
 	/** The state while nothing has failed. */
-	readonly whole: SurvivingState;
+	readonly healthy: SurvivingState;
 	/** The state after each failure, in the order of the list. */
 	readonly after: readonly SurvivingState[];
 };
@@ -27,7 +27,7 @@ export function standings(network: Network, elements: readonly Failure[]): Survi
 	const readState = (stage?: Stage): SurvivingState =>
 		standingOf(model.workload, walker.look(stage));
 	return {
-		whole: readState(),
+		healthy: readState(),
 		after: elements.map((_, element) => {
 			walker.push(element);
 			const left = readState();

@@ -13,7 +13,7 @@ export type SurvivingState = {
 	/** The copies of guests' disks that cannot be promoted, by `copyKey`. It is absent if there are none. */
 	readonly outdated?: ReadonlySet<string>;
 	/** The stores whose copies diverge in a split brain. */
-	readonly apart: ReadonlySet<string>;
+	readonly divergedStores: ReadonlySet<string>;
 	/** The state until the HA manager has restarted the machines that are guests. It is absent if none is restarted. */
 	readonly duringFailover?: SurvivingState;
 };

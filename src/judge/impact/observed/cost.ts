@@ -70,7 +70,7 @@ function lossesOfMovedGuests(
 		const {name, guest, isManaged, isLeased = false, away, failovers, twice} = downtime;
 		const twiceMs = outageWithin(twice, within).longestMs;
 		const {longestMs, isOpen} = outageWithin(away, within);
-		const common = {aspect: 'guests', subject: name, excuse: 'none'} as const;
+		const common = {aspect: 'guests', subject: name, exemption: 'none'} as const;
 		if (twiceMs > 0) {
 			const detail = {kind: 'runs-twice'} as const;
 			return [{...common, consequence: 'corrupts', cause: 'runs-twice', detail, lastsMs: twiceMs}];
@@ -127,7 +127,7 @@ function observedAddressLosses(
 		const {groups, away, twice} = whoHeld(network, address, observation);
 		const {longestMs: gapMs, isOpen} = outageWithin(away, within);
 		const doubled = outageWithin(twice, within);
-		const common = {aspect: 'addresses', subject: address.name, excuse: 'none'} as const;
+		const common = {aspect: 'addresses', subject: address.name, exemption: 'none'} as const;
 		if (doubled.longestMs > 0) {
 			const detail = {
 				kind: 'address-answered-twice',
@@ -143,7 +143,7 @@ function observedAddressLosses(
 			? [
 					{
 						...common,
-						excuse: excuseOfUnreached(network, address, groups),
+						exemption: excuseOfUnreached(network, address, groups),
 						consequence: 'down',
 						detail: {kind: 'address-unreachable', address: address.address},
 						lastsMs: null,
@@ -205,7 +205,7 @@ function splitLosses(
 	} as const;
 	return sharesAnything(network)
 		? [{...split, consequence: 'corrupts'}]
-		: [{...split, consequence: 'frozen', excuse: 'never-promised'}];
+		: [{...split, consequence: 'frozen', exemption: 'never-promised'}];
 }
 
 function observedQuorumLosses(
@@ -221,7 +221,7 @@ function observedQuorumLosses(
 	const common = {
 		aspect: 'management',
 		subject: 'cluster',
-		excuse: excusedIf(!losesMember(network, dead)),
+		exemption: excusedIf(!losesMember(network, dead)),
 	} as const;
 	const [longestSplit] = lastingSplits(network, observation.run, within).toSorted(
 		(a, b) => lengthOf(b) - lengthOf(a),
@@ -276,7 +276,7 @@ function resetGuestLosses(network: Network, observation: ObservedFault): readonl
 			aspect: 'guests',
 			consequence: 'down',
 			subject: name,
-			excuse: exemption,
+			exemption,
 			detail: {kind: 'stopped-by-reset'},
 			lastsMs: null,
 		}));

@@ -34,7 +34,7 @@ export function expiredLeases(
 		aspect: 'guests',
 		consequence: 'down',
 		subject: name,
-		excuse: excusedIf(isCutOff && cutOffHosts.size === 1),
+		exemption: excusedIf(isCutOff && cutOffHosts.size === 1),
 		detail: {kind: 'lease-expires'},
 		lastsMs: null,
 		...(isCutOff ? {cause: 'storage-path'} : {cause: 'slow', losesLease: true}),

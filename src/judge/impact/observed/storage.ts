@@ -21,7 +21,7 @@ import {readOnlyGuests} from '../../../engines/outcome/harm/read-only.ts';
 export function observedStorage(network: Network, run: ScenarioRun, within: Span): readonly Loss[] {
 	const diverged = divergedStores(run.events);
 	return downtimeOf(network, run).stores.flatMap(({name, away}): readonly Loss[] => {
-		const common = {aspect: 'storage', subject: name, excuse: 'none'} as const;
+		const common = {aspect: 'storage', subject: name, exemption: 'none'} as const;
 		if (diverged.includes(name)) {
 			const detail = {kind: 'copies-diverge'} as const;
 			return [{...common, consequence: 'corrupts', cause: 'diverged', detail, lastsMs: null}];
@@ -78,7 +78,7 @@ export function hungGuests(network: Network, run: ScenarioRun, within: Span): re
 			return {
 				aspect: 'guests',
 				subject: name,
-				excuse: 'none',
+				exemption: 'none',
 				consequence: 'interrupted',
 				detail: {kind: 'waits-for-disk'},
 				cause: 'storage-path',
@@ -91,7 +91,7 @@ export function hungGuests(network: Network, run: ScenarioRun, within: Span): re
 			isOneServer && !lost.has(storage) ? startableExcuse({isManaged: moved.has(guest)}) : 'none';
 		return {
 			...withoutDisk(guest),
-			excuse: exemption,
+			exemption,
 			...(!isOpen && {detail: {kind: 'writes-fail'}}),
 		};
 	});

@@ -75,7 +75,7 @@ function lossOf(network: Network, look: GuestObservation): Loss | null {
 	if (at === null || removal.devices.has(at)) {
 		return null;
 	}
-	const common = {aspect: 'users', subject: guest.name, excuse: 'none'} as const;
+	const common = {aspect: 'users', subject: guest.name, exemption: 'none'} as const;
 	const tie = lastingTieAt(network, guest, at);
 	// In another subnet, the missing way to the users is only a symptom.
 	if (tie !== null && (why === null || tie.kind === 'subnet')) {

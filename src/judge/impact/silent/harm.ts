@@ -52,7 +52,7 @@ function readQuorum(row: Row): Harm['quorum'] {
 	return state === 'awaits-fence' ? 'lost' : state;
 }
 
-export const countCutOff = (network: Network, {standing: {quorate}}: Forecast): number =>
+export const countCutOff = (network: Network, {surviving: {quorate}}: Forecast): number =>
 	memberIds(network).filter(node => quorate?.has(node) === false).length;
 
 const QUORUM_RANKS = {holds: 0, unstable: 1, lost: 2, split: 3} as const;

@@ -120,7 +120,7 @@ const isStoreWithoutServers = ({aspect, cause}: Loss): boolean =>
 /** Whether a guest is down only because of the root losses. */
 function followsFrom(
 	root: readonly Loss[],
-	{aspect, consequence, excuse: exemption, cause}: Loss,
+	{aspect, consequence, exemption, cause}: Loss,
 ): boolean {
 	const isRootStorage = root.some(loss => loss.aspect === 'storage');
 	return (

@@ -5,7 +5,7 @@ import {likeness, type Marks, weightOf} from './marks.ts';
 export type SimulatedFailure<Failure> = {
 	readonly failure: Failure;
 	/** The log signatures that the failure leaves in the logs of all nodes. */
-	readonly marks: Marks;
+	readonly signatures: Marks;
 };
 
 export type Suspect<Failure> = {
@@ -20,7 +20,7 @@ export type Suspect<Failure> = {
 export type Decider = {
 	readonly nodeid: number;
 	/** The signature that only some of the failures would leave in that log, without its node id, such as `link 2/0`. */
-	readonly mark: string;
+	readonly signature: string;
 };
 
 /** Below this likeness, there is more evidence against a failure than for it. */
@@ -32,7 +32,7 @@ export function rank<Failure extends {readonly title: string}>(
 	tried: readonly SimulatedFailure<Failure>[],
 	nodesWithLog: ReadonlySet<number>,
 ): readonly Suspect<Failure>[] {
-	const groups = groupBy(tried, ({marks: signatures}) =>
+	const groups = groupBy(tried, ({signatures}) =>
 		[...ofNodes(signatures, nodesWithLog)].sort().join('\n'),
 	);
 	const named = new Set<string>();
@@ -40,7 +40,7 @@ export function rank<Failure extends {readonly title: string}>(
 		[...groups.values()]
 			.map(group => ({
 				failures: group.map(({failure}) => failure),
-				likeness: likeness(seen, ofNodes(group[0].marks, nodesWithLog)),
+				likeness: likeness(seen, ofNodes(group[0].signatures, nodesWithLog)),
 				decider: findDecider(group),
 			}))
 			.filter(suspect => suspect.likeness >= LIKENESS_MIN)
@@ -65,7 +65,7 @@ const ofNodes = (signatures: Marks, nodes: ReadonlySet<number>): Marks =>
 /** Finds a signature that only some of these failures leave in a missing log. It prefers the heaviest, then the one that splits them most evenly. */
 function findDecider(group: readonly SimulatedFailure<unknown>[]): Decider | null {
 	const counts = new Map<string, number>();
-	for (const {marks: signatures} of group) {
+	for (const {signatures} of group) {
 		signatures.forEach(signature => counts.set(signature, (counts.get(signature) ?? 0) + 1));
 	}
 	const [best] = [...counts]
@@ -75,5 +75,5 @@ function findDecider(group: readonly SimulatedFailure<unknown>[]): Decider | nul
 				weightOf(signatureB) - weightOf(signatureA) ||
 				Math.abs(a - group.length / 2) - Math.abs(b - group.length / 2),
 		);
-	return best === undefined ? null : {nodeid: nodeOf(best[0]), mark: best[0].replace(/^\d+ /, '')};
+	return best === undefined ? null : {nodeid: nodeOf(best[0]), signature: best[0].replace(/^\d+ /, '')};
 }

@@ -80,7 +80,7 @@ function neededForQuorum(network: Network): readonly DeviceId[] {
 	const members = memberIds(network);
 	const stops = members.flatMap(node => findFailure(network, `server:${node}`) ?? []);
 	return (forecastOf(network, stops) ?? [])
-		.filter(({standing: surviving}) => surviving.quorate?.size === 0)
+		.filter(({surviving}) => surviving.quorate?.size === 0)
 		.flatMap(({failure}) => members.filter(node => failure.id === `server:${node}`));
 }
 

@@ -39,7 +39,7 @@ export function exposureOf(stage: Network, {file, absent, down}: State): Exposur
 	const [now, ...after] = forecastAll(network, [
 		together(stage, gone),
 		...failures.map(failure => together(stage, [...gone, failure])),
-	]).map(({standing: surviving}) => (surviving.quorate?.size ?? 0) > 0);
+	]).map(({surviving}) => (surviving.quorate?.size ?? 0) > 0);
 	return {hasQuorum: now === true, fatal: failures.filter((_, index) => after[index] !== true)};
 }
 

@@ -51,7 +51,7 @@ export function startOf(given: Given): Start {
 	const failure = together(design, down);
 	const failed = forecast(read, failure);
 	const recovered = isHaDisarmed ? read : withGuestsAt(read, failovers(read, failed));
-	const {standing: surviving, losses} = recovered === read ? failed : forecast(recovered, failure);
+	const {surviving, losses} = recovered === read ? failed : forecast(recovered, failure);
 	const off = new Set(losses.filter(isGuestLoss).map(({subject}) => subject));
 	const {moves} = evacuate(recovered, {
 		nodes: [...maintenance],
@@ -107,10 +107,10 @@ export function forecastAll(network: Network, failures: readonly Failure[]): rea
 
 function failovers(
 	network: Network,
-	{failure, standing: surviving}: Forecast,
+	{failure, surviving}: Forecast,
 ): Map<Guest, DeviceId> {
 	const removal = removalBy([failure.damage]);
-	const fates = fatesAfter(network, {standing: surviving, removal, unpowered: failure.unpowered});
+	const fates = fatesAfter(network, {surviving, removal, unpowered: failure.unpowered});
 	return new Map(
 		[...fates].flatMap(([guest, {kind, target}]) =>
 			kind === 'failover' && target.kind === 'node' ? [[guest, target.node] as const] : [],

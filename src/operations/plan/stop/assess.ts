@@ -53,7 +53,7 @@ export function assess(start: Start, parts: readonly Failure[]): Assessment {
 		together(design, down),
 		failure,
 	]) as readonly [Forecast, Forecast];
-	const surviving = after.standing;
+	const surviving = after.surviving;
 	const removal = removalBy([failure.damage]);
 	const reportedElsewhere = new Set([
 		...evacuation.pinned.map(({name}) => name),
@@ -95,7 +95,7 @@ function usersLeftBehind(network: Network, {moves}: Evacuation): readonly Loss[]
 		}
 		const common = {
 			subject: guest.name,
-			excuse: 'none' as const,
+			exemption: 'none' as const,
 			...(!statesUsers(guest) && {assumed: true as const}),
 		};
 		const why = whyUnreached(network, {guest, server, removal});

@@ -132,14 +132,14 @@ function unreadParts(assessment: Assessment, live: Live): readonly string[] {
 		const hidden = addedLosses(both?.losses ?? [], [...(alone?.losses ?? []), ...allLosses]).filter(
 			isHarm,
 		);
-		const losesVoter = [...(alone?.standing.quorate ?? [])].some(
+		const losesVoter = [...(alone?.surviving.quorate ?? [])].some(
 			node =>
 				assessment.surviving.quorate?.has(node) === true &&
-				both?.standing.quorate?.has(node) !== true,
+				both?.surviving.quorate?.has(node) !== true,
 		);
 		const isNeededNow = [...(start.surviving.quorate ?? [])].some(
 			node =>
-				live.votes?.members.has(node) === true && alone?.standing.quorate?.has(node) === false,
+				live.votes?.members.has(node) === true && alone?.surviving.quorate?.has(node) === false,
 		);
 		return hidden.length === 0 && !losesVoter
 			? []

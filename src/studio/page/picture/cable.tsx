@@ -21,8 +21,8 @@ export function CableButton({cable, index, drawn: {network, plan}}: Props) {
 	const state = isBuilding ? 'up' : (now.moment.cables[index] ?? 'up');
 	const dark = !isBuilding && isDark(network, now.moment, index) ? 'dark' : '';
 
-	const points = pointsText(line.own);
-	const {x, y} = middleOf(line.own);
+	const points = pointsText(line.unsharedPoints);
+	const {x, y} = middleOf(line.unsharedPoints);
 	return (
 		<g
 			class={`cable ${state} ${dark} ${isSelected({kind: 'cable', id: cable.id}) ? 'chosen' : ''}`}

@@ -103,7 +103,7 @@ function Ground({network, plan}: Stage) {
 				</g>
 			))}
 			{plan.lines
-				.filter(({own: ownPoints}) => ownPoints.length > 0)
+				.filter(({unsharedPoints: ownPoints}) => ownPoints.length > 0)
 				.flatMap(line =>
 					line.tunnels.map(index => (
 						<g key={index} class={`tunnel ${tunnels[index] ?? 'up'}`}>

@@ -64,7 +64,7 @@ type End = {readonly end: 0 | 1; readonly at: Point; readonly far: Point};
 
 /** A line may be drawn from either end: the one that touches the device is the device's. */
 function endsOf({id, a}: Cable, {plan}: Stage): readonly End[] {
-	const points = plan.cables.get(id)?.own ?? [];
+	const points = plan.cables.get(id)?.unsharedPoints ?? [];
 	const [first, last] = [points[0], points.at(-1)];
 	const box = plan.devices.get(a.device);
 	if (first === undefined || last === undefined || box === undefined) {

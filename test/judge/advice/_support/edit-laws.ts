@@ -15,7 +15,7 @@ type Edit = {readonly step: NextStep; readonly before: DesignSpec; readonly afte
 /** Says for each law whether the steps keep it. */
 export function testEditLaws({base, plan, result}: Advice): Readonly<Record<string, boolean>> {
 	const {spec} = base.design;
-	const {proposals} = plan.whole;
+	const {proposals} = plan.final;
 	const edits = result.nextSteps
 		.filter(({kind}) => kind === 'repair')
 		.map((step, index) => ({
@@ -37,7 +37,7 @@ export function testEditLaws({base, plan, result}: Advice): Readonly<Record<stri
 		'no replaced part keeps its price': !keepsOldPrice(owned, applyAll(owned, proposals)),
 		'no needed bond can be left out': !hasSpareBond(spec, plan.unblocked),
 		'a step names no provider, router, bond or LACP that the design lacks': result.nextSteps.every(
-			step => namesWhatExists(step, [spec, plan.whole.design.spec]),
+			step => namesWhatExists(step, [spec, plan.final.design.spec]),
 		),
 		'no step repeats an earlier one': edits.every(({step}) =>
 			result.nextSteps.every(other => other.kind === 'repair' || !other.text.includes(step.text)),

@@ -16,7 +16,7 @@ type Planned = {readonly base: Variant; readonly plan: RepairPlan; readonly resu
 
 export function fairLaws({base, plan, result}: Planned): Record<string, boolean> {
 	const search = searchFrom(base);
-	const {proposals} = plan.whole;
+	const {proposals} = plan.final;
 	const upTo = (count: number) => withChanges(search, proposals.slice(0, count));
 	const purchases = plan.recommended.filter(stage => !isFree(stage));
 	const {needed, recommended, outcome} = shownSteps(result);
@@ -40,7 +40,7 @@ export function fairLaws({base, plan, result}: Planned): Record<string, boolean>
 				(_, index) =>
 					!isDeepStrictEqual(
 						withChanges(search, proposals.toSpliced(index, 1))?.design.spec,
-						plan.whole.design.spec,
+						plan.final.design.spec,
 					),
 			),
 		'“Also removes” names only what the step removes': [...needed, ...recommended].every(step => {

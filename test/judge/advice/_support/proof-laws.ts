@@ -34,7 +34,7 @@ export async function provenSteps(text: string, {withRecommended = false} = {}) 
 	const proofOf = (proposals: readonly Proposal[]) => prove({...base, proposals});
 	const broken: string[] = [];
 
-	const sets = new Set([plan.unblocked, ...(withRecommended ? [plan.whole] : [])]);
+	const sets = new Set([plan.unblocked, ...(withRecommended ? [plan.final] : [])]);
 	for (const {proposals} of [...sets].filter(set => set.proposals.length > 0)) {
 		const after = await proofOf(proposals);
 		const steps = nextSteps.filter(({change}) => proposals.some(({id}) => id === change));

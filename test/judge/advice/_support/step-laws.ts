@@ -29,7 +29,7 @@ const blockersIn = (judgement: Judgement): readonly string[] =>
 		.flatMap(({id, failures}) => [id, ...failures]);
 
 /** A misconfiguration is corrected even where another step would cover it up, or would cost less. */
-const isNoCorrection = ({correctsSlip: correctsMisconfiguration}: Proposal): boolean =>
+const isNoCorrection = ({correctsMisconfiguration}: Proposal): boolean =>
 	correctsMisconfiguration !== true;
 
 /** Says which laws a design's steps break. */
@@ -52,7 +52,7 @@ export function brokenLaws(text: string): readonly string[] {
 	const unblocked = after(needed) ?? base.judgement;
 	const left = blockersIn(unblocked);
 	const hiding = hidingDrawbacks(checked);
-	const newSwitches = Object.keys(plan.whole.design.spec.switches ?? {}).filter(
+	const newSwitches = Object.keys(plan.final.design.spec.switches ?? {}).filter(
 		name => base.design.spec.switches?.[name] === undefined,
 	);
 	const screen = terminalSummary(result, {width: 80, colour: false, reportPath: null});
@@ -66,7 +66,7 @@ export function brokenLaws(text: string): readonly string[] {
 	const laws = {
 		'the result lists the plan':
 			String(nextSteps.flatMap(({change}) => change ?? [])) ===
-			String(plan.whole.proposals.map(({id}) => id)),
+			String(plan.final.proposals.map(({id}) => id)),
 		'the needed steps lift every blocker, or the screen says so':
 			left.length === 0 || (admits && afterNeededSteps?.blocker !== null),
 		'a finding that a step lifts has no other fix': result.findings.every(
@@ -78,7 +78,7 @@ export function brokenLaws(text: string): readonly string[] {
 			left.length === 0 || !screen.includes('Nothing more to buy'),
 		'no needed step can be left out': !needed.filter(isNoCorrection).some(isSpare),
 		'the recommended steps bring no blocker': blockersIn(
-			after(plan.whole.proposals) ?? base.judgement,
+			after(plan.final.proposals) ?? base.judgement,
 		).every(id => left.includes(id)),
 		'at most three steps are recommended':
 			nextSteps.filter(({need}) => need === 'recommended').length <= 3,

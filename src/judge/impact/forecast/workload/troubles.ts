@@ -119,7 +119,7 @@ export function judgeGuests(judge: WorkloadJudge, workloadCase: WorkloadCase): G
 	}
 	const lost = (): Lost => ({
 		...workloadCase.failed(),
-		standing: standingOf(model, {verdict, moment, users, outdated, troubles}),
+		surviving: standingOf(model, {verdict, moment, users, outdated, troubles}),
 	});
 	const outcome = outcomeOf(verdict);
 	const dependsOnFencing =
@@ -173,7 +173,7 @@ export function standingOf(
 		outcome: outcomeOf(verdict),
 		users: new Map(stores.map(({name}, index) => [name, named(users[index] ?? moment.powered)])),
 		...(outdated.length > 0 && {outdated: new Set(outdated)}),
-		apart: new Set(
+		divergedStores: new Set(
 			subjects
 				.filter(({event}, number) => event === 'storage-split' && hasBit(troubles, number))
 				.map(({name}) => name),
