@@ -8,7 +8,7 @@ import {existsSync, mkdirSync, readFileSync, renameSync, writeFileSync} from 'no
 import {createRequire} from 'node:module';
 import {ownPlace} from '../src/core/files/own.ts';
 import {groupBy} from '../src/core/group-by.ts';
-import {nameKey} from '../src/model/network/places/name-key.ts';
+import {placeNameKey} from '../src/model/network/places/name-key.ts';
 
 const CREDIT =
 	'# Towns from GeoNames (https://www.geonames.org/), CC BY 4.0 (https://creativecommons.org/licenses/by/4.0/), shortened for Ringproof.';
@@ -161,5 +161,5 @@ function regionLine({code, name}: Region): string {
 }
 
 function keysField(names: readonly string[]): string {
-	return `|${[...new Set(names.map(nameKey))].filter(key => key !== '').join('|')}|`;
+	return `|${[...new Set(names.map(placeNameKey))].filter(key => key !== '').join('|')}|`;
 }

@@ -2,7 +2,7 @@
 import {groupBy} from '../../src/core/group-by.ts';
 import {formatBytes, formatRateBps} from '../../src/core/quantity-text.ts';
 import {formatDurationMs} from '../../src/core/units.ts';
-import {USES} from '../../src/judge/assumptions/index.ts';
+import {ASSUMPTION_USES} from '../../src/judge/assumptions/index.ts';
 import {PROVIDER_PRESETS} from '../../src/model/design/presets/providers.ts';
 import {RELIABILITY_PRESETS} from '../../src/model/design/presets/reliability.ts';
 import {ASSUMPTIONS, type AssumptionId} from '../../src/model/network/assumptions.ts';
@@ -40,7 +40,7 @@ function row(id: AssumptionId): readonly string[] {
 		`${title} (\`${id}\`)`,
 		FORMATS[unit](typical),
 		range.map(FORMATS[unit]).join(' to '),
-		USES[id].findThreshold === undefined ? atOneValue : 'both ends',
+		ASSUMPTION_USES[id].findThreshold === undefined ? atOneValue : 'both ends',
 		`${howToFind} Write \`${key}\`.`,
 		source,
 	];

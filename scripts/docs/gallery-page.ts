@@ -4,7 +4,7 @@ import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {readInput} from '../../src/core/files/read.ts';
 import {GALLERY, galleryPlace, type GalleryName} from '../../src/model/draft/gallery.ts';
 import {missesTwoMs} from '../../src/judge/scoring/findings/read.ts';
-import {standingWords, VERDICT_WORDS} from '../../src/report/words.ts';
+import {describeVerdict, VERDICT_WORDS} from '../../src/report/words.ts';
 import type {Verdict} from '../../src/judge/scoring/result.types.ts';
 import {publishedClustersSection} from './published-clusters.ts';
 
@@ -35,7 +35,7 @@ export async function galleryPage(): Promise<string> {
 	);
 	const items = entries.map(({name, entry: {title, why, ...standing}}) => {
 		const link = `[${title}](../../${galleryPlace(name)})`;
-		return `- **${link}** (\`${name}\`)\n  _${standingWords(standing)}_: ${why}\n`;
+		return `- **${link}** (\`${name}\`)\n  _${describeVerdict(standing)}_: ${why}\n`;
 	});
 	return `${INTRODUCTION}\n${items.join('')}\n${publishedClustersSection()}`;
 }

@@ -1,19 +1,19 @@
 /** docs/reference/scenario-reference.md: every key of a scenario, every fault, every selector, made of the code that reads them. */
 import * as z from 'zod';
-import {NAMED_KINDS} from '../../src/engines/faults/_named-targets.ts';
+import {NAMED_TARGET_KINDS} from '../../src/engines/faults/_named-targets.ts';
 import {ROLES} from '../../src/engines/faults/_roles.ts';
 import type {Fault} from '../../src/engines/faults/_fault.ts';
 import {FAULTS} from '../../src/engines/faults/index.ts';
 import {
 	faultStepSchema,
 	otherStepSchemas,
-	wholeScenarioSchema,
+	completeScenarioSchema,
 } from '../../src/engines/scenario/schema.ts';
 import {
 	DEFAULT_SUITE,
 	FURTHER_SCENARIOS,
 	SPLIT_BRAIN_PARTITIONS,
-	findScenario,
+	findShippedScenario,
 } from '../../src/engines/scenario/suite.ts';
 import {joined} from '../../src/core/text.ts';
 import {CHECKS} from '../../src/judge/checks/index.ts';
@@ -50,7 +50,7 @@ const EXPECTING = `What has to be true after the last step (\`expect\`), after t
 [chaos test](ci.md#a-chaos-test): it passes or fails.`;
 
 export function scenarioReference(): string {
-	const root = jsonSchema(wholeScenarioSchema);
+	const root = jsonSchema(completeScenarioSchema);
 	return [
 		introduction(quantitiesIn(root)),
 		`## The document\n\n${keyTable(root)}`,
@@ -100,7 +100,7 @@ function without(schema: Schema, keys: readonly string[]): Schema {
 }
 
 function selectorTable(): string {
-	const kinds = NAMED_KINDS.map(kind => `\`${kind}\``).join(', ');
+	const kinds = NAMED_TARGET_KINDS.map(kind => `\`${kind}\``).join(', ');
 	return section(
 		'Selectors',
 		['selector', 'what it finds'],
@@ -135,7 +135,7 @@ function predictedBy(scenario: string): string {
 
 function suiteTable(): string {
 	const rows = [...DEFAULT_SUITE, ...FURTHER_SCENARIOS].map(name => {
-		const {title} = findScenario(name);
+		const {title} = findShippedScenario(name);
 		const inSuite = (DEFAULT_SUITE as readonly string[]).includes(name) ? 'yes' : predictedBy(name);
 		return [`\`${name}\``, inSuite, title];
 	});

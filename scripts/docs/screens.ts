@@ -6,7 +6,7 @@ import {readdir} from 'node:fs/promises';
 import {check} from '../../src/app/check/check.ts';
 import {readInput} from '../../src/core/files/read.ts';
 import {CHECKS} from '../../src/judge/checks/index.ts';
-import {toActOn} from '../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../src/judge/scoring/findings/read.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
 
 const FOLDERS = [
@@ -37,7 +37,7 @@ async function screensText(): Promise<string> {
 	const shown = new Set<string>();
 	for (const file of await designFiles()) {
 		const {result} = check(await readInput(file, 'design'), {file});
-		toActOn(result).forEach(({checks}) => checks.forEach(id => shown.add(id)));
+		listOpenFindings(result).forEach(({checks}) => checks.forEach(id => shown.add(id)));
 		screens.push(
 			`==== ${file}\n${terminalSummary(result, {width: 80, colour: false, reportPath: null})}`,
 		);

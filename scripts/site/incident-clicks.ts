@@ -1,7 +1,7 @@
 /** Turns the scenario of a published incident into what the studio plays. */
 import {parse} from 'yaml';
 import {parseDurationMs} from '../../src/core/units.ts';
-import type {Click, FaultStep} from '../../src/studio/play/clicks.ts';
+import type {Click, ClickedFault} from '../../src/studio/play/clicks.ts';
 
 /** How long the visitor sees the healthy cluster first, at ten times its speed. */
 const CALM_MS = 20_000;
@@ -20,7 +20,7 @@ export function clicksOfScenario(text: string): readonly Click[] {
 			clicks.push({atMs, step: {heal: step['heal']}});
 		} else if (typeof step['fault'] === 'string') {
 			const id = typeof step['id'] === 'string' ? step['id'] : `i${clicks.length + 1}`;
-			clicks.push({atMs, step: {...step, id} as unknown as FaultStep});
+			clicks.push({atMs, step: {...step, id} as unknown as ClickedFault});
 		}
 	}
 	return clicks;

@@ -5,14 +5,14 @@ import {shapes} from '../../src/report/drawing/topology.ts';
 import {type Markup, markup} from '../../src/report/markup.ts';
 import {COLOURS} from '../../src/report/page/colours.ts';
 import {pictureOf} from '../../src/report/picture/layout.ts';
-import type {Picture} from '../../src/report/picture/picture.types.ts';
+import type {PictureLayout} from '../../src/report/picture/picture.types.ts';
 import {
 	busShape,
 	groundShapes,
 	iconShape,
 	lineShapes,
 	outlineShapes,
-	text,
+	textShape,
 	textArea,
 } from '../../src/report/picture/shapes.ts';
 import {isMember} from '../../src/report/picture/sides.ts';
@@ -66,7 +66,7 @@ export function thumbnailOf(network: Network, {isOutage = false} = {}): string {
 	return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="${viewBox}"><style>${STYLE}</style>${body}</svg>`;
 }
 
-function label(box: Picture['boxes'][number], wantedPx: number): Markup {
+function label(box: PictureLayout['boxes'][number], wantedPx: number): Markup {
 	const {x, y, width, height} = textArea(box);
 	const name = box.icon === 'switch' && !box.name.includes('sw') ? `switch ${box.name}` : box.name;
 	const widthEm = EM.icon + name.length * EM.letter;
@@ -74,11 +74,11 @@ function label(box: Picture['boxes'][number], wantedPx: number): Markup {
 	const [left, middle] = [x + (width - widthEm * fontPx) / 2, y + height / 2];
 	return markup`<g class="named" font-size="${px(fontPx)}">${shapes([
 		iconShape(box.icon, {x: left, y: middle - fontPx * 0.55}, fontPx * 1.1),
-		text('name', {x: left + EM.icon * fontPx, y: middle + fontPx * 0.35}, name),
+		textShape('name', {x: left + EM.icon * fontPx, y: middle + fontPx * 0.35}, name),
 	])}</g>`;
 }
 
-function largeIcon(box: Picture['boxes'][number]): Markup {
+function largeIcon(box: PictureLayout['boxes'][number]): Markup {
 	const {x, y, width, height} = textArea(box);
 	const size = height - 10;
 	const icon = iconShape(box.icon, {x: x + (width - size) / 2, y: y + (height - size) / 2}, size);

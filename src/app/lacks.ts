@@ -14,7 +14,9 @@ const NAMES: Readonly<Record<EngineKind, string>> = {
 };
 
 /** Returns the missing feature that keeps the engine from running the design at all, if there is one. */
-export async function wholeLack(engine: AskedEngine): Promise<Lack | undefined> {
+export async function findBlockingUnsupportedFeature(
+	engine: AskedEngine,
+): Promise<Lack | undefined> {
 	return (await engine.lacks()).find(preventsRun);
 }
 

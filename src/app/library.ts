@@ -3,8 +3,8 @@ import * as z from 'zod';
 import {PURPOSES} from '../model/design/presets/purposes.ts';
 import {type ImportOptions, importFiles as importUnchecked} from '../operations/import/import.ts';
 import {ROLLING_KINDS} from '../operations/plan/rolling.ts';
-import {loadScenario as loadUnchecked} from '../engines/scenario/load-scenario.ts';
-import {findScenario as findUnchecked} from '../engines/scenario/suite.ts';
+import {parseScenario as loadUnchecked} from '../engines/scenario/load-scenario.ts';
+import {findShippedScenario as findUnchecked} from '../engines/scenario/suite.ts';
 import {
 	callback,
 	checked,
@@ -27,7 +27,7 @@ import type {PingOptions} from './ping/ping.ts';
 import type {PlanOptions} from './plan/plan.ts';
 import type {ProveOptions} from './prove/prove.ts';
 import {recheck as recheckUnchecked} from './recheck/recheck.ts';
-import {upToDate} from '../judge/scoring/older/up-to-date.ts';
+import {upgradeResult} from '../judge/scoring/older/up-to-date.ts';
 import type {StoredResult} from '../judge/scoring/result.types.ts';
 import type {ReportInput} from '../report/report.types.ts';
 import {withWaitingInSteps} from './waiting-in-steps.ts';
@@ -45,7 +45,7 @@ const run = made('what `prove` or `check` returns', ['result', 'network', 'runs'
 /** A caller may have kept a result of an earlier release. */
 type KeptRun = Omit<ReportInput, 'result'> & {readonly result: StoredResult};
 
-const runUpToDate = (kept: KeptRun): ReportInput => ({...kept, result: upToDate(kept.result)});
+const runUpToDate = (kept: KeptRun): ReportInput => ({...kept, result: upgradeResult(kept.result)});
 
 const isIterable = (value: unknown): boolean =>
 	hasKeys(value, [Symbol.iterator]) || hasKeys(value, [Symbol.asyncIterator]);
@@ -57,7 +57,7 @@ const logs = z.custom(
 	'expected a list of {name, text}',
 );
 
-const scenario = made('what `findScenario` or `loadScenario` returns', ['name', 'steps']);
+const scenario = made('what `findShippedScenario` or `parseScenario` returns', ['name', 'steps']);
 const scenarioSource = z.string().or(scenario);
 
 /** A flag accepts any value, because JavaScript callers pass anything truthy or falsy. */
@@ -132,7 +132,8 @@ export const check = checked('check', {design, options: options<CheckOptions>({}
 export const compare = checked(
 	'compare',
 	{first: result, second: result},
-	(first: StoredResult, second: StoredResult) => compareResults(upToDate(first), upToDate(second)),
+	(first: StoredResult, second: StoredResult) =>
+		compareResults(upgradeResult(first), upgradeResult(second)),
 );
 export const explain = checkedAsync(
 	'explain',

@@ -1,6 +1,6 @@
 /** Chooses which engines run a design. */
 import {availableParallelism} from 'node:os';
-import {requireAble, wholeLack} from '../app/lacks.ts';
+import {requireAble, findBlockingUnsupportedFeature} from '../app/lacks.ts';
 import type {MakeEngine, ProveOptions} from '../app/prove/prove.ts';
 import {EXIT, hasProblem, isFailure, RingproofError} from '../core/errors.ts';
 import {storesLeftOut} from '../engines/docker/lab-network.ts';
@@ -80,7 +80,9 @@ async function chooseEngines({
 				notes: [`Simulated, because a live lab lacks ${leftOut.what}.`],
 			};
 		}
-		const unsupported = await wholeLack(await engineOf('docker', guard)(options));
+		const unsupported = await findBlockingUnsupportedFeature(
+			await engineOf('docker', guard)(options),
+		);
 		return unsupported === undefined
 			? {kinds: ['docker'], notes: []}
 			: {

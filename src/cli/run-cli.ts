@@ -5,7 +5,7 @@ import {withoutSecrets} from '../core/secrets.ts';
 import {Program} from './exiting-command.ts';
 import {requireDesign} from './options/design.ts';
 import {generations} from './text/generations.ts';
-import {tellFailure} from './text/failure.ts';
+import {printFailure} from './text/failure.ts';
 import type {FileFlags} from './runs/protect-files.ts';
 import {toolVersion} from './version.ts';
 import {guardedTerminal, type GuardedTerminal, type Terminal} from './text/terminal.ts';
@@ -66,7 +66,7 @@ export async function runCli(argv: readonly string[], given: Terminal): Promise<
 			// Commander has printed its message already. Help and version are not errors.
 			return error.exitCode === 0 ? EXIT.ready : EXIT.usage;
 		}
-		return tellFailure(error, {...terminal, err: printError});
+		return printFailure(error, {...terminal, err: printError});
 	}
 }
 

@@ -2,7 +2,7 @@
 import {EXIT, RingproofError} from '../core/errors.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
 import {columns} from './text/columns.ts';
-import {tellFailure} from './text/failure.ts';
+import {printFailure} from './text/failure.ts';
 import {answerCells} from './text/tell.ts';
 import type {Terminal} from './text/terminal.ts';
 
@@ -45,7 +45,7 @@ export async function eachDesign(
 			if (!mayGoOn) {
 				throw error;
 			}
-			rows.push({file, exitCode: tellFailure(error, options.terminal), result: null});
+			rows.push({file, exitCode: printFailure(error, options.terminal), result: null});
 		}
 	}
 	if (rows.length > 1 && !options.quiet) {

@@ -114,7 +114,7 @@ export const text = (description: string) =>
 		.max(TEXT_CHARACTERS_MAX, {error: `a text of at most ${TEXT_CHARACTERS_MAX} characters`})
 		.meta({description});
 
-export const whole = (description: string, range: {min: number; max: number}) => {
+export const wholeNumber = (description: string, range: {min: number; max: number}) => {
 	const phrase = `a whole number from ${range.min} to ${range.max}`;
 	return z
 		.int({error: phrase})
@@ -125,7 +125,7 @@ export const whole = (description: string, range: {min: number; max: number}) =>
 
 export const bool = (description: string) => z.boolean().meta({description});
 
-export const udpPort = (description: string) => whole(description, {min: 1, max: 65_535});
+export const udpPort = (description: string) => wholeNumber(description, {min: 1, max: 65_535});
 
 /**
  * The name of a server or switch, which must be a valid host name (RFC 1123). It has no dot, because a dot separates

@@ -3,19 +3,19 @@ import {isMapping, type Mapping} from './ranges.ts';
 import {stableJson} from './stable-json.ts';
 
 /** Looks up a key without inherited properties, because a user's file may have a key such as `constructor`. */
-export const valueOf = (holder: unknown, key: string): unknown =>
+export const ownValueOf = (holder: unknown, key: string): unknown =>
 	isMapping(holder) && Object.hasOwn(holder, key) ? holder[key] : undefined;
 
 export const keysOf = (...values: readonly unknown[]): readonly string[] => [
 	...new Set(values.flatMap(value => (isMapping(value) ? Object.keys(value) : []))),
 ];
 
-export const isSame = (a: unknown, b: unknown): boolean =>
+export const isSameJson = (a: unknown, b: unknown): boolean =>
 	stableJson([a ?? null]) === stableJson([b ?? null]);
 
 export function mergePatch(target: unknown, patch: Mapping): Mapping {
 	const entries = keysOf(target, patch).map(key => {
-		const [before, change] = [valueOf(target, key), valueOf(patch, key)];
+		const [before, change] = [ownValueOf(target, key), ownValueOf(patch, key)];
 		return [
 			key,
 			isMapping(change) ? mergePatch(before, change) : change === undefined ? before : change,
@@ -26,10 +26,12 @@ export function mergePatch(target: unknown, patch: Mapping): Mapping {
 
 /** Returns the patch that turns `from` into `to`. */
 export function patchBetween(from: Mapping, to: Mapping): Mapping {
-	const changed = keysOf(from, to).filter(key => !isSame(valueOf(from, key), valueOf(to, key)));
+	const changed = keysOf(from, to).filter(
+		key => !isSameJson(ownValueOf(from, key), ownValueOf(to, key)),
+	);
 	return Object.fromEntries(
 		changed.map(key => {
-			const [before, after] = [valueOf(from, key), valueOf(to, key)];
+			const [before, after] = [ownValueOf(from, key), ownValueOf(to, key)];
 			return [
 				key,
 				isMapping(before) && isMapping(after) ? patchBetween(before, after) : (after ?? null),

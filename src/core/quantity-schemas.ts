@@ -5,14 +5,17 @@ import {LINE_LIMITS, LINE_PHRASES} from './line-limits.ts';
 import {parseDurationMs, parseRateBps, parseRatio, parseSizeBytes} from './units.ts';
 
 /** A duration such as `1.2ms`, parsed into milliseconds. */
-export const durationMs = (description: string) => read(duration(description), parseDurationMs);
+export const durationMsSchema = (description: string) =>
+	read(duration(description), parseDurationMs);
 
 /** A percentage such as `0.5%`, parsed into a ratio. */
 export const share = (description: string) => read(ratio(description), parseRatio);
 
 /** A cable's delay or jitter, parsed into milliseconds. */
 export const lineDelayMs = (description: string) =>
-	durationMs(description).refine(ms => ms <= LINE_LIMITS.delayMsMax, {error: LINE_PHRASES.delay});
+	durationMsSchema(description).refine(ms => ms <= LINE_LIMITS.delayMsMax, {
+		error: LINE_PHRASES.delay,
+	});
 
 /** A cable's rate such as `100Mbit`, parsed into bits per second. */
 export const lineRateBps = (description: string) =>

@@ -4,10 +4,10 @@ import {isMapping} from './ranges.ts';
 import {valueAt, type Issue} from './shape-problems.ts';
 
 /** A part of the document that was written at `from`, and stands at `to` in the mended copy. */
-export type Move = {readonly from: DocumentPath; readonly to: DocumentPath};
+export type DocumentMove = {readonly from: DocumentPath; readonly to: DocumentPath};
 
 /** A value converted to the expected form. The paths of its moves are relative to the value. */
-type Reformed = {readonly value: unknown; readonly moves: readonly Move[]};
+type Reformed = {readonly value: unknown; readonly moves: readonly DocumentMove[]};
 
 type Mapping = Readonly<Record<string, unknown>>;
 

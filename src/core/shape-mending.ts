@@ -1,7 +1,7 @@
 /** Corrects obvious mistakes in a copy of a document, so that the mistakes which they hide are reported in the same run. */
 import type {DocumentPath} from './places.ts';
 import {isMapping} from './ranges.ts';
-import {inExpectedForm, type Move} from './shape-forms.ts';
+import {inExpectedForm, type DocumentMove} from './shape-forms.ts';
 import {
 	meantKey,
 	meantValue,
@@ -19,12 +19,12 @@ type Mending = {
 	readonly value: unknown;
 	/** The paths whose written key or value is not in the copy. */
 	readonly refused: DocumentPath[];
-	readonly moves: Move[];
+	readonly moves: DocumentMove[];
 };
 
 /** Returns a corrected copy of the document. A mistake that cannot be corrected stays, and fails the next parse again. */
 export function mend(root: unknown, issues: readonly Issue[], hints: Hints): Mending {
-	const mending: Mending = {value: bare(root), refused: [], moves: []};
+	const mending: Mending = {value: withoutPrototypes(root), refused: [], moves: []};
 	// Values come first, because their paths have the keys as they are written.
 	for (const issue of issues) {
 		if (issue.code !== 'unrecognized_keys' && issue.code !== 'invalid_key')
@@ -43,7 +43,7 @@ export function mend(root: unknown, issues: readonly Issue[], hints: Hints): Men
 }
 
 /** Translates a path in the corrected copy back to the path in the file. */
-export const writtenPath = (path: DocumentPath, moves: readonly Move[]): DocumentPath =>
+export const writtenPath = (path: DocumentPath, moves: readonly DocumentMove[]): DocumentPath =>
 	moves.reduceRight(
 		(later, {from, to}) =>
 			to.every((step, index) => step === later[index])
@@ -88,7 +88,7 @@ function putAt(holder: unknown, [step, ...rest]: DocumentPath, value: unknown): 
 	if (step === undefined || typeof holder !== 'object' || holder === null) return false;
 	const isFree = !Object.hasOwn(holder, step);
 	if (rest.length === 0) return isFree && Reflect.set(holder, step, value);
-	if (isFree) Reflect.set(holder, step, typeof rest[0] === 'number' ? [] : bare({}));
+	if (isFree) Reflect.set(holder, step, typeof rest[0] === 'number' ? [] : withoutPrototypes({}));
 	return putAt(Reflect.get(holder, step), rest, value);
 }
 
@@ -102,7 +102,7 @@ function mendValue(issue: Issue, mending: Mending, hints: Hints): void {
 	// The entries of a value that belongs under another key would each be an error here.
 	const isMisplaced = hints.otherKey?.(written, path) !== undefined;
 	if (standIn !== undefined) {
-		Reflect.set(holder, key, bare(standIn));
+		Reflect.set(holder, key, withoutPrototypes(standIn));
 		if (written === null) mending.refused.push(path);
 	} else if (typeof written === 'object' && written !== null && !isMisplaced) {
 		Reflect.set(holder, key, reformed(written, issue, mending));
@@ -118,7 +118,7 @@ function reformed(written: object, issue: Issue, {moves}: Mending): unknown {
 	for (const {from, to} of found?.moves ?? []) {
 		moves.push({from: [...path, ...from], to: [...path, ...to]});
 	}
-	return found === undefined ? written : bare(found.value);
+	return found === undefined ? written : withoutPrototypes(found.value);
 }
 
 function standInFor(written: unknown, issue: Issue, hints: Hints): unknown {
@@ -129,16 +129,16 @@ function standInFor(written: unknown, issue: Issue, hints: Hints): unknown {
 }
 
 /** Returns a copy in which no mapping has a prototype, so that looking up a missing name such as `constructor` gives `undefined`. */
-export function bare<Value>(value: Value): Value {
+export function withoutPrototypes<Value>(value: Value): Value {
 	if (Array.isArray(value)) {
-		return value.map(bare) as Value;
+		return value.map(withoutPrototypes) as Value;
 	}
 	if (typeof value !== 'object' || value === null) {
 		return value;
 	}
 	const copy = Object.create(null) as Record<string, unknown>;
 	for (const [key, inner] of Object.entries(value)) {
-		copy[key] = bare(inner);
+		copy[key] = withoutPrototypes(inner);
 	}
 	return copy as Value;
 }

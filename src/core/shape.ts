@@ -8,8 +8,8 @@ import type {Problem} from './errors.ts';
 import {nearest} from './nearest.ts';
 import type {DocumentPath, PlaceOf} from './places.ts';
 import {isMapping} from './ranges.ts';
-import type {Move} from './shape-forms.ts';
-import {bare, mend, writtenPath} from './shape-mending.ts';
+import type {DocumentMove} from './shape-forms.ts';
+import {withoutPrototypes, mend, writtenPath} from './shape-mending.ts';
 import {
 	expectation,
 	pathOf,
@@ -19,7 +19,7 @@ import {
 	type Issue,
 	validKeysOf,
 } from './shape-problems.ts';
-import {respelt, type Refusal} from './spellings.ts';
+import {respelt, type RefusedValue} from './spellings.ts';
 import type {YamlDocument} from './yaml.ts';
 
 export type Shaped<Value> = {
@@ -43,7 +43,7 @@ export function checkShape<Schema extends z.ZodType>(
 ): Shaped<z.infer<Schema>> {
 	const problems: Problem[] = [];
 	const mended: DocumentPath[] = [];
-	const moves: Move[] = [];
+	const moves: DocumentMove[] = [];
 	const reported = new Set<string>();
 	const placeOf: PlaceOf = (path, part) => document.placeOf(writtenPath(path, moves), part);
 	let {value} = document;
@@ -53,7 +53,7 @@ export function checkShape<Schema extends z.ZodType>(
 			return {value: null, problems: [...problems, ...tooLarge], mended, placeOf};
 		}
 		const parsed = parseRespelt(schema, value);
-		if ('data' in parsed) return {value: bare(parsed.data), problems, mended, placeOf};
+		if ('data' in parsed) return {value: withoutPrototypes(parsed.data), problems, mended, placeOf};
 		const stranger = parsed.issues.find(issue => isStranger(issue, parsed.value, hints));
 		if (stranger !== undefined && round === 0) {
 			return {value: null, problems: [strangerProblem(stranger, placeOf)], mended: [], placeOf};
@@ -116,7 +116,7 @@ function parseRespelt<Schema extends z.ZodType>(
 		return meant === undefined || refusal.path.length === 0 ? [] : {path: refusal.path, meant};
 	});
 	if (changes.length === 0) return {value: written, issues};
-	const copy = bare(written);
+	const copy = withoutPrototypes(written);
 	for (const {path, meant} of changes) {
 		Reflect.set(valueAt(copy, path.slice(0, -1)) as object, path.at(-1) ?? '', meant);
 	}
@@ -127,7 +127,7 @@ function parseRespelt<Schema extends z.ZodType>(
 export const inSchemaSpelling = (schema: z.ZodType, written: unknown): unknown =>
 	parseRespelt(schema, written).value;
 
-function refusalsOf(issue: Issue): readonly Refusal[] {
+function refusalsOf(issue: Issue): readonly RefusedValue[] {
 	if (issue.code === 'invalid_union') {
 		return issue.errors
 			.flat()

@@ -5,7 +5,7 @@ import {KEYS_IN_MS} from './thousands-dots.ts';
 import {parseDurationMs} from './units.ts';
 
 /** A value that a schema refused. `expected` is the type that it wanted, if the type was wrong. */
-export type Refusal = {readonly path: DocumentPath; readonly expected: string | undefined};
+export type RefusedValue = {readonly path: DocumentPath; readonly expected: string | undefined};
 
 const QUOTED_SCALAR = /^(?:-?(?:0|[1-9]\d*)(?:\.\d+)?|true|false)$/;
 
@@ -18,7 +18,7 @@ const ZEROS: readonly (readonly [keys: RegExp, zero: string])[] = [
 const isZero = (written: unknown): boolean => written === 0 || written === '0';
 
 /** Returns the schema's own spelling of a value, or `undefined` if it has none. */
-export function respelt(written: unknown, {path, expected}: Refusal): unknown {
+export function respelt(written: unknown, {path, expected}: RefusedValue): unknown {
 	const key = String(path.at(-1));
 	if (expected === 'string' && isZero(written)) return ZEROS.find(([keys]) => keys.test(key))?.[1];
 	if (typeof written !== 'string') return emptyOf(written, expected);
@@ -33,7 +33,7 @@ export function respelt(written: unknown, {path, expected}: Refusal): unknown {
 }
 
 /** YAML reads a key with nothing beneath it as `null`, as when its last entry is commented out. */
-function emptyOf(written: unknown, expected: Refusal['expected']): object | undefined {
+function emptyOf(written: unknown, expected: RefusedValue['expected']): object | undefined {
 	if (written !== null) return undefined;
 	if (expected === 'array') return [];
 	return expected === 'object' || expected === 'record' ? {} : undefined;

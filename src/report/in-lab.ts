@@ -2,7 +2,7 @@
 import type {LabRow} from '../judge/scoring/in-lab/schema.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
 import {facts, section} from './document/blocks.ts';
-import type {Section} from './document/document.types.ts';
+import type {SectionBlock} from './document/document.types.ts';
 import {blockLines} from './document/terminal.ts';
 import type {Screen} from './screen/lines.ts';
 
@@ -15,7 +15,7 @@ const LABELS: Readonly<Record<LabRow['id'], string>> = {
 };
 
 /** The section has no content unless a lab ran the default suite. */
-export const inLabSection = ({inLab = []}: Result): Section => ({
+export const inLabSection = ({inLab = []}: Result): SectionBlock => ({
 	...section(
 		'In the lab: the real corosync on emulated cables',
 		facts(inLab.map(({id, text}) => ({label: LABELS[id], text}))),

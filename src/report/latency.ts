@@ -1,5 +1,5 @@
 /** The round trips that a live lab measured, picked out of the histories. */
-import {answersInPeace} from '../judge/checks/_probes.ts';
+import {listFaultFreeProbes} from '../judge/checks/_probes.ts';
 import {groupBy} from '../core/group-by.ts';
 import {areSkewed} from '../engines/interface/busyness.ts';
 import type {Network} from '../model/network/network.types.ts';
@@ -17,8 +17,8 @@ type ProbeRow = {
 const PAIRS_MAX = 3;
 
 /** The lab's round trips while no fault was in force, by path. Those that a busy host has skewed are left out. */
-export function labRows(network: Network, runs: readonly ScenarioRun[]): readonly ProbeRow[] {
-	const trusted = answersInPeace(runs, 'rtt').filter(
+export function listProbeRows(network: Network, runs: readonly ScenarioRun[]): readonly ProbeRow[] {
+	const trusted = listFaultFreeProbes(runs, 'rtt').filter(
 		({run, result}) => run.evidence === 'measured' && !areSkewed(network, run, result.pairs),
 	);
 	const byPath = groupBy(trusted, ({result}) => result.path);

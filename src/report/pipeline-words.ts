@@ -2,7 +2,7 @@
 import {counted} from '../core/text.ts';
 import {type Pipeline, pipelineOf} from '../judge/scoring/pipeline.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
-import {headlineOf} from './test/words.ts';
+import {summariseTests} from './test/words.ts';
 
 /** The result of a comparison with a baseline, by exit code. */
 const BASELINE_WORDS = [
@@ -14,7 +14,7 @@ const BASELINE_WORDS = [
 export function pipelineWords(result: Result): string | undefined {
 	const {rule, exitCode} = pipelineOf(result);
 	if (rule === 'test') {
-		return `Test ${headlineOf(result).word.toLowerCase()}`;
+		return `Test ${summariseTests(result).word.toLowerCase()}`;
 	}
 	const words = passesByAcceptance(result) ? 'Regressions accepted' : BASELINE_WORDS[exitCode];
 	return rule === 'baseline' ? words : undefined;

@@ -4,7 +4,7 @@
  */
 import {memoize} from '../core/memoize.ts';
 import type {Network} from '../model/network/network.types.ts';
-import {type Look, looksOf} from './drawing/replay.ts';
+import {type PartLook, looksOf} from './drawing/replay.ts';
 import {TIME_AXIS} from './drawing/timeline.ts';
 import type {Moment, Replay} from './replay.ts';
 
@@ -40,8 +40,8 @@ export function replayData(
 	replays: readonly Replay[],
 	anchorOf: (id: string) => string,
 ): ReplayData {
-	const looks = new Map<string, {readonly number: number; readonly look: Look}>();
-	const numberOf = memoize((look: Look): number => {
+	const looks = new Map<string, {readonly number: number; readonly look: PartLook}>();
+	const numberOf = memoize((look: PartLook): number => {
 		const key = [look.classes, look.word, look.sentence].join('\u0000');
 		const known = looks.get(key) ?? {number: looks.size, look};
 		looks.set(key, known);
@@ -85,7 +85,7 @@ function tellingTime(moments: readonly Moment[]): number {
 function changesOf(
 	network: Network,
 	moments: readonly Moment[],
-	numberOf: (look: Look) => number,
+	numberOf: (look: PartLook) => number,
 ): ScenarioData['moments'] {
 	let shown: readonly number[] = [];
 	return moments.map(moment => {

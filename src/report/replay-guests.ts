@@ -6,7 +6,7 @@ import {guestTimelines, type Held} from '../engines/interface/guest-spans.ts';
 import type {HistoryEvent} from '../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../engines/interface/run.types.ts';
 import {clip, complement} from '../engines/interface/spans.ts';
-import {inOrder, type Span} from '../engines/interface/timeline.ts';
+import {inTimeOrder, type Span} from '../engines/interface/timeline.ts';
 import {followWorkload} from '../engines/interface/workload-state.ts';
 import {downtimeOf, type GuestInRun} from '../engines/outcome/harm/downtime.ts';
 import type {Network} from '../model/network/network.types.ts';
@@ -77,7 +77,7 @@ function cutOffSpans(
 	run: ScenarioRun,
 	guests: readonly {readonly guest: Guest; readonly spans: readonly Held[]}[],
 ): (guest: Guest, on: DeviceId | undefined) => readonly Span[] {
-	const events = inOrder(run.events).filter(changesReach);
+	const events = inTimeOrder(run.events).filter(changesReach);
 	const probed = new Set(events.flatMap(event => (event.kind === 'reach' ? event.service : [])));
 	const keyOf = (guest: Guest, on: DeviceId | undefined): string =>
 		`${on ?? ''} ${probed.has(guest.name) ? guest.name : attachmentOf(guest)}`;

@@ -1,15 +1,21 @@
 /** Turns a scenario into moments for the replay. A moment holds the active faults and each node's view between two changes. */
-import {type Belief, believe, DOWN, sameBelief, subjectOf} from '../engines/interface/beliefs.ts';
+import {
+	type Belief,
+	applyToBelief,
+	DOWN,
+	sameBelief,
+	beliefSubjectOf,
+} from '../engines/interface/beliefs.ts';
 import type {Effect} from '../engines/interface/effect.types.ts';
 import {effectiveCable, touchedCables, type WireState} from '../engines/interface/effective.ts';
 import type {HistoryEvent} from '../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../engines/interface/run.types.ts';
-import {inOrder, runTimeline} from '../engines/interface/timeline.ts';
+import {inTimeOrder, runTimeline} from '../engines/interface/timeline.ts';
 import type {Cable, Network} from '../model/network/network.types.ts';
 import {type ContainerBand, containerBands} from './drawing/container-bands.ts';
 
 /** A link's state. `one-way` passes frames in one direction only, and `worse` has another delay, loss or rate than designed. */
-export type LinkState = 'up' | 'worse' | 'one-way' | 'down';
+export type ReplayLinkState = 'up' | 'worse' | 'one-way' | 'down';
 
 export type NodeView = Belief & {
 	/** The number of the node's membership. It is 0 for the whole cluster, and `null` if the node is in none. */
@@ -31,8 +37,8 @@ export type Moment = {
 	/** Cluster members in nodeid order. */
 	readonly nodes: readonly NodeView[];
 	/** The states of the cables, in the network's order. `tunnels` follows the order of all overlays' tunnels. */
-	readonly cables: readonly LinkState[];
-	readonly tunnels: readonly LinkState[];
+	readonly cables: readonly ReplayLinkState[];
+	readonly tunnels: readonly ReplayLinkState[];
 	/** The states of the devices, in the network's order. `down` means without power. */
 	readonly devices: readonly ('running' | 'frozen' | 'down')[];
 	readonly faults: readonly string[];
@@ -69,8 +75,12 @@ const SHOWN_KINDS = new Set<HistoryEvent['kind']>([
  * Builds a run's replay, or returns `null` if nothing happened. A run with more than `momentsMax` changes is cut into that many
  * time slices, and the last state of each is shown.
  */
-export function replayOf(network: Network, run: ScenarioRun, momentsMax = Infinity): Replay | null {
-	const events = inOrder(run.events).filter(
+export function buildReplay(
+	network: Network,
+	run: ScenarioRun,
+	momentsMax = Infinity,
+): Replay | null {
+	const events = inTimeOrder(run.events).filter(
 		({kind}, index) => index === 0 || SHOWN_KINDS.has(kind),
 	);
 	const [first] = events;
@@ -157,10 +167,10 @@ export function followRun(network: Network, run: Pick<ScenarioRun, 'events'>): F
 	let hung: ReadonlySet<string> = new Set();
 	return {
 		see: event => {
-			const about = subjectOf(event);
+			const about = beliefSubjectOf(event);
 			for (const [node, belief] of about === null ? [] : beliefs) {
 				if (about === 'everybody' || about === node) {
-					beliefs.set(node, believe(belief, event, node));
+					beliefs.set(node, applyToBelief(belief, event, node));
 				}
 			}
 			if (event.kind === 'fault') {
@@ -280,14 +290,14 @@ function partitionNumbers(everyone: readonly number[]): (belief: Belief) => numb
 	};
 }
 
-function cablesUnder(network: Network, active: readonly Effect[]): readonly LinkState[] {
+function cablesUnder(network: Network, active: readonly Effect[]): readonly ReplayLinkState[] {
 	const touched = new Set(touchedCables(network, active));
 	return network.cables.map(cable =>
 		touched.has(cable) ? cableState(network, cable, active) : 'up',
 	);
 }
 
-function cableState(network: Network, cable: Cable, active: readonly Effect[]): LinkState {
+function cableState(network: Network, cable: Cable, active: readonly Effect[]): ReplayLinkState {
 	const {carrier, aToB, bToA} = effectiveCable(network, cable, active);
 	if (!carrier || (aToB.cut && bToA.cut)) {
 		return 'down';

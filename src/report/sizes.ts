@@ -1,5 +1,5 @@
 /** Formats sizes, in binary units where the design used them. */
-export function sizeText(bytes: number): string {
+export function formatStorageSize(bytes: number): string {
 	const isBinary = bytes % 2 ** 20 === 0 && bytes % 1e6 !== 0;
 	const base = isBinary ? 1024 : 1000;
 	const power =

@@ -4,13 +4,13 @@
  */
 import {formatCommand} from '../core/design-commands.ts';
 import {capital} from '../core/text.ts';
-import {foundNoFlaw, toActOn} from '../judge/scoring/findings/read.ts';
+import {foundNoFlaw, listOpenFindings} from '../judge/scoring/findings/read.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
-import {outcomeOf} from '../judge/scoring/tests/outcome.ts';
+import {testOutcomeOf} from '../judge/scoring/tests/outcome.ts';
 import {EVIDENCE_TAGS, shownScore, TONE_MARKS, VERDICT_TONES} from './words.ts';
 import {pipelineOf} from '../judge/scoring/pipeline.ts';
 import {baselineHeadline, regressionBlocks} from './screen/baseline.ts';
-import {detailBlocks, standingLines} from './screen/details.ts';
+import {detailBlocks, verdictScopeLines} from './screen/details.ts';
 import {briefEngineNotes} from './screen/engine-notes.ts';
 import {failureLines, stepLines} from './screen/steps.ts';
 import {
@@ -74,7 +74,7 @@ function afterComparison(result: Result, options: TerminalOptions): string {
 	if (options.verbose === true) {
 		return resultScreen(result, options);
 	}
-	if (outcomeOf(result) !== null) {
+	if (testOutcomeOf(result) !== null) {
 		return blocksText([...testOverview(result, screen), noteLines(result, screen), closing]);
 	}
 	return pipelineOf(result).blockers.length === 0 || result.named === true
@@ -91,7 +91,7 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 			result.engine.notes.flatMap(note => hanging('Note: ', note, screen)),
 			repeatLines(result, reportPath, screen),
 		]);
-	if (outcomeOf(result) !== null) {
+	if (testOutcomeOf(result) !== null) {
 		const blocks = testScreen(result, screen, verbose);
 		const text = compose(blocks);
 		return scrolls(text) ? compose([...blocks, testHeadline(result, screen)]) : text;
@@ -103,7 +103,7 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 		const head = [
 			...headline(result, screen),
 			...scoreCapLines(result, screen),
-			...standingLines(result, screen),
+			...verdictScopeLines(result, screen),
 		];
 		return compose([
 			...tests,
@@ -148,7 +148,7 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 /** The verdict with its score, its evidence, and the columns that both leave free. */
 function headlineParts(result: Result, screen: Screen) {
 	const {verdict, engine, scenarios} = result;
-	const isClean = foundNoFlaw(result) && toActOn(result).length === 0;
+	const isClean = foundNoFlaw(result) && listOpenFindings(result).length === 0;
 	const word = verdictText(result);
 	const score = shownScore(result);
 	const points = score === null ? '' : `  ${score} of 100`;
@@ -203,7 +203,8 @@ const pingLines = (result: Result, screen: Screen): Lines =>
 
 /** Names the guesses that can turn the verdict, unless a step or a risk does, and the assumption that a blocker rests on. */
 function dependenceLines(result: Result, screen: Screen): Lines {
-	const isReported = (check: string): boolean => toActOn(result).some(({id}) => id === check);
+	const isReported = (check: string): boolean =>
+		listOpenFindings(result).some(({id}) => id === check);
 	const canTurn = result.assumed?.some(
 		({matters}) => matters !== undefined && matters.isNote !== true && !isReported(matters.check),
 	);

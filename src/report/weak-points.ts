@@ -1,5 +1,5 @@
 /** Which parts of the plan are single points of failure. */
-import {toActOn} from '../judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../judge/scoring/findings/read.ts';
 import {isSinglePoint} from '../judge/impact/index.ts';
 import type {FailureDomain, Network} from '../model/network/network.types.ts';
 import type {CheckResult, Result} from '../judge/scoring/result.types.ts';
@@ -19,7 +19,9 @@ export function weakPoints(network: Network, result: Result): WeakPoints {
 					.filter(({category, status}) => category === 'redundancy' && status === 'fail')
 					.flatMap(namesIn);
 	const named = new Set(
-		hasRebuiltFindings === true ? older : toActOn(result).flatMap(({failures}) => failures),
+		hasRebuiltFindings === true
+			? older
+			: listOpenFindings(result).flatMap(({failures}) => failures),
 	);
 	return new Set(network.failureDomains.filter(domain => named.has(domain.id)).flatMap(partsOf));
 }

@@ -29,7 +29,7 @@ export type VerdictFacts = {
 };
 
 /** Words a verdict without a count, such as `Ready, with risks` or `Ready, but misses 2 ms`. */
-export function standingWords({
+export function describeVerdict({
 	verdict,
 	missesTwoMs = false,
 	isUntested = false,
@@ -59,7 +59,7 @@ export const CATEGORY_WORDS: Readonly<Record<Category, string>> = {
 	configuration: 'Configuration',
 };
 
-export const STATUS_WORDS: Readonly<Record<Status, string>> = {
+export const CHECK_STATUS_WORDS: Readonly<Record<Status, string>> = {
 	pass: 'pass',
 	fail: 'fail',
 	unknown: 'unknown',

@@ -2,7 +2,7 @@
 const BREAK = /(?<!\d) | (?!(?:[mµ]?s|min|h|%|points?|[kMGT]i?B|[MG]bit(?:\/s)?)(?![\w-]))/;
 
 /** Lines of at most `width` characters, broken at spaces; a word that is longer than a line stands alone on its own. */
-export function wrapped(text: string, width: number): readonly string[] {
+export function wrapAtSpaces(text: string, width: number): readonly string[] {
 	const lines: string[] = [];
 	let line = '';
 	for (const word of wordsOf(text, width)) {
@@ -41,7 +41,7 @@ export function wrappedLines(text: string, width: number): string {
 		.split('\n')
 		.flatMap(line => {
 			const [lead = ''] = /^ +(?:\d+\.? |- )?/.exec(line) ?? [];
-			const [first = '', ...rest] = wrapped(line.slice(lead.length), width - lead.length);
+			const [first = '', ...rest] = wrapAtSpaces(line.slice(lead.length), width - lead.length);
 			return [lead + first, ...rest.map(more => ' '.repeat(lead.length) + more)];
 		})
 		.join('\n');

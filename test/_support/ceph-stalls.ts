@@ -5,14 +5,14 @@ import type {Network} from '../../src/model/network/network.types.ts';
 import {downtimeOf, outageWithin} from '../../src/engines/outcome/harm/downtime.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../src/engines/scenario/runner.ts';
-import {findScenario} from '../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
 
 export const CEPH_DESIGN = 'test/fixtures/designs/ceph-two-networks.yaml';
 
 /** For each run, such as `node-crash:n3`, the longest time in which no node could write; `Infinity`: until the repair. */
 export async function stallsMs(engine: Engine, network: Network, ids: readonly string[]) {
 	const plans = ids.flatMap(id =>
-		planRuns([findScenario(id.split(':')[0] ?? '')], {network, seed: 1}).filter(
+		planRuns([findShippedScenario(id.split(':')[0] ?? '')], {network, seed: 1}).filter(
 			plan => plan.id === id,
 		),
 	);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {stringify} from 'yaml';
 import type {Proof, ProveOptions} from '../../src/app/prove/prove.ts';
-import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {proveWithoutAdvice} from './without-advice.ts';
 
 export const CEPH_CLUSTER = `schemaVersion: 1
@@ -39,7 +39,7 @@ export function chaos(
 ): Promise<Proof> {
 	const scenarios = [bodies]
 		.flat()
-		.map((body, index) => loadScenario(scenarioText(body), `test${index + 1}.yaml`));
+		.map((body, index) => parseScenario(scenarioText(body), `test${index + 1}.yaml`));
 	return proveWithoutAdvice(design, {seed: 1, ...options, scenarios});
 }
 

@@ -1,7 +1,7 @@
 import {isRepaired} from '../../src/app/advise/repair-outcome.ts';
 import type {Proposal} from '../../src/judge/advice/_change.ts';
-import {problemsOf} from '../../src/judge/advice/_problems.ts';
-import {RUNGS, rungOf} from '../../src/judge/advice/_purchase.ts';
+import {listProblemsOfFinding} from '../../src/judge/advice/_problems.ts';
+import {COST_TIERS, costTierOf} from '../../src/judge/advice/_purchase.ts';
 import {repairsFor} from '../../src/judge/advice/index.ts';
 import {judge} from '../../src/judge/scoring/judge.ts';
 import {specOf} from '../../src/model/design/load-design.ts';
@@ -29,9 +29,9 @@ export function freeRemedies(text: string, answers: Partial<Answers> = {}): read
 	return before.findings
 		.filter(({state}) => state !== 'accepted')
 		.flatMap(finding =>
-			problemsOf(design.network, before, finding)
+			listProblemsOfFinding(design.network, before, finding)
 				.flatMap(problem => repairsFor(design, problem))
-				.filter(repair => rungOf(repair) === RUNGS.free && !changesAnswer(repair, answers))
+				.filter(repair => costTierOf(repair) === COST_TIERS.free && !changesAnswer(repair, answers))
 				.filter(repair => finding.state !== 'note' || !leavesPrivateNetwork(repair, answers))
 				.filter(repair => isRepaired(finding, before, after(repair)))
 				.map(({id}) => `${finding.id}: ${id}`),

@@ -3,7 +3,7 @@ import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {cableId} from '../../src/core/ids.ts';
 import type {Engine, EngineOptions} from '../../src/engines/interface/engine.types.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
-import {followWorkload, isWorkloadWhole} from '../../src/engines/interface/workload-state.ts';
+import {followWorkload, isWorkloadHealthy} from '../../src/engines/interface/workload-state.ts';
 import {glusterLeasesDesign} from './workload-designs.ts';
 
 /** Far beyond the 76 s after which a lease moves. */
@@ -25,7 +25,7 @@ export async function cutOffHolder(
 	const until = (holds: (history: readonly HistoryEvent[]) => boolean) =>
 		engine.waitFor({title: 'the next state', holds}, WAIT_MS_MAX);
 	const isWhole = (history: readonly HistoryEvent[]) =>
-		isWorkloadWhole(network, workload.read(history));
+		isWorkloadHealthy(network, workload.read(history));
 	try {
 		await engine.up();
 		const started = await until(isWhole);

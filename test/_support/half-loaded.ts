@@ -2,7 +2,7 @@
 import {invalidInput} from '../../src/core/errors.ts';
 import type {PlaceOf} from '../../src/core/places.ts';
 import type {DesignSpec} from '../../src/model/design/design.types.ts';
-import {draftDesign} from '../../src/model/design/load-design.ts';
+import {parseDesignDraft} from '../../src/model/design/load-design.ts';
 import {compileDraft, type CompileOptions} from '../../src/model/network/compile.ts';
 import type {Network} from '../../src/model/network/network.types.ts';
 
@@ -10,7 +10,7 @@ export function loadDesign(
 	text: string,
 	file: string,
 ): {readonly spec: DesignSpec; readonly placeOf: PlaceOf} {
-	const {spec, placeOf, problems} = draftDesign(text, file);
+	const {spec, placeOf, problems} = parseDesignDraft(text, file);
 	if (problems.length > 0 || spec === null) {
 		throw invalidInput(problems);
 	}

@@ -2,7 +2,7 @@
 import {deviceId} from '../../src/core/ids.ts';
 import type {Effect} from '../../src/engines/interface/effect.types.ts';
 import type {Evidence} from '../../src/engines/interface/engine.types.ts';
-import type {Happening, HistoryEvent, Phase} from '../../src/engines/interface/history.types.ts';
+import type {Happening, HistoryEvent, RunPhase} from '../../src/engines/interface/history.types.ts';
 import type {ProbeResult, QuorumState, RttPair} from '../../src/engines/interface/probe.types.ts';
 import type {ScenarioRun} from '../../src/engines/interface/run.types.ts';
 
@@ -19,7 +19,7 @@ type Words = {
 	readonly device: (device: string, state: DeviceState) => void;
 	readonly corosync: (node: string, state: DaemonState) => void;
 	readonly fault: (id: string, action: 'start' | 'heal', effects: readonly Effect[]) => void;
-	readonly phase: (phase: Phase, state: 'begin' | 'end') => void;
+	readonly phase: (phase: RunPhase, state: 'begin' | 'end') => void;
 	readonly waited: (condition: string, outcome: 'met' | 'limit') => void;
 	readonly probe: (result: ProbeResult) => void;
 	/** Round trips on ring 0 between two nodes; what is not given is that of a good line of 1 ms. */

@@ -1,6 +1,6 @@
 /** A stand-in for the live lab in tests of what a proof does around it. */
 import {labNetwork} from '../../src/engines/docker/lab-network.ts';
-import {networkLacks} from '../../src/engines/docker/lacks.ts';
+import {listUnsupportedInAnyLab} from '../../src/engines/docker/lacks.ts';
 import type {Engine, EngineOptions} from '../../src/engines/interface/engine.types.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 
@@ -15,6 +15,6 @@ export function labLike(options: EngineOptions): Engine {
 		}),
 		kind: 'docker',
 		evidence: 'measured',
-		lacks: () => Promise.resolve(networkLacks(options.network)),
+		lacks: () => Promise.resolve(listUnsupportedInAnyLab(options.network)),
 	};
 }

@@ -2,14 +2,14 @@
  * Everything of a design that a live lab would write into a file, hand to a daemon as an argument, or call a container
  * by: what could be taken for something else there.
  */
-import {corosyncConf} from '../../src/engines/docker/corosync/corosync-conf.ts';
+import {formatCorosyncConf} from '../../src/engines/docker/corosync/corosync-conf.ts';
 import {deviceSteps} from '../../src/engines/docker/addressing.ts';
 import {hostsText} from '../../src/engines/docker/host-names.ts';
 import {deviceSpec} from '../../src/engines/docker/containers.ts';
 import {setupScript} from '../../src/engines/docker/layer2/steps.ts';
 import {addressCommand, addressFiles} from '../../src/engines/docker/workload/address-files.ts';
 import {cephPool} from '../../src/model/network/queries/ceph-pool.ts';
-import {cephConf, monitorMapWords} from '../../src/engines/docker/workload/ceph-conf.ts';
+import {formatLabCephConf, monitorMapWords} from '../../src/engines/docker/workload/ceph-conf.ts';
 import {volumeMountWords} from '../../src/engines/docker/workload/gluster.ts';
 import {initiatorWords} from '../../src/engines/docker/workload/shared-disks.ts';
 import {folderStamp} from '../../src/cli/runs/run-folder.ts';
@@ -22,7 +22,7 @@ export function labWords(network: Network): readonly string[] {
 	return [
 		folderStamp('2026-01-01T00:00:00Z', network.name),
 		...network.cables.map(({id}) => `captures/${id}.pcap`),
-		...(network.cluster === null ? [] : [corosyncConf(network.cluster)]),
+		...(network.cluster === null ? [] : [formatCorosyncConf(network.cluster)]),
 		...containerWords(network),
 		...tunnelWords(network),
 		...workloadWords(network),
@@ -68,7 +68,10 @@ function workloadWords(network: Network): readonly string[] {
 	return [
 		...(ceph === null
 			? []
-			: [cephConf(ceph, 'fsid', cephPool(network)), monitorMapWords(ceph, 'fsid').join(' ')]),
+			: [
+					formatLabCephConf(ceph, 'fsid', cephPool(network)),
+					monitorMapWords(ceph, 'fsid').join(' '),
+				]),
 		...gluster.map(volume => volumeMountWords(volume).join(' ')),
 		...sharedDisks.flatMap(disk =>
 			disk.initiators.map(({device}) => initiatorWords(network, disk, device).join(' ')),

@@ -6,7 +6,7 @@ import type {
 	TunnelIdentity,
 	TunnelSecrets,
 } from '../../src/model/overlays/_overlay.types.ts';
-import {kindOf, tunnelDaemon} from '../../src/model/overlays/index.ts';
+import {overlayKindOf, tunnelDaemon} from '../../src/model/overlays/index.ts';
 import {networkOf} from './networks.ts';
 
 export type OverlayDesign = {
@@ -52,7 +52,7 @@ export function overlayNetwork(design: OverlayDesign): {network: Network; overla
 
 /** Not real keys: the configuration only carries them. */
 export function sampleSecrets(overlay: Overlay): TunnelSecrets {
-	const needed = kindOf(overlay).identity;
+	const needed = overlayKindOf(overlay).identity;
 	return needed === 'none'
 		? new Map()
 		: new Map(overlay.members.map(({device}) => [device, sampleIdentity(needed, device)]));

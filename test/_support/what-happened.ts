@@ -1,6 +1,6 @@
 /** A lab's run in the words of `ringproof explain`, for the message of a test that it failed. */
 import {explanationText} from '../../src/report/explanation/document.ts';
-import {logsOf} from '../../src/operations/explain/design/simulated-logs.ts';
+import {simulateLogs} from '../../src/operations/explain/design/simulated-logs.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
 import type {Network} from '../../src/model/network/network.types.ts';
 
@@ -8,7 +8,7 @@ export async function whatHappened(
 	network: Network,
 	events: readonly HistoryEvent[],
 ): Promise<string> {
-	const logs = [...logsOf(network, {events}, Date.now())].map(([node, lines]) => ({
+	const logs = [...simulateLogs(network, {events}, Date.now())].map(([node, lines]) => ({
 		name: `${node}.log`,
 		text: [lines.join('\n')],
 	}));

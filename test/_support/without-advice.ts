@@ -1,5 +1,5 @@
 import {type Design, openDesign} from '../../src/app/design/design.ts';
-import {type Found, resultOf} from '../../src/app/prove/conclude.ts';
+import {type Found, buildResult} from '../../src/app/prove/conclude.ts';
 import {type Proof, type ProveOptions, proveWith} from '../../src/app/prove/prove.ts';
 import {judge} from '../../src/judge/scoring/judge.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
@@ -25,6 +25,6 @@ export const proveWithoutAdvice = (
 function concludeWithoutAdvice(found: Found): ReportInput {
 	const {runs} = found;
 	const {network, text} = found.design;
-	const result = resultOf(found, {...judge({network, runs}), nextSteps: []});
+	const result = buildResult(found, {...judge({network, runs}), nextSteps: []});
 	return {result, network, runs, designText: text, exploration: null};
 }

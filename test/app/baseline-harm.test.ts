@@ -5,8 +5,8 @@ import {newHarmInLab} from '../../src/app/compare/other-harm.ts';
 import {openDesign} from '../../src/app/design/design.ts';
 import {advise} from '../../src/app/index.ts';
 import {compareBySeeds} from '../../src/app/compare/by-seeds.ts';
-import {findScenario} from '../../src/engines/scenario/suite.ts';
-import {doesAsMuch} from '../../src/judge/impact/changes/of-other-harm.ts';
+import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
+import {doesAsMuchHarm} from '../../src/judge/impact/changes/of-other-harm.ts';
 import {shippedText} from '../_support/networks.ts';
 import {ACTIVE_BACKUP_OFFICE, LACP_OFFICE} from '../_support/office.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
@@ -40,7 +40,7 @@ requirements: {purpose: company-ha, survive: {shared: accept}}
 
 const SLOW = FAST.replace('lacpRate: fast', 'lacpRate: slow');
 
-const scenarios = [findScenario('storage-cable-one-way')];
+const scenarios = [findShippedScenario('storage-cable-one-way')];
 
 async function blockersOf(before: string, after: string, options = {}) {
 	const {result: baseline} = await proveWithoutAdvice(before, options);
@@ -93,7 +93,7 @@ test('a store’s pause is no worse than an outage of all guests, but worse than
 	] as const) {
 		const {network, runs} = await proveWithoutAdvice(ACTIVE_BACKUP_OFFICE.twoLinks, {scenario});
 		t.is(
-			runs[0] && doesAsMuch({harm, of: network, beside: []}, runs[0], network),
+			runs[0] && doesAsMuchHarm({harm, of: network, beside: []}, runs[0], network),
 			isAsMuch,
 			scenario,
 		);

@@ -4,17 +4,17 @@ import {decideByBaseline} from '../../src/app/compare/baseline.ts';
 import {openDesign} from '../../src/app/design/design.ts';
 import {compareBySeeds} from '../../src/app/compare/by-seeds.ts';
 import {createPrng} from '../../src/core/prng.ts';
-import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
-import {looksUpTo, weigh} from '../../src/judge/scoring/changes/by-chance.ts';
+import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
+import {listSeedCounts, weighFailureRate} from '../../src/judge/scoring/changes/by-chance.ts';
 import {smallCluster} from '../_support/small-clusters.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
 
 /** The share of comparisons that end red, if the designs fail at these rates. A comparison begins with a seed that has failed. */
 function redShare(before: number, after: number): number {
 	const random = createPrng(1, 'draws');
-	const rule = {looks: looksUpTo(128), isForbidden: true};
+	const rule = {looks: listSeedCounts(128), isForbidden: true};
 	const verdicts = Array.from({length: 300}, () =>
-		weigh(
+		weighFailureRate(
 			Array.from(
 				{length: 128},
 				(_, seed) => [random.next() < before, seed === 0 || random.next() < after] as const,
@@ -37,7 +37,7 @@ test('chance seldom excuses a clear rise, and seldom fails a design that is no w
 
 /** The seed chooses the node, so the test fails as often as nodes have a guest without HA. */
 const scenarios = [
-	loadScenario(`schemaVersion: 2
+	parseScenario(`schemaVersion: 2
 name: any
 steps: [{fault: node-kill, target: any-one-node}, {expect: {downtimeMax: 0s}}]`),
 ];
@@ -99,7 +99,7 @@ test('chance excuses no test that is new or edited', async t => {
 
 test('an expectation that both designs miss hides none that only other seeds show', async t => {
 	const both = [
-		loadScenario(`schemaVersion: 2
+		parseScenario(`schemaVersion: 2
 name: any
 steps: [{fault: node-kill, target: any-one-node}, {expect: {quorate: members}}, {expect: {services: running}}]`),
 	];

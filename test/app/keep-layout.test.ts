@@ -1,11 +1,11 @@
 /** test/long/layouts.test.ts holds the law over drawn layouts. These examples show what new text looks like. */
 import test from 'ava';
-import {rewritten, sourceOf} from '../../src/model/edit/text/rewrite.ts';
+import {rewritten, parseYamlSource} from '../../src/model/edit/text/rewrite.ts';
 
 type Tree = Record<string, Record<string, Record<string, unknown>>>;
 
 function edited(text: string, edit: (tree: Tree) => unknown): string {
-	const source = sourceOf(text);
+	const source = parseYamlSource(text);
 	const tree = JSON.parse(JSON.stringify(source.value)) as Tree;
 	edit(tree);
 	return rewritten(source, tree);
@@ -86,8 +86,9 @@ test('JSON stays JSON', t => {
 
 test('a form that cannot be patched keeps its data', t => {
 	t.deepEqual(
-		sourceOf(edited('a:\n  ? b\n  : {c: 1}\n  ? d\n  : 2\n', tree => delete tree['a']?.['b']))
-			.value,
+		parseYamlSource(
+			edited('a:\n  ? b\n  : {c: 1}\n  ? d\n  : 2\n', tree => delete tree['a']?.['b']),
+		).value,
 		{a: {d: 2}},
 	);
 });

@@ -5,7 +5,7 @@ import {runPlanned, type PlannedWork} from '../../src/app/prove/run-planned.ts';
 import {unavailable} from '../../src/core/errors.ts';
 import type {Engine} from '../../src/engines/interface/engine.types.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
-import {findScenario} from '../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import {judge} from '../../src/judge/scoring/judge.ts';
 import {shippedNetwork} from '../_support/networks.ts';
@@ -38,7 +38,7 @@ function liveEngine(isBusy: (scenario: string) => boolean, stallMs = 0): Engine 
 const notes: string[] = [];
 const work: PlannedWork = {
 	network,
-	plans: planRuns(NAMES.map(findScenario), {network, seed: 1}),
+	plans: planRuns(NAMES.map(findShippedScenario), {network, seed: 1}),
 	onProgress: progress => {
 		if (progress.kind === 'note') {
 			notes.push(progress.text);

@@ -9,7 +9,7 @@ import {RingproofError} from '../../src/core/errors.ts';
 import {FAULTS} from '../../src/engines/faults/index.ts';
 import {editDesignData} from '../../src/model/edit/edit-design.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
-import {wrapped} from '../../src/report/wrap.ts';
+import {wrapAtSpaces} from '../../src/report/wrap.ts';
 import {shippedText} from '../_support/networks.ts';
 
 const UNNAMED = /ringproof (?:advise|audit|check|explore|export|ping|prove)(?:`| --)/;
@@ -71,7 +71,7 @@ test('a file’s name stays one argument, or gives way to a placeholder', t => {
 
 test('a narrow screen does not part a ping from its tunnel', t => {
 	const command = '`ringproof ping offer-b.yaml --between node1 node2 --over vpn`';
-	t.deepEqual(wrapped(`Run ${command} now.`, 40), ['Run', command, 'now.']);
+	t.deepEqual(wrapAtSpaces(`Run ${command} now.`, 40), ['Run', command, 'now.']);
 });
 
 const remedyOf = (error: RingproofError): string => error.problems[0]?.remedy ?? '';

@@ -4,7 +4,7 @@ import {advise} from '../../src/app/advise/advise.ts';
 import {compareWithBaseline, decideByBaseline} from '../../src/app/compare/baseline.ts';
 import {rankDesigns, rankProofs} from '../../src/app/compare/rank.ts';
 import {openDesign} from '../../src/app/design/design.ts';
-import {findScenario} from '../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
 import {conclusionOf} from '../../src/report/comparison/conclusion.ts';
 import {github} from '../../src/report/formats/github.ts';
 import {html} from '../../src/report/formats/html.ts';
@@ -146,7 +146,7 @@ steps: [{fault: node-kill, target: 'node:n1'}, {expect: {services: running, with
 
 test('a node without guests is no regression, although a partition then lasts longer (long)', async t => {
 	const before = `${TARGET_BRANCH}times: {serverBoot: 2min}`;
-	const options = {scenarios: [findScenario('one-pair-apart')]};
+	const options = {scenarios: [findShippedScenario('one-pair-apart')]};
 	for (const after of [
 		edited(before, ...HARMLESS_EDITS['emptied-node']),
 		edited(before, ['n1..3', 'n1..5'], ['n2, n3]', 'n2, n3, n4, n5]']),
@@ -156,7 +156,7 @@ test('a node without guests is no regression, although a partition then lasts lo
 });
 
 test('compare sees the harm that only a run outside the table shows (long)', async t => {
-	const options = {scenarios: [findScenario('storage-cable-one-way')]};
+	const options = {scenarios: [findShippedScenario('storage-cable-one-way')]};
 	const {changes, better} = await rankProofs([
 		await proveWithoutAdvice(LACP_OFFICE.twoLinks, options),
 		await proveWithoutAdvice(ACTIVE_BACKUP_OFFICE.twoLinks, options),

@@ -2,9 +2,9 @@ import {judge} from '../../src/judge/scoring/judge.ts';
 import test from 'ava';
 import {tryOtherSeeds} from '../../src/app/prove/other-seeds.ts';
 import type {PlannedWork} from '../../src/app/prove/run-planned.ts';
-import {createJobRunner, jobsOf} from '../../src/engines/scenario/isolated.ts';
+import {createJobRunner, scenarioJobsOf} from '../../src/engines/scenario/isolated.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
-import {findScenario} from '../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import {networkOf} from '../_support/networks.ts';
 import {nodeCrash} from '../_support/node-crash.ts';
@@ -16,7 +16,7 @@ async function unlucky(nodeCount: number) {
 	const names = (network.cluster?.members ?? []).map(({device}) => device);
 	const work: PlannedWork = {
 		network,
-		plans: planRuns([findScenario('node-crash')], {network, seed: 1}),
+		plans: planRuns([findShippedScenario('node-crash')], {network, seed: 1}),
 		onProgress: () => undefined,
 	};
 	const runs = [nodeCrash({names, quorate: false})];
@@ -25,7 +25,12 @@ async function unlucky(nodeCount: number) {
 		offsets.push(seed - 1);
 		return createSimulator({network, seed, onProgress: () => undefined});
 	});
-	const result = await tryOtherSeeds(runs, {work, jobs: jobsOf(work.plans, 1), seed: 1, run});
+	const result = await tryOtherSeeds(runs, {
+		work,
+		jobs: scenarioJobsOf(work.plans, 1),
+		seed: 1,
+		run,
+	});
 	return {
 		judgement: judge({network, runs: result.runs}),
 		before: runs[0],

@@ -9,7 +9,7 @@ import {readFile} from 'node:fs/promises';
 import {parseArgs} from 'node:util';
 import {
 	type SuspectFailure,
-	candidatesOf,
+	listSuspectFailures,
 	runFailure,
 	tryFailures,
 } from '../../src/app/explain/try-failures.ts';
@@ -17,7 +17,7 @@ import {openDesign, type Design} from '../../src/app/design/design.ts';
 import {explain} from '../../src/app/explain/explain.ts';
 import {createPrng, type Prng} from '../../src/core/prng.ts';
 import {logMerger} from '../../src/operations/explain/reading/merge-files.ts';
-import {logsOf} from '../../src/operations/explain/design/simulated-logs.ts';
+import {simulateLogs} from '../../src/operations/explain/design/simulated-logs.ts';
 
 const DESIGNS = [
 	'reference-three-node',
@@ -56,12 +56,12 @@ async function main(): Promise<void> {
 		const design = openDesign(await readFile(file, 'utf8'), file);
 		// What nobody logs cannot be explained.
 		const visible = (
-			await tryFailures(design.network, candidatesOf(design.network), {seeds: [99]})
+			await tryFailures(design.network, listSuspectFailures(design.network), {seeds: [99]})
 		).map(({failure}) => failure);
 		for (let index = 0, seed = 1000; index < runs / DESIGNS.length; seed += 1) {
 			const truth = visible[prng.below(visible.length)];
 			const run = truth && (await runFailure(design.network, truth, seed));
-			const logs = run && logsOf(design.network, run, ZERO_MS);
+			const logs = run && simulateLogs(design.network, run, ZERO_MS);
 			// Some are noticed by nobody this time.
 			if (truth === undefined || logs === undefined || !saysSomething(logs)) {
 				continue;

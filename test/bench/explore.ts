@@ -9,11 +9,11 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import {availableParallelism} from 'node:os';
 import {basename} from 'node:path';
-import {exploreAll} from '../../src/judge/explore/exhaustive.ts';
+import {forecastAllFailureSets} from '../../src/judge/explore/exhaustive.ts';
 import {startWorkers} from '../../src/judge/explore/run/worker-pool.ts';
 import {planSearch, type SearchOptions} from '../../src/judge/explore/run/search-plan.ts';
 import {runSearch} from '../../src/judge/explore/run/search.ts';
-import {WHOLE_SEARCH} from '../../src/judge/explore/run/shard.ts';
+import {SINGLE_SHARD} from '../../src/judge/explore/run/shard.ts';
 import type {Task} from '../../src/judge/explore/run/tasks.ts';
 import {compileStatic} from '../../src/judge/impact/forecast/model/model.ts';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
@@ -55,7 +55,7 @@ async function search(design: string, options: Omit<SearchOptions, 'seed'>): Pro
 	const answers = await runSearch({
 		pool,
 		tasks: isOnce ? plan.tasks.filter(isFirstOrder) : plan.tasks,
-		shard: WHOLE_SEARCH,
+		shard: SINGLE_SHARD,
 		known: new Map(),
 		keep: () => Promise.resolve(),
 		onProgress: () => undefined,
@@ -95,7 +95,7 @@ if (model === null) {
 	throw new Error('The large design has no cluster to explore.');
 }
 const begin = process.cpuUsage();
-const {tally} = exploreAll(model, {depth: 2});
+const {tally} = forecastAllFailureSets(model, {depth: 2});
 const {user, system} = process.cpuUsage(begin);
 const cases = sum(tally.flat());
 const result = {

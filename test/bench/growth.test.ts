@@ -1,7 +1,7 @@
 import test from 'ava';
 import {prove} from '../../src/app/prove/prove.ts';
 import {report} from '../../src/app/report/report.ts';
-import {findScenario} from '../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
 import {companyDesign} from '../_support/company-design.ts';
 import {lanDesign} from '../_support/lan-design.ts';
 import {networkOf} from '../_support/networks.ts';
@@ -23,7 +23,7 @@ test.serial('a history is judged with work that grows as its length', async t =>
 test.serial(
 	'a failover is simulated, judged and rendered with work that grows as its guests',
 	async t => {
-		const scenarios = [findScenario('servers-apart')];
+		const scenarios = [findShippedScenario('servers-apart')];
 		const points = await countCalls([200, 800], async guests =>
 			report(await prove(companyDesign(3, guests), {scenarios}), 'html'),
 		);

@@ -9,7 +9,7 @@ import {gzipSync} from 'node:zlib';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {cableId, deviceId} from '../../src/core/ids.ts';
 import type {Effect} from '../../src/engines/interface/effect.types.ts';
-import {followWorkload, isWorkloadWhole} from '../../src/engines/interface/workload-state.ts';
+import {followWorkload, isWorkloadHealthy} from '../../src/engines/interface/workload-state.ts';
 import {CEPH_DESIGN} from '../_support/ceph-stalls.ts';
 import {openLab} from '../live/_support/lab.ts';
 import {followLines} from './logs/follow-lines.ts';
@@ -70,7 +70,7 @@ async function record(): Promise<void> {
 		await lab.engine.waitFor(
 			{
 				title: 'Ceph is whole',
-				holds: history => isWorkloadWhole(lab.network, workload.read(history)),
+				holds: history => isWorkloadHealthy(lab.network, workload.read(history)),
 			},
 			180_000,
 		);

@@ -21,7 +21,7 @@ import {decoderFor, encodeLike} from '../../src/core/encoding.ts';
 import {EXIT} from '../../src/core/errors.ts';
 import {editDesignData} from '../../src/model/edit/edit-design.ts';
 import {writeNewFolder} from '../../src/core/files/folder.ts';
-import {writeTogether, writeWhole} from '../../src/core/files/write.ts';
+import {writeTogether, writeAtomically} from '../../src/core/files/write.ts';
 import {ringproofHere} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
 
@@ -188,7 +188,7 @@ test('a replaced file keeps its owner and its mode', async t => {
 	await chmod(file, 0o666);
 	if (process.getuid?.() === 0) await chown(file, 65_534, 65_534);
 	const {uid, gid, mode} = await stat(file);
-	await writeWhole(file, 'new');
+	await writeAtomically(file, 'new');
 	t.like(await stat(file), {uid, gid, mode, size: 3});
 });
 
@@ -216,14 +216,14 @@ test('no error repeats a secret that was given in the wrong place', async t => {
 test('a folder of results appears whole or not at all', async t => {
 	const parent = await ownFolder(t);
 	const failing = writeNewFolder(parent, 'run', async folder => {
-		await writeWhole(join(folder, 'half'), 'x');
+		await writeAtomically(join(folder, 'half'), 'x');
 		t.false((await readdir(parent)).includes('run'));
 		throw new Error('cut off');
 	});
 	await t.throwsAsync(failing, {message: 'cut off'});
 	const blocked = writeNewFolder(parent, 'run', async folder => {
-		await writeWhole(join(folder, 'file'), 'x');
-		await writeWhole(join(folder, 'file', 'below'), 'x');
+		await writeAtomically(join(folder, 'file'), 'x');
+		await writeAtomically(join(folder, 'file', 'below'), 'x');
 	});
 	await t.throwsAsync(blocked, {message: /\/run` cannot be written: a part of the path is a file/});
 	t.deepEqual(await readdir(parent), []);

@@ -1,6 +1,10 @@
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
-import {estimateText, tellConfirmation, tellFirstAnswer} from '../../src/cli/prove/first-answer.ts';
+import {
+	estimateText,
+	printConfirmation,
+	printFirstAnswer,
+} from '../../src/cli/prove/first-answer.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {ringproofHere} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
@@ -11,7 +15,7 @@ const {result} = check(shippedText('openvpn-two-node'));
 
 test('the first answer says that it is simulated, with its verdict', t => {
 	const {terminal, written} = memoryTerminal();
-	tellFirstAnswer(result, terminal);
+	printFirstAnswer(result, terminal);
 	t.regex(written.err, /^Simulated: Not ready/);
 	t.true(written.err.includes(result.reasons[0] ?? '-'));
 });
@@ -23,7 +27,7 @@ test('an estimate is given in minutes, and a short one in seconds', t => {
 
 test('the live lab confirms the verdict, or names each check that it changed', t => {
 	const {terminal, written} = memoryTerminal();
-	tellConfirmation(result, result, terminal);
+	printConfirmation(result, result, terminal);
 	t.regex(written.err, /confirm the simulated verdict; (\d+) of \1 checks/);
 
 	const [first, ...others] = result.checks;
@@ -32,7 +36,7 @@ test('the live lab confirms the verdict, or names each check that it changed', t
 	}
 	const other = {...first, status: first.status === 'pass' ? 'fail' : 'pass'} as const;
 	const live: Result = {...result, verdict: 'inconclusive', checks: [other, ...others]};
-	tellConfirmation(result, live, terminal);
+	printConfirmation(result, live, terminal);
 	t.regex(written.err, /change the verdict from Not ready to Inconclusive/);
 	t.true(written.err.includes(`${first.id}: simulated`));
 });

@@ -3,7 +3,7 @@ import test from 'ava';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {type Key, watchLab} from '../../src/cli/watch/lab.ts';
 import {type Watched, watchLines} from '../../src/cli/watch/view.ts';
-import {thingsOf} from '../../src/cli/watch/things.ts';
+import {listWatchedParts} from '../../src/cli/watch/things.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import {ringproof, ringproofHere} from '../_support/cli.ts';
@@ -47,7 +47,7 @@ const textOf = (picture: Watched | undefined, columns = 100, rows = 40): string 
 	picture === undefined ? '' : watchLines(picture, {columns, rows, colour: false}).join('\n');
 
 test('space breaks the chosen thing, a second time mends it, and the nodes’ views follow', async t => {
-	const things = thingsOf(network).map(({name}) => name);
+	const things = listWatchedParts(network).map(({name}) => name);
 	const steps = things.indexOf('uplink2');
 	const down = Array.from({length: steps}, (): Key => 'down');
 	// Broken after one second, mended after eleven: token 1000 gives the ring up within a few seconds.

@@ -1,14 +1,14 @@
 /** Real OSDs and clients beside the simulated ones. A busy machine may be late, so only the least that timers take is held. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {GRACE_MS} from '../../src/model/cluster/ceph-osd/timing.ts';
+import {OSD_HEARTBEAT_GRACE_MS} from '../../src/model/cluster/ceph-osd/timing.ts';
 import {createDockerEngine} from '../../src/engines/docker/engine.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import {CEPH_DESIGN, stallsMs} from '../_support/ceph-stalls.ts';
 import {networkOf} from '../_support/networks.ts';
 
 /** The client may take two seconds to come to an object that is hit. */
-const LEAST_MS = GRACE_MS - 2000;
+const LEAST_MS = OSD_HEARTBEAT_GRACE_MS - 2000;
 
 const outcomeOf = (stallMs: number): string =>
 	stallMs === Infinity

@@ -3,7 +3,7 @@ import {mkdir, readlink, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {promisify} from 'node:util';
 import test from 'ava';
-import {caseTwins, freePath} from '../../src/core/files/letter-case.ts';
+import {findCaseClashes, freePath} from '../../src/core/files/letter-case.ts';
 import {canLink, pointLink} from '../../src/core/files/link.ts';
 import {linkFileText} from '../../src/core/files/place.ts';
 import {readInput} from '../../src/core/files/read.ts';
@@ -47,7 +47,7 @@ test('the names that Windows forbids are found, and only there', async t => {
 
 test('folders and files that lie side by side and differ only in case are found', t => {
 	const paths = ['pve1/a', 'pve1/vpn.conf', 'pve1/VPN.conf', 'PVE1/a', 'PVE1/b', 'pve2/A'];
-	t.deepEqual(caseTwins(paths), [
+	t.deepEqual(findCaseClashes(paths), [
 		['pve1/vpn.conf', 'pve1/VPN.conf'],
 		['pve1', 'PVE1'],
 	]);

@@ -8,7 +8,7 @@
  */
 import {readFileSync} from 'node:fs';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
-import {messageOf} from '../../src/engines/docker/client.ts';
+import {bareErrorMessage} from '../../src/engines/docker/client.ts';
 import {deviationOf, underLoad, type UnderLoad} from './_support/under-load.ts';
 
 const DESIGNS = [
@@ -48,7 +48,7 @@ for (const file of files) {
 		const all = [figures.medianMs, ...figures.ratesBps.values()];
 		agreeing += Number(all.every(figure => Math.abs(deviationOf(figure)) <= DEVIATION_MAX));
 	} catch (error) {
-		printRow([network.name, messageOf(error)]);
+		printRow([network.name, bareErrorMessage(error)]);
 	}
 }
 process.stdout.write(`\n${agreeing} of ${files.length} designs have every figure within 25 %.\n`);

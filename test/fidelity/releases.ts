@@ -11,7 +11,7 @@ import type {ScenarioRun} from '../../src/engines/interface/run.types.ts';
 import {provideLabs} from '../../src/cli/setup/provide-labs.ts';
 import {neededDaemons} from '../../src/model/network/queries/needed-daemons.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
-import {findScenario} from '../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
 import {withCluster} from '../_support/judged.ts';
 import {networkOf} from '../_support/networks.ts';
 import {cephDesign, diskDesign, glusterDesign, shareDesign} from '../_support/workload-designs.ts';
@@ -45,7 +45,7 @@ const chosen = new RegExp(process.argv[2] ?? '');
 const trials = CASES.flatMap(([title, design, cable, node]) =>
 	RELEASES.map(debian => {
 		const network = withCluster(networkOf(design), {debian});
-		const plans = planRuns(['cable-silent', 'node-crash'].map(findScenario), {
+		const plans = planRuns(['cable-silent', 'node-crash'].map(findShippedScenario), {
 			network,
 			seed: 1,
 		}).filter(({id}) => id === `cable-silent:${cable}` || id === `node-crash:${node}`);

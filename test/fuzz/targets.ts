@@ -6,7 +6,7 @@ import {readRun} from '../../src/cli/runs/read-run.ts';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {REPORT_FORMATS} from '../../src/report/index.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
-import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {judge} from '../../src/judge/scoring/judge.ts';
 import {ringproofHere} from '../_support/cli.ts';
 import {replay} from '../panel/_support/replay.ts';
@@ -63,7 +63,7 @@ async function scenarioTarget(): Promise<Target> {
 		seeds: await textsIn(SCENARIOS),
 		feed: text =>
 			properly(() => {
-				planRuns([loadScenario(text, 'fuzzed.yaml')], {network, seed: SEED});
+				planRuns([parseScenario(text, 'fuzzed.yaml')], {network, seed: SEED});
 			}),
 		close: nothing,
 	};

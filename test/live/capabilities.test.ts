@@ -5,7 +5,7 @@
 import test, {type ExecutionContext} from 'ava';
 import type {Container} from 'dockerode';
 import {removeLab} from '../../src/engines/docker/cleanup.ts';
-import {connectDocker, messageOf} from '../../src/engines/docker/client.ts';
+import {connectDocker, bareErrorMessage} from '../../src/engines/docker/client.ts';
 import {
 	createContainer,
 	deviceSpec,
@@ -150,7 +150,7 @@ async function panelTrouble(
 			ipv6: false,
 		});
 	} catch (error) {
-		return messageOf(error) === '' ? null : 'no cable';
+		return bareErrorMessage(error) === '' ? null : 'no cable';
 	}
 	if (!(await panel.guard(otherUsersPid)).granted) {
 		return 'no guard';

@@ -3,7 +3,7 @@ import test, {type ExecutionContext} from 'ava';
 import {plan} from '../../src/app/plan/plan.ts';
 import {prove, type Proof} from '../../src/app/prove/prove.ts';
 import {createDockerEngine} from '../../src/engines/docker/engine.ts';
-import {scenarioText} from '../../src/operations/plan/render/scenario.ts';
+import {formatPlanScenario} from '../../src/operations/plan/render/scenario.ts';
 import {CHANGES, changeScenario, clusterDesign} from '../_support/changing-cluster.ts';
 
 const SHAPE = {nodes: [1, 2, 3], nics: [0, 1], totem: {token: 1000, token_coefficient: 100}};
@@ -55,5 +55,5 @@ test.serial(
 test.serial('the plan that gives the only link new addresses needs no restart', async t => {
 	const to = clusterDesign({...SHAPE, nics: [0], subnet: 9});
 	const planned = await plan(clusterDesign({...SHAPE, nics: [0]}), {to, simulate: false});
-	await passesInBoth(t, to, [scenarioText(planned)]);
+	await passesInBoth(t, to, [formatPlanScenario(planned)]);
 });

@@ -4,7 +4,7 @@ import {EXIT, RingproofError} from '../../src/core/errors.ts';
 import {cableId} from '../../src/core/ids.ts';
 import {pidFileOf} from '../../src/engines/docker/processes/pid-file.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
-import {followWorkload, isWorkloadWhole} from '../../src/engines/interface/workload-state.ts';
+import {followWorkload, isWorkloadHealthy} from '../../src/engines/interface/workload-state.ts';
 import {COMPANY_LAB} from '../_support/company-lab.ts';
 import {networkOf} from '../_support/networks.ts';
 import {type Lab, openLab} from './_support/lab.ts';
@@ -39,7 +39,7 @@ test.serial('every path works, and corosync and Ceph form', async t => {
 	await lab.engine.untilPathsWork?.();
 	t.true(await lab.isWhole());
 	const holds = (history: readonly HistoryEvent[]): boolean =>
-		isWorkloadWhole(lab.network, followWorkload().read(history));
+		isWorkloadHealthy(lab.network, followWorkload().read(history));
 	t.is(await lab.engine.waitFor({title: 'Ceph is up', holds}, WAIT_MS_MAX), 'met');
 });
 

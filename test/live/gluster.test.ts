@@ -6,7 +6,7 @@ import {plan} from '../../src/app/plan/plan.ts';
 import {cableId, deviceId} from '../../src/core/ids.ts';
 import {createDockerEngine} from '../../src/engines/docker/engine.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
-import {followWorkload, isWorkloadWhole} from '../../src/engines/interface/workload-state.ts';
+import {followWorkload, isWorkloadHealthy} from '../../src/engines/interface/workload-state.ts';
 import {glusterDesign, workloadDesign} from '../_support/workload-designs.ts';
 import {onDevice} from './_support/on-device.ts';
 
@@ -50,7 +50,7 @@ test.serial('a client that falls silent holds up no other node’s writes', asyn
 	await using engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
 	const workload = followWorkload();
 	const isWhole = (history: readonly HistoryEvent[]): boolean =>
-		isWorkloadWhole(network, workload.read(history));
+		isWorkloadHealthy(network, workload.read(history));
 	await engine.up();
 	t.is(await engine.waitFor({title: 'whole', holds: isWhole}, WAIT_MS_MAX), 'met');
 	const before = engine.history().length;
@@ -76,7 +76,7 @@ test.serial('writes fail without a quorum of bricks, and not in a reboot', async
 	await using engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
 	const workload = followWorkload();
 	const isWhole = (history: readonly HistoryEvent[]): boolean =>
-		isWorkloadWhole(network, workload.read(history));
+		isWorkloadHealthy(network, workload.read(history));
 	const failures = () =>
 		engine
 			.history()
@@ -106,7 +106,7 @@ test.serial('several volumes with an arbiter all come up', async t => {
 	await using engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
 	const workload = followWorkload();
 	const holds = (history: readonly HistoryEvent[]): boolean =>
-		isWorkloadWhole(network, workload.read(history));
+		isWorkloadHealthy(network, workload.read(history));
 	await engine.up();
 	t.is(await engine.waitFor({title: 'whole', holds}, WAIT_MS_MAX), 'met');
 });
@@ -123,7 +123,7 @@ test.serial(
 		const workload = followWorkload();
 		await engine.up();
 		const isWhole = (history: readonly HistoryEvent[]): boolean =>
-			isWorkloadWhole(network, workload.read(history));
+			isWorkloadHealthy(network, workload.read(history));
 		t.is(await engine.waitFor({title: 'whole', holds: isWhole}, WAIT_MS_MAX), 'met');
 		const before = engine.history().length;
 

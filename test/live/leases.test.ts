@@ -4,7 +4,7 @@ import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {cableId} from '../../src/core/ids.ts';
 import {createDockerEngine, type DockerEngine} from '../../src/engines/docker/engine.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
-import {followWorkload, isWorkloadWhole} from '../../src/engines/interface/workload-state.ts';
+import {followWorkload, isWorkloadHealthy} from '../../src/engines/interface/workload-state.ts';
 import {leaseWindows} from '../_support/lease-windows.ts';
 import {leasesDesign} from '../_support/workload-designs.ts';
 import {onDevice} from './_support/on-device.ts';
@@ -41,7 +41,7 @@ test.serial(
 			...(workload.read(history).holders.get('lease:vm') ?? []),
 		];
 		const isWhole = (history: readonly HistoryEvent[]): boolean =>
-			isWorkloadWhole(network, workload.read(history));
+			isWorkloadHealthy(network, workload.read(history));
 		await engine.up();
 		t.is(await engine.waitFor({title: 'whole', holds: isWhole}, WAIT_MS_MAX), 'met');
 		t.is(await writeConcurrently(engine), '', 'each write stores its own data');

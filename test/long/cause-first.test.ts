@@ -4,7 +4,7 @@ import test from 'ava';
 import {parse, stringify} from 'yaml';
 import {prove} from '../../src/app/prove/prove.ts';
 import type {DesignSpec} from '../../src/model/design/design.types.ts';
-import {toActOn} from '../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../src/judge/scoring/findings/read.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import type {Shape} from '../_support/realistic/shape.ts';
 import {withFlaw} from '../judge/advice/_support/flaws.ts';
@@ -44,7 +44,7 @@ for (let seed = FIRST; seed < FIRST + DRAWS / 2; seed += 1) {
 		await setImmediate();
 		const proof = await prove(designOf?.(seed) ?? '');
 		const {result} = proof;
-		const own = toActOn(result).filter(({checks}) => checks.includes(cause ?? ''));
+		const own = listOpenFindings(result).filter(({checks}) => checks.includes(cause ?? ''));
 		t.deepEqual(
 			own.map(({id}) => id),
 			[cause],

@@ -1,7 +1,7 @@
 import test from 'ava';
 import {init} from '../../src/app/init/init.ts';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
-import {networkLacks} from '../../src/engines/docker/lacks.ts';
+import {listUnsupportedInAnyLab} from '../../src/engines/docker/lacks.ts';
 import {type Answers, NODES, QUESTIONS} from '../../src/model/draft/answers.types.ts';
 import {networkMisfit} from '../../src/model/draft/misfits.ts';
 
@@ -14,7 +14,7 @@ test('the live lab refuses no design that init writes', t => {
 		[NODES.min, 3, 6].map(nodes => ({nodes})),
 	) as Answers[];
 	for (const answers of all.filter(one => networkMisfit(one) === undefined)) {
-		const lacks = networkLacks(loadNetwork(init(answers).text, 'init.yaml'));
+		const lacks = listUnsupportedInAnyLab(loadNetwork(init(answers).text, 'init.yaml'));
 		t.deepEqual(
 			lacks.filter(({isPartial}) => isPartial !== true),
 			[],

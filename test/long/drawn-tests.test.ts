@@ -4,7 +4,7 @@ import test from 'ava';
 import fc from 'fast-check';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {RingproofError} from '../../src/core/errors.ts';
-import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {planNamed} from '../../src/engines/scenario/plan-tests.ts';
 import {runScenarios} from '../../src/engines/scenario/runner.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
@@ -29,7 +29,7 @@ const DESIGNS = {
 async function inFile(network: Network, steps: readonly Step[]) {
 	const engine = createSimulator({network, seed: 1, onProgress: () => undefined});
 	await engine.up();
-	const runs = await runScenarios(planNamed([loadScenario(textOf(steps))], {network, seed: 1}), {
+	const runs = await runScenarios(planNamed([parseScenario(textOf(steps))], {network, seed: 1}), {
 		engine,
 		network,
 	});

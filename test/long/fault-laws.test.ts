@@ -2,10 +2,10 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {plansFor} from '../../src/app/prove/prove.ts';
-import {simulated} from '../../src/app/prove/fill-in.ts';
+import {simulateAsOneStep} from '../../src/app/prove/fill-in.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
 import {aroundPhase} from '../../src/engines/interface/timeline.ts';
-import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
 import {memberIds} from '../../src/model/network/queries/lookup.ts';
 import {CEPH_CLUSTER, chaosTest, scenarioText} from '../_support/chaos.ts';
@@ -62,7 +62,7 @@ async function runOfProof(design: string, names: readonly string[]): Promise<rea
 		seed: 1,
 		seeds: undefined,
 	}).filter(({scenario, refusal}) => names.includes(scenario) && refusal === null);
-	const runs = await simulated(
+	const runs = await simulateAsOneStep(
 		{network, plans, signal: undefined, onProgress: () => undefined},
 		{seed: 1, scenarios: [], unseeded: undefined, what: 'a law'},
 	);
@@ -289,7 +289,7 @@ test('a fault of containers is aimed at exactly those that its title names', t =
 			const text = scenarioText(
 				`compose: {place: {web: [n1, n2], db: n1}}\nsteps: [{fault: container-${action}, target: '${target}'}]`,
 			);
-			const [fault] = planRuns([loadScenario(text)], {network, seed: 1})
+			const [fault] = planRuns([parseScenario(text)], {network, seed: 1})
 				.flatMap(({steps}) => steps)
 				.flatMap(step => (step.kind === 'fault' ? step.fault : []));
 			const hit = fault?.effects.map(

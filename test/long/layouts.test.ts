@@ -8,7 +8,7 @@ import {createPrng, type Prng} from '../../src/core/prng.ts';
 import {stableJson} from '../../src/core/stable-json.ts';
 import {editDesignData} from '../../src/model/edit/edit-design.ts';
 import {expanded} from '../../src/model/edit/fold.ts';
-import {rewritten, sourceOf} from '../../src/model/edit/text/rewrite.ts';
+import {rewritten, parseYamlSource} from '../../src/model/edit/text/rewrite.ts';
 import {isJson} from '../../src/model/edit/text/style.ts';
 import {applyEdit} from '../../src/studio/edit/apply-edit.ts';
 import {inDrawnLayout} from '../_support/layouts.ts';
@@ -135,7 +135,7 @@ test('so does any change of the data', t => {
 	for (let seed = 0; seed < 10 * DRAWS; seed += 1) {
 		const prng = createPrng(seed, 'changes');
 		const drawn = inDrawnLayout(realisticDesign(seed), seed);
-		const source = sourceOf(drawn);
+		const source = parseYamlSource(drawn);
 		const wanted = JSON.parse(JSON.stringify(source.value)) as Tree;
 		for (let count = 0; count < 3; count += 1) mutate(wanted, prng);
 		holdsLaw(t, [drawn, rewritten(source, wanted)], wanted);

@@ -6,8 +6,8 @@ import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {RingproofError} from '../../src/core/errors.ts';
 import {commandKeys} from '../../src/engines/scenario/commands/command.schema.ts';
 import {expectSchema} from '../../src/engines/scenario/expect.schema.ts';
-import {createJobRunner, jobsOf} from '../../src/engines/scenario/isolated.ts';
-import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
+import {createJobRunner, scenarioJobsOf} from '../../src/engines/scenario/isolated.ts';
+import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {planNamed} from '../../src/engines/scenario/plan-tests.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import {judgeTests} from '../../src/judge/scoring/tests/judge-tests.ts';
@@ -25,7 +25,7 @@ type Folder = readonly DrawnTest[];
 function plansOf(network: Network, folder: Folder) {
 	try {
 		const scenarios = folder.map((one, index) =>
-			loadScenario(
+			parseScenario(
 				JSON.stringify({schemaVersion: 2, name: `t${index}`, failOnHarm: false, ...one}),
 			),
 		);
@@ -41,7 +41,7 @@ async function outcomeOf(network: Network, folder: Folder) {
 	const run = createJobRunner(network, seed =>
 		createSimulator({network, seed, onProgress: () => undefined}),
 	);
-	const job = jobsOf(plansOf(network, folder) ?? [], 1).at(-1);
+	const job = scenarioJobsOf(plansOf(network, folder) ?? [], 1).at(-1);
 	return job && judgeTests(network, [await run(job)]).tests?.[0]?.outcome;
 }
 

@@ -6,7 +6,7 @@ import {createPrng, type Prng} from '../../src/core/prng.ts';
 import type {QuorumConfig} from '../../src/model/cluster/votequorum/config.types.ts';
 import {quorumConfigOf} from '../../src/model/cluster/votequorum/section.ts';
 import {leave} from '../../src/model/cluster/votequorum/votequorum.ts';
-import {possibleSplit} from '../../src/judge/checks/_possible-split.ts';
+import {findPossibleSplit} from '../../src/judge/checks/_possible-split.ts';
 import {chaosTest} from '../_support/chaos.ts';
 import {ringproof} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
@@ -80,7 +80,7 @@ test('a split brain is called possible exactly where votequorum can be led into 
 			const result = cluster && quorumConfigOf(cluster);
 			if (cluster !== null && result?.ok === true) {
 				const prng = createPrng(1);
-				const isPossible = possibleSplit(cluster) !== null;
+				const isPossible = findPossibleSplit(cluster) !== null;
 				// A search that succeeds ends early, so it can afford more tries.
 				const splits = Array.from({length: isPossible ? 5000 : 500}).some(() =>
 					splitsAtRandom(result.config, prng),

@@ -5,11 +5,11 @@ import {promisify} from 'node:util';
 import test, {type ExecutionContext} from 'ava';
 import {deviceId} from '../../src/core/ids.ts';
 import {RingproofError} from '../../src/core/errors.ts';
-import {bringUp, type LiveLab} from '../../src/engines/docker/bring-up.ts';
+import {bringUpLiveLab, type LiveLab} from '../../src/engines/docker/bring-up.ts';
 import {removeLab} from '../../src/engines/docker/cleanup.ts';
 import {connectDocker} from '../../src/engines/docker/client.ts';
 import {containerName} from '../../src/engines/docker/containers.ts';
-import {nodeOf} from '../../src/engines/docker/lab.ts';
+import {labNodeOf} from '../../src/engines/docker/lab.ts';
 import {newRunId, ownerName} from '../../src/engines/docker/labels.ts';
 import {openLiveJournal} from '../../src/engines/docker/live-journal.ts';
 import {startDaemon} from '../../src/engines/docker/processes/daemons.ts';
@@ -63,7 +63,7 @@ test.serial(
 /** A lab without daemons, in which the test starts processes as the lab does. */
 async function bareLab(t: ExecutionContext): Promise<LiveLab> {
 	const [client, name] = [connectDocker(), newRunId()];
-	const lab = await bringUp({
+	const lab = await bringUpLiveLab({
 		client,
 		network: lanCluster(2),
 		seed: 1,
@@ -84,7 +84,7 @@ async function bareLab(t: ExecutionContext): Promise<LiveLab> {
 
 /** Keeps every processor busy with a process of the lab, which ends by itself if nothing else can run. */
 async function spin(lab: LiveLab, isPrompt: boolean): Promise<void> {
-	const {container} = nodeOf(lab, deviceId('n1'));
+	const {container} = labNodeOf(lab, deviceId('n1'));
 	const kind = isPrompt ? 'spin' : 'work';
 	const command = ['bash', '-c', 'while ((SECONDS < 30)); do :; done'] as const;
 	await Promise.all(
@@ -111,7 +111,7 @@ test.serial('processes that take all processors lose their real time, and get it
 	const awaitClass = (name: string) =>
 		`until chrt -p "$(cat "$1")" | grep -q ${name}; do kill -0 "$(cat "$1")" || exit; sleep 0.1; done`;
 	const script = ['SCHED_OTHER', 'SCHED_RR'].map(awaitClass).join('; ');
-	const {container} = nodeOf(lab, deviceId('n1'));
+	const {container} = labNodeOf(lab, deviceId('n1'));
 	await t.notThrowsAsync(
 		executeOrThrow(container, ['sh', '-c', script, 'sh', pidFileOf('spin-0')]),
 	);

@@ -6,8 +6,8 @@ import type {ReportInput} from '../../src/report/report.types.ts';
 import {costsSection} from '../../src/report/sections/failures.ts';
 import {answerList, evidenceText} from '../../src/report/sheet/answers.ts';
 import {briefOf} from '../../src/report/sheet/brief.ts';
-import {priceSection, purchaseText} from '../../src/report/sheet/purchase.ts';
-import {gapsOf, whatIfTable} from '../../src/report/sheet/what-if.ts';
+import {priceSection, describeClusterPurchase} from '../../src/report/sheet/purchase.ts';
+import {listTableGaps, whatIfTable} from '../../src/report/sheet/what-if.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';
 import {shippedText} from '../_support/networks.ts';
 
@@ -101,7 +101,7 @@ test('Markdown has the order of the sheet, and leaves the downtime and the guess
 test('the sheet names the platform and the guests, and keeps an accepted risk with its effect and reason', t => {
 	const input = check(SAN);
 	t.regex(
-		purchaseText(input.network),
+		describeClusterPurchase(input.network),
 		/^A Proxmox VE 9 cluster of 3 nodes for 45 virtual machines.* iSCSI/,
 	);
 	const rows = whatIfTable(input.result).rows.map(({cells}) => cells.join(' | '));
@@ -112,7 +112,7 @@ test('the sheet names the platform and the guests, and keeps an accepted risk wi
 		rows.join('\n'),
 	);
 	t.regex(rows.join('\n'), /^any node \| holds \| 15 restart/m);
-	t.deepEqual(gapsOf(input.result), []);
+	t.deepEqual(listTableGaps(input.result), []);
 });
 
 test('a design that fails is headed by the reason', t => {
@@ -151,7 +151,7 @@ test('an address that makes a failure block is named, also beside guests that st
 
 test('the sheet says so where the storage’s pause is not known', t => {
 	t.regex(
-		gapsOf(check(shippedText('gallery/stretched-ceph')).result).join(),
+		listTableGaps(check(shippedText('gallery/stretched-ceph')).result).join(),
 		/how long the storage pauses/,
 	);
 });

@@ -11,7 +11,7 @@ import {provenanceSection} from '../../src/report/sections/provenance.ts';
 import {scenariosSection} from '../../src/report/sections/scenarios.ts';
 import {failureTable} from '../../src/report/summary/failure-table.ts';
 import {linkRows} from '../../src/report/summary/latency-facts.ts';
-import {gravestRun, markedScenarios} from '../../src/report/summary/scenarios.ts';
+import {findWorstTestedRun, markedScenarios} from '../../src/report/summary/scenarios.ts';
 import {shippedText} from '../_support/networks.ts';
 
 /** Each node is alone at its site, so one run stands for the loss of both. */
@@ -65,7 +65,7 @@ test('the timeline shows the failure that stops all guests, even if it is accept
 	);
 	const accepted = {...result, findings};
 	t.not(failureTable(accepted).lines[0]?.rows[0]?.id, 'provider:public');
-	t.is(gravestRun(accepted), 'provider-down:public');
+	t.is(findWorstTestedRun(accepted), 'provider-down:public');
 });
 
 test('only the daemons of the design have a version (long)', async t => {

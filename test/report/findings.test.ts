@@ -1,6 +1,6 @@
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
-import {toActOn} from '../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../src/judge/scoring/findings/read.ts';
 import {weakPoints} from '../../src/report/weak-points.ts';
 import {html} from '../../src/report/formats/html.ts';
 import {junit} from '../../src/report/formats/junit.ts';
@@ -196,7 +196,7 @@ function parseCsv(text: string): readonly (readonly string[])[] {
 
 test('every format reads one list: what is to decide is a warning and is marked, what is accepted is neither', async t => {
 	const input = check(shippedText('gallery/company-san'));
-	const open = toActOn(input.result).find(({failures}) =>
+	const open = listOpenFindings(input.result).find(({failures}) =>
 		failures.includes('shared-risk:array-san'),
 	);
 	const accepted = input.result.findings.filter(({state}) => state === 'accepted');
@@ -205,7 +205,10 @@ test('every format reads one list: what is to decide is a warning and is marked,
 	const warnings = results
 		.filter(({level}) => level === 'warning')
 		.map(({message}) => message.text);
-	t.is(warnings.length, toActOn(input.result).filter(({unanswered}) => unanswered !== true).length);
+	t.is(
+		warnings.length,
+		listOpenFindings(input.result).filter(({unanswered}) => unanswered !== true).length,
+	);
 	t.true(warnings.some(text => text.startsWith(open?.text ?? '?')));
 	const annotations = await github.render(input);
 	t.true(annotations.includes(`::${open?.text ?? '?'}`));

@@ -6,7 +6,7 @@ import {init} from '../../src/app/init/init.ts';
 import type {Cell, Row} from '../../src/judge/impact/consequence.types.ts';
 import {combineEffects} from '../../src/judge/impact/combined-effect.ts';
 import {interruptionText} from '../../src/judge/impact/words/interruption.ts';
-import {gistOf, toActOn} from '../../src/judge/scoring/findings/read.ts';
+import {gistOf, listOpenFindings} from '../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {sheetBlocks} from '../../src/report/sheet/sheet.ts';
 import {whatIfTable} from '../../src/report/sheet/what-if.ts';
@@ -40,7 +40,7 @@ const screenOf = (result: Result): string =>
 	terminalSummary(result, {width: 80, colour: false, reportPath: null}).replaceAll(/\s+/g, ' ');
 
 test('a blocker’s fix is its step, and buys nothing else', t => {
-	const blockers = toActOn(blocked).filter(({state}) => state === 'blocks');
+	const blockers = listOpenFindings(blocked).filter(({state}) => state === 'blocks');
 	const planned = blocked.nextSteps.map(({change}) => change);
 	t.true(blockers.length > 1);
 	for (const {id, repair = ['none']} of blockers) {

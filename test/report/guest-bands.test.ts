@@ -5,10 +5,10 @@ import {prove} from '../../src/app/prove/prove.ts';
 import {clip} from '../../src/engines/interface/spans.ts';
 import {runTimeline} from '../../src/engines/interface/timeline.ts';
 import {downtimeOf} from '../../src/engines/outcome/harm/downtime.ts';
-import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {guestBands} from '../../src/report/drawing/bands.ts';
 import {guestHistories} from '../../src/report/replay-guests.ts';
-import {scenarioText} from '../../src/studio/play/clicks.ts';
+import {formatClicksAsScenario} from '../../src/studio/play/clicks.ts';
 import {shippedText} from '../_support/networks.ts';
 
 const SAN = shippedText('gallery/company-san');
@@ -20,7 +20,7 @@ async function drawn(design: string, fault: string, target: string | readonly st
 		{atMs: 310_000, step: {heal: 'b1'}},
 	];
 	const {network, runs} = await prove(design, {
-		scenarios: [loadScenario(scenarioText({title: 'a design'}, clicks), 'broken.yaml')],
+		scenarios: [parseScenario(formatClicksAsScenario({title: 'a design'}, clicks), 'broken.yaml')],
 	});
 	const run = runs.find(({events}) => events.some(({kind}) => kind === 'fault'));
 	if (run === undefined) {

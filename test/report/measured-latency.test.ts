@@ -3,7 +3,7 @@ import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
 import type {RttPair} from '../../src/engines/interface/probe.types.ts';
 import {judge} from '../../src/judge/scoring/judge.ts';
-import {labRows} from '../../src/report/latency.ts';
+import {listProbeRows} from '../../src/report/latency.ts';
 import {latencyAnswer} from '../_support/answers.ts';
 import {ran} from '../_support/history.ts';
 import {rentedWithDelays, shippedText} from '../_support/networks.ts';
@@ -20,7 +20,7 @@ function summaryOf(figures: Partial<RttPair>) {
 	];
 	const judgement = judge({network, runs});
 	const answer = latencyAnswer({...result, ...judgement});
-	return {answer, latency: judgement.latency, rows: labRows(network, runs)};
+	return {answer, latency: judgement.latency, rows: listProbeRows(network, runs)};
 }
 
 test('a round trip in the lab is not called measured, and what the lab saw beyond the design is a part of its own', t => {

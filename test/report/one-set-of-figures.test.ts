@@ -5,7 +5,7 @@ import {type Design, openDesign} from '../../src/app/design/design.ts';
 import {flatteringGuesses} from '../../src/app/init/flattering-guesses.ts';
 import {init} from '../../src/app/init/init.ts';
 import {prove} from '../../src/app/prove/prove.ts';
-import {figuresIn} from '../../src/judge/checks/_figures.ts';
+import {findCheckFigures} from '../../src/judge/checks/_figures.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import type {Answers} from '../../src/model/draft/answers.types.ts';
 import {weightyGuesses} from '../../src/model/network/compile/answered.ts';
@@ -187,7 +187,7 @@ test('a stricter limit keeps the warning that load resets nodes, and invents non
 test('a run that is slower than the forecast raises the figure of the check and of the answer alike', async t => {
 	const design = companyDesign(3, 6);
 	const {result} = await prove(design, {scenarios: [ownCopyOf('under-load')]});
-	const {rttMsMax, p99Ms} = figuresIn(result.checks, 'ring-under-load');
+	const {rttMsMax, p99Ms} = findCheckFigures(result.checks, 'ring-under-load');
 	t.true((p99Ms ?? 0) > (rttMsMax ?? Infinity));
 	t.deepEqual(latencyBreaches(result), []);
 });

@@ -8,7 +8,7 @@ import {overviewOf, topologyDrawing} from '../../src/report/drawing/topology.ts'
 import {pictureOf} from '../../src/report/picture/layout.ts';
 import {legendOf} from '../../src/report/picture/legend.ts';
 import {shortNames} from '../../src/report/picture/names.ts';
-import type {Picture, Point, Rectangle} from '../../src/report/picture/picture.types.ts';
+import type {PictureLayout, Point, Rectangle} from '../../src/report/picture/picture.types.ts';
 import {companyDesign} from '../_support/company-design.ts';
 import {shippedText} from '../_support/networks.ts';
 import {SAN_DESIGN} from '../_support/priced-designs.ts';
@@ -67,7 +67,7 @@ const stretches = (points: readonly Point[]): readonly Rectangle[] =>
 		};
 	});
 
-function collisions({boxes, lines}: Picture): readonly string[] {
+function collisions({boxes, lines}: PictureLayout): readonly string[] {
 	const runs = lines.flatMap(line =>
 		stretches(line.points).map(at => ({at, line, net: line.bus ?? line})),
 	);
@@ -152,7 +152,9 @@ test('equal rooms are drawn identically at every width', t => {
 test('no bus joins what stands above its switch with what stands below', t => {
 	for (const width of [360, 1200]) {
 		const {lines, buses, devices} = pictureOf(san, {detail: 'every-part', width});
-		t.true(lines.filter(({to}) => to === 'firewall').every(line => line.unsharedPoints === line.points));
+		t.true(
+			lines.filter(({to}) => to === 'firewall').every(line => line.unsharedPoints === line.points),
+		);
 		for (const {from, points} of buses) {
 			t.is(new Set(points.map(({y}) => y > (devices.get(from)?.y ?? 0))).size, 1);
 		}
@@ -238,7 +240,7 @@ test('long names are cut so that they still differ', t => {
 });
 
 test('identical nodes are folded, but not one that is wired differently or is a weak point', t => {
-	const names = ({boxes}: Picture): readonly string[] =>
+	const names = ({boxes}: PictureLayout): readonly string[] =>
 		boxes.filter(({devices}) => devices[0].kind === 'server').map(({name}) => name);
 	t.deepEqual(names(overviewOf(company(16), new Set())), ['node1', '14 nodes', 'node16']);
 	const apart = ['node1', '13 nodes', 'node9', 'node16'];

@@ -9,9 +9,9 @@ import {comparisonPage} from '../../src/report/comparison/page.ts';
 import {documentPage} from '../../src/report/document/html.ts';
 import {html} from '../../src/report/formats/html.ts';
 import type {ReportInput} from '../../src/report/report.types.ts';
-import {assumptionsOf} from '../../src/report/summary/coverage.ts';
-import {harmsOf} from '../../src/report/summary/harm.ts';
-import {letters, untoldIn} from './_support/told.ts';
+import {listReportAssumptions} from '../../src/report/summary/coverage.ts';
+import {listHarmsBeyondTable} from '../../src/report/summary/harm.ts';
+import {letters, findUnreportedFindings} from './_support/told.ts';
 import {openPage, startBrowser, violations} from '../_support/browser.ts';
 import {companyDesign} from '../_support/company-design.ts';
 import {HOSTILE_TEXT} from '../_support/hostile.ts';
@@ -109,8 +109,8 @@ test.serial(
 		const wanted = [
 			...findings.map(({text}) => text),
 			...warned.map(({reason}) => reason),
-			...harmsOf(input.result).map(({text}) => text),
-			...assumptionsOf(input),
+			...listHarmsBeyondTable(input.result).map(({text}) => text),
+			...listReportAssumptions(input),
 		];
 		const printed = await printedLetters(t, input);
 		t.true(warned.length > 0);
@@ -181,7 +181,7 @@ test.serial(
 				[],
 				name,
 			);
-			t.deepEqual(untoldIn(words, input.result), [], name);
+			t.deepEqual(findUnreportedFindings(words, input.result), [], name);
 			await page.close();
 		}
 	},

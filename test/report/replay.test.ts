@@ -3,7 +3,7 @@ import {cableId} from '../../src/core/ids.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../src/engines/interface/run.types.ts';
 import {replayData} from '../../src/report/replay-data.ts';
-import {type Replay, replayOf, viewWords} from '../../src/report/replay.ts';
+import {type Replay, buildReplay, viewWords} from '../../src/report/replay.ts';
 import {sampleInput} from '../_support/sample-run.ts';
 
 const momentAt = ({moments}: Replay, atMs: number) =>
@@ -30,7 +30,7 @@ function cutRun(direction: 'both' | 'aToB' = 'both'): ScenarioRun {
 }
 
 function replayed(run: ScenarioRun): Replay {
-	const replay = replayOf(network, run);
+	const replay = buildReplay(network, run);
 	if (replay === null) {
 		throw new Error('Nothing to replay.');
 	}
@@ -38,7 +38,7 @@ function replayed(run: ScenarioRun): Replay {
 }
 
 test('a run without events has no replay', t => {
-	t.is(replayOf(network, {...cutRun(), events: []}), null);
+	t.is(buildReplay(network, {...cutRun(), events: []}), null);
 });
 
 test('a cut cable is down from the fault to its heal, the other stays up', t => {

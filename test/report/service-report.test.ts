@@ -10,7 +10,7 @@ import type {Happening} from '../../src/engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../src/engines/interface/run.types.ts';
 import {runTimeline} from '../../src/engines/interface/timeline.ts';
 import {containerBands} from '../../src/report/drawing/container-bands.ts';
-import {replayOf} from '../../src/report/replay.ts';
+import {buildReplay} from '../../src/report/replay.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
 import {ran} from '../_support/history.ts';
 
@@ -101,7 +101,7 @@ test('a container has a row with its health, exits and commands, and the replay 
 	);
 	t.like(band?.marks, [{atMs: 8000, isMet: true}]);
 	t.deepEqual(
-		replayOf(design.network, run)?.moments.map(({containers = []}) =>
+		buildReplay(design.network, run)?.moments.map(({containers = []}) =>
 			containers.map(({text}) => text).join(''),
 		),
 		states.map(state => `worker ${state}`),

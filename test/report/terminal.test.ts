@@ -1,10 +1,10 @@
 import {stripVTControlCharacters} from 'node:util';
 import test from 'ava';
-import {PLAIN} from '../../src/judge/scoring/findings/draft.ts';
+import {DRAFT_DEFAULTS} from '../../src/judge/scoring/findings/draft.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
 import {hostileInput} from '../_support/hostile.ts';
 import {sampleInput} from '../_support/sample-run.ts';
-import {upToDate} from '../../src/judge/scoring/older/up-to-date.ts';
+import {upgradeResult} from '../../src/judge/scoring/older/up-to-date.ts';
 
 const {result} = sampleInput();
 
@@ -39,7 +39,7 @@ test('every finding that blocks is shown, and a long screen repeats the verdict'
 	const reasons = Array.from({length: 30}, (_, index) => `Reason ${String(index + 1)}.`);
 	const options = {width: 80, colour: false, reportPath: 'x/report.html'};
 	const text = terminalSummary(
-		upToDate({...result, reasons, findings: undefined, nextSteps: undefined}),
+		upgradeResult({...result, reasons, findings: undefined, nextSteps: undefined}),
 		options,
 	);
 	t.true(reasons.every(reason => text.includes(reason)));
@@ -49,7 +49,7 @@ test('every finding that blocks is shown, and a long screen repeats the verdict'
 
 test('no risk is left out, however many there are', t => {
 	const findings = Array.from({length: 30}, (_, index) => ({
-		...PLAIN,
+		...DRAFT_DEFAULTS,
 		id: `risk:${index}` as const,
 		state: 'to-decide' as const,
 		title: 'A risk',

@@ -3,7 +3,7 @@ import test from 'ava';
 import {advise, check, report} from '../../src/app/index.ts';
 import {adviceDocument} from '../../src/cli/advise/advice-text.ts';
 import {ACCESS_UNCHECKED} from '../../src/judge/scoring/answers/unchecked-access.ts';
-import {upToDate} from '../../src/judge/scoring/older/up-to-date.ts';
+import {upgradeResult} from '../../src/judge/scoring/older/up-to-date.ts';
 import {documentMarkdown} from '../../src/report/document/markdown.ts';
 import {differingFormats} from '../judge/scoring/_support/same-answers.ts';
 
@@ -49,7 +49,7 @@ test('an answer of an earlier release has the caveat once, whether it was stored
 	const {isAccessUnchecked, ...guests} = result.answers.guests ?? t.fail();
 	t.true(isAccessUnchecked);
 	for (const text of ['Some stop.', `Some stop. ${ACCESS_UNCHECKED}`]) {
-		const {answers} = upToDate({...result, answers: {guests: {...guests, text}}});
+		const {answers} = upgradeResult({...result, answers: {guests: {...guests, text}}});
 		t.is(answers.guests?.text, `Some stop. ${ACCESS_UNCHECKED}`);
 	}
 });

@@ -6,14 +6,14 @@ import {init} from '../../src/app/init/init.ts';
 import {specOf} from '../../src/model/design/load-design.ts';
 import {judge} from '../../src/judge/scoring/judge.ts';
 import {applyEdit} from '../../src/studio/edit/apply-edit.ts';
-import type {Edit} from '../../src/studio/edit/edit.types.ts';
+import type {StudioEdit} from '../../src/studio/edit/edit.types.ts';
 import {priceEdit} from '../../src/studio/edit/prices.ts';
 import {equalPieces, hardwareOf} from '../../src/report/summary/hardware.ts';
 
 const START = readFileSync('src/studio/designs/three-servers.yaml', 'utf8');
 const GUESTS = ['web', 'mail', 'shop', 'files'];
 
-const after = (text: string, ...edits: readonly Edit[]): Design =>
+const after = (text: string, ...edits: readonly StudioEdit[]): Design =>
 	edits.reduce<Design>((design, edit) => applyEdit(design, edit), openDesign(text));
 
 const violated = ({network}: Design): readonly string[] =>
@@ -40,8 +40,8 @@ test('a server is added, wired like the chosen one, and comments stay', t => {
 });
 
 test('a title that counts the nodes, switches or guests follows an edit, and other numbers stay', t => {
-	const node: Edit = {kind: 'add-server', like: 'node3'};
-	const cases: readonly (readonly [string, Edit, string])[] = [
+	const node: StudioEdit = {kind: 'add-server', like: 'node3'};
+	const cases: readonly (readonly [string, StudioEdit, string])[] = [
 		['3 nodes in one room', node, '4 nodes in one room'],
 		['3 nodes in one room', {kind: 'remove-device', id: 'node1'}, '2 nodes in one room'],
 		['Three nodes and one switch', node, 'Four nodes and one switch'],

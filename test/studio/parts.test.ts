@@ -6,13 +6,13 @@ import {init} from '../../src/app/init/init.ts';
 import {specOf} from '../../src/model/design/load-design.ts';
 import type {Answers} from '../../src/model/draft/answers.types.ts';
 import {applyEdit} from '../../src/studio/edit/apply-edit.ts';
-import type {Edit} from '../../src/studio/edit/edit.types.ts';
+import type {StudioEdit} from '../../src/studio/edit/edit.types.ts';
 
 const COMPANY = {network: 'redundant', storage: 'san', purpose: 'company-ha'} as const;
 
 const drafted = (answers: Partial<Answers>): Design => openDesign(init(answers).text);
 
-const edited = (design: Design, ...edits: readonly Edit[]): Design =>
+const edited = (design: Design, ...edits: readonly StudioEdit[]): Design =>
 	edits.reduce<Design>(applyEdit, design);
 
 /** The single failures that cost more than the design allows. */

@@ -3,20 +3,24 @@ import {readdirSync, readFileSync} from 'node:fs';
 import test from 'ava';
 import {init} from '../../src/app/init/init.ts';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
-import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {judge} from '../../src/judge/scoring/judge.ts';
 import type {Click} from '../../src/studio/play/clicks.ts';
-import {PAST_MS_MAX, scenarioText, withinReach} from '../../src/studio/play/clicks.ts';
-import {harmsOfFailure, sharedWays, waysFor} from '../../src/studio/play/harms.ts';
+import {PAST_MS_MAX, formatClicksAsScenario, withinReach} from '../../src/studio/play/clicks.ts';
+import {
+	listStepsOfFailure,
+	listSharedFailureModes,
+	listFailureModes,
+} from '../../src/studio/play/harms.ts';
 import {clicksOfScenario} from '../../scripts/site/incident-clicks.ts';
 import {plannedClick} from '../../src/studio/play/planned-click.ts';
 import {openPlay, repeatPlay} from '../../src/studio/play/play.ts';
 import {openRun} from '../../src/studio/play/run.ts';
 import {sceneAt} from '../../src/studio/play/scene.ts';
 import {tokenRounds} from '../../src/studio/play/token-way.ts';
-import {cableName, deviceCard} from '../../src/studio/story/card.ts';
+import {describeCableState, deviceCard} from '../../src/studio/story/card.ts';
 import {foldLines} from '../../src/studio/story/fold-lines.ts';
-import {headlineOf} from '../../src/studio/story/headline.ts';
+import {describeScene} from '../../src/studio/story/headline.ts';
 import {createNarrator} from '../../src/studio/story/narrator.ts';
 import {CEPH_CLUSTER} from '../_support/chaos.ts';
 import {networkOf} from '../_support/networks.ts';
@@ -53,7 +57,7 @@ test('the guests of a node that is frozen, or cut off from Ceph, are stalled', a
 		const stalled = scene.guests.filter(({stalledBy}) => stalledBy === by).map(({name}) => name);
 		t.deepEqual(stalled, ['shop', 'files']);
 		t.regex(
-			headlineOf(network, {scene, nowMs, resetsDueMs: new Map()}).text,
+			describeScene(network, {scene, nowMs, resetsDueMs: new Map()}).text,
 			/shop and files are stalled/,
 		);
 	}
@@ -73,7 +77,7 @@ test('what was clicked is a scenario that `prove` takes', t => {
 		{atMs: 1000, step: CUT},
 		{atMs: 31_000, step: {heal: 'b1'}},
 	];
-	const {steps} = loadScenario(scenarioText(network, clicks), 'clicks.yaml');
+	const {steps} = parseScenario(formatClicksAsScenario(network, clicks), 'clicks.yaml');
 	t.deepEqual(
 		steps.map(({kind, atMs}) => [kind, atMs]),
 		[
@@ -181,13 +185,13 @@ test('everything that the page offers to break can be broken, in every shipped d
 	for (const name of readdirSync('topology').filter(file => file.endsWith('.yaml'))) {
 		const design = loadNetwork(readFileSync(`topology/${name}`, 'utf8'), name);
 		const cables = design.cables.map(({id}) => ({kind: 'cable', id}) as const);
-		const ways = [...design.devices, ...cables].flatMap(thing => waysFor(design, thing));
+		const ways = [...design.devices, ...cables].flatMap(thing => listFailureModes(design, thing));
 		const failures = judge({network: design, runs: []}).consequences;
 		const harms = [
-			...[...ways, ...sharedWays(design)].flatMap(way => way.harms),
-			...failures.flatMap(({id}) => harmsOfFailure(design, id)),
+			...[...ways, ...listSharedFailureModes(design)].flatMap(way => way.harms),
+			...failures.flatMap(({id}) => listStepsOfFailure(design, id)),
 		];
-		const unplayed = failures.filter(({id}) => harmsOfFailure(design, id).length === 0);
+		const unplayed = failures.filter(({id}) => listStepsOfFailure(design, id).length === 0);
 		t.deepEqual(unplayed, [], `every line of the matrix of ${name} can be played`);
 		for (const harm of new Set(harms)) {
 			t.notThrows(
@@ -205,7 +209,7 @@ test('a QDevice that one room has lost says so, and then that it votes for the o
 	);
 	const play = await openPlay({network: rooms, seed: 1});
 	for (const id of ['line1', 'line2']) {
-		for (const harm of waysFor(rooms, {kind: 'cable', id})[0]?.harms ?? []) {
+		for (const harm of listFailureModes(rooms, {kind: 'cable', id})[0]?.harms ?? []) {
 			await play.act({...harm, id});
 		}
 	}
@@ -229,7 +233,7 @@ for (const [title, switchWord, cableWord] of [
 		const file = 'topology/gallery/two-nodes-and-a-pi.yaml';
 		const pair = loadNetwork(readFileSync(file, 'utf8'), file);
 		const play = await openPlay({network: pair, seed: 1});
-		const way = waysFor(pair, {kind: 'switch', id: 'switch1'}).find(
+		const way = listFailureModes(pair, {kind: 'switch', id: 'switch1'}).find(
 			failureMode => failureMode.title === title,
 		);
 		for (const harm of way?.harms ?? []) {
@@ -244,7 +248,9 @@ for (const [title, switchWord, cableWord] of [
 				.map(device => deviceCard(pair, device, now).word),
 			['QDevice cut off', switchWord],
 		);
-		t.true(pair.cables.every(cable => cableName(pair, cable, now.scene).endsWith(cableWord)));
+		t.true(
+			pair.cables.every(cable => describeCableState(pair, cable, now.scene).endsWith(cableWord)),
+		);
 		const narrator = createNarrator(pair);
 		t.true(
 			events.flatMap(narrator.see).some(({text}) => text.includes('no longer reach the QDevice')),

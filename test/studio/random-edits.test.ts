@@ -5,12 +5,17 @@ import {type Design, openDesign} from '../../src/app/design/design.ts';
 import {init} from '../../src/app/init/init.ts';
 import {RingproofError} from '../../src/core/errors.ts';
 import {createPrng, type Prng} from '../../src/core/prng.ts';
-import {firewallsOf} from '../../src/model/edit/firewalls.ts';
+import {writtenFirewalls} from '../../src/model/edit/firewalls.ts';
 import {specOf} from '../../src/model/design/load-design.ts';
 import {PURPOSES} from '../../src/model/design/presets/purposes.ts';
 import {applyEdit} from '../../src/studio/edit/apply-edit.ts';
-import type {Edit} from '../../src/studio/edit/edit.types.ts';
-import {devicesOf, isSingleNic, linesOf, nodesOf} from '../../src/model/edit/spec.ts';
+import type {StudioEdit} from '../../src/studio/edit/edit.types.ts';
+import {
+	writtenDevices,
+	isSingleNic,
+	writtenCablesAndUplinks,
+	writtenNodes,
+} from '../../src/model/edit/spec.ts';
 import {storeNames} from '../../src/model/design/storage.ts';
 import {cableChoices} from '../../src/studio/edit/networks.ts';
 
@@ -36,27 +41,27 @@ const DESIGNS =
 			]
 		: designsIn(FOLDER);
 
-function randomEdit({text}: Design, prng: Prng): Edit {
+function randomEdit({text}: Design, prng: Prng): StudioEdit {
 	const spec = specOf(text);
 	const any = <Item extends string>(items: readonly Item[]): Item =>
 		items[prng.below(Math.max(1, items.length))] ?? ('none' as Item);
 	const guests = Object.keys(spec.services ?? {});
-	const [device, other] = [any(devicesOf(spec)), any(devicesOf(spec))];
-	const [node, guest] = [any(nodesOf(spec)), any(guests)];
-	const cable = any(linesOf(spec).map(({name}) => name));
+	const [device, other] = [any(writtenDevices(spec)), any(writtenDevices(spec))];
+	const [node, guest] = [any(writtenNodes(spec)), any(guests)];
+	const cable = any(writtenCablesAndUplinks(spec).map(({name}) => name));
 	const server = spec.servers[node] ?? {interfaces: {}};
 	const port = any(Object.keys(server.interfaces).filter(nic => isSingleNic(server, nic)));
 	const switches = Object.keys(spec.switches ?? {});
 	const name = any(['ceph', 'eth0', 'vm', 'server', 'x7', '101', 'true', 'null']);
 	const storage = any(['local', 'zfs', 'ceph', 'nfs', 'iscsi', 'gluster']);
 	const ends = {server: any(Object.keys(spec.servers)), to: any(switches)};
-	const edits: readonly Edit[] = [
+	const edits: readonly StudioEdit[] = [
 		{kind: 'add-server', like: node},
 		{kind: 'add-switch'},
 		{kind: 'add-qdevice'},
 		{kind: 'add-link'},
 		{kind: 'add-firewall'},
-		{kind: 'add-uplink', firewall: any(firewallsOf(spec))},
+		{kind: 'add-uplink', firewall: any(writtenFirewalls(spec))},
 		{kind: 'add-array'},
 		{kind: 'add-controller', array: any(Object.keys(spec.arrays ?? {}))},
 		{kind: 'remove-array', array: any(Object.keys(spec.arrays ?? {}))},
@@ -95,7 +100,7 @@ const sizeOf = ({network}: Design): readonly number[] =>
 
 function holdKept(
 	t: ExecutionContext,
-	edit: Edit,
+	edit: StudioEdit,
 	[before, after]: readonly [Design, Design],
 ): void {
 	const what = `${before.file} ${JSON.stringify(edit)}`;
@@ -134,7 +139,7 @@ test('a random edit works, or names what is in its way', t => {
 test('a device is renamed everywhere, and the design means the same', t => {
 	for (const [file = '', text = ''] of DESIGNS) {
 		const design = openDesign(text, file);
-		const devices = devicesOf(specOf(text));
+		const devices = writtenDevices(specOf(text));
 		for (const from of [devices[0] ?? '', devices.at(-1) ?? '']) {
 			const renamed = applyEdit(design, {kind: 'rename', what: 'device', from, to: 'x'});
 			const back = applyEdit(renamed, {kind: 'rename', what: 'device', from: 'x', to: from});

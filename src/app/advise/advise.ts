@@ -9,14 +9,14 @@ import {rttGateMs} from '../../model/network/rtt-gate.ts';
 import {type Advice, ADVICE_SCHEMA_VERSION} from './advice.types.ts';
 import {judgeAsPullRequest} from './as-pull-request.ts';
 import {orderByDowntime} from './benefit.ts';
-import {byEffort, harmlessFirst, includes, unbeatenFirst} from './effort.ts';
+import {byEffort, harmlessFirst, includesChanges, unbeatenFirst} from './effort.ts';
 import {lineDiff} from './line-diff.ts';
 import {shellLine} from '../shell-line.ts';
-import {risksLeftIn, triedSetOf, unrepairedOf} from './tried-set.ts';
-import {isReady} from './proofs.ts';
-import {type Candidate, type ProvenRepairs, proveRepairs, turns} from './prove-repairs.ts';
+import {risksLeftIn, describeTriedSet, listUnrepaired} from './tried-set.ts';
+import {isVariantReady} from './proofs.ts';
+import {type Candidate, type ProvenRepairs, proveRepairs, makesReady} from './prove-repairs.ts';
 import {type Design, openDesign} from '../design/design.ts';
-import {spoiledAnswers} from './repair-outcome.ts';
+import {listSpoiledAnswers} from './repair-outcome.ts';
 import {hasToSplit} from './needed-stages.ts';
 import type {WorkOptions} from '../work-options.types.ts';
 import {capScore} from '../../judge/scoring/score.ts';
@@ -58,7 +58,7 @@ export async function advise(
 	onProgress({kind: 'end', status: 'completed', reason: null});
 	const turning = listSetsThatMakeReady(tried);
 	const {base, candidates} = tried;
-	const improving = isReady(base)
+	const improving = isVariantReady(base)
 		? harmlessFirst(
 				orderByDowntime([...tried.first.slice(0, 1), ...unbeatenFirst(tried.first.slice(1))]),
 				base,
@@ -67,7 +67,7 @@ export async function advise(
 	const {changedText, ...left} = afterChoice([...turning, ...improving], base, options.choose);
 	const offered = [...turning, ...improving];
 	const judged = await Promise.all(offered.map(set => judgeAsPullRequest(set, base, seed)));
-	const describe = (set: Candidate) => judged[offered.indexOf(set)] ?? triedSetOf(set, base);
+	const describe = (set: Candidate) => judged[offered.indexOf(set)] ?? describeTriedSet(set, base);
 
 	const {file, text, network} = design;
 	const {name, title} = network;
@@ -81,7 +81,7 @@ export async function advise(
 		score: capScore(base.judgement).score,
 		...(base.text === null && {evidence: 'static'}),
 		turning: turning.map(describe),
-		...(isReady(base) || turning.length > 0
+		...(isVariantReady(base) || turning.length > 0
 			? {nearest: null, unrepaired: []}
 			: describeUnrepaired(tried)),
 		improving: improving.map(describe),
@@ -118,17 +118,19 @@ function listSetsThatMakeReady({
 	first: [nextStepsSet],
 	candidates,
 }: ProvenRepairs): readonly Candidate[] {
-	const ready = isReady(base)
+	const ready = isVariantReady(base)
 		? []
-		: candidates.filter(set => set !== nextStepsSet && turns(set, base));
+		: candidates.filter(set => set !== nextStepsSet && makesReady(set, base));
 	const others = ready
 		.filter(
 			set =>
-				!ready.some(other => other.proposals.length < set.proposals.length && includes(set, other)),
+				!ready.some(
+					other => other.proposals.length < set.proposals.length && includesChanges(set, other),
+				),
 		)
 		.toSorted((a, b) => byEffort(base)(a, b) || b.judgement.score - a.judgement.score);
 	const all = [
-		...(nextStepsSet === undefined || isReady(base) ? [] : [nextStepsSet]),
+		...(nextStepsSet === undefined || isVariantReady(base) ? [] : [nextStepsSet]),
 		...unbeatenFirst(orderByDowntime(others)),
 	];
 	return harmlessFirst(all, base);
@@ -145,7 +147,7 @@ function describeUnrepaired({
 		.filter(({problems, text}) => problems.length > 0 || text !== null)
 		.filter(
 			({judgement, text}) =>
-				spoiledAnswers((text === null ? forecast : base).judgement, judgement).length === 0,
+				listSpoiledAnswers((text === null ? forecast : base).judgement, judgement).length === 0,
 		);
 	const [nearest = base] = [base, ...known].toSorted(
 		(a, b) => a.problems.length - b.problems.length || byEffort(base)(a, b),
@@ -154,11 +156,11 @@ function describeUnrepaired({
 		// Nothing is worth buying for a cluster that has to be split.
 		return {
 			nearest: null,
-			unrepaired: unrepairedOf(base).filter(({check}) => check === 'ring-latency'),
+			unrepaired: listUnrepaired(base).filter(({check}) => check === 'ring-latency'),
 		};
 	}
 	return {
-		nearest: nearest === base ? null : triedSetOf(nearest, base),
-		unrepaired: unrepairedOf(nearest, nearest === base ? known : []),
+		nearest: nearest === base ? null : describeTriedSet(nearest, base),
+		unrepaired: listUnrepaired(nearest, nearest === base ? known : []),
 	};
 }

@@ -2,15 +2,15 @@
  * Advice for a cluster whose nodes are too far apart, and which has to be split into one cluster per site. Until then, the only repairs offered are
  * those that keep its data safe, since other purchases would be wasted on the stretched cluster.
  */
-import {RUNGS} from '../../judge/advice/_purchase.ts';
+import {COST_TIERS} from '../../judge/advice/_purchase.ts';
 import {distanceAdvice} from '../../judge/checks/latency/_distance-advice.ts';
 import {designedRttMsMax} from '../../judge/checks/latency/_latency.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
 import type {Cause} from '../../judge/impact/index.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
-import {untried} from '../../judge/scoring/findings/untried.ts';
+import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
+import {markAsUntried} from '../../judge/scoring/findings/untried.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {type NextStep, RECOMMENDED_MAX} from '../../judge/scoring/next-steps.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -19,14 +19,14 @@ import {deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
 import {findRepair} from './find-repair.ts';
 import {asksForSplit} from './needed-stages.ts';
 import {planRepairs, type RepairPlan} from './plan-repairs.ts';
-import {lifts} from './planned-repair.ts';
-import {type Search, searchFrom, type Variant} from './search.ts';
-import {type Stage, stageOf} from './stages.ts';
+import {resolvesFinding} from './planned-repair.ts';
+import {type RepairSearch, searchFrom, type Variant} from './search.ts';
+import {type RepairStep, makeRepairStep} from './stages.ts';
 
-const SETTLED_BY_SPLIT = untried(
+const SETTLED_BY_SPLIT = markAsUntried(
 	'Splitting the cluster settles the loss of quorum too, so buy nothing for it. You then restore a lost site’s guests by hand.',
 );
-const CHECK_AFTER_SPLIT = untried(
+const CHECK_AFTER_SPLIT = markAsUntried(
 	'Split the cluster first, and check each part before you buy anything for this.',
 );
 
@@ -60,7 +60,7 @@ const needOf = (findings: readonly Finding[]): NextStep['need'] =>
  * Plans the repairs of a design, and begins with the distance if its nodes are too far apart. A distance that blocks comes first in any plan, and one
  * that is only a risk is put first here. If no edit removes the distance, the plan only guards against a split brain.
  */
-export function planAroundSplit(judgement: Judgement, search: Search): RepairPlan {
+export function planAroundSplit(judgement: Judgement, search: RepairSearch): RepairPlan {
 	const {base} = search;
 	const finding = findTooFarFinding(base);
 	if (finding === undefined) {
@@ -70,11 +70,11 @@ export function planAroundSplit(judgement: Judgement, search: Search): RepairPla
 		const plan = planRepairs(judgement, search);
 		return plan.final === base ? planUntilSplit(search) : plan;
 	}
-	const after = findRepair(search, {finding, tierMax: RUNGS.smallParts, isUrgent: true});
+	const after = findRepair(search, {finding, tierMax: COST_TIERS.smallParts, isUrgent: true});
 	if (after === undefined || findTooFarFinding(after) !== undefined) {
 		return planUntilSplit(search);
 	}
-	const split = stageOf(search, finding, [base, after]);
+	const split = makeRepairStep(search, finding, [base, after]);
 	const rest = planRepairs(judgement, searchFrom(after, search));
 	if (needOf(judgement.findings) === 'needed') {
 		return {...rest, needed: [split, ...rest.needed]};
@@ -86,21 +86,23 @@ export function planAroundSplit(judgement: Judgement, search: Search): RepairPla
 }
 
 /** Repairs only what could let both sites write to the same data. If the round trip exceeds the platform's own limit, at most small parts are bought. */
-function planUntilSplit(search: Search): RepairPlan {
-	const steps: Stage[] = [];
+function planUntilSplit(search: RepairSearch): RepairPlan {
+	const steps: RepairStep[] = [];
 	const current = (): Variant => steps.at(-1)?.after ?? search.base;
 	const tierMax = isWithinPlatform(search.base.design.network)
-		? RUNGS.lastResort
-		: RUNGS.smallParts;
+		? COST_TIERS.lastResort
+		: COST_TIERS.smallParts;
 	const tried = new Set<string>();
 	const nextFinding = (): Finding | undefined =>
-		toActOn(current().judgement).find(finding => isOfSplitBrain(finding) && !tried.has(finding.id));
+		listOpenFindings(current().judgement).find(
+			finding => isOfSplitBrain(finding) && !tried.has(finding.id),
+		);
 	for (let finding = nextFinding(); finding !== undefined; finding = nextFinding()) {
 		tried.add(finding.id);
 		const before = current();
 		const after = findRepair(searchFrom(before, search), {finding, tierMax, isUrgent: true});
 		if (after !== undefined) {
-			steps.push(stageOf(search, finding, [before, after]));
+			steps.push(makeRepairStep(search, finding, [before, after]));
 		}
 	}
 	return {needed: steps, recommended: [], unblocked: current(), final: current()};
@@ -115,7 +117,7 @@ const isOfSplitBrain = (finding: Finding): boolean =>
 		finding.checks.some(id => CHECKS_OF_TWO_WRITERS.has(id)));
 
 /** Returns the finding that asks for a split, if no repair step makes that split. The split is `needed` if any finding blocks. */
-export function pendingSplit(
+export function findPendingSplit(
 	findings: readonly Finding[],
 	network: Network,
 ): {readonly finding: Finding; readonly need: NextStep['need']} | undefined {
@@ -126,7 +128,7 @@ export function pendingSplit(
 }
 
 /** Unless the plan removes the distance, makes the split the remedy of that finding, and defers the other findings until after it. */
-export function afterSplit(
+export function withRemediesForSplit(
 	findings: readonly Finding[],
 	network: Network,
 	plan: RepairPlan | null,
@@ -137,12 +139,12 @@ export function afterSplit(
 	if (tooFar === undefined || isDistanceRemoved) {
 		return findings;
 	}
-	const remedy = untried(distanceAdvice(network) ?? '');
+	const remedy = markAsUntried(distanceAdvice(network) ?? '');
 	return findings.map(finding => {
 		if (finding === tooFar) {
 			return {...withoutRepair(finding), remedy};
 		}
-		const hasStep = plan?.needed.some(step => lifts(step, finding)) === true;
+		const hasStep = plan?.needed.some(step => resolvesFinding(step, finding)) === true;
 		const isKept = hasStep || (isOfSplitBrain(finding) && isWithinPlatform(network));
 		return isKept ? finding : deferUntilSplit(finding, tooFar, network);
 	});

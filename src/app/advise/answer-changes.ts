@@ -4,34 +4,34 @@
  */
 import {
 	type AnswerChange,
-	answerChanges,
-	type Question,
+	listAnswerChanges,
+	type AnswerKey,
 } from '../../judge/scoring/changes/of-answers.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
-import {listWorse} from '../compare/changes.ts';
+import {listWorseChanges} from '../compare/changes.ts';
 import {isFastButForSpare} from '../../judge/scoring/answers/latency.ts';
 
 /** Returns the findings that block now and did not before. A new part that fails for a cause that already blocked does not count as new. */
-export const newlyFatal = (before: Judgement, after: Judgement): readonly Finding[] =>
-	listWorse('finding', before, after).flatMap(({finding, isNewHarm}) =>
+export const listNewBlockers = (before: Judgement, after: Judgement): readonly Finding[] =>
+	listWorseChanges('finding', before, after).flatMap(({finding, isNewHarm}) =>
 		isNewHarm && isFatal(finding) ? finding : [],
 	);
 
 /** Returns the questions whose answer is worse afterwards. A cluster that does not start or form has no answer to spoil. */
-export function worsenedAnswers(before: Judgement, after: Judgement): readonly Question[] {
+export function listWorsenedAnswers(before: Judgement, after: Judgement): readonly AnswerKey[] {
 	return isUnformed(before) || before.consequences.length === 0
 		? []
-		: listWorse('answer', before, after).flatMap(change =>
+		: listWorseChanges('answer', before, after).flatMap(change =>
 				trendOf(change, before, after) < 0 ? change.question : [],
 			);
 }
 
 /** Whether the repair improves one of the answers that cite this finding. It is also true if no answer cites the finding. */
 export function improvesAnswer(finding: Finding, before: Judgement, after: Judgement): boolean {
-	const changes = answerChanges(before, after).filter(change =>
+	const changes = listAnswerChanges(before, after).filter(change =>
 		change.before.findings.includes(finding.id),
 	);
 	return (
@@ -73,7 +73,7 @@ function isDoubtHarmless(change: AnswerChange, before: Judgement, after: Judgeme
 /** Whether the answer no longer rests on this finding, or only on a milder case of its failures. */
 function isLessSevere(
 	{id, state, failures}: Finding,
-	question: Question,
+	question: AnswerKey,
 	after: Judgement,
 ): boolean {
 	const findingIdsOfAnswer = after.answers[question]?.findings ?? [];

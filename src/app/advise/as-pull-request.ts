@@ -6,10 +6,10 @@ import type {Judgement} from '../../judge/scoring/judge.ts';
 import {describeChange} from '../../report/comparison/change-text.ts';
 import {compareWithBaseline} from '../compare/baseline.ts';
 import {listChanges} from '../compare/changes.ts';
-import {resultOf} from '../prove/conclude.ts';
+import {buildResult} from '../prove/conclude.ts';
 import type {TriedSet} from './advice.types.ts';
 import type {Candidate} from './prove-repairs.ts';
-import {triedSetOf} from './tried-set.ts';
+import {describeTriedSet} from './tried-set.ts';
 
 /**
  * Describes a set of changes, and adds the drawbacks that the impact table does not show and the ids for `acceptRegressions`. These are left out if the
@@ -20,7 +20,7 @@ export async function judgeAsPullRequest(
 	base: Candidate,
 	seed: number,
 ): Promise<TriedSet> {
-	const set = triedSetOf(candidate, base);
+	const set = describeTriedSet(candidate, base);
 	if (base.text === null) {
 		return set;
 	}
@@ -60,5 +60,5 @@ function toComparableProof({design: {network}, judgement, text}: Candidate, seed
 	const engine = {kind: 'simulator', evidence: 'simulated', versions: {}, notes: []} as const;
 	const design = {file: FOLDERS_DESIGN, text: text ?? '', network};
 	const found = {design, runs, engine, seed, startedAtMs: 0, durationMs: 0, command: ''};
-	return {network, runs, result: resultOf(found, {...judged, nextSteps: []})};
+	return {network, runs, result: buildResult(found, {...judged, nextSteps: []})};
 }

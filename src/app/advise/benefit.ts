@@ -1,6 +1,6 @@
 /** Weighs what a repair gains beside its price, by the forecast of the yearly downtime. */
-import {type Change, isHome, type Proposal} from '../../judge/advice/_change.ts';
-import {RUNGS, totalOf} from '../../judge/advice/_purchase.ts';
+import {type RepairKind, isHome, type Proposal} from '../../judge/advice/_change.ts';
+import {COST_TIERS, sumPurchases} from '../../judge/advice/_purchase.ts';
 import {moveCables} from '../../judge/advice/cabling/move-cables.ts';
 import {secondSwitch} from '../../judge/advice/cabling/second-switch.ts';
 import {secondTrunk} from '../../judge/advice/cabling/second-trunk.ts';
@@ -10,9 +10,9 @@ import {witness} from '../../judge/advice/votes/witness.ts';
 import {type Finding, isOfCheck, titleAsClause} from '../../judge/scoring/findings/read.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 import {comparedDowntime} from '../../report/summary/downtime.ts';
-import {isOutOfProportion, rungOfSet, weightOfSet} from './effort.ts';
+import {isOutOfProportion, costTierOfSet, weightOfSet} from './effort.ts';
 import {addedTo, type Variant} from './search.ts';
-import {isNoCure} from './still-lost.ts';
+import {savesNoGuests} from './still-lost.ts';
 
 type Repair = {readonly finding: Finding; readonly before: Variant; readonly after: Variant};
 
@@ -39,7 +39,7 @@ const SIMILAR_COST_RATIO = 1.25;
 /** Keeps the order of the sets, except that a set of similar cost with clearly less downtime moves ahead. */
 export function orderByDowntime<Set extends Variant>(sets: readonly Set[]): readonly Set[] {
 	const isBetter = (set: Set, other: Set): boolean =>
-		rungOfSet(set) <= rungOfSet(other) &&
+		costTierOfSet(set) <= costTierOfSet(other) &&
 		weightOfSet(set) <= SIMILAR_COST_RATIO * weightOfSet(other) &&
 		shownMinutesOf(other) > DOWNTIME_RATIO.risen * shownMinutesOf(set);
 	const [head] = sets;
@@ -60,10 +60,10 @@ export const isWorthMore = (costlier: Variant, cheaper: Variant): boolean =>
 
 /** Whether a repair buys more than small parts, and yet protects no data, saves users no guest, and adds to their downtime. */
 export const isBadBuy = ({finding, before, after}: Repair): boolean =>
-	rungOfSet(addedTo(before, after)) >= RUNGS.purchase &&
+	costTierOfSet(addedTo(before, after)) >= COST_TIERS.purchase &&
 	finding.harm !== 'data' &&
 	downtimeMinutesOf(after) > downtimeMinutesOf(before) &&
-	isNoCure(finding, before, after);
+	savesNoGuests(finding, before, after);
 
 /** The changes that can save guests too, where another corosync link saves only quorum. */
 const GUEST_SAVING_CHANGES = [
@@ -75,7 +75,7 @@ const GUEST_SAVING_CHANGES = [
 	separateRisk,
 ];
 
-const isAmong = (changes: readonly Change[], proposal: Proposal): boolean =>
+const isAmong = (changes: readonly RepairKind[], proposal: Proposal): boolean =>
 	changes.some(({id}) => id === proposal.id.split(':')[0]);
 
 /** Counts the failures that reset every node. This shows a gain even while another blocker dominates the downtime. */
@@ -94,20 +94,20 @@ type Challenge = {
  * A new line between sites can lose to a witness that saves much more downtime. Returns `undefined` if nothing else needs to be tried, as is always the
  * case for a home cluster.
  */
-export function rivalOf({finding, before, after}: Repair): Challenge | undefined {
+export function findChallengeTerms({finding, before, after}: Repair): Challenge | undefined {
 	if (isHome(before.design) || isOfCheck(finding)) {
 		return undefined;
 	}
 	const added = addedTo(before, after);
-	const {lines = 0} = totalOf(added.proposals.map(({purchase}) => purchase));
-	const savesOnlyQuorum = finding.cause !== 'votes' && isNoCure(finding, before, after);
+	const {lines = 0} = sumPurchases(added.proposals.map(({purchase}) => purchase));
+	const savesOnlyQuorum = finding.cause !== 'votes' && savesNoGuests(finding, before, after);
 	const savesGuests = (other: Variant): boolean =>
-		savesOnlyQuorum && !isNoCure(finding, before, other) && !raisesDowntime(after, other);
+		savesOnlyQuorum && !savesNoGuests(finding, before, other) && !raisesDowntime(after, other);
 	const savesMore = (other: Variant): boolean =>
 		isWorthMore(other, after) || countClusterResets(other) < countClusterResets(after);
 	return savesOnlyQuorum || (lines > 0 && finding.cause === 'partition')
 		? {
-				tierMax: Math.max(rungOfSet(added), RUNGS.purchase),
+				tierMax: Math.max(costTierOfSet(added), COST_TIERS.purchase),
 				tries: proposal => isAmong(savesOnlyQuorum ? GUEST_SAVING_CHANGES : [witness], proposal),
 				wins: other =>
 					!isOutOfProportion(addedTo(before, other), added) &&
@@ -117,7 +117,7 @@ export function rivalOf({finding, before, after}: Repair): Challenge | undefined
 }
 
 /** Says by how much a purchase raises the downtime, and what it buys instead. */
-export function risenDowntimeText({finding, before, after}: Repair): string {
+export function describeDowntimeRise({finding, before, after}: Repair): string {
 	const {
 		texts: [was, is],
 	} = comparedDowntime([

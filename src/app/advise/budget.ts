@@ -1,7 +1,7 @@
 /** How far the search for repairs goes. It counts forecasts and proofs instead of time, so that every machine gives the same answer. */
 import type {Network} from '../../model/network/network.types.ts';
 
-export type Budget = {
+export type RepairSearchBudget = {
 	/** The forecasts for the findings of one design. As many again are in reserve for findings whose cheapest repairs fail. */
 	readonly forecasts: number;
 	/** The forecasts of `advise`, which also repairs the designs that its repairs lead to. */
@@ -34,7 +34,7 @@ const MEDIUM = {
 };
 const LARGE = {forecasts: 6, forecastsInAll: 24, proofs: 2, suggestions: 1, proofsOfSteps: 0};
 
-export function budgetFor({cluster}: Network): Budget {
+export function budgetFor({cluster}: Network): RepairSearchBudget {
 	const size = [SMALL, MEDIUM].find(({nodesMax}) => (cluster?.members.length ?? 0) <= nodesMax);
 	return {...(size ?? LARGE), provesRefused: size !== undefined};
 }

@@ -2,20 +2,20 @@
 import type {Proposal} from '../../judge/advice/_change.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import type {NextStep} from '../../judge/scoring/next-steps.ts';
-import {type ChangedRow, type Harm, harmBetween, harmText} from './harm.ts';
-import {lostFailover} from './lost-failover.ts';
+import {type ChangedRow, type RepairHarm, findRepairHarm, describeRepairHarm} from './harm.ts';
+import {findLostFailover} from './lost-failover.ts';
 import type {RepairPlan} from './plan-repairs.ts';
-import type {Stage} from './stages.ts';
+import type {RepairStep} from './stages.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
-import {raisesDowntime, risenDowntimeText} from './benefit.ts';
+import {raisesDowntime, describeDowntimeRise} from './benefit.ts';
 import {isFree} from './effort.ts';
-import {lifts} from './planned-repair.ts';
-import {stillLost, stillLostText} from './still-lost.ts';
+import {resolvesFinding} from './planned-repair.ts';
+import {listStillLost, describeStillLost} from './still-lost.ts';
 
 /** Returns the drawbacks of one change of a repair step. The harm of the step as a whole is reported with its last change. */
-export function drawbacksOf(
+export function describeStepDrawbacks(
 	proposal: Proposal,
-	repairStep: Stage,
+	repairStep: RepairStep,
 	plan: RepairPlan,
 ): Pick<NextStep, 'drawback' | 'briefDrawback' | 'stillLost' | 'newRisks'> {
 	const {weakens} = proposal;
@@ -29,8 +29,8 @@ export function drawbacksOf(
 	const rows = (isNeeded ? neededStillLost(repairStep, plan) : stillLostIn(repairStep)).filter(
 		row => isClaimed(row, repairStep),
 	);
-	const left = stillLostText(rows, end.judgement);
-	const downtime = addsDowntime(repairStep, plan) ? risenDowntimeText(repairStep) : null;
+	const left = describeStillLost(rows, end.judgement);
+	const downtime = addsDowntime(repairStep, plan) ? describeDowntimeRise(repairStep) : null;
 	return {
 		drawback: joinSentences(weakens, left, lost?.text, harm, downtime),
 		...(lost?.isOfCables === true && {briefDrawback: joinSentences(weakens, left, harm, downtime)}),
@@ -40,7 +40,7 @@ export function drawbacksOf(
 }
 
 /** Whether a purchase raises the downtime, and no other needed step makes up for that. */
-const addsDowntime = (repairStep: Stage, {needed, unblocked}: RepairPlan): boolean =>
+const addsDowntime = (repairStep: RepairStep, {needed, unblocked}: RepairPlan): boolean =>
 	!isFree(repairStep) &&
 	raisesDowntime(repairStep.before, repairStep.after) &&
 	(!needed.includes(repairStep) || raisesDowntime((needed[0] ?? repairStep).before, unblocked));
@@ -49,19 +49,22 @@ const addsDowntime = (repairStep: Stage, {needed, unblocked}: RepairPlan): boole
  * Whether the step could be taken for this failure's repair. A step against load that happens to keep quorum in an allowed failure could not, so it need
  * not say what is still lost there.
  */
-const isClaimed = ({id, old}: ChangedRow, repairStep: Stage): boolean =>
+const isClaimed = ({id, old}: ChangedRow, repairStep: RepairStep): boolean =>
 	old.status === 'violated' ||
 	repairStep.before.judgement.findings.some(
-		finding => finding.failures.includes(id) && lifts(repairStep, finding),
+		finding => finding.failures.includes(id) && resolvesFinding(repairStep, finding),
 	);
 
-type BeforeAndAfter = Pick<Stage, 'before' | 'after'>;
+type BeforeAndAfter = Pick<RepairStep, 'before' | 'after'>;
 
 /** The drawback of a repair that is not among the next steps. With `isRestDescribed`, its remedy already says what is left of the risk. */
-export const repairDrawback = (change: BeforeAndAfter, isRestDescribed: boolean): string | null =>
+export const describeRepairDrawback = (
+	change: BeforeAndAfter,
+	isRestDescribed: boolean,
+): string | null =>
 	joinSentences(
 		...change.after.proposals.map(({weakens}) => weakens),
-		isRestDescribed ? null : stillLostText(stillLostIn(change), change.after.judgement),
+		isRestDescribed ? null : describeStillLost(stillLostIn(change), change.after.judgement),
 		findLostFailoverIn(change)?.text,
 		harmIn(change).text,
 	);
@@ -78,19 +81,20 @@ const joinSentences = (...texts: readonly (string | null | undefined)[]): string
 
 /** Returns the failover that a step gives up, unless the design `end`, after the later steps, has it again. */
 const findLostFailoverIn = ({before, after}: BeforeAndAfter, end = after) =>
-	lostFailover(before.judgement, after.judgement) && lostFailover(before.judgement, end.judgement);
+	findLostFailover(before.judgement, after.judgement) &&
+	findLostFailover(before.judgement, end.judgement);
 
 const stillLostIn = ({before, after}: BeforeAndAfter) =>
-	stillLost(before.judgement, after.judgement);
+	listStillLost(before.judgement, after.judgement);
 
 /**
  * Returns this step's share of the failures in which guests are still lost after all needed steps. Each belongs to the first step that improves it, or
  * else to the last step, since `findIndex` then gives -1.
  */
-function neededStillLost(repairStep: Stage, {needed, unblocked, proof}: RepairPlan) {
+function neededStillLost(repairStep: RepairStep, {needed, unblocked, proof}: RepairPlan) {
 	const {before} = needed[0] ?? repairStep;
 	const rows = proof
-		? stillLost(proof.before, proof.after)
+		? listStillLost(proof.before, proof.after)
 		: stillLostIn({before, after: unblocked});
 	const rowsByStep = rows.length === 0 ? [] : needed.map(({after}) => stillLostIn({before, after}));
 	return rows.filter(
@@ -100,14 +104,14 @@ function neededStillLost(repairStep: Stage, {needed, unblocked, proof}: RepairPl
 	);
 }
 
-const describeHarm = (harm: Harm, after: Judgement) => ({
-	text: harmText(harm, after),
+const describeHarm = (harm: RepairHarm, after: Judgement) => ({
+	text: describeRepairHarm(harm, after),
 	newRisks: harm.findings.map(({id}) => id),
 });
 
 function harmIn(repairStep: BeforeAndAfter) {
 	const {before, after} = repairStep;
-	const harm = harmBetween(
+	const harm = findRepairHarm(
 		before.judgement,
 		after.judgement,
 		findLostFailoverIn(repairStep)?.rows ?? [],
@@ -119,18 +123,18 @@ function harmIn(repairStep: BeforeAndAfter) {
  * Returns this step's share of the harm of the needed steps. They are all taken, so only the harm that is left after the last one counts. It belongs to
  * the step after which the forecast first shows it, or else to the last step. Findings that still block are reported elsewhere.
  */
-function neededHarm(repairStep: Stage, {needed, unblocked, proof}: RepairPlan) {
+function neededHarm(repairStep: RepairStep, {needed, unblocked, proof}: RepairPlan) {
 	const forecast = (needed[0] ?? repairStep).before.judgement;
 	const {before, after} = proof ?? {before: forecast, after: unblocked.judgement};
 	const describedRows = needed.flatMap(
 		neededStep => findLostFailoverIn(neededStep, unblocked)?.rows ?? [],
 	);
-	const {failures, findings} = harmBetween(before, after, describedRows);
+	const {failures, findings} = findRepairHarm(before, after, describedRows);
 	const earlier = failures.length + findings.length === 0 ? [] : needed.slice(0, -1);
 	const harms = earlier.map(earlierStep =>
-		harmBetween(forecast, earlierStep.after.judgement, describedRows),
+		findRepairHarm(forecast, earlierStep.after.judgement, describedRows),
 	);
-	const isOfThisStep = (kind: keyof Harm, id: string): boolean =>
+	const isOfThisStep = (kind: keyof RepairHarm, id: string): boolean =>
 		repairStep === needed.at(harms.findIndex(harm => harm[kind].some(entry => entry.id === id)));
 	const attributed = {
 		failures: failures.filter(({id}) => isOfThisStep('failures', id)),

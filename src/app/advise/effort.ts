@@ -6,31 +6,31 @@ import type {Proposal} from '../../judge/advice/_change.ts';
 import {
 	buysAll,
 	type Purchase,
-	rungOf,
-	RUNGS,
-	totalOf,
-	weightOf,
+	costTierOf,
+	COST_TIERS,
+	sumPurchases,
+	purchaseWeightOf,
 } from '../../judge/advice/_purchase.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
-import {worsenedAnswers} from './answer-changes.ts';
-import {isHarmful} from './harm.ts';
+import {listWorsenedAnswers} from './answer-changes.ts';
+import {isHarmfulRepair} from './harm.ts';
 
 type Changes = {readonly proposals: readonly Proposal[]};
 type RepairSet = Changes & {readonly judgement: Judgement};
 
 export const weightOfSet = ({proposals}: Changes): number =>
-	proposals.reduce((sum, {purchase}) => sum + weightOf(purchase), 0);
+	proposals.reduce((sum, {purchase}) => sum + purchaseWeightOf(purchase), 0);
 
-export const rungOfSet = ({proposals}: Changes): number =>
-	Math.max(RUNGS.free, ...proposals.map(rungOf));
+export const costTierOfSet = ({proposals}: Changes): number =>
+	Math.max(COST_TIERS.free, ...proposals.map(costTierOf));
 
-export const isFree = (set: Changes): boolean => rungOfSet(set) === RUNGS.free;
+export const isFree = (set: Changes): boolean => costTierOfSet(set) === COST_TIERS.free;
 
 export const cheaperSetFirst = (a: Changes, b: Changes): number =>
-	rungOfSet(a) - rungOfSet(b) || weightOfSet(a) - weightOfSet(b);
+	costTierOfSet(a) - costTierOfSet(b) || weightOfSet(a) - weightOfSet(b);
 
-export const includes = (set: Changes, subset: Changes): boolean =>
+export const includesChanges = (set: Changes, subset: Changes): boolean =>
 	subset.proposals.every(({id}) => set.proposals.some(other => other.id === id));
 
 /** Returns a comparator: the lowest cost tier first, then the sets that fail no further check, and then the lowest weight. */
@@ -39,7 +39,7 @@ export function byEffort(base: RepairSet): (a: RepairSet, b: RepairSet) => numbe
 	const addsFinding = (set: RepairSet): number =>
 		Number(failedChecks(set).some(id => !before.includes(id)));
 	return (a, b) =>
-		rungOfSet(a) - rungOfSet(b) ||
+		costTierOfSet(a) - costTierOfSet(b) ||
 		addsFinding(a) - addsFinding(b) ||
 		weightOfSet(a) - weightOfSet(b);
 }
@@ -48,7 +48,7 @@ const failedChecks = ({judgement}: RepairSet): readonly string[] =>
 	judgement.checks.filter(({status}) => status === 'fail').map(({id}) => id);
 
 const purchaseOf = ({proposals}: RepairSet): Purchase =>
-	totalOf(proposals.map(({purchase}) => purchase));
+	sumPurchases(proposals.map(({purchase}) => purchase));
 
 /** Whether nobody would choose `set` over `other`, which is cheaper, buys nothing extra, scores no lower, and has no further findings or drawbacks. */
 export function isWaste(set: RepairSet, other: RepairSet): boolean {
@@ -67,10 +67,10 @@ export function isWaste(set: RepairSet, other: RepairSet): boolean {
 function beats(set: RepairSet, other: RepairSet): boolean {
 	const gain = scoreGain(other.judgement, set.judgement);
 	return (
-		rungOfSet(set) <= rungOfSet(other) &&
+		costTierOfSet(set) <= costTierOfSet(other) &&
 		buysAll(purchaseOf(other), purchaseOf(set)) &&
-		(gain > 0 || (gain === 0 && rungOfSet(set) < rungOfSet(other))) &&
-		worsenedAnswers(other.judgement, set.judgement).length === 0
+		(gain > 0 || (gain === 0 && costTierOfSet(set) < costTierOfSet(other))) &&
+		listWorsenedAnswers(other.judgement, set.judgement).length === 0
 	);
 }
 
@@ -85,12 +85,15 @@ export function harmlessFirst<Set extends RepairSet>(
 	sets: readonly Set[],
 	base: RepairSet,
 ): readonly Set[] {
-	const isHarmless = ({judgement}: Set): boolean => !isHarmful(base.judgement, judgement);
+	const isHarmless = ({judgement}: Set): boolean => !isHarmfulRepair(base.judgement, judgement);
 	const goesFirst = (set: Set, index: number): boolean =>
 		isHarmless(set) &&
 		sets
 			.slice(0, index)
-			.every(other => isHarmless(other) || (rungOfSet(set) < RUNGS.redesign && !beats(other, set)));
+			.every(
+				other =>
+					isHarmless(other) || (costTierOfSet(set) < COST_TIERS.redesign && !beats(other, set)),
+			);
 	const first = sets.filter((set, index) => goesFirst(set, index));
 	return [...first, ...sets.filter(set => !first.includes(set))];
 }
@@ -98,7 +101,7 @@ export function harmlessFirst<Set extends RepairSet>(
 /** An alternative may cost twice as much as a set that is ready, plus a server and a switch. Without that allowance, a free setting would have none. */
 const ALTERNATIVE = {
 	factorMax: 2,
-	allowance: weightOf({servers: 1, switches: 1}),
+	allowance: purchaseWeightOf({servers: 1, switches: 1}),
 	moreChangesMax: 1,
 };
 

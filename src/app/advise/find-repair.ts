@@ -1,22 +1,22 @@
 /** Finds the repair of a finding in the lowest cost tier. The tiers run from free settings through cables and small parts up to a redesign. */
-import {RUNGS} from '../../judge/advice/_purchase.ts';
+import {COST_TIERS} from '../../judge/advice/_purchase.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
 import type {FindingId} from '../../judge/scoring/findings/schema.ts';
-import {cheaperSetFirst, isFree, rungOfSet} from './effort.ts';
-import {isHarmful} from './harm.ts';
-import {lostFailover} from './lost-failover.ts';
+import {cheaperSetFirst, isFree, costTierOfSet} from './effort.ts';
+import {isHarmfulRepair} from './harm.ts';
+import {findLostFailover} from './lost-failover.ts';
 import {isGoodEnough, isRepaired, makesSmaller} from './repair-outcome.ts';
 import {
 	addedTo,
 	FORECASTS_PER_FINDING,
-	type Search,
+	type RepairSearch,
 	searchFrom,
 	tryRepairs,
 	type Variant,
 } from './search.ts';
-import {rivalOf} from './benefit.ts';
+import {findChallengeTerms} from './benefit.ts';
 import {isOfOnlySite} from './still-lost.ts';
 
 /**
@@ -37,7 +37,7 @@ const mayCost = ({state}: Finding, {judgement}: Variant): boolean =>
 
 /** Returns the repaired design for each finding that has one. `findings` are those of the search's base, the worst first. */
 export function findRepairs(
-	search: Search,
+	search: RepairSearch,
 	findings: readonly Finding[],
 ): ReadonlyMap<Finding, Variant> {
 	const {base, left} = search;
@@ -56,7 +56,7 @@ export function findRepairs(
 		// Findings that have no repair must not use up the forecasts of the first one that has.
 		const isFirst = found.size === 0 && finding.state !== 'accepted';
 		left.forecasts = Math.max(left.forecasts, isFirst ? FORECASTS_PER_FINDING : 0);
-		const tierMax = mayCost(finding, base) ? RUNGS.lastResort : RUNGS.free;
+		const tierMax = mayCost(finding, base) ? COST_TIERS.lastResort : COST_TIERS.free;
 		const shared = findSharedRepair(finding);
 		const variant =
 			shared ?? findRepair(search, {finding, tierMax, isUrgent: isFirst || isFatal(finding)});
@@ -78,11 +78,12 @@ type RepairRequest = {
 };
 
 /** Returns the cheapest repair of a finding. For a blocker, it may return a more expensive one that is worth more to the owner. */
-export function findRepair(search: Search, wanted: RepairRequest): Variant | undefined {
+export function findRepair(search: RepairSearch, wanted: RepairRequest): Variant | undefined {
 	const {base} = search;
 	const {finding} = wanted;
 	const after = findCheapestRepair(search, wanted);
-	const challenge = after && isFatal(finding) ? rivalOf({finding, before: base, after}) : undefined;
+	const challenge =
+		after && isFatal(finding) ? findChallengeTerms({finding, before: base, after}) : undefined;
 	if (challenge === undefined) {
 		return after;
 	}
@@ -106,7 +107,7 @@ export function findRepair(search: Search, wanted: RepairRequest): Variant | und
  * smaller. If a blocker's repair does other harm, the search goes on up to the same cost tier for one that does none.
  */
 function findCheapestRepair(
-	search: Search,
+	search: RepairSearch,
 	{finding, tierMax, isUrgent}: RepairRequest,
 ): Variant | undefined {
 	const {base} = search;
@@ -115,9 +116,9 @@ function findCheapestRepair(
 	const isMet = ({judgement}: Variant): boolean => isGoodEnough(finding, base.judgement, judgement);
 	const highestTier = (): number => {
 		if (harmful !== undefined) {
-			return rungOfSet(addedTo(base, harmful));
+			return costTierOfSet(addedTo(base, harmful));
 		}
-		return partial && isFree(addedTo(base, partial)) ? RUNGS.free : tierMax;
+		return partial && isFree(addedTo(base, partial)) ? COST_TIERS.free : tierMax;
 	};
 	for (const variant of tryRepairs(search, {
 		finding,
@@ -138,10 +139,10 @@ function findCheapestRepair(
 
 /** Whether a repair does harm that is a reason to look for another. Redesigns, such as two kinds of storage, differ in too much to be chosen by that. */
 const isAvoidablyHarmful = (base: Variant, variant: Variant): boolean =>
-	rungOfSet(addedTo(base, variant)) < RUNGS.redesign &&
-	isHarmful(base.judgement, variant.judgement);
+	costTierOfSet(addedTo(base, variant)) < COST_TIERS.redesign &&
+	isHarmfulRepair(base.judgement, variant.judgement);
 
 /** A repair with a drawback, such as taking a node out or giving up a failover, is no harmless substitute. */
 const hasDrawback = (base: Variant, variant: Variant): boolean =>
 	addedTo(base, variant).proposals.some(({weakens}) => weakens !== null) ||
-	lostFailover(base.judgement, variant.judgement) !== null;
+	findLostFailover(base.judgement, variant.judgement) !== null;

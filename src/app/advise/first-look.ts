@@ -1,11 +1,11 @@
 /** Judges a change by one check or a few failures, which is much faster than a forecast. */
 import {groupBy} from '../../core/group-by.ts';
-import {causesByFailure} from '../../judge/advice/_caused-losses.ts';
+import {forecastCausesByFailure} from '../../judge/advice/_caused-losses.ts';
 import type {DesignAsWritten} from '../../judge/advice/_change.ts';
-import {checkItem, type Flaw} from '../../judge/advice/_problems.ts';
-import {switchesOf} from '../../judge/checks/_switches.ts';
+import {checkItem, type ProblemToRepair} from '../../judge/advice/_problems.ts';
+import {readOutcomeFlags} from '../../judge/checks/_switches.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
-import {outcomeOf} from '../../judge/scoring/ask.ts';
+import {evaluateCheck} from '../../judge/scoring/ask.ts';
 import {failureKind, isOfKind} from '../../model/network/failure-ids.ts';
 
 /** Failures of one kind, such as the cables of identical nodes, mostly have the same outcome. A first look samples only this many. */
@@ -16,15 +16,15 @@ const FAILURES_OF_A_KIND_MAX = 4;
  * `isRequired`, it is enough that the problem no longer blocks.
  */
 export function firstLook(
-	{problem, isRequired}: {readonly problem: Flaw; readonly isRequired: boolean},
+	{problem, isRequired}: {readonly problem: ProblemToRepair; readonly isRequired: boolean},
 	{network}: DesignAsWritten,
 ): 'useless' | 'partial' | 'solved' {
 	const check = CHECKS.find(({id}) => id === problem.cause);
 	if (check !== undefined) {
-		const outcome = outcomeOf(check, {network, runs: []});
+		const outcome = evaluateCheck(check, {network, runs: []});
 		if (
 			outcome.status !== 'fail' ||
-			(switchesOf(outcome).isNote === true && switchesOf(problem).isNote !== true)
+			(readOutcomeFlags(outcome).isNote === true && readOutcomeFlags(problem).isNote !== true)
 		) {
 			return 'solved';
 		}
@@ -39,7 +39,8 @@ export function firstLook(
 	const sample = [...groupBy([...new Set(ids)], id => failureKind({id})).values()].flatMap(
 		sameKind => sameKind.slice(0, FAILURES_OF_A_KIND_MAX),
 	);
-	const causes = sample.length === 0 ? [] : causesByFailure(network, sample, isRequired).values();
+	const causes =
+		sample.length === 0 ? [] : forecastCausesByFailure(network, sample, isRequired).values();
 	const unsolved = [...causes].filter(left => left.some(cause => cause === problem.cause));
 	if (unsolved.length === 0) {
 		return 'solved';

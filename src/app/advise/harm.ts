@@ -5,13 +5,13 @@ import {partsText} from '../../judge/impact/words/index.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
 import {type Finding, gistOf, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
-import {listWorse} from '../compare/changes.ts';
-import {lostFailover} from './lost-failover.ts';
+import {listWorseChanges} from '../compare/changes.ts';
+import {findLostFailover} from './lost-failover.ts';
 
 /** A failure's row in the impact table after the repairs, with its row before them as `old`. */
 export type ChangedRow = Row & {readonly old: Row};
 
-export type Harm = {
+export type RepairHarm = {
 	readonly failures: readonly ChangedRow[];
 	readonly findings: readonly Finding[];
 };
@@ -20,20 +20,20 @@ export type Harm = {
  * `describedRows` are left out, because the caller describes their higher cost itself. A cluster that does not start or form cannot get worse: a repair
  * only brings its other risks to light.
  */
-export function harmBetween(
+export function findRepairHarm(
 	before: Judgement,
 	after: Judgement,
 	describedRows: readonly Row[],
-): Harm {
+): RepairHarm {
 	if (isUnformed(before) || before.consequences.length === 0) {
 		return {failures: [], findings: []};
 	}
 	const describedIds = new Set(describedRows.map(({id}) => id));
-	const failures = listWorse('failure', before, after).flatMap(({row, old}) =>
+	const failures = listWorseChanges('failure', before, after).flatMap(({row, old}) =>
 		old === undefined || describedIds.has(row.id) ? [] : {...row, old},
 	);
 	const costlier = new Set([...describedIds, ...failures.map(({id}) => id)]);
-	const findings = listWorse('finding', before, after).flatMap(({finding, isNewHarm}) => {
+	const findings = listWorseChanges('finding', before, after).flatMap(({finding, isNewHarm}) => {
 		const isDescribed = !isOfCheck(finding) && finding.failures.some(id => costlier.has(id));
 		return isNewHarm && !isDescribed ? finding : [];
 	});
@@ -41,9 +41,9 @@ export function harmBetween(
 }
 
 /** Whether the repairs' side effects count against them. The failover that every second corosync link gives up does not count. */
-export function isHarmful(before: Judgement, after: Judgement): boolean {
-	const lost = lostFailover(before, after);
-	const {failures, findings} = harmBetween(
+export function isHarmfulRepair(before: Judgement, after: Judgement): boolean {
+	const lost = findLostFailover(before, after);
+	const {failures, findings} = findRepairHarm(
 		before,
 		after,
 		lost?.isOfCables === true ? lost.rows : [],
@@ -52,7 +52,10 @@ export function isHarmful(before: Judgement, after: Judgement): boolean {
 }
 
 /** Words the harm as a drawback, or returns `null` if there is none. */
-export function harmText({failures, findings}: Harm, after: Judgement): string | null {
+export function describeRepairHarm(
+	{failures, findings}: RepairHarm,
+	after: Judgement,
+): string | null {
 	const [worst] = failures.toSorted((a, b) => severityOf(b) - severityOf(a));
 	const sentences = [
 		worst &&

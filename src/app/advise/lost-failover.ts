@@ -4,7 +4,7 @@ import type {Row} from '../../judge/impact/index.ts';
 import {partsText} from '../../judge/impact/words/index.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
-import {listWorse} from '../compare/changes.ts';
+import {listWorseChanges} from '../compare/changes.ts';
 
 type LostFailover = {
 	readonly text: string;
@@ -13,8 +13,8 @@ type LostFailover = {
 	readonly isOfCables: boolean;
 };
 
-export function lostFailover(before: Judgement, after: Judgement): LostFailover | null {
-	const stuck = listWorse('failure', before, after).flatMap(({old, row}) =>
+export function findLostFailover(before: Judgement, after: Judgement): LostFailover | null {
+	const stuck = listWorseChanges('failure', before, after).flatMap(({old, row}) =>
 		old && losesRecovery(old, row) ? row : [],
 	);
 	if (stuck.length === 0) {

@@ -1,10 +1,10 @@
 /** Counts the guests that are lost in a failure until somebody acts. */
 import {readEffect, type Row} from '../../judge/impact/index.ts';
 
-export const countStopped = (row: Row): number => readEffect(row).guests.stopped?.count ?? 0;
+export const countGuestsStopped = (row: Row): number => readEffect(row).guests.stopped?.count ?? 0;
 
 /** Counts the guests that are stopped or that users cannot reach. An outage of the kind `too-slow`, or without a number, adds none. */
-export function countLost(row: Row): number {
+export function countGuestsLost(row: Row): number {
 	const {kind, count = 0} = readEffect(row).usersOutage ?? {};
-	return Math.max(countStopped(row), kind === 'too-slow' || count === 'all' ? 0 : count);
+	return Math.max(countGuestsStopped(row), kind === 'too-slow' || count === 'all' ? 0 : count);
 }

@@ -2,7 +2,7 @@
  * Finds the cheapest list of repair steps after which no finding blocks the design. A repair step is the repair of one finding, and a blocker is a
  * finding that keeps the design from being ready. All designs are judged by the forecast, without a simulation.
  */
-import {RUNGS, weightOf} from '../../judge/advice/_purchase.ts';
+import {COST_TIERS, purchaseWeightOf} from '../../judge/advice/_purchase.ts';
 import {mayStayStretched} from '../../judge/checks/latency/_tolerance.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
@@ -10,12 +10,18 @@ import {isTooFar} from '../../judge/scoring/findings/too-far.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {isWorthMore} from './benefit.ts';
-import {isFree, rungOfSet, weightOfSet} from './effort.ts';
+import {isFree, costTierOfSet, weightOfSet} from './effort.ts';
 import {findRepair} from './find-repair.ts';
-import {isGoodEnough, leftOf, wantsRepair} from './repair-outcome.ts';
-import {addedTo, type Search, searchFrom, type Variant, withChanges} from './search.ts';
-import {slipStages} from './slip-stages.ts';
-import {type Blockers, type Planned, type Stage, stageOf, withoutSpare} from './stages.ts';
+import {isGoodEnough, listRemainingFindings, wantsRepair} from './repair-outcome.ts';
+import {addedTo, type RepairSearch, searchFrom, type Variant, withChanges} from './search.ts';
+import {findCorrectionSteps} from './slip-stages.ts';
+import {
+	type ListBlockers,
+	type PlannedSteps,
+	type RepairStep,
+	makeRepairStep,
+	withoutRedundantChanges,
+} from './stages.ts';
 
 /** A design that needs more repair steps than this should be redesigned instead. */
 const NEEDED_STEPS_MAX = 6;
@@ -37,9 +43,12 @@ export const hasToSplit = ({design, judgement}: Variant): boolean =>
  * buys more than small parts or leaves a failure unrepaired. The list with the fewest blockers left wins, and then the cheapest, unless a more expensive
  * order saves much more downtime.
  */
-export function neededStages(search: Search, blockersOf: Blockers): readonly Stage[] {
-	const designAfter = (steps: readonly Stage[]): Variant => steps.at(-1)?.after ?? search.base;
-	const corrections = slipStages(search, NEEDED_STEPS_MAX, blockersOf);
+export function findNeededSteps(
+	search: RepairSearch,
+	blockersOf: ListBlockers,
+): readonly RepairStep[] {
+	const designAfter = (steps: readonly RepairStep[]): Variant => steps.at(-1)?.after ?? search.base;
+	const corrections = findCorrectionSteps(search, NEEDED_STEPS_MAX, blockersOf);
 	const worstFirst = addRemainingSteps(search, corrections, blockersOf);
 	if (worstFirst.length <= corrections.length) {
 		return worstFirst;
@@ -49,13 +58,13 @@ export function neededStages(search: Search, blockersOf: Blockers): readonly Sta
 		.slice(corrections.length)
 		.filter(({before, after}) => !hasSameCosts(before, after));
 	const mayBeCheaper =
-		orderSensitive.length > 1 && rungOfSet(designAfter(worstFirst)) >= RUNGS.purchase;
-	const countBlockersLeft = (steps: readonly Stage[]): number =>
+		orderSensitive.length > 1 && costTierOfSet(designAfter(worstFirst)) >= COST_TIERS.purchase;
+	const countBlockersLeft = (steps: readonly RepairStep[]): number =>
 		blockersOf(designAfter(steps)).length;
 	const isDeadEnd =
 		orderSensitive.length > 0 &&
 		blockersOf(designAfter(worstFirst)).some(({cause}) => cause !== undefined);
-	const resolvesDeadEnd = (other: readonly Stage[]): boolean =>
+	const resolvesDeadEnd = (other: readonly RepairStep[]): boolean =>
 		isDeadEnd && countBlockersLeft(other) === 0;
 	const reordered = (
 		mayBeCheaper || isDeadEnd ? listRepairableBlockers(designAfter(corrections), blockersOf) : []
@@ -70,7 +79,7 @@ export function neededStages(search: Search, blockersOf: Blockers): readonly Sta
 			resolvesDeadEnd(other) || isWorthReordering(designAfter(other), designAfter(worstFirst)),
 	);
 	// A misconfiguration that does not block is also tried first, since the other steps may otherwise buy parts to work around it.
-	const riskCorrections = slipStages(
+	const riskCorrections = findCorrectionSteps(
 		searchFrom(designAfter(corrections), search),
 		NEEDED_STEPS_MAX,
 	);
@@ -83,7 +92,7 @@ export function neededStages(search: Search, blockersOf: Blockers): readonly Sta
 			countBlockersLeft(a) - countBlockersLeft(b) ||
 			weightOfSet(designAfter(a)) - weightOfSet(designAfter(b)),
 	);
-	const isBetterBuy = (other: readonly Stage[]): boolean =>
+	const isBetterBuy = (other: readonly RepairStep[]): boolean =>
 		countBlockersLeft(other) <= countBlockersLeft(cheapest) &&
 		isWorthMore(designAfter(other), designAfter(cheapest));
 	return reordered.find(isBetterBuy) ?? cheapest;
@@ -91,21 +100,22 @@ export function neededStages(search: Search, blockersOf: Blockers): readonly Sta
 
 /** Whether another order saves at least the price of a switch, without a lower score. Otherwise the worst blocker stays first. */
 const isWorthReordering = (other: Variant, worstFirst: Variant): boolean =>
-	weightOfSet(worstFirst) - weightOfSet(other) >= weightOf({switches: 1}) - weightOf() &&
+	weightOfSet(worstFirst) - weightOfSet(other) >=
+		purchaseWeightOf({switches: 1}) - purchaseWeightOf() &&
 	scoreGain(worstFirst.judgement, other.judgement) >= 0;
 
 /**
  * A recommended step may happen to remove a blocker, and is then needed. Returns the needed steps plus the recommended ones up to the last such step, or
  * `undefined` if there is none.
  */
-export function withLiftingStages(
-	search: Search,
-	{needed, recommended}: Planned,
-	blockersOf: Blockers,
-): readonly Stage[] | undefined {
+export function withUnblockingSteps(
+	search: RepairSearch,
+	{needed, recommended}: PlannedSteps,
+	blockersOf: ListBlockers,
+): readonly RepairStep[] | undefined {
 	const last = recommended.findLastIndex(({before, after}) =>
 		blockersOf(before).some(
-			blocker => isFatal(blocker) && !leftOf(blocker, after.judgement).some(isFatal),
+			blocker => isFatal(blocker) && !listRemainingFindings(blocker, after.judgement).some(isFatal),
 		),
 	);
 	return last === -1
@@ -118,10 +128,10 @@ export function withLiftingStages(
  * steps if a blocker has no repair and the cluster has to be split.
  */
 function addRemainingSteps(
-	search: Search,
-	first: readonly Stage[],
-	blockersOf: Blockers,
-): readonly Stage[] {
+	search: RepairSearch,
+	first: readonly RepairStep[],
+	blockersOf: ListBlockers,
+): readonly RepairStep[] {
 	const steps = [...first];
 	const unrepairableIds = new Set<string>();
 	while (steps.length < NEEDED_STEPS_MAX) {
@@ -141,20 +151,24 @@ function addRemainingSteps(
 			unrepairableIds.add(finding.id);
 		}
 	}
-	return withoutSpare(search, steps, blockersOf);
+	return withoutRedundantChanges(search, steps, blockersOf);
 }
 
 /** Blockers that only cut users off from running guests (the cause `users`) come last, so that the more urgent repairs get the spare ports. */
-const listRepairableBlockers = (variant: Variant, blockersOf: Blockers): readonly Finding[] =>
+const listRepairableBlockers = (variant: Variant, blockersOf: ListBlockers): readonly Finding[] =>
 	blockersOf(variant)
 		.filter(finding => wantsRepair(finding, variant.judgement))
 		.toSorted((a, b) => Number(a.cause === 'users') - Number(b.cause === 'users'));
 
-function findStepFor(search: Search, before: Variant, finding: Finding): Stage | undefined {
-	const wanted = {finding, tierMax: RUNGS.lastResort, isUrgent: true};
+function findStepFor(
+	search: RepairSearch,
+	before: Variant,
+	finding: Finding,
+): RepairStep | undefined {
+	const wanted = {finding, tierMax: COST_TIERS.lastResort, isUrgent: true};
 	const after =
 		reuseBaseRepair(search, before, finding) ?? findRepair(searchFrom(before, search), wanted);
-	return after && stageOf(search, finding, [before, after]);
+	return after && makeRepairStep(search, finding, [before, after]);
 }
 
 /** Whether the changes between two designs are free, and leave the cost of every failure as it was. */
@@ -166,7 +180,11 @@ const hasSameCosts = (before: Variant, after: Variant): boolean =>
  * Saves a search: if every failure still costs what it did in the search's base design, the repair that was found there is tried again. Returns
  * `undefined` if there is no such repair, or if it is not enough here.
  */
-function reuseBaseRepair(search: Search, before: Variant, finding: Finding): Variant | undefined {
+function reuseBaseRepair(
+	search: RepairSearch,
+	before: Variant,
+	finding: Finding,
+): Variant | undefined {
 	const {base, repairs} = search;
 	const isEquivalent = finding.cause !== undefined && hasSameCosts(base, before);
 	const counterpart = isEquivalent

@@ -1,6 +1,6 @@
 /** Advice for a cluster in which a few HA guests cost all the others a reset. */
 import {oneOrMany} from '../../core/text.ts';
-import {named} from '../../judge/advice/_repair.ts';
+import {formatNamesBriefly} from '../../judge/advice/_repair.ts';
 import {losesQuorum, readEffect, type Row} from '../../judge/impact/index.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
@@ -19,7 +19,7 @@ export function needlessHaAdvice(network: Network, rows: readonly Row[]): string
 	if (!isArmed || !isAnyHit || managed.length > others.length || !rows.some(resetsOnly)) {
 		return null;
 	}
-	const names = named(managed.map(({name}) => name));
+	const names = formatNamesBriefly(managed.map(({name}) => name));
 	const [needs, them] = [oneOrMany(managed, 'needs', 'need'), oneOrMany(managed, 'it', 'them')];
 	return `If ${names} ${needs} no automatic restart, take ${them} out of HA (free). Nodes without HA guests are not reset when they lose quorum.`;
 }

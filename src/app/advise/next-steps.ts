@@ -3,10 +3,10 @@
  * without a repair add "untried" steps: open questions, and advice that no forecast can try.
  */
 import {formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
-import {manualTakeover} from '../../judge/advice/general/_general-advice.ts';
-import {pairTakeover} from '../../judge/advice/general/_pair-takeover.ts';
+import {describeManualTakeover} from '../../judge/advice/general/_general-advice.ts';
+import {describePairTakeover} from '../../judge/advice/general/_pair-takeover.ts';
 import {listPurchases} from '../../judge/advice/_proposal.ts';
-import {correctSlip} from '../../judge/advice/slips/correct-slip.ts';
+import {correctMisconfiguration} from '../../judge/advice/slips/correct-slip.ts';
 import {adviceForTwoMs} from '../../judge/checks/latency/_way-out.ts';
 import {isLatencyUnknown} from '../../judge/scoring/answers/standing.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
@@ -16,33 +16,33 @@ import {
 	gistOf,
 	mainText,
 	missesTwoMs,
-	rowsOf,
-	toActOn,
+	rowsOfFinding,
+	listOpenFindings,
 	UNTESTED,
 } from '../../judge/scoring/findings/read.ts';
 import {adviceIn} from '../../judge/scoring/findings/untried.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {type NextStep, NOT_SIMULATED, RECOMMENDED_MAX} from '../../judge/scoring/next-steps.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {pendingSplit} from './after-split.ts';
+import {findPendingSplit} from './after-split.ts';
 import {isFree} from './effort.ts';
 import type {RepairPlan} from './plan-repairs.ts';
-import {isMadeFor, lifts} from './planned-repair.ts';
-import type {Stage} from './stages.ts';
+import {isMadeFor, resolvesFinding} from './planned-repair.ts';
+import type {RepairStep} from './stages.ts';
 import {
 	isGone,
 	isOpenLatency,
 	isStillTrue,
-	leftOf,
+	listRemainingFindings,
 	needsManualStep,
-	sideEffectsOf,
-	twinOf,
-	wayOutFinding,
+	listSideEffects,
+	findCounterpartFinding,
+	findTwoMsFinding,
 } from './repair-outcome.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {isGuess} from '../../report/summary/findings.ts';
-import {switchesOf} from '../../judge/checks/_switches.ts';
-import {drawbacksOf} from './drawbacks.ts';
+import {readOutcomeFlags} from '../../judge/checks/_switches.ts';
+import {describeStepDrawbacks} from './drawbacks.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 
 type Need = NextStep['need'];
@@ -55,7 +55,7 @@ type WithRemedies = Judgement & {
 };
 
 /** There is no plan for a design that is too large to search, or that only an earlier version could read. */
-export function nextStepsOf(
+export function buildNextSteps(
 	network: Network,
 	judgement: WithRemedies,
 	plan: RepairPlan | null,
@@ -82,7 +82,7 @@ export function nextStepsOf(
 				findings: [finding.id],
 			}));
 		});
-	const split = pendingSplit(judgement.findings, network);
+	const split = findPendingSplit(judgement.findings, network);
 	const isSplitStep = (finding: Finding, need: Need) =>
 		finding === split?.finding && need === split.need;
 	const untriedNeeded = untried(
@@ -130,9 +130,12 @@ function withProvenRemovals(
 	proof: Judgement | undefined,
 ): readonly NextStep[] {
 	const blocks = ({state}: Finding): boolean => state === 'blocks';
-	const removedIds = toActOn(judgement)
+	const removedIds = listOpenFindings(judgement)
 		.filter(
-			finding => proof !== undefined && blocks(finding) && !leftOf(finding, proof).some(blocks),
+			finding =>
+				proof !== undefined &&
+				blocks(finding) &&
+				!listRemainingFindings(finding, proof).some(blocks),
 		)
 		.filter(({id}) => needed.every(({findings}) => !findings.includes(id)))
 		.map(({id}) => id);
@@ -150,10 +153,10 @@ function findRepresentative(
 	others: readonly Finding[],
 	after: Judgement,
 ): Finding {
-	const counterpart = twinOf(finding, after);
+	const counterpart = findCounterpartFinding(finding, after);
 	const hasNewCause = counterpart?.cause !== undefined && counterpart.cause !== finding.cause;
 	const isRepresentative = (other: Finding): boolean =>
-		other.cause === counterpart?.cause && twinOf(other, after) === counterpart;
+		other.cause === counterpart?.cause && findCounterpartFinding(other, after) === counterpart;
 	return (hasNewCause ? others.find(isRepresentative) : undefined) ?? finding;
 }
 
@@ -176,13 +179,15 @@ function chooseRecommended(
 	tried: readonly NextStep[],
 	judgement: Judgement,
 ): readonly NextStep[] {
-	const miss = wayOutFinding(judgement);
+	const miss = findTwoMsFinding(judgement);
 	const isOfMiss = ({reasonOf}: NextStep): number => Number(reasonOf === miss?.id);
 	const best = advised
 		.toSorted((a, b) => isOfMiss(b) - isOfMiss(a) || Number(b.isFree) - Number(a.isFree))
 		.slice(0, Math.max(0, RECOMMENDED_MAX - tried.length));
 	const chosen = advised.filter(step => best.includes(step));
-	const corrections = tried.filter(({change = ''}) => change.split(':')[0] === correctSlip.id);
+	const corrections = tried.filter(
+		({change = ''}) => change.split(':')[0] === correctMisconfiguration.id,
+	);
 	return [
 		...corrections,
 		...chosen.filter(step => step.isFree),
@@ -205,7 +210,7 @@ function isWorthAStep(finding: Finding, judgement: Judgement): boolean {
 		state === 'to-decide' &&
 		(isSevere ||
 			isOfHostNames(finding) ||
-			finding === wayOutFinding(judgement) ||
+			finding === findTwoMsFinding(judgement) ||
 			needsManualStep(finding, judgement))
 	);
 }
@@ -219,8 +224,8 @@ function describeAfterNeeded(
 	covered: ReadonlySet<string>,
 ): Pick<Judgement, 'afterNeededSteps'> {
 	const after = proof?.after ?? unblocked.judgement;
-	const left = toActOn(after);
-	const unrepaired = toActOn(judgement).find(
+	const left = listOpenFindings(after);
+	const unrepaired = listOpenFindings(judgement).find(
 		finding => finding.state === 'blocks' && !covered.has(finding.id),
 	);
 	// That nothing was run blocks a proof, but no forecast.
@@ -239,13 +244,13 @@ function describeAfterNeeded(
 }
 
 function toNextSteps(
-	repairStep: Stage,
+	repairStep: RepairStep,
 	plan: RepairPlan,
 	judgement: Judgement,
 ): readonly NextStep[] {
 	const need = plan.needed.includes(repairStep) ? 'needed' : 'recommended';
 	const {finding, proposals, before} = repairStep;
-	const resolved = judgement.findings.filter(other => lifts(repairStep, other));
+	const resolved = judgement.findings.filter(other => resolvesFinding(repairStep, other));
 	const shown = resolved.find(other => isMadeFor(repairStep, other));
 	const reason =
 		shown === undefined
@@ -264,7 +269,7 @@ function toNextSteps(
 		...(sideEffectReason(repairStep, index) ?? reason),
 		...listPurchases([proposal]),
 		isFree: isFree({proposals: [proposal]}),
-		...drawbacksOf(proposal, repairStep, plan),
+		...describeStepDrawbacks(proposal, repairStep, plan),
 		findings: resolved.map(({id}) => id),
 		removes: resolved.filter(other => isRemovedBy(index, other)).map(({id}) => id),
 		kind: 'repair',
@@ -275,20 +280,21 @@ function toNextSteps(
 
 /** A further change of a repair may only undo a side effect of those before it. That is then its reason. */
 function sideEffectReason(
-	{finding, before, between, after}: Stage,
+	{finding, before, between, after}: RepairStep,
 	index: number,
 ): Pick<NextStep, 'why' | 'reasonOf' | 'laterRisk'> | null {
 	const {judgement} = between[index - 1] ?? {};
 	if (
 		judgement === undefined ||
-		leftOf(finding, judgement).some(({cause}) => cause === finding.cause)
+		listRemainingFindings(finding, judgement).some(({cause}) => cause === finding.cause)
 	) {
 		return null;
 	}
-	const harms = sideEffectsOf(before.judgement, judgement);
+	const harms = listSideEffects(before.judgement, judgement);
 	const next = (between[index] ?? after).judgement;
 	const harm =
-		harms.find(effect => !leftOf(effect, next).some(({id}) => id === effect.id)) ?? harms[0];
+		harms.find(effect => !listRemainingFindings(effect, next).some(({id}) => id === effect.id)) ??
+		harms[0];
 	return harm === undefined
 		? null
 		: {why: describeReason(harm, judgement), reasonOf: null, laterRisk: harm.id};
@@ -301,10 +307,10 @@ function withWorkaround(
 ): readonly NextStep[] {
 	const workaround = judgement.findings.some(other => needsManualStep(other, judgement))
 		? null
-		: pairTakeover(network);
+		: describePairTakeover(network);
 	const lacksVotes = (other: Finding): boolean =>
-		rowsOf(other, judgement).some(({part, cause}) => part === 'node' && cause === 'votes');
-	const finding = workaround === null ? undefined : toActOn(judgement).find(lacksVotes);
+		rowsOfFinding(other, judgement).some(({part, cause}) => part === 'node' && cause === 'votes');
+	const finding = workaround === null ? undefined : listOpenFindings(judgement).find(lacksVotes);
 	const third =
 		finding &&
 		steps.find(({kind, findings}) => kind !== 'question' && findings.includes(finding.id));
@@ -354,12 +360,12 @@ function untriedStep(
 		return [{...advice, text: adviceForTwoMs(built.network), toBuy: [], drawback: null}];
 	}
 	if (needsManualStep(finding, judgement)) {
-		const rows = rowsOf(finding, built.judgement).filter(
+		const rows = rowsOfFinding(finding, built.judgement).filter(
 			({resumesByHand}) => resumesByHand === true,
 		);
-		const {text, danger} = manualTakeover(
+		const {text, danger} = describeManualTakeover(
 			built.network,
-			rows.length > 0 ? rows : rowsOf(finding, judgement),
+			rows.length > 0 ? rows : rowsOfFinding(finding, judgement),
 		);
 		return [{...advice, text, isFree: true, drawback: danger}];
 	}
@@ -373,12 +379,12 @@ function describeReason(finding: Finding, judgement: Judgement): string {
 	const {id, unanswered, checks} = finding;
 	const {gate, values = {}} = judgement.checks.find(check => check.id === id) ?? {};
 	const isOfLoad = id === 'ring-under-load' || id === 'ring-and-storage';
-	const isOfLimit = gate === true && switchesOf({values}).resetsNodes !== true;
+	const isOfLimit = gate === true && readOutcomeFlags({values}).resetsNodes !== true;
 	if (
 		!isOfLoad ||
 		isOfLimit ||
-		(unanswered === true && switchesOf({values}).unlimited !== true) ||
-		switchesOf({values}).isOneSegment === true
+		(unanswered === true && readOutcomeFlags({values}).unlimited !== true) ||
+		readOutcomeFlags({values}).isOneSegment === true
 	) {
 		return gistOf(finding, judgement);
 	}

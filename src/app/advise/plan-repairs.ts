@@ -4,32 +4,38 @@
  */
 
 import {REPAIRED_NOTES} from '../../judge/advice/_problems.ts';
-import {RUNGS} from '../../judge/advice/_purchase.ts';
+import {COST_TIERS} from '../../judge/advice/_purchase.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, missesTwoMs, toActOn} from '../../judge/scoring/findings/read.ts';
+import {type Finding, missesTwoMs, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {RECOMMENDED_MAX} from '../../judge/scoring/next-steps.ts';
 import {isBadBuy} from './benefit.ts';
 import {isFree, weightOfSet} from './effort.ts';
 import {findRepair} from './find-repair.ts';
-import {hasToSplit, neededStages, withLiftingStages} from './needed-stages.ts';
+import {hasToSplit, findNeededSteps, withUnblockingSteps} from './needed-stages.ts';
 import {
 	acceptedIn,
 	isOpenLatency,
 	isRepaired,
-	leftOf,
+	listRemainingFindings,
 	needsManualStep,
-	twinOf,
+	findCounterpartFinding,
 	wantsRepair,
 } from './repair-outcome.ts';
-import {addedTo, type Search, searchFrom, type Variant} from './search.ts';
-import {slipStages} from './slip-stages.ts';
-import {type Blockers, type Stage, stageOf, withFreeSubstitute, withoutNeedless} from './stages.ts';
-import {isGrave, isWorthMoney, smallRungFor} from './worth-buying.ts';
+import {addedTo, type RepairSearch, searchFrom, type Variant} from './search.ts';
+import {findCorrectionSteps} from './slip-stages.ts';
+import {
+	type ListBlockers,
+	type RepairStep,
+	makeRepairStep,
+	withFreeSubstitute,
+	withoutRedundantStep,
+} from './stages.ts';
+import {isSevereRisk, isWorthMoney, smallStepTierFor} from './worth-buying.ts';
 
 export type RepairPlan = {
-	readonly needed: readonly Stage[];
-	readonly recommended: readonly Stage[];
+	readonly needed: readonly RepairStep[];
+	readonly recommended: readonly RepairStep[];
 	/** The design after the needed steps (`unblocked`), and after all steps (`final`). */
 	readonly unblocked: Variant;
 	readonly final: Variant;
@@ -38,17 +44,17 @@ export type RepairPlan = {
 };
 
 /** `judgement` is the forecast of the search's base, or a proof of it. A proof decides what blocks. */
-export function planRepairs(judgement: Judgement, search: Search): RepairPlan {
+export function planRepairs(judgement: Judgement, search: RepairSearch): RepairPlan {
 	const blockersOf = blockersBy(judgement, search.base.judgement);
 	const isRunOnly = (finding: Finding): boolean =>
-		finding.state === 'blocks' && !twinOf(finding, search.base.judgement);
-	const planFor = (needed: readonly Stage[]): RepairPlan => {
+		finding.state === 'blocks' && !findCounterpartFinding(finding, search.base.judgement);
+	const planFor = (needed: readonly RepairStep[]): RepairPlan => {
 		const left = blockersOf(needed.at(-1)?.after ?? search.base);
-		const mayBuy = left.length === 0 && !toActOn(judgement).some(isRunOnly);
+		const mayBuy = left.length === 0 && !listOpenFindings(judgement).some(isRunOnly);
 		return planAfter(search, needed, {judgement, mayBuy});
 	};
-	const first = planFor(neededStages(search, blockersOf));
-	const promoted = withLiftingStages(search, first, blockersOf);
+	const first = planFor(findNeededSteps(search, blockersOf));
+	const promoted = withUnblockingSteps(search, first, blockersOf);
 	const plan = promoted === undefined ? first : planFor(promoted);
 	const simpler = withFreeSubstitute(search, plan, blockersOf);
 	const other = simpler && planFor(simpler);
@@ -57,28 +63,28 @@ export function planRepairs(judgement: Judgement, search: Search): RepairPlan {
 
 /** Completes a plan by adding the recommended steps to the needed ones. */
 export function planAfter(
-	search: Search,
-	needed: readonly Stage[],
+	search: RepairSearch,
+	needed: readonly RepairStep[],
 	{judgement, mayBuy}: {readonly judgement: Judgement; readonly mayBuy: boolean},
 ): RepairPlan {
 	const unblocked = needed.at(-1)?.after ?? search.base;
 	const reservedPlaces = countReservedPlaces(judgement, unblocked.judgement);
 	const countMax = hasToSplit(unblocked) ? 0 : RECOMMENDED_MAX - reservedPlaces;
 	const suggested = findRecommendedSteps(searchFrom(unblocked, search), {countMax, mayBuy});
-	const recommended = withoutNeedless(search, suggested);
+	const recommended = withoutRedundantStep(search, suggested);
 	return {needed, recommended, unblocked, final: recommended.at(-1)?.after ?? unblocked};
 }
 
 /** Whether the short list of recommended steps has to keep a place for a manual takeover, or for the ping that would answer the latency question. */
 const needsPlaceForAdvice = (judgement: Judgement): boolean =>
-	toActOn(judgement).some(
+	listOpenFindings(judgement).some(
 		finding => needsManualStep(finding, judgement) || isOpenLatency(finding, judgement),
 	) || judgement.answers.latency?.mark === 'unknown';
 
 /** Advice on how to meet 2 ms gets a place too, since no forecast may be able to try it. That advice includes the ping. */
 function countReservedPlaces(judgement: Judgement, unblocked: Judgement): number {
 	return missesTwoMs(unblocked)
-		? 1 + Number(toActOn(judgement).some(finding => needsManualStep(finding, judgement)))
+		? 1 + Number(listOpenFindings(judgement).some(finding => needsManualStep(finding, judgement)))
 		: Number(needsPlaceForAdvice(judgement));
 }
 
@@ -86,15 +92,17 @@ function countReservedPlaces(judgement: Judgement, unblocked: Judgement): number
  * Returns a function that lists what still blocks in a forecast. That includes a finding which the forecast takes for a mere risk, but which the runs in
  * `judgement` have shown to block.
  */
-export function blockersBy(judgement: Judgement, forecast: Judgement): Blockers {
-	const shown = toActOn(judgement).filter(isFatal);
-	const counterparts = shown.flatMap(finding => twinOf(finding, forecast) ?? []);
+export function blockersBy(judgement: Judgement, forecast: Judgement): ListBlockers {
+	const shown = listOpenFindings(judgement).filter(isFatal);
+	const counterparts = shown.flatMap(finding => findCounterpartFinding(finding, forecast) ?? []);
 	const proven = new Set(counterparts.filter(({state}) => state !== 'blocks').map(({id}) => id));
-	const isReady = toActOn(judgement).every(({state}) => state !== 'blocks');
+	const isReady = listOpenFindings(judgement).every(({state}) => state !== 'blocks');
 	return variant =>
 		isReady
 			? []
-			: toActOn(variant.judgement).filter(({id, state}) => state === 'blocks' || proven.has(id));
+			: listOpenFindings(variant.judgement).filter(
+					({id, state}) => state === 'blocks' || proven.has(id),
+				);
 }
 
 /**
@@ -102,26 +110,29 @@ export function blockersBy(judgement: Judgement, forecast: Judgement): Blockers 
  * that removes a risk to every guest or to data, if there is one. Without `mayBuy`, all steps are free.
  */
 function findRecommendedSteps(
-	search: Search,
+	search: RepairSearch,
 	{countMax, mayBuy}: {readonly countMax: number; readonly mayBuy: boolean},
-): readonly Stage[] {
-	const steps = [...slipStages(search, countMax)];
+): readonly RepairStep[] {
+	const steps = [...findCorrectionSteps(search, countMax)];
 	const tried = new Set<string>();
 	const current = (): Variant => steps.at(-1)?.after ?? search.base;
 	const count = (): number => addedTo(search.base, current()).proposals.length;
 	const addStep = (isPurchase: boolean): boolean => {
 		const before = current();
 		for (const finding of listRisks(before.judgement).filter(
-			risk => !isPurchase || isGrave(risk),
+			risk => !isPurchase || isSevereRisk(risk),
 		)) {
 			const key = `${finding.id} ${isPurchase}`;
-			const wanted = isPurchase ? RUNGS.feature : smallRungFor(finding, before);
-			const tierMax = mayBuy && isWorthMoney(finding, before) ? wanted : RUNGS.free;
+			const wanted = isPurchase ? COST_TIERS.feature : smallStepTierFor(finding, before);
+			const tierMax = mayBuy && isWorthMoney(finding, before) ? wanted : COST_TIERS.free;
 			const after = tried.has(key)
 				? undefined
-				: findRepair({...search, base: before}, {finding, tierMax, isUrgent: isGrave(finding)});
+				: findRepair(
+						{...search, base: before},
+						{finding, tierMax, isUrgent: isSevereRisk(finding)},
+					);
 			tried.add(key);
-			const step = after && stageOf(search, finding, [before, after]);
+			const step = after && makeRepairStep(search, finding, [before, after]);
 			if (step !== undefined && isWorthIt(step, countMax - count())) {
 				const free = findFreeStepInstead(search, step, countMax - count());
 				steps.push(free ?? step);
@@ -145,22 +156,24 @@ function findRecommendedSteps(
 
 /** Returns the free repair of another risk that this purchase would also remove. It goes first, since the owner may decide against the purchase. */
 function findFreeStepInstead(
-	search: Search,
-	purchase: Stage,
+	search: RepairSearch,
+	purchase: RepairStep,
 	placesLeft: number,
-): Stage | undefined {
+): RepairStep | undefined {
 	const {before} = purchase;
-	const risks = (isFree(purchase) ? [] : toActOn(before.judgement)).filter(
-		risk => risk !== purchase.finding && leftOf(risk, purchase.after.judgement).length === 0,
+	const risks = (isFree(purchase) ? [] : listOpenFindings(before.judgement)).filter(
+		risk =>
+			risk !== purchase.finding &&
+			listRemainingFindings(risk, purchase.after.judgement).length === 0,
 	);
 	for (const finding of risks) {
 		const after = findRepair(
 			{...search, base: before},
-			{finding, tierMax: RUNGS.free, isUrgent: true},
+			{finding, tierMax: COST_TIERS.free, isUrgent: true},
 		);
 		const fits = after !== undefined && addedTo(before, after).proposals.length <= placesLeft;
 		if (fits && isRepaired(finding, before.judgement, after.judgement)) {
-			return stageOf(search, finding, [before, after]);
+			return makeRepairStep(search, finding, [before, after]);
 		}
 	}
 	return undefined;
@@ -170,13 +183,14 @@ function findFreeStepInstead(
  * A purchase has to remove the risk, while a free step may just make it smaller. A step that needs a feature which the present switches may lack, such
  * as QoS, is not recommended.
  */
-function isWorthIt(step: Stage, placesLeft: number): boolean {
+function isWorthIt(step: RepairStep, placesLeft: number): boolean {
 	const {finding, proposals, before, after} = step;
 	const removesRisk =
 		isRepaired(finding, before.judgement, after.judgement) ||
-		leftOf(finding, after.judgement).every(({cause}) => cause !== finding.cause);
+		listRemainingFindings(finding, after.judgement).every(({cause}) => cause !== finding.cause);
 	const needsUnknownFeature = proposals.some(
-		({costTierMin: rungMin, purchase}) => rungMin === RUNGS.feature && (purchase.switches ?? 0) === 0,
+		({costTierMin: rungMin, purchase}) =>
+			rungMin === COST_TIERS.feature && (purchase.switches ?? 0) === 0,
 	);
 	return (
 		proposals.length <= placesLeft &&
@@ -187,7 +201,7 @@ function isWorthIt(step: Stage, placesLeft: number): boolean {
 
 /** The findings that may get a recommended step, the worst first. */
 function listRisks(judgement: Judgement): readonly Finding[] {
-	const open = toActOn(judgement)
+	const open = listOpenFindings(judgement)
 		.filter(({state}) => state === 'to-decide')
 		.sort((a, b) => urgencyOf(b) - urgencyOf(a) || (b.scoreCost ?? 0) - (a.scoreCost ?? 0));
 	const notes = judgement.findings.filter(({id}) => id in REPAIRED_NOTES);
@@ -204,5 +218,5 @@ function urgencyOf(finding: Finding): number {
 	if (finding.harm === 'data') {
 		return 3;
 	}
-	return finding.id === 'ring-under-load' ? 2 : Number(isGrave(finding));
+	return finding.id === 'ring-under-load' ? 2 : Number(isSevereRisk(finding));
 }

@@ -2,20 +2,28 @@
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, UNTESTED} from '../../judge/scoring/findings/read.ts';
 import type {RepairPlan} from './plan-repairs.ts';
-import {isGoodEnough, leftOf, makesSmaller, twinOf} from './repair-outcome.ts';
-import {type Search, type Variant, withChanges} from './search.ts';
-import type {Stage} from './stages.ts';
+import {
+	isGoodEnough,
+	listRemainingFindings,
+	makesSmaller,
+	findCounterpartFinding,
+} from './repair-outcome.ts';
+import {type RepairSearch, type Variant, withChanges} from './search.ts';
+import type {RepairStep} from './stages.ts';
 import {isOfOnlySite} from './still-lost.ts';
 
 /** Whether the step was made for this finding of the unchanged design. */
-export const isMadeFor = ({finding, before}: Stage, original: Finding): boolean =>
-	twinOf(original, before.judgement)?.id === finding.id;
+export const isMadeFor = ({finding, before}: RepairStep, original: Finding): boolean =>
+	findCounterpartFinding(original, before.judgement)?.id === finding.id;
 
 /** Whether the step was made for this finding of the unchanged design, or happens to remove it or to stop it from blocking. */
-export function lifts(step: Stage, original: Finding): boolean {
+export function resolvesFinding(step: RepairStep, original: Finding): boolean {
 	const counterpart =
-		original.state === 'note' ? undefined : twinOf(original, step.before.judgement);
-	const rest = counterpart === undefined ? [original] : leftOf(counterpart, step.after.judgement);
+		original.state === 'note' ? undefined : findCounterpartFinding(original, step.before.judgement);
+	const rest =
+		counterpart === undefined
+			? [original]
+			: listRemainingFindings(counterpart, step.after.judgement);
 	const isUnblocked = counterpart !== undefined && isFatal(counterpart) && !rest.some(isFatal);
 	return (
 		original.id !== UNTESTED &&
@@ -25,19 +33,21 @@ export function lifts(step: Stage, original: Finding): boolean {
 }
 
 /** Returns the design after the first step that resolves the finding. The earlier steps are included only if it does not work without them. */
-export function plannedRepair(
+export function findPlannedRepair(
 	finding: Finding,
 	{needed, recommended}: RepairPlan,
-	search: Search,
+	search: RepairSearch,
 ): Variant | undefined {
-	const resolving = [...needed, ...recommended].filter(candidate => lifts(candidate, finding));
+	const resolving = [...needed, ...recommended].filter(candidate =>
+		resolvesFinding(candidate, finding),
+	);
 	// One step may only change what a check finds, and leave it to a later step to remove that.
 	const step = resolving.find(candidate => !isStillFound(finding, candidate.after)) ?? resolving[0];
 	if (step === undefined || step.before.proposals.length === 0) {
 		return step?.after;
 	}
 	const {judgement} = search.base;
-	const counterpart = twinOf(finding, judgement) ?? finding;
+	const counterpart = findCounterpartFinding(finding, judgement) ?? finding;
 	const alone = withChanges(search, step.proposals);
 	const works =
 		alone !== undefined &&

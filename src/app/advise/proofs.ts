@@ -30,5 +30,5 @@ export function proverFor(design: Design, simulate: Simulate): Prover {
 	};
 }
 
-export const isReady = ({judgement: {verdict}}: Pick<Variant, 'judgement'>): boolean =>
+export const isVariantReady = ({judgement: {verdict}}: Pick<Variant, 'judgement'>): boolean =>
 	verdict === 'ready' || verdict === 'ready-with-risks';

@@ -2,24 +2,24 @@
  * Tests the needed steps of a plan in the simulator. A blocker that only runs show may disappear with one of the steps, or may need a step that the
  * forecast does not ask for. So the fewest steps that the forecast allows are simulated first, and more are added while something blocks.
  */
-import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
+import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {budgetFor} from './budget.ts';
-import {hasToSplit, neededStages} from './needed-stages.ts';
+import {hasToSplit, findNeededSteps} from './needed-stages.ts';
 import {blockersBy, planAfter, type RepairPlan} from './plan-repairs.ts';
-import {isReady, type Prover} from './proofs.ts';
-import {leftOf} from './repair-outcome.ts';
-import {type Search, searchFrom, type Variant} from './search.ts';
-import {type Stage, withoutChange} from './stages.ts';
+import {isVariantReady, type Prover} from './proofs.ts';
+import {listRemainingFindings} from './repair-outcome.ts';
+import {type RepairSearch, searchFrom, type Variant} from './search.ts';
+import {type RepairStep, withoutChange} from './stages.ts';
 
-type Steps = readonly Stage[];
+type Steps = readonly RepairStep[];
 
 type Trial = {readonly steps: Steps; readonly judgement: Judgement};
 
 type Request = {
 	/** The simulated proof of the unchanged design. */
 	readonly before: Judgement;
-	readonly search: Search;
+	readonly search: RepairSearch;
 	readonly prove: Prover;
 };
 
@@ -55,10 +55,10 @@ const blocks = ({state}: Finding): boolean => state === 'blocks';
 
 /** Whether the forecast finds no blocker after these steps, apart from those that the runs of the unchanged design have disproved. */
 function mayBeReady(work: Work, steps: Steps): boolean {
-	const overruled = toActOn(work.search.base.judgement).filter(
-		finding => blocks(finding) && !leftOf(finding, work.before).some(blocks),
+	const overruled = listOpenFindings(work.search.base.judgement).filter(
+		finding => blocks(finding) && !listRemainingFindings(finding, work.before).some(blocks),
 	);
-	return toActOn(designAfter(work, steps).judgement)
+	return listOpenFindings(designAfter(work, steps).judgement)
 		.filter(blocks)
 		.every(({id}) => overruled.some(finding => finding.id === id));
 }
@@ -98,14 +98,14 @@ async function simulateTrial(work: Work, steps: Steps): Promise<Trial | null> {
 
 /** Adds the repairs of what a proof shows to block. Returns `null` if they do not make the design ready. */
 async function extendUntilReady(work: Work, trial: Trial): Promise<Trial | null> {
-	if (isReady(trial)) {
+	if (isVariantReady(trial)) {
 		return trial;
 	}
 	const end = designAfter(work, trial.steps);
 	const more =
 		work.left.proofs === 0
 			? []
-			: neededStages(searchFrom(end, work.search), blockersBy(trial.judgement, end.judgement));
+			: findNeededSteps(searchFrom(end, work.search), blockersBy(trial.judgement, end.judgement));
 	const next = more.length === 0 ? null : await simulateTrial(work, [...trial.steps, ...more]);
 	return next && extendUntilReady(work, next);
 }
@@ -113,7 +113,7 @@ async function extendUntilReady(work: Work, trial: Trial): Promise<Trial | null>
 async function withoutSpareChanges(work: Work, ready: Trial): Promise<Trial> {
 	for (const shorter of shorterLists(work, ready.steps)) {
 		const trial = await simulateTrial(work, shorter);
-		if (trial !== null && isReady(trial)) {
+		if (trial !== null && isVariantReady(trial)) {
 			return withoutSpareChanges(work, trial);
 		}
 	}

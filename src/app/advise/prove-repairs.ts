@@ -2,33 +2,33 @@
  * Builds sets of changes after which the forecast finds no blocker, and proves each set in the simulator. What such a proof finds is repaired in turn.
  * The first set is the result's list of next steps.
  */
-import {blockingProblems, type Flaw} from '../../judge/advice/_problems.ts';
+import {listBlockingProblems, type ProblemToRepair} from '../../judge/advice/_problems.ts';
 import type {WorkerPool} from '../../judge/explore/run/worker-pool.types.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
+import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {isSimulated} from '../../engines/simulator/lacks.ts';
 import {specOf} from '../../model/design/load-design.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Design} from '../design/design.ts';
-import {type Budget, budgetFor} from './budget.ts';
-import {includes, isOutOfProportion, isWaste} from './effort.ts';
+import {type RepairSearchBudget, budgetFor} from './budget.ts';
+import {includesChanges, isOutOfProportion, isWaste} from './effort.ts';
 import {findRepair, findRepairs} from './find-repair.ts';
-import {isReady, type Prover, proverFor} from './proofs.ts';
+import {isVariantReady, type Prover, proverFor} from './proofs.ts';
 import {provePlan} from './prove-plan.ts';
-import {repairsOf} from './remedies.ts';
+import {findRepairsByFinding} from './remedies.ts';
 import {
 	isRepaired,
 	isUnblocked,
 	makesSmaller,
 	needsManualStep,
-	spoiledAnswers,
-	twinOf,
+	listSpoiledAnswers,
+	findCounterpartFinding,
 } from './repair-outcome.ts';
-import {type Search, searchFrom, tryRepairs, type Variant} from './search.ts';
-import {RUNGS} from '../../judge/advice/_purchase.ts';
+import {type RepairSearch, searchFrom, tryRepairs, type Variant} from './search.ts';
+import {COST_TIERS} from '../../judge/advice/_purchase.ts';
 import {planAroundSplit} from './after-split.ts';
-import {isAllowedAtHome, smallRungFor} from './worth-buying.ts';
+import {isAllowedAtHome, smallStepTierFor} from './worth-buying.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 
 type Request = {
@@ -40,7 +40,7 @@ type Request = {
 };
 
 export type Candidate = Variant & {
-	readonly problems: readonly Flaw[];
+	readonly problems: readonly ProblemToRepair[];
 	/** The design text that was proven, or `null` if only the forecast has judged it. */
 	readonly text: string | null;
 };
@@ -58,16 +58,16 @@ export type ProvenRepairs = {
 type Remedies = ReadonlyMap<Finding, Variant>;
 
 type Work = Request & {
-	readonly budget: Budget;
+	readonly budget: RepairSearchBudget;
 	/** The search from the unchanged design, whose maps hold all forecasts. */
-	readonly search: Search;
+	readonly search: RepairSearch;
 	readonly prove: Prover;
 	readonly proven: Candidate[];
 };
 
 /** Whether a set makes the design ready, and no answer worse. */
-export const turns = (set: Variant, base: Variant): boolean =>
-	isReady(set) && spoiledAnswers(base.judgement, set.judgement).length === 0;
+export const makesReady = (set: Variant, base: Variant): boolean =>
+	isVariantReady(set) && listSpoiledAnswers(base.judgement, set.judgement).length === 0;
 
 export async function proveRepairs(request: Request): Promise<ProvenRepairs> {
 	const {text, network} = request.design;
@@ -86,7 +86,7 @@ export async function proveRepairs(request: Request): Promise<ProvenRepairs> {
 	const before = base.judgement;
 	const plan = await provePlan(planAroundSplit(before, search), {before, search, prove});
 	// The forecast's findings come first, since those that only runs show often follow from them.
-	const first = await (isReady(base)
+	const first = await (isVariantReady(base)
 		? proveRiskRepairs(work, base, plan)
 		: proveUntilReady(work, {start: isRefused ? forecast : base, base, plan}));
 	const forecasts = [...work.search.variants.values()].filter(set => isAllowed(work, set));
@@ -121,7 +121,7 @@ async function proveUntilReady(
 			break;
 		}
 		for (const set of await proveAll(work, sets)) {
-			if (turns(set, base)) {
+			if (makesReady(set, base)) {
 				ready.push(...sets.filter(({proposals}) => proposals === set.proposals));
 			} else {
 				// A set that fails as an earlier one did has not helped, so it is extended last.
@@ -132,7 +132,7 @@ async function proveUntilReady(
 		work.onProgress(ready.length, budget.suggestions);
 	}
 	return proven.filter(
-		set => plan.needed.length > 0 && turns(set, base) && includes(set, plan.unblocked),
+		set => plan.needed.length > 0 && makesReady(set, base) && includesChanges(set, plan.unblocked),
 	);
 }
 
@@ -148,7 +148,7 @@ function nextSets(
 			if (
 				proven.every(other => keyOf(other) !== keyOf(set)) &&
 				ready.every(other => !isOutOfProportion(set, other)) &&
-				[...ready, ...sets].every(other => !includes(set, other) && !isWaste(set, other))
+				[...ready, ...sets].every(other => !includesChanges(set, other) && !isWaste(set, other))
 			) {
 				sets.push(set);
 			}
@@ -179,7 +179,13 @@ function* repairsOfFirstBlocker(
 	for (const finding of firstRepair === undefined ? blockersOf(parent) : [firstRepair[0]]) {
 		const isMet = ({judgement}: Variant) => isUnblocked(finding, parent.judgement, judgement);
 		const mayUseReserve = (): boolean => found.size === 0 && hasForecasts(work);
-		const goal = {finding, isMet, isByPrice: true, tierMax: () => RUNGS.lastResort, mayUseReserve};
+		const goal = {
+			finding,
+			isMet,
+			isByPrice: true,
+			tierMax: () => COST_TIERS.lastResort,
+			mayUseReserve,
+		};
 		for (const set of hasForecasts(work) ? tryRepairs(searchFrom(parent, work.search), goal) : []) {
 			if (isMet(set) && !found.has(set)) {
 				found.add(set);
@@ -200,16 +206,16 @@ async function proveRiskRepairs(
 ): Promise<readonly Candidate[]> {
 	const {search, budget} = work;
 	const {judgement} = base;
-	const repairs = repairsOf(judgement, search);
+	const repairs = findRepairsByFinding(judgement, search);
 	const ofRuns = searchFrom(base, search);
-	const findings = [...new Set([...toActOn(judgement), ...repairs.keys()])].filter(
+	const findings = [...new Set([...listOpenFindings(judgement), ...repairs.keys()])].filter(
 		finding => !needsManualStep(finding, judgement),
 	);
 	const single = findings.flatMap(finding => {
 		const goal = {
 			finding,
 			isMet: () => true,
-			tierMax: () => RUNGS.lastResort,
+			tierMax: () => COST_TIERS.lastResort,
 			mayUseReserve: () => false,
 		};
 		const [set] = repairs.has(finding)
@@ -219,18 +225,18 @@ async function proveRiskRepairs(
 	});
 	const planned = isAllowed(work, plan.final)
 		? plan.recommended.map(({finding}) => ({
-				finding: twinOf(finding, judgement) ?? finding,
+				finding: findCounterpartFinding(finding, judgement) ?? finding,
 				set: plan.final,
 			}))
 		: [];
 	const wanted = [
 		...planned,
-		...single.filter(({set}) => planned.length === 0 || !includes(plan.final, set)),
+		...single.filter(({set}) => planned.length === 0 || !includesChanges(plan.final, set)),
 	];
 	const sets = [...new Map(wanted.map(({set}) => [keyOf(set), set])).values()];
 	return (await proveAll(work, sets.slice(0, budget.suggestions))).filter(
 		proof =>
-			isReady(proof) &&
+			isVariantReady(proof) &&
 			wanted.some(
 				({finding, set}) =>
 					keyOf(set) === keyOf(proof) &&
@@ -241,13 +247,13 @@ async function proveRiskRepairs(
 }
 
 /** Returns a repair with small parts for a failure that a home cluster may accept. The next steps leave such purchases out. */
-function optionalPurchase(search: Search, shown: Finding): Variant | undefined {
+function optionalPurchase(search: RepairSearch, shown: Finding): Variant | undefined {
 	const {base} = search;
-	const finding = twinOf(shown, base.judgement);
+	const finding = findCounterpartFinding(shown, base.judgement);
 	return finding !== undefined && isAllowedAtHome(finding, base)
 		? findRepair(searchFrom(base, search), {
 				finding,
-				tierMax: smallRungFor(finding, base),
+				tierMax: smallStepTierFor(finding, base),
 				isUrgent: false,
 			})
 		: undefined;
@@ -262,14 +268,15 @@ async function proveAll(work: Work, sets: readonly Variant[]): Promise<readonly 
 
 const candidateOf = (variant: Variant, text: string | null): Candidate => ({
 	...variant,
-	problems: blockingProblems(variant.design.network, variant.judgement),
+	problems: listBlockingProblems(variant.design.network, variant.judgement),
 	text,
 });
 
 const hasForecasts = ({search, budget}: Work): boolean =>
 	search.variants.size < budget.forecastsInAll;
 
-const blockersOf = ({judgement}: Variant): readonly Finding[] => toActOn(judgement).filter(isFatal);
+const blockersOf = ({judgement}: Variant): readonly Finding[] =>
+	listOpenFindings(judgement).filter(isFatal);
 
 const isAllowed = ({alone}: Request, {proposals}: Variant): boolean =>
 	!alone || proposals.length === 1;

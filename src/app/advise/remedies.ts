@@ -4,44 +4,50 @@
  */
 import {counted} from '../../core/text.ts';
 import {formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
-import {generalAdvice, manualTakeover} from '../../judge/advice/general/_general-advice.ts';
-import {type Cause, CAUSES, type Row} from '../../judge/impact/index.ts';
+import {generalAdvice, describeManualTakeover} from '../../judge/advice/general/_general-advice.ts';
+import {type Cause, ROOT_CAUSES, type Row} from '../../judge/impact/index.ts';
 import {remedyText} from '../../judge/impact/words/index.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {REPAIRED_NOTES} from '../../judge/advice/_problems.ts';
-import {shoppingList, totalOf} from '../../judge/advice/_purchase.ts';
+import {shoppingList, sumPurchases} from '../../judge/advice/_purchase.ts';
 import {checkHasRepairs} from '../../judge/advice/index.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {
 	type Finding,
 	riskLeftText,
-	rowsOf,
-	toActOn,
+	rowsOfFinding,
+	listOpenFindings,
 	withPurchase,
 } from '../../judge/scoring/findings/read.ts';
-import {untried} from '../../judge/scoring/findings/untried.ts';
+import {markAsUntried} from '../../judge/scoring/findings/untried.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
-import {draftDesign, specOf} from '../../model/design/load-design.ts';
-import {afterSplit, planAroundSplit} from './after-split.ts';
+import {parseDesignDraft, specOf} from '../../model/design/load-design.ts';
+import {withRemediesForSplit, planAroundSplit} from './after-split.ts';
 import {findRepairs} from './find-repair.ts';
 import {needlessHaAdvice} from './needless-ha.ts';
-import {nextStepsOf} from './next-steps.ts';
+import {buildNextSteps} from './next-steps.ts';
 import type {RepairPlan} from './plan-repairs.ts';
-import {plannedRepair} from './planned-repair.ts';
+import {findPlannedRepair} from './planned-repair.ts';
 import {proverFor, type Simulate} from './proofs.ts';
 import {provePlan} from './prove-plan.ts';
-import {acceptedIn, leftOf, needsManualStep, twinOf, wantsRepair} from './repair-outcome.ts';
-import {type Search, searchFrom, type Variant} from './search.ts';
+import {
+	acceptedIn,
+	listRemainingFindings,
+	needsManualStep,
+	findCounterpartFinding,
+	wantsRepair,
+} from './repair-outcome.ts';
+import {type RepairSearch, searchFrom, type Variant} from './search.ts';
 import type {Design} from '../design/design.ts';
-import {repairDrawback, withStepsDrawback} from './drawbacks.ts';
+import {describeRepairDrawback, withStepsDrawback} from './drawbacks.ts';
 import {isOfOnlySite} from './still-lost.ts';
 
 /** With more nodes than this, each changed design takes many seconds to forecast. Only `advise` looks for repairs then. */
 const MEMBERS_MAX = 32;
 
-const ONE_SITE = untried(
+const ONE_SITE = markAsUntried(
 	'Keep backups at another site. After the steps, all nodes are still at this one.',
 );
 
@@ -49,8 +55,8 @@ type Advised = Judgement & Pick<Result, 'nextSteps'>;
 
 /** The outcome of the search for repairs. */
 type SearchOutcome = {
-	readonly search: Search;
-	readonly repairs: ReturnType<typeof repairsOf>;
+	readonly search: RepairSearch;
+	readonly repairs: ReturnType<typeof findRepairsByFinding>;
 	readonly plan: RepairPlan;
 };
 
@@ -91,8 +97,8 @@ async function asSimulated(
 	}
 	const simulated = await simulate();
 	const blocks = ({state}: Finding): boolean => state === 'blocks';
-	return toActOn(judgement).every(
-		finding => !blocks(finding) || leftOf(finding, simulated).some(blocks),
+	return listOpenFindings(judgement).every(
+		finding => !blocks(finding) || listRemainingFindings(finding, simulated).some(blocks),
 	)
 		? simulated
 		: null;
@@ -105,7 +111,7 @@ function searchRepairs(
 	const isSmall = (network.cluster?.members.length ?? 0) <= MEMBERS_MAX;
 	const isWanted = isSmall && listFindingsToRepair(judgement).length > 0;
 	// A saved run may hold a design that only an earlier version could read.
-	const spec = isWanted ? draftDesign(text, 'design.yaml').spec : null;
+	const spec = isWanted ? parseDesignDraft(text, 'design.yaml').spec : null;
 	if (spec === null) {
 		return null;
 	}
@@ -116,9 +122,9 @@ function searchRepairs(
 	);
 }
 
-const searchedBy = (search: Search, judgement: Judgement): SearchOutcome => ({
+const searchedBy = (search: RepairSearch, judgement: Judgement): SearchOutcome => ({
 	search,
-	repairs: repairsOf(judgement, search),
+	repairs: findRepairsByFinding(judgement, search),
 	plan: planAroundSplit(judgement, search),
 });
 
@@ -130,7 +136,7 @@ function withSearched(
 	const plan = searched?.plan ?? null;
 	const forecast = searched?.search.base.judgement ?? judgement;
 	const fixes = searched && fixesOf(judgement, searched);
-	const open = new Set(toActOn(judgement));
+	const open = new Set(listOpenFindings(judgement));
 	const advised = judgement.findings.map(finding => {
 		if (plan !== null && open.has(finding) && isOfOnlySite(finding, plan.final)) {
 			return {...finding, remedy: ONE_SITE};
@@ -143,10 +149,12 @@ function withSearched(
 			return withAdvice(finding, network, judgement);
 		}
 		const advice =
-			finding.state === 'accepted' ? needlessHaAdvice(network, rowsOf(finding, judgement)) : null;
-		return advice === null ? finding : {...finding, remedy: untried(advice)};
+			finding.state === 'accepted'
+				? needlessHaAdvice(network, rowsOfFinding(finding, judgement))
+				: null;
+		return advice === null ? finding : {...finding, remedy: markAsUntried(advice)};
 	});
-	const findings = afterSplit(advised, network, plan);
+	const findings = withRemediesForSplit(advised, network, plan);
 	const originalRemedies = new Map(judgement.findings.map(({id, remedy}) => [id, remedy]));
 	const advisedIds = findings
 		.filter(({id, remedy}) => remedy !== originalRemedies.get(id))
@@ -158,7 +166,11 @@ function withSearched(
 			)
 			.map(([{id}, {repaired}]) => [id, repaired.proposals]),
 	);
-	const steps = nextStepsOf(network, {...judgement, findings, advisedIds, changesByFinding}, plan);
+	const steps = buildNextSteps(
+		network,
+		{...judgement, findings, advisedIds, changesByFinding},
+		plan,
+	);
 	return {
 		...judgement,
 		findings: findings.map(finding => withStepsDrawback(finding, steps.nextSteps)),
@@ -181,12 +193,12 @@ function fixesOf(
 	judgement: Judgement,
 	{search, repairs, plan}: SearchOutcome,
 ): ReadonlyMap<Finding, Fix> {
-	const open = new Set(toActOn(judgement));
+	const open = new Set(listOpenFindings(judgement));
 	const fixes = new Map<Finding, Fix>();
 	for (const finding of judgement.findings) {
 		const ownRepair = repairs.get(finding);
 		const needsFix = open.has(finding) || ownRepair !== undefined;
-		const repaired = (needsFix ? plannedRepair(finding, plan, search) : undefined) ?? ownRepair;
+		const repaired = (needsFix ? findPlannedRepair(finding, plan, search) : undefined) ?? ownRepair;
 		if (repaired !== undefined) {
 			const isOther = ownRepair?.proposals.some(({id}) => !isIn(plan.final, id)) === true;
 			fixes.set(finding, {
@@ -212,13 +224,13 @@ const isIn = ({proposals}: Variant, change: string): boolean =>
  * Returns the outcome for each finding that was searched: the repaired design, or `undefined` if no repair works. Each gets the repair
  * of the same finding in the forecast, so that `check`, `prove`, `advise` and the studio agree. A finding that only a run shows is left out.
  */
-export function repairsOf(
+export function findRepairsByFinding(
 	judgement: Judgement,
-	search: Search,
+	search: RepairSearch,
 ): ReadonlyMap<Finding, Variant | undefined> {
 	const {judgement: forecast} = search.base;
 	const pairs = listFindingsToRepair(judgement).flatMap(finding => {
-		const counterpart = twinOf(finding, forecast);
+		const counterpart = findCounterpartFinding(finding, forecast);
 		// The repair of an accepted finding must be free, which is certain only if the forecast's finding is accepted too.
 		const fits = finding.state !== 'accepted' || counterpart?.state === 'accepted';
 		return counterpart !== undefined && fits ? [{finding, counterpart}] : [];
@@ -247,7 +259,8 @@ export function changesOfRepair(
 
 /** Whether a run and the forecast blame different causes for a failure's harm. The forecast's repair then does not apply. */
 function isOtherHarm(finding: Finding, forecast: Judgement): boolean {
-	const counterpart = finding.cause === undefined ? undefined : twinOf(finding, forecast);
+	const counterpart =
+		finding.cause === undefined ? undefined : findCounterpartFinding(finding, forecast);
 	return (
 		counterpart !== undefined && counterpart.cause !== finding.cause && finding.unanswered !== true
 	);
@@ -255,14 +268,14 @@ function isOtherHarm(finding: Finding, forecast: Judgement): boolean {
 
 const listFindingsToRepair = (judgement: Judgement): readonly Finding[] =>
 	[
-		...toActOn(judgement),
+		...listOpenFindings(judgement),
 		...acceptedIn(judgement),
 		...judgement.findings.filter(({id}) => id in REPAIRED_NOTES),
 	].filter(finding => wantsRepair(finding, judgement));
 
 function withFix(finding: Finding, {base, repaired, isPlanned, alternative}: Fix): Finding {
 	const drawbackOf = (after: Variant, {leavesRisk}: Finding): Pick<Finding, 'drawback'> => {
-		const drawback = repairDrawback({before: base, after}, leavesRisk === true);
+		const drawback = describeRepairDrawback({before: base, after}, leavesRisk === true);
 		return drawback === null ? {} : {drawback};
 	};
 	const withMainRepair = withRepair(finding, repaired);
@@ -284,9 +297,9 @@ function withRepair(
 	finding: Finding,
 	{proposals, judgement}: Variant,
 ): Finding & {readonly remedy: string} {
-	const [rest] = isFatal(finding) ? [] : leftOf(finding, judgement);
+	const [rest] = isFatal(finding) ? [] : listRemainingFindings(finding, judgement);
 	const caveats = rest === undefined ? [] : [riskLeftText(rest.text)];
-	const total = totalOf(proposals.map(({purchase}) => purchase));
+	const total = sumPurchases(proposals.map(({purchase}) => purchase));
 	const {lines = 0} = total;
 	// Lines cost more than the rest together, and no title counts them.
 	const needs = lines === 0 ? [] : [`This needs ${counted(lines, 'new line')} between the sites.`];
@@ -304,7 +317,7 @@ function withRepair(
 /** A finding without a proven repair keeps its own words, or gets those of its check, or the general advice for its cause. */
 function withAdvice(finding: Finding, network: Network, judgement: Judgement): Finding {
 	const {id, remedy, unanswered} = finding;
-	const rows = rowsOf(finding, judgement);
+	const rows = rowsOfFinding(finding, judgement);
 	if (unanswered === true && remedy !== null) {
 		return finding;
 	}
@@ -312,19 +325,19 @@ function withAdvice(finding: Finding, network: Network, judgement: Judgement): F
 		? undefined
 		: judgement.checks.find(candidate => candidate.id === id);
 	if (needsManualStep(finding, judgement)) {
-		const {text, danger} = manualTakeover(network, rows);
-		return {...finding, remedy: untried(`${text} ${danger}`)};
+		const {text, danger} = describeManualTakeover(network, rows);
+		return {...finding, remedy: markAsUntried(`${text} ${danger}`)};
 	}
 	const advice =
 		remedy ??
 		(check && ownAdvice(check)) ??
 		(rows.length > 0 ? generalAdvice(network, causeOf(finding, rows), rows) : null);
-	return advice === null ? finding : {...finding, remedy: untried(advice)};
+	return advice === null ? finding : {...finding, remedy: markAsUntried(advice)};
 }
 
 /** A finding about guests without HA has its cause only in its id. */
 const causeOf = ({id, state, cause}: Finding, [worst]: readonly Row[]): Cause | undefined =>
-	cause ?? worst?.cause ?? CAUSES.find(candidate => id === `failures:${state}:${candidate}`);
+	cause ?? worst?.cause ?? ROOT_CAUSES.find(candidate => id === `failures:${state}:${candidate}`);
 
 /** Returns the check's remedy without the way to accept the risk, which a finding has in a separate field. */
 const ownAdvice = ({remedy, advice = remedy}: CheckResult): string | null => advice;

@@ -1,22 +1,27 @@
 /** Works out a repair's effect by comparing two judgements of the same kind: two forecasts, or two proofs. */
 
-import {isSame} from '../../core/merge-patch.ts';
+import {isSameJson} from '../../core/merge-patch.ts';
 import {maxOf} from '../../core/lists.ts';
 import {checkItem} from '../../judge/advice/_problems.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
-import {type Finding, isNoted, rowsOf, toActOn} from '../../judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	isNoted,
+	rowsOfFinding,
+	listOpenFindings,
+} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
-import {improvesAnswer, newlyFatal, worsenedAnswers} from './answer-changes.ts';
+import {improvesAnswer, listNewBlockers, listWorsenedAnswers} from './answer-changes.ts';
 import {checkHasRepairs} from '../../judge/advice/index.ts';
 import {losesQuorum, type Row} from '../../judge/impact/index.ts';
-import {countLost} from './lost-guests.ts';
+import {countGuestsLost} from './lost-guests.ts';
 
 /** The same finding in another judgement of the design, such as the forecast for a proof's finding. */
-export const twinOf = (finding: Finding, other: Judgement): Finding | undefined =>
-	leftOf({...finding, failures: finding.failures.slice(0, 1)}, other)[0];
+export const findCounterpartFinding = (finding: Finding, other: Judgement): Finding | undefined =>
+	listRemainingFindings({...finding, failures: finding.failures.slice(0, 1)}, other)[0];
 
 /** Whether to look for a repair. Some checks have no answer until the design changes, but a finding that rests on a guess asks for the fact. */
 export const wantsRepair = (finding: Finding, judgement: Judgement): boolean =>
@@ -30,7 +35,7 @@ export const wantsRepair = (finding: Finding, judgement: Judgement): boolean =>
 
 /** Whether the finding is about a lost site whose guests are started by hand, which needs no purchase. */
 export const needsManualStep = (finding: Finding, judgement: Judgement): boolean =>
-	rowsOf(finding, judgement)[0]?.resumesByHand === true;
+	rowsOfFinding(finding, judgement)[0]?.resumesByHand === true;
 
 /** Whether a finding asks for the ping that settles the answer on latency. */
 export function isOpenLatency({id, unanswered}: Finding, {answers}: Judgement): boolean {
@@ -41,8 +46,8 @@ export function isOpenLatency({id, unanswered}: Finding, {answers}: Judgement): 
 }
 
 /** Returns the finding whose step says how to meet 2 ms: `ring-latency` if that is open, or else the one that reports the miss. `undefined` means no miss. */
-export function wayOutFinding(judgement: Judgement): Finding | undefined {
-	const open = toActOn(judgement);
+export function findTwoMsFinding(judgement: Judgement): Finding | undefined {
+	const open = listOpenFindings(judgement);
 	const miss = open.find(({missesTwoMs}) => missesTwoMs === true);
 	return miss && (open.find(({id}) => id === 'ring-latency') ?? miss);
 }
@@ -51,14 +56,14 @@ export const acceptedIn = (judgement: Judgement): readonly Finding[] =>
 	judgement.findings.filter(({state}) => state === 'accepted');
 
 /** Returns what is left of a finding in `after`: the findings that report the same check, or one of the same failures for whatever cause. */
-export function leftOf(
+export function listRemainingFindings(
 	{id, state, failures, checks}: Finding,
 	after: Judgement,
 ): readonly Finding[] {
 	const isOfCheck = failures.length === 0 || checks[0] === id;
 	const isTolerated = state === 'accepted' || state === 'note';
 	const tolerated = isTolerated ? after.findings.filter(other => other.state === state) : [];
-	return [...toActOn(after), ...tolerated].filter(other =>
+	return [...listOpenFindings(after), ...tolerated].filter(other =>
 		isOfCheck
 			? other.id === id || other.checks.includes(id)
 			: other.failures.some(failureId => failures.includes(failureId)),
@@ -69,7 +74,7 @@ export function leftOf(
 export function isGone(finding: Finding, after: Judgement): boolean {
 	const check = after.checks.find(({id}) => id === finding.id);
 	const isFound = (check?.status === 'fail' || check?.status === 'unknown') && !isNoted(check);
-	return !isFound && leftOf({...finding, state: 'accepted'}, after).length === 0;
+	return !isFound && listRemainingFindings({...finding, state: 'accepted'}, after).length === 0;
 }
 
 /** Whether a finding is still there with the same title and figures, if only as a note. A check's boolean values only set its severity, and are ignored. */
@@ -78,18 +83,18 @@ export function isStillTrue({id, title}: Finding, before: Judgement, after: Judg
 	return (
 		after.findings.some(other => other.id === id && other.title === title) &&
 		Object.entries(valuesIn(after)).every(
-			([key, value]) => typeof value === 'boolean' || isSame(value, valuesIn(before)[key]),
+			([key, value]) => typeof value === 'boolean' || isSameJson(value, valuesIn(before)[key]),
 		)
 	);
 }
 
 /** What keeps a repair from being offered: the findings that newly block, or else those that have spoiled an answer or the score. */
-export function sideEffectsOf(before: Judgement, after: Judgement): readonly Finding[] {
-	const fatal = newlyFatal(before, after);
+export function listSideEffects(before: Judgement, after: Judgement): readonly Finding[] {
+	const fatal = listNewBlockers(before, after);
 	if (fatal.length > 0) {
 		return fatal;
 	}
-	const spoiling = spoiledAnswers(before, after).flatMap(
+	const spoiling = listSpoiledAnswers(before, after).flatMap(
 		question => after.answers[question]?.findings ?? [],
 	);
 	const costs = new Map(before.findings.map(({id, scoreCost}) => [id, scoreCost]));
@@ -101,7 +106,7 @@ export function sideEffectsOf(before: Judgement, after: Judgement): readonly Fin
 
 /** Whether the finding is gone, its answer is better, and nothing else is worse. */
 export const isRepaired = (finding: Finding, before: Judgement, after: Judgement): boolean =>
-	leftOf(finding, after).length === 0 &&
+	listRemainingFindings(finding, after).length === 0 &&
 	!isOnlyAccepted(finding, before, after) &&
 	!hasMoved(finding, before, after) &&
 	!isHiddenByGap(finding, before, after) &&
@@ -110,7 +115,7 @@ export const isRepaired = (finding: Finding, before: Judgement, after: Judgement
 
 /** Whether a repair is worth offering although something of the finding remains. */
 export function makesSmaller(finding: Finding, before: Judgement, after: Judgement): boolean {
-	const rest = leftOf(finding, after);
+	const rest = listRemainingFindings(finding, after);
 	const isSmaller =
 		isReduced(finding, rest) &&
 		(scoreGain(before, after) > 0 || keepsQuorum(finding, before, after));
@@ -135,13 +140,13 @@ export function isGoodEnough(finding: Finding, before: Judgement, after: Judgeme
 		isRepaired(finding, before, after) ||
 		(makesSmaller(finding, before, after) &&
 			(finding.failures.length === 0 ||
-				leftOf(finding, after).every(({unanswered}) => unanswered === true)))
+				listRemainingFindings(finding, after).every(({unanswered}) => unanswered === true)))
 	);
 }
 
 /** Whether a finding no longer blocks and nothing new does, and no answer is worse, whatever other risks that brings. */
 export const isUnblocked = (finding: Finding, before: Judgement, after: Judgement): boolean =>
-	!leftOf(finding, after).some(isFatal) && doesNoHarm(before, after);
+	!listRemainingFindings(finding, after).some(isFatal) && doesNoHarm(before, after);
 
 /**
  * Whether the finding no longer blocks, but something else is left to decide: other harm of its failures, a guess, or a lesser
@@ -164,13 +169,13 @@ const isReduced = (finding: Finding, rest: readonly Finding[]): boolean =>
 
 /** Whether the worst of the nodes' cables now cuts off fewer guests than all, as it does once a router VM has a standby. */
 function isNarrowed(finding: Finding, before: Judgement, after: Judgement): boolean {
-	const cutOff = (rows: readonly Row[]): number => maxOf(rows.map(countLost), 0);
+	const cutOff = (rows: readonly Row[]): number => maxOf(rows.map(countGuestsLost), 0);
 	const byCable = (judgement: Judgement): number =>
-		cutOff(rowsOf(finding, judgement).filter(({role}) => role !== undefined));
+		cutOff(rowsOfFinding(finding, judgement).filter(({role}) => role !== undefined));
 	return (
 		!isFatal(finding) &&
 		finding.harm === 'every-guest' &&
-		byCable(before) === cutOff(rowsOf(finding, before)) &&
+		byCable(before) === cutOff(rowsOfFinding(finding, before)) &&
 		byCable(after) > 0 &&
 		byCable(after) < byCable(before)
 	);
@@ -178,7 +183,8 @@ function isNarrowed(finding: Finding, before: Judgement, after: Judgement): bool
 
 /** Whether the finding's failures cost quorum before, and no longer do. That is worth a step even if guests are out of reach either way. */
 const keepsQuorum = (finding: Finding, before: Judgement, after: Judgement): boolean =>
-	rowsOf(finding, before).some(losesQuorum) && !rowsOf(finding, after).some(losesQuorum);
+	rowsOfFinding(finding, before).some(losesQuorum) &&
+	!rowsOfFinding(finding, after).some(losesQuorum);
 
 const isNoWorse = (before: Judgement, after: Judgement): boolean =>
 	scoreGain(before, after) >= 0 && doesNoHarm(before, after);
@@ -187,8 +193,8 @@ const isNoWorse = (before: Judgement, after: Judgement): boolean =>
  * Returns the questions whose answer is so much worse that the repair is not offered. If the answer on guests keeps its mark and no more data is at
  * risk, further exceptions in it are only a drawback that the step names.
  */
-export const spoiledAnswers = (before: Judgement, after: Judgement) =>
-	worsenedAnswers(before, after).filter(
+export const listSpoiledAnswers = (before: Judgement, after: Judgement) =>
+	listWorsenedAnswers(before, after).filter(
 		question =>
 			question !== 'guests' ||
 			before.answers.guests?.mark !== after.answers.guests?.mark ||
@@ -196,10 +202,10 @@ export const spoiledAnswers = (before: Judgement, after: Judgement) =>
 	);
 
 const countRisksToData = (judgement: Judgement): number =>
-	toActOn(judgement).filter(({harm}) => harm === 'data').length;
+	listOpenFindings(judgement).filter(({harm}) => harm === 'data').length;
 
 const doesNoHarm = (before: Judgement, after: Judgement): boolean =>
-	newlyFatal(before, after).length === 0 && spoiledAnswers(before, after).length === 0;
+	listNewBlockers(before, after).length === 0 && listSpoiledAnswers(before, after).length === 0;
 
 /** Whether a risk's check finds exactly what it found before, and is merely listed under an accepted failure now. */
 function isOnlyAccepted({id, state}: Finding, before: Judgement, after: Judgement): boolean {
@@ -218,7 +224,7 @@ function isOnlyAccepted({id, state}: Finding, before: Judgement, after: Judgemen
 function hasMoved({state, cause, failures}: Finding, before: Judgement, after: Judgement): boolean {
 	const known = new Set(before.consequences.map(({id}) => id));
 	const present = new Set(after.consequences.map(({id}) => id));
-	const similarFailures = toActOn(after)
+	const similarFailures = listOpenFindings(after)
 		.filter(other => other.state === state && other.cause === cause)
 		.flatMap(other => other.failures);
 	const isRenamed =

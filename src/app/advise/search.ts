@@ -4,8 +4,8 @@
  */
 import {isSimulated} from '../../engines/simulator/lacks.ts';
 import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
-import {editedSpec} from '../../judge/advice/_edited.ts';
-import {type Flaw, problemsOf} from '../../judge/advice/_problems.ts';
+import {applyEditToSpec} from '../../judge/advice/_edited.ts';
+import {type ProblemToRepair, listProblemsOfFinding} from '../../judge/advice/_problems.ts';
 import {refitProposal} from '../../judge/advice/_proposal.ts';
 import {repairsFor} from '../../judge/advice/index.ts';
 import {ringBudgets} from '../../judge/checks/latency/_ranges.ts';
@@ -16,9 +16,9 @@ import {sharesSlowPing} from '../../model/network/delays/budget.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {compiledEdit} from '../design/changed-design.ts';
 import {budgetFor} from './budget.ts';
-import {rungOfSet, weightOfSet} from './effort.ts';
+import {costTierOfSet, weightOfSet} from './effort.ts';
 import {firstLook} from './first-look.ts';
-import {leftOf, sideEffectsOf} from './repair-outcome.ts';
+import {listRemainingFindings, listSideEffects} from './repair-outcome.ts';
 
 /** A candidate design: the changes (`proposals`) that lead to it from the user's design, and its judgement. */
 export type Variant = {
@@ -28,7 +28,7 @@ export type Variant = {
 };
 
 /** A search that starts from one design. Several findings try the same repairs, so the maps keep what they lead to. */
-export type Search = {
+export type RepairSearch = {
 	readonly base: Variant;
 	/** The compiled designs, by the JSON of their edited data. `null` marks an invalid edit, and a missing key one that was not tried yet. */
 	readonly designs: Map<string, DesignAsWritten | null>;
@@ -56,7 +56,7 @@ export type Goal = {
 type Attempt = Pick<Variant, 'proposals'> & {
 	readonly parent: Variant;
 	readonly proposal: Proposal;
-	readonly problem: Flaw;
+	readonly problem: ProblemToRepair;
 	readonly isRequired: boolean;
 	/** Whether the change is known to leave some of the problem. */
 	readonly isPartial: boolean;
@@ -70,7 +70,7 @@ export const FORECASTS_PER_FINDING = 5;
 const PARTIAL_COST_FACTOR = 2;
 
 /** Starts a search with a full budget. It reuses the forecasts of an `earlier` one. */
-export function searchFrom(base: Variant, earlier?: Search): Search {
+export function searchFrom(base: Variant, earlier?: RepairSearch): RepairSearch {
 	const {forecasts} = budgetFor(base.design.network);
 	return {
 		base,
@@ -82,7 +82,7 @@ export function searchFrom(base: Variant, earlier?: Search): Search {
 }
 
 /** Yields each variant that it tries: the cheapest while forecasts are left, and then the most promising ones from the reserve. */
-export function* tryRepairs(search: Search, goal: Goal): Generator<Variant> {
+export function* tryRepairs(search: RepairSearch, goal: Goal): Generator<Variant> {
 	const {base, left, variants} = search;
 	const forOthers = Math.max(0, left.forecasts - FORECASTS_PER_FINDING);
 	const hasForecasts = (): boolean =>
@@ -93,7 +93,7 @@ export function* tryRepairs(search: Search, goal: Goal): Generator<Variant> {
 		const usesReserve = left.forecasts <= forOthers;
 		attempts = attempts.filter(
 			attempt =>
-				rungOfSet(addedTo(base, attempt)) <= goal.tierMax() &&
+				costTierOfSet(addedTo(base, attempt)) <= goal.tierMax() &&
 				goal.tries?.(attempt.proposal) !== false,
 		);
 		const attempt = attempts
@@ -123,7 +123,8 @@ export const addedTo = (base: Variant, {proposals}: Pick<Variant, 'proposals'>) 
 });
 
 const cheaperFirst = (base: Variant, {isByPrice = false}: Goal) => {
-	const tierOf = (attempt: Attempt): number => (isByPrice ? 0 : rungOfSet(addedTo(base, attempt)));
+	const tierOf = (attempt: Attempt): number =>
+		isByPrice ? 0 : costTierOfSet(addedTo(base, attempt));
 	const costOf = (attempt: Attempt): number =>
 		weightOfSet(addedTo(base, attempt)) * (attempt.isPartial ? PARTIAL_COST_FACTOR : 1);
 	const drawbacksOf = ({proposals}: Attempt): number =>
@@ -141,7 +142,7 @@ const promisingFirst =
 		cheaperFirst(base, goal)(a, b);
 
 /** Forecasts the changed design, unless a quick check (`firstLook`) shows that the attempt does not solve its problem. */
-function variantAfter(search: Search, attempt: Attempt): Variant | 'useless' | 'partial' {
+function variantAfter(search: RepairSearch, attempt: Attempt): Variant | 'useless' | 'partial' {
 	const design = designAfter(search, attempt.parent.design, attempt.proposal);
 	if (design === null) {
 		return 'useless';
@@ -152,7 +153,10 @@ function variantAfter(search: Search, attempt: Attempt): Variant | 'useless' | '
 }
 
 /** Forecasts a set of changes that begins with those of the base, outside the budget. Returns `undefined` if they do not fit. */
-export function withChanges(search: Search, proposals: readonly Proposal[]): Variant | undefined {
+export function withChanges(
+	search: RepairSearch,
+	proposals: readonly Proposal[],
+): Variant | undefined {
 	const changed = applyChanges(search, proposals);
 	if (changed?.design === search.base.design) {
 		return search.base;
@@ -162,7 +166,7 @@ export function withChanges(search: Search, proposals: readonly Proposal[]): Var
 
 /** Whether a first look shows that a set of changes leaves a problem of a blocker as it is in `before`. That saves a forecast. */
 export function leavesBlocker(
-	search: Search,
+	search: RepairSearch,
 	proposals: readonly Proposal[],
 	{finding, before}: {readonly finding: Finding; readonly before: Variant},
 ): boolean {
@@ -170,7 +174,7 @@ export function leavesBlocker(
 	return (
 		design !== undefined &&
 		!search.variants.has(design) &&
-		problemsOf(before.design.network, before.judgement, finding).some(
+		listProblemsOfFinding(before.design.network, before.judgement, finding).some(
 			problem => firstLook({problem, isRequired: true}, design) === 'useless',
 		)
 	);
@@ -178,7 +182,7 @@ export function leavesBlocker(
 
 /** Makes the changes that the base lacks. Each is derived again for the design that it now applies to, since its title and parts may differ there. */
 function applyChanges(
-	search: Search,
+	search: RepairSearch,
 	proposals: readonly Proposal[],
 ): Omit<Variant, 'judgement'> | undefined {
 	let {design} = search.base;
@@ -197,11 +201,11 @@ function applyChanges(
 
 /** Returns `null` if the change does not fit the design, leaves it as it is, or leads to one that cannot be proven. */
 function designAfter(
-	{designs}: Search,
+	{designs}: RepairSearch,
 	parent: DesignAsWritten,
 	proposal: Proposal,
 ): DesignAsWritten | null {
-	const draft = editedSpec(parent, proposal);
+	const draft = applyEditToSpec(parent, proposal);
 	const key = JSON.stringify(draft);
 	if (draft === null || key === JSON.stringify(parent.spec)) {
 		return null;
@@ -212,7 +216,7 @@ function designAfter(
 }
 
 function forecastOf(
-	{variants}: Search,
+	{variants}: RepairSearch,
 	design: DesignAsWritten,
 	proposals: readonly Proposal[],
 ): Variant {
@@ -236,22 +240,22 @@ function listFurtherAttempts(
 	{attempt, variant}: {readonly attempt: Attempt; readonly variant: Variant},
 ): readonly Attempt[] {
 	const {design, judgement} = variant;
-	const rest = leftOf(finding, judgement);
+	const rest = listRemainingFindings(finding, judgement);
 	const items = new Set(
 		rest
-			.flatMap(remaining => problemsOf(design.network, judgement, remaining))
+			.flatMap(remaining => listProblemsOfFinding(design.network, judgement, remaining))
 			.flatMap(problem => problem.items),
 	);
 	const hasHelped = attempt.problem.items.some(problemItem => !items.has(problemItem));
 	return hasHelped && addedTo(base, variant).proposals.length < CHANGES_MAX
-		? listAttempts(variant, [...rest, ...sideEffectsOf(base.judgement, judgement)])
+		? listAttempts(variant, [...rest, ...listSideEffects(base.judgement, judgement)])
 		: [];
 }
 
 function listAttempts(parent: Variant, findings: readonly Finding[]): Attempt[] {
 	const {design, judgement} = parent;
 	return findings.flatMap(finding =>
-		problemsOf(design.network, judgement, finding).flatMap(problem =>
+		listProblemsOfFinding(design.network, judgement, finding).flatMap(problem =>
 			repairsFor(design, problem).map(proposal => ({
 				parent,
 				proposal,

@@ -4,23 +4,23 @@
  */
 import {NO_PROBLEM} from '../../judge/advice/_problems.ts';
 import {proposalsOf} from '../../judge/advice/index.ts';
-import {correctSlip} from '../../judge/advice/slips/correct-slip.ts';
-import {brokenRoutes} from '../../judge/checks/_broken-routes.ts';
+import {correctMisconfiguration} from '../../judge/advice/slips/correct-slip.ts';
+import {listBrokenRoutes} from '../../judge/checks/_broken-routes.ts';
 import {missingPathCount} from '../../judge/checks/_needed-paths.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
+import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
-import {isGoodEnough, leftOf} from './repair-outcome.ts';
-import {type Search, type Variant, withChanges} from './search.ts';
-import {type Stage, stageOf} from './stages.ts';
+import {isGoodEnough, listRemainingFindings} from './repair-outcome.ts';
+import {type RepairSearch, type Variant, withChanges} from './search.ts';
+import {type RepairStep, makeRepairStep} from './stages.ts';
 
 /** Returns up to `countMax` corrections, each of which removes one of the findings that `findingsOf` selects. */
-export function slipStages(
-	search: Search,
+export function findCorrectionSteps(
+	search: RepairSearch,
 	countMax: number,
-	findingsOf = ({judgement}: Variant): readonly Finding[] => toActOn(judgement),
-): readonly Stage[] {
-	const steps: Stage[] = [];
+	findingsOf = ({judgement}: Variant): readonly Finding[] => listOpenFindings(judgement),
+): readonly RepairStep[] {
+	const steps: RepairStep[] = [];
 	while (steps.length < countMax) {
 		const before = steps.at(-1)?.after ?? search.base;
 		const step = findBestCorrection(search, before, findingsOf(before));
@@ -37,16 +37,16 @@ export function slipStages(
  * fewest missing paths wins, and then the best score.
  */
 function findBestCorrection(
-	search: Search,
+	search: RepairSearch,
 	before: Variant,
 	findings: readonly Finding[],
-): Stage | undefined {
+): RepairStep | undefined {
 	const proposals =
-		findings.length === 0 ? [] : proposalsOf(correctSlip, before.design, NO_PROBLEM);
+		findings.length === 0 ? [] : proposalsOf(correctMisconfiguration, before.design, NO_PROBLEM);
 	const steps = proposals.flatMap(proposal => {
 		const after = withChanges(search, [...before.proposals, proposal]);
 		const finding = after && findings.find(candidate => isCorrected(candidate, before, after));
-		return after && finding ? stageOf(search, finding, [before, after]) : [];
+		return after && finding ? makeRepairStep(search, finding, [before, after]) : [];
 	});
 	return steps.toSorted(
 		({after: a}, {after: b}) =>
@@ -61,8 +61,8 @@ function findBestCorrection(
 const isCorrected = (finding: Finding, before: Variant, after: Variant): boolean =>
 	isGoodEnough(finding, before.judgement, after.judgement) ||
 	(isFatal(finding) &&
-		!leftOf(finding, after.judgement).some(isFatal) &&
+		!listRemainingFindings(finding, after.judgement).some(isFatal) &&
 		countMissingPaths(after) < countMissingPaths(before));
 
 const countMissingPaths = ({design}: Variant): number =>
-	missingPathCount(design.network) + brokenRoutes(design.network).length;
+	missingPathCount(design.network) + listBrokenRoutes(design.network).length;

@@ -1,15 +1,15 @@
 /** The steps of a repair plan, and the ways to drop a step or a purchase that a later step makes redundant. */
 import {isHome, type Proposal} from '../../judge/advice/_change.ts';
 import {deriveProposal} from '../../judge/advice/_proposal.ts';
-import {weightOf} from '../../judge/advice/_purchase.ts';
-import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
+import {purchaseWeightOf} from '../../judge/advice/_purchase.ts';
+import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {isFree} from './effort.ts';
-import {leftOf, twinOf} from './repair-outcome.ts';
-import {addedTo, leavesBlocker, type Search, type Variant, withChanges} from './search.ts';
-import {isNoCure} from './still-lost.ts';
+import {listRemainingFindings, findCounterpartFinding} from './repair-outcome.ts';
+import {addedTo, leavesBlocker, type RepairSearch, type Variant, withChanges} from './search.ts';
+import {savesNoGuests} from './still-lost.ts';
 
 /** The repair of one finding. It may take several changes to the design (`proposals`). */
-export type Stage = {
+export type RepairStep = {
 	/** The finding as the design `before` has it. */
 	readonly finding: Finding;
 	readonly proposals: readonly Proposal[];
@@ -20,13 +20,13 @@ export type Stage = {
 };
 
 /** Returns the findings that count as blocking in a design, the worst first. */
-export type Blockers = (variant: Variant) => readonly Finding[];
+export type ListBlockers = (variant: Variant) => readonly Finding[];
 
-export function stageOf(
-	search: Search,
+export function makeRepairStep(
+	search: RepairSearch,
 	finding: Finding,
 	[before, after]: readonly [Variant, Variant],
-): Stage {
+): RepairStep {
 	const {proposals} = addedTo(before, after);
 	const between = proposals
 		.slice(1)
@@ -38,18 +38,18 @@ export function stageOf(
 
 /** Makes the changes of these steps in turn, beginning with the design `start`. Returns `undefined` if they do not fit it. */
 function replaySteps(
-	search: Search,
+	search: RepairSearch,
 	start: Variant,
-	wanted: readonly Pick<Stage, 'finding' | 'proposals'>[],
-): readonly Stage[] | undefined {
-	const steps: Stage[] = [];
+	wanted: readonly Pick<RepairStep, 'finding' | 'proposals'>[],
+): readonly RepairStep[] | undefined {
+	const steps: RepairStep[] = [];
 	for (const {finding, proposals} of wanted.filter(entry => entry.proposals.length > 0)) {
 		const before = steps.at(-1)?.after ?? start;
 		const after = withChanges(search, [...before.proposals, ...proposals]);
 		if (after === undefined) {
 			return undefined;
 		}
-		steps.push(stageOf(search, findReason(finding, [before, after]), [before, after]));
+		steps.push(makeRepairStep(search, findReason(finding, [before, after]), [before, after]));
 	}
 	return steps;
 }
@@ -59,12 +59,18 @@ function replaySteps(
  * finding that the step removes takes its place.
  */
 const findReason = (finding: Finding, [before, after]: readonly [Variant, Variant]): Finding =>
-	twinOf(finding, before.judgement) ??
-	toActOn(before.judgement).find(other => leftOf(other, after.judgement).length === 0) ??
+	findCounterpartFinding(finding, before.judgement) ??
+	listOpenFindings(before.judgement).find(
+		other => listRemainingFindings(other, after.judgement).length === 0,
+	) ??
 	finding;
 
 /** Returns a test for another list of changes: whether it removes every blocker that these steps remove, and adds none. */
-function makeSufficiencyTest(search: Search, steps: readonly Stage[], blockersOf: Blockers) {
+function makeSufficiencyTest(
+	search: RepairSearch,
+	steps: readonly RepairStep[],
+	blockersOf: ListBlockers,
+) {
 	const reached = steps.at(-1)?.after ?? search.base;
 	const stillBlocking = new Set(blockersOf(reached).flatMap(({id, failures}) => [id, ...failures]));
 	const unblocking = steps.filter(
@@ -92,11 +98,11 @@ function makeSufficiencyTest(search: Search, steps: readonly Stage[], blockersOf
  * Drops each needed change that a later one has made redundant: with a second firewall, the first needs no second power supply. It also replaces a
  * change by a form of it that buys less, where that is enough. The correction of a misconfiguration is never dropped.
  */
-export function withoutSpare(
-	search: Search,
-	steps: readonly Stage[],
-	blockersOf: Blockers,
-): readonly Stage[] {
+export function withoutRedundantChanges(
+	search: RepairSearch,
+	steps: readonly RepairStep[],
+	blockersOf: ListBlockers,
+): readonly RepairStep[] {
 	const isEnough = makeSufficiencyTest(search, steps, blockersOf);
 	const changes = steps.flatMap(({proposals}) => proposals);
 	for (const [change, substitutes] of listSavings(steps)) {
@@ -105,7 +111,7 @@ export function withoutSpare(
 			? replaceChange(search, steps, [change, substitutes])
 			: undefined;
 		if (kept !== undefined) {
-			return withoutSpare(search, kept, blockersOf);
+			return withoutRedundantChanges(search, kept, blockersOf);
 		}
 	}
 	return steps;
@@ -114,7 +120,7 @@ export function withoutSpare(
 type Replacement = readonly [change: Proposal, substitutes: readonly Proposal[]];
 
 /** Yields the savings to try: first dropping each change but the last, and then replacing each change by a form that buys less. */
-function* listSavings(steps: readonly Stage[]): Generator<Replacement> {
+function* listSavings(steps: readonly RepairStep[]): Generator<Replacement> {
 	for (const change of steps.flatMap(({proposals}) => proposals).slice(0, -1)) {
 		if (change.correctsMisconfiguration !== true) {
 			yield [change, []];
@@ -125,7 +131,10 @@ function* listSavings(steps: readonly Stage[]): Generator<Replacement> {
 			const {design} = between[index - 1] ?? before;
 			for (const leaner of change.listLeaner?.() ?? []) {
 				const substitute = deriveProposal(design, leaner);
-				if (substitute !== null && weightOf(substitute.purchase) < weightOf(change.purchase)) {
+				if (
+					substitute !== null &&
+					purchaseWeightOf(substitute.purchase) < purchaseWeightOf(change.purchase)
+				) {
 					yield [change, [substitute]];
 				}
 			}
@@ -135,14 +144,14 @@ function* listSavings(steps: readonly Stage[]): Generator<Replacement> {
 
 /** Returns `undefined` if the other changes do not fit without this one. */
 export const withoutChange = (
-	search: Search,
-	steps: readonly Stage[],
+	search: RepairSearch,
+	steps: readonly RepairStep[],
 	change: Proposal,
-): readonly Stage[] | undefined => replaceChange(search, steps, [change, []]);
+): readonly RepairStep[] | undefined => replaceChange(search, steps, [change, []]);
 
 const replaceChange = (
-	search: Search,
-	steps: readonly Stage[],
+	search: RepairSearch,
+	steps: readonly RepairStep[],
 	[change, substitutes]: Replacement,
 ) =>
 	replaySteps(
@@ -154,20 +163,20 @@ const replaceChange = (
 		})),
 	);
 
-const correctsMisconfiguration = ({proposals}: Stage): boolean =>
+const correctsMisconfiguration = ({proposals}: RepairStep): boolean =>
 	proposals.some(proposal => proposal.correctsMisconfiguration === true);
 
-export type Planned = Readonly<Record<'needed' | 'recommended', readonly Stage[]>>;
+export type PlannedSteps = Readonly<Record<'needed' | 'recommended', readonly RepairStep[]>>;
 
 /**
  * Returns the needed steps with one of them replaced by a free recommended step, provided that this removes the same blockers and, except at home, saves
  * guests for as many findings. Returns `undefined` if there is no such replacement.
  */
 export function withFreeSubstitute(
-	search: Search,
-	{needed, recommended}: Planned,
-	blockersOf: Blockers,
-): readonly Stage[] | undefined {
+	search: RepairSearch,
+	{needed, recommended}: PlannedSteps,
+	blockersOf: ListBlockers,
+): readonly RepairStep[] | undefined {
 	const isEnough = makeSufficiencyTest(search, needed, blockersOf);
 	const choices = recommended
 		.filter(isFree)
@@ -177,7 +186,7 @@ export function withFreeSubstitute(
 				.map(replaced => needed.map(step => (step === replaced ? {...step, proposals} : step))),
 		);
 	const countSavingNoGuests = (after = search.base): number =>
-		needed.filter(({finding}) => isNoCure(finding, search.base, after)).length;
+		needed.filter(({finding}) => savesNoGuests(finding, search.base, after)).length;
 	const savesAsManyGuests = (proposals: readonly Proposal[]): boolean =>
 		isHome(search.base.design) ||
 		countSavingNoGuests(withChanges(search, proposals)) <=
@@ -190,7 +199,7 @@ export function withFreeSubstitute(
 }
 
 /** Whether a step costs money or has a drawback. The correction of a misconfiguration is always worth making. */
-const isAvoidable = (step: Stage): boolean =>
+const isAvoidable = (step: RepairStep): boolean =>
 	!correctsMisconfiguration(step) &&
 	(!isFree(step) || step.proposals.some(({weakens}) => weakens !== null));
 
@@ -198,14 +207,18 @@ const isAvoidable = (step: Stage): boolean =>
  * Drops the first recommended purchase, or setting with a drawback, whose risk the later steps remove anyway. A setting is dropped only in favour of
  * free steps, since the owner may decide against a purchase.
  */
-export function withoutNeedless(search: Search, steps: readonly Stage[]): readonly Stage[] {
+export function withoutRedundantStep(
+	search: RepairSearch,
+	steps: readonly RepairStep[],
+): readonly RepairStep[] {
 	const start = steps[0]?.before ?? search.base;
 	for (const [index, step] of steps.entries()) {
 		const laterSteps = steps.slice(index + 1).filter(later => isFree(later) || !isFree(step));
 		const end = isAvoidable(step)
 			? replaySteps(search, step.before, laterSteps)?.at(-1)
 			: undefined;
-		const isNeedless = end !== undefined && leftOf(step.finding, end.after.judgement).length === 0;
+		const isNeedless =
+			end !== undefined && listRemainingFindings(step.finding, end.after.judgement).length === 0;
 		const others = isNeedless ? replaySteps(search, start, steps.toSpliced(index, 1)) : undefined;
 		if (others !== undefined) {
 			return others;

@@ -12,25 +12,26 @@ import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {ChangedRow} from './harm.ts';
-import {countLost, countStopped} from './lost-guests.ts';
+import {countGuestsLost, countGuestsStopped} from './lost-guests.ts';
 import type {Variant} from './search.ts';
 
-const losesAsManyGuests = (row: ChangedRow): boolean => countLost(row) >= countLost(row.old);
+const losesAsManyGuests = (row: ChangedRow): boolean =>
+	countGuestsLost(row) >= countGuestsLost(row.old);
 
 /** Only a cable or uplink of a single node has a `role`. Any other part, such as a switch or a cable between two nodes, counts as shared. */
 const isOfSharedPart = (row: Row): boolean => row.role === undefined;
 
 const cutsUsersOff = (row: Row): boolean =>
-	isOfSharedPart(row) && countLost(row) > countStopped(row);
+	isOfSharedPart(row) && countGuestsLost(row) > countGuestsStopped(row);
 
 /**
  * Returns the failures that the repairs have improved, but in which users lose as many guests as before, or a shared part cuts them off from running
  * guests. A failed node is left out, because the result's answer on guests already says whether that node's guests restart.
  */
-export function stillLost(before: Judgement, after: Judgement): readonly ChangedRow[] {
+export function listStillLost(before: Judgement, after: Judgement): readonly ChangedRow[] {
 	const rowsWithLostGuests = new Map(
 		before.consequences.flatMap(row =>
-			row.part !== 'node' && countLost(row) > 0 ? [[row.id, row] as const] : [],
+			row.part !== 'node' && countGuestsLost(row) > 0 ? [[row.id, row] as const] : [],
 		),
 	);
 	return after.consequences
@@ -44,13 +45,15 @@ export function stillLost(before: Judgement, after: Judgement): readonly Changed
 /** Whether the requirements allow the failure now, and it violated them before, or it now keeps quorum or stops fewer guests. */
 const isImproved = (row: ChangedRow): boolean =>
 	row.status !== 'violated' &&
-	(row.old.status === 'violated' || gainsQuorum(row) || countStopped(row) < countStopped(row.old));
+	(row.old.status === 'violated' ||
+		gainsQuorum(row) ||
+		countGuestsStopped(row) < countGuestsStopped(row.old));
 
 const gainsQuorum = (row: ChangedRow): boolean => losesQuorum(row.old) && !losesQuorum(row);
 
 /** Whether the repair improves one of the finding's failures, but users lose as many guests in it as before. */
-export const isNoCure = ({failures}: Finding, before: Variant, after: Variant): boolean =>
-	stillLost(before.judgement, after.judgement).some(
+export const savesNoGuests = ({failures}: Finding, before: Variant, after: Variant): boolean =>
+	listStillLost(before.judgement, after.judgement).some(
 		row => failures.includes(row.id) && losesAsManyGuests(row),
 	);
 
@@ -63,13 +66,13 @@ export const isOfOnlySite = ({state, failures}: Finding, {design}: Variant): boo
 	);
 
 /** Returns sentences such as "If switch1 fails, quorum then holds, but 4 guests are still unreachable.", or `null` without rows. */
-export function stillLostText(rows: readonly ChangedRow[], after: Judgement): string | null {
+export function describeStillLost(rows: readonly ChangedRow[], after: Judgement): string | null {
 	const byEffect = groupBy(rows, row =>
-		countStopped(row) === countLost(row) ? 'down' : 'unreachable',
+		countGuestsStopped(row) === countGuestsLost(row) ? 'down' : 'unreachable',
 	);
 	const sentences = [...byEffect].map(([effect, group]) => {
-		const most = maxOf(group.map(countLost));
-		const count = group.every(row => countLost(row) === most) ? most : `up to ${most}`;
+		const most = maxOf(group.map(countGuestsLost));
+		const count = group.every(row => countGuestsLost(row) === most) ? most : `up to ${most}`;
 		const gain = group.every(gainsQuorum) ? 'quorum then holds, but ' : '';
 		const guests = `${count} ${oneOrMany(most, 'guest is', 'guests are')}`;
 		return `If ${partsText(group, after.consequences)} fails, ${gain}${guests} still ${effect}.`;

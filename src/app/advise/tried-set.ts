@@ -2,7 +2,7 @@
 import {formatCommand} from '../../core/design-commands.ts';
 import {maxOf} from '../../core/lists.ts';
 import {listPurchases} from '../../judge/advice/_proposal.ts';
-import {shoppingList, totalOf} from '../../judge/advice/_purchase.ts';
+import {shoppingList, sumPurchases} from '../../judge/advice/_purchase.ts';
 import {whyNoRepair} from '../../judge/advice/index.ts';
 import {slowPathAdvice} from '../../judge/checks/latency/_way-out.ts';
 import {awayTimes, downtimeBy, recoversByItself, staysDown} from '../../judge/impact/index.ts';
@@ -18,13 +18,13 @@ import {hardwareOf} from '../../report/summary/hardware.ts';
 import {countedRisks} from '../../report/summary/risks.ts';
 import {type TradeOff, tradeOffOf} from '../../report/summary/trade-off.ts';
 import type {RiskLeft, TriedSet, Unrepaired} from './advice.types.ts';
-import {harmBetween, harmText} from './harm.ts';
-import {lostFailover} from './lost-failover.ts';
-import {isReady} from './proofs.ts';
+import {findRepairHarm, describeRepairHarm} from './harm.ts';
+import {findLostFailover} from './lost-failover.ts';
+import {isVariantReady} from './proofs.ts';
 import type {Candidate} from './prove-repairs.ts';
-import {stillLost, stillLostText} from './still-lost.ts';
+import {listStillLost, describeStillLost} from './still-lost.ts';
 
-export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
+export function describeTriedSet(candidate: Candidate, base: Candidate): TriedSet {
 	const {proposals, judgement, text} = candidate;
 	const isOpen = (status: string | undefined): boolean => status === 'fail' || status === 'unknown';
 	const listChangedChecks = (
@@ -46,7 +46,7 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 		...(missesTwoMs(judgement) && {missesTwoMs: true}),
 		score: capScore(judgement).score,
 		evidence: text === null ? 'static' : 'simulated',
-		turns: isReady(candidate) && !isReady(base),
+		turns: isVariantReady(candidate) && !isVariantReady(base),
 		mends: listChangedChecks(
 			(before, after) =>
 				after === 'pass' && (base.text === null ? before === 'fail' : isOpen(before)),
@@ -67,9 +67,12 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 function provenDrawbacks(candidate: Candidate, base: Candidate) {
 	const {judgement} = candidate;
 	const downtimeReason = whyDowntimeRises(base, candidate);
-	const lost = lostFailover(base.judgement, judgement);
-	const left = stillLostText(stillLost(base.judgement, judgement), judgement);
-	const harm = harmText(harmBetween(base.judgement, judgement, lost?.rows ?? []), judgement);
+	const lost = findLostFailover(base.judgement, judgement);
+	const left = describeStillLost(listStillLost(base.judgement, judgement), judgement);
+	const harm = describeRepairHarm(
+		findRepairHarm(base.judgement, judgement, lost?.rows ?? []),
+		judgement,
+	);
 	return {
 		...(downtimeReason !== undefined && {downtimeReason}),
 		...(lost !== null && {lostFailover: lost.text}),
@@ -80,7 +83,7 @@ function provenDrawbacks(candidate: Candidate, base: Candidate) {
 
 function repairTradeOff(candidate: Candidate, base: Candidate): TradeOff {
 	const found = tradeOffOf(sideOf(base), sideOf(candidate));
-	const purchase = totalOf(candidate.proposals.map(proposal => proposal.purchase));
+	const purchase = sumPurchases(candidate.proposals.map(proposal => proposal.purchase));
 	// The hardware list has no line for these, and what has to be bought is never free.
 	const unlisted = (purchase.sites ?? 0) + (purchase.pdus ?? 0);
 	const isUncounted =
@@ -99,7 +102,7 @@ const statusIn = ({checks}: Judgement, id: string): string | undefined =>
 /** The risks of a design that is not ready are left for later. */
 export function risksLeftIn(candidate: Candidate): readonly RiskLeft[] {
 	const {judgement} = candidate;
-	return (isReady(candidate) ? countedRisks(judgement) : []).map(finding => {
+	return (isVariantReady(candidate) ? countedRisks(judgement) : []).map(finding => {
 		const {id, text, acceptance, unanswered, remedy} = finding;
 		const answer = unanswered === true && remedy !== null ? shownRemedy(remedy) : null;
 		return {
@@ -114,7 +117,7 @@ export function risksLeftIn(candidate: Candidate): readonly RiskLeft[] {
 }
 
 /** Describes the blocking checks that still fail, or if none does, those without an answer. `tried` are sets that were made from this one. */
-export function unrepairedOf(
+export function listUnrepaired(
 	{design, judgement, problems}: Candidate,
 	tried: readonly Candidate[] = [],
 ): readonly Unrepaired[] {

@@ -1,7 +1,7 @@
 /** The acceptance test: whether delivered hardware is what the design assumes. */
 import type {Acceptance} from '../../operations/acceptance/acceptance.types.ts';
-import {judge} from '../../operations/acceptance/judge.ts';
-import {measure, type MeasureOptions} from '../../operations/acceptance/measure.ts';
+import {judgeAcceptance} from '../../operations/acceptance/judge.ts';
+import {measureCluster, type MeasureOptions} from '../../operations/acceptance/measure.ts';
 import {withMeasurements} from './measured-design.ts';
 import {type Design, openDesign} from '../design/design.ts';
 import {identityOf} from '../design/identity.ts';
@@ -15,16 +15,19 @@ export type AcceptOptions = MeasureOptions & {
 };
 
 /** @throws RingproofError (64) for a host that is no server of the design, and what `ask` throws if no host answers */
-export async function accept(source: string | Design, options: AcceptOptions): Promise<Acceptance> {
+export async function runAcceptanceTest(
+	source: string | Design,
+	options: AcceptOptions,
+): Promise<Acceptance> {
 	const design = openDesign(source, options.file);
 	const {name, title, file, sha256} = identityOf(design);
-	const measured = await measure(design.network, options);
+	const measured = await measureCluster(design.network, options);
 	return {
 		schemaVersion: 1,
 		evidence: 'measured',
 		design: {name, title, file, sha256},
 		measuredAt: options.measuredAt.toISOString(),
-		...judge(measured),
+		...judgeAcceptance(measured),
 		...(options.withDesign === true && {measuredDesign: withMeasurements(design.text, measured)}),
 	};
 }

@@ -1,5 +1,5 @@
 /** Checks whether the cluster that runs is still the one that was proven. */
-import {draftDesign} from '../../model/design/load-design.ts';
+import {parseDesignDraft} from '../../model/design/load-design.ts';
 import {serversWithStrictArp} from '../../model/network/queries/shared-segments.ts';
 import {type Comparison, compareWithRunning} from '../../operations/audit/audit.ts';
 import {withRealGateways} from '../../operations/audit/real-gateways.ts';
@@ -25,7 +25,7 @@ export function audit(
 		return null;
 	}
 	const found = loadNetwork(text, 'the files');
-	const {spec} = draftDesign(text, 'the files');
+	const {spec} = parseDesignDraft(text, 'the files');
 	return compareWithRunning(network, withRealGateways(found, spec, network), imported);
 }
 

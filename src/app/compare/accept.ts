@@ -1,6 +1,6 @@
 /** Applies a design's `acceptRegressions`. An entry counts only if it is new or reworded since the baseline, so that it cannot cover a later edit. */
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
-import {REQUIRED} from '../../judge/scoring/findings/of-failures.ts';
+import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/findings/of-failures.ts';
 import type {Blocker} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {regressionsOf} from '../../report/summary/regressions.ts';
@@ -17,7 +17,9 @@ export function acceptRegressions({blockers, changes}: Worse, baseline: Result, 
 	// A test without an answer may hide anything, so nobody can accept it.
 	const candidates = regressionsOf(result, blockers).filter(
 		({id, status}) =>
-			status === 'fail' || id === REQUIRED || changes.some(change => change.id === id),
+			status === 'fail' ||
+			id === REQUIRED_FAILURES_CHECK ||
+			changes.some(change => change.id === id),
 	);
 	const chosen = candidates.filter(({id}) => isAdded(id));
 	// One blocker stands for all failures that cost more, and each of them can be accepted alone.
@@ -26,12 +28,16 @@ export function acceptRegressions({blockers, changes}: Worse, baseline: Result, 
 	const left = blockers
 		.filter(blocker => !chosen.some(({parts}) => parts.includes(blocker)))
 		.flatMap(blocker =>
-			blocker.id === REQUIRED && open.length < failures.length ? joinFailures(open) : blocker,
+			blocker.id === REQUIRED_FAILURES_CHECK && open.length < failures.length
+				? joinFailures(open)
+				: blocker,
 		);
 	const isListed = failures.length > 0 && open.length <= NAMED_FAILURES_MAX;
 	const acceptable = candidates
 		.filter(({id}) => !isAdded(id))
-		.flatMap(({id}) => (id === REQUIRED && isListed ? open.map(failure => failure.id) : id));
+		.flatMap(({id}) =>
+			id === REQUIRED_FAILURES_CHECK && isListed ? open.map(failure => failure.id) : id,
+		);
 	const accepted = [...chosen, ...failures].flatMap(({id, status, reason}) =>
 		isAdded(id) ? {id, status, reason, because: entries.get(id) ?? ''} : [],
 	);

@@ -3,15 +3,15 @@ import {EXIT, isFailure} from '../../core/errors.ts';
 import {unpairedNotes} from '../../judge/impact/changes/index.ts';
 import {hasGrown} from '../../judge/scoring/changes/of-checks.ts';
 import {
-	lostTests,
-	nothingRan,
+	findLostTests,
+	blockIfNothingRan,
 	testsOnlyIn,
-	worseExpectations,
+	findWorseExpectations,
 } from '../../judge/scoring/changes/of-tests.ts';
 import {
 	type Blocker,
 	concludePipeline,
-	expectationsOf,
+	listRunExpectations,
 	type Pipeline,
 	unfinishedTests,
 } from '../../judge/scoring/pipeline.ts';
@@ -81,7 +81,7 @@ export function decideByBaseline(changed: Changed, options: BaselineOptions): Pi
 		: {worse: findWorse(changed, options)};
 	const {left, ...acceptance} = acceptRegressions(worse, baseline, result);
 	// What did not run fails a comparison, whatever the baseline says of it.
-	const untried = [...unfinishedTests(result), ...nothingRan(result)].filter(test =>
+	const untried = [...unfinishedTests(result), ...blockIfNothingRan(result)].filter(test =>
 		left.every(({id}) => id !== test.id),
 	);
 	const removedTests = [...(options.removedTests ?? []), ...testsOnlyIn(baseline, result)];
@@ -100,9 +100,9 @@ function findWorse(changed: Changed, options: BaselineOptions): Worse {
 	const network = options.earlier?.network;
 	const changes = listBlockingChanges({result: baseline, network}, changed);
 	const found = [
-		...worseExpectations(baseline, result, bySeeds?.isWorse),
+		...findWorseExpectations(baseline, result, bySeeds?.isWorse),
 		...checkBlockers(changes, result),
-		...lostTests(baseline, result),
+		...findLostTests(baseline, result),
 	];
 	const blockers = [...addOtherBlockers(found, changes, result), ...(bySeeds?.blockers ?? [])];
 	return {blockers, changes};
@@ -117,12 +117,12 @@ function separateNewKnowledge(changed: Changed, options: BaselineOptions) {
 	const {baseline, earlier, serviceTests = []} = options;
 	const changes = listBlockingChanges({result: baseline}, changed);
 	const found = [
-		...worseExpectations(baseline, result, bySeeds?.isWorse),
+		...findWorseExpectations(baseline, result, bySeeds?.isWorse),
 		...checkBlockers(changes, result),
 	];
 	const ofServices = testsOf(result).filter(({name}) => serviceTests.includes(name));
 	const mayBeEdited = expectationIds(result, [...editedTests(baseline, result), ...ofServices]);
-	const known = new Set([...baseline.checks, ...expectationsOf(result)].map(({id}) => id));
+	const known = new Set([...baseline.checks, ...listRunExpectations(result)].map(({id}) => id));
 	const isDueToEdit = ({id}: Blocker) => known.has(id) && !isDueToNewRule(id, baseline, result);
 	const worse = earlier
 		? findWorse(changed, options)
@@ -140,7 +140,7 @@ function separateNewKnowledge(changed: Changed, options: BaselineOptions) {
 
 function expectationIds(result: Result, tests: readonly TestResult[]): ReadonlySet<string> {
 	const runs = new Set(tests.flatMap(test => test.runs));
-	return new Set(expectationsOf(result).flatMap(({id, run}) => (runs.has(run) ? id : [])));
+	return new Set(listRunExpectations(result).flatMap(({id, run}) => (runs.has(run) ? id : [])));
 }
 
 /** Checks that became stricter after the last release whose results lack their design. */

@@ -1,6 +1,6 @@
 /** Decides which changes since a baseline stop a pipeline. An answer that is unknown only because fewer scenarios ran does not. */
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
-import {REQUIRED} from '../../judge/scoring/findings/of-failures.ts';
+import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/findings/of-failures.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Compared} from '../../judge/scoring/judge.ts';
 import {type Blocker, blockerIdOf, scenarioOfRun} from '../../judge/scoring/pipeline.ts';
@@ -39,7 +39,7 @@ export function checkBlockers(
 			const change = changes.find(other => other.kind === 'check' && other.id === id);
 			return change
 				? toBlocker(change)
-				: id === REQUIRED
+				: id === REQUIRED_FAILURES_CHECK
 					? joinFailures(failureBlockers(changes))
 					: [];
 		});
@@ -114,5 +114,5 @@ export function joinFailures(failures: readonly Blocker[]): readonly Blocker[] {
 			: '';
 	const reason = `Failures that cost more: ${named.join('; ')}${more}.`;
 	const status = failures.some(failure => failure.status === 'fail') ? 'fail' : 'unknown';
-	return failures.length === 0 ? [] : [{id: REQUIRED, status, reason}];
+	return failures.length === 0 ? [] : [{id: REQUIRED_FAILURES_CHECK, status, reason}];
 }

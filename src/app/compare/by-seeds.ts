@@ -7,13 +7,13 @@ import {memoize} from '../../core/memoize.ts';
 import {listed} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {earlierGuests} from '../../judge/impact/changes/index.ts';
-import {statusesIn} from '../../judge/scoring/changes/of-tests.ts';
+import {lookUpBaselineStatus} from '../../judge/scoring/changes/of-tests.ts';
 import {judge} from '../../judge/scoring/judge.ts';
-import {type Blocker, expectationId, expectationsOf} from '../../judge/scoring/pipeline.ts';
+import {type Blocker, expectationId, listRunExpectations} from '../../judge/scoring/pipeline.ts';
 import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {checksOfSeeds} from '../../judge/scoring/seeds.ts';
 import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
-import {harmOf} from '../../judge/scoring/timing-risks.ts';
+import {explainFailedGate} from '../../judge/scoring/timing-risks.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {describeTally} from '../../report/comparison/change-text.ts';
 import type {BySeeds} from './changes.ts';
@@ -21,10 +21,10 @@ import {findWorseHarm} from './other-harm.ts';
 import type {Proof} from '../prove/prove.ts';
 import {
 	type Decided,
-	type Failure,
-	sampler,
+	type RunFailure,
+	createSampler,
 	type SamplingOptions,
-	seedOf,
+	seedOfRun,
 	tryInBoth,
 } from './seed-trials.ts';
 
@@ -40,7 +40,7 @@ type Changed = Pick<Proof, 'network' | 'runs' | 'result'>;
 type JudgedExpectation = ScenarioResult['expectations'][number];
 
 /** A failure of a run, with the expectation that it missed as `part`. A failure in the default suite has no expectation. */
-type Miss = Failure & {readonly part?: JudgedExpectation};
+type Miss = RunFailure & {readonly part?: JudgedExpectation};
 
 type Found = Decided<Miss> & {readonly run: ScenarioRun; readonly isInResult: boolean};
 
@@ -51,15 +51,15 @@ export async function compareBySeeds(
 ): Promise<BySeeds> {
 	const {network, runs, result} = changed;
 	const samplers = {
-		before: sampler(earlier.network, options),
-		after: sampler(network, options),
+		before: createSampler(earlier.network, options),
+		after: createSampler(network, options),
 	};
 	const found: Found[] = [];
 	const passing = new Map<ScenarioRun, ScenarioRun>();
 	for (const {run, failuresIn} of result.engine.kind === 'simulator'
 		? listRunsToRepeat(changed, earlier)
 		: []) {
-		const seed = seedOf(run, result);
+		const seed = seedOfRun(run, result);
 		const {failures, passed = run} = await tryInBoth({run, seed, failuresIn}, samplers);
 		found.push(...failures.map(failure => ({...failure, run, isInResult: failure.seed === seed})));
 		if (passed !== run && failures.every(({isWorse}) => !isWorse)) {
@@ -118,9 +118,9 @@ type RunToRepeat = {
 };
 
 function listRunsToRepeat(changed: Changed, earlier: EarlierDesign): readonly RunToRepeat[] {
-	const statusBefore = statusesIn(earlier.result, changed.result);
+	const statusBefore = lookUpBaselineStatus(earlier.result, changed.result);
 	const isSameDesign = earlier.result.design.sha256 === changed.result.design.sha256;
-	const unmet = expectationsOf(changed.result).filter(
+	const unmet = listRunExpectations(changed.result).filter(
 		expectation =>
 			expectation.status !== 'pass' &&
 			// If the design is unchanged, an expectation that the baseline lacks is new, and its failure always counts.
@@ -154,9 +154,9 @@ function harmInSomeSeeds(run: ScenarioRun, changed: Changed): readonly RunToRepe
 		return [];
 	}
 	const checks = checksOfSeeds({network: changed.network, runs: changed.runs});
-	const risksData = harmOf(changed.network, run, checks)?.dataAtRisk === true;
-	const isIn: Failure['isIn'] = (other, network) => {
-		const harm = harmOf(network, other, checks);
+	const risksData = explainFailedGate(changed.network, run, checks)?.dataAtRisk === true;
+	const isIn: RunFailure['isIn'] = (other, network) => {
+		const harm = explainFailedGate(network, other, checks);
 		return harm !== null && (harm.dataAtRisk || !risksData);
 	};
 	return [{run, failuresIn: () => [{key: run.id, isIn, isForbidden: true}]}];
@@ -179,7 +179,7 @@ function makeMissFinder(
 	const missOf = (part: JudgedExpectation): Miss => {
 		const {guest, status} = part;
 		const oldGuest = earlierGuests(earlier.result, result).get(guest ?? '')?.name ?? guest;
-		const isIn: Failure['isIn'] = (other, side) =>
+		const isIn: RunFailure['isIn'] = (other, side) =>
 			(partsIn(side)(other).get(keyOf(part, side === network ? guest : oldGuest)) ?? []).some(
 				expectation => expectation.status === 'fail' || expectation.status === status,
 			);

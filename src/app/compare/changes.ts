@@ -1,8 +1,8 @@
 /** Lists what got worse or better between two designs. A pipeline blocks on this list, `compare` ranks by it, and advice takes its drawbacks from it. */
 import {memoize} from '../../core/memoize.ts';
 import {
-	costlierFailures,
-	type Identified,
+	findCostlierFailures,
+	type IdentifiedChange,
 	withRenamedParts,
 } from '../../judge/impact/changes/index.ts';
 import type {
@@ -11,11 +11,11 @@ import type {
 	DesignChange,
 	WorseHarm,
 } from '../../judge/scoring/changes/change.types.ts';
-import {worseAnswers} from '../../judge/scoring/changes/of-answers.ts';
-import {worseChecks} from '../../judge/scoring/changes/of-checks.ts';
-import {graverFindings} from '../../judge/scoring/changes/of-findings.ts';
-import {lostProtections} from '../../judge/scoring/changes/of-protections.ts';
-import {slowerLinks} from '../../judge/scoring/changes/of-round-trips.ts';
+import {findWorseAnswers} from '../../judge/scoring/changes/of-answers.ts';
+import {findWorseChecks} from '../../judge/scoring/changes/of-checks.ts';
+import {findWorseFindings} from '../../judge/scoring/changes/of-findings.ts';
+import {findLostProtections} from '../../judge/scoring/changes/of-protections.ts';
+import {findSlowerLinks} from '../../judge/scoring/changes/of-round-trips.ts';
 import type {Compared} from '../../judge/scoring/judge.ts';
 import type {Blocker} from '../../judge/scoring/pipeline.ts';
 import type {Result, Verdict} from '../../judge/scoring/result.types.ts';
@@ -37,7 +37,7 @@ export type BySeeds = {
 	readonly steady: Result;
 	/** What is worse with other seeds than the result's. */
 	readonly blockers: readonly Blocker[];
-	readonly harm: readonly Identified<WorseHarm>[];
+	readonly harm: readonly IdentifiedChange<WorseHarm>[];
 	/** How often each design failed, where that depends on the seed. */
 	readonly notes: readonly string[];
 };
@@ -60,10 +60,16 @@ export function listChanges<Kind extends ChangeKind>(
 }
 
 /** The changes of one kind for the worse, between two judgements. */
-export const listWorse = <Kind extends ChangeKind>(kind: Kind, before: Compared, after: Compared) =>
-	listChanges({result: before}, {result: after}, {kinds: [kind], direction: 'worse'});
+export const listWorseChanges = <Kind extends ChangeKind>(
+	kind: Kind,
+	before: Compared,
+	after: Compared,
+) => listChanges({result: before}, {result: after}, {kinds: [kind], direction: 'worse'});
 
-type Rule<Facts, Side = JudgedDesign> = (before: Side, after: Side) => readonly Identified<Facts>[];
+type Rule<Facts, Side = JudgedDesign> = (
+	before: Side,
+	after: Side,
+) => readonly IdentifiedChange<Facts>[];
 
 const renamed = memoize((before: Compared) =>
 	memoize((after: Compared) => withRenamedParts(before, after)),
@@ -80,11 +86,11 @@ function onResults<Facts>(rule: Rule<Facts, Compared>): Rule<Facts> {
 const READINESS: readonly Verdict[] = ['ready', 'ready-with-risks', 'inconclusive', 'not-ready'];
 
 const RULES: {readonly [Kind in ChangeKind]: Rule<ChangeFacts[Kind]>} = {
-	check: onResults(worseChecks),
-	failure: onResults(costlierFailures),
-	finding: onResults(graverFindings),
-	answer: onResults(worseAnswers),
-	link: onResults(slowerLinks),
+	check: onResults(findWorseChecks),
+	failure: onResults(findCostlierFailures),
+	finding: onResults(findWorseFindings),
+	answer: onResults(findWorseAnswers),
+	link: onResults(findSlowerLinks),
 	verdict: onResults(({verdict: before}, after) => {
 		const status = after.verdict === 'inconclusive' ? 'unknown' : 'fail';
 		const isWorse = READINESS.indexOf(after.verdict) > READINESS.indexOf(before);
@@ -92,5 +98,5 @@ const RULES: {readonly [Kind in ChangeKind]: Rule<ChangeFacts[Kind]>} = {
 	}),
 	harm: (_, {bySeeds}) => bySeeds?.harm ?? [],
 	protection: ({network: old, result: baseline}, {network, result}) =>
-		old && network ? lostProtections({network: old, result: baseline}, {network, result}) : [],
+		old && network ? findLostProtections({network: old, result: baseline}, {network, result}) : [],
 };

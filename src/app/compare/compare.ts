@@ -3,9 +3,9 @@ import {bug} from '../../core/errors.ts';
 import {maxOf} from '../../core/lists.ts';
 import {capital} from '../../core/text.ts';
 import type {Status} from '../../judge/checks/check.types.ts';
-import {costlierFailures, hidesCost} from '../../judge/impact/changes/index.ts';
+import {findCostlierFailures, hidesCost} from '../../judge/impact/changes/index.ts';
 import {CONSEQUENCES, dataLostOf, readEffect} from '../../judge/impact/index.ts';
-import {graverFindings, isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
+import {findWorseFindings, isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import {type Finding, foundNoFlaw} from '../../judge/scoring/findings/read.ts';
 import type {
 	CheckComparison,
@@ -14,7 +14,7 @@ import type {
 	FigureComparison,
 	Side,
 } from '../../report/comparison/comparison.types.ts';
-import {totalOf} from '../../report/summary/order.ts';
+import {sumHardwarePrices} from '../../report/summary/order.ts';
 import {tradeOffOfOffers} from '../../report/summary/trade-off.ts';
 import {transfersOf} from '../../report/summary/transfers.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
@@ -49,7 +49,7 @@ export function compareResults(first: Result, second: Result): Comparison {
 					{...first, hardware: first.hardware},
 					{...second, hardware: second.hardware},
 				),
-				totals: [totalOf(first.hardware), totalOf(second.hardware)],
+				totals: [sumHardwarePrices(first.hardware), sumHardwarePrices(second.hardware)],
 			}),
 		checks: [...ids].map(id => {
 			const find = ({checks}: Result): CheckResult | undefined =>
@@ -90,7 +90,7 @@ function latencyFigures(result: Result) {
 }
 
 const onlyIn = (result: Result, other: Result): readonly Finding[] =>
-	graverFindings(other, result).flatMap(change => (isOnlyHere(change) ? change.finding : []));
+	findWorseFindings(other, result).flatMap(change => (isOnlyHere(change) ? change.finding : []));
 
 const TRANSFER_NAMES = {
 	migration: 'evacuating a node',
@@ -194,7 +194,7 @@ function compareFailures(resultA: Result, resultB: Result): readonly FailureComp
 
 /** How each failure costs more in this result than in the other, by its id. */
 const costlierIn = (result: Result, other: Result): ReadonlyMap<string, string> =>
-	new Map(costlierFailures(other, result).map(({row, how}) => [row.id, how]));
+	new Map(findCostlierFailures(other, result).map(({row, how}) => [row.id, how]));
 
 /** Ranks a failure by the second design: violated requirements come first, and then the worst consequences. */
 const rankOfFailure = ({consequence: [, after], violated}: FailureComparison): number =>

@@ -4,28 +4,28 @@
  */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {
-	backgroundOf,
-	doesAsMuch,
+	explainFaultBackground,
+	doesAsMuchHarm,
 	findLostResets,
-	type Identified,
+	type IdentifiedChange,
 	lossesIn,
-	otherHarmIn,
+	findSevereLossGroups,
 	type WithNetwork,
 } from '../../judge/impact/changes/index.ts';
 import {observationsOf} from '../../judge/impact/judging.ts';
-import {describeLoss, worstFirst} from '../../judge/impact/words/index.ts';
+import {describeLoss, describeWorstLosses} from '../../judge/impact/words/index.ts';
 import type {WorseHarm} from '../../judge/scoring/changes/change.types.ts';
 import type {Compared} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Proof} from '../prove/prove.ts';
 import {aimAtSameCut, holdAsLong} from './same-fault.ts';
-import {type Failure, plannedId, type Samplers, seedOf, tryInBoth} from './seed-trials.ts';
+import {type RunFailure, plannedId, type Samplers, seedOfRun, tryInBoth} from './seed-trials.ts';
 
 export async function findWorseHarm(
 	after: Pick<Proof, 'network' | 'runs' | 'result'>,
 	baseline: Result,
 	samplers: Samplers,
-): Promise<readonly Identified<WorseHarm>[]> {
+): Promise<readonly IdentifiedChange<WorseHarm>[]> {
 	const {runs, result} = after;
 	if (baseline.design.sha256 === result.design.sha256) {
 		return [];
@@ -37,12 +37,14 @@ export async function findWorseHarm(
 		.filter(
 			({id, test}) => !inTable.has(id) && (test === undefined || test.isByRequirements === true),
 		)
-		.filter(run => otherHarmIn(run, before, after).length > 0);
-	const found: Identified<WorseHarm>[] = [];
+		.filter(run => findSevereLossGroups(run, before, after).length > 0);
+	const found: IdentifiedChange<WorseHarm>[] = [];
 	for (const [id, seen] of new Map(harmful.map(run => [plannedId(run), run]))) {
 		const run =
-			seen.evidence === 'measured' ? await samplers.after.repeat(seen, seedOf(seen, result)) : seen;
-		if (run === undefined || otherHarmIn(run, before, after).length === 0) {
+			seen.evidence === 'measured'
+				? await samplers.after.repeat(seen, seedOfRun(seen, result))
+				: seen;
+		if (run === undefined || findSevereLossGroups(run, before, after).length === 0) {
 			found.push(...newHarmInLab(baseline, result).filter(harm => harm.id === `harm:${id}`));
 		} else {
 			found.push(...(await confirmWorseHarm(run, {before, after}, samplers)));
@@ -58,8 +60,8 @@ async function confirmWorseHarm(
 		after,
 	}: {readonly before: WithNetwork; readonly after: Pick<Proof, 'network' | 'result'>},
 	samplers: Samplers,
-): Promise<readonly Identified<WorseHarm>[]> {
-	const seed = seedOf(run, after.result);
+): Promise<readonly IdentifiedChange<WorseHarm>[]> {
+	const seed = seedOfRun(run, after.result);
 	const hold = holdAsLong(run, after.network);
 	const held = samplers.before.aimed(hold);
 	const old = await samplers.before.repeat(run, seed);
@@ -69,9 +71,13 @@ async function confirmWorseHarm(
 	}
 	const aim = aimAtSameCut(run, before.network, after.network);
 	const ofSameCut = aim && (await samplers.before.aimed(plan => hold(aim(plan))).repeat(run, seed));
-	const newHarms = otherHarmIn(run, before, after).flatMap((harm, index) => {
-		const isIn: Failure['isIn'] = (other, network) =>
-			doesAsMuch({harm, of: after.network, beside: lossesIn(after.network, run)}, other, network);
+	const newHarms = findSevereLossGroups(run, before, after).flatMap((harm, index) => {
+		const isIn: RunFailure['isIn'] = (other, network) =>
+			doesAsMuchHarm(
+				{harm, of: after.network, beside: lossesIn(after.network, run)},
+				other,
+				network,
+			);
 		const isKnown = [old, ofSameCut ?? old].some(other => isIn(other, before.network));
 		return isKnown ? [] : {key: String(index), isIn, isForbidden: false, harm};
 	});
@@ -89,17 +95,20 @@ async function confirmWorseHarm(
 		id: `harm:${plannedId(run)}`,
 		status: 'fail',
 		title: run.title,
-		now: worstFirst(after.network, losses) ?? describeLoss(after.network, tally.harm[0]),
-		was: worstFirst(before.network, lossesIn(before.network, asLong)),
+		now: describeWorstLosses(after.network, losses) ?? describeLoss(after.network, tally.harm[0]),
+		was: describeWorstLosses(before.network, lossesIn(before.network, asLong)),
 		noLongerReset: findLostResets(after.network, losses, {old: asLong, now: run}),
 		// No remedy is given for a partition: making it rarer would not undo the edit.
-		helps: run.tags.includes('partition') ? null : backgroundOf(after.network, run).helps,
+		helps: run.tags.includes('partition') ? null : explainFaultBackground(after.network, run).helps,
 		tally,
 	}));
 }
 
 /** Harm that only the changed design's lab saw. One run of each side cannot tell it from chance. */
-export function newHarmInLab(before: Compared, after: Compared): readonly Identified<WorseHarm>[] {
+export function newHarmInLab(
+	before: Compared,
+	after: Compared,
+): readonly IdentifiedChange<WorseHarm>[] {
 	const wasHarmless = (run: string): boolean =>
 		before.otherHarm?.every(({scenario}) => scenario !== run) === true &&
 		before.consequences.every(({runs}) => !runs.includes(run)) &&

@@ -1,7 +1,7 @@
 /** Chooses the better of two designs. Safety decides first, then 2 ms, then the price, then speed. */
 import {isSimulated} from '../../engines/simulator/lacks.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {toActOn} from '../../judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
 import {type Advantage, advantagesOf} from '../../report/comparison/advantages.ts';
 import type {ComparedPair, Side} from '../../report/comparison/comparison.types.ts';
@@ -57,8 +57,8 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 			side =>
 				isSurelyCheaper(comparison, side) &&
 				!has('scope')(otherSide(side)) &&
-				toActOn(results[side]).length === 0 &&
-				toActOn(results[otherSide(side)]).length > 0,
+				listOpenFindings(results[side]).length === 0 &&
+				listOpenFindings(results[otherSide(side)]).length > 0,
 		);
 	}
 	if (SIDES.some(has('grave'))) {

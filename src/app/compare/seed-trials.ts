@@ -6,7 +6,12 @@ import {createJobRunner} from '../../engines/scenario/isolated.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import {ONE_WAY_STORAGE_RUNS} from '../../engines/scenario/suite.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';
-import {looksUpTo, SEEDS, type Tally, weigh} from '../../judge/scoring/changes/by-chance.ts';
+import {
+	listSeedCounts,
+	SEEDS,
+	type SeedTally,
+	weighFailureRate,
+} from '../../judge/scoring/changes/by-chance.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {plansFor, type ProveOptions} from '../prove/prove.ts';
 import {WORK_MAX, workOf} from '../prove/worst-seed.ts';
@@ -17,7 +22,7 @@ const SAMPLING_WORK_MAX = 25 * WORK_MAX;
 export type SamplingOptions = Pick<ProveOptions, 'scenarios' | 'every' | 'signal' | 'onProgress'>;
 
 /** One way in which a run has failed, and how to see that in another run of either design. */
-export type Failure = {
+export type RunFailure = {
 	/** Identifies the failure across seeds. */
 	readonly key: string;
 	readonly isIn: (run: ScenarioRun, network: Network) => boolean;
@@ -39,11 +44,11 @@ export type Samplers = {readonly before: Sampler; readonly after: Sampler};
 export const plannedId = ({id}: ScenarioRun): string =>
 	id.replace(/~seed\d+/, '').replace(FILL_IN_SUFFIX, '');
 
-export const seedOf = (run: ScenarioRun, result: {readonly seed: number}): number =>
+export const seedOfRun = (run: ScenarioRun, result: {readonly seed: number}): number =>
 	run.test?.seed ?? run.seeds?.failed[0] ?? result.seed;
 
 /** Repeats the runs of one design. The seeds of a test with `seeds` share their repetitions. */
-export function sampler(
+export function createSampler(
 	network: Network,
 	options: SamplingOptions,
 	aim = (plan: PlannedRun): PlannedRun => plan,
@@ -67,7 +72,7 @@ export function sampler(
 		}
 		return known.runs.get(seed);
 	};
-	return {network, repeat, aimed: other => sampler(network, options, other)};
+	return {network, repeat, aimed: other => createSampler(network, options, other)};
 }
 
 /** A storage cable is cut under either of two ids, depending on whether the design also runs corosync over it. */
@@ -87,7 +92,7 @@ type Trial<Kind> = {
 
 /** A failure as its first seed showed it. */
 export type Decided<Kind> = Kind &
-	Tally & {readonly seed: number; readonly isWorse: boolean; readonly title: string};
+	SeedTally & {readonly seed: number; readonly isWorse: boolean; readonly title: string};
 
 type TrialOutcome<Kind> = {
 	readonly failures: readonly Decided<Kind>[];
@@ -95,11 +100,11 @@ type TrialOutcome<Kind> = {
 	readonly passed?: ScenarioRun | undefined;
 };
 
-export async function tryInBoth<Kind extends Failure>(
+export async function tryInBoth<Kind extends RunFailure>(
 	{run, seed, failuresIn}: Trial<Kind>,
 	{before, after}: Samplers,
 ): Promise<TrialOutcome<Kind>> {
-	const checkpoints = looksUpTo(Math.floor(SAMPLING_WORK_MAX / workOf(after.network, [run])));
+	const checkpoints = listSeedCounts(Math.floor(SAMPLING_WORK_MAX / workOf(after.network, [run])));
 	const attempts: {readonly old: ScenarioRun; readonly now: ScenarioRun}[] = [];
 	const seen = new Map<string, Kind & {readonly seed: number}>();
 	const changed = [run];
@@ -131,7 +136,7 @@ export async function tryInBoth<Kind extends Failure>(
 				({old, now}) => [isIn(old, before.network), isIn(now, after.network)] as const,
 			);
 			// A rare failure that shows only in the extra seeds, which another failure asked for, would not have failed the test.
-			const weighed = weigh(draws, {
+			const weighed = weighFailureRate(draws, {
 				looks: checkpoints,
 				isForbidden: isForbidden && failure.seed < seed + SEEDS.min,
 			});

@@ -1,8 +1,8 @@
 /** Applies proposed changes to a design: to its data for the search, or to its text, where comments and layout are kept. */
 import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
-import {blockingProblems} from '../../judge/advice/_problems.ts';
+import {listBlockingProblems} from '../../judge/advice/_problems.ts';
 import {generalProposals, repairsFor} from '../../judge/advice/index.ts';
-import {compiledSpec} from '../../judge/advice/_edited.ts';
+import {compileSpecIfValid} from '../../judge/advice/_edited.ts';
 import {editDesignData} from '../../model/edit/edit-design.ts';
 import {unlessRefused} from '../../model/edit/spec.ts';
 import {specOf} from '../../model/design/load-design.ts';
@@ -22,7 +22,7 @@ export type ChangedDesign = {
 /** Returns the repairs for the problems that block in the forecast, and then the changes that can be offered for any design. */
 export function proposalsFor(text: string, network: Network): readonly Proposal[] {
 	const design: DesignAsWritten = {spec: specOf(text), network};
-	const problems = blockingProblems(network, judge({network, runs: []}));
+	const problems = listBlockingProblems(network, judge({network, runs: []}));
 	const all = [
 		...problems.flatMap(problem => repairsFor(design, problem)),
 		...generalProposals(design),
@@ -64,7 +64,7 @@ export function withProposals(
 
 /** Returns `null` unless the edit is a valid design. No repair may take a guest away or move a goal. */
 export function compiledEdit(design: DesignAsWritten, draft: DesignSpec): DesignAsWritten | null {
-	const changed = compiledSpec(draft);
+	const changed = compileSpecIfValid(draft);
 	const keepsGuests = Object.keys(design.spec.services ?? {}).every(
 		name => changed?.spec.services?.[name] !== undefined,
 	);

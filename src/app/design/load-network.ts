@@ -4,8 +4,8 @@ import {groupBy} from '../../core/group-by.ts';
 import type {DocumentPath} from '../../core/places.ts';
 import {certainProblems} from '../../model/design/certain-problems.ts';
 import {withExcerpts} from '../../model/design/excerpts.ts';
-import {draftDesign} from '../../model/design/load-design.ts';
-import {possibleSlips} from '../../model/design/slips.ts';
+import {parseDesignDraft} from '../../model/design/load-design.ts';
+import {findPossibleTypos} from '../../model/design/slips.ts';
 import {compileDraft} from '../../model/network/compile.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {oneOrMany} from '../../core/text.ts';
@@ -24,7 +24,7 @@ function compiled(
 	text: string,
 	file: string,
 ): {readonly network: Network | null; readonly problems: readonly Problem[]} {
-	const draft = draftDesign(text, file);
+	const draft = parseDesignDraft(text, file);
 	const spec = draft.spec ?? draft.partial;
 	if (spec === undefined) {
 		return {network: null, problems: oncePerPlace(draft.problems)};
@@ -51,7 +51,7 @@ function withoutFollowUpErrors(
 	problems: readonly Problem[],
 ): readonly Problem[] {
 	const lines = new Set(problems.map(({place}) => place?.line));
-	const typos = possibleSlips(text, file, problems).slice(0, CORRECTIONS_TRIED_MAX);
+	const typos = findPossibleTypos(text, file, problems).slice(0, CORRECTIONS_TRIED_MAX);
 	for (const {corrected, problem, explainsMin} of typos) {
 		const left = compiled(corrected, file).problems;
 		if (

@@ -1,11 +1,11 @@
 /** Explains an outage from the logs of a cluster's nodes: what was lost, why, and what follows from it. */
 import {invalid, usage} from '../../core/errors.ts';
-import {nodelistOf} from '../../operations/explain/reading/nodelist.ts';
+import {inferNodelist} from '../../operations/explain/reading/nodelist.ts';
 import {compareClocks} from '../../operations/explain/reading/clocks.ts';
-import {explain as explainLog} from '../../operations/explain/explain.ts';
+import {explainClusterLog as explainLog} from '../../operations/explain/explain.ts';
 import type {Explanation} from '../../operations/explain/explanation.types.ts';
 import {logMerger} from '../../operations/explain/reading/merge-files.ts';
-import {masked} from '../../operations/explain/reading/mask.ts';
+import {maskLogs} from '../../operations/explain/reading/mask.ts';
 import {placeOnDesign} from '../../operations/explain/design/place-on-design.ts';
 import {clusterLogOf} from '../../operations/explain/reading/cluster-log.ts';
 import type {NamedLog} from '../../operations/explain/reading/rename.ts';
@@ -14,7 +14,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type Clock, platformClock} from '../clock.ts';
 import {nameCause} from './name-cause.ts';
-import {stageFor} from './stage.ts';
+import {makeDesignFromLogs} from './stage.ts';
 import {type Design, openDesign} from '../design/design.ts';
 import type {OnProgress} from '../progress.types.ts';
 
@@ -60,7 +60,7 @@ export async function explain(
 	const {merged, nodelist} = nameNodes(writer.finish(), {design, mask});
 	const clocks = compareClocks(merged);
 	const log = clusterLogOf(merged, nodelist, clocks);
-	const {network, text} = design ?? stageFor(nodelist);
+	const {network, text} = design ?? makeDesignFromLogs(nodelist);
 	const {explanation, run} = explainLog(log, {merged, clocks});
 	if (design === null) {
 		return {explanation, run, network, design: text};
@@ -81,7 +81,7 @@ export async function explain(
 type Placing = {readonly design: Design | null; readonly mask: boolean};
 
 function nameNodes(merged: MergedLog, {design, mask}: Placing): NamedLog {
-	const nodelist = nodelistOf(merged);
+	const nodelist = inferNodelist(merged);
 	if (merged.since === null) {
 		throw noLogLinesError(merged);
 	}
@@ -95,7 +95,7 @@ function nameNodes(merged: MergedLog, {design, mask}: Placing): NamedLog {
 	return design !== null
 		? placeOnDesign(merged, design.network)
 		: mask
-			? masked({merged, nodelist})
+			? maskLogs({merged, nodelist})
 			: {merged, nodelist};
 }
 

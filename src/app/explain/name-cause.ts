@@ -8,26 +8,26 @@
 import {firstOfEach} from '../../core/group-by.ts';
 import type {Explanation, NamedCause} from '../../operations/explain/explanation.types.ts';
 import type {ClusterLog} from '../../operations/explain/reading/cluster-log.ts';
-import {likeness, type Marks} from '../../operations/explain/design/marks.ts';
+import {signatureSimilarity, type LogSignatures} from '../../operations/explain/design/marks.ts';
 import {
 	type Decider,
-	nodeOf,
-	rank,
+	nodeidOfSignature,
+	rankSimulatedFailures,
 	type SimulatedFailure,
 	type Suspect,
 } from '../../operations/explain/design/suspects.ts';
-import {settingsIn} from '../../operations/explain/design/settings.ts';
+import {findWrongSettings} from '../../operations/explain/design/settings.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {
 	type SuspectFailure,
-	candidatesOf,
+	listSuspectFailures,
 	marksSeen,
 	pairOf,
-	textOf,
+	formatFailureScenario,
 	tryFailures,
 	type TryOptions,
 } from './try-failures.ts';
-import {whatPrevents} from './what-prevents.ts';
+import {findPreventingChanges} from './what-prevents.ts';
 import type {Design} from '../design/design.ts';
 
 /** Pairs are tried only if no single failure reaches this likeness. */
@@ -54,15 +54,16 @@ export async function nameCause(
 	});
 	const best = suspects[0]?.failures[0];
 	return {
-		settings: settingsIn(network, log),
+		settings: findWrongSettings(network, log),
 		triedCount,
 		suspects: suspects.slice(0, SHOWN_MAX).map(({failures, likeness: share, decider}) => ({
 			titles: failures.map(({title}) => title),
 			likeness: Number(share.toFixed(2)),
 			decider: decider === null ? null : describeDecider(decider, log),
 		})),
-		scenario: best === undefined ? null : textOf(best),
-		preventedBy: best === undefined ? [] : await whatPrevents(design, best, options.signal),
+		scenario: best === undefined ? null : formatFailureScenario(best),
+		preventedBy:
+			best === undefined ? [] : await findPreventingChanges(design, best, options.signal),
 	};
 }
 
@@ -77,16 +78,16 @@ async function rankSuspects(
 	);
 	const singles =
 		SINGLE_FAILURES_CACHE.get(network) ??
-		(await tryFailures(network, candidatesOf(network), options));
+		(await tryFailures(network, listSuspectFailures(network), options));
 	SINGLE_FAILURES_CACHE.set(network, singles);
-	const alone = rank(seen, singles, nodesWithLog);
+	const alone = rankSimulatedFailures(seen, singles, nodesWithLog);
 	const aloneBest = alone[0]?.likeness ?? 0;
 	const pairs =
 		aloneBest >= SINGLE_LIKENESS_MIN
 			? []
 			: await tryFailures(network, listLikelyPairs(seen, singles, nodesWithLog), options);
 	// A pair counts only if it explains clearly more than the best single failure.
-	const together = rank(seen, pairs, nodesWithLog).filter(
+	const together = rankSimulatedFailures(seen, pairs, nodesWithLog).filter(
 		({likeness: share}) => share > aloneBest + PAIR_GAIN_MIN,
 	);
 	return {
@@ -96,7 +97,7 @@ async function rankSuspects(
 }
 
 /** Drops the marks of unknown ports, since NICs may have other names in the design than on the node. */
-function withoutUnknownPorts({devices}: Network, marks: Marks): Marks {
+function withoutUnknownPorts({devices}: Network, marks: LogSignatures): LogSignatures {
 	const ports = new Set(devices.flatMap(device => device.ports.map(({name}) => name)));
 	return new Set(
 		[...marks].filter(mark => {
@@ -107,14 +108,18 @@ function withoutUnknownPorts({devices}: Network, marks: Marks): Marks {
 }
 
 function listLikelyPairs(
-	seen: Marks,
+	seen: LogSignatures,
 	singles: readonly SimulatedFailure<SuspectFailure>[],
 	nodesWithLog: ReadonlySet<number>,
 ): readonly SuspectFailure[] {
-	const visible = (marks: Marks): Marks =>
-		new Set([...marks].filter(mark => nodesWithLog.has(nodeOf(mark))));
+	const visible = (marks: LogSignatures): LogSignatures =>
+		new Set([...marks].filter(mark => nodesWithLog.has(nodeidOfSignature(mark))));
 	const similar = singles
-		.map(({failure, signatures: marks}) => ({failure, signatures: marks, share: likeness(seen, visible(marks))}))
+		.map(({failure, signatures: marks}) => ({
+			failure,
+			signatures: marks,
+			share: signatureSimilarity(seen, visible(marks)),
+		}))
 		.filter(({share}) => share > 0)
 		.sort((a, b) => b.share - a.share);
 	// Failures that leave the same marks are represented by the first of them.

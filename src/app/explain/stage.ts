@@ -1,7 +1,7 @@
 /** Makes up a design for a cluster of which only the logs are known. It has the logs' members, and one switch for each corosync link. */
 import {maxOf} from '../../core/lists.ts';
 import {stableJson} from '../../core/stable-json.ts';
-import type {Nodelist, Member} from '../../operations/explain/reading/nodelist.ts';
+import type {Nodelist, LoggedMember} from '../../operations/explain/reading/nodelist.ts';
 import {type Design, openDesign} from '../design/design.ts';
 
 /** Made-up private addresses, with one subnet for each link. */
@@ -9,9 +9,9 @@ const address = (link: number, index: number): string =>
 	`10.${link}.${Math.floor(index / 250)}.${(index % 250) + 1}/16`;
 
 /** A design needs at least two members, so this one is added if the logs name only one. */
-const UNKNOWN: Member = {name: 'another-node', nodeid: 0, hasLog: false, isWitness: false};
+const UNKNOWN: LoggedMember = {name: 'another-node', nodeid: 0, hasLog: false, isWitness: false};
 
-export function stageFor({members: known, linkCount}: Nodelist): Design {
+export function makeDesignFromLogs({members: known, linkCount}: Nodelist): Design {
 	const nextId =
 		maxOf(
 			known.map(({nodeid}) => nodeid),

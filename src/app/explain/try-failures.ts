@@ -3,25 +3,32 @@
  * event, such as `1 link 2/0`: node 1 lost node 2 on link 0.
  */
 import {bug} from '../../core/errors.ts';
-import {nodelistOf} from '../../operations/explain/reading/nodelist.ts';
+import {inferNodelist} from '../../operations/explain/reading/nodelist.ts';
 import {compareClocks} from '../../operations/explain/reading/clocks.ts';
-import {nodeStopsOf} from '../../operations/explain/timeline/node-stops.ts';
+import {findNodeStops} from '../../operations/explain/timeline/node-stops.ts';
 import {clusterLogOf, type ClusterLog} from '../../operations/explain/reading/cluster-log.ts';
 import {logMerger} from '../../operations/explain/reading/merge-files.ts';
-import {isByChance, type Marks, marksOf} from '../../operations/explain/design/marks.ts';
-import {logsOf} from '../../operations/explain/design/simulated-logs.ts';
+import {
+	variesByChance,
+	type LogSignatures,
+	collectLogSignatures,
+} from '../../operations/explain/design/marks.ts';
+import {simulateLogs} from '../../operations/explain/design/simulated-logs.ts';
 import type {SimulatedFailure} from '../../operations/explain/design/suspects.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {runOnce} from '../../judge/explore/cases/simulate.ts';
+import {runWithoutHa} from '../../judge/explore/cases/simulate.ts';
 import {menuFor} from '../../judge/explore/random/menu.ts';
-import {type ScenarioWords, scenarioText} from '../../judge/explore/random/scenario-text.ts';
+import {
+	type ScenarioWords,
+	formatScheduleAsScenario,
+} from '../../judge/explore/random/scenario-text.ts';
 import type {SingleStep} from '../../judge/explore/random/schedule.types.ts';
 import {isRealisable} from '../../judge/explore/random/try-schedule.ts';
 import {FAULTS} from '../../engines/faults/index.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {cablesOf} from '../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../model/workload/storage-paths.ts';
-import {loadScenario} from '../../engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../engines/scenario/load-scenario.ts';
 import {planRuns} from '../../engines/scenario/plan.ts';
 
 /** What may have caused an outage: one fault, or several that strike at once. */
@@ -34,7 +41,7 @@ export type TryOptions = {
 	readonly signal?: AbortSignal | undefined;
 };
 
-export function candidatesOf(network: Network): readonly SuspectFailure[] {
+export function listSuspectFailures(network: Network): readonly SuspectFailure[] {
 	const menu = menuFor(network).flatMap(({steps}) => steps);
 	return [...menu, ...outsideMenu(network)].map(step => ({
 		title: titleOf(network, step),
@@ -68,10 +75,10 @@ export async function tryFailures(
 	let count = 0;
 	for (const failure of failures) {
 		signal?.throwIfAborted();
-		const outcomes: Marks[] = [];
+		const outcomes: LogSignatures[] = [];
 		for (const seed of seeds) {
 			outcomes.push(marksOfRun(network, await runFailure(network, failure, seed)));
-			if (outcomes.length > 1 && !isByChance(outcomes)) {
+			if (outcomes.length > 1 && !variesByChance(outcomes)) {
 				break;
 			}
 		}
@@ -93,9 +100,9 @@ const wordsFor = ({title}: SuspectFailure): ScenarioWords => ({
 	comment: [],
 });
 
-export function textOf(failure: SuspectFailure): string {
+export function formatFailureScenario(failure: SuspectFailure): string {
 	const events = failure.steps.map(step => ({...step, atMs: STRIKES_AT_MS, forMs: null}));
-	return scenarioText({events}, wordsFor(failure));
+	return formatScheduleAsScenario({events}, wordsFor(failure));
 }
 
 export async function runFailure(
@@ -103,7 +110,7 @@ export async function runFailure(
 	failure: SuspectFailure,
 	seed: number,
 ): Promise<ScenarioRun> {
-	const scenario = loadScenario(textOf(failure), 'as-in-the-logs.yaml');
+	const scenario = parseScenario(formatFailureScenario(failure), 'as-in-the-logs.yaml');
 	const [plan] = planRuns([scenario], {
 		network,
 		seed,
@@ -111,16 +118,16 @@ export async function runFailure(
 	if (plan === undefined) {
 		bug('A scenario whose targets have names has one run.');
 	}
-	return runOnce(network, plan, seed);
+	return runWithoutHa(network, plan, seed);
 }
 
-function marksOfRun(network: Network, run: ScenarioRun): Marks {
+function marksOfRun(network: Network, run: ScenarioRun): LogSignatures {
 	const writer = logMerger(0);
-	for (const [node, lines] of logsOf(network, run, 0)) {
+	for (const [node, lines] of simulateLogs(network, run, 0)) {
 		lines.forEach(writer.file(node));
 	}
 	const merged = writer.finish();
-	const nodelist = nodelistOf(merged, idsOf(network));
+	const nodelist = inferNodelist(merged, idsOf(network));
 	return marksSeen(clusterLogOf(merged, nodelist, compareClocks(merged)), null);
 }
 
@@ -132,12 +139,12 @@ const idsOf = ({cluster}: Network): Map<string, number> =>
 const LEAD_MS = 60_000;
 
 /** Returns the logs' marks from the first trouble on. Logs may go back for days, so it starts near the explanation's first event. */
-export function marksSeen(log: ClusterLog, firstMs: number | null): Marks {
+export function marksSeen(log: ClusterLog, firstMs: number | null): LogSignatures {
 	const {observations} = log;
 	const fromMs = firstMs === null ? -Infinity : firstMs - LEAD_MS;
 	const begin =
 		observations.find(({kind, atMs}) => TROUBLE_KINDS.has(kind) && atMs >= fromMs)?.atMs ?? firstMs;
-	return begin === null ? new Set() : marksOf(log, nodeStopsOf(log), begin);
+	return begin === null ? new Set() : collectLogSignatures(log, findNodeStops(log), begin);
 }
 
 const TROUBLE_KINDS: ReadonlySet<string> = new Set([

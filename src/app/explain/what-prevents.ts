@@ -14,7 +14,7 @@ const SHOWN_MAX = 3;
 /** Caches the changes by the failure's title, since several outages of one cluster may have the same cause. */
 const PREVENTIONS_CACHE = new WeakMap<Network, Map<string, readonly PreventingChange[]>>();
 
-export async function whatPrevents(
+export async function findPreventingChanges(
 	design: Design,
 	failure: SuspectFailure,
 	signal: AbortSignal | undefined,

@@ -5,9 +5,9 @@ import {
 	violatingCounts,
 	type FoundViolation,
 } from '../../judge/explore/conclude/violations.ts';
-import {findingsOf} from '../../judge/explore/conclude/findings.ts';
+import {deriveExplorationFindings} from '../../judge/explore/conclude/findings.ts';
 import {PROPERTY_TITLES} from '../../judge/explore/random/properties.ts';
-import {scenarioText} from '../../judge/explore/random/scenario-text.ts';
+import {formatScheduleAsScenario} from '../../judge/explore/random/scenario-text.ts';
 import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
 import type {SearchOptions} from '../../judge/explore/run/search-plan.ts';
 import {
@@ -21,7 +21,7 @@ import type {OnProgress} from '../progress.types.ts';
 import type {Searched} from './search.ts';
 import {shellLine} from '../shell-line.ts';
 
-export type WholeSearch = Searched & {
+export type FinishedSearch = Searched & {
 	readonly design: Design;
 	readonly options: SearchOptions;
 	readonly startedAtMs: number;
@@ -45,7 +45,7 @@ export type Explored = {
 	readonly scenarios: readonly FoundScenario[];
 };
 
-export async function concludeSearch(search: WholeSearch): Promise<Explored> {
+export async function concludeSearch(search: FinishedSearch): Promise<Explored> {
 	const {design, options, plan, answers} = search;
 	const {network} = design;
 	const found = await shrunkViolations(search);
@@ -61,7 +61,7 @@ export async function concludeSearch(search: WholeSearch): Promise<Explored> {
 	};
 	const proof = search.proof ?? proofFrom(network, []);
 	const {verdict, reasons, consequences, guestOutages} = proof;
-	const {notes, ...findings} = findingsOf({
+	const {notes, ...findings} = deriveExplorationFindings({
 		network,
 		plan,
 		options,
@@ -90,7 +90,7 @@ export async function concludeSearch(search: WholeSearch): Promise<Explored> {
 	return {exploration, scenarios};
 }
 
-async function shrunkViolations(search: WholeSearch): Promise<readonly FoundViolation[]> {
+async function shrunkViolations(search: FinishedSearch): Promise<readonly FoundViolation[]> {
 	const {design, options, answers, workers, onProgress} = search;
 	if (options.schedules === 0) {
 		return [];
@@ -105,10 +105,10 @@ async function shrunkViolations(search: WholeSearch): Promise<readonly FoundViol
 function scenarioOf(
 	{schedule, property, number}: FoundViolation,
 	index: number,
-	{design, options}: WholeSearch,
+	{design, options}: FinishedSearch,
 ): FoundScenario {
 	const name = `found-${index + 1}-${property}`;
-	const text = scenarioText(schedule, {
+	const text = formatScheduleAsScenario(schedule, {
 		name,
 		title: PROPERTY_TITLES[property],
 		purpose: `Shows a violation of ${property} that a random search found.`,
@@ -122,7 +122,7 @@ function scenarioOf(
 
 function violationOf(
 	{property, number, eventsBefore, schedule, ...found}: FoundViolation,
-	{file, search}: {readonly file: string; readonly search: WholeSearch},
+	{file, search}: {readonly file: string; readonly search: FinishedSearch},
 ): NonNullable<Exploration['random']>['violations'][number] {
 	const seed = String(search.options.seed);
 	const words = ['ringproof', 'prove', search.design.file, '--scenario', file];

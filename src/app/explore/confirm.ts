@@ -4,8 +4,8 @@
  */
 import {formatDurationMs} from '../../core/units.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {violationsOf} from '../../judge/explore/random/properties.ts';
-import {loadScenario} from '../../engines/scenario/load-scenario.ts';
+import {findPropertyViolations} from '../../judge/explore/random/properties.ts';
+import {parseScenario} from '../../engines/scenario/load-scenario.ts';
 import {planRuns} from '../../engines/scenario/plan.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -46,7 +46,7 @@ export async function confirm(
 	const violations: FoundViolation[] = [];
 	for (const [index, violation] of random.violations.entries()) {
 		const {text = '', fileName = ''} = scenarios[index] ?? {};
-		const scenario = loadScenario(text, fileName);
+		const scenario = parseScenario(text, fileName);
 		const engine = await makeEngine({
 			network,
 			seed,
@@ -86,7 +86,7 @@ function answerOf({
 	}
 	const leastMs = property === 'quorum-overlap-never' ? OVERLAP_MS_MIN : 0;
 	const figures = completed.flatMap(run =>
-		violationsOf(network, run)
+		findPropertyViolations(network, run)
 			.filter(found => found.property === property && found.figureMs > leastMs)
 			.map(found => found.figureMs),
 	);

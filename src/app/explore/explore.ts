@@ -5,7 +5,7 @@ import {type Clock, platformClock} from '../clock.ts';
 import {shellLine} from '../shell-line.ts';
 import type {Explored} from './conclude-search.ts';
 import {type Design, openDesign} from '../design/design.ts';
-import {affordable, search} from './search.ts';
+import {limitToSupported, search} from './search.ts';
 import type {WorkOptions} from '../work-options.types.ts';
 
 export type ExploreOptions = Partial<SearchOptions> &
@@ -25,7 +25,7 @@ export async function explore(
 	const startedAtMs = clock();
 	const design = openDesign(source, options.file);
 	const wanted = {depth, simulate, schedules, seed};
-	const possible = await affordable(design, wanted, onProgress);
+	const possible = await limitToSupported(design, wanted, onProgress);
 	const found = await search(design, {options: possible, workers, signal, onProgress});
 	// This module is large and only needed here, so it is imported late.
 	const {concludeSearch} = await import('./conclude-search.ts');
@@ -37,14 +37,14 @@ export async function explore(
 		durationMs: clock() - startedAtMs,
 		schedulesPerMinute: null,
 		versions: {},
-		command: exploreCommand(design.file, wanted),
+		command: formatExploreCommand(design.file, wanted),
 		folder: '.',
 		workers,
 		onProgress,
 	});
 }
 
-export function exploreCommand(
+export function formatExploreCommand(
 	file: string,
 	{depth, simulate, schedules, seed}: SearchOptions,
 ): string {

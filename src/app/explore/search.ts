@@ -8,16 +8,16 @@ import {
 	type SearchPlan,
 } from '../../judge/explore/run/search-plan.ts';
 import {runSearch, type SearchWork} from '../../judge/explore/run/search.ts';
-import {type Shard, WHOLE_SEARCH} from '../../judge/explore/run/shard.ts';
-import {type TaskResults, keyOf, type Task} from '../../judge/explore/run/tasks.ts';
+import {type Shard, SINGLE_SHARD} from '../../judge/explore/run/shard.ts';
+import {type TaskResults, taskKey, type Task} from '../../judge/explore/run/tasks.ts';
 import {followUpTasks} from '../../judge/explore/sample/follow-up.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';
 import type {Design} from '../design/design.ts';
-import {requireAble, wholeLack} from '../lacks.ts';
+import {requireAble, findBlockingUnsupportedFeature} from '../lacks.ts';
 import type {OnProgress} from '../progress.types.ts';
 import type {ProofForSearch} from '../../judge/explore/run/prove-network.ts';
 
-export type Search = {
+export type SearchRequest = {
 	readonly options: SearchOptions;
 	/** The search plan. By default, it is made from the options. */
 	readonly plan?: SearchPlan;
@@ -38,8 +38,8 @@ export type Searched = {
 	readonly proof: ProofForSearch | null;
 };
 
-export async function search(design: Design, work: Search): Promise<Searched> {
-	const {options, workers, signal, onProgress, shard = WHOLE_SEARCH} = work;
+export async function search(design: Design, work: SearchRequest): Promise<Searched> {
+	const {options, workers, signal, onProgress, shard = SINGLE_SHARD} = work;
 	const {network} = design;
 	const plan = work.plan ?? requirePlan(design, options);
 	await using pool = workers({network, seed: options.seed});
@@ -48,7 +48,7 @@ export async function search(design: Design, work: Search): Promise<Searched> {
 		tasks: readonly Task[],
 		known: TaskResults,
 	): Promise<TaskResults> => {
-		if (tasks.every(task => known.has(keyOf(task)))) {
+		if (tasks.every(task => known.has(taskKey(task)))) {
 			return known;
 		}
 		onProgress({kind: 'begin', title});
@@ -96,7 +96,7 @@ export function requirePlan(
 }
 
 /** Falls back on the forecast if the simulator cannot run the design. It throws if random schedules were requested. */
-export async function affordable(
+export async function limitToSupported(
 	{network}: Design,
 	options: SearchOptions,
 	onProgress: OnProgress,
@@ -106,7 +106,7 @@ export async function affordable(
 		return options;
 	}
 	const engine = createSimulator({network, seed, onProgress: () => undefined});
-	const unsupported = await wholeLack(engine);
+	const unsupported = await findBlockingUnsupportedFeature(engine);
 	if (unsupported === undefined) {
 		return options;
 	}

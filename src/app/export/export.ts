@@ -1,15 +1,15 @@
 /** Exports each machine's configuration and a runbook, with the code that also configures the live lab. It creates no keys. */
 import type {DesignSpec} from '../../model/design/design.types.ts';
-import {draftDesign} from '../../model/design/load-design.ts';
-import {corosyncConf} from '../../engines/docker/corosync/corosync-conf.ts';
-import {frrConf} from '../../engines/docker/routing/frr-conf.ts';
+import {parseDesignDraft} from '../../model/design/load-design.ts';
+import {formatCorosyncConf} from '../../engines/docker/corosync/corosync-conf.ts';
+import {formatFrrConf} from '../../engines/docker/routing/frr-conf.ts';
 import {addressCommand, addressFiles} from '../../engines/docker/workload/address-files.ts';
 import {exportedFiles, type ExportedFile} from '../../operations/export/index.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Design} from '../design/design.ts';
 
 export function exportDesign({file, text, network}: Design): readonly ExportedFile[] {
-	return exportNetwork(network, draftDesign(text, file).spec);
+	return exportNetwork(network, parseDesignDraft(text, file).spec);
 }
 
 export function exportNetwork(
@@ -20,8 +20,8 @@ export function exportNetwork(
 		network,
 		spec,
 		lab: {
-			corosyncConf: cluster => corosyncConf(cluster, 'server'),
-			frrConf,
+			corosyncConf: cluster => formatCorosyncConf(cluster, 'server'),
+			frrConf: formatFrrConf,
 			addressFiles,
 			addressCommand: (address, holder) =>
 				addressCommand(`address:${address.name}`, address, holder),

@@ -8,7 +8,7 @@ import {judgeExpectations} from '../../engines/outcome/expectations/judge-expect
 import {cutShortWords} from '../../engines/outcome/expectations/kept-answer.ts';
 import {SPLIT_BRAIN_KEY} from '../../engines/outcome/harm/split-brains.ts';
 import type {OpenScenario} from '../../engines/scenario/stepwise/open-scenario.ts';
-import {HARM_KEY, WHOLE_RUN} from '../../judge/scoring/tests/assess-run.ts';
+import {HARM_KEY, RUN_WIDE_MOMENT} from '../../judge/scoring/tests/assess-run.ts';
 import {WITHOUT_FAULTS} from '../../judge/scoring/tests/by-requirements.ts';
 import {judgeTests} from '../../judge/scoring/tests/judge-tests.ts';
 import {NO_TIME_KEY} from '../../judge/scoring/tests/premises.ts';
@@ -36,7 +36,7 @@ export type LabTest = {
 };
 
 /** Returns the run up to now. It first records the host's load, so that the checks can allow for a busy host. */
-export function runOf(
+export function snapshotRun(
 	{engine, scenario}: LabTest,
 	options?: {readonly goesOn: boolean},
 ): Promise<ScenarioRun> {
@@ -49,7 +49,7 @@ export async function requireMet(
 	test: LabTest,
 	expectation: Expectation,
 ): Promise<readonly ClaimResult[]> {
-	const fullRun = await runOf(test, {goesOn: true});
+	const fullRun = await snapshotRun(test, {goesOn: true});
 	const ofThisMoment = (fullRun.expectations ?? []).filter(
 		({moment}) => moment === expectation.moment,
 	);
@@ -77,7 +77,8 @@ const isOpenOutage = ({key, status, measured}: ClaimResult): boolean =>
 	status !== 'not-applicable' &&
 	measured === null;
 
-const isOfRun = (moment: string): boolean => moment === WHOLE_RUN || moment === WITHOUT_FAULTS;
+const isOfRun = (moment: string): boolean =>
+	moment === RUN_WIDE_MOMENT || moment === WITHOUT_FAULTS;
 
 const isNewHarm = ({thrown}: LabTest, {moment, key, status}: ClaimResult): boolean =>
 	isOfRun(moment) && status !== 'pass' && !thrown.has(key);

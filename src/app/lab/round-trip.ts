@@ -2,7 +2,7 @@
 import {usage} from '../../core/errors.ts';
 import {busySigns, MISSED_TUNNEL_QUEUE} from '../../engines/interface/busyness.ts';
 import {ringsOf} from '../../engines/scenario/planned-probes.ts';
-import {type LabTest, runOf} from './lab-test.ts';
+import {type LabTest, snapshotRun} from './lab-test.ts';
 import {serverNamed} from './names.ts';
 import type {RoundTripOptions, RoundTrips} from './running-lab.types.ts';
 
@@ -28,7 +28,7 @@ export async function measureRoundTrips(
 	const {from: _from, to: _to, missesTunnelQueue, ...figures} = pair;
 	const signs = [
 		...(missesTunnelQueue === true ? [MISSED_TUNNEL_QUEUE] : []),
-		...busySigns(network, await runOf(test)).map(({text}) => text),
+		...busySigns(network, await snapshotRun(test)).map(({text}) => text),
 	];
 	return {...figures, unreliable: signs.length === 0 ? null : signs.join('; ')};
 }

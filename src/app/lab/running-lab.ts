@@ -7,7 +7,7 @@ import {partitionsAfter} from '../../engines/interface/partitions.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {MOMENTS} from '../../engines/interface/stored-words.ts';
 import {placementSchema} from '../../engines/scenario/commands/command.schema.ts';
-import {recoveryMs} from '../../engines/scenario/patience.ts';
+import {fullRecoveryMs} from '../../engines/scenario/patience.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {checkedAsync, hasKeys, made, type Signature, warn} from '../arguments.ts';
 import {report} from '../report/report.ts';
@@ -19,7 +19,7 @@ import {
 	requireMeasured,
 	requireMet,
 	requireUnharmed,
-	runOf,
+	snapshotRun,
 } from './lab-test.ts';
 import {readLog} from './logs.ts';
 import {cableNamed, deviceNamed, serverNamed} from './names.ts';
@@ -87,7 +87,7 @@ export function runningLab(test: LabTest): RunningLab {
 		faults: withoutArguments('faults', scenario.faults.active),
 		history: withoutArguments('history', engine.history),
 		report: checkedMember('report', {format: name.optional()}, async (format = 'html') =>
-			report(reportInputOf(test, await (ending?.run ?? runOf(test))), format),
+			report(reportInputOf(test, await (ending?.run ?? snapshotRun(test))), format),
 		),
 		// Test runners pass their context to a hook, as in `t.after(lab.stop)`, so an argument is no mistake here.
 		stop,
@@ -108,9 +108,9 @@ function endingOf(test: LabTest): Ending {
 	// An expectation that has thrown needs no more time.
 	const hasThrown = open.length > 0 && !open.some(expectation => watched.includes(expectation));
 	if (hasThrown || !scenario.isUnfinished()) {
-		return {run: runOf(test), removed: engine.down(), isWatching: false};
+		return {run: snapshotRun(test), removed: engine.down(), isWatching: false};
 	}
-	const run = scenario.finish().then(() => runOf(test));
+	const run = scenario.finish().then(() => snapshotRun(test));
 	return {
 		run,
 		removed: Promise.allSettled([run]).then(() => engine.down()),
@@ -129,7 +129,7 @@ async function judgeWatched(test: LabTest): Promise<void> {
 			(expectation.withinMs !== null || expectation.isAboutActiveFaults === true),
 	);
 	if (due.length > 0) {
-		requireKept(test, await runOf(test, {goesOn: true}), due);
+		requireKept(test, await snapshotRun(test, {goesOn: true}), due);
 	}
 }
 
@@ -172,7 +172,7 @@ function faultMembers(test: LabTest, member: Member): Pick<RunningLab, 'inject' 
 				await scenario.heal(faults.ids());
 			}
 			await judgeWatched(test);
-			const limitMs = recoveryMs(lab, scenario.patience());
+			const limitMs = fullRecoveryMs(lab, scenario.patience());
 			return lab.isBroken() || (await lab.waitForHealthy(limitMs)) === 'met';
 		}),
 	};

@@ -3,8 +3,8 @@ import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import type {PingRun} from '../../operations/pings/output/ping-run.types.ts';
 import type {PingPlace} from '../../operations/pings/paths.ts';
-import {targetOf} from '../../operations/pings/runs.ts';
-import {endNamed, endsWithin, serversOf} from '../../operations/pings/servers.ts';
+import {pingTargetOf} from '../../operations/pings/runs.ts';
+import {endNamed, endsWithin, serverDevicesOf} from '../../operations/pings/servers.ts';
 
 const LOOPBACK = /^(?:127\.[\d.]+|0\.0\.0\.0|::1|(?:ip6-)?localhost(?:\.localdomain)?)$/i;
 
@@ -17,15 +17,15 @@ export function whyNoPair(network: Network, run: PingRun): string | null {
 	const isOwn =
 		run.to.some(name => LOOPBACK.test(name) || run.from.includes(name)) ||
 		(to !== undefined && to === endNamed(network, run.from)?.server);
-	if (isOwn) return `${targetOf(run)} is the sender itself`;
+	if (isOwn) return `${pingTargetOf(run)} is the sender itself`;
 	return to === undefined && run.to.some(name => isGateway(network, name))
-		? `${targetOf(run)} is the gateway`
+		? `${pingTargetOf(run)} is the gateway`
 		: null;
 }
 
 const isGateway = (network: Network, name: string): boolean =>
 	name === GATEWAY_NAME ||
-	serversOf(network).some(({ports}) => ports.some(({gateway}) => gateway === name));
+	serverDevicesOf(network).some(({ports}) => ports.some(({gateway}) => gateway === name));
 
 /** Returns where the design's addresses contradict the stated pair or path (`over`). These are no errors, since the owner may know better. */
 export function doubtsOf(
@@ -69,7 +69,7 @@ export function hopDoubts(network: Network, run: PingRun): readonly string[] {
 	const [reached, wanted] = [run.to, [asked]].map(names => endNamed(network, names)?.server);
 	return reached !== undefined && (wanted ?? reached) === reached
 		? []
-		: [`mtr was asked for ${asked}, but its last row is hop ${number}, ${targetOf(run)}.`];
+		: [`mtr was asked for ${asked}, but its last row is hop ${number}, ${pingTargetOf(run)}.`];
 }
 
 /** mtr cuts long names off, and hosters name a server after its address, as in `static.3.0.1.10.clients.example.net`. */

@@ -10,11 +10,11 @@ import {deviceOf} from '../../model/network/queries/lookup.ts';
 import type {Path} from '../../model/network/queries/path.types.ts';
 import {ringPath} from '../../model/network/queries/reach.ts';
 import {type OlderPings, putPings} from '../../operations/pings/entries.ts';
-import {figuresOf, type PingFigures} from '../../operations/pings/figures.ts';
+import {combinePingFigures, type PingFigures} from '../../operations/pings/figures.ts';
 import {type PingSpec, repliesIn} from '../../operations/pings/later-run.ts';
 import type {PingRun} from '../../operations/pings/output/ping-run.types.ts';
 import {addressOfPlace, keyOfPlace, type PingPlace} from '../../operations/pings/paths.ts';
-import {targetOf} from '../../operations/pings/runs.ts';
+import {pingTargetOf} from '../../operations/pings/runs.ts';
 import {type Design, openDesign} from '../design/design.ts';
 import {type PlacedRuns, placeRuns, type Placing} from './place-runs.ts';
 import {requireReplies, runsIn} from './read-text.ts';
@@ -109,9 +109,17 @@ function contradictions({text, network}: Design, placed: readonly PlacedRuns[]):
 function measurementOf({between, over, runs, doubts}: PlacedRuns) {
 	const {program} = runs.find(run => run.program === 'windows') ?? runs[0];
 	const [{hop}] = runs;
-	const target = `${targetOf(runs[0])}${hop === null ? '' : `, its hop ${hop.number}`}`;
+	const target = `${pingTargetOf(runs[0])}${hop === null ? '' : `, its hop ${hop.number}`}`;
 	const source = `Output of ${PROGRAM_NAMES[program]} to ${target}`;
-	return {between, over, runs, program, figures: figuresOf(runs), source, doubt: doubts[0]};
+	return {
+		between,
+		over,
+		runs,
+		program,
+		figures: combinePingFigures(runs),
+		source,
+		doubt: doubts[0],
+	};
 }
 
 function notesOf({
@@ -133,7 +141,7 @@ function notesOf({
 				? ' mtr does not print its target, so check that no row is missing.'
 				: '';
 		notes.push(
-			`Taken from mtr: its last row, which is hop ${run.hop.number}, ${targetOf(run)}.${caveat}`,
+			`Taken from mtr: its last row, which is hop ${run.hop.number}, ${pingTargetOf(run)}.${caveat}`,
 		);
 	}
 	return notes;

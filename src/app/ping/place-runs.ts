@@ -10,16 +10,16 @@ import {
 	keyOfPlace,
 	overFromOtherEnd,
 	overlaysBetween,
-	overOf,
+	findPingOver,
 	type PingPlace,
 	unavoidableOverlay,
 } from '../../operations/pings/paths.ts';
-import {targetOf, withoutCopies, withSmallestPackets} from '../../operations/pings/runs.ts';
+import {pingTargetOf, withoutCopies, withSmallestPackets} from '../../operations/pings/runs.ts';
 import {
 	endNamed,
 	endsWithin,
 	senderOf,
-	serversOf,
+	serverDevicesOf,
 	standsFor,
 } from '../../operations/pings/servers.ts';
 import {doubtsOf, hopDoubts, senderDoubts, whyNoPair} from './doubts.ts';
@@ -102,7 +102,7 @@ function tunnelNotes(
 	return overlays.length === 0
 		? []
 		: [
-				`${targetOf(run)} is no address of the design, so the tunnel’s delay is added to this ping. ` +
+				`${pingTargetOf(run)} is no address of the design, so the tunnel’s delay is added to this ping. ` +
 					`If it went through the tunnel, delete it from \`pings\`, and add it again with ${overOptions(overlays)}.`,
 			];
 }
@@ -131,7 +131,8 @@ function runsOfPairs(network: Network, runs: readonly PingRun[]): readonly PingR
 	);
 }
 
-const targetsText = (runs: readonly PingRun[]): string => listed([...new Set(runs.map(targetOf))]);
+const targetsText = (runs: readonly PingRun[]): string =>
+	listed([...new Set(runs.map(pingTargetOf))]);
 
 function runsTo(target: string, all: readonly PingRun[]): readonly PingRun[] {
 	const runs = all.filter(({to}) => to.includes(target));
@@ -144,7 +145,7 @@ function runsTo(target: string, all: readonly PingRun[]): readonly PingRun[] {
 }
 
 function pairOf(network: Network, between: readonly string[]): PingPlace['between'] {
-	const [servers, sites] = [serversOf(network), network.sites].map(all =>
+	const [servers, sites] = [serverDevicesOf(network), network.sites].map(all =>
 		all.map(({id}): string => id),
 	);
 	const names = [...(servers ?? []), ...(sites ?? [])];
@@ -180,7 +181,7 @@ function inferPairs(network: Network, runs: readonly PingRun[]): readonly Placed
 			);
 		}
 		const between = [from.id, to.server.id] as const;
-		return from === to.server ? [] : {run, between, over: overOf(network, from, to)};
+		return from === to.server ? [] : {run, between, over: findPingOver(network, from, to)};
 	});
 	if (placed.length > 0) return placed;
 	const overlays = network.overlays.map(({id}) => id);
@@ -202,7 +203,7 @@ function placeOnStatedPair(
 		const ends = endsWithin(network, run, between);
 		if (ends === null) return [];
 		const {from, to} = ends;
-		const over = overOf(network, from, to);
+		const over = findPingOver(network, from, to);
 		const isReversed = over !== undefined && !standsFor(between[0], from);
 		return {
 			run,
@@ -212,7 +213,7 @@ function placeOnStatedPair(
 	});
 	if (fitting.length > 0) return fitting;
 	const over = unavoidableOverlay(network, between);
-	if (new Set(runs.map(targetOf)).size === 1) return runs.map(run => ({run, between, over}));
+	if (new Set(runs.map(pingTargetOf)).size === 1) return runs.map(run => ({run, between, over}));
 	throw invalid(
 		'several-targets',
 		`The text has pings to ${targetsText(runs)}.`,

@@ -4,7 +4,7 @@ import {FILE_LIMITS, PING_LINES_MAX} from '../../core/files/limits.ts';
 import {formatBytes} from '../../core/quantity-text.ts';
 import type {PingRun} from '../../operations/pings/output/ping-run.types.ts';
 import {readPings} from '../../operations/pings/output/read-pings.ts';
-import {countsOf, flawOf, hasTimes, targetOf} from '../../operations/pings/runs.ts';
+import {countsOf, findPingFlaw, hasTimes, pingTargetOf} from '../../operations/pings/runs.ts';
 
 const WHAT_IS_READ =
 	'Give the whole output of `ping` on Linux, macOS or Windows, or that of `fping -c`, `mtr --report` or `omping`.';
@@ -47,14 +47,14 @@ export function requireReplies(
 	file: string | undefined,
 ): void {
 	for (const run of runs) {
-		const flaw = flawOf(run);
+		const flaw = findPingFlaw(run);
 		if (flaw !== null) throw invalidInput([at(file, run.line, flaw)]);
 	}
 	if (runs.some(hasTimes)) return;
 	throw invalidInput([
 		at(file, runs[0].line, {
 			code: 'no-reply',
-			message: `No reply came from ${targetOf(runs[0])}, so the ping shows no round trip.`,
+			message: `No reply came from ${pingTargetOf(runs[0])}, so the ping shows no round trip.`,
 			remedy: 'Check the address, and that no firewall drops ICMP. Then ping again.',
 		}),
 	]);

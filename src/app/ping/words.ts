@@ -3,7 +3,7 @@ import {capital, counted, oneOrMany} from '../../core/text.ts';
 import {REPLIES_FOR_P99, SLOW_REPLY_MS} from '../../model/design/schema/pings.ts';
 import {repliesIn} from '../../operations/pings/later-run.ts';
 import {commands, section, text} from '../../report/document/blocks.ts';
-import type {Blocks, Section} from '../../report/document/document.types.ts';
+import type {Blocks, SectionBlock} from '../../report/document/document.types.ts';
 import {latencyText} from '../../report/words.ts';
 import type {AddedPing, Pinged} from './ping.ts';
 
@@ -14,7 +14,7 @@ export const pingedBlocks = ({pings, notes}: Pinged): Blocks => [
 	...notes.map(note => ({...text(note), tone: 'risk' as const})),
 ];
 
-function pingSection(ping: AddedPing): Section {
+function pingSection(ping: AddedPing): SectionBlock {
 	const {between, over, program, replaced, settlingCommands} = ping;
 	const path =
 		over === null ? 'on the path of corosync’s first link, beneath any tunnel' : `over ${over}`;

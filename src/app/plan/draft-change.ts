@@ -2,15 +2,15 @@
 import {invalid} from '../../core/errors.ts';
 import {specOf} from '../../model/design/load-design.ts';
 import {checksBeforeEmptying} from '../../operations/plan/state/on-change.ts';
-import type {Start} from '../../operations/plan/state/start.ts';
+import type {PlanStart} from '../../operations/plan/state/start.ts';
 import {planChange} from '../../operations/plan/change/plan-change.ts';
-import type {Side} from '../../operations/plan/change/scope.ts';
+import type {ChangeSide} from '../../operations/plan/change/scope.ts';
 import type {Plan} from '../../operations/plan/plan.types.ts';
 import {patchedDesign} from '../prove/patched-design.ts';
 import type {Design} from '../design/design.ts';
 
 /** @throws RingproofError (65) for a design without a cluster */
-export function draftChange(old: Design, next: Design, start: Start): Plan {
+export function draftChange(old: Design, next: Design, start: PlanStart): Plan {
 	const {down, live} = start;
 	return planChange({
 		old: sideOf(old),
@@ -34,7 +34,7 @@ function asOfRelease(design: Design, old: Design): Design {
 	return isUpgrade ? patchedDesign(design, {stack: {preset}}) : design;
 }
 
-function sideOf({file, text, network}: Design): Side {
+function sideOf({file, text, network}: Design): ChangeSide {
 	if (network.cluster === null) {
 		const message = `${file} has no corosync cluster, so there is no change to plan.`;
 		throw invalid('nothing-to-plan', message, 'Give both designs a `stack.preset` with corosync.');

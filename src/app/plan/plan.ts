@@ -2,17 +2,17 @@
 import {EXIT, isFailure, usage} from '../../core/errors.ts';
 import type {Failure} from '../../judge/impact/catalogue/index.ts';
 import type {InputFile} from '../../operations/import/import.ts';
-import {findPart, namesOf, uniqueParts} from '../../operations/plan/parts.ts';
+import {findPart, formatPartNames, uniqueParts} from '../../operations/plan/parts.ts';
 import type {Plan} from '../../operations/plan/plan.types.ts';
 import {EXPERIMENTAL} from '../../operations/plan/render/words.ts';
-import {scenarioText} from '../../operations/plan/render/scenario.ts';
+import {formatPlanScenario} from '../../operations/plan/render/scenario.ts';
 import {planRolling, type RollingKind} from '../../operations/plan/rolling.ts';
 import {planShutdown} from '../../operations/plan/shutdown.ts';
 import {dependsOnTimers, withoutProof, withProof} from '../../operations/plan/simulated.ts';
 import {withoutStaleCondition} from '../../operations/plan/state/condition.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {withStateRead} from '../../operations/plan/state/on-change.ts';
-import {givenOf, type Start, startOf} from '../../operations/plan/state/start.ts';
+import {givenOf, type PlanStart, startOf} from '../../operations/plan/state/start.ts';
 import {planStop} from '../../operations/plan/stop/plan-stop.ts';
 import {type Design, openDesign} from '../design/design.ts';
 import {isImported} from '../design/is-imported.ts';
@@ -109,7 +109,7 @@ function withAssumedState(
 		live,
 		isChange,
 		now,
-	}: {readonly live: Start['live']; readonly isChange: boolean; readonly now: Date},
+	}: {readonly live: PlanStart['live']; readonly isChange: boolean; readonly now: Date},
 ): Plan {
 	const aged = live === null ? planned : withAgeOfState(planned, live, now.getTime());
 	return aged.answer === 'yes' && (live === null || isChange)
@@ -118,7 +118,7 @@ function withAssumedState(
 }
 
 function forecastPlan(
-	start: Start,
+	start: PlanStart,
 	{parts, rolling}: {readonly parts: readonly Failure[]; readonly rolling: RollingKind | undefined},
 ): Plan {
 	if (rolling !== undefined) {
@@ -143,7 +143,7 @@ function requireNotDown(parts: readonly Failure[], down: readonly Failure[]): vo
 	if (both.length > 0) {
 		throw usage(
 			'usage',
-			`\`--stop\` and \`--down\` both name ${namesOf(both)}.`,
+			`\`--stop\` and \`--down\` both name ${formatPartNames(both)}.`,
 			'`--down` is for other parts, which are lost already.',
 		);
 	}
@@ -181,7 +181,7 @@ async function simulated(design: Design, forecast: Plan, signal?: AbortSignal): 
 	const {prove} = await import('../prove/prove.ts');
 	try {
 		const {result, runs, network} = await prove(design, {
-			scenario: scenarioText(withoutRepeats(forecast)),
+			scenario: formatPlanScenario(withoutRepeats(forecast)),
 			seed: 1,
 			...(signal !== undefined && {signal}),
 		});

@@ -2,7 +2,7 @@
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {splitBrainsIn} from '../../engines/outcome/harm/split-brains.ts';
-import {figuresOf} from '../../judge/checks/_figures.ts';
+import {readCheckFigures} from '../../judge/checks/_figures.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {assessRun, isTest} from '../../judge/scoring/tests/assess-run.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -22,10 +22,10 @@ const isLastingDamage = (event: HistoryEvent): boolean =>
 	(event.kind === 'command' && !event.isMet && !event.isLate);
 
 /** Lists the checks or expectations that a run would have failed if its host had not been busy. */
-export function excusedMisses(network: Network, run: ScenarioRun): readonly string[] {
+export function listMissesExcusedByLoad(network: Network, run: ScenarioRun): readonly string[] {
 	if (!isTest(run)) {
 		return judge({network, runs: [run]}).checks.flatMap(check =>
-			figuresOf(check).untrusted === true ? `the check ${check.id}` : [],
+			readCheckFigures(check).untrusted === true ? `the check ${check.id}` : [],
 		);
 	}
 	// The run is judged as if simulated, because no allowance for host load is made then.

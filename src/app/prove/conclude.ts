@@ -45,12 +45,12 @@ export async function concludeProof(found: Found, simulate: Simulate): Promise<R
 
 function inputOf(found: Found, judgement: ReturnType<typeof withRemedies>): ReportInput {
 	const {text: designText, network} = found.design;
-	const result = resultOf(found, judgement);
+	const result = buildResult(found, judgement);
 	return {result, network, runs: found.runs, designText, exploration: null};
 }
 
 /** Adds to a judgement what was judged, and how. */
-export function resultOf(
+export function buildResult(
 	{design, runs, startedAtMs, engine, ...rest}: Found,
 	judgement: ReturnType<typeof withRemedies>,
 ): Result {

@@ -1,7 +1,7 @@
 /** Compares two results of one design: what the engines saw, and how the checks judged it. */
 import {isFillIn} from '../../engines/interface/fill-in.ts';
 import type {NodeSummary, Result} from '../../judge/scoring/result.types.ts';
-import {outcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
+import {testOutcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
 
 /** Returns one line per difference, with the first result's value before the second's. The list is empty if they agree. */
 export function differences(
@@ -41,10 +41,10 @@ export function differences(
 			return other === undefined ? [] : line(`${name}, ${moment}: ${claim}`, status, other.status);
 		});
 	});
-	const outcome = outcomeOf(resultA);
+	const outcome = testOutcomeOf(resultA);
 	if (outcome !== null) {
 		return [
-			...line('outcome', outcome, outcomeOf(resultB) ?? resultB.verdict),
+			...line('outcome', outcome, testOutcomeOf(resultB) ?? resultB.verdict),
 			...claims,
 			...scenarios,
 		];

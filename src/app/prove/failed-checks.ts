@@ -1,7 +1,7 @@
 /** Finds out which measured scenario each failed check comes from, so that a report can link a finding to its logs. */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
-import {outcomeOf} from '../../judge/scoring/ask.ts';
+import {evaluateCheck} from '../../judge/scoring/ask.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 
 /**
@@ -18,7 +18,7 @@ export function withFailedChecks({result, network, runs}: ReportInput): readonly
 		}
 		const alone = [run];
 		const failedChecks = failed.filter(check => {
-			const {status, evidence} = outcomeOf(check, {network, runs: alone});
+			const {status, evidence} = evaluateCheck(check, {network, runs: alone});
 			return status === 'fail' && evidence === 'measured';
 		});
 		return {...run, logs: {...run.logs, failedChecks: failedChecks.map(({id}) => id)}};

@@ -12,7 +12,7 @@ import {isBlindToGuests, writtenId} from '../../judge/scoring/tests/assess-run.t
 import {quickPlans, withSiteSplit} from './quick-plans.ts';
 import type {PlannedWork} from './run-planned.ts';
 import {simulate} from './simulate.ts';
-import {wholeLack} from '../lacks.ts';
+import {findBlockingUnsupportedFeature} from '../lacks.ts';
 
 type Request = {
 	readonly seed: number;
@@ -48,12 +48,12 @@ export async function shareWork(
 	const parts = missing.map(({what}) => what);
 	const hasGaps = missing.length > 0;
 	if (request.quick !== true) {
-		const runs = hasGaps ? await simulated(work, {...request, what: joined(parts)}) : [];
+		const runs = hasGaps ? await simulateAsOneStep(work, {...request, what: joined(parts)}) : [];
 		return {...allInLab, simulated: besideLab(runs, work.plans, hasGaps)};
 	}
 	const plans = withSiteSplit(network, work.plans);
 	const what = joined([...parts, 'the scenarios that the lab does not run']);
-	const runs = await simulated({...work, plans}, {...request, what});
+	const runs = await simulateAsOneStep({...work, plans}, {...request, what});
 	const inLab = quickPlans(network, plans, runs);
 	return {
 		inLab,
@@ -117,7 +117,10 @@ export async function fillInTests(
 			refusal === null &&
 			measured.some(run => run.id === id && hasGap(run)),
 	);
-	const runs = await simulated({...work, plans}, {...request, what: 'what the lab cannot judge'});
+	const runs = await simulateAsOneStep(
+		{...work, plans},
+		{...request, what: 'what the lab cannot judge'},
+	);
 	return measured.flatMap(run => {
 		const other = runs.find(({id, status}) => id === run.id && status === 'completed');
 		if (other === undefined || run.status === 'not-applicable') {
@@ -132,13 +135,16 @@ export async function fillInTests(
 }
 
 /** Runs the plans in the simulator, as one step of the progress. It returns no runs if the simulator cannot run the design. */
-export async function simulated(
+export async function simulateAsOneStep(
 	{network, plans, signal, onProgress}: PlannedWork,
 	{seed, workers, scenarios, unseeded, what}: Request & {readonly what: string},
 ): Promise<readonly ScenarioRun[]> {
 	const engineWith = (chosen: number): Promise<Engine> =>
 		Promise.resolve(createSimulator({network, seed: chosen, onProgress: () => undefined}));
-	if (plans.length === 0 || (await wholeLack(await engineWith(seed))) !== undefined) {
+	if (
+		plans.length === 0 ||
+		(await findBlockingUnsupportedFeature(await engineWith(seed))) !== undefined
+	) {
 		return [];
 	}
 	onProgress({kind: 'begin', title: `simulation of ${what}`});

@@ -1,7 +1,7 @@
 /** Keeps what the live labs had measured when a proof is interrupted. */
 import {counted} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {storyOf} from '../../engines/outcome/story/story.ts';
+import {describeRunStory} from '../../engines/outcome/story/story.ts';
 import type {Broken, PlannedWork} from './run-planned.ts';
 
 /** `onInterrupted` is called at once, while the labs are still being removed, and only if a scenario has finished. */
@@ -38,6 +38,8 @@ function summaryOf({plans, network}: PlannedWork, finished: readonly ScenarioRun
 	const planned = counted(plans.filter(({refusal}) => refusal === null).length, 'scenario');
 	return [
 		`The proof was interrupted after ${finished.length} of ${planned}, so there is no verdict. Finished so far:`,
-		...finished.map(run => `- ${run.title}: ${run.reason ?? storyOf(network, run) ?? 'done'}`),
+		...finished.map(
+			run => `- ${run.title}: ${run.reason ?? describeRunStory(network, run) ?? 'done'}`,
+		),
 	].join('\n');
 }

@@ -11,8 +11,12 @@ import type {DeviceRecords, KeptLogs} from '../../engines/interface/records.type
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {signsOf} from '../../engines/logs/words/index.ts';
 import {checksAfterRepair} from '../../engines/outcome/containers/container-health.ts';
-import {crashesIn, lifeEventsIn, nameOf} from '../../engines/outcome/containers/container-life.ts';
-import {bytesOf, type Line, logLines, markLines, shortened} from './log-lines.ts';
+import {
+	crashesIn,
+	lifeEventsIn,
+	containerNameOf,
+} from '../../engines/outcome/containers/container-life.ts';
+import {bytesOf, type SavedLogLine, logLines, markLines, shortenLog} from './log-lines.ts';
 
 /** A file of a saved run, with its path below the run's folder. */
 export type LabFile = {readonly path: string; readonly text: string};
@@ -100,9 +104,10 @@ function configFiles(runs: readonly ScenarioRun[]): readonly LabFile[] {
 	return [...kept].map(([path, text]) => ({path, text}));
 }
 
-type LogFile = {readonly path: string; readonly lines: readonly Line[]};
+type LogFile = {readonly path: string; readonly lines: readonly SavedLogLine[]};
 
-const textOf = (lines: readonly Line[]): string => lines.map(({text}) => `${text}\n`).join('');
+const textOf = (lines: readonly SavedLogLine[]): string =>
+	lines.map(({text}) => `${text}\n`).join('');
 
 function logFile(
 	{device, log}: DeviceRecords,
@@ -111,7 +116,7 @@ function logFile(
 ): LogFile {
 	const marks = log[0] === undefined ? [] : markLines(events, log[0]);
 	const roomBytes = Math.max(bytesMax / 2, bytesMax - sum(marks.map(bytesOf)));
-	const lines = [...marks, ...logLines(device, shortened(device, log, roomBytes))];
+	const lines = [...marks, ...logLines(device, shortenLog(device, log, roomBytes))];
 	return {path: `${folder}/${fileName(device)}.log`, lines: lines.sort((a, b) => a.atMs - b.atMs)};
 }
 
@@ -147,11 +152,11 @@ const SHOWN_MAX = {containers: 3, lines: 10, characters: 300};
  */
 function lastLinesOf(run: ScenarioRun): NonNullable<KeptLogs['lastLines']> {
 	const troubles = [...crashesIn(run), ...checksAfterRepair(run).filter(check => !check.isHealthy)];
-	return [...groupBy(troubles, nameOf)]
+	return [...groupBy(troubles, containerNameOf)]
 		.flatMap(([container, [trouble]]) => {
 			// A line can arrive after the news of the exit, so all up to the next start belong to it.
 			const next = lifeEventsIn(run).find(
-				event => nameOf(event) === container && event.atMs > trouble.atMs,
+				event => containerNameOf(event) === container && event.atMs > trouble.atMs,
 			);
 			const {log = []} = run.records?.find(({device}) => device === trouble.node) ?? {};
 			const lines = log

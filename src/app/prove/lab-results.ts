@@ -1,10 +1,10 @@
 /** Sets the simulator's figures beside what the real corosync did in the default suite. */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {labRows} from '../../judge/scoring/in-lab/rows.ts';
-import {labRunsOf} from '../../judge/scoring/in-lab/runs.ts';
+import {buildLabRows} from '../../judge/scoring/in-lab/rows.ts';
+import {pickLabRuns} from '../../judge/scoring/in-lab/runs.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {simulated} from './fill-in.ts';
-import {behindGravestFinding} from './quick-plans.ts';
+import {simulateAsOneStep} from './fill-in.ts';
+import {findRunBehindWorstFinding} from './quick-plans.ts';
 import type {PlannedWork} from './run-planned.ts';
 
 /** Returns nothing if the design has no corosync, or if nothing ran. */
@@ -17,11 +17,14 @@ export async function labResults(
 	if (network.cluster === null || runs.length === 0) {
 		return {};
 	}
-	const worst = behindGravestFinding(result, work.plans, {network, runs});
-	const inLab = labRunsOf(network, runs, worst?.id);
+	const worst = findRunBehindWorstFinding(result, work.plans, {network, runs});
+	const inLab = pickLabRuns(network, runs, worst?.id);
 	const plans = work.plans.filter(({id}) => Object.values(inLab).some(run => run?.id === id));
 	// As named scenarios, they keep the seed of the lab.
 	const request = {seed: result.seed, scenarios: [], what: 'the same scenarios'};
-	const counterparts = await simulated({...work, plans, onProgress: () => undefined}, request);
-	return {inLab: labRows(network, inLab, {...result, simulated: counterparts})};
+	const counterparts = await simulateAsOneStep(
+		{...work, plans, onProgress: () => undefined},
+		request,
+	);
+	return {inLab: buildLabRows(network, inLab, {...result, simulated: counterparts})};
 }

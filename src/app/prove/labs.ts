@@ -10,7 +10,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import {measuresRoundTrips} from '../../engines/scenario/measuring.ts';
 import {CUT_SCENARIOS} from '../../judge/scoring/in-lab/runs.ts';
-import {distrustOf} from '../../judge/scoring/trust.ts';
+import {explainDistrust} from '../../judge/scoring/trust.ts';
 import {type ExpectedTimes, sharingOneLine, withShareDone} from './lab-progress.ts';
 import {type PlannedWork, type Ran, runPlanned} from './run-planned.ts';
 
@@ -122,7 +122,7 @@ export async function runInLabs(
 	return {
 		...ran.value,
 		runs: plans.flatMap(({id}) => runs.find(run => run.id === id) ?? []),
-		isWorthAgain: steady.length > 0 && steady.every(run => distrustOf(network, run) === null),
+		isWorthAgain: steady.length > 0 && steady.every(run => explainDistrust(network, run) === null),
 	};
 }
 

@@ -3,19 +3,23 @@ import {groupBy} from '../../core/group-by.ts';
 import {sum} from '../../core/lists.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {LogEntry} from '../../engines/interface/records.types.ts';
-import {inOrder} from '../../engines/interface/timeline.ts';
+import {inTimeOrder} from '../../engines/interface/timeline.ts';
 import {healthWords} from '../../engines/outcome/containers/container-health.ts';
-import {lifeWords, nameOf} from '../../engines/outcome/containers/container-life.ts';
+import {lifeWords, containerNameOf} from '../../engines/outcome/containers/container-life.ts';
 import {testTimeText} from '../../engines/outcome/faults/fault-words.ts';
 
 /** A line of a log file. Ringproof's own lines have no entry. */
-export type Line = {readonly text: string; readonly atMs: number; readonly entry: LogEntry | null};
+export type SavedLogLine = {
+	readonly text: string;
+	readonly atMs: number;
+	readonly entry: LogEntry | null;
+};
 
 /** Formats a line as `journalctl -o short-iso-precise` does, which `ringproof explain` reads. */
 const journalLine = (device: string, {unixMs, program, text}: LogEntry): string =>
 	`${new Date(unixMs).toISOString().replace('Z', '+00:00')} ${device} ${program}: ${text}`;
 
-export const logLines = (device: string, log: readonly LogEntry[]): readonly Line[] =>
+export const logLines = (device: string, log: readonly LogEntry[]): readonly SavedLogLine[] =>
 	log.flatMap(entry => {
 		const {atMs, leftOut = 0, program} = entry;
 		const gap = {
@@ -30,13 +34,13 @@ export const logLines = (device: string, log: readonly LogEntry[]): readonly Lin
 export function markLines(
 	events: readonly HistoryEvent[],
 	beside: Pick<LogEntry, 'atMs' | 'unixMs'>,
-): readonly Line[] {
+): readonly SavedLogLine[] {
 	const firstStepMs =
 		events.find(event => event.kind === 'phase' && event.phase === 'faults')?.atMs ?? Infinity;
 	const answered = new Set(events.flatMap(event => (event.kind === 'command' ? event.moment : [])));
 	const isMarked = (event: HistoryEvent): boolean =>
 		event.kind !== 'expectation' || !answered.has(event.moment);
-	return inOrder(events.filter(isMarked)).flatMap(event => {
+	return inTimeOrder(events.filter(isMarked)).flatMap(event => {
 		const {atMs} = event;
 		const words = markWords(event)?.replaceAll(/\s+/g, ' ');
 		if (words === undefined) {
@@ -61,7 +65,7 @@ function markWords(event: HistoryEvent): string | undefined {
 			: undefined;
 	}
 	if (event.kind === 'command') {
-		return `${event.moment}: ${nameOf(event)} ${event.isMet ? 'answered' : 'did not answer'} as expected`;
+		return `${event.moment}: ${containerNameOf(event)} ${event.isMet ? 'answered' : 'did not answer'} as expected`;
 	}
 	if (event.kind === 'container') {
 		return lifeWords(event);
@@ -74,13 +78,14 @@ function markWords(event: HistoryEvent): string | undefined {
 
 const encoder = new TextEncoder();
 
-export const bytesOf = ({text}: Pick<Line, 'text'>): number => encoder.encode(text).length + 1;
+export const bytesOf = ({text}: Pick<SavedLogLine, 'text'>): number =>
+	encoder.encode(text).length + 1;
 
 /** Room for the line that says how many were left out, besides the program's name. */
 const GAP_BYTES = 60;
 
 /** Shortens a log to a size. The programs that logged most lose their middle, and the others lose nothing. */
-export function shortened(
+export function shortenLog(
 	device: string,
 	log: readonly LogEntry[],
 	bytesMax: number,

@@ -5,14 +5,14 @@ import {stallOf} from '../../engines/interface/busyness.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
-import {figuresOf} from '../../judge/checks/_figures.ts';
-import {toActOn} from '../../judge/scoring/findings/read.ts';
+import {readCheckFigures} from '../../judge/checks/_figures.ts';
+import {listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {isTest} from '../../judge/scoring/tests/assess-run.ts';
-import {distrustOf} from '../../judge/scoring/trust.ts';
+import {explainDistrust} from '../../judge/scoring/trust.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {excusedMisses, hasCertainFailure, takesFailureBack} from './certain-failure.ts';
-import {messageOf, type PlannedWork, type Ran, runPlanned} from './run-planned.ts';
+import {listMissesExcusedByLoad, hasCertainFailure, takesFailureBack} from './certain-failure.ts';
+import {formatErrorMessages, type PlannedWork, type Ran, runPlanned} from './run-planned.ts';
 
 export type MeasuredAgain = Ran & {
 	/** What a reader of the result must know about it. */
@@ -37,7 +37,7 @@ export async function measureAgain(
 	const {network, plans, onProgress} = work;
 	const hasStalled = (run: ScenarioRun): boolean => stallOf(network, run) !== null;
 	const isSkewed = (run: ScenarioRun): boolean =>
-		includesTimes ? distrustOf(network, run) !== null : hasStalled(run);
+		includesTimes ? explainDistrust(network, run) !== null : hasStalled(run);
 	const stalled = first.runs.filter(run => isSkewed(run) && !hasCertainFailure(network, run));
 	// A large lab can stall its own host, and would do so again.
 	if (stalled.length === 0 || !(includesTimes || leavesDoubt(network, {...first, stalled}))) {
@@ -90,8 +90,8 @@ export async function measureAgain(
 function replacedNotes(network: Network, replaced: readonly ScenarioRun[]): readonly string[] {
 	const ids = replaced.map(({id}) => id).join(', ');
 	const missed = replaced.flatMap(run => {
-		const misses = excusedMisses(network, run);
-		const why = distrustOf(network, run);
+		const misses = listMissesExcusedByLoad(network, run);
+		const why = explainDistrust(network, run);
 		return misses.length === 0 || why === null
 			? []
 			: `The first run of ${run.id} failed ${listed(misses)}, which its host can explain. ${why}`;
@@ -109,7 +109,7 @@ function brokenLabNotes(error: unknown): readonly string[] {
 	if (!isFailure(error, EXIT.unavailable)) {
 		throw error;
 	}
-	return [`The lab for the second runs ended with an error: ${messageOf(error)}`];
+	return [`The lab for the second runs ended with an error: ${formatErrorMessages(error)}`];
 }
 
 type Runs = {readonly runs: readonly ScenarioRun[]; readonly stalled: readonly ScenarioRun[]};
@@ -120,11 +120,13 @@ function leavesDoubt(network: Network, {runs, stalled}: Runs): boolean {
 		return true;
 	}
 	const withAllRuns = judge({network, runs});
-	const known = toActOn(judge({network, runs: runs.filter(run => !stalled.includes(run))}));
+	const known = listOpenFindings(
+		judge({network, runs: runs.filter(run => !stalled.includes(run))}),
+	);
 	const isNew = ({id, state}: (typeof known)[number]): boolean =>
 		known.every(other => other.id !== id || other.state !== state);
 	return (
-		withAllRuns.checks.some(check => figuresOf(check).untrusted === true) ||
-		toActOn(withAllRuns).some(finding => finding.unanswered !== true && isNew(finding))
+		withAllRuns.checks.some(check => readCheckFigures(check).untrusted === true) ||
+		listOpenFindings(withAllRuns).some(finding => finding.unanswered !== true && isNew(finding))
 	);
 }

@@ -1,7 +1,7 @@
 /** The scenarios that a caller of the library names, in any of the forms that `--scenario` suggests. */
-import {loadScenario} from '../../engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../engines/scenario/load-scenario.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
-import {findScenario} from '../../engines/scenario/suite.ts';
+import {findShippedScenario} from '../../engines/scenario/suite.ts';
 
 /** A loaded scenario, the text of its file, or the name of a shipped one. */
 export type ScenarioSource = Scenario | string;
@@ -34,5 +34,5 @@ function loaded(source: ScenarioSource): Scenario {
 	if (typeof source !== 'string') {
 		return source;
 	}
-	return source.includes(':') ? loadScenario(source) : findScenario(source);
+	return source.includes(':') ? parseScenario(source) : findShippedScenario(source);
 }

@@ -1,6 +1,6 @@
 /** Repeats with other seeds the simulated runs that fail, or pass close to a limit. */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {repeater, type RunJob, type ScenarioJob} from '../../engines/scenario/isolated.ts';
+import {createRunRepeater, type RunJob, type ScenarioJob} from '../../engines/scenario/isolated.ts';
 import {withOtherSeeds} from '../../judge/scoring/seeds.ts';
 import type {PlannedWork} from './run-planned.ts';
 
@@ -15,7 +15,7 @@ export async function tryOtherSeeds(
 	first: readonly ScenarioRun[],
 	{work, jobs, seed, run}: Options,
 ): Promise<{readonly runs: readonly ScenarioRun[]; readonly notes: readonly string[]}> {
-	const rerun = repeater(jobs, job => {
+	const rerun = createRunRepeater(jobs, job => {
 		work.signal?.throwIfAborted();
 		work.onProgress({kind: 'waiting', text: `${job.plan.id} with seed ${job.seed}`});
 		return run(job);

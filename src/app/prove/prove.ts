@@ -167,7 +167,8 @@ export async function proveWith(
 		startedAtMs,
 		durationMs: clock() - startedAtMs,
 		command:
-			options.command ?? proveCommand(design.file, {...options, kind, every, ...named(scenarios)}),
+			options.command ??
+			formatProveCommand(design.file, {...options, kind, every, ...named(scenarios)}),
 	};
 	const concluded = await concludeFrom(found, stepSimulator({...settings, seed}));
 	const ofLab = await ran.ofLab?.(concluded.result);
@@ -275,7 +276,7 @@ function refusalToStart({cluster}: Design['network']): readonly string[] {
  * Builds the command that repeats a run. It names the engine that was used, which may not be the one requested. Tests
  * get a seed only if they had one, because they then try no others.
  */
-export function proveCommand(
+export function formatProveCommand(
 	file: string,
 	run: {
 		readonly kind: Engine['kind'] | 'auto';
@@ -316,7 +317,7 @@ function withReplay(run: ScenarioRun, file: string): ScenarioRun {
 	const {seed, source, isRepeated} = run.test;
 	const seeds = isRepeated ? 1 : undefined;
 	const kind = run.evidence === 'measured' ? 'docker' : 'simulator';
-	const command = proveCommand(file, {kind, seed, seeds, every: false, scenarios: [source]});
+	const command = formatProveCommand(file, {kind, seed, seeds, every: false, scenarios: [source]});
 	return {...run, test: {...run.test, command}};
 }
 

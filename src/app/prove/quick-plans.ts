@@ -8,10 +8,10 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {aroundPhase} from '../../engines/interface/timeline.ts';
 import {planRuns} from '../../engines/scenario/plan.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
-import {findScenario} from '../../engines/scenario/suite.ts';
+import {findShippedScenario} from '../../engines/scenario/suite.ts';
 import type {CheckInput} from '../../judge/checks/check.types.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
-import {outcomeOf} from '../../judge/scoring/ask.ts';
+import {evaluateCheck} from '../../judge/scoring/ask.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {
 	cablesInUse,
@@ -35,7 +35,7 @@ export function quickPlans(
 		runnable.filter(({scenario}) => scenario === name),
 	);
 	const input = {network, runs: simulated};
-	const worst = behindGravestFinding(judge(input), runnable, input);
+	const worst = findRunBehindWorstFinding(judge(input), runnable, input);
 	const sidesOf = (plan: PlannedRun | undefined): string | undefined => {
 		const run = simulated.find(({id}) => id === plan?.id);
 		const sides = run && partitionsAfter(network, aroundPhase(run.events, 'faults').upToEnd);
@@ -57,7 +57,7 @@ export function quickPlans(
 }
 
 /** Returns the planned run behind the worst finding that has one. A failure that the design accepts is not worth the lab's time. */
-export function behindGravestFinding(
+export function findRunBehindWorstFinding(
 	judged: Pick<Result, 'findings' | 'consequences'>,
 	plans: readonly PlannedRun[],
 	input: CheckInput,
@@ -80,7 +80,7 @@ function failingAlone(id: string, {network, runs}: CheckInput): readonly string[
 	return runs
 		.filter(run => run.tags.includes('single-failure'))
 		.flatMap(run => {
-			const outcome = check && outcomeOf(check, {network, runs: [run]});
+			const outcome = check && evaluateCheck(check, {network, runs: [run]});
 			return outcome?.status === 'fail' && outcome.evidence === run.evidence ? run.id : [];
 		});
 }
@@ -129,7 +129,7 @@ export function withSiteSplit(
 	if (site === undefined || refused === undefined) {
 		return plans;
 	}
-	const halves = findScenario(name);
+	const halves = findShippedScenario(name);
 	const steps = halves.steps.map(step =>
 		step.kind === 'fault' ? {...step, targets: [`site:${site}`]} : step,
 	);

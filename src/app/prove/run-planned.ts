@@ -3,9 +3,9 @@ import {quotedLines, RingproofError} from '../../core/errors.ts';
 import type {Capture, Engine} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {storyOf} from '../../engines/outcome/story/story.ts';
+import {describeRunStory} from '../../engines/outcome/story/story.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
-import {expectationsOf, runScenarios} from '../../engines/scenario/runner.ts';
+import {plannedExpectationsOf, runScenarios} from '../../engines/scenario/runner.ts';
 import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
 import type {OnProgress} from '../progress.types.ts';
 import {followRecords} from './lab-files.ts';
@@ -59,7 +59,7 @@ async function runInOneLab(
 	const withRecords = (run: ScenarioRun): ScenarioRun =>
 		newRecords === undefined ? run : {...run, records: newRecords()};
 	const noteError = (error: unknown): void => {
-		onProgress({kind: 'note', text: `Besides, ${messageOf(error)}`});
+		onProgress({kind: 'note', text: `Besides, ${formatErrorMessages(error)}`});
 	};
 	try {
 		const what = engine.kind === 'docker' ? 'lab' : 'simulation';
@@ -85,7 +85,7 @@ async function runInOneLab(
 		return {runs: [...earlier, ...done], versions, captures};
 	} catch (error) {
 		if (signal?.aborted !== true) {
-			const why = messageOf(error);
+			const why = formatErrorMessages(error);
 			const runs = [...earlier, ...done, ...cutShort(engine, {plans, done, why}).map(withRecords)];
 			await onBroken?.({runs, why}).catch(noteError);
 		}
@@ -101,7 +101,7 @@ export function reportRun(
 ): void {
 	const hasMissed = assessRun(network, run).rows.some(({status}) => status === 'fail');
 	const status = hasMissed ? 'failed' : run.status;
-	onProgress({kind: 'end', status, reason: run.reason, story: storyOf(network, run)});
+	onProgress({kind: 'end', status, reason: run.reason, story: describeRunStory(network, run)});
 }
 
 type Cut = {
@@ -128,7 +128,7 @@ function cutShort(engine: Engine, {plans, done, why}: Cut): readonly ScenarioRun
 			scenario,
 			title,
 			tags,
-			expectations: expectationsOf(plan),
+			expectations: plannedExpectationsOf(plan),
 			...(test && {test}),
 			evidence: engine.evidence,
 			status: 'failed',
@@ -140,7 +140,7 @@ function cutShort(engine: Engine, {plans, done, why}: Cut): readonly ScenarioRun
 }
 
 /** An error's messages without their codes, which are shown where the error itself is reported. */
-export function messageOf(error: unknown): string {
+export function formatErrorMessages(error: unknown): string {
 	return error instanceof RingproofError
 		? error.problems
 				.map(problem => [problem.message, ...quotedLines(problem)].join('\n'))

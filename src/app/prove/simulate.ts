@@ -4,13 +4,13 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
 import {
 	createJobRunner,
-	jobsOf,
+	scenarioJobsOf,
 	type RunJob,
 	type ScenarioJob,
 } from '../../engines/scenario/isolated.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import {tryOtherSeeds} from './other-seeds.ts';
-import {messageOf, reportRun, type PlannedWork} from './run-planned.ts';
+import {formatErrorMessages, reportRun, type PlannedWork} from './run-planned.ts';
 import {withWorstSeeds} from './worst-seed.ts';
 
 type Options = {
@@ -40,7 +40,7 @@ export async function simulate(
 				'`ringproof check DESIGN` gives a forecast much sooner.',
 		});
 	}
-	const jobs = jobsOf(plans, seed);
+	const jobs = scenarioJobsOf(plans, seed);
 	const pool = workers?.({network, seed});
 	const run: RunJob = pool?.ask ?? createJobRunner(network, engineWith);
 	try {
@@ -78,7 +78,7 @@ async function inOrder(
 			...(job.plan.refusal !== null && {isSkipped: true}),
 		});
 		const done = await run(job).catch(async (error: unknown) => {
-			await onBroken?.({runs, why: messageOf(error)});
+			await onBroken?.({runs, why: formatErrorMessages(error)});
 			throw error;
 		});
 		runs.push(done);

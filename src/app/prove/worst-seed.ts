@@ -1,7 +1,7 @@
 /** A simulated test for which nobody chose a seed is tried with several, so that lucky timing cannot pass it. */
 import {sum} from '../../core/lists.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {jobsOf, type RunJob} from '../../engines/scenario/isolated.ts';
+import {scenarioJobsOf, type RunJob} from '../../engines/scenario/isolated.ts';
 import {isTestScenario, planNamed} from '../../engines/scenario/plan-tests.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import {outcomeOfRuns, worstRun} from '../../judge/scoring/tests/judge-tests.ts';
@@ -72,7 +72,7 @@ async function worstOfSeeds(
 	for (let other = seed + 1; other < seed + count; other += 1) {
 		signal?.throwIfAborted();
 		onProgress({kind: 'waiting', text: `${first[0]?.scenario ?? ''} with seed ${other}`});
-		const jobs = jobsOf(planNamed(scenarios, {network, seed: other}), other);
+		const jobs = scenarioJobsOf(planNamed(scenarios, {network, seed: other}), other);
 		const sameJobs = jobs.filter(({plan}) => first.some(({id}) => id === plan.id));
 		const runs = await Promise.all(sameJobs.map(job => run(job)));
 		tries.set(other, runs);

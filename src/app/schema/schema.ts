@@ -9,7 +9,7 @@ export type SchemaName = (typeof SCHEMA_NAMES)[number];
 
 const LOADERS: Readonly<Record<SchemaName, () => Promise<z.ZodType>>> = {
 	design: async () => (await import('../../model/design/schema/design.ts')).designSchema,
-	scenario: async () => (await import('../../engines/scenario/schema.ts')).wholeScenarioSchema,
+	scenario: async () => (await import('../../engines/scenario/schema.ts')).completeScenarioSchema,
 	result: async () => (await import('../../judge/scoring/result.schema.ts')).resultSchema,
 	exploration: async () =>
 		(await import('../../judge/scoring/exploration.schema.ts')).explorationSchema,

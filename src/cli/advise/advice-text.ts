@@ -4,13 +4,13 @@ import {CHECKS} from '../../judge/checks/index.ts';
 import {NO_GUEST_NETWORK} from '../../judge/impact/index.ts';
 import {titleAsClause} from '../../judge/scoring/findings/read.ts';
 import {formatLinesToAccept} from '../../report/pipeline-words.ts';
-import {scoreText, standingWords, VERDICT_TONES} from '../../report/words.ts';
+import {scoreText, describeVerdict, VERDICT_TONES} from '../../report/words.ts';
 import {aside, commands, list, section, text} from '../../report/document/blocks.ts';
-import type {Blocks, Document, Section} from '../../report/document/document.types.ts';
+import type {Blocks, Document, SectionBlock} from '../../report/document/document.types.ts';
 import {describePurchase} from '../../report/summary/step-purchase.ts';
 import {repairTradeOffTexts} from '../../report/summary/trade-off.ts';
 import type {Advice, TriedSet} from '../../app/advise/advice.types.ts';
-import {REQUIRED} from '../../judge/scoring/findings/of-failures.ts';
+import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/findings/of-failures.ts';
 
 const PATCH_LINES_MAX = 60;
 
@@ -42,11 +42,11 @@ export function adviceDocument(advice: Advice, chosen = 1): Document {
 	};
 }
 
-export const isReady = ({verdict}: Advice): boolean =>
+export const isAdviceReady = ({verdict}: Advice): boolean =>
 	verdict === 'ready' || verdict === 'ready-with-risks';
 
 const describeStatus = (judged: Advice | TriedSet): string =>
-	standingWords(judged) +
+	describeVerdict(judged) +
 	(judged.evidence === 'static'
 		? ' by the forecast'
 		: `, ${scoreText(judged.score)} of 100 in the simulator`);
@@ -59,7 +59,7 @@ function conclusionOf(advice: Advice): string {
 		const more = needed === first ? '' : ' Suggestion 1 also has the recommended steps.';
 		return `${counted(needed.changes.length, 'change')} ${oneOrMany(needed.changes, 'makes', 'make')} this design ready. To buy: ${purchasesOf(needed)}.${more}`;
 	}
-	if (!isReady(advice)) {
+	if (!isAdviceReady(advice)) {
 		return 'No known change makes the design ready.';
 	}
 	if (improving.length > 0) {
@@ -75,7 +75,7 @@ const purchasesOf = (set: TriedSet): string =>
 
 function withoutTurning(advice: Advice): Blocks {
 	const {improving, nearest, unrepaired} = advice;
-	if (isReady(advice)) {
+	if (isAdviceReady(advice)) {
 		return improving.map(suggestionSection);
 	}
 	const left = unrepaired.map(({check, reason, why}) => ({
@@ -95,25 +95,25 @@ function suggestionSection(
 	set: TriedSet,
 	index: number,
 	[first = set]: readonly TriedSet[],
-): Section {
+): SectionBlock {
 	const kind = isPartOf(set, first) ? 'only the needed steps' : 'an alternative';
 	return setSection(index === 0 ? 'Suggestion 1' : `Suggestion ${index + 1} (${kind})`, set);
 }
 
-const acceptSection = (set: TriedSet | undefined): Section =>
+const acceptSection = (set: TriedSet | undefined): SectionBlock =>
 	section(
 		'To accept its drawbacks in a pull request, add this to the design',
 		commands(formatLinesToAccept(set?.regressions)),
 	);
 
-function risksSection({risksLeft = []}: Advice, chosen: number | null): Section {
+function risksSection({risksLeft = []}: Advice, chosen: number | null): SectionBlock {
 	return section(
 		chosen === null ? 'Left to decide' : `Left to decide after suggestion ${chosen}`,
 		list(risksLeft.map(risk => ({text: risk.text, details: [text(risk.settlement)]}))),
 	);
 }
 
-function setSection(name: string, set: TriedSet): Section {
+function setSection(name: string, set: TriedSet): SectionBlock {
 	const {changes, mends, breaks, tradeOff, downtimeReason, stillLost, lostFailover, harm} = set;
 	const drawback = [stillLost, lostFailover, harm].filter(Boolean).join(' ');
 	return section(
@@ -139,7 +139,7 @@ function setSection(name: string, set: TriedSet): Section {
 const flawsText = (ids: readonly string[]): string =>
 	`${CHECKS.filter(({id}) => ids.includes(id))
 		.map(({id, titles}) =>
-			id === REQUIRED
+			id === REQUIRED_FAILURES_CHECK
 				? 'a failure costs more than is allowed'
 				: titleAsClause({title: titles.fail}),
 		)

@@ -14,9 +14,9 @@ import {isJson} from '../../model/edit/text/style.ts';
 import {writeAsItIs} from '../runs/write-output.ts';
 import {withRttGate} from '../../model/network/rtt-gate.ts';
 import {documentText} from '../../report/document/terminal.ts';
-import {adviceDocument, isReady} from './advice-text.ts';
+import {adviceDocument, isAdviceReady} from './advice-text.ts';
 import {createProgress} from '../text/progress.ts';
-import {tellProgress} from '../text/tell-progress.ts';
+import {showProgress} from '../text/tell-progress.ts';
 import type {Terminal} from '../text/terminal.ts';
 
 export type AdviseFlags = {
@@ -54,7 +54,7 @@ export async function adviseDesign(
 		alone,
 		choose,
 		workers: setting => startWorkers(setting, workers),
-		onProgress: tellProgress(createProgress(terminal, {quiet})),
+		onProgress: showProgress(createProgress(terminal, {quiet})),
 	});
 	requireChoice(found, choose);
 	const isApplied = apply !== undefined && changedText !== null;
@@ -106,13 +106,13 @@ function requireChoice({turning: {length}}: Advice, choose: number): void {
 }
 
 const whyUnchanged = (advice: Advice): string =>
-	isReady(advice) ? whyReadyUnchanged(advice) : 'no known change makes the design ready';
+	isAdviceReady(advice) ? whyReadyUnchanged(advice) : 'no known change makes the design ready';
 
 const whyReadyUnchanged = ({verdict}: Advice): string =>
 	verdict === 'ready' ? 'the design is ready as it is' : 'its risks are left for you to decide';
 
 function exitCodeOf(advice: Advice): number {
-	return isReady(advice) || advice.turning.length > 0 ? EXIT.ready : EXIT.notReady;
+	return isAdviceReady(advice) || advice.turning.length > 0 ? EXIT.ready : EXIT.notReady;
 }
 
 const asCopy = (design: string): string =>

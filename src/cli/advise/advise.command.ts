@@ -5,7 +5,7 @@ import {designArgument} from '../options/design.ts';
 import {upTo} from '../options/counts.ts';
 import {maxRttOption} from '../options/max-rtt.ts';
 import {COUNT_LIMITS} from '../runs/limits.ts';
-import {DEFAULT_SEED, seedOf} from '../options/seed.ts';
+import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
 
 const EXAMPLES = `
 It looks for changes that fix each failure that is not survived and each failed mandatory check. It forecasts their
@@ -18,7 +18,7 @@ Examples:
 
 Exit codes: 0 the design is ready, or a suggestion makes it ready · 1 none does · 64 usage · 65 invalid design`;
 
-export const advise: CliCommand = (program, terminal) => {
+export const adviseCommand: CliCommand = (program, terminal) => {
 	program
 		.command('advise')
 		.description('suggest the smallest changes that make a design ready')
@@ -31,7 +31,7 @@ export const advise: CliCommand = (program, terminal) => {
 		)
 		.option('--alone', 'try single changes only')
 		.addOption(maxRttOption())
-		.option('--seed <number>', 'random seed', seedOf, DEFAULT_SEED)
+		.option('--seed <number>', 'random seed', parseSeed, DEFAULT_SEED)
 		.option(
 			'--workers <threads>',
 			'worker threads (default: one per core)',

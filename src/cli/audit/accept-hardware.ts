@@ -1,6 +1,6 @@
 /** Runs `audit --measure` with the given flags. */
 import {acceptancePage} from '../../operations/acceptance/page.ts';
-import {accept} from '../../app/audit/accept.ts';
+import {runAcceptanceTest} from '../../app/audit/accept.ts';
 import {EXIT} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {readInput} from '../../core/files/read.ts';
@@ -41,7 +41,7 @@ async function measureAndShow(
 	terminal: Terminal,
 ): Promise<number> {
 	const {ssh: hosts = [], load = false, output, writeDesign, json = false, force} = flags;
-	const acceptance = await accept(await readInput(design, 'design'), {
+	const acceptance = await runAcceptanceTest(await readInput(design, 'design'), {
 		file: design,
 		hosts,
 		ask: sshAsker(flags, terminal),

@@ -2,7 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {Acceptance, AcceptanceCheck} from '../../operations/acceptance/acceptance.types.ts';
 import {HOW_TO_READ} from '../../operations/acceptance/checks/networks.ts';
-import {resultText, timeText} from '../../operations/acceptance/words.ts';
+import {resultText, formatUtcMinute} from '../../operations/acceptance/words.ts';
 import {list, table, text} from '../../report/document/blocks.ts';
 import type {TableRow} from '../../report/document/document.types.ts';
 import {documentText} from '../../report/document/terminal.ts';
@@ -24,7 +24,7 @@ export function acceptanceText(acceptance: Acceptance, width: number): string {
 		table(['Check', 'Designed', 'Measured'], rows),
 		text(`Not covered: ${notCovered.join('; ')}.`),
 	];
-	const meta = `${design.title}, measured ${timeText(measuredAt)}. ${HOW_TO_READ}`;
+	const meta = `${design.title}, measured ${formatUtcMinute(measuredAt)}. ${HOW_TO_READ}`;
 	return documentText({title: headline, meta, blocks}, {width, colour: false});
 }
 

@@ -20,7 +20,7 @@ Examples with your own files or nodes:
 Exit codes: 0 no relevant difference · 1 a difference or defect that affects the verdict
   2 something could not be compared or measured · 64 usage · 65 invalid input · 69 SSH or the API failed`;
 
-export const audit: CliCommand = (program, terminal) => {
+export const auditCommand: CliCommand = (program, terminal) => {
 	withApiOptions(program.command('audit'))
 		.description('compare a running cluster with the design that was proven')
 		.addArgument(designArgument())

@@ -2,12 +2,12 @@
 import {exitCodeOf} from '../../judge/scoring/verdict.ts';
 import {check} from '../../app/check/check.ts';
 import type {Design} from '../../app/design/design.ts';
-import {collecting} from '../../engines/scenario/plan.ts';
+import {mapCollectingProblems} from '../../engines/scenario/plan.ts';
 import {checkPlacement, checkScenario, sortedPaths} from './check-scenario.ts';
 import {readDesign} from '../runs/read-design.ts';
 import {eachDesign} from '../several-designs.ts';
-import {tellReading} from '../text/progress.ts';
-import {tellJson, tellResult} from '../text/tell.ts';
+import {showReading} from '../text/progress.ts';
+import {printJson, printResult} from '../text/tell.ts';
 import type {Terminal} from '../text/terminal.ts';
 import type {CheckFlags} from '../options/flags.types.ts';
 
@@ -28,23 +28,25 @@ export async function checkAll(
 	const {exitCode, results} = await eachDesign(
 		designFiles,
 		async file => {
-			tellReading(file, terminal, quiet);
+			showReading(file, terminal, quiet);
 			const design = await readDesign(file, maxRtt);
 			designs.push(design);
 			const {result} = check(design);
 			if (!json) {
-				tellResult(result, {terminal, quiet, verbose, reportPath: null});
+				printResult(result, {terminal, quiet, verbose, reportPath: null});
 			}
 			return {exitCode: exitCodeOf(result.verdict, {strict}), result};
 		},
 		{terminal, keepGoing, quiet: json || quiet},
 	);
-	const lines = collecting(scenarios, scenario => checkScenario(scenario, designs)).flat();
+	const lines = mapCollectingProblems(scenarios, scenario =>
+		checkScenario(scenario, designs),
+	).flat();
 	for (const line of [...lines, ...(await Promise.all(scenarios.map(checkPlacement))).flat()]) {
 		terminal[json ? 'err' : 'out'](line);
 	}
 	if (json) {
-		tellJson(results, designFiles.length, terminal);
+		printJson(results, designFiles.length, terminal);
 	}
 	return exitCode;
 }

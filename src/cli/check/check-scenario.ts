@@ -3,10 +3,10 @@ import {counted} from '../../core/text.ts';
 import type {Design} from '../../app/design/design.ts';
 import {shellLine} from '../../app/shell-line.ts';
 import {ifRefused, invalid, invalidInput} from '../../core/errors.ts';
-import {kindOf, readInput} from '../../core/files/read.ts';
+import {readPathKind, readInput} from '../../core/files/read.ts';
 import {visibleText} from '../../report/markup.ts';
 import {documentKind} from '../../engines/scenario/document-kind.ts';
-import {loadScenario} from '../../engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../engines/scenario/load-scenario.ts';
 import {isTestScenario, planNamed} from '../../engines/scenario/plan-tests.ts';
 import {documentsIn, type YamlFile} from '../runs/read-scenario.ts';
 
@@ -33,7 +33,7 @@ export async function sortedPaths(
 }
 
 async function documentsAt(path: string): ReturnType<typeof documentsIn> {
-	if ((await kindOf(path).catch(ifRefused('file'))) === 'folder') {
+	if ((await readPathKind(path).catch(ifRefused('file'))) === 'folder') {
 		return documentsIn(path);
 	}
 	const text = await readInput(path, 'design').catch(ifRefused(''));
@@ -44,7 +44,7 @@ async function documentsAt(path: string): ReturnType<typeof documentsIn> {
 
 /** Compares `compose.place` with the compose file. Returns a line if it cannot. @throws RingproofError (65) */
 export async function checkPlacement({file, text}: YamlFile): Promise<readonly string[]> {
-	const {compose, placeOf} = loadScenario(text, file);
+	const {compose, placeOf} = parseScenario(text, file);
 	if (compose === undefined) {
 		return [];
 	}
@@ -80,7 +80,7 @@ export function checkScenario(
 	{file, text}: YamlFile,
 	designs: readonly Design[],
 ): readonly string[] {
-	const scenario = loadScenario(text, file);
+	const scenario = parseScenario(text, file);
 	const what = `${file}: a valid scenario ${isTestScenario(scenario) ? 'with' : 'without'} expectations`;
 	const command = (design: string): string =>
 		shellLine(['ringproof', 'prove', design, '--scenario', file]);

@@ -13,7 +13,7 @@ Examples:
 
 Exit codes: 0 ready · 1 not ready · 2 inconclusive · 3 ready with risks (--strict) · 64 usage · 65 invalid design`;
 
-export const check: CliCommand = (program, terminal) => {
+export const checkCommand: CliCommand = (program, terminal) => {
 	program
 		.command('check')
 		.description('check a design file, without running anything')

@@ -5,7 +5,7 @@ import {isIP} from 'node:net';
 import {connect, type TLSSocket} from 'node:tls';
 import {invalid, RingproofError, unavailable, usage} from '../../core/errors.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
-import {kindOf, readInput} from '../../core/files/read.ts';
+import {readPathKind, readInput} from '../../core/files/read.ts';
 import type {InputFile} from '../../operations/import/import.ts';
 import {readCluster, type ApiAnswer} from '../../operations/import/proxmox-api.ts';
 import {TOKEN_VARIABLE, type ApiFlags} from './api-options.ts';
@@ -72,7 +72,7 @@ async function tokenFrom(file: string | undefined): Promise<string> {
 	if (file !== undefined && /!.*=/.test(file))
 		throw usage('usage', '`--token-file` takes a file, not the token.', remedy);
 	// What was given is not repeated, since it may be the secret.
-	if (file !== undefined && (await kindOf(file)) === 'missing')
+	if (file !== undefined && (await readPathKind(file)) === 'missing')
 		throw invalid('unreadable-file', 'The file given as `--token-file` does not exist.', remedy);
 	const text =
 		file === undefined ? (process.env[TOKEN_VARIABLE] ?? '') : await readInput(file, 'token file');

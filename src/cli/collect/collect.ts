@@ -4,7 +4,7 @@ import {RingproofError} from '../../core/errors.ts';
 import {multicastPlans, multicastScript} from '../../operations/collect/multicast-test.ts';
 import {pingPlans, pingScript} from '../../operations/collect/pings.ts';
 import {READ_SCRIPT} from '../../operations/collect/read-script.ts';
-import {type Ask, reportOf, type Script} from '../../operations/collect/script.ts';
+import {type RunOnHost, reportOf, type Script} from '../../operations/collect/script.ts';
 import {importFiles, type InputFile} from '../../operations/import/import.ts';
 import {collectApi} from './collect-api.ts';
 import {indented, sshAsker} from './ssh.ts';
@@ -64,7 +64,7 @@ const filesOf = (reading: Reading): readonly InputFile[] =>
 /** Adds pings and the multicast test to each node's output. */
 async function measureBetween(
 	readings: readonly Reading[],
-	ask: Ask,
+	ask: RunOnHost,
 	terminal: Terminal,
 ): Promise<void> {
 	const {text, reported} = importFiles(readings.flatMap(filesOf));

@@ -3,7 +3,7 @@ import {joined} from '../../core/text.ts';
 import {unavailable} from '../../core/errors.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
-import type {Ask} from '../../operations/collect/script.ts';
+import type {RunOnHost} from '../../operations/collect/script.ts';
 import {runProgram} from '../explore/batch/run-program.ts';
 import type {Terminal} from '../text/terminal.ts';
 
@@ -20,7 +20,7 @@ type SshOptions = {
 	readonly signal?: AbortSignal;
 };
 
-export function sshAsker({sshConfig, signal}: SshOptions, terminal: Terminal): Ask {
+export function sshAsker({sshConfig, signal}: SshOptions, terminal: Terminal): RunOnHost {
 	const awaited = new Set<string>();
 	const showAwaited = (): void => {
 		if (awaited.size > 0) terminal.status(`Waiting for ${joined(nameRanges([...awaited]))}`);

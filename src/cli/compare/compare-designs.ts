@@ -1,11 +1,11 @@
 /** Runs `compare`: gets two results, from a simulation, a forecast or saved runs, and prints where they differ. */
 import {extname} from 'node:path';
-import {listWorse} from '../../app/compare/changes.ts';
+import {listWorseChanges} from '../../app/compare/changes.ts';
 import {rankProofs} from '../../app/compare/rank.ts';
 import {EXIT} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {visibleLine} from '../../core/visible.ts';
-import {kindOf, readInput} from '../../core/files/read.ts';
+import {readPathKind, readInput} from '../../core/files/read.ts';
 import {conclusionOf, type RankedPair} from '../../report/comparison/conclusion.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
@@ -19,7 +19,7 @@ import {check} from '../../app/check/check.ts';
 import {prove} from '../../app/prove/prove.ts';
 import {interruptible, type Guard} from '../interruption.ts';
 import {createProgress, type ProgressLine} from '../text/progress.ts';
-import {tellProgress} from '../text/tell-progress.ts';
+import {showProgress} from '../text/tell-progress.ts';
 import {readRun} from '../runs/read-run.ts';
 import {writeOutput} from '../runs/write-output.ts';
 import type {Terminal} from '../text/terminal.ts';
@@ -56,7 +56,7 @@ export async function compareDesigns(
 		const secondRun = await runOf(second, flags, {progress, guard});
 		const ranked = await rankProofs([firstRun, secondRun], {signal: guard.signal});
 		await show(ranked, flags, terminal);
-		const isLessReady = listWorse('verdict', firstRun.result, secondRun.result).length > 0;
+		const isLessReady = listWorseChanges('verdict', firstRun.result, secondRun.result).length > 0;
 		return isLessReady ? EXIT.notReady : EXIT.ready;
 	});
 }
@@ -99,7 +99,7 @@ async function runOf(
 	flags: CompareFlags,
 	{progress, guard}: {readonly progress: ProgressLine; readonly guard: Guard},
 ): Promise<ReportInput> {
-	if ((await kindOf(path)) === 'folder') {
+	if ((await readPathKind(path)) === 'folder') {
 		const run = await readRun(path);
 		// Runs of earlier releases do not list their hardware.
 		return {...run, result: {hardware: hardwareOf(run.network), ...run.result}};
@@ -109,6 +109,6 @@ async function runOf(
 		return check(text, {file: path});
 	}
 	const {signal} = guard;
-	const onProgress = tellProgress(progress);
+	const onProgress = showProgress(progress);
 	return prove(text, {file: path, seed: flags.seed, signal, onProgress});
 }

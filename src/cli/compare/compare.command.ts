@@ -2,7 +2,7 @@
 import {Option} from 'commander';
 import type {CliCommand} from '../command.types.ts';
 import type {CompareFlags} from './compare-designs.ts';
-import {DEFAULT_SEED, seedOf} from '../options/seed.ts';
+import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
 
 const EXAMPLES = `
 Each side is a design file, which is tested in the simulator first, or the folder of a saved run.
@@ -16,14 +16,14 @@ Examples:
 
 Exit codes: 0 the second is at least as ready as the first · 1 it is less ready · 64 usage · 65 invalid design`;
 
-export const compare: CliCommand = (program, terminal) => {
+export const compareCommand: CliCommand = (program, terminal) => {
 	program
 		.command('compare')
 		.description('compare two designs or runs: which is better, why, and at what price')
 		.argument('<first>', 'a design file or a run folder')
 		.argument('<second>', 'the design file or run folder to compare it with')
 		.option('--static', 'compare the design files only, without the simulator')
-		.option('--seed <number>', 'random seed', seedOf, DEFAULT_SEED)
+		.option('--seed <number>', 'random seed', parseSeed, DEFAULT_SEED)
 		.option('--all', 'also show what is the same on both sides')
 		.addOption(
 			new Option(

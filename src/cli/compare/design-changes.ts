@@ -3,11 +3,11 @@ import {groupBy} from '../../core/group-by.ts';
 import {shortened} from '../../core/visible.ts';
 import {specOf} from '../../model/design/load-design.ts';
 import {namesText} from '../../report/summary/order.ts';
-import {designDifferences, type KeyDifference} from '../../model/design/differences.ts';
+import {listDesignDifferences, type KeyDifference} from '../../model/design/differences.ts';
 
 /** Such as `servers.{node1 to node4}.interfaces.eth2: added` and `stack.corosync.token: 3s → 10s`. */
 export function designChanges(first: string, second: string): readonly string[] {
-	const differences = designDifferences({before: specOf(first), after: specOf(second)});
+	const differences = listDesignDifferences({before: specOf(first), after: specOf(second)});
 	const keyOf = (difference: KeyDifference): string =>
 		JSON.stringify([difference.path.with(1, ''), changeText(difference)]);
 	return [

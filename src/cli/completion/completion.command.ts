@@ -10,7 +10,7 @@ Examples for each shell:
   ringproof completion zsh > "\${fpath[1]}/_ringproof"
   ringproof completion fish > ~/.config/fish/completions/ringproof.fish`;
 
-export const completion: CliCommand = (program, terminal) => {
+export const completionCommand: CliCommand = (program, terminal) => {
 	program
 		.command('completion')
 		.description('print the completion script for a shell')

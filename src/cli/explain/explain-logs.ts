@@ -4,13 +4,13 @@ import {shellLine} from '../../app/shell-line.ts';
 import {explain, type LogFile} from '../../app/explain/explain.ts';
 import {EXIT, usage} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
-import {textOf, textOfFile} from '../../core/files/lines.ts';
+import {readStreamText, textOfFile} from '../../core/files/lines.ts';
 import {filesAt, readInput} from '../../core/files/read.ts';
 import {writeOutput} from '../runs/write-output.ts';
 import {explanationPage} from '../../report/explanation/page.ts';
 import {explanationText} from '../../report/explanation/document.ts';
 import {createProgress} from '../text/progress.ts';
-import {tellProgress} from '../text/tell-progress.ts';
+import {showProgress} from '../text/tell-progress.ts';
 import type {Terminal} from '../text/terminal.ts';
 import {scenarioLogsIn} from './saved-run.ts';
 
@@ -69,11 +69,13 @@ async function explainOutage(
 	const logs: readonly LogFile[] = files.map(name => ({
 		name: name === STDIN ? 'stdin' : name,
 		text:
-			name === STDIN ? textOf(process.stdin, {file: 'stdin', onBytes}) : textOfFile(name, onBytes),
+			name === STDIN
+				? readStreamText(process.stdin, {file: 'stdin', onBytes})
+				: textOfFile(name, onBytes),
 	}));
 	const explained = await explain(logs, {
 		mask,
-		onProgress: tellProgress(progress),
+		onProgress: showProgress(progress),
 		...(design !== undefined && {design: await readInput(design, 'design'), file: design}),
 	});
 	const {explanation} = explained;

@@ -16,7 +16,7 @@ Examples with your own files or nodes:
 
 Exit codes: 0 explained, or nothing was lost · 64 usage · 65 the files are no logs`;
 
-export const explain: CliCommand = (program, terminal) => {
+export const explainCommand: CliCommand = (program, terminal) => {
 	program
 		.command('explain')
 		.description('explain a cluster outage from its nodes’ logs')

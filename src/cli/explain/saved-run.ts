@@ -2,7 +2,7 @@
 import {basename, dirname, join} from 'node:path';
 import {LOGS_FOLDER} from '../../app/prove/lab-files.ts';
 import {invalid} from '../../core/errors.ts';
-import {filesAt, kindOf} from '../../core/files/read.ts';
+import {filesAt, readPathKind} from '../../core/files/read.ts';
 import {HEADS_FILE} from '../runs/run-names.ts';
 
 export type ScenarioLogs = {readonly name: string; readonly folder: string};
@@ -19,14 +19,14 @@ export async function scenarioLogsIn(
 	if (path === undefined || paths.length > 1) {
 		return null;
 	}
-	const runs = (await kindOf(path)) === 'folder' ? await runsAt(path) : [];
+	const runs = (await readPathKind(path)) === 'folder' ? await runsAt(path) : [];
 	// The names of runs begin with their date.
 	const run = runs.toSorted().at(-1);
 	if (run === undefined) {
 		return null;
 	}
 	const logs = join(run, LOGS_FOLDER);
-	if ((await kindOf(logs)) !== 'folder') {
+	if ((await readPathKind(logs)) !== 'folder') {
 		throw invalid(
 			'run-without-logs',
 			`The run in \`${run}\` has no logs. Only the live lab has daemons that write logs.`,
@@ -39,7 +39,7 @@ export async function scenarioLogsIn(
 
 async function runsAt(folder: string): Promise<readonly string[]> {
 	const run = basename(folder) === LOGS_FOLDER ? dirname(folder) : folder;
-	if ((await kindOf(join(run, HEADS_FILE))) === 'file') return [run];
+	if ((await readPathKind(join(run, HEADS_FILE))) === 'file') return [run];
 	// Folders that cannot be read are reported when the logs are read.
 	const files = await filesAt(folder, () => undefined);
 	const runs = files.filter(file => basename(file) === HEADS_FILE).map(dirname);

@@ -11,7 +11,7 @@ import {basename, join} from 'node:path';
 import {stableJson} from '../../core/stable-json.ts';
 import {freeFolder, uninterrupted, writeFolder} from '../../core/files/folder.ts';
 import {pointLink} from '../../core/files/link.ts';
-import {writeWhole} from '../../core/files/write.ts';
+import {writeAtomically} from '../../core/files/write.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import {explorationText} from '../../report/exploration/document.ts';
 import {folderStamp} from '../runs/run-folder.ts';
@@ -46,11 +46,11 @@ export async function writeExploration(
 	folder: string,
 	{exploration, designText, scenarios}: KeptExploration,
 ): Promise<void> {
-	await writeWhole(join(folder, DESIGN_FILE), designText);
-	await writeWhole(join(folder, EXPLORATION_FILE), `${stableJson(exploration, 2)}\n`);
+	await writeAtomically(join(folder, DESIGN_FILE), designText);
+	await writeAtomically(join(folder, EXPLORATION_FILE), `${stableJson(exploration, 2)}\n`);
 	const text = explorationText(exploration, {width: TEXT_COLUMNS, colour: false, verbose: true});
-	await writeWhole(join(folder, 'exploration.txt'), `${text}\n`);
+	await writeAtomically(join(folder, 'exploration.txt'), `${text}\n`);
 	for (const {fileName, text: scenario} of scenarios) {
-		await writeWhole(join(folder, fileName), scenario);
+		await writeAtomically(join(folder, fileName), scenario);
 	}
 }

@@ -1,6 +1,6 @@
 /** Runs `explore`: searches, and then builds the result, unless this is only one part of a search. */
-import {exploreCommand} from '../../app/explore/explore.ts';
-import {affordable, requirePlan, search, type Searched} from '../../app/explore/search.ts';
+import {formatExploreCommand} from '../../app/explore/explore.ts';
+import {limitToSupported, requirePlan, search, type Searched} from '../../app/explore/search.ts';
 import {EXIT, RingproofError} from '../../core/errors.ts';
 import {startWorkers} from '../../judge/explore/run/worker-pool.ts';
 import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
@@ -9,7 +9,7 @@ import {
 	parseShard,
 	type Shard,
 	shardFromEnvironment,
-	WHOLE_SEARCH,
+	SINGLE_SHARD,
 } from '../../judge/explore/run/shard.ts';
 import {removeFile, requireWritable} from '../../core/files/write.ts';
 import type {ExploreFlags} from './flags.types.ts';
@@ -18,9 +18,9 @@ import {interruptible} from '../interruption.ts';
 import {toolVersion} from '../version.ts';
 import {readDesign} from '../runs/read-design.ts';
 import {openJournal} from './search-journal.ts';
-import {createProgress, tellReading} from '../text/progress.ts';
-import {tellExploration} from './tell-exploration.ts';
-import {tellProgress} from '../text/tell-progress.ts';
+import {createProgress, showReading} from '../text/progress.ts';
+import {printExploration} from './tell-exploration.ts';
+import {showProgress} from '../text/tell-progress.ts';
 import type {Terminal} from '../text/terminal.ts';
 
 export async function exploreDesign(
@@ -36,13 +36,13 @@ export async function exploreDesign(
 	const shard = shardOf(flags.shard);
 	const workers = flags.workers ?? null;
 	const progress = createProgress(terminal, {quiet});
-	const onProgress = tellProgress(progress);
+	const onProgress = showProgress(progress);
 	const startedAtMs = Date.now();
-	tellReading(file, terminal, quiet);
+	showReading(file, terminal, quiet);
 	const design = await readDesign(file);
 	await requireWritable(out);
 	progress.begin('forecasting the failures');
-	const options = await affordable(design, optionsOf(flags), onProgress);
+	const options = await limitToSupported(design, optionsOf(flags), onProgress);
 	const pool: StartWorkers = setting => startWorkers(setting, workers);
 	return interruptible(terminal, async guard => {
 		const version = await toolVersion();
@@ -78,7 +78,7 @@ export async function exploreDesign(
 			isConfirmed: flags.confirm === 'docker',
 		});
 		await removeFile(journal.file);
-		tellExploration(kept, {terminal, json, verbose});
+		printExploration(kept, {terminal, json, verbose});
 		return explorationExit(kept.exploration);
 	});
 }
@@ -88,7 +88,7 @@ const isPipeline = (): boolean => (process.env['CI'] ?? '') !== '';
 
 function shardOf(text: string | undefined): Shard {
 	if (text === undefined) {
-		return WHOLE_SEARCH;
+		return SINGLE_SHARD;
 	}
 	const shard = text === 'auto' ? shardFromEnvironment(process.env) : parseShard(text);
 	if (shard === undefined) {
@@ -125,6 +125,6 @@ function paceOf(
 }
 
 function commandLine(file: string, flags: ExploreFlags): string {
-	const line = exploreCommand(file, optionsOf(flags));
+	const line = formatExploreCommand(file, optionsOf(flags));
 	return flags.confirm === undefined ? line : `${line} --confirm ${flags.confirm}`;
 }

@@ -6,7 +6,7 @@ import {upTo} from '../options/counts.ts';
 import {BATCH_SYSTEMS, type ExploreFlags} from './flags.types.ts';
 import {COUNT_LIMITS} from '../runs/limits.ts';
 import {RUNS_FOLDER} from '../runs/run-names.ts';
-import {DEFAULT_SEED, seedOf} from '../options/seed.ts';
+import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
 
 const EXAMPLES = `
 Every single failure and every pair of them is judged: first from the design alone, then in the simulator wherever the
@@ -30,7 +30,7 @@ Examples on many machines:
 Exit codes: 0 ready, as in prove · 1 not ready, data at risk, or a violation · 2 inconclusive · 64 usage · 65 invalid design
             69 the live lab is unavailable (--confirm) · 130 interrupted`;
 
-export const explore: CliCommand = (program, terminal) => {
+export const exploreCommand: CliCommand = (program, terminal) => {
 	program
 		.command('explore')
 		.description('test all single and double failures and search for worst-case sequences')
@@ -51,7 +51,7 @@ export const explore: CliCommand = (program, terminal) => {
 			upTo(COUNT_LIMITS.schedules),
 			0,
 		)
-		.option('--seed <number>', 'random seed', seedOf, DEFAULT_SEED)
+		.option('--seed <number>', 'random seed', parseSeed, DEFAULT_SEED)
 		.addOption(
 			new Option('--confirm <engine>', 'replay findings on the real daemons').choices(['docker']),
 		)

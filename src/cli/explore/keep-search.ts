@@ -1,5 +1,5 @@
 /** Saves a finished search in a folder, and saves it again with the live lab's answers if those were asked for. */
-import {concludeSearch, type WholeSearch} from '../../app/explore/conclude-search.ts';
+import {concludeSearch, type FinishedSearch} from '../../app/explore/conclude-search.ts';
 import {confirm} from '../../app/explore/confirm.ts';
 import {uninterrupted} from '../../core/files/folder.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
@@ -9,7 +9,7 @@ import {explorationFolder, keepExploration, writeExploration} from './exploratio
 
 export type KeptSearch = {readonly exploration: Exploration; readonly folder: string};
 
-export type KeepSearch = Omit<WholeSearch, 'folder'> & {
+export type KeepSearch = Omit<FinishedSearch, 'folder'> & {
 	/** Replay the shrunk schedules on the live lab. */
 	readonly isConfirmed: boolean;
 	/** The folder that the exploration's own folder is made in. */

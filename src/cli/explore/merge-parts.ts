@@ -7,7 +7,7 @@ import {
 	parseJournal,
 } from '../../judge/explore/run/search-journal.ts';
 import type {SearchPlan} from '../../judge/explore/run/search-plan.ts';
-import {type TaskResult, keyOf} from '../../judge/explore/run/tasks.ts';
+import {type TaskResult, taskKey} from '../../judge/explore/run/tasks.ts';
 import {openDesign} from '../../app/design/design.ts';
 import {requirePlan, search} from '../../app/explore/search.ts';
 import {explorationExit} from './exploration-exit.ts';
@@ -17,10 +17,10 @@ import {requireWritable} from '../../core/files/write.ts';
 import {interruptible} from '../interruption.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
 import {createProgress} from '../text/progress.ts';
-import {tellProgress} from '../text/tell-progress.ts';
+import {showProgress} from '../text/tell-progress.ts';
 import {shellLine} from '../../app/shell-line.ts';
 import type {ExploreFlags} from './flags.types.ts';
-import {tellExploration} from './tell-exploration.ts';
+import {printExploration} from './tell-exploration.ts';
 import type {Terminal} from '../text/terminal.ts';
 import {startWorkers} from '../../judge/explore/run/worker-pool.ts';
 import type {PoolSetting} from '../../judge/explore/run/worker-pool.types.ts';
@@ -51,7 +51,7 @@ export async function mergeParts(
 		const work = {
 			options,
 			workers: (setting: PoolSetting) => startWorkers(setting, null),
-			onProgress: tellProgress(createProgress(terminal, {quiet})),
+			onProgress: showProgress(createProgress(terminal, {quiet})),
 		};
 		const searched = await search(design, {...work, plan, known: answers});
 		const {keepSearch} = await import('./keep-search.ts');
@@ -68,7 +68,7 @@ export async function mergeParts(
 			command: shellLine(['ringproof', 'merge', ...files]),
 			isConfirmed: confirm === 'docker',
 		});
-		tellExploration(kept, {terminal, json, verbose});
+		printExploration(kept, {terminal, json, verbose});
 		return explorationExit(kept.exploration);
 	});
 }
@@ -110,7 +110,7 @@ async function readParts(files: readonly string[]): Promise<Parts> {
 }
 
 function requireAll({tasks}: SearchPlan, answers: ReadonlyMap<string, TaskResult>): void {
-	const missing = tasks.filter(task => !answers.has(keyOf(task)));
+	const missing = tasks.filter(task => !answers.has(taskKey(task)));
 	if (missing.length > 0) {
 		throw invalid(
 			'parts-missing',

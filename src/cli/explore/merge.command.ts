@@ -10,7 +10,7 @@ Examples:
   ringproof explore --random 20 --shard 2/2 --out two
   ringproof merge one/*.ndjson two/*.ndjson`;
 
-export const merge: CliCommand = (program, terminal) => {
+export const mergeCommand: CliCommand = (program, terminal) => {
 	program
 		.command('merge')
 		.description('merge the parts of a split search')

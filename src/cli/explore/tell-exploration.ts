@@ -5,7 +5,7 @@ import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import {explorationText} from '../../report/exploration/document.ts';
 import type {Terminal} from '../text/terminal.ts';
 
-export function tellExploration(
+export function printExploration(
 	{exploration, folder}: {readonly exploration: Exploration; readonly folder: string},
 	{
 		terminal,

@@ -2,8 +2,8 @@
 import {join, relative} from 'node:path';
 import {joined, listed} from '../../core/text.ts';
 import {exportDesign} from '../../app/export/export.ts';
-import {caseTwins, ignoresCase} from '../../core/files/letter-case.ts';
-import {filesAt, kindOf} from '../../core/files/read.ts';
+import {findCaseClashes, ignoresCase} from '../../core/files/letter-case.ts';
+import {filesAt, readPathKind} from '../../core/files/read.ts';
 import {replaceListedFiles} from '../../core/files/replace.ts';
 import {withSlashes} from '../../core/files/windows.ts';
 import {madeUpAddressesText} from '../../operations/export/made-up-addresses.ts';
@@ -40,7 +40,7 @@ async function notesOnEarlierExport(
 	out: string,
 	files: ReturnType<typeof exportDesign>,
 ): Promise<readonly string[]> {
-	if ((await kindOf(out)) !== 'folder') return [];
+	if ((await readPathKind(out)) !== 'folder') return [];
 	const there = (await filesAt(out, () => undefined)).map(file => withSlashes(relative(out, file)));
 	const isCurrent = await currentFileTest(out, there, files);
 	const servers = there.filter(path => path === `${serverOf(path)}/apply.sh`).map(serverOf);
@@ -61,7 +61,7 @@ async function currentFileTest(
 	files: ReturnType<typeof exportDesign>,
 ): Promise<(path: string) => boolean> {
 	const paths = files.map(({path}) => path);
-	const isFolded = caseTwins([...paths, ...there]).length > 0 && (await ignoresCase(out));
+	const isFolded = findCaseClashes([...paths, ...there]).length > 0 && (await ignoresCase(out));
 	const keyOf = (path: string): string => (isFolded ? path.toLowerCase() : path);
 	const keys = new Set(paths.map(keyOf));
 	return path => keys.has(keyOf(path));

@@ -9,11 +9,11 @@ import {
 	type ImportOptions,
 	type InputFile,
 } from '../../operations/import/import.ts';
-import type {Ask} from '../text/ask.ts';
+import type {AskUser} from '../text/ask.ts';
 import {askAboutEntry, askAboutPurpose, askAboutSwitches} from './import-question.ts';
 
 export type Conversation = {
-	readonly ask: Ask;
+	readonly ask: AskUser;
 	/** Reads a file or folder that the user names as an answer. */
 	readonly read: (path: string) => Promise<readonly InputFile[]>;
 	readonly say: (text: string) => void;
@@ -55,7 +55,7 @@ export async function importByAsking(
 async function askAboutCluster(
 	files: readonly InputFile[],
 	stated: ImportOptions,
-	ask: Ask,
+	ask: AskUser,
 ): Promise<ImportOptions | null> {
 	const {text} = importFiles(files, stated);
 	if (text === null) return null;

@@ -8,12 +8,12 @@ import {filesAt, readPacked} from '../../core/files/read.ts';
 import {writeAsItIs} from '../runs/write-output.ts';
 import type {PurposeName} from '../../model/design/presets/purposes.ts';
 import {asking} from '../text/ask.ts';
-import {isAnswered, tellVerdict, verdictsOf} from './import-verdict.ts';
+import {isImportAnswered, printImportVerdict, forecastImportVerdicts} from './import-verdict.ts';
 import {importByAsking} from './import-dialogue.ts';
 import {visibleLine} from '../../core/visible.ts';
 import {askNodes, type NodeFlags} from '../collect/collect.ts';
 import {COUNT_LIMITS} from '../runs/limits.ts';
-import {findingsText, importText} from './import-text.ts';
+import {formatImportFindings, importText} from './import-text.ts';
 import type {Terminal} from '../text/terminal.ts';
 import {locator} from '../../operations/import/input/paths.ts';
 
@@ -64,11 +64,13 @@ async function printImport(
 	if (output === undefined) {
 		terminal.out(text.replace(/\n$/, ''));
 	}
-	if (hasAsked && output !== undefined && isAnswered(text)) {
-		terminal.err(`\n${findingsText(imported)}\n\n${visibleLine(output)} is written.`);
-		await tellVerdict(text, output, terminal);
+	if (hasAsked && output !== undefined && isImportAnswered(text)) {
+		terminal.err(`\n${formatImportFindings(imported)}\n\n${visibleLine(output)} is written.`);
+		await printImportVerdict(text, output, terminal);
 	} else {
-		terminal.err(importText(imported, {...verdictsOf(text, output), file: output ?? null}));
+		terminal.err(
+			importText(imported, {...forecastImportVerdicts(text, output), file: output ?? null}),
+		);
 	}
 }
 

@@ -6,7 +6,7 @@ import type {DesignSpec} from '../../model/design/design.types.ts';
 import type {PurposeName} from '../../model/design/presets/purposes.ts';
 import type {Imported} from '../../operations/import/import.ts';
 import {visibleText} from '../../report/markup.ts';
-import type {Ask} from '../text/ask.ts';
+import type {AskUser} from '../text/ask.ts';
 
 const PURPOSE_QUESTION = `What is this cluster for?
   1      a home or a lab: a network or power failure may stop everything
@@ -14,7 +14,10 @@ const PURPOSE_QUESTION = `What is this cluster for?
   Enter  I do not know: judge it as a company`;
 
 /** Asks what the cluster is for, since the files show only whether it has HA and several sites. Returns `undefined` without an answer. */
-export async function askAboutPurpose(text: string, ask: Ask): Promise<PurposeName | undefined> {
+export async function askAboutPurpose(
+	text: string,
+	ask: AskUser,
+): Promise<PurposeName | undefined> {
 	const {purpose} = loadNetwork(text, 'the design').requirements.survival;
 	const answers = new Map<string, PurposeName | undefined>([
 		['1', purpose.endsWith('-ha') ? 'home-ha' : 'home'],
@@ -32,7 +35,7 @@ export async function askAboutPurpose(text: string, ask: Ask): Promise<PurposeNa
 export async function askAboutSwitches(
 	imported: Imported,
 	importWith: (switches: string) => Imported,
-	ask: Ask,
+	ask: AskUser,
 ): Promise<string | undefined> {
 	let reply = await ask(questionText(imported));
 	while (reply !== '') {
@@ -89,7 +92,7 @@ const MEANINGS_OF_OK: Readonly<Record<Entry['kind'], string>> = {
 export async function askAboutEntry(
 	{kind, text, from}: Entry,
 	laterCount: number,
-	ask: Ask,
+	ask: AskUser,
 ): Promise<EntryAnswer> {
 	const lines = [
 		'',

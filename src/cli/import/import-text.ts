@@ -1,18 +1,18 @@
 /** What `import` says beside the design: questions first, then what does not fit, then what was not read. */
 import {listed, counted, oneOrMany} from '../../core/text.ts';
 import type {Imported} from '../../operations/import/import.ts';
-import {placeText} from '../../model/draft/import-notes.ts';
+import {formatOrigin} from '../../model/draft/import-notes.ts';
 import {visibleText} from '../../report/markup.ts';
 import {shellLine} from '../../app/shell-line.ts';
 
-export type Verdicts = {
+export type ImportVerdicts = {
 	readonly verdict: string;
 	readonly reason: string | null;
 	/** Says that the verdict rests on a guessed purpose. */
 	readonly guess?: string;
 };
 
-type Written = Verdicts & {readonly file: string | null};
+type Written = ImportVerdicts & {readonly file: string | null};
 
 export function importText(imported: Imported, {verdict, reason, guess, file}: Written): string {
 	const closing = [
@@ -20,10 +20,10 @@ export function importText(imported: Imported, {verdict, reason, guess, file}: W
 		...(guess === undefined ? [] : [guess]),
 		`${verdict}, by what the design alone shows. Next: ${shellLine(['ringproof', 'check', file ?? 'FILE'])}`,
 	];
-	return [findingsText(imported), '', ...closing.map(visibleText)].join('\n');
+	return [formatImportFindings(imported), '', ...closing.map(visibleText)].join('\n');
 }
 
-export function findingsText(imported: Imported): string {
+export function formatImportFindings(imported: Imported): string {
 	const {nodes, questions, findings, unread, unknownFiles} = imported;
 	const serious = findings.filter(
 		({severity, kind}) => severity === 'serious' && kind !== 'dropped',
@@ -31,7 +31,7 @@ export function findingsText(imported: Imported): string {
 	const dropped = findings.filter(({kind}) => kind === 'dropped');
 	const minor = findings.filter(({severity}) => severity === 'minor');
 	const textOf = ({text, from}: (typeof findings)[number]): string =>
-		from === null ? text : `${text} (${placeText(from)})`;
+		from === null ? text : `${text} (${formatOrigin(from)})`;
 	return [
 		`${counted(nodes.length, 'node')}: ${listed(nodes, 8)}`,
 		...part('Found in the files', serious.map(textOf)),
@@ -57,7 +57,7 @@ function unreadText(
 	const words = [...new Set(unread.map(({word}) => word))].map(word => {
 		const same = unread.filter(other => other.word === word);
 		const [first] = same;
-		const place = first === undefined ? '' : placeText(first.from);
+		const place = first === undefined ? '' : formatOrigin(first.from);
 		return same.length === 1
 			? `\`${word}\` (${place})`
 			: `\`${word}\` (${same.length} times, first ${place})`;

@@ -3,25 +3,25 @@ import {joined} from '../../core/text.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import {scoreWords} from '../../report/words.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {foundNoFlaw, toActOn} from '../../judge/scoring/findings/read.ts';
+import {foundNoFlaw, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {check} from '../../app/check/check.ts';
 import {startWorkers} from '../../judge/explore/run/worker-pool.ts';
 import {awaitedEntries} from '../../judge/scoring/unconfirmed.ts';
 import {specOf} from '../../model/design/load-design.ts';
 import {createProgress} from '../text/progress.ts';
-import {tellProgress} from '../text/tell-progress.ts';
-import {tellResult} from '../text/tell.ts';
+import {showProgress} from '../text/tell-progress.ts';
+import {printResult} from '../text/tell.ts';
 import type {Terminal} from '../text/terminal.ts';
-import type {Verdicts} from './import-text.ts';
+import type {ImportVerdicts} from './import-text.ts';
 import {verdictWords} from '../../report/summary/findings.ts';
 
 /** What `ringproof check` would say first, and what it would say once every assumption is confirmed. */
-export function verdictsOf(text: string, file = 'the design'): Verdicts {
+export function forecastImportVerdicts(text: string, file = 'the design'): ImportVerdicts {
 	const {result} = check(text, {file});
 	const verdict = `${verdictWords(result)}, ${scoreWords(result)}`;
 	if (result.verdict === 'not-ready')
 		return {verdict, reason: result.reasons[0] ?? null, ...guessedPurpose(result)};
-	if (foundNoFlaw(result) && toActOn(result).length === 0)
+	if (foundNoFlaw(result) && listOpenFindings(result).length === 0)
 		return {verdict, reason: 'No check fails. `ringproof prove` answers the rest.'};
 	const confirmed = text.replaceAll(
 		/^ {2}- kind: guessed$(?!(?:\n {4}.*)*\n {4}confirmed:)/gm,
@@ -38,7 +38,7 @@ export function verdictsOf(text: string, file = 'the design'): Verdicts {
 	};
 }
 
-function guessedPurpose({requirements, readyFor}: Result): Pick<Verdicts, 'guess'> {
+function guessedPurpose({requirements, readyFor}: Result): Pick<ImportVerdicts, 'guess'> {
 	const name = requirements?.purpose?.name;
 	if (readyFor === undefined || name === undefined) return {};
 	const others = readyFor.map(purpose => `\`${purpose}\``);
@@ -57,19 +57,23 @@ function nextStepOf({checks}: Result): string | null {
 }
 
 /** With nothing left to ask, the simulator gives the verdict. The design is already written, so Ctrl-C loses nothing. */
-export async function tellVerdict(text: string, file: string, terminal: Terminal): Promise<void> {
+export async function printImportVerdict(
+	text: string,
+	file: string,
+	terminal: Terminal,
+): Promise<void> {
 	const {prove} = await import('../../app/prove/prove.ts');
 	terminal.restartClock?.();
-	const onProgress = tellProgress(createProgress(terminal, {quiet: false}));
+	const onProgress = showProgress(createProgress(terminal, {quiet: false}));
 	const {result} = await prove(text, {
 		file,
 		onProgress,
 		workers: setting => startWorkers(setting, null),
 	});
-	tellResult(result, {terminal, quiet: false, reportPath: null});
+	printResult(result, {terminal, quiet: false, reportPath: null});
 }
 
-export function isAnswered(text: string): boolean {
+export function isImportAnswered(text: string): boolean {
 	const {result} = check(text);
 	return (
 		result.verdict !== 'not-ready' &&

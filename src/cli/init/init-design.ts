@@ -7,22 +7,22 @@ import {shellLine} from '../../app/shell-line.ts';
 import {usage} from '../../core/errors.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
 import {ownText} from '../../core/files/own.ts';
-import {filesHere, kindOf, readInput} from '../../core/files/read.ts';
+import {filesHere, readPathKind, readInput} from '../../core/files/read.ts';
 import {withSlashes} from '../../core/files/windows.ts';
-import {writeWhole} from '../../core/files/write.ts';
+import {writeAtomically} from '../../core/files/write.ts';
 import {type Answers, flagOf} from '../../model/draft/answers.types.ts';
 import type {Draft} from '../../model/draft/draft.ts';
 import {GALLERY, type GalleryName, galleryPlace, ownCopy} from '../../model/draft/gallery.ts';
 import {isReport} from '../../operations/import/input/headings.ts';
 import {exitCodeOf} from '../../judge/scoring/verdict.ts';
 import {wrappedLines} from '../../report/wrap.ts';
-import {type Ask, asking} from '../text/ask.ts';
+import {type AskUser, asking} from '../text/ask.ts';
 import {draftNotes} from './init-notes.ts';
 import {askOpen, requireTerminal} from './init-questions.ts';
 import {keepRun} from '../runs/run-folder.ts';
 import {createProgress} from '../text/progress.ts';
-import {tellProgress} from '../text/tell-progress.ts';
-import {tellResult} from '../text/tell.ts';
+import {showProgress} from '../text/tell-progress.ts';
+import {printResult} from '../text/tell.ts';
 import type {Terminal} from '../text/terminal.ts';
 
 export type InitFlags = Partial<Answers> & {
@@ -33,14 +33,14 @@ export type InitFlags = Partial<Answers> & {
 
 export async function initDesign(flags: InitFlags, terminal: Terminal): Promise<number> {
 	const output = withSlashes(flags.output);
-	if ((await kindOf(output)) !== 'missing') {
+	if ((await readPathKind(output)) !== 'missing') {
 		throw usage('usage', `\`${output}\` is there already.`, 'Name another file with `--output`.');
 	}
 	await offerImport(terminal);
 	const {draft, answers} = await asking(terminal, ask => firstDraft(flags, terminal, ask));
-	await writeWhole(output, draft.text);
+	await writeAtomically(output, draft.text);
 	terminal.restartClock?.();
-	const onProgress = tellProgress(createProgress(terminal, {quiet: false}));
+	const onProgress = showProgress(createProgress(terminal, {quiet: false}));
 	const run = await prove(draft.text, {file: output, onProgress});
 	const isReady = run.result.verdict.startsWith('ready') && draft.unanswered.length > 0;
 	const decidingGuesses = isReady ? flatteringGuesses(answers, draft) : undefined;
@@ -51,7 +51,7 @@ export async function initDesign(flags: InitFlags, terminal: Terminal): Promise<
 	const hasRepairs = hasFailed || result.verdict === 'ready-with-risks';
 	const flattering = (decidingGuesses ?? []).map(({option}) => option);
 	terminal.err(draftNotes(draft, {file: output, hasFailed, flattering, columns: terminal.columns}));
-	tellResult(result, {
+	printResult(result, {
 		terminal,
 		quiet: false,
 		reportPath: join(folder, 'report.html'),
@@ -62,7 +62,7 @@ export async function initDesign(flags: InitFlags, terminal: Terminal): Promise<
 
 type Answered = {readonly draft: Draft; readonly answers: Partial<Answers>};
 
-async function firstDraft(flags: InitFlags, terminal: Terminal, ask: Ask): Promise<Answered> {
+async function firstDraft(flags: InitFlags, terminal: Terminal, ask: AskUser): Promise<Answered> {
 	const {like, yes, output: _, ...given} = flags;
 	if (like !== undefined) {
 		const ignored = Object.keys(given).map(flagOf);

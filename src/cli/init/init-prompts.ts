@@ -1,8 +1,8 @@
 /** One question at the terminal: its text, and what a reply to it means. */
-import type {Ask} from '../text/ask.ts';
+import type {AskUser} from '../text/ask.ts';
 import type {Replies} from './init-choices.ts';
 
-export type Prompt<Value> = {
+export type InitPrompt<Value> = {
 	readonly text: string;
 	/** Returns what a reply means, or `undefined` if it is no answer. Enter gives the default. */
 	readonly parse: (reply: string) => Value | undefined;
@@ -12,15 +12,15 @@ export type Prompt<Value> = {
 	readonly keepsCase?: true;
 };
 
-export type Step = {
+export type InitStep = {
 	/** Whether the flags and the earlier replies leave it open. */
 	readonly isOpen: (known: Replies) => boolean;
 	/** After a step back, the reply that was given `before` is the default. */
-	readonly prompt: (known: Replies, before: Replies) => Prompt<Replies>;
+	readonly prompt: (known: Replies, before: Replies) => InitPrompt<Replies>;
 };
 
 /** The replies that lead away from a question. Each can be cut down to its first letter. */
-export type Command = 'back' | 'gallery';
+export type NavigationCommand = 'back' | 'gallery';
 
 /** An entry is chosen by its number, or by the `word` that its flag takes. */
 type Entry<Value> = {
@@ -33,7 +33,7 @@ export function listPrompt<Value>(
 	question: string,
 	entries: readonly Entry<Value>[],
 	defaultIndex: number,
-): Prompt<Value> {
+): InitPrompt<Value> {
 	const lines = entries.map(
 		({text}, index) => `  ${index + 1} ${text}${index === defaultIndex ? ' [default]' : ''}`,
 	);
@@ -48,9 +48,9 @@ export function listPrompt<Value>(
 }
 
 /** Asks until the reply is an answer or one of the `commands`. */
-export async function answerTo<Value, Offered extends Command>(
-	{text, parse, help, keepsCase}: Prompt<Value>,
-	ask: Ask,
+export async function askUntilAnswered<Value, Offered extends NavigationCommand>(
+	{text, parse, help, keepsCase}: InitPrompt<Value>,
+	ask: AskUser,
 	commands: readonly Offered[],
 ): Promise<Value | Offered> {
 	for (let question = text; ;) {

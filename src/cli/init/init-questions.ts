@@ -4,12 +4,18 @@ import {type Answers, flagOf} from '../../model/draft/answers.types.ts';
 import {sitePlaces} from '../../model/draft/distance.ts';
 import {GALLERY, type GalleryName} from '../../model/draft/gallery.ts';
 import {impliedBy} from '../../model/draft/mesh.ts';
-import type {Ask} from '../text/ask.ts';
+import type {AskUser} from '../text/ask.ts';
 import type {Replies} from './init-choices.ts';
-import {answerTo, type Command, listPrompt, type Prompt, type Step} from './init-prompts.ts';
+import {
+	askUntilAnswered,
+	type NavigationCommand,
+	listPrompt,
+	type InitPrompt,
+	type InitStep,
+} from './init-prompts.ts';
 import {STEPS} from './init-steps.ts';
 
-export type Outcome =
+export type InitOutcome =
 	| {readonly like: GalleryName}
 	| {
 			readonly answers: Partial<Answers>;
@@ -39,31 +45,32 @@ export function requireTerminal(given: Partial<Answers>): void {
 /** If no flag gives an answer, the first question also leads to the gallery, whose designs have these `titles`. */
 export async function askOpen(
 	given: Partial<Answers>,
-	ask: Ask,
+	ask: AskUser,
 	titles: readonly string[],
-): Promise<Outcome> {
+): Promise<InitOutcome> {
 	// A call whose flags give all five main answers has never waited for a reply.
 	if (openIn(given).length === 0) {
 		return {answers: given, awaitsPlaces: false};
 	}
 	const hasGallery = Object.keys(given).length === 0;
-	const repliesByStep = new Map<Step, Replies>();
-	const done: Step[] = [];
+	const repliesByStep = new Map<InitStep, Replies>();
+	const done: InitStep[] = [];
 	const known = (): Replies =>
 		withImplied(done.reduce((all, step) => ({...all, ...repliesByStep.get(step)}), given));
-	const ahead = (): readonly Step[] =>
+	const ahead = (): readonly InitStep[] =>
 		STEPS.filter(step => !done.includes(step) && step.isOpen(known()));
 	for (let [step] = ahead(); step !== undefined; [step] = ahead()) {
 		const prompt = step.prompt(known(), repliesByStep.get(step) ?? {});
 		const isFirst = done.length === 0;
-		const commands: readonly Command[] = isFirst && hasGallery ? ['back', 'gallery'] : ['back'];
+		const commands: readonly NavigationCommand[] =
+			isFirst && hasGallery ? ['back', 'gallery'] : ['back'];
 		const hint = isFirst ? (hasGallery ? GALLERY_HINT : '') : BACK_HINT;
 		const text = `\n[${done.length + 1}/${done.length + ahead().length}] ${prompt.text}${hint}`;
-		const reply = await answerTo({...prompt, text}, ask, commands);
+		const reply = await askUntilAnswered({...prompt, text}, ask, commands);
 		if (reply === 'back') {
 			done.pop();
 		} else if (reply === 'gallery') {
-			const like = await answerTo(galleryPrompt(titles), ask, ['back']);
+			const like = await askUntilAnswered(galleryPrompt(titles), ask, ['back']);
 			if (like !== 'back') {
 				return {like};
 			}
@@ -75,7 +82,7 @@ export async function askOpen(
 	return outcomeOf(known());
 }
 
-function outcomeOf(replies: Replies): Outcome {
+function outcomeOf(replies: Replies): InitOutcome {
 	const {
 		isSpread,
 		restart: _restart,
@@ -92,7 +99,7 @@ function outcomeOf(replies: Replies): Outcome {
 const BACK_HINT = '\n  b back';
 const GALLERY_HINT = '\n  g copy a design of the gallery instead';
 
-function galleryPrompt(titles: readonly string[]): Prompt<GalleryName> {
+function galleryPrompt(titles: readonly string[]): InitPrompt<GalleryName> {
 	const entries = GALLERY.map((name, index) => ({
 		text: titles[index] ?? name,
 		word: name,

@@ -10,7 +10,7 @@ import {
 	NODES,
 	PART_QUESTIONS,
 	PLACE_FORMS,
-	placeQuestions,
+	placeQuestionsFor,
 	PURPOSE_QUESTIONS,
 	QUESTIONS,
 	THIRD_MACHINE_QUESTION,
@@ -30,22 +30,22 @@ import {
 	RESTART_CHOICES,
 	withAnyTunnel,
 } from './init-choices.ts';
-import {listPrompt, type Prompt, type Step} from './init-prompts.ts';
+import {listPrompt, type InitPrompt, type InitStep} from './init-prompts.ts';
 import {spelledMemory, spelledRate} from './init-replies.ts';
 
 /** Asks for the place of one site or rented node, unless an earlier reply was empty or a distance. */
-const placeStep = (index: number): Step => ({
+const placeStep = (index: number): InitStep => ({
 	isOpen(known) {
 		const {where, isSpread, places, placeReplies = []} = known;
 		return (
 			(where === 'sites' || isSpread === true) &&
 			places === undefined &&
-			index < placeQuestions(known).length &&
+			index < placeQuestionsFor(known).length &&
 			placeReplies.every(reply => reply !== '' && distanceKmOf(reply) === null)
 		);
 	},
 	prompt: known => ({
-		text: `${placeQuestions(known)[index] ?? ''} Give ${PLACE_FORMS}, or press Enter to leave it open.`,
+		text: `${placeQuestionsFor(known)[index] ?? ''} Give ${PLACE_FORMS}, or press Enter to leave it open.`,
 		keepsCase: true,
 		parse: reply =>
 			hintAt(reply) === null ? {placeReplies: [...(known.placeReplies ?? []), reply]} : undefined,
@@ -66,7 +66,7 @@ function hintAt(reply: string): string | null {
 	return `${message} ${remedy}`;
 }
 
-const choiceStep = (name: 'where' | 'network' | 'storage'): Step => ({
+const choiceStep = (name: 'where' | 'network' | 'storage'): InitStep => ({
 	isOpen: known => known[name] === undefined,
 	prompt(known, before) {
 		const prompt = choicePrompt({...QUESTIONS[name], name}, choicesFor(name, known), before);
@@ -74,7 +74,7 @@ const choiceStep = (name: 'where' | 'network' | 'storage'): Step => ({
 	},
 });
 
-export const STEPS: readonly Step[] = [
+export const STEPS: readonly InitStep[] = [
 	{
 		isOpen: ({nodes}) => nodes === undefined,
 		prompt: ({network}, before) =>
@@ -119,7 +119,7 @@ function choicePrompt(
 	{text: question, name}: {readonly text: string; readonly name?: keyof typeof QUESTIONS},
 	choices: readonly Choice[],
 	before: Replies,
-): Prompt<Replies> {
+): InitPrompt<Replies> {
 	const chosen = choices.findIndex(({replies}) => isDeepStrictEqual(replies, before));
 	return listPrompt(
 		question,
@@ -134,7 +134,10 @@ function choicePrompt(
 }
 
 /** Also takes the words of a flag that the list does not offer. */
-const withWordsOf = (name: 'storage' | 'purpose', prompt: Prompt<Replies>): Prompt<Replies> => ({
+const withWordsOf = (
+	name: 'storage' | 'purpose',
+	prompt: InitPrompt<Replies>,
+): InitPrompt<Replies> => ({
 	...prompt,
 	parse: reply =>
 		prompt.parse(reply) ??
@@ -144,7 +147,7 @@ const withWordsOf = (name: 'storage' | 'purpose', prompt: Prompt<Replies>): Prom
 const nodesPrompt = (
 	usual: number,
 	{min, max}: Readonly<Record<'min' | 'max', number>>,
-): Prompt<Replies> => ({
+): InitPrompt<Replies> => ({
 	text: `How many nodes run guests? [${usual}]`,
 	parse(reply) {
 		const nodes = reply === '' ? usual : Number(/^\d+$/.exec(reply)?.[0]);
@@ -155,7 +158,7 @@ const nodesPrompt = (
 
 const NOT_KNOWN = 'not known yet';
 
-function portsPrompt(known: Replies, before: Replies): Prompt<Replies> {
+function portsPrompt(known: Replies, before: Replies): InitPrompt<Replies> {
 	const fits = (ports: Replies['ports']): boolean =>
 		ports !== undefined && readPorts(ports) !== null && portsMistake({...known, ports}) === null;
 	const usual = fits(before.ports) ? before : {};
@@ -185,7 +188,7 @@ function ratedPorts(known: Replies): string {
 	return hasPrivateNetwork ? 'the ports to the private network' : 'the ports';
 }
 
-function ratePrompt(known: Replies, before: Replies): Prompt<Replies> {
+function ratePrompt(known: Replies, before: Replies): InitPrompt<Replies> {
 	return {
 		text: `How fast are ${ratedPorts(known)}, in Gbit/s? [${before.rate ?? NOT_KNOWN}]`,
 		parse(reply) {
@@ -200,12 +203,12 @@ function ratePrompt(known: Replies, before: Replies): Prompt<Replies> {
 }
 
 /** Enter leaves the question open, so that the design lists its layout as an assumption. */
-function hosterPrompt(_: Replies, before: Replies): Prompt<Replies> {
+function hosterPrompt(_: Replies, before: Replies): InitPrompt<Replies> {
 	const prompt = wordPrompt('hoster', PART_QUESTIONS.hoster, before);
 	return {...prompt, parse: reply => (reply === '' ? before : prompt.parse(reply))};
 }
 
-function vpnPrompt(_: Replies, before: Replies): Prompt<Replies> {
+function vpnPrompt(_: Replies, before: Replies): InitPrompt<Replies> {
 	return wordPrompt('vpn', VPN_QUESTION, before);
 }
 
@@ -213,7 +216,7 @@ function wordPrompt(
 	name: 'hoster' | 'vpn',
 	{text, choices}: {readonly text: string; readonly choices: Readonly<Record<string, string>>},
 	before: Replies,
-): Prompt<Replies> {
+): InitPrompt<Replies> {
 	const entries = Object.entries(choices).map(([word, choice]) => ({
 		text: choice,
 		word,
@@ -223,7 +226,7 @@ function wordPrompt(
 	return listPrompt(text, entries, Math.max(0, chosen));
 }
 
-function guestsPrompt(_: Replies, before: Replies): Prompt<Replies> {
+function guestsPrompt(_: Replies, before: Replies): InitPrompt<Replies> {
 	return {
 		text: `How many guests (VMs and containers) are there? [${before.guests ?? NOT_KNOWN}]`,
 		parse(reply) {
@@ -234,7 +237,7 @@ function guestsPrompt(_: Replies, before: Replies): Prompt<Replies> {
 	};
 }
 
-function memoryPrompt(_: Replies, before: Replies): Prompt<Replies> {
+function memoryPrompt(_: Replies, before: Replies): InitPrompt<Replies> {
 	return {
 		text: `How much memory does a node have, in GiB? [${before.nodeMemory ?? NOT_KNOWN}]`,
 		parse(reply) {
@@ -245,7 +248,7 @@ function memoryPrompt(_: Replies, before: Replies): Prompt<Replies> {
 	};
 }
 
-function thirdMachinePrompt(_: Replies, before: Replies): Prompt<Replies> {
+function thirdMachinePrompt(_: Replies, before: Replies): InitPrompt<Replies> {
 	return {
 		text: `${THIRD_MACHINE_QUESTION} Give yes or no. [${before.thirdMachine ?? NOT_KNOWN}]`,
 		parse(reply) {

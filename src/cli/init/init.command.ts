@@ -78,7 +78,7 @@ const interval = textOption(
 const title = textOption(isTitle, TITLE_RULE);
 const limit = textOption(isLimit, 'a rate of at least 10kbit with its unit, such as 500Mbit');
 
-export const init: CliCommand = (program, terminal) => {
+export const initCommand: CliCommand = (program, terminal) => {
 	const command = program
 		.command('init')
 		.description('create a first design from a few answers, and check it')

@@ -1,7 +1,7 @@
 /** Sends requests to the keeper of a lab that `up` started. */
 import {usage} from '../../core/errors.ts';
 import {askKeeper} from '../../engines/docker/mailbox.ts';
-import {type KeeperService, type Outcome, valueOf} from './keeper-messages.ts';
+import {type KeeperService, type KeeperOutcome, unwrapOutcome} from './keeper-messages.ts';
 import {chosenLab, openLabs} from './labs.ts';
 
 type Answer<Kind extends keyof KeeperService> = Awaited<ReturnType<KeeperService[Kind]>>;
@@ -22,5 +22,7 @@ export async function askLab<Kind extends keyof KeeperService>(
 		const message = `The lab ${lab.run} belongs to a proof or a test.`;
 		throw usage('lab-in-use', message, 'Start one for manual work with `ringproof up DESIGN`.');
 	}
-	return valueOf((await askKeeper(client, lab.run, [kind, argument])) as Outcome<Answer<Kind>>);
+	return unwrapOutcome(
+		(await askKeeper(client, lab.run, [kind, argument])) as KeeperOutcome<Answer<Kind>>,
+	);
 }

@@ -8,8 +8,8 @@ import {
 	IS_KEEPER,
 	type KeeperNews,
 	type KeeperOrder,
-	type Outcome,
-	valueOf,
+	type KeeperOutcome,
+	unwrapOutcome,
 } from './keeper-messages.ts';
 
 /** Starts a lab in a keeper process, and returns the run's name. */
@@ -36,7 +36,7 @@ export async function bringUpByHand(
 		}
 		await ended;
 	});
-	const reported = new Promise<Outcome<string>>(resolve => {
+	const reported = new Promise<KeeperOutcome<string>>(resolve => {
 		keeper.on('message', (news: KeeperNews) => {
 			if (news.kind === 'listening') {
 				keeper.send(order);
@@ -56,5 +56,5 @@ export async function bringUpByHand(
 	}
 	keeper.disconnect();
 	keeper.unref();
-	return valueOf(outcome);
+	return unwrapOutcome(outcome);
 }

@@ -11,7 +11,7 @@ Examples with a live lab:
   ringproof down 0123456789ab   # one of several
   ringproof down --all`;
 
-export const down: CliCommand = (program, terminal) => {
+export const downCommand: CliCommand = (program, terminal) => {
 	program
 		.command('down')
 		.description('remove a lab, and leftovers of crashed runs')

@@ -7,7 +7,7 @@ Examples with a live lab:
   ringproof exec node1 -- corosync-quorumtool -s
   ringproof exec node1 -- bash`;
 
-export const exec: CliCommand = program => {
+export const execCommand: CliCommand = program => {
 	program
 		.command('exec')
 		.description('run a command on a device in a lab')

@@ -8,7 +8,7 @@ Examples with a live lab:
   ringproof faults
   ringproof faults --json`;
 
-export const faults: CliCommand = (program, terminal) => {
+export const faultsCommand: CliCommand = (program, terminal) => {
 	program
 		.command('faults')
 		.description('list the active faults in a lab')

@@ -7,7 +7,7 @@ Examples with a live lab:
   ringproof heal fault-1
   ringproof heal           # all faults`;
 
-export const heal: CliCommand = (program, terminal) => {
+export const healCommand: CliCommand = (program, terminal) => {
 	program
 		.command('heal')
 		.description('end faults in a lab')

@@ -14,7 +14,7 @@ Examples with a live lab:
   ringproof inject impairment node:node1 extraDelay=20ms loss=1% id=slow
   ringproof inject node-kill node:node2 for=30s`;
 
-export const inject: CliCommand = (program, terminal) => {
+export const injectCommand: CliCommand = (program, terminal) => {
 	program
 		.command('inject')
 		.description('start a fault in a lab')

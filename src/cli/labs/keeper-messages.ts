@@ -20,7 +20,7 @@ export type KeeperNews =
 	| {readonly kind: 'listening'}
 	| {readonly kind: 'begin' | 'waiting'; readonly text: string}
 	| {readonly kind: 'end'}
-	| {readonly kind: 'outcome'; readonly outcome: Outcome<string>};
+	| {readonly kind: 'outcome'; readonly outcome: KeeperOutcome<string>};
 
 /** Each request by its kind, with its answer. */
 export type KeeperService = {
@@ -31,11 +31,13 @@ export type KeeperService = {
 	readonly logs: (request: LogRequest) => Promise<string>;
 };
 
-export type Outcome<Value> =
+export type KeeperOutcome<Value> =
 	| {readonly value: Value}
 	| {readonly exitCode: ExitCode; readonly problems: readonly Problem[]};
 
-export async function outcomeOf<Value>(work: () => Promise<Value>): Promise<Outcome<Value>> {
+export async function captureOutcome<Value>(
+	work: () => Promise<Value>,
+): Promise<KeeperOutcome<Value>> {
 	try {
 		return {value: await work()};
 	} catch (error) {
@@ -47,7 +49,7 @@ export async function outcomeOf<Value>(work: () => Promise<Value>): Promise<Outc
 	}
 }
 
-export function valueOf<Value>(outcome: Outcome<Value>): Value {
+export function unwrapOutcome<Value>(outcome: KeeperOutcome<Value>): Value {
 	if ('value' in outcome) {
 		return outcome.value;
 	}

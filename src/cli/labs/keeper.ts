@@ -20,7 +20,7 @@ import {
 	type KeeperNews,
 	type KeeperOrder,
 	type KeeperService,
-	outcomeOf,
+	captureOutcome,
 } from './keeper-messages.ts';
 
 /** Sends news to the `up` command. Errors are ignored, since nobody listens once the lab is up or the command was killed. */
@@ -35,7 +35,7 @@ export async function keepLab(terminal: Terminal): Promise<number> {
 	const [order] = (await once(process, 'message')) as [KeeperOrder];
 	let closed = Promise.resolve();
 	const exitCode = await interruptible(terminal, async guard => {
-		const outcome = await outcomeOf(async () => {
+		const outcome = await captureOutcome(async () => {
 			const {network} = openDesign(order.text, order.file);
 			const onProgress = (text: string): void => void sendNews({kind: 'waiting', text});
 			const engine = createDockerEngine({network, seed: order.seed, onProgress});
@@ -77,7 +77,7 @@ async function build(engine: DockerEngine, network: Network, order: KeeperOrder)
 		});
 		const service = serviceOf(scenario, of => Promise.resolve(readLog(engine, network, of)));
 		const mailbox = await openMailbox(connectDocker(), engine.run, request =>
-			outcomeOf<unknown>(() => {
+			captureOutcome<unknown>(() => {
 				const [kind, argument] = request as [keyof KeeperService, never];
 				return service[kind](argument);
 			}),

@@ -9,7 +9,7 @@ Examples with a live lab:
   ringproof logs node1
   ringproof logs node1 corosync`;
 
-export const logs: CliCommand = (program, terminal) => {
+export const logsCommand: CliCommand = (program, terminal) => {
 	program
 		.command('logs')
 		.description('print the logs of a device’s daemons in a lab')

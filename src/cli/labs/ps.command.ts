@@ -10,7 +10,7 @@ const STATES = {
 	dead: 'stale; remove with `down --all`',
 } as const;
 
-export const ps: CliCommand = (program, terminal) => {
+export const psCommand: CliCommand = (program, terminal) => {
 	program
 		.command('ps')
 		.description('list the labs on this machine')

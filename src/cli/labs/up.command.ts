@@ -2,7 +2,7 @@
 import {EXIT} from '../../core/errors.ts';
 import type {CliCommand} from '../command.types.ts';
 import {designArgument} from '../options/design.ts';
-import {DEFAULT_SEED, seedOf} from '../options/seed.ts';
+import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
 
 type Options = {readonly cluster: boolean; readonly seed: number; readonly quiet?: boolean};
 
@@ -18,13 +18,13 @@ Examples with a live lab:
 const OWN_DELAY =
 	'`ping` in the lab includes the lab’s own delay, which grows with each Open vSwitch and on a busy host. `ringproof prove` leaves it out.';
 
-export const up: CliCommand = (program, terminal) => {
+export const upCommand: CliCommand = (program, terminal) => {
 	program
 		.command('up')
 		.description('start a lab for manual work')
 		.addArgument(designArgument())
 		.option('--no-cluster', 'start only the network and its tunnels, no corosync')
-		.option('--seed <number>', 'random seed for the cables', seedOf, DEFAULT_SEED)
+		.option('--seed <number>', 'random seed for the cables', parseSeed, DEFAULT_SEED)
 		.option('--quiet', 'print only the lab name')
 		.addHelpText('after', EXAMPLES)
 		.run(async (file: string, {cluster, seed, quiet = false}: Options) => {

@@ -2,7 +2,7 @@
 import {Argument, type Command} from 'commander';
 import {FOLDERS_DESIGN} from '../../core/design-commands.ts';
 import {usage} from '../../core/errors.ts';
-import {kindOf} from '../../core/files/read.ts';
+import {readPathKind} from '../../core/files/read.ts';
 
 export const designArgument = (): Argument =>
 	new Argument('[design]', 'design file').default(FOLDERS_DESIGN, FOLDERS_DESIGN);
@@ -11,7 +11,7 @@ export const designsArgument = (description: string): Argument =>
 	new Argument('[design...]', description).default([FOLDERS_DESIGN], FOLDERS_DESIGN);
 
 export const hasFoldersDesign = async (): Promise<boolean> =>
-	(await kindOf(FOLDERS_DESIGN)) !== 'missing';
+	(await readPathKind(FOLDERS_DESIGN)) !== 'missing';
 
 /** @throws RingproofError (64) where the command would take the folder's design, and there is none */
 export async function requireDesign(command: Command): Promise<void> {

@@ -5,4 +5,4 @@ import {COUNT_LIMITS} from '../runs/limits.ts';
 /** The same for everybody, so that two people who prove one design see the same faults. */
 export const DEFAULT_SEED = 1;
 
-export const seedOf = upTo(COUNT_LIMITS.seed);
+export const parseSeed = upTo(COUNT_LIMITS.seed);

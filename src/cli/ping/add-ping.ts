@@ -7,7 +7,7 @@ import {pingedBlocks} from '../../app/ping/words.ts';
 import {decoderFor, encodeLike} from '../../core/encoding.ts';
 import {EXIT, usage} from '../../core/errors.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
-import {kindOf, readBytes, readInput} from '../../core/files/read.ts';
+import {readPathKind, readBytes, readInput} from '../../core/files/read.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {settlingPing} from '../../model/design/schema/pings.ts';
 import {documentText} from '../../report/document/terminal.ts';
@@ -104,7 +104,7 @@ function pairOf({between}: PingFlags): readonly string[] | undefined {
 /** A single argument that is no design is the ping's file, for the folder's design. */
 async function filesOf(named: Files): Promise<Files> {
 	const {design, file} = named;
-	const kind = await kindOf(design);
+	const kind = await readPathKind(design);
 	if (kind === 'missing' && isIP(design) !== 0) {
 		throw usage(
 			'usage',

@@ -4,8 +4,8 @@ import {PassThrough} from 'node:stream';
 import type {Placing} from '../../app/ping/place-runs.ts';
 import {invalid, invalidInput, RingproofError} from '../../core/errors.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
-import {textOf} from '../../core/files/lines.ts';
-import {spareFolder, writeWhole} from '../../core/files/write.ts';
+import {readStreamText} from '../../core/files/lines.ts';
+import {spareFolder, writeAtomically} from '../../core/files/write.ts';
 import {formatBytes} from '../../core/quantity-text.ts';
 import {shellLine} from '../../core/shell-line.ts';
 import {visibleLine} from '../../core/visible.ts';
@@ -45,7 +45,10 @@ export async function standardInput(terminal: Terminal): Promise<string | null> 
 
 async function readToEnd(input: PassThrough): Promise<string> {
 	let text = '';
-	for await (const piece of textOf(input, {file: 'Standard input', onBytes: () => undefined})) {
+	for await (const piece of readStreamText(input, {
+		file: 'Standard input',
+		onBytes: () => undefined,
+	})) {
 		text += piece;
 		if (text.length > FILE_LIMITS.imported) {
 			const message = `Standard input has more than ${formatBytes(FILE_LIMITS.imported)}.`;
@@ -102,6 +105,6 @@ export async function keptOnError<Result>(
 
 async function keep(output: string): Promise<string> {
 	const file = join(await spareFolder(), 'ping.txt');
-	await writeWhole(file, output);
+	await writeAtomically(file, output);
 	return file;
 }

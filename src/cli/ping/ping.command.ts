@@ -14,7 +14,7 @@ Examples with your own files or nodes:
 
 Exit codes: 0 the ping is in the design · 64 usage · 65 invalid design or unreadable ping`;
 
-export const ping: CliCommand = (program, terminal) => {
+export const pingCommand: CliCommand = (program, terminal) => {
 	program
 		.command('ping')
 		.description('add the output of a real ping to a design')

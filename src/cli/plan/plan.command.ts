@@ -29,7 +29,7 @@ const collect = (name: string, names: readonly string[] = []): readonly string[]
 	name,
 ];
 
-export const plan: CliCommand = (program, terminal) => {
+export const planCommand: CliCommand = (program, terminal) => {
 	const command = program
 		.command('plan')
 		.description(

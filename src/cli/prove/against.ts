@@ -5,7 +5,7 @@ import type {Design} from '../../app/design/design.ts';
 import {designFor} from '../../app/prove/patched-design.ts';
 import {EXIT, isFailure, usage} from '../../core/errors.ts';
 import {realPlace} from '../../core/files/place.ts';
-import {kindOf} from '../../core/files/read.ts';
+import {readPathKind} from '../../core/files/read.ts';
 import type {ComparedSide} from '../../engines/interface/containers.ts';
 import {composeOf} from '../../engines/scenario/plan.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
@@ -33,7 +33,7 @@ export type ProvedChange = {
 
 /** @throws RingproofError (64) unless the folder exists and is not the working folder */
 export async function requireOtherFolder(folder: string): Promise<void> {
-	if ((await kindOf(folder)) !== 'folder' || (await isSamePlace(folder, '.'))) {
+	if ((await readPathKind(folder)) !== 'folder' || (await isSamePlace(folder, '.'))) {
 		throw usage(
 			'no-baseline',
 			`\`--against\` needs another folder than this one, and ${folder} is none.`,
@@ -76,7 +76,7 @@ export async function baselineIn(
 /** Returns the same path in the other folder, or `null` if nothing is there. A path that leaves the working folder can lead back to itself. */
 async function counterpart(folder: string, path: string): Promise<string | null> {
 	const other = join(folder, relative('.', path));
-	const kind = await unlessRefused(kindOf(other));
+	const kind = await unlessRefused(readPathKind(other));
 	return kind === 'missing' || (kind !== null && (await isSamePlace(other, path))) ? null : other;
 }
 

@@ -16,7 +16,7 @@ import {
 	passesByAcceptance,
 } from '../../report/pipeline-words.ts';
 import {regressionsOf} from '../../report/summary/regressions.ts';
-import {STATUS_WORDS} from '../../report/words.ts';
+import {CHECK_STATUS_WORDS} from '../../report/words.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {oneOrMany} from '../../core/text.ts';
 import type {ReadScenario} from '../runs/read-scenario.ts';
@@ -104,7 +104,7 @@ async function designTextOf({file, result}: Baseline): Promise<string | null> {
 }
 
 /** Prints the regressions on standard error, for scripts and for `--quiet` and `--json`, which have no screen that shows them. */
-export function tellRegressions(
+export function printRegressions(
 	baseline: Result,
 	result: Result,
 	{terminal, hasScreen}: {readonly terminal: Terminal; readonly hasScreen: boolean},
@@ -133,16 +133,16 @@ export function tellRegressions(
 
 function describeUnchanged({checks}: Result, before: ReadonlyMap<string, string>): string {
 	const known = checks.filter(
-		({id, status}) => status === 'fail' && before.get(id) === STATUS_WORDS.fail,
+		({id, status}) => status === 'fail' && before.get(id) === CHECK_STATUS_WORDS.fail,
 	).length;
 	return `Nothing is worse than in the baseline${known === 0 ? '' : `; ${known} known ${oneOrMany(known, 'failure is', 'failures are')} as before`}.`;
 }
 
 const statusWordsOf = ({checks}: Result): ReadonlyMap<string, string> =>
-	new Map(checks.map(({id, status}) => [id, STATUS_WORDS[status]]));
+	new Map(checks.map(({id, status}) => [id, CHECK_STATUS_WORDS[status]]));
 
 /** Prints what differs only because another build of Ringproof wrote the baseline. */
-export function tellNewKnowledge(
+export function printNewKnowledge(
 	{file, result: baseline}: Baseline,
 	{result, files}: {readonly result: Result; readonly files: readonly string[]},
 	terminal: Pick<Terminal, 'err'>,

@@ -2,13 +2,13 @@
 import type {Design} from '../../app/design/design.ts';
 import {proveForVerdict, type ProveOptions} from '../../app/prove/prove.ts';
 import {ifRefused} from '../../core/errors.ts';
-import {STATUS_WORDS} from '../../report/words.ts';
+import {CHECK_STATUS_WORDS} from '../../report/words.ts';
 import {visibleText} from '../../report/markup.ts';
 import {verdictText, verdictWords} from '../../report/summary/findings.ts';
-import {toActOn} from '../../judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {answerWords} from '../text/tell.ts';
+import {formatAnswerLine} from '../text/tell.ts';
 import type {Terminal} from '../text/terminal.ts';
 
 /** How many entries the terminal shows. The report has the rest. */
@@ -28,9 +28,9 @@ export async function simulateFirst(
 	return proveForVerdict(design, options).then(({result}) => result, ifRefused(null));
 }
 
-export function tellFirstAnswer(result: Result, terminal: Pick<Terminal, 'err'>): void {
-	terminal.err(`Simulated: ${answerWords(result)}`);
-	const changes = result.outcome === undefined ? toActOn(result) : [];
+export function printFirstAnswer(result: Result, terminal: Pick<Terminal, 'err'>): void {
+	terminal.err(`Simulated: ${formatAnswerLine(result)}`);
+	const changes = result.outcome === undefined ? listOpenFindings(result) : [];
 	for (const {text} of changes.slice(0, REASONS_SHOWN)) {
 		terminal.err(`  ${visibleText(text)}`);
 	}
@@ -45,7 +45,7 @@ export function estimateText(durationMs: number): string {
 }
 
 /** Prints what the live lab confirmed, and each check that it changed. */
-export function tellConfirmation(
+export function printConfirmation(
 	simulated: Result,
 	live: Result,
 	terminal: Pick<Terminal, 'err'>,
@@ -53,14 +53,16 @@ export function tellConfirmation(
 	if (live.outcome !== undefined) {
 		const isMixed = live.scenarios.some(({evidence}) => evidence === 'simulated');
 		const where = isMixed ? 'Partly in the lab' : 'In the lab';
-		terminal.err(`Simulated: ${answerWords(simulated)}. ${where}: ${answerWords(live)}.`);
+		terminal.err(`Simulated: ${formatAnswerLine(simulated)}. ${where}: ${formatAnswerLine(live)}.`);
 		return;
 	}
 	const changes = live.checks.flatMap(({id, status}) => {
 		const before = simulated.checks.find(check => check.id === id)?.status;
 		return before === undefined || before === status
 			? []
-			: [`${id}: simulated ${STATUS_WORDS[before]}, in the lab ${STATUS_WORDS[status]}`];
+			: [
+					`${id}: simulated ${CHECK_STATUS_WORDS[before]}, in the lab ${CHECK_STATUS_WORDS[status]}`,
+				];
 	});
 	const [before, after] = [verdictWords(simulated), verdictWords(live)];
 	const verdict =

@@ -7,17 +7,17 @@ import type {Network} from '../../model/network/network.types.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {requireOtherFolder} from './against.ts';
-import {tellNewKnowledge, tellRegressions} from './baseline.ts';
-import {tellConfirmation, tellFirstAnswer} from './first-answer.ts';
+import {printNewKnowledge, printRegressions} from './baseline.ts';
+import {printConfirmation, printFirstAnswer} from './first-answer.ts';
 import {differences, differentFigures} from '../../app/prove/differences.ts';
 import {interruptible} from '../interruption.ts';
 import {COUNT_LIMITS} from '../runs/limits.ts';
-import {createProgress, tellReading} from '../text/progress.ts';
+import {createProgress, showReading} from '../text/progress.ts';
 import {proveDesign, type Proved} from './prove-design.ts';
 import {readDesign} from '../runs/read-design.ts';
 import {baselineFor, readBaseline} from '../runs/read-result.ts';
 import {eachDesign} from '../several-designs.ts';
-import {tellJson, tellResult} from '../text/tell.ts';
+import {printJson, printResult} from '../text/tell.ts';
 import type {Terminal} from '../text/terminal.ts';
 import type {ProveFlags} from '../options/flags.types.ts';
 
@@ -41,7 +41,7 @@ export async function proveAll(
 		const {exitCode, results} = await eachDesign(
 			files,
 			async file => {
-				tellReading(file, terminal, quiet);
+				showReading(file, terminal, quiet);
 				const design = await readDesign(file, flags.maxRtt);
 				const baseline =
 					flags.baseline === undefined
@@ -53,7 +53,7 @@ export async function proveAll(
 				const onFirstAnswer = (answer: Result): void => {
 					// A quick proof measures too little to confirm the simulator.
 					simulated = flags.quick === true ? undefined : answer;
-					tellFirstAnswer(answer, terminal);
+					printFirstAnswer(answer, terminal);
 				};
 				const proved = await proveDesign(design, {
 					...rest,
@@ -72,24 +72,24 @@ export async function proveAll(
 				const [{result, folder, comparedWith}] = proved;
 				// Scripts read these lines from standard error. A person at a terminal gets the same on the screen.
 				if (comparedWith !== undefined && !(hasScreen && terminal.interactive)) {
-					tellRegressions(comparedWith, result, {terminal, hasScreen});
+					printRegressions(comparedWith, result, {terminal, hasScreen});
 				}
 				if (!json) {
-					tellResult(result, {terminal, quiet, verbose, reportPath: join(folder, 'report.html')});
+					printResult(result, {terminal, quiet, verbose, reportPath: join(folder, 'report.html')});
 				}
 				if (simulated !== undefined && proved.length === 1) {
-					tellConfirmation(simulated, result, terminal);
+					printConfirmation(simulated, result, terminal);
 				}
 				printDifferences(proved, terminal);
 				if (baseline !== undefined) {
-					tellNewKnowledge(baseline, {result, files}, terminal);
+					printNewKnowledge(baseline, {result, files}, terminal);
 				}
 				return {exitCode: pipelineOf(result).exitCode, result};
 			},
 			{terminal, keepGoing, quiet: !hasScreen},
 		);
 		if (json) {
-			tellJson(results, files.length, terminal);
+			printJson(results, files.length, terminal);
 		}
 		return exitCode;
 	});

@@ -4,7 +4,7 @@ import {type BaselineOptions, compareWithBaseline} from '../../app/compare/basel
 import {
 	hasTests,
 	type ProveOptions,
-	proveCommand,
+	formatProveCommand,
 	prove,
 	proveForVerdict,
 } from '../../app/prove/prove.ts';
@@ -36,7 +36,7 @@ import {inputFiles} from '../runs/input-files.ts';
 import {keepRun, keepUnfinished, type Unfinished} from '../runs/run-folder.ts';
 import {LATEST_LINK} from '../runs/run-names.ts';
 import type {ProgressLine} from '../text/progress.ts';
-import {type BarSpan, tellProgress} from '../text/tell-progress.ts';
+import {type BarSpan, showProgress} from '../text/tell-progress.ts';
 
 export type DesignProof = {
 	readonly engine: EngineChoice;
@@ -119,7 +119,7 @@ async function proveOn(
 	};
 	const [first, ...others] = kinds.map(kind => ({
 		...common,
-		onProgress: tellProgress(progress, {
+		onProgress: showProgress(progress, {
 			// A log shows no progress line, so each live scenario leaves a line of its own.
 			listsScenarios: listsScenarios || (kind === 'docker' && progress.isLog),
 			span: spans[kind],
@@ -131,7 +131,7 @@ async function proveOn(
 		engine: engineOf(kind, guard),
 		labs: kind === 'docker' ? (wanted.labs ?? labsFitting(design.network, processors)) : 1,
 		hasRoom: wanted.labs === undefined ? hasRoomForLab : undefined,
-		command: proveCommand(design.file, {
+		command: formatProveCommand(design.file, {
 			kind: fillIn && kind === 'docker' ? 'auto' : kind,
 			seed,
 			seeds,
@@ -165,7 +165,7 @@ async function answerFirst(
 	options: Parameters<typeof simulateFirst>[1],
 	{progress, span, onFirstAnswer}: DesignProof & {readonly span: BarSpan},
 ): Promise<void> {
-	const onProgress = tellProgress(progress, {span, prefix: ENGINE_PREFIXES.simulator});
+	const onProgress = showProgress(progress, {span, prefix: ENGINE_PREFIXES.simulator});
 	const simulated = await simulateFirst(design, {...options, onProgress});
 	if (simulated !== null) {
 		onFirstAnswer?.(simulated);

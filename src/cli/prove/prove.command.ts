@@ -8,7 +8,7 @@ import {designsArgument} from '../options/design.ts';
 import {upTo} from '../options/counts.ts';
 import type {ProveFlags} from '../options/flags.types.ts';
 import {ENGINE_CHOICES} from '../engines.ts';
-import {DEFAULT_SEED, seedOf} from '../options/seed.ts';
+import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
 import {maxRttOption} from '../options/max-rtt.ts';
 
 const EXAMPLES = `
@@ -27,7 +27,7 @@ Exit codes: 0 ready · 1 not ready · 2 inconclusive · 3 ready with risks (--st
             65 invalid design or scenario · 69 engine unavailable · 70 internal · 130 interrupted
             scenarios with expectations: 0 passed · 1 failed · 2 could not tell`;
 
-export const prove: CliCommand = (program, terminal) => {
+export const proveCommand: CliCommand = (program, terminal) => {
 	program
 		.command('prove')
 		.description('build a design, inject faults, and check it against its requirements')
@@ -48,7 +48,7 @@ export const prove: CliCommand = (program, terminal) => {
 		.option(
 			'--seed <number>',
 			`random seed (default: ${DEFAULT_SEED}, and the worst of several for a simulated test)`,
-			seedOf,
+			parseSeed,
 		)
 		.option('--seeds <count>', 'run each test with this many seeds', upTo(SCENARIO_LIMITS.seeds, 1))
 		.option('--json', 'print the result as JSON (an array for several designs)')

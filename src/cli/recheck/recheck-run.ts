@@ -2,7 +2,7 @@
 import {recheck} from '../../app/recheck/recheck.ts';
 import {pipelineOf, withPipeline} from '../../judge/scoring/pipeline.ts';
 import {readRun} from '../runs/read-run.ts';
-import {tellJson, tellResult} from '../text/tell.ts';
+import {printJson, printResult} from '../text/tell.ts';
 import type {Terminal} from '../text/terminal.ts';
 
 export async function recheckRun(
@@ -12,9 +12,9 @@ export async function recheckRun(
 ): Promise<number> {
 	const {result, differences} = recheck(await readRun(run));
 	if (json) {
-		tellJson([result], 1, terminal);
+		printJson([result], 1, terminal);
 	} else {
-		tellResult(result, {terminal, quiet: false, reportPath: null});
+		printResult(result, {terminal, quiet: false, reportPath: null});
 	}
 	for (const line of differences.length === 0
 		? ['The saved run gets the same verdict as before.']

@@ -8,7 +8,7 @@ Examples:
   ringproof recheck reports/runs/latest
   ringproof recheck reports/runs/latest --json > result.json`;
 
-export const recheck: CliCommand = (program, terminal) => {
+export const recheckCommand: CliCommand = (program, terminal) => {
 	program
 		.command('recheck')
 		.description('re-evaluate a saved run, without running anything')

@@ -31,7 +31,7 @@ Examples:
   ringproof explore --depth 1
   ringproof report reports/runs/latest --format html --exploration reports/runs/latest-exploration -o all.html`;
 
-export const report: CliCommand = (program, terminal) => {
+export const reportCommand: CliCommand = (program, terminal) => {
 	program
 		.command('report')
 		.description('render a saved run in another format')

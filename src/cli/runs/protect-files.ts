@@ -2,7 +2,7 @@
 import {dirname, join} from 'node:path';
 import {isMap, parseDocument} from 'yaml';
 import {usage} from '../../core/errors.ts';
-import {filesAt, kindOf, readInput} from '../../core/files/read.ts';
+import {filesAt, readPathKind, readInput} from '../../core/files/read.ts';
 import {hasContent, isSameFile, isUneditedOutput} from '../../core/files/replace.ts';
 import {
 	DESIGN_FILE,
@@ -84,7 +84,7 @@ async function sourcesOfReport({args, flags}: Call): Promise<readonly string[]> 
 	if (flags.format !== 'json') names.push(RESULT_FILE);
 	const sources: string[] = [];
 	for (const named of [...args, flags.exploration].filter(path => path !== undefined)) {
-		const folder = (await kindOf(named)) === 'folder' ? named : dirname(named);
+		const folder = (await readPathKind(named)) === 'folder' ? named : dirname(named);
 		sources.push(...(await filesIn(names.map(name => join(folder, name)))));
 	}
 	return sources;

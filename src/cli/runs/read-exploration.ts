@@ -4,7 +4,7 @@ import {join} from 'node:path';
 import {invalidInput, usage} from '../../core/errors.ts';
 import {isOwnLine} from '../../app/shell-line.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
-import {kindOf, readInput} from '../../core/files/read.ts';
+import {readPathKind, readInput} from '../../core/files/read.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {type Exploration, explorationSchema} from '../../judge/scoring/exploration.schema.ts';
 import {EXPLORATION_FILE} from './run-names.ts';
@@ -24,7 +24,7 @@ export async function withExploration(input: ReportInput, path: string): Promise
 }
 
 async function readExploration(path: string): Promise<Exploration> {
-	const file = (await kindOf(path)) === 'folder' ? join(path, EXPLORATION_FILE) : path;
+	const file = (await readPathKind(path)) === 'folder' ? join(path, EXPLORATION_FILE) : path;
 	const text = await readInput(file, 'exploration', FILE_LIMITS.exploration);
 	try {
 		const exploration = explorationSchema.parse(JSON.parse(text));

@@ -7,10 +7,10 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {readInput} from '../../core/files/read.ts';
 import {isOwnLine} from '../../app/shell-line.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
-import {upToDate} from '../../judge/scoring/older/up-to-date.ts';
+import {upgradeResult} from '../../judge/scoring/older/up-to-date.ts';
 
 /** @throws RingproofError (65) that names the file when a later version wrote it or it is no result */
-export function resultOf(value: unknown, file: string): Result {
+export function parseResultDocument(value: unknown, file: string): Result {
 	if (isNewerResult(value)) {
 		throw broken(file, 'A later version of Ringproof wrote it.', 'Update Ringproof to read it.');
 	}
@@ -19,7 +19,7 @@ export function resultOf(value: unknown, file: string): Result {
 		if (!isOwnLine(data.command)) {
 			throw broken(file, 'The command in it is not a Ringproof command.', 'Do not run it.');
 		}
-		return upToDate(data);
+		return upgradeResult(data);
 	}
 	throw broken(file, firstIssue(error), 'Use the file as `ringproof prove` wrote it.');
 }
@@ -33,7 +33,9 @@ export async function readBaseline(file: string): Promise<readonly Result[]> {
 	} catch {
 		throw broken(file, 'It is not JSON.', 'Use the file as `ringproof prove --json` wrote it.');
 	}
-	return (Array.isArray(value) ? value : [value]).map(document => resultOf(document, file));
+	return (Array.isArray(value) ? value : [value]).map(document =>
+		parseResultDocument(document, file),
+	);
 }
 
 /** The baseline's result for this design, by its name. */

@@ -8,9 +8,9 @@ import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
-import {kindOf, readPart} from '../../core/files/read.ts';
+import {readPathKind, readPart} from '../../core/files/read.ts';
 import {COUNT_LIMITS} from './limits.ts';
-import {firstIssue, resultOf} from './read-result.ts';
+import {firstIssue, parseResultDocument} from './read-result.ts';
 import {DESIGN_FILE, HEADS_FILE, HISTORY_FOLDER, historyFile, RESULT_FILE} from './run-names.ts';
 import {loadNetwork} from '../../app/design/load-network.ts';
 import {rttGateMs, withRttGate} from '../../model/network/rtt-gate.ts';
@@ -19,7 +19,7 @@ import {rttGateMs, withRttGate} from '../../model/network/rtt-gate.ts';
 export async function readRun(path: string): Promise<ReportInput> {
 	const folder = await runFolder(path);
 	const {value, file} = await readJson(folder, RESULT_FILE);
-	const result = resultOf(value, file);
+	const result = parseResultDocument(value, file);
 	const designText = await readPart(
 		{folder, name: DESIGN_FILE},
 		'design of the run',
@@ -35,7 +35,7 @@ export async function readRun(path: string): Promise<ReportInput> {
 
 /** The run's folder, also when one of its files was named. */
 async function runFolder(path: string): Promise<string> {
-	const kind = await kindOf(path);
+	const kind = await readPathKind(path);
 	if (kind === 'missing') {
 		throw invalid(
 			'no-such-run',

@@ -1,14 +1,14 @@
 /** What `--scenario` names: a shipped scenario, a file, or a folder of them. */
 import {invalid, usage} from '../../core/errors.ts';
-import {filesAt, kindOf, readInput} from '../../core/files/read.ts';
+import {filesAt, readPathKind, readInput} from '../../core/files/read.ts';
 import {withSlashes} from '../../core/files/windows.ts';
 import {documentKind} from '../../engines/scenario/document-kind.ts';
-import {loadScenario} from '../../engines/scenario/load-scenario.ts';
-import {collecting} from '../../engines/scenario/plan.ts';
+import {parseScenario} from '../../engines/scenario/load-scenario.ts';
+import {mapCollectingProblems} from '../../engines/scenario/plan.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import {SHIPPED_TEXTS} from '../../engines/scenario/shipped-texts.ts';
 import {SPLIT_BRAIN_TEST} from '../../engines/interface/stored-words.ts';
-import {findScenario} from '../../engines/scenario/suite.ts';
+import {findShippedScenario} from '../../engines/scenario/suite.ts';
 import {isSavedInput} from './run-names.ts';
 
 /** A scenario with the text of its file. A shipped scenario has no text. */
@@ -26,27 +26,29 @@ export async function readScenarios(names: readonly string[]): Promise<readonly 
 	const loaders: (() => ReadScenario)[] = [];
 	for (const written of names.map(withSlashes)) {
 		const name = written === SPLIT_BRAIN_TEST ? await preferUsersFile(written) : written;
-		if (!SHIPPED_TEXTS.has(name) && (await kindOf(name)) === 'folder') {
+		if (!SHIPPED_TEXTS.has(name) && (await readPathKind(name)) === 'folder') {
 			const files = await scenariosIn(name);
 			loaders.push(
-				...files.map(({file, text}) => () => ({...loadScenario(text, file), text})),
+				...files.map(({file, text}) => () => ({...parseScenario(text, file), text})),
 			);
 		} else if (isYaml(name)) {
 			const text = await readInput(name, 'scenario');
 			loaders.push(() => ({...loadNamedFile(text, name), text}));
 		} else {
-			const shipped = findScenario(name);
+			const shipped = findShippedScenario(name);
 			loaders.push(() => shipped);
 		}
 	}
-	return collecting(loaders, load => load());
+	return mapCollectingProblems(loaders, load => load());
 }
 
 /** Returns the scenario file of this name in the working directory, or the name itself if it has none or is a folder. */
 async function preferUsersFile(name: string): Promise<string> {
-	for (const file of (await kindOf(name)) === 'folder' ? [] : [`${name}.yaml`, `${name}.yml`]) {
+	for (const file of (await readPathKind(name)) === 'folder'
+		? []
+		: [`${name}.yaml`, `${name}.yml`]) {
 		if (
-			(await kindOf(file)) === 'file' &&
+			(await readPathKind(file)) === 'file' &&
 			documentKind(await readInput(file, 'scenario')) !== 'design'
 		) {
 			return file;
@@ -99,5 +101,5 @@ function loadNamedFile(text: string, file: string): Scenario {
 			'Name the design before `--scenario`: `ringproof prove DESIGN --scenario SCENARIO`.',
 		);
 	}
-	return loadScenario(text, file);
+	return parseScenario(text, file);
 }

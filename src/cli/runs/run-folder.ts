@@ -24,13 +24,13 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {uninterrupted, writeNewFolder} from '../../core/files/folder.ts';
 import {freePath} from '../../core/files/letter-case.ts';
 import {pointLink} from '../../core/files/link.ts';
-import {makeFolder, spareFolder, writeWhole} from '../../core/files/write.ts';
+import {makeFolder, spareFolder, writeAtomically} from '../../core/files/write.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
-import {outcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
+import {testOutcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {REPORT_FORMATS} from '../../report/index.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {
-	CAPTURES_FOLDER,
+	SAVED_CAPTURES_FOLDER,
 	DESIGN_FILE,
 	ERROR_FILE,
 	HEADS_FILE,
@@ -55,12 +55,12 @@ export async function keepRun(
 	return keptSomewhere(wanted, outcomeText(input.result), async parent => {
 		const name = folderStamp(input.result.startedAt, input.result.design.name);
 		const kept = await writeNewFolder(parent, name, async folder => {
-			await writeWhole(join(folder, DESIGN_FILE), input.designText);
+			await writeAtomically(join(folder, DESIGN_FILE), input.designText);
 			await writeHistories(folder, input.runs);
 			await writeCaptures(folder, captures);
 			await writeLabFiles(folder, labFiles);
 			for (const format of REPORT_FORMATS) {
-				await writeWhole(join(folder, format.fileName), await format.render(input));
+				await writeAtomically(join(folder, format.fileName), await format.render(input));
 			}
 		});
 		if (isLatest) {
@@ -74,7 +74,7 @@ const OUTCOME_TEXTS = {passed: 'passed', failed: 'failed', 'could-not-tell': 'co
 
 /** A run of tests has no verdict on the design. */
 function outcomeText(result: ReportInput['result']): string {
-	const outcome = outcomeOf(result);
+	const outcome = testOutcomeOf(result);
 	if (outcome === null) {
 		return `Its verdict is ${result.verdict}.`;
 	}
@@ -103,10 +103,10 @@ export function keepUnfinished(unfinished: Unfinished, wanted: string): Promise<
 	return keptSomewhere(wanted, 'It was not finished.', async parent => {
 		const name = `${folderStamp(startedAt.toISOString(), designName)}-unfinished`;
 		return writeNewFolder(parent, name, async folder => {
-			await writeWhole(join(folder, DESIGN_FILE), designText);
+			await writeAtomically(join(folder, DESIGN_FILE), designText);
 			await writeHistories(folder, runs);
 			await writeLabFiles(folder, [...labFiles, ...inputs]);
-			await writeWhole(join(folder, ERROR_FILE), `${why}\n`);
+			await writeAtomically(join(folder, ERROR_FILE), `${why}\n`);
 			if (judge !== undefined && runs.at(-1)?.status === 'failed') {
 				await writeBrokenReports(folder, judge(runs));
 			}
@@ -116,10 +116,10 @@ export function keepUnfinished(unfinished: Unfinished, wanted: string): Promise<
 
 /** No report of a broken run may look like a pass, or like a verdict on the design. */
 async function writeBrokenReports(folder: string, input: ReportInput): Promise<void> {
-	const wanted = outcomeOf(input.result) === null ? ['junit'] : ['junit', 'markdown', 'html'];
+	const wanted = testOutcomeOf(input.result) === null ? ['junit'] : ['junit', 'markdown', 'html'];
 	if (pipelineOf(input.result).exitCode !== EXIT.ready) {
 		for (const format of REPORT_FORMATS.filter(({id}) => wanted.includes(id))) {
-			await writeWhole(join(folder, format.fileName), await format.render(input));
+			await writeAtomically(join(folder, format.fileName), await format.render(input));
 		}
 	}
 }
@@ -160,17 +160,17 @@ export function folderStamp(startedAt: string, designName: string): string {
 async function writeHistories(folder: string, runs: readonly ScenarioRun[]): Promise<void> {
 	await makeFolder(join(folder, HISTORY_FOLDER));
 	const heads = runs.map(({events: _, ...head}) => head);
-	await writeWhole(join(folder, HEADS_FILE), `${stableJson(heads, 2)}\n`);
+	await writeAtomically(join(folder, HEADS_FILE), `${stableJson(heads, 2)}\n`);
 	for (const [index, {events}] of runs.entries()) {
 		const lines = events.map(event => `${stableJson(event)}\n`);
-		await writeWhole(join(folder, HISTORY_FOLDER, historyFile(index)), lines.join(''));
+		await writeAtomically(join(folder, HISTORY_FOLDER, historyFile(index)), lines.join(''));
 	}
 }
 
 async function writeLabFiles(folder: string, files: readonly LabFile[]): Promise<void> {
 	for (const {path, text} of files) {
 		await makeFolder(dirname(join(folder, path)));
-		await writeWhole(await freePath(join(folder, path)), text);
+		await writeAtomically(await freePath(join(folder, path)), text);
 	}
 }
 
@@ -179,9 +179,9 @@ async function writeCaptures(folder: string, captures: readonly Capture[]): Prom
 	if (captures.length === 0) {
 		return;
 	}
-	const captured = join(folder, CAPTURES_FOLDER);
+	const captured = join(folder, SAVED_CAPTURES_FOLDER);
 	await makeFolder(captured, {mode: 0o700});
 	for (const {cable, pcap} of captures) {
-		await writeWhole(await freePath(join(captured, `${cable}.pcap`)), pcap, {mode: 0o600});
+		await writeAtomically(await freePath(join(captured, `${cable}.pcap`)), pcap, {mode: 0o600});
 	}
 }

@@ -11,7 +11,7 @@ export const RESULT_FILE = 'result.json';
 export const EXPLORATION_FILE = 'exploration.json';
 export const HEADS_FILE = 'runs.json';
 export const HISTORY_FOLDER = 'history';
-export const CAPTURES_FOLDER = 'captures';
+export const SAVED_CAPTURES_FOLDER = 'captures';
 
 /** `01.ndjson` for the first run: a number cannot be a path, a scenario's name could. */
 export const historyFile = (index: number): string =>

@@ -4,7 +4,7 @@ import {EXIT} from '../../core/errors.ts';
 import {jsonSchemaOf, SCHEMA_NAMES, type SchemaName} from '../../app/schema/schema.ts';
 import type {CliCommand} from '../command.types.ts';
 
-export const schema: CliCommand = (program, terminal) => {
+export const schemaCommand: CliCommand = (program, terminal) => {
 	program
 		.command('schema')
 		.description('print the JSON Schema of a document')

@@ -2,7 +2,7 @@
 import {EXIT} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import type {CliCommand} from '../command.types.ts';
-import {canRunLabs, findingsText} from './findings-text.ts';
+import {canRunLabs, formatMachineFindings} from './findings-text.ts';
 
 const EXAMPLES = `
 Examples for live labs:
@@ -11,7 +11,7 @@ Examples for live labs:
 
 Exit codes: 0 live labs can run here · 69 they cannot`;
 
-export const doctor: CliCommand = (program, terminal) => {
+export const doctorCommand: CliCommand = (program, terminal) => {
 	program
 		.command('doctor')
 		.description('try a small live lab, and suggest fixes where that fails')
@@ -21,7 +21,7 @@ export const doctor: CliCommand = (program, terminal) => {
 			const {examine} = await import('./machine.ts');
 			const findings = await examine();
 			const live = canRunLabs(findings);
-			terminal.out(json ? stableJson({findings, live}, 2) : findingsText(findings));
+			terminal.out(json ? stableJson({findings, live}, 2) : formatMachineFindings(findings));
 			return live ? EXIT.ready : EXIT.unavailable;
 		});
 };

@@ -8,7 +8,7 @@ const WHAT_WIDTH = 12;
 export const canRunLabs = (findings: readonly MachineFinding[]): boolean =>
 	findings.every(({state}) => state !== 'lack');
 
-export function findingsText(findings: readonly MachineFinding[]): string {
+export function formatMachineFindings(findings: readonly MachineFinding[]): string {
 	const lines = findings.flatMap(({what, state, found, remedy}) => [
 		`${MARKS[state]} ${what.padEnd(WHAT_WIDTH)} ${found}`,
 		...(remedy === null || remedy === '' ? [] : [`  ${' '.repeat(WHAT_WIDTH)} → ${remedy}`]),

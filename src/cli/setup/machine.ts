@@ -12,7 +12,11 @@ import {
 import {composeVersion} from '../../engines/docker/compose/program.ts';
 import {FUSE, TUN} from '../../engines/docker/containers.ts';
 import {builtImages, nodeImageTag} from '../../engines/docker/image.ts';
-import {driverLacks, hypervisorLacks, signalLacks} from '../../engines/docker/machine-lacks.ts';
+import {
+	listUnsupportedDriver,
+	listUnsupportedOnHypervisor,
+	listUnsupportedSignals,
+} from '../../engines/docker/machine-lacks.ts';
 import {surveyMachine, type Survey} from '../../engines/docker/survey.ts';
 import type {Lack} from '../../engines/interface/engine.types.ts';
 import {tryLab} from './trial.ts';
@@ -132,15 +136,15 @@ async function machine(
 	info: DockerInfo,
 	survey: Survey,
 ): Promise<readonly MachineFinding[]> {
-	const [tap = fine('TAP devices', TUN)] = driverLacks(survey, TUN).map(
+	const [tap = fine('TAP devices', TUN)] = listUnsupportedDriver(survey, TUN).map(
 		asFinding('TAP devices', 'lack'),
 	);
 	return [
-		...(await hypervisorLacks(client, survey)).map(asFinding('hypervisor', 'lack')),
-		...signalLacks(survey).map(asFinding('signals', 'lack')),
+		...(await listUnsupportedOnHypervisor(client, survey)).map(asFinding('hypervisor', 'lack')),
+		...listUnsupportedSignals(survey).map(asFinding('signals', 'lack')),
 		tap,
 		// Only labs with Gluster, iSCSI or NFS need FUSE.
-		...driverLacks(survey, FUSE).map(asFinding('storage', 'limit')),
+		...listUnsupportedDriver(survey, FUSE).map(asFinding('storage', 'limit')),
 		processors(info, survey),
 		memory(info, survey),
 	];

@@ -2,7 +2,7 @@
 import {EXIT} from '../../core/errors.ts';
 import {neededDaemons, type NeededDaemons} from '../../model/network/queries/needed-daemons.ts';
 import type {CliCommand} from '../command.types.ts';
-import {canRunLabs, findingsText} from './findings-text.ts';
+import {canRunLabs, formatMachineFindings} from './findings-text.ts';
 
 type SetupFlags = {readonly install: boolean; readonly onHypervisor?: true};
 
@@ -21,7 +21,7 @@ Examples for live labs:
 
 Exit codes: 0 live labs can run here · 69 they cannot`;
 
-export const setup: CliCommand = (program, terminal) => {
+export const setupCommand: CliCommand = (program, terminal) => {
 	program
 		.command('setup')
 		.description('set up this machine for live labs: Docker and the node image')
@@ -47,7 +47,7 @@ export const setup: CliCommand = (program, terminal) => {
 				return EXIT.unavailable;
 			}
 			const findings = await (await import('./machine.ts')).examine();
-			terminal.out(findingsText(findings.filter(({state}) => state !== 'fine')));
+			terminal.out(formatMachineFindings(findings.filter(({state}) => state !== 'fine')));
 			return canRunLabs(findings) ? EXIT.ready : EXIT.unavailable;
 		});
 };

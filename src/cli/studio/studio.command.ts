@@ -13,7 +13,7 @@ Examples with a browser:
   ringproof studio
   ringproof studio cluster.yaml --port 8700 --no-open`;
 
-export const studio: CliCommand = (program, terminal) => {
+export const studioCommand: CliCommand = (program, terminal) => {
 	program
 		.command('studio')
 		.description('edit a design in the browser, and break it by clicking')

@@ -4,12 +4,12 @@ import {wrappedLines} from '../../report/wrap.ts';
 import type {Terminal} from './terminal.ts';
 
 /** Asks a question and returns the trimmed reply, which is empty once the input has ended. */
-export type Ask = (question: string) => Promise<string>;
+export type AskUser = (question: string) => Promise<string>;
 
 /** The input is opened only by the first question. */
 export async function asking<Result>(
 	terminal: Terminal,
-	talk: (ask: Ask) => Promise<Result>,
+	talk: (ask: AskUser) => Promise<Result>,
 ): Promise<Result> {
 	let lines: Interface | undefined;
 	let replies: AsyncIterator<string> | undefined;

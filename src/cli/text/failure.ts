@@ -16,7 +16,7 @@ import type {Terminal} from './terminal.ts';
 const PROBLEMS_MAX = 50;
 
 /** Prints the error on standard error and returns its exit code. */
-export function tellFailure(error: unknown, terminal: Terminal): ExitCode {
+export function printFailure(error: unknown, terminal: Terminal): ExitCode {
 	const known = error instanceof RingproofError ? error : unfinishedInstallation(error);
 	if (known !== undefined) {
 		printProblems(known.problems, terminal);

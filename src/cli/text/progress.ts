@@ -77,7 +77,7 @@ export function createProgress(
 }
 
 /** Shows which file is being read, but only on a terminal: in a log, the design's errors must come first. */
-export function tellReading(file: string, terminal: Terminal, quiet: boolean): void {
+export function showReading(file: string, terminal: Terminal, quiet: boolean): void {
 	if (terminal.interactive && !quiet) {
 		terminal.status(visibleText(`checking ${file}`));
 	}

@@ -17,7 +17,7 @@ export type BarSpan = {readonly from: number; readonly to: number};
 /** The progress of a suite. All scenarios count equally until the proof reports its own ratio. */
 type Suite = {ended: number; readonly total: number; ownRatio: number | null};
 
-export function tellProgress(
+export function showProgress(
 	line: ProgressLine,
 	{listsScenarios = false, span = {from: 0, to: 1}, prefix = ''}: Options = {},
 ): OnProgress {

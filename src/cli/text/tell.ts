@@ -3,14 +3,14 @@ import {stableJson} from '../../core/stable-json.ts';
 import {terminalSummary} from '../../report/terminal.ts';
 import {visibleText} from '../../report/markup.ts';
 import {scoreWords} from '../../report/words.ts';
-import {headlineOf} from '../../report/test/words.ts';
+import {summariseTests} from '../../report/test/words.ts';
 import {verdictText, verdictWords} from '../../report/summary/findings.ts';
 import {foundNoFlaw} from '../../judge/scoring/findings/read.ts';
-import {outcomeOf} from '../../judge/scoring/tests/outcome.ts';
+import {testOutcomeOf} from '../../judge/scoring/tests/outcome.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Terminal} from './terminal.ts';
 
-export type TellOptions = {
+export type PrintResultOptions = {
 	readonly terminal: Terminal;
 	/** Whether to print one line instead of a screen. */
 	readonly quiet: boolean;
@@ -21,31 +21,32 @@ export type TellOptions = {
 	readonly reportPath: string | null;
 };
 
-export function tellResult(result: Result, {terminal, quiet, ...rest}: TellOptions): void {
+export function printResult(result: Result, {terminal, quiet, ...rest}: PrintResultOptions): void {
 	const {columns: width, outColour: colour} = terminal;
 	terminal.out(
 		quiet
-			? `${result.design.file}: ${answerWords(result)}`
+			? `${result.design.file}: ${formatAnswerLine(result)}`
 			: terminalSummary(result, {width, colour, ...rest}),
 	);
 }
 
 /** Words the answer, such as `Ready, 97 of 100`, or `Passed, 3 of 3 expectations hold`. */
-export const answerWords = (result: Result): string => visibleText(answerCells(result).join(', '));
+export const formatAnswerLine = (result: Result): string =>
+	visibleText(answerCells(result).join(', '));
 
 export function answerCells(result: Result): readonly [answer: string, detail: string] {
 	if (foundNoFlaw(result)) {
 		return [verdictText(result), 'not tested yet'];
 	}
-	if (outcomeOf(result) === null) {
+	if (testOutcomeOf(result) === null) {
 		return [verdictWords(result), scoreWords(result)];
 	}
-	const {word, summary} = headlineOf(result);
+	const {word, summary} = summariseTests(result);
 	return [word, summary];
 }
 
 /** Prints one design's result as JSON, or a list in the designs' order if there are several. */
-export function tellJson(
+export function printJson(
 	results: readonly Result[],
 	designCount: number,
 	terminal: Pick<Terminal, 'out'>,

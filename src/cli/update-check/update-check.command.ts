@@ -10,7 +10,7 @@ Examples with access to the internet:
 
 Exit codes: 0 this is the newest version · 1 there is a newer one · 69 the registry does not answer`;
 
-export const updateCheck: CliCommand = (program, terminal) => {
+export const updateCheckCommand: CliCommand = (program, terminal) => {
 	program
 		.command('update-check')
 		.description('ask the npm registry whether there is a newer version')

@@ -6,14 +6,14 @@ import {followRun} from '../../report/replay.ts';
 import {createLab, type ScenarioLab} from '../../engines/scenario/lab.ts';
 import {patienceFor} from '../../engines/scenario/patience.ts';
 import type {Watched} from './view.ts';
-import {type BreakablePart, thingsOf} from './things.ts';
+import {type WatchedPart, listWatchedParts} from './things.ts';
 
 export type Key = 'up' | 'down' | 'toggle' | 'heal' | 'quit';
 
 export type WatchLabOptions = {
 	readonly network: Network;
 	/** The parts to break as soon as the cluster has formed. */
-	readonly broken: readonly BreakablePart[];
+	readonly broken: readonly WatchedPart[];
 	/** How long to watch, in the engine's time. With `null`, it runs until the user quits. */
 	readonly forMs: number | null;
 	/** Returns the keys pressed since the last call. */
@@ -33,7 +33,7 @@ const STEP_MS = 250;
 export async function watchLab(engine: Engine, options: WatchLabOptions): Promise<void> {
 	const {network, forMs, keys, show, onEvent, pace, signal} = options;
 	const lab = createLab(engine, network);
-	const parts = thingsOf(network);
+	const parts = listWatchedParts(network);
 	const follower = followRun(network, {events: []});
 	const broken = new Set<string>();
 	let seen = 0;
@@ -79,7 +79,7 @@ export async function watchLab(engine: Engine, options: WatchLabOptions): Promis
 	refresh();
 }
 
-async function toggle(lab: ScenarioLab, part: BreakablePart, broken: Set<string>): Promise<void> {
+async function toggle(lab: ScenarioLab, part: WatchedPart, broken: Set<string>): Promise<void> {
 	if (broken.delete(part.id)) {
 		await lab.heal(part.id);
 	} else {

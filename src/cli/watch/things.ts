@@ -7,13 +7,13 @@ import type {PlannedFault} from '../../engines/scenario/plan.types.ts';
 import {stepsOfDomain} from '../../judge/impact/catalogue/index.ts';
 import {effectsOfSteps} from '../../engines/scenario/step-effects.ts';
 
-export type BreakablePart = PlannedFault & {
+export type WatchedPart = PlannedFault & {
 	/** The part's name in the design, such as `uplink1`. */
 	readonly name: string;
 };
 
 /** Lists the parts that can be broken, in the network's order. Those whose failure has no effect are left out. */
-export function thingsOf(network: Network): readonly BreakablePart[] {
+export function listWatchedParts(network: Network): readonly WatchedPart[] {
 	return network.failureDomains
 		.map(domain => ({
 			id: domain.id,
@@ -26,7 +26,7 @@ export function thingsOf(network: Network): readonly BreakablePart[] {
 }
 
 /** Finds a part by its id, such as `uplink:uplink1`, or else by its name. */
-export function chosenThing(parts: readonly BreakablePart[], word: string): BreakablePart {
+export function findWatchedPart(parts: readonly WatchedPart[], word: string): WatchedPart {
 	const found = parts.find(({id}) => id === word) ?? parts.find(({name}) => name === word);
 	if (found === undefined) {
 		throw usage(

@@ -8,14 +8,14 @@ import {type Moment, type NodeView, viewWords} from '../../report/replay.ts';
 import {EVIDENCE_TAGS} from '../../report/words.ts';
 import {partitionLetter} from '../../report/drawing/replay.ts';
 import {clockText, happeningWords} from './words.ts';
-import type {BreakablePart} from './things.ts';
+import type {WatchedPart} from './things.ts';
 
 export type Watched = {
 	readonly network: Network;
 	/** `simulated` or `measured`. */
 	readonly evidence: Evidence;
 	readonly moment: Moment;
-	readonly parts: readonly BreakablePart[];
+	readonly parts: readonly WatchedPart[];
 	/** The ids of the parts that are broken now. */
 	readonly broken: ReadonlySet<string>;
 	readonly chosen: number;

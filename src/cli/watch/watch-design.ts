@@ -10,7 +10,7 @@ import {readDesign} from '../runs/read-design.ts';
 import type {Terminal} from '../text/terminal.ts';
 import {type Key, watchLab, type WatchLabOptions} from './lab.ts';
 import {openWatchScreen, type WatchScreen} from './screen.ts';
-import {chosenThing, thingsOf} from './things.ts';
+import {findWatchedPart, listWatchedParts} from './things.ts';
 import {watchLines} from './view.ts';
 import {clockText, happeningWords} from './words.ts';
 
@@ -32,8 +32,8 @@ export async function watchDesign(
 	terminal: Terminal,
 ): Promise<number> {
 	const {network} = await readDesign(file);
-	const parts = thingsOf(network);
-	const broken = (flags.break ?? []).map(word => chosenThing(parts, word));
+	const parts = listWatchedParts(network);
+	const broken = (flags.break ?? []).map(word => findWatchedPart(parts, word));
 	const {stdin, stdout} = process;
 	const onScreen = stdin.isTTY && stdout.isTTY && flags.json !== true;
 	const progress = createProgress(terminal, {quiet: false});

@@ -3,7 +3,7 @@ import {InvalidArgumentError, Option} from 'commander';
 import {parseDurationMs} from '../../core/units.ts';
 import type {CliCommand} from '../command.types.ts';
 import {designArgument} from '../options/design.ts';
-import {DEFAULT_SEED, seedOf} from '../options/seed.ts';
+import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
 import type {WatchFlags} from './watch-design.ts';
 
 const EXAMPLES = `
@@ -16,7 +16,7 @@ Examples:
 Examples with a live lab:
   ringproof watch`;
 
-export const watch: CliCommand = (program, terminal) => {
+export const watchCommand: CliCommand = (program, terminal) => {
 	program
 		.command('watch')
 		.description('watch a lab live, and inject faults from the keyboard')
@@ -31,7 +31,7 @@ export const watch: CliCommand = (program, terminal) => {
 			'targets to break once the cluster has formed, such as uplink1 or server:serveur2',
 		)
 		.option('--for <duration>', 'stop after this time, such as 20s', durationOf)
-		.option('--seed <number>', 'random seed for the cables', seedOf, DEFAULT_SEED)
+		.option('--seed <number>', 'random seed for the cables', parseSeed, DEFAULT_SEED)
 		.option('--json', 'print each event as a line of JSON')
 		.addHelpText('after', EXAMPLES)
 		.run(async (file: string, flags: WatchFlags) => {

@@ -12,7 +12,7 @@ import {nearestExisting, withFileErrors} from './write.ts';
  * @throws RingproofError (69) where one file would replace another
  */
 export async function requireDistinct(folder: string, paths: readonly string[]): Promise<void> {
-	for (const [path, other] of caseTwins(paths)) {
+	for (const [path, other] of findCaseClashes(paths)) {
 		if (await ignoresCase(dirname(join(folder, path)))) {
 			throw unavailable(
 				'cannot-write',
@@ -24,7 +24,7 @@ export async function requireDistinct(folder: string, paths: readonly string[]):
 }
 
 /** Returns the pairs of files or folders in these paths that lie side by side and differ only in case. */
-export function caseTwins(paths: readonly string[]): readonly (readonly [string, string])[] {
+export function findCaseClashes(paths: readonly string[]): readonly (readonly [string, string])[] {
 	const entries = paths.flatMap(path =>
 		path.split('/').map((name, depth, names) => {
 			const parents = names.slice(0, depth);

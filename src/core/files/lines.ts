@@ -6,7 +6,7 @@ import {Readable} from 'node:stream';
 import {createGunzip} from 'node:zlib';
 import {type Decoder, decoderFor} from '../encoding.ts';
 import {invalidInput} from '../errors.ts';
-import {kindOf} from './read.ts';
+import {readPathKind} from './read.ts';
 import {realPlace} from './place.ts';
 
 /** The magic numbers of compressed files, with the program that unpacks each format that Node.js cannot. */
@@ -26,7 +26,7 @@ export async function* textOfFile(
 	file: string,
 	onBytes: (count: number) => void,
 ): AsyncGenerator<string> {
-	if ((await kindOf(file)) !== 'file') {
+	if ((await readPathKind(file)) !== 'file') {
 		throw unreadable(file, 'There is no such file.');
 	}
 	// These flags keep a newly created link or a pipe without a writer from blocking the read.
@@ -35,7 +35,7 @@ export async function* textOfFile(
 	if (!(await handle.stat()).isFile()) {
 		throw unreadable(file, 'It is a device or a pipe.');
 	}
-	yield* textOf(handle.createReadStream({autoClose: false, highWaterMark: 2 ** 18}), {
+	yield* readStreamText(handle.createReadStream({autoClose: false, highWaterMark: 2 ** 18}), {
 		file,
 		onBytes,
 	});
@@ -48,7 +48,10 @@ type Source = {readonly file: string; readonly onBytes: (count: number) => void}
  *
  * @throws RingproofError (65) when it cannot be unpacked here
  */
-export async function* textOf(raw: Readable, {file, onBytes}: Source): AsyncGenerator<string> {
+export async function* readStreamText(
+	raw: Readable,
+	{file, onBytes}: Source,
+): AsyncGenerator<string> {
 	let decoder: Decoder | null = null;
 	const pieces = (raw as AsyncIterable<Buffer>)[Symbol.asyncIterator]();
 	const first = await pieces.next();

@@ -5,7 +5,7 @@
 import {randomBytes} from 'node:crypto';
 import {lstat, rm, stat, symlink, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
-import {linkFileText, targetOf} from './place.ts';
+import {linkFileText, readLinkTarget} from './place.ts';
 import {IS_WINDOWS, move} from './windows.ts';
 import {withFileErrors} from './write.ts';
 
@@ -32,7 +32,7 @@ export async function pointLink(parent: string, link: string, name: string): Pro
 /** Whether a name is unused or already belongs to a link. */
 export async function canLink(parent: string, link: string): Promise<boolean> {
 	const path = join(parent, link);
-	return (await lstat(path).catch(() => null)) === null || (await targetOf(path)) !== null;
+	return (await lstat(path).catch(() => null)) === null || (await readLinkTarget(path)) !== null;
 }
 
 /** A share may accept a junction that then leads nowhere, so the link is tried. */

@@ -32,7 +32,7 @@ export async function realPlace(path: string): Promise<string> {
 	let linkCount = 0;
 	for (let step = steps.shift(); step !== undefined; step = steps.shift()) {
 		const next = join(place, step);
-		const target = await targetOf(next);
+		const target = await readLinkTarget(next);
 		if (target === null) {
 			place = next;
 			continue;
@@ -58,7 +58,7 @@ const stepsOf = (path: string): string[] =>
 		.filter(step => step !== '');
 
 /** Returns a link's target as an absolute path, or `null` if the path is not a link. */
-export async function targetOf(path: string): Promise<string | null> {
+export async function readLinkTarget(path: string): Promise<string | null> {
 	try {
 		const found = await lstat(path);
 		if (found.isSymbolicLink()) return resolve(path, '..', await readlink(path));

@@ -112,7 +112,7 @@ export async function readPart(
 }
 
 /** Returns whether a path is a folder, a file or missing. Other problems are reported when it is read. */
-export async function kindOf(path: string): Promise<'folder' | 'file' | 'missing'> {
+export async function readPathKind(path: string): Promise<'folder' | 'file' | 'missing'> {
 	const place = await realPlace(path);
 	return stat(place).then(
 		found => (found.isDirectory() ? 'folder' : 'file'),
@@ -134,7 +134,7 @@ export async function filesAt(
 	path: string,
 	onForbidden?: (folder: string) => void,
 ): Promise<readonly string[]> {
-	if ((await kindOf(path)) !== 'folder') {
+	if ((await readPathKind(path)) !== 'folder') {
 		return [withSlashes(path)];
 	}
 	const place = await realPlace(path);

@@ -9,7 +9,7 @@ import {requireDistinct} from './letter-case.ts';
 import {FILE_LIMITS} from './limits.ts';
 import {realPlace} from './place.ts';
 import {readInput} from './read.ts';
-import {makeFolder, withFileErrors, writeTogether, writeWhole} from './write.ts';
+import {makeFolder, withFileErrors, writeTogether, writeAtomically} from './write.ts';
 
 /** Lists the checksums of the files in its folder that cannot hold their own: a line for each, with checksum and path. */
 const CHECKSUM_LIST = '.ringproof-checksums';
@@ -27,7 +27,7 @@ export async function replaceFile(
 	const needsCopy =
 		!force && (await holdsWork(file, there => there === text || isUnedited(there, command)));
 	const copy = needsCopy ? await keepCopy(file, file) : null;
-	await writeWhole(file, content);
+	await writeAtomically(file, content);
 	return copy;
 }
 

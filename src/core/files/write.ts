@@ -101,7 +101,7 @@ async function madeHere(folder: string): Promise<boolean> {
 }
 
 /** Writes the whole file or leaves what was there. A file that is replaced keeps its owner and mode. */
-export async function writeWhole(
+export async function writeAtomically(
 	file: string,
 	content: Content,
 	{mode = 0o666}: {readonly mode?: number} = {},
@@ -188,7 +188,7 @@ async function copyOwnerAndMode({uid, gid, mode}: Stats, file: string): Promise<
 	await chmod(file, mode & 0o777).catch(() => undefined);
 }
 
-/** Appends to a file that `writeWhole` has created. */
+/** Appends to a file that `writeAtomically` has created. */
 export async function addTo(file: string, text: string): Promise<void> {
 	const place = await realPlace(file);
 	const flag = constants.O_WRONLY | constants.O_APPEND | constants.O_NOFOLLOW;

@@ -5,7 +5,7 @@ import {controllersOf} from '../../model/network/queries/disk-paths.ts';
 import {diskServer} from '../../model/network/queries/disk-server.ts';
 import {userRoutes} from '../../model/network/queries/user-routes.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
-import {addCable, shareNicQueues} from './panel/wiring.ts';
+import {addPanelCable, shareNicQueues} from './panel/wiring.ts';
 import {capturesOf, type Captures} from './panel/captures.ts';
 import {removeDeadLabs} from './cleanup.ts';
 import {dockerAnswers, type DockerClient} from './client.ts';
@@ -20,7 +20,7 @@ import {mountsVolumes} from './lab-network.ts';
 import {missingFeatures} from './layer2/kernel-features.ts';
 import {neededFeatures} from './layer2/lacks.ts';
 import {updateMlag} from './layer2/mlag-control.ts';
-import {hasStrictArp} from './layer2/server-steps.ts';
+import {hasStrictArpInLab} from './layer2/server-steps.ts';
 import {awaitBonds, awaitSpanningTrees} from './layer2/settled.ts';
 import {latenessOf} from './panel/lateness.ts';
 import {machineLoad} from './machine-load.ts';
@@ -63,7 +63,7 @@ export type BringUpOptions = Pick<
 	readonly captures: readonly CableId[];
 };
 
-export async function bringUp(options: BringUpOptions): Promise<LiveLab> {
+export async function bringUpLiveLab(options: BringUpOptions): Promise<LiveLab> {
 	const {client, network, seed, onProgress, run, owner} = options;
 	const problem = await dockerAnswers(client);
 	if (problem !== null) {
@@ -182,7 +182,7 @@ async function wireAndStart(lab: LiveLab, onProgress: (text: string) => void): P
 	await lab.panel.spin(false);
 	await inParallel(nodes, CONTAINERS_AT_ONCE, node => powerOn(lab, node));
 	onProgress(`plugging ${network.cables.length} cables`);
-	await Promise.all(network.cables.map(cable => addCable(lab, cable)));
+	await Promise.all(network.cables.map(cable => addPanelCable(lab, cable)));
 	await shareNicQueues(lab);
 	await lab.captures.start();
 	await inParallel(nodes, CONTAINERS_AT_ONCE, node => configurePorts(lab, node));
@@ -271,7 +271,7 @@ async function createNodes(
 					routes: runsFrr(network, device.id),
 					managesGuests: labClusterDaemons(network, device.id).includes('pacemaker'),
 					// A switch's ports are plugged anew when cables are swapped, and forget their own settings then.
-					sharesNics: device.kind === 'switch' || hasStrictArp(network, device),
+					sharesNics: device.kind === 'switch' || hasStrictArpInLab(network, device),
 					isGateway: gateways.has(device.id),
 				}),
 			),

@@ -63,7 +63,7 @@ export function statusOf(error: unknown): number | undefined {
 }
 
 /** Returns an error's message without code or remedy, for use inside another message. */
-export function messageOf(error: unknown): string {
+export function bareErrorMessage(error: unknown): string {
 	if (error instanceof RingproofError) {
 		return error.problems.map(({message}) => message.replace(/\.$/, '')).join('; ');
 	}

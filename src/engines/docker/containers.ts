@@ -3,7 +3,7 @@ import type Docker from 'dockerode';
 import type {Container} from 'dockerode';
 import {unavailable} from '../../core/errors.ts';
 import type {Device} from '../../model/network/network.types.ts';
-import {messageOf, statusOf, type DockerClient} from './client.ts';
+import {bareErrorMessage, statusOf, type DockerClient} from './client.ts';
 import {LABEL} from './labels.ts';
 import {closeLauncher, LAUNCHER} from './processes/launcher.ts';
 
@@ -268,7 +268,7 @@ export async function createContainer(client: DockerClient, spec: Spec): Promise
 		}
 		throw unavailable(
 			'container-refused',
-			`Docker did not make the container ${spec.name}: ${messageOf(cause)}.`,
+			`Docker did not make the container ${spec.name}: ${bareErrorMessage(cause)}.`,
 			{cause},
 		);
 	}
@@ -280,9 +280,13 @@ export async function startContainer(container: Container): Promise<number> {
 	try {
 		await container.start();
 	} catch (cause) {
-		throw unavailable('container-refused', `A lab container did not start: ${messageOf(cause)}.`, {
-			cause,
-		});
+		throw unavailable(
+			'container-refused',
+			`A lab container did not start: ${bareErrorMessage(cause)}.`,
+			{
+				cause,
+			},
+		);
 	}
 	const {State: state} = await container.inspect();
 	if (!state.Running || state.Pid === 0) {

@@ -13,7 +13,7 @@ import type {Lab, LabNode} from './lab.ts';
 import {adoptLauncher, launcherOf} from './processes/launcher.ts';
 import {firewalledBy, setFirewall} from './routing/firewall.ts';
 import {startNat} from './routing/nat.ts';
-import {freezeDaemon, stopDaemon} from './processes/node-daemons.ts';
+import {freezeLabDaemon, stopLabDaemon} from './processes/node-daemons.ts';
 import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
 import {awaitOverlayPorts} from './tunnels/overlay-runner.ts';
 import {startRouting} from './routing/routing-process.ts';
@@ -22,7 +22,7 @@ import {setupScript} from './layer2/steps.ts';
 import {updateMlag} from './layer2/mlag-control.ts';
 import {startDrivers, watchKernelBonds} from './layer2/drivers.ts';
 import {plugEnd, setCable} from './panel/wiring.ts';
-import {setPaused} from './pause.ts';
+import {setContainerPaused} from './pause.ts';
 
 const SETUP_PATH = '/etc/ringproof/setup';
 
@@ -66,7 +66,7 @@ export async function killDevice(lab: Lab, node: LabNode): Promise<void> {
 	if (node.frozen) {
 		// Docker refuses signals to a paused container; the instant in between is shorter than any timer.
 		node.thawedAtMs = atMs;
-		await unlessGone(setPaused(node.container, false));
+		await unlessGone(setContainerPaused(node.container, false));
 	}
 	await Promise.all([unlessGone(endFirstProcess(node)), moveAttached(lab, node, 'killed')]);
 	await unlessGone(node.container.wait());
@@ -113,7 +113,7 @@ export async function stopDevice(lab: Lab, node: LabNode): Promise<void> {
 	}
 	await moveAttached(lab, node, 'stopped');
 	for (const daemon of [...node.wanted.keys()].toReversed()) {
-		await stopDaemon(lab, node, daemon);
+		await stopLabDaemon(lab, node, daemon);
 	}
 	node.ending = true;
 	await unlessGone(node.container.stop({t: 1}));
@@ -148,7 +148,7 @@ export async function bootDevice(lab: Lab, node: LabNode): Promise<void> {
 		}
 		await start();
 		if (state === 'frozen') {
-			await freezeDaemon(lab, node, daemon);
+			await freezeLabDaemon(lab, node, daemon);
 		}
 	}
 	if (!waited && node.afterBoot.length > 0) {
@@ -183,13 +183,13 @@ export async function freezeDevice(lab: Lab, node: LabNode): Promise<void> {
 	node.frozen = true;
 	// An update of flows that is under way would stand still with it.
 	await updateMlag(lab).catch(() => undefined);
-	await Promise.all([setPaused(node.container, true), moveAttached(lab, node, 'frozen')]);
+	await Promise.all([setContainerPaused(node.container, true), moveAttached(lab, node, 'frozen')]);
 }
 
 export async function thawDevice(lab: Lab, node: LabNode): Promise<void> {
 	node.thawedAtMs = lab.journal.nowMs();
 	await Promise.all([
-		unlessGone(setPaused(node.container, false)),
+		unlessGone(setContainerPaused(node.container, false)),
 		moveAttached(lab, node, 'running'),
 	]);
 	node.frozen = false;

@@ -6,7 +6,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {daemonTargets, type DaemonTarget} from '../interface/daemon-targets.ts';
 import type {DaemonName, Effect} from '../interface/effect.types.ts';
 import {
-	devicesOf,
+	devicesWithPowerEffects,
 	effectiveCable,
 	effectiveDaemon,
 	effectiveDevice,
@@ -17,11 +17,16 @@ import {
 } from '../interface/effective.ts';
 import {moveAttached} from './attached/power.ts';
 import {bootDevice, freezeDevice, killDevice, stopDevice, thawDevice} from './device-power.ts';
-import {nodeOf, type Lab, type LabNode} from './lab.ts';
+import {labNodeOf, type Lab, type LabNode} from './lab.ts';
 import {updateMlag} from './layer2/mlag-control.ts';
 import {setMtus} from './layer2/interface-mtu.ts';
 import {firewalledBy, setFirewall} from './routing/firewall.ts';
-import {freezeDaemon, killDaemon, stopDaemon, thawDaemon} from './processes/node-daemons.ts';
+import {
+	freezeLabDaemon,
+	killLabDaemon,
+	stopLabDaemon,
+	thawLabDaemon,
+} from './processes/node-daemons.ts';
 import {changeStandby, changeTargetRoles} from './pacemaker/standby.ts';
 import {changePlugs, type EffectsChange} from './panel/swapped-plugs.ts';
 import {setCable} from './panel/wiring.ts';
@@ -40,7 +45,7 @@ export async function enact(lab: Lab, change: EffectsChange): Promise<void> {
 		...touchedCables(lab.network, touched).map(cable =>
 			setCable(lab, cable, effectiveCable(lab.network, cable, change.after)),
 		),
-		...devicesOf(touched).map(device => enactDevice(lab, device, change)),
+		...devicesWithPowerEffects(touched).map(device => enactDevice(lab, device, change)),
 		...firewalledBy(lab.network, touched).map(server => setFirewall(lab, server, change.after)),
 	]);
 	await filterTaps(lab, mutedTaps(lab.network, touched), change.after);
@@ -65,7 +70,7 @@ async function enactContainers(
 	await Promise.all(
 		[...devices]
 			.filter(device => effectiveDevice(device, active) === 'running')
-			.map(device => moveAttached(lab, nodeOf(lab, device), 'running')),
+			.map(device => moveAttached(lab, labNodeOf(lab, device), 'running')),
 	);
 }
 
@@ -85,7 +90,7 @@ async function enactDevice(
 	device: DeviceId,
 	{before, after}: EffectsChange,
 ): Promise<void> {
-	const node = nodeOf(lab, device);
+	const node = labNodeOf(lab, device);
 	const from = effectiveDevice(device, before);
 	const to = effectiveDevice(device, after);
 	if (isUp(from) && !isUp(to)) {
@@ -107,7 +112,7 @@ async function enactDaemon(
 	target: DaemonTarget,
 	{before, after}: EffectsChange,
 ): Promise<void> {
-	const node = nodeOf(lab, target.device);
+	const node = labNodeOf(lab, target.device);
 	// A dead device has no daemons, a frozen one takes no signals; its boot or thaw looks at the effects again.
 	if (effectiveDevice(target.device, after) !== 'running') {
 		return;
@@ -123,16 +128,16 @@ type Move = {readonly daemon: DaemonName; readonly from: RunState; readonly to: 
 
 async function moveDaemon(lab: Lab, node: LabNode, {daemon, from, to}: Move): Promise<void> {
 	if (isUp(from) && !isUp(to)) {
-		await (to === 'killed' ? killDaemon(lab, node, daemon) : stopDaemon(lab, node, daemon));
+		await (to === 'killed' ? killLabDaemon(lab, node, daemon) : stopLabDaemon(lab, node, daemon));
 		return;
 	}
 	if (!isUp(from) && isUp(to) && !node.running.has(daemon)) {
 		await node.wanted.get(daemon)?.();
 	}
 	if (to === 'frozen' && from !== 'frozen') {
-		await freezeDaemon(lab, node, daemon);
+		await freezeLabDaemon(lab, node, daemon);
 	} else if (from === 'frozen' && to === 'running') {
-		await thawDaemon(lab, node, daemon);
+		await thawLabDaemon(lab, node, daemon);
 	}
 }
 

@@ -7,19 +7,19 @@ import type {Happening} from '../interface/history.types.ts';
 import {attachTo, closeAttached} from './attached/attach.ts';
 import {liveContainers} from './attached/containers.ts';
 import {untilReady} from './attached/ready.ts';
-import {bringUp, type LiveLab} from './bring-up.ts';
+import {bringUpLiveLab, type LiveLab} from './bring-up.ts';
 import {detachLab, removeLab} from './cleanup.ts';
-import {connectDocker, dockerAnswers, messageOf, type DockerClient} from './client.ts';
+import {connectDocker, dockerAnswers, bareErrorMessage, type DockerClient} from './client.ts';
 import {liveCorosyncFiles} from './corosync/corosync-files.ts';
-import {startClusterOn, stopClusterOn} from './corosync/corosync-process.ts';
+import {startLabCluster, stopLabCluster} from './corosync/corosync-process.ts';
 import {daemonsOf} from './daemons.ts';
 import {enact} from './effects.ts';
 import {openLiveJournal, type LiveJournal} from './live-journal.ts';
 import {newRunId, ownerName} from './labels.ts';
 import {runningNode} from './lab.ts';
 import {labNetwork} from './lab-network.ts';
-import {findLacks} from './lacks.ts';
-import {runProbe} from './probes/probes.ts';
+import {findUnsupportedInLab} from './lacks.ts';
+import {runLabProbe} from './probes/probes.ts';
 import {startReaper, type Reaper} from './reaper.ts';
 import {recordsOf, restartLogs} from './records.ts';
 import {execute} from './processes/exec.ts';
@@ -75,11 +75,11 @@ export function createDockerEngine(
 		exec: (device, words) => execute(runningNode(lab(), device, 'command').container, words),
 		capture: cable => lab().captures.startOne(cable),
 		noteHostLoad: () => noteHostLoad(session),
-		lacks: () => findLacks(client, options.network),
+		lacks: () => findUnsupportedInLab(client, options.network),
 		up: () => up(session),
 		untilPathsWork: () => lab().pathsWork,
-		startCluster: nodes => startClusterOn(lab(), nodes),
-		stopCluster: nodes => stopClusterOn(lab(), nodes),
+		startCluster: nodes => startLabCluster(lab(), nodes),
+		stopCluster: nodes => stopLabCluster(lab(), nodes),
 		corosyncFiles: liveCorosyncFiles(lab),
 		nowMs: journal.nowMs,
 		apply: (id, effects) => {
@@ -94,10 +94,10 @@ export function createDockerEngine(
 		// A quorum probe reads the lateness first, so that its result is recorded without delay.
 		probe: async probe => {
 			if (probe.kind !== 'quorum') {
-				return measured(runProbe(lab(), probe));
+				return measured(runLabProbe(lab(), probe));
 			}
 			await session.live?.lateness.refresh();
-			return runProbe(lab(), probe);
+			return runLabProbe(lab(), probe);
 		},
 		record: happening => record(session, happening),
 		history: journal.history,
@@ -141,7 +141,7 @@ async function up(session: Session): Promise<void> {
 	session.reaper = startReaper(run);
 	const active = (): readonly Effect[] => activeEffects(session);
 	try {
-		session.live = await bringUp({
+		session.live = await bringUpLiveLab({
 			client,
 			network,
 			seed,
@@ -195,7 +195,7 @@ async function down(session: Session): Promise<void> {
 /** Cleans up after an error without hiding it. The next command removes whatever is left. */
 async function downAfter(session: Session): Promise<void> {
 	await down(session).catch((error: unknown) => {
-		session.options.onProgress(`something of the lab is left: ${messageOf(error)}`);
+		session.options.onProgress(`something of the lab is left: ${bareErrorMessage(error)}`);
 	});
 }
 

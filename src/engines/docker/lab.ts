@@ -94,13 +94,13 @@ export type OwnHost = {
 
 export type PortListener = {readonly port: number; readonly close: () => void};
 
-export function nodeOf(lab: Pick<Lab, 'nodes'>, device: DeviceId): LabNode {
+export function labNodeOf(lab: Pick<Lab, 'nodes'>, device: DeviceId): LabNode {
 	return lab.nodes.get(device) ?? bug(`The lab has no device ${device}`);
 }
 
 /** @throws RingproofError (69) if a user's container or command cannot start there now */
 export function runningNode(lab: Lab, device: DeviceId, what: 'container' | 'command'): LabNode {
-	const node = nodeOf(lab, device);
+	const node = labNodeOf(lab, device);
 	if (!canRun(node)) {
 		const message = `No ${what} can start on ${device} while it is down or frozen.`;
 		const remedy = 'Start it before the fault, or clear the fault first.';

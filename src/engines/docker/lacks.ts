@@ -1,21 +1,26 @@
 /** Lists the parts of a network that the live lab cannot run on this machine, each with a reason and a remedy. */
 import {RingproofError} from '../../core/errors.ts';
 import type {Lack} from '../interface/engine.types.ts';
-import {workloadLacks} from '../interface/workload-lacks.ts';
+import {listUnsupportedWorkload} from '../interface/workload-lacks.ts';
 import type {Device, Network} from '../../model/network/network.types.ts';
 import type {SharedDisk} from '../../model/network/workload.types.ts';
 import {neededDaemons, runsPacemaker} from '../../model/network/queries/needed-daemons.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {leasedDisk} from '../../model/network/queries/leases.ts';
-import {kindOf, refusalOf} from '../../model/overlays/index.ts';
+import {overlayKindOf, findTunnelFlaw} from '../../model/overlays/index.ts';
 import {type DockerClient, requireDocker} from './client.ts';
 import {FUSE, TUN} from './containers.ts';
-import {kernelLacks, missingFeatures} from './layer2/kernel-features.ts';
-import {layer2Lacks, neededFeatures} from './layer2/lacks.ts';
+import {listUnsupportedByKernel, missingFeatures} from './layer2/kernel-features.ts';
+import {listUnsupportedLayer2, neededFeatures} from './layer2/lacks.ts';
 import {type BuiltImage, imageFor, nodeImageTag} from './image.ts';
 import {labNetwork, mountsVolumes, storesLeftOut} from './lab-network.ts';
-import {driverLacks, hypervisorLacks, signalLacks, userNamespaceLacks} from './machine-lacks.ts';
-import {neighbourLacks} from './neighbour-lacks.ts';
+import {
+	listUnsupportedDriver,
+	listUnsupportedOnHypervisor,
+	listUnsupportedSignals,
+	listUnsupportedInUserNamespace,
+} from './machine-lacks.ts';
+import {listTooSmallNeighbourTables} from './neighbour-lacks.ts';
 import {surveyMachine} from './survey.ts';
 
 const SIMULATED = {
@@ -24,7 +29,10 @@ const SIMULATED = {
 	isSimulated: true,
 } as const;
 
-export async function findLacks(client: DockerClient, network: Network): Promise<readonly Lack[]> {
+export async function findUnsupportedInLab(
+	client: DockerClient,
+	network: Network,
+): Promise<readonly Lack[]> {
 	const machine = await unsupportedByMachine(client, network).catch(
 		(error: unknown): readonly Lack[] => {
 			if (!(error instanceof RingproofError)) {
@@ -37,7 +45,7 @@ export async function findLacks(client: DockerClient, network: Network): Promise
 			}));
 		},
 	);
-	return [...machine, ...networkLacks(network)];
+	return [...machine, ...listUnsupportedInAnyLab(network)];
 }
 
 /** @throws RingproofError where Docker does not answer, or starts no container */
@@ -57,14 +65,14 @@ async function unsupportedByMachine(
 		missingFeatures(client, image.tag, [...needs.keys()]),
 	]);
 	return [
-		...(await hypervisorLacks(client, survey)),
-		...signalLacks(survey),
-		...driverLacks(survey, TUN),
-		...(mountsVolumes(labNetwork(network)) ? driverLacks(survey, FUSE) : []),
-		...userNamespaceLacks(survey, network),
+		...(await listUnsupportedOnHypervisor(client, survey)),
+		...listUnsupportedSignals(survey),
+		...listUnsupportedDriver(survey, TUN),
+		...(mountsVolumes(labNetwork(network)) ? listUnsupportedDriver(survey, FUSE) : []),
+		...listUnsupportedInUserNamespace(survey, network),
 		...unsupportedRelease(network, image),
-		...kernelLacks(needs, missing),
-		...neighbourLacks(labNetwork(network), family => survey.neighboursMax[family]),
+		...listUnsupportedByKernel(needs, missing),
+		...listTooSmallNeighbourTables(labNetwork(network), family => survey.neighboursMax[family]),
 	];
 }
 
@@ -90,15 +98,15 @@ function unsupportedRelease(network: Network, image: BuiltImage): readonly Lack[
 }
 
 /** Lists the features of a design that the live lab does not build on any machine. */
-export function networkLacks(network: Network): readonly Lack[] {
+export function listUnsupportedInAnyLab(network: Network): readonly Lack[] {
 	return [
 		...network.devices.flatMap(unsupportedOnDevice),
-		...layer2Lacks(network),
+		...listUnsupportedLayer2(network),
 		...unsupportedTunnels(network),
 		...unsupportedInitiators(labNetwork(network)),
 		...storesLeftOut(network).map(({what, why}) => ({what, why, ...SIMULATED})),
 		...unsupportedLeaseWatchdog(network),
-		...workloadLacks(network),
+		...listUnsupportedWorkload(network),
 		...unsupportedFailover(network),
 		...unsupportedReplication(network),
 	];
@@ -106,8 +114,8 @@ export function networkLacks(network: Network): readonly Lack[] {
 
 function unsupportedTunnels({overlays}: Network): readonly Lack[] {
 	return overlays.flatMap(overlay => {
-		const {kind, notInLab} = kindOf(overlay);
-		const refused = refusalOf(overlays, overlay);
+		const {kind, notInLab} = overlayKindOf(overlay);
+		const refused = findTunnelFlaw(overlays, overlay);
 		const reason = refused === null ? notInLab : {why: refused.reason, remedy: refused.remedy};
 		return reason === undefined ? [] : [{what: `the ${kind} network ${overlay.id}`, ...reason}];
 	});

@@ -12,7 +12,10 @@ const DRIVERS = {
 	[FUSE]: {what: 'mounted volumes and disks', module: 'fuse'},
 } as const;
 
-export function driverLacks({devices}: Survey, device: keyof typeof DRIVERS): readonly Lack[] {
+export function listUnsupportedDriver(
+	{devices}: Survey,
+	device: keyof typeof DRIVERS,
+): readonly Lack[] {
 	const {what, module} = DRIVERS[device];
 	const unsupportedByState = {
 		usable: [],
@@ -35,7 +38,7 @@ export function driverLacks({devices}: Survey, device: keyof typeof DRIVERS): re
 }
 
 /** The same rules keep the patch panel from the nodes' namespaces, so no lab would start. */
-export function signalLacks({
+export function listUnsupportedSignals({
 	allowsSignals,
 	securityLabel,
 }: Pick<Survey, 'allowsSignals' | 'securityLabel'>): readonly Lack[] {
@@ -44,7 +47,7 @@ export function signalLacks({
 		: [{what: 'signals within containers', ...explainRefusal(securityLabel)}];
 }
 
-export function userNamespaceLacks(
+export function listUnsupportedInUserNamespace(
 	{isRootless, isRemapped}: Pick<Survey, 'isRootless' | 'isRemapped'>,
 	network: Network,
 ): readonly Lack[] {
@@ -65,7 +68,7 @@ export async function allowOnHypervisor(client: DockerClient): Promise<void> {
 	await client.createVolume({Name: PERMISSION});
 }
 
-export async function hypervisorLacks(
+export async function listUnsupportedOnHypervisor(
 	client: DockerClient,
 	{hypervisor}: Survey,
 ): Promise<readonly Lack[]> {

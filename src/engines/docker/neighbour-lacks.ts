@@ -39,7 +39,7 @@ function entriesOf(network: Network, family: Family): number {
 }
 
 /** Reports a table that is too small for one lab. */
-export function neighbourLacks(network: Network, limitOf: LimitOf): readonly Lack[] {
+export function listTooSmallNeighbourTables(network: Network, limitOf: LimitOf): readonly Lack[] {
 	return FAMILIES.flatMap(family => {
 		const neededCount = entriesOf(network, family);
 		const limit = limitOf(family);

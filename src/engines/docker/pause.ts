@@ -10,7 +10,7 @@ import {stateOf} from './client.ts';
 const ATTEMPTS_MAX = 50;
 const INTERVAL_MS = 100;
 
-export async function setPaused(container: Container, isPaused: boolean): Promise<void> {
+export async function setContainerPaused(container: Container, isPaused: boolean): Promise<void> {
 	for (let attempt = 1; ; attempt += 1) {
 		try {
 			await (isPaused ? container.pause() : container.unpause());

@@ -20,9 +20,13 @@ const BLOCKS = [
 /** Each instrument has one half of the block. */
 const FIRST_OFFSET = {users: 0, flows: 2 ** 15};
 
-export type Instrument = keyof typeof FIRST_OFFSET;
+export type SpareAddressUse = keyof typeof FIRST_OFFSET;
 
-export function spareAddress(network: Network, instrument: Instrument, offset: number): string {
+export function spareAddress(
+	network: Network,
+	instrument: SpareAddressUse,
+	offset: number,
+): string {
 	const start = new Address4(spareBlock(network)).bigInt();
 	return Address4.fromBigInt(start + BigInt(FIRST_OFFSET[instrument] + offset)).correctForm();
 }

@@ -2,7 +2,13 @@
 import type {HostConfig} from 'dockerode';
 import {RingproofError} from '../../core/errors.ts';
 import {ownPlace} from '../../core/files/own.ts';
-import {dockerInfo, hasSecurityOption, isRootless, messageOf, type DockerClient} from './client.ts';
+import {
+	dockerInfo,
+	hasSecurityOption,
+	isRootless,
+	bareErrorMessage,
+	type DockerClient,
+} from './client.ts';
 import {CPU_LATENCY, deviceRight, FUSE, hostProcesses, TUN} from './containers.ts';
 import {oneOffSpec, runOneOff} from './one-off.ts';
 import {PRINT_LABEL} from './refused-signals.ts';
@@ -97,7 +103,7 @@ async function outputWith(
 			NetworkDisabled: false,
 		});
 	} catch (error) {
-		const others = devices.filter(device => !messageOf(error).includes(device));
+		const others = devices.filter(device => !bareErrorMessage(error).includes(device));
 		if (error instanceof RingproofError && others.length < devices.length) {
 			return outputWith(client, container, others);
 		}

@@ -18,7 +18,7 @@ import type {PanelClient} from './panel/panel-client.ts';
 /** The interval at which Docker is pinged. */
 const PING_INTERVAL_MS = 5000;
 
-export type Watch = {readonly stop: () => void};
+export type LabWatch = {readonly stop: () => void};
 
 export type WatchOptions = {
 	readonly run: string;
@@ -30,7 +30,7 @@ export type WatchOptions = {
 export async function watchContainers(
 	client: DockerClient,
 	{run, nodes, journal, panel}: WatchOptions,
-): Promise<Watch> {
+): Promise<LabWatch> {
 	const events = await client.getEvents({
 		filters: {
 			type: ['container'],

@@ -59,14 +59,19 @@ export const DAEMON_WORDS = [
 	'overlay',
 ] as const;
 
-export type DaemonRequest = {
+export type DaemonFaultRequest = {
 	readonly network: Network;
 	readonly targets: readonly Target[];
 	readonly daemon: (typeof DAEMON_WORDS)[number];
 	readonly action: Action;
 };
 
-export function onEachDaemon({network, targets, daemon, action}: DaemonRequest): readonly Effect[] {
+export function onEachDaemon({
+	network,
+	targets,
+	daemon,
+	action,
+}: DaemonFaultRequest): readonly Effect[] {
 	return targets.flatMap(target => {
 		const effects = target.devices.flatMap(device =>
 			daemonsOf(network, {target, device, daemon}).map(name => ({
@@ -85,7 +90,7 @@ export function onEachDaemon({network, targets, daemon, action}: DaemonRequest):
 
 function daemonsOf(
 	network: Network,
-	asked: {target: Target; device: DeviceId; daemon: DaemonRequest['daemon']},
+	asked: {target: Target; device: DeviceId; daemon: DaemonFaultRequest['daemon']},
 ): readonly DaemonName[] {
 	const {target, device, daemon} = asked;
 	if (daemon === 'overlay') {

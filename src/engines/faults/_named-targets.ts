@@ -9,7 +9,7 @@ import type {Target, TargetKind} from './_target.types.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
 
 /** The words before the colon in a selector. An uplink is a cable that ends at a provider, a gateway a server that forwards. */
-export const NAMED_KINDS = [
+export const NAMED_TARGET_KINDS = [
 	'node',
 	'gateway',
 	'controller',
@@ -23,7 +23,7 @@ export const NAMED_KINDS = [
 	'container',
 ] as const;
 
-export type NamedTargetKind = (typeof NAMED_KINDS)[number];
+export type NamedTargetKind = (typeof NAMED_TARGET_KINDS)[number];
 
 /** All targets of one kind, in the design's order. */
 export function targetsOfKind(

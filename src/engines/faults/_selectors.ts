@@ -18,7 +18,7 @@ import {memberIds} from '../../model/network/queries/lookup.ts';
 import {cablesBeneathLinks} from '../../model/network/queries/ports-beneath.ts';
 import type {ContainerOnNode} from '../interface/containers.ts';
 import {containersNamed, containerTarget} from './_containers.ts';
-import {NAMED_KINDS, type NamedTargetKind, targetsOfKind} from './_named-targets.ts';
+import {NAMED_TARGET_KINDS, type NamedTargetKind, targetsOfKind} from './_named-targets.ts';
 import {ROLES} from './_roles.ts';
 import type {Target} from './_target.types.ts';
 
@@ -31,7 +31,7 @@ const REPORTED_KINDS: Readonly<Record<string, NamedTargetKind>> = {
 	'overlay-server': 'overlay',
 };
 
-const KINDS = [...NAMED_KINDS, ...Object.keys(REPORTED_KINDS)].join('|');
+const KINDS = [...NAMED_TARGET_KINDS, ...Object.keys(REPORTED_KINDS)].join('|');
 
 const BARE_NAME = /^(?!any-one-)[A-Za-z0-9][A-Za-z0-9._-]*$/;
 
@@ -81,8 +81,8 @@ export function isNamedSelector(text: string): boolean {
 /** Every form of a selector, for error messages and the reference. */
 export function selectorForms(): readonly string[] {
 	return [
-		...NAMED_KINDS.map(kind => `${kind}:NAME`),
-		...NAMED_KINDS.flatMap(kind => [`each:${kind}`, `all:${kind}`, `${ANY_ONE}${kind}`]),
+		...NAMED_TARGET_KINDS.map(kind => `${kind}:NAME`),
+		...NAMED_TARGET_KINDS.flatMap(kind => [`each:${kind}`, `all:${kind}`, `${ANY_ONE}${kind}`]),
 		'ring:NUMBER',
 		...Object.keys(ROLES),
 	];
@@ -181,7 +181,7 @@ function parsePair(word: string, name: string): Parsed | undefined {
 function namedKind(word: string): NamedTargetKind | undefined {
 	return Object.hasOwn(REPORTED_KINDS, word)
 		? REPORTED_KINDS[word]
-		: NAMED_KINDS.find(kind => kind === word);
+		: NAMED_TARGET_KINDS.find(kind => kind === word);
 }
 
 /** Expands a range such as `vm1..3` into names. Throws `wrong-range`. */

@@ -13,7 +13,7 @@ import {unorderedPairs} from '../../core/lists.ts';
 import type {Cable, Network} from '../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../model/network/queries/lookup.ts';
 import {mlagState, switchGroups} from '../../model/network/queries/mlag.ts';
-import {exchangeMessages, memberReach} from '../../model/network/queries/reach.ts';
+import {canExchangeMessages, memberReach} from '../../model/network/queries/reach.ts';
 import {type Removal, removal} from '../../model/network/queries/removal.ts';
 
 /** The most assignments that are tried. That is enough to search a network of 14 switches completely. */
@@ -110,7 +110,7 @@ function withoutNeedless(wanted: Separation, cuts: readonly CableId[]): readonly
 		// through.
 		const isJoined = (pair: readonly [DeviceId, DeviceId]): boolean =>
 			wanted.networks === 'corosync' && before.get(pair[0])?.has(pair[1]) === true
-				? cases.some(gone => exchangeMessages(network, pair, gone))
+				? cases.some(gone => canExchangeMessages(network, pair, gone))
 				: isConnected(network, pair, cut.cables);
 		const {a, b} = cableOf(network, cable);
 		const likeliest = across.filter(pair => pair.includes(a.device) || pair.includes(b.device));

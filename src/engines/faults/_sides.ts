@@ -5,10 +5,10 @@ import {slowerLacpRate} from '../../model/network/bond-timing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {cableOf, deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
 import {plugsBeneath} from '../../model/network/queries/ports-beneath.ts';
-import {exchangeMessages} from '../../model/network/queries/reach.ts';
+import {canExchangeMessages} from '../../model/network/queries/reach.ts';
 import {NOTHING_REMOVED, removal} from '../../model/network/queries/removal.ts';
 import type {Effect} from '../interface/effect.types.ts';
-import {addressesOf} from '../interface/effective.ts';
+import {deviceAddressesOf} from '../interface/effective.ts';
 import {cuts} from './_effects.ts';
 import {acrossGroups, findSeparation, type Separation, unplugs} from './_separation.ts';
 
@@ -68,7 +68,8 @@ function breaksUpSide(
 			.flatMap(group => unorderedPairs(group))
 			.some(
 				pair =>
-					!exchangeMessages(network, pair, cut) && exchangeMessages(network, pair, NOTHING_REMOVED),
+					!canExchangeMessages(network, pair, cut) &&
+					canExchangeMessages(network, pair, NOTHING_REMOVED),
 			)
 	);
 }
@@ -101,7 +102,8 @@ export function partsOthers(wanted: Separation, cables: readonly CableId[]): boo
 		.some(
 			pair =>
 				networks === 'all' ||
-				(exchangeMessages(network, pair, NOTHING_REMOVED) && !exchangeMessages(network, pair, cut)),
+				(canExchangeMessages(network, pair, NOTHING_REMOVED) &&
+					!canExchangeMessages(network, pair, cut)),
 		);
 }
 
@@ -122,7 +124,7 @@ export function firewallRules({network, groups, networks}: Separation): readonly
 	const addressesBetween = (servers: readonly DeviceId[]): string[] =>
 		networks === 'corosync' && servers.every(server => members.includes(server))
 			? ringEnds.filter(({device}) => servers.includes(device)).map(({address}) => address)
-			: servers.flatMap(server => addressesOf(network, server));
+			: servers.flatMap(server => deviceAddressesOf(network, server));
 	return acrossGroups(groups).map(servers => ({
 		kind: 'drop',
 		servers,

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 
-import {whole} from '../../core/fields.ts';
-import {durationMs} from '../../core/quantity-schemas.ts';
+import {wholeNumber} from '../../core/fields.ts';
+import {durationMsSchema} from '../../core/quantity-schemas.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {cuts} from './_effects.ts';
 import {defineFault, Mistake} from './_fault.ts';
@@ -17,9 +17,9 @@ export const cableFlap = defineFault({
 		'A link goes down and comes back, again and again, as with a loose plug or a dying transceiver. With `for`, it flaps for that long.',
 	accepts: ['cable'],
 	params: z.strictObject({
-		down: durationMs('How long the link is down each time.').prefault('2s'),
-		up: durationMs('How long it works in between.').prefault('2s'),
-		times: whole('How often it goes down, unless the step has `for`.', {
+		down: durationMsSchema('How long the link is down each time.').prefault('2s'),
+		up: durationMsSchema('How long it works in between.').prefault('2s'),
+		times: wholeNumber('How often it goes down, unless the step has `for`.', {
 			min: 1,
 			max: 1000,
 		}).prefault(5),

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 
-import {durationMs} from '../../core/quantity-schemas.ts';
+import {durationMsSchema} from '../../core/quantity-schemas.ts';
 import {DAEMON_WORDS, onEachDaemon} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 
@@ -12,7 +12,7 @@ export const daemonRestart = defineFault({
 	params: z.strictObject({
 		daemon: z.enum(DAEMON_WORDS),
 		graceful: z.boolean().default(true).describe('false: killed instead of asked to end.'),
-		downFor: durationMs('How long it is down. Default: 1s.').prefault('1s'),
+		downFor: durationMsSchema('How long it is down. Default: 1s.').prefault('1s'),
 	}),
 	start: ({network, targets, params: {daemon, graceful}}) =>
 		onEachDaemon({network, targets, daemon, action: graceful ? 'stop' : 'kill'}),

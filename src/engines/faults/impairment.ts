@@ -1,6 +1,6 @@
 import * as z from 'zod';
 
-import {whole} from '../../core/fields.ts';
+import {wholeNumber} from '../../core/fields.ts';
 import {lineDelayMs, lineQueueBytes, lineRateBps, share} from '../../core/quantity-schemas.ts';
 import {formatRateBps} from '../../core/quantity-text.ts';
 import {formatDurationMs} from '../../core/units.ts';
@@ -34,7 +34,10 @@ const params = z.strictObject({
 	corrupt: share('Frames with a flipped bit.').optional(),
 	rate: lineRateBps('Bandwidth.').optional(),
 	queue: lineQueueBytes('The byte queue in front of a limited rate.').optional(),
-	mtu: whole('Bytes of a layer-3 packet; larger ones vanish.', {min: 576, max: 65_535}).optional(),
+	mtu: wholeNumber('Bytes of a layer-3 packet; larger ones vanish.', {
+		min: 576,
+		max: 65_535,
+	}).optional(),
 	direction: directionSchema,
 });
 

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 
-import {whole} from '../../core/fields.ts';
+import {wholeNumber} from '../../core/fields.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 
@@ -12,7 +12,7 @@ export const interfaceMtu = defineFault({
 	accepts: ['node'],
 	params: z.strictObject({
 		interface: z.string().min(1).max(15).describe('Its name, such as `eth1`.'),
-		mtu: whole('In bytes, at most the design’s.', {min: 576, max: 65_535}),
+		mtu: wholeNumber('In bytes, at most the design’s.', {min: 576, max: 65_535}),
 	}),
 	start: ({network, targets, params: {interface: port, mtu: mtuBytes}}) =>
 		targets

@@ -3,7 +3,7 @@ import * as z from 'zod';
 
 import {TRAFFIC_KINDS} from '../../model/network/traffic.types.ts';
 import {possibleGuestPorts} from '../../model/workload/traffic/flows.ts';
-import {loadsOf} from '../../model/workload/traffic/loads.ts';
+import {listTrafficLoads} from '../../model/workload/traffic/loads.ts';
 import {linksInUse, slowest, worstRoundTrip} from '../../model/workload/traffic/round-trips.ts';
 import {defineFault, NotModelled, notRealisable} from './_fault.ts';
 
@@ -27,7 +27,7 @@ export const load = defineFault({
 	params,
 	start({network, targets, params: {traffic}}) {
 		const nodes = new Set(targets.flatMap(({devices}) => devices));
-		const loads = loadsOf(network)
+		const loads = listTrafficLoads(network)
 			.filter(({kind}) => traffic === 'worst' || kind === traffic)
 			.filter(({node}) => node === null || nodes.has(node))
 			.map(source => ({

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 
-import {durationMs} from '../../core/quantity-schemas.ts';
+import {durationMsSchema} from '../../core/quantity-schemas.ts';
 import {onEachDevice} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 
@@ -11,7 +11,7 @@ export const nodeRestart = defineFault({
 	accepts: ['node', 'group'],
 	params: z.strictObject({
 		graceful: z.boolean().default(true).describe('false: a power loss instead of a shutdown.'),
-		downFor: durationMs(
+		downFor: durationMsSchema(
 			'From the shutdown until its daemons start. Default: the design’s `times.serverBoot`, or 1min.',
 		).optional(),
 	}),

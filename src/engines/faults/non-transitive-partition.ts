@@ -5,11 +5,11 @@ import {unorderedPairs} from '../../core/lists.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {pathTo} from '../../model/network/queries/path.ts';
-import {exchangeMessages} from '../../model/network/queries/reach.ts';
+import {canExchangeMessages} from '../../model/network/queries/reach.ts';
 import {NOTHING_REMOVED, removal, type Removal} from '../../model/network/queries/removal.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
 import type {Effect} from '../interface/effect.types.ts';
-import {addressesOf} from '../interface/effective.ts';
+import {deviceAddressesOf} from '../interface/effective.ts';
 import {cuts} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 import {linkLossSchema, networksSchema} from './_params.ts';
@@ -61,8 +61,10 @@ function areInContact(
 ): boolean {
 	const [from, to] = pair;
 	return pair.every(server => memberIds(network).includes(server))
-		? exchangeMessages(network, pair, cut)
-		: addressesOf(network, to).some(address => pathTo(network, {from, address}, cut) !== null);
+		? canExchangeMessages(network, pair, cut)
+		: deviceAddressesOf(network, to).some(
+				address => pathTo(network, {from, address}, cut) !== null,
+			);
 }
 
 export const nonTransitivePartition = defineFault({

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 
-import {whole} from '../../core/fields.ts';
+import {wholeNumber} from '../../core/fields.ts';
 import {defineFault} from './_fault.ts';
 
 export const portBlock = defineFault({
@@ -11,7 +11,7 @@ export const portBlock = defineFault({
 		'The simulator knows only the ports of corosync’s knet links; any other needs the live lab.',
 	accepts: ['node', 'group'],
 	params: z.strictObject({
-		port: whole('The port on which the service listens.', {min: 1, max: 65_535}),
+		port: wholeNumber('The port on which the service listens.', {min: 1, max: 65_535}),
 		protocol: z
 			.enum(['tcp', 'udp', 'both'])
 			.default('both')

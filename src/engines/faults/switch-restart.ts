@@ -1,6 +1,6 @@
 import * as z from 'zod';
 
-import {durationMs} from '../../core/quantity-schemas.ts';
+import {durationMsSchema} from '../../core/quantity-schemas.ts';
 import {switchGroups} from '../../model/network/queries/mlag.ts';
 import {onEachDevice} from './_effects.ts';
 import {defineFault} from './_fault.ts';
@@ -12,7 +12,7 @@ export const switchRestart = defineFault({
 		'A switch reboots and loses its learned state, as after an update. The switches of a stack restart together.',
 	accepts: ['switch'],
 	params: z.strictObject({
-		downFor: durationMs(
+		downFor: durationMsSchema(
 			'How long it does not forward. Default: the design’s `times.switchBoot`, or 3min.',
 		).optional(),
 	}),

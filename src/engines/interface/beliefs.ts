@@ -29,14 +29,14 @@ export function followBeliefs(nodes: readonly DeviceId[]): {
 	const beliefs = new Map(nodes.map(node => [node, DOWN]));
 	let next = 0;
 	const see = (event: Happening): ReadonlyMap<DeviceId, Belief> => {
-		const about = subjectOf(event);
+		const about = beliefSubjectOf(event);
 		if (about === null) {
 			return beliefs;
 		}
 		for (const node of about === 'everybody' ? nodes : [about]) {
 			const belief = beliefs.get(node);
 			if (belief !== undefined) {
-				beliefs.set(node, believe(belief, event, node));
+				beliefs.set(node, applyToBelief(belief, event, node));
 			}
 		}
 		return beliefs;
@@ -52,7 +52,7 @@ export function followBeliefs(nodes: readonly DeviceId[]): {
 }
 
 /** Whether every node runs in one quorate membership of all of them. */
-export function isWhole(beliefs: ReadonlyMap<DeviceId, Belief>): boolean {
+export function isClusterHealthy(beliefs: ReadonlyMap<DeviceId, Belief>): boolean {
 	// This runs after every event, and the first node usually decides it, so the loop returns early.
 	for (const belief of beliefs.values()) {
 		if (!isQuorate(belief) || belief.members.length !== beliefs.size) {
@@ -63,7 +63,7 @@ export function isWhole(beliefs: ReadonlyMap<DeviceId, Belief>): boolean {
 }
 
 /** The node whose belief an event may change, or `null` for none. */
-export function subjectOf(event: Happening): DeviceId | 'everybody' | null {
+export function beliefSubjectOf(event: Happening): DeviceId | 'everybody' | null {
 	if (event.kind === 'probe') {
 		return event.result.kind === 'quorum' ? 'everybody' : null;
 	}
@@ -71,7 +71,7 @@ export function subjectOf(event: Happening): DeviceId | 'everybody' | null {
 }
 
 /** Returns the node's belief after an event. It returns the same object if the event does not concern the node. */
-export function believe(belief: Belief, event: Happening, node: DeviceId): Belief {
+export function applyToBelief(belief: Belief, event: Happening, node: DeviceId): Belief {
 	if (event.kind === 'probe') {
 		return event.result.kind === 'quorum' ? afterProbe(belief, event.result.nodes, node) : belief;
 	}

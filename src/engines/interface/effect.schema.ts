@@ -5,7 +5,7 @@ import {DISK_SERVERS, type DiskServer} from '../../model/network/queries/disk-se
 import {type Flow, TRAFFIC_KINDS} from '../../model/network/traffic.types.ts';
 import type {StorageName} from '../../model/network/workload.types.ts';
 import {NAMED_KINDS} from '../../model/workload/storage/kind.ts';
-import {cableSchema, countSchema, deviceSchema, ratioSchema} from './parts.schema.ts';
+import {cableIdSchema, countSchema, deviceSchema, ratioSchema} from './parts.schema.ts';
 
 /**
  * The name of a daemon on a server. Daemons that exist once for each overlay, virtual IP or store are named
@@ -87,7 +87,7 @@ export const effectSchema = z.discriminatedUnion('kind', [
 	/** The cable drops all frames. With `silent` the link stays up, and with `no-carrier` both ends see it go down. */
 	z.object({
 		kind: z.literal('cut'),
-		cable: cableSchema,
+		cable: cableIdSchema,
 		direction: directionSchema,
 		mode: z.enum(['silent', 'no-carrier']),
 		/** The cable is cut because this interface was taken down, which also removes its routes. */
@@ -96,7 +96,7 @@ export const effectSchema = z.discriminatedUnion('kind', [
 	/** The named settings are in force instead of the design's; others keep their value. */
 	z.object({
 		kind: z.literal('impair'),
-		cable: cableSchema,
+		cable: cableIdSchema,
 		direction: directionSchema,
 		settings: settingsSchema,
 		/**
@@ -117,7 +117,7 @@ export const effectSchema = z.discriminatedUnion('kind', [
 		lacksGuests: z.literal(true).optional(),
 	}),
 	/** Two cables are swapped at one machine, so that each of the two NICs is on the other's network. */
-	z.object({kind: z.literal('swap'), cables: z.tuple([cableSchema, cableSchema])}),
+	z.object({kind: z.literal('swap'), cables: z.tuple([cableIdSchema, cableIdSchema])}),
 	/** No multicast passes the cables and the taps of a device. With `overlay`, that is so only for its tap of this overlay. */
 	z.object({
 		kind: z.literal('block-multicast'),

@@ -4,4 +4,4 @@ import type {DaemonName, effectSchema} from './effect.schema.ts';
 
 export type {DaemonName};
 export type Effect = Inferred<typeof effectSchema>;
-export type Direction = Extract<Effect, {kind: 'cut'}>['direction'];
+export type EffectDirection = Extract<Effect, {kind: 'cut'}>['direction'];

@@ -30,7 +30,7 @@ import {
 import type {Flow} from '../../model/network/traffic.types.ts';
 import {queueMs} from '../../model/workload/traffic/share.ts';
 import type {ContainerOnNode} from './containers.ts';
-import type {DaemonName, Direction, Effect} from './effect.types.ts';
+import type {DaemonName, EffectDirection, Effect} from './effect.types.ts';
 
 /** What one direction of a cable does to frames now. `cut` frames vanish without a trace. */
 export type WireState = Impairment & {readonly cut: boolean};
@@ -92,7 +92,10 @@ function suspendable(network: Network, effects: readonly Effect[]): readonly Cab
 	const cut = effects.flatMap(effect =>
 		effect.kind === 'cut' ? cableOf(network, effect.cable) : [],
 	);
-	const hit = new Set([...devicesOf(effects), ...cut.flatMap(({a, b}) => [a.device, b.device])]);
+	const hit = new Set([
+		...devicesWithPowerEffects(effects),
+		...cut.flatMap(({a, b}) => [a.device, b.device]),
+	]);
 	return switchGroups(network)
 		.filter(({keepalive, members}) => keepalive && members.some(member => hit.has(member)))
 		.flatMap(group => suspendedBy(network, group, group.members));
@@ -156,7 +159,7 @@ export function droppedAddresses(
 	device: DeviceId,
 	active: readonly Effect[],
 ): readonly string[] {
-	const deviceAddresses = new Set(addressesOf(network, device));
+	const deviceAddresses = new Set(deviceAddressesOf(network, device));
 	return active
 		.flatMap(effect =>
 			effect.kind === 'drop' && effect.servers.includes(device) ? effect.addresses : [],
@@ -164,7 +167,7 @@ export function droppedAddresses(
 		.filter(address => !deviceAddresses.has(address));
 }
 
-export const addressesOf = (network: Network, device: DeviceId): readonly string[] =>
+export const deviceAddressesOf = (network: Network, device: DeviceId): readonly string[] =>
 	deviceOf(network, device).ports.flatMap(({addresses}) => addresses.map(({address}) => address));
 
 /** The ports that a server's firewall blocks, oldest first. */
@@ -224,7 +227,7 @@ export function effectiveContainer(
 
 type WireOptions = {
 	readonly cableEffects: readonly Effect[];
-	readonly direction: Exclude<Direction, 'both'>;
+	readonly direction: Exclude<EffectDirection, 'both'>;
 	readonly blocksMulticast: boolean;
 };
 
@@ -314,7 +317,7 @@ function worst(actions: readonly ('kill' | 'stop' | 'reboot' | 'freeze')[]): Run
 }
 
 /** The devices whose power these effects touch, each once. */
-export function devicesOf(effects: readonly Effect[]): readonly DeviceId[] {
+export function devicesWithPowerEffects(effects: readonly Effect[]): readonly DeviceId[] {
 	return [...new Set(effects.filter(isOfPower).map(effect => effect.device))];
 }
 

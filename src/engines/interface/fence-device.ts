@@ -27,7 +27,7 @@ export function confirmationMs(network: Network, fencing: Fencing): number {
 	return fencing.agent === null ? 0 : times[fencing.agent];
 }
 
-export type Trouble = {
+export type FenceObstacles = {
 	/** Devices without power. */
 	readonly off: readonly DeviceId[];
 	readonly active: readonly Effect[];
@@ -37,7 +37,7 @@ export type Trouble = {
 export function fencersNow(
 	network: Network,
 	target: DeviceId,
-	{off, active}: Trouble,
+	{off, active}: FenceObstacles,
 ): readonly DeviceId[] {
 	if (fenceDeviceOf(network.cluster, target)?.sharesPower === true && hasNoFeed(target, active)) {
 		return [];

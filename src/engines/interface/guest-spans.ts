@@ -4,7 +4,7 @@ import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {ScenarioRun} from './run.types.ts';
-import {inOrder, type Span} from './timeline.ts';
+import {inTimeOrder, type Span} from './timeline.ts';
 import {followWorkload, holderKey, type WorkloadState} from './workload-state.ts';
 
 type History = Pick<ScenarioRun, 'events'>;
@@ -40,7 +40,7 @@ export function heldSpans({events}: History, kind: HeldKind, name: string): read
 type Draft = {nodes: readonly DeviceId[]; sinceMs: number; readonly spans: Held[]};
 
 const folded = memoize((history: ScenarioRun['events']) => {
-	const events = inOrder(history);
+	const events = inTimeOrder(history);
 	const drafts = new Map<string, Draft>();
 	const draftOf = (of: string): Draft => {
 		let draft = drafts.get(of);

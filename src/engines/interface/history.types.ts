@@ -10,6 +10,6 @@ export type Happening = Untimed<HistoryEvent>;
 type Untimed<Event> = Event extends unknown ? Omit<Event, 'seq' | 'atMs'> : never;
 
 export type StoreState = Extract<Happening, {kind: 'storage'}>['state'];
-export type Phase = Extract<Happening, {kind: 'phase'}>['phase'];
+export type RunPhase = Extract<Happening, {kind: 'phase'}>['phase'];
 
 export type FaultEvent = Extract<HistoryEvent, {kind: 'fault'}>;

@@ -27,7 +27,7 @@ export function migratingGuests({holders}: WorkloadState): readonly string[] {
 }
 
 /** The cables and devices that a migration has to get around. A node that is to shut down still sends its guests away. */
-export const removalUnder = memoize((effects: readonly Effect[]) =>
+export const removalForMigration = memoize((effects: readonly Effect[]) =>
 	removal({
 		cables: effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])),
 		devices: effects.flatMap(effect =>

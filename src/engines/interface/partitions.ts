@@ -6,7 +6,7 @@ import {memberIds} from '../../model/network/queries/lookup.ts';
 import {followBeliefs, isQuorate} from './beliefs.ts';
 import type {HistoryEvent} from './history.types.ts';
 import {disjointGroups} from './quorum-time.ts';
-import {inOrder} from './timeline.ts';
+import {inTimeOrder} from './timeline.ts';
 
 export type Partition = {readonly nodes: readonly DeviceId[]; readonly quorate: boolean};
 
@@ -18,7 +18,7 @@ export function partitionsAfter(
 	network: Network,
 	history: readonly HistoryEvent[],
 ): readonly Partition[] {
-	const beliefs = followBeliefs(memberIds(network)).read(inOrder(history));
+	const beliefs = followBeliefs(memberIds(network)).read(inTimeOrder(history));
 	const running = [...beliefs]
 		.filter(([, {state}]) => state === 'running')
 		.map(([node, belief]) => ({node, members: belief.members, quorate: isQuorate(belief)}));

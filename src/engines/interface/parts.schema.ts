@@ -4,7 +4,7 @@ import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 import {cableId, deviceId, NAME_PATTERN} from '../../core/ids.ts';
 
 export const deviceSchema = z.string().regex(NAME_PATTERN).transform(deviceId);
-export const cableSchema = z.string().regex(NAME_PATTERN).transform(cableId);
+export const cableIdSchema = z.string().regex(NAME_PATTERN).transform(cableId);
 export const countSchema = z.int().nonnegative();
 export const ratioSchema = z.number().min(0).max(1);
 export const membersSchema = z.array(z.int()).max(1024);

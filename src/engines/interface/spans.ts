@@ -8,7 +8,7 @@ export function longestMsOf(spans: readonly Span[]): number {
 }
 
 /** Sorts the spans, and merges those that touch or overlap. */
-export function union(spans: readonly Span[]): readonly Span[] {
+export function mergeSpans(spans: readonly Span[]): readonly Span[] {
 	if (spans.length === 0) {
 		return spans;
 	}

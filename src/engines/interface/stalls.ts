@@ -2,8 +2,8 @@
 import {isQuorate} from './beliefs.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {ScenarioRun} from './run.types.ts';
-import {complement, lengthOf, union} from './spans.ts';
-import {inOrder, runTimeline, type Span} from './timeline.ts';
+import {complement, lengthOf, mergeSpans} from './spans.ts';
+import {inTimeOrder, runTimeline, type Span} from './timeline.ts';
 
 /**
  * Returns the longest stall. Members of a broken ring report quorum until the next membership, which is a token
@@ -18,9 +18,9 @@ export function longestStall(
 	const broken = brokenRings(network, run);
 	const working = nodes.flatMap(({node, spans}) => {
 		const inquorate = spans.filter(span => !isQuorate(span));
-		return complement(union([...inquorate, ...(broken.get(node) ?? [])]), within);
+		return complement(mergeSpans([...inquorate, ...(broken.get(node) ?? [])]), within);
 	});
-	return complement(union(working), within).reduce(
+	return complement(mergeSpans(working), within).reduce(
 		(longest, span) => (lengthOf(span) > lengthOf(longest) ? span : longest),
 		{fromMs: within.fromMs, toMs: within.fromMs},
 	);
@@ -48,7 +48,7 @@ function brokenRings(
 			},
 		]),
 	);
-	for (const event of inOrder(run.events)) {
+	for (const event of inTimeOrder(run.events)) {
 		const nodeRing = 'node' in event ? rings.get(event.node) : undefined;
 		if (nodeRing !== undefined && event.kind === 'membership') {
 			nodeRing.spans.push({fromMs: nodeRing.brokenMs, toMs: event.atMs});

@@ -4,7 +4,7 @@
  */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
-import {followBeliefs, subjectOf} from './beliefs.ts';
+import {followBeliefs, beliefSubjectOf} from './beliefs.ts';
 import type {Happening, HistoryEvent} from './history.types.ts';
 
 /** A round is a token and a consensus timeout. One failure takes less than one round after the lost token, and a second failure meanwhile less than two. */
@@ -65,6 +65,6 @@ function endsForming(event: Happening): DeviceId | null {
 		(event.kind === 'quorum' && event.isStuck === true) ||
 		(event.kind === 'device' && event.state !== 'running') ||
 		(event.kind === 'daemon' && event.daemon === 'corosync' && event.state !== 'thawed');
-	const node = ends ? subjectOf(event) : null;
+	const node = ends ? beliefSubjectOf(event) : null;
 	return node === 'everybody' ? null : node;
 }

@@ -4,9 +4,9 @@
  */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {type Belief, DOWN, believe, sameBelief, subjectOf} from './beliefs.ts';
+import {type Belief, DOWN, applyToBelief, sameBelief, beliefSubjectOf} from './beliefs.ts';
 import type {Effect} from './effect.types.ts';
-import type {HistoryEvent, Phase} from './history.types.ts';
+import type {HistoryEvent, RunPhase} from './history.types.ts';
 import type {ScenarioRun} from './run.types.ts';
 import {memoize} from '../../core/memoize.ts';
 
@@ -44,7 +44,7 @@ type Events = readonly HistoryEvent[];
 
 /** A cache of timelines, because every check asks for the same few. */
 const timelinesOf = memoize((network: Network) =>
-	memoize((events: Events) => foldRun(network, inOrder(events))),
+	memoize((events: Events) => foldRun(network, inTimeOrder(events))),
 );
 
 /** Returns the timeline of a finished run. An empty history gives one of no length. */
@@ -84,7 +84,7 @@ function eventsBySubject(
 ): ReadonlyMap<DeviceId, Events> {
 	const lists = new Map(nodes.map(node => [node, new Array<HistoryEvent>()]));
 	for (const event of events) {
-		const about = subjectOf(event);
+		const about = beliefSubjectOf(event);
 		if (about === 'everybody') {
 			lists.forEach(list => list.push(event));
 		} else if (about !== null) {
@@ -95,12 +95,12 @@ function eventsBySubject(
 }
 
 /** Sorts events by time. They can be out of order, because a daemon's log may be read late. */
-export function inOrder(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
+export function inTimeOrder(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
 	return events.toSorted((a, b) => a.atMs - b.atMs || a.seq - b.seq);
 }
 
 /** Splits events at a phase's begin and end. It goes by their order, because simulated events can share a timestamp. */
-export function aroundPhase(events: Events, phase: Phase) {
+export function aroundPhase(events: Events, phase: RunPhase) {
 	const indexOf = (state: string): number => {
 		const index = events.findIndex(
 			event => event.kind === 'phase' && event.phase === phase && event.state === state,
@@ -166,7 +166,7 @@ function beliefSpans(
 	let belief = beliefAtBegin(events, node);
 	let sinceMs = fromMs;
 	for (const event of events) {
-		const next = believe(belief, event, node);
+		const next = applyToBelief(belief, event, node);
 		if (!sameBelief(next, belief)) {
 			if (event.atMs > sinceMs) {
 				spans.push({fromMs: sinceMs, toMs: event.atMs, ...belief});
@@ -184,9 +184,9 @@ function beliefSpans(
 function beliefAtBegin(events: readonly HistoryEvent[], node: DeviceId): Belief {
 	for (const event of events) {
 		if (event.kind === 'probe' && event.result.kind === 'quorum') {
-			return believe(DOWN, event, node);
+			return applyToBelief(DOWN, event, node);
 		}
-		if (believe(DOWN, event, node) !== DOWN) {
+		if (applyToBelief(DOWN, event, node) !== DOWN) {
 			return DOWN;
 		}
 	}

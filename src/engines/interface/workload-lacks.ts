@@ -6,7 +6,7 @@ import type {Lack} from './engine.types.ts';
 
 const REMEDY = 'Checks about it rest on the design, not on observation.';
 
-export function workloadLacks(network: Network): readonly Lack[] {
+export function listUnsupportedWorkload(network: Network): readonly Lack[] {
 	const {workload} = network;
 	const {sanlock} = workload;
 	const part = (what: string, why: string): Lack => ({what, why, remedy: REMEDY, isPartial: true});

@@ -182,7 +182,7 @@ export function retell({stores, holders, reached}: WorkloadState): readonly Happ
 }
 
 /** Whether storage, addresses and leases are all up. The stores named in `unwatched` are ignored. */
-export function isWorkloadWhole(
+export function isWorkloadHealthy(
 	network: Network,
 	state: WorkloadState,
 	unwatched: readonly string[] = [],
@@ -198,7 +198,7 @@ export function degradedParts(network: Network, state: WorkloadState): readonly 
 		...(leasedDisk(workload)?.guests.map(({name}) => `lease:${name}`) ?? []),
 	];
 	return [
-		...storesOf(network)
+		...sharedStoresOf(network)
 			.filter(store => !isStoreUp(network, store, state))
 			.map(({store}) => store),
 		...exclusiveResources.filter(resource => state.holders.get(resource)?.size !== 1),
@@ -284,7 +284,7 @@ type Store = {
 };
 
 /** Lists the shared stores. sanlock's lockspace counts as one. */
-export function storesOf(network: Pick<Network, 'workload'>): readonly Store[] {
+export function sharedStoresOf(network: Pick<Network, 'workload'>): readonly Store[] {
 	return storesIn(network.workload);
 }
 

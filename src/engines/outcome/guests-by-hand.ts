@@ -5,18 +5,18 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {guestNamed} from '../../model/network/queries/moved-guests.ts';
-import {migrationPairs, type Move} from '../../model/workload/traffic/networks.ts';
+import {migrationPairs, type GuestMove} from '../../model/workload/traffic/networks.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {stoppedGuests} from '../interface/guests-by-hand.ts';
 import type {Happening} from '../interface/history.types.ts';
-import {type Broken, type Reach, sshPaths} from './tcp-paths.ts';
+import {type BrokenParts, type TcpReach, sshPaths} from './tcp-paths.ts';
 
 export type GuestsByHand = {
 	readonly stopped: ReadonlySet<string>;
 	/** Guests outside HA that are not on their own server. */
 	readonly hosts: ReadonlyMap<string, DeviceId>;
 	/** The migrations that were tried in the step which led to this state. */
-	readonly moves?: readonly (Move & {readonly reach: Reach})[];
+	readonly moves?: readonly (GuestMove & {readonly reach: TcpReach})[];
 };
 
 /** Gives the same object until something changes. A migration needs both of its servers and a path; otherwise the guest stays. */
@@ -24,7 +24,7 @@ export function followGuestsByHand(network: Network): (event: Happening) => Gues
 	const faults = new Map<string, readonly Effect[]>();
 	const idle = new Set<DeviceId>();
 	let state: GuestsByHand = {stopped: new Set(), hosts: new Map()};
-	const movesOf = (effects: readonly Effect[], isStart: boolean): readonly Move[] =>
+	const movesOf = (effects: readonly Effect[], isStart: boolean): readonly GuestMove[] =>
 		effects
 			.filter(effect => effect.kind === 'guests-moved')
 			.flatMap(({guests, to}) =>
@@ -65,7 +65,7 @@ export function followGuestsByHand(network: Network): (event: Happening) => Gues
 	};
 }
 
-function reachOf(network: Network, move: Move, broken: Broken): Reach {
+function reachOf(network: Network, move: GuestMove, broken: BrokenParts): TcpReach {
 	const all = migrationPairs(network, move).map(pair =>
 		pair === null ? 'no' : sshPaths(network, broken).reach(pair, new Set()),
 	);

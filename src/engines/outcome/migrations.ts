@@ -3,14 +3,14 @@ import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {guestNamed} from '../../model/network/queries/moved-guests.ts';
 import {migrationsMs} from '../../model/workload/traffic/migration-rates.ts';
-import type {Move} from '../../model/workload/traffic/networks.ts';
-import {migratingGuest, removalUnder} from '../interface/migrations.ts';
+import type {GuestMove} from '../../model/workload/traffic/networks.ts';
+import {migratingGuest, removalForMigration} from '../interface/migrations.ts';
 import type {ScenarioRun} from '../interface/run.types.ts';
-import {inOrder, runTimeline, type Span} from '../interface/timeline.ts';
+import {inTimeOrder, runTimeline, type Span} from '../interface/timeline.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {followGuestsByHand, type GuestsByHand} from './guests-by-hand.ts';
 
-export type MigrationInRun = Move &
+export type MigrationInRun = GuestMove &
 	Span & {
 		/** The time that a migration by hand takes, for which the run's clock stands still. */
 		readonly uncountedMs: number;
@@ -18,7 +18,7 @@ export type MigrationInRun = Move &
 		readonly isUnproven: boolean;
 	};
 
-export const migrationsOf = (network: Network, run: ScenarioRun): readonly MigrationInRun[] =>
+export const listRunMigrations = (network: Network, run: ScenarioRun): readonly MigrationInRun[] =>
 	memoized(network)(run);
 
 const memoized = memoize((network: Network) =>
@@ -32,7 +32,7 @@ export const effectsDuring = (network: Network, run: ScenarioRun, span: Span): r
 		.flatMap(({effects}) => effects);
 
 function byManager(network: Network, {events}: ScenarioRun): readonly MigrationInRun[] {
-	const changes = inOrder(events)
+	const changes = inTimeOrder(events)
 		.filter(event => event.kind === 'holder')
 		.filter(({of}) => migratingGuest(of) !== null);
 	return changes.flatMap(({of, held, node: from, movesTo: to, atMs: fromMs}, index) => {
@@ -48,7 +48,7 @@ function byManager(network: Network, {events}: ScenarioRun): readonly MigrationI
 function byHand(network: Network, run: ScenarioRun): readonly MigrationInRun[] {
 	const see = followGuestsByHand(network);
 	let known: GuestsByHand | null = null;
-	return inOrder(run.events).flatMap(event => {
+	return inTimeOrder(run.events).flatMap(event => {
 		const state = see(event);
 		const moves = state === known ? [] : (state.moves ?? []).filter(({reach}) => reach !== 'no');
 		known = state;
@@ -59,7 +59,7 @@ function byHand(network: Network, run: ScenarioRun): readonly MigrationInRun[] {
 		const uncountedMs = migrationsMs(
 			network,
 			moves,
-			removalUnder(effectsDuring(network, run, span)),
+			removalForMigration(effectsDuring(network, run, span)),
 		);
 		return moves.map(({reach, ...move}) => ({
 			...move,

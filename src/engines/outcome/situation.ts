@@ -8,11 +8,11 @@ import type {Happening, HistoryEvent} from '../interface/history.types.ts';
 import {concernsWorkload, followWorkload, type WorkloadState} from '../interface/workload-state.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import type {Broken} from './tcp-paths.ts';
+import type {BrokenParts} from './tcp-paths.ts';
 import {type CephViews, withCephViews} from './ceph/views.ts';
 import {followFailedWrites} from './harm/guest-places.ts';
 
-export type Situation = {
+export type RunSituation = {
 	readonly beliefs: ReadonlyMap<DeviceId, Belief>;
 	readonly workload: WorkloadState;
 	/** The devices that are off or frozen. */
@@ -23,16 +23,16 @@ export type Situation = {
 	/** The guests that have had a write fail since their start, each with its node. */
 	readonly failedWrites: ReadonlyMap<string, DeviceId>;
 	/** The active effects and the idle devices. The object is kept until either changes, because it is the key of the path cache. */
-	readonly broken: Broken;
+	readonly broken: BrokenParts;
 	/** The nodes that count as able to use Ceph, although neither a report nor the paths prove it. */
 	readonly unprovenCephUsers: readonly DeviceId[];
 };
 
 /** Tracks the situation while a history grows. */
 export function followSituation(network: Network): {
-	readonly see: (event: Happening) => Situation;
+	readonly see: (event: Happening) => RunSituation;
 	/** Returns the situation at the end of the history. Each call reads only the new events. */
-	readonly read: (history: readonly HistoryEvent[]) => Situation;
+	readonly read: (history: readonly HistoryEvent[]) => RunSituation;
 } {
 	const beliefs = followBeliefs(memberIds(network));
 	const workload = followWorkload();
@@ -45,7 +45,7 @@ export function followSituation(network: Network): {
 	const writes = followFailedWrites(network);
 	let next = 0;
 	let seen: CephViews | null = null;
-	const now = (): Situation => {
+	const now = (): RunSituation => {
 		seen ??= withCephViews(network, workload.read([]), {idle, broken, byHand});
 		return {
 			beliefs: beliefs.read([]),
@@ -88,9 +88,9 @@ export function followSituation(network: Network): {
 /** A run has several readers. They get the same object for the same state, and so share the paths that were searched. */
 function brokenOf(
 	network: Network,
-	effects: Broken['effects'],
-	devices: Broken['devices'],
-): Broken {
+	effects: BrokenParts['effects'],
+	devices: BrokenParts['devices'],
+): BrokenParts {
 	const known = statesOf(network)(effects);
 	const key = devices.join(' ');
 	const broken = known.get(key) ?? {effects, devices};
@@ -98,8 +98,8 @@ function brokenOf(
 	return broken;
 }
 
-const statesOf = memoize<Network, (effects: Broken['effects']) => Map<string, Broken>>(() =>
-	memoizeByList(() => new Map()),
+const statesOf = memoize<Network, (effects: BrokenParts['effects']) => Map<string, BrokenParts>>(
+	() => memoizeByList(() => new Map()),
 );
 
 /** Whether the event can change who may use a store. */
@@ -107,7 +107,11 @@ export const mayChangeStores = (event: Happening): boolean =>
 	event.kind === 'fault' ||
 	(event.kind !== 'holder' && event.kind !== 'reach' && concernsWorkload(event));
 
-function noteBoots(waiting: Set<DeviceId>, event: Happening, beliefs: Situation['beliefs']): void {
+function noteBoots(
+	waiting: Set<DeviceId>,
+	event: Happening,
+	beliefs: RunSituation['beliefs'],
+): void {
 	const isOff = event.kind === 'device' && event.state !== 'running' && event.state !== 'frozen';
 	if (isOff && beliefs.has(event.device)) {
 		waiting.add(event.device);
@@ -120,5 +124,5 @@ function noteBoots(waiting: Set<DeviceId>, event: Happening, beliefs: Situation[
 }
 
 /** Returns the situation after these events, which must be sorted by time. */
-export const situationAfter = (network: Network, events: readonly HistoryEvent[]): Situation =>
+export const situationAfter = (network: Network, events: readonly HistoryEvent[]): RunSituation =>
 	followSituation(network).read(events);

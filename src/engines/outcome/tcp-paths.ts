@@ -13,14 +13,17 @@ import type {Effect} from '../interface/effect.types.ts';
 import {cripplingBy, NEEDED_BYTES} from './doubts/crippled.ts';
 
 /** The active effects, and the devices that are off or frozen. */
-export type Broken = {readonly effects: readonly Effect[]; readonly devices: readonly DeviceId[]};
+export type BrokenParts = {
+	readonly effects: readonly Effect[];
+	readonly devices: readonly DeviceId[];
+};
 
 /** `unknown`: a path is left, but a fault that keeps links up is in the way, and a bond or a bridge may not notice it. */
-export type Reach = 'yes' | 'no' | 'unknown';
+export type TcpReach = 'yes' | 'no' | 'unknown';
 
 type TcpPaths = {
 	/** `bypassed` are dead cables that traffic is known to get around. */
-	readonly reach: (pair: EndPair, bypassed: ReadonlySet<CableId>) => Reach;
+	readonly reach: (pair: EndPair, bypassed: ReadonlySet<CableId>) => TcpReach;
 	/** The cables that the two would use if nothing noticed the faults that keep links up. */
 	readonly cablesBetween: (pair: EndPair) => readonly CableId[];
 };
@@ -40,9 +43,9 @@ const isSshPort = (port: number): boolean => port === 22;
 
 type IsPort = (port: number) => boolean;
 
-function pathsToPorts(isPort: IsPort): (network: Network, broken: Broken) => TcpPaths {
+function pathsToPorts(isPort: IsPort): (network: Network, broken: BrokenParts) => TcpPaths {
 	const memoized = memoize((network: Network) =>
-		memoize((broken: Broken) => pathsUnder(network, broken, isPort)),
+		memoize((broken: BrokenParts) => pathsUnder(network, broken, isPort)),
 	);
 	return (network, broken) => memoized(network)(broken);
 }
@@ -50,7 +53,7 @@ function pathsToPorts(isPort: IsPort): (network: Network, broken: Broken) => Tcp
 export const cephPaths = pathsToPorts(isCephPort);
 export const sshPaths = pathsToPorts(isSshPort);
 
-function pathsUnder(network: Network, {effects, devices}: Broken, isPort: IsPort): TcpPaths {
+function pathsUnder(network: Network, {effects, devices}: BrokenParts, isPort: IsPort): TcpPaths {
 	const dead = new Set(effects.flatMap(deadCables));
 	const crippled = new Set(crippledCables(network, effects));
 	const unplugged = effects.flatMap(effect =>

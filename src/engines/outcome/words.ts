@@ -8,7 +8,7 @@ import {resetterOf} from '../../model/network/queries/moved-guests.ts';
 const NAMES_MAX = 3;
 
 /** Joins names for a sentence, and shortens a long list. An empty list gives "nobody". */
-export function named(names: readonly string[], last: 'and' | 'or' = 'and'): string {
+export function formatNameList(names: readonly string[], last: 'and' | 'or' = 'and'): string {
 	return names.length === 0 ? 'nobody' : joined(folded(names), last);
 }
 

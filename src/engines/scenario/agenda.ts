@@ -3,7 +3,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {effectiveDevice} from '../interface/effective.ts';
 import type {Engine} from '../interface/engine.types.ts';
 import {LOOK_EVERY_MS} from '../outcome/thresholds.ts';
-import {type Active, dueAtMs, type Keeping, keeping} from './due-times.ts';
+import {type Active, dueAtMs, type Keeping, createKeeping} from './due-times.ts';
 import type {PlannedFault} from './plan.types.ts';
 
 /** A fault that ends by itself, or the boot after a fault. */
@@ -90,7 +90,7 @@ export function createAgenda(engine: Engine): Agenda {
 
 	return {
 		...timesLeft(active, engine),
-		...keeping(active, engine, passUntil),
+		...createKeeping(active, engine, passUntil),
 		isBroken: () => [...active.values()].some(isFault),
 		isActive: id => active.has(id),
 		isHit: device => [...active.values()].some(entry => hits(entry, device)),

@@ -7,7 +7,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {isAllSelector, isEachSelector, resolveSelector} from '../faults/_selectors.ts';
 import type {Target} from '../faults/_target.types.ts';
 import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
-import {nothingFor} from './needs.ts';
+import {describeMissingTargets} from './needs.ts';
 import type {Scenario, Step} from './scenario.types.ts';
 
 export type Aim = {
@@ -40,11 +40,13 @@ export function targetsOf(
 	const found = step.targets.map(text => resolveAt(text, step, aim));
 	const empty = step.targets.filter((_, index) => found[index]?.length === 0);
 	if (empty.length === found.length) {
-		throw new Refused(nothingFor(empty));
+		throw new Refused(describeMissingTargets(empty));
 	}
 	const missing = empty.find(text => !isAllSelector(text));
 	if (missing !== undefined) {
-		throw new Unanswerable(`The target \`${missing}\` finds nothing. ${nothingFor([missing])}`);
+		throw new Unanswerable(
+			`The target \`${missing}\` finds nothing. ${describeMissingTargets([missing])}`,
+		);
 	}
 	return found.flat();
 }
@@ -82,7 +84,7 @@ export function hitDevices(aim: Aim): ReadonlySet<DeviceId> {
 }
 
 /** Gives a mistake that has no place in the file that of the step. */
-export function placing<Result>(
+export function withStepPlace<Result>(
 	step: Pick<Step, 'path'>,
 	aim: Pick<Aim, 'scenario'>,
 	work: () => Result,

@@ -5,7 +5,7 @@ import type {HistoryEvent} from '../interface/history.types.ts';
 import type {ProbeResult} from '../interface/probe.types.ts';
 import {WAITED} from '../interface/stored-words.ts';
 import {
-	contradiction,
+	describeContradiction,
 	describesOutage,
 	isMomentary,
 	isRunStep,
@@ -26,7 +26,7 @@ import {
 	untilInForce,
 	withDeadline,
 } from './last-moment.ts';
-import {measure, measuringMs, wouldMiss} from './measurements.ts';
+import {measureClaims, measuringMs, wouldMiss} from './measurements.ts';
 import type {Patience} from './patience.ts';
 
 type Waiting = {
@@ -77,7 +77,7 @@ export async function awaitExpected(
 	}
 	recordMoment(awaited, about);
 	const isLate = withinMs !== null && !holds(lab.engine.history());
-	const results = await measure(lab, expectation.claims);
+	const results = await measureClaims(lab, expectation.claims);
 	if (isLate) {
 		await measureLateness(awaited, holds);
 	}
@@ -319,6 +319,8 @@ function whetherAllHold(
 	const situation = followSituation(network);
 	return history => {
 		const now = situation.read(history);
-		return areReset(history) && asked.every(claim => contradiction(network, claim, now) === null);
+		return (
+			areReset(history) && asked.every(claim => describeContradiction(network, claim, now) === null)
+		);
 	};
 }

@@ -8,7 +8,7 @@ import type {PlannedRun} from './plan.types.ts';
 type Where = Pick<ScenarioLab, 'engine' | 'network'>;
 
 /** Returns the reason as a sentence, or `null` if the engine can do all of it. */
-export function beyondEngine(
+export function whyEngineCannotRun(
 	{steps, changes, compose}: Pick<PlannedRun, 'steps' | 'changes' | 'compose'>,
 	{engine, network}: Where,
 ): string | null {

@@ -45,7 +45,7 @@ export function dueAtMs(entry: Active | undefined): number {
 }
 
 /** Creates the functions that keep faults in force. An expectation is judged just before its faults end, so their end has to wait for it. */
-export function keeping(
+export function createKeeping(
 	active: ReadonlyMap<string, Active>,
 	{nowMs}: Engine,
 	passUntil: (untilMs: number) => Promise<void>,

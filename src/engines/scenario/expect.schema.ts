@@ -1,7 +1,7 @@
 /** The schema of a scenario's expectations. They use the same selectors and units as the steps. */
 import * as z from 'zod';
-import {text as textField, whole} from '../../core/fields.ts';
-import {durationMs} from '../../core/quantity-schemas.ts';
+import {text as textField, wholeNumber} from '../../core/fields.ts';
+import {durationMsSchema} from '../../core/quantity-schemas.ts';
 import {NODE_SELECTOR_PATTERN} from '../faults/_selectors.ts';
 import {commandKeys} from './commands/command.schema.ts';
 import {SCENARIO_LIMITS} from './limits.ts';
@@ -79,20 +79,23 @@ export const expectSchema = z.strictObject({
 				'Since the first step, no two partitions had quorum for 100 ms unless Pacemaker fences first, no guest ran twice, and no copies of storage diverged.',
 		})
 		.optional(),
-	membershipsMax: whole('The most membership changes that any node may see since the first step.', {
-		min: 0,
-		max: 10_000,
-	}).optional(),
-	withoutQuorumMax: durationMs(
+	membershipsMax: wholeNumber(
+		'The most membership changes that any node may see since the first step.',
+		{
+			min: 0,
+			max: 10_000,
+		},
+	).optional(),
+	withoutQuorumMax: durationMsSchema(
 		'The longest time without any quorum since the first step. The milliseconds of a change of membership do not count.',
 	).optional(),
-	downtimeMax: durationMs(
+	downtimeMax: durationMsSchema(
 		'The longest time for which any guest was down since the first step: stopped, or without its disk until a fault ended. `0s`: none is.',
 	).optional(),
-	stallMax: durationMs(
+	stallMax: durationMsSchema(
 		'The longest time for which any running guest waited for its disk since the first step.',
 	).optional(),
-	roundTripMax: durationMs(
+	roundTripMax: durationMsSchema(
 		'The 99th percentile of 200 round trips, at this moment and once the cluster has settled, between any two running nodes, on each uncut corosync link. ' +
 			'A lost one counts as too slow.',
 	).optional(),
@@ -137,7 +140,7 @@ export const expectSchema = z.strictObject({
 		'Instead of `run`: the `id` of a command in the background. It has to end, unless only `outputMatches` is expected. ' +
 			'Output from before the last change does not match.',
 	).optional(),
-	within: durationMs(
+	within: durationMsSchema(
 		'A deadline for every key, counted from the last step that changed something, or from the end of a fault since then. It may lie beyond the end of a fault. ' +
 			'Default: once the cluster has settled under the active faults, or at their last moment.',
 	).optional(),

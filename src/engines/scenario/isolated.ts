@@ -8,10 +8,10 @@ import type {ScenarioRun} from '../interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {PlannedRun} from './plan.types.ts';
 import {
-	bringUp,
-	expectationsOf,
+	bringUpCluster,
+	plannedExpectationsOf,
 	FAILED_STARTS_MAX,
-	needsWhole,
+	needsHealthyCluster,
 	openSession,
 	runOne,
 } from './runner.ts';
@@ -37,7 +37,7 @@ const ROUND_MS = 10_000;
  */
 const RAMP_JOINS_MAX = 5_000_000;
 
-export function jobsOf(plans: readonly PlannedRun[], seed: number): readonly ScenarioJob[] {
+export function scenarioJobsOf(plans: readonly PlannedRun[], seed: number): readonly ScenarioJob[] {
 	const first = plans.find(({refusal}) => refusal === null);
 	return plans.map(plan => ({
 		kind: 'scenario',
@@ -48,7 +48,7 @@ export function jobsOf(plans: readonly PlannedRun[], seed: number): readonly Sce
 }
 
 /** Returns a function that repeats a planned run with another seed. */
-export function repeater(
+export function createRunRepeater(
 	jobs: readonly ScenarioJob[],
 	run: RunJob,
 ): (id: string, seed: number) => Promise<readonly ScenarioRun[]> {
@@ -68,11 +68,11 @@ export function createJobRunner(
 		if (plan.refusal === null) {
 			await engine.up();
 		}
-		if (!showsStart && needsWhole(plan, session.lab)) {
+		if (!showsStart && needsHealthyCluster(plan, session.lab)) {
 			session.failedStarts = neverForms.has(seed) ? FAILED_STARTS_MAX : 0;
 			while (session.condition !== 'healthy' && session.failedStarts < FAILED_STARTS_MAX) {
 				// A start that ends in an error is made again within the run, which reports it.
-				if ((await bringUp(plan, session).catch(() => null)) === null) {
+				if ((await bringUpCluster(plan, session).catch(() => null)) === null) {
 					break;
 				}
 			}
@@ -80,7 +80,7 @@ export function createJobRunner(
 				neverForms.add(seed);
 			}
 		}
-		if (plan.tags.includes('ramp') && expectationsOf(plan).length === 0) {
+		if (plan.tags.includes('ramp') && plannedExpectationsOf(plan).length === 0) {
 			engine.limitJoins?.(RAMP_JOINS_MAX);
 		}
 		const run = await runOne(plan, session, undefined);

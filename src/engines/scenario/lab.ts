@@ -1,6 +1,6 @@
 /** Wraps an engine with the waits that the runner needs. Every wait has a timeout. */
 import type {DeviceId} from '../../core/ids.ts';
-import {type Belief, followBeliefs, isWhole} from '../interface/beliefs.ts';
+import {type Belief, followBeliefs, isClusterHealthy} from '../interface/beliefs.ts';
 import type {RunningCommand} from '../interface/containers.ts';
 import type {Condition, Engine} from '../interface/engine.types.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
@@ -11,7 +11,7 @@ import {
 	areGuestsHome,
 	areGuestsSettled,
 	followWorkload,
-	isWorkloadWhole,
+	isWorkloadHealthy,
 	retell,
 } from '../interface/workload-state.ts';
 import {WAITED} from '../interface/stored-words.ts';
@@ -30,7 +30,7 @@ import {untilSettled, type QuietWait} from './quiet.ts';
 import {watchBoots} from './timers/boots.ts';
 import {watchTimers} from './timers/index.ts';
 
-export type Job = RunningCommand & {
+export type BackgroundJob = RunningCommand & {
 	/** When its process existed. A busy Docker daemon takes seconds for that, in which the job has not been silent. */
 	readonly startedAtMs: number;
 };
@@ -48,7 +48,7 @@ export type ScenarioLab = Agenda & {
 	/** When a vote was last seen to be missing, or 0. It is not set unless the run follows the votes for a deadline of `links`. */
 	lackedVoteMs?: number | undefined;
 	/** The commands in the background, by their id and container. */
-	readonly jobs: Map<string, Job>;
+	readonly jobs: Map<string, BackgroundJob>;
 	/** The planned expectations that have been reached, with `others` as it was then. */
 	readonly reached: Map<Expectation, Expectation>;
 	/** Tells a waiting user what the run is doing. */
@@ -93,8 +93,8 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 	const movesGuests = runsHaManager(engine, members);
 	const unwatched = storesLeftOut(engine, network);
 	const isAllHealthy = (history: readonly HistoryEvent[]): boolean =>
-		(network.cluster === null || isWhole(listedOnly(lab, beliefs.read(history)))) &&
-		isWorkloadWhole(network, workload.read(history), unwatched) &&
+		(network.cluster === null || isClusterHealthy(listedOnly(lab, beliefs.read(history)))) &&
+		isWorkloadHealthy(network, workload.read(history), unwatched) &&
 		(!movesGuests || areGuestsHome(network, workload.read(history)));
 	const guestsAtRest = guestsRest(network, {movesGuests, workload, beliefs});
 	const agenda = createAgenda(engine);

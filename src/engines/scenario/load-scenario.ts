@@ -11,13 +11,13 @@ import {type composeSchema, isCommandText} from './commands/command.schema.ts';
 import {SCENARIO_HINTS} from './key-hints.ts';
 import {readStep} from './read-step.ts';
 import type {Scenario, Step} from './scenario.types.ts';
-import {NAME_LENGTH_MAX, scenarioSchema, versionOneSchema} from './schema.ts';
+import {SCENARIO_NAME_LENGTH_MAX, scenarioSchema, versionOneSchema} from './schema.ts';
 import {SHIPPED_TEXTS} from './shipped-texts.ts';
 import {expectsNothing, faultsTooLong, problemsOfSteps, unusedKeys} from './whole-checks.ts';
 import {checksumOf} from '../../core/checksum.ts';
 
 /** Throws all mistakes at once, as invalid input (exit code 65). */
-export function loadScenario(text: string, file = 'scenario.yaml'): Scenario {
+export function parseScenario(text: string, file = 'scenario.yaml'): Scenario {
 	const document = readYaml(text, file, {isText: isCommandText});
 	const {placeOf} = document;
 	const {value: head, problems: headProblems} = checkShape(
@@ -123,7 +123,7 @@ function nameOfFile(file: string): string {
 		.replaceAll(/\p{Mark}/gu, '')
 		.toLowerCase()
 		.match(/[a-z0-9]+/g);
-	return words?.join('-').slice(0, NAME_LENGTH_MAX).replace(/-$/, '') ?? 'scenario';
+	return words?.join('-').slice(0, SCENARIO_NAME_LENGTH_MAX).replace(/-$/, '') ?? 'scenario';
 }
 
 function settingsOf(

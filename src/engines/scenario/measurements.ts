@@ -3,9 +3,9 @@ import type {Claim, Expectation} from '../interface/expectation.types.ts';
 import type {Happening, HistoryEvent} from '../interface/history.types.ts';
 import type {Probe, ProbeResult} from '../interface/probe.types.ts';
 import {lostLink} from '../outcome/expectations/config-answers.ts';
-import {isMeasured, measuredAnswer} from '../outcome/expectations/measured-answers.ts';
+import {isMeasured, judgeMeasuredClaim} from '../outcome/expectations/measured-answers.ts';
 import {isSettling} from '../outcome/expectations/span.ts';
-import {catchUp, nodesLackingVotes, survey} from './config/cluster-files.ts';
+import {copyToRejoinedNodes, nodesLackingVotes, survey} from './config/cluster-files.ts';
 import {clusterIn} from './config/config-file.ts';
 import type {ScenarioLab} from './lab.ts';
 import {plannedProbes} from './planned-probes.ts';
@@ -33,7 +33,7 @@ async function surveyFor(
 	if (files === null || !claims.some(({kind}) => kind === 'config' || kind === 'links')) {
 		return [];
 	}
-	await catchUp(files);
+	await copyToRejoinedNodes(files);
 	return [await survey(files)];
 }
 
@@ -66,7 +66,7 @@ export function voteObserver(
 }
 
 /** Measures and records. */
-export async function measure(
+export async function measureClaims(
 	lab: ScenarioLab,
 	claims: readonly Claim[],
 ): Promise<readonly ProbeResult[]> {
@@ -139,6 +139,7 @@ export async function wouldMiss(lab: ScenarioLab, claims: readonly Claim[]): Pro
 		atMs: engine.nowMs(),
 	}));
 	return measured.some(
-		claim => measuredAnswer(claim, {network, events: engine.history(), later}).status === 'fail',
+		claim =>
+			judgeMeasuredClaim(claim, {network, events: engine.history(), later}).status === 'fail',
 	);
 }

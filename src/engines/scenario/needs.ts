@@ -50,7 +50,7 @@ function hasMulticastTunnel({cluster, overlays, workload}: Network): boolean {
 }
 
 /** Explains why selectors find nothing, in the design's terms. */
-export function nothingFor(selectors: readonly string[]): string {
+export function describeMissingTargets(selectors: readonly string[]): string {
 	return [...new Set(selectors.map(describeMissingTarget))].join(' ');
 }
 

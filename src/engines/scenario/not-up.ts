@@ -2,7 +2,7 @@
 import {capital, listed} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {followBeliefs, isWhole} from '../interface/beliefs.ts';
+import {followBeliefs, isClusterHealthy} from '../interface/beliefs.ts';
 import {partsNotUp} from '../interface/parts-not-up.ts';
 import type {ScenarioLab} from './lab.ts';
 
@@ -23,7 +23,7 @@ export function skippedReason(lab: ScenarioLab): string {
 function partsBesideCluster({engine, network, unwatched}: ScenarioLab): string | null {
 	const history = engine.history();
 	const hasFormed =
-		network.cluster === null || isWhole(followBeliefs(memberIds(network)).read(history));
+		network.cluster === null || isClusterHealthy(followBeliefs(memberIds(network)).read(history));
 	const parts = hasFormed ? partsNotUp(network, history, unwatched) : [];
 	return parts.length === 0 ? null : listed(parts);
 }

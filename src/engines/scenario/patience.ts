@@ -101,7 +101,7 @@ export function patienceFor(
 type Repaired = {readonly network: Network; readonly timersLeftMs: () => number};
 
 /** The longest wait for a full membership after a repair. A tunnel may be in a long pause between two attempts to connect. */
-export const recoveryMs = ({timersLeftMs}: Repaired, patience: Patience): number =>
+export const fullRecoveryMs = ({timersLeftMs}: Repaired, patience: Patience): number =>
 	Math.max(patience.recoveryLimitMs, timersLeftMs() + patience.formLimitMs);
 
 /**

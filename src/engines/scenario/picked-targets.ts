@@ -2,7 +2,7 @@
 import {overlayId} from '../../core/ids.ts';
 import type {Target} from '../faults/_target.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {interchangeable} from '../../model/network/queries/interchangeable.ts';
+import {groupInterchangeable} from '../../model/network/queries/interchangeable.ts';
 import {joined} from '../../core/text.ts';
 
 /** A picked target, with the names of the interchangeable ones that it stands for. */
@@ -22,7 +22,7 @@ export function pickTargets(
 		cables: target.cables,
 		overlays: target.kind === 'overlay' ? [overlayId(target.name)] : [],
 	}));
-	return interchangeable(network, parts).flatMap(([first, ...others]) =>
+	return groupInterchangeable(network, parts).flatMap(([first, ...others]) =>
 		first === undefined
 			? []
 			: [{target: first.target, standsFor: others.map(({target}) => target.name)}],

@@ -6,7 +6,7 @@ import type {DocumentPath} from '../../core/places.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {namesIn} from '../faults/_selectors.ts';
 import type {Claim, ClaimBody, Expectation, WrittenClaim} from '../interface/expectation.types.ts';
-import {storesOf} from '../interface/workload-state.ts';
+import {sharedStoresOf} from '../interface/workload-state.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
@@ -127,7 +127,7 @@ const KINDS: readonly {
 		key: 'storage',
 		yes: 'usable',
 		no: 'lost',
-		namesOf: network => storesOf(network).map(({store}) => store),
+		namesOf: network => sharedStoresOf(network).map(({store}) => store),
 	},
 ];
 

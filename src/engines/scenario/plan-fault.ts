@@ -17,7 +17,7 @@ import {groupTarget} from '../faults/_named-targets.ts';
 import {isNamedSelector, isVaryingSelector} from '../faults/_selectors.ts';
 import type {Target} from '../faults/_target.types.ts';
 import type {Effect} from '../interface/effect.types.ts';
-import {devicesOf, effectiveDevice} from '../interface/effective.ts';
+import {devicesWithPowerEffects, effectiveDevice} from '../interface/effective.ts';
 import {type Aim, atStep, Refused, resolveAt, targetsOf, Unanswerable} from './aim.ts';
 import type {PlannedAction, PlannedFault} from './plan.types.ts';
 import type {Step} from './scenario.types.ts';
@@ -54,7 +54,7 @@ function statedBoots(
 ): NonNullable<PlannedFault['boots']> {
 	const {'reset-time': server = 0, 'switch-boot': ofSwitch = 0} = network.times ?? {};
 	const times = {server, switch: ofSwitch, router: 0};
-	return devicesOf(effects)
+	return devicesWithPowerEffects(effects)
 		.filter(device => effectiveDevice(device, effects) !== 'frozen')
 		.map(device => ({device, durationMs: times[deviceOf(network, device).kind]}))
 		.filter(({durationMs}) => durationMs > 0);

@@ -9,7 +9,7 @@ import {findHalf, findSharedCable} from '../faults/_roles.ts';
 import {SPLIT_BRAIN_TEST} from '../interface/stored-words.ts';
 import type {PlannedRun} from './plan.types.ts';
 import type {Scenario, Step} from './scenario.types.ts';
-import {findScenario, SHARED_CABLE_RUN, SPLIT_BRAIN_PARTITIONS} from './suite.ts';
+import {findShippedScenario, SHARED_CABLE_RUN, SPLIT_BRAIN_PARTITIONS} from './suite.ts';
 
 type Planner = {
 	readonly network: Network;
@@ -40,7 +40,7 @@ export function planShipped(scenario: Scenario, planner: Planner): readonly Plan
 
 /** Each partition that fits the design becomes a run of the test, and ends with the test's expectation. */
 function planPartitions(test: Scenario, planner: Planner): readonly PlannedRun[] {
-	const runs = SPLIT_BRAIN_PARTITIONS.map(findScenario)
+	const runs = SPLIT_BRAIN_PARTITIONS.map(findShippedScenario)
 		.map(partition => ({
 			...partition,
 			steps: [...partition.steps, ...test.steps],

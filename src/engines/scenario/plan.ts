@@ -19,18 +19,18 @@ import {
 	type Aim,
 	atStep,
 	hitDevices,
-	placing,
+	withStepPlace,
 	Refused,
 	resolveAt,
 	targetsOf,
 	Unanswerable,
 } from './aim.ts';
 import {containersOf, placedNodes, planRunStep} from './commands/plan-commands.ts';
-import {flawOf, type ConfigEdit} from './config/config-file.ts';
+import {findConfigFlaw, type ConfigEdit} from './config/config-file.ts';
 import type {WrittenEdit} from './config/edit.schema.ts';
 import {changesConfig, planChanges, type PlannedChanges} from './config/plan-changes.ts';
 import {findAbsentPart, planEdit} from './config/plan-edit.ts';
-import {nothingFor, unmetNeed} from './needs.ts';
+import {describeMissingTargets, unmetNeed} from './needs.ts';
 import {planExpected} from './plan-expected.ts';
 import {planFault, planFaultStep} from './plan-fault.ts';
 import {planShipped} from './plan-shipped.ts';
@@ -58,7 +58,7 @@ export function planRuns(
 	scenarios: readonly Scenario[],
 	{network, seed, each = 'every', containers: running = [], areNamed = false}: RunPlanOptions,
 ): readonly PlannedRun[] {
-	return collecting(scenarios, scenario => {
+	return mapCollectingProblems(scenarios, scenario => {
 		const compose = composeOf(scenario, network);
 		const containers = compose === undefined ? running : containersOf(compose.nodes);
 		const prng = createPrng(seed, scenario.name);
@@ -78,7 +78,7 @@ export function composeOf(scenario: Scenario, network: Network): ComposeRequest 
 			file: compose.file,
 			...(compose.side && {side: compose.side}),
 			...(compose.isDefault && {isDefault: true}),
-			nodes: placing({path: ['compose', 'place']}, {scenario}, () =>
+			nodes: withStepPlace({path: ['compose', 'place']}, {scenario}, () =>
 				placedNodes(network, compose.place),
 			),
 			place: placeOf(['compose'], 'key'),
@@ -87,7 +87,7 @@ export function composeOf(scenario: Scenario, network: Network): ComposeRequest 
 }
 
 /** Maps the items and continues after a mistake, so that all mistakes are thrown together. */
-export function collecting<T, R>(
+export function mapCollectingProblems<T, R>(
 	items: readonly T[],
 	work: (item: T, index: number) => R,
 ): readonly R[] {
@@ -125,7 +125,7 @@ function planScenario(
 	}
 	const targets = resolveAt(selector, aimed, aim);
 	return targets.length === 0
-		? [refusedRun(scenario, nothingFor([selector]))]
+		? [refusedRun(scenario, describeMissingTargets([selector]))]
 		: pickTargets(network, targets, which).map(picked => planPicked(aim, picked));
 }
 
@@ -149,7 +149,9 @@ function planRun(aim: Aim): PlannedRun {
 				};
 	try {
 		const startNodes = startNodesOf(aim);
-		const steps = collecting(scenario.steps, (step, index) => planStep(step, index, aim));
+		const steps = mapCollectingProblems(scenario.steps, (step, index) =>
+			planStep(step, index, aim),
+		);
 		const changes = changesConfig(scenario) ? changesOf(steps, aim) : undefined;
 		const {expectAfterRepair: expected} = scenario;
 		const step = {kind: 'expect', atMs: null, afterMs: 0, path: ['expectAfterRepair']} as const;
@@ -200,7 +202,7 @@ function planAction(step: Step, index: number, aim: Aim): PlannedAction {
 		case 'expect':
 			return planExpectStep(step, aim);
 		case 'run':
-			return placing(step, aim, () => planRunStep(step, aim));
+			return withStepPlace(step, aim, () => planRunStep(step, aim));
 		case 'cluster':
 			return {kind: 'cluster', action: step.action, nodes: membersAmong(step, aim)};
 		case 'corosync':
@@ -249,7 +251,7 @@ function changesOf(steps: readonly PlannedStep[], aim: Aim): PlannedChanges {
 		);
 	}
 	const changes = planChanges(cluster, before, edits);
-	const flaw = flawOf(changes.first);
+	const flaw = findConfigFlaw(changes.first);
 	if (flaw !== null) {
 		const message = `corosync would not start with this configuration, since ${flaw}.`;
 		throw atStep(head, aim, {
@@ -273,7 +275,7 @@ function changeableCluster({network: {cluster}}: Aim): Cluster {
 
 function editOf(written: WrittenEdit, step: Step, aim: Aim): ConfigEdit {
 	const membersOf = (targets: readonly string[]) => membersAmong({...step, targets}, aim);
-	return placing(step, aim, () =>
+	return withStepPlace(step, aim, () =>
 		planEdit(written, {network: aim.network, cluster: changeableCluster(aim), membersOf}),
 	);
 }
@@ -286,7 +288,7 @@ function expectationOf(step: Extract<Step, {kind: 'expect'}>, aim: Aim): Expecta
 	const waitsForStep = step.path[0] !== 'expectAfterRepair';
 	const keysPath = step.path[0] === 'steps' ? [...step.path, 'expect'] : step.path;
 	const placeOf = (path: DocumentPath) => aim.scenario.placeOf([...keysPath, ...path], 'key');
-	return placing(step, aim, () => ({
+	return withStepPlace(step, aim, () => ({
 		moment: momentOf(step),
 		...planExpected(step.expected, {...aim, devicesOf, hit, waitsForStep, placeOf}),
 		place: aim.scenario.placeOf(step.path) ?? null,

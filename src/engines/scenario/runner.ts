@@ -15,13 +15,13 @@ import type {Composed} from '../interface/containers.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {Engine} from '../interface/engine.types.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
-import type {Phase} from '../interface/history.types.ts';
+import type {RunPhase} from '../interface/history.types.ts';
 import type {ScenarioRun} from '../interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {situationAfter} from '../outcome/situation.ts';
 import {announceWaits} from './announce-waits.ts';
 import {awaitExpected} from './await-expected.ts';
-import {beyondEngine} from './beyond-engine.ts';
+import {whyEngineCannotRun} from './beyond-engine.ts';
 import {checkOfJobs} from './commands/plan-commands.ts';
 import {openClusterFiles, restoreFiles} from './config/cluster-files.ts';
 import {createDriver, type TimeRules} from './driver/driver.ts';
@@ -32,7 +32,7 @@ import {type ScenarioLab, createLab, listedMembers} from './lab.ts';
 import {hasLostLink} from './lost-links.ts';
 import {notUpReason, skippedReason} from './not-up.ts';
 import {voteObserver} from './measurements.ts';
-import {briefRecoveryMs, type Patience, patienceFor, recoveryMs} from './patience.ts';
+import {briefRecoveryMs, type Patience, patienceFor, fullRecoveryMs} from './patience.ts';
 import type {PlannedRun, PlannedStep} from './plan.types.ts';
 import {warmUp} from './warm-up.ts';
 
@@ -108,7 +108,7 @@ export async function runOne(
 ): Promise<ScenarioRun> {
 	const {engine} = session.lab;
 	const notUp = plan.refusal === null ? nothingToBreak(plan, session) : null;
-	const refusal = plan.refusal ?? notUp ?? beyondEngine(plan, session.lab);
+	const refusal = plan.refusal ?? notUp ?? whyEngineCannotRun(plan, session.lab);
 	if (refusal !== null) {
 		return {
 			...outcomeOf(plan, session.lab, {status: 'not-applicable', reason: refusal, events: []}),
@@ -150,14 +150,14 @@ async function perform(
 ): Promise<Ending> {
 	const {lab} = session;
 	lab.awaitsResetNodes = isJudged(plan);
-	lab.lackedVoteMs = expectationsOf(plan).some(timesLinks) ? 0 : undefined;
+	lab.lackedVoteMs = plannedExpectationsOf(plan).some(timesLinks) ? 0 : undefined;
 	await lab.probe({kind: 'quorum'});
 	lab.retellWorkload();
 	const started = await inPhase(lab, 'bring-up', () => prepare(plan, session));
 	const {patience} = session;
 	// A cluster that did not form before the first fault will not form after the repair either.
 	const mayBeHealthy = session.condition === 'healthy' || started.size < listedMembers(lab).length;
-	if (session.condition !== 'healthy' && needsWhole(plan, lab)) {
+	if (session.condition !== 'healthy' && needsHealthyCluster(plan, lab)) {
 		return {reason: notUpReason(lab, patience.formLimitMs)};
 	}
 	let endedEarly = false;
@@ -176,7 +176,10 @@ async function perform(
 				lab.isBroken() || started.size < listedMembers(lab).length ? Infinity : doneAtMs;
 			await lab.probe({kind: 'quorum'});
 			return (
-				!hasSettled && !plan.steps.every(isHarmless) && needsWhole(plan, lab) && !isAllOff(lab)
+				!hasSettled &&
+				!plan.steps.every(isHarmless) &&
+				needsHealthyCluster(plan, lab) &&
+				!isAllOff(lab)
 			);
 		});
 	} finally {
@@ -222,7 +225,7 @@ async function checkServices(plan: PlannedRun, session: Session, sinceMs: number
 /** Starts the cluster and the user's services, and returns the members that run. */
 async function prepare(plan: PlannedRun, session: Session): Promise<Set<DeviceId>> {
 	const {lab} = session;
-	const nodes = await bringUp(plan, session);
+	const nodes = await bringUpCluster(plan, session);
 	await lab.engine.untilPathsWork?.();
 	if (plan.compose !== undefined) {
 		lab.announce('starting your services');
@@ -242,7 +245,7 @@ const timesLinks = ({withinMs, claims}: Expectation): boolean =>
 	withinMs !== null && claims.some(({kind}) => kind === 'links');
 
 const isJudged = (plan: PlannedRun): boolean =>
-	plan.test?.failsOnHarm === true || expectationsOf(plan).length > 0;
+	plan.test?.failsOnHarm === true || plannedExpectationsOf(plan).length > 0;
 
 /** In version 1, a scenario without expectations runs as it is written, and says if it ended early. */
 function rulesOf(plan: PlannedRun, lab: ScenarioLab): TimeRules {
@@ -259,7 +262,7 @@ function isAllOff({members, network, engine}: ScenarioLab): boolean {
 }
 
 /** Returns the members whose daemons were started. */
-export async function bringUp(plan: PlannedRun, session: Session): Promise<Set<DeviceId>> {
+export async function bringUpCluster(plan: PlannedRun, session: Session): Promise<Set<DeviceId>> {
 	const {lab} = session;
 	const started = new Set(plan.startNodes);
 	const hasItsFiles = lab.files?.shared === plan.changes?.first && !isEdited(lab);
@@ -335,7 +338,7 @@ async function settle(
 	}
 	// The simulator always waits for the full recovery, because simulated minutes are cheap.
 	const isFull = plan.recovery === 'full' || lab.engine.kind === 'simulator';
-	const limitMs = isFull ? recoveryMs(lab, patience) : briefRecoveryMs(lab, patience);
+	const limitMs = isFull ? fullRecoveryMs(lab, patience) : briefRecoveryMs(lab, patience);
 	const outcome = await lab.waitForHealthy(lab.neverForms ? patience.formLimitMs : limitMs);
 	if (outcome === 'met') {
 		const quietMs = patience.healthyQuietMs;
@@ -371,7 +374,11 @@ async function renewTunnels({engine, network}: ScenarioLab): Promise<void> {
 	}
 }
 
-async function inPhase<T>({engine}: ScenarioLab, phase: Phase, work: () => Promise<T>): Promise<T> {
+async function inPhase<T>(
+	{engine}: ScenarioLab,
+	phase: RunPhase,
+	work: () => Promise<T>,
+): Promise<T> {
 	engine.record({kind: 'phase', phase, state: 'begin'});
 	try {
 		return await work();
@@ -381,11 +388,13 @@ async function inPhase<T>({engine}: ScenarioLab, phase: Phase, work: () => Promi
 }
 
 function nothingToBreak(plan: PlannedRun, {failedStarts, lab}: Session): string | null {
-	return failedStarts >= FAILED_STARTS_MAX && needsWhole(plan, lab) ? skippedReason(lab) : null;
+	return failedStarts >= FAILED_STARTS_MAX && needsHealthyCluster(plan, lab)
+		? skippedReason(lab)
+		: null;
 }
 
 /** Whether a fault is meant to hit a healthy cluster, in which all members run. */
-export function needsWhole(
+export function needsHealthyCluster(
 	{startNodes, steps, changes}: PlannedRun,
 	{members, hasState}: ScenarioLab,
 ): boolean {
@@ -405,11 +414,14 @@ function outcomeOf(
 	const durationMs = (events.at(-1)?.atMs ?? 0) - (events.at(0)?.atMs ?? 0);
 	const {id, scenario, title, tags, standsFor = [], test} = plan;
 	const head = {id, scenario, title, tags, standsFor, evidence: engine.evidence, durationMs};
-	const expectations = expectationsOf(plan).map(planned => reached.get(planned) ?? planned);
+	const expectations = plannedExpectationsOf(plan).map(planned => reached.get(planned) ?? planned);
 	return {...head, expectations, ...(test && {test}), ...outcome};
 }
 
-export function expectationsOf({steps, expectAfterRepair}: PlannedRun): readonly Expectation[] {
+export function plannedExpectationsOf({
+	steps,
+	expectAfterRepair,
+}: PlannedRun): readonly Expectation[] {
 	return [
 		...steps.flatMap(step => (step.kind === 'expect' ? step.expectation : [])),
 		...[expectAfterRepair, checkOfJobs(steps)].filter(expectation => expectation !== undefined),

@@ -1,8 +1,8 @@
 /** The schema of a scenario file. The loader, the editor's JSON Schema and the reference page all use it. */
 import * as z from 'zod';
 
-import {text, whole} from '../../core/fields.ts';
-import {durationMs} from '../../core/quantity-schemas.ts';
+import {text, wholeNumber} from '../../core/fields.ts';
+import {durationMsSchema} from '../../core/quantity-schemas.ts';
 import type {Fault} from '../faults/_fault.ts';
 import {FAULTS} from '../faults/index.ts';
 import {commandKeys, composeSchema} from './commands/command.schema.ts';
@@ -19,8 +19,8 @@ const faultId = z
 	.meta({description: 'A name for a later `heal`.'});
 
 const timing = {
-	at: durationMs('Start at this time, counted from the first step.').optional(),
-	after: durationMs('Start this long after the previous step is done.').optional(),
+	at: durationMsSchema('Start at this time, counted from the first step.').optional(),
+	after: durationMsSchema('Start this long after the previous step is done.').optional(),
 };
 
 const probeWords = {
@@ -35,11 +35,11 @@ const probeWords = {
 				'Which network it probes: all corosync links (`rings`), those in use (`active-rings`), one (`ring:0`), ' +
 				'or beneath the tunnels (`underlay`). Default: `rings`.',
 		}),
-	count: whole('`rtt`: round trips for each pair. Default: 200.', {
+	count: wholeNumber('`rtt`: round trips for each pair. Default: 200.', {
 		min: 1,
 		max: SCENARIO_LIMITS.roundTrips,
 	}).prefault(200),
-	interval: durationMs(
+	interval: durationMsSchema(
 		'`rtt`: time between two round trips of a pair. Default: 5ms. Live at least 0.5ms for each peer.',
 	).prefault('5ms'),
 };
@@ -71,10 +71,10 @@ export const rampStepSchema = z
 			.min(1)
 			.max(SCENARIO_LIMITS.rampValues)
 			.meta({description: 'One after the other, each replacing the previous one.'}),
-		hold: durationMs(
+		hold: durationMsSchema(
 			'Time at each value before the probe. Default: until the cluster has settled; in version 1, none before a probe.',
 		).prefault('0ms'),
-		confirm: durationMs(
+		confirm: durationMsSchema(
 			'The simulator keeps each value for this long in all. Once the membership changes, it goes on to the last value. The live lab ignores this key.',
 		).optional(),
 		probe: z
@@ -100,14 +100,16 @@ const WAIT_PHRASE = '`formed`, `settled` or a duration such as `10s`';
 export const waitStepSchema = z
 	.strictObject({
 		wait: z
-			.union([z.literal(['formed', 'settled']), durationMs('A fixed time.')], {error: WAIT_PHRASE})
+			.union([z.literal(['formed', 'settled']), durationMsSchema('A fixed time.')], {
+				error: WAIT_PHRASE,
+			})
 			.meta({
 				description:
 					'`formed`: until all nodes have joined and have quorum. ' +
 					'`settled`: until nothing has changed for as long as the cluster’s timers need. ' +
 					'Both first wait for faults with a duration to end. Or a fixed time.',
 			}),
-		limit: durationMs('The longest wait. Default: from the cluster’s timers.').optional(),
+		limit: durationMsSchema('The longest wait. Default: from the cluster’s timers.').optional(),
 		...timing,
 	})
 	.meta({title: 'wait', description: 'Waits.'});
@@ -159,7 +161,7 @@ export const restartStepSchema = z.strictObject({restartCorosync: nodeSelectors,
 export const runStepSchema = z
 	.strictObject({
 		...commandKeys,
-		within: durationMs('The longest time that it may take. Default: 1min.').optional(),
+		within: durationMsSchema('The longest time that it may take. Default: 1min.').optional(),
 		background: z.boolean().prefault(false).meta({
 			description:
 				'Goes on to the next step at once. The test fails if the command fails by itself before the run ends.',
@@ -192,7 +194,7 @@ export function faultStepSchema(fault: Fault) {
 			target: targetSchemaOf(fault),
 			...params.shape,
 			id: faultId.optional(),
-			for: durationMs(
+			for: durationMsSchema(
 				'Ends after this time. Default: by a `heal` step or after the last step, once the cluster has reacted.',
 			).optional(),
 			...timing,
@@ -205,13 +207,15 @@ export const faultStepSchemas: ReadonlyMap<Fault, ReturnType<typeof faultStepSch
 	FAULTS.map(fault => [fault, faultStepSchema(fault)]),
 );
 
-export const NAME_LENGTH_MAX = 60;
+export const SCENARIO_NAME_LENGTH_MAX = 60;
 
 const labels = {
 	name: z
 		.string()
 		.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, {error: 'a name of small letters, digits and `-`'})
-		.max(NAME_LENGTH_MAX, {error: `a name of at most ${NAME_LENGTH_MAX} characters`})
+		.max(SCENARIO_NAME_LENGTH_MAX, {
+			error: `a name of at most ${SCENARIO_NAME_LENGTH_MAX} characters`,
+		})
 		.meta({description: 'Its name. Runs are named `NAME:TARGET`. Default: from the file’s name.'}),
 	title: text('The scenario in a few words. Default: its name.'),
 	purpose: text('What it tests.'),
@@ -230,7 +234,10 @@ const scenarioWords = {
 		.meta({description: 'Keywords.'}),
 	needs: z
 		.strictObject({
-			members: whole('The cluster has at least this many nodes.', {min: 1, max: 100}).prefault(1),
+			members: wholeNumber('The cluster has at least this many nodes.', {
+				min: 1,
+				max: 100,
+			}).prefault(1),
 			overlay: text('A kind of overlay, such as `openvpn`, or `any`.').optional(),
 			multicastTransport: z
 				.boolean()
@@ -289,10 +296,13 @@ const scenarioWords = {
 				'`separately`: every target of `each:` gets a run of its own. ' +
 				'`in-turn`: one run repeats the steps and `expect` for one target after the other, as in a rolling reboot.',
 		}),
-	seeds: whole('Runs the test with this many seeds. All have to pass. `--seeds` overrides it.', {
-		min: 1,
-		max: SCENARIO_LIMITS.seeds,
-	}).optional(),
+	seeds: wholeNumber(
+		'Runs the test with this many seeds. All have to pass. `--seeds` overrides it.',
+		{
+			min: 1,
+			max: SCENARIO_LIMITS.seeds,
+		},
+	).optional(),
 	failOnHarm: z
 		.boolean()
 		.optional()
@@ -333,7 +343,7 @@ export const otherStepSchemas = [
 ] as const;
 
 /** The complete schema, with all kinds of steps, for editors. */
-export const wholeScenarioSchema = z.strictObject({
+export const completeScenarioSchema = z.strictObject({
 	...scenarioWords,
 	steps: z
 		.array(z.union([...faultStepSchemas.values(), ...otherStepSchemas]))

@@ -2,7 +2,7 @@
 import {usage} from '../../core/errors.ts';
 import {nearest} from '../../core/nearest.ts';
 import {SPLIT_BRAIN_TEST} from '../interface/stored-words.ts';
-import {loadScenario} from './load-scenario.ts';
+import {parseScenario} from './load-scenario.ts';
 import type {Scenario} from './scenario.types.ts';
 import {SHIPPED_TEXTS} from './shipped-texts.ts';
 
@@ -94,10 +94,10 @@ export function loadDefaultSuite(further: Iterable<string> = []): readonly Scena
 }
 
 /** Returns a shipped scenario by its name. Throws when there is none of that name (exit code 64). */
-export function findScenario(name: string): Scenario {
+export function findShippedScenario(name: string): Scenario {
 	if (name === SPLIT_BRAIN_TEST) {
 		return {
-			...loadScenario(SPLIT_BRAIN_TEXT),
+			...parseScenario(SPLIT_BRAIN_TEXT),
 			source: name,
 			isShipped: true,
 			placeOf: () => undefined,
@@ -121,7 +121,7 @@ const shipped = new Map<string, Scenario>();
 
 function shippedScenario(name: string): Scenario {
 	const scenario = shipped.get(name) ?? {
-		...loadScenario(SHIPPED_TEXTS.get(name) ?? '', `scenarios/${name}.yaml`),
+		...parseScenario(SHIPPED_TEXTS.get(name) ?? '', `scenarios/${name}.yaml`),
 		source: name,
 	};
 	shipped.set(name, scenario);

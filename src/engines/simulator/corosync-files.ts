@@ -1,17 +1,17 @@
 /** The simulated nodes' corosync.conf files, and what their daemons run. */
 import type {DeviceId} from '../../core/ids.ts';
 import type {CorosyncFiles} from '../interface/corosync-files.ts';
-import {act, isFrozen} from './hosts/corosync.ts';
+import {runInMainLoop, isFrozen} from './hosts/corosync.ts';
 import {sendPayload} from './hosts/payload.ts';
 import {startQnetd} from './hosts/qnetd-daemon.ts';
 import {corosyncOn, type Session} from './session.ts';
-import {hostOf} from './world.ts';
+import {simulatedHostOf} from './world.ts';
 
 export function simulatedCorosyncFiles(session: Session): CorosyncFiles {
 	const {world} = session;
 	return {
 		write: (node, config) => {
-			hostOf(session.world, node).disk.config = config;
+			simulatedHostOf(session.world, node).disk.config = config;
 			if (config.qdevice !== null) {
 				needQnetd(session, config.qdevice.device);
 			}
@@ -20,7 +20,7 @@ export function simulatedCorosyncFiles(session: Session): CorosyncFiles {
 		reload: node => {
 			const corosync = corosyncOn(session, node);
 			if (corosync !== undefined) {
-				act(corosync, world.nowMs, () => {
+				runInMainLoop(corosync, world.nowMs, () => {
 					sendPayload(corosync, {kind: 'reload'});
 				});
 			}
@@ -43,7 +43,7 @@ export function simulatedCorosyncFiles(session: Session): CorosyncFiles {
 }
 
 function needQnetd(session: Session, arbiter: DeviceId): void {
-	const host = hostOf(session.world, arbiter);
+	const host = simulatedHostOf(session.world, arbiter);
 	const start = (): void => {
 		startQnetd(session.world, host);
 	};

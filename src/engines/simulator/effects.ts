@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import {daemonTargets, type DaemonTarget} from '../interface/daemon-targets.ts';
 import {
-	devicesOf,
+	devicesWithPowerEffects,
 	effectiveDaemon,
 	effectiveDevice,
 	mutedTaps,
@@ -10,11 +10,11 @@ import {
 	touchedBy,
 } from '../interface/effective.ts';
 import type {Effect} from '../interface/effect.types.ts';
-import {freezeDaemon, killDaemon, stopDaemon, thawDaemon} from './hosts/daemons.ts';
+import {freezeHostDaemon, killHostDaemon, stopHostDaemon, thawHostDaemon} from './hosts/daemons.ts';
 import type {Host} from './hosts/host.ts';
 import {bootHost, freezeHost, killHost, stopHost, thawHost} from './hosts/power.ts';
 import {updateLoad} from './load.ts';
-import {deviceOf, setLines, setMutedTaps, setParted, setPlugs} from './net/fabric.ts';
+import {fabricDeviceOf, setLines, setMutedTaps, setParted, setPlugs} from './net/fabric.ts';
 import {settleFrames} from './net/frames.ts';
 import {noteReports} from './net/gates.ts';
 import {holdMlagPorts} from './switching/mlag.ts';
@@ -41,13 +41,13 @@ function change(world: World, edit: () => void): void {
 	const touched = touchedBy({before, after});
 	settleFrames(world.queue, world.nowMs);
 	noteReports(world);
-	for (const device of devicesOf(touched)) {
+	for (const device of devicesWithPowerEffects(touched)) {
 		moveDevice(world, device, {
 			from: effectiveDevice(device, before),
 			to: effectiveDevice(device, after),
 		});
 	}
-	const booted = devicesOf(touched).filter(
+	const booted = devicesWithPowerEffects(touched).filter(
 		device => !isUp(effectiveDevice(device, before)) && isUp(effectiveDevice(device, after)),
 	);
 	holdMlagPorts(world, booted, () => {
@@ -117,7 +117,7 @@ function moveForwarder(world: World, id: DeviceId, {from, to}: Move): void {
 	if (from === to) {
 		return;
 	}
-	deviceOf(world.fabric, id).powered = isUp(to);
+	fabricDeviceOf(world.fabric, id).powered = isUp(to);
 	world.journal.record({kind: 'device', device: id, state: to});
 }
 
@@ -128,9 +128,9 @@ function moveDaemon(world: World, {device, daemon}: DaemonTarget, {from, to}: Mo
 	}
 	if (isUp(from) && !isUp(to)) {
 		if (to === 'killed') {
-			killDaemon(world, host, daemon);
+			killHostDaemon(world, host, daemon);
 		} else {
-			stopDaemon(world, host, {name: daemon, ended: ending(world)});
+			stopHostDaemon(world, host, {name: daemon, ended: ending(world)});
 		}
 		return;
 	}
@@ -138,9 +138,9 @@ function moveDaemon(world: World, {device, daemon}: DaemonTarget, {from, to}: Mo
 		startAgain(world, host, daemon);
 	}
 	if (to === 'frozen' && from !== 'frozen') {
-		freezeDaemon(world, host, daemon);
+		freezeHostDaemon(world, host, daemon);
 	} else if (from === 'frozen' && to === 'running') {
-		thawDaemon(world, host, daemon);
+		thawHostDaemon(world, host, daemon);
 	}
 }
 

@@ -2,23 +2,26 @@
 import {formatCommand} from '../../core/design-commands.ts';
 import type {CableId} from '../../core/ids.ts';
 import type {Lack} from '../interface/engine.types.ts';
-import {workloadLacks} from '../interface/workload-lacks.ts';
+import {listUnsupportedWorkload} from '../interface/workload-lacks.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf, hasHaManager, movedGuests} from '../../model/network/queries/moved-guests.ts';
 
-export function findLacks(network: Network, captures: readonly CableId[] = []): readonly Lack[] {
+export function findUnsupportedInSimulator(
+	network: Network,
+	captures: readonly CableId[] = [],
+): readonly Lack[] {
 	return [
 		...redundantRings(network),
 		...serverQuorum(network),
 		...foreignManager(network),
-		...workloadLacks(network),
+		...listUnsupportedWorkload(network),
 		...packets(captures),
 	];
 }
 
 /** Whether the simulator runs this network at all. */
 export const isSimulated = (network: Network): boolean =>
-	findLacks(network).every(({isPartial}) => isPartial === true);
+	findUnsupportedInSimulator(network).every(({isPartial}) => isPartial === true);
 
 function packets(captures: readonly CableId[]): readonly Lack[] {
 	if (captures.length === 0) {

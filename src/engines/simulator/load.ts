@@ -16,7 +16,7 @@ import {
 } from '../../model/workload/traffic/share.ts';
 import {settleFrames, type RouteNode} from './net/frames.ts';
 import {noteReports} from './net/gates.ts';
-import {isOpen, setWire, type Wire} from './net/wire.ts';
+import {isWireOpen, setWire, type SimulatedWire} from './net/wire.ts';
 import {tunnelWiresOf} from './overlays/tunnel-wires.ts';
 import {activeEffects, after, type World} from './world.ts';
 
@@ -28,7 +28,7 @@ const SEGMENT = {packetBytes: 576, multicast: false};
 
 type Loaded = {
 	/** The wires with a full queue, as they were without it and as they are with it. */
-	readonly wires: Map<Wire, {readonly idle: WireState; readonly full: WireState}>;
+	readonly wires: Map<SimulatedWire, {readonly idle: WireState; readonly full: WireState}>;
 	/** The rate of each flow, by its id. */
 	ratesBps: ReadonlyMap<string, number>;
 	/** The version of the fabric for which the rates were calculated. */
@@ -111,13 +111,13 @@ function emptyQueues({nowMs}: World, {wires}: Loaded): void {
 
 /** A queue, with all the wires whose frames wait in it. */
 type WireChannel = Channel & {
-	readonly wires: Wire[];
+	readonly wires: SimulatedWire[];
 	readonly queueBytes: number;
 	readonly isSkipped: boolean;
 };
 
 /** Returns the queues that each wire's frames pass. */
-function channelsOf(world: World): ReadonlyMap<Wire, readonly WireChannel[]> {
+function channelsOf(world: World): ReadonlyMap<SimulatedWire, readonly WireChannel[]> {
 	const {fabric, network} = world;
 	const along = (direction: CableDirection) =>
 		new Map(
@@ -133,7 +133,7 @@ function channelsOf(world: World): ReadonlyMap<Wire, readonly WireChannel[]> {
 			]),
 		);
 	const byDirection = {aToB: along('aToB'), bToA: along('bToA')};
-	const channels = new Map<Wire, readonly WireChannel[]>();
+	const channels = new Map<SimulatedWire, readonly WireChannel[]>();
 	for (const line of fabric.lines) {
 		for (const direction of ['aToB', 'bToA'] as const) {
 			const wire = line[direction];
@@ -189,7 +189,7 @@ function routeOf({fabric, router}: World, {from, to, address}: Flow): RouteNode 
 	return address === null ? router.neighbour(start, end) : router.unicast(start.device, address);
 }
 
-type WirePath = {readonly wires: readonly Wire[]; readonly tunnelBytes: number};
+type WirePath = {readonly wires: readonly SimulatedWire[]; readonly tunnelBytes: number};
 
 /** Returns a route's open paths. There is at most one, except with balance-rr, which has one for each NIC. */
 function waysOf(node: RouteNode | null): readonly WirePath[] {
@@ -204,7 +204,7 @@ function waysOf(node: RouteNode | null): readonly WirePath[] {
 		case 'gate':
 			return node.gate.counts || node.gate.passes(NaN, SEGMENT) ? waysOf(node.next[0] ?? null) : [];
 		case 'wire':
-			return waysOf(isOpen(node.wire, SEGMENT) ? node.next : null).map(way => ({
+			return waysOf(isWireOpen(node.wire, SEGMENT) ? node.next : null).map(way => ({
 				wires: [node.wire, ...way.wires],
 				tunnelBytes: Math.max(way.tunnelBytes, node.extraBytes),
 			}));

@@ -5,7 +5,7 @@
 import {EXIT, RingproofError} from '../../core/errors.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import type {Call, Frame, Happenings} from './net/frames.ts';
+import type {QueuedCall, Frame, Happenings} from './net/frames.ts';
 
 export type Pace = {
 	readonly eventsMax: number;
@@ -55,7 +55,7 @@ type Progress = {
 };
 
 /** Throws if the events or the JOIN messages are too many. Call it after each event. */
-export function keepPace(progress: Progress, event: Frame | Call): void {
+export function keepPace(progress: Progress, event: Frame | QueuedCall): void {
 	const {pace} = progress;
 	if (pace.joinCount > pace.joinsMax) {
 		throw new RingproofError(EXIT.inconclusive, [

@@ -8,8 +8,8 @@ import {quantised} from './clock.ts';
 import {ending} from './effects.ts';
 import {
 	daemonsOfCluster,
-	startClusterOn,
-	stopClusterOn,
+	startHostCluster,
+	stopHostCluster,
 	type ClusterContext,
 	type Processes,
 } from './hosts/cluster.ts';
@@ -19,7 +19,7 @@ import type {SimulatedOverlay} from './overlays/overlay.types.ts';
 import {daemonName} from './overlays/tunnels.ts';
 import {speakBeforeChange} from './switching/bonds.ts';
 import {isSwitchingSettled, noticeLinks} from './switching/switching.ts';
-import {run, type World, hostOf} from './world.ts';
+import {runWorld, type World, simulatedHostOf} from './world.ts';
 import type {GuestMachines} from './workload/guest-machines.ts';
 
 export type Session = {
@@ -40,20 +40,22 @@ const RECHECK_MS = 50;
 const ENDINGS_MS_MAX = 60_000;
 
 /** Power on everything, let bonds and spanning trees settle, and give every tunnel the chance to come up. */
-export function bringUp({world, overlays}: Session): void {
+export function bringUpSimulation({world, overlays}: Session): void {
 	for (const {device} of world.fabric.devices) {
 		world.journal.record({kind: 'device', device: device.id, state: 'running'});
 	}
 	noticeLinks(world);
-	pass(world, SWITCHING_SETTLED_MS_MAX, () => isSwitchingSettled(world));
+	passSimulatedTime(world, SWITCHING_SETTLED_MS_MAX, () => isSwitchingSettled(world));
 	for (const host of world.hosts.values()) {
 		for (const start of host.wanted.values()) {
 			start(world.nowMs);
 		}
 	}
-	pass(world, TUNNELS_UP_MS_MAX, () => overlays.every(overlay => overlay.allTunnelsUp()));
+	passSimulatedTime(world, TUNNELS_UP_MS_MAX, () =>
+		overlays.every(overlay => overlay.allTunnelsUp()),
+	);
 	// A tunnel may be a port of a bridge.
-	pass(world, SWITCHING_SETTLED_MS_MAX, () => isSwitchingSettled(world));
+	passSimulatedTime(world, SWITCHING_SETTLED_MS_MAX, () => isSwitchingSettled(world));
 }
 
 export function startCluster(session: Session, nodes: readonly DeviceId[]): void {
@@ -64,16 +66,16 @@ export function startCluster(session: Session, nodes: readonly DeviceId[]): void
 	const context = clusterOf(session);
 	const {members} = context.cluster;
 	if (members.every(({device}) => corosyncOn(session, device) === undefined)) {
-		const listed = hostOf(session.world, first).disk.config?.members ?? members;
+		const listed = simulatedHostOf(session.world, first).disk.config?.members ?? members;
 		session.machines.begin(nodes.length < listed.length ? 'cold' : 'warm');
 	}
 	const arbiter = context.cluster.qdevice?.device;
 	// The arbiter serves whoever comes; it is started with the first of them and stays.
 	const isNew =
-		arbiter !== undefined && !hostOf(session.world, arbiter).wanted.has('corosync-qnetd');
+		arbiter !== undefined && !simulatedHostOf(session.world, arbiter).wanted.has('corosync-qnetd');
 	const all = isNew ? [arbiter, ...nodes] : nodes;
 	for (const node of new Set(all)) {
-		startClusterOn(context, hostOf(session.world, node));
+		startHostCluster(context, simulatedHostOf(session.world, node));
 	}
 }
 
@@ -84,7 +86,7 @@ export function stopCluster(session: Session, nodes: readonly DeviceId[]): void 
 	}
 	const context = clusterOf(session);
 	for (const node of nodes) {
-		stopClusterOn(context, hostOf(session.world, node), ending(session.world));
+		stopHostCluster(context, simulatedHostOf(session.world, node), ending(session.world));
 	}
 	settleEndings(session.world);
 }
@@ -111,13 +113,17 @@ export function waitFor(world: World, condition: Condition, limitMs: number): 'm
 			return 'limit';
 		}
 		const seen = journal.history().length;
-		run(world, Math.min(endMs, world.nowMs + stepMs), () => journal.history().length > seen);
+		runWorld(world, Math.min(endMs, world.nowMs + stepMs), () => journal.history().length > seen);
 	}
 }
 
-export function pass(world: World, durationMs: number, isDone: () => boolean = never): void {
+export function passSimulatedTime(
+	world: World,
+	durationMs: number,
+	isDone: () => boolean = never,
+): void {
 	if (!isDone()) {
-		run(world, world.nowMs + quantised(durationMs), isDone);
+		runWorld(world, world.nowMs + quantised(durationMs), isDone);
 	}
 }
 
@@ -130,7 +136,7 @@ export function corosyncOn(
 	return corosync === undefined || corosync.gone ? undefined : corosync;
 }
 
-export function daemonsOn({world}: Session, device: DeviceId): readonly DaemonName[] {
+export function simulatedDaemonsOn({world}: Session, device: DeviceId): readonly DaemonName[] {
 	const {overlays} = world.network;
 	const tunnels = overlays.filter(({members}) => members.some(member => member.device === device));
 	return [
@@ -146,7 +152,7 @@ function settleEndings(world: World): void {
 	const waitsMs = [...world.hosts.values()].map(
 		host => (host.ending?.forcedAtMs ?? 0) - world.nowMs,
 	);
-	pass(world, ENDINGS_MS_MAX + Math.max(0, ...waitsMs), () => world.endings === 0);
+	passSimulatedTime(world, ENDINGS_MS_MAX + Math.max(0, ...waitsMs), () => world.endings === 0);
 }
 
 function clusterOf({world, processes, ha}: Session): ClusterContext {

@@ -12,18 +12,18 @@ import type {Processes} from './hosts/cluster.ts';
 import {isHaAtWork} from './ha/ha-daemon.ts';
 import {createHa} from './ha/services.ts';
 import {createHost} from './hosts/host.ts';
-import {findLacks} from './lacks.ts';
+import {findUnsupportedInSimulator} from './lacks.ts';
 import {createGates} from './net/gates.ts';
 import {createRouter} from './net/routes.ts';
 import {createOverlay, MODELLED_TUNNELS} from './overlays/index.ts';
-import {runProbe} from './probes/probe.ts';
+import {runSimulatedProbe} from './probes/probe.ts';
 import {LAB_PROFILE, type MachineProfile} from './profile.ts';
 import {
-	bringUp,
+	bringUpSimulation,
 	corosyncOn,
-	daemonsOn,
+	simulatedDaemonsOn,
 	changeNetwork,
-	pass,
+	passSimulatedTime,
 	startCluster,
 	stopCluster,
 	waitFor,
@@ -69,10 +69,10 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 		world,
 		processes: session.processes,
 		resetsDueMs: () => resetsDueMs(session),
-		lacks: () => Promise.resolve(findLacks(options.network, options.captures)),
+		lacks: () => Promise.resolve(findUnsupportedInSimulator(options.network, options.captures)),
 		up: () =>
 			soon(() => {
-				bringUp(session);
+				bringUpSimulation(session);
 			}),
 		startCluster: nodes =>
 			soon(() => {
@@ -102,9 +102,9 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 		waitFor: (condition, limitMs) => soon(() => waitFor(world, condition, limitMs)),
 		pass: durationMs =>
 			soon(() => {
-				pass(world, durationMs);
+				passSimulatedTime(world, durationMs);
 			}),
-		probe: probe => soon(() => runProbe(contextOf(session), probe)),
+		probe: probe => soon(() => runSimulatedProbe(contextOf(session), probe)),
 		limitJoins: count => {
 			world.pace.joinsMax = count;
 		},
@@ -113,7 +113,7 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 		history: world.journal.history,
 		versions: () => Promise.resolve(MODELLED),
 		captures: () => Promise.resolve([]),
-		daemons: device => daemonsOn(session, device),
+		daemons: device => simulatedDaemonsOn(session, device),
 		down: () => Promise.resolve(),
 	};
 }
@@ -166,12 +166,12 @@ function resetsDueMs({ha}: Session): ReadonlyMap<DeviceId, number> {
 	return new Map(due.filter(([, atMs]) => atMs !== Infinity));
 }
 
-function contextOf(session: Session): Parameters<typeof runProbe>[0] {
+function contextOf(session: Session): Parameters<typeof runSimulatedProbe>[0] {
 	const {world} = session;
 	return {
 		world,
 		pass: (durationMs, isDone) => {
-			pass(world, durationMs, isDone);
+			passSimulatedTime(world, durationMs, isDone);
 		},
 		corosyncOf: (device: DeviceId) => corosyncOn(session, device),
 	};

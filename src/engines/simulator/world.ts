@@ -10,7 +10,7 @@ import {createEventQueue} from './event-queue.ts';
 import type {Host} from './hosts/host.ts';
 import {createSimulatedJournal, type SimulatedJournal} from './simulated-journal.ts';
 import {createFabric, type Fabric} from './net/fabric.ts';
-import {proceed, type Call, type Frame, type Happenings} from './net/frames.ts';
+import {proceed, type QueuedCall, type Frame, type Happenings} from './net/frames.ts';
 import type {OverlayRouting} from './net/explore.types.ts';
 import type {RouteFinder} from './net/routes.ts';
 import {createPace, keepPace, type Pace} from './pace.ts';
@@ -89,7 +89,11 @@ export function createWorld({network, seed, profile, ...make}: WorldOptions): Wo
 }
 
 /** Works off everything up to the given time, or until `stop` says so after an event. */
-export function run(world: World, untilMs: number, stop: () => boolean): 'stopped' | 'reached' {
+export function runWorld(
+	world: World,
+	untilMs: number,
+	stop: () => boolean,
+): 'stopped' | 'reached' {
 	const {queue} = world;
 	if (untilMs > TIME_LIMIT_MS) {
 		throw new Error(`The simulator keeps time exactly for ${TIME_LIMIT_MS} ms only`);
@@ -107,7 +111,7 @@ export function run(world: World, untilMs: number, stop: () => boolean): 'stoppe
 	}
 }
 
-function step(world: World, atMs: number): Frame | Call {
+function step(world: World, atMs: number): Frame | QueuedCall {
 	world.nowMs = Math.max(world.nowMs, atMs);
 	world.eventCount += 1;
 	const item = world.queue.pop();
@@ -135,6 +139,6 @@ export function activeEffects(world: World): readonly Effect[] {
 	return world.active;
 }
 
-export function hostOf({hosts}: World, device: DeviceId): Host {
+export function simulatedHostOf({hosts}: World, device: DeviceId): Host {
 	return hosts.get(device) ?? bug(`${device} is no server`);
 }

@@ -1,7 +1,7 @@
 /** The losses of the impact table, sorted by their causes, with what a repair has to know of each. */
 import {groupBy} from '../../core/group-by.ts';
 import {tableFailuresOf} from '../impact/catalogue/index.ts';
-import {removalBy} from '../impact/forecast/index.ts';
+import {removalOfDamage} from '../impact/forecast/index.ts';
 import {
 	type Cause,
 	isGuestLoss,
@@ -10,14 +10,14 @@ import {
 	stopsMoreThanGuests,
 } from '../impact/index.ts';
 import {
-	type After,
-	beyondDemand,
+	type AftermathWithDead,
+	findViolatingLosses,
 	demandOn,
 	type Forecast,
 	forecastLosses,
-	forecastOf,
-	leftToPeople,
-	rootLosses,
+	forecastFailures,
+	listManualStarts,
+	findRootLosses,
 	violatingPairs,
 } from '../impact/judging.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
@@ -34,25 +34,25 @@ export type CausedLoss = {
 	/** The guests that are lost for this cause alone. */
 	readonly guests: readonly Guest[];
 	/** The state of the cluster after the failure. It is `null` for a cold start, where no part has failed. */
-	readonly after: After | null;
+	readonly after: AftermathWithDead | null;
 	/** The interfaces whose traffic matters for this cause, such as those of corosync's first link for a partition. */
 	readonly ports: readonly PortRef[];
 	/** The `ports` of all causes of this failure together. */
 	readonly cutPorts: readonly PortRef[];
 };
 
-export const isDead = ({after}: CausedLoss, device: string): boolean =>
+export const isDeviceLost = ({after}: CausedLoss, device: string): boolean =>
 	(after?.removal.devices as ReadonlySet<string> | undefined)?.has(device) === true;
 
 export const isCut = ({after}: CausedLoss, cable: string): boolean =>
 	(after?.removal.cables as ReadonlySet<string> | undefined)?.has(cable) === true;
 
-export const deadOf = ({after}: CausedLoss): readonly string[] => [
+export const listLostDevices = ({after}: CausedLoss): readonly string[] => [
 	...(after?.removal.devices ?? []),
 ];
 
 /** Returns the losses behind these rows. With `isRequired`, only a loss that the requirements do not allow counts. */
-export function causedLossesOf(
+export function findCausedLosses(
 	network: Network,
 	rows: readonly Row[],
 	isRequired: boolean,
@@ -80,27 +80,29 @@ function findLossesToRepair(
 ): readonly Loss[] {
 	const {survival} = network.requirements;
 	return isRequired
-		? beyondDemand(losses, demandOn(survival, failure), survival)
+		? findViolatingLosses(losses, demandOn(survival, failure), survival)
 		: [
-				...beyondDemand(losses, 'restart', survival),
-				...leftToPeople(losses, 'restart'),
+				...findViolatingLosses(losses, 'restart', survival),
+				...listManualStarts(losses, 'restart'),
 				...losses.filter(stopsMoreThanGuests),
 			];
 }
 
 /** Forecasts the given failures, and returns the causes of each one's losses. A failure that the design does not have is left out. */
-export function causesByFailure(
+export function forecastCausesByFailure(
 	network: Network,
 	ids: readonly string[],
 	isRequired: boolean,
 ): ReadonlyMap<string, readonly Cause[]> {
 	const failures = tableFailuresOf(network).filter(({id}) => ids.includes(id));
 	return new Map(
-		(forecastOf(network, failures) ?? []).map(forecast => [
+		(forecastFailures(network, failures) ?? []).map(forecast => [
 			forecast.failure.id,
-			rootLosses(network, findLossesToRepair(network, forecast, isRequired), forecast.losses).map(
-				({cause}) => cause,
-			),
+			findRootLosses(
+				network,
+				findLossesToRepair(network, forecast, isRequired),
+				forecast.losses,
+			).map(({cause}) => cause),
 		]),
 	);
 }
@@ -113,13 +115,13 @@ function causesOfFailure(
 	harmful: readonly Loss[],
 ): readonly CausedLoss[] {
 	const {id, dead, unpowered, damage} = failure;
-	const after = {surviving: standing, dead, unpowered, removal: removalBy([damage])};
+	const after = {surviving: standing, dead, unpowered, removal: removalOfDamage([damage])};
 	if (harmful.length === 0) {
 		// The forecast finds no loss, so only a run showed it. That means that another path is left, but is taken too late.
 		return [{...NOTHING_KNOWN, id, cause: 'slow', after}];
 	}
 	const roots = groupBy(
-		rootLosses(network, harmful, losses),
+		findRootLosses(network, harmful, losses),
 		({cause, loss}) => `${cause} ${loss.store ?? ''}`,
 	);
 	const causedLosses = [...roots.values()].map(sameCause => {

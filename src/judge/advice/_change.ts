@@ -2,15 +2,15 @@
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import type {Flaw} from './_problems.ts';
-import type {Part, Purchase, Rung} from './_purchase.ts';
+import type {ProblemToRepair} from './_problems.ts';
+import type {PartToBuy, Purchase, CostTier} from './_purchase.ts';
 
 /** A kind of repair, such as `second-switch`, with a file of its own. Results call it a change. */
-export type Change = {
+export type RepairKind = {
 	/** The name of the change's file, in kebab case. */
 	readonly id: string;
 	/** Proposes edits. It returns none if the change does not fit the design, or does nothing about the problem. */
-	readonly propose: (design: DesignAsWritten, problem: Flaw) => readonly AnyRepair[];
+	readonly propose: (design: DesignAsWritten, problem: ProblemToRepair) => readonly AnyRepair[];
 };
 
 /** The file as it was written, and what it compiles to. */
@@ -45,7 +45,7 @@ export type Repair = {
 	/** The drawback, or `null` if there is none. */
 	readonly weakens: string | null;
 	/** The lowest cost tier that it counts as, however little it buys. */
-	readonly costTierMin?: Rung;
+	readonly costTierMin?: CostTier;
 	/** Whether it corrects a misconfiguration, such as one node's wrong VLAN. Such a step is never replaced by one that works around the mistake. */
 	readonly correctsMisconfiguration?: true;
 	/** Whether it saves some guests, and so is worth a forecast even if every failure still harms others. */
@@ -66,7 +66,7 @@ export type Proposal = Omit<Repair, 'costs'> & {
 	readonly repair: AnyRepair;
 	/** The design from which its title and parts were derived. */
 	readonly madeFor: DesignSpec;
-	readonly parts: readonly Part[];
+	readonly parts: readonly PartToBuy[];
 	/** The counts of `parts`. */
 	readonly purchase: Purchase;
 	/** What has to be bought or done, in words. */

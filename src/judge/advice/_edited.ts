@@ -8,7 +8,7 @@ import type {DesignAsWritten, Proposal} from './_change.ts';
 
 type Edit = Pick<Proposal, 'change'>;
 
-export const editedSpec = ({spec}: DesignAsWritten, {change}: Edit): DesignSpec | null =>
+export const applyEditToSpec = ({spec}: DesignAsWritten, {change}: Edit): DesignSpec | null =>
 	unlessRefused(() => {
 		const draft = copyOf(spec);
 		change(draft);
@@ -16,14 +16,14 @@ export const editedSpec = ({spec}: DesignAsWritten, {change}: Edit): DesignSpec 
 	});
 
 /** Returns `null` unless the draft is a valid design. */
-export const compiledSpec = (draft: DesignSpec): DesignAsWritten | null =>
+export const compileSpecIfValid = (draft: DesignSpec): DesignAsWritten | null =>
 	unlessRefused(() => {
 		const {data} = designSchema.safeParse(copyOf(draft));
 		const compiled = data && compileDraft(data, {placeOf: NO_PLACES});
 		return data && compiled?.problems.length === 0 ? {spec: data, network: compiled.network} : null;
 	});
 
-export function editedDesign(design: DesignAsWritten, edit: Edit): DesignAsWritten | null {
-	const draft = editedSpec(design, edit);
-	return draft && compiledSpec(draft);
+export function applyEditToDesign(design: DesignAsWritten, edit: Edit): DesignAsWritten | null {
+	const draft = applyEditToSpec(design, edit);
+	return draft && compileSpecIfValid(draft);
 }

@@ -2,13 +2,13 @@
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {asName, joined} from '../../core/text.ts';
-import {deviceOf, nicOf} from '../../model/edit/spec.ts';
+import {deviceOfEnd, nicOf} from '../../model/edit/spec.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {portRole} from '../../model/workload/roles.ts';
 import {type Lead, trunksAt} from './cabling/_cabling.ts';
 import type {DesignAsWritten} from './_change.ts';
-import {named, unique} from './_repair.ts';
+import {formatNamesBriefly, unique} from './_repair.ts';
 
 type ServerPort = {readonly server: string; readonly nic: string};
 
@@ -17,7 +17,7 @@ export function serversText(network: Network, servers: readonly string[]): strin
 	const nodes: readonly string[] = memberIds(network);
 	const others = servers.filter(server => !nodes.includes(server));
 	if (nodes.length < 2 || nodes.some(node => !servers.includes(node))) {
-		return named(servers);
+		return formatNamesBriefly(servers);
 	}
 	return joined(['each node', ...nameRanges(unique(others)).map(asName)]);
 }
@@ -70,13 +70,13 @@ type Move = {readonly lead: Lead; readonly target: string};
 export function movesText(network: Network, moves: readonly Move[]): string {
 	const ports = moves.map(({lead: {cable, far}, target}) => {
 		const end = cable.ends.find(cableEnd => cableEnd !== far) ?? '';
-		return {server: deviceOf(end), nic: nicOf(end), target};
+		return {server: deviceOfEnd(end), nic: nicOf(end), target};
 	});
 	const servers = unique(ports.map(({server}) => server));
 	const parts = [...groupBy(ports, ({target}) => target)].map(([target, targetPorts]) => {
 		const nics = unique(targetPorts.map(({nic}) => nic));
 		const isOnAll = targetPorts.length === nics.length * servers.length;
-		return `${isOnAll ? named(nics) : portsText(network, targetPorts)} to ${target}`;
+		return `${isOnAll ? formatNamesBriefly(nics) : portsText(network, targetPorts)} to ${target}`;
 	});
 	return `Cable ${serversText(network, servers)} to both switches: move ${joined(parts)}.`;
 }

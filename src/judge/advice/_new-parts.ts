@@ -6,14 +6,14 @@ import {listingControllers} from '../../model/edit/arrays.ts';
 import {poweredDevices} from '../../model/edit/power.ts';
 import {QUALITY_KEYS} from '../../model/edit/prices.ts';
 import {joinsSites, siteOf} from '../../model/edit/routes.ts';
-import {type CableOrUplink, deviceOf, linesOf} from '../../model/edit/spec.ts';
+import {type CableOrUplink, deviceOfEnd, writtenCablesAndUplinks} from '../../model/edit/spec.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {isRented} from '../../model/network/queries/rented.ts';
 import {groupByMovedAddress, needsPublicSubnet} from '../../model/workload/public-addresses.ts';
 import type {DesignAsWritten, Repair} from './_change.ts';
-import {compiledSpec} from './_edited.ts';
-import {listAsParts, type Part} from './_purchase.ts';
-import {isPowerRisk, kindOf, singlyFed} from './shared-risks/_supplies.ts';
+import {compileSpecIfValid} from './_edited.ts';
+import {listAsParts, type PartToBuy} from './_purchase.ts';
+import {isPowerRisk, deviceKindInSpec, singlyFed} from './shared-risks/_supplies.ts';
 
 const GIB = 2 ** 30;
 const GIGABIT_BPS = 1e9;
@@ -34,7 +34,7 @@ export function listNewParts(
 	{spec, network}: DesignAsWritten,
 	edited: DesignSpec,
 	suffices?: Repair['suffices'],
-): readonly Part[] {
+): readonly PartToBuy[] {
 	const [before, after] = [listingControllers(spec), listingControllers(edited)];
 	const oldMachines = listMachines(before);
 	const machines = listMachines(after);
@@ -65,7 +65,9 @@ function listMachines(spec: DesignSpec): readonly string[] {
 /** Leaves out the virtual cables of guests. */
 function listLines(spec: DesignSpec): readonly CableOrUplink[] {
 	const virtual = listGuestMachines(spec);
-	return linesOf(spec).filter(({ends}) => !ends.some(end => virtual.has(deviceOf(end))));
+	return writtenCablesAndUplinks(spec).filter(
+		({ends}) => !ends.some(end => virtual.has(deviceOfEnd(end))),
+	);
 }
 
 const listAdded = (before: object = {}, after: object = {}): readonly string[] =>
@@ -74,7 +76,7 @@ const listAdded = (before: object = {}, after: object = {}): readonly string[] =
 const rateOf = ({settings: {rate}}: CableOrUplink): number =>
 	(typeof rate === 'string' ? parseRateBps(rate) : undefined) ?? 0;
 
-const onePiece = (kind: Part['kind'], rateBps = 0): Part => ({
+const onePiece = (kind: PartToBuy['kind'], rateBps = 0): PartToBuy => ({
 	kind,
 	count: 1,
 	...(rateBps > 0 && {rateBps}),
@@ -83,7 +85,7 @@ const onePiece = (kind: Part['kind'], rateBps = 0): Part => ({
 const fastestAt = (lines: readonly CableOrUplink[], end: string): number =>
 	Math.max(0, ...lines.filter(({ends}) => ends.includes(end)).map(rateOf));
 
-function buyMachines({before, after, newMachines}: Difference): readonly Part[] {
+function buyMachines({before, after, newMachines}: Difference): readonly PartToBuy[] {
 	const arrays = Object.entries(after.arrays ?? {});
 	const controllers = arrays.flatMap(([, array]) => Object.keys(array.controllers));
 	const servers = newMachines
@@ -96,7 +98,7 @@ function buyMachines({before, after, newMachines}: Difference): readonly Part[] 
 				return {...onePiece(isPresent ? 'replacements' : 'servers'), ...rent};
 			}
 			return onePiece(
-				!isPresent && kindOf(after, name) === 'firewall' ? 'firewalls' : 'smallMachines',
+				!isPresent && deviceKindInSpec(after, name) === 'firewall' ? 'firewalls' : 'smallMachines',
 			);
 		});
 	return [
@@ -112,7 +114,7 @@ function buyMachines({before, after, newMachines}: Difference): readonly Part[] 
 }
 
 /** The design does not say whether a present switch supports MLAG, so one that joins a pair may have to be replaced. */
-function buySwitches({before, after, suffices, lines}: Difference): readonly Part[] {
+function buySwitches({before, after, suffices, lines}: Difference): readonly PartToBuy[] {
 	const added = listAdded(before.switches, after.switches);
 	return Object.entries(after.switches ?? {}).flatMap(([name, {kind, mlag}]) => {
 		const old = before.switches?.[name];
@@ -129,7 +131,7 @@ function buySwitches({before, after, suffices, lines}: Difference): readonly Par
 }
 
 /** A cable that is unplugged is used again, and so is a line between the same two sites. */
-function buyLines(difference: Difference): readonly Part[] {
+function buyLines(difference: Difference): readonly PartToBuy[] {
 	const {before, after, suffices, lines} = difference;
 	const routeOf = (spec: DesignSpec, {section, ends}: CableOrUplink): string =>
 		joinsSites(spec, ends) ? String(ends.map(end => siteOf(spec, end) ?? '').sort()) : section;
@@ -150,7 +152,7 @@ function buyLines(difference: Difference): readonly Part[] {
 		if (line.section === 'uplinks') {
 			// A rented server comes with its port, and a machine that was a guest keeps its line.
 			const isOrdered =
-				['switch', 'firewall'].includes(kindOf(after, deviceOf(line.ends[0]))) &&
+				['switch', 'firewall'].includes(deviceKindInSpec(after, deviceOfEnd(line.ends[0]))) &&
 				before.uplinks?.[line.name] === undefined;
 			return isOrdered ? asPart('uplinks', line) : [];
 		}
@@ -165,14 +167,14 @@ function buyLines(difference: Difference): readonly Part[] {
 		...bought,
 		...ends.map(end =>
 			onePiece(
-				kindOf(after, deviceOf(end)) === 'switch' ? 'fasterSwitches' : 'nics',
+				deviceKindInSpec(after, deviceOfEnd(end)) === 'switch' ? 'fasterSwitches' : 'nics',
 				fastestAt(upgraded, end),
 			),
 		),
 	];
 }
 
-const asPart = (kind: Part['kind'], line: CableOrUplink): Part => ({
+const asPart = (kind: PartToBuy['kind'], line: CableOrUplink): PartToBuy => ({
 	// Any speed will do for a slow line.
 	...onePiece(kind, kind === 'slowLines' ? 0 : rateOf(line)),
 	ends: line.ends,
@@ -182,11 +184,11 @@ function replaceLine(
 	{after, suffices, newMachines}: Difference,
 	old: CableOrUplink,
 	line: CableOrUplink,
-): readonly Part[] {
+): readonly PartToBuy[] {
 	const isSame = QUALITY_KEYS.every(
 		key => JSON.stringify(old.settings[key]) === JSON.stringify(line.settings[key]),
 	);
-	if (isSame || newMachines.includes(deviceOf(line.ends[0]))) {
+	if (isSame || newMachines.includes(deviceOfEnd(line.ends[0]))) {
 		return [];
 	}
 	if (line.section === 'uplinks') {
@@ -207,7 +209,7 @@ const needsFasterPorts = (
 	suffices !== 'cable' &&
 	rateOf(line) > Math.max(GIGABIT_BPS, rateOf(old));
 
-function buyPorts({before, after, keptMachines, lines}: Difference): readonly Part[] {
+function buyPorts({before, after, keptMachines, lines}: Difference): readonly PartToBuy[] {
 	const portsOf = ({servers}: DesignSpec, machine: string, wanted: string): readonly string[] =>
 		Object.entries(servers[machine]?.interfaces ?? {}).flatMap(([name, {kind = 'card'}]) =>
 			kind === wanted ? name : [],
@@ -225,7 +227,7 @@ function buyPorts({before, after, keptMachines, lines}: Difference): readonly Pa
 	);
 }
 
-function buyCapacity({before, after, keptMachines}: Difference): readonly Part[] {
+function buyCapacity({before, after, keptMachines}: Difference): readonly PartToBuy[] {
 	const growth = (
 		names: readonly string[],
 		sizeOf: (spec: DesignSpec, name: string) => number | undefined,
@@ -251,7 +253,7 @@ function buyCapacity({before, after, keptMachines}: Difference): readonly Part[]
 }
 
 /** A device that no longer depends on one feed has got a second supply. */
-function buyPower({before, after}: Difference): readonly Part[] {
+function buyPower({before, after}: Difference): readonly PartToBuy[] {
 	const onOneFeed = (spec: DesignSpec): readonly string[] => [...singlyFed(spec).values()].flat();
 	const stillSingle = new Set([
 		...onOneFeed(after),
@@ -273,12 +275,12 @@ function buyPower({before, after}: Difference): readonly Part[] {
 }
 
 /** Lists the new sites and provider networks, and the racks, routes or feeds that split a shared risk. A rented server comes with its site. */
-function buyPlaces({before, after, newMachines, lines}: Difference): readonly Part[] {
+function buyPlaces({before, after, newMachines, lines}: Difference): readonly PartToBuy[] {
 	const isRentedAt = (site: string): boolean =>
 		newMachines.some(
 			name =>
 				siteOf(after, name) === site &&
-				lines.some(({section, ends}) => section === 'uplinks' && deviceOf(ends[0]) === name),
+				lines.some(({section, ends}) => section === 'uplinks' && deviceOfEnd(ends[0]) === name),
 		);
 	const separations = listAdded(before.sharedRisks, after.sharedRisks).map(name => {
 		const {devices = [], cables = []} = after.sharedRisks?.[name] ?? {};
@@ -305,7 +307,7 @@ function buyPlaces({before, after, newMachines, lines}: Difference): readonly Pa
 }
 
 /** Lists the failover IPs and public subnets to rent. Counting them means compiling the design, which is skipped unless the guests' access changed. */
-function rentAddresses({spec, network}: DesignAsWritten, edited: DesignSpec): readonly Part[] {
+function rentAddresses({spec, network}: DesignAsWritten, edited: DesignSpec): readonly PartToBuy[] {
 	const accessIn = ({services = {}, providers = {}}: DesignSpec): string =>
 		JSON.stringify(
 			Object.values(services).map(({addressMovesIn, users = []}) => [
@@ -314,7 +316,7 @@ function rentAddresses({spec, network}: DesignAsWritten, edited: DesignSpec): re
 			]),
 		);
 	const isSame = accessIn(spec) === accessIn(edited);
-	const changed = isSame ? undefined : compiledSpec(edited)?.network;
+	const changed = isSame ? undefined : compileSpecIfValid(edited)?.network;
 	const countSubnets = (design: Network): number =>
 		design.devices.filter(device => device.kind === 'switch' && needsPublicSubnet(design, device))
 			.length;

@@ -1,17 +1,17 @@
 /** Rewrites the keys with which a design says which interface corosync, storage, guests, jobs and tunnels use. Most are called `over`. */
 import {groupBy} from '../../core/group-by.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
-import {nodesOf} from '../../model/edit/spec.ts';
+import {writtenNodes} from '../../model/edit/spec.ts';
 import {HBA_KINDS, writtenStores} from '../../model/design/storage.ts';
 
 /** One interface name for all servers, such as `eth1`, or a name for each, such as `{node1: 'eth1', node2: 'eno2'}`. */
-export type Over = string | Record<string, string>;
+export type InterfaceChoice = string | Record<string, string>;
 
 /** Returns the new value of one key. `users` are the servers for which it has to name an interface. */
-type Rewrite = (over: Over, users: readonly string[]) => Over;
+type Rewrite = (over: InterfaceChoice, users: readonly string[]) => InterfaceChoice;
 
 export function rewriteOvers(draft: DesignSpec, rewrite: Rewrite): void {
-	const members = nodesOf(draft);
+	const members = writtenNodes(draft);
 	for (const link of draft.stack.corosync?.links ?? []) {
 		link.over = rewrite(link.over, members);
 	}
@@ -24,7 +24,7 @@ export function rewriteOvers(draft: DesignSpec, rewrite: Rewrite): void {
 }
 
 function rewriteGuestOvers(draft: DesignSpec, rewrite: Rewrite): void {
-	const members = nodesOf(draft);
+	const members = writtenNodes(draft);
 	for (const address of Object.values(draft.addresses ?? {})) {
 		const holders = Object.keys(address.holders);
 		address.over = rewrite(address.over, holders);
@@ -39,7 +39,7 @@ function rewriteTrafficOvers(draft: DesignSpec, rewrite: Rewrite): void {
 	const {migration, replication, backup} = draft.traffic ?? {};
 	for (const job of [migration, replication]) {
 		if (job?.over !== undefined) {
-			job.over = rewrite(job.over, nodesOf(draft));
+			job.over = rewrite(job.over, writtenNodes(draft));
 		}
 	}
 	const onServer = (port: string, server: string): string =>
@@ -63,7 +63,11 @@ export function rewriteStorageOvers(
 		only === undefined || only === name || only.startsWith(`${name}:`);
 	if (ceph !== undefined && isMeant('ceph')) {
 		const hosts = Object.keys(ceph.osds ?? {});
-		ceph.over = rewrite(ceph.over, [...nodesOf({stack, ...draft}), ...ceph.monitors, ...hosts]);
+		ceph.over = rewrite(ceph.over, [
+			...writtenNodes({stack, ...draft}),
+			...ceph.monitors,
+			...hosts,
+		]);
 		ceph.cluster_network &&= rewrite(ceph.cluster_network, hosts);
 	}
 	// Stores are grouped because Gluster's volumes share one network. Stores on HBAs are skipped, since nothing else can use an HBA.
@@ -81,15 +85,15 @@ export function rewriteStorageOvers(
 	}
 }
 
-export const portOn = (over: Over, server: string): string | undefined =>
+export const portOn = (over: InterfaceChoice, server: string): string | undefined =>
 	typeof over === 'string' ? over : over[server];
 
 /** Returns `over` with other interfaces for some servers. It is a single name if all servers use the same one. */
-export function overWith(
-	over: Over,
+export function withInterfaces(
+	over: InterfaceChoice,
 	users: readonly string[],
 	portOf: (server: string, port: string | undefined) => string | undefined,
-): Over {
+): InterfaceChoice {
 	const servers = new Set([...(typeof over === 'string' ? [] : Object.keys(over)), ...users]);
 	if ([...servers].every(server => portOf(server, portOn(over, server)) === portOn(over, server))) {
 		return over;

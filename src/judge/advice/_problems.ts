@@ -2,14 +2,14 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type CheckId, isCheckId} from '../../model/network/check-ids.ts';
-import {type Cause, CAUSES, isNoticed, type Row} from '../impact/index.ts';
+import {type Cause, ROOT_CAUSES, isNoticed, type Row} from '../impact/index.ts';
 import type {Finding} from '../scoring/findings/read.ts';
 import type {FindingId} from '../scoring/findings/schema.ts';
 import type {CheckResult, Result} from '../scoring/result.types.ts';
-import {REQUIRED} from '../scoring/findings/of-failures.ts';
-import {type CausedLoss, causedLossesOf} from './_caused-losses.ts';
+import {REQUIRED_FAILURES_CHECK} from '../scoring/findings/of-failures.ts';
+import {type CausedLoss, findCausedLosses} from './_caused-losses.ts';
 
-export type Flaw = {
+export type ProblemToRepair = {
 	/** One of `CAUSES` for a row of the impact table; otherwise the id of the check. */
 	readonly cause: Cause | CheckId;
 	/** The failed check that reports it. */
@@ -26,18 +26,26 @@ export type Flaw = {
 type Judged = Pick<Result, 'checks' | 'consequences'>;
 
 /** An empty problem, which is passed to a change that no finding calls for. */
-export const NO_PROBLEM: Flaw = {cause: REQUIRED, check: REQUIRED, losses: [], values: {}, items: []};
+export const NO_PROBLEM: ProblemToRepair = {
+	cause: REQUIRED_FAILURES_CHECK,
+	check: REQUIRED_FAILURES_CHECK,
+	losses: [],
+	values: {},
+	items: [],
+};
 
 /** Returns the problems of the failed checks that block, and of the failures that violate the requirements. */
-export function blockingProblems(
+export function listBlockingProblems(
 	network: Network,
 	{checks, consequences}: Judged,
-): readonly Flaw[] {
+): readonly ProblemToRepair[] {
 	const failed = checks.filter(({status, gate}) => gate && status === 'fail');
 	const violated = consequences.filter(({status}) => status === 'violated');
 	return [
-		...failed.filter(({id}) => id !== REQUIRED).flatMap(problemsOfCheck),
-		...(failed.some(({id}) => id === REQUIRED) ? problemsOfRows(network, violated, true) : []),
+		...failed.filter(({id}) => id !== REQUIRED_FAILURES_CHECK).flatMap(problemsOfCheck),
+		...(failed.some(({id}) => id === REQUIRED_FAILURES_CHECK)
+			? problemsOfRows(network, violated, true)
+			: []),
 	];
 }
 
@@ -49,16 +57,17 @@ export const REPAIRED_NOTES: Readonly<Partial<Record<string, CheckId>>> = {
 } satisfies Partial<Record<FindingId, CheckId>>;
 
 /** Returns the problems of a finding, from its check and from its failures. */
-export function problemsOf(
+export function listProblemsOfFinding(
 	network: Network,
 	{checks, consequences}: Judged,
 	finding: Finding,
-): readonly Flaw[] {
+): readonly ProblemToRepair[] {
 	const rows = consequences.filter(({id}) => finding.failures.includes(id));
 	const checkId = finding.id === 'misses-2ms' ? 'ring-latency' : REPAIRED_NOTES[finding.id];
 	const check = checks.find(({id}) => id === (checkId ?? finding.id));
 	// Where the forecast knows no cause, `slow` is a guess that only a run can confirm.
-	const isKnown = ({cause}: Flaw): boolean => cause !== 'slow' || finding.cause === 'slow';
+	const isKnown = ({cause}: ProblemToRepair): boolean =>
+		cause !== 'slow' || finding.cause === 'slow';
 	return [
 		...(check === undefined ? [] : problemsOfCheck(check)),
 		...problemsOfRows(network, rows, finding.state === 'blocks').filter(isKnown),
@@ -67,7 +76,7 @@ export function problemsOf(
 }
 
 /** Returns the lost storage paths, even those that the requirements allow. The finding about disk paths omits those, but a repair needs them. */
-function lostDiskPaths(network: Network, rows: readonly Row[]): readonly Flaw[] {
+function lostDiskPaths(network: Network, rows: readonly Row[]): readonly ProblemToRepair[] {
 	const harmful = rows.filter(isNoticed);
 	return problemsOfRows(network, harmful, false).filter(({cause}) => cause === 'storage-path');
 }
@@ -76,25 +85,27 @@ function lostDiskPaths(network: Network, rows: readonly Row[]): readonly Flaw[] 
 export const checkItem = ({id, values}: Pick<CheckResult, 'id' | 'values'>): string =>
 	`${id}: ${JSON.stringify(values)}`;
 
-const problemsOfCheck = ({id, values}: CheckResult): readonly Flaw[] =>
-	isCheckId(id) ? [{cause: id, check: id, losses: [], values, items: [checkItem({id, values})]}] : [];
+const problemsOfCheck = ({id, values}: CheckResult): readonly ProblemToRepair[] =>
+	isCheckId(id)
+		? [{cause: id, check: id, losses: [], values, items: [checkItem({id, values})]}]
+		: [];
 
 function problemsOfRows(
 	network: Network,
 	rows: readonly Row[],
 	isRequired: boolean,
-): readonly Flaw[] {
+): readonly ProblemToRepair[] {
 	const losses = groupBy(
-		rows.length === 0 ? [] : causedLossesOf(network, rows, isRequired),
+		rows.length === 0 ? [] : findCausedLosses(network, rows, isRequired),
 		({cause}) => cause,
 	);
-	return CAUSES.flatMap(cause => {
+	return ROOT_CAUSES.flatMap(cause => {
 		const causeHits = losses.get(cause) ?? [];
 		const items = causeHits.flatMap(({id, store, guests}) =>
 			['', ...guests.map(({name}) => name)].map(guest => `${cause} ${id} ${store ?? ''} ${guest}`),
 		);
 		return causeHits.length === 0
 			? []
-			: [{cause, check: REQUIRED, losses: causeHits, values: {}, items}];
+			: [{cause, check: REQUIRED_FAILURES_CHECK, losses: causeHits, values: {}, items}];
 	});
 }

@@ -2,7 +2,7 @@
 import {oneOrMany} from '../../core/text.ts';
 
 /** The tiers of cost and effort, the cheapest first. Advice takes the lowest tier that removes the cause. */
-export const RUNGS = {
+export const COST_TIERS = {
 	/** A setting, or another use of parts that are there. */
 	free: 0,
 	cables: 1,
@@ -16,99 +16,129 @@ export const RUNGS = {
 	lastResort: 6,
 } as const;
 
-export type Rung = (typeof RUNGS)[keyof typeof RUNGS];
+export type CostTier = (typeof COST_TIERS)[keyof typeof COST_TIERS];
 
 /** The items that a repair can buy. The weights are not prices: they only rank repairs, and a setting weighs 1. */
 const PURCHASE_ITEMS = {
-	sites: {one: 'additional site', many: 'additional sites', weight: 6, tier: RUNGS.redesign},
-	servers: {one: 'server', many: 'servers', weight: 12, tier: RUNGS.redesign},
+	sites: {one: 'additional site', many: 'additional sites', weight: 6, tier: COST_TIERS.redesign},
+	servers: {one: 'server', many: 'servers', weight: 12, tier: COST_TIERS.redesign},
 	// The rent of the server that it replaces ends, so it weighs nothing.
 	replacements: {
 		one: 'rented server in place of a present one',
 		many: 'rented servers in place of present ones',
 		weight: 0,
-		tier: RUNGS.cables,
+		tier: COST_TIERS.cables,
 	},
-	smallMachines: {one: 'small server', many: 'small servers', weight: 2, tier: RUNGS.smallParts},
-	switches: {one: 'switch', many: 'switches', weight: 3, tier: RUNGS.purchase},
+	smallMachines: {
+		one: 'small server',
+		many: 'small servers',
+		weight: 2,
+		tier: COST_TIERS.smallParts,
+	},
+	switches: {one: 'switch', many: 'switches', weight: 3, tier: COST_TIERS.purchase},
 	// This tier is low because the repair raises it with `costTierMin`: only the repair knows whether the present switches are likely to do.
 	mlagSwitches: {
 		one: 'MLAG switch (if yours lacks MLAG)',
 		many: 'MLAG switches (if yours lack MLAG)',
 		weight: 3,
-		tier: RUNGS.cables,
+		tier: COST_TIERS.cables,
 	},
 	// The next two replace present switches, which may turn out to be good enough. So they weigh nothing, and only the cost tier counts them.
 	mlagPeers: {
 		one: 'more switch (if yours lacks MLAG)',
 		many: 'more switches (if yours lack MLAG)',
 		weight: 0,
-		tier: RUNGS.purchase,
+		tier: COST_TIERS.purchase,
 	},
 	fasterSwitches: {
 		one: 'faster switch (if yours lacks such ports)',
 		many: 'faster switches (if yours lack such ports)',
 		weight: 0,
-		tier: RUNGS.purchase,
+		tier: COST_TIERS.purchase,
 	},
-	smallSwitches: {one: 'small switch', many: 'small switches', weight: 0.5, tier: RUNGS.smallParts},
-	firewalls: {one: 'firewall', many: 'firewalls', weight: 4, tier: RUNGS.purchase},
+	smallSwitches: {
+		one: 'small switch',
+		many: 'small switches',
+		weight: 0.5,
+		tier: COST_TIERS.smallParts,
+	},
+	firewalls: {one: 'firewall', many: 'firewalls', weight: 4, tier: COST_TIERS.purchase},
 	arrays: {
 		one: 'array with two controllers',
 		many: 'arrays with two controllers',
 		weight: 20,
-		tier: RUNGS.redesign,
+		tier: COST_TIERS.redesign,
 	},
 	// Few boxes with one controller take a second.
 	controllers: {
 		one: 'array with two controllers (if yours takes no second one)',
 		many: 'arrays with two controllers (if yours take no second one)',
 		weight: 8,
-		tier: RUNGS.purchase,
+		tier: COST_TIERS.purchase,
 	},
-	uplinks: {one: 'line to a provider', many: 'lines to providers', weight: 4, tier: RUNGS.redesign},
+	uplinks: {
+		one: 'line to a provider',
+		many: 'lines to providers',
+		weight: 4,
+		tier: COST_TIERS.redesign,
+	},
 	upgrades: {
 		one: 'faster port at the provider',
 		many: 'faster ports at the provider',
 		weight: 4,
-		tier: RUNGS.redesign,
+		tier: COST_TIERS.redesign,
 	},
-	networks: {one: 'provider network', many: 'provider networks', weight: 4, tier: RUNGS.purchase},
-	subnets: {one: 'public subnet', many: 'public subnets', weight: 0.15, tier: RUNGS.purchase},
-	addresses: {one: 'failover IP', many: 'failover IPs', weight: 0.2, tier: RUNGS.purchase},
-	lines: {one: 'line between sites', many: 'lines between sites', weight: 4, tier: RUNGS.redesign},
-	slowLines: {one: 'slow line', many: 'slow lines', weight: 2, tier: RUNGS.redesign},
-	racks: {one: 'rack or room', many: 'racks or rooms', weight: 2, tier: RUNGS.purchase},
+	networks: {
+		one: 'provider network',
+		many: 'provider networks',
+		weight: 4,
+		tier: COST_TIERS.purchase,
+	},
+	subnets: {one: 'public subnet', many: 'public subnets', weight: 0.15, tier: COST_TIERS.purchase},
+	addresses: {one: 'failover IP', many: 'failover IPs', weight: 0.2, tier: COST_TIERS.purchase},
+	lines: {
+		one: 'line between sites',
+		many: 'lines between sites',
+		weight: 4,
+		tier: COST_TIERS.redesign,
+	},
+	slowLines: {one: 'slow line', many: 'slow lines', weight: 2, tier: COST_TIERS.redesign},
+	racks: {one: 'rack or room', many: 'racks or rooms', weight: 2, tier: COST_TIERS.purchase},
 	routes: {
 		one: 'separate cable route',
 		many: 'separate cable routes',
 		weight: 2,
-		tier: RUNGS.purchase,
+		tier: COST_TIERS.purchase,
 	},
-	powerFeeds: {one: 'UPS or circuit', many: 'UPSs or circuits', weight: 2, tier: RUNGS.purchase},
-	supplies: {one: 'power supply', many: 'power supplies', weight: 0.3, tier: RUNGS.smallParts},
-	pdus: {one: 'switched PDU', many: 'switched PDUs', weight: 2, tier: RUNGS.purchase},
-	osds: {one: 'disk for an OSD', many: 'disks for OSDs', weight: 0.5, tier: RUNGS.purchase},
+	powerFeeds: {
+		one: 'UPS or circuit',
+		many: 'UPSs or circuits',
+		weight: 2,
+		tier: COST_TIERS.purchase,
+	},
+	supplies: {one: 'power supply', many: 'power supplies', weight: 0.3, tier: COST_TIERS.smallParts},
+	pdus: {one: 'switched PDU', many: 'switched PDUs', weight: 2, tier: COST_TIERS.purchase},
+	osds: {one: 'disk for an OSD', many: 'disks for OSDs', weight: 0.5, tier: COST_TIERS.purchase},
 	pools: {
 		one: 'set of disks for a ZFS pool',
 		many: 'sets of disks for ZFS pools',
 		weight: 0.5,
-		tier: RUNGS.purchase,
+		tier: COST_TIERS.purchase,
 	},
-	nics: {one: 'NIC port', many: 'NIC ports', weight: 0.2, tier: RUNGS.smallParts},
-	hbas: {one: 'HBA port', many: 'HBA ports', weight: 0.4, tier: RUNGS.purchase},
-	cables: {one: 'cable', many: 'cables', weight: 0.05, tier: RUNGS.cables},
+	nics: {one: 'NIC port', many: 'NIC ports', weight: 0.2, tier: COST_TIERS.smallParts},
+	hbas: {one: 'HBA port', many: 'HBA ports', weight: 0.4, tier: COST_TIERS.purchase},
+	cables: {one: 'cable', many: 'cables', weight: 0.05, tier: COST_TIERS.cables},
 	memoryGiB: {
 		one: 'GiB of memory',
 		many: 'GiB of memory in total',
 		weight: 1 / 128,
-		tier: RUNGS.purchase,
+		tier: COST_TIERS.purchase,
 	},
 	diskGiB: {
 		one: 'GiB of disk space',
 		many: 'GiB of disk space',
 		weight: 1 / 2000,
-		tier: RUNGS.purchase,
+		tier: COST_TIERS.purchase,
 	},
 } as const;
 
@@ -117,7 +147,7 @@ type PurchaseItem = keyof typeof PURCHASE_ITEMS;
 export type Purchase = Readonly<Partial<Record<PurchaseItem, number>>>;
 
 /** Equal pieces to buy. Each cable is listed alone, with its ends. */
-export type Part = {
+export type PartToBuy = {
 	readonly kind: PurchaseItem;
 	readonly count: number;
 	/** The speed of a cable or port, or of a switch's fastest port. It is left out if the design states none. */
@@ -129,7 +159,7 @@ export type Part = {
 
 const ITEM_KINDS = Object.keys(PURCHASE_ITEMS) as readonly PurchaseItem[];
 
-export function totalOf(purchases: readonly (Purchase | undefined)[]): Purchase {
+export function sumPurchases(purchases: readonly (Purchase | undefined)[]): Purchase {
 	return Object.fromEntries(
 		ITEM_KINDS.map(
 			name =>
@@ -138,27 +168,27 @@ export function totalOf(purchases: readonly (Purchase | undefined)[]): Purchase 
 	);
 }
 
-export const countParts = (parts: readonly Part[]): Purchase =>
-	totalOf(parts.map(({kind, count}) => ({[kind]: count})));
+export const countParts = (parts: readonly PartToBuy[]): Purchase =>
+	sumPurchases(parts.map(({kind, count}) => ({[kind]: count})));
 
 /** Lists a purchase as parts, in the order of the shopping list. */
-export const listAsParts = (purchase: Purchase = {}): readonly Part[] =>
+export const listAsParts = (purchase: Purchase = {}): readonly PartToBuy[] =>
 	ITEM_KINDS.map(kind => ({kind, count: purchase[kind] ?? 0})).filter(({count}) => count > 0);
 
-export const inListOrder = (a: Part, b: Part): number =>
+export const inListOrder = (a: PartToBuy, b: PartToBuy): number =>
 	ITEM_KINDS.indexOf(a.kind) - ITEM_KINDS.indexOf(b.kind);
 
-type Ranked = {readonly purchase: Purchase; readonly costTierMin?: Rung};
+type Ranked = {readonly purchase: Purchase; readonly costTierMin?: CostTier};
 
 /** Returns the highest cost tier among the things that a repair buys, or its `costTierMin` if that is higher. */
-export function rungOf({purchase, costTierMin = RUNGS.free}: Ranked): number {
+export function costTierOf({purchase, costTierMin = COST_TIERS.free}: Ranked): number {
 	const bought = ITEM_KINDS.filter(name => (purchase[name] ?? 0) > 0).map(
 		name => PURCHASE_ITEMS[name].tier,
 	);
 	return Math.max(costTierMin, ...bought);
 }
 
-export function weightOf(purchase: Purchase = {}): number {
+export function purchaseWeightOf(purchase: Purchase = {}): number {
 	return ITEM_KINDS.reduce(
 		(sum, name) => sum + PURCHASE_ITEMS[name].weight * (purchase[name] ?? 0),
 		1,

@@ -4,7 +4,7 @@ import {nameRanges} from '../../core/name-ranges.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import type {AnyRepair, Repair} from './_change.ts';
 
-export const repair = ({
+export const defineRepair = ({
 	weakens = null,
 	...rest
 }: Omit<Repair, 'weakens'> & Partial<Pick<Repair, 'weakens'>>): Repair => ({...rest, weakens});
@@ -15,7 +15,7 @@ export const titleOf = ({title}: AnyRepair, after: DesignSpec): string =>
 const NAMED_MAX = 8;
 
 /** Lists names briefly, as in `node1 to node16`, `“lan” and “core”` or `vm1, web2, db3 and 9 more`. */
-export function named(names: readonly string[]): string {
+export function formatNamesBriefly(names: readonly string[]): string {
 	const all = unique(names);
 	const ranges = nameRanges(all);
 	return joined((ranges.length <= NAMED_MAX ? ranges : folded(all)).map(asName));

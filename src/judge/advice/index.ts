@@ -2,16 +2,16 @@
 import {unlessRefused} from '../../model/edit/spec.ts';
 import {type CheckId, isCheckId} from '../../model/network/check-ids.ts';
 import type {Cause} from '../impact/index.ts';
-import type {Change, DesignAsWritten, Proposal} from './_change.ts';
-import {NO_PROBLEM, type Flaw} from './_problems.ts';
+import type {RepairKind, DesignAsWritten, Proposal} from './_change.ts';
+import {NO_PROBLEM, type ProblemToRepair} from './_problems.ts';
 import {deriveProposal} from './_proposal.ts';
 import {anotherNode} from './guests/another-node.ts';
 import {balanceVotes} from './votes/balance-votes.ts';
 import {betterLines} from './cabling/better-lines.ts';
-import {bondMode} from './cabling/bond-mode.ts';
+import {bondModeRepair} from './cabling/bond-mode.ts';
 import {cephMonitors} from './votes/ceph-monitors.ts';
 import {cephRule} from './storage/ceph-rule.ts';
-import {correctSlip} from './slips/correct-slip.ts';
+import {correctMisconfiguration} from './slips/correct-slip.ts';
 import {defaultTimers} from './corosync/default-timers.ts';
 import {encryption} from './tunnels/encryption.ts';
 import {failoverAddress} from './routing/failover-address.ts';
@@ -39,7 +39,7 @@ import {ownMachine} from './guests/own-machine.ts';
 import {ownSwitch} from './cabling/own-switch.ts';
 import {ownVlans} from './switching/own-vlans.ts';
 import {passFrames} from './switching/pass-frames.ts';
-import {pathMtu} from './switching/path-mtu.ts';
+import {pathMtuRepair} from './switching/path-mtu.ts';
 import {priorityQueue} from './traffic/priority-queue.ts';
 import {privateNetwork} from './cabling/private-network.ts';
 import {quorumOptions} from './votes/quorum-options.ts';
@@ -61,7 +61,7 @@ import {separateRisk} from './shared-risks/separate-risk.ts';
 import {sharedDisk} from './storage/shared-disk.ts';
 import {sharedVlan} from './corosync/shared-vlan.ts';
 import {smallerCoefficient} from './corosync/smaller-coefficient.ts';
-import {spanningTree} from './switching/spanning-tree.ts';
+import {spanningTreeRepair} from './switching/spanning-tree.ts';
 import {spreadReplicas} from './guests/spread-replicas.ts';
 import {spreadVoters} from './votes/spread-voters.ts';
 import {storageArray} from './storage/storage-array.ts';
@@ -69,7 +69,7 @@ import {storageElsewhere} from './traffic/storage-elsewhere.ts';
 import {storageKind} from './storage/storage-kind.ts';
 import {storageNetwork} from './traffic/storage-network.ts';
 import {storageQuorum} from './storage/storage-quorum.ts';
-import {stretchSites} from './votes/stretch-sites.ts';
+import {stretchSitesRepair} from './votes/stretch-sites.ts';
 import {strictArp} from './switching/strict-arp.ts';
 import {trackUplink} from './routing/track-uplink.ts';
 import {trafficLimit} from './traffic/traffic-limit.ts';
@@ -82,8 +82,8 @@ import {witness} from './votes/witness.ts';
 import {zoning} from './storage/zoning.ts';
 
 /** The changes that can be offered without a specific problem. Settings come before purchases. */
-const GENERAL: readonly Change[] = [
-	correctSlip,
+const GENERAL: readonly RepairKind[] = [
+	correctMisconfiguration,
 	tunnelSettings,
 	tunnelBfd,
 	mesh,
@@ -118,8 +118,8 @@ const ANOTHER_HOST = [guestDisks, haRules, ...SPREAD];
 const ANOTHER_WAY_IN = [trackUplink, ...ANOTHER_PATH, secondSwitch, secondFirewall, ...SPREAD];
 const FASTER_FAILOVER = [
 	lacpFast,
-	bondMode,
-	spanningTree,
+	bondModeRepair,
+	spanningTreeRepair,
 	routingProtocol,
 	tunnelBfd,
 	tunnelSettings,
@@ -129,7 +129,7 @@ const STORAGE_VOTE = [storageQuorum, witness];
 const MULTICAST = [igmpQuerier, passFrames, unicastTransport, knetTransport];
 
 /** The repairs for each cause in the impact table. Repairs of equal cost are tried in this order. */
-const BY_CAUSE: Readonly<Record<Cause, readonly Change[]>> = {
+const BY_CAUSE: Readonly<Record<Cause, readonly RepairKind[]>> = {
 	votes: [ownMachine, quorumOptions, ...SPREAD, witness, balanceVotes],
 	'split-brain': [quorumOptions, witness, fencing, secondRingLink, secondSwitch],
 	partition: [
@@ -193,7 +193,7 @@ const BY_CAUSE: Readonly<Record<Cause, readonly Change[]>> = {
 	subnet: [failoverAddress],
 	users: [failoverAddress, ...ANOTHER_WAY_IN],
 	address: ANOTHER_WAY_IN,
-	unstable: [spanningTree, defaultTimers],
+	unstable: [spanningTreeRepair, defaultTimers],
 	'wait-for-all': [quorumOptions, witness],
 	circular: [sharedVlan, ownMachine, witness, storageKind],
 	slow: [
@@ -207,9 +207,9 @@ const BY_CAUSE: Readonly<Record<Cause, readonly Change[]>> = {
 };
 
 /** The repairs for each failed check. */
-const BY_CHECK: Readonly<Partial<Record<CheckId, readonly Change[]>>> = {
+const BY_CHECK: Readonly<Partial<Record<CheckId, readonly RepairKind[]>>> = {
 	'cluster-forms': [
-		spanningTree,
+		spanningTreeRepair,
 		passFrames,
 		rejoinNetwork,
 		igmpQuerier,
@@ -222,7 +222,7 @@ const BY_CHECK: Readonly<Partial<Record<CheckId, readonly Change[]>>> = {
 	],
 	'multicast-where-needed': [...MULTICAST, tunnelSettings, mesh],
 	'multicast-loss': [betterLines, ...MULTICAST],
-	'broadcast-loops': [spanningTree],
+	'broadcast-loops': [spanningTreeRepair],
 	'split-brain-never': [quorumOptions, witness, withoutTwoNode, secondRingLink],
 	'storage-split-brain-never': STORAGE_VOTE,
 	'lease-held-once': [fencing],
@@ -265,11 +265,11 @@ const BY_CHECK: Readonly<Partial<Record<CheckId, readonly Change[]>>> = {
 	'quorum-configuration': [quorumOptions, withoutTwoNode],
 	'qdevice-vs-sbd': [fencing],
 	'sbd-settings': [fencing, witness],
-	'bonds-meet-one-switch': [bondMode, mlagPair, secondTrunk],
-	'features-supported': [bondMode, storageKind, tunnelSettings],
+	'bonds-meet-one-switch': [bondModeRepair, mlagPair, secondTrunk],
+	'features-supported': [bondModeRepair, storageKind, tunnelSettings],
 	'services-can-move': [guestDisks, fencing],
 	'ha-rules-valid': [haRules, anotherNode],
-	'path-mtu': [pathMtu],
+	'path-mtu': [pathMtuRepair],
 	'ring-on-public-network': [storageElsewhere, privateNetwork, storageNetwork, encryption],
 	'storage-reachable': [passFrames, rejoinNetwork, zoning],
 	'users-reach-services': [passFrames, rejoinNetwork],
@@ -280,7 +280,7 @@ const BY_CHECK: Readonly<Partial<Record<CheckId, readonly Change[]>>> = {
 	'shared-disks-protected': [sharedDisk],
 	'capacity-with-one-node-down': [moreDisk],
 	'stretch-sites-equal': [moreDisk],
-	'stretch-sites-redundant': [stretchSites],
+	'stretch-sites-redundant': [stretchSitesRepair],
 	'disks-fit': [moreDisk],
 	// The checks below report risks.
 	'even-votes': [witness, balanceVotes],
@@ -291,9 +291,9 @@ const BY_CHECK: Readonly<Partial<Record<CheckId, readonly Change[]>>> = {
 	'token-vs-tunnel-restart': [tunnelSettings, ringBesideTunnels, longerToken],
 	'switching-vs-token': FASTER_FAILOVER,
 	'switching-vs-watchdog': FASTER_FAILOVER,
-	'network-before-cluster': [spanningTree, longerToken],
-	'corosync-bond-mode': [bondMode, secondRingLink],
-	'corosync-lacp-rate': [lacpFast, bondMode],
+	'network-before-cluster': [spanningTreeRepair, longerToken],
+	'corosync-bond-mode': [bondModeRepair, secondRingLink],
+	'corosync-lacp-rate': [lacpFast, bondModeRepair],
 	'cold-start-order': [sharedVlan, ownMachine, witness],
 	'fencing-reaches-lost-nodes': [fencing],
 	'fencing-race': [fencing],
@@ -350,11 +350,11 @@ const NO_REPAIR: Readonly<Partial<Record<Cause | CheckId, string>>> = {
 
 export const checkHasRepairs = (id: string): boolean => Object.hasOwn(BY_CHECK, id);
 
-export const CHANGES: readonly Change[] = [
+export const CHANGES: readonly RepairKind[] = [
 	...new Set([...GENERAL, ...Object.values(BY_CAUSE).flat(), ...Object.values(BY_CHECK).flat()]),
 ];
 
-export function repairsFor(design: DesignAsWritten, problem: Flaw): readonly Proposal[] {
+export function repairsFor(design: DesignAsWritten, problem: ProblemToRepair): readonly Proposal[] {
 	const {cause} = problem;
 	const changes = isCheckId(cause) ? (BY_CHECK[cause] ?? []) : BY_CAUSE[cause];
 	return changes.flatMap(change => proposalsOf(change, design, problem));
@@ -366,9 +366,9 @@ export function generalProposals(design: DesignAsWritten): readonly Proposal[] {
 
 /** Returns a change's proposals, or none if the edit is refused, for example because a subnet is full. */
 export const proposalsOf = (
-	change: Change,
+	change: RepairKind,
 	design: DesignAsWritten,
-	problem: Flaw,
+	problem: ProblemToRepair,
 ): readonly Proposal[] =>
 	unlessRefused(() =>
 		change

@@ -39,4 +39,4 @@ export const assumedSchema = z
 export type Assumed = DeepReadonly<z.infer<typeof assumedSchema>>[number];
 
 /** The value of an assumption at which an answer changes, with the question to ask the owner. */
-export type Tipping = NonNullable<Assumed['matters']>;
+export type AssumptionThreshold = NonNullable<Assumed['matters']>;

@@ -6,14 +6,14 @@ import {isRttGate} from '../../model/network/rtt-gate.ts';
 import {roundTripInUse} from '../../model/workload/traffic/round-trips.ts';
 import {requirementsFor} from '../checks/_requirements.ts';
 import type {Check} from '../checks/check.types.ts';
-import {misses} from '../checks/latency/_loaded.ts';
+import {missesUnderLoad} from '../checks/latency/_loaded.ts';
 import {jobsFinishInTime} from '../checks/storage/jobs-finish-in-time.ts';
-import type {Tipping} from './assumed.schema.ts';
+import type {AssumptionThreshold} from './assumed.schema.ts';
 import {roundTripsStay} from './tipping.ts';
-import {switchesOf} from '../checks/_switches.ts';
+import {readOutcomeFlags} from '../checks/_switches.ts';
 
 /** A statement of the result, with a test of whether it still holds for a changed network. */
-type Claim = Pick<Tipping, 'check' | 'isDemanded'> & {
+type Claim = Pick<AssumptionThreshold, 'check' | 'isDemanded'> & {
 	readonly words: string;
 	readonly holds: (network: Network) => boolean;
 };
@@ -21,7 +21,7 @@ type Claim = Pick<Tipping, 'check' | 'isDemanded'> & {
 const RATES_BPS = [1e9, 2.5e9, 5e9, 10e9, 25e9];
 
 /** Whether the result depends on a guessed cable speed. Only `init` guesses more than the lowest plausible speed. */
-export function cableRateTipping(network: Network): Tipping | null {
+export function findCableRateThreshold(network: Network): AssumptionThreshold | null {
 	const lowestBps = network.requirements.survival.purpose.startsWith('home') ? 1e9 : 10e9;
 	const fast = network.cables.filter(
 		({id, impairment}) =>
@@ -32,9 +32,9 @@ export function cableRateTipping(network: Network): Tipping | null {
 	}
 	const at = (bps: number): Network =>
 		withChangedCables(network, fast, way => ({...way, rateBps: Math.min(way.rateBps ?? bps, bps)}));
-	const lost = lostClaims(network, at(lowestBps), [
-		...requirementsFor(network, 'rtt').map(underLoad),
-		passing(jobsFinishInTime, 'Backups and replications finish in time'),
+	const lost = findLostClaims(network, at(lowestBps), [
+		...requirementsFor(network, 'rtt').map(loadedRoundTripClaim),
+		checkPassesClaim(jobsFinishInTime, 'Backups and replications finish in time'),
 	]);
 	const [claim] = lost;
 	if (claim === undefined) {
@@ -53,7 +53,7 @@ export function cableRateTipping(network: Network): Tipping | null {
 }
 
 /** The claims that hold in `network` but not in `worse`. If any of them is required, only the required ones are returned. */
-export function lostClaims(
+export function findLostClaims(
 	network: Network,
 	worse: Network,
 	claims: readonly Claim[],
@@ -77,20 +77,20 @@ function withChangedCables(
 	};
 }
 
-export const underLoad = (limit: Requirement): Claim => ({
+export const loadedRoundTripClaim = (limit: Requirement): Claim => ({
 	check: 'ring-under-load',
 	isDemanded: isRttGate(limit),
 	words: `${roundTripsStay(limit)} under load`,
-	holds: network => !misses(roundTripInUse(network), limit),
+	holds: network => !missesUnderLoad(roundTripInUse(network), limit),
 });
 
 /** The claim that a check does not fail. */
-export const passing = ({id, judge}: Check, words: string): Claim => ({
+export const checkPassesClaim = ({id, judge}: Check, words: string): Claim => ({
 	check: id,
 	isDemanded: false,
 	words,
 	holds(network) {
 		const {status, values} = judge({network, runs: []});
-		return status !== 'fail' || switchesOf({values}).isNote === true;
+		return status !== 'fail' || readOutcomeFlags({values}).isNote === true;
 	},
 });

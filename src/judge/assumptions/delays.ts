@@ -3,7 +3,7 @@ import {maxOf, sum} from '../../core/lists.ts';
 import {memoize} from '../../core/memoize.ts';
 import {capital} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {type Budget, budgetOf} from '../../model/network/delays/budget.ts';
+import {type DelayBudget, budgetOf} from '../../model/network/delays/budget.ts';
 import type {DelayPart} from '../../model/network/delays/delays.types.ts';
 import {WIRED} from '../../model/network/delays/table.ts';
 import type {Network, Requirement} from '../../model/network/network.types.ts';
@@ -13,21 +13,21 @@ import {roundTripInUse} from '../../model/workload/traffic/round-trips.ts';
 import {isMet, requirementsFor} from '../checks/_requirements.ts';
 import {awaitedBudgets, storageBudgets, storageLimits} from '../checks/_storage-limit.ts';
 import {designedRttMsMax} from '../checks/latency/_latency.ts';
-import {misses} from '../checks/latency/_loaded.ts';
+import {missesUnderLoad} from '../checks/latency/_loaded.ts';
 import {
-	decidingPart,
-	decidingText,
-	highOf,
+	findWidestPart,
+	describeWidestPart,
+	highEndMs,
 	largest,
 	type PairBudget,
-	rangeText,
+	formatDelayRange,
 	ringBudgets,
-	settlingText,
+	describeHowToMeasure,
 } from '../checks/latency/_ranges.ts';
 import {distinctStorageDetours} from '../../model/workload/storage-paths.ts';
-import {blamedDistance} from '../checks/latency/_distance-advice.ts';
+import {findBlamedDistance} from '../checks/latency/_distance-advice.ts';
 import {ifTooSlow} from '../checks/latency/_way-out.ts';
-import type {Tipping} from './assumed.schema.ts';
+import type {AssumptionThreshold} from './assumed.schema.ts';
 import {askWithWayOut} from '../checks/_request.ts';
 
 export type DelayAssumptionId = 'cable-delay' | 'line-delay' | 'tunnel-delay';
@@ -44,19 +44,22 @@ export function delayText(network: Network, id: DelayAssumptionId): string | nul
 	const open = ringBudgets(network)
 		.flatMap(({parts}) => parts)
 		.filter(part => assumptionOf(part) === id && ['published', 'unknown'].includes(part.basis));
-	const part = largest(open, candidate => highOf(candidate) - candidate.lowMs);
+	const part = largest(open, candidate => highEndMs(candidate) - candidate.lowMs);
 	if (part === undefined || part.lowMs === part.highMs) {
 		return null;
 	}
 	return part.highMs === null
 		? `No upper limit is known for ${part.title}.`
-		: `${capital(part.title)} can add ${rangeText(part)} to a round trip.`;
+		: `${capital(part.title)} can add ${formatDelayRange(part)} to a round trip.`;
 }
 
 /** Returns the answer that changes within the ranges, if a part of this kind decides it. */
-export function delayTipping(network: Network, id: DelayAssumptionId): Tipping | null {
+export function findDelayThreshold(
+	network: Network,
+	id: DelayAssumptionId,
+): AssumptionThreshold | null {
 	const found = findOpenClaim(network);
-	const part = found && decidingPart(found.budget);
+	const part = found && findWidestPart(found.budget);
 	if (!found || !part || assumptionOf(part) !== id) {
 		return null;
 	}
@@ -66,7 +69,7 @@ export function delayTipping(network: Network, id: DelayAssumptionId): Tipping |
 		// Between the sites of a provider there may be a continent, so no verdict can rest on such a guess.
 		isDemanded: isDemanded || part.kind === 'route',
 		changesAt: thresholdValue(id, part, found),
-		text: `${capital(subject)} between ${budget.from.device} and ${budget.to.device} may exceed ${formatDurationMs(limitMs)}. ${decidingText(budget)}`,
+		text: `${capital(subject)} between ${budget.from.device} and ${budget.to.device} may exceed ${formatDurationMs(limitMs)}. ${describeWidestPart(budget)}`,
 		...askAbout(network, found),
 	};
 }
@@ -75,10 +78,10 @@ export function delayTipping(network: Network, id: DelayAssumptionId): Tipping |
 function askAbout(
 	network: Network,
 	{check, budget, limitMs}: OpenClaim,
-): Pick<Tipping, 'question' | 'request'> {
-	const question = settlingText(network, budget);
+): Pick<AssumptionThreshold, 'question' | 'request'> {
+	const question = describeHowToMeasure(network, budget);
 	const isClose = check === 'ring-latency' && budget.lowMs >= limitMs / 2;
-	if (!isClose || blamedDistance(network) === null) {
+	if (!isClose || findBlamedDistance(network) === null) {
 		return {question};
 	}
 	const {remedy, request} = askWithWayOut(question, ifTooSlow(network));
@@ -86,7 +89,7 @@ function askAbout(
 }
 
 /** A limit that holds at the low or the typical delays, but not at the high ones. */
-type OpenClaim = Pick<Tipping, 'check' | 'isDemanded'> & {
+type OpenClaim = Pick<AssumptionThreshold, 'check' | 'isDemanded'> & {
 	readonly subject: string;
 	readonly budget: PairBudget;
 	readonly limitMs: number;
@@ -113,10 +116,10 @@ const findOpenClaim = memoize((network: Network): OpenClaim | null => {
 
 /** Returns the pair whose range reaches furthest beyond a limit that its low end meets. Stated jitter alone leaves nothing open. */
 function findStraddlingBudget(budgets: readonly PairBudget[], meets: (ms: number) => boolean) {
-	const isOpen = (budget: Budget): boolean => decidingPart(budget)?.basis !== 'stated';
-	const widest = largest(budgets.filter(isOpen), highOf);
+	const isOpen = (budget: DelayBudget): boolean => findWidestPart(budget)?.basis !== 'stated';
+	const widest = largest(budgets.filter(isOpen), highEndMs);
 	const isMissedAnyway = budgets.some(({lowMs}) => !meets(lowMs));
-	return widest === undefined || isMissedAnyway || meets(highOf(widest)) ? null : widest;
+	return widest === undefined || isMissedAnyway || meets(highEndMs(widest)) ? null : widest;
 }
 
 function idleClaim(network: Network, limit: Requirement): OpenClaim | null {
@@ -134,13 +137,13 @@ function idleClaim(network: Network, limit: Requirement): OpenClaim | null {
 }
 
 function loadedClaim(network: Network, limit: Requirement): OpenClaim | null {
-	const budget = largest(ringBudgets(network), highOf);
+	const budget = largest(ringBudgets(network), highEndMs);
 	const trip = roundTripInUse(network);
-	if (budget === undefined || trip === null || !isMet(limit, highOf(budget))) {
+	if (budget === undefined || trip === null || !isMet(limit, highEndMs(budget))) {
 		return null;
 	}
-	const slowerMs = Math.max(0, highOf(budget) - (designedRttMsMax(network) ?? 0));
-	return misses(trip, limit) || isMet(limit, trip.rttMs + slowerMs)
+	const slowerMs = Math.max(0, highEndMs(budget) - (designedRttMsMax(network) ?? 0));
+	return missesUnderLoad(trip, limit) || isMet(limit, trip.rttMs + slowerMs)
 		? null
 		: {
 				check: 'ring-under-load',
@@ -159,7 +162,7 @@ export const detourBudgets = memoize((network: Network): readonly PairBudget[] =
 
 function detourClaim(network: Network, limit: Requirement): OpenClaim | null {
 	const budget = findStraddlingBudget(detourBudgets(network), ms => isMet(limit, ms));
-	const holdsAtRest = ringBudgets(network).every(ringBudget => isMet(limit, highOf(ringBudget)));
+	const holdsAtRest = ringBudgets(network).every(ringBudget => isMet(limit, highEndMs(ringBudget)));
 	return budget === null || !holdsAtRest
 		? null
 		: {

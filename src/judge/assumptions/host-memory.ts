@@ -17,9 +17,9 @@ import {guestFates} from '../../model/workload/placement.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
 import {guestsFitInMemory} from '../checks/configuration/guests-fit-in-memory.ts';
 import {tableFailuresOf} from '../impact/catalogue/index.ts';
-import {consequencesOf, costOf, forecastOf, rowOf} from '../impact/judging.ts';
-import type {Tipping} from './assumed.schema.ts';
-import {lastHolding} from './tipping.ts';
+import {buildImpactTable, combineEvidence, forecastFailures, judgeRow} from '../impact/judging.ts';
+import type {AssumptionThreshold} from './assumed.schema.ts';
+import {bisectThreshold} from './tipping.ts';
 
 const {typical, range} = ASSUMPTIONS['host-memory'];
 
@@ -39,7 +39,7 @@ export function guessedHosts({devices, workload}: Network): readonly Server[] {
 		: [];
 }
 
-export function hostMemoryTipping(network: Network): Tipping | null {
+export function findHostMemoryThreshold(network: Network): AssumptionThreshold | null {
 	const highest = new Map(
 		guessedHosts(network).map(host => [host.id, highestBytes(network, host)]),
 	);
@@ -86,7 +86,7 @@ export function guessesOsdMemory(network: Network): boolean {
 	);
 }
 
-export function osdMemoryTipping(network: Network): Tipping | null {
+export function findOsdMemoryThreshold(network: Network): AssumptionThreshold | null {
 	const {workload} = network;
 	const {ceph} = workload;
 	if (ceph === null || !guessesOsdMemory(network)) {
@@ -118,7 +118,7 @@ export function osdMemoryTipping(network: Network): Tipping | null {
 	};
 }
 
-const flagIfOnlyAfterFailure = (worst: Network): Pick<Tipping, 'isAfterFailure'> =>
+const flagIfOnlyAfterFailure = (worst: Network): Pick<AssumptionThreshold, 'isAfterFailure'> =>
 	guestsFitInMemory.judge({network: worst, runs: []}).status === 'fail'
 		? {}
 		: {isAfterFailure: true};
@@ -132,7 +132,7 @@ function lastFitting(
 	const losses = judgedLosses(network);
 	const before = countShortages(network, losses);
 	const holds = (value: number): boolean => countShortages(at(value), losses) <= before;
-	return holds(worst) || !isWorse(at(worst), network) ? null : lastHolding(guess, worst, holds);
+	return holds(worst) || !isWorse(at(worst), network) ? null : bisectThreshold(guess, worst, holds);
 }
 
 function highestBytes(network: Network, {id, resources}: Server): number {
@@ -182,7 +182,7 @@ function countShortages(network: Network, losses: readonly (readonly DeviceId[])
 /** Whether `worse` violates more of the design's requirements than `network` does. */
 function isWorse(worse: Network, network: Network): boolean {
 	const countViolations = (candidate: Network): number =>
-		(consequencesOf(candidate, []) ?? []).filter(({status}) => status === 'violated').length +
+		(buildImpactTable(candidate, []) ?? []).filter(({status}) => status === 'violated').length +
 		Number(guestsFitInMemory.judge({network: candidate, runs: []}).status === 'fail');
 	return missesServerFailure(worse, network) || countViolations(worse) > countViolations(network);
 }
@@ -190,12 +190,12 @@ function isWorse(worse: Network, network: Network): boolean {
 /** Whether `worse` does not survive the loss of a server that `network` survives. That is the usual case, and needs no whole table. */
 function missesServerFailure(worse: Network, network: Network): boolean {
 	const survived = new Set(
-		consequencesOf(network, [])?.flatMap(({id, status}) => (status === 'survived' ? id : [])),
+		buildImpactTable(network, [])?.flatMap(({id, status}) => (status === 'survived' ? id : [])),
 	);
 	const failures = tableFailuresOf(network).filter(
 		({id}) => isOfKind(id, 'server') && survived.has(id),
 	);
-	return (forecastOf(worse, failures) ?? []).some(
-		forecast => rowOf(worse, costOf(worse, forecast, [])).status === 'violated',
+	return (forecastFailures(worse, failures) ?? []).some(
+		forecast => judgeRow(worse, combineEvidence(worse, forecast, [])).status === 'violated',
 	);
 }

@@ -12,19 +12,19 @@ import {
 import type {Network} from '../../model/network/network.types.ts';
 import {formatGiB} from '../../model/workload/capacity.ts';
 import {roundTripInUse} from '../../model/workload/traffic/round-trips.ts';
-import type {Assumed, Tipping} from './assumed.schema.ts';
-import {cableRateTipping} from './cables.ts';
-import {type DelayAssumptionId, delayText, delayTipping} from './delays.ts';
+import type {Assumed, AssumptionThreshold} from './assumed.schema.ts';
+import {findCableRateThreshold} from './cables.ts';
+import {type DelayAssumptionId, delayText, findDelayThreshold} from './delays.ts';
 import {
 	guessedHosts,
 	guessesOsdMemory,
-	hostMemoryTipping,
-	osdMemoryTipping,
+	findHostMemoryThreshold,
+	findOsdMemoryThreshold,
 } from './host-memory.ts';
-import {serverQueueTipping, switchBufferTipping} from './queues.ts';
-import {takeoverTipping} from './takeover.ts';
+import {findServerQueueThreshold, findSwitchBufferThreshold} from './queues.ts';
+import {findTakeoverThreshold} from './takeover.ts';
 import {TIME_USES} from './times.ts';
-import {tunnelRatesText, tunnelRateTipping} from './tunnel-rate.ts';
+import {tunnelRatesText, findTunnelRateThreshold} from './tunnel-rate.ts';
 import {loadMatters} from '../checks/latency/_loaded.ts';
 
 type AssumptionUse = {
@@ -34,7 +34,7 @@ type AssumptionUse = {
 	 * Finds the value at which the result changes. It is absent if the typical value is already the worst, or no
 	 * forecast uses it.
 	 */
-	readonly findThreshold?: (network: Network) => Tipping | null;
+	readonly findThreshold?: (network: Network) => AssumptionThreshold | null;
 };
 
 const typicalBytes = (id: AssumptionId): string => formatBytes(ASSUMPTIONS[id].typical);
@@ -50,35 +50,35 @@ const waitsIn = (network: Network, id: 'switch-buffer' | 'server-queue'): boolea
 
 const delayUse = (id: DelayAssumptionId): AssumptionUse => ({
 	text: network => delayText(network, id),
-	findThreshold: network => delayTipping(network, id),
+	findThreshold: network => findDelayThreshold(network, id),
 });
 
-export const USES: Readonly<Record<AssumptionId | DelayAssumptionId, AssumptionUse>> = {
+export const ASSUMPTION_USES: Readonly<Record<AssumptionId | DelayAssumptionId, AssumptionUse>> = {
 	'switch-buffer': {
 		text: network =>
 			waitsIn(network, 'switch-buffer')
 				? `A switch port buffers ${typicalBytes('switch-buffer')}.`
 				: null,
-		findThreshold: switchBufferTipping,
+		findThreshold: findSwitchBufferThreshold,
 	},
 	'server-queue': {
 		text: network =>
 			waitsIn(network, 'server-queue')
 				? `A node’s NIC queues ${typicalBytes('server-queue')}.`
 				: null,
-		findThreshold: serverQueueTipping,
+		findThreshold: findServerQueueThreshold,
 	},
 	'cable-delay': delayUse('cable-delay'),
 	'line-delay': delayUse('line-delay'),
 	'tunnel-delay': delayUse('tunnel-delay'),
-	'cable-rate': {text: ratesText, findThreshold: cableRateTipping},
-	'tunnel-rate': {text: tunnelRatesText, findThreshold: tunnelRateTipping},
+	'cable-rate': {text: ratesText, findThreshold: findCableRateThreshold},
+	'tunnel-rate': {text: tunnelRatesText, findThreshold: findTunnelRateThreshold},
 	takeover: {
 		text: ({guesses: {takeover}}) =>
 			takeover.length > 0
 				? `A takeover in ${joined(takeover)} pauses I/O for ${typicalTime('takeover')}.`
 				: null,
-		findThreshold: takeoverTipping,
+		findThreshold: findTakeoverThreshold,
 	},
 	'host-memory': {
 		text: network =>
@@ -86,14 +86,14 @@ export const USES: Readonly<Record<AssumptionId | DelayAssumptionId, AssumptionU
 				? `A node keeps ${typicalBytes('host-memory')} of memory for ` +
 					`itself${network.workload.ceph === null ? '' : `, and ${formatBytes(MONITOR_MEMORY_BYTES.typical)} for a Ceph monitor`}.`
 				: null,
-		findThreshold: hostMemoryTipping,
+		findThreshold: findHostMemoryThreshold,
 	},
 	'osd-memory': {
 		text: network =>
 			guessesOsdMemory(network)
 				? `An OSD takes ${formatGiB(ASSUMPTIONS['osd-memory'].typical)} of memory.`
 				: null,
-		findThreshold: osdMemoryTipping,
+		findThreshold: findOsdMemoryThreshold,
 	},
 	'guest-traffic': {
 		text: network =>
@@ -114,7 +114,10 @@ function ratesText({cables, guesses}: Network): string | null {
 	return `${guessed.length === cables.length ? 'The cables' : 'Cables without a stated rate'} have a speed of ${speeds}.`;
 }
 
-function findThreshold(network: Network, {findThreshold: search}: AssumptionUse): Tipping | null {
+function findThreshold(
+	network: Network,
+	{findThreshold: search}: AssumptionUse,
+): AssumptionThreshold | null {
 	const found = search?.(network) ?? null;
 	return found?.check === 'ring-under-load' && !loadMatters(network)
 		? {...found, isNote: true}
@@ -122,11 +125,11 @@ function findThreshold(network: Network, {findThreshold: search}: AssumptionUse)
 }
 
 /** Lists the design's assumptions, those that affect the result first. */
-export const assumedOf = memoize((network: Network): readonly Assumed[] =>
-	(Object.keys(USES) as (keyof typeof USES)[])
+export const listUsedAssumptions = memoize((network: Network): readonly Assumed[] =>
+	(Object.keys(ASSUMPTION_USES) as (keyof typeof ASSUMPTION_USES)[])
 		.flatMap((id): Assumed[] => {
-			const matters = findThreshold(network, USES[id]);
-			const text = USES[id].text(network);
+			const matters = findThreshold(network, ASSUMPTION_USES[id]);
+			const text = ASSUMPTION_USES[id].text(network);
 			if (matters === null) {
 				return text === null ? [] : [{id, text}];
 			}

@@ -18,14 +18,14 @@ import {
 } from '../../model/workload/traffic/round-trips.ts';
 import type {Sizes} from '../../model/workload/traffic/waits.ts';
 import {isMet, requirementsFor} from '../checks/_requirements.ts';
-import {misses} from '../checks/latency/_loaded.ts';
-import type {Tipping} from './assumed.schema.ts';
-import {lastHolding, roundTripsStay} from './tipping.ts';
+import {missesUnderLoad} from '../checks/latency/_loaded.ts';
+import type {AssumptionThreshold} from './assumed.schema.ts';
+import {bisectThreshold, roundTripsStay} from './tipping.ts';
 
 const SERVER = ASSUMPTIONS['server-queue'];
 const SWITCH = ASSUMPTIONS['switch-buffer'];
 
-export function serverQueueTipping(network: Network): Tipping | null {
+export function findServerQueueThreshold(network: Network): AssumptionThreshold | null {
 	const found = findQueueThreshold(network, SERVER, bytes =>
 		queueSizes(network, SWITCH.typical, bytes),
 	);
@@ -47,8 +47,8 @@ export function serverQueueTipping(network: Network): Tipping | null {
  * Finds the switch buffer size at which a limit is missed. Servers' queues are set to their worst, unless that alone
  * misses a limit.
  */
-export function switchBufferTipping(network: Network): Tipping | null {
-	const serverBytes = serverQueueTipping(network) === null ? SERVER.range[1] : SERVER.typical;
+export function findSwitchBufferThreshold(network: Network): AssumptionThreshold | null {
+	const serverBytes = findServerQueueThreshold(network) === null ? SERVER.range[1] : SERVER.typical;
 	const found = findQueueThreshold(network, SWITCH, bytes =>
 		queueSizes(network, bytes, serverBytes),
 	);
@@ -129,18 +129,18 @@ function findQueueThreshold(
 	const limits = openLimits(network);
 	const worstAt = (bytes: number) => worstWithSizes(network)(sizesAt(bytes));
 	const worst = limits.length === 0 ? null : worstAt(highest);
-	const limit = limits.find(candidate => misses(worst, candidate));
+	const limit = limits.find(candidate => missesUnderLoad(worst, candidate));
 	if (limit === undefined) {
 		return null;
 	}
 	// With smaller queues another pair or load may be the slowest.
 	let [trip, changesAt]: [typeof worst, number] = [worst, highest];
-	while (trip !== null && misses(trip, limit) && changesAt > typical) {
+	while (trip !== null && missesUnderLoad(trip, limit) && changesAt > typical) {
 		const slow = trip;
-		changesAt = lastHolding(
+		changesAt = bisectThreshold(
 			typical,
 			changesAt,
-			bytes => !misses(resized(slow, sizesAt(bytes)), limit),
+			bytes => !missesUnderLoad(resized(slow, sizesAt(bytes)), limit),
 		);
 		trip = worstAt(changesAt);
 	}
@@ -158,7 +158,9 @@ function findQueueThreshold(
 function openLimits(network: Network): readonly Requirement[] {
 	const trip = roundTripInUse(network);
 	const limits = trip === null ? [] : requirementsFor(network, 'rtt');
-	const met = limits.filter(limit => isMet(limit, trip?.idleMs ?? 0) && !misses(trip, limit));
+	const met = limits.filter(
+		limit => isMet(limit, trip?.idleMs ?? 0) && !missesUnderLoad(trip, limit),
+	);
 	return met
 		.filter(limit => met.length === limits.length || isRttGate(limit))
 		.toSorted((a, b) => Number(isRttGate(b)) - Number(isRttGate(a)) || a.value - b.value);

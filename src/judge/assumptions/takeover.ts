@@ -7,12 +7,12 @@ import {arraysServing} from '../../model/network/queries/arrays.ts';
 import {leasedDisk} from '../../model/network/queries/leases.ts';
 import {guestsOn} from '../../model/workload/storage/kind.ts';
 import {timeMs} from '../../model/network/times.ts';
-import type {Tipping} from './assumed.schema.ts';
+import type {AssumptionThreshold} from './assumed.schema.ts';
 
-export const takeoverTipping = (network: Network): Tipping | null =>
+export const findTakeoverThreshold = (network: Network): AssumptionThreshold | null =>
 	findLeaseThreshold(network) ?? findDiskTimeoutThreshold(network);
 
-function findLeaseThreshold({workload, guesses}: Network): Tipping | null {
+function findLeaseThreshold({workload, guesses}: Network): AssumptionThreshold | null {
 	const leased = leasedDisk(workload);
 	// Leases on Gluster depend on no array.
 	if (leased?.volume !== null || leased.guests.length === 0) {
@@ -35,7 +35,7 @@ function findLeaseThreshold({workload, guesses}: Network): Tipping | null {
 }
 
 /** Finds the takeover time at which guests' disks time out. Only file servers are known to pause that long. */
-function findDiskTimeoutThreshold(network: Network): Tipping | null {
+function findDiskTimeoutThreshold(network: Network): AssumptionThreshold | null {
 	const {workload, guesses} = network;
 	const array = workload.sharedDisks
 		.filter(({protection, store}) => protection === 'files' && guestsOn(workload, store).length > 0)

@@ -6,7 +6,11 @@ import type {Requirement} from '../../model/network/network.types.ts';
 const HALVINGS = 10;
 
 /** Bisects for the value nearest to `bad` at which the condition holds, to two significant digits. It must hold at `good`. */
-export function lastHolding(good: number, bad: number, holds: (value: number) => boolean): number {
+export function bisectThreshold(
+	good: number,
+	bad: number,
+	holds: (value: number) => boolean,
+): number {
 	let [held, missed] = [good, bad];
 	for (let step = 0; step < HALVINGS && rounded(held) !== rounded(missed); step += 1) {
 		const middle = Math.sqrt(held * missed);

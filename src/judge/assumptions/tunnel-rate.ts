@@ -11,8 +11,8 @@ import {flowsOf} from '../../model/workload/traffic/flows.ts';
 import {requirementsFor} from '../checks/_requirements.ts';
 import {jobsFinishInTime} from '../checks/storage/jobs-finish-in-time.ts';
 import {storageRate} from '../checks/storage/storage-rate.ts';
-import type {Tipping} from './assumed.schema.ts';
-import {lostClaims, passing, underLoad} from './cables.ts';
+import type {AssumptionThreshold} from './assumed.schema.ts';
+import {findLostClaims, checkPassesClaim, loadedRoundTripClaim} from './cables.ts';
 
 /** The low end through a vendor's relay. It is an estimate, as no throughput of one is published. */
 const RELAYED_BPS_MIN = 10e6;
@@ -50,15 +50,15 @@ function withTunnelsAt(network: Network, bps: number): Network {
 	};
 }
 
-export function tunnelRateTipping(network: Network): Tipping | null {
+export function findTunnelRateThreshold(network: Network): AssumptionThreshold | null {
 	const tunnels = loadedTunnels(network);
 	if (tunnels.length === 0) {
 		return null;
 	}
-	const [claim] = lostClaims(network, withSlowestTunnels(network), [
-		...requirementsFor(network, 'rtt').map(underLoad),
-		passing(jobsFinishInTime, 'Backups and replications finish in time'),
-		passing(storageRate, 'Storage rebuilds a disk in time'),
+	const [claim] = findLostClaims(network, withSlowestTunnels(network), [
+		...requirementsFor(network, 'rtt').map(loadedRoundTripClaim),
+		checkPassesClaim(jobsFinishInTime, 'Backups and replications finish in time'),
+		checkPassesClaim(storageRate, 'Storage rebuilds a disk in time'),
 	]);
 	if (claim === undefined) {
 		return null;

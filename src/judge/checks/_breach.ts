@@ -3,7 +3,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {hasHaManager} from '../../model/network/queries/moved-guests.ts';
 import type {CheckOutcome} from './check.types.ts';
 import {notApplicable} from './_outcome.ts';
-import {switches} from './_switches.ts';
+import {outcomeFlags} from './_switches.ts';
 
 export const NOT_PROXMOX = notApplicable('The design has no Proxmox VE cluster.');
 
@@ -12,7 +12,7 @@ export const isProxmox = ({cluster}: Network): boolean => hasHaManager(cluster?.
 /** Makes a failed check a note, which changes neither the verdict nor the score. */
 export const asNote = (outcome: CheckOutcome): CheckOutcome => ({
 	...outcome,
-	values: {...outcome.values, ...switches({isNote: true})},
+	values: {...outcome.values, ...outcomeFlags({isNote: true})},
 });
 
 /** For a flaw that only makes a cluster slow or wasteful: it becomes a note in a home design, and stays a risk in any other. */

@@ -11,10 +11,10 @@ import type {PathQuestion} from '../../model/network/queries/path.types.ts';
 import {routeOf, sourceAddress} from '../../model/network/queries/routes.ts';
 import {unjoinedPairs} from '../../model/network/queries/unjoined-pairs.ts';
 import {storageGaps} from '../../model/workload/storage-gaps.ts';
-import {hasNoCable, type LostFrames, lostFrames} from './_lost-frames.ts';
+import {hasNoCable, type LostFrames, findLostFrames} from './_lost-frames.ts';
 
 /** Lists each sender and destination between which no packet arrives: for corosync, storage, routers that share an address, and the QDevice. */
-export const brokenRoutes = memoize((network: Network): readonly PathQuestion[] => {
+export const listBrokenRoutes = memoize((network: Network): readonly PathQuestion[] => {
 	const ringEnds = (network.cluster?.rings ?? []).flatMap(ring =>
 		unjoinedPairs(network)(ring).map(pair =>
 			ring.addresses.filter(({device}) => pair.includes(device)),
@@ -76,7 +76,7 @@ export const portsOfLeg = ({from, route, target}: Leg): readonly [PortRef, PortR
 ];
 
 /** Lists the legs of a route that carry no packet. A leg through a tunnel is replaced by the legs that the tunnel's own packets take. */
-export function deadLegs(network: Network, question: PathQuestion): readonly Leg[] {
+export function listDeadLegs(network: Network, question: PathQuestion): readonly Leg[] {
 	const beneath = (leg: Leg): readonly Leg[] => {
 		const overlay = leg.route.port.overlay && overlayOf(network, leg.route.port.overlay);
 		const ends = {from: leg.from, to: leg.target.device};
@@ -93,12 +93,12 @@ export function deadLegs(network: Network, question: PathQuestion): readonly Leg
 }
 
 /** Names a missing uplink or cable, or a wrong VLAN, anywhere on a route that leaves the sender's subnet. */
-export function lostOnRoute(network: Network, question: PathQuestion): LostFrames | undefined {
+export function findLossOnRoute(network: Network, question: PathQuestion): LostFrames | undefined {
 	const route = routeOf(network, question.from, question.address);
 	const isLocal = route?.gateway === null && route.port.overlay === null;
-	return (isLocal ? [] : deadLegs(network, question)).flatMap(leg => {
+	return (isLocal ? [] : listDeadLegs(network, question)).flatMap(leg => {
 		if (leg.route.gateway === null) {
-			return lostFrames(network, portsOfLeg(leg)) ?? [];
+			return findLostFrames(network, portsOfLeg(leg)) ?? [];
 		}
 		return portsOfLeg(leg)
 			.filter(end => hasNoCable(network, end))

@@ -30,7 +30,7 @@ export const pausingFailures = (
 		: volume.bricks.flatMap(brick => silencingFailures(network, brick));
 
 /** Returns a failure and all that are equivalent to it, such as the same cable of identical nodes. A check tries only one of such a group. */
-export const withAlike = (network: Network, failure: string): readonly string[] =>
+export const withEquivalentFailures = (network: Network, failure: string): readonly string[] =>
 	interchangeableDomains(network)
 		.find(group => group.some(({id}) => id === failure))
 		?.map(({id}) => id) ?? [failure];

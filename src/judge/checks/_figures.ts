@@ -55,12 +55,13 @@ type WithValues = {readonly values: Readonly<Record<string, unknown>>};
 /** Returns figures as `values`. A misspelt name does not compile. */
 export const figures = (set: Figures): CheckOutcome['values'] => set;
 
-export const figuresOf = ({values}: WithValues): Figures => values;
+export const readCheckFigures = ({values}: WithValues): Figures => values;
 
 /** The figures of one check in a result. They are empty if the release that saved the result did not have that check. */
-export const figuresIn = (
+export const findCheckFigures = (
 	checks: readonly (WithValues & {readonly id: string})[],
 	id: CheckId,
 ): Figures => checks.find(check => check.id === id)?.values ?? {};
 
-export const idsIn = (list: string | undefined): readonly string[] => list?.split(', ') ?? [];
+export const splitFailureIds = (list: string | undefined): readonly string[] =>
+	list?.split(', ') ?? [];

@@ -4,7 +4,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {areJoined, lastingTieAt} from '../../model/network/queries/guest-address.ts';
 import {deviceOf, lookupOf, portKey, portOf} from '../../model/network/queries/lookup.ts';
-import {hasLink} from '../../model/network/queries/guest-network.ts';
+import {hasLinkBeneath} from '../../model/network/queries/guest-network.ts';
 import {possibleHosts} from '../../model/network/queries/moved-guests.ts';
 import {hearersOf} from '../../model/network/queries/path.ts';
 import {NOTHING_REMOVED} from '../../model/network/queries/removal.ts';
@@ -17,15 +17,15 @@ import {
 } from '../../model/network/queries/users.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {
-	lostAt,
-	lostBetween,
+	findLossAtPort,
+	findLossBetweenPorts,
 	type LostFrames,
-	lostFrames,
-	lostInBond,
+	findLostFrames,
+	findLossInBond,
 	tagOf,
 } from './_lost-frames.ts';
 import type {MissingPath} from './_missing-path.types.ts';
-import {oddInterface} from './_odd-interface.ts';
+import {findMisconfiguredInterface} from './_odd-interface.ts';
 import {describeUnreached} from '../../model/network/queries/unreached-text.ts';
 
 /** Guests with the same node, the same possible hosts and the same users. `ports` are the interfaces that they use on those hosts. */
@@ -37,7 +37,7 @@ type GuestGroup = {
 /** Why a port is cut off. Without `isCertain`, that rests on a guess, so users are only reported as possibly cut off. */
 type PortFault = Pick<LostFrames, 'why' | 'remedy'> & {readonly isCertain: boolean};
 
-export function missingGuestPaths(network: Network): readonly MissingPath[] {
+export function findMissingGuestPaths(network: Network): readonly MissingPath[] {
 	const all = groupGuestsByAttachment(network);
 	const everyPort = [
 		...groupBy(
@@ -115,7 +115,8 @@ function findPortFault(network: Network, place: GuestPort): PortFault | undefine
 	const {attached, port, ends} = place;
 	const [guest] = attached.guests;
 	const unreached = whyUnreached(network, {guest, server: port.device, removal: NOTHING_REMOVED});
-	const misconfiguration = oddInterface(network, port, ends) ?? lostInBond(network, port, ends);
+	const misconfiguration =
+		findMisconfiguredInterface(network, port, ends) ?? findLossInBond(network, port, ends);
 	if (misconfiguration !== undefined) {
 		return {...misconfiguration, isCertain: isShownPort(network, guest, port)};
 	}
@@ -124,8 +125,8 @@ function findPortFault(network: Network, place: GuestPort): PortFault | undefine
 		return findGapToPeers(network, place);
 	}
 	// A design does not state the guests' own VLAN tags, so an untagged bridge that has a link may carry them in any VLAN, and is not suspected.
-	const isSuspect = tagOf(network, port) !== 0 || !hasLink(network, port, NOTHING_REMOVED);
-	const portFault = isSuspect ? lostAt(network, port, ends) : undefined;
+	const isSuspect = tagOf(network, port) !== 0 || !hasLinkBeneath(network, port, NOTHING_REMOVED);
+	const portFault = isSuspect ? findLossAtPort(network, port, ends) : undefined;
 	if (portFault !== undefined) {
 		return {...portFault, isCertain: isShownPort(network, guest, port)};
 	}
@@ -163,8 +164,8 @@ function findGapToPeers(
 	const others = ends.filter(
 		other =>
 			other.device !== port.device &&
-			hasLink(network, other, NOTHING_REMOVED) &&
-			oddInterface(network, other, ends) === undefined,
+			hasLinkBeneath(network, other, NOTHING_REMOVED) &&
+			findMisconfiguredInterface(network, other, ends) === undefined,
 	);
 	const isJoined = (other: PortRef): boolean => areJoined(network, [port, other], {isNamed});
 	const apart = [...groupBy(others, ({device}) => device).values()].filter(
@@ -172,7 +173,8 @@ function findGapToPeers(
 	);
 	const nodes = new Set(ends.map(({device}) => device)).size;
 	const [[peer] = []] = apart;
-	const lost = peer && 2 * apart.length >= nodes ? lostBetween(network, [port, peer]) : undefined;
+	const lost =
+		peer && 2 * apart.length >= nodes ? findLossBetweenPorts(network, [port, peer]) : undefined;
 	const mayMoveThere = attached.ports.some(({device}) => device === peer?.device);
 	return (
 		lost && {
@@ -190,6 +192,6 @@ function findGapToGateway(network: Network, port: PortRef): PortFault | undefine
 		return undefined;
 	}
 	const heard = hearersOf(network, port, {removal: NOTHING_REMOVED, multicast: false});
-	const lost = heard.has(portKey(router)) ? null : lostFrames(network, [port, router]);
+	const lost = heard.has(portKey(router)) ? null : findLostFrames(network, [port, router]);
 	return lost === null ? undefined : {...lost, isCertain: false};
 }

@@ -5,7 +5,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {followBeliefs, isQuorate} from '../../engines/interface/beliefs.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {recordsGuests} from '../../engines/interface/guest-spans.ts';
-import {inOrder, type Span} from '../../engines/interface/timeline.ts';
+import {inTimeOrder, type Span} from '../../engines/interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {CheckOutcome} from './check.types.ts';
 import {
@@ -21,7 +21,7 @@ import {clip, lengthOf} from '../../engines/interface/spans.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {singleFaults} from './_single-faults.ts';
 import {unknown} from './_outcome.ts';
-import {switches} from './_switches.ts';
+import {outcomeFlags} from './_switches.ts';
 
 /**
  * Returns `unknown` for a check that the live lab cannot answer, because Debian has no package of Proxmox VE's HA manager. The
@@ -29,10 +29,10 @@ import {switches} from './_switches.ts';
  */
 export function leftToSimulator(network: Network, reason: string): CheckOutcome {
 	const remedy = `Run \`${formatCommand('prove', network)} --engine simulator\`: the live lab has no HA manager.`;
-	return {...unknown(reason, remedy), values: switches({simulatorOnly: true})};
+	return {...unknown(reason, remedy), values: outcomeFlags({simulatorOnly: true})};
 }
 
-export type GuestAbsence = {
+export type GuestDowntimeInFault = {
 	readonly run: ScenarioRun;
 	readonly guest: string;
 	readonly longestMs: number;
@@ -44,7 +44,7 @@ export type GuestAbsence = {
 	readonly waitsForRepair: boolean;
 };
 
-export type Reset = {
+export type WatchdogReset = {
 	readonly run: ScenarioRun;
 	readonly node: DeviceId;
 	/** Whether another node was quorate and could take over the guests. */
@@ -65,7 +65,10 @@ function observeSingleFaults(
 }
 
 /** Returns the downtime of each HA guest in each single fault that is not accepted, even if the guest was never down. */
-export function absences(network: Network, runs: readonly ScenarioRun[]): readonly GuestAbsence[] {
+export function listGuestDowntimes(
+	network: Network,
+	runs: readonly ScenarioRun[],
+): readonly GuestDowntimeInFault[] {
 	const all = observeSingleFaults(network, runs);
 	const accepted = acceptedRuns(network, runs);
 	const required = all.filter(({run}) => !accepted.has(run.id));
@@ -85,7 +88,7 @@ export function absences(network: Network, runs: readonly ScenarioRun[]): readon
 function measureDowntime(
 	{run, timeline, fault, quorate}: ObservedFault,
 	{name: guest, away}: GuestInRun,
-): GuestAbsence {
+): GuestDowntimeInFault {
 	const keepsQuorum = quorate.length > 0;
 	const fromMs = keepsQuorum ? fault.fromMs : fault.toMs;
 	const deadlineMs = keepsQuorum ? timeline.repairMs : timeline.toMs;
@@ -100,13 +103,16 @@ function measureDowntime(
 }
 
 /** Lists every reset of a node by its watchdog, in the runs of single faults. */
-export function resets(network: Network, runs: readonly ScenarioRun[]): readonly Reset[] {
+export function listWatchdogResets(
+	network: Network,
+	runs: readonly ScenarioRun[],
+): readonly WatchdogReset[] {
 	return observeSingleFaults(network, runs).flatMap(({run}) => listResetsInRun(network, run));
 }
 
-function listResetsInRun({cluster}: Network, run: ScenarioRun): readonly Reset[] {
+function listResetsInRun({cluster}: Network, run: ScenarioRun): readonly WatchdogReset[] {
 	const beliefs = followBeliefs(memberIds({cluster}));
-	return inOrder(run.events).flatMap((event): readonly Reset[] => {
+	return inTimeOrder(run.events).flatMap((event): readonly WatchdogReset[] => {
 		const now = beliefs.see(event);
 		if (!isReset(event)) {
 			return [];
@@ -119,12 +125,12 @@ function listResetsInRun({cluster}: Network, run: ScenarioRun): readonly Reset[]
 }
 
 /** Describes each distinct reset, such as `node1 in uplink-down:uplink1`. */
-export function inWords(found: readonly Reset[]): readonly string[] {
+export function labelResets(found: readonly WatchdogReset[]): readonly string[] {
 	return [...new Set(found.map(({node, run}) => `${node} in ${run.id}`))];
 }
 
 /** A period in which one guest ran on several nodes at once. */
-export type Double = {
+export type GuestOverlap = {
 	readonly run: ScenarioRun;
 	readonly guest: string;
 	readonly nodes: readonly DeviceId[];
@@ -136,11 +142,11 @@ export type Double = {
 };
 
 /** Lists every time that a guest ran on several servers, the longest first. `by` says what is followed: the running guest, or its sanlock lease. */
-export function guestsTwice(
+export function listGuestOverlaps(
 	network: Network,
 	runs: readonly ScenarioRun[],
 	by: 'service' | 'lease',
-): readonly Double[] {
+): readonly GuestOverlap[] {
 	const overlaps = runs.flatMap(run =>
 		network.workload.services.flatMap(({name: guest, storage}) =>
 			ranTwice(run, by, guest).map(span => ({

@@ -14,7 +14,7 @@ import {portsBeneath, plugsBeneath} from '../../model/network/queries/ports-bene
 import {NOTHING_REMOVED} from '../../model/network/queries/removal.ts';
 import {subnetOf} from '../../model/network/subnet.ts';
 import {DEFAULT_VLAN, vlanInside} from '../../model/network/vlan.ts';
-import {oddInterface} from './_odd-interface.ts';
+import {findMisconfiguredInterface} from './_odd-interface.ts';
 
 export type LostFrames = {
 	/** A clause to follow "because". */
@@ -28,16 +28,16 @@ export type LostFrames = {
  * Returns `null` if neither interface has a fault that the design shows. `peers` are all interfaces of their network, so that
  * a fault that several have is named for all of them.
  */
-export function lostFrames(
+export function findLostFrames(
 	network: Network,
 	pair: readonly [PortRef, PortRef],
 	peers: readonly PortRef[] = pair,
 ): LostFrames | null {
 	const [end, other] = pair;
 	return (
-		lostAt(network, end, peers) ??
-		lostAt(network, other, peers) ??
-		lostBetween(network, pair) ??
+		findLossAtPort(network, end, peers) ??
+		findLossAtPort(network, other, peers) ??
+		findLossBetweenPorts(network, pair) ??
 		null
 	);
 }
@@ -47,13 +47,13 @@ export const hasNoCable = (network: Network, end: PortRef): boolean =>
 	!isInTunnel(network, end) && plugsBeneath(network, end).length === 0;
 
 /** Finds a fault at one interface alone: another VLAN interface takes its frames, it is misconfigured or unplugged, or its switch ports refuse its VLAN. */
-export function lostAt(
+export function findLossAtPort(
 	network: Network,
 	end: PortRef,
 	peers: readonly PortRef[],
 ): LostFrames | undefined {
 	const {device, port} = end;
-	const taker = frameTaker(network, end);
+	const taker = findInterceptingVlan(network, end);
 	if (taker !== undefined) {
 		return {
 			why: `${taker.vlan} of ${device} takes the frames of VLAN ${taker.tag} before they reach ${port}`,
@@ -63,7 +63,7 @@ export function lostAt(
 	if (isInTunnel(network, end)) {
 		return undefined;
 	}
-	const misconfiguration = oddInterface(network, end, peers);
+	const misconfiguration = findMisconfiguredInterface(network, end, peers);
 	if (misconfiguration !== undefined) {
 		return misconfiguration;
 	}
@@ -96,7 +96,7 @@ export function lostAt(
  * Returns the VLAN interface that gets this one's frames, and the interface where they end up. Linux gives a tagged frame to a
  * VLAN on the NIC before the NIC's bridge or bond sees it (net/core/dev.c, __netif_receive_skb_core).
  */
-export function frameTaker(network: Network, end: PortRef) {
+export function findInterceptingVlan(network: Network, end: PortRef) {
 	const {masters, vlanPorts} = lookupOf(network);
 	const tag = tagOf(network, end);
 	const stack = portsBeneath(network, end);
@@ -108,7 +108,7 @@ export function frameTaker(network: Network, end: PortRef) {
 }
 
 /** Finds a fault between two interfaces: different subnets without a route, different VLANs, or no trunk between their switches. */
-export function lostBetween(
+export function findLossBetweenPorts(
 	network: Network,
 	ends: readonly [PortRef, PortRef],
 ): LostFrames | undefined {
@@ -147,7 +147,7 @@ export function lostBetween(
  * Finds a bond whose switch ports are in different VLANs, and that loses frames before anything fails. One that uses all its
  * ports always does. An active-backup bond does if its active port misses some of its `peers`.
  */
-export function lostInBond(
+export function findLossInBond(
 	network: Network,
 	end: PortRef,
 	peers: readonly PortRef[],

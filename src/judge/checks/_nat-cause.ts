@@ -10,7 +10,7 @@ import type {PathQuestion} from '../../model/network/queries/path.types.ts';
 type NatCause = {readonly why: string; readonly remedy: string};
 
 /** Returns `null` if NAT blocks no tunnel on the way of these packets. */
-export function natCause(network: Network, question: PathQuestion): NatCause | null {
+export function findNatCause(network: Network, question: PathQuestion): NatCause | null {
 	const [cause = null] = courseOf(network, question).legs.flatMap(
 		leg => findCauseOnLeg(network, leg) ?? [],
 	);

@@ -25,8 +25,8 @@ import {
 	replicationEnds,
 	replicationPairs,
 } from '../../model/workload/traffic/networks.ts';
-import {missingGuestPaths} from './_guest-paths.ts';
-import {lostFrames} from './_lost-frames.ts';
+import {findMissingGuestPaths} from './_guest-paths.ts';
+import {findLostFrames} from './_lost-frames.ts';
 import type {MissingPath, PathUse} from './_missing-path.types.ts';
 
 export function missingPaths(network: Network, use: PathUse): readonly MissingPath[] {
@@ -43,7 +43,7 @@ const FINDERS: Readonly<Record<PathUse, (network: Network) => readonly MissingPa
 		...findCephClientGaps(network),
 	]),
 	replication: memoize(findReplicationGaps),
-	guests: memoize(missingGuestPaths),
+	guests: memoize(findMissingGuestPaths),
 	backup: memoize(findBackupGaps),
 };
 
@@ -60,7 +60,7 @@ function describeGap(
 	{pair, ends, title}: Gap,
 ): Omit<MissingPath, 'use' | 'guests'> {
 	const [port, peer] = pair;
-	const lost = lostFrames(network, pair, ends);
+	const lost = findLostFrames(network, pair, ends);
 	const missed = `cannot reach ${peer.device} on ${title}`;
 	return {
 		port,

@@ -7,7 +7,7 @@ import {portOf} from '../../model/network/queries/lookup.ts';
 
 type Cause = {readonly why: string; readonly remedy: string};
 
-export const oddInterface = (
+export const findMisconfiguredInterface = (
 	network: Network,
 	end: PortRef,
 	peers: readonly PortRef[],

@@ -5,7 +5,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {CheckOutcome} from './check.types.ts';
 import {remedyText} from '../impact/words/index.ts';
-import {switches} from './_switches.ts';
+import {outcomeFlags} from './_switches.ts';
 
 type Values = CheckOutcome['values'];
 
@@ -14,7 +14,10 @@ export function passed(evidence: Evidence, reason: string, values: Values = {}):
 }
 
 /** Replaces the check's title in one outcome, for example where the usual title of a pass would claim more than was tested. */
-export const titled = (title: string, outcome: CheckOutcome): CheckOutcome => ({...outcome, title});
+export const withOutcomeTitle = (title: string, outcome: CheckOutcome): CheckOutcome => ({
+	...outcome,
+	title,
+});
 
 export function failed(
 	evidence: Evidence,
@@ -88,7 +91,7 @@ export function untested<Outcome extends Pick<CheckOutcome, 'status' | 'reason' 
 		...outcome,
 		status: 'not-applicable',
 		reason: `Not judged, because ${because}.`,
-		values: {...outcome.values, ...switches({isUntested: true})},
+		values: {...outcome.values, ...outcomeFlags({isUntested: true})},
 	};
 }
 

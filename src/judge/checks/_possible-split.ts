@@ -33,7 +33,7 @@ export type PossibleSplit = {
 };
 
 /** Describes how votequorum's rules let both sides have quorum, or returns `null` if they do not. */
-export function possibleSplit(cluster: Cluster): PossibleSplit | null {
+export function findPossibleSplit(cluster: Cluster): PossibleSplit | null {
 	const running = findQuorateHalves(cluster, isQuorateAlone);
 	const halves = running ?? findQuorateHalves(cluster, isQuorateAfterBoot);
 	if (halves === null) {

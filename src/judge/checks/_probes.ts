@@ -10,7 +10,7 @@ export type ProbeReading<K extends Kind> = {
 };
 
 /** Lists the results of one kind of probe that were recorded while no fault was active. */
-export function answersInPeace<K extends Kind>(
+export function listFaultFreeProbes<K extends Kind>(
 	runs: readonly ScenarioRun[],
 	kind: K,
 ): readonly ProbeReading<K>[] {

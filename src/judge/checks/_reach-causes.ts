@@ -9,9 +9,9 @@ import {loopsBeyond} from '../../model/network/queries/path.ts';
 import {multicastHearers, ringPath, type RingEnd} from '../../model/network/queries/reach.ts';
 import {subnetOf} from '../../model/network/subnet.ts';
 import {listed} from '../../core/text.ts';
-import {lostOnRoute} from './_broken-routes.ts';
-import {lostFrames} from './_lost-frames.ts';
-import {natCause} from './_nat-cause.ts';
+import {findLossOnRoute} from './_broken-routes.ts';
+import {findLostFrames} from './_lost-frames.ts';
+import {findNatCause} from './_nat-cause.ts';
 import {OPEN_LOOP} from './_words.ts';
 
 export type ReachCause = {
@@ -25,7 +25,7 @@ export type ReachCause = {
 type Pair = readonly [DeviceId, DeviceId];
 
 /** Returns why two nodes do not reach each other on one link, or `null` if they do. */
-export function causeOf(network: Network, ring: Ring, [a, b]: Pair): ReachCause | null {
+export function findReachCause(network: Network, ring: Ring, [a, b]: Pair): ReachCause | null {
 	const [from, to] = [a, b].map(device => ring.addresses.find(end => end.device === device));
 	if (from === undefined || to === undefined) {
 		return describeNoPath(ring, [a, b]);
@@ -58,7 +58,7 @@ export function causeOf(network: Network, ring: Ring, [a, b]: Pair): ReachCause 
 /** Reports a dead leg, NAT that blocks a tunnel, or else a wrong route in either direction. */
 function findRoutingCause(network: Network, from: RingEnd, to: RingEnd): ReachCause | null {
 	const question = {from: from.device, address: to.address};
-	const obstacle = lostOnRoute(network, question) ?? natCause(network, question);
+	const obstacle = findLossOnRoute(network, question) ?? findNatCause(network, question);
 	return obstacle === null
 		? (findWrongRoute(network, from, to) ?? findWrongRoute(network, to, from))
 		: {
@@ -74,7 +74,7 @@ function findLayer2Cause(
 	ends: readonly [RingEnd, RingEnd],
 ): ReachCause | null {
 	const [from, to] = ends;
-	const lost = lostFrames(network, ends, ring.addresses);
+	const lost = findLostFrames(network, ends, ring.addresses);
 	return (
 		lost && {
 			kind: 'no-path',

@@ -5,7 +5,7 @@ import {listed} from '../../core/text.ts';
 /** So many findings are quoted in full. Of the others, only the failures are named. */
 const FINDINGS_MAX = 3;
 
-export function findingsText(findings: readonly RowFinding[]): string {
+export function describeRowFindings(findings: readonly RowFinding[]): string {
 	const left = findings.slice(FINDINGS_MAX).flatMap(({rows}) => rows.map(({title}) => title));
 	return [
 		...findings.slice(0, FINDINGS_MAX).map(({text}) => text),

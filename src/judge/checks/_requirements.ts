@@ -33,7 +33,7 @@ export function isMet({relation, value}: Requirement, figure: number): boolean {
 const RELATION_WORDS = {'<': 'below', '<=': 'at most', '>': 'above', '>=': 'at least'} as const;
 
 /** Formats a limit without its metric, such as `below 5 ms` or `at most 0.1 %`. */
-export function limitText({relation, statistic, value}: Requirement): string {
+export function formatRequirementLimit({relation, statistic, value}: Requirement): string {
 	const quantity = statistic === 'ratio' ? percent : formatDurationMs;
 	return `${RELATION_WORDS[relation]} ${quantity(value)}`;
 }

@@ -54,9 +54,9 @@ type OutcomeFlags = {
 type Values = CheckOutcome['values'];
 
 /** Returns flags as `values`. A misspelt name does not compile. */
-export const switches = (flags: OutcomeFlags): Values => flags;
+export const outcomeFlags = (flags: OutcomeFlags): Values => flags;
 
-export const switchesOf = ({
+export const readOutcomeFlags = ({
 	values,
 }: {
 	readonly values: Readonly<Record<string, unknown>>;

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import {asName} from '../../core/text.ts';
 import {idleLimitsOf} from '../../model/network/default-limit.ts';
-import {type Budget, budgetOf} from '../../model/network/delays/budget.ts';
+import {type DelayBudget, budgetOf} from '../../model/network/delays/budget.ts';
 import {crossesInternet} from '../../model/network/delays/crossings.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf, portOf} from '../../model/network/queries/lookup.ts';
@@ -11,7 +11,7 @@ import {isRented} from '../../model/network/queries/rented.ts';
 import {unjoinedByAll} from '../../model/network/queries/unjoined-pairs.ts';
 import {isMet} from './_requirements.ts';
 import {copyingAdvice} from './latency/_distance-advice.ts';
-import {highOf, rangeText} from './latency/_ranges.ts';
+import {highEndMs, formatDelayRange} from './latency/_ranges.ts';
 
 type Pair = readonly [DeviceId, DeviceId];
 
@@ -19,7 +19,7 @@ type UnusedTunnel = {
 	readonly overlay: string;
 	/** What a corosync link names to use it: the overlay, or the bridge that its port is in. */
 	readonly over: string;
-	readonly budget: Budget;
+	readonly budget: DelayBudget;
 };
 
 /** Returns the tunnel that joins two nodes through the internet, if no corosync link joins them. */
@@ -49,17 +49,17 @@ function findUnusedTunnelBetween(network: Network, [from, to]: Pair): UnusedTunn
 }
 
 /** Returns the first such tunnel among the pairs of nodes that no corosync link joins. */
-export function unusedTunnel(network: Network): UnusedTunnel | null {
+export function findUnusedTunnel(network: Network): UnusedTunnel | null {
 	const pairs = unjoinedByAll(network, network.cluster?.rings ?? []);
 	return pairs.flatMap(pair => findUnusedTunnelBetween(network, pair) ?? [])[0] ?? null;
 }
 
-export const movingText = ({overlay}: UnusedTunnel): string =>
+export const describeMoveToTunnel = ({overlay}: UnusedTunnel): string =>
 	`Move corosync’s first link to the tunnel ${asName(overlay)}, which already joins the nodes.`;
 
 /** Advises moving corosync to the unused tunnel, or splitting the cluster if that is too slow. Returns `null` if there is no such tunnel. */
 export function unusedTunnelAdvice(network: Network): string | null {
-	const tunnel = unusedTunnel(network);
+	const tunnel = findUnusedTunnel(network);
 	if (tunnel === null) {
 		return null;
 	}
@@ -67,12 +67,13 @@ export function unusedTunnelAdvice(network: Network): string | null {
 	const split = `run a separate cluster or a single node at each site, and ${copyingAdvice(network)}`;
 	const limits = idleLimitsOf(network.requirements);
 	if (limits.some(limit => !isMet(limit, budget.lowMs))) {
-		return `Only the tunnel ${asName(overlay)} joins the nodes, and it is too slow for corosync: ${rangeText(budget)}. So ${split}.`;
+		return `Only the tunnel ${asName(overlay)} joins the nodes, and it is too slow for corosync: ${formatDelayRange(budget)}. So ${split}.`;
 	}
 	return (
-		movingText(tunnel) + (mayBeTooSlow(network, tunnel) ? ` If it is too slow, ${split}.` : '')
+		describeMoveToTunnel(tunnel) +
+		(mayBeTooSlow(network, tunnel) ? ` If it is too slow, ${split}.` : '')
 	);
 }
 
 export const mayBeTooSlow = ({requirements}: Network, {budget}: UnusedTunnel): boolean =>
-	idleLimitsOf(requirements).some(limit => !isMet(limit, highOf(budget)));
+	idleLimitsOf(requirements).some(limit => !isMet(limit, highEndMs(budget)));

@@ -4,7 +4,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {counted, joined, oneOrMany} from '../../core/text.ts';
 
 /** Returns the remedy for an even number of votes. */
-export function addVote(votes: number): string {
+export function adviseAddingVote(votes: number): string {
 	return votes > 2
 		? `Add a QDevice in a failure domain of its own, or one more node, for ${votes + 1} votes.`
 		: 'Add a third vote: a node, or a QDevice in a failure domain of its own.';
@@ -36,7 +36,7 @@ export function roundLimitMs(latencyMs: number): number {
 }
 
 /** Says what the rows of the impact table rest on, such as `19 were tested, 65 taken from an identical part and 21 forecast.` */
-export function testedText(
+export function describeRowEvidence(
 	rows: readonly {readonly runs: readonly string[]; readonly sameAs?: string | undefined}[],
 ): string {
 	const forecast = rows.filter(({runs}) => runs.length === 0).length;
@@ -53,7 +53,7 @@ export function testedText(
 type Titled = {readonly title: string};
 
 /** Names runs in a sentence by what they did: `the test “Cut of one cable”`, or that and `2 other tests`. */
-export function testsText(runs: readonly Titled[]): string {
+export function nameTests(runs: readonly Titled[]): string {
 	const [first = '', ...others] = new Set(runs.map(({title}) => title));
 	return `the test “${first}”${others.length === 0 ? '' : ` and ${counted(others.length, 'other test')}`}`;
 }
@@ -71,7 +71,7 @@ export function describeWorstRun<Case extends {readonly run: Titled}>(
 	].sort((a, b) => b.length - a.length);
 	const rest =
 		others.length === 0 ? '' : ` ${counted(others.length, 'other test')} showed the same problem.`;
-	return describe(worst, testsText([worst[0].run])) + rest;
+	return describe(worst, nameTests([worst[0].run])) + rest;
 }
 
 export const SLOW_REPLIES_ADVICE =

@@ -2,7 +2,7 @@
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import type {Aspect, Cause} from '../impact/index.ts';
+import type {ImpactAspect, Cause} from '../impact/index.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import type {RoundTripRequest} from './_request.ts';
 
@@ -54,7 +54,7 @@ export type Caveat = {
 	/** Ids of rows in the impact table. */
 	readonly failures: readonly string[];
 	/** The warning in a few words, for each column that it concerns. */
-	readonly cells: Readonly<Partial<Record<Aspect, string>>>;
+	readonly cells: Readonly<Partial<Record<ImpactAspect, string>>>;
 	readonly cutsOffNodes?: true;
 	/** The caveat is only information and no warning, whatever the check's status is. */
 	readonly isHarmless?: true;

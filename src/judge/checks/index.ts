@@ -25,7 +25,7 @@ import {nodeidOrder} from './latency/nodeid-order.ts';
 import {outageAfterFault} from './recovery/outage-after-fault.ts';
 import {networkBeforeCluster} from './recovery/network-before-cluster.ts';
 import {packetLoss} from './latency/packet-loss.ts';
-import {pathMtu} from './configuration/path-mtu.ts';
+import {pathMtuCheck} from './configuration/path-mtu.ts';
 import {quorumConfiguration} from './configuration/quorum-configuration.ts';
 import {quorumThroughEverySingleFailure} from './quorum/quorum-through-every-single-failure.ts';
 import {requiredFailuresSurvived} from './redundancy/required-failures-survived.ts';
@@ -156,7 +156,7 @@ export const CHECKS: readonly Check[] = [
 	releaseSupported,
 	macAddressesFit,
 	ringMtu,
-	pathMtu,
+	pathMtuCheck,
 	ringAndStorage,
 	corosyncOwnNic,
 	ringOnPublicNetwork,

@@ -6,19 +6,19 @@ import {
 	CLUSTER_OUTCOMES,
 	createWalker,
 	type OutcomeCode,
-	outcomeOf,
+	decodeOutcome,
 	type StaticModel,
 	type Walker,
 } from '../impact/forecast/index.ts';
 
 /** What a cut set brings about. An unsettled cluster has no quorum that it could rely on. */
-export const EVENTS = ['no-quorum', 'split-brain'] as const;
+export const QUORUM_EVENTS = ['no-quorum', 'split-brain'] as const;
 
-export type Event = (typeof EVENTS)[number];
+export type QuorumLossEvent = (typeof QUORUM_EVENTS)[number];
 
 /** A set of failures that causes the event, while none of its subsets does. */
-export type CutSet = {
-	readonly event: Event;
+export type QuorumCutSet = {
+	readonly event: QuorumLossEvent;
 	readonly elements: readonly number[];
 	readonly verdict: OutcomeCode;
 };
@@ -32,7 +32,7 @@ export type QuorumForecast = {
 	/** The verdict of every pair of elements, at `first * count + second` with first < second; empty at depth 1. */
 	readonly pairs: Uint16Array;
 	/** Smaller sets first, then in the elements' order. Empty where the event has happened before any failure. */
-	readonly cutSets: readonly CutSet[];
+	readonly cutSets: readonly QuorumCutSet[];
 	/** How many sets had each outcome. The first index is the number of failures, and the second follows `CLUSTER_OUTCOMES`. */
 	readonly tally: readonly (readonly number[])[];
 };
@@ -47,7 +47,10 @@ export type WalkOptions = {
 	readonly onProgress?: (judged: number) => void;
 };
 
-export function exploreAll(model: StaticModel, {depth, onProgress}: WalkOptions): QuorumForecast {
+export function forecastAllFailureSets(
+	model: StaticModel,
+	{depth, onProgress}: WalkOptions,
+): QuorumForecast {
 	const count = model.elements.length;
 	const walker = createWalker(model);
 	const search: WalkState = {
@@ -78,7 +81,7 @@ type WalkState = {
 	readonly baseline: OutcomeCode;
 	readonly singles: Uint16Array;
 	readonly pairs: Uint16Array;
-	readonly cutSets: CutSet[];
+	readonly cutSets: QuorumCutSet[];
 	readonly tally: number[][];
 	readonly tick: (judged: number) => void;
 };
@@ -162,7 +165,7 @@ function countOutcome({tally}: WalkState, size: number, verdict: OutcomeCode): v
 
 /** Returns the events of an outcome as bits, in the order of `QUORUM_EVENTS`. */
 function eventsOf(verdict: OutcomeCode): number {
-	switch (outcomeOf(verdict)) {
+	switch (decodeOutcome(verdict)) {
 		case 'whole':
 		case 'reduced':
 			return 0;
@@ -179,7 +182,7 @@ function keepCut(
 	{elements, verdict, known}: {elements: readonly number[]; verdict: OutcomeCode; known: number},
 ): void {
 	const fresh = eventsOf(verdict) & ~known;
-	EVENTS.forEach((event, bit) => {
+	QUORUM_EVENTS.forEach((event, bit) => {
 		if ((fresh & (1 << bit)) !== 0) {
 			cutSets.push({event, elements, verdict});
 		}

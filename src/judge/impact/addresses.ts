@@ -4,15 +4,15 @@
  */
 import {rankedHolders} from '../../model/network/queries/address-holders.ts';
 import {accessOf} from '../../model/network/queries/users.ts';
-import {removalBy} from './forecast/damage.ts';
+import {removalOfDamage} from './forecast/damage.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf, portKey} from '../../model/network/queries/lookup.ts';
 import {hearersOf} from '../../model/network/queries/path.ts';
 import {NOTHING_REMOVED, type Removal} from '../../model/network/queries/removal.ts';
 import type {FloatingAddress, GuestGateway} from '../../model/network/workload.types.ts';
-import {excusedIf} from './consequence.ts';
-import type {Excuse, Loss} from './consequence.types.ts';
+import {exemptIf} from './consequence.ts';
+import type {LossExemption, Loss} from './consequence.types.ts';
 import type {Failure} from './catalogue/failure.types.ts';
 import {usedGuests} from './users.ts';
 
@@ -21,7 +21,7 @@ export function addressLosses(network: Network, {damage}: Failure): readonly Los
 	if (addresses.length === 0) {
 		return [];
 	}
-	const removal = removalBy([damage]);
+	const removal = removalOfDamage([damage]);
 	return addresses.flatMap((address): readonly Loss[] => {
 		const common = {
 			aspect: 'addresses',
@@ -29,13 +29,15 @@ export function addressLosses(network: Network, {damage}: Failure): readonly Los
 			exemption: 'none',
 			lastsMs: null,
 		} as const;
-		const groups = groupsOf(network, address, removal);
+		const groups = groupHolders(network, address, removal);
 		const reached = groups.filter(isReached);
-		const before = groupsOf(network, address, NOTHING_REMOVED).filter(isReached);
+		const before = groupHolders(network, address, NOTHING_REMOVED).filter(isReached);
 		if (reached.length > 1 && before.length < 2) {
 			const holders = reached.flatMap(group => group.holders.slice(0, 1));
 			const detail = {kind: 'address-held-twice', address: address.address, holders} as const;
-			return [{...common, consequence: isGateway(network, address) ? 'down' : 'corrupts', detail}];
+			return [
+				{...common, consequence: isGatewayAddress(network, address) ? 'down' : 'corrupts', detail},
+			];
 		}
 		// If several holders still hear each other, their network works. Then it is the address's only user that is cut off, which is no loss of the address.
 		const holdersHearEachOther = groups.some(({holders}) => holders.length > 1);
@@ -44,7 +46,7 @@ export function addressLosses(network: Network, {damage}: Failure): readonly Los
 			return [
 				{
 					...common,
-					exemption: excuseOfUnreached(network, address, groups),
+					exemption: exemptionForUnreachedAddress(network, address, groups),
 					consequence: 'down',
 					detail,
 				},
@@ -58,7 +60,7 @@ export function addressLosses(network: Network, {damage}: Failure): readonly Los
  * Whether the address is a gateway. Two routers with one gateway address cut users off, but two servers with one service
  * address both accept writes.
  */
-export function isGateway(network: Network, {name, holders}: FloatingAddress): boolean {
+export function isGatewayAddress(network: Network, {name, holders}: FloatingAddress): boolean {
 	const isFirewall = (id: DeviceId): boolean => {
 		const device = deviceOf(network, id);
 		return device.kind === 'server' && device.isFirewall;
@@ -85,12 +87,12 @@ function leadsToGuests(network: Network, name: string): boolean {
  * second holder cannot help. If it is the guests' gateway, their users' losses are judged instead, as with a single firewall.
  * Otherwise a second firewall would make the verdict worse.
  */
-export function excuseOfUnreached(
+export function exemptionForUnreachedAddress(
 	network: Network,
 	{name}: FloatingAddress,
 	groups: readonly HolderGroup[],
-): Excuse {
-	return excusedIf(groups.length > 0 ? !groups.some(isReached) : leadsToGuests(network, name));
+): LossExemption {
+	return exemptIf(groups.length > 0 ? !groups.some(isReached) : leadsToGuests(network, name));
 }
 
 export type HolderGroup = {
@@ -100,8 +102,11 @@ export type HolderGroup = {
 };
 
 /** The servers that answer for the address while nothing has failed. More than one is a mistake in the design. */
-export function answerers(network: Network, address: FloatingAddress): readonly DeviceId[] {
-	return groupsOf(network, address, NOTHING_REMOVED)
+export function findAnsweringServers(
+	network: Network,
+	address: FloatingAddress,
+): readonly DeviceId[] {
+	return groupHolders(network, address, NOTHING_REMOVED)
 		.filter(isReached)
 		.flatMap(({holders: [first]}) => first ?? []);
 }
@@ -109,7 +114,7 @@ export function answerers(network: Network, address: FloatingAddress): readonly 
 const isReached = (group: HolderGroup): boolean => group.isReached;
 
 /** Groups the running holders by which of them hear each other. In each group, the highest priority gets the address. */
-export function groupsOf(
+export function groupHolders(
 	network: Network,
 	address: FloatingAddress,
 	removal: Removal,

@@ -2,19 +2,19 @@
 import {memoize} from '../../core/memoize.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {combine} from './catalogue/combine.ts';
+import {combineFailures} from './catalogue/combine.ts';
 import type {Loss, Row} from './consequence.types.ts';
-import {type Forecast, forecastOf} from './cost.ts';
+import {type Forecast, forecastFailures} from './cost.ts';
 import {demandOn} from './demands.ts';
-import {costOf} from './evidence.ts';
-import {removalBy} from './forecast/damage.ts';
+import {combineEvidence} from './evidence.ts';
+import {removalOfDamage} from './forecast/damage.ts';
 import {observationsOf} from './observed/fault.ts';
-import {rowOf} from './row.ts';
+import {judgeRow} from './row.ts';
 import type {Failure} from './catalogue/failure.types.ts';
 import {failuresOf, findFailure} from './catalogue/failures.ts';
 
 /** Judges one failure, which is the only fault in each of `runs`. Returns `undefined` if it is not judged, such as a site that holds the whole design. */
-export function rowOfElement(
+export function judgeExploredFailure(
 	network: Network,
 	id: string,
 	runs: readonly ScenarioRun[],
@@ -24,24 +24,24 @@ export function rowOfElement(
 		return undefined;
 	}
 	// A history alone does not tell which small part failed, such as one direction of a cable. Its harm to users and addresses would go unseen.
-	const removal = removalBy([forecast.failure.damage]);
+	const removal = removalOfDamage([forecast.failure.damage]);
 	const seen = observationsOf(network, runs).map(observation => ({
 		...observation,
 		removal,
 		failures: [id],
 	}));
-	return rowOf(network, costOf(network, forecast, seen));
+	return judgeRow(network, combineEvidence(network, forecast, seen));
 }
 
 const isJudged = ({judgedBy}: Failure): boolean => judgedBy !== 'never';
 
 const forecastsById = memoize((network: Network) => {
-	const forecasts = forecastOf(network, failuresOf(network).filter(isJudged)) ?? [];
+	const forecasts = forecastFailures(network, failuresOf(network).filter(isJudged)) ?? [];
 	return new Map(forecasts.map(forecast => [forecast.failure.id, forecast]));
 });
 
 /** Returns a forecast row for each set of failures, given by their ids, that happen together. */
-export function rowsOfCombinations(
+export function judgeCombinations(
 	network: Network,
 	sets: readonly (readonly string[])[],
 ): readonly Row[] {
@@ -49,14 +49,14 @@ export function rowsOfCombinations(
 		const [first, ...others] = ids.flatMap(id => findFailure(network, id) ?? []).filter(isJudged);
 		return first === undefined || others.length < ids.length - 1
 			? []
-			: combine(network, first, others);
+			: combineFailures(network, first, others);
 	});
 	// With hundreds of guests a row's texts take milliseconds to build. Thousands of sets have the same losses, so their row is reused.
 	const rowsByFirstGuestLoss = new Map<
 		Loss | undefined,
 		{readonly forecast: Forecast; readonly row: Row}
 	>();
-	return (forecastOf(network, failures) ?? []).map(forecast => {
+	return (forecastFailures(network, failures) ?? []).map(forecast => {
 		const {failure, losses} = forecast;
 		const firstGuest = losses.find(({aspect}) => aspect === 'guests');
 		const known = rowsByFirstGuestLoss.get(firstGuest);
@@ -67,7 +67,7 @@ export function rowsOfCombinations(
 		) {
 			return {...known.row, id: failure.id, title: failure.title};
 		}
-		const row = rowOf(network, costOf(network, forecast, []));
+		const row = judgeRow(network, combineEvidence(network, forecast, []));
 		rowsByFirstGuestLoss.set(firstGuest, {forecast, row});
 		return row;
 	});

@@ -1,11 +1,11 @@
 /** Finds the root causes among the losses of one failure. If a switch costs quorum and guests stop because of that, the lost quorum is the root. */
 import type {Network} from '../../model/network/network.types.ts';
-import type {Aspect, Cause, Loss} from './consequence.types.ts';
+import type {ImpactAspect, Cause, Loss} from './consequence.types.ts';
 
 export type RootLoss = {readonly cause: Cause; readonly loss: Loss};
 
 /** The cause for a loss that names no cause, and follows from no other. */
-const DEFAULT_CAUSES: Readonly<Record<Aspect, Cause>> = {
+const DEFAULT_CAUSES: Readonly<Record<ImpactAspect, Cause>> = {
 	management: 'partition',
 	storage: 'storage-path',
 	addresses: 'address',
@@ -17,7 +17,7 @@ const DEFAULT_CAUSES: Readonly<Record<Aspect, Cause>> = {
  * Lists what has to be repaired to remove the `harmful` losses, which are some of `all` losses of one failure. Lost quorum and lost
  * storage explain the guests' losses. The users' path counts too, unless something other than a network path is to blame.
  */
-export function rootLosses(
+export function findRootLosses(
 	network: Network,
 	harmful: readonly Loss[],
 	all: readonly Loss[],
@@ -58,7 +58,13 @@ function causesOf(loss: Loss): readonly RootLoss[] {
 }
 
 /** An aspect comes before those that depend on it: quorum, then storage, then what needs them. */
-const ROOTS_FIRST: readonly Aspect[] = ['management', 'storage', 'addresses', 'guests', 'users'];
+const ROOTS_FIRST: readonly ImpactAspect[] = [
+	'management',
+	'storage',
+	'addresses',
+	'guests',
+	'users',
+];
 
 /** Groups the losses that damage data, or else all noticed ones, by aspect. Aspects that lose nothing are left out. */
 export function groupDecidingLosses(losses: readonly Loss[]): readonly (readonly Loss[])[] {
@@ -70,7 +76,7 @@ export function groupDecidingLosses(losses: readonly Loss[]): readonly (readonly
 }
 
 /** Returns the root cause of `losses`. If they name none, because they only follow from others, it is taken from `all` losses of their failure. */
-export function causeOf(losses: readonly Loss[], all: readonly Loss[]): Cause | undefined {
+export function findRootCause(losses: readonly Loss[], all: readonly Loss[]): Cause | undefined {
 	const [root = []] = groupDecidingLosses(losses);
 	const [first] = root;
 	if (first === undefined) {

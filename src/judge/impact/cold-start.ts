@@ -17,7 +17,7 @@ import {
 import {isRunningAfter} from '../../model/workload/placement.ts';
 import {failureFrom} from './catalogue/small-parts.ts';
 import type {Cause, Loss} from './consequence.types.ts';
-import {standings, type SurvivingState} from './forecast/standing.ts';
+import {forecastSurvivingStates, type SurvivingState} from './forecast/standing.ts';
 import {fatesAfter} from './guests.ts';
 import type {BootDeadlock, ColdStartDetail} from './loss-detail.types.ts';
 
@@ -133,7 +133,7 @@ function findBootDeadlock(network: Network, missing: DeviceId | null): BootDeadl
 			damage: {devices},
 			steps: [],
 		});
-		return standings(network, [state])?.after[0];
+		return forecastSurvivingStates(network, [state])?.after[0];
 	};
 	let off = guestMachines(network).filter(({machine}) => machine !== missing);
 	while (off.length > 0) {

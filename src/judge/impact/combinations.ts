@@ -2,9 +2,9 @@
 import {pushAll} from '../../core/lists.ts';
 import {memoize} from '../../core/memoize.ts';
 import type {Network, Requirement} from '../../model/network/network.types.ts';
-import {type Forecast, forecastLosses, forecastOf} from './cost.ts';
-import {demandOn, beyondDemand} from './demands.ts';
-import {combine} from './catalogue/combine.ts';
+import {type Forecast, forecastLosses, forecastFailures} from './cost.ts';
+import {demandOn, findViolatingLosses} from './demands.ts';
+import {combineFailures} from './catalogue/combine.ts';
 import {isSmallPart} from './catalogue/failures.ts';
 
 /** This many pairs are enough to show that the requirement is missed. `explore` lists the rest. */
@@ -24,15 +24,17 @@ export const violatingPairs = memoize((network: Network): readonly Forecast[] =>
 		return [];
 	}
 	const violates = ({failure, losses}: Forecast): boolean =>
-		beyondDemand(losses, demandOn(survival, failure), survival).length > 0;
+		findViolatingLosses(losses, demandOn(survival, failure), survival).length > 0;
 	const singles = (forecastLosses(network) ?? [])
 		.filter(forecast => !violates(forecast) && !isSmallPart(forecast.failure))
 		.map(({failure}) => failure);
 	const found: Forecast[] = [];
 	for (const [index, first] of singles.entries()) {
 		if (found.length < PAIRS_LISTED_MAX) {
-			const pairs = singles.slice(index + 1).map(second => combine(network, first, [second]));
-			pushAll(found, (forecastOf(network, pairs) ?? []).filter(violates));
+			const pairs = singles
+				.slice(index + 1)
+				.map(second => combineFailures(network, first, [second]));
+			pushAll(found, (forecastFailures(network, pairs) ?? []).filter(violates));
 		}
 	}
 	return found.slice(0, PAIRS_LISTED_MAX);

@@ -3,7 +3,7 @@ import {maxOf, sum} from '../../core/lists.ts';
 import {dataLostOf} from './consequence.ts';
 import type {DataLost, Row} from './consequence.types.ts';
 import {readEffect} from './effect.ts';
-import type {FailureEffect, GuestGroup, Interruption, ServiceEffect} from './effect.types.ts';
+import type {FailureEffect, GuestGroup, GuestInterruption, ServiceEffect} from './effect.types.ts';
 
 /** How many guests some failures hit. Results of the first releases have no counts, so `most` is 0 in them. */
 export type GuestCount = {
@@ -14,7 +14,7 @@ export type GuestCount = {
 	readonly isInEach: boolean;
 };
 
-export type CombinedGroup = GuestCount & Interruption & DataLost;
+export type CombinedGroup = GuestCount & GuestInterruption & DataLost;
 
 /** A group that no failure has is `null`. */
 export type CombinedEffect = {
@@ -28,7 +28,7 @@ export type CombinedEffect = {
 	readonly restarted: CombinedGroup | null;
 	readonly paused: CombinedGroup | null;
 	/** How long the guests that keep running wait in the failures that stop or restart others. */
-	readonly othersPause: Interruption | null;
+	readonly othersPause: GuestInterruption | null;
 	readonly dataLost: DataLost;
 };
 
@@ -90,11 +90,11 @@ function combineGroups(groups: readonly (GuestGroup | null)[]): CombinedGroup | 
 	return count && longest && {...longest, ...dataLostOf(found), ...count};
 }
 
-const findLongest = (interruptions: readonly Interruption[]): Interruption | null =>
+const findLongest = (interruptions: readonly GuestInterruption[]): GuestInterruption | null =>
 	interruptions.toSorted((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0))[0] ?? null;
 
 /** A store counts as back with its first client, and other guests may wait for longer. So both pauses count. */
-function listOthersPauses({guests, storage}: FailureEffect, total: number): Interruption[] {
+function listOthersPauses({guests, storage}: FailureEffect, total: number): GuestInterruption[] {
 	const {stopped, unreachable, restarted, paused} = guests;
 	if ((stopped ?? unreachable ?? restarted) === null) {
 		return [];

@@ -1,24 +1,25 @@
 /** Classifies and compares what failures cost, and says which losses are exempt from the requirements. */
 import {maxOf} from '../../core/lists.ts';
 import type {
-	Aspect,
+	ImpactAspect,
 	Cell,
 	Consequence,
 	DataLost,
-	Excuse,
+	LossExemption,
 	Loss,
 	Row,
-	Share,
+	CostShare,
 } from './consequence.types.ts';
 import {CONSEQUENCES} from './row.schema.ts';
 
-export const excusedIf = (isExempt: boolean): Excuse => (isExempt ? 'never-promised' : 'none');
+export const exemptIf = (isExempt: boolean): LossExemption =>
+	isExempt ? 'never-promised' : 'none';
 
 /** The exemption for a guest that is down, and that people can start elsewhere. `isManaged` says whether HA should have done that. */
-export const startableExcuse = ({isManaged}: {readonly isManaged: boolean}): Excuse =>
+export const manualStartExemption = ({isManaged}: {readonly isManaged: boolean}): LossExemption =>
 	isManaged ? 'manual-start' : 'never-promised';
 
-export function worse(first: Consequence, second: Consequence): Consequence {
+export function worseConsequence(first: Consequence, second: Consequence): Consequence {
 	return CONSEQUENCES.indexOf(first) >= CONSEQUENCES.indexOf(second) ? first : second;
 }
 
@@ -39,7 +40,7 @@ export const staysDown = ({consequence}: WithConsequence): boolean => consequenc
 
 export const damagesData = ({consequence}: WithConsequence): boolean => consequence === 'corrupts';
 
-type WithAspect = {readonly aspect: Aspect};
+type WithAspect = {readonly aspect: ImpactAspect};
 
 export const isQuorumLoss = ({aspect}: WithAspect): boolean => aspect === 'management';
 
@@ -52,12 +53,12 @@ export const isGuestLoss = ({aspect}: WithAspect): boolean => aspect === 'guests
 export const isAboutGuest = ({aspect}: WithAspect): boolean =>
 	aspect === 'guests' || aspect === 'users';
 
-export const findCell = ({cells}: Pick<Row, 'cells'>, aspect: Aspect): Cell | undefined =>
+export const findCell = ({cells}: Pick<Row, 'cells'>, aspect: ImpactAspect): Cell | undefined =>
 	cells.find(cell => cell.aspect === aspect);
 
-export function worstOf(costs: readonly WithConsequence[]): Consequence {
+export function worstConsequence(costs: readonly WithConsequence[]): Consequence {
 	return costs.reduce<Consequence>(
-		(worst, {consequence}) => worse(worst, consequence),
+		(worst, {consequence}) => worseConsequence(worst, consequence),
 		'unnoticed',
 	);
 }
@@ -80,14 +81,14 @@ export function isWorse(loss: Loss, other: Loss): boolean {
 }
 
 /** The longest restart among the guests of a cell in which others stay down. */
-export function restartsBeside({consequence, shares = []}: Cell): Share | undefined {
+export function restartsBeside({consequence, shares = []}: Cell): CostShare | undefined {
 	return shares
 		.filter(({restarts}) => restarts === true && consequence === 'down')
 		.sort((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0))[0];
 }
 
 /** The guests that keep running in a failure, but wait for their disks. */
-export const pausedShares = ({cells}: Row): readonly Share[] =>
+export const pausedShares = ({cells}: Row): readonly CostShare[] =>
 	(cells.find(({aspect}) => aspect === 'guests')?.shares ?? []).filter(
 		({consequence, restarts}) => consequence === 'interrupted' && restarts !== true,
 	);

@@ -4,8 +4,8 @@ import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {LossDetail} from './loss-detail.types.ts';
 import type {
-	ASPECTS,
-	CAUSES,
+	IMPACT_ASPECTS,
+	ROOT_CAUSES,
 	cellSchema,
 	CONSEQUENCES,
 	ORIGINS,
@@ -21,24 +21,24 @@ import type {
 export type Consequence = (typeof CONSEQUENCES)[number];
 
 /** What a failure can harm, which is a column of the impact table. `management` is the cluster's quorum. */
-export type Aspect = (typeof ASPECTS)[number];
+export type ImpactAspect = (typeof IMPACT_ASPECTS)[number];
 
-export type Cause = (typeof CAUSES)[number];
+export type Cause = (typeof ROOT_CAUSES)[number];
 
 /**
  * Why a loss may be within the requirements. `never-promised`: the guest ran on what failed and does not move by itself, or a frozen
  * cluster has lost no server, so that nothing has to be started meanwhile. `manual-start`: the guest should have moved by itself and
  * did not, but people can start it elsewhere.
  */
-export type Excuse = 'none' | 'never-promised' | 'manual-start';
+export type LossExemption = 'none' | 'never-promised' | 'manual-start';
 
 /** One thing that a failure costs. */
 export type Loss = {
-	readonly aspect: Aspect;
+	readonly aspect: ImpactAspect;
 	readonly consequence: Consequence;
 	/** A guest, a store, an address, or `cluster`. */
 	readonly subject: string;
-	readonly exemption: Excuse;
+	readonly exemption: LossExemption;
 	/** What happens to the subject. `describeLoss` puts it into words. */
 	readonly detail: LossDetail;
 	/** The cause is absent if this loss follows from another loss of the same failure. */
@@ -84,7 +84,7 @@ export type LossOrigin = (typeof ORIGINS)[number];
 export type Cell = DeepReadonly<z.infer<typeof cellSchema>>;
 
 /** The guests, stores or addresses of a cell that a failure costs the same, and that cost. */
-export type Share = NonNullable<Cell['shares']>[number];
+export type CostShare = NonNullable<Cell['shares']>[number];
 
 /** What the failures of a design can harm. */
 export type Subjects = DeepReadonly<z.infer<typeof subjectsSchema>>;

@@ -1,18 +1,22 @@
 /** Forecasts what each failure costs, from the design alone and without a run. */
 import type {DeviceId} from '../../core/ids.ts';
 import {isOfStack} from '../../model/network/failure-ids.ts';
-import {removalBy} from './forecast/damage.ts';
-import {type SurvivingState, type SurvivingStates, standings} from './forecast/standing.ts';
+import {removalOfDamage} from './forecast/damage.ts';
+import {
+	type SurvivingState,
+	type SurvivingStates,
+	forecastSurvivingStates,
+} from './forecast/standing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {awaitsFence, fenceAgentOf, isFencedFirst} from '../../model/network/queries/fencing.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED} from '../../model/network/queries/removal.ts';
 import {addressLosses} from './addresses.ts';
-import {excusedIf} from './consequence.ts';
+import {exemptIf} from './consequence.ts';
 import type {Loss} from './consequence.types.ts';
 import {fencedInSplit, WAITS_FOR_FENCE} from './fenced.ts';
-import {type After, guestLosses, resetNodes} from './guests.ts';
+import {type AftermathWithDead, guestLosses, forecastResetNodes} from './guests.ts';
 import {userLosses} from './users.ts';
 import {losesMember, partitionsOf, sharesAnything, whyNoQuorum} from './votes.ts';
 import {memoize} from '../../core/memoize.ts';
@@ -20,8 +24,8 @@ import {withGuestMachines} from './guest-machines.ts';
 import {isLenientHome, withRouterGuest} from './home.ts';
 import type {Failure} from './catalogue/failure.types.ts';
 import {tableFailuresOf} from './catalogue/failures.ts';
-import {storageLosses} from './storage.ts';
-import {beyondDemand} from './demands.ts';
+import {forecastStorageLosses} from './storage.ts';
+import {findViolatingLosses} from './demands.ts';
 import {cutsOnlyRoutersNode} from '../../model/network/queries/stand-in-cables.ts';
 
 export type Forecast = {
@@ -37,12 +41,13 @@ type Forecasts = readonly Forecast[] | null;
 
 /** Forecasts the failures of the impact table. Returns `null` if the design has nothing to lose or corosync refuses its quorum section. */
 export const forecastLosses = memoize((network: Network) =>
-	forecastOf(network, tableFailuresOf(network)),
+	forecastFailures(network, tableFailuresOf(network)),
 );
 
 /** Forecasts any list of failures, such as one direction of a cable, or two failures at once. */
-export function forecastOf(network: Network, failures: readonly Failure[]): Forecasts {
-	const found = standings(network, failures) ?? statesWithoutCluster(network, failures);
+export function forecastFailures(network: Network, failures: readonly Failure[]): Forecasts {
+	const found =
+		forecastSurvivingStates(network, failures) ?? statesWithoutCluster(network, failures);
 	if (found === null) {
 		return null;
 	}
@@ -77,14 +82,14 @@ function resumesByHand(
 	if (failure.class !== 'site' || !hasCopies || !hasTooFewVotes) {
 		return false;
 	}
-	const [left, ...others] = partitionsOf(network, failure.dead, removalBy([failure.damage]));
+	const [left, ...others] = partitionsOf(network, failure.dead, removalOfDamage([failure.damage]));
 	if (left === undefined || others.length > 0) {
 		return false;
 	}
 	const lowered = {...surviving, quorate: new Set(left), outcome: 'reduced'} as const;
-	const guestsAfter = (after: After) => guestLosses(network, after);
+	const guestsAfter = (after: AftermathWithDead) => guestLosses(network, after);
 	const rest = lossesAfter(network, {surviving: lowered, healthy, guestsAfter}, failure);
-	return beyondDemand(rest, 'run', network.requirements.survival).length === 0;
+	return findViolatingLosses(rest, 'run', network.requirements.survival).length === 0;
 }
 
 /** Returns the surviving states of a design that has floating addresses, but no cluster or shared storage. */
@@ -113,10 +118,10 @@ type StateChange = {readonly surviving: SurvivingState; readonly healthy: Surviv
 function createGuestForecaster(
 	network: Network,
 	healthy: SurvivingState,
-): (after: After) => readonly Loss[] {
+): (after: AftermathWithDead) => readonly Loss[] {
 	const intact = {surviving: healthy, dead: new Set<DeviceId>(), removal: NOTHING_REMOVED};
 	const before = new Set(guestLosses(network, intact).map(({subject}) => subject));
-	const findNewLosses = (after: After): readonly Loss[] =>
+	const findNewLosses = (after: AftermathWithDead): readonly Loss[] =>
 		guestLosses(network, after).filter(({subject}) => !before.has(subject));
 	if (fenceAgentOf(network.cluster) !== null) {
 		// Who can fence whom depends on the paths that are left as well.
@@ -139,18 +144,18 @@ function lossesAfter(
 		surviving,
 		healthy,
 		guestsAfter,
-	}: StateChange & {readonly guestsAfter: (after: After) => readonly Loss[]},
+	}: StateChange & {readonly guestsAfter: (after: AftermathWithDead) => readonly Loss[]},
 	failure: Failure,
 ): readonly Loss[] {
 	const {dead, damage, unpowered} = failure;
-	const removal = removalBy([damage]);
-	const after: After = {surviving, dead, removal, unpowered};
+	const removal = removalOfDamage([damage]);
+	const after: AftermathWithDead = {surviving, dead, removal, unpowered};
 	const guests = guestsAfter(after);
 	return [
 		...[...userLosses(network, {removal, guests, quorate: surviving.quorate}), ...guests].map(
 			loss => adjustForFailedPart(network, failure, loss),
 		),
-		...storageLosses(network, {surviving, healthy}, failure),
+		...forecastStorageLosses(network, {surviving, healthy}, failure),
 		...addressLosses(network, failure),
 		...managementLosses(network, after, failure),
 	];
@@ -177,7 +182,7 @@ function isSharedPart(network: Network, failure: Failure, guest: string): boolea
 	return (
 		failure.parts.length === 0 &&
 		(failure.dead.size > 0 || (cut.length > 0 && !isOwn)) &&
-		!cutsOnlyRoutersNode(network, removalBy([failure.damage]))
+		!cutsOnlyRoutersNode(network, removalOfDamage([failure.damage]))
 	);
 }
 
@@ -205,7 +210,7 @@ function defeatsBond(network: Network, {parts, damage}: Failure, loss: Loss): bo
 
 function managementLosses(
 	network: Network,
-	{surviving, dead, removal}: After,
+	{surviving, dead, removal}: AftermathWithDead,
 	{damage}: Failure,
 ): readonly Loss[] {
 	const {quorate, outcome} = surviving;
@@ -215,16 +220,14 @@ function managementLosses(
 	const common = {
 		aspect: 'management',
 		subject: 'cluster',
-		exemption: excusedIf(!losesMember(network, dead)),
+		exemption: exemptIf(!losesMember(network, dead)),
 		lastsMs: null,
 	} as const;
-	const reset = resetNodes(network, {surviving, removal});
+	const reset = forecastResetNodes(network, {surviving, removal});
 	if (outcome === 'split') {
 		// The engines run Pacemaker only for HA guests, so without any, no run shows its fencing.
 		const isNeverSimulated = awaitsFence(network.cluster) && movedGuests(network).length === 0;
-		const fenced = isNeverSimulated
-			? fencedInSplit(network, {surviving, removal})
-			: reset;
+		const fenced = isNeverSimulated ? fencedInSplit(network, {surviving, removal}) : reset;
 		return splitLoss(network, {reset: fenced, quorate}).map(loss => ({
 			...common,
 			...(isNeverSimulated && {forecastOnly: true as const}),

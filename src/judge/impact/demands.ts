@@ -43,7 +43,7 @@ export function demandFor(
 	const demand = demandOn(demands, failure);
 	const isHomeCable =
 		['cable', 'uplink', 'one-way'].includes(failure.kind) && isLenientHome(demands);
-	return isHomeCable && beyondDemand(losses, demand, demands).length > 0 ? 'accept' : demand;
+	return isHomeCable && findViolatingLosses(losses, demand, demands).length > 0 ? 'accept' : demand;
 }
 
 /** Under `two-sites`, guests are started by hand, and lowering the expected votes is part of that work. A level that the design sets applies as written. */
@@ -55,14 +55,12 @@ export const allowsManualTakeover = ({purpose, written = []}: SurvivalDemands): 
  * alone if its node runs but cannot reach its disk. If a cable of that node failed, this is a risk to decide on, and not a
  * violation.
  */
-export function leftToPeople(losses: readonly Loss[], demand: Survival): readonly Loss[] {
-	return demand === 'restart'
-		? losses.filter(({exemption}) => exemption === 'manual-start')
-		: [];
+export function listManualStarts(losses: readonly Loss[], demand: Survival): readonly Loss[] {
+	return demand === 'restart' ? losses.filter(({exemption}) => exemption === 'manual-start') : [];
 }
 
 /** The losses that exceed what the requirements allow. */
-export function beyondDemand(
+export function findViolatingLosses(
 	losses: readonly Loss[],
 	demand: Survival,
 	demands: SurvivalDemands,
@@ -91,14 +89,16 @@ export function beyondDemand(
 function lastsTooLong(loss: Loss, demand: Survival, demands: SurvivalDemands): boolean {
 	const mayStayDown =
 		loss.isOfLostNode === true && demand !== 'restart' && demands.ownBackWithinMs === undefined;
-	return !mayStayDown && loss.lastsMs !== null && loss.lastsMs > allowedMs(loss, demands);
+	return (
+		!mayStayDown && loss.lastsMs !== null && loss.lastsMs > allowedInterruptionMs(loss, demands)
+	);
 }
 
 /**
  * Returns how long an interruption may last. That is the purpose's limit, or the owner's if it is longer: a shorter one has a check of its own.
  * That check does not see a rerouted address, so there the owner's limit always applies. Without one, the time that hosters need is added.
  */
-export function allowedMs(
+export function allowedInterruptionMs(
 	{waitsForAddress}: Loss,
 	{backWithinMs, ownBackWithinMs}: SurvivalDemands,
 ): number {

@@ -43,13 +43,13 @@ export type GuestGroups = {
 	readonly paused: GuestGroup | null;
 };
 
-export type GuestGroup = Interruption &
+export type GuestGroup = GuestInterruption &
 	DataLost & {
 		/** It is 0 in the results of the first releases, which counted no guests. */
 		readonly count: number;
 	};
 
-export type Interruption = {
+export type GuestInterruption = {
 	/** The longest time until users have a guest back, or `null` if it has no known end. */
 	readonly lastsMs: number | null;
 	/** What that time rests on. A forecast knows only the least that it can be. */

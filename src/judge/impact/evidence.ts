@@ -6,24 +6,24 @@ import type {Network} from '../../model/network/network.types.ts';
 import {guestNamed} from '../../model/network/queries/moved-guests.ts';
 import {lacksPathToDisk} from '../../model/workload/storage-gaps.ts';
 import {isRestart, isWorse} from './consequence.ts';
-import type {Aspect, Loss} from './consequence.types.ts';
+import type {ImpactAspect, Loss} from './consequence.types.ts';
 import type {Forecast} from './cost.ts';
-import {observedLosses, toldSubjects} from './observed/cost.ts';
+import {observedLosses, listObservedSubjects} from './observed/cost.ts';
 import type {ObservedFault} from './observed/fault.ts';
 import {withRouterGuest} from './home.ts';
 import {withMtuCause} from './mtu.ts';
-import {ASPECTS} from './row.schema.ts';
+import {IMPACT_ASPECTS} from './row.schema.ts';
 import {withoutStandbys} from './standby.ts';
 
 /** What a failure costs, before any requirement is applied. */
-export type Cost = {
+export type FailureCost = {
 	readonly forecast: Forecast;
 	readonly losses: readonly Loss[];
 	/** The forecast losses that a run could have shown and did not. */
 	readonly contradicted: readonly Loss[];
 	readonly evidence: Evidence;
 	/** The best evidence for each aspect. An aspect that is not listed has only the forecast. */
-	readonly covered: ReadonlyMap<Aspect, Evidence>;
+	readonly covered: ReadonlyMap<ImpactAspect, Evidence>;
 	readonly runs: readonly string[];
 	/** The id of the identical part that these runs broke in its place. */
 	readonly sameAs?: string;
@@ -33,7 +33,11 @@ const joinKey = keyJoiner(':');
 const keyOf = ({aspect, subject}: Loss): string => joinKey(aspect, subject);
 const bySubject = (losses: readonly Loss[]) => new Map(losses.map(loss => [keyOf(loss), loss]));
 
-export function costOf(network: Network, forecast: Forecast, seen: readonly ObservedFault[]): Cost {
+export function combineEvidence(
+	network: Network,
+	forecast: Forecast,
+	seen: readonly ObservedFault[],
+): FailureCost {
 	const subjectEvidence = evidenceBySubject(network, seen);
 	const predicted = bySubject(forecast.losses);
 	const observed = seen.flatMap(observation => {
@@ -71,7 +75,7 @@ export function costOf(network: Network, forecast: Forecast, seen: readonly Obse
 		contradicted: forecast.losses.filter(loss => !harmed.has(keyOf(loss))),
 		evidence: bestEvidence(seen.map(({run}) => run.evidence)),
 		covered: new Map(
-			ASPECTS.map(aspect => [
+			IMPACT_ASPECTS.map(aspect => [
 				aspect,
 				bestEvidence(
 					[...subjectEvidence]
@@ -98,7 +102,7 @@ function evidenceBySubject(
 ): ReadonlyMap<string, Evidence> {
 	const evidence = new Map<string, Evidence>();
 	for (const {run} of seen.filter(({lasted}) => lasted)) {
-		for (const key of toldSubjects(network, run)) {
+		for (const key of listObservedSubjects(network, run)) {
 			evidence.set(key, evidence.get(key) === 'measured' ? 'measured' : run.evidence);
 		}
 	}
@@ -150,7 +154,7 @@ function replaces(loss: Loss, known: Loss): boolean {
  * Derives a part's cost from the runs of an interchangeable part, since only one of them is tested. The part keeps its own
  * guests and capacity. It takes the durations from those runs, and whatever differed from their forecast.
  */
-export function costByAnalogy(forecast: Forecast, tested: Cost): Cost {
+export function costByAnalogy(forecast: Forecast, tested: FailureCost): FailureCost {
 	const kindOf = ({aspect, consequence, exemption}: Loss): string =>
 		joinKey(joinKey(aspect, consequence), exemption);
 	const predicted = bySubject(tested.forecast.losses);

@@ -16,7 +16,7 @@ import type {Removal} from '../../model/network/queries/removal.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 
 /** The situation after a failure: what is left of the cluster, and which parts of the network have failed. */
-export type Lost = {
+export type FailureAftermath = {
 	readonly surviving: SurvivingState;
 	readonly removal: Removal;
 	/** Servers that have lost their power feed, and so have no standby power either. */
@@ -24,7 +24,7 @@ export type Lost = {
 };
 
 /** Returns the running nodes that are reset by other nodes or by their own watchdog. Without HA guests, no node is fenced. */
-export function fencedNodes(network: Network, lost: Lost): ReadonlySet<DeviceId> {
+export function fencedNodes(network: Network, lost: FailureAftermath): ReadonlySet<DeviceId> {
 	const {cluster} = network;
 	const {powered, quorate, outcome} = lost.surviving;
 	const agent = fenceAgentOf(cluster);
@@ -46,7 +46,7 @@ export function fencedNodes(network: Network, lost: Lost): ReadonlySet<DeviceId>
 }
 
 /** Returns the nodes that are reset where two sides have quorum, once Pacemaker has something to run. */
-export const fencedInSplit = (network: Network, lost: Lost): ReadonlySet<DeviceId> =>
+export const fencedInSplit = (network: Network, lost: FailureAftermath): ReadonlySet<DeviceId> =>
 	new Set(
 		memberIds(network)
 			.filter(id => lost.surviving.powered.has(id))
@@ -68,7 +68,7 @@ export const WAITS_FOR_FENCE = {
 function isResetBySbd(
 	network: Network,
 	id: DeviceId,
-	{surviving, removal}: Lost,
+	{surviving, removal}: FailureAftermath,
 ): boolean {
 	const {cluster} = network;
 	const {quorate, outcome} = surviving;
@@ -84,7 +84,7 @@ function isResetBySbd(
 }
 
 /** Whether this node loses the fencing race between two quorate nodes. The earlier request wins, and with equal delays both are fenced. */
-function losesFencingRace(network: Network, id: DeviceId, {removal}: Lost): boolean {
+function losesFencingRace(network: Network, id: DeviceId, {removal}: FailureAftermath): boolean {
 	const {cluster} = network;
 	const delayOf = (member: DeviceId): number => fenceDeviceOf(cluster, member)?.delayMs ?? 0;
 	return (
@@ -99,14 +99,14 @@ function losesFencingRace(network: Network, id: DeviceId, {removal}: Lost): bool
 export const hasQuorateFencer = (
 	network: Network,
 	id: DeviceId,
-	{surviving, removal}: Lost,
+	{surviving, removal}: FailureAftermath,
 ): boolean =>
 	fencersOf(network, id, removal).some(
 		member => surviving.powered.has(member) && surviving.quorate?.has(member) === true,
 	);
 
 /** Whether the quorate nodes can confirm that this node is off. Without fencing they assume it. */
-export function isKnownOff(network: Network, id: DeviceId, lost: Lost): boolean {
+export function isKnownOff(network: Network, id: DeviceId, lost: FailureAftermath): boolean {
 	const fencing = network.cluster?.fencing ?? null;
 	if (fencing === null || fenceAgentOf(network.cluster) === null) {
 		return true;
@@ -118,17 +118,25 @@ export function isKnownOff(network: Network, id: DeviceId, lost: Lost): boolean 
 	);
 }
 
-const mayFenceWithoutQuorum = (network: Network, id: DeviceId, {removal}: Lost): boolean =>
+const mayFenceWithoutQuorum = (
+	network: Network,
+	id: DeviceId,
+	{removal}: FailureAftermath,
+): boolean =>
 	ignoresQuorum(network.cluster) &&
 	awaitsFence(network.cluster) &&
 	fencersOf(network, id, removal).length > 0;
 
-export function isBmcDead({cluster}: Network, id: DeviceId, {unpowered}: Lost): boolean {
+export function isBmcDead(
+	{cluster}: Network,
+	id: DeviceId,
+	{unpowered}: FailureAftermath,
+): boolean {
 	return unpowered?.has(id) === true && fenceDeviceOf(cluster, id)?.sharesPower === true;
 }
 
 /** Returns the time from a node's failure until its guests start elsewhere. */
-export function recoveryMs(network: Network, id: DeviceId): number | null {
+export function fencedRecoveryMs(network: Network, id: DeviceId): number | null {
 	const {cluster} = network;
 	const {fencing = null, totem} = cluster ?? {};
 	if (fencing === null || totem === undefined) {

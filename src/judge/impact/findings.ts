@@ -4,8 +4,13 @@ import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
 import {comparedCost, severityOf, stopsMoreThanGuests} from './consequence.ts';
 import type {Cause, Row} from './consequence.types.ts';
-import {failuresText, inSentence, partName, withoutEchoingDaemons} from './words/failure-names.ts';
-import {failureKind, partInId, wholeOf} from '../../model/network/failure-ids.ts';
+import {
+	failuresText,
+	inSentence,
+	partName,
+	withoutRedundantDaemons,
+} from './words/failure-names.ts';
+import {failureKind, partInId, coveringFailureId} from '../../model/network/failure-ids.ts';
 
 export type RowFinding = {
 	readonly cause: Cause;
@@ -16,7 +21,10 @@ export type RowFinding = {
 };
 
 /** Groups rows into one finding for each cause, the worst first. `all` is the whole table. */
-export function findingsOf(rows: readonly Row[], all: readonly Row[]): readonly RowFinding[] {
+export function groupRowsIntoFindings(
+	rows: readonly Row[],
+	all: readonly Row[],
+): readonly RowFinding[] {
 	const byCause = groupBy(rows.toSorted(worseFirst), ({cause}) => cause ?? 'not-restarted');
 	return [...byCause].map(([cause, group]) => ({
 		cause,
@@ -27,7 +35,7 @@ export function findingsOf(rows: readonly Row[], all: readonly Row[]): readonly 
 
 /** Orders rows with the worst first. A server comes before its daemon and before a cold start without it, because it says more. */
 function worseFirst(a: Row, b: Row): number {
-	const isPartOfLarger = ({id}: Row): number => Number(wholeOf(id) !== id);
+	const isPartOfLarger = ({id}: Row): number => Number(coveringFailureId(id) !== id);
 	const width = ({cells}: Row): number =>
 		maxOf(
 			cells.map(({count = 0}) => count),
@@ -42,7 +50,7 @@ function worseFirst(a: Row, b: Row): number {
 }
 
 function findingText([first, ...others]: RowFinding['rows'], all: readonly Row[]): string {
-	const rest = withoutEchoingDaemons([first, ...others]).filter(row => row !== first);
+	const rest = withoutRedundantDaemons([first, ...others]).filter(row => row !== first);
 	const cost = costText(first);
 	const isSame = (row: Row): boolean =>
 		!isPair(row) && familyOf(row) === familyOf(first) && costText(row) === cost;

@@ -1,6 +1,6 @@
 /** Sorts the guests of a row into those that stop, are unreachable, restart and pause. */
 import {damagesData, dataLostOf, findCell, staysDown} from './consequence.ts';
-import type {Cell, DataLost, Row, Share} from './consequence.types.ts';
+import type {Cell, DataLost, Row, CostShare} from './consequence.types.ts';
 import type {GuestGroup, GuestGroups} from './effect.types.ts';
 
 export function groupGuests(row: Row): GuestGroups {
@@ -19,7 +19,7 @@ export function groupGuests(row: Row): GuestGroups {
 
 type GuestCells = {readonly guests: Cell; readonly users: Cell};
 
-const needsIntervention = (cost: Cell | Share): boolean => staysDown(cost) || damagesData(cost);
+const needsIntervention = (cost: Cell | CostShare): boolean => staysDown(cost) || damagesData(cost);
 
 /**
  * Groups the guests by the names in the cells' `shares`. A guest can be named twice: for its own loss, and for that of the path to it.
@@ -34,11 +34,11 @@ function groupByNames({guests, users}: GuestCells): GuestGroups {
 		.filter(({consequence}) => consequence === 'interrupted')
 		.sort((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0));
 	const grouped = new Set<string>();
-	const take = (shares: readonly Share[], restarts?: boolean): GuestGroup | null => {
+	const take = (shares: readonly CostShare[], restarts?: boolean): GuestGroup | null => {
 		const members = new Set(shares.flatMap(({names}) => names.filter(name => !grouped.has(name))));
 		members.forEach(name => grouped.add(name));
 		const timedBy = restarts === undefined ? shares : interruptions;
-		const hasMember = ({names}: Share): boolean => names.some(name => members.has(name));
+		const hasMember = ({names}: CostShare): boolean => names.some(name => members.has(name));
 		const longest = timedBy.find(hasMember);
 		const dataLost = dataLostOf(shares.filter(hasMember));
 		return longest === undefined

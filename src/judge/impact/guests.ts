@@ -7,10 +7,10 @@ import {ignoresQuorum} from '../../model/network/queries/fencing.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestFates} from '../../model/workload/placement.ts';
-import type {Fate, Refusal} from '../../model/workload/placement.types.ts';
-import {excusedIf, startableExcuse} from './consequence.ts';
+import type {Fate, PlacementRefusal} from '../../model/workload/placement.types.ts';
+import {exemptIf, manualStartExemption} from './consequence.ts';
 import type {Cause, Loss} from './consequence.types.ts';
-import {fencedNodes, isKnownOff, type Lost, recoveryMs} from './fenced.ts';
+import {fencedNodes, isKnownOff, type FailureAftermath, fencedRecoveryMs} from './fenced.ts';
 import {replicasLag} from '../../model/workload/traffic/jobs.ts';
 import type {GuestDetail} from './loss-detail.types.ts';
 import {timeMs} from '../../model/network/times.ts';
@@ -19,13 +19,13 @@ import {timeMs} from '../../model/network/times.ts';
 export const HA_RESTART_MS = 120_000;
 
 /** The situation after a failure, with the machines that it stopped. */
-export type After = Lost & {
+export type AftermathWithDead = FailureAftermath & {
 	/** Machines without power because of the failure. */
 	readonly dead: ReadonlySet<DeviceId>;
 };
 
-export function guestLosses(network: Network, after: After): readonly Loss[] {
-	const reset = resetNodes(network, after);
+export function guestLosses(network: Network, after: AftermathWithDead): readonly Loss[] {
+	const reset = forecastResetNodes(network, after);
 	const fates = fatesAfter(network, after, reset);
 	// A single node without its storage counts as dead, and its guests can be started elsewhere by hand. That does not hold for
 	// several nodes.
@@ -41,7 +41,7 @@ export function guestLosses(network: Network, after: After): readonly Loss[] {
 			const isStartable = stranded.size === 1 && fate.target.kind === 'node';
 			const isManaged = guest.highlyAvailable && network.cluster !== null;
 			const found = withoutDisk(guest, guest.server);
-			return isStartable ? {...found, exemption: startableExcuse({isManaged})} : found;
+			return isStartable ? {...found, exemption: manualStartExemption({isManaged})} : found;
 		}
 		if (fate === undefined) {
 			return [];
@@ -54,7 +54,7 @@ export function guestLosses(network: Network, after: After): readonly Loss[] {
 }
 
 /** Adds `partition` as a cause when the guest's node has lost quorum. If all nodes have, the cluster's own loss gives the cause. */
-function withPartitionCause(found: Loss, {surviving}: After): Loss {
+function withPartitionCause(found: Loss, {surviving}: AftermathWithDead): Loss {
 	if (surviving.outcome !== 'reduced') {
 		return found;
 	}
@@ -66,8 +66,8 @@ function withPartitionCause(found: Loss, {surviving}: After): Loss {
 /** Returns what becomes of each guest that does not simply keep running. */
 export function fatesAfter(
 	network: Network,
-	lost: Lost,
-	reset = resetNodes(network, lost),
+	lost: FailureAftermath,
+	reset = forecastResetNodes(network, lost),
 ): ReadonlyMap<Guest, Fate> {
 	const {powered, quorate, users, outdated} = lost.surviving;
 	const isUp = (server: DeviceId): boolean => powered.has(server) && !reset.has(server);
@@ -84,7 +84,7 @@ export function fatesAfter(
 /** Lists the nodes that are off or reset, but whose fencing the other nodes cannot confirm. */
 export function unfencedNodes(
 	network: Network,
-	lost: Lost,
+	lost: FailureAftermath,
 	reset: ReadonlySet<DeviceId>,
 ): readonly DeviceId[] {
 	return (network.cluster?.members ?? [])
@@ -94,7 +94,10 @@ export function unfencedNodes(
 }
 
 /** Returns the running nodes that are reset because of the failure. */
-export function resetNodes(network: Network, after: Lost): ReadonlySet<DeviceId> {
+export function forecastResetNodes(
+	network: Network,
+	after: FailureAftermath,
+): ReadonlySet<DeviceId> {
 	return haManagerOf(network) === 'pacemaker'
 		? fencedNodes(network, after)
 		: resetByWatchdog(network, after.surviving);
@@ -127,7 +130,11 @@ export function isCutOffAlone(
 	return reset.size === 1 && quorate !== null && quorate.size > 0;
 }
 
-type Restart = {readonly after: After; readonly fate: Fate; readonly reset: ReadonlySet<DeviceId>};
+type Restart = {
+	readonly after: AftermathWithDead;
+	readonly fate: Fate;
+	readonly reset: ReadonlySet<DeviceId>;
+};
 
 /** The loss of a guest whose node is gone. It is restarted by the cluster, by hand, or not at all. */
 function restartLoss(network: Network, guest: Guest, restart: Restart): Loss {
@@ -136,7 +143,7 @@ function restartLoss(network: Network, guest: Guest, restart: Restart): Loss {
 	const {kind, target} = fate;
 	const isDead = after.dead.has(server);
 	const isNodeLost = isDead || isCutOffAlone(after.surviving, reset);
-	const exemption = excusedIf(isNodeLost);
+	const exemption = exemptIf(isNodeLost);
 	if (kind === 'lost' && guest.storage === 'local' && guest.replication === null) {
 		return {
 			...guestLoss(guest, 'down', {kind: 'local-disk', isNodeReset: !isDead}),
@@ -150,7 +157,8 @@ function restartLoss(network: Network, guest: Guest, restart: Restart): Loss {
 		kind === 'failover'
 			? {
 					...guestLoss(guest, 'interrupted', {kind: 'fails-over'}),
-					lastsMs: (recoveryMs(network, server) ?? HA_RESTART_MS) + timeMs(network, 'guest-boot'),
+					lastsMs:
+						(fencedRecoveryMs(network, server) ?? HA_RESTART_MS) + timeMs(network, 'guest-boot'),
 					mayLastLonger: true as const,
 					isOfLostNode: isNodeLost,
 				}
@@ -161,7 +169,7 @@ function restartLoss(network: Network, guest: Guest, restart: Restart): Loss {
 function refusedStartLoss(
 	network: Network,
 	guest: Guest,
-	{after, fate, reset, refusal}: Restart & {readonly refusal: Refusal},
+	{after, fate, reset, refusal}: Restart & {readonly refusal: PlacementRefusal},
 ): Loss {
 	const isBySbd = refusal.kind === 'no-quorum' && resetsSurvivors(network, after, reset);
 	return {
@@ -180,7 +188,7 @@ function refusedStartLoss(
 /** Whether sbd resets the surviving nodes although they have quorum. */
 function resetsSurvivors(
 	network: Network,
-	{surviving}: After,
+	{surviving}: AftermathWithDead,
 	reset: ReadonlySet<DeviceId>,
 ): boolean {
 	const quorate = [...(surviving.quorate ?? [])];
@@ -193,7 +201,7 @@ function resetsSurvivors(
 }
 
 /** Why a guest cannot restart. There is no cause of its own if every node lost quorum or the storage. */
-function refusalCause(refusal: Refusal): Cause | undefined {
+function refusalCause(refusal: PlacementRefusal): Cause | undefined {
 	switch (refusal.kind) {
 		case 'no-quorum':
 			return undefined;
@@ -216,7 +224,7 @@ function refusalCause(refusal: Refusal): Cause | undefined {
 }
 
 /** Whether a run can show this refusal. No engine models memory, or distinguishes the power cut of a single server from its crash. */
-const isShownByRuns = ({kind}: Refusal, {unpowered, dead}: After): boolean =>
+const isShownByRuns = ({kind}: PlacementRefusal, {unpowered, dead}: AftermathWithDead): boolean =>
 	kind === 'unfenced'
 		? unpowered?.size !== 1 || dead.size > 1
 		: !['no-memory', 'too-large', 'too-wide'].includes(kind);

@@ -5,7 +5,7 @@
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
 import type {FailureDomain, Network, SurvivalDemands} from '../../model/network/network.types.ts';
-import {plugsBelow, routersOf} from '../../model/network/queries/guest-network.ts';
+import {plugsBelow, gatewayRoutersOf} from '../../model/network/queries/guest-network.ts';
 import {deviceOf, lookupOf, portKey} from '../../model/network/queries/lookup.ts';
 import {accessOf, differentlyAttached} from '../../model/network/queries/users.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
@@ -55,7 +55,7 @@ const gatewayRouters = memoize((network: Network): ReadonlySet<DeviceId> => {
 	const {serverPorts} = lookupOf(network);
 	const ofGuests = differentlyAttached(workload.services)
 		.flatMap(guest => accessOf(network, guest, guest.server).attachments)
-		.flatMap(({gateway}) => (gateway === null ? [] : routersOf(network, gateway)));
+		.flatMap(({gateway}) => (gateway === null ? [] : gatewayRoutersOf(network, gateway)));
 	const ofServers = devices
 		.flatMap(({ports}) => ports)
 		.flatMap(({gateway}) => serverPorts.get(gateway ?? '')?.device ?? []);

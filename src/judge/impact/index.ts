@@ -1,5 +1,5 @@
 /** Reading the impact table: its types, and what a stored row means for quorum, storage and guests. */
-export {causeOf} from './causes.ts';
+export {findRootCause} from './causes.ts';
 export {type CombinedGroup, combineEffects} from './combined-effect.ts';
 export {
 	addedLosses,
@@ -19,9 +19,9 @@ export {
 	severityOf,
 	staysDown,
 	stopsMoreThanGuests,
-	worstOf,
+	worstConsequence,
 } from './consequence.ts';
-export type {Aspect, Cause, Cell, Consequence, Loss, Row} from './consequence.types.ts';
+export type {ImpactAspect, Cause, Cell, Consequence, Loss, Row} from './consequence.types.ts';
 export {
 	countLostGuests,
 	countMostHit,
@@ -34,8 +34,8 @@ export {
 } from './effect.ts';
 export {foldRows, pickExample, worstCells} from './fold.ts';
 export {
-	ASPECTS,
-	CAUSES,
+	IMPACT_ASPECTS,
+	ROOT_CAUSES,
 	CONSEQUENCES,
 	costSchema,
 	evidenceSchema,
@@ -44,11 +44,11 @@ export {
 } from './row.schema.ts';
 export {isCombination, isSinglePoint} from './table.ts';
 export {
-	basisOf,
+	usersBasisOf,
 	NO_GUEST_NETWORK,
-	OUTAGE_STANDINGS,
+	OUTAGE_STATUSES,
 	USERS_BASES,
-	usersSummaryOf,
+	summariseUserOutages,
 } from './users-summary.ts';
 export {
 	awayTimes,
@@ -58,5 +58,5 @@ export {
 	type MinutesRange,
 	unratedAmong,
 	type YearlyDowntime,
-	yearlyDowntimeOf,
+	estimateYearlyDowntime,
 } from './yearly-downtime.ts';

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {AddressTie} from '../../model/network/queries/guest-address.ts';
 import type {UnreachedReason} from '../../model/network/queries/users.ts';
-import type {Refusal} from '../../model/workload/placement.types.ts';
+import type {PlacementRefusal} from '../../model/workload/placement.types.ts';
 import type {Shortage} from '../../model/workload/storage/kind.ts';
 
 export type LossDetail = (
@@ -43,7 +43,11 @@ export type GuestDetail =
 	  }
 	| {readonly kind: 'cut-off-from-disk'; readonly server?: DeviceId}
 	| {readonly kind: 'local-disk'; readonly isNodeReset: boolean}
-	| {readonly kind: 'start-refused'; readonly refusal: Refusal; readonly isManual: boolean};
+	| {
+			readonly kind: 'start-refused';
+			readonly refusal: PlacementRefusal;
+			readonly isManual: boolean;
+	  };
 
 export type UsersDetail =
 	| {readonly kind: 'unreachable-for-a-time' | 'address-follows'}

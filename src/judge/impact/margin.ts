@@ -7,12 +7,12 @@ import {SAFE_STALL_MS} from '../../model/cluster/ha/times.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {HARM_MS} from '../../engines/outcome/thresholds.ts';
-import {allowedMs} from './demands.ts';
+import {allowedInterruptionMs} from './demands.ts';
 import {observedLosses} from './observed/cost.ts';
 import {type ObservedFault, observationsOf} from './observed/fault.ts';
 
 /** The largest share of a limit that the run used without exceeding it, from 0 to 1. */
-export function limitUsed(network: Network, run: ScenarioRun): number {
+export function ratioOfLimitUsed(network: Network, run: ScenarioRun): number {
 	const shares = observationsOf(network, [run]).flatMap(observation => {
 		const {timeline, fault, failures} = observation;
 		const overlaps = clip(splitBrainSpans(timeline), {fromMs: fault.fromMs, toMs: timeline.toMs});
@@ -44,7 +44,7 @@ function outageLimitRatios(network: Network, observation: ObservedFault): readon
 	const watchdog = movedGuests(network).length > 0 ? [SAFE_STALL_MS] : [];
 	return [
 		maxOf(
-			interrupted.map(loss => (loss.lastsMs ?? 0) / allowedMs(loss, survival)),
+			interrupted.map(loss => (loss.lastsMs ?? 0) / allowedInterruptionMs(loss, survival)),
 			0,
 		),
 		...limitsOf('service-away').map(limitMs => awayMs / limitMs),

@@ -6,10 +6,10 @@ import {FAILURE_CLASSES, SURVIVALS} from '../../model/design/presets/purposes.ts
 export const CONSEQUENCES = ['unnoticed', 'frozen', 'interrupted', 'down', 'corrupts'] as const;
 
 /** What a failure can harm. `users` is about whether people reach the guests. */
-export const ASPECTS = ['users', 'guests', 'storage', 'addresses', 'management'] as const;
+export const IMPACT_ASPECTS = ['users', 'guests', 'storage', 'addresses', 'management'] as const;
 
 /** The root causes of harm. Failures with the same cause form one finding, with one remedy. A cause that explains others comes first. */
-export const CAUSES = [
+export const ROOT_CAUSES = [
 	'votes',
 	'split-brain',
 	'partition',
@@ -81,7 +81,7 @@ export const subjectsSchema = z.object({
 });
 
 export const cellSchema = z.object({
-	aspect: z.enum(ASPECTS),
+	aspect: z.enum(IMPACT_ASPECTS),
 	consequence: costSchema,
 	text: z.string(),
 	gravest: z.string().describe('The gravest harm alone, where `text` lists more.').optional(),
@@ -241,5 +241,5 @@ export const rowSchema = z.object({
 			'What it costs if this cable or switch fails with its links up, where that is more. It has no bearing on `status`.',
 		)
 		.optional(),
-	cause: z.enum(CAUSES).describe('What its harm comes down to.').optional(),
+	cause: z.enum(ROOT_CAUSES).describe('What its harm comes down to.').optional(),
 });

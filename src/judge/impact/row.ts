@@ -3,31 +3,41 @@ import {ignoresQuorum} from '../../model/network/queries/fencing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {whyNoOsds} from '../../model/network/queries/ceph-pool.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
-import {dataLostOf, stopsMoreThanGuests, worstOf} from './consequence.ts';
-import type {Aspect, Cell, Loss, Row, RowStatus} from './consequence.types.ts';
-import {allowedMs, allowsManualTakeover, demandFor, leftToPeople, beyondDemand} from './demands.ts';
-import type {Cost} from './evidence.ts';
-import {causeOf} from './causes.ts';
-import {lossClauses, worstFirst} from './words/losses.ts';
-import {ASPECTS} from './row.schema.ts';
+import {dataLostOf, stopsMoreThanGuests, worstConsequence} from './consequence.ts';
+import type {ImpactAspect, Cell, Loss, Row, RowStatus} from './consequence.types.ts';
+import {
+	allowedInterruptionMs,
+	allowsManualTakeover,
+	demandFor,
+	listManualStarts,
+	findViolatingLosses,
+} from './demands.ts';
+import type {FailureCost} from './evidence.ts';
+import {findRootCause} from './causes.ts';
+import {lossClauses, describeWorstLosses} from './words/losses.ts';
+import {IMPACT_ASPECTS} from './row.schema.ts';
 import {sharesOf} from './shares.ts';
 import {withGuestLosses} from './users.ts';
-import {basisOf} from './users-summary.ts';
+import {usersBasisOf} from './users-summary.ts';
 import {partOf} from './catalogue/classes.ts';
 import {maxOf} from '../../core/lists.ts';
 import {formatDurationMs} from '../../core/units.ts';
 
-export function rowOf(network: Network, cost: Cost, demands = network.requirements.survival): Row {
+export function judgeRow(
+	network: Network,
+	cost: FailureCost,
+	demands = network.requirements.survival,
+): Row {
 	const {losses: found, forecast} = cost;
 	const {failure} = forecast;
 	const isManual = forecast.resumesByHand === true && allowsManualTakeover(demands);
 	const demand = isManual ? 'accept' : demandFor(demands, failure, found);
-	const violating = beyondDemand(found, demand, demands);
-	const contradicted = beyondDemand(cost.contradicted, demand, demands);
-	const accepted = demand === 'accept' ? beyondDemand(found, 'run', demands) : [];
+	const violating = findViolatingLosses(found, demand, demands);
+	const contradicted = findViolatingLosses(cost.contradicted, demand, demands);
+	const accepted = demand === 'accept' ? findViolatingLosses(found, 'run', demands) : [];
 	const status = statusOf(violating, contradicted, accepted);
-	const judged = {violating, contradicted, found, byHand: leftToPeople(found, demand)};
-	const cause = causeOf(chooseReportedLosses(judged, accepted), [...found, ...contradicted]);
+	const judged = {violating, contradicted, found, byHand: listManualStarts(found, demand)};
+	const cause = findRootCause(chooseReportedLosses(judged, accepted), [...found, ...contradicted]);
 	const part = partOf(network, failure);
 	return {
 		id: failure.id,
@@ -36,8 +46,8 @@ export function rowOf(network: Network, cost: Cost, demands = network.requiremen
 		title: part.part === 'node' ? `node ${[...failure.dead].join()}` : failure.title,
 		demand,
 		status,
-		consequence: worstOf(found),
-		cells: withShares(network, cellsOf(network, found, cost.covered), judged),
+		consequence: worstConsequence(found),
+		cells: withShares(network, buildCells(network, found, cost.covered), judged),
 		evidence: cost.evidence,
 		runs: cost.runs,
 		...(cost.sameAs !== undefined && {sameAs: cost.sameAs}),
@@ -52,7 +62,7 @@ export function rowOf(network: Network, cost: Cost, demands = network.requiremen
 const flagsOf = ({
 	forecast,
 	losses,
-}: Cost): Pick<Row, 'resetsNodes' | 'lacksReporters' | 'losesLeases'> => ({
+}: FailureCost): Pick<Row, 'resetsNodes' | 'lacksReporters' | 'losesLeases'> => ({
 	...([...forecast.losses, ...losses].some(({resetsNodes}) => resetsNodes) && {resetsNodes: true}),
 	...(forecast.losses.some(hasTooFewReporters) && {lacksReporters: true}),
 	...(losses.some(({losesLease}) => losesLease) && {losesLeases: true}),
@@ -62,15 +72,15 @@ const hasTooFewReporters = ({detail}: Loss): boolean =>
 	detail.kind === 'store-shortage' && detail.shortage.missing === 'reporters';
 
 /** Builds one cell for each aspect that the design has, from its worst losses. `covered` gives the evidence for an aspect that loses nothing. */
-export function cellsOf(
+export function buildCells(
 	network: Network,
 	losses: readonly Loss[],
-	covered: Cost['covered'] = new Map(),
+	covered: FailureCost['covered'] = new Map(),
 ): readonly Cell[] {
-	return ASPECTS.filter(aspect => hasAspect(network, aspect)).map(aspect => {
+	return IMPACT_ASPECTS.filter(aspect => hasAspect(network, aspect)).map(aspect => {
 		const aspectLosses =
 			aspect === 'users' ? withGuestLosses(losses) : losses.filter(loss => loss.aspect === aspect);
-		const consequence = worstOf(aspectLosses);
+		const consequence = worstConsequence(aspectLosses);
 		const lengthOf = ({lastsMs}: Loss): number => lastsMs ?? Number.MAX_SAFE_INTEGER;
 		const worst = aspectLosses
 			.filter(loss => loss.consequence === consequence)
@@ -161,17 +171,17 @@ function originOf(losses: readonly Loss[]): Pick<Cell, 'origin' | 'assumed'> {
 }
 
 /** Whether the design lacks the data to judge an aspect: a guest network for the users, or OSDs for how long writes to Ceph wait. */
-function cannotBeJudged(network: Network, aspect: Aspect, worst: readonly Loss[]): boolean {
-	const consequence = worstOf(worst);
+function cannotBeJudged(network: Network, aspect: ImpactAspect, worst: readonly Loss[]): boolean {
+	const consequence = worstConsequence(worst);
 	if (aspect === 'users') {
-		return consequence === 'unnoticed' && basisOf(network).basis === 'unknown';
+		return consequence === 'unnoticed' && usersBasisOf(network).basis === 'unknown';
 	}
 	const isBrief = consequence === 'unnoticed' || consequence === 'interrupted';
 	const isUntimed = worst.some(({mayLastLonger}) => mayLastLonger);
 	return aspect === 'storage' && isBrief && (isUntimed || whyNoOsds(network) !== null);
 }
 
-function hasAspect({cluster, workload}: Network, aspect: Aspect): boolean {
+function hasAspect({cluster, workload}: Network, aspect: ImpactAspect): boolean {
 	switch (aspect) {
 		case 'users':
 		case 'guests':
@@ -202,11 +212,11 @@ function reasonOf(network: Network, status: RowStatus, losses: JudgedLosses): st
 			}
 			return violating.every(({bySharedPart}) => bySharedPart === true)
 				? unmovedText(network, violating)
-				: worstFirst(network, violating);
+				: describeWorstLosses(network, violating);
 		case 'unclear':
-			return `the forecast was that ${worstFirst(network, contradicted) ?? ''}, but in the runs this did not happen`;
+			return `the forecast was that ${describeWorstLosses(network, contradicted) ?? ''}, but in the runs this did not happen`;
 		case 'accepted':
-			return worstFirst(network, found);
+			return describeWorstLosses(network, found);
 		case 'survived':
 			return byHand.length === 0 ? null : unmovedText(network, byHand);
 	}
@@ -214,13 +224,13 @@ function reasonOf(network: Network, status: RowStatus, losses: JudgedLosses): st
 
 function tooLongText(network: Network, losses: readonly Loss[]): string {
 	const {survival} = network.requirements;
-	const limitMs = maxOf(losses.map(loss => allowedMs(loss, survival)));
+	const limitMs = maxOf(losses.map(loss => allowedInterruptionMs(loss, survival)));
 	const who = limitMs === survival.ownBackWithinMs ? 'the design' : 'the purpose';
-	return `${worstFirst(network, losses) ?? ''}, and ${who} allows ${formatDurationMs(limitMs)}`;
+	return `${describeWorstLosses(network, losses) ?? ''}, and ${who} allows ${formatDurationMs(limitMs)}`;
 }
 
 const unmovedText = (network: Network, losses: readonly Loss[]): string =>
-	`${worstFirst(network, losses) ?? ''}, and HA does not move a guest while its node is up`;
+	`${describeWorstLosses(network, losses) ?? ''}, and HA does not move a guest while its node is up`;
 
 /** The losses that a finding about this failure reports. The guests of a dead node alone make no finding. */
 function chooseReportedLosses(

@@ -8,7 +8,7 @@ import {accessOf} from '../../model/network/queries/users.ts';
 import {lacksPathToDisk} from '../../model/workload/storage-gaps.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {isRestart, dataLostOf} from './consequence.ts';
-import type {Loss, Share, Subjects} from './consequence.types.ts';
+import type {Loss, CostShare, Subjects} from './consequence.types.ts';
 import {isStoppedStandby} from './standby.ts';
 import {usedGuests} from './users.ts';
 
@@ -17,7 +17,7 @@ export function sharesOf(
 	network: Network,
 	losses: readonly Loss[],
 	violating: ReadonlySet<Loss>,
-): readonly Share[] {
+): readonly CostShare[] {
 	const groups: [Loss, ...Loss[]][] = [];
 	for (const loss of losses.filter(candidate => !isStoppedStandby(network, candidate))) {
 		const sameCost = groups.findLast(
@@ -53,7 +53,7 @@ const costsTheSame = (loss: Loss, other: Loss): boolean =>
 	isRestart(loss) === isRestart(other);
 
 /** Lists what failures can harm. A guest without a path to its disk is left out. It never runs, so no failure costs it anything. */
-export const subjectsOf = memoize((network: Network): Subjects => {
+export const listTableSubjects = memoize((network: Network): Subjects => {
 	const {services, addresses} = network.workload;
 	const used = new Set(usedGuests(network));
 	return {

@@ -3,17 +3,17 @@ import type {CableId, DeviceId, OverlayId} from '../../core/ids.ts';
 import type {Effect} from '../../engines/interface/effect.types.ts';
 import {effectiveDevice} from '../../engines/interface/effective.ts';
 import type {FailureDomain, Network} from '../../model/network/network.types.ts';
-import {isOnlooker} from './catalogue/failures.ts';
+import {isUnneededServer} from './catalogue/failures.ts';
 
 /** Every failure domain that can fail while a part of the cluster is left, in the network's order. */
 export function singleFailures(network: Network): readonly FailureDomain[] {
 	return network.failureDomains.filter(
-		domain => !holdsEveryMember(network, domain) && !isOnlooker(network, domain),
+		domain => !holdsEveryMember(network, domain) && !isUnneededServer(network, domain),
 	);
 }
 
 /** Lists the failure domains that contain every node. The cluster cannot survive them, whatever its votes are. */
-export function wholeClusterDomains(network: Network): readonly FailureDomain[] {
+export function domainsHoldingEveryNode(network: Network): readonly FailureDomain[] {
 	return network.failureDomains.filter(domain => holdsEveryMember(network, domain));
 }
 

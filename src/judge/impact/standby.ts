@@ -3,7 +3,7 @@ import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {rankedHolders} from '../../model/network/queries/address-holders.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
-import {isGateway} from './addresses.ts';
+import {isGatewayAddress} from './addresses.ts';
 import type {Loss} from './consequence.types.ts';
 
 /** Leaves out the standbys that stop with their node, unless other guests stay down too. */
@@ -29,7 +29,7 @@ export const isStoppedStandby = (
 
 const standbysOf = memoize((network: Network): ReadonlySet<string> => {
 	const machines = network.workload.addresses
-		.filter(address => isGateway(network, address))
+		.filter(address => isGatewayAddress(network, address))
 		.flatMap(address => rankedHolders(address).slice(1))
 		.map(({device}) => device);
 	return new Set(

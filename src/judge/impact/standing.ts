@@ -9,8 +9,8 @@ import {restartedGuests} from '../../model/network/queries/moved-guests.ts';
 import {losesQuorum, stopsMoreThanGuests} from './consequence.ts';
 import type {Loss, Row} from './consequence.types.ts';
 import {findFailure} from './catalogue/failures.ts';
-import {isOfKind, wholeOf} from '../../model/network/failure-ids.ts';
-import {leftToPeople} from './demands.ts';
+import {isOfKind, coveringFailureId} from '../../model/network/failure-ids.ts';
+import {listManualStarts} from './demands.ts';
 import {isLenientHome} from './home.ts';
 
 export type RiskState =
@@ -26,7 +26,11 @@ export type RiskState =
 const TO_DECIDE = {state: 'to-decide', isGuess: false} as const;
 
 /** Returns `null` if there is no risk, because everything recovers by itself and in time. */
-export function standingOf(network: Network, row: Row, losses: readonly Loss[]): RiskState | null {
+export function judgeRiskState(
+	network: Network,
+	row: Row,
+	losses: readonly Loss[],
+): RiskState | null {
 	const {survival} = network.requirements;
 	if (row.status === 'violated' || row.status === 'unclear') {
 		return {state: 'blocks'};
@@ -40,7 +44,7 @@ export function standingOf(network: Network, row: Row, losses: readonly Loss[]):
 	) {
 		return lasting.length === 0 ? null : {state: 'note'};
 	}
-	const entry = wholeOf(row.id);
+	const entry = coveringFailureId(row.id);
 	if (Object.hasOwn(survival.accepted, entry)) {
 		return {state: 'accepted', by: 'design', because: survival.accepted[entry] ?? null};
 	}
@@ -75,7 +79,7 @@ function isAllowedWithSwitch(network: Network, row: Row, losses: readonly Loss[]
 		others.length < losses.length &&
 		!hasNoHaGuests &&
 		!others.some(stopsMoreThanGuests) &&
-		leftToPeople(others, row.demand).length === 0
+		listManualStarts(others, row.demand).length === 0
 	);
 }
 

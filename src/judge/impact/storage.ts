@@ -6,13 +6,13 @@ import type {Shortage, StorageState, Store} from '../../model/workload/storage/k
 import type {Failure} from './catalogue/failure.types.ts';
 import type {Cause, Loss} from './consequence.types.ts';
 import {cutOffVoters} from './cut-off-voters.ts';
-import {removalBy} from './forecast/damage.ts';
+import {removalOfDamage} from './forecast/damage.ts';
 import type {SurvivingState} from './forecast/standing.types.ts';
 import type {CutOffVoters} from './loss-detail.types.ts';
 
 type StateChange = {readonly surviving: SurvivingState; readonly healthy: SurvivingState};
 
-export function storageLosses(
+export function forecastStorageLosses(
 	network: Network,
 	{surviving, healthy}: StateChange,
 	failure: Failure,
@@ -61,7 +61,9 @@ export function storageLosses(
 		}
 		// The design names no guest that could be hurt while others still use the store.
 		const detail = {kind: 'store-lost-on', nodes: without} as const;
-		return [{...common, consequence: 'down', cause: why.cause, detail, exemption: 'never-promised'}];
+		return [
+			{...common, consequence: 'down', cause: why.cause, detail, exemption: 'never-promised'},
+		];
 	});
 }
 
@@ -132,7 +134,7 @@ const SHORTAGE_CAUSES: Readonly<Record<Shortage['missing'], Cause>> = {
 function findCutOffVoters(network: Network, store: Store, {damage}: Failure): CutOffVoters | null {
 	const {voters = [], networks, serverDaemons} = store;
 	const apart =
-		voters.length > 2 ? cutOffVoters(network, {voters, networks}, removalBy([damage])) : [];
+		voters.length > 2 ? cutOffVoters(network, {voters, networks}, removalOfDamage([damage])) : [];
 	const areMonitors = serverDaemons.some(({daemon}) => daemon === 'ceph-mon');
 	return apart.length === 0 ? null : {voters: apart, total: voters.length, areMonitors};
 }

@@ -4,18 +4,18 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {peakWords} from '../../engines/outcome/harm/outages.ts';
 import {resetText} from '../../engines/outcome/words.ts';
-import {resetNodes} from '../../engines/outcome/harm/incidents.ts';
+import {listResetNodes} from '../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../engines/outcome/thresholds.ts';
-import {backgroundOf} from './changes/beyond-required.ts';
-import {severityOf, worse, worstOf} from './consequence.ts';
+import {explainFaultBackground} from './changes/beyond-required.ts';
+import {severityOf, worseConsequence, worstConsequence} from './consequence.ts';
 import type {Cell, Loss, Row} from './consequence.types.ts';
-import {leftToPeople, beyondDemand} from './demands.ts';
+import {listManualStarts, findViolatingLosses} from './demands.ts';
 import {observedLosses} from './observed/cost.ts';
 import {type ObservedFault, observationsOf} from './observed/fault.ts';
-import {worstFirst} from './words/losses.ts';
+import {describeWorstLosses} from './words/losses.ts';
 
 /** Finds the worst outage that is not accepted. A violation comes first, then the most serious, the longest and the widest. */
-export function worstOutageOf(rows: readonly Row[]) {
+export function findWorstOutage(rows: readonly Row[]) {
 	const lengthOf = ({lastsMs}: Cell): number => lastsMs ?? Number.MAX_SAFE_INTEGER;
 	const [worst] = rows
 		.filter(({status}) => status !== 'accepted')
@@ -57,7 +57,11 @@ export function worstOutageOf(rows: readonly Row[]) {
 }
 
 /** Lists the harm in runs without a row, the worst first. A node that is cut off and reset alone costs what its crash would, and is left out. */
-export function otherHarmOf(network: Network, runs: readonly ScenarioRun[], rows: readonly Row[]) {
+export function listHarmOutsideTable(
+	network: Network,
+	runs: readonly ScenarioRun[],
+	rows: readonly Row[],
+) {
 	const inTable = new Set(rows.flatMap(row => row.runs));
 	return runs
 		.filter(({id}) => !inTable.has(id))
@@ -66,7 +70,7 @@ export function otherHarmOf(network: Network, runs: readonly ScenarioRun[], rows
 }
 
 function summariseHarm(network: Network, run: ScenarioRun, longMs: number) {
-	const resets = resetNodes(run.events).toSorted();
+	const resets = listResetNodes(run.events).toSorted();
 	const resetGuests = new Set(
 		network.workload.services.filter(({server}) => resets.includes(server)).map(({name}) => name),
 	);
@@ -93,9 +97,14 @@ function summariseHarm(network: Network, run: ScenarioRun, longMs: number) {
 	return {
 		scenario: run.id,
 		title: run.title,
-		consequence: worse(worstOf(losses), reset === null ? 'unnoticed' : 'interrupted'),
-		text: [reset, ...peak, worstFirst(network, losses)].filter(part => part !== null).join('; '),
-		...backgroundOf(network, run),
+		consequence: worseConsequence(
+			worstConsequence(losses),
+			reset === null ? 'unnoticed' : 'interrupted',
+		),
+		text: [reset, ...peak, describeWorstLosses(network, losses)]
+			.filter(part => part !== null)
+			.join('; '),
+		...explainFaultBackground(network, run),
 		resets,
 		evidence: run.evidence,
 	};
@@ -133,8 +142,8 @@ function notableLosses(
 	);
 	return [
 		...new Set([
-			...beyondDemand(losses, 'restart', requirements.survival),
-			...leftToPeople(losses, 'restart'),
+			...findViolatingLosses(losses, 'restart', requirements.survival),
+			...listManualStarts(losses, 'restart'),
 			...stalls,
 		]),
 	];

@@ -16,8 +16,8 @@ import {isOfKind} from '../../model/network/failure-ids.ts';
 import {stopsMoreThanGuests} from './consequence.ts';
 import type {Loss, Row} from './consequence.types.ts';
 import {violatingPairs} from './combinations.ts';
-import {type Cost, costByAnalogy, costOf} from './evidence.ts';
-import {cellsOf, rowOf} from './row.ts';
+import {type FailureCost, costByAnalogy, combineEvidence} from './evidence.ts';
+import {buildCells, judgeRow} from './row.ts';
 import {coldStartLoss, coldStarts} from './cold-start.ts';
 import {type Forecast, forecastLosses} from './cost.ts';
 import {type ObservedFault, observationsOf} from './observed/fault.ts';
@@ -28,7 +28,7 @@ import {describeLoss} from './words/loss.ts';
  * Returns the rows of the impact table, or `null` if the design has nothing to lose or corosync refuses its quorum section.
  * Pass `demands` to judge the same costs for another purpose.
  */
-export function consequencesOf(
+export function buildImpactTable(
 	network: Network,
 	runs: readonly ScenarioRun[],
 	demands = network.requirements.survival,
@@ -65,7 +65,10 @@ export function isSinglePoint({id, class: kind, cells, status, reason}: Row): bo
 export const isCombination = ({id}: Pick<Row, 'id'>): boolean => isOfKind(id, 'together');
 
 /** Returns the cost behind each row except the cold starts, or `null` if there is no table. */
-export function costsOf(network: Network, runs: readonly ScenarioRun[]): readonly Cost[] | null {
+export function costsOf(
+	network: Network,
+	runs: readonly ScenarioRun[],
+): readonly FailureCost[] | null {
 	return cachedCostLists(network)(runs);
 }
 
@@ -85,20 +88,25 @@ const cachedCostLists = memoize((network: Network) =>
 /** Caches each failure's cost. A proof makes tables for the forecast, for all runs and for single runs, and most costs are the same in each. */
 const cachedCost = memoize((network: Network) =>
 	memoize((forecast: Forecast) =>
-		memoizeByList((seen: readonly ObservedFault[]) => costOf(network, forecast, seen)),
+		memoizeByList((seen: readonly ObservedFault[]) => combineEvidence(network, forecast, seen)),
 	),
 );
 
 const cachedCostByAnalogy = memoize((forecast: Forecast) =>
-	memoize((tested: Cost) => costByAnalogy(forecast, tested)),
+	memoize((tested: FailureCost) => costByAnalogy(forecast, tested)),
 );
 
 const cachedRow = memoize((network: Network) =>
-	memoize((demands: SurvivalDemands) => memoize((cost: Cost) => rowOf(network, cost, demands))),
+	memoize((demands: SurvivalDemands) =>
+		memoize((cost: FailureCost) => judgeRow(network, cost, demands)),
+	),
 );
 
 /** Combines each forecast with its runs. Of interchangeable parts, such as identical nodes, only one is broken in a run, and the others go by that run. */
-function computeCosts(network: Network, runs: readonly ScenarioRun[]): readonly Cost[] | null {
+function computeCosts(
+	network: Network,
+	runs: readonly ScenarioRun[],
+): readonly FailureCost[] | null {
 	const forecasts = forecastLosses(network);
 	if (forecasts === null) {
 		return null;
@@ -154,7 +162,7 @@ function coldStartRows(
 				demand,
 				status: demand === 'accept' ? 'accepted' : isContradicted ? 'unclear' : 'violated',
 				consequence: 'down',
-				cells: cellsOf(network, [
+				cells: buildCells(network, [
 					{...loss, aspect: 'guests', consequence: 'down', subject: 'all'},
 					loss,
 				]),
@@ -171,7 +179,7 @@ function coldStartRows(
 
 /** Returns the ids of the runs that show only failures which the owner accepts. No check may fail because of such a run. */
 export function acceptedRuns(network: Network, runs: readonly ScenarioRun[]): ReadonlySet<string> {
-	const rows = consequencesOf(network, runs) ?? [];
+	const rows = buildImpactTable(network, runs) ?? [];
 	const required = new Set(rows.filter(({demand}) => demand !== 'accept').flatMap(row => row.runs));
 	return new Set(rows.flatMap(row => row.runs).filter(id => !required.has(id)));
 }

@@ -1,6 +1,6 @@
 /** Forecasts which single failures keep Pacemaker from fencing a node. The guests of a lost node restart only once it has been fenced. */
-import {removalBy} from './forecast/damage.ts';
-import {standings} from './forecast/standing.ts';
+import {removalOfDamage} from './forecast/damage.ts';
+import {forecastSurvivingStates} from './forecast/standing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {fencersOf} from '../../model/network/queries/fencing.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
@@ -18,14 +18,14 @@ type FencingGaps = {
 };
 
 /** Returns `null` if fencing needs no device on the network, or if there is no forecast. */
-export function unfencedFailures(network: Network): FencingGaps | null {
+export function findFencingGaps(network: Network): FencingGaps | null {
 	const {cluster} = network;
 	const usesFenceDevices = cluster?.fencing?.devices.some(({at}) => at.length > 0) === true;
 	if (cluster === null || !usesFenceDevices) {
 		return null;
 	}
 	const failures = tableFailuresOf(network);
-	const states = standings(network, failures);
+	const states = forecastSurvivingStates(network, failures);
 	if (states === null) {
 		return null;
 	}
@@ -34,7 +34,7 @@ export function unfencedFailures(network: Network): FencingGaps | null {
 	const latent: string[] = [];
 	failures.forEach((failure, index) => {
 		const surviving = states.after[index] ?? states.healthy;
-		const removal = removalBy([failure.damage]);
+		const removal = removalOfDamage([failure.damage]);
 		const {quorate} = surviving;
 		// A failure that costs quorum everywhere is a matter for the checks on votes.
 		if (quorate === null || quorate.size === 0) {

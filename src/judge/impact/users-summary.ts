@@ -6,12 +6,12 @@ import {memoize} from '../../core/memoize.ts';
 import {PURPOSES} from '../../model/design/presets/purposes.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {accessOf, gatewayName, statesUsers} from '../../model/network/queries/users.ts';
-import {named} from '../../engines/outcome/words.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
 import type {Row} from './consequence.types.ts';
 import {countLostGuests, readEffect} from './effect.ts';
 import type {UsersOutage} from './effect.types.ts';
-import {failuresText, withoutEchoingDaemons} from './words/failure-names.ts';
-import {wholeOf, failureKind} from '../../model/network/failure-ids.ts';
+import {failuresText, withoutRedundantDaemons} from './words/failure-names.ts';
+import {coveringFailureId, failureKind} from '../../model/network/failure-ids.ts';
 
 /**
  * How much is known about the users. `stated`: the design names the users of every guest. `assumed`: some are guessed.
@@ -24,7 +24,7 @@ export const USERS_BASES = ['stated', 'assumed', 'unknown'] as const;
  * rests on a guess, and nobody has accepted it. `purpose`: the purpose allows it by default. `design`: the design accepts it
  * explicitly. `users-side`: the users' own switch fails, which is not the cluster's fault.
  */
-export const OUTAGE_STANDINGS = [
+export const OUTAGE_STATUSES = [
 	'not-allowed',
 	'unclear',
 	'assumed',
@@ -35,18 +35,18 @@ export const OUTAGE_STANDINGS = [
 
 type OutageAcceptance = {
 	/** The outage's status. Results store it under this key. */
-	readonly standing: (typeof OUTAGE_STANDINGS)[number];
+	readonly standing: (typeof OUTAGE_STATUSES)[number];
 	/** The design's own reason for accepting it. */
 	readonly acceptedBecause: string | null;
 };
 
-export function usersSummaryOf(network: Network, rows: readonly Row[]) {
+export function summariseUserOutages(network: Network, rows: readonly Row[]) {
 	const guests = network.workload.services.length;
 	const stopping = rows.flatMap(row => {
 		const outage = readEffect(row).usersOutage;
 		return outage === null ? [] : {row, outage, ...judgeOutage(network, row, outage)};
 	});
-	const reported = new Set(withoutEchoingDaemons(stopping.map(({row}) => row)));
+	const reported = new Set(withoutRedundantDaemons(stopping.map(({row}) => row)));
 	const groups = groupBy(
 		stopping.filter(({row}) => reported.has(row)),
 		({row, outage, standing: status, acceptedBecause}) =>
@@ -67,11 +67,11 @@ export function usersSummaryOf(network: Network, rows: readonly Row[]) {
 		standing: first.standing,
 		acceptedBecause: first.acceptedBecause,
 	}));
-	const rankOf = ({standing: status}: OutageAcceptance): number => OUTAGE_STANDINGS.indexOf(status);
+	const rankOf = ({standing: status}: OutageAcceptance): number => OUTAGE_STATUSES.indexOf(status);
 	const isUsersSide = ({standing: status}: OutageAcceptance): number =>
 		Number(status === 'users-side');
 	return {
-		...basisOf(network),
+		...usersBasisOf(network),
 		guests,
 		outages: outages.sort(
 			(a, b) => isUsersSide(a) - isUsersSide(b) || b.guests - a.guests || rankOf(a) - rankOf(b),
@@ -94,7 +94,7 @@ function judgeOutage(
 	if (outage.isOwnSwitch) {
 		return withoutReason('users-side');
 	}
-	const entry = wholeOf(row.id);
+	const entry = coveringFailureId(row.id);
 	if (Object.hasOwn(survival.accepted, entry)) {
 		return {standing: 'design', acceptedBecause: survival.accepted[entry] ?? null};
 	}
@@ -115,7 +115,7 @@ type Basis = {
 
 export const NO_GUEST_NETWORK = 'The design has no guest network, so user access was not checked.';
 
-export const basisOf = memoize(findBasis);
+export const usersBasisOf = memoize(findBasis);
 
 function findBasis(network: Network): Basis {
 	const {services} = network.workload;
@@ -144,10 +144,10 @@ function findBasis(network: Network): Basis {
 	);
 	const places = distinct(attachments.flatMap(({at}) => at));
 	const way = joined([
-		named(ports),
-		...(gateways.length === 0 ? [] : [`the gateway ${named(gateways, 'or')}`]),
+		formatNameList(ports),
+		...(gateways.length === 0 ? [] : [`the gateway ${formatNameList(gateways, 'or')}`]),
 	]);
-	const from = places.length === 0 ? '' : ` from ${named(places, 'or')}`;
+	const from = places.length === 0 ? '' : ` from ${formatNameList(places, 'or')}`;
 	const which = unnamed.length === services.length ? 'Guests' : 'Guests without `users`';
 	return {
 		basis: 'assumed',

@@ -7,7 +7,7 @@ import {
 	addressTieAt,
 	lastingTieAt,
 } from '../../model/network/queries/guest-address.ts';
-import {hostsOf, routersOf} from '../../model/network/queries/guest-network.ts';
+import {guestHostsOf, gatewayRoutersOf} from '../../model/network/queries/guest-network.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED, type Removal} from '../../model/network/queries/removal.ts';
 import {isRented} from '../../model/network/queries/rented.ts';
@@ -22,8 +22,8 @@ import {
 } from '../../model/network/queries/users.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {lacksPathToDisk} from '../../model/workload/storage-gaps.ts';
-import {isWorse, startableExcuse} from './consequence.ts';
-import type {Excuse, Loss} from './consequence.types.ts';
+import {isWorse, manualStartExemption} from './consequence.ts';
+import type {LossExemption, Loss} from './consequence.types.ts';
 
 /**
  * The guests that users reach while nothing is broken, whether the design names these users or not. A guest that is a machine
@@ -154,21 +154,21 @@ function findGatewayReason(
 	return blamesGateway &&
 		machine !== null &&
 		gateway !== null &&
-		routersOf(network, gateway).includes(machine)
+		gatewayRoutersOf(network, gateway).includes(machine)
 		? {kind: 'is-gateway', machine, isDown: removal.devices.has(machine)}
 		: null;
 }
 
 /** Exempts the loss if only the guest's node, or that of its router VM, is cut off from the users. No more is required than if that node had died. */
-function exemptionForNode(network: Network, guest: Guest, removal: Removal): Excuse {
+function exemptionForNode(network: Network, guest: Guest, removal: Removal): LossExemption {
 	const isLimitedToNode =
 		hasOnlyItsCables(network, guest.server, removal) ||
 		cutsOnlyRoutersNode(network, removal) ||
-		hostsOf(network).some(
+		guestHostsOf(network).some(
 			server => server !== guest.server && whyUnreached(network, {guest, server, removal}) === null,
 		);
 	return isLimitedToNode
-		? startableExcuse({isManaged: movedGuests(network).includes(guest)})
+		? manualStartExemption({isManaged: movedGuests(network).includes(guest)})
 		: 'none';
 }
 

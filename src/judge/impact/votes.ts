@@ -4,7 +4,7 @@ import {
 	afterWindow,
 	coldStart,
 	quorumFor,
-	wholeCluster,
+	healthyQuorumMoment,
 } from '../../model/cluster/votequorum/forecast.ts';
 import {hasVotingDevice} from '../../model/cluster/qdevice/config.ts';
 import {quorumConfigOf} from '../../model/cluster/votequorum/section.ts';
@@ -80,7 +80,7 @@ function keepsQuorum(
 	const nodeids = cluster.members
 		.filter(({device}) => members.includes(device))
 		.map(({nodeid}) => nodeid);
-	const healthy = wholeCluster(config, cluster.qdevice !== null);
+	const healthy = healthyQuorumMoment(config, cluster.qdevice !== null);
 	return afterWindow(config, afterLoss(config, healthy, {members: new Set(nodeids), deviceCasts}))
 		.quorate;
 }

@@ -11,7 +11,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import type {Failure} from './catalogue/failure.types.ts';
 import {failuresOf, isSmallPart} from './catalogue/failures.ts';
 import {guestOutagesOf, type GuestOutage} from './guest-outages.ts';
-import {consequencesOf, costsOf, isCombination} from './table.ts';
+import {buildImpactTable, costsOf, isCombination} from './table.ts';
 
 export const MINUTES_A_YEAR = 365.25 * 24 * 60;
 
@@ -32,7 +32,7 @@ type DowntimeRange = {
 };
 
 /** The expected yearly downtime, or `undefined` if the design has no guests or no impact table. */
-export function yearlyDowntimeOf(
+export function estimateYearlyDowntime(
 	network: Network,
 	runs: readonly ScenarioRun[],
 ): YearlyDowntime | undefined {
@@ -59,7 +59,7 @@ export function yearlyDowntimeOf(
 		minutesPerYear: Number(Math.min(maxOf(minutes), MINUTES_A_YEAR).toFixed(3)),
 		range: rangeOf(network, away),
 		unrated: [...new Set(unrated.map(({failure}) => failure.title))],
-		hasUnknownCosts: (consequencesOf(network, runs) ?? []).some(({cells}) =>
+		hasUnknownCosts: (buildImpactTable(network, runs) ?? []).some(({cells}) =>
 			cells.some(({unknown}) => unknown === true),
 		),
 		covers: (['site', 'uplink'] as const).filter(kind =>

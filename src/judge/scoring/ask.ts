@@ -3,7 +3,7 @@ import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
 import {memoize, memoizeByList} from '../../core/memoize.ts';
 import {isFillIn} from '../../engines/interface/fill-in.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {switchesOf} from '../checks/_switches.ts';
+import {readOutcomeFlags} from '../checks/_switches.ts';
 
 type Runs = CheckInput['runs'];
 
@@ -11,7 +11,7 @@ type Runs = CheckInput['runs'];
  * Evaluates a check. A proof in the live lab can have simulated runs too. Where a scenario ran in both engines, the measured run answers if it can,
  * but a split brain counts whichever engine showed it. A scenario that was only simulated, as most are in a quick proof, always counts.
  */
-export function outcomeOf(check: Check, {network, runs}: CheckInput): CheckOutcome {
+export function evaluateCheck(check: Check, {network, runs}: CheckInput): CheckOutcome {
 	const ask = (asked: Runs): CheckOutcome => cachedOutcomes(network)(asked)(check);
 	const {measured, simulated, eachScenarioOnce} = byEngine(runs);
 	if (check.readsTable === true || measured.length === 0 || simulated.length === 0) {
@@ -20,7 +20,7 @@ export function outcomeOf(check: Check, {network, runs}: CheckInput): CheckOutco
 	const [live, ofSimulator] = [ask(measured), ask(simulated)];
 	const isDataAtRisk =
 		check.category === 'split-brain' && ofSimulator.status === 'fail' && live.status !== 'fail';
-	const isUnanswered = live.evidence === 'static' || switchesOf(live).simulatorOnly === true;
+	const isUnanswered = live.evidence === 'static' || readOutcomeFlags(live).simulatorOnly === true;
 	if (isUnanswered || isDataAtRisk) {
 		return ofSimulator;
 	}
@@ -48,7 +48,7 @@ function severityOf(check: Check, {status, gate = check.gate}: CheckOutcome): nu
 }
 
 export function failsGate(check: Check, input: CheckInput): boolean {
-	const {status, gate = check.gate} = outcomeOf(check, input);
+	const {status, gate = check.gate} = evaluateCheck(check, input);
 	return status === 'fail' && gate;
 }
 

@@ -1,7 +1,7 @@
 /** A check that passes only because of a guessed value becomes unknown. Its reason then gives the threshold at which the answer changes, and what to ask. */
-import type {Assumed, Tipping} from '../assumptions/assumed.schema.ts';
+import type {Assumed, AssumptionThreshold} from '../assumptions/assumed.schema.ts';
 import type {CheckOutcome} from '../checks/check.types.ts';
-import {switches} from '../checks/_switches.ts';
+import {outcomeFlags} from '../checks/_switches.ts';
 import {withRemedy} from '../checks/_outcome.ts';
 
 type JudgedCheck = Pick<CheckOutcome, 'status' | 'reason' | 'remedy' | 'values'> & {
@@ -26,9 +26,9 @@ export function withGuesses<Result extends JudgedCheck>(
 		const open = thresholds.find(({isNote}) => isNote !== true);
 		const values = {
 			...result.values,
-			...(open === undefined && switches({isNote: true})),
+			...(open === undefined && outcomeFlags({isNote: true})),
 			...(thresholds.every(({isAfterFailure}) => isAfterFailure) &&
-				switches({isAfterFailure: true})),
+				outcomeFlags({isAfterFailure: true})),
 		};
 		return {
 			...withQuestion(result, open ?? first),
@@ -51,5 +51,5 @@ export function withGuesses<Result extends JudgedCheck>(
 
 const withQuestion = <Result extends JudgedCheck>(
 	result: Result,
-	{question, request}: Tipping,
+	{question, request}: AssumptionThreshold,
 ): Result => ({...withRemedy(result, question), ...(request && {request})});

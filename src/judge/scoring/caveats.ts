@@ -7,21 +7,21 @@ import {groupBy} from '../../core/group-by.ts';
 import {formatRoundTrips} from '../../core/quantity-text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {mayMissTarget} from '../../model/network/two-ms.ts';
-import {withAlike} from '../checks/_caveats.ts';
+import {withEquivalentFailures} from '../checks/_caveats.ts';
 import type {Caveat, Check} from '../checks/check.types.ts';
 import {type Cell, losesQuorum, type Row, staysDown} from '../impact/index.ts';
-import {judgedDetours, slowestOf} from './answers/facts.ts';
+import {listJudgedDetours, combineSlowestRange} from './answers/facts.ts';
 import type {LatencyAnswer} from './answers/schema.ts';
 import {
 	DISK_TIMEOUT,
 	type Finding,
 	findingsByFailure,
-	isOpen,
+	isOpenFinding,
 	type WithFindings,
 } from './findings/read.ts';
 import {timingOutFailures} from './findings/of-disk-timeout.ts';
 import {LINK_GAP} from './findings/of-gaps.ts';
-import {STATES} from './findings/schema.ts';
+import {FINDING_STATES} from './findings/schema.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 
 type CaveatWithFinding = Caveat & {readonly finding: Finding | undefined};
@@ -56,7 +56,7 @@ export function withCaveats(
 }
 
 const rankOf = ({finding, isHarmless}: CaveatWithFinding): number =>
-	isHarmless === true ? STATES.length : STATES.indexOf(finding?.state ?? 'note');
+	isHarmless === true ? FINDING_STATES.length : FINDING_STATES.indexOf(finding?.state ?? 'note');
 
 function caveatsOfChecks(
 	network: Network,
@@ -69,7 +69,7 @@ function caveatsOfChecks(
 			return [];
 		}
 		const checkFindings = judged.findings.filter(({checks}) => checks.includes(id));
-		const finding = checkFindings.find(isOpen) ?? checkFindings[0];
+		const finding = checkFindings.find(isOpenFinding) ?? checkFindings[0];
 		return caveats(network, outcome).map(caveat => ({...caveat, finding}));
 	});
 }
@@ -95,12 +95,12 @@ function caveatsOfDetours(
 	) {
 		return [];
 	}
-	return [...groupBy(judgedDetours(network), ({failure}) => failure.id)].flatMap(
+	return [...groupBy(listJudgedDetours(network), ({failure}) => failure.id)].flatMap(
 		([id, detours]) => {
-			const range = slowestOf([idle, ...detours]);
+			const range = combineSlowestRange([idle, ...detours]);
 			const management = `holds; round trips ${formatRoundTrips(range.lowMs, range.highMs)}`;
 			return mayMissTarget(range)
-				? {failures: withAlike(network, id), cells: {management}, finding}
+				? {failures: withEquivalentFailures(network, id), cells: {management}, finding}
 				: [];
 		},
 	);
@@ -110,7 +110,9 @@ function caveatsOfDiskTimeout(
 	network: Network,
 	{findings, consequences}: Judged,
 ): readonly CaveatWithFinding[] {
-	const finding = findings.find(candidate => candidate.id === DISK_TIMEOUT && isOpen(candidate));
+	const finding = findings.find(
+		candidate => candidate.id === DISK_TIMEOUT && isOpenFinding(candidate),
+	);
 	const cells = {storage: 'disks may time out'};
 	return finding === undefined
 		? []
@@ -121,7 +123,7 @@ function caveatsOfDiskTimeout(
 function caveatsOfFormation({findings, consequences}: Judged): readonly CaveatWithFinding[] {
 	const missing = findings.find(({id}) => id === LINK_GAP.id);
 	const unformed = findings.find(
-		candidate => isOpen(candidate) && hasCheck(candidate.checks, 'cluster-forms'),
+		candidate => isOpenFinding(candidate) && hasCheck(candidate.checks, 'cluster-forms'),
 	);
 	const finding = missing ?? unformed;
 	const management =

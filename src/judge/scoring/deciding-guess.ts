@@ -1,5 +1,5 @@
 /** Whether a guess decides the verdict, and not only the answer of one check. */
-import {toActOn} from './findings/read.ts';
+import {listOpenFindings} from './findings/read.ts';
 import type {Result} from './result.types.ts';
 import type {Assumed} from '../assumptions/assumed.schema.ts';
 
@@ -16,6 +16,8 @@ export function decidesVerdict({matters}: Assumed, result: Pick<Result, 'finding
 		matters !== undefined &&
 		(matters.isDemanded ||
 			BLOCKING.has(matters.check) ||
-			toActOn(result).every(({id, unanswered}) => id === matters.check && unanswered === true))
+			listOpenFindings(result).every(
+				({id, unanswered}) => id === matters.check && unanswered === true,
+			))
 	);
 }

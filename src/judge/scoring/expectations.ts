@@ -1,6 +1,6 @@
 /** Turns the scenarios' unmet expectations into findings about the design. */
 import {groupBy} from '../../core/group-by.ts';
-import {type FindingDraft, PLAIN} from './findings/draft.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './findings/draft.ts';
 import type {ScenarioResult} from './result.types.ts';
 import {REQUIREMENTS_KEY} from './tests/schema.ts';
 
@@ -20,7 +20,7 @@ export function expectationDrafts(scenarios: readonly ScenarioResult[]): readonl
 		return [...byClaim.values()].map(([{status, moment, claim, found}, ...others], index) => {
 			const more = others.length === 0 ? '' : ` The same goes for ${others.length} more.`;
 			return {
-				...PLAIN,
+				...DRAFT_DEFAULTS,
 				id: `expectation:${id}:${index + 1}`,
 				state: 'blocks',
 				...(status === 'unknown' && {

@@ -2,7 +2,7 @@
  * Removes from idle round trips the delay that the lab's host may have added. A measurement in slow motion has its own lower bounds. At real speed,
  * only the cables' jitter and the daemons' processing make one round trip slower than the next, so any further spread is the host's.
  */
-import {answersInPeace} from '../checks/_probes.ts';
+import {listFaultFreeProbes} from '../checks/_probes.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {RttPair} from '../../engines/interface/probe.types.ts';
 import {atLeast, withPairs} from '../../engines/interface/round-trip-bounds.ts';
@@ -22,7 +22,7 @@ export function withoutHostTails(
 	const trimmed = (pair: RttPair): RttPair =>
 		pair.slowMotion === undefined ? capTail(pair, spreadMs) : atLeast(pair);
 	const withTails = new Set<unknown>(
-		answersInPeace(measured, 'rtt')
+		listFaultFreeProbes(measured, 'rtt')
 			.map(({result}) => result)
 			.filter(({pairs}) =>
 				pairs.some(pair =>
@@ -41,7 +41,7 @@ export function withoutHostTails(
 
 /** Reduces a run on an overloaded host to the lower bounds of its idle round trips. Its losses are dropped, because the host may have caused them. */
 export function certainRoundTrips(run: ScenarioRun): ScenarioRun {
-	const idle = new Set<unknown>(answersInPeace([run], 'rtt').map(({result}) => result));
+	const idle = new Set<unknown>(listFaultFreeProbes([run], 'rtt').map(({result}) => result));
 	const events = run.events
 		.filter(event => event.kind === 'probe' && idle.has(event.result))
 		.map(event => withPairs(event, pair => ({...atLeast(pair), sent: pair.received})));

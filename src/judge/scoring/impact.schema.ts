@@ -1,10 +1,10 @@
 /** The impact table and its summaries, as results and explorations store them. */
 import * as z from 'zod';
 import {
-	ASPECTS,
+	IMPACT_ASPECTS,
 	costSchema,
 	evidenceSchema,
-	OUTAGE_STANDINGS,
+	OUTAGE_STATUSES,
 	USERS_BASES,
 } from '../impact/index.ts';
 
@@ -32,7 +32,7 @@ const timingRiskSchema = z.object({
 const worstOutageSchema = z.object({
 	failure: z.string().describe('An id in `consequences`.'),
 	title: z.string(),
-	aspect: z.enum(ASPECTS),
+	aspect: z.enum(IMPACT_ASPECTS),
 	lastsMs: z.number().nonnegative().nullable().describe('null: until somebody acts.'),
 	text: z.string(),
 	evidence: evidenceSchema,
@@ -44,7 +44,7 @@ const outageSchema = z.object({
 	guests: z.int().nonnegative().describe('How many guests their users lose at most.'),
 	guestsRun: z.boolean().describe('Whether guests keep running, but unreachable.'),
 	standing: z
-		.enum(OUTAGE_STANDINGS)
+		.enum(OUTAGE_STATUSES)
 		.describe(
 			'`assumed`: a risk that rests on a guess. `purpose`: allowed by default. `design`: accepted by the design. `users-side`: the users’ own switch.',
 		),

@@ -1,22 +1,22 @@
 /** Runs every check, and derives the verdict from the network and the histories. */
 import type {Network} from '../../model/network/network.types.ts';
-import {assumedOf} from '../assumptions/index.ts';
+import {listUsedAssumptions} from '../assumptions/index.ts';
 import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
 import {FORM_FIRST, withRemedy, askForRun} from '../checks/_outcome.ts';
 import {CHECKS} from '../checks/index.ts';
-import {usersSummaryOf, yearlyDowntimeOf} from '../impact/index.ts';
+import {summariseUserOutages, estimateYearlyDowntime} from '../impact/index.ts';
 import {
-	consequencesOf,
+	buildImpactTable,
 	hasNothingToJudge,
-	otherHarmOf,
-	subjectsOf,
+	listHarmOutsideTable,
+	listTableSubjects,
 	withSilentCosts,
-	worstOutageOf,
+	findWorstOutage,
 } from '../impact/judging.ts';
 import {decideAnswers} from './answers/decide.ts';
-import {answerFacts} from './answers/facts.ts';
-import {storageLatencyAnswer} from './answers/storage-latency.ts';
-import {outcomeOf} from './ask.ts';
+import {collectAnswerFacts} from './answers/facts.ts';
+import {decideStorageLatencyAnswer} from './answers/storage-latency.ts';
+import {evaluateCheck} from './ask.ts';
 import {withGuesses} from './assumed.ts';
 import {withCaveats} from './caveats.ts';
 import {isRare, timingRisksOf, withFrequency, findFailedGates} from './timing-risks.ts';
@@ -24,13 +24,13 @@ import type {CheckResult, Result} from './result.types.ts';
 import {listFindings} from './findings/list.ts';
 import {doubtTitle} from './findings/read.ts';
 import {latencyOf} from './latency.ts';
-import {scoreOf} from './score.ts';
+import {calculateScore} from './score.ts';
 import {listSlowFailovers} from './slow-failovers.ts';
 import {summariseRun} from './summarise-run.ts';
 import {judgeTests} from './tests/judge-tests.ts';
-import {trusted} from './trust.ts';
+import {discountBusyHost} from './trust.ts';
 import {withOpenQuestions} from './unconfirmed.ts';
-import {switchesOf} from '../checks/_switches.ts';
+import {readOutcomeFlags} from '../checks/_switches.ts';
 import {withoutUntestedPasses} from './premises.ts';
 
 /** The part of a result that can be recalculated from the saved histories. */
@@ -65,8 +65,8 @@ export type Compared = Judgement & Partial<Result>;
 /** Judges a design. The same network and runs always give the same judgement. */
 export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Judgement {
 	const {network, runs} = input;
-	const consequences = consequencesOf(network, runs) ?? [];
-	const assumed = assumedOf(network);
+	const consequences = buildImpactTable(network, runs) ?? [];
+	const assumed = listUsedAssumptions(network);
 	const results = withOpenQuestions(
 		withoutUntestedPasses(
 			checks.map(check => withGuesses(askCheck(check, input), assumed)),
@@ -82,19 +82,21 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 		{checks: results, scenarios, latency},
 		{rules: checks, forecastDelays: other => forecastDelays(other, checks)},
 	);
-	const worstOutage = worstOutageOf(consequences);
+	const worstOutage = findWorstOutage(consequences);
 	const readyFor = purposesMet(input, results);
-	const yearlyDowntime = isBrokenAsBuilt(results) ? undefined : yearlyDowntimeOf(network, runs);
+	const yearlyDowntime = isBrokenAsBuilt(results)
+		? undefined
+		: estimateYearlyDowntime(network, runs);
 	const judged = {
-		...scoreOf(findings, results, hasNothingToJudge(network)),
+		...calculateScore(findings, results, hasNothingToJudge(network)),
 		consequences: withSilentCosts(network, consequences, {
 			runs,
 			slowFailovers: listSlowFailovers(network, results),
 		}),
 		// `Judgement` is a published type and stays as it is. Results have this field too.
-		subjects: subjectsOf(network),
-		users: usersSummaryOf(network, consequences),
-		otherHarm: otherHarmOf(network, runs, consequences),
+		subjects: listTableSubjects(network),
+		users: summariseUserOutages(network, consequences),
+		otherHarm: listHarmOutsideTable(network, runs, consequences),
 		timingRisks: timingRisksOf(input),
 		...(worstOutage && {worstOutage}),
 		...(yearlyDowntime && {yearlyDowntime}),
@@ -105,13 +107,13 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 		scenarios,
 		...judgeTests(network, runs),
 	};
-	const facts = answerFacts(input, latency);
+	const facts = collectAnswerFacts(input, latency);
 	const answers = decideAnswers({...judged, requirements: network.requirements}, facts);
 	return {
 		...judged,
 		consequences: withCaveats(network, {...judged, answers}, checks),
 		answers,
-		...(network.cluster === null && {storageLatency: storageLatencyAnswer(network, judged)}),
+		...(network.cluster === null && {storageLatency: decideStorageLatencyAnswer(network, judged)}),
 	};
 }
 
@@ -134,7 +136,7 @@ function summariseRuns(
 
 /** Answers the checks that rest on delays, without any run. */
 function forecastDelays(network: Network, checks: readonly Check[]): readonly CheckResult[] {
-	const assumed = assumedOf(network);
+	const assumed = listUsedAssumptions(network);
 	return checks
 		.filter(({id, category}) => category === 'latency' || id === 'storage-latency')
 		.map(check => withGuesses(askCheck(check, {network, runs: []}), assumed));
@@ -156,7 +158,7 @@ function purposesMet(
 ): readonly string[] | undefined {
 	// Load that may reset nodes is fatal for every purpose but a home cluster's.
 	const overloads = results.filter(result => {
-		const {resetsNodes, missesRttGate} = switchesOf(result);
+		const {resetsNodes, missesRttGate} = readOutcomeFlags(result);
 		return resetsNodes === true && missesRttGate !== true;
 	});
 	const isRuledOut =
@@ -181,7 +183,7 @@ function purposesMet(
 			demands =>
 				!isRuledOut &&
 				(overloads.length === 0 || demands.purpose === 'home') &&
-				consequencesOf(network, steady, demands)?.every(
+				buildImpactTable(network, steady, demands)?.every(
 					({status}) => status === 'survived' || status === 'accepted',
 				) === true,
 		)
@@ -194,7 +196,7 @@ function withTrueTitle(result: CheckResult, check: Check | undefined): CheckResu
 		return result;
 	}
 	const {pass, afterFailure = pass} = check.titles;
-	const {isAfterFailure, isSlowAtRest} = switchesOf(result);
+	const {isAfterFailure, isSlowAtRest} = readOutcomeFlags(result);
 	const claim = isAfterFailure === true ? afterFailure : pass;
 	return {...result, title: doubtTitle(isSlowAtRest === true ? result.title : claim)};
 }
@@ -215,8 +217,8 @@ function withTrueRemedy(
 function askCheck(check: Check, input: CheckInput): CheckResult {
 	const {id, titles, category, gate, source} = check;
 	const ask = (asked: CheckInput): CheckOutcome =>
-		withFrequency(check, outcomeOf(check, asked), asked);
-	const outcome = trusted(category, ask(input), {input, ask});
+		withFrequency(check, evaluateCheck(check, asked), asked);
+	const outcome = discountBusyHost(category, ask(input), {input, ask});
 	const title = outcome.status === 'fail' ? titles.fail : titles.pass;
 	return {id, title, category, gate, source, ...outcome};
 }

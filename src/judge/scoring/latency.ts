@@ -6,24 +6,24 @@ import {detourBudgets} from '../assumptions/delays.ts';
 import {roundedMs} from '../checks/_words.ts';
 import {designedRttMsMax} from '../checks/latency/_latency.ts';
 import {
-	countedFigure,
-	decidingText,
+	withoutTinyExcess,
+	describeWidestPart,
 	EXCESS_MS_MIN,
-	highOf,
+	highEndMs,
 	isStated,
 	largest,
 	linkBudgets,
 	type PairBudget,
-	restRange,
+	idleRttRange,
 	ringBudgets,
-	settlingText,
+	describeHowToMeasure,
 	isOwnPing,
-	isPinged,
+	isFullyPinged,
 } from '../checks/latency/_ranges.ts';
 import type {Latency} from './latency.schema.ts';
 import type {CheckResult} from './result.types.ts';
 import {missesTarget} from '../../model/network/two-ms.ts';
-import {figuresOf, figuresIn} from '../checks/_figures.ts';
+import {readCheckFigures, findCheckFigures} from '../checks/_figures.ts';
 import {formatRoundTrips} from '../../core/quantity-text.ts';
 import {fallbackLinks} from '../checks/latency/_fallback.ts';
 import {exceedsForecast, forecastRttMs} from '../checks/latency/_forecast.ts';
@@ -42,11 +42,11 @@ export function latencyOf(network: Network, checks: readonly CheckResult[]): Lat
 	const isExact = budgets.every(isStated);
 	const figureMs = isExact ? typicalMs : certainMs;
 	const excess = excessParts(roundedMs(figureMs - designedMs), basis);
-	const figure = isExact ? {figureMs, isInLab} : countedFigure(network, {figureMs, isInLab});
-	const {lowMs, highMs} = restRange(network, figure);
-	const pairOnly = restRange(network, figure, [budget]);
+	const figure = isExact ? {figureMs, isInLab} : withoutTinyExcess(network, {figureMs, isInLab});
+	const {lowMs, highMs} = idleRttRange(network, figure);
+	const pairOnly = idleRttRange(network, figure, [budget]);
 	const hasSeparateRange =
-		(isPinged(budget) || isStated(budget)) &&
+		(isFullyPinged(budget) || isStated(budget)) &&
 		formatRoundTrips(pairOnly.lowMs, pairOnly.highMs) !== formatRoundTrips(lowMs, highMs);
 	const seenMs = isInLab ? typicalMs : 0;
 	return {
@@ -60,14 +60,16 @@ export function latencyOf(network: Network, checks: readonly CheckResult[]): Lat
 		}),
 		parts: [
 			...budget.parts.map(({id: _, ...part}) => part),
-			...(isPinged(budget) && !isInLab ? [] : excess),
+			...(isFullyPinged(budget) && !isInLab ? [] : excess),
 		],
 		...otherPingsOf(budget, budgets),
 		isMeasuredOnHardware: budget.parts.every(({kind}) => kind === 'ping' || kind === 'short-ping'),
 		assumesOneSite: assumesOneSite(network, budget),
-		highMsAfterFailure: nullIfUnbounded(maxOf(findRemainingBudgets(network).map(highOf), highMs)),
-		deciding: decidingText(budget),
-		settling: settlingText(network, budget),
+		highMsAfterFailure: nullIfUnbounded(
+			maxOf(findRemainingBudgets(network).map(highEndMs), highMs),
+		),
+		deciding: describeWidestPart(budget),
+		settling: describeHowToMeasure(network, budget),
 	};
 }
 
@@ -91,12 +93,15 @@ function idleFigures(network: Network, checks: readonly CheckResult[]) {
 	const isInLab = checks.some(
 		({id, evidence}) => id === 'latency-effects' && evidence === 'measured',
 	);
-	const runMs = figuresIn(checks, 'latency-effects').p99Ms ?? null;
+	const runMs = findCheckFigures(checks, 'latency-effects').p99Ms ?? null;
 	const isOfRun =
 		runMs !== null &&
-		(isInLab || (!ringBudgets(network).every(isPinged) && exceedsForecast(network, runMs)));
+		(isInLab || (!ringBudgets(network).every(isFullyPinged) && exceedsForecast(network, runMs)));
 	const typicalMs = isOfRun ? runMs : forecastRttMs(network);
-	const certainMs = Math.min(typicalMs, figuresIn(checks, 'ring-latency').p99MsMin ?? typicalMs);
+	const certainMs = Math.min(
+		typicalMs,
+		findCheckFigures(checks, 'ring-latency').p99MsMin ?? typicalMs,
+	);
 	const engine = isInLab ? 'lab' : 'simulated';
 	return {typicalMs, certainMs, isInLab, basis: isOfRun ? engine : 'published'} as const;
 }
@@ -107,7 +112,7 @@ function idleFigures(network: Network, checks: readonly CheckResult[]) {
  */
 function unexplainedBoundMs(checks: readonly CheckResult[]): number {
 	const ring = checks.find(({id, status}) => id === 'ring-latency' && status === 'pass');
-	const {hostWasBusy, beyondCablesMs = 0, p99Ms} = ring === undefined ? {} : figuresOf(ring);
+	const {hostWasBusy, beyondCablesMs = 0, p99Ms} = ring === undefined ? {} : readCheckFigures(ring);
 	return hostWasBusy === true && beyondCablesMs > 0 ? (p99Ms ?? 0) : 0;
 }
 
@@ -119,9 +124,9 @@ function slowestOf(network: Network, all: readonly PairBudget[]): PairBudget | u
 		return certain;
 	}
 	// Short pings leave several pairs with the same high end. Their replies then say which is slower.
-	const highestMs = maxOf(budgets.map(highOf));
+	const highestMs = maxOf(budgets.map(highEndMs));
 	return largest(
-		budgets.filter(budget => highOf(budget) === highestMs),
+		budgets.filter(budget => highEndMs(budget) === highestMs),
 		({lowMs}) => roundedMs(lowMs),
 	);
 }

@@ -2,7 +2,7 @@
 import {EXIT} from '../../core/errors.ts';
 import type {Blocker, Pipeline} from './pipeline.schema.ts';
 import type {CheckResult, Result} from './result.types.ts';
-import {outcomeOf, testsOf} from './tests/outcome.ts';
+import {testOutcomeOf, testsOf} from './tests/outcome.ts';
 import type {ClaimResult, TestResult} from './tests/schema.ts';
 import {exitCodeOf} from './verdict.ts';
 
@@ -32,7 +32,7 @@ export const expectationId = (
 ): string => `${run}, ${moment}: ${claim}`;
 
 /** Returns every expectation of every scenario, with the id that it would have as a blocker. */
-export const expectationsOf = ({scenarios}: Pick<Result, 'scenarios'>) =>
+export const listRunExpectations = ({scenarios}: Pick<Result, 'scenarios'>) =>
 	scenarios.flatMap(({id, expectations}) =>
 		expectations.map(expectation => ({
 			...expectation,
@@ -53,7 +53,7 @@ export function isBlocking(result: Result, test: TestResult, claim: ClaimResult)
 
 /** The answers that one written expectation consists of: one for each run and each guest or node that it is about. */
 export const partsOfClaim = (result: Result, test: TestResult, claim: ClaimResult) =>
-	expectationsOf(result).filter(
+	listRunExpectations(result).filter(
 		({run, moment, key, claim: words}) =>
 			test.runs.includes(run) &&
 			(key ?? words) === claim.key &&
@@ -61,7 +61,7 @@ export const partsOfClaim = (result: Result, test: TestResult, claim: ClaimResul
 	);
 
 function decide(result: Result, strict: boolean): Pipeline {
-	if (outcomeOf(result) !== null) {
+	if (testOutcomeOf(result) !== null) {
 		return concludePipeline('test', [...unmetExpectations(result), ...unfinishedTests(result)]);
 	}
 	const rule = strict ? 'strict' : 'verdict';
@@ -83,7 +83,9 @@ export function concludePipeline(rule: Pipeline['rule'], blockers: readonly Bloc
 }
 
 const unmetExpectations = (result: Result): readonly Blocker[] =>
-	expectationsOf(result).flatMap(({id, status, found}) => blockerOf({id, status, reason: found}));
+	listRunExpectations(result).flatMap(({id, status, found}) =>
+		blockerOf({id, status, reason: found}),
+	);
 
 export function blockerOf(
 	outcome: Pick<Blocker, 'id'> & Pick<CheckResult, 'status' | 'reason'>,
@@ -96,7 +98,7 @@ export function blockerOf(
 export function unfinishedTests(result: Result): readonly Blocker[] {
 	const tests = testsOf(result);
 	const isAllSkipped =
-		outcomeOf(result) !== null && tests.every(({outcome}) => outcome === 'skipped');
+		testOutcomeOf(result) !== null && tests.every(({outcome}) => outcome === 'skipped');
 	const unfinished = tests.filter(
 		({outcome, claims}) =>
 			isAllSkipped ||

@@ -10,8 +10,13 @@ import {unjoinedByAll} from '../../model/network/queries/unjoined-pairs.ts';
 import {detourBudgets} from '../assumptions/delays.ts';
 import {isMet, requirementsFor} from '../checks/_requirements.ts';
 import {storageBudgets, storageLimits} from '../checks/_storage-limit.ts';
-import {switchesOf} from '../checks/_switches.ts';
-import {decidingPart, highOf, type PairBudget, ringBudgets} from '../checks/latency/_ranges.ts';
+import {readOutcomeFlags} from '../checks/_switches.ts';
+import {
+	findWidestPart,
+	highEndMs,
+	type PairBudget,
+	ringBudgets,
+} from '../checks/latency/_ranges.ts';
 import type {CheckResult} from './result.types.ts';
 import {untested} from '../checks/_outcome.ts';
 
@@ -53,8 +58,8 @@ function withinLimits(
 ): string | null {
 	const open = budgets.find(
 		budget =>
-			limits.some(limit => !isMet(limit, highOf(budget))) &&
-			decidingPart(budget)?.basis !== 'stated',
+			limits.some(limit => !isMet(limit, highEndMs(budget))) &&
+			findWidestPart(budget)?.basis !== 'stated',
 	);
 	return open === undefined
 		? null
@@ -83,7 +88,7 @@ const allVotesCount: Premise = ({failed}) =>
 
 const noFenceLoop: Premise = ({failed}) => {
 	const options = failed('quorum-configuration');
-	return options !== undefined && switchesOf(options).risksQuorum === true
+	return options !== undefined && readOutcomeFlags(options).risksQuorum === true
 		? 'the fenced node can fence the other after its boot'
 		: null;
 };

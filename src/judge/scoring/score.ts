@@ -8,7 +8,7 @@
  */
 import {sum} from '../../core/lists.ts';
 import type {Status} from '../checks/check.types.ts';
-import {type FindingDraft, graverFirst, isFatal} from './findings/draft.ts';
+import {type FindingDraft, compareFindingSeverity, isFatal} from './findings/draft.ts';
 import {UNTESTED} from './findings/read.ts';
 import type {Finding} from './findings/schema.ts';
 import type {CategoryScore, CheckResult, Result, Verdict} from './result.types.ts';
@@ -35,14 +35,14 @@ const HALFWAY_POINTS = 3;
  * Calculates the verdict and the score. `drafts` must have the most serious first. An empty design has nothing to
  * judge, and scores 0.
  */
-export function scoreOf(
+export function calculateScore(
 	drafts: readonly FindingDraft[],
 	checks: readonly CheckResult[],
 	isEmpty = false,
 ): Score {
 	const verdict = verdictOf(drafts);
 	const [lowest, top] = isEmpty ? [0, 0] : BANDS[verdict];
-	const capping = cappingOf(drafts, verdict);
+	const capping = findCappingFinding(drafts, verdict);
 	const highest = capping === undefined ? top : Math.min(top, CAPPED_SCORE_MAX);
 	const points = sum(drafts.map(({riskPoints}) => riskPoints));
 	const costOfAPoint = (highest - lowest) / (HALFWAY_POINTS + points);
@@ -61,7 +61,7 @@ export function scoreOf(
 				const state = draft.id === UNTESTED && draft.state === 'blocks' ? 'note' : draft.state;
 				return {...finding, state, scoreCost: rounded(bandCost + riskPoints * costOfAPoint)};
 			})
-			.sort(graverFirst),
+			.sort(compareFindingSeverity),
 		reasons: reasonsOf(drafts, checks),
 		categories: CATEGORY_WEIGHTS.map(({category, weight}): CategoryScore => {
 			const categoryChecks = applicable(checks.filter(check => check.category === category));
@@ -76,7 +76,7 @@ export function scoreOf(
 }
 
 /** Finds the finding that caps a ready design's score at 79, if there is one. */
-export const cappingOf = <
+export const findCappingFinding = <
 	Candidate extends Pick<Finding, 'missesTwoMs' | 'probablyMissesTwoMs' | 'capsScore'>,
 >(
 	findings: readonly Candidate[],
@@ -107,7 +107,9 @@ export function capScore<Judged extends Scored & Answered>(judged: Judged): Judg
 	const [lowest, top] = BANDS[verdict];
 	const doubted = findDoubtedAnswers(judged);
 	const isInUpperBand =
-		top > CAPPED_SCORE_MAX && score >= lowest && cappingOf(findings, verdict) === undefined;
+		top > CAPPED_SCORE_MAX &&
+		score >= lowest &&
+		findCappingFinding(findings, verdict) === undefined;
 	if (doubted.length === 0 || !isInUpperBand) {
 		return judged;
 	}
@@ -147,7 +149,7 @@ type Scored = Pick<Result, 'findings' | 'verdict' | 'score'>;
 function riskPointsIn(result: Scored): number {
 	const costs = result.findings.map(({id, scoreCost = 0}) => (id === UNTESTED ? 0 : scoreCost));
 	const bandCost =
-		cappingOf(result.findings, result.verdict) === undefined ? 0 : 100 - CAPPED_SCORE_MAX;
+		findCappingFinding(result.findings, result.verdict) === undefined ? 0 : 100 - CAPPED_SCORE_MAX;
 	return (HALFWAY_POINTS * (sum(costs) - bandCost)) / (result.score - BANDS[result.verdict][0]);
 }
 

@@ -5,9 +5,9 @@
 import type {Check, CheckInput} from '../checks/check.types.ts';
 import {CHECKS} from '../checks/index.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {limitUsed} from '../impact/judging.ts';
-import {failsGate, outcomeOf} from './ask.ts';
-import {harmOf, isRare} from './timing-risks.ts';
+import {ratioOfLimitUsed} from '../impact/judging.ts';
+import {failsGate, evaluateCheck} from './ask.ts';
+import {explainFailedGate, isRare} from './timing-risks.ts';
 
 const FURTHER_SEEDS = 4;
 
@@ -51,16 +51,16 @@ export async function withOtherSeeds(
 function worthRepeating(input: CheckInput): readonly ScenarioRun[] {
 	const {network, runs} = input;
 	const failed = CHECKS.filter(check => failsGate(check, input));
-	const failing = runs.filter(run => harmOf(network, run, failed) !== null);
+	const failing = runs.filter(run => explainFailedGate(network, run, failed) !== null);
 	if (failed.some(check => failsGate(check, {network, runs: []}))) {
 		// The design is not ready anyway. A failover that was only too slow is still repeated, so that bad luck does not make it a blocker.
 		return failing
-			.filter(run => harmOf(network, run, failed)?.isTooSlow === true)
+			.filter(run => explainFailedGate(network, run, failed)?.isTooSlow === true)
 			.slice(0, CLOSE_RUNS_MAX);
 	}
 	const close = runs
 		.filter(run => !failing.includes(run))
-		.map(run => ({run, used: limitUsed(network, run)}))
+		.map(run => ({run, used: ratioOfLimitUsed(network, run)}))
 		.filter(({used}) => used >= CLOSE_SHARE)
 		.sort((a, b) => b.used - a.used);
 	return [...failing, ...close.slice(0, CLOSE_RUNS_MAX).map(({run}) => run)];
@@ -73,7 +73,7 @@ export function checksOfSeeds(input: CheckInput): readonly Check[] {
 			(check.gate &&
 				(check.readsTable === true ||
 					check.category === 'split-brain' ||
-					outcomeOf(check, input).evidence !== 'static')) ||
+					evaluateCheck(check, input).evidence !== 'static')) ||
 			failsGate(check, input),
 	);
 }
@@ -84,7 +84,7 @@ function pickWorstRun(
 ): ScenarioRun | undefined {
 	const checks = checksOfSeeds(input);
 	const failed = tries
-		.map(attempt => ({...attempt, harm: harmOf(input.network, attempt.run, checks)}))
+		.map(attempt => ({...attempt, harm: explainFailedGate(input.network, attempt.run, checks)}))
 		.filter(({harm}) => harm !== null)
 		.sort((a, b) => Number(b.harm?.dataAtRisk) - Number(a.harm?.dataAtRisk));
 	const worst = failed[0] ?? tries[0];

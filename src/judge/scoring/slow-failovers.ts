@@ -2,7 +2,7 @@
 import type {Network} from '../../model/network/network.types.ts';
 import {plugsBelow} from '../../model/network/queries/guest-network.ts';
 import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
-import {keepersOf} from '../checks/recovery/_switching.ts';
+import {listFailoverMechanisms} from '../checks/recovery/_switching.ts';
 import {switchingVsWatchdog} from '../checks/recovery/switching-vs-watchdog.ts';
 import type {CheckResult} from './result.types.ts';
 
@@ -29,7 +29,7 @@ export function listSlowFailovers(
  */
 function listSharedSwitches(network: Network, watchdogMs: number): readonly string[] {
 	const [first = [], ...others] = workingLinks(network).map(ring =>
-		keepersOf(network, ring)
+		listFailoverMechanisms(network, ring)
 			.filter(({isBond, silentMs}) => isBond === true && silentMs > watchdogMs)
 			.flatMap(({covers}) => covers)
 			.flatMap(part => ('overlay' in part ? [] : plugsBelow(network, part)))

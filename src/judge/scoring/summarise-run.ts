@@ -3,12 +3,12 @@ import {isQuorate} from '../../engines/interface/beliefs.ts';
 import {isRecoveryCutShort} from '../../engines/outcome/doubts/recovery.ts';
 import {runTimeline, type RunTimeline} from '../../engines/interface/timeline.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {cameToRest} from '../impact/judging.ts';
+import {hasSettledAfterFaults} from '../impact/judging.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {storyOf} from '../../engines/outcome/story/story.ts';
+import {describeRunStory} from '../../engines/outcome/story/story.ts';
 import type {NodeSummary, ScenarioResult} from './result.types.ts';
 import {assessRun} from './tests/assess-run.ts';
-import {distrustOf} from './trust.ts';
+import {explainDistrust} from './trust.ts';
 import {rampText} from './ramp-text.ts';
 
 export function summariseRun(network: Network, run: ScenarioRun): ScenarioResult {
@@ -25,12 +25,12 @@ export function summariseRun(network: Network, run: ScenarioRun): ScenarioResult
 		reason:
 			run.reason !== null && ramp !== null ? `${run.reason} Until then: ${ramp}.` : run.reason,
 		durationMs: run.durationMs,
-		untrusted: distrustOf(network, run),
+		untrusted: explainDistrust(network, run),
 		faults: timeline.faults.map(({title}) => title),
-		happened: ramp ?? storyOf(network, run),
+		happened: ramp ?? describeRunStory(network, run),
 		expectations: assessRun(network, run).expectations,
 		settled: run.events.length === 0 ? [] : nodesAt(timeline, timeline.repairMs),
-		...(!cameToRest(run) && {unsettled: true}),
+		...(!hasSettledAfterFaults(run) && {unsettled: true}),
 		...(isRecoveryCutShort(network, run) && {recoveryCutShort: true}),
 		healed: run.events.length === 0 ? [] : nodesAt(timeline, timeline.toMs),
 	};

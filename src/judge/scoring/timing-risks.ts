@@ -1,14 +1,14 @@
 /** What it means for the verdict that a scenario fails with some seeds only. */
 import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
 import {CHECKS} from '../checks/index.ts';
-import {testsText} from '../checks/_words.ts';
+import {nameTests} from '../checks/_words.ts';
 import {sum} from '../../core/lists.ts';
 import {memoize} from '../../core/memoize.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {damagesData} from '../impact/index.ts';
-import {consequencesOf} from '../impact/judging.ts';
+import {buildImpactTable} from '../impact/judging.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {failsGate, outcomeOf} from './ask.ts';
+import {failsGate, evaluateCheck} from './ask.ts';
 import type {Result} from './result.types.ts';
 import {predictedHarm} from './predicted-harm.ts';
 
@@ -17,7 +17,11 @@ const singleRunList = memoize((run: ScenarioRun) => [run]);
 const NO_RUNS: readonly ScenarioRun[] = [];
 
 /** Says why this run alone fails one of the mandatory checks that the design passes without any run. Returns `null` if it fails none. */
-export function harmOf(network: Network, run: ScenarioRun, checks: readonly Check[] = CHECKS) {
+export function explainFailedGate(
+	network: Network,
+	run: ScenarioRun,
+	checks: readonly Check[] = CHECKS,
+) {
 	const input = {network, runs: singleRunList(run)};
 	const failed = checks.filter(
 		check => failsGate(check, input) && !failsGate(check, {network, runs: NO_RUNS}),
@@ -27,13 +31,13 @@ export function harmOf(network: Network, run: ScenarioRun, checks: readonly Chec
 	if (first === undefined) {
 		return null;
 	}
-	const row = consequencesOf(network, input.runs)?.find(
+	const row = buildImpactTable(network, input.runs)?.find(
 		({runs, status}) => runs.length > 0 && status === 'violated',
 	);
 	return {
 		dataAtRisk: split !== undefined || (row !== undefined && damagesData(row)),
 		isTooSlow: row?.cause === 'slow',
-		text: row?.reason ?? outcomeOf(split ?? first, input).reason,
+		text: row?.reason ?? evaluateCheck(split ?? first, input).reason,
 	};
 }
 
@@ -45,7 +49,9 @@ export const findFailedGates = (
 ): readonly string[] =>
 	checks.flatMap(check => {
 		const input = {network, runs: singleRunList(run)};
-		return failsGate(check, input) && outcomeOf(check, input).evidence !== 'static' ? check.id : [];
+		return failsGate(check, input) && evaluateCheck(check, input).evidence !== 'static'
+			? check.id
+			: [];
 	});
 
 /** Whether a run's failure is rare: it occurs with fewer than half of the seeds, puts no data at risk, and is not what a check of the design predicts. */
@@ -55,7 +61,7 @@ export function isRare(network: Network, run: ScenarioRun): boolean {
 		failed.length > 0 &&
 		2 * failed.length < tried.length &&
 		!predictedHarm(network).has(run.scenario) &&
-		harmOf(network, run)?.dataAtRisk === false
+		explainFailedGate(network, run)?.dataAtRisk === false
 	);
 }
 
@@ -65,7 +71,7 @@ export function withFrequency(
 	outcome: CheckOutcome,
 	{network, runs}: CheckInput,
 ): CheckOutcome {
-	const fails = (run: ScenarioRun): boolean => harmOf(network, run, [check]) !== null;
+	const fails = (run: ScenarioRun): boolean => explainFailedGate(network, run, [check]) !== null;
 	const culprits =
 		outcome.status === 'fail' ? runs.filter(run => dependsOnSeed(run) && fails(run)) : [];
 	if (culprits.length === 0) {
@@ -77,7 +83,7 @@ export function withFrequency(
 	const frequency =
 		runs.filter(fails).length === 1
 			? `This depends on timing, and happened in ${failed} of ${tried} runs.`
-			: `Depending on timing, ${testsText(culprits)} failed in ${failed} of ${tried} runs.`;
+			: `Depending on timing, ${nameTests(culprits)} failed in ${failed} of ${tried} runs.`;
 	return {
 		...outcome,
 		gate: failsGate(check, {network, runs: runs.filter(run => !isRare(network, run))}),
@@ -88,7 +94,7 @@ export function withFrequency(
 export function timingRisksOf({network, runs}: CheckInput): NonNullable<Result['timingRisks']> {
 	return runs.filter(dependsOnSeed).flatMap(run => {
 		const {failed = [], tried = []} = run.seeds ?? {};
-		const harm = harmOf(network, run);
+		const harm = explainFailedGate(network, run);
 		return harm === null
 			? []
 			: {

@@ -9,13 +9,13 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {certainRoundTrips, withoutHostTails} from './host-tails.ts';
 import {figures} from '../checks/_figures.ts';
-import {switchesOf} from '../checks/_switches.ts';
+import {readOutcomeFlags} from '../checks/_switches.ts';
 import {withRemedy} from '../checks/_outcome.ts';
 
 const REMEDY = 'Re-run on an idle host, or use `prove --retry-busy`.';
 
 /** Explains in one sentence why a run's figures are unreliable, or returns `null` if they are reliable. */
-export function distrustOf(network: Network, run: ScenarioRun): string | null {
+export function explainDistrust(network: Network, run: ScenarioRun): string | null {
 	const signs = busySigns(network, run).filter(
 		sign => sign.spoils === 'behaviour' || usesTails(run),
 	);
@@ -34,7 +34,7 @@ function usesTails({tags, events}: ScenarioRun): boolean {
 }
 
 /** Turns a failure or a likely miss into `unknown`, and names the host's load, if it rests only on unreliable runs. */
-export function trusted(
+export function discountBusyHost(
 	category: Category,
 	outcome: CheckOutcome,
 	rejudging: Rejudging,
@@ -52,7 +52,7 @@ export function trusted(
 }
 
 const isLikelyMissed = (outcome: CheckOutcome): boolean =>
-	switchesOf(outcome).isLikelyMissed === true;
+	readOutcomeFlags(outcome).isLikelyMissed === true;
 
 function doubtAbout(
 	category: Category,

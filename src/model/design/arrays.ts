@@ -15,7 +15,7 @@ export function arrayWithController({arrays = {}}: WithArrays, name: string): st
 }
 
 /** Servers and controllers by name. The values are those of the design, so an edit of one changes the design. */
-export function machinesOf({
+export function writtenMachines({
 	servers,
 	arrays = {},
 }: Pick<DesignSpec, 'servers' | 'arrays'>): Readonly<Record<string, ServerSpec>> {

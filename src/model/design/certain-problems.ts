@@ -3,7 +3,7 @@ import type {Problem} from '../../core/errors.ts';
 import type {DocumentPath} from '../../core/places.ts';
 import {valueAt} from '../../core/shape-problems.ts';
 import type {DesignSpec} from './design.types.ts';
-import {NAMED_STORE_KINDS, shapeOf} from './examples.ts';
+import {NAMED_STORE_KINDS, pathPatternOf} from './examples.ts';
 import {NAMED_KINDS} from './storage.ts';
 
 type LocatedProblem = Problem & {readonly path: DocumentPath};
@@ -57,7 +57,7 @@ const DEFINITIONS = [
 /** Whether names may be unknown only because these parts of the design could not be read. */
 const mayLackNames = (spec: DesignSpec, refused: readonly DocumentPath[]): boolean =>
 	refused.some(path => {
-		const shape = shapeOf(path);
+		const shape = pathPatternOf(path);
 		// An entry that was left empty, such as `eno1:`, still defines its name.
 		const isDefined = shape.endsWith('*') && valueAt(spec, path) !== undefined;
 		return !isDefined && DEFINITIONS.some(pattern => pattern.test(shape));

@@ -1,5 +1,5 @@
 /** What differs between two designs, key by key. */
-import {isSame} from '../../core/merge-patch.ts';
+import {isSameJson} from '../../core/merge-patch.ts';
 import {isMapping} from '../../core/ranges.ts';
 import {designSchema} from './schema/design.ts';
 import {effectAt, type KeyEffect} from './schema/key-effects.ts';
@@ -12,13 +12,13 @@ export type KeyDifference = {
 };
 
 /** Lists the differences between two designs. A part that `countsAsOne` accepts is one difference, however many of its keys differ. */
-export function designDifferences(
+export function listDesignDifferences(
 	designs: Omit<KeyDifference, 'path'>,
 	countsAsOne: (difference: KeyDifference) => boolean = () => false,
 ): readonly KeyDifference[] {
 	const compare = (difference: KeyDifference): readonly KeyDifference[] => {
 		const {path, before, after} = difference;
-		if (isSame(before, after) || effectOfKey(path) === 'description') {
+		if (isSameJson(before, after) || effectOfKey(path) === 'description') {
 			return [];
 		}
 		// A section that only one design has is listed by its entries.

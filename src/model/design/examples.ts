@@ -4,14 +4,14 @@ import {NAMED_KINDS} from './storage.ts';
 
 export function exampleAt(path: DocumentPath): string | undefined {
 	// An array's controllers are written like servers.
-	const shape = shapeOf(path).replace('arrays.*.controllers.', 'servers.');
+	const shape = pathPatternOf(path).replace('arrays.*.controllers.', 'servers.');
 	const entry = EXAMPLES.get(shape === 'arrays.*.controllers' ? 'servers.*' : `${shape}.*`);
 	const servers = LISTS_OF_SERVERS.has(path.at(-1)) ? '[pve1, pve2, pve3]' : undefined;
 	return EXAMPLES.get(shape) ?? (entry === undefined ? servers : `{NAME: ${entry}}`);
 }
 
 /** The path with `*` for each name, such as `servers.*.interfaces.*`. */
-export function shapeOf(path: DocumentPath): string {
+export function pathPatternOf(path: DocumentPath): string {
 	const isName = (index: number): boolean =>
 		FIXED_SECTIONS.has(path[0])
 			? index === (path[1] === 'gluster' ? 3 : 2) && NAMED_STORES.has(path[index - 1])

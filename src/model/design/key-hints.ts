@@ -1,20 +1,20 @@
 /** What the loader knows about first drafts: keys that people try, and how the parts of a design are written. */
 import type {DocumentPath} from '../../core/places.ts';
 import type {Hints} from '../../core/shape-problems.ts';
-import {exampleAt, shapeOf} from './examples.ts';
+import {exampleAt, pathPatternOf} from './examples.ts';
 import {limitProblems} from './limits.ts';
 import {misplacedKey} from './misplaced-keys.ts';
-import {plainWord, rightWord} from './usual-words.ts';
+import {plainWord, findWordForSynonym} from './usual-words.ts';
 
 export const DESIGN_HINTS: Hints = {
-	advice: (key, path) => keyHint(key, path) ?? misplacedKey(key, shapeOf(path))?.advice,
-	destination: (key, path) => misplacedKey(key, shapeOf(path))?.destination,
+	advice: (key, path) => keyHint(key, path) ?? misplacedKey(key, pathPatternOf(path))?.advice,
+	destination: (key, path) => misplacedKey(key, pathPatternOf(path))?.destination,
 	rewrite: rewritten,
 	otherKey: purposeHint,
-	synonym: rightWord,
+	synonym: findWordForSynonym,
 	example: exampleAt,
 	limits: limitProblems,
-	standIn: path => STAND_INS.get(shapeOf(path)),
+	standIn: path => STAND_INS.get(pathPatternOf(path)),
 };
 
 /** Values for missing keys, so that the rest of the design can still be checked. */
@@ -43,7 +43,7 @@ const MAIN_KEYS = new Map([
 
 /** Expands a shorthand value to its full form. */
 function rewritten(written: unknown, path: DocumentPath): unknown {
-	const shape = shapeOf(path);
+	const shape = pathPatternOf(path);
 	if (Array.isArray(written))
 		return shape === 'cables.*' && written.every(end => typeof end === 'string')
 			? {ends: written}
@@ -72,7 +72,7 @@ const PLACE = /site|room|building|location|data.?cent|\bdc/i;
 
 /** People list under `survive` what the cluster has to survive, but that is what `purpose` says. */
 function purposeHint(written: unknown, path: DocumentPath): string | undefined {
-	if (shapeOf(path) !== 'requirements.survive') return undefined;
+	if (pathPatternOf(path) !== 'requirements.survive') return undefined;
 	const namesPlace = [written].flat().some(word => typeof word === 'string' && PLACE.test(word));
 	const purpose = namesPlace
 		? 'To survive the loss of a site, write `purpose: two-sites-ha` instead, or `two-sites` without HA.'

@@ -24,7 +24,7 @@ export type DesignDraft = {
 };
 
 /** Parses a design without throwing for its mistakes. A file that is not YAML gives a draft without a spec. */
-export function draftDesign(text: string, file: string): DesignDraft {
+export function parseDesignDraft(text: string, file: string): DesignDraft {
 	try {
 		const {document, problems} = withNamedStores(
 			withHostsAsServers(expandRanges(readYaml(text, file))),
@@ -50,7 +50,7 @@ export function draftDesign(text: string, file: string): DesignDraft {
 
 /** Parses a design and expands its ranges. Throws invalid input (exit code 65) if it is malformed. */
 export function specOf(text: string): DesignSpec {
-	const {spec, problems} = draftDesign(text, 'design.yaml');
+	const {spec, problems} = parseDesignDraft(text, 'design.yaml');
 	if (spec === null) {
 		throw invalidInput(problems);
 	}

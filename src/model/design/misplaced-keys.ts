@@ -6,7 +6,7 @@ import {isMapping} from '../../core/ranges.ts';
 import {valueAt} from '../../core/shape-problems.ts';
 import type {YamlDocument} from '../../core/yaml.ts';
 import {NAMED_STORE_KINDS} from './examples.ts';
-import {plainWord, rightWord} from './usual-words.ts';
+import {plainWord, findWordForSynonym} from './usual-words.ts';
 
 /** `place` matches the path of the mapping that holds the key, and `words` the key in lower case without dashes or underscores. */
 type Misplaced = readonly [
@@ -36,7 +36,7 @@ type Corrected = {readonly document: YamlDocument; readonly problems: readonly P
 export function withHostsAsServers(document: YamlDocument): Corrected {
 	const {hosts, ...rest} = isMapping(document.value) ? document.value : {};
 	const hasServers = Object.keys(rest).some(
-		key => (rightWord(key, ['servers']) ?? nearest(key, ['servers'])) !== undefined,
+		key => (findWordForSynonym(key, ['servers']) ?? nearest(key, ['servers'])) !== undefined,
 	);
 	const place = hosts === undefined || hasServers ? undefined : document.placeOf(['hosts'], 'key');
 	if (place === undefined) return {document, problems: []};

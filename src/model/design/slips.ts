@@ -10,7 +10,7 @@ import {isMapping, RANGE} from '../../core/ranges.ts';
 import {readYaml} from '../../core/yaml.ts';
 
 /** A possible typo, such as a switch that is defined as `swtich1` and used as `switch1`. */
-export type Slip = {
+export type Typo = {
 	/** The design's text with the correction. */
 	readonly corrected: string;
 	readonly problem: Problem;
@@ -32,7 +32,11 @@ const MISWRITTEN_RANGE =
 
 const WORD_CHARACTERS_MAX = 80;
 
-export function possibleSlips(source: string, file: string, problems: readonly Problem[]): Slip[] {
+export function findPossibleTypos(
+	source: string,
+	file: string,
+	problems: readonly Problem[],
+): Typo[] {
 	const lines = cleanPasted(source).split('\n');
 	const named = problems.flatMap(({code, word}) =>
 		code === 'unknown-name' ? (word?.split('.') ?? []) : [],
@@ -43,7 +47,7 @@ export function possibleSlips(source: string, file: string, problems: readonly P
 		{text, place}: Word,
 		meant: string,
 		problem: Problem,
-	): Omit<Slip, 'explainsMin'> => {
+	): Omit<Typo, 'explainsMin'> => {
 		const line = lines[place.line - 1] ?? '';
 		const start = place.column - 1;
 		const changed = line.slice(0, start) + line.slice(start).replace(text, () => meant);

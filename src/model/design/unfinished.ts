@@ -1,7 +1,7 @@
 /** Fills an unfinished design with placeholders, so that its wrong names are reported in the same run as its missing keys. */
 import type {DocumentPath} from '../../core/places.ts';
 import {isMapping} from '../../core/ranges.ts';
-import {bare} from '../../core/shape-mending.ts';
+import {withoutPrototypes} from '../../core/shape-mending.ts';
 import {pathOf, validWordsOf, valueAt} from '../../core/shape-problems.ts';
 import type {DesignSpec} from './design.types.ts';
 import {designSchema} from './schema/design.ts';
@@ -31,12 +31,12 @@ type Attempt = {readonly path: DocumentPath; readonly tried: number};
 
 /** Fills in placeholders until the schema accepts the design, or returns `undefined`. If none fits a key, the entry around it is replaced. */
 export function partialDesign(written: unknown): PartialDesign | undefined {
-	const document = bare(written);
+	const document = withoutPrototypes(written);
 	const attempts = new Map<string, Attempt>();
 	for (let round = 0; round < ROUNDS_MAX && isMapping(document); round += 1) {
 		const {data, error} = designSchema.safeParse(document);
 		if (error === undefined) {
-			return {spec: bare(data), filled: [...attempts.values()].map(({path}) => path)};
+			return {spec: withoutPrototypes(data), filled: [...attempts.values()].map(({path}) => path)};
 		}
 		const next = error.issues.map(issue => ({issue, ...nextAttempt(pathOf(issue), attempts)}));
 		for (const {issue, path, tried} of next) {
@@ -44,7 +44,7 @@ export function partialDesign(written: unknown): PartialDesign | undefined {
 			attempts.set(JSON.stringify(path), {path, tried: tried + 1});
 			const word =
 				tried === 1 && issue.code === 'invalid_value' ? validWordsOf(issue)[0] : undefined;
-			replaceAt(document, path, word ?? bare(PLACEHOLDERS[tried]));
+			replaceAt(document, path, word ?? withoutPrototypes(PLACEHOLDERS[tried]));
 		}
 	}
 	return undefined;

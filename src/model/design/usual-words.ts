@@ -79,7 +79,7 @@ const USUAL_WORDS: Readonly<Record<string, string>> = {
 export const plainWord = (word: string): string => word.toLowerCase().replaceAll(/[-_ ]/g, '');
 
 /** The valid word for which `word` is a usual synonym. */
-export const rightWord = (word: string, valid: readonly string[]): string | undefined =>
+export const findWordForSynonym = (word: string, valid: readonly string[]): string | undefined =>
 	Object.keys(USUAL_WORDS).find(
 		key => valid.includes(key) && USUAL_WORDS[key]?.split(' ').includes(plainWord(word)) === true,
 	);

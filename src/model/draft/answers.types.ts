@@ -227,7 +227,7 @@ const PLACE_QUESTIONS: Readonly<Partial<Record<Answers['where'], readonly string
 };
 
 /** Returns a question for each entry of `places` that a dialogue asks for. */
-export const placeQuestions = ({where = 'room', nodes = NODES.usual}: Partial<Answers>) =>
+export const placeQuestionsFor = ({where = 'room', nodes = NODES.usual}: Partial<Answers>) =>
 	(PLACE_QUESTIONS[where] ?? []).slice(0, nodes);
 
 export const PLACE_FORMS =

@@ -2,22 +2,22 @@
 import type {ArraySpec} from '../design/design.types.ts';
 import type {Notes} from './import-notes.ts';
 import {type Answers, GUEST_SIZE} from './answers.types.ts';
-import {controllersOf, hasArbiter, survivesSite} from './machines.ts';
+import {draftControllers, hasArbiter, survivesSite} from './machines.ts';
 import {hasTwoPaths} from './nics.ts';
 import {diskFor} from './sizes.ts';
-import type {Wiring} from './wiring.types.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
 /** Returns the name of the array in each room or site. */
 export const arrayNames = (answers: Answers): readonly [string, ...string[]] =>
 	survivesSite(answers) ? ['san-a', 'san-b'] : ['san'];
 
-export function withArrays(wiring: Wiring, answers: Answers, {questions}: Notes): Wiring {
+export function withArrays(wiring: DraftWiring, answers: Answers, {questions}: Notes): DraftWiring {
 	if (answers.storage !== 'san') {
 		return wiring;
 	}
 	const {nodes, guests = nodes, guestDisk} = {...GUEST_SIZE, ...answers};
 	const capacity = diskFor(guests, guestDisk);
-	const machines = controllersOf(answers);
+	const machines = draftControllers(answers);
 	const entries = Object.entries(wiring.servers);
 	const placeOf = (name: string) => machines.find(machine => machine.name === name)?.place;
 	const [, partner] = arrayNames(answers);
@@ -50,7 +50,7 @@ export function withArrays(wiring: Wiring, answers: Answers, {questions}: Notes)
 /** The sync link shares the storage network where that carries IP. The QDevice's server is the witness. */
 function mirrorTo(partner: string, answers: Answers): NonNullable<ArraySpec['mirror']> {
 	const lan = answers.network === 'single' ? 'eth0' : 'bond1';
-	const witnessOver = Object.fromEntries(controllersOf(answers).map(({name}) => [name, lan]));
+	const witnessOver = Object.fromEntries(draftControllers(answers).map(({name}) => [name, lan]));
 	const isBonded = answers.protocol === 'nfs' && answers.network !== 'single';
 	return {
 		with: partner,

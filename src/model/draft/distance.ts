@@ -1,10 +1,10 @@
 /** Where the sites are, and what the lines between and within them are made of. No delay is invented: what is not answered stays unknown. */
-import type {Route} from '../edit/routes.ts';
+import type {CableRoute} from '../edit/routes.ts';
 import {distanceKmOf} from '../network/places/distances.ts';
 import type {Answers} from './answers.types.ts';
 import type {Notes} from './import-notes.ts';
 import {type DraftMachine, isTunnelOnly, nodeNames} from './machines.ts';
-import type {Wiring} from './wiring.types.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
 /** The longest copper cable that Ethernet allows (IEEE 802.3). It adds a microsecond. */
 const BETWEEN_ROOMS = '100m';
@@ -29,7 +29,7 @@ const INTERNET = {
 } as const;
 
 /** Returns the route of a cable between the two rooms or sites. Between sites, their places give it. */
-export function trunkRoute({where, medium = 'ethernet'}: Answers): Route {
+export function trunkRoute({where, medium = 'ethernet'}: Answers): CableRoute {
 	if (where !== 'rooms') {
 		return {};
 	}
@@ -37,7 +37,7 @@ export function trunkRoute({where, medium = 'ethernet'}: Answers): Route {
 }
 
 /** Returns the route of a server's own cables. In one room, the last node is the one without an Ethernet cable. */
-export function plugRoute({name, kind}: DraftMachine, answers: Answers): Route {
+export function plugRoute({name, kind}: DraftMachine, answers: Answers): CableRoute {
 	const {where, medium = 'ethernet'} = answers;
 	const hasIt =
 		medium === 'usb' ? kind === 'node' : where === 'room' && name === nodeNames(answers).at(-1);
@@ -53,7 +53,7 @@ export function sitePlaces({places = []}: Partial<Answers>): readonly (string | 
 const siteWith = (place: string | null) => (place === null ? {} : {place});
 
 /** Gives the two sites their places, and asks for the distance between two rooms. */
-export function withPlaces(wiring: Wiring, answers: Answers, notes: Notes): Wiring {
+export function withPlaces(wiring: DraftWiring, answers: Answers, notes: Notes): DraftWiring {
 	if (answers.where === 'rooms') {
 		const text = `How long are the cables between the rooms? ${BETWEEN_ROOMS} is assumed.`;
 		notes.questions.push({weight: 1, text, path: ['cables', 'line1']});
@@ -65,7 +65,7 @@ export function withPlaces(wiring: Wiring, answers: Answers, notes: Notes): Wiri
 }
 
 /** Replaces the cable between two sites by a line from each into the internet, if that is what joins them. */
-export function withAccessLines(wiring: Wiring, answers: Answers, notes: Notes): Wiring {
+export function withAccessLines(wiring: DraftWiring, answers: Answers, notes: Notes): DraftWiring {
 	const {line = 'own'} = answers;
 	const {line1: trunk, ...cables} = wiring.cables ?? {};
 	if (line === 'own' || trunk === undefined) {
@@ -86,7 +86,7 @@ export function withAccessLines(wiring: Wiring, answers: Answers, notes: Notes):
 }
 
 /** Puts rented nodes into a site for each of their places. The last place holds for the remaining nodes. */
-export function withRentedSites(wiring: Wiring, answers: Answers): Wiring {
+export function withRentedSites(wiring: DraftWiring, answers: Answers): DraftWiring {
 	const places = sitePlaces(answers);
 	const distinct = [...new Set(places)];
 	const siteAt = (place: string | null = null): string => `site${distinct.indexOf(place) + 1}`;

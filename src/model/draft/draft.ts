@@ -5,15 +5,15 @@ import {createNotes, type Question} from './import-notes.ts';
 import {byWeight, writeDesign} from './write.ts';
 import {type Answers, flagOf} from './answers.types.ts';
 import {withGuestSize} from './guest-size.ts';
-import {guestsOf, nodeResources} from './guests.ts';
+import {draftGuests, nodeResources} from './guests.ts';
 import {isTunnelOnly, isUnmanaged, monitorBesideNodes, qdeviceHost} from './machines.ts';
-import {obstacleOf} from './obstacle.ts';
+import {findDraftObstacle} from './obstacle.ts';
 import {portUsesText} from './port-plan.ts';
 import {fastestPort} from './ports.ts';
 import {rentedPortsText, rentedWiring} from './rented.ts';
 import {platformProfile, requirementsOf} from './requirements.ts';
-import {storageOf} from './storage.ts';
-import {type JobLimits, trafficOf} from './traffic.ts';
+import {draftStorage} from './storage.ts';
+import {type JobLimits, draftTraffic} from './traffic.ts';
 import {nodeSizeQuestions, type Unanswered, unansweredIn} from './unanswered.ts';
 import {ownWiring} from './wiring.ts';
 
@@ -63,9 +63,9 @@ export function draftDesign(
 		answers,
 		notes,
 	);
-	const storage = storageOf(answers, {forStorage, forArbitersStorage}, notes);
+	const storage = draftStorage(answers, {forStorage, forArbitersStorage}, notes);
 	const traffic = withMigrationNetwork(
-		trafficOf(answers, jobLimits, notes),
+		draftTraffic(answers, jobLimits, notes),
 		answers,
 		forStorage[0],
 	);
@@ -91,7 +91,7 @@ export function draftDesign(
 			corosync: corosyncOf(links, host),
 			...storage.stack,
 		},
-		services: guestsOf(answers, storage.disk, access),
+		services: draftGuests(answers, storage.disk, access),
 		traffic,
 		requirements: {...requirementsOf(answers, hardware), ...profile},
 	};
@@ -106,7 +106,7 @@ export function draftDesign(
 		additions: host === null ? [] : [qdeviceText(answers, host)],
 		questions,
 		unanswered,
-		...obstacleOf(answers),
+		...findDraftObstacle(answers),
 	};
 }
 

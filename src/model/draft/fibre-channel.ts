@@ -1,17 +1,17 @@
 /** Two Fibre Channel fabrics, each with a switch in every place and a port in every node and controller. */
 import type {Answers} from './answers.types.ts';
 import {trunkRoute} from './distance.ts';
-import {machinesOf} from './machines.ts';
-import type {Wiring} from './wiring.types.ts';
+import {draftMachines} from './machines.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
 const RATE = '32Gbit';
 
-export function withFibreChannel(wiring: Wiring, answers: Answers): Wiring {
+export function withFibreChannel(wiring: DraftWiring, answers: Answers): DraftWiring {
 	if (answers.protocol !== 'fc') {
 		return wiring;
 	}
 	const {servers, switches = {}, cables = {}} = structuredClone(wiring);
-	const users = machinesOf(answers).filter(({kind}) => kind === 'node' || kind === 'controller');
+	const users = draftMachines(answers).filter(({kind}) => kind === 'node' || kind === 'controller');
 	for (const fabric of [1, 2]) {
 		const fabricSwitches = new Set<string>();
 		for (const {name} of users) {

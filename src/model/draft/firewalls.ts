@@ -3,9 +3,9 @@ import type {CableSpec, InterfaceSpec} from '../design/design.types.ts';
 import {EXAMPLES} from '../network/placeholders.ts';
 import type {Notes} from './import-notes.ts';
 import type {Answers} from './answers.types.ts';
-import {firewallsOf} from './machines.ts';
+import {draftFirewalls} from './machines.ts';
 import {SLOW_RATE} from './rates.ts';
-import type {Wiring} from './wiring.types.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
 /** The small switch at which a pair shares one line. */
 export const WAN_SWITCH = 'wan-switch';
@@ -21,8 +21,12 @@ const wanOn = (line: number, host: number): InterfaceSpec => ({
 export const sharesOneLine = ({firewall, uplinks}: Answers): boolean =>
 	firewall === 'pair' && uplinks === 'one';
 
-export function withUplinks(wiring: Wiring, answers: Answers, {questions}: Notes): Wiring {
-	const names = firewallsOf(answers).map(({name}) => name);
+export function withUplinks(
+	wiring: DraftWiring,
+	answers: Answers,
+	{questions}: Notes,
+): DraftWiring {
+	const names = draftFirewalls(answers).map(({name}) => name);
 	if (names.length === 0) {
 		return wiring;
 	}
@@ -59,9 +63,9 @@ export function withUplinks(wiring: Wiring, answers: Answers, {questions}: Notes
 
 /** It stands beside the first firewall. */
 function withWanSwitch(
-	{servers, switches, cables}: Wiring,
+	{servers, switches, cables}: DraftWiring,
 	firewalls: readonly string[],
-): Pick<Wiring, 'switches' | 'cables'> {
+): Pick<DraftWiring, 'switches' | 'cables'> {
 	const {site} = servers[firewalls[0] ?? ''] ?? {};
 	const toSwitch = firewalls.map((name): [string, CableSpec] => [
 		`${name}-wan`,
@@ -74,7 +78,7 @@ function withWanSwitch(
 }
 
 /** On one line users need an outside address that moves with the inside one. On two, a line can die with its link up. */
-function sharedAddresses(answers: Answers): Wiring['addresses'] {
+function sharedAddresses(answers: Answers): DraftWiring['addresses'] {
 	const shared = (address: string, over: string, track: string) => ({
 		kind: 'keepalived' as const,
 		address,

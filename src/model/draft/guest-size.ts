@@ -2,8 +2,8 @@
 import {ASSUMPTIONS, MONITOR_MEMORY_BYTES, zfsCacheBytes} from '../network/assumptions.ts';
 import {type Answers, GUEST_SIZE} from './answers.types.ts';
 import {mostRunning, nodeLoad} from './guests.ts';
-import {DISK_FILL_RATIO, gib} from './sizes.ts';
-import {OSDS_PER_NODE} from './storage.ts';
+import {DISK_FILL_RATIO, parseSizeGib} from './sizes.ts';
+import {DRAFT_OSDS_PER_NODE} from './storage.ts';
 
 const GIB = 2 ** 30;
 
@@ -21,11 +21,11 @@ export function withGuestSize(answers: Answers): Answers & typeof GUEST_SIZE {
 }
 
 const smaller = (usual: string, most: string | null): string =>
-	most !== null && gib(most) < gib(usual) ? most : usual;
+	most !== null && parseSizeGib(most) < parseSizeGib(usual) ? most : usual;
 
 /** The most memory that each guest may have, also after a failure. It is `null` if the nodes' is not given, or if no guest fits. */
 export function guestMemoryMax(answers: Answers): string | null {
-	const totalBytes = gib(answers.nodeMemory ?? '') * GIB;
+	const totalBytes = parseSizeGib(answers.nodeMemory ?? '') * GIB;
 	const running = mostRunning(answers);
 	const sizes = reservedBytes(answers, totalBytes).map(reserved =>
 		roundedDown((totalBytes - reserved) / GIB / running),
@@ -45,15 +45,17 @@ function reservedBytes(
 	}
 	const typicalHost = host.typical + MONITOR_MEMORY_BYTES.typical;
 	const highest = Math.max(
-		host.range[1] + MONITOR_MEMORY_BYTES.highest + OSDS_PER_NODE * osd.typical,
-		typicalHost + OSDS_PER_NODE * osd.range[1],
+		host.range[1] + MONITOR_MEMORY_BYTES.highest + DRAFT_OSDS_PER_NODE * osd.typical,
+		typicalHost + DRAFT_OSDS_PER_NODE * osd.range[1],
 	);
-	return [highest, typicalHost + OSDS_PER_NODE * osd.typical];
+	return [highest, typicalHost + DRAFT_OSDS_PER_NODE * osd.typical];
 }
 
 function guestDiskMax(answers: Answers): string | null {
 	const {disks} = nodeLoad(answers);
-	return disks === 0 ? null : roundedDown((gib(answers.nodeDisk ?? '') * DISK_FILL_RATIO) / disks);
+	return disks === 0
+		? null
+		: roundedDown((parseSizeGib(answers.nodeDisk ?? '') * DISK_FILL_RATIO) / disks);
 }
 
 function roundedDown(sizeGib: number): string | null {

@@ -3,9 +3,9 @@ import {groupBy} from '../../core/group-by.ts';
 import type {DesignSpec} from '../design/design.types.ts';
 import {type Answers, GUEST_SIZE} from './answers.types.ts';
 import {isHa, isStretched, survivesSite} from './machines.ts';
-import {diskFor, gib, roundUp} from './sizes.ts';
-import {OSDS_PER_NODE} from './storage.ts';
-import type {Wiring} from './wiring.types.ts';
+import {diskFor, parseSizeGib, roundUp} from './sizes.ts';
+import {DRAFT_OSDS_PER_NODE} from './storage.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
 type Resources = NonNullable<DesignSpec['servers'][string]['resources']>;
 
@@ -21,10 +21,10 @@ const REPLICA_NODES_MIN = 2;
 /** The numbers of a guest's node and of the node with its replica, from 0. */
 type Placement = {readonly node: number; readonly replica: number};
 
-export function guestsOf(
+export function draftGuests(
 	answers: Answers,
 	disk: string | null,
-	access: Wiring['access'],
+	access: DraftWiring['access'],
 ): DesignSpec['services'] {
 	const {nodes, guests = nodes, guestCores, guestMemory, guestDisk} = {...GUEST_SIZE, ...answers};
 	const replicated = answers.storage === 'zfs' ? replicaPlacements(answers) : [];
@@ -72,7 +72,7 @@ function replicaPlacements(
 function replicaNodeCount(answers: Answers): number {
 	const {nodes, guests = nodes, nodeMemory} = answers;
 	const guestsPerNode = Math.ceil(guests / nodes);
-	const availableGib = nodeMemory === undefined ? Infinity : gib(nodeMemory);
+	const availableGib = nodeMemory === undefined ? Infinity : parseSizeGib(nodeMemory);
 	let count = REPLICA_NODES_MIN;
 	while (
 		count < nodes &&
@@ -107,14 +107,14 @@ function mostReplicatedDisks(answers: Answers): number {
 
 function memoryGibFor(answers: Answers, hosted: number): number {
 	const {storage, guestMemory} = {...GUEST_SIZE, ...answers};
-	const osds = storage === 'ceph' ? OSDS_PER_NODE : 0;
-	const neededGib = hosted * gib(guestMemory) + HOST_GIB + osds * OSD_GIB;
+	const osds = storage === 'ceph' ? DRAFT_OSDS_PER_NODE : 0;
+	const neededGib = hosted * parseSizeGib(guestMemory) + HOST_GIB + osds * OSD_GIB;
 	return neededGib + (storage === 'zfs' ? Math.min(ZFS_CACHE_GIB_MAX, neededGib / 8) : 0);
 }
 
 /** How many copies of each guest a node needs room for. Without a spare node, a lost OSD is rebuilt on the other OSDs of its node. */
 const copiesPerNode = (copies: number, nodes: number): number =>
-	nodes > copies ? copies / (nodes - 1) : OSDS_PER_NODE / (OSDS_PER_NODE - 1);
+	nodes > copies ? copies / (nodes - 1) : DRAFT_OSDS_PER_NODE / (DRAFT_OSDS_PER_NODE - 1);
 
 const nodesLeft = (answers: Answers): number =>
 	survivesSite(answers) ? Math.floor(answers.nodes / 2) : answers.nodes - 1;
@@ -150,7 +150,7 @@ export function mostRunning(answers: Answers): number {
 export function nodeResources(answers: Answers): Resources {
 	const {storage, guestCores, guestDisk} = {...GUEST_SIZE, ...answers};
 	const {hosted, disks} = nodeLoad(answers);
-	const osds = storage === 'ceph' ? OSDS_PER_NODE : 0;
+	const osds = storage === 'ceph' ? DRAFT_OSDS_PER_NODE : 0;
 	const disk = answers.nodeDisk ?? (disks > 0 ? diskFor(disks, guestDisk) : undefined);
 	return {
 		cpuCores:

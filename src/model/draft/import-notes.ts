@@ -95,17 +95,17 @@ function add({findings}: Notes, finding: Inconsistency): void {
 
 const FINDINGS_MAX = 1000;
 
-export const serious: Report = (notes, text, from = null) =>
+export const noteSerious: Report = (notes, text, from = null) =>
 	add(notes, {severity: 'serious', text, from});
 
-export const broken: Report = (notes, text, from = null) =>
+export const noteBroken: Report = (notes, text, from = null) =>
 	add(notes, {severity: 'serious', kind: 'broken', text, from});
 
-export const minor: Report = (notes, text, from = null) =>
+export const noteMinor: Report = (notes, text, from = null) =>
 	add(notes, {severity: 'minor', text, from});
 
 /** Records a setting that the design leaves out. Omit the scope only if the setting cannot make the cluster better. */
-export function dropped(
+export function noteDropped(
 	notes: Notes,
 	text: string,
 	{from = null, ...scope}: Scope & {readonly from?: Origin | null | undefined} = {},
@@ -114,4 +114,4 @@ export function dropped(
 }
 
 /** Formats an origin as `pve1.txt:213`, which editors can follow. */
-export const placeText = ({file, line}: Origin): string => `${file}:${String(line)}`;
+export const formatOrigin = ({file, line}: Origin): string => `${file}:${String(line)}`;

@@ -74,7 +74,7 @@ export const hasArbiterBrick = (answers: Answers): boolean =>
 	hasArbiter(answers) &&
 	(answers.nodes === 2 || survivesSite(answers));
 
-export function machinesOf(answers: Answers): readonly DraftMachine[] {
+export function draftMachines(answers: Answers): readonly DraftMachine[] {
 	const nodes = nodeNames(answers).map((name, index) =>
 		machine(
 			{name, kind: 'node', host: 11 + index},
@@ -94,7 +94,7 @@ export function machinesOf(answers: Answers): readonly DraftMachine[] {
 	return [
 		...nodes,
 		...(hasArbiter(answers) ? [arbiter] : []),
-		...controllersOf(answers),
+		...draftControllers(answers),
 		...(answers.backupEvery === undefined
 			? []
 			: [
@@ -103,7 +103,7 @@ export function machinesOf(answers: Answers): readonly DraftMachine[] {
 						{usesStorageNetwork: monitorBesideNodes(answers) === 'backup'},
 					),
 				]),
-		...firewallsOf(answers),
+		...draftFirewalls(answers),
 	];
 }
 
@@ -115,7 +115,7 @@ function machine(
 }
 
 /** A hoster's storage box shows as one server. Where a place may fail, each has an array. */
-export function controllersOf(answers: Answers): readonly DraftMachine[] {
+export function draftControllers(answers: Answers): readonly DraftMachine[] {
 	const {storage, where, controllers} = answers;
 	const perArray = where === 'rented' || controllers === 'one' ? 1 : 2;
 	const count = storage === 'san' ? perArray * (survivesSite(answers) ? 2 : 1) : 0;
@@ -127,7 +127,7 @@ export function controllersOf(answers: Answers): readonly DraftMachine[] {
 	);
 }
 
-export function firewallsOf({firewall = 'none'}: Answers): readonly DraftMachine[] {
+export function draftFirewalls({firewall = 'none'}: Answers): readonly DraftMachine[] {
 	if (firewall !== 'pair') {
 		return firewall === 'one' ? [machine({name: 'fw1', kind: 'firewall', host: 1})] : [];
 	}
@@ -136,7 +136,7 @@ export function firewallsOf({firewall = 'none'}: Answers): readonly DraftMachine
 	);
 }
 
-export const roleOf = ({name, kind}: DraftMachine, answers: Answers) =>
+export const draftRoleOf = ({name, kind}: DraftMachine, answers: Answers) =>
 	ROLES[name === qdeviceHost(answers) ? 'arbiter' : kind];
 
 const ROLES = {

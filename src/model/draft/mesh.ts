@@ -1,9 +1,9 @@
 /** Ceph on a direct cable from each node to every other. FRR routes around a failed cable, as in the gallery's `routed-mesh-ceph`. */
 import {type Answers, hasOneSwitch, NODES} from './answers.types.ts';
-import {machinesOf} from './machines.ts';
+import {draftMachines} from './machines.ts';
 import {portPlanOf} from './port-plan.ts';
 import {bpsOf} from './ports.ts';
-import type {Wiring} from './wiring.types.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
 /** Ceph needs three nodes. Five take four fast ports each, which is chosen as the most that is cheaper than a switch. */
 export const MESH_NODES = {min: 3, max: 5} as const;
@@ -16,11 +16,11 @@ export const impliedBy = ({network}: Partial<Answers>): Partial<Answers> =>
 export const meshPortsMin = (answers: Partial<Answers>): number =>
 	(answers.nodes ?? NODES.usual) - 1 + (hasOneSwitch(answers) ? 1 : 2);
 
-export function withMesh(wiring: Wiring, answers: Answers): Wiring {
+export function withMesh(wiring: DraftWiring, answers: Answers): DraftWiring {
 	if (answers.network !== 'mesh') {
 		return wiring;
 	}
-	const nodes = machinesOf(answers).filter(({kind}) => kind === 'node');
+	const nodes = draftMachines(answers).filter(({kind}) => kind === 'node');
 	const {storage: nics} = portPlanOf(answers);
 	const cables = {...wiring.cables};
 	for (const [index, {name}] of nodes.entries()) {

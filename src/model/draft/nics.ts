@@ -13,7 +13,7 @@ import {
 	isUnmanaged,
 	survivesSite,
 } from './machines.ts';
-import {type Nic, type PortPlan, portPlanOf} from './port-plan.ts';
+import {type PlannedNic, type PortPlan, portPlanOf} from './port-plan.ts';
 import {fastRate, SLOW_RATE} from './rates.ts';
 
 type Plug = {
@@ -75,7 +75,7 @@ function sharedStorageNets(answers: Answers): readonly number[] {
 
 const onBond = (tag: number): string => `bond1.${tag}`;
 
-export function nicsOf(machine: DraftMachine, answers: Answers): Nics {
+export function draftNics(machine: DraftMachine, answers: Answers): Nics {
 	const plan = machine.kind === 'node' ? portPlanOf(answers) : otherServersPorts(machine, answers);
 	const groups = [
 		corosyncNics(machine, plan.corosync),
@@ -113,7 +113,10 @@ function otherServersPorts(machine: DraftMachine, answers: Answers): PortPlan {
 }
 
 /** One firewall of a pair may be lost with a switch. */
-function lanPorts({kind, usesStorageNetwork}: DraftMachine, answers: Answers): readonly Nic[] {
+function lanPorts(
+	{kind, usesStorageNetwork}: DraftMachine,
+	answers: Answers,
+): readonly PlannedNic[] {
 	if (hasOneSwitch(answers)) {
 		const carriesStorage = usesStorageNetwork && !hasStorageSubnet(answers);
 		const isFast = carriesStorage || answers.rate !== undefined;
@@ -125,7 +128,7 @@ function lanPorts({kind, usesStorageNetwork}: DraftMachine, answers: Answers): r
 	return atRate(answers.firewall === 'pair' ? ['eth0'] : ['eth4', 'eth5'], SLOW_RATE);
 }
 
-const atRate = (names: readonly string[], rate: string): readonly Nic[] =>
+const atRate = (names: readonly string[], rate: string): readonly PlannedNic[] =>
 	names.map(name => ({name, rate}));
 
 const addressIn = (net: number, {host}: DraftMachine): InterfaceSpec => ({
@@ -134,7 +137,7 @@ const addressIn = (net: number, {host}: DraftMachine): InterfaceSpec => ({
 
 /** Cables one NIC to the switch `side`, or a pair to both. */
 function plugsOf(
-	nics: readonly Nic[],
+	nics: readonly PlannedNic[],
 	{use, side}: Pick<Plug, 'use' | 'side'>,
 	vlansAt: (index: number) => NonNullable<CableSpec['vlans']>,
 ): readonly Plug[] {
@@ -148,7 +151,7 @@ function plugsOf(
 /** Gives each NIC a network of its own, from `firstNet` on. A lone one is on the second switch, because bonds send over the first. */
 function separateNics(
 	machine: DraftMachine,
-	nics: readonly Nic[],
+	nics: readonly PlannedNic[],
 	{use, firstNet}: {readonly use: string; readonly firstNet: number},
 ): Nics {
 	return {
@@ -159,10 +162,10 @@ function separateNics(
 	};
 }
 
-const corosyncNics = (machine: DraftMachine, nics: readonly Nic[]): Nics =>
+const corosyncNics = (machine: DraftMachine, nics: readonly PlannedNic[]): Nics =>
 	separateNics(machine, nics, {use: 'ring', firstNet: NETS.corosync});
 
-function storageNics(machine: DraftMachine, nics: readonly Nic[], answers: Answers): Nics {
+function storageNics(machine: DraftMachine, nics: readonly PlannedNic[], answers: Answers): Nics {
 	if (answers.network === 'mesh') {
 		return {interfaces: bare(nics), plugs: []};
 	}
@@ -176,10 +179,10 @@ function storageNics(machine: DraftMachine, nics: readonly Nic[], answers: Answe
 	};
 }
 
-const bare = (nics: readonly Nic[]): Nics['interfaces'] =>
+const bare = (nics: readonly PlannedNic[]): Nics['interfaces'] =>
 	Object.fromEntries(nics.map(({name}) => [name, {}]));
 
-function lanNics(machine: DraftMachine, nics: readonly Nic[], answers: Answers): Nics {
+function lanNics(machine: DraftMachine, nics: readonly PlannedNic[], answers: Answers): Nics {
 	const isNode = machine.kind === 'node';
 	const isBonded = nics.length > 1;
 	const lower = isBonded ? 'bond1' : nics[0]?.name;
@@ -212,7 +215,7 @@ function managementOf({kind, host, place}: DraftMachine, answers: Answers): Inte
 }
 
 /** Active-backup needs nothing of the switches. LACP over two of them needs MLAG, and ports of one speed. */
-function bondOf(nics: readonly Nic[], {network}: Answers): InterfaceSpec {
+function bondOf(nics: readonly PlannedNic[], {network}: Answers): InterfaceSpec {
 	const ports = nics.map(({name}) => name);
 	if (nics[0]?.rate !== nics[1]?.rate) {
 		return {kind: 'bond', ports, mode: 'active-backup', extraLines: [`bond-primary ${ports[0]}`]};

@@ -2,7 +2,7 @@
 import {type Answers, canTie} from './answers.types.ts';
 import {sharesOneLine} from './firewalls.ts';
 import {
-	controllersOf,
+	draftControllers,
 	hasArbiter,
 	hasArbiterBrick,
 	isHa,
@@ -118,14 +118,14 @@ const OBSTACLES: readonly Obstacle[] = [
 		applies: answers =>
 			answers.purpose === 'company-ha' &&
 			answers.where !== 'rented' &&
-			controllersOf(answers).length === 1,
+			draftControllers(answers).length === 1,
 		cause: 'An array with one controller stops all guests when it fails or is updated',
 		wayOut: 'take `--controllers two`',
 	},
 ];
 
 /** Returns the sentence with the way out, and the cause alone for those who have no command line. Both are `null` without an obstacle. */
-export function obstacleOf(answers: Answers): {
+export function findDraftObstacle(answers: Answers): {
 	readonly obstacle: string | null;
 	readonly obstacleCause: string | null;
 } {

@@ -10,10 +10,10 @@ import {hasHomeHardware, hasNetworkStorage, isTunnelOnly} from './machines.ts';
 import {bpsOf, readPorts} from './ports.ts';
 import {guestRate, meshRate, SLOW_RATE} from './rates.ts';
 
-export type Nic = {readonly name: string; readonly rate: string};
+export type PlannedNic = {readonly name: string; readonly rate: string};
 
 export type PortPlan = Readonly<
-	Record<'corosync' | 'storage' | 'guests' | 'spare', readonly Nic[]>
+	Record<'corosync' | 'storage' | 'guests' | 'spare', readonly PlannedNic[]>
 >;
 
 /** From this speed, storage and guests share ports so that slower ones are left for corosync. This is chosen, not measured. */
@@ -41,26 +41,27 @@ function givenPorts(answers: Answers, switches: number): PortPlan {
 	const hasStoragePorts =
 		free > 0 && hasNetworkStorage(answers) && hasPortsForStorage(nics, switches);
 	const corosync = nics.splice(0, Math.min(switches, free - (hasStoragePorts ? switches : 0)));
-	const takeFastest = (wanted: number): readonly Nic[] =>
+	const takeFastest = (wanted: number): readonly PlannedNic[] =>
 		nics.splice(Math.max(0, nics.length - wanted)).toSorted(fastestFirst);
 	const storage = hasStoragePorts ? takeFastest(Math.min(2, nics.length - switches)) : [];
 	return {corosync, storage, guests: takeFastest(2), spare: nics};
 }
 
 /** Where the ports suffice for either storage or corosync, storage gets them, unless they are the slow ones beside fast ones. */
-function hasPortsForStorage(slowestFirst: readonly Nic[], switches: number): boolean {
+function hasPortsForStorage(slowestFirst: readonly PlannedNic[], switches: number): boolean {
 	const free = slowestFirst.length - switches;
 	const [slowBps, fastBps] = [bpsAt(slowestFirst, 0), bpsAt(slowestFirst, -switches)];
 	return free === switches ? fastBps === slowBps || fastBps < SHARED_BPS_MIN : free > switches;
 }
 
-const bpsAt = (nics: readonly Nic[], index: number): number => bpsOf(nics.at(index)?.rate ?? '');
+const bpsAt = (nics: readonly PlannedNic[], index: number): number =>
+	bpsOf(nics.at(index)?.rate ?? '');
 
-const fastestFirst = (a: Nic, b: Nic): number => bpsOf(b.rate) - bpsOf(a.rate);
+const fastestFirst = (a: PlannedNic, b: PlannedNic): number => bpsOf(b.rate) - bpsOf(a.rate);
 
 /** What a company orders for two switches: a pair of ports for each use. They have two speeds, so that one model of switch fits. */
 function serverPorts(answers: Answers): PortPlan {
-	const pair = (first: number, rate: string): readonly Nic[] =>
+	const pair = (first: number, rate: string): readonly PlannedNic[] =>
 		[first, first + 1].map(number => ({name: `eth${number}`, rate}));
 	return {
 		corosync: pair(0, SLOW_RATE),
@@ -105,7 +106,7 @@ export function portUsesText(answers: Answers): string {
 		.join('; ');
 }
 
-export const speedsText = (nics: readonly Pick<Nic, 'rate'>[]): string =>
+export const speedsText = (nics: readonly Pick<PlannedNic, 'rate'>[]): string =>
 	joined(
 		[...groupBy(nics, ({rate}) => bpsOf(rate))].map(
 			([bps, {length}]) => `${length} × ${formatRateBps(bps)}`,

@@ -1,12 +1,12 @@
 /** UPSs in each place. What exists twice has one supply on each side's UPS; everything else has a supply on both. */
 import type {Notes} from './import-notes.ts';
 import type {Answers} from './answers.types.ts';
-import {machinesOf} from './machines.ts';
-import type {Wiring} from './wiring.types.ts';
+import {draftMachines} from './machines.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
 type Device = {readonly site?: string | undefined};
 
-export function withPower(wiring: Wiring, answers: Answers, {questions}: Notes): Wiring {
+export function withPower(wiring: DraftWiring, answers: Answers, {questions}: Notes): DraftWiring {
 	const {power = 'none'} = answers;
 	if (power === 'none') {
 		return wiring;
@@ -42,8 +42,8 @@ export function withPower(wiring: Wiring, answers: Answers, {questions}: Notes):
 }
 
 /** Returns which of the two feeds each device with one power supply is on. */
-function sidesOf({switches = {}}: Wiring, answers: Answers): ReadonlyMap<string, number> {
-	const machines = machinesOf(answers).filter(
+function sidesOf({switches = {}}: DraftWiring, answers: Answers): ReadonlyMap<string, number> {
+	const machines = draftMachines(answers).filter(
 		({kind}) => kind === 'arbiter' || (kind === 'firewall' && answers.firewall === 'pair'),
 	);
 	const paired = Object.keys(switches).filter(

@@ -5,7 +5,7 @@ import {sitePlaces} from './distance.ts';
 import {hosterOf} from './hosters.ts';
 import type {Notes} from './import-notes.ts';
 import {isHa} from './machines.ts';
-import type {Wiring} from './wiring.types.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
 /** With HA, guests have a public subnet in the private network where the hoster sells one. Its addresses work on every node. */
 export const hasPublicSubnet = (answers: Answers): boolean =>
@@ -15,7 +15,7 @@ export const hasPublicSubnet = (answers: Answers): boolean =>
 export const spansScalewayZones = (answers: Answers): boolean =>
 	answers.hoster === 'scaleway' && new Set(sitePlaces(answers)).size > 1;
 
-export function guestAccess(answers: Answers, {questions}: Notes): Wiring['access'] {
+export function guestAccess(answers: Answers, {questions}: Notes): DraftWiring['access'] {
 	const ask = (text: string): void => {
 		questions.push({weight: 2, text, path: ['services']});
 	};

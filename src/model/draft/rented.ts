@@ -11,17 +11,17 @@ import {
 	type DraftMachine,
 	hasNetworkStorage,
 	isTunnelOnly,
-	machinesOf,
-	roleOf,
+	draftMachines,
+	draftRoleOf,
 } from './machines.ts';
 import {speedsText} from './port-plan.ts';
 import {readPorts} from './ports.ts';
 import {SLOW_RATE} from './rates.ts';
 import {guestAccess, hasPublicSubnet} from './rented-guests.ts';
 import {TUNNEL, tunnelOver, withTunnel} from './tunnel.ts';
-import type {Wiring} from './wiring.types.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
-export function rentedWiring(answers: Answers, notes: Notes): Wiring {
+export function rentedWiring(answers: Answers, notes: Notes): DraftWiring {
 	const hoster = hosterOf(answers);
 	const hasPrivate = !isTunnelOnly(answers);
 	const port = hasPublicSubnet(answers) ? 'vmbr1' : privatePort(hoster);
@@ -33,11 +33,11 @@ export function rentedWiring(answers: Answers, notes: Notes): Wiring {
 			path: ['servers'],
 		},
 	);
-	const machines = machinesOf(answers);
+	const machines = draftMachines(answers);
 	const servers = Object.fromEntries(
 		machines.map(machine => [
 			machine.name,
-			{...roleOf(machine, answers), interfaces: interfacesOf(machine, answers)},
+			{...draftRoleOf(machine, answers), interfaces: interfacesOf(machine, answers)},
 		]),
 	);
 	const uplinks = Object.fromEntries(
@@ -92,7 +92,7 @@ const publicNic = (answers: Answers): string => (hosterOf(answers).sharesNic ? '
 function interfacesOf(
 	machine: DraftMachine,
 	answers: Answers,
-): Wiring['servers'][string]['interfaces'] {
+): DraftWiring['servers'][string]['interfaces'] {
 	const {kind, host} = machine;
 	const hoster = hosterOf(answers);
 	const {vlan, prefixLength} = hoster;
@@ -113,7 +113,7 @@ function interfacesOf(
 	};
 }
 
-function uplinksOf(machine: DraftMachine, answers: Answers): NonNullable<Wiring['uplinks']> {
+function uplinksOf(machine: DraftMachine, answers: Answers): NonNullable<DraftWiring['uplinks']> {
 	const {name, kind, usesStorageNetwork} = machine;
 	const hoster = hosterOf(answers);
 	const hasRate = isPrivate(machine) && (usesStorageNetwork || answers.rate !== undefined);

@@ -4,11 +4,14 @@ import {type Answers, hasOneSwitch} from './answers.types.ts';
 import {sharesOneLine, WAN_SWITCH} from './firewalls.ts';
 import type {Notes} from './import-notes.ts';
 import {isHa, survivesSite} from './machines.ts';
-import type {Wiring} from './wiring.types.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
 type Requirements = NonNullable<DesignSpec['requirements']>;
 
-export function requirementsOf(answers: Answers, hardware: Pick<Wiring, 'power'>): Requirements {
+export function requirementsOf(
+	answers: Answers,
+	hardware: Pick<DraftWiring, 'power'>,
+): Requirements {
 	const accept = acceptedBy(answers, hardware);
 	return {...purposeOf(answers), ...(Object.keys(accept).length > 0 && {accept})};
 }
@@ -34,7 +37,10 @@ function purposeOf(answers: Answers): Requirements {
 	return {purpose: isHa(answers) ? 'two-sites-ha' : 'two-sites'};
 }
 
-function acceptedBy(answers: Answers, {power = {}}: Pick<Wiring, 'power'>): Record<string, string> {
+function acceptedBy(
+	answers: Answers,
+	{power = {}}: Pick<DraftWiring, 'power'>,
+): Record<string, string> {
 	const {firewall} = answers;
 	const [oneFirewall, oneLine] = ['We chose one firewall.', 'We chose one line to the internet.'];
 	const feeds = answers.power === 'one' && !survivesSite(answers) ? Object.keys(power) : [];

@@ -4,13 +4,13 @@ import type {Notes} from './import-notes.ts';
 import type {Answers} from './answers.types.ts';
 import {arrayNames} from './arrays.ts';
 import {
-	controllersOf,
+	draftControllers,
 	hasArbiterBrick,
 	monitorBesideNodes,
 	isStretched,
 	nodeNames,
 } from './machines.ts';
-import type {Wiring} from './wiring.types.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
 type Storage = {
 	readonly stack: Partial<DesignSpec['stack']>;
@@ -18,11 +18,11 @@ type Storage = {
 	readonly disk: string | null;
 };
 
-export const OSDS_PER_NODE = 2;
+export const DRAFT_OSDS_PER_NODE = 2;
 
-export function storageOf(
+export function draftStorage(
 	answers: Answers,
-	{forStorage: paths, forArbitersStorage}: Pick<Wiring, 'forStorage' | 'forArbitersStorage'>,
+	{forStorage: paths, forArbitersStorage}: Pick<DraftWiring, 'forStorage' | 'forArbitersStorage'>,
 	{questions}: Notes,
 ): Storage {
 	const names = [...nodeNames(answers)];
@@ -38,7 +38,7 @@ export function storageOf(
 			// An even number of monitors survives no more failures than one less.
 			const voters = [names, monitorBesideNodes(answers) ?? []].flat();
 			const monitors = voters.slice(0, voters.length >= 5 ? 5 : 3);
-			const osds = Object.fromEntries(names.map(name => [name, OSDS_PER_NODE]));
+			const osds = Object.fromEntries(names.map(name => [name, DRAFT_OSDS_PER_NODE]));
 			const stretch = isStretched(answers) && {
 				monitors: [...here.slice(0, 2), ...there.slice(0, 2), 'arbiter'],
 				tiebreaker_mon: 'arbiter',
@@ -66,7 +66,7 @@ export function storageOf(
 	}
 }
 
-function onArray(answers: Answers, paths: Wiring['forStorage']): Storage {
+function onArray(answers: Answers, paths: DraftWiring['forStorage']): Storage {
 	const {protocol = 'iscsi'} = answers;
 	const [target] = arrayNames(answers);
 	const [names, [first]] = [[...nodeNames(answers)], paths];
@@ -76,7 +76,7 @@ function onArray(answers: Answers, paths: Wiring['forStorage']): Storage {
 			disk: 'nfs:disks',
 		};
 	}
-	const hasSeveralPaths = paths.length > 1 || controllersOf(answers).length > 1;
+	const hasSeveralPaths = paths.length > 1 || draftControllers(answers).length > 1;
 	const disks = {
 		target,
 		initiators: names,

@@ -2,7 +2,7 @@
 import {joined} from '../../core/text.ts';
 import {parseLimitBps} from '../../core/units.ts';
 import type {DesignSpec} from '../design/design.types.ts';
-import {LIMIT_FIELDS, type LimitedKind, limitText} from '../workload/traffic/limit-text.ts';
+import {LIMIT_FIELDS, type LimitedKind, formatRateLimit} from '../workload/traffic/limit-text.ts';
 import type {Answers} from './answers.types.ts';
 import type {Notes} from './import-notes.ts';
 
@@ -13,7 +13,7 @@ export type JobLimits = {
 	readonly backup?: string | undefined;
 };
 
-export function trafficOf(
+export function draftTraffic(
 	{backupEvery, migrationLimit}: Answers,
 	{migration, replication, backup}: JobLimits,
 	{questions}: Notes,
@@ -40,4 +40,6 @@ export function trafficOf(
 const assumed = (kind: LimitedKind, rate: string | undefined): readonly string[] =>
 	rate === undefined
 		? []
-		: [`${limitText(kind, parseLimitBps(rate) ?? 0)} (${rate}) for ${LIMIT_FIELDS[kind].what}`];
+		: [
+				`${formatRateLimit(kind, parseLimitBps(rate) ?? 0)} (${rate}) for ${LIMIT_FIELDS[kind].what}`,
+			];

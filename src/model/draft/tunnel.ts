@@ -1,9 +1,9 @@
 /** The tunnel between the nodes of a draft. */
 import type {DesignSpec} from '../design/design.types.ts';
-import {kindOf} from '../overlays/index.ts';
+import {overlayKindOf} from '../overlays/index.ts';
 import type {Answers} from './answers.types.ts';
-import {isTunnelOnly, machinesOf} from './machines.ts';
-import type {Wiring} from './wiring.types.ts';
+import {isTunnelOnly, draftMachines} from './machines.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
 export const DEFAULT_TUNNEL = 'wireguard';
 
@@ -17,7 +17,7 @@ const MTU_BYTES = 1400;
 /** Returns the nodes' tunnel over their interface `underlay`. An arbiter with a monitor or a brick joins if it has no other way to them. */
 export function tunnelOver(underlay: string, answers: Answers): OverlaySpec {
 	const {vpn: kind = DEFAULT_TUNNEL} = answers;
-	const machines = machinesOf(answers).filter(
+	const machines = draftMachines(answers).filter(
 		machine => machine.kind === 'node' || (machine.usesStorageNetwork && isTunnelOnly(answers)),
 	);
 	const members = machines.map(({name}) => name);
@@ -37,7 +37,9 @@ export function tunnelOver(underlay: string, answers: Answers): OverlaySpec {
 		...(answers.vpn !== undefined && {mtu: MTU_BYTES}),
 	};
 	// The timers are those that advice would give a tunnel of this kind.
-	const missing = (kindOf(tunnel).betterSettings ?? []).filter(({isMissing}) => isMissing(tunnel));
+	const missing = (overlayKindOf(tunnel).betterSettings ?? []).filter(({isMissing}) =>
+		isMissing(tunnel),
+	);
 	return missing.reduce((before, {keys}) => ({...before, ...structuredClone(keys)}), tunnel);
 }
 
@@ -46,10 +48,10 @@ export function tunnelOver(underlay: string, answers: Answers): OverlaySpec {
  * the tunnel's daemons and an OpenVPN server.
  */
 export function withTunnel(
-	wiring: Wiring,
+	wiring: DraftWiring,
 	answers: Answers,
 	{underlay, beside}: {readonly underlay: string; readonly beside: string},
-): Wiring {
+): DraftWiring {
 	if (answers.vpn === undefined) {
 		return wiring;
 	}

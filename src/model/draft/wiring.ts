@@ -9,20 +9,20 @@ import {withFibreChannel} from './fibre-channel.ts';
 import {withUplinks} from './firewalls.ts';
 import {
 	type DraftMachine,
-	firewallsOf,
+	draftFirewalls,
 	hasHomeHardware,
 	isTunnelOnly,
 	isUnmanaged,
-	machinesOf,
-	roleOf,
+	draftMachines,
+	draftRoleOf,
 } from './machines.ts';
 import {withMesh} from './mesh.ts';
-import {backupsStorageInterface, nicsOf, storageInterfaces} from './nics.ts';
+import {backupsStorageInterface, draftNics, storageInterfaces} from './nics.ts';
 import {portPlanOf} from './port-plan.ts';
 import {withPower} from './power.ts';
 import {fastRate, guestRate} from './rates.ts';
 import {withTunnel} from './tunnel.ts';
-import type {Wiring} from './wiring.types.ts';
+import type {DraftWiring} from './wiring.types.ts';
 import {withWitness} from './witness.ts';
 
 type Cables = NonNullable<DesignSpec['cables']>;
@@ -33,15 +33,16 @@ type Place = {readonly site?: string; readonly switches: readonly string[]};
 /** The arbiter is connected last, when the network that it joins is complete. */
 const UNCONNECTED = {interfaces: {}, plugs: []};
 
-export function ownWiring(answers: Answers, notes: Notes): Wiring {
+export function ownWiring(answers: Answers, notes: Notes): DraftWiring {
 	const places = placesOf(answers);
 	const isSingle = hasOneSwitch(answers);
-	const servers: Wiring['servers'] = {};
+	const servers: DraftWiring['servers'] = {};
 	const cables: Cables = {};
-	for (const machine of machinesOf(answers)) {
+	for (const machine of draftMachines(answers)) {
 		const {switches, ...site} = placeOf(machine, places);
-		const {interfaces, plugs} = machine.kind === 'arbiter' ? UNCONNECTED : nicsOf(machine, answers);
-		servers[machine.name] = {...roleOf(machine, answers), ...site, interfaces};
+		const {interfaces, plugs} =
+			machine.kind === 'arbiter' ? UNCONNECTED : draftNics(machine, answers);
+		servers[machine.name] = {...draftRoleOf(machine, answers), ...site, interfaces};
 		for (const {nic, use, side, settings} of plugs) {
 			const ends = [`${machine.name}.${nic}`, switches[isSingle ? 0 : side] ?? ''];
 			cables[`${machine.name}-${use}`] = {ends, ...plugRoute(machine, answers), ...settings};
@@ -52,7 +53,7 @@ export function ownWiring(answers: Answers, notes: Notes): Wiring {
 		...(hasHomeHardware(answers) && !isSingle ? [MANAGED] : []),
 	);
 	const users = places.flatMap(({switches}) => switches);
-	const wiring: Wiring = {
+	const wiring: DraftWiring = {
 		sites: Object.fromEntries(
 			Object.values(servers).flatMap(({site}) => (site === undefined ? [] : [[site, {}]])),
 		),
@@ -67,7 +68,7 @@ export function ownWiring(answers: Answers, notes: Notes): Wiring {
 		forStorage: storageInterfaces(answers),
 		forArbitersStorage: backupsStorageInterface(answers),
 		// A firewall implies where the users are.
-		access: firewallsOf(answers).length > 0 ? {} : {network: 'vmbr0', users},
+		access: draftFirewalls(answers).length > 0 ? {} : {network: 'vmbr0', users},
 	};
 	const steps = [
 		withMesh,
@@ -120,7 +121,7 @@ function placeOf({kind, place}: DraftMachine, places: readonly [Place, ...Place[
 const ROOT_PRIORITIES = [4096, 8192];
 
 /** Two pairs without MLAG form a ring, which spanning tree has to open. Its root is in the first place. */
-function switchesOf(places: readonly Place[], answers: Answers): Wiring['switches'] {
+function switchesOf(places: readonly Place[], answers: Answers): DraftWiring['switches'] {
 	const {network} = answers;
 	const isRing = network === 'redundant' && places.length > 1;
 	return Object.fromEntries(

@@ -1,6 +1,6 @@
 import type {DesignSpec, ServiceSpec} from '../design/design.types.ts';
 
-export type Wiring = Pick<
+export type DraftWiring = Pick<
 	DesignSpec,
 	| 'sites'
 	| 'providers'

@@ -3,12 +3,16 @@ import type {DesignSpec} from '../design/design.types.ts';
 import {addWitness, LINKS_MUST_DROP, placeWitness} from '../edit/witness.ts';
 import type {Answers} from './answers.types.ts';
 import type {Notes} from './import-notes.ts';
-import {isTunnelOnly, machinesOf, nodeNames} from './machines.ts';
-import type {Wiring} from './wiring.types.ts';
+import {isTunnelOnly, draftMachines, nodeNames} from './machines.ts';
+import type {DraftWiring} from './wiring.types.ts';
 
 /** With a monitor or a brick, the arbiter is on the storage network, and the nodes reach their QDevice there too. */
-export function withWitness(wiring: Wiring, answers: Answers, {questions}: Notes): Wiring {
-	const arbiter = machinesOf(answers).find(({kind}) => kind === 'arbiter');
+export function withWitness(
+	wiring: DraftWiring,
+	answers: Answers,
+	{questions}: Notes,
+): DraftWiring {
+	const arbiter = draftMachines(answers).find(({kind}) => kind === 'arbiter');
 	if (arbiter === undefined) {
 		return wiring;
 	}

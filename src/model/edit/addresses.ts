@@ -3,7 +3,7 @@ import {usualPrefix} from '../../core/address-family.ts';
 import type {DesignSpec} from '../design/design.types.ts';
 import {FRESH_SUBNETS, routedPlaceholder} from '../network/placeholders.ts';
 import {freeHostFrom, overlaps, parseAddress, subnetOf} from '../network/subnet.ts';
-import {refuse} from './spec.ts';
+import {refuseEdit} from './spec.ts';
 
 /** Every address and subnet that the design names, as it is written: with a prefix length or without. */
 function addressesIn(spec: DesignSpec): readonly string[] {
@@ -36,13 +36,13 @@ const withPrefix = (address: string): string =>
 
 /** The first free address after this one in its subnet, in the same form: with a prefix length or without. */
 export function nextAddress(spec: DesignSpec, like: string): string {
-	const start = parseAddress(withPrefix(like)) ?? refuse(`\`${like}\` is no address.`);
+	const start = parseAddress(withPrefix(like)) ?? refuseEdit(`\`${like}\` is no address.`);
 	const taken = new Set(
 		addressesIn(spec).map(address => parseAddress(withPrefix(address))?.address),
 	);
 	const host =
 		freeHostFrom(start, candidate => candidate === start.address || taken.has(candidate)) ??
-		refuse(`The subnet ${subnetOf(start)} has no free address.`);
+		refuseEdit(`The subnet ${subnetOf(start)} has no free address.`);
 	return like.includes('/') ? `${host}/${start.prefixLength}` : host;
 }
 
@@ -54,7 +54,7 @@ export function freshSubnet(spec: DesignSpec): string {
 		.filter(subnet => !subnet.endsWith('/0'));
 	return (
 		FRESH_SUBNETS.find(fresh => !taken.some(subnet => overlaps(subnet, `${fresh}.0/24`))) ??
-		refuse('No subnet in 10.99.0.0 to 10.254.0.0 or in 172.30.0.0/16 is free.')
+		refuseEdit('No subnet in 10.99.0.0 to 10.254.0.0 or in 172.30.0.0/16 is free.')
 	);
 }
 

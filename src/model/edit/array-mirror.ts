@@ -1,25 +1,34 @@
 /** A second array at another site, which mirrors the first synchronously. */
 import type {DesignSpec} from '../design/design.types.ts';
-import {moveInto, namesOf, withControllersAsServers} from './arrays.ts';
+import {moveInto, takenMachineNames, withControllersAsServers} from './arrays.ts';
 import {setSupplies, suppliesOf} from './power.ts';
 import {longestRoute} from './routes.ts';
 import {addServer} from './servers.ts';
-import {copyOf, endsFrom, entryOf, linesAt, nextName, nodesOf, refuse, set} from './spec.ts';
+import {
+	copyOf,
+	endsFrom,
+	entryOf,
+	linesAt,
+	nextName,
+	writtenNodes,
+	refuseEdit,
+	applySetting,
+} from './spec.ts';
 import {addNetwork} from './switches.ts';
 
 type Place = {readonly site: string; readonly witness: string};
 
 /** Adds a mirror array and returns its name. It is sized like the first array, and powered like the nodes of its site. */
-export function addMirror(spec: DesignSpec, name: string, {site, witness}: Place): string {
+export function addMirrorArray(spec: DesignSpec, name: string, {site, witness}: Place): string {
 	const first = entryOf(spec.arrays, name);
-	const partner = nextName(name, namesOf(spec));
+	const partner = nextName(name, takenMachineNames(spec));
 	const second = copyOf({...first, title: undefined, site, controllers: {}});
-	const neighbour = nodesOf(spec).find(node => spec.servers[node]?.site === site) ?? '';
+	const neighbour = writtenNodes(spec).find(node => spec.servers[node]?.site === site) ?? '';
 	setSupplies(second, suppliesOf(entryOf(spec.servers, neighbour)));
-	set(spec, {path: ['arrays', partner], value: second});
+	applySetting(spec, {path: ['arrays', partner], value: second});
 	const over = Object.keys(first.controllers).map((like, index) => {
 		const [added, port] = withControllersAsServers(spec, () => {
-			const copy = nextName(like, namesOf(spec));
+			const copy = nextName(like, takenMachineNames(spec));
 			addServer(spec, like, copy);
 			const settings = moveToSite(spec, copy, site);
 			return [copy, addNetwork(spec, {servers: [like, copy], nic: `sync${index + 1}`, settings})];
@@ -44,7 +53,7 @@ function moveToSite(spec: DesignSpec, controller: string, site: string) {
 			linesAt(spec, old).find(candidate => {
 				const [, far] = endsFrom(candidate, old);
 				return Object.hasOwn(spec.switches ?? {}, far) && isAtSite(far) !== isAtSite(old);
-			}) ?? refuse(`No line leads from \`${old}\` to a switch at ${site}.`);
+			}) ?? refuseEdit(`No line leads from \`${old}\` to a switch at ${site}.`);
 		entryOf(spec.cables, cable.name).ends = [controllerEnd, endsFrom(line, old)[1]];
 		return entryOf(spec.cables, line.name);
 	});

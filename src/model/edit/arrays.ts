@@ -4,12 +4,12 @@ import {type WrittenDisk, WRITTEN_KINDS, writtenDisks, writtenStores} from '../d
 import {freshSubnet} from './addresses.ts';
 import {freeInterface, writeLine} from './cables.ts';
 import {setSupplies, suppliesOf} from './power.ts';
-import {deviceReferences, dropAll} from './references.ts';
+import {deviceReferences, dropReferences} from './references.ts';
 import {addBox, addServer} from './servers.ts';
 import {
 	copyOf,
-	deviceOf,
-	devicesOf,
+	deviceOfEnd,
+	writtenDevices,
 	drop,
 	endsFrom,
 	entryOf,
@@ -18,13 +18,13 @@ import {
 	linesAt,
 	nextName,
 	nicOf,
-	refuse,
-	set,
+	refuseEdit,
+	applySetting,
 } from './spec.ts';
 
 /** The names that a new array or controller cannot have. */
-export const namesOf = (spec: DesignSpec): readonly string[] => [
-	...devicesOf(spec),
+export const takenMachineNames = (spec: DesignSpec): readonly string[] => [
+	...writtenDevices(spec),
 	...Object.keys(spec.arrays ?? {}),
 ];
 
@@ -63,13 +63,13 @@ type NewArray = {readonly like: string; readonly port: string};
 
 /** Adds an array with two controllers, each wired like the node `like` on the network of `port`. Returns the array's name. */
 export function addArray(spec: DesignSpec, {like, port}: NewArray): string {
-	const name = freeName('san', namesOf(spec));
+	const name = freeName('san', takenMachineNames(spec));
 	const node = entryOf(spec.servers, like);
 	const array: ArraySpec = {...(node.site !== undefined && {site: node.site}), controllers: {}};
 	setSupplies(array, suppliesOf(node));
-	set(spec, {path: ['arrays', name], value: array});
+	applySetting(spec, {path: ['arrays', name], value: array});
 	const controllers = [1, 2].map(() =>
-		addBox(spec, {like, port, name: nextName('san1', namesOf(spec)), role: 'bystander'}),
+		addBox(spec, {like, port, name: nextName('san1', takenMachineNames(spec)), role: 'bystander'}),
 	);
 	controllers.forEach(controller => moveInto(spec, array, controller));
 	return name;
@@ -77,19 +77,22 @@ export function addArray(spec: DesignSpec, {like, port}: NewArray): string {
 
 /** Turns a storage server into the first of a new array's two controllers. The array then serves the server's disks and shares. */
 function replaceWithArray(spec: DesignSpec, server: string): void {
-	const name = freeName('san', namesOf(spec));
+	const name = freeName('san', takenMachineNames(spec));
 	const old = entryOf(spec.servers, server);
 	const array: ArraySpec = {
 		...copyOf({site: old.site, capacity: old.resources?.disk}),
 		controllers: {},
 	};
 	setSupplies(array, suppliesOf(old));
-	set(spec, {path: ['arrays', name], value: array});
+	applySetting(spec, {path: ['arrays', name], value: array});
 	moveInto(spec, array, server);
 	for (const {kind, store, holders} of writtenStores(spec)) {
 		if (holders.every(holder => holder === server)) {
 			const {path, holdersKey} = WRITTEN_KINDS[kind];
-			set(spec, {path: ['stack', ...path, store.slice(kind.length + 1), holdersKey], value: name});
+			applySetting(spec, {
+				path: ['stack', ...path, store.slice(kind.length + 1), holdersKey],
+				value: name,
+			});
 		}
 	}
 	addController(spec, name);
@@ -110,7 +113,7 @@ export function replaceAllWithArray(spec: DesignSpec, servers: readonly string[]
 	for (const other of others) {
 		linesAt(spec, other).forEach(({name}) => drop(spec.cables, name));
 		drop(spec.servers, other);
-		dropAll(deviceReferences(spec, other));
+		dropReferences(deviceReferences(spec, other));
 	}
 	replaceWithArray(spec, first);
 }
@@ -118,8 +121,9 @@ export function replaceAllWithArray(spec: DesignSpec, servers: readonly string[]
 /** Adds a controller that is wired like the array's last one. */
 export function addController(spec: DesignSpec, name: string): string {
 	const array = entryOf(spec.arrays, name);
-	const like = Object.keys(array.controllers).at(-1) ?? refuse(`\`${name}\` has no controller.`);
-	const added = nextName(like, [...namesOf(spec), ...Object.keys(array.controllers)]);
+	const like =
+		Object.keys(array.controllers).at(-1) ?? refuseEdit(`\`${name}\` has no controller.`);
+	const added = nextName(like, [...takenMachineNames(spec), ...Object.keys(array.controllers)]);
 	const note = withControllersAsServers(spec, () => {
 		const lines = linesAt(spec, like);
 		const isAttached = lines.length > 0 && lines.every(line => isDirect(spec, line));
@@ -137,7 +141,7 @@ function attachController(
 	{array, like, added}: Readonly<Record<'array' | 'like' | 'added', string>>,
 ): string {
 	const byHost = new Map(
-		linesAt(spec, like).map(line => [deviceOf(endsFrom(line, like)[1]), line]),
+		linesAt(spec, like).map(line => [deviceOfEnd(endsFrom(line, like)[1]), line]),
 	);
 	const [hostEnd = ''] = [...byHost.values()].map(line => endsFrom(line, like)[1]);
 	const hostPort = freeInterface(spec, [...byHost.keys()], nicOf(hostEnd));

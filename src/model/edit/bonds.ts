@@ -11,7 +11,7 @@ import {
 	type CableOrUplink,
 	linesAt,
 	matesOf,
-	refuse,
+	refuseEdit,
 	renameKey,
 } from './spec.ts';
 import {addSwitch, joinSwitches, pair} from './switches.ts';
@@ -23,7 +23,7 @@ export function addBond(spec: DesignSpec, {nic, mode}: NewBond): string {
 		isSingleNic(entryOf(spec.servers, name), nic),
 	);
 	if (servers.length === 0) {
-		refuse(`No server has a NIC \`${nic}\` outside a bond.`);
+		refuseEdit(`No server has a NIC \`${nic}\` outside a bond.`);
 	}
 	const second = secondNic(spec, servers, nic);
 	const bond = freeInterface(spec, servers, 'bond0');
@@ -32,7 +32,7 @@ export function addBond(spec: DesignSpec, {nic, mode}: NewBond): string {
 		const line = lineAt(spec, name, nic);
 		const far = line === undefined ? '' : endsFrom(line, name)[1];
 		if (line === undefined || !Object.hasOwn(spec.switches ?? {}, far)) {
-			refuse(`\`${name}.${nic}\` has no cable to a switch, so a bond has nowhere to go.`);
+			refuseEdit(`\`${name}.${nic}\` has no cable to a switch, so a bond has nowhere to go.`);
 		}
 		if (lineAt(spec, name, second) === undefined) {
 			const partner = partnerOf(spec, far, mode);
@@ -82,13 +82,13 @@ export function removeBond(spec: DesignSpec, bond: string): string {
 	);
 	const [nic] = spec.servers[servers[0] ?? '']?.interfaces[bond]?.ports ?? [];
 	if (nic === undefined) {
-		refuse(`No server has a bond \`${bond}\`.`);
+		refuseEdit(`No server has a bond \`${bond}\`.`);
 	}
 	for (const name of servers) {
 		const {interfaces} = entryOf(spec.servers, name);
 		const {ports = [], ...upper} = entryOf(interfaces, bond);
 		if (!ports.includes(nic)) {
-			refuse(`\`${name}.${bond}\` has other NICs than \`${servers[0] ?? ''}.${bond}\`.`);
+			refuseEdit(`\`${name}.${bond}\` has other NICs than \`${servers[0] ?? ''}.${bond}\`.`);
 		}
 		for (const port of ports.filter(other => other !== nic)) {
 			const line = lineAt(spec, name, port);

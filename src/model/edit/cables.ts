@@ -2,11 +2,11 @@
 import {overlaps} from '../network/subnet.ts';
 import type {CableSpec, DesignSpec, InterfaceSpec} from '../design/design.types.ts';
 import {freshSubnet, nextAddress, routedAddress} from './addresses.ts';
-import {cableReferences, dropAll, replaceAll, replaceInFailures} from './references.ts';
+import {cableReferences, dropReferences, replaceAll, replaceInFailures} from './references.ts';
 import {joinsSites, routeBetween} from './routes.ts';
 import {
 	copyOf,
-	deviceOf,
+	deviceOfEnd,
 	drop,
 	endsFrom,
 	entryOf,
@@ -14,17 +14,17 @@ import {
 	type CableOrUplink,
 	lineNames,
 	linesAt,
-	linesOf,
+	writtenCablesAndUplinks,
 	nextName,
 	nicOf,
-	refuse,
-	set,
+	refuseEdit,
+	applySetting,
 } from './spec.ts';
 
 /** Adds a cable between two devices, and returns its name. */
 export function addCable(spec: DesignSpec, [from, to]: readonly [string, string]): string {
 	if (from === to) {
-		refuse(`A cable needs two devices, and both ends are at \`${from}\`.`);
+		refuseEdit(`A cable needs two devices, and both ends are at \`${from}\`.`);
 	}
 	const first = endAt(spec, from, to);
 	return writeLine(spec, {
@@ -51,15 +51,15 @@ export function moveCable(spec: DesignSpec, {cable, end, to}: Move): string {
 	leaveLag(spec, cable);
 	const {ends, section, settings} = lineCalled(spec, cable);
 	const stays = ends[end === 0 ? 1 : 0];
-	if (deviceOf(stays) === to) {
-		refuse(`The other end of \`${cable}\` is at \`${to}\` already.`);
+	if (deviceOfEnd(stays) === to) {
+		refuseEdit(`The other end of \`${cable}\` is at \`${to}\` already.`);
 	}
 	drop(spec[section], cable);
 	const moved = endAt(spec, to, stays);
 	const name = writeLine(spec, {
 		ends: end === 0 ? [moved, stays] : [stays, moved],
 		settings,
-		...(cable !== ends.map(deviceOf).join('-') && {name: cable}),
+		...(cable !== ends.map(deviceOfEnd).join('-') && {name: cable}),
 	});
 	replaceAll(cableReferences(spec, cable), cable, name);
 	replaceInFailures(spec, cable, name);
@@ -69,7 +69,7 @@ export function moveCable(spec: DesignSpec, {cable, end, to}: Move): string {
 export function removeCable(spec: DesignSpec, cable: string): string {
 	lineCalled(spec, cable);
 	leaveLag(spec, cable);
-	dropAll(cableReferences(spec, cable));
+	dropReferences(cableReferences(spec, cable));
 	replaceInFailures(spec, cable, null);
 	return `Removed the cable ${cable}.`;
 }
@@ -87,7 +87,8 @@ function leaveLag({cables = {}}: DesignSpec, cable: string): void {
 }
 
 const lineCalled = (spec: DesignSpec, cable: string): CableOrUplink =>
-	linesOf(spec).find(({name}) => name === cable) ?? refuse(`The design has no cable \`${cable}\`.`);
+	writtenCablesAndUplinks(spec).find(({name}) => name === cable) ??
+	refuseEdit(`The design has no cable \`${cable}\`.`);
 
 type NewLine = Pick<CableOrUplink, 'ends' | 'settings'> & {readonly name?: string};
 
@@ -95,11 +96,13 @@ type NewLine = Pick<CableOrUplink, 'ends' | 'settings'> & {readonly name?: strin
 export function writeLine(spec: DesignSpec, {ends, settings, name: wanted}: NewLine): string {
 	const [to, ...others] = ends.filter(end => Object.hasOwn(spec.providers ?? {}, end));
 	if (others.length > 0) {
-		refuse(`\`${ends[0]}\` and \`${ends[1]}\` are providers: only a server or switch has a cable.`);
+		refuseEdit(
+			`\`${ends[0]}\` and \`${ends[1]}\` are providers: only a server or switch has a cable.`,
+		);
 	}
-	const name = freeName(wanted ?? ends.map(deviceOf).join('-').slice(0, 60), lineNames(spec));
+	const name = freeName(wanted ?? ends.map(deviceOfEnd).join('-').slice(0, 60), lineNames(spec));
 	const from = ends.find(end => end !== to);
-	set(spec, {
+	applySetting(spec, {
 		path: [to === undefined ? 'cables' : 'uplinks', name],
 		value: {...(to === undefined ? {ends: [...ends]} : {from, to}), ...settings},
 	});
@@ -165,7 +168,7 @@ function addressBeside(
 		? linesAt(spec, far).map(line => endsFrom(line, far)[1])
 		: [far];
 	const known = neighbours
-		.map(end => spec.servers[deviceOf(end)]?.interfaces[nicOf(end)]?.address)
+		.map(end => spec.servers[deviceOfEnd(end)]?.interfaces[nicOf(end)]?.address)
 		.findLast(address => address !== undefined);
 	if (known === undefined) {
 		return {address: `${freshSubnet(spec)}.1/24`};

@@ -7,14 +7,14 @@ import type {DesignSpec} from '../design/design.types.ts';
 import {designSchema} from '../design/schema/design.ts';
 import {expanded, fold} from './fold.ts';
 import {copyOf} from './spec.ts';
-import {rewritten, sourceOf} from './text/rewrite.ts';
+import {rewritten, parseYamlSource} from './text/rewrite.ts';
 
 /**
  * `edit` sees the design written out, with `servers.node7` where the text has `node1..16`. A change to all copies goes into their
  * one entry, a change to one splits the range. The text must be a design that loads.
  */
 export function editDesignData(text: string, edit: (spec: DesignSpec) => void): string {
-	const source = sourceOf(cleanPasted(text));
+	const source = parseYamlSource(cleanPasted(text));
 	const written = source.value;
 	const spelt = expanded(written);
 	const read = inSchemaSpelling(designSchema, spelt);
@@ -54,6 +54,6 @@ function withSectionsInOrder(spec: Mapping, written: unknown): Mapping {
 
 /** The same design with a range wherever three or more entries differ only in their numbers. */
 export function shortenDesign(text: string): string {
-	const source = sourceOf(text);
+	const source = parseYamlSource(text);
 	return rewritten(source, fold(expanded(source.value), undefined) as Mapping);
 }

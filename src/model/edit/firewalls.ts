@@ -12,7 +12,7 @@ import {isInSubnet} from '../network/subnet.ts';
 import {addBox, addServer} from './servers.ts';
 import {
 	copyOf,
-	devicesOf,
+	writtenDevices,
 	drop,
 	endsFrom,
 	entryOf,
@@ -21,11 +21,11 @@ import {
 	linesAt,
 	nextName,
 	nicOf,
-	refuse,
-	set,
+	refuseEdit,
+	applySetting,
 } from './spec.ts';
 
-export const firewallsOf = ({servers}: DesignSpec): readonly string[] =>
+export const writtenFirewalls = ({servers}: DesignSpec): readonly string[] =>
 	Object.keys(servers).filter(name => servers[name]?.role === 'firewall');
 
 const hostOf = ({address = ''}: InterfaceSpec): string => address.replace(/\/.*/, '');
@@ -39,12 +39,12 @@ export function addFirewall(spec: DesignSpec, network: Network): string {
 	);
 	const moving = network.workload.addresses.find(({address}) => address === gateway);
 	if (owner !== undefined || moving !== undefined) {
-		refuse(`The guests’ gateway is \`${owner?.id ?? moving?.name ?? ''}\` already.`);
+		refuseEdit(`The guests’ gateway is \`${owner?.id ?? moving?.name ?? ''}\` already.`);
 	}
 	const name = addBox(spec, {
 		like,
 		port,
-		name: nextName('fw1', devicesOf(spec)),
+		name: nextName('fw1', writtenDevices(spec)),
 		role: 'bystander',
 	});
 	const firewall = entryOf(spec.servers, name);
@@ -78,7 +78,9 @@ function guestPort(network: Network) {
 		guest === undefined
 			? ((member && guestPortsOf(network, member.device).ports) ?? [])
 			: accessOf(network, guest, guest.server).attachments.map(way => way.port);
-	return port ?? refuse('No node under `servers` has a network for guests that leads to a switch.');
+	return (
+		port ?? refuseEdit('No node under `servers` has a network for guests that leads to a switch.')
+	);
 }
 
 /** Connects a firewall to the internet, and returns the name of the new uplink. */
@@ -87,7 +89,9 @@ function plugIntoInternet(spec: DesignSpec, name: string): string {
 	const [nic = freeName('wan', Object.keys(interfaces))] = wanOf(spec, name) ?? [];
 	interfaces[nic] ??= routedAddress(spec);
 	const provider =
-		spec.providers?.['internet'] === undefined ? freeName('internet', devicesOf(spec)) : 'internet';
+		spec.providers?.['internet'] === undefined
+			? freeName('internet', writtenDevices(spec))
+			: 'internet';
 	(spec.providers ??= {})[provider] ??= {preset: 'internet'};
 	const line = nextName('uplink1', lineNames(spec));
 	return writeLine(spec, {ends: [`${name}.${nic}`, provider], settings: {}, name: line});
@@ -105,7 +109,7 @@ export function addUplink(spec: DesignSpec, firewall: string): string {
 		ends.includes(`${firewall}.${nic ?? ''}`),
 	);
 	if (before?.section === 'uplinks') {
-		refuse(
+		refuseEdit(
 			`\`${firewall}\` has the line \`${before.name}\`. For a second line, add a second firewall.`,
 		);
 	}
@@ -127,28 +131,28 @@ export function addUplink(spec: DesignSpec, firewall: string): string {
 /** Adds a standby firewall with an uplink like the first one's. The first firewall's address becomes their shared VRRP address. */
 export function addSecondFirewall(spec: DesignSpec, first: string): string {
 	if (Object.values(spec.addresses ?? {}).some(({holders}) => Object.hasOwn(holders, first))) {
-		refuse(`\`${first}\` is one of a pair already.`);
+		refuseEdit(`\`${first}\` is one of a pair already.`);
 	}
 	const [over, lan] = lanOf(spec, first);
 	const shared = lan.address ?? '';
-	const vip = freeName('vip', [...Object.keys(spec.addresses ?? {}), ...devicesOf(spec)]);
-	const second = nextName(first, devicesOf(spec));
+	const vip = freeName('vip', [...Object.keys(spec.addresses ?? {}), ...writtenDevices(spec)]);
+	const second = nextName(first, writtenDevices(spec));
 	const holders = {[first]: {priority: 150}, [second]: {priority: 100}};
 	lan.address = nextAddress(spec, shared);
 	// The shared address is reserved first, so that the copy does not take it.
-	set(spec, {
+	applySetting(spec, {
 		path: ['addresses', vip],
 		value: {kind: 'keepalived', address: shared, over, holders},
 	});
 	// The copy joins no tunnel, because the far end routes each subnet to one peer only.
 	const {overlays} = copyOf({overlays: spec.overlays});
 	addServer(spec, first, second);
-	set(spec, {path: ['overlays'], value: overlays});
+	applySetting(spec, {path: ['overlays'], value: overlays});
 	keepVpnOnFirst(spec, {first, second, shared, firstAddress: hostOf(lan)});
 	const [track] = wanOf(spec, first) ?? [];
-	set(spec, {path: ['addresses', vip, 'track'], value: track});
+	applySetting(spec, {path: ['addresses', vip, 'track'], value: track});
 	if (track !== undefined && linesAt(spec, second).some(({section}) => section === 'uplinks')) {
-		set(spec, {path: ['addresses', vip, 'probe'], value: true});
+		applySetting(spec, {path: ['addresses', vip, 'probe'], value: true});
 	}
 	useOtherSide(spec, second);
 	for (const guest of Object.values(spec.services ?? {})) {
@@ -207,7 +211,7 @@ function lanOf(spec: DesignSpec, name: string): readonly [string, InterfaceSpec]
 	return (
 		inside.find(([, settings]) => gateways.includes(hostOf(settings))) ??
 		inside[0] ??
-		refuse(`\`${name}\` has no address on the guests’ side.`)
+		refuseEdit(`\`${name}\` has no address on the guests’ side.`)
 	);
 }
 
@@ -242,7 +246,7 @@ function useOtherSide(spec: DesignSpec, second: string): void {
 	const neighbour = neighbours.find(name => siteOf(name) !== siteOf(far)) ?? neighbours[0];
 	if (neighbour !== undefined && Object.hasOwn(spec.switches ?? {}, far)) {
 		entryOf(spec.cables, only.name).ends = [firewallEnd, neighbour];
-		set(spec, {
+		applySetting(spec, {
 			path: ['servers', second, 'site'],
 			value: entryOf(spec.switches, neighbour).site ?? copy.site,
 		});
@@ -256,7 +260,7 @@ export function dissolvePair(spec: DesignSpec, leaving: string): void {
 		if (
 			Object.hasOwn(holders, leaving) &&
 			others.length === 0 &&
-			firewallsOf(spec).includes(stays)
+			writtenFirewalls(spec).includes(stays)
 		) {
 			const port = typeof over === 'string' ? over : entryOf(over, stays);
 			entryOf(entryOf(spec.servers, stays).interfaces, port).address = address;

@@ -14,7 +14,7 @@ export const expanded = (value: unknown): unknown =>
 export const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** The names that a key stands for. */
-export const namesOf = (key: string): readonly string[] =>
+export const namesInRangeKey = (key: string): readonly string[] =>
 	Object.keys(expanded({[key]: null}) as Mapping);
 
 /** The short form of the value under a key. Whatever `written` still says correctly stays as it is written. */
@@ -34,7 +34,7 @@ function foldMapping(mapping: Mapping, written: Mapping, section: string): Mappi
 	const ranges = new Map(
 		Object.keys(written)
 			.filter(key => RANGE.test(key))
-			.map(key => [namesOf(key)[0], key]),
+			.map(key => [namesInRangeKey(key)[0], key]),
 	);
 	const open = new Set(Object.keys(mapping));
 	const entryFrom = (name: string): readonly [string, unknown] => {
@@ -61,15 +61,15 @@ function foldMapping(mapping: Mapping, written: Mapping, section: string): Mappi
 	for (const name of open) {
 		const entry = entryFrom(name);
 		entries.push(entry);
-		namesOf(entry[0]).forEach(done => open.delete(done));
+		namesInRangeKey(entry[0]).forEach(done => open.delete(done));
 	}
 	return Object.fromEntries(entries);
 }
 
 /** Whether a range has grown by new entries, and not by taking in those that are written beside it. */
 function hasGrown(range: string, run: string | undefined, written: Mapping): boolean {
-	const had = new Set(Object.keys(written).flatMap(namesOf));
-	const further = namesOf(run ?? range).slice(namesOf(range).length);
+	const had = new Set(Object.keys(written).flatMap(namesInRangeKey));
+	const further = namesInRangeKey(run ?? range).slice(namesInRangeKey(range).length);
 	return further.length > 0 && !further.some(name => had.has(name));
 }
 

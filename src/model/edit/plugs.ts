@@ -1,12 +1,12 @@
 /** Where the frames of a server's interface leave it, in a design as written. */
 import type {CableSpec, DesignSpec, InterfaceSpec} from '../design/design.types.ts';
-import {endsFrom, linesOf} from './spec.ts';
+import {endsFrom, writtenCablesAndUplinks} from './spec.ts';
 
 /** An interface of a server, or an overlay that it is a member of. */
-export type End = {readonly device: string; readonly port: string};
+export type WrittenEnd = {readonly device: string; readonly port: string};
 
 /** A cable or uplink beneath an interface, with what a neighbour on that network has to copy. */
-export type Plug = {
+export type WrittenPlug = {
 	readonly device: string;
 	readonly address: string;
 	readonly gateway: string | undefined;
@@ -19,15 +19,15 @@ export type Plug = {
 
 export const interfaceAt = (
 	{servers}: DesignSpec,
-	{device, port}: End,
+	{device, port}: WrittenEnd,
 ): InterfaceSpec | undefined => servers[device]?.interfaces[port];
 
 /** Lists the plugs in the order of the bond's or bridge's ports. An interface without an address has none. */
-export function plugsBeneath(spec: DesignSpec, end: End): readonly Plug[] {
+export function writtenPlugsBeneath(spec: DesignSpec, end: WrittenEnd): readonly WrittenPlug[] {
 	const {device} = end;
 	const {address, gateway} = interfaceAt(spec, end) ?? {};
-	const lines = linesOf(spec);
-	const below = (port: string): readonly Omit<Plug, 'device' | 'address' | 'gateway'>[] => {
+	const lines = writtenCablesAndUplinks(spec);
+	const below = (port: string): readonly Omit<WrittenPlug, 'device' | 'address' | 'gateway'>[] => {
 		const {
 			of,
 			ports = of === undefined ? [] : [of],

@@ -1,6 +1,6 @@
 /** Power feeds, and the supplies that devices have on them. */
 import type {DesignSpec} from '../design/design.types.ts';
-import {drop, entryOf, nextName, nodesOf, set} from './spec.ts';
+import {drop, entryOf, nextName, writtenNodes, applySetting} from './spec.ts';
 
 type Powered = {site?: string | undefined; power?: string | string[] | undefined};
 
@@ -25,13 +25,13 @@ export function setSupplies(device: Powered, feeds: readonly string[]): void {
 /** Returns its name. Nothing is plugged into it yet. */
 function addPowerFeed(spec: DesignSpec): string {
 	const name = nextName('ups1', Object.keys({...spec.power, ...spec.sharedRisks}));
-	set(spec, {path: ['power', name], value: {}});
+	applySetting(spec, {path: ['power', name], value: {}});
 	return name;
 }
 
 /** Adds a UPS for the site whose nodes have the fewest feeds: every device there gets a supply on it, unless it has two. */
 export function addUps(spec: DesignSpec): string {
-	const [{site} = {site: undefined}] = nodesOf(spec)
+	const [{site} = {site: undefined}] = writtenNodes(spec)
 		.map(name => entryOf(spec.servers, name))
 		.toSorted((a, b) => suppliesOf(a).length - suppliesOf(b).length);
 	const name = addPowerFeed(spec);

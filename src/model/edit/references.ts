@@ -1,7 +1,7 @@
 /** Where a design names a device, an interface, a cable or a guest. A server may be called `ceph` or `eth0`, so a name is recognised by its path. */
 import type {DesignSpec} from '../design/design.types.ts';
 import {WRITTEN_KINDS} from '../design/storage.ts';
-import {deviceOf, drop, renameKey} from './spec.ts';
+import {deviceOfEnd, drop, renameKey} from './spec.ts';
 
 export type Reference = {
 	readonly holder: Record<string, unknown>;
@@ -59,7 +59,7 @@ export const deviceReferences = (spec: DesignSpec, device: string): readonly Ref
 	find(spec, {
 		isKey: (path, key) => key === device && DEVICE_KEYS.test(path),
 		isValue: (path, value) =>
-			deviceOf(value) === device &&
+			deviceOfEnd(value) === device &&
 			// A ping names servers and sites, and a switch may have the name of its site.
 			(path === 'pings.between' ? Object.hasOwn(spec.servers, device) : DEVICE_VALUES.test(path)),
 	});
@@ -116,7 +116,7 @@ export function replaceAll(references: readonly Reference[], from: string, to: s
 	}
 }
 
-export function dropAll(references: readonly Reference[]): void {
+export function dropReferences(references: readonly Reference[]): void {
 	references.forEach(({holder, key}) => drop(holder, key));
 }
 

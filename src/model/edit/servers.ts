@@ -8,8 +8,8 @@ import {writeLine} from './cables.ts';
 import {deviceReferences} from './references.ts';
 import {
 	copyOf,
-	deviceOf,
-	devicesOf,
+	deviceOfEnd,
+	writtenDevices,
 	isDirect,
 	drop,
 	endsFrom,
@@ -18,9 +18,9 @@ import {
 	linesAt,
 	nextName,
 	nicOf,
-	nodesOf,
-	refuse,
-	set,
+	writtenNodes,
+	refuseEdit,
+	applySetting,
 } from './spec.ts';
 
 /** The lists that a copy of a server joins. Monitors, bricks and replicas are left out, because their number matters. */
@@ -31,7 +31,7 @@ const SHARED_ENTRIES = /^(stack|overlays|hosts)\.|\.network\./;
 export function addServer(
 	spec: DesignSpec,
 	like: string,
-	name = nextName(like, devicesOf(spec)),
+	name = nextName(like, writtenDevices(spec)),
 ): string {
 	const {
 		title: _title,
@@ -49,11 +49,11 @@ export function addServer(
 		settings: {...numbering, ...settings},
 	});
 	joinLike(spec, {like, name});
-	if (nodesOf(spec).includes(name)) {
+	if (writtenNodes(spec).includes(name)) {
 		joinReplicas(spec, like, name);
 		drop(spec.stack.corosync?.quorum, 'expected_votes');
 	}
-	if (nodesOf(spec).length > 2) {
+	if (writtenNodes(spec).length > 2) {
 		drop(spec.stack.corosync?.quorum, 'two_node');
 	}
 	return `Added ${name}, wired like ${like}.`;
@@ -69,7 +69,7 @@ export function useQdevice(spec: DesignSpec, host: string, address?: string): vo
 		.filter(server => server.role === 'arbiter')
 		.forEach(server => (server.role = 'bystander'));
 	machine.role = 'arbiter';
-	set(spec, {path, value: {...device, net: copyOf({...net, host, address})}});
+	applySetting(spec, {path, value: {...device, net: copyOf({...net, host, address})}});
 }
 
 type Box = {
@@ -83,9 +83,9 @@ type Box = {
 export function addBox(spec: DesignSpec, {like, port, name: wanted, role}: Box): string {
 	const {site, interfaces} = entryOf(spec.servers, like);
 	if (!Object.hasOwn(interfaces, port)) {
-		refuse(`\`${port}\` is no cabled network, so a further server cannot be plugged into it.`);
+		refuseEdit(`\`${port}\` is no cabled network, so a further server cannot be plugged into it.`);
 	}
-	const name = freeName(wanted, devicesOf(spec));
+	const name = freeName(wanted, writtenDevices(spec));
 	const settings = {role, ...(site !== undefined && {site})};
 	wireLike(spec, {like, name, ports: stackUnder(interfaces, port), settings});
 	return name;
@@ -119,8 +119,8 @@ function wireLike(spec: DesignSpec, {like, name, ports, settings}: Copy): void {
 			continue;
 		}
 		if (isDirect(spec, line)) {
-			refuse(
-				`The cable \`${line.name}\` leads from \`${like}\` straight to \`${deviceOf(far)}\`, which has no port for a copy. Plug it into a switch first.`,
+			refuseEdit(
+				`The cable \`${line.name}\` leads from \`${like}\` straight to \`${deviceOfEnd(far)}\`, which has no port for a copy. Plug it into a switch first.`,
 			);
 		}
 		writeLine(spec, {
@@ -151,7 +151,7 @@ function joinLike(spec: DesignSpec, {like, name}: Pick<Copy, 'like' | 'name'>): 
 	for (const {holder, key, path, as} of references) {
 		const value = holder[key];
 		if (path.endsWith('.between')) {
-			refuse(
+			refuseEdit(
 				`\`${path}\` is a tunnel with two ends, \`${like}\` being one. A third server needs a tunnel of its own, written in the YAML.`,
 			);
 		}

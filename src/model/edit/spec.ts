@@ -3,11 +3,11 @@ import {invalidInput, RingproofError} from '../../core/errors.ts';
 import type {DesignSpec, ServerSpec} from '../design/design.types.ts';
 
 /** `value: undefined` takes the key out. */
-export type Setting = {readonly path: readonly (string | number)[]; readonly value: unknown};
+export type DesignSetting = {readonly path: readonly (string | number)[]; readonly value: unknown};
 
 type Holder = Record<string | number, unknown>;
 
-export function refuse(message: string): never {
+export function refuseEdit(message: string): never {
 	throw invalidInput([{code: 'edit-refused', message}]);
 }
 
@@ -24,15 +24,15 @@ export function unlessRefused<Result>(edit: () => Result): Result | null {
 }
 
 /** The servers that can run guests. */
-export const nodesOf = ({servers}: DesignSpec): readonly string[] =>
+export const writtenNodes = ({servers}: DesignSpec): readonly string[] =>
 	Object.keys(servers).filter(name => (servers[name]?.role ?? 'member') === 'member');
 
-export const devicesOf = ({servers, switches, providers}: DesignSpec): readonly string[] =>
+export const writtenDevices = ({servers, switches, providers}: DesignSpec): readonly string[] =>
 	Object.keys({...servers, ...switches, ...providers});
 
 export function entryOf<Entry>(entries: Record<string, Entry> | undefined, name: string): Entry {
 	const entry = entries !== undefined && Object.hasOwn(entries, name) ? entries[name] : undefined;
-	return entry ?? refuse(`The design has no \`${name}\`.`);
+	return entry ?? refuseEdit(`The design has no \`${name}\`.`);
 }
 
 /** The name itself, or with a number behind it. */
@@ -76,7 +76,7 @@ export function renameKey(holder: object, from: string, to: string): void {
 	);
 }
 
-export function set(spec: DesignSpec, {path, value}: Setting): void {
+export function applySetting(spec: DesignSpec, {path, value}: DesignSetting): void {
 	let holder: Holder = spec;
 	for (const step of path.slice(0, -1)) {
 		if (holder[step] === undefined && value === undefined) {
@@ -112,7 +112,10 @@ export type CableOrUplink = {
 	readonly settings: Readonly<Record<string, unknown>>;
 };
 
-export function linesOf({cables = {}, uplinks = {}}: DesignSpec): readonly CableOrUplink[] {
+export function writtenCablesAndUplinks({
+	cables = {},
+	uplinks = {},
+}: DesignSpec): readonly CableOrUplink[] {
 	return [
 		...Object.entries(cables).map(([name, {ends, ...settings}]): CableOrUplink => {
 			return {name, section: 'cables', ends: [ends[0] ?? '', ends[1] ?? ''], settings};
@@ -127,26 +130,26 @@ export const lineNames = ({cables, uplinks}: DesignSpec): readonly string[] =>
 	Object.keys({...cables, ...uplinks});
 
 /** `node1` of `node1.eth0`. */
-export const deviceOf = (end: string): string => end.replace(/\..*$/, '');
+export const deviceOfEnd = (end: string): string => end.replace(/\..*$/, '');
 
 export const nicOf = (end: string): string => end.slice(end.indexOf('.') + 1);
 
 export const linesAt = (spec: DesignSpec, device: string): readonly CableOrUplink[] =>
-	linesOf(spec).filter(({ends}) => ends.some(end => deviceOf(end) === device));
+	writtenCablesAndUplinks(spec).filter(({ends}) => ends.some(end => deviceOfEnd(end) === device));
 
 /** Whether a cable runs from server to server. */
 export const isDirect = ({servers}: DesignSpec, {ends}: CableOrUplink): boolean =>
-	ends.every(end => Object.hasOwn(servers, deviceOf(end)));
+	ends.every(end => Object.hasOwn(servers, deviceOfEnd(end)));
 
 /** The end at this device first. */
 export const endsFrom = (
 	{ends: [a, b]}: CableOrUplink,
 	device: string,
-): readonly [string, string] => (deviceOf(a) === device ? [a, b] : [b, a]);
+): readonly [string, string] => (deviceOfEnd(a) === device ? [a, b] : [b, a]);
 
 /** What corosync or a storage can run over: overlays, and interfaces with an address on every node. */
 export function networksOf(spec: DesignSpec): readonly string[] {
-	const servers = nodesOf(spec).map(name => entryOf(spec.servers, name));
+	const servers = writtenNodes(spec).map(name => entryOf(spec.servers, name));
 	return [
 		...Object.keys(servers[0]?.interfaces ?? {}).filter(name =>
 			servers.every(({interfaces}) => interfaces[name]?.address !== undefined),

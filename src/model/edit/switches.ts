@@ -8,7 +8,7 @@ import {freeInterface, freeLag, spareNics, writeLine} from './cables.ts';
 import {routeBetween} from './routes.ts';
 import {
 	copyOf,
-	devicesOf,
+	writtenDevices,
 	drop,
 	endsFrom,
 	entryOf,
@@ -17,14 +17,14 @@ import {
 	linesAt,
 	matesOf,
 	nextName,
-	refuse,
-	set,
+	refuseEdit,
+	applySetting,
 } from './spec.ts';
 
 /** Adds a switch and returns its name. */
 export function addSwitch(spec: DesignSpec, settings: SwitchSpec): string {
-	const name = nextName('switch1', devicesOf(spec));
-	set(spec, {path: ['switches', name], value: settings});
+	const name = nextName('switch1', writtenDevices(spec));
+	applySetting(spec, {path: ['switches', name], value: settings});
 	return name;
 }
 
@@ -122,7 +122,7 @@ export function commonSpareNic(spec: DesignSpec, servers: readonly string[]): st
 export function addLink(spec: DesignSpec, network: Network): string {
 	const {cluster} = network;
 	if (cluster === null) {
-		refuse(`The stack \`${spec.stack.preset}\` runs no corosync.`);
+		refuseEdit(`The stack \`${spec.stack.preset}\` runs no corosync.`);
 	}
 	const servers: readonly string[] = memberIds({cluster});
 	const siteOf = (name: string): string | undefined => spec.servers[name]?.site;
@@ -138,14 +138,14 @@ export function addLink(spec: DesignSpec, network: Network): string {
 	for (const other of others) {
 		writeLine(spec, {ends: [first, other], settings: routeBetween(spec, [first, other])});
 	}
-	linksOf(spec, network).push({over: nic});
+	editableLinks(spec, network).push({over: nic});
 	return `Added a corosync link over ${nic} and ${[first, ...others].join(', ')}.`;
 }
 
 type Links = NonNullable<NonNullable<DesignSpec['stack']['corosync']>['links']>;
 
 /** The design's list of corosync links. One that lists none gets the link that it has implicitly. */
-export function linksOf({stack}: DesignSpec, {cluster}: Network): Links {
+export function editableLinks({stack}: DesignSpec, {cluster}: Network): Links {
 	return ((stack.corosync ??= {}).links ??= (cluster?.rings ?? []).map(({over, addresses}) => ({
 		over: over.includes('/')
 			? Object.fromEntries(addresses.map(({device, port}) => [device, port]))

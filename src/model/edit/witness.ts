@@ -12,23 +12,23 @@ import {overlaps} from '../network/subnet.ts';
 import {nextAddress, routedAddress} from './addresses.ts';
 import {withControllersAsServers, listingControllers} from './arrays.ts';
 import {removeCable, writeLine} from './cables.ts';
-import {type End, interfaceAt, type Plug, plugsBeneath} from './plugs.ts';
+import {type WrittenEnd, interfaceAt, type WrittenPlug, writtenPlugsBeneath} from './plugs.ts';
 import {joinsSites, longestRoute, siteOf} from './routes.ts';
 import {
 	copyOf,
-	deviceOf,
-	devicesOf,
+	deviceOfEnd,
+	writtenDevices,
 	drop,
 	entryOf,
 	freeName,
 	linesAt,
-	nodesOf,
-	set,
+	writtenNodes,
+	applySetting,
 } from './spec.ts';
 
 export type WitnessNeeds = {
 	/** The networks over which the voters may reach the witness, the best first. Each lists the voters' interfaces or their overlay. */
-	readonly networks: readonly (readonly End[])[];
+	readonly networks: readonly (readonly WrittenEnd[])[];
 	/** Whether the witness has to be on one of these networks. Otherwise any route will do. */
 	readonly isBound?: boolean;
 	/** Whether only the voters open connections, as to a QDevice, so that they may be behind NAT. */
@@ -47,7 +47,7 @@ export type WitnessPlace = {
 	readonly via: readonly string[];
 	readonly site: string | undefined;
 	/** Which of the networks it is on. */
-	readonly ends: readonly End[];
+	readonly ends: readonly WrittenEnd[];
 	/** Its interface or overlay there. */
 	readonly port: string;
 	/** Whether its lines are in an active-backup bond. */
@@ -113,19 +113,19 @@ export function moveToSite(draft: DesignSpec, name: string, site: string | undef
 
 /** A site of the design without nodes. */
 export function siteWithoutNodes(spec: DesignSpec): string | undefined {
-	const used = new Set(nodesOf(spec).map(node => siteOf(spec, node)));
+	const used = new Set(writtenNodes(spec).map(node => siteOf(spec, node)));
 	return Object.keys(spec.sites ?? {}).find(site => !used.has(site));
 }
 
 export const thirdSite = (spec: DesignSpec): string =>
 	siteWithoutNodes(spec) ?? freeName('third-site', Object.keys(spec.sites ?? {}));
 
-const sitesOf = (spec: DesignSpec, ends: readonly End[]) => [
+const sitesOf = (spec: DesignSpec, ends: readonly WrittenEnd[]) => [
 	...new Set(ends.map(({device}) => siteOf(spec, device))),
 ];
 
 /** The voters' own site, or a third one if they have several. */
-function siteBeside(spec: DesignSpec, ends: readonly End[]): string | undefined {
+function siteBeside(spec: DesignSpec, ends: readonly WrittenEnd[]): string | undefined {
 	const sites = sitesOf(spec, ends);
 	return sites.length > 1 ? thirdSite(spec) : sites[0];
 }
@@ -143,11 +143,13 @@ function addPublicPort(draft: DesignSpec, name: string, provider: string): void 
 /** A VPS, where a provider routes to every voter. One that is on the storage network stays near the copies. */
 function atHoster(
 	spec: DesignSpec,
-	ends: readonly End[],
+	ends: readonly WrittenEnd[],
 	{isBound = false}: WitnessNeeds,
 ): WitnessPlace | null {
 	const providers = ends.map(end =>
-		interfaceAt(spec, end)?.gateway === undefined ? undefined : plugsBeneath(spec, end)[0]?.far,
+		interfaceAt(spec, end)?.gateway === undefined
+			? undefined
+			: writtenPlugsBeneath(spec, end)[0]?.far,
 	);
 	const [provider = ''] = providers;
 	if (!providers.every(candidate => candidate === provider) || !isRouted(spec, provider)) {
@@ -157,7 +159,11 @@ function atHoster(
 	return isBound ? {...place, kind: 'provider', site: siteBeside(spec, ends)} : place;
 }
 
-const publicPlace = (spec: DesignSpec, ends: readonly End[], provider: string): WitnessPlace => ({
+const publicPlace = (
+	spec: DesignSpec,
+	ends: readonly WrittenEnd[],
+	provider: string,
+): WitnessPlace => ({
 	kind: 'vps',
 	via: [provider],
 	site: thirdSite(spec),
@@ -172,7 +178,7 @@ const publicPlace = (spec: DesignSpec, ends: readonly End[], provider: string): 
 /** A VPS, where each of several sites has its own line to the internet. */
 function overInternet(
 	spec: DesignSpec,
-	ends: readonly End[],
+	ends: readonly WrittenEnd[],
 	{worksBehindNat}: WitnessNeeds,
 ): WitnessPlace | null {
 	const [provider, ...others] = ends.map(end => {
@@ -183,7 +189,7 @@ function overInternet(
 			);
 		const ways = [
 			end.device,
-			...reachedFrom(spec, plugsBeneath(spec, end)),
+			...reachedFrom(spec, writtenPlugsBeneath(spec, end)),
 			...Object.keys(spec.servers).filter(isRouter),
 			...holdersOf(spec, gateway),
 		].filter(device => siteOf(spec, device) === siteOf(spec, end.device));
@@ -202,7 +208,7 @@ const holdersOf = ({addresses = {}}: DesignSpec, gateway: string | undefined): r
 		.flatMap(({holders}) => Object.keys(holders));
 
 /** Returns the address of the router at a voter's own site, if its gateway address may be with another. */
-function ownRouter(spec: DesignSpec, end: End): string | undefined {
+function ownRouter(spec: DesignSpec, end: WrittenEnd): string | undefined {
 	const {address = '', gateway} = interfaceAt(spec, end) ?? {};
 	return holdersOf(spec, gateway)
 		.filter(router => siteOf(spec, router) === siteOf(spec, end.device))
@@ -217,7 +223,7 @@ const hostRoute = (address: string): string =>
 /** One more peer of a VPN that joins the voters themselves, or the routers of their sites. */
 function inVpn(
 	spec: DesignSpec,
-	ends: readonly End[],
+	ends: readonly WrittenEnd[],
 	{isBound, isInWritePath}: WitnessNeeds,
 ): WitnessPlace | null {
 	const {overlays = {}} = spec;
@@ -227,7 +233,7 @@ function inVpn(
 		const peers = Object.keys(addresses);
 		const isOwn = ends.every(({port}) => port === vpn) && (isBound === true || spansSites);
 		const routes = spansSites && isInWritePath !== true ? routesTo(spec, ends, addresses) : null;
-		const provider = routedProvider(spec, isOwn ? devicesOf(spec) : peers);
+		const provider = routedProvider(spec, isOwn ? writtenDevices(spec) : peers);
 		if (!('members' in overlay) || provider === undefined || (!isOwn && routes === null)) {
 			continue;
 		}
@@ -236,9 +242,9 @@ function inVpn(
 		const connect: WitnessPlace['connect'] = (draft, name) => {
 			const address = addresses[name] ?? nextAddress(draft, Object.values(addresses).at(-1) ?? '');
 			addPublicPort(draft, name, provider);
-			set(draft, {path: ['servers', name, 'routes'], value: routes ?? undefined});
+			applySetting(draft, {path: ['servers', name, 'routes'], value: routes ?? undefined});
 			pinned.forEach(end =>
-				set(draft, {
+				applySetting(draft, {
 					path: ['servers', end.device, 'routes', hostRoute(address)],
 					value: ownRouter(spec, end),
 				}),
@@ -268,7 +274,7 @@ function inVpn(
 /** The first by name of the routed providers that these devices have a line to. */
 const routedProvider = (spec: DesignSpec, devices: readonly string[]): string | undefined =>
 	Object.values(spec.uplinks ?? {})
-		.filter(({from, to}) => isRouted(spec, to) && devices.includes(deviceOf(from)))
+		.filter(({from, to}) => isRouted(spec, to) && devices.includes(deviceOfEnd(from)))
 		.map(({to}) => to)
 		.sort()[0];
 
@@ -278,10 +284,10 @@ const byServer = (over: string | Record<string, string>, servers: readonly strin
 /** A route to each voter through the VPN's router at its site, or `null` if one of them has none. */
 function routesTo(
 	spec: DesignSpec,
-	ends: readonly End[],
+	ends: readonly WrittenEnd[],
 	peers: Readonly<Record<string, string>>,
 ): Record<string, string> | null {
-	const routers = Object.entries(peers).filter(([peer]) => !nodesOf(spec).includes(peer));
+	const routers = Object.entries(peers).filter(([peer]) => !writtenNodes(spec).includes(peer));
 	const routes = ends.flatMap(end => {
 		const {address, gateway} = interfaceAt(spec, end) ?? {};
 		const [, hop] = routers.find(([peer]) => siteOf(spec, peer) === siteOf(spec, end.device)) ?? [];
@@ -295,12 +301,12 @@ function routesTo(
 /** A server on the voters' own switches, or in their private network at a provider. */
 function onNetwork(
 	spec: DesignSpec,
-	ends: readonly End[],
+	ends: readonly WrittenEnd[],
 	needs: WitnessNeeds,
 ): WitnessPlace | null {
 	const plugs = ends
-		.flatMap(end => plugsBeneath(spec, end))
-		.filter(({far}) => !Object.hasOwn(spec.servers, deviceOf(far)) && !isRouted(spec, far));
+		.flatMap(end => writtenPlugsBeneath(spec, end))
+		.filter(({far}) => !Object.hasOwn(spec.servers, deviceOfEnd(far)) && !isRouted(spec, far));
 	const spansSites = sitesOf(spec, ends).length > 1;
 	if (new Set(plugs.map(({device}) => siteOf(spec, device))).size < (spansSites ? 2 : 1)) {
 		return null;
@@ -318,10 +324,10 @@ function onNetwork(
 }
 
 /** One line of the witness. It is like a voter's plug, and has the settings of its own cable. */
-type Leg = Plug & {readonly settings: Partial<CableSpec>};
+type Leg = WrittenPlug & {readonly settings: Partial<CableSpec>};
 
 /** A cable carries the voter's VLAN as the voter's own cable does. */
-function legLike(plug: Plug, settings: Partial<CableSpec>): Leg {
+function legLike(plug: WrittenPlug, settings: Partial<CableSpec>): Leg {
 	const {vlans, mtu} = plug.cable;
 	const isUntagged = plug.tag === undefined && vlans?.untagged !== undefined;
 	return {
@@ -331,7 +337,10 @@ function legLike(plug: Plug, settings: Partial<CableSpec>): Leg {
 }
 
 /** One cable to a switch that survives all the failures, or else one to each of two switches. */
-function inOneRoom(plugs: readonly Plug[], {isLost, isInWritePath}: WitnessNeeds): readonly Leg[] {
+function inOneRoom(
+	plugs: readonly WrittenPlug[],
+	{isLost, isInWritePath}: WitnessNeeds,
+): readonly Leg[] {
 	const safe = plugs.findLast(({far}) => isLost?.(far) !== true);
 	const chosen =
 		safe === undefined
@@ -343,12 +352,16 @@ function inOneRoom(plugs: readonly Plug[], {isLost, isInWritePath}: WitnessNeeds
 }
 
 /** The witness joins what already connects the sites: a provider's network, or a switch at a third site. Otherwise it gets a line to each. */
-function atThirdSite(spec: DesignSpec, plugs: readonly Plug[], {isInWritePath}: WitnessNeeds) {
+function atThirdSite(
+	spec: DesignSpec,
+	plugs: readonly WrittenPlug[],
+	{isInWritePath}: WitnessNeeds,
+) {
 	const bySite = [...groupBy(plugs, ({device}) => siteOf(spec, device))].slice(0, 2);
 	const reached = bySite.map(([, sitePlugs]) => reachedFrom(spec, sitePlugs));
 	const sites = plugs.map(({device}) => siteOf(spec, device));
-	const [like] = plugs as [Plug, ...Plug[]];
-	const shared = devicesOf(spec)
+	const [like] = plugs as [WrittenPlug, ...WrittenPlug[]];
+	const shared = writtenDevices(spec)
 		.filter(device => reached.every(devices => devices.has(device)))
 		.sort();
 	const provider = shared.find(device => Object.hasOwn(spec.providers ?? {}, device));
@@ -373,11 +386,11 @@ function atThirdSite(spec: DesignSpec, plugs: readonly Plug[], {isInWritePath}: 
 }
 
 /** The switches and switched providers that frames from these plugs can get to. */
-function reachedFrom(spec: DesignSpec, plugs: readonly Plug[]): ReadonlySet<string> {
+function reachedFrom(spec: DesignSpec, plugs: readonly WrittenPlug[]): ReadonlySet<string> {
 	const reached = new Set(plugs.map(({far}) => far));
 	for (const device of reached) {
 		linesAt(spec, device)
-			.flatMap(({ends}) => ends.map(deviceOf))
+			.flatMap(({ends}) => ends.map(deviceOfEnd))
 			.filter(far => !Object.hasOwn(spec.servers, far) && !isRouted(spec, far))
 			.forEach(far => reached.add(far));
 	}
@@ -442,7 +455,7 @@ function connectLegs(
 	for (const {device} of ends.filter(end =>
 		overlaps(interfaceAt(draft, end)?.address ?? '', secondAddress),
 	)) {
-		set(draft, {path: ['servers', device, 'routes', hostRoute(address)], value: hop});
+		applySetting(draft, {path: ['servers', device, 'routes', hostRoute(address)], value: hop});
 	}
 	return address;
 }

@@ -17,7 +17,7 @@ import {compileCluster} from './compile/cluster.ts';
 import type {Compilation, CompileProblem} from './compile/compilation.ts';
 import {compileDelays} from './compile/delays.ts';
 import {withDistances} from './compile/distances.ts';
-import {withPings} from './compile/pings.ts';
+import {withCompiledPings} from './compile/pings.ts';
 import {compileSites, draftDevices} from './compile/devices.ts';
 import type {DraftDevices} from './compile/draft.types.ts';
 import {compileFailureDomains} from './compile/failure-domains.ts';
@@ -138,7 +138,7 @@ function withDerivedParts(compilation: Compilation, network: Network): Network {
 		...powerAssumptions(network),
 		...natAssumptions(network),
 	];
-	const delayed = withPings(compilation, withDistances({...network, assumptions}));
+	const delayed = withCompiledPings(compilation, withDistances({...network, assumptions}));
 	const connected = withSideConnections(
 		withWorkingPaths(withoutAnsweredQuestions(compilation, delayed)),
 	);

@@ -54,7 +54,7 @@ export function daemonInId(failure: {readonly id: string}): string {
  * Returns the entry of `requirements.accept` that covers a failure: the cable of a one-way cut, the server of a daemon or a
  * cold start, or else the failure's own id.
  */
-export function wholeOf(id: string): string {
+export function coveringFailureId(id: string): string {
 	const {name: part, detail: within} = partInId({id});
 	const kind = failureKind({id});
 	if (kind === 'daemon' || kind === 'cold-start') {

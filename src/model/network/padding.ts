@@ -31,7 +31,7 @@ export function paddedBytes(
 }
 
 /** The largest inner packet whose tunnel packet is no larger than this. */
-export function wholeBytesMax(
+export function unfragmentedBytesMax(
 	{blockBytes, innerBytes, outerBytes}: Padding,
 	underneathBytes: number,
 ): number {

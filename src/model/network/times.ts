@@ -111,7 +111,7 @@ export const slowestMs = ({times}: WithTimes, id: TimeId): number =>
 	times?.[id] ?? TIME_ASSUMPTIONS[id].range[1];
 
 /** Returns the stated time, or else what a plan's timetable allows. */
-export function allowedMs({times}: WithTimes, id: TimeId): number {
+export function allowedTimeMs({times}: WithTimes, id: TimeId): number {
 	const {typical, allowed = typical}: TimeAssumption = TIME_ASSUMPTIONS[id];
 	return times?.[id] ?? allowed;
 }

@@ -48,7 +48,7 @@ export const twoEnds = z
 	.length(2, {error: 'a list of two servers such as `[serveur1, serveur2]`'})
 	.meta({description: 'The two servers that it connects.'});
 
-export function memberOf(
+export function overlayMemberOf(
 	overlay: Pick<Overlay, 'id' | 'members'>,
 	device: DeviceId,
 ): OverlayMember {
@@ -62,7 +62,7 @@ export function memberOf(
 export function peersOf(overlay: Overlay, device: DeviceId): readonly OverlayMember[] {
 	return overlay.tunnels
 		.filter(({a, b}) => a === device || b === device)
-		.map(({a, b}) => memberOf(overlay, a === device ? b : a));
+		.map(({a, b}) => overlayMemberOf(overlay, a === device ? b : a));
 }
 
 /** Members that all have the same role, from the list of their names under this key of the overlay's section. */
@@ -97,7 +97,7 @@ export function bridgeOf(network: Bridges, {device, port}: OverlayMember): HostB
 }
 
 /** Shell words that put the interface in `variable` up and into its bridge. */
-export function joinBridge(
+export function joinBridgeCommands(
 	{name, implementation}: HostBridge,
 	variable: string,
 ): readonly string[] {

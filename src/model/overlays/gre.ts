@@ -6,7 +6,7 @@ import {
 	bridgeOf,
 	ETHERNET_HEADER_BYTES,
 	IP_HEADER_BYTES,
-	memberOf,
+	overlayMemberOf,
 	peersFrom,
 	peersOf,
 	twoEnds,
@@ -101,7 +101,7 @@ function optionColumns(overlay: TunnelNetwork<GreOptions>, me: OverlayMember): r
 
 function daemon({network, overlay, device}: DaemonRequest<GreOptions>): TunnelDaemon {
 	const {bfd} = overlay;
-	const me = memberOf(overlay, device);
+	const me = overlayMemberOf(overlay, device);
 	const bridge = bridgeOf(network, me);
 	if (bridge?.implementation !== 'openvswitch') {
 		throw new Error(`${device}.${me.port} is no port of an Open vSwitch bridge.`);

@@ -40,43 +40,43 @@ export type AnyKind = OverlayDefinition<OverlayKind, z.ZodRawShape, OverlayOptio
 /** Each takes sections and overlays of its own kind only, which the compiler cannot follow through a lookup. */
 const BY_KIND = new Map(OVERLAYS.map(kind => [kind.kind, kind as unknown as AnyKind]));
 
-export function kindOf({kind}: {readonly kind: OverlayKind}): AnyKind {
+export function overlayKindOf({kind}: {readonly kind: OverlayKind}): AnyKind {
 	return BY_KIND.get(kind) ?? bug(`There is no tunnel of the kind ${kind}.`);
 }
 
 /** The daemon that one member of an overlay runs, with its configuration files. */
 export function tunnelDaemon(request: DaemonRequest<OverlayOptions>): TunnelDaemon {
-	return kindOf(request.overlay).daemon(request);
+	return overlayKindOf(request.overlay).daemon(request);
 }
 
 /** The longest time for which a tunnel stays down after its peer is back, however long the peer was gone. */
 export const reconnectMsMax = (network: Stack, overlay: Overlay): number =>
 	Math.max(
 		overlay.recovery.restartOutageMsMax,
-		kindOf(overlay).reconnectMsMax?.(network, overlay.options) ?? 0,
+		overlayKindOf(overlay).reconnectMsMax?.(network, overlay.options) ?? 0,
 	);
 
 /** The largest packet that a tunnel's software carries. It is below the MTU if that is more than the software can do. */
 export const carriedBytesMax = (overlay: Overlay): number =>
-	Math.min(overlay.innerMtuBytes, kindOf(overlay).packetBytesMax ?? Infinity);
+	Math.min(overlay.innerMtuBytes, overlayKindOf(overlay).packetBytesMax ?? Infinity);
 
 /** The largest packet that a tunnel's software sends beneath it, where it splits larger ones by itself. */
 export const pieceBytesMax = (overlay: Overlay): number =>
-	kindOf(overlay).pieceBytesMax?.(overlay.overheadBytes) ?? Infinity;
+	overlayKindOf(overlay).pieceBytesMax?.(overlay.overheadBytes) ?? Infinity;
 
 /** Returns why one of a design's overlays does not come up, or `null` if it does. */
-export function refusalOf(all: readonly Overlay[], overlay: Overlay): TunnelFlaw | null {
+export function findTunnelFlaw(all: readonly Overlay[], overlay: Overlay): TunnelFlaw | null {
 	const earlier = all.slice(0, all.indexOf(overlay)).filter(({kind}) => kind === overlay.kind);
-	return kindOf(overlay).refusal?.(overlay, earlier) ?? null;
+	return overlayKindOf(overlay).refusal?.(overlay, earlier) ?? null;
 }
 
 /** Whether a process keeps the tunnels, which can die on its own. */
 export const hasDaemon = (overlay: Pick<Overlay, 'kind'>): boolean =>
-	kindOf(overlay).madeBy === 'process';
+	overlayKindOf(overlay).madeBy === 'process';
 
 /** Whether each tunnel is a port of Open vSwitch, which can watch it with BFD. */
 export const isOpenVswitchPort = (overlay: Pick<Overlay, 'kind'>): boolean =>
-	kindOf(overlay).madeBy === 'openvswitch';
+	overlayKindOf(overlay).madeBy === 'openvswitch';
 
 /** How the daemons write of their tunnels, each once. */
 export const TUNNEL_LOGS: readonly TunnelLog[] = [

@@ -10,8 +10,8 @@ import {
 	ETHERNET_HEADER_BYTES,
 	innerAddress,
 	IP_HEADER_BYTES,
-	joinBridge,
-	memberOf,
+	joinBridgeCommands,
+	overlayMemberOf,
 	peersFrom,
 	peersOf,
 	twoEnds,
@@ -119,7 +119,7 @@ function restartMs({pingRestart}: SpecOf<typeof shape>, device: DeviceId): numbe
 
 function daemon({network, overlay, device}: DaemonRequest<OpenvpnP2pOptions>): TunnelDaemon {
 	const {port, pingIntervalMs, pingRestartMs} = overlay.options;
-	const me = memberOf(overlay, device);
+	const me = overlayMemberOf(overlay, device);
 	const [peer] = peersOf(overlay, device);
 	if (peer === undefined) {
 		bug(`${device} has no peer in ${overlay.id}.`);
@@ -132,7 +132,7 @@ function daemon({network, overlay, device}: DaemonRequest<OpenvpnP2pOptions>): T
 		'#!/bin/sh',
 		'set -e',
 		mtuCommand(overlay.innerMtuBytes),
-		...(bridge === null ? ['ip link set "$dev" up'] : joinBridge(bridge, '$dev')),
+		...(bridge === null ? ['ip link set "$dev" up'] : joinBridgeCommands(bridge, '$dev')),
 		...(address === null ? [] : [`ip address replace ${address} dev "$dev"`]),
 		...routeCommands(network, me),
 	];

@@ -9,8 +9,8 @@ import {formatDurationMs, parseDurationMs} from '../../core/units.ts';
 import {
 	bridgeOf,
 	IP_HEADER_BYTES,
-	joinBridge,
-	memberOf,
+	joinBridgeCommands,
+	overlayMemberOf,
 	UDP_HEADER_BYTES,
 	inSeconds,
 	routeCommands,
@@ -234,7 +234,7 @@ export function isRefused({keepaliveIntervalMs, keepaliveTimeoutMs}: OpenvpnOpti
 
 /** No certificate authority: each end has a self-signed certificate and is told whom it may talk to. */
 function daemon({network, overlay, device, secrets}: DaemonRequest<OpenvpnOptions>): TunnelDaemon {
-	const me = memberOf(overlay, device);
+	const me = overlayMemberOf(overlay, device);
 	const identity = certificateOf(secrets, device);
 	const hook = upHook(network, overlay, me);
 	const folder = `/etc/openvpn/${overlay.id}`;
@@ -264,7 +264,9 @@ function upHook(network: Bridges, overlay: Openvpn, me: OverlayMember): string |
 	const bridge = bridgeOf(network, me);
 	const {multicastRoute} = overlay.options;
 	const lines = [
-		...(bridge === null ? [] : [mtuCommand(overlay.innerMtuBytes), ...joinBridge(bridge, '$dev')]),
+		...(bridge === null
+			? []
+			: [mtuCommand(overlay.innerMtuBytes), ...joinBridgeCommands(bridge, '$dev')]),
 		...routeCommands(network, me),
 		...(multicastRoute
 			? [

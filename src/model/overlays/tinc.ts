@@ -11,9 +11,9 @@ import {
 	ETHERNET_HEADER_BYTES,
 	innerAddress,
 	IP_HEADER_BYTES,
-	joinBridge,
+	joinBridgeCommands,
 	memberList,
-	memberOf,
+	overlayMemberOf,
 	peersFrom,
 	UDP_HEADER_BYTES,
 	inSeconds,
@@ -255,7 +255,7 @@ function connections(connectTo: ReadonlyMap<DeviceId, readonly DeviceId[]>): rea
 
 /** Every node knows the public key of all, since frames may come from any of them through the others. */
 function daemon({network, overlay, device, secrets}: DaemonRequest<TincOptions>): TunnelDaemon {
-	const me = memberOf(overlay, device);
+	const me = overlayMemberOf(overlay, device);
 	const folder = `/etc/tinc/${overlay.id}`;
 	const bridge = bridgeOf(network, me);
 	const address = innerAddress(overlay, me);
@@ -263,7 +263,9 @@ function daemon({network, overlay, device, secrets}: DaemonRequest<TincOptions>)
 		'#!/bin/sh',
 		'set -e',
 		`ip link set "$INTERFACE" mtu ${overlay.innerMtuBytes}`,
-		...(bridge === null ? ['ip link set "$INTERFACE" up'] : joinBridge(bridge, '$INTERFACE')),
+		...(bridge === null
+			? ['ip link set "$INTERFACE" up']
+			: joinBridgeCommands(bridge, '$INTERFACE')),
 		...(address === null ? [] : [`ip address replace ${address} dev "$INTERFACE"`]),
 		...routeCommands(network, me),
 	];

@@ -10,7 +10,7 @@ import {
 	innerAddress,
 	IP_HEADER_BYTES,
 	memberList,
-	memberOf,
+	overlayMemberOf,
 	peersFrom,
 	peersOf,
 	UDP_HEADER_BYTES,
@@ -124,7 +124,7 @@ function refusal({id, members, options}: Vxlan, earlier: readonly Vxlan[]): Tunn
 
 function daemon({network, overlay, device}: DaemonRequest<VxlanOptions>): TunnelDaemon {
 	const {vni, port} = overlay.options;
-	const me = memberOf(overlay, device);
+	const me = overlayMemberOf(overlay, device);
 	const bridge = bridgeOf(network, me);
 	const address = innerAddress(overlay, me);
 	const words = (line: string): readonly string[] => line.split(' ');

@@ -9,7 +9,7 @@ import {
 	everyPair,
 	innerAddress,
 	memberList,
-	memberOf,
+	overlayMemberOf,
 	peersFrom,
 	peersOf,
 	inSeconds,
@@ -106,7 +106,7 @@ export const wireguard: OverlayDefinition<'wireguard', typeof shape, WireguardOp
 
 function daemon(request: DaemonRequest<WireguardOptions>): TunnelDaemon {
 	const {network, overlay, device} = request;
-	const me = memberOf(overlay, device);
+	const me = overlayMemberOf(overlay, device);
 	const config = `/etc/wireguard/${me.port}.conf`;
 	const words = (line: string): readonly string[] => line.split(' ');
 	return {

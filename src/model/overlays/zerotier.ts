@@ -1,5 +1,5 @@
 /** ZeroTier One is a virtual switch whose members send frames directly to each other where they can. */
-import {udpPort, whole} from '../../core/fields.ts';
+import {udpPort, wholeNumber} from '../../core/fields.ts';
 import {everyPair, IP_HEADER_BYTES, memberList, peersFrom, UDP_HEADER_BYTES} from './_common.ts';
 import type {DaemonRequest, OverlayDefinition, TunnelDaemon} from './_overlay.types.ts';
 import {relayDelay, relayDelayMs} from './_peers.ts';
@@ -28,7 +28,7 @@ const PEER_CHECK_INTERVAL_MS = 5000;
 const shape = {
 	members: memberList,
 	port: udpPort('ZeroTier’s `primaryPort`. Default: 9993.').optional(),
-	multicastLimit: whole(
+	multicastLimit: wholeNumber(
 		'The controller’s `multicastLimit`: how many others get a frame to a group. Default: 32.',
 		{min: 0, max: 1_000_000},
 	).optional(),

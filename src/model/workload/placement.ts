@@ -14,11 +14,11 @@ import {memberIds} from '../network/queries/lookup.ts';
 import {freeMemoryBytes} from './capacity.ts';
 import {cpuFit} from './cpus.ts';
 import {type HaGuest, haGuests, largestFirst, startObstacle, unmanagedLoad} from './ha-rules.ts';
-import type {ClusterState, Fate, Refusal, Target} from './placement.types.ts';
+import type {PlacementState, Fate, PlacementRefusal, PlacementTarget} from './placement.types.ts';
 import {copyKey} from './storage/kind.ts';
 
 /** Returns what happens to each guest that does not simply keep running. */
-export function guestFates(network: Network, state: ClusterState): ReadonlyMap<Guest, Fate> {
+export function guestFates(network: Network, state: PlacementState): ReadonlyMap<Guest, Fate> {
 	const {managed, leased, bySize} = indexOf(network);
 	const fates = new Map<Guest, Fate>();
 	const context: Context = {network, state, addedBytes: new Map(), lostStores: new Map()};
@@ -54,7 +54,7 @@ const stopsWithoutQuorum = ({cluster}: Network): boolean =>
 
 type Context = {
 	readonly network: Network;
-	readonly state: ClusterState;
+	readonly state: PlacementState;
 	/** The memory of the guests that have moved to each server. */
 	readonly addedBytes: Map<DeviceId, number>;
 	readonly lostStores: Map<Guest['storage'], boolean>;
@@ -82,9 +82,9 @@ const indexOf = memoize((network: Network) => {
 function recover(
 	context: Context,
 	lost: readonly HaGuest[],
-): ReadonlyMap<HaGuest, DeviceId | Refusal> {
+): ReadonlyMap<HaGuest, DeviceId | PlacementRefusal> {
 	const {view, move, nodeOf} = trackMoves(context);
-	const results = new Map<HaGuest, DeviceId | Refusal>();
+	const results = new Map<HaGuest, DeviceId | PlacementRefusal>();
 	const start = (guest: HaGuest, node: DeviceId): void => {
 		move(guest.name, node);
 		results.set(guest, startFailure(context, guest.guest, node) ?? node);
@@ -96,7 +96,7 @@ function recover(
 		pending = pending.filter(({guest, tried}) => {
 			const node = selectNode(guest, view, tried);
 			if (node === null || !context.state.isFenced(guest.home)) {
-				const refusal: Refusal =
+				const refusal: PlacementRefusal =
 					node === null ? whyNoNode(context, guest, view) : {kind: 'unfenced'};
 				results.set(guest, results.get(guest) ?? refusal);
 				return false;
@@ -129,7 +129,7 @@ function recover(
  * Whether another node is tried after a failed start. Pacemaker tries every node. Proxmox VE tries `max_relocate`
  * more, and cannot move a guest on from a node that lacks its local disk.
  */
-function mayRelocate(managed: HaGuest, {kind}: Refusal, starts: number): boolean {
+function mayRelocate(managed: HaGuest, {kind}: PlacementRefusal, starts: number): boolean {
 	const {guest, triesLowerTiers, maxRelocate = RELOCATIONS_MAX} = managed;
 	const isStuck = guest.storage === 'local' && kind === 'no-disk';
 	return triesLowerTiers === true || (starts <= maxRelocate && !isStuck);
@@ -167,7 +167,7 @@ function whyNoNode(
 	context: Context,
 	{tiers, home, apartFrom}: HaGuest,
 	view: ClusterView,
-): Refusal {
+): PlacementRefusal {
 	const online = tiers.map(tier => tier.filter(view.isOnline)).filter(tier => tier.length > 0);
 	const [preferred] = online;
 	if (preferred === undefined) {
@@ -181,7 +181,7 @@ function whyNoNode(
 	};
 }
 
-function startFailure(context: Context, guest: Guest, node: DeviceId): Refusal | null {
+function startFailure(context: Context, guest: Guest, node: DeviceId): PlacementRefusal | null {
 	const {network, state} = context;
 	const obstacle = startObstacle(network, guest, node);
 	if (obstacle === 'disk' || !reachesDisk(state, guest, node)) {
@@ -204,7 +204,7 @@ function startByHand(
 	context: Context,
 	guest: Guest,
 	mayStart: (server: DeviceId) => boolean,
-): Target {
+): PlacementTarget {
 	const {network, state} = context;
 	const {managed, hypervisors} = indexOf(network);
 	const hosts =
@@ -248,7 +248,7 @@ function isStoreLost({network, state, lostStores}: Context, guest: Guest): boole
 	return isLost;
 }
 
-function takeMemory(context: Context, {memoryBytes}: Guest, node: DeviceId): Target {
+function takeMemory(context: Context, {memoryBytes}: Guest, node: DeviceId): PlacementTarget {
 	const free = freeBytes(context, node);
 	if (memoryBytes > Math.max(0, free)) {
 		return {kind: 'no-memory', node, freeBytes: free};
@@ -260,8 +260,8 @@ function takeMemory(context: Context, {memoryBytes}: Guest, node: DeviceId): Tar
 const freeBytes = ({network, addedBytes}: Context, node: DeviceId): number =>
 	freeMemoryBytes(network, node) - (addedBytes.get(node) ?? 0);
 
-const reachesDisk = (state: ClusterState, {storage}: Guest, server: DeviceId): boolean =>
+const reachesDisk = (state: PlacementState, {storage}: Guest, server: DeviceId): boolean =>
 	storage === 'local' || state.canUse(storage, server);
 
-const isOutdated = ({outdated}: ClusterState, guest: Guest, server: DeviceId): boolean =>
+const isOutdated = ({outdated}: PlacementState, guest: Guest, server: DeviceId): boolean =>
 	outdated?.has(copyKey(guest, server)) === true;

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 
 /** The servers after a failure. */
-export type ClusterState = {
+export type PlacementState = {
 	/** Whether a server has power and was not reset, so that it still has its guests. */
 	readonly isUp: (server: DeviceId) => boolean;
 	/** Whether a server has quorum. Without corosync, this is always true. */
@@ -27,12 +27,12 @@ export type Fate = {
 	 */
 	readonly kind: 'failover' | 'lost' | 'no-disk' | 'stopped';
 	/** Where the HA manager or the admin starts it. */
-	readonly target: Target;
+	readonly target: PlacementTarget;
 };
 
-export type Target = {readonly kind: 'node'; readonly node: DeviceId} | Refusal;
+export type PlacementTarget = {readonly kind: 'node'; readonly node: DeviceId} | PlacementRefusal;
 
-export type Refusal =
+export type PlacementRefusal =
 	/**
 	 * In this order: no other node may run the guest, all allowed nodes are lost, no node has quorum, or its node cannot
 	 * be fenced.

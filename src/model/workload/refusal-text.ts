@@ -2,11 +2,11 @@
 import type {Network} from '../network/network.types.ts';
 import type {Guest} from '../network/workload.types.ts';
 import {formatGiB, serverMemory} from './capacity.ts';
-import type {Refusal} from './placement.types.ts';
+import type {PlacementRefusal} from './placement.types.ts';
 import {storeText} from './store-text.ts';
 
 type Refused = {
-	readonly refusal: Refusal;
+	readonly refusal: PlacementRefusal;
 	/** Whether an admin chose the node, and not the HA manager. */
 	readonly isManual: boolean;
 };
@@ -62,7 +62,10 @@ const pinnedTexts = ({server, storage, replication}: Guest): [one: string, many:
 		? ['its disk is local', 'their disks are local']
 		: [`it can run on ${server} only`, 'each can run on one node only'];
 
-function apartText({others, untried: [next]}: Extract<Refusal, {kind: 'kept-apart'}>): string {
+function apartText({
+	others,
+	untried: [next],
+}: Extract<PlacementRefusal, {kind: 'kept-apart'}>): string {
 	const taken = `runs ${others.join(' or ')}, which it is kept from`;
 	return next === undefined
 		? `every other node ${taken}`
@@ -79,7 +82,11 @@ function diskText({storage}: Guest, node: string | null): string {
 function memoryText(
 	network: Network,
 	{name, memoryBytes, togetherWith}: Guest,
-	{node, freeBytes, isManual}: Extract<Refusal, {freeBytes: number}> & Pick<Refused, 'isManual'>,
+	{
+		node,
+		freeBytes,
+		isManual,
+	}: Extract<PlacementRefusal, {freeBytes: number}> & Pick<Refused, 'isManual'>,
 ): string {
 	const needs = `${name} needs ${formatGiB(memoryBytes)} of memory`;
 	const free = formatGiB(Math.max(0, freeBytes));

@@ -4,7 +4,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../network/network.types.ts';
 import {withoutWayToCeph} from '../network/queries/ceph-clients.ts';
-import {hasLink} from '../network/queries/guest-network.ts';
+import {hasLinkBeneath} from '../network/queries/guest-network.ts';
 import {areEndsJoined} from '../network/queries/joined-ends.ts';
 import {NOTHING_REMOVED} from '../network/queries/removal.ts';
 import type {EndPair, Guest, StackEnd} from '../network/workload.types.ts';
@@ -22,7 +22,7 @@ export type StorageGap = {
 
 export const storageGaps = memoize((network: Network): readonly StorageGap[] =>
 	sharedStores(network).flatMap(store =>
-		trafficOf(store).flatMap(traffic => {
+		storeTrafficOf(store).flatMap(traffic => {
 			const pairs = unjoinedEnds(network, traffic);
 			const pair = oddPair(pairs);
 			const ends = [...new Set([...traffic.tos, ...traffic.froms])];
@@ -34,7 +34,7 @@ export const storageGaps = memoize((network: Network): readonly StorageGap[] =>
 type Traffic = Pick<StorageTraffic, 'froms' | 'tos' | 'needsOnePeer'>;
 
 /** Returns all sets of a store's ends that have to exchange packets. */
-export const trafficOf = (store: Store): readonly Traffic[] => [
+export const storeTrafficOf = (store: Store): readonly Traffic[] => [
 	...store.traffic,
 	otherEndsOf(store),
 	...sideTrafficOf(store),
@@ -75,7 +75,7 @@ export const usersAsBuilt = memoize((network: Network) =>
 			isPowered: () => true,
 			runs: () => true,
 			isQuorate: () => true,
-			hasLink: port => hasLink(network, port, NOTHING_REMOVED),
+			hasLink: port => hasLinkBeneath(network, port, NOTHING_REMOVED),
 			connected,
 		});
 		return new Set(users);

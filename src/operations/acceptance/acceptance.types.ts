@@ -3,7 +3,7 @@
 export type ItemStatus = 'pass' | 'fail' | 'unmeasured';
 
 /** One node, NIC, bond or pair of nodes in one check. */
-export type Item = {
+export type AcceptanceItem = {
 	readonly subject: string;
 	readonly nodes: readonly string[];
 	readonly status: ItemStatus;
@@ -24,7 +24,7 @@ export type AcceptanceCheck = {
 	readonly status: ItemStatus;
 	readonly designed: string;
 	readonly measured: string;
-	readonly items: readonly Item[];
+	readonly items: readonly AcceptanceItem[];
 };
 
 export type AcceptanceFinding = {

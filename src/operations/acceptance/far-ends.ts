@@ -2,7 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {Neighbour} from '../import/facts.types.ts';
 import type {Device, Network, Server} from '../../model/network/network.types.ts';
-import {type Machine, shortName} from './read/machine.ts';
+import {type Machine, shortHostName} from './read/machine.ts';
 
 export type FarEnd = {
 	readonly peer: string;
@@ -23,10 +23,10 @@ export function farEndFinder(network: Network, nodes: readonly Node[]) {
 		...nodes.flatMap(({server, machine}) => (machine ? [[machine.hostname, server] as const] : [])),
 	]);
 	const all = nodes.flatMap(({machine}) => machine?.facts.neighbours ?? []);
-	const byName = groupBy(all, ({value}) => shortName(value.device));
+	const byName = groupBy(all, ({value}) => shortHostName(value.device));
 
 	const farEndOf = ({device, chassis, port}: Neighbour, isStack: boolean): FarEnd => {
-		const name = shortName(device);
+		const name = shortHostName(device);
 		const known = names.get(name);
 		if (known?.kind === 'server') {
 			return {peer: known.id, isToSwitch: false, port: null, isAnyOfStack: false};

@@ -4,10 +4,10 @@ import {groupBy} from '../../core/group-by.ts';
 import type {
 	AcceptanceCheck,
 	AcceptanceFinding,
-	Item,
+	AcceptanceItem,
 	AcceptanceVerdict,
 } from './acceptance.types.ts';
-import {worstOf} from './checks/_check.ts';
+import {worstItemStatus} from './checks/_check.ts';
 import {addressChecks} from './checks/addresses.ts';
 import {bondChecks} from './checks/bonds.ts';
 import {cablingChecks} from './checks/cabling.ts';
@@ -20,7 +20,7 @@ import {speedChecks} from './checks/speeds.ts';
 import {swapChecks} from './checks/swaps.ts';
 import type {Measured} from './measure.ts';
 import {NO_ANSWER, NOT_READ} from './pairs.ts';
-import {notCoveredOf, notesOf} from './scope.ts';
+import {listNotCovered, listAcceptanceNotes} from './scope.ts';
 
 /** The checks, in the order of the page. */
 const CHECKS = [
@@ -38,12 +38,12 @@ const CHECKS = [
 
 const VERDICTS = {pass: 'accepted', fail: 'not-accepted', unmeasured: 'incomplete'} as const;
 
-export function judge(measured: Measured): AcceptanceVerdict {
+export function judgeAcceptance(measured: Measured): AcceptanceVerdict {
 	const all = CHECKS.flatMap(checksOf => checksOf(measured));
 	const checks = [...groupBy(all, ({network}) => network).values()].flat();
 	const findings = (['fail', 'unmeasured'] as const).flatMap(status => findingsOf(checks, status));
 	return {
-		verdict: VERDICTS[worstOf(checks)],
+		verdict: VERDICTS[worstItemStatus(checks)],
 		headline: headlineOf(checks, measured),
 		nodes: measured.nodes.map(({server, machine}) => ({
 			name: server.id,
@@ -51,8 +51,8 @@ export function judge(measured: Measured): AcceptanceVerdict {
 		})),
 		checks,
 		findings,
-		notes: notesOf(measured),
-		notCovered: notCoveredOf(measured),
+		notes: listAcceptanceNotes(measured),
+		notCovered: listNotCovered(measured),
 	};
 }
 
@@ -92,7 +92,7 @@ function findingsOf(
 	}));
 }
 
-function sentencesOf([first, ...rest]: readonly [Item, ...Item[]]): string {
+function sentencesOf([first, ...rest]: readonly [AcceptanceItem, ...AcceptanceItem[]]): string {
 	const {subject, status, measured, designed, remedy} = first;
 	const shared = first.nodes.filter(node => rest.every(({nodes}) => nodes.includes(node)));
 	const common = first.nodes.length > 1 && shared.length === 1 ? shared[0] : undefined;

@@ -8,21 +8,21 @@ import type {Path} from '../../model/network/queries/path.types.ts';
 import {flowsOf} from '../../model/workload/traffic/flows.ts';
 import {tunnelChannelsOn} from '../../model/workload/traffic/tunnel-channels.ts';
 import type {Matched, MatchedNode} from './match.ts';
-import type {Pair} from './pairs.ts';
+import type {PingPair} from './pairs.ts';
 import {processorsOf} from './read/machine.ts';
 import {limitSecondsFor, roundTripPing, SAMPLES} from './read/pings.ts';
 import {
 	type CommandResults,
-	answerTo,
+	findCommandResult,
 	atOnce,
-	type Command,
+	type NodeCommand,
 	jsonIn,
 	type Script,
 	script,
 } from '../collect/script.ts';
 
 /** Every node sends to the next, so that each one's cables are full in both directions. */
-export type LoadTest = {readonly network: string; readonly streams: readonly Pair[]};
+export type LoadTest = {readonly network: string; readonly streams: readonly PingPair[]};
 
 const PORT = '5299';
 const STREAMS = 4;
@@ -30,7 +30,10 @@ const STREAMS = 4;
 const LOAD_SECONDS = 28;
 const PINGS_AFTER_SECONDS = 5;
 
-export function loadsOf({network, nodes}: Matched, pairs: readonly Pair[]): readonly LoadTest[] {
+export function planLoadTests(
+	{network, nodes}: Matched,
+	pairs: readonly PingPair[],
+): readonly LoadTest[] {
 	const ids = nodes.map(({server}) => server.id);
 	const ready = pairs.filter(({obstacle, to}) => obstacle === null && ids.includes(to));
 	const loaded = new Set(flowsOf(network).map(({address}) => address));
@@ -52,7 +55,7 @@ export const IPERF = ['iperf3', '--version'];
 /** The receiver's SSH login may be slower. After these tries, a second apart, more than half of the pings still meet the load. */
 const CONNECT_TRIES = 10;
 
-function sender({address}: Pair): Command {
+function sender({address}: PingPair): NodeCommand {
 	const iperf = `iperf3 -J -i 0 -P ${STREAMS} -t ${LOAD_SECONDS} --connect-timeout 3000 -p ${PORT} -c ${address}`;
 	const once = `result=$(${iperf}); case $result in *"Connection refused"*) sleep 1;; *) break;; esac`;
 	return [
@@ -62,7 +65,7 @@ function sender({address}: Pair): Command {
 	];
 }
 
-const receiver = ({address}: Pair): Command => [
+const receiver = ({address}: PingPair): NodeCommand => [
 	'iperf3',
 	'-s',
 	'-1',
@@ -75,16 +78,20 @@ const receiver = ({address}: Pair): Command => [
 ];
 
 /** Marked for low delay, as corosync's packets are (kronosnet, transport_common.c), so that the server gives both the same queue. */
-export const loadedPing = (pair: Pair): Command => [
+export const loadedPing = (pair: PingPair): NodeCommand => [
 	'sh',
 	'-c',
 	`sleep ${PINGS_AFTER_SECONDS}; exec ${roundTripPing(pair, SAMPLES, '-Q', '0x10').join(' ')}`,
 ];
 
-export const corosyncPairs = (pairs: readonly Pair[]): readonly Pair[] =>
+export const corosyncPairs = (pairs: readonly PingPair[]): readonly PingPair[] =>
 	pairs.filter(({link, isSampled, obstacle}) => link !== null && isSampled && obstacle === null);
 
-export function loadScript({streams}: LoadTest, pairs: readonly Pair[], node: MatchedNode): Script {
+export function loadScript(
+	{streams}: LoadTest,
+	pairs: readonly PingPair[],
+	node: MatchedNode,
+): Script {
 	const commands = [
 		...streams.filter(({to}) => to === node.server.id).map(receiver),
 		...streams.filter(({from}) => from === node).map(sender),
@@ -103,7 +110,7 @@ const resultSchema = z.object({
 	}),
 });
 
-export type Throughput = {
+export type MeasuredThroughput = {
 	readonly rateBps: number;
 	/** The sender's load in percent of one processor, summed over iperf3's threads. */
 	readonly senderPercent: number;
@@ -112,14 +119,17 @@ export type Throughput = {
 
 /** How many processors iperf3 can keep busy. Since 3.16 it has a thread for each stream. */
 export function iperfThreads({machine}: MatchedNode, tools: CommandResults): number {
-	const minor = Number(/^iperf 3\.(\d+)/m.exec(answerTo(tools, IPERF)?.output ?? '')?.[1]);
+	const minor = Number(/^iperf 3\.(\d+)/m.exec(findCommandResult(tools, IPERF)?.output ?? '')?.[1]);
 	const processors = (machine && processorsOf(machine))?.threads ?? STREAMS;
 	return minor < 16 ? 1 : Math.min(STREAMS, processors);
 }
 
 /** Returns a stream's throughput, or iperf3's error message. */
-export function throughputIn(answers: CommandResults, stream: Pair): Throughput | string {
-	const json = jsonIn(answerTo(answers, sender(stream))?.output);
+export function throughputIn(
+	answers: CommandResults,
+	stream: PingPair,
+): MeasuredThroughput | string {
+	const json = jsonIn(findCommandResult(answers, sender(stream))?.output);
 	const error = z.object({error: z.string()}).safeParse(json).data?.error;
 	const end = resultSchema.safeParse(json).data?.end;
 	if (error !== undefined || end === undefined) return error?.slice(0, 120) ?? 'no result';
@@ -128,7 +138,7 @@ export function throughputIn(answers: CommandResults, stream: Pair): Throughput 
 }
 
 /** Returns a stream's even share of the narrowest cable or tunnel, or `Infinity` if the design sets no limit. A bond counts as one cable. */
-export function designedRateBps(network: Network, {streams}: LoadTest, {path}: Pair): number {
+export function designedRateBps(network: Network, {streams}: LoadTest, {path}: PingPair): number {
 	const crossed = streams.flatMap(stream => cableSteps(stream.path));
 	const passed = streams.flatMap(stream => tunnelChannelsOn(network, stream.path));
 	return minOf([
@@ -143,7 +153,7 @@ export function designedRateBps(network: Network, {streams}: LoadTest, {path}: P
 }
 
 /** Whether a switch on the way prefers corosync's UDP ports, which a ping does not have. */
-export const passesPrioritySwitch = (network: Network, {path}: Pair): boolean =>
+export const passesPrioritySwitch = (network: Network, {path}: PingPair): boolean =>
 	cableSteps(path)
 		.map(({cable}) => cableOf(network, cable))
 		.some(({a, b}) =>

@@ -7,12 +7,18 @@ import {usage} from '../../core/errors.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {designedNames} from '../audit/cables.ts';
-import {nicsOf} from '../audit/machines.ts';
-import {hostsOf, serversOf} from '../procedures/servers.ts';
+import {nicsUnderPort} from '../audit/machines.ts';
+import {configurableServersOf, serversWithoutHbas} from '../procedures/servers.ts';
 import type {Cable, Device, Network, Port, Server} from '../../model/network/network.types.ts';
 import {deviceOf, lookupOf, portKey, memberIds} from '../../model/network/queries/lookup.ts';
 import {type FarEnd, farEndFinder} from './far-ends.ts';
-import {hasAddress, holdersOf, interfaceNamed, namesBelow, stackFrom} from './read/machine.ts';
+import {
+	hasAddress,
+	holdersOf,
+	interfaceNamed,
+	interfaceNamesBelow,
+	stackFrom,
+} from './read/machine.ts';
 import type {Machine} from './read/machine.ts';
 
 /** A server that is to be accepted: every member of the cluster, and any other that was named. */
@@ -20,7 +26,7 @@ export type MatchedNode = {readonly server: Server; readonly machine: Machine | 
 
 type DesignedNic = {readonly port: Port; readonly cable: Cable; readonly peer: Device};
 
-export type Nic = DesignedNic & {
+export type MatchedNic = DesignedNic & {
 	readonly node: MatchedNode;
 	/** The NIC's real name, or `null` if it was not found. */
 	readonly name: string | null;
@@ -31,12 +37,12 @@ export type Nic = DesignedNic & {
 export type Matched = {
 	readonly network: Network;
 	readonly nodes: readonly MatchedNode[];
-	readonly nics: readonly Nic[];
+	readonly nics: readonly MatchedNic[];
 	/** The design's name for each device that LLDP shows. */
 	readonly deviceNames: ReadonlyMap<string, string>;
 };
 
-export function match(network: Network, machines: readonly Machine[]): Matched {
+export function matchMachines(network: Network, machines: readonly Machine[]): Matched {
 	const nodes = nodesOf(network, machines);
 	const farEndsOf = farEndFinder(network, nodes);
 	const groups = nodes.flatMap(node =>
@@ -71,8 +77,12 @@ export const speaksLldp = ({peer, cable}: DesignedNic, nodes: readonly MatchedNo
 export const nodeNamed = ({nodes}: Matched, id: DeviceId): MatchedNode | undefined =>
 	nodes.find(({server}) => server.id === id);
 
-export function nicsBelow({nics}: Matched, {server}: MatchedNode, port: Port): readonly Nic[] {
-	const below = nicsOf(port, server.ports);
+export function nicsBelow(
+	{nics}: Matched,
+	{server}: MatchedNode,
+	port: Port,
+): readonly MatchedNic[] {
+	const below = nicsUnderPort(port, server.ports);
 	return nics.filter(nic => below.includes(nic.port));
 }
 
@@ -85,14 +95,16 @@ function nodesOf(network: Network, machines: readonly Machine[]): readonly Match
 		}
 	}
 	const members = memberIds(network);
-	const required = hostsOf(network).filter(({id}) => members.length === 0 || members.includes(id));
-	return serversOf(network)
+	const required = configurableServersOf(network).filter(
+		({id}) => members.length === 0 || members.includes(id),
+	);
+	return serversWithoutHbas(network)
 		.filter(server => required.includes(server) || byServer.has(server))
 		.map(server => ({server, machine: byServer.get(server)?.[0] ?? null}));
 }
 
 function serverOf(network: Network, machine: Machine): Server {
-	const servers = serversOf(network);
+	const servers = serversWithoutHbas(network);
 	const addressed = servers.filter(({ports}) =>
 		ports.some(({addresses}) => addresses.some(({address}) => hasAddress(machine, address))),
 	);
@@ -135,7 +147,7 @@ export function designedBelow({ports}: Server, port: Port): readonly Port[] {
 	const address = port.addresses[0]?.address;
 	return ports
 		.filter(other => other === port || other.addresses.some(held => held.address === address))
-		.flatMap(holder => nicsOf(holder, ports))
+		.flatMap(holder => nicsUnderPort(holder, ports))
 		.filter(({cable, over}) => cable !== null && over === null);
 }
 
@@ -146,7 +158,7 @@ export function foundBelow(machine: Machine, server: Server, port: Port): readon
 	const leaves = tops
 		.flatMap(({name}) => stackFrom(machine, name))
 		.flatMap(name => interfaceNamed(machine, name) ?? [])
-		.filter(({name}) => namesBelow(machine, name).length === 0);
+		.filter(({name}) => interfaceNamesBelow(machine, name).length === 0);
 	// Nothing shows what is below an interface of a driver in user space, so the design's names are tried.
 	const isOpaque =
 		port.over !== null &&
@@ -176,7 +188,10 @@ type Candidates = {
 };
 
 /** Pairs designed and real NICs by name where the names agree, else by what they are plugged into, else in their order. */
-function paired({node, designed, found}: Candidates, deviceNames: Matched['deviceNames']): Nic[] {
+function paired(
+	{node, designed, found}: Candidates,
+	deviceNames: Matched['deviceNames'],
+): MatchedNic[] {
 	const pairs = new Map<DesignedNic, Found>();
 	const rules: readonly ((nic: DesignedNic, real: Found) => boolean)[] = [
 		({port}, {name}) => port.name === name,

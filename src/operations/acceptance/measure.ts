@@ -2,10 +2,17 @@
 import {isIpv6} from '../../core/address-family.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {corosyncPairs, IPERF, iperfThreads, type LoadTest, loadScript, loadsOf} from './load.ts';
-import {match, type Matched, type MatchedNode} from './match.ts';
-import {type MemberProbe, memberProbesOf, memberScript} from './member-probes.ts';
-import {type Pair, pairsOf} from './pairs.ts';
+import {
+	corosyncPairs,
+	IPERF,
+	iperfThreads,
+	type LoadTest,
+	loadScript,
+	planLoadTests,
+} from './load.ts';
+import {matchMachines, type Matched, type MatchedNode} from './match.ts';
+import {type MemberProbe, planMemberProbes, memberScript} from './member-probes.ts';
+import {type PingPair, listPingPairs} from './pairs.ts';
 import {COUNTER_LINES, NEIGHBOURS} from './read/links.ts';
 import {INVENTORY_SCRIPT, readMachine} from './read/machine.ts';
 import {
@@ -19,27 +26,31 @@ import {
 } from './read/pings.ts';
 import {
 	type CommandResults,
-	type Ask,
+	type RunOnHost,
 	atOnce,
-	type Gap,
+	type MeasurementGap,
 	gapOf,
 	outputOf,
 	readAnswers,
-	run,
+	recordedCommand,
 	type Script,
 	script,
 } from '../collect/script.ts';
 import {loadObstacle, WATCHDOG_SCRIPT} from './watchdogs.ts';
 
-export type Round = {readonly title: string; readonly host: string; readonly script: string};
+export type MeasuringRound = {
+	readonly title: string;
+	readonly host: string;
+	readonly script: string;
+};
 
 export type MeasureOptions = {
 	readonly hosts: readonly string[];
-	readonly ask: Ask;
+	readonly ask: RunOnHost;
 	/** Whether to fill the networks with iperf3. */
 	readonly load?: boolean;
 	/** This is called before each round, with the script of its first host. */
-	readonly onRound?: (round: Round) => void;
+	readonly onRound?: (round: MeasuringRound) => void;
 };
 
 export type ByNode = ReadonlyMap<MatchedNode, CommandResults>;
@@ -47,7 +58,7 @@ export type ByNode = ReadonlyMap<MatchedNode, CommandResults>;
 export type Measured = Matched & {
 	/** Why a host could not be asked, in any round. */
 	readonly failures: ReadonlyMap<string, string>;
-	readonly pairs: readonly Pair[];
+	readonly pairs: readonly PingPair[];
 	readonly pinged: ByNode;
 	readonly memberProbes: readonly MemberProbe[];
 	readonly probed: ByNode;
@@ -61,15 +72,15 @@ export type Loaded = {
 	/** The number of processors that iperf3 can use, by the node's name. */
 	readonly threads: ReadonlyMap<string, number>;
 	/** Why load was not sent, or no more of it. */
-	readonly refusals: readonly (Gap & {readonly node: MatchedNode})[];
+	readonly refusals: readonly (MeasurementGap & {readonly node: MatchedNode})[];
 };
 
 /** `null`: this node has nothing to do. */
 type RunRound = (title: string, scriptOf: (node: MatchedNode) => Script | null) => Promise<ByNode>;
 
-export async function measure(network: Network, options: MeasureOptions): Promise<Measured> {
+export async function measureCluster(network: Network, options: MeasureOptions): Promise<Measured> {
 	const failures = new Map<string, string>();
-	const matched = match(network, await readMachines(options, failures));
+	const matched = matchMachines(network, await readMachines(options, failures));
 	const round: RunRound = async (title, scriptOf) => {
 		const jobs = matched.nodes.flatMap(node => {
 			const nodeScript = node.machine && scriptOf(node);
@@ -92,9 +103,9 @@ export async function measure(network: Network, options: MeasureOptions): Promis
 		});
 		return new Map(await Promise.all(answers));
 	};
-	const pairs = pairsOf(matched);
+	const pairs = listPingPairs(matched);
 	const pinged = await sendPings(matched, pairs, round);
-	const memberProbes = memberProbesOf(matched, pairs, pinged);
+	const memberProbes = planMemberProbes(matched, pairs, pinged);
 	const probed = await round('Pings over each member of a bond', node => {
 		const nodeProbes = memberProbes.filter(({nic}) => nic.node === node);
 		const commands = nodeProbes.flatMap(({command}) =>
@@ -127,7 +138,7 @@ async function readMachines({hosts, ask, onRound}: MeasureOptions, failures: Map
 }
 
 /** Returns the pairs whose clocks are compared: from the first node that was read to each other one. */
-export function clockPairs({nodes}: Matched, pairs: readonly Pair[]): readonly Pair[] {
+export function clockPairs({nodes}: Matched, pairs: readonly PingPair[]): readonly PingPair[] {
 	const read = nodes.filter(({machine}) => machine !== null);
 	const usable = pairs.filter(
 		({from, to, address, obstacle}) =>
@@ -145,10 +156,10 @@ export function clockPairs({nodes}: Matched, pairs: readonly Pair[]): readonly P
 /** The short pings come first, so that no sample waits for ARP, or for a peer that never answers. */
 async function sendPings(
 	matched: Matched,
-	pairs: readonly Pair[],
+	pairs: readonly PingPair[],
 	round: RunRound,
 ): Promise<ByNode> {
-	const from = (node: MatchedNode, all: readonly Pair[]): readonly Pair[] =>
+	const from = (node: MatchedNode, all: readonly PingPair[]): readonly PingPair[] =>
 		all.filter(pair => pair.from === node && pair.obstacle === null);
 	const clocks = clockPairs(matched, pairs);
 	const short = await round('Pings for MTU, ARP and clocks', node => {
@@ -158,7 +169,7 @@ async function sendPings(
 			...nodePairs.map(fullSizePing),
 			...from(node, clocks).map(clockPing),
 		];
-		return script([atOnce(pings), run(NEIGHBOURS)]);
+		return script([atOnce(pings), recordedCommand(NEIGHBOURS)]);
 	});
 	const samples = samplesOf(matched.network);
 	const long = await round('Pings for round trips and loss', node => {
@@ -182,15 +193,15 @@ const DISARM =
 /** The watchdogs are read anew before each network. */
 async function sendLoad(
 	matched: Matched,
-	pairs: readonly Pair[],
+	pairs: readonly PingPair[],
 	round: RunRound,
 ): Promise<Loaded> {
 	const sent: Loaded['sent'][number][] = [];
-	const tools = await round('Looks for iperf3', () => script([run(IPERF)]));
+	const tools = await round('Looks for iperf3', () => script([recordedCommand(IPERF)]));
 	const threads = new Map(
 		[...tools].map(([node, toolAnswers]) => [node.server.id, iperfThreads(node, toolAnswers)]),
 	);
-	for (const load of loadsOf(matched, pairs)) {
+	for (const load of planLoadTests(matched, pairs)) {
 		const watchdogs = await round('Reads the watchdogs', () => WATCHDOG_SCRIPT);
 		const refusals = matched.nodes.flatMap(node => {
 			const [watchdogAnswers, tool = new Map()] = [watchdogs.get(node), tools.get(node)];

@@ -5,14 +5,14 @@
 import type {BondMember, BondState} from '../import/facts.types.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {Port} from '../../model/network/network.types.ts';
-import {type Matched, type Nic, nicsBelow, type MatchedNode} from './match.ts';
-import {answeringMac, type Pair, sourceOf} from './pairs.ts';
+import {type Matched, type MatchedNic, nicsBelow, type MatchedNode} from './match.ts';
+import {answeringMac, type PingPair, findSourceAddress} from './pairs.ts';
 import type {Machine} from './read/machine.ts';
 import {fullSizePing, INTERVAL_SECONDS, limitSecondsFor, pingIn, SAMPLES} from './read/pings.ts';
 import {
 	type CommandResults,
 	atOnce,
-	type Command,
+	type NodeCommand,
 	defineProbe,
 	outputOf,
 	perlProbe,
@@ -22,10 +22,10 @@ import {
 
 /** One member, in one of the networks above its bond. */
 export type MemberProbe = {
-	readonly nic: Nic;
-	readonly pair: Pair;
+	readonly nic: MatchedNic;
+	readonly pair: PingPair;
 	/** Or why there is none. */
-	readonly command: Command | string;
+	readonly command: NodeCommand | string;
 };
 
 /** perl-base is essential in Debian. 17 is AF_PACKET; every fiftieth packet has the full size. */
@@ -56,7 +56,7 @@ for my $number (1 .. ${SAMPLES} + 60) {
 my $large = grep { $_ % 50 == 0 } keys %seen;
 print keys(%seen) - $large, " of ", ${SAMPLES} * 49 / 50, " small, $large large\n";`;
 
-export const memberScript = (commands: readonly Command[]): Script =>
+export const memberScript = (commands: readonly NodeCommand[]): Script =>
 	script([defineProbe(PROGRAM), atOnce(commands)], {limitSeconds: limitSecondsFor(SAMPLES)});
 
 export type MemberResult = {
@@ -67,7 +67,7 @@ export type MemberResult = {
 
 export function memberResultIn(
 	answers: CommandResults,
-	command: Command,
+	command: NodeCommand,
 ): MemberResult | undefined {
 	const found = /^(\d+) of (\d+) small, (\d+) large$/m.exec(outputOf(answers, command) ?? '');
 	return found === null
@@ -75,18 +75,18 @@ export function memberResultIn(
 		: {received: Number(found[1]), sent: Number(found[2]), large: Number(found[3])};
 }
 
-export const bondsOf = ({server}: MatchedNode): readonly Port[] =>
+export const designedBondsOf = ({server}: MatchedNode): readonly Port[] =>
 	server.ports.filter(({over}) => over?.kind === 'bond');
 
-export const bondStateOf = (machine: Machine, nics: readonly Nic[]): BondState | undefined =>
+export const bondStateOf = (machine: Machine, nics: readonly MatchedNic[]): BondState | undefined =>
 	machine.facts.bonds.find(({value}) =>
 		value.members.some(member => nics.some(({name}) => name === member.nic)),
 	)?.value;
 
 /** Plans the probes through single members of bonds. Each goes to a peer that has answered an ordinary ping. */
-export function memberProbesOf(
+export function planMemberProbes(
 	matched: Matched,
-	pairs: readonly Pair[],
+	pairs: readonly PingPair[],
 	pinged: ReadonlyMap<MatchedNode, CommandResults>,
 ): readonly MemberProbe[] {
 	const direct = pairs.filter(({isDirect}) => isDirect);
@@ -102,7 +102,7 @@ export function memberProbesOf(
 			candidate => (pingIn(answers, fullSizePing(candidate))?.received ?? 0) > 0,
 		);
 		const below = nicsBelow(matched, node, port);
-		return bondsOf(node)
+		return designedBondsOf(node)
 			.flatMap(bond => nicsBelow(matched, node, bond))
 			.filter(nic => below.includes(nic))
 			.map(nic => ({
@@ -116,13 +116,17 @@ export function memberProbesOf(
 	});
 }
 
-function commandOf(nic: Nic, pair: Pair, targetMac: string | undefined): Command | string {
+function commandOf(
+	nic: MatchedNic,
+	pair: PingPair,
+	targetMac: string | undefined,
+): NodeCommand | string {
 	const {machine, server} = nic.node;
 	const bond = machine && bondStateOf(machine, [nic]);
 	const member = bond?.members.find(candidate => candidate.nic === nic.name);
 	if (!machine || !bond || !member) return 'it is in no bond of the kernel';
 	if (!isInUse(bond, member)) return 'the bond is not known to use it';
-	const sourceAddress = sourceOf(pair.port, pair.address);
+	const sourceAddress = findSourceAddress(pair.port, pair.address);
 	if (sourceAddress?.family !== 4) return 'the probe needs IPv4';
 	return probeCommand([
 		machine.links.get(member.nic)?.index,
@@ -139,7 +143,9 @@ function commandOf(nic: Nic, pair: Pair, targetMac: string | undefined): Command
 const isInUse = ({mode, hasPartner}: BondState, {isUp, isAggregated}: BondMember): boolean =>
 	isUp && (mode !== '802.3ad' || (hasPartner === true && isAggregated === true));
 
-const probeCommand = (words: readonly (string | number | null | undefined)[]): Command | string =>
+const probeCommand = (
+	words: readonly (string | number | null | undefined)[],
+): NodeCommand | string =>
 	words.some(word => word === undefined || word === null)
 		? 'a MAC address is not known'
 		: perlProbe(words.map(String));

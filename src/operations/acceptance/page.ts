@@ -7,7 +7,7 @@ import {LIGHT_COLOURS} from '../../report/page/colours.ts';
 import {prose} from '../../report/document/html.ts';
 import type {Acceptance, AcceptanceCheck, AcceptanceFinding} from './acceptance.types.ts';
 import {HOW_TO_READ} from './checks/networks.ts';
-import {MARKS, resultText, timeText} from './words.ts';
+import {MARKS, resultText, formatUtcMinute} from './words.ts';
 
 const STYLE = `:root { ${LIGHT_COLOURS} }
 @page { size: A4; margin: 12mm 13mm; }
@@ -54,7 +54,7 @@ export function acceptancePage(acceptance: Acceptance): string {
 <body>
 <main>
 <h1>Acceptance test: ${design.title}</h1>
-<p class="soft">Measured by Ringproof on ${nodes}, ${timeText(measuredAt)}. Design: ${design.file}, SHA-256 ${design.sha256.slice(0, 16)}. ${HOW_TO_READ}</p>
+<p class="soft">Measured by Ringproof on ${nodes}, ${formatUtcMinute(measuredAt)}. Design: ${design.file}, SHA-256 ${design.sha256.slice(0, 16)}. ${HOW_TO_READ}</p>
 <p class="verdict ${status}">${headline}</p>
 ${table(checks)}
 ${findings.length === 0 ? null : markup`<h2>Findings</h2>${list(shown)}`}
@@ -63,7 +63,7 @@ ${acceptance.notes.length === 0 ? null : markup`<h2>Notes</h2>${acceptance.notes
 <h2>Not covered</h2>
 <p>This page says nothing about ${prose(acceptance.notCovered.join('; '))}.</p>
 <div class="signatures"><p>Delivered by: name, date, signature</p><p>${verdict === 'accepted' ? 'Accepted' : 'Findings received'} by: name, date, signature</p></div>
-${more.length === 0 ? null : markup`<section class="more"><h2>More findings: ${design.title}, ${timeText(measuredAt)}</h2>${list(more)}</section>`}
+${more.length === 0 ? null : markup`<section class="more"><h2>More findings: ${design.title}, ${formatUtcMinute(measuredAt)}</h2>${list(more)}</section>`}
 <section class="items"><h2>Every measurement</h2>${checks.map(details)}</section>
 </main>
 </body>

@@ -11,11 +11,11 @@ import type {Path} from '../../model/network/queries/path.types.ts';
 import {isInSubnet, subnetOf} from '../../model/network/subnet.ts';
 import {storagePaths} from '../../model/workload/storage-paths.ts';
 import {type Matched, type MatchedNode, nodeNamed} from './match.ts';
-import {neighboursIn} from './read/links.ts';
+import {readNeighbourTable} from './read/links.ts';
 import {hasAddress, holdersOf} from './read/machine.ts';
 import type {CommandResults} from '../collect/script.ts';
 
-export type Pair = {
+export type PingPair = {
 	readonly from: MatchedNode;
 	readonly to: DeviceId;
 	readonly address: string;
@@ -48,7 +48,7 @@ export const NO_ANSWER = 'no answer';
 /** More would not fit the page. */
 const NETWORKS_MAX = 6;
 
-export function pairsOf(matched: Matched): readonly Pair[] {
+export function listPingPairs(matched: Matched): readonly PingPair[] {
 	const pairs = titled(matched.nodes.flatMap(node => pairsFrom(matched, node)));
 	const order = matched.nodes.map(({server}) => server.id);
 	const sent = new Set(
@@ -70,7 +70,7 @@ export function pairsOf(matched: Matched): readonly Pair[] {
 	});
 }
 
-function pairsFrom(matched: Matched, from: MatchedNode): readonly Pair[] {
+function pairsFrom(matched: Matched, from: MatchedNode): readonly PingPair[] {
 	const {network} = matched;
 	const {id} = from.server;
 	const storage = storagePaths(network).filter(
@@ -81,7 +81,7 @@ function pairsFrom(matched: Matched, from: MatchedNode): readonly Pair[] {
 		const path = pathTo(network, {from: id, address});
 		if (target === undefined || path === null) return [];
 		const port = portOf(network, path.fromPort);
-		const sourceAddress = sourceOf(port, address);
+		const sourceAddress = findSourceAddress(port, address);
 		const back =
 			sourceAddress && pathTo(network, {from: target.device, address: sourceAddress.address});
 		const pair = {
@@ -104,18 +104,21 @@ function pairsFrom(matched: Matched, from: MatchedNode): readonly Pair[] {
 	});
 }
 
-export const sourceOf = ({addresses}: Port, address: string): InterfaceAddress | undefined =>
+export const findSourceAddress = (
+	{addresses}: Port,
+	address: string,
+): InterfaceAddress | undefined =>
 	addresses.find(local => isInSubnet(address, subnetOf(local))) ??
 	addresses.find(({family}) => family === familyOf(address));
 
 /** The MAC address that the pings went to. Other interfaces may have overheard another one. */
 export function answeringMac(
-	{from: {machine}, port, address}: Pair,
+	{from: {machine}, port, address}: PingPair,
 	answers: CommandResults,
 ): string | undefined {
 	const holders =
-		machine === null ? [] : holdersOf(machine, sourceOf(port, address)?.address ?? '');
-	return neighboursIn(answers).find(
+		machine === null ? [] : holdersOf(machine, findSourceAddress(port, address)?.address ?? '');
+	return readNeighbourTable(answers).find(
 		({dst, dev}) => dst === address && holders.some(({name}) => name === dev),
 	)?.lladdr;
 }
@@ -140,7 +143,7 @@ function roundTripOf(network: Network, way: Path, wayBack: Path) {
 }
 
 /** Without both addresses in place, a ping would follow the default route to somebody else. */
-function obstacleOf(matched: Matched, {from, to, address, port}: Omit<Pair, 'obstacle'>) {
+function obstacleOf(matched: Matched, {from, to, address, port}: Omit<PingPair, 'obstacle'>) {
 	const {machine, server} = from;
 	if (machine === null) return NOT_READ;
 	const localAddresses = (port.addresses.length > 0 ? [port] : server.ports).flatMap(
@@ -153,8 +156,9 @@ function obstacleOf(matched: Matched, {from, to, address, port}: Omit<Pair, 'obs
 }
 
 /** `10.1.0.0/24 (corosync link 0)`, corosync's first. */
-function titled(pairs: readonly Pair[]): readonly Pair[] {
-	const hasLink = (group: readonly Pair[]): number => Number(group.some(({link}) => link !== null));
+function titled(pairs: readonly PingPair[]): readonly PingPair[] {
+	const hasLink = (group: readonly PingPair[]): number =>
+		Number(group.some(({link}) => link !== null));
 	const groups = [...groupBy(pairs, ({network}) => network).values()].toSorted(
 		(a, b) => hasLink(b) - hasLink(a),
 	);

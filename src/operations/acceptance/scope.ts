@@ -2,15 +2,15 @@
 import {listed} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
-import {serversOf} from '../procedures/servers.ts';
+import {serversWithoutHbas} from '../procedures/servers.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
-import {type Nic, nicsBelow, nodeNamed, speaksLldp} from './match.ts';
+import {type MatchedNic, nicsBelow, nodeNamed, speaksLldp} from './match.ts';
 import type {Measured} from './measure.ts';
 import {linksIn} from './read/links.ts';
 import {SAMPLES} from './read/pings.ts';
 
 /** `eno1 and eno2 of node1 to node16`. */
-function nicsText(nics: readonly Nic[]): string {
+function nicsText(nics: readonly MatchedNic[]): string {
 	const byNode = [...groupBy(nics, ({node}) => node.server.id)].map(([id, nodeNics]) => ({
 		id,
 		names: listed(nodeNics.map(({name, port}) => name ?? port.name)),
@@ -22,7 +22,7 @@ function nicsText(nics: readonly Nic[]): string {
 	);
 }
 
-export function notesOf({deviceNames, nics}: Measured): readonly string[] {
+export function listAcceptanceNotes({deviceNames, nics}: Measured): readonly string[] {
 	const renamed = [...deviceNames].filter(([real, designed]) => real !== designed);
 	// systemd.net-naming-scheme(7): these count PCI buses, or the order in which drivers find the NICs.
 	const unpinned = nics.filter(
@@ -42,9 +42,11 @@ export function notesOf({deviceNames, nics}: Measured): readonly string[] {
 	].filter(note => note !== false);
 }
 
-export function notCoveredOf(measured: Measured): readonly string[] {
+export function listNotCovered(measured: Measured): readonly string[] {
 	const {network, nodes, nics, loaded} = measured;
-	const others = serversOf(network).filter(({id}) => nodeNamed(measured, id) === undefined);
+	const others = serversWithoutHbas(network).filter(
+		({id}) => nodeNamed(measured, id) === undefined,
+	);
 	const silent = nics.filter(nic => !speaksLldp(nic, nodes));
 	const idle = nics.filter(nic => isIdle(measured, nic));
 	const hasTrunks = network.cables.some(({a, b}) =>
@@ -65,7 +67,7 @@ export function notCoveredOf(measured: Measured): readonly string[] {
 }
 
 /** Whether a NIC carried none of the test's packets, because it has no address above it or spanning tree blocks it. */
-function isIdle(measured: Measured, nic: Nic): boolean {
+function isIdle(measured: Measured, nic: MatchedNic): boolean {
 	const {node, name} = nic;
 	if (node.machine === null || name === null) return false;
 	const [before, after] = [node.machine.links, linksIn(measured.counted.get(node) ?? new Map())];

@@ -1,11 +1,11 @@
 /** Whether a node could be fenced just now. Load delays corosync, so it is sent only where the answer is known to be no. */
 import {
 	type CommandResults,
-	answerTo,
+	findCommandResult,
 	gapOf,
 	isMissing,
 	outputOf,
-	run,
+	recordedCommand,
 	script,
 } from '../collect/script.ts';
 
@@ -18,12 +18,12 @@ const READ = {
 	status: ['ha-manager', 'status'],
 } as const;
 
-export const WATCHDOG_SCRIPT = script(Object.values(READ).map(run));
+export const WATCHDOG_SCRIPT = script(Object.values(READ).map(recordedCommand));
 
 /** Says why load must not be sent, or returns `null` if it may. */
 export function loadObstacle(answers: CommandResults): string | null {
-	const marker = answerTo(answers, READ.marker)?.exitCode;
-	const daemons = answerTo(answers, READ.daemons);
+	const marker = findCommandResult(answers, READ.marker)?.exitCode;
+	const daemons = findCommandResult(answers, READ.daemons);
 	if (marker === 0) return 'its HA watchdog is armed';
 	if (daemons === undefined || daemons.exitCode > 1)
 		return unknown(gapOf(answers, READ.daemons).measured);

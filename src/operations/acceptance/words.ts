@@ -13,4 +13,4 @@ export function resultText({status, items}: AcceptanceCheck): string {
 }
 
 /** `2026-12-26 06:05 UTC`. */
-export const timeText = (iso: string): string => `${iso.slice(0, 16).replace('T', ' ')} UTC`;
+export const formatUtcMinute = (iso: string): string => `${iso.slice(0, 16).replace('T', ' ')} UTC`;

@@ -7,7 +7,7 @@ import {compareCables} from './cables.ts';
 import {withoutKept} from './kept.ts';
 import {addInterfaces, addStrictArp, addSwitchRate} from './machines.ts';
 import {PARTS} from './parts.ts';
-import type {Amount, Difference, Part, Weight} from './traits.types.ts';
+import type {Amount, Difference, AuditedPart, Weight} from './traits.types.ts';
 import type {Imported} from '../import/import.ts';
 
 export type {Difference} from './traits.types.ts';
@@ -46,7 +46,7 @@ export function compareWithRunning(
 		.map(({device}) => device)
 		.filter(device => !reported.includes(device));
 	const hasNames = formats.includes('hosts') && proven.names.length > 0;
-	const ofMachines: Part['addTraits'] = ({devices, names}, add) => {
+	const ofMachines: AuditedPart['addTraits'] = ({devices, names}, add) => {
 		for (const device of devices.filter(({id}) => reported.includes(id))) {
 			const {id, ports: all} = device;
 			const {ports, kept} = withoutKept(
@@ -118,7 +118,7 @@ function weightOf(proven: Trait | undefined, found: Trait | undefined): Weight |
 
 const rank = ({weight}: Difference): number => (weight === 'serious' ? 0 : 1);
 
-function traitsOf(network: Network, addTraits: Part['addTraits']): Traits {
+function traitsOf(network: Network, addTraits: AuditedPart['addTraits']): Traits {
 	const traits: Traits = new Map();
 	addTraits(network, (weight, what, value) => {
 		const text = typeof value === 'boolean' ? (value ? 'on' : 'off') : value;

@@ -5,7 +5,7 @@ import {formatRateBps} from '../../core/quantity-text.ts';
 import {isOfSplitSwitch} from '../../model/network/failure-ids.ts';
 import type {Network, Port} from '../../model/network/network.types.ts';
 import type {Imported} from '../import/import.ts';
-import {nicsOf, sortedList} from './machines.ts';
+import {nicsUnderPort, sortedList} from './machines.ts';
 import type {Difference} from './traits.types.ts';
 
 type Nic = {
@@ -76,7 +76,7 @@ const keysOf = ({name, addresses, over}: Port): readonly string[] =>
 function cabledNics(network: Network, node: string, address: string): readonly Nic[] {
 	const ports = network.devices.find(({id}) => id === node)?.ports ?? [];
 	const holder = ports.find(port => keysOf(port).includes(address));
-	return (holder === undefined ? [] : nicsOf(holder, ports)).flatMap(
+	return (holder === undefined ? [] : nicsUnderPort(holder, ports)).flatMap(
 		port => nicAt(network, node, port) ?? [],
 	);
 }

@@ -1,8 +1,8 @@
 /** What is compared of guests. */
 import type {Network} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
-import {sizeOf, stackOf} from './machines.ts';
-import type {Add, Part} from './traits.types.ts';
+import {sizeOf, describePortLayers} from './machines.ts';
+import type {Add, AuditedPart} from './traits.types.ts';
 
 export function addGuests({workload}: Network, add: Add): void {
 	for (const {name, kind} of workload.services) add('minor', `guest ${name}`, kind);
@@ -17,7 +17,7 @@ export function addBridges({workload, devices}: Network, add: Add): void {
 			);
 			if (bridge === undefined) continue;
 			add('serious', `bridge of guest ${name}`, port);
-			add('serious', `what carries ${port} on ${device}`, stackOf(bridge, ports));
+			add('serious', `what carries ${port} on ${device}`, describePortLayers(bridge, ports));
 		}
 	}
 }
@@ -52,14 +52,14 @@ export function addSizes({workload}: Network, add: Add): void {
 
 /** A value of each guest that HA manages. */
 export const addOfManaged =
-	(what: string, valueOf: (guest: Guest) => string): Part['addTraits'] =>
+	(what: string, valueOf: (guest: Guest) => string): AuditedPart['addTraits'] =>
 	({workload}, add) => {
 		for (const guest of workload.services.filter(({highlyAvailable}) => highlyAvailable)) {
 			add('serious', `${what} of guest ${guest.name}`, valueOf(guest));
 		}
 	};
 
-export const copiesOf = ({server, replication}: Guest): string =>
+export const describeReplicas = ({server, replication}: Guest): string =>
 	replication === null
 		? 'none'
 		: `${[server, ...replication.devices].toSorted().join(', ')}, every ${replication.everyMs / 60_000} min`;

@@ -15,10 +15,11 @@ export function addInterfaces(
 			const what = `${address} on ${id}`;
 			add('serious', `MTU of ${what}`, `${mtuBytes} bytes`);
 			add('serious', what, `/${prefixLength}${gateway === null ? '' : `, gateway ${gateway}`}`);
-			add('serious', `what carries ${what}`, stackOf(port, ports));
+			add('serious', `what carries ${what}`, describePortLayers(port, ports));
 			const sharing = ports.filter(
 				other =>
-					other !== port && nicsOf(other, ports).some(nic => nicsOf(port, ports).includes(nic)),
+					other !== port &&
+					nicsUnderPort(other, ports).some(nic => nicsUnderPort(port, ports).includes(nic)),
 			);
 			const others = sharing.flatMap(other => other.addresses.map(held => held.address)).toSorted();
 			if (others.length > 0)
@@ -37,17 +38,17 @@ function portsBelow({over, cable}: Port, ports: readonly Port[]): readonly Port[
 	return ports.filter(({name}) => names.includes(name));
 }
 
-export function nicsOf(port: Port, ports: readonly Port[]): readonly Port[] {
+export function nicsUnderPort(port: Port, ports: readonly Port[]): readonly Port[] {
 	const below = portsBelow(port, ports);
-	return below.length === 0 ? [port] : below.flatMap(part => nicsOf(part, ports));
+	return below.length === 0 ? [port] : below.flatMap(part => nicsUnderPort(part, ports));
 }
 
 /** Describes the layers of a port, such as `bridge on 802.3ad bond (LACP fast) on [NIC, NIC]`. */
-export function stackOf(port: Port, ports: readonly Port[]): string {
+export function describePortLayers(port: Port, ports: readonly Port[]): string {
 	const parts = portsBelow(port, ports)
 		.map(
 			part =>
-				`${stackOf(part, ports)}${part.mtuBytes < port.mtuBytes ? ` with MTU ${part.mtuBytes}` : ''}${filterOf(part)}`,
+				`${describePortLayers(part, ports)}${part.mtuBytes < port.mtuBytes ? ` with MTU ${part.mtuBytes}` : ''}${filterOf(part)}`,
 		)
 		.toSorted();
 	if (port.over === null || parts.length === 0) return port.overlay === null ? 'NIC' : 'tunnel';
@@ -127,7 +128,7 @@ export function addTunnels({overlays}: Network, add: Add): void {
 			add('minor', `interface of ${what}`, port);
 			add('serious', `peers of ${what}`, sortedList(peers));
 		}
-		const what = `the ${kind} tunnels of ${namesOf(members)}`;
+		const what = `the ${kind} tunnels of ${formatDeviceList(members)}`;
 		add('serious', `time to notice a lost peer in ${what}`, `${recovery.peerLossNoticedMsMax} ms`);
 		add('serious', `encryption of ${what}`, encrypts);
 		for (const [key, value] of Object.entries(options)) {
@@ -139,10 +140,10 @@ export function addTunnels({overlays}: Network, add: Add): void {
 /** Lists texts so that their order makes no difference. */
 export const sortedList = (texts: readonly string[]): string => texts.toSorted().join(', ');
 
-export const namesOf = (ends: readonly {readonly device: string}[]): string =>
+export const formatDeviceList = (ends: readonly {readonly device: string}[]): string =>
 	sortedList(ends.map(({device}) => device));
 
-export const addressesOf = (ends: readonly {readonly address: string}[]): string =>
+export const formatAddressList = (ends: readonly {readonly address: string}[]): string =>
 	sortedList(ends.map(({address}) => address));
 
 export function addVirtualIps({workload}: Network, add: Add): void {

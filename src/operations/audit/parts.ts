@@ -9,12 +9,19 @@ import {
 	addOfManaged,
 	addRules,
 	addSizes,
-	copiesOf,
+	describeReplicas,
 } from './guests.ts';
 import {addNames, addResources, addRouting, addTunnels, addVirtualIps} from './machines.ts';
-import {addCeph, addDrbd, addGluster, addMultipath, addOsds, addSharedDisks} from './storage.ts';
+import {
+	addCephTraits,
+	addDrbdTraits,
+	addGluster,
+	addMultipath,
+	addOsds,
+	addSharedDisks,
+} from './storage.ts';
 import {addBackup, addReplicationLimit, addTransfers, namesTransfers} from './traffic.ts';
-import type {Part} from './traits.types.ts';
+import type {AuditedPart} from './traits.types.ts';
 
 const hasGuests = ({workload}: Network): boolean => workload.services.length > 0;
 
@@ -30,7 +37,7 @@ const hasHa = ({workload}: Network): boolean =>
 const hasUnreadDisks = ({workload}: Network): boolean =>
 	workload.sharedDisks.some(disk => ['nvmet', 'scsi-target'].includes(diskServer(disk)));
 
-export const PARTS: readonly Part[] = [
+export const PARTS: readonly AuditedPart[] = [
 	{
 		title: 'corosync',
 		isIn: ({cluster}) => cluster !== null,
@@ -85,7 +92,7 @@ export const PARTS: readonly Part[] = [
 		title: 'Ceph',
 		isIn: ({workload}) => workload.ceph !== null,
 		formats: ['ceph.conf'],
-		addTraits: addCeph,
+		addTraits: addCephTraits,
 	},
 	{
 		title: 'Ceph’s OSDs',
@@ -109,7 +116,7 @@ export const PARTS: readonly Part[] = [
 		title: 'DRBD',
 		isIn: ({workload}) => workload.drbd.length > 0,
 		formats: ['drbd.conf'],
-		addTraits: addDrbd,
+		addTraits: addDrbdTraits,
 	},
 	{title: 'guests', isIn: hasGuests, addTraits: addGuests},
 	{
@@ -154,7 +161,7 @@ export const PARTS: readonly Part[] = [
 		isIn: ({workload}) => workload.services.some(({replication}) => replication !== null),
 		isOptional: true,
 		formats: ['replication.cfg'],
-		addTraits: addOfManaged('replicas', copiesOf),
+		addTraits: addOfManaged('replicas', describeReplicas),
 	},
 	{
 		title: 'HA rules',

@@ -1,15 +1,15 @@
 /** Lists the properties of each kind of storage that an audit compares. */
 import {ASSUMPTIONS} from '../../model/network/assumptions.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {addressesOf, namesOf, sizeOf} from './machines.ts';
+import {formatAddressList, formatDeviceList, sizeOf} from './machines.ts';
 import type {Add} from './traits.types.ts';
 
-export function addCeph({workload: {ceph}}: Network, add: Add): void {
+export function addCephTraits({workload: {ceph}}: Network, add: Add): void {
 	if (ceph === null) {
 		return;
 	}
 	add('serious', 'copies that Ceph keeps', `${ceph.size}, at least ${ceph.minSize}`);
-	add('serious', 'Ceph monitors', namesOf(ceph.monitors));
+	add('serious', 'Ceph monitors', formatDeviceList(ceph.monitors));
 	for (const {device, address} of ceph.monitors)
 		add('serious', `address of the Ceph monitor on ${device}`, address);
 	add(
@@ -29,26 +29,26 @@ export function addCeph({workload: {ceph}}: Network, add: Add): void {
 
 export function addOsds({workload: {ceph}}: Network, add: Add): void {
 	const hosts = ceph?.osdHosts ?? [];
-	add('serious', 'Ceph OSD hosts', namesOf(hosts));
+	add('serious', 'Ceph OSD hosts', formatDeviceList(hosts));
 	for (const {device, osds} of hosts) add('minor', `Ceph disks of ${device}`, osds);
 }
 
 export function addSharedDisks({workload}: Network, add: Add): void {
 	for (const {store, target, multipath, initiators} of workload.sharedDisks) {
-		add('serious', `nodes with access to ${store}`, namesOf(initiators));
+		add('serious', `nodes with access to ${store}`, formatDeviceList(initiators));
 		add(
 			'serious',
 			`paths to ${store}`,
-			addressesOf(multipath?.paths.map(path => path.target) ?? [target]),
+			formatAddressList(multipath?.paths.map(path => path.target) ?? [target]),
 		);
 	}
 }
 
-export function addDrbd({workload}: Network, add: Add): void {
+export function addDrbdTraits({workload}: Network, add: Add): void {
 	for (const resource of workload.drbd) {
 		const {store, nodes, copies, quorum, onNoQuorum, pingIntervalMs, pingTimeoutMs} = resource;
-		add('serious', `addresses of ${store}`, addressesOf(nodes));
-		add('serious', `copies of ${store}`, namesOf(nodes.slice(0, copies)));
+		add('serious', `addresses of ${store}`, formatAddressList(nodes));
+		add('serious', `copies of ${store}`, formatDeviceList(nodes.slice(0, copies)));
 		add(
 			'serious',
 			`quorum of ${store}`,

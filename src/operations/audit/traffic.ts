@@ -3,7 +3,7 @@ import {formatRateBps} from '../../core/quantity-text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {backupEnd, migrationEnds, replicationEnds} from '../../model/workload/traffic/networks.ts';
-import {addressesOf} from './machines.ts';
+import {formatAddressList} from './machines.ts';
 import type {Add, Amount} from './traits.types.ts';
 
 export function namesTransfers({traffic: {migration, replication}}: Network): boolean {
@@ -11,8 +11,8 @@ export function namesTransfers({traffic: {migration, replication}}: Network): bo
 }
 
 export function addTransfers(network: Network, add: Add): void {
-	add('serious', 'migration network', addressesOf(migrationEnds(network)));
-	add('serious', 'replication network', addressesOf(replicationEnds(network)));
+	add('serious', 'migration network', formatAddressList(migrationEnds(network)));
+	add('serious', 'replication network', formatAddressList(replicationEnds(network)));
 	add('serious', 'bandwidth limit of migrations', limitOf(network.traffic.migration.limitBps));
 	if (network.traffic.migration.limitBps !== null) {
 		const amount = network.traffic.migrationsAtOnce;

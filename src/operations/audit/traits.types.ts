@@ -13,7 +13,7 @@ export type Amount = {
 
 export type Add = (weight: Weight, what: string, value: string | number | boolean | Amount) => void;
 
-export type Part = {
+export type AuditedPart = {
 	readonly title: string;
 	readonly isIn: (network: Network) => boolean;
 	/** The formats that describe it. With them, its absence from the cluster is a difference. */

@@ -5,7 +5,7 @@
  */
 import type {Network} from '../../model/network/network.types.ts';
 import {isInSubnet, subnetOf} from '../../model/network/subnet.ts';
-import {defineProbe, perlProbe, run, type Script, script} from './script.ts';
+import {defineProbe, perlProbe, recordedCommand, type Script, script} from './script.ts';
 
 /** A multicast group for private use within an organisation (RFC 2365, 6.2); nobody else is meant to listen there. */
 const GROUP = '239.192.82.80';
@@ -71,5 +71,5 @@ export function multicastPlans(
 export const multicastScript = ({addresses}: MulticastPlan): Script =>
 	script([
 		defineProbe(PROGRAM),
-		run(perlProbe([GROUP, String(PORT), String(SECONDS), ...addresses])),
+		recordedCommand(perlProbe([GROUP, String(PORT), String(SECONDS), ...addresses])),
 	]);

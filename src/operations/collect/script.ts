@@ -6,12 +6,12 @@ import {shellLine} from '../../core/shell-line.ts';
 import type {Excerpt} from '../import/facts.types.ts';
 import type {InputFile} from '../import/input/collect.ts';
 
-export type Command = readonly string[];
+export type NodeCommand = readonly string[];
 
-export type CommandResult = {readonly output: string; readonly exitCode: number};
+export type NodeCommandResult = {readonly output: string; readonly exitCode: number};
 
 /** By the command's words. */
-export type CommandResults = ReadonlyMap<string, CommandResult>;
+export type CommandResults = ReadonlyMap<string, NodeCommandResult>;
 
 export type Script = {
 	readonly text: string;
@@ -20,7 +20,7 @@ export type Script = {
 };
 
 /** Runs a script with `sh` on a host, and gives its output. */
-export type Ask = (host: string, script: string, limitSeconds: number) => Promise<string>;
+export type RunOnHost = (host: string, script: string, limitSeconds: number) => Promise<string>;
 
 /** Exit codes of timeout(1). A missing program gives `CANNOT_RUN` too, if a folder in PATH is unreadable. */
 const TIMED_OUT = 124;
@@ -54,15 +54,15 @@ true`;
 	return {text, limitSeconds};
 }
 
-export const run = (command: Command): string => `run ${shellLine(command)}`;
+export const recordedCommand = (command: NodeCommand): string => `run ${shellLine(command)}`;
 
-export const atOnce = (commands: readonly Command[]): string =>
+export const atOnce = (commands: readonly NodeCommand[]): string =>
 	[':', ...commands.map(command => `beside ${shellLine(command)}`)].join(' |\n');
 
 /** A Perl program goes through the environment, so that the command which names its output stays one line. */
 export const defineProbe = (program: string): string => `export PROBE=${shellLine([program])}`;
 
-export const perlProbe = (words: Command): Command => [
+export const perlProbe = (words: NodeCommand): NodeCommand => [
 	'perl',
 	'-e',
 	'eval $ENV{PROBE} or die $@',
@@ -71,7 +71,7 @@ export const perlProbe = (words: Command): Command => [
 
 /** A command whose end is missing has no answer. Login banners are skipped. */
 export function readAnswers(text: string): CommandResults {
-	const answers = new Map<string, CommandResult>();
+	const answers = new Map<string, NodeCommandResult>();
 	let [command, lines] = ['', [] as string[]];
 	for (const line of text.split(/\r?\n/)) {
 		const exitCode = /^# exit (\d+)$/.exec(line)?.[1];
@@ -86,12 +86,14 @@ export function readAnswers(text: string): CommandResults {
 	return answers;
 }
 
-export const answerTo = (answers: CommandResults, command: Command): CommandResult | undefined =>
-	answers.get(command.join(' '));
+export const findCommandResult = (
+	answers: CommandResults,
+	command: NodeCommand,
+): NodeCommandResult | undefined => answers.get(command.join(' '));
 
 /** Returns a command's output, or `null` if it failed. */
-export function outputOf(answers: CommandResults, command: Command): string | null {
-	const answer = answerTo(answers, command);
+export function outputOf(answers: CommandResults, command: NodeCommand): string | null {
+	const answer = findCommandResult(answers, command);
 	return answer?.exitCode === 0 ? answer.output : null;
 }
 
@@ -116,10 +118,10 @@ export function reportOf(name: string, output: string): readonly InputFile[] {
 	return [{name, text: sections.join('')}, ...problems.map(problem => ({name, text: '', problem}))];
 }
 
-export const isMissing = (answers: CommandResults, command: Command): boolean =>
-	answerTo(answers, command)?.exitCode === NOT_FOUND;
+export const isMissing = (answers: CommandResults, command: NodeCommand): boolean =>
+	findCommandResult(answers, command)?.exitCode === NOT_FOUND;
 
-export type Gap = {readonly measured: string; readonly remedy?: string};
+export type MeasurementGap = {readonly measured: string; readonly remedy?: string};
 
 const PACKAGES: Readonly<Record<string, string>> = {
 	lldpctl: 'lldpd',
@@ -130,9 +132,9 @@ const PACKAGES: Readonly<Record<string, string>> = {
 };
 
 /** Why a command gave no usable answer. */
-export function gapOf(answers: CommandResults, command: Command): Gap {
+export function gapOf(answers: CommandResults, command: NodeCommand): MeasurementGap {
 	const [tool = ''] = command;
-	const answer = answerTo(answers, command);
+	const answer = findCommandResult(answers, command);
 	if (answer === undefined) return {measured: `\`${tool}\` gave no answer`};
 	if (answer.exitCode === TIMED_OUT) return {measured: `\`${tool}\` timed out`};
 	if (answer.exitCode === NOT_FOUND) {

@@ -2,50 +2,50 @@
 import {maxOf, minOf} from '../../core/lists.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {named} from '../../engines/outcome/words.ts';
-import {type Absence, absencesOf, isCovered} from './timeline/absences.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
+import {type Absence, findAbsences, isCovered} from './timeline/absences.ts';
 import type {Clocks} from './reading/clocks.ts';
-import {nodeStopsOf} from './timeline/node-stops.ts';
+import {findNodeStops} from './timeline/node-stops.ts';
 import {
 	type Explanation,
 	EXPLANATION_SCHEMA_VERSION,
 	type Period,
 	type PlannedPeriod,
 } from './explanation.types.ts';
-import {runOf} from './timeline/as-run.ts';
+import {buildRunFromLogs} from './timeline/as-run.ts';
 import type {MergedLog} from './reading/observation.types.ts';
 import {type LocalTime, openQuestions} from './wording/open-questions.ts';
-import {type Outage, outagesOf} from './timeline/outages.ts';
+import {type Outage, groupIntoOutages} from './timeline/outages.ts';
 import {type ClusterLog, hasCorosyncLines, SHUTDOWN_MS} from './reading/cluster-log.ts';
 import {plannedCephStops} from './wording/ceph-story.ts';
 import {type MainStory, mainStory} from './wording/main-story.ts';
-import {timelinesOf} from './timeline/node-timelines.ts';
+import {buildNodeTimelines} from './timeline/node-timelines.ts';
 import {isUnderstood} from './reading/programs.ts';
-import type {ClusterState} from './timeline/onset.ts';
+import type {ReconstructedCluster} from './timeline/onset.ts';
 import type {Suspicion} from './weighing/suspicion.types.ts';
-import {suspicionsOf} from './weighing/suspicions.ts';
+import {findSuspicions} from './weighing/suspicions.ts';
 import {unnoticedPortsIn} from './weighing/no-effect.ts';
 
-export function explain(
+export function explainClusterLog(
 	log: ClusterLog,
 	{merged, clocks}: {readonly merged: MergedLog; readonly clocks: Clocks},
 ): {readonly explanation: Explanation; readonly run: ScenarioRun} {
 	const {nodelist, bootSpans} = log;
-	const ends = nodeStopsOf(log);
-	const timelines = timelinesOf(log, ends);
-	const absences = absencesOf(log, timelines);
+	const ends = findNodeStops(log);
+	const timelines = buildNodeTimelines(log, ends);
+	const absences = findAbsences(log, timelines);
 	const state = {log, ends, timelines, absences};
 	const covered = {
 		fromMs: minOf(bootSpans.map(({fromMs}) => fromMs)),
 		toMs: maxOf(bootSpans.map(({toMs}) => toMs)),
 	};
-	const [worst, ...others] = outagesOf(absences, {
+	const [worst, ...others] = groupIntoOutages(absences, {
 		timelines,
 		ends,
 		nodelist,
 		endMs: covered.toMs + 1000,
 	});
-	const suspicions = suspicionsOf(state);
+	const suspicions = findSuspicions(state);
 	const main = mainStory(state, worst, suspicions);
 	const {story, isOutage, otherIncidents, warnings} = main;
 	const zoneMinutes = zoneAt(merged, story?.first?.atMs ?? story?.fromMs ?? covered.fromMs);
@@ -88,7 +88,7 @@ export function explain(
 		],
 		...questions,
 	};
-	return {explanation, run: runOf(state, explanation.outage, covered)};
+	return {explanation, run: buildRunFromLogs(state, explanation.outage, covered)};
 }
 
 const isAllClear = (
@@ -107,7 +107,7 @@ const unblamedPorts = (
 	(story?.first ?? null) === null ? unnoticedPortsIn(suspicions, log) : [];
 
 /** Finds the stops and starts that the logs do not follow until the node is back. */
-const unfinishedStarts = ({log, absences, timelines}: ClusterState) => ({
+const unfinishedStarts = ({log, absences, timelines}: ReconstructedCluster) => ({
 	uncovered: absences.filter(stop => stop.isPlanned && !isCovered(stop, log)),
 	waiting: [...timelines]
 		.filter(([, states]) => states.at(-1)?.status === 'starting')
@@ -141,7 +141,7 @@ function inShort({losses, nobodyMs, fromMs, toMs, ends}: Outage, log: ClusterLog
 			? 'two parts had quorum at the same time'
 			: nobodyMs > 0
 				? `no quorum${lasting(nobodyMs, log)}`
-				: `${named(nodes)} ${how}${until}`;
+				: `${formatNameList(nodes)} ${how}${until}`;
 	return {fromMs, toMs, text};
 }
 

@@ -170,4 +170,4 @@ export type Explanation = {
 	};
 };
 
-export type Story = Omit<ExplainedOutage, 'open'>;
+export type OutageStory = Omit<ExplainedOutage, 'open'>;

@@ -9,7 +9,7 @@ import {LOOPBACK} from '../../model/network/routing.types.ts';
 import {fileText, when} from '../procedures/blocks.ts';
 
 /** Linux's limit (IFNAMSIZ). ifupdown2 applies it to an alias too, and fails the reload. */
-export const NAME_LENGTH_MAX = 15;
+export const IFNAME_LENGTH_MAX = 15;
 
 export type InterfaceLines = {
 	readonly name: string;
@@ -30,7 +30,7 @@ export function addressStanzas({name, start, options: lines}: InterfaceLines): s
 		...main.map(familyOf),
 	]);
 	const of = (family: string) => main.filter(line => familyOf(line) === family);
-	const aliases = further.filter((_, index) => `${name}:${index + 1}`.length <= NAME_LENGTH_MAX);
+	const aliases = further.filter((_, index) => `${name}:${index + 1}`.length <= IFNAME_LENGTH_MAX);
 	// A reload removes such an address for a moment, so a command is only the second choice.
 	const commands = further.slice(aliases.length).map(addingCommand);
 	const started = (label: string): string => (start === null ? '' : `${start} ${label}\n`);

@@ -2,8 +2,8 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network, Overlay, PortRef} from '../../model/network/network.types.ts';
 import {memberIds, overlayOf, portOf} from '../../model/network/queries/lookup.ts';
-import {memberOf} from '../../model/overlays/_common.ts';
-import {kindOf} from '../../model/overlays/index.ts';
+import {overlayMemberOf} from '../../model/overlays/_common.ts';
+import {overlayKindOf} from '../../model/overlays/index.ts';
 import {fileText, when} from '../procedures/blocks.ts';
 import type {ServerFile} from './export.types.ts';
 
@@ -43,7 +43,7 @@ export function bootOrderFiles(network: Network, device: DeviceId): readonly Ser
 }
 
 /** Whether a daemon makes the tunnel's interface, after the network is up. */
-const isMadeLate = (overlay: Overlay): boolean => kindOf(overlay).stanza === undefined;
+const isMadeLate = (overlay: Overlay): boolean => overlayKindOf(overlay).stanza === undefined;
 
 /** Returns the tunnel whose daemon makes this interface, if there is one. */
 function makersOf(network: Network, at: PortRef): readonly Overlay[] {
@@ -54,20 +54,20 @@ function makersOf(network: Network, at: PortRef): readonly Overlay[] {
 /** An OpenVPN client has no interface until its server answers, and a daemon that listens there cannot start either. */
 function waitsForPeer(network: Network, at: PortRef): boolean {
 	return makersOf(network, at).some(overlay => {
-		const {role, underlayPort} = memberOf(overlay, at.device);
+		const {role, underlayPort} = overlayMemberOf(overlay, at.device);
 		return role === 'client' || waitsForPeer(network, {device: at.device, port: underlayPort});
 	});
 }
 
 function after(overlays: readonly Overlay[]): readonly string[] {
 	const units = new Set(
-		overlays.flatMap(overlay => kindOf(overlay).packaged?.units?.(overlay.id) ?? []),
+		overlays.flatMap(overlay => overlayKindOf(overlay).packaged?.units?.(overlay.id) ?? []),
 	);
 	return when(units.size > 0, `After=${[...units].map(unit => `${unit}.service`).join(' ')}`);
 }
 
 const afterNetwork = (overlay: Overlay): readonly DropIn[] =>
-	(kindOf(overlay).packaged?.earlyUnits?.(overlay.id) ?? []).map(name => ({
+	(overlayKindOf(overlay).packaged?.earlyUnits?.(overlay.id) ?? []).map(name => ({
 		name,
 		unit: ['Wants=network-online.target', 'After=network-online.target', AFTER_IFUPDOWN],
 	}));

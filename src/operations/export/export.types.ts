@@ -27,7 +27,7 @@ export type LabConfigs = {
 
 /** A step of the runbook. Its texts are Markdown. Without commands or tables, the whole step is left to the reader. */
 export type SetupStep = Step & {
-	readonly tables?: readonly Table[];
+	readonly tables?: readonly RunbookTable[];
 	/** What the proof relies on and the step does not set up. */
 	readonly left?: readonly string[];
 	/** Installed by the first step, while the old network still works. */
@@ -36,7 +36,7 @@ export type SetupStep = Step & {
 };
 
 /** Cells are plain text. */
-export type Table = {
+export type RunbookTable = {
 	readonly title?: string;
 	readonly text?: string;
 	readonly head: readonly string[];

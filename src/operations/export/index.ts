@@ -1,10 +1,10 @@
 /** A design as a folder for each server, and a runbook. */
 import {groupBy} from '../../core/group-by.ts';
 import {applyScript} from './apply/index.ts';
-import {serversOf} from '../procedures/servers.ts';
+import {serversWithoutHbas} from '../procedures/servers.ts';
 import {runbook} from './runbook.ts';
 import type {ExportContext} from './export.types.ts';
-import {stepsOf} from './steps/index.ts';
+import {listSetupSteps} from './steps/index.ts';
 
 export type ExportedFile = {
 	/** Relative to the folder: the server's name, then the place on the server. */
@@ -16,14 +16,14 @@ export type ExportedFile = {
 
 export function exportedFiles(context: ExportContext): readonly ExportedFile[] {
 	const {network} = context;
-	const steps = stepsOf(context);
+	const steps = listSetupSteps(context);
 	const byServer = groupBy(
 		steps.flatMap(({files = []}) => files),
 		({device}) => device,
 	);
 	return [
 		{path: 'RUNBOOK.md', text: runbook(network, steps), mode: 0o644},
-		...serversOf(network).flatMap(server => {
+		...serversWithoutHbas(network).flatMap(server => {
 			const files = byServer.get(server.id) ?? [];
 			return [
 				{path: `${server.id}/apply.sh`, text: applyScript(network, server, files), mode: 0o755},

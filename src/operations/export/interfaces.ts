@@ -16,7 +16,8 @@ import {mainFileStanzas} from './tunnel-stanzas.ts';
 /** The line that includes the files of the tunnels and of Proxmox VE's SDN. */
 const INCLUDE = 'source /etc/network/interfaces.d/*\n';
 
-export const usesOpenVswitch = ({ports}: Server): boolean => ports.some(({over}) => isOvs(over));
+export const hasOpenVswitchPorts = ({ports}: Server): boolean =>
+	ports.some(({over}) => isOvs(over));
 
 export function interfacesText(
 	network: Network,

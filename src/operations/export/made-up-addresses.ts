@@ -14,7 +14,7 @@ import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {plugsBelow} from '../../model/network/queries/guest-network.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {isInSubnet} from '../../model/network/subnet.ts';
-import {serversOf} from '../procedures/servers.ts';
+import {serversWithoutHbas} from '../procedures/servers.ts';
 
 type MadeUpAddress = {
 	readonly server: DeviceId;
@@ -36,7 +36,7 @@ export const madeUpAddresses = memoize((network: Network): readonly MadeUpAddres
 		subnets.some(subnet => isInSubnet(address, subnet)) ||
 		(FRESH_SUBNETS.some(subnet => routedPlaceholder(subnet) === address) &&
 			isPublic(network, port));
-	return serversOf(network).flatMap(({id, ports}) => {
+	return serversWithoutHbas(network).flatMap(({id, ports}) => {
 		const array = workload.arrays.find(
 			candidate => candidate.isDeclared && candidate.controllers.includes(id),
 		);

@@ -2,12 +2,12 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {Overlay} from '../../model/network/network.types.ts';
 import type {TunnelIdentity} from '../../model/overlays/_overlay.types.ts';
-import {kindOf} from '../../model/overlays/index.ts';
+import {overlayKindOf} from '../../model/overlays/index.ts';
 
 /** Returns placeholders for a member's keys. Their names must match the files that `keys` in apply/files.ts creates. */
 export function placeholderIdentity(overlay: Overlay, device: DeviceId): TunnelIdentity | null {
 	const gap = (what: string): string => `<${what}-OF-${device}-FOR-${overlay.id}>`;
-	const kind = kindOf(overlay).identity;
+	const kind = overlayKindOf(overlay).identity;
 	switch (kind) {
 		case 'none':
 			return null;

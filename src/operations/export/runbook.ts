@@ -1,9 +1,9 @@
 /** Writes RUNBOOK.md, which lists the tasks left to the reader and then the steps in order. */
 import {escapeMarkdown} from '../../core/markdown.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {listed, when} from '../procedures/blocks.ts';
+import {formatNameRanges, when} from '../procedures/blocks.ts';
 import type {Commands} from '../procedures/step.types.ts';
-import type {SetupStep, Table} from './export.types.ts';
+import type {SetupStep, RunbookTable} from './export.types.ts';
 import {madeUpAddresses, madeUpAddressesText} from './made-up-addresses.ts';
 import {type Takeover, takeoversOf} from './takeover.ts';
 
@@ -44,7 +44,7 @@ function premises({assumptions, unconfirmed, failureDomains}: Network): readonly
 		.filter(({kind}) => kind === 'site' || kind === 'shared-risk')
 		.map(
 			({kind, title, devices, cables}) =>
-				`${title} (${listed([...devices, ...(kind === 'site' ? [] : cables)])})`,
+				`${title} (${formatNameRanges([...devices, ...(kind === 'site' ? [] : cables)])})`,
 		);
 	return [
 		'- **Power and rooms.** Servers, switches and cables were assumed to fail one by ' +
@@ -81,12 +81,12 @@ function takeoverParagraphs({title, steps}: Takeover): readonly string[] {
 }
 
 function box({on, purpose, lines}: Commands): string {
-	const lead = `On ${listed(on)}${purpose === undefined ? '' : `, ${purpose}`}:`;
+	const lead = `On ${formatNameRanges(on)}${purpose === undefined ? '' : `, ${purpose}`}:`;
 	return [lead, '', '```bash', ...lines, '```'].join('\n');
 }
 
 /** Writes a Markdown table without its empty columns. The cells are padded, so that it is readable in a terminal. */
-function table({head, rows}: Table): string {
+function table({head, rows}: RunbookTable): string {
 	const columns = head
 		.map((title, index) => [title, ...rows.map(row => escapeMarkdown(row[index] ?? ''))])
 		.filter(cells => cells.slice(1).some(cell => cell !== ''))

@@ -8,10 +8,10 @@ import {deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
 import {allVotes} from '../../model/network/queries/votes.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
-import {listed, when} from '../procedures/blocks.ts';
+import {formatNameRanges, when} from '../procedures/blocks.ts';
 import {recoveryLines} from '../procedures/guests.ts';
 import {proxmoxVersion} from '../procedures/servers.ts';
-import {check, run} from '../procedures/shell.ts';
+import {checkThat, runOn} from '../procedures/shell.ts';
 import type {Instruction} from '../procedures/step.types.ts';
 
 export type Takeover = {readonly title: string; readonly steps: readonly Instruction[]};
@@ -41,9 +41,9 @@ export function takeoversOf(network: Network): readonly Takeover[] {
 					...when(isProxmox(network), configurationStep(sides)),
 					returnStep(network, sides),
 					...when(votes.changesVotes, restoreStep(sides)),
-					check(
+					checkThat(
 						`**Check the votes.** This has to show \`Expected votes: ${allVotes(cluster)}\`, as many total votes, and \`Quorate: Yes\`.`,
-						run(nodes, statusCommand(network)),
+						runOn(nodes, statusCommand(network)),
 					),
 				],
 			};
@@ -69,25 +69,25 @@ function quorumSteps(
 		'A restart or reload of corosync undoes this. Until the site is back, do not add or remove nodes, storages or guests.',
 	];
 	return [
-		check(
-			`**Make sure that the site is off, and stays off.** Unplug ${listed(lost)}, or the return of the power starts the guests there again. ` +
+		checkThat(
+			`**Make sure that the site is off, and stays off.** Unplug ${formatNameRanges(lost)}, or the return of the power starts the guests there again. ` +
 				'If the site is only cut off, stop here: its guests still run, and a second copy of them would diverge.',
 		),
-		check(sentences.join(' '), run(on, commands)),
-		check('Go on only if this shows `Quorate: Yes`.', run(left, statusCommand(network))),
+		checkThat(sentences.join(' '), runOn(on, commands)),
+		checkThat('Go on only if this shows `Quorate: Yes`.', runOn(left, statusCommand(network))),
 	];
 }
 
 function guestSteps(network: Network, sides: Sides): readonly Instruction[] {
 	const guests = network.workload.services.filter(({server}) => sides.lost.includes(server));
-	const namesOf = (some: readonly Guest[]): string => listed(some.map(({name}) => name));
+	const namesOf = (some: readonly Guest[]): string => formatNameRanges(some.map(({name}) => name));
 	const byTarget = groupBy(guests, guest => targetOf(network, guest, sides));
 	const withoutCopy: readonly Guest[] = byTarget.get(undefined) ?? [];
 	const managed = guests.filter(guest => guest.highlyAvailable && !withoutCopy.includes(guest));
 	const commands = [...byTarget].flatMap(([to, movedGuests]) =>
 		to === undefined || !isProxmox(network)
 			? []
-			: run(
+			: runOn(
 					[to],
 					movedGuests
 						.filter(guest => !guest.highlyAvailable)
@@ -108,7 +108,7 @@ function guestSteps(network: Network, sides: Sides): readonly Instruction[] {
 		...when(withoutCopy.length > 0, `Restore ${namesOf(withoutCopy)} from a backup.`),
 		'If the guests’ addresses do not work at this site, change them and their DNS records.',
 	];
-	return guests.length === 0 ? [] : [check(sentences.join(' '), commands)];
+	return guests.length === 0 ? [] : [checkThat(sentences.join(' '), commands)];
 }
 
 /** Returns the first node that is left and has the guest's disk. */
@@ -139,9 +139,9 @@ function configurationStep({lost, left}: Sides): Instruction {
 		'That drops what was configured there since the split.',
 		'This was tried on pmxcfs 9.1 with corosync, but not on a whole Proxmox VE node.',
 	];
-	return check(sentences.join(' '), [
-		...run(left.slice(0, 1), `sqlite3 ${DATABASE} ".backup /root/config-$(date +%s).db"`),
-		...run(
+	return checkThat(sentences.join(' '), [
+		...runOn(left.slice(0, 1), `sqlite3 ${DATABASE} ".backup /root/config-$(date +%s).db"`),
+		...runOn(
 			lost,
 			`systemctl stop pve-cluster && mv ${DATABASE}* "$(mktemp -d /root/old-config.XXXX)" && poweroff`,
 			'at the console, after a boot with all network cables unplugged',
@@ -155,31 +155,31 @@ function returnStep(network: Network, {lost, left}: Sides): Instruction {
 	const sentences = [
 		'**When the lost site returns,** repair the line between the sites and plug all cables in before you switch any node on.',
 		'Nodes that find a majority among themselves start the same guests from their old disks.',
-		`So start one node at a time, and go on only when the members that it lists include ${listed(left)}.`,
+		`So start one node at a time, and go on only when the members that it lists include ${formatNameRanges(left)}.`,
 		...(arbiter === undefined
 			? []
 			: [
-					`Keep ${listed([arbiter])} off until all have joined, since its vote could give them that majority.`,
+					`Keep ${formatNameRanges([arbiter])} off until all have joined, since its vote could give them that majority.`,
 				]),
 		...when(
 			isProxmox(network) && services.some(({highlyAvailable}) => highlyAvailable),
 			'The expected votes rise as soon as one joins, and a node that is without quorum for a minute resets itself. ' +
-				`So first stop \`pve-ha-lrm\` on ${listed(left)}, then \`pve-ha-crm\`, and start both again when all nodes are back.`,
+				`So first stop \`pve-ha-lrm\` on ${formatNameRanges(left)}, then \`pve-ha-crm\`, and start both again when all nodes are back.`,
 		),
 		...when(
 			services.some(({replication}) => replication !== null),
 			'Replication then overwrites the old disks. Migrate the guests back once it has run.',
 		),
 	];
-	return check(sentences.join(' '), run(lost, statusCommand(network), 'each after its boot'));
+	return checkThat(sentences.join(' '), runOn(lost, statusCommand(network), 'each after its boot'));
 }
 
 /** corosync-qdevice exits unless every voter has one vote (qdevice-net-algo-ffsplit.c, check_vqinfo_validity). */
 const restoreStep = ({lost, left}: Sides): Instruction =>
-	check(
+	checkThat(
 		'**Restore the votes** once all nodes have joined and the QDevice is on again. Until then it does not vote, and one failure can cost quorum.',
 		[
-			...run(left.slice(0, 1), 'corosync-cfgtool -R'),
-			...run([...lost, ...left], 'systemctl restart corosync-qdevice'),
+			...runOn(left.slice(0, 1), 'corosync-cfgtool -R'),
+			...runOn([...lost, ...left], 'systemctl restart corosync-qdevice'),
 		],
 	);

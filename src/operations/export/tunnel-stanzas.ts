@@ -2,7 +2,7 @@
 import type {Network, Overlay, OverlayMember, Server} from '../../model/network/network.types.ts';
 import {namesBelow} from '../../model/network/queries/lookup.ts';
 import {bridgeOf, routeCommands} from '../../model/overlays/_common.ts';
-import {isOpenVswitchPort, kindOf} from '../../model/overlays/index.ts';
+import {isOpenVswitchPort, overlayKindOf} from '../../model/overlays/index.ts';
 import {when} from '../procedures/blocks.ts';
 import {isProxmoxNode} from '../procedures/servers.ts';
 import {addressStanzas} from './address-stanzas.ts';
@@ -10,7 +10,7 @@ import {addressStanzas} from './address-stanzas.ts';
 /** Returns a member's stanza, or `null` if a daemon creates the interface and no bridge needs it earlier. */
 export function tunnelStanza(network: Network, overlay: Overlay, me: OverlayMember): string | null {
 	const {subnet, innerMtuBytes} = overlay;
-	const made = kindOf(overlay).stanza?.({network, overlay, me});
+	const made = overlayKindOf(overlay).stanza?.({network, overlay, me});
 	if (made === undefined) {
 		return bridgedTap(network, overlay, me);
 	}

@@ -10,7 +10,7 @@ import {
 } from '../../model/network/subnet.ts';
 
 /** Strips the prefix length from an address. */
-export const bare = (address: string): string => address.split('/')[0] ?? address;
+export const withoutPrefixLength = (address: string): string => address.split('/')[0] ?? address;
 
 export const prefixOf = (address: string): number =>
 	Number(address.split('/')[1] ?? addressBits(address));
@@ -30,25 +30,31 @@ export function networkOf(address: string): string {
 }
 
 export const isOnLink = (address: string, localAddress: string): boolean =>
-	isInSubnet(bare(address), networkOf(localAddress));
+	isInSubnet(withoutPrefixLength(address), networkOf(localAddress));
 
-export const numberOf = (address: string): bigint =>
+export const addressAsBigInt = (address: string): bigint =>
 	(isIpv6(address) ? new Address6(address) : new Address4(address)).bigInt();
 
 /** Adds an offset to an address. */
 export function shifted(address: string, by: bigint): string {
-	const value = BigInt.asUintN(addressBits(address), numberOf(bare(address)) + by);
+	const value = BigInt.asUintN(
+		addressBits(address),
+		addressAsBigInt(withoutPrefixLength(address)) + by,
+	);
 	return (isIpv6(address) ? Address6.fromBigInt(value) : Address4.fromBigInt(value)).correctForm();
 }
 
 /** Returns the first free host address in the subnet of `own`, or `null` if there is none. */
 export function freeAddress(localAddress: string, taken: ReadonlySet<string>): string | null {
 	const start = parseAddress(networkOf(localAddress));
-	return start && freeHostFrom(start, host => taken.has(host) || host === bare(localAddress));
+	return (
+		start &&
+		freeHostFrom(start, host => taken.has(host) || host === withoutPrefixLength(localAddress))
+	);
 }
 
 /** Removes the port from `10.0.0.1:3260`, `[fd00::1]:3260` or `nas:3260`. */
-export const hostOf = (text: string): string =>
+export const hostWithoutPort = (text: string): string =>
 	/^\[([^\]]+)\]/.exec(text)?.[1] ?? text.replace(/^([^:]+):\d+$/, '$1');
 
 /** The addresses and names in a list as Ceph writes it: `10.0.0.1, fd00::2` or `[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]`. */
@@ -58,7 +64,7 @@ export const hostsIn = (text: string): readonly string[] => [
 			.split(/[\s,;]+/)
 			.filter(Boolean)
 			.map(word =>
-				hostOf(
+				hostWithoutPort(
 					word
 						.replace(/^\[?v[12]:/, '')
 						.replace(/\/\d+\]?$/, '')
@@ -69,7 +75,8 @@ export const hostsIn = (text: string): readonly string[] => [
 	),
 ];
 
-export const isPrivate = (address: string): boolean => isPrivateAddress(bare(address));
+export const isPrivate = (address: string): boolean =>
+	isPrivateAddress(withoutPrefixLength(address));
 
 export const subnetsOf = (addresses: readonly string[]): readonly string[] =>
 	addresses.flatMap(text => parseAddress(text) ?? []).map(subnetOf);

@@ -3,14 +3,14 @@
 import type {PingRun} from '../pings/output/ping-run.types.ts';
 import type {PortVlans} from '../../model/network/layer2.types.ts';
 import type {Cib} from './pacemaker.types.ts';
-import type {State} from './state.types.ts';
+import type {ReportedState} from './state.types.ts';
 import type {Origin, Scope} from '../../model/draft/import-notes.ts';
 import type {FrrConfig, HostRoute, SubnetRoute} from './routing.types.ts';
 
 export type {Origin};
 
 /** A value with the file and line from which it was read. */
-export type Said<Value> = {readonly value: Value; readonly from: Origin};
+export type Sourced<Value> = {readonly value: Value; readonly from: Origin};
 
 /** A file, or the output of one command within a report. */
 export type Excerpt = {
@@ -27,7 +27,7 @@ export type Excerpt = {
 export type ConfigSection = {
 	readonly name: string;
 	readonly from: Origin;
-	readonly entries: ReadonlyMap<string, Said<string>>;
+	readonly entries: ReadonlyMap<string, Sourced<string>>;
 	readonly sections: readonly ConfigSection[];
 	/** Whether the file ends inside a section. Only the root has this field. */
 	readonly isCutOff?: boolean;
@@ -84,7 +84,7 @@ export type Interface = {
 	readonly vlans: PortVlans | null;
 };
 
-export type Guest = {
+export type GuestConfig = {
 	readonly id: string;
 	readonly name: string;
 	readonly from: Origin;
@@ -161,7 +161,7 @@ export type Processor = {readonly vendor: string; readonly model: string};
 export type GuestNic = {readonly bridge: string; readonly tag: number | null};
 
 /** A running LACP bond. */
-export type LacpState = {
+export type ReportedLacpState = {
 	readonly bond: string;
 	/** Whether a switch answers LACP. */
 	readonly hasPartner: boolean;
@@ -207,11 +207,15 @@ export type NodeResources = {
 };
 
 /** An HA-managed guest, with an id such as `vm:100`. */
-export type HaService = {readonly id: string; readonly node: string; readonly state: string};
+export type ReportedHaService = {
+	readonly id: string;
+	readonly node: string;
+	readonly state: string;
+};
 
 export type CephMonitor = {readonly name: string | null; readonly address: string | null};
 
-export type CephPool = {
+export type ReportedCephPool = {
 	readonly name: string;
 	readonly size: number;
 	readonly minSize: number;
@@ -228,7 +232,7 @@ export type CephRules = {
 };
 
 /** One entry of storage.cfg. */
-export type Storage = {
+export type StorageEntry = {
 	readonly type: string;
 	readonly name: string;
 	/** The names or addresses of the storage servers, as the file has them. */
@@ -250,7 +254,7 @@ export type Storage = {
 };
 
 /** The result of pinging another node. */
-export type Ping = {
+export type ReportedPing = {
 	readonly to: string;
 	/** The size of the whole IP packet, or 0 if the text does not state it. */
 	readonly packetBytes: number;
@@ -271,7 +275,7 @@ export type TunnelPeer = {
 };
 
 /** One end of a VPN, as its own configuration has it. */
-export type TunnelEnd = {
+export type TunnelEndConfig = {
 	readonly kind: 'wireguard' | 'openvpn' | 'tinc' | 'gre' | 'vxlan';
 	/** The VPN's name on this machine, taken from its folder or file. */
 	readonly network: string;
@@ -416,7 +420,7 @@ export type Membership = {
 };
 
 /** A single cluster-wide value, by the key of its own file. */
-export type Setting = Said<string> & {
+export type ClusterSetting = Sourced<string> & {
 	/** Set if something that the file does not show may override the value. */
 	readonly isUncertain?: boolean;
 	readonly key:
@@ -437,80 +441,80 @@ export type Setting = Said<string> & {
 };
 
 /** Everything that was read from one machine's report or files. */
-export type Facts = {
-	readonly hostname: readonly Said<string>[];
+export type MachineFacts = {
+	readonly hostname: readonly Sourced<string>[];
 	/** The version of each package, from `pveversion --verbose`. */
-	readonly versions: readonly Said<{readonly name: string; readonly version: string}>[];
+	readonly versions: readonly Sourced<{readonly name: string; readonly version: string}>[];
 	readonly configured: readonly Interface[];
 	readonly running: readonly Interface[];
-	readonly defaultRoutes: readonly Said<{readonly via: string; readonly device: string}>[];
-	readonly hostRoutes: readonly Said<HostRoute>[];
-	readonly subnetRoutes: readonly Said<SubnetRoute>[];
+	readonly defaultRoutes: readonly Sourced<{readonly via: string; readonly device: string}>[];
+	readonly hostRoutes: readonly Sourced<HostRoute>[];
+	readonly subnetRoutes: readonly Sourced<SubnetRoute>[];
 	/** Addresses on the loopback interface that others may know. */
-	readonly loopbacks: readonly Said<string>[];
-	readonly frr: readonly Said<FrrConfig>[];
-	readonly speeds: readonly Said<{
+	readonly loopbacks: readonly Sourced<string>[];
+	readonly frr: readonly Sourced<FrrConfig>[];
+	readonly speeds: readonly Sourced<{
 		readonly nic: string;
 		readonly megabits: number;
 		readonly isHalfDuplex: boolean;
 	}>[];
-	readonly cibs: readonly Said<Cib>[];
-	readonly lacp: readonly Said<LacpState>[];
-	readonly bonds: readonly Said<BondState>[];
+	readonly cibs: readonly Sourced<Cib>[];
+	readonly lacp: readonly Sourced<ReportedLacpState>[];
+	readonly bonds: readonly Sourced<BondState>[];
 	/** Storages that this machine should have, and cannot use just now. */
-	readonly inactiveStorages: readonly Said<string>[];
+	readonly inactiveStorages: readonly Sourced<string>[];
 	readonly disabledStorages: readonly string[];
 	/** The storages that are active on this machine. */
 	readonly storageSpace: readonly {readonly name: string; readonly freeBytes: number}[];
 	readonly processors: readonly Processor[];
 	/** The places where `ceph status` shows every OSD up, and no request or placement group that waits. */
 	readonly workingCeph: readonly Origin[];
-	readonly otherCephServices: readonly Said<CephService>[];
-	readonly pings: readonly Said<Ping>[];
-	readonly multicast: readonly Said<Multicast>[];
-	readonly hosts: readonly Said<HostLine>[];
-	readonly tunnels: readonly Said<TunnelEnd>[];
-	readonly tunnelScripts: readonly Said<TunnelScript>[];
-	readonly tincHosts: readonly Said<TincHost>[];
-	readonly vrrp: readonly Said<VrrpInstance>[];
-	readonly corosync: readonly Said<ConfigSection>[];
-	readonly resources: readonly Said<NodeResources>[];
-	readonly guests: readonly Guest[];
-	readonly haServices: readonly Said<HaService>[];
-	readonly haResources: readonly Said<HaResource>[];
-	readonly haRules: readonly Said<HaRule>[];
-	readonly neighbours: readonly Said<Neighbour>[];
-	readonly gluster: readonly Said<GlusterInfo>[];
-	readonly drbd: readonly Said<DrbdSection>[];
-	readonly storages: readonly Said<Storage>[];
-	readonly monitors: readonly Said<CephMonitor>[];
-	readonly osds: readonly Said<{readonly id: string; readonly host: string}>[];
-	readonly pools: readonly Said<CephPool>[];
+	readonly otherCephServices: readonly Sourced<CephService>[];
+	readonly pings: readonly Sourced<ReportedPing>[];
+	readonly multicast: readonly Sourced<Multicast>[];
+	readonly hosts: readonly Sourced<HostLine>[];
+	readonly tunnels: readonly Sourced<TunnelEndConfig>[];
+	readonly tunnelScripts: readonly Sourced<TunnelScript>[];
+	readonly tincHosts: readonly Sourced<TincHost>[];
+	readonly vrrp: readonly Sourced<VrrpInstance>[];
+	readonly corosync: readonly Sourced<ConfigSection>[];
+	readonly resources: readonly Sourced<NodeResources>[];
+	readonly guests: readonly GuestConfig[];
+	readonly haServices: readonly Sourced<ReportedHaService>[];
+	readonly haResources: readonly Sourced<HaResource>[];
+	readonly haRules: readonly Sourced<HaRule>[];
+	readonly neighbours: readonly Sourced<Neighbour>[];
+	readonly gluster: readonly Sourced<GlusterInfo>[];
+	readonly drbd: readonly Sourced<DrbdSection>[];
+	readonly storages: readonly Sourced<StorageEntry>[];
+	readonly monitors: readonly Sourced<CephMonitor>[];
+	readonly osds: readonly Sourced<{readonly id: string; readonly host: string}>[];
+	readonly pools: readonly Sourced<ReportedCephPool>[];
 	/** The default `size` and `min_size` of pools. */
-	readonly poolDefaults: readonly Said<{readonly name: string; readonly copies: number}>[];
+	readonly poolDefaults: readonly Sourced<{readonly name: string; readonly copies: number}>[];
 	/** Where Ceph differs from its defaults in placing copies and in electing monitors. */
-	readonly cephRules: readonly Said<CephRules>[];
+	readonly cephRules: readonly Sourced<CephRules>[];
 	/** Values of `osd_memory_target`. One may hold for single OSDs, a host or a class of disks. */
-	readonly osdMemory: readonly Said<{readonly bytes: number; readonly isForAll: boolean}>[];
-	readonly replication: readonly Said<ReplicationJob>[];
-	readonly backups: readonly Said<BackupJob>[];
-	readonly membership: readonly Said<Membership>[];
-	readonly settings: readonly Setting[];
-	readonly portals: readonly Said<{readonly host: string; readonly target: string}>[];
+	readonly osdMemory: readonly Sourced<{readonly bytes: number; readonly isForAll: boolean}>[];
+	readonly replication: readonly Sourced<ReplicationJob>[];
+	readonly backups: readonly Sourced<BackupJob>[];
+	readonly membership: readonly Sourced<Membership>[];
+	readonly settings: readonly ClusterSetting[];
+	readonly portals: readonly Sourced<{readonly host: string; readonly target: string}>[];
 	/** The cluster's health at the time of the report. */
-	readonly state: readonly Said<State>[];
+	readonly state: readonly Sourced<ReportedState>[];
 	readonly stoppedGuests: readonly string[];
 	readonly runningGuests: readonly string[];
 	/** The guests that `qm list` and `pct list` show, unless they are stopped. */
-	readonly listedGuests: readonly Said<{readonly id: string; readonly name: string}>[];
+	readonly listedGuests: readonly Sourced<{readonly id: string; readonly name: string}>[];
 	/** The NICs for which ethtool shows no link. */
 	readonly unplugged: readonly string[];
 	/** Text of /etc/network/interfaces that belongs to no modelled interface. */
 	readonly otherStanzas: readonly string[];
 	/** Messages about settings that were understood but that a design cannot express. */
-	readonly dropped: readonly (Said<string> & Scope)[];
+	readonly dropped: readonly (Sourced<string> & Scope)[];
 	/** Messages about what the files show to be broken. */
-	readonly defects: readonly Said<string>[];
+	readonly defects: readonly Sourced<string>[];
 	/** The names of the formats that were read, including those whose file was empty. */
 	readonly formats: readonly string[];
 };
@@ -526,7 +530,10 @@ export type DrbdSection = {
 	readonly diskless: readonly string[];
 };
 
-export type Reading = {readonly facts: Partial<Facts>; readonly unread?: readonly Unread[]};
+export type FormatReading = {
+	readonly facts: Partial<MachineFacts>;
+	readonly unread?: readonly Unread[];
+};
 
 /** One kind of file or output, by itself or within a report. */
 export type Format = {
@@ -544,5 +551,5 @@ export type Format = {
 	readonly restarts?: (lines: readonly string[]) => readonly number[];
 	/** Returns values that occur only once on a machine. Two files that share one must come from different machines. */
 	readonly identity?: (lines: readonly string[]) => readonly string[];
-	readonly read: (excerpt: Excerpt) => Reading;
+	readonly read: (excerpt: Excerpt) => FormatReading;
 };

@@ -9,37 +9,37 @@ import {listed, counted} from '../../core/text.ts';
 import type {PurposeName} from '../../model/design/presets/purposes.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {withChecksum} from '../../core/checksum.ts';
-import {clusterOf, type ImportedCluster} from './cluster/cluster.ts';
+import {buildImportedCluster, type ImportedCluster} from './cluster/cluster.ts';
 import {plainName} from './cluster/names.ts';
-import type {Facts, Unread} from './facts.types.ts';
+import type {MachineFacts, Unread} from './facts.types.ts';
 import {collect, type InputFile} from './input/collect.ts';
 import {
 	createNotes,
-	dropped,
+	noteDropped,
 	EVERYTHING,
-	serious,
+	noteSerious,
 	type Inconsistency,
 	type Notes,
 	type Question,
 	HA_QUESTION,
 } from '../../model/draft/import-notes.ts';
-import {addressesOf} from './parts/addresses.ts';
-import {cephOf} from './parts/ceph.ts';
-import {drbdOf} from './parts/drbd.ts';
-import {fencingOf} from './parts/fencing.ts';
-import {glusterOf} from './parts/gluster.ts';
-import {hostsOf} from './parts/hosts.ts';
-import {withPings} from './parts/measured.ts';
-import {overlaysOf} from './parts/overlay.ts';
-import {resourcesOf} from './parts/resources.ts';
+import {importVirtualAddresses} from './parts/addresses.ts';
+import {importCeph} from './parts/ceph.ts';
+import {importDrbd} from './parts/drbd.ts';
+import {importFencing} from './parts/fencing.ts';
+import {importGluster} from './parts/gluster.ts';
+import {importHosts} from './parts/hosts.ts';
+import {withImportedPings} from './parts/measured.ts';
+import {importOverlays} from './parts/overlay.ts';
+import {importPacemakerResources} from './parts/resources.ts';
 import {reportSilentMeshNics} from './parts/strict-arp.ts';
-import {routingOf} from './parts/routing.ts';
-import {serversOf} from './parts/servers.ts';
-import {servicesOf} from './parts/services.ts';
-import {stackOf} from './parts/stack.ts';
-import {sharedDisksOf} from './parts/shared-disks.ts';
-import {askAboutSpeeds, trafficOf} from './parts/traffic.ts';
-import {wiringOf, type Wired} from './parts/wiring.ts';
+import {importRouting} from './parts/routing.ts';
+import {importServers} from './parts/servers.ts';
+import {importServices} from './parts/services.ts';
+import {importStack} from './parts/stack.ts';
+import {importSharedDisks} from './parts/shared-disks.ts';
+import {askAboutSpeeds, importTraffic} from './parts/traffic.ts';
+import {inferWiring, type Wired} from './parts/wiring.ts';
 import {askAboutUnreachable, unconfirmedOf} from './unconfirmed.ts';
 import {validDesign, type Valid} from './valid.ts';
 import {byWeight, writeDesign} from '../../model/draft/write.ts';
@@ -85,22 +85,22 @@ export function importFiles(
 ): Imported {
 	const notes = createNotes();
 	const {machines, unread, unknownFiles, usedFiles} = collect(withShortNames(named), notes);
-	const cluster = clusterOf(machines, notes, storages);
+	const cluster = buildImportedCluster(machines, notes, storages);
 	const {facts, members, nodes} = cluster;
 	reportWhatReadersFound(facts, notes);
 	const hasAddresses = members.some(({interfaces}) =>
 		interfaces.some(({addresses}) => addresses.length > 0),
 	);
 	if (members.length > 0 && !hasAddresses)
-		dropped(notes, 'No interface in the files has an address.');
-	const wired = hasAddresses ? wiringOf(cluster, switches, notes) : null;
+		noteDropped(notes, 'No interface in the files has an address.');
+	const wired = hasAddresses ? inferWiring(cluster, switches, notes) : null;
 	const drafted =
 		wired &&
 		designOf(
 			{...draftOf(cluster, wired.wiring, notes), ...(purpose && {requirements: {purpose}})},
 			notes,
 		);
-	const valid = drafted && withPings(drafted, nodes, notes);
+	const valid = drafted && withImportedPings(drafted, nodes, notes);
 	if (valid !== null) {
 		reportSilentMeshNics(valid.network, {nodes, presumed: internal.strictArp}, notes);
 		askAboutUnreachable(valid.network, notes);
@@ -122,9 +122,9 @@ export function importFiles(
 	};
 }
 
-function reportWhatReadersFound(facts: Facts, notes: Notes): void {
-	for (const {value, from} of facts.defects) serious(notes, value, from);
-	for (const {value, ...where} of facts.dropped) dropped(notes, value, where);
+function reportWhatReadersFound(facts: MachineFacts, notes: Notes): void {
+	for (const {value, from} of facts.defects) noteSerious(notes, value, from);
+	for (const {value, ...where} of facts.dropped) noteDropped(notes, value, where);
 }
 
 type ImportRecord = {
@@ -166,36 +166,39 @@ function draftOf(cluster: ImportedCluster, wiring: Wired['wiring'], notes: Notes
 	const {facts, nodes, members, tunnels} = cluster;
 	const names = members.map(({name}) => name);
 	const stack = {
-		...stackOf(cluster, notes),
-		...routingOf(nodes, notes),
-		...cephOf(cluster, notes),
-		...glusterOf(cluster, notes),
-		...drbdOf(cluster, notes),
-		...sharedDisksOf(cluster, notes),
-		...fencingOf({cluster, wiring}, notes),
+		...importStack(cluster, notes),
+		...importRouting(nodes, notes),
+		...importCeph(cluster, notes),
+		...importGluster(cluster, notes),
+		...importDrbd(cluster, notes),
+		...importSharedDisks(cluster, notes),
+		...importFencing({cluster, wiring}, notes),
 	};
 	askAboutStack(stack, facts, notes);
 	return {
 		schemaVersion: 1,
 		name: stack.clusterName ?? plainName(names[0] ?? 'cluster'),
 		title: `${counted(names.length, 'node')}: ${listed(names, 6)}`,
-		servers: serversOf(
+		servers: importServers(
 			{nodes, resources: facts.resources, tunnels: new Set(tunnels.map(({device}) => device))},
 			notes,
 		),
 		...wiring,
-		overlays: overlaysOf(tunnels, nodes, notes),
-		...hostsOf(members, notes),
+		overlays: importOverlays(tunnels, nodes, notes),
+		...importHosts(members, notes),
 		stack,
-		...addressesOf(nodes, notes),
-		services: {...servicesOf(cluster, stack, notes), ...resourcesOf(cluster, stack, notes)},
-		traffic: trafficOf(cluster, notes),
+		...importVirtualAddresses(nodes, notes),
+		services: {
+			...importServices(cluster, stack, notes),
+			...importPacemakerResources(cluster, stack, notes),
+		},
+		traffic: importTraffic(cluster, notes),
 	};
 }
 
 function askAboutStack(
 	{preset, fencing}: DesignSpec['stack'],
-	{formats, haResources, haRules}: Facts,
+	{formats, haResources, haRules}: MachineFacts,
 	notes: Notes,
 ): void {
 	if (fencing !== undefined) return;
@@ -232,7 +235,7 @@ function designOf(draft: DesignSpec, notes: Notes): Valid | null {
 	if ('spec' in complete) {
 		return complete;
 	}
-	dropped(
+	noteDropped(
 		notes,
 		`The cluster is left out, and the design has only the servers. ${complete.obstacle}`,
 		EVERYTHING,
@@ -253,7 +256,7 @@ function designOf(draft: DesignSpec, notes: Notes): Valid | null {
 	if ('spec' in machines) {
 		return machines;
 	}
-	dropped(notes, machines.obstacle, EVERYTHING);
+	noteDropped(notes, machines.obstacle, EVERYTHING);
 	return null;
 }
 

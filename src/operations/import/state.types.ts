@@ -1,6 +1,12 @@
 /** What a cluster's commands say of its state at one moment, as opposed to its configuration. */
 
-export type State = VotesState | LinkState | CephState | OsdState | HaState | MemoryState;
+export type ReportedState =
+	| VotesState
+	| ReportedLinkState
+	| CephState
+	| OsdState
+	| HaState
+	| MemoryState;
 
 export type VotesState = {
 	readonly kind: 'votes';
@@ -19,7 +25,7 @@ export type VotesState = {
 };
 
 /** One of corosync's links between two nodes, as the first of them sees it. */
-export type LinkState = {
+export type ReportedLinkState = {
 	readonly kind: 'link';
 	readonly nodeids: readonly [number, number];
 	readonly linkNumber: number;

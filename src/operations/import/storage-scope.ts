@@ -1,10 +1,10 @@
 /** Whether a storage is local to each node or shared between them. */
-import type {Facts} from './facts.types.ts';
+import type {MachineFacts} from './facts.types.ts';
 
 /** Says whether a store is local or shared. Without storage.cfg, only the installer's names are known: `local`, `local-lvm`, `local-zfs`. */
 export function storageScope(
 	name: string,
-	{storages}: Pick<Facts, 'storages'>,
+	{storages}: Pick<MachineFacts, 'storages'>,
 ): 'local' | 'shared' | 'unknown' {
 	const storage = storages.find(({value}) => value.name === name)?.value;
 	if (storage === undefined) {

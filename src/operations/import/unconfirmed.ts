@@ -10,7 +10,7 @@ import type {Unread} from './facts.types.ts';
 import {
 	ALL_BUT_SETTINGS,
 	ALL_BUT_VOTES,
-	placeText,
+	formatOrigin,
 	type Notes,
 	type Scope,
 } from '../../model/draft/import-notes.ts';
@@ -31,7 +31,7 @@ export function unconfirmedOf({findings, questions}: Notes, unread: readonly Unr
 			.map(({kind, text, from, ...scope}): Entry => ({
 				kind: kind === 'dropped' ? kind : 'conflict',
 				text,
-				...(from !== null && {from: placeText(from)}),
+				...(from !== null && {from: formatOrigin(from)}),
 				...scopeOf(scope),
 			})),
 		...questions.map(({text, worstCase, ...scope}): Entry => ({
@@ -43,7 +43,7 @@ export function unconfirmedOf({findings, questions}: Notes, unread: readonly Unr
 		...[...firsts].toReversed().map(([word, from]): Entry => ({
 			kind: 'dropped',
 			text: `Does \`${word}\` affect the cluster? The design does not model it.`,
-			from: placeText(from),
+			from: formatOrigin(from),
 		})),
 	];
 	return entries.slice(0, ENTRIES_MAX).map(entry => ({

@@ -8,7 +8,7 @@ import {designSchema} from '../../model/design/schema/design.ts';
 import {compileDraft} from '../../model/network/compile.ts';
 import {
 	ALL_BUT_VOTES,
-	dropped,
+	noteDropped,
 	EVERYTHING,
 	type Notes,
 	type Scope,
@@ -32,7 +32,7 @@ export function validDesign(spec: DesignSpec, notes: Notes): Valid | {readonly o
 			network,
 		} = compiled(tree);
 		if (problem === undefined && network !== null) {
-			for (const {text, scope} of removals) dropped(notes, text, scope);
+			for (const {text, scope} of removals) noteDropped(notes, text, scope);
 			return {spec: tree as unknown as DesignSpec, network};
 		}
 		obstacle = problem?.message ?? obstacle;

@@ -3,14 +3,14 @@ import {groupBy} from '../../core/group-by.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {crossedBy, pingedPath} from '../../model/network/delays/ping-paths.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {figuresOf, type PingFigures} from './figures.ts';
+import {combinePingFigures, type PingFigures} from './figures.ts';
 import {effectOn, type PingSpec} from './later-run.ts';
 import type {PingRun} from './output/ping-run.types.ts';
-import {keyOfPlace, overOf, type PingPlace} from './paths.ts';
-import {flawOf, hasTimes, withoutCopies, withSmallestPackets} from './runs.ts';
+import {keyOfPlace, findPingOver, type PingPlace} from './paths.ts';
+import {findPingFlaw, hasTimes, withoutCopies, withSmallestPackets} from './runs.ts';
 import {endNamed} from './servers.ts';
 
-export type Measurement = PingPlace & {
+export type PingMeasurement = PingPlace & {
 	readonly figures: PingFigures;
 	readonly source: string;
 	readonly doubt?: string | undefined;
@@ -23,7 +23,7 @@ export type OlderPings = Readonly<Record<'replaced' | 'addedTo', readonly PingSp
 export function putPings(
 	spec: DesignSpec,
 	network: Network,
-	measurements: readonly Measurement[],
+	measurements: readonly PingMeasurement[],
 ): readonly OlderPings[] {
 	const written = spec.pings ?? [];
 	const setAside = new Set(network.delays.pingsSetAside.map(({index}) => written[index]));
@@ -76,7 +76,7 @@ const isSameRun = (ping: PingSpec, other: PingSpec): boolean =>
 		key => ping[key] === other[key],
 	);
 
-function entryOf(network: Network, measurement: Measurement): PingSpec {
+function entryOf(network: Network, measurement: PingMeasurement): PingSpec {
 	const {between, over, figures, source, doubt} = measurement;
 	const path = pingedPath(network, measurement);
 	const {sent, received, slow} = figures;
@@ -114,24 +114,24 @@ export const COLLECTED_PINGS_MAX = 500;
 export function measurementsOf(
 	network: Network,
 	sent: readonly SentRun[],
-): {readonly measurements: readonly Measurement[]; readonly leftOut: number} {
+): {readonly measurements: readonly PingMeasurement[]; readonly leftOut: number} {
 	const byTarget = groupBy(sent, ({from, run}) => `${from} ${run.to.join(' ')}`);
 	const placed = [...byTarget.values()].flatMap(group => {
 		const [{from: sender, run, source}] = group;
 		const [from, to] = [endNamed(network, [sender])?.server, endNamed(network, run.to)];
 		if (from === undefined || to === null || to.server === from) return [];
 		const runs = withoutCopies(group.map(placedRun => placedRun.run)).filter(
-			candidate => flawOf(candidate) === null,
+			candidate => findPingFlaw(candidate) === null,
 		);
 		const between = [from.id, to.server.id] as const;
-		return {between, over: overOf(network, from, to), source, runs};
+		return {between, over: findPingOver(network, from, to), source, runs};
 	});
 	const all = [...groupBy(placed, placedRun => keyOfPlace(network, placedRun)).values()].flatMap(
 		group => {
 			const [first, ...rest] = group.flatMap(({runs}) => runs);
 			const runs = first === undefined ? [] : withSmallestPackets([first, ...rest]);
 			const [{between, over, source}] = group;
-			return runs.some(hasTimes) ? {between, over, source, figures: figuresOf(runs)} : [];
+			return runs.some(hasTimes) ? {between, over, source, figures: combinePingFigures(runs)} : [];
 		},
 	);
 	const worst = new Set(all.toSorted(worstFirst).slice(0, COLLECTED_PINGS_MAX));
@@ -141,5 +141,5 @@ export function measurementsOf(
 	};
 }
 
-const worstFirst = ({figures: a}: Measurement, {figures: b}: Measurement): number =>
+const worstFirst = ({figures: a}: PingMeasurement, {figures: b}: PingMeasurement): number =>
 	a.received / a.sent - b.received / b.sent || b.maxMs - a.maxMs;

@@ -3,7 +3,7 @@ import {maxOf, minOf, sum} from '../../core/lists.ts';
 import {REPLIES_FOR_P99, SLOW_REPLY_MS} from '../../model/design/schema/pings.ts';
 import {p99Bounds} from '../../model/network/delays/p99.ts';
 import type {Counts, PingRun} from './output/ping-run.types.ts';
-import {countsOf, hasTimes, isCounted} from './runs.ts';
+import {countsOf, hasTimes, hasRequestCount} from './runs.ts';
 
 export type PingFigures = Counts &
 	ReplyFigures & {
@@ -44,7 +44,7 @@ const PRINTED_FACTOR_MAX = 1.01;
 type RunFigures = Counts & Pick<PingFigures, 'minMs' | 'meanMs' | 'maxMs'>;
 
 /** Joins runs without a flaw, of which at least one has times. The requests of a run that got no reply count as lost. */
-export function figuresOf(runs: readonly PingRun[]): PingFigures {
+export function combinePingFigures(runs: readonly PingRun[]): PingFigures {
 	const timed = runs.filter(hasTimes).map(runFigures);
 	const lost = runs.filter(run => !hasTimes(run)).map(run => countsOf(run).sent);
 	const received = sum(timed.map(run => run.received));
@@ -57,7 +57,7 @@ export function figuresOf(runs: readonly PingRun[]): PingFigures {
 	return {
 		sent: sum(timed.map(run => run.sent)) + sum(lost),
 		received,
-		countedFrom: hasSummaries ? 'summary' : runs.every(isCounted) ? 'replies' : 'none',
+		countedFrom: hasSummaries ? 'summary' : runs.every(hasRequestCount) ? 'replies' : 'none',
 		minMs: rounded(range.minMs),
 		meanMs: rounded(sum(timed.map(run => run.meanMs * run.received)) / received),
 		maxMs: rounded(range.maxMs),
@@ -115,7 +115,7 @@ function runFigures(run: PingRun): RunFigures {
 
 function printedFigures(run: PingRun): RunFigures {
 	const {times, samplesMs} = run;
-	const counts = isCounted(run) ? countsOf(run) : {sent: 1, received: 1};
+	const counts = hasRequestCount(run) ? countsOf(run) : {sent: 1, received: 1};
 	const slowestMs = maxOf(samplesMs, 0);
 	if (times === null) {
 		const meanMs = sum(samplesMs) / samplesMs.length;

@@ -4,7 +4,7 @@ import type {Network, Server} from '../../model/network/network.types.ts';
 import {pathTo} from '../../model/network/queries/path.ts';
 import type {Path} from '../../model/network/queries/path.types.ts';
 import {cablesOf} from '../../model/network/queries/storage-paths.ts';
-import {type End, serversOf, standsFor} from './servers.ts';
+import {type PingEnd, serverDevicesOf, standsFor} from './servers.ts';
 
 export type PingPlace = {
 	readonly between: readonly [string, string];
@@ -12,7 +12,11 @@ export type PingPlace = {
 };
 
 /** Returns the `over` of a ping from a server to an address of another. It is `undefined` for the default path. */
-export function overOf(network: Network, from: Server, {server, address}: End): string | undefined {
+export function findPingOver(
+	network: Network,
+	from: Server,
+	{server, address}: PingEnd,
+): string | undefined {
 	const path = address === null ? null : pathTo(network, {from: from.id, address});
 	const isDefault = path === null || keyOfPath(path) === defaultKey(network, from, server);
 	return isDefault ? undefined : (overlayOf(path) ?? path.fromPort.port);
@@ -47,7 +51,7 @@ export function addressOfPlace(network: Network, place: PingPlace): string | und
 	const {from, to} = endsOf(network, between);
 	if (from === undefined || to === undefined) return undefined;
 	const keyOf = (address: string): string =>
-		keyOfPlace(network, {between, over: overOf(network, from, {server: to, address})});
+		keyOfPlace(network, {between, over: findPingOver(network, from, {server: to, address})});
 	return to.ports
 		.flatMap(({addresses}) => addresses.map(({address}) => address))
 		.find(
@@ -78,10 +82,10 @@ export function overlaysBetween(
 
 /** Any server stands for its site. */
 function endsOf(network: Network, [fromName, toName]: PingPlace['between']) {
-	const from = serversOf(network).find(server => standsFor(fromName, server));
+	const from = serverDevicesOf(network).find(server => standsFor(fromName, server));
 	return {
 		from,
-		to: serversOf(network).find(server => server !== from && standsFor(toName, server)),
+		to: serverDevicesOf(network).find(server => server !== from && standsFor(toName, server)),
 	};
 }
 

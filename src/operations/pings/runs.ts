@@ -4,7 +4,7 @@ import {minOf} from '../../core/lists.ts';
 import type {Problem} from '../../core/errors.ts';
 import type {Counts, PingRun} from './output/ping-run.types.ts';
 
-export const targetOf = ({to: [name]}: PingRun): string => name ?? 'an unnamed target';
+export const pingTargetOf = ({to: [name]}: PingRun): string => name ?? 'an unnamed target';
 
 /** Returns the requests and replies of a run. Without its summary, they are counted from its single lines. */
 export function countsOf({counts, samplesMs, unanswered}: PingRun): Counts {
@@ -17,13 +17,13 @@ export const hasTimes = ({times, samplesMs}: PingRun): boolean =>
 	times !== null || samplesMs.length > 0;
 
 /** Returns whether the text shows how many requests were sent. A last line of times by itself does not. */
-export const isCounted = (run: PingRun): boolean =>
+export const hasRequestCount = (run: PingRun): boolean =>
 	run.times === null || countsOf(run).received > 0;
 
 /** Says why the figures of a run cannot all be true, or do not cover its replies. */
-export function flawOf(run: PingRun): Problem | null {
+export function findPingFlaw(run: PingRun): Problem | null {
 	const {times, samplesMs, counts} = run;
-	const ping = `The ping to ${targetOf(run)}`;
+	const ping = `The ping to ${pingTargetOf(run)}`;
 	const damaged = {
 		code: 'damaged-ping',
 		remedy: 'Copy the output again, from its first line to its last.',

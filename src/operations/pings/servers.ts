@@ -6,14 +6,14 @@ import {parseAddress} from '../../model/network/subnet.ts';
 import type {PingRun} from './output/ping-run.types.ts';
 
 /** A server, and the address by which it was found. That is `null` if it was found by its name. */
-export type End = {readonly server: Server; readonly address: string | null};
+export type PingEnd = {readonly server: Server; readonly address: string | null};
 
-export const serversOf = ({devices}: Network): readonly Server[] =>
+export const serverDevicesOf = ({devices}: Network): readonly Server[] =>
 	devices.filter(device => device.kind === 'server');
 
 /** Finds a server by one of its addresses, or else by its name, with or without a domain. */
-export function endNamed(network: Network, names: readonly string[]): End | null {
-	const servers = serversOf(network);
+export function endNamed(network: Network, names: readonly string[]): PingEnd | null {
+	const servers = serverDevicesOf(network);
 	for (const name of names) {
 		const address = parseAddress(name.replace(/%.*/, ''), 'host')?.address ?? null;
 		const id =
@@ -33,7 +33,7 @@ export function senderOf(network: Network, run: PingRun, all: readonly PingRun[]
 	const targets =
 		run.program === 'omping' ? all.map(({to: names}) => endNamed(network, names)) : [to];
 	const address = to?.address ?? null;
-	const candidates = serversOf(network).filter(
+	const candidates = serverDevicesOf(network).filter(
 		({id}) =>
 			targets.every(target => target?.server.id !== id) &&
 			(address === null || pathTo(network, {from: id, address}) !== null),
@@ -50,12 +50,12 @@ export function endsWithin(
 	network: Network,
 	run: PingRun,
 	[first, other]: readonly [string, string],
-): {readonly from: Server; readonly to: End} | null {
+): {readonly from: Server; readonly to: PingEnd} | null {
 	const to = endNamed(network, run.to);
 	if (to === null || !(standsFor(first, to.server) || standsFor(other, to.server))) return null;
 	const sender = standsFor(other, to.server) ? first : other;
 	const named = endNamed(network, run.from)?.server;
-	const from = (named === undefined ? serversOf(network) : [named]).find(
+	const from = (named === undefined ? serverDevicesOf(network) : [named]).find(
 		server => server !== to.server && standsFor(sender, server),
 	);
 	return from === undefined ? null : {from, to};

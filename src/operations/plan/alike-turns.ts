@@ -3,7 +3,7 @@ import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import type {Plan, Section} from './plan.types.ts';
-import type {Assessment} from './stop/assess.ts';
+import type {StopAssessment} from './stop/assess.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {DeviceId} from '../../core/ids.ts';
 
@@ -13,10 +13,10 @@ const FULLY_SIMULATED_MAX = 6;
 const SECTION_ID = 'alike';
 
 /** Picks the turns to simulate: from each group of similar turns, the one that moves the most guests. */
-export function sampleOf(
-	turns: readonly [Assessment, ...Assessment[]],
+export function sampleTurns(
+	turns: readonly [StopAssessment, ...StopAssessment[]],
 	kind: 'nodes' | 'switches',
-): readonly Assessment[] {
+): readonly StopAssessment[] {
 	// A guest that does not return, or takes others along, makes a turn depend on those before it.
 	const dependsOnEarlierTurns = turns[0].start.network.workload.services.some(
 		({isFailbackOff, apartFrom, togetherWith}) =>
@@ -31,7 +31,7 @@ export function sampleOf(
 }
 
 /** Returns a key that similar turns share. It covers everything that a turn depends on, except the node's name and addresses. */
-function kindOf({start: {network}, halted, moves, pinned, losses}: Assessment): string {
+function kindOf({start: {network}, halted, moves, pinned, losses}: StopAssessment): string {
 	const isOwn = ({device}: {readonly device: DeviceId}): boolean => halted.includes(device);
 	const guests = [...moves.keys(), ...pinned].map(guest =>
 		[
@@ -68,8 +68,8 @@ function kindOf({start: {network}, halted, moves, pinned, losses}: Assessment): 
 }
 
 export function sampleSections(
-	turns: readonly Assessment[],
-	sample: readonly Assessment[],
+	turns: readonly StopAssessment[],
+	sample: readonly StopAssessment[],
 ): readonly Section[] {
 	const names = joined(nameRanges(sample.flatMap(({halted}) => halted)));
 	const line =

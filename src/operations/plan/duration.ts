@@ -5,7 +5,7 @@ import type {PlanStep} from '../procedures/step.types.ts';
 import type {Section} from './plan.types.ts';
 import {roundedDuration} from './render/words.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {allowedMs} from '../../model/network/times.ts';
+import {allowedTimeMs} from '../../model/network/times.ts';
 
 export function durationSection(network: Network, steps: readonly PlanStep[]): Section {
 	const totalMs = sum(steps.map(({durationMs}) => durationMs ?? 0));
@@ -14,8 +14,8 @@ export function durationSection(network: Network, steps: readonly PlanStep[]): S
 		title: 'Duration',
 		lines: [
 			`About ${roundedDuration(totalMs)}, without your own work and without storage catching up.`,
-			`That assumes ${formatDurationMs(allowedMs(network, 'server-shutdown'))} for a shutdown, ` +
-				`${formatDurationMs(allowedMs(network, 'reset-time'))} for a boot, and migrations at the speed of the network.`,
+			`That assumes ${formatDurationMs(allowedTimeMs(network, 'server-shutdown'))} for a shutdown, ` +
+				`${formatDurationMs(allowedTimeMs(network, 'reset-time'))} for a boot, and migrations at the speed of the network.`,
 		],
 	};
 }

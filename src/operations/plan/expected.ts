@@ -9,13 +9,13 @@ import {startObstacle} from '../../model/workload/ha-rules.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {Instruction, PlanStep, ScenarioStep} from '../procedures/step.types.ts';
 import type {ScenarioFrame} from './plan.types.ts';
-import {hangingGuests, type Start} from './state/start.ts';
+import {hangingGuests, type PlanStart} from './state/start.ts';
 import {disarmedHa} from '../procedures/ha.ts';
-import {type Bracket, checkStep, merged, nodeSelector} from '../procedures/shell.ts';
+import {type Bracket, checkStep, mergeCommandBlocks, nodeSelector} from '../procedures/shell.ts';
 import {guestsCheck, redundancyCheck} from '../procedures/health.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 
-export const runningMembers = ({design, surviving}: Start): readonly DeviceId[] =>
+export const runningMembers = ({design, surviving}: PlanStart): readonly DeviceId[] =>
 	memberIds(design).filter(node => surviving.quorate?.has(node) === true);
 
 type CheckScope = {
@@ -24,7 +24,7 @@ type CheckScope = {
 	readonly without?: readonly string[];
 };
 
-export function healthCheck(start: Start, {isNetwork, without = []}: CheckScope): Instruction {
+export function healthCheck(start: PlanStart, {isNetwork, without = []}: CheckScope): Instruction {
 	const {design, down, surviving} = start;
 	const off = new Set(design.devices.map(({id}) => id).filter(id => !surviving.powered.has(id)));
 	const {text, commands} = redundancyCheck(design, {
@@ -37,14 +37,14 @@ export function healthCheck(start: Start, {isNetwork, without = []}: CheckScope)
 	return {text: `${lead} ${text}.`, commands};
 }
 
-export function healthStep(start: Start, looking: CheckScope): PlanStep {
+export function healthStep(start: PlanStart, looking: CheckScope): PlanStep {
 	const checks = [healthCheck(start, looking), guestsCheck(start.design, runningMembers(start))];
 	return checkStep({
 		title: 'Check that no redundancy is missing',
 		text: 'Make sure that you can reach every console without this network, and that no backup job runs or starts meanwhile.',
 		check: {
 			text: checks.map(({text}) => text).join(''),
-			commands: merged(checks.flatMap(({commands}) => commands)),
+			commands: mergeCommandBlocks(checks.flatMap(({commands}) => commands)),
 		},
 		ifFails: 'Do not begin. Repair what is missing, or ask again with `--down`.',
 	});
@@ -83,14 +83,14 @@ export const keepsStorage = (before: SurvivingState, after: SurvivingState): boo
 		),
 	);
 
-export const hasAllStorage = ({design, surviving}: Start): boolean =>
+export const hasAllStorage = ({design, surviving}: PlanStart): boolean =>
 	sharedStores(design).every(({name, status}) =>
 		status.nodes.every(
 			node => !surviving.powered.has(node) || surviving.users.get(name)?.has(node) === true,
 		),
 	);
 
-export const backAsBefore = (start: Start): ScenarioStep =>
+export const backAsBefore = (start: PlanStart): ScenarioStep =>
 	expectStep(start.design, {
 		quorate: runningMembers(start),
 		hasStorage: hasAllStorage(start),
@@ -104,7 +104,7 @@ export const faultSteps = ({steps}: Failure): readonly ScenarioStep[] =>
  * Returns the steps that put the simulated guests into their reported state. A guest that already hangs is stopped, so
  * that its stall does not count.
  */
-function guestsAsRead(start: Start): readonly ScenarioStep[] {
+function guestsAsRead(start: PlanStart): readonly ScenarioStep[] {
 	const {design, live} = start;
 	const hanging = new Set(hangingGuests(start).map(({name}) => name));
 	return design.workload.services.flatMap((guest): readonly ScenarioStep[] => {
@@ -125,7 +125,7 @@ function guestsAsRead(start: Start): readonly ScenarioStep[] {
 export const DISARMED_BEFORE = 'disarmed-before';
 
 /** Returns the steps that bring the simulated cluster into the state in which the plan starts. */
-function stepsToStart(start: Start): readonly ScenarioStep[] {
+function stepsToStart(start: PlanStart): readonly ScenarioStep[] {
 	const {design, down, maintenance, isHaDisarmed} = start;
 	const hasHa = movedGuests(design).length > 0;
 	return [
@@ -155,7 +155,10 @@ type Limits = {
  * Returns the scenario's opening steps and overall limits. Parts that are already down fail first, and their cost does
  * not count. The stall limit is Linux's disk timeout of 30 s.
  */
-export function frameOf(start: Start, {hasRestarts, isShutdown = false}: Limits): ScenarioFrame {
+export function frameOf(
+	start: PlanStart,
+	{hasRestarts, isShutdown = false}: Limits,
+): ScenarioFrame {
 	const {design} = start;
 	const given = stepsToStart(start);
 	const quorate = runningMembers(start);
@@ -179,7 +182,7 @@ export function frameOf(start: Start, {hasRestarts, isShutdown = false}: Limits)
 }
 
 /** Disarms HA on the members that run, in the way that their release allows. */
-export const disarming = (start: Start, id = 'disarm'): Bracket =>
+export const disarming = (start: PlanStart, id = 'disarm'): Bracket =>
 	disarmedHa(start.design, {
 		nodes: runningMembers(start),
 		id,

@@ -7,7 +7,7 @@ import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {haGuests} from '../../model/workload/ha-rules.ts';
 import {guestFates} from '../../model/workload/placement.ts';
-import type {Refusal} from '../../model/workload/placement.types.ts';
+import type {PlacementRefusal} from '../../model/workload/placement.types.ts';
 import {refusalWords} from '../../model/workload/refusal-text.ts';
 
 export type Evacuation = {
@@ -15,7 +15,7 @@ export type Evacuation = {
 	/** The guests whose disks, rules or devices keep them on their node even in a healthy cluster. They are shut down. */
 	readonly pinned: readonly Guest[];
 	/** The guests that are meant to move, but that no node can take now. */
-	readonly stuck: readonly {readonly guest: Guest; readonly refusal: Refusal}[];
+	readonly stuck: readonly {readonly guest: Guest; readonly refusal: PlacementRefusal}[];
 };
 
 type Request = {
@@ -34,7 +34,7 @@ type Request = {
  * Picks a target for each guest. The HA manager chooses as it does after a failure, and an admin takes the node with
  * the most free memory.
  */
-export function evacuate(
+export function planEvacuation(
 	network: Network,
 	{nodes, surviving, closed, off, tied}: Request,
 ): Evacuation {

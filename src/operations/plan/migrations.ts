@@ -2,7 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
-import {guestsText, named} from '../../engines/outcome/words.ts';
+import {guestsText, formatNameList} from '../../engines/outcome/words.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {HA_SHUTDOWN_OPTION} from '../procedures/guests.ts';
@@ -12,9 +12,9 @@ import type {PlanStep} from '../procedures/step.types.ts';
 import type {Plan} from './plan.types.ts';
 import {withCondition} from './state/condition.ts';
 import type {Live} from './state/live.types.ts';
-import type {Start} from './state/start.ts';
+import type {PlanStart} from './state/start.ts';
 
-export type Migration = {
+export type PlannedMigration = {
 	readonly guest: Guest;
 	/** The node that the plan expects, and then the others that the HA manager may pick. */
 	readonly targets: readonly [DeviceId, ...DeviceId[]];
@@ -30,13 +30,13 @@ const IF_IT_STAYS = {
 		'If Proxmox VE refuses that too, restore it from a backup on another node. Keep its node until it runs there.',
 };
 
-const namesOf = (migrations: readonly Migration[]): readonly string[] =>
+const namesOf = (migrations: readonly PlannedMigration[]): readonly string[] =>
 	migrations.map(({guest}) => guest.name);
 
 export function withMigrationCondition(
 	plan: Plan,
-	start: Start,
-	moves: readonly Migration[],
+	start: PlanStart,
+	moves: readonly PlannedMigration[],
 ): Plan {
 	const {design, live} = start;
 	// Pacemaker stops and starts its resources, and migrates none.
@@ -74,7 +74,7 @@ export function withMigrationCondition(
 	};
 }
 
-function doubtsAbout({guest, targets}: Migration, live: Live | null): readonly string[] {
+function doubtsAbout({guest, targets}: PlannedMigration, live: Live | null): readonly string[] {
 	const known = live?.migratability.get(guest.name);
 	return known === undefined
 		? []
@@ -82,19 +82,22 @@ function doubtsAbout({guest, targets}: Migration, live: Live | null): readonly s
 }
 
 /** One sentence for all guests that have the same obstacle. */
-function obstacleLines(migrations: readonly Migration[], live: Live | null): readonly string[] {
+function obstacleLines(
+	migrations: readonly PlannedMigration[],
+	live: Live | null,
+): readonly string[] {
 	const pairs = migrations.flatMap(migration =>
 		doubtsAbout(migration, live).map(why => ({...migration, why})),
 	);
 	return [...groupBy(pairs, ({why}) => why)].map(
-		([why, same]) => `${named(namesOf(same))} may not migrate: ${why}.`,
+		([why, same]) => `${formatNameList(namesOf(same))} may not migrate: ${why}.`,
 	);
 }
 
 /** The step that asks Proxmox VE, or `null` if no guest leaves one of its nodes. */
 export function checkOfMigrations(
-	{network, live}: Start,
-	migrations: readonly Migration[],
+	{network, live}: PlanStart,
+	migrations: readonly PlannedMigration[],
 	work: keyof typeof IF_IT_STAYS,
 ): PlanStep | null {
 	const onProxmox = migrations.filter(({guest}) => isProxmoxNode(network, guest.server));

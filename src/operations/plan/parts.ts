@@ -7,7 +7,7 @@ import {shortened} from '../../core/visible.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
 import {chassisName} from '../../model/design/arrays.ts';
 import {
-	combine,
+	combineFailures,
 	type Failure,
 	failureFrom,
 	findFailure,
@@ -15,7 +15,7 @@ import {
 } from '../../judge/impact/catalogue/index.ts';
 import type {FailureDomain, Network} from '../../model/network/network.types.ts';
 
-export const namesOf = (parts: readonly Failure[]): string => joined(parts.map(nameInId));
+export const formatPartNames = (parts: readonly Failure[]): string => joined(parts.map(nameInId));
 
 export const isServer = ({kind}: Failure): boolean => kind === 'server' || kind === 'arbiter';
 
@@ -76,11 +76,11 @@ function partOf(network: Network, domain: FailureDomain): Failure {
 const NOTHING = failureFrom({id: 'nothing', kind: 'combination', title: '', damage: {}, steps: []});
 
 /** Combines any number of parts into one failure. */
-export function together(network: Network, [first, ...others]: readonly Failure[]): Failure {
+export function combineParts(network: Network, [first, ...others]: readonly Failure[]): Failure {
 	if (first === undefined) {
 		return NOTHING;
 	}
-	return others.length === 0 ? first : combine(network, first, others);
+	return others.length === 0 ? first : combineFailures(network, first, others);
 }
 
 export const uniqueParts = (parts: readonly Failure[]): readonly Failure[] => [

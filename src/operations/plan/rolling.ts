@@ -11,31 +11,31 @@ import {sharedStores} from '../../model/workload/storage/index.ts';
 import {durationSection} from './duration.ts';
 import {findPart, serverPart, uniqueParts} from './parts.ts';
 import type {Plan} from './plan.types.ts';
-import type {Start} from './state/start.ts';
+import type {PlanStart} from './state/start.ts';
 import {disarming, frameOf, healthStep} from './expected.ts';
 import {nested} from '../procedures/shell.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {assess, type Assessment, needsDisarming} from './stop/assess.ts';
+import {assessStop, type StopAssessment, needsDisarming} from './stop/assess.ts';
 import {withMigrationCondition} from './migrations.ts';
-import {migrationsOf} from './stop/guest-doubts.ts';
+import {listPlannedMigrations} from './stop/guest-doubts.ts';
 import {lostSection, oneMoreSection, verdictOn} from './stop/plan-stop.ts';
 import {stopSteps} from './stop/stop-steps.ts';
-import {assumptionsOf, costLines, keptText, restarted} from './stop/words.ts';
-import {sampleOf, sampleSections} from './alike-turns.ts';
+import {listStopAssumptions, costLines, keptText, restartedGuestsOf} from './stop/words.ts';
+import {sampleTurns, sampleSections} from './alike-turns.ts';
 
 export const ROLLING_KINDS = ['nodes', 'switches'] as const;
 
 export type RollingKind = (typeof ROLLING_KINDS)[number];
 
 /** @throws RingproofError (64) where the design has nothing of that kind running */
-export function planRolling(start: Start, kind: RollingKind): Plan {
+export function planRolling(start: PlanStart, kind: RollingKind): Plan {
 	const turns = turnsOf(start, kind);
 	const verdicts = turns.map(turn => ({turn, ...verdictOn(turn)}));
 	const refused = verdicts.filter(({answer}) => answer === 'no');
 	const decisive = refused[0] ?? verdicts.find(({answer}) => answer === 'cannot-tell');
 	const worst = refused[0]?.turn ?? turns.reduce((a, b) => (isWorse(b, a) ? b : a));
 	const unforeseen = refused[0]?.unforeseen ?? null;
-	const sample = sampleOf(turns, kind);
+	const sample = sampleTurns(turns, kind);
 	const {steps, repeated} = rollingSteps(start, {turns, sample}, kind);
 	const alsoRefused = refused.slice(1).map(({turn}) => turnName(turn));
 	const plan: Plan = {
@@ -58,20 +58,23 @@ export function planRolling(start: Start, kind: RollingKind): Plan {
 			...worstMomentSections(worst, unforeseen),
 		],
 		steps,
-		assumptions: assumptionsOf(start, turns),
+		assumptions: listStopAssumptions(start, turns),
 		scenario: {
-			...frameOf(start, {hasRestarts: turns.some(turn => restarted(turn).length > 0)}),
+			...frameOf(start, {hasRestarts: turns.some(turn => restartedGuestsOf(turn).length > 0)}),
 			repeated,
 		},
 	};
-	return withMigrationCondition(plan, start, turns.flatMap(migrationsOf));
+	return withMigrationCondition(plan, start, turns.flatMap(listPlannedMigrations));
 }
 
-function turnsOf(start: Start, kind: RollingKind): readonly [Assessment, ...Assessment[]] {
+function turnsOf(
+	start: PlanStart,
+	kind: RollingKind,
+): readonly [StopAssessment, ...StopAssessment[]] {
 	const {design, down} = start;
 	const [first, ...others] = (kind === 'switches' ? switchesOf(design) : nodesOf(design))
 		.filter(({dead}) => ![...dead].every(device => down.some(part => part.dead.has(device))))
-		.map(part => assess(start, [part]));
+		.map(part => assessStop(start, [part]));
 	if (first === undefined) {
 		throw usage(
 			'nothing-to-plan',
@@ -83,8 +86,11 @@ function turnsOf(start: Start, kind: RollingKind): readonly [Assessment, ...Asse
 }
 
 function rollingSteps(
-	start: Start,
-	{turns, sample}: {readonly turns: readonly Assessment[]; readonly sample: readonly Assessment[]},
+	start: PlanStart,
+	{
+		turns,
+		sample,
+	}: {readonly turns: readonly StopAssessment[]; readonly sample: readonly StopAssessment[]},
 	kind: RollingKind,
 ): {readonly steps: Plan['steps']; readonly repeated: readonly number[]} {
 	const isNetwork = kind === 'switches';
@@ -103,7 +109,7 @@ function rollingSteps(
 }
 
 function orderSection(
-	turns: readonly Assessment[],
+	turns: readonly StopAssessment[],
 	alsoRefused: readonly string[],
 ): Plan['sections'][number] {
 	return {
@@ -116,7 +122,7 @@ function orderSection(
 	};
 }
 
-function worstMomentSections(worst: Assessment, unforeseen: string | null): Plan['sections'] {
+function worstMomentSections(worst: StopAssessment, unforeseen: string | null): Plan['sections'] {
 	return [
 		{
 			id: 'worst-moment',
@@ -127,7 +133,7 @@ function worstMomentSections(worst: Assessment, unforeseen: string | null): Plan
 	];
 }
 
-const turnName = ({parts}: Assessment): string => parts.map(nameInId).join(' and ');
+const turnName = ({parts}: StopAssessment): string => parts.map(nameInId).join(' and ');
 
 /** Returns the nodes and storage servers in the order of their turns. Ceph's monitors must be upgraded before its OSDs. */
 function nodesOf(design: Network): readonly Failure[] {
@@ -163,20 +169,20 @@ function switchesOf(design: Network): readonly Failure[] {
 	);
 }
 
-function isWorse(assessment: Assessment, other: Assessment): boolean {
+function isWorse(assessment: StopAssessment, other: StopAssessment): boolean {
 	const [a, b] = [severityFigures(assessment), severityFigures(other)];
 	const index = a.findIndex((figure, position) => figure !== b[position]);
 	return index !== -1 && (a[index] ?? 0) > (b[index] ?? 0);
 }
 
 /** The figures that rank how disruptive a turn is, the most important first. */
-function severityFigures(turn: Assessment): readonly number[] {
+function severityFigures(turn: StopAssessment): readonly number[] {
 	const {losses, pinned, moves, halted, network, failure} = turn;
 	const daemons = sharedStores(network).flatMap(({serverDaemons}) => serverDaemons);
 	return [
 		losses.reduce((sum, loss) => sum + severityOf(loss), 0),
 		pinned.length,
-		restarted(turn).length,
+		restartedGuestsOf(turn).length,
 		daemons.filter(({device}) => halted.includes(device)).length,
 		moves.size,
 		network.cables.filter(({a, b}) => failure.dead.has(a.device) || failure.dead.has(b.device))

@@ -5,20 +5,20 @@ import {sum} from '../../core/lists.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {worstFirst} from '../../judge/impact/words/index.ts';
-import {idsOf, proxmoxVersion, serversOf} from '../procedures/servers.ts';
+import {describeWorstLosses} from '../../judge/impact/words/index.ts';
+import {idsOf, proxmoxVersion, serversWithoutHbas} from '../procedures/servers.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {guestsText} from '../../engines/outcome/words.ts';
-import {namesOf} from './parts.ts';
+import {formatPartNames} from './parts.ts';
 import {durationSection} from './duration.ts';
 import type {Plan} from './plan.types.ts';
 import type {PlanStep} from '../procedures/step.types.ts';
 import {roundedDuration} from './render/words.ts';
-import type {Start} from './state/start.ts';
+import type {PlanStart} from './state/start.ts';
 import {noout} from '../procedures/ceph.ts';
 import {allGuestsShutDown, runningGuestsNoted} from '../procedures/all-guests.ts';
 import {guestsShutDown} from '../procedures/guests.ts';
@@ -33,17 +33,17 @@ import {
 	disarming,
 	runningMembers,
 } from './expected.ts';
-import {type Gate, mayGoDown, serversOff} from '../procedures/power.ts';
+import {type Checkpoint, mayGoDown, serversOff} from '../procedures/power.ts';
 import {lostAlready} from './stop/judge.ts';
 import {mlagHoldMs} from './stop/part-off.ts';
 import {BY_HAND, nested} from '../procedures/shell.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {assess} from './stop/assess.ts';
+import {assessStop} from './stop/assess.ts';
 import {lostSection, type StopAnswer, verdictOn} from './stop/plan-stop.ts';
-import {assumptionsOf} from './stop/words.ts';
+import {listStopAssumptions} from './stop/words.ts';
 import {lockAmong} from './stop/objections.ts';
 
-export function planShutdown(start: Start): Plan {
+export function planShutdown(start: PlanStart): Plan {
 	const {design, network, file, off, isHaDisarmed} = start;
 	const waves = wavesOf(start);
 	const running = network.workload.services.filter(({name}) => !off.has(name));
@@ -106,13 +106,14 @@ export function planShutdown(start: Start): Plan {
 			{id: 'worst-moment', title: 'Worst moment', lines: worstMoment(start)},
 		],
 		steps,
-		assumptions: assumptionsOf(start, []),
+		assumptions: listStopAssumptions(start, []),
 		scenario: frameOf(start, {hasRestarts: false, isShutdown: true}),
 	};
 }
 
 /** Whether the HA manager is disarmed, so that it has frozen its guests and ignores requests to stop them. */
-const isFrozen = ({network, isHaDisarmed}: Start): boolean => isHaDisarmed && hasWatchdogs(network);
+const isFrozen = ({network, isHaDisarmed}: PlanStart): boolean =>
+	isHaDisarmed && hasWatchdogs(network);
 
 function guestsOff(design: Network, homes: readonly DeviceId[], running: readonly Guest[]) {
 	const spared = neededLast(running, design);
@@ -161,7 +162,7 @@ function powerCut(design: Network): PlanStep {
 	};
 }
 
-const PARTLY_BACK: Gate = {
+const PARTLY_BACK: Checkpoint = {
 	check: {
 		text: 'They have booted. Quorum and storage may have to wait for the next step.',
 		commands: [],
@@ -169,7 +170,7 @@ const PARTLY_BACK: Gate = {
 	expect: {wait: '2min'},
 };
 
-const healthyAgain = (start: Start): Gate => ({
+const healthyAgain = (start: PlanStart): Checkpoint => ({
 	check: healthCheck(start, {
 		isNetwork: true,
 		without: guestMachines(start.design).map(({name}) => name),
@@ -188,7 +189,7 @@ const healthyAgain = (start: Start): Gate => ({
 type Wave = {readonly servers: readonly DeviceId[]; readonly text: string};
 
 /** Groups the machines in shutdown order, so that those that others depend on stop last. Virtual ones stop with the guests. */
-function wavesOf({design, surviving}: Start): readonly Wave[] {
+function wavesOf({design, surviving}: PlanStart): readonly Wave[] {
 	const {cluster, workload} = design;
 	const stores = sharedStores(design);
 	const virtual = new Set(guestMachines(design).map(({machine}) => machine));
@@ -225,7 +226,7 @@ function wavesOf({design, surviving}: Start): readonly Wave[] {
 		},
 		{servers: behind, text: 'The nodes depend on these for storage or a vote.'},
 		{
-			servers: idsOf(serversOf(design)).filter(
+			servers: idsOf(serversWithoutHbas(design)).filter(
 				server => isUp(server) && !nodes.includes(server) && !behind.includes(server),
 			),
 			text: 'These are the design’s other servers. Leave on those that keep their power, and take routers last.',
@@ -233,12 +234,12 @@ function wavesOf({design, surviving}: Start): readonly Wave[] {
 	].filter(({servers}) => servers.length > 0);
 }
 
-function verdictOnShutdown(start: Start): StopAnswer {
+function verdictOnShutdown(start: PlanStart): StopAnswer {
 	const reason = whyNot(start);
 	if (reason !== null) {
 		return {answer: 'no', reason, sections: []};
 	}
-	const general = verdictOn(assess(start, []));
+	const general = verdictOn(assessStop(start, []));
 	if (general.answer === 'yes' && isCephUnread(start)) {
 		return {
 			answer: 'cannot-tell',
@@ -253,9 +254,9 @@ function verdictOnShutdown(start: Start): StopAnswer {
  * Explains why an orderly shutdown is impossible, or returns `null`. Stopping guests, disarming HA and setting flags
  * need quorum and storage.
  */
-function whyNot(start: Start): string | null {
+function whyNot(start: PlanStart): string | null {
 	const {network, losses, live, down} = start;
-	const lost = worstFirst(network, lostAlready(start));
+	const lost = describeWorstLosses(network, lostAlready(start));
 	if (lost !== null) {
 		return `an orderly shutdown needs quorum and storage, and ${lost}`;
 	}
@@ -263,7 +264,7 @@ function whyNot(start: Start): string | null {
 	if (waiting.length > 0) {
 		return (
 			`memory is too short for ${guestsText(network, waiting)}, which the HA manager would start in the place of others. ` +
-			`Set the HA state to \`stopped\` first, or bring ${namesOf(down)} back`
+			`Set the HA state to \`stopped\` first, or bring ${formatPartNames(down)} back`
 		);
 	}
 	const unclean = live?.ceph?.unclean ?? [];
@@ -274,10 +275,10 @@ function whyNot(start: Start): string | null {
 	return lock && `${lock.reason}. ${capital(lock.first ?? '')}`;
 }
 
-const isCephUnread = ({network, live}: Start): boolean =>
+const isCephUnread = ({network, live}: PlanStart): boolean =>
 	network.workload.ceph !== null && live?.ceph === null;
 
-function worstMoment({design, down}: Start): readonly string[] {
+function worstMoment({design, down}: PlanStart): readonly string[] {
 	const needed = guestMachines(design).map(({name}) => name);
 	return [
 		...(design.cluster === null

@@ -10,13 +10,13 @@ import {
 	TOOLS,
 } from './guests.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {asRanges, type Bracket, bracket, nodeSelector, run} from './shell.ts';
+import {asRanges, type Bracket, bracket, nodeSelector, runOn} from './shell.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {isProxmoxNode, proxmoxVersion} from './servers.ts';
 import type {Instruction} from './step.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {allowedMs} from '../../model/network/times.ts';
+import {allowedTimeMs} from '../../model/network/times.ts';
 
 const NOTED = '/root/guests-that-ran';
 
@@ -49,14 +49,14 @@ export function runningGuestsNoted(
 		: bracket(
 				{
 					title: 'Note which guests run',
-					commands: run(hosts, lines),
-					check: {text: 'It has their VMIDs.', commands: run(hosts, `sort -nu ${NOTED}`)},
+					commands: runOn(hosts, lines),
+					check: {text: 'It has their VMIDs.', commands: runOn(hosts, `sort -nu ${NOTED}`)},
 					durationMs: 0,
 					scenario: [],
 				},
 				{
 					title: 'Delete the note of the guests',
-					commands: run(hosts, `rm -f ${NOTED}`),
+					commands: runOn(hosts, `rm -f ${NOTED}`),
 					check: {text: 'The next shutdown starts without it.', commands: []},
 					durationMs: 0,
 					scenario: [],
@@ -110,10 +110,10 @@ export function allGuestsShutDown(
 			? nodes.slice(0, 1)
 			: [];
 	const stopAll = (isOn: boolean) =>
-		run(pacemaker, `crm_attribute --name stop-all-resources --update ${isOn}`);
+		runOn(pacemaker, `crm_attribute --name stop-all-resources --update ${isOn}`);
 	const status = (text: string): Instruction => ({
 		text,
-		commands: [...run(pacemaker, 'crm_mon -1r'), ...listing(network, nodes, text).commands],
+		commands: [...runOn(pacemaker, 'crm_mon -1r'), ...listing(network, nodes, text).commands],
 	});
 	const [off, on] = pacemaker.length > 0 ? ['Stopped', 'Started'] : ['stopped', 'running'];
 	const isAll = guests.length === network.workload.services.length;
@@ -130,12 +130,12 @@ export function allGuestsShutDown(
 		{
 			title: 'Shut down all guests',
 			text: shutdownText(network, hasHaVms),
-			commands: [...stopAll(true), ...run(hosts, shutdownLines(network, hasHaVms))],
+			commands: [...stopAll(true), ...runOn(hosts, shutdownLines(network, hasHaVms))],
 			check: status(
 				`Every guest is \`${off}\`${spared.length === 0 ? '' : `, apart from ${joined(spared.map(({name}) => name))}`}.`,
 			),
 			ifFails: STILL_RUNNING,
-			durationMs: allowedMs(network, 'guest-shutdown'),
+			durationMs: allowedTimeMs(network, 'guest-shutdown'),
 			cost: {consequence: 'down', text: 'All guests are down from here on.'},
 			scenario: [
 				{fault: 'guests-stop', target, ...(!isAll && {guests: names}), id: 'guests-off'},
@@ -144,9 +144,9 @@ export function allGuestsShutDown(
 		},
 		{
 			title: 'Start the guests',
-			commands: [...stopAll(false), ...run(hosts, bulkLines('startall --force 1'))],
+			commands: [...stopAll(false), ...runOn(hosts, bulkLines('startall --force 1'))],
 			check: status(`Every guest that ran before is \`${on}\`.`),
-			durationMs: allowedMs(network, 'guest-boot'),
+			durationMs: allowedTimeMs(network, 'guest-boot'),
 			scenario: [{heal: 'guests-off'}, expect('running')],
 		},
 	);

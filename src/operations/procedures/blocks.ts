@@ -2,7 +2,7 @@
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
-import {asRanges, run} from './shell.ts';
+import {asRanges, runOn} from './shell.ts';
 import type {Commands} from './step.types.ts';
 
 const LINE_LENGTH = 100;
@@ -16,14 +16,15 @@ export function runEach<Machine extends string>(
 	purpose?: string,
 ): readonly Commands[] {
 	const groups = groupBy(devices, device => linesOf(device).join('\n'));
-	return [...groups.values()].flatMap(group => run(group, linesOf(group[0]), purpose));
+	return [...groups.values()].flatMap(group => runOn(group, linesOf(group[0]), purpose));
 }
 
 export const when = <Item>(condition: boolean, ...items: readonly Item[]): readonly Item[] =>
 	condition ? items : [];
 
 /** `node1 to node4 and pi`. */
-export const listed = (names: readonly string[]): string => joined(nameRanges([...new Set(names)]));
+export const formatNameRanges = (names: readonly string[]): string =>
+	joined(nameRanges([...new Set(names)]));
 
 /** A shell loop, which one word does not need. */
 export function forEach(
@@ -35,7 +36,7 @@ export function forEach(
 		return words.flatMap(body);
 	}
 	return [
-		...wrapped([`for ${variable} in`, ...withBraces(words)]).map((line, index, all) =>
+		...wrapShellCommand([`for ${variable} in`, ...withBraces(words)]).map((line, index, all) =>
 			index === all.length - 1 ? `${line}; do` : line,
 		),
 		...body(`$${variable}`).map(line => `  ${line}`),
@@ -48,7 +49,7 @@ const withBraces = (names: readonly string[]): readonly string[] =>
 	names.length < 10 ? names : asRanges(names, '$1{$2..$3}');
 
 /** One shell command on as many lines as it needs. */
-export function wrapped(words: readonly string[]): readonly string[] {
+export function wrapShellCommand(words: readonly string[]): readonly string[] {
 	const lines: string[] = [];
 	let line = '';
 	for (const word of words) {
@@ -66,7 +67,7 @@ export const fileText = (lines: readonly string[]): string => `${lines.join('\n'
 export const seconds = (ms: number): string => String(ms / 1000);
 
 /** Formats a size in the unit that the design is likely to have. */
-export function sizeText(bytes: number | null): string {
+export function formatDesignSize(bytes: number | null): string {
 	const units = {TiB: 2 ** 40, TB: 1e12, GiB: 2 ** 30, GB: 1e9, MiB: 2 ** 20};
 	const [unit, size] = Object.entries(units).find(
 		([, unitBytes]) => (bytes ?? 0) % unitBytes === 0,

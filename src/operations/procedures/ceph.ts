@@ -3,7 +3,7 @@ import {joined} from '../../core/text.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {shellLine} from '../../core/shell-line.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {type Bracket, bracket, faultId, nodeSelector, run} from './shell.ts';
+import {type Bracket, bracket, faultId, nodeSelector, runOn} from './shell.ts';
 
 export const osdHostsAmong = (
 	{workload}: Network,
@@ -26,11 +26,11 @@ export function noout(network: Network, servers: readonly DeviceId[]): Bracket |
 	const command = (verb: 'set' | 'unset'): string => nooutCommand(verb, isAll ? [] : hosts);
 	const whose = isAll ? '' : ` for ${joined(hosts)}`;
 	const id = faultId(network, 'noout', first);
-	const health = run([first], 'ceph health detail');
+	const health = runOn([first], 'ceph health detail');
 	return bracket(
 		{
 			title: `Set Ceph’s noout flag${whose}`,
-			commands: run([first], command('set')),
+			commands: runOn([first], command('set')),
 			check: {
 				text: 'Ceph warns of the flag. It shows `HEALTH_WARN` until the flag is unset, so do not wait for `HEALTH_OK`.',
 				commands: health,
@@ -40,7 +40,7 @@ export function noout(network: Network, servers: readonly DeviceId[]): Bracket |
 		},
 		{
 			title: `Unset Ceph’s noout flag${whose}`,
-			commands: run([first], command('unset')),
+			commands: runOn([first], command('unset')),
 			check: {text: 'The warning is gone.', commands: health},
 			durationMs: 0,
 			scenario: [{heal: id}],

@@ -9,8 +9,8 @@ import type {Network} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestsText} from '../../engines/outcome/words.ts';
 import type {Commands, Instruction, StepCost} from './step.types.ts';
-import {asRanges, type Bracket, bracket, faultId, run} from './shell.ts';
-import {allowedMs} from '../../model/network/times.ts';
+import {asRanges, type Bracket, bracket, faultId, runOn} from './shell.ts';
+import {allowedTimeMs} from '../../model/network/times.ts';
 
 export const TOOLS = {
 	vm: {
@@ -88,7 +88,7 @@ function forEach(
 				: [`for name in ${shellLine(names)}; do`, `  ${byName('"$name"')}`, 'done']),
 		];
 	});
-	return isProxmoxNode(network, on) ? run([on], lines) : [];
+	return isProxmoxNode(network, on) ? runOn([on], lines) : [];
 }
 
 export const listing = (
@@ -97,7 +97,7 @@ export const listing = (
 	text: string,
 ): Instruction => ({
 	text,
-	commands: run(
+	commands: runOn(
 		nodes.filter(node => isProxmoxNode(network, node)),
 		'qm list; pct list',
 	),
@@ -126,7 +126,7 @@ export function guestsShutDown(
 			commands: forEach(network, {on, guests}, ['shutdown']),
 			check: listing(network, [on], 'The status is `stopped`.'),
 			ifFails: STILL_RUNNING,
-			durationMs: allowedMs(network, 'guest-shutdown'),
+			durationMs: allowedTimeMs(network, 'guest-shutdown'),
 			cost: {consequence: 'down', text: `Downtime for ${who}, until ${on} is back.`},
 			scenario: [
 				{fault: 'guests-stop', target: `node:${on}`, guests: names, id},
@@ -137,7 +137,7 @@ export function guestsShutDown(
 			title: `Start ${who}`,
 			commands: forEach(network, {on, guests}, ['start']),
 			check: listing(network, [on], 'The status is `running`.'),
-			durationMs: allowedMs(network, 'guest-boot'),
+			durationMs: allowedTimeMs(network, 'guest-boot'),
 			scenario: [{heal: id}, expect('running')],
 		},
 	);

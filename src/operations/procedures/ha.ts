@@ -6,7 +6,7 @@ import {proxmoxVersion} from './servers.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {StepCost} from './step.types.ts';
-import {type Bracket, bracket, faultId, run} from './shell.ts';
+import {type Bracket, bracket, faultId, runOn} from './shell.ts';
 
 /** The time allowed for an HA change. The manager and its agents run a round every 10 s, and a change takes several. */
 const HA_ROUNDS_MS = 60_000;
@@ -44,10 +44,10 @@ export function maintenanceMode(network: Network, {node, migrationMs, cost}: Emp
 		{
 			title: `Put ${node} into ${isPacemaker ? 'standby' : 'maintenance mode'}`,
 			text: `The HA manager moves its guests away.${proxmoxVersion(network) === 7 ? ' This needs Proxmox VE 7.4; before that, migrate them by hand.' : ''}`,
-			commands: run([node], command(true)),
+			commands: runOn([node], command(true)),
 			check: {
 				text: `No HA guest runs on ${node}. The status shows the mode before they have left, so look at the guests.`,
-				commands: run([node], status),
+				commands: runOn([node], status),
 			},
 			ifFails:
 				`Leave ${node} on. ${isPacemaker ? '`crm_mon -1f` shows' : 'The task log shows'} why a guest stays: ` +
@@ -58,10 +58,10 @@ export function maintenanceMode(network: Network, {node, migrationMs, cost}: Emp
 		},
 		{
 			title: `Take ${node} out of ${isPacemaker ? 'standby' : 'maintenance mode'}`,
-			commands: run([node], command(false)),
+			commands: runOn([node], command(false)),
 			check: {
 				text: 'Every HA guest is started, and none is moving.',
-				commands: run([node], status),
+				commands: runOn([node], status),
 			},
 			durationMs,
 			scenario: [{heal: id}, HA_ROUNDS, MIGRATIONS],
@@ -85,7 +85,7 @@ export function disarmedHa(network: Network, {nodes, id, lacksCommand}: Disarmin
 	const hasCommand = proxmoxVersion(network) >= 9 && !lacksCommand;
 	const firstNode = nodes.slice(0, 1);
 	const guests = (verb: string, names: readonly string[]) =>
-		names.flatMap(name => run(nodes, `systemctl ${verb} pve-ha-${name}`));
+		names.flatMap(name => runOn(nodes, `systemctl ${verb} pve-ha-${name}`));
 	return bracket(
 		{
 			title: 'Disarm HA',
@@ -97,16 +97,16 @@ export function disarmedHa(network: Network, {nodes, id, lacksCommand}: Disarmin
 						: ' A node that boots meanwhile starts both services again.'
 				}`,
 			commands: hasCommand
-				? run(firstNode, 'ha-manager crm-command disarm-ha freeze')
+				? runOn(firstNode, 'ha-manager crm-command disarm-ha freeze')
 				: guests('stop', ['lrm', 'crm']),
 			check: hasCommand
 				? {
 						text: 'The `fencing` line says `disarmed`. `disarming` is not safe yet.',
-						commands: run(firstNode, 'ha-manager status'),
+						commands: runOn(firstNode, 'ha-manager status'),
 					}
 				: {
 						text: 'Both are `inactive` on every node.',
-						commands: run(nodes, 'systemctl is-active pve-ha-lrm pve-ha-crm'),
+						commands: runOn(nodes, 'systemctl is-active pve-ha-lrm pve-ha-crm'),
 					},
 			ifFails:
 				'Wait: running migrations and recoveries end first. Until then, a node without quorum is reset.',
@@ -116,11 +116,11 @@ export function disarmedHa(network: Network, {nodes, id, lacksCommand}: Disarmin
 		{
 			title: 'Arm HA',
 			commands: hasCommand
-				? run(firstNode, 'ha-manager crm-command arm-ha')
+				? runOn(firstNode, 'ha-manager crm-command arm-ha')
 				: guests('start', ['crm', 'lrm']),
 			check: {
 				text: 'The master is active, and no guest is frozen.',
-				commands: run(firstNode, 'ha-manager status'),
+				commands: runOn(firstNode, 'ha-manager status'),
 			},
 			durationMs: HA_ROUNDS_MS,
 			scenario: [{heal: id}, HA_ROUNDS],
@@ -137,7 +137,7 @@ export function pausedPacemaker({cluster}: Network, nodes: readonly DeviceId[]):
 			...(agent !== null && {'stonith-enabled': !isPaused}),
 		});
 		const runForProperties = (words: (value: boolean) => string) =>
-			run(
+			runOn(
 				nodes.slice(0, 1),
 				values.map(([name, value]) => `crm_attribute --name ${name} ${words(value)}`),
 			);

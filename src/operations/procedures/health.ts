@@ -1,6 +1,6 @@
 /** The commands that show whether a cluster has all its redundancy. */
 import {proxmoxVersion} from './servers.ts';
-import {merged, run} from './shell.ts';
+import {mergeCommandBlocks, runOn} from './shell.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {DeviceId} from '../../core/ids.ts';
@@ -99,7 +99,7 @@ export function redundancyCheck(
 	const texts = [...new Set(used.map(([, text]) => text))];
 	return {
 		text: texts.length === 0 ? 'every server answers' : texts.join('; '),
-		commands: merged(used.flatMap(([, , on, command]) => run(on, command))),
+		commands: mergeCommandBlocks(used.flatMap(([, , on, command]) => runOn(on, command))),
 	};
 }
 
@@ -110,13 +110,13 @@ export function redundancyCheck(
 export function guestsCheck(design: Network, members: readonly DeviceId[]): Instruction {
 	const nodes = proxmoxVersion(design) > 0 ? members : [];
 	const {services} = design.workload;
-	const ha = run(
+	const ha = runOn(
 		haManagerOf(design) === 'pve-ha-manager' && movedGuests(design).length > 0
 			? nodes.slice(0, 1)
 			: [],
 		'ha-manager status',
 	);
-	const jobs = run(
+	const jobs = runOn(
 		services.some(({replication}) => replication !== null) ? nodes : [],
 		'pvesr status',
 	);

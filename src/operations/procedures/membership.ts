@@ -1,6 +1,6 @@
 /** The commands by which a node joins a cluster, and by which a cluster gets its QDevice. */
 import type {Cluster, ClusterMember, Qdevice} from '../../model/network/cluster.types.ts';
-import {run} from './shell.ts';
+import {runOn} from './shell.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {Commands} from './step.types.ts';
 
@@ -10,7 +10,7 @@ export type NodeLink = {
 	readonly priority: number;
 };
 
-export const linksOf = ({rings}: Cluster, device: DeviceId): readonly NodeLink[] =>
+export const nodeLinksOf = ({rings}: Cluster, device: DeviceId): readonly NodeLink[] =>
 	rings.flatMap(({linkNumber, addresses, knetLinkPriority: priority}) =>
 		addresses
 			.filter(end => end.device === device)
@@ -25,7 +25,7 @@ export function memberFlags(cluster: Cluster, {device, nodeid, votes}: ClusterMe
 	return [
 		`--nodeid ${nodeid}`,
 		...(votes <= 1 ? [] : [`--votes ${votes}`]),
-		...linksOf(cluster, device).map(({linkNumber, address, priority}) =>
+		...nodeLinksOf(cluster, device).map(({linkNumber, address, priority}) =>
 			cluster.corosyncVersion === 2
 				? `--ring${linkNumber}_addr ${address}`
 				: `--link${linkNumber} ${address}${priority > 1 ? `,priority=${priority}` : ''}`,
@@ -38,7 +38,7 @@ export const pvecmAdd = (cluster: Cluster, member: ClusterMember, peerAddress: s
 
 /** Sets up a QDevice with pvecm, which needs `--force` for an odd number of nodes. */
 export const pvecmQdevice = (nodes: readonly DeviceId[], {address}: Qdevice): readonly Commands[] =>
-	run(
+	runOn(
 		nodes.slice(0, 1),
 		`pvecm qdevice setup ${address}${nodes.length % 2 === 0 ? '' : ' --force'}`,
 	);
@@ -56,11 +56,11 @@ export const pcsdLines = (hasFirewalld: boolean): readonly string[] => [
  * the password.
  */
 export const pcsQdevice = (nodes: readonly DeviceId[], qdevice: Qdevice): readonly Commands[] => [
-	...run(
+	...runOn(
 		[qdevice.device],
 		[...pcsdLines(true), 'pcs qdevice setup model net --enable --start', 'passwd hacluster'],
 	),
-	...run(
+	...runOn(
 		nodes.slice(0, 1),
 		`pcs host auth ${qdevice.address} -u hacluster && pcs quorum device add model net host=${qdevice.address} ` +
 			`algorithm=${qdevice.algorithm}${qdevice.tieBreaker === 'lowest' ? '' : ` tie_breaker=${qdevice.tieBreaker}`}`,

@@ -9,7 +9,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestWords, TOOLS} from './guests.ts';
 import {proxmoxVersion} from './servers.ts';
-import {checkStep, run} from './shell.ts';
+import {checkStep, runOn} from './shell.ts';
 import type {PlanStep} from './step.types.ts';
 
 type MigrationCheck = {
@@ -67,12 +67,12 @@ export function migrationCheck(
 			text: texts.filter(text => text !== false).join(' '),
 			commands: [
 				...[...byNode].flatMap(([node, nodeGuests]) =>
-					run(
+					runOn(
 						[node],
 						[...new Set(nodeGuests.map(({kind}) => queryLoop(node, kind, hasContainerQuery)))],
 					),
 				),
-				...run([...new Set([...byNode.keys(), ...targets])], NODE_COMMANDS),
+				...runOn([...new Set([...byNode.keys(), ...targets])], NODE_COMMANDS),
 			],
 		},
 		ifFails,

@@ -12,19 +12,19 @@ import {
 	BY_HAND,
 	checkStep,
 	faultId,
-	merged,
+	mergeCommandBlocks,
 	nodeSelector,
-	run,
+	runOn,
 } from './shell.ts';
 import {listing} from './guests.ts';
-import {allowedMs} from '../../model/network/times.ts';
+import {allowedTimeMs} from '../../model/network/times.ts';
 
-export type Gate = {readonly check: Instruction; readonly expect: ScenarioStep};
+export type Checkpoint = {readonly check: Instruction; readonly expect: ScenarioStep};
 
 export type PlannedOutage = {
 	/** The checks while the part is off, and once it is back. */
-	readonly during: Gate;
-	readonly after: Gate;
+	readonly during: Checkpoint;
+	readonly after: Checkpoint;
 	readonly cost: StepCost | null;
 };
 
@@ -58,10 +58,10 @@ export function serversOff(network: Network, halt: Halt): Bracket {
 		{
 			title: `${isReboot ? 'Reboot' : 'Shut down'} ${who}`,
 			...(text !== undefined && {text}),
-			commands: run(hosts, [...before, halting].join(' && ')),
+			commands: runOn(hosts, [...before, halting].join(' && ')),
 			check: during.check,
 			ifFails: isReboot ? `Wait until ${who} is back, and stop there.` : BEGIN_AGAIN,
-			durationMs: allowedMs(network, 'server-shutdown'),
+			durationMs: allowedTimeMs(network, 'server-shutdown'),
 			cost,
 			scenario: [
 				...bricks.before,
@@ -79,7 +79,7 @@ export function serversOff(network: Network, halt: Halt): Bracket {
 			ifFails:
 				'Wait: daemons and storage need some minutes. ' +
 				`If ${who} ${oneOrMany(servers, 'does', 'do')} not return, look at the console, and stop no other server.`,
-			durationMs: allowedMs(network, 'reset-time'),
+			durationMs: allowedTimeMs(network, 'reset-time'),
 			scenario: [{heal: id}, after.expect],
 		},
 	);
@@ -128,7 +128,7 @@ export function mayGoDown(
 	const monitor = network.workload.ceph?.monitors.find(({device}) =>
 		servers.includes(device),
 	)?.device;
-	const asked = run(
+	const asked = runOn(
 		monitor === undefined ? servers.slice(0, 1) : [monitor],
 		questions.length === 0 ? [] : questions.join(' && '),
 	);
@@ -149,7 +149,7 @@ export function mayGoDown(
 				title: `Check that ${joined(nameRanges(servers))} may go down`,
 				check: {
 					text: `${parts.map(({text}) => text).join(', and ')}.`,
-					commands: merged(parts.flatMap(({commands}) => commands)),
+					commands: mergeCommandBlocks(parts.flatMap(({commands}) => commands)),
 				},
 				ifFails: ['Switch nothing off.', ...parts.map(({ifFails}) => ifFails)].join(' '),
 			});
@@ -165,7 +165,7 @@ export function updateStep(network: Network, server: DeviceId): PlanStep {
 	return {
 		title: `Update ${server}`,
 		text: 'Install its updates now, while it is empty. Skip this for a plain reboot.',
-		commands: run([server], command),
+		commands: runOn([server], command),
 		check: {text: 'The update has ended without an error.', commands: []},
 		ifFails: 'Do not reboot. Repair the packages first.',
 		wayBack: null,

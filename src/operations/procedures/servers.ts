@@ -10,7 +10,7 @@ import {proxmoxVersion} from '../../model/network/queries/release.ts';
 export {proxmoxVersion};
 
 /** Returns the servers without their HBAs, which have no settings of a network interface. */
-export const serversOf = memoize(({devices}: Network): readonly Server[] =>
+export const serversWithoutHbas = memoize(({devices}: Network): readonly Server[] =>
 	devices
 		.filter(device => device.kind === 'server')
 		.map(server => ({...server, ports: server.ports.filter(port => !isHba(port))})),
@@ -29,10 +29,12 @@ export function appliancesOf(network: Network): readonly Server[] {
 		...network.workload.sharedDisks.flatMap(controllersOf),
 		...network.workload.arrays.flatMap(({controllers}) => controllers),
 	]);
-	return serversOf(network).filter(({id, role}) => role === 'bystander' && targets.has(id));
+	return serversWithoutHbas(network).filter(
+		({id, role}) => role === 'bystander' && targets.has(id),
+	);
 }
 
-export function hostsOf(network: Network): readonly Server[] {
+export function configurableServersOf(network: Network): readonly Server[] {
 	const appliances = appliancesOf(network);
-	return serversOf(network).filter(server => !appliances.includes(server));
+	return serversWithoutHbas(network).filter(server => !appliances.includes(server));
 }

@@ -6,7 +6,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import type {Commands, Instruction, PlanStep} from './step.types.ts';
 
-export function run(
+export function runOn(
 	on: readonly string[],
 	script: string | readonly string[],
 	purpose?: string,
@@ -17,13 +17,13 @@ export function run(
 		: [{on, lines, ...(purpose !== undefined && {purpose})}];
 }
 
-export const check = (text: string, commands: readonly Commands[] = []): Instruction => ({
+export const checkThat = (text: string, commands: readonly Commands[] = []): Instruction => ({
 	text,
 	commands,
 });
 
 /** Commands for the same servers share a block. */
-export function merged(blocks: readonly Commands[]): readonly Commands[] {
+export function mergeCommandBlocks(blocks: readonly Commands[]): readonly Commands[] {
 	const byServers = new Map<string, Commands>();
 	for (const {on, lines} of blocks) {
 		const known = byServers.get(on.join())?.lines ?? [];

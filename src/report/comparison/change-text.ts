@@ -2,10 +2,10 @@
 import {formatRoundTrips} from '../../core/quantity-text.ts';
 import {capital, listed} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {named} from '../../engines/outcome/words.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
 import {withoutRepeatedKind} from '../../judge/impact/words/index.ts';
-import {rangeText} from '../../judge/scoring/answers/latency-case.ts';
-import type {Tally} from '../../judge/scoring/changes/by-chance.ts';
+import {formatLatencyRange} from '../../judge/scoring/answers/latency-case.ts';
+import type {SeedTally} from '../../judge/scoring/changes/by-chance.ts';
 import type {DesignChange, WorseHarm} from '../../judge/scoring/changes/change.types.ts';
 import type {LostProtection, Protection} from '../../judge/scoring/changes/of-protections.ts';
 import {SHUTDOWN_LIMIT_MS} from '../../model/workload/traffic/jobs.ts';
@@ -52,10 +52,10 @@ export function describeMerit(
 function describeLink({spare, before, after, missedMs, status}: DesignChange<'link'>): string {
 	const which = spare ? `On the spare link ${spare.link} (${spare.over}),` : 'Idle';
 	const miss = `${status === 'fail' ? 'miss' : 'probably miss'} ${formatRoundTrips(missedMs)}`;
-	return `${which} round trips take ${rangeText(after)}, and ${miss}. In the baseline: ${rangeText(before)}.`;
+	return `${which} round trips take ${formatLatencyRange(after)}, and ${miss}. In the baseline: ${formatLatencyRange(before)}.`;
 }
 
-export const describeTally = ({seeds, before, after}: Tally): string =>
+export const describeTally = ({seeds, before, after}: SeedTally): string =>
 	`with ${after} of ${seeds} seeds, and in the baseline with ${before}`;
 
 function describeHarm({
@@ -119,16 +119,16 @@ const PROTECTION_WORDS: {
 		'leaves less doubt whether its replicas catch up',
 	],
 	replicas: names => [
-		`Fewer nodes hold a replica of ${named(names)} (\`replication.to\`).`,
-		`keeps more replicas of ${named(names)}`,
+		`Fewer nodes hold a replica of ${formatNameList(names)} (\`replication.to\`).`,
+		`keeps more replicas of ${formatNameList(names)}`,
 	],
 	'ceph-copies': ({old, now}) => [
 		`Ceph keeps fewer copies: \`size\` was ${old}, and is ${now}.`,
 		`keeps ${old} copies in Ceph instead of ${now}`,
 	],
 	'start-retries': names => [
-		`HA no longer retries a failed start of ${named(names)} (\`maxRestart\`, \`maxRelocate\`).`,
-		`retries a failed start of ${named(names)}`,
+		`HA no longer retries a failed start of ${formatNameList(names)} (\`maxRestart\`, \`maxRelocate\`).`,
+		`retries a failed start of ${formatNameList(names)}`,
 	],
 	encryption({corosync, qdevice}) {
 		const parts = [corosync && 'corosync (`secauth`)', qdevice && 'the QDevice (`tls`)'];

@@ -2,8 +2,8 @@
 import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {ReportInput} from '../report.types.ts';
-import {standingOf} from '../summary/findings.ts';
-import {standingWords} from '../words.ts';
+import {verdictFactsOf} from '../summary/findings.ts';
+import {describeVerdict} from '../words.ts';
 import type {Advantage} from './advantages.ts';
 import type {ComparedPair, Comparison, Conclusion, Side} from './comparison.types.ts';
 import {listDrawbacks, otherSide} from './differing-findings.ts';
@@ -89,16 +89,19 @@ function tieText({verdict}: Comparison, advantages: Side<readonly Advantage[]>):
 
 /** Compares the verdicts. The sentence begins with the side `lead`, whose name comes first in `names`. */
 function readinessText(pair: Side<ReportInput>, names: Side<string>, lead: 0 | 1): string | null {
-	const [leader, other] = [standingOf(pair[lead].result), standingOf(pair[otherSide(lead)].result)];
+	const [leader, other] = [
+		verdictFactsOf(pair[lead].result),
+		verdictFactsOf(pair[otherSide(lead)].result),
+	];
 	const [first, second] = [leader, other].map(
-		facts => `${facts.isUntested ? 'has' : 'is'} ${standingWords(facts).toLowerCase()}`,
+		facts => `${facts.isUntested ? 'has' : 'is'} ${describeVerdict(facts).toLowerCase()}`,
 	);
 	if (first !== second) {
 		return `${names[0]} ${first}; ${names[1]} ${second}.`;
 	}
 	return leader.verdict === 'not-ready'
 		? null
-		: `Both have the verdict “${standingWords(leader)}”.`;
+		: `Both have the verdict “${describeVerdict(leader)}”.`;
 }
 
 /** Whether the designs were judged for different purposes, guessed or stated. The oldest results have none. */
@@ -115,11 +118,13 @@ const goalsText = (pair: Side<ReportInput>): string | null =>
 /** The designs' titles, or their files if they have the same title. */
 function quotedNames(comparison: Comparison): Side<string> {
 	const [firstTitle, secondTitle] = comparison.titles;
-	return firstTitle === secondTitle ? namesOf(comparison) : [`“${firstTitle}”`, `“${secondTitle}”`];
+	return firstTitle === secondTitle
+		? distinctFileNames(comparison)
+		: [`“${firstTitle}”`, `“${secondTitle}”`];
 }
 
 /** The files' names without their folders, if those tell the two designs apart. */
-export function namesOf({designs}: Comparison): readonly [string, string] {
+export function distinctFileNames({designs}: Comparison): readonly [string, string] {
 	const [first = '', second = ''] = designs.map(path => path.split(/[/\\]/).at(-1));
 	if (first !== second) {
 		return [first, second];

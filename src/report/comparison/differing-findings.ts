@@ -4,7 +4,7 @@ import {isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import {partName} from '../../judge/impact/words/index.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, rowsOf} from '../../judge/scoring/findings/read.ts';
+import {type Finding, rowsOfFinding} from '../../judge/scoring/findings/read.ts';
 import type {ComparedPair, Comparison} from './comparison.types.ts';
 
 /** Every cluster depends on these, whether or not its design names them. */
@@ -24,7 +24,7 @@ export const listDrawbacks = ({changes}: ComparedPair, side: 0 | 1): readonly De
  * The findings of a design that the other one does not have, not even on parts with other names. A blocker that is only a risk in the other design
  * counts too, if both have the same purpose.
  */
-export function ownFindings(compared: ComparedPair, side: 0 | 1): readonly Finding[] {
+export function findExclusiveFindings(compared: ComparedPair, side: 0 | 1): readonly Finding[] {
 	const [firstPurpose, secondPurpose] = compared.pair.map(
 		({result}) => result.requirements?.purpose?.name,
 	);
@@ -38,14 +38,16 @@ export function ownFindings(compared: ComparedPair, side: 0 | 1): readonly Findi
 
 /** The findings of one design that the other could show too, and does not. */
 export const unsharedFindings = (compared: ComparedPair, side: 0 | 1): readonly Finding[] =>
-	ownFindings(compared, side).filter(finding => !isOutOfSight(finding, compared.comparison, side));
+	findExclusiveFindings(compared, side).filter(
+		finding => !isOutOfSight(finding, compared.comparison, side),
+	);
 
 /** The other design's findings that count in favour of this one. */
 export function avoidedFindings(compared: ComparedPair, side: 0 | 1): readonly Finding[] {
 	const other = otherSide(side);
 	const judged = new Set(compared.pair[side].result.consequences.map(partName));
 	return unsharedFindings(compared, other).filter(finding => {
-		const [worst = ''] = rowsOf(finding, compared.pair[other].result).map(partName);
+		const [worst = ''] = rowsOfFinding(finding, compared.pair[other].result).map(partName);
 		return !EVER_PRESENT.has(worst) || judged.has(worst);
 	});
 }

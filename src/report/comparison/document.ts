@@ -8,15 +8,15 @@ import {CONSEQUENCE_WORDS, failuresText} from '../../judge/impact/words/index.ts
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
 import {aside, facts, list, section, table} from '../document/blocks.ts';
-import type {Blocks, Document, Item} from '../document/document.types.ts';
+import type {Blocks, Document, ListItem} from '../document/document.types.ts';
 import {findingItem} from '../sections/findings.ts';
 import {answersOf} from '../summary/answers.ts';
 import {comparedDowntime, downtimeNotes, downtimeText} from '../summary/downtime.ts';
-import {standingOf} from '../summary/findings.ts';
+import {verdictFactsOf} from '../summary/findings.ts';
 import type {HardwareItem} from '../summary/hardware.ts';
 import {namesText} from '../summary/order.ts';
 import type {TradeOff} from '../summary/trade-off.ts';
-import {EVIDENCE_TAGS, scoreText, standingWords, STATUS_WORDS} from '../words.ts';
+import {EVIDENCE_TAGS, scoreText, describeVerdict, CHECK_STATUS_WORDS} from '../words.ts';
 import {describeMerit} from './change-text.ts';
 import type {
 	CheckComparison,
@@ -28,11 +28,11 @@ import type {
 import {
 	conclusionOf,
 	haveOtherGoals,
-	namesOf,
+	distinctFileNames,
 	NOT_COMPARED,
 	type RankedPair,
 } from './conclusion.ts';
-import {haveOneLimit, ownFindings} from './differing-findings.ts';
+import {haveOneLimit, findExclusiveFindings} from './differing-findings.ts';
 import {hasPrices, totalCell} from './price.ts';
 
 type Options = {
@@ -55,8 +55,8 @@ export function comparisonDocument(
 	const {tradeOff, checks, evidence} = comparison;
 	const results = [pair[0].result, pair[1].result] as const;
 	const {headline, reasons} = conclusionOf(ranked);
-	const findings = [ownFindings(ranked, 0), ownFindings(ranked, 1)];
-	const names = namesOf(comparison);
+	const findings = [findExclusiveFindings(ranked, 0), findExclusiveFindings(ranked, 1)];
+	const names = distinctFileNames(comparison);
 	const isComplete = all || isPage;
 	const max = isComplete ? Infinity : ITEMS_MAX;
 	// A finding says better than its check what is wrong.
@@ -125,7 +125,7 @@ function figureRows(
 	const downtime = tradeOff?.downtime ?? [null, null];
 	const typical = comparedDowntime(downtime);
 	const rows = [
-		['Verdict', ...results.map(result => standingWords(standingOf(result)))],
+		['Verdict', ...results.map(result => describeVerdict(verdictFactsOf(result)))],
 		...(haveOtherGoals(results)
 			? [['Goal', ...results.map(({requirements}) => requirements?.purpose?.name ?? '')]]
 			: []),
@@ -196,7 +196,7 @@ function latencyNotes(comparison: Comparison, all: boolean): readonly string[] {
 	];
 }
 
-function failureItems({comparison, changes}: RankedPair): readonly Item[] {
+function failureItems({comparison, changes}: RankedPair): readonly ListItem[] {
 	const costlier = new Set(
 		changes.flatMap(change => (change.kind === 'failure' ? change.row.id : [])),
 	);
@@ -210,7 +210,7 @@ function failureItems({comparison, changes}: RankedPair): readonly Item[] {
 	return [...groups.values()].map(rows => ({...changeOf(rows[0]), label: failuresText(rows, [])}));
 }
 
-function changeOf(failure: FailureComparison): Item {
+function changeOf(failure: FailureComparison): ListItem {
 	const {consequence, violated, worse, unknown} = failure;
 	const [before, after] = consequence.map((sideConsequence, side) => {
 		const word = sideConsequence === null ? 'not there' : CONSEQUENCE_WORDS[sideConsequence];
@@ -237,8 +237,8 @@ const sameKindText = ({worse: [first, second]}: FailureComparison): string =>
 			: 'better'
 		: `worse (${second})`;
 
-function checkItem({title, status, reason, change, gate}: CheckComparison): Item {
-	const words = status.map(word => (word === null ? 'not asked' : STATUS_WORDS[word]));
+function checkItem({title, status, reason, change, gate}: CheckComparison): ListItem {
+	const words = status.map(word => (word === null ? 'not asked' : CHECK_STATUS_WORDS[word]));
 	const reasons = ['first', 'second'].map((label, side) => ({label, text: reason[side] ?? ''}));
 	const worse = status[1] === 'unknown' ? 'unknown' : gate ? 'fail' : 'risk';
 	return {

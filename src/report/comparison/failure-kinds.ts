@@ -5,7 +5,7 @@ import {isQuorumLoss, type Row} from '../../judge/impact/index.ts';
 import {effectText} from '../../judge/impact/words/index.ts';
 import type {ReportInput} from '../report.types.ts';
 import {kindText} from '../sheet/part-names.ts';
-import {STATUS_WORDS} from '../sheet/what-if.ts';
+import {BUYER_STATUS_WORDS} from '../sheet/what-if.ts';
 import {isHardware} from '../summary/short-table.ts';
 import type {Tone} from '../summary/answer.types.ts';
 import {findingsByRow, toneOf, toneRank} from '../summary/failure-table.ts';
@@ -19,7 +19,7 @@ type Outcome = {
 	readonly isOfNode: boolean;
 };
 
-export type FailureKind = {
+export type ComparedFailureKind = {
 	/** The part within a sentence, such as `a switch`. */
 	readonly part: string;
 	/** The worst outcome in each design, or `null` if it has no such failure. */
@@ -27,12 +27,12 @@ export type FailureKind = {
 };
 
 /** Lists the kinds that either design has, the worst first. */
-export function failureKindsOf([first, second]: Side<ReportInput>): readonly FailureKind[] {
+export function failureKindsOf([first, second]: Side<ReportInput>): readonly ComparedFailureKind[] {
 	const [firstOutcomes, secondOutcomes] = [outcomesOf(first), outcomesOf(second)];
-	const worstRank = ({outcomes}: FailureKind): number =>
+	const worstRank = ({outcomes}: ComparedFailureKind): number =>
 		Math.min(...outcomes.map(outcome => toneRank(outcome?.tone ?? 'pass')));
 	return [...new Set([...firstOutcomes.keys(), ...secondOutcomes.keys()])]
-		.map((part): FailureKind => ({
+		.map((part): ComparedFailureKind => ({
 			part,
 			outcomes: [firstOutcomes.get(part) ?? null, secondOutcomes.get(part) ?? null],
 		}))
@@ -61,7 +61,7 @@ function outcomesOf({result, network}: ReportInput): ReadonlyMap<string, Outcome
 				.filter(Boolean)
 				.join(' ');
 			const isAllowed = isAllowedByPurpose(findings.get(worst.id));
-			const status = isAllowed || tone === 'note' ? 'Allowed' : STATUS_WORDS[tone];
+			const status = isAllowed || tone === 'note' ? 'Allowed' : BUYER_STATUS_WORDS[tone];
 			return [part, {tone, effect, status, isOfNode: worst.part === 'node'}];
 		}),
 	);

@@ -2,23 +2,23 @@
 import {groupBy} from '../../core/group-by.ts';
 import {capital} from '../../core/text.ts';
 import {aside, list, section, table} from '../document/blocks.ts';
-import type {Blocks, Document, Item, Table, TableRow} from '../document/document.types.ts';
+import type {Blocks, Document, ListItem, TableBlock, TableRow} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {evidenceText, termsText} from '../sheet/answers.ts';
 import {briefOf} from '../sheet/brief.ts';
-import {purchaseText} from '../sheet/purchase.ts';
-import {gapsOf} from '../sheet/what-if.ts';
+import {describeClusterPurchase} from '../sheet/purchase.ts';
+import {listTableGaps} from '../sheet/what-if.ts';
 import type {Tone} from '../summary/answer.types.ts';
 import {answersOf} from '../summary/answers.ts';
 import {shortTone} from '../summary/findings.ts';
 import {type HardwareItem, hardwareOf} from '../summary/hardware.ts';
 import {orderOf, pieceCount} from '../summary/order.ts';
-import {goalText} from '../summary/standing.ts';
+import {describeGoalForBuyer} from '../summary/standing.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
 import type {Comparison, Side} from './comparison.types.ts';
-import {conclusionOf, namesOf, NOT_COMPARED, type RankedPair} from './conclusion.ts';
+import {conclusionOf, distinctFileNames, NOT_COMPARED, type RankedPair} from './conclusion.ts';
 import {haveOneLimit} from './differing-findings.ts';
-import {type FailureKind, failureKindsOf} from './failure-kinds.ts';
+import {type ComparedFailureKind, failureKindsOf} from './failure-kinds.ts';
 import {totalCell} from './price.ts';
 
 type Pair = Side<ReportInput>;
@@ -62,7 +62,10 @@ function advantageSections({better, advantages}: RankedPair, all: boolean): Bloc
 			`In favour of the ${side === 0 ? 'first' : 'second'}`,
 			list(
 				sideAdvantages.flatMap(({weight, text, details = [`${capital(text)}.`]}) =>
-					details.map((words): Item => ({tone: weight === 'grave' ? 'pass' : null, text: words})),
+					details.map((words): ListItem => ({
+						tone: weight === 'grave' ? 'pass' : null,
+						text: words,
+					})),
 				),
 				all ? Infinity : ADVANTAGES_MAX,
 			),
@@ -79,7 +82,7 @@ function advantageSections({better, advantages}: RankedPair, all: boolean): Bloc
 function headingsOf(comparison: Comparison): readonly string[] {
 	const {titles, designs} = comparison;
 	const needsFiles = titles[0] === titles[1] && designs[0] !== designs[1];
-	const files = namesOf(comparison);
+	const files = distinctFileNames(comparison);
 	return ([0, 1] as const).map(
 		side => `${SIDES[side]}: ${titles[side]}${needsFiles ? ` (${files[side]})` : ''}`,
 	);
@@ -98,7 +101,7 @@ const noteRow = (title: string, notes: readonly (string | null)[]): TableRow =>
 	);
 
 function overviewRows({totals}: Comparison, pair: Pair): readonly TableRow[] {
-	const goals = pair.map(({result}) => goalText(result));
+	const goals = pair.map(({result}) => describeGoalForBuyer(result));
 	const answers = pair.map(({result}) => answersOf(result));
 	const questions = [...groupBy(answers.flat(), ({id}) => id)].map(([id, [{question}]]) =>
 		rowOf(
@@ -112,7 +115,7 @@ function overviewRows({totals}: Comparison, pair: Pair): readonly TableRow[] {
 	return [
 		noteRow(
 			'What it is',
-			pair.map(({network}) => purchaseText(network)),
+			pair.map(({network}) => describeClusterPurchase(network)),
 		),
 		{...rowOf('Total', totals?.map(totalCell) ?? [NOTHING, NOTHING]), isTotal: true},
 		rowOf('Verdict', pair.map(verdictCell)),
@@ -138,8 +141,8 @@ function verdictCell(input: ReportInput): Cell {
 
 /** Names a goal that both designs have, and warns of different limits. Different goals are reported in the conclusion. */
 function standardText(comparison: Comparison, [first, second]: Pair): string {
-	const goal = goalText(first.result);
-	const isShared = goal === goalText(second.result);
+	const goal = describeGoalForBuyer(first.result);
+	const isShared = goal === describeGoalForBuyer(second.result);
 	return [
 		isShared && goal,
 		!haveOneLimit(comparison) && 'The two verdicts apply different limits to round trips.',
@@ -153,13 +156,13 @@ function standardText(comparison: Comparison, [first, second]: Pair): string {
  * Whether a kind of failure gets a row: the designs differ in it, or one does not survive it. A node's row is always shown, since it has the
  * storage's pause.
  */
-const isTelling = ({outcomes: [first, second]}: FailureKind): boolean =>
+const isTelling = ({outcomes: [first, second]}: ComparedFailureKind): boolean =>
 	[first, second].some(
 		outcome => outcome !== null && (outcome.tone !== 'pass' || outcome.isOfNode),
 	) ||
 	(first !== null && second !== null && first.effect !== second.effect);
 
-const failureTable = (kinds: readonly FailureKind[]): Table =>
+const failureTable = (kinds: readonly ComparedFailureKind[]): TableBlock =>
 	table(
 		['If this fails', ...SIDES],
 		kinds.map(({part, outcomes}) =>
@@ -178,12 +181,12 @@ const failureTable = (kinds: readonly FailureKind[]): Table =>
 
 /** What the table of failures does not cover. If that is the same for both designs, it is said once. */
 function gapsText(pair: Pair): string {
-	const gaps = pair.map(({result}) => gapsOf(result).join(' '));
+	const gaps = pair.map(({result}) => listTableGaps(result).join(' '));
 	const labelled = gaps.flatMap((words, side) => (words === '' ? [] : `${SIDES[side]}: ${words}`));
 	return gaps[0] === gaps[1] ? (gaps[0] ?? '') : labelled.join(' ');
 }
 
-function partsTable(pair: Pair): Table {
+function partsTable(pair: Pair): TableBlock {
 	const sides = pair.map(({network}) => groupBy(hardwareOf(network), ({item}) => item));
 	const [first = [], second = []] = sides.map(side => [...side.keys()]);
 	const rows = interleaved(first, second).map(item =>

@@ -4,25 +4,25 @@ import type {Fact} from '../summary/answer.types.ts';
 import type {
 	Block,
 	Blocks,
-	Commands,
+	CommandsBlock,
 	Drawing,
-	Facts,
-	Item,
+	FactsBlock,
+	ListItem,
 	List,
-	Section,
-	Table,
+	SectionBlock,
+	TableBlock,
 	TableRow,
 	Text,
 } from './document.types.ts';
 
-export const section = (title: string, ...blocks: Blocks): Section => ({
+export const section = (title: string, ...blocks: Blocks): SectionBlock => ({
 	kind: 'section',
 	title,
 	blocks,
 });
 
 /** A folded section whose title counts what it holds. On paper, only that count is left. */
-export const counter = (title: string, count: number, ...blocks: Blocks): Section => ({
+export const counter = (title: string, count: number, ...blocks: Blocks): SectionBlock => ({
 	...section(`${title}: ${count}`, ...blocks),
 	role: 'counted',
 });
@@ -33,7 +33,7 @@ export const aside = (words: string | null | undefined): Text => ({...text(words
 
 export const list = (items: List['items'], max?: number): List => ({kind: 'list', items, max});
 
-export const facts = (all: readonly Fact[]): Facts => ({
+export const facts = (all: readonly Fact[]): FactsBlock => ({
 	kind: 'facts',
 	facts: all.filter(fact => fact.text !== ''),
 });
@@ -41,13 +41,13 @@ export const facts = (all: readonly Fact[]): Facts => ({
 export const table = (
 	columns: readonly string[],
 	rows: readonly (TableRow | readonly string[])[],
-): Table => ({
+): TableBlock => ({
 	kind: 'table',
 	columns,
 	rows: rows.map(row => ('cells' in row ? row : {cells: row})),
 });
 
-export const commands = (lines: readonly string[], on?: string): Commands => ({
+export const commands = (lines: readonly string[], on?: string): CommandsBlock => ({
 	kind: 'commands',
 	lines,
 	on,
@@ -84,7 +84,7 @@ function hasContent(block: Block, isPage: boolean): boolean {
 }
 
 export function shownItems({items, max = Infinity}: List): {
-	readonly items: readonly Item[];
+	readonly items: readonly ListItem[];
 	/** `and 3 more`; `null`: all are shown. */
 	readonly rest: string | null;
 } {
@@ -94,10 +94,11 @@ export function shownItems({items, max = Infinity}: List): {
 	};
 }
 
-export const isFolded = (role: Section['role']): boolean => role === 'folded' || role === 'counted';
+export const isFolded = (role: SectionBlock['role']): boolean =>
+	role === 'folded' || role === 'counted';
 
 /** The line above commands; empty: they need none. */
-export function commandsCaption({on}: Commands, isWayBack: boolean): string {
+export function commandsCaption({on}: CommandsBlock, isWayBack: boolean): string {
 	if (isWayBack) {
 		return `Way back only${on === undefined ? '' : `, on ${on}`}`;
 	}
@@ -109,7 +110,7 @@ export const colonAfter = (label: string, words: string): string =>
 	words === '' || label.endsWith('?') ? '' : ':';
 
 /** `Text (mandatory, simulated)`. */
-export const taggedText = ({text: words, tags = []}: Item): string =>
+export const taggedText = ({text: words, tags = []}: ListItem): string =>
 	tags.length === 0 ? words : `${words} (${tags.join(', ')})`;
 
 export const WAY_BACK_MARK = '↩';

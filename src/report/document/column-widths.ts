@@ -1,5 +1,5 @@
 import {maxOf, sum} from '../../core/lists.ts';
-import {wrapped} from '../wrap.ts';
+import {wrapAtSpaces} from '../wrap.ts';
 
 type Rows = readonly (readonly string[])[];
 
@@ -57,7 +57,7 @@ const heightOf = (rows: Rows, widths: readonly number[]): number =>
 	sum(
 		rows.map(row =>
 			maxOf(
-				row.map((cell, index) => wrapped(cell, widths[index] ?? 0).length),
+				row.map((cell, index) => wrapAtSpaces(cell, widths[index] ?? 0).length),
 				0,
 			),
 		),

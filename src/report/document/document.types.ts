@@ -19,17 +19,26 @@ export type Document = {
 /** Writers leave out `null`, and blocks without content. */
 export type Blocks = readonly (Block | null)[];
 
-export type Block = Conclusion | Section | Text | Facts | List | Table | Commands | Quote | Drawing;
+export type Block =
+	| ConclusionBlock
+	| SectionBlock
+	| Text
+	| FactsBlock
+	| List
+	| TableBlock
+	| CommandsBlock
+	| QuoteBlock
+	| Drawing;
 
 /** The document's answer. As the first block, it is also the first line in a terminal. */
-export type Conclusion = {
+export type ConclusionBlock = {
 	readonly kind: 'answer';
 	readonly tone: Tone;
 	readonly word: string;
 	readonly text?: string | undefined;
 };
 
-export type Section = {
+export type SectionBlock = {
 	readonly kind: 'section';
 	readonly title: string;
 	readonly blocks: Blocks;
@@ -53,9 +62,9 @@ export type Text = {
 	readonly isAside?: boolean | undefined;
 };
 
-export type Facts = {readonly kind: 'facts'; readonly facts: readonly Fact[]};
+export type FactsBlock = {readonly kind: 'facts'; readonly facts: readonly Fact[]};
 
-export type Item = {
+export type ListItem = {
 	readonly text: string;
 	readonly label?: string | undefined;
 	/** In a page, the id that the label leads to. */
@@ -64,18 +73,18 @@ export type Item = {
 	readonly details?: Blocks | undefined;
 	/** Single words that follow the label, such as `mandatory`. */
 	readonly tags?: readonly string[] | undefined;
-	readonly entry?: Entry | undefined;
+	readonly entry?: ItemEntry | undefined;
 };
 
 /** In a page, the item opens to its evidence. The other writers leave that out, and so does the printed page. */
-export type Entry = {
+export type ItemEntry = {
 	readonly id: string;
 	readonly evidence: Blocks;
 };
 
 export type List = {
 	readonly kind: 'list';
-	readonly items: readonly (string | Item)[];
+	readonly items: readonly (string | ListItem)[];
 	/** The most items to show. The rest are only counted. */
 	readonly max?: number | undefined;
 	readonly isNumbered?: boolean | undefined;
@@ -97,7 +106,7 @@ export type TableRow = {
 	readonly isTotal?: boolean | undefined;
 };
 
-export type Table = {
+export type TableBlock = {
 	readonly kind: 'table';
 	readonly columns: readonly string[];
 	readonly rows: readonly TableRow[];
@@ -106,7 +115,7 @@ export type Table = {
 };
 
 /** Commands that are pasted into one shell together. */
-export type Commands = {
+export type CommandsBlock = {
 	readonly kind: 'commands';
 	readonly lines: readonly string[];
 	/** The machine, in words that follow "On". */
@@ -116,7 +125,7 @@ export type Commands = {
 };
 
 /** A quoted line, such as one from a log. */
-export type Quote = {
+export type QuoteBlock = {
 	readonly kind: 'quote';
 	readonly text: string;
 	readonly source?: string | undefined;

@@ -6,14 +6,14 @@
  */
 type Fold = 'words' | 'word' | 'quoted' | 'comment';
 
-export type Piece = {readonly text: string; readonly fold: Fold | null};
+export type FoldedPiece = {readonly text: string; readonly fold: Fold | null};
 
 /** With its indent and its backslash, a piece of this length fits an A4 page at the largest size of the print style. */
 const PIECE_LENGTH = 88;
 
-export function foldedLine(line: string): readonly Piece[] {
+export function foldedLine(line: string): readonly FoldedPiece[] {
 	const folds = foldsOf(line);
-	const pieces: Piece[] = [];
+	const pieces: FoldedPiece[] = [];
 	let start = 0;
 	while (line.length - start > PIECE_LENGTH) {
 		const places = Array.from({length: PIECE_LENGTH / 2}, (_, back) => start + PIECE_LENGTH - back);

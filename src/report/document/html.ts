@@ -19,13 +19,13 @@ import {
 import type {
 	Block,
 	Blocks,
-	Commands,
+	CommandsBlock,
 	Document,
-	Entry,
-	Item,
+	ItemEntry,
+	ListItem,
 	List,
-	Section,
-	Table,
+	SectionBlock,
+	TableBlock,
 	TableRow,
 } from './document.types.ts';
 
@@ -107,7 +107,7 @@ export const prose = (text: string): Markup =>
 	markup`${proseParts(text).map(part => (part.kind === 'code' ? markup`<code>${part.text}</code>` : part.text))}`;
 
 function sectionMarkup(
-	{title, blocks, id, tone, aside = null, role}: Section,
+	{title, blocks, id, tone, aside = null, role}: SectionBlock,
 	place: Place,
 ): Markup {
 	const isWayBack = role === 'way-back' || place.isWayBack;
@@ -123,7 +123,7 @@ function sectionMarkup(
 const linked = (words: string, link: string | undefined): Markup =>
 	link === undefined ? prose(words) : markup`<a href="#${link}">${prose(words)}</a>`;
 
-function itemWords(item: Item): Markup {
+function itemWords(item: ListItem): Markup {
 	const {label, link} = item;
 	const text = taggedText(item);
 	if (label === undefined) {
@@ -149,13 +149,13 @@ function listMarkup(list: List, place: Place): Markup {
 	return markup`<${name} class="${isMarked ? 'items marked' : 'items'}"${start}>${entries}</${name}>${rest === null ? null : markup`<p class="aside">${capital(rest)}.</p>`}`;
 }
 
-function entryMarkup(item: Item, {id, evidence}: Entry, place: Place): Markup {
+function entryMarkup(item: ListItem, {id, evidence}: ItemEntry, place: Place): Markup {
 	const {tone, label = '', tags = [], text} = item;
 	const words = markup`<strong><bdi>${prose(label)}</bdi></strong>${tags.map(tag => markup` <span class="tag">${tag}</span>`)} <span class="story" dir="auto">${prose(text)}</span>`;
 	return markup`<details class="entry" id="${id}"><summary>${markOf(tone) ?? NO_MARK}<span>${words}</span></summary><div class="evidence">${blocksMarkup(evidence, place)}</div></details>`;
 }
 
-function tableMarkup({columns, rows, figures = []}: Table): Markup {
+function tableMarkup({columns, rows, figures = []}: TableBlock): Markup {
 	const classOf = (index: number, colour?: Tone | null): Markup | null => {
 		const name = figures.includes(columns[index] ?? '') ? 'number' : colour;
 		return name ? markup` class="${name}"` : null;
@@ -179,7 +179,7 @@ const captioned = (caption: string | undefined, lines: readonly string[]): Marku
 	markup`${captionMarkup(caption)}<pre>${lines.map(visibleLine).join('\n')}</pre>`;
 
 /** The page's script gives each box its copy button. The folds are empty elements, which only the print style fills. */
-function commandsMarkup(block: Commands, {isWayBack}: Place): Markup {
+function commandsMarkup(block: CommandsBlock, {isWayBack}: Place): Markup {
 	const {expected} = block;
 	// A backslash in a here-document may be part of the file.
 	const mayFold = !block.lines.some(line => line.includes('<<'));

@@ -5,34 +5,36 @@ import {commandsCaption, shownBlocks, shownItems, taggedText} from './blocks.ts'
 import type {
 	Block,
 	Blocks,
-	Commands,
-	Conclusion,
-	Facts,
-	Item,
-	Quote,
-	Section,
-	Table,
+	CommandsBlock,
+	ConclusionBlock,
+	FactsBlock,
+	ListItem,
+	QuoteBlock,
+	SectionBlock,
+	TableBlock,
 	TableRow,
 } from './document.types.ts';
 
-export type PlainItem = Pick<Item, 'label' | 'text' | 'tone'> & {
+export type PlainItem = Pick<ListItem, 'label' | 'text' | 'tone'> & {
 	readonly details?: readonly PlainBlock[];
 };
 
 export type PlainBlock =
-	| (Conclusion & {readonly text: string})
-	| (Pick<Section, 'kind' | 'title' | 'tone' | 'role'> & {readonly blocks: readonly PlainBlock[]})
+	| (ConclusionBlock & {readonly text: string})
+	| (Pick<SectionBlock, 'kind' | 'title' | 'tone' | 'role'> & {
+			readonly blocks: readonly PlainBlock[];
+	  })
 	| (PlainItem & {readonly kind: 'text'; readonly isAside?: boolean | undefined})
-	| Facts
+	| FactsBlock
 	| {
 			readonly kind: 'list';
 			readonly items: readonly (PlainItem & {readonly bullet: string})[];
 			/** Counts the items that are left out. It is empty if there are none. */
 			readonly rest: string;
 	  }
-	| Table
-	| (Commands & {readonly caption: string})
-	| Omit<Quote, 'source'>
+	| TableBlock
+	| (CommandsBlock & {readonly caption: string})
+	| Omit<QuoteBlock, 'source'>
 	| {readonly kind: 'drawing'; readonly lines: readonly string[]};
 
 export type Plain<Kind extends PlainBlock['kind']> = Extract<PlainBlock, {readonly kind: Kind}>;
@@ -73,7 +75,7 @@ function plainBlock(block: Block, isWayBack: boolean): PlainBlock {
 const labelled = (label: string | undefined, words: string | undefined): string =>
 	[label, words].filter(part => part !== undefined).join(': ');
 
-function plainSection(section: Section, isWayBack: boolean): Plain<'section'> {
+function plainSection(section: SectionBlock, isWayBack: boolean): Plain<'section'> {
 	const {title, aside = null, role, blocks} = section;
 	return {
 		...section,

@@ -2,7 +2,7 @@
 import {maxOf} from '../../core/lists.ts';
 import {visibleLine} from '../../core/visible.ts';
 import {TONE_MARKS} from '../words.ts';
-import {wrapped} from '../wrap.ts';
+import {wrapAtSpaces} from '../wrap.ts';
 import {
 	hanging,
 	type Lines,
@@ -161,7 +161,7 @@ function tableLines({columns, rows, figures = []}: Plain<'table'>, place: Place)
 		});
 	}
 	const [head = [], ...body] = cells.map((row, at) => {
-		const parts = row.map((cell, index) => wrapped(cell, widths[index] ?? 0));
+		const parts = row.map((cell, index) => wrapAtSpaces(cell, widths[index] ?? 0));
 		const tone = rows[at - 1]?.tone;
 		return Array.from({length: maxOf(parts.map(({length}) => length))}, (_, line) => {
 			const padded = widths.map((width, index) => {

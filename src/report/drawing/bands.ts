@@ -6,7 +6,7 @@ import type {Belief} from '../../engines/interface/beliefs.ts';
 import {clip} from '../../engines/interface/spans.ts';
 import type {NodeTimeline, Span} from '../../engines/interface/timeline.ts';
 import type {GuestHistory, GuestSpan} from '../replay-guests.ts';
-import type {Band, Look, Stretch} from './bands.types.ts';
+import type {Band, BandLook, BandStretch} from './bands.types.ts';
 
 /** With more member ids than this, only their number is shown. */
 const IDS_MAX = 6;
@@ -21,7 +21,7 @@ export function nodeBands(nodes: readonly NodeTimeline[]): readonly Band[] {
 	}));
 }
 
-function beliefLook({state, quorum, members}: Belief): Look {
+function beliefLook({state, quorum, members}: Belief): BandLook {
 	if (state === 'down') {
 		return {state, text: 'down', sentence: 'corosync down'};
 	}
@@ -81,7 +81,7 @@ export function storageBands(stores: readonly StoreOutages[], period: Span): rea
 type Tally = Record<'home' | 'moved' | 'down' | 'stalled' | 'unreachable' | 'twice', number>;
 
 /** Builds the band of a host's guests in one pass over their changes, in time order. */
-function guestStretches(host: string, guests: readonly GuestHistory[]): readonly Stretch[] {
+function guestStretches(host: string, guests: readonly GuestHistory[]): readonly BandStretch[] {
 	const changes = guests
 		.flatMap(({spans}) => spans)
 		.flatMap(span => [
@@ -109,9 +109,13 @@ function placeOf(host: string, {nodes, trouble}: GuestSpan): keyof Tally {
 }
 
 /** Returns the look of a host's guests. If it has only one, `where` names the servers that run it. */
-function guestLook(tally: Tally, where: string | null): Look {
+function guestLook(tally: Tally, where: string | null): BandLook {
 	const {home, moved, down, stalled, unreachable, twice} = tally;
-	const look = (state: Look['state'], text: string): Look => ({state, text, sentence: text});
+	const look = (state: BandLook['state'], text: string): BandLook => ({
+		state,
+		text,
+		sentence: text,
+	});
 	if (twice > 0) {
 		return look(
 			'twice',

@@ -1,14 +1,14 @@
 /** A row of a timeline. */
 import type {Span} from '../../engines/interface/timeline.ts';
 
-export type Look = {
+export type BandLook = {
 	readonly state: 'quorate' | 'inquorate' | 'counting' | 'frozen' | 'down' | 'some-down' | 'twice';
 	/** A text that is short enough to fit in the band. */
 	readonly text: string;
 	readonly sentence: string;
 };
 
-export type Stretch = Span & Look;
+export type BandStretch = Span & BandLook;
 
 export type Band = {
 	readonly kind: 'node' | 'guests' | 'storage' | 'container';
@@ -17,7 +17,7 @@ export type Band = {
 	readonly label: string;
 	/** The node id that is shown beside the label. */
 	readonly nodeid: number | null;
-	readonly stretches: readonly Stretch[];
+	readonly stretches: readonly BandStretch[];
 	/** The answers of commands. */
 	readonly marks?: readonly {
 		readonly atMs: number;

@@ -4,9 +4,9 @@ import {naturalOrder} from '../../core/name-ranges.ts';
 import type {ContainerOnNode} from '../../engines/interface/containers.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {inOrder, type RunTimeline} from '../../engines/interface/timeline.ts';
-import {nameOf} from '../../engines/outcome/containers/container-life.ts';
-import type {Band, Stretch} from './bands.types.ts';
+import {inTimeOrder, type RunTimeline} from '../../engines/interface/timeline.ts';
+import {containerNameOf} from '../../engines/outcome/containers/container-life.ts';
+import type {Band, BandStretch} from './bands.types.ts';
 
 type ContainerEvent = HistoryEvent & {readonly kind: 'container' | 'health' | 'command'};
 
@@ -14,16 +14,21 @@ const isContainerEvent = (event: HistoryEvent): event is ContainerEvent =>
 	event.kind === 'container' || event.kind === 'health' || event.kind === 'command';
 
 /** What a container does. `trouble` is one word for a container that is not well. */
-type ContainerLook = Pick<Stretch, 'state' | 'text'> & {readonly trouble?: string};
+type ContainerLook = Pick<BandStretch, 'state' | 'text'> & {readonly trouble?: string};
 
 export type ContainerBand = Omit<Band, 'stretches'> &
-	ContainerOnNode & {readonly stretches: readonly (Stretch & ContainerLook)[]};
+	ContainerOnNode & {readonly stretches: readonly (BandStretch & ContainerLook)[]};
 
 export function containerBands(
 	{events}: ScenarioRun,
 	timeline: RunTimeline,
 ): readonly ContainerBand[] {
-	return [...groupBy(inOrder(events.filter(isContainerEvent)).filter(isContainerEvent), nameOf)]
+	return [
+		...groupBy(
+			inTimeOrder(events.filter(isContainerEvent)).filter(isContainerEvent),
+			containerNameOf,
+		),
+	]
 		.sort(([a], [b]) => naturalOrder(a, b))
 		.map(([label, containerEvents]) => ({
 			kind: 'container',

@@ -9,7 +9,7 @@ import {type Markup, markup} from '../markup.ts';
 import {
 	beliefWords,
 	isDark,
-	type LinkState,
+	type ReplayLinkState,
 	type Moment,
 	type NodeView,
 	viewWords,
@@ -27,22 +27,22 @@ import {
 	outlineShapes,
 	rectangle,
 	riskShapes,
-	text,
+	textShape,
 	textArea,
 } from '../picture/shapes.ts';
-import {px, shortened, svg} from './svg.ts';
+import {px, shortenLabel, svg} from './svg.ts';
 import {shapes} from './topology.ts';
 
 /** How a part looks now: its classes, the words in the drawing and those of the table. */
-export type Look = {readonly classes: string; readonly word: string; readonly sentence: string};
+export type PartLook = {readonly classes: string; readonly word: string; readonly sentence: string};
 
-const DARK: Look = {classes: 'dark', word: '', sentence: 'no link'};
+const DARK: PartLook = {classes: 'dark', word: '', sentence: 'no link'};
 
 /** Tints repeat after this many partitions; the letters go on. */
 const TINTS = 6;
 
 /** Every part that can change, in the order of its number in the drawing: devices, cables, tunnels. */
-export function looksOf(network: Network, moment: Moment): readonly Look[] {
+export function looksOf(network: Network, moment: Moment): readonly PartLook[] {
 	const members = network.cluster?.members ?? [];
 	return [
 		...network.devices.map((device, index) => {
@@ -63,7 +63,7 @@ export function looksOf(network: Network, moment: Moment): readonly Look[] {
 }
 
 /** Returns the look of a device that runs no corosync or has no power. */
-function hardwareLook(power: Moment['devices'][number], kind: string): Look {
+function hardwareLook(power: Moment['devices'][number], kind: string): PartLook {
 	switch (power) {
 		case 'running':
 			return {classes: '', word: kind, sentence: 'running'};
@@ -74,7 +74,7 @@ function hardwareLook(power: Moment['devices'][number], kind: string): Look {
 	}
 }
 
-const memberLook = memoize((view: NodeView): Look => {
+const memberLook = memoize((view: NodeView): PartLook => {
 	const letter = partitionLetter(view);
 	const part = letter === '' ? '' : `${letter} · `;
 	const sentence = part + viewWords(view);
@@ -83,7 +83,7 @@ const memberLook = memoize((view: NodeView): Look => {
 		view.members.length > 3
 			? `${part}${wordOf(view)}, ${String(view.members.length)} nodes`
 			: belief;
-	return {classes: classesOf(view), word: shortened(word, 28), sentence};
+	return {classes: classesOf(view), word: shortenLabel(word, 28), sentence};
 });
 
 function wordOf({quorum}: NodeView): string {
@@ -99,7 +99,7 @@ function classesOf({state, quorum, partition}: NodeView): string {
 	return `${tint} ${quorate}${state === 'frozen' ? ' frozen' : ''}`;
 }
 
-const LINK_LOOKS: Readonly<Record<LinkState, Look>> = {
+const LINK_LOOKS: Readonly<Record<ReplayLinkState, PartLook>> = {
 	up: {classes: '', word: '', sentence: ''},
 	worse: {classes: 'worse', word: '', sentence: 'impaired'},
 	'one-way': {classes: 'one-way', word: '', sentence: 'one way only'},
@@ -152,7 +152,7 @@ export function replayStage(network: Network, moment: Moment): Markup {
 			...outlineShapes(box, 4),
 			rectangle('shade', box, 4),
 			...nameShapes(box, names),
-			text('word', {x, y: inner.y + 33}, looks[index]?.word ?? ''),
+			textShape('word', {x, y: inner.y + 33}, looks[index]?.word ?? ''),
 		])}</g>`;
 	});
 	return svg({...picture.view, label: 'The network at this time', className: 'topology replay'}, [

@@ -12,7 +12,7 @@ export function px(value: number): string {
 const GRAPHEMES = new Intl.Segmenter('en', {granularity: 'grapheme'});
 
 /** The text, cut to about this many characters with an ellipsis. The drawing's `<title>` has it in full. */
-export function shortened(text: string, charactersMax: number): string {
+export function shortenLabel(text: string, charactersMax: number): string {
 	if (text.length <= charactersMax) {
 		return text;
 	}
@@ -22,7 +22,7 @@ export function shortened(text: string, charactersMax: number): string {
 		: `${characters.slice(0, charactersMax - 1).join('')}…`;
 }
 
-export type Box = {
+export type SvgBox = {
 	readonly x?: number;
 	readonly y?: number;
 	readonly width: number;
@@ -33,7 +33,7 @@ export type Box = {
 };
 
 /** An SVG that scales with its column and never grows beyond its natural size. */
-export function svg(box: Box, body: Markup | readonly Markup[]): Markup {
+export function svg(box: SvgBox, body: Markup | readonly Markup[]): Markup {
 	return markup`<svg class="${box.className}" viewBox="${px(box.x ?? 0)} ${px(box.y ?? 0)} ${px(box.width)} ${px(box.height)}" width="${px(box.width)}" height="${px(box.height)}" role="img" aria-label="${box.label}">${body}</svg>`;
 }
 

@@ -14,8 +14,8 @@ import {type Markup, markup} from '../markup.ts';
 import type {GuestHistory} from '../replay-guests.ts';
 import type {Point} from '../picture/picture.types.ts';
 import {guestBands, nodeBands, storageBands, type StoreOutages} from './bands.ts';
-import type {Band, Stretch} from './bands.types.ts';
-import {px, SHEET_WIDTH, shortened, svg, ticks} from './svg.ts';
+import type {Band, BandStretch} from './bands.types.ts';
+import {px, SHEET_WIDTH, shortenLabel, svg, ticks} from './svg.ts';
 
 const GUTTER = 150;
 const RIGHT_MARGIN = 16;
@@ -34,7 +34,7 @@ const TOOLTIP_WIDTH_MIN = 8;
 export const TIME_AXIS = {x: GUTTER, width: SHEET_WIDTH - GUTTER - RIGHT_MARGIN} as const;
 
 type Scale = (atMs: number) => number;
-type Drawn = Stretch & {readonly x: number; readonly width: number};
+type Drawn = BandStretch & {readonly x: number; readonly width: number};
 type Row = {readonly bands: readonly [Band, ...Band[]]; readonly drawn: readonly Drawn[]};
 
 type History = RunTimeline & {
@@ -99,7 +99,7 @@ function rowsOf(bands: readonly Band[], scale: Scale): readonly Row[] {
 }
 
 /** Snaps stretches to whole pixels, which limits a drawing's size however long the history is. Brief harm keeps one pixel. */
-function snapped(stretches: readonly Stretch[], scale: Scale): readonly Drawn[] {
+function snapped(stretches: readonly BandStretch[], scale: Scale): readonly Drawn[] {
 	const drawn: Drawn[] = [];
 	for (const stretch of stretches) {
 		const last = drawn.at(-1);
@@ -154,7 +154,7 @@ function faultBand(fault: FaultSpan, scale: Scale, top: number): Markup {
 	const right = SHEET_WIDTH - RIGHT_MARGIN - (x + width) > x - GUTTER;
 	const textX = fits ? x + 6 : right ? x + width + 6 : x - 6;
 	const anchor = fits || right ? 'start' : 'end';
-	return markup`<g><title>${fault.title}, ${lasted}</title><rect class="fault" x="${px(x)}" y="${px(top + 2)}" width="${px(width)}" height="${FAULT_HEIGHT - 4}" rx="2"/><text class="${fits ? 'fault-name inside' : 'fault-name'}" x="${px(textX)}" y="${px(top + 15)}" text-anchor="${anchor}">${shortened(fault.title, 70)}</text></g>`;
+	return markup`<g><title>${fault.title}, ${lasted}</title><rect class="fault" x="${px(x)}" y="${px(top + 2)}" width="${px(width)}" height="${FAULT_HEIGHT - 4}" rx="2"/><text class="${fits ? 'fault-name inside' : 'fault-name'}" x="${px(textX)}" y="${px(top + 15)}" text-anchor="${anchor}">${shortenLabel(fault.title, 70)}</text></g>`;
 }
 
 function bandRow({bands, drawn}: Row, top: number, hatch: string): Markup {
@@ -178,7 +178,7 @@ function bandRow({bands, drawn}: Row, top: number, hatch: string): Markup {
 function rowLabel(bands: Row['bands']): string {
 	const [{kind, label}, second] = bands;
 	if (second === undefined) {
-		return shortened(label, kind === 'node' ? LABEL_CHARACTERS - 3 : LABEL_CHARACTERS);
+		return shortenLabel(label, kind === 'node' ? LABEL_CHARACTERS - 3 : LABEL_CHARACTERS);
 	}
 	const hosts = bands.map(({host}) => host);
 	const names = nameRanges(hosts).join(', ');
@@ -187,6 +187,6 @@ function rowLabel(bands: Row['bands']): string {
 	// The first name tells rows of equal size apart.
 	const more = ` +${hosts.length - 1}`;
 	return (
-		prefix + (names.length <= room ? names : shortened(bands[0].host, room - more.length) + more)
+		prefix + (names.length <= room ? names : shortenLabel(bands[0].host, room - more.length) + more)
 	);
 }

@@ -4,7 +4,7 @@ import {type Markup, markup} from '../markup.ts';
 import type {WeakPoints} from '../weak-points.ts';
 import {pictureOf} from '../picture/layout.ts';
 import {middleOf} from '../picture/lines.ts';
-import type {Line, Picture, Point} from '../picture/picture.types.ts';
+import type {PictureLine, PictureLayout, Point} from '../picture/picture.types.ts';
 import {
 	busShape,
 	groundShapes,
@@ -15,13 +15,13 @@ import {
 	outlineShapes,
 	riskShapes,
 	type Shape,
-	text,
+	textShape,
 	textArea,
 } from '../picture/shapes.ts';
 import {SMALL_CHARACTER_WIDTH} from '../picture/units.ts';
-import {px, SHEET_WIDTH, shortened, svg} from './svg.ts';
+import {px, SHEET_WIDTH, shortenLabel, svg} from './svg.ts';
 
-export function overviewOf(network: Network, weak: WeakPoints): Picture {
+export function overviewOf(network: Network, weak: WeakPoints): PictureLayout {
 	const marked = new Set([
 		...weak,
 		...network.devices.filter(({id}) => weak.has(`device:${id}`)).map(({id}) => id),
@@ -32,7 +32,11 @@ export function overviewOf(network: Network, weak: WeakPoints): Picture {
 	return pictureOf(network, {detail: 'overview', width: SHEET_WIDTH, marked});
 }
 
-export function topologyDrawing(network: Network, picture: Picture, weak: WeakPoints): Markup {
+export function topologyDrawing(
+	network: Network,
+	picture: PictureLayout,
+	weak: WeakPoints,
+): Markup {
 	const label = `Topology of ${network.title}: ${network.devices.length} devices, ${network.cables.length} cables, ${network.overlays.length} overlays`;
 	const weakFrames = [
 		...picture.sites.filter(({id}) => weak.has(`site:${id}`)),
@@ -41,7 +45,9 @@ export function topologyDrawing(network: Network, picture: Picture, weak: WeakPo
 	const names = picture.boxes.map(({name}) => name);
 	return svg({...picture.view, label, className: 'topology'}, [
 		shapes([...groundShapes(picture), ...picture.buses.map(busShape)]),
-		...picture.lines.filter(line => line.unsharedPoints.length > 0).map(line => link(line, weak, picture)),
+		...picture.lines
+			.filter(line => line.unsharedPoints.length > 0)
+			.map(line => link(line, weak, picture)),
 		shapes(labelShapes(picture)),
 		...picture.boxes.map(box => deviceBox(box, weak, names)),
 		shapes(letterShapes(picture)),
@@ -55,7 +61,7 @@ export function shapes(list: readonly Shape[]): Markup {
 }
 
 function deviceBox(
-	box: Picture['boxes'][number],
+	box: PictureLayout['boxes'][number],
 	weak: WeakPoints,
 	names: readonly string[],
 ): Markup {
@@ -70,22 +76,22 @@ function deviceBox(
 	const words = [
 		...nameShapes(box, names),
 		...details.map((detail, index) =>
-			text(
+			textShape(
 				'detail',
 				{x: centre, y: inner.y + 33 + index * 14},
-				shortened(detail, Math.floor(inner.width / SMALL_CHARACTER_WIDTH)),
+				shortenLabel(detail, Math.floor(inner.width / SMALL_CHARACTER_WIDTH)),
 			),
 		),
 	];
 	return markup`<g class="device ${kind}${isWeak ? ' weak' : ''}" data-device="${devices.map(device => device.id).join(' ')}"><title>${devices.map(({title}) => title).join(', ')}${isWeak ? ' (single point of failure)' : ''}</title>${shapes([...stack, ...words])}${isWeak ? weakMarker({x: x + width - 3, y: y + 1}) : null}</g>`;
 }
 
-function riskBox(risk: Picture['risks'][number], isWeak: boolean): Markup {
+function riskBox(risk: PictureLayout['risks'][number], isWeak: boolean): Markup {
 	const {id, title, x, y, width} = risk;
 	return markup`<g class="risk-box${isWeak ? ' weak' : ''}" data-risk="${id}"><title>${title}${isWeak ? ' (single point of failure)' : ''}</title>${shapes(riskShapes(risk))}${isWeak ? weakMarker({x: x + width - 3, y: y + 1}) : null}</g>`;
 }
 
-function link(line: Line, weak: WeakPoints, picture: Picture): Markup {
+function link(line: PictureLine, weak: WeakPoints, picture: PictureLayout): Markup {
 	const {overlay, cables, from, to} = line;
 	const isWeak =
 		overlay === null
@@ -102,7 +108,7 @@ function link(line: Line, weak: WeakPoints, picture: Picture): Markup {
 const SITE_NAME_HEIGHT = 26;
 
 /** Moves a point in that strip up along its cable, to just above the frame. */
-function clearOfSiteNames(point: Point, {sites}: Picture): Point {
+function clearOfSiteNames(point: Point, {sites}: PictureLayout): Point {
 	const site = sites.find(
 		({x, y, width}) =>
 			point.x > x && point.x < x + width && point.y >= y && point.y < y + SITE_NAME_HEIGHT,

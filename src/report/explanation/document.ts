@@ -1,6 +1,6 @@
 /** The document that `explain` prints: what was lost, the first cause, and the chain of events between them. */
 import {formatDurationMs} from '../../core/units.ts';
-import {named} from '../../engines/outcome/words.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
 import type {
 	ExplainedOutage,
 	Explanation,
@@ -13,7 +13,7 @@ import {commands, facts, list, section, text} from '../document/blocks.ts';
 import type {Block, Blocks, Document} from '../document/document.types.ts';
 import {documentText} from '../document/terminal.ts';
 import type {ScreenOptions} from '../screen/lines.ts';
-import {dayTimeText, onDay, periodText, timeNotes, timeText} from './when.ts';
+import {dayTimeText, onDay, periodText, timeNotes, formatLogTime} from './when.ts';
 import {firstTitle, noLossText, runnersUpTitle, unreadParts} from './words.ts';
 
 type Logs = Explanation['logs'];
@@ -99,7 +99,7 @@ function storySections(
 		hasQuotes = true,
 	): Blocks =>
 		all.flatMap(step => [
-			facts([{label: timeText(logs, step.atMs), text: step.text}]),
+			facts([{label: formatLogTime(logs, step.atMs), text: step.text}]),
 			hasQuotes ? quoted(step.quote) : null,
 		]);
 	return [
@@ -118,7 +118,7 @@ const warningSection = ({warnings = [], logs}: Explanation): Block =>
 	section(
 		'Warnings, with no effect that these lines show',
 		...warnings.flatMap(warning => [
-			facts([{label: timeText(logs, warning.atMs), text: warning.text}]),
+			facts([{label: formatLogTime(logs, warning.atMs), text: warning.text}]),
 			quoted(warning.quote),
 			text(warning.remedy),
 		]),
@@ -141,7 +141,7 @@ function openSection({open, fetch}: Explanation): Block {
 function causeSections(cause: NonNullable<Explanation['cause']>): Blocks {
 	const {suspects, triedCount, settings, preventedBy} = cause;
 	const likely = suspects.slice(0, SUSPECTS_MAX).map(({titles, likeness, decider}, index) => ({
-		text: `${named(titles, 'or')}: ${Math.round(100 * likeness)} % of the lines fit`,
+		text: `${formatNameList(titles, 'or')}: ${Math.round(100 * likeness)} % of the lines fit`,
 		details: [text(index === 0 ? decider : null)],
 	}));
 	return [

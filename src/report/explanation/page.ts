@@ -5,7 +5,7 @@ import {runTimeline} from '../../engines/interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Explanation} from '../../operations/explain/explanation.types.ts';
 import {type Markup, markup} from '../markup.ts';
-import {replayOf} from '../replay.ts';
+import {buildReplay} from '../replay.ts';
 import {aside, drawing, section, table} from '../document/blocks.ts';
 import type {Blocks} from '../document/document.types.ts';
 import {documentPage} from '../document/html.ts';
@@ -13,7 +13,7 @@ import {timelineDrawing} from '../drawing/timeline.ts';
 import {anchor} from '../page/parts.ts';
 import {replaySection} from '../page/replay.ts';
 import {explanationDocument} from './document.ts';
-import {dayTimeText, timeText} from './when.ts';
+import {dayTimeText, formatLogTime} from './when.ts';
 
 export type ExplanationInput = {
 	readonly explanation: Explanation;
@@ -45,14 +45,18 @@ export function explanationPage(input: ExplanationInput): Promise<string> {
 }
 
 function outageBlocks({explanation: {outage, logs}, run, network}: ExplanationInput): Blocks {
-	const replay = replayOf(network, run);
+	const replay = buildReplay(network, run);
 	if (outage === null || replay === null) {
 		return [];
 	}
 	const rest = outage.timeline.length - LINES_MAX;
 	const lines = outage.timeline
 		.slice(0, LINES_MAX)
-		.map(({atMs, text, quote}) => [timeText(logs, atMs), text, `\`${quote.file}:${quote.line}\``]);
+		.map(({atMs, text, quote}) => [
+			formatLogTime(logs, atMs),
+			text,
+			`\`${quote.file}:${quote.line}\``,
+		]);
 	return [
 		replaySection(network, [replay]),
 		section('Who had quorum', drawing(bands(network, run))),

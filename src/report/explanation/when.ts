@@ -6,7 +6,7 @@ type Logs = Pick<Explanation['logs'], 'since' | 'zoneMinutes'>;
 
 const DAY_MS = 86_400_000;
 
-export function timeText({since, zoneMinutes}: Logs, atMs: number): string {
+export function formatLogTime({since, zoneMinutes}: Logs, atMs: number): string {
 	switch (since) {
 		case 'epoch':
 			return wallClock(atMs, zoneMinutes).slice(11);
@@ -21,16 +21,16 @@ export function timeText({since, zoneMinutes}: Logs, atMs: number): string {
 
 /** Formats a time, with the day if that is known. */
 export const dayTimeText = (logs: Logs, atMs: number): string =>
-	logs.since === 'epoch' ? wallClock(atMs, logs.zoneMinutes) : timeText(logs, atMs);
+	logs.since === 'epoch' ? wallClock(atMs, logs.zoneMinutes) : formatLogTime(logs, atMs);
 
 /** Formats a period, such as `From 03:00:20 to 03:03:27:`. The end includes its date if it is on another day. */
 export function periodText(
 	logs: Logs,
 	{fromMs, toMs}: {readonly fromMs: number; readonly toMs: number},
 ): string {
-	const from = timeText(logs, fromMs);
+	const from = formatLogTime(logs, fromMs);
 	const to =
-		onDay(logs, fromMs) === onDay(logs, toMs) ? timeText(logs, toMs) : dayTimeText(logs, toMs);
+		onDay(logs, fromMs) === onDay(logs, toMs) ? formatLogTime(logs, toMs) : dayTimeText(logs, toMs);
 	return from === to ? `At ${from}:` : `From ${from} to ${to}:`;
 }
 

@@ -5,7 +5,7 @@ import type {
 	LoggedProgram,
 	ChainStep,
 } from '../../operations/explain/explanation.types.ts';
-import {isUnderstood, stackOf} from '../../operations/explain/reading/programs.ts';
+import {isUnderstood, detectLoggedStack} from '../../operations/explain/reading/programs.ts';
 
 const FIRST_TITLES: Readonly<Record<FirstCause['certainty'], string>> = {
 	sure: 'The first thing that went wrong',
@@ -58,7 +58,7 @@ const noLossSentence = (
 	programs: readonly LoggedProgram[],
 	planned: Explanation['planned'],
 ): string =>
-	programs.length === 0 || planned.length > 0 || stackOf(programs).hasCorosync
+	programs.length === 0 || planned.length > 0 || detectLoggedStack(programs).hasCorosync
 		? `These lines show no ${planned.length > 0 ? 'unplanned ' : ''}loss of quorum or of a node.`
 		: 'These lines cannot show whether the cluster lost quorum or a node.';
 

@@ -1,16 +1,22 @@
 /** Turns an exploration into a readable document, either as a summary or in full. */
 import {counted, joined} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {isHarmful} from '../../judge/explore/random/properties.ts';
+import {isHarmfulViolation} from '../../judge/explore/random/properties.ts';
 import {unsafeFinding} from '../../judge/explore/conclude/unsafe.ts';
 import {NO_GUEST_NETWORK} from '../../judge/impact/index.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import type {Verdict} from '../../judge/scoring/result.types.ts';
-import {EVIDENCE_TAGS, standingWords, VERDICT_TONES} from '../words.ts';
+import {EVIDENCE_TAGS, describeVerdict, VERDICT_TONES} from '../words.ts';
 import {aside, commands, facts, list, section, text} from '../document/blocks.ts';
-import type {Block, Blocks, Conclusion, Document, Item} from '../document/document.types.ts';
+import type {
+	Block,
+	Blocks,
+	ConclusionBlock,
+	Document,
+	ListItem,
+} from '../document/document.types.ts';
 import {documentText} from '../document/terminal.ts';
-import {missesTwoMs, toActOn} from '../../judge/scoring/findings/read.ts';
+import {missesTwoMs, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {scrolls} from '../screen/lines.ts';
 import {findingItem} from '../sections/findings.ts';
 import {downtimeSections} from './downtime.ts';
@@ -18,7 +24,7 @@ import {
 	beyondSection,
 	combinationSections,
 	combinationSummary,
-	gravestFirst,
+	listWorstItems,
 	remedyLine,
 	weakPointsBlock,
 } from './impact.ts';
@@ -80,7 +86,7 @@ export function explorationDocument(exploration: Exploration, extent = FULL_EXTE
 	const hasPairs = exploration.cutSets.some(({elements}) => elements.length > 1);
 	const rarerMax = Math.max(extent.rarerMax, hasPairs || summaries.length === 0 ? 0 : 1);
 	const single = [
-		...gravestFirst(caveatsOf(exploration), {max: itemsMax, noun: 'risk'}),
+		...listWorstItems(caveatsOf(exploration), {max: itemsMax, noun: 'risk'}),
 		weakPointsBlock(exploration, Math.max(1, itemsMax)),
 	];
 	const rarer = [
@@ -129,7 +135,7 @@ function detailBlocks(exploration: Exploration): Blocks {
 }
 
 /** States the outcome behind the exit code, with its reason. */
-function conclusionOf(exploration: Exploration): Conclusion | null {
+function conclusionOf(exploration: Exploration): ConclusionBlock | null {
 	const {verdict, weakPoints, beyond = [], baseline, guestDowntime} = exploration;
 	const unsafe = unsafeFinding(exploration);
 
@@ -172,25 +178,25 @@ const triedText = ({tally, random}: Exploration): string =>
 	]);
 
 const verdictWord = (verdict: Verdict, {simulate, findings = []}: Exploration): string =>
-	standingWords({
+	describeVerdict({
 		verdict,
 		missesTwoMs: missesTwoMs({findings}),
 		isUntested: verdict === 'inconclusive' && simulate === 'none',
 	});
 
 /** The findings that the list of single points does not show. Older explorations have only reasons. */
-function otherFindings(exploration: Exploration): readonly Item[] {
+function otherFindings(exploration: Exploration): readonly ListItem[] {
 	const {verdict = 'ready', reasons = [], findings, weakPoints, simulate} = exploration;
 	if (findings === undefined) {
 		const hasReason = verdict !== 'ready' && (verdict !== 'inconclusive' || simulate !== 'none');
 		return hasReason ? [{tone: VERDICT_TONES[verdict], text: reasons[0] ?? ''}] : [];
 	}
-	return toActOn({findings})
+	return listOpenFindings({findings})
 		.filter(({failures}) => !weakPoints.some(({element}) => failures.includes(element)))
 		.map(finding => ({...findingItem(finding), link: undefined, details: [remedyLine(finding)]}));
 }
 
-function caveatsOf(exploration: Exploration): readonly Item[] {
+function caveatsOf(exploration: Exploration): readonly ListItem[] {
 	const {baseline} = exploration;
 	return [
 		...otherFindings(exploration),
@@ -224,7 +230,9 @@ function randomBlock({random}: Exploration): Block | null {
 		: section(title, list(random.violations.map(violationItem)));
 }
 
-function violationItem(violation: NonNullable<Exploration['random']>['violations'][number]): Item {
+function violationItem(
+	violation: NonNullable<Exploration['random']>['violations'][number],
+): ListItem {
 	const {property, title, figureMs, schedule, eventsBefore, events, replay, live} = violation;
 	const steps = events.map(({atMs, forMs, fault, target, params}) => {
 		const words = Object.entries(params).map(([name, value]) => `${name} ${String(value)}`);
@@ -232,7 +240,7 @@ function violationItem(violation: NonNullable<Exploration['random']>['violations
 		return `at ${formatDurationMs(atMs)}: ${[fault, target, ...words].join(' ')}${until}`;
 	});
 	return {
-		tone: isHarmful(property) ? 'fail' : 'risk',
+		tone: isHarmfulViolation(property) ? 'fail' : 'risk',
 		text: `${title}, for ${formatDurationMs(figureMs)} (schedule ${schedule}, ${eventsBefore} events, shrunk to ${events.length})`,
 		details: [
 			list(steps),

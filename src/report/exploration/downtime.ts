@@ -2,12 +2,12 @@
 import {joined, oneOrMany} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
-import {named} from '../../engines/outcome/words.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import {EVIDENCE_TAGS} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
-import type {Blocks, Item} from '../document/document.types.ts';
+import type {Blocks, ListItem} from '../document/document.types.ts';
 import {EVENT_WORDS, percentAvailable, titlesIn, yearlyRange, yearlyText} from './words.ts';
 
 type GuestDowntime = NonNullable<Exploration['guestDowntime']>;
@@ -60,7 +60,7 @@ function guestBlocks(
 			: `${yearlyRange(minutesPerYear)} a year (${percentAvailable(minutesPerYear.upper)} available)`;
 	const parts = [...groupBy(unrated, part => harmWords(part, guests))].map(
 		([words, group]) =>
-			`${named(nameRanges(titlesOf(group.map(({failure}) => failure))))} (${words})`,
+			`${formatNameList(nameRanges(titlesOf(group.map(({failure}) => failure))))} (${words})`,
 	);
 	const largest = causes
 		.filter(cause => cause.minutesPerYear >= CAUSE_SHARE_MIN * minutesPerYear.lower)
@@ -69,7 +69,7 @@ function guestBlocks(
 	const details = [
 		hasDetails &&
 			worstGuests.length < guests &&
-			`That is for ${named(nameRanges(worstGuests))}; the average guest has ${yearlyText(meanMinutesPerYear)}.`,
+			`That is for ${formatNameList(nameRanges(worstGuests))}; the average guest has ${yearlyText(meanMinutesPerYear)}.`,
 		hasDetails &&
 			largest.length > 0 &&
 			`The largest ${oneOrMany(largest, 'share is that', 'shares are those')} of ${joined(largest)}.`,
@@ -128,7 +128,7 @@ function quorumBlocks({availability, guestDowntime}: Exploration, hasDetails: bo
 }
 
 /** Lists the workload's yearly downtime, including the time for restarts on another node. Entries with equal figures share an item. */
-function workloadItems({workload}: Exploration): readonly Item[] {
+function workloadItems({workload}: Exploration): readonly ListItem[] {
 	const rated = workload
 		.flatMap(({minutesPerYear, answeringMinutesPerYear, ...rest}) =>
 			minutesPerYear === null
@@ -141,7 +141,7 @@ function workloadItems({workload}: Exploration): readonly Item[] {
 		return `${EVENT_WORDS[event]}, ${yearlyRange(minutesPerYear)} a year${moving} (${EVIDENCE_TAGS[evidence]})`;
 	});
 	return [...byWords].map(([words, group]) => ({
-		label: named(nameRanges(group.map(({subject}) => subject))),
+		label: formatNameList(nameRanges(group.map(({subject}) => subject))),
 		text: words,
 	}));
 }

@@ -2,16 +2,16 @@
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {capital, counted, joined, oneOrMany} from '../../core/text.ts';
-import {named} from '../../engines/outcome/words.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
 import {comparedCost, damagesData, foldRows, MINUTES_A_YEAR} from '../../judge/impact/index.ts';
 import {describeLastingLoss} from '../../judge/impact/words/index.ts';
 import {idsCombinedIn} from '../../model/network/failure-ids.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import {EVIDENCE_TAGS} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
-import type {Block, Blocks, Item} from '../document/document.types.ts';
+import type {Block, Blocks, ListItem} from '../document/document.types.ts';
 import type {Tone} from '../summary/answer.types.ts';
-import {type Finding, wholeRemedy} from '../../judge/scoring/findings/read.ts';
+import {type Finding, formatRemedyWithDrawback} from '../../judge/scoring/findings/read.ts';
 import {findingTone} from '../summary/findings.ts';
 import {toneRank} from '../summary/failure-table.ts';
 import {briefSplitMs, EVENT_WORDS, eventWords, titlesIn, yearlyText} from './words.ts';
@@ -49,21 +49,24 @@ export function weakPointsBlock(exploration: Exploration, max: number): Block | 
 		nameRanges(titlesOf(points.map(({element}) => element)));
 	const sorted = [...groups.values()].sort(([a], [b]) => toneRank(toneOf(a)) - toneRank(toneOf(b)));
 	const findings = sorted.flatMap(([first]) => findingOf(first) ?? []);
-	const items = sorted.map((points): Item => {
+	const items = sorted.map((points): ListItem => {
 		const [first] = points;
 		const sameCost = points.filter(point => costWords(point, false) === costWords(first, false));
 		const others = points.filter(point => !sameCost.includes(point));
 		const also = [...groupBy(others, point => relationOf(point, first, exploration))]
-			.map(([relation, related]) => ` The result is ${relation} for ${named(namesOf(related))}.`)
+			.map(
+				([relation, related]) =>
+					` The result is ${relation} for ${formatNameList(namesOf(related))}.`,
+			)
 			.join('');
 		return {
 			tone: toneOf(first),
-			label: named(namesOf(sameCost), 'or'),
+			label: formatNameList(namesOf(sameCost), 'or'),
 			text: `${costWords(first, sameCost.length > 1)}.${also}`,
 			details: [remedyLine(findingOf(first), findings)],
 		};
 	});
-	return section('Single points of failure', ...gravestFirst(items, {max, noun: 'finding'}));
+	return section('Single points of failure', ...listWorstItems(items, {max, noun: 'finding'}));
 }
 
 /** Compares two weak points by their rows of the impact table, or else by their events. */
@@ -84,12 +87,14 @@ export function remedyLine(
 ): Block | null {
 	const remedy = finding?.remedy ?? null;
 	const first = listed.find(other => other.remedy === remedy) ?? finding;
-	return finding && remedy !== null && first === finding ? text(`→ ${wholeRemedy(finding)}`) : null;
+	return finding && remedy !== null && first === finding
+		? text(`→ ${formatRemedyWithDrawback(finding)}`)
+		: null;
 }
 
 /** Lists the worst `max` items, or all that block if those are more, and counts the rest in a sentence. */
-export function gravestFirst(
-	items: readonly Item[],
+export function listWorstItems(
+	items: readonly ListItem[],
 	{max, noun}: {readonly max: number; readonly noun: string},
 ): Blocks {
 	const countOf = (wanted: Tone): number => items.filter(({tone}) => tone === wanted).length;
@@ -138,7 +143,7 @@ function costWords(point: WeakPoint, isOneOfSeveral: boolean): string {
 export function beyondSection(exploration: Exploration, max: number): Block | null {
 	const {beyond = []} = exploration;
 	const titlesOf = titlesIn(exploration);
-	const items = foldRows(beyond).map(({rows: [row, ...others]}): Item => {
+	const items = foldRows(beyond).map(({rows: [row, ...others]}): ListItem => {
 		const parts = idsCombinedIn(row);
 		const moreNote = others.length === 0 ? '' : `; ${others.length} more like it`;
 		return {
@@ -153,7 +158,7 @@ export function beyondSection(exploration: Exploration, max: number): Block | nu
 	}
 	return section(
 		'Beyond what `prove` tries, judged by the same requirements',
-		...gravestFirst(items, {max, noun: 'finding'}),
+		...listWorstItems(items, {max, noun: 'finding'}),
 	);
 }
 

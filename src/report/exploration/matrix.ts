@@ -3,7 +3,7 @@ import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import {type Markup, markup} from '../markup.ts';
 import {aside, facts, section} from '../document/blocks.ts';
 import type {Block} from '../document/document.types.ts';
-import {OUTCOMES} from './words.ts';
+import {EXPLORATION_OUTCOMES} from './words.ts';
 
 /** A wider matrix fits neither a screen nor a sheet of paper. */
 const ELEMENTS_MAX = 40;
@@ -18,7 +18,12 @@ export function matrixSection(exploration: Exploration): Block | null {
 		? null
 		: section(
 				'Pairs of failures',
-				facts(Object.values(OUTCOMES).map(({letter, words}) => ({label: letter, text: words}))),
+				facts(
+					Object.values(EXPLORATION_OUTCOMES).map(({letter, words}) => ({
+						label: letter,
+						text: words,
+					})),
+				),
 				{kind: 'drawing', markup: matrixMarkup(exploration), lines: matrixLines(exploration)},
 			);
 }
@@ -34,7 +39,8 @@ function matrixLines({elements, matrix}: Exploration): readonly string[] {
 
 function matrixMarkup({elements, matrix}: Exploration): Markup {
 	const cell = (letter: string): Markup => {
-		const [name = ''] = Object.entries(OUTCOMES).find(([, known]) => known.letter === letter) ?? [];
+		const [name = ''] =
+			Object.entries(EXPLORATION_OUTCOMES).find(([, known]) => known.letter === letter) ?? [];
 		return markup`<td class="${name}">${letter}</td>`;
 	};
 	return markup`<div class="matrix" tabindex="0" role="group" aria-label="Double failures"><table><caption class="skip">Effect of every pair of failures; single failures on the diagonal</caption><thead><tr><th scope="col">fails</th>${elements.map((_, index) => markup`<th scope="col">${index + 1}</th>`)}</tr></thead><tbody>${elements.map(

@@ -3,19 +3,19 @@ import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {named} from '../../engines/outcome/words.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
 import type {Consequence} from '../../judge/impact/index.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import {list, section} from '../document/blocks.ts';
-import type {Block, Item} from '../document/document.types.ts';
-import {gravestFirst} from './impact.ts';
-import {OUTCOMES, titlesIn} from './words.ts';
+import type {Block, ListItem} from '../document/document.types.ts';
+import {listWorstItems} from './impact.ts';
+import {EXPLORATION_OUTCOMES, titlesIn} from './words.ts';
 
 type Case = Exploration['simulated'][number];
 type DescribedCase = {readonly elements: readonly string[]; readonly words: string};
 
 /** Lists the cases, with one item for those that have the same description. */
-function itemsOf(exploration: Exploration, cases: readonly DescribedCase[]): readonly Item[] {
+function itemsOf(exploration: Exploration, cases: readonly DescribedCase[]): readonly ListItem[] {
 	const titlesOf = titlesIn(exploration);
 	return [...groupBy(cases, ({words}) => words).values()].map(([{elements, words}, ...others]) => ({
 		label: titlesOf(elements).join(', then '),
@@ -52,12 +52,12 @@ export function overruledSection(exploration: Exploration, max: number): Block {
 		})),
 		...news.map(({elements, forecast, outcome}) => ({
 			elements,
-			words: `${OUTCOMES[outcome].words}; forecast: ${OUTCOMES[forecast].words}`,
+			words: `${EXPLORATION_OUTCOMES[outcome].words}; forecast: ${EXPLORATION_OUTCOMES[forecast].words}`,
 		})),
 	];
 	return section(
 		'The simulator overruled the forecast',
-		...gravestFirst(itemsOf(exploration, cases), {max, noun: 'finding'}),
+		...listWorstItems(itemsOf(exploration, cases), {max, noun: 'finding'}),
 	);
 }
 
@@ -82,7 +82,7 @@ const longestAwayMs = ({services}: Case): number =>
 	);
 
 const namesOf = (guests: Case['services']): string =>
-	named(nameRanges(guests.map(({service}) => service)));
+	formatNameList(nameRanges(guests.map(({service}) => service)));
 
 function awayWords(found: Case): string {
 	const moved = found.services.filter(isMoved);
@@ -101,6 +101,6 @@ export function twiceSection(exploration: Exploration, max: number): Block {
 	});
 	return section(
 		'Guests on two nodes at once (simulated)',
-		...gravestFirst(itemsOf(exploration, cases), {max, noun: 'finding'}),
+		...listWorstItems(itemsOf(exploration, cases), {max, noun: 'finding'}),
 	);
 }

@@ -2,7 +2,7 @@
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
-import {named} from '../../engines/outcome/words.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
 import {maxOf} from '../../core/lists.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {MINUTES_A_YEAR} from '../../judge/impact/index.ts';
@@ -21,7 +21,7 @@ export const EVENT_WORDS: Readonly<Record<ExplorationEvent, string>> = {
 };
 
 /** The worst first, each with its letter in the matrix of pairs. */
-export const OUTCOMES = {
+export const EXPLORATION_OUTCOMES = {
 	split: {letter: 'S', words: 'two partitions have quorum'},
 	lost: {letter: 'L', words: 'no partition has quorum'},
 	unsettled: {letter: 'u', words: 'the membership keeps changing'},
@@ -29,26 +29,26 @@ export const OUTCOMES = {
 	whole: {letter: '.', words: 'all running nodes keep quorum'},
 } as const;
 
-export type Tally = {
+export type OutcomeTally = {
 	/** The heading, such as `861 pairs of failures`. */
 	readonly title: string;
 	readonly counts: readonly {readonly count: number; readonly words: string}[];
 };
 
-export function talliesOf(exploration: Exploration): readonly Tally[] {
+export function talliesOf(exploration: Exploration): readonly OutcomeTally[] {
 	const briefMs = briefSplitMs(exploration);
 	const brief = briefMs === null ? '' : tooBrief(briefMs);
 	const harmless = exploration.simulated.filter(
 		({isOverlapLasting, outcome}) => isOverlapLasting === false && outcome !== 'split',
 	);
-	const overlapWords = `of all these: ${OUTCOMES.split.words}${tooBrief(
+	const overlapWords = `of all these: ${EXPLORATION_OUTCOMES.split.words}${tooBrief(
 		maxOf(
 			harmless.map(({overlapMs}) => overlapMs),
 			0,
 		),
 	)}`;
 	return exploration.tally.slice(1).map(({failures, outcomes, briefOverlaps}) => {
-		const counts = Object.entries(OUTCOMES)
+		const counts = Object.entries(EXPLORATION_OUTCOMES)
 			.map(([outcome, {words}]) => ({
 				count: outcomes[outcome] ?? 0,
 				words: outcome === 'split' ? words + brief : words,
@@ -142,7 +142,8 @@ export function eventWords(events: Exploration['weakPoints'][number]['events']):
 		[...groupBy(events, ({event}) => event)].map(([event, sameEvent]) => {
 			const subjects = sameEvent.flatMap(({subject}) => subject ?? []);
 			return (
-				EVENT_WORDS[event] + (subjects.length === 0 ? '' : ` (${named(nameRanges(subjects))})`)
+				EVENT_WORDS[event] +
+				(subjects.length === 0 ? '' : ` (${formatNameList(nameRanges(subjects))})`)
 			);
 		}),
 	);

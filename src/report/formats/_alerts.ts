@@ -3,13 +3,13 @@ import type {Place} from '../../core/errors.ts';
 import {
 	type Finding,
 	findingOfCheck,
-	toActOn,
+	listOpenFindings,
 	UNTESTED,
-	wholeRemedy,
+	formatRemedyWithDrawback,
 } from '../../judge/scoring/findings/read.ts';
 import {
 	blockerIdOf,
-	expectationsOf,
+	listRunExpectations,
 	isBlocking,
 	isOfJudgement,
 	pipelineOf,
@@ -45,7 +45,7 @@ export function alertsOf(input: ReportInput): readonly Alert[] {
 	// A run of tests says nothing about the design, so its findings raise no alerts.
 	const findings = rule === 'test' ? [] : findingAlerts(input);
 	const shown = new Set([
-		...expectationsOf(result).map(({id}) => id),
+		...listRunExpectations(result).map(({id}) => id),
 		...findings.flatMap(alert =>
 			alert.level === 'error' ? [...alert.checks, blockerIdOf(alert)] : [],
 		),
@@ -78,7 +78,7 @@ function findingAlerts(input: ReportInput): readonly (Alert & Pick<Finding, 'che
 	const unspoken = result.checks
 		.filter(({id, status}) => (status === 'fail' || status === 'unknown') && !spoken.has(id))
 		.map(check => ({...findingOfCheck(check), title: checkTitle(check)}));
-	const open = toActOn({...result, findings: listed}).filter(
+	const open = listOpenFindings({...result, findings: listed}).filter(
 		({id}) => !id.startsWith('expectation:'),
 	);
 	return [...open, ...unspoken].map(finding => {
@@ -92,7 +92,7 @@ function findingAlerts(input: ReportInput): readonly (Alert & Pick<Finding, 'che
 			rule: checks[0] ?? 'finding',
 			title: id.startsWith('failures:') ? `The loss of ${title}` : title,
 			reason: text,
-			remedy: [wholeRemedy(finding), acceptance].filter(Boolean).join(' ') || null,
+			remedy: [formatRemedyWithDrawback(finding), acceptance].filter(Boolean).join(' ') || null,
 			evidence,
 			level: fails ? 'error' : unanswered === true ? 'open' : 'warning',
 			...placesOf(finding),

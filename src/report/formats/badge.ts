@@ -5,7 +5,7 @@ import {markup} from '../markup.ts';
 import {pipelineWords} from '../pipeline-words.ts';
 import {EVIDENCE_TAGS, shownScore, VERDICT_WORDS} from '../words.ts';
 import type {ReportFormat} from '../report.types.ts';
-import {headlineOf} from '../test/words.ts';
+import {summariseTests} from '../test/words.ts';
 import {verdictWords} from '../summary/findings.ts';
 
 export const badge: ReportFormat = {
@@ -25,7 +25,8 @@ export const badge: ReportFormat = {
 /** Green or amber exactly where the exit code is 0. */
 function colourOf(result: Result): Verdict {
 	const {rule, exitCode} = pipelineOf(result);
-	const isClean = rule === 'test' ? headlineOf(result).tone === 'pass' : result.verdict === 'ready';
+	const isClean =
+		rule === 'test' ? summariseTests(result).tone === 'pass' : result.verdict === 'ready';
 	const passed = isClean ? 'ready' : 'ready-with-risks';
 	return ([passed, 'not-ready', 'inconclusive', 'not-ready'] as const)[exitCode];
 }

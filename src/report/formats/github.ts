@@ -1,13 +1,13 @@
 /** GitHub's workflow commands: each finding becomes an annotation at the line of the design, in the job that prints them. */
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {outcomeOf} from '../../judge/scoring/tests/outcome.ts';
+import {testOutcomeOf} from '../../judge/scoring/tests/outcome.ts';
 import {type Alert, alertsOf} from './_alerts.ts';
 import {visibleText} from '../markup.ts';
 import {pipelineWords} from '../pipeline-words.ts';
 import {scoreWords} from '../words.ts';
 import type {ReportFormat, ReportInput} from '../report.types.ts';
 import {answersOf, answerText} from '../summary/answers.ts';
-import {headlineOf} from '../test/words.ts';
+import {summariseTests} from '../test/words.ts';
 import {verdictWords} from '../summary/findings.ts';
 
 export const github: ReportFormat = {
@@ -36,9 +36,9 @@ function render(input: ReportInput): string {
 	});
 	const summary = `${statusText(input.result)}: ${input.result.design.title}`;
 	const answers =
-		outcomeOf(input.result) === null
+		testOutcomeOf(input.result) === null
 			? answersOf(input.result).map(answerText)
-			: [headlineOf(input.result).summary];
+			: [summariseTests(input.result).summary];
 	const notice = command('notice', {title: 'Ringproof'}, [summary, ...answers].join('\n'));
 	return `${[...lines, notice].join('\n')}\n`;
 }

@@ -11,9 +11,13 @@ import {
 	pipelineOf,
 } from '../../judge/scoring/pipeline.ts';
 import type {CheckResult, Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
-import {type Finding, UNTESTED, wholeRemedy} from '../../judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	UNTESTED,
+	formatRemedyWithDrawback,
+} from '../../judge/scoring/findings/read.ts';
 import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
-import {outcomeOf} from '../../judge/scoring/tests/outcome.ts';
+import {testOutcomeOf} from '../../judge/scoring/tests/outcome.ts';
 import {type Markup, markup} from '../markup.ts';
 import {describeAcceptances, describeTolerated} from '../pipeline-words.ts';
 import {CATEGORY_WORDS, checkTitle, EVIDENCE_TAGS, valueEntries} from '../words.ts';
@@ -21,7 +25,7 @@ import type {JunitCase, Suite} from './junit.types.ts';
 import type {ReportFormat} from '../report.types.ts';
 import type {QuestionAnswer} from '../summary/answer.types.ts';
 import {answersOf, answerText} from '../summary/answers.ts';
-import {OUTCOMES, testSuites} from '../test/junit-suites.ts';
+import {JUNIT_OUTCOMES, testSuites} from '../test/junit-suites.ts';
 import {stateWords} from '../summary/findings.ts';
 
 export const junit: ReportFormat = {
@@ -32,7 +36,8 @@ export const junit: ReportFormat = {
 };
 
 function render(result: Result): string {
-	const mainSuites = outcomeOf(result) === null ? designSuites(result) : [regressionSuite(result)];
+	const mainSuites =
+		testOutcomeOf(result) === null ? designSuites(result) : [regressionSuite(result)];
 	const suites = [
 		...testSuites(result),
 		removedSuite(result),
@@ -128,13 +133,13 @@ function answerCase(answer: QuestionAnswer): JunitCase {
 /** The checks behind a finding fail the pipeline; a finding itself never passes. */
 function findingCase(finding: Finding): JunitCase {
 	const {id, text} = finding;
-	const remedy = wholeRemedy(finding);
+	const remedy = formatRemedyWithDrawback(finding);
 	const message = `${stateWords(finding)}: ${text}${remedy === null ? '' : ` Remedy: ${remedy}`}`;
 	return {name: id, outcome: 'skipped', message};
 }
 
 function blockerCase({id, status, reason}: Blocker): JunitCase {
-	return {name: id, outcome: OUTCOMES[status], message: reason};
+	return {name: id, outcome: JUNIT_OUTCOMES[status], message: reason};
 }
 
 function categorySuite(category: Category, checks: readonly CheckResult[]): Suite {
@@ -154,7 +159,7 @@ function checkCase(check: CheckResult): JunitCase {
 	];
 	return {
 		name: check.id,
-		outcome: OUTCOMES[check.status],
+		outcome: JUNIT_OUTCOMES[check.status],
 		message: `${checkTitle(check)}: ${check.reason}`,
 		reason: check.reason,
 		details: details.filter(line => line !== '').join('\n'),
@@ -173,7 +178,7 @@ function scenarioCase(scenario: ScenarioResult): JunitCase {
 }
 
 function suiteElement({name, cases, outcome: ownOutcome}: Suite, result: Result): Markup {
-	const overall = outcomeOf(result);
+	const overall = testOutcomeOf(result);
 	const outcome = overall && (ownOutcome ?? overall);
 	const answer = Object.entries<string | number>(
 		outcome === null ? {verdict: result.verdict, score: result.score} : {outcome},

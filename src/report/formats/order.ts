@@ -5,7 +5,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {csvText, type CsvValue} from './_csv.ts';
 import type {ReportFormat} from '../report.types.ts';
 import {type HardwareItem, hardwareOf} from '../summary/hardware.ts';
-import {linePrice, lineRent, totalOf} from '../summary/order.ts';
+import {linePrice, lineRent, sumHardwarePrices} from '../summary/order.ts';
 
 export const order: ReportFormat = {
 	id: 'order',
@@ -58,7 +58,7 @@ const LOOKS_LIKE_A_VALUE =
 const asText = (text: string): string => (LOOKS_LIKE_A_VALUE.test(text) ? `'${text}` : text);
 
 function totalRows(items: readonly HardwareItem[]): readonly (readonly CsvValue[])[] {
-	const {price, unpriced} = totalOf(items);
+	const {price, unpriced} = sumHardwarePrices(items);
 	const [label, note] =
 		unpriced === 0
 			? ['Total', null]

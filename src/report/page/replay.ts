@@ -4,10 +4,10 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {looksOf, replayStage} from '../drawing/replay.ts';
 import {type Markup, markup} from '../markup.ts';
-import {type Replay, replayOf} from '../replay.ts';
+import {type Replay, buildReplay} from '../replay.ts';
 import {replayData} from '../replay-data.ts';
 import {aside, drawing, section} from '../document/blocks.ts';
-import type {Section} from '../document/document.types.ts';
+import type {SectionBlock} from '../document/document.types.ts';
 import {EVIDENCE_TAGS} from '../words.ts';
 import {anchor} from './parts.ts';
 
@@ -22,7 +22,7 @@ export function replaySection(
 	network: Network,
 	replays: Iterable<Replay>,
 	count = 1,
-): Section | null {
+): SectionBlock | null {
 	const kept = fitting(network, replays);
 	const first = kept[0]?.moments[0];
 	if (first === undefined) {
@@ -61,7 +61,7 @@ export function* replaysOf(network: Network, runs: readonly ScenarioRun[]): Gene
 	const live = runs.filter(({evidence}) => evidence === 'measured');
 	const isMixed = live.length > 0 && live.length < runs.length;
 	for (const run of new Set([...live, ...runs])) {
-		const replay = replayOf(network, run, MOMENTS_MAX);
+		const replay = buildReplay(network, run, MOMENTS_MAX);
 		if (replay !== null) {
 			const tag = isMixed && !isFillIn(run) ? ` (${EVIDENCE_TAGS[run.evidence]})` : '';
 			yield {...replay, title: replay.title + tag};

@@ -11,12 +11,12 @@ import {containerBands} from '../drawing/container-bands.ts';
 import {commandMark, hatching, timelineDrawing} from '../drawing/timeline.ts';
 import {type Markup, markup} from '../markup.ts';
 import {drawing, facts, list, section} from '../document/blocks.ts';
-import type {Blocks, Item, Section} from '../document/document.types.ts';
+import type {Blocks, ListItem, SectionBlock} from '../document/document.types.ts';
 import {guestHistories} from '../replay-guests.ts';
 import type {ReportInput} from '../report.types.ts';
 import {scenarioItem, type ScenarioItems} from '../sections/scenarios.ts';
-import {gravestRun, type MarkedScenario, markedScenarios} from '../summary/scenarios.ts';
-import {resetNodes} from '../../engines/outcome/harm/incidents.ts';
+import {findWorstTestedRun, type MarkedScenario, markedScenarios} from '../summary/scenarios.ts';
+import {listResetNodes} from '../../engines/outcome/harm/incidents.ts';
 import {anchor, replayLink} from './parts.ts';
 
 /** The timelines' share of the page's size. The least important scenarios get none. */
@@ -29,8 +29,8 @@ const MERGED_MIN = 3;
 export function timelineSection(
 	{result, network}: ReportInput,
 	ranked: readonly ScenarioRun[],
-): Section | null {
-	const worstId = gravestRun(result);
+): SectionBlock | null {
+	const worstId = findWorstTestedRun(result);
 	const run = ranked.find(({id}) => id === worstId);
 	const scenario = markedScenarios(result).find(({id}) => id === worstId);
 	if (run === undefined || scenario === undefined) {
@@ -50,17 +50,17 @@ export function scenarioEntries(
 	ranked: readonly ScenarioRun[],
 ): ScenarioItems {
 	const steady = new Set(result.scenarios.filter(isSteady).map(({id}) => id));
-	const timelines = timelinesOf(
+	const timelines = drawTimelines(
 		network,
 		ranked.filter(({id}) => !steady.has(id)),
 	);
 	const runs = new Map(ranked.map(run => [run.id, run]));
-	const entryOf = (scenario: MarkedScenario): Item => {
+	const entryOf = (scenario: MarkedScenario): ListItem => {
 		const {id} = scenario;
 		const evidence = [drawing(timelines.get(id)), ...evidenceOf(scenario, network, runs.get(id))];
 		return {...scenarioItem(scenario, result), entry: {id: anchor('scenario', id), evidence}};
 	};
-	const mergedEntry = (similar: readonly [MarkedScenario, ...MarkedScenario[]]): Item => ({
+	const mergedEntry = (similar: readonly [MarkedScenario, ...MarkedScenario[]]): ListItem => ({
 		...scenarioItem(similar[0], result),
 		label: `${similar.length} scenarios, such as “${similar[0].title}”`,
 		entry: {id: anchor('alike', similar[0].id), evidence: [list(similar.map(entryOf))]},
@@ -86,7 +86,7 @@ function likenessOf(scenario: MarkedScenario): string | MarkedScenario {
 	return isQuiet ? JSON.stringify([tone, evidence, happened]) : scenario;
 }
 
-export function timelinesOf(
+export function drawTimelines(
 	network: Network,
 	ranked: readonly ScenarioRun[],
 ): ReadonlyMap<string, Markup> {
@@ -157,7 +157,7 @@ function evidenceOf(
 			{label: 'During the fault', text: beliefsText(settled)},
 			{
 				label: `Reset by ${resetterOf(network)}`,
-				text: nameRanges(resetNodes(run?.events ?? [])).join(', '),
+				text: nameRanges(listResetNodes(run?.events ?? [])).join(', '),
 			},
 			{label: 'After the repair', text: beliefsText(healed)},
 			{label: 'Unreliable timings', text: untrusted ?? ''},

@@ -4,19 +4,19 @@ import {nameRanges, naturalOrder} from '../../core/name-ranges.ts';
 import {counted} from '../../core/text.ts';
 import type {Device, Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {wrapped} from '../wrap.ts';
+import {wrapAtSpaces} from '../wrap.ts';
 import {iconOf} from './icons.ts';
 import {legendOf} from './legend.ts';
-import {linksOf} from './links.ts';
-import type {Box, Diagram, Group, Link, PictureOptions, Risk} from './picture.types.ts';
-import {isGateway, isMember} from './sides.ts';
+import {buildPictureLinks} from './links.ts';
+import type {DeviceBox, Diagram, BoxGroup, Link, PictureOptions, Risk} from './picture.types.ts';
+import {isForwardingServer, isMember} from './sides.ts';
 import {arrayGroups, isStorage, storageWords} from './storage.ts';
 
 /** The number of servers that fit side by side on a sheet of A4. */
 const UNFOLDED_MAX = 6;
 const DETAIL_CHARACTERS = 16;
 
-type Devices = Box['devices'];
+type Devices = DeviceBox['devices'];
 
 export type Arrangement = {
 	readonly isOneRow: boolean;
@@ -26,12 +26,13 @@ export type Arrangement = {
 
 export function diagramOf(network: Network, options: PictureOptions & Arrangement): Diagram {
 	const legend = legendOf(network);
-	const {links, groups, lower} = linksOf(network, legend, options);
+	const {links, groups, lower} = buildPictureLinks(network, legend, options);
 	const arrays = arrayGroups(network);
 	const risks = risksOf(network, arrays, options);
 	const risksAt = ({id}: Device): readonly Risk[] =>
 		risks.filter(({devices}) => devices.includes(id));
-	const rank = (device: Device): number => (isMember(device) ? 0 : isGateway(device) ? 2 : 1);
+	const rank = (device: Device): number =>
+		isMember(device) ? 0 : isForwardingServer(device) ? 2 : 1;
 	const devices = network.devices.toSorted((a, b) => rank(a) - rank(b) || naturalOrder(a.id, b.id));
 	const isFolded =
 		options.foldsAll ||
@@ -120,8 +121,8 @@ function withEndsShown(sets: readonly Devices[]): readonly Devices[] {
 function boxOf(
 	network: Network,
 	devices: Devices,
-	groups: readonly Group[],
-): Omit<Box, 'icon' | 'isStorage' | 'risks'> {
+	groups: readonly BoxGroup[],
+): Omit<DeviceBox, 'icon' | 'isStorage' | 'risks'> {
 	const [first] = devices;
 	const role = roleWords(network, first);
 	if (devices.length === 1) {
@@ -133,7 +134,7 @@ function boxOf(
 			union === null ? role : `${role}, ${union.kind === 'mlag' ? 'MLAG' : 'stack'} ${union.name}`;
 		return {id: first.id, devices, name: first.id, details: [detail]};
 	}
-	const names = wrapped(nameRanges(devices.map(({id}) => id)).join(', '), DETAIL_CHARACTERS);
+	const names = wrapAtSpaces(nameRanges(devices.map(({id}) => id)).join(', '), DETAIL_CHARACTERS);
 	return {
 		id: first.id,
 		devices,
@@ -165,7 +166,7 @@ export function roleWords(network: Network, device: Device): string {
 }
 
 /** The links of folded servers become one, but two cables of the same server stay two. */
-function foldedLinks(links: readonly Link[], boxes: readonly Box[]): readonly Link[] {
+function foldedLinks(links: readonly Link[], boxes: readonly DeviceBox[]): readonly Link[] {
 	const boxIds = new Map<string, string>(
 		boxes.flatMap(box => box.devices.map(({id}) => [id, box.id])),
 	);
@@ -190,7 +191,7 @@ const RISKS_MAX = 6;
 /** Lists the power feeds and other shared risks that the picture shows. An array's chassis is left out, because it has a frame instead. */
 function risksOf(
 	network: Network,
-	groups: readonly Group[],
+	groups: readonly BoxGroup[],
 	options: PictureOptions,
 ): readonly Risk[] {
 	const {marked = new Set(), hidesRisks = false} = options;

@@ -1,7 +1,7 @@
 /** Which icon stands for which part, in the report and in the studio. */
 import type {Device, Network} from '../../model/network/network.types.ts';
 import type {Icon} from './picture.types.ts';
-import {isGateway, isMember} from './sides.ts';
+import {isForwardingServer, isMember} from './sides.ts';
 import {isStorage} from './storage.ts';
 
 export function iconOf(network: Network, device: Device): Icon {
@@ -23,7 +23,7 @@ export function iconOf(network: Network, device: Device): Icon {
 	if (isStorage(network, device)) {
 		return 'storage';
 	}
-	if (isGateway(device)) {
+	if (isForwardingServer(device)) {
 		return 'router';
 	}
 	const hasUsers = network.workload.services.some(

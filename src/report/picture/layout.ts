@@ -4,21 +4,21 @@ import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type Arrangement, diagramOf} from './diagram.ts';
 import type {
-	Box,
+	DeviceBox,
 	Diagram,
 	Label,
-	Line,
+	PictureLine,
 	Link,
-	Picture,
+	PictureLayout,
 	PictureOptions,
 	Point,
 	Rectangle,
 } from './picture.types.ts';
 import {pointAlong} from './lines.ts';
 import {centreOf, type Net, netsOf, type Pin, verticalsIn} from './pins.ts';
-import {type Rows, rowsOf, type Slot} from './rows.ts';
+import {type Rows, layOutRows, type Slot} from './rows.ts';
 import {LID_HEIGHT} from './shapes.ts';
-import {type Track, tracksIn} from './tracks.ts';
+import {type ChannelTrack, tracksIn} from './tracks.ts';
 import {GROUP_PADDING, SMALL_CHARACTER_WIDTH} from './units.ts';
 
 const MARGIN = 8;
@@ -33,7 +33,7 @@ const SPARE_MAX = 60;
 
 /** A channel and the row below it. */
 type Level = {
-	readonly tracks: readonly Track[];
+	readonly tracks: readonly ChannelTrack[];
 	readonly channelY: number;
 	readonly siteY: number;
 	readonly rowY: number;
@@ -41,7 +41,7 @@ type Level = {
 
 type Rectangles = (id: string) => Rectangle;
 
-export function pictureOf(network: Network, options: PictureOptions): Picture {
+export function pictureOf(network: Network, options: PictureOptions): PictureLayout {
 	const {diagram, rows} = arrangementOf(network, options);
 	const straight = straightLinks(diagram, rows);
 	const isStraight = new Set(straight.flat());
@@ -101,7 +101,7 @@ function arrangementOf(
 ): {readonly diagram: Diagram; readonly rows: Rows} {
 	const arranged = (arrangement: Arrangement) => {
 		const diagram = diagramOf(network, {...options, ...arrangement});
-		return {diagram, rows: rowsOf(network, diagram, options)};
+		return {diagram, rows: layOutRows(network, diagram, options)};
 	};
 	const fits = ({rows}: {readonly rows: Rows}): boolean => {
 		const parts = [...rows.slots.values(), ...rows.sites];
@@ -119,7 +119,7 @@ function arrangementOf(
 }
 
 /** Lays out the shared risks in rows beneath the rest. */
-function riskBoxes({risks}: Diagram, above: Rectangle): Picture['risks'] {
+function riskBoxes({risks}: Diagram, above: Rectangle): PictureLayout['risks'] {
 	const width = Math.min(
 		RISK.widthMax,
 		RISK.textMargin + Math.ceil(Math.max(0, ...risks.map(({title}) => title.length)) * 6.4),
@@ -140,7 +140,7 @@ function known<Value>(value: Value | undefined): Value {
 	return value ?? bug('A part of the picture has no place.');
 }
 
-const heightOf = ({devices, details, isStorage}: Box, {boxHeight}: PictureOptions): number =>
+const heightOf = ({devices, details, isStorage}: DeviceBox, {boxHeight}: PictureOptions): number =>
 	(boxHeight?.(devices[0]) ?? 28 + details.length * 14) + (isStorage ? LID_HEIGHT : 0);
 
 /** One or two cables between neighbouring switches go straight across, if their labels fit the gap. */
@@ -200,7 +200,7 @@ function routed(
 	net: Net,
 	levels: readonly Level[],
 	at: Rectangles,
-): Pick<Picture, 'lines' | 'buses'> {
+): Pick<PictureLayout, 'lines' | 'buses'> {
 	const trackY = (channel: number): number => {
 		const {channelY, tracks} = known(levels[channel]);
 		return channelY + known(tracks.find(track => track.net === net)).depth;
@@ -243,7 +243,7 @@ function routed(
 	};
 }
 
-function straightLines(parallel: readonly Link[], at: Rectangles): readonly Line[] {
+function straightLines(parallel: readonly Link[], at: Rectangles): readonly PictureLine[] {
 	return parallel.map((link, index) => {
 		const [from, to] = [at(link.from), at(link.to)];
 		const y = to.y + to.height / 2 + (index - (parallel.length - 1) / 2) * 22;
@@ -261,7 +261,7 @@ function trackLabels({tracks, channelY}: Level): readonly Label[] {
 	});
 }
 
-function straightLabel({points, label: text, network}: Line): readonly Label[] {
+function straightLabel({points, label: text, network}: PictureLine): readonly Label[] {
 	const {x, y} = pointAlong(points, 0.5);
 	return text === '' ? [] : [{x, y: y - 6, text, network}];
 }

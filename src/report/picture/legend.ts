@@ -3,7 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
 import type {Cable, Device, Network, Overlay, PortRef} from '../../model/network/network.types.ts';
 import {storagePaths} from '../../model/workload/storage-paths.ts';
-import {guestPortsOf, hostsOf} from '../../model/network/queries/guest-network.ts';
+import {guestPortsOf, guestHostsOf} from '../../model/network/queries/guest-network.ts';
 import {LOOPBACK} from '../../model/network/routing.types.ts';
 import {subnetOf} from '../../model/network/subnet.ts';
 import {namesBelow} from '../../model/network/queries/lookup.ts';
@@ -116,7 +116,7 @@ function usesOf(network: Network): readonly Use[] {
 			colour: COLOUR_OF.guests,
 			ends: [
 				...network.workload.services.flatMap(({users}) => users?.ports ?? []),
-				...hostsOf(network)
+				...guestHostsOf(network)
 					.map(host => guestPortsOf(network, host))
 					.flatMap(({ports, isKnown}) => (isKnown ? ports : [])),
 			],

@@ -3,7 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import type {Cable, Device, Network, PortRef} from '../../model/network/network.types.ts';
 import {latencyText} from '../words.ts';
 import type {Legend} from './legend.ts';
-import type {Diagram, Group, Link, PictureOptions} from './picture.types.ts';
+import type {Diagram, BoxGroup, Link, PictureOptions} from './picture.types.ts';
 import {lowerSwitches} from './sides.ts';
 
 /** Up to this many cables from servers to switches are drawn one by one; more run along buses. */
@@ -15,7 +15,7 @@ type Devices = ReadonlyMap<string, Device>;
 /** `upper` is the end that is nearer to the provider. */
 type Oriented = {readonly cable: Cable; readonly upper: PortRef; readonly lower: PortRef};
 
-export function linksOf(
+export function buildPictureLinks(
 	network: Network,
 	legend: Legend,
 	{detail, labelOf, isOneRow}: PictureOptions & {readonly isOneRow: boolean},
@@ -90,7 +90,10 @@ function spans(bond: readonly Oriented[], switches: readonly string[]): boolean 
 }
 
 /** A switch is in one group at most, and a group within one site. */
-function switchGroups(devices: Devices, bonds: readonly (readonly Oriented[])[]): readonly Group[] {
+function switchGroups(
+	devices: Devices,
+	bonds: readonly (readonly Oriented[])[],
+): readonly BoxGroup[] {
 	const united = [...devices.values()].flatMap(device =>
 		device.kind === 'switch' && device.union !== null
 			? [
@@ -111,7 +114,7 @@ function switchGroups(devices: Devices, bonds: readonly (readonly Oriented[])[])
 			switches: [...new Set(bond.map(({upper}) => upper.device))],
 		})),
 	];
-	const groups: Group[] = [];
+	const groups: BoxGroup[] = [];
 	for (const {title, switches} of candidates) {
 		const isFree = switches.every(
 			id => devices.get(id)?.kind === 'switch' && !groups.some(group => group.members.includes(id)),

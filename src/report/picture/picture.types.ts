@@ -20,7 +20,7 @@ export type LegendEntry = {
 };
 
 /** One device, or several servers with the same wiring. */
-export type Box = {
+export type DeviceBox = {
 	readonly id: string;
 	readonly devices: readonly [Device, ...Device[]];
 	readonly name: string;
@@ -47,7 +47,7 @@ export type Risk = {
  * Boxes in one frame: the controllers of an array, or switches that bonds treat as one (an MLAG pair, a stack, or the two ends of
  * an active-backup bond).
  */
-export type Group = {
+export type BoxGroup = {
 	/** The group's id. An array has the id of its chassis' failure domain. */
 	readonly id: string;
 	readonly kind: 'switches' | 'array';
@@ -72,8 +72,8 @@ export type Link = {
 };
 
 export type Diagram = {
-	readonly boxes: readonly Box[];
-	readonly groups: readonly Group[];
+	readonly boxes: readonly DeviceBox[];
+	readonly groups: readonly BoxGroup[];
 	readonly risks: readonly Risk[];
 	/** The switches that stand below their servers; `null`: all stand above, in rows that may wrap. */
 	readonly lower: ReadonlySet<string> | null;
@@ -81,7 +81,7 @@ export type Diagram = {
 	readonly legend: readonly LegendEntry[];
 };
 
-export type Line = Link & {
+export type PictureLine = Link & {
 	/** The line's points, from `from` to `to`. */
 	readonly points: readonly Point[];
 	/** The part that it shares with no other line: where to click and to mark it. Empty in a mesh of tunnels. */
@@ -91,22 +91,22 @@ export type Line = Link & {
 /** The middle of the text's baseline. */
 export type Label = Point & {readonly text: string; readonly network: LegendEntry | null};
 
-export type Picture = {
+export type PictureLayout = {
 	readonly view: Rectangle;
 	readonly sites: readonly (Rectangle & {readonly id: string; readonly title: string})[];
-	readonly groups: readonly (Rectangle & Group)[];
+	readonly groups: readonly (Rectangle & BoxGroup)[];
 	readonly risks: readonly (Rectangle & Risk)[];
 	/** Whether each site has its servers in one row, between its switches. */
 	readonly isOneRow: boolean;
-	readonly boxes: readonly (Rectangle & Box)[];
-	readonly lines: readonly Line[];
+	readonly boxes: readonly (Rectangle & DeviceBox)[];
+	readonly lines: readonly PictureLine[];
 	/** The stretches that several lines share, each with the first of its links. */
 	readonly buses: readonly (Link & {readonly points: readonly Point[]})[];
 	readonly labels: readonly Label[];
 	readonly legend: readonly LegendEntry[];
 	/** The shapes, by the id of each device and cable, folded or not. */
-	readonly devices: ReadonlyMap<string, Rectangle & Box>;
-	readonly cables: ReadonlyMap<string, Line>;
+	readonly devices: ReadonlyMap<string, Rectangle & DeviceBox>;
+	readonly cables: ReadonlyMap<string, PictureLine>;
 };
 
 export type PictureOptions = {

@@ -46,7 +46,7 @@ type Column = {
 	width: number;
 };
 
-export function rowsOf(network: Network, diagram: Diagram, options: PictureOptions): Rows {
+export function layOutRows(network: Network, diagram: Diagram, options: PictureOptions): Rows {
 	const slots = new Map<string, Slot>();
 	const sites: Rows['sites'][number][] = [];
 	let count = 0;

@@ -1,15 +1,15 @@
 /** The parts of a picture as SVG elements in plain data, which the report writes as text and the studio gives to Preact. */
-import {px, shortened} from '../drawing/svg.ts';
+import {px, shortenLabel} from '../drawing/svg.ts';
 import {ICON_ELEMENTS} from './icon-elements.ts';
 import {pointAlong} from './lines.ts';
 import {shortNames} from './names.ts';
 import type {
-	Box,
+	DeviceBox,
 	Icon,
 	LegendEntry,
-	Line,
+	PictureLine,
 	Link,
-	Picture,
+	PictureLayout,
 	Point,
 	Rectangle,
 	Risk,
@@ -24,7 +24,7 @@ export type Shape = {
 };
 
 /** Sites and groups, beneath everything else. */
-export function groundShapes({sites, groups}: Picture): readonly Shape[] {
+export function groundShapes({sites, groups}: PictureLayout): readonly Shape[] {
 	return [
 		...sites.map(site => rectangle('site', site, 8)),
 		...groups.map(group =>
@@ -33,14 +33,14 @@ export function groundShapes({sites, groups}: Picture): readonly Shape[] {
 	];
 }
 
-export const busShape = (bus: Picture['buses'][number]): Shape => polyline(bus, bus.points);
+export const busShape = (bus: PictureLayout['buses'][number]): Shape => polyline(bus, bus.points);
 
 /** The height of a cylinder's lid. A storage box is this much taller, and its text this much lower. */
 export const LID_HEIGHT = 10;
 
 /** Storage is a cylinder, as in every network diagram. */
 export function outlineShapes(
-	box: Rectangle & Pick<Box, 'isStorage'>,
+	box: Rectangle & Pick<DeviceBox, 'isStorage'>,
 	rx: number,
 ): readonly Shape[] {
 	const outline = rectangle('box', box, rx);
@@ -61,7 +61,7 @@ export function outlineShapes(
 }
 
 /** What is left of a box for its text. */
-export function textArea(box: Rectangle & Pick<Box, 'isStorage' | 'risks'>): Rectangle {
+export function textArea(box: Rectangle & Pick<DeviceBox, 'isStorage' | 'risks'>): Rectangle {
 	const [left, top] = [lettersWidth(box), box.isStorage ? LID_HEIGHT : 0];
 	return {x: box.x + left, y: box.y + top, width: box.width - left, height: box.height - top};
 }
@@ -83,18 +83,18 @@ export function iconShape(icon: Icon, {x, y}: Point, size: number = ICON.size): 
 }
 
 /** The first line of a box in the report: its icon and its name, centred. A cut name still differs from the other `names`. */
-export function nameShapes(box: Rectangle & Box, names: readonly string[]): readonly Shape[] {
+export function nameShapes(box: Rectangle & DeviceBox, names: readonly string[]): readonly Shape[] {
 	const {x, y, width} = textArea(box);
 	const name = shortNames(names, Math.floor((width - ICON.room) / NAME_CHARACTER_WIDTH))(box.name);
 	const left = x + (width - ICON.room - name.length * NAME_CHARACTER_WIDTH) / 2;
 	return [
 		iconShape(box.icon, {x: left, y: y + 5}),
-		text('device-name', {x: left + ICON.room, y: y + 18}, name),
+		textShape('device-name', {x: left + ICON.room, y: y + 18}, name),
 	];
 }
 
 /** The letters of the feeds and shared risks that each box and cable depends on. */
-export function letterShapes({boxes, lines, risks}: Picture): readonly Shape[] {
+export function letterShapes({boxes, lines, risks}: PictureLayout): readonly Shape[] {
 	return [
 		...boxes.flatMap(({x, y, isStorage, risks: boxRisks}) =>
 			boxRisks.flatMap((risk, index) =>
@@ -112,20 +112,24 @@ export function letterShapes({boxes, lines, risks}: Picture): readonly Shape[] {
 	];
 }
 
-export function riskShapes(risk: Picture['risks'][number]): readonly Shape[] {
+export function riskShapes(risk: PictureLayout['risks'][number]): readonly Shape[] {
 	const {x, y, width, height, title} = risk;
 	return [
 		rectangle('box', risk, height / 2),
 		...letter(risk, {x: x + 14, y: y + height / 2}),
 		iconShape(risk.icon, {x: x + 26, y: y + 6}, 14),
-		text('risk-name', {x: x + 45, y: y + 17}, shortened(title, Math.floor((width - 56) / 6.4))),
+		textShape(
+			'risk-name',
+			{x: x + 45, y: y + 17},
+			shortenLabel(title, Math.floor((width - 56) / 6.4)),
+		),
 	];
 }
 
 function letter(risk: Risk, {x, y}: Point): readonly Shape[] {
 	return [
 		{tag: 'circle', attributes: {class: 'letter', cx: px(x), cy: px(y), r: 7.5}},
-		text('letter-name', {x, y: y + 4}, risk.letter),
+		textShape('letter-name', {x, y: y + 4}, risk.letter),
 	];
 }
 
@@ -138,7 +142,7 @@ function polyline({overlay, isBond, network}: Link, points: readonly Point[]): S
 }
 
 /** A line's own part in its network's colour, with a dot where it branches off a bus. */
-export function lineShapes(drawn: Line): readonly Shape[] {
+export function lineShapes(drawn: PictureLine): readonly Shape[] {
 	const {bus, network, isBond} = drawn;
 	const [branch] = drawn.unsharedPoints;
 	const line = polyline(drawn, drawn.unsharedPoints);
@@ -159,13 +163,21 @@ export function lineShapes(drawn: Line): readonly Shape[] {
 }
 
 /** Written over the lines. */
-export function labelShapes({sites, groups, labels}: Picture): readonly Shape[] {
+export function labelShapes({sites, groups, labels}: PictureLayout): readonly Shape[] {
 	return [
 		...sites.map(({x, y, width, title}) =>
-			text('site-name', {x: x + 10, y: y + 17}, shortened(title, Math.floor((width - 16) / 6.6))),
+			textShape(
+				'site-name',
+				{x: x + 10, y: y + 17},
+				shortenLabel(title, Math.floor((width - 16) / 6.6)),
+			),
 		),
 		...groups.map(({x, y, width, title}) =>
-			text('group-name', {x: x + width / 2, y: y + 14}, shortened(title, Math.floor(width / 6.4))),
+			textShape(
+				'group-name',
+				{x: x + width / 2, y: y + 14},
+				shortenLabel(title, Math.floor(width / 6.4)),
+			),
 		),
 		...labels.map(({x, y, text: words, network}): Shape => ({
 			tag: 'text',
@@ -200,7 +212,7 @@ export function rectangle(className: string, {x, y, width, height}: Rectangle, r
 	};
 }
 
-export function text(className: string, {x, y}: Point, words: string): Shape {
+export function textShape(className: string, {x, y}: Point, words: string): Shape {
 	return {tag: 'text', attributes: {class: className, x: px(x), y: px(y)}, text: words};
 }
 

@@ -12,18 +12,18 @@ import {naturalOrder} from '../../core/name-ranges.ts';
 import {memoize} from '../../core/memoize.ts';
 import type {Device, Network} from '../../model/network/network.types.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
-import type {Group} from './picture.types.ts';
+import type {BoxGroup} from './picture.types.ts';
 
-export const isGateway = (device: Device): boolean =>
+export const isForwardingServer = (device: Device): boolean =>
 	device.kind === 'server' && device.forwards && device.role === 'bystander';
 
-const isHost = (device: Device): boolean => device.kind === 'server' && !isGateway(device);
+const isHost = (device: Device): boolean => device.kind === 'server' && !isForwardingServer(device);
 
 export const isMember = (device: Device): boolean =>
 	device.kind === 'server' && device.role === 'member';
 
 /** The devices at the other ends of a device's cables. */
-export const neighboursIn = memoize((network: Network) => {
+export const cabledNeighboursIn = memoize((network: Network) => {
 	const ends = groupBy(
 		network.cables.flatMap(({a, b}) => [
 			[a.device, b.device] as const,
@@ -41,7 +41,7 @@ export const witnessSites = memoize((network: Network): ReadonlySet<string> => {
 	const isWitness = (devices: readonly Device[]): boolean =>
 		devices.length <= 3 &&
 		devices.some(isHost) &&
-		devices.flatMap(neighboursIn(network)).some(({site}) => site !== null && rooms.has(site));
+		devices.flatMap(cabledNeighboursIn(network)).some(({site}) => site !== null && rooms.has(site));
 	return new Set(
 		[...groupBy(network.devices, ({site}) => site)].flatMap(([site, devices]) =>
 			rooms.size > 1 && site !== null && !rooms.has(site) && isWitness(devices) ? [site] : [],
@@ -49,8 +49,8 @@ export const witnessSites = memoize((network: Network): ReadonlySet<string> => {
 	);
 });
 
-export function lowerSwitches(network: Network, groups: readonly Group[]): ReadonlySet<string> {
-	const neighbours = neighboursIn(network);
+export function lowerSwitches(network: Network, groups: readonly BoxGroup[]): ReadonlySet<string> {
+	const neighbours = cabledNeighboursIn(network);
 	const switches = network.devices
 		.filter(({kind}) => kind !== 'server')
 		.toSorted((a, b) => naturalOrder(a.id, b.id));
@@ -96,7 +96,7 @@ export function lowerSwitches(network: Network, groups: readonly Group[]): Reado
 			.flat();
 	};
 	const isUplinked = (device: Device): boolean =>
-		neighbours(device).some(other => other.kind === 'router' || isGateway(other));
+		neighbours(device).some(other => other.kind === 'router' || isForwardingServer(other));
 	return new Set(
 		[...groupBy(access, ({site}) => site).values()].flatMap(lowerOf).map(({id}) => id),
 	);

@@ -4,10 +4,10 @@ import {arrayOf, arraysOf} from '../../model/network/queries/arrays.ts';
 import {isHba} from '../../model/network/queries/hbas.ts';
 import {portOf} from '../../model/network/queries/lookup.ts';
 import type {StorageArray} from '../../model/network/workload.types.ts';
-import {sizeText} from '../sizes.ts';
+import {formatStorageSize} from '../sizes.ts';
 import {HBA_KINDS} from '../../model/design/storage.ts';
 import {joined} from '../../core/text.ts';
-import type {Group} from './picture.types.ts';
+import type {BoxGroup} from './picture.types.ts';
 import {givenCapacityBytes} from '../../model/network/compile/answered.ts';
 
 export const isStorage = (network: Network, {id}: Device): boolean =>
@@ -23,7 +23,7 @@ export function storageWords(network: Network, {id}: Device): string | null {
 }
 
 /** A frame for each chassis. */
-export function arrayGroups(network: Network): readonly Group[] {
+export function arrayGroups(network: Network): readonly BoxGroup[] {
 	return arraysOf(network)
 		.filter(({isDeclared, controllers}) => isDeclared || controllers.length > 1)
 		.map(array => ({
@@ -31,7 +31,9 @@ export function arrayGroups(network: Network): readonly Group[] {
 			kind: 'array',
 			title: [
 				array.isDeclared ? array.name : 'array',
-				...[givenCapacityBytes(network, array)].filter(bytes => bytes !== null).map(sizeText),
+				...[givenCapacityBytes(network, array)]
+					.filter(bytes => bytes !== null)
+					.map(formatStorageSize),
 			].join(', '),
 			members: array.controllers,
 		}));

@@ -5,7 +5,7 @@ import {SMALL_CHARACTER_WIDTH} from './units.ts';
 const TRACK_SPACING = 9;
 const LABELLED_TRACK_SPACING = 18;
 
-export type Track = {
+export type ChannelTrack = {
 	readonly net: Net;
 	/** The distance from the channel's top. */
 	readonly depth: number;
@@ -17,13 +17,13 @@ export type Track = {
 	readonly right: number;
 };
 
-export function tracksIn(nets: readonly Net[], channel: number): readonly Track[] {
+export function tracksIn(nets: readonly Net[], channel: number): readonly ChannelTrack[] {
 	const verticals = verticalsIn(nets, channel);
 	const runs = nets
 		.filter(({pins}) => pins.some(pin => pin.channel === channel))
 		.map(net => runOf(net, channel))
 		.sort((a, b) => a.layer - b.layer || a.order - b.order);
-	const tracks: Track[] = [];
+	const tracks: ChannelTrack[] = [];
 	for (const run of runs) {
 		const {net} = run;
 		const text = channel === net.firstChannel ? (net.links[0]?.link.label ?? '') : '';
@@ -40,7 +40,10 @@ export function tracksIn(nets: readonly Net[], channel: number): readonly Track[
 	return tracks;
 }
 
-type Run = Pick<Track, 'net' | 'left' | 'right'> & {readonly layer: number; readonly order: number};
+type Run = Pick<ChannelTrack, 'net' | 'left' | 'right'> & {
+	readonly layer: number;
+	readonly order: number;
+};
 
 /** Ranks a run for few crossings: first what hangs from the row above, then what passes through, the outermost first, then arches. */
 function runOf(net: Net, channel: number): Run {

@@ -1,8 +1,8 @@
 /** How wide each box is, and on which level of the network it stands. */
 import {groupBy} from '../../core/group-by.ts';
 import type {Network, Site} from '../../model/network/network.types.ts';
-import type {Box, Diagram, Group, PictureOptions} from './picture.types.ts';
-import {isGateway, isMember, neighboursIn} from './sides.ts';
+import type {DeviceBox, Diagram, BoxGroup, PictureOptions} from './picture.types.ts';
+import {isForwardingServer, isMember, cabledNeighboursIn} from './sides.ts';
 
 /** Mean widths of a character, with a margin for fonts that are wider than Arial. */
 export const NAME_CHARACTER_WIDTH = 7.6;
@@ -26,12 +26,12 @@ export const TIERS = {
 	lower: 6,
 } as const;
 
-type Sized = Box & {readonly width: number};
+type Sized = DeviceBox & {readonly width: number};
 
 /** What is never wrapped: a box, or the boxes of a group. */
 export type Unit = {
 	readonly boxes: readonly [Sized, ...Sized[]];
-	readonly group: Group | undefined;
+	readonly group: BoxGroup | undefined;
 	readonly site: Site | undefined;
 	readonly tier: number;
 	readonly width: number;
@@ -43,7 +43,7 @@ export function unitsOf(
 	diagram: Diagram,
 	options: PictureOptions,
 ): readonly Unit[] {
-	const groupOf = ({id}: Box): Group | undefined =>
+	const groupOf = ({id}: DeviceBox): BoxGroup | undefined =>
 		diagram.groups.find(({members}) => members.includes(id));
 	const sized = diagram.boxes.map(box => ({...box, width: widthOf(box, options)}));
 	return [...groupBy(sized, box => groupOf(box) ?? box).values()].map(boxes => {
@@ -65,15 +65,16 @@ export function unitsOf(
 
 function tierOf(network: Network, boxes: Unit['boxes'], {lower}: Diagram): number {
 	const [device] = boxes[0].devices;
-	const neighbours = neighboursIn(network);
+	const neighbours = cabledNeighboursIn(network);
 	const peers = boxes.flatMap(({devices}) => neighbours(devices[0]));
 	const isLower = ({id}: {readonly id: string}): boolean => lower?.has(id) === true;
 	if (device.kind === 'server') {
 		// Gateways stand together, beside the servers if one of them is cabled to a switch below those.
 		const isBeside = network.devices.some(
-			other => isGateway(other) && other.site === device.site && neighbours(other).some(isLower),
+			other =>
+				isForwardingServer(other) && other.site === device.site && neighbours(other).some(isLower),
 		);
-		return isGateway(device) && !isBeside ? TIERS.gateway : TIERS.server;
+		return isForwardingServer(device) && !isBeside ? TIERS.gateway : TIERS.server;
 	}
 	if (isLower(device)) {
 		return TIERS.lower;
@@ -81,25 +82,30 @@ function tierOf(network: Network, boxes: Unit['boxes'], {lower}: Diagram): numbe
 	// In a flat network every cable ends at a server, and providers stand beside the switches.
 	const isFlat = network.devices.every(other =>
 		other.kind === 'server'
-			? !isGateway(other)
+			? !isForwardingServer(other)
 			: neighbours(other).every(({kind}) => kind === 'server'),
 	);
 	if (device.kind === 'router' && !isFlat) {
 		return TIERS.provider;
 	}
-	if (peers.some(isGateway) && peers.every(peer => isGateway(peer) || peer.kind === 'router')) {
+	if (
+		peers.some(isForwardingServer) &&
+		peers.every(peer => isForwardingServer(peer) || peer.kind === 'router')
+	) {
 		return TIERS.outside;
 	}
-	return peers.some(peer => peer.kind === 'server' && !isGateway(peer)) ? TIERS.access : TIERS.core;
+	return peers.some(peer => peer.kind === 'server' && !isForwardingServer(peer))
+		? TIERS.access
+		: TIERS.core;
 }
 
 export const LETTER_SIZE = 16;
 
 /** The letters of its feeds stand at a box's left edge, two to a column, and its text beside them. */
-export const lettersWidth = ({risks}: Pick<Box, 'risks'>): number =>
+export const lettersWidth = ({risks}: Pick<DeviceBox, 'risks'>): number =>
 	Math.ceil(risks.length / 2) * LETTER_SIZE;
 
-function widthOf(box: Box, {boxWidth}: PictureOptions): number {
+function widthOf(box: DeviceBox, {boxWidth}: PictureOptions): number {
 	const {name, details, devices} = box;
 	const nameWidth = ICON.room + Math.ceil(name.length * NAME_CHARACTER_WIDTH);
 	const widths = [nameWidth, ...details.map(text => text.length * SMALL_CHARACTER_WIDTH)];

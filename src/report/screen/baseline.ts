@@ -1,11 +1,15 @@
 /** The opening of a run with a baseline: that nothing got worse, or what did, grouped by cause. */
 import {groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
-import {type Finding, toActOn, wholeRemedy} from '../../judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	listOpenFindings,
+	formatRemedyWithDrawback,
+} from '../../judge/scoring/findings/read.ts';
 import {blockerIdOf, isOfJudgement, pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, commands, list, section, text} from '../document/blocks.ts';
-import type {Blocks, Item, Section} from '../document/document.types.ts';
+import type {Blocks, ListItem, SectionBlock} from '../document/document.types.ts';
 import {blockLines} from '../document/terminal.ts';
 import {
 	describeAcceptances,
@@ -29,14 +33,14 @@ const headlineOf = (result: Result) =>
 		: (HEADLINES.at(pipelineOf(result).exitCode) ?? HEADLINES[1]);
 
 /** The same opening for a document. It is `null` without a baseline. */
-export function baselineSection(result: Result): Section | null {
+export function baselineSection(result: Result): SectionBlock | null {
 	const {rule, blockers} = pipelineOf(result);
 	const [, words] = headlineOf(result);
 	const known = blockers.length === 0 ? text('What follows does not fail this run.') : null;
 	return rule === 'baseline' ? section(words, known, ...changesSince(result)) : null;
 }
 
-export const acceptedSection = (result: Result): Section =>
+export const acceptedSection = (result: Result): SectionBlock =>
 	section('Accepted regressions', list(describeAcceptances(result)));
 
 export function baselineHeadline(result: Result, screen: Screen): Lines {
@@ -91,11 +95,14 @@ function findingOf({id}: Regression, result: Result): Finding | undefined {
 }
 
 /** Describes a flaw's first regression in full, and lists the others by title. */
-function itemOf([first, ...others]: readonly [Regression, ...Regression[]], result: Result): Item {
+function itemOf(
+	[first, ...others]: readonly [Regression, ...Regression[]],
+	result: Result,
+): ListItem {
 	const {id, status, reason} = first;
 	const check = result.checks.find(candidate => candidate.id === id);
 	if (isOfJudgement(first)) {
-		const remedy = wholeRemedy(findingOf(first, result) ?? {remedy: null});
+		const remedy = formatRemedyWithDrawback(findingOf(first, result) ?? {remedy: null});
 		const details = remedy === null ? [] : [text(`→ ${remedy}`)];
 		return {tone: status, text: reason, details};
 	}
@@ -110,8 +117,8 @@ function itemOf([first, ...others]: readonly [Regression, ...Regression[]], resu
 	});
 	const notes = result.findings.filter(({state}) => state === 'note');
 	const remedies = new Set(
-		[...toActOn(result), ...notes].flatMap(finding =>
-			finding.checks.includes(id) ? (wholeRemedy(finding) ?? []) : [],
+		[...listOpenFindings(result), ...notes].flatMap(finding =>
+			finding.checks.includes(id) ? (formatRemedyWithDrawback(finding) ?? []) : [],
 		),
 	);
 	return {

@@ -2,7 +2,7 @@
 import {formatDurationMs} from '../../core/units.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {facts, section, text} from '../document/blocks.ts';
-import type {Section} from '../document/document.types.ts';
+import type {SectionBlock} from '../document/document.types.ts';
 import {blockLines} from '../document/terminal.ts';
 import {checksSection} from '../sections/checks.ts';
 import {failuresSection, harmSections} from '../sections/failures.ts';
@@ -15,7 +15,7 @@ import {dimmed, type Lines, type Screen} from './lines.ts';
 import {stepBlocks} from '../sheet/steps.ts';
 
 /** The lines below the verdict: for which purposes it holds, and how much was tried. */
-export function standingLines(result: Result, screen: Screen): Lines {
+export function verdictScopeLines(result: Result, screen: Screen): Lines {
 	const {engine, seed, durationMs} = result;
 	const took = engine.kind === 'static' ? '' : `, seed ${seed}, ${formatDurationMs(durationMs)}`;
 	return [readyForText(result), purposeText(result), `${triedText(result)}${took}`]
@@ -38,7 +38,7 @@ export function detailBlocks(result: Result, screen: Screen): readonly Lines[] {
 	);
 }
 
-const answerSections = (result: Result): readonly Section[] =>
+const answerSections = (result: Result): readonly SectionBlock[] =>
 	answersOf(result).map(answer =>
 		section(
 			answer.question,

@@ -2,7 +2,7 @@
 import {Chalk, type ChalkInstance} from 'chalk';
 import {visibleText} from '../markup.ts';
 import {TONE_MARKS} from '../words.ts';
-import {wrapped} from '../wrap.ts';
+import {wrapAtSpaces} from '../wrap.ts';
 import type {Tone} from '../summary/answer.types.ts';
 
 export type Screen = {
@@ -41,7 +41,7 @@ export function tinted(tone: Tone, {paint}: Screen): ChalkInstance {
 
 /** Wraps a text after a prefix, with a hanging indent. */
 export function hanging(prefix: string, text: string, {width}: Screen): Lines {
-	return wrapped(plain(text), width - prefix.length).map(
+	return wrapAtSpaces(plain(text), width - prefix.length).map(
 		(line, index) => (index === 0 ? prefix : ' '.repeat(prefix.length)) + line,
 	);
 }

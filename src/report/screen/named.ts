@@ -1,13 +1,13 @@
 /** What happened in the scenarios that the user named. It comes before anything about the design. */
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {SCENARIO_STATUS_WORDS} from '../words.ts';
-import {gravestScenarios} from '../summary/scenarios.ts';
+import {rankScenariosByMark} from '../summary/scenarios.ts';
 import {dimmed, hanging, type Screen} from './lines.ts';
 
 /** The worst scenario is shown in full, and the others while they fit into `linesMax` lines. A scenario with expectations has a block of its own. */
 export function namedLines(result: Result, linesMax: number, screen: Screen): readonly string[] {
 	const skipped = result.scenarios.filter(({status}) => status === 'not-applicable');
-	const blocks = [...gravestScenarios(result), ...skipped]
+	const blocks = [...rankScenariosByMark(result), ...skipped]
 		.filter(({expectations}) => expectations.length === 0)
 		.map(({title, status, reason, happened}) => {
 			const answer = status === 'completed' ? happened : (reason ?? SCENARIO_STATUS_WORDS[status]);

@@ -4,7 +4,7 @@ import type {CheckId} from '../../model/network/check-ids.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {CATEGORY_WORDS, checkTitle, EVIDENCE_TAGS, valueEntries} from '../words.ts';
 import {aside, counter, facts, list, section, table} from '../document/blocks.ts';
-import type {Item, Section} from '../document/document.types.ts';
+import type {ListItem, SectionBlock} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
 import {checkTone} from '../summary/findings.ts';
 import {remedyBlock} from './findings.ts';
@@ -20,7 +20,7 @@ const OF_THE_TABLE: readonly string[] = [
 type Place = 'listed' | 'reported' | 'passed';
 
 /** Lists the checks that warn of something that no finding says, and those of a live lab. The others are counted, and unfold. */
-export function checksSection(result: Result): Section {
+export function checksSection(result: Result): SectionBlock {
 	const {checks, requirements} = result;
 	const applicable = checks.filter(({status}) => status !== 'not-applicable');
 	const places = groupBy(applicable, check => placeOf(check, result));
@@ -73,7 +73,7 @@ function isReported({id, status, reason}: CheckResult, {findings}: Result): bool
 }
 
 /** A finding has only a remedy that was tried. What a check advises in general stands here alone. */
-function checkItem(check: CheckResult, result: Result): Item {
+function checkItem(check: CheckResult, result: Result): ListItem {
 	const {id, gate, evidence, reason, remedy, values, source} = check;
 	const figures = valueEntries(values).map(([label, value]) => ({label, text: value}));
 	return {

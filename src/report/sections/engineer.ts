@@ -1,8 +1,8 @@
 /** The engineer's part of a report, in the order of the page and of Markdown. Each fact has one section. */
 import {list, section} from '../document/blocks.ts';
-import type {Blocks, Section} from '../document/document.types.ts';
+import type {Blocks, SectionBlock} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
-import {assumptionsOf, untestedOf} from '../summary/coverage.ts';
+import {listReportAssumptions, untestedOf} from '../summary/coverage.ts';
 import {testSections} from '../test/sections.ts';
 import {checksSection} from './checks.ts';
 import {costsSection, harmSections} from './failures.ts';
@@ -14,7 +14,7 @@ import {type ScenarioItems, scenariosSection} from './scenarios.ts';
 
 /** What only a page can show. */
 export type PageParts = {
-	readonly timeline: Section | null;
+	readonly timeline: SectionBlock | null;
 	readonly scenarioItems: ScenarioItems;
 	/** The sections that follow the scenarios. */
 	readonly evidence: Blocks;
@@ -33,7 +33,7 @@ export function engineersSections(input: ReportInput, page?: PageParts): Blocks 
 		...(page?.evidence ?? []),
 		checksSection(result),
 		hardwareSection(input),
-		{...section('Assumed', list(assumptionsOf(input))), id: 'assumptions'},
+		{...section('Assumed', list(listReportAssumptions(input))), id: 'assumptions'},
 		{...section('Not tested', list(untestedOf(input))), id: 'limits'},
 		{...section('Notes on this run', list(result.engine.notes)), id: 'notes'},
 		provenanceSection(input),

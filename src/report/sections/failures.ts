@@ -4,17 +4,17 @@ import {type Cell, damagesData, isNoticed, recoversByItself} from '../../judge/i
 import {ASPECT_WORDS, cellText} from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, list, section, table, text} from '../document/blocks.ts';
-import type {Section, TableRow} from '../document/document.types.ts';
+import type {SectionBlock, TableRow} from '../document/document.types.ts';
 import {anchor, replayLink} from '../page/parts.ts';
 import type {Tone} from '../summary/answer.types.ts';
 import {countedText, downtimeText} from '../summary/downtime.ts';
-import {type FailureLine, failureTable, keyOf} from '../summary/failure-table.ts';
+import {type FailureLine, failureTable, describeTableMarks} from '../summary/failure-table.ts';
 import {HARM_WORDS, harmsByScenario} from '../summary/harm.ts';
 import {runOfLine} from '../summary/scenarios.ts';
 import {listSilentNotes} from '../summary/silent-failures.ts';
 
 /** The table, and beneath it what follows for a restart of the switches and for a whole year. */
-export function costsSection(result: Result): Section {
+export function costsSection(result: Result): SectionBlock {
 	const {yearlyDowntime: downtime, checks} = result;
 	const failures = failuresSection(result);
 	const watchdog = checks.find(({id}) => id === 'token-vs-watchdog');
@@ -26,7 +26,7 @@ export function costsSection(result: Result): Section {
 	};
 }
 
-export function failuresSection(result: Result): Section {
+export function failuresSection(result: Result): SectionBlock {
 	const {aspects, lines} = failureTable(result);
 	const columns = ['Failure', ...aspects.map(aspect => ASPECT_WORDS[aspect]), 'Evidence'];
 	const rows = lines.map(line => rowOf(line, runOfLine(line, result)));
@@ -35,7 +35,7 @@ export function failuresSection(result: Result): Section {
 			'What each failure costs',
 			table(columns, rows),
 			list(listSilentNotes(result)),
-			aside(keyOf(lines)),
+			aside(describeTableMarks(lines)),
 		),
 		id: 'costs',
 	};
@@ -65,7 +65,7 @@ function colourOf(cell: Cell, tone: Tone): Tone | null {
 }
 
 /** What depends on timing, and what faults beyond the required ones do to any such cluster. */
-export function harmSections(result: Result): readonly Section[] {
+export function harmSections(result: Result): readonly SectionBlock[] {
 	const all = harmsByScenario(result);
 	const ran = new Set(result.scenarios.map(({id}) => id));
 	return (['blocking', 'timing', 'beyond'] as const).map(kind => {

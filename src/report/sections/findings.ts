@@ -12,7 +12,7 @@ import {
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {shownScore} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
-import type {Block, Item, Section} from '../document/document.types.ts';
+import type {Block, ListItem, SectionBlock} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
 import {findingTone, fixLabel, isGuess, scoreCostText, stateWords} from '../summary/findings.ts';
 import {purposeText, readyForText} from '../summary/standing.ts';
@@ -28,7 +28,7 @@ export function stateHeading(finding: Finding): string {
 }
 
 /** All findings, beneath the reason for a guessed purpose. The first page has the goal. */
-export function findingsSection(result: Result, runs: readonly ScenarioRun[]): Section {
+export function findingsSection(result: Result, runs: readonly ScenarioRun[]): SectionBlock {
 	const guess =
 		result.readyFor && [purposeText(result), readyForText(result)].filter(Boolean).join(' ');
 	const none = text(
@@ -43,14 +43,14 @@ export function findingsSection(result: Result, runs: readonly ScenarioRun[]): S
 export function findingSections(
 	result: Result,
 	runs: readonly ScenarioRun[] = [],
-): readonly Section[] {
+): readonly SectionBlock[] {
 	return [...groupBy(result.findings, stateHeading)].map(([heading, findings]) =>
 		section(heading, list(findings.map(finding => detailedItem(finding, result, runs)))),
 	);
 }
 
 /** Builds a finding's item. A check's title explains the figures in its reason, while a finding about a guess needs no title. */
-export function findingItem(finding: Finding, assumed?: Result['assumed']): Item {
+export function findingItem(finding: Finding, assumed?: Result['assumed']): ListItem {
 	const {id, title, text: words} = finding;
 	return {
 		tone: findingTone(finding),
@@ -60,7 +60,7 @@ export function findingItem(finding: Finding, assumed?: Result['assumed']): Item
 	};
 }
 
-function detailedItem(finding: Finding, result: Result, runs: readonly ScenarioRun[]): Item {
+function detailedItem(finding: Finding, result: Result, runs: readonly ScenarioRun[]): ListItem {
 	const {alternative, acceptance, accepted} = finding;
 	const item = findingItem(finding, result.assumed);
 	const cost = shownScore(result) === null ? null : scoreCostText(finding, result);

@@ -1,7 +1,7 @@
 /** What to order, the room that it leaves, and how long large transfers take on it. */
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, section, table, text} from '../document/blocks.ts';
-import type {Blocks, Section, Table} from '../document/document.types.ts';
+import type {Blocks, SectionBlock, TableBlock} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {hardwareOf} from '../summary/hardware.ts';
 import {describeStepsOnTop, orderOf} from '../summary/order.ts';
@@ -11,7 +11,7 @@ import {workloadText} from '../summary/workload.ts';
 const TRANSFERS_NOTE =
 	'Forecast from cable rates, with full guest disks. Slow disks, CPUs or other jobs add time.';
 
-export function hardwareSection(input: ReportInput): Section {
+export function hardwareSection(input: ReportInput): SectionBlock {
 	const {priceColumns, lines, total} = orderOf(hardwareOf(input.network));
 	const rows = lines.map(({count, item, names, detail, prices}) => [
 		names === '' ? item : `${item} (${names})`,
@@ -19,7 +19,7 @@ export function hardwareSection(input: ReportInput): Section {
 		detail,
 		...prices,
 	]);
-	const order: Table = {
+	const order: TableBlock = {
 		...table(['Item', 'Qty', 'Specification', ...priceColumns], rows),
 		figures: ['Qty', ...priceColumns],
 	};

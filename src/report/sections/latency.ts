@@ -2,14 +2,17 @@
 import type {Latency} from '../../judge/scoring/latency.schema.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, drawing, section, table, text} from '../document/blocks.ts';
-import type {Blocks, Section} from '../document/document.types.ts';
+import type {Blocks, SectionBlock} from '../document/document.types.ts';
 import {partCells, slowestPathDrawing, slowestPathTitle} from '../drawing/slowest-path.ts';
-import {labRows, pairWords, pathWords} from '../latency.ts';
+import {listProbeRows, pairWords, pathWords} from '../latency.ts';
 import type {ReportInput} from '../report.types.ts';
 import {limitsText, linkRows} from '../summary/latency-facts.ts';
 import {latencyText} from '../words.ts';
 
-export function latencySection(input: ReportInput, {isPage}: {readonly isPage: boolean}): Section {
+export function latencySection(
+	input: ReportInput,
+	{isPage}: {readonly isPage: boolean},
+): SectionBlock {
 	const {result} = input;
 	// The answer on the first page says all about a path of one part.
 	const parts = (result.latency?.parts.length ?? 0) > 1 ? slowestPathBlocks(result, isPage) : [];
@@ -51,8 +54,8 @@ export function slowestPathBlocks({latency}: Result, isPage: boolean): Blocks {
 }
 
 /** The simulator's probes only return the design's delays, so only those of the lab are listed. */
-function labSection({network, runs}: ReportInput): Section {
-	const measured = labRows(network, runs);
+function labSection({network, runs}: ReportInput): SectionBlock {
+	const measured = listProbeRows(network, runs);
 	const hasRealSpeed = measured.some(({pair}) => pair.slowMotion?.realSpeed !== undefined);
 	const rows = measured.map(row => {
 		const {p50Ms, p95Ms, p99Ms, maxMs, received, sent, slowMotion} = row.pair;

@@ -3,7 +3,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, drawing, list, section} from '../document/blocks.ts';
-import type {Blocks, Item, List, Section} from '../document/document.types.ts';
+import type {Blocks, ListItem, List, SectionBlock} from '../document/document.types.ts';
 import {markup} from '../markup.ts';
 import {anchor} from '../page/parts.ts';
 
@@ -13,8 +13,8 @@ const INTRODUCTION =
 	'These are the first lines in which the real daemons reacted to each scenario. The whole logs are in the run’s folder, beside this report.';
 
 /** One entry for each scenario that has logs. It is empty for a simulated run. */
-export function logsSection(runs: readonly ScenarioRun[]): Section {
-	const entries = runs.flatMap((run): readonly Item[] =>
+export function logsSection(runs: readonly ScenarioRun[]): SectionBlock {
+	const entries = runs.flatMap((run): readonly ListItem[] =>
 		run.logs === undefined
 			? []
 			: [

@@ -3,13 +3,13 @@ import {formatDurationMs} from '../../core/units.ts';
 import {daemonsIn} from '../../model/network/queries/daemons-in.ts';
 import {EVIDENCE_MEANINGS, valueEntries} from '../words.ts';
 import {commands, facts, list, section} from '../document/blocks.ts';
-import type {Section} from '../document/document.types.ts';
+import type {SectionBlock} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
 
 /** How many notes are shown. The rest are in the histories. */
 const NOTES_MAX = 40;
 
-export function provenanceSection({result, network, runs}: ReportInput): Section {
+export function provenanceSection({result, network, runs}: ReportInput): SectionBlock {
 	const {design, engine, command, seed, durationMs} = result;
 	const versions = valueEntries(engine.versions)
 		.filter(([name]) => daemonsIn(network)[name] !== false)

@@ -4,11 +4,11 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {missesRequirement} from '../summary/harm.ts';
 import {EVIDENCE_TAGS, quorateText, SCENARIO_STATUS_WORDS} from '../words.ts';
 import {counter, list, section} from '../document/blocks.ts';
-import type {Item, Section} from '../document/document.types.ts';
+import type {ListItem, SectionBlock} from '../document/document.types.ts';
 import {type MarkedScenario, markedScenarios} from '../summary/scenarios.ts';
 
 /** Makes the items of one list. Those of the HTML report open to their timelines. */
-export type ScenarioItems = (scenarios: readonly MarkedScenario[]) => readonly Item[];
+export type ScenarioItems = (scenarios: readonly MarkedScenario[]) => readonly ListItem[];
 
 type Place = 'listed' | 'reported' | 'routine' | 'uneventful';
 
@@ -16,10 +16,10 @@ type Place = 'listed' | 'reported' | 'routine' | 'uneventful';
 export function scenariosSection(
 	result: Result,
 	itemsOf: ScenarioItems = some => some.map(scenario => scenarioItem(scenario, result)),
-): Section {
+): SectionBlock {
 	const places = groupBy(markedScenarios(result), scenario => placeOf(scenario, result));
 	const listed = places.get('listed') ?? [];
-	const folded = (place: Place, title: string): Section => {
+	const folded = (place: Place, title: string): SectionBlock => {
 		const placed = places.get(place) ?? [];
 		return counter(title, placed.length, list(itemsOf(placed)));
 	};
@@ -73,7 +73,7 @@ function placeOf(scenario: MarkedScenario, {scenarios, named}: Result): Place {
 	return named !== true && isRoutine(scenario) ? 'routine' : 'listed';
 }
 
-export function scenarioItem(scenario: MarkedScenario, {engine}: Result): Item {
+export function scenarioItem(scenario: MarkedScenario, {engine}: Result): ListItem {
 	const {title, tone, status, reason, happened, evidence, untrusted, settled} = scenario;
 	return {
 		tone,

@@ -11,8 +11,8 @@ import {
 	type Finding,
 	foundNoFlaw,
 	isOfCheck,
-	rowsOf,
-	toActOn,
+	rowsOfFinding,
+	listOpenFindings,
 } from '../../judge/scoring/findings/read.ts';
 import {VERDICT_MEANINGS, VERDICT_TONES} from '../words.ts';
 import type {ReportInput} from '../report.types.ts';
@@ -39,7 +39,7 @@ const NOT_RUN = 'The failures are forecast, and not tested yet.';
 
 export function briefOf(input: ReportInput): Brief {
 	const {result} = input;
-	const isClean = foundNoFlaw(result) && toActOn(result).length === 0;
+	const isClean = foundNoFlaw(result) && listOpenFindings(result).length === 0;
 	const isSkewed = result.scenarios.some(({untrusted}) => untrusted !== null);
 	return {
 		tone: isClean ? 'pass' : VERDICT_TONES[result.verdict],
@@ -52,7 +52,7 @@ export function briefOf(input: ReportInput): Brief {
 /** Returns the sentence beside the verdict. For a design that fails, it gives the reason, unless the answer on quorum or guests does. */
 function meaningOf(input: ReportInput): string {
 	const {result} = input;
-	const reason = toActOn(result).find(
+	const reason = listOpenFindings(result).find(
 		({state, unanswered}) => state === 'blocks' && unanswered !== true,
 	);
 	if (reason === undefined) {
@@ -74,9 +74,9 @@ function meaningOf(input: ReportInput): string {
 /** Names the other parts whose failure also takes every guest. Otherwise the reader would repair only the one that is named. */
 function describeOtherOutages({failures: [named]}: Finding, input: ReportInput): string {
 	const {result, network} = input;
-	const rows = toActOn(result)
+	const rows = listOpenFindings(result)
 		.filter(({unanswered}) => unanswered !== true)
-		.flatMap(finding => rowsOf(finding, result))
+		.flatMap(finding => rowsOfFinding(finding, result))
 		.filter(row => row.id !== named && takesEveryGuest(row, network.workload.services.length));
 	const parts = [...groupBy(rows.filter(isHardware), partName).values()].flatMap(ofKind =>
 		ofKind.length > 2

@@ -6,7 +6,7 @@ import type {ReportInput} from '../report.types.ts';
 import {plainPartText} from './part-names.ts';
 
 /** Groups the findings that share one repair, the most severe first. */
-export const entriesOf = (
+export const groupFindingsByRepair = (
 	findings: readonly Finding[],
 ): readonly (readonly [Finding, ...Finding[]])[] => [
 	...groupBy(findings, ({id, repair}) => String(repair ?? id)).values(),

@@ -11,7 +11,7 @@ import {deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
 import {applyAdapters} from '../../model/workload/storage/index.ts';
 import type {StorageAdapters} from '../../model/workload/storage/kind.ts';
 import {aside, section, table, text} from '../document/blocks.ts';
-import type {Section} from '../document/document.types.ts';
+import type {SectionBlock} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {type HardwareItem, hardwareOf, isItem} from '../summary/hardware.ts';
 import {describeStepsOnTop, isQuote, namesText, orderOf, pieceCount} from '../summary/order.ts';
@@ -28,7 +28,7 @@ const STORAGE_WORDS: StorageAdapters<null, string> = {
 };
 
 /** Describes the purchase: `A Proxmox VE 9 cluster of 4 nodes for 60 virtual machines (“guests”), with storage on Ceph.` */
-export function purchaseText(network: Network): string {
+export function describeClusterPurchase(network: Network): string {
 	const {cluster, workload} = network;
 	const {services} = workload;
 	const platform = Object.entries(STACK_PRESETS).find(([name]) => name === cluster?.preset)?.[1]
@@ -108,7 +108,7 @@ const TIMES = '\u00a0×\u00a0';
  * The price table, with a row for each kind of part. Without prices, or with a quote, one paragraph lists the parts. The engineer's
  * pages have the list to order from.
  */
-export function priceSection({network, result}: ReportInput): Section {
+export function priceSection({network, result}: ReportInput): SectionBlock {
 	const items = hardwareOf(network);
 	const {amounts, gaps: unpriced} = orderOf(items);
 	const gaps = [...unpriced, ...describeStepsOnTop(result)];

@@ -14,14 +14,14 @@ import type {ReportInput} from '../report.types.ts';
 import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
 import {explainScoreCap} from '../summary/score-cap.ts';
 import {listSilentRemedies} from '../summary/silent-failures.ts';
-import {goalText, triedText} from '../summary/standing.ts';
+import {describeGoalForBuyer, triedText} from '../summary/standing.ts';
 import {shownSteps} from '../summary/steps.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
 import {answerList, evidenceText, termsText} from './answers.ts';
 import {briefOf} from './brief.ts';
-import {priceSection, purchaseText} from './purchase.ts';
+import {priceSection, describeClusterPurchase} from './purchase.ts';
 import {buyersStepBlocks} from './steps.ts';
-import {gapsOf, whatIfTable} from './what-if.ts';
+import {listTableGaps, whatIfTable} from './what-if.ts';
 
 /** On paper, the gaps share out some of the room that the content leaves. */
 const GAP = markup`<div class="gap"></div>`;
@@ -33,7 +33,7 @@ export function sheetOf(input: ReportInput): Markup {
 	return markup`<div class="sheet"><header>
 <p class="masthead"><span class="kicker">Cluster readiness report</span> <span class="meta"><time datetime="${startedAt}">${dayAndMinute(startedAt)}</time> · ${triedText(result)}</span></p>
 <h1><bdi>${design.title}</bdi></h1>
-<p class="lead">${purchaseText(network)}</p>
+<p class="lead">${describeClusterPurchase(network)}</p>
 </header>
 ${GAP}${verdictMarkup(input)}
 <div id="basis">${blocksMarkup([...guessBlocks(input), basisText(result), inLabSection(result)])}</div>
@@ -49,8 +49,8 @@ export function sheetBlocks(input: ReportInput): Blocks {
 	const {tone, word, meaning, caveat} = briefOf(input);
 	return [
 		{kind: 'answer', tone, word: `${word}.`},
-		text(purchaseText(network)),
-		text([meaning, goalText(result), caveat].filter(Boolean).join(' ')),
+		text(describeClusterPurchase(network)),
+		text([meaning, describeGoalForBuyer(result), caveat].filter(Boolean).join(' ')),
 		answerList(result),
 		...guessBlocks(input),
 		basisText(result),
@@ -67,7 +67,7 @@ function verdictMarkup(input: ReportInput): Markup {
 	const score = shownScore(result);
 	return markup`<section id="verdict" class="verdict ${tone}" aria-label="Verdict">
 <div><p class="verdict-word">${word}</p>${score === null ? null : markup`<p class="score"><strong>${score}</strong> of 100</p>`}
-<p class="meaning">${prose(meaning)}</p><p class="goal">${goalText(result)} ${caveat}</p></div>
+<p class="meaning">${prose(meaning)}</p><p class="goal">${describeGoalForBuyer(result)} ${caveat}</p></div>
 <div id="gists">${blocksMarkup([answerList(result)])}</div>
 </section>`;
 }
@@ -82,7 +82,7 @@ const whatIfBlocks = (result: Result): Blocks => [
 	list([
 		...shownSteps(result).otherRisks,
 		...listSilentRemedies(result),
-		...gapsOf(result).map(gap => ({tone: 'unknown' as const, text: gap})),
+		...listTableGaps(result).map(gap => ({tone: 'unknown' as const, text: gap})),
 		...endedSupport(result),
 	]),
 ];

@@ -1,16 +1,16 @@
 /** The sheet's short table of failures and their effects. An accepted risk is listed with the owner's reason. */
 import {readEffect} from '../../judge/impact/index.ts';
-import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
+import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {table} from '../document/blocks.ts';
-import type {Table} from '../document/document.types.ts';
+import type {TableBlock} from '../document/document.types.ts';
 import type {Tone} from '../summary/answer.types.ts';
 import {shortTable} from '../summary/short-table.ts';
 import {shortTone} from '../summary/findings.ts';
 
 const ALLOWED = 'Allowed by the goal';
 
-export const STATUS_WORDS: Readonly<Record<Tone, string>> = {
+export const BUYER_STATUS_WORDS: Readonly<Record<Tone, string>> = {
 	fail: 'Must be fixed',
 	unknown: 'Not known',
 	risk: 'To decide',
@@ -19,13 +19,13 @@ export const STATUS_WORDS: Readonly<Record<Tone, string>> = {
 	pass: 'Within the goal',
 };
 
-export function whatIfTable(result: Result): Table {
+export function whatIfTable(result: Result): TableBlock {
 	const {columns, lines} = shortTable(result);
 	return table(
 		[...columns, 'Status'],
 		lines.map(({tone, cells, finding}) => ({
 			tone: shortTone(tone),
-			cells: [...cells, acceptanceText(finding) ?? STATUS_WORDS[tone]],
+			cells: [...cells, acceptanceText(finding) ?? BUYER_STATUS_WORDS[tone]],
 		})),
 	);
 }
@@ -43,9 +43,9 @@ function acceptanceText(finding: Finding | undefined): string | null {
 }
 
 /** Sentences on what the table does not cover. */
-export function gapsOf(result: Result): readonly string[] {
+export function listTableGaps(result: Result): readonly string[] {
 	const {consequences} = result;
-	const hasOtherFlaw = toActOn(result).some(
+	const hasOtherFlaw = listOpenFindings(result).some(
 		({state, failures, unanswered}) =>
 			state === 'blocks' && failures.length === 0 && unanswered !== true,
 	);

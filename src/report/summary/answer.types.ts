@@ -1,5 +1,5 @@
 /** A buyer's question with its answer, in the words that every format shows. */
-import type {Judged as Decided} from '../../judge/scoring/answers/answers.types.ts';
+import type {AnswerInput as Decided} from '../../judge/scoring/answers/answers.types.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 
 /** The severity of something that is shown, which chooses its mark and its colour. `fail`, `risk`, `accepted` and `note` are the states of a finding. */
@@ -19,4 +19,4 @@ export type QuestionAnswer = {
 };
 
 /** A result, or a judgement with its network's requirements. */
-export type Judged = Decided & Pick<Result, 'answers' | 'storageLatency'>;
+export type JudgedWithAnswers = Decided & Pick<Result, 'answers' | 'storageLatency'>;

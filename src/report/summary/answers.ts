@@ -1,6 +1,6 @@
 /** The three answers of a result as the formats show them: each with its question, and with the figures behind it. */
-import type {Answer} from '../../judge/scoring/answers/schema.ts';
-import type {Fact, Judged, QuestionAnswer} from './answer.types.ts';
+import type {StoredAnswer} from '../../judge/scoring/answers/schema.ts';
+import type {Fact, JudgedWithAnswers, QuestionAnswer} from './answer.types.ts';
 import {guestFacts} from './guest-facts.ts';
 import {latencyFacts} from './latency-facts.ts';
 import {quorumFacts} from './quorum-facts.ts';
@@ -11,7 +11,7 @@ const QUESTIONS = {
 	users: {label: 'Guests', question: 'Do the guests stay available?'},
 } as const;
 
-export function answersOf(judged: Judged): readonly QuestionAnswer[] {
+export function answersOf(judged: JudgedWithAnswers): readonly QuestionAnswer[] {
 	const {latency, quorum, guests} = judged.answers;
 	const {storageLatency} = judged;
 	return [
@@ -24,7 +24,7 @@ export function answersOf(judged: Judged): readonly QuestionAnswer[] {
 
 const shown = (
 	id: QuestionAnswer['id'],
-	{mark, text}: Answer,
+	{mark, text}: StoredAnswer,
 	facts: readonly Fact[],
 ): QuestionAnswer => ({
 	id,

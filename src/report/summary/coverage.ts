@@ -2,13 +2,13 @@
 import {formatCommand} from '../../core/design-commands.ts';
 import {counted, oneOrMany} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
-import {basisOf} from '../../judge/impact/index.ts';
+import {usersBasisOf} from '../../judge/impact/index.ts';
 import {failuresText, partName} from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {ReportInput} from '../report.types.ts';
 
 /** Open questions of an import first, since they can turn the verdict. */
-export function assumptionsOf({network, result}: ReportInput): readonly string[] {
+export function listReportAssumptions({network, result}: ReportInput): readonly string[] {
 	const {unconfirmed, requirements} = network;
 	return [
 		...unconfirmed.filter(({confirmed}) => !confirmed).map(({text}) => `Unconfirmed: ${text}`),
@@ -50,7 +50,7 @@ export function untestedOf({result, network, exploration}: ReportInput): readonl
 					`Every pair of failures, and random sequences. \`${formatCommand('explore', result.design)}\` tries them.`,
 				]
 			: []),
-		...(services.length > 0 && (result.users?.basis ?? basisOf(network).basis) === 'unknown'
+		...(services.length > 0 && (result.users?.basis ?? usersBasisOf(network).basis) === 'unknown'
 			? ['Whether users reach the guests: the design has no guest network.']
 			: []),
 		'NIC drivers, switch firmware, the speed of disks, and traffic that the design does not describe.',

@@ -1,6 +1,6 @@
 /** The downtime of a year in words: a range, what it counts, and how two designs are compared by it. */
 import {formatDurationMs} from '../../core/units.ts';
-import {named} from '../../engines/outcome/words.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
 import type {MinutesRange, YearlyDowntime} from '../../judge/impact/index.ts';
 
 type Side = YearlyDowntime | null;
@@ -49,7 +49,9 @@ export function countedText({range, unrated, covers}: YearlyDowntime): string {
 				: `Outages of the whole site or its power typically cause ${roughText(range.total.typical - range.withoutRoom.typical)}, ` +
 					`and single failures of parts ${roughText(range.withoutRoom.typical)}.`;
 	const unknown =
-		unrated.length === 0 ? '' : ` Not counted, for lack of a failure rate: ${named(unrated)}.`;
+		unrated.length === 0
+			? ''
+			: ` Not counted, for lack of a failure rate: ${formatNameList(unrated)}.`;
 	return `A forecast for the worst-hit guest, not a guarantee. ${counts} ${LEFT_OUT}${unknown}`;
 }
 
@@ -103,7 +105,7 @@ export function downtimeNotes([first, second]: Pair): readonly string[] {
 /** Names the parts that a figure leaves out, once if both leave out the same. */
 function unratedNotes(pair: Pair): readonly string[] {
 	const [first, second] = pair.map(side =>
-		side === null || side.unrated.length === 0 ? null : named(side.unrated),
+		side === null || side.unrated.length === 0 ? null : formatNameList(side.unrated),
 	);
 	const note = (where: string, parts: string | null = null): readonly string[] =>
 		parts === null ? [] : [`Not counted${where}, for lack of a failure rate: ${parts}.`];

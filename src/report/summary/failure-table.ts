@@ -1,6 +1,6 @@
 /** The table of what fails and what that costs, in the words that every format uses. */
 import {
-	type Aspect,
+	type ImpactAspect,
 	type Cell,
 	foldRows,
 	freezesCluster,
@@ -25,7 +25,7 @@ import {
 	findingsByFailure,
 	type WithFindings,
 } from '../../judge/scoring/findings/read.ts';
-import {graverFirst} from '../../judge/scoring/findings/draft.ts';
+import {compareFindingSeverity} from '../../judge/scoring/findings/draft.ts';
 import {findingTone, isAllowedByPurpose} from './findings.ts';
 
 /** The word for each outcome, in the order of the table's lines. */
@@ -60,7 +60,7 @@ type ToneAndWord = Pick<FailureLine, 'tone' | 'outcome'>;
 
 export type FailureTable = {
 	/** The aspects that the design has. The list is empty if nothing can be lost, or if the result predates the table. */
-	readonly aspects: readonly Aspect[];
+	readonly aspects: readonly ImpactAspect[];
 	readonly lines: readonly FailureLine[];
 };
 
@@ -125,7 +125,10 @@ export function findingsByRow(result: WithFindings): ReadonlyMap<string, Finding
 	for (const {id, warning} of result.consequences) {
 		const warns = warning && result.findings.find(finding => finding.id === warning.finding);
 		const current = findings.get(id);
-		if (warns !== undefined && (current === undefined || graverFirst(warns, current) < 0)) {
+		if (
+			warns !== undefined &&
+			(current === undefined || compareFindingSeverity(warns, current) < 0)
+		) {
 			findings.set(id, warns);
 		}
 	}
@@ -143,7 +146,7 @@ export function toneOf({status, cells, warning}: Row, finding: Finding | undefin
 }
 
 /** What the marks and words of these lines mean. */
-export function keyOf(lines: readonly FailureLine[]): string {
+export function describeTableMarks(lines: readonly FailureLine[]): string {
 	const marks = new Set(lines.map(({tone, outcome}) => `${TONE_MARKS[tone]} ${outcome}`));
 	const words = explainCellWords(lines.flatMap(({cells}) => cells));
 	return lines.length === 0 ? '' : `${[...marks].reverse().join(' · ')}. ${words}`.trim();

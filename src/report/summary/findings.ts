@@ -6,13 +6,13 @@ import {
 	foundNoFlaw,
 	isNoted,
 	missesTwoMs,
-	toActOn,
+	listOpenFindings,
 	type WithFindings,
 } from '../../judge/scoring/findings/read.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {isLatencyUnknown} from '../../judge/scoring/answers/standing.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
-import {type VerdictFacts, standingWords} from '../words.ts';
+import {type VerdictFacts, describeVerdict} from '../words.ts';
 import type {Tone} from './answer.types.ts';
 
 const STATE_WORDS: Readonly<Record<Finding['state'], string>> = {
@@ -54,7 +54,7 @@ type WithVerdict = WithFindings &
 	Pick<Result, 'verdict'> &
 	Partial<Pick<Result, 'answers' | 'storageLatency' | 'named'>>;
 
-export const standingOf = (result: WithVerdict): Required<VerdictFacts> => ({
+export const verdictFactsOf = (result: WithVerdict): Required<VerdictFacts> => ({
 	verdict: result.verdict,
 	missesTwoMs: missesTwoMs(result),
 	isUntested: foundNoFlaw(result),
@@ -62,7 +62,7 @@ export const standingOf = (result: WithVerdict): Required<VerdictFacts> => ({
 
 /** The verdict for a title or a badge. These follow the exit code, so a forecast without a flaw is `Inconclusive`. */
 export const verdictWords = (result: WithVerdict): string =>
-	standingWords({...standingOf(result), isUntested: false}) +
+	describeVerdict({...verdictFactsOf(result), isUntested: false}) +
 	(foundNoFlaw(result) ? '' : doubtClause(result));
 
 /** Words the verdict with its count, such as `Ready, with 2 risks` or `No flaw found so far`. */
@@ -77,9 +77,9 @@ function doubtClause(result: WithVerdict): string {
 }
 
 function countedVerdict(result: WithVerdict): string {
-	const {length} = toActOn(result);
-	const facts = standingOf(result);
-	const words = standingWords(facts);
+	const {length} = listOpenFindings(result);
+	const facts = verdictFactsOf(result);
+	const words = describeVerdict(facts);
 	if (!facts.isUntested && result.verdict !== 'ready-with-risks') {
 		return words;
 	}

@@ -1,6 +1,6 @@
 /** Lists the outages behind the answer about the guests. */
 import {groupBy} from '../../core/group-by.ts';
-import {named} from '../../engines/outcome/words.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
 import {readEffect, type Row} from '../../judge/impact/index.ts';
 import {
 	countGuests,
@@ -11,7 +11,7 @@ import {
 import {findingsByFailure} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS} from '../words.ts';
-import type {Fact, Judged} from './answer.types.ts';
+import type {Fact, JudgedWithAnswers} from './answer.types.ts';
 import {OUTCOME_WORDS, toneOf} from './failure-table.ts';
 
 type UsersSummary = NonNullable<Result['users']>;
@@ -22,7 +22,7 @@ const OUTAGE_LABELS = ['Largest', 'Next'];
 const ADD_GUESTS = 'list the guests under `services`';
 const ADD_NETWORK = 'add the guests’ bridge to the nodes, or name their `network`';
 
-export function guestFacts(judged: Judged): readonly Fact[] {
+export function guestFacts(judged: JudgedWithAnswers): readonly Fact[] {
 	const {users} = judged;
 	if (users === undefined) {
 		return [];
@@ -44,13 +44,13 @@ export function guestFacts(judged: Judged): readonly Fact[] {
 	];
 }
 
-function othersText(outages: readonly UsersOutage[], judged: Judged): string {
+function othersText(outages: readonly UsersOutage[], judged: JudgedWithAnswers): string {
 	return [...groupBy(outages, outage => statusText(outage, judged))]
-		.map(([status, group]) => `${named(group.map(({title}) => title))}: ${status}`)
+		.map(([status, group]) => `${formatNameList(group.map(({title}) => title))}: ${status}`)
 		.join('; ');
 }
 
-function outageText(outage: UsersOutage, users: UsersSummary, judged: Judged): string {
+function outageText(outage: UsersOutage, users: UsersSummary, judged: JudgedWithAnswers): string {
 	const state = outage.guestsRun ? 'unreachable' : 'down';
 	const isSame = outage.failures.length === 1 || outage.guests === users.guests;
 	const guests = countGuests({most: outage.guests, isSame}, users.guests, 'long');
@@ -58,7 +58,7 @@ function outageText(outage: UsersOutage, users: UsersSummary, judged: Judged): s
 }
 
 /** The status of an outage, in the words of the impact table. */
-function statusText({failures: [id]}: UsersOutage, judged: Judged): string {
+function statusText({failures: [id]}: UsersOutage, judged: JudgedWithAnswers): string {
 	const row = judged.consequences.find(candidate => candidate.id === id);
 	const finding = findingsByFailure(judged).get(id ?? '');
 	if (finding?.accepted === undefined) {

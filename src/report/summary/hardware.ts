@@ -10,7 +10,7 @@ import {feedsOf} from '../../model/network/queries/power.ts';
 import type {StorageArray} from '../../model/network/workload.types.ts';
 import {deviceOf, portOf} from '../../model/network/queries/lookup.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {sizeText} from '../sizes.ts';
+import {formatStorageSize} from '../sizes.ts';
 import {rateOf, speedText} from '../picture/links.ts';
 import {chassisOf, fabricOf} from '../picture/storage.ts';
 import {givenCapacityBytes, givenResources} from '../../model/network/compile/answered.ts';
@@ -184,7 +184,7 @@ function arrayPiece(network: Network, array: StorageArray): Piece {
 		item: isBox ? 'Storage array' : 'Storage server',
 		specification: [
 			...(isBox ? [counted(controllers.length, 'controller')] : []),
-			...(capacityBytes === null ? [] : [sizeText(capacityBytes)]),
+			...(capacityBytes === null ? [] : [formatStorageSize(capacityBytes)]),
 			...controllers.slice(0, 1).flatMap(id => suppliesText(network, id)),
 		].join(', '),
 		monthlyEur: rents.length === 0 ? null : sum(rents),
@@ -287,8 +287,8 @@ function resourceTexts(network: Network, server: Server): readonly string[] {
 		...(cpuCores === null ? [] : [counted(cpuCores, 'core')]),
 		...(memoryBytes === null
 			? []
-			: [`${sizeText(memoryBytes)} RAM${givenBytes === null ? ' assumed' : ''}`]),
-		...(diskBytes === null ? [] : [`${sizeText(diskBytes)} disk`]),
+			: [`${formatStorageSize(memoryBytes)} RAM${givenBytes === null ? ' assumed' : ''}`]),
+		...(diskBytes === null ? [] : [`${formatStorageSize(diskBytes)} disk`]),
 	];
 }
 

@@ -6,7 +6,7 @@ import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS, scenarioTitle} from '../words.ts';
 import type {Tone} from './answer.types.ts';
 
-export type OtherHarm = {
+export type ListedHarm = {
 	readonly kind: 'blocking' | 'timing' | 'beyond';
 	readonly tone: Tone;
 	readonly title: string;
@@ -18,7 +18,7 @@ export type OtherHarm = {
 	readonly scenario: string;
 };
 
-export const HARM_WORDS: Readonly<Record<OtherHarm['kind'], string>> = {
+export const HARM_WORDS: Readonly<Record<ListedHarm['kind'], string>> = {
 	blocking: 'Other tests that miss a requirement',
 	timing: 'Depends on timing',
 	beyond: 'Beyond the required failures',
@@ -29,14 +29,14 @@ export const missesRequirement = ({failedGates = [], expectations}: ScenarioResu
 	failedGates.length > 0 || expectations.some(({status}) => status === 'fail');
 
 /** Lists the harms, with the worst of each kind first. */
-export function harmsOf(result: Result): readonly OtherHarm[] {
+export function listHarmsBeyondTable(result: Result): readonly ListedHarm[] {
 	const {otherHarm = [], timingRisks = []} = result;
 	const timed = new Set(timingRisks.map(({scenario}) => scenario));
 	const blocking = new Set(result.scenarios.filter(missesRequirement).map(({id}) => id));
 	return [
 		...timingRisks
 			.toSorted((a, b) => Number(b.dataAtRisk) - Number(a.dataAtRisk))
-			.map(({scenario, title, failed, tried, dataAtRisk, text}): OtherHarm => ({
+			.map(({scenario, title, failed, tried, dataAtRisk, text}): ListedHarm => ({
 				kind: 'timing',
 				tone: dataAtRisk || 2 * failed >= tried ? 'fail' : 'risk',
 				title: scenarioTitle({id: scenario, title}, result.scenarios),
@@ -47,7 +47,7 @@ export function harmsOf(result: Result): readonly OtherHarm[] {
 			})),
 		...otherHarm
 			.filter(({scenario}) => !timed.has(scenario))
-			.map(({scenario, title, text, consequence, evidence, how, helps}): OtherHarm => ({
+			.map(({scenario, title, text, consequence, evidence, how, helps}): ListedHarm => ({
 				kind: blocking.has(scenario) ? 'blocking' : 'beyond',
 				tone: damagesData({consequence}) || blocking.has(scenario) ? 'fail' : 'risk',
 				title: scenarioTitle({id: scenario, title}, result.scenarios),
@@ -60,8 +60,8 @@ export function harmsOf(result: Result): readonly OtherHarm[] {
 }
 
 /** Lists the harms with each scenario once: a live proof also simulates it, for what the lab cannot run. */
-export function harmsByScenario(result: Result): readonly OtherHarm[] {
-	const groups = groupBy(harmsOf(result), ({kind, title}) => `${kind} ${title}`);
+export function harmsByScenario(result: Result): readonly ListedHarm[] {
+	const groups = groupBy(listHarmsBeyondTable(result), ({kind, title}) => `${kind} ${title}`);
 	return [...groups.values()].flatMap(harms => {
 		const [worst, counterpart, third] = harms;
 		if (

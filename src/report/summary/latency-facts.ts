@@ -1,10 +1,10 @@
 /** Lists the stored figures behind the latency answer. */
 import {formatRoundTrips} from '../../core/quantity-text.ts';
 import type {LatencyAnswer, LinkFigures, Range} from '../../judge/scoring/answers/schema.ts';
-import type {Fact, Judged} from './answer.types.ts';
+import type {Fact, JudgedWithAnswers} from './answer.types.ts';
 import {allRttLimitsIn} from '../../model/network/stored-requirements.ts';
-import {highOf, largest} from '../../judge/checks/latency/_ranges.ts';
-import {limitText} from '../../judge/checks/_requirements.ts';
+import {highEndMs, largest} from '../../judge/checks/latency/_ranges.ts';
+import {formatRequirementLimit} from '../../judge/checks/_requirements.ts';
 import {isDefaultLimit} from '../../model/network/default-limit.ts';
 import type {Requirement} from '../../model/network/network.types.ts';
 import {isOwnersLimit} from '../../model/network/rtt-gate.ts';
@@ -13,7 +13,7 @@ import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 /** Links whose figures differ by less than this count as equally fast. */
 const NOISE_FACTOR = 1.02;
 
-export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fact[] {
+export function latencyFacts(judged: JudgedWithAnswers, answer: LatencyAnswer): readonly Fact[] {
 	const {idle, loaded, links} = answer;
 	if (idle === null) {
 		const ring = judged.checks.find(({id}) => id === 'ring-latency');
@@ -31,9 +31,9 @@ export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fa
 	];
 }
 
-export const limitsText = (judged: Judged): string =>
+export const limitsText = (judged: JudgedWithAnswers): string =>
 	allRttLimitsIn(judged)
-		.map(limit => `${limit.statistic} ${limitText(limit)} (${nameOrigin(limit)})`)
+		.map(limit => `${limit.statistic} ${formatRequirementLimit(limit)} (${nameOrigin(limit)})`)
 		.join('; ') || 'no limit';
 
 function nameOrigin(limit: Requirement): string {
@@ -100,10 +100,10 @@ function failureText(answer: LatencyAnswer): string {
 export function slowerFallback({idle: active, links}: LatencyAnswer): Range | undefined {
 	const isSlower = (range: Range): boolean =>
 		active !== null &&
-		(highOf(range) > NOISE_FACTOR * highOf(active) ||
+		(highEndMs(range) > NOISE_FACTOR * highEndMs(active) ||
 			range.typicalMs > NOISE_FACTOR * active.typicalMs);
 	const ranges = links.flatMap(({isFallback, idle}) => (isFallback && idle !== null ? idle : []));
-	return largest(ranges.filter(isSlower), highOf);
+	return largest(ranges.filter(isSlower), highEndMs);
 }
 
 function loadedText(loaded: LatencyAnswer['loaded']): string {

@@ -58,7 +58,7 @@ export function orderOf(items: readonly HardwareItem[]): Order {
 				.map(([, priceOf]) => priceOf(item))
 				.map(price => (price === null ? '–' : priceText(price))),
 		})),
-		...totalTexts(totalOf(items)),
+		...totalTexts(sumHardwarePrices(items)),
 	};
 }
 
@@ -91,7 +91,7 @@ export type Total = {
 
 export const isQuote = ({item}: HardwareItem): boolean => isItem('quote', item);
 
-export function totalOf(items: readonly HardwareItem[]): Total {
+export function sumHardwarePrices(items: readonly HardwareItem[]): Total {
 	const quotes = items.filter(isQuote);
 	const priced = quotes.length > 0 ? quotes : items;
 	return {

@@ -4,14 +4,17 @@ import {groupBy} from '../../core/group-by.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {type Row, splitsQuorum} from '../../judge/impact/index.ts';
 import {failuresText, kindName, partName} from '../../judge/impact/words/index.ts';
-import {splitCheckOf} from '../../judge/scoring/answers/quorum.ts';
+import {findFailedSplitBrainCheck} from '../../judge/scoring/answers/quorum.ts';
 import type {QuorumAnswer} from '../../judge/scoring/answers/schema.ts';
 import type {CheckResult} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS, evidenceCounts} from '../words.ts';
-import type {Fact, Judged} from './answer.types.ts';
-import {figuresIn} from '../../judge/checks/_figures.ts';
+import type {Fact, JudgedWithAnswers} from './answer.types.ts';
+import {findCheckFigures} from '../../judge/checks/_figures.ts';
 
-export function quorumFacts({checks, consequences}: Judged, answer: QuorumAnswer): readonly Fact[] {
+export function quorumFacts(
+	{checks, consequences}: JudgedWithAnswers,
+	answer: QuorumAnswer,
+): readonly Fact[] {
 	const split = {label: 'Split brain', text: splitText(checks, answer)};
 	const formation = checks.find(({id, status}) => id === 'cluster-forms' && status === 'fail');
 	if (formation !== undefined || consequences.length === 0) {
@@ -44,7 +47,7 @@ export function quorumFacts({checks, consequences}: Judged, answer: QuorumAnswer
 
 /** Says how long the network may be down before watchdogs reset the nodes, which matters when a switch is restarted. */
 function safeOutageText(checks: readonly CheckResult[]): string {
-	const safeMs = figuresIn(checks, 'token-vs-watchdog').safeOutageMs;
+	const safeMs = findCheckFigures(checks, 'token-vs-watchdog').safeOutageMs;
 	return typeof safeMs === 'number'
 		? `may be down for ${formatDurationMs(safeMs)}; longer can reset all nodes with HA guests`
 		: '';
@@ -71,7 +74,7 @@ function kindsText(rows: readonly Row[], all: readonly Row[]): string {
 
 /** Says what the answer about split brain rests on. */
 function splitText(checks: readonly CheckResult[], {splitBrain}: QuorumAnswer): string {
-	const failed = splitCheckOf(checks);
+	const failed = findFailedSplitBrainCheck(checks);
 	if (failed !== undefined) {
 		return `possible. ${failed.title} (${EVIDENCE_TAGS[failed.evidence]})`;
 	}

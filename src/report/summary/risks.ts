@@ -3,7 +3,7 @@ import {
 	type Finding,
 	gistOf,
 	isOfCheck,
-	toActOn,
+	listOpenFindings,
 	UNTESTED,
 	type WithFindings,
 } from '../../judge/scoring/findings/read.ts';
@@ -12,18 +12,18 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 
 /** The findings that are to decide. The checks without an answer count only where they alone make the verdict "with risks". */
 export function countedRisks(result: WithFindings): readonly Finding[] {
-	const open = toActOn(result);
+	const open = listOpenFindings(result);
 	return result.verdict === 'ready-with-risks' && open.length === 0
 		? result.findings.filter(({id}) => id === UNTESTED)
 		: open.filter(({state}) => state === 'to-decide');
 }
 
 /** The risks that are reported neither in the table, nor in the answer on latency, nor as the reason of a step. */
-export const untoldRisks = (result: Result): readonly Finding[] =>
+export const listUnreportedRisks = (result: Result): readonly Finding[] =>
 	countedRisks(result).filter(
 		risk =>
 			risk.waitsFor === undefined &&
-			!isToldAbove(risk, result) &&
+			!isReportedAbove(risk, result) &&
 			!result.nextSteps.some(step => reasonOf(step) === risk.id),
 	);
 
@@ -32,7 +32,7 @@ export const reasonOf = ({reasonOf: id, findings}: NextStep): string | null =>
 	id === undefined ? (findings[0] ?? null) : id;
 
 /** Whether a finding is about failures, which have their lines in the table, or is what the answer on latency is about. */
-export function isToldAbove(finding: Finding, {answers: {latency}}: Result): boolean {
+export function isReportedAbove(finding: Finding, {answers: {latency}}: Result): boolean {
 	// Earlier releases did not store `about`.
 	const about = latency?.about === undefined ? latency?.findings[0] : latency.about;
 	const isOfLatency = finding.id === about || finding.missesTwoMs === true;

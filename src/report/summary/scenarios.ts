@@ -7,7 +7,7 @@ import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {scenarioTitle} from '../words.ts';
 import type {Tone} from './answer.types.ts';
 import {type FailureLine, failureTable} from './failure-table.ts';
-import {harmsOf} from './harm.ts';
+import {listHarmsBeyondTable} from './harm.ts';
 
 /** A scenario with its mark. `tone` is `null` if neither the failure table nor a list of harm mentions it. */
 export type MarkedScenario = ScenarioResult & {readonly tone: Tone | null};
@@ -16,7 +16,7 @@ export type MarkedScenario = ScenarioResult & {readonly tone: Tone | null};
 export function markedScenarios(result: Result): readonly MarkedScenario[] {
 	const tones = new Map([
 		...tonesInTable(result),
-		...harmsOf(result).map(({scenario, tone}) => [scenario, tone] as const),
+		...listHarmsBeyondTable(result).map(({scenario, tone}) => [scenario, tone] as const),
 	]);
 	// A run's own story knows nothing of users, who may have lost the most.
 	const lostUsers = new Map(
@@ -78,7 +78,7 @@ export function runOfLine({rows}: FailureLine, {scenarios}: Result): string | un
 }
 
 /** The run of the worst failure that was tested: one that blocks, and otherwise the one with the worst and widest harm, even if that is accepted. */
-export function gravestRun(result: Result): string | undefined {
+export function findWorstTestedRun(result: Result): string | undefined {
 	const lines = testedLines(result).toSorted(
 		(a, b) =>
 			Number(b.tone === 'fail') - Number(a.tone === 'fail') ||
@@ -90,14 +90,17 @@ export function gravestRun(result: Result): string | undefined {
 
 const WORST_FIRST = ['fail', 'unknown', 'risk', 'accepted', 'note', null, 'pass'];
 
-export const gravestScenarios = (result: Result): readonly MarkedScenario[] =>
+export const rankScenariosByMark = (result: Result): readonly MarkedScenario[] =>
 	markedScenarios(result).toSorted(
 		(a, b) => WORST_FIRST.indexOf(a.tone) - WORST_FIRST.indexOf(b.tone),
 	);
 
 /** Orders the scenarios' ids by importance: the worst failure, the harm beyond the table, then by their marks. */
 export function rankedIds(result: Result): readonly string[] {
-	const ids = new Set(gravestScenarios(result).map(({id}) => id));
-	const named = [gravestRun(result) ?? [], harmsOf(result).map(harm => harm.scenario)].flat();
+	const ids = new Set(rankScenariosByMark(result).map(({id}) => id));
+	const named = [
+		findWorstTestedRun(result) ?? [],
+		listHarmsBeyondTable(result).map(harm => harm.scenario),
+	].flat();
 	return [...new Set([...named.filter(id => ids.has(id)), ...ids])];
 }

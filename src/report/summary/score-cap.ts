@@ -1,13 +1,17 @@
 /** Says why a ready design scores in the lower band. */
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {CAPPED_SCORE_MAX, cappingOf, findDoubtedAnswers} from '../../judge/scoring/score.ts';
+import {
+	CAPPED_SCORE_MAX,
+	findCappingFinding,
+	findDoubtedAnswers,
+} from '../../judge/scoring/score.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {joined, oneOrMany} from '../../core/text.ts';
 
 /** Returns `null` if the score is not capped. */
 export function explainScoreCap(result: Result): string | null {
-	const capping = cappingOf(result.findings, result.verdict);
+	const capping = findCappingFinding(result.findings, result.verdict);
 	if (result.score > CAPPED_SCORE_MAX || !result.verdict.startsWith('ready')) {
 		return null;
 	}

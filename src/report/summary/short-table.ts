@@ -18,12 +18,12 @@ import {
 	plainPhrase,
 	quorumEffect,
 	rolePhrase,
-	type Subject,
-	subjectOf,
-	withoutEchoingDaemons,
+	type EffectColumn,
+	chooseEffectColumn,
+	withoutRedundantDaemons,
 	workloadEffect,
 } from '../../judge/impact/words/index.ts';
-import {failureKind, nameInId, wholeOf} from '../../model/network/failure-ids.ts';
+import {failureKind, nameInId, coveringFailureId} from '../../model/network/failure-ids.ts';
 import type {Finding, WithFindings} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Tone} from './answer.types.ts';
@@ -59,7 +59,7 @@ type PartName = Phrase & {readonly isEvery: boolean; readonly isSeveral: boolean
 export function shortTable(result: Judged): ShortTable {
 	const {consequences: all} = result;
 	const hasQuorum = all.some(row => readEffect(row).quorum !== null);
-	const subject = subjectOf(all, result.users?.guests ?? 0);
+	const subject = chooseEffectColumn(all, result.users?.guests ?? 0);
 	const effectsOf = (rows: readonly Row[]): readonly string[] => [
 		...(hasQuorum ? [quorumEffect(rows)] : []),
 		...(subject === null ? [] : [workloadEffect(rows, subject)]),
@@ -135,7 +135,7 @@ const isNeeded = (line: ShortLine): boolean =>
 /** Parts of one kind share a line if they do the same, whether to seven guests or to eight. What is survived shares a line with its worst case. */
 function groupsOf(
 	result: Judged,
-	subject: Subject | null,
+	subject: EffectColumn | null,
 	effectsOf: (rows: readonly Row[]) => readonly string[],
 ): readonly Group[] {
 	const findings = findingsByRow(result);
@@ -146,7 +146,7 @@ function groupsOf(
 		return tone === 'note' && isRestart ? 'pass' : tone;
 	};
 	const shown = [...groupBy(result.consequences, toneOfRow)].flatMap(([tone, rows]) =>
-		withoutEchoingDaemons(rows).filter(
+		withoutRedundantDaemons(rows).filter(
 			row => isHardware(row) || (tone !== 'pass' && !echoesNode(row, result)),
 		),
 	);
@@ -172,7 +172,7 @@ function groupsOf(
 }
 
 /** What a failure does, without its counts and times. */
-function shapeOf(row: Row, subject: Subject | null): readonly unknown[] {
+function shapeOf(row: Row, subject: EffectColumn | null): readonly unknown[] {
 	const {quorum, guests, usersOutage, storage, addresses} = readEffect(row);
 	const {consequence, status, cause, resumesByHand, losesLeases, lacksReporters} = row;
 	const isCauseShown = (subject?.guests ?? 0) === 0 || usersOutage !== null || damagesData(row);
@@ -224,7 +224,7 @@ const mergedLines = (groups: readonly Group[], all: readonly Row[]): readonly Sh
 function namedGroups(groups: readonly Group[], all: readonly Row[]): readonly Group[] {
 	const keepsQuorum = (id: string): boolean => all.some(row => row.id === id && !losesQuorum(row));
 	const isNamed = (row: Row): boolean =>
-		isHardware(row) || (losesQuorum(row) && keepsQuorum(wholeOf(row.id)));
+		isHardware(row) || (losesQuorum(row) && keepsQuorum(coveringFailureId(row.id)));
 	const named = groups.filter(({rows}) => rows.some(isNamed));
 	return named.length > 0 ? named : groups;
 }

@@ -10,7 +10,7 @@ import {
 	groupSilentRows,
 	onlyPauses,
 	type SilentGroup,
-	type Subject,
+	type EffectColumn,
 } from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS} from '../words.ts';
@@ -20,7 +20,7 @@ type Line = {readonly cells: readonly string[]; readonly rows: readonly Row[]};
 type Table = {
 	readonly all: readonly Row[];
 	readonly hasQuorum: boolean;
-	readonly subject: Subject | null;
+	readonly subject: EffectColumn | null;
 };
 
 /** Ends the cells of a line in the short table with the worst silent switch and the worst silent cable among its rows. */

@@ -17,7 +17,7 @@ export function purposeText({requirements, readyFor}: Result): string | null {
 }
 
 /** The purpose without its name, for a reader who never sees the design file. */
-export function goalText({requirements, readyFor}: Result): string | null {
+export function describeGoalForBuyer({requirements, readyFor}: Result): string | null {
 	const title = GOALS.get(requirements?.purpose?.name ?? '');
 	return title === undefined
 		? null

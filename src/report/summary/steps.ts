@@ -1,14 +1,19 @@
 /** A result's next steps, in the words that the terminal, page 1, Markdown and the studio share. */
 import {oneOrMany} from '../../core/text.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
-import {type Finding, isOpen, mainText, toActOn} from '../../judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	isOpenFinding,
+	mainText,
+	listOpenFindings,
+} from '../../judge/scoring/findings/read.ts';
 import {type NextStep, NOT_SIMULATED} from '../../judge/scoring/next-steps.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import type {Tone} from './answer.types.ts';
 import {findingTone} from './findings.ts';
 import {describePurchase} from './step-purchase.ts';
-import {countedRisks, isToldAbove, reasonOf, riskText, untoldRisks} from './risks.ts';
+import {countedRisks, isReportedAbove, reasonOf, riskText, listUnreportedRisks} from './risks.ts';
 import {losesQuorum, type Row} from '../../judge/impact/index.ts';
 import {partsText} from '../../judge/impact/words/index.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
@@ -37,11 +42,11 @@ export type ShownSteps = {
 export function shownSteps(result: Result): ShownSteps {
 	const steps = result.nextSteps;
 	const covered = new Set(steps.flatMap(({findings}) => findings));
-	const left = toActOn(result).filter(
+	const left = listOpenFindings(result).filter(
 		({id, waitsFor}) => !covered.has(id) && waitsFor === undefined,
 	);
 	const stuck = left.filter(({state}) => state === 'blocks');
-	const unreported = untoldRisks(result);
+	const unreported = listUnreportedRisks(result);
 	const removerOf = ({id}: Finding) => steps.find(({removes = []}) => removes.includes(id));
 	const shown = steps.map(step =>
 		shownStep(
@@ -52,7 +57,8 @@ export function shownSteps(result: Result): ShownSteps {
 	);
 	// Round trips that miss 2 ms, or may, can still call for other servers or lines.
 	const isLatencyOpen = ['no', 'unknown'].includes(result.answers.latency?.state ?? '');
-	const isSettled = !isLatencyOpen && toActOn(result).every(({state}) => state !== 'blocks');
+	const isSettled =
+		!isLatencyOpen && listOpenFindings(result).every(({state}) => state !== 'blocks');
 	const enough =
 		isSettled &&
 		result.named !== true &&
@@ -92,7 +98,8 @@ function witnessText({findings, consequences, nextSteps}: Result): string | null
 		);
 	// For sites that are too far apart, the advice is to split the cluster instead.
 	const isTooSlow = findings.some(
-		finding => finding.id === 'ring-latency' && isOpen(finding) && finding.unanswered !== true,
+		finding =>
+			finding.id === 'ring-latency' && isOpenFinding(finding) && finding.unanswered !== true,
 	);
 	return !isTooSlow && sites.length === 2 && sites.every(isTied)
 		? 'To keep quorum when a site fails, you would need a witness (QDevice) at a third site.'
@@ -180,7 +187,7 @@ function isReasonKnown(result: Result, step: NextStep, earlier: readonly NextSte
 		step.need === 'recommended' && step.drawback !== null && finding.failures.length === 0;
 	return (
 		earlier.some(earlierStep => reasonOf(earlierStep) === finding.id) ||
-		(isToldAbove(finding, result) && !isOnlyDrawback)
+		(isReportedAbove(finding, result) && !isOnlyDrawback)
 	);
 }
 

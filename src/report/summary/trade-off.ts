@@ -5,7 +5,7 @@ import {type Price, priceText, sumsOf, times} from '../../core/money.ts';
 import type {YearlyDowntime} from '../../judge/impact/index.ts';
 import {comparedDowntime, downtimeNotes} from './downtime.ts';
 import {type HardwareItem, isItem} from './hardware.ts';
-import {isQuote, isUnpriced, linePrice, lineRent, pieceCount, totalOf} from './order.ts';
+import {isQuote, isUnpriced, linePrice, lineRent, pieceCount, sumHardwarePrices} from './order.ts';
 
 type Side = {
 	readonly hardware: readonly HardwareItem[];
@@ -86,7 +86,10 @@ export function tradeOffOfOffers(first: Side, second: Side): TradeOff {
 	if (![...first.hardware, ...second.hardware].some(isQuote)) {
 		return byParts;
 	}
-	const [firstTotal, secondTotal] = [totalOf(first.hardware), totalOf(second.hardware)];
+	const [firstTotal, secondTotal] = [
+		sumHardwarePrices(first.hardware),
+		sumHardwarePrices(second.hardware),
+	];
 	const price = sumsOf([...secondTotal.price, ...firstTotal.price.map(total => times(total, -1))]);
 	return {
 		...byParts,

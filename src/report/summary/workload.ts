@@ -7,7 +7,7 @@ import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {arraysOf, arraysServing} from '../../model/network/queries/arrays.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
-import {hostsOf} from '../../model/network/queries/guest-network.ts';
+import {guestHostsOf} from '../../model/network/queries/guest-network.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {formatGiB, serverMemory} from '../../model/workload/capacity.ts';
 import type {ReportInput} from '../report.types.ts';
@@ -31,7 +31,7 @@ export function workloadText(input: Pick<ReportInput, 'network' | 'result'>): st
 		...(memoryBytes === 0 ? [] : [`${formatGiB(memoryBytes)} of memory`]),
 		...(diskBytes === 0 ? [] : [`${formatGiB(diskBytes)} of disks`]),
 	];
-	const hosts = hostsOf(network);
+	const hosts = guestHostsOf(network);
 	const sites = [...groupBy(hosts, host => deviceOf(network, host).site).values()];
 	const ofSite =
 		sites.length > 1 ? memoryReserve(input, memoryBytes, {kind: 'site', groups: sites}) : [];

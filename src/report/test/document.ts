@@ -1,7 +1,7 @@
 /** The full report of a run that consists only of tests. */
 import {capital} from '../../core/text.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
-import {outcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
+import {testOutcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {REQUIREMENTS_KEY} from '../../judge/scoring/tests/schema.ts';
 import {pipelineWords, removedTestsText} from '../pipeline-words.ts';
 import {acceptedSection} from '../screen/baseline.ts';
@@ -9,31 +9,31 @@ import {dayAndMinute} from '../words.ts';
 import {aside, section} from '../document/blocks.ts';
 import type {Document} from '../document/document.types.ts';
 import {replaySection, replaysOf} from '../page/replay.ts';
-import {timelinesOf} from '../page/scenarios.ts';
+import {drawTimelines} from '../page/scenarios.ts';
 import type {ReportInput} from '../report.types.ts';
 import {logsSection} from '../sections/logs.ts';
 import {provenanceSection} from '../sections/provenance.ts';
 import {testSection} from './sections.ts';
-import {extentText, headlineOf, ONLY_A_TEST, rankedTests} from './words.ts';
+import {extentText, summariseTests, ONLY_A_TEST, rankedTests} from './words.ts';
 
 /** Whether a run gets the report of a test. An exploration belongs in the design's report, which shipped scenarios can still fill. */
 export function isTestReport({result, exploration}: ReportInput): boolean {
 	const hasShipped = testsOf(result).some(({claims}) =>
 		claims.some(({key}) => key === REQUIREMENTS_KEY),
 	);
-	return outcomeOf(result) !== null && (exploration === null || !hasShipped);
+	return testOutcomeOf(result) !== null && (exploration === null || !hasShipped);
 }
 
 /** The report of a test run. With `isPage`, it has charts and the player. */
 export function testDocument(input: ReportInput, isPage: boolean): Document {
 	const {result, network, runs} = input;
 	const {design, startedAt, engine} = result;
-	const {word, tone, summary} = headlineOf(result);
+	const {word, tone, summary} = summariseTests(result);
 	const tests = rankedTests(result);
 	const played = isPage ? runs.filter(({events}) => events.length > 0) : [];
 	const worst = tests.flatMap(({worstRun}) => played.find(({id}) => id === worstRun) ?? []);
 	const ranked = [...new Set([...worst, ...played])];
-	const charts = timelinesOf(network, worst);
+	const charts = drawTimelines(network, worst);
 	const baseline = pipelineOf(result).rule === 'baseline' ? ` ${pipelineWords(result) ?? ''}.` : '';
 	return {
 		title: `${word}: ${design.title}`,

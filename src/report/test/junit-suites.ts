@@ -15,7 +15,7 @@ import {
 	shortenedCommand,
 } from './words.ts';
 
-export const OUTCOMES = {
+export const JUNIT_OUTCOMES = {
 	pass: 'passed',
 	fail: 'failure',
 	unknown: 'error',
@@ -88,7 +88,7 @@ function claimCase(result: Result, test: TestResult, claim: ClaimResult): JunitC
 	];
 	return {
 		name: `${test.name}, ${moment}: ${claim.claim}`,
-		outcome: isKnown ? 'skipped' : OUTCOMES[status],
+		outcome: isKnown ? 'skipped' : JUNIT_OUTCOMES[status],
 		message: isKnown ? `${describeTolerated(pipelineOf(result))}. ${found}` : found + why,
 		details: details.filter(line => line !== '').join('\n'),
 	};

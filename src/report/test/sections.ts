@@ -9,7 +9,13 @@ import {
 } from '../../judge/scoring/tests/schema.ts';
 import {type Markup, markup} from '../markup.ts';
 import {aside, commands, drawing, facts, list, section} from '../document/blocks.ts';
-import type {Blocks, Commands, Facts, Item, Section} from '../document/document.types.ts';
+import type {
+	Blocks,
+	CommandsBlock,
+	FactsBlock,
+	ListItem,
+	SectionBlock,
+} from '../document/document.types.ts';
 import {
 	closingFacts,
 	faultFacts,
@@ -19,8 +25,8 @@ import {
 	lastLinesTitle,
 	leadingFacts,
 	rankedTests,
-	replayOf,
-	standingOf,
+	repeatCommandOf,
+	testMarkOf,
 	timelineRows,
 	timelineTitle,
 	nameAndTitle,
@@ -35,7 +41,7 @@ export function testSections(result: Result, isBrief = false): Blocks {
 	// A round trip is what its scenario was run for, so it is shown even if it passes.
 	const passed = tests.filter(
 		test =>
-			standingOf(test).tone === 'pass' &&
+			testMarkOf(test).tone === 'pass' &&
 			test.unwatched === null &&
 			test.versionNote === undefined &&
 			test.claims.every(({key}) => key !== ROUND_TRIP_KEY),
@@ -50,15 +56,15 @@ export function testSections(result: Result, isBrief = false): Blocks {
 	];
 }
 
-export const testItem = (test: TestResult): Item => ({
-	tone: standingOf(test).tone,
+export const testItem = (test: TestResult): ListItem => ({
+	tone: testMarkOf(test).tone,
 	label: test.name,
 	text: test.title === test.name ? '' : test.title,
 });
 
-export function testSection(test: TestResult, chart?: Markup): Section {
-	const {word, tone} = standingOf(test);
-	const replay = replayOf(test);
+export function testSection(test: TestResult, chart?: Markup): SectionBlock {
+	const {word, tone} = testMarkOf(test);
+	const replay = repeatCommandOf(test);
 	const claims = test.claims.map(claim => ({
 		tone: claim.status === 'not-applicable' ? null : claim.status,
 		label: `${claim.moment}: ${claim.claim}`,
@@ -91,7 +97,7 @@ const lastLinesSections = ({lastLines = []}: TestResult): Blocks =>
 
 const OUTPUT_LINES_MAX = 12;
 
-function commandBlock(claim: ClaimResult): Commands | null {
+function commandBlock(claim: ClaimResult): CommandsBlock | null {
 	const {line, output = ''} = shortenedCommand(claim) ?? {};
 	const expected =
 		output === ''
@@ -100,5 +106,5 @@ function commandBlock(claim: ClaimResult): Commands | null {
 	return line === undefined ? null : {...commands(line.split('\n')), expected};
 }
 
-const factsOf = (all: readonly TestFact[]): Facts =>
+const factsOf = (all: readonly TestFact[]): FactsBlock =>
 	facts(all.map(([label, text]) => ({label, text})));

@@ -6,7 +6,7 @@ import {list, section} from '../document/blocks.ts';
 import {blockLines} from '../document/terminal.ts';
 import {dimmed, hanging, type Lines, type Screen, tinted} from '../screen/lines.ts';
 import {testItem, testSections} from './sections.ts';
-import {extentText, headlineOf, ONLY_A_TEST, rankedTests} from './words.ts';
+import {extentText, summariseTests, ONLY_A_TEST, rankedTests} from './words.ts';
 
 export function testScreen(result: Result, screen: Screen, verbose: boolean): readonly Lines[] {
 	return [
@@ -17,7 +17,7 @@ export function testScreen(result: Result, screen: Screen, verbose: boolean): re
 }
 
 export function testHeadline(result: Result, screen: Screen): Lines {
-	const {word, tone, summary} = headlineOf(result);
+	const {word, tone, summary} = summariseTests(result);
 	const [first = '', ...rest] = hanging(`${word}  `, summary, screen);
 	return [tinted(tone, screen).bold(word) + first.slice(word.length), ...rest];
 }
@@ -34,7 +34,7 @@ function extentLines(result: Result, screen: Screen): Lines {
 
 /** One line for each test, below the comparison with a baseline. */
 export function testOverview(result: Result, screen: Screen): readonly Lines[] {
-	const heading = `The whole run: ${headlineOf(result).summary}`;
+	const heading = `The whole run: ${summariseTests(result).summary}`;
 	return [
 		...blockLines([section(heading, list(rankedTests(result).map(testItem)))], screen),
 		extentLines(result, screen),

@@ -5,7 +5,7 @@ import {isFillIn} from '../../engines/interface/fill-in.ts';
 import {testTimeText} from '../../engines/outcome/faults/fault-words.ts';
 import {SPLIT_BRAIN_KEY} from '../../engines/outcome/harm/split-brains.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {outcomeOf, overallOutcome, testsOf} from '../../judge/scoring/tests/outcome.ts';
+import {testOutcomeOf, overallOutcome, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {
 	type ClaimResult,
 	REQUIREMENTS_KEY,
@@ -24,20 +24,20 @@ const MARKS: Readonly<Record<TestResult['outcome'], TestMark>> = {
 	skipped: {word: 'Skipped', tone: null},
 };
 
-export function standingOf({outcome, harm}: Pick<TestResult, 'outcome' | 'harm'>): TestMark {
+export function testMarkOf({outcome, harm}: Pick<TestResult, 'outcome' | 'harm'>): TestMark {
 	return outcome === 'passed' && harm.length > 0
 		? {word: 'Passed with harm', tone: 'risk'}
 		: MARKS[outcome];
 }
 
-export type Headline = {readonly word: string; readonly tone: Tone; readonly summary: string};
+export type TestHeadline = {readonly word: string; readonly tone: Tone; readonly summary: string};
 
 /** `Failed` and `1 of 3 expectations failed`. */
-export function headlineOf(result: Result): Headline {
+export function summariseTests(result: Result): TestHeadline {
 	const tests = testsOf(result);
-	const outcome = outcomeOf(result) ?? overallOutcome(tests);
+	const outcome = testOutcomeOf(result) ?? overallOutcome(tests);
 	const harm = tests.flatMap(test => test.harm);
-	const {word, tone} = standingOf({outcome, harm});
+	const {word, tone} = testMarkOf({outcome, harm});
 	const but = outcome === 'passed' && harm[0] !== undefined ? `, but ${harm[0].text}` : '';
 	const isBlind = outcome === 'passed' && tests.some(({unwatched}) => unwatched !== null);
 	const blind = isBlind ? '; not all harm could be seen' : '';
@@ -97,7 +97,7 @@ const ORDER = ['fail', 'unknown', 'risk', 'pass', null];
 /** What needs attention comes first. */
 export const rankedTests = (result: Result): readonly TestResult[] =>
 	testsOf(result).toSorted(
-		(a, b) => ORDER.indexOf(standingOf(a).tone) - ORDER.indexOf(standingOf(b).tone),
+		(a, b) => ORDER.indexOf(testMarkOf(a).tone) - ORDER.indexOf(testMarkOf(b).tone),
 	);
 
 export type TestFact = readonly [label: string, text: string];
@@ -198,8 +198,8 @@ export const timelineRows = ({timeline}: TestResult): readonly TestFact[] =>
 	timeline.map(({atMs, text}) => [testTimeText(atMs), text]);
 
 /** The command that repeats a test, or `null` if it passed or was skipped. */
-export function replayOf(test: TestResult): string | null {
-	const {tone} = standingOf(test);
+export function repeatCommandOf(test: TestResult): string | null {
+	const {tone} = testMarkOf(test);
 	return tone === 'pass' || tone === null ? null : test.command;
 }
 
@@ -213,7 +213,7 @@ export const lastLinesText = ({lastLines = []}: TestResult): readonly string[] =
 
 /** A failure for formats that have only plain text: the cause, the timeline, and how to see it again. */
 export function failureText(test: TestResult): string {
-	const replay = replayOf(test);
+	const replay = repeatCommandOf(test);
 	return [
 		...leadingFacts(test).map(([label, text]) => `${label}: ${text}`),
 		...timelineRows(test).map(row => row.join('  ')),

@@ -9,23 +9,23 @@ import {
 	addFirewall,
 	addSecondFirewall,
 	addUplink,
-	firewallsOf,
+	writtenFirewalls,
 } from '../../model/edit/firewalls.ts';
 import {addController, withControllersAsServers} from '../../model/edit/arrays.ts';
 import {addUps, removePowerFeed} from '../../model/edit/power.ts';
 import {addBond, removeBond} from '../../model/edit/bonds.ts';
 import {addCable, moveCable, removeCable} from '../../model/edit/cables.ts';
-import type {Edit} from './edit.types.ts';
+import type {StudioEdit} from './edit.types.ts';
 import {changeGuests, removeGuest, setGuestCount} from './guests.ts';
 import {removeArray, removeDevice} from './remove-device.ts';
 import {rename} from './rename.ts';
 import {addServer} from '../../model/edit/servers.ts';
 import {addQdevice} from './qdevice.ts';
-import {copyOf, dropEmptySections, refuse, set} from '../../model/edit/spec.ts';
+import {copyOf, dropEmptySections, refuseEdit, applySetting} from '../../model/edit/spec.ts';
 import {addBackupServer, addIscsiArray, removeStorage} from './storage.ts';
 import {addLink, addSwitch, pair} from '../../model/edit/switches.ts';
-import {connect} from './connect.ts';
-import {repair} from './repair.ts';
+import {connectServerToSwitch} from './connect.ts';
+import {applyNamedRepair} from './repair.ts';
 import {recountTitle} from './title.ts';
 
 export type Edited = Design & {
@@ -34,25 +34,25 @@ export type Edited = Design & {
 };
 
 type Editors = {
-	readonly [Kind in Edit['kind']]: (
+	readonly [Kind in StudioEdit['kind']]: (
 		spec: DesignSpec,
-		edit: Edit & {readonly kind: Kind},
+		edit: StudioEdit & {readonly kind: Kind},
 		design: Design,
 	) => string;
 };
 
 const EDITORS: Editors = {
 	set: (spec, {settings}) => {
-		settings.forEach(setting => set(spec, setting));
+		settings.forEach(setting => applySetting(spec, setting));
 		return '';
 	},
 	rename,
-	repair,
+	repair: applyNamedRepair,
 	'add-server': (spec, {like}) => addServer(spec, like),
 	'add-switch': spec => `Added ${addSwitch(spec, {})}.`,
 	'add-qdevice': addQdevice,
 	'add-firewall': (spec, _edit, {network}) => {
-		const [first] = firewallsOf(spec);
+		const [first] = writtenFirewalls(spec);
 		return first === undefined ? addFirewall(spec, network) : addSecondFirewall(spec, first);
 	},
 	'add-uplink': (spec, {firewall}) => addUplink(spec, firewall),
@@ -64,7 +64,7 @@ const EDITORS: Editors = {
 	'remove-feed': (spec, {feed}) => removePowerFeed(spec, feed),
 	'remove-device': (spec, {id}) => removeDevice(spec, id),
 	'add-cable': (spec, {between}) => `Added the cable ${addCable(spec, between)}.`,
-	connect,
+	connect: connectServerToSwitch,
 	'move-cable': moveCable,
 	'remove-cable': (spec, {cable}) => removeCable(spec, cable),
 	'add-link': (spec, _edit, {network}) => addLink(spec, network),
@@ -78,7 +78,7 @@ const EDITORS: Editors = {
 };
 
 /** These edits treat an array's controller like any other machine. */
-const WIRING_EDITS: ReadonlySet<Edit['kind']> = new Set([
+const WIRING_EDITS: ReadonlySet<StudioEdit['kind']> = new Set([
 	'rename',
 	'remove-device',
 	'add-cable',
@@ -88,9 +88,13 @@ const WIRING_EDITS: ReadonlySet<Edit['kind']> = new Set([
 ]);
 
 /** @throws RingproofError (65) that names what is in the way */
-export function applyEdit(design: Design, edit: Edit): Edited {
+export function applyEdit(design: Design, edit: StudioEdit): Edited {
 	const {text: before, file} = design;
-	const editor = EDITORS[edit.kind] as (spec: DesignSpec, edit: Edit, design: Design) => string;
+	const editor = EDITORS[edit.kind] as (
+		spec: DesignSpec,
+		edit: StudioEdit,
+		design: Design,
+	) => string;
 	let note = '';
 	const text = editDesignData(before, spec => {
 		const unedited = copyOf(spec);
@@ -109,6 +113,6 @@ export function applyEdit(design: Design, edit: Edit): Edited {
 		// The user has never seen the edited text, so the line is quoted in place of its number.
 		const line = text.split('\n')[(problem.place?.line ?? 0) - 1]?.trim() ?? '';
 		const quote = edit.kind === 'set' || line === '' ? '' : `It would leave \`${line}\`.`;
-		return refuse([quote, problem.message, problem.remedy].join(' ').trim());
+		return refuseEdit([quote, problem.message, problem.remedy].join(' ').trim());
 	}
 }

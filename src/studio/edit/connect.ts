@@ -4,16 +4,16 @@ import type {DesignSpec} from '../../model/design/design.types.ts';
 import {freshSubnet, nextAddress} from '../../model/edit/addresses.ts';
 import {withControllersAsServers} from '../../model/edit/arrays.ts';
 import {addCableLike, freeInterface, spareNics} from '../../model/edit/cables.ts';
-import {copyOf, entryOf, refuse} from '../../model/edit/spec.ts';
-import {type CableChoice, cableChoices, type Ends} from './networks.ts';
+import {copyOf, entryOf, refuseEdit} from '../../model/edit/spec.ts';
+import {type CableChoice, cableChoices, type NewCableEnds} from './networks.ts';
 
-export function connect(
+export function connectServerToSwitch(
 	spec: DesignSpec,
-	{subnet, ...ends}: Ends & {readonly subnet: string | null},
+	{subnet, ...ends}: NewCableEnds & {readonly subnet: string | null},
 ): string {
 	const choice = cableChoices(spec, ends).find(candidate => candidate.subnet === subnet);
 	if (choice === undefined && subnet !== null) {
-		refuse(`No switch carries \`${subnet}\`.`);
+		refuseEdit(`No switch carries \`${subnet}\`.`);
 	}
 	return withControllersAsServers(spec, () =>
 		choice === undefined ? startNetwork(spec, ends) : WAYS[choice.way](spec, ends, choice),
@@ -25,7 +25,7 @@ const WAYS = {join, plug, bond};
 const freeNic = (spec: DesignSpec, server: string): string =>
 	spareNics(spec, server)[0] ?? freeInterface(spec, [server], 'eth0');
 
-function startNetwork(spec: DesignSpec, {server, to}: Ends): string {
+function startNetwork(spec: DesignSpec, {server, to}: NewCableEnds): string {
 	const [nic, address] = [freeNic(spec, server), `${freshSubnet(spec)}.1/24`];
 	entryOf(spec.servers, server).interfaces[nic] = {address};
 	addCableLike(spec, [`${server}.${nic}`, to]);
@@ -35,7 +35,7 @@ function startNetwork(spec: DesignSpec, {server, to}: Ends): string {
 /** Connects a server to a network on an access port, also where the others have the network as a tagged VLAN. */
 function join(
 	spec: DesignSpec,
-	{server, to}: Ends,
+	{server, to}: NewCableEnds,
 	{like: {address: like, mtu, tag, lead}}: CableChoice,
 ): string {
 	const [nic, address] = [freeNic(spec, server), nextAddress(spec, like)];
@@ -48,14 +48,18 @@ function join(
 	return `Plugged ${server}.${nic} into ${to}, with the address ${address}${untagged === undefined ? '' : ` in VLAN ${untagged}`}.`;
 }
 
-function plug(spec: DesignSpec, {server, to}: Ends, {like: {nic, lead}}: CableChoice): string {
+function plug(
+	spec: DesignSpec,
+	{server, to}: NewCableEnds,
+	{like: {nic, lead}}: CableChoice,
+): string {
 	addCableLike(spec, [`${server}.${nic}`, to], lead?.cable);
 	return `Plugged ${server}.${nic} into ${to}.`;
 }
 
 function bond(
 	spec: DesignSpec,
-	{server, to}: Ends,
+	{server, to}: NewCableEnds,
 	{like: {nic: firstNic, lead}}: CableChoice,
 ): string {
 	const serverSpec = entryOf(spec.servers, server);

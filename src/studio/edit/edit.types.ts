@@ -1,7 +1,7 @@
 /** What the studio's controls can do to a design. */
-import type {Setting} from '../../model/edit/spec.ts';
+import type {DesignSetting} from '../../model/edit/spec.ts';
 
-export type {Setting};
+export type {DesignSetting as Setting};
 
 export type GuestChange = {
 	readonly server?: string;
@@ -10,8 +10,8 @@ export type GuestChange = {
 	readonly highlyAvailable?: boolean;
 };
 
-export type Edit =
-	| {readonly kind: 'set'; readonly settings: readonly Setting[]}
+export type StudioEdit =
+	| {readonly kind: 'set'; readonly settings: readonly DesignSetting[]}
 	| {
 			readonly kind: 'rename';
 			readonly what: 'device' | 'cable' | 'guest';

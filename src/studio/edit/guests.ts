@@ -1,16 +1,16 @@
 /** Edits a design's guests: how many there are, where they run, and where their disks are. */
 import type {DesignSpec, ServiceSpec} from '../../model/design/design.types.ts';
 import {DESIGN_LIMITS} from '../../model/design/limits.ts';
-import type {Edit} from './edit.types.ts';
-import {dropAll, guestReferences} from '../../model/edit/references.ts';
-import {copyOf, drop, entryOf, nextName, nodesOf, refuse} from '../../model/edit/spec.ts';
+import type {StudioEdit} from './edit.types.ts';
+import {dropReferences, guestReferences} from '../../model/edit/references.ts';
+import {copyOf, drop, entryOf, nextName, writtenNodes, refuseEdit} from '../../model/edit/spec.ts';
 import {DISK_KINDS, storeNames} from '../../model/design/storage.ts';
 import {ensureStorage, removeStorage, usersOf} from './storage.ts';
 
 /** Sets the number of guests. New ones copy the last guest and go to the emptiest nodes, and the last ones are removed first. */
 export function setGuestCount(spec: DesignSpec, count: number): string {
 	if (!Number.isInteger(count) || count < 0 || count > DESIGN_LIMITS.services) {
-		refuse(`A design has from 0 to ${DESIGN_LIMITS.services} guests.`);
+		refuseEdit(`A design has from 0 to ${DESIGN_LIMITS.services} guests.`);
 	}
 	const removed = Object.keys(spec.services ?? {}).slice(count);
 	removed.forEach(name => removeGuest(spec, name));
@@ -32,7 +32,8 @@ function addGuest(spec: DesignSpec): void {
 	['title', 'machine', 'group', 'strict', 'apartFrom', 'togetherWith'].forEach(key =>
 		drop(guest, key),
 	);
-	guest.server = emptiest(spec, nodesOf(spec)) ?? refuse('`servers` has no node to run guests.');
+	guest.server =
+		emptiest(spec, writtenNodes(spec)) ?? refuseEdit('`servers` has no node to run guests.');
 	if (guest.replication !== undefined) {
 		replicate(spec, guest);
 	}
@@ -41,14 +42,14 @@ function addGuest(spec: DesignSpec): void {
 
 export function removeGuest(spec: DesignSpec, name: string): string {
 	entryOf(spec.services, name);
-	dropAll(guestReferences(spec, name));
+	dropReferences(guestReferences(spec, name));
 	return `Removed ${name}.`;
 }
 
 /** Applies an edit to guests, and removes a storage that loses its last guest. */
 export function changeGuests(
 	spec: DesignSpec,
-	{names, to}: Edit & {kind: 'change-guests'},
+	{names, to}: StudioEdit & {kind: 'change-guests'},
 ): string {
 	const used = storeNames(spec).filter(storage => usersOf(spec, storage).length > 0);
 	const added = to.storage === undefined ? null : ensureStorage(spec, to.storage);
@@ -73,8 +74,8 @@ export function changeGuests(
 }
 
 /** Moves guests and replicas off a server that is about to be removed. Returns notes for the user. */
-export function evacuate(spec: DesignSpec, server: string): readonly string[] {
-	const others = nodesOf(spec).filter(name => name !== server);
+export function moveGuestsOffServer(spec: DesignSpec, server: string): readonly string[] {
+	const others = writtenNodes(spec).filter(name => name !== server);
 	let moved = 0;
 	for (const [name, guest] of Object.entries(spec.services ?? {})) {
 		if (guest.server === server) {
@@ -84,7 +85,7 @@ export function evacuate(spec: DesignSpec, server: string): readonly string[] {
 					spec,
 					others.filter(node => preferred.includes(node)),
 				) ?? emptiest(spec, others);
-			move(guest, next ?? refuse(`\`${server}\` is the only node for the guest \`${name}\`.`));
+			move(guest, next ?? refuseEdit(`\`${server}\` is the only node for the guest \`${name}\`.`));
 			moved += 1;
 		}
 		if (replicasOf(guest).join() === server) {
@@ -161,10 +162,10 @@ function store(spec: DesignSpec, guest: ServiceSpec, storage: string): void {
 
 /** Replicates a guest to the next node. */
 function replicate(spec: DesignSpec, guest: ServiceSpec): void {
-	const nodes = nodesOf(spec);
+	const nodes = writtenNodes(spec);
 	const next = nodes[(nodes.indexOf(guest.server) + 1) % nodes.length];
 	if (next === undefined || next === guest.server) {
-		refuse(`\`${guest.server}\` is the only node, so nothing can hold a replica.`);
+		refuseEdit(`\`${guest.server}\` is the only node, so nothing can hold a replica.`);
 	}
 	guest.replication = {to: [next], every: guest.replication?.every ?? '15min'};
 	keepToReplicas(spec, guest);
@@ -174,7 +175,7 @@ function replicate(spec: DesignSpec, guest: ServiceSpec): void {
 function keepToReplicas(spec: DesignSpec, guest: ServiceSpec): void {
 	const {replication, highlyAvailable, group, server} = guest;
 	if (highlyAvailable === true && replication !== undefined && group === undefined) {
-		if (nodesOf(spec).length > replicasOf(guest).length + 1) {
+		if (writtenNodes(spec).length > replicasOf(guest).length + 1) {
 			guest.group = [server, ...replicasOf(guest)];
 		}
 	}

@@ -31,12 +31,12 @@ export type CableChoice = {
 	readonly like: Attachment;
 };
 
-export type Ends = {readonly server: string; readonly to: string};
+export type NewCableEnds = {readonly server: string; readonly to: string};
 
 /** The ports of a controller are paths of their own, and are never bonded. */
 function choicesIn(
 	spec: DesignSpec,
-	{server, to}: Ends,
+	{server, to}: NewCableEnds,
 	isController: boolean,
 ): readonly CableChoice[] {
 	const all = Object.keys(spec.servers).flatMap(name => attachmentsOf(spec, name));
@@ -58,7 +58,7 @@ function choicesIn(
 }
 
 /** Lists the networks that a new cable can be for, those that the server already has first. */
-export function cableChoices(written: DesignSpec, ends: Ends): readonly CableChoice[] {
+export function cableChoices(written: DesignSpec, ends: NewCableEnds): readonly CableChoice[] {
 	const {services: _, ...hardware} = written;
 	const spec: DesignSpec = copyOf(hardware);
 	const isController = !Object.hasOwn(spec.servers, ends.server);

@@ -1,8 +1,8 @@
 /** Turns what was typed into a price field into an edit of all the equal parts that it stands for. */
 import {parsePrice} from '../../core/money.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
-import {refuse} from '../../model/edit/spec.ts';
-import type {Edit} from './edit.types.ts';
+import {refuseEdit} from '../../model/edit/spec.ts';
+import type {StudioEdit} from './edit.types.ts';
 
 type TypedPrice = {
 	/** The typed price. An empty text removes the price. */
@@ -20,7 +20,11 @@ const RENTED_SECTIONS: ReadonlySet<string> = new Set(['servers', 'uplinks', 'cab
  * The text is a purchase price, a rent such as `89 a month`, or both with a `+` between them.
  * @throws RingproofError that says how to write it
  */
-export function priceEdit(spec: DesignSpec, pieces: Pieces, {text, currency}: TypedPrice): Edit {
+export function priceEdit(
+	spec: DesignSpec,
+	pieces: Pieces,
+	{text, currency}: TypedPrice,
+): StudioEdit {
 	const terms = text === '' ? [] : text.split('+').map(term => term.trim());
 	const [price, ...morePrices] = terms
 		.filter(term => !A_MONTH.test(term))
@@ -29,10 +33,12 @@ export function priceEdit(spec: DesignSpec, pieces: Pieces, {text, currency}: Ty
 		.filter(term => A_MONTH.test(term))
 		.map(term => readAmount(term.replace(A_MONTH, ''), currency));
 	if (morePrices.length + moreRents.length > 0) {
-		refuse('Write one purchase price and one monthly price at most, such as `500 + 89 a month`.');
+		refuseEdit(
+			'Write one purchase price and one monthly price at most, such as `500 + 89 a month`.',
+		);
 	}
 	if (rent !== undefined && rent.currency !== 'EUR') {
-		refuse('Monthly prices are in euro only. Write it like `89 EUR a month`.');
+		refuseEdit('Monthly prices are in euro only. Write it like `89 EUR a month`.');
 	}
 	const sections = new Map<string, unknown>(Object.entries(spec));
 	const settings = pieces.flatMap(({places}) => {
@@ -41,7 +47,7 @@ export function priceEdit(spec: DesignSpec, pieces: Pieces, {text, currency}: Ty
 			.filter(([section = '', name = '']) => Object.hasOwn(sections.get(section) ?? {}, name));
 		const rentable = paths.filter(([section = '']) => RENTED_SECTIONS.has(section));
 		if (rent !== undefined && rentable.length === 0) {
-			refuse(
+			refuseEdit(
 				'Only servers, uplinks and cables can have a monthly price. Write what it costs to buy.',
 			);
 		}
@@ -59,7 +65,7 @@ function readAmount(text: string, currency: string) {
 	return (
 		parsePrice(written) ??
 		parsePrice(written.toUpperCase()) ??
-		refuse(
+		refuseEdit(
 			thousands === undefined
 				? 'This is not a price. Write it like `9800`, `9800 USD` or `89 a month`.'
 				: `The dot could be a decimal point. For thousands, write \`${thousands}${rest}\`.`,

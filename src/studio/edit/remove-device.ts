@@ -1,13 +1,20 @@
 /** Takes a server or a switch out of a design, with its cables. Its guests move to the other nodes. */
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {removeCable} from '../../model/edit/cables.ts';
-import {dissolvePair, firewallsOf} from '../../model/edit/firewalls.ts';
+import {dissolvePair, writtenFirewalls} from '../../model/edit/firewalls.ts';
 import {withControllersAsServers} from '../../model/edit/arrays.ts';
 import {chassisName} from '../../model/design/arrays.ts';
 import {DISK_KINDS, SHARE_KINDS, WRITTEN_KINDS, writtenStores} from '../../model/design/storage.ts';
-import {evacuate} from './guests.ts';
-import {deviceReferences, dropAll, replaceInFailures} from '../../model/edit/references.ts';
-import {devicesOf, drop, entryOf, linesAt, refuse, set} from '../../model/edit/spec.ts';
+import {moveGuestsOffServer} from './guests.ts';
+import {deviceReferences, dropReferences, replaceInFailures} from '../../model/edit/references.ts';
+import {
+	writtenDevices,
+	drop,
+	entryOf,
+	linesAt,
+	refuseEdit,
+	applySetting,
+} from '../../model/edit/spec.ts';
 import {removeStorage} from './storage.ts';
 import {unpair} from '../../model/edit/switches.ts';
 
@@ -18,10 +25,10 @@ const STORAGE_HOST = new RegExp(
 );
 
 export function removeDevice(spec: DesignSpec, id: string): string {
-	if (!devicesOf(spec).includes(id)) {
-		refuse(`The design has no \`${id}\`.`);
+	if (!writtenDevices(spec).includes(id)) {
+		refuseEdit(`The design has no \`${id}\`.`);
 	}
-	const notes = [`Removed ${id}.`, ...evacuate(spec, id)];
+	const notes = [`Removed ${id}.`, ...moveGuestsOffServer(spec, id)];
 	dissolvePair(spec, id);
 	const providers = providersOfFirewall(spec, id);
 	linesAt(spec, id).forEach(({name}) => removeCable(spec, name));
@@ -38,12 +45,12 @@ export function removeDevice(spec: DesignSpec, id: string): string {
 	}
 	dropPings(spec, id);
 	notes.push(...releaseDependants(spec, id));
-	dropAll(deviceReferences(spec, id));
+	dropReferences(deviceReferences(spec, id));
 	replaceInFailures(spec, id, null);
 	dropEmptyRisks(spec);
 	// The internet came with the firewall, and goes with the last one.
 	for (const provider of providers.filter(name => linesAt(spec, name).length === 0)) {
-		dropAll(deviceReferences(spec, provider));
+		dropReferences(deviceReferences(spec, provider));
 	}
 	return notes.join(' ');
 }
@@ -55,7 +62,7 @@ function dropPings(spec: DesignSpec, id: string): void {
 }
 
 function providersOfFirewall(spec: DesignSpec, id: string): readonly string[] {
-	const lines = firewallsOf(spec).includes(id) ? linesAt(spec, id) : [];
+	const lines = writtenFirewalls(spec).includes(id) ? linesAt(spec, id) : [];
 	return lines.flatMap(({section, ends}) => (section === 'uplinks' ? ends[1] : []));
 }
 
@@ -71,7 +78,7 @@ export function removeArray(spec: DesignSpec, name: string): string {
 			if (partner === undefined) {
 				return removeStorage(spec, store);
 			}
-			set(spec, {
+			applySetting(spec, {
 				path: ['stack', ...store.split(':'), WRITTEN_KINDS[kind].holdersKey],
 				value: partner,
 			});
@@ -101,7 +108,7 @@ function releaseDependants(spec: DesignSpec, id: string): readonly string[] {
 			return removeStorage(spec, `${kind}:${name}`);
 		}
 		if (as === 'value' ? !OPTIONAL.test(path) : path.endsWith('.between')) {
-			refuse(`\`${path}\` depends on \`${id}\`. Change that in the YAML first.`);
+			refuseEdit(`\`${path}\` depends on \`${id}\`. Change that in the YAML first.`);
 		}
 		return [];
 	});

@@ -1,7 +1,7 @@
 /** Gives a device, a cable or a guest another name, wherever the design has the old one. */
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {deviceName, thingName} from '../../model/design/schema/fields.ts';
-import type {Edit} from './edit.types.ts';
+import type {StudioEdit} from './edit.types.ts';
 import {
 	cableReferences,
 	deviceReferences,
@@ -9,10 +9,10 @@ import {
 	replaceAll,
 	replaceInFailures,
 } from '../../model/edit/references.ts';
-import {devicesOf, lineNames, linesAt, refuse} from '../../model/edit/spec.ts';
+import {writtenDevices, lineNames, linesAt, refuseEdit} from '../../model/edit/spec.ts';
 
 const KINDS = {
-	device: {form: deviceName, namesOf: devicesOf, referencesOf: deviceReferences},
+	device: {form: deviceName, namesOf: writtenDevices, referencesOf: deviceReferences},
 	cable: {form: thingName, namesOf: lineNames, referencesOf: cableReferences},
 	guest: {
 		form: thingName,
@@ -21,17 +21,17 @@ const KINDS = {
 	},
 };
 
-export function rename(spec: DesignSpec, {what, from, to}: Edit & {kind: 'rename'}): string {
+export function rename(spec: DesignSpec, {what, from, to}: StudioEdit & {kind: 'rename'}): string {
 	const {form, namesOf, referencesOf} = KINDS[what];
 	const [issue] = form.safeParse(to).error?.issues ?? [];
 	if (issue !== undefined) {
-		refuse(`“${to}” cannot be a name. Write ${issue.message}.`);
+		refuseEdit(`“${to}” cannot be a name. Write ${issue.message}.`);
 	}
 	if (!namesOf(spec).includes(from)) {
-		refuse(`The design has no ${what} \`${from}\`.`);
+		refuseEdit(`The design has no ${what} \`${from}\`.`);
 	}
 	if (namesOf(spec).includes(to)) {
-		refuse(`Another ${what} is called \`${to}\`.`);
+		refuseEdit(`Another ${what} is called \`${to}\`.`);
 	}
 	if (what === 'device') {
 		renameCablesOf(spec, from, to);

@@ -2,7 +2,13 @@
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {addArray} from '../../model/edit/arrays.ts';
 import {addBox} from '../../model/edit/servers.ts';
-import {freeName, networksOf, nodesOf, refuse, set} from '../../model/edit/spec.ts';
+import {
+	freeName,
+	networksOf,
+	writtenNodes,
+	refuseEdit,
+	applySetting,
+} from '../../model/edit/spec.ts';
 import {addCeph, dropStore} from '../../model/edit/storage.ts';
 import {storeNames} from '../../model/design/storage.ts';
 
@@ -19,7 +25,7 @@ export function ensureStorage(spec: DesignSpec, wanted: string): Ensured {
 	if (name !== undefined) {
 		return {name, note: ''};
 	}
-	const nodes = [...nodesOf(spec)];
+	const nodes = [...writtenNodes(spec)];
 	const over = storageNetwork(spec);
 	switch (wanted) {
 		case 'ceph':
@@ -35,36 +41,36 @@ export function ensureStorage(spec: DesignSpec, wanted: string): Ensured {
 				name: 'nas',
 				role: 'bystander',
 			});
-			set(spec, {path: ['stack', 'nfs', 'disks'], value: {server, clients: nodes, over}});
+			applySetting(spec, {path: ['stack', 'nfs', 'disks'], value: {server, clients: nodes, over}});
 			return {name: 'nfs:disks', note: `Added ${server}, with an NFS share over ${over}.`};
 		}
 		case 'iscsi':
 			return addIscsiArray(spec);
 		default:
-			return refuse(`The design has no storage \`${wanted}\`.`);
+			return refuseEdit(`The design has no storage \`${wanted}\`.`);
 	}
 }
 
 export function addIscsiArray(spec: DesignSpec): Ensured {
-	const initiators = [...nodesOf(spec)];
+	const initiators = [...writtenNodes(spec)];
 	const over = storageNetwork(spec);
 	const target = addArray(spec, {like: initiators.at(-1) ?? '', port: over});
 	const disk = freeName('disks', Object.keys(spec.stack.iscsi ?? {}));
 	const multipath = {no_path_retry: 'queue'};
 	const value = {target, initiators, over, protection: 'cluster-lvm', multipath};
-	set(spec, {path: ['stack', 'iscsi', disk], value});
+	applySetting(spec, {path: ['stack', 'iscsi', disk], value});
 	const note = `Added the array ${target}, with two controllers and an iSCSI disk over ${over}.`;
 	return {name: `iscsi:${disk}`, note};
 }
 
 export function addBackupServer(spec: DesignSpec): string {
-	const like = nodesOf(spec).at(-1) ?? refuse('`servers` has no node to back up.');
+	const like = writtenNodes(spec).at(-1) ?? refuseEdit('`servers` has no node to back up.');
 	const interfaces = spec.servers[like]?.interfaces ?? {};
 	const port =
 		networksOf(spec).find(name => name === 'vmbr0' || interfaces[name]?.gateway !== undefined) ??
 		storageNetwork(spec);
 	const to = addBox(spec, {like, port, name: 'backup', role: 'bystander'});
-	set(spec, {path: ['traffic', 'backup', 'to'], value: to});
+	applySetting(spec, {path: ['traffic', 'backup', 'to'], value: to});
 	return `Added ${to}, on the network of ${like}’s ${port}.`;
 }
 
@@ -73,12 +79,14 @@ function storageNetwork(spec: DesignSpec): string {
 	const networks = networksOf(spec);
 	const links = (spec.stack.corosync?.links ?? []).map(({over}) => over);
 	const others = networks.filter(name => !links.includes(name));
-	const [node = ''] = nodesOf(spec);
+	const [node = ''] = writtenNodes(spec);
 	return (
 		others.find(name => spec.servers[node]?.interfaces[name]?.kind === 'bond') ??
 		others[0] ??
 		networks[0] ??
-		refuse(`No interface of \`${node}\` has an address on every node, so storage has no network.`)
+		refuseEdit(
+			`No interface of \`${node}\` has an address on every node, so storage has no network.`,
+		)
 	);
 }
 
@@ -87,7 +95,7 @@ export function removeStorage(spec: DesignSpec, storage: string): string {
 	if (user !== undefined) {
 		const more =
 			others.length === 0 ? 'has its disk' : `and ${others.length} more have their disks`;
-		refuse(
+		refuseEdit(
 			`The guest \`${user}\` ${more} on \`${storage}\`. Choose another storage under Guests first.`,
 		);
 	}

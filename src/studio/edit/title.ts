@@ -1,12 +1,12 @@
 /** Keeps a title such as “3 nodes in one room” true when an edit changes what it counts. */
 import {capital, oneOrMany} from '../../core/text.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
-import {nodesOf} from '../../model/edit/spec.ts';
+import {writtenNodes} from '../../model/edit/spec.ts';
 
 const NUMBER_WORDS = 'no one two three four five six seven eight nine ten eleven twelve'.split(' ');
 
 const COUNTED = [
-	{one: 'node', many: 'nodes', of: (spec: DesignSpec) => nodesOf(spec).length},
+	{one: 'node', many: 'nodes', of: (spec: DesignSpec) => writtenNodes(spec).length},
 	{
 		one: 'switch',
 		many: 'switches',

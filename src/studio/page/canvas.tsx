@@ -1,13 +1,13 @@
 /** The picture, with its toolbar above and the time controls below. */
-import {isDirect, linesAt, nodesOf} from '../../model/edit/spec.ts';
+import {isDirect, linesAt, writtenNodes} from '../../model/edit/spec.ts';
 import {Controls} from './controls.tsx';
 import {chosen} from './hands.ts';
 import {lab} from './live.ts';
-import {Picture} from './picture/picture.tsx';
-import {Action} from './properties/fields.tsx';
+import {ClusterPicture} from './picture/picture.tsx';
+import {EditButton} from './properties/fields.tsx';
 import {Message} from './message.tsx';
 import {setMode} from './simulation.ts';
-import {Situation} from './situation.tsx';
+import {SituationLine} from './situation.tsx';
 import {LatestEvents} from './story.tsx';
 import {mode, stage} from './store.ts';
 import {lazy} from './lazy.tsx';
@@ -41,9 +41,9 @@ export function Canvas() {
 						</button>
 					))}
 				</div>
-				{isBuilding ? <Palette /> : <Situation />}
+				{isBuilding ? <Palette /> : <SituationLine />}
 			</div>
-			<Picture />
+			<ClusterPicture />
 			{!isBuilding && <LatestEvents />}
 			{isBuilding ? (
 				<p class="controls hint">
@@ -65,26 +65,28 @@ function Palette() {
 	if (spec === undefined || network === undefined) {
 		return null;
 	}
-	const nodes = nodesOf(spec);
+	const nodes = writtenNodes(spec);
 	const firewalls = Object.values(spec.servers).filter(({role}) => role === 'firewall');
 	const like =
 		nodes.findLast(node => !linesAt(spec, node).some(line => isDirect(spec, line))) ?? nodes.at(-1);
 	return (
 		<div class="row" role="group" aria-label="Add to the design">
-			{like !== undefined && <Action title="Add node" edit={{kind: 'add-server', like}} />}
-			<Action title="Add switch" edit={{kind: 'add-switch'}} />
+			{like !== undefined && <EditButton title="Add node" edit={{kind: 'add-server', like}} />}
+			<EditButton title="Add switch" edit={{kind: 'add-switch'}} />
 			{network.cluster?.qdevice === null && (
-				<Action title="Add QDevice" edit={{kind: 'add-qdevice'}} />
+				<EditButton title="Add QDevice" edit={{kind: 'add-qdevice'}} />
 			)}
-			{network.cluster !== null && <Action title="Add corosync link" edit={{kind: 'add-link'}} />}
-			{spec.arrays === undefined && <Action title="Add array" edit={{kind: 'add-array'}} />}
+			{network.cluster !== null && (
+				<EditButton title="Add corosync link" edit={{kind: 'add-link'}} />
+			)}
+			{spec.arrays === undefined && <EditButton title="Add array" edit={{kind: 'add-array'}} />}
 			{firewalls.length < 2 && (
-				<Action
+				<EditButton
 					title={firewalls.length === 0 ? 'Add firewall' : 'Add second firewall'}
 					edit={{kind: 'add-firewall'}}
 				/>
 			)}
-			<Action title="Add UPS" edit={{kind: 'add-ups'}} />
+			<EditButton title="Add UPS" edit={{kind: 'add-ups'}} />
 		</div>
 	);
 }

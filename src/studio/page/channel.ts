@@ -1,25 +1,25 @@
 /** The connection to the worker that edits and simulates. All parts of the page share it. */
 import {batch} from '@preact/signals';
-import type {Reply, Request} from '../play/messages.types.ts';
+import type {WorkerReply, Request} from '../play/messages.types.ts';
 
 const worker = new Worker(new URL('worker.js', import.meta.url), {type: 'module'});
 
-export function ask(request: Request): void {
+export function sendToWorker(request: Request): void {
 	worker.postMessage(request);
 }
 
-const listeners: ((reply: Reply) => void)[] = [];
+const listeners: ((reply: WorkerReply) => void)[] = [];
 
-export function listen(hear: (reply: Reply) => void): void {
+export function listen(hear: (reply: WorkerReply) => void): void {
 	listeners.push(hear);
 }
 
 /** Passes a reply to all listeners. The page is redrawn only once, after the last of them. */
-function dispatch(reply: Reply): void {
+function dispatch(reply: WorkerReply): void {
 	batch(() => listeners.forEach(hear => hear(reply)));
 }
 
-worker.addEventListener('message', ({data}: MessageEvent<Reply>) => dispatch(data));
+worker.addEventListener('message', ({data}: MessageEvent<WorkerReply>) => dispatch(data));
 worker.addEventListener('error', () =>
 	dispatch({
 		kind: 'failed',

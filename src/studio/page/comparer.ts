@@ -3,7 +3,7 @@ import {rankProofs} from '../../app/compare/rank.ts';
 import {prove} from '../../app/prove/prove.ts';
 import {comparisonDocument} from '../../report/comparison/document.ts';
 import {blocksMarkup} from '../../report/document/html.ts';
-import {messageOf} from '../play/error-text.ts';
+import {formatErrorForPage} from '../play/error-text.ts';
 import type {ComparerReply} from '../play/messages.types.ts';
 
 type Designs = readonly [first: string, second: string];
@@ -20,7 +20,7 @@ async function compare([first, second]: Designs): Promise<ComparerReply> {
 		const {markup: html} = blocksMarkup(blocks, {level: 3, isWayBack: false});
 		return {kind: 'compared', conclusion: title, html};
 	} catch (error) {
-		return {kind: 'failed', message: messageOf(error)};
+		return {kind: 'failed', message: formatErrorForPage(error)};
 	}
 }
 

@@ -1,7 +1,14 @@
 /** The controls that pause the simulated time, speed it up, and drag it back. */
 import {stopwatchText} from '../../core/units.ts';
 import {hasLab, lab} from './live.ts';
-import {enterLab, leaveLab, lookBack, setFactor, setPaused, startOver} from './simulation.ts';
+import {
+	enterLab,
+	leaveLab,
+	lookBack,
+	setFactor,
+	setSimulationPaused,
+	rewindToStart,
+} from './simulation.ts';
 import {factor, isBusy, isPaused, nowMs, pastMs, shownMs} from './store.ts';
 
 const FACTORS = [1, 10, 30, 100];
@@ -32,7 +39,7 @@ function SimulatedTime() {
 	const paused = isPaused.value;
 	return (
 		<div class="controls" role="group" aria-label="Time">
-			<button type="button" class="play" onClick={() => setPaused(!paused)}>
+			<button type="button" class="play" onClick={() => setSimulationPaused(!paused)}>
 				{paused ? (pastMs.value === null ? 'Resume' : 'Resume from here') : 'Pause'}
 			</button>
 			<label>
@@ -59,7 +66,7 @@ function SimulatedTime() {
 				value={Math.round(shownMs.value)}
 				onInput={({currentTarget}) => lookBack(Number(currentTarget.value))}
 			/>
-			<button type="button" onClick={startOver}>
+			<button type="button" onClick={rewindToStart}>
 				Start over
 			</button>
 			{hasLab && (

@@ -1,19 +1,19 @@
 /** The simulator's prediction for the same clicks, while the picture shows the live lab. */
 import {signal} from '@preact/signals';
-import type {Reply} from '../play/messages.types.ts';
+import type {WorkerReply} from '../play/messages.types.ts';
 import {followScene, type SceneFollower} from '../play/scene.ts';
-import {type Headline, headlineOf} from '../story/headline.ts';
-import type {Line} from '../story/line.types.ts';
+import {type SceneHeadline, describeScene} from '../story/headline.ts';
+import type {StoryLine} from '../story/line.types.ts';
 import {createNarrator, type Narrator} from '../story/narrator.ts';
 import {stage} from './store.ts';
 
-export const expected = signal<Headline | null>(null);
+export const expected = signal<SceneHeadline | null>(null);
 /** The events that the simulator expects, which are shown beside the measured ones. */
-export const expectedLines = signal<readonly Line[]>([]);
+export const expectedLines = signal<readonly StoryLine[]>([]);
 
 let readers: {readonly follower: SceneFollower; readonly narrator: Narrator} | null = null;
 
-export function expect(reply: Reply): void {
+export function expect(reply: WorkerReply): void {
 	const network = stage.value?.network;
 	if (network === undefined) {
 		return;
@@ -29,7 +29,7 @@ export function expect(reply: Reply): void {
 		if (newLines.length > 0) {
 			expectedLines.value = [...expectedLines.value, ...newLines];
 		}
-		expected.value = headlineOf(network, {
+		expected.value = describeScene(network, {
 			scene: follower.scene(nowMs),
 			resetsDueMs: new Map(resetsDueMs),
 			nowMs,

@@ -1,22 +1,27 @@
 /** The visitor's actions on the running cluster: selecting, breaking and repairing its parts. */
 import {signal} from '@preact/signals';
-import type {FaultStep} from '../play/clicks.ts';
-import {type HarmfulStep, plainHarm, type BreakablePart, type FailureMode} from '../play/harms.ts';
-import {act, setMode, startAfresh} from './simulation.ts';
-import {allClicks, broken, mode, stage, tab} from './store.ts';
+import type {ClickedFault} from '../play/clicks.ts';
+import {
+	type HarmfulStep,
+	defaultFaultOf,
+	type ClickablePart,
+	type FailureMode,
+} from '../play/harms.ts';
+import {sendStep, setMode, startAfresh} from './simulation.ts';
+import {allClicks, activeFaultSteps, mode, stage, tab} from './store.ts';
 
 /** A selected part. If it was renamed, `firstId` is the id that it had when it was selected. */
-export type Selection = BreakablePart & {readonly firstId?: string};
+export type Selection = ClickablePart & {readonly firstId?: string};
 
 /** What was clicked last; the panel beside the picture is about it. */
 export const chosen = signal<Selection | null>(null);
 
 /** Whether a part is selected. This applies only in build mode, since a click in break mode selects nothing. */
-export function isSelected({kind, id}: BreakablePart): boolean {
+export function isSelected({kind, id}: ClickablePart): boolean {
 	return mode.value === 'build' && chosen.value?.kind === kind && chosen.value.id === id;
 }
 
-export function press(part: BreakablePart): void {
+export function press(part: ClickablePart): void {
 	chosen.value = part;
 	tab.value = 'mode';
 	if (mode.value === 'break') {
@@ -25,17 +30,17 @@ export function press(part: BreakablePart): void {
 }
 
 /** Breaks a part, or repairs it if it has any fault. */
-function toggle(part: BreakablePart): void {
+function toggle(part: ClickablePart): void {
 	const network = stage.value?.network;
 	if (network === undefined) {
 		return;
 	}
-	const plain = plainHarm(network, part);
-	const partFaults = broken.value.filter(step => step.target === plain.target);
+	const plain = defaultFaultOf(network, part);
+	const partFaults = activeFaultSteps.value.filter(step => step.target === plain.target);
 	if (partFaults.length === 0) {
-		harm(plain);
+		injectFault(plain);
 	} else {
-		partFaults.forEach(repair);
+		partFaults.forEach(healFault);
 	}
 }
 
@@ -43,16 +48,16 @@ export function isInForce({harms}: FailureMode): boolean {
 	return harms.every(wanted => stepOf(wanted) !== undefined);
 }
 
-export function switchWay(failureMode: FailureMode): void {
+export function toggleFailureMode(failureMode: FailureMode): void {
 	const steps = failureMode.harms.map(stepOf);
 	if (isInForce(failureMode)) {
 		steps.forEach(step => {
 			if (step !== undefined) {
-				repair(step);
+				healFault(step);
 			}
 		});
 	} else {
-		failureMode.harms.filter((_, index) => steps[index] === undefined).forEach(harm);
+		failureMode.harms.filter((_, index) => steps[index] === undefined).forEach(injectFault);
 	}
 }
 
@@ -60,21 +65,23 @@ export function switchWay(failureMode: FailureMode): void {
 export function playAlone(harms: readonly HarmfulStep[]): void {
 	startAfresh();
 	setMode('break');
-	harms.forEach(harm);
+	harms.forEach(injectFault);
 	scrollTo({top: 0});
 }
 
-function stepOf(wanted: HarmfulStep): FaultStep | undefined {
-	return broken.value.find(({id: _, ...step}) => JSON.stringify(step) === JSON.stringify(wanted));
+function stepOf(wanted: HarmfulStep): ClickedFault | undefined {
+	return activeFaultSteps.value.find(
+		({id: _, ...step}) => JSON.stringify(step) === JSON.stringify(wanted),
+	);
 }
 
 let lastFaultNumber = 0;
 
-export function harm(wanted: HarmfulStep): void {
+export function injectFault(wanted: HarmfulStep): void {
 	lastFaultNumber = Math.max(lastFaultNumber, allClicks.value.length) + 1;
-	act({...wanted, id: `b${lastFaultNumber}`});
+	sendStep({...wanted, id: `b${lastFaultNumber}`});
 }
 
-export function repair({id}: FaultStep): void {
-	act({heal: id});
+export function healFault({id}: ClickedFault): void {
+	sendStep({heal: id});
 }

@@ -1,17 +1,17 @@
 /** The page's header, with the actions on the whole design, such as opening another, undo and sharing. */
 import {useEffect, useState} from 'preact/hooks';
 import {Brand} from './brand.tsx';
-import {Compare, NewCluster, Open, Share} from './dialogs/index.tsx';
+import {CompareDialog, NewClusterDialog, OpenDialog, ShareDialog} from './dialogs/index.tsx';
 import {isWriting} from './openers.ts';
 import {showsWelcome, stage} from './store.ts';
 import {canStep, stepThroughTexts} from './work/editing.ts';
-import {current, isUnsaved} from './work/history.ts';
+import {currentWork, isUnsaved} from './work/history.ts';
 
 const DIALOGS = [
-	{title: 'New cluster', view: NewCluster},
-	{title: 'Open', view: Open},
-	{title: 'Compare', view: Compare},
-	{title: 'Share', view: Share},
+	{title: 'New cluster', view: NewClusterDialog},
+	{title: 'Open', view: OpenDialog},
+	{title: 'Compare', view: CompareDialog},
+	{title: 'Share', view: ShareDialog},
 ];
 
 export function Header() {
@@ -61,7 +61,7 @@ function SavedState() {
 			</p>
 		);
 	}
-	const isSaved = (current.value?.savedAtMs ?? null) !== null;
+	const isSaved = (currentWork.value?.savedAtMs ?? null) !== null;
 	return <p class="saved">{isSaved && 'Saved in this browser'}</p>;
 }
 

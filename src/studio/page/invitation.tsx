@@ -1,8 +1,8 @@
 /** The introduction that is shown until there is a story. It says what the picture shows and what to try first. */
 import {failureKind, nameInId} from '../../model/network/failure-ids.ts';
-import {harmsOfFailure} from '../play/harms.ts';
-import {harm} from './hands.ts';
-import {forecast, stage} from './store.ts';
+import {listStepsOfFailure} from '../play/harms.ts';
+import {injectFault} from './hands.ts';
+import {latestForecast, stage} from './store.ts';
 import {assessment} from './verdict/judging.ts';
 
 /** The most failures to suggest. The picture offers many, so only the most instructive are listed. */
@@ -32,7 +32,10 @@ export function Invitation() {
 			<ul>
 				{listSuggestions().map(({id, title}) => (
 					<li key={id}>
-						<button type="button" onClick={() => harmsOfFailure(network, id).forEach(harm)}>
+						<button
+							type="button"
+							onClick={() => listStepsOfFailure(network, id).forEach(injectFault)}
+						>
 							{title}
 						</button>
 					</li>
@@ -55,7 +58,7 @@ const VERBS: Readonly<Record<string, string>> = {
 
 /** The first failure of each kind. */
 function listSuggestions(): readonly Suggestion[] {
-	const rows = forecast.value?.result.consequences ?? [];
+	const rows = latestForecast.value?.result.consequences ?? [];
 	const tries = Object.entries(VERBS).flatMap(([kind, verb]): readonly Suggestion[] => {
 		const row = rows.find(candidate => failureKind(candidate) === kind);
 		return row === undefined ? [] : [{id: row.id, title: `${verb} ${nameInId(row)}`}];

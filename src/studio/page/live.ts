@@ -1,7 +1,7 @@
 /** Where `ringproof studio` serves the page: the switch that runs the design on real daemons. */
 import {signal} from '@preact/signals';
 import type {Click} from '../play/clicks.ts';
-import type {Reply} from '../play/messages.types.ts';
+import type {WorkerReply} from '../play/messages.types.ts';
 import {stage} from './store.ts';
 
 export const hasLab = document.documentElement.dataset['studio'] !== undefined;
@@ -11,9 +11,9 @@ export const lab = signal<'off' | 'building' | 'running'>('off');
 let stream: EventSource | null = null;
 
 /** Receives the lab's messages, which have the same form as those of the simulation's worker. */
-type Hear = (reply: Reply) => void;
+type Hear = (reply: WorkerReply) => void;
 
-export function startLab(hear: Hear): void {
+export function requestLiveLab(hear: Hear): void {
 	lab.value = 'building';
 	stream = new EventSource('live');
 	stream.addEventListener('open', () => {
@@ -22,7 +22,7 @@ export function startLab(hear: Hear): void {
 		}
 	});
 	stream.addEventListener('message', ({data}: MessageEvent<string>) => {
-		const reply = JSON.parse(data) as Reply;
+		const reply = JSON.parse(data) as WorkerReply;
 		if (reply.kind === 'renewed') {
 			lab.value = 'running';
 		} else if (reply.kind === 'failed' && lab.value === 'building') {

@@ -1,7 +1,7 @@
 /** The notice at the top of the panel, which says what is being played or what had to be assumed. */
 import type {ComponentChildren} from 'preact';
 import type {Incident} from '../play/incident.ts';
-import type {Reply} from '../play/messages.types.ts';
+import type {WorkerReply} from '../play/messages.types.ts';
 import type {ReplayedOutage} from '../play/outage.types.ts';
 import {Paragraph, Prose} from './prose.tsx';
 import {showTab} from './show-tab.ts';
@@ -83,7 +83,7 @@ function IncidentNotice({title, told: account, lesson, source}: Incident) {
 	);
 }
 
-function Assumed({by, questions, obstacle}: Reply & {readonly kind: 'assumed'}) {
+function Assumed({by, questions, obstacle}: WorkerReply & {readonly kind: 'assumed'}) {
 	const rest = questions.length - QUESTIONS_MAX;
 	const title =
 		by === 'init' ? 'Your new cluster' : 'This is your cluster, as far as the files show';

@@ -2,9 +2,9 @@
 import {decoderFor} from '../../core/encoding.ts';
 import type {IncidentFile, Incident} from '../play/incident.ts';
 import {firstDesign, gallery} from './examples.ts';
-import {setMode, setPaused} from './simulation.ts';
+import {setMode, setSimulationPaused} from './simulation.ts';
 import {complain, notice} from './store.ts';
-import {openDesign, takeFiles} from './work/editing.ts';
+import {openDesignInWorker, sendFilesToWorker} from './work/editing.ts';
 import {openLink} from './work/start.ts';
 
 /** The largest file that is opened. A node's report has only a few hundred kilobytes. */
@@ -21,7 +21,7 @@ export async function exampleText(name: string): Promise<string | null> {
 export async function openFromGallery(name: string): Promise<void> {
 	const text = await exampleText(name);
 	if (text !== null) {
-		openDesign(text, 'example');
+		openDesignInWorker(text, 'example');
 	}
 }
 
@@ -29,9 +29,9 @@ export async function playIncident(incident: Incident): Promise<void> {
 	const text = await fetched(`incidents/${encodeURIComponent(incident.id)}.json`);
 	if (text !== null) {
 		const {design, clicks} = JSON.parse(text) as IncidentFile;
-		openDesign(design, 'example', {clicks, atMs: 0});
+		openDesignInWorker(design, 'example', {clicks, atMs: 0});
 		setMode('break');
-		setPaused(false);
+		setSimulationPaused(false);
 		notice.value = {kind: 'incident', incident};
 		scrollTo({top: 0});
 	}
@@ -53,7 +53,7 @@ export async function openFiles(files: Iterable<File>): Promise<void> {
 		complain(`${large.name} is larger than any design or report.`);
 		return;
 	}
-	takeFiles(
+	sendFilesToWorker(
 		await Promise.all(all.map(async file => ({name: file.name, text: await textOf(file)}))),
 	);
 }
@@ -82,7 +82,7 @@ export function takeWhatIsDropped(): void {
 		if (fragment !== undefined) {
 			void openLink(fragment);
 		} else if (text.includes('\n')) {
-			takeFiles([{name: 'pasted', text}]);
+			sendFilesToWorker([{name: 'pasted', text}]);
 		}
 	});
 }

@@ -3,11 +3,11 @@ import {chosen} from './hands.ts';
 import {lazy} from './lazy.tsx';
 import {Notice} from './notice.tsx';
 import {showTab} from './show-tab.ts';
-import {mode, problems, stage, type Stage, tab} from './store.ts';
-import {Story} from './story.tsx';
+import {mode, problems, stage, type DrawnDesign, tab} from './store.ts';
+import {StoryPanel} from './story.tsx';
 import {Breaking, Together} from './tools/breaking.tsx';
 import {assessment} from './verdict/judging.ts';
-import {current} from './work/history.ts';
+import {currentWork} from './work/history.ts';
 import {Yaml} from './yaml/yaml.tsx';
 
 const Guests = lazy(async () => (await import('./properties/guests.tsx')).Guests);
@@ -59,14 +59,14 @@ export function Panel() {
 	);
 }
 
-function Sheet(drawn: Stage) {
+function Sheet(drawn: DrawnDesign) {
 	switch (tab.value) {
 		case 'guests':
 			return <Guests {...drawn} />;
 		case 'prices':
 			return <Prices {...drawn} />;
 		case 'yaml':
-			return <Yaml key={current.value?.id} />;
+			return <Yaml key={currentWork.value?.id} />;
 		case 'findings':
 			return <Findings {...drawn} />;
 		case 'mode':
@@ -74,7 +74,7 @@ function Sheet(drawn: Stage) {
 	}
 }
 
-function ModeSheet(drawn: Stage) {
+function ModeSheet(drawn: DrawnDesign) {
 	const {network} = drawn;
 	const parts = chosen.value?.kind === 'cable' ? network.cables : network.devices;
 	const thing = parts.some(({id}) => id === chosen.value?.id) ? chosen.value : null;
@@ -87,7 +87,7 @@ function ModeSheet(drawn: Stage) {
 		<>
 			<Notice />
 			{thing !== null && <Breaking thing={thing} network={network} />}
-			<Story />
+			<StoryPanel />
 			<Together network={network} />
 		</>
 	);

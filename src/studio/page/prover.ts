@@ -6,8 +6,8 @@ import type {Progress} from '../../app/progress.types.ts';
 import {specOf} from '../../model/design/load-design.ts';
 import {editDesignData} from '../../model/edit/edit-design.ts';
 import {recountTitle} from '../edit/title.ts';
-import {assess} from '../play/assessment.ts';
-import {messageOf} from '../play/error-text.ts';
+import {prepareResultForPage} from '../play/assessment.ts';
+import {formatErrorForPage} from '../play/error-text.ts';
 import type {ProverReply, ProverRequest} from '../play/messages.types.ts';
 
 const say = (reply: ProverReply): void => {
@@ -43,12 +43,12 @@ async function obey({kind, design, file}: ProverRequest): Promise<void> {
 	}
 	const proof = last?.design === design ? last.proof : await prove(design, {file, onProgress});
 	last = {design, proof};
-	say({kind: 'proved', ...assess(proof.result)});
+	say({kind: 'proved', ...prepareResultForPage(proof.result)});
 	if (kind === 'report') {
 		say({kind: 'reported', html: await report(proof, 'html')});
 	}
 }
 
 addEventListener('message', ({data}: MessageEvent<ProverRequest>) => {
-	obey(data).catch((error: unknown) => say({kind: 'failed', message: messageOf(error)}));
+	obey(data).catch((error: unknown) => say({kind: 'failed', message: formatErrorForPage(error)}));
 });

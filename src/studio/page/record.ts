@@ -2,7 +2,7 @@
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {followScene, type Scene, type SceneFollower} from '../play/scene.ts';
-import type {Line} from '../story/line.types.ts';
+import type {StoryLine} from '../story/line.types.ts';
 import {createNarrator, type Narrator} from '../story/narrator.ts';
 
 type Readers = {readonly follower: SceneFollower; readonly narrator: Narrator};
@@ -15,8 +15,8 @@ export const record = {
 		this.readers = {follower: followScene(network), narrator: createNarrator(network)};
 	},
 	/** Records new events, and returns the sentences that describe them. */
-	add(events: readonly HistoryEvent[]): readonly Line[] {
-		const newLines: Line[] = [];
+	add(events: readonly HistoryEvent[]): readonly StoryLine[] {
+		const newLines: StoryLine[] = [];
 		for (const event of events) {
 			this.events.push(event);
 			this.readers?.follower.see(event);

@@ -1,10 +1,10 @@
 /** Sends the visitor's actions to the simulation or the live lab, and writes their replies into the page's state. */
 import {batch} from '@preact/signals';
 import type {Click} from '../play/clicks.ts';
-import type {Reply} from '../play/messages.types.ts';
-import {ask, listen} from './channel.ts';
+import type {WorkerReply} from '../play/messages.types.ts';
+import {sendToWorker, listen} from './channel.ts';
 import {expect} from './expected.ts';
-import {actInLab, endLab, lab, startLab} from './live.ts';
+import {actInLab, endLab, lab, requestLiveLab} from './live.ts';
 import {record} from './record.ts';
 import * as store from './store.ts';
 
@@ -22,17 +22,17 @@ export function setMode(mode: 'break' | 'build'): void {
 }
 
 /** Breaks or repairs a part. If an earlier moment is shown, the simulation continues from that moment. */
-export function act(step: Click['step']): void {
+export function sendStep(step: Click['step']): void {
 	returnToPast();
 	store.message.value = null;
 	store.sent.value = [...store.sent.value, step];
-	ask({kind: 'act', step});
+	sendToWorker({kind: 'act', step});
 	if (lab.value === 'running') {
 		actInLab(step);
 	}
 }
 
-export function setPaused(isPaused: boolean): void {
+export function setSimulationPaused(isPaused: boolean): void {
 	if (!isPaused) {
 		returnToPast();
 	}
@@ -52,10 +52,10 @@ export function lookBack(atMs: number): void {
 	keepPace();
 }
 
-export function startOver(): void {
+export function rewindToStart(): void {
 	store.pastMs.value = null;
-	ask({kind: 'back', atMs: -1});
-	setPaused(false);
+	sendToWorker({kind: 'back', atMs: -1});
+	setSimulationPaused(false);
 }
 
 /** Restarts the same cluster with nothing broken, and drops the rest of an incident. */
@@ -64,18 +64,18 @@ export function startAfresh(): void {
 	store.isReplay.value = false;
 	store.pastMs.value = null;
 	store.notice.value = null;
-	ask({kind: 'afresh'});
-	setPaused(false);
+	sendToWorker({kind: 'afresh'});
+	setSimulationPaused(false);
 }
 
 /** Both clusters begin at the same moment, and their time passes at the same speed. */
 export function enterLab(): void {
 	store.pastMs.value = null;
 	store.message.value = null;
-	startLab(reply => {
+	requestLiveLab(reply => {
 		if (reply.kind === 'renewed') {
-			ask({kind: 'back', atMs: -1});
-			ask({kind: 'pace', factor: 1, isWatched: true});
+			sendToWorker({kind: 'back', atMs: -1});
+			sendToWorker({kind: 'pace', factor: 1, isWatched: true});
 		}
 		hear(reply);
 	});
@@ -84,23 +84,23 @@ export function enterLab(): void {
 export function leaveLab(): void {
 	if (lab.value !== 'off') {
 		endLab();
-		startOver();
+		rewindToStart();
 	}
 }
 
 function returnToPast(): void {
 	const atMs = store.pastMs.value;
 	if (atMs !== null) {
-		ask({kind: 'back', atMs});
+		sendToWorker({kind: 'back', atMs});
 	}
 }
 
 function keepPace(): void {
 	const factor = store.isPaused.value ? 0 : store.factor.value;
-	ask({kind: 'pace', factor, isWatched: store.mode.value === 'break'});
+	sendToWorker({kind: 'pace', factor, isWatched: store.mode.value === 'break'});
 }
 
-function hear(reply: Reply): void {
+function hear(reply: WorkerReply): void {
 	switch (reply.kind) {
 		case 'opened':
 			batch(() => {
@@ -160,11 +160,11 @@ function begin(clicks: readonly Click[]): void {
 	});
 }
 
-function hearTime({nowMs, events, resetsDueMs}: Reply & {readonly kind: 'passed'}): void {
+function hearTime({nowMs, events, resetsDueMs}: WorkerReply & {readonly kind: 'passed'}): void {
 	const newLines = record.add(events);
 	if (record.events.length > EVENTS_MAX && !store.isPaused.value && lab.value === 'off') {
 		store.complain('The cluster keeps flapping, so the simulation is paused.');
-		setPaused(true);
+		setSimulationPaused(true);
 	}
 	batch(() => {
 		store.nowMs.value = nowMs;

@@ -1,15 +1,15 @@
 import {expected} from './expected.ts';
 import {lab} from './live.ts';
-import {headlineOf} from '../story/headline.ts';
+import {describeScene} from '../story/headline.ts';
 import {isBusy, resetsDueMs, scene, shownSecond, stage} from './store.ts';
 
 /** What is going on, in a sentence. */
-export function Situation() {
+export function SituationLine() {
 	const now = scene.value;
 	if (stage.value === null || now === null || isBusy.value) {
 		return <p class="situation wait">The cluster is starting …</p>;
 	}
-	const {tone, text} = headlineOf(stage.value.network, {
+	const {tone, text} = describeScene(stage.value.network, {
 		scene: now,
 		resetsDueMs: resetsDueMs.value,
 		nowMs: shownSecond.value * 1000,

@@ -5,14 +5,14 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 
-import {type Click, type FaultStep, stepsInForce} from '../play/clicks.ts';
+import {type Click, type ClickedFault, stepsInForce} from '../play/clicks.ts';
 import {anticipate} from '../play/anticipate.ts';
 import type {Incident} from '../play/incident.ts';
-import {type Layout, layoutIn, type Room} from '../play/layout.ts';
-import type {Assessment} from '../play/assessment.ts';
-import type {Reply} from '../play/messages.types.ts';
-import {type Guest, type Scene, sceneAt} from '../play/scene.ts';
-import type {Line} from '../story/line.types.ts';
+import {type PageLayout, layoutIn, type Room} from '../play/layout.ts';
+import type {ResultForPage} from '../play/assessment.ts';
+import type {WorkerReply} from '../play/messages.types.ts';
+import {type SceneGuest, type Scene, sceneAt} from '../play/scene.ts';
+import type {StoryLine} from '../story/line.types.ts';
 import {record} from './record.ts';
 
 type Opened = {
@@ -23,7 +23,7 @@ type Opened = {
 	readonly network: Network;
 };
 
-export type Stage = Opened & Layout;
+export type DrawnDesign = Opened & PageLayout;
 
 /** Whether the start page is shown instead of the workspace. */
 export const showsWelcome = signal(false);
@@ -33,13 +33,13 @@ export const opened = signal<Opened | null>(null);
 export const room = signal<Room>({width: innerWidth, height: Infinity});
 /** Whether the picture leaves out power feeds and other shared risks. */
 export const hidesRisks = signal(false);
-export const stage = computed<Stage | null>(() => {
+export const stage = computed<DrawnDesign | null>(() => {
 	const now = opened.value;
 	return now && {...now, ...layoutIn(room.value, now.network, hidesRisks.value)};
 });
 
 /** The latest forecast. While `isForecastOld` is set, it belongs to the previous design. */
-export const forecast = signal<Assessment | null>(null);
+export const latestForecast = signal<ResultForPage | null>(null);
 export const isForecastOld = signal(true);
 /** The errors in the YAML that is being typed. The picture keeps showing the last valid design. */
 export const problems = signal<readonly Problem[]>([]);
@@ -66,7 +66,7 @@ export function complain(text: string): void {
 export const notice = signal<
 	| null
 	| {readonly kind: 'incident'; readonly incident: Incident}
-	| (Reply & {readonly kind: 'explained' | 'assumed'})
+	| (WorkerReply & {readonly kind: 'explained' | 'assumed'})
 >(null);
 
 /** How far the simulation has got. */
@@ -80,7 +80,7 @@ export const isPaused = signal(false);
 export const resetsDueMs = signal<ReadonlyMap<DeviceId, number>>(new Map());
 
 export const presentScene = signal<Scene | null>(null);
-export const allLines = signal<readonly Line[]>([]);
+export const allLines = signal<readonly StoryLine[]>([]);
 export const allClicks = signal<readonly Click[]>([]);
 /** The clicks that the worker has not answered yet. */
 export const sent = signal<readonly Click['step'][]>([]);
@@ -95,9 +95,9 @@ const recordedScene = computed<Scene | null>(() =>
 export const shownSecond = computed(() => Math.floor(shownMs.value / 1000));
 export const lines = computed(() => untilShown(allLines.value));
 const clicks = computed(() => untilShown(allClicks.value));
-const inForce = computed<readonly FaultStep[]>(() => stepsInForce(clicks.value));
+const inForce = computed<readonly ClickedFault[]>(() => stepsInForce(clicks.value));
 /** What is broken, oldest first; some faults end by themselves. */
-export const broken = computed<readonly FaultStep[]>(() =>
+export const activeFaultSteps = computed<readonly ClickedFault[]>(() =>
 	inForce.value.filter(({id}) => recordedScene.value?.faults.has(id) ?? false),
 );
 export const scene = computed<Scene | null>(() =>
@@ -110,7 +110,7 @@ export const scene = computed<Scene | null>(() =>
 );
 
 /** The guests: on their designed nodes in build mode, and where they currently run in break mode. */
-export const guests = computed<readonly Guest[]>(() =>
+export const guests = computed<readonly SceneGuest[]>(() =>
 	mode.value === 'break'
 		? (recordedScene.value?.guests ?? [])
 		: (opened.value?.network.workload.services ?? []).map(({name, server}) => ({

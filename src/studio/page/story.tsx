@@ -1,7 +1,7 @@
 /** What happened, in sentences, the newest first; each names the rule behind it. */
 import {foldLines} from '../story/fold-lines.ts';
-import {sourceOf} from '../story/sources.ts';
-import type {Line} from '../story/line.types.ts';
+import {findUpstreamSource} from '../story/sources.ts';
+import type {StoryLine} from '../story/line.types.ts';
 import {stopwatchText} from '../../core/units.ts';
 import {expectedLines} from './expected.ts';
 import {Invitation} from './invitation.tsx';
@@ -14,7 +14,7 @@ const LATEST_COUNT = 2;
 /** No tick: that is kept for a failure that is survived. */
 const MARKS = {broken: '✕', repaired: '↺', bad: '▼', good: '▲', plain: '·'} as const;
 
-export function Story() {
+export function StoryPanel() {
 	const shown = lines.value;
 	const isLive = lab.value === 'running';
 	return (
@@ -47,7 +47,7 @@ export function LatestEvents() {
 	);
 }
 
-function Sentences({lines: all, isNews = false}: {lines: readonly Line[]; isNews?: boolean}) {
+function Sentences({lines: all, isNews = false}: {lines: readonly StoryLine[]; isNews?: boolean}) {
 	return (
 		<ol reversed aria-live={isNews ? 'polite' : 'off'} aria-relevant="additions">
 			{foldLines(all)
@@ -60,8 +60,8 @@ function Sentences({lines: all, isNews = false}: {lines: readonly Line[]; isNews
 	);
 }
 
-function Sentence({line: {tone, text, atMs, source}}: {readonly line: Line}) {
-	const readOn = source === null ? null : sourceOf(source);
+function Sentence({line: {tone, text, atMs, source}}: {readonly line: StoryLine}) {
+	const readOn = source === null ? null : findUpstreamSource(source);
 	return (
 		<li class={tone}>
 			<span class="mark" aria-hidden="true">

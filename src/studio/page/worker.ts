@@ -3,8 +3,8 @@ import {type Design, openDesign} from '../../app/design/design.ts';
 import {type Problem, RingproofError} from '../../core/errors.ts';
 import {specOf} from '../../model/design/load-design.ts';
 import type {Click} from '../play/clicks.ts';
-import {messageOf} from '../play/error-text.ts';
-import type {TextSource, Reply, Request} from '../play/messages.types.ts';
+import {formatErrorForPage} from '../play/error-text.ts';
+import type {TextSource, WorkerReply, Request} from '../play/messages.types.ts';
 import type {Opening, Run} from '../play/run.ts';
 
 /** The interval at which the page can draw. */
@@ -22,7 +22,7 @@ type Stage = {
 let stage: Stage | null = null;
 let pace = {factor: 0, isWatched: false};
 
-const say = (reply: Reply): void => {
+const say = (reply: WorkerReply): void => {
 	postMessage(reply);
 };
 
@@ -45,7 +45,7 @@ async function handleRequest(request: Request): Promise<void> {
 		case 'ping':
 			await (request.kind === 'init' ? create(request) : change(request)).then(
 				note => say({kind: 'edited', isDone: true, note}),
-				(error: unknown) => say({kind: 'edited', isDone: false, note: messageOf(error)}),
+				(error: unknown) => say({kind: 'edited', isDone: false, note: formatErrorForPage(error)}),
 			);
 			break;
 		case 'pace':
@@ -224,7 +224,7 @@ function rest(durationMs: number): Promise<void> {
 }
 
 function complain(error: unknown): void {
-	say({kind: 'failed', message: messageOf(error)});
+	say({kind: 'failed', message: formatErrorForPage(error)});
 }
 
 void live();

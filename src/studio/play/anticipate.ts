@@ -3,7 +3,7 @@
  * comes from the simulator.
  */
 import type {Network} from '../../model/network/network.types.ts';
-import {type Click, type FaultStep, isHeal} from './clicks.ts';
+import {type Click, type ClickedFault, isHeal} from './clicks.ts';
 import type {Scene} from './scene.ts';
 
 type State = {readonly part: 'cables' | 'devices'; readonly id: string; readonly isBroken: boolean};
@@ -15,7 +15,7 @@ export function anticipate(
 	{
 		sent,
 		inForce,
-	}: {readonly sent: readonly Click['step'][]; readonly inForce: readonly FaultStep[]},
+	}: {readonly sent: readonly Click['step'][]; readonly inForce: readonly ClickedFault[]},
 ): Scene {
 	const states = sent.flatMap(step => stateAfter(step, inForce));
 	if (states.length === 0) {
@@ -35,7 +35,7 @@ export function anticipate(
 }
 
 /** Predicts the state after a step, but only if the step simply breaks or repairs one part. */
-function stateAfter(step: Click['step'], inForce: readonly FaultStep[]): readonly State[] {
+function stateAfter(step: Click['step'], inForce: readonly ClickedFault[]): readonly State[] {
 	const harm = isHeal(step) ? inForce.find(({id}) => id === step.heal) : step;
 	const [, kind, id] = /^(cable|uplink|node|switch):(.+)$/.exec(String(harm?.target)) ?? [];
 	return harm !== undefined && isPlain(harm) && id !== undefined
@@ -49,7 +49,7 @@ function stateAfter(step: Click['step'], inForce: readonly FaultStep[]): readonl
 		: [];
 }
 
-const isPlain = (step: FaultStep): boolean =>
+const isPlain = (step: ClickedFault): boolean =>
 	step.fault === 'cable-cut'
 		? step['direction'] === undefined
 		: step.fault === 'node-kill' || step.fault === 'switch-down';

@@ -6,13 +6,18 @@ import type {QuestionAnswer} from '../../report/summary/answer.types.ts';
 import {answersOf} from '../../report/summary/answers.ts';
 import {slowestPathDrawing} from '../../report/drawing/slowest-path.ts';
 import {VERDICT_MEANINGS} from '../../report/words.ts';
-import {type Finding, foundNoFlaw, toActOn, UNTESTED} from '../../judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	foundNoFlaw,
+	listOpenFindings,
+	UNTESTED,
+} from '../../judge/scoring/findings/read.ts';
 import {verdictText} from '../../report/summary/findings.ts';
 import {type ShownSteps, shownSteps} from '../../report/summary/steps.ts';
 import {purposeText, readyForText} from '../../report/summary/standing.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 
-export type Assessment = {
+export type ResultForPage = {
 	readonly result: Result;
 	readonly answers: readonly QuestionAnswer[];
 	/** The latency answer's bars and the slowest path, as HTML. It is empty if no two nodes have a path. */
@@ -27,7 +32,7 @@ export type Assessment = {
 	readonly verdictMeaning: string;
 };
 
-export function assess(result: Result): Assessment {
+export function prepareResultForPage(result: Result): ResultForPage {
 	const meaning = foundNoFlaw(result)
 		? 'The design alone shows no fatal flaw. Test runs its failures in the simulator.'
 		: VERDICT_MEANINGS[result.verdict];
@@ -46,7 +51,7 @@ export function assess(result: Result): Assessment {
 				stateHeading,
 			),
 		],
-		toActOn: toActOn(result).length,
+		toActOn: listOpenFindings(result).length,
 		verdict: verdictText(result),
 		verdictMeaning: [meaning, purposeText(result), readyForText(result)].join(' ').trim(),
 	};

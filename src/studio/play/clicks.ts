@@ -2,7 +2,7 @@
 import type {Network} from '../../model/network/network.types.ts';
 
 /** A step as it stands in a scenario file, such as `{fault: 'cable-cut', target: 'cable:uplink1', id: 'b1'}`. */
-export type FaultStep = {
+export type ClickedFault = {
 	readonly fault: string;
 	readonly target: string | readonly string[];
 	readonly id: string;
@@ -10,15 +10,18 @@ export type FaultStep = {
 
 export type HealStep = {readonly heal: string};
 
-export function isHeal(step: FaultStep | HealStep): step is HealStep {
+export function isHeal(step: ClickedFault | HealStep): step is HealStep {
 	return 'heal' in step;
 }
 
 /** `atMs` counts from the moment at which the visitor first saw the cluster. */
-export type Click = {readonly atMs: number; readonly step: FaultStep | HealStep};
+export type Click = {readonly atMs: number; readonly step: ClickedFault | HealStep};
 
 /** The clicks as a scenario file, which `ringproof prove --scenario` plays on either engine. JSON is YAML. */
-export function scenarioText(network: Pick<Network, 'title'>, clicks: readonly Click[]): string {
+export function formatClicksAsScenario(
+	network: Pick<Network, 'title'>,
+	clicks: readonly Click[],
+): string {
 	const document = {
 		schemaVersion: 1,
 		name: 'broken-by-hand',
@@ -30,8 +33,8 @@ export function scenarioText(network: Pick<Network, 'title'>, clicks: readonly C
 }
 
 /** The steps in force after these clicks, oldest first. */
-export function stepsInForce(clicks: readonly Click[]): readonly FaultStep[] {
-	const active = new Map<string, FaultStep>();
+export function stepsInForce(clicks: readonly Click[]): readonly ClickedFault[] {
+	const active = new Map<string, ClickedFault>();
 	for (const {step} of clicks) {
 		if (isHeal(step)) {
 			active.delete(step.heal);

@@ -2,6 +2,7 @@
 import {check} from '../../app/check/check.ts';
 import type {Design} from '../../app/design/design.ts';
 import {asSaved} from '../edit/as-saved.ts';
-import {assess, type Assessment} from './assessment.ts';
+import {prepareResultForPage, type ResultForPage} from './assessment.ts';
 
-export const forecastOf = (design: Design): Assessment => assess(check(asSaved(design)).result);
+export const forecastOf = (design: Design): ResultForPage =>
+	prepareResultForPage(check(asSaved(design)).result);

@@ -24,7 +24,7 @@ export type HarmfulStep = {
 /** One way to fail. It has several simultaneous steps if different kinds of parts fail together. */
 export type FailureMode = {readonly title: string; readonly harms: readonly HarmfulStep[]};
 
-export type BreakablePart = {readonly kind: Device['kind'] | 'cable'; readonly id: string};
+export type ClickablePart = {readonly kind: Device['kind'] | 'cable'; readonly id: string};
 
 const written = ({fault, target, params}: FaultStep): HarmfulStep => ({fault, target, ...params});
 
@@ -37,7 +37,7 @@ const cutOneWay = (cable: string, direction: 'aToB' | 'bToA'): HarmfulStep => ({
 });
 
 /** Returns the fault that a click on the part causes. */
-export function plainHarm(network: Network, {kind, id}: BreakablePart): HarmfulStep {
+export function defaultFaultOf(network: Network, {kind, id}: ClickablePart): HarmfulStep {
 	if (kind === 'cable') {
 		return cut(id);
 	}
@@ -48,8 +48,8 @@ export function plainHarm(network: Network, {kind, id}: BreakablePart): HarmfulS
 }
 
 /** Lists all failure modes of a part, starting with that of a plain click. */
-export function waysFor(network: Network, part: BreakablePart): readonly FailureMode[] {
-	const plain = plainHarm(network, part);
+export function listFailureModes(network: Network, part: ClickablePart): readonly FailureMode[] {
+	const plain = defaultFaultOf(network, part);
 	switch (part.kind) {
 		case 'cable':
 			return cableWays(network, part.id, plain);
@@ -124,14 +124,14 @@ function nicHarms({devices}: Network, id: string): readonly FailureMode[] {
 }
 
 /** Lists the failures of sites and shared risks. */
-export function sharedWays(network: Network): readonly FailureMode[] {
+export function listSharedFailureModes(network: Network): readonly FailureMode[] {
 	return tableFailuresOf(network)
 		.filter(({kind}) => kind === 'site' || kind === 'shared-risk')
 		.map(({title, steps}) => ({title, harms: steps.map(written)}));
 }
 
 /** Returns the steps that play a row of the failure table, or none if the page cannot play it. */
-export function harmsOfFailure(network: Network, id: string): readonly HarmfulStep[] {
+export function listStepsOfFailure(network: Network, id: string): readonly HarmfulStep[] {
 	const failure = findFailure(network, id) ?? findCombination(network, id);
 	return failure?.steps.map(written) ?? coldStartHarms(network, id);
 }

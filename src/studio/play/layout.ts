@@ -2,7 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {Cable, Device, Network, Server} from '../../model/network/network.types.ts';
 import {pictureOf} from '../../report/picture/layout.ts';
-import type {Picture, PictureOptions} from '../../report/picture/picture.types.ts';
+import type {PictureLayout, PictureOptions} from '../../report/picture/picture.types.ts';
 import {isMember} from '../../report/picture/sides.ts';
 import {ICON, NAME_CHARACTER_WIDTH} from '../../report/picture/units.ts';
 
@@ -37,9 +37,13 @@ export const isNarrow = ({width}: Room): boolean => width <= NARROW_PX_MAX;
 
 type Seats = {readonly rows: number; readonly aRow: number};
 
-export type Layout = {readonly plan: Picture; readonly seats: Seats; readonly scale: number};
+export type PageLayout = {
+	readonly plan: PictureLayout;
+	readonly seats: Seats;
+	readonly scale: number;
+};
 
-export function layoutIn(room: Room, network: Network, hidesRisks = false): Layout {
+export function layoutIn(room: Room, network: Network, hidesRisks = false): PageLayout {
 	const seats = seatsOf(network, room.width);
 	const options = optionsOf(network, seats, room.width);
 	const layouts = [...STRETCHES, 1 / SCALE.min].map(stretch => {

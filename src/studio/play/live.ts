@@ -2,8 +2,8 @@
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Click} from './clicks.ts';
-import {messageOf} from './error-text.ts';
-import type {Reply} from './messages.types.ts';
+import {formatErrorForPage} from './error-text.ts';
+import type {WorkerReply} from './messages.types.ts';
 import {playOn} from './play.ts';
 
 export type LiveOptions = {
@@ -11,7 +11,7 @@ export type LiveOptions = {
 	readonly network: Network;
 	/** What was clicked since the last call. */
 	readonly steps: () => readonly Click['step'][];
-	readonly say: (reply: Reply) => void;
+	readonly say: (reply: WorkerReply) => void;
 	readonly signal: AbortSignal;
 };
 
@@ -27,7 +27,7 @@ export async function liveOn({engine, network, steps, say, signal}: LiveOptions)
 		for (const step of steps()) {
 			await play.act(step).then(
 				click => say({kind: 'clicked', click}),
-				(error: unknown) => say({kind: 'failed', message: messageOf(error)}),
+				(error: unknown) => say({kind: 'failed', message: formatErrorForPage(error)}),
 			);
 		}
 		const news = play.newsFrom(seen);

@@ -8,7 +8,7 @@ import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {InputFile} from '../../operations/import/import.ts';
 import {noLossText, unreadParts} from '../../report/explanation/words.ts';
 import {dayTimeText, onDay} from '../../report/explanation/when.ts';
-import {resetNodes} from '../../engines/outcome/harm/incidents.ts';
+import {listResetNodes} from '../../engines/outcome/harm/incidents.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import type {ReplayedOutage} from './outage.types.ts';
 import type {Run} from './run.ts';
@@ -60,7 +60,7 @@ const HA_ASSUMED =
 function withHaOfLogs(design: Design, events: readonly HistoryEvent[]): Design {
 	const {cluster, workload} = design.network;
 	const members = memberIds({cluster});
-	const resets = resetNodes(events);
+	const resets = listResetNodes(events);
 	const reset = members.filter(member => resets.includes(member));
 	if (reset.length === 0 || workload.services.some(({highlyAvailable}) => highlyAvailable)) {
 		return design;

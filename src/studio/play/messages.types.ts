@@ -9,8 +9,8 @@ import type {Network} from '../../model/network/network.types.ts';
 
 import type {InputFile} from '../../operations/import/import.ts';
 import type {Answers} from '../../model/draft/answers.types.ts';
-import type {Edit} from '../edit/edit.types.ts';
-import type {Assessment} from './assessment.ts';
+import type {StudioEdit} from '../edit/edit.types.ts';
+import type {ResultForPage} from './assessment.ts';
 import type {Click} from './clicks.ts';
 import type {ReplayedOutage} from './outage.types.ts';
 
@@ -34,7 +34,7 @@ export type Request =
 	/** Opens a new design; answered like an edit. */
 	| {readonly kind: 'init'; readonly answers: Partial<Answers>}
 	/** Writes a change into the open design. Each is answered by `edited`, in order. */
-	| {readonly kind: 'edit'; readonly edit: Edit}
+	| {readonly kind: 'edit'; readonly edit: StudioEdit}
 	/** Puts a ping's output into the open design. It is answered like an edit, and its note is HTML if it was taken. */
 	| {readonly kind: 'ping'; readonly ping: Placing & {readonly output: string}}
 	| {readonly kind: 'act'; readonly step: Click['step']}
@@ -45,7 +45,7 @@ export type Request =
 	/** Restarts the same cluster without any active or pending fault. */
 	| {readonly kind: 'afresh'};
 
-export type Reply =
+export type WorkerReply =
 	| {
 			readonly kind: 'opened';
 			readonly origin: TextSource;
@@ -55,7 +55,7 @@ export type Reply =
 			readonly network: Network;
 	  }
 	/** The forecast for the open design. */
-	| ({readonly kind: 'forecast'} & Assessment)
+	| ({readonly kind: 'forecast'} & ResultForPage)
 	/** The answer to an edit. `note` says what else was changed, or why the edit was refused. */
 	| {readonly kind: 'edited'; readonly isDone: boolean; readonly note: string}
 	/** What had to be assumed of the opened design, and why it cannot be ready. */
@@ -96,7 +96,7 @@ export type ProverRequest = {
 export type ProverReply =
 	| {readonly kind: 'trying'; readonly title: string}
 	| {readonly kind: 'share'; readonly done: number; readonly total: number}
-	| ({readonly kind: 'proved'} & Assessment)
+	| ({readonly kind: 'proved'} & ResultForPage)
 	| {readonly kind: 'advised'; readonly advice: Advice; readonly changedTexts: readonly string[]}
 	| {readonly kind: 'reported'; readonly html: string}
 	| {readonly kind: 'failed'; readonly message: string};

@@ -7,7 +7,7 @@ import {createLab, runsHaManager} from '../../engines/scenario/lab.ts';
 import {patienceFor} from '../../engines/scenario/patience.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';
 import {type Click, isHeal} from './clicks.ts';
-import type {Reply} from './messages.types.ts';
+import type {WorkerReply} from './messages.types.ts';
 
 export type Play = {
 	/** The time since the visitor first saw the cluster. Its formation lies before 0. */
@@ -18,7 +18,7 @@ export type Play = {
 	/** Times count from the same moment as `nowMs`. */
 	readonly eventsFrom: (seq: number) => readonly HistoryEvent[];
 	/** Returns the update for a page that has seen all events before `seq`. */
-	readonly newsFrom: (seq: number) => Reply & {readonly kind: 'passed'};
+	readonly newsFrom: (seq: number) => WorkerReply & {readonly kind: 'passed'};
 };
 
 /** `resetsDueMs` is optional, because the live lab's watchdogs cannot be inspected. */

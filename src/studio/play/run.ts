@@ -1,7 +1,7 @@
 /** One cluster on the page: what was clicked so far, and what an incident that is played will still do to it. */
 import type {Network} from '../../model/network/network.types.ts';
 import type {Click} from './clicks.ts';
-import type {Reply} from './messages.types.ts';
+import type {WorkerReply} from './messages.types.ts';
 import {openPlay, repeatPlay} from './play.ts';
 
 export type Run = {
@@ -12,7 +12,7 @@ export type Run = {
 	/** Lets time pass, for as long as `goesOn`, and plays what is due meanwhile. */
 	readonly passUntil: (untilMs: number, goesOn: () => boolean) => Promise<readonly Click[]>;
 	/** What happened since the last call. */
-	readonly news: () => Reply & {readonly kind: 'passed'};
+	readonly news: () => WorkerReply & {readonly kind: 'passed'};
 	/** Returns the same cluster at an earlier moment. Later clicks by hand are dropped, while the later steps of an incident still happen. */
 	readonly back: (atMs: number) => Promise<Run>;
 };

@@ -8,7 +8,7 @@ import type {Unreached} from '../../model/network/queries/users.ts';
 import {followRun, type Moment} from '../../report/replay.ts';
 import {followQdevice, followReach} from '../../report/replay-reach.ts';
 
-export type Guest = {
+export type SceneGuest = {
 	readonly name: string;
 	/** The server that runs it, or `null` if it runs nowhere. */
 	readonly on: DeviceId | null;
@@ -25,7 +25,7 @@ export type Guest = {
 export type Scene = {
 	readonly moment: Moment;
 	/** The guests, in the design's order. */
-	readonly guests: readonly Guest[];
+	readonly guests: readonly SceneGuest[];
 	/** Servers that their own watchdog has switched off, until they run again. */
 	readonly resetting: ReadonlySet<DeviceId>;
 	/** Stores that nobody can write to, and addresses that nobody answers at, by their names. */
@@ -44,7 +44,7 @@ export type SceneFollower = {
 export function followScene(network: Network): SceneFollower {
 	const run = followRun(network, {events: []});
 	const situation = followSituation(network);
-	const guests = new Map<string, Guest>();
+	const guests = new Map<string, SceneGuest>();
 	for (const {name, server} of network.workload.services) {
 		guests.set(name, {name, on: server, at: server, awaySinceMs: null});
 	}
@@ -56,7 +56,7 @@ export function followScene(network: Network): SceneFollower {
 	const resetting = new Set<DeviceId>();
 	const faults = new Set<string>();
 	/** Only an HA manager reports where a guest runs. A guest without such a report stays on its server, and stops with it. */
-	const placeOf = ({name, at}: Guest): DeviceId | null => {
+	const placeOf = ({name, at}: SceneGuest): DeviceId | null => {
 		const reportedHolders = holders.get(`service:${name}`);
 		if (reportedHolders === undefined) {
 			return off.has(at) ? null : at;
@@ -108,7 +108,7 @@ export function followScene(network: Network): SceneFollower {
 }
 
 /** A node that is off and still holds its guests is frozen. */
-function stallOf(disk: StoreView | undefined, isOff: boolean): Pick<Guest, 'stalledBy'> {
+function stallOf(disk: StoreView | undefined, isOff: boolean): Pick<SceneGuest, 'stalledBy'> {
 	if (isOff) {
 		return {stalledBy: 'node'};
 	}

@@ -9,14 +9,14 @@ import type {Scene} from './scene.ts';
 
 export type CableStep = {readonly cable: Cable['id']; readonly direction: CableDirection};
 
-export type Hop = {
+export type TokenHop = {
 	readonly from: DeviceId;
 	/** The cables of this hop, or `null` if nothing gets through, so that the token goes no further. */
 	readonly cables: readonly CableStep[] | null;
 };
 
 /** Returns one round for each group of servers that count each other as members. A server that is alone passes no token. */
-export function tokenRounds(network: Network, {moment}: Scene): readonly (readonly Hop[])[] {
+export function tokenRounds(network: Network, {moment}: Scene): readonly (readonly TokenHop[])[] {
 	const members = network.cluster?.members ?? [];
 	const groups = new Map<string, readonly number[]>();
 	for (const {state, members: company} of moment.nodes) {

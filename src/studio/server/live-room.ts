@@ -1,13 +1,13 @@
 /** One live lab at a time, for the page that asked for it: what happens goes out as a stream, clicks come in one by one. */
 import type {IncomingMessage, ServerResponse} from 'node:http';
 import type {Click} from '../play/clicks.ts';
-import {messageOf} from '../play/error-text.ts';
-import type {Reply} from '../play/messages.types.ts';
+import {formatErrorForPage} from '../play/error-text.ts';
+import type {WorkerReply} from '../play/messages.types.ts';
 
 export type LabOptions = {
 	readonly design: string;
 	readonly steps: () => readonly Click['step'][];
-	readonly say: (reply: Reply) => void;
+	readonly say: (reply: WorkerReply) => void;
 	readonly signal: AbortSignal;
 };
 
@@ -27,7 +27,7 @@ export function openLiveRoom(startLab: StartLab): LiveRoom {
 	let running: {readonly end: AbortController; readonly done: Promise<void>} | null = null;
 	let steps: Click['step'][] = [];
 	const listeners = new Set<ServerResponse>();
-	const say = (reply: Reply): void => {
+	const say = (reply: WorkerReply): void => {
 		for (const listener of listeners) {
 			listener.write(`data: ${JSON.stringify(reply)}\n\n`);
 		}
@@ -46,7 +46,7 @@ export function openLiveRoom(startLab: StartLab): LiveRoom {
 		const done = startLab({design, steps: taken, say, signal: end.signal}).catch(
 			(error: unknown) => {
 				if (!end.signal.aborted) {
-					say({kind: 'failed', message: messageOf(error)});
+					say({kind: 'failed', message: formatErrorForPage(error)});
 				}
 			},
 		);

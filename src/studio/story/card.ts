@@ -152,7 +152,7 @@ function memberCard(
 const LINK_WORDS = {up: 'works', worse: 'slowed down', 'one-way': 'one way only', down: 'cut'};
 
 /** Returns a cable's accessible name, such as `cable node1-switch1: cut`. */
-export function cableName(network: Network, cable: Cable, {moment}: Scene): string {
+export function describeCableState(network: Network, cable: Cable, {moment}: Scene): string {
 	const index = network.cables.indexOf(cable);
 	const words = isDark(network, moment, index)
 		? 'no link'

@@ -3,7 +3,7 @@ import type {Effect} from '../../engines/interface/effect.types.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {oneOrMany} from '../../core/text.ts';
-import type {Sentence} from './line.types.ts';
+import type {StorySentence} from './line.types.ts';
 import type {SourceId} from './sources.ts';
 import {namedOrCounted} from './words.ts';
 
@@ -31,7 +31,7 @@ type WordedEffect = Exclude<Effect, {readonly kind: (typeof KINDS_WITHOUT_WORDS)
 export function faultSentence(
 	network: Network,
 	{fault, title, effects, action}: HistoryEvent & {readonly kind: 'fault'},
-): Sentence {
+): StorySentence {
 	const {broken, repaired, source} = (fault === 'switch-hang'
 		? null
 		: describeFault(network, effects)) ?? {

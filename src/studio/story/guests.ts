@@ -2,7 +2,7 @@
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {resetterOf} from '../../model/network/queries/moved-guests.ts';
-import type {Sentence} from './line.types.ts';
+import type {StorySentence} from './line.types.ts';
 import {spanText} from './words.ts';
 
 /** A guest that is on another server within this time was moved while it ran. */
@@ -10,10 +10,10 @@ const MOVED_LIVE_MS = 100;
 
 type Stay = {readonly node: string; endedMs: number | null};
 
-export function followGuests(network: Network): (event: HistoryEvent) => readonly Sentence[] {
+export function followGuests(network: Network): (event: HistoryEvent) => readonly StorySentence[] {
 	const stays = new Map<string, Stay>();
 	const resets = new Set<string>();
-	const ofHolder = (event: HistoryEvent & {readonly kind: 'holder'}): readonly Sentence[] => {
+	const ofHolder = (event: HistoryEvent & {readonly kind: 'holder'}): readonly StorySentence[] => {
 		const [kind, name = ''] = event.of.split(':');
 		if (kind !== 'service' && kind !== 'address') {
 			return [];
@@ -74,7 +74,7 @@ const whoResets = (network: Network, node: string): string =>
 function moveSentence(
 	{node, atMs}: HistoryEvent & {readonly kind: 'holder'},
 	{kind, name, before}: {readonly kind: string; readonly name: string; readonly before: Stay},
-): Sentence {
+): StorySentence {
 	const awayMs = atMs - (before.endedMs ?? atMs);
 	if (kind === 'address') {
 		return {text: `The address ${name} is now at ${node}.`, tone: 'good', source: 'vrrp'};

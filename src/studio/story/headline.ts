@@ -2,14 +2,14 @@
 import {capital, oneOrMany} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {accessOf, statesUsers} from '../../model/network/queries/users.ts';
-import type {Guest} from '../play/scene.ts';
+import type {SceneGuest} from '../play/scene.ts';
 import {type NodeCard, deviceCard, type Now, type CardTone} from './card.ts';
 import {unreachedText} from './users.ts';
 import {namedOrCounted, spanText} from './words.ts';
 
-export type Headline = {readonly tone: CardTone; readonly text: string};
+export type SceneHeadline = {readonly tone: CardTone; readonly text: string};
 
-export function headlineOf(network: Network, now: Now): Headline {
+export function describeScene(network: Network, now: Now): SceneHeadline {
 	const {moment, guests} = now.scene;
 	const cards = (network.cluster?.members ?? []).flatMap(({device: id}) => {
 		const device = network.devices.find(candidate => candidate.id === id);
@@ -130,7 +130,7 @@ function stalledText({scene: {guests, outOfReach}}: Now): readonly string[] {
 	});
 }
 
-function awayText({nowMs}: Now, away: readonly Guest[]): readonly string[] {
+function awayText({nowMs}: Now, away: readonly SceneGuest[]): readonly string[] {
 	if (away.length === 0) {
 		return [];
 	}

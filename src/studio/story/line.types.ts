@@ -1,7 +1,7 @@
 /** One sentence of the story beside the picture. */
 import type {SourceId} from './sources.ts';
 
-export type Sentence = {
+export type StorySentence = {
 	readonly text: string;
 	/** `broken` and `repaired` mark the visitor's own actions, and `bad` and `good` their consequences. */
 	readonly tone: 'broken' | 'repaired' | 'bad' | 'good' | 'plain';
@@ -10,4 +10,4 @@ export type Sentence = {
 	readonly many?: string;
 };
 
-export type Line = Sentence & {readonly key: string; readonly atMs: number};
+export type StoryLine = StorySentence & {readonly key: string; readonly atMs: number};

@@ -6,26 +6,26 @@ import {
 	damageAfter,
 	effectsOf,
 	NO_DAMAGE,
-	removalBy,
+	removalByDamage,
 } from '../../engines/scenario/timers/damage.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {ringPath} from '../../model/network/queries/reach.ts';
-import type {Sentence} from './line.types.ts';
+import type {StorySentence} from './line.types.ts';
 
 /** Both ends of a link notice one failure within this time of each other. */
 const SAME_FAILURE_MS = 5000;
 
-export function followLinks(network: Network): (event: HistoryEvent) => readonly Sentence[] {
+export function followLinks(network: Network): (event: HistoryEvent) => readonly StorySentence[] {
 	let damage = NO_DAMAGE;
 	/** The links that are up, by node and peer. */
 	const up = new Map<string, Set<number>>();
 	const reportedMs = new Map<string, number>();
-	const once = (key: string, atMs: number, sentence: Sentence): readonly Sentence[] => {
+	const once = (key: string, atMs: number, sentence: StorySentence): readonly StorySentence[] => {
 		const lastMs = reportedMs.get(key) ?? -Infinity;
 		reportedMs.set(key, atMs);
 		return atMs - lastMs < SAME_FAILURE_MS ? [] : [sentence];
 	};
-	const ofLink = (event: HistoryEvent & {readonly kind: 'knet-link'}): readonly Sentence[] => {
+	const ofLink = (event: HistoryEvent & {readonly kind: 'knet-link'}): readonly StorySentence[] => {
 		const pair = `${event.node} ${event.peer}`;
 		const links = up.get(pair) ?? new Set();
 		up.set(pair, links);
@@ -42,7 +42,7 @@ export function followLinks(network: Network): (event: HistoryEvent) => readonly
 				})
 			: [];
 	};
-	const ofTunnel = (event: HistoryEvent & {readonly kind: 'tunnel'}): readonly Sentence[] => {
+	const ofTunnel = (event: HistoryEvent & {readonly kind: 'tunnel'}): readonly StorySentence[] => {
 		const {overlay, node, peer, state} = event;
 		const ends = [node, peer].sort().join(' and ');
 		return once(`${overlay} ${ends} ${state}`, event.atMs, {
@@ -86,7 +86,7 @@ function stillWorks(
 			: effect.kind === 'block-port' && effect.portNumber === ring.udpPort,
 	);
 	const hasPath = (pair: Parameters<typeof ringPath>[1]): boolean =>
-		ringPath(network, pair, removalBy(damage)) !== null;
+		ringPath(network, pair, removalByDamage(damage)) !== null;
 	return (
 		runs(from) && runs(to) && !isFiltered && hasPath({from, to}) && hasPath({from: to, to: from})
 	);

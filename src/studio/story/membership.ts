@@ -3,10 +3,10 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {oneOrMany} from '../../core/text.ts';
-import type {Sentence} from './line.types.ts';
-import {ballotOf, namedOrCounted, spanText} from './words.ts';
+import type {StorySentence} from './line.types.ts';
+import {tallyVotes, namedOrCounted, spanText} from './words.ts';
 
-export function tokenSentence({cluster}: Network, node: DeviceId): Sentence {
+export function tokenSentence({cluster}: Network, node: DeviceId): StorySentence {
 	const waited = spanText(cluster?.totem.effectiveTokenMs ?? 0);
 	return {
 		text: `${node} has waited ${waited} for the token, the message that goes from node to node. A node is missing, so corosync forms a new membership.`,
@@ -19,7 +19,7 @@ export function memberSentence(
 	network: Network,
 	nodeids: readonly number[],
 	quorate: boolean,
-): Sentence {
+): StorySentence {
 	const members = network.cluster?.members ?? [];
 	const here = members.filter(({nodeid}) => nodeids.includes(nodeid)).map(({device}) => device);
 	const isAlone = here.length === 1;
@@ -46,7 +46,7 @@ export function memberSentence(
 }
 
 function majority(network: Network, nodeids: readonly number[]): string {
-	const {votes, total} = ballotOf(network, nodeids);
+	const {votes, total} = tallyVotes(network, nodeids);
 	const count = `${votes} of ${total} votes`;
 	if (2 * votes > total) {
 		return `${count} are a majority`;
@@ -60,7 +60,7 @@ function majority(network: Network, nodeids: readonly number[]): string {
 }
 
 function minority(network: Network, nodeids: readonly number[]): string {
-	const {votes, total, needed} = ballotOf(network, nodeids);
+	const {votes, total, needed} = tallyVotes(network, nodeids);
 	return votes >= needed
 		? `${votes} of ${total} votes, but after a cold start it waits for all nodes`
 		: `${votes} of ${total} votes ${oneOrMany(votes, 'is', 'are')} no majority, so nothing may be changed here`;

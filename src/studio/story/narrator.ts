@@ -5,14 +5,14 @@ import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {faultSentence} from './faults.ts';
 import {followLinks} from './links.ts';
-import type {Line, Sentence} from './line.types.ts';
+import type {StoryLine, StorySentence} from './line.types.ts';
 import {memberSentence, tokenSentence} from './membership.ts';
 import {followGuests} from './guests.ts';
 import {followVote} from './qdevice.ts';
 import {followStores} from './stores.ts';
 import {followUsers} from './users.ts';
 
-export type Narrator = {readonly see: (event: HistoryEvent) => readonly Line[]};
+export type Narrator = {readonly see: (event: HistoryEvent) => readonly StoryLine[]};
 
 export function createNarrator(network: Network): Narrator {
 	const members = memberIds(network);
@@ -27,7 +27,7 @@ export function createNarrator(network: Network): Narrator {
 	/** The keys of the present memberships that have been reported, and `token` if the loss of the token has been. */
 	const reported = new Set<string>();
 
-	const ofCluster = (event: HistoryEvent): readonly Sentence[] => {
+	const ofCluster = (event: HistoryEvent): readonly StorySentence[] => {
 		if (event.kind === 'token-lost' && !reported.has('token')) {
 			reported.add('token');
 			return [tokenSentence(network, event.node)];
@@ -66,6 +66,6 @@ export function createNarrator(network: Network): Narrator {
 	};
 }
 
-function ofHands(network: Network, event: HistoryEvent): readonly Sentence[] {
+function ofHands(network: Network, event: HistoryEvent): readonly StorySentence[] {
 	return event.kind === 'fault' ? [faultSentence(network, event)] : [];
 }

@@ -4,10 +4,10 @@ import type {Network} from '../../model/network/network.types.ts';
 import {followRun} from '../../report/replay.ts';
 import {followQdevice} from '../../report/replay-reach.ts';
 import {oneOrMany} from '../../core/text.ts';
-import type {Sentence} from './line.types.ts';
+import type {StorySentence} from './line.types.ts';
 import {namedOrCounted} from './words.ts';
 
-export function followVote(network: Network): (event: HistoryEvent) => readonly Sentence[] {
+export function followVote(network: Network): (event: HistoryEvent) => readonly StorySentence[] {
 	const run = followRun(network, {events: []});
 	const cutOffAt = followQdevice(network);
 	let reportedCutOff: readonly string[] = [];

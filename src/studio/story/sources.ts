@@ -1,5 +1,5 @@
 /** Links to the upstream documents that state the rules behind the page's sentences. */
-import {kindOf, type OverlayKind} from '../../model/overlays/index.ts';
+import {overlayKindOf, type OverlayKind} from '../../model/overlays/index.ts';
 
 export type SourceId = keyof typeof SOURCES | OverlayKind;
 
@@ -46,8 +46,8 @@ const SOURCES = {
 } as const satisfies Readonly<Record<string, Source>>;
 
 /** Returns `null` if there is no source for this id. */
-export function sourceOf(id: SourceId): Source | null {
+export function findUpstreamSource(id: SourceId): Source | null {
 	return id in SOURCES
 		? SOURCES[id as keyof typeof SOURCES]
-		: (kindOf({kind: id as OverlayKind}).manual ?? null);
+		: (overlayKindOf({kind: id as OverlayKind}).manual ?? null);
 }

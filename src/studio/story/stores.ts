@@ -4,11 +4,11 @@ import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import {followWorkload, usableStores} from '../../engines/interface/workload-state.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {CEPH_POOL} from '../../model/network/queries/ceph-pool.ts';
-import type {Sentence} from './line.types.ts';
+import type {StorySentence} from './line.types.ts';
 import type {SourceId} from './sources.ts';
 import {namedOrCounted} from './words.ts';
 
-export function followStores(network: Network): (event: HistoryEvent) => readonly Sentence[] {
+export function followStores(network: Network): (event: HistoryEvent) => readonly StorySentence[] {
 	const workload = followWorkload();
 	/** The last reported state of each store. */
 	const reportedStates = new Map<string, 'open' | 'closed' | 'split-brain'>();
@@ -34,7 +34,7 @@ function sentenceOf(
 	network: Network,
 	{store, members}: HistoryEvent & {readonly kind: 'storage'},
 	state: 'open' | 'closed' | 'split-brain',
-): Sentence {
+): StorySentence {
 	const [kind = '', name = ''] = store.split(':');
 	const source: SourceId | null = kind === 'ceph' ? 'ceph' : kind === 'gluster' ? 'gluster' : null;
 	const title = titleOf(kind, name);

@@ -1,13 +1,13 @@
 /** Describes which running guests their users cannot reach. */
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {followScene, type Guest} from '../play/scene.ts';
-import type {Sentence} from './line.types.ts';
+import {followScene, type SceneGuest} from '../play/scene.ts';
+import type {StorySentence} from './line.types.ts';
 import {namedOrCounted} from './words.ts';
 import {describeUnreached} from '../../model/network/queries/unreached-text.ts';
 
 /** Returns `null` if users reach every guest that runs. */
-export function unreachedText(guests: readonly Guest[]): string | null {
+export function unreachedText(guests: readonly SceneGuest[]): string | null {
 	const lost = guests.filter(({unreached}) => unreached !== undefined);
 	const why = lost[0]?.unreached;
 	if (why === undefined) {
@@ -25,7 +25,7 @@ export function unreachedText(guests: readonly Guest[]): string | null {
 }
 
 /** Reports the users' access when a fault, a repair or a gateway's failover changes it. Guests that move have sentences of their own. */
-export function followUsers(network: Network): (event: HistoryEvent) => readonly Sentence[] {
+export function followUsers(network: Network): (event: HistoryEvent) => readonly StorySentence[] {
 	const follower = followScene(network);
 	let reportedText: string | null = null;
 	return event => {

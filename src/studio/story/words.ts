@@ -25,14 +25,14 @@ export function spanText(ms: number): string {
 			: `${minutes} min ${rest} s`;
 }
 
-export type Ballot = {
+export type VoteTally = {
 	readonly votes: number;
 	readonly total: number;
 	readonly needed: number;
 };
 
 /** The votes of these nodes themselves, among all that the cluster counts. */
-export function ballotOf({cluster}: Network, nodeids: readonly number[]): Ballot {
+export function tallyVotes({cluster}: Network, nodeids: readonly number[]): VoteTally {
 	const config = cluster === null ? null : quorumConfigOf(cluster);
 	const sums = config?.ok === true ? quorumFor(config.config) : null;
 	const members = cluster?.members.filter(({nodeid}) => nodeids.includes(nodeid)) ?? [];

@@ -5,7 +5,7 @@
 import {execFileSync} from 'node:child_process';
 import {mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync} from 'node:fs';
 import {dirname, join} from 'node:path';
-import {hostsOf} from '../../../src/operations/procedures/servers.ts';
+import {configurableServersOf} from '../../../src/operations/procedures/servers.ts';
 import {memberIds} from '../../../src/model/network/queries/lookup.ts';
 import {configurationOf, tiersOf} from './migration.ts';
 import {openTerminal, RELAY} from './paste.ts';
@@ -24,7 +24,7 @@ export function standInStage(site: Site, folder: string): Stage & Disposable {
 	for (const path of paths.trim().split('\n'))
 		symlinkSync(path, join(bin, path.replace(/.*\//, '')));
 	for (const name of Object.keys(PROGRAMS)) writeFileSync(join(bin, name), RELAY, {mode: 0o755});
-	const machines = hostsOf(site.network).map(({id}) => id);
+	const machines = configurableServersOf(site.network).map(({id}) => id);
 	for (const machine of machines) mkdirSync(join(folder, machine, 'root'), {recursive: true});
 	const writeRules = (): void => {
 		const ruled = site.guests.filter(({design}) => design.nodeRule !== 'none');
@@ -93,7 +93,7 @@ export function standInStage(site: Site, folder: string): Stage & Disposable {
 export function commonParts(site: Site): Pick<Stage, 'byHand' | 'unmet'> {
 	const stopped = new Map<unknown, readonly string[]>();
 	const hasShell = (machine: string): boolean =>
-		hostsOf(site.network).some(({id}) => id === machine);
+		configurableServersOf(site.network).some(({id}) => id === machine);
 	const byHand: Stage['byHand'] = (step, direction) => {
 		for (const {fault, target, id, heal} of step.scenario) {
 			if (fault === 'node-stop') stopped.set(id, machinesIn(site, target));

@@ -3,7 +3,7 @@ import {once} from 'node:events';
 import test from 'ava';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {createProgress} from '../../../src/cli/text/progress.ts';
-import {tellProgress} from '../../../src/cli/text/tell-progress.ts';
+import {showProgress} from '../../../src/cli/text/tell-progress.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {shippedText} from '../../_support/networks.ts';
 import {memoryTerminal} from '../../_support/terminal.ts';
@@ -28,8 +28,8 @@ test('a step leaves one line without a tick, and quiet progress none', t => {
 test('a proof fills its bar and leaves no line, unless its scenarios are asked for', async t => {
 	const [plain, verbose] = [memoryTerminal({interactive: true}), memoryTerminal()];
 	const tellers = [
-		tellProgress(createProgress(plain.terminal, {quiet: false})),
-		tellProgress(createProgress(verbose.terminal, {quiet: false}), {listsScenarios: true}),
+		showProgress(createProgress(plain.terminal, {quiet: false})),
+		showProgress(createProgress(verbose.terminal, {quiet: false}), {listsScenarios: true}),
 	];
 	const {result} = await prove(shippedText('openvpn-two-node'), {
 		onProgress: progress => tellers.forEach(tell => tell(progress)),
@@ -53,11 +53,11 @@ test('a simulated proof and a live one in several labs fill one bar, forward onl
 	const {terminal, written} = memoryTerminal({interactive: true});
 	const line = createProgress(terminal, {quiet: false});
 	const text = shippedText('openvpn-two-node');
-	await prove(text, {onProgress: tellProgress(line, {span: {from: 0, to: 0.1}})});
+	await prove(text, {onProgress: showProgress(line, {span: {from: 0, to: 0.1}})});
 	await prove(text, {
 		engine: options => ({...createSimulator(options), kind: 'docker'}),
 		labs: 3,
-		onProgress: tellProgress(line, {span: {from: 0.1, to: 1}}),
+		onProgress: showProgress(line, {span: {from: 0.1, to: 1}}),
 	});
 	const percentOf = (status: string): number => Number(/(\d+) % {2}/.exec(status)?.[1] ?? NaN);
 	const percents = written.status.map(percentOf).filter(percent => !Number.isNaN(percent));

@@ -1,6 +1,6 @@
 import {execFileSync} from 'node:child_process';
 import test from 'ava';
-import {tellFailure} from '../../../src/cli/text/failure.ts';
+import {printFailure} from '../../../src/cli/text/failure.ts';
 import {shellLine} from '../../../src/app/shell-line.ts';
 import {EXIT, invalidInput, unavailable} from '../../../src/core/errors.ts';
 import {memoryTerminal} from '../../_support/terminal.ts';
@@ -43,25 +43,25 @@ test('every problem is reported, with its code and remedy, and the error’s own
 		{code: 'unknown-name', message: 'First.', remedy: 'Mend it.', place},
 		{code: 'address-in-use', message: 'Second.'},
 	]);
-	t.is(tellFailure(error, terminal), EXIT.invalidInput);
+	t.is(printFailure(error, terminal), EXIT.invalidInput);
 	t.is(
 		written.err,
 		'a.yaml:3:7: error[unknown-name]: First. Mend it.\nerror[address-in-use]: Second.\n',
 	);
-	t.is(tellFailure(unavailable('docker-unavailable', 'x'), terminal), EXIT.unavailable);
+	t.is(printFailure(unavailable('docker-unavailable', 'x'), terminal), EXIT.unavailable);
 });
 
 test('ten thousand problems are cut to a number that can be read', t => {
 	const {terminal, written} = memoryTerminal();
 	const problems = Array.from({length: 10_000}, () => ({code: 'x', message: 'Y.'}));
-	tellFailure(invalidInput(problems), terminal);
+	printFailure(invalidInput(problems), terminal);
 	t.is(written.err.split('\n').length, 50 + 2);
 	t.regex(written.err, /and 9950 more\n$/);
 });
 
 test('a fault of the tool is reported briefly and without a stack', t => {
 	const {terminal, written} = memoryTerminal();
-	t.is(tellFailure(new Error('the ring has no member \u001B[2J'), terminal), EXIT.internal);
+	t.is(printFailure(new Error('the ring has no member \u001B[2J'), terminal), EXIT.internal);
 	t.regex(written.err, /^internal error: the ring has no member �\[2J\n/);
 	t.notRegex(written.err, /at .*\.js:\d+/);
 });

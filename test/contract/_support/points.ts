@@ -1,11 +1,15 @@
 /** The moments of a run at which the cluster should be at rest, and what every node says there, in words to compare. */
 import {WAITED} from '../../../src/engines/interface/stored-words.ts';
 import type {DeviceId} from '../../../src/core/ids.ts';
-import {type Belief, followBeliefs, isWhole} from '../../../src/engines/interface/beliefs.ts';
-import type {HistoryEvent, Phase} from '../../../src/engines/interface/history.types.ts';
+import {
+	type Belief,
+	followBeliefs,
+	isClusterHealthy,
+} from '../../../src/engines/interface/beliefs.ts';
+import type {HistoryEvent, RunPhase} from '../../../src/engines/interface/history.types.ts';
 import type {QuorumState} from '../../../src/engines/interface/probe.types.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
-import {inOrder, runTimeline} from '../../../src/engines/interface/timeline.ts';
+import {inTimeOrder, runTimeline} from '../../../src/engines/interface/timeline.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {patienceFor} from '../../../src/engines/scenario/patience.ts';
 
@@ -53,13 +57,13 @@ type RunWithViews = {
 function tell(network: Network, run: ScenarioRun): RunWithViews {
 	const {nodes} = runTimeline(network, run);
 	const {quietMs} = patienceFor(network);
-	const ordered = inOrder(run.events);
+	const ordered = inTimeOrder(run.events);
 	const members = network.cluster?.members.map(({device}) => device) ?? [];
 	const until = (event: HistoryEvent): readonly HistoryEvent[] =>
 		ordered.slice(0, ordered.indexOf(event) + 1);
 	return {
 		run,
-		isWhole: event => isWhole(followBeliefs(members).read(until(event))),
+		isWhole: event => isClusterHealthy(followBeliefs(members).read(until(event))),
 		views: event => {
 			const seen = until(event);
 			const votes = event.kind === 'phase' ? votesIn(seen, event.phase) : [];
@@ -93,7 +97,7 @@ function viewOf(
 }
 
 /** What `corosync-quorumtool` printed at the end of the phase that ends with this history. */
-function votesIn(seen: readonly HistoryEvent[], phase: Phase): readonly QuorumState[] {
+function votesIn(seen: readonly HistoryEvent[], phase: RunPhase): readonly QuorumState[] {
 	const begin = seen.findLastIndex(
 		event => event.kind === 'phase' && event.phase === phase && event.state === 'begin',
 	);
@@ -106,7 +110,7 @@ function votesIn(seen: readonly HistoryEvent[], phase: Phase): readonly QuorumSt
 		.flat();
 }
 
-function atEndOf(phase: Phase, {run, views, isWhole: isWholeAt, isQuiet}: RunWithViews): string {
+function atEndOf(phase: RunPhase, {run, views, isWhole: isWholeAt, isQuiet}: RunWithViews): string {
 	const end = run.events.find(event => isBorder(event, phase) && event.state === 'end');
 	if (end === undefined) {
 		return NOT_REACHED;
@@ -122,7 +126,7 @@ function atEndOf(phase: Phase, {run, views, isWhole: isWholeAt, isQuiet}: RunWit
 }
 
 /** The ends of the waits of this phase, in their order. The simulator’s longer hold of a ramp’s value is no wait for rest. */
-function waitsOf({events}: ScenarioRun, phase: Phase) {
+function waitsOf({events}: ScenarioRun, phase: RunPhase) {
 	return events
 		.slice(
 			events.findIndex(event => isBorder(event, phase)),
@@ -134,7 +138,7 @@ function waitsOf({events}: ScenarioRun, phase: Phase) {
 
 function isBorder(
 	event: HistoryEvent,
-	phase: Phase,
+	phase: RunPhase,
 ): event is Extract<HistoryEvent, {kind: 'phase'}> {
 	return event.kind === 'phase' && event.phase === phase;
 }

@@ -5,7 +5,7 @@ import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {
 	DEFAULT_SUITE,
 	FURTHER_SCENARIOS,
-	findScenario,
+	findShippedScenario,
 } from '../../../src/engines/scenario/suite.ts';
 import type {Trial} from './both-engines.ts';
 
@@ -105,7 +105,7 @@ export function trialOf(file: string): Trial {
 	const network = {...designed, workload: {...designed.workload, sanlock: null}};
 	const wanted = TRIALS[file] ?? [];
 	const names = new Set(wanted.map(name => name.split(':')[0] ?? name));
-	const scenarios = [...names].map(findScenario);
+	const scenarios = [...names].map(findShippedScenario);
 	// Of things that could change places one is broken, as in the default suite; who wants another one names it.
 	const ofEachKind = new Set(
 		planRuns(scenarios, {network, seed: SEED, each: 'one-of-each-kind'}).map(({id}) => id),

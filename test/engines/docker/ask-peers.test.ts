@@ -8,7 +8,7 @@ import {unorderedPairs} from '../../../src/core/lists.ts';
 import {
 	byOne,
 	bySeveral,
-	placeQuestions,
+	prepareProberCommands,
 	type PlaceOn,
 } from '../../../src/engines/docker/probes/ask-peers.ts';
 import type {StackEnd} from '../../../src/model/network/workload.types.ts';
@@ -82,7 +82,7 @@ async function bench(t: ExecutionContext): Promise<Bench> {
 
 test('All commands are placed, one a node, before the first one begins', async t => {
 	const {place, steps} = await bench(t);
-	const ask = await placeQuestions(place, unorderedPairs(ENDS), byOne(['ping']));
+	const ask = await prepareProberCommands(place, unorderedPairs(ENDS), byOne(['ping']));
 	// The last one has nobody left to ask.
 	const probers = ENDS.slice(0, -1).map(({device}) => device);
 	t.deepEqual(
@@ -99,7 +99,7 @@ test('All commands are placed, one a node, before the first one begins', async t
 test('One probe asks all peers of a node, and its answers come in the order of the pairs', async t => {
 	const {place} = await bench(t);
 	const pairs = unorderedPairs(ENDS);
-	const ask = await placeQuestions(place, pairs, byOne(['ping', '--count', '7']));
+	const ask = await prepareProberCommands(place, pairs, byOne(['ping', '--count', '7']));
 	const {pairs: asked, remarks} = await ask(2);
 	t.deepEqual(
 		asked.map(({from, to}) => [from, to]),
@@ -120,7 +120,7 @@ test('One probe asks all peers of a node, and its answers come in the order of t
 test('Where each peer has a probe of its own, a node runs as many at a time as it may', async t => {
 	const {place, atOnceMax} = await bench(t);
 	const pairs = unorderedPairs(ENDS).filter(([from]) => from === ENDS[0]);
-	const ask = await placeQuestions(place, pairs, bySeveral(['mtu'], 2));
+	const ask = await prepareProberCommands(place, pairs, bySeveral(['mtu'], 2));
 	const {pairs: asked} = await ask(2);
 	t.is(await atOnceMax(), 2);
 	t.deepEqual(
@@ -131,7 +131,11 @@ test('Where each peer has a probe of its own, a node runs as many at a time as i
 
 test('A node that takes no commands answers about none of its peers', async t => {
 	const silent: PlaceOn = () => Promise.resolve({go: () => undefined, output: Promise.resolve('')});
-	const ask = await placeQuestions(silent, unorderedPairs(ENDS.slice(0, 3)), byOne(['ping']));
+	const ask = await prepareProberCommands(
+		silent,
+		unorderedPairs(ENDS.slice(0, 3)),
+		byOne(['ping']),
+	);
 	const {pairs: asked} = await ask(2);
 	t.deepEqual(
 		asked.map(({answer}) => answer),

@@ -5,7 +5,7 @@ import {deviceId} from '../../../src/core/ids.ts';
 import {requireOwnPorts} from '../../../src/engines/docker/compose/compose.ts';
 import {labProject} from '../../../src/engines/docker/compose/lab-project.ts';
 import {parseProject} from '../../../src/engines/docker/compose/read-project.ts';
-import {needsOwnHost, problemsOf} from '../../../src/engines/docker/compose/unhonoured.ts';
+import {needsOwnHost, findComposeProblems} from '../../../src/engines/docker/compose/unhonoured.ts';
 
 const [a, b] = [deviceId('a'), deviceId('b')];
 const LABELS = {owner: 'lab'};
@@ -16,7 +16,7 @@ function opened(file: object, place: Record<string, readonly (typeof a)[]>) {
 	const project = parseProject(JSON.stringify(file), request);
 	const places = new Map([a, b].map(node => [node, {networkMode: node, labels: LABELS}]));
 	const {document} = labProject(project, {nodes, places, imagePrefix: 'own'});
-	return {request, project, ...document, problems: problemsOf(project, nodes)};
+	return {request, project, ...document, problems: findComposeProblems(project, nodes)};
 }
 
 test('a service mounts its node’s volume, and an external one stays without the labels by which the lab removes its own', t => {

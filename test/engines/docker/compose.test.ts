@@ -4,7 +4,11 @@ import test from 'ava';
 import {deviceId} from '../../../src/core/ids.ts';
 import {labProject} from '../../../src/engines/docker/compose/lab-project.ts';
 import {parseProject} from '../../../src/engines/docker/compose/read-project.ts';
-import {needsOwnHost, notesOf, problemsOf} from '../../../src/engines/docker/compose/unhonoured.ts';
+import {
+	needsOwnHost,
+	listComposeNotes,
+	findComposeProblems,
+} from '../../../src/engines/docker/compose/unhonoured.ts';
 
 const [a, b] = [deviceId('a'), deviceId('b')];
 const request = (place: Record<string, readonly (typeof a)[]>) => ({
@@ -21,8 +25,8 @@ for (const version of ['1.29', '5.5']) {
 			readFileSync(`test/fixtures/compose/printed-by-${version}.txt`, 'utf8'),
 			asked,
 		);
-		t.deepEqual(problemsOf(project, asked.nodes), []);
-		t.regex(notesOf(project, asked).join('\n'), /^[^\n]* `networks` and `ports`[^\n]*$/);
+		t.deepEqual(findComposeProblems(project, asked.nodes), []);
+		t.regex(listComposeNotes(project, asked).join('\n'), /^[^\n]* `networks` and `ports`[^\n]*$/);
 		const places = new Map(
 			[a, b].map(node => [node, {networkMode: `container:${node}`, labels: {}}]),
 		);
@@ -58,7 +62,7 @@ test('a volume that leads to existing data is not made anew for each node, and i
 		imagePrefix: 'own',
 	});
 	t.deepEqual(Object.keys(document.volumes).sort(), ['kept', 'mounted', 'own.a', 'own.b']);
-	t.deepEqual(keysIn(notesOf(project, asked)), ['volumes: kept', 'volumes: mounted']);
+	t.deepEqual(keysIn(listComposeNotes(project, asked)), ['volumes: kept', 'volumes: mounted']);
 });
 
 test('what the lab cannot do for a host name or for /etc/hosts is named before the start', t => {
@@ -71,11 +75,14 @@ test('what the lab cannot do for a host name or for /etc/hosts is named before t
 	};
 	const project = parseProject(JSON.stringify({services}), asked);
 	const refused = (givesOwnHost: boolean) =>
-		keysIn(problemsOf(project, asked.nodes, {givesOwnHost}).map(({message}) => message));
+		keysIn(findComposeProblems(project, asked.nodes, {givesOwnHost}).map(({message}) => message));
 	t.deepEqual(refused(true), ['volumes']);
 	t.deepEqual(refused(false), ['read_only', 'volumes']);
-	t.regex(notesOf(project, asked).join(), /^compose.yaml, twice: .*`hostname`/);
-	t.regex(notesOf(project, asked, {givesOwnHost: false}).join(), /named and twice: .*`hostname`/);
+	t.regex(listComposeNotes(project, asked).join(), /^compose.yaml, twice: .*`hostname`/);
+	t.regex(
+		listComposeNotes(project, asked, {givesOwnHost: false}).join(),
+		/named and twice: .*`hostname`/,
+	);
 });
 
 test('a build keeps its name, and brings along the service that it builds on', t => {
@@ -102,7 +109,7 @@ test('what cannot work is refused, and a folder that leads around the cables is 
 		forgotten: {},
 	};
 	const project = parseProject(JSON.stringify({services}), asked);
-	const problems = problemsOf(project, asked.nodes);
+	const problems = findComposeProblems(project, asked.nodes);
 	t.deepEqual(
 		problems.slice(0, 2).map(({code}) => code),
 		['unknown-name', 'missing-key'],
@@ -112,7 +119,7 @@ test('what cannot work is refused, and a folder that leads around the cables is 
 		'network_mode',
 		'volumes_from',
 	]);
-	t.deepEqual(keysIn(notesOf(project, asked)), ['volumes: /srv']);
+	t.deepEqual(keysIn(listComposeNotes(project, asked)), ['volumes: /srv']);
 });
 
 test('what Compose prints without quotes stays text, unless it is a plain number', t => {
@@ -145,6 +152,6 @@ test('a `pre_start` hook gets the lab’s names from a host container, and a not
 		Object.values(project.services).map(service => needsOwnHost(service)),
 		[true, false],
 	);
-	t.deepEqual(notesOf(project, asked), []);
-	t.deepEqual(keysIn(notesOf(project, asked, {givesOwnHost: false})), ['pre_start']);
+	t.deepEqual(listComposeNotes(project, asked), []);
+	t.deepEqual(keysIn(listComposeNotes(project, asked, {givesOwnHost: false})), ['pre_start']);
 });

@@ -1,6 +1,6 @@
 import test from 'ava';
 import {deviceId} from '../../../src/core/ids.ts';
-import {corosyncConf} from '../../../src/engines/docker/corosync/corosync-conf.ts';
+import {formatCorosyncConf} from '../../../src/engines/docker/corosync/corosync-conf.ts';
 import type {Cluster} from '../../../src/model/network/cluster.types.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {lanCluster, type ClusterOptions} from '../../_support/lab-networks.ts';
@@ -10,7 +10,7 @@ const conf = (options: ClusterOptions, change: Partial<Cluster> = {}): string =>
 	if (network.cluster === null) {
 		throw new Error('no cluster');
 	}
-	return corosyncConf({...network.cluster, ...change});
+	return formatCorosyncConf({...network.cluster, ...change});
 };
 
 const lines = (text: string): readonly string[] => text.split('\n').map(line => line.trim());
@@ -29,7 +29,7 @@ test('Every line is a section’s start, its end, or one key', t => {
 test('A lab’s daemons ask for no priority above the patch panel’s; a server’s keep their own', t => {
 	const network = lanCluster(2);
 	t.regex(conf({}), /^system \{\s+sched_rr: no\s+\}$/m);
-	t.false(network.cluster && corosyncConf(network.cluster, 'server').includes('sched_rr'));
+	t.false(network.cluster && formatCorosyncConf(network.cluster, 'server').includes('sched_rr'));
 });
 
 test('udp has its group and port, udpu only the port, knet a priority', t => {

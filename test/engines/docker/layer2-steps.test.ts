@@ -1,7 +1,7 @@
 import test from 'ava';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {deviceSteps} from '../../../src/engines/docker/addressing.ts';
-import {layer2Lacks, neededFeatures} from '../../../src/engines/docker/layer2/lacks.ts';
+import {listUnsupportedLayer2, neededFeatures} from '../../../src/engines/docker/layer2/lacks.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 
 type Parts = {
@@ -45,7 +45,7 @@ const bondOf = (mode: string): string => BOND.replace('MODE', mode);
 
 test('RSTP is refused on a Linux bridge, and a querier on Open vSwitch', t => {
 	const whats = (switches: string): readonly string[] =>
-		layer2Lacks(design({switches})).map(({what}) => what);
+		listUnsupportedLayer2(design({switches})).map(({what}) => what);
 	t.deepEqual(whats('sw: {kind: linux-bridge, spanningTree: rstp}'), ['RSTP on sw']);
 	t.deepEqual(whats('sw: {kind: openvswitch, igmpSnooping: true, igmpQuerier: true}'), [
 		'an IGMP querier on sw',
@@ -56,14 +56,14 @@ test('RSTP is refused on a Linux bridge, and a querier on Open vSwitch', t => {
 test('A bond is refused in the wrong place, and is the kernel’s or Open vSwitch’s in the right one', t => {
 	const alone = design({interfaces: bondOf('balance-tcp')});
 	t.deepEqual(
-		layer2Lacks(alone).map(({what}) => what),
+		listUnsupportedLayer2(alone).map(({what}) => what),
 		['the mode balance-tcp of n1.bond1'],
 	);
 	const kernels = design({interfaces: bondOf('802.3ad')});
-	t.deepEqual(layer2Lacks(kernels), []);
+	t.deepEqual(listUnsupportedLayer2(kernels), []);
 	t.is(neededFeatures(kernels).get('bonding'), 'n1.bond1');
 	const bridged = `${bondOf('balance-tcp')}, vmbr1: {kind: bridge, ports: [bond1], implementation: openvswitch}`;
-	t.deepEqual(layer2Lacks(design({interfaces: bridged})), []);
+	t.deepEqual(listUnsupportedLayer2(design({interfaces: bridged})), []);
 	t.is(neededFeatures(design({interfaces: bridged})).size, 0);
 });
 
@@ -74,7 +74,7 @@ test('Two switches share their LACP system and key only as an MLAG pair', t => {
 			switches: `sw: {${settings}}, sw2: {${settings}}`,
 			cables: 'one: {ends: [n1.eth0, sw]}, peer: {ends: [sw, sw2]}, two: {ends: [n1.eth1, sw2]}',
 		});
-		t.deepEqual(layer2Lacks(network), []);
+		t.deepEqual(listUnsupportedLayer2(network), []);
 		const lines = ['sw', 'sw2'].flatMap(name => linesOf(network, name));
 		return new Set(lines.join('\n').match(/--system=\S+ --key=\d+/g)).size;
 	};
@@ -84,7 +84,7 @@ test('Two switches share their LACP system and key only as an MLAG pair', t => {
 
 test('An aggregate of an MLAG pair that the spanning tree would have to block is refused', t => {
 	const unsupportedWith = (more: string): readonly string[] =>
-		layer2Lacks(
+		listUnsupportedLayer2(
 			design({
 				switches:
 					'a: {mlag: core, spanningTree: rstp}, b: {mlag: core, spanningTree: rstp}, c: {spanningTree: rstp}',

@@ -1,6 +1,6 @@
 import test from 'ava';
 import {labsFitting} from '../../../src/cli/prove/room-for-labs.ts';
-import {neighbourLacks} from '../../../src/engines/docker/neighbour-lacks.ts';
+import {listTooSmallNeighbourTables} from '../../../src/engines/docker/neighbour-lacks.ts';
 import {lanCluster} from '../../_support/lab-networks.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {glusterDesign} from '../../_support/workload-designs.ts';
@@ -9,7 +9,10 @@ const KERNEL_DEFAULT = 1024;
 
 test('a ring whose members are more neighbours than the kernel keeps is refused, with what to do', t => {
 	const needed = 33 * 32;
-	const [unsupported, ...others] = neighbourLacks(lanCluster(33), () => KERNEL_DEFAULT);
+	const [unsupported, ...others] = listTooSmallNeighbourTables(
+		lanCluster(33),
+		() => KERNEL_DEFAULT,
+	);
 	t.deepEqual(others, []);
 	t.regex(unsupported?.why ?? '', new RegExp(`need ${String(needed)} entries .* takes 1024`));
 	// The next power of two that leaves as much again for others.
@@ -18,11 +21,11 @@ test('a ring whose members are more neighbours than the kernel keeps is refused,
 
 test('a ring that the table has room for lacks nothing, nor does one where its size is unknown', t => {
 	t.deepEqual(
-		neighbourLacks(lanCluster(32), () => KERNEL_DEFAULT),
+		listTooSmallNeighbourTables(lanCluster(32), () => KERNEL_DEFAULT),
 		[],
 	);
 	t.deepEqual(
-		neighbourLacks(lanCluster(33), () => null),
+		listTooSmallNeighbourTables(lanCluster(33), () => null),
 		[],
 	);
 });
@@ -36,6 +39,6 @@ test('the labs that run side by side fit into the table together', t => {
 
 test('the peers of a storage network need entries too', t => {
 	const unsupportedWith = (limit: number) =>
-		neighbourLacks(networkOf(glusterDesign(true)), () => limit);
+		listTooSmallNeighbourTables(networkOf(glusterDesign(true)), () => limit);
 	t.deepEqual([unsupportedWith(3 * 2).length, unsupportedWith(3 * 2 - 1).length], [0, 1]);
 });

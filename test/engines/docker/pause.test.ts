@@ -1,7 +1,7 @@
 /** A real daemon's late event cannot be brought about on demand, so a stand-in gives its refusals. */
 import test from 'ava';
 import type {Container} from 'dockerode';
-import {setPaused} from '../../../src/engines/docker/pause.ts';
+import {setContainerPaused} from '../../../src/engines/docker/pause.ts';
 
 function refusing(refusals: string[], isRunning = true) {
 	const answer = () => {
@@ -14,11 +14,13 @@ function refusing(refusals: string[], isRunning = true) {
 
 test('a freeze waits until Docker has caught up with the thaw before it', async t => {
 	const refusals = ['Container c is already paused', 'Container c is already paused'];
-	await setPaused(refusing(refusals), true);
+	await setContainerPaused(refusing(refusals), true);
 	t.deepEqual(refusals, []);
 });
 
 test('another refusal stands, and so does that for a container which has exited', async t => {
-	await t.throwsAsync(setPaused(refusing(['no freezer']), true), {message: 'no freezer'});
-	await t.throwsAsync(setPaused(refusing(['c is not paused'], false), false), {message: /paused/});
+	await t.throwsAsync(setContainerPaused(refusing(['no freezer']), true), {message: 'no freezer'});
+	await t.throwsAsync(setContainerPaused(refusing(['c is not paused'], false), false), {
+		message: /paused/,
+	});
 });

@@ -5,7 +5,7 @@ import {
 	answeredUnixMs,
 	reachRecorder,
 } from '../../../src/engines/docker/workload/reach-recorder.ts';
-import {inOrder} from '../../../src/engines/interface/timeline.ts';
+import {inTimeOrder} from '../../../src/engines/interface/timeline.ts';
 
 const ROUTE = {node: deviceId('pve1'), service: 'shop'};
 
@@ -23,7 +23,7 @@ function answeredRoute() {
 			for (nowMs of timesMs) recorder.lookForSilence();
 		},
 		recorded: () =>
-			inOrder(journal.history()).flatMap(event =>
+			inTimeOrder(journal.history()).flatMap(event =>
 				event.kind === 'reach' ? `${event.atMs} ${event.reached ? 'reached' : 'cut off'}` : [],
 			),
 	};

@@ -1,21 +1,21 @@
 /** A Docker host whose containers may not signal their own processes. The labels are those of public reports. */
 import test from 'ava';
-import {signalLacks} from '../../../src/engines/docker/machine-lacks.ts';
+import {listUnsupportedSignals} from '../../../src/engines/docker/machine-lacks.ts';
 
 const STACKED = 'docker-default//&unconfined (enforce)';
 
 test('a stacked AppArmor label is named with the version of Docker that allows it', t => {
-	const [unsupported] = signalLacks({allowsSignals: false, securityLabel: STACKED});
+	const [unsupported] = listUnsupportedSignals({allowsSignals: false, securityLabel: STACKED});
 	t.regex(unsupported?.why ?? '', /AppArmor .* docker-default\/\/&unconfined,/);
 	t.regex(unsupported?.remedy ?? '', /29\.10\.1/);
 });
 
 test('a stacked label is supported once Docker’s profile allows it', t => {
-	t.deepEqual(signalLacks({allowsSignals: true, securityLabel: STACKED}), []);
+	t.deepEqual(listUnsupportedSignals({allowsSignals: true, securityLabel: STACKED}), []);
 });
 
 test('a refusal under a plain label is reported as unsupported, without the advice to update', t => {
-	const unsupported = signalLacks({
+	const unsupported = listUnsupportedSignals({
 		allowsSignals: false,
 		securityLabel: 'docker-default (enforce)',
 	});

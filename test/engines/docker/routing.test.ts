@@ -4,7 +4,7 @@ import test from 'ava';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {deviceId} from '../../../src/core/ids.ts';
 import {deviceSteps} from '../../../src/engines/docker/addressing.ts';
-import {frrConf} from '../../../src/engines/docker/routing/frr-conf.ts';
+import {formatFrrConf} from '../../../src/engines/docker/routing/frr-conf.ts';
 import {routeReader} from '../../../src/engines/docker/routing/route-log.ts';
 
 const TEXT = readFileSync(
@@ -15,7 +15,7 @@ const network = loadNetwork(TEXT, 'routed-mesh.yaml');
 
 test('each server has a name of its own in OpenFabric, and the design’s timers', t => {
 	const texts = (network.routing?.servers ?? []).map(server =>
-		network.routing === null ? '' : frrConf(network.routing, server),
+		network.routing === null ? '' : formatFrrConf(network.routing, server),
 	);
 	t.is(new Set(texts.map(text => /net (\S+)/.exec(text)?.[1])).size, 3);
 	t.true(
@@ -52,7 +52,7 @@ test('a new route and a lost one are reported with the neighbour that they lead 
 test('over IPv6 the routers are numbered, and a link-local next hop is the neighbour on its cable', t => {
 	const six = loadNetwork(TEXT.replaceAll(/10\.15\.15\.(\d)/g, "'fd00:$1::1'"), 'routed-mesh.yaml');
 	const {routing} = six;
-	const texts = routing?.servers.map(server => frrConf(routing, server)) ?? [];
+	const texts = routing?.servers.map(server => formatFrrConf(routing, server)) ?? [];
 	t.deepEqual(
 		texts.map(text => /net (\S+)/.exec(text)?.[1]),
 		[1, 2, 3].map(number => `49.0001.0000.0000.000${number}.00`),

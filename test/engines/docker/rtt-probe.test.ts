@@ -1,7 +1,11 @@
 import test from 'ava';
 import {deviceId} from '../../../src/core/ids.ts';
 import {doubtfulAmong} from '../../../src/engines/docker/probes/rtt-probe.ts';
-import {merged, type RoundTrips, rttPair} from '../../../src/engines/docker/probes/round-trips.ts';
+import {
+	mergeRoundTrips,
+	type PairRoundTrips,
+	rttPair,
+} from '../../../src/engines/docker/probes/round-trips.ts';
 import type {StackEnd} from '../../../src/model/network/workload.types.ts';
 
 const end = (number: number): StackEnd => ({
@@ -13,14 +17,18 @@ const end = (number: number): StackEnd => ({
 const FROM = end(200);
 
 /** So many round trips of half a millisecond, and these besides. */
-const pairWith = (to: StackEnd, count: number, ...besidesUs: readonly number[]): RoundTrips => ({
+const pairWith = (
+	to: StackEnd,
+	count: number,
+	...besidesUs: readonly number[]
+): PairRoundTrips => ({
 	from: FROM,
 	to,
 	sent: count + besidesUs.length,
 	rttsUs: [...Array.from({length: count}, () => 500), ...besidesUs],
 });
 
-const calm = (count: number): readonly RoundTrips[] =>
+const calm = (count: number): readonly PairRoundTrips[] =>
 	Array.from({length: count}, (_, index) => pairWith(end(index + 1), 120));
 
 test('A pair of which nothing came back has no figures', t => {
@@ -56,7 +64,7 @@ test('Among many pairs those are asked again whose p99 is far from their median,
 test('Few pairs, pairs that were asked often, and pairs that never answered are not asked again', t => {
 	t.deepEqual(doubtfulAmong([pairWith(end(1), 118, 7000, 8000)]), []);
 	const often = pairWith(end(101), 980, ...Array.from({length: 20}, () => 8000));
-	const silent: RoundTrips = {from: FROM, to: end(102), sent: 120, rttsUs: []};
+	const silent: PairRoundTrips = {from: FROM, to: end(102), sent: 120, rttsUs: []};
 	t.deepEqual(doubtfulAmong([...calm(40), often, silent]), []);
 });
 
@@ -69,11 +77,11 @@ test('No more pairs are asked again than half a minute suffices for', t => {
 test('What was measured first and again counts equally', t => {
 	const [prober, other] = [end(1), end(2)];
 	const first = [pairWith(prober, 118, 7000, 8000), pairWith(other, 120)];
-	const [both, alone] = merged(first, [pairWith(prober, 880)]).map(rttPair);
+	const [both, alone] = mergeRoundTrips(first, [pairWith(prober, 880)]).map(rttPair);
 	t.like(both, {sent: 1000, received: 1000, p99Ms: 0.5, maxMs: 8});
 	t.like(alone, {sent: 120, received: 120});
 	// Twelve late ones of a thousand are more than one in a hundred, whenever they came.
 	const late = Array.from({length: 10}, () => 9000);
-	const [slow] = merged(first, [pairWith(prober, 870, ...late)]).map(rttPair);
+	const [slow] = mergeRoundTrips(first, [pairWith(prober, 870, ...late)]).map(rttPair);
 	t.is(slow?.p99Ms, 8);
 });

@@ -1,7 +1,7 @@
 import test from 'ava';
 import {deviceId} from '../../../src/core/ids.ts';
 import {deviceSteps} from '../../../src/engines/docker/addressing.ts';
-import {hasStrictArp} from '../../../src/engines/docker/layer2/server-steps.ts';
+import {hasStrictArpInLab} from '../../../src/engines/docker/layer2/server-steps.ts';
 import {expectedPaths} from '../../../src/engines/docker/self-check/expected-paths.ts';
 import {spareAddress} from '../../../src/engines/docker/spare-addresses.ts';
 import {userPaths} from '../../../src/engines/docker/workload/user-paths.ts';
@@ -91,7 +91,7 @@ test('a path that the forecast lacks too is left to the verdict', t => {
 test('a bond in user space silences its own NICs, and leaves the server’s other ARP answers alone', t => {
 	const network = networkOf(COMPANY_LAB);
 	const server = deviceOf(network, deviceId('pve1'));
-	t.false(hasStrictArp(network, server));
+	t.false(hasStrictArpInLab(network, server));
 	const silenced = (missing: Parameters<typeof deviceSteps>[2]) =>
 		deviceSteps(network, server, missing)
 			.filter(({words}) => words.slice(-2).join(' ') === 'arp off')

@@ -10,11 +10,11 @@ import {
 } from '../../../src/engines/docker/probes/gentle-interval.ts';
 import {handOversUnder} from '../../../src/engines/docker/probes/hand-overs.ts';
 import {type HostPace, labWork} from '../../../src/engines/docker/probes/host-pace.ts';
-import type {RoundTrips} from '../../../src/engines/docker/probes/round-trips.ts';
+import type {PairRoundTrips} from '../../../src/engines/docker/probes/round-trips.ts';
 import {
 	calmest,
 	contradictsRealSpeed,
-	type Round,
+	type SlowMotionRound,
 	separated,
 } from '../../../src/engines/docker/probes/slow-motion-figures.ts';
 import {
@@ -50,7 +50,7 @@ type Samples = {
 function trips(
 	factor: number,
 	{cablesUs = () => 1500, hostUs = () => 0}: Samples = {},
-): RoundTrips {
+): PairRoundTrips {
 	const rttsUs = Array.from(
 		{length: 200},
 		(_, index) => factor * cablesUs(index) + LAB_US + hostUs(index),
@@ -58,10 +58,13 @@ function trips(
 	return {from, to, sent: rttsUs.length, rttsUs};
 }
 
-const round = (samples?: Samples, lateUs = 0): Round => ({trips: [trips(FACTOR, samples)], lateUs});
+const round = (samples?: Samples, lateUs = 0): SlowMotionRound => ({
+	trips: [trips(FACTOR, samples)],
+	lateUs,
+});
 
 /** `lateUs` is how late the lab saw itself at real speed. */
-function figures(real: Samples, rounds: readonly Round[], lateUs = 0) {
+function figures(real: Samples, rounds: readonly SlowMotionRound[], lateUs = 0) {
 	const atRealSpeed = {
 		trips: trips(1, real),
 		work: {allowedUs: LAB_US, mostUs: 2 * LAB_US},

@@ -1,7 +1,7 @@
 /** What the live lab refuses where the Docker daemon runs its containers in a user namespace. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {userNamespaceLacks} from '../../../src/engines/docker/machine-lacks.ts';
+import {listUnsupportedInUserNamespace} from '../../../src/engines/docker/machine-lacks.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {diskDesign, shareDesign} from '../../_support/workload-designs.ts';
 
@@ -15,7 +15,7 @@ const DAEMONS = {
 
 function refused(design: string, daemon: keyof typeof DAEMONS): readonly string[] {
 	const network = networkOf(design);
-	return userNamespaceLacks(DAEMONS[daemon], network).map(({what}) => what);
+	return listUnsupportedInUserNamespace(DAEMONS[daemon], network).map(({what}) => what);
 }
 
 test('Gluster and NFS need the host’s own root, and iSCSI does not', t => {

@@ -3,7 +3,7 @@ import {readdirSync} from 'node:fs';
 import test from 'ava';
 import {sideSentences} from '../../../src/engines/outcome/faults/partition-sides.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {chaosTest} from '../../_support/chaos.ts';
 import {networkOf, shippedText} from '../../_support/networks.ts';
 import {ACTIVE_BACKUP_OFFICE, LACP_OFFICE} from '../../_support/office.ts';
@@ -14,7 +14,7 @@ const ONE_PAIR = /Sides: [\w-]+ \| [\w-]+, and each still reaches/;
 /** Returns `undefined` if the scenario is skipped. */
 function sidesIn(design: string, {areNamed = false} = {}) {
 	const network = networkOf(design);
-	const [plan] = planRuns([findScenario('one-pair-apart')], {network, seed: 1, areNamed});
+	const [plan] = planRuns([findShippedScenario('one-pair-apart')], {network, seed: 1, areNamed});
 	const step = plan?.steps.find(candidate => candidate.kind === 'fault');
 	return step && sideSentences(network, step.fault.effects)[0];
 }

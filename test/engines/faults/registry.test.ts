@@ -3,7 +3,7 @@ import {readdirSync} from 'node:fs';
 import test from 'ava';
 
 import {FAULTS} from '../../../src/engines/faults/index.ts';
-import {NAMED_KINDS} from '../../../src/engines/faults/_named-targets.ts';
+import {NAMED_TARGET_KINDS} from '../../../src/engines/faults/_named-targets.ts';
 
 test('every file in the folder of faults is in the registry, under its own name', t => {
 	const files = readdirSync('src/engines/faults')
@@ -22,5 +22,5 @@ test('no parameter of a fault hides a word that every step of a scenario has', t
 });
 
 test('the kinds that can be named have names of their own', t => {
-	t.is(new Set(NAMED_KINDS).size, NAMED_KINDS.length);
+	t.is(new Set(NAMED_TARGET_KINDS).size, NAMED_TARGET_KINDS.length);
 });

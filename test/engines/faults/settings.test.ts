@@ -7,7 +7,7 @@ import {openDesign} from '../../../src/app/design/design.ts';
 import {withRttGate} from '../../../src/model/network/rtt-gate.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {RingproofError} from '../../../src/core/errors.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {cableId} from '../../../src/core/ids.ts';
 import {cableOf} from '../../../src/model/network/queries/lookup.ts';
@@ -31,7 +31,7 @@ const scenarioOf = (steps: readonly object[], schemaVersion = 2): string =>
 
 function planned(design: string, steps: readonly object[], schemaVersion = 2) {
 	const network = networkOf(design);
-	const scenario = loadScenario(scenarioOf(steps, schemaVersion));
+	const scenario = parseScenario(scenarioOf(steps, schemaVersion));
 	return {network, runs: planRuns([scenario], {network, seed: 1, areNamed: true})};
 }
 

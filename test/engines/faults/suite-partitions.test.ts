@@ -3,12 +3,12 @@ import {readdirSync} from 'node:fs';
 import test, {type ExecutionContext} from 'ava';
 import {unorderedPairs} from '../../../src/core/lists.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {SPLIT_SCENARIOS} from '../../../src/judge/scoring/in-lab/runs.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {memberIds} from '../../../src/model/network/queries/lookup.ts';
 import {switchGroups} from '../../../src/model/network/queries/mlag.ts';
-import {exchangeMessages} from '../../../src/model/network/queries/reach.ts';
+import {canExchangeMessages} from '../../../src/model/network/queries/reach.ts';
 import {removal} from '../../../src/model/network/queries/removal.ts';
 import {networkOf, shippedNetwork} from '../../_support/networks.ts';
 
@@ -16,7 +16,7 @@ import {networkOf, shippedNetwork} from '../../_support/networks.ts';
 function assertSplits(t: ExecutionContext, network: Network): number {
 	const members = memberIds(network);
 	const unusable = switchGroups(network).flatMap(group => (group.keepalive ? [] : group.members));
-	const plans = planRuns(SPLIT_SCENARIOS.map(findScenario), {network, seed: 1}).filter(
+	const plans = planRuns(SPLIT_SCENARIOS.map(findShippedScenario), {network, seed: 1}).filter(
 		// The run for a QDevice cuts no cable.
 		({id, refusal}) => refusal === null && !id.endsWith(':qdevice') && members.length > 0,
 	);
@@ -28,7 +28,7 @@ function assertSplits(t: ExecutionContext, network: Network): number {
 			removal({cables, devices}),
 		);
 		const joined = unorderedPairs(members).filter(pair =>
-			cases.some(gone => exchangeMessages(network, pair, gone)),
+			cases.some(gone => canExchangeMessages(network, pair, gone)),
 		);
 		const side = new Set(members.slice(0, 1));
 		for (const node of side) {

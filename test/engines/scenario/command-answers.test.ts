@@ -8,8 +8,8 @@ import {OUTPUT_LIMITS} from '../../../src/engines/interface/output-limits.ts';
 import {answerOf} from '../../../src/engines/scenario/commands/answer.ts';
 import {repeatCommand} from '../../../src/engines/scenario/commands/attempts.ts';
 import {startJob} from '../../../src/engines/scenario/commands/await-commands.ts';
-import {jobAnswer} from '../../../src/engines/scenario/commands/job-answer.ts';
-import type {Job, ScenarioLab} from '../../../src/engines/scenario/lab.ts';
+import {judgeJob} from '../../../src/engines/scenario/commands/job-answer.ts';
+import type {BackgroundJob, ScenarioLab} from '../../../src/engines/scenario/lab.ts';
 import {tell} from '../../_support/history.ts';
 
 const claim = (overrides: Partial<CommandClaim>): CommandClaim => ({
@@ -31,7 +31,11 @@ const RUNNING: End = {progress: 'running', exitCode: null, endedAtMs: null};
 const ended = (endedAtMs: number, exitCode = 0): End => ({progress: 'ended', exitCode, endedAtMs});
 
 /** A command that has printed these texts at these times. */
-function printed(texts: Readonly<Record<number, string>>, end = RUNNING, startedAtMs = 0): Job {
+function printed(
+	texts: Readonly<Record<number, string>>,
+	end = RUNNING,
+	startedAtMs = 0,
+): BackgroundJob {
 	let nowMs = 0;
 	const output = keepOutput(() => nowMs);
 	for (const [atMs, text] of Object.entries(texts)) {
@@ -39,7 +43,7 @@ function printed(texts: Readonly<Record<number, string>>, end = RUNNING, started
 		output.add('stdout', `${text}\n`);
 	}
 	const done = Promise.resolve();
-	const state: Job['state'] = span => ({...end, ...output.read(span)});
+	const state: BackgroundJob['state'] = span => ({...end, ...output.read(span)});
 	return {state, startedAtMs, started: done, ended: done, writeLog: () => undefined};
 }
 
@@ -50,9 +54,9 @@ const HISTORY = tell(({at}) => {
 	at(REPAIR_MS).fault('cut', 'heal', []);
 });
 
-function verdict(overrides: Partial<CommandClaim>, job: Job, sinceMs = FAULT_MS): string {
+function verdict(overrides: Partial<CommandClaim>, job: BackgroundJob, sinceMs = FAULT_MS): string {
 	const history = () => HISTORY.filter(({atMs}) => atMs <= sinceMs);
-	const {isMet, remark} = jobAnswer(claim(overrides), job, {
+	const {isMet, remark} = judgeJob(claim(overrides), job, {
 		sinceMs,
 		history,
 		enactedAfter: ms => ms + 1000,
@@ -88,7 +92,7 @@ test('the time that a job takes to start does not make its first line news', asy
 		...printed({10_200: 'reached'}),
 		started: Promise.resolve().then(() => void (nowMs = FAULT_MS - 100)),
 	});
-	const jobs = new Map<string, Job>();
+	const jobs = new Map<string, BackgroundJob>();
 	const lab = {jobs, engine: {nowMs: () => nowMs, containers: {run}}} as unknown as ScenarioLab;
 	const containers = [{name: 'db', node: deviceId('a')}];
 	await startJob(lab, {kind: 'job', id: 'load', containers, words: ['load']});
@@ -138,7 +142,7 @@ test('output beyond the limit is not taken for all of it', t => {
 test('an attempt that hangs is followed by another, and a slow one still counts', t => {
 	const metAtMs = (takesMs: (attempt: number) => number): number | null => {
 		let [nowMs, count] = [0, 0];
-		const run = (): Job => {
+		const run = (): BackgroundJob => {
 			const endMs = nowMs + takesMs(count);
 			count += 1;
 			return {

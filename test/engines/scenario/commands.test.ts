@@ -4,9 +4,9 @@ import test from 'ava';
 import {openDesign} from '../../../src/app/design/design.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {RingproofError} from '../../../src/core/errors.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
-import {expectationsOf} from '../../../src/engines/scenario/runner.ts';
+import {plannedExpectationsOf} from '../../../src/engines/scenario/runner.ts';
 import {scenarioText} from '../../_support/chaos.ts';
 
 const design = openDesign(readFileSync('test/fixtures/designs/plain-servers.yaml', 'utf8'));
@@ -22,7 +22,7 @@ const textOf = (steps: readonly object[], place: object = {db: 'node1..2'}): str
 	});
 
 const plans = (steps: readonly object[], place?: object) =>
-	planRuns([loadScenario(textOf(steps, place), 'tests/own.yaml')], {
+	planRuns([parseScenario(textOf(steps, place), 'tests/own.yaml')], {
 		network: design.network,
 		seed: 1,
 	});
@@ -62,8 +62,11 @@ test('the words and the expected output of a command count as they are written',
 steps: [{${command}}, {expect: {${command}}}]
 expect: {${command}}
 expectAfterRepair: {${command}}`;
-		const [plan] = planRuns([loadScenario(scenarioText(body))], {network: design.network, seed: 1});
-		const claims = (plan === undefined ? [] : expectationsOf(plan)).flatMap(
+		const [plan] = planRuns([parseScenario(scenarioText(body))], {
+			network: design.network,
+			seed: 1,
+		});
+		const claims = (plan === undefined ? [] : plannedExpectationsOf(plan)).flatMap(
 			expectation => expectation.claims,
 		);
 		t.deepEqual(
@@ -77,7 +80,7 @@ test('a command in the background is looked at last, unless its end is expected'
 	const ways = (...steps: readonly object[]) =>
 		plans(steps)
 			.slice(0, 1)
-			.flatMap(expectationsOf)
+			.flatMap(plannedExpectationsOf)
 			.flatMap(({claims}) => claims.map(claim => ('way' in claim ? claim.way : '')));
 	t.deepEqual(ways(LOAD), ['no-failure', 'no-failure']);
 	t.deepEqual(ways(LOAD, {expect: {job: 'load', outputMatches: 'x'}}), [

@@ -2,16 +2,16 @@ import test from 'ava';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {startWorkers} from '../../../src/judge/explore/run/worker-pool.ts';
 import {simulatorFor} from '../../../src/judge/explore/run/simulator-jobs.ts';
-import {jobsOf} from '../../../src/engines/scenario/isolated.ts';
+import {scenarioJobsOf} from '../../../src/engines/scenario/isolated.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
-import {findScenario, loadDefaultSuite} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario, loadDefaultSuite} from '../../../src/engines/scenario/suite.ts';
 import {companyDesign} from '../../_support/company-design.ts';
 import {networkOf} from '../../_support/networks.ts';
 
 test('one thread and three give the same proof (long)', async t => {
 	const options = {
 		clock: () => 0,
-		scenarios: ['loss-ramp', 'node-crash', 'switch-down'].map(findScenario),
+		scenarios: ['loss-ramp', 'node-crash', 'switch-down'].map(findShippedScenario),
 	};
 	const alone = await prove(companyDesign(3, 6), options);
 	const pooled = await prove(companyDesign(3, 6), {
@@ -23,7 +23,7 @@ test('one thread and three give the same proof (long)', async t => {
 
 test('a scenario runs the same by itself and after others', async t => {
 	const faultsOf = async (...names: string[]) => {
-		const {runs} = await prove(companyDesign(3, 6), {scenarios: names.map(findScenario)});
+		const {runs} = await prove(companyDesign(3, 6), {scenarios: names.map(findShippedScenario)});
 		const events = runs.at(-1)?.events ?? [];
 		return events
 			.slice(events.findIndex(({kind}) => kind === 'fault'))
@@ -37,9 +37,9 @@ test('a scenario runs the same by itself and after others', async t => {
 test('the routes that earlier scenarios have found change no later one', async t => {
 	const network = networkOf(companyDesign(3, 3));
 	const scenarios = ['cable-cut', 'storage-cable-one-way', 'switch-down', 'one-pair-apart'].map(
-		findScenario,
+		findShippedScenario,
 	);
-	const jobs = jobsOf(planRuns(scenarios, {network, seed: 1, each: 'one-of-each-kind'}), 1);
+	const jobs = scenarioJobsOf(planRuns(scenarios, {network, seed: 1, each: 'one-of-each-kind'}), 1);
 	t.true(jobs.length > 8);
 	for (const job of jobs) {
 		const afterOthers = await simulatorFor(network)(job);

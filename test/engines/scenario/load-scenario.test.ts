@@ -1,7 +1,7 @@
 import test from 'ava';
 
 import {RingproofError, formatProblem} from '../../../src/core/errors.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 
 const HEAD = `schemaVersion: 1
 name: my-scenario
@@ -11,7 +11,7 @@ purpose: To find out.
 
 function problemsOf(text: string): readonly string[] {
 	try {
-		loadScenario(text, 'x.yaml');
+		parseScenario(text, 'x.yaml');
 		return [];
 	} catch (error) {
 		if (error instanceof RingproofError) {
@@ -105,7 +105,7 @@ test('a step happens at a time or after another, not both', t => {
 });
 
 test('what is written becomes numbers in the units that the code names', t => {
-	const {steps, needs, startCluster, recovery} = loadScenario(
+	const {steps, needs, startCluster, recovery} = parseScenario(
 		`${HEAD}needs: {members: 3, overlay: openvpn}
 steps:
   - {fault: impairment, target: [uplink:a, uplink:b], delay: 1.5ms, loss: 0.5%, for: 2s, at: 1s}

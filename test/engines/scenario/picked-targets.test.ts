@@ -1,10 +1,10 @@
 import test from 'ava';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {lanDesign} from '../../_support/lan-design.ts';
 import {networkOf} from '../../_support/networks.ts';
 
-const scenarios = ['node-crash', 'cable-cut', 'switch-down'].map(findScenario);
+const scenarios = ['node-crash', 'cable-cut', 'switch-down'].map(findShippedScenario);
 const network = networkOf(lanDesign(6));
 
 test('of things that could change places one is broken, and it names the others', t => {

@@ -7,7 +7,7 @@ import {patienceFor} from '../../../src/engines/scenario/patience.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
 import type {Action, Scenario} from '../../../src/engines/scenario/scenario.types.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {draw} from '../../_support/drawn-network.ts';
 import {shippedNetwork} from '../../_support/networks.ts';
@@ -103,7 +103,7 @@ test('a cluster that never formed is not given its tunnels’ minutes after a co
 	await engine.up();
 	const names = ['steady-state', 'servers-apart', 'multicast-blocked-cold-start'];
 	const runs = await runScenarios(
-		planRuns(names.map(findScenario), {network: tunnelled, seed: 1}),
+		planRuns(names.map(findShippedScenario), {network: tunnelled, seed: 1}),
 		{
 			engine,
 			network: tunnelled,
@@ -143,7 +143,7 @@ test('a step that the engine cannot do fails its run only, and what was broken i
 test('a daemon that the engine does not run cannot fail there, and the run says so', async t => {
 	const managed = shippedNetwork('reference-three-node');
 	const engine = scriptedEngine(managed, {formsAfterMs: 10});
-	const planned = planRuns([findScenario('ha-manager-dies')], {network: managed, seed: 1});
+	const planned = planRuns([findShippedScenario('ha-manager-dies')], {network: managed, seed: 1});
 	t.true(planned.length > 1 && planned.every(({refusal}) => refusal === null));
 	const runs = await runScenarios(planned, {engine, network: managed});
 	t.deepEqual([...new Set(runs.map(({status}) => status))], ['not-applicable']);

@@ -3,7 +3,7 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {runTimeline} from '../../../src/engines/interface/timeline.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {planNamed} from '../../../src/engines/scenario/plan-tests.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
 import {openScenario} from '../../../src/engines/scenario/stepwise/open-scenario.ts';
@@ -53,7 +53,7 @@ test('expectations get the same answers as in a scenario file', async t => {
 		{expect: {quorate: 'members', within: '1min'}},
 	];
 	const text = JSON.stringify({schemaVersion: 1, name: 'a', title: 'a', purpose: 'a', steps});
-	const plans = planNamed([loadScenario(text)], {network, seed: 1});
+	const plans = planNamed([parseScenario(text)], {network, seed: 1});
 	const fromFile = await runScenarios(plans, {engine: await simulator(), network});
 	const stepwiseAnswers = answers(await (await stepwise(steps)).runSoFar());
 	t.deepEqual(stepwiseAnswers, fromFile.flatMap(answers));

@@ -6,7 +6,7 @@ import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {
 	DEFAULT_SUITE,
 	FURTHER_SCENARIOS,
-	findScenario,
+	findShippedScenario,
 	loadDefaultSuite,
 } from '../../../src/engines/scenario/suite.ts';
 import {draw} from '../../_support/drawn-network.ts';
@@ -19,12 +19,12 @@ test('every scenario file is shipped under its own name, in the suite or beside 
 	const names = [...DEFAULT_SUITE, ...FURTHER_SCENARIOS];
 	t.deepEqual([...names].sort(), files.sort());
 	for (const name of names) {
-		t.is(findScenario(name).name, name);
+		t.is(findShippedScenario(name).name, name);
 	}
 });
 
 test('a scenario that does not exist is answered with the nearest one', t => {
-	t.throws(() => findScenario('node-crach'), {message: /Did you mean `node-crash`\?/});
+	t.throws(() => findShippedScenario('node-crach'), {message: /Did you mean `node-crash`\?/});
 });
 
 test('the suite makes one run for each thing of the two-node design that can fail', t => {
@@ -81,7 +81,9 @@ test('every shipped scenario has something to break in a shipped design', t => {
 	const idle = [...DEFAULT_SUITE, ...FURTHER_SCENARIOS].filter(
 		name =>
 			!networks.some(network =>
-				planRuns([findScenario(name)], {network, seed: 1}).some(({refusal}) => refusal === null),
+				planRuns([findShippedScenario(name)], {network, seed: 1}).some(
+					({refusal}) => refusal === null,
+				),
 			),
 	);
 	// Four members or more have halves that are not single nodes; nobody has written of such a cluster.
@@ -111,7 +113,7 @@ test('each single thing that can fail has its run in each shipped design that ha
 			sites: sites.length,
 		};
 		for (const [scenario, what] of kinds) {
-			const runs = planRuns([findScenario(scenario)], {network, seed: 1});
+			const runs = planRuns([findShippedScenario(scenario)], {network, seed: 1});
 			t.is(
 				runs.filter(({refusal}) => refusal === null).length,
 				counts[what],

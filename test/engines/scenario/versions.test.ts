@@ -2,7 +2,7 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {HARM_MS} from '../../../src/engines/outcome/thresholds.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {SHIPPED_TEXTS} from '../../../src/engines/scenario/shipped-texts.ts';
 import {CEPH_CLUSTER, chaosTest} from '../../_support/chaos.ts';
 import {startLab} from '../../_support/simulated-lab.ts';
@@ -70,19 +70,19 @@ test('version 1 says if version 2 would cut a partition elsewhere', async t => {
 
 test('version 2 needs only its steps, and takes its name from the file', t => {
 	const steps = 'steps: [{wait: 1s}]';
-	t.like(loadScenario(`schemaVersion: 2\n${steps}`, 'chaos/Dépôt 2_dies.yaml'), {
+	t.like(parseScenario(`schemaVersion: 2\n${steps}`, 'chaos/Dépôt 2_dies.yaml'), {
 		name: 'depot-2-dies',
 		title: 'depot-2-dies',
 	});
-	t.is(loadScenario(`schemaVersion: 2\n${steps}`, '试验.yml').name, 'scenario');
-	t.throws(() => loadScenario(`schemaVersion: 1\n${steps}`), {message: /`name`/});
+	t.is(parseScenario(`schemaVersion: 2\n${steps}`, '试验.yml').name, 'scenario');
+	t.throws(() => parseScenario(`schemaVersion: 1\n${steps}`), {message: /`name`/});
 });
 
 test('a copy of a shipped scenario in version 1 is still that scenario', t => {
 	const text = SHIPPED_TEXTS.get('node-crash') ?? '';
 	const older = text.replace('schemaVersion: 2', 'schemaVersion: 1');
 	t.not(older, text);
-	t.like(loadScenario(older), {isShipped: true, schemaVersion: 1});
+	t.like(parseScenario(older), {isShipped: true, schemaVersion: 1});
 });
 
 test('the library takes the version as an option', async t => {
@@ -118,6 +118,6 @@ test('in the library, an outage that will end by itself is judged when it has', 
 
 test('a copy of a shipped scenario from an earlier release is still that scenario', t => {
 	const text = readFileSync('test/fixtures/released/loss-ramp-0.10.0.yaml', 'utf8');
-	t.true(loadScenario(text).isShipped);
-	t.is(loadScenario(text.replace('2s', '3s')).isShipped, undefined);
+	t.true(parseScenario(text).isShipped);
+	t.is(parseScenario(text.replace('2s', '3s')).isShipped, undefined);
 });

@@ -6,7 +6,7 @@ import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {outcome} from '../../_support/judged.ts';
 import {networkOf, shippedNetwork, shippedText} from '../../_support/networks.ts';
@@ -16,7 +16,7 @@ import {longestMsOf} from '../../../src/engines/interface/spans.ts';
 
 /** The scenario, or the first of its runs where it has one for each of several things. */
 async function runOf(t: ExecutionContext, name: string, network: Network): Promise<ScenarioRun> {
-	const plans = planRuns([findScenario(name)], {network, seed: 1}).slice(0, 1);
+	const plans = planRuns([findShippedScenario(name)], {network, seed: 1}).slice(0, 1);
 	const engine = createSimulator({network, seed: 1, onProgress: () => undefined});
 	try {
 		await engine.up();

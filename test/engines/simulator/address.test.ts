@@ -4,7 +4,7 @@ import {deviceId} from '../../../src/core/ids.ts';
 import type {Effect} from '../../../src/engines/interface/effect.types.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator, type Simulator} from '../../../src/engines/simulator/simulator.ts';
 import {rankedHolders} from '../../../src/model/network/queries/address-holders.ts';
 import {addressDesign, workloadDesign} from '../../_support/workload-designs.ts';
@@ -128,7 +128,7 @@ test('scenarios run on a design without corosync: only holders that are cut apar
 	const engine = createSimulator({network, seed: 1, onProgress: () => undefined});
 	await engine.up();
 	const longestMs = async (scenario: string): Promise<number> => {
-		const plans = planRuns([findScenario(scenario)], {network, seed: 1});
+		const plans = planRuns([findShippedScenario(scenario)], {network, seed: 1});
 		const runs = await runScenarios(plans, {engine, network});
 		const addresses = runs.flatMap(run => downtimeOf(network, run).addresses);
 		return longestMsOf(addresses.flatMap(({twice}) => twice));

@@ -3,7 +3,7 @@ import test from 'ava';
 import type {DeviceId} from '../../../src/core/ids.ts';
 import type {Effect} from '../../../src/engines/interface/effect.types.ts';
 import type {HistoryEvent} from '../../../src/engines/interface/history.types.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
 import {
@@ -163,7 +163,7 @@ test('When the winner then loses the arbiter, both halves are quorate for second
 
 test('A scenario breaks nothing before the arbiter’s vote counts, nor ends without it', async t => {
 	const {network, sim} = simulate(ARBITER);
-	const scenario = loadScenario(
+	const scenario = parseScenario(
 		[
 			'schemaVersion: 1',
 			'name: arbiter-restarts',

@@ -4,7 +4,7 @@ import type {DeviceId} from '../../../src/core/ids.ts';
 import {bondedText, type BondedOptions} from './_support/bonded.ts';
 import {pathFigures} from '../../../src/model/network/queries/figures.ts';
 import {pathTo} from '../../../src/model/network/queries/path.ts';
-import {deviceOf} from '../../../src/engines/simulator/net/fabric.ts';
+import {fabricDeviceOf} from '../../../src/engines/simulator/net/fabric.ts';
 import {isWayOpen} from '../../../src/engines/simulator/net/way.ts';
 import {allSee, cutCable, formed, isQuorate, simulate, type Running} from './_support/lan.ts';
 
@@ -204,7 +204,7 @@ test('a VLAN with a small MTU between a bridge and its bond drops large packets,
 	await sim.up();
 	const path = pathTo(network, {from: N1, address: '10.0.0.2'});
 	t.is(path && pathFigures(network, path).mtuBytes, 1500);
-	const route = sim.world.router.unicast(deviceOf(sim.world.fabric, N1), '10.0.0.2');
+	const route = sim.world.router.unicast(fabricDeviceOf(sim.world.fabric, N1), '10.0.0.2');
 	t.true(isWayOpen(route, 1500));
 	t.false(isWayOpen(route, 1501));
 });

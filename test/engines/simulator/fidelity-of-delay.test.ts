@@ -3,7 +3,7 @@ import test from 'ava';
 import type {Effect} from '../../../src/engines/interface/effect.types.ts';
 import {sendPayload} from '../../../src/engines/simulator/hosts/payload.ts';
 import {totemTimers} from '../../../src/model/cluster/totem/timers.ts';
-import {act} from '../../../src/engines/simulator/hosts/corosync.ts';
+import {runInMainLoop} from '../../../src/engines/simulator/hosts/corosync.ts';
 import {cut, formed, isQuorate, lanText, median, type Running} from './_support/lan.ts';
 
 /** Median time between token visits, and the self-delivery of messages on the running ring. */
@@ -26,7 +26,7 @@ async function latency(
 	for (let index = 0; index < count; index += 1) {
 		const text = `m${index}`;
 		sentMs.set(text, sim.nowMs());
-		act(corosync, sim.nowMs(), () => {
+		runInMainLoop(corosync, sim.nowMs(), () => {
 			sendPayload(corosync, {kind: 'application', text});
 		});
 		// Uneven steps, so that messages do not come in time with the token.

@@ -4,7 +4,7 @@ import {cableId, deviceId} from '../../../src/core/ids.ts';
 import {followWorkload} from '../../../src/engines/interface/workload-state.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator, type Simulator} from '../../../src/engines/simulator/simulator.ts';
 import {outcome} from '../../_support/judged.ts';
 import {glusterDesign} from '../../_support/workload-designs.ts';
@@ -115,7 +115,7 @@ test('the check finds the split brain that the scenario of a cut shows, and none
 		const network = loadNetwork(glusterDesign(arbiter), 'test.yaml');
 		const engine = createSimulator({network, seed: 1, onProgress: () => undefined});
 		await engine.up();
-		const plans = planRuns([findScenario('servers-apart')], {network, seed: 1});
+		const plans = planRuns([findShippedScenario('servers-apart')], {network, seed: 1});
 		const runs = await runScenarios(plans, {engine, network});
 		const {status, reason} = outcome('storage-split-brain-never', network, runs);
 		t.is(status, expected, reason);

@@ -2,7 +2,7 @@
 import test from 'ava';
 import {stringify} from 'yaml';
 import {WAITED} from '../../../src/engines/interface/stored-words.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {missingPaths} from '../../../src/judge/checks/_needed-paths.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {proveWithoutAdvice} from '../../_support/without-advice.ts';
@@ -43,7 +43,7 @@ async function run(
 	{seed = 1, ...keys}: {seed?: number; schemaVersion?: number} = {},
 ) {
 	const scenarios = [
-		loadScenario(
+		parseScenario(
 			stringify(
 				{schemaVersion: 2, name: 'test', title: 'A test', purpose: 'To test.', ...keys, steps},
 				{aliasDuplicateObjects: false},

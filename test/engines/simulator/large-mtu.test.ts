@@ -1,5 +1,5 @@
 import test from 'ava';
-import {networkLacks} from '../../../src/engines/docker/lacks.ts';
+import {listUnsupportedInAnyLab} from '../../../src/engines/docker/lacks.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {formed} from './_support/lan.ts';
 
@@ -20,6 +20,6 @@ test('a probe finds an MTU beyond that of jumbo frames', async t => {
 });
 
 test('the live lab refuses only an MTU that no TAP device has', t => {
-	t.deepEqual(networkLacks(networkOf(design(65_521))), []);
-	t.like(networkLacks(networkOf(design(65_522)))[0], {what: 'the MTU of n1'});
+	t.deepEqual(listUnsupportedInAnyLab(networkOf(design(65_521))), []);
+	t.like(listUnsupportedInAnyLab(networkOf(design(65_522)))[0], {what: 'the MTU of n1'});
 });

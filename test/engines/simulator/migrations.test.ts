@@ -1,7 +1,7 @@
 import test from 'ava';
 import {stringify} from 'yaml';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
-import {jobsOf} from '../../../src/model/workload/traffic/jobs.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {listLongestJobs} from '../../../src/model/workload/traffic/jobs.ts';
 import {chaosTest} from '../../_support/chaos.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {proveWithoutAdvice} from '../../_support/without-advice.ts';
@@ -35,7 +35,7 @@ traffic: {${traffic}}
 `;
 
 async function run(design: string, ...steps: readonly object[]) {
-	const scenarios = [loadScenario(stringify({schemaVersion: 2, steps}), 'test.yaml')];
+	const scenarios = [parseScenario(stringify({schemaVersion: 2, steps}), 'test.yaml')];
 	const {result, runs} = await proveWithoutAdvice(design, {seed: 1, scenarios});
 	const times = (runs[0]?.events ?? []).flatMap(event =>
 		event.kind === 'holder' && event.node === 'pve1' && event.of.startsWith('migration:')
@@ -66,7 +66,7 @@ for (const [name, design] of Object.entries({
 })) {
 	test(`an evacuation with ${name} takes the time that the report gives`, async t => {
 		const {migrationMs} = await run(design, DRAIN, {wait: '1min'}, {wait: 'settled'});
-		const job = jobsOf(networkOf(design)).find(({kind}) => kind === 'migration');
+		const job = listLongestJobs(networkOf(design)).find(({kind}) => kind === 'migration');
 		t.true(Math.abs(migrationMs - (job?.durationMs ?? NaN)) < 3000, `${migrationMs} ms`);
 	});
 }

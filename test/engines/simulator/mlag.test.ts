@@ -5,7 +5,7 @@ import {cableId, deviceId} from '../../../src/core/ids.ts';
 import type {Effect} from '../../../src/engines/interface/effect.types.ts';
 import {broadcastLoops, pathTo} from '../../../src/model/network/queries/path.ts';
 import {removal} from '../../../src/model/network/queries/removal.ts';
-import {deviceOf} from '../../../src/engines/simulator/net/fabric.ts';
+import {fabricDeviceOf} from '../../../src/engines/simulator/net/fabric.ts';
 import {isWayOpen} from '../../../src/engines/simulator/net/way.ts';
 import {companyDesign} from '../../_support/company-design.ts';
 import {outcome} from '../../_support/judged.ts';
@@ -53,7 +53,7 @@ async function apart(
 			(from, address) => pathTo(network, {from: deviceId(from), address}, gone) !== null,
 		),
 		simulated: lost((from, address) =>
-			isWayOpen(router.unicast(deviceOf(fabric, deviceId(from)), address), 100),
+			isWayOpen(router.unicast(fabricDeviceOf(fabric, deviceId(from)), address), 100),
 		),
 	};
 }

@@ -2,10 +2,10 @@
 import test from 'ava';
 import {prove, type MakeEngine} from '../../../src/app/prove/prove.ts';
 import {EXIT, RingproofError} from '../../../src/core/errors.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
-import {launch, type Call, type Packet} from '../../../src/engines/simulator/net/frames.ts';
+import {launch, type QueuedCall, type Packet} from '../../../src/engines/simulator/net/frames.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {after, type World} from '../../../src/engines/simulator/world.ts';
 import {exitCodeOf} from '../../../src/judge/scoring/verdict.ts';
@@ -14,7 +14,7 @@ import {lanText, simulate, type Running} from './_support/lan.ts';
 /** Something in the model that calls itself again a hundred thousand times a second, until this time. */
 function makeRestless({sim}: Running, untilMs: number): void {
 	const {queue} = sim.world;
-	const again: Call = {
+	const again: QueuedCall = {
 		kind: 'call',
 		call: atMs => {
 			if (atMs < untilMs) {
@@ -77,7 +77,7 @@ test('a test whose simulation floods has no answer', async t => {
 		});
 		return sim;
 	};
-	const scenario = loadScenario(
+	const scenario = parseScenario(
 		'{schemaVersion: 1, name: own, title: Own, purpose: Waits., steps: [{expect: {quorate: members}}, {wait: 1min}]}',
 		'own.yaml',
 	);
@@ -97,7 +97,7 @@ test('only the scenario in which it happened has no result', async t => {
 	await sim.up();
 	makeRestless(running, 20_000);
 	const scenario = (name: string) =>
-		loadScenario(
+		parseScenario(
 			`{schemaVersion: 1, name: ${name}, title: ${name}, purpose: Waits., steps: [{wait: 30s}]}`,
 			`${name}.yaml`,
 		);
@@ -119,7 +119,7 @@ const limitedTo =
 	};
 
 const rampWith = (tags: string, more = '') =>
-	loadScenario(
+	parseScenario(
 		`{schemaVersion: 1, name: own, title: Own, purpose: Breaks., tags: [${tags}], steps: [
 			{ramp: impairment, target: "ring:0", parameter: loss, values: [0.001%, 50%, 60%], hold: 1min}${more}]}`,
 		'own.yaml',

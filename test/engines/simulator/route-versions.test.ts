@@ -3,7 +3,7 @@ import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {cableId, deviceId} from '../../../src/core/ids.ts';
 import {createPrng} from '../../../src/core/prng.ts';
 import type {Effect} from '../../../src/engines/interface/effect.types.ts';
-import {createFabric, deviceOf, setLines} from '../../../src/engines/simulator/net/fabric.ts';
+import {createFabric, fabricDeviceOf, setLines} from '../../../src/engines/simulator/net/fabric.ts';
 import {versionBetween} from '../../../src/engines/simulator/net/route-versions.ts';
 import {companyDesign} from '../../_support/company-design.ts';
 
@@ -13,7 +13,11 @@ const network = loadNetwork(companyDesign(3, 3), 'company.yaml');
 function outdates(cable: string, from: string, to: string): boolean {
 	const fabric = createFabric(network, createPrng(1, 'wires'));
 	const version = () =>
-		versionBetween(fabric, deviceOf(fabric, deviceId(from)), deviceOf(fabric, deviceId(to)));
+		versionBetween(
+			fabric,
+			fabricDeviceOf(fabric, deviceId(from)),
+			fabricDeviceOf(fabric, deviceId(to)),
+		);
 	setLines(fabric, [], 0);
 	const before = version();
 	const cut: Effect = {kind: 'cut', cable: cableId(cable), direction: 'both', mode: 'no-carrier'};

@@ -3,7 +3,7 @@ import test from 'ava';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import {createJobRunner} from '../../../src/engines/scenario/isolated.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {LAB_PROFILE} from '../../../src/engines/simulator/profile.ts';
 import {companyDesign} from '../../_support/company-design.ts';
 import {simulate} from './_support/lan.ts';
@@ -13,7 +13,7 @@ async function firstRun(
 	shortcutRttMsMax: number,
 ): Promise<{run: ScenarioRun; events: number}> {
 	const {network, sim} = simulate(companyDesign(7, 14), {profile: {shortcutRttMsMax}});
-	const [plan] = planRuns([findScenario(name)], {network, seed: 1});
+	const [plan] = planRuns([findShippedScenario(name)], {network, seed: 1});
 	if (plan === undefined) {
 		throw new Error(`${name} has no run`);
 	}

@@ -7,7 +7,7 @@ import {
 	cross,
 	isDoubled,
 	setWire,
-	type Wire,
+	type SimulatedWire,
 } from '../../../src/engines/simulator/net/wire.ts';
 
 const PERFECT: WireState = {
@@ -25,12 +25,12 @@ const PERFECT: WireState = {
 	cut: false,
 };
 
-const wireOf = (state: Partial<WireState>, seed = 1): Wire =>
+const wireOf = (state: Partial<WireState>, seed = 1): SimulatedWire =>
 	createWire('c aToB', {...PERFECT, ...state}, createPrng(seed));
 const unicast = (packetBytes: number) => ({packetBytes, multicast: false});
 
 /** Crossings of so many frames, one every ms; NaN where one was lost. */
-function crossings(wire: Wire, count: number, packetBytes = 100): number[] {
+function crossings(wire: SimulatedWire, count: number, packetBytes = 100): number[] {
 	return Array.from({length: count}, (_, index) => cross(wire, unicast(packetBytes), index));
 }
 

@@ -2,7 +2,7 @@
 import {createPrng} from '../../../src/core/prng.ts';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import type {Trial} from '../../contract/_support/both-engines.ts';
 import {drawDesign} from './draw-design.ts';
 import {drawScenario} from './draw-scenario.ts';
@@ -23,7 +23,7 @@ export function draw(seed: number, index: number): Draw {
 	const design = drawDesign(prng.fork('design'));
 	const scenarioText = drawScenario(prng.fork('scenario'), design);
 	const network = loadNetwork(design.text, 'design.yaml');
-	const plans = planRuns([loadScenario(scenarioText, 'scenario.yaml')], {network, seed});
+	const plans = planRuns([parseScenario(scenarioText, 'scenario.yaml')], {network, seed});
 	const rings = network.cluster?.rings.length ?? 0;
 	return {
 		index,

@@ -6,7 +6,7 @@ import type {Engine} from '../../../src/engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 
 export type Figure = {readonly live: number; readonly simulated: number};
@@ -39,7 +39,7 @@ export async function underLoad(network: Network): Promise<UnderLoad> {
 export const deviationOf = ({live, simulated}: Figure): number => live / simulated - 1;
 
 async function runOn(engine: Engine, network: Network): Promise<ScenarioRun> {
-	const plans = planRuns([findScenario('under-load')], {network, seed: 1});
+	const plans = planRuns([findShippedScenario('under-load')], {network, seed: 1});
 	const {runs} = await runPlanned(engine, {plans, network, onProgress: () => undefined});
 	const [run] = runs;
 	if (run?.status !== 'completed') {

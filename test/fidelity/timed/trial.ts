@@ -2,7 +2,7 @@
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import type {Engine, EngineOptions} from '../../../src/engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {runOn} from '../../contract/_support/both-engines.ts';
@@ -16,7 +16,7 @@ export async function runDraw(
 	seed: number,
 ): Promise<ScenarioRun> {
 	const network = loadNetwork(designText, 'design.yaml');
-	const plans = planRuns([loadScenario(scenarioText, 'scenario.yaml')], {network, seed});
+	const plans = planRuns([parseScenario(scenarioText, 'scenario.yaml')], {network, seed});
 	const engine = createEngine({network, seed, onProgress: () => undefined});
 	const [run] = await runOn(engine, {network, plans, seed});
 	if (run?.status !== 'completed') throw new Error(run?.reason ?? 'Nothing was planned.');

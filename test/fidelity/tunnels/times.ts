@@ -1,5 +1,5 @@
 /** Reads from a raw history how long its one fault did harm. */
-import {subjectOf} from '../../../src/engines/interface/beliefs.ts';
+import {beliefSubjectOf} from '../../../src/engines/interface/beliefs.ts';
 import type {HistoryEvent} from '../../../src/engines/interface/history.types.ts';
 import {momentsOf} from '../timed/fault.ts';
 
@@ -37,7 +37,7 @@ export function timesOf(events: readonly HistoryEvent[], nodes: readonly string[
 const AT_FIRST = {isRunning: true, isQuorate: false, members: 0, holds: false};
 
 function follow(states: ReadonlyMap<string, typeof AT_FIRST>, event: HistoryEvent): void {
-	const state = states.get(subjectOf(event) ?? '');
+	const state = states.get(beliefSubjectOf(event) ?? '');
 	if (state === undefined) return;
 	// Only what corosync itself reports is compared.
 	if (event.kind === 'quorum' && event.isStuck !== true) state.isQuorate = event.quorate;

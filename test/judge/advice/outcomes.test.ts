@@ -1,7 +1,7 @@
 /** What each change of the catalogue is there for: the check that it turns, on a design that fails it. */
 import test from 'ava';
 import {CHANGES} from '../../../src/judge/advice/index.ts';
-import {kindOf, OVERLAYS, reconnectMsMax} from '../../../src/model/overlays/index.ts';
+import {overlayKindOf, OVERLAYS, reconnectMsMax} from '../../../src/model/overlays/index.ts';
 import {changeDesign, type ChangedDesign} from '../../../src/app/design/changed-design.ts';
 import {simulateCase} from '../../../src/judge/explore/cases/simulate.ts';
 import {effectsOfSteps} from '../../../src/engines/scenario/step-effects.ts';
@@ -277,7 +277,7 @@ test('every change of the catalogue has its outcome here', t => {
 		'storage-array',
 		'storage-kind',
 	];
-	const ofTunnels = OVERLAYS.flatMap(kind => kindOf(kind).betterSettings ?? []);
+	const ofTunnels = OVERLAYS.flatMap(kind => overlayKindOf(kind).betterSettings ?? []);
 	const all = [...CHANGES.filter(({id}) => id !== 'tunnel-settings'), ...ofTunnels];
 	t.deepEqual(all.map(({id}) => id).sort(), [...new Set(tested)].sort());
 });

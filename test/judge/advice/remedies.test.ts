@@ -2,12 +2,12 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {advise, check, init, prove} from '../../../src/app/index.ts';
-import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import {drawn} from './_support/cases.ts';
 import {withFlaw} from './_support/flaws.ts';
 import {tryRemedies} from './_support/remedies-work.ts';
 
-const findingsOf = (text: string) => toActOn(check(text).result);
+const findingsOf = (text: string) => listOpenFindings(check(text).result);
 const repairsOf = (text: string) => findingsOf(text).flatMap(({repair = []}) => repair);
 const faultsOf = async (text: string) => (await tryRemedies(text, 'forecast')).faults;
 
@@ -131,7 +131,7 @@ test('harm that only a run shows does not get the repair of other harm in its fa
 		.replaceAll('spanningTree: rstp', 'spanningTree: stp')
 		.replaceAll('gateway: gateway,', '');
 	const twoHolders = async (text: string) =>
-		toActOn((await prove(text)).result).find(({cause}) => cause === 'address');
+		listOpenFindings((await prove(text)).result).find(({cause}) => cause === 'address');
 	const failures = ['server:node3', 'uplink:uplink3'];
 	t.like(await twoHolders(slowTree), {failures, repair: undefined, remedy: null});
 

@@ -7,7 +7,7 @@ import {advise, check, init, openDesign, prove} from '../../../src/app/index.ts'
 import {CHECKS} from '../../../src/judge/checks/index.ts';
 import {editDesignData, shortenDesign} from '../../../src/model/edit/edit-design.ts';
 import {sampler} from '../../_support/long.ts';
-import {REQUIRED} from '../../../src/judge/scoring/findings/of-failures.ts';
+import {REQUIRED_FAILURES_CHECK} from '../../../src/judge/scoring/findings/of-failures.ts';
 import {CASES, drawn} from './_support/cases.ts';
 import {withFlaw} from './_support/flaws.ts';
 
@@ -34,7 +34,9 @@ test('every gate has repairs, or says why it has none', t => {
 	const gates = CHECKS.filter(({id, gate}) => gate || becomesGate(id)).map(({id}) => id);
 	t.true(gates.includes('bonds-meet-one-switch'));
 	t.deepEqual(
-		gates.filter(id => id !== REQUIRED && !checkHasRepairs(id) && whyNoRepair(id) === undefined),
+		gates.filter(
+			id => id !== REQUIRED_FAILURES_CHECK && !checkHasRepairs(id) && whyNoRepair(id) === undefined,
+		),
 		[],
 	);
 });

@@ -3,7 +3,7 @@ import {outcome} from '../../_support/judged.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {tells} from '../../_support/tells.ts';
 import {drbdDesign} from '../../_support/workload-designs.ts';
-import {standings} from '../../../src/judge/impact/forecast/standing.ts';
+import {forecastSurvivingStates} from '../../../src/judge/impact/forecast/standing.ts';
 import {failuresOf} from '../../../src/judge/impact/catalogue/failures.ts';
 
 const status = (text: string): string =>
@@ -24,8 +24,11 @@ test('a resource without quorum can diverge, where somebody may write on the oth
 function after(text: string, element: string): readonly [string, boolean] {
 	const network = networkOf(text);
 	const elements = failuresOf(network).filter(({id}) => id === element);
-	const left = standings(network, elements)?.after[0];
-	return [[...(left?.users.get('drbd:r0') ?? [])].join(' '), left?.divergedStores.has('drbd:r0') === true];
+	const left = forecastSurvivingStates(network, elements)?.after[0];
+	return [
+		[...(left?.users.get('drbd:r0') ?? [])].join(' '),
+		left?.divergedStores.has('drbd:r0') === true,
+	];
 }
 
 test('who can write after a failure follows from quorum', t => {

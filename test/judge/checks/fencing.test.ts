@@ -1,7 +1,7 @@
 /** Pacemaker's fencing as the design has it: who cannot be fenced, who shoots whom, and what that costs. */
 import test from 'ava';
 import type {Cell} from '../../../src/judge/impact/consequence.types.ts';
-import {consequencesOf} from '../../../src/judge/impact/table.ts';
+import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {outcome} from '../../_support/judged.ts';
 import {networkOf} from '../../_support/networks.ts';
@@ -11,7 +11,7 @@ import {pacemakerText, type PacemakerOptions} from '../../engines/simulator/_sup
 const fenced = (options?: PacemakerOptions): Network => networkOf(pacemakerText(options));
 
 function guests(network: Network, id: string): Cell | undefined {
-	const row = consequencesOf(network, [])?.find(candidate => candidate.id === id);
+	const row = buildImpactTable(network, [])?.find(candidate => candidate.id === id);
 	return row?.cells.find(({aspect}) => aspect === 'guests');
 }
 

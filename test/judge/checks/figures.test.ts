@@ -1,7 +1,7 @@
 /** What the checks share to count, to word and to compare. */
 import test from 'ava';
 import {counted, listed} from '../../../src/core/text.ts';
-import {latencyMeaning} from '../../../src/judge/checks/latency/_latency.ts';
+import {calculateTokenTiming} from '../../../src/judge/checks/latency/_latency.ts';
 import {rampSteps} from '../../../src/judge/checks/latency/_ramps.ts';
 import {isMet} from '../../../src/judge/checks/_requirements.ts';
 import {percent, roundedMs} from '../../../src/judge/checks/_words.ts';
@@ -52,7 +52,7 @@ test('a requirement is met up to its bound, with it where the sign says so', t =
 test('a rotation is a hop for each member, and breaks when it takes the whole token', t => {
 	const {cluster} = network;
 	const tokenMs = cluster?.totem.effectiveTokenMs ?? NaN;
-	const meaning = latencyMeaning(network, 10);
+	const meaning = calculateTokenTiming(network, 10);
 	t.deepEqual(meaning, {
 		rotationMs: (2 * 10) / 2,
 		orderedWriteMs: 10 / 2,
@@ -61,7 +61,7 @@ test('a rotation is a hop for each member, and breaks when it takes the whole to
 		resendsAboveRotationMs: 0.2 * Math.floor(tokenMs / 4.2) + 10,
 	});
 	const without = {...network, cluster: null};
-	t.is(latencyMeaning(without, 10), null);
+	t.is(calculateTokenTiming(without, 10), null);
 });
 
 const impair = (settings: Partial<Impairment>, cable = 'uplink1'): Effect => ({

@@ -2,7 +2,7 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {check, openDesign, prove} from '../../../src/app/index.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {companyDesign} from '../../_support/company-design.ts';
 import {CEPH, lanCluster, virtualFirewall} from '../../model/workload/_support/guest-designs.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
@@ -148,7 +148,7 @@ test('a check without an answer does not stand under its passing title', t => {
 });
 
 test('a run that only sent traffic has broken nothing, and is not ready', async t => {
-	const scenarios = ['steady-state', 'under-load'].map(name => findScenario(name));
+	const scenarios = ['steady-state', 'under-load'].map(name => findShippedScenario(name));
 	const {result} = await prove(companyDesign(3, 3), {scenarios});
 	t.is(result.scenarios[1]?.status, 'completed');
 	t.is(result.checks.find(({id}) => id === 'outage-after-fault')?.status, 'unknown');
@@ -156,7 +156,9 @@ test('a run that only sent traffic has broken nothing, and is not ready', async 
 });
 
 test('a story counts guests by host, and a node that was reset did not keep quorum', async t => {
-	const {result} = await prove(companyDesign(5, 20), {scenarios: [findScenario('cut-and-heal')]});
+	const {result} = await prove(companyDesign(5, 20), {
+		scenarios: [findShippedScenario('cut-and-heal')],
+	});
 	t.regex(
 		result.scenarios[0]?.happened ?? '',
 		/^4 of 5 nodes kept quorum; .*node1 reset by watchdog; the 4 guests of node1 back after [^;]+; ceph and 16 of 20 guests stalled/,
@@ -164,14 +166,14 @@ test('a story counts guests by host, and a node that was reset did not keep quor
 });
 
 test('the power cut before a cold start is no harm of its own', async t => {
-	const scenarios = [findScenario('cold-start-all')];
+	const scenarios = [findShippedScenario('cold-start-all')];
 	const {result} = await prove(virtualFirewall('storage: local'), {scenarios});
 	t.is(result.scenarios[0]?.status, 'completed');
 	t.deepEqual(result.otherHarm, []);
 });
 
 test('guests that stall until slow LACP gives a link up are reported', async t => {
-	const scenarios = [findScenario('storage-cable-one-way')];
+	const scenarios = [findShippedScenario('storage-cable-one-way')];
 	const {otherHarm = []} = (await prove(companyDesign(5, 20), {scenarios})).result;
 	t.regex(otherHarm[0]?.text ?? '', /guests.* are stalled without Ceph/);
 });

@@ -3,9 +3,9 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
 import {init} from '../../../src/app/init/init.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
-import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
+import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import {tells} from '../../_support/tells.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 
@@ -107,7 +107,7 @@ traffic: {backup: {to: box, every: 1d}}`,
 });
 
 const simulated = async (text: string, scenario: string) =>
-	(await proveWithoutAdvice(text, {scenarios: [findScenario(scenario)]})).result;
+	(await proveWithoutAdvice(text, {scenarios: [findShippedScenario(scenario)]})).result;
 
 test('a QDevice beside nodes with two votes gives none, in the forecast and in the simulator', async t => {
 	const text = withOutsider(
@@ -223,7 +223,7 @@ times: {${times}}`,
 
 test('a reboot takes the registry’s time, or the design’s, and a stated boot of the guests comes on top', async t => {
 	const reboot = (limit: string) =>
-		loadScenario(
+		parseScenario(
 			'{schemaVersion: 1, name: reboot, title: Reboot, purpose: Guests wait for their node., steps: ' +
 				`[{fault: node-restart, target: 'node:n2'}, {wait: settled}], expect: {downtimeMax: ${limit}}}`,
 			'reboot.yaml',
@@ -270,6 +270,6 @@ test('the chassis of an array gets no advice', t => {
 			'',
 		),
 	);
-	const chassis = toActOn(result).find(({cause}) => cause === 'storage-host');
+	const chassis = listOpenFindings(result).find(({cause}) => cause === 'storage-host');
 	t.like(chassis, {state: 'to-decide', remedy: null, repair: undefined});
 });

@@ -5,7 +5,7 @@ import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {outcome} from '../../_support/judged.ts';
 import {glusterLeasesDesign, leasesDesign} from '../../_support/workload-designs.ts';
@@ -19,7 +19,7 @@ async function crashed(
 	const network = loadNetwork(text, 'test.yaml');
 	const engine = createSimulator({network, seed: 1, onProgress: () => undefined});
 	await engine.up();
-	const plans = planRuns([findScenario('node-crash')], {network, seed: 1});
+	const plans = planRuns([findShippedScenario('node-crash')], {network, seed: 1});
 	const runs = await runScenarios(plans, {engine, network});
 	return {network, runs};
 }

@@ -6,7 +6,7 @@ import test from 'ava';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {judge, type Judgement} from '../../../src/judge/scoring/judge.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {networkOf, shippedText} from '../../_support/networks.ts';
@@ -190,7 +190,7 @@ function changed(edits: Change['edits']): string {
 
 async function judged(network: Network): Promise<Judgement> {
 	const engine = createSimulator({network, seed: SEED, onProgress: () => undefined});
-	const plans = planRuns(SCENARIOS.map(findScenario), {network, seed: SEED});
+	const plans = planRuns(SCENARIOS.map(findShippedScenario), {network, seed: SEED});
 	try {
 		await engine.up();
 		return judge({network, runs: await runScenarios(plans, {engine, network})});

@@ -4,7 +4,7 @@ import type {NameAnswer} from '../../../src/engines/interface/probe.types.ts';
 import {hostsLines} from '../../../src/engines/docker/host-names.ts';
 import {deviceId} from '../../../src/core/ids.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {ran} from '../../_support/history.ts';
 import {outcome} from '../../_support/judged.ts';
 import {device} from '../../_support/names.ts';
@@ -85,7 +85,7 @@ test('each container resolves names as the design states for it', t => {
 
 test('names are asked for only where the design says what they mean', t => {
 	const asked = (text: string) =>
-		planRuns([findScenario('steady-state')], {network: networkOf(text), seed: 1})
+		planRuns([findShippedScenario('steady-state')], {network: networkOf(text), seed: 1})
 			.flatMap(({steps}) => steps)
 			.flatMap(step => (step.kind === 'probe' ? step.probes : []))
 			.filter(({kind}) => kind === 'names').length;

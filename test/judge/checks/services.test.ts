@@ -2,7 +2,7 @@
 import test from 'ava';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
@@ -16,7 +16,7 @@ import {tells} from '../../_support/tells.ts';
 async function tried(network: Network, names: readonly string[]): Promise<readonly ScenarioRun[]> {
 	const engine = createSimulator({network, seed: 1, onProgress: () => undefined});
 	await engine.up();
-	const plans = planRuns(names.map(findScenario), {network, seed: 1});
+	const plans = planRuns(names.map(findShippedScenario), {network, seed: 1});
 	return runScenarios(plans, {engine, network});
 }
 

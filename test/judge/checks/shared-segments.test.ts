@@ -6,7 +6,7 @@ import {ownVlans} from '../../../src/judge/advice/switching/own-vlans.ts';
 import {subnetsKeptApart} from '../../../src/judge/checks/configuration/subnets-kept-apart.ts';
 import {ringAndStorage} from '../../../src/judge/checks/latency/ring-and-storage.ts';
 import {redundantRingLinks} from '../../../src/judge/checks/redundancy/redundant-ring-links.ts';
-import {draftDesign} from '../../../src/model/design/load-design.ts';
+import {parseDesignDraft} from '../../../src/model/design/load-design.ts';
 import {networkOf} from '../../_support/networks.ts';
 
 const design = (vlans: readonly [string, string, string]): string => `
@@ -61,7 +61,7 @@ test('IPv6 subnets may share a broadcast domain', t => {
 });
 
 test('the repair gives each subnet a VLAN', t => {
-	const {spec} = draftDesign(FLAT, 'flat.yaml');
+	const {spec} = parseDesignDraft(FLAT, 'flat.yaml');
 	assert(spec !== null);
 	const [proposal] = ownVlans.propose({spec, network: networkOf(FLAT)}, NO_PROBLEM);
 	proposal?.change(spec);

@@ -1,10 +1,10 @@
 import test from 'ava';
 import {prove} from '../../../src/app/prove/prove.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {servicesText} from '../../engines/simulator/_support/services.ts';
 
 async function judged(text: string) {
-	const {result} = await prove(text, {scenarios: [findScenario('node-maintenance')]});
+	const {result} = await prove(text, {scenarios: [findShippedScenario('node-maintenance')]});
 	return result.checks.find(({id}) => id === 'shutdowns-proceed');
 }
 

@@ -1,7 +1,7 @@
 /** Settings that a tunnel's software refuses or cannot keep. */
 import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
-import {networkLacks} from '../../../src/engines/docker/lacks.ts';
+import {listUnsupportedInAnyLab} from '../../../src/engines/docker/lacks.ts';
 import {CHECKS} from '../../../src/judge/checks/index.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {bridgedTunnel, jumboTunnel, tunnelledDesign} from '../../_support/tunnelled-design.ts';
@@ -34,7 +34,7 @@ test('a keepalive blocks the design exactly if OpenVPN refuses its exported line
 		t.is(ping < 1 || restart < 2 * ping, isRefused);
 		t.is(judged('features-supported', text)?.gate === true, isRefused, `${interval} ${timeout}`);
 		t.is(
-			networkLacks(networkOf(text)).some(({why}) => why.includes('keepalive')),
+			listUnsupportedInAnyLab(networkOf(text)).some(({why}) => why.includes('keepalive')),
 			isRefused,
 		);
 		t.is(left.includes('OpenVPN refuses'), isRefused);

@@ -2,7 +2,7 @@ import test from 'ava';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {withRttGate} from '../../../src/model/network/rtt-gate.ts';
 import {latencyAnswer} from '../../_support/answers.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {outcome} from '../../_support/judged.ts';
 import {CEPH_ON_ETH0, loadedDesign, TWO_TRUNKS} from '../../_support/loaded-design.ts';
 import {networkOf} from '../../_support/networks.ts';
@@ -126,7 +126,7 @@ test('a loaded third link counts only if one failure takes the first two', t => 
 
 test('the answer has the larger of the simulated and the forecast figure', async t => {
 	const {result} = await prove(loadedDesign(HA_ON_CEPH), {
-		scenarios: ['steady-state', 'under-load'].map(findScenario),
+		scenarios: ['steady-state', 'under-load'].map(findShippedScenario),
 	});
 	const {mark, text = '', loaded} = result.answers.latency ?? {};
 	const seenMs = Number(result.checks.find(({id}) => id === 'ring-under-load')?.values['p99Ms']);

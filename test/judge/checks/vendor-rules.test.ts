@@ -6,7 +6,7 @@ import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
 import type {CheckId} from '../../../src/model/network/check-ids.ts';
 import {CHECKS} from '../../../src/judge/checks/index.ts';
-import {toActOn, UNTESTED} from '../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings, UNTESTED} from '../../../src/judge/scoring/findings/read.ts';
 import type {Finding} from '../../../src/judge/scoring/findings/schema.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {networkOf} from '../../_support/networks.ts';
@@ -317,7 +317,7 @@ test('a QDevice beside three nodes is not reported to split the votes evenly', t
 });
 
 const repairOf = (design: string, id: CheckId) =>
-	toActOn(check(design).result).find(({checks}) => checks.includes(id));
+	listOpenFindings(check(design).result).find(({checks}) => checks.includes(id));
 
 test('stretch mode is repaired by a second monitor, or a second node, at each site (long)', t => {
 	t.like(repairOf(ONE_MONITOR_A_SITE, 'stretch-sites-redundant'), {

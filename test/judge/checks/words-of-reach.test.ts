@@ -1,6 +1,6 @@
 /** The complete sentences of the checks on who reaches whom, and what is there only once. */
 import test from 'ava';
-import {causeOf} from '../../../src/judge/checks/_reach-causes.ts';
+import {findReachCause} from '../../../src/judge/checks/_reach-causes.ts';
 import {deviceId} from '../../../src/core/ids.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
@@ -79,7 +79,7 @@ test('the cause of a missing way is reported for what it is', t => {
 		return;
 	}
 	const cause = (network: Network, a: string, b: string) =>
-		causeOf(network, ring, [deviceId(a), deviceId(b)]);
+		findReachCause(network, ring, [deviceId(a), deviceId(b)]);
 	t.is(cause(star, 'serveur2', 'serveur3')?.kind, 'no-client-to-client');
 	t.is(cause(star, 'serveur1', 'serveur2'), null);
 	tells(t, cause(star, 'serveur2', 'nobody')?.sentence, [

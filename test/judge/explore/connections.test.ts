@@ -1,7 +1,7 @@
 import test from 'ava';
 import {createPrng} from '../../../src/core/prng.ts';
-import {pairsOf} from '../../../src/judge/explore/run/search-plan.ts';
-import {combine} from '../../../src/judge/impact/catalogue/combine.ts';
+import {indexPairs} from '../../../src/judge/explore/run/search-plan.ts';
+import {combineFailures} from '../../../src/judge/impact/catalogue/combine.ts';
 import {damageByLeaf} from '../../../src/judge/impact/forecast/model/leaves.ts';
 import {compileStatic} from '../../../src/judge/impact/forecast/model/model.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
@@ -77,7 +77,7 @@ for (const [title, text] of Object.entries(GROUPS)) {
 	test(`cached connections are those of a full path search for every failure and pair: ${title}${sampled()}`, t => {
 		const model = modelOf(networkOf(text));
 		const {length} = model.elements;
-		const cases = [[], ...model.elements.map((_, single) => [single]), ...pairsOf(length)];
+		const cases = [[], ...model.elements.map((_, single) => [single]), ...indexPairs(length)];
 		t.deepEqual(
 			cases.flatMap(failed => disagreements(model, failed)),
 			[],
@@ -105,7 +105,7 @@ test('one element that fails at several servers is taken apart, and gives the sa
 	const network = networkOf(GROUPS['an MLAG pair']);
 	const singles = failuresOf(network);
 	const together = singles.flatMap((first, index) =>
-		singles.slice(index + 1, index + 9).map(second => combine(network, first, [second])),
+		singles.slice(index + 1, index + 9).map(second => combineFailures(network, first, [second])),
 	);
 	const model = modelOf(network, together);
 	t.true(together.some(({damage}) => damageByLeaf(network, damage)?.length === 2));

@@ -1,10 +1,10 @@
 import test from 'ava';
 import {explore} from '../../../src/app/explore/explore.ts';
 import {unsafeFinding} from '../../../src/judge/explore/conclude/unsafe.ts';
-import {findingsOf} from '../../../src/judge/explore/conclude/findings.ts';
+import {deriveExplorationFindings} from '../../../src/judge/explore/conclude/findings.ts';
 import {createPerformer} from '../../../src/judge/explore/run/perform.ts';
 import {planSearch} from '../../../src/judge/explore/run/search-plan.ts';
-import {keyOf} from '../../../src/judge/explore/run/tasks.ts';
+import {taskKey} from '../../../src/judge/explore/run/tasks.ts';
 import {talliesOf} from '../../../src/report/exploration/words.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {realisticDesign} from '../../_support/realistic/design.ts';
@@ -25,9 +25,16 @@ test('an overlap of quorum that is too brief for `prove` is counted apart, and i
 	const perform = createPerformer({network, seed: 1});
 	const tasks = [pair, pair.toReversed()].map(elements => ({kind: 'failures', elements}) as const);
 	const answers = new Map(
-		await Promise.all(tasks.map(async task => [keyOf(task), await perform(task)] as const)),
+		await Promise.all(tasks.map(async task => [taskKey(task), await perform(task)] as const)),
 	);
-	const findings = findingsOf({network, plan, options, answers, table: [], guestOutages: []});
+	const findings = deriveExplorationFindings({
+		network,
+		plan,
+		options,
+		answers,
+		table: [],
+		guestOutages: [],
+	});
 	t.true(findings.simulated.some(({overlapMs}) => overlapMs > 0 && overlapMs < HARM_MS.noticed));
 	t.like(findings.tally[2], {briefOverlaps: 1, outcomes: {split: 0}});
 	t.false(findings.cutSets.some(({event}) => event === 'split-brain'));

@@ -1,12 +1,12 @@
 import test from 'ava';
 import type {CaseFinding} from '../../../src/judge/explore/cases/finding.schema.ts';
-import {verdictsOf} from '../../../src/judge/explore/conclude/verdicts.ts';
+import {judgeAllCases} from '../../../src/judge/explore/conclude/verdicts.ts';
 import {createPerformer} from '../../../src/judge/explore/run/perform.ts';
 import {planSearch, type SearchOptions} from '../../../src/judge/explore/run/search-plan.ts';
-import {type TaskResult, keyOf, type Task} from '../../../src/judge/explore/run/tasks.ts';
+import {type TaskResult, taskKey, type Task} from '../../../src/judge/explore/run/tasks.ts';
 import {followUpTasks} from '../../../src/judge/explore/sample/follow-up.ts';
-import {samplingOf} from '../../../src/judge/explore/sample/summary.ts';
-import {outcomeOf} from '../../../src/judge/impact/forecast/model/cluster-outcome.ts';
+import {summariseSampling} from '../../../src/judge/explore/sample/summary.ts';
+import {decodeOutcome} from '../../../src/judge/impact/forecast/model/cluster-outcome.ts';
 import {forecastOfCase} from '../../../src/judge/explore/sample/groups.ts';
 import {companyDesign} from '../../_support/company-design.ts';
 import {networkOf} from '../../_support/networks.ts';
@@ -50,10 +50,10 @@ function answered(search: typeof six, changed: readonly number[] = [], change: o
 			return {services: [], resets: []};
 		}
 		const failing = task.elements.toSorted((a, b) => a - b);
-		const outcome = outcomeOf(forecastOfCase(plan, failing).verdict);
+		const outcome = decodeOutcome(forecastOfCase(plan, failing).verdict);
 		return {...QUIET, outcome, ...(failing.join() === changed.join() && change)};
 	};
-	return {...search, answers: new Map(plan.tasks.map(task => [keyOf(task), answerTo(task)]))};
+	return {...search, answers: new Map(plan.tasks.map(task => [taskKey(task), answerTo(task)]))};
 }
 
 const CROSSED = ['cable:node1-ring1', 'cable:node3-ring2'];
@@ -102,10 +102,14 @@ test('two nodes that lose each other stop the token only as neighbours, so those
 test('samples that match their forecast leave the others forecast, and the result counts those', t => {
 	const request = answered(six);
 	const left = six.plan.groups.flatMap(({others}) => others);
-	const {pairs} = verdictsOf(request);
+	const {pairs} = judgeAllCases(request);
 	const count = six.plan.elements.length;
 	t.deepEqual(followUpTasks(request), []);
-	t.like(samplingOf(request), {pairsForecast: left.length, singlesForecast: 0, possiblyBetter: 0});
+	t.like(summariseSampling(request), {
+		pairsForecast: left.length,
+		singlesForecast: 0,
+		possiblyBetter: 0,
+	});
 	t.true(left.every(([a = 0, b = 0]) => pairs.get(a * count + b)?.evidence === 'static'));
 });
 
@@ -123,8 +127,10 @@ test('a sample that is worse than its forecast in any way has its whole group si
 test('only a harmless sample of a design without memory runs in one order', t => {
 	const ordersOf = ({plan, groupOf}: typeof six, ids: readonly string[]): number => {
 		const {sample = []} = groupOf(...ids) ?? {};
-		const keys = [sample, sample.toReversed()].map(elements => keyOf({kind: 'failures', elements}));
-		return plan.tasks.filter(task => keys.includes(keyOf(task))).length;
+		const keys = [sample, sample.toReversed()].map(elements =>
+			taskKey({kind: 'failures', elements}),
+		);
+		return plan.tasks.filter(task => keys.includes(taskKey(task))).length;
 	};
 	t.is(ordersOf(six, HARMLESS), 1);
 	t.is(ordersOf(six, CROSSED), 2);
@@ -138,12 +144,12 @@ test('only a harmless sample of a design without memory runs in one order', t =>
 test('a sample that is better than its forecast never passes for the others of its group', t => {
 	const {sample = [], others = []} = ten.groupOf(...CROSSED) ?? {};
 	const request = answered(ten, sample, {outcome: 'whole'});
-	const {pairs} = verdictsOf(request);
+	const {pairs} = judgeAllCases(request);
 	const outcomeAt = ([a = 0, b = 0]: readonly number[]) =>
 		pairs.get(a * ten.plan.elements.length + b)?.outcome;
 	t.is(outcomeAt(sample), 'whole');
 	t.deepEqual(new Set(others.map(outcomeAt)), new Set(['unsettled']));
-	t.is(samplingOf(request)?.possiblyBetter, others.length);
+	t.is(summariseSampling(request)?.possiblyBetter, others.length);
 	t.is(followUpTasks(request).length, 2 * others.length);
 });
 
@@ -153,6 +159,9 @@ test('of a large design’s single failures only cables are sampled, and only wh
 	t.is(others.length, 9);
 	const request = answered(ten);
 	const away = {service: 'vm1', awayMs: 1000, isBack: true, twiceMs: 0};
-	request.answers.set(keyOf({kind: 'services', elements: sample}), {services: [away], resets: []});
+	request.answers.set(taskKey({kind: 'services', elements: sample}), {
+		services: [away],
+		resets: [],
+	});
 	t.is(followUpTasks(request).filter(({kind}) => kind === 'services').length, others.length);
 });

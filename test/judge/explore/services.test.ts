@@ -1,9 +1,9 @@
 /** A guest that the forecast counts as running after a failure is still down until the HA manager has started it elsewhere. */
 import test from 'ava';
-import {findingsOf} from '../../../src/judge/explore/conclude/findings.ts';
+import {deriveExplorationFindings} from '../../../src/judge/explore/conclude/findings.ts';
 import {createPerformer} from '../../../src/judge/explore/run/perform.ts';
 import {planSearch, type SearchOptions} from '../../../src/judge/explore/run/search-plan.ts';
-import {type TaskResult, keyOf} from '../../../src/judge/explore/run/tasks.ts';
+import {type TaskResult, taskKey} from '../../../src/judge/explore/run/tasks.ts';
 import type {Exploration} from '../../../src/judge/scoring/exploration.schema.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {servicesText} from '../../engines/simulator/_support/services.ts';
@@ -50,10 +50,17 @@ async function explored(
 			task.elements.some(number => ids.includes(plan.elements[number]?.id ?? '')),
 	);
 	for (const task of tasks) {
-		answers.set(keyOf(task), await perform(task));
+		answers.set(taskKey(task), await perform(task));
 	}
 	return {
-		...findingsOf({network, plan, options: OPTIONS, answers, table: [], guestOutages: []}),
+		...deriveExplorationFindings({
+			network,
+			plan,
+			options: OPTIONS,
+			answers,
+			table: [],
+			guestOutages: [],
+		}),
 		asked: tasks.map(({kind}) => kind),
 	};
 }

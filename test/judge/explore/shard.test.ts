@@ -1,5 +1,9 @@
 import test from 'ava';
-import {isMine, parseShard, shardFromEnvironment} from '../../../src/judge/explore/run/shard.ts';
+import {
+	belongsToShard,
+	parseShard,
+	shardFromEnvironment,
+} from '../../../src/judge/explore/run/shard.ts';
 
 test('an environment that says nothing, or nothing that makes sense, gives no part', t => {
 	t.is(shardFromEnvironment({}), undefined);
@@ -26,7 +30,7 @@ test('every task belongs to one part, whichever number of parts there is', t => 
 	for (const count of [1, 2, 3, 7]) {
 		const owners = Array.from({length: 20}, (_, task) =>
 			Array.from({length: count}, (_part, index) => index).filter(index =>
-				isMine({index, count}, task),
+				belongsToShard({index, count}, task),
 			),
 		);
 		t.true(owners.every(({length}) => length === 1));

@@ -6,7 +6,7 @@ import {effectsOfSteps} from '../../../src/engines/scenario/step-effects.ts';
 import {simulateCase} from '../../../src/judge/explore/cases/simulate.ts';
 import {
 	type ClusterOutcome,
-	outcomeOf,
+	decodeOutcome,
 } from '../../../src/judge/impact/forecast/model/cluster-outcome.ts';
 import {compileStatic, type StaticModel} from '../../../src/judge/impact/forecast/model/model.ts';
 import {createWalker} from '../../../src/judge/impact/forecast/model/walker.ts';
@@ -39,7 +39,7 @@ function after(network: Network, ids: readonly string[]): ClusterOutcome {
 		}
 		walker.push(element);
 	}
-	return outcomeOf(walker.verdict());
+	return decodeOutcome(walker.verdict());
 }
 
 test('the forecast agrees with a plain search about random failures of random networks (long)', t => {
@@ -67,7 +67,10 @@ test('the forecast agrees with a plain search about random failures of random ne
 					throw new Error(disagreement);
 				}
 				troublesSeen.add(troubles.join());
-				const found = {outcome: outcomeOf(verdict), withoutQuorum: membersWithoutQuorum(verdict)};
+				const found = {
+					outcome: decodeOutcome(verdict),
+					withoutQuorum: membersWithoutQuorum(verdict),
+				};
 				if (found.outcome !== expected.outcome || found.withoutQuorum !== expected.withoutQuorum) {
 					throw new Error(`${title}: ${JSON.stringify(found)}, not ${JSON.stringify(expected)}`);
 				}

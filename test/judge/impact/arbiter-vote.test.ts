@@ -1,7 +1,7 @@
 /** Which partition the forecast gives the QDevice's vote to. */
 import test from 'ava';
 import {cableId} from '../../../src/core/ids.ts';
-import {standings} from '../../../src/judge/impact/forecast/standing.ts';
+import {forecastSurvivingStates} from '../../../src/judge/impact/forecast/standing.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {failureFrom} from '../../../src/judge/impact/catalogue/small-parts.ts';
 
@@ -38,7 +38,7 @@ const design = (settings: string): string =>
 /** Who has quorum without these cables. */
 function quorate(cut: string, settings = 'algorithm: ffsplit'): string {
 	const damage = {cables: cut.split(' ').map(name => cableId(name))};
-	const found = standings(networkOf(design(settings)), [
+	const found = forecastSurvivingStates(networkOf(design(settings)), [
 		failureFrom({id: 'cut', kind: 'cable', title: 'cut', damage, steps: []}),
 	]);
 	return [...(found?.after[0]?.quorate ?? ['no forecast'])].join(' ');

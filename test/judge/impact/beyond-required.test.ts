@@ -2,14 +2,14 @@
 import test from 'ava';
 import {init, openDesign} from '../../../src/app/index.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
-import {backgroundOf} from '../../../src/judge/impact/changes/beyond-required.ts';
+import {explainFaultBackground} from '../../../src/judge/impact/changes/beyond-required.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 
 function helpsAgainstSilent(network: Network, name: RegExp): string {
 	const cable = network.cables.find(({id}) => name.test(id))?.id;
 	const effects = [{kind: 'cut', cable, direction: 'both', mode: 'silent'}];
 	const run = {events: [{kind: 'fault', fault: 'cable-cut', effects}]} as unknown as ScenarioRun;
-	return backgroundOf(network, run).helps;
+	return explainFaultBackground(network, run).helps;
 }
 
 for (const protocol of ['fc', 'iscsi'] as const) {

@@ -10,11 +10,11 @@ import {markdown} from '../../../src/report/formats/markdown.ts';
 import {answersOf} from '../../../src/report/summary/answers.ts';
 
 import {terminalSummary} from '../../../src/report/terminal.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {openPlay} from '../../../src/studio/play/play.ts';
 import {sceneAt} from '../../../src/studio/play/scene.ts';
-import {headlineOf} from '../../../src/studio/story/headline.ts';
+import {describeScene} from '../../../src/studio/story/headline.ts';
 import {createNarrator} from '../../../src/studio/story/narrator.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
@@ -174,7 +174,8 @@ test('the score falls with each single point of failure, accepted or not, and an
 
 test('a stall that no model shows is unknown, and compare does not call it better', async t => {
 	const proofOf = async (ceph: string) =>
-		(await prove(design({...BONDED, ceph}), {scenarios: [findScenario('node-crash')]})).result;
+		(await prove(design({...BONDED, ceph}), {scenarios: [findShippedScenario('node-crash')]}))
+			.result;
 	const [known, unknown] = [await proofOf(''), await proofOf(', failure_domain: osd')];
 	t.like(rowOf(unknown, 'cable:peer1')?.cells[2], {
 		aspect: 'storage',
@@ -205,7 +206,7 @@ test('the studio tells when nobody reaches guests that run', async t => {
 	await play.pass(2000);
 	const events = play.eventsFrom(0);
 	const scene = sceneAt(network, events, play.nowMs());
-	const {tone, text} = headlineOf(network, {scene, resetsDueMs: new Map(), nowMs: play.nowMs()});
+	const {tone, text} = describeScene(network, {scene, resetsDueMs: new Map(), nowMs: play.nowMs()});
 	t.is(tone, 'bad');
 	t.regex(text, /^Nobody reaches the 6 guests: pve1 cannot reach its gateway gate/);
 	const {see} = createNarrator(network);

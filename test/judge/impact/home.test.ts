@@ -1,6 +1,6 @@
 /** What a home accepts together with its switch, and that nobody else does. */
 import test from 'ava';
-import {consequencesOf} from '../../../src/judge/impact/table.ts';
+import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import {type Home, homeDesign, PLAIN_HOME} from '../../_support/home-design.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
@@ -11,8 +11,9 @@ function statesOf(changes: Partial<Home>, ids: readonly string[]) {
 }
 
 const statusOf = (changes: Partial<Home>, id: string) =>
-	consequencesOf(networkOf(homeDesign({...PLAIN_HOME, ...changes})), [])?.find(row => row.id === id)
-		?.status;
+	buildImpactTable(networkOf(homeDesign({...PLAIN_HOME, ...changes})), [])?.find(
+		row => row.id === id,
+	)?.status;
 
 test('a home accepts its router, the router’s cable and its line', t => {
 	t.deepEqual(

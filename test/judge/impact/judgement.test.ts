@@ -2,8 +2,8 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {explore} from '../../../src/app/index.ts';
 import {explorationExit} from '../../../src/cli/explore/exploration-exit.ts';
-import {consequencesOf} from '../../../src/judge/impact/table.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {buildImpactTable} from '../../../src/judge/impact/table.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {companyDesign} from '../../_support/company-design.ts';
 import {realisticDesign} from '../../_support/realistic/design.ts';
@@ -12,7 +12,7 @@ import {blockingChecks} from '../../_support/worse-checks.ts';
 
 const fixture = (name: string): string => readFileSync(`test/fixtures/impact/${name}.yaml`, 'utf8');
 const statusOf = ({checks}: Result, id: string) => checks.find(check => check.id === id)?.status;
-const only = (name: string) => ({scenarios: [findScenario(name)]});
+const only = (name: string) => ({scenarios: [findShippedScenario(name)]});
 const COMPANY = companyDesign(3, 6);
 const PLAIN = {
 	nodes: 3,
@@ -66,7 +66,7 @@ test('a run without an HA manager is measured, and takes its guests from the sim
 		evidence: 'measured' as const,
 		events: run.events.filter(({kind}) => kind !== 'holder'),
 	}));
-	t.like(consequencesOf(network, [...measured, ...runs])?.[0], {
+	t.like(buildImpactTable(network, [...measured, ...runs])?.[0], {
 		evidence: 'measured',
 		cells: [
 			{aspect: 'users', evidence: 'simulated'},

@@ -1,6 +1,6 @@
 import test from 'ava';
 import {prove} from '../../../src/app/prove/prove.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {companyDesign} from '../../_support/company-design.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
@@ -14,7 +14,9 @@ const guestTexts = ({consequences}: Result): readonly string[] =>
 test('a forecast gives the shortest time for a restart, and only a run gives the longest', async t => {
 	const design = companyDesign(3, 9);
 	const forecast = guestTexts(withoutAdvice(design));
-	const run = guestTexts((await prove(design, {scenarios: [findScenario('node-crash')]})).result);
+	const run = guestTexts(
+		(await prove(design, {scenarios: [findShippedScenario('node-crash')]})).result,
+	);
 	t.deepEqual(
 		[forecast, run].map(texts => texts.map(text => /or more|up to/.exec(text)?.[0])),
 		[

@@ -1,11 +1,11 @@
 /** What single failures cost, worked out beside each case from the rules of corosync, Ceph and Proxmox VE's HA manager. */
 import test from 'ava';
 import type {Row} from '../../../src/judge/impact/consequence.types.ts';
-import {consequencesOf} from '../../../src/judge/impact/table.ts';
+import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {nodeCrash} from '../../_support/node-crash.ts';
 import {networkOf} from '../../_support/networks.ts';
@@ -47,8 +47,8 @@ function lan({nodes, switches = 1, rest = [], quorum = ''}: Lan): Network {
 	);
 }
 
-function row(network: Network, id: string, runs: Parameters<typeof consequencesOf>[1] = []): Row {
-	const found = consequencesOf(network, runs)?.find(candidate => candidate.id === id);
+function row(network: Network, id: string, runs: Parameters<typeof buildImpactTable>[1] = []): Row {
+	const found = buildImpactTable(network, runs)?.find(candidate => candidate.id === id);
 	if (found === undefined) {
 		throw new Error(`No row ${id}`);
 	}
@@ -122,7 +122,7 @@ test('wait_for_all keeps the others waiting when one node does not survive a pow
 	const trap = lan({nodes: 5, switches: 2, quorum: ', quorum: {wait_for_all: 1}'});
 	t.is(row(trap, 'cold-start:n3').status, 'violated');
 	const plain = lan({nodes: 5, switches: 2});
-	t.false(consequencesOf(plain, [])?.some(({id}) => id.startsWith('cold-start')));
+	t.false(buildImpactTable(plain, [])?.some(({id}) => id.startsWith('cold-start')));
 	// two_node brings wait_for_all along, and is chosen for that.
 	const pair = lan({nodes: 2, switches: 2, quorum: ', quorum: {two_node: 1}'});
 	t.is(row(pair, 'cold-start:n1').status, 'accepted');
@@ -185,7 +185,7 @@ test('guests on the disks of a server that its watchdog resets alone go with it'
 
 test('a start without one server is judged by the run that tried it', async t => {
 	const trap = lan({nodes: 3, quorum: ', quorum: {wait_for_all: 1}'});
-	const plans = planRuns([findScenario('cold-start-one-missing')], {network: trap, seed: 1});
+	const plans = planRuns([findShippedScenario('cold-start-one-missing')], {network: trap, seed: 1});
 	const engine = createSimulator({network: trap, seed: 1, onProgress: () => undefined});
 	await engine.up();
 	const runs = await runScenarios(plans, {engine, network: trap});

@@ -1,6 +1,6 @@
 /** A guest keeps its address when HA restarts it, so it is back only where its subnet is. */
 import test from 'ava';
-import {consequencesOf} from '../../../src/judge/impact/table.ts';
+import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import {chaos} from '../../_support/chaos.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {tells} from '../../_support/tells.ts';
@@ -38,7 +38,7 @@ ${more}`;
 };
 
 const usersAfterCrash = (text: string) =>
-	consequencesOf(networkOf(text), [])
+	buildImpactTable(networkOf(text), [])
 		?.find(({id}) => id === 'server:pve1')
 		?.cells.find(({aspect}) => aspect === 'users');
 

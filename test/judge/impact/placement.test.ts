@@ -1,12 +1,12 @@
 /** Where guests start again by their replicas and their rules, and what they have lost. */
 import test from 'ava';
 import type {Cell} from '../../../src/judge/impact/consequence.types.ts';
-import {consequencesOf} from '../../../src/judge/impact/table.ts';
+import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {outcome} from '../../_support/judged.ts';
 import {networkOf} from '../../_support/networks.ts';
@@ -16,14 +16,14 @@ import {servicesText} from '../../engines/simulator/_support/services.ts';
 const MINUTE = 60_000;
 
 async function crashed(network: Network): Promise<readonly ScenarioRun[]> {
-	const plans = planRuns([findScenario('node-crash')], {network, seed: 1});
+	const plans = planRuns([findShippedScenario('node-crash')], {network, seed: 1});
 	const engine = createSimulator({network, seed: 1, onProgress: () => undefined});
 	await engine.up();
 	return runScenarios(plans, {engine, network});
 }
 
 function guests(network: Network, id: string, runs: readonly ScenarioRun[] = []): Cell | undefined {
-	const row = consequencesOf(network, runs)?.find(candidate => candidate.id === id);
+	const row = buildImpactTable(network, runs)?.find(candidate => candidate.id === id);
 	return row?.cells.find(({aspect}) => aspect === 'guests');
 }
 

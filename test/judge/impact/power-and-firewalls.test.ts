@@ -1,12 +1,12 @@
 /** Power feeds with one or two supplies for each device, and firewalls that say where the users are. */
 import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
-import {combine} from '../../../src/judge/impact/catalogue/combine.ts';
+import {combineFailures} from '../../../src/judge/impact/catalogue/combine.ts';
 import {failuresOf, findFailure} from '../../../src/judge/impact/catalogue/failures.ts';
 import {CLUSTER_OUTCOMES} from '../../../src/judge/impact/forecast/model/cluster-outcome.ts';
 import {compileStatic} from '../../../src/judge/impact/forecast/model/model.ts';
 import {createWalker} from '../../../src/judge/impact/forecast/model/walker.ts';
-import {consequencesOf} from '../../../src/judge/impact/table.ts';
+import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import {chaos} from '../../_support/chaos.ts';
 import {networkOf, problemsOf} from '../../_support/networks.ts';
 
@@ -26,7 +26,7 @@ stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}, {over: eth1}]}}
 ${more}`;
 
 const statusOf = (text: string, id: string) =>
-	consequencesOf(networkOf(text), [])?.find(row => row.id === id)?.status;
+	buildImpactTable(networkOf(text), [])?.find(row => row.id === id)?.status;
 
 test('a feed takes only the devices that have no other one', t => {
 	const feed = (nodes: string) =>
@@ -51,7 +51,10 @@ test('both feeds together take the devices with two supplies, in both forecasts'
 	if (firstFeed === undefined || secondFeed === undefined || model === null) {
 		throw new Error('The design has two feeds and a cluster.');
 	}
-	t.deepEqual([...combine(network, firstFeed, [secondFeed]).dead], ['node1', 'node2', 'node3']);
+	t.deepEqual(
+		[...combineFailures(network, firstFeed, [secondFeed]).dead],
+		['node1', 'node2', 'node3'],
+	);
 	const walker = createWalker(model);
 	const outcome = () => CLUSTER_OUTCOMES[walker.verdict()];
 	const healthy = outcome();

@@ -1,6 +1,6 @@
 import test from 'ava';
 import {withSilentCosts} from '../../../src/judge/impact/silent/costs.ts';
-import {consequencesOf} from '../../../src/judge/impact/table.ts';
+import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
 import {listSilentNotes, listSilentRemedies} from '../../../src/report/summary/silent-failures.ts';
@@ -92,7 +92,7 @@ test('a bond that spreads its traffic may be hit by either of its cables', t => 
 test('a run of the hang takes the place of its forecast, and changes nothing else in the row', async t => {
 	const network = networkOf(twoBonds());
 	const {runs} = await proveWithoutAdvice(twoBonds(), {scenario: 'switch-hangs', seed: 1});
-	const rows = consequencesOf(network, runs) ?? [];
+	const rows = buildImpactTable(network, runs) ?? [];
 	const consequences = withSilentCosts(network, rows, {runs, slowFailovers: new Set()});
 	t.like(silentCostOf({consequences}, 'switch:switch1'), {
 		quorum: 'lost',

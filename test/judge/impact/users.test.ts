@@ -3,21 +3,21 @@ import test from 'ava';
 import {prove} from '../../../src/app/index.ts';
 import {deviceId} from '../../../src/core/ids.ts';
 import type {Row} from '../../../src/judge/impact/consequence.types.ts';
-import {consequencesOf} from '../../../src/judge/impact/table.ts';
+import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {NOTHING_REMOVED} from '../../../src/model/network/queries/removal.ts';
 import {whyUnreached} from '../../../src/model/network/queries/users.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {outcome} from '../../_support/judged.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {CEPH, lanCluster} from '../../model/workload/_support/guest-designs.ts';
 
-function row(network: Network, id: string, runs: Parameters<typeof consequencesOf>[1] = []): Row {
-	const found = consequencesOf(network, runs)?.find(candidate => candidate.id === id);
+function row(network: Network, id: string, runs: Parameters<typeof buildImpactTable>[1] = []): Row {
+	const found = buildImpactTable(network, runs)?.find(candidate => candidate.id === id);
 	if (found === undefined) {
 		throw new Error(`No row ${id}`);
 	}
@@ -47,7 +47,10 @@ const behindFirewalls = (track: string): string =>
 async function simulatedRuns(network: Network, scenario: string): Promise<readonly ScenarioRun[]> {
 	const engine = createSimulator({network, seed: 1, onProgress: () => undefined});
 	await engine.up();
-	return runScenarios(planRuns([findScenario(scenario)], {network, seed: 1}), {engine, network});
+	return runScenarios(planRuns([findShippedScenario(scenario)], {network, seed: 1}), {
+		engine,
+		network,
+	});
 }
 
 const users = ({cells}: Row) => cells.find(({aspect}) => aspect === 'users')?.consequence;
@@ -181,7 +184,7 @@ test('a server that users do not reach counts if the HA manager may choose it, w
 				'cables:\n  a1: {ends: [pve1.eth1, access]}\n  a2: {ends: [pve2.eth1, access]}\n  a3: {ends: [pve3.eth1, other]}',
 			);
 	const {result} = await prove(withGroup('[pve1, pve2, pve3]'), {
-		scenarios: [findScenario('node-crash')],
+		scenarios: [findShippedScenario('node-crash')],
 	});
 	t.like(result.consequences[0], {id: 'server:pve1', status: 'violated', cause: 'users'});
 	t.is(row(networkOf(withGroup('{pve1: 3, pve2: 2, pve3: 1}')), 'server:pve1').status, 'survived');

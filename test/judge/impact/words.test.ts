@@ -2,7 +2,7 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import fc from 'fast-check';
-import type {Cell, Row, Share} from '../../../src/judge/impact/consequence.types.ts';
+import type {Cell, Row, CostShare} from '../../../src/judge/impact/consequence.types.ts';
 import {effectText} from '../../../src/judge/impact/words/long.ts';
 import {workloadEffect} from '../../../src/judge/impact/words/short.ts';
 import {proveWithoutAdvice} from '../../_support/without-advice.ts';
@@ -13,7 +13,7 @@ const TOTAL = 100;
 
 type Group = keyof typeof SIZES;
 
-const share = (group: Group, cost: Partial<Share>): Share => ({
+const share = (group: Group, cost: Partial<CostShare>): CostShare => ({
 	names: Array.from({length: SIZES[group]}, (_, index) => `${group}${index}`),
 	consequence: 'down',
 	lastsMs: null,
@@ -21,7 +21,7 @@ const share = (group: Group, cost: Partial<Share>): Share => ({
 	...cost,
 });
 
-const SHARES: Record<Group, Share> = {
+const SHARES: Record<Group, CostShare> = {
 	twice: share('twice', {consequence: 'corrupts'}),
 	stopped: share('stopped', {}),
 	unreachable: share('unreachable', {}),

@@ -1,12 +1,15 @@
 /** Which figures give which answer. Most have no finding behind them, so that the figures alone have to prevent a yes. */
 import test from 'ava';
 import {takesGuests} from '../../../src/judge/impact/effect.ts';
-import type {Judged, RoundTrips} from '../../../src/judge/scoring/answers/answers.types.ts';
-import {guestsAnswer} from '../../../src/judge/scoring/answers/guests.ts';
-import {latencyAnswer} from '../../../src/judge/scoring/answers/latency.ts';
-import {quorumAnswer} from '../../../src/judge/scoring/answers/quorum.ts';
+import type {
+	AnswerInput,
+	AnswerRoundTrips,
+} from '../../../src/judge/scoring/answers/answers.types.ts';
+import {decideGuestsAnswer} from '../../../src/judge/scoring/answers/guests.ts';
+import {decideLatencyAnswer} from '../../../src/judge/scoring/answers/latency.ts';
+import {decideQuorumAnswer} from '../../../src/judge/scoring/answers/quorum.ts';
 import type {Range} from '../../../src/judge/scoring/answers/schema.ts';
-import {denialAmong, gravestOf} from '../../../src/judge/scoring/answers/standing.ts';
+import {findDenyingFinding, keepWorstRows} from '../../../src/judge/scoring/answers/standing.ts';
 import {isWithoutHa} from '../../../src/judge/scoring/answers/stopped-guests.ts';
 import type {Finding} from '../../../src/judge/scoring/findings/read.ts';
 import {CEPH_ON_ETH0, loadedDesign} from '../../_support/loaded-design.ts';
@@ -33,8 +36,8 @@ const range = (low: number, typical: number, high: number): Range => ({
 const FAST = range(0.1, 0.2, 0.9);
 
 const answering =
-	(judged: Judged) =>
-	(overrides: Partial<RoundTrips>): readonly string[] => {
+	(judged: AnswerInput) =>
+	(overrides: Partial<AnswerRoundTrips>): readonly string[] => {
 		const trips = {
 			idle: FAST,
 			afterFailure: null,
@@ -44,7 +47,7 @@ const answering =
 			beyondPlatform: null,
 			storage: 'Storage',
 		};
-		const {belowTarget, state} = latencyAnswer(judged, {...trips, ...overrides});
+		const {belowTarget, state} = decideLatencyAnswer(judged, {...trips, ...overrides});
 		return [belowTarget, state];
 	};
 
@@ -84,15 +87,15 @@ test('a cluster that does not form has no quorum, whatever its failures do', t =
 	const checks = judged.checks.map(check =>
 		check.id === 'cluster-forms' ? ({...check, status: 'fail'} as const) : check,
 	);
-	t.not(quorumAnswer(judged, {}).state, 'no');
-	t.is(quorumAnswer({...judged, checks}, {}).state, 'no');
+	t.not(decideQuorumAnswer(judged, {}).state, 'no');
+	t.is(decideQuorumAnswer({...judged, checks}, {}).state, 'no');
 });
 
 test('guests that stay down with their node are no yes', t => {
 	const judged = withoutFindings();
-	const users = {...judged.users, basis: 'stated', guests: 6} as NonNullable<Judged['users']>;
-	const stateWith = (consequences: Judged['consequences']) =>
-		guestsAnswer({...judged, consequences}, {users, guestsWithoutHa: users.guests}, {}).state;
+	const users = {...judged.users, basis: 'stated', guests: 6} as NonNullable<AnswerInput['users']>;
+	const stateWith = (consequences: AnswerInput['consequences']) =>
+		decideGuestsAnswer({...judged, consequences}, {users, guestsWithoutHa: users.guests}, {}).state;
 	const harmless = judged.consequences.filter(row => !takesGuests(row));
 	t.is(stateWith(harmless), 'yes');
 	t.is(stateWith([...harmless, ...judged.consequences.filter(isWithoutHa)]), 'partly');
@@ -116,10 +119,10 @@ test('an answer names the failures of the most severe finding', t => {
 	const findings = states.map((state, index) =>
 		finding(state, {state, failures: [rows[index]?.id ?? '']}),
 	);
-	t.deepEqual(gravestOf({...judged, findings}, rows), rows.slice(1, 2));
+	t.deepEqual(keepWorstRows({...judged, findings}, rows), rows.slice(1, 2));
 });
 
 test('a failed check denies an answer, and an open question does not', t => {
 	const [question, flaw] = [finding('open', {unanswered: true}), finding('failed', {})];
-	t.is(denialAmong([question, flaw]), flaw);
+	t.is(findDenyingFinding([question, flaw]), flaw);
 });

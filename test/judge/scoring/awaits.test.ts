@@ -4,7 +4,7 @@ import test from 'ava';
 import {askForRun} from '../../../src/judge/checks/_outcome.ts';
 import {CONFIRM} from '../../../src/judge/checks/_words.ts';
 import {waitsForFence} from '../../../src/judge/impact/effect.ts';
-import {upToDate} from '../../../src/judge/scoring/older/up-to-date.ts';
+import {upgradeResult} from '../../../src/judge/scoring/older/up-to-date.ts';
 import {meshDesign} from '../../_support/mesh-design.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
 
@@ -37,5 +37,5 @@ services: {db: {server: node1, highlyAvailable: true}}`;
 		cells: row.cells.map(({awaitsFence: _, ...cell}) => cell),
 	}));
 	t.false(consequences.some(waitsForFence));
-	t.deepEqual(upToDate({...result, consequences}).consequences, result.consequences);
+	t.deepEqual(upgradeResult({...result, consequences}).consequences, result.consequences);
 });

@@ -1,11 +1,11 @@
 /** A baseline, advice and `compare` read one list of changes, and so agree on what is worse. */
 import test from 'ava';
-import {newlyFatal, worsenedAnswers} from '../../../src/app/advise/answer-changes.ts';
+import {listNewBlockers, listWorsenedAnswers} from '../../../src/app/advise/answer-changes.ts';
 import {decideByBaseline} from '../../../src/app/compare/baseline.ts';
-import {listWorse} from '../../../src/app/compare/changes.ts';
+import {listWorseChanges} from '../../../src/app/compare/changes.ts';
 import {check} from '../../../src/app/check/check.ts';
 import {rankDesigns} from '../../../src/app/compare/rank.ts';
-import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import {specOf} from '../../../src/model/design/load-design.ts';
 import {conclusionOf} from '../../../src/report/comparison/conclusion.ts';
 import {alertsOf} from '../../../src/report/formats/_alerts.ts';
@@ -47,7 +47,7 @@ test('an answer that becomes no fails a comparison, in every format', async t =>
 	t.like(run.result.pipeline, {exitCode: 1, blockers: [{id: 'answer:latency'}]});
 	t.regex(await junit.render(run), /name="answer:latency"[^>]*>\s*<failure/);
 	t.is(alertsOf(run).filter(({level}) => level === 'error').length, 1);
-	t.deepEqual(worsenedAnswers(check(NEAR).result, run.result), ['latency']);
+	t.deepEqual(listWorsenedAnswers(check(NEAR).result, run.result), ['latency']);
 	t.is(against(SLOW, NEAR).result.pipeline.exitCode, 0);
 	t.is(against(SLOW, SLOW).result.pipeline.exitCode, 0);
 });
@@ -55,7 +55,7 @@ test('an answer that becomes no fails a comparison, in every format', async t =>
 test('an answer that becomes unknown stops a comparison too', t => {
 	const overUsb = NEAR.replace('sw1], price', 'sw1], medium: usb, price');
 	t.like(check(overUsb).result.answers.latency, {state: 'unknown'});
-	t.like(listWorse('answer', check(NEAR).result, check(overUsb).result)[0], {
+	t.like(listWorseChanges('answer', check(NEAR).result, check(overUsb).result)[0], {
 		status: 'unknown',
 	});
 	t.is(against(NEAR, overUsb).result.pipeline.exitCode, 2);
@@ -75,21 +75,21 @@ test('with a part less, a baseline passes only if verdict, findings and answers 
 		const text = realisticDesign(seed, {nodes: 3, guests: 3});
 		const {result: baseline} = check(text);
 		const known = new Set(
-			toActOn(baseline).flatMap(({id, checks, failures}) => [id, ...checks, ...failures]),
+			listOpenFindings(baseline).flatMap(({id, checks, failures}) => [id, ...checks, ...failures]),
 		);
 		return removalsOf(specOf(text)).flatMap(removal => {
 			const less = judgedWithout(specOf(text), removal);
 			if (less === null) return [];
 			const isWorse =
 				(less.verdict === 'not-ready' && baseline.verdict !== 'not-ready') ||
-				toActOn(less).some(({id, failures}) => !known.has(failures[0] ?? id)) ||
+				listOpenFindings(less).some(({id, failures}) => !known.has(failures[0] ?? id)) ||
 				(['latency', 'quorum', 'guests'] as const).some(
 					question =>
 						less.answers[question]?.state === 'no' && baseline.answers[question]?.state !== 'no',
 				);
 			const {exitCode} = decideByBaseline({result: {...baseline, ...less}}, {baseline});
 			t.true(!isWorse || exitCode !== 0, `design ${seed} without ${removal.name}`);
-			t.true(newlyFatal(baseline, less).length === 0 || exitCode !== 0);
+			t.true(listNewBlockers(baseline, less).length === 0 || exitCode !== 0);
 			return isWorse;
 		});
 	});

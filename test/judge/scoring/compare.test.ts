@@ -5,7 +5,7 @@ import type {CheckResult} from '../../../src/judge/scoring/result.types.ts';
 import {isNewerResult, migrateResult} from '../../../src/judge/scoring/migrate-result.ts';
 import {resultSchema} from '../../../src/judge/scoring/result.schema.ts';
 import {sampleResult} from '../../_support/sample-result.ts';
-import {upToDate} from '../../../src/judge/scoring/older/up-to-date.ts';
+import {upgradeResult} from '../../../src/judge/scoring/older/up-to-date.ts';
 import {blockingChecks} from '../../_support/worse-checks.ts';
 
 /** The sample with these statuses by check id; `null` takes the check away. */
@@ -79,7 +79,7 @@ test('a result of today is left as it is, and one of a later version is known as
 
 test('a result of the first version says what it did not judge, and points to recheck', t => {
 	const old = JSON.parse(readFileSync('test/fixtures/results/version-1.json', 'utf8')) as object;
-	const {latency, quorum} = upToDate(resultSchema.parse(migrateResult(old))).answers;
+	const {latency, quorum} = upgradeResult(resultSchema.parse(migrateResult(old))).answers;
 	t.like(latency, {state: 'unknown', idle: null});
 	t.like(quorum, {state: 'no'});
 	t.true([latency, quorum].every(answer => answer?.text.includes('ringproof recheck') === true));

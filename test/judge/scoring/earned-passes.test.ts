@@ -5,7 +5,7 @@ import {openDesign} from '../../../src/app/design/design.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {withRttGate} from '../../../src/model/network/rtt-gate.ts';
 import {testSuites} from '../../../src/report/test/junit-suites.ts';
-import {faultFacts, headlineOf} from '../../../src/report/test/words.ts';
+import {faultFacts, summariseTests} from '../../../src/report/test/words.ts';
 import {CEPH_CLUSTER, chaosTest, scenarioText} from '../../_support/chaos.ts';
 import {smallCluster, TWO_NODE, TWO_RACKS} from '../../_support/small-clusters.ts';
 
@@ -109,7 +109,7 @@ test('each fault has its line, which says if it touched nothing', async t => {
 		[false, true, true, true, true],
 	);
 	t.regex(single.lines, /n1 was already down/);
-	t.regex(headlineOf(single.result).summary, /4 faults touched nothing/);
+	t.regex(summariseTests(single.result).summary, /4 faults touched nothing/);
 	t.is(
 		faultFacts(single)
 			.map(([, text]) => text)

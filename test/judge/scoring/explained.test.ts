@@ -1,7 +1,7 @@
 import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
 import {withCausesFirst} from '../../../src/judge/scoring/findings/explained.ts';
-import {findingOfCheck, toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {findingOfCheck, listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import type {CheckResult} from '../../../src/judge/scoring/result.types.ts';
 import {answersOf} from '../../../src/report/summary/answers.ts';
@@ -76,7 +76,7 @@ requirements: {purpose: two-sites}
 
 test('a QDevice that no node reaches is the finding, and no second path is advised', t => {
 	const {result} = check(twoSites({address: '10.9.0.9', cables: 'sw'}));
-	const [first, ...others] = toActOn(result);
+	const [first, ...others] = listOpenFindings(result);
 	t.like(first, {id: 'qdevice-reachable', state: 'blocks', cause: 'qdevice-path'});
 	tells(t, first?.text ?? '', ['q', '10.9.0.0/24']);
 	t.false(others.some(({cause}) => cause === 'qdevice-path'));
@@ -90,7 +90,7 @@ test('a QDevice that hangs on one site is named by the finding about that site',
 	};
 	const {result, found} = independence('se');
 	t.like(found, {status: 'fail', values: {reachedThrough: 'site:east'}});
-	const finding = toActOn(result).find(({failures}) => failures.includes('site:east'));
+	const finding = listOpenFindings(result).find(({failures}) => failures.includes('site:east'));
 	t.true(finding?.text.startsWith(found?.reason ?? '?'));
 	t.is(independence('sw').found?.status, 'pass');
 });

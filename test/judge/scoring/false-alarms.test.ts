@@ -1,7 +1,7 @@
 /** Sound designs that look like flawed ones, each beside the flaw that it resembles. */
 import test from 'ava';
 import {prove} from '../../../src/app/prove/prove.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {outcome} from '../../_support/judged.ts';
 import {networkOf, problemsOf, shippedText} from '../../_support/networks.ts';
@@ -68,7 +68,7 @@ test('DRBD copies that are written in turn diverge only if no third copy passed 
 		const steps = `[${cuts}, {wait: 1min}, {fault: node-kill, target: 'node:a1'}, {wait: 6min}]`;
 		const scenario = `{schemaVersion: 1, name: turns, title: In turn, purpose: None., steps: ${steps}}`;
 		const {runs} = await prove(triangle(quorum), {
-			scenarios: [loadScenario(scenario, 'turns.yaml')],
+			scenarios: [parseScenario(scenario, 'turns.yaml')],
 		});
 		return runs[0]?.events.some(event => event.kind === 'storage' && event.state === 'split-brain');
 	};

@@ -7,7 +7,7 @@ import {findingsByFailure} from '../../../src/judge/scoring/findings/read.ts';
 import {latencyOf} from '../../../src/judge/scoring/latency.ts';
 import {shippedText} from '../../_support/networks.ts';
 import {contradictionsIn} from './_support/one-answer.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
 
@@ -66,7 +66,7 @@ test('a cluster that cannot start gets a no, and not a doubt with a cross', t =>
 
 test('storage that never came up is named as the reason why no failure was tested', async t => {
 	const {network, runs} = await prove(shippedText('gallery/drbd-pair'), {
-		scenarios: [findScenario('node-crash')],
+		scenarios: [findShippedScenario('node-crash')],
 	});
 	const waited = {
 		kind: 'waited',

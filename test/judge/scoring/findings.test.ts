@@ -5,14 +5,14 @@ import {init} from '../../../src/app/init/init.ts';
 import {check} from '../../../src/app/check/check.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {cellText} from '../../../src/judge/impact/words/cells.ts';
-import {findingsByFailure, toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {findingsByFailure, listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {editDesignData} from '../../../src/model/edit/edit-design.ts';
 import {answersOf} from '../../../src/report/summary/answers.ts';
 import {roughTime} from '../../../src/judge/impact/words/interruption.ts';
 import {terminalSummary} from '../../../src/report/terminal.ts';
 import {shippedText} from '../../_support/networks.ts';
-import {upToDate} from '../../../src/judge/scoring/older/up-to-date.ts';
+import {upgradeResult} from '../../../src/judge/scoring/older/up-to-date.ts';
 import {ownCopyOf} from '../../_support/own-scenarios.ts';
 
 const HOME = shippedText('gallery/three-mini-pcs');
@@ -93,7 +93,10 @@ test('check says of a sound design that it found no flaw so far, and stays incon
 
 test('a result without findings gets them from its reasons', t => {
 	const {findings: _, ...older} = check(shippedText('dedibox-gluster')).result;
-	t.like(upToDate(older).findings[0], {state: 'blocks', checks: ['storage-split-brain-never']});
+	t.like(upgradeResult(older).findings[0], {
+		state: 'blocks',
+		checks: ['storage-split-brain-never'],
+	});
 });
 
 test('a named scenario answers its own question first', async t => {
@@ -163,7 +166,7 @@ test('a replica that never catches up blocks, and promises no bound on the data 
 			rest: 'traffic: {changedPerDay: 50%, replication: {limit: 10Mbit}}',
 		}),
 	);
-	t.like(toActOn(result)[0], {id: 'jobs-finish-in-time', state: 'blocks'});
+	t.like(listOpenFindings(result)[0], {id: 'jobs-finish-in-time', state: 'blocks'});
 	t.regex(answersOf(result).at(-1)?.text ?? '', /any amount of data/);
 	t.notRegex(JSON.stringify(result.consequences), /15 min/);
 });
@@ -226,7 +229,7 @@ test('a guess that matters keeps its threshold in the details, beside more sever
 		),
 	);
 	const [matters] = result.assumed?.flatMap(assumption => assumption.matters ?? []) ?? [];
-	t.not(toActOn(result)[0]?.id, matters?.check);
+	t.not(listOpenFindings(result)[0]?.id, matters?.check);
 	t.true(
 		terminalSummary(result, {width: 80, colour: false, reportPath: null, verbose: true})
 			.replace(/\s+/g, ' ')

@@ -2,12 +2,12 @@
 import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
-import {PLAIN} from '../../../src/judge/scoring/findings/draft.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
+import {DRAFT_DEFAULTS} from '../../../src/judge/scoring/findings/draft.ts';
 import {withCostOfOpenQuestions} from '../../../src/judge/scoring/findings/open-questions.ts';
 import {foundNoFlaw} from '../../../src/judge/scoring/findings/read.ts';
-import {scoreOf} from '../../../src/judge/scoring/score.ts';
+import {calculateScore} from '../../../src/judge/scoring/score.ts';
 import {tells} from '../../_support/tells.ts';
 import {contradictionsIn} from './_support/one-answer.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
@@ -102,9 +102,15 @@ test('nothing blocks in the forecast of a sound design, and its verdict stays op
 
 test('an open question costs at least one point', t => {
 	const {network} = check(design({}));
-	const note = {...PLAIN, id: 'some:note', title: 'Note', text: 'Note.', state: 'note'} as const;
+	const note = {
+		...DRAFT_DEFAULTS,
+		id: 'some:note',
+		title: 'Note',
+		text: 'Note.',
+		state: 'note',
+	} as const;
 	const score = (...asked: Parameters<typeof withCostOfOpenQuestions>) =>
-		scoreOf(withCostOfOpenQuestions(...asked), []).score;
+		calculateScore(withCostOfOpenQuestions(...asked), []).score;
 	t.is(score(network, [note]), 100);
 	t.is(score(network, [{...note, unanswered: true}]), 99);
 	t.is(score(network, [{...note, state: 'to-decide', riskPoints: 0.01}]), 99);
@@ -130,7 +136,7 @@ for (const [step, expect, times, missingKey] of [
 	],
 ] as const) {
 	test(`${expect} after ${step} with the times {${times}} ${missingKey === null ? 'passes' : 'asks for the time'}`, async t => {
-		const scenario = loadScenario(
+		const scenario = parseScenario(
 			`{schemaVersion: 1, name: timed, title: Timed, purpose: Timed., steps: [{${step}}, {wait: settled}], expect: {${expect}}}`,
 			'timed.yaml',
 		);
@@ -145,7 +151,7 @@ for (const [step, expect, times, missingKey] of [
 test('a limit on downtime says how long guests may boot, unless the design states that', async t => {
 	const noteOf = async (rest: string) => {
 		const text = design({requirements: "lines: ['service-away: max < 4min']", rest});
-		const {result} = await prove(text, {scenarios: [findScenario('node-crash')]});
+		const {result} = await prove(text, {scenarios: [findShippedScenario('node-crash')]});
 		return result.findings.find(({id}) => id === 'time:guest-boot');
 	};
 	tells(t, (await noteOf(''))?.remedy, ['times.guestBoot']);

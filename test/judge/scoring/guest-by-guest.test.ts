@@ -3,7 +3,7 @@ import test from 'ava';
 import {decideByBaseline} from '../../../src/app/compare/baseline.ts';
 import {openDesign} from '../../../src/app/design/design.ts';
 import {cellText} from '../../../src/judge/impact/words/cells.ts';
-import {lostProtections} from '../../../src/judge/scoring/changes/of-protections.ts';
+import {findLostProtections} from '../../../src/judge/scoring/changes/of-protections.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {failureTable} from '../../../src/report/summary/failure-table.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
@@ -129,7 +129,7 @@ test('a moved guest is compared with what its old node cost it', t => {
 
 function lost(before: string, after: string): readonly string[] {
 	const sideOf = (text: string) => ({network: openDesign(text).network, result: judged(text)});
-	return lostProtections(sideOf(before), sideOf(after)).map(({id}) => id);
+	return findLostProtections(sideOf(before), sideOf(after)).map(({id}) => id);
 }
 
 const PLAIN = design({db: KINDS.ha});

@@ -1,14 +1,14 @@
 /** Harm decides what the screen shows, whatever a finding's points are. */
 import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
-import {findingsByFailure, toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {findingsByFailure, listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 
 import {terminalSummary} from '../../../src/report/terminal.ts';
-import {wrapped} from '../../../src/report/wrap.ts';
+import {wrapAtSpaces} from '../../../src/report/wrap.ts';
 import {shippedText} from '../../_support/networks.ts';
 import {tells} from '../../_support/tells.ts';
-import {upToDate} from '../../../src/judge/scoring/older/up-to-date.ts';
+import {upgradeResult} from '../../../src/judge/scoring/older/up-to-date.ts';
 
 const screenOf = (result: Result): string =>
 	terminalSummary(result, {width: 60, colour: false, reportPath: null}).replaceAll(/\s+/g, ' ');
@@ -28,7 +28,7 @@ test('two nodes that fence each other are never hidden', t => {
 	const result = pair(
 		'preset: rhel-ha, corosync: {quorum: {two_node: true}}, fencing: {agent: fence_ipmilan, at: lan}',
 	);
-	const race = toActOn(result).find(({checks}) => checks.includes('fencing-race'));
+	const race = listOpenFindings(result).find(({checks}) => checks.includes('fencing-race'));
 	t.truthy(race?.harm);
 	tells(t, screenOf(result), ['fence each other', 'neither can fence the other']);
 });
@@ -72,15 +72,15 @@ test('a result without stored answers gets the same marks from its figures', t =
 		const {answers, ...older} = check(shippedText(name)).result;
 		const marksOf = (all: typeof answers) =>
 			Object.values(all).map(answer => [answer?.state, answer?.mark]);
-		t.deepEqual(marksOf(upToDate(older).answers), marksOf(answers), name);
+		t.deepEqual(marksOf(upgradeResult(older).answers), marksOf(answers), name);
 	}
 });
 
 test('a command that fits on a line is not wrapped', t => {
-	t.deepEqual(wrapped('Run it as `ping -c 1000 host` now.', 22), [
+	t.deepEqual(wrapAtSpaces('Run it as `ping -c 1000 host` now.', 22), [
 		'Run it as',
 		'`ping -c 1000 host`',
 		'now.',
 	]);
-	t.deepEqual(wrapped('`ping -c 1000 host`', 12), ['`ping -c', '1000 host`']);
+	t.deepEqual(wrapAtSpaces('`ping -c 1000 host`', 12), ['`ping -c', '1000 host`']);
 });

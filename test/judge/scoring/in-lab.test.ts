@@ -3,8 +3,8 @@ import test from 'ava';
 import {openDesign} from '../../../src/app/design/design.ts';
 import type {RttPair} from '../../../src/engines/interface/probe.types.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
-import {labRows} from '../../../src/judge/scoring/in-lab/rows.ts';
-import {labRunsOf} from '../../../src/judge/scoring/in-lab/runs.ts';
+import {buildLabRows} from '../../../src/judge/scoring/in-lab/rows.ts';
+import {pickLabRuns} from '../../../src/judge/scoring/in-lab/runs.ts';
 import {ran} from '../../_support/history.ts';
 import {TWO_HALLS} from '../../_support/two-halls.ts';
 import {pacemakerText} from '../../engines/simulator/_support/pacemaker.ts';
@@ -13,7 +13,7 @@ const {network} = openDesign(TWO_HALLS);
 const NODES = ['e1', 'e2', 'w1', 'w2'];
 
 const rowOf = (id: string, measured: ScenarioRun, ...simulated: readonly ScenarioRun[]) =>
-	labRows(network, labRunsOf(network, [measured]), {simulated}).find(row => row.id === id);
+	buildLabRows(network, pickLabRuns(network, [measured]), {simulated}).find(row => row.id === id);
 
 /** The halls are split at 1 s, and each notices it at `atMs`. */
 const split = (atMs: number, [east, west]: readonly [boolean, boolean], voteMs?: number) =>
@@ -84,6 +84,6 @@ test('two sides with quorum are no split brain where Pacemaker waits for a fence
 		at(5000).formed('n3', [2, 3], true);
 		at(30_000).phase('faults', 'end');
 	});
-	const rows = labRows(fenced, labRunsOf(fenced, [run]), {simulated: []});
+	const rows = buildLabRows(fenced, pickLabRuns(fenced, [run]), {simulated: []});
 	t.regex(rows.find(({id}) => id === 'partition')?.text ?? '', /^Left to fencing: both sides/);
 });

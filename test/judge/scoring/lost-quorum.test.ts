@@ -5,7 +5,7 @@ import {findingsByFailure} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {rowPoints} from '../../../src/judge/scoring/risk.ts';
 import {stateHeading} from '../../../src/report/sections/findings.ts';
-import {failureTable, keyOf} from '../../../src/report/summary/failure-table.ts';
+import {failureTable, describeTableMarks} from '../../../src/report/summary/failure-table.ts';
 import {smallCluster, TWO_NODE} from '../../_support/small-clusters.ts';
 
 function onOneSwitch(requirements: string) {
@@ -48,7 +48,7 @@ function wordsFor(requirements: string): readonly string[] {
 	const texts = [
 		judged.answers.quorum?.text,
 		finding && stateHeading(finding),
-		keyOf(failureTable(judged).lines),
+		describeTableMarks(failureTable(judged).lines),
 	];
 	return texts.map(text => /accepted|allowed/.exec(text?.toLowerCase() ?? '')?.[0] ?? '');
 }

@@ -2,8 +2,8 @@
 import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
-import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
+import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {realisticDesign} from '../../_support/realistic/design.ts';
@@ -47,7 +47,8 @@ const without = (text: string, cables: string) =>
 	text.replaceAll(new RegExp(`^  (?:${cables}):.*\\n`, 'gm'), '');
 const judged = (text: string) => judge({network: networkOf(text), runs: []});
 const OF_PATHS = new Set(['users-reach-services', 'storage-reachable', 'jobs-finish-in-time']);
-const pathFindings = (text: string) => toActOn(judged(text)).filter(({id}) => OF_PATHS.has(id));
+const pathFindings = (text: string) =>
+	listOpenFindings(judged(text)).filter(({id}) => OF_PATHS.has(id));
 
 const WITHOUT_VLAN = SOUND.replaceAll(/^( {2}third-[ab].*), tagged: \[20\]/gm, '$1');
 const WITHOUT_HA = SOUND.replace('highlyAvailable: true, ', '');
@@ -120,7 +121,9 @@ test('a cable that corosync, storage and guests all miss is one finding', t => {
 	const shared = CEPH.replace('over: eno2', 'over: eno1')
 		.replace('pve1..4-lan', 'pve1..3-lan')
 		.replace('storage: ceph}', 'storage: ceph, network: eno1}');
-	const fatal = toActOn(judged(shared)).filter(({checks}) => checks.some(id => OF_PATHS.has(id)));
+	const fatal = listOpenFindings(judged(shared)).filter(({checks}) =>
+		checks.some(id => OF_PATHS.has(id)),
+	);
 	t.deepEqual(
 		fatal.map(({id}) => id),
 		['cluster-forms'],
@@ -143,7 +146,7 @@ test('a bond uses its only cabled port, and a node without its storage cancels n
 		.replace('ports: [bond0.20]}', 'ports: [bond0.20], address: 10.20.0.$n/24}')
 		.replace('[{over: eno1}, {over: eno2}]', '[{over: vmbr20}]');
 	for (const text of [idleNode, openPort]) {
-		const {result} = await prove(text, {scenarios: [findScenario('node-crash')]});
+		const {result} = await prove(text, {scenarios: [findShippedScenario('node-crash')]});
 		t.deepEqual(new Set(result.scenarios.map(({status}) => status)), new Set(['completed']));
 	}
 });

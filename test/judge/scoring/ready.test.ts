@@ -1,7 +1,7 @@
 /** Ready survives every shipped single failure, and a guest runs only where Proxmox VE would start it. */
 import test from 'ava';
 import {prove} from '../../../src/app/prove/prove.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {predictedHarm} from '../../../src/judge/scoring/predicted-harm.ts';
 import {outcome} from '../../_support/judged.ts';
@@ -33,7 +33,7 @@ services: {router: {server: pve1}}
 
 async function statusesAfter(design: string, steps: string, expected: string) {
 	const text = `{schemaVersion: 1, name: boot, title: A boot, purpose: None., steps: [${steps}], expect: ${expected}}`;
-	const {result} = await prove(design, {scenarios: [loadScenario(text, 'boot.yaml')]});
+	const {result} = await prove(design, {scenarios: [parseScenario(text, 'boot.yaml')]});
 	return result.scenarios[0]?.expectations.map(({status}) => status);
 }
 

@@ -1,9 +1,9 @@
 import test from 'ava';
 import type {Category, Status} from '../../../src/judge/checks/check.types.ts';
 import type {CheckResult} from '../../../src/judge/scoring/result.types.ts';
-import {PLAIN, type FindingDraft} from '../../../src/judge/scoring/findings/draft.ts';
+import {DRAFT_DEFAULTS, type FindingDraft} from '../../../src/judge/scoring/findings/draft.ts';
 import {listFindings} from '../../../src/judge/scoring/findings/list.ts';
-import {scoreOf} from '../../../src/judge/scoring/score.ts';
+import {calculateScore} from '../../../src/judge/scoring/score.ts';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {CATEGORY_WEIGHTS} from '../../../src/judge/scoring/weights.ts';
 
@@ -14,7 +14,7 @@ const network = loadNetwork(
 );
 
 const scoreChecks = (checks: readonly CheckResult[]) =>
-	scoreOf(
+	calculateScore(
 		listFindings(
 			{network, runs: []},
 			{checks, scenarios: []},
@@ -28,7 +28,7 @@ const draft = (
 	riskPoints: number,
 	more: Partial<FindingDraft> = {},
 ): FindingDraft => ({
-	...PLAIN,
+	...DRAFT_DEFAULTS,
 	id: `some:${state}`,
 	title: state,
 	text: state,
@@ -38,19 +38,19 @@ const draft = (
 });
 
 test('a better verdict always has the better score', t => {
-	const score = (finding: FindingDraft): number => scoreOf([finding], []).score;
+	const score = (finding: FindingDraft): number => calculateScore([finding], []).score;
 	t.true(score(draft('blocks', 0)) < score(draft('blocks', 1e9, {unanswered: true})));
 	t.true(score(draft('blocks', 0, {unanswered: true})) < score(draft('to-decide', 1e9)));
 });
 
 test('what is accepted or only noted leaves a design ready, and still costs of its score', t => {
-	const scored = scoreOf([draft('accepted', 2), draft('note', 1)], []);
+	const scored = calculateScore([draft('accepted', 2), draft('note', 1)], []);
 	// Three points are halfway down the band from 100 to 70.
 	t.like(scored, {verdict: 'ready', score: 85, findings: [{scoreCost: 10}, {scoreCost: 5}]});
 });
 
 test('the finding that blocks bears the fall to its band', t => {
-	const scored = scoreOf([draft('blocks', 0), draft('to-decide', 3)], []);
+	const scored = calculateScore([draft('blocks', 0), draft('to-decide', 3)], []);
 	t.like(scored, {score: 49 / 2, findings: [{scoreCost: 100 - 49}, {scoreCost: 49 / 2}]});
 });
 

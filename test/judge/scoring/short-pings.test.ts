@@ -1,6 +1,6 @@
 /** What a design has against it without its short pings stays open with them. */
 import test from 'ava';
-import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {networkOf} from '../../_support/networks.ts';
 
@@ -31,7 +31,7 @@ requirements: {purpose: home, survive: {component: accept}}
 		pair => `{between: [${pair}], over: vpn, received: 10, min: 9.2ms, mean: 9.2ms, max: 9.2ms}`,
 	);
 	const blockersIn = (text: string) =>
-		toActOn(forecast(text)).flatMap(({id, state}) => (state === 'blocks' ? id : []));
+		listOpenFindings(forecast(text)).flatMap(({id, state}) => (state === 'blocks' ? id : []));
 	t.deepEqual(blockersIn(relayed), ['storage-latency']);
 	t.deepEqual(blockersIn(`${relayed}pings: [${pings.join(', ')}]`), ['short-ping']);
 });

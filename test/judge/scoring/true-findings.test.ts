@@ -3,8 +3,8 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {sum} from '../../../src/core/lists.ts';
 import {formatRoundTrips} from '../../../src/core/quantity-text.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
-import {findingsOf} from '../../../src/judge/impact/findings.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
+import {groupRowsIntoFindings} from '../../../src/judge/impact/findings.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {scoreCostText} from '../../../src/report/summary/findings.ts';
 import {riskText} from '../../../src/report/summary/risks.ts';
@@ -34,7 +34,7 @@ test('a failure that is worse in one respect gets a sentence of its own', t => {
 		.filter(({id}) => id === 'server:router' || id === 'cable:home-lan')
 		.map(row => (row.id === 'cable:home-lan' ? {...row, resetsNodes: true as const} : row))
 		.toSorted((a, b) => b.id.localeCompare(a.id));
-	const [finding] = findingsOf(rows, overDsl.consequences);
+	const [finding] = groupRowsIntoFindings(rows, overDsl.consequences);
 	t.regex(
 		finding?.text ?? '',
 		/^If server “router” fails, [^.]*\. If cable home-lan fails, [^.]*\.$/,
@@ -53,7 +53,9 @@ test('of pairs with the same high end, the slowest has the slowest ping', t => {
 });
 
 test('a missed limit names the range of the result, which is that of the forecast', async t => {
-	const {result} = await proveWithoutAdvice(OVER_DSL, {scenarios: [findScenario('steady-state')]});
+	const {result} = await proveWithoutAdvice(OVER_DSL, {
+		scenarios: [findShippedScenario('steady-state')],
+	});
 	const {lowMs = 0, highMs = null} = result.latency ?? {};
 	t.is(lowMs, overDsl.latency?.lowMs ?? NaN);
 	t.regex(

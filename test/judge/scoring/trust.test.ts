@@ -5,7 +5,7 @@ import {ringLatency} from '../../../src/judge/checks/latency/ring-latency.ts';
 import {ringUnderLoad} from '../../../src/judge/checks/latency/ring-under-load.ts';
 import type {RttPair} from '../../../src/engines/interface/probe.types.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
-import {distrustOf, trusted} from '../../../src/judge/scoring/trust.ts';
+import {explainDistrust, discountBusyHost} from '../../../src/judge/scoring/trust.ts';
 import {ran} from '../../_support/history.ts';
 import {networkOf, rentedWithDelays, shippedNetwork} from '../../_support/networks.ts';
 
@@ -32,14 +32,14 @@ const passes: CheckOutcome = {...fails, status: 'pass', remedy: null};
 
 /** Asks a check that fails exactly when it is shown one of these runs. */
 function judged(
-	category: Parameters<typeof trusted>[0],
+	category: Parameters<typeof discountBusyHost>[0],
 	runs: readonly ScenarioRun[],
 	guilty: readonly ScenarioRun[] = runs,
 ): CheckOutcome {
 	const ask = (input: CheckInput): CheckOutcome =>
 		input.runs.some(run => guilty.includes(run)) ? fails : passes;
 	const input = {network, runs};
-	return trusted(category, ask(input), {input, ask});
+	return discountBusyHost(category, ask(input), {input, ask});
 }
 
 test('a failure that only spoilt runs show is unknown, with the sign and what to do', t => {
@@ -54,7 +54,7 @@ test('a failure that a good run shows too, or the design alone, stands', t => {
 	t.is(judged('latency', [quiet, late]), fails);
 	const always = (): CheckOutcome => fails;
 	const input = {network, runs: [late]};
-	t.is(trusted('latency', fails, {input, ask: always}), fails);
+	t.is(discountBusyHost('latency', fails, {input, ask: always}), fails);
 });
 
 test('a pass stands: a busy machine only makes things later', t => {
@@ -76,12 +76,12 @@ test('a split brain stands on a busy host, and is unknown where the host stopped
 test('a stalled run does not turn a risk into a mandatory failure', t => {
 	const ask = ({runs}: CheckInput): CheckOutcome => ({...fails, gate: runs.includes(stalled)});
 	const input = {network, runs: [quiet, stalled]};
-	t.is(trusted('recovery', ask(input), {input, ask}).status, 'unknown');
+	t.is(discountBusyHost('recovery', ask(input), {input, ask}).status, 'unknown');
 });
 
 test('a scenario says why its figures are not to be trusted', t => {
-	t.is(distrustOf(network, quiet), null);
-	t.regex(distrustOf(network, stalled) ?? '', /corosync on serveur1 .* 1\.5 s\.$/);
+	t.is(explainDistrust(network, quiet), null);
+	t.regex(explainDistrust(network, stalled) ?? '', /corosync on serveur1 .* 1\.5 s\.$/);
 });
 
 test('late frames mark only a scenario whose slowest round trips the answer uses', t => {
@@ -89,10 +89,10 @@ test('late frames mark only a scenario whose slowest round trips the answer uses
 		history.at(0).rtt('serveur1', 'serveur2');
 		history.at(1).panelLate(900);
 	});
-	t.regex(distrustOf(network, measuring) ?? '', /900 µs late/);
-	t.is(distrustOf(network, late), null);
-	t.is(distrustOf(network, {...measuring, tags: ['ramp']}), null);
-	t.not(distrustOf(network, {...stalled, tags: ['ramp']}), null);
+	t.regex(explainDistrust(network, measuring) ?? '', /900 µs late/);
+	t.is(explainDistrust(network, late), null);
+	t.is(explainDistrust(network, {...measuring, tags: ['ramp']}), null);
+	t.not(explainDistrust(network, {...stalled, tags: ['ramp']}), null);
 });
 
 test('a p99 that the cables cannot cause is not held against the design, and never passes', t => {
@@ -101,7 +101,8 @@ test('a p99 that the cables cannot cause is not held against the design, and nev
 			ran('steady-state', history => history.at(0).rtt('serveur1', 'serveur2', figures)),
 		];
 		const input = {network: design, runs};
-		return trusted('latency', ringLatency.judge(input), {input, ask: ringLatency.judge}).status;
+		return discountBusyHost('latency', ringLatency.judge(input), {input, ask: ringLatency.judge})
+			.status;
 	};
 	const tail = {p99Ms: 2.7, maxMs: 6};
 	t.is(statusWith({p50Ms: 1.3, ...tail}), 'unknown');
@@ -131,11 +132,11 @@ function slowed(atLeastMs: number, atMostMs: number): ScenarioRun {
 
 function latencyOf(run: ScenarioRun): CheckOutcome {
 	const input = {network, runs: [run]};
-	return trusted('latency', ringLatency.judge(input), {input, ask: ringLatency.judge});
+	return discountBusyHost('latency', ringLatency.judge(input), {input, ask: ringLatency.judge});
 }
 
 test('round trips in slow motion are judged by their own bounds, however busy the host was', t => {
-	t.is(distrustOf(network, slowed(1.7, 1.75)), null);
+	t.is(explainDistrust(network, slowed(1.7, 1.75)), null);
 	t.is(latencyOf(slowed(1.7, 1.75)).status, 'pass');
 	t.is(latencyOf(slowed(2.2, 2.25)).status, 'fail');
 	t.is(latencyOf(slowed(1.95, 2.05)).status, 'unknown');
@@ -149,7 +150,7 @@ test('a likely miss that a busy host may have caused is not held against the des
 		const figures = {minMs: 0.85, p50Ms: 2.123, p99Ms: 2.483, maxMs: 2.696, slowMotion};
 		const runs = [ran('steady-state', history => history.at(0).rtt('hv2', 'hv4', figures))];
 		const input = {network: design, runs};
-		return trusted('latency', ringLatency.judge(input), {input, ask: ringLatency.judge});
+		return discountBusyHost('latency', ringLatency.judge(input), {input, ask: ringLatency.judge});
 	};
 	const doubtful = outcomeWith(0.569);
 	t.like(doubtful, {status: 'unknown', values: {untrusted: true}});
@@ -173,7 +174,7 @@ test('idle round trips that the host may have slowed do not set the check under 
 });
 
 test('of skewed round trips only the bound that decides is stated', t => {
-	t.regex(distrustOf(network, slowed(1.2, 1.8)) ?? '', /600 µs/);
+	t.regex(explainDistrust(network, slowed(1.2, 1.8)) ?? '', /600 µs/);
 	t.regex(latencyOf(slowed(1.2, 1.8)).reason, /at most 1\.8 ms/);
 	t.regex(latencyOf(slowed(3.2, 4.56)).reason, /at least 3\.2 ms/);
 	t.is(latencyOf(slowed(1.3, 4.56)).status, 'unknown');

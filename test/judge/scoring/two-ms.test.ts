@@ -5,7 +5,7 @@ import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {explore} from '../../../src/app/explore/explore.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {adviceDocument} from '../../../src/cli/advise/advice-text.ts';
-import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {pipelineOf} from '../../../src/judge/scoring/pipeline.ts';
 import {scoreGain} from '../../../src/judge/scoring/score.ts';
@@ -28,7 +28,7 @@ requirements: {purpose: home, ${requirements}}`;
 const forecast = (text: string) => judge({network: loadNetwork(text, 'design.yaml'), runs: []});
 
 const missesIn = (text: string): readonly string[] =>
-	toActOn(forecast(text)).flatMap(({id, missesTwoMs}) => (missesTwoMs === true ? id : []));
+	listOpenFindings(forecast(text)).flatMap(({id, missesTwoMs}) => (missesTwoMs === true ? id : []));
 
 test('a ready design that misses 2 ms says so everywhere, scores below 80 and fails only --strict', async t => {
 	const proof = await prove(apart(3.6));
@@ -114,7 +114,7 @@ const shortPing = (usualMs: number, slowestMs: number): string =>
 
 /** 2: something blocks. 1: something is to decide. */
 const gravityOf = (text: string): number =>
-	Math.max(0, ...toActOn(forecast(text)).map(({state}) => (state === 'blocks' ? 2 : 1)));
+	Math.max(0, ...listOpenFindings(forecast(text)).map(({state}) => (state === 'blocks' ? 2 : 1)));
 
 for (const nodes of [3, 4]) {
 	test(`with ${nodes} nodes, a ping of ten replies never lifts a blocker or the last risk`, t => {

@@ -3,7 +3,7 @@ import {readdirSync, readFileSync} from 'node:fs';
 import test from 'ava';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
-import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {withRttGate} from '../../../src/model/network/rtt-gate.ts';
 import {allRttLimitsIn, rttLimitsIn} from '../../../src/model/network/stored-requirements.ts';
@@ -36,7 +36,8 @@ const forecast = (text: string) => judge({network: loadNetwork(text, 'design.yam
 const inVersion = (version: number, text: string) =>
 	text.replace(/^schemaVersion: \d/m, `schemaVersion: ${version}`);
 
-const latencyIn = (text: string) => toActOn(forecast(text)).find(({id}) => id === 'ring-latency');
+const latencyIn = (text: string) =>
+	listOpenFindings(forecast(text)).find(({id}) => id === 'ring-latency');
 
 test('a miss is not ready in version 2, on every platform, and does not block in version 1', t => {
 	for (const preset of ['proxmox-ve-9', 'corosync-3']) {

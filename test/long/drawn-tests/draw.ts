@@ -2,7 +2,7 @@
 import {readFileSync} from 'node:fs';
 import fc from 'fast-check';
 import {RingproofError} from '../../../src/core/errors.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {planNamed} from '../../../src/engines/scenario/plan-tests.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 
@@ -124,7 +124,7 @@ export const textOf = (steps: readonly Step[]): string =>
 /** Whether the steps can run on this design. */
 export function fits(network: Network, steps: readonly Step[]): boolean {
 	try {
-		const scenario = loadScenario(textOf(steps));
+		const scenario = parseScenario(textOf(steps));
 		return planNamed([scenario], {network, seed: 1}).every(({refusal}) => refusal === null);
 	} catch (error) {
 		if (error instanceof RingproofError) return false;

@@ -2,7 +2,7 @@ import test from 'ava';
 import {
 	FENCE_DELAY_MS,
 	LOCK_LIFETIME_MS,
-	ROUND_MS,
+	HA_ROUND_MS,
 	WATCHDOG_CLIENT_MS,
 	WATCHDOG_DEVICE_MS,
 } from '../../../src/model/cluster/ha/times.ts';
@@ -56,10 +56,10 @@ test('A dead node’s guests start elsewhere when its lock has run out, and not 
 	t.deepEqual(cluster.at('mail'), ['c']);
 	// The lock was renewed up to a round ago; afterwards the master's round asks for it, and the next one gets it.
 	const fencedMs = took(cluster, sinceMs, 'b fenced');
-	t.true(fencedMs > LOCK_LIFETIME_MS - ROUND_MS, `${fencedMs}`);
-	t.true(fencedMs <= LOCK_LIFETIME_MS + 2 * ROUND_MS + 1000, `${fencedMs}`);
+	t.true(fencedMs > LOCK_LIFETIME_MS - HA_ROUND_MS, `${fencedMs}`);
+	t.true(fencedMs <= LOCK_LIFETIME_MS + 2 * HA_ROUND_MS + 1000, `${fencedMs}`);
 	const startedMs = took(cluster, sinceMs, 'mail starts on c');
-	t.true(startedMs >= fencedMs && startedMs <= fencedMs + ROUND_MS, `${startedMs}`);
+	t.true(startedMs >= fencedMs && startedMs <= fencedMs + HA_ROUND_MS, `${startedMs}`);
 	t.is(took(cluster, sinceMs, 'reset'), Infinity);
 });
 
@@ -70,8 +70,8 @@ test('A dead master costs the fence delay on top, for its successor has to see f
 	cluster.pass(400);
 	const startedMs = took(cluster, sinceMs, 'web starts on c');
 	t.deepEqual(cluster.at('web'), ['c'], 'b has mail already');
-	t.true(startedMs > LOCK_LIFETIME_MS - ROUND_MS + FENCE_DELAY_MS, `${startedMs}`);
-	t.true(startedMs <= LOCK_LIFETIME_MS + FENCE_DELAY_MS + 5 * ROUND_MS, `${startedMs}`);
+	t.true(startedMs > LOCK_LIFETIME_MS - HA_ROUND_MS + FENCE_DELAY_MS, `${startedMs}`);
+	t.true(startedMs <= LOCK_LIFETIME_MS + FENCE_DELAY_MS + 5 * HA_ROUND_MS, `${startedMs}`);
 });
 
 test('A node that loses quorum is reset by its watchdog before the others have its lock', t => {
@@ -81,7 +81,7 @@ test('A node that loses quorum is reset by its watchdog before the others have i
 	cluster.pass(300);
 	const resetMs = took(cluster, sinceMs, 'b reset');
 	const deadlineMs = WATCHDOG_CLIENT_MS + WATCHDOG_DEVICE_MS;
-	t.true(resetMs >= deadlineMs - ROUND_MS && resetMs <= deadlineMs, `${resetMs}`);
+	t.true(resetMs >= deadlineMs - HA_ROUND_MS && resetMs <= deadlineMs, `${resetMs}`);
 	t.true(took(cluster, sinceMs, 'b fenced') > resetMs);
 	t.deepEqual(cluster.at('mail'), ['c']);
 });
@@ -113,7 +113,7 @@ test('Without quorum anywhere every node with guests is reset, and they start wh
 test('A cut shorter than the watchdog’s patience harms nobody', t => {
 	const cluster = running();
 	cluster.parts(['a', 'c'], ['b']);
-	cluster.pass((WATCHDOG_CLIENT_MS - ROUND_MS) / 1000 - 1);
+	cluster.pass((WATCHDOG_CLIENT_MS - HA_ROUND_MS) / 1000 - 1);
 	cluster.parts(NAMES);
 	cluster.pass(300);
 	t.false(cluster.log.some(line => /reset|fenced/.test(line)));
@@ -136,7 +136,7 @@ test('A service goes home when its node is back', t => {
 	cluster.boot('b');
 	cluster.pass(60);
 	// The master's next round orders it, the node's next one does it.
-	t.true(took(cluster, sinceMs, 'mail moves to b') <= 2 * ROUND_MS);
+	t.true(took(cluster, sinceMs, 'mail moves to b') <= 2 * HA_ROUND_MS);
 	t.deepEqual(cluster.at('mail'), ['b']);
 });
 

@@ -4,7 +4,12 @@ import {
 	sameRing,
 	type DataMessage,
 } from '../../../src/model/cluster/totem/messages.ts';
-import {isSubset, sameNodes, union, without} from '../../../src/model/cluster/totem/node-set.ts';
+import {
+	isSubset,
+	sameNodes,
+	nodeSetUnion,
+	without,
+} from '../../../src/model/cluster/totem/node-set.ts';
 import {
 	countMiss,
 	createSortQueue,
@@ -56,8 +61,8 @@ test('messages are as long as totem’s packed structures', t => {
 
 test('sets of nodes are ascending, without doubles, and kept where nothing is added or taken', t => {
 	const three = [1, 5, 9];
-	t.deepEqual(union(three, [10, 2, 5]), [1, 2, 5, 9, 10]);
-	t.is(union(three, [1, 9]), three);
+	t.deepEqual(nodeSetUnion(three, [10, 2, 5]), [1, 2, 5, 9, 10]);
+	t.is(nodeSetUnion(three, [1, 9]), three);
 	t.deepEqual(without(three, [5, 7]), [1, 9]);
 	t.is(without(three, []), three);
 	t.true(isSubset([1, 9], three));

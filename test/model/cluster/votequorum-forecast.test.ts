@@ -9,7 +9,7 @@ import {
 	afterLoss,
 	afterWindow,
 	quorumFor,
-	wholeCluster,
+	healthyQuorumMoment,
 } from '../../../src/model/cluster/votequorum/forecast.ts';
 import {quorumStatus} from '../../../src/model/cluster/votequorum/status.ts';
 import {evenConfig, expire, settle, startRingNodes} from './_support/ring.ts';
@@ -32,7 +32,7 @@ test('the sums of a configuration count the device as expected and needed', t =>
 
 test('without its device a cluster of odd size may lose no node', t => {
 	const config = evenConfig(3, {device: {model: 'net'}});
-	const healthy = wholeCluster(config, true);
+	const healthy = healthyQuorumMoment(config, true);
 	const withoutQnetd = afterLoss(config, healthy, {members: healthy.members, deviceCasts: false});
 	t.true(withoutQnetd.quorate);
 	const two = afterLoss(config, withoutQnetd, {members: new Set([1, 2]), deviceCasts: false});
@@ -46,7 +46,7 @@ test('the halves of an even split are forecast with and without a tie breaker', 
 		{config: plain, expected: [false, false]},
 		{config: withTieBreaker, expected: [true, false]},
 	]) {
-		const healthy = wholeCluster(config, false);
+		const healthy = healthyQuorumMoment(config, false);
 		const halves = [new Set([1, 2]), new Set([3, 4])];
 		t.deepEqual(
 			halves.map(members => afterLoss(config, healthy, {members, deviceCasts: false}).quorate),
@@ -57,7 +57,7 @@ test('the halves of an even split are forecast with and without a tie breaker', 
 
 test('last_man_standing is forecast down to its last pair', t => {
 	const config = evenConfig(4, {lastManStanding: true});
-	let moment = wholeCluster(config, false);
+	let moment = healthyQuorumMoment(config, false);
 	for (const left of [
 		[1, 2, 3],
 		[1, 2],
@@ -109,7 +109,7 @@ test('a forecast of losses says what the instances themselves say', t => {
 		fc.property(clusters, losses, (config, sequence) => {
 			let ring = startRingNodes(config, [...config.nodeVotes.keys()]);
 			settle(ring);
-			let moment = wholeCluster(config, false);
+			let moment = healthyQuorumMoment(config, false);
 			const compare = (): void => {
 				for (const node of ring) {
 					t.is(quorumStatus(node.vq).quorate, moment.quorate, JSON.stringify([config, moment]));

@@ -1,9 +1,9 @@
 /** A first draft in the field's usual words loads in two tries. */
 import test from 'ava';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
-import {tellFailure} from '../../../src/cli/text/failure.ts';
+import {printFailure} from '../../../src/cli/text/failure.ts';
 import {RingproofError} from '../../../src/core/errors.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {shippedText} from '../../_support/networks.ts';
 import {memoryTerminal} from '../../_support/terminal.ts';
 
@@ -38,7 +38,7 @@ function failureOf(text: string): RingproofError {
 
 function screenOf(text: string): string {
 	const {terminal, written: said} = memoryTerminal();
-	tellFailure(failureOf(text), terminal);
+	printFailure(failureOf(text), terminal);
 	return said.err;
 }
 
@@ -87,7 +87,7 @@ test('a wrong name in the hardware shows while the stack is unfinished', t => {
 test('`quorum` in a scenario is one mistake, for `quorate`', t => {
 	const text =
 		'schemaVersion: 1\nname: a\ntitle: a\npurpose: a\nsteps:\n  - expect: {quorum: others}';
-	const {problems} = t.throws(() => loadScenario(text), {instanceOf: RingproofError});
+	const {problems} = t.throws(() => parseScenario(text), {instanceOf: RingproofError});
 	t.deepEqual(
 		problems.map(({meant}) => meant),
 		['quorate'],
@@ -168,7 +168,7 @@ test('delay and loss in a scenario lead to `impairment`, and all faults are list
 		['earthquake', /^Valid: .*`\.$/],
 	] as const) {
 		const text = `schemaVersion: 1\nname: a\ntitle: a\npurpose: a\nsteps:\n  - {fault: ${fault}, target: "node:a"}`;
-		const {problems} = t.throws(() => loadScenario(text), {instanceOf: RingproofError});
+		const {problems} = t.throws(() => parseScenario(text), {instanceOf: RingproofError});
 		t.regex(problems[0]?.remedy ?? '', remedy);
 	}
 });

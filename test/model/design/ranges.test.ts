@@ -1,7 +1,7 @@
 import test from 'ava';
 import {stringify} from 'yaml';
 import type {DesignSpec} from '../../../src/model/design/design.types.ts';
-import {drop, set} from '../../../src/model/edit/spec.ts';
+import {drop, applySetting} from '../../../src/model/edit/spec.ts';
 import {editDesignData, shortenDesign} from '../../../src/model/edit/edit-design.ts';
 import {specOf} from '../../../src/model/design/load-design.ts';
 import {GALLERY} from '../../../src/model/draft/gallery.ts';
@@ -80,13 +80,13 @@ const EDITS: readonly (readonly [string, (spec: DesignSpec) => void, readonly st
 		'a change to all copies stays one line',
 		spec => {
 			for (const number of [1, 2, 3, 4, 5]) {
-				set(spec, {
+				applySetting(spec, {
 					path: ['servers', `node${number}`, 'interfaces', 'eth6'],
 					value: {
 						address: `10.4.0.${number + 10}/24`,
 					},
 				});
-				set(spec, {
+				applySetting(spec, {
 					path: ['cables', `spare${number}`],
 					value: {ends: [`node${number}.eth6`, 'switch1']},
 				});
@@ -101,7 +101,7 @@ const EDITS: readonly (readonly [string, (spec: DesignSpec) => void, readonly st
 	[
 		'a change to one copy splits its range',
 		spec => {
-			set(spec, {path: ['services', 'vm7', 'memory'], value: '64GB'});
+			applySetting(spec, {path: ['services', 'vm7', 'memory'], value: '64GB'});
 		},
 		['vm1..6:', 'vm7:', 'vm8..10:', 'vm11..80:'],
 	],

@@ -4,7 +4,7 @@ import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {RingproofError} from '../../../src/core/errors.ts';
 import {parseMemoryBytes, parseSizeBytes} from '../../../src/core/units.ts';
 import {readYaml} from '../../../src/core/yaml.ts';
-import {draftDesign, specOf} from '../../../src/model/design/load-design.ts';
+import {parseDesignDraft, specOf} from '../../../src/model/design/load-design.ts';
 import {editDesignData} from '../../../src/model/edit/edit-design.ts';
 
 const PLAIN = `schemaVersion: 1
@@ -37,7 +37,7 @@ const TYPED = `${PLAIN.replace('1200', '1200 €')
 	)}---
 `;
 
-const codesOf = (text: string) => draftDesign(text, 'a.yaml').problems.map(({code}) => code);
+const codesOf = (text: string) => parseDesignDraft(text, 'a.yaml').problems.map(({code}) => code);
 
 test('ordinary spellings give the same design as the plain ones', t => {
 	t.deepEqual(specOf(TYPED), specOf(PLAIN));

@@ -4,9 +4,9 @@ import test from 'ava';
 import {init} from '../../../src/app/init/init.ts';
 import {GALLERY_GROUPS} from '../../../scripts/site/gallery-groups.ts';
 import {galleryPlace} from '../../../src/model/draft/gallery.ts';
-import {strandedGuests} from '../../../src/judge/advice/routing/_stranded.ts';
+import {findGuestsWithTiedAddress} from '../../../src/judge/advice/routing/_stranded.ts';
 import {openDesign} from '../../../src/app/design/design.ts';
-import type {Flaw} from '../../../src/judge/advice/_problems.ts';
+import type {ProblemToRepair} from '../../../src/judge/advice/_problems.ts';
 import {exportDesign} from '../../../src/app/export/export.ts';
 import {failoverAddress} from '../../../src/judge/advice/routing/failover-address.ts';
 import {macAddressesFit} from '../../../src/judge/checks/configuration/mac-addresses-fit.ts';
@@ -82,7 +82,7 @@ const WITH_HA = {where: 'rented', storage: 'zfs', purpose: 'company-ha'} as cons
 test('with HA, a guest’s address moves: in a public subnet where the hoster sells one, or else by a script', t => {
 	const usersAt = HOSTERS.map(hoster => {
 		const {network, result} = check(init({...WITH_HA, hoster}).text);
-		t.deepEqual(strandedGuests(network), [], hoster);
+		t.deepEqual(findGuestsWithTiedAddress(network), [], hoster);
 		t.not(result.verdict, 'not-ready', hoster);
 		return network.workload.services[0]?.users?.at.join();
 	});
@@ -134,7 +134,10 @@ test('the advised subnet comes with a bridge, which takes the node’s address a
 			'$1highlyAvailable: true\n$&',
 		);
 		const spec = structuredClone(specOf(text));
-		const [subnet] = failoverAddress.propose({spec, network: networkOf(text)}, {} as Flaw);
+		const [subnet] = failoverAddress.propose(
+			{spec, network: networkOf(text)},
+			{} as ProblemToRepair,
+		);
 		subnet?.change(spec);
 		const network = networkOf(JSON.stringify(spec));
 		const [port] = network.workload.services[0]?.users?.ports ?? [];

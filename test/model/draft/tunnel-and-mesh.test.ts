@@ -1,10 +1,10 @@
 import test from 'ava';
 import {init} from '../../../src/app/init/init.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
-import {networkLacks} from '../../../src/engines/docker/lacks.ts';
+import {listUnsupportedInAnyLab} from '../../../src/engines/docker/lacks.ts';
 import {overlayBeneath} from '../../../src/judge/checks/_reach-causes.ts';
 import {losesQuorum} from '../../../src/judge/impact/consequence.ts';
-import {preferredOf} from '../../../src/model/network/queries/preferred-link.ts';
+import {preferredLinkOf} from '../../../src/model/network/queries/preferred-link.ts';
 import {reconnectMsMax} from '../../../src/model/overlays/index.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
@@ -21,14 +21,14 @@ for (const vpn of KINDS) {
 			{...SITES, line: 'ftth', nodes: 2, thirdMachine: 'yes', storage: 'gluster', ports: 3},
 		] as const) {
 			const network = networkOf(init({...answers, vpn}).text);
-			const first = preferredOf(network.cluster?.rings ?? []);
+			const first = preferredLinkOf(network.cluster?.rings ?? []);
 			const overlay = first && overlayBeneath(network, first);
 			t.like(overlay, {kind: vpn, carriesMulticast: vpn !== 'wireguard'}, JSON.stringify(answers));
 			t.true((overlay?.innerMtuBytes ?? 0) + (overlay?.overheadBytes ?? 0) <= 1492);
 			t.true((overlay?.recovery.peerLossNoticedMsMax ?? 0) <= 10_000);
 			t.true(overlay !== undefined && reconnectMsMax(network, overlay) <= 31_000);
 			t.deepEqual(
-				networkLacks(network).filter(({isPartial}) => isPartial !== true),
+				listUnsupportedInAnyLab(network).filter(({isPartial}) => isPartial !== true),
 				[],
 			);
 		}

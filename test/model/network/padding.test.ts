@@ -1,5 +1,5 @@
 import test from 'ava';
-import {paddedBytes, paddingOf, wholeBytesMax} from '../../../src/model/network/padding.ts';
+import {paddedBytes, paddingOf, unfragmentedBytesMax} from '../../../src/model/network/padding.ts';
 import {shippedNetwork} from '../../_support/networks.ts';
 
 /** IPv4, UDP, and the digest of four bytes that stands behind the blocks. */
@@ -26,13 +26,13 @@ test('the largest packet that stays whole is the one whose blocks still fit', t 
 	}
 	const blocks = Math.floor((1500 - OUTER) / 16);
 	// Measured live between two nodes of a tinc mesh over 1500 bytes.
-	t.is(wholeBytesMax(padding, 1500), 1437);
+	t.is(unfragmentedBytesMax(padding, 1500), 1437);
 	t.is(blocks * 16 - INNER, 1437);
 	t.true(paddedBytes(padding, 1437) <= 1500);
 	t.true(paddedBytes(padding, 1438) > 1500);
 	for (const packetBytes of [68, 500, 1280, 1437]) {
 		const outside = paddedBytes(padding, packetBytes);
-		t.true(wholeBytesMax(padding, outside) >= packetBytes);
-		t.true(wholeBytesMax(padding, outside - 1) < packetBytes);
+		t.true(unfragmentedBytesMax(padding, outside) >= packetBytes);
+		t.true(unfragmentedBytesMax(padding, outside - 1) < packetBytes);
 	}
 });

@@ -6,7 +6,7 @@ import {check} from '../../../src/app/check/check.ts';
 import {exportNetwork} from '../../../src/app/export/export.ts';
 import {cableId} from '../../../src/core/ids.ts';
 import {generalAdvice} from '../../../src/judge/advice/general/_general-advice.ts';
-import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {
@@ -80,7 +80,7 @@ test('a gateway outside the subnet needs a single address on an uplink to a rout
 
 test('an address that stays with a dead node gets a subnet in the private network, or else a failover IP', t => {
 	const findingOf = (design: string) =>
-		toActOn(check(design).result).find(({failures}) => failures.includes('server:r1'));
+		listOpenFindings(check(design).result).find(({failures}) => failures.includes('server:r1'));
 	const fast = rentedDesign(SINGLE_ADDRESS, '{over: vmbr0}, {over: eth1}').replaceAll(
 		/to: (hoster|vrack)/g,
 		'$&, rate: 10Gbit',

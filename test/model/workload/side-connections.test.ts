@@ -2,7 +2,7 @@ import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
 import {cableId} from '../../../src/core/ids.ts';
 import {failuresOf} from '../../../src/judge/impact/catalogue/failures.ts';
-import {standings} from '../../../src/judge/impact/forecast/standing.ts';
+import {forecastSurvivingStates} from '../../../src/judge/impact/forecast/standing.ts';
 import {storageGaps} from '../../../src/model/workload/storage-gaps.ts';
 import {storagePaths} from '../../../src/model/workload/storage-paths.ts';
 import {networkOf} from '../../_support/networks.ts';
@@ -41,7 +41,7 @@ requirements: {purpose: home-ha}
 function writersAfter(text: string, failure: string): readonly string[] {
 	const network = networkOf(text);
 	const failures = failuresOf(network).filter(({id}) => id === failure);
-	return [...(standings(network, failures)?.after[0]?.users.get('drbd:r0') ?? [])];
+	return [...(forecastSurvivingStates(network, failures)?.after[0]?.users.get('drbd:r0') ?? [])];
 }
 
 test('copies on a direct cable reach their tie-breaker from their addresses on the LAN', t => {

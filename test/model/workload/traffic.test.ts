@@ -1,7 +1,7 @@
 import test from 'ava';
 import {flowsOf} from '../../../src/model/workload/traffic/flows.ts';
-import {jobsOf} from '../../../src/model/workload/traffic/jobs.ts';
-import {loadsOf} from '../../../src/model/workload/traffic/loads.ts';
+import {listLongestJobs} from '../../../src/model/workload/traffic/jobs.ts';
+import {listTrafficLoads} from '../../../src/model/workload/traffic/loads.ts';
 import {
 	healthyRoundTrips,
 	roundTripInUse,
@@ -113,7 +113,7 @@ test('the last node to finish its backup fills its own cable', t => {
 
 const isKeptFull = (text: string): boolean => {
 	const network = networkOf(text);
-	return worstInUse(network, {loads: loadsOf(network), withoutBursts: true}) !== null;
+	return worstInUse(network, {loads: listTrafficLoads(network), withoutBursts: true}) !== null;
 };
 
 /** n1 has all six guests and 10 Gbit/s; n3 has 1 Gbit/s. */
@@ -145,7 +145,7 @@ test('a container is read whole for each backup, unless its metadata is compared
 			guest: `storage: "nfs:disks"${guest}`,
 			more: `traffic: {backup: {to: pbs, incremental: true${backup}}, changedPerDay: 1%}`,
 		});
-		const job = jobsOf(networkOf(text)).find(({kind}) => kind === 'backup');
+		const job = listLongestJobs(networkOf(text)).find(({kind}) => kind === 'backup');
 		return Math.round(job?.repeat?.durationMs ?? NaN);
 	};
 	const fullReadMs = (600e9 * 8000) / 1e9;

@@ -1,6 +1,6 @@
 /** A runbook's Proxmox commands as bash expands them, and the files that a cluster has after them. */
 import {execFileSync} from 'node:child_process';
-import {proxmoxVersion, serversOf} from '../../../src/operations/procedures/servers.ts';
+import {proxmoxVersion, serversWithoutHbas} from '../../../src/operations/procedures/servers.ts';
 import {storageId} from '../../../src/operations/export/storage/_proxmox.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {parseCall, type Call} from './proxmox-commands.ts';
@@ -83,7 +83,7 @@ export function clusterAfter(done: Exported): {name: string; text: string}[] {
 			.flatMap(({options}) => Object.entries(options).map(([key, value]) => `${key}: ${value}\n`))
 			.join(''),
 		...cephFiles(calls),
-		'resources.txt': serversOf(network)
+		'resources.txt': serversWithoutHbas(network)
 			.map(({id, resources}) =>
 				resources
 					? `- maxcpu: ${resources.cpuCores}\n  maxmem: ${resources.memoryBytes}\n  node: ${id}\n`

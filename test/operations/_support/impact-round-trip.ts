@@ -1,7 +1,7 @@
 /** A design is exported, its runbook followed, and the resulting cluster imported: where do the impact tables differ? */
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import type {Row} from '../../../src/judge/impact/consequence.types.ts';
-import {consequencesOf} from '../../../src/judge/impact/table.ts';
+import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import {importFiles} from '../../../src/operations/import/import.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {clusterAfter} from './followed.ts';
@@ -39,7 +39,7 @@ function rowsByFailure(network: Network): Map<string, Row> {
 	const seen = new Set(
 		network.cables.filter(({a}) => servers.has(a.device)).map(({b}) => `switch:${b.device}`),
 	);
-	const rows = (consequencesOf(network, []) ?? []).flatMap((row): [string, Row][] => {
+	const rows = (buildImpactTable(network, []) ?? []).flatMap((row): [string, Row][] => {
 		const cable = network.cables.find(({id}) => row.id === `cable:${id}`);
 		if (cable !== undefined) {
 			return [cable.a, cable.b]

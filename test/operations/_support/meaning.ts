@@ -4,7 +4,7 @@
  */
 import {clusterName} from '../../../src/operations/export/corosync.ts';
 import {addressOfName} from '../../../src/model/network/queries/names.ts';
-import {serversOf} from '../../../src/operations/procedures/servers.ts';
+import {serversWithoutHbas} from '../../../src/operations/procedures/servers.ts';
 import type {Network, Overlay, Port, Server} from '../../../src/model/network/network.types.ts';
 import {memberReach} from '../../../src/model/network/queries/reach.ts';
 
@@ -58,7 +58,7 @@ function machineOf(server: Server, network: Network) {
 	return {
 		forwards: server.forwards,
 		routes: server.routes.toSorted(byText),
-		names: serversOf(network)
+		names: serversWithoutHbas(network)
 			.map(({id}) => `${id} ${addressOfName(network, {name: id, at: server.id})}`)
 			.toSorted(),
 		ports: ports

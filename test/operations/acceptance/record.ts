@@ -8,7 +8,7 @@ import {join, resolve} from 'node:path';
 import {createInterface} from 'node:readline';
 import {parseArgs} from 'node:util';
 import {gunzipSync, gzipSync} from 'node:zlib';
-import {accept} from '../../../src/app/audit/accept.ts';
+import {runAcceptanceTest} from '../../../src/app/audit/accept.ts';
 import {acceptanceText} from '../../../src/cli/audit/acceptance-text.ts';
 import {sshImage} from '../../live/_support/ssh-lab.ts';
 import {BUILD, CASES, DESIGN, FUNCTIONS, NODES, recordingOf} from './_support/bonded.ts';
@@ -110,7 +110,7 @@ for (const [name, atSwitches] of Object.entries(CASES)) {
 		(outputs[host] ??= []).push(output);
 		return output;
 	};
-	const result = await accept(DESIGN, {
+	const result = await runAcceptanceTest(DESIGN, {
 		hosts: NODES,
 		ask,
 		measuredAt: new Date(),

@@ -11,7 +11,7 @@ import {
 	isMissing,
 	readAnswers,
 	reportOf,
-	run,
+	recordedCommand,
 	script,
 } from '../../../src/operations/collect/script.ts';
 import {ownFolder} from '../../_support/folder.ts';
@@ -23,7 +23,7 @@ test('a report keeps whole outputs, and names a command that timed out instead o
 		['sh', '-c', 'echo half; exec sleep 60'],
 		['sh', '-c', 'echo inquorate; echo warning >&2; exit 2'],
 	];
-	const {text: input} = script(commands.map(run), {limitSeconds: 2, start: 'quiet'});
+	const {text: input} = script(commands.map(recordedCommand), {limitSeconds: 2, start: 'quiet'});
 	const [report, ...problems] = reportOf(
 		'pve1',
 		execFileSync('sh', ['-s'], {input, encoding: 'utf8'}),
@@ -44,7 +44,10 @@ test('a program is missing also where the search for it meets something that may
 	// timeout(1) ends with 126 here, as with an unreadable folder, which root could read all the same.
 	await mkdir(join(folder, 'no-such-tool'));
 	const env = {PATH: `${folder}:${process.env['PATH'] ?? ''}`};
-	const {text: input} = script([run(['no-such-tool']), run(['sh', '-c', 'exit 126'])]);
+	const {text: input} = script([
+		recordedCommand(['no-such-tool']),
+		recordedCommand(['sh', '-c', 'exit 126']),
+	]);
 	const answers = readAnswers(execFileSync('sh', ['-s'], {input, env, encoding: 'utf8'}));
 	t.true(isMissing(answers, ['no-such-tool']));
 	t.false(isMissing(answers, ['sh', '-c', 'exit 126']));

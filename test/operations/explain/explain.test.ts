@@ -2,13 +2,13 @@ import {readFile} from 'node:fs/promises';
 import test from 'ava';
 import {
 	type SuspectFailure,
-	candidatesOf,
+	listSuspectFailures,
 	runFailure,
 } from '../../../src/app/explain/try-failures.ts';
 import {openDesign} from '../../../src/app/design/design.ts';
 import {explain, type Explained} from '../../../src/app/explain/explain.ts';
-import {logsOf} from '../../../src/operations/explain/design/simulated-logs.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {simulateLogs} from '../../../src/operations/explain/design/simulated-logs.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 
 /** The day after the fixtures’ night. */
@@ -177,7 +177,7 @@ test('a design names the failure, whatever its servers are called, and the scena
 		cause?.preventedBy.map(({id}) => id),
 		['second-ring-link:own-switch'],
 	);
-	const scenario = loadScenario(cause?.scenario ?? '', 'outage.yaml');
+	const scenario = parseScenario(cause?.scenario ?? '', 'outage.yaml');
 	const [plan] = planRuns([scenario], {network, seed: 1});
 	t.is(plan?.refusal, null);
 });
@@ -186,10 +186,10 @@ test('a line that a backup fills is among the causes of what looks like a bad ca
 	const slow = LAN.replace('ends: [b.eth0, sw]', 'ends: [b.eth0, sw], rate: 20Mbit, queue: 2MB');
 	const design = openDesign(slow);
 	const isFull = ({title}: SuspectFailure): boolean => title.startsWith('b-sw full');
-	const truth = candidatesOf(design.network).find(isFull);
+	const truth = listSuspectFailures(design.network).find(isFull);
 	t.truthy(truth);
 	const run = truth && (await runFailure(design.network, truth, 7));
-	const logs = [...logsOf(design.network, run ?? {events: []}, NOW)].map(([name, lines]) => ({
+	const logs = [...simulateLogs(design.network, run ?? {events: []}, NOW)].map(([name, lines]) => ({
 		name: `${name}.log`,
 		text: [lines.join('\n')],
 	}));

@@ -4,7 +4,7 @@ import test from 'ava';
 import {exportNetwork} from '../../../src/app/export/export.ts';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {createPrng, type Prng} from '../../../src/core/prng.ts';
-import {draftDesign} from '../../../src/model/design/load-design.ts';
+import {parseDesignDraft} from '../../../src/model/design/load-design.ts';
 import {withRealGateways} from '../../../src/operations/audit/real-gateways.ts';
 import {importFiles} from '../../../src/operations/import/import.ts';
 import {insteadOfWireguard, OTHER_TUNNELS, siteToSite} from '../../_support/site-to-site.ts';
@@ -31,7 +31,7 @@ function roundTrip(text: string) {
 		text: content,
 	}));
 	const {text: again, findings} = importFiles(files);
-	const {spec} = draftDesign(again ?? '', 'again.yaml');
+	const {spec} = parseDesignDraft(again ?? '', 'again.yaml');
 	const second = exported(again ?? '');
 	return {
 		before: {...meaningOf(network), written: addressesIn(first)},

@@ -1,5 +1,5 @@
 import test from 'ava';
-import {gapsOf} from '../../../src/operations/import/formats/_schedule.ts';
+import {parseScheduleGaps} from '../../../src/operations/import/formats/_schedule.ts';
 
 const [HOUR, DAY] = [60, 24 * 60];
 
@@ -25,7 +25,7 @@ const GAPS: readonly (readonly [schedule: string, shortest: number, longest: num
 
 test('a schedule has a shortest and a longest time between two runs', t => {
 	for (const [schedule, shortestMinutes, longestMinutes] of GAPS) {
-		t.deepEqual(gapsOf(schedule), {shortestMinutes, longestMinutes}, schedule);
+		t.deepEqual(parseScheduleGaps(schedule), {shortestMinutes, longestMinutes}, schedule);
 	}
 });
 
@@ -39,6 +39,6 @@ test('what is no schedule, or never repeats, has none', t => {
 		'2025-10-21 01:00',
 		'*/0',
 	]) {
-		t.is(gapsOf(schedule), null, schedule);
+		t.is(parseScheduleGaps(schedule), null, schedule);
 	}
 });

@@ -1,9 +1,9 @@
 /** A cluster's state, in the words of the lab's corosync 3.1.7 and Ceph 16.2.15 unless a test says otherwise. */
 import test from 'ava';
-import {split} from '../../../src/operations/import/input/split.ts';
+import {splitIntoPieces} from '../../../src/operations/import/input/split.ts';
 
 const stateIn = (text: string) =>
-	split({name: 'node.txt', text, path: 'node.txt', isInPlace: false}).pieces.flatMap(
+	splitIntoPieces({name: 'node.txt', text, path: 'node.txt', isInPlace: false}).pieces.flatMap(
 		({format, excerpt}) => format.read(excerpt).facts.state?.map(({value}) => value) ?? [],
 	);
 

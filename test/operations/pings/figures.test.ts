@@ -1,6 +1,6 @@
 import test from 'ava';
 import {COLLECTED_PINGS_MAX, measurementsOf} from '../../../src/operations/pings/entries.ts';
-import {figuresOf} from '../../../src/operations/pings/figures.ts';
+import {combinePingFigures} from '../../../src/operations/pings/figures.ts';
 import {readPings} from '../../../src/operations/pings/output/read-pings.ts';
 import {p99Bounds} from '../../../src/model/network/delays/p99.ts';
 import {networkOf} from '../../_support/networks.ts';
@@ -34,7 +34,7 @@ test('each bound of the p99 is the tightest that is wrong at most once in twenty
 });
 
 test('three slow replies of 300 leave the p99 open, and are no usual round trip', t => {
-	t.like(figuresOf(runsOf(ranks(300).map(rank => (rank % 100 === 41 ? 40 : 0.9)))), {
+	t.like(combinePingFigures(runsOf(ranks(300).map(rank => (rank % 100 === 41 ? 40 : 0.9)))), {
 		medianMs: 0.9,
 		p99Ms: 0.9,
 		p99AtLeastMs: 0.9,
@@ -44,12 +44,16 @@ test('three slow replies of 300 leave the p99 open, and are no usual round trip'
 });
 
 test('a slow first reply by itself proves no slow path', t => {
-	t.like(figuresOf(runsOf([3, 0.3, 0.2, 0.3])), {p99AtLeastMs: 0.3, p99AtMostMs: null, slow: 1});
+	t.like(combinePingFigures(runsOf([3, 0.3, 0.2, 0.3])), {
+		p99AtLeastMs: 0.3,
+		p99AtMostMs: null,
+		slow: 1,
+	});
 });
 
 test('a run without any reply adds its requests as lost', t => {
 	const {runs} = readPings(['6 packets transmitted, 0 received, 100% packet loss']);
-	t.like(figuresOf([...runsOf([1, 3]), ...runs]), {sent: 8, received: 2, meanMs: 2});
+	t.like(combinePingFigures([...runsOf([1, 3]), ...runs]), {sent: 8, received: 2, meanMs: 2});
 });
 
 test('of more pings than fit into a design, the best are left out', t => {

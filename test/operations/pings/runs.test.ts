@@ -1,9 +1,9 @@
 /** Where a run ends, and that none of its slow or lost replies is dropped. */
 import test from 'ava';
-import {figuresOf} from '../../../src/operations/pings/figures.ts';
+import {combinePingFigures} from '../../../src/operations/pings/figures.ts';
 import {readPings} from '../../../src/operations/pings/output/read-pings.ts';
 
-const figuresIn = (...lines: readonly string[]) => figuresOf(readPings(lines).runs);
+const figuresIn = (...lines: readonly string[]) => combinePingFigures(readPings(lines).runs);
 
 const reply = (number: number, ms: number): string =>
 	`64 bytes from 10.1.0.2: icmp_seq=${number} ttl=64 time=${ms} ms`;

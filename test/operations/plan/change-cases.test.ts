@@ -4,7 +4,7 @@ import {plan} from '../../../src/app/plan/plan.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
 import type {Plan} from '../../../src/operations/plan/plan.types.ts';
 import type {PlanStep} from '../../../src/operations/procedures/step.types.ts';
-import {scenarioText} from '../../../src/operations/plan/render/scenario.ts';
+import {formatPlanScenario} from '../../../src/operations/plan/render/scenario.ts';
 import type {TestResult} from '../../../src/judge/scoring/tests/schema.ts';
 import {CHANGES, changeScenario, clusterDesign} from '../../_support/changing-cluster.ts';
 import {tells} from '../../_support/tells.ts';
@@ -39,7 +39,7 @@ function exchanged(planned: Plan, firstTitle: RegExp, secondTitle: RegExp): stri
 					? find(firstTitle)
 					: step) ?? step,
 	);
-	return scenarioText({...planned, steps});
+	return formatPlanScenario({...planned, steps});
 }
 
 test('a node that was off during an edit exits over its config_version (corosync#701)', async t => {

@@ -7,7 +7,7 @@ import test from 'ava';
 import {openDesign} from '../../../src/app/design/design.ts';
 import {plan} from '../../../src/app/plan/plan.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
-import {corosyncConf} from '../../../src/engines/docker/corosync/corosync-conf.ts';
+import {formatCorosyncConf} from '../../../src/engines/docker/corosync/corosync-conf.ts';
 import {COPY} from '../../../src/operations/plan/change/edit-lines.ts';
 import type {Commands} from '../../../src/operations/procedures/step.types.ts';
 import type {Plan} from '../../../src/operations/plan/plan.types.ts';
@@ -121,7 +121,7 @@ const settingsIn = (text: string): readonly string[] =>
 
 function confOf(design: string): string {
 	const {network} = openDesign(design);
-	return network.cluster === null ? '' : corosyncConf(network.cluster, 'server');
+	return network.cluster === null ? '' : formatCorosyncConf(network.cluster, 'server');
 }
 
 test('the commands make the new corosync.conf of the old one, and the ways back the old one again', async t => {

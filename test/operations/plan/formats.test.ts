@@ -5,7 +5,7 @@ import {join} from 'node:path';
 import test, {type ExecutionContext} from 'ava';
 import type {Plan} from '../../../src/operations/plan/plan.types.ts';
 import {renderPlan} from '../../../src/operations/plan/render/index.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {ringproofHere} from '../../_support/cli.ts';
 import {ownFolder} from '../../_support/folder.ts';
 import {apiServer} from '../_support/api-server.ts';
@@ -103,7 +103,7 @@ test('users’ text stays text in every format', async t => {
 	const markdown = await renderPlan(planted, 'markdown');
 	t.notRegex(markdown, /<img|[^\\]\*a/);
 	t.regex(markdown, /````sh\n```\n````/);
-	const {title, steps} = loadScenario(
+	const {title, steps} = parseScenario(
 		await renderPlan({...planted, title: text.replace('\n', ' ')}, 'scenario'),
 	);
 	t.is(title, text.replace('\n', ' '));

@@ -4,8 +4,8 @@ import {join} from 'node:path';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {RingproofError} from '../../../src/core/errors.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
-import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {parseScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import type {Judgement} from '../../../src/judge/scoring/judge.ts';
 import {CASES} from './cases.ts';
 
@@ -38,9 +38,9 @@ async function proveAsUsersDo(design: string, scenario: string | null): Promise<
 	}
 }
 
-function read(folder: string, scenario: string): ReturnType<typeof findScenario> {
+function read(folder: string, scenario: string): ReturnType<typeof findShippedScenario> {
 	const file = join(folder, scenario);
 	return scenario.endsWith('.yaml')
-		? loadScenario(readFileSync(file, 'utf8'), file)
-		: findScenario(scenario);
+		? parseScenario(readFileSync(file, 'utf8'), file)
+		: findShippedScenario(scenario);
 }

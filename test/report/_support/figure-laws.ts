@@ -2,14 +2,14 @@
 import type {Design} from '../../../src/app/design/design.ts';
 import {formatRoundTrips} from '../../../src/core/quantity-text.ts';
 import {formatDurationMs} from '../../../src/core/units.ts';
-import {figuresIn, figuresOf} from '../../../src/judge/checks/_figures.ts';
-import {switchesOf} from '../../../src/judge/checks/_switches.ts';
-import {highOf} from '../../../src/judge/checks/latency/_ranges.ts';
+import {findCheckFigures, readCheckFigures} from '../../../src/judge/checks/_figures.ts';
+import {readOutcomeFlags} from '../../../src/judge/checks/_switches.ts';
+import {highEndMs} from '../../../src/judge/checks/latency/_ranges.ts';
 import {losesQuorum} from '../../../src/judge/impact/consequence.ts';
 import type {LatencyAnswer, Range} from '../../../src/judge/scoring/answers/schema.ts';
-import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
-import {failureKind, wholeOf} from '../../../src/model/network/failure-ids.ts';
+import {failureKind, coveringFailureId} from '../../../src/model/network/failure-ids.ts';
 import {withRttGate} from '../../../src/model/network/rtt-gate.ts';
 import {mayMissTarget} from '../../../src/model/network/two-ms.ts';
 import {crossingText} from '../../../src/report/drawing/latency-bars.ts';
@@ -34,10 +34,10 @@ function rangeBreaches(result: Result, answer: LatencyAnswer, idle: Range): stri
 	const failure = latencyFacts(result, answer).find(({label}) => label === 'One failure')?.text;
 	return breaches({
 		'a typical figure lies within its range': [idle, ...worse, ...fallbacks].every(
-			range => range.lowMs <= range.typicalMs && range.typicalMs <= highOf(range),
+			range => range.lowMs <= range.typicalMs && range.typicalMs <= highEndMs(range),
 		),
 		'load and failures make no round trip shorter': worse.every(
-			range => range.typicalMs >= idle.typicalMs && highOf(range) >= highOf(idle),
+			range => range.typicalMs >= idle.typicalMs && highEndMs(range) >= highEndMs(idle),
 		),
 		'a slower fallback link counts as what a failure leaves':
 			fallbacks.every(range => range.typicalMs <= 1.1 * idle.typicalMs) ||
@@ -58,7 +58,7 @@ function loadBreaches({checks}: Result, answer: LatencyAnswer): string[] {
 		'the check under load has the answer’s figure':
 			!isSameLoad || stated === formatRoundTrips(loaded.typicalMs),
 		'no check has a load beyond the answer’s range':
-			(figuresOf(check).rttMsMax ?? 0) <= highOf(loaded),
+			(readCheckFigures(check).rttMsMax ?? 0) <= highEndMs(loaded),
 		'page 1 names the traffic whose figure it gives':
 			!isBeyondLimit || String(crossingText(answer)).includes(loaded.cause ?? ''),
 		'page 1 says why a load beyond the limit does not block':
@@ -80,7 +80,7 @@ export function tableBreaches(result: Result): string[] {
 	const ticked = [...lines, ...failureTable(result).lines].flatMap(line =>
 		line.tone === 'pass' ? line.rows : [],
 	);
-	const open = toActOn(result);
+	const open = listOpenFindings(result);
 	const named = new Set([
 		...(answers.quorum?.exceptions ?? []),
 		...open.flatMap(({failures}) => failures),
@@ -88,9 +88,10 @@ export function tableBreaches(result: Result): string[] {
 	const shown = new Set(lines.flatMap(line => line.rows.map(({id}) => id)));
 	const lost = rows.filter(row => losesQuorum(row) && row.class !== 'cold-start');
 	const isShown = (id: string): boolean =>
-		shown.has(id) || (shown.has(wholeOf(id)) && lost.some(row => row.id === wholeOf(id)));
+		shown.has(id) ||
+		(shown.has(coveringFailureId(id)) && lost.some(row => row.id === coveringFailureId(id)));
 	const paths = rows.filter(row => ['cable', 'uplink', 'tunnel'].includes(failureKind(row)));
-	const {tunnelMs = 0} = figuresIn(result.checks, 'token-vs-tunnel-restart');
+	const {tunnelMs = 0} = findCheckFigures(result.checks, 'token-vs-tunnel-restart');
 	const tunnels = lines.filter(line =>
 		line.rows.some(row => failureKind(row) === 'tunnel' && !named.has(row.id)),
 	);
@@ -134,13 +135,14 @@ export function stricterBreaches(usual: Result, strict: Result): string[] {
 	const isNoBetter = (question: 'quorum' | 'guests'): boolean =>
 		MARKS.indexOf(strict.answers[question]?.mark ?? '') >=
 		MARKS.indexOf(usual.answers[question]?.mark ?? '');
-	const resets = ({checks}: Result) => checks.some(check => switchesOf(check).resetsNodes === true);
+	const resets = ({checks}: Result) =>
+		checks.some(check => readOutcomeFlags(check).resetsNodes === true);
 	const tellsOfResets = ({checks}: Result) =>
 		checks.some(
 			({category, reason}) => category === 'latency' && reason.includes('watchdogs reset'),
 		);
 	const failed = (result: Result) =>
-		toActOn(result)
+		listOpenFindings(result)
 			.flatMap(({checks}) => checks)
 			.filter(id => result.checks.some(check => check.id === id && check.status === 'fail'));
 	const tickedIn = (result: Result) =>

@@ -1,5 +1,5 @@
 /** Finds the open findings about which a first screen or a first page is silent. */
-import {type Finding, gistOf, toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import {type Finding, gistOf, listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {answersOf} from '../../../src/report/summary/answers.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
@@ -10,7 +10,7 @@ export const letters = (text: string): string => text.replaceAll(/[^\p{L}\d]/gu,
  * A finding is reported by a step's reason, its line in the table, an answer, or its own words, and a blocker also by the step that
  * lifts it. What waits for a split of the cluster is left out.
  */
-export function untoldIn(shown: string, result: Result): readonly string[] {
+export function findUnreportedFindings(shown: string, result: Result): readonly string[] {
 	const says = (text: string): boolean => letters(shown).includes(letters(text));
 	// A cell of the table may be wrapped around those of other columns.
 	const hasWords = (cell: string): boolean => cell.split(' ').every(says);
@@ -35,7 +35,7 @@ export function untoldIn(shown: string, result: Result): readonly string[] {
 		(finding.missesTwoMs === true && says('Not below 2 ms')) ||
 		(finding.id === 'ring-under-load' && says('Round trips may exceed the limit when')) ||
 		partsOf(finding).every(says);
-	return toActOn(result)
+	return listOpenFindings(result)
 		.filter(candidate => candidate.waitsFor === undefined && !isReported(candidate))
 		.map(({id}) => id);
 }

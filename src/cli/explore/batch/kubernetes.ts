@@ -7,11 +7,11 @@ import {basename, join} from 'node:path';
 import {setTimeout as delay} from 'node:timers/promises';
 import type {Job} from 'kubernetes-types/batch/v1.js';
 import type {EventList} from 'kubernetes-types/core/v1.js';
-import {exploreCommand} from '../../../app/explore/explore.ts';
+import {formatExploreCommand} from '../../../app/explore/explore.ts';
 import {unavailable} from '../../../core/errors.ts';
 import {FILE_LIMITS} from '../../../core/files/limits.ts';
 import {readInput} from '../../../core/files/read.ts';
-import {writeWhole} from '../../../core/files/write.ts';
+import {writeAtomically} from '../../../core/files/write.ts';
 import type {BatchJob, BatchSearch, BatchWatch} from './batch.types.ts';
 import {FETCHED, searchManifest} from './kubernetes-manifest.ts';
 import {requireActive, requireHealthy, type SeenPod, whyPending} from './kubernetes-status.ts';
@@ -36,7 +36,7 @@ export async function submitToKubernetes(
 		file: basename(file).replace(OTHER_CHARACTERS, '_'),
 		text: await readInput(file, 'design'),
 	};
-	const search = exploreCommand(design.file, options);
+	const search = formatExploreCommand(design.file, options);
 	const command = `${search} --shard auto --out /parts --quiet`;
 	const manifest = searchManifest({name, image, parts, design, command});
 	const cancel = async (): Promise<void> => {
@@ -117,7 +117,7 @@ const isReady = ({status: {conditions = []}}: SeenPod): boolean =>
 
 async function fetchPart({metadata}: SeenPod, file: string): Promise<void> {
 	const inPod = ['exec', metadata.name, '--', 'sh', '-c'];
-	await writeWhole(file, await kubectl([...inPod, 'cat /parts/*.ndjson']));
+	await writeAtomically(file, await kubectl([...inPod, 'cat /parts/*.ndjson']));
 	// This ends the pod, and its end can kill the command. The answers are here by then.
 	await kubectl([...inPod, `touch ${FETCHED}`]).catch(() => undefined);
 }

@@ -1,7 +1,7 @@
 /** Runs another program with the given input, and returns its output. */
 import {spawn} from 'node:child_process';
 
-export type Call = {
+export type ProgramCall = {
 	readonly program: string;
 	readonly args: readonly string[];
 	readonly input?: string;
@@ -22,7 +22,7 @@ export function runProgram({
 	silenceMsMax,
 	signal,
 	failure,
-}: Call): Promise<string> {
+}: ProgramCall): Promise<string> {
 	return new Promise((resolve, reject) => {
 		const child = spawn(program, args, {stdio: ['pipe', 'pipe', 'pipe'], signal});
 		const giveUp = (why: string): void => {

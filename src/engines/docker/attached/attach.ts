@@ -15,7 +15,7 @@ import {
 	type AttachedContainer,
 	type Lab,
 	type LabNode,
-	nodeOf,
+	labNodeOf,
 	type OwnHost,
 	runningNode,
 } from '../lab.ts';
@@ -127,7 +127,7 @@ async function connect(lab: Lab, {node, attached}: OnNode): Promise<Adopted> {
 	const {name, ports, clientOn = node.device.id} = attached.request;
 	const mapped = new Map<number, number>();
 	for (const {port, hostPort} of ports) {
-		const client = nodeOf(lab, clientOn);
+		const client = labNodeOf(lab, clientOn);
 		const listener = await mapPort(lab, {node, client, port, hostPort});
 		attached.connections.push(listener);
 		mapped.set(port, listener.port);

@@ -1,8 +1,8 @@
 /** Runs a command in an attached container, through Docker's exec. What it writes also goes into the node's log. */
 import {PassThrough} from 'node:stream';
 import type {CommandState, Containers, RunningCommand} from '../../interface/containers.ts';
-import {messageOf, statusOf} from '../client.ts';
-import {type Lab, nodeOf} from '../lab.ts';
+import {bareErrorMessage, statusOf} from '../client.ts';
+import {type Lab, labNodeOf} from '../lab.ts';
 import {textRecorder} from '../records.ts';
 import {startIn} from './exec-in.ts';
 import {keepOutput} from './kept-output.ts';
@@ -19,7 +19,7 @@ export function runIn(
 	lab: Lab,
 	...[{name, node: device}, words, {isQuiet = false} = {}]: Parameters<Containers['run']>
 ): RunningCommand {
-	const node = nodeOf(lab, device);
+	const node = labNodeOf(lab, device);
 	const {nowMs} = lab.journal;
 	const attached = node.attached.findLast(({request}) => request.name === name);
 	const haltsBefore = attached?.life.haltCount;
@@ -47,7 +47,10 @@ export function runIn(
 	};
 	const ended = follow()
 		.catch((error: unknown): Progress => {
-			output.add('stderr', statusOf(error) === CONTAINER_NOT_RUNNING ? '' : messageOf(error));
+			output.add(
+				'stderr',
+				statusOf(error) === CONTAINER_NOT_RUNNING ? '' : bareErrorMessage(error),
+			);
 			return {progress: 'not-started', exitCode: null, endedAtMs: nowMs()};
 		})
 		.then(async last => {

@@ -15,7 +15,7 @@ export const newLife = (isHeldByTest: boolean): Life => ({
 });
 
 /** One of Docker's events about a container. */
-export type LifeEvent = {
+export type DockerContainerEvent = {
 	readonly action: string;
 	readonly attributes: Readonly<Record<string, string>>;
 	readonly atMs: number;
@@ -33,7 +33,7 @@ export function recordLife(
 		node: {device, ending},
 		attached: {request, life},
 	}: {readonly node: LabNode; readonly attached: AttachedContainer},
-	{action, attributes, atMs}: LifeEvent,
+	{action, attributes, atMs}: DockerContainerEvent,
 ): void {
 	const common = {kind: 'container', node: device.id, container: request.name} as const;
 	if (life.isOver) {
@@ -66,13 +66,13 @@ export function recordLife(
 }
 
 /** Podman has the second name. */
-const exitCodeIn = (attributes: LifeEvent['attributes']): number =>
+const exitCodeIn = (attributes: DockerContainerEvent['attributes']): number =>
 	Number(attributes['exitCode'] ?? attributes['containerExitCode'] ?? -1);
 
 /** Docker has the result in the action. Podman has it in an attribute, and reports every check. */
 function changedHealth(
 	life: Life,
-	{action, attributes}: Omit<LifeEvent, 'atMs'>,
+	{action, attributes}: Omit<DockerContainerEvent, 'atMs'>,
 ): boolean | undefined {
 	const status = attributes[HEALTH_ACTION] ?? action.split(' ').at(-1);
 	const isHealthy = status === 'healthy';

@@ -7,7 +7,7 @@ import {once} from 'node:events';
 import {type AddressInfo, createServer, type Socket} from 'node:net';
 import {setTimeout as sleep} from 'node:timers/promises';
 import {unavailable} from '../../../core/errors.ts';
-import {messageOf} from '../client.ts';
+import {bareErrorMessage} from '../client.ts';
 import {addressOf} from '../host-names.ts';
 import type {Lab, LabNode, PortListener} from '../lab.ts';
 import {type Relay, startRelay} from './relay.ts';
@@ -39,7 +39,7 @@ export async function mapPort(lab: Lab, mapping: Mapping): Promise<PortListener>
 		forward(socket);
 	});
 	await once(server.listen(mapping.hostPort, MAPPED_HOST), 'listening').catch((cause: unknown) => {
-		const message = `The container's port ${mapping.port} cannot be mapped: ${messageOf(cause)}.`;
+		const message = `The container's port ${mapping.port} cannot be mapped: ${bareErrorMessage(cause)}.`;
 		const remedy = 'Leave the host port out, and ask `getMappedPort` for it.';
 		throw unavailable('port-in-use', message, {remedy, cause});
 	});

@@ -3,7 +3,7 @@ import type {Container} from 'dockerode';
 import {effectiveContainer, type RunState} from '../../interface/effective.ts';
 import {stateOf, statusOf, unlessGone} from '../client.ts';
 import type {AttachedContainer, Lab, LabNode} from '../lab.ts';
-import {setPaused} from '../pause.ts';
+import {setContainerPaused} from '../pause.ts';
 
 /** Makes the node's containers follow it into this state. While it runs, their own faults decide. */
 export async function moveAttached(lab: Lab, node: LabNode, to: RunState): Promise<void> {
@@ -24,7 +24,7 @@ export async function moveAttached(lab: Lab, node: LabNode, to: RunState): Promi
 async function move(attached: AttachedContainer, to: RunState): Promise<void> {
 	const {container, life} = attached;
 	if (attached.held === 'paused' && to !== 'frozen') {
-		await ifItIs('paused', container, setPaused(container, false));
+		await ifItIs('paused', container, setContainerPaused(container, false));
 		attached.held = null;
 	}
 	if (attached.held === 'down' && to === 'running') {
@@ -37,7 +37,7 @@ async function move(attached: AttachedContainer, to: RunState): Promise<void> {
 		return;
 	}
 	if (to === 'frozen') {
-		attached.held = (await ifItIs('running', container, setPaused(container, true)))
+		attached.held = (await ifItIs('running', container, setContainerPaused(container, true)))
 			? 'paused'
 			: null;
 	} else {

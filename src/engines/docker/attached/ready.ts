@@ -4,7 +4,7 @@ import {setTimeout as sleep} from 'node:timers/promises';
 import type {Container} from 'dockerode';
 import {EXIT, type Problem, RingproofError, usage} from '../../../core/errors.ts';
 import {suggest} from '../../../core/nearest.ts';
-import {messageOf, stateOf} from '../client.ts';
+import {bareErrorMessage, stateOf} from '../client.ts';
 import type {AttachedContainer, Lab, LabNode} from '../lab.ts';
 import {lastLogLines} from '../records.ts';
 import {untilExitIsRecorded} from './life.ts';
@@ -66,7 +66,10 @@ async function whyNotServing({
 		return 'a fault keeps it down or frozen';
 	}
 	await untilRestarted(container);
-	const failure = await (waitStrategy?.() ?? untilHealthy(container)).then(() => null, messageOf);
+	const failure = await (waitStrategy?.() ?? untilHealthy(container)).then(
+		() => null,
+		bareErrorMessage,
+	);
 	const state = await stateOf(container);
 	if (state === null) {
 		return 'it was removed';

@@ -14,7 +14,7 @@ import {splitOptions} from './container-options.ts';
 import {MAPPED_HOST} from './mapped-port.ts';
 import {reuseOnNode} from './reuse.ts';
 
-export type Placement = AttachPlace & {
+export type AttachedPlacement = AttachPlace & {
 	readonly node: DeviceId;
 	readonly clientOn: DeviceId | undefined;
 	readonly name: string | undefined;
@@ -55,7 +55,7 @@ type RuntimeClient = {
 };
 
 /** One container object may be attached to several nodes at once, so its node goes with the call. */
-const placements = new AsyncLocalStorage<Placement>();
+const placements = new AsyncLocalStorage<AttachedPlacement>();
 
 /** This flag is set while Testcontainers starts, or waits for, an attached container. */
 const isAttached = new AsyncLocalStorage<true>();
@@ -64,7 +64,7 @@ const prepared = new WeakSet<object>();
 
 export function startOnNode<Started>(
 	container: Attachable<Started>,
-	placement: Placement,
+	placement: AttachedPlacement,
 ): Promise<Started> {
 	const internals = container as Internals;
 	const {startContainer, reuseOrStartContainer} = internals;
@@ -123,7 +123,7 @@ function refuseSsh(): void {
 type Start = {
 	readonly client: RuntimeClient;
 	readonly builder: Internals;
-	readonly placement: Placement;
+	readonly placement: AttachedPlacement;
 };
 
 /** Starts the container with a client that creates it on the node, and that connects it to no Docker network. */
@@ -153,7 +153,10 @@ async function startInLab(
 	return started;
 }
 
-async function requireSameDaemon(client: RuntimeClient, {networkMode}: Placement): Promise<void> {
+async function requireSameDaemon(
+	client: RuntimeClient,
+	{networkMode}: AttachedPlacement,
+): Promise<void> {
 	const node = client.container.getById(networkMode.replace('container:', ''));
 	await node.inspect().catch((error: unknown) => {
 		if (statusOf(error) !== 404) {

@@ -1,12 +1,12 @@
 /** The images on the two sides of a comparison: which the lab builds under which name, and whether the earlier side has its own. */
 import {resolve} from 'node:path';
 import * as z from 'zod';
-import {kindOf, readInput} from '../../../core/files/read.ts';
+import {readPathKind, readInput} from '../../../core/files/read.ts';
 import type {ComparedSide, ComposeRequest} from '../../interface/containers.ts';
 import {connectDocker, type DockerClient} from '../client.ts';
 import {imagesIn, isBeyondPipeline} from './base-images.ts';
 import {findComposeFiles} from './find-files.ts';
-import {neededServices, type Setting} from './lab-project.ts';
+import {neededServices, type LabProjectOptions} from './lab-project.ts';
 import {type Project, readProject, type Service} from './read-project.ts';
 
 const buildSchema = z.looseObject({
@@ -70,7 +70,7 @@ export async function withOwnImages(
 		side,
 		nodes,
 		imagePrefix,
-	}: {readonly side: ComparedSide} & Pick<Setting, 'nodes' | 'imagePrefix'>,
+	}: {readonly side: ComparedSide} & Pick<LabProjectOptions, 'nodes' | 'imagePrefix'>,
 ): Promise<Project> {
 	const running = neededServices(project.services, nodes);
 	const kept = side === 'changed' ? await baseImages(running) : new Set();
@@ -101,7 +101,10 @@ export async function whyNotEarlier(
 }
 
 /** The earlier side of a comparison, with the text of its compose files. */
-type Earlier = {readonly project: Project; readonly text: string} & Pick<Setting, 'nodes'>;
+type Earlier = {readonly project: Project; readonly text: string} & Pick<
+	LabProjectOptions,
+	'nodes'
+>;
 
 /** Names the first image or folder that the earlier side would share with the changed one. */
 export async function sharedWithChange(
@@ -194,7 +197,7 @@ async function sharedMount(service: Service, changed: readonly Service[]): Promi
 		if (changed.some(other => sourcesOf(other).includes(source))) {
 			return `mounts ${source} on both sides`;
 		}
-		if ((await kindOf(source).catch(() => 'missing')) === 'missing') {
+		if ((await readPathKind(source).catch(() => 'missing')) === 'missing') {
 			return `mounts ${source}, which is missing`;
 		}
 	}

@@ -10,7 +10,7 @@ import {canGiveOwnHost, createOwnHost} from '../attached/own-host.ts';
 import {allAttached, awaitServices} from '../attached/ready.ts';
 import {removeVolumes} from '../cleanup.ts';
 import {type DockerClient, unlessGone} from '../client.ts';
-import {type Lab, nodeOf, type OwnHost, runningNode} from '../lab.ts';
+import {type Lab, labNodeOf, type OwnHost, runningNode} from '../lab.ts';
 import {withOwnImages} from './compared-images.ts';
 import {findComposeFiles} from './find-files.ts';
 import {labProject, type LabProject, onNode} from './lab-project.ts';
@@ -19,10 +19,10 @@ import {mistakesIn, type Project, readProject} from './read-project.ts';
 import {
 	type Abilities,
 	needsOwnHost,
-	notesOf,
+	listComposeNotes,
 	ownHostname,
 	placed,
-	problemsOf,
+	findComposeProblems,
 } from './unhonoured.ts';
 
 const PROJECT_LABEL = 'com.docker.compose.project';
@@ -43,7 +43,7 @@ export async function checkedProject(
 	const found = {...request, file: files[0]};
 	const project = await readProject(request);
 	const abilities = {givesOwnHost: await canGiveOwnHost(client)};
-	const problems = problemsOf(project, request.nodes, abilities);
+	const problems = findComposeProblems(project, request.nodes, abilities);
 	if (problems.length > 0) {
 		throw mistakesIn(found, problems);
 	}
@@ -52,7 +52,7 @@ export async function checkedProject(
 		project,
 		file: found.file,
 		abilities,
-		notes: [...notes, ...notesOf(project, found, abilities)],
+		notes: [...notes, ...listComposeNotes(project, found, abilities)],
 	};
 }
 
@@ -153,7 +153,7 @@ async function createOwnHosts(
 		const serviceNodes = nodes.get(name) ?? [];
 		for (const node of needsOwnHost(service, serviceNodes) ? serviceNodes : []) {
 			const hostname = ownHostname(service, serviceNodes) ?? node;
-			hosts.set(onNode(name, node), await createOwnHost(lab, nodeOf(lab, node), hostname));
+			hosts.set(onNode(name, node), await createOwnHost(lab, labNodeOf(lab, node), hostname));
 		}
 	}
 	return hosts;
@@ -194,7 +194,7 @@ async function start(inLab: InLab): Promise<Composed['containers']> {
 			);
 		}
 		return {
-			node: nodeOf(lab, node),
+			node: labNodeOf(lab, node),
 			id,
 			request,
 			isOneOff,

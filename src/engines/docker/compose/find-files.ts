@@ -1,6 +1,6 @@
 /** Finds the files of a project as `docker compose` does (compose-go, cli/options.go). */
 import {basename, delimiter, dirname, isAbsolute, join, resolve} from 'node:path';
-import {kindOf, readInput} from '../../../core/files/read.ts';
+import {readPathKind, readInput} from '../../../core/files/read.ts';
 import type {ComposeRequest} from '../../interface/containers.ts';
 
 export type ComposeFiles = {
@@ -60,6 +60,6 @@ async function filesAbove(folder: string): Promise<ComposeFiles['files'] | null>
 
 async function filesIn(folder: string, names: readonly string[]): Promise<readonly string[]> {
 	const paths = names.map(name => join(folder, name));
-	const kinds = await Promise.all(paths.map(path => kindOf(path).catch(() => 'missing')));
+	const kinds = await Promise.all(paths.map(path => readPathKind(path).catch(() => 'missing')));
 	return paths.filter((_, index) => kinds[index] !== 'missing');
 }

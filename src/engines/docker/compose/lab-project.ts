@@ -25,7 +25,7 @@ export type LabProject = {
 	readonly instances: readonly Instance[];
 };
 
-export type Setting = {
+export type LabProjectOptions = {
 	readonly nodes: ComposeRequest['nodes'];
 	readonly places: ReadonlyMap<DeviceId, Omit<AttachPlace, 'adopt'>>;
 	/** The containers whose network some services share in place of their node's, by the instances' keys. */
@@ -51,7 +51,7 @@ export const onNode = (name: string, node: DeviceId): string => `${name}.${node}
 const without = (object: object, keys: readonly string[]): Record<string, unknown> =>
 	Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key)));
 
-export function labProject(project: Project, setting: Setting): LabProject {
+export function labProject(project: Project, setting: LabProjectOptions): LabProject {
 	const all = placed(project.services, setting.nodes).flatMap(([name, service]) =>
 		(setting.nodes.get(name) ?? []).map(node => ({name, service, node, key: onNode(name, node)})),
 	);
@@ -91,7 +91,7 @@ const imageOf = (name: string, {image}: Service, prefix: string): string =>
 /** The placed services, and those that their builds name as `service:NAME` among their contexts. */
 export function neededServices(
 	services: Project['services'],
-	nodes: Setting['nodes'],
+	nodes: LabProjectOptions['nodes'],
 ): ReturnType<typeof placed> {
 	const needed = new Map(placed(services, nodes));
 	for (const {build = {}} of needed.values()) {
@@ -106,7 +106,10 @@ export function neededServices(
 	return [...needed];
 }
 
-function buildsOf({services}: Project, {nodes, imagePrefix}: Setting): LabProject['builds'] {
+function buildsOf(
+	{services}: Project,
+	{nodes, imagePrefix}: LabProjectOptions,
+): LabProject['builds'] {
 	return Object.fromEntries(
 		neededServices(services, nodes)
 			.filter(([, service]) => 'build' in service)
@@ -126,7 +129,7 @@ type Placed = {readonly name: string; readonly service: Service; readonly node: 
 function serviceOnNode(
 	{name, service, node}: Placed,
 	project: Project,
-	{nodes, places, ownHosts, imagePrefix}: Setting,
+	{nodes, places, ownHosts, imagePrefix}: LabProjectOptions,
 ): Record<string, unknown> {
 	const ownHost = ownHosts?.get(onNode(name, node));
 	const shared = SHARING_KEYS.flatMap(key => {

@@ -2,7 +2,7 @@
 import {parse, type ScalarTag} from 'yaml';
 import * as z from 'zod';
 import {invalidInput, type Problem, type RingproofError} from '../../../core/errors.ts';
-import {kindOf, readInput} from '../../../core/files/read.ts';
+import {readPathKind, readInput} from '../../../core/files/read.ts';
 import {lineWithOddSpace} from '../../../core/pasted.ts';
 import type {ComposeRequest} from '../../interface/containers.ts';
 import {findComposeFiles} from './find-files.ts';
@@ -114,7 +114,7 @@ export async function readProject(request: ComposeRequest): Promise<Project> {
 
 async function requireFiles(files: readonly string[], request: ComposeRequest): Promise<void> {
 	for (const file of files) {
-		if ((await kindOf(file).catch(() => 'file')) === 'missing') {
+		if ((await readPathKind(file).catch(() => 'file')) === 'missing') {
 			const isUnfound = request.isDefault === true && file === request.file;
 			const message = `There is no such file${isUnfound ? ', nor one with another of Compose’s default names, here or in a folder above' : ''}.`;
 			const remedy = 'Name the compose file with `compose.file`, relative to the scenario.';

@@ -44,7 +44,7 @@ export const needsOwnHost = (service: Service, serviceNodes: readonly unknown[] 
 	'pre_start' in service ||
 	ownHostname(service, serviceNodes) !== undefined;
 
-export function problemsOf(
+export function findComposeProblems(
 	{services}: Project,
 	nodes: Nodes,
 	abilities = ABLE,
@@ -123,7 +123,7 @@ function hostsRefusals(service: Service, {givesOwnHost}: Abilities): readonly Re
 }
 
 /** One sentence for the keys that have no meaning in a lab, and one for each key that can change what a test shows. */
-export function notesOf(
+export function listComposeNotes(
 	project: Project,
 	{file, nodes}: ComposeRequest,
 	abilities = ABLE,

@@ -25,7 +25,7 @@ const LAB_PRIORITY: Section = {section: 'system', entries: [['sched_rr', 'no']]}
  * Every node gets the same text: a node knows itself by the ring address that it has. Only where it logs, and how eager it is
  * among the others of one machine, is the lab's own.
  */
-export function corosyncConf(cluster: Cluster, place: 'lab' | 'server' = 'lab'): string {
+export function formatCorosyncConf(cluster: Cluster, place: 'lab' | 'server' = 'lab'): string {
 	const isLab = place === 'lab';
 	const sections: readonly Section[] = [
 		totemSection(cluster, isLab),

@@ -1,9 +1,9 @@
 /** The lab nodes' corosync.conf files, and what the real daemons say that they run. */
 import type {CorosyncFiles, RunningConfig} from '../../interface/corosync-files.ts';
 import {putFiles, putFilesFromOutside} from '../files.ts';
-import {canRun, nodeOf, type Lab, type LabNode} from '../lab.ts';
+import {canRun, labNodeOf, type Lab, type LabNode} from '../lab.ts';
 import {execute} from '../processes/exec.ts';
-import {COROSYNC_CONF_PATH, corosyncConf} from './corosync-conf.ts';
+import {COROSYNC_CONF_PATH, formatCorosyncConf} from './corosync-conf.ts';
 import {needQnetd} from './corosync-process.ts';
 
 /** The tools wait for ever for a corosync that is frozen or that forms no ring. */
@@ -15,20 +15,20 @@ const RELOADED = 1;
 export function liveCorosyncFiles(lab: () => Lab): CorosyncFiles {
 	return {
 		write: async (device, config) => {
-			const node = nodeOf(lab(), device);
+			const node = labNodeOf(lab(), device);
 			node.config = config;
 			await (canRun(node) ? putFiles : putFilesFromOutside)(node.container, [
-				{path: COROSYNC_CONF_PATH, content: corosyncConf(config), mode: 0o644},
+				{path: COROSYNC_CONF_PATH, content: formatCorosyncConf(config), mode: 0o644},
 			]);
 			if (config.qdevice !== null) {
 				await needQnetd(lab(), config.qdevice.device);
 			}
 		},
 		reload: async device => {
-			await runTool(nodeOf(lab(), device), ['corosync-cfgtool', '-R']);
+			await runTool(labNodeOf(lab(), device), ['corosync-cfgtool', '-R']);
 		},
 		ask: async device => {
-			const node = nodeOf(lab(), device);
+			const node = labNodeOf(lab(), device);
 			const keys = await runTool(node, [
 				'corosync-cmapctl',
 				'totem.config_version',

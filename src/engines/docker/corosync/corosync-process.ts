@@ -5,12 +5,12 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {DaemonName} from '../../interface/effect.types.ts';
 import {logStall} from '../stalls.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
-import {COROSYNC_AUTHKEY_PATH, COROSYNC_CONF_PATH, corosyncConf} from './corosync-conf.ts';
+import {COROSYNC_AUTHKEY_PATH, COROSYNC_CONF_PATH, formatCorosyncConf} from './corosync-conf.ts';
 import {corosyncLogReader} from './corosync-log.ts';
 import type {Words} from '../processes/exec.ts';
 import {putFiles, putFilesFromOutside} from '../files.ts';
-import {canRun, nodeOf, type Lab, type LabNode} from '../lab.ts';
-import {prepareDaemon, stopDaemon} from '../processes/node-daemons.ts';
+import {canRun, labNodeOf, type Lab, type LabNode} from '../lab.ts';
+import {prepareDaemon, stopLabDaemon} from '../processes/node-daemons.ts';
 import {preparePacemaker} from '../pacemaker/process.ts';
 import {labClusterDaemons} from '../pacemaker/runs.ts';
 import {CONTAINERS_AT_ONCE, inParallel} from '../parallel.ts';
@@ -75,11 +75,11 @@ const NOTHING = (): void => undefined;
 
 /** Writes corosync's configuration and a key of this run's own to every member. */
 export async function configureCluster(lab: Lab, cluster: Cluster): Promise<void> {
-	const conf = corosyncConf(cluster);
+	const conf = formatCorosyncConf(cluster);
 	const authkey = randomBytes(AUTHKEY_BYTES);
 	await Promise.all(
 		cluster.members.map(({device}) => {
-			const node = nodeOf(lab, device);
+			const node = labNodeOf(lab, device);
 			return (canRun(node) ? putFiles : putFilesFromOutside)(node.container, [
 				{path: COROSYNC_CONF_PATH, content: conf, mode: 0o644},
 				{path: COROSYNC_AUTHKEY_PATH, content: authkey, mode: 0o400},
@@ -92,11 +92,13 @@ export async function configureCluster(lab: Lab, cluster: Cluster): Promise<void
  * Starts the cluster's daemons on these devices from a clean state. All corosyncs start at the same moment: with long
  * tokens, one that comes seconds later costs the others rounds of waiting for consensus.
  */
-export async function startClusterOn(lab: Lab, devices: readonly DeviceId[]): Promise<void> {
-	const nodes = [...new Set([...newArbiter(lab), ...devices])].map(device => nodeOf(lab, device));
+export async function startLabCluster(lab: Lab, devices: readonly DeviceId[]): Promise<void> {
+	const nodes = [...new Set([...newArbiter(lab), ...devices])].map(device =>
+		labNodeOf(lab, device),
+	);
 	const placeOn = (daemon: DaemonName): readonly LabNode[] =>
 		nodes.filter(node => labClusterDaemons(lab.network, node.device.id).includes(daemon));
-	const running = devices.filter(device => canRun(nodeOf(lab, device)));
+	const running = devices.filter(device => canRun(labNodeOf(lab, device)));
 	await beginHandshakes(lab, running);
 	for (const daemon of CLUSTER_DAEMONS) {
 		const starts = await inParallel(placeOn(daemon), CONTAINERS_AT_ONCE, async node => {
@@ -116,14 +118,14 @@ export async function startClusterOn(lab: Lab, devices: readonly DeviceId[]): Pr
 /** The QDevice server, if it does not run yet. It starts with the first member and keeps running. */
 function newArbiter(lab: Lab): readonly DeviceId[] {
 	const arbiter = lab.network.cluster?.qdevice?.device;
-	return arbiter === undefined || nodeOf(lab, arbiter).wanted.has('corosync-qnetd')
+	return arbiter === undefined || labNodeOf(lab, arbiter).wanted.has('corosync-qnetd')
 		? []
 		: [arbiter];
 }
 
 /** Starts qnetd on an arbiter that a changed configuration names, unless it has one. */
 export async function needQnetd(lab: Lab, arbiter: DeviceId): Promise<void> {
-	const node = nodeOf(lab, arbiter);
+	const node = labNodeOf(lab, arbiter);
 	const start = async (): Promise<void> => {
 		(await prepareClusterDaemon(lab, node, {daemon: 'corosync-qnetd'}))();
 	};
@@ -136,12 +138,12 @@ export async function needQnetd(lab: Lab, arbiter: DeviceId): Promise<void> {
 }
 
 /** Stops the cluster's daemons in order. corosync's saved state is discarded at the next start. */
-export async function stopClusterOn(lab: Lab, devices: readonly DeviceId[]): Promise<void> {
+export async function stopLabCluster(lab: Lab, devices: readonly DeviceId[]): Promise<void> {
 	await inParallel(devices, CONTAINERS_AT_ONCE, async device => {
-		const node = nodeOf(lab, device);
+		const node = labNodeOf(lab, device);
 		for (const daemon of CLUSTER_DAEMONS.toReversed()) {
 			node.wanted.delete(daemon);
-			await stopDaemon(lab, node, daemon);
+			await stopLabDaemon(lab, node, daemon);
 		}
 	});
 }

@@ -1,6 +1,6 @@
 /** The certificates of a QDevice with TLS, made with corosync's own tools in the order of `pvecm qdevice setup`. */
 import type {Cluster} from '../../../model/network/cluster.types.ts';
-import {nodeOf, type Lab} from '../lab.ts';
+import {labNodeOf, type Lab} from '../lab.ts';
 import {executeOrThrow} from '../processes/exec.ts';
 
 const SERVER = '/etc/corosync/qnetd/nssdb';
@@ -29,7 +29,7 @@ export async function issueCertificates(
 	if (qdevice?.tls !== true) {
 		return;
 	}
-	const database = await executeOrThrow(nodeOf(lab, qdevice.device).container, [
+	const database = await executeOrThrow(labNodeOf(lab, qdevice.device).container, [
 		'sh',
 		'-c',
 		ISSUE,
@@ -38,7 +38,7 @@ export async function issueCertificates(
 	]);
 	await Promise.all(
 		members.map(({device}) =>
-			executeOrThrow(nodeOf(lab, device).container, ['sh', '-c', INSTALL, 'sh', database]),
+			executeOrThrow(labNodeOf(lab, device).container, ['sh', '-c', INSTALL, 'sh', database]),
 		),
 	);
 }

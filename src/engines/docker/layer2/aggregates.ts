@@ -20,7 +20,7 @@ export type SwitchPort = Pick<Port, 'name' | 'mac' | 'mtuBytes' | 'vlans'> & {
 	readonly bond: Pick<BondPort, 'ports' | 'mode' | 'lacpRate'> | null;
 };
 
-export function switchPorts(network: Network, device: Switch): readonly SwitchPort[] {
+export function labSwitchPorts(network: Network, device: Switch): readonly SwitchPort[] {
 	const aggregates = aggregatesOf(network, device);
 	const single = device.ports.filter(
 		port => port.cable !== null && !aggregates.some(({ports}) => ports.includes(port)),

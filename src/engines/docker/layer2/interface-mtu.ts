@@ -2,7 +2,7 @@
 import type {Effect} from '../../interface/effect.types.ts';
 import {effectiveMtuBytes} from '../../interface/effective.ts';
 import {portOf} from '../../../model/network/queries/lookup.ts';
-import {canRun, nodeOf, type Lab} from '../lab.ts';
+import {canRun, labNodeOf, type Lab} from '../lab.ts';
 import {executeOrThrow} from '../processes/exec.ts';
 
 export async function setMtus(
@@ -11,7 +11,7 @@ export async function setMtus(
 	active: readonly Effect[],
 ): Promise<void> {
 	for (const {device, port} of touched.filter(effect => effect.kind === 'mtu')) {
-		const node = nodeOf(lab, device);
+		const node = labNodeOf(lab, device);
 		const mtu = String(effectiveMtuBytes(device, portOf(lab.network, {device, port}), active));
 		if (canRun(node)) {
 			await executeOrThrow(node.container, ['ip', 'link', 'set', 'dev', port, 'mtu', mtu]);

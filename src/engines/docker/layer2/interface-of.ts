@@ -4,7 +4,7 @@ import {deviceOf, portOf} from '../../../model/network/queries/lookup.ts';
 import {addressedInterface} from './server-steps.ts';
 import {SWITCH_BRIDGE} from './switch-steps.ts';
 
-export function interfaceOf(network: Network, ref: PortRef): string {
+export function labInterfaceOf(network: Network, ref: PortRef): string {
 	const device = deviceOf(network, ref.device);
 	switch (device.kind) {
 		case 'switch':

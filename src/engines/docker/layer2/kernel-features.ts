@@ -34,7 +34,7 @@ const LAYER_2: Readonly<Record<Layer2Feature, KernelPart>> = {
 };
 
 /** Reports each missing kernel feature, with the first device that needs it. */
-export function kernelLacks(
+export function listUnsupportedByKernel(
 	needs: ReadonlyMap<KernelFeature, string>,
 	missing: MissingFeatures,
 ): readonly Lack[] {

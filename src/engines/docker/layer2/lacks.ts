@@ -6,12 +6,12 @@ import type {BondMode} from '../../../model/network/layer2.types.ts';
 import type {Network, Server, Switch} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {logicalSwitch, switchGroups} from '../../../model/network/queries/mlag.ts';
-import {kindOf} from '../../../model/overlays/index.ts';
-import {switchPorts} from './aggregates.ts';
+import {overlayKindOf} from '../../../model/overlays/index.ts';
+import {labSwitchPorts} from './aggregates.ts';
 import type {KernelFeature} from './kernel-features.ts';
 import {needsVlanFiltering} from './linux-bridge.ts';
 import {MEMBERS_MAX} from './mlag-flows.ts';
-import {memberOf} from './mlag-groups.ts';
+import {findLabMlagMember} from './mlag-groups.ts';
 import {isOvsBridge, ovsOwner} from './server-steps.ts';
 
 const SIMULATE = 'Use the simulator for this design, or change the device.';
@@ -20,7 +20,7 @@ const SIMULATE = 'Use the simulator for this design, or change the device.';
 const OVS_MODES: readonly BondMode[] = ['active-backup', 'balance-slb', 'balance-tcp', '802.3ad'];
 const OVS_ONLY_MODES: readonly BondMode[] = ['balance-slb', 'balance-tcp'];
 
-export function layer2Lacks(network: Network): readonly Lack[] {
+export function listUnsupportedLayer2(network: Network): readonly Lack[] {
 	return network.devices.flatMap(device => {
 		switch (device.kind) {
 			case 'switch':
@@ -48,7 +48,7 @@ export function neededFeatures(network: Network): ReadonlyMap<KernelFeature, str
 		}
 	});
 	const tunnels = network.overlays
-		.filter(overlay => kindOf(overlay).kernel !== undefined)
+		.filter(overlay => overlayKindOf(overlay).kernel !== undefined)
 		.map(({id: who, kind: feature}): Need => ({feature, who}));
 	return new Map([...tunnels, ...needs].toReversed().map(({feature, who}) => [feature, who]));
 }
@@ -60,7 +60,7 @@ function switchNeeds(network: Network, device: Switch): readonly Need[] {
 	const who = device.id;
 	return [
 		...(needsVlanFiltering(device.ports) ? [{feature: 'vlan-filtering', who} as const] : []),
-		...(switchPorts(network, device).some(({bond}) => bond !== null)
+		...(labSwitchPorts(network, device).some(({bond}) => bond !== null)
 			? [{feature: 'bonding', who} as const]
 			: []),
 	];
@@ -143,7 +143,7 @@ function unsupportedOnServer(server: Server): readonly Lack[] {
 }
 
 function unsupportedMlag(network: Network, {id, implementation, union}: Switch): readonly Lack[] {
-	const member = memberOf(network, id);
+	const member = findLabMlagMember(network, id);
 	if (member === undefined) {
 		return [];
 	}

@@ -93,7 +93,7 @@ function kernelBridge(bridging: Bridging, ports: readonly BridgedPort[]): readon
 			igmpQuerier ? '1' : '0',
 			...(filtering ? ['vlan_filtering', '1'] : []),
 		),
-		...ports.flatMap(port => joinBridge(bridging, port)),
+		...ports.flatMap(port => joinLinuxBridge(bridging, port)),
 		...(filtering ? ports.flatMap(vlanSteps) : []),
 		// The bridge itself must be in all VLANs, so that VLAN interfaces on top of it work.
 		...(filtering ? [bridge('vlan', 'add', 'dev', name, 'vid', '2-4094', 'self')] : []),
@@ -101,7 +101,7 @@ function kernelBridge(bridging: Bridging, ports: readonly BridgedPort[]): readon
 	];
 }
 
-export function joinBridge(
+export function joinLinuxBridge(
 	{name, spanningTree}: Pick<Bridging, 'name' | 'spanningTree'>,
 	port: Pick<BridgedPort, 'name' | 'cost'>,
 ): readonly ToolCall[] {

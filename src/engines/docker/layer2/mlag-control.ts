@@ -4,10 +4,10 @@ import {memoize} from '../../../core/memoize.ts';
 import {effectiveCable} from '../../interface/effective.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
-import {canRun, nodeOf, type Lab} from '../lab.ts';
+import {canRun, labNodeOf, type Lab} from '../lab.ts';
 import {launcherOf} from '../processes/launcher.ts';
 import {mlagFlows, type GroupState} from './mlag-flows.ts';
-import {mlagGroups, type Member, type MemberPort} from './mlag-groups.ts';
+import {mlagGroups, type LabMlagMember, type MemberPort} from './mlag-groups.ts';
 import {SWITCH_BRIDGE} from './switch-steps.ts';
 
 /** Nothing is learnt from a peer link, so an address that has moved behind it has to be forgotten. */
@@ -39,8 +39,8 @@ export function onPortChange(lab: Lab): void {
 	updateMlag(lab).catch(() => undefined);
 }
 
-async function install(lab: Lab, member: Member, state: GroupState): Promise<void> {
-	const node = nodeOf(lab, member.device.id);
+async function install(lab: Lab, member: LabMlagMember, state: GroupState): Promise<void> {
+	const node = labNodeOf(lab, member.device.id);
 	if (!canRun(node) || node.ending) {
 		return;
 	}
@@ -60,9 +60,9 @@ async function install(lab: Lab, member: Member, state: GroupState): Promise<voi
 	}
 }
 
-function stateOf(lab: Lab, members: readonly Member[]): GroupState {
+function stateOf(lab: Lab, members: readonly LabMlagMember[]): GroupState {
 	const up = members
-		.filter(({device}) => canRun(nodeOf(lab, device.id)))
+		.filter(({device}) => canRun(labNodeOf(lab, device.id)))
 		.flatMap(member => {
 			const states = portStates(lab.journal.history(), member);
 			return member.ports.filter(port => isUp(lab, port, states));
@@ -89,7 +89,7 @@ function isUp(
 /** What bonds and the spanning tree have reported about each port since the switch booted. */
 function portStates(
 	history: readonly HistoryEvent[],
-	{device: {id}}: Member,
+	{device: {id}}: LabMlagMember,
 ): ReadonlyMap<string, string> {
 	const states = new Map<string, string>();
 	for (const event of history) {

@@ -8,22 +8,26 @@
  */
 import type {Network} from '../../../model/network/network.types.ts';
 import {tagOutside, vlanInside} from '../../../model/network/vlan.ts';
-import type {Member, MemberPort} from './mlag-groups.ts';
+import type {LabMlagMember, MemberPort} from './mlag-groups.ts';
 
 /** A tag has three priority bits. */
 export const MEMBERS_MAX = 8;
 
 export type GroupState = {
-	readonly members: readonly Member[];
+	readonly members: readonly LabMlagMember[];
 	/** The ports that forward now. */
 	readonly up: ReadonlySet<MemberPort>;
 };
 
-export function mlagFlows(network: Network, member: Member, state: GroupState): readonly string[] {
+export function mlagFlows(
+	network: Network,
+	member: LabMlagMember,
+	state: GroupState,
+): readonly string[] {
 	const {reached, links} = peerTree(member, state);
-	const hasLink = ({ports}: Member, shared: number): boolean =>
+	const hasLink = ({ports}: LabMlagMember, shared: number): boolean =>
 		ports.some(port => port.shared === shared && state.up.has(port));
-	const delivers = (origin: Member, port: MemberPort): boolean => {
+	const delivers = (origin: LabMlagMember, port: MemberPort): boolean => {
 		const {shared, isPeerLink} = port;
 		return shared === null
 			? !isPeerLink || links.has(port)
@@ -75,9 +79,9 @@ function peerFlow({entry, exits, tag, rank}: Transit): readonly string[] {
 
 /** The members that this one reaches, by rank, and the peer ports in use: of a ring, one link stays idle. */
 function peerTree(
-	member: Member,
+	member: LabMlagMember,
 	{members, up}: GroupState,
-): {readonly reached: readonly Member[]; readonly links: ReadonlySet<MemberPort>} {
+): {readonly reached: readonly LabMlagMember[]; readonly links: ReadonlySet<MemberPort>} {
 	const ends = members.flatMap(owner =>
 		owner.ports.filter(port => port.isPeerLink && up.has(port)).map(port => ({owner, port})),
 	);

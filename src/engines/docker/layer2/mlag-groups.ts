@@ -3,9 +3,9 @@ import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network, Switch} from '../../../model/network/network.types.ts';
 import {switchGroups, type SwitchGroup} from '../../../model/network/queries/mlag.ts';
-import {switchPorts, type SwitchPort} from './aggregates.ts';
+import {labSwitchPorts, type SwitchPort} from './aggregates.ts';
 
-export type Member = {
+export type LabMlagMember = {
 	readonly device: Switch;
 	readonly primary: Switch;
 	/** Its place in the group, from 0. */
@@ -21,7 +21,7 @@ export type MemberPort = SwitchPort & {
 };
 
 /** A group without shared aggregates and without a ring of peer links forwards like separate switches, and is built so. */
-export const mlagGroups = memoize((network: Network): readonly (readonly Member[])[] =>
+export const mlagGroups = memoize((network: Network): readonly (readonly LabMlagMember[])[] =>
 	switchGroups(network)
 		.map(group => membersOf(network, group))
 		.filter(members => {
@@ -31,7 +31,7 @@ export const mlagGroups = memoize((network: Network): readonly (readonly Member[
 		}),
 );
 
-export const memberOf = (network: Network, id: DeviceId): Member | undefined =>
+export const findLabMlagMember = (network: Network, id: DeviceId): LabMlagMember | undefined =>
 	mlagGroups(network)
 		.flat()
 		.find(({device}) => device.id === id);
@@ -39,7 +39,7 @@ export const memberOf = (network: Network, id: DeviceId): Member | undefined =>
 function membersOf(
 	network: Network,
 	{members, peerCables, aggregates}: SwitchGroup,
-): readonly Member[] {
+): readonly LabMlagMember[] {
 	const switches = network.devices
 		.filter(device => device.kind === 'switch')
 		.filter(({id}) => members.includes(id));
@@ -58,6 +58,6 @@ function membersOf(
 		device,
 		primary: switches[0] ?? device,
 		rank,
-		ports: switchPorts(network, device).map(withRole),
+		ports: labSwitchPorts(network, device).map(withRole),
 	}));
 }

@@ -5,7 +5,7 @@ import {awaitServing} from '../processes/start-up.ts';
 import type {Lab, LabNode} from '../lab.ts';
 import {onPortChange} from './mlag-control.ts';
 import {kernelBridgeReader, openVswitchReader} from './port-log.ts';
-import {isOvsBridge, usesOpenVswitch} from './server-steps.ts';
+import {isOvsBridge, usesOpenVswitchInLab} from './server-steps.ts';
 
 /** The command that starts ovsdb-server with an empty database, which the lab fills after each boot. */
 const START_DATABASE: Words = [
@@ -40,7 +40,7 @@ const BRIDGE_MONITOR: Words = ['bridge', '-timestamp', 'monitor', 'link'];
 export async function startSwitching(lab: Lab, node: LabNode): Promise<void> {
 	const {network} = lab;
 	const {device} = node;
-	if (usesOpenVswitch(network, device)) {
+	if (usesOpenVswitchInLab(network, device)) {
 		await executeOrThrow(node.container, START_DATABASE);
 		const reader = openVswitchReader(network, device.id, lab.journal.unixMs);
 		await follow(lab, node, {

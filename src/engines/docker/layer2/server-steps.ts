@@ -42,7 +42,10 @@ export function addressedInterface(network: Network, server: Server, port: Port)
 	return tunnelNics(network, server).includes(port) ? bridgeName(port) : port.name;
 }
 
-export function usesOpenVswitch(network: Network, device: Network['devices'][number]): boolean {
+export function usesOpenVswitchInLab(
+	network: Network,
+	device: Network['devices'][number],
+): boolean {
 	return device.kind === 'switch'
 		? device.implementation === 'openvswitch'
 		: device.kind === 'server' &&
@@ -53,8 +56,8 @@ export function usesOpenVswitch(network: Network, device: Network['devices'][num
  * Whether the device answers ARP only on the interface that has the address. The export sets that where the design needs it. The
  * lab also needs it beside Open vSwitch in user space, because the kernel still sees the frames of its ports.
  */
-export function hasStrictArp(network: Network, device: Device): boolean {
-	return serversWithStrictArp(network).has(device.id) || usesOpenVswitch(network, device);
+export function hasStrictArpInLab(network: Network, device: Device): boolean {
+	return serversWithStrictArp(network).has(device.id) || usesOpenVswitchInLab(network, device);
 }
 
 /** Returns the bonds, bridges and VLANs in the order of creation, each after the ports that it is built on. */

@@ -1,10 +1,10 @@
 /** How a switch's container becomes the switch of the design. */
 import type {Network, Switch} from '../../../model/network/network.types.ts';
 import {speakingBridges} from '../../../model/network/queries/spanning-tree.ts';
-import {switchPorts, type SwitchPort} from './aggregates.ts';
+import {labSwitchPorts, type SwitchPort} from './aggregates.ts';
 import type {MissingFeatures} from './kernel-features.ts';
-import {joinBridge, kernelBond, linuxBridge, type Bridging} from './linux-bridge.ts';
-import {memberOf, type Member, type MemberPort} from './mlag-groups.ts';
+import {joinLinuxBridge, kernelBond, linuxBridge, type Bridging} from './linux-bridge.ts';
+import {findLabMlagMember, type LabMlagMember, type MemberPort} from './mlag-groups.ts';
 import {ovsBridge, type OvsPort} from './open-vswitch.ts';
 import {plainPortCost, portRateBps, rapidPortCost} from './port-cost.ts';
 import {ovs} from './steps.ts';
@@ -25,12 +25,12 @@ export function switchSteps(
 	device: Switch,
 	missing: MissingFeatures,
 ): readonly ToolCall[] {
-	const member = memberOf(network, device.id);
+	const member = findLabMlagMember(network, device.id);
 	if (member !== undefined) {
 		return memberSteps(network, member);
 	}
 	const bridging = bridgeOf(device);
-	const ports = switchPorts(network, device);
+	const ports = labSwitchPorts(network, device);
 	const isOvs = device.implementation === 'openvswitch';
 	const bonds = ports.flatMap((port, index) => {
 		if (port.bond === null || (isOvs && isOvsBond(device, port))) {
@@ -77,7 +77,7 @@ function isOvsBond({spanningTree, ports}: Switch, {bond, nics}: SwitchPort): boo
 /** A member of an MLAG pair or a stack; mlag-flows.ts says how it forwards. */
 function memberSteps(
 	network: Network,
-	{device, primary, rank, ports}: Member,
+	{device, primary, rank, ports}: LabMlagMember,
 ): readonly ToolCall[] {
 	const bridging = {
 		...bridgeOf(device),
@@ -145,7 +145,7 @@ export function portSteps(
 	device: Switch,
 	name: string,
 ): readonly ToolCall[] {
-	const port = switchPorts(network, device).find(candidate => candidate.name === name);
+	const port = labSwitchPorts(network, device).find(candidate => candidate.name === name);
 	if (
 		port === undefined ||
 		device.implementation === 'openvswitch' ||
@@ -153,5 +153,5 @@ export function portSteps(
 	) {
 		return [];
 	}
-	return joinBridge(bridgeOf(device), {name, cost: costsOf(network, device, port).stp});
+	return joinLinuxBridge(bridgeOf(device), {name, cost: costsOf(network, device, port).stp});
 }

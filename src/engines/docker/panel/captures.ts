@@ -10,7 +10,7 @@ import type {Capture} from '../../interface/engine.types.ts';
 import type {PanelClient} from './panel-client.ts';
 
 /** Keys and what the machines say to each other may be in there. It goes with the container. */
-export const CAPTURES_FOLDER = '/var/tmp';
+export const PANEL_CAPTURES_FOLDER = '/var/tmp';
 
 /** The size limit of a capture, which is enough for minutes of corosync traffic. Later frames are only counted. */
 const FILE_BYTES_MAX = 32 * 2 ** 20;
@@ -58,7 +58,9 @@ export function capturesOf(
 
 /** Fetches a capture that has been stopped from the panel's container. */
 async function readCapture(container: Container, file: string): Promise<Buffer> {
-	const archive = (await container.getArchive({path: `${CAPTURES_FOLDER}/${file}`})) as Readable;
+	const archive = (await container.getArchive({
+		path: `${PANEL_CAPTURES_FOLDER}/${file}`,
+	})) as Readable;
 	const entries = extract();
 	const contents: Buffer[] = [];
 	const collect = async (): Promise<void> => {

@@ -2,8 +2,8 @@
 import type {Duplex} from 'node:stream';
 import type {Container} from 'dockerode';
 import {unavailable} from '../../../core/errors.ts';
-import {CAPTURES_FOLDER} from './captures.ts';
-import {dockerAnswers, messageOf, type DockerClient} from '../client.ts';
+import {PANEL_CAPTURES_FOLDER} from './captures.ts';
+import {dockerAnswers, bareErrorMessage, type DockerClient} from '../client.ts';
 import {
 	CONFINED,
 	CPU_LATENCY,
@@ -68,7 +68,7 @@ export async function startPanel(docker: DockerClient, spec: Spec): Promise<Owne
 		return {container, client, release};
 	} catch (cause) {
 		lifeline.destroy();
-		const why = `${messageOf(cause)}. ${await logTail(container)}`.trim();
+		const why = `${bareErrorMessage(cause)}. ${await logTail(container)}`.trim();
 		throw unavailable('panel-silent', `The patch panel did not start: ${why}`, {cause});
 	}
 }
@@ -111,7 +111,7 @@ export function panelSpec({
 			'--seed',
 			String(seed),
 			'--captures',
-			CAPTURES_FOLDER,
+			PANEL_CAPTURES_FOLDER,
 		],
 		// Docker closes its standard input when the owner's connection ends.
 		OpenStdin: true,

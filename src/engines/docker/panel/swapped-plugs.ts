@@ -4,7 +4,7 @@ import {pluggedNetwork} from '../../interface/plugged.ts';
 import type {Cable, PortRef} from '../../../model/network/network.types.ts';
 import {forgetNeighbour} from '../device-power.ts';
 import {execute, executeOrThrow} from '../processes/exec.ts';
-import {nodeOf, type Lab} from '../lab.ts';
+import {labNodeOf, type Lab} from '../lab.ts';
 import {setupScript} from '../layer2/steps.ts';
 import {portSteps} from '../layer2/switch-steps.ts';
 import type {PanelEnd} from './panel.types.ts';
@@ -24,7 +24,7 @@ export async function changePlugs(lab: Lab, {before, after}: EffectsChange): Pro
 	);
 	await Promise.all(
 		moves
-			.filter(({cable, end}) => nodeOf(lab, cable[end].device).pid !== null)
+			.filter(({cable, end}) => labNodeOf(lab, cable[end].device).pid !== null)
 			.map(({cable, end}) => lab.panel.unplug(cable.id, end)),
 	);
 	await Promise.all(moves.map(({cable, end}) => plugEnd(lab, cable, end)));
@@ -32,7 +32,7 @@ export async function changePlugs(lab: Lab, {before, after}: EffectsChange): Pro
 	const servers = moves.map(({cable, end}) => cable[end === 'a' ? 'b' : 'a'].device);
 	// Nobody swaps plugs faster than both sides forget the hardware addresses behind them.
 	for (const server of new Set(servers)) {
-		const node = nodeOf(lab, server);
+		const node = labNodeOf(lab, server);
 		if (node.pid !== null && !node.frozen) {
 			await execute(node.container, ['ip', 'neighbour', 'flush', 'all']);
 		}
@@ -44,7 +44,7 @@ const isSame = (end: PortRef, other: PortRef | undefined): boolean =>
 	end.device === other?.device && end.port === other.port;
 
 async function joinSwitch(lab: Lab, {device: id, port}: PortRef): Promise<void> {
-	const {device, container, pid} = nodeOf(lab, id);
+	const {device, container, pid} = labNodeOf(lab, id);
 	const steps = device.kind === 'switch' ? portSteps(lab, device, port) : [];
 	if (pid !== null && steps.length > 0) {
 		await executeOrThrow(container, ['sh', '-c', setupScript(steps)]);

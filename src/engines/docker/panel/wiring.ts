@@ -5,7 +5,7 @@ import type {Cable, PortRef} from '../../../model/network/network.types.ts';
 import {uplinksOfOneNic} from '../../../model/network/queries/shared-queues.ts';
 import {skipsQueue} from '../../../model/workload/traffic/channels.ts';
 import {type CableState, effectiveCable, type WireState} from '../../interface/effective.ts';
-import {type Lab, nodeOf} from '../lab.ts';
+import {type Lab, labNodeOf} from '../lab.ts';
 import {scaledOrder, scaledWire} from '../traffic/scale.ts';
 import type {PanelEnd, PanelSettings} from './panel.types.ts';
 
@@ -30,7 +30,7 @@ function microseconds(ms: number): number {
 }
 
 /** Puts the cable into the panel and plugs its ends; an end whose device is down stays open until it boots. */
-export async function addCable(lab: Lab, cable: Cable): Promise<void> {
+export async function addPanelCable(lab: Lab, cable: Cable): Promise<void> {
 	await lab.panel.addCable(cable.id);
 	await setCable(lab, cable, effectiveCable(lab.network, cable, lab.active()));
 	await Promise.all([plugEnd(lab, cable, 'a'), plugEnd(lab, cable, 'b')]);
@@ -54,7 +54,7 @@ export async function shareNicQueues({network, panel}: Lab): Promise<void> {
 /** Plugs one end of the cable into its device, unless that is down. */
 export async function plugEnd(lab: Lab, cable: Cable, end: PanelEnd): Promise<void> {
 	const ref = cable[end];
-	const {pid} = nodeOf(lab, ref.device);
+	const {pid} = labNodeOf(lab, ref.device);
 	if (pid === null) {
 		return;
 	}
@@ -97,7 +97,7 @@ export async function setCable(lab: Lab, cable: Cable, state: CableState): Promi
 
 /** Emulates storm control on the cable, because neither Linux bridges nor Open vSwitch have it. */
 function stormLimits(lab: Lab, {device: id}: PortRef): Partial<PanelSettings> {
-	const {device} = nodeOf(lab, id);
+	const {device} = labNodeOf(lab, id);
 	if (device.kind !== 'switch' || device.stormControl === null) {
 		return {};
 	}
@@ -110,7 +110,7 @@ function stormLimits(lab: Lab, {device: id}: PortRef): Partial<PanelSettings> {
 
 function portOf(lab: Lab, {device, port}: PortRef) {
 	return (
-		nodeOf(lab, device).device.ports.find(({name}) => name === port) ??
+		labNodeOf(lab, device).device.ports.find(({name}) => name === port) ??
 		bug(`The device ${device} has no port ${port}`)
 	);
 }

@@ -78,7 +78,7 @@ const boundTo = ({address, port}: StackEnd): readonly string[] => [
  * Prepares one command for each prober, and returns a function that runs them. The pairs keep their order if they are
  * grouped by prober.
  */
-export async function placeQuestions(
+export async function prepareProberCommands(
 	place: PlaceOn,
 	pairs: readonly (readonly [StackEnd, StackEnd])[],
 	question: Question,

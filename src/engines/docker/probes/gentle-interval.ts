@@ -9,7 +9,7 @@ import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import type {StackEnd} from '../../../model/network/workload.types.ts';
 import {effectiveCable} from '../../interface/effective.ts';
 import type {Lab} from '../lab.ts';
-import {usesOpenVswitch} from '../layer2/server-steps.ts';
+import {usesOpenVswitchInLab} from '../layer2/server-steps.ts';
 import {hasOpenVswitch} from '../traffic/scale.ts';
 import {probeFrameBits} from './slow-motion-scale.ts';
 
@@ -52,7 +52,7 @@ export function openVswitchHops(network: Network, pairs: Pairs): number {
 		const ends = cablesBetween(network, pair)
 			.map(id => cableOf(network, id))
 			.flatMap(({a, b}) => [a, b])
-			.filter(({device}) => usesOpenVswitch(network, deviceOf(network, device)));
+			.filter(({device}) => usesOpenVswitchInLab(network, deviceOf(network, device)));
 		return Math.ceil(ends.length / 2);
 	});
 	return Math.max(1, ...counts);

@@ -37,7 +37,7 @@ export function groupTiming(memberCount: number): GroupTiming {
 	return {durationMs: Math.max(GROUP_MS, GROUP_PACKETS_MIN * intervalMs), intervalMs};
 }
 
-export async function probeMulticast(
+export async function probeLabMulticast(
 	lab: Lab,
 	probe: Probe & {kind: 'multicast'},
 ): Promise<ProbeResult> {

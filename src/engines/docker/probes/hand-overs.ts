@@ -11,9 +11,9 @@ import type {Path, PathStep} from '../../../model/network/queries/path.types.ts'
 import {NOTHING_REMOVED, type Removal} from '../../../model/network/queries/removal.ts';
 import {hasDaemon} from '../../../model/overlays/index.ts';
 import type {Lab} from '../lab.ts';
-import {isOvsBridge, ovsOwner, usesOpenVswitch} from '../layer2/server-steps.ts';
-import type {RoundTrips} from './round-trips.ts';
-import {removalUnder} from './slow-motion-scale.ts';
+import {isOvsBridge, ovsOwner, usesOpenVswitchInLab} from '../layer2/server-steps.ts';
+import type {PairRoundTrips} from './round-trips.ts';
+import {removalUnderEffects} from './slow-motion-scale.ts';
 
 type Built = Pick<Lab, 'network' | 'missing'>;
 
@@ -26,8 +26,8 @@ const HAND_OVERS = {cable: 1.25, process: 2.75};
 /** Counts a pair's hand-overs on its usual path, or on its detour around the active faults if that has more. */
 export function handOversUnder(
 	lab: Built & Pick<Lab, 'active'>,
-): (pair: Pick<RoundTrips, 'from' | 'to'>) => number {
-	const broken = removalUnder(lab.network, lab.active());
+): (pair: Pick<PairRoundTrips, 'from' | 'to'>) => number {
+	const broken = removalUnderEffects(lab.network, lab.active());
 	return ({from, to}) => {
 		const without = (removal: Removal): number =>
 			sum(
@@ -77,7 +77,7 @@ function passesBelow(lab: Built, ref: PortRef): number {
 /** The processes of a switch or a server that forwards the packet. It comes in through one port and leaves through another. */
 function passesThrough(lab: Built, id: DeviceId): number {
 	const device = deviceOf(lab.network, id);
-	if (usesOpenVswitch(lab.network, device)) {
+	if (usesOpenVswitchInLab(lab.network, device)) {
 		return 1;
 	}
 	const ports = device.kind === 'switch' ? device.ports : [];

@@ -3,16 +3,16 @@ import {effectiveDaemon} from '../../interface/effective.ts';
 import {pathEnds} from '../../interface/probe-ends.ts';
 import {orderedPairs, probedBytesMax} from '../../interface/probe-pairs.ts';
 import type {Probe, ProbeResult, QuorumState} from '../../interface/probe.types.ts';
-import {bySeveral, placeQuestions, probersAtOnce} from './ask-peers.ts';
+import {bySeveral, prepareProberCommands, probersAtOnce} from './ask-peers.ts';
 import {execute} from '../processes/exec.ts';
-import {probeMulticast} from './group-probe.ts';
-import {canRun, nodeOf, type Lab} from '../lab.ts';
+import {probeLabMulticast} from './group-probe.ts';
+import {canRun, labNodeOf, type Lab} from '../lab.ts';
 import {inParallel} from '../parallel.ts';
 import {placeIn} from '../processes/placed-command.ts';
 import {silentQuorum} from '../../interface/silent-quorum.ts';
 import {parseQuorumtool} from '../corosync/quorumtool.ts';
 import {startResponders} from './responders.ts';
-import {probeRtt} from './rtt-probe.ts';
+import {probeLabRtt} from './rtt-probe.ts';
 import {probeFlows} from '../traffic/flows.ts';
 
 /**
@@ -30,12 +30,12 @@ const QUORUMTOOL_SECONDS = {running: '20', frozen: '3'};
  */
 const QUORUMTOOLS_PER_PROCESSOR = 2;
 
-export async function runProbe(lab: Lab, probe: Probe): Promise<ProbeResult> {
+export async function runLabProbe(lab: Lab, probe: Probe): Promise<ProbeResult> {
 	switch (probe.kind) {
 		case 'rtt':
-			return withPromptSwitches(lab, () => probeRtt(lab, probe));
+			return withPromptSwitches(lab, () => probeLabRtt(lab, probe));
 		case 'multicast':
-			return withPromptSwitches(lab, () => probeMulticast(lab, probe));
+			return withPromptSwitches(lab, () => probeLabMulticast(lab, probe));
 		case 'mtu':
 			return withPromptSwitches(lab, () => probeMtu(lab, probe));
 		case 'quorum':
@@ -72,7 +72,7 @@ async function withPromptSwitches(lab: Lab, ask: () => Promise<ProbeResult>): Pr
 async function probeMtu(lab: Lab, probe: Probe & {kind: 'mtu'}): Promise<ProbeResult> {
 	const ends = pathEnds(lab.network, probe.path);
 	await startResponders(lab, ends);
-	const ask = await placeQuestions(
+	const ask = await prepareProberCommands(
 		placeIn(lab, 'prober'),
 		orderedPairs(ends),
 		bySeveral(['mtu', '--max', String(probedBytesMax(lab.network))], SIZES_AT_ONCE),
@@ -94,7 +94,7 @@ async function probeNames(lab: Lab): Promise<ProbeResult> {
 	const {names} = lab.network;
 	const asked = await Promise.all(
 		[...new Set(names.map(({at}) => at))].map(async at => {
-			const node = nodeOf(lab, at);
+			const node = labNodeOf(lab, at);
 			const namesHere = names.filter(name => name.at === at).map(({name}) => name);
 			const {stdout} = canRun(node)
 				? await execute(node.container, ['getent', 'hosts', ...namesHere])
@@ -141,7 +141,7 @@ async function quorumStates(
 	const members = lab.network.cluster?.members ?? [];
 	const atOnce = QUORUMTOOLS_PER_PROCESSOR * lab.machine.processors;
 	return inParallel(members, atOnce, async ({device}): Promise<QuorumState> => {
-		const node = nodeOf(lab, device);
+		const node = labNodeOf(lab, device);
 		if (!canRun(node) || !node.running.has('corosync')) {
 			return silentQuorum(device);
 		}

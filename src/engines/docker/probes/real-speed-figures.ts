@@ -5,10 +5,10 @@
 import {maxOf} from '../../../core/lists.ts';
 import type {RttPair} from '../../interface/probe.types.ts';
 import {type LabWork, type LateUs, WAITING_PLACES} from './host-pace.ts';
-import {nearestRank, type RoundTrips, rttPair} from './round-trips.ts';
+import {nearestRank, type PairRoundTrips, rttPair} from './round-trips.ts';
 
 export type RealSpeed = {
-	readonly trips: RoundTrips;
+	readonly trips: PairRoundTrips;
 	readonly work: LabWork;
 	readonly lateUs: LateUs;
 	/** Whether processes without real-time priority may have waited, which the lab's lateness does not show. */

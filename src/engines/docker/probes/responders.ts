@@ -1,7 +1,7 @@
 /** What answers the probes of other nodes. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {startDaemon} from '../processes/daemons.ts';
-import {canRun, nodeOf, type Lab} from '../lab.ts';
+import {canRun, labNodeOf, type Lab} from '../lab.ts';
 import {CONTAINERS_AT_ONCE, inParallel} from '../parallel.ts';
 
 /** Each node answers probes from the first one on until its container ends. */
@@ -11,7 +11,7 @@ export async function startResponders(
 ): Promise<void> {
 	const devices = [...new Set(ends.map(({device}) => device))];
 	await inParallel(devices, CONTAINERS_AT_ONCE, async device => {
-		const node = nodeOf(lab, device);
+		const node = labNodeOf(lab, device);
 		if (!canRun(node) || node.responder !== null) {
 			return;
 		}

@@ -4,7 +4,7 @@ import type {RttPair} from '../../interface/probe.types.ts';
 import type {AskedPair} from './ask-peers.ts';
 
 /** All round trips of a pair. */
-export type RoundTrips = {
+export type PairRoundTrips = {
 	readonly from: StackEnd;
 	readonly to: StackEnd;
 	readonly sent: number;
@@ -20,13 +20,13 @@ export function roundTripsIn(
 	{from, to, answer}: AskedPair,
 	count: number,
 	slowdown: number,
-): RoundTrips {
+): PairRoundTrips {
 	const samplesUs = (answer?.['rttSamplesUs'] ?? []) as readonly number[];
 	const rttsUs = samplesUs.map(us => Math.round((1000 * us) / slowdown) / 1000);
 	return {from, to, sent: Number(answer?.['sent'] ?? count), rttsUs};
 }
 
-export function rttPair({from, to, sent, rttsUs}: RoundTrips): RttPair {
+export function rttPair({from, to, sent, rttsUs}: PairRoundTrips): RttPair {
 	const sorted = rttsUs.toSorted((a, b) => a - b);
 	const ms = (percent: number): number | null => {
 		const us = nearestRank(sorted, percent);
@@ -50,10 +50,10 @@ export const nearestRank = (sorted: readonly number[], percent: number): number 
 	sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)] ?? null;
 
 /** Combines each pair's samples from both measurements. */
-export function merged(
-	first: readonly RoundTrips[],
-	again: readonly RoundTrips[],
-): readonly RoundTrips[] {
+export function mergeRoundTrips(
+	first: readonly PairRoundTrips[],
+	again: readonly PairRoundTrips[],
+): readonly PairRoundTrips[] {
 	return first.map(pairTrips => {
 		const more = again.find(({from, to}) => from === pairTrips.from && to === pairTrips.to);
 		return more === undefined

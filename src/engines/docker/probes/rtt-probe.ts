@@ -12,7 +12,7 @@ import type {StackEnd} from '../../../model/network/workload.types.ts';
 import {pathEnds} from '../../interface/probe-ends.ts';
 import {FEW_PAIRS_MAX, roundTripIntervalMs} from '../../interface/probe-pairs.ts';
 import type {Probe, ProbeResult, RttPair} from '../../interface/probe.types.ts';
-import {byOne, placeQuestions, probersAtOnce} from './ask-peers.ts';
+import {byOne, prepareProberCommands, probersAtOnce} from './ask-peers.ts';
 import {OPEN_VSWITCH_GAP_MS, openVswitchHops} from './gentle-interval.ts';
 import {handOversUnder} from './hand-overs.ts';
 import {type HostPace, hostPace, isTooSlow, labWork, paceOfAll} from './host-pace.ts';
@@ -24,10 +24,10 @@ import {isOverloaded} from '../machine-load.ts';
 import {requireTraffic} from '../traffic/flows.ts';
 import {hasOpenVswitch} from '../traffic/scale.ts';
 import {
-	merged,
+	mergeRoundTrips,
 	nearestRank,
 	pingWords,
-	type RoundTrips,
+	type PairRoundTrips,
 	roundTripsIn,
 	rttPair,
 } from './round-trips.ts';
@@ -52,7 +52,7 @@ const AGAIN_ROUNDS_MAX = 3;
 /** The ratio of p99 to p50 above which a pair was probably disturbed. Among 496 pairs, the median ratio was 1.3 to 2.5. */
 const P99_BY_P50_MAX = 3;
 
-export async function probeRtt(lab: Lab, asked: RttProbe): Promise<ProbeResult> {
+export async function probeLabRtt(lab: Lab, asked: RttProbe): Promise<ProbeResult> {
 	requireTraffic(lab);
 	const probe = slowedForOpenVswitch(lab, asked);
 	const ends = pathEnds(lab.network, probe.path);
@@ -107,7 +107,7 @@ async function measureAsItRuns(
 		}
 		const count = SETTLED_COUNT - probe.count;
 		const again = await askRoundTrips(lab, doubtful, {...probe, count});
-		trips = merged(trips, again.trips);
+		trips = mergeRoundTrips(trips, again.trips);
 		paces.push(again.pace);
 	}
 	const pace = paceOfAll(paces);
@@ -144,8 +144,8 @@ function rememberOwnWork({traffic}: Lab, probe: RttProbe, pairs: readonly RttPai
 function withDesignedTunnels(
 	{network, active, traffic}: Lab,
 	probe: RttProbe,
-	trips: RoundTrips,
-): RoundTrips {
+	trips: PairRoundTrips,
+): PairRoundTrips {
 	const idle = traffic.unslowed?.get(pairKey(probe, trips.from.device, trips.to.device));
 	if (idle === undefined) {
 		return trips;
@@ -168,7 +168,7 @@ async function askRoundTrips(
 	lab: Lab,
 	pairs: readonly (readonly [StackEnd, StackEnd])[],
 	probe: RttProbe,
-): Promise<{readonly trips: readonly RoundTrips[]; readonly pace: HostPace}> {
+): Promise<{readonly trips: readonly PairRoundTrips[]; readonly pace: HostPace}> {
 	const {path, count, intervalMs} = probe;
 	const isCrowd = isSideBySide(pairs.length, probe);
 	const {scale, connections} = lab.traffic;
@@ -180,7 +180,7 @@ async function askRoundTrips(
 		);
 		return [...pingWords(count, betweenMs), '--late-us', String(LATE_US * scale.slowdown)];
 	};
-	const ask = await placeQuestions(placeIn(lab, 'prober'), pairs, (from, peers) =>
+	const ask = await prepareProberCommands(placeIn(lab, 'prober'), pairs, (from, peers) =>
 		byOne(words(peers.length))(from, peers),
 	);
 	// On an overloaded machine, beside bulk traffic or Open vSwitch, the daemons need the processor more than frames need their last 30 µs.
@@ -202,7 +202,7 @@ async function askRoundTrips(
 
 /** The pairs whose p99 may rest on one or two samples, the most doubtful first. With few pairs, none is returned. */
 export function doubtfulAmong(
-	trips: readonly RoundTrips[],
+	trips: readonly PairRoundTrips[],
 ): readonly (readonly [StackEnd, StackEnd])[] {
 	if (trips.length <= FEW_PAIRS_MAX) {
 		return [];

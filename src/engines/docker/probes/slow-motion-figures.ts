@@ -2,34 +2,36 @@
 import {minOf, sum} from '../../../core/lists.ts';
 import type {RttPair} from '../../interface/probe.types.ts';
 import {type RealSpeed, withRealSpeed} from './real-speed-figures.ts';
-import {nearestRank, type RoundTrips, rttPair} from './round-trips.ts';
+import {nearestRank, type PairRoundTrips, rttPair} from './round-trips.ts';
 
-export type Round = {
+export type SlowMotionRound = {
 	/** The round trips of each pair. The pairs have the same order in every round. */
-	readonly trips: readonly RoundTrips[];
+	readonly trips: readonly PairRoundTrips[];
 	/** The longest time for which the patch panel or a prober was late in this round. */
 	readonly lateUs: number;
 };
 
-export type Measurement = {
+export type SlowMotionMeasurement = {
 	readonly atRealSpeed: readonly RealSpeed[];
-	readonly rounds: readonly Round[];
+	readonly rounds: readonly SlowMotionRound[];
 	readonly factor: number;
-	readonly tunnelMs: (pair: RoundTrips) => number;
+	readonly tunnelMs: (pair: PairRoundTrips) => number;
 };
 
 /** The round trips below this percentile did not wait for a processor. */
 const UNDISTURBED_PERCENT = 5;
 
-export const calmest = (rounds: readonly Round[], count: number): readonly Round[] =>
-	rounds.toSorted((a, b) => a.lateUs - b.lateUs).slice(0, count);
+export const calmest = (
+	rounds: readonly SlowMotionRound[],
+	count: number,
+): readonly SlowMotionRound[] => rounds.toSorted((a, b) => a.lateUs - b.lateUs).slice(0, count);
 
 export function separated({
 	atRealSpeed,
 	rounds,
 	factor,
 	tunnelMs,
-}: Measurement): readonly RttPair[] {
+}: SlowMotionMeasurement): readonly RttPair[] {
 	const lateUs = minOf(rounds.map(round => round.lateUs));
 	return atRealSpeed.map((real, index) => {
 		const slowed = rounds.flatMap(({trips}) => trips[index] ?? []);
@@ -56,8 +58,8 @@ export function contradictsRealSpeed({slowMotion}: RttPair): boolean {
 }
 
 function separatedPair(
-	real: RoundTrips,
-	rounds: readonly RoundTrips[],
+	real: PairRoundTrips,
+	rounds: readonly PairRoundTrips[],
 	{
 		factor,
 		lateUs,

@@ -8,7 +8,7 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {effectiveCable, partedPeers} from '../../interface/effective.ts';
 import {FULL_SCALE, PROBE_BITS, type Scale} from '../traffic/scale.ts';
-import type {RoundTrips} from './round-trips.ts';
+import type {PairRoundTrips} from './round-trips.ts';
 
 const FACTOR_MAX = 50;
 
@@ -72,14 +72,14 @@ function harmlessRttMs(network: Network): number {
 export function tunnelMsUnder(
 	network: Network,
 	active: readonly Effect[],
-): (pair: Pick<RoundTrips, 'from' | 'to'>) => number {
-	const broken = removalUnder(network, active);
+): (pair: Pick<PairRoundTrips, 'from' | 'to'>) => number {
+	const broken = removalUnderEffects(network, active);
 	return pair =>
 		Math.max(tunnelCost(network, pair).tunnelMs, tunnelCost(network, pair, broken).tunnelMs);
 }
 
 /** The parts that the active effects take away. */
-export function removalUnder(network: Network, active: readonly Effect[]): Removal {
+export function removalUnderEffects(network: Network, active: readonly Effect[]): Removal {
 	return removal({
 		cables: active.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])),
 		devices: active.flatMap(effect => (effect.kind === 'device' ? effect.device : [])),

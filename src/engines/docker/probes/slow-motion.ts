@@ -19,17 +19,23 @@ import {isOverloaded} from '../machine-load.ts';
 import {setAllCables} from '../panel/wiring.ts';
 import {placeIn} from '../processes/placed-command.ts';
 import {FULL_SCALE, type Scale} from '../traffic/scale.ts';
-import {byOne, placeQuestions} from './ask-peers.ts';
+import {byOne, prepareProberCommands} from './ask-peers.ts';
 import {gentleIntervalMs, OPEN_VSWITCH_GAP_MS, openVswitchHops} from './gentle-interval.ts';
 import {handOversUnder} from './hand-overs.ts';
 import {type HostPace, hostPace, isTooSlow, labWork, paceOfAll} from './host-pace.ts';
 import type {RealSpeed} from './real-speed-figures.ts';
-import {merged, pingWords, type RoundTrips, roundTripsIn, rttPair} from './round-trips.ts';
+import {
+	mergeRoundTrips,
+	pingWords,
+	type PairRoundTrips,
+	roundTripsIn,
+	rttPair,
+} from './round-trips.ts';
 import {
 	calmest,
 	contradictsRealSpeed,
-	type Measurement,
-	type Round,
+	type SlowMotionMeasurement,
+	type SlowMotionRound,
 	separated,
 } from './slow-motion-figures.ts';
 import {slowMotionScale, tunnelMsUnder} from './slow-motion-scale.ts';
@@ -37,7 +43,7 @@ import {slowMotionScale, tunnelMsUnder} from './slow-motion-scale.ts';
 type Pairs = readonly (readonly [StackEnd, StackEnd])[];
 type RttProbe = Probe & {kind: 'rtt'};
 
-type PacedRound = Round & {readonly pace: HostPace};
+type PacedRound = SlowMotionRound & {readonly pace: HostPace};
 
 /** A round at real speed: its round trips for each pair and for all together, and its length. Doubt allows further rounds. */
 const REAL_SPEED = {
@@ -122,14 +128,14 @@ async function askPunctualRound(lab: Lab, pairs: Pairs, probe: RttProbe): Promis
 /** Returns a function that gathers the round trips of these pairs from rounds at real speed, with the lab's own work in them. */
 function realSpeedReader(
 	lab: Lab,
-	pairs: readonly RoundTrips[],
+	pairs: readonly PairRoundTrips[],
 ): (rounds: readonly PacedRound[]) => readonly RealSpeed[] {
 	const handOvers = pairs.map(handOversUnder(lab));
 	return rounds => {
 		const pace = paceOfAll(rounds.map(round => round.pace));
 		const none = pairs.map(pair => ({...pair, sent: 0, rttsUs: []}));
 		return rounds
-			.reduce<readonly RoundTrips[]>((all, {trips}) => merged(all, trips), none)
+			.reduce<readonly PairRoundTrips[]>((all, {trips}) => mergeRoundTrips(all, trips), none)
 			.map((trips, index) => ({
 				trips,
 				work: labWork(pace, handOvers[index] ?? 0),
@@ -159,10 +165,10 @@ async function measureRounds(
 	lab: Lab,
 	atRealSpeed: readonly RealSpeed[],
 	probe: RttProbe,
-): Promise<Measurement> {
+): Promise<SlowMotionMeasurement> {
 	const pairs = atRealSpeed.map(({trips: {from, to}}) => [from, to] as const);
 	const wanted = Math.min(probe.count, Math.max(2, Math.ceil(probe.count / ROUND_COUNT_MAX)));
-	const rounds: Round[] = [];
+	const rounds: SlowMotionRound[] = [];
 	for (let left = probe.count; left > 0;) {
 		const count = Math.ceil(left / (wanted - rounds.length));
 		rounds.push(await askRound(lab, pairs, {...probe, count}));
@@ -200,7 +206,7 @@ async function askRound(
 		roundTripIntervalMs(intervalMs, pairs.length),
 		pairs.length * openVswitchHops(lab.network, pairs) * OPEN_VSWITCH_GAP_MS,
 	);
-	const ask = await placeQuestions(
+	const ask = await prepareProberCommands(
 		placeIn(lab, 'prober'),
 		pairs,
 		byOne(pingWords(count, betweenMs)),

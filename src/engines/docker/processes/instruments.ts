@@ -7,12 +7,12 @@ import type {Lab, LabNode} from '../lab.ts';
 import type {DaemonRun} from './daemons.ts';
 import {CONTAINER_GONE} from './start-up.ts';
 
-export type Instrument = {readonly run: DaemonRun; readonly lastLine: () => string};
+export type RunningInstrument = {readonly run: DaemonRun; readonly lastLine: () => string};
 
 export function watchInstrument(
 	{journal}: Pick<Lab, 'journal'>,
 	node: LabNode,
-	{run, lastLine}: Instrument,
+	{run, lastLine}: RunningInstrument,
 ): void {
 	void run.ended.then(exitCode => {
 		if (node.ending || exitCode === CONTAINER_GONE) {

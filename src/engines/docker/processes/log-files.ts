@@ -3,7 +3,7 @@ import type {Lab, LabNode} from '../lab.ts';
 import {logRecorder} from '../records.ts';
 import {startDaemon} from './daemons.ts';
 
-export type LogFile = {readonly program: string; readonly path: string};
+export type ProgramLogFile = {readonly program: string; readonly path: string};
 
 /** For each node, the files that were ever followed, and whether they still are. A follower ends with its container. */
 const followed = new WeakMap<LabNode, Map<string, boolean>>();
@@ -12,7 +12,7 @@ const followed = new WeakMap<LabNode, Map<string, boolean>>();
 export async function followLogFile(
 	lab: Lab,
 	node: LabNode,
-	{program, path}: LogFile,
+	{program, path}: ProgramLogFile,
 ): Promise<void> {
 	const files = followed.get(node) ?? new Map<string, boolean>();
 	followed.set(node, files);

@@ -7,7 +7,7 @@ import {type DaemonRun, placeDaemon, type Signal} from './daemons.ts';
 import type {Words} from './exec.ts';
 import type {Lab, LabNode} from '../lab.ts';
 import {logRecorder} from '../records.ts';
-import {followLogFile, type LogFile} from './log-files.ts';
+import {followLogFile, type ProgramLogFile} from './log-files.ts';
 import {watchStart} from './start-up.ts';
 
 export type RunOptions = {
@@ -17,7 +17,7 @@ export type RunOptions = {
 	/** The program's name in the node's log, if it differs from the daemon's name. */
 	readonly program?: string;
 	/** The files to which the daemon logs, in addition to its standard output. */
-	readonly logFiles?: readonly LogFile[];
+	readonly logFiles?: readonly ProgramLogFile[];
 	/** Whether the daemon runs without real-time scheduling, because its timers are seconds long. */
 	readonly isOrdinary?: boolean;
 	readonly helpers?: string;
@@ -119,7 +119,7 @@ function recordExit(
 }
 
 /** Kills a daemon with SIGKILL. */
-export async function killDaemon(lab: Lab, node: LabNode, daemon: DaemonName): Promise<void> {
+export async function killLabDaemon(lab: Lab, node: LabNode, daemon: DaemonName): Promise<void> {
 	const run = node.running.get(daemon);
 	if (run === undefined) {
 		return;
@@ -132,7 +132,7 @@ export async function killDaemon(lab: Lab, node: LabNode, daemon: DaemonName): P
 }
 
 /** Stops a daemon with SIGTERM, and kills it after a timeout. */
-export async function stopDaemon(lab: Lab, node: LabNode, daemon: DaemonName): Promise<void> {
+export async function stopLabDaemon(lab: Lab, node: LabNode, daemon: DaemonName): Promise<void> {
 	const run = node.running.get(daemon);
 	if (run === undefined) {
 		return;
@@ -146,7 +146,7 @@ export async function stopDaemon(lab: Lab, node: LabNode, daemon: DaemonName): P
 	lab.journal.record({kind: 'daemon', node: node.device.id, daemon, state: 'stopped'});
 }
 
-export async function freezeDaemon(lab: Lab, node: LabNode, daemon: DaemonName): Promise<void> {
+export async function freezeLabDaemon(lab: Lab, node: LabNode, daemon: DaemonName): Promise<void> {
 	const run = node.running.get(daemon);
 	if (run !== undefined) {
 		const atMs = lab.journal.nowMs();
@@ -156,7 +156,7 @@ export async function freezeDaemon(lab: Lab, node: LabNode, daemon: DaemonName):
 	}
 }
 
-export async function thawDaemon(lab: Lab, node: LabNode, daemon: DaemonName): Promise<void> {
+export async function thawLabDaemon(lab: Lab, node: LabNode, daemon: DaemonName): Promise<void> {
 	const run = node.running.get(daemon);
 	if (run !== undefined) {
 		node.thawedAtMs = lab.journal.nowMs();

@@ -2,7 +2,7 @@
 import type {StackEnd} from '../../../model/network/workload.types.ts';
 import {placeDaemon} from './daemons.ts';
 import type {Words} from './exec.ts';
-import {canRun, nodeOf, type Lab} from '../lab.ts';
+import {canRun, labNodeOf, type Lab} from '../lab.ts';
 
 export type PlacedCommand = {
 	readonly go: () => void;
@@ -17,8 +17,8 @@ const NOTHING: PlacedCommand = {go: () => undefined, output: Promise.resolve('')
 export const placeIn =
 	(lab: Lab, name: string) =>
 	async ({device}: StackEnd, command: Words): Promise<PlacedCommand> => {
-		const {container} = nodeOf(lab, device);
-		if (!canRun(nodeOf(lab, device))) {
+		const {container} = labNodeOf(lab, device);
+		if (!canRun(labNodeOf(lab, device))) {
 			return NOTHING;
 		}
 		const lines: string[] = [];

@@ -8,7 +8,7 @@ import {blockedPorts, droppedAddresses, mutedTaps, partedPeers} from '../../inte
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {executeOrThrow} from '../processes/exec.ts';
-import {nodeOf, type Lab} from '../lab.ts';
+import {labNodeOf, type Lab} from '../lab.ts';
 import {filteredInterface} from '../tunnels/tap-filter.ts';
 
 const TABLE = 'ringproof-routes';
@@ -28,7 +28,7 @@ export async function setFirewall(
 	device: DeviceId,
 	active: readonly Effect[],
 ): Promise<void> {
-	const node = nodeOf(lab, device);
+	const node = labNodeOf(lab, device);
 	if (node.pid === null) {
 		return;
 	}

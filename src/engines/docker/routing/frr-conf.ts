@@ -2,7 +2,7 @@
 import {isIpv6} from '../../../core/address-family.ts';
 import {LOOPBACK, type Routing, type RoutingServer} from '../../../model/network/routing.types.ts';
 
-export function frrConf(routing: Routing, server: RoutingServer): string {
+export function formatFrrConf(routing: Routing, server: RoutingServer): string {
 	const lines = {openfabric, ospf, static: () => []}[routing.protocol](routing, server);
 	return `${['frr defaults traditional', `hostname ${server.device}`, ...lines].join('\n')}\n`;
 }

@@ -2,7 +2,7 @@
 import {isIpv6} from '../../../core/address-family.ts';
 import {natConnections} from '../../../model/network/queries/nat.ts';
 import type {Lab, LabNode} from '../lab.ts';
-import {interfaceOf} from '../layer2/interface-of.ts';
+import {labInterfaceOf} from '../layer2/interface-of.ts';
 import {executeOrThrow} from '../processes/exec.ts';
 import {addressedRoutes, routersOn} from '../workload/user-paths.ts';
 
@@ -14,7 +14,7 @@ const TABLE = 'ringproof-nat';
  */
 export async function startNat({network}: Lab, {device, container}: LabNode): Promise<void> {
 	const rule = (match: string, port: string): string => {
-		const nic = interfaceOf(network, {device: device.id, port});
+		const nic = labInterfaceOf(network, {device: device.id, port});
 		return `add rule inet ${TABLE} out ${match} oifname "${nic}" masquerade`;
 	};
 	const ofDaemons = natConnections(network).flatMap(({toAddress, routers}) =>

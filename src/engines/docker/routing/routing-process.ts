@@ -9,7 +9,7 @@ import {putFiles} from '../files.ts';
 import {follow, followMonitor} from '../processes/followed-process.ts';
 import {awaitServing} from '../processes/start-up.ts';
 import type {Lab, LabNode} from '../lab.ts';
-import {frrConf} from './frr-conf.ts';
+import {formatFrrConf} from './frr-conf.ts';
 import {routeReader} from './route-log.ts';
 
 const CONFIG = '/etc/ringproof/frr.conf';
@@ -59,7 +59,7 @@ export async function startRouting(lab: Lab, node: LabNode): Promise<void> {
 	if (frr === null) {
 		return;
 	}
-	const content = frrConf(frr.routing, frr.server);
+	const content = formatFrrConf(frr.routing, frr.server);
 	await putFiles(node.container, [{path: CONFIG, content, mode: 0o644}]);
 	await followMonitor(lab, node, {
 		name: 'route-monitor',

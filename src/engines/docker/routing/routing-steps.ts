@@ -3,7 +3,7 @@ import {addressBits} from '../../../core/address-family.ts';
 import type {Network, Server} from '../../../model/network/network.types.ts';
 import {routedKernel} from '../../../model/network/queries/routed-hops.ts';
 import {LOOPBACK} from '../../../model/network/routing.types.ts';
-import {hasStrictArp} from '../layer2/server-steps.ts';
+import {hasStrictArpInLab} from '../layer2/server-steps.ts';
 import {ip} from '../layer2/steps.ts';
 import type {ToolCall} from '../layer2/steps.types.ts';
 
@@ -12,7 +12,7 @@ export function loopbackSteps(network: Network, server: Server): readonly ToolCa
 	if (router === undefined) {
 		return [];
 	}
-	const {borrowing, fixed} = routedKernel(network, server, hasStrictArp(network, server));
+	const {borrowing, fixed} = routedKernel(network, server, hasStrictArpInLab(network, server));
 	return [
 		...[LOOPBACK, ...borrowing].map(name =>
 			ip('address', 'replace', `${router.address}/${addressBits(router.address)}`, 'dev', name),

@@ -11,7 +11,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {followWorkload} from '../../interface/workload-state.ts';
-import {type Lab, nodeOf} from '../lab.ts';
+import {type Lab, labNodeOf} from '../lab.ts';
 import {CONTAINERS_AT_ONCE, inParallel} from '../parallel.ts';
 import {answersIn} from '../probes/ask-peers.ts';
 import {startResponders} from '../probes/responders.ts';
@@ -41,7 +41,7 @@ async function silentPaths(
 	);
 	const silent = await inParallel([...byProber.values()], CONTAINERS_AT_ONCE, async proberPairs => {
 		const [{from}] = proberPairs;
-		const {stdout} = await executeOwn(nodeOf(lab, from.device).container, [
+		const {stdout} = await executeOwn(labNodeOf(lab, from.device).container, [
 			...ONE_PROBE,
 			...(from.address === null ? [] : ['--from', from.address]),
 			...[...new Set(proberPairs.map(({to}) => to))].flatMap(to => ['--to', to]),

@@ -8,7 +8,7 @@ import {broadcastLoops} from '../../../model/network/queries/path.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {whyUnreached} from '../../../model/network/queries/users.ts';
 import type {EndPair} from '../../../model/network/workload.types.ts';
-import {trafficOf} from '../../../model/workload/storage-gaps.ts';
+import {storeTrafficOf} from '../../../model/workload/storage-gaps.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {type UserPath, userPaths} from '../workload/user-paths.ts';
@@ -61,7 +61,7 @@ function qdevicePaths(network: Network): readonly DaemonPath[] {
 
 function storagePaths(network: Network): readonly DaemonPath[] {
 	return sharedStores(network).flatMap(store => {
-		const pairs = trafficOf(store).flatMap(({froms, tos}) =>
+		const pairs = storeTrafficOf(store).flatMap(({froms, tos}) =>
 			froms.flatMap(from => tos.map((to): EndPair => [from, to])),
 		);
 		return joinedPaths(network, `the network of ${storeText(store.name)}`, pairs);

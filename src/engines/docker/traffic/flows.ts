@@ -9,7 +9,7 @@ import type {Flow} from '../../../model/network/traffic.types.ts';
 import type {Lab} from '../lab.ts';
 import {setAllCables} from '../panel/wiring.ts';
 import {chosenFlows} from './chosen-flows.ts';
-import {connect} from './iperf.ts';
+import {connectIperfFlow} from './iperf.ts';
 import {isUnlimited, scaleFor, UNLIMITED_FLOW_BPS, type Scale} from './scale.ts';
 import type {FlowConnection} from './traffic.types.ts';
 import {tunnelLimits} from './tunnel-limits.ts';
@@ -46,7 +46,7 @@ export async function updateTraffic(lab: Lab, active: readonly Effect[]): Promis
 			const limitBps =
 				paced.ratesBps.get(flow.id) ??
 				(isUnlimited(network, flow) ? UNLIMITED_FLOW_BPS : flow.limitBps);
-			return connect(lab, flow, {
+			return connectIperfFlow(lab, flow, {
 				index,
 				limitBps: limitBps === null ? null : limitBps / scale.factor,
 			});

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Flow} from '../../../model/network/traffic.types.ts';
-import {canRun, nodeOf, type Lab} from '../lab.ts';
+import {canRun, labNodeOf, type Lab} from '../lab.ts';
 import {startDaemon, type DaemonRun} from '../processes/daemons.ts';
 import {execute, type Words} from '../processes/exec.ts';
 import {spareAddress} from '../spare-addresses.ts';
@@ -22,7 +22,7 @@ const FIRST_PORT = 20_000;
 const INTERVAL = /^\[ *\d+\] +([\d.]+)-([\d.]+) +sec .* ([\d.]+) Kbits\/sec *$/;
 
 /** Both ends start again whenever they end, so that the flow returns after a cut or a reboot. */
-export function connect(lab: Lab, flow: Flow, options: Options): FlowConnection {
+export function connectIperfFlow(lab: Lab, flow: Flow, options: Options): FlowConnection {
 	let received: Received = {bits: 0, seconds: 0};
 	const onLine = (line: string): void => {
 		const [, from, to, kbps] = INTERVAL.exec(line) ?? [];
@@ -137,7 +137,7 @@ function keepRunning(
 		onLine,
 	}: End & {readonly name: string; readonly onLine: (line: string) => void},
 ): () => Promise<void> {
-	const node = nodeOf(lab, device);
+	const node = labNodeOf(lab, device);
 	const runAll = async (commands: readonly Words[]): Promise<boolean> => {
 		for (const words of commands) {
 			if (!canRun(node) || (await execute(node.container, words)).exitCode !== 0) {

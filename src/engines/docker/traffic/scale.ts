@@ -22,7 +22,7 @@ import {
 	type FlowEnds,
 } from '../../../model/workload/traffic/channels.ts';
 import {shareCables} from '../../../model/workload/traffic/share.ts';
-import {usesOpenVswitch} from '../layer2/server-steps.ts';
+import {usesOpenVswitchInLab} from '../layer2/server-steps.ts';
 import type {PanelSettings} from '../panel/panel.types.ts';
 import {chosenFlows} from './chosen-flows.ts';
 
@@ -98,7 +98,7 @@ export function scaleFor(network: Network, active: readonly Effect[]): Scale {
 }
 
 export function hasOpenVswitch(network: Network): boolean {
-	return network.devices.some(device => usesOpenVswitch(network, device));
+	return network.devices.some(device => usesOpenVswitchInLab(network, device));
 }
 
 /** Whether neither a limit nor a cable's rate holds the flow back. */

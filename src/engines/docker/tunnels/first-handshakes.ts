@@ -9,8 +9,8 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {overlayOf} from '../../../model/network/queries/lookup.ts';
 import type {Path, PathQuestion} from '../../../model/network/queries/path.types.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';
-import {kindOf} from '../../../model/overlays/index.ts';
-import {nodeOf, type Lab} from '../lab.ts';
+import {overlayKindOf} from '../../../model/overlays/index.ts';
+import {labNodeOf, type Lab} from '../lab.ts';
 import {executeOwn} from '../processes/exec.ts';
 
 /** Only the request matters, since it begins the handshake. A fault may keep the answer away. */
@@ -20,7 +20,7 @@ const ONE_PING = ['ping', '-n', '-c', '1', '-W', '1'] as const;
 export async function beginHandshakes(lab: Lab, starting: readonly DeviceId[]): Promise<void> {
 	await Promise.all(
 		firstPings(lab.network, starting).map(({from, address}) =>
-			executeOwn(nodeOf(lab, from).container, [...ONE_PING, address]),
+			executeOwn(labNodeOf(lab, from).container, [...ONE_PING, address]),
 		),
 	);
 }
@@ -47,7 +47,7 @@ function sessionsOn(network: Network, path: Path | null): readonly string[] {
 	return (path?.steps ?? [])
 		.filter(step => step.kind === 'tunnel')
 		.flatMap(({overlay, from, to, path: underlay}) =>
-			kindOf(overlayOf(network, overlay)).handshakesCanCross === true
+			overlayKindOf(overlayOf(network, overlay)).handshakesCanCross === true
 				? [overlay, ...[from, to].sort()].join(' ')
 				: sessionsOn(network, underlay),
 		);

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {hasNoRoute} from '../../interface/effective.ts';
-import {type Lab, nodeOf} from '../lab.ts';
+import {type Lab, labNodeOf} from '../lab.ts';
 import {executeOrThrow} from '../processes/exec.ts';
 
 /** A `throw` route ends the search for one, so the kernel answers "Network is unreachable". The second form also succeeds if there is none. */
@@ -17,7 +17,7 @@ export async function setLostRoutes(
 	{touched, active}: Readonly<Record<'touched' | 'active', readonly Effect[]>>,
 ): Promise<void> {
 	const runs = (device: DeviceId): boolean => {
-		const {pid, frozen} = nodeOf(lab, device);
+		const {pid, frozen} = labNodeOf(lab, device);
 		return pid !== null && !frozen;
 	};
 	for (const {members} of lab.network.overlays) {
@@ -27,7 +27,7 @@ export async function setLostRoutes(
 		);
 		for (const client of clients.filter(({device}) => runs(device))) {
 			const script = hasNoRoute(client, active) ? SCRIPT.lose : SCRIPT.restore;
-			const {container} = nodeOf(lab, client.device);
+			const {container} = labNodeOf(lab, client.device);
 			await executeOrThrow(container, ['sh', '-c', script, 'sh', server?.underlayAddress ?? '']);
 		}
 	}

@@ -3,14 +3,14 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import type {TunnelDaemon, TunnelSecrets} from '../../../model/overlays/_overlay.types.ts';
-import {hasDaemon, kindOf, tunnelDaemon} from '../../../model/overlays/index.ts';
+import {hasDaemon, overlayKindOf, tunnelDaemon} from '../../../model/overlays/index.ts';
 import {executeOrThrow, executeOwn} from '../processes/exec.ts';
 import {overlayDaemon} from '../daemons.ts';
 import {putFiles} from '../files.ts';
 import {makeIdentity} from './identities.ts';
 import {movedAddresses} from '../layer2/server-steps.ts';
 import {setupScript} from '../layer2/steps.ts';
-import {nodeOf, type Lab, type LabNode} from '../lab.ts';
+import {labNodeOf, type Lab, type LabNode} from '../lab.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing, hasSocket} from '../processes/start-up.ts';
 import {filterNewTap} from './tap-filter.ts';
@@ -55,7 +55,7 @@ export const areTunnelsUp = ({overlays}: Network, history: readonly HistoryEvent
 /** A tunnel that does not connect is the design's doing only if its daemons try. */
 async function requireTrying(lab: Lab, overlay: Overlay): Promise<void> {
 	const name = overlayDaemon(overlay);
-	const nodes = overlay.members.map(({device}) => nodeOf(lab, device));
+	const nodes = overlay.members.map(({device}) => labNodeOf(lab, device));
 	await Promise.all(
 		nodes
 			.filter(({running}) => running.has(name))
@@ -66,8 +66,11 @@ async function requireTrying(lab: Lab, overlay: Overlay): Promise<void> {
 async function makeSecrets(lab: Lab, overlay: Overlay): Promise<TunnelSecrets> {
 	const identities = await Promise.all(
 		overlay.members.map(async ({device}) => {
-			const {container} = nodeOf(lab, device);
-			return [device, await makeIdentity(kindOf(overlay).identity, {container, device})] as const;
+			const {container} = labNodeOf(lab, device);
+			return [
+				device,
+				await makeIdentity(overlayKindOf(overlay).identity, {container, device}),
+			] as const;
 		}),
 	);
 	return new Map(
@@ -79,7 +82,7 @@ async function startOverlay(lab: Lab, overlay: Overlay): Promise<void> {
 	const secrets = await makeSecrets(lab, overlay);
 	const starts = await Promise.all(
 		overlay.members.map(async ({device, role, port}) => {
-			const node = nodeOf(lab, device);
+			const node = labNodeOf(lab, device);
 			const daemon = tunnelDaemon({network: lab.network, overlay, device, secrets});
 			await putFiles(
 				node.container,
@@ -94,7 +97,7 @@ async function startOverlay(lab: Lab, overlay: Overlay): Promise<void> {
 			return {device, isServer: role === 'server', start};
 		}),
 	);
-	if (kindOf(overlay).startsInTurn === true) {
+	if (overlayKindOf(overlay).startsInTurn === true) {
 		await startInTurn(lab, overlay, starts);
 		return;
 	}
@@ -223,7 +226,7 @@ async function makePort(lab: Lab, node: LabNode, {overlay, daemon}: TunnelStart)
 export function kernelTunnels({network, nodes}: Lab): Readonly<Record<string, string>> {
 	return Object.fromEntries(
 		network.overlays.flatMap(overlay => {
-			const {kind, kernel: {program} = {}} = kindOf(overlay);
+			const {kind, kernel: {program} = {}} = overlayKindOf(overlay);
 			const isProcess = [...nodes.values()].some(({running}) =>
 				running.has(overlayDaemon(overlay)),
 			);

@@ -4,7 +4,7 @@ import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {lookupOf, portKey} from '../../../model/network/queries/lookup.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {mutedTaps} from '../../interface/effective.ts';
-import {type Lab, nodeOf} from '../lab.ts';
+import {type Lab, labNodeOf} from '../lab.ts';
 import {executeOrThrow} from '../processes/exec.ts';
 
 const TABLE = 'netdev ringproof-multicast';
@@ -60,7 +60,7 @@ export async function filterTaps(
 	taps: readonly PortRef[],
 	active: readonly Effect[],
 ): Promise<void> {
-	for (const tap of taps.filter(({device}) => nodeOf(lab, device).pid !== null)) {
+	for (const tap of taps.filter(({device}) => labNodeOf(lab, device).pid !== null)) {
 		await apply(lab, tap, {script: APPLY, active});
 	}
 }
@@ -92,7 +92,7 @@ async function apply(
 		...(isMuted ? [`add table ${table}`, ...chain('ingress')] : []),
 	];
 	const egress = isMuted ? chain('egress').join('; ') : '';
-	const {container} = nodeOf(lab, tap.device);
+	const {container} = labNodeOf(lab, tap.device);
 	await executeOrThrow(container, ['sh', '-c', script, 'sh', name, commands.join('; '), egress]);
 }
 

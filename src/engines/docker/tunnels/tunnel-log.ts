@@ -1,7 +1,7 @@
 /** What a tunnel daemon's log says about its tunnels, as its kind reads it: each change once. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
-import {kindOf} from '../../../model/overlays/index.ts';
+import {overlayKindOf} from '../../../model/overlays/index.ts';
 
 export type TunnelChange = {readonly peer: DeviceId; readonly state: 'up' | 'down'};
 
@@ -16,7 +16,7 @@ export function tunnelLogReader(
 	overlay: Pick<Overlay, 'kind' | 'members' | 'tunnels'>,
 	device: DeviceId,
 ): TunnelLogReader {
-	const {log} = kindOf(overlay);
+	const {log} = overlayKindOf(overlay);
 	const peers = overlay.tunnels
 		.filter(({a, b}) => a === device || b === device)
 		.map(({a, b}) => (a === device ? b : a));

@@ -6,7 +6,7 @@ import type {AddressHolder, FloatingAddress} from '../../../model/network/worklo
 import {pidFileOf} from '../processes/pid-file.ts';
 import type {Words} from '../processes/exec.ts';
 import {putFiles} from '../files.ts';
-import {nodeOf, type Lab} from '../lab.ts';
+import {labNodeOf, type Lab} from '../lab.ts';
 import {addressedInterface} from '../layer2/server-steps.ts';
 import {awaitSubscription} from '../processes/netlink-monitor.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
@@ -40,7 +40,7 @@ async function startHolder(
 	address: FloatingAddress,
 	holder: AddressHolder,
 ): Promise<void> {
-	const node = nodeOf(lab, holder.device);
+	const node = labNodeOf(lab, holder.device);
 	const daemon: DaemonName = `address:${address.name}`;
 	await putFiles(node.container, addressFiles(address, holder));
 	const observer = watchAddress(lab, address, holder);
@@ -75,7 +75,7 @@ function watchAddress(lab: Lab, address: FloatingAddress, holder: AddressHolder)
 			lab.journal.record({kind: 'holder', node: device, of: `address:${address.name}`, held});
 		}
 	};
-	return createObserver(lab, nodeOf(lab, device), {
+	return createObserver(lab, labNodeOf(lab, device), {
 		name: observerName(address),
 		// A filter by `dev` would miss a tap that is created anew.
 		command: ['ip', '-o', 'monitor', 'address'],

@@ -23,7 +23,11 @@ export function monitorMapWords({monitors}: Ceph, fsid: string): readonly string
 	];
 }
 
-export function cephConf({monitors, elections}: Ceph, fsid: string, pool: CephPool | null): string {
+export function formatLabCephConf(
+	{monitors, elections}: Ceph,
+	fsid: string,
+	pool: CephPool | null,
+): string {
 	const usesIpv6 = monitors.some(({address}) => isIpv6(address));
 	return [
 		'[global]',

@@ -2,10 +2,10 @@
 import {randomUUID} from 'node:crypto';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Effect} from '../../interface/effect.types.ts';
-import {shortageOf} from '../../../model/network/queries/ceph-copies.ts';
+import {findCopyShortage} from '../../../model/network/queries/ceph-copies.ts';
 import {CEPH_POOL, type CephPool, type PoolOsd} from '../../../model/network/queries/ceph-pool.ts';
 import {putFiles} from '../files.ts';
-import {canRun, nodeOf, type Lab, type LabNode} from '../lab.ts';
+import {canRun, labNodeOf, type Lab, type LabNode} from '../lab.ts';
 import {execute, executeOrThrow} from '../processes/exec.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing, hasSocket} from '../processes/start-up.ts';
@@ -26,16 +26,16 @@ export async function startPool(lab: Lab, pool: CephPool, conf: string): Promise
 		{path: ADMIN, content: await observerProgram('ceph-admin'), mode: 0o644},
 		{path: CLIENT, content: await observerProgram('ceph-client'), mode: 0o644},
 	];
-	const clients = pool.clients.map(({device}) => nodeOf(lab, device));
+	const clients = pool.clients.map(({device}) => labNodeOf(lab, device));
 	await Promise.all(clients.map(({container}) => putFiles(container, files)));
 	const osds = pool.osds.map((osd, id) => ({...osd, id, uuid: randomUUID()}));
-	const [first] = osds.map(({device}) => nodeOf(lab, device));
+	const [first] = osds.map(({device}) => labNodeOf(lab, device));
 	if (first === undefined) {
 		return;
 	}
 	const [isRegistered] = await Promise.all([
 		administer(lab, first, ['osds', ...osds.map(({uuid}) => uuid)]),
-		...osds.map(osd => makeStore(nodeOf(lab, osd.device), osd)),
+		...osds.map(osd => makeStore(labNodeOf(lab, osd.device), osd)),
 	]);
 	// If the monitors have no quorum, that is a result of the test and not an error of the lab.
 	if (isRegistered) {
@@ -71,7 +71,7 @@ async function startOsd(
 	pool: CephPool,
 	{osd, data}: {readonly osd: Osd; readonly data: {isLost: boolean}},
 ): Promise<void> {
-	const node = nodeOf(lab, osd.device);
+	const node = labNodeOf(lab, osd.device);
 	const site =
 		pool.ceph.failureDomain === 'site' ? ` datacenter=site.${String(node.device.site)}` : '';
 	const start = async (): Promise<void> => {
@@ -92,11 +92,14 @@ async function startOsd(
 			isOrdinary: true,
 			onEnd: () => {
 				const runs = (host: PoolOsd['device']): boolean =>
-					nodeOf(lab, host).running.has('ceph-osd');
-				data.isLost ||= shortageOf({...pool.layout, minSize: 1}, runs) !== null;
+					labNodeOf(lab, host).running.has('ceph-osd');
+				data.isLost ||= findCopyShortage({...pool.layout, minSize: 1}, runs) !== null;
 			},
 		});
-		if (data.isLost && pool.osds.every(({device}) => nodeOf(lab, device).running.has('ceph-osd'))) {
+		if (
+			data.isLost &&
+			pool.osds.every(({device}) => labNodeOf(lab, device).running.has('ceph-osd'))
+		) {
 			data.isLost = false;
 			makePool(lab, pool, node).catch(lab.journal.fail);
 		}

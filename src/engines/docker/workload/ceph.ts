@@ -4,10 +4,10 @@ import {cephPool} from '../../../model/network/queries/ceph-pool.ts';
 import type {Ceph} from '../../../model/network/workload.types.ts';
 import {COMMAND_MS_MAX, executeOrThrow, executeWithin} from '../processes/exec.ts';
 import {putFiles} from '../files.ts';
-import {nodeOf, type Lab, type LabNode} from '../lab.ts';
+import {labNodeOf, type Lab, type LabNode} from '../lab.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing} from '../processes/start-up.ts';
-import {cephConf, CONF, MONITOR_SOCKET, monitorMapWords} from './ceph-conf.ts';
+import {formatLabCephConf, CONF, MONITOR_SOCKET, monitorMapWords} from './ceph-conf.ts';
 import {startPool} from './ceph-osds.ts';
 import {observerProgram} from './observers.ts';
 import {createObserver, type Observer} from './observer.ts';
@@ -31,14 +31,14 @@ const CREATE_MAP = [
 const BASE64 = ['base64', '-w', '0', MAP] as const;
 
 export async function startCeph(lab: Lab, ceph: Ceph): Promise<void> {
-	const nodes = ceph.monitors.map(({device}) => nodeOf(lab, device));
+	const nodes = ceph.monitors.map(({device}) => labNodeOf(lab, device));
 	const fsid = randomUUID();
 	const [first] = nodes;
 	if (first === undefined) {
 		return;
 	}
 	const pool = cephPool(lab.network);
-	const conf = {path: CONF, content: cephConf(ceph, fsid, pool), mode: 0o644};
+	const conf = {path: CONF, content: formatLabCephConf(ceph, fsid, pool), mode: 0o644};
 	await putFiles(first.container, [conf]);
 	await executeOrThrow(first.container, [
 		...CREATE_MAP,

@@ -5,8 +5,8 @@ import {unavailable} from '../../../core/errors.ts';
 import type {GlusterVolume, StackEnd} from '../../../model/network/workload.types.ts';
 import {executeOrThrow, executeOwn, type Words} from '../processes/exec.ts';
 import {putFiles} from '../files.ts';
-import {nodeOf, type Lab, type LabNode} from '../lab.ts';
-import type {LogFile} from '../processes/log-files.ts';
+import {labNodeOf, type Lab, type LabNode} from '../lab.ts';
+import type {ProgramLogFile} from '../processes/log-files.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing} from '../processes/start-up.ts';
 import {observerProgram} from './observers.ts';
@@ -43,21 +43,21 @@ export function healFromFirstBrick(volume: GlusterVolume, file: string): Words {
 export async function startGluster(lab: Lab, volumes: readonly GlusterVolume[]): Promise<void> {
 	const bricks = volumes.flatMap(volume => volume.bricks);
 	const servers = new Map(bricks.map(end => [end.device, end]));
-	await Promise.all([...servers.keys()].map(device => startServer(lab, nodeOf(lab, device))));
+	await Promise.all([...servers.keys()].map(device => startServer(lab, labNodeOf(lab, device))));
 	const [first, ...others] = servers.values();
 	if (first === undefined) {
 		return;
 	}
-	const {container} = nodeOf(lab, first.device);
+	const {container} = labNodeOf(lab, first.device);
 	for (const {address} of others) {
 		await executeOrThrow(container, gluster('peer', 'probe', address));
 	}
 	await Promise.all(
-		[...servers.keys()].map(device => awaitPool(lab, nodeOf(lab, device), others.length)),
+		[...servers.keys()].map(device => awaitPool(lab, labNodeOf(lab, device), others.length)),
 	);
 	// The volumes are created in turn, because glusterd 10.3 often leaves one of several concurrent commands unanswered.
 	for (const volume of volumes) {
-		await createVolume(lab, nodeOf(lab, first.device), volume);
+		await createVolume(lab, labNodeOf(lab, first.device), volume);
 	}
 	await Promise.all(
 		volumes.flatMap(volume => volume.clients.map(client => startClient(lab, volume, client))),
@@ -94,7 +94,7 @@ async function startServer(lab: Lab, node: LabNode): Promise<void> {
 }
 
 /** glusterd starts the bricks and the self-heal daemon, and names a brick's log after its path. */
-function serverLogs({network}: Lab, {device}: LabNode): readonly LogFile[] {
+function serverLogs({network}: Lab, {device}: LabNode): readonly ProgramLogFile[] {
 	const volumes = network.workload.gluster.filter(({bricks}) =>
 		bricks.some(brick => brick.device === device.id),
 	);
@@ -179,7 +179,7 @@ function optionsOf(volume: GlusterVolume): readonly (readonly [string, string])[
 }
 
 async function startClient(lab: Lab, volume: GlusterVolume, client: StackEnd): Promise<void> {
-	const node = nodeOf(lab, client.device);
+	const node = labNodeOf(lab, client.device);
 	await putFiles(node.container, [
 		{path: OBSERVER, content: await observerProgram('gluster-client'), mode: 0o644},
 	]);

@@ -9,7 +9,7 @@ import {
 } from '../../../model/network/queries/leases.ts';
 import {executeOrThrow} from '../processes/exec.ts';
 import {putFiles} from '../files.ts';
-import {nodeOf, type Lab, type LabNode} from '../lab.ts';
+import {labNodeOf, type Lab, type LabNode} from '../lab.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing} from '../processes/start-up.ts';
 import {healFromFirstBrick, mountOf} from './gluster.ts';
@@ -58,7 +58,7 @@ export async function writeLeases(lab: Lab, leased: LeasedDisk): Promise<void> {
 	if (writer === undefined) {
 		return;
 	}
-	const {container} = nodeOf(lab, writer.device);
+	const {container} = labNodeOf(lab, writer.device);
 	const file = disk === null ? leasePath(leased) : backingOf(disk);
 	if (disk === null) {
 		await executeOrThrow(container, ['truncate', `--size=${offsetOf(guests.length)}`, file]);
@@ -79,7 +79,7 @@ export async function startSanlock(lab: Lab, leased: LeasedDisk): Promise<void> 
 	const program = await observerProgram('sanlock-host');
 	await Promise.all(
 		leased.hosts.map(async ({device, hostId}) => {
-			const node = nodeOf(lab, device);
+			const node = labNodeOf(lab, device);
 			await putFiles(node.container, [{path: OBSERVER, content: program, mode: 0o644}]);
 			const observer = watchHost(lab, leased, {node, hostId});
 			const start = async (): Promise<void> => {

@@ -13,7 +13,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {SharedDisk, StackEnd} from '../../../model/network/workload.types.ts';
 import {executeOrThrow, type Words} from '../processes/exec.ts';
 import {putFiles} from '../files.ts';
-import {nodeOf, type Lab, type LabNode} from '../lab.ts';
+import {labNodeOf, type Lab, type LabNode} from '../lab.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing} from '../processes/start-up.ts';
 import {iscsiBlockdev, startTarget} from './iscsi.ts';
@@ -70,7 +70,7 @@ const LOG_IN_BY_EACH = 'for one; do setpriv --pdeathsig KILL sh -c "$one" & done
 export async function makeDisks(lab: Lab, disks: readonly SharedDisk[]): Promise<void> {
 	for (const disk of disks) {
 		for (const device of controllersOf(disk)) {
-			const {container} = nodeOf(lab, device);
+			const {container} = labNodeOf(lab, device);
 			await executeOrThrow(container, ['mkdir', '-p', BACKING]);
 			await executeOrThrow(container, ['truncate', '-s', String(DISK_BYTES), backingOf(disk)]);
 		}
@@ -92,7 +92,7 @@ async function startServers(
 	device: DeviceId,
 	disks: readonly SharedDisk[],
 ): Promise<void> {
-	const node = nodeOf(lab, device);
+	const node = labNodeOf(lab, device);
 	const here = disks.filter(disk => controllersOf(disk).includes(device));
 	const exported = here
 		.filter(disk => diskServer(disk) === 'tgtd')
@@ -108,7 +108,7 @@ async function startServers(
 type Part = {readonly initiator: StackEnd; readonly index: number};
 
 async function startInitiator(lab: Lab, disk: SharedDisk, {initiator, index}: Part): Promise<void> {
-	const node = nodeOf(lab, initiator.device);
+	const node = labNodeOf(lab, initiator.device);
 	await putFiles(node.container, [
 		{path: OBSERVER, content: await observerProgram('iscsi-disk'), mode: 0o644},
 	]);

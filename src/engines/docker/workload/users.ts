@@ -8,11 +8,11 @@ import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {deviceOf, portOf} from '../../../model/network/queries/lookup.ts';
 import type {UserRouter} from '../../../model/network/queries/user-routes.ts';
 import {execute, executeOrThrow} from '../processes/exec.ts';
-import {interfaceOf} from '../layer2/interface-of.ts';
+import {labInterfaceOf} from '../layer2/interface-of.ts';
 import {ip, setupScript} from '../layer2/steps.ts';
 import type {ToolCall} from '../layer2/steps.types.ts';
 import {SWITCH_BRIDGE} from '../layer2/switch-steps.ts';
-import {canRun, nodeOf, type Lab, type LabNode} from '../lab.ts';
+import {canRun, labNodeOf, type Lab, type LabNode} from '../lab.ts';
 import {createObserver, type Observer} from './observer.ts';
 import {answeredUnixMs, PROBE_INTERVAL_MS, reachRecorder} from './reach-recorder.ts';
 import {type AddressedRoute, addressedRoutes, portsOn, routersOn} from './user-paths.ts';
@@ -32,7 +32,7 @@ export async function startUsers(lab: Lab): Promise<void> {
 	const devices = new Set(ports.map(({device}) => device));
 	await Promise.all(
 		[...devices].map(async device => {
-			const node = nodeOf(lab, device);
+			const node = labNodeOf(lab, device);
 			const script = userScript(lab.network, device, ways);
 			const ownTaps = taps.filter(tap => tap.device === device);
 			const observers = [
@@ -86,7 +86,7 @@ function userScript(network: Network, device: DeviceId, ways: readonly Addressed
 }
 
 function guestSteps(network: Network, {way, addresses}: AddressedRoute): readonly ToolCall[] {
-	const nic = interfaceOf(network, way.guest);
+	const nic = labInterfaceOf(network, way.guest);
 	return way.gateway === null
 		? [ip('address', 'replace', `${addresses.guest}/30`, 'dev', nic)]
 		: [
@@ -122,7 +122,7 @@ function usersSteps(
 				'replace',
 				`${addresses.users}/${prefixLength}`,
 				'dev',
-				interfaceOf(network, port),
+				labInterfaceOf(network, port),
 			),
 		),
 		// Only a switch needs these routes. A router already reaches everything, and a server reaches its own network.
@@ -138,8 +138,8 @@ function routerSteps(
 	{addresses}: AddressedRoute,
 ): readonly ToolCall[] {
 	return [
-		ip('route', 'replace', addresses.guest, 'dev', interfaceOf(network, inside)),
-		ip('route', 'replace', addresses.users, 'dev', interfaceOf(network, outside)),
+		ip('route', 'replace', addresses.guest, 'dev', labInterfaceOf(network, inside)),
+		ip('route', 'replace', addresses.users, 'dev', labInterfaceOf(network, outside)),
 	];
 }
 
@@ -149,7 +149,7 @@ function watchRoute(lab: Lab, {way, addresses}: AddressedRoute): Observer {
 	const {services, guest} = way;
 	const recorder = reachRecorder(journal, {node: guest.device, services});
 	let timer: NodeJS.Timeout | undefined;
-	const prober = createObserver(lab, nodeOf(lab, guest.device), {
+	const prober = createObserver(lab, labNodeOf(lab, guest.device), {
 		name: `users-${services[0]}`,
 		command: [
 			...(['rp-probe', 'ping', '--samples', '--port', PORT, '--count', PROBE_COUNT] as const),

@@ -50,7 +50,7 @@ const PREFIX =
 function stampedIn(
 	raw: string,
 	stampOf: (text: string) => Stamped | null,
-): {readonly stamped: Stamped; readonly spoken: Spoken} | null {
+): {readonly stamped: Stamped; readonly spoken: ProgramMessage} | null {
 	const read = (text: string) => {
 		const stamped = stampOf(text);
 		return stamped && {stamped, spoken: spokenIn(text.slice(stamped.head.length), stamped)};
@@ -68,7 +68,7 @@ function stampedIn(
 /** OpenWrt's syslog puts the facility and level where others have the host. */
 const FACILITY = /^(?:kern|daemon|user|local\d)\.(?:emerg|alert|crit|err|warn|notice|info|debug) /;
 
-function spokenIn(afterStamp: string, {isOfDmesg}: Stamped): Spoken {
+function spokenIn(afterStamp: string, {isOfDmesg}: Stamped): ProgramMessage {
 	const rest = afterStamp.replace(FACILITY, '');
 	const {host, program, pid, message} = isOfDmesg
 		? kernelOr(rest)
@@ -109,12 +109,12 @@ const cephOr = (program: string, message: string): string =>
 		: (cephProgramOf(message) ?? program);
 
 /** In a Ceph daemon's own file, a thread and a level follow the time. */
-const cephIn = (rest: string): Spoken | null =>
+const cephIn = (rest: string): ProgramMessage | null =>
 	/^[\da-f]{8,16} +-?\d+ /.test(rest)
 		? {host: null, program: 'ceph', pid: null, message: rest}
 		: null;
 
-function kernelOr(rest: string): Spoken {
+function kernelOr(rest: string): ProgramMessage {
 	const spoken = speakerOf(rest);
 	return spoken.pid !== null || isKnownProgram(spoken.program)
 		? spoken
@@ -155,21 +155,21 @@ const NAMELESS: readonly (readonly [program: string, words: RegExp])[] = [
 	['pmxcfs', /^\[(?:dcdb|status|quorum|confdb|main|database)\] (?:notice|crit)/],
 ];
 
-export type Spoken = Pick<LogLine, 'host' | 'program' | 'pid' | 'message'>;
+export type ProgramMessage = Pick<LogLine, 'host' | 'program' | 'pid' | 'message'>;
 
 /** Matches a message from the name of corosync's subsystem onwards. (exec/main.c and the LOGSYS_DECLARE_SUBSYS of each service) */
 const PART_OF_COROSYNC =
 	/\[(?:TOTEM|KNET|QUORUM|MAIN|VOTEQ|CPG|SERV|SYNC|CFG|CMAP|QB|WD|MON|IPC|CLM|EVT|pcmk) *\] ?.*$/;
 
 /** Finds the host and program in the text after the timestamp, or in a line without one. */
-export function speakerOf(rest: string): Spoken {
+export function speakerOf(rest: string): ProgramMessage {
 	// BusyBox's syslogd can leave out the host, and its first line would then read as one of a program `started`.
 	return rest.startsWith('syslogd started: ')
 		? {host: null, program: 'syslogd', pid: null, message: rest.slice('syslogd '.length)}
 		: usualSpeakerOf(rest);
 }
 
-function usualSpeakerOf(rest: string): Spoken {
+function usualSpeakerOf(rest: string): ProgramMessage {
 	const usual = /^(?:([\w.-]+(?: +\d+)?) +)?([\w@./-]+)(?:\(pam_\w+\))?(?:\[(\d+)\])?:(?: |$)/.exec(
 		rest,
 	);
@@ -194,7 +194,7 @@ function usualSpeakerOf(rest: string): Spoken {
 }
 
 /** pacemaker.log: `[812] n1    pengine:  warning: …` up to version 1.1, `n1 pacemaker-fenced [812] (log_op) notice: …` after it. */
-function pacemakerIn(rest: string): Spoken | null {
+function pacemakerIn(rest: string): ProgramMessage | null {
 	const [prefix, host = null, program = ''] =
 		/^\[\d+\] ([\w.-]+) +([\w-]+): +/.exec(rest) ??
 		/^([\w.-]+) +([\w-]+) *\[\d+\] \(\S+\)\s+/.exec(rest) ??
@@ -205,7 +205,7 @@ function pacemakerIn(rest: string): Spoken | null {
 }
 
 /** Parses a resource agent's line, such as `n1 Filesystem(data)[812]: ERROR: …`. */
-function agentIn(rest: string): Spoken | null {
+function agentIn(rest: string): ProgramMessage | null {
 	const [prefix, host = null, resource = '', pid] =
 		/^(?:([\w.-]+) +)?[\w./-]+\(([\w.:@-]+)\)\[(\d+)\]: +/.exec(rest) ?? [];
 	return prefix === undefined
@@ -214,7 +214,7 @@ function agentIn(rest: string): Spoken | null {
 }
 
 /** Parses a line of corosync's own log by its subsystem name. What precedes that name differs between versions. */
-function corosyncIn(rest: string): Spoken {
+function corosyncIn(rest: string): ProgramMessage {
 	const [message] = PART_OF_COROSYNC.exec(rest) ?? [];
 	if (message === undefined) {
 		return {host: null, program: '', pid: null, message: rest};

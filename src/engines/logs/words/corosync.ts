@@ -253,7 +253,7 @@ export const COROSYNC: readonly Rule[] = [
 ];
 
 /** The log messages of corosync-qdevice 2.4 and 3 (qdevices/qdevice-net-*.c, qdevice-model-net.c, qdevice-votequorum.c, qdevice-cmap.c). */
-export const QDEVICE: readonly Rule[] = [
+export const QDEVICE_LOG_RULES: readonly Rule[] = [
 	{
 		pattern: /Can't dispatch (?:votequorum|cmap) messages/,
 		sign: () => ({kind: 'daemon-away', what: 'corosync'}),

@@ -3,10 +3,10 @@
  * is shown to the reader. Each pattern reaches as far as the word that makes the line harmless, so a shortened line fits none.
  */
 
-import {anyOf} from './sign.types.ts';
+import {anyOfPatterns} from './sign.types.ts';
 
 /** The harmless lines of corosync 2 and 3 and of kronosnet. They also match without their `[PART  ]` prefix. */
-export const HARMLESS_COROSYNC = anyOf(
+export const HARMLESS_COROSYNC = anyOfPatterns(
 	/Corosync built-in features|Service engine (?:un)?loaded|server name: \w|withdrawing server sockets/,
 	/Initializing (?:transport|transmit\/receive security)|totemknet initialized|crypto_\w+\.so has been loaded/,
 	/Configur(?:ing link|ed link number) \d|adding new UDPU member/,
@@ -20,7 +20,7 @@ export const HARMLESS_QDEVICE =
 	/^(?:Initializing|Registering|Running QDevice|Executing qdevice-net)/;
 
 /** The harmless lines of pmxcfs. They include failed updates of the statistics, which affect only the graphs. */
-export const HARMLESS_PMXCFS = anyOf(
+export const HARMLESS_PMXCFS = anyOfPatterns(
 	/data verification successful|received (?:log|all states|sync request)|RRDC? update error|starting data syncroni[sz]ation/,
 	/all data is up to date|leader is \d|synced members|(?:start sending inode|sent all \(\d+\)|waiting for) updates|update complete/,
 	/update cluster info|dfsm_deliver_(?:sync_)?queue: queue length|resolved node name|exit proxmox configuration filesystem/,
@@ -28,7 +28,7 @@ export const HARMLESS_PMXCFS = anyOf(
 	/can't initialize service/,
 );
 
-export const HARMLESS_HA_MANAGER = anyOf(
+export const HARMLESS_HA_MANAGER = anyOfPatterns(
 	/^(?:starting server|server (?:stopped|received shutdown request)|received signal TERM|watchdog active$|successfully acquired lock)/,
 	/^status change (?:startup => wait_for_(?:quorum|agent_lock)|wait_for_\w+ => (?:slave|master|active)|slave => master)/,
 	/^(?:starting|stopping|adding new) service |^service status \S+ (?:started|stopped)/,
@@ -40,7 +40,7 @@ export const HARMLESS_HA_MANAGER = anyOf(
 export const HARMLESS_WATCHDOG =
 	/^(?:Watchdog driver '|got terminate request|clean exit|Loading watchdog module)/;
 
-export const HARMLESS_PACEMAKER = anyOf(
+export const HARMLESS_PACEMAKER = anyOfPatterns(
 	// Pacemaker logs whatever an administrator should see at the level `notice` or above.
 	/(?:^|\s)(?:info|debug|trace): /,
 	/State transition S_(?:IDLE|TRANSITION_ENGINE) -> S_(?:POLICY_ENGINE|IDLE|INTEGRATION)|Updating quorum status to true/,
@@ -56,7 +56,7 @@ export const HARMLESS_PACEMAKER = anyOf(
 	/Shutting down cluster resource manager|Disconnected from the (?:executor|CIB manager)|Removing all \S+ attributes for peer/,
 );
 
-export const HARMLESS_SBD = anyOf(
+export const HARMLESS_SBD = anyOfPatterns(
 	/Servant (?:\S+ is healthy|starting for device)|health check: OK|Using watchdog device|Monitoring (?:slot|Pacemaker|\S+ cluster health)/,
 );
 
@@ -66,7 +66,7 @@ export const HARMLESS_AGENTS =
 export const HARMLESS_KEEPALIVED =
 	/Entering BACKUP STATE \(init\)|Sending(?:\/queueing)? gratuitous ARP|^Starting (?:Keepalived|VRRP)/;
 
-export const HARMLESS_CEPH = anyOf(
+export const HARMLESS_CEPH = anyOfPatterns(
 	/\[DBG\] (?:: )?(?:pgmap (?!.*\b(?:down|incomplete|stale|peered|unknown)\b)|(?:osd|mgr|mon|fs)map |purged_snaps scrub|\S+ (?:deep-)?scrub (?:starts|ok))/,
 	// An OSD reports the work of its database and its placement groups at the levels 1 to 5.
 	/ [1-5] (?:rocksdb: |bdev|bluefs|bluestore\(|freelist|osd\.\d+ pg_epoch: )(?!.*(?:[Ee]rror|fail|slow|[Ss]tall|[Cc]orrupt))/,
@@ -79,7 +79,7 @@ export const HARMLESS_CEPH = anyOf(
 );
 
 /** What the kernel's storage drivers log while they set a device up, or are told to remove it. */
-export const HARMLESS_STORAGE_DRIVERS = anyOf(
+export const HARMLESS_STORAGE_DRIVERS = anyOfPatterns(
 	/nvme\d+: (?:pci function|\d+\/\d+\/\d+ default|mapped \d|creating \d+ I\/O queues|(?:new|Removing) ctrl: |Shutdown timeout set|D3 entry latency)/,
 	/nvme\d+: (?:allocated \d+ MiB host memory|missing or invalid SUBNQN|Ignoring bogus Namespace|queue_size \d+ > ctrl|sqsize \d+ > ctrl|rescanning namespaces)/,
 	/NFSD: |NFS: Registering|CIFS: (?:Attempting to mount|No dialect specified|enabling force[ug]id)|multipath(?: \S+|:) version \S+ loaded/,
@@ -94,7 +94,7 @@ export const HARMLESS_STORAGE_DRIVERS = anyOf(
 export const HARMLESS_ISCSID =
 	/^iSCSI (?:logger|daemon) with pid=\d+ started|iscsid shutting down|Could not set session\d+ priority/;
 
-export const HARMLESS_MULTIPATHD = anyOf(
+export const HARMLESS_MULTIPATHD = anyOfPatterns(
 	/start up|shut down|read \/etc\/multipath\.conf|^exit \(signal\)|^reconfigure|setting up paths and maps/,
 	/: (?:load table|addmap|reload) \[0 |: event checker started|: add (?:path|map) \(|: add missing path|path added to devmap|devmap \S+ (?:registered|added)/,
 	/: queue_if_no_path enabled|: switch to path group #|: performing delayed actions|checker reports path is ghost/,
@@ -102,7 +102,7 @@ export const HARMLESS_MULTIPATHD = anyOf(
 	/\(operator\)|: map flushed$|devmap not registered|HDIO_GETGEO failed|failed to get \w+ uid/,
 );
 
-export const HARMLESS_PVESTATD = anyOf(
+export const HARMLESS_PVESTATD = anyOfPatterns(
 	/^(?:starting server|server (?:closing|stopped|shutdown \(restart\))|restarting server)/,
 	/^(?:received signal (?:TERM|HUP)|send HUP to|auth key pair too old|modified cpu set)/,
 	// Every round of more than 5 s is logged. One that takes minutes has waited for something that hangs.
@@ -110,7 +110,7 @@ export const HARMLESS_PVESTATD = anyOf(
 );
 
 /** What pvedaemon, pveproxy, pvescheduler and vzdump log about work that goes well. */
-export const HARMLESS_TASKS = anyOf(
+export const HARMLESS_TASKS = anyOfPatterns(
 	/^(?:starting server|server (?:closing|stopped)|starting \d+ worker|worker (?:\d+ (?:started|finished)|exit)|received signal (?:TERM|HUP))/,
 	/^<\S+> (?:successful auth for user|starting task UPID:|end task UPID:\S+ OK$)|^INFO: (?:Finished Backup of VM|Backup job finished successfully)/,
 );

@@ -1,7 +1,7 @@
 /** The programs whose log messages are understood, by the name under which each one logs. */
 import {TUNNEL_LOGS} from '../../../model/overlays/index.ts';
 import {CEPH, CEPH_UNITS, isCephError} from './ceph.ts';
-import {COROSYNC, QDEVICE} from './corosync.ts';
+import {COROSYNC, QDEVICE_LOG_RULES} from './corosync.ts';
 import {GUEST_UNITS, QEMU, QMEVENTD} from './guests.ts';
 import * as harmless from './harmless.ts';
 import {KERNEL} from './kernel.ts';
@@ -39,7 +39,7 @@ export const TASK = 'pve-task';
 
 const READERS: ReadonlyMap<string, Reader> = new Map([
 	...readers('corosync openais', 'corosync', COROSYNC),
-	...readers('corosync-qdevice', 'cluster', QDEVICE),
+	...readers('corosync-qdevice', 'cluster', QDEVICE_LOG_RULES),
 	...readers('pmxcfs', 'cluster', PMXCFS),
 	...readers('pve-ha-lrm pve-ha-crm', 'ha', HA_MANAGER),
 	...readers('watchdog-mux', 'cluster', WATCHDOG),
@@ -81,7 +81,7 @@ const readerOf = (program: string): Reader | undefined =>
 
 export const isKnownProgram = (program: string): boolean => readerOf(program) !== undefined;
 
-export const sourceOf = (program: string): Source => READERS.get(program)?.source ?? 'system';
+export const logSourceOf = (program: string): Source => READERS.get(program)?.source ?? 'system';
 
 /** These programs log through the facilities `daemon`, `cron` and `auth`, which Debian leaves out of /var/log/messages. */
 const SERVICES =
@@ -89,7 +89,7 @@ const SERVICES =
 
 /** The parts of a node's log that a line of this program shows to be there. */
 export const sourcesOf = (program: string): readonly Source[] =>
-	SERVICES.test(program) ? ['system', 'services'] : [sourceOf(program)];
+	SERVICES.test(program) ? ['system', 'services'] : [logSourceOf(program)];
 
 /** The programs whose wording is distinct enough to be recognised without a name. */
 const GUESSED = ['corosync', 'pmxcfs', 'pve-ha-lrm', 'watchdog-mux', 'pacemakerd', 'kernel'];
@@ -153,7 +153,7 @@ export function isClusterError(program: string, message: string): boolean {
 			isCephError(message) && [ERROR, TROUBLE, CEPH_FAILURE].some(words => words.test(message))
 		);
 	}
-	const source = FENCE_AGENT.test(program) ? 'cluster' : sourceOf(program);
+	const source = FENCE_AGENT.test(program) ? 'cluster' : logSourceOf(program);
 	return (
 		source !== 'system' && source !== 'kernel' && ERROR.test(message) && !ROUTINE.test(message)
 	);
@@ -162,7 +162,7 @@ export function isClusterError(program: string, message: string): boolean {
 /** The harmless lines of each cluster or storage program, keyed by the program's rules. */
 const HARMLESS: ReadonlyMap<readonly Rule[] | undefined, RegExp> = new Map([
 	[COROSYNC, harmless.HARMLESS_COROSYNC],
-	[QDEVICE, harmless.HARMLESS_QDEVICE],
+	[QDEVICE_LOG_RULES, harmless.HARMLESS_QDEVICE],
 	[PMXCFS, harmless.HARMLESS_PMXCFS],
 	[HA_MANAGER, harmless.HARMLESS_HA_MANAGER],
 	[WATCHDOG, harmless.HARMLESS_WATCHDOG],
@@ -209,7 +209,7 @@ const TROUBLE =
 
 /** Whether a message that was given no meaning looks like an error. */
 export function isUnreadError(program: string, message: string): boolean {
-	const source = sourceOf(program);
+	const source = logSourceOf(program);
 	// Errors of cluster daemons have already become events, and firewalls log through the kernel.
 	const isJudged =
 		(source !== 'system' && source !== 'kernel') ||

@@ -2,7 +2,7 @@
  * The log messages of Pacemaker 1.0 to 3 (daemons/fenced, daemons/controld, lib/pengine/unpack.c, lib/cluster/membership.c) and
  * sbd (src/sbd-inquisitor.c, sbd-md.c, sbd-common.c).
  */
-import {anyOf, ids, type Rule, type LogEvent} from './sign.types.ts';
+import {anyOfPatterns, ids, type Rule, type LogEvent} from './sign.types.ts';
 
 /** Reasons that only repeat what corosync reported. */
 const WAS_LOST = /no longer part of the cluster|un-?expectedly down/;
@@ -105,7 +105,7 @@ export const PACEMAKER: readonly Rule[] = [
 	},
 	{
 		// The scheduler logs these even without any resource, so every new cluster does (unpack_resources).
-		pattern: anyOf(
+		pattern: anyOfPatterns(
 			/Resource start-up disabled since no STONITH resources/,
 			/Either configure some or disable STONITH/,
 			/Clusters with shared data need STONITH/,
@@ -140,7 +140,7 @@ export const PACEMAKER: readonly Rule[] = [
 		sign: () => ({kind: 'pacemaker-stopped'}),
 	},
 	{
-		pattern: anyOf(
+		pattern: anyOfPatterns(
 			/Creating shutdown request for ([\w.-]+)/,
 			/Setting shutdown\[([\w.-]+)\][^:]*: \S+ -> [1-9]/,
 			/Scheduling [Nn]ode ([\w.-]+) for shutdown/,

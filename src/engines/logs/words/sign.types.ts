@@ -192,5 +192,5 @@ export type Rule = {
 export const ids = (list = ''): readonly number[] => list.split(/\D+/).filter(Boolean).map(Number);
 
 /** Joins patterns as alternatives. Their groups keep their order. */
-export const anyOf = (...patterns: readonly RegExp[]): RegExp =>
+export const anyOfPatterns = (...patterns: readonly RegExp[]): RegExp =>
 	new RegExp(patterns.map(({source}) => source).join('|'));

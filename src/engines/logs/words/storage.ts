@@ -6,7 +6,7 @@
  * open-iscsi (usr/initiator.c, io.c), multipath-tools (multipathd/main.c, libmultipath/structs_vec.c) and pve-storage
  * (src/PVE/Storage.pm and its plugins).
  */
-import {anyOf, type Rule, type LogEvent, type LogEventKind} from './sign.types.ts';
+import {anyOfPatterns, type Rule, type LogEvent, type LogEventKind} from './sign.types.ts';
 
 /** The `detail` of an event about a path. Multipath names a path by its device (`sdb`), and the device mapper by its number (`8:16`). */
 export type PathProtocol = 'iscsi' | 'nvme' | 'fc' | 'multipath' | 'device-mapper';
@@ -49,7 +49,7 @@ const ISCSI_KERNEL: readonly Rule[] = [
 const NVME_KERNEL: readonly Rule[] = [
 	{
 		// A local drive's timeout goes on with what the driver does about it, such as `, aborting`.
-		pattern: anyOf(
+		pattern: anyOfPatterns(
 			/\bnvme (nvme\d+): (?:queue \d+: timeout |I\/O .*QID \d+ timeout\s*$|starting error recovery)/,
 			/\bnvme (nvme\d+): (?:Reconnecting in \d+ seconds|Failed reconnect attempt|failed nvme_keep_alive_end_io)/,
 			/\bnvme (nvme\d+): NVME-FC\{\d+\}: (?:controller connectivity lost|transport association event|Reconnect attempt in|reset: Reconnect attempt failed)/,
@@ -258,7 +258,7 @@ export const PROXMOX_STORAGE: readonly Rule[] = [
 		sign: about('storage-away', 'backup'),
 	},
 	{
-		pattern: anyOf(
+		pattern: anyOfPatterns(
 			/storage '([^']+)' is not online/,
 			/(?:unable to|could not) activate storage '([^']+)'/,
 			/connection check for storage '([^']+)' failed/,
@@ -277,7 +277,7 @@ export const PROXMOX_STORAGE: readonly Rule[] = [
 ];
 
 /** Matches the drivers that serve the guests' disks. Their lines count as harmless only if they are known to be harmless. */
-export const STORAGE_DRIVER = anyOf(
+export const STORAGE_DRIVER = anyOfPatterns(
 	/^\s*(?:(?:connection|session)\d+:|nvme nvme\d|block nvme|nfs:|NFS\w*:|lockd:|CIFS|device-mapper: multipath)/,
 	/^\s*(?:rport-|libceph:|ceph:|rbd:|(?:block )?drbd\d* ?\S*:? |sd \d+:\d+:|md\/raid)/,
 );

@@ -9,13 +9,13 @@ import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
 import type {Ceph} from '../../../model/network/workload.types.ts';
 import {nodesOf} from '../../../model/workload/participants.ts';
 import {OSD_STALL_MS_MAX} from '../../../model/workload/storage/ceph.ts';
-import {devicesOf, guestsOn} from '../../../model/workload/storage/kind.ts';
+import {devicesOfEnds, guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {RunState} from '../../interface/effective.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {inOrder, runTimeline, type Span} from '../../interface/timeline.ts';
+import {inTimeOrder, runTimeline, type Span} from '../../interface/timeline.ts';
 import {guestHosts} from '../expectations/claims.ts';
-import {followSituation, type Situation} from '../situation.ts';
-import {type Broken, cephPaths} from '../tcp-paths.ts';
+import {followSituation, type RunSituation} from '../situation.ts';
+import {type BrokenParts, cephPaths} from '../tcp-paths.ts';
 
 export type BlindSpot = {
 	/**
@@ -66,7 +66,7 @@ const memoized = memoize((network: Network) =>
 			spots.push({...spot, stallMsMax: Math.min(failoverMs, resumedMs)});
 			open.delete(key);
 		};
-		for (const event of inOrder(run.events)) {
+		for (const event of inTimeOrder(run.events)) {
 			const now = situation.see(event);
 			if (!['fault', 'device', 'storage', 'holder'].includes(event.kind)) {
 				continue;
@@ -97,7 +97,7 @@ const memoized = memoize((network: Network) =>
 
 type Found = Omit<Opening, 'fromMs' | 'seq'>;
 
-function unprovenHosts(network: Network, situation: Situation): readonly Found[] {
+function unprovenHosts(network: Network, situation: RunSituation): readonly Found[] {
 	const hasGuest = (node: DeviceId): boolean =>
 		guestsOn(network.workload, 'ceph').some(({name}) =>
 			guestHosts(network, name, situation).includes(node),
@@ -109,11 +109,11 @@ function unprovenHosts(network: Network, situation: Situation): readonly Found[]
 
 /** Where the design names no OSDs, any node may have some. */
 const osdHostsOf = (network: Network, {osdHosts}: Ceph): readonly DeviceId[] =>
-	osdHosts.length > 0 ? devicesOf(osdHosts) : nodesOf(network);
+	osdHosts.length > 0 ? devicesOfEnds(osdHosts) : nodesOf(network);
 
 function lostOsds(
 	network: Network,
-	{broken}: Situation,
+	{broken}: RunSituation,
 	states: ReadonlyMap<DeviceId, RunState>,
 ): readonly Found[] {
 	const {ceph} = network.workload;
@@ -137,7 +137,7 @@ function lostOsds(
 
 /** The running hosts of OSDs that may have lost others. Of two that have lost each other, it is the one that has lost more. */
 const cutOffHosts = memoize((network: Network) =>
-	memoize((broken: Broken): readonly DeviceId[] => {
+	memoize((broken: BrokenParts): readonly DeviceId[] => {
 		const {ceph} = network.workload;
 		const running = (ceph === null ? [] : osdHostsOf(network, ceph)).filter(
 			host => !broken.devices.includes(host),

@@ -13,9 +13,9 @@ import {routeOf, sourceAddress} from '../../../model/network/queries/routes.ts';
 import type {Ceph, EndPair, StackEnd} from '../../../model/network/workload.types.ts';
 import {usersAsBuilt} from '../../../model/workload/storage-gaps.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
-import {devicesOf, guestsOn} from '../../../model/workload/storage/kind.ts';
+import {devicesOfEnds, guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {StoreView} from '../../interface/workload-state.ts';
-import {type Broken, cephPaths} from '../tcp-paths.ts';
+import {type BrokenParts, cephPaths} from '../tcp-paths.ts';
 
 type CephUsers = {
 	/** The servers that can use Ceph if every remaining path is found. */
@@ -48,7 +48,7 @@ export const cephClients = memoize((network: Network): readonly DeviceId[] => {
 
 export function cephUsers(
 	network: Network,
-	broken: Broken,
+	broken: BrokenParts,
 	quorum: readonly DeviceId[],
 ): CephUsers {
 	const known = usersByQuorum(cephPaths(network, broken));
@@ -64,7 +64,7 @@ const usersByQuorum = memoize<ReturnType<typeof cephPaths>, Map<string, CephUser
 
 const ruleOf = memoize((network: Network) => findStore(network, 'ceph')?.availability(network));
 
-function findUsers(network: Network, broken: Broken, quorum: readonly DeviceId[]): CephUsers {
+function findUsers(network: Network, broken: BrokenParts, quorum: readonly DeviceId[]): CephUsers {
 	const {ceph} = network.workload;
 	const rule = ruleOf(network);
 	if (ceph === null || rule === undefined) {
@@ -105,7 +105,7 @@ function findUsers(network: Network, broken: Broken, quorum: readonly DeviceId[]
 			connected: (node, other, index) => isEnough(reach(node, other, index)),
 		});
 		const hasWay = (server: DeviceId): boolean =>
-			devicesOf(ceph.publicNetwork).includes(server) ||
+			devicesOfEnds(ceph.publicNetwork).includes(server) ||
 			routedPairs(network, {...ceph, monitors}, server).some(pair => isEnough(routedReach(pair)));
 		return new Set(users.filter(hasWay));
 	};

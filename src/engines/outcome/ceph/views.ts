@@ -6,14 +6,14 @@ import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {effectiveDaemon} from '../../interface/effective.ts';
 import type {GuestsByHand} from '../guests-by-hand.ts';
 import {type StoreView, usableStores, type WorkloadState} from '../../interface/workload-state.ts';
-import type {Broken} from '../tcp-paths.ts';
+import type {BrokenParts} from '../tcp-paths.ts';
 import {cephClients, cephUsers, monitorsInQuorum} from './unwatched.ts';
 
 type Views = ReadonlyMap<DeviceId, StoreView>;
 
 type Circumstances = {
 	readonly idle: ReadonlySet<DeviceId>;
-	readonly broken: Broken;
+	readonly broken: BrokenParts;
 	readonly byHand: GuestsByHand;
 };
 
@@ -64,7 +64,7 @@ export function withCephViews(
 }
 
 /** A frozen monitor reports nothing, so its last report is stale. The clients on its node use another one. */
-function withoutFrozen(monitors: Views, {effects}: Broken): Views {
+function withoutFrozen(monitors: Views, {effects}: BrokenParts): Views {
 	const isFrozen = (device: DeviceId): boolean =>
 		effectiveDaemon({device, daemon: 'ceph-mon'}, effects) === 'frozen';
 	if (!effects.some(({kind}) => kind === 'daemon')) {

@@ -3,19 +3,21 @@ import {groupBy} from '../../../core/group-by.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {inOrder} from '../../interface/timeline.ts';
-import {nameOf} from './container-life.ts';
+import {inTimeOrder} from '../../interface/timeline.ts';
+import {containerNameOf} from './container-life.ts';
 
 export type HealthEvent = HistoryEvent & {readonly kind: 'health'};
 
 type Run = Pick<ScenarioRun, 'events'>;
 
 const healthEventsIn = ({events}: Run): readonly HealthEvent[] =>
-	inOrder(events.filter(({kind}) => kind === 'health')).filter(event => event.kind === 'health');
+	inTimeOrder(events.filter(({kind}) => kind === 'health')).filter(
+		event => event.kind === 'health',
+	);
 
 /** Each time that a container became unhealthy, or healthy again. */
 export function healthChanges(run: Run): readonly HealthEvent[] {
-	return [...groupBy(healthEventsIn(run), nameOf).values()]
+	return [...groupBy(healthEventsIn(run), containerNameOf).values()]
 		.flatMap(checks =>
 			checks.filter((event, at) => event.isHealthy !== (checks[at - 1]?.isHealthy ?? true)),
 		)
@@ -25,7 +27,7 @@ export function healthChanges(run: Run): readonly HealthEvent[] {
 /** For each container that is unhealthy at this time, the event since which it has been so. */
 export function unhealthyAt(run: Run, atMs: number): readonly HealthEvent[] {
 	const before = healthChanges(run).filter(event => event.atMs <= atMs);
-	return [...groupBy(before, nameOf).values()]
+	return [...groupBy(before, containerNameOf).values()]
 		.flatMap(checks => checks.slice(-1))
 		.filter(({isHealthy}) => !isHealthy);
 }
@@ -36,12 +38,12 @@ export const checksAfterRepair = (run: Run): readonly HealthEvent[] =>
 
 /** A clause such as "db@node1 became unhealthy". */
 export function healthWords(event: HealthEvent): string {
-	return `${nameOf(event)} ${event.afterRepair === undefined ? 'became' : 'was found'} ${event.isHealthy ? 'healthy' : 'unhealthy'}`;
+	return `${containerNameOf(event)} ${event.afterRepair === undefined ? 'became' : 'was found'} ${event.isHealthy ? 'healthy' : 'unhealthy'}`;
 }
 
 /** A clause on a container that has not recovered. */
 export function unrecoveredWords(check: HealthEvent): string {
 	const {waitedMs = 0, output = ''} = check.afterRepair ?? {};
 	const withOutput = output === '' ? '' : ` with "${output.replaceAll(/\s+/g, ' ')}"`;
-	return `the health check of ${nameOf(check)} still failed${withOutput} ${formatDurationMs(waitedMs)} after the repair`;
+	return `the health check of ${containerNameOf(check)} still failed${withOutput} ${formatDurationMs(waitedMs)} after the repair`;
 }

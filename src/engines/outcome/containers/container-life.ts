@@ -4,26 +4,29 @@ import {containerText} from '../../interface/containers.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {inOrder} from '../../interface/timeline.ts';
+import {inTimeOrder} from '../../interface/timeline.ts';
 import {testTimeText} from '../faults/fault-words.ts';
 
-export type LifeEvent = HistoryEvent & {readonly kind: 'container'};
+export type ContainerLifeEvent = HistoryEvent & {readonly kind: 'container'};
 
 type Run = Pick<ScenarioRun, 'events'>;
 
-export const lifeEventsIn = ({events}: Run): readonly LifeEvent[] =>
-	inOrder(events.filter(({kind}) => kind === 'container')).filter(
+export const lifeEventsIn = ({events}: Run): readonly ContainerLifeEvent[] =>
+	inTimeOrder(events.filter(({kind}) => kind === 'container')).filter(
 		event => event.kind === 'container',
 	);
 
-export const crashesIn = (run: Run): readonly LifeEvent[] =>
+export const crashesIn = (run: Run): readonly ContainerLifeEvent[] =>
 	lifeEventsIn(run).filter(({state}) => state === 'crashed');
 
-export const nameOf = ({container, node}: Pick<LifeEvent, 'container' | 'node'>): string =>
+export const containerNameOf = ({
+	container,
+	node,
+}: Pick<ContainerLifeEvent, 'container' | 'node'>): string =>
 	containerText({name: container, node});
 
 /** A clause such as "db@node1 exited with code 42". */
-export function lifeWords(event: LifeEvent): string {
+export function lifeWords(event: ContainerLifeEvent): string {
 	const code = `with code ${event.exitCode ?? 0}`;
 	const what = {
 		started: 'started',
@@ -32,7 +35,7 @@ export function lifeWords(event: LifeEvent): string {
 		finished: `finished ${code}`,
 		crashed: `${event.isOutOfMemory === true ? 'ran out of memory and ' : ''}exited ${code}`,
 	}[event.state];
-	return `${nameOf(event)} ${what}`;
+	return `${containerNameOf(event)} ${what}`;
 }
 
 /** A time on the clock of a test, which starts at its first step. */
@@ -40,8 +43,11 @@ export const whenWords = (atMs: number, firstStepMs: number): string =>
 	atMs < firstStepMs ? 'before the first step' : `at ${testTimeText(atMs - firstStepMs)}`;
 
 /** One clause for each container, with its first crash. */
-export function crashTexts(crashes: readonly LifeEvent[], firstStepMs: number): readonly string[] {
-	return [...groupBy(crashes, nameOf).values()].map(([first, ...later]) => {
+export function crashTexts(
+	crashes: readonly ContainerLifeEvent[],
+	firstStepMs: number,
+): readonly string[] {
+	return [...groupBy(crashes, containerNameOf).values()].map(([first, ...later]) => {
 		const more = later.length === 0 ? '' : `, the first of ${later.length + 1} crashes`;
 		return `${lifeWords(first)} ${whenWords(first.atMs, firstStepMs)}${more}`;
 	});
@@ -51,7 +57,7 @@ export function crashTexts(crashes: readonly LifeEvent[], firstStepMs: number): 
 export function exitsOfTargets(
 	effects: readonly Effect[],
 	events: Run['events'],
-): readonly LifeEvent[] {
+): readonly ContainerLifeEvent[] {
 	return effects
 		.filter(effect => effect.kind === 'container')
 		.flatMap(

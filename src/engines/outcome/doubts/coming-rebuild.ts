@@ -6,7 +6,7 @@ import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
-import {expectsHealth, isCounted} from '../expectations/claims.ts';
+import {expectsHealth, isCountedClaim} from '../expectations/claims.ts';
 import {situationAfter} from '../situation.ts';
 
 export function withComingRebuild(answer: ClaimAnswer, claim: Claim, context: Case): ClaimAnswer {
@@ -29,7 +29,7 @@ function isExposed(network: Network, claim: Claim): boolean {
 		return false;
 	}
 	if (OF_COROSYNC.includes(claim.kind)) {
-		return (isCounted(claim) || expectsHealth(claim)) && sharesCables(network);
+		return (isCountedClaim(claim) || expectsHealth(claim)) && sharesCables(network);
 	}
 	return claim.kind === 'storage'
 		? claim.name === 'ceph' && expectsHealth(claim)

@@ -2,7 +2,7 @@
 import {memoize} from '../../../core/memoize.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {storesOf} from '../../interface/workload-state.ts';
+import {sharedStoresOf} from '../../interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
@@ -17,7 +17,7 @@ export function unlessStoreIsLeftOut(
 		return answer;
 	}
 	const needed = storesBehind(network, claim, answer);
-	const leftOut = storesOf(network).find(
+	const leftOut = sharedStoresOf(network).find(
 		({store}) => needed.includes(store) && !reportedStores(run).has(store),
 	);
 	return leftOut === undefined

@@ -5,7 +5,7 @@ import {migrationDataPairs, migrationPairs} from '../../../model/workload/traffi
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
 import {mtuGap} from '../expectations/mtu-answer.ts';
-import {effectsDuring, type MigrationInRun, migrationsOf} from '../migrations.ts';
+import {effectsDuring, type MigrationInRun, listRunMigrations} from '../migrations.ts';
 import {sshPaths} from '../tcp-paths.ts';
 import {cripplingBy, isSlight, NEEDED_BYTES} from './crippled.ts';
 
@@ -20,7 +20,7 @@ export function unlessMigrationIsUnproven(
 		return answer;
 	}
 	const {network, run, mark, expectation} = context;
-	const relevant = migrationsOf(network, run).filter(
+	const relevant = listRunMigrations(network, run).filter(
 		({guest, fromMs}) => fromMs <= mark.atMs && (!isOfPlace || guest.name === claim.name),
 	);
 	const hasDeadline = isOfPlace && expectation.withinMs !== null;

@@ -14,7 +14,7 @@ import type {Case, ClaimAnswer, JudgedClaim} from '../expectations/answer.types.
 import {guestHosts} from '../expectations/claims.ts';
 import {situationAfter} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
-import {named} from '../words.ts';
+import {formatNameList} from '../words.ts';
 import {storesBehind} from './left-out-stores.ts';
 
 /** An answer may have been watched beyond its expectation. */
@@ -90,7 +90,7 @@ function unprovenNodes({kind, name, at}: Extract<Claim, {at: unknown}>, context:
 }
 
 const noPathWords = (nodes: readonly DeviceId[]): string =>
-	`the fault keeps links up, and no client of Ceph ran on ${named(nodes)} to see whether writes get around it`;
+	`the fault keeps links up, and no client of Ceph ran on ${formatNameList(nodes)} to see whether writes get around it`;
 
 function blindSpotWords({kind, node, stallMsMax}: BlindSpot): string {
 	if (kind === 'path') {

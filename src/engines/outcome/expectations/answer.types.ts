@@ -72,7 +72,7 @@ export type CoveredSpan = {
 };
 
 /** The input for judging a claim that is measured once, such as `roundTripMax`. */
-export type Measurement = Pick<Case, 'network' | 'events' | 'later'>;
+export type MeasuredCase = Pick<Case, 'network' | 'events' | 'later'>;
 
 export type JudgedClaim = ClaimAnswer & {
 	/** When it had to be true: `step 3`, `after the steps`. */

@@ -8,7 +8,7 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import type {JudgedClaim} from './answer.types.ts';
-import {isCounted, isMomentary, type Placed} from './claims.ts';
+import {isCountedClaim, isMomentary, type PlacedClaim} from './claims.ts';
 import {recordsDeadline} from './deadline.ts';
 import {judgedAfterWords, judgedWhileWords} from '../faults/fault-words.ts';
 import {withinWords} from './judge-expectations.ts';
@@ -16,7 +16,7 @@ import {cutShortWords} from './kept-answer.ts';
 import {missingDanger, missingPart} from './missing-parts.ts';
 import {lengthText} from '../harm/outages.ts';
 import {assumedWords, whoseUsers} from '../harm/reach.ts';
-import {guestsText, named, nodesText} from '../words.ts';
+import {guestsText, formatNameList, nodesText} from '../words.ts';
 
 export type ClaimRow = {
 	/** The moment, such as `step 3`. It is the same for all targets that are taken in turn. */
@@ -134,7 +134,7 @@ function findingWords(
 		isClear || worst.mark === null
 			? ''
 			: judgedWhileWords(network, run, {...worst.mark, heldUntilMs: worst.heldUntilMs});
-	const isOfMoment = !isCounted(worst.asked) && worst.hasHeld !== true;
+	const isOfMoment = !isCountedClaim(worst.asked) && worst.hasHeld !== true;
 	const after = isOfMoment && worst.mark !== null ? judgedAfterWords(network, run, worst.mark) : '';
 	const remarks = when + after + assumedWords(network, visited);
 	return foundWords(network, worst, deciding) + limitText + remarks;
@@ -180,7 +180,7 @@ function foundWords(network: Network, worst: JudgedClaim, all: readonly JudgedCl
 }
 
 /** The words for each kind of subject when it is up, and when it is down. */
-const STATES: Readonly<Record<Placed['kind'], readonly [well: string, gone: string]>> = {
+const STATES: Readonly<Record<PlacedClaim['kind'], readonly [well: string, gone: string]>> = {
 	service: ['running', 'down'],
 	address: ['held', 'held by nobody'],
 	storage: ['usable', 'unusable'],
@@ -189,13 +189,13 @@ const STATES: Readonly<Record<Placed['kind'], readonly [well: string, gone: stri
 
 function placedWords(
 	network: Network,
-	{asked, worst}: {readonly asked: Placed; readonly worst: JudgedClaim},
+	{asked, worst}: {readonly asked: PlacedClaim; readonly worst: JudgedClaim},
 	all: readonly JudgedClaim[],
 ): string {
 	const who = (some: readonly JudgedClaim[]): string => {
 		const names = some.flatMap(judged => ('name' in judged.asked ? judged.asked.name : []));
 		return asked.kind === 'address' || asked.kind === 'storage'
-			? named(names)
+			? formatNameList(names)
 			: guestsText(network, names);
 	};
 	const were = (some: readonly JudgedClaim[], state: string): string =>

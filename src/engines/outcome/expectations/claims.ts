@@ -5,7 +5,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim, Expectation} from '../../interface/expectation.types.ts';
 import {disjointGroups} from '../../interface/quorum-time.ts';
-import {storesOf} from '../../interface/workload-state.ts';
+import {sharedStoresOf} from '../../interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
@@ -13,8 +13,8 @@ import {oneOrMany} from '../../../core/text.ts';
 import {commandWords} from './command-answer.ts';
 import {startedOn} from '../harm/guest-places.ts';
 import {type RunningGuest, whyCutOff} from '../harm/reach.ts';
-import type {Situation} from '../situation.ts';
-import {named} from '../words.ts';
+import type {RunSituation} from '../situation.ts';
+import {formatNameList} from '../words.ts';
 
 /** A claim that is true or false at a single moment. The other claims are about a span of time. */
 export type MomentaryClaim = Extract<
@@ -38,7 +38,7 @@ const LIMITS = [
 /** A limit, which is about all the time since the first step. */
 export type CountedClaim = Extract<Claim, {kind: (typeof LIMITS)[number]}>;
 
-export const isCounted = (claim: Claim): claim is CountedClaim =>
+export const isCountedClaim = (claim: Claim): claim is CountedClaim =>
 	LIMITS.some(kind => kind === claim.kind);
 
 /** A step `run` is judged like an expectation, but it is no `expect`. */
@@ -59,10 +59,10 @@ export function describesOutage(network: Network, claim: Claim): boolean {
 }
 
 /** Describes how the situation contradicts the claim, or returns `null` if the claim holds. */
-export function contradiction(
+export function describeContradiction(
 	network: Network,
 	claim: MomentaryClaim,
-	situation: Situation,
+	situation: RunSituation,
 ): string | null {
 	switch (claim.kind) {
 		case 'quorate':
@@ -86,19 +86,19 @@ export function contradiction(
 
 function quorumInstead(
 	wanted: readonly DeviceId[],
-	{beliefs}: Pick<Situation, 'beliefs'>,
+	{beliefs}: Pick<RunSituation, 'beliefs'>,
 ): string | null {
 	const quorate = [...beliefs].filter(([, belief]) => isQuorate(belief));
 	const nodes = quorate.map(([node]) => node);
 	const [first, ...further] = new Set(quorate.map(([, {members}]) => idsOf(members)));
 	const partitions = () => disjointGroups(quorate.map(([node, {members}]) => ({node, members})));
 	if (further.length > 0 && partitions().length > 1) {
-		return `${named(nodes)} have quorum in separate partitions`;
+		return `${formatNameList(nodes)} have quorum in separate partitions`;
 	}
 	if (nodes.length !== wanted.length || !nodes.every(node => wanted.includes(node))) {
 		return nodes.length === 0
 			? 'no node has quorum'
-			: `${named(nodes)} ${oneOrMany(nodes, 'is', 'are')} quorate, but ${differenceOf(nodes, wanted)}`;
+			: `${formatNameList(nodes)} ${oneOrMany(nodes, 'is', 'are')} quorate, but ${differenceOf(nodes, wanted)}`;
 	}
 	// A membership that still lists a dead or unreachable node has not noticed the fault yet.
 	const joined = [...beliefs.values()].filter(
@@ -112,8 +112,8 @@ function quorumInstead(
 function differenceOf(quorate: readonly DeviceId[], wanted: readonly DeviceId[]): string {
 	const missing = wanted.filter(node => !quorate.includes(node));
 	return missing.length > 0
-		? `${named(missing)} ${oneOrMany(missing, 'is', 'are')} not`
-		: `${named(quorate.filter(node => !wanted.includes(node)))} should not be`;
+		? `${formatNameList(missing)} ${oneOrMany(missing, 'is', 'are')} not`
+		: `${formatNameList(quorate.filter(node => !wanted.includes(node)))} should not be`;
 }
 
 const idsOf = memoize((members: readonly number[]): string =>
@@ -121,10 +121,10 @@ const idsOf = memoize((members: readonly number[]): string =>
 );
 
 /** A claim about something that is at a place. */
-export type Placed = Exclude<MomentaryClaim, {kind: 'quorate'}>;
+export type PlacedClaim = Exclude<MomentaryClaim, {kind: 'quorate'}>;
 
 function holdersInstead(
-	{at}: Placed,
+	{at}: PlacedClaim,
 	holders: readonly DeviceId[],
 	words: {readonly held: string; readonly free: string},
 ): string | null {
@@ -136,14 +136,14 @@ function holdersInstead(
 		holders.length === 1 &&
 		at !== 'none' &&
 		(at === 'any' || (holder !== undefined && at.includes(holder)));
-	return isRight ? null : `${words.held} ${named(holders)}`;
+	return isRight ? null : `${words.held} ${formatNameList(holders)}`;
 }
 
 /** Returns the nodes on which a guest works. It does not while its disk does not answer, after a failed write, or while its node has booted without quorum. */
 export function guestHosts(
 	network: Network,
 	name: string,
-	situation: Situation,
+	situation: RunSituation,
 ): readonly DeviceId[] {
 	const guest = guestNamed(network, name);
 	if (guest === undefined) {
@@ -159,7 +159,7 @@ export function guestHosts(
 	);
 }
 
-function whyNotRunning(name: string, {failedWrites}: Situation): string {
+function whyNotRunning(name: string, {failedWrites}: RunSituation): string {
 	return failedWrites.has(name)
 		? `${name}’s writes have failed, so its file system is read-only until it is restarted`
 		: `${name} does not run`;
@@ -169,14 +169,18 @@ function whyNotRunning(name: string, {failedWrites}: Situation): string {
 export function runningGuest(
 	network: Network,
 	name: string,
-	situation: Situation,
+	situation: RunSituation,
 ): RunningGuest | null {
 	const guest = guestNamed(network, name);
 	const [server] = guestHosts(network, name, situation);
 	return guest === undefined || server === undefined ? null : {guest, server};
 }
 
-function usersInstead(network: Network, {name, at}: Placed, situation: Situation): string | null {
+function usersInstead(
+	network: Network,
+	{name, at}: PlacedClaim,
+	situation: RunSituation,
+): string | null {
 	const guest = runningGuest(network, name, situation);
 	if (guest === null) {
 		return at === 'none' ? null : whyNotRunning(name, situation);
@@ -188,29 +192,29 @@ function usersInstead(network: Network, {name, at}: Placed, situation: Situation
 	return why === null ? null : `users do not reach ${name}: ${why}`;
 }
 
-function holdersOf(of: string, {workload, idle}: Situation): readonly DeviceId[] {
+function holdersOf(of: string, {workload, idle}: RunSituation): readonly DeviceId[] {
 	return [...(workload.holders.get(of) ?? [])].filter(node => !idle.has(node)).sort();
 }
 
 function storageInstead(
 	network: Network,
-	{name, at}: Placed,
-	{workload, idle}: Situation,
+	{name, at}: PlacedClaim,
+	{workload, idle}: RunSituation,
 ): string | null {
 	const views = workload.stores.get(name);
 	// Ceph also has clients on nodes without a monitor.
-	const daemons = storesOf(network).find(({store}) => store === name)?.nodes ?? [];
+	const daemons = sharedStoresOf(network).find(({store}) => store === name)?.nodes ?? [];
 	const users = [...new Set([...daemons, ...(views?.keys() ?? [])])];
 	const usable = users.filter(node => !idle.has(node) && views?.get(node)?.state === 'available');
 	if (at === 'none') {
-		return usable.length === 0 ? null : `${named(usable)} can use ${name}`;
+		return usable.length === 0 ? null : `${formatNameList(usable)} can use ${name}`;
 	}
 	const asked = at === 'any' ? users.filter(node => !idle.has(node)) : at;
 	const without = asked.filter(node => !usable.includes(node));
 	if (asked.length === 0) {
 		return `no server that uses ${name} is up`;
 	}
-	return without.length === 0 ? null : `${named(without)} cannot use ${name}`;
+	return without.length === 0 ? null : `${formatNameList(without)} cannot use ${name}`;
 }
 
 const PLACE_WORDS = {
@@ -228,12 +232,12 @@ export function claimWords(claim: Claim): string {
 	return claim.kind === 'command' ? commandWords(claim) : clusterWords(claim);
 }
 
-function clusterWords(claim: Exclude<Claim, Placed | {kind: 'command'}>): string {
+function clusterWords(claim: Exclude<Claim, PlacedClaim | {kind: 'command'}>): string {
 	switch (claim.kind) {
 		case 'quorate':
-			return `quorate: ${named(claim.nodes)}`;
+			return `quorate: ${formatNameList(claim.nodes)}`;
 		case 'reset':
-			return `reset by a watchdog: ${named(claim.nodes)}`;
+			return `reset by a watchdog: ${formatNameList(claim.nodes)}`;
 		case 'memberships':
 			return membershipWords(claim.countMax);
 		case 'without-quorum':
@@ -264,11 +268,11 @@ function configWords(isApplied: boolean): string {
 }
 
 function placeWords(
-	{kind, name, at}: Placed,
+	{kind, name, at}: PlacedClaim,
 	[anywhere, on, nowhere]: readonly [string, string, string],
 ): string {
 	if (at === 'any' || at === 'none') {
 		return `${name} ${at === 'any' ? anywhere : nowhere}`;
 	}
-	return `${name} ${on} ${named(at, kind === 'storage' ? 'and' : 'or')}`;
+	return `${name} ${on} ${formatNameList(at, kind === 'storage' ? 'and' : 'or')}`;
 }

@@ -47,7 +47,7 @@ export function unlessCommandIsMissing(
 			};
 }
 
-export function commandAnswer(claim: CommandClaim, context: Case): ClaimAnswer {
+export function judgeCommandClaim(claim: CommandClaim, context: Case): ClaimAnswer {
 	const {events, expectation} = context;
 	const answers = answersTo(claim, context);
 	const [first, answered] = [answers[0], answers.at(-1)];

@@ -2,19 +2,19 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {ConfigChange, ConfigSurvey} from '../../interface/corosync-files.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
-import type {ClaimAnswer, Measurement} from './answer.types.ts';
-import {named} from '../words.ts';
+import type {ClaimAnswer, MeasuredCase} from './answer.types.ts';
+import {formatNameList} from '../words.ts';
 
 const NOT_ASKED: ClaimAnswer = {status: 'unknown', found: 'the nodes were not asked'};
 
-export function configAnswer(isApplied: boolean, {events, later}: Measurement): ClaimAnswer {
+export function judgeConfigClaim(isApplied: boolean, {events, later}: MeasuredCase): ClaimAnswer {
 	const survey = later.find(event => event.kind === 'configs');
 	if (survey === undefined) {
 		return NOT_ASKED;
 	}
 	const failedEdit = configTroubles(events).find(({state}) => state === 'not-written');
 	const against = failedEdit === undefined ? difference(survey) : 'the edit was not written';
-	const all = named(survey.nodes.map(({node}) => node));
+	const all = formatNameList(survey.nodes.map(({node}) => node));
 	return {
 		status: (against === null) === isApplied ? 'pass' : 'fail',
 		found: against ?? `config_version ${survey.sharedVersion} ran on ${all}`,
@@ -39,10 +39,10 @@ function difference({sharedVersion, nodes}: ConfigSurvey): string | null {
 	});
 	const first = texts.find(text => text !== null);
 	const withSameText = nodes.filter((_, index) => texts[index] === first).map(({node}) => node);
-	return first === undefined ? null : `${first} on ${named(withSameText)}`;
+	return first === undefined ? null : `${first} on ${formatNameList(withSameText)}`;
 }
 
-export function linksAnswer({later}: Measurement): ClaimAnswer {
+export function judgeLinksClaim({later}: MeasuredCase): ClaimAnswer {
 	const survey = later.find(event => event.kind === 'configs');
 	if (survey === undefined) {
 		return NOT_ASKED;
@@ -61,18 +61,18 @@ export function lostLink(event: HistoryEvent): string | null {
 	const nodes = event.kind === 'configs' ? event.nodes : [];
 	const silent = nodes.filter(({running}) => running === null).map(({node}) => node);
 	if (silent.length > 0) {
-		return `corosync did not run on ${named(silent)}`;
+		return `corosync did not run on ${formatNameList(silent)}`;
 	}
 	for (const {node, running} of nodes) {
 		const [first] = running?.missing ?? [];
 		const peers =
 			running?.missing.filter(({link}) => link === first?.link).map(({peer}) => peer) ?? [];
 		if (first !== undefined) {
-			return `link ${first.link} did not connect ${node} to ${named(peers, 'or')}`;
+			return `link ${first.link} did not connect ${node} to ${formatNameList(peers, 'or')}`;
 		}
 	}
 	const lacking = nodes.filter(({running}) => running?.lacksQdevice === true).map(({node}) => node);
-	return lacking.length > 0 ? `the QDevice did not vote for ${named(lacking)}` : null;
+	return lacking.length > 0 ? `the QDevice did not vote for ${formatNameList(lacking)}` : null;
 }
 
 export type ConfigTrouble = Pick<ConfigChange, 'state' | 'text'> & {
@@ -92,4 +92,5 @@ export function configTroubles(events: readonly HistoryEvent[]): readonly Config
 	return [...troubles.values()];
 }
 
-export const troubleWords = ({nodes, text}: ConfigTrouble): string => `${named(nodes)} ${text}`;
+export const troubleWords = ({nodes, text}: ConfigTrouble): string =>
+	`${formatNameList(nodes)} ${text}`;

@@ -2,7 +2,7 @@
 import type {Case, ClaimAnswer} from './answer.types.ts';
 
 /** The time from which a claim, or a part of it, is known to be true. */
-export type Arrival = {
+export type ClaimArrival = {
 	readonly atMs: number;
 	/** What to say if that is too late. */
 	readonly late: Pick<ClaimAnswer, 'found' | 'measured'>;
@@ -14,7 +14,7 @@ export type Arrival = {
 export function unlessLate(
 	answer: ClaimAnswer,
 	{mark, expectation}: Pick<Case, 'mark' | 'expectation'>,
-	arrivals: readonly Arrival[],
+	arrivals: readonly ClaimArrival[],
 ): ClaimAnswer {
 	const {deadlineMs = mark.sinceMs + (expectation.withinMs ?? Infinity)} = mark;
 	const tooLate = arrivals.filter(({atMs}) => answer.status === 'pass' && atMs > deadlineMs);

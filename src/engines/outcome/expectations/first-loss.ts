@@ -9,13 +9,13 @@ import {stepIdOf} from '../faults/fault-words.ts';
 import {HARM_MS} from '../thresholds.ts';
 import type {Case} from './answer.types.ts';
 import {describesOutage, expectsHealth, type MomentaryClaim} from './claims.ts';
-import type {Loss} from './kept-answer.ts';
+import type {StateLoss} from './kept-answer.ts';
 import {faultsInForce} from './span.ts';
-import {type Gap, gapsIn, type Stretch} from './truth.ts';
+import {type TruthGap, gapsIn, type TruthStretch} from './truth.ts';
 
 type WatchedState = {
 	readonly claim: MomentaryClaim;
-	readonly stretches: readonly Stretch[];
+	readonly stretches: readonly TruthStretch[];
 };
 
 /**
@@ -25,7 +25,10 @@ type WatchedState = {
  * may become false when the killed node is back. If those faults come and go, the claim is checked again just before each further
  * end. And as long as any fault lasts, the parts that the claim expects to work have to keep working.
  */
-export function firstLoss(context: Case, {claim, stretches}: WatchedState): Loss | undefined {
+export function findFirstLoss(
+	context: Case,
+	{claim, stretches}: WatchedState,
+): StateLoss | undefined {
 	const {network, events, span} = context;
 	const watch = span.watchOf(claim);
 	const moment = events.length;
@@ -35,7 +38,8 @@ export function firstLoss(context: Case, {claim, stretches}: WatchedState): Loss
 		: [];
 	const {lastMoments, lastOfAny} = causes.length === 0 ? NO_ENDS : endsOf(context, {watch, causes});
 	const [requiredUntil = end] = lastMoments;
-	const covers = ({from, to}: Gap, position: number): boolean => from <= position && position < to;
+	const covers = ({from, to}: TruthGap, position: number): boolean =>
+		from <= position && position < to;
 	const falseStretches = stretches.filter(({status, from}) => status === 'false' && from > moment);
 	const [loss] = [
 		...gapsIn(falseStretches).filter(
@@ -62,7 +66,7 @@ function cameAboutAt({claim, stretches}: WatchedState, moment: number): number {
 		({status, from}) =>
 			from <= moment && (expectsHealth(claim) ? status === 'false' : status !== 'true'),
 	);
-	const wasElsewhere = ({from, to}: Gap): boolean =>
+	const wasElsewhere = ({from, to}: TruthGap): boolean =>
 		missed.some(miss => miss.mayBeRecovery === true && from <= miss.from && miss.from < to);
 	const gaps = gapsIn(missed);
 	const last = gaps.findLast(

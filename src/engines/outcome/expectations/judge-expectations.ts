@@ -4,20 +4,20 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim, Expectation} from '../../interface/expectation.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {recordsGuests} from '../../interface/guest-spans.ts';
-import {inOrder} from '../../interface/timeline.ts';
+import {inTimeOrder} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests, guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {ClaimAnswer, Case, JudgedClaim, Mark} from './answer.types.ts';
-import {claimWords, isCounted, isMomentary, type MomentaryClaim} from './claims.ts';
+import {claimWords, isCountedClaim, isMomentary, type MomentaryClaim} from './claims.ts';
 import {withComingRebuild} from '../doubts/coming-rebuild.ts';
 import {unlessCephFlaps} from '../doubts/flapping-ceph.ts';
 import {unlessStorageIsImpaired} from '../doubts/impaired-storage.ts';
 import {unlessMigrationIsUnproven} from '../doubts/migrations.ts';
-import {commandAnswer, unlessCommandIsMissing} from './command-answer.ts';
-import {limitAnswer} from './limit-answers.ts';
-import {isMeasured, timelyAnswer} from './measured-answers.ts';
+import {judgeCommandClaim, unlessCommandIsMissing} from './command-answer.ts';
+import {judgeLimitClaim} from './limit-answers.ts';
+import {isMeasured, judgeMeasuredClaimInTime} from './measured-answers.ts';
 import {coveredSpan} from './span.ts';
-import {stateAnswers} from './state-answers.ts';
+import {judgeStateClaims} from './state-answers.ts';
 import {unlessStoreIsLeftOut} from '../doubts/left-out-stores.ts';
 import {withUnpartedStores} from '../faults/partition-sides.ts';
 import {unlessRetransmitting} from '../doubts/retransmits.ts';
@@ -68,7 +68,7 @@ function judgeOne(
 	const {moment, place, claims} = expectation;
 	const found = caseOf(network, run, expectation);
 	const hasHaManager = recordsGuests(run);
-	const states = found && stateAnswers(claims.filter(isMomentary), found);
+	const states = found && judgeStateClaims(claims.filter(isMomentary), found);
 	const judged = (claim: Claim, context: Case): Pick<JudgedClaim, 'mark'> & ClaimAnswer => {
 		if (!isObservable(network, claim, hasHaManager)) {
 			return {mark: context.mark, ...NO_HA_MANAGER};
@@ -96,22 +96,24 @@ function judgeOne(
 }
 
 function answerOf(claim: Exclude<Claim, MomentaryClaim>, context: Case): ClaimAnswer {
-	if (isCounted(claim)) {
-		return limitAnswer(claim, context);
+	if (isCountedClaim(claim)) {
+		return judgeLimitClaim(claim, context);
 	}
-	return isMeasured(claim) ? timelyAnswer(claim, context) : commandAnswer(claim, context);
+	return isMeasured(claim)
+		? judgeMeasuredClaimInTime(claim, context)
+		: judgeCommandClaim(claim, context);
 }
 
 /** Moves the expectation's mark to the end of the time whose harm this answer covers. For a limit, or a state that was lost, that is its watch's end. */
 function markOf(claim: Claim, {hasHeld = false}: ClaimAnswer, {mark, span}: Case): Mark {
-	const watch = hasHeld || isCounted(claim) ? span.watchOf(claim) : [];
+	const watch = hasHeld || isCountedClaim(claim) ? span.watchOf(claim) : [];
 	const ended = new Set(watch.flatMap(event => (event.kind === 'fault' ? event.id : [])));
 	const unended = (mark.unended ?? []).filter(id => !hasHeld && !ended.has(id));
 	return {...mark, atMs: (watch.at(-1) ?? mark).atMs, unended};
 }
 
 function caseOf(network: Network, run: ScenarioRun, expectation: Expectation): Case | null {
-	const all = inOrder(run.events);
+	const all = inTimeOrder(run.events);
 	const index = all.findIndex(
 		event => event.kind === 'expectation' && event.moment === expectation.moment,
 	);

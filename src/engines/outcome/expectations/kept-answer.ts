@@ -9,13 +9,13 @@ import {describesOutage} from './claims.ts';
 import {isEarlyEnd, isSettling} from './span.ts';
 
 /** When and why a state stopped being true. */
-export type Loss = {readonly fromMs: number; readonly why: string};
+export type StateLoss = {readonly fromMs: number; readonly why: string};
 
 /** Completes the answer to a state that was true in time. */
-export function keptAnswer(
+export function judgeStateInWatch(
 	answer: ClaimAnswer,
 	context: Case,
-	{claim, loss}: {readonly claim: Claim; readonly loss: Loss | undefined},
+	{claim, loss}: {readonly claim: Claim; readonly loss: StateLoss | undefined},
 ): ClaimAnswer {
 	const {measured = 0} = answer;
 	if (loss !== undefined) {

@@ -6,24 +6,28 @@ import {cableOf, lookupOf, portKey} from '../../../model/network/queries/lookup.
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {followSituation, situationAfter} from '../situation.ts';
-import type {Case, ClaimAnswer, Measurement} from './answer.types.ts';
+import type {Case, ClaimAnswer, MeasuredCase} from './answer.types.ts';
 import {cutShort} from './kept-answer.ts';
 import {
 	between,
 	impairedCables,
 	linkText,
 	probedPairs,
-	roundTripAnswer,
+	judgeRoundTripClaim,
 } from './round-trip-answer.ts';
 
 type RoundTrip = Extract<Claim, {kind: 'round-trip'}>;
 
 /** Completes the answer to round trips that were short enough in time. */
-export function keptRoundTrips(answer: ClaimAnswer, context: Case, claim: RoundTrip): ClaimAnswer {
+export function judgeRoundTripsInWatch(
+	answer: ClaimAnswer,
+	context: Case,
+	claim: RoundTrip,
+): ClaimAnswer {
 	const watch = context.span.watchOf(claim);
 	const repeats = repeatsIn(watch, context);
 	for (const repeat of repeats) {
-		const again = roundTripAnswer(claim.rttMsMax, repeat);
+		const again = judgeRoundTripClaim(claim.rttMsMax, repeat);
 		const {atMs} = repeat.later[0] ?? context.mark;
 		const found = `it held at first, but after ${formatDurationMs(atMs - context.mark.sinceMs)} ${again.found}`;
 		if (again.status === 'fail') {
@@ -38,7 +42,7 @@ export function keptRoundTrips(answer: ClaimAnswer, context: Case, claim: RoundT
 function repeatsIn(
 	watch: readonly HistoryEvent[],
 	{network, events, mark}: Case,
-): readonly Measurement[] {
+): readonly MeasuredCase[] {
 	const pathOf = (event: HistoryEvent): string | undefined =>
 		event.kind === 'probe' &&
 		event.result.kind === 'rtt' &&
@@ -56,7 +60,7 @@ function repeatsIn(
 		}));
 }
 
-type Watched = {readonly watch: readonly HistoryEvent[]; readonly repeats: readonly Measurement[]};
+type Watched = {readonly watch: readonly HistoryEvent[]; readonly repeats: readonly MeasuredCase[]};
 
 /** A cable that was down at each measurement may be up in between while it is impaired, as under a flap. Nothing shows its round trips then. */
 function unmeasuredReturn(context: Case, {watch, repeats}: Watched): string | null {

@@ -5,7 +5,7 @@ import type {Claim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {quorateSpans} from '../../interface/quorum-time.ts';
 import {clip, complement, lengthOf} from '../../interface/spans.ts';
-import {inOrder, runTimeline, type Span} from '../../interface/timeline.ts';
+import {inTimeOrder, runTimeline, type Span} from '../../interface/timeline.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
 import type {CountedClaim} from './claims.ts';
 import {type LimitedOutage, unlessTimeIsAssumed} from '../doubts/assumed-times.ts';
@@ -21,9 +21,9 @@ import {
 import {unlessBootIsLeftOut} from '../doubts/guest-boot.ts';
 import {lengthText} from '../harm/outages.ts';
 import {longestLossOfQuorum} from '../harm/quorum-loss.ts';
-import {splitBrainAnswer} from '../harm/split-brains.ts';
-import {guestsText, named} from '../words.ts';
-import {failedStores, isReset, resetNodes} from '../harm/incidents.ts';
+import {judgeSplitBrainClaim} from '../harm/split-brains.ts';
+import {guestsText, formatNameList} from '../words.ts';
+import {failedStores, isReset, listResetNodes} from '../harm/incidents.ts';
 import {situationAfter} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {slowestMs, timeMs} from '../../../model/network/times.ts';
@@ -37,7 +37,7 @@ type Covered = Case & {
 	readonly watched: Span;
 };
 
-export function limitAnswer(claim: CountedClaim, context: Case): ClaimAnswer {
+export function judgeLimitClaim(claim: CountedClaim, context: Case): ClaimAnswer {
 	const answer = countedAnswer(claim, context);
 	return answer.status === 'pass' ? {...answer, ...cutShort(context, claim)} : answer;
 }
@@ -61,7 +61,7 @@ function countedAnswer(claim: CountedClaim, given: Case): ClaimAnswer {
 		case 'stall':
 			return guestsAnswer(claim, covered);
 		case 'split-brain':
-			return splitBrainAnswer(network, run, {fromMs: begin.atMs, end});
+			return judgeSplitBrainClaim(network, run, {fromMs: begin.atMs, end});
 	}
 }
 
@@ -86,15 +86,15 @@ function withAnyTime(
 
 /** An expected reset is due at the expectation's moment, or at its deadline if that is earlier. */
 function resetAnswer(wanted: readonly DeviceId[], covered: Covered): ClaimAnswer {
-	const due = resetNodes(covered.span.before);
+	const due = listResetNodes(covered.span.before);
 	const isMissing = wanted.some(node => !due.includes(node));
 	const resets = covered.counted.filter(isReset);
-	const nodes = resetNodes(resets);
+	const nodes = listResetNodes(resets);
 	const unwanted = resets.filter(({node}) => !wanted.includes(node));
 	const isLate = isMissing && wanted.every(node => nodes.includes(node));
 	const answer = {
 		status: statusOf(!isMissing && unwanted.length === 0),
-		found: `${named(nodes)} ${nodes.length > 1 ? 'were' : 'was'} reset${isLate ? ', but too late' : ''}`,
+		found: `${formatNameList(nodes)} ${nodes.length > 1 ? 'were' : 'was'} reset${isLate ? ', but too late' : ''}`,
 		failedAtMs: (unwanted[0] ?? covered.mark).atMs,
 	};
 	const arrivals = (recordsDeadline(covered) ? wanted : []).map(node => {
@@ -262,7 +262,7 @@ function downtimeAnswer(
 ): ClaimAnswer {
 	const {network, run, end, span, expectation} = covered;
 	const answer = guestsAnswer(claim, covered);
-	const later = inOrder(run.events).filter(({seq}) => seq > end.seq);
+	const later = inTimeOrder(run.events).filter(({seq}) => seq > end.seq);
 	const next = later.find(({kind}) => ['fault', 'daemon', 'config', 'phase'].includes(kind));
 	if (answer.status !== 'pass' || next?.kind !== 'phase' || next.phase !== 'faults') {
 		return answer;
@@ -285,7 +285,7 @@ function unlessWritesFailed(answer: ClaimAnswer, {network, run, end}: Covered): 
 	if (answer.status === 'fail' || failedStores(run.events).length === 0) {
 		return answer;
 	}
-	const events = inOrder(run.events).filter(({atMs}) => atMs <= end.atMs);
+	const events = inTimeOrder(run.events).filter(({atMs}) => atMs <= end.atMs);
 	const names = [...situationAfter(network, events).failedWrites.keys()];
 	const found = `the writes of ${guestsText(network, names)} failed, and no restart followed`;
 	return names.length === 0 ? answer : {status: 'fail', found, failedAtMs: end.atMs};

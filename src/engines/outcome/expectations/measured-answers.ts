@@ -3,50 +3,54 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {LOOK_EVERY_MS} from '../thresholds.ts';
-import type {Case, ClaimAnswer, Measurement} from './answer.types.ts';
-import {configAnswer, linksAnswer, lostLink} from './config-answers.ts';
-import {type Arrival, recordsDeadline, unlessLate} from './deadline.ts';
-import {keptAnswer} from './kept-answer.ts';
-import {mtuAnswer} from './mtu-answer.ts';
-import {keptRoundTrips} from './kept-round-trips.ts';
-import {roundTripAnswer} from './round-trip-answer.ts';
+import type {Case, ClaimAnswer, MeasuredCase} from './answer.types.ts';
+import {judgeConfigClaim, judgeLinksClaim, lostLink} from './config-answers.ts';
+import {type ClaimArrival, recordsDeadline, unlessLate} from './deadline.ts';
+import {judgeStateInWatch} from './kept-answer.ts';
+import {judgeMtuClaim} from './mtu-answer.ts';
+import {judgeRoundTripsInWatch} from './kept-round-trips.ts';
+import {judgeRoundTripClaim} from './round-trip-answer.ts';
 
 export type MeasuredClaim = Extract<Claim, {kind: 'config' | 'links' | 'mtu' | 'round-trip'}>;
 
 export const isMeasured = (claim: Claim): claim is MeasuredClaim =>
 	['config', 'links', 'mtu', 'round-trip'].includes(claim.kind);
 
-export function measuredAnswer(claim: MeasuredClaim, context: Measurement): ClaimAnswer {
+export function judgeMeasuredClaim(claim: MeasuredClaim, context: MeasuredCase): ClaimAnswer {
 	switch (claim.kind) {
 		case 'config':
-			return configAnswer(claim.isApplied, context);
+			return judgeConfigClaim(claim.isApplied, context);
 		case 'links':
-			return linksAnswer(context);
+			return judgeLinksClaim(context);
 		case 'mtu':
-			return mtuAnswer(context);
+			return judgeMtuClaim(context);
 		case 'round-trip':
-			return roundTripAnswer(claim.rttMsMax, context);
+			return judgeRoundTripClaim(claim.rttMsMax, context);
 	}
 }
 
 /** Judges a measurement together with its deadline and its watch. */
-export function timelyAnswer(claim: MeasuredClaim, context: Case): ClaimAnswer {
-	const answer = unlessLate(measuredAnswer(claim, context), context, arrivalsOf(claim, context));
+export function judgeMeasuredClaimInTime(claim: MeasuredClaim, context: Case): ClaimAnswer {
+	const answer = unlessLate(
+		judgeMeasuredClaim(claim, context),
+		context,
+		arrivalsOf(claim, context),
+	);
 	if (answer.status !== 'pass' || claim.kind === 'config' || claim.kind === 'mtu') {
 		return answer;
 	}
 	if (claim.kind === 'round-trip') {
-		return keptRoundTrips(answer, context, claim);
+		return judgeRoundTripsInWatch(answer, context, claim);
 	}
 	const [loss] = context.span.watchOf(claim).flatMap(event => {
 		const why = lostLink(event);
 		return why === null ? [] : {fromMs: event.atMs, why};
 	});
-	return keptAnswer(answer, context, {claim, loss});
+	return judgeStateInWatch(answer, context, {claim, loss});
 }
 
 /** Returns since when the claim is known to be true. A measurement says nothing about the time before the last event that could change its result. */
-function arrivalsOf(claim: MeasuredClaim, context: Case): readonly Arrival[] {
+function arrivalsOf(claim: MeasuredClaim, context: Case): readonly ClaimArrival[] {
 	const last = (isWanted: (event: HistoryEvent) => boolean): number =>
 		context.events.findLast(isWanted)?.atMs ?? -Infinity;
 	const linkMs = last(event => event.kind === 'knet-link' && event.state === 'up');
@@ -70,7 +74,7 @@ function arrivalsOf(claim: MeasuredClaim, context: Case): readonly Arrival[] {
 }
 
 /** No daemon logs the QDevice's vote. A scenario's file follows it all along, and a test in JavaScript sees it only at this step. */
-function votesOf(context: Case, faultMs: number): readonly Arrival[] {
+function votesOf(context: Case, faultMs: number): readonly ClaimArrival[] {
 	const {network, mark} = context;
 	if (!recordsDeadline(context) || (network.cluster?.qdevice ?? null) === null) {
 		return [];
@@ -87,12 +91,12 @@ function votesOf(context: Case, faultMs: number): readonly Arrival[] {
 /** A lab that measures at the deadline may be done this much later. It is a guess. */
 const MEASURING_MS = 10_000;
 
-function backAt({mark}: Case, atMs: number, what: string): Arrival {
+function backAt({mark}: Case, atMs: number, what: string): ClaimArrival {
 	const after = formatDurationMs(Math.max(0, atMs - mark.sinceMs));
 	return {atMs, late: {found: `${what} was back only after ${after}`}};
 }
 
-function unseenBefore(atMs: number, why: string): Arrival {
+function unseenBefore(atMs: number, why: string): ClaimArrival {
 	const found = `it was measured after its deadline, and ${why}; expect it in an earlier step`;
 	return {atMs, late: {found}, isUncertain: true};
 }

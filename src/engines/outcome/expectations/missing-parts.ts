@@ -1,5 +1,5 @@
 /** Finds the expectations that are about a part which the design lacks. Most are not judged, and a few are simply true. */
-import {storesOf} from '../../interface/workload-state.ts';
+import {sharedStoresOf} from '../../interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
@@ -14,7 +14,7 @@ const guests: WhyMissing = ({workload}) =>
 	workload.services.length === 0 ? 'the design has no guests' : null;
 
 const guestOnSharedStorage: WhyMissing = network => {
-	const shared = new Set(storesOf(network).map(({store}) => store));
+	const shared = new Set(sharedStoresOf(network).map(({store}) => store));
 	return network.workload.services.some(({storage}) => shared.has(storage))
 		? null
 		: 'no guest has its disks on shared storage';
@@ -40,9 +40,10 @@ const NEEDED_PARTS: Readonly<Record<string, WhyMissing>> = {
 	stallMax: guests,
 	addresses: ({workload}) =>
 		workload.addresses.length === 0 ? 'the design has no virtual IP' : null,
-	storage: network => (storesOf(network).length === 0 ? 'the design has no shared storage' : null),
+	storage: network =>
+		sharedStoresOf(network).length === 0 ? 'the design has no shared storage' : null,
 	splitBrain: network =>
-		network.cluster === null && storesOf(network).length === 0
+		network.cluster === null && sharedStoresOf(network).length === 0
 			? 'the design has neither corosync nor shared storage'
 			: null,
 	mtu: network => (hasMtuPair(network) ? null : 'no cable joins two servers of one subnet'),

@@ -8,12 +8,12 @@ import {cableOf, portKey} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {subnetOf} from '../../../model/network/subnet.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import type {ClaimAnswer, Measurement} from './answer.types.ts';
+import type {ClaimAnswer, MeasuredCase} from './answer.types.ts';
 import {situationAfter} from '../situation.ts';
 
 type End = PortRef & {readonly address: string; readonly subnet: string; readonly mtuBytes: number};
 
-export function mtuAnswer({network, events}: Measurement): ClaimAnswer {
+export function judgeMtuClaim({network, events}: MeasuredCase): ClaimAnswer {
 	const gap = mtuGap(network, situationAfter(network, events).broken.effects);
 	if (gap === null) {
 		return {status: 'pass', found: 'every cable passed what the servers send'};

@@ -11,14 +11,14 @@ import type {Effect} from '../../interface/effect.types.ts';
 import {pathEnds} from '../../interface/probe-ends.ts';
 import type {ProbePath, RttPair} from '../../interface/probe.types.ts';
 import {atLeast, isDoubtful} from '../../interface/round-trip-bounds.ts';
-import type {Measurement, ClaimAnswer} from './answer.types.ts';
+import type {MeasuredCase, ClaimAnswer} from './answer.types.ts';
 import {realSpeedText} from '../story/real-speed-text.ts';
 import {isSlight, losesAll} from '../doubts/crippled.ts';
-import {type Situation, situationAfter} from '../situation.ts';
+import {type RunSituation, situationAfter} from '../situation.ts';
 
-export function roundTripAnswer(
+export function judgeRoundTripClaim(
 	rttMsMax: number,
-	{network, events, later}: Measurement,
+	{network, events, later}: MeasuredCase,
 ): ClaimAnswer {
 	const {idle, broken} = situationAfter(network, events);
 	const pairs = probedPairs(later).filter(({from, to}) => !idle.has(from) && !idle.has(to));
@@ -62,7 +62,7 @@ export function roundTripAnswer(
 }
 
 /** The first probe of each path is this expectation's; later ones belong to other steps. */
-export function probedPairs(later: Measurement['later']) {
+export function probedPairs(later: MeasuredCase['later']) {
 	const probes = later.flatMap(event =>
 		event.kind === 'probe' && event.result.kind === 'rtt' ? event.result : [],
 	);
@@ -78,7 +78,7 @@ const isHeavy = (effect: Effect): boolean => !isSlight({effects: [effect]});
 /** Returns a function that lists the cables with an impairment that counts on a pair's path. A link that is cut has none. */
 export function impairedCables(
 	network: Network,
-	{effects, devices}: Situation['broken'],
+	{effects, devices}: RunSituation['broken'],
 	counts: (impairment: Effect) => boolean,
 ) {
 	const cut = effects.flatMap(effect =>

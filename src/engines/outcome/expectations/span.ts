@@ -15,7 +15,7 @@ import {aroundPhase} from '../../interface/timeline.ts';
 import {isSlight} from '../doubts/crippled.ts';
 import {stepIdOf} from '../faults/fault-words.ts';
 import type {CoveredSpan, Mark} from './answer.types.ts';
-import {expectsHealth, isCounted, isRunStep} from './claims.ts';
+import {expectsHealth, isCountedClaim, isRunStep} from './claims.ts';
 
 type Events = readonly HistoryEvent[];
 
@@ -77,7 +77,7 @@ function watchInVersionTwo(marked: Marked): Watch {
 	const hasToLast = (claim: Claim): boolean =>
 		expectsHealth(claim) || claim.kind === 'round-trip' || isUnderSlightFault;
 	return {
-		watchOf: claim => (isCounted(claim) ? watch : hasToLast(claim) ? states : []),
+		watchOf: claim => (isCountedClaim(claim) ? watch : hasToLast(claim) ? states : []),
 		endsInHeal: next?.kind === 'fault' && next.action === 'heal' && !isEarlyEnd(watch.at(-1)),
 		watchesLateStates: true,
 		needsSettling: true,
@@ -111,7 +111,7 @@ function watchInVersionOne(marked: Marked): Watch {
 	const later = (marked.run.expectations ?? []).filter(({moment}) => moments.has(moment));
 	const replaced = new Set(later.flatMap(({claims}) => claims.map(subjectOf)));
 	const watchOf = (claim: Claim): Events =>
-		isCounted(claim) ? limits : expectsHealth(claim) ? states : [];
+		isCountedClaim(claim) ? limits : expectsHealth(claim) ? states : [];
 	return {
 		watchOf: claim => (replaced.has(subjectOf(claim)) ? [] : watchOf(claim)),
 		endsInHeal: false,

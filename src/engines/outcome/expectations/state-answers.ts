@@ -18,13 +18,13 @@ import {
 	waitBehindState,
 } from '../doubts/faster-times.ts';
 import {unlessBootIsLeftOut} from '../doubts/guest-boot.ts';
-import {migrationsOf} from '../migrations.ts';
+import {listRunMigrations} from '../migrations.ts';
 import {HARM_MS} from '../thresholds.ts';
-import {firstLoss} from './first-loss.ts';
-import {keptAnswer} from './kept-answer.ts';
-import {type Gap, gapsIn, type Stretch, stretchesOf} from './truth.ts';
+import {findFirstLoss} from './first-loss.ts';
+import {judgeStateInWatch} from './kept-answer.ts';
+import {type TruthGap, gapsIn, type TruthStretch, stretchesOf} from './truth.ts';
 
-export function stateAnswers(
+export function judgeStateClaims(
 	claims: readonly MomentaryClaim[],
 	context: Case,
 ): ReadonlyMap<MomentaryClaim, ClaimAnswer> {
@@ -45,7 +45,7 @@ export function stateAnswers(
 
 type State = Case & {
 	readonly claim: MomentaryClaim;
-	readonly stretches: readonly Stretch[];
+	readonly stretches: readonly TruthStretch[];
 	readonly ranOn: readonly HistoryEvent[];
 };
 
@@ -61,18 +61,18 @@ function stateAnswer(state: State): ClaimAnswer {
 	if (answer.status !== 'pass' || (answer.measured !== 0 && !span.watchesLateStates)) {
 		return answer;
 	}
-	const loss = firstLoss(state, {claim, stretches});
+	const loss = findFirstLoss(state, {claim, stretches});
 	const end = moment + span.watchOf(claim).length;
 	const doubt = stretches.find(
 		({status, from}) => status === 'unknown' && moment < from && from <= end,
 	);
 	return loss === undefined && doubt !== undefined
 		? {status: 'unknown', found: doubt.why}
-		: keptAnswer(answer, state, {claim, loss});
+		: judgeStateInWatch(answer, state, {claim, loss});
 }
 
 /** Answers a claim that is true at its moment, and has been since this time. */
-function met(state: State, {moveMs = 0}: Stretch, sinceMs: number): ClaimAnswer {
+function met(state: State, {moveMs = 0}: TruthStretch, sinceMs: number): ClaimAnswer {
 	const {claim, events, mark} = state;
 	const ownMs = tookMs(state, sinceMs);
 	const measured = ownMs === 0 ? 0 : ownMs + moveMs;
@@ -85,7 +85,7 @@ function met(state: State, {moveMs = 0}: Stretch, sinceMs: number): ClaimAnswer 
 }
 
 /** Answers a claim that is false at its moment. */
-function missed(state: State, then: Stretch): ClaimAnswer {
+function missed(state: State, then: TruthStretch): ClaimAnswer {
 	const {stretches, events, mark, ranOn} = state;
 	const {why: found, isDown = false, lacksMemory = false, someUsers} = then;
 	const end = events.length + ranOn.length;
@@ -114,8 +114,8 @@ function missed(state: State, then: Stretch): ClaimAnswer {
 }
 
 /** The times in which the claim was false, and that had begun by a position. Something counts as down only once that is known. */
-function gapsUpTo({claim, stretches}: State, position: number): readonly Gap[] {
-	const isMissed = ({status}: Stretch): boolean =>
+function gapsUpTo({claim, stretches}: State, position: number): readonly TruthGap[] {
+	const isMissed = ({status}: TruthStretch): boolean =>
 		expectsHealth(claim) ? status === 'false' : status !== 'true';
 	return gapsIn(stretches.filter(isMissed)).filter(({from}) => from <= position);
 }
@@ -144,7 +144,7 @@ function migrationByHandMs({network, run, claim, mark}: State): number {
 	if ((claim.kind !== 'service' && claim.kind !== 'users') || typeof claim.at === 'string') {
 		return 0;
 	}
-	const migration = migrationsOf(network, run).find(
+	const migration = listRunMigrations(network, run).find(
 		({guest, to, fromMs}) =>
 			guest.name === claim.name &&
 			claim.at.includes(to) &&

@@ -6,13 +6,13 @@ import type {Span} from '../../interface/timeline.ts';
 import {concernsWorkload} from '../../interface/workload-state.ts';
 import {type MemoryShortage, memoryShortages} from '../harm/memory.ts';
 import {addressMoveMs, doubtAbout, someUsers, whyCutOff} from '../harm/reach.ts';
-import {followSituation, type Situation} from '../situation.ts';
+import {followSituation, type RunSituation} from '../situation.ts';
 import type {ClaimAnswer} from './answer.types.ts';
 import {
-	contradiction,
+	describeContradiction,
 	expectsHealth,
 	type MomentaryClaim,
-	type Placed,
+	type PlacedClaim,
 	runningGuest,
 } from './claims.ts';
 
@@ -27,9 +27,9 @@ type Truth = Pick<ClaimAnswer, 'isDown' | 'someUsers' | 'lacksMemory'> & {
 };
 
 /** A part of the history in which a claim stays true, false or unknown. It lasts from the event at the index `from` up to the one at `to`. */
-export type Stretch = Truth & Span & {readonly from: number; readonly to: number};
+export type TruthStretch = Truth & Span & {readonly from: number; readonly to: number};
 
-const UNSEEN: Stretch = {
+const UNSEEN: TruthStretch = {
 	status: 'false',
 	why: 'nothing was seen',
 	from: -1,
@@ -43,7 +43,7 @@ export function stretchesOf(
 	network: Network,
 	claims: readonly MomentaryClaim[],
 	history: readonly HistoryEvent[],
-): ReadonlyMap<MomentaryClaim, readonly Stretch[]> {
+): ReadonlyMap<MomentaryClaim, readonly TruthStretch[]> {
 	const situation = followSituation(network);
 	const all = new Map(claims.map(claim => [claim, [UNSEEN]]));
 	const isOfGuests = claims.some(isOfGuest);
@@ -73,7 +73,7 @@ export function stretchesOf(
 const FIELDS = ['status', 'why', 'isDown', 'someUsers', 'mayBeRecovery', 'moveMs'] as const;
 
 function extend(
-	stretches: Stretch[],
+	stretches: TruthStretch[],
 	truth: Truth,
 	[from, fromMs]: readonly [number, number],
 ): void {
@@ -86,13 +86,13 @@ function extend(
 function truthOf(
 	network: Network,
 	claim: MomentaryClaim,
-	{now, shortages}: {readonly now: Situation; readonly shortages: readonly MemoryShortage[]},
+	{now, shortages}: {readonly now: RunSituation; readonly shortages: readonly MemoryShortage[]},
 ): Truth {
 	const facts = isOfGuest(claim) ? guestFacts(network, claim, now) : {};
 	if (typeof facts.doubt === 'string') {
 		return {status: 'unknown', why: facts.doubt};
 	}
-	const against = contradiction(network, claim, now);
+	const against = describeContradiction(network, claim, now);
 	if (against !== null) {
 		return {
 			...facts,
@@ -109,14 +109,14 @@ function truthOf(
 		: {status: 'false', why: shortage.text, lacksMemory: true};
 }
 
-const isOfGuest = (claim: MomentaryClaim): claim is Placed & {kind: 'service' | 'users'} =>
+const isOfGuest = (claim: MomentaryClaim): claim is PlacedClaim & {kind: 'service' | 'users'} =>
 	claim.kind === 'service' || claim.kind === 'users';
 
 /** `doubt` says why it is unknown whether users reach the guest. */
 function guestFacts(
 	network: Network,
-	{kind, name}: Placed,
-	now: Situation,
+	{kind, name}: PlacedClaim,
+	now: RunSituation,
 ): Partial<Truth> & {readonly doubt?: string | null} {
 	const guest = runningGuest(network, name, now);
 	if (guest === null || kind !== 'users') {
@@ -128,11 +128,13 @@ function guestFacts(
 }
 
 /** Whether everything that the claim expects to work does so, even if in another place than expected. */
-function stillWorks(network: Network, claim: MomentaryClaim, now: Situation): boolean {
+function stillWorks(network: Network, claim: MomentaryClaim, now: RunSituation): boolean {
 	if (claim.kind === 'quorate') {
 		return claim.nodes.every(node => isQuorate(now.beliefs.get(node)));
 	}
-	return !expectsHealth(claim) || contradiction(network, {...claim, at: 'any'}, now) === null;
+	return (
+		!expectsHealth(claim) || describeContradiction(network, {...claim, at: 'any'}, now) === null
+	);
 }
 
 const concernsGuests = (event: HistoryEvent): boolean =>
@@ -148,11 +150,11 @@ function mayChange(claim: MomentaryClaim, event: HistoryEvent): boolean {
 		: concernsGuests(event);
 }
 
-export type Gap = Pick<Stretch, 'from' | 'to' | 'fromMs' | 'toMs'>;
+export type TruthGap = Pick<TruthStretch, 'from' | 'to' | 'fromMs' | 'toMs'>;
 
 /** Merges adjacent stretches into one gap each. */
-export function gapsIn(stretches: readonly Stretch[]): readonly Gap[] {
-	const gaps: Gap[] = [];
+export function gapsIn(stretches: readonly TruthStretch[]): readonly TruthGap[] {
+	const gaps: TruthGap[] = [];
 	for (const {from, to, fromMs, toMs} of stretches) {
 		const open = gaps.at(-1)?.to === from ? gaps.pop() : undefined;
 		gaps.push({from, fromMs, ...open, to, toMs});

@@ -4,7 +4,7 @@ import {MOMENTS} from '../../interface/stored-words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {endedBefore} from '../faults/fault-words.ts';
 import type {JudgedClaim} from './answer.types.ts';
-import {isCounted} from './claims.ts';
+import {isCountedClaim} from './claims.ts';
 import {judgeExpectations} from './judge-expectations.ts';
 import {isEarlyEnd} from './span.ts';
 
@@ -30,7 +30,7 @@ const nameOf = ({moment}: Pick<JudgedClaim, 'moment'>): string =>
 function otherMoment(run: ScenarioRun, claim: JudgedClaim): string | null {
 	const {mark, expectation, asked} = claim;
 	const [ended] =
-		mark === null || expectation.withinMs !== null || isCounted(asked)
+		mark === null || expectation.withinMs !== null || isCountedClaim(asked)
 			? []
 			: endedBefore(run, mark);
 	return ended === undefined ? null : `judge ${nameOf(claim)} while “${ended}” is in force`;
@@ -80,7 +80,7 @@ function longerWatch({events}: ScenarioRun, claim: JudgedClaim): string | null {
 	const next = events.find(
 		({seq, kind}) => seq > (end?.seq ?? 0) && ['fault', 'daemon', 'phase'].includes(kind),
 	);
-	const isUnproven = claim.cutShortMs !== undefined && !isCounted(claim.asked);
+	const isUnproven = claim.cutShortMs !== undefined && !isCountedClaim(claim.asked);
 	return claim.asked.kind !== 'command' &&
 		isEarlyEnd(end) &&
 		(isAtOnce || isUnproven || next?.kind === 'phase')

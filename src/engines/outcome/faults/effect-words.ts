@@ -5,7 +5,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {spedUp} from '../../interface/sped-up.ts';
-import {named} from '../words.ts';
+import {formatNameList} from '../words.ts';
 
 type Words = {
 	readonly [Kind in Effect['kind']]: (
@@ -21,7 +21,7 @@ const WORDS: Words = {
 	impair: ({cable, fills}) => [fills === undefined ? 'degraded' : 'filled the queue of', cable],
 	mtu: ({device, port, mtuBytes}) => [`set an MTU of ${mtuBytes} on`, `${device}.${port}`],
 	load: ({flows}) => [
-		`sent traffic (${named([...new Set(flows.map(({kind}) => kind))])}) from`,
+		`sent traffic (${formatNameList([...new Set(flows.map(({kind}) => kind))])}) from`,
 		...flows.map(({from}) => `${from.device}.${from.port}`),
 	],
 	swap: ({cables}) => ['swapped', ...cables],
@@ -57,7 +57,7 @@ export function effectClauses(network: Network, effects: readonly Effect[]): rea
 		const subjects = [...new Set(group.map(({subject}) => subject))];
 		const [{effect}] = group;
 		const links = effect.kind === 'cut' ? linkWords(effect, subjects.length) : '';
-		return `${deed} ${named(subjects)}${directionWords(
+		return `${deed} ${formatNameList(subjects)}${directionWords(
 			network,
 			group.map(clause => clause.effect),
 		)}${links}`;
@@ -72,7 +72,7 @@ function directionWords(network: Network, effects: readonly Effect[]): string {
 		return '';
 	}
 	const ends = onCables.map(({cable}) => cableOf(network, cable)[direction === 'aToB' ? 'b' : 'a']);
-	return ` towards ${named([...new Set(ends.map(({device}) => device))])}`;
+	return ` towards ${formatNameList([...new Set(ends.map(({device}) => device))])}`;
 }
 
 const linkWords = ({mode}: Extract<Effect, {kind: 'cut'}>, count: number): string =>

@@ -18,7 +18,7 @@ import {stepIdOf} from './fault-words.ts';
 import {alreadyDown, keepsMtu, unusedByCorosync} from './missed-targets.ts';
 import {isPartition, sideSentences} from './partition-sides.ts';
 import {findRefusedOrder} from './refused-orders.ts';
-import {named} from '../words.ts';
+import {formatNameList} from '../words.ts';
 
 type FaultLine = {readonly title: string; readonly text: string; readonly touchedNothing: boolean};
 
@@ -131,7 +131,9 @@ function downSentence({network, event, earlier}: Injected): string | null {
 	const down = [
 		...new Set(event.effects.flatMap(effect => alreadyDown(network, effect, inForce) ?? [])),
 	];
-	return down.length === 0 ? null : `${named(down)} ${oneOrMany(down, 'was', 'were')} already down`;
+	return down.length === 0
+		? null
+		: `${formatNameList(down)} ${oneOrMany(down, 'was', 'were')} already down`;
 }
 
 /** Says how long the boot after a power cut took, if an expectation comes after it. A restart's length includes its boot. */

@@ -6,7 +6,7 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import {type FaultSpan, runTimeline} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Mark} from '../expectations/answer.types.ts';
-import {named} from '../words.ts';
+import {formatNameList} from '../words.ts';
 import type {FaultEvent} from '../../interface/history.types.ts';
 
 /** Returns the time of the first step. Reports count a test's times from there. */
@@ -30,7 +30,7 @@ export function brokenWords(faults: readonly FaultSpan[], adverb = ''): string {
 	const clause = (names: readonly string[], state: string): readonly string[] =>
 		names.length === 0
 			? []
-			: [`${named(names)} ${oneOrMany(names, 'was', 'were')} ${adverb}${state}`];
+			: [`${formatNameList(names)} ${oneOrMany(names, 'was', 'were')} ${adverb}${state}`];
 	return joined([...clause([...new Set(devices)].sort(), 'down'), ...clause(others, 'in force')]);
 }
 
@@ -76,7 +76,7 @@ export function judgedAfterWords(network: Network, run: ScenarioRun, mark: Mark)
 	const at = stopwatchText(mark.atMs - firstStepMs(network, run));
 	return titles.length === 0
 		? ''
-		: ` (judged at ${at}, when ${named(titles)} ${oneOrMany(titles, 'was', 'were')} not in force)`;
+		: ` (judged at ${at}, when ${formatNameList(titles)} ${oneOrMany(titles, 'was', 'were')} not in force)`;
 }
 
 /** Whether the last change before the mark was the end of a ramp. */

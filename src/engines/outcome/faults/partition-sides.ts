@@ -7,7 +7,7 @@ import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
-import {exchangeMessages} from '../../../model/network/queries/reach.ts';
+import {canExchangeMessages} from '../../../model/network/queries/reach.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
 import {nodesOf} from '../../../model/workload/participants.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
@@ -17,7 +17,7 @@ import {runTimeline} from '../../interface/timeline.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
 import {storesBehind} from '../doubts/left-out-stores.ts';
-import {named} from '../words.ts';
+import {formatNameList} from '../words.ts';
 
 type Pair = readonly [DeviceId, DeviceId];
 
@@ -54,7 +54,7 @@ const partedBy = memoize((network: Network) =>
 			) ||
 			(network.cluster === null
 				? openPorts(pair).length === 0
-				: !exchangeMessages(network, pair, cut));
+				: !canExchangeMessages(network, pair, cut));
 		const lost = unorderedPairs(nodes).filter(isLost);
 		const lostBy = (node: DeviceId): readonly DeviceId[] =>
 			lost.flatMap(([a, b]) => (a === node ? b : b === node ? a : []));
@@ -85,12 +85,12 @@ export function sideSentences(network: Network, effects: readonly Effect[]): rea
 		return ['All nodes still reach each other'];
 	}
 	const shown = sides.map(side => nameRanges(side).join(', ')).join(' | ');
-	const storage = stores.length === 0 ? '' : `, used by the storage ${named(stores)}`;
+	const storage = stores.length === 0 ? '' : `, used by the storage ${formatNameList(stores)}`;
 	return [
-		`Sides: ${shown}${between.length === 0 ? '' : `, and each still reaches ${named(between)}`}`,
+		`Sides: ${shown}${between.length === 0 ? '' : `, and each still reaches ${formatNameList(between)}`}`,
 		ports.length === 0
 			? 'No network joins them'
-			: `Still connected: ${named(ports)}${storage} (\`networks: all\` parts every network)`,
+			: `Still connected: ${formatNameList(ports)}${storage} (\`networks: all\` parts every network)`,
 	];
 }
 
@@ -108,5 +108,5 @@ export function withUnpartedStores(answer: ClaimAnswer, claim: Claim, context: C
 	);
 	return stores.length === 0
 		? answer
-		: {caveat: `the partition did not cut the network of ${named(stores)}`, ...answer};
+		: {caveat: `the partition did not cut the network of ${formatNameList(stores)}`, ...answer};
 }

@@ -6,9 +6,9 @@ import type {FaultEvent} from '../../interface/history.types.ts';
 import {quorateSpans} from '../../interface/quorum-time.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {clip, lengthOf} from '../../interface/spans.ts';
-import {inOrder, runTimeline} from '../../interface/timeline.ts';
+import {inTimeOrder, runTimeline} from '../../interface/timeline.ts';
 import {followGuestsByHand} from '../guests-by-hand.ts';
-import {named} from '../words.ts';
+import {formatNameList} from '../words.ts';
 
 type RefusedOrder = {readonly reason: string; readonly isPartlyDone?: boolean};
 
@@ -52,7 +52,7 @@ function findRefusedMoves(
 	{events}: ScenarioRun,
 	start: FaultEvent,
 ): RefusedOrder | null {
-	const ordered = inOrder(events);
+	const ordered = inTimeOrder(events);
 	const states = ordered.slice(0, ordered.indexOf(start) + 1).map(followGuestsByHand(network));
 	const moves = states.at(-1)?.moves ?? [];
 	if (moves.length === 0) {
@@ -62,7 +62,7 @@ function findRefusedMoves(
 	return stuck.length === 0
 		? null
 		: {
-				reason: `There was no path to migrate ${named(stuck)}`,
+				reason: `There was no path to migrate ${formatNameList(stuck)}`,
 				isPartlyDone: stuck.length < moves.length,
 			};
 }

@@ -9,9 +9,9 @@ import type {HistoryEvent} from '../../interface/history.types.ts';
 import {migrationKey} from '../../interface/migrations.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {type Held, heldSpans, guestTimelines, tellsHolders} from '../../interface/guest-spans.ts';
-import {clip, lengthOf, longestMsOf, union} from '../../interface/spans.ts';
-import {inOrder, runTimeline, type Span} from '../../interface/timeline.ts';
-import {storesOf} from '../../interface/workload-state.ts';
+import {clip, lengthOf, longestMsOf, mergeSpans} from '../../interface/spans.ts';
+import {inTimeOrder, runTimeline, type Span} from '../../interface/timeline.ts';
+import {sharedStoresOf} from '../../interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
@@ -20,7 +20,7 @@ import {timeMs} from '../../../model/network/times.ts';
 import {needsQuorumToStart} from '../../../model/workload/guest-machines.ts';
 import {type Stay, staysByHand, withoutPlannedStops} from './planned-outages.ts';
 import {bootsOf, withStops} from './restarts.ts';
-import {followSituation, mayChangeStores, type Situation} from '../situation.ts';
+import {followSituation, mayChangeStores, type RunSituation} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
 
 type Subject = {
@@ -67,12 +67,12 @@ export function downtimeOf(network: Network, run: ScenarioRun): Downtime {
 /** Returns the spans in which a guest was down. A guest that starts on blocked storage stays down until the storage answers. */
 export function stopsOf({away, hung}: GuestInRun): readonly Span[] {
 	const atStart = hung.filter(({fromMs}) => away.some(({toMs}) => Math.abs(toMs - fromMs) < 1));
-	return union([...away, ...atStart]);
+	return mergeSpans([...away, ...atStart]);
 }
 
 /** Returns a guest's outages with the hangs next to them. A hang that ends in a reset and the downtime after it are one outage. */
 export const outagesWithHangs = ({away, hung}: GuestInRun): readonly Span[] =>
-	union([...away, ...hung]).filter(span => clip(away, span).length > 0);
+	mergeSpans([...away, ...hung]).filter(span => clip(away, span).length > 0);
 
 /**
  * The one meaning of "down" for a guest: it is stopped, with the hangs next to that, or it hangs until a fault ends. A hang that ends
@@ -84,7 +84,7 @@ export function downSpans(network: Network, run: ScenarioRun, guest: GuestInRun)
 		(run.endedEarly !== true && fromMs < repairMs && repairMs <= toMs) ||
 		faults.some(fault => fromMs + HARM_MS.diskTimeout < fault.toMs && fault.toMs <= toMs);
 	const away = guest.away.filter(span => lengthOf(span) >= HARM_MS.outage);
-	return union([...outagesWithHangs({...guest, away}), ...guest.hung.filter(needsRepair)]);
+	return mergeSpans([...outagesWithHangs({...guest, away}), ...guest.hung.filter(needsRepair)]);
 }
 
 export const hasStoppedIn = ({away}: GuestInRun, span: Span): boolean =>
@@ -115,7 +115,11 @@ export function addressDowntime(
 		...span,
 		nodes: span.nodes.filter(node => heard?.has(node) ?? true),
 	}));
-	return {name, away: union(spans.filter(isAway)), twice: twiceIn(spans, HARM_MS.addressTwice)};
+	return {
+		name,
+		away: mergeSpans(spans.filter(isAway)),
+		twice: twiceIn(spans, HARM_MS.addressTwice),
+	};
 }
 
 const isAway = ({nodes}: Held): boolean => nodes.length === 0;
@@ -126,7 +130,7 @@ function twiceIn(spans: readonly Held[], harmlessMs: number): readonly Held[] {
 	if (several.length === 0) {
 		return several;
 	}
-	return union(several)
+	return mergeSpans(several)
 		.filter(joinedSpan => lengthOf(joinedSpan) > harmlessMs)
 		.map(joinedSpan => {
 			const parts = several.filter(part => clip([part], joinedSpan).length > 0);
@@ -140,7 +144,7 @@ const memoized = memoize((network: Network) =>
 		return {
 			guests: guestsOf(network, run, spansOf),
 			addresses: network.workload.addresses.map(({name}) => addressDowntime(run, name)),
-			stores: storesOf(network).map(({store}) => ({
+			stores: sharedStoresOf(network).map(({store}) => ({
 				name: store,
 				away: spansOf(`away ${store}`),
 				twice: [],
@@ -183,7 +187,7 @@ function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonl
 		const blockedOn = (node: DeviceId) => spansOf(blockedKey(storage, node));
 		const offAt = (node: DeviceId) =>
 			needsQuorumToStart(network, guest)
-				? union([...spansOf(spaced('off', node)), ...spansOf(spaced('booting', node))])
+				? mergeSpans([...spansOf(spaced('off', node)), ...spansOf(spaced('booting', node))])
 				: spansOf(spaced('off', node));
 		const spans = timelines.get(name);
 		const stays = byHand.get(name);
@@ -193,14 +197,17 @@ function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonl
 		];
 		if (leased.has(name) && !moved.has(guest) && stays === undefined) {
 			const leases = heldSpans(run, 'lease', name);
-			const [away, hung] = [union(leases.filter(isAway)), whileHeld(leases, blockedOn)];
+			const [away, hung] = [mergeSpans(leases.filter(isAway)), whileHeld(leases, blockedOn)];
 			return {name, guest, isManaged: false, isLeased: true, away, failovers: [], twice, hung};
 		}
 		if (spans === undefined) {
 			const during = (spansAt: typeof offAt) =>
-				stays === undefined ? spansAt(server) : union(stays.flatMap(stay => within(stay, spansAt)));
+				stays === undefined
+					? spansAt(server)
+					: mergeSpans(stays.flatMap(stay => within(stay, spansAt)));
 			const restarts = stays?.flatMap(({restart}) => restart ?? []) ?? [];
-			const away = restarts.length === 0 ? during(offAt) : union([...during(offAt), ...restarts]);
+			const away =
+				restarts.length === 0 ? during(offAt) : mergeSpans([...during(offAt), ...restarts]);
 			const hung = during(blockedOn);
 			return moved.has(guest)
 				? []
@@ -253,7 +260,7 @@ function whileHeld(
 			found.push(...clip(spansAt(node), span));
 		}
 	}
-	return union(found);
+	return mergeSpans(found);
 }
 
 const within = (stay: Stay, spansAt: (node: DeviceId) => readonly Span[]): readonly Span[] =>
@@ -268,7 +275,7 @@ function conditionSpans(network: Network, {events}: ScenarioRun): SpansOf {
 	const spans = new Map<string, Span[]>();
 	const open = new Map<string, {fromMs: number; toMs: number}>();
 	let isBooting = false;
-	for (const [index, event] of inOrder(events).entries()) {
+	for (const [index, event] of inTimeOrder(events).entries()) {
 		if (index > 0 && !mayChangeStores(event) && !(isBooting && mayGiveQuorum(event))) {
 			continue;
 		}
@@ -292,7 +299,7 @@ function conditionSpans(network: Network, {events}: ScenarioRun): SpansOf {
 
 const mayGiveQuorum = ({kind}: HistoryEvent): boolean => kind === 'quorum' || kind === 'probe';
 
-function* conditionsIn({workload, idle, awaitingQuorum}: Situation): Generator<string> {
+function* conditionsIn({workload, idle, awaitingQuorum}: RunSituation): Generator<string> {
 	yield* [...awaitingQuorum].map(node => spaced('booting', node));
 	yield* [...idle].map(node => spaced('off', node));
 	for (const [store, views] of workload.stores) {

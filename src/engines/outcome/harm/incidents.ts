@@ -9,7 +9,7 @@ export const isReset = (event: HistoryEvent): event is Fence & {readonly state: 
 	event.kind === 'fence' && event.state === 'reset';
 
 /** Returns the nodes that were reset, in the order of their first reset. */
-export function resetNodes(events: readonly HistoryEvent[]): readonly DeviceId[] {
+export function listResetNodes(events: readonly HistoryEvent[]): readonly DeviceId[] {
 	return [...new Set(events.filter(isReset).map(({node}) => node))];
 }
 

@@ -3,7 +3,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {formatGiB, serverMemory} from '../../../model/workload/capacity.ts';
 import {guestHosts} from '../expectations/claims.ts';
-import type {Situation} from '../situation.ts';
+import type {RunSituation} from '../situation.ts';
 import {restartedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {heldSpans} from '../../interface/guest-spans.ts';
@@ -20,7 +20,7 @@ export type MemoryShortage = {
 /** Returns a shortage for each node that took over more guests than its memory holds. */
 export const memoryShortages = (
 	network: Network,
-	situation: Situation,
+	situation: RunSituation,
 ): readonly MemoryShortage[] =>
 	shortagesWith(network, ({name}) => guestHosts(network, name, situation)[0]);
 

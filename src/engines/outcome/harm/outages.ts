@@ -21,7 +21,11 @@ type Outage = ReturnType<typeof outageWithin> & Named;
  * Returns a short phrase each for what ran twice, what was down when the steps had ended, what had come back by then,
  * and what only stalled.
  */
-export function outagesOf(network: Network, run: ScenarioRun, steps: Span): readonly string[] {
+export function describeRunOutages(
+	network: Network,
+	run: ScenarioRun,
+	steps: Span,
+): readonly string[] {
 	const {guests, addresses} = downtimeOf(network, run);
 	const guestNames = new Set(guests.map(({name}) => name));
 	const phrase = (subjects: readonly Named[], what: () => string): readonly string[] => {

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {followGuestsByHand, type GuestsByHand, isAboutGuests} from '../guests-by-hand.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {inOrder, type Span} from '../../interface/timeline.ts';
+import {inTimeOrder, type Span} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 
 export type Stay = Span & {
@@ -38,7 +38,7 @@ export function staysByHand(
 	);
 	const see = followGuestsByHand(network);
 	let known: GuestsByHand | null = null;
-	for (const event of inOrder(events)) {
+	for (const event of inTimeOrder(events)) {
 		const state = see(event);
 		for (const {name, server, kind} of state === known ? [] : services) {
 			const host = state.stopped.has(name) ? null : (state.hosts.get(name) ?? server);

@@ -1,12 +1,12 @@
 /** The one meaning of a loss of quorum, for `withoutQuorumMax`, for harm and for a run's story. */
 import {isQuorate} from '../../interface/beliefs.ts';
-import {complement, lengthOf, union} from '../../interface/spans.ts';
+import {complement, lengthOf, mergeSpans} from '../../interface/spans.ts';
 import type {NodeTimeline, Span} from '../../interface/timeline.ts';
 import {HARM_MS} from '../thresholds.ts';
 
 /** Returns the times in which none of these nodes had quorum. */
 export const lossesOfQuorum = (nodes: readonly NodeTimeline[], within: Span): readonly Span[] =>
-	complement(union(nodes.flatMap(heldSpans)), within).filter(
+	complement(mergeSpans(nodes.flatMap(heldSpans)), within).filter(
 		span => lengthOf(span) >= HARM_MS.outage,
 	);
 

@@ -6,16 +6,24 @@ import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {addressTieAt, lastingTieAt, tieText} from '../../../model/network/queries/guest-address.ts';
-import {hasLink, hostsOf, plugsBelow} from '../../../model/network/queries/guest-network.ts';
+import {
+	addressTieAt,
+	lastingTieAt,
+	describeAddressTie,
+} from '../../../model/network/queries/guest-address.ts';
+import {
+	hasLinkBeneath,
+	guestHostsOf,
+	plugsBelow,
+} from '../../../model/network/queries/guest-network.ts';
 import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
 import {accessOf, type Visit, whyUnreached} from '../../../model/network/queries/users.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {cripplingBy, losesAll, NEEDED_BYTES} from '../doubts/crippled.ts';
-import type {Situation} from '../situation.ts';
-import {named} from '../words.ts';
+import type {RunSituation} from '../situation.ts';
+import {formatNameList} from '../words.ts';
 import {describeUnreached} from '../../../model/network/queries/unreached-text.ts';
 
 /** A guest, and the server that runs it. */
@@ -25,12 +33,12 @@ export type RunningGuest = {readonly guest: Guest; readonly server: DeviceId};
 export function whyCutOff(
 	network: Network,
 	running: RunningGuest,
-	situation: Situation,
+	situation: RunSituation,
 ): string | null {
 	const {guest, server} = running;
 	const tie = lastingTieAt(network, guest, server);
 	if (tie !== null) {
-		return tieText(guest, tie);
+		return describeAddressTie(guest, tie);
 	}
 	const gotThrough = measured(running, situation);
 	if (gotThrough === true) {
@@ -50,7 +58,7 @@ export function whyCutOff(
 function silentPort(
 	network: Network,
 	{guest, server}: RunningGuest,
-	{broken}: Situation,
+	{broken}: RunSituation,
 ): string | undefined {
 	const unplugged = removal({
 		devices: broken.devices,
@@ -59,7 +67,8 @@ function silentPort(
 		),
 	});
 	return accessOf(network, guest, server).attachments.find(
-		({port}) => !hasLink(network, port, removalIn(broken)) && hasLink(network, port, unplugged),
+		({port}) =>
+			!hasLinkBeneath(network, port, removalIn(broken)) && hasLinkBeneath(network, port, unplugged),
 	)?.port.port;
 }
 
@@ -67,7 +76,7 @@ function silentPort(
 export function someUsers(
 	network: Network,
 	running: RunningGuest,
-	situation: Situation,
+	situation: RunSituation,
 ): string | null {
 	const {missed} = whyUnreached(network, visitOf(running, situation)) ?? {};
 	if (missed === undefined) {
@@ -77,7 +86,7 @@ export function someUsers(
 	const places = missed.map(id =>
 		siteOf(id) === siteOf(running.server) ? id : (siteOf(id) ?? id),
 	);
-	return `users at ${named([...new Set(places)])}`;
+	return `users at ${formatNameList([...new Set(places)])}`;
 }
 
 /** Sums up `someUsers` for several guests. */
@@ -86,7 +95,7 @@ export function whoseUsers(perGuest: readonly (string | null)[]): string | null 
 	return perGuest.includes(null) ? null : others.length === 0 ? first : 'some users';
 }
 
-function visitOf(running: RunningGuest, {workload, broken}: Situation): Visit {
+function visitOf(running: RunningGuest, {workload, broken}: RunSituation): Visit {
 	const gateway = running.guest.users?.gateway;
 	const holders =
 		gateway?.kind === 'address' ? workload.holders.get(`address:${gateway.address}`) : undefined;
@@ -102,7 +111,7 @@ export function addressMoveMs(network: Network, {guest, server}: RunningGuest): 
 export function doubtAbout(
 	network: Network,
 	guest: RunningGuest,
-	situation: Situation,
+	situation: RunSituation,
 ): string | null {
 	if (measured(guest, situation) !== undefined) {
 		return null;
@@ -116,7 +125,7 @@ export function doubtAbout(
 		.map(({cable}) => cable.id);
 	const isShared = (id: CableId): boolean => {
 		const {a, b} = cableOf(network, id);
-		return ![a, b].some(end => hostsOf(network).includes(end.device));
+		return ![a, b].some(end => guestHostsOf(network).includes(end.device));
 	};
 	const {effects} = situation.broken;
 	const {impaired, along} = cripplingOfUsers(network)(situation.broken);
@@ -137,7 +146,7 @@ export function doubtAbout(
 }
 
 const cripplingOfUsers = memoize((network: Network) =>
-	memoize(({effects}: Situation['broken']) => cripplingBy(network, effects, NEEDED_BYTES.user)),
+	memoize(({effects}: RunSituation['broken']) => cripplingBy(network, effects, NEEDED_BYTES.user)),
 );
 
 /** Returns a remark if the location of these guests' users is assumed, and otherwise an empty string. */
@@ -148,7 +157,7 @@ export function assumedWords(network: Network, guests: readonly string[]): strin
 	return isAssumed ? ' (the design names no `users`, so their place is assumed)' : '';
 }
 
-const measured = ({guest, server}: RunningGuest, {workload}: Situation): boolean | undefined =>
+const measured = ({guest, server}: RunningGuest, {workload}: RunSituation): boolean | undefined =>
 	workload.reached.get(guest.name)?.get(server);
 
 /** Whether an effect drops traffic while links stay up, so that a bond or bridge may not fail over. */
@@ -164,7 +173,7 @@ function keepsLinksUp(effect: Effect): boolean {
 		: effect.kind === 'swap' || 'servers' in effect;
 }
 
-const removalIn = memoize(({effects, devices}: Situation['broken']) =>
+const removalIn = memoize(({effects, devices}: RunSituation['broken']) =>
 	removal({
 		devices,
 		cables: effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])),

@@ -1,7 +1,7 @@
 /** A guest whose writes have failed does not work again when its disk is back. */
 import type {Network} from '../../../model/network/network.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {inOrder} from '../../interface/timeline.ts';
+import {inTimeOrder} from '../../interface/timeline.ts';
 import {situationAfter} from '../situation.ts';
 import {failedStores} from './incidents.ts';
 
@@ -14,6 +14,6 @@ export function readOnlyGuests(
 	if (failedStores(events).length === 0) {
 		return new Set();
 	}
-	const before = inOrder(events).filter(event => event.atMs < atMs);
+	const before = inTimeOrder(events).filter(event => event.atMs < atMs);
 	return new Set(situationAfter(network, before).failedWrites.keys());
 }

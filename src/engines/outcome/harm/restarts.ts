@@ -10,7 +10,7 @@ import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import {slowestMs} from '../../../model/network/times.ts';
 import type {Held} from '../../interface/guest-spans.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {inOrder} from '../../interface/timeline.ts';
+import {inTimeOrder} from '../../interface/timeline.ts';
 import {holderKey} from '../../interface/workload-state.ts';
 import {HARM_MS} from '../thresholds.ts';
 
@@ -35,7 +35,7 @@ export function bootsOf(network: Network, {events}: History, guest: string): rea
 
 const holderChanges = memoize((events: History['events']) =>
 	groupBy(
-		inOrder(events).filter(event => event.kind === 'holder'),
+		inTimeOrder(events).filter(event => event.kind === 'holder'),
 		({of}) => of,
 	),
 );

@@ -12,7 +12,7 @@ import type {ClaimAnswer} from '../expectations/answer.types.ts';
 import {downtimeOf} from './downtime.ts';
 import {divergedStores} from './incidents.ts';
 import {describeTwoQuorums, lastingSplits, twoSidedQuorums} from './splits.ts';
-import {guestsText, named} from '../words.ts';
+import {guestsText, formatNameList} from '../words.ts';
 
 /** The key of the expectation, and of the row that a test without it gets. */
 export const SPLIT_BRAIN_KEY = 'splitBrain';
@@ -72,7 +72,7 @@ function divergedCopies(_: Network, run: ScenarioRun, {fromMs, toMs}: Span): Spl
 	return first === undefined
 		? null
 		: {
-				text: `the copies of ${named(divergedStores(events))} diverged`,
+				text: `the copies of ${formatNameList(divergedStores(events))} diverged`,
 				atMs: first.atMs,
 				isCertain: true,
 			};
@@ -88,7 +88,7 @@ export const splitBrainFailure = (found: readonly SplitBrain[]) =>
 	}) as const;
 
 /** Judges `splitBrain: none`. A split brain may show late, so the faults so far are watched until the next one begins. */
-export function splitBrainAnswer(
+export function judgeSplitBrainClaim(
 	network: Network,
 	run: ScenarioRun,
 	{fromMs, end}: {readonly fromMs: number; readonly end: HistoryEvent},

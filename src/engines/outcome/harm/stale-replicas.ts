@@ -4,15 +4,15 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {replicasLag} from '../../../model/workload/traffic/jobs.ts';
-import {type Move, replicationPairs} from '../../../model/workload/traffic/networks.ts';
+import {type GuestMove, replicationPairs} from '../../../model/workload/traffic/networks.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {heldSpans} from '../../interface/guest-spans.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {clip, lengthOf, union} from '../../interface/spans.ts';
-import {inOrder, type Span} from '../../interface/timeline.ts';
+import {clip, lengthOf, mergeSpans} from '../../interface/spans.ts';
+import {inTimeOrder, type Span} from '../../interface/timeline.ts';
 import {mtuGap} from '../expectations/mtu-answer.ts';
 import {followSituation} from '../situation.ts';
-import {type Broken, sshPaths} from '../tcp-paths.ts';
+import {type BrokenParts, sshPaths} from '../tcp-paths.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {guestsText} from '../words.ts';
 import {downtimeOf} from './downtime.ts';
@@ -70,7 +70,7 @@ function replicaBehindMs(
 		stays.findLast(({nodes, toMs}) => toMs <= failover.fromMs && !nodes.includes(from))?.toMs ?? 0;
 	const pathless = statesOf(network)(run).filter(({broken}) => !hasPath(network, move, broken));
 	// TCP sits out a brief outage.
-	const outages = clip(union(pathless), {fromMs: arrivedMs, toMs: failover.fromMs}).filter(
+	const outages = clip(mergeSpans(pathless), {fromMs: arrivedMs, toMs: failover.fromMs}).filter(
 		span => lengthOf(span) > HARM_MS.noticed,
 	);
 	return staleForMs(outages, failover.fromMs);
@@ -92,7 +92,7 @@ function retryPauseMs(failingMs: number): number {
 }
 
 /** The loss is an upper bound, so a path that is in doubt counts as none. */
-function hasPath(network: Network, move: Move, broken: Broken): boolean {
+function hasPath(network: Network, move: GuestMove, broken: BrokenParts): boolean {
 	return replicationPairs(network, move).every(
 		pair =>
 			pair !== null &&
@@ -106,7 +106,7 @@ function hasPath(network: Network, move: Move, broken: Broken): boolean {
 const statesOf = memoize((network: Network) =>
 	memoize(({events}: ScenarioRun) => {
 		const situation = followSituation(network);
-		const changes = inOrder(events).filter(({kind}) => kind === 'fault' || kind === 'device');
+		const changes = inTimeOrder(events).filter(({kind}) => kind === 'fault' || kind === 'device');
 		return changes.map((event, index) => ({
 			fromMs: event.atMs,
 			toMs: changes[index + 1]?.atMs ?? Infinity,

@@ -3,9 +3,9 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {inOrder, runTimeline} from '../../interface/timeline.ts';
+import {inTimeOrder, runTimeline} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {copyLayout, shortageOf} from '../../../model/network/queries/ceph-copies.ts';
+import {copyLayout, findCopyShortage} from '../../../model/network/queries/ceph-copies.ts';
 import {
 	movedGuests,
 	resetterOf,
@@ -17,9 +17,9 @@ import {configTroubles, troubleWords} from '../expectations/config-answers.ts';
 import {CONTAINER_RESTART_MS} from '../harm/planned-outages.ts';
 import {whyCutOff} from '../harm/reach.ts';
 import {brokenWords} from '../faults/fault-words.ts';
-import {type Situation, situationAfter} from '../situation.ts';
-import {guestsText, named, nodesText} from '../words.ts';
-import {resetNodes} from '../harm/incidents.ts';
+import {type RunSituation, situationAfter} from '../situation.ts';
+import {guestsText, formatNameList, nodesText} from '../words.ts';
+import {listResetNodes} from '../harm/incidents.ts';
 import {migratingGuest, migratingGuests, NO_MIGRATION_PATH} from '../../interface/migrations.ts';
 
 /** What went wrong, and when. */
@@ -32,7 +32,7 @@ export type Symptom = {
 
 type Scene = Symptom & {
 	readonly network: Network;
-	readonly situation: Situation;
+	readonly situation: RunSituation;
 	readonly before: readonly HistoryEvent[];
 	readonly after: readonly HistoryEvent[];
 };
@@ -83,12 +83,12 @@ export function symptomOf(claim: Claim, atMs: number): Symptom {
 }
 
 /** Explains a symptom. If no rule fits, it names the active faults when `orFaults` is set, and otherwise returns `null`. */
-export function causeOf(
+export function explainSymptom(
 	network: Network,
 	run: ScenarioRun,
 	symptom: Symptom & {readonly orFaults?: boolean},
 ): string | null {
-	const events = inOrder(run.events);
+	const events = inTimeOrder(run.events);
 	// The repair may begin in the same instant in which the last expectation is judged.
 	const end = events.findIndex(
 		({kind, atMs}) => atMs > symptom.atMs || (atMs === symptom.atMs && kind === 'expectation'),
@@ -132,7 +132,7 @@ function noQuorum(scene: Scene): string | null {
 
 function cephCopies({network, situation}: Scene): string | null {
 	const layout = copyLayout(network);
-	const shortage = layout && shortageOf(layout, host => !situation.idle.has(host));
+	const shortage = layout && findCopyShortage(layout, host => !situation.idle.has(host));
 	if (shortage === null || !blockedStores(situation).includes('ceph')) {
 		return null;
 	}
@@ -151,11 +151,13 @@ function storeBlocked({situation}: Scene): string | null {
 	if (blocked === undefined) {
 		return null;
 	}
-	const who = blockedStores(situation).includes(blocked.store) ? 'any node' : named(blocked.nodes);
+	const who = blockedStores(situation).includes(blocked.store)
+		? 'any node'
+		: formatNameList(blocked.nodes);
 	return `${blocked.store === 'ceph' ? 'Ceph' : blocked.store} took no writes from ${who}`;
 }
 
-function blockedStores({workload, idle}: Situation): readonly string[] {
+function blockedStores({workload, idle}: RunSituation): readonly string[] {
 	return [...workload.stores]
 		.filter(([, views]) =>
 			[...views].every(([node, {state}]) => idle.has(node) || state !== 'available'),
@@ -270,7 +272,7 @@ function fencedFirst({network, before, after, situation, guest}: Scene): string 
 }
 
 function wasReset({network, before}: Scene): string | null {
-	const nodes = resetNodes(before);
+	const nodes = listResetNodes(before);
 	const faultSeq = before.find(({kind}) => kind === 'fault')?.seq ?? 0;
 	const lostQuorum = (node: string): boolean =>
 		before.some(

@@ -1,7 +1,7 @@
 import type {Claim} from '../../interface/expectation.types.ts';
 
 /** Something that happens to one subject; the same thing happening to others soon after shares its line. */
-export type Change = {
+export type TimelineChange = {
 	readonly atMs: number;
 	/** The kind of subject. The nodes that use a store are a kind of their own for each store. */
 	readonly kind: 'nodes' | 'guests' | 'others' | 'memberships' | `users of ${string}`;

@@ -5,15 +5,15 @@ import type {FaultEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {firstStepMs, stepIdOf} from '../faults/fault-words.ts';
-import {guestsText, named, nodesText} from '../words.ts';
-import type {Change, FailedClaim} from './change.types.ts';
+import {guestsText, formatNameList, nodesText} from '../words.ts';
+import type {TimelineChange, FailedClaim} from './change.types.ts';
 import {lostTokens, nodeChanges} from './node-changes.ts';
 import {workloadChanges} from './workload-changes.ts';
 
 /** One line of the timeline. `atMs` counts from the first step. */
 export type KeyEvent = {readonly atMs: number; readonly text: string};
 
-type Line = Pick<Change, 'kind' | 'what' | 'text'> & {
+type Line = Pick<TimelineChange, 'kind' | 'what' | 'text'> & {
 	readonly fromMs: number;
 	readonly names: string[];
 	atMs: number;
@@ -75,13 +75,13 @@ function faultLines(events: readonly FaultEvent[]): readonly KeyEvent[] {
 }
 
 /** Merges equal changes into lines, each with the time of its last change. */
-function linesOf(network: Network, changes: readonly Change[]): readonly KeyEvent[] {
+function linesOf(network: Network, changes: readonly TimelineChange[]): readonly KeyEvent[] {
 	const who = ({kind, names}: Line): string =>
 		kind === 'nodes'
 			? nodesText(network, names)
 			: kind === 'guests'
 				? guestsText(network, names)
-				: named(names);
+				: formatNameList(names);
 	const sorted = changes.toSorted((a, b) => a.atMs - b.atMs);
 	const lines: Line[] = [];
 	/** The line that each subject was last named in, and the last line for each kind of change. */

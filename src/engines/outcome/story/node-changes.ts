@@ -4,17 +4,17 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {resetterOf} from '../../../model/network/queries/moved-guests.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {lengthOf, union} from '../../interface/spans.ts';
+import {lengthOf, mergeSpans} from '../../interface/spans.ts';
 import {type NodeTimeline, runTimeline, type Span} from '../../interface/timeline.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {nodesText} from '../words.ts';
-import type {Change, FailedClaim} from './change.types.ts';
+import type {TimelineChange, FailedClaim} from './change.types.ts';
 
 export function nodeChanges(
 	network: Network,
 	run: ScenarioRun,
 	failed: readonly FailedClaim[],
-): readonly Change[] {
+): readonly TimelineChange[] {
 	const judgedAtMs = failed.flatMap(({asked, atMs}) => (asked.kind === 'quorate' ? atMs : []));
 	const countsMemberships = failed.some(({asked}) => asked.kind === 'memberships');
 	const quorum = runTimeline(network, run).nodes.flatMap(node => {
@@ -33,7 +33,7 @@ export function nodeChanges(
 				.map(atMs => ({...subject, atMs, what: 'in a new membership'})),
 		];
 	});
-	const fences = run.events.flatMap((event): readonly Change[] => {
+	const fences = run.events.flatMap((event): readonly TimelineChange[] => {
 		if (event.kind !== 'fence') {
 			return [];
 		}
@@ -42,12 +42,12 @@ export function nodeChanges(
 	});
 	const configs = run.events
 		.filter(event => event.kind === 'config')
-		.map(({atMs, node, text}): Change => ({atMs, kind: 'nodes', name: node, what: text}));
+		.map(({atMs, node, text}): TimelineChange => ({atMs, kind: 'nodes', name: node, what: text}));
 	return [...quorum, ...fences, ...configs];
 }
 
 /** Lists the lost tokens. They are the only sign of a ring that forms again with the same members. */
-export const lostTokens = ({events}: ScenarioRun): readonly Change[] =>
+export const lostTokens = ({events}: ScenarioRun): readonly TimelineChange[] =>
 	events
 		.filter(event => event.kind === 'token-lost')
 		.map(({atMs, node}) => ({atMs, kind: 'nodes', name: node, what: 'lost the token'}));
@@ -58,12 +58,15 @@ type BeliefSpan = NodeTimeline['spans'][number];
  * A state that is over in a moment gets no line, and neither does the count of votes, unless the test was judged in it. If
  * such states follow each other for longer, the node has no lasting quorum, and that gets one.
  */
-function quorumChanges({node, spans}: NodeTimeline, judgedAtMs: readonly number[]): Change[] {
+function quorumChanges(
+	{node, spans}: NodeTimeline,
+	judgedAtMs: readonly number[],
+): TimelineChange[] {
 	const isJudged = ({fromMs, toMs}: Span): boolean =>
 		judgedAtMs.some(atMs => fromMs <= atMs && atMs < toMs);
 	const isLasting = (span: BeliefSpan): boolean =>
 		span.quorum !== 'counting' && (lengthOf(span) >= HARM_MS.outage || isJudged(span));
-	const unsteady = union(spans.filter(span => !isLasting(span) && isInMembership(span)))
+	const unsteady = mergeSpans(spans.filter(span => !isLasting(span) && isInMembership(span)))
 		.filter(span => lengthOf(span) >= HARM_MS.recount || isJudged(span))
 		.map(({fromMs}) => ({fromMs, what: 'without quorum while a membership forms'}));
 	const states = [
@@ -94,7 +97,7 @@ const flapGapMs = ({cluster}: Network): number =>
 
 function flapsAmong(network: Network, timesMs: readonly number[]): readonly Span[] {
 	const gapMs = flapGapMs(network);
-	return union(timesMs.map(fromMs => ({fromMs, toMs: fromMs + gapMs})))
+	return mergeSpans(timesMs.map(fromMs => ({fromMs, toMs: fromMs + gapMs})))
 		.map(({fromMs, toMs}) => timesMs.filter(atMs => fromMs <= atMs && atMs < toMs))
 		.filter(({length}) => length >= FLAPPING_MEMBERSHIPS_MIN)
 		.map(burstMs => ({fromMs: Math.min(...burstMs), toMs: Math.max(...burstMs)}));
@@ -113,8 +116,12 @@ export function isFlappingAt(network: Network, run: ScenarioRun, atMs: number): 
 const membershipTimes = ({events}: ScenarioRun, node: DeviceId): readonly number[] =>
 	events.flatMap(event => (event.kind === 'membership' && event.node === node ? event.atMs : []));
 
-function flapChanges(network: Network, {node}: NodeTimeline, {fromMs, toMs}: Span): Change[] {
-	const change = (atMs: number, what: string): Change => ({
+function flapChanges(
+	network: Network,
+	{node}: NodeTimeline,
+	{fromMs, toMs}: Span,
+): TimelineChange[] {
+	const change = (atMs: number, what: string): TimelineChange => ({
 		atMs,
 		kind: 'memberships',
 		name: node,

@@ -9,16 +9,16 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {lengthOf} from '../../interface/spans.ts';
 import {longestStall} from '../../interface/stalls.ts';
 import {isRecoveryCutShort} from '../doubts/recovery.ts';
-import {outagesOf} from '../harm/outages.ts';
+import {describeRunOutages} from '../harm/outages.ts';
 import {longestLossOfQuorum, lossesOfQuorum} from '../harm/quorum-loss.ts';
 import {describeTwoQuorums, twoSidedQuorums} from '../harm/splits.ts';
 import {nodesText, resetText} from '../words.ts';
 import {isFlappingAt} from './node-changes.ts';
-import {resetNodes} from '../harm/incidents.ts';
+import {listResetNodes} from '../harm/incidents.ts';
 import {HARM_MS} from '../thresholds.ts';
 
 /** Summarises a run in words, or returns `null` if the run never reached its steps. */
-export function storyOf(network: Network, run: ScenarioRun): string | null {
+export function describeRunStory(network: Network, run: ScenarioRun): string | null {
 	return memoized(network)(run);
 }
 
@@ -37,7 +37,7 @@ function writeStory(network: Network, run: ScenarioRun): string | null {
 		...quorumWords(network, run, steps),
 		...stallWords(network, run, steps),
 		...resetWords(network, run),
-		...outagesOf(network, run, steps),
+		...describeRunOutages(network, run, steps),
 		...(isRecoveryCutShort(network, run)
 			? ['recovery of the tunnels not waited for']
 			: recoveryWords(timeline, steps)),
@@ -164,7 +164,7 @@ function hadQuorum({nodes}: RunTimeline, {events}: ScenarioRun): boolean {
 }
 
 function resetWords(network: Network, {events}: ScenarioRun): readonly string[] {
-	const nodes = resetNodes(events);
+	const nodes = listResetNodes(events);
 	return nodes.length === 0 ? [] : [resetText(network, nodes)];
 }
 

@@ -4,22 +4,22 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {timeMs} from '../../../model/network/times.ts';
 import {heldSpans} from '../../interface/guest-spans.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {clip, complement, lengthOf, union} from '../../interface/spans.ts';
-import {inOrder, type Span} from '../../interface/timeline.ts';
+import {clip, complement, lengthOf, mergeSpans} from '../../interface/spans.ts';
+import {inTimeOrder, type Span} from '../../interface/timeline.ts';
 import {concernsWorkload} from '../../interface/workload-state.ts';
 import {runningGuest} from '../expectations/claims.ts';
 import {downSpans, downtimeOf, type StoreInRun, stopsOf} from '../harm/downtime.ts';
 import {whyCutOff} from '../harm/reach.ts';
 import {followSituation} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
-import {named} from '../words.ts';
-import type {Change, FailedClaim} from './change.types.ts';
+import {formatNameList} from '../words.ts';
+import type {TimelineChange, FailedClaim} from './change.types.ts';
 
 export function workloadChanges(
 	network: Network,
 	run: ScenarioRun,
 	failed: readonly FailedClaim[],
-): readonly Change[] {
+): readonly TimelineChange[] {
 	const {guests, stores, addresses} = downtimeOf(network, run);
 	const isAsked = (kind: FailedClaim['asked']['kind']): boolean =>
 		failed.some(({asked}) => asked.kind === kind);
@@ -53,13 +53,13 @@ export function workloadChanges(
 }
 
 const lasting = (spans: readonly Span[]): readonly Span[] =>
-	union(spans).filter(span => lengthOf(span) >= HARM_MS.outage);
+	mergeSpans(spans).filter(span => lengthOf(span) >= HARM_MS.outage);
 
 function edges(
-	subject: Pick<Change, 'kind' | 'name'>,
+	subject: Pick<TimelineChange, 'kind' | 'name'>,
 	spans: readonly Span[],
 	[begins, ends]: readonly [string, string],
-): readonly Change[] {
+): readonly TimelineChange[] {
 	return lasting(spans).flatMap(({fromMs, toMs}) => [
 		{...subject, atMs: fromMs, what: begins},
 		{...subject, atMs: toMs, what: ends},
@@ -70,14 +70,14 @@ const covers = (spans: readonly Span[], atMs: number): boolean =>
 	spans.some(({fromMs, toMs}) => fromMs <= atMs && atMs < toMs);
 
 /** A line names the nodes unless it is true of all that run. */
-function storeChanges({name: store, away, clients}: StoreInRun): readonly Change[] {
+function storeChanges({name: store, away, clients}: StoreInRun): readonly TimelineChange[] {
 	const blockedAt = (atMs: number): readonly string[] =>
 		clients.filter(({blocked}) => covers(lasting(blocked), atMs)).map(({node}) => node);
 	const blockedText = (names: readonly string[], atMs: number): string =>
-		`${store} blocked${covers(away, atMs) ? '' : ` for ${named(names.toSorted())}`}`;
+		`${store} blocked${covers(away, atMs) ? '' : ` for ${formatNameList(names.toSorted())}`}`;
 	const usableText = (_names: readonly string[], atMs: number): string => {
 		const left = blockedAt(atMs);
-		return `${store} usable again${left.length === 0 ? '' : `, but not for ${named(left)}`}`;
+		return `${store} usable again${left.length === 0 ? '' : `, but not for ${formatNameList(left)}`}`;
 	};
 	return clients.flatMap(({node, blocked, idle}) => {
 		const subject = {kind: `users of ${store}`, name: node} as const;
@@ -90,7 +90,7 @@ function storeChanges({name: store, away, clients}: StoreInRun): readonly Change
 }
 
 /** Says where a guest or a virtual IP went, if the claim is about its place. */
-function placeChanges(run: ScenarioRun, {asked}: FailedClaim): readonly Change[] {
+function placeChanges(run: ScenarioRun, {asked}: FailedClaim): readonly TimelineChange[] {
 	if ((asked.kind !== 'service' && asked.kind !== 'address') || asked.at === 'any') {
 		return [];
 	}
@@ -98,18 +98,23 @@ function placeChanges(run: ScenarioRun, {asked}: FailedClaim): readonly Change[]
 	return heldSpans(run, kind, name)
 		.slice(1)
 		.filter(({nodes}) => nodes.length === 1)
-		.map(({fromMs, nodes}) => ({atMs: fromMs, kind: 'others', name, what: `on ${named(nodes)}`}));
+		.map(({fromMs, nodes}) => ({
+			atMs: fromMs,
+			kind: 'others',
+			name,
+			what: `on ${formatNameList(nodes)}`,
+		}));
 }
 
 /** Says when running guests were cut off from their users. */
-function userChanges(network: Network, {events}: ScenarioRun): readonly Change[] {
+function userChanges(network: Network, {events}: ScenarioRun): readonly TimelineChange[] {
 	const situation = followSituation(network);
 	const cutOff = new Set<string>();
-	return inOrder(events).flatMap(event => {
+	return inTimeOrder(events).flatMap(event => {
 		const now = situation.see(event);
 		const guests =
 			event.kind === 'fault' || concernsWorkload(event) ? network.workload.services : [];
-		return guests.flatMap(({name}): readonly Change[] => {
+		return guests.flatMap(({name}): readonly TimelineChange[] => {
 			const running = runningGuest(network, name, now);
 			const isCutOff = running !== null && whyCutOff(network, running, now) !== null;
 			const hasChanged = isCutOff !== cutOff.has(name);

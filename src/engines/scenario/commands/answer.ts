@@ -4,7 +4,7 @@ import type {CommandClaim} from '../../interface/expectation.types.ts';
 import type {Happening} from '../../interface/history.types.ts';
 import {NOT_FOUND_LINE} from '../../outcome/expectations/command-answer.ts';
 
-export type Answer = Pick<
+export type CommandOutcome = Pick<
 	Extract<Happening, {kind: 'command'}>,
 	'progress' | 'exitCode' | 'output' | 'isMet' | 'remark'
 > & {
@@ -14,7 +14,7 @@ export type Answer = Pick<
 
 const OUTPUT_CHARACTERS_KEPT = 1000;
 
-export function answerOf(claim: CommandClaim, state: CommandState): Answer {
+export function answerOf(claim: CommandClaim, state: CommandState): CommandOutcome {
 	const {progress, exitCode, stdout, stderr, isCut} = state;
 	const fitsBesidesPattern = hasExpectedEnd(claim, state);
 	const isMet = fitsBesidesPattern && (claim.outputMatches === null || matches(claim, state));

@@ -1,10 +1,10 @@
 /** Repeats a command until it answers as expected. An attempt that hangs runs on, and the next one starts beside it. */
 import type {RunningCommand} from '../../interface/containers.ts';
 import type {CommandClaim} from '../../interface/expectation.types.ts';
-import {type Answer, answerOf} from './answer.ts';
+import {type CommandOutcome, answerOf} from './answer.ts';
 
 export type Attempts = {
-	readonly look: () => Answer;
+	readonly look: () => CommandOutcome;
 	/** Logs the attempt that decided. Of the others, only the first is in the log. */
 	readonly end: () => void;
 	/** Whether the answer so far is that of the first attempt. */
@@ -29,7 +29,7 @@ export function repeatCommand(claim: CommandClaim, {run, nowMs, withinMs}: Setti
 	let open = [newest];
 	let nextAtMs = nowMs() + hangsAfterMs;
 	/** The last attempt that has ended says more than one that still runs. */
-	let last: {readonly answer: Answer; readonly attempt: RunningCommand} | null = null;
+	let last: {readonly answer: CommandOutcome; readonly attempt: RunningCommand} | null = null;
 	return {
 		look: () => {
 			const looked = open.map(attempt => ({attempt, answer: answerOf(claim, attempt.state())}));

@@ -7,7 +7,7 @@ import type {ScenarioLab} from '../lab.ts';
 import type {PlannedAction} from '../plan.types.ts';
 import {answerOf} from './answer.ts';
 import {type Attempts, repeatCommand} from './attempts.ts';
-import {jobAnswer} from './job-answer.ts';
+import {judgeJob} from './job-answer.ts';
 import {wordsToRun} from './shell-line.ts';
 
 /** The time that a command gets if its step names none. */
@@ -140,7 +140,7 @@ function watch(
 		const job =
 			lab.jobs.get(`${claim.job} ${containerText(container)}`) ??
 			bug(`The job ${claim.job} was not started`);
-		return {look: () => jobAnswer(claim, job, {sinceMs, history, enactedAfter: lab.enactedAfter})};
+		return {look: () => judgeJob(claim, job, {sinceMs, history, enactedAfter: lab.enactedAfter})};
 	}
 	const {run} = containersIn(lab);
 	if (claim.way === 'until-met' && withinMs !== null) {

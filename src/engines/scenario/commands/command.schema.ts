@@ -1,6 +1,6 @@
 /** The keys of a scenario that start the user's containers, and run commands in them. */
 import * as z from 'zod';
-import {text, whole} from '../../../core/fields.ts';
+import {text, wholeNumber} from '../../../core/fields.ts';
 import type {DocumentPath} from '../../../core/places.ts';
 
 const nodeNames = z.union([z.string(), z.array(z.string())], {
@@ -50,7 +50,7 @@ export const commandKeys = {
 				'A command: a line for `sh`, or a list of words. In version 2, several lines stop at the first that fails.',
 		}),
 	in: text('The command’s container: `SERVICE@NODE`, or `SERVICE` for each of its containers.'),
-	exitCode: whole('The command’s exit code. Default: 0.', {min: 0, max: 255}).optional(),
+	exitCode: wholeNumber('The command’s exit code. Default: 0.', {min: 0, max: 255}).optional(),
 	output: scalar
 		.meta({description: 'The command’s whole standard output, without white space at its ends.'})
 		.optional(),

@@ -1,8 +1,8 @@
 /** Judges a command in the background by what it did after the last change, because what it did before shows nothing about that. */
 import type {CommandClaim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
-import type {Job} from '../lab.ts';
-import {type Answer, answerOf, matches} from './answer.ts';
+import type {BackgroundJob} from '../lab.ts';
+import {type CommandOutcome, answerOf, matches} from './answer.ts';
 
 export type Changes = {
 	/** When the last change began. */
@@ -18,7 +18,11 @@ const IN_FLIGHT_MS = 250;
 /** A job that has not printed something for this long before a change is taken to print it because of the change. */
 const SILENT_MS_MIN = 1000;
 
-export function jobAnswer(claim: CommandClaim, job: Job, changes: Changes): Answer {
+export function judgeJob(
+	claim: CommandClaim,
+	job: BackgroundJob,
+	changes: Changes,
+): CommandOutcome {
 	const state = job.state();
 	const sinceStart = answerOf(claim, state);
 	if (claim.way === 'no-failure') {
@@ -39,14 +43,18 @@ export function jobAnswer(claim: CommandClaim, job: Job, changes: Changes): Answ
 	return isAllRecent ? sinceStart : recentAnswer(claim, job, {...changes, sinceMs});
 }
 
-function recentAnswer(claim: CommandClaim, job: Job, {sinceMs, enactedAfter}: Changes): Answer {
+function recentAnswer(
+	claim: CommandClaim,
+	job: BackgroundJob,
+	{sinceMs, enactedAfter}: Changes,
+): CommandOutcome {
 	const fromMs = isFirstMatch(claim, job, sinceMs) ? sinceMs : enactedAfter(sinceMs) + IN_FLIGHT_MS;
 	const recent = answerOf({...claim, output: null}, job.state({fromMs}));
 	return !recent.isMet && matches(claim, job.state()) ? {remark: 'old-match', ...recent} : recent;
 }
 
 /** When the last fault of a job's life began, and whether it had ended before there was any. */
-function faultsOfJob({startedAtMs, state}: Job, history: readonly HistoryEvent[]) {
+function faultsOfJob({startedAtMs, state}: BackgroundJob, history: readonly HistoryEvent[]) {
 	const endedAtMs = state().endedAtMs ?? Infinity;
 	const faults = history.filter(event => event.kind === 'fault');
 	const starts = faults.filter(({action}) => action === 'start');
@@ -62,7 +70,7 @@ function faultsOfJob({startedAtMs, state}: Job, history: readonly HistoryEvent[]
 }
 
 /** Whether the job ran for a while before the change without printing a match. If not, a line during the change may be about the time before it. */
-function isFirstMatch(claim: CommandClaim, job: Job, sinceMs: number): boolean {
+function isFirstMatch(claim: CommandClaim, job: BackgroundJob, sinceMs: number): boolean {
 	const before = job.state({toMs: sinceMs});
 	return sinceMs - job.startedAtMs >= SILENT_MS_MIN && !before.isCut && !matches(claim, before);
 }

@@ -15,14 +15,20 @@ import type {Engine} from '../../interface/engine.types.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {hasHaManager} from '../../../model/network/queries/moved-guests.ts';
-import {followSituation, type Situation} from '../../outcome/situation.ts';
-import {clusterIn, edited, flawOf, type ConfigEdit, type ConfigFile} from './config-file.ts';
+import {followSituation, type RunSituation} from '../../outcome/situation.ts';
+import {
+	clusterIn,
+	applyConfigEdit,
+	findConfigFlaw,
+	type ConfigEdit,
+	type ConfigFile,
+} from './config-file.ts';
 
 export type ClusterFiles = {
 	readonly engine: Engine;
 	readonly onNodes: CorosyncFiles;
 	readonly design: Cluster;
-	readonly now: () => Situation;
+	readonly now: () => RunSituation;
 	shared: ConfigFile;
 	readonly local: Map<DeviceId, ConfigFile>;
 	/** Nodes whose pmxcfs has the latest shared file. */
@@ -82,7 +88,7 @@ export async function editShared(
 	if (editor === undefined) {
 		return;
 	}
-	const file = edited(before, edit);
+	const file = applyConfigEdit(before, edit);
 	const obstacle = obstacleAt(files, editor) ?? flawText(file);
 	if (obstacle !== null) {
 		record(files, editor, {
@@ -123,7 +129,7 @@ function obstacleAt(files: ClusterFiles, node: DeviceId): string | null {
 }
 
 function flawText(file: ConfigFile): string | null {
-	const flaw = flawOf(file);
+	const flaw = findConfigFlaw(file);
 	return flaw === null ? null : `corosync would not start with it, since ${flaw}`;
 }
 
@@ -133,7 +139,7 @@ export async function editLocal(
 	edit: ConfigEdit,
 	node: DeviceId,
 ): Promise<void> {
-	const file = edited(files.local.get(node) ?? files.shared, edit);
+	const file = applyConfigEdit(files.local.get(node) ?? files.shared, edit);
 	const obstacle = files.now().idle.has(node)
 		? 'the node is down'
 		: file.nodes.includes(node)
@@ -154,7 +160,7 @@ export async function editLocal(
 }
 
 /** Copies the shared file to nodes that have rejoined, without a reload, as pmxcfs does. */
-export async function catchUp(files: ClusterFiles): Promise<void> {
+export async function copyToRejoinedNodes(files: ClusterFiles): Promise<void> {
 	const behind = hasPmxcfs(files)
 		? files.shared.nodes.filter(node => !files.upToDate.has(node))
 		: [];

@@ -46,7 +46,7 @@ export function designedFile(cluster: Cluster): ConfigFile {
 }
 
 /** Applies an edit, and raises `config_version` by one. */
-export function edited(
+export function applyConfigEdit(
 	{version, nodes, settings, totem}: ConfigFile,
 	edit: ConfigEdit,
 ): ConfigFile {
@@ -103,7 +103,7 @@ export function clusterIn({version, nodes, settings, totem}: ConfigFile): Cluste
 }
 
 /** Explains why `corosync -t` would refuse the file, or returns `null` if it is valid. */
-export function flawOf(file: ConfigFile): string | null {
+export function findConfigFlaw(file: ConfigFile): string | null {
 	const cluster = clusterIn(file);
 	if (cluster.members.length === 0 || cluster.rings.length === 0) {
 		return `it has no ${cluster.members.length === 0 ? 'node' : 'link'}`;

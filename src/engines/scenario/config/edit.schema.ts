@@ -1,13 +1,13 @@
 /** An edit of corosync.conf as a scenario writes it. corosync's keys are spelt as in a design. */
 import * as z from 'zod';
-import {bool, text, whole} from '../../../core/fields.ts';
+import {bool, text, wholeNumber} from '../../../core/fields.ts';
 import {selectors} from '../selector.schema.ts';
 
 const TIMER_MS = {min: 30, max: 3_600_000};
 
 const orDefault = (description: string, range: {min: number; max: number}) =>
 	z
-		.union([z.literal('default'), whole(description, range)], {
+		.union([z.literal('default'), wholeNumber(description, range)], {
 			error: `a whole number from ${range.min} to ${range.max}, or \`default\``,
 		})
 		.meta({description: `${description} \`default\` removes the key.`})
@@ -30,7 +30,7 @@ const linkSchema = z
 					'An interface of every node, or for each node an interface or one of its addresses.',
 			})
 			.optional(),
-		knet_link_priority: whole('With passive links, the highest is used.', {
+		knet_link_priority: wholeNumber('With passive links, the highest is used.', {
 			min: 0,
 			max: 255,
 		}).optional(),
@@ -45,13 +45,13 @@ const linkSchema = z
 	.meta({title: 'link'});
 
 const totemSchema = z.strictObject({
-	token: whole('In ms.', TIMER_MS).optional(),
-	token_coefficient: whole('In ms.', {min: 0, max: 60_000}).optional(),
+	token: wholeNumber('In ms.', TIMER_MS).optional(),
+	token_coefficient: wholeNumber('In ms.', {min: 0, max: 60_000}).optional(),
 	consensus: orDefault('In ms.', TIMER_MS),
-	join: whole('In ms.', TIMER_MS).optional(),
-	merge: whole('In ms.', TIMER_MS).optional(),
-	send_join: whole('In ms.', {min: 0, max: 60_000}).optional(),
-	token_retransmits_before_loss_const: whole('A count.', {min: 1, max: 1000}).optional(),
+	join: wholeNumber('In ms.', TIMER_MS).optional(),
+	merge: wholeNumber('In ms.', TIMER_MS).optional(),
+	send_join: wholeNumber('In ms.', {min: 0, max: 60_000}).optional(),
+	token_retransmits_before_loss_const: wholeNumber('A count.', {min: 1, max: 1000}).optional(),
 	knet_mtu: orDefault('In bytes.', {min: 576, max: 65_535}),
 });
 
@@ -60,7 +60,7 @@ const qdeviceSchema = z
 		host: text('The QDevice. Default: the design’s.').optional(),
 		address: text('Its address, if it has several.').optional(),
 		algorithm: z.enum(['ffsplit', 'lms']).optional(),
-		votes: whole('Its votes.', {min: 1, max: 1000}).optional(),
+		votes: wholeNumber('Its votes.', {min: 1, max: 1000}).optional(),
 		tie_breaker: z.union([z.enum(['lowest', 'highest']), z.int().min(1)]).optional(),
 		keep_active_partition_tie_breaker: bool('Whether the side that had quorum wins.').optional(),
 	})

@@ -2,7 +2,7 @@
 import type {Cluster, TotemSettings} from '../../../model/network/cluster.types.ts';
 import {totemSettings} from '../../../model/network/totem-timers.ts';
 import type {Scenario} from '../scenario.types.ts';
-import {designedFile, edited, type ConfigEdit, type ConfigFile} from './config-file.ts';
+import {designedFile, applyConfigEdit, type ConfigEdit, type ConfigFile} from './config-file.ts';
 
 export type PlannedChanges = {
 	/** What the shared file and every local file hold before the first step. */
@@ -28,11 +28,11 @@ export function planChanges(
 	before: ConfigEdit,
 	edits: readonly ConfigEdit[],
 ): PlannedChanges {
-	const first = {...edited(designedFile(cluster), before), version: 1};
+	const first = {...applyConfigEdit(designedFile(cluster), before), version: 1};
 	let file = first;
 	let slowest = totemSettings(file.totem, cluster.members.length);
 	for (const edit of edits) {
-		file = edited(file, edit);
+		file = applyConfigEdit(file, edit);
 		const totem = totemSettings(file.totem, cluster.members.length);
 		if (
 			totem.effectiveTokenMs + totem.consensusMs >

@@ -5,22 +5,22 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {ProbeResult} from '../../interface/probe.types.ts';
 import {isSlight} from '../../outcome/doubts/crippled.ts';
-import {catchUp} from '../config/cluster-files.ts';
+import {copyToRejoinedNodes} from '../config/cluster-files.ts';
 import type {ScenarioLab} from '../lab.ts';
 import {repeatRoundTrips} from '../measurements.ts';
 import type {Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import {runStep} from './run-step.ts';
 import {onlyLooks, STEP_KINDS} from './step-kinds.ts';
-import {createWatch, hasReactedTo, type Watch} from './watch.ts';
+import {createWatch, hasReactedTo, type ExpectationWatch} from './watch.ts';
 
 export type TimeRules = {
 	/** Returns the step together with the steps that it implies. It is called once for each step, in their order. */
-	readonly translate: (step: PlannedStep, watch: Watch) => readonly PlannedStep[];
+	readonly translate: (step: PlannedStep, watch: ExpectationWatch) => readonly PlannedStep[];
 	/** Returns the steps that have to follow the last one. */
-	readonly ending: (watch: Watch) => readonly PlannedStep[];
+	readonly ending: (watch: ExpectationWatch) => readonly PlannedStep[];
 	/** Is called when a test in JavaScript has let time pass by its own means. */
-	readonly noteOwnWait: (watch: Watch) => void;
+	readonly noteOwnWait: (watch: ExpectationWatch) => void;
 	/** Whether the end of a fault with a duration is a change from which `within` counts. */
 	readonly countsFromEnds: boolean;
 };
@@ -38,7 +38,7 @@ type DriverOptions = {
 };
 
 export type Driver = {
-	readonly watch: Watch;
+	readonly watch: ExpectationWatch;
 	/** Carries out a step, and returns the results of its probes. */
 	readonly take: (step: PlannedStep) => Promise<readonly ProbeResult[]>;
 	/** Does what has to follow the last step. Returns the time from which the recovery counts if nothing is left to repair. */
@@ -134,7 +134,7 @@ async function untilDue(step: PlannedStep, {lab, beginMs, pass}: Timing): Promis
 		await pass(delayMs);
 	}
 	if (lab.files !== null) {
-		await catchUp(lab.files);
+		await copyToRejoinedNodes(lab.files);
 	}
 }
 
@@ -146,7 +146,7 @@ const awaitsQuiet = (step: PlannedStep): boolean =>
 /** The history has to show whether the cluster settled under a fault, even if that happens in the middle of a stated time. */
 async function passWatching(
 	lab: ScenarioLab,
-	{patience, watch}: {readonly patience: Patience; readonly watch: Watch},
+	{patience, watch}: {readonly patience: Patience; readonly watch: ExpectationWatch},
 	durationMs: number,
 ): Promise<void> {
 	const untilMs = lab.engine.nowMs() + durationMs;

@@ -3,7 +3,7 @@
  * rules are in this file. They stay as they were released. `inVersionOne` in `span.ts` is their counterpart in the judge.
  */
 import type {Network} from '../../../model/network/network.types.ts';
-import {isCounted} from '../../outcome/expectations/claims.ts';
+import {isCountedClaim} from '../../outcome/expectations/claims.ts';
 import {endsProcess} from '../../outcome/faults/fault-words.ts';
 import type {ScenarioLab} from '../lab.ts';
 import type {PlannedFault, PlannedStep} from '../plan.types.ts';
@@ -56,7 +56,7 @@ export function libraryRules(lab: ScenarioLab, isJudged: () => boolean): TimeRul
 		translate: step => [...ramps.translate(step, unshown.translate), ...ramps.release()],
 		ending: watch => {
 			const open = watch.open();
-			if (lab.temporaryMs() > 0 && open.some(({claims}) => claims.some(isCounted))) {
+			if (lab.temporaryMs() > 0 && open.some(({claims}) => claims.some(isCountedClaim))) {
 				return [SETTLE];
 			}
 			return open.some(({withinMs}) => withinMs !== null) || (isJudged() && unshown.hasAny())

@@ -9,7 +9,7 @@ import {GUESTS_MS, type Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import {STEP_KINDS} from './step-kinds.ts';
 
-export type Watch = {
+export type ExpectationWatch = {
 	/** The expectations since the last change. There are none while the watch is paused. */
 	readonly open: () => readonly Expectation[];
 	/** Whether an expectation is open or paused. */
@@ -29,7 +29,10 @@ export type Watch = {
 };
 
 /** `hasReacted` says whether the cluster has had its time since the last change. */
-export function createWatch(lab: ScenarioLab, hasReacted: () => Promise<boolean>): Watch {
+export function createWatch(
+	lab: ScenarioLab,
+	hasReacted: () => Promise<boolean>,
+): ExpectationWatch {
 	let open: readonly Expectation[] = [];
 	let paused: readonly Expectation[] = [];
 	const setOpen = (expectations: readonly Expectation[]): void => {
@@ -43,7 +46,7 @@ export function createWatch(lab: ScenarioLab, hasReacted: () => Promise<boolean>
 	};
 	const awaitsSettling = (): boolean =>
 		open.some(expectation => expectation.isAboutActiveFaults === true);
-	const ending: Watch['ending'] = async () => {
+	const ending: ExpectationWatch['ending'] = async () => {
 		if (open.length === 0) {
 			return [];
 		}

@@ -9,7 +9,7 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import {spedUpNote} from '../../interface/sped-up.ts';
 import {exitsOfTargets, lifeWords} from '../../outcome/containers/container-life.ts';
 import {awaitExpected} from '../await-expected.ts';
-import {beyondEngine} from '../beyond-engine.ts';
+import {whyEngineCannotRun} from '../beyond-engine.ts';
 import {checkOfJobs} from '../commands/plan-commands.ts';
 import {openClusterFiles} from '../config/cluster-files.ts';
 import {createDriver, type Driver, type TimeRules} from '../driver/driver.ts';
@@ -23,8 +23,8 @@ import type {PlannedStep} from '../plan.types.ts';
 import type {ScenarioVersion, Step} from '../scenario.types.ts';
 import {type FaultList, openFaultList, type ActiveFault} from './fault-list.ts';
 import {changingInTurn, type EngineInTurn} from './in-turn.ts';
-import {type NextStep, planNext, readNext, type WrittenStep} from './plan-next.ts';
-import {closedHistory, type Repair} from './run-so-far.ts';
+import {type PlannedNextStep, planNext, readNext, type WrittenStep} from './plan-next.ts';
+import {closedHistory, type RepairSpan} from './run-so-far.ts';
 
 export type OpenScenario = {
 	readonly lab: ScenarioLab;
@@ -89,7 +89,7 @@ type State = ScenarioOptions & {
 	readonly planned: PlannedStep[];
 	readonly expectations: Expectation[];
 	patience: Patience;
-	repair: (Repair & {readonly hadSettled: boolean}) | null;
+	repair: (RepairSpan & {readonly hadSettled: boolean}) | null;
 	/** How the repair began that is going on. */
 	repairing: {readonly fromSeq: number; readonly hadSettled: boolean} | null;
 	/** Why a fault could not be ended when its time was up. */
@@ -199,7 +199,7 @@ async function takeStep(state: State, written: WrittenStep): Promise<DoneStep> {
 		containers,
 		earlier: earlierSteps(state, step),
 	});
-	const reason = beyondEngine({steps: [planned]}, state) ?? deadTarget(planned, state.engine);
+	const reason = whyEngineCannotRun({steps: [planned]}, state) ?? deadTarget(planned, state.engine);
 	if (reason !== null) {
 		state.onNoEffect(reason);
 	}
@@ -285,7 +285,7 @@ function earlierSteps({steps, faults, lab}: State, {kind}: Step): readonly Step[
 		: edits;
 }
 
-async function prepare(state: State, changes: NextStep['changes']): Promise<void> {
+async function prepare(state: State, changes: PlannedNextStep['changes']): Promise<void> {
 	const {lab, network, engine} = state;
 	if (changes !== undefined && network.cluster !== null) {
 		const cluster = {...network.cluster, totem: changes.slowest};

@@ -14,7 +14,7 @@ import {problemsOfSteps} from '../whole-checks.ts';
 /** A step as a scenario file has it, such as `{fault: 'cable-cut', target: 'cable:uplink1'}`. */
 export type WrittenStep = Readonly<Record<string, unknown>>;
 
-export type NextStep = {
+export type PlannedNextStep = {
 	readonly planned: PlannedStep;
 	/** The configuration changes, if this step or an earlier one needs corosync's configuration files. */
 	readonly changes: PlannedChanges | undefined;
@@ -55,7 +55,7 @@ type Context = {
 };
 
 /** @throws RingproofError for a name that the design lacks (65), or a target that is not exactly one (64) */
-export function planNext(step: Step, context: Context): NextStep {
+export function planNext(step: Step, context: Context): PlannedNextStep {
 	const {network, seed, schemaVersion = 1, earlier, containers = []} = context;
 	const steps = [...earlier, step];
 	const problems = [

@@ -2,13 +2,13 @@
 import type {Happening, HistoryEvent} from '../../interface/history.types.ts';
 
 /** The part of the history in which all faults were ended for the last time, by the events' numbers. */
-export type Repair = {readonly fromSeq: number; readonly toSeq: number};
+export type RepairSpan = {readonly fromSeq: number; readonly toSeq: number};
 
 export type Ending = {
 	readonly scenario: string;
 	readonly nowMs: number;
 	/** The last repair, or `null` if there was none or something was broken after it. */
-	readonly repair: Repair | null;
+	readonly repair: RepairSpan | null;
 };
 
 /** Adds the events with which the runner would have closed its phases and the scenario. */

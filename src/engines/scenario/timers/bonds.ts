@@ -18,7 +18,7 @@ export const LACP_BACK_MS = slowMs + aggregateWaitMs;
 /** A port whose link comes up sends at once. */
 const LACP_LINKED_MS = fastMs + aggregateWaitMs;
 
-export const bonds: Timer = network => {
+export const bondTimer: Timer = network => {
 	const nics = network.devices.flatMap(({id, ports}) =>
 		ports.flatMap(({name, over: bond}) =>
 			bond?.kind === 'bond' ? cablesBeneath(network, id, name).map(cable => ({bond, cable})) : [],

@@ -71,7 +71,7 @@ export function cableCondition(network: Network, damage: Damage, id: CableId): C
 }
 
 /** The parts that pass no frames, or no multicast. A frozen device is not among them, because its kernel forwards. */
-export const removalBy = memoize((damage: Damage): Removal => {
+export const removalByDamage = memoize((damage: Damage): Removal => {
 	const effects = effectsOf(damage);
 	const cuts = effects.flatMap(effect =>
 		effect.kind === 'cut' || (effect.kind === 'impair' && effect.settings.lossRatio === 1)

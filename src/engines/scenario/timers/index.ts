@@ -16,18 +16,25 @@
 import {maxOf} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
-import {bonds} from './bonds.ts';
+import {bondTimer} from './bonds.ts';
 import {damageAfter, NO_DAMAGE} from './damage.ts';
-import {multicastGroups} from './multicast-groups.ts';
+import {multicastGroupTimer} from './multicast-groups.ts';
 import {followQuorumLosses} from './quorum-losses.ts';
-import {routes} from './routes.ts';
-import {spanningTree} from './spanning-tree.ts';
+import {routeTimer} from './routes.ts';
+import {spanningTreeTimer} from './spanning-tree.ts';
 import type {Circumstances, Countdown, Timer} from './timer.types.ts';
 import {followTunnelReports} from './tunnel-reports.ts';
-import {tunnels} from './tunnels.ts';
-import {watchdogs} from './watchdogs.ts';
+import {tunnelTimer} from './tunnels.ts';
+import {watchdogTimer} from './watchdogs.ts';
 
-const TIMERS: readonly Timer[] = [multicastGroups, bonds, spanningTree, routes, tunnels, watchdogs];
+const TIMERS: readonly Timer[] = [
+	multicastGroupTimer,
+	bondTimer,
+	spanningTreeTimer,
+	routeTimer,
+	tunnelTimer,
+	watchdogTimer,
+];
 
 /**
  * Returns a function that says when the last timer of the present scenario runs out, or when it did. That is 0 if none was
@@ -37,7 +44,7 @@ export function watchTimers(
 	network: Network,
 	{movesGuests}: {readonly movesGuests: boolean},
 ): (history: readonly HistoryEvent[]) => number {
-	const timers = TIMERS.filter(timer => movesGuests || timer !== watchdogs).flatMap(
+	const timers = TIMERS.filter(timer => movesGuests || timer !== watchdogTimer).flatMap(
 		timer => timer(network) ?? [],
 	);
 	if (timers.length === 0) {

@@ -6,15 +6,15 @@ import {
 } from '../../../model/network/queries/multicast-groups.ts';
 import {multicastHearers} from '../../../model/network/queries/reach.ts';
 import {MESSAGE_INTERVAL_MS} from '../../interface/ring-traffic.ts';
-import {byDamage, removalBy} from './damage.ts';
+import {byDamage, removalByDamage} from './damage.ts';
 import type {Countdown, Timer} from './timer.types.ts';
 
-export const multicastGroups: Timer = network => {
+export const multicastGroupTimer: Timer = network => {
 	if (!canLoseQuerier(network)) {
 		return null;
 	}
 	return byDamage(damage => {
-		const removal = removalBy(damage);
+		const removal = removalByDamage(damage);
 		return (network.cluster?.rings ?? []).flatMap(ring =>
 			ring.addresses
 				.filter(end => hasLostQuerier(network, end, removal))

@@ -14,7 +14,7 @@ const COMPUTED_MS = 1000;
 const LEARNT_MS = 4000;
 const ATTEMPTS_MAX = 7;
 
-export const routes: Timer = network => {
+export const routeTimer: Timer = network => {
 	const {routing} = network;
 	if (!routing || routing.protocol === 'static') {
 		return null;

@@ -6,7 +6,7 @@ import {portKey} from '../../../model/network/queries/lookup.ts';
 import {speakingBridges} from '../../../model/network/queries/spanning-tree.ts';
 import {viewOf} from '../../../model/network/queries/view.ts';
 import {timeMs} from '../../../model/network/times.ts';
-import {byDamage, cableCondition, type Damage, isOff, removalBy} from './damage.ts';
+import {byDamage, cableCondition, type Damage, isOff, removalByDamage} from './damage.ts';
 import type {Countdown, Timer} from './timer.types.ts';
 
 const {helloMs, maxAgeMs, forwardDelayMs, edgeDelayMs} = SPANNING_TREE_TIMES;
@@ -14,7 +14,7 @@ const {helloMs, maxAgeMs, forwardDelayMs, edgeDelayMs} = SPANNING_TREE_TIMES;
 /** The old root's news age out, and then a port listens and learns. RSTP takes as long beside a bridge that speaks only STP. */
 export const SPANNING_TREE_MS = maxAgeMs + 2 * forwardDelayMs;
 
-export const spanningTree: Timer = network => {
+export const spanningTreeTimer: Timer = network => {
 	const bridges = speakingBridges(network);
 	if (bridges.length === 0) {
 		return null;
@@ -23,7 +23,7 @@ export const spanningTree: Timer = network => {
 	const durationMs = bridges.every(({rapid}) => rapid) ? rapidMs : SPANNING_TREE_MS;
 	const ports = bridges.flatMap(bridge => bridge.ports.flat());
 	return byDamage(damage => {
-		const {blockedPorts} = viewOf(network, removalBy(damage));
+		const {blockedPorts} = viewOf(network, removalByDamage(damage));
 		return ports
 			.filter(port => hasLink(network, damage, port))
 			.map(portKey)

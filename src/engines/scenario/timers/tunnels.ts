@@ -8,16 +8,16 @@ import type {Network, Overlay, Tunnel} from '../../../model/network/network.type
 import {underlayQuestion} from '../../../model/network/queries/nat.ts';
 import {tunnelName} from '../../../model/network/queries/removal.ts';
 import {stillReaches} from '../../../model/network/queries/still-reaches.ts';
-import {memberOf} from '../../../model/overlays/_common.ts';
-import {kindOf, reconnectMsMax} from '../../../model/overlays/index.ts';
+import {overlayMemberOf} from '../../../model/overlays/_common.ts';
+import {overlayKindOf, reconnectMsMax} from '../../../model/overlays/index.ts';
 import {droppedAddresses, effectiveDaemon, partedPeers} from '../../interface/effective.ts';
-import {type Damage, effectsOf, removalBy} from './damage.ts';
+import {type Damage, effectsOf, removalByDamage} from './damage.ts';
 import type {Circumstances, Countdown, Timer} from './timer.types.ts';
 
 /** The longest that one attempt to connect takes (OpenVPN's `hand-window`). */
 const ATTEMPT_MS = 60_000;
 
-export const tunnels: Timer = network => {
+export const tunnelTimer: Timer = network => {
 	const timed = network.overlays.filter(overlay => sessionMs(overlay) > 0);
 	if (timed.length === 0) {
 		return null;
@@ -30,10 +30,10 @@ export const tunnels: Timer = network => {
 
 /** How long a session outlives its path. It is 0 for a tunnel without state. */
 const sessionMs = (overlay: Overlay): number =>
-	kindOf(overlay).silentSessions?.lifeMs ?? overlay.recovery.peerLossNoticedMsMax;
+	overlayKindOf(overlay).silentSessions?.lifeMs ?? overlay.recovery.peerLossNoticedMsMax;
 
 const pauseMsMax = (network: Network, overlay: Overlay): number =>
-	kindOf(overlay).growingPauseMsMax ?? reconnectMsMax(network, overlay);
+	overlayKindOf(overlay).growingPauseMsMax ?? reconnectMsMax(network, overlay);
 
 type Place = {readonly network: Network; readonly overlay: Overlay; readonly tunnel: Tunnel};
 
@@ -42,11 +42,11 @@ function countdownsOf(place: Place, {damage, tunnels: reports, nowMs}: Circumsta
 	const name = tunnelName(overlay.id, tunnel);
 	const downSinceMs = reports.downSinceMs(overlay.id, tunnel);
 	// WireGuard reports nothing, so it may be between two handshakes whenever its path is back.
-	const {silentSessions} = kindOf(overlay);
+	const {silentSessions} = overlayKindOf(overlay);
 	const isMute = silentSessions !== undefined;
 	// Of all that a tunnel carries, only the adverts of a virtual IP need no answer.
 	const mayUseOneWay =
-		network.workload.addresses.length > 0 && removalBy(damage).oneWayCuts.size > 0;
+		network.workload.addresses.length > 0 && removalByDamage(damage).oneWayCuts.size > 0;
 	const directions = downSinceMs !== null || isMute || mayUseOneWay ? openWays(place, damage) : 0;
 	if (directions === 1 && mayUseOneWay) {
 		return [[`${name} passes one way`, sessionMs(overlay)]];
@@ -73,11 +73,12 @@ function openWays({network, overlay, tunnel: {a, b}}: Place, damage: Damage): nu
 	}
 	const reaches = reachIn(network)(damage);
 	const isOpen = (from: DeviceId, to: DeviceId): boolean =>
-		!droppedAddresses(network, from, effects).includes(memberOf(overlay, to).underlayAddress) &&
-		reaches(underlayQuestion(network, overlay, {from, to}));
+		!droppedAddresses(network, from, effects).includes(
+			overlayMemberOf(overlay, to).underlayAddress,
+		) && reaches(underlayQuestion(network, overlay, {from, to}));
 	return Number(isOpen(a, b)) + Number(isOpen(b, a));
 }
 
 const reachIn = memoize((network: Network) =>
-	memoize((damage: Damage) => stillReaches(network, removalBy(damage))),
+	memoize((damage: Damage) => stillReaches(network, removalByDamage(damage))),
 );

@@ -16,7 +16,7 @@ import {bmcTimes} from '../../interface/fence-device.ts';
 import {effectsOf, isOff} from './damage.ts';
 import type {Countdown, Timer} from './timer.types.ts';
 
-export const watchdogs: Timer = network => {
+export const watchdogTimer: Timer = network => {
 	const {cluster} = network;
 	const times = cluster && resetTimes(network, cluster);
 	if (cluster === null || times === null) {

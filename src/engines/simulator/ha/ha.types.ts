@@ -6,7 +6,7 @@ import type {Watchdog} from '../../../model/cluster/ha/watchdog.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import type {Move} from '../../../model/workload/traffic/networks.ts';
+import type {GuestMove} from '../../../model/workload/traffic/networks.ts';
 
 export type Ha = {
 	/** The HA guests in the form that the managers use, with names only. */
@@ -33,7 +33,7 @@ export type Ha = {
 	readonly agents: Map<DeviceId, Agent>;
 	readonly migrations: {
 		/** Those that run or wait for a worker, in their order, and those whose result no LRM has asked for yet. */
-		readonly byGuest: Map<string, Migration>;
+		readonly byGuest: Map<string, RunningMigration>;
 		/** The pairs of nodes between which the last attempt found no path. The history notes only the first. */
 		readonly withoutPath: Set<string>;
 		isTicking: boolean;
@@ -44,7 +44,7 @@ export type Ha = {
 	readonly beforePowerChanges: () => void;
 };
 
-export type Migration = Move & {
+export type RunningMigration = GuestMove & {
 	/** The sum of both nodes' power losses at its start. Another one ends it. */
 	readonly powerCycles: number;
 	leftBytes: number;

@@ -10,13 +10,20 @@ import {migrationRatesBps} from '../../../model/workload/traffic/migration-rates
 import {
 	migrationDataPairs,
 	migrationPairs,
-	type Move,
+	type GuestMove,
 } from '../../../model/workload/traffic/networks.ts';
-import {migrationKey, NO_MIGRATION_PATH, removalUnder} from '../../interface/migrations.ts';
+import {migrationKey, NO_MIGRATION_PATH, removalForMigration} from '../../interface/migrations.ts';
 import {carriesTcp} from '../workload/backoff.ts';
-import {activeEffects, after, hostOf, type World} from '../world.ts';
-import type {Ha, Migration} from './ha.types.ts';
-import {canMigrate, handOver, isRunning, movesLive, stopService, type Place} from './services.ts';
+import {activeEffects, after, simulatedHostOf, type World} from '../world.ts';
+import type {Ha, RunningMigration} from './ha.types.ts';
+import {
+	canMigrate,
+	handOver,
+	isRunning,
+	movesLive,
+	stopService,
+	type HaGuestOnNode,
+} from './services.ts';
 
 /** An LRM looks after its workers once a second. */
 const TICK_MS = 1000;
@@ -25,7 +32,7 @@ const TICK_MS = 1000;
 const STALL_MS_MAX = 924_600;
 
 /** Starts a migration, or asks for its result. Returns `null` while it is on its way. */
-export function migrateService(world: World, place: Place, to: DeviceId): boolean | null {
+export function migrateService(world: World, place: HaGuestOnNode, to: DeviceId): boolean | null {
 	const {ha, guest: name, on: from} = place;
 	const {byGuest} = ha.migrations;
 	const known = byGuest.get(name);
@@ -40,7 +47,7 @@ export function migrateService(world: World, place: Place, to: DeviceId): boolea
 	return start(world, place, to);
 }
 
-function start(world: World, place: Place, to: DeviceId): boolean | null {
+function start(world: World, place: HaGuestOnNode, to: DeviceId): boolean | null {
 	const {ha, guest: name, on: from} = place;
 	const guest = ha.designed.get(name);
 	const move = guest && {guest, from, to};
@@ -51,7 +58,7 @@ function start(world: World, place: Place, to: DeviceId): boolean | null {
 		}
 		return false;
 	}
-	const migration: Migration = {
+	const migration: RunningMigration = {
 		...move,
 		powerCycles: powerCyclesOf(world, move),
 		leftBytes: movesLive(place) ? migratedBytes(move.guest) : 0,
@@ -68,7 +75,7 @@ function start(world: World, place: Place, to: DeviceId): boolean | null {
 	return migration.hasSucceeded;
 }
 
-function connects(world: World, {migrations: {withoutPath}}: Ha, move: Move): boolean {
+function connects(world: World, {migrations: {withoutPath}}: Ha, move: GuestMove): boolean {
 	const {from, to} = move;
 	const isOpen = hasPath(world, move, migrationPairs);
 	if (!isOpen && !withoutPath.has(`${from} ${to}`)) {
@@ -79,20 +86,20 @@ function connects(world: World, {migrations: {withoutPath}}: Ha, move: Move): bo
 	return isOpen;
 }
 
-function hasPath(world: World, move: Move, pairsOf: typeof migrationPairs): boolean {
-	const tcpEnd = ({device, address}: StackEnd) => ({host: hostOf(world, device), address});
+function hasPath(world: World, move: GuestMove, pairsOf: typeof migrationPairs): boolean {
+	const tcpEnd = ({device, address}: StackEnd) => ({host: simulatedHostOf(world, device), address});
 	return (
-		![move.from, move.to].some(node => hostOf(world, node).frozen) &&
+		![move.from, move.to].some(node => simulatedHostOf(world, node).frozen) &&
 		pairsOf(world.network, move).every(
 			pair => pair !== null && carriesTcp(world, tcpEnd(pair[0]), tcpEnd(pair[1])),
 		)
 	);
 }
 
-const powerCyclesOf = (world: World, {from, to}: Move): number =>
-	hostOf(world, from).powerCycles + hostOf(world, to).powerCycles;
+const powerCyclesOf = (world: World, {from, to}: GuestMove): number =>
+	simulatedHostOf(world, from).powerCycles + simulatedHostOf(world, to).powerCycles;
 
-const unfinished = ({migrations}: Ha): readonly Migration[] =>
+const unfinished = ({migrations}: Ha): readonly RunningMigration[] =>
 	[...migrations.byGuest.values()].filter(({hasSucceeded}) => hasSucceeded === null);
 
 function keepTicking(world: World, ha: Ha): void {
@@ -110,7 +117,7 @@ function keepTicking(world: World, ha: Ha): void {
 /** Sends one tick's worth of each migration that has a worker and a path. */
 function transfer(world: World, ha: Ha): void {
 	const {network} = world;
-	const isAborted = (migration: Migration): boolean =>
+	const isAborted = (migration: RunningMigration): boolean =>
 		migration.powerCycles !== powerCyclesOf(world, migration) || migration.stalledMs > STALL_MS_MAX;
 	for (const migration of unfinished(ha).filter(isAborted)) {
 		end(world, ha, migration);
@@ -124,7 +131,7 @@ function transfer(world: World, ha: Ha): void {
 			: migration.stalledMs + TICK_MS;
 	}
 	const sending = working.filter(({stalledMs}) => stalledMs === 0);
-	const ratesBps = migrationRatesBps(network, sending, removalUnder(activeEffects(world)));
+	const ratesBps = migrationRatesBps(network, sending, removalForMigration(activeEffects(world)));
 	for (const [index, migration] of sending.entries()) {
 		migration.leftBytes -= ((ratesBps[index] ?? 0) * TICK_MS) / 8000;
 		if (migration.leftBytes <= 0) {
@@ -133,7 +140,7 @@ function transfer(world: World, ha: Ha): void {
 	}
 }
 
-function end(world: World, ha: Ha, migration: Migration): void {
+function end(world: World, ha: Ha, migration: RunningMigration): void {
 	const {guest, from, to, leftBytes} = migration;
 	const place = {ha, guest: guest.name, on: from};
 	migration.hasSucceeded =
@@ -145,9 +152,9 @@ function end(world: World, ha: Ha, migration: Migration): void {
 }
 
 /** The guest's configuration moves through the cluster file system. */
-const hasQuorum = ({isQuorate}: Ha, {from, to}: Move): boolean =>
+const hasQuorum = ({isQuorate}: Ha, {from, to}: GuestMove): boolean =>
 	[from, to].every(node => isQuorate.get(node)?.() === true);
 
-function record({journal}: World, {guest, from, to}: Move, held: boolean): void {
+function record({journal}: World, {guest, from, to}: GuestMove, held: boolean): void {
 	journal.record({kind: 'holder', node: from, of: migrationKey(guest.name), held, movesTo: to});
 }

@@ -4,7 +4,7 @@ import {
 	type Controller,
 	type PacemakerNode,
 } from '../../../model/cluster/pacemaker/controller.ts';
-import {ROUND_MS, SBD_SILENCE_MS} from '../../../model/cluster/pacemaker/times.ts';
+import {PACEMAKER_ROUND_MS, SBD_SILENCE_MS} from '../../../model/cluster/pacemaker/times.ts';
 import {viewFiles} from '../../../model/cluster/ha/replicas.ts';
 import {deviceId, type DeviceId} from '../../../core/ids.ts';
 import type {Fencing} from '../../../model/network/cluster.types.ts';
@@ -43,7 +43,7 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 		if (ring !== undefined && ringCarries(ring)) {
 			controllerRound(controller);
 		}
-		timers.arm('round', ROUND_MS, round);
+		timers.arm('round', PACEMAKER_ROUND_MS, round);
 	};
 	const hasSbd = fencing.agent === 'fence_sbd' || fencing.agent === 'fence_watchdog';
 	const daemon: Daemon = {
@@ -85,7 +85,7 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 		losePowerOf(world, ha, localNode);
 	};
 	daemonStarted(world, host, {name: 'pacemaker', daemon});
-	timers.arm('round', ROUND_MS, round);
+	timers.arm('round', PACEMAKER_ROUND_MS, round);
 }
 
 /** Whether the node has to reset itself, since it had quorum and lost it. */

@@ -5,7 +5,7 @@
  * forms, and while corosync synchronises its services. The message is only sent where packets get lost by chance: elsewhere the
  * state of the ring tells when it would come back.
  */
-import {act} from '../hosts/corosync.ts';
+import {runInMainLoop} from '../hosts/corosync.ts';
 import type {Corosync, Watcher} from '../hosts/corosync.types.ts';
 import {sendPayload} from '../hosts/payload.ts';
 import {isRingLossy, ringCarries} from '../hosts/ring-carries.ts';
@@ -77,7 +77,7 @@ function send(ring: Corosync, text: string): () => boolean {
 		},
 	};
 	ring.watchers.add(watcher);
-	act(ring, ring.world.nowMs, () => {
+	runInMainLoop(ring, ring.world.nowMs, () => {
 		sendPayload(ring, {kind: 'application', text});
 	});
 	return () => !ring.watchers.has(watcher);

@@ -4,7 +4,7 @@
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {WatchdogClient} from '../../../model/cluster/ha/ha.types.ts';
-import {ROUND_MS, wholeSecondsMs} from '../../../model/cluster/ha/times.ts';
+import {HA_ROUND_MS, wholeSecondsMs} from '../../../model/cluster/ha/times.ts';
 import {scattered} from '../hosts/scattered.ts';
 import type {Timers} from '../hosts/timers.ts';
 import type {World} from '../world.ts';
@@ -70,11 +70,11 @@ export function runRounds(
 			pmxcfs.isRefusing = false;
 			if (waitMs === null) {
 				end();
-			} else if (waitMs === ROUND_MS && world.nowMs < unphasedUntilMs) {
+			} else if (waitMs === HA_ROUND_MS && world.nowMs < unphasedUntilMs) {
 				unphasedUntilMs = 0;
 				sleep(firstRoundMs(world, random), begin);
-			} else if (waitMs === ROUND_MS) {
-				endWork(wholeSecondsMs(world.nowMs) + ROUND_MS, STATUS_WRITES);
+			} else if (waitMs === HA_ROUND_MS) {
+				endWork(wholeSecondsMs(world.nowMs) + HA_ROUND_MS, STATUS_WRITES);
 			} else {
 				sleep(waitMs + scattered(WORK_MS, random), begin);
 			}
@@ -90,6 +90,6 @@ export function runRounds(
 function firstRoundMs({prng, nowMs}: World, random: () => number): number {
 	const shared = prng.fork('rounds in step');
 	return shared.next() < 0.5
-		? ROUND_MS - ((nowMs + ROUND_MS * shared.next()) % ROUND_MS)
-		: ROUND_MS * random();
+		? HA_ROUND_MS - ((nowMs + HA_ROUND_MS * shared.next()) % HA_ROUND_MS)
+		: HA_ROUND_MS * random();
 }

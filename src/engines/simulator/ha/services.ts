@@ -33,16 +33,16 @@ export function createHa(network: Network, beforePowerChanges: () => void): Ha |
 			};
 }
 
-export type Place = {readonly ha: Ha; readonly guest: string; readonly on: DeviceId};
+export type HaGuestOnNode = {readonly ha: Ha; readonly guest: string; readonly on: DeviceId};
 
-export function isRunning({ha, guest, on}: Place): boolean {
+export function isRunning({ha, guest, on}: HaGuestOnNode): boolean {
 	return ha.running.get(on)?.has(guest) === true;
 }
 
 export const stoppedServices = (world: World): ReadonlySet<string> =>
 	stoppedGuests(activeEffects(world));
 
-function canStart({network}: World, {ha, guest, on}: Place): boolean {
+function canStart({network}: World, {ha, guest, on}: HaGuestOnNode): boolean {
 	const designed = ha.designed.get(guest);
 	return (
 		designed !== undefined &&
@@ -51,7 +51,7 @@ function canStart({network}: World, {ha, guest, on}: Place): boolean {
 	);
 }
 
-export function startService(world: World, place: Place): boolean {
+export function startService(world: World, place: HaGuestOnNode): boolean {
 	if (!canStart(world, place)) {
 		return false;
 	}
@@ -59,13 +59,13 @@ export function startService(world: World, place: Place): boolean {
 	return true;
 }
 
-export function stopService(world: World, place: Place): void {
+export function stopService(world: World, place: HaGuestOnNode): void {
 	say(world, place, false);
 }
 
 /** A guest stays if its disk is missing at one end, or it already runs on the target. */
-export function canMigrate(world: World, place: Place, to: DeviceId): boolean {
-	const there: Place = {...place, on: to};
+export function canMigrate(world: World, place: HaGuestOnNode, to: DeviceId): boolean {
+	const there: HaGuestOnNode = {...place, on: to};
 	const designed = place.ha.designed.get(place.guest);
 	if (designed === undefined || world.hosts.get(to)?.device.powered !== true || isRunning(there)) {
 		return false;
@@ -76,11 +76,11 @@ export function canMigrate(world: World, place: Place, to: DeviceId): boolean {
 	return hosts.includes(to) && !isDiskLeftBehind && (!movesLive(place) || canStart(world, there));
 }
 
-export const movesLive = (place: Place): boolean =>
+export const movesLive = (place: HaGuestOnNode): boolean =>
 	place.ha.designed.get(place.guest)?.kind === 'vm' && isRunning(place);
 
 /** Ends a migration. A VM goes on at its target, and a container stops until the manager starts it there. */
-export function handOver(world: World, place: Place, to: DeviceId): void {
+export function handOver(world: World, place: HaGuestOnNode, to: DeviceId): void {
 	const isLive = movesLive(place);
 	say(world, {...place, ...(!isLive && {movesTo: to})}, false);
 	if (isLive) {
@@ -97,7 +97,7 @@ export function losePowerOf(world: World, ha: Ha, on: DeviceId): void {
 
 function say(
 	{journal}: World,
-	{ha, guest, on, ...move}: Place & {readonly movesTo?: DeviceId},
+	{ha, guest, on, ...move}: HaGuestOnNode & {readonly movesTo?: DeviceId},
 	held: boolean,
 ): void {
 	const here = ha.running.get(on) ?? new Set<string>();

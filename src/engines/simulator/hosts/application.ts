@@ -9,7 +9,7 @@ import {isTotemIdle} from '../../../model/cluster/totem/rest.ts';
 import {MESSAGE_INTERVAL_MS} from '../../interface/ring-traffic.ts';
 import {arrivals} from '../net/way.ts';
 import {after} from '../world.ts';
-import {act} from './corosync.ts';
+import {runInMainLoop} from './corosync.ts';
 import {sendPayload} from './payload.ts';
 
 /** What pvestatd tells of one machine, about. */
@@ -26,7 +26,7 @@ export function startApplication(corosync: Corosync): void {
 			return;
 		}
 		if (isMissed(corosync)) {
-			act(corosync, atMs, () => {
+			runInMainLoop(corosync, atMs, () => {
 				sendPayload(corosync, {kind: 'application', text: MESSAGE});
 			});
 		}

@@ -12,7 +12,7 @@ import {startPacemaker} from '../ha/pacemaker-daemon.ts';
 import {after, type World} from '../world.ts';
 import type {Corosync} from './corosync.types.ts';
 import {startCorosync} from './corosync-daemon.ts';
-import {stopDaemon} from './daemons.ts';
+import {stopHostDaemon} from './daemons.ts';
 import type {Host} from './host.ts';
 import {startQdevice} from './qdevice-daemon.ts';
 import {startQnetd} from './qnetd-daemon.ts';
@@ -38,7 +38,7 @@ export type ClusterContext = {
 };
 
 /** Starts a host's cluster daemons after a short random delay, because real nodes never start at the same instant. */
-export function startClusterOn(context: ClusterContext, host: Host): void {
+export function startHostCluster(context: ClusterContext, host: Host): void {
 	const {world} = context;
 	const names = daemonsOfCluster(world.network, host.server.id);
 	forget(context, host);
@@ -90,7 +90,7 @@ function startDaemon(
 }
 
 /** Stops a host's cluster daemons in reverse order, and clears their state. */
-export function stopClusterOn(context: ClusterContext, host: Host, ended: () => void): void {
+export function stopHostCluster(context: ClusterContext, host: Host, ended: () => void): void {
 	const {world} = context;
 	context.ha?.dismissed.add(host.server.id);
 	const names = daemonsOfCluster(world.network, host.server.id).toReversed();
@@ -104,7 +104,7 @@ export function stopClusterOn(context: ClusterContext, host: Host, ended: () => 
 			ended();
 			return;
 		}
-		stopDaemon(world, host, {
+		stopHostDaemon(world, host, {
 			name,
 			ended: () => {
 				next(index + 1);

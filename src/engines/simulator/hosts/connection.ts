@@ -6,7 +6,14 @@
 import {backedOffMs, RETRANSMIT_MS, SYN_RETRANSMIT_MS} from '../../../model/cluster/tcp.ts';
 import {after, type World} from '../world.ts';
 import type {Host, PortOwner} from './host.ts';
-import {NOTHING, refuse, transmit, type Numbered, type Peer, type TcpSegment} from './segments.ts';
+import {
+	NOTHING,
+	refuseSegment,
+	transmit,
+	type Numbered,
+	type TcpPeer,
+	type TcpSegment,
+} from './segments.ts';
 
 export type Connection = {
 	readonly id: number;
@@ -37,7 +44,7 @@ export type Socket = {
 
 type End = {
 	readonly id: number;
-	readonly peer: Peer;
+	readonly peer: TcpPeer;
 	/** The address that its own packets bear. */
 	readonly address: string;
 	events: ConnectionEvents;
@@ -65,7 +72,7 @@ export function openSocket(options: Omit<Socket, 'ends' | 'unread'>): Socket {
 	return socket;
 }
 
-export function connect(socket: Socket, peer: Peer, events: ConnectionEvents): Connection {
+export function connectTcp(socket: Socket, peer: TcpPeer, events: ConnectionEvents): Connection {
 	const {world} = socket;
 	world.connections += 1;
 	const end = createEnd(socket, world.connections, peer);
@@ -108,7 +115,7 @@ function connectionOf(socket: Socket, end: End): Connection {
 	};
 }
 
-function createEnd({world, host, ends}: Socket, id: number, peer: Peer): End {
+function createEnd({world, host, ends}: Socket, id: number, peer: TcpPeer): End {
 	const end: End = {
 		id,
 		peer,
@@ -175,7 +182,7 @@ function take(socket: Socket, segment: TcpSegment): void {
 	}
 	const end = socket.ends.get(segment.connection);
 	if (end === undefined || end.peer.natAddress !== segment.from.natAddress) {
-		refuse(socket, segment);
+		refuseSegment(socket, segment);
 		return;
 	}
 	switch (segment.kind) {
@@ -205,7 +212,7 @@ function takeOpen(socket: Socket, segment: TcpSegment): void {
 	if (known !== undefined) {
 		post(socket, known, {kind: 'opened', ...NOTHING});
 	} else if (accept === null) {
-		refuse(socket, segment);
+		refuseSegment(socket, segment);
 	} else {
 		const end = createEnd(socket, segment.connection, segment.from);
 		end.state = 'open';

@@ -86,7 +86,7 @@ export function createCorosync(
 		gone: false,
 		processes,
 	};
-	act(corosync, world.nowMs, () => {
+	runInMainLoop(corosync, world.nowMs, () => {
 		startTotem(totem, corosync.turn);
 	});
 	return corosync;
@@ -110,7 +110,7 @@ function hooks(self: Self): Omit<TransportOptions, 'world' | 'host' | 'nodeid' |
 		isFrozen: () => isFrozen(self()),
 		interfaceChanged: atMs => {
 			const corosync = self();
-			act(corosync, atMs, () => {
+			runInMainLoop(corosync, atMs, () => {
 				enterGather(corosync.totem, corosync.turn);
 			});
 		},
@@ -121,7 +121,7 @@ function hooks(self: Self): Omit<TransportOptions, 'world' | 'host' | 'nodeid' |
 }
 
 /** Runs work in the main loop as soon as that is free. The work takes no simulated time. */
-export function act(corosync: Corosync, atMs: number, work: () => void): void {
+export function runInMainLoop(corosync: Corosync, atMs: number, work: () => void): void {
 	if (corosync.gone || isFrozen(corosync)) {
 		return;
 	}
@@ -171,13 +171,13 @@ export function thawCorosync(corosync: Corosync, atMs: number): void {
 
 /** Shuts down corosync's services. votequorum may send a last message before totem leaves the ring. */
 export function announceEnd(corosync: Corosync, atMs: number): void {
-	act(corosync, atMs, () => {
+	runInMainLoop(corosync, atMs, () => {
 		leave(corosync.quorum);
 	});
 }
 
 export function endCorosync(corosync: Corosync, atMs: number): void {
-	act(corosync, atMs, () => {
+	runInMainLoop(corosync, atMs, () => {
 		sendLeave(corosync.totem, corosync.turn);
 	});
 	vanish(corosync);

@@ -3,10 +3,13 @@ import type {SyncState} from '../../../model/cluster/sync/sync.ts';
 import type {TotemMessage} from '../../../model/cluster/totem/messages.ts';
 import type {TotemState, Turn} from '../../../model/cluster/totem/state.ts';
 import type {Votequorum} from '../../../model/cluster/votequorum/state.ts';
-import type {RingId, VotequorumTimer} from '../../../model/cluster/votequorum/votequorum.types.ts';
+import type {
+	QuorumRingId,
+	VotequorumTimer,
+} from '../../../model/cluster/votequorum/votequorum.types.ts';
 import type {RunningConfig} from '../../interface/corosync-files.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
-import type {Call, RouteNode} from '../net/frames.ts';
+import type {QueuedCall, RouteNode} from '../net/frames.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {World} from '../world.ts';
 import type {Host} from './host.ts';
@@ -34,7 +37,7 @@ export type Corosync = {
 	activeMs: number;
 	/** The earliest event in the queue that will look at this process's timers. */
 	wakeMs: number;
-	readonly wake: Call;
+	readonly wake: QueuedCall;
 	/** Grows whenever the process may have changed its mind about a JOIN. */
 	revision: number;
 	/** NaN unless the process stands still. */
@@ -50,7 +53,7 @@ export type Watcher = {
 	readonly delivered?: (from: number, text: string, atMs: number) => void;
 	readonly quorumChanged?: (quorate: boolean, atMs: number) => void;
 	/** Votequorum synchronises for a new ring. */
-	readonly ringFormed?: (members: readonly number[], ring: RingId, atMs: number) => void;
+	readonly ringFormed?: (members: readonly number[], ring: QuorumRingId, atMs: number) => void;
 	readonly reloaded?: (nodeids: readonly number[], atMs: number) => void;
 	/** A token of this ring that was not seen before. */
 	readonly tokenReceived?: (atMs: number) => void;

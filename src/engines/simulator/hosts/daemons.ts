@@ -43,7 +43,7 @@ export function daemonExited(world: World, host: Host, {name, daemon}: NamedDaem
 }
 
 /** SIGKILL. */
-export function killDaemon(world: World, host: Host, name: DaemonName): void {
+export function killHostDaemon(world: World, host: Host, name: DaemonName): void {
 	const daemon = host.running.get(name);
 	if (daemon !== undefined) {
 		host.running.delete(name);
@@ -53,7 +53,7 @@ export function killDaemon(world: World, host: Host, name: DaemonName): void {
 }
 
 /** SIGTERM; `ended` is called when it has ended, at once if it did not run. */
-export function stopDaemon(
+export function stopHostDaemon(
 	world: World,
 	host: Host,
 	{name, ended}: {readonly name: DaemonName; readonly ended: () => void},
@@ -74,7 +74,7 @@ export function stopDaemon(
 	});
 }
 
-export function freezeDaemon(world: World, host: Host, name: DaemonName): void {
+export function freezeHostDaemon(world: World, host: Host, name: DaemonName): void {
 	const daemon = host.running.get(name);
 	if (daemon !== undefined) {
 		record(world, host, {daemon: name, state: 'frozen'});
@@ -82,7 +82,7 @@ export function freezeDaemon(world: World, host: Host, name: DaemonName): void {
 	}
 }
 
-export function thawDaemon(world: World, host: Host, name: DaemonName): void {
+export function thawHostDaemon(world: World, host: Host, name: DaemonName): void {
 	const daemon = host.running.get(name);
 	if (daemon !== undefined) {
 		daemon.thaw(world.nowMs);

@@ -7,7 +7,7 @@ import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
 import {blockedPorts} from '../../interface/effective.ts';
 import {createExpress, takeEquallyLong, transitOf, type Timing} from '../net/express.ts';
 import {launch, type RouteNode} from '../net/frames.ts';
-import {certainTransitMs, chainOf, delayOf, isWayLossy, isWayOpen} from '../net/way.ts';
+import {certainTransitMs, wireChainOf, delayOf, isWayLossy, isWayOpen} from '../net/way.ts';
 import type {World} from '../world.ts';
 import type {TransportOptions} from './corosync.types.ts';
 import type {Host} from './host.ts';
@@ -74,7 +74,7 @@ export function createKnetLinks(node: Node, cluster: Cluster): KnetLinks {
 			}
 			link.isFast ??=
 				link.timing !== null ||
-				2 * delayOf(chainOf(link.route, 0)) <= world.profile.shortcutRttMsMax;
+				2 * delayOf(wireChainOf(link.route, 0)) <= world.profile.shortcutRttMsMax;
 			return link.isFast;
 		},
 		send: (body, {to, link: number, packetBytes}, startMs) => {
@@ -167,8 +167,8 @@ function hasLink({rings}: Cluster, link: Link, sender: DeviceId): boolean {
 	return rings.some(
 		ring =>
 			ring.linkNumber === link.number &&
-			addressOn(ring, link.peer.server.id) === link.address &&
-			addressOn(ring, sender) === link.ownAddress,
+			knetAddressOf(ring, link.peer.server.id) === link.address &&
+			knetAddressOf(ring, sender) === link.ownAddress,
 	);
 }
 
@@ -180,10 +180,10 @@ function linksOf(
 	// Every packet looks its link up, and a sparse array is much faster at that than a map.
 	const links: (Link | undefined)[] = [];
 	for (const ring of rings) {
-		const ownAddress = addressOn(ring, localNode);
+		const ownAddress = knetAddressOf(ring, localNode);
 		for (const {nodeid, device} of members) {
 			const peer = hosts.get(device);
-			const address = addressOn(ring, device);
+			const address = knetAddressOf(ring, device);
 			if (peer !== undefined && address !== null && ownAddress !== null) {
 				links[nodeid * LINKS_MAX + ring.linkNumber] = {
 					peer,
@@ -206,7 +206,7 @@ function linksOf(
 	return links;
 }
 
-export function addressOn(ring: Ring, device: DeviceId): string | null {
+export function knetAddressOf(ring: Ring, device: DeviceId): string | null {
 	return addressesOf(ring).get(device) ?? null;
 }
 

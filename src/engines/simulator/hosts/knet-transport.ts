@@ -2,7 +2,7 @@
 import {sendData} from '../../../model/cluster/knet/data.ts';
 import {
 	createKnet,
-	findPeer,
+	findKnetPeer,
 	type KnetConfig,
 	type KnetPacket,
 	type KnetSink,
@@ -26,7 +26,7 @@ import {mtuOf, type World} from '../world.ts';
 import {daemonName} from '../overlays/tunnels.ts';
 import type {Transport, TransportOptions} from './corosync.types.ts';
 import type {Host} from './host.ts';
-import {addressOn, createKnetLinks, type KnetLinks} from './knet-links.ts';
+import {knetAddressOf, createKnetLinks, type KnetLinks} from './knet-links.ts';
 import {createLoopback} from './loopback.ts';
 import {createJoinFilter, type JoinFilter} from './repeated-joins.ts';
 
@@ -101,9 +101,10 @@ export function createKnetTransport(options: TransportOptions, cluster: Cluster)
 			thawKnet(state, atMs);
 		},
 		reaches: (to, packetBytes) =>
-			findPeer(state, to)?.active.some(({number}) => links.isOpen(to, number, packetBytes)) ===
+			findKnetPeer(state, to)?.active.some(({number}) => links.isOpen(to, number, packetBytes)) ===
 			true,
-		loses: to => findPeer(state, to)?.active.some(({number}) => links.isLossy(to, number)) === true,
+		loses: to =>
+			findKnetPeer(state, to)?.active.some(({number}) => links.isLossy(to, number)) === true,
 		groupWay: () => null,
 		links: {
 			reconfigure: (config, tokenMs) => {
@@ -172,7 +173,7 @@ function knetConfig(
 	effectiveTokenMs: number,
 ): KnetConfig {
 	const ownLinks = cluster.rings
-		.filter(ring => addressOn(ring, host.server.id) !== null)
+		.filter(ring => knetAddressOf(ring, host.server.id) !== null)
 		.map(ring => ({
 			ring,
 			number: ring.linkNumber,
@@ -183,7 +184,7 @@ function knetConfig(
 		.filter(member => member.nodeid !== nodeid)
 		.map(member => ({
 			nodeid: member.nodeid,
-			links: ownLinks.filter(({ring}) => addressOn(ring, member.device) !== null),
+			links: ownLinks.filter(({ring}) => knetAddressOf(ring, member.device) !== null),
 		}));
 	return {
 		nodeid,
@@ -211,6 +212,6 @@ function isWithoutDaemon({network}: World, port: Port, {running}: Host): boolean
 }
 
 function portOn({fabric}: World, ring: Ring, host: Host): Port | undefined {
-	const address = addressOn(ring, host.server.id);
+	const address = knetAddressOf(ring, host.server.id);
 	return address === null ? undefined : fabric.owners.get(address)?.port;
 }

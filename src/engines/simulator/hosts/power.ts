@@ -4,7 +4,7 @@ import type {DaemonName} from '../../interface/effect.types.ts';
 import {setLines} from '../net/fabric.ts';
 import {noticeLinks} from '../switching/switching.ts';
 import {activeEffects, after, type World} from '../world.ts';
-import {freezeDaemon, stopDaemon} from './daemons.ts';
+import {freezeHostDaemon, stopHostDaemon} from './daemons.ts';
 import type {Host, HostEnding} from './host.ts';
 
 /** Cuts a host's power. */
@@ -31,7 +31,7 @@ export function stopHost(world: World, host: Host, ending: HostEnding): void {
 		}
 		const name = names.shift();
 		if (name !== undefined) {
-			stopDaemon(world, host, {name, ended: next});
+			stopHostDaemon(world, host, {name, ended: next});
 			return;
 		}
 		after(world, world.profile.powerOffMs, () => {
@@ -127,7 +127,7 @@ function startUnlessHeldBack(world: World, host: Host, {name, start, atMs}: Star
 		start(atMs);
 	}
 	if (state === 'frozen') {
-		freezeDaemon(world, host, name);
+		freezeHostDaemon(world, host, name);
 	}
 }
 

@@ -17,14 +17,14 @@ import type {Cluster, Qdevice} from '../../../model/network/cluster.types.ts';
 import {after, type World} from '../world.ts';
 import {
 	closeSocket,
-	connect,
+	connectTcp,
 	openSocket,
 	readOn,
 	type Connection,
 	type Socket,
 	whenRunning,
 } from './connection.ts';
-import {act} from './corosync.ts';
+import {runInMainLoop} from './corosync.ts';
 import type {Corosync, Watcher} from './corosync.types.ts';
 import {daemonExited, daemonStarted} from './daemons.ts';
 import type {Daemon, Host} from './host.ts';
@@ -143,7 +143,7 @@ function createProcess(options: ProcessOptions): Process {
 		},
 	};
 	corosync.watchers.add(watcher);
-	act(corosync, world.nowMs, () => {
+	runInMainLoop(corosync, world.nowMs, () => {
 		registerDevice(corosync.quorum);
 	});
 	const {quorum} = corosync;
@@ -151,7 +151,7 @@ function createProcess(options: ProcessOptions): Process {
 	handleQdevice(client, {type: 'quorum-notified', quorate: quorum.quorate});
 	return {
 		unregister: () => {
-			act(corosync, world.nowMs, () => {
+			runInMainLoop(corosync, world.nowMs, () => {
 				unregisterDevice(corosync.quorum);
 			});
 		},
@@ -195,7 +195,7 @@ function createClient(link: Link): QdeviceClient {
 				link.connection?.send(message);
 			},
 			poll: (ringId, castVote) => {
-				act(corosync, world.nowMs, () => {
+				runInMainLoop(corosync, world.nowMs, () => {
 					pollDevice(corosync.quorum, ringId, castVote);
 				});
 			},
@@ -217,7 +217,7 @@ function connectToArbiter({world, socket, start}: Link, client: QdeviceClient): 
 	if (host === undefined) {
 		return null;
 	}
-	return connect(
+	return connectTcp(
 		socket,
 		{host, service: 'corosync-qnetd', address},
 		{

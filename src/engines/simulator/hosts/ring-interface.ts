@@ -7,7 +7,7 @@
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
-import {hostOf} from '../world.ts';
+import {simulatedHostOf} from '../world.ts';
 import type {TransportOptions} from './corosync.types.ts';
 import type {TunnelPort} from './host.ts';
 import {type ArpCache, resolves} from './stale-arp.ts';
@@ -66,7 +66,8 @@ export function followRingInterface(
 			arpCache.entries.clear();
 		}
 		return (
-			sender !== null && resolves(arpCache, {peer: hostOf(world, peer), port: portOf(peer), atMs})
+			sender !== null &&
+			resolves(arpCache, {peer: simulatedHostOf(world, peer), port: portOf(peer), atMs})
 		);
 	};
 	planCheck(world.nowMs);

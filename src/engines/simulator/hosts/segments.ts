@@ -5,7 +5,7 @@ import type {World} from '../world.ts';
 import type {Host, PortOwner} from './host.ts';
 
 /** The other end of a connection: its machine, the daemon there, and the address that it is called by. */
-export type Peer = {
+export type TcpPeer = {
 	readonly host: Host;
 	readonly service: PortOwner;
 	readonly address: string;
@@ -18,7 +18,7 @@ export type Numbered = {readonly seq: number; readonly message: unknown};
 export type TcpSegment = Numbered & {
 	readonly kind: 'open' | 'opened' | 'data' | 'confirm' | 'reset';
 	readonly connection: number;
-	readonly from: Peer;
+	readonly from: TcpPeer;
 };
 
 /** Where a segment comes in: a daemon's port, whether or not somebody listens there. */
@@ -31,7 +31,7 @@ const SEGMENT_BYTES = 52 + 120;
 export const NOTHING: Numbered = {seq: 0, message: null};
 
 /** The kernel answers for a connection that is not there. */
-export function refuse({world, host, service}: Kernel, to: TcpSegment): void {
+export function refuseSegment({world, host, service}: Kernel, to: TcpSegment): void {
 	if (to.kind === 'reset') {
 		return;
 	}
@@ -41,7 +41,7 @@ export function refuse({world, host, service}: Kernel, to: TcpSegment): void {
 }
 
 /** Sends it on the way that there is now; without one it is lost, and its sender's timers must notice. */
-export function transmit(world: World, segment: TcpSegment, peer: Peer): void {
+export function transmit(world: World, segment: TcpSegment, peer: TcpPeer): void {
 	const {device} = segment.from.host;
 	// qnetd only answers the connections that nodes have opened.
 	const route =
@@ -68,7 +68,7 @@ export function transmit(world: World, segment: TcpSegment, peer: Peer): void {
 			if (listener !== undefined) {
 				listener(body, atMs);
 			} else if (host.device.powered) {
-				refuse({world, host, service}, body);
+				refuseSegment({world, host, service}, body);
 			}
 		},
 	};

@@ -1,6 +1,6 @@
 /** The interfaces of a host's tunnels. A tap exists only while its daemon runs, and the kernel gives each new one a new MAC address. */
 import type {Overlay} from '../../../model/network/network.types.ts';
-import {memberOf} from '../../../model/overlays/_common.ts';
+import {overlayMemberOf} from '../../../model/overlays/_common.ts';
 import type {Host, TunnelPort} from './host.ts';
 
 export function openTunnelPort(host: Host, overlay: Overlay): void {
@@ -13,6 +13,6 @@ export function closeTunnelPort(host: Host, overlay: Overlay): void {
 }
 
 function setPort(host: Host, overlay: Overlay, port: TunnelPort | null): void {
-	host.tunnelPorts.set(memberOf(overlay, host.server.id).port, port);
+	host.tunnelPorts.set(overlayMemberOf(overlay, host.server.id).port, port);
 	for (const watcher of host.tunnelPortWatchers) watcher();
 }

@@ -9,9 +9,9 @@
 import type {BondPort} from '../../../model/network/layer2.types.ts';
 import {largestAggregator} from '../../../model/network/queries/bond-members.ts';
 import {isAggregated, logicalSwitch} from '../../../model/network/queries/mlag.ts';
-import type {FabricDevice, Plug, PortEnd} from './fabric.types.ts';
+import type {FabricDevice, FabricPlug, PortEnd} from './fabric.types.ts';
 
-export type Bond = {
+export type FabricBond = {
 	readonly device: FabricDevice;
 	readonly stack: BondPort;
 	readonly nics: readonly BondNic[];
@@ -23,7 +23,7 @@ export type Bond = {
 
 export type BondNic = {
 	readonly name: string;
-	readonly plug: Plug | null;
+	readonly plug: FabricPlug | null;
 	/** Whether the other end of its cable is part of a bond too, which chooses the cable that a frame takes. */
 	readonly meetsBond: boolean;
 	/** Whether the bond considers this NIC up. It is false until the power is on. */
@@ -34,9 +34,9 @@ export type BondNic = {
 
 export function createBonds(
 	ends: readonly PortEnd[],
-	plugs: ReadonlyMap<string, Plug>,
-): ReadonlyMap<string, Bond> {
-	const bonds = new Map<string, Bond>();
+	plugs: ReadonlyMap<string, FabricPlug>,
+): ReadonlyMap<string, FabricBond> {
+	const bonds = new Map<string, FabricBond>();
 	const bonded = new Set(
 		ends.flatMap(({device, port}) =>
 			port.over?.kind === 'bond' ? port.over.ports.map(name => `${device.device.id}.${name}`) : [],
@@ -58,7 +58,7 @@ export function createBonds(
 				isStaleAtSwitch: false,
 			};
 		});
-		const bond: Bond = {device, stack: port.over, nics, active: null, inUse: []};
+		const bond: FabricBond = {device, stack: port.over, nics, active: null, inUse: []};
 		bonds.set(prefix + port.name, bond);
 		nics.forEach(({name}) => bonds.set(prefix + name, bond));
 	}
@@ -66,7 +66,7 @@ export function createBonds(
 }
 
 /** Chooses the NICs in use, after one has gone down or come up. */
-export function chooseActive(bond: Bond): void {
+export function chooseActive(bond: FabricBond): void {
 	if (bond.active?.up !== true) {
 		bond.active = bond.nics.find(({up}) => up) ?? null;
 	}
@@ -79,7 +79,7 @@ export function chooseActive(bond: Bond): void {
  * Returns the NICs of the active aggregator. Linux keeps an aggregator while one of its links works (bonding.rst,
  * ad_select: stable).
  */
-function activeAggregator(bond: Bond): readonly BondNic[] {
+function activeAggregator(bond: FabricBond): readonly BondNic[] {
 	const partnerOf = ({plug}: BondNic): string => logicalSwitch((plug?.far ?? bond).device.device);
 	const working = bond.nics.filter(({up}) => up);
 	const kept = bond.stack.mode === '802.3ad' ? bond.inUse.find(({up}) => up) : undefined;
@@ -92,7 +92,7 @@ function activeAggregator(bond: Bond): readonly BondNic[] {
 export const EXTREME_FLOWS = ['first', 'last'];
 
 /** Returns the NICs that send a flow's frames. If there are several, they take turns. */
-export function sendingNics({inUse, stack}: Bond, flow: string): readonly BondNic[] {
+export function sendingNics({inUse, stack}: FabricBond, flow: string): readonly BondNic[] {
 	if (EXTREME_FLOWS.includes(flow)) {
 		return flow === 'first' ? inUse.slice(0, 1) : inUse.slice(-1);
 	}
@@ -100,7 +100,7 @@ export function sendingNics({inUse, stack}: Bond, flow: string): readonly BondNi
 }
 
 /** Whether a frame of the flow comes to the server through this NIC. A switch chooses among its own cables. */
-export function takesFrom({nics, inUse, stack}: Bond, name: string, flow: string): boolean {
+export function takesFrom({nics, inUse, stack}: FabricBond, name: string, flow: string): boolean {
 	const nic = nics.find(candidate => candidate.name === name);
 	if (nic?.meetsBond === true && isAggregated(stack.mode)) {
 		// The bond at the other end has already chosen the cable.

@@ -9,9 +9,9 @@ import {forgetsListeners} from '../../../model/network/queries/multicast-groups.
 import {type Ground, type SoFar, walkFrom} from '../../../model/network/queries/walk.ts';
 import {sendingNics, takesFrom} from './bond.ts';
 import type {GroupDomain, LayerTwo, Quest} from './explore.types.ts';
-import {endAt, type Fabric, isDead, isMemberUp} from './fabric.ts';
+import {endAt, type Fabric, isWireDead, isAggregateMemberUp} from './fabric.ts';
 import type {PortEnd} from './fabric.types.ts';
-import {type Gate, OPEN_GATE, type RouteNode} from './frames.ts';
+import {type PacketGate, OPEN_GATE, type RouteNode} from './frames.ts';
 import {isWayOpen} from './way.ts';
 
 type Tunnel = {
@@ -70,7 +70,7 @@ function withoutDeadTunnels<Found extends Routed>(
 		return isDead;
 	});
 	// A tunnel can return without a change of the topology, and the loop with it.
-	const gate: Gate = {delayMs: 0, passes: () => !dead.some(carriesFrames), counts: false};
+	const gate: PacketGate = {delayMs: 0, passes: () => !dead.some(carriesFrames), counts: false};
 	return {...found, route: found.route && {kind: 'gate', gate, next: [found.route]}};
 }
 
@@ -81,7 +81,7 @@ type Spot = {
 	/** The cable or tunnel, with what comes behind it. */
 	readonly make: (next: RouteNode) => RouteNode | null;
 	/** What is passed before the way goes on. */
-	readonly gates: Gate[];
+	readonly gates: PacketGate[];
 	readonly landings: PortEnd[];
 	readonly branches: (Spot | RouteNode)[];
 };
@@ -103,7 +103,7 @@ type Exploration = {
 
 const spaced = keyJoiner(' ');
 
-export function explore(net: LayerTwo, quest: Quest, soFar?: SoFar): FoundRoutes {
+export function exploreRoutes(net: LayerTwo, quest: Quest, soFar?: SoFar): FoundRoutes {
 	const found = walkRoutes(net, quest, {soFar});
 	if (found.loops.size === 0 || net.overlays.size === 0) {
 		return found;
@@ -159,7 +159,7 @@ function groundOf({net, quest, landed, domain}: Exploration): Ground<PortEnd, Sp
 		isMulticast: kind === 'multicast',
 		mlag: fabric.mlag,
 		portsOf: to === undefined ? floodedPorts : device => portsTowards(fabric.plugged, device, to),
-		isMemberUp: end => isMemberUp(fabric, end),
+		isMemberUp: end => isAggregateMemberUp(fabric, end),
 		cross: ({key}, spot) => {
 			const plug = fabric.plugs.get(key);
 			if (plug === undefined) {
@@ -173,7 +173,7 @@ function groundOf({net, quest, landed, domain}: Exploration): Ground<PortEnd, Sp
 				pieceBytesMax,
 				next,
 			});
-			return isDead(wire) ? null : {end, spot: beyond(spot, make)};
+			return isWireDead(wire) ? null : {end, spot: beyond(spot, make)};
 		},
 		tunnel: tunnelCrosser(net, quest),
 		relays: (id, {device}) => overlays.get(id)?.relays(device) === true,
@@ -249,7 +249,7 @@ function nicChooser(net: LayerTwo, quest: Quest): Ground<PortEnd, Spot>['nicOf']
 		}
 		// Each NIC is a way of its own to everybody.
 		const ways = [first, ...others].flatMap(
-			({name}) => explore(net, {...quest, start: endAt(device, name)}, soFar).route ?? [],
+			({name}) => exploreRoutes(net, {...quest, start: endAt(device, name)}, soFar).route ?? [],
 		);
 		if (ways.length > 0) {
 			spot.branches.push({kind: 'turns', turns: {taken: 0}, next: ways});

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Fabric} from './fabric.ts';
 import type {FabricDevice, PortEnd} from './fabric.types.ts';
-import type {Around, Gate, RouteNode} from './frames.ts';
+import type {Encapsulation, PacketGate, RouteNode} from './frames.ts';
 
 export type LayerTwo = {
 	readonly fabric: Fabric;
@@ -15,14 +15,14 @@ export type LayerTwo = {
 
 export type Gates = {
 	/** A server that routes, by the port that packets leave it through. */
-	readonly forwarder: (out: PortEnd, around: Around) => Gate;
+	readonly forwarder: (out: PortEnd, around: Encapsulation) => PacketGate;
 	/** The bonds, bridges and VLANs below a sender's interface; `null`: they pass whatever it and its NICs do. */
-	readonly stack: (start: PortEnd, around: Around) => Gate | null;
-	readonly device: (device: FabricDevice) => Gate;
+	readonly stack: (start: PortEnd, around: Encapsulation) => PacketGate | null;
+	readonly device: (device: FabricDevice) => PacketGate;
 	/** A receiver of multicast, whom the bridges of the domain may have forgotten. */
-	readonly group: (domain: GroupDomain, receiver: FabricDevice) => Gate;
+	readonly group: (domain: GroupDomain, receiver: FabricDevice) => PacketGate;
 	/** A switch's port that limits multicast; `null`: it does not. */
-	readonly storm: (end: PortEnd) => Gate | null;
+	readonly storm: (end: PortEnd) => PacketGate | null;
 };
 
 /** What the bridges that a multicast frame passes do about groups; known when all have been looked at. */
@@ -43,7 +43,7 @@ export type OverlayRouting = {
 	/** A tunnel in one direction, with what comes behind it; `null`: the underlay has no way. */
 	readonly tunnel: (
 		ends: {readonly from: FabricDevice; readonly to: FabricDevice},
-		around: Around,
+		around: Encapsulation,
 		next: RouteNode,
 	) => RouteNode | null;
 };
@@ -53,7 +53,7 @@ export type Quest = {
 	readonly kind: 'unicast' | 'multicast' | 'spanning-tree';
 	/** Who talks to whom: bonds spread by it. */
 	readonly flow: string;
-	readonly around: Around;
+	readonly around: Encapsulation;
 	/** The only server that the frame is for; `null`: none, only routers and loops matter. Not given: any. */
 	readonly to?: DeviceId | null;
 	/** What an end does with the frame; `null`: nothing. */

@@ -4,7 +4,7 @@
  */
 import type {Happenings, RouteNode} from './frames.ts';
 import {certainTransitMs} from './way.ts';
-import type {Wire} from './wire.ts';
+import type {SimulatedWire} from './wire.ts';
 
 /** The cached transit time of a route. Routes that take equally long for every packet size share one. */
 export type Timing = {readonly route: RouteNode; packetBytes: number; transitMs: number};
@@ -23,7 +23,7 @@ export function takeEquallyLong(a: RouteNode | undefined, b: RouteNode | undefin
 	return a.kind === b.kind;
 }
 
-const areEquivalent = (a: Wire, b: Wire): boolean =>
+const areEquivalent = (a: SimulatedWire, b: SimulatedWire): boolean =>
 	a.delayMs === b.delayMs &&
 	a.state.rateBps === b.state.rateBps &&
 	a.state.mtuBytes === b.state.mtuBytes;

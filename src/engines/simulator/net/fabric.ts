@@ -15,12 +15,12 @@ import type {Device, Network, PortRef} from '../../../model/network/network.type
 import {portKey, pathAddresses} from '../../../model/network/queries/lookup.ts';
 import type {MlagState} from '../../../model/network/queries/mlag.ts';
 import {isNic} from '../../../model/network/queries/nics.ts';
-import type {Hop} from '../../../model/network/queries/routed-hops.ts';
-import {createBonds, type Bond} from './bond.ts';
-import type {FabricDevice, LiveCable, Plug, PortEnd} from './fabric.types.ts';
+import type {RoutedHop} from '../../../model/network/queries/routed-hops.ts';
+import {createBonds, type FabricBond} from './bond.ts';
+import type {FabricDevice, LiveCable, FabricPlug, PortEnd} from './fabric.types.ts';
 import type {AddressHolder} from '../../../model/network/workload.types.ts';
 import {noteChangeAt} from './route-versions.ts';
-import {createWire, setWire, type Wire} from './wire.ts';
+import {createWire, setWire, type SimulatedWire} from './wire.ts';
 
 export type Fabric = {
 	readonly network: Network;
@@ -29,9 +29,9 @@ export type Fabric = {
 	readonly devices: readonly FabricDevice[];
 	readonly lines: readonly LiveCable[];
 	/** What is plugged into a port, by `device.port`. */
-	readonly plugs: Map<string, Plug>;
+	readonly plugs: Map<string, FabricPlug>;
 	/** Bonds, by the `device.port` of the bond and of each of its NICs. */
-	readonly bonds: ReadonlyMap<string, Bond>;
+	readonly bonds: ReadonlyMap<string, FabricBond>;
 	mlag: MlagState;
 	/** The cables whose ports a switch of an MLAG pair still keeps down after its boot. */
 	readonly mlagHolds: Map<DeviceId, ReadonlySet<CableId>>;
@@ -89,7 +89,7 @@ export function createFabric(network: Network, prng: Prng): Fabric {
 			bToA: createWire(`${cable.id} bToA`, bToA, prng),
 		};
 	});
-	const plugs = new Map<string, Plug>();
+	const plugs = new Map<string, FabricPlug>();
 	lines.forEach(line => {
 		plug(plugs, line);
 	});
@@ -119,7 +119,7 @@ export function createFabric(network: Network, prng: Prng): Fabric {
 	};
 }
 
-function plug(plugs: Map<string, Plug>, line: LiveCable): void {
+function plug(plugs: Map<string, FabricPlug>, line: LiveCable): void {
 	plugs.set(line.a.key, {line, wire: line.aToB, far: line.b});
 	plugs.set(line.b.key, {line, wire: line.bToA, far: line.a});
 }
@@ -165,7 +165,7 @@ export function setLines(fabric: Fabric, active: readonly Effect[], nowMs: numbe
 	const touched = new Set(touchedCables(network, active));
 	const held = new Set([...fabric.mlagHolds.values()].flatMap(cables => [...cables]));
 	for (const line of lines) {
-		const before = [isDead(line.aToB), isDead(line.bToA)];
+		const before = [isWireDead(line.aToB), isWireDead(line.bToA)];
 		const {aToB, bToA, carrier} = touched.has(line.cable)
 			? effectiveCable(network, line.cable, active)
 			: line.design;
@@ -174,7 +174,7 @@ export function setLines(fabric: Fabric, active: readonly Effect[], nowMs: numbe
 			carrier && line.a.device.powered && line.b.device.powered && !held.has(line.cable.id);
 		setWire(line.aToB, {state: aToB, carrier: linked, nowMs});
 		setWire(line.bToA, {state: bToA, carrier: linked, nowMs});
-		if (before[0] !== isDead(line.aToB) || before[1] !== isDead(line.bToA)) {
+		if (before[0] !== isWireDead(line.aToB) || before[1] !== isWireDead(line.bToA)) {
 			noteChangeAt(fabric, [line.a.device, line.b.device]);
 		}
 	}
@@ -184,11 +184,11 @@ export const mlagText = ({leaders, suspended, isDualActive}: MlagState): string 
 	JSON.stringify([[...leaders], [...suspended], isDualActive]);
 
 /** Nothing gets through, so that a frame that was flooded has to find another way. */
-export function isDead({state, carrier}: Wire): boolean {
+export function isWireDead({state, carrier}: SimulatedWire): boolean {
 	return state.cut || !carrier;
 }
 
-export function deviceOf(fabric: Fabric, id: DeviceId): FabricDevice {
+export function fabricDeviceOf(fabric: Fabric, id: DeviceId): FabricDevice {
 	return (
 		fabric.devices.find(({device}) => device.id === id) ?? bug(`The network has no device ${id}`)
 	);
@@ -212,7 +212,7 @@ export function isLinked(fabric: Fabric, end: PortEnd): boolean {
 }
 
 /** Whether a switch's port is in use in its aggregate: its own bond, or that of the server behind it. */
-export function isMemberUp(fabric: Fabric, end: PortEnd): boolean {
+export function isAggregateMemberUp(fabric: Fabric, end: PortEnd): boolean {
 	const far = fabric.plugs.get(end.key)?.far;
 	if (far === undefined) {
 		return isLinked(fabric, end);
@@ -246,7 +246,7 @@ export function setMutedTaps(fabric: Fabric, active: readonly Effect[]): void {
 	fabric.version += 1;
 }
 
-export function hopKey({from, to}: Hop): string {
+export function hopKey({from, to}: RoutedHop): string {
 	return `${portKey(from)} ${portKey(to)}`;
 }
 

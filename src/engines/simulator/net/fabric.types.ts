@@ -1,7 +1,7 @@
 /** The pieces that the simulated network is made of. */
 import type {CableState} from '../../interface/effective.ts';
 import type {Cable, Device, Port} from '../../../model/network/network.types.ts';
-import type {Wire} from './wire.ts';
+import type {SimulatedWire} from './wire.ts';
 
 export type FabricDevice = {
 	readonly index: number;
@@ -22,8 +22,8 @@ export type LiveCable = {
 	/** Its ends change when plugs are swapped. */
 	a: PortEnd;
 	b: PortEnd;
-	readonly aToB: Wire;
-	readonly bToA: Wire;
+	readonly aToB: SimulatedWire;
+	readonly bToA: SimulatedWire;
 };
 
 export type PortEnd = {
@@ -34,4 +34,8 @@ export type PortEnd = {
 };
 
 /** A line seen from one of its ends. */
-export type Plug = {readonly line: LiveCable; readonly wire: Wire; readonly far: PortEnd};
+export type FabricPlug = {
+	readonly line: LiveCable;
+	readonly wire: SimulatedWire;
+	readonly far: PortEnd;
+};

@@ -5,19 +5,19 @@
  *   wire ─▶ gate (switch, router, tunnel daemon: may refuse, costs time, may fork) ─▶ wire ─▶ … ─▶ arrival
  */
 import type {EventQueue} from '../event-queue.ts';
-import {cross, isDoubled, transitMs, type Wire} from './wire.ts';
+import {cross, isDoubled, transitMs, type SimulatedWire} from './wire.ts';
 
 export type RouteNode =
 	| {
 			readonly kind: 'wire';
-			readonly wire: Wire;
+			readonly wire: SimulatedWire;
 			/** What tunnels have put around the packet here. */
 			readonly extraBytes: number;
 			/** The sender splits larger packets, so that no piece is larger than this. */
 			readonly pieceBytesMax: number;
 			readonly next: RouteNode;
 	  }
-	| {readonly kind: 'gate'; readonly gate: Gate; readonly next: readonly RouteNode[]}
+	| {readonly kind: 'gate'; readonly gate: PacketGate; readonly next: readonly RouteNode[]}
 	/** One packet goes this way, the next one that. */
 	| {
 			readonly kind: 'turns';
@@ -27,7 +27,7 @@ export type RouteNode =
 	/** The device's place in the fabric; where bridges talk to each other, the port's among all of theirs. */
 	| {readonly kind: 'arrival'; readonly place: number};
 
-export type Gate = {
+export type PacketGate = {
 	readonly delayMs: number;
 	/** Looked at when the packet gets there. */
 	readonly passes: (atMs: number, packet: PacketFacts) => boolean;
@@ -38,22 +38,22 @@ export type Gate = {
 };
 
 /** A mere fork. */
-export const OPEN_GATE: Gate = {
+export const OPEN_GATE: PacketGate = {
 	delayMs: 0,
 	passes: () => true,
 	counts: false,
 };
 
 /** What tunnels have put around the packet so far, and how small its sender cuts it. */
-export type Around = {
+export type Encapsulation = {
 	readonly extraBytes: number;
 	readonly pieceBytesMax: number;
 };
 
-export const BARE: Around = {extraBytes: 0, pieceBytesMax: Infinity};
+export const BARE: Encapsulation = {extraBytes: 0, pieceBytesMax: Infinity};
 
 /** What of a packet is on the wire at once. */
-export function wireBytes({extraBytes, pieceBytesMax}: Around, packetBytes: number): number {
+export function wireBytes({extraBytes, pieceBytesMax}: Encapsulation, packetBytes: number): number {
 	return Math.min(packetBytes + extraBytes, pieceBytesMax);
 }
 
@@ -83,14 +83,14 @@ export type Frame = {
 	readonly startMs: number;
 };
 
-export type Call = {
+export type QueuedCall = {
 	readonly kind: 'call';
 	readonly call: (atMs: number) => void;
 	/** Only a call that delivers packets has one. */
 	readonly sender?: string;
 };
 
-export type Happenings = EventQueue<Frame | Call>;
+export type Happenings = EventQueue<Frame | QueuedCall>;
 
 /** Sends a packet on its way. `startMs` may lie a little ahead, when a process will have finished with it. */
 export function launch(
@@ -145,7 +145,7 @@ function walk(queue: Happenings, frame: Frame, startMs: number): void {
 			if (Number.isNaN(atMs)) {
 				return;
 			}
-			const {wire, next}: {wire: Wire; next: RouteNode} = node;
+			const {wire, next}: {wire: SimulatedWire; next: RouteNode} = node;
 			if (isDoubled(wire)) {
 				queue.push(atMs, {kind: 'frame', packet, node: next, startNode: next, startMs: atMs});
 			}

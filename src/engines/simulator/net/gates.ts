@@ -8,11 +8,11 @@ import {GROUP_MEMBERSHIP_MS} from '../../../model/network/queries/multicast-grou
 import type {World} from '../world.ts';
 import type {Gates, GroupDomain} from './explore.types.ts';
 import type {FabricDevice, PortEnd} from './fabric.types.ts';
-import {wireBytes, type Gate} from './frames.ts';
+import {wireBytes, type PacketGate} from './frames.ts';
 
 export function createGates(world: World): Gates {
-	const gates = new Map<FabricDevice, Gate>();
-	const stormGates = new Map<string, Gate>();
+	const gates = new Map<FabricDevice, PacketGate>();
+	const stormGates = new Map<string, PacketGate>();
 	return {
 		device: device => {
 			const known = gates.get(device);
@@ -20,7 +20,7 @@ export function createGates(world: World): Gates {
 				return known;
 			}
 			const isRouter = device.device.kind === 'router';
-			const gate: Gate = {
+			const gate: PacketGate = {
 				delayMs: isRouter ? world.profile.routerMs : world.profile.switchMs,
 				passes: () => device.powered,
 				counts: false,
@@ -83,7 +83,7 @@ function innerMtuBytes(network: Network, {device, port}: PortEnd): number | null
 /** The burst that storm control allows, in seconds of its rate. The live lab's patch panel uses the same. */
 const STORM_BURST_S = 0.1;
 
-function createStormGate(packetsPerSecond: number): Gate {
+function createStormGate(packetsPerSecond: number): PacketGate {
 	const fullCredit = Math.max(1, packetsPerSecond * STORM_BURST_S);
 	let credit = fullCredit;
 	let seenMs = 0;

@@ -22,11 +22,11 @@ import {
 	routerTakes,
 } from '../../../model/network/queries/routes.ts';
 import {EXTREME_FLOWS} from './bond.ts';
-import {explore, walkRoutes, type FoundRoutes} from './explore.ts';
+import {exploreRoutes, walkRoutes, type FoundRoutes} from './explore.ts';
 import type {GroupDomain, LayerTwo, Quest} from './explore.types.ts';
 import {hopKey, isDropped, isParted, type Fabric} from './fabric.ts';
 import type {FabricDevice, PortEnd} from './fabric.types.ts';
-import {BARE, type Around, type Gate, type RouteNode} from './frames.ts';
+import {BARE, type Encapsulation, type PacketGate, type RouteNode} from './frames.ts';
 import {versionBetween, versionOnCables} from './route-versions.ts';
 import {type FindRoute, withSharedRoutes} from './shared-routes.ts';
 
@@ -35,7 +35,7 @@ export type Travel = {
 	readonly port?: string | undefined;
 	/** The outer addresses of the routers whose NAT lets the packet in. */
 	readonly via?: readonly string[] | undefined;
-	readonly around?: Around;
+	readonly around?: Encapsulation;
 	/** What comes behind the last wire; the packet's arrival unless a tunnel takes it further. */
 	readonly last?: RouteNode;
 };
@@ -113,14 +113,16 @@ export function createRouter(net: LayerTwo): RouteFinder {
 		multicast: start => known(`${start.key} multicast`, () => toGroup(net, start)),
 		neighbour: (from, to) => betweenPorts(net, from, to),
 		groupDomain: start =>
-			explore(net, {start, kind: 'multicast', flow: '', around: BARE, land: () => null}).domain,
+			exploreRoutes(net, {start, kind: 'multicast', flow: '', around: BARE, land: () => null})
+				.domain,
 		spanningTree: start =>
 			known(`${start.key} spanning tree`, () => {
 				const land = (end: PortEnd): RouteNode | null => {
 					const place = net.speakingPorts.get(end.key);
 					return place === undefined ? null : {kind: 'arrival', place};
 				};
-				return explore(net, {start, kind: 'spanning-tree', flow: '', around: BARE, land}).route;
+				return exploreRoutes(net, {start, kind: 'spanning-tree', flow: '', around: BARE, land})
+					.route;
 			}),
 		loops: createLoopFinder(net),
 		natAddress: question =>
@@ -180,7 +182,7 @@ function toGroup(net: LayerTwo, start: PortEnd): RouteNode | null {
 		end.port.addresses.some(({address}) => isDropped(net.fabric, start.device, address))
 			? null
 			: arrivalAtServer(end);
-	const {route} = explore(net, {start, kind: 'multicast', flow, around: BARE, land});
+	const {route} = exploreRoutes(net, {start, kind: 'multicast', flow, around: BARE, land});
 	return behind(net.gates.stack(start, BARE), route);
 }
 
@@ -205,7 +207,7 @@ function createLoopFinder(net: LayerTwo): () => readonly DeviceId[] {
 	let mayLoop: boolean | null = null;
 	return () => {
 		mayLoop ??= find(unblocked, walkRoutes).length > 0;
-		return mayLoop ? find(net, explore) : [];
+		return mayLoop ? find(net, exploreRoutes) : [];
 	};
 }
 
@@ -263,7 +265,7 @@ function createUnicastCache(fabric: Fabric, find: FindRoute): FindRoute {
 /** Over one broadcast domain. */
 type Crossing = {
 	readonly target: PortEnd;
-	readonly around: Around;
+	readonly around: Encapsulation;
 	readonly last: RouteNode;
 	readonly flow: string;
 };
@@ -355,14 +357,14 @@ function acrossLayerTwo(
 	const land = (end: PortEnd): RouteNode | null => (isSame(end, target) ? last : null);
 	const to = target.device.device.id;
 	const routeBy = (hashed: string): RouteNode | null =>
-		explore(net, {start, kind: 'unicast', flow: hashed, around, land, to}).route;
+		exploreRoutes(net, {start, kind: 'unicast', flow: hashed, around, land, to}).route;
 	// Behind a split MLAG pair a lucky hash proves nothing.
 	return net.fabric.mlag.isDualActive && EXTREME_FLOWS.some(extreme => routeBy(extreme) === null)
 		? null
 		: behind(net.gates.stack(start, around), routeBy(flow));
 }
 
-function behind(gate: Gate | null, route: RouteNode | null): RouteNode | null {
+function behind(gate: PacketGate | null, route: RouteNode | null): RouteNode | null {
 	return gate === null || route === null ? route : {kind: 'gate', gate, next: [route]};
 }
 
@@ -375,7 +377,7 @@ function throughRouter(net: LayerTwo, start: PortEnd, journey: Journey): RouteNo
 		isFound ||= onward !== null;
 		return onward;
 	};
-	const found = explore(net, {start, kind: 'unicast', flow, around, land, to: null});
+	const found = exploreRoutes(net, {start, kind: 'unicast', flow, around, land, to: null});
 	return behind(net.gates.stack(start, around), found.route);
 }
 

@@ -6,12 +6,12 @@
 import {bug} from '../../../core/errors.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {leavesOf} from '../../../model/network/queries/leaves.ts';
-import type {Bond} from './bond.ts';
+import type {FabricBond} from './bond.ts';
 import type {LayerTwo} from './explore.types.ts';
-import {type Fabric, isDead, isDropped, isParted, mlagText} from './fabric.ts';
+import {type Fabric, isWireDead, isDropped, isParted, mlagText} from './fabric.ts';
 import type {FabricDevice, LiveCable} from './fabric.types.ts';
-import type {Gate, RouteNode} from './frames.ts';
-import type {Wire} from './wire.ts';
+import type {PacketGate, RouteNode} from './frames.ts';
+import type {SimulatedWire} from './wire.ts';
 
 export type FindRoute = (from: FabricDevice, address: string) => RouteNode | null;
 
@@ -108,9 +108,9 @@ function followStates(
 	};
 }
 
-const cableState = ({aToB, bToA}: LiveCable): string => [isDead(aToB), isDead(bToA)].join();
+const cableState = ({aToB, bToA}: LiveCable): string => [isWireDead(aToB), isWireDead(bToA)].join();
 
-const bondState = ({nics, inUse}: Bond): string =>
+const bondState = ({nics, inUse}: FabricBond): string =>
 	nics.map(nic => [nic.up, nic.isStaleAtSwitch, inUse.indexOf(nic)].join()).join();
 
 function getOrAdd<Key, InnerKey, Value>(
@@ -127,7 +127,7 @@ function getOrAdd<Key, InnerKey, Value>(
 
 /** Numbers the wires and the devices' gates in the design's order, which is the same in every simulation. */
 function numberParts({fabric, gates}: LayerTwo) {
-	const parts: readonly (Wire | Gate)[] = [
+	const parts: readonly (SimulatedWire | PacketGate)[] = [
 		...fabric.lines.flatMap(({aToB, bToA}) => [aToB, bToA]),
 		...fabric.devices.map(gates.device),
 	];

@@ -1,6 +1,6 @@
 /** Answers questions about a route without sending a packet over it. */
-import type {Gate, PacketFacts, RouteNode} from './frames.ts';
-import {cross, isLossy, isOpen, type Wire} from './wire.ts';
+import type {PacketGate, PacketFacts, RouteNode} from './frames.ts';
+import {cross, isLossy, isWireOpen, type SimulatedWire} from './wire.ts';
 
 /** Whether a packet can reach the end of a unicast route, ignoring random loss. If NICs take turns, one open branch is enough. */
 export function isWayOpen(route: RouteNode | null, packetBytes: number): boolean {
@@ -8,7 +8,7 @@ export function isWayOpen(route: RouteNode | null, packetBytes: number): boolean
 	while (here?.kind === 'wire' || here?.kind === 'gate') {
 		if (here.kind === 'wire') {
 			const bytes = Math.min(packetBytes + here.extraBytes, here.pieceBytesMax);
-			here = isOpen(here.wire, {packetBytes: bytes, multicast: false}) ? here.next : null;
+			here = isWireOpen(here.wire, {packetBytes: bytes, multicast: false}) ? here.next : null;
 		} else {
 			const passes = here.gate.counts || here.gate.passes(NaN, {packetBytes, multicast: false});
 			here = passes ? (here.next[0] ?? null) : null;
@@ -47,12 +47,12 @@ export function certainTransitMs(route: RouteNode | null, packetBytes: number): 
 	return here === null ? NaN : totalMs;
 }
 
-function passesUnnoticed(gate: Gate, packet: PacketFacts): boolean {
+function passesUnnoticed(gate: PacketGate, packet: PacketFacts): boolean {
 	return gate.isPassive === true && gate.passes(NaN, packet);
 }
 
 /** Draws the transit time of one packet. Returns NaN if it is lost. */
-export function crossChain({wires, gatesMs}: Chain, packetBytes: number): number {
+export function crossChain({wires, gatesMs}: WireChain, packetBytes: number): number {
 	const crossing = {packetBytes, multicast: false};
 	let totalMs = gatesMs;
 	for (const wire of wires) {
@@ -62,11 +62,11 @@ export function crossChain({wires, gatesMs}: Chain, packetBytes: number): number
 }
 
 /** A path on which a packet's fate is a matter of independent draws: its wires, and the time that its devices add. */
-export type Chain = {readonly wires: readonly Wire[]; readonly gatesMs: number};
+export type WireChain = {readonly wires: readonly SimulatedWire[]; readonly gatesMs: number};
 
 /** Returns a route as a chain, or `null` if its packets affect each other or a daemon, or do not arrive. */
-export function chainOf(route: RouteNode | null, packetBytes: number): Chain | null {
-	const wires: Wire[] = [];
+export function wireChainOf(route: RouteNode | null, packetBytes: number): WireChain | null {
+	const wires: SimulatedWire[] = [];
 	let gatesMs = 0;
 	let here = route;
 	while (here !== null && here.kind !== 'arrival') {
@@ -87,10 +87,10 @@ export function chainOf(route: RouteNode | null, packetBytes: number): Chain | n
 }
 
 /** Returns the total delay of a chain's cables. */
-export const delayOf = (chain: Chain | null): number =>
+export const delayOf = (chain: WireChain | null): number =>
 	chain?.wires.reduce((sumMs, {delayMs}) => sumMs + delayMs, 0) ?? Infinity;
 
-const isMemoryless = ({stateless, state}: Wire): boolean =>
+const isMemoryless = ({stateless, state}: SimulatedWire): boolean =>
 	stateless && state.burstLoss === null && state.duplicateRatio === 0;
 
 /** Whether no branch of a route has randomness, a tunnel or a rate limit, and its cables' delay is within the limit. */
@@ -122,7 +122,7 @@ export function arrivals(route: RouteNode | null, load: PacketFacts): ReadonlySe
 			case 'wire': {
 				const packetBytes = Math.min(load.packetBytes + node.extraBytes, node.pieceBytesMax);
 				const multicast = load.multicast && node.extraBytes === 0;
-				if (isOpen(node.wire, {packetBytes, multicast})) {
+				if (isWireOpen(node.wire, {packetBytes, multicast})) {
 					walk(node.next);
 				}
 				break;

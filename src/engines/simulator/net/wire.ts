@@ -7,7 +7,7 @@ import type {Prng} from '../../../core/prng.ts';
 import type {WireState} from '../../interface/effective.ts';
 import {quantised} from '../clock.ts';
 
-export type Wire = {
+export type SimulatedWire = {
 	/** The cable and direction, which also seed the wire's random streams. */
 	readonly name: string;
 	state: WireState;
@@ -36,7 +36,7 @@ type DrawPurpose =
 	| 'duplicate';
 
 /** The properties of a frame that matter to a wire. */
-export type Crossing = {readonly packetBytes: number; readonly multicast: boolean};
+export type FrameOnWire = {readonly packetBytes: number; readonly multicast: boolean};
 
 /** How much later than its place a reordered frame arrives; the panel's default. */
 const REORDER_EXTRA_MS = 1;
@@ -48,8 +48,8 @@ const ETHERNET_HEADER_BYTES = 14;
  */
 const QUEUE_FREE_RATE_BPS = 50e6;
 
-export function createWire(name: string, state: WireState, prng: Prng): Wire {
-	const wire: Wire = {
+export function createWire(name: string, state: WireState, prng: Prng): SimulatedWire {
+	const wire: SimulatedWire = {
 		name,
 		state,
 		carrier: true,
@@ -73,7 +73,7 @@ export type WireChange = {
 };
 
 /** Changes a wire's settings. Frames in flight keep the old ones, and queued frames leave at the new rate. */
-export function setWire(wire: Wire, {state, carrier, nowMs}: WireChange): void {
+export function setWire(wire: SimulatedWire, {state, carrier, nowMs}: WireChange): void {
 	const before = wire.state.rateBps;
 	if (before !== state.rateBps && before !== null && wire.busyUntilMs > nowMs) {
 		const factor = state.rateBps === null ? 0 : before / state.rateBps;
@@ -93,7 +93,7 @@ export function setWire(wire: Wire, {state, carrier, nowMs}: WireChange): void {
 }
 
 /** Whether a frame of this kind has any chance to cross the wire now. */
-export function isOpen(wire: Wire, {packetBytes, multicast}: Crossing): boolean {
+export function isWireOpen(wire: SimulatedWire, {packetBytes, multicast}: FrameOnWire): boolean {
 	const {state} = wire;
 	return (
 		wire.carrier &&
@@ -109,8 +109,8 @@ export function isOpen(wire: Wire, {packetBytes, multicast}: Crossing): boolean 
  * Returns the arrival time of a frame that enters now, or NaN if it is lost. A corrupted frame counts as lost, because
  * the receiver's checksum drops it.
  */
-export function cross(wire: Wire, crossing: Crossing, nowMs: number): number {
-	if (!isOpen(wire, crossing)) {
+export function cross(wire: SimulatedWire, crossing: FrameOnWire, nowMs: number): number {
+	if (!isWireOpen(wire, crossing)) {
 		return NaN;
 	}
 	if (wire.quiet) {
@@ -137,18 +137,18 @@ export function cross(wire: Wire, crossing: Crossing, nowMs: number): number {
 }
 
 /** Whether the frame that has just crossed comes out twice. */
-export function isDoubled(wire: Wire): boolean {
+export function isDoubled(wire: SimulatedWire): boolean {
 	return !wire.quiet && happens(wire, 'duplicate', wire.state.duplicateRatio);
 }
 
 /** Returns the transit time on a stateless wire. */
-export function transitMs(wire: Wire, packetBytes: number): number {
+export function transitMs(wire: SimulatedWire, packetBytes: number): number {
 	const {rateBps} = wire.state;
 	return rateBps === null ? wire.delayMs : wire.delayMs + transmissionMs(packetBytes, rateBps);
 }
 
 /** Whether chance takes frames off a wire. */
-export function isLossy({state: {lossRatio, burstLoss, corruptRatio}}: Wire): boolean {
+export function isLossy({state: {lossRatio, burstLoss, corruptRatio}}: SimulatedWire): boolean {
 	return lossRatio > 0 || burstLoss !== null || corruptRatio > 0;
 }
 
@@ -160,7 +160,7 @@ function transmissionMs(packetBytes: number, rateBps: number): number {
 	return quantised(((packetBytes + ETHERNET_HEADER_BYTES) * 8000) / rateBps);
 }
 
-function isLost(wire: Wire): boolean {
+function isLost(wire: SimulatedWire): boolean {
 	const {burstLoss, lossRatio} = wire.state;
 	if (burstLoss !== null) {
 		const change = wire.inBadState ? burstLoss.badToGoodRatio : burstLoss.goodToBadRatio;
@@ -178,7 +178,7 @@ function isLost(wire: Wire): boolean {
  * Returns when a frame's last bit has left, or NaN if the queue is full. The queue is stored as the time at which it
  * will be empty.
  */
-function transmit(wire: Wire, packetBytes: number, nowMs: number): number {
+function transmit(wire: SimulatedWire, packetBytes: number, nowMs: number): number {
 	const {rateBps, queueBytes} = wire.state;
 	if (rateBps === null) {
 		return nowMs;
@@ -199,7 +199,7 @@ function transmit(wire: Wire, packetBytes: number, nowMs: number): number {
 	return wire.busyUntilMs;
 }
 
-function delayOf(wire: Wire): number {
+function delayOf(wire: SimulatedWire): number {
 	const {jitterMs} = wire.state;
 	if (jitterMs === 0) {
 		return wire.delayMs;
@@ -207,11 +207,11 @@ function delayOf(wire: Wire): number {
 	return Math.max(0, wire.delayMs + quantised((2 * draw(wire, 'jitter') - 1) * jitterMs));
 }
 
-function happens(wire: Wire, purpose: DrawPurpose, ratio: number): boolean {
+function happens(wire: SimulatedWire, purpose: DrawPurpose, ratio: number): boolean {
 	return ratio > 0 && draw(wire, purpose) < ratio;
 }
 
-function draw({name, prng, draws}: Wire, purpose: DrawPurpose): number {
+function draw({name, prng, draws}: SimulatedWire, purpose: DrawPurpose): number {
 	let stream = draws.get(purpose);
 	if (stream === undefined) {
 		stream = prng.fork(`${name} ${purpose}`);

@@ -4,7 +4,7 @@ import type {World} from '../world.ts';
 import {createOpenvpn} from './openvpn/openvpn.ts';
 import {createOpenvpnP2p} from './openvpn-p2p.ts';
 import type {SimulatedOverlay} from './overlay.types.ts';
-import {createPeers} from './peers.ts';
+import {createPeerOverlay} from './peers.ts';
 import {createStateless} from './stateless.ts';
 import {createTinc} from './tinc/tinc.ts';
 import {createWireguard} from './wireguard.ts';
@@ -27,7 +27,7 @@ export function createOverlay(world: World, overlay: Overlay): SimulatedOverlay 
 			return createTinc(world, overlay, options);
 		case 'tailscale':
 		case 'zerotier':
-			return createPeers(world, overlay);
+			return createPeerOverlay(world, overlay);
 		case 'wireguard':
 			return createWireguard(world, overlay);
 		case 'gre':

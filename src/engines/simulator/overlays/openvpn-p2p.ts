@@ -11,7 +11,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Overlay, OverlayMember} from '../../../model/network/network.types.ts';
 import type {OpenvpnP2pOptions} from '../../../model/overlays/openvpn-p2p.ts';
-import {memberOf} from '../../../model/overlays/_common.ts';
+import {overlayMemberOf} from '../../../model/overlays/_common.ts';
 import {retryPauseMs} from '../../../model/overlays/_openvpn-retry.ts';
 import {quantised} from '../clock.ts';
 import type {Host} from '../hosts/host.ts';
@@ -89,8 +89,8 @@ export function createOpenvpnP2p(
 function newEnd(overlay: Overlay, host: Host, peer: DeviceId): End {
 	return {
 		host,
-		member: memberOf(overlay, host.server.id),
-		peer: memberOf(overlay, peer),
+		member: overlayMemberOf(overlay, host.server.id),
+		peer: overlayMemberOf(overlay, peer),
 		state: 'off',
 		frozen: false,
 		heardMs: 0,

@@ -26,7 +26,7 @@ type Peers = {
 	readonly up: Set<string>;
 };
 
-export function createPeers(world: World, overlay: Overlay): SimulatedOverlay {
+export function createPeerOverlay(world: World, overlay: Overlay): SimulatedOverlay {
 	const nodes = new Map<DeviceId, Node>();
 	const peers: Peers = {world, overlay, nodes, up: new Set()};
 	const works = (id: DeviceId): boolean => {

@@ -8,25 +8,27 @@ import {
 } from '../../../model/workload/traffic/tunnel-channels.ts';
 import {changedWireState} from '../../interface/effective.ts';
 import type {RouteNode} from '../net/frames.ts';
-import {createWire, type Wire} from '../net/wire.ts';
+import {createWire, type SimulatedWire} from '../net/wire.ts';
 import type {World} from '../world.ts';
 
-export const tunnelWiresOf = memoize(({network, prng}: World): ReadonlyMap<TunnelChannel, Wire> => {
-	const idle = changedWireState(defaultImpairment(Infinity), {
-		oneWayDelayMs: 0,
-		jitterMs: 0,
-		rateBps: null,
-	});
-	const channels = network.overlays.flatMap(overlay =>
-		overlay.members.flatMap(({device}) => Object.entries(tunnelChannelsAt(overlay, device))),
-	);
-	return new Map(
-		channels.map(([direction, channel]) => [
-			channel,
-			createWire(`${channel.title} ${direction}`, idle, prng),
-		]),
-	);
-});
+export const tunnelWiresOf = memoize(
+	({network, prng}: World): ReadonlyMap<TunnelChannel, SimulatedWire> => {
+		const idle = changedWireState(defaultImpairment(Infinity), {
+			oneWayDelayMs: 0,
+			jitterMs: 0,
+			rateBps: null,
+		});
+		const channels = network.overlays.flatMap(overlay =>
+			overlay.members.flatMap(({device}) => Object.entries(tunnelChannelsAt(overlay, device))),
+		);
+		return new Map(
+			channels.map(([direction, channel]) => [
+				channel,
+				createWire(`${channel.title} ${direction}`, idle, prng),
+			]),
+		);
+	},
+);
 
 /** Puts a queue of a tunnel's software in front of a route. */
 export function throughQueue(world: World, channel: TunnelChannel, next: RouteNode): RouteNode {

@@ -4,13 +4,19 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
 import {underlayQuestion} from '../../../model/network/queries/nat.ts';
-import {memberOf} from '../../../model/overlays/_common.ts';
+import {overlayMemberOf} from '../../../model/overlays/_common.ts';
 import {pieceBytesMax} from '../../../model/overlays/index.ts';
 import {tunnelChannelsAt} from '../../../model/workload/traffic/tunnel-channels.ts';
 import type {DaemonName} from '../../interface/effect.types.ts';
 import type {OverlayRouting, Quest} from '../net/explore.types.ts';
 import type {FabricDevice, PortEnd} from '../net/fabric.types.ts';
-import {type Around, BARE, type Gate, type PacketFacts, type RouteNode} from '../net/frames.ts';
+import {
+	type Encapsulation,
+	BARE,
+	type PacketGate,
+	type PacketFacts,
+	type RouteNode,
+} from '../net/frames.ts';
 import {versionOnCables} from '../net/route-versions.ts';
 import type {World} from '../world.ts';
 import {throughQueue} from './tunnel-wires.ts';
@@ -18,7 +24,7 @@ import {throughQueue} from './tunnel-wires.ts';
 type Ends = {readonly from: FabricDevice; readonly to: FabricDevice};
 
 /** Finds the route on the underlay, with `last` behind it. `around` is what outer tunnels have added to the frame so far. */
-type FindRoute = (ends: Ends, around: Around, last: RouteNode) => RouteNode | null;
+type FindRoute = (ends: Ends, around: Encapsulation, last: RouteNode) => RouteNode | null;
 
 /** The limit on the overhead of nested tunnels. It ends the recursion for a tunnel that would carry its own packets. */
 const EXTRA_BYTES_MAX = 1000;
@@ -72,8 +78,8 @@ function continued(node: RouteNode, last: RouteNode): RouteNode {
 	}
 }
 
-function wrap(overlay: Overlay, from: FabricDevice, around: Around): Around {
-	const {underlayPort} = memberOf(overlay, from.device.id);
+function wrap(overlay: Overlay, from: FabricDevice, around: Encapsulation): Encapsulation {
+	const {underlayPort} = overlayMemberOf(overlay, from.device.id);
 	const underlay = from.device.ports.find(({name}) => name === underlayPort);
 	return {
 		extraBytes: around.extraBytes + overlay.overheadBytes,
@@ -126,7 +132,10 @@ export function connectTunnels(options: Options): OverlayRouting {
 	const ends = new Map(overlay.members.map(member => [member.device, fabric.endOf(member)]));
 	const endOf = (id: DeviceId): PortEnd =>
 		ends.get(id) ?? bug(`${id} is no member of ${overlay.id}.`);
-	const gate = (passes: (load: PacketFacts) => boolean, delayMs = daemonPassMs(overlay)): Gate => ({
+	const gate = (
+		passes: (load: PacketFacts) => boolean,
+		delayMs = daemonPassMs(overlay),
+	): PacketGate => ({
 		delayMs,
 		passes: (_atMs, load) => passes(load),
 		counts: false,

@@ -24,7 +24,7 @@ type Speaker = {
 	nextSeq: number;
 };
 
-export function probeMulticast(
+export function probeSimulatedMulticast(
 	{world, pass}: ProbeContext,
 	{path}: Probe & {kind: 'multicast'},
 ): ProbeResult {

@@ -9,20 +9,20 @@ import {flowRateBps} from '../load.ts';
 import {activeEffects, mtuOf} from '../world.ts';
 import {echo} from './echo.ts';
 import {canAnswer, probeEnds, type ProbeEnd} from './ends.ts';
-import {probeMulticast} from './multicast.ts';
+import {probeSimulatedMulticast} from './multicast.ts';
 import type {ProbeContext} from './probe.types.ts';
-import {probeRtt} from './rtt.ts';
+import {probeSimulatedRtt} from './rtt.ts';
 
 const MTU_MIN_BYTES = 68;
 const MTU_PATIENCE_MS = 300;
 const MTU_TRIES = 3;
 
-export function runProbe(context: ProbeContext, probe: Probe): ProbeResult {
+export function runSimulatedProbe(context: ProbeContext, probe: Probe): ProbeResult {
 	switch (probe.kind) {
 		case 'rtt':
-			return probeRtt(context, probe);
+			return probeSimulatedRtt(context, probe);
 		case 'multicast':
-			return probeMulticast(context, probe);
+			return probeSimulatedMulticast(context, probe);
 		case 'mtu': {
 			const pairs = orderedPairs(probeEnds(context.world, probe.path));
 			return {

@@ -2,7 +2,7 @@
 import {roundTripRounds} from '../../interface/probe-pairs.ts';
 import type {Probe, ProbeResult, RttPair} from '../../interface/probe.types.ts';
 import {quantised} from '../clock.ts';
-import {type Chain, chainOf, crossChain, delayOf} from '../net/way.ts';
+import {type WireChain, wireChainOf, crossChain, delayOf} from '../net/way.ts';
 import {after, type World} from '../world.ts';
 import {echo} from './echo.ts';
 import {canAnswer, probeEnds, type ProbeEnd} from './ends.ts';
@@ -14,7 +14,7 @@ type Asked = {
 	readonly from: ProbeEnd;
 	readonly to: ProbeEnd;
 	readonly rttsMs: number[];
-	round: Chain | null;
+	round: WireChain | null;
 	/** The state of the fabric that `round` was worked out for. */
 	version: number;
 };
@@ -30,7 +30,7 @@ const PATIENCE_MS = 1000;
 const BATCH_MS = 250;
 const BATCH_MIN = 10;
 
-export function probeRtt(context: ProbeContext, probe: RttProbe): ProbeResult {
+export function probeSimulatedRtt(context: ProbeContext, probe: RttProbe): ProbeResult {
 	const rounds = roundTripRounds(probeEnds(context.world, probe.path), probe.intervalMs);
 	const pairs = rounds.flatMap(({pairs: together, intervalMs}) => {
 		const asked = together.map(([from, to]): Asked => ({
@@ -114,9 +114,9 @@ function drawBatch(world: World, asked: Asked, count: number): boolean {
 }
 
 /** Returns the path there and back, or `null` if its round trips cannot be drawn. */
-function roundOf({router, profile}: World, {from, to}: Asked): Chain | null {
-	const there = chainOf(router.unicast(from.port.device, to.address), PACKET_BYTES);
-	const back = there && chainOf(router.unicast(to.port.device, from.address), PACKET_BYTES);
+function roundOf({router, profile}: World, {from, to}: Asked): WireChain | null {
+	const there = wireChainOf(router.unicast(from.port.device, to.address), PACKET_BYTES);
+	const back = there && wireChainOf(router.unicast(to.port.device, from.address), PACKET_BYTES);
 	if (there === null || back === null || profile.shortcutRttMsMax < 0) {
 		return null;
 	}

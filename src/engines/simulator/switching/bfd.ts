@@ -16,7 +16,7 @@ import {
 } from '../../../model/cluster/layer2/bfd.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
 import type {BfdOptions} from '../../../model/overlays/_bfd.ts';
-import {memberOf} from '../../../model/overlays/_common.ts';
+import {overlayMemberOf} from '../../../model/overlays/_common.ts';
 import {quantised} from '../clock.ts';
 import type {PortEnd} from '../net/fabric.types.ts';
 import {BARE, launch, type Packet, type RouteNode} from '../net/frames.ts';
@@ -53,7 +53,7 @@ export function createBfd(world: World, changed: () => void): readonly BfdSessio
 }
 
 /** Whether the port's BFD session is up. A port without BFD counts as up, because nothing there would notice a dead tunnel. */
-export function isHeard({switching}: World, end: PortEnd): boolean {
+export function isBfdUpAt({switching}: World, end: PortEnd): boolean {
 	const node = switching.bfdPorts.get(end.key);
 	return node === undefined || isBfdUp(node.machine);
 }
@@ -82,7 +82,7 @@ type Plan = {
 function createSession(world: World, {overlay, bfd, a, b, changed}: Plan): BfdSession {
 	const outbox: BfdSession['outbox'] = [];
 	const node = (device: DeviceId, index: 0 | 1): BfdNode => ({
-		end: world.fabric.endOf(memberOf(overlay, device)),
+		end: world.fabric.endOf(overlayMemberOf(overlay, device)),
 		phase: world.prng.fork(`bfd ${overlay.id} ${device}`).next(),
 		machine: createBfdEnd({
 			settings: bfd,

@@ -17,9 +17,9 @@ import {
 import {LACP_TIMES} from '../../../model/cluster/layer2/times.ts';
 import {carrierDelayMs, slowerLacpRate} from '../../../model/network/bond-timing.ts';
 import type {BondPort} from '../../../model/network/layer2.types.ts';
-import {chooseActive, type Bond, type BondNic} from '../net/bond.ts';
+import {chooseActive, type FabricBond, type BondNic} from '../net/bond.ts';
 import {endAt, isLinked} from '../net/fabric.ts';
-import type {Plug} from '../net/fabric.types.ts';
+import type {FabricPlug} from '../net/fabric.types.ts';
 import {BARE, launch, type Packet, type RouteNode} from '../net/frames.ts';
 import type {World} from '../world.ts';
 import {switchesWithOwnLacpId} from './mlag.ts';
@@ -131,7 +131,7 @@ export function areBondsSettled(world: World): boolean {
 	);
 }
 
-function hasLink({fabric}: World, {device}: Bond, {name}: BondNic): boolean {
+function hasLink({fabric}: World, {device}: FabricBond, {name}: BondNic): boolean {
 	return isLinked(fabric, endAt(device, name));
 }
 
@@ -158,7 +158,7 @@ function useNics(world: World, {bond, nics}: BondNode): boolean {
 	return true;
 }
 
-type Cabling = {readonly bond: Bond; readonly plug: Plug; readonly changed: () => void};
+type Cabling = {readonly bond: FabricBond; readonly plug: FabricPlug; readonly changed: () => void};
 
 function createLink(world: World, {bond, plug, changed}: Cabling): LacpLink {
 	const {line, wire: there, far} = plug;

@@ -20,7 +20,7 @@ import type {PortEnd} from '../net/fabric.types.ts';
 import {launch, type Packet} from '../net/frames.ts';
 import {noteReports} from '../net/gates.ts';
 import type {World} from '../world.ts';
-import {isHeard} from './bfd.ts';
+import {isBfdUpAt} from './bfd.ts';
 import {noticeStorm} from './storm.ts';
 import {BPDU_BYTES, type BridgeNode} from './switching.types.ts';
 import {timeMs} from '../../../model/network/times.ts';
@@ -115,7 +115,7 @@ function seeLinks(world: World, {machine, ends}: BridgeNode): void {
 		if (port !== undefined) {
 			// Open vSwitch's STP considers only the NIC's link.
 			const linked = members.some(
-				end => isLinked(world.fabric, end) && (!machine.rapid || isHeard(world, end)),
+				end => isLinked(world.fabric, end) && (!machine.rapid || isBfdUpAt(world, end)),
 			);
 			setLink(machine, {port, linked}, world.nowMs);
 		}

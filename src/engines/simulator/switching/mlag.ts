@@ -9,7 +9,7 @@ import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {effectiveDevice} from '../../interface/effective.ts';
 import {suspendedBy, switchGroups, type SwitchGroup} from '../../../model/network/queries/mlag.ts';
-import {deviceOf, setLines} from '../net/fabric.ts';
+import {fabricDeviceOf, setLines} from '../net/fabric.ts';
 import {settleFrames} from '../net/frames.ts';
 import {activeEffects, after, type World} from '../world.ts';
 
@@ -21,7 +21,7 @@ export function holdMlagPorts(
 ): void {
 	const holds = world.fabric.mlagHolds;
 	for (const group of switchGroups(world.network)) {
-		const running = group.members.filter(id => deviceOf(world.fabric, id).powered);
+		const running = group.members.filter(id => fabricDeviceOf(world.fabric, id).powered);
 		const starting = running.filter(id => booted.includes(id) || holds.has(id));
 		for (const id of group.members) {
 			if (!running.includes(id) || starting.length > 1) {
@@ -37,7 +37,7 @@ type Boot = {readonly group: SwitchGroup; readonly id: DeviceId; readonly hasPee
 
 function hold(world: World, {group, id, hasPeer}: Boot, onRelease: () => void): void {
 	const {fabric, network, journal} = world;
-	const {device} = deviceOf(fabric, id);
+	const {device} = fabricDeviceOf(fabric, id);
 	const union = device.kind === 'switch' ? device.union : null;
 	const delayMs = (hasPeer ? union?.initDelayMs : union?.reloadTimerMs) ?? 0;
 	const cables: ReadonlySet<CableId> = new Set(suspendedBy(network, group, [id]));

@@ -4,7 +4,11 @@
  */
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {endsFirstExchange, exchangeMs} from '../../../model/network/queries/first-exchange.ts';
-import {hopsBetween, neighbourHops, type Hop} from '../../../model/network/queries/routed-hops.ts';
+import {
+	hopsBetween,
+	neighbourHops,
+	type RoutedHop,
+} from '../../../model/network/queries/routed-hops.ts';
 import {hopKey, isLinked} from '../net/fabric.ts';
 import type {PortEnd} from '../net/fabric.types.ts';
 import {isWayOpen} from '../net/way.ts';
@@ -45,7 +49,7 @@ export function areNeighboursSettled({switching}: World): boolean {
 
 type HopState = 'open' | 'silent' | 'unlinked';
 
-function stateOf({fabric, hosts, router}: World, {from, to}: Hop): HopState {
+function stateOf({fabric, hosts, router}: World, {from, to}: RoutedHop): HopState {
 	const ends = [from, to].map(fabric.endOf);
 	if (!ends.every(end => isLinked(fabric, end))) {
 		return 'unlinked';

@@ -3,10 +3,10 @@ import type {BfdEnd, BfdMessage} from '../../../model/cluster/layer2/bfd.ts';
 import type {Bpdu, Bridge} from '../../../model/cluster/layer2/bridge-state.ts';
 import type {LacpEnd, Lacpdu} from '../../../model/cluster/layer2/lacp.ts';
 import type {DeviceId, OverlayId} from '../../../core/ids.ts';
-import type {Bond, BondNic} from '../net/bond.ts';
+import type {FabricBond, BondNic} from '../net/bond.ts';
 import type {FabricDevice, PortEnd} from '../net/fabric.types.ts';
 import type {RouteNode} from '../net/frames.ts';
-import type {Wire} from '../net/wire.ts';
+import type {SimulatedWire} from '../net/wire.ts';
 
 /** What a BPDU takes behind the headers of Ethernet and LLC, at most (IEEE 802.1D-2004, 9.3.3). */
 export const BPDU_BYTES = 36;
@@ -55,7 +55,7 @@ export type BridgeNode = {
 
 /** A bond and what its NICs know. */
 export type BondNode = {
-	readonly bond: Bond;
+	readonly bond: FabricBond;
 	readonly nics: readonly {
 		readonly nic: BondNic;
 		readonly lacp: LacpLink | null;
@@ -70,8 +70,8 @@ export type BondNode = {
 export type LacpLink = {
 	readonly near: LacpEnd;
 	readonly far: LacpEnd;
-	readonly there: Wire;
-	readonly back: Wire;
+	readonly there: SimulatedWire;
+	readonly back: SimulatedWire;
 	/** The messages of the two ends that have not been sent yet. */
 	readonly outbox: {readonly from: 'near' | 'far'; readonly message: Lacpdu}[];
 	/** The switch at the far end has left its pair's LACP system id. */

@@ -13,7 +13,7 @@ import type {
 } from '../../../model/network/workload.types.ts';
 import {endAt, isLinked} from '../net/fabric.ts';
 import type {World} from '../world.ts';
-import {addMirror, mirrorMode, type MirrorSide} from './mirror.ts';
+import {addMirrorSides, mirrorMode, type MirrorSide} from './mirror.ts';
 
 /** A paused array holds requests and still answers logins and keepalives. One that is offline ends its sessions. */
 export type ArrayMode = 'serving' | 'paused' | 'offline';
@@ -34,7 +34,7 @@ type ArrayState = {
 
 export function addArrays(world: World): Arrays {
 	const {arrays} = world.network.workload;
-	const sides = addMirror(world, arrays);
+	const sides = addMirrorSides(world, arrays);
 	const states = new Map(
 		arrays.flatMap(array => {
 			const state: ArrayState = {array, side: sides.get(array) ?? null, pausedUntilMs: 0};
@@ -63,12 +63,12 @@ function movingPortals(
 	const current = new Map<SharedDisk, StackEnd>();
 	return share => {
 		const isUp = ({target}: DiskPath): boolean =>
-			hasLink(world, target) && modeOf(target.device) !== 'offline';
+			hasPowerAndLink(world, target) && modeOf(target.device) !== 'offline';
 		const before = current.get(share) ?? share.target;
 		const portal = [share, ...share.standby].find(isUp)?.target ?? before;
 		// A controller that has lost its power has begun the takeover already.
 		const isPowered = world.hosts.get(before.device)?.device.powered === true;
-		if (portal.device !== before.device && isPowered && !hasLink(world, before)) {
+		if (portal.device !== before.device && isPowered && !hasPowerAndLink(world, before)) {
 			takeOver(before.device);
 		}
 		current.set(share, portal);
@@ -76,7 +76,7 @@ function movingPortals(
 	};
 }
 
-export function hasLink({fabric, hosts}: World, {device, port}: StackEnd): boolean {
+export function hasPowerAndLink({fabric, hosts}: World, {device, port}: StackEnd): boolean {
 	const host = hosts.get(device);
 	return host?.device.powered === true && isLinked(fabric, endAt(host.device, port));
 }

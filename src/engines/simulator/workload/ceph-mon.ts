@@ -5,9 +5,9 @@ import {createMonitor, handleMonitor} from '../../../model/cluster/ceph-mon/moni
 import type {MonitorMessage, MonitorSink} from '../../../model/cluster/ceph-mon/monitor.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Ceph, StackEnd} from '../../../model/network/workload.types.ts';
-import {harmOfLeader} from '../../../model/workload/storage/_ceph-election.ts';
+import {rankLeaderImpact} from '../../../model/workload/storage/_ceph-election.ts';
 import type {Host} from '../hosts/host.ts';
-import {hostOf, type World} from '../world.ts';
+import {simulatedHostOf, type World} from '../world.ts';
 import {type Backoff, carriesTcp, hasRetransmitted, startBackoff, type TcpPath} from './backoff.ts';
 import {addProcess, type DaemonLogic, type Process} from './process.ts';
 
@@ -27,7 +27,7 @@ function openStream(process: Process, localEnd: StackEnd, peer: StackEnd): Strea
 	const path: TcpPath = {
 		world,
 		from: {host, address: localEnd.address},
-		to: {host: hostOf(world, peer.device), address},
+		to: {host: simulatedHostOf(world, peer.device), address},
 		prng: world.prng.fork(`ceph-mon ${localEnd.device} ${peer.device} ${world.nowMs}`),
 	};
 	const timer = `retransmit ${peer.device}`;
@@ -151,5 +151,5 @@ function worstPastScore(network: Network, {ceph, sharesMembership}: Part, rank: 
 		node === favourite.device ||
 		sharesMembership(node, favourite.device);
 	const monitor = ceph.monitors[rank];
-	return monitor === undefined ? 0 : harmOfLeader(network, monitor.device, keepsQuorum);
+	return monitor === undefined ? 0 : rankLeaderImpact(network, monitor.device, keepsQuorum);
 }

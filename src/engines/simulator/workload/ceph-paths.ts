@@ -1,5 +1,5 @@
 /** Which hosts of one of Ceph's networks cannot talk: those without a path, and those whose TCP has yet to find that it is back. */
-import type {Pair} from '../../../model/cluster/ceph-osd/pool.ts';
+import type {OsdPair} from '../../../model/cluster/ceph-osd/pool.ts';
 import {activeEffects, type World} from '../world.ts';
 import {
 	type Backoff,
@@ -16,11 +16,11 @@ export type CephNetwork = {
 	/** Lets TCP retransmit, and returns whether that has reached a peer. */
 	readonly retransmit: () => boolean;
 	/** The pairs of powered hosts that cannot talk, in both orders. */
-	readonly apart: () => readonly Pair[];
+	readonly apart: () => readonly OsdPair[];
 };
 
 type Silence = {
-	readonly pair: Pair;
+	readonly pair: OsdPair;
 	hasPath: boolean;
 	/** One for each direction that still waits. Hosts that had no connection have none, and connect as soon as they can. */
 	backoffs: readonly Backoff[];
@@ -31,7 +31,7 @@ export function watchCephNetwork(world: World, ends: readonly TcpEnd[], name: st
 	const silences = new Map<number, Silence>();
 	/** Each host's count of power losses at the last look, or `null` if it was off. */
 	let lives: readonly (number | null)[] = [];
-	const backoffsOf = (pair: Pair): readonly Backoff[] =>
+	const backoffsOf = (pair: OsdPair): readonly Backoff[] =>
 		[pair, pair.toReversed()].flatMap(order => {
 			const [from, to] = order.map(index => ends[index]);
 			return from && to ? startBackoff({world, from, to, prng}, world.nowMs) : [];
@@ -47,7 +47,7 @@ export function watchCephNetwork(world: World, ends: readonly TcpEnd[], name: st
 		look: () => {
 			const before = lives;
 			lives = ends.map(({host}) => (host.device.powered ? host.powerCycles : null));
-			const hasKeptRunning = (pair: Pair): boolean =>
+			const hasKeptRunning = (pair: OsdPair): boolean =>
 				pair.every(index => lives[index] !== null && lives[index] === before[index]);
 			for (const silence of silences.values()) {
 				silence.hasPath = true;
@@ -70,7 +70,7 @@ export function watchCephNetwork(world: World, ends: readonly TcpEnd[], name: st
 			return silences.size > 0 && forgetEnded();
 		},
 		apart: () =>
-			[...silences.values()].flatMap(({pair: [node, other]}): Pair[] => [
+			[...silences.values()].flatMap(({pair: [node, other]}): OsdPair[] => [
 				[node, other],
 				[other, node],
 			]),
@@ -78,7 +78,7 @@ export function watchCephNetwork(world: World, ends: readonly TcpEnd[], name: st
 }
 
 /** If each host reaches the next, all are connected, unless a fault affects single pairs by address or by a bond's hash. */
-function pairsWithoutPath(world: World, ends: readonly TcpEnd[]): readonly Pair[] {
+function pairsWithoutPath(world: World, ends: readonly TcpEnd[]): readonly OsdPair[] {
 	const powered = [...ends.entries()].filter(([, {host}]) => host.device.powered);
 	const picksPairs = activeEffects(world).some(
 		effect =>
@@ -97,6 +97,6 @@ function pairsWithoutPath(world: World, ends: readonly TcpEnd[]): readonly Pair[
 		powered
 			.slice(place + 1)
 			.filter(([, to]) => !carriesTcp(world, from, to))
-			.map(([other]): Pair => [node, other]),
+			.map(([other]): OsdPair => [node, other]),
 	);
 }

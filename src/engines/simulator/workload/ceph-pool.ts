@@ -13,11 +13,11 @@ import {
 import {MARK_DOWN_PERIOD_MS, MARK_DOWNS_MAX} from '../../../model/cluster/ceph-osd/timing.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
-import {shortageOf} from '../../../model/network/queries/ceph-copies.ts';
+import {findCopyShortage} from '../../../model/network/queries/ceph-copies.ts';
 import {CEPH_POOL, type CephPool} from '../../../model/network/queries/ceph-pool.ts';
 import {daemonExited} from '../hosts/daemons.ts';
 import type {Host} from '../hosts/host.ts';
-import {after, type World, hostOf} from '../world.ts';
+import {after, type World, simulatedHostOf} from '../world.ts';
 import type {TcpEnd} from './backoff.ts';
 import {watchCephNetwork} from './ceph-paths.ts';
 import {createRebuilds} from './ceph-rebuild.ts';
@@ -49,7 +49,7 @@ type Cluster = {
 export function addPool(world: World, config: CephPool): void {
 	const {osds, clients, ceph} = config;
 	const endOf = (device: DeviceId, address: string): TcpEnd => ({
-		host: hostOf(world, device),
+		host: simulatedHostOf(world, device),
 		address,
 	});
 	const others = clients.filter(({device}) => osds.every(osd => osd.device !== device));
@@ -98,12 +98,12 @@ function run(cluster: Cluster): void {
 				.filter((_, host) => pool.osds[host]?.isUp === true)
 				.map(({device}) => device);
 			const hasCopies = (host: DeviceId): boolean => up.includes(host) || rebuilds.isRebuilt(host);
-			const isShort = shortageOf(config.layout, hasCopies) !== null;
+			const isShort = findCopyShortage(config.layout, hasCopies) !== null;
 			const waiting = blockedClients(pool, around, world.nowMs);
 			const blocked = isShort ? 'all' : waiting;
 			report(blocked, up);
 			// One copy is enough to rebuild from (PeeringState::recoverable, with osd_allow_recovery_below_min_size on by default).
-			const hasEveryObject = shortageOf({...config.layout, minSize: 1}, hasCopies) === null;
+			const hasEveryObject = findCopyShortage({...config.layout, minSize: 1}, hasCopies) === null;
 			canRebuild = around.canCommit && waiting !== 'all' && hasEveryObject;
 			isAtRest =
 				blocked !== 'all' &&

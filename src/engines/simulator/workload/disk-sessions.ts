@@ -22,8 +22,8 @@ import {diskServer} from '../../../model/network/queries/disk-server.ts';
 import type {SharedDisk, StackEnd} from '../../../model/network/workload.types.ts';
 import {quantised} from '../clock.ts';
 import type {Host} from '../hosts/host.ts';
-import {hostOf} from '../world.ts';
-import {type Arrays, hasLink} from './array.ts';
+import {simulatedHostOf} from '../world.ts';
+import {type Arrays, hasPowerAndLink} from './array.ts';
 import {
 	type Backoff,
 	carriesTcp,
@@ -71,7 +71,7 @@ function patientLogin({world, host, timers}: Process, timer: string): Login {
 	return (localEnd, portal, post) => {
 		if (phase !== 'opening') {
 			const from = {host, address: localEnd.address};
-			const to = {host: hostOf(world, portal.device), address: portal.address};
+			const to = {host: simulatedHostOf(world, portal.device), address: portal.address};
 			const path = {world, from, to, prng};
 			const before = phase === 'connected' ? startBackoff(path, world.nowMs - SILENT_MS) : last;
 			last = startOpening(path, before);
@@ -171,7 +171,7 @@ function watchLinks({world, timers}: Process, sessions: readonly OpenSession[]):
 	const look = (): void => {
 		timers.arm('links', 0, () => {
 			for (const {session, localEnd, target} of sessions) {
-				if (!hasLink(world, localEnd) || !hasLink(world, target())) {
+				if (!hasPowerAndLink(world, localEnd) || !hasPowerAndLink(world, target())) {
 					handleInitiator(session, {type: 'refused'});
 				}
 			}

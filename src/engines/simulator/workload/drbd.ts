@@ -92,7 +92,7 @@ type Node = DrbdPart & {
 	readonly voice: StoreVoice;
 };
 
-export function addDrbd(world: World, host: Host, part: DrbdPart) {
+export function addDrbdNode(world: World, host: Host, part: DrbdPart) {
 	// The metadata on the disk, which outlives every restart.
 	const metadata: Metadata = {generations: new Map(), elsewhere: new Map()};
 	addProcess(world, host, {

@@ -3,7 +3,7 @@ import {isSplitBrain, mayWrite, mendable, type Blames} from '../../../model/clus
 import type {GlusterVolume, StackEnd} from '../../../model/network/workload.types.ts';
 import type {StoreState} from '../../interface/history.types.ts';
 import type {Host} from '../hosts/host.ts';
-import {hostOf, type World} from '../world.ts';
+import {simulatedHostOf, type World} from '../world.ts';
 import {mayBeWrittenApart} from '../../../model/workload/storage/gluster.ts';
 import {MESSAGE_BYTES, type BrickAnswer, type BrickRequest} from './gluster-brick.ts';
 import {
@@ -101,7 +101,7 @@ function createClient(process: Process, volume: GlusterVolume, localEnd: StackEn
 	const links = volume.bricks.map(({device, address}): Link => {
 		const [from, to] = [
 			{host, address: localEnd.address},
-			{host: hostOf(world, device), address},
+			{host: simulatedHostOf(world, device), address},
 		];
 		return {...createConnection({world, from, to, prng}), answered: 0, blamed: NOBODY};
 	});

@@ -20,14 +20,14 @@ import type {Ha} from '../ha/ha.types.ts';
 import {isRunning} from '../ha/services.ts';
 import type {Corosync} from '../hosts/corosync.types.ts';
 import {ringCarries} from '../hosts/ring-carries.ts';
-import {type World, hostOf} from '../world.ts';
+import {type World, simulatedHostOf} from '../world.ts';
 import {applyAdapters} from '../../../model/workload/storage/index.ts';
 import {guestsOn, type StorageAdapters} from '../../../model/workload/storage/kind.ts';
 import {addAddressDaemon} from './address.ts';
 import {addArrays, type Arrays} from './array.ts';
 import {addMonitor} from './ceph-mon.ts';
 import {addPool} from './ceph-pool.ts';
-import {addDrbd} from './drbd.ts';
+import {addDrbdNode} from './drbd.ts';
 import {createPeerFencing} from './drbd-fencing.ts';
 import {addBricks} from './gluster-brick.ts';
 import {addGlusterClient} from './gluster-client.ts';
@@ -41,7 +41,7 @@ export function addWorkload(world: World, context: Omit<Context, 'world' | 'arra
 	applyAdapters(workload, STORAGE, {...context, world, arrays: addArrays(world)});
 	for (const address of workload.addresses) {
 		for (const holder of address.holders) {
-			addAddressDaemon(world, hostOf(world, holder.device), {address, holder});
+			addAddressDaemon(world, simulatedHostOf(world, holder.device), {address, holder});
 		}
 	}
 }
@@ -70,7 +70,7 @@ const STORAGE: StorageAdapters<Context, void> = {
 function addCeph(clusters: readonly Ceph[], {corosyncOf, world}: Context): void {
 	for (const ceph of clusters) {
 		ceph.monitors.forEach(({device}, rank) => {
-			addMonitor(world, hostOf(world, device), {
+			addMonitor(world, simulatedHostOf(world, device), {
 				ceph,
 				rank,
 				sharesMembership: membershipTest(corosyncOf),
@@ -86,14 +86,14 @@ function addCeph(clusters: readonly Ceph[], {corosyncOf, world}: Context): void 
 function addGluster(gluster: readonly GlusterVolume[], {world, beforePowerChanges}: Context): void {
 	for (const device of new Set(gluster.flatMap(({bricks}) => bricks.map(end => end.device)))) {
 		const here = gluster.filter(({bricks}) => bricks.some(end => end.device === device));
-		addBricks(world, hostOf(world, device), here);
+		addBricks(world, simulatedHostOf(world, device), here);
 	}
 	const leased = leasedDisk(world.network.workload);
 	for (const volume of gluster) {
 		const openLeases =
 			leased?.volume === volume ? createLeaseFile(world, volume, splitBrainRepairMs(leased)) : null;
 		for (const localEnd of volume.clients) {
-			const host = hostOf(world, localEnd.device);
+			const host = simulatedHostOf(world, localEnd.device);
 			const mount = addGlusterClient(world, host, {volume, localEnd});
 			const hostId = leased?.hosts.find(({device}) => device === localEnd.device)?.hostId;
 			if (leased !== null && openLeases !== null && hostId !== undefined) {
@@ -127,7 +127,7 @@ function addDrbdResources(drbd: readonly DrbdResource[], {world, ha, corosyncOf}
 					: server === localEnd.device;
 			const written = (): readonly string[] | null =>
 				guests.length === 0 ? null : guests.filter(isHere).map(({name}) => name);
-			const {isOutdated} = addDrbd(world, hostOf(world, localEnd.device), {
+			const {isOutdated} = addDrbdNode(world, simulatedHostOf(world, localEnd.device), {
 				resource,
 				localEnd,
 				written,
@@ -150,7 +150,7 @@ function addSharedDisks(
 		const here = sharedDisks.filter(disk => controllersOf(disk).includes(device));
 		for (const name of new Set(here.map(diskServer))) {
 			const disks = here.filter(disk => diskServer(disk) === name);
-			addTarget(world, hostOf(world, device), {
+			addTarget(world, simulatedHostOf(world, device), {
 				name,
 				arrays,
 				disks: new Map([...contents].filter(([name]) => disks.some(({store}) => store === name))),
@@ -159,7 +159,7 @@ function addSharedDisks(
 	}
 	for (const disk of sharedDisks) {
 		for (const localEnd of disk.initiators) {
-			const host = hostOf(world, localEnd.device);
+			const host = simulatedHostOf(world, localEnd.device);
 			const access = addDiskInitiator(world, host, {disk, localEnd, arrays});
 			const hostId = leased?.hosts.find(({device}) => device === localEnd.device)?.hostId;
 			if (leased?.disk === disk && hostId !== undefined) {

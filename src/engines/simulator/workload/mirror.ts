@@ -45,7 +45,7 @@ export function mirrorMode(
 	return aloneMs < decisionMs(mirror) + SILENCE_MS ? 'paused' : 'offline';
 }
 
-export function addMirror(
+export function addMirrorSides(
 	world: World,
 	arrays: readonly StorageArray[],
 ): ReadonlyMap<StorageArray, MirrorSide> {

@@ -1,19 +1,19 @@
 /** Chooses the bond mode that suits the switches which a bond is cabled to. */
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {deviceOf} from '../../../model/edit/spec.ts';
-import type {bondsOf} from './_bond.ts';
+import {deviceOfEnd} from '../../../model/edit/spec.ts';
+import type {listWrittenBonds} from './_bond.ts';
 import {unique} from '../_repair.ts';
 
 /** Returns LACP if the switches are managed and act as one, and otherwise active-backup. Returns `null` if the present mode will do. */
-export function fittingMode(
+export function findBetterBondMode(
 	spec: DesignSpec,
-	{server, mode, farEnds}: ReturnType<typeof bondsOf>[number],
+	{server, mode, farEnds}: ReturnType<typeof listWrittenBonds>[number],
 ): '802.3ad' | 'active-backup' | null {
 	const isInOvs = hasOpenVswitch(spec, server);
 	if (mode === 'active-backup' || (isInOvs && mode === 'balance-slb')) {
 		return null;
 	}
-	const farDevices = farEnds.map(deviceOf);
+	const farDevices = farEnds.map(deviceOfEnd);
 	const units = farDevices.map(
 		name => spec.switches?.[name]?.mlag ?? spec.switches?.[name]?.stack ?? name,
 	);

@@ -6,7 +6,7 @@ import {addCableLike, freeInterface, spareNics} from '../../../model/edit/cables
 import {copyOf, entryOf, nextName} from '../../../model/edit/spec.ts';
 import {type Lead, leadsAt} from './_cabling.ts';
 import {replug} from './_other-switch.ts';
-import {overWith, rewriteOvers} from '../_over.ts';
+import {withInterfaces, rewriteOvers} from '../_over.ts';
 
 /** A second connection beside `nic`. `to` is a switch, or the NIC of another server (`node2.eth1`), which gets a second one too. */
 export type SecondLeg = {
@@ -66,7 +66,7 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 		}
 	}
 	rewriteOvers(draft, (over, users) =>
-		overWith(over, users, (server, port) => bonds.get(`${server}.${port ?? ''}`) ?? port),
+		withInterfaces(over, users, (server, port) => bonds.get(`${server}.${port ?? ''}`) ?? port),
 	);
 }
 
@@ -97,7 +97,7 @@ export const bondOf = (
 	);
 
 /** Lists every bond of a design, with the far ends of its cables. */
-export const bondsOf = (spec: DesignSpec) =>
+export const listWrittenBonds = (spec: DesignSpec) =>
 	Object.entries(spec.servers).flatMap(([server, {interfaces}]) =>
 		Object.entries(interfaces)
 			.filter(([, {kind}]) => kind === 'bond')

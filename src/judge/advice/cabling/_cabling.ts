@@ -19,9 +19,9 @@ export function leadsAt(spec: DesignSpec, end: string): readonly Lead[] {
 }
 
 /** A NIC with its cable. */
-export type Plug = Lead & {readonly server: string; readonly nic: string};
+export type CabledNic = Lead & {readonly server: string; readonly nic: string};
 
-export const plugsOf = (spec: DesignSpec, server: string): readonly Plug[] =>
+export const plugsOf = (spec: DesignSpec, server: string): readonly CabledNic[] =>
 	Object.keys(spec.servers[server]?.interfaces ?? {}).flatMap(nic =>
 		leadsAt(spec, `${server}.${nic}`).map(lead => ({...lead, server, nic})),
 	);
@@ -108,7 +108,7 @@ export function enableSpanningTree(draft: DesignSpec, at: string): void {
 const FIRST_VLAN = 11;
 
 /** Returns VLAN ids that the design does not use. */
-export function freeVlans({devices}: Network, count: number): readonly number[] {
+export function findFreeVlans({devices}: Network, count: number): readonly number[] {
 	const taken = new Set(
 		devices
 			.flatMap(({ports}) => ports)

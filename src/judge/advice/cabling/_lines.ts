@@ -7,14 +7,14 @@ import type {Path} from '../../../model/network/queries/path.types.ts';
 import {ringPath, ringPaths} from '../../../model/network/queries/reach.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {storagePaths, storageDetours} from '../../../model/workload/storage-paths.ts';
-import type {Flaw} from '../_problems.ts';
+import type {ProblemToRepair} from '../_problems.ts';
 import {unique} from '../_repair.ts';
 
 /** The round-trip limit for a design that states none. It is Proxmox VE's limit for corosync, and the usual one for synchronous replication. */
 export const RTT_MS_MAX = 5;
 
 /** The paths that a check is about. */
-export function pathsFor(network: Network, check: Flaw['cause']): readonly Path[] {
+export function pathsFor(network: Network, check: ProblemToRepair['cause']): readonly Path[] {
 	if (check === 'figures-after-failure') {
 		return [
 			...ringPaths(network),

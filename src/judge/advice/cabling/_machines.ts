@@ -1,14 +1,14 @@
 /** Lets a repair that cables servers treat an array's controllers like them. */
 import {withControllersAsServers, listingControllers} from '../../../model/edit/arrays.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import type {Flaw} from '../_problems.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import type {ProblemToRepair} from '../_problems.ts';
 
 type CablingChange = {
 	readonly id: string;
-	readonly propose: (design: DesignAsWritten, problem: Flaw) => readonly Repair[];
+	readonly propose: (design: DesignAsWritten, problem: ProblemToRepair) => readonly Repair[];
 };
 
-export const withControllers = ({id, propose}: CablingChange): Change => ({
+export const withControllers = ({id, propose}: CablingChange): RepairKind => ({
 	id,
 	propose: (design, problem) =>
 		propose({...design, spec: listingControllers(design.spec)}, problem).map(includeControllers),

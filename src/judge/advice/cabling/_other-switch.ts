@@ -3,17 +3,17 @@ import {parseRateBps} from '../../../core/units.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {
 	copyOf,
-	deviceOf,
-	devicesOf,
+	deviceOfEnd,
+	writtenDevices,
 	entryOf,
 	nextName,
 	nicOf,
-	set,
+	applySetting,
 } from '../../../model/edit/spec.ts';
-import {makeshiftOf} from '../../checks/latency/_distance-advice.ts';
+import {slowMediumOf} from '../../checks/latency/_distance-advice.ts';
 import {type Lead, leadsAt, siteOf, switchIslands, corosyncSwitches} from './_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
-import {RUNGS} from '../_purchase.ts';
+import {COST_TIERS} from '../_purchase.ts';
 import {switchText} from '../_names.ts';
 
 export type OtherSwitch = {
@@ -36,7 +36,7 @@ type SwitchRequest = {
  * Lists the switches that can take cables from `old`: a present one if any fits, and then a new one. A present one has to be within reach and
  * outside the stack of `old`, and have ports as fast and an MTU as large.
  */
-export function switchesBeside(
+export function listOtherSwitches(
 	design: DesignAsWritten,
 	{old, moved, mayExist, isForStorage}: SwitchRequest,
 ): readonly OtherSwitch[] {
@@ -48,7 +48,7 @@ export function switchesBeside(
 		Math.max(0, ...leads.map(({cable}) => parseRateBps(cable.rate ?? '') ?? 0));
 	const isForHbas = (name: string): boolean =>
 		leadsAt(spec, name).some(
-			({far}) => spec.servers[deviceOf(far)]?.interfaces[nicOf(far)]?.kind === 'hba',
+			({far}) => spec.servers[deviceOfEnd(far)]?.interfaces[nicOf(far)]?.kind === 'hba',
 		);
 	const [present] =
 		Object.entries(spec.switches ?? {}).find(
@@ -61,11 +61,12 @@ export function switchesBeside(
 				!isForHbas(name) &&
 				(leadsAt(spec, name).length === 0 || fastest(leadsAt(spec, name)) >= fastest(moved)),
 		) ?? [];
-	const name = nextName(old, devicesOf(spec));
+	const name = nextName(old, writtenDevices(spec));
 	const bought: OtherSwitch = {
 		name,
 		words: 'a new switch',
-		add: draft => set(draft, {path: ['switches', name], value: copyOf({site, kind, mtu, price})}),
+		add: draft =>
+			applySetting(draft, {path: ['switches', name], value: copyOf({site, kind, mtu, price})}),
 	};
 	return present === undefined || !mayExist
 		? [bought]
@@ -78,7 +79,7 @@ export function switchesBeside(
  */
 export function isWithinReach({spec, network}: DesignAsWritten, from: string, to: string): boolean {
 	const makeshifts: readonly string[] = network.cables.flatMap(cable =>
-		makeshiftOf(network, cable) === undefined ? [] : cable.id,
+		slowMediumOf(network, cable) === undefined ? [] : cable.id,
 	);
 	const islandOf = switchIslands(spec);
 	const wiredIslandOf = switchIslands(spec, name => !makeshifts.includes(name));
@@ -100,4 +101,4 @@ export function replug(draft: DesignSpec, {name, far}: Lead, to: string): void {
 export const mlagCondition = ({switches = {}}: DesignSpec) =>
 	Object.values(switches).some(({mlag}) => mlag !== undefined)
 		? {}
-		: {costTierMin: RUNGS.feature, weakens: 'This needs switches that support MLAG.'};
+		: {costTierMin: COST_TIERS.feature, weakens: 'This needs switches that support MLAG.'};

@@ -8,10 +8,10 @@ import {bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
 import {isSwitch, leadsAt} from './_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {movesText, portsText, serversText, switchText} from '../_names.ts';
-import {named, unique} from '../_repair.ts';
+import {formatNamesBriefly, unique} from '../_repair.ts';
 
 /** A switch that is bought to stand beside a present one. */
-export type Twin = {
+export type NewPartnerSwitch = {
 	/** The switch that gets a second one. */
 	readonly old: string;
 	readonly join: keyof typeof JOINS;
@@ -21,7 +21,7 @@ export type Twin = {
 };
 
 type SecondSwitchWork = {
-	readonly newSwitches: readonly Twin[];
+	readonly newSwitches: readonly NewPartnerSwitch[];
 	readonly legs: readonly SecondLeg[];
 	/** Whether users come in over a cable that the design does not show, and need a second one. */
 	readonly hasUserCable: boolean;
@@ -75,7 +75,7 @@ function modeOf(spec: DesignSpec, {server, nic}: SecondLeg): string {
 
 function describeNewSwitches(
 	spec: DesignSpec,
-	newSwitches: readonly Twin[],
+	newSwitches: readonly NewPartnerSwitch[],
 	legs: readonly SecondLeg[],
 ): string {
 	const [rateBps, ...otherRates] = unique(
@@ -86,7 +86,7 @@ function describeNewSwitches(
 	const speed =
 		otherRates.length === 0 && typeof rateBps === 'number' ? ` of ${formatRateBps(rateBps)}` : '';
 	const sentences = [...groupBy(newSwitches, ({join}) => join)].map(([join, sameJoin]) => {
-		const oldNames = named(sameJoin.map(({old}) => old));
+		const oldNames = formatNamesBriefly(sameJoin.map(({old}) => old));
 		const place = sameJoin.length === 1 ? '' : ` beside each of ${oldNames}`;
 		const extras = [
 			...(sameJoin.some(({hasUplinks}) => hasUplinks) ? ['the same uplinks'] : []),

@@ -2,18 +2,18 @@
 import type {Cable} from '../../../model/network/network.types.ts';
 import type {Repair} from '../_change.ts';
 import {lineNamed} from './_lines.ts';
-import {named, repair} from '../_repair.ts';
-import {RUNGS} from '../_purchase.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {COST_TIERS} from '../_purchase.ts';
 
 type Upgrade = {readonly id: string; readonly slow: readonly Cable[]; readonly gbit: number};
 
 /** The owner replaces cables and NICs, but the rate of an uplink is the provider's. */
-export function upgrade({id, slow, gbit}: Upgrade): Repair {
+export function proposeFasterCables({id, slow, gbit}: Upgrade): Repair {
 	const ownersCables = slow.filter(({kind}) => kind !== 'uplink');
 	const uplinks = slow.filter(({kind}) => kind === 'uplink');
 	const sentence = (cables: readonly Cable[], text: (names: string) => string) =>
-		cables.length === 0 ? [] : [text(named(cables.map(cable => cable.id)))];
-	return repair({
+		cables.length === 0 ? [] : [text(formatNamesBriefly(cables.map(cable => cable.id)))];
+	return defineRepair({
 		id,
 		title: [
 			...sentence(
@@ -22,7 +22,7 @@ export function upgrade({id, slow, gbit}: Upgrade): Repair {
 			),
 			...sentence(uplinks, names => `Order ${gbit} Gbit/s from the provider for ${names}.`),
 		].join(' '),
-		costTierMin: RUNGS.redesign,
+		costTierMin: COST_TIERS.redesign,
 		change: draft =>
 			slow.forEach(cable => Object.assign(lineNamed(draft, cable.id), {rate: `${gbit}Gbit`})),
 	});

@@ -5,17 +5,17 @@ import {copyOf} from '../../../model/edit/spec.ts';
 import {MEDIUM_DELAYS} from '../../../model/network/delays/table.ts';
 import type {Cable, Impairment} from '../../../model/network/network.types.ts';
 
-import {makeshiftOf} from '../../checks/latency/_distance-advice.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
+import {slowMediumOf} from '../../checks/latency/_distance-advice.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {cablesOn, lineNamed, pathsFor, withSiblings} from './_lines.ts';
 
-import {named, repair, unique} from '../_repair.ts';
-import {upgrade} from './_upgrade.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {proposeFasterCables} from './_upgrade.ts';
 
 const STORAGE_RATE_BPS = 10e9;
 
 /** Replaces lines that lose packets, jitter or have too low a rate, and radios or power lines. No purchase shortens a distance. */
-export const betterLines: Change = {
+export const betterLines: RepairKind = {
 	id: 'better-lines',
 	propose(design, {cause}) {
 		const {network} = design;
@@ -74,12 +74,12 @@ const isProvidersLine = ({spec}: DesignAsWritten, {kind, a, b}: Cable): boolean 
 function proposeEthernet(design: DesignAsWritten, cables: readonly Cable[]): readonly Repair[] {
 	const {spec, network} = design;
 	const makeshifts = cables
-		.filter(cable => makeshiftOf(network, cable) !== undefined)
+		.filter(cable => slowMediumOf(network, cable) !== undefined)
 		.filter(
 			cable =>
 				!isProvidersLine(design, cable) || lineNamed(spec, cable.id).oneWayDelay === undefined,
 		);
-	const media = unique(makeshifts.flatMap(cable => makeshiftOf(network, cable) ?? []));
+	const media = unique(makeshifts.flatMap(cable => slowMediumOf(network, cable) ?? []));
 	const titles = joined(media.map(medium => MEDIUM_DELAYS[medium].title));
 	return proposeReplacement(makeshifts, {
 		id: 'cable',
@@ -98,13 +98,13 @@ const wiredRate = ({rate = ''}: Line): string => ((parseRateBps(rate) ?? 0) > 1e
 
 function proposeFasterLines(design: DesignAsWritten, cables: readonly Cable[]): readonly Repair[] {
 	const slow = cables
-		.filter(cable => makeshiftOf(design.network, cable) === undefined)
+		.filter(cable => slowMediumOf(design.network, cable) === undefined)
 		.filter(({impairment: {aToB, bToA}}) =>
 			[aToB, bToA].some(({rateBps}) => (rateBps ?? Infinity) < STORAGE_RATE_BPS),
 		);
 	return slow.length === 0
 		? []
-		: [upgrade({id: 'better-lines:rate', slow, gbit: STORAGE_RATE_BPS / 1e9})];
+		: [proposeFasterCables({id: 'better-lines:rate', slow, gbit: STORAGE_RATE_BPS / 1e9})];
 }
 
 type Line = ReturnType<typeof lineNamed>;
@@ -122,9 +122,9 @@ function proposeReplacement(
 	return cables.length === 0
 		? []
 		: [
-				repair({
+				defineRepair({
 					id: `better-lines:${id}`,
-					title: title(named(cables.map(cable => cable.id))),
+					title: title(formatNamesBriefly(cables.map(cable => cable.id))),
 					suffices: 'cable',
 					change: draft =>
 						cables

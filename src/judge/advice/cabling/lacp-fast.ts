@@ -1,16 +1,16 @@
 import {joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {switchGroups} from '../../../model/network/queries/mlag.ts';
-import {bondsOf} from './_bond.ts';
-import {fittingMode} from './_bond-modes.ts';
-import type {Change} from '../_change.ts';
+import {listWrittenBonds} from './_bond.ts';
+import {findBetterBondMode} from './_bond-modes.ts';
+import type {RepairKind} from '../_change.ts';
 import {serversText} from '../_names.ts';
-import {named} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 
 /** Sets the fast LACP rate, which detects a dead cable in 3 s. The slow rate takes 90 s, which is longer than a watchdog waits. */
-export const lacpFast: Change = {
+export const lacpFast: RepairKind = {
 	id: 'lacp-fast',
 	propose({spec, network}) {
 		const bonds = slowBonds(spec);
@@ -18,19 +18,19 @@ export const lacpFast: Change = {
 		const parts = [
 			...(bonds.length > 0
 				? [
-						`${named(bonds.map(({port}) => port))} on ${serversText(
+						`${formatNamesBriefly(bonds.map(({port}) => port))} on ${serversText(
 							network,
 							bonds.map(({server}) => server),
 						)}`,
 					]
 				: []),
-			...(lags.length > 0 ? [`the LAG ${named(lags)}`] : []),
+			...(lags.length > 0 ? [`the LAG ${formatNamesBriefly(lags)}`] : []),
 		];
 		const change = (draft: DesignSpec): void => {
 			for (const {server, port} of bonds) {
 				const path = ['servers', server, 'interfaces', port];
-				set(draft, {path: [...path, 'lacpRate'], value: 'fast'});
-				set(draft, {path: [...path, 'switchLacpRate'], value: undefined});
+				applySetting(draft, {path: [...path, 'lacpRate'], value: 'fast'});
+				applySetting(draft, {path: [...path, 'switchLacpRate'], value: undefined});
 			}
 			for (const cable of Object.values(draft.cables ?? {})) {
 				if (cable.lag !== undefined && lags.includes(cable.lag)) {
@@ -54,12 +54,12 @@ export const lacpFast: Change = {
  * modes use LACP only if a rate is given.
  */
 function slowBonds(spec: DesignSpec): readonly {server: string; port: string}[] {
-	return bondsOf(spec).flatMap(bond => {
+	return listWrittenBonds(spec).flatMap(bond => {
 		const {server, nic, mode} = bond;
 		const {lacpRate, switchLacpRate} = spec.servers[server]?.interfaces[nic] ?? {};
 		const isSlow =
 			switchLacpRate === 'slow' || (mode === '802.3ad' ? lacpRate !== 'fast' : lacpRate === 'slow');
-		return isSlow && fittingMode(spec, bond) !== 'active-backup' ? {server, port: nic} : [];
+		return isSlow && findBetterBondMode(spec, bond) !== 'active-backup' ? {server, port: nic} : [];
 	});
 }
 

@@ -2,13 +2,13 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {joinSwitches} from '../../../model/edit/switches.ts';
 import {isSwitch, trunksAt} from './_cabling.ts';
-import type {Change, Repair} from '../_change.ts';
-import {named, repair, unique} from '../_repair.ts';
+import type {RepairKind, Repair} from '../_change.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 import {mlagCondition} from './_other-switch.ts';
-import {bondsOf} from './_bond.ts';
+import {listWrittenBonds} from './_bond.ts';
 
 /** Makes an MLAG pair of a stack, or of two independent switches. The switches of a stack restart together, those of a pair one at a time. */
-export const mlagPair: Change = {
+export const mlagPair: RepairKind = {
 	id: 'mlag-pair',
 	propose({spec}, {cause, losses}) {
 		const switches = Object.entries(spec.switches ?? {});
@@ -31,9 +31,9 @@ export const mlagPair: Change = {
 			}
 		};
 		return [
-			repair({
+			defineRepair({
 				id: 'mlag-pair',
-				title: `Run ${named(names)} as an MLAG pair instead of a stack, or accept that a firmware update restarts both at once.`,
+				title: `Run ${formatNamesBriefly(names)} as an MLAG pair instead of a stack, or accept that a firmware update restarts both at once.`,
 				change,
 				...mlagCondition(spec),
 				// The shopping list already says that the switches need MLAG, so the drawback is dropped.
@@ -45,7 +45,7 @@ export const mlagPair: Change = {
 
 /** Pairs two independent switches that an aggregating bond, such as one with LACP, is cabled to. */
 function proposeNewPair(spec: DesignSpec): readonly Repair[] {
-	const spans = bondsOf(spec)
+	const spans = listWrittenBonds(spec)
 		.filter(({mode}) => mode !== 'active-backup')
 		.map(({farEnds}) => unique(farEnds));
 	const isFree = (name: string): boolean => {
@@ -66,7 +66,7 @@ function proposeNewPair(spec: DesignSpec): readonly Repair[] {
 	};
 	const title = `Run ${first} and ${second} as an MLAG pair.`;
 	return [
-		repair({
+		defineRepair({
 			id: `mlag-pair:${first}`,
 			title,
 			change,

@@ -1,14 +1,14 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {deviceOf, nodesOf} from '../../../model/edit/spec.ts';
-import {isSwitch, type Plug, plugsOf, switchIslands} from './_cabling.ts';
-import {deadOf} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import {idWith, isPlacedApart, nodeCorrections} from '../slips/_corrections.ts';
+import {deviceOfEnd, writtenNodes} from '../../../model/edit/spec.ts';
+import {isSwitch, type CabledNic, plugsOf, switchIslands} from './_cabling.ts';
+import {listLostDevices} from '../_caused-losses.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import {correctionAsRepair, isPlacedApart, findNodeCorrections} from '../slips/_corrections.ts';
 import {isWithinReach, replug} from './_other-switch.ts';
-import {named, repair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 
-type Move = {readonly plug: Plug; readonly to: string};
+type Move = {readonly plug: CabledNic; readonly to: string};
 
 const SERVERS_MAX = 3;
 
@@ -16,11 +16,11 @@ const SERVERS_MAX = 3;
  * Moves cables that are in the wrong controller or switch, such as those of nodes that are cabled unlike the others, or the
  * only cable of a QDevice or firewall.
  */
-export const moveCables: Change = {
+export const moveCables: RepairKind = {
 	id: 'move-cables',
 	propose(design, {losses}) {
 		const {spec} = design;
-		const lost = unique(losses.flatMap(deadOf)).filter(id => isSwitch(spec, id));
+		const lost = unique(losses.flatMap(listLostDevices)).filter(id => isSwitch(spec, id));
 		return [
 			...proposeControllerSwap(spec),
 			...(lost.length === 0
@@ -33,12 +33,16 @@ export const moveCables: Change = {
 /** Swaps a cable between two nodes that each have all their direct cables in one controller of an array. */
 function proposeControllerSwap(spec: DesignSpec): readonly Repair[] {
 	const moves = Object.values(spec.arrays ?? {}).flatMap(({controllers}) => {
-		const lopsided = nodesOf(spec)
-			.map(node => plugsOf(spec, node).filter(({far}) => Object.hasOwn(controllers, deviceOf(far))))
-			.filter(plugs => plugs.length > 1 && unique(plugs.map(({far}) => deviceOf(far))).length === 1)
+		const lopsided = writtenNodes(spec)
+			.map(node =>
+				plugsOf(spec, node).filter(({far}) => Object.hasOwn(controllers, deviceOfEnd(far))),
+			)
+			.filter(
+				plugs => plugs.length > 1 && unique(plugs.map(({far}) => deviceOfEnd(far))).length === 1,
+			)
 			.flatMap(plugs => plugs.slice(-1));
 		const [onFirstController = [], onSecondController = []] = groupBy(lopsided, ({far}) =>
-			deviceOf(far),
+			deviceOfEnd(far),
 		).values();
 		return onFirstController.flatMap((plug, index) => {
 			const other = onSecondController[index];
@@ -57,7 +61,7 @@ function proposeControllerSwap(spec: DesignSpec): readonly Repair[] {
 
 /** Cables nodes like another. With one cable each, moving most nodes to another switch only moves the weak point. */
 const proposeCablingLikeOtherNodes = (design: DesignAsWritten): readonly Repair[] =>
-	nodeCorrections(design)
+	findNodeCorrections(design)
 		.filter(({setting}) => setting === 'switch')
 		.filter(
 			candidate => candidate.models[0]?.plugs.length === 1 || !isPlacedApart(design, candidate),
@@ -66,7 +70,7 @@ const proposeCablingLikeOtherNodes = (design: DesignAsWritten): readonly Repair[
 			({odd, models}) =>
 				models.length >= odd.length || plugsOf(design.spec, models[0]?.server ?? '').length > 1,
 		)
-		.map(correction => idWith('move-cables', correction));
+		.map(correction => correctionAsRepair('move-cables', correction));
 
 function proposeMoveOffLostSwitch(
 	design: DesignAsWritten,
@@ -74,7 +78,7 @@ function proposeMoveOffLostSwitch(
 ): readonly Repair[] {
 	const {spec} = design;
 	const islandOf = switchIslands(spec);
-	const nodes = nodesOf(spec);
+	const nodes = writtenNodes(spec);
 	return Object.keys(spec.servers)
 		.filter(server => !nodes.includes(server))
 		.map(server => plugsOf(spec, server).filter(({far}) => isSwitch(spec, far)))
@@ -96,14 +100,14 @@ function proposeMoveOffLostSwitch(
 function buildMoveRepair(moves: readonly Move[], ending: string): Repair {
 	const byNic = [...groupBy(moves, ({plug, to}) => `${plug.nic} ${to}`).values()].map(nicMoves => ({
 		nic: nicMoves[0].plug.nic,
-		where: `of ${named(nicMoves.map(({plug}) => plug.server))} into ${nicMoves[0].to}`,
+		where: `of ${formatNamesBriefly(nicMoves.map(({plug}) => plug.server))} into ${nicMoves[0].to}`,
 	}));
 	const parts = [...groupBy(byNic, ({where}) => where)].map(
-		([where, nics]) => `${named(nics.map(({nic}) => nic))} ${where}`,
+		([where, nics]) => `${formatNamesBriefly(nics.map(({nic}) => nic))} ${where}`,
 	);
-	return repair({
+	return defineRepair({
 		id: `move-cables:${unique(moves.map(({plug}) => plug.server)).join('+')}`,
-		title: `Plug ${named(parts)}${ending}.`,
+		title: `Plug ${formatNamesBriefly(parts)}${ending}.`,
 		change: draft => moves.forEach(({plug, to}) => replug(draft, plug, to)),
 	});
 }

@@ -5,16 +5,16 @@ import {findStore} from '../../../model/workload/storage/index.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {isOfKind, isOfStack} from '../../../model/network/failure-ids.ts';
 import {isSwitch, leadsAt, nicKeysBeneath} from './_cabling.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {multipathDisks} from '../storage/_disk-paths.ts';
-import {replug, switchesBeside} from './_other-switch.ts';
-import {named, repair, unique} from '../_repair.ts';
+import {replug, listOtherSwitches} from './_other-switch.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 import {asName} from '../../../core/text.ts';
-import {type CausedLoss, isDead} from '../_caused-losses.ts';
+import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
 import {carriesStorage} from '../traffic/_loaded-link.ts';
 
 /** Where two corosync links, or two networks of a store, end at the same switch or stack, moves the cables of one of them to another switch. */
-export const ownSwitch: Change = {
+export const ownSwitch: RepairKind = {
 	id: 'own-switch',
 	propose: (design, {losses}) =>
 		losses
@@ -39,7 +39,7 @@ function moveOnePath(design: DesignAsWritten, loss: CausedLoss): readonly Repair
 		(store !== null || path.every(end => portOf(network, end).over === null)) &&
 		nicsOf(path).every(
 			nic =>
-				isDead(loss, leadsAt(spec, nic)[0]?.far ?? '') &&
+				isDeviceLost(loss, leadsAt(spec, nic)[0]?.far ?? '') &&
 				paths.every(other => other === path || !nicsOf(other).includes(nic)),
 		);
 	const path = paths.length > 1 ? paths.findLast(isMovable) : undefined;
@@ -51,16 +51,16 @@ function moveOnePath(design: DesignAsWritten, loss: CausedLoss): readonly Repair
 	}
 	const what = store === null ? 'corosync’s link' : `the second network of ${storeText(store)}`;
 	const isForCorosyncAlone = store === null && !carriesStorage(network, path);
-	return switchesBeside(design, {
+	return listOtherSwitches(design, {
 		old,
 		moved: leads,
 		mayExist: true,
 		isForStorage: store !== null,
 	}).map(({name, words, add}) => {
 		const isSmall = isForCorosyncAlone && !isSwitch(spec, name);
-		return repair({
+		return defineRepair({
 			id: `own-switch:${store ?? 'corosync'}${isSwitch(spec, name) ? `:${name}` : ''}`,
-			title: `Move ${what} on ${named(moved.map(nicOf))} from ${asName(old)} to ${isSmall ? 'a small switch of its own' : words}.`,
+			title: `Move ${what} on ${formatNamesBriefly(moved.map(nicOf))} from ${asName(old)} to ${isSmall ? 'a small switch of its own' : words}.`,
 			...(isSmall && {suffices: 'small-switch'}),
 			...(leadsAt(spec, name).length > 0 && {
 				weakens: `It shares ${words} with other traffic, and should get a VLAN of its own there.`,

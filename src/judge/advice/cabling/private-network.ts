@@ -1,7 +1,7 @@
 import {joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {devicesOf, entryOf, freeName} from '../../../model/edit/spec.ts';
-import {addNetwork, linksOf} from '../../../model/edit/switches.ts';
+import {writtenDevices, entryOf, freeName} from '../../../model/edit/spec.ts';
+import {addNetwork, editableLinks} from '../../../model/edit/switches.ts';
 import {linesOnNic} from '../../../model/network/queries/lines-on-nic.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {isRented, rentsFurtherNics} from '../../../model/network/queries/rented.ts';
@@ -9,11 +9,11 @@ import {storeText} from '../../../model/workload/store-text.ts';
 import {isProxmox} from '../../checks/_breach.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {siteOf} from './_cabling.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import {hasKnet, speakKnet} from '../corosync/_knet.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import {hasKnet, switchToKnet} from '../corosync/_knet.ts';
 import {type MovableStores, storesToMove} from '../traffic/_movable-stores.ts';
-import type {Flaw} from '../_problems.ts';
-import {repair, unique} from '../_repair.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {defineRepair, unique} from '../_repair.ts';
 
 /** What Proxmox VE's manual asks for Ceph (pveceph, Network). */
 const STORAGE_RATE = {key: '10Gbit', text: '10 Gbit/s'} as const;
@@ -22,7 +22,7 @@ const STORAGE_RATE = {key: '10Gbit', text: '10 Gbit/s'} as const;
  * Rents a private layer-2 network on a NIC of its own (vRack, RPN, a switch in the rack). If storage shares a network with corosync, storage
  * moves there, which relieves both. Otherwise it becomes corosync's first link.
  */
-export const privateNetwork: Change = {
+export const privateNetwork: RepairKind = {
 	id: 'private-network',
 	propose(design, problem) {
 		const {spec, network} = design;
@@ -69,7 +69,7 @@ function canRentPrivateNetwork(design: DesignAsWritten, servers: readonly string
 }
 
 /** A second private network only helps against the loss of the first. */
-const isWantedByCorosync = ({cause, losses}: Flaw, hasPrivate: boolean): boolean =>
+const isWantedByCorosync = ({cause, losses}: ProblemToRepair, hasPrivate: boolean): boolean =>
 	cause !== 'storage-rate' &&
 	cause !== 'ring-on-public-network' &&
 	(!hasPrivate || losses.some(({id}) => isOfKind(id, 'provider')));
@@ -86,7 +86,7 @@ function proposeForStorage(
 		stores.includes('ceph') && isProxmox(network)
 			? ' Or give up Ceph, and move its data to ZFS with replication.'
 			: '';
-	return repair({
+	return defineRepair({
 		id: 'private-network:storage',
 		formerIds: ['storage-network'],
 		title:
@@ -96,8 +96,8 @@ function proposeForStorage(
 			const over = addPrivateNetwork(draft, servers, {rate: STORAGE_RATE.key});
 			stores.forEach(store => Object.assign(draft.stack[store] ?? {}, {over}));
 			if (isSpareLink) {
-				linksOf(draft, network).push({over});
-				speakKnet(draft);
+				editableLinks(draft, network).push({over});
+				switchToKnet(draft);
 			}
 		},
 	});
@@ -107,15 +107,15 @@ function proposeForCorosync(
 	{network}: DesignAsWritten,
 	{servers, hasPrivate, condition}: Order,
 ): Repair {
-	return repair({
+	return defineRepair({
 		id: 'private-network',
 		title: `Rent ${hasPrivate ? 'another' : 'a'} private network with a NIC of its own in each server${condition}, and let corosync prefer it.`,
 		change(draft) {
 			const over = addPrivateNetwork(draft, servers, {});
-			const links = linksOf(draft, network);
+			const links = editableLinks(draft, network);
 			// Without priorities, knet prefers the first link.
 			links.splice(0, links.length, {over}, ...links.map(link => ({over: link.over})));
-			speakKnet(draft);
+			switchToKnet(draft);
 		},
 	});
 }
@@ -126,7 +126,7 @@ function addPrivateNetwork(
 	servers: readonly string[],
 	settings: {readonly rate?: string},
 ): string {
-	const name = freeName('private', devicesOf(draft));
+	const name = freeName('private', writtenDevices(draft));
 	const title = 'Private network between the servers';
 	(draft.providers ??= {})[name] = {preset: 'switched', title};
 	return addNetwork(draft, {servers, nic: 'priv', to: () => name, settings});

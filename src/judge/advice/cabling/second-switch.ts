@@ -3,17 +3,17 @@ import type {DesignSpec, SwitchSpec} from '../../../model/design/design.types.ts
 import {addCableLike, freeLag} from '../../../model/edit/cables.ts';
 import {
 	copyOf,
-	deviceOf,
-	devicesOf,
+	deviceOfEnd,
+	writtenDevices,
 	entryOf,
 	freeName,
 	lineNames,
 	nextName,
-	nodesOf,
+	writtenNodes,
 } from '../../../model/edit/spec.ts';
 import {joinSwitches} from '../../../model/edit/switches.ts';
 import {controllersOf, diskEnds, pathsOf} from '../../../model/network/queries/disk-paths.ts';
-import {entriesOf} from '../../../model/network/queries/entry-switches.ts';
+import {listUserEntryPoints} from '../../../model/network/queries/entry-switches.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import {isOfKind, isOfStack} from '../../../model/network/failure-ids.ts';
 import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
@@ -27,16 +27,16 @@ import {
 	switchIslands,
 	trunksAt,
 } from './_cabling.ts';
-import {type CausedLoss, deadOf, isCut, isDead} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
+import {type CausedLoss, listLostDevices, isCut, isDeviceLost} from '../_caused-losses.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {multipathDisks, usesBonds} from '../storage/_disk-paths.ts';
 import {withControllers} from './_machines.ts';
-import {repair, unique} from '../_repair.ts';
+import {defineRepair, unique} from '../_repair.ts';
 import {isWithinReach, mlagCondition} from './_other-switch.ts';
-import {secondSwitchText, type Twin} from './_second-switch-text.ts';
+import {secondSwitchText, type NewPartnerSwitch} from './_second-switch-text.ts';
 
 /** Gives each server that depends on one switch or cable a bond with a second NIC, cabled to a switch that survives the failure. */
-export const secondSwitch: Change = withControllers({
+export const secondSwitch: RepairKind = withControllers({
 	id: 'second-switch',
 	propose(design, {losses}) {
 		const proposals = [true, false].flatMap(
@@ -55,7 +55,7 @@ function buildPlan(
 	const {spec} = design;
 	const neighbourOf = (name: string, loss: CausedLoss): string | undefined =>
 		trunksAt(spec, name).find(
-			({far}) => usesNeighbours && !isDead(loss, far) && isWithinReach(design, name, far),
+			({far}) => usesNeighbours && !isDeviceLost(loss, far) && isWithinReach(design, name, far),
 		)?.far;
 	const plan: Plan = {
 		partners: new Map(),
@@ -66,7 +66,7 @@ function buildPlan(
 	};
 	// Switch failures come first, so that a second cable goes to the new switch and not to the old one.
 	const isOfSwitch = (loss: CausedLoss): number =>
-		Number(deadOf(loss).some(id => isSwitch(spec, id)));
+		Number(listLostDevices(loss).some(id => isSwitch(spec, id)));
 	// A stack has its second switch already.
 	const single = losses.filter(({id}) => !isOfStack(id));
 	for (const loss of single.toSorted((a, b) => isOfSwitch(b) - isOfSwitch(a))) {
@@ -87,7 +87,7 @@ function buildRepair(design: DesignAsWritten, plan: Plan): Repair | undefined {
 	const newSwitches = oldSwitches.map(old => specifyNewSwitch(spec, old));
 	const routerCables = countRouterCables(design, plan);
 	const place = oldSwitches.length > 0 ? oldSwitches : unique(legs.map(({to}) => to));
-	return repair({
+	return defineRepair({
 		id: `second-switch:${oldSwitches.length > 0 ? '' : 'cable-to-'}${place.join('+')}`,
 		title: secondSwitchText(design, {newSwitches, legs, hasUserCable: routerCables > 0}),
 		outsideDesign: {cables: routerCables},
@@ -108,7 +108,7 @@ function listLeanerPlans(spec: DesignSpec, plan: Plan): readonly Plan[] {
 		}));
 }
 
-function specifyNewSwitch(spec: DesignSpec, old: string): Twin {
+function specifyNewSwitch(spec: DesignSpec, old: string): NewPartnerSwitch {
 	const {kind, spanningTree} = entryOf(spec.switches, old);
 	const isMlag = needsMlag(spec, old);
 	const hasTrunks = trunksAt(spec, old).length > 0;
@@ -125,7 +125,7 @@ function countRouterCables(
 	{network}: DesignAsWritten,
 	{partners, newSwitches, legs}: Plan,
 ): number {
-	const entries = entriesOf(network);
+	const entries = listUserEntryPoints(network);
 	const present: readonly string[] = entries.flatMap(({switches}) => switches);
 	const added = entries.flatMap(({port, switches, isStated}) =>
 		isStated
@@ -181,7 +181,7 @@ function planForLoss(design: DesignAsWritten, plan: Plan, loss: CausedLoss): voi
 	};
 	const cut = new Map(loss.cutPorts.map(port => [portKey(port), port]));
 	for (const port of [...cut.values()].filter(
-		end => !isDead(loss, end.device) && !paths.has(portKey(end)),
+		end => !isDeviceLost(loss, end.device) && !paths.has(portKey(end)),
 	)) {
 		// A controller is cut off only with all of its ports.
 		const targetPorts = targets.filter(({device}) => device === port.device);
@@ -189,11 +189,11 @@ function planForLoss(design: DesignAsWritten, plan: Plan, loss: CausedLoss): voi
 		const leads = ports
 			.flatMap(end => nicsBeneath(network, end))
 			.flatMap(nic => leadsAt(spec, portKey(nic)).map(lead => ({...lead, from: portKey(nic)})));
-		const isLost = leads.every(({far, name}) => isDead(loss, far) || isCut(loss, name));
+		const isLost = leads.every(({far, name}) => isDeviceLost(loss, far) || isCut(loss, name));
 		for (const {from, far} of leads.slice(0, Number(isLost))) {
 			if (isSwitch(spec, far)) {
 				addLeg(from, findOrPlanPartner(spec, plan, {name: far, hit: loss}));
-			} else if (!isDead(loss, deviceOf(far))) {
+			} else if (!isDeviceLost(loss, deviceOfEnd(far))) {
 				addLeg(from, far);
 				addLeg(far, from);
 			}
@@ -203,7 +203,7 @@ function planForLoss(design: DesignAsWritten, plan: Plan, loss: CausedLoss): voi
 	const isCore = (name: string): boolean =>
 		trunksAt(spec, name).length + uplinksAt(spec, name).length > 0;
 	if (isOfKind(loss.id, 'switch') && loss.cutPorts.length > 0) {
-		deadOf(loss)
+		listLostDevices(loss)
 			.filter(isCore)
 			.forEach(name => findOrPlanPartner(spec, plan, {name, hit: loss}));
 	}
@@ -211,7 +211,7 @@ function planForLoss(design: DesignAsWritten, plan: Plan, loss: CausedLoss): voi
 
 /** Adds a second cable for the same NIC on every node, so that nodes which have the same wiring keep it, even across sites. */
 function addEqualNodes(spec: DesignSpec, plan: Plan): void {
-	const nodes = nodesOf(spec);
+	const nodes = writtenNodes(spec);
 	const legs = [...plan.legs.values()].filter(
 		({server, to}) => nodes.includes(server) && !to.includes('.'),
 	);
@@ -247,7 +247,7 @@ function addEqualLeg(
 }
 
 function planNewSwitch(spec: DesignSpec, {newSwitches, partners}: Plan, name: string): string {
-	const newSwitch = nextName(name, [...devicesOf(spec), ...newSwitches.values()]);
+	const newSwitch = nextName(name, [...writtenDevices(spec), ...newSwitches.values()]);
 	newSwitches.set(name, newSwitch);
 	partners.set(name, newSwitch);
 	return newSwitch;
@@ -261,9 +261,9 @@ function findOrPlanPartner(
 ): string {
 	const found =
 		plan.partners.get(name) ??
-		findExistingPartner(spec, name, new Set(deadOf(loss))) ??
-		(isDead(loss, name) ? plan.neighbourOf(name, loss) : undefined);
-	if (found === undefined && !isDead(loss, name)) {
+		findExistingPartner(spec, name, new Set(listLostDevices(loss))) ??
+		(isDeviceLost(loss, name) ? plan.neighbourOf(name, loss) : undefined);
+	if (found === undefined && !isDeviceLost(loss, name)) {
 		return name;
 	}
 	const partner = found ?? planNewSwitch(spec, plan, name);

@@ -5,11 +5,11 @@ import {copyOf, freeName, lineNames} from '../../../model/edit/spec.ts';
 import {joinSwitches} from '../../../model/edit/switches.ts';
 import {isOfKind, nameInId} from '../../../model/network/failure-ids.ts';
 import {enableSpanningTree, isSwitch, siteOf, switchIslands, trunksAt} from './_cabling.ts';
-import {type CausedLoss, isCut, isDead} from '../_caused-losses.ts';
-import {unusedTunnel} from '../../checks/_unused-tunnel.ts';
-import type {Change} from '../_change.ts';
-import {named, repair, unique} from '../_repair.ts';
-import {bondsOf} from './_bond.ts';
+import {type CausedLoss, isCut, isDeviceLost} from '../_caused-losses.ts';
+import {findUnusedTunnel} from '../../checks/_unused-tunnel.ts';
+import type {RepairKind} from '../_change.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {listWrittenBonds} from './_bond.ts';
 
 const SENTENCES = {
 	peer: (ends: string) => `Join ${ends} by two cables in one LAG.`,
@@ -23,14 +23,14 @@ const SENTENCES = {
 type AddedCable = {readonly kind: keyof typeof SENTENCES; readonly ends: readonly [string, string]};
 
 const pairsText = (added: readonly AddedCable[], separator: string): string =>
-	unique(added.map(({ends}) => named(ends))).join(separator);
+	unique(added.map(({ends}) => formatNamesBriefly(ends))).join(separator);
 
 /** Adds a cable between switches that a failure separates: beside the cable that is cut, or around the switch that is lost. */
-export const secondTrunk: Change = {
+export const secondTrunk: RepairKind = {
 	id: 'second-trunk',
 	propose({spec, network}, {cause, losses}) {
 		// Nobody buys a line between two homes that a tunnel joins.
-		if (cause === 'cluster-forms' && unusedTunnel(network) !== null) {
+		if (cause === 'cluster-forms' && findUnusedTunnel(network) !== null) {
 			return [];
 		}
 		let added: readonly AddedCable[] = [];
@@ -52,13 +52,13 @@ export const secondTrunk: Change = {
 			SENTENCES[kind](pairsText(sameKind, kind === 'peer' ? ', and ' : ', and between '), route),
 		);
 		const id = `second-trunk:${added.map(({ends}) => ends.join('–')).join('+')}`;
-		return added.length === 0 ? [] : [repair({id, title: sentences.join(' '), change})];
+		return added.length === 0 ? [] : [defineRepair({id, title: sentences.join(' '), change})];
 	},
 };
 
 /** Joins switches that one bond is cabled to, and that are not connected to each other. */
 function joinPartners(draft: DesignSpec): readonly AddedCable[] {
-	return bondsOf(draft).flatMap(({farEnds: [first = '', second = '']}) => {
+	return listWrittenBonds(draft).flatMap(({farEnds: [first = '', second = '']}) => {
 		const islandOf = switchIslands(draft);
 		if (
 			!isSwitch(draft, first) ||
@@ -75,7 +75,7 @@ function joinPartners(draft: DesignSpec): readonly AddedCable[] {
 function doubleCables(draft: DesignSpec, loss: CausedLoss): readonly AddedCable[] {
 	const trunks = Object.entries(draft.cables ?? {}).filter(
 		([name, {ends}]) =>
-			isCut(loss, name) && ends.every(end => isSwitch(draft, end) && !isDead(loss, end)),
+			isCut(loss, name) && ends.every(end => isSwitch(draft, end) && !isDeviceLost(loss, end)),
 	);
 	return trunks.flatMap(([, cable]) => {
 		const [first = '', second = ''] = cable.ends;

@@ -4,19 +4,19 @@ import {asName, oneOrMany} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writeLine} from '../../../model/edit/cables.ts';
 import {routeBetween} from '../../../model/edit/routes.ts';
-import {devicesOf, freeName, linesAt} from '../../../model/edit/spec.ts';
-import {addNetwork, commonSpareNic, linksOf} from '../../../model/edit/switches.ts';
+import {writtenDevices, freeName, linesAt} from '../../../model/edit/spec.ts';
+import {addNetwork, commonSpareNic, editableLinks} from '../../../model/edit/switches.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {memberIds, portKey, portOf} from '../../../model/network/queries/lookup.ts';
 import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
 import {hasNoCable} from '../../checks/_lost-frames.ts';
 import {siteOf, corosyncSwitches} from '../cabling/_cabling.ts';
-import {isDead} from '../_caused-losses.ts';
+import {isDeviceLost} from '../_caused-losses.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
 import {nameGuestNetwork} from '../routing/_guest-network.ts';
 import {hasKnet, preferLink} from './_knet.ts';
-import type {Flaw} from '../_problems.ts';
-import {named, repair} from '../_repair.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 type Wiring = {
 	readonly id: string;
@@ -28,13 +28,13 @@ type Wiring = {
 };
 
 /** Proposes a dedicated link for each possible wiring. Passive knet stays on a saturated link, so the new one gets the highest priority. */
-export function dedicatedLinks(
+export function proposeDedicatedLinks(
 	design: DesignAsWritten,
-	problem: Flaw,
+	problem: ProblemToRepair,
 	nth: string,
 ): readonly Repair[] {
 	const {spec, network} = design;
-	const cabled = cabledLinks(design, problem);
+	const cabled = proposeCablesForLink(design, problem);
 	if (cabled.length > 0) {
 		return cabled;
 	}
@@ -45,13 +45,13 @@ export function dedicatedLinks(
 		const change = (draft: DesignSpec): void => {
 			addSwitches?.(draft);
 			const over = addNetwork(draft, {servers, nic: 'ring', ...(switchOf && {to: switchOf})});
-			const count = linksOf(draft, network).push({over});
+			const count = editableLinks(draft, network).push({over});
 			if (hasKnet(spec)) {
 				preferLink(draft, network, count - 1);
 			}
 			nameGuestNetwork(draft, network);
 		};
-		return repair({
+		return defineRepair({
 			id: `second-ring-link:${id}`,
 			title: `Add a ${nth} corosync link over ${words}, on ${ports}${hasKnet(spec) ? ', and let corosync prefer it' : ''}.`,
 			suffices: 'small-switch',
@@ -61,7 +61,10 @@ export function dedicatedLinks(
 }
 
 /** Proposes cables for a link that has its NICs and addresses, but no cable on any node. Nobody would buy further NICs beside those. */
-export function cabledLinks(design: DesignAsWritten, problem: Flaw): readonly Repair[] {
+export function proposeCablesForLink(
+	design: DesignAsWritten,
+	problem: ProblemToRepair,
+): readonly Repair[] {
 	const {network} = design;
 	const isBareNic = (end: PortRef): boolean =>
 		portOf(network, end).over === null && hasNoCable(network, end);
@@ -70,7 +73,7 @@ export function cabledLinks(design: DesignAsWritten, problem: Flaw): readonly Re
 		return [];
 	}
 	const nics = ring.addresses.map(portKey);
-	const nodes = named(ring.addresses.map(({device}) => device));
+	const nodes = formatNamesBriefly(ring.addresses.map(({device}) => device));
 	return listWirings(design, problem).map(({id, words, switchOf, addSwitches}) => {
 		const change = (draft: DesignSpec): void => {
 			addSwitches?.(draft);
@@ -81,7 +84,7 @@ export function cabledLinks(design: DesignAsWritten, problem: Flaw): readonly Re
 			lines.forEach(ends => writeLine(draft, {ends, settings: {}}));
 			nameGuestNetwork(draft, network);
 		};
-		return repair({
+		return defineRepair({
 			id: `rejoin-network:${id}`,
 			title: `Connect corosync link ${ring.linkNumber} (${ring.over} of ${nodes}) over ${words}.`,
 			suffices: 'small-switch',
@@ -90,7 +93,7 @@ export function cabledLinks(design: DesignAsWritten, problem: Flaw): readonly Re
 	});
 }
 
-function listWirings(design: DesignAsWritten, {losses}: Flaw): readonly Wiring[] {
+function listWirings(design: DesignAsWritten, {losses}: ProblemToRepair): readonly Wiring[] {
 	const {spec, network} = design;
 	const nodes = memberIds(network);
 	const [site, ...otherSites] = new Set(nodes.map(node => siteOf(spec, node)));
@@ -106,11 +109,11 @@ function listWirings(design: DesignAsWritten, {losses}: Flaw): readonly Wiring[]
 			siteOf(spec, name) === site &&
 			!used.includes(name) &&
 			!isInternetRouter(design, name) &&
-			!losses.some(loss => isDead(loss, name)),
+			!losses.some(loss => isDeviceLost(loss, name)),
 	);
 	return [
 		...(nodes.length === 2 && !isRented
-			? [{id: 'direct', words: `a direct cable between ${named(nodes)}`}]
+			? [{id: 'direct', words: `a direct cable between ${formatNamesBriefly(nodes)}`}]
 			: []),
 		...(other === undefined || hasNodeWithoutRack(network)
 			? []
@@ -132,7 +135,7 @@ function isInternetRouter({spec, network}: DesignAsWritten, name: string): boole
 }
 
 function newSwitch(spec: DesignSpec, site: string | undefined): Wiring {
-	const name = freeName('ring-switch', devicesOf(spec));
+	const name = freeName('ring-switch', writtenDevices(spec));
 	return {
 		id: 'own-switch',
 		words: 'a small switch of its own',
@@ -146,7 +149,7 @@ function newSwitch(spec: DesignSpec, site: string | undefined): Wiring {
 /** Plans a new switch at each site, with lines in a star around the first. Each new line takes the route of a present one. */
 function switchAtEachSite({spec, network}: DesignAsWritten): Wiring {
 	const switchOf = (node: string): string =>
-		freeName(`ring-${siteOf(spec, node) ?? 'switch'}`, devicesOf(spec));
+		freeName(`ring-${siteOf(spec, node) ?? 'switch'}`, writtenDevices(spec));
 	const nodes = [...groupBy(memberIds(network), switchOf).values()].map(([node]) => node);
 	const [hub = '', ...others] = nodes;
 	return {

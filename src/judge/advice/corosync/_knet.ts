@@ -1,6 +1,6 @@
 /** Edits that switch a design to knet and set the priority of its links. */
 import {maxOf} from '../../../core/lists.ts';
-import {linksOf} from '../../../model/edit/switches.ts';
+import {editableLinks} from '../../../model/edit/switches.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {STACK_PRESETS} from '../../../model/design/presets/stacks.ts';
@@ -11,7 +11,7 @@ export const hasKnet = ({stack}: DesignSpec): boolean =>
 	STACK_PRESETS[stack.preset].corosync?.version === 3;
 
 /** Switches corosync 3 to knet, its default transport. */
-export function speakKnet(draft: DesignSpec): void {
+export function switchToKnet(draft: DesignSpec): void {
 	const totem = draft.stack.corosync?.totem;
 	if (hasKnet(draft) && totem?.transport !== 'knet') {
 		drop(totem, 'transport');
@@ -25,7 +25,7 @@ const PRIORITY_MAX = 255;
 export function preferLink(draft: DesignSpec, network: Network, linkNumber: number): void {
 	const priorities = (network.cluster?.rings ?? []).map(({knetLinkPriority}) => knetLinkPriority);
 	const priority = Math.min(PRIORITY_MAX, maxOf(priorities) + 10);
-	for (const [index, link] of linksOf(draft, network).entries()) {
+	for (const [index, link] of editableLinks(draft, network).entries()) {
 		if (index === linkNumber) {
 			link.knet_link_priority = priority;
 		} else if (link.knet_link_priority === priority) {

@@ -1,20 +1,20 @@
 /** The change from multicast to `udpu`. */
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import {isVersionGuessed} from '../../../model/network/queries/guessed-version.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
-import {repair} from '../_repair.ts';
+import {defineRepair} from '../_repair.ts';
 import {hasKnet} from './_knet.ts';
 
 /** corosync 2 has no knet, and its `udpu` sends each message to every node instead of to a multicast group. */
-export const toUnicast = ({spec, network}: DesignAsWritten): readonly Repair[] =>
+export const proposeUnicast = ({spec, network}: DesignAsWritten): readonly Repair[] =>
 	network.cluster?.transport !== 'udp' || hasKnet(spec) || isVersionGuessed(network)
 		? []
 		: [
-				repair({
+				defineRepair({
 					id: 'unicast-transport',
 					title:
 						'Set `transport: udpu`, which needs no multicast, and restart corosync on all nodes together.',
 					change: draft =>
-						set(draft, {path: ['stack', 'corosync', 'totem', 'transport'], value: 'udpu'}),
+						applySetting(draft, {path: ['stack', 'corosync', 'totem', 'transport'], value: 'udpu'}),
 				}),
 			];

@@ -1,8 +1,8 @@
-import {type Change, corosyncOf} from '../_change.ts';
-import {named, repair} from '../_repair.ts';
+import {type RepairKind, corosyncOf} from '../_change.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Removes tuned timers, because corosync's defaults suit a local network and fit each other. */
-export const defaultTimers: Change = {
+export const defaultTimers: RepairKind = {
 	id: 'default-timers',
 	propose(design, {cause}) {
 		const totem = corosyncOf(design).totem ?? {};
@@ -17,9 +17,9 @@ export const defaultTimers: Change = {
 		return keys.length === 0
 			? []
 			: [
-					repair({
+					defineRepair({
 						id: 'default-timers',
-						title: `Remove ${named(keys.map(key => `\`${key}\``))} from the totem section of corosync.conf, so that the defaults apply.`,
+						title: `Remove ${formatNamesBriefly(keys.map(key => `\`${key}\``))} from the totem section of corosync.conf, so that the defaults apply.`,
 						namedOptions: keys,
 						change: ({stack}) =>
 							Object.assign(stack.corosync ?? {}, {

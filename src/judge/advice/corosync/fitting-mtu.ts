@@ -1,10 +1,10 @@
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import {hasKnetMtu} from '../../../model/network/queries/release.ts';
 import {ringMtus} from '../../../model/network/queries/ring-mtu.ts';
-import type {Change} from '../_change.ts';
+import type {RepairKind} from '../_change.ts';
 
 /** Lowers `knet_mtu` to what the path carries. If a path drops large packets without telling the sender, kronosnet takes up to minutes to adapt. */
-export const fittingMtu: Change = {
+export const fittingMtu: RepairKind = {
 	id: 'fitting-mtu',
 	propose: ({network}) => {
 		const narrow = ringMtus(network).filter(({sentBytes, pathBytes}) => pathBytes < sentBytes);
@@ -19,7 +19,10 @@ export const fittingMtu: Change = {
 				costs: 'One line in corosync.conf.',
 				weakens: 'It has to be raised by hand when the path is widened.',
 				change: draft =>
-					set(draft, {path: ['stack', 'corosync', 'totem', 'knet_mtu'], value: fittingBytes}),
+					applySetting(draft, {
+						path: ['stack', 'corosync', 'totem', 'knet_mtu'],
+						value: fittingBytes,
+					}),
 			},
 		];
 	},

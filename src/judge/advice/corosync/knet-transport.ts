@@ -1,8 +1,8 @@
-import type {Change} from '../_change.ts';
-import {hasKnet, speakKnet} from './_knet.ts';
+import type {RepairKind} from '../_change.ts';
+import {hasKnet, switchToKnet} from './_knet.ts';
 
 /** Switches corosync to kronosnet, which needs no multicast and carries up to eight links. */
-export const knetTransport: Change = {
+export const knetTransport: RepairKind = {
 	id: 'knet-transport',
 	propose: ({spec, network: {cluster}}, {cause}) =>
 		cluster === null ||
@@ -16,7 +16,7 @@ export const knetTransport: Change = {
 						title: `Use the default transport of corosync 3, which ${cluster.transport === 'udp' ? 'needs no multicast, ' : ''}encrypts and takes several links.`,
 						costs: 'A restart of corosync on every node, in one maintenance window.',
 						weakens: null,
-						change: speakKnet,
+						change: switchToKnet,
 					},
 				],
 };

@@ -2,14 +2,14 @@ import {maxOf} from '../../../core/lists.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import {healthyRoundTrips, linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import {linkBudgets} from '../../checks/latency/_ranges.ts';
-import type {Change} from '../_change.ts';
+import type {RepairKind} from '../_change.ts';
 import {preferLink} from './_knet.ts';
-import {repair} from '../_repair.ts';
+import {defineRepair} from '../_repair.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {carriesStorage} from '../traffic/_loaded-link.ts';
 
 /** Gives the fastest link without storage the highest priority. Passive kronosnet stays on a saturated link even if another is free. */
-export const linkPriority: Change = {
+export const linkPriority: RepairKind = {
 	id: 'link-priority',
 	propose({network}, {cause}) {
 		const {transport, linkMode} = network.cluster ?? {};
@@ -33,7 +33,7 @@ export const linkPriority: Change = {
 		return !isFaster && (isIdle || !carriesStorage(network, used.addresses))
 			? []
 			: [
-					repair({
+					defineRepair({
 						id: 'link-priority',
 						title: `Let corosync prefer link ${best.linkNumber} (${best.over}), which ${isFaster ? faster : 'carries no storage'}.`,
 						change: draft => preferLink(draft, network, best.linkNumber),

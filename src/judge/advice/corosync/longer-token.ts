@@ -1,9 +1,9 @@
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import {tunnelWithGroup} from '../../checks/recovery/_lost-group.ts';
-import type {Change, Repair} from '../_change.ts';
-import {toUnicast} from './_unicast.ts';
+import type {RepairKind, Repair} from '../_change.ts';
+import {proposeUnicast} from './_unicast.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
-import {editedDesign} from '../_edited.ts';
+import {applyEditToDesign} from '../_edited.ts';
 
 /** This timeout outlasts pauses of servers and short outages of lines, and still expires well before a watchdog of 60 s. */
 const LONGER_TOKEN_MS = 10_000;
@@ -12,7 +12,7 @@ const LONGER_TOKEN_MS = 10_000;
  * Raises the token timeout. Over a tunnel with multicast, it also switches to unicast: a token that outlasts the restart of the tunnel's
  * daemon would keep corosync out of its multicast group.
  */
-export const longerToken: Change = {
+export const longerToken: RepairKind = {
 	id: 'longer-token',
 	propose(design) {
 		const {cluster} = design.network;
@@ -20,8 +20,8 @@ export const longerToken: Change = {
 			return [];
 		}
 		const change: Repair['change'] = draft =>
-			set(draft, {path: ['stack', 'corosync', 'totem', 'token'], value: LONGER_TOKEN_MS});
-		const longer = editedDesign(design, {change})?.network.cluster;
+			applySetting(draft, {path: ['stack', 'corosync', 'totem', 'token'], value: LONGER_TOKEN_MS});
+		const longer = applyEditToDesign(design, {change})?.network.cluster;
 		if (!longer) {
 			return [];
 		}
@@ -35,7 +35,7 @@ export const longerToken: Change = {
 		if (tunnelWithGroup(design.network) === undefined) {
 			return [token];
 		}
-		return toUnicast(design).map(unicast => ({
+		return proposeUnicast(design).map(unicast => ({
 			...token,
 			title: `${unicast.title} With that, raise the token to 10 s.`,
 			costs: 'Two lines in corosync.conf.',

@@ -1,16 +1,16 @@
-import {linksOf} from '../../../model/edit/switches.ts';
+import {editableLinks} from '../../../model/edit/switches.ts';
 import {networkText} from '../../../model/workload/roles.ts';
-import {type Change, commonPorts} from '../_change.ts';
-import {repair} from '../_repair.ts';
-import {figuresOf} from '../../checks/_figures.ts';
+import {type RepairKind, commonPorts} from '../_change.ts';
+import {defineRepair} from '../_repair.ts';
+import {readCheckFigures} from '../../checks/_figures.ts';
 import {DELAY_SHARE_MAX, delayMsOf} from '../../checks/latency/_faster-networks.ts';
 import {nicKeysBeneath} from '../cabling/_cabling.ts';
 
 /** Moves a corosync link that is dead, too slow or on the NIC of another link to a network that every node has on other NICs. */
-export const moveLink: Change = {
+export const moveLink: RepairKind = {
 	id: 'move-link',
 	propose(design, flaw) {
-		const {link, sharedPort} = figuresOf(flaw);
+		const {link, sharedPort} = readCheckFigures(flaw);
 		const {network} = design;
 		const rings = network.cluster?.rings ?? [];
 		const ring =
@@ -34,11 +34,11 @@ export const moveLink: Change = {
 		return port === undefined
 			? []
 			: [
-					repair({
+					defineRepair({
 						id: `move-link:${port}`,
 						title: `Move corosync link ${ring.linkNumber} from ${ring.over} to ${networkText(network, port)}.`,
 						change(draft) {
-							Object.assign(linksOf(draft, network)[ring.linkNumber] ?? {}, {over: port});
+							Object.assign(editableLinks(draft, network)[ring.linkNumber] ?? {}, {over: port});
 						},
 					}),
 				];

@@ -1,13 +1,13 @@
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf, memberIds, portOf} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {networkText} from '../../../model/workload/roles.ts';
-import {type Change, commonPorts, corosyncOf} from '../_change.ts';
+import {type RepairKind, commonPorts, corosyncOf} from '../_change.ts';
 
 /** Takes corosync out of the tunnels. knet connects every pair of nodes directly, so it needs no tunnel or central server. */
-export const ringBesideTunnels: Change = {
+export const ringBesideTunnels: RepairKind = {
 	id: 'ring-beside-tunnels',
 	propose(design) {
 		const {spec, network} = design;
@@ -27,7 +27,7 @@ export const ringBesideTunnels: Change = {
 					? 'Corosync’s packets then cross the provider’s network, and only its own keys protect them.'
 					: null,
 				change: draft =>
-					set(draft, {path: ['stack', 'corosync', 'links', place, 'over'], value: port}),
+					applySetting(draft, {path: ['stack', 'corosync', 'links', place, 'over'], value: port}),
 			},
 		];
 	},

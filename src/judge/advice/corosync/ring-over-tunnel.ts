@@ -1,24 +1,24 @@
-import {linksOf} from '../../../model/edit/switches.ts';
-import {mayBeTooSlow, movingText, unusedTunnel} from '../../checks/_unused-tunnel.ts';
-import type {Change} from '../_change.ts';
-import {repair} from '../_repair.ts';
+import {editableLinks} from '../../../model/edit/switches.ts';
+import {mayBeTooSlow, describeMoveToTunnel, findUnusedTunnel} from '../../checks/_unused-tunnel.ts';
+import type {RepairKind} from '../_change.ts';
+import {defineRepair} from '../_repair.ts';
 
 /** Moves corosync from LANs that do not reach each other to the tunnel that joins their nodes. */
-export const ringOverTunnel: Change = {
+export const ringOverTunnel: RepairKind = {
 	id: 'ring-over-tunnel',
 	propose({network}) {
-		const tunnel = unusedTunnel(network);
+		const tunnel = findUnusedTunnel(network);
 		return tunnel === null
 			? []
 			: [
-					repair({
+					defineRepair({
 						id: `ring-over-tunnel:${tunnel.overlay}`,
-						title: movingText(tunnel),
+						title: describeMoveToTunnel(tunnel),
 						weakens: mayBeTooSlow(network, tunnel)
 							? 'The internet may be too slow for corosync, so ping through the tunnel before you buy anything.'
 							: null,
 						change(draft) {
-							Object.assign(linksOf(draft, network)[0] ?? {}, {over: tunnel.over});
+							Object.assign(editableLinks(draft, network)[0] ?? {}, {over: tunnel.over});
 						},
 					}),
 				];

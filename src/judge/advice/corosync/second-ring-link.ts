@@ -1,7 +1,7 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {freshSubnet} from '../../../model/edit/addresses.ts';
 import {entryOf} from '../../../model/edit/spec.ts';
-import {linksOf} from '../../../model/edit/switches.ts';
+import {editableLinks} from '../../../model/edit/switches.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {guestPortsOf} from '../../../model/network/queries/guest-network.ts';
@@ -9,21 +9,21 @@ import {lookupOf, memberIds, portOf, segmentAt} from '../../../model/network/que
 import {stillReaches} from '../../../model/network/queries/still-reaches.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import type {CausedLoss} from '../_caused-losses.ts';
-import {type Change, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
+import {type RepairKind, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
 import {lacksTunnel} from '../../checks/_missing-tunnel.ts';
-import {dedicatedLinks} from './_dedicated-link.ts';
-import {hasKnet, preferLink, speakKnet} from './_knet.ts';
+import {proposeDedicatedLinks} from './_dedicated-link.ts';
+import {hasKnet, preferLink, switchToKnet} from './_knet.ts';
 import {carriesStorage} from '../traffic/_loaded-link.ts';
-import type {Flaw} from '../_problems.ts';
+import type {ProblemToRepair} from '../_problems.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
-import {repair, unique} from '../_repair.ts';
+import {defineRepair, unique} from '../_repair.ts';
 import {nicKeysBeneath} from '../cabling/_cabling.ts';
 
 /** No further link is proposed for a design that has more links than this. */
 const LINKS_MAX = 2;
 
 /** Adds a corosync link over an existing network, a direct cable, an existing switch or a new switch. */
-export const secondRingLink: Change = {
+export const secondRingLink: RepairKind = {
 	id: 'second-ring-link',
 	propose(design, problem) {
 		const {cluster} = design.network;
@@ -52,7 +52,7 @@ export const secondRingLink: Change = {
 			.map(port => overPresentNetwork(design, port, nth));
 		const all = [
 			...(isNeeded || cluster.rings.length === 1 ? overNics : []),
-			...dedicatedLinks(design, problem, nth),
+			...proposeDedicatedLinks(design, problem, nth),
 		];
 		return needsKnet ? all.map(withKnet) : all;
 	},
@@ -102,14 +102,14 @@ function overPresentNetwork(design: DesignAsWritten, port: string, nth: string):
 		linksInUse(network).some(({addresses}) => carriesStorage(network, addresses));
 	const isBare = ends.every(end => portOf(network, end).addresses.length === 0);
 	const where = `${networkText(network, port)}${isBare ? ', with a new address on each node' : ''}`;
-	return repair({
+	return defineRepair({
 		id: `second-ring-link:${port}`,
 		title: `Add a ${nth} corosync link over ${where}${isPreferred ? ', and let corosync prefer it' : ''}.`,
 		change(draft) {
 			if (isBare) {
 				addAddresses(draft, network, port);
 			}
-			const count = linksOf(draft, network).push({over: port});
+			const count = editableLinks(draft, network).push({over: port});
 			if (isPreferred) {
 				preferLink(draft, network, count - 1);
 			}
@@ -124,7 +124,7 @@ const lacksKnet = ({spec, network}: DesignAsWritten): boolean =>
 /** Leaves out the shared risks that no unused network survives, such as the power feed of all switches. If that leaves no loss, all are kept. */
 function dropUnsurvivableRisks(
 	design: DesignAsWritten,
-	{losses}: Flaw,
+	{losses}: ProblemToRepair,
 	ports: readonly string[],
 ): readonly CausedLoss[] {
 	const left = losses.filter(
@@ -161,7 +161,7 @@ function withKnet(proposal: Repair): Repair {
 		...proposal,
 		title: `${proposal.title} That needs the default transport of corosync 3.`,
 		change(draft) {
-			speakKnet(draft);
+			switchToKnet(draft);
 			proposal.change(draft);
 		},
 	};

@@ -1,15 +1,21 @@
 import {freshSubnet} from '../../../model/edit/addresses.ts';
 import {entryOf, freeName} from '../../../model/edit/spec.ts';
-import {linksOf} from '../../../model/edit/switches.ts';
+import {editableLinks} from '../../../model/edit/switches.ts';
 import {portOf} from '../../../model/network/queries/lookup.ts';
 import {ringPaths} from '../../../model/network/queries/reach.ts';
-import {allowTag, freeVlans, isSwitch, leadsBeneath, switchIslands} from '../cabling/_cabling.ts';
-import type {Change} from '../_change.ts';
+import {
+	allowTag,
+	findFreeVlans,
+	isSwitch,
+	leadsBeneath,
+	switchIslands,
+} from '../cabling/_cabling.ts';
+import type {RepairKind} from '../_change.ts';
 import {nameGuestNetwork} from '../routing/_guest-network.ts';
-import {repair, unique} from '../_repair.ts';
+import {defineRepair, unique} from '../_repair.ts';
 
 /** Moves a corosync link that is routed between nodes on the same switches into one VLAN, so that it needs no router. */
-export const sharedVlan: Change = {
+export const sharedVlan: RepairKind = {
 	id: 'shared-vlan',
 	propose(design) {
 		const {spec, network} = design;
@@ -37,12 +43,12 @@ export const sharedVlan: Change = {
 		const trunks = Object.entries(spec.cables ?? {}).flatMap(([name, {ends}]) =>
 			ends.every(end => islandOf(end) === island) ? name : [],
 		);
-		const [tag = 0] = freeVlans(network, 1);
+		const [tag = 0] = findFreeVlans(network, 1);
 		const taken = Object.values(spec.servers).flatMap(({interfaces}) => Object.keys(interfaces));
 		const name = freeName(`vlan${tag}`, taken);
 		const routers = routersOf(ringPaths(network, [ring])).join(' and ');
 		return [
-			repair({
+			defineRepair({
 				id: 'shared-vlan',
 				title: `Move corosync link ${ring.linkNumber} to a new VLAN ${tag} that all nodes share, so that it no longer passes through ${routers}.`,
 				change(draft) {
@@ -57,7 +63,7 @@ export const sharedVlan: Change = {
 						};
 					}
 					allowTag(draft, [...leads.flat().map(lead => lead.name), ...trunks], tag);
-					Object.assign(linksOf(draft, network)[ring.linkNumber] ?? {}, {over: name});
+					Object.assign(editableLinks(draft, network)[ring.linkNumber] ?? {}, {over: name});
 					nameGuestNetwork(draft, network);
 				},
 			}),

@@ -1,5 +1,5 @@
-import {set} from '../../../model/edit/spec.ts';
-import type {Change} from '../_change.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
+import type {RepairKind} from '../_change.ts';
 
 /** What Proxmox VE writes for new clusters since 2026-02-12 (pve-cluster a7b1c76). */
 const SMALLER_COEFFICIENT_MS = 125;
@@ -7,7 +7,7 @@ const SMALLER_COEFFICIENT_MS = 125;
 const MEMBERS_MIN = 5;
 
 /** Lowers `token_coefficient`, the time that each further node adds to the token timeout. */
-export const smallerCoefficient: Change = {
+export const smallerCoefficient: RepairKind = {
 	id: 'smaller-coefficient',
 	propose: ({network: {cluster}}) =>
 		cluster === null ||
@@ -21,7 +21,7 @@ export const smallerCoefficient: Change = {
 						costs: 'One line in corosync.conf.',
 						weakens: 'A ring that is slow by its length tolerates less jitter.',
 						change: draft => {
-							set(draft, {
+							applySetting(draft, {
 								path: ['stack', 'corosync', 'totem', 'token_coefficient'],
 								value: SMALLER_COEFFICIENT_MS,
 							});

@@ -1,4 +1,4 @@
-import type {Change} from '../_change.ts';
-import {toUnicast} from './_unicast.ts';
+import type {RepairKind} from '../_change.ts';
+import {proposeUnicast} from './_unicast.ts';
 
-export const unicastTransport: Change = {id: 'unicast-transport', propose: toUnicast};
+export const unicastTransport: RepairKind = {id: 'unicast-transport', propose: proposeUnicast};

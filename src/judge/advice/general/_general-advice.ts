@@ -18,17 +18,17 @@ import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {type Cause, readEffect, type Row} from '../../impact/index.ts';
 import {takeoverVotes} from '../../impact/judging.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
-import {type Harm, harmOf} from './_harm.ts';
+import {type FailureFacts, gatherFailureFacts} from './_harm.ts';
 import {isProxmox} from '../../checks/_breach.ts';
-import {named} from '../_repair.ts';
-import {strandedGuests} from '../routing/_stranded.ts';
+import {formatNamesBriefly} from '../_repair.ts';
+import {findGuestsWithTiedAddress} from '../routing/_stranded.ts';
 import {DATA_MOVES} from '../storage/_data-move.ts';
 import {STORAGE_ADVICE, witnessAdvice} from './_storage-advice.ts';
 
 /** The token timeout that corosync has had by default since version 3.1. */
 const DEFAULT_TOKEN_MS = 3000;
 
-const ADVICE: Readonly<Record<Cause, (facts: Harm) => string | null>> = {
+const ADVICE: Readonly<Record<Cause, (facts: FailureFacts) => string | null>> = {
 	...STORAGE_ADVICE,
 	votes: votesAdvice,
 	'split-brain': splitBrainAdvice,
@@ -57,7 +57,7 @@ const ADVICE: Readonly<Record<Cause, (facts: Harm) => string | null>> = {
 			? 'Add a QDevice, so that the cluster can start while one node is missing.'
 			: 'Let the cluster start with a majority of its votes, instead of waiting for all nodes.',
 	circular: ({network}) =>
-		`Run ${named(guestMachines(network).map(({machine}) => machine)) || 'what the cluster needs for its start'} on a server outside the cluster.`,
+		`Run ${formatNamesBriefly(guestMachines(network).map(({machine}) => machine)) || 'what the cluster needs for its start'} on a server outside the cluster.`,
 	slow: slowAdvice,
 };
 
@@ -70,15 +70,15 @@ export function generalAdvice(
 	cause: Cause | undefined,
 	rows: readonly Row[],
 ): string | null {
-	const facts = harmOf(network, rows);
+	const facts = gatherFailureFacts(network, rows);
 	const causes = cause === undefined ? [] : [cause, ...facts.storageCauses];
 	const known = [...causes.map(knownCause => ADVICE[knownCause](facts)), witnessAdvice(facts)];
 	return [...new Set(known.filter(advice => advice !== null))].join(' ') || null;
 }
 
 /** Describes how a site without a majority is made to take over by hand, and the danger of doing so. */
-export function manualTakeover(network: Network, rows: readonly Row[]) {
-	const {part, isLost} = harmOf(network, rows);
+export function describeManualTakeover(network: Network, rows: readonly Row[]) {
+	const {part, isLost} = gatherFailureFacts(network, rows);
 	const left = memberIds(network).filter(node => !isLost(node));
 	const {on = [], commands = []} =
 		network.cluster === null ? {} : takeoverVotes(network.cluster, left);
@@ -86,7 +86,8 @@ export function manualTakeover(network: Network, rows: readonly Row[]) {
 		? 'move the guests’ configuration files there, and start them'
 		: 'and start the guests there';
 	const which = rows.length > 1 ? 'one site' : part;
-	const where = rows.length > 1 ? `${on.length > 1 ? 'each' : 'a'} node of the other` : named(on);
+	const where =
+		rows.length > 1 ? `${on.length > 1 ? 'each' : 'a'} node of the other` : formatNamesBriefly(on);
 	return {
 		text:
 			`Rehearse a takeover by hand: once ${which} is certainly off, ` +
@@ -98,21 +99,21 @@ export function manualTakeover(network: Network, rows: readonly Row[]) {
 }
 
 const namesOf = (guests: readonly Guest[]): string =>
-	named(guests.map(({name}) => name)) || 'the guests';
+	formatNamesBriefly(guests.map(({name}) => name)) || 'the guests';
 
-function votesAdvice({network: {cluster}, rows, part, isLost}: Harm): string {
+function votesAdvice({network: {cluster}, rows, part, isLost}: FailureFacts): string {
 	const {members = [], qdevice = null} = cluster ?? {};
 	const weighted = members.filter(({votes}) => votes !== 1).map(({device}) => device);
 	const lost = memberIds({cluster}).filter(isLost);
 	if (weighted.length > 0) {
 		const needsQdevice = qdevice === null && members.length % 2 === 0;
-		return `Give ${named(weighted)} one vote${needsQdevice ? ', and break ties with a QDevice' : ', like every other node'}.`;
+		return `Give ${formatNamesBriefly(weighted)} one vote${needsQdevice ? ', and break ties with a QDevice' : ', like every other node'}.`;
 	}
 	if (2 * lost.length > members.length) {
 		return rows[0] && isOfKind(rows[0].id, 'site')
 			? 'Put equally many nodes at both sites and a QDevice at a third, or one node at each of three sites. ' +
 					`Now ${part} has ${lost.length} of the ${members.length} nodes.`
-			: `Move or add nodes, so that the loss of ${part} leaves a majority. It now takes ${named(lost)}.`;
+			: `Move or add nodes, so that the loss of ${part} leaves a majority. It now takes ${formatNamesBriefly(lost)}.`;
 	}
 	if (qdevice === null) {
 		return `Add a third vote, such as a QDevice, in a place that survives the loss of ${part}.`;
@@ -122,24 +123,24 @@ function votesAdvice({network: {cluster}, rows, part, isLost}: Harm): string {
 		: `Add a node that survives the loss of ${part}, so that the vote of ${qdevice.device} makes a majority.`;
 }
 
-function qdevicePathAdvice({network: {cluster}, rows, part}: Harm): string | null {
+function qdevicePathAdvice({network: {cluster}, rows, part}: FailureFacts): string | null {
 	return cluster?.qdevice && rows[0] && isOfKind(rows[0].id, 'site')
-		? `Let the other site reach ${named([cluster.qdevice.device])} without passing through ${part}: over a line or an internet connection of its own.`
+		? `Let the other site reach ${formatNamesBriefly([cluster.qdevice.device])} without passing through ${part}: over a line or an internet connection of its own.`
 		: null;
 }
 
-function splitBrainAdvice({network: {cluster}}: Harm): string {
+function splitBrainAdvice({network: {cluster}}: FailureFacts): string {
 	const needsQdevice = cluster?.qdevice === null && cluster.members.length % 2 === 0;
 	return `Remove the option that gives quorum without a majority${needsQdevice ? ', and let a QDevice decide between equal partitions' : ''}.`;
 }
 
-function fencingAdvice({network: {cluster}, part}: Harm): string {
+function fencingAdvice({network: {cluster}, part}: FailureFacts): string {
 	const hasSbd = ['fence_sbd', 'fence_watchdog'].includes(cluster?.fencing?.agent ?? '');
 	const means = hasSbd ? 'a switched PDU on another feed' : 'a watchdog with sbd';
 	return `Add a way to fence that does not depend on ${part}, such as ${means}.`;
 }
 
-function anotherNodeAdvice({network, guests, part}: Harm): string {
+function anotherNodeAdvice({network, guests, part}: FailureFacts): string {
 	const local = guests.filter(({storage}) => storage === 'local');
 	if (local.length > 0 && !isProxmox(network)) {
 		return `Keep the disks of ${namesOf(local)} on DRBD or on shared storage that survives the loss of ${part}. ${DATA_MOVES}`;
@@ -150,7 +151,7 @@ function anotherNodeAdvice({network, guests, part}: Harm): string {
 		: `Let ${namesOf(guests)} run on ${node} and has access to the storage.`;
 }
 
-function restartAdvice({network, guests: affectedGuests, isLost}: Harm): string | null {
+function restartAdvice({network, guests: affectedGuests, isLost}: FailureFacts): string | null {
 	const guests =
 		affectedGuests.length > 0
 			? affectedGuests
@@ -173,9 +174,9 @@ const PUBLIC_SUBNET = 'Have the hoster route a public subnet into your private n
 const hasPublicSubnets = ({devices}: Network): boolean =>
 	devices.some(device => device.kind === 'switch' && device.carriesPublicSubnets === true);
 
-function usersAdvice({network, rows, isLost}: Harm): string | null {
+function usersAdvice({network, rows, isLost}: FailureFacts): string | null {
 	const isProvider = rows.some(({id}) => isOfKind(id, 'provider'));
-	if (strandedGuests(network).some(({server}) => isLost(server))) {
+	if (findGuestsWithTiedAddress(network).some(({server}) => isLost(server))) {
 		return hasPublicSubnets(network)
 			? `${PUBLIC_SUBNET}, so that the guests’ addresses work on every node.`
 			: 'Let a script send the users to a guest’s new node: by a failover IP if one reaches every node, or else by DNS.';
@@ -199,7 +200,7 @@ function usersAdvice({network, rows, isLost}: Harm): string | null {
 	if (router !== undefined) {
 		const means = hasPublicSubnets(network) ? PUBLIC_SUBNET : 'Order a failover IP';
 		const address = isRented(network) ? ` ${means}, so that the address can move.` : '';
-		return `Run a second firewall guest on another node than ${named([router.server])}, with CARP or VRRP.${address}`;
+		return `Run a second firewall guest on another node than ${formatNamesBriefly([router.server])}, with CARP or VRRP.${address}`;
 	}
 	// Nobody can repair the outage of the only hoster.
 	if (isRented(network)) {
@@ -217,17 +218,17 @@ function usersAdvice({network, rows, isLost}: Harm): string | null {
 		: `Give ${gateway.device} a standby that takes over both the gateway address and the VPN, on a second switch and with a line of its own.`;
 }
 
-function addressAdvice({network}: Harm): string | null {
+function addressAdvice({network}: FailureFacts): string | null {
 	const holders = network.workload.addresses.flatMap(address => address.holders);
 	const untracked = holders.filter(({tracked}) => tracked.length === 0).map(({device}) => device);
 	return untracked.length === 0
 		? null
-		: `Let ${named(untracked)} give the shared address up when an uplink fails.`;
+		: `Let ${formatNamesBriefly(untracked)} give the shared address up when an uplink fails.`;
 }
 
 const OR_ALLOW = 'or allow the longer outage with `service-away` under `requirements.lines`.';
 
-function slowAdvice(facts: Harm): string {
+function slowAdvice(facts: FailureFacts): string {
 	const {network, rows, part} = facts;
 	const movesMs = maxOf(network.workload.services.map(({users}) => users?.addressMovesMs ?? 0));
 	const restarts = rows.some(row => readEffect(row).guests.restarted !== null);
@@ -257,7 +258,7 @@ const hasLongToken = ({cluster}: Network): boolean =>
  * Lists the settings that make the network fail over faster. None helps if a node died, since the restart of its guests waits for no bond or
  * spanning tree.
  */
-function fasterSwitching({network: {devices}, rows}: Harm): readonly string[] {
+function fasterSwitching({network: {devices}, rows}: FailureFacts): readonly string[] {
 	if (rows[0]?.part === 'node') {
 		return [];
 	}

@@ -5,10 +5,10 @@ import {storeText} from '../../../model/workload/store-text.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import type {Cause, Row} from '../../impact/index.ts';
 import {partsText} from '../../impact/words/index.ts';
-import {causedLossesOf, deadOf} from '../_caused-losses.ts';
-import {named, unique} from '../_repair.ts';
+import {findCausedLosses, listLostDevices} from '../_caused-losses.ts';
+import {formatNamesBriefly, unique} from '../_repair.ts';
 
-export type Harm = {
+export type FailureFacts = {
 	readonly network: Network;
 	/** The failures, the worst first. */
 	readonly rows: readonly Row[];
@@ -25,10 +25,10 @@ export type Harm = {
 
 const STORAGE_SHORTAGES = ['monitors', 'copies', 'storage-host'] as const;
 
-export function harmOf(network: Network, rows: readonly Row[]): Harm {
+export function gatherFailureFacts(network: Network, rows: readonly Row[]): FailureFacts {
 	const [worst] = rows;
-	const losses = causedLossesOf(network, rows, worst?.status === 'violated');
-	const lost = new Set(losses.filter(({id}) => id === worst?.id).flatMap(deadOf));
+	const losses = findCausedLosses(network, rows, worst?.status === 'violated');
+	const lost = new Set(losses.filter(({id}) => id === worst?.id).flatMap(listLostDevices));
 	const kind = worst === undefined ? 'part' : failureKind(worst);
 	const hasSeveralOfKind = rows.filter(row => failureKind(row) === kind).length > 1;
 	const isUnnamed =
@@ -39,7 +39,8 @@ export function harmOf(network: Network, rows: readonly Row[]): Harm {
 		part: isUnnamed ? `any one ${kind}` : partsText(rows.slice(0, 1), rows),
 		isLost: device => lost.has(device),
 		guests: unique(losses.flatMap(({guests}) => guests)),
-		stores: named(losses.flatMap(({store}) => store ?? []).map(storeText)) || 'the storage',
+		stores:
+			formatNamesBriefly(losses.flatMap(({store}) => store ?? []).map(storeText)) || 'the storage',
 		storageCauses: STORAGE_SHORTAGES.filter(shortage =>
 			losses.some(({id, cause}) => id === worst?.id && cause === shortage),
 		),

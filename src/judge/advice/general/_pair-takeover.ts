@@ -4,7 +4,7 @@ import {isProxmox} from '../../checks/_breach.ts';
 import {hasHa} from '../../checks/latency/_loaded.ts';
 
 /** Returns `null` unless the cluster is a pair without HA. With HA, the watchdog resets the survivor before anybody can act. */
-export function pairTakeover(network: Network): string | null {
+export function describePairTakeover(network: Network): string | null {
 	const {cluster} = network;
 	const command = isProxmox(network) ? 'pvecm expected 1' : 'corosync-quorumtool -e 1';
 	return cluster?.members.length === 2 && cluster.qdevice === null && !hasHa(network)

@@ -6,17 +6,17 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 import {isProxmox} from '../../checks/_breach.ts';
 import {DATA_MOVES} from '../storage/_data-move.ts';
-import type {Harm} from './_harm.ts';
-import {named} from '../_repair.ts';
+import type {FailureFacts} from './_harm.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 
 /** Ceph needs this many monitors, and as many hosts with OSDs, to go on without one of them. */
 const CEPH_HOSTS_MIN = 3;
 
 export const STORAGE_ADVICE = {
-	monitors: (facts: Harm) => smallCephAdvice(facts.network) ?? monitorsAdvice(facts),
-	copies: ({network}: Harm) => smallCephAdvice(network),
-	'storage-host': (facts: Harm) => witnessAdvice(facts) ?? storageHostAdvice(facts),
-	diverged: ({network, stores}: Harm) =>
+	monitors: (facts: FailureFacts) => smallCephAdvice(facts.network) ?? monitorsAdvice(facts),
+	copies: ({network}: FailureFacts) => smallCephAdvice(network),
+	'storage-host': (facts: FailureFacts) => witnessAdvice(facts) ?? storageHostAdvice(facts),
+	diverged: ({network, stores}: FailureFacts) =>
 		sharedStores(network).some(({mayDiverge, voters = []}) => mayDiverge && voters.length > 2)
 			? `Let only a majority of the servers of ${stores} write.`
 			: `Give ${stores} a third vote outside both copies, and let only a majority write.`,
@@ -24,7 +24,7 @@ export const STORAGE_ADVICE = {
 };
 
 /** Returns the advice for a mirror that cannot take over for lack of its witness, or `null` if there is no such mirror. */
-export function witnessAdvice({network, part, isLost}: Harm): string | null {
+export function witnessAdvice({network, part, isLost}: FailureFacts): string | null {
 	const array = arraysOf(network).find(({mirror}) => mirror !== null);
 	const witness = array?.mirror?.witness;
 	const isHit = arraysOf(network).some(({controllers}) => controllers.every(isLost));
@@ -48,15 +48,15 @@ function smallCephAdvice(network: Network): string | null {
 		: null;
 }
 
-function monitorsAdvice({network, part, isLost}: Harm): string {
+function monitorsAdvice({network, part, isLost}: FailureFacts): string {
 	const monitors = (network.workload.ceph?.monitors ?? []).map(({device}) => device);
 	const lost = monitors.filter(isLost);
 	return monitors.length < CEPH_HOSTS_MIN
 		? 'Run three monitors, on servers that do not fail together.'
-		: `Place the monitors so that a majority survives the loss of ${part}.${lost.length > 0 ? ` It now takes ${named(lost)}.` : ''}`;
+		: `Place the monitors so that a majority survives the loss of ${part}.${lost.length > 0 ? ` It now takes ${formatNamesBriefly(lost)}.` : ''}`;
 }
 
-function storageHostAdvice({network, rows, part, stores}: Harm): string | null {
+function storageHostAdvice({network, rows, part, stores}: FailureFacts): string | null {
 	const hosts = sharedStores(network).flatMap(({dataHosts}) => dataHosts);
 	const onNodes = localStorageText(network);
 	const guest = guestMachines(network).find(({machine}) => hosts.includes(machine));
@@ -84,7 +84,7 @@ function storageHostAdvice({network, rows, part, stores}: Harm): string | null {
 		: `Keep a copy of ${stores}, and a majority of its votes, on servers that survive the loss of ${part}.`;
 }
 
-function storagePathAdvice({network}: Harm): string | null {
+function storagePathAdvice({network}: FailureFacts): string | null {
 	const hasBroadcastMesh = network.devices.some(({ports}) =>
 		ports.some(({over}) => over?.kind === 'bond' && over.mode === 'broadcast'),
 	);

@@ -5,14 +5,17 @@ import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
-import {named, repair} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {DATA_MOVES} from '../storage/_data-move.ts';
 
 /** Each further copy costs a disk and the bandwidth of every write. Larger clusters use shared storage. */
 const COPIES_MAX = 3;
 
 /** Proposes a resource with a copy on every node. A network without a gateway is private, so that is preferred. */
-export function drbdMirrors(design: DesignAsWritten, guests: readonly Guest[]): readonly Repair[] {
+export function proposeDrbdMirrors(
+	design: DesignAsWritten,
+	guests: readonly Guest[],
+): readonly Repair[] {
 	const {spec, network} = design;
 	const nodes = memberIds(network);
 	// Two copies have no majority, so only fencing keeps them from diverging.
@@ -27,9 +30,9 @@ export function drbdMirrors(design: DesignAsWritten, guests: readonly Guest[]): 
 	const hasGateway = (port: string): number =>
 		Number(spec.servers[nodes[0] ?? '']?.interfaces[port]?.gateway !== undefined);
 	const ports = commonPorts(design).toSorted((a, b) => hasGateway(a) - hasGateway(b));
-	const names = named(guests.map(({name}) => name));
+	const names = formatNamesBriefly(guests.map(({name}) => name));
 	return ports.slice(0, 1).map(over =>
-		repair({
+		defineRepair({
 			id: 'guest-disks:drbd',
 			title: `Mirror the disks of ${names} with DRBD over ${over}, with \`${guard.text}\`.`,
 			weakens: `Every write waits for the network. ${DATA_MOVES}`,

@@ -9,7 +9,7 @@ import type {DesignAsWritten} from '../_change.ts';
 import {unique} from '../_repair.ts';
 
 /** Returns the nodes that hold each guest's disk. A node's guests are spread over the others, so that no single node must take them all. */
-export function replicaGroups(
+export function chooseReplicaGroups(
 	design: DesignAsWritten,
 	guests: readonly Guest[],
 	allowedFor: (guest: Guest) => readonly DeviceId[] = ({group}) => group,
@@ -38,7 +38,7 @@ function targetsFor(
 	allowed: readonly DeviceId[],
 ): readonly DeviceId[] {
 	const {server} = guest;
-	const barred = nodesOfRivals(network, guest);
+	const barred = listAntiAffinityNodes(network, guest);
 	const preferences: readonly ((node: DeviceId) => boolean)[] = [
 		node => allowed.includes(node),
 		node => !barred.includes(node),
@@ -53,7 +53,7 @@ function targetsFor(
 }
 
 /** Returns the nodes that anti-affinity rules forbid for this guest, or for a guest that moves with it. */
-export function nodesOfRivals(network: Network, guest: Guest): readonly string[] {
+export function listAntiAffinityNodes(network: Network, guest: Guest): readonly string[] {
 	const together = [guest, ...(togetherSets(network).get(guest.name) ?? [])];
 	return network.workload.services
 		.filter(other =>

@@ -2,17 +2,17 @@ import {minOf} from '../../../core/lists.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
 import {addServer} from '../../../model/edit/servers.ts';
-import {devicesOf, entryOf, nextName, nodesOf} from '../../../model/edit/spec.ts';
+import {writtenDevices, entryOf, nextName, writtenNodes} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {togetherSets} from '../../../model/workload/ha-rules.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
-import {type CausedLoss, isDead} from '../_caused-losses.ts';
-import type {Change} from '../_change.ts';
-import {templateAmong} from '../votes/_new-node.ts';
-import {named, repair, unique} from '../_repair.ts';
+import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
+import type {RepairKind} from '../_change.ts';
+import {findNodeToCopy} from '../votes/_new-node.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 
 /** Adds a spare node, wired and sized like the one whose guests cannot restart. Each site that must take over for another gets one. */
-export const anotherNode: Change = {
+export const anotherNode: RepairKind = {
 	id: 'another-node',
 	propose({spec, network}, {losses}) {
 		const templates = templatesFor(spec, losses);
@@ -21,7 +21,7 @@ export const anotherNode: Change = {
 		}
 		const names: string[] = [];
 		for (const template of templates) {
-			names.push(nextName(template, [...devicesOf(spec), ...names]));
+			names.push(nextName(template, [...writtenDevices(spec), ...names]));
 		}
 		const replicated = replicatedGuests(network, losses);
 		const sentences = [
@@ -30,11 +30,11 @@ export const anotherNode: Change = {
 					`Add a spare node, ${names[index] ?? ''}, wired and sized like ${template}.`,
 			),
 			...(replicated.length > 0
-				? [`Replicate ${named(replicated)} to ${oneOrMany(names, 'it', 'them')} too.`]
+				? [`Replicate ${formatNamesBriefly(replicated)} to ${oneOrMany(names, 'it', 'them')} too.`]
 				: []),
 		];
 		return [
-			repair({
+			defineRepair({
 				id: `another-node:${names.join('+')}`,
 				title: sentences.join(' '),
 				change(draft) {
@@ -47,17 +47,17 @@ export const anotherNode: Change = {
 };
 
 function templatesFor(spec: DesignSpec, losses: readonly CausedLoss[]): readonly string[] {
-	const nodes = nodesOf(spec);
+	const nodes = writtenNodes(spec);
 	const lostSites = losses.filter(({id}) => isOfKind(id, 'site'));
 	if (lostSites.length > 0) {
-		const survivors = lostSites.map(loss => nodes.filter(node => !isDead(loss, node)));
-		const templates = survivors.map(some => templateAmong(spec, some));
+		const survivors = lostSites.map(loss => nodes.filter(node => !isDeviceLost(loss, node)));
+		const templates = survivors.map(some => findNodeToCopy(spec, some));
 		return nodes.filter(node => templates.includes(node));
 	}
 	const homes = losses
 		.flatMap(({guests}) => guests.map(({server}) => server))
 		.filter(home => nodes.includes(home));
-	const template = templateAmong(spec, homes) ?? templateAmong(spec);
+	const template = findNodeToCopy(spec, homes) ?? findNodeToCopy(spec);
 	return template === undefined ? [] : [template];
 }
 

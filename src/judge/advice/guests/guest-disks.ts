@@ -1,21 +1,21 @@
 import {oneOrMany} from '../../../core/text.ts';
 import {writtenStores} from '../../../model/design/storage.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {nodesOf} from '../../../model/edit/spec.ts';
+import {writtenNodes} from '../../../model/edit/spec.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {findStore, sharedStores} from '../../../model/workload/storage/index.ts';
 import {isProxmox} from '../../checks/_breach.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import {overWith, rewriteStorageOvers} from '../_over.ts';
-import type {Flaw} from '../_problems.ts';
-import {named, repair, unique} from '../_repair.ts';
-import {drbdMirrors} from './_drbd-mirror.ts';
-import {nodesOfRivals} from './_replica-groups.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import {withInterfaces, rewriteStorageOvers} from '../_over.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {proposeDrbdMirrors} from './_drbd-mirror.ts';
+import {listAntiAffinityNodes} from './_replica-groups.ts';
 
 /** Gives other nodes a guest's disk so that it can fail over: by access to its store, by shared storage or by a replica. */
-export const guestDisks: Change = {
+export const guestDisks: RepairKind = {
 	id: 'guest-disks',
 	propose(design, problem) {
 		const affected = problem.losses.flatMap(({guests}) => guests);
@@ -30,7 +30,9 @@ export const guestDisks: Change = {
 		return [
 			...proposeAccess(design, guests),
 			...proposeSharedStorage(design, local),
-			...(hasReplicas ? proposeReplicas(design, local, problem) : drbdMirrors(design, local)),
+			...(hasReplicas
+				? proposeReplicas(design, local, problem)
+				: proposeDrbdMirrors(design, local)),
 		];
 	},
 };
@@ -51,9 +53,9 @@ function proposeAccess(
 		const like = findStore(network, store)
 			?.networks.flat()
 			.find(({device}) => hosts.includes(device))?.port;
-		const connect = repair({
+		const connect = defineRepair({
 			id: `guest-disks:${store}`,
-			title: `Give ${named(withoutAccess)} access to ${storeText(store)}.`,
+			title: `Give ${formatNamesBriefly(withoutAccess)} access to ${storeText(store)}.`,
 			change(draft) {
 				writtenStores(draft)
 					.find(written => written.store === store)
@@ -61,15 +63,15 @@ function proposeAccess(
 					.push(...withoutAccess);
 				rewriteStorageOvers(
 					draft,
-					(over, users) => overWith(over, users, (_, port) => port ?? like),
+					(over, users) => withInterfaces(over, users, (_, port) => port ?? like),
 					store,
 				);
 			},
 		});
 		const bound = guests.filter(({storage}) => storage === store);
-		const restrict = repair({
+		const restrict = defineRepair({
 			id: `guest-disks:${store}:group`,
-			title: `Restrict ${named(bound.map(({name}) => name))} to the nodes that reach ${storeText(store)}, with a strict node rule.`,
+			title: `Restrict ${formatNamesBriefly(bound.map(({name}) => name))} to the nodes that reach ${storeText(store)}, with a strict node rule.`,
 			change: draft =>
 				bound.forEach(guest =>
 					setGroup(
@@ -98,9 +100,9 @@ function proposeSharedStorage(
 	return store === undefined || plain.length === 0
 		? []
 		: [
-				repair({
+				defineRepair({
 					id: 'guest-disks:shared',
-					title: `Move the disks of ${named(plain.map(({name}) => name))} from local storage to ${storeText(store.name)}.`,
+					title: `Move the disks of ${formatNamesBriefly(plain.map(({name}) => name))} from local storage to ${storeText(store.name)}.`,
 					change: draft =>
 						plain.forEach(({name}) =>
 							Object.assign(draft.services?.[name] ?? {}, {storage: store.name}),
@@ -113,9 +115,9 @@ function proposeSharedStorage(
 function proposeReplicas(
 	{spec, network}: DesignAsWritten,
 	guests: readonly Guest[],
-	{losses}: Flaw,
+	{losses}: ProblemToRepair,
 ): readonly Repair[] {
-	const members = nodesOf(spec);
+	const members = writtenNodes(spec);
 	const plans = guests.flatMap(guest => {
 		const at = members.indexOf(guest.server);
 		const others = [...members.slice(at + 1), ...members.slice(0, at)];
@@ -130,7 +132,7 @@ function proposeReplicas(
 			);
 		const present: readonly string[] =
 			guest.replication?.devices.filter(host => host !== guest.server) ?? [];
-		const barred = nodesOfRivals(network, guest);
+		const barred = listAntiAffinityNodes(network, guest);
 		const isSafe = (host: string): boolean =>
 			!barred.includes(host) && survivalTests.every(survives => survives(host));
 		const isElsewhere = (host: string): boolean =>
@@ -144,12 +146,12 @@ function proposeReplicas(
 			to.every(host => guest.group.some(member => member === host));
 		return to.length === 0 || isAlreadySo ? [] : [{guest, to, isNew: added.length > 0}];
 	});
-	const names = named(plans.map(({guest}) => guest.name));
+	const names = formatNamesBriefly(plans.map(({guest}) => guest.name));
 	const isNew = plans.some(plan => plan.isNew);
 	return plans.length === 0
 		? []
 		: [
-				repair({
+				defineRepair({
 					id: 'guest-disks:replicas',
 					title: isNew
 						? `Replicate the disks of ${names} to another node with ZFS, and restrict ${oneOrMany(plans, 'it', 'each')} to the nodes that have its disk.`

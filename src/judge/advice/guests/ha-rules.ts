@@ -1,13 +1,13 @@
 import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
-import {nodesOf} from '../../../model/edit/spec.ts';
+import {writtenNodes} from '../../../model/edit/spec.ts';
 import {togetherSets} from '../../../model/workload/ha-rules.ts';
 import {type RuleConflict, ruleConflicts} from '../../../model/workload/rule-conflicts.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import type {Flaw} from '../_problems.ts';
-import {named, repair, unique} from '../_repair.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 
 /** Removes node rules that leave a guest no node to restart on, and resolves affinity rules that the HA manager refuses. */
-export const haRules: Change = {
+export const haRules: RepairKind = {
 	id: 'ha-rules',
 	propose: (design, problem) =>
 		problem.cause === 'ha-rules-valid'
@@ -30,8 +30,11 @@ const editEachGuest =
 
 const NO_NODE_RULE = {group: undefined, strict: undefined, failback: undefined};
 
-function proposeAnyNode({spec, network}: DesignAsWritten, {losses}: Flaw): readonly Repair[] {
-	const members = nodesOf(spec);
+function proposeAnyNode(
+	{spec, network}: DesignAsWritten,
+	{losses}: ProblemToRepair,
+): readonly Repair[] {
+	const members = writtenNodes(spec);
 	const affected = losses
 		.flatMap(({guests}) => guests)
 		.flatMap(guest => [guest, ...(togetherSets(network).get(guest.name) ?? [])]);
@@ -45,9 +48,9 @@ function proposeAnyNode({spec, network}: DesignAsWritten, {losses}: Flaw): reado
 	return names.length === 0
 		? []
 		: [
-				repair({
+				defineRepair({
 					id: `ha-rules:any-node:${names[0] ?? ''}`,
-					title: `Let ${named(names)} run on any node: remove the node affinity rule.`,
+					title: `Let ${formatNamesBriefly(names)} run on any node: remove the node affinity rule.`,
 					change: editEachGuest(names, guest => Object.assign(guest, NO_NODE_RULE)),
 				}),
 			];
@@ -58,18 +61,18 @@ function resolveConflict(
 	{kind, guests}: RuleConflict,
 ): readonly Repair[] {
 	const id = `ha-rules:${kind}`;
-	const names = named(guests);
+	const names = formatNamesBriefly(guests);
 	const groupOf = (name: string): string[] => [
 		...(network.workload.services.find(guest => guest.name === name)?.group ?? []),
 	];
 	switch (kind) {
 		case 'priorities': {
-			const isOpen = (name: string): boolean => groupOf(name).length === nodesOf(spec).length;
+			const isOpen = (name: string): boolean => groupOf(name).length === writtenNodes(spec).length;
 			const change = editEachGuest(guests, (guest, name) =>
 				Object.assign(guest, NO_NODE_RULE, isOpen(name) ? {} : {group: groupOf(name)}),
 			);
 			return [
-				repair({
+				defineRepair({
 					id,
 					title: `Remove the node priorities and the failback of ${names}.`,
 					weakens: 'They stay where a failover has put them.',
@@ -89,10 +92,10 @@ function resolveConflict(
 				};
 			});
 			const title = isLocal
-				? `Give ${names} the same nodes, ${named(group)}, with a replica on each.`
+				? `Give ${names} the same nodes, ${formatNamesBriefly(group)}, with a replica on each.`
 				: `Let ${names} run on any node: remove their node affinity rules.`;
 			return guests.some(name => spec.services?.[name]?.group !== undefined)
-				? [repair({id, title, change})]
+				? [defineRepair({id, title, change})]
 				: [];
 		}
 		// These get no repair: none upgrades the platform, and only the author of two contradicting rules knows which one is meant.

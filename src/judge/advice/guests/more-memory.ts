@@ -4,15 +4,15 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {serverMemory, formatGiB} from '../../../model/workload/capacity.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {CausedLoss} from '../_caused-losses.ts';
-import type {Change} from '../_change.ts';
-import {named, repair} from '../_repair.ts';
+import type {RepairKind} from '../_change.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 const GIB = 2 ** 30;
 const MODULE_GIB = 32;
 const HEADROOM = 1.1;
 
 /** Gives each node enough memory for its own guests and for those that a failover brings to it. */
-export const moreMemory: Change = {
+export const moreMemory: RepairKind = {
 	id: 'more-memory',
 	propose({network}, {losses}) {
 		const memory = serverMemory(network);
@@ -36,9 +36,9 @@ export const moreMemory: Change = {
 		return needs.length === 0
 			? []
 			: [
-					repair({
+					defineRepair({
 						id: `more-memory:${sizeGiB}GiB`,
-						title: `Raise the memory ${from}to ${sizeGiB} GiB on ${servers.length > 1 ? 'each of ' : ''}${named(servers.map(([server]) => server))}${need}.`,
+						title: `Raise the memory ${from}to ${sizeGiB} GiB on ${servers.length > 1 ? 'each of ' : ''}${formatNamesBriefly(servers.map(([server]) => server))}${need}.`,
 						change: draft =>
 							servers.forEach(([server]) =>
 								Object.assign(draft.servers[server]?.resources ?? {}, {memory: `${sizeGiB}GiB`}),

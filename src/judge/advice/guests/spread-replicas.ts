@@ -1,12 +1,12 @@
 import type {ServiceSpec} from '../../../model/design/design.types.ts';
 import {entryOf} from '../../../model/edit/spec.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
-import type {Change} from '../_change.ts';
-import {named, repair} from '../_repair.ts';
-import {replicaGroups} from './_replica-groups.ts';
+import type {RepairKind} from '../_change.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {chooseReplicaGroups} from './_replica-groups.ts';
 
 /** Spreads the replicas of a node's guests over the other nodes. If all are on one neighbour, it alone needs the memory for all those guests. */
-export const spreadReplicas: Change = {
+export const spreadReplicas: RepairKind = {
 	id: 'spread-replicas',
 	propose(design) {
 		const {network} = design;
@@ -14,16 +14,16 @@ export const spreadReplicas: Change = {
 		const guests = network.workload.services.filter(
 			({server, replication}) => replication?.devices.filter(node => node !== server).length === 1,
 		);
-		const moved = [...replicaGroups(design, guests, () => memberIds(network))].filter(
+		const moved = [...chooseReplicaGroups(design, guests, () => memberIds(network))].filter(
 			([{server, replication}, group]) =>
 				group.some(node => node !== server && replication?.devices.includes(node) === false),
 		);
 		if (moved.length === 0) {
 			return [];
 		}
-		const names = named(moved.map(([{name}]) => name));
+		const names = formatNamesBriefly(moved.map(([{name}]) => name));
 		return [
-			repair({
+			defineRepair({
 				id: 'spread-replicas',
 				title: `Spread the replicas of each node’s guests over the other nodes: change the replication target and the node rule of ${names}.`,
 				change(draft) {

@@ -4,7 +4,7 @@ import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 
-export const strandedGuests = (network: Network): readonly Guest[] =>
+export const findGuestsWithTiedAddress = (network: Network): readonly Guest[] =>
 	network.workload.services.filter(
 		guest =>
 			guest.highlyAvailable &&

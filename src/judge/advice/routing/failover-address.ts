@@ -6,20 +6,20 @@ import {
 	FAILOVER_IP_MOVES_MS,
 } from '../../../model/design/presets/providers.ts';
 import {bridgeForGuests, guestBridgeName} from '../../../model/edit/guest-bridge.ts';
-import {deviceOf, entryOf, nicOf} from '../../../model/edit/spec.ts';
+import {deviceOfEnd, entryOf, nicOf} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {sharesNodeAddress} from '../../../model/network/queries/guest-address.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import {named, repair, unique} from '../_repair.ts';
-import {strandedGuests} from './_stranded.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {findGuestsWithTiedAddress} from './_stranded.ts';
 
 /** Gives guests addresses that work on any of the rented servers. A public subnet comes first, since no address has to be moved after a restart. */
-export const failoverAddress: Change = {
+export const failoverAddress: RepairKind = {
 	id: 'failover-address',
 	propose(design) {
-		const guests = strandedGuests(design.network);
+		const guests = findGuestsWithTiedAddress(design.network);
 		const moved = spansScalewayZones(design) ? [] : failoverIps(design.network, guests);
 		return guests.length === 0 ? [] : [...publicSubnets(design, namesOf(guests)), ...moved];
 	},
@@ -39,7 +39,7 @@ function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string
 	return switched.flatMap((provider): Repair | readonly Repair[] => {
 		const ports = memberIds(network).map(node => {
 			const from = uplinks.find(
-				uplink => uplink.to === provider && deviceOf(uplink.from) === node,
+				uplink => uplink.to === provider && deviceOfEnd(uplink.from) === node,
 			)?.from;
 			const nic = from === undefined ? undefined : nicOf(from);
 			const interfaces = Object.entries(spec.servers[node]?.interfaces ?? {});
@@ -51,11 +51,11 @@ function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string
 		}
 		const bridge = guestBridgeName(spec, port);
 		const place = bridge === port ? port : `a new bridge ${bridge} on ${port}`;
-		return repair({
+		return defineRepair({
 			id: `failover-address:subnet-in-${provider}`,
 			title:
 				`Have the hoster route a public subnet into the private network ${provider}, as a vSwitch or vRack allows. ` +
-				`Attach ${named(guests)} to ${place}, with addresses from it, which work on every node.`,
+				`Attach ${formatNamesBriefly(guests)} to ${place}, with addresses from it, which work on every node.`,
 
 			change(draft) {
 				bridgeForGuests(draft, port);
@@ -80,7 +80,7 @@ function failoverIps(network: Network, guests: readonly Guest[]): readonly Repai
 	const forEach = buildMovingAddressRepair(guests, {
 		id: 'failover-address',
 		title:
-			`Order a failover IP for ${oneOrMany(guests, '', 'each of ')}${named(namesOf(guests))}, ` +
+			`Order a failover IP for ${oneOrMany(guests, '', 'each of ')}${formatNamesBriefly(namesOf(guests))}, ` +
 			'and let a script move the address by the provider’s API when its guest starts.',
 		together: [],
 	});
@@ -104,7 +104,7 @@ function sharedIps(
 		.filter(({server, tiers}) => tiers.some(tier => tier.filter(id => id !== server).length > 1));
 	const whose =
 		guestsByAddress.length === nodes.length
-			? `the guests of ${oneOrMany(nodes, '', 'each of ')}${named(nodes)}`
+			? `the guests of ${oneOrMany(nodes, '', 'each of ')}${formatNamesBriefly(nodes)}`
 			: 'each group of guests that restart together';
 	const rule =
 		together.length > 0 ? ' Rank the nodes in HA, so that they restart on the same one.' : '';
@@ -123,7 +123,7 @@ type Order = Pick<Repair, 'id' | 'title'> & {
 };
 
 const buildMovingAddressRepair = (guests: readonly Guest[], {together, ...words}: Order): Repair =>
-	repair({
+	defineRepair({
 		...words,
 		weakens: `Moving an address adds about ${formatDurationMs(FAILOVER_IP_MOVES_MS)} to the restart, and depends on your script.`,
 		change(draft) {

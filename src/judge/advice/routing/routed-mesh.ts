@@ -1,22 +1,22 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {interfaceReferences, replaceAll} from '../../../model/edit/references.ts';
-import {drop, entryOf, nodesOf} from '../../../model/edit/spec.ts';
-import {type Change, commonPorts} from '../_change.ts';
-import {repair} from '../_repair.ts';
+import {drop, entryOf, writtenNodes} from '../../../model/edit/spec.ts';
+import {type RepairKind, commonPorts} from '../_change.ts';
+import {defineRepair} from '../_repair.ts';
 
 /** Replaces a broadcast bond with OpenFabric, which routes around a cut cable. The bond forwards nothing, so one cut separates two nodes. */
-export const routedMesh: Change = {
+export const routedMesh: RepairKind = {
 	id: 'routed-mesh',
 	propose(design) {
 		const {spec} = design;
 		const bond = commonPorts(design).find(port =>
-			nodesOf(spec).every(node => spec.servers[node]?.interfaces[port]?.mode === 'broadcast'),
+			writtenNodes(spec).every(node => spec.servers[node]?.interfaces[port]?.mode === 'broadcast'),
 		);
 		if (bond === undefined || spec.stack.routing !== undefined) {
 			return [];
 		}
 		return [
-			repair({
+			defineRepair({
 				id: 'routed-mesh',
 				title: `Route the mesh with OpenFabric (FRR) in place of the broadcast bond ${bond}, with the same addresses and a hello every second.`,
 				change: draft => routeInPlaceOf(draft, bond),
@@ -28,7 +28,7 @@ export const routedMesh: Change = {
 function routeInPlaceOf(draft: DesignSpec, bond: string): void {
 	const addresses: Record<string, string> = {};
 	const nics = new Set<string>();
-	for (const node of nodesOf(draft)) {
+	for (const node of writtenNodes(draft)) {
 		const {interfaces} = entryOf(draft.servers, node);
 		const {address = '', ports = [], mtu} = entryOf(interfaces, bond);
 		addresses[node] = address.replace(/\/.*/, '');

@@ -1,14 +1,14 @@
-import type {Change} from '../_change.ts';
-import {repair} from '../_repair.ts';
+import type {RepairKind} from '../_change.ts';
+import {defineRepair} from '../_repair.ts';
 
 /** Proposes dynamic routing with short timers. Static routes never fail over, and FRR's defaults take 30 to 40 s to notice a silent cable. */
-export const routingProtocol: Change = {
+export const routingProtocol: RepairKind = {
 	id: 'routing-protocol',
 	propose({spec: {stack}}, {cause}) {
 		const {routing} = stack;
 		if (cause === 'repaired-cable-used') {
 			return [
-				repair({
+				defineRepair({
 					id: 'routing-protocol:multiplier',
 					title: 'Set OpenFabric’s `hello-multiplier` to 3.',
 					change: draft => Object.assign(draft.stack.routing ?? {}, {helloMultiplier: 3}),
@@ -24,7 +24,7 @@ export const routingProtocol: Change = {
 		const protocol = routing.protocol === 'ospf' ? 'ospf' : 'openfabric';
 		const timers = protocol === 'ospf' ? {deadInterval: '4s'} : {helloMultiplier: 3};
 		return [
-			repair({
+			defineRepair({
 				id: 'routing-protocol',
 				title:
 					routing.protocol === 'static'

@@ -2,35 +2,35 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addSecondFirewall, vpnNote} from '../../../model/edit/firewalls.ts';
 import {
 	copyOf,
-	devicesOf,
+	writtenDevices,
 	endsFrom,
 	entryOf,
 	linesAt,
 	nextName,
-	set,
+	applySetting,
 } from '../../../model/edit/spec.ts';
-import {type CausedLoss, isCut, isDead} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import {named, repair} from '../_repair.ts';
-import {kindOf} from '../shared-risks/_supplies.ts';
+import {type CausedLoss, isCut, isDeviceLost} from '../_caused-losses.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {deviceKindInSpec} from '../shared-risks/_supplies.ts';
 import {asName} from '../../../core/text.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {type GuestMachine, guestMachines} from '../../../model/workload/guest-machines.ts';
 
 /** Adds a standby firewall with its own uplink, if users are cut off when a firewall, its cable or its uplink fails. */
-export const secondFirewall: Change = {
+export const secondFirewall: RepairKind = {
 	id: 'second-firewall',
 	propose({spec, network}, {losses}) {
 		const hostOf = (name: string): string =>
 			guestMachines(network).find(({machine}) => machine === name)?.server ?? name;
 		const first = Object.keys(spec.servers).find(
 			name =>
-				kindOf(spec, name) === 'firewall' &&
+				deviceKindInSpec(spec, name) === 'firewall' &&
 				!Object.values(spec.addresses ?? {}).some(({holders}) => Object.hasOwn(holders, name)) &&
 				losses.some(
 					loss =>
-						isDead(loss, name) ||
-						isDead(loss, hostOf(name)) ||
+						isDeviceLost(loss, name) ||
+						isDeviceLost(loss, hostOf(name)) ||
 						linesAt(spec, name).some(line => isCut(loss, line.name)),
 				),
 		);
@@ -60,7 +60,7 @@ function describeStandby(after: DesignSpec, first: string): string {
 	const [, second = ''] = Object.keys(holders);
 	const lines = linesAt(after, second);
 	const cables = lines.filter(({section}) => section === 'cables');
-	const switches = named(cables.map(line => endsFrom(line, second)[1]));
+	const switches = formatNamesBriefly(cables.map(line => endsFrom(line, second)[1]));
 	return (
 		`Add a second firewall, ${second}, on ${switches}${lines.length > cables.length ? ' and with a line of its own' : ''}. ` +
 		`It takes the gateway address over from ${first} by VRRP.${vpnNote(after, first)}`
@@ -76,12 +76,12 @@ function secondGuest(
 	const {name, machine, server} = guest;
 	const others = memberIds(network).filter(node => node !== server);
 	const host = others.find(
-		node => !losses.some(loss => isDead(loss, server) && isDead(loss, node)),
+		node => !losses.some(loss => isDeviceLost(loss, server) && isDeviceLost(loss, node)),
 	);
 	if (host === undefined) {
 		return [];
 	}
-	const second = nextName(machine, devicesOf(spec));
+	const second = nextName(machine, writtenDevices(spec));
 	const uplinks = linesAt(spec, machine).filter(({section}) => section === 'uplinks');
 	const needsUnicast = network.devices.some(
 		device =>
@@ -90,7 +90,7 @@ function secondGuest(
 			uplinks.some(({ends}) => ends.includes(device.id)),
 	);
 	return [
-		repair({
+		defineRepair({
 			id: `second-firewall:${machine}`,
 			sparesGuests: true,
 			title:
@@ -108,7 +108,7 @@ function secondGuest(
 				}
 				const {memory, disk} = entryOf(draft.services, name);
 				const standby = nextName(name, Object.keys(draft.services ?? {}));
-				set(draft, {
+				applySetting(draft, {
 					path: ['services', standby],
 					value: copyOf({machine: second, server: host, memory, disk}),
 				});

@@ -1,10 +1,10 @@
 import {wanOf} from '../../../model/edit/firewalls.ts';
 import {entryOf} from '../../../model/edit/spec.ts';
-import type {Change} from '../_change.ts';
-import {named, repair, unique} from '../_repair.ts';
+import type {RepairKind} from '../_change.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 
 /** Makes keepalived track each firewall's uplink and its gateway. Otherwise a firewall that loses its uplink keeps the shared address. */
-export const trackUplink: Change = {
+export const trackUplink: RepairKind = {
 	id: 'track-uplink',
 	propose: ({spec}) =>
 		Object.entries(spec.addresses ?? {}).flatMap(([name, {kind, probe, holders}]) => {
@@ -17,11 +17,11 @@ export const trackUplink: Change = {
 			}
 			const nics = unique(wans.map(([, nic]) => nic));
 			const value = nics.length === 1 ? nics[0] : Object.fromEntries(wans);
-			return repair({
+			return defineRepair({
 				id: `track-uplink:${name}`,
 				title:
-					`Let keepalived on ${named(Object.keys(holders))} release the address ${name} when ` +
-					`${named(nics)} has no link or its gateway does not answer.`,
+					`Let keepalived on ${formatNamesBriefly(Object.keys(holders))} release the address ${name} when ` +
+					`${formatNamesBriefly(nics)} has no link or its gateway does not answer.`,
 				change: draft => Object.assign(entryOf(draft.addresses, name), {track: value, probe: true}),
 			});
 		}),

@@ -60,7 +60,7 @@ export function plugInto(draft: DesignSpec, device: string, feeds: readonly stri
 }
 
 /** Returns `switch`, `array`, `firewall` or a server's role. Devices of the same kind can stand in for each other. */
-export function kindOf(spec: DesignSpec, device: string): string {
+export function deviceKindInSpec(spec: DesignSpec, device: string): string {
 	const {role = 'member', forwards} = spec.servers[device] ?? {};
 	if (isSwitch(spec, device)) {
 		return 'switch';
@@ -72,8 +72,8 @@ export function kindOf(spec: DesignSpec, device: string): string {
 }
 
 const nounOf = (spec: DesignSpec, device: string): string =>
-	({member: 'node', arbiter: 'server', bystander: 'server'})[kindOf(spec, device)] ??
-	kindOf(spec, device);
+	({member: 'node', arbiter: 'server', bystander: 'server'})[deviceKindInSpec(spec, device)] ??
+	deviceKindInSpec(spec, device);
 
 /**
  * Runs an edit, and plugs the devices that it adds into a feed, since they would otherwise survive every feed for no reason.
@@ -100,12 +100,12 @@ export function powerNewDevices(draft: DesignSpec, edit: () => void): string | n
  */
 function bestFeed(draft: DesignSpec, device: string): string | undefined {
 	const {power, site} = poweredDevicesByName(draft)[device] ?? {};
-	const kind = kindOf(draft, device);
+	const kind = deviceKindInSpec(draft, device);
 	const kindToAvoid = kind === 'switch' || kind === 'firewall' ? kind : 'member';
 	const single = singlyFed(draft);
 	const countOn = (feed: string): number =>
 		(single.get(feed) ?? []).filter(
-			other => other !== device && kindOf(draft, other) === kindToAvoid,
+			other => other !== device && deviceKindInSpec(draft, other) === kindToAvoid,
 		).length;
 	return [power].flat().length > 1
 		? undefined

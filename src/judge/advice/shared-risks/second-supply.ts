@@ -1,17 +1,17 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {poweredDevices} from '../../../model/edit/power.ts';
-import {copyOf, deviceOf, nextName} from '../../../model/edit/spec.ts';
-import type {Change, Repair} from '../_change.ts';
-import {named, repair, unique} from '../_repair.ts';
+import {copyOf, deviceOfEnd, nextName} from '../../../model/edit/spec.ts';
+import type {RepairKind, Repair} from '../_change.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 import {isSwitch, leadsAt} from '../cabling/_cabling.ts';
-import {feedsAt, kindOf, plugInto, singlyFed} from './_supplies.ts';
+import {feedsAt, deviceKindInSpec, plugInto, singlyFed} from './_supplies.ts';
 
 /**
  * Repairs a power feed whose loss stops too much. One device of each pair moves to another feed, and a device without a standby
  * gets a supply on both.
  */
-export const secondSupply: Change = {
+export const secondSupply: RepairKind = {
 	id: 'second-supply',
 	propose({spec}, {losses}) {
 		const single = singlyFed(spec);
@@ -47,12 +47,14 @@ type Sides = Readonly<Record<'devices' | 'onOther', readonly string[]>>;
  */
 function listDualSupplyChoices(spec: DesignSpec, {devices, onOther}: Sides, canMove: boolean) {
 	const isKindAmong = (some: readonly string[], device: string): boolean =>
-		some.some(other => kindOf(spec, other) === kindOf(spec, device));
+		some.some(other => deviceKindInSpec(spec, other) === deviceKindInSpec(spec, device));
 	// All devices of one kind are treated the same, whichever of the two feeds they are on.
 	const allOfSameKinds = (some: readonly string[]): readonly string[] =>
 		[...devices, ...onOther].filter(device => isKindAmong(some, device));
 	const servers = allOfSameKinds(
-		devices.filter(device => !['switch', 'firewall', 'arbiter'].includes(kindOf(spec, device))),
+		devices.filter(
+			device => !['switch', 'firewall', 'arbiter'].includes(deviceKindInSpec(spec, device)),
+		),
 	);
 	const choices = [...(canMove ? [[]] : []), ...(servers.length > 0 ? [servers] : [])];
 	const alone = devices.filter(device => !isKindAmong(onOther, device));
@@ -63,8 +65,10 @@ function listDualSupplyChoices(spec: DesignSpec, {devices, onOther}: Sides, canM
 function pickDevicesToMove(spec: DesignSpec, {devices, onOther}: Sides): readonly string[] {
 	// A router inside the cluster does not stand in for a firewall.
 	const jobOf = (device: string): string =>
-		`${kindOf(spec, device)} ${spec.servers[device]?.role ?? ''}`;
-	const paired = devices.filter(device => ['switch', 'firewall'].includes(kindOf(spec, device)));
+		`${deviceKindInSpec(spec, device)} ${spec.servers[device]?.role ?? ''}`;
+	const paired = devices.filter(device =>
+		['switch', 'firewall'].includes(deviceKindInSpec(spec, device)),
+	);
 	return [...groupBy(paired, jobOf)]
 		.filter(([job]) => !onOther.some(device => jobOf(device) === job))
 		.flatMap(([, peers]) => pickOneOfEachPair(spec, peers));
@@ -92,7 +96,9 @@ function listSwitchPairs(spec: DesignSpec, devices: readonly string[]) {
 			.map(leads => switches.filter(name => leads.some(({far}) => far === name))),
 	);
 	const listMachinesAt = (name: string): readonly string[] =>
-		unique(leadsAt(spec, name).map(({far}) => deviceOf(far))).filter(far => !isSwitch(spec, far));
+		unique(leadsAt(spec, name).map(({far}) => deviceOfEnd(far))).filter(
+			far => !isSwitch(spec, far),
+		);
 	const unbonded = switches.filter(
 		name => !ofBonds.some(spanned => spanned.length > 1 && spanned.includes(name)),
 	);
@@ -116,11 +122,13 @@ function rewire(spec: DesignSpec, {lost, other, isNew, moved, dual}: Plan): Repa
 	const sentences = [
 		...(isNew ? [`Add a second power feed, ${other}, beside ${lost}.`] : []),
 		...(dual.length > 0
-			? [`Give ${named(dual)} two power supplies, one on ${lost} and one on ${other}.`]
+			? [`Give ${formatNamesBriefly(dual)} two power supplies, one on ${lost} and one on ${other}.`]
 			: []),
-		...(moved.length > 0 ? [`Plug ${named(moved)} into ${other} instead of ${lost}.`] : []),
+		...(moved.length > 0
+			? [`Plug ${formatNamesBriefly(moved)} into ${other} instead of ${lost}.`]
+			: []),
 	];
-	return repair({
+	return defineRepair({
 		id: `second-supply:${dual[0] ?? `move-${moved.join('+')}`}`,
 		title: sentences.join(' '),
 		// A feed that is a shared risk appears in the design only if some device depends on it alone. Otherwise its purchase has to be stated here.

@@ -2,15 +2,15 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {entryOf, freeName} from '../../../model/edit/spec.ts';
 import {findFailure} from '../../impact/catalogue/index.ts';
 import {isSwitch} from '../cabling/_cabling.ts';
-import type {Change} from '../_change.ts';
-import {named, repair} from '../_repair.ts';
+import type {RepairKind} from '../_change.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {isPowerRisk} from './_supplies.ts';
 
 /** The number of groups. With three, no group has half of the votes, or two of three monitors. */
 const GROUPS = 3;
 
 /** Spreads the parts that share a rack, a power feed or a duct over several of them. Each of those can still fail. */
-export const separateRisk: Change = {
+export const separateRisk: RepairKind = {
 	id: 'separate-risk',
 	propose({spec, network}, {losses}) {
 		const name = Object.keys(spec.sharedRisks ?? {}).find(risk =>
@@ -31,7 +31,7 @@ export const separateRisk: Change = {
 		const groups = Array.from({length: count}, (_, group) =>
 			parts.filter(part => parts.indexOf(part) % count === group),
 		);
-		const spread = repair({
+		const spread = defineRepair({
 			id: `separate-risk:${name}`,
 			title: titleOf(spec, name, groups),
 			change(draft) {
@@ -68,6 +68,6 @@ function titleOf(
 ): string {
 	const {title = name} = entryOf(spec.sharedRisks, name);
 	const {preposition, place} = separationOf(spec, name);
-	const rest = third === undefined ? '' : `, and ${named(third)} to a third`;
-	return `Leave only ${named(stays)} ${preposition} ${title}. Move ${named(second)} to a second ${place}${rest}.`;
+	const rest = third === undefined ? '' : `, and ${formatNamesBriefly(third)} to a third`;
+	return `Leave only ${formatNamesBriefly(stays)} ${preposition} ${title}. Move ${formatNamesBriefly(second)} to a second ${place}${rest}.`;
 }

@@ -6,28 +6,28 @@ import {minOf} from '../../../core/lists.ts';
 import {asName, joined} from '../../../core/text.ts';
 import type {CableSpec, InterfaceSpec} from '../../../model/design/design.types.ts';
 import {nextAddress} from '../../../model/edit/addresses.ts';
-import {copyOf, entryOf, set} from '../../../model/edit/spec.ts';
+import {copyOf, entryOf, applySetting} from '../../../model/edit/spec.ts';
 import {portOf, segmentAt} from '../../../model/network/queries/lookup.ts';
 import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
 import {DEFAULT_VLAN} from '../../../model/network/vlan.ts';
 import {tagOf} from '../../checks/_lost-frames.ts';
-import {allowTag, type Plug} from '../cabling/_cabling.ts';
-import {named, unique} from '../_repair.ts';
+import {allowTag, type CabledNic} from '../cabling/_cabling.ts';
+import {formatNamesBriefly, unique} from '../_repair.ts';
 import {
-	type Aspect,
+	type EndpointAspect,
 	farOf,
 	type Fix,
-	interfaceOf,
-	nicsOf,
+	endpointInterfaceOf,
+	nicNamesOf,
 	type Endpoint,
 	switchPlugs,
-	textOf,
+	describeEndpointPorts,
 } from './_endpoint.ts';
-import {directSwap, rate, swap, switches} from './_cable-aspects.ts';
-import {deadEnd} from './_dead-end-aspect.ts';
+import {directSwapAspect, rateAspect, swapAspect, switchAspect} from './_cable-aspects.ts';
+import {deadEndAspect} from './_dead-end-aspect.ts';
 
 /** The VLAN that the endpoint's frames are in behind this cable, or `null` if the switch drops them. */
-function vlanBehind({design, end}: Endpoint, {cable: {vlans}}: Plug): number | null {
+function vlanBehind({design, end}: Endpoint, {cable: {vlans}}: CabledNic): number | null {
 	const tag = tagOf(design.network, end);
 	if (tag === 0) {
 		return vlans === undefined ? DEFAULT_VLAN : (vlans.untagged ?? null);
@@ -45,7 +45,7 @@ function vlanOf(endpoint: Endpoint): number | null {
 	return others.length === 0 ? vlan : null;
 }
 
-const vlan: Aspect = {
+const vlan: EndpointAspect = {
 	id: 'vlan',
 	valueOf: endpoint => (vlanOf(endpoint) === 0 ? undefined : String(vlanOf(endpoint) ?? '')),
 	fix(endpoint, model) {
@@ -75,9 +75,9 @@ const retag = (endpoint: Endpoint, port: string, tag: number): Fix | undefined =
 	tag === 0
 		? undefined
 		: {
-				words: `Give ${textOf(endpoint, [port])} the VLAN tag ${tag}`,
+				words: `Give ${describeEndpointPorts(endpoint, [port])} the VLAN tag ${tag}`,
 				ports: [port],
-				change: draft => void (interfaceOf(draft, endpoint, port).tag = tag),
+				change: draft => void (endpointInterfaceOf(draft, endpoint, port).tag = tag),
 			};
 
 type Vlans = NonNullable<CableSpec['vlans']>;
@@ -88,10 +88,14 @@ const tagsIn = ({tagged = []}: Vlans = {}): readonly number[] => (tagged === 'al
  * Gives the switch ports of these plugs the VLANs of another port, and keeps their own tagged ones. If `vlans` is `undefined`, the ports pass
  * every VLAN.
  */
-function withVlans(endpoint: Endpoint, plugs: readonly Plug[], vlans: CableSpec['vlans']): Fix {
+function withVlans(
+	endpoint: Endpoint,
+	plugs: readonly CabledNic[],
+	vlans: CableSpec['vlans'],
+): Fix {
 	const {untagged} = vlans ?? {untagged: DEFAULT_VLAN};
 	const presentVlans: Vlans = plugs[0]?.cable.vlans ?? {untagged: DEFAULT_VLAN};
-	const ports = textOf(endpoint, nicsOf(plugs));
+	const ports = describeEndpointPorts(endpoint, nicNamesOf(plugs));
 	const added = tagsIn(vlans).filter(tag => !tagsIn(presentVlans).includes(tag));
 	const allowed = added.length === 0 ? 'every VLAN' : `VLAN ${joined(added.map(String))}`;
 	const isMoved = untagged !== undefined && untagged !== presentVlans.untagged;
@@ -99,11 +103,11 @@ function withVlans(endpoint: Endpoint, plugs: readonly Plug[], vlans: CableSpec[
 		? `put ${ports} into VLAN ${untagged}${added.length === 0 ? '' : `, with ${allowed} tagged`}`
 		: `allow ${allowed} for ${ports}`;
 	return {
-		words: `On ${named(plugs.map(farOf))}, ${words}`,
-		ports: nicsOf(plugs),
+		words: `On ${formatNamesBriefly(plugs.map(farOf))}, ${words}`,
+		ports: nicNamesOf(plugs),
 		change(draft) {
 			for (const {name, cable} of plugs) {
-				set(draft, {path: ['cables', name, 'vlans'], value: vlans && copyOf(vlans)});
+				applySetting(draft, {path: ['cables', name, 'vlans'], value: vlans && copyOf(vlans)});
 				tagsIn(cable.vlans)
 					.filter(tag => tag !== untagged)
 					.forEach(tag => allowTag(draft, [name], tag));
@@ -116,7 +120,7 @@ const subnetAt = ({design, end}: Endpoint): string | undefined =>
 	portOf(design.network, end).addresses.map(subnetOf)[0];
 
 /** The subnet, its prefix length or the gateway differs within one broadcast domain. */
-const address: Aspect = {
+const address: EndpointAspect = {
 	id: 'address',
 	valueOf: endpoint =>
 		subnetAt(endpoint) === undefined
@@ -125,10 +129,13 @@ const address: Aspect = {
 	fix(endpoint, model) {
 		const {spec, network} = endpoint.design;
 		const [present, like] = [
-			interfaceOf(spec, endpoint, endpoint.end.port),
-			interfaceOf(spec, model, model.end.port),
+			endpointInterfaceOf(spec, endpoint, endpoint.end.port),
+			endpointInterfaceOf(spec, model, model.end.port),
 		];
-		const [subnet = '', port] = [subnetAt(model), textOf(endpoint, [endpoint.end.port])];
+		const [subnet = '', port] = [
+			subnetAt(model),
+			describeEndpointPorts(endpoint, [endpoint.end.port]),
+		];
 		const isInside = subnet === subnetAt(endpoint);
 		const segment = segmentAt(network, endpoint.end);
 		if (segment !== segmentAt(network, model.end) || (isInside && like.gateway === undefined)) {
@@ -139,7 +146,7 @@ const address: Aspect = {
 			words: `Give ${port} ${isInside ? `the gateway ${like.gateway ?? ''}` : `an address in ${subnet}`}`,
 			ports: [endpoint.end.port],
 			change(draft) {
-				const written = interfaceOf(draft, endpoint, endpoint.end.port);
+				const written = endpointInterfaceOf(draft, endpoint, endpoint.end.port);
 				written.address = isInSubnet(host, subnet)
 					? subnet.replace(/.*(?=\/)/, host)
 					: nextAddress(draft, like.address ?? '');
@@ -152,7 +159,7 @@ const address: Aspect = {
 const mtuOf = ({layers, plugs}: Endpoint): number =>
 	minOf([...layers.map(({mtuBytes}) => mtuBytes), ...plugs.flatMap(({cable}) => cable.mtu ?? [])]);
 
-const mtu: Aspect = {
+const mtu: EndpointAspect = {
 	id: 'mtu',
 	// The empty value marks an interface as broken: its MTU is larger than its own NICs or cables pass.
 	valueOf: endpoint =>
@@ -165,16 +172,18 @@ const mtu: Aspect = {
 			.map(({name}) => name);
 		const plugs = endpoint.plugs.filter(({cable}) => (cable.mtu ?? bytes) < bytes);
 		const parts = [
-			...(ports.length === 0 ? [] : [`${named(ports)} of ${asName(endpoint.server)}`]),
+			...(ports.length === 0 ? [] : [`${formatNamesBriefly(ports)} of ${asName(endpoint.server)}`]),
 			...(plugs.length === 0
 				? []
-				: [`the port that ${named(nicsOf(plugs))} of ${asName(endpoint.server)} is cabled to`]),
+				: [
+						`the port that ${formatNamesBriefly(nicNamesOf(plugs))} of ${asName(endpoint.server)} is cabled to`,
+					]),
 		];
 		return {
 			words: `Set an MTU of ${bytes} on ${joined(parts)}`,
-			ports: [...ports, ...nicsOf(plugs)],
+			ports: [...ports, ...nicNamesOf(plugs)],
 			change(draft) {
-				ports.forEach(port => (interfaceOf(draft, endpoint, port).mtu = bytes));
+				ports.forEach(port => (endpointInterfaceOf(draft, endpoint, port).mtu = bytes));
 				plugs.forEach(({name}) => (entryOf(draft.cables, name).mtu = bytes));
 			},
 		};
@@ -207,7 +216,7 @@ const SETTINGS = [
 
 type Setting = (typeof SETTINGS)[number];
 
-function settingAspect({id, kind, keys, words, usual}: Setting): Aspect {
+function settingAspect({id, kind, keys, words, usual}: Setting): EndpointAspect {
 	const layerOf = ({layers}: Endpoint) => layers.find(({over}) => over?.kind === kind)?.name;
 	const writtenOf = (endpoint: Endpoint): InterfaceSpec | undefined =>
 		endpoint.design.spec.servers[endpoint.server]?.interfaces[layerOf(endpoint) ?? ''];
@@ -222,24 +231,26 @@ function settingAspect({id, kind, keys, words, usual}: Setting): Aspect {
 			const lacp = isLacp ? ` (LACP, ${writtenOf(model)?.lacpRate ?? 'slow'} rate)` : '';
 			const path = ['servers', endpoint.server, 'interfaces', port];
 			return {
-				words: `Set ${words} of ${textOf(endpoint, [port])} to ${valueOf(model) ?? ''}${lacp}`,
+				words: `Set ${words} of ${describeEndpointPorts(endpoint, [port])} to ${valueOf(model) ?? ''}${lacp}`,
 				ports: [port],
 				change: draft =>
-					keys.forEach(key => set(draft, {path: [...path, key], value: writtenOf(model)?.[key]})),
+					keys.forEach(key =>
+						applySetting(draft, {path: [...path, key], value: writtenOf(model)?.[key]}),
+					),
 			};
 		},
 	};
 }
 
 /** The order matters: of several corrections that remove a finding, the first is taken. */
-export const ASPECTS: readonly Aspect[] = [
-	swap,
-	directSwap,
-	deadEnd,
-	switches,
+export const ENDPOINT_ASPECTS: readonly EndpointAspect[] = [
+	swapAspect,
+	directSwapAspect,
+	deadEndAspect,
+	switchAspect,
 	vlan,
 	address,
 	mtu,
 	...SETTINGS.map(settingAspect),
-	rate,
+	rateAspect,
 ];

@@ -3,27 +3,31 @@ import {formatRateBps} from '../../../core/quantity-text.ts';
 import {asName, capital, joined} from '../../../core/text.ts';
 import {parseRateBps} from '../../../core/units.ts';
 import {addCableLike} from '../../../model/edit/cables.ts';
-import {copyOf, entryOf, set} from '../../../model/edit/spec.ts';
+import {copyOf, entryOf, applySetting} from '../../../model/edit/spec.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
 import {isNic} from '../../../model/network/queries/nics.ts';
 import {DEFAULT_VLAN} from '../../../model/network/vlan.ts';
 import {addLegs} from '../cabling/_bond.ts';
 import {isWithinReach, replug} from '../cabling/_other-switch.ts';
-import {named} from '../_repair.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 import {
-	type Aspect,
+	type EndpointAspect,
 	farOf,
 	type Fix,
-	interfaceOf,
-	nicsOf,
+	endpointInterfaceOf,
+	nicNamesOf,
 	type Endpoint,
 	switchPlugs,
-	textOf,
+	describeEndpointPorts,
 } from './_endpoint.ts';
-import {type Plug, plugsOf} from '../cabling/_cabling.ts';
+import {type CabledNic, plugsOf} from '../cabling/_cabling.ts';
 
 /** Returns the plugs without a counterpart in `others`, each of which matches only once. For the keys `a, a, b` and `a, b`, one `a` is left. */
-function unmatched(plugs: readonly Plug[], others: readonly Plug[], keyOf: (plug: Plug) => string) {
+function unmatched(
+	plugs: readonly CabledNic[],
+	others: readonly CabledNic[],
+	keyOf: (plug: CabledNic) => string,
+) {
 	const keys = others.map(keyOf);
 	return plugs.filter(plug => {
 		const index = keys.indexOf(keyOf(plug));
@@ -32,13 +36,13 @@ function unmatched(plugs: readonly Plug[], others: readonly Plug[], keyOf: (plug
 }
 
 /** Returns a key for the switch and VLANs that a cable leads to. All direct cables get the same key, since each ends at another server. */
-const destinationOf = ({far, cable: {vlans}}: Plug): string =>
+const destinationOf = ({far, cable: {vlans}}: CabledNic): string =>
 	far.includes('.')
 		? 'direct'
 		: `${far} ${vlans?.untagged ?? DEFAULT_VLAN} ${String(vlans?.tagged)}`;
 
 /** The server has the same cables as the model, but two of them in each other's NIC. `keyOf` says which cables are the same. */
-const swapBy = (keyOf: (plug: Plug) => string): Aspect => ({
+const swapBy = (keyOf: (plug: CabledNic) => string): EndpointAspect => ({
 	id: 'swap',
 	valueOf: ({plugs}) => plugs.map(keyOf).toSorted().join(),
 	fix(endpoint, model) {
@@ -47,17 +51,17 @@ const swapBy = (keyOf: (plug: Plug) => string): Aspect => ({
 		const [wrong] = unmatched(endpoint.plugs, model.plugs, keyOf);
 		const [wanted] = unmatched(model.plugs, endpoint.plugs, keyOf).map(keyOf);
 		const other = unmatched(all, modelsAll, plug => `${plug.nic} ${keyOf(plug)}`).find(
-			plug => keyOf(plug) === wanted && !nicsOf(endpoint.plugs).includes(plug.nic),
+			plug => keyOf(plug) === wanted && !nicNamesOf(endpoint.plugs).includes(plug.nic),
 		);
 		if (!wrong || !other || unmatched(all, modelsAll, keyOf).length > 0) {
 			return undefined;
 		}
-		const ports = nicsOf([wrong, other]).toSorted();
+		const ports = nicNamesOf([wrong, other]).toSorted();
 		return {
-			words: `Swap the cables in ${named(ports)} of ${asName(endpoint.server)}`,
+			words: `Swap the cables in ${formatNamesBriefly(ports)} of ${asName(endpoint.server)}`,
 			ports,
 			change(draft) {
-				const endOf = ({server, nic}: Plug): string => `${server}.${nic}`;
+				const endOf = ({server, nic}: CabledNic): string => `${server}.${nic}`;
 				replug(draft, {...wrong, far: endOf(wrong)}, endOf(other));
 				replug(draft, {...other, far: endOf(other)}, endOf(wrong));
 			},
@@ -65,16 +69,16 @@ const swapBy = (keyOf: (plug: Plug) => string): Aspect => ({
 	},
 });
 
-export const swap: Aspect = {...swapBy(destinationOf), isLocal: true};
+export const swapAspect: EndpointAspect = {...swapBy(destinationOf), isLocal: true};
 
 /**
  * Finds a direct cable that is swapped with a cable to a switch. This works across sites, where switches and VLANs differ, because a network
  * is on direct cables for all servers or for none.
  */
-export const directSwap = swapBy(({far}) => (far.includes('.') ? 'direct' : 'switch'));
+export const directSwapAspect = swapBy(({far}) => (far.includes('.') ? 'direct' : 'switch'));
 
 /** A cable is missing, or in another switch. */
-export const switches: Aspect = {
+export const switchAspect: EndpointAspect = {
 	id: 'switch',
 	isLocal: true,
 	valueOf: endpoint => switchPlugs(endpoint).map(farOf).toSorted().join(),
@@ -113,29 +117,29 @@ export const switches: Aspect = {
 	},
 };
 
-const placeOf = ({far, cable: {vlans}}: Plug): string =>
+const placeOf = ({far, cable: {vlans}}: CabledNic): string =>
 	`${asName(far)}${(vlans?.untagged ?? DEFAULT_VLAN) === DEFAULT_VLAN ? '' : `, in VLAN ${vlans?.untagged ?? ''}`}`;
 
-const fixByMoving = (endpoint: Endpoint, plug: Plug, like: Plug): Fix => ({
-	words: `move ${textOf(endpoint, [plug.nic])} from ${asName(plug.far)} to ${placeOf(like)}`,
+const fixByMoving = (endpoint: Endpoint, plug: CabledNic, like: CabledNic): Fix => ({
+	words: `move ${describeEndpointPorts(endpoint, [plug.nic])} from ${asName(plug.far)} to ${placeOf(like)}`,
 	ports: [plug.nic],
 	change(draft) {
 		replug(draft, plug, like.far);
-		set(draft, {
+		applySetting(draft, {
 			path: ['cables', plug.name, 'vlans'],
 			value: like.cable.vlans && copyOf(like.cable.vlans),
 		});
 	},
 });
 
-const fixByCabling = (endpoint: Endpoint, nic: string, like: Plug): Fix => ({
-	words: `cable ${textOf(endpoint, [nic])} to ${placeOf(like)}`,
+const fixByCabling = (endpoint: Endpoint, nic: string, like: CabledNic): Fix => ({
+	words: `cable ${describeEndpointPorts(endpoint, [nic])} to ${placeOf(like)}`,
 	ports: [nic],
 	change: draft => void addCableLike(draft, [`${endpoint.server}.${nic}`, like.far], like.cable),
 });
 
 /** Adds the member that a bond lacks: a NIC that is cabled and unused, or else one that has yet to be cabled. */
-function fixByBonding(endpoint: Endpoint, like: Plug): Fix | undefined {
+function fixByBonding(endpoint: Endpoint, like: CabledNic): Fix | undefined {
 	const {design, server, layers, plugs} = endpoint;
 	const bond = layers.find(({over}) => over?.kind === 'bond')?.name;
 	const [first] = plugs;
@@ -146,24 +150,24 @@ function fixByBonding(endpoint: Endpoint, like: Plug): Fix | undefined {
 		plug =>
 			destinationOf(plug) === destinationOf(like) &&
 			!lookupOf(design.network).masters.has(`${server}.${plug.nic}`) &&
-			interfaceOf(design.spec, endpoint, plug.nic).address === undefined,
+			endpointInterfaceOf(design.spec, endpoint, plug.nic).address === undefined,
 	)?.nic;
 	return {
-		words: `add ${idle === undefined ? `a port on ${asName(like.far)}` : asName(idle)} to ${textOf(endpoint, [bond])}`,
+		words: `add ${idle === undefined ? `a port on ${asName(like.far)}` : asName(idle)} to ${describeEndpointPorts(endpoint, [bond])}`,
 		ports: [bond],
 		change: draft =>
 			idle === undefined
 				? addLegs(draft, [{server, nic: first.nic, to: like.far}])
-				: void interfaceOf(draft, endpoint, bond).ports?.push(idle),
+				: void endpointInterfaceOf(draft, endpoint, bond).ports?.push(idle),
 	};
 }
 
 const GIGABIT_BPS = 1e9;
 
-const rateOf = ({cable}: Plug): number => parseRateBps(cable.rate ?? '') ?? Infinity;
+const rateOf = ({cable}: CabledNic): number => parseRateBps(cable.rate ?? '') ?? Infinity;
 
 /** A port that runs below 1 Gbit/s among faster ones has a bad cable. Any other difference in speed is one of hardware. */
-export const rate: Aspect = {
+export const rateAspect: EndpointAspect = {
 	id: 'rate',
 	valueOf: ({plugs}) => (plugs.some(plug => rateOf(plug) < GIGABIT_BPS) ? '' : 'fast'),
 	fix(endpoint, {plugs: [like]}) {
@@ -173,7 +177,7 @@ export const rate: Aspect = {
 		return slow === undefined || like?.cable.rate === undefined
 			? undefined
 			: {
-					words: `Replace the cable or NIC of ${textOf(endpoint, [slow.nic])}, so that it runs at ${formatRateBps(rateOf(like))}`,
+					words: `Replace the cable or NIC of ${describeEndpointPorts(endpoint, [slow.nic])}, so that it runs at ${formatRateBps(rateOf(like))}`,
 					ports: [slow.nic],
 					change: draft => void (entryOf(draft.cables, slow.name).rate = like.cable.rate),
 				};

@@ -11,14 +11,14 @@ import type {PortRef} from '../../../model/network/network.types.ts';
 import {guestPortsOf} from '../../../model/network/queries/guest-network.ts';
 import {memberIds, portKey} from '../../../model/network/queries/lookup.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
-import {ASPECTS} from './_aspects.ts';
+import {ENDPOINT_ASPECTS} from './_aspects.ts';
 import {siteOf, switchIslands} from '../cabling/_cabling.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
-import {repair, unique} from '../_repair.ts';
-import {type Aspect, type Endpoint, endpointAt, switchPlugs} from './_endpoint.ts';
+import {defineRepair, unique} from '../_repair.ts';
+import {type EndpointAspect, type Endpoint, endpointAt, switchPlugs} from './_endpoint.ts';
 
 type Correction = {
-	readonly setting: Aspect['id'];
+	readonly setting: EndpointAspect['id'];
 	/** `odd` are the endpoints that are changed, and `models` those that they are made to match. */
 	readonly odd: readonly Endpoint[];
 	readonly models: readonly Endpoint[];
@@ -27,14 +27,14 @@ type Correction = {
 };
 
 /** The corrections among the nodes, on each of their networks. */
-export const nodeCorrections = memoize((design: DesignAsWritten): readonly Correction[] =>
-	distinct(networksOfNodes(design).flatMap(ends => correctionsAmong(design, ends))),
+export const findNodeCorrections = memoize((design: DesignAsWritten): readonly Correction[] =>
+	distinct(networksOfNodes(design).flatMap(ends => findCorrectionsAmong(design, ends))),
 );
 
 const distinct = (corrections: readonly Correction[]): readonly Correction[] =>
 	firstOfEach(corrections, ({proposal}) => proposal.id);
 
-export const idWith = (change: string, correction: Correction): Repair => ({
+export const correctionAsRepair = (change: string, correction: Correction): Repair => ({
 	...correction.proposal,
 	id: `${change}:${correction.proposal.id}`,
 	formerIds: formerIdsFor(correction),
@@ -94,13 +94,13 @@ function networksOfNodes({spec, network}: DesignAsWritten): readonly (readonly P
 const KINDS_USED_WITHOUT_ADDRESS = ['bridge', 'vlan', 'hba'];
 
 /** Compares the endpoints within each site. Aspects that do not depend on the site, such as the MTU, are also compared across all sites. */
-export function correctionsAmong(
+export function findCorrectionsAmong(
 	design: DesignAsWritten,
 	ends: readonly PortRef[],
 ): readonly Correction[] {
 	const endpoints = ends.flatMap(end => endpointAt(design, end) ?? []);
 	const sites = [...groupBy(endpoints, ({server}) => siteOf(design.spec, server)).values()];
-	const all = ASPECTS.flatMap(aspect =>
+	const all = ENDPOINT_ASPECTS.flatMap(aspect =>
 		(aspect.isLocal === true || sites.length === 1 ? sites : [endpoints, ...sites]).flatMap(peers =>
 			findCorrectionsInAspect(design, aspect, peers),
 		),
@@ -111,7 +111,7 @@ export function correctionsAmong(
 /** Tries each of the two most common values as the correct one, because a pair has no majority, and a majority may be wrong. */
 function findCorrectionsInAspect(
 	design: DesignAsWritten,
-	aspect: Aspect,
+	aspect: EndpointAspect,
 	endpoints: readonly Endpoint[],
 ): readonly Correction[] {
 	const byValue = groupBy(endpoints, endpoint => aspect.valueOf(endpoint));
@@ -143,7 +143,7 @@ function findCorrectionsInAspect(
 			const ports = fixes.flatMap(({endpoint, ports: fixedPorts}) =>
 				fixedPorts.map(port => `${endpoint.server}.${port}`),
 			);
-			const proposal = repair({
+			const proposal = defineRepair({
 				id: `${aspect.id}:${ports.toSorted().join('+')}`,
 				title: `${unique(fixes.map(({words}) => words)).join('. ')}, as on ${model}.`,
 				suffices: 'cable',

@@ -5,10 +5,16 @@ import {copyOf} from '../../../model/edit/spec.ts';
 import {deadEndAt} from '../../../model/network/queries/dead-ends.ts';
 import {plugsBelow} from '../../../model/network/queries/guest-network.ts';
 import {lookupOf, namesBelow} from '../../../model/network/queries/lookup.ts';
-import {type Aspect, type Endpoint, type Fix, interfaceOf, textOf} from './_endpoint.ts';
-import {named} from '../_repair.ts';
+import {
+	type EndpointAspect,
+	type Endpoint,
+	type Fix,
+	endpointInterfaceOf,
+	describeEndpointPorts,
+} from './_endpoint.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 
-export const deadEnd: Aspect = {
+export const deadEndAspect: EndpointAspect = {
 	id: 'dead-end',
 	valueOf: ({design, end}) => (deadEndAt(design.network, end) === undefined ? 'linked' : ''),
 	fix(endpoint, model) {
@@ -17,7 +23,8 @@ export const deadEnd: Aspect = {
 		if (port === undefined) {
 			return undefined;
 		}
-		const fixOf = interfaceOf(spec, endpoint, port).kind === 'vlan' ? withUplink : withPorts;
+		const fixOf =
+			endpointInterfaceOf(spec, endpoint, port).kind === 'vlan' ? withUplink : withPorts;
 		return fixOf(endpoint, port, model);
 	},
 };
@@ -30,7 +37,7 @@ function withUplink(endpoint: Endpoint, vlan: string, model: Endpoint): Fix | un
 	}
 	const {from: _, to, ...settings} = like;
 	return {
-		words: `Add ${textOf(endpoint, [vlan])} to the network ${asName(to)}`,
+		words: `Add ${describeEndpointPorts(endpoint, [vlan])} to the network ${asName(to)}`,
 		ports: [vlan],
 		change: draft =>
 			void writeLine(draft, {ends: [`${endpoint.server}.${vlan}`, to], settings: copyOf(settings)}),
@@ -47,9 +54,9 @@ function withPorts(endpoint: Endpoint, bridge: string, model: Endpoint): Fix | u
 	};
 	return ports.length > 0 && ports.every(isFree)
 		? {
-				words: `Add ${named(ports)} to ${textOf(endpoint, [bridge])}`,
+				words: `Add ${formatNamesBriefly(ports)} to ${describeEndpointPorts(endpoint, [bridge])}`,
 				ports: [bridge],
-				change: draft => void (interfaceOf(draft, endpoint, bridge).ports = [...ports]),
+				change: draft => void (endpointInterfaceOf(draft, endpoint, bridge).ports = [...ports]),
 			}
 		: undefined;
 }

@@ -3,7 +3,7 @@ import type {DesignSpec, InterfaceSpec} from '../../../model/design/design.types
 import {entryOf} from '../../../model/edit/spec.ts';
 import type {Port, PortRef} from '../../../model/network/network.types.ts';
 import {portsBeneath} from '../../../model/network/queries/ports-beneath.ts';
-import {isSwitch, type Plug, plugsOf} from '../cabling/_cabling.ts';
+import {isSwitch, type CabledNic, plugsOf} from '../cabling/_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {portsText} from '../_names.ts';
 
@@ -14,11 +14,11 @@ export type Endpoint = {
 	readonly server: string;
 	/** The interface first, and its NICs last. */
 	readonly layers: readonly Port[];
-	readonly plugs: readonly Plug[];
+	readonly plugs: readonly CabledNic[];
 };
 
 /** One respect in which endpoints are compared, with the edit that makes an endpoint match a model, which is one that is taken to be correct. */
-export type Aspect = {
+export type EndpointAspect = {
 	readonly id:
 		| 'swap'
 		| 'switch'
@@ -58,18 +58,25 @@ export function endpointAt(design: DesignAsWritten, end: PortRef): Endpoint | un
 	return {design, end, server: end.device, layers, plugs};
 }
 
-export const switchPlugs = ({design, plugs}: Endpoint): readonly Plug[] =>
+export const switchPlugs = ({design, plugs}: Endpoint): readonly CabledNic[] =>
 	plugs.filter(({far}) => isSwitch(design.spec, far));
 
-export const nicsOf = (plugs: readonly Plug[]): readonly string[] => plugs.map(({nic}) => nic);
+export const nicNamesOf = (plugs: readonly CabledNic[]): readonly string[] =>
+	plugs.map(({nic}) => nic);
 
-export const textOf = ({design, server}: Endpoint, ports: readonly string[]): string =>
+export const describeEndpointPorts = (
+	{design, server}: Endpoint,
+	ports: readonly string[],
+): string =>
 	portsText(
 		design.network,
 		ports.map(nic => ({server, nic})),
 	);
 
-export const interfaceOf = (spec: DesignSpec, {server}: Endpoint, port: string): InterfaceSpec =>
-	entryOf(entryOf(spec.servers, server).interfaces, port);
+export const endpointInterfaceOf = (
+	spec: DesignSpec,
+	{server}: Endpoint,
+	port: string,
+): InterfaceSpec => entryOf(entryOf(spec.servers, server).interfaces, port);
 
-export const farOf = ({far}: Plug): string => far;
+export const farOf = ({far}: CabledNic): string => far;

@@ -6,27 +6,27 @@ import {firstOfEach} from '../../../core/group-by.ts';
 import {asName, joined, oneOrMany} from '../../../core/text.ts';
 import type {CableSpec, DesignSpec} from '../../../model/design/design.types.ts';
 import {writeLine} from '../../../model/edit/cables.ts';
-import {plugsBeneath} from '../../../model/edit/plugs.ts';
+import {writtenPlugsBeneath} from '../../../model/edit/plugs.ts';
 import {routeBetween} from '../../../model/edit/routes.ts';
-import {copyOf, deviceOf, nicOf} from '../../../model/edit/spec.ts';
+import {copyOf, deviceOfEnd, nicOf} from '../../../model/edit/spec.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {lookupOf, memberIds, portKey, portOf} from '../../../model/network/queries/lookup.ts';
 import {isNic} from '../../../model/network/queries/nics.ts';
 import {portsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
-import {brokenRoutes, deadLegs, portsOfLeg} from '../../checks/_broken-routes.ts';
+import {listBrokenRoutes, listDeadLegs, portsOfLeg} from '../../checks/_broken-routes.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
-import {correctionsAmong, idWith} from './_corrections.ts';
-import {repair} from '../_repair.ts';
+import {findCorrectionsAmong, correctionAsRepair} from './_corrections.ts';
+import {defineRepair} from '../_repair.ts';
 
 /** How many far ends are proposed for one interface. Each costs a forecast. */
 const CHOICES_MAX = 2;
 
-export function forgottenLines(design: DesignAsWritten): readonly Repair[] {
+export function proposeForgottenLines(design: DesignAsWritten): readonly Repair[] {
 	const {spec, network} = design;
 	const nodes = memberIds(network);
-	const legs = brokenRoutes(network).flatMap(question => deadLegs(network, question));
+	const legs = listBrokenRoutes(network).flatMap(question => listDeadLegs(network, question));
 	const qdevice = lookupOf(network).serverPorts.get(network.cluster?.qdevice?.address ?? '');
 	const halfBonded = qdevice && unpluggedNics(network, qdevice).length > 0 ? [qdevice] : [];
 	return firstOfEach([...legs.flatMap(portsOfLeg), ...halfBonded], portKey).flatMap(end => {
@@ -35,7 +35,7 @@ export function forgottenLines(design: DesignAsWritten): readonly Repair[] {
 		if (nics.length === 0) {
 			return isNode ? [] : proposeLikeNeighbours(design, end);
 		}
-		const present = plugsBeneath(spec, end).map(({far}) => far);
+		const present = writtenPlugsBeneath(spec, end).map(({far}) => far);
 		// A node only gets uplinks here. Its missing cables are found by comparing it with the other nodes.
 		const candidates = farEnds(design, end).filter(
 			({far}) => !present.includes(far) && (!isNode || isProvider(spec, far)),
@@ -48,12 +48,12 @@ export function forgottenLines(design: DesignAsWritten): readonly Repair[] {
 
 /** Corrects a port that is plugged in, but in another VLAN or switch than the rest of its subnet. */
 const proposeLikeNeighbours = (design: DesignAsWritten, end: PortRef): readonly Repair[] =>
-	correctionsAmong(design, [...neighboursOf(design.network, end), end])
+	findCorrectionsAmong(design, [...neighboursOf(design.network, end), end])
 		.filter(
 			({setting, odd}) =>
 				['vlan', 'switch'].includes(setting) && odd.every(({server}) => server === end.device),
 		)
-		.map(correction => idWith('correct-slip', correction));
+		.map(correction => correctionAsRepair('correct-slip', correction));
 
 const isProvider = ({providers = {}}: DesignSpec, name: string): boolean =>
 	Object.hasOwn(providers, name);
@@ -84,8 +84,8 @@ function farEnds({spec, network}: DesignAsWritten, end: PortRef): readonly FarEn
 	const isElsewhere = ({far}: FarEnd): number =>
 		Number(siteOf(spec, far) !== siteOf(spec, end.device));
 	const shared = neighbours
-		.flatMap(neighbour => plugsBeneath(spec, neighbour))
-		.filter(({far}) => !Object.hasOwn(spec.servers, deviceOf(far)))
+		.flatMap(neighbour => writtenPlugsBeneath(spec, neighbour))
+		.filter(({far}) => !Object.hasOwn(spec.servers, deviceOfEnd(far)))
 		.map(({far, cable}) => ({far, like: cable}));
 	if (shared.length > 0) {
 		return firstOfEach(shared, ({far}) => far).toSorted((a, b) => isElsewhere(a) - isElsewhere(b));
@@ -112,7 +112,7 @@ function proposeConnection(
 		const settings = isProvider(spec, far)
 			? {}
 			: {
-					...routeBetween(spec, [deviceOf(ends[0]), deviceOf(far)]),
+					...routeBetween(spec, [deviceOfEnd(ends[0]), deviceOfEnd(far)]),
 					mtu: like?.mtu,
 					vlans: like?.vlans,
 				};
@@ -120,7 +120,7 @@ function proposeConnection(
 	});
 	const change = (draft: DesignSpec): void => lines.forEach(line => writeLine(draft, copyOf(line)));
 	const kind = lines.some(({ends}) => isProvider(spec, ends[1])) ? 'uplink' : 'cable';
-	return repair({
+	return defineRepair({
 		id: `correct-slip:line:${lines.flatMap(({ends}) => ends).join('+')}`,
 		title: `Connect ${joined(lines.map(({ends}) => ends.map(endText).join(' to ')))}: its ${oneOrMany(lines, `${kind} is`, `${kind}s are`)} missing.`,
 		change,
@@ -128,4 +128,4 @@ function proposeConnection(
 }
 
 const endText = (end: string): string =>
-	deviceOf(end) === end ? asName(end) : `${asName(nicOf(end))} of ${asName(deviceOf(end))}`;
+	deviceOfEnd(end) === end ? asName(end) : `${asName(nicOf(end))} of ${asName(deviceOfEnd(end))}`;

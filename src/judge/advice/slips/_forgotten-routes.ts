@@ -2,7 +2,7 @@
 import {firstOfEach} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {asName, joined, oneOrMany} from '../../../core/text.ts';
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {forwards, virtualGateways} from '../../../model/network/queries/address-holders.ts';
 import {courseOf} from '../../../model/network/queries/legs.ts';
@@ -10,13 +10,13 @@ import {deviceOf, lookupOf, portOf, segmentAt} from '../../../model/network/quer
 import type {PathQuestion} from '../../../model/network/queries/path.types.ts';
 import {routeOf} from '../../../model/network/queries/routes.ts';
 import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
-import {brokenRoutes, senderAddress} from '../../checks/_broken-routes.ts';
+import {listBrokenRoutes, senderAddress} from '../../checks/_broken-routes.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
-import {repair, unique} from '../_repair.ts';
+import {defineRepair, unique} from '../_repair.ts';
 
 /** Proposes all missing routes as one repair, since a route is of no use without the route back. */
-export function forgottenRoutes({network}: DesignAsWritten): readonly Repair[] {
-	const all = brokenRoutes(network)
+export function proposeForgottenRoutes({network}: DesignAsWritten): readonly Repair[] {
+	const all = listBrokenRoutes(network)
 		.flatMap(question => findMissingRoute(network, question) ?? [])
 		.flatMap(question => routeFor(network, question) ?? []);
 	const routes = firstOfEach(all, ({at, subnet}) => `${at} ${subnet}`);
@@ -25,20 +25,20 @@ export function forgottenRoutes({network}: DesignAsWritten): readonly Repair[] {
 	}
 	const words = routes.map(({at, subnet, hop}) => `to ${subnet} via ${hop} on ${asName(at)}`);
 	return [
-		repair({
+		defineRepair({
 			id: `correct-slip:route:${unique(routes.map(({at}) => at)).join('+')}`,
 			title: `Add the missing ${oneOrMany(routes, 'route', 'routes')} ${joined(words)}.`,
 			change: draft =>
 				routes.forEach(({at, subnet, hop}) =>
-					set(draft, {path: ['servers', at, 'routes', subnet], value: hop}),
+					applySetting(draft, {path: ['servers', at, 'routes', subnet], value: hop}),
 				),
 		}),
 	];
 }
 
 /** If no server has the address that a sender uses as its gateway, proposes to give it to a router on the sender's network. */
-export function forgottenGateways({network}: DesignAsWritten): readonly Repair[] {
-	const all = brokenRoutes(network).flatMap(({from, address}) => {
+export function proposeForgottenGateways({network}: DesignAsWritten): readonly Repair[] {
+	const all = listBrokenRoutes(network).flatMap(({from, address}) => {
 		const {port, gateway = null} = routeOf(network, from, address) ?? {};
 		const addressNearGateway = port?.addresses.find(
 			candidate => gateway !== null && isInSubnet(gateway, subnetOf(candidate)),
@@ -53,11 +53,14 @@ export function forgottenGateways({network}: DesignAsWritten): readonly Repair[]
 		return (segmentAt(network, {device: from, port: port.name})?.ports ?? [])
 			.filter(({device}) => device !== from && forwards(network, device))
 			.map(end =>
-				repair({
+				defineRepair({
 					id: `correct-slip:gateway:${end.device}.${end.port}`,
 					title: `Give ${asName(end.port)} of ${asName(end.device)} the address ${value}, which ${asName(from)} has as its gateway.`,
 					change: draft =>
-						set(draft, {path: ['servers', end.device, 'interfaces', end.port, 'address'], value}),
+						applySetting(draft, {
+							path: ['servers', end.device, 'interfaces', end.port, 'address'],
+							value,
+						}),
 				}),
 			);
 	});

@@ -6,26 +6,26 @@ import {entryOf, isDirect, linesAt} from '../../../model/edit/spec.ts';
 import {deviceOf, memberIds, portOf} from '../../../model/network/queries/lookup.ts';
 import {isNic} from '../../../model/network/queries/nics.ts';
 import {isSwitch, leadsAt} from '../cabling/_cabling.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import {idWith, isPlacedApart, nodeCorrections} from './_corrections.ts';
-import {forgottenLines} from './_forgotten-lines.ts';
-import {forgottenGateways, forgottenRoutes} from './_forgotten-routes.ts';
-import {repair} from '../_repair.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import {correctionAsRepair, isPlacedApart, findNodeCorrections} from './_corrections.ts';
+import {proposeForgottenLines} from './_forgotten-lines.ts';
+import {proposeForgottenGateways, proposeForgottenRoutes} from './_forgotten-routes.ts';
+import {defineRepair} from '../_repair.ts';
 
 /** The most corrections that are proposed. Nodes that differ in more ways than this were not meant to be the same. */
 const CORRECTIONS_MAX = 8;
 
 /** Restores a forgotten line or route, and makes a node like the others where it alone differs. The forecast shows which of these matter. */
-export const correctSlip: Change = {
+export const correctMisconfiguration: RepairKind = {
 	id: 'correct-slip',
 	propose(design) {
-		const corrections = nodeCorrections(design)
+		const corrections = findNodeCorrections(design)
 			.filter(correction => correction.odd.length === 1 && !isPlacedApart(design, correction))
-			.map(correction => idWith('correct-slip', correction));
+			.map(correction => correctionAsRepair('correct-slip', correction));
 		return [
-			...forgottenLines(design),
-			...forgottenGateways(design),
-			...forgottenRoutes(design),
+			...proposeForgottenLines(design),
+			...proposeForgottenGateways(design),
+			...proposeForgottenRoutes(design),
 			...corrections,
 			...proposeMissingDirectCable(design),
 			...proposeLargerCableMtu(design),
@@ -60,7 +60,7 @@ function proposeMissingDirectCable({spec, network}: DesignAsWritten): readonly R
 	const title = `Cable ${asName(first.nic)} of ${asName(first.node)} to ${asName(second.nic)} of ${asName(second.node)}, like the other direct cables.`;
 	return like === undefined || isSwitched
 		? []
-		: [repair({id: 'correct-slip:direct', title, change})];
+		: [defineRepair({id: 'correct-slip:direct', title, change})];
 }
 
 /**
@@ -79,6 +79,6 @@ function proposeLargerCableMtu({spec, network}: DesignAsWritten): readonly Repai
 		const ports = [a, b].map(({device, port}) => `${asName(port)} of ${asName(device)}`);
 		const title = `Raise the MTU of the cable between ${joined(ports)} to ${bytes}, as on those ports.`;
 		const change = (draft: DesignSpec): void => void (entryOf(draft.cables, id).mtu = bytes);
-		return mtu < bytes ? repair({id: `correct-slip:mtu:${id}`, title, change}) : [];
+		return mtu < bytes ? defineRepair({id: `correct-slip:mtu:${id}`, title, change}) : [];
 	});
 }

@@ -4,22 +4,22 @@ import {copyOf, drop, entryOf} from '../../../model/edit/spec.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {portKey, portOf} from '../../../model/network/queries/lookup.ts';
 import {DEFAULT_VLAN} from '../../../model/network/vlan.ts';
-import {frameTaker, tagOf} from '../../checks/_lost-frames.ts';
+import {findInterceptingVlan, tagOf} from '../../checks/_lost-frames.ts';
 import {missingPathsOf} from '../../checks/_missing-path.ts';
 import {missingPaths} from '../../checks/_needed-paths.ts';
 import {allowTag, leadsBeneath, switchesBeneath, trunksAt} from '../cabling/_cabling.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import {correctionsAmong, idWith} from './_corrections.ts';
-import {cabledLinks} from '../corosync/_dedicated-link.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import {findCorrectionsAmong, correctionAsRepair} from './_corrections.ts';
+import {proposeCablesForLink} from '../corosync/_dedicated-link.ts';
 import {withControllers} from '../cabling/_machines.ts';
-import {overWith, rewriteOvers} from '../_over.ts';
-import {named, repair, unique} from '../_repair.ts';
+import {withInterfaces, rewriteOvers} from '../_over.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 
 /**
  * Reconnects the servers that a needed path does not reach, by correcting whatever drops their frames. Unlike `correct-slip`, it may correct
  * several servers at once, and servers that are not nodes.
  */
-export const rejoinNetwork: Change = withControllers({
+export const rejoinNetwork: RepairKind = withControllers({
 	id: 'rejoin-network',
 	propose(design, problem) {
 		const {network} = design;
@@ -32,9 +32,11 @@ export const rejoinNetwork: Change = withControllers({
 		return moved.length > 0
 			? moved
 			: [
-					...correctionsAmong(design, ends).map(correction => idWith('rejoin-network', correction)),
+					...findCorrectionsAmong(design, ends).map(correction =>
+						correctionAsRepair('rejoin-network', correction),
+					),
 					...proposeVlanOnTrunks(design, ends),
-					...(path?.use === 'corosync' ? cabledLinks(design, problem) : []),
+					...(path?.use === 'corosync' ? proposeCablesForLink(design, problem) : []),
 				];
 	},
 });
@@ -42,12 +44,12 @@ export const rejoinNetwork: Change = withControllers({
 /** If another interface receives the frames that are meant for an address, moves the address there, with everything that runs over it. */
 function proposeAddressMoves(network: Network, ends: readonly PortRef[]): readonly Repair[] {
 	const moves = ends.flatMap(end => {
-		const to = frameTaker(network, end)?.receiver;
+		const to = findInterceptingVlan(network, end)?.receiver;
 		const isFree = to !== undefined && portOf(network, {...end, port: to}).addresses.length === 0;
 		return isFree ? {...end, to} : [];
 	});
 	const words = [...groupBy(moves, ({port, to}) => `${port} to ${to}`)].map(
-		([what, portMoves]) => `${what} on ${named(portMoves.map(({device}) => device))}`,
+		([what, portMoves]) => `${what} on ${formatNamesBriefly(portMoves.map(({device}) => device))}`,
 	);
 	const change = (draft: DesignSpec): void => {
 		for (const {device, port, to} of moves) {
@@ -58,11 +60,11 @@ function proposeAddressMoves(network: Network, ends: readonly PortRef[]): readon
 		}
 		const targets = new Map(moves.map(move => [portKey(move), move.to]));
 		rewriteOvers(draft, (over, users) =>
-			overWith(over, users, (server, port) => targets.get(`${server}.${port ?? ''}`) ?? port),
+			withInterfaces(over, users, (server, port) => targets.get(`${server}.${port ?? ''}`) ?? port),
 		);
 	};
-	const title = `Move the address of ${named(words)}, and remove the interface that had it.`;
-	return moves.length === 0 ? [] : [repair({id: 'rejoin-network:address', title, change})];
+	const title = `Move the address of ${formatNamesBriefly(words)}, and remove the interface that had it.`;
+	return moves.length === 0 ? [] : [defineRepair({id: 'rejoin-network:address', title, change})];
 }
 
 /** Allows the path's VLAN on the trunks between its switches. */
@@ -76,11 +78,11 @@ function proposeVlanOnTrunks(design: DesignAsWritten, ends: readonly PortRef[]):
 		.flatMap(name => trunksAt(design.spec, name))
 		.filter(({far}) => switches.includes(far));
 	const names = unique(trunks.map(({name}) => name));
-	const title = `Allow VLAN ${vlan} between ${named(trunks.map(({far}) => far).toSorted())}.`;
+	const title = `Allow VLAN ${vlan} between ${formatNamesBriefly(trunks.map(({far}) => far).toSorted())}.`;
 	return names.length === 0
 		? []
 		: [
-				repair({
+				defineRepair({
 					id: 'rejoin-network:trunk',
 					formerIds: ['rejoin-network'],
 					title,

@@ -9,7 +9,7 @@ import {portKey} from '../../../model/network/queries/lookup.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import type {Store} from '../../../model/workload/storage/kind.ts';
 import {nicsBeneath} from '../cabling/_cabling.ts';
-import {type CausedLoss, isDead} from '../_caused-losses.ts';
+import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
 import type {DesignAsWritten} from '../_change.ts';
 
 /** The block devices that get their redundancy from multipath: those on an array, and those with several paths. */
@@ -23,7 +23,7 @@ export function multipathDisks({spec, network}: DesignAsWritten): readonly Share
 }
 
 /** Returns a disk's ports for each host and controller. A host's port counts if the design names it, even if it reaches no target. */
-export function portsOf(
+export function diskPortsByMachine(
 	spec: DesignSpec,
 	disk: SharedDisk,
 ): ReadonlyMap<string, readonly PortRef[]> {
@@ -44,7 +44,7 @@ export function portsOf(
  * already has a bond, or if its only storage NIC also carries the only corosync link.
  */
 export function usesBonds({spec, network}: DesignAsWritten, disk: SharedDisk): boolean {
-	const ports = portsOf(spec, disk);
+	const ports = diskPortsByMachine(spec, disk);
 	const corosync = (network.cluster?.rings ?? []).map(({addresses}) => addresses.map(portKey));
 	const isOnlyNetwork = (end: PortRef): boolean =>
 		ports.get(end.device)?.length === 1 &&
@@ -60,4 +60,4 @@ export const failTogether = (
 	losses: readonly CausedLoss[],
 ): boolean =>
 	dataHosts.every(host => arrayOf(network, host)?.controllers.length === 1) &&
-	losses.some(loss => dataHosts.every(host => isDead(loss, host)));
+	losses.some(loss => dataHosts.every(host => isDeviceLost(loss, host)));

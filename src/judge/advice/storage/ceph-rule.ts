@@ -3,15 +3,15 @@ import {addServer} from '../../../model/edit/servers.ts';
 import type {Ceph} from '../../../model/network/workload.types.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {siteOf} from '../cabling/_cabling.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import {templateAmong} from '../votes/_new-node.ts';
-import {named, repair, unique} from '../_repair.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import {findNodeToCopy} from '../votes/_new-node.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 import {workerNodes} from '../guests/_workers.ts';
 
 const COPIES = 3;
 
 /** Gives Ceph three copies on separate hosts or sites, of which a write needs two. Surviving the loss of one of two sites is left to `witness`. */
-export const cephRule: Change = {
+export const cephRule: RepairKind = {
 	id: 'ceph-rule',
 	propose(design, {losses}) {
 		const {ceph} = design.network.workload;
@@ -49,7 +49,14 @@ function proposeThreeCopies(ceph: Ceph, domain: 'host' | 'site'): readonly Repai
 			: {};
 	return isAlreadySo
 		? []
-		: [repair({id: 'ceph-rule', title, ...weakens, change: draft => setRule(draft, size, domain)})];
+		: [
+				defineRepair({
+					id: 'ceph-rule',
+					title,
+					...weakens,
+					change: draft => setRule(draft, size, domain),
+				}),
+			];
 }
 
 function setRule({stack: {ceph}}: DesignSpec, size: number, domain: 'host' | 'site'): void {
@@ -74,12 +81,12 @@ function proposeThirdHost(
 					.map(({device}) => device)
 					.filter(id => workerNodes(network).includes(id) && !hosts.includes(id))
 					.slice(0, missing);
-	const template = templateAmong(spec, hosts);
+	const template = findNodeToCopy(spec, hosts);
 	const bought = missing - idle.length;
 	if (bought > 0 && template === undefined) {
 		return [];
 	}
-	const where = named([
+	const where = formatNamesBriefly([
 		...idle,
 		...(bought > 0
 			? [`${bought === 1 ? 'a new node' : `${bought} new nodes`} wired like ${template ?? ''}`]
@@ -101,6 +108,6 @@ function proposeThirdHost(
 	const moving =
 		only === undefined
 			? ''
-			: ` Disks that you move there from ${named([only.device])} will do, if the data still fits.`;
-	return [repair({id: 'ceph-rule:third-host', title: title + moving, change})];
+			: ` Disks that you move there from ${formatNamesBriefly([only.device])} will do, if the data still fits.`;
+	return [defineRepair({id: 'ceph-rule:third-host', title: title + moving, change})];
 }

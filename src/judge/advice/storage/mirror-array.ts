@@ -1,26 +1,26 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {addMirror} from '../../../model/edit/array-mirror.ts';
-import {copyOf, nodesOf} from '../../../model/edit/spec.ts';
+import {addMirrorArray} from '../../../model/edit/array-mirror.ts';
+import {copyOf, writtenNodes} from '../../../model/edit/spec.ts';
 import {siteOf} from '../cabling/_cabling.ts';
-import {isDead} from '../_caused-losses.ts';
-import type {Change} from '../_change.ts';
-import {repair} from '../_repair.ts';
+import {isDeviceLost} from '../_caused-losses.ts';
+import type {RepairKind} from '../_change.ts';
+import {defineRepair} from '../_repair.ts';
 
 /** Mirrors an array that is lost with its site to the site of the surviving nodes. The QDevice's host is the witness. */
-export const mirrorArray: Change = {
+export const mirrorArray: RepairKind = {
 	id: 'mirror-array',
 	propose({spec, network}, {losses}) {
 		const witness = network.cluster?.qdevice?.device;
 		const unmirrored = network.workload.arrays.filter(({mirror}) => mirror === null);
 		return unmirrored.flatMap(({name, site: lost}) => {
 			const loss = losses.find(({id}) => id === `site:${lost ?? ''}`);
-			const survivor = loss && nodesOf(spec).find(node => !isDead(loss, node));
+			const survivor = loss && writtenNodes(spec).find(node => !isDeviceLost(loss, node));
 			const site = survivor === undefined ? undefined : siteOf(spec, survivor);
 			if (site === undefined || witness === undefined) {
 				return [];
 			}
-			const change = (draft: DesignSpec): string => addMirror(draft, name, {site, witness});
-			return repair({
+			const change = (draft: DesignSpec): string => addMirrorArray(draft, name, {site, witness});
+			return defineRepair({
 				id: `mirror-array:${name}`,
 				title:
 					`Add a second array, ${change(copyOf(spec))}, at ${site}, and mirror ${name} to it synchronously, ` +

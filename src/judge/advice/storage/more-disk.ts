@@ -4,17 +4,17 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {diskUsage} from '../../../model/workload/capacity.ts';
 import {
 	rebuildGroups,
-	stretchSites,
+	cephStretchSites,
 	usableBytes,
 	usableWithoutOneOsd,
 } from '../../../model/workload/storage/_ceph-capacity.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {sum} from '../../../core/lists.ts';
 import {capacityWithOneNodeDown} from '../../checks/storage/capacity-with-one-node-down.ts';
-import {type Change, type DesignAsWritten, isHome, type AnyRepair} from '../_change.ts';
-import {editedDesign} from '../_edited.ts';
-import {type Flaw, NO_PROBLEM} from '../_problems.ts';
-import {named, repair, titleOf} from '../_repair.ts';
+import {type RepairKind, type DesignAsWritten, isHome, type AnyRepair} from '../_change.ts';
+import {applyEditToDesign} from '../_edited.ts';
+import {type ProblemToRepair, NO_PROBLEM} from '../_problems.ts';
+import {formatNamesBriefly, defineRepair, titleOf} from '../_repair.ts';
 
 const GIB = 2 ** 30;
 const STEP_GIB = 500;
@@ -40,9 +40,9 @@ export const moreDisk = {
 		return small.length === 0
 			? []
 			: [
-					repair({
+					defineRepair({
 						id: `more-disk:${sizeGiB}GiB`,
-						title: `Raise the disk space to ${sizeGiB} GiB on ${oneOrMany(owners.size, '', 'each of ')}${named([...owners.keys()])}.`,
+						title: `Raise the disk space to ${sizeGiB} GiB on ${oneOrMany(owners.size, '', 'each of ')}${formatNamesBriefly([...owners.keys()])}.`,
 						change(draft) {
 							for (const name of owners.keys()) {
 								Object.assign(draft.servers[name]?.resources ?? {}, {disk: `${sizeGiB}GiB`});
@@ -52,7 +52,7 @@ export const moreDisk = {
 					}),
 				];
 	},
-} satisfies Change;
+} satisfies RepairKind;
 
 /**
  * Adds the disks that a repair needs if it makes Ceph keep more copies. A home cluster is only warned of the risk, and a shortage that blocks
@@ -60,7 +60,7 @@ export const moreDisk = {
  */
 export function withRoomForCopies(design: DesignAsWritten, proposal: AnyRepair): AnyRepair {
 	const changed =
-		proposal.addsCopies === true && !isHome(design) ? editedDesign(design, proposal) : null;
+		proposal.addsCopies === true && !isHome(design) ? applyEditToDesign(design, proposal) : null;
 	const room = changed && capacityWithOneNodeDown.judge({network: changed.network, runs: []});
 	const [disks] =
 		changed && room?.status === 'fail' && room.gate === false
@@ -83,14 +83,16 @@ type Need = {readonly servers: readonly DeviceId[]; readonly sizeGiB: number};
 const roundedUp = (bytes: number): number =>
 	Math.ceil(bytes / FILL_RATIO / GIB / STEP_GIB) * STEP_GIB;
 
-const NEEDS: Readonly<Partial<Record<Flaw['cause'], typeof sizeForCeph>>> = {
+const NEEDS: Readonly<Partial<Record<ProblemToRepair['cause'], typeof sizeForCeph>>> = {
 	'disks-fit': sizeForFullDisks,
 	'stretch-sites-equal': sizeForEqualSites,
 };
 
 /** Returns the disk size for each host of the smaller site that gives both sites the same capacity. */
 function sizeForEqualSites(network: Network): Need {
-	const sites = stretchSites(network).toSorted((a, b) => (a.diskBytes ?? 0) - (b.diskBytes ?? 0));
+	const sites = cephStretchSites(network).toSorted(
+		(a, b) => (a.diskBytes ?? 0) - (b.diskBytes ?? 0),
+	);
 	const servers = sites[0]?.hosts ?? [];
 	return {servers, sizeGiB: Math.round((sites[1]?.diskBytes ?? 0) / servers.length / GIB)};
 }

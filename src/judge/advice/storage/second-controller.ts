@@ -2,11 +2,11 @@ import {oneOrMany} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addController} from '../../../model/edit/arrays.ts';
 import {drop} from '../../../model/edit/spec.ts';
-import type {Change} from '../_change.ts';
-import {named, repair} from '../_repair.ts';
+import type {RepairKind} from '../_change.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Replaces each array that has one controller, since few of them take a second. Both arrays of a mirror are replaced, and a home's NAS never is. */
-export const secondController: Change = {
+export const secondController: RepairKind = {
 	id: 'second-controller',
 	propose({spec, network}, {losses}) {
 		const {purpose} = network.requirements.survival;
@@ -28,10 +28,10 @@ export const secondController: Change = {
 			}
 		};
 		return [
-			repair({
+			defineRepair({
 				id: 'second-controller',
 				title:
-					`Replace ${named(names)} with ${oneOrMany(names, 'an array that has', 'arrays that have')} two controllers, cabled alike, ` +
+					`Replace ${formatNamesBriefly(names)} with ${oneOrMany(names, 'an array that has', 'arrays that have')} two controllers, cabled alike, ` +
 					`or ${oneOrMany(names, 'mirror it to a second box with failover, or ', '')}accept the risk.`,
 				change,
 			}),

@@ -15,22 +15,22 @@ import {networkText} from '../../../model/workload/roles.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {addPortLike} from '../cabling/_bond.ts';
 import {nicsBeneath, isSwitch, leadsBeneath, siteOf, switchesBeneath} from '../cabling/_cabling.ts';
-import {type Change, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
-import {multipathDisks, portsOf, usesBonds} from './_disk-paths.ts';
+import {type RepairKind, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
+import {multipathDisks, diskPortsByMachine, usesBonds} from './_disk-paths.ts';
 import {withControllers} from '../cabling/_machines.ts';
-import {replug, switchesBeside} from '../cabling/_other-switch.ts';
+import {replug, listOtherSwitches} from '../cabling/_other-switch.ts';
 import {movesText, portsText, serversText, switchText} from '../_names.ts';
-import {named, repair} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Every host and every controller gets a path through another switch: by a setting, by moving cables, or by a second network. */
-export const secondPath: Change = withControllers({
+export const secondPath: RepairKind = withControllers({
 	id: 'second-path',
 	propose: (design, {losses}) =>
 		multipathDisks(design)
 			.filter(disk => losses.length === 0 || losses.some(({store}) => store === disk.store))
 			.filter(disk => !usesBonds(design, disk) && !isOverTunnel(design.spec, disk))
 			.flatMap(disk => {
-				const ports = portsOf(design.spec, disk);
+				const ports = diskPortsByMachine(design.spec, disk);
 				const hasOneNetwork = disk.initiators.every(({device}) => ports.get(device)?.length === 1);
 				return hasOneNetwork
 					? [...overOtherNetwork(design, disk), ...overNewNetwork(design, disk)]
@@ -39,7 +39,7 @@ export const secondPath: Change = withControllers({
 });
 
 const isOverTunnel = (spec: DesignSpec, disk: SharedDisk): boolean =>
-	[...portsOf(spec, disk).values()]
+	[...diskPortsByMachine(spec, disk).values()]
 		.flat()
 		.some(({device, port}) => spec.servers[device]?.interfaces[port] === undefined);
 
@@ -76,7 +76,7 @@ function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly R
 		)
 		.slice(0, 1)
 		.map(port =>
-			repair({
+			defineRepair({
 				id: `second-path:${disk.store}:${port}`,
 				title: `Log ${serversText(network, hosts)} in to ${storeText(disk.store)} over ${networkText(network, port)} too, with multipath.`,
 				change: draft => addPath(draft, disk.store, port),
@@ -86,7 +86,7 @@ function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly R
 
 function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
 	const {spec} = design;
-	const ports = portsOf(design.spec, disk);
+	const ports = diskPortsByMachine(design.spec, disk);
 	const [old, ...others] = switchesBeneath(design, [...ports.values()].flat());
 	const [lead] = leadsBeneath(design, disk.target);
 	if (old === undefined || others.length > 0 || lead === undefined) {
@@ -95,7 +95,7 @@ function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Rep
 	const {kind, mtu} = spec.servers[disk.target.device]?.interfaces[disk.target.port] ?? {};
 	const like = copyOf({kind: kind === 'hba' ? kind : undefined, mtu});
 	const [hostNic] = disk.initiators.flatMap(end => nicsBeneath(design.network, end));
-	return switchesBeside(design, {
+	return listOtherSwitches(design, {
 		old,
 		moved: [lead],
 		mayExist: kind !== 'hba',
@@ -111,7 +111,7 @@ function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Rep
 				addNetwork(draft, {servers: [...ports.keys()], nic, like, to: () => name, settings}),
 			);
 		};
-		return repair({
+		return defineRepair({
 			id: `second-path:${disk.store}:${name}`,
 			title: `Give ${storeText(disk.store)} a second path through ${words}: one more port in ${serversText(design.network, [...ports.keys()])}, with multipath.`,
 			change,
@@ -122,7 +122,7 @@ function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Rep
 /** Recables servers whose ports all lead to one switch. Each port moves to the switch of its network, or the whole second network moves. */
 function proposeRecabling(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
 	const {spec, network} = design;
-	const machines = [...portsOf(design.spec, disk).values()];
+	const machines = [...diskPortsByMachine(design.spec, disk).values()];
 	const networkOf = (end: PortRef, index: number): string =>
 		isHbaAt(design, end) ? String(index % 2) : subnetAt(network, end);
 	const ends = machines.flatMap(machinePorts =>
@@ -152,7 +152,7 @@ function proposeRecabling(design: DesignAsWritten, disk: SharedDisk): readonly R
 	if (miscabled.length > 0) {
 		const moves = miscabled.map(({lead, to}) => ({lead, target: switchText(design, to)}));
 		return [
-			repair({
+			defineRepair({
 				id: `second-path:${disk.store}:recable`,
 				title: movesText(network, moves),
 				change: draft => miscabled.forEach(({lead, to}) => replug(draft, lead, to)),
@@ -171,9 +171,9 @@ function proposeRecabling(design: DesignAsWritten, disk: SharedDisk): readonly R
 	const moved = second.flatMap(end => leadsBeneath(design, end));
 	const ports = second.map(({device, port}) => ({server: device, nic: port}));
 	const mayExist = !second.some(end => isHbaAt(design, end));
-	return switchesBeside(design, {old, moved, mayExist, isForStorage: true}).map(
+	return listOtherSwitches(design, {old, moved, mayExist, isForStorage: true}).map(
 		({name, words, add}) =>
-			repair({
+			defineRepair({
 				id: `second-path:${disk.store}:${name}`,
 				title: `Move ${portsText(network, ports)} from ${asName(old)} to ${words}.`,
 				change(draft) {
@@ -187,7 +187,7 @@ function proposeRecabling(design: DesignAsWritten, disk: SharedDisk): readonly R
 /** Controllers with a port in only one of the hosts' two networks get one in the other. */
 function withSecondPorts(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
 	const {spec, network} = design;
-	const ports = portsOf(design.spec, disk);
+	const ports = diskPortsByMachine(design.spec, disk);
 	const hostEnds = ports.get(disk.initiators[0]?.device ?? '') ?? [];
 	const missing = controllersOf(disk).flatMap(controller =>
 		hostEnds
@@ -218,9 +218,9 @@ function withSecondPorts(design: DesignAsWritten, disk: SharedDisk): readonly Re
 	return missing.length === 0
 		? []
 		: [
-				repair({
+				defineRepair({
 					id: `second-path:${disk.store}:ports`,
-					title: `Give ${named(missing.map(({controller}) => controller))} a port on each of ${named(switchesBeneath(design, hostEnds))}.`,
+					title: `Give ${formatNamesBriefly(missing.map(({controller}) => controller))} a port on each of ${formatNamesBriefly(switchesBeneath(design, hostEnds))}.`,
 					change,
 				}),
 			];

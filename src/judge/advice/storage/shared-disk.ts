@@ -1,10 +1,10 @@
 import {writtenDisks} from '../../../model/design/storage.ts';
-import type {Change} from '../_change.ts';
+import type {RepairKind} from '../_change.ts';
 import {DATA_MOVES} from './_data-move.ts';
-import {named, repair} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Puts cluster locks on a disk that several servers write to, or lets a disk's requests wait for a path instead of failing. */
-export const sharedDisk: Change = {
+export const sharedDisk: RepairKind = {
 	id: 'shared-disk',
 	propose({network}, {cause}) {
 		const isOpen = cause === 'shared-disks-protected';
@@ -19,11 +19,11 @@ export const sharedDisk: Change = {
 			return [];
 		}
 		return [
-			repair({
+			defineRepair({
 				id: isOpen ? 'shared-disk:locks' : 'shared-disk:queue',
 				title: isOpen
-					? `Put LVM with cluster locks on ${named(names)}.`
-					: `Set \`no_path_retry queue\` for ${named(names)} in multipath.conf.`,
+					? `Put LVM with cluster locks on ${formatNamesBriefly(names)}.`
+					: `Set \`no_path_retry queue\` for ${formatNamesBriefly(names)} in multipath.conf.`,
 				weakens: isOpen ? `A new volume group erases the disk. ${DATA_MOVES}` : null,
 				change(draft) {
 					for (const {kind, name, disk} of writtenDisks(draft)) {

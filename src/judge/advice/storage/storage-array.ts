@@ -3,13 +3,13 @@ import {targetNames} from '../../../model/design/storage.ts';
 import {replaceAllWithArray} from '../../../model/edit/arrays.ts';
 import {linesAt} from '../../../model/edit/spec.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
-import type {Change} from '../_change.ts';
+import type {RepairKind} from '../_change.ts';
 import {DATA_MOVES} from './_data-move.ts';
 import {failTogether} from './_disk-paths.ts';
-import {named, repair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 
 /** Replaces a single storage server with an array, unless it is rented or its guests can move to Proxmox VE's replication or Ceph. */
-export const storageArray: Change = {
+export const storageArray: RepairKind = {
 	id: 'storage-array',
 	propose({spec, network}, {losses}) {
 		const holdsGuests = losses.every(
@@ -34,9 +34,9 @@ export const storageArray: Change = {
 		return [...single.map(server => [server]), ...groups].map(servers => {
 			const [first = ''] = servers;
 			const change = (draft: DesignSpec): void => replaceAllWithArray(draft, servers);
-			return repair({
+			return defineRepair({
 				id: `storage-array:${first}`,
-				title: `Replace ${named(servers)} with an array that has two controllers, each cabled like ${first}.`,
+				title: `Replace ${formatNamesBriefly(servers)} with an array that has two controllers, each cabled like ${first}.`,
 				weakens: `The array’s chassis remains a single point of failure. ${DATA_MOVES}`,
 				change,
 			});

@@ -1,7 +1,7 @@
 import {minOf} from '../../../core/lists.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {drop, entryOf} from '../../../model/edit/spec.ts';
-import {addCeph, dropStore, OSDS_PER_NODE} from '../../../model/edit/storage.ts';
+import {addCeph, dropStore, ADDED_OSDS_PER_NODE} from '../../../model/edit/storage.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
@@ -10,20 +10,20 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {guestsOn, type Store} from '../../../model/workload/storage/kind.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
-import {type Change, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
+import {type RepairKind, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
 import {DATA_MOVES} from './_data-move.ts';
 import {failTogether} from './_disk-paths.ts';
-import type {Flaw} from '../_problems.ts';
-import {named, repair} from '../_repair.ts';
-import {replicaGroups} from '../guests/_replica-groups.ts';
-import {RUNGS} from '../_purchase.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {chooseReplicaGroups} from '../guests/_replica-groups.ts';
+import {COST_TIERS} from '../_purchase.ts';
 import {workerNodes} from '../guests/_workers.ts';
 
 /** Ceph needs at least three servers and a network of 10 Gbit/s (pve-docs, pveceph). */
 const CEPH_MIN = {nodes: 3, rateBps: 10e9} as const;
 
 /** Moves guests to ZFS replication or Ceph, from a store that no setting or spare part can make redundant. */
-export const storageKind: Change = {
+export const storageKind: RepairKind = {
 	id: 'storage-kind',
 	propose(design, problem) {
 		const {network} = design;
@@ -40,13 +40,19 @@ export const storageKind: Change = {
 		// With a fourth node to rebuild on, Ceph is preferred to replication, because it loses no writes.
 		const prefersCeph = ceph.length > 0 && nodes > CEPH_MIN.nodes;
 		return [
-			...ceph.map(proposal => ({...proposal, costTierMin: RUNGS.redesign})),
-			{...toReplication(design, stores), costTierMin: prefersCeph ? RUNGS.lastResort : RUNGS.redesign},
+			...ceph.map(proposal => ({...proposal, costTierMin: COST_TIERS.redesign})),
+			{
+				...toReplication(design, stores),
+				costTierMin: prefersCeph ? COST_TIERS.lastResort : COST_TIERS.redesign,
+			},
 		];
 	},
 };
 
-const LOAD_CAUSES: ReadonlySet<Flaw['cause']> = new Set(['ring-and-storage', 'ring-under-load']);
+const LOAD_CAUSES: ReadonlySet<ProblemToRepair['cause']> = new Set([
+	'ring-and-storage',
+	'ring-under-load',
+]);
 
 const slowestStorageBps = (network: Network): number =>
 	minOf(storagePaths(network).map(({path}) => pathFigures(network, path).rateBps ?? 0));
@@ -58,7 +64,7 @@ const isSlowAtHoster = (network: Network): boolean =>
  * Whether a store must be replaced: Gluster on Proxmox VE 9, Ceph on two nodes or on a hoster's slow ports, or a store whose
  * servers are lost in one failure. An array gets a second controller instead.
  */
-function isUnfit(network: Network, store: Store, {cause, losses}: Flaw): boolean {
+function isUnfit(network: Network, store: Store, {cause, losses}: ProblemToRepair): boolean {
 	const {name, dataHosts} = store;
 	if (cause === 'features-supported') {
 		return network.cluster?.preset === 'proxmox-ve-9' && name.startsWith('gluster:');
@@ -83,7 +89,7 @@ const guestsOf = ({workload}: Network, stores: readonly Store[]) =>
 	stores.flatMap(({name}) => guestsOn(workload, name));
 
 const namesOf = (stores: readonly Store[]): string =>
-	named(stores.map(({name}) => storeText(name)));
+	formatNamesBriefly(stores.map(({name}) => storeText(name)));
 
 /** The interface that all nodes have, and that these stores use. */
 function storagePort(design: DesignAsWritten, stores: readonly Store[]): string | undefined {
@@ -96,7 +102,7 @@ function storagePort(design: DesignAsWritten, stores: readonly Store[]): string 
 
 function toReplication(design: DesignAsWritten, stores: readonly Store[]): Repair {
 	const {spec, network} = design;
-	const groups = replicaGroups(design, guestsOf(network, stores));
+	const groups = chooseReplicaGroups(design, guestsOf(network, stores));
 	const isRouted = (spec.traffic?.replication?.over ?? spec.traffic?.migration?.over) !== undefined;
 	const over = isRouted ? undefined : storagePort(design, stores);
 	// The disks of a store on the nodes become their pools, and a node that replicates has one already.
@@ -107,7 +113,7 @@ function toReplication(design: DesignAsWritten, stores: readonly Store[]): Repai
 		),
 	];
 	const hosts = new Set([...groups.values()].flat());
-	return repair({
+	return defineRepair({
 		id: 'storage-kind:replication',
 		title:
 			`Replace ${namesOf(stores)} with local ZFS: replicate each guest to another node` +
@@ -146,16 +152,16 @@ function toCeph(design: DesignAsWritten, stores: readonly Store[]): readonly Rep
 	}
 	if (network.workload.ceph !== null) {
 		const title = `Move the guests’ disks to Ceph, and remove ${namesOf(stores)}.`;
-		return [repair({id, title, weakens: DATA_MOVES, change: move})];
+		return [defineRepair({id, title, weakens: DATA_MOVES, change: move})];
 	}
 	const over = storagePort(design, stores);
 	if (over === undefined || slowestStorageBps(network) < CEPH_MIN.rateBps) {
 		return [];
 	}
 	return [
-		repair({
+		defineRepair({
 			id,
-			title: `Replace ${namesOf(stores)} with Ceph over ${over}, with ${OSDS_PER_NODE} OSDs on each node.`,
+			title: `Replace ${namesOf(stores)} with Ceph over ${over}, with ${ADDED_OSDS_PER_NODE} OSDs on each node.`,
 			weakens: `Ceph takes memory on every node, and three times the space of the data. ${DATA_MOVES}`,
 			change(draft) {
 				move(draft);

@@ -1,19 +1,19 @@
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import type {DrbdResource} from '../../../model/network/workload.types.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import {named, repair} from '../_repair.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Sets the quorum or fencing of Gluster and DRBD, so that two partitions never both write, and a write does not need every copy. */
-export const storageQuorum: Change = {
+export const storageQuorum: RepairKind = {
 	id: 'storage-quorum',
 	propose(design) {
 		const {gluster, drbd} = design.network.workload;
 		const volumes = gluster
 			.filter(({bricks, quorum}) => bricks.length > 2 && quorum.type !== 'auto')
 			.map(({name}) => name);
-		const auto = repair({
+		const auto = defineRepair({
 			id: 'storage-quorum:gluster',
-			title: `Set \`cluster.quorum-type auto\` on ${named(volumes)}.`,
+			title: `Set \`cluster.quorum-type auto\` on ${formatNamesBriefly(volumes)}.`,
 			change({stack}) {
 				for (const name of volumes) {
 					Object.assign(stack.gluster?.volumes[name]?.options ?? {}, {
@@ -36,11 +36,11 @@ function withStonith({name, store, hasStonith, fencing}: DrbdResource): readonly
 	const value = 'resource-and-stonith';
 	return hasStonith && fencing !== value
 		? [
-				repair({
+				defineRepair({
 					id: `storage-quorum:${store}:fencing`,
 					title: `Set \`fencing ${value}\` on the DRBD resource ${name}, with the handler crm-fence-peer.9.sh.`,
 					weakens: 'Writes pause until a lost peer is fenced.',
-					change: draft => set(draft, {path: ['stack', 'drbd', name, 'fencing'], value}),
+					change: draft => applySetting(draft, {path: ['stack', 'drbd', name, 'fencing'], value}),
 				}),
 			]
 		: [];
@@ -55,10 +55,11 @@ function withMajority(
 	return needsWitness || spec.stack.drbd?.[name]?.quorum === 'majority'
 		? []
 		: [
-				repair({
+				defineRepair({
 					id: `storage-quorum:${store}`,
 					title: `Set \`quorum majority\` on the DRBD resource ${name}.`,
-					change: draft => set(draft, {path: ['stack', 'drbd', name, 'quorum'], value: 'majority'}),
+					change: draft =>
+						applySetting(draft, {path: ['stack', 'drbd', name, 'quorum'], value: 'majority'}),
 				}),
 			];
 }

@@ -1,12 +1,12 @@
 import {arrayWithController} from '../../../model/design/arrays.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {deviceOf, set} from '../../../model/edit/spec.ts';
+import {deviceOfEnd, applySetting} from '../../../model/edit/spec.ts';
 import {writtenDisks} from '../../../model/design/storage.ts';
-import type {Change} from '../_change.ts';
-import {named, repair, unique} from '../_repair.ts';
+import type {RepairKind} from '../_change.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 
 /** Widens the zoning. A host that sees one port or controller gets all of that array, and one that sees one array of a mirror gets both. */
-export const zoning: Change = {
+export const zoning: RepairKind = {
 	id: 'zoning',
 	propose: ({spec}, {losses}) =>
 		writtenDisks(spec).flatMap(({kind, name, disk}) => {
@@ -19,22 +19,22 @@ export const zoning: Change = {
 				([host, targets]) =>
 					[
 						host,
-						unique(targets.map(target => arrayWithController(spec, deviceOf(target)) ?? target)),
+						unique(targets.map(target => arrayWithController(spec, deviceOfEnd(target)) ?? target)),
 					] as const,
 			);
 			const narrow = wider.filter(
 				([host, targets]) => String(targets) !== String(disk.zoning?.[host]),
 			);
 			const write = (value: unknown) => (draft: DesignSpec) =>
-				set(draft, {path: ['stack', kind, name, 'zoning'], value});
-			const toArrays = repair({
+				applySetting(draft, {path: ['stack', kind, name, 'zoning'], value});
+			const toArrays = defineRepair({
 				id: `zoning:${store}`,
-				title: `Zone ${named(narrow.map(([host]) => host))} to every controller and port of ${named(narrow.flatMap(([, targets]) => targets))}.`,
+				title: `Zone ${formatNamesBriefly(narrow.map(([host]) => host))} to every controller and port of ${formatNamesBriefly(narrow.flatMap(([, targets]) => targets))}.`,
 				change: write(Object.fromEntries(wider)),
 			});
-			const toAll = repair({
+			const toAll = defineRepair({
 				id: `zoning:${store}:all`,
-				title: `Zone ${named(zones.map(([host]) => host))} to every target of ${name}.`,
+				title: `Zone ${formatNamesBriefly(zones.map(([host]) => host))} to every target of ${name}.`,
 				change: write(undefined),
 			});
 			const hasMirror = Object.values(spec.arrays ?? {}).some(({mirror}) => mirror !== undefined);

@@ -1,13 +1,13 @@
 import {joined} from '../../../core/text.ts';
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import {forgetfulBridges} from '../../../model/network/queries/multicast-groups.ts';
-import type {Change} from '../_change.ts';
+import type {RepairKind} from '../_change.ts';
 
 /**
  * Turns the IGMP querier on. Without queries, Open vSwitch forgets a multicast group's listeners after 260 s, and corosync's next membership
  * does not form.
  */
-export const igmpQuerier: Change = {
+export const igmpQuerier: RepairKind = {
 	id: 'igmp-querier',
 	propose({spec, network}) {
 		const {transport, rings = []} = network.cluster ?? {};
@@ -23,7 +23,7 @@ export const igmpQuerier: Change = {
 						weakens: null,
 						change: draft => {
 							for (const id of withoutQuerier) {
-								set(draft, {path: ['switches', id, 'igmpQuerier'], value: true});
+								applySetting(draft, {path: ['switches', id, 'igmpQuerier'], value: true});
 							}
 						},
 					},

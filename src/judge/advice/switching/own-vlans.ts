@@ -6,12 +6,12 @@ import {ipv4SubnetsOf, sharedSegments} from '../../../model/network/queries/shar
 import {drop, entryOf, freeName} from '../../../model/edit/spec.ts';
 import {isInSubnet} from '../../../model/network/subnet.ts';
 import {DEFAULT_VLAN} from '../../../model/network/vlan.ts';
-import {allowTag, freeVlans, isSwitch, type Lead, leadsBeneath} from '../cabling/_cabling.ts';
-import type {Change, DesignAsWritten} from '../_change.ts';
-import {named, repair, unique} from '../_repair.ts';
+import {allowTag, findFreeVlans, isSwitch, type Lead, leadsBeneath} from '../cabling/_cabling.ts';
+import type {RepairKind, DesignAsWritten} from '../_change.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 
 /** Subnets that share a broadcast domain get a VLAN each, on the switch ports of their NICs. */
-export const ownVlans: Change = {
+export const ownVlans: RepairKind = {
 	id: 'own-vlans',
 	propose(design) {
 		const {spec, network} = design;
@@ -27,7 +27,7 @@ export const ownVlans: Change = {
 		) {
 			return [];
 		}
-		const vlans = freeVlans(network, moves.length);
+		const vlans = findFreeVlans(network, moves.length);
 		const words = moves.map(({subnet}, index) => `${subnet} into VLAN ${vlans[index] ?? ''}`);
 		const vlanOf = (address: string): number | undefined =>
 			vlans[moves.findIndex(({subnet}) => isInSubnet(address.replace(/\/.*/, ''), subnet))];
@@ -45,9 +45,9 @@ export const ownVlans: Change = {
 			furtherAddresses.forEach(second => moveToTag(draft, second));
 		};
 		return [
-			repair({
+			defineRepair({
 				id: 'own-vlans',
-				title: `On the switches, put ${named(words)}.${tags.join('')}`,
+				title: `On the switches, put ${formatNamesBriefly(words)}.${tags.join('')}`,
 				change,
 			}),
 		];

@@ -1,13 +1,13 @@
 import type {CableSpec, DesignSpec} from '../../../model/design/design.types.ts';
-import {deviceOf, nicOf} from '../../../model/edit/spec.ts';
+import {deviceOfEnd, nicOf} from '../../../model/edit/spec.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {isSwitch, leadsBeneath} from '../cabling/_cabling.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {portsText} from '../_names.ts';
-import {named, repair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 
 /** Corrects settings that drop frames which the cluster needs: a VLAN that is missing from a port, or a filter or limit on multicast. */
-export const passFrames: Change = {
+export const passFrames: RepairKind = {
 	id: 'pass-frames',
 	propose: (design, {cause}) => [
 		...missingVlans(design),
@@ -53,16 +53,16 @@ function missingVlans({spec, network}: DesignAsWritten): readonly Repair[] {
 	};
 	const ends = missing.map(({name}) => spec.cables?.[name]?.ends ?? []);
 	const ports = unique(ends.flat().filter(end => end.includes('.'))).map(end => ({
-		server: deviceOf(end),
+		server: deviceOfEnd(end),
 		nic: nicOf(end),
 	}));
 	const switches = ends.filter(pair => pair.every(end => isSwitch(spec, end))).flat();
 	const places = [
 		...(ports.length === 0 ? [] : [`on the switches for ${portsText(network, ports)}`]),
-		...(switches.length === 0 ? [] : [`between ${named(switches)}`]),
+		...(switches.length === 0 ? [] : [`between ${formatNamesBriefly(switches)}`]),
 	];
-	const title = `Allow VLAN ${named(missing.map(({tag}) => String(tag)))} ${places.join(', and ')}.`;
-	return missing.length === 0 ? [] : [repair({id: 'pass-frames:vlans', title, change})];
+	const title = `Allow VLAN ${formatNamesBriefly(missing.map(({tag}) => String(tag)))} ${places.join(', and ')}.`;
+	return missing.length === 0 ? [] : [defineRepair({id: 'pass-frames:vlans', title, change})];
 }
 
 function multicast({spec}: DesignAsWritten): readonly Repair[] {
@@ -82,10 +82,10 @@ function multicast({spec}: DesignAsWritten): readonly Repair[] {
 		}
 		cables.forEach(name => delete draft.cables?.[name]?.multicast);
 	};
-	const title = `Let ${named([...switches, ...cables])} forward multicast without a limit.`;
+	const title = `Let ${formatNamesBriefly([...switches, ...cables])} forward multicast without a limit.`;
 	return switches.length + cables.length === 0
 		? []
-		: [repair({id: 'pass-frames:multicast', title, change})];
+		: [defineRepair({id: 'pass-frames:multicast', title, change})];
 }
 
 function unicastVrrp({spec}: DesignAsWritten): readonly Repair[] {
@@ -94,6 +94,6 @@ function unicastVrrp({spec}: DesignAsWritten): readonly Repair[] {
 		.map(([name]) => name);
 	const change = (draft: DesignSpec): void =>
 		names.forEach(name => Object.assign(draft.addresses?.[name] ?? {}, {unicast: true}));
-	const title = `Let keepalived advertise ${named(names)} by unicast (\`unicast_peer\`).`;
-	return names.length === 0 ? [] : [repair({id: 'pass-frames:unicast', title, change})];
+	const title = `Let keepalived advertise ${formatNamesBriefly(names)} by unicast (\`unicast_peer\`).`;
+	return names.length === 0 ? [] : [defineRepair({id: 'pass-frames:unicast', title, change})];
 }

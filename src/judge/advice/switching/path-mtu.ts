@@ -1,19 +1,19 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {lookupOf, portOf} from '../../../model/network/queries/lookup.ts';
 import {carriedBytesMax} from '../../../model/overlays/index.ts';
 import {storagePaths, storageDetours} from '../../../model/workload/storage-paths.ts';
 import {nicsBeneath, isSwitch} from '../cabling/_cabling.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {cablesOn, lineNamed} from '../cabling/_lines.ts';
 import {withControllers} from '../cabling/_machines.ts';
 import {portsText} from '../_names.ts';
-import {named, repair, unique} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 
 /** Repairs storage paths that drop large packets, by raising the path's MTU or lowering the senders'. */
-export const pathMtu: Change = withControllers({
+export const pathMtuRepair: RepairKind = withControllers({
 	id: 'path-mtu',
 	propose(design) {
 		const narrowPaths = findNarrowPaths(design.network);
@@ -31,10 +31,10 @@ const withoutJumboFrames = ({network}: DesignAsWritten): readonly Repair[] =>
 	network.overlays
 		.filter(overlay => carriedBytesMax(overlay) < overlay.innerMtuBytes)
 		.map(({id}) =>
-			repair({
+			defineRepair({
 				id: `path-mtu:tunnel:${id}`,
 				title: `Lower the MTU of ${id} to 1500.`,
-				change: draft => set(draft, {path: ['overlays', id, 'mtu'], value: 1500}),
+				change: draft => applySetting(draft, {path: ['overlays', id, 'mtu'], value: 1500}),
 			}),
 		);
 
@@ -70,9 +70,9 @@ function raise({spec, network}: DesignAsWritten, narrowPaths: NarrowPaths): read
 			...cables.map(id => lineNamed(draft, id)),
 		].forEach(part => Object.assign(part, {mtu}));
 	};
-	const title = `Raise the MTU of ${named([...switches, ...cables])} to ${mtu}.`;
+	const title = `Raise the MTU of ${formatNamesBriefly([...switches, ...cables])} to ${mtu}.`;
 	return isOwnersHardware && switches.length + cables.length > 0
-		? [repair({id: 'path-mtu:raise', title, change})]
+		? [defineRepair({id: 'path-mtu:raise', title, change})]
 		: [];
 }
 
@@ -82,7 +82,7 @@ function lower({network}: DesignAsWritten, narrowPaths: NarrowPaths): Repair {
 	const all = storagePaths(network).filter(({title}) => titles.has(title));
 	const ends: readonly PortRef[] = unique(all.flatMap(({from, to}) => [from, to]));
 	const ports = ends.map(({device, port}) => ({server: device, nic: port}));
-	return repair({
+	return defineRepair({
 		id: 'path-mtu:lower',
 		title: `Lower the MTU of ${portsText(network, ports)} to ${mtu}.`,
 		weakens: 'Smaller packets take more processor time for the same throughput.',

@@ -1,12 +1,12 @@
 import {differingTrees} from '../../checks/latency/_tree-figures.ts';
-import type {Change} from '../_change.ts';
-import {repair} from '../_repair.ts';
+import type {RepairKind} from '../_change.ts';
+import {defineRepair} from '../_repair.ts';
 
 /** Priorities are multiples of this (IEEE 802.1D-2004, 9.2.5). */
 const PRIORITY_STEP = 4096;
 
 /** Makes the bridge with the best tree the root, where equal priorities leave that to chance. */
-export const rootPriority: Change = {
+export const rootPriority: RepairKind = {
 	id: 'root-priority',
 	propose({network}) {
 		const [best] = differingTrees(network);
@@ -16,7 +16,7 @@ export const rootPriority: Change = {
 		const {device, name} = best.root;
 		const priority = best.root.priority > PRIORITY_STEP ? PRIORITY_STEP : 0;
 		return [
-			repair({
+			defineRepair({
 				id: 'root-priority',
 				title: `Give ${name === '' ? device : `${name} of ${device}`} the bridge priority ${priority}, so that it is the root of the spanning tree.`,
 				change({switches, servers}) {

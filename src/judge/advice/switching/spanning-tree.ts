@@ -1,11 +1,11 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {broadcastLoops} from '../../../model/network/queries/path.ts';
 import {enableSpanningTree} from '../cabling/_cabling.ts';
-import type {Change} from '../_change.ts';
-import {named, repair} from '../_repair.ts';
+import type {RepairKind} from '../_change.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Enables RSTP where nothing breaks a loop, and in place of STP, which needs 30 to 50 s to switch to another path. */
-export const spanningTree: Change = {
+export const spanningTreeRepair: RepairKind = {
 	id: 'spanning-tree',
 	propose({spec, network}, {cause}) {
 		const isLoop = cause === 'cluster-forms' || cause === 'broadcast-loops';
@@ -30,9 +30,10 @@ export const spanningTree: Change = {
 				enableSpanningTree(draft, name);
 			}
 		};
-		const managed = unmanaged.length === 0 ? '' : `; ${named(unmanaged)} must be managed for that`;
-		const title = `Enable RSTP on ${named(names)}${managed}.`;
-		return names.length === 0 ? [] : [repair({id: 'spanning-tree', title, change})];
+		const managed =
+			unmanaged.length === 0 ? '' : `; ${formatNamesBriefly(unmanaged)} must be managed for that`;
+		const title = `Enable RSTP on ${formatNamesBriefly(names)}${managed}.`;
+		return names.length === 0 ? [] : [defineRepair({id: 'spanning-tree', title, change})];
 	},
 };
 

@@ -1,14 +1,14 @@
 import {entryOf} from '../../../model/edit/spec.ts';
 import {sharedSegments} from '../../../model/network/queries/shared-segments.ts';
-import type {Change} from '../_change.ts';
-import {named, repair, unique} from '../_repair.ts';
+import type {RepairKind} from '../_change.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 import {switchesBeneath} from '../cabling/_cabling.ts';
 
 const MESH_WARNING =
 	'First add each node’s loopback address to its mesh NICs too, or the routed mesh stops working.';
 
 /** An unmanaged switch has no VLANs to keep subnets apart, so each NIC answers ARP only for its own addresses (ip-sysctl.rst of Linux). */
-export const strictArp: Change = {
+export const strictArp: RepairKind = {
 	id: 'strict-arp',
 	propose(design) {
 		const shared = sharedSegments(design.network);
@@ -20,9 +20,9 @@ export const strictArp: Change = {
 			return [];
 		}
 		const hasMesh = design.network.routing?.servers.some(({device}) => servers.includes(device));
-		const title = `Set the sysctls \`arp_ignore = 1\` and \`arp_announce = 2\` on ${named(servers)}, so that each network stays on its own NIC.`;
+		const title = `Set the sysctls \`arp_ignore = 1\` and \`arp_announce = 2\` on ${formatNamesBriefly(servers)}, so that each network stays on its own NIC.`;
 		return [
-			repair({
+			defineRepair({
 				id: 'strict-arp',
 				title: hasMesh === true ? `${title} ${MESH_WARNING}` : title,
 				change(draft) {

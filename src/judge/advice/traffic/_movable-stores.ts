@@ -3,7 +3,7 @@ import {possibleHosts} from '../../../model/network/queries/moved-guests.ts';
 import {guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {carriesStorage} from './_loaded-link.ts';
-import type {Flaw} from '../_problems.ts';
+import type {ProblemToRepair} from '../_problems.ts';
 
 type StoreName = 'ceph' | 'gluster';
 
@@ -14,7 +14,7 @@ export type MovableStores = {
 };
 
 /** Returns the stores that share a network or all NICs with corosync, or else those that cross a public network. */
-export function storesToMove(design: DesignAsWritten, {cause}: Flaw): MovableStores {
+export function storesToMove(design: DesignAsWritten, {cause}: ProblemToRepair): MovableStores {
 	const {spec, network} = design;
 	const rings = network.cluster?.rings ?? [];
 	const sharesEveryLink =

@@ -1,9 +1,9 @@
 /** Moves migration, replication or backup to another network, by a setting that the design's release has. */
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import {hasReplicationNetwork} from '../../../model/network/queries/release.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
-import {repair} from '../_repair.ts';
+import {defineRepair} from '../_repair.ts';
 
 type Move = {
 	readonly id: string;
@@ -11,14 +11,14 @@ type Move = {
 	readonly over: string;
 };
 
-export function movedTraffic({network}: DesignAsWritten, {id, kind, over}: Move): Repair {
+export function proposeTrafficMove({network}: DesignAsWritten, {id, kind, over}: Move): Repair {
 	const follows = kind === 'replication' && !hasReplicationNetwork(network);
 	const setting = follows ? 'migration' : kind;
 	const target =
 		kind === 'backup' ? `the backup server’s address on ${over}` : networkText(network, over);
-	return repair({
+	return defineRepair({
 		id,
 		title: `Move ${setting} to ${target}.${follows ? ' Before Proxmox VE 9, replication follows it.' : ''}`,
-		change: draft => set(draft, {path: ['traffic', setting, 'over'], value: over}),
+		change: draft => applySetting(draft, {path: ['traffic', setting, 'over'], value: over}),
 	});
 }

@@ -1,15 +1,15 @@
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {proxmoxVersion} from '../../../model/network/queries/release.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {isCable, isTunnel, lanesOf} from '../../../model/workload/traffic/channels.ts';
 import {flowsOf} from '../../../model/workload/traffic/flows.ts';
-import {jobsOf} from '../../../model/workload/traffic/jobs.ts';
-import {LIMIT_FIELDS, limitText} from '../../../model/workload/traffic/limit-text.ts';
-import {type Change, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
-import {movedTraffic} from './_move-traffic.ts';
-import {repair, unique} from '../_repair.ts';
-import {upgrade} from '../cabling/_upgrade.ts';
+import {listLongestJobs} from '../../../model/workload/traffic/jobs.ts';
+import {LIMIT_FIELDS, formatRateLimit} from '../../../model/workload/traffic/limit-text.ts';
+import {type RepairKind, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
+import {proposeTrafficMove} from './_move-traffic.ts';
+import {defineRepair, unique} from '../_repair.ts';
+import {proposeFasterCables} from '../cabling/_upgrade.ts';
 
 type Kind = 'backup' | 'replication';
 
@@ -18,10 +18,10 @@ const SPEEDS_GBIT = [1, 2.5, 10, 25, 100];
 const MARGIN = 1.25;
 
 /** Speeds up a backup or replication that takes longer than its interval, with a higher limit, another network or faster cables. */
-export const fasterJobs: Change = {
+export const fasterJobs: RepairKind = {
 	id: 'faster-jobs',
 	propose: design =>
-		jobsOf(design.network).flatMap(({kind, bottleneck, repeat}) => {
+		listLongestJobs(design.network).flatMap(({kind, bottleneck, repeat}) => {
 			if (
 				(kind !== 'backup' && kind !== 'replication') ||
 				!repeat ||
@@ -42,11 +42,12 @@ function higherLimit({network}: DesignAsWritten, kind: Kind, factor: number): Re
 	const megabits = Number(((factor * (network.traffic[kind]?.limitBps ?? 0)) / 1e6).toPrecision(2));
 	const inBits = `${megabits} Mbit/s`;
 	const limit =
-		proxmoxVersion(network) === 0 ? inBits : `${limitText(kind, megabits * 1e6)} (${inBits})`;
-	return repair({
+		proxmoxVersion(network) === 0 ? inBits : `${formatRateLimit(kind, megabits * 1e6)} (${inBits})`;
+	return defineRepair({
 		id: `faster-jobs:${kind}:limit`,
 		title: `Raise the limit of ${LIMIT_FIELDS[kind].what} to ${limit}.`,
-		change: draft => set(draft, {path: ['traffic', kind, 'limit'], value: `${megabits}Mbit`}),
+		change: draft =>
+			applySetting(draft, {path: ['traffic', kind, 'limit'], value: `${megabits}Mbit`}),
 	});
 }
 
@@ -54,7 +55,7 @@ function otherNetworks(design: DesignAsWritten, kind: Kind): readonly Repair[] {
 	const {backup} = design.spec.traffic ?? {};
 	const receivers = kind === 'backup' && backup !== undefined ? [backup.to] : undefined;
 	return commonPorts(design, receivers).map(over =>
-		movedTraffic(design, {id: `faster-jobs:${kind}:${over}`, kind, over}),
+		proposeTrafficMove(design, {id: `faster-jobs:${kind}:${over}`, kind, over}),
 	);
 }
 
@@ -76,5 +77,5 @@ function fasterCables(design: DesignAsWritten, kind: Kind, neededBps: number): r
 			.map(channel => channel.cable),
 	);
 	const id = `faster-jobs:${kind}:${gbit}Gbit`;
-	return [upgrade({id, slow: slow.map(cable => cableOf(network, cable)), gbit})];
+	return [proposeFasterCables({id, slow: slow.map(cable => cableOf(network, cable)), gbit})];
 }

@@ -2,16 +2,16 @@ import type {CableId, DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
 import {cablesOfLinks} from '../../../model/workload/traffic/round-trips.ts';
-import {set} from '../../../model/edit/spec.ts';
-import type {Change} from '../_change.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
+import type {RepairKind} from '../_change.ts';
 import {withSiblings} from '../cabling/_lines.ts';
 import {crossesSlowMedium} from '../../checks/latency/_slow-medium.ts';
 import {loadedTrip} from './_loaded-link.ts';
-import {named, repair, unique} from '../_repair.ts';
-import {RUNGS} from '../_purchase.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {COST_TIERS} from '../_purchase.ts';
 
 /** Gives corosync a priority queue on managed switches, so that it overtakes storage traffic, which has no bandwidth limit. */
-export const priorityQueue: Change = {
+export const priorityQueue: RepairKind = {
 	id: 'priority-queue',
 	propose({spec, network}) {
 		const isManaged = (id: DeviceId): boolean => {
@@ -34,19 +34,19 @@ export const priorityQueue: Change = {
 			withSiblings(network, used).flatMap(({id}) => forwardersOf(network, id)),
 		).filter(isManaged);
 		return [
-			repair({
+			defineRepair({
 				id: 'priority-queue',
-				title: `Set up QoS on ${named(switches)}, with a strict priority queue for corosync.`,
+				title: `Set up QoS on ${formatNamesBriefly(switches)}, with a strict priority queue for corosync.`,
 				...(Object.values(spec.switches ?? {}).every(
 					settings => settings.corosyncPriority !== true,
 				) && {
-					costTierMin: RUNGS.feature,
+					costTierMin: COST_TIERS.feature,
 					weakens:
 						'This needs managed switches with priority queues. Measure the effect under load.',
 				}),
 				change: draft => {
 					for (const id of switches) {
-						set(draft, {path: ['switches', id, 'corosyncPriority'], value: true});
+						applySetting(draft, {path: ['switches', id, 'corosyncPriority'], value: true});
 					}
 				},
 			}),

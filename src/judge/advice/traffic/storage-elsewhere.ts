@@ -1,5 +1,5 @@
 import {minOf} from '../../../core/lists.ts';
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {pathFigures, type PathFigures} from '../../../model/network/queries/figures.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
@@ -11,11 +11,11 @@ import {networkText} from '../../../model/workload/roles.ts';
 import {findStore, sharedStores} from '../../../model/workload/storage/index.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {CEPH_RATE_BPS_MIN} from '../../checks/storage/storage-rate.ts';
-import {type Change, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
-import {type Over, portOn, rewriteStorageOvers} from '../_over.ts';
-import type {Flaw} from '../_problems.ts';
-import {RUNGS} from '../_purchase.ts';
-import {named, repair, unique} from '../_repair.ts';
+import {type RepairKind, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
+import {type InterfaceChoice, portOn, rewriteStorageOvers} from '../_over.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {COST_TIERS} from '../_purchase.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 import {nicsBeneath} from '../cabling/_cabling.ts';
 import {isPreferredLink} from './_loaded-link.ts';
 
@@ -29,11 +29,11 @@ function proposeFasterCephNetwork(design: DesignAsWritten): readonly Repair[] {
 		return [];
 	}
 	const {over: present, cluster_network: clusterNetwork} = ceph;
-	const portsOf = (over: Over) => ends.flatMap(({device}) => portOn(over, device) ?? []);
+	const portsOf = (over: InterfaceChoice) => ends.flatMap(({device}) => portOn(over, device) ?? []);
 	// If Ceph's public network carries a corosync link, it may move to the cluster network even if corosync prefers that, since the move frees a link.
 	const freesLink =
 		network.cluster?.rings.some(({over}) => portsOf(present).includes(over)) === true;
-	const sparesCorosync = (over: Over): boolean =>
+	const sparesCorosync = (over: InterfaceChoice): boolean =>
 		(over === clusterNetwork && freesLink) ||
 		!portsOf(over).some(port => isPreferredLink(network, port));
 	const [fastest] = [
@@ -49,15 +49,15 @@ function proposeFasterCephNetwork(design: DesignAsWritten): readonly Repair[] {
 	}
 	const {over} = fastest;
 	return [
-		repair({
+		defineRepair({
 			id: 'storage-elsewhere:ceph',
 			title:
-				`Move Ceph’s public network, which carries all disk traffic, to the faster ${named(portsOf(over))}. ` +
+				`Move Ceph’s public network, which carries all disk traffic, to the faster ${formatNamesBriefly(portsOf(over))}. ` +
 				'If Ceph runs already, re-create its monitors one by one.',
 			change(draft) {
-				set(draft, {path: ['stack', 'ceph', 'over'], value: over});
+				applySetting(draft, {path: ['stack', 'ceph', 'over'], value: over});
 				if (over === clusterNetwork) {
-					set(draft, {path: ['stack', 'ceph', 'cluster_network'], value: undefined});
+					applySetting(draft, {path: ['stack', 'ceph', 'cluster_network'], value: undefined});
 				}
 			},
 		}),
@@ -65,7 +65,11 @@ function proposeFasterCephNetwork(design: DesignAsWritten): readonly Repair[] {
 }
 
 /** The rate from the first server to the slowest of the others. It is 0 if it is unknown, or a path is missing, lossy or public. */
-function rateOver(network: Network, [first, ...others]: readonly StackEnd[], over: Over): number {
+function rateOver(
+	network: Network,
+	[first, ...others]: readonly StackEnd[],
+	over: InterfaceChoice,
+): number {
 	const rates = others.map(({device}) => {
 		const port = lookupOf(network).ports.get(`${device}.${portOn(over, device) ?? ''}`);
 		const address = port?.addresses[0]?.address;
@@ -84,7 +88,7 @@ function rateOver(network: Network, [first, ...others]: readonly StackEnd[], ove
 const LOCAL_DELAY_MS = 1;
 
 /** Moves storage to a private network that its servers already have and that is no slower. If the problem is a failure, that network has to be bonded. */
-export const storageElsewhere: Change = {
+export const storageElsewhere: RepairKind = {
 	id: 'storage-elsewhere',
 	propose(design, problem) {
 		const {network} = design;
@@ -114,11 +118,11 @@ export const storageElsewhere: Change = {
 				)
 				.slice(0, 1)
 				.map(port =>
-					repair({
+					defineRepair({
 						id: `storage-elsewhere:${name}`,
 						title: `Move ${storeText(name)} to ${networkText(network, port)}.`,
 						weakens: `Storage shares ${port} with ${carriesCorosync(port) ? 'corosync' : 'its other traffic'}.`,
-						...(carriesCorosync(port) && {costTierMin: RUNGS.lastResort}),
+						...(carriesCorosync(port) && {costTierMin: COST_TIERS.lastResort}),
 						change: draft => rewriteStorageOvers(draft, () => port, name),
 					}),
 				),
@@ -129,7 +133,7 @@ export const storageElsewhere: Change = {
 function isBetter(
 	network: Network,
 	{ends, port}: {readonly ends: readonly StackEnd[]; readonly port: string},
-	{losses, cause}: Flaw,
+	{losses, cause}: ProblemToRepair,
 ): boolean {
 	const removals = [NOTHING_REMOVED, ...losses.flatMap(({after}) => after?.removal ?? [])];
 	return removals.every(removal => {

@@ -1,13 +1,13 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {devicesOf, freeName} from '../../../model/edit/spec.ts';
+import {writtenDevices, freeName} from '../../../model/edit/spec.ts';
 import {addNetwork} from '../../../model/edit/switches.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
-import type {Change} from '../_change.ts';
+import type {RepairKind} from '../_change.ts';
 import {type MovableStores, storesToMove} from './_movable-stores.ts';
 
 /** Gives storage its own switch, so that its traffic no longer delays corosync's token. Rented servers get a private network instead. */
-export const storageNetwork: Change = {
+export const storageNetwork: RepairKind = {
 	id: 'storage-network',
 	propose(design, problem) {
 		const moved = storesToMove(design, problem);
@@ -27,7 +27,7 @@ export const storageNetwork: Change = {
 };
 
 function addStorageNetwork(draft: DesignSpec, {stores, servers}: MovableStores): void {
-	const name = freeName('storage', devicesOf(draft));
+	const name = freeName('storage', writtenDevices(draft));
 	// A switch without a site would survive the loss of every site.
 	const [site] = servers.map(server => draft.servers[server]?.site);
 	(draft.switches ??= {})[name] = {site, title: 'Storage, separate from corosync'};

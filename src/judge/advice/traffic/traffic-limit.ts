@@ -6,19 +6,19 @@ import {
 	type Limit,
 	LIMITABLE,
 } from '../../../model/workload/traffic/fitting-limits.ts';
-import {LIMIT_FIELDS, limitText} from '../../../model/workload/traffic/limit-text.ts';
-import {set} from '../../../model/edit/spec.ts';
-import type {Change} from '../_change.ts';
+import {LIMIT_FIELDS, formatRateLimit} from '../../../model/workload/traffic/limit-text.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
+import type {RepairKind} from '../_change.ts';
 import {crossesSlowMedium} from '../../checks/latency/_slow-medium.ts';
 import {kindsIn, loadedTrip} from './_loaded-link.ts';
-import {repair, unique} from '../_repair.ts';
-import {RUNGS} from '../_purchase.ts';
+import {defineRepair, unique} from '../_repair.ts';
+import {COST_TIERS} from '../_purchase.ts';
 
 /**
  * Limits the bandwidth of bulk traffic. That lets a queue drain between bursts, but makes no burst smaller than the queue. Limits add up, so
  * each kind of traffic gets a share.
  */
-export const trafficLimit: Change = {
+export const trafficLimit: RepairKind = {
 	id: 'traffic-limit',
 	propose({network}) {
 		const causes = kindsIn(loadedTrip(network));
@@ -29,14 +29,14 @@ export const trafficLimit: Change = {
 		return limits.length === 0
 			? []
 			: [
-					repair({
+					defineRepair({
 						id: 'traffic-limit',
 						title: titleOf(network, limits),
 						weakens: 'That traffic then takes longer.',
-						...(limits.some(({kind}) => kind === 'guests') && {costTierMin: RUNGS.lastResort}),
+						...(limits.some(({kind}) => kind === 'guests') && {costTierMin: COST_TIERS.lastResort}),
 						change: draft => {
 							for (const {kind, megabits} of limits) {
-								set(draft, {path: ['traffic', kind, 'limit'], value: `${megabits}Mbit`});
+								applySetting(draft, {path: ['traffic', kind, 'limit'], value: `${megabits}Mbit`});
 							}
 						},
 					}),
@@ -51,7 +51,7 @@ function titleOf(network: Network, limits: readonly Limit[]): string {
 	}
 	const fields = limits.map(({kind, megabits}) => {
 		const {what, place} = LIMIT_FIELDS[kind];
-		return `${what} to ${limitText(kind, megabits * 1e6)} (${place})`;
+		return `${what} to ${formatRateLimit(kind, megabits * 1e6)} (${place})`;
 	});
 	const rates = limits.map(({megabits}) => String(megabits));
 	return `Limit ${joined(fields)}. That is ${joined(unique(rates).length === 1 ? unique(rates) : rates)} Mbit/s.`;

@@ -8,13 +8,13 @@ import type {Path} from '../../../model/network/queries/path.types.ts';
 import {queuesOf} from '../../../model/network/queries/shared-queues.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {isTunnel, type RouteChannel} from '../../../model/workload/traffic/channels.ts';
-import {type Change, commonPorts, type DesignAsWritten} from '../_change.ts';
+import {type RepairKind, commonPorts, type DesignAsWritten} from '../_change.ts';
 import {kindsIn, loadedTrip} from './_loaded-link.ts';
-import {movedTraffic} from './_move-traffic.ts';
+import {proposeTrafficMove} from './_move-traffic.ts';
 import {cablesOfLinks, linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 
 /** Moves migration, replication or backup traffic to another network that its servers already have. */
-export const trafficNetwork: Change = {
+export const trafficNetwork: RepairKind = {
 	id: 'traffic-network',
 	propose(design) {
 		const trip = loadedTrip(design.network);
@@ -26,7 +26,7 @@ export const trafficNetwork: Change = {
 			const over = fastestAround(design, {full, isBackup: kind === 'backup'});
 			return over === undefined
 				? []
-				: movedTraffic(design, {id: `traffic-network:${kind}`, kind, over});
+				: proposeTrafficMove(design, {id: `traffic-network:${kind}`, kind, over});
 		});
 	},
 };

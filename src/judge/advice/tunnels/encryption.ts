@@ -5,20 +5,20 @@ import {readableAt} from '../../../model/network/queries/readable.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
-import type {Change} from '../_change.ts';
+import type {RepairKind} from '../_change.ts';
 import {rewriteStorageOvers} from '../_over.ts';
-import {named, repair, unique} from '../_repair.ts';
-import {RUNGS} from '../_purchase.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {COST_TIERS} from '../_purchase.ts';
 import {isCorosyncExposed} from '../../checks/configuration/ring-on-public-network.ts';
 
 /** Encrypts traffic that crosses a public network: corosync with its own encryption, and storage, which has none, with WireGuard. */
-export const encryption: Change = {
+export const encryption: RepairKind = {
 	id: 'encryption',
 	propose({spec, network}) {
 		if (isCorosyncExposed(network)) {
 			const title = 'Set `secauth: on` in corosync.conf.';
 			return [
-				repair({
+				defineRepair({
 					id: 'encryption:corosync',
 					title,
 					change: ({stack}) =>
@@ -51,15 +51,15 @@ export const encryption: Change = {
 			};
 			stores.forEach(store => rewriteStorageOvers(draft, () => name, store.name));
 		};
-		const title = `Run ${named(stores.map(store => storeText(store.name)))} through a WireGuard mesh of ${named(members)}.`;
+		const title = `Run ${formatNamesBriefly(stores.map(store => storeText(store.name)))} through a WireGuard mesh of ${formatNamesBriefly(members)}.`;
 		return stores.length === 0
 			? []
 			: [
-					repair({
+					defineRepair({
 						id: 'encryption:storage',
 						title,
 						// A tunnel between every two servers is more to run, and to fail, than a private network.
-						costTierMin: RUNGS.redesign,
+						costTierMin: COST_TIERS.redesign,
 						weakens: 'Encryption takes processor time and 80 bytes of each packet.',
 						change,
 					}),

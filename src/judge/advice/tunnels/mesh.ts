@@ -1,16 +1,18 @@
 import {copyOf} from '../../../model/edit/spec.ts';
-import {isDead} from '../_caused-losses.ts';
-import type {Change} from '../_change.ts';
+import {isDeviceLost} from '../_caused-losses.ts';
+import type {RepairKind} from '../_change.ts';
 
 /** Replaces an OpenVPN star with a tinc mesh, which has no central server, and forwards frames around a dead tunnel. */
-export const mesh: Change = {
+export const mesh: RepairKind = {
 	id: 'mesh',
 	propose: ({spec}, {losses}) =>
 		Object.entries(spec.overlays ?? {}).flatMap(([id, overlay]) =>
 			!('clients' in overlay) ||
 			overlay.clients.length < 2 ||
 			(losses.length > 0 &&
-				!losses.some(loss => loss.id === `overlay-server:${id}` || isDead(loss, overlay.server)))
+				!losses.some(
+					loss => loss.id === `overlay-server:${id}` || isDeviceLost(loss, overlay.server),
+				))
 				? []
 				: [
 						{

@@ -1,12 +1,12 @@
-import {copyOf, set} from '../../../model/edit/spec.ts';
+import {copyOf, applySetting} from '../../../model/edit/spec.ts';
 import {treeAt} from '../../../model/network/queries/masters.ts';
 import {isOpenVswitchPort} from '../../../model/overlays/index.ts';
-import type {Change} from '../_change.ts';
+import type {RepairKind} from '../_change.ts';
 
 /** With this interval, BFD notices a dead tunnel after three messages, or 0.6 s. RSTP alone needs three hellos of 2 s. */
 const QUICK = {minRx: '200ms'};
 
-export const tunnelBfd: Change = {
+export const tunnelBfd: RepairKind = {
 	id: 'tunnel-bfd',
 	propose({network}) {
 		const withoutBfd = network.overlays
@@ -23,7 +23,7 @@ export const tunnelBfd: Change = {
 						weakens: 'Three messages lost in a row take a tunnel out of the tree.',
 						change: draft => {
 							for (const id of withoutBfd) {
-								set(draft, {path: ['overlays', id, 'bfd'], value: copyOf(QUICK)});
+								applySetting(draft, {path: ['overlays', id, 'bfd'], value: copyOf(QUICK)});
 							}
 						},
 					},

@@ -1,15 +1,15 @@
 /** Settings of a tunnel's own daemon, as its kind in `src/model/overlays` recommends them. */
-import {copyOf, set} from '../../../model/edit/spec.ts';
+import {copyOf, applySetting} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {broadcastRelays} from '../../../model/network/queries/broadcast-relays.ts';
-import {kindOf} from '../../../model/overlays/index.ts';
-import type {Change} from '../_change.ts';
+import {overlayKindOf} from '../../../model/overlays/index.ts';
+import type {RepairKind} from '../_change.ts';
 
-export const tunnelSettings: Change = {
+export const tunnelSettings: RepairKind = {
 	id: 'tunnel-settings',
 	propose: ({spec, network}, {cause}) =>
 		Object.entries(spec.overlays ?? {}).flatMap(([name, overlay]) =>
-			(kindOf(overlay).betterSettings ?? [])
+			(overlayKindOf(overlay).betterSettings ?? [])
 				.map(setting => (relaysCarp(network, name) ? {...setting, ...setting.forCarp} : setting))
 				.filter(({id, isMissing}) => isMissing(overlay) && helps(id, cause))
 				.map(({id, title, costs, weakens, keys}) => ({
@@ -19,7 +19,7 @@ export const tunnelSettings: Change = {
 					weakens,
 					change: draft => {
 						for (const [key, value] of Object.entries(keys)) {
-							set(draft, {path: ['overlays', name, key], value: copyOf(value)});
+							applySetting(draft, {path: ['overlays', name, key], value: copyOf(value)});
 						}
 					},
 				})),

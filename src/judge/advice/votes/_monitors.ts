@@ -3,21 +3,21 @@ import {groupBy} from '../../../core/group-by.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {PER_SITE} from '../../checks/storage/stretch-sites-redundant.ts';
 import {tableFailuresOf} from '../../impact/catalogue/index.ts';
-import {removalBy} from '../../impact/forecast/index.ts';
+import {removalOfDamage} from '../../impact/forecast/index.ts';
 import {demandOn} from '../../impact/judging.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {siteOf, switchesBeneath} from '../cabling/_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
-import type {Flaw} from '../_problems.ts';
-import {named} from '../_repair.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {formatNamesBriefly} from '../_repair.ts';
 
 /**
  * Returns the hosts for the monitors of stretch mode, without the tie-breaker. Returns `null` unless Ceph has to survive the loss of one of
  * two sites, and both have enough OSD hosts.
  */
-export function stretchMonitors(
+export function chooseStretchMonitors(
 	{spec, network}: DesignAsWritten,
-	{losses}: Flaw,
+	{losses}: ProblemToRepair,
 ): readonly string[] | null {
 	const {osdHosts = [], monitors = []} = network.workload.ceph ?? {};
 	const hasMonitor = (host: string): number => Number(monitors.some(({device}) => device === host));
@@ -32,7 +32,7 @@ export function stretchMonitors(
 }
 
 /** Picks servers in their order, and skips each one that fails together with an earlier pick in a failure that has to be survived. */
-export function independentServers(
+export function pickIndependentServers(
 	design: DesignAsWritten,
 	servers: readonly string[],
 	{withSwitches = false} = {},
@@ -61,7 +61,7 @@ function listLostServerSets(
 	return tableFailuresOf(network)
 		.filter(failure => demandOn(network.requirements.survival, failure) !== 'accept')
 		.map(({dead, damage}) => {
-			const lost: ReadonlySet<string> = removalBy([damage]).devices;
+			const lost: ReadonlySet<string> = removalOfDamage([damage]).devices;
 			const behind = plugs.filter(
 				({switches}) => switches.length > 0 && switches.every(name => lost.has(name)),
 			);
@@ -74,5 +74,5 @@ export function removalText({network}: DesignAsWritten, kept: readonly string[])
 	const removed = monitors.filter(server => !kept.includes(server));
 	return removed.length === 0
 		? ''
-		: ` Remove the ${oneOrMany(removed, 'monitor', 'monitors')} on ${named(removed)}.`;
+		: ` Remove the ${oneOrMany(removed, 'monitor', 'monitors')} on ${formatNamesBriefly(removed)}.`;
 }

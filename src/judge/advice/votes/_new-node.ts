@@ -4,11 +4,11 @@ import {writeLine} from '../../../model/edit/cables.ts';
 import {addServer} from '../../../model/edit/servers.ts';
 import {
 	copyOf,
-	deviceOf,
+	deviceOfEnd,
 	drop,
 	isDirect,
 	linesAt,
-	nodesOf,
+	writtenNodes,
 	unlessRefused,
 } from '../../../model/edit/spec.ts';
 import {addSwitch} from '../../../model/edit/switches.ts';
@@ -18,13 +18,13 @@ export function canCopyNode({services: _, ...hardware}: DesignSpec, template: st
 }
 
 /** Returns the last of these nodes whose wiring can be copied. */
-export function templateAmong(spec: DesignSpec, servers = nodesOf(spec)): string | undefined {
+export function findNodeToCopy(spec: DesignSpec, servers = writtenNodes(spec)): string | undefined {
 	return servers.findLast(server => canCopyNode(spec, server));
 }
 
 /** Returns one of these nodes to copy, and any preparation that the copy needs in order to get a switch port. */
-export function templateWithPort(spec: DesignSpec, nodes: readonly string[]) {
-	const node = templateAmong(spec, nodes);
+export function planNodeCopy(spec: DesignSpec, nodes: readonly string[]) {
+	const node = findNodeToCopy(spec, nodes);
 	return node === undefined
 		? switchBeforeRouter(spec, nodes)
 		: {node, preparation: '', prepare: () => undefined};
@@ -34,7 +34,7 @@ export function templateWithPort(spec: DesignSpec, nodes: readonly string[]) {
 function switchBeforeRouter(spec: DesignSpec, nodes: readonly string[]) {
 	const node = nodes.at(-1) ?? '';
 	const [line, ...others] = linesAt(spec, node).filter(candidate => isDirect(spec, candidate));
-	const router = line?.ends.map(deviceOf).find(device => !nodesOf(spec).includes(device));
+	const router = line?.ends.map(deviceOfEnd).find(device => !writtenNodes(spec).includes(device));
 	if (line === undefined || router === undefined || others.length > 0) {
 		return undefined;
 	}

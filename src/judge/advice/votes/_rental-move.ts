@@ -1,12 +1,12 @@
 /** Decides whether a latency problem is solved by renting the distant nodes at the site of the others. */
 import {crossesInternet} from '../../../model/network/delays/crossings.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {blamedDistance} from '../../checks/latency/_distance-advice.ts';
+import {findBlamedDistance} from '../../checks/latency/_distance-advice.ts';
 import {ringBudgets} from '../../checks/latency/_ranges.ts';
-import {type RentedApart, rentedApart} from '../../checks/latency/_rented-apart.ts';
+import {type RentedApart, findRentedApart} from '../../checks/latency/_rented-apart.ts';
 
 /** Returns the nodes to move, or `null` if distance is not the cause or corosync crosses the internet, which is too slow even within one site. */
-export function rentalMove(network: Network): RentedApart | null {
+export function findNodesToRentNearby(network: Network): RentedApart | null {
 	const staysSlow = ringBudgets(network).some(({path}) => crossesInternet(network, path));
-	return staysSlow || blamedDistance(network) === null ? null : rentedApart(network);
+	return staysSlow || findBlamedDistance(network) === null ? null : findRentedApart(network);
 }

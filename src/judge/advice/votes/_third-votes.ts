@@ -1,18 +1,18 @@
 /** The third votes that a design has or lacks: corosync's QDevice, and the tie-breaker of each store that has two copies. */
 import {asName, joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import type {End} from '../../../model/edit/plugs.ts';
+import type {WrittenEnd} from '../../../model/edit/plugs.ts';
 import {useQdevice} from '../../../model/edit/servers.ts';
-import {drop, entryOf, nodesOf, set} from '../../../model/edit/spec.ts';
+import {drop, entryOf, writtenNodes, applySetting} from '../../../model/edit/spec.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {leadsBeneath, siteOf} from '../cabling/_cabling.ts';
-import {type CausedLoss, isCut, isDead} from '../_caused-losses.ts';
+import {type CausedLoss, isCut, isDeviceLost} from '../_caused-losses.ts';
 import type {DesignAsWritten} from '../_change.ts';
-import {independentServers, removalText, stretchMonitors} from './_monitors.ts';
-import {overWith, rewriteStorageOvers} from '../_over.ts';
-import type {Flaw} from '../_problems.ts';
-import {named, unique} from '../_repair.ts';
+import {pickIndependentServers, removalText, chooseStretchMonitors} from './_monitors.ts';
+import {withInterfaces, rewriteStorageOvers} from '../_over.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {formatNamesBriefly, unique} from '../_repair.ts';
 import {addressedPorts} from '../_ports.ts';
 
 export type ThirdVote = {
@@ -36,12 +36,12 @@ export type ThirdVote = {
 	readonly weakens?: string;
 	readonly namedOptions?: readonly string[];
 	readonly addsCopies?: true;
-	readonly assign: (draft: DesignSpec, host: string, seat: Seat) => void;
+	readonly assign: (draft: DesignSpec, host: string, seat: WitnessAccess) => void;
 };
 
 /** How the other voters, whose interfaces are `ends`, reach the witness. `port` and `address` are the witness's. */
-export type Seat = {
-	readonly ends: readonly End[];
+export type WitnessAccess = {
+	readonly ends: readonly WrittenEnd[];
 	readonly port: string;
 	readonly address?: string | undefined;
 	/** The sentence and the edit by which a server first joins that network. */
@@ -49,15 +49,18 @@ export type Seat = {
 	readonly join?: (draft: DesignSpec) => void;
 };
 
-export const QDEVICE = 'QDevice (corosync-qnetd)';
+export const QDEVICE_VOTE_NAME = 'QDevice (corosync-qnetd)';
 
-export const thirdVotes = (design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] =>
+export const listThirdVotes = (
+	design: DesignAsWritten,
+	problem: ProblemToRepair,
+): readonly ThirdVote[] =>
 	[qdeviceVote, cephMonitorVote, drbdTieBreaker, glusterArbiter, mirrorWitnesses].flatMap(votesOf =>
 		votesOf(design, problem),
 	);
 
 /** For these storage problems, a missing QDevice is only added if the cluster needs one anyway. */
-const STORAGE_CAUSES: ReadonlySet<Flaw['cause']> = new Set([
+const STORAGE_CAUSES: ReadonlySet<ProblemToRepair['cause']> = new Set([
 	'monitors',
 	'copies',
 	'diverged',
@@ -68,7 +71,7 @@ const STORAGE_CAUSES: ReadonlySet<Flaw['cause']> = new Set([
 	'monitors-odd',
 ]);
 
-function qdeviceVote(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
+function qdeviceVote(design: DesignAsWritten, problem: ProblemToRepair): readonly ThirdVote[] {
 	const {cluster} = design.network;
 	const holder = cluster?.qdevice?.device;
 	if (cluster === null || (holder === undefined && !lacksQdevice(design, problem))) {
@@ -79,7 +82,7 @@ function qdeviceVote(design: DesignAsWritten, problem: Flaw): readonly ThirdVote
 	const rings = cluster.rings.map(({addresses}) => addresses);
 	return [
 		{
-			name: QDEVICE,
+			name: QDEVICE_VOTE_NAME,
 			formerId: existingHost =>
 				existingHost === undefined
 					? holder === undefined
@@ -93,7 +96,8 @@ function qdeviceVote(design: DesignAsWritten, problem: Flaw): readonly ThirdVote
 			mayBeOn: 'file-server',
 			further: () =>
 				[
-					weighted.length > 0 && `Give ${named(weighted)} one vote, like every other node.`,
+					weighted.length > 0 &&
+						`Give ${formatNamesBriefly(weighted)} one vote, like every other node.`,
 					// A preset may set it although the design does not.
 					cluster.quorum.twoNode && 'Remove `two_node`.',
 				]
@@ -109,7 +113,7 @@ function qdeviceVote(design: DesignAsWritten, problem: Flaw): readonly ThirdVote
 }
 
 /** Whether a QDevice should be added. It decides between equal halves, so it does not help where a failure takes more than half of the nodes. */
-function lacksQdevice({spec, network}: DesignAsWritten, {cause, losses}: Flaw): boolean {
+function lacksQdevice({spec, network}: DesignAsWritten, {cause, losses}: ProblemToRepair): boolean {
 	const nodes = memberIds(network);
 	const takesMost = ({after}: CausedLoss): boolean =>
 		2 * nodes.filter(node => after?.dead.has(node) === true).length > nodes.length;
@@ -124,10 +128,7 @@ function lacksQdevice({spec, network}: DesignAsWritten, {cause, losses}: Flaw): 
 function rankNetworks(
 	design: DesignAsWritten,
 	machines: readonly PortRef['device'][],
-	{
-		first,
-		losses,
-	}: {readonly first: ThirdVote['networks']; readonly losses: readonly CausedLoss[]},
+	{first, losses}: {readonly first: ThirdVote['networks']; readonly losses: readonly CausedLoss[]},
 ): ThirdVote['networks'] {
 	const {spec, network} = design;
 	const ports = machines.flatMap(device => addressedPorts(network, device));
@@ -142,8 +143,8 @@ function rankNetworks(
 		ports.filter(({port}) => port === name),
 	);
 	const isCutOff = (end: PortRef, loss: CausedLoss): boolean =>
-		!isDead(loss, end.device) &&
-		leadsBeneath(design, end).every(({far, name}) => isDead(loss, far) || isCut(loss, name));
+		!isDeviceLost(loss, end.device) &&
+		leadsBeneath(design, end).every(({far, name}) => isDeviceLost(loss, far) || isCut(loss, name));
 	const isBroken = (ends: readonly PortRef[]): number =>
 		Number(losses.some(loss => ends.some(end => isCutOff(end, loss))));
 	return [
@@ -157,7 +158,7 @@ const connect = (draft: DesignSpec, store: string, {host, port}: Record<'host' |
 	rewriteStorageOvers(
 		draft,
 		(over, users) =>
-			overWith(over, users, (server, presentPort) => (server === host ? port : presentPort)),
+			withInterfaces(over, users, (server, presentPort) => (server === host ? port : presentPort)),
 		store,
 	);
 
@@ -169,13 +170,13 @@ function stretchModeText({spec}: DesignAsWritten): string {
 }
 
 /** Returns Ceph's third vote: the tie-breaker of stretch mode, or the third monitor if only two of the present servers fail independently. */
-function cephMonitorVote(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
+function cephMonitorVote(design: DesignAsWritten, problem: ProblemToRepair): readonly ThirdVote[] {
 	const {ceph} = design.network.workload;
 	if (ceph === null) {
 		return [];
 	}
 	const monitors: readonly string[] = ceph.monitors.map(({device}) => device);
-	const hosts = unique([...nodesOf(design.spec), ...ceph.osdHosts.map(({device}) => device)]);
+	const hosts = unique([...writtenNodes(design.spec), ...ceph.osdHosts.map(({device}) => device)]);
 	const holder = ceph.tiebreaker ?? monitors.find(monitor => !hosts.includes(monitor));
 	const others = monitors.filter(monitor => monitor !== holder);
 	const monitorVote = (kept: readonly string[], isStretched: boolean, further = ''): ThirdVote => ({
@@ -201,16 +202,16 @@ function cephMonitorVote(design: DesignAsWritten, problem: Flaw): readonly Third
 	if (ceph.tiebreaker !== null) {
 		return [monitorVote(others, true)];
 	}
-	const stretched = stretchMonitors(design, problem);
+	const stretched = chooseStretchMonitors(design, problem);
 	if (stretched !== null) {
 		return [monitorVote(stretched, true, stretchModeText(design))];
 	}
 	if (holder !== undefined && others.length > 0 && others.length % 2 === 0) {
 		return [monitorVote(others, false)];
 	}
-	const kept = independentServers(design, unique([...others, ...hosts]));
+	const kept = pickIndependentServers(design, unique([...others, ...hosts]));
 	return kept.length === 2
-		? [monitorVote(kept, false, `Run the other monitors on ${named(kept)}.`)]
+		? [monitorVote(kept, false, `Run the other monitors on ${formatNamesBriefly(kept)}.`)]
 		: [];
 }
 
@@ -222,14 +223,14 @@ const SET_BY_STRETCH_MODE = ['size', 'min_size', 'failure_domain', 'election_str
  */
 function drbdTieBreaker(
 	design: DesignAsWritten,
-	{cause, losses}: Flaw,
+	{cause, losses}: ProblemToRepair,
 ): readonly ThirdVote[] {
 	const {spec, network} = design;
 	return network.workload.drbd.flatMap(({name, store, nodes, copies, hasStonith, fencing}) => {
 		const [holder, ...more] = nodes.slice(copies).map(({device}) => device);
 		const isFenced =
 			hasStonith && (fencing === 'resource-and-stonith' || !STORAGE_CAUSES.has(cause));
-		const isSettled = holder === undefined ? isFenced : nodesOf(spec).includes(holder);
+		const isSettled = holder === undefined ? isFenced : writtenNodes(spec).includes(holder);
 		if (copies % 2 === 1 || more.length > 0 || isSettled) {
 			return [];
 		}
@@ -279,7 +280,7 @@ function glusterArbiter({network}: DesignAsWritten): readonly ThirdVote[] {
 }
 
 /** Without a witness, only the preferred array of a pair ever continues alone. */
-function mirrorWitnesses(design: DesignAsWritten, {losses}: Flaw): readonly ThirdVote[] {
+function mirrorWitnesses(design: DesignAsWritten, {losses}: ProblemToRepair): readonly ThirdVote[] {
 	const {spec, network} = design;
 	return network.workload.arrays.flatMap(({name, mirror}) => {
 		if (mirror?.isPreferred !== true) {
@@ -298,15 +299,13 @@ function mirrorWitnesses(design: DesignAsWritten, {losses}: Flaw): readonly Thir
 			holder: mirror.witness ?? undefined,
 			isMissing: mirror.witness === null,
 			networks:
-				present.length > 0
-					? [present]
-					: rankNetworks(design, controllers, {first: [], losses}),
+				present.length > 0 ? [present] : rankNetworks(design, controllers, {first: [], losses}),
 			isBound: true,
 			assign(draft, host, {port, ends}) {
 				const over = [{device: host, port}, ...ends].map(end => [end.device, end.port] as const);
 				const path = ['arrays', name, 'mirror'];
-				set(draft, {path: [...path, 'witness'], value: host});
-				set(draft, {path: [...path, 'witnessOver'], value: Object.fromEntries(over)});
+				applySetting(draft, {path: [...path, 'witness'], value: host});
+				applySetting(draft, {path: [...path, 'witnessOver'], value: Object.fromEntries(over)});
 			},
 		} satisfies ThirdVote;
 	});

@@ -2,8 +2,8 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {targetNames} from '../../../model/design/storage.ts';
 import {nextAddress} from '../../../model/edit/addresses.ts';
-import {plugsBeneath} from '../../../model/edit/plugs.ts';
-import {entryOf, linesAt, nodesOf, set} from '../../../model/edit/spec.ts';
+import {writtenPlugsBeneath} from '../../../model/edit/plugs.ts';
+import {entryOf, linesAt, writtenNodes, applySetting} from '../../../model/edit/spec.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {deviceOf, lookupOf, portOf} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
@@ -12,12 +12,12 @@ import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {allowTag, isSwitch, leadsBeneath, switchIslands} from '../cabling/_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {unique} from '../_repair.ts';
-import {kindOf} from '../shared-risks/_supplies.ts';
-import type {Seat, ThirdVote} from './_third-votes.ts';
+import {deviceKindInSpec} from '../shared-risks/_supplies.ts';
+import type {WitnessAccess, ThirdVote} from './_third-votes.ts';
 import {addressedPorts} from '../_ports.ts';
 
 /** The servers that may hold these votes: those that hold one already, then idle nodes, spare servers and file servers. */
-export function possibleHosts(
+export function listWitnessHosts(
 	design: DesignAsWritten,
 	votes: readonly ThirdVote[],
 ): readonly string[] {
@@ -32,13 +32,13 @@ export function possibleHosts(
 	const storageServers = targetNames(spec);
 	const spare = Object.keys(spec.servers).filter(
 		id =>
-			!nodesOf(spec).includes(id) &&
+			!writtenNodes(spec).includes(id) &&
 			!storageServers.includes(id) &&
-			kindOf(spec, id) !== 'firewall',
+			deviceKindInSpec(spec, id) !== 'firewall',
 	);
 	return unique([
-		...spare.filter(id => kindOf(spec, id) === 'arbiter'),
-		...(votes.every(({mayBeOn}) => mayBeOn === 'node') ? nodesOf(spec) : []),
+		...spare.filter(id => deviceKindInSpec(spec, id) === 'arbiter'),
+		...(votes.every(({mayBeOn}) => mayBeOn === 'node') ? writtenNodes(spec) : []),
 		...spare,
 		...(votes.every(({mayBeOn}) => mayBeOn === 'file-server') ? fileServers(design) : []),
 	])
@@ -52,16 +52,20 @@ export function possibleHosts(
 /** Whether a server does nothing but vote, so that it can be moved. */
 export function isOnlyWitness({spec}: DesignAsWritten, server: string): boolean {
 	const workers = [
-		...nodesOf(spec),
+		...writtenNodes(spec),
 		...targetNames(spec),
 		...Object.keys(spec.stack.ceph?.osds ?? {}),
 		spec.traffic?.backup?.to,
 	];
-	return !workers.includes(server) && kindOf(spec, server) !== 'firewall';
+	return !workers.includes(server) && deviceKindInSpec(spec, server) !== 'firewall';
 }
 
 /** Returns how the voters reach a server: in their subnet, by a route, or once it has joined their network. */
-export function seatOf(design: DesignAsWritten, server: string, vote: ThirdVote): Seat | undefined {
+export function findWitnessAccess(
+	design: DesignAsWritten,
+	server: string,
+	vote: ThirdVote,
+): WitnessAccess | undefined {
 	const {network} = design;
 	const serverPorts = [...lookupOf(network).serverPorts].filter(
 		([, {device}]) => device === server,
@@ -112,7 +116,7 @@ function planJoiningNetwork(
 	design: DesignAsWritten,
 	server: string,
 	ends: readonly PortRef[],
-): Seat | undefined {
+): WitnessAccess | undefined {
 	const {spec} = design;
 	const like = ends.at(-1);
 	const [lead] = like === undefined ? [] : leadsBeneath(design, like);
@@ -121,7 +125,7 @@ function planJoiningNetwork(
 	}
 	const islandOf = switchIslands(spec);
 	const {address, mtu} = spec.servers[like.device]?.interfaces[like.port] ?? {};
-	const [tag] = plugsBeneath(spec, like).map(plug => plug.tag ?? plug.cable.vlans?.untagged);
+	const [tag] = writtenPlugsBeneath(spec, like).map(plug => plug.tag ?? plug.cable.vlans?.untagged);
 	const isBeside = (port: PortRef): boolean =>
 		leadsBeneath(design, port).some(
 			({far}) => isSwitch(spec, far) && islandOf(far) === islandOf(lead.far),
@@ -137,7 +141,7 @@ function planJoiningNetwork(
 	return joined && {...joined, ends};
 }
 
-type JoinedAccess = Omit<Seat, 'ends'>;
+type JoinedAccess = Omit<WitnessAccess, 'ends'>;
 
 type Vlan = {readonly tag: number; readonly address: string; readonly mtu: number | undefined};
 
@@ -182,7 +186,7 @@ function withSecondAddress(
 					);
 					written.moreAddresses = [written.address ?? [], written.moreAddresses ?? []].flat();
 					written.address = nextAddress(draft, like);
-					set(draft, {
+					applySetting(draft, {
 						path: ['stack', 'corosync', 'quorum', 'device', 'net', 'address'],
 						value: qdevice.address,
 					});

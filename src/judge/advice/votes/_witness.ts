@@ -1,7 +1,7 @@
 /** Puts all third votes that are missing or badly placed on one server: one that the design has, or a small new one. */
 import {asName, joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {devicesOf, drop, freeName, linesAt, refuse} from '../../../model/edit/spec.ts';
+import {writtenDevices, drop, freeName, linesAt, refuseEdit} from '../../../model/edit/spec.ts';
 import {
 	addWitness,
 	LINKS_MUST_DROP,
@@ -16,17 +16,25 @@ import {deviceOf, portOf} from '../../../model/network/queries/lookup.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {allowsManualTakeover} from '../../impact/judging.ts';
 import {siteOf} from '../cabling/_cabling.ts';
-import {isDead} from '../_caused-losses.ts';
+import {isDeviceLost} from '../_caused-losses.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
-import type {Flaw} from '../_problems.ts';
-import {named, repair, unique} from '../_repair.ts';
-import {QDEVICE, type Seat, type ThirdVote, thirdVotes} from './_third-votes.ts';
-import {isOnlyWitness, possibleHosts, seatOf} from './_witness-hosts.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {
+	QDEVICE_VOTE_NAME,
+	type WitnessAccess,
+	type ThirdVote,
+	listThirdVotes,
+} from './_third-votes.ts';
+import {isOnlyWitness, listWitnessHosts, findWitnessAccess} from './_witness-hosts.ts';
 
 /** Proposes a server that the design has first, and then one that has to be bought or moved. */
-export function witnessRepairs(design: DesignAsWritten, problem: Flaw): readonly Repair[] {
-	const all = thirdVotes(design, problem);
-	const isLost = (server = ''): boolean => problem.losses.some(loss => isDead(loss, server));
+export function proposeWitnessRepairs(
+	design: DesignAsWritten,
+	problem: ProblemToRepair,
+): readonly Repair[] {
+	const all = listThirdVotes(design, problem);
+	const isLost = (server = ''): boolean => problem.losses.some(loss => isDeviceLost(loss, server));
 	const misplaced = all.filter(vote => isMisplaced(design, vote));
 	const unplaced = all.filter(
 		vote => vote.isMissing || misplaced.includes(vote) || isLost(vote.holder),
@@ -35,7 +43,7 @@ export function witnessRepairs(design: DesignAsWritten, problem: Flaw): readonly
 		return [];
 	}
 	const votes = atOneSiteIfEnough(design, unplaced);
-	const [onExisting] = possibleHosts(design, votes)
+	const [onExisting] = listWitnessHosts(design, votes)
 		.filter(host => !isLost(host))
 		.flatMap(host => proposeOnExistingServer(design, votes, host) ?? []);
 	const present = all
@@ -75,7 +83,7 @@ function atOneSiteIfEnough(
 	votes: readonly ThirdVote[],
 ): readonly ThirdVote[] {
 	const isEnough =
-		votes.every(({name, isMissing}) => name === QDEVICE && isMissing) &&
+		votes.every(({name, isMissing}) => name === QDEVICE_VOTE_NAME && isMissing) &&
 		network.workload.services.some(({replication}) => replication !== null) &&
 		allowsManualTakeover(network.requirements.survival);
 	const atFirstSite = (ends: readonly PortRef[]) =>
@@ -103,7 +111,7 @@ function buildWitnessRepair(votes: readonly ThirdVote[], {host, sentences, ...st
 	const title = unique([...sentences, ...missing.map(({further}) => further?.(host))]);
 	const existingHost = step.id === `witness:${host}` ? host : undefined;
 	const formerIds = unique(votes.map(({formerId}) => formerId(existingHost)));
-	return repair({
+	return defineRepair({
 		...step,
 		formerIds,
 		title: title.filter(Boolean).join(' '),
@@ -120,7 +128,7 @@ function proposeOnExistingServer(
 	host: string,
 ): Repair | null {
 	const reachable = votes.flatMap(vote => {
-		const access = seatOf(design, host, vote);
+		const access = findWitnessAccess(design, host, vote);
 		return access === undefined ? [] : [{vote, seat: access}];
 	});
 	// Volumes that share a network join it once.
@@ -170,13 +178,13 @@ function proposeOnNewOrMovedServer(
 		networks,
 		isBound: mostDemanding.isBound,
 		isInWritePath,
-		worksBehindNat: votes.every(({name}) => name === QDEVICE),
+		worksBehindNat: votes.every(({name}) => name === QDEVICE_VOTE_NAME),
 		isLost,
 	});
 	if (place === null) {
 		return null;
 	}
-	const host = present ?? freeName('arbiter', devicesOf(spec));
+	const host = present ?? freeName('arbiter', writtenDevices(spec));
 	const isMoved = present !== undefined && guest === undefined;
 	return buildWitnessRepair(votes, {
 		id: 'witness',
@@ -187,14 +195,14 @@ function proposeOnNewOrMovedServer(
 		...(!isInWritePath && {suffices: 'slow-line'}),
 		change(draft) {
 			if (isMoved && !Object.hasOwn(draft.servers, host)) {
-				refuse(`The design has no witness \`${host}\` to move.`);
+				refuseEdit(`The design has no witness \`${host}\` to move.`);
 			}
 			// The guest stays, since it may do other work too.
 			drop(draft.services?.[guest?.name ?? ''], 'machine');
 			const address = addWitness(draft, host, place);
 			for (const {assign, networks: voteNetworks} of votes) {
 				const ends = voteNetworks === mostDemanding.networks ? place.ends : (voteNetworks[0] ?? []);
-				assign(draft, host, {ends, port: place.port, address} satisfies Seat);
+				assign(draft, host, {ends, port: place.port, address} satisfies WitnessAccess);
 			}
 		},
 	});
@@ -254,7 +262,7 @@ function addedText(
 	{place, guest, isInWritePath}: Added,
 ): readonly string[] {
 	const isPlugged = place.kind === 'switch' || place.kind === 'provider';
-	const plugged = isPlugged ? ` connected to ${named(place.via)}` : '';
+	const plugged = isPlugged ? ` connected to ${formatNamesBriefly(place.via)}` : '';
 	const what = `${votesText(votes)} on ${machineText(design, votes, place)}${plugged}`;
 	return [
 		guest === undefined ? `Add ${what}.` : `Run ${what}, instead of in the guest ${asName(guest)}.`,
@@ -288,10 +296,10 @@ function pathText(place: WitnessPlace, isInWritePath: boolean): string {
 		case 'internet':
 			return 'Each site reaches it over its own internet line.';
 		case 'vpn':
-			return `Make it another peer of ${named(via)}; a rented VM will do.${place.needsRoutes === true ? OWN_ROUTES : ''}`;
+			return `Make it another peer of ${formatNamesBriefly(via)}; a rented VM will do.${place.needsRoutes === true ? OWN_ROUTES : ''}`;
 		case 'provider':
 		case 'switch':
-			return `Connect it to ${named(via)}.`;
+			return `Connect it to ${formatNamesBriefly(via)}.`;
 		case 'lines':
 			return linesText(place, isInWritePath);
 	}
@@ -299,7 +307,7 @@ function pathText(place: WitnessPlace, isInWritePath: boolean): string {
 
 function linesText({via, isBonded}: WitnessPlace, isInWritePath: boolean): string {
 	const lines = isInWritePath
-		? `Every write waits for it, so give each site its own fibre to it, from ${named(via)}`
-		: `Give each site its own line to it, from ${named(via)} (100 Mbit/s is enough)`;
+		? `Every write waits for it, so give each site its own fibre to it, from ${formatNamesBriefly(via)}`
+		: `Give each site its own line to it, from ${formatNamesBriefly(via)} (100 Mbit/s is enough)`;
 	return isBonded === true ? `${lines}, and bond the two. ${LINKS_MUST_DROP}` : `${lines}.`;
 }

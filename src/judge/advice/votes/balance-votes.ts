@@ -3,20 +3,20 @@ import {NO_PLACES} from '../../../core/places.ts';
 import {asName, oneOrMany} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addServer} from '../../../model/edit/servers.ts';
-import {copyOf, nodesOf} from '../../../model/edit/spec.ts';
+import {copyOf, writtenNodes} from '../../../model/edit/spec.ts';
 import {compileDraft} from '../../../model/network/compile.ts';
 import {isOfKind, nameInId} from '../../../model/network/failure-ids.ts';
 import {sum} from '../../../core/lists.ts';
 import {siteOf} from '../cabling/_cabling.ts';
-import {type CausedLoss, isDead} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import {templateWithPort} from './_new-node.ts';
-import type {Flaw} from '../_problems.ts';
-import {repair} from '../_repair.ts';
-import {witnessRepairs} from './_witness.ts';
+import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import {planNodeCopy} from './_new-node.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {defineRepair} from '../_repair.ts';
+import {proposeWitnessRepairs} from './_witness.ts';
 
 /** Balances a site or rack that has most of the votes, with as many nodes outside it and a witness that decides between the halves. */
-export const balanceVotes: Change = {
+export const balanceVotes: RepairKind = {
 	id: 'balance-votes',
 	propose: (design, problem) =>
 		problem.cause === 'even-votes'
@@ -37,15 +37,15 @@ function votesAhead({network}: DesignAsWritten, loss: CausedLoss): number {
 
 /** Adds a node at the smaller of two sites to make the number even, because two sites cannot do without their QDevice. */
 function evenOutSites({spec, network}: DesignAsWritten): readonly Repair[] {
-	const sites = [...groupBy(nodesOf(spec), node => siteOf(spec, node))];
+	const sites = [...groupBy(writtenNodes(spec), node => siteOf(spec, node))];
 	const [[site, nodes] = [undefined, []]] = sites.toSorted(([, a], [, b]) => a.length - b.length);
-	const lacksOne = sites.length === 2 && nodesOf(spec).length === 2 * nodes.length + 1;
-	const template = templateWithPort(spec, nodes);
+	const lacksOne = sites.length === 2 && writtenNodes(spec).length === 2 * nodes.length + 1;
+	const template = planNodeCopy(spec, nodes);
 	if (!network.cluster?.qdevice || !lacksOne || site === undefined || template === undefined) {
 		return [];
 	}
 	return [
-		repair({
+		defineRepair({
 			id: 'balance-votes',
 			title: `${template.preparation}Add a node at ${site}, wired like ${template.node}, so that both sites have the same number of votes.`,
 			change(draft) {
@@ -63,13 +63,13 @@ const placeText = (loss: CausedLoss, site: string | undefined): string =>
 
 function proposeNodesOutside(
 	design: DesignAsWritten,
-	problem: Flaw,
+	problem: ProblemToRepair,
 	loss: CausedLoss,
 ): readonly Repair[] {
 	const {spec} = design;
-	const template = templateWithPort(
+	const template = planNodeCopy(
 		spec,
-		nodesOf(spec).filter(member => !isDead(loss, member)),
+		writtenNodes(spec).filter(member => !isDeviceLost(loss, member)),
 	);
 	if (template === undefined) {
 		return [];
@@ -85,7 +85,9 @@ function proposeNodesOutside(
 	addNodes(larger);
 	const {network, problems} = compileDraft(larger, {placeOf: NO_PLACES});
 	const [witness] =
-		problems.length > 0 ? [] : witnessRepairs({spec: larger, network}, {...problem, losses: [loss]});
+		problems.length > 0
+			? []
+			: proposeWitnessRepairs({spec: larger, network}, {...problem, losses: [loss]});
 	if (witness === undefined && network.cluster?.qdevice === null) {
 		return [];
 	}
@@ -93,7 +95,7 @@ function proposeNodesOutside(
 	const where = placeText(loss, siteOf(spec, template.node));
 	const nodes = `${oneOrMany(count, 'a node', `${count} nodes`)} ${where}`;
 	return [
-		repair({
+		defineRepair({
 			id: 'balance-votes',
 			title:
 				`${template.preparation}Add ${nodes}, wired like ${template.node}. ${title ?? ''}`.trim(),

@@ -1,11 +1,11 @@
 import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
-import type {Change, DesignAsWritten} from '../_change.ts';
-import {independentServers, removalText, stretchMonitors} from './_monitors.ts';
-import {overWith} from '../_over.ts';
-import {named, repair, unique} from '../_repair.ts';
+import type {RepairKind, DesignAsWritten} from '../_change.ts';
+import {pickIndependentServers, removalText, chooseStretchMonitors} from './_monitors.ts';
+import {withInterfaces} from '../_over.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 
 /** Places three monitors on present servers, so that no failure that has to be survived takes two. Two sites get `witness` and stretch mode instead. */
-export const cephMonitors: Change = {
+export const cephMonitors: RepairKind = {
 	id: 'ceph-monitors',
 	propose(design, problem) {
 		const {ceph} = design.network.workload;
@@ -21,22 +21,22 @@ export const cephMonitors: Change = {
 		);
 		const withSwitches = problem.cause === 'storage-path';
 		const servers = unique([...present, ...ports.keys()]);
-		const chosen = independentServers(design, servers, {withSwitches}).slice(0, 3);
+		const chosen = pickIndependentServers(design, servers, {withSwitches}).slice(0, 3);
 		const isSame =
 			(withSwitches || present.length === 3) && chosen.every(server => present.includes(server));
-		if (chosen.length < 3 || isSame || stretchMonitors(design, problem) !== null) {
+		if (chosen.length < 3 || isSame || chooseStretchMonitors(design, problem) !== null) {
 			return [];
 		}
 		return [
-			repair({
+			defineRepair({
 				id: 'ceph-monitors',
-				title: `Run the Ceph monitors on ${named(chosen)}, so that no single failure takes two of them.${removalText(design, chosen)}`,
+				title: `Run the Ceph monitors on ${formatNamesBriefly(chosen)}, so that no single failure takes two of them.${removalText(design, chosen)}`,
 				change({stack}) {
 					const {over = '', osds = {}} = stack.ceph ?? {};
 					const users = [...Object.keys(osds), ...chosen];
 					Object.assign(stack.ceph ?? {}, {
 						monitors: [...chosen],
-						over: overWith(over, users, (server, port) => ports.get(server) ?? port),
+						over: withInterfaces(over, users, (server, port) => ports.get(server) ?? port),
 					});
 				},
 			}),

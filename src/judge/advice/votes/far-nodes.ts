@@ -1,6 +1,6 @@
 import {oneOrMany} from '../../../core/text.ts';
 import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
-import {deviceReferences, dropAll} from '../../../model/edit/references.ts';
+import {deviceReferences, dropReferences} from '../../../model/edit/references.ts';
 import {useQdevice} from '../../../model/edit/servers.ts';
 import {drop, entryOf} from '../../../model/edit/spec.ts';
 import {idleLimitsOf} from '../../../model/network/default-limit.ts';
@@ -12,19 +12,19 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {isMet} from '../../checks/_requirements.ts';
 import {ringBudgets} from '../../checks/latency/_ranges.ts';
-import {cableAdvice, copyingAdvice, makeshiftOf} from '../../checks/latency/_distance-advice.ts';
+import {cableAdvice, copyingAdvice, slowMediumOf} from '../../checks/latency/_distance-advice.ts';
 import {asksToSurviveSite} from '../../checks/latency/_rented-apart.ts';
-import type {Change} from '../_change.ts';
+import type {RepairKind} from '../_change.ts';
 import {cablesOn, ringPathsBetween, RTT_MS_MAX} from '../cabling/_lines.ts';
-import {named, repair} from '../_repair.ts';
-import {rentalMove} from './_rental-move.ts';
-import {RUNGS} from '../_purchase.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {findNodesToRentNearby} from './_rental-move.ts';
+import {COST_TIERS} from '../_purchase.ts';
 
 /**
  * Takes a distant minority of nodes out of the cluster, because no line can shorten the distance. One of them can become the
  * QDevice, which tolerates delay. Behind a radio or a power line, this is the choice for those who cannot lay a cable.
  */
-export const farNodes: Change = {
+export const farNodes: RepairKind = {
 	id: 'far-nodes',
 	propose({spec, network}, {cause}) {
 		const needsCable = cableAdvice(network) !== null;
@@ -38,7 +38,7 @@ export const farNodes: Change = {
 			return [];
 		}
 		// Renting a node somewhere else keeps it in the cluster, so that is tried first.
-		const canBeRented = rentalMove(network) !== null;
+		const canBeRented = findNodesToRentNearby(network) !== null;
 		const hasQdevice = spec.stack.corosync?.quorum?.device !== undefined;
 		const becomesQdevice = near.length % 2 === 0 && !hasQdevice;
 		const sentences = [
@@ -48,12 +48,12 @@ export const farNodes: Change = {
 			...guestSentences(network, {far, near}),
 		];
 		return [
-			repair({
+			defineRepair({
 				id: 'far-nodes',
 				title: sentences.join(' '),
-				...(canBeRented && {costTierMin: RUNGS.smallParts}),
-				...(needsCable && {costTierMin: RUNGS.lastResort}),
-				weakens: `No guest can fail over to ${named(far)} any more.`,
+				...(canBeRented && {costTierMin: COST_TIERS.smallParts}),
+				...(needsCable && {costTierMin: COST_TIERS.lastResort}),
+				weakens: `No guest can fail over to ${formatNamesBriefly(far)} any more.`,
 				change(draft) {
 					far.forEach(node => takeOut(draft, node, near));
 					for (const {name, server} of guestsAt(network, far).filter(
@@ -127,8 +127,8 @@ function hasUsersNearby(network: Network, {server, users}: Guest): boolean {
 
 const removalText = (far: readonly string[], needsCable: boolean): string =>
 	needsCable
-		? `If you cannot lay a cable, take ${named(far)} out of the cluster.`
-		: `Take ${named(far)} out of the cluster, because ${oneOrMany(far, 'it is', 'they are')} too far away for corosync.`;
+		? `If you cannot lay a cable, take ${formatNamesBriefly(far)} out of the cluster.`
+		: `Take ${formatNamesBriefly(far)} out of the cluster, because ${oneOrMany(far, 'it is', 'they are')} too far away for corosync.`;
 
 /** With `needsCable`, a radio or a power line makes a node far even if its typical delay is within the limit. */
 function largestNearGroup(network: Network, needsCable: boolean): readonly string[] {
@@ -141,7 +141,7 @@ function largestNearGroup(network: Network, needsCable: boolean): readonly strin
 		const paths = ringPathsBetween(network, node, other);
 		return (
 			paths.every(path => 2 * pathFigures(network, path).oneWayDelayMs < limitMs) &&
-			!(needsCable && cablesOn(network, paths).some(cable => makeshiftOf(network, cable)))
+			!(needsCable && cablesOn(network, paths).some(cable => slowMediumOf(network, cable)))
 		);
 	};
 	const groups = nodes.map(node => nodes.filter(other => isNear(node, other)));
@@ -157,7 +157,7 @@ function takeOut(draft: DesignSpec, node: string, near: readonly string[]): void
 		const turn = index % near.length;
 		replaceNode(guest, node, [...near.slice(turn), ...near.slice(0, turn)]);
 	});
-	dropAll(
+	dropReferences(
 		deviceReferences(draft, node).filter(({path}) =>
 			/^stack\.corosync\.links\.|^services\.[^.]+\.(group|replication)/.test(path),
 		),
@@ -187,7 +187,7 @@ function guestSentences(network: Network, {far, near}: Groups): readonly string[
 		(replication?.devices ?? []).some(node => far.includes(node)),
 	);
 	return [
-		...(moved.length > 0 ? [`Move ${named(moved)} to the other nodes.`] : []),
-		...(hasReplicas ? [`Keep the replicas on ${named(near)}.`] : []),
+		...(moved.length > 0 ? [`Move ${formatNamesBriefly(moved)} to the other nodes.`] : []),
+		...(hasReplicas ? [`Keep the replicas on ${formatNamesBriefly(near)}.`] : []),
 	];
 }

@@ -1,21 +1,21 @@
 import type {StackSpec} from '../../../model/design/design.types.ts';
-import {devicesOf, freeName, linesAt} from '../../../model/edit/spec.ts';
+import {writtenDevices, freeName, linesAt} from '../../../model/edit/spec.ts';
 import {addNetwork} from '../../../model/edit/switches.ts';
 import type {Cluster, Fencing} from '../../../model/network/cluster.types.ts';
 import {msgwaitMs} from '../../../model/network/queries/fencing.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
-import {type CausedLoss, isDead} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import type {Flaw} from '../_problems.ts';
-import {repair, unique} from '../_repair.ts';
+import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {defineRepair, unique} from '../_repair.ts';
 import {siteWithoutNodes} from '../../../model/edit/witness.ts';
 
 /** The watchdog timeout that crmsh sets with a QDevice, whose vote may take 30 s. */
 const WATCHDOG_BESIDE_QDEVICE_S = 35;
 
 /** Repairs fencing, so that each fence device is reachable and powered, and the timeouts are in the right order. */
-export const fencing: Change = {
+export const fencing: RepairKind = {
 	id: 'fencing',
 	propose(design, problem) {
 		const {cluster, workload} = design.network;
@@ -23,7 +23,7 @@ export const fencing: Change = {
 			const title = 'Run wdmd with a hardware watchdog on every server that takes leases.';
 			return workload.sanlock?.watchdog === false
 				? [
-						repair({
+						defineRepair({
 							id: 'fencing:wdmd',
 							title,
 							change: ({stack}) => Object.assign(stack.sanlock ?? {}, {watchdog: true}),
@@ -37,7 +37,7 @@ export const fencing: Change = {
 		if (cluster.fencing === null) {
 			const title = 'Give every node a watchdog, and let the HA manager fence with it.';
 			return [
-				repair({
+				defineRepair({
 					id: 'fencing:watchdog',
 					title,
 					change: ({stack}) => Object.assign(stack, {haFencing: true}),
@@ -53,7 +53,7 @@ export const fencing: Change = {
 };
 
 const setting = (id: string, title: string, keys: NonNullable<StackSpec['fencing']>): Repair =>
-	repair({
+	defineRepair({
 		id: `fencing:${id}`,
 		title,
 		change: ({stack}) => Object.assign((stack.fencing ??= {}), keys),
@@ -94,7 +94,7 @@ function watchdogTimeouts(qdevice: Cluster['qdevice'], present: Fencing) {
 function proposePolicies(
 	{members, quorum}: Cluster,
 	present: Fencing,
-	{cause}: Flaw,
+	{cause}: ProblemToRepair,
 ): readonly Repair[] {
 	const first = members[0]?.device ?? '';
 	const isRace =
@@ -120,7 +120,7 @@ function proposePolicies(
 function proposeDevices(
 	design: DesignAsWritten,
 	present: Fencing,
-	{cause, losses}: Flaw,
+	{cause, losses}: ProblemToRepair,
 ): readonly Repair[] {
 	const {spec, network} = design;
 	const {quorum, qdevice = null} = network.cluster ?? {};
@@ -189,7 +189,7 @@ function throughHoster({spec, network}: DesignAsWritten): readonly Repair[] {
 		return [];
 	}
 	return [
-		repair({
+		defineRepair({
 			id: 'fencing:hoster',
 			title: 'Fence through the hoster’s API or remote management, which can power a server off.',
 			weakens: 'This needs a fence agent for your hoster.',
@@ -210,7 +210,7 @@ function reachableDevice(
 	losses: readonly CausedLoss[],
 ): readonly Repair[] {
 	const isCutOff = losses.some(loss =>
-		present.devices.some(({at}) => at.length > 0 && at.every(place => isDead(loss, place))),
+		present.devices.some(({at}) => at.length > 0 && at.every(place => isDeviceLost(loss, place))),
 	);
 	const isUnpowered =
 		present.devices.some(({sharesPower}) => sharesPower) &&
@@ -224,7 +224,7 @@ function reachableDevice(
 }
 
 const switchedPdus = (): Repair =>
-	repair({
+	defineRepair({
 		id: 'fencing:pdu',
 		title: 'Fence through switched PDUs on a feed of their own: a BMC loses power with its server.',
 		outsideDesign: {pdus: 2},
@@ -233,12 +233,12 @@ const switchedPdus = (): Repair =>
 
 function managementSwitch({spec, network}: DesignAsWritten): Repair {
 	const members = memberIds(network);
-	const name = freeName('bmc-switch', devicesOf(spec));
+	const name = freeName('bmc-switch', writtenDevices(spec));
 	const sites = new Set(members.map(member => spec.servers[member]?.site));
 	// A switch without a site would survive the loss of every site.
 	const site = (sites.size > 1 ? siteWithoutNodes(spec) : undefined) ?? [...sites][0];
 	const place = sites.size > 1 && site !== undefined ? `, at ${site}` : '';
-	return repair({
+	return defineRepair({
 		id: 'fencing:own-switch',
 		title: `Fence through the BMCs, on a management switch of their own that every node is cabled to, ${name}${place}.`,
 		suffices: 'small-switch',

@@ -1,7 +1,7 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {type Change, corosyncOf} from '../_change.ts';
-import type {Flaw} from '../_problems.ts';
-import {named, repair} from '../_repair.ts';
+import {type RepairKind, corosyncOf} from '../_change.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {mayFenceInLoop} from '../../../model/network/queries/fencing.ts';
 
 /** The options that can give quorum to a minority. `expected_votes` can also deny it to a majority. */
@@ -15,13 +15,13 @@ const TOO_EAGER = [
 /** The options that only configure one of those above, and are removed with them. */
 const COMPANIONS = ['last_man_standing_window', 'auto_tie_breaker_node'];
 
-const SUSPECTS: Partial<Record<Flaw['cause'], readonly string[]>> = {
+const SUSPECTS: Partial<Record<ProblemToRepair['cause'], readonly string[]>> = {
 	'wait-for-all': ['wait_for_all'],
 	votes: ['expected_votes'],
 };
 
 /** Restores votequorum's defaults: each node has one vote, and quorum needs a majority. */
-export const quorumOptions: Change = {
+export const quorumOptions: RepairKind = {
 	id: 'quorum-options',
 	propose(design, {cause}) {
 		const quorum = corosyncOf(design).quorum ?? {};
@@ -34,9 +34,9 @@ export const quorumOptions: Change = {
 		const isLms =
 			design.network.cluster?.qdevice?.algorithm === 'lms' &&
 			design.network.cluster.members.length % 2 === 0;
-		const options = repair({
+		const options = defineRepair({
 			id: `quorum-options:${keys.join('+')}`,
-			title: `Remove ${named(keys.map(key => `\`${key}\``))} from the quorum section of corosync.conf.`,
+			title: `Remove ${formatNamesBriefly(keys.map(key => `\`${key}\``))} from the quorum section of corosync.conf.`,
 			namedOptions: keys,
 			change: draft =>
 				removeKeys(
@@ -44,12 +44,12 @@ export const quorumOptions: Change = {
 					keys.length > 0 && suspects === TOO_EAGER ? [...keys, ...COMPANIONS] : keys,
 				),
 		});
-		const votes = repair({
+		const votes = defineRepair({
 			id: 'quorum-options:votes',
-			title: `Give ${named(weighted)} one vote, like every other node.`,
+			title: `Give ${formatNamesBriefly(weighted)} one vote, like every other node.`,
 			change: draft => weighted.forEach(name => delete draft.servers[name]?.votes),
 		});
-		const algorithm = repair({
+		const algorithm = defineRepair({
 			id: 'quorum-options:ffsplit',
 			title: 'Run the QDevice with `algorithm: ffsplit` and one vote.',
 			change({stack}) {

@@ -6,12 +6,12 @@ import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {cutOffVoters} from '../../impact/judging.ts';
 import {type Lead, leadsBeneath, switchIslands} from '../cabling/_cabling.ts';
 import type {CausedLoss} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {isWithinReach, replug} from '../cabling/_other-switch.ts';
-import {named, repair} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Where half or more of the voters of a store or of corosync are behind one switch, plugs some of them into the switches that have the fewest. */
-export const spreadVoters: Change = {
+export const spreadVoters: RepairKind = {
 	id: 'spread-voters',
 	propose: (design, {losses}) =>
 		losses.flatMap(loss => (isOfKind(loss.id, 'switch') ? spread(design, loss) : [])).slice(0, 1),
@@ -71,9 +71,9 @@ function spread(design: DesignAsWritten, {store, after}: CausedLoss): readonly R
 	return moves.length === 0 || moves.length < movers.length
 		? []
 		: [
-				repair({
+				defineRepair({
 					id: `spread-voters:${moves.map(({device}) => device).join('+')}`,
-					title: `Plug ${named(words)}, so that no switch has half of ${store === 'ceph' ? 'Ceph’s monitors' : 'the votes'}.`,
+					title: `Plug ${formatNamesBriefly(words)}, so that no switch has half of ${store === 'ceph' ? 'Ceph’s monitors' : 'the votes'}.`,
 					change: draft =>
 						moves.forEach(({leads, to}) => leads.forEach(lead => replug(draft, lead, to))),
 				}),

@@ -1,14 +1,14 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addServer} from '../../../model/edit/servers.ts';
-import {devicesOf, nextName} from '../../../model/edit/spec.ts';
+import {writtenDevices, nextName} from '../../../model/edit/spec.ts';
 import {copyLayout} from '../../../model/network/queries/ceph-copies.ts';
 import {PER_SITE} from '../../checks/storage/stretch-sites-redundant.ts';
-import type {Change} from '../_change.ts';
+import type {RepairKind} from '../_change.ts';
 import {canCopyNode} from './_new-node.ts';
-import {named, repair} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 /** Gives each site of a stretch cluster two nodes with OSDs and two monitors. */
-export const stretchSites: Change = {
+export const stretchSitesRepair: RepairKind = {
 	id: 'stretch-sites',
 	propose({spec, network}) {
 		const layout = copyLayout(network);
@@ -18,7 +18,7 @@ export const stretchSites: Change = {
 			const hosts: string[] = place.hosts.map(({host}) => host);
 			const [like] = hosts;
 			if (like !== undefined && hosts.length < PER_SITE) {
-				const name = nextName(like, [...devicesOf(spec), ...copies.map(copy => copy.name)]);
+				const name = nextName(like, [...writtenDevices(spec), ...copies.map(copy => copy.name)]);
 				copies.push({like, name});
 				hosts.push(name);
 			}
@@ -34,13 +34,13 @@ export const stretchSites: Change = {
 		const title = [
 			...copies.map(({like, name}) => `Add a node, ${name}, with the wiring and disks of ${like}.`),
 			...(monitors.length > 0
-				? [`Run a Ceph monitor on ${named(monitors)} too, so that each site has two.`]
+				? [`Run a Ceph monitor on ${formatNamesBriefly(monitors)} too, so that each site has two.`]
 				: []),
 		].join(' ');
 		const change = (draft: DesignSpec): void => {
 			copies.forEach(({like, name}) => addServer(draft, like, name));
 			draft.stack.ceph?.monitors.push(...monitors);
 		};
-		return [repair({id: 'stretch-sites', title, change})];
+		return [defineRepair({id: 'stretch-sites', title, change})];
 	},
 };

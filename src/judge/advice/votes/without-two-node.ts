@@ -1,9 +1,9 @@
-import {set} from '../../../model/edit/spec.ts';
+import {applySetting} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {type Change, corosyncOf} from '../_change.ts';
+import {type RepairKind, corosyncOf} from '../_change.ts';
 
 /** Removes `two_node`. It gives a lone node quorum, so one cut cable can cause a split brain. */
-export const withoutTwoNode: Change = {
+export const withoutTwoNode: RepairKind = {
 	id: 'without-two-node',
 	propose: design =>
 		corosyncOf(design).quorum?.two_node === undefined
@@ -16,7 +16,10 @@ export const withoutTwoNode: Change = {
 						costs: 'One line in corosync.conf.',
 						weakens: drawbackOf(design.network),
 						change: draft =>
-							set(draft, {path: ['stack', 'corosync', 'quorum', 'two_node'], value: undefined}),
+							applySetting(draft, {
+								path: ['stack', 'corosync', 'quorum', 'two_node'],
+								value: undefined,
+							}),
 					},
 				],
 };

@@ -1,28 +1,28 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {drop, entryOf, nodesOf} from '../../../model/edit/spec.ts';
+import {drop, entryOf, writtenNodes} from '../../../model/edit/spec.ts';
 import {LINKS_MUST_DROP} from '../../../model/edit/witness.ts';
 import {addLegs} from '../cabling/_bond.ts';
 import {isSwitch, plugsOf, siteOf, switchIslands} from '../cabling/_cabling.ts';
-import {isDead} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Repair} from '../_change.ts';
-import type {Flaw} from '../_problems.ts';
-import {repair} from '../_repair.ts';
-import {witnessRepairs} from './_witness.ts';
+import {isDeviceLost} from '../_caused-losses.ts';
+import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
+import type {ProblemToRepair} from '../_problems.ts';
+import {defineRepair} from '../_repair.ts';
+import {proposeWitnessRepairs} from './_witness.ts';
 
 /** Puts every third vote on one server: the QDevice, Ceph's tie-breaker, DRBD's diskless node, Gluster's arbiter and a mirror's witness. */
-export const witness: Change = {
+export const witness: RepairKind = {
 	id: 'witness',
 	propose(design, problem) {
 		const host = design.network.cluster?.qdevice?.device;
 		return problem.cause === 'even-votes' && host !== undefined
 			? [withoutQdevice(host)]
-			: [...witnessRepairs(design, problem), ...secondLine(design, problem)];
+			: [...proposeWitnessRepairs(design, problem), ...secondLine(design, problem)];
 	},
 };
 
 /** With an odd number of nodes, a QDevice is a single point of failure. */
 const withoutQdevice = (host: string): Repair =>
-	repair({
+	defineRepair({
 		id: 'witness:no-qdevice',
 		formerIds: ['quorum-device:remove'],
 		title: `Remove the QDevice on ${host} (\`pvecm qdevice remove\`), which an odd number of nodes does not need.`,
@@ -36,26 +36,30 @@ const withoutQdevice = (host: string): Repair =>
 	});
 
 /** Gives a second line to a witness that is cabled to one site alone. When that site's switch fails, the other site cannot reach it. */
-function secondLine({spec, network}: DesignAsWritten, {losses}: Flaw): readonly Repair[] {
+function secondLine(
+	{spec, network}: DesignAsWritten,
+	{losses}: ProblemToRepair,
+): readonly Repair[] {
 	const server = network.cluster?.qdevice?.device ?? network.workload.ceph?.tiebreaker ?? '';
 	const [only, ...others] = plugsOf(spec, server);
 	const loss =
-		only && losses.find(candidate => isDead(candidate, only.far) && !isDead(candidate, server));
+		only &&
+		losses.find(candidate => isDeviceLost(candidate, only.far) && !isDeviceLost(candidate, server));
 	if (only === undefined || loss === undefined || others.length > 0) {
 		return [];
 	}
 	const islandOf = switchIslands(spec);
-	const to = nodesOf(spec)
+	const to = writtenNodes(spec)
 		.flatMap(node => plugsOf(spec, node))
 		.map(({far}) => far)
 		.filter(far => isSwitch(spec, far) && islandOf(far) === islandOf(only.far))
-		.find(far => !isDead(loss, far) && siteOf(spec, far) !== siteOf(spec, only.far));
+		.find(far => !isDeviceLost(loss, far) && siteOf(spec, far) !== siteOf(spec, only.far));
 	if (to === undefined) {
 		return [];
 	}
 	const change = (draft: DesignSpec): void => addLegs(draft, [{server, nic: only.nic, to}]);
 	return [
-		repair({
+		defineRepair({
 			id: `witness:line-to-${to}`,
 			formerIds: [`qdevice-line:${to}`],
 			title: `Give the witness ${server}, which depends on ${only.far} alone, a second line to ${to}, and bond the two. A slow one will do. ${LINKS_MUST_DROP}`,

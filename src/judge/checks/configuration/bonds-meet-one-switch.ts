@@ -12,7 +12,7 @@ import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, counted, joined} from '../../../core/text.ts';
 import {asNote} from '../_breach.ts';
-import {switchesOf} from '../_switches.ts';
+import {readOutcomeFlags} from '../_switches.ts';
 
 const TEXT = {
 	none: 'No bond needs an aggregate on the switch.',
@@ -69,7 +69,7 @@ export const bondsMeetOneSwitch: Check = {
 		const [spread] = network.devices.flatMap(device => spreadBondsOf(network, device));
 		const outcome = bonds.length === 0 ? notApplicable(TEXT.none) : judgeAggregates(network, bonds);
 		return spread === undefined ||
-			(outcome.status === 'fail' && switchesOf(outcome).isNote !== true)
+			(outcome.status === 'fail' && readOutcomeFlags(outcome).isNote !== true)
 			? outcome
 			: failed('static', {
 					reason: TEXT.spread(spread.id, spread.switches),

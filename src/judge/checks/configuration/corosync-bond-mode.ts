@@ -6,7 +6,7 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {cableFailuresAt} from '../_caveats.ts';
-import {switches, switchesOf} from '../_switches.ts';
+import {outcomeFlags, readOutcomeFlags} from '../_switches.ts';
 
 const TEXT = {
 	noBond: 'No corosync link runs over a bond.',
@@ -39,7 +39,7 @@ export const corosyncBondMode: Check = {
 	shownBy: ['cable-silent'],
 	caveats(network, outcome) {
 		const ends = workingLinks(network).flatMap(({addresses}) => addresses);
-		const failures = (switchesOf(outcome).isEveryLink === true ? ends : [])
+		const failures = (readOutcomeFlags(outcome).isEveryLink === true ? ends : [])
 			.flatMap(end => bondsUnder(network, end))
 			.filter(({mode}) => DISCOURAGED.includes(mode))
 			.flatMap(({port}) => cableFailuresAt(network, port));
@@ -64,7 +64,7 @@ export const corosyncBondMode: Check = {
 		return failed(
 			'static',
 			{reason, remedy: TEXT.remedy},
-			{bonds: names.length, ...switches({isEveryLink})},
+			{bonds: names.length, ...outcomeFlags({isEveryLink})},
 		);
 	},
 };

@@ -4,7 +4,7 @@ import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {guestPortsOf} from '../../../model/network/queries/guest-network.ts';
 import {portKey, portOf} from '../../../model/network/queries/lookup.ts';
 import {portsBeneath} from '../../../model/network/queries/ports-beneath.ts';
-import {preferredOf} from '../../../model/network/queries/preferred-link.ts';
+import {preferredLinkOf} from '../../../model/network/queries/preferred-link.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import type {TrafficKind} from '../../../model/network/traffic.types.ts';
 import {flowsOf} from '../../../model/workload/traffic/flows.ts';
@@ -49,7 +49,7 @@ export const corosyncOwnNic: Check = {
 	followsFrom: ['ring-under-load', 'ring-and-storage'],
 	judge({network}) {
 		const links = workingLinks(network);
-		const link = preferredOf(links);
+		const link = preferredLinkOf(links);
 		if (!isProxmox(network) || link === undefined) {
 			return NOT_PROXMOX;
 		}

@@ -6,7 +6,7 @@ import {memberIds, portOf} from '../../../model/network/queries/lookup.ts';
 import {accessOf} from '../../../model/network/queries/users.ts';
 import {bridgeOf} from '../../../model/overlays/_common.ts';
 import type {TunnelFlaw} from '../../../model/overlays/_overlay.types.ts';
-import {kindOf, refusalOf} from '../../../model/overlays/index.ts';
+import {overlayKindOf, findTunnelFlaw} from '../../../model/overlays/index.ts';
 import {failed, notApplicable} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 
@@ -93,13 +93,13 @@ function strayOvsBonds({id, ports}: Device): readonly string[] {
 
 /** Finds the tunnels whose software refuses their settings. */
 const findRefusedTunnels = ({overlays}: Network): readonly TunnelFlaw[] =>
-	overlays.flatMap(overlay => refusalOf(overlays, overlay) ?? []);
+	overlays.flatMap(overlay => findTunnelFlaw(overlays, overlay) ?? []);
 
 /** Finds the client-server tunnels that keep a stale MAC address, and so cut a guest off when it migrates from a client to the server. */
 const findStaleMacFlaws = (network: Network): readonly TunnelFlaw[] =>
 	network.overlays.flatMap(overlay => {
 		const server = overlay.members.find(({role}) => role === 'server');
-		const flaw = server && kindOf(overlay).staleAddresses?.(overlay, server.device);
+		const flaw = server && overlayKindOf(overlay).staleAddresses?.(overlay, server.device);
 		if (!server || !flaw) {
 			return [];
 		}

@@ -11,7 +11,7 @@ import {guestFates} from '../../../model/workload/placement.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {switches} from '../_switches.ts';
+import {outcomeFlags} from '../_switches.ts';
 
 const TEXT = {
 	unstated: 'The design does not give the memory of nodes and guests.',
@@ -70,7 +70,7 @@ export const guestsFitInMemory: Check = {
 		return unstated.length > 0
 			? {
 					...unknown(TEXT.unknown(unstated), TEXT.addMemory),
-					values: switches({isAfterFailure: true}),
+					values: outcomeFlags({isAfterFailure: true}),
 				}
 			: {
 					...passed('static', reason + TEXT.uncounted(uncounted), values),

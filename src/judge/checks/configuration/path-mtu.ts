@@ -34,7 +34,7 @@ type PacketPath = {
 	readonly remedy?: string;
 };
 
-export const pathMtu: Check = {
+export const pathMtuCheck: Check = {
 	id: 'path-mtu',
 	titles: {
 		pass: 'Full-size packets of tunnels and storage arrive',

@@ -4,7 +4,7 @@ import type {Cluster} from '../../../model/network/cluster.types.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
-import {switches} from '../_switches.ts';
+import {outcomeFlags} from '../_switches.ts';
 import {mayFenceInLoop} from '../../../model/network/queries/fencing.ts';
 
 const TEXT = {
@@ -64,7 +64,7 @@ export const quorumConfiguration: Check = {
 		if (mayFenceInLoop(cluster)) {
 			const texts = {reason: TEXT.loop, gist: TEXT.loopGist, remedy: TEXT.stopLoop};
 			return {
-				...failed('static', texts, {warnings: 1, ...switches({risksQuorum: true})}),
+				...failed('static', texts, {warnings: 1, ...outcomeFlags({risksQuorum: true})}),
 				title: TEXT.loopTitle,
 			};
 		}

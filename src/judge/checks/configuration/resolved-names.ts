@@ -5,7 +5,7 @@ import type {Network, ResolvedName} from '../../../model/network/network.types.t
 import {hasHaManager} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
-import {answersInPeace} from '../_probes.ts';
+import {listFaultFreeProbes} from '../_probes.ts';
 import {lookupOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 
@@ -44,7 +44,7 @@ export const resolvedNames: Check = {
 		if (network.names.length === 0) {
 			return notApplicable(TEXT.noHosts);
 		}
-		const measured = answersInPeace(runs, 'names');
+		const measured = listFaultFreeProbes(runs, 'names');
 		const [last] = measured.slice(-1);
 		const answers = last?.result.answers ?? network.names;
 		const evidence = last === undefined ? 'static' : evidenceOf(measured.map(({run}) => run));

@@ -6,11 +6,19 @@ import {ringMtus, sentBytesMax} from '../../../model/network/queries/ring-mtu.ts
 import {discoveryMs} from '../../../model/cluster/knet/discovery-time.ts';
 import {framingOf} from '../../../model/cluster/knet/sizes.ts';
 import {knetTimers} from '../../../model/cluster/knet/timers.ts';
-import {preferredOf} from '../../../model/network/queries/preferred-link.ts';
+import {preferredLinkOf} from '../../../model/network/queries/preferred-link.ts';
 import {carriedBytesMax} from '../../../model/overlays/index.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, FORM_FIRST, NO_CLUSTER, passed, unknown, titled} from '../_outcome.ts';
-import {answersInPeace} from '../_probes.ts';
+import {
+	evidenceOf,
+	failed,
+	FORM_FIRST,
+	NO_CLUSTER,
+	passed,
+	unknown,
+	withOutcomeTitle,
+} from '../_outcome.ts';
+import {listFaultFreeProbes} from '../_probes.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {figures} from '../_figures.ts';
 
@@ -74,7 +82,7 @@ export const ringMtu: Check = {
 		if (network.cluster === null) {
 			return NO_CLUSTER;
 		}
-		const answers = answersInPeace(runs, 'mtu').filter(({result}) =>
+		const answers = listFaultFreeProbes(runs, 'mtu').filter(({result}) =>
 			result.path.startsWith('ring:'),
 		);
 		const measured = answers.flatMap(({result}) =>
@@ -101,7 +109,7 @@ function judgeMtus(
 		pair.pathBytes === null ? [] : [{...pair, pathBytes: pair.pathBytes}],
 	);
 	// A small MTU on a fallback link matters only after the preferred link has failed.
-	const first = preferredOf(network.cluster?.rings ?? [])?.linkNumber;
+	const first = preferredLinkOf(network.cluster?.rings ?? [])?.linkNumber;
 	const onFirst = reachable.filter(({linkNumber}) => linkNumber === first);
 	const [narrowest] = (onFirst.length > 0 ? onFirst : reachable).toSorted(
 		(a, b) => a.pathBytes - a.sentBytes - (b.pathBytes - b.sentBytes),
@@ -123,11 +131,14 @@ function judgeMtus(
 		const spare = reachable.find(candidate => candidate.pathBytes < candidate.sentBytes);
 		return spare === undefined
 			? passed(evidence, reason, values)
-			: titled(TEXT.onlyPreferred, passed(evidence, reason + TEXT.narrowSpare(spare), values));
+			: withOutcomeTitle(
+					TEXT.onlyPreferred,
+					passed(evidence, reason + TEXT.narrowSpare(spare), values),
+				);
 	}
 	const {title, ...words} = describeSmallMtu(network, narrowest, {searchMs, evidence});
 	const outcome = failed(evidence, words, values);
-	return title === undefined ? outcome : titled(title, outcome);
+	return title === undefined ? outcome : withOutcomeTitle(title, outcome);
 }
 
 function describeSmallMtu(

@@ -14,8 +14,8 @@ import {
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {coresOf, cpuFit} from '../../../model/workload/cpus.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
-import {failed, notApplicable, passed, titled, unknown} from '../_outcome.ts';
-import {addVote} from '../_words.ts';
+import {failed, notApplicable, passed, withOutcomeTitle, unknown} from '../_outcome.ts';
+import {adviseAddingVote} from '../_words.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 
 export const servicesCanMove: Check = {
@@ -53,7 +53,7 @@ function judgeFailover(network: Network): CheckOutcome {
 	const values = {services: haGuests.length, problems: problems.length};
 	const [first] = problems;
 	return first === undefined
-		? titled(
+		? withOutcomeTitle(
 				'HA guests are set up to fail over, with fencing',
 				passed(
 					'static',
@@ -156,7 +156,7 @@ const PROBLEM_FINDERS: readonly ProblemFinder[] = [
 					reason: cluster.quorum.twoNode
 						? 'With `two_node`, a node cannot tell a dead peer from a cut cable, so both nodes may start the same guests.'
 						: `With ${votes} votes, losing one node stops the cluster: guests do not move, and the watchdog resets the remaining node.`,
-					remedy: addVote(votes),
+					remedy: adviseAddingVote(votes),
 				}
 			: null;
 	},

@@ -7,7 +7,7 @@ import {minOf, sum} from '../../../core/lists.ts';
 import {capital, joined, listed} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {budgetOf} from '../../../model/network/delays/budget.ts';
-import {crossesInternet, type Hop, hopsOf} from '../../../model/network/delays/crossings.ts';
+import {crossesInternet, type CableHop, hopsOf} from '../../../model/network/delays/crossings.ts';
 import {lightMsOn} from '../../../model/network/delays/distance-parts.ts';
 import {MEDIUM_DELAYS} from '../../../model/network/delays/table.ts';
 import type {Cable, Network} from '../../../model/network/network.types.ts';
@@ -20,7 +20,7 @@ import {TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {requirementsFor} from '../_requirements.ts';
 import {fasterNetworks} from './_faster-networks.ts';
 import {largest, ringBudgets} from './_ranges.ts';
-import {rentedApart, rentingText} from './_rented-apart.ts';
+import {findRentedApart, adviseRenting} from './_rented-apart.ts';
 
 /** The media that people use where they have not laid a cable. */
 const SLOW_MEDIA = ['wifi', 'powerline', 'moca'] as const;
@@ -33,12 +33,12 @@ const LONG_LINE_MS = 0.5;
 
 /** Returns `null` unless the slowest path is slow because it leaves a site. */
 export function distanceAdvice(network: Network): string | null {
-	const distance = blamedDistance(network);
+	const distance = findBlamedDistance(network);
 	if (distance === null) {
 		return null;
 	}
 	const {where, isOutOfReach, renting} = distance;
-	const goal = goalText(network);
+	const goal = formatRttGoal(network);
 	const split = `a separate cluster or a single node at each site, and ${copyingAdvice(network)}`;
 	const choices = renting === null ? `run ${split}` : `${renting}. Or run ${split}`;
 	return [
@@ -61,7 +61,7 @@ type Distance = {
 };
 
 /** Returns the distance that makes the slowest path slow, or `null` if none is to blame. */
-export function blamedDistance(network: Network): Distance | null {
+export function findBlamedDistance(network: Network): Distance | null {
 	const slowest = slowestPath(network);
 	if (slowest === undefined || isProvenNear(network, slowest)) {
 		return null;
@@ -70,26 +70,26 @@ export function blamedDistance(network: Network): Distance | null {
 	const sites = network.sites.filter(({id}) =>
 		hops.some(({from, to}) => from.site === id || to.site === id),
 	);
-	const isLongDistance = (hop: Hop): boolean => {
+	const isLongDistance = (hop: CableHop): boolean => {
 		const {cable, from, to} = hop;
 		const leavesSite =
 			sites.length > 1
 				? cable.kind === 'uplink' || from.site !== to.site
 				: delayMsOf(hop) >= LONG_LINE_MS && (from.site === null || to.site === null);
-		return leavesSite && makeshiftOf(network, cable) === undefined;
+		return leavesSite && slowMediumOf(network, cable) === undefined;
 	};
 	// Nodes that another network joins quickly are not far apart.
 	if (!causesMostDelay(hops, isLongDistance) || fasterNetworks(network).length > 0) {
 		return null;
 	}
-	const apart = rentedApart(network);
+	const apart = findRentedApart(network);
 	const how = crossesInternet(network, slowest) ? ', on a private network' : '';
 	return {
 		where: sites.length > 1 ? listed(sites.map(({title}) => title)) : null,
 		isOutOfReach: lightMsOn(network, slowest) >= goalMs(network),
 		isTooLong:
 			sum(hops.map(({cable}) => network.delays.cables[cable.id]?.lengthMs ?? 0)) >= goalMs(network),
-		renting: apart && rentingText(apart) + how,
+		renting: apart && adviseRenting(apart) + how,
 	};
 }
 
@@ -99,7 +99,7 @@ function goalMs(network: Network): number {
 	return ownerLimits.length === 0 ? TARGET_RTT_MS : minOf(ownerLimits.map(({value}) => value));
 }
 
-export const goalText = (network: Network): string => formatDurationMs(goalMs(network));
+export const formatRttGoal = (network: Network): string => formatDurationMs(goalMs(network));
 
 /** A node that is alone at its site has nobody left to restart its guests. */
 function localHaAdvice(network: Network): readonly string[] {
@@ -132,25 +132,28 @@ export function copyingAdvice({cluster, workload}: Network): string {
 export function cableAdvice(network: Network): string | null {
 	const slowest = slowestPath(network);
 	const hops = slowest === undefined ? [] : hopsOf(network, slowest);
-	const media = new Set(hops.flatMap(({cable}) => makeshiftOf(network, cable) ?? []));
+	const media = new Set(hops.flatMap(({cable}) => slowMediumOf(network, cable) ?? []));
 	const titles = [...media].map(medium => MEDIUM_DELAYS[medium].title);
-	return causesMostDelay(hops, ({cable}) => makeshiftOf(network, cable) !== undefined)
+	return causesMostDelay(hops, ({cable}) => slowMediumOf(network, cable) !== undefined)
 		? `Use an Ethernet cable instead of ${joined(titles)}.`
 		: null;
 }
 
 /** Returns a cable's medium if it is Wi-Fi, powerline or MoCA, which Ethernet could replace. An uplink to a provider never counts. */
-export const makeshiftOf = ({delays}: Network, {id, kind}: Cable) =>
+export const slowMediumOf = ({delays}: Network, {id, kind}: Cable) =>
 	SLOW_MEDIA.find(medium => kind === 'cable' && delays.cables[id]?.medium === medium);
 
 /** The path with the longest delay between two nodes, on the links that corosync uses. */
 const slowestPath = (network: Network): Path | undefined =>
 	largest(ringBudgets(network), ({path}) => pathFigures(network, path).oneWayDelayMs)?.path;
 
-const delayMsOf = ({cable: {impairment}}: Hop): number =>
+const delayMsOf = ({cable: {impairment}}: CableHop): number =>
 	(impairment.aToB.oneWayDelayMs + impairment.bToA.oneWayDelayMs) / 2;
 
-function causesMostDelay(hops: readonly Hop[], isSuspect: (hop: Hop) => boolean): boolean {
+function causesMostDelay(
+	hops: readonly CableHop[],
+	isSuspect: (hop: CableHop) => boolean,
+): boolean {
 	const suspectMs = sum(hops.filter(isSuspect).map(delayMsOf));
 	return suspectMs > 0 && suspectMs >= BLAMED_SHARE_MIN * sum(hops.map(delayMsOf));
 }

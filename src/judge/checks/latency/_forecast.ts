@@ -5,7 +5,7 @@ import type {Network, Requirement} from '../../../model/network/network.types.ts
 import {impairmentsOn, overlaysOn, pathFigures} from '../../../model/network/queries/figures.ts';
 import type {Path} from '../../../model/network/queries/path.types.ts';
 import {roundedMs} from '../_words.ts';
-import {EXCESS_MS_MIN, isPinged, type LinkBudget, ringBudgets} from './_ranges.ts';
+import {EXCESS_MS_MIN, isFullyPinged, type LinkBudget, ringBudgets} from './_ranges.ts';
 
 /** A probe's 64 bytes with their UDP, IP and Ethernet headers. */
 const FRAME_BYTES = 106;
@@ -29,7 +29,7 @@ export function forecastRttMs(
 		// On a pinged path, the jitter represents the ping's slow replies and counts in full. A ping also includes the time to send the frame (`wireMs`).
 		const isSpread = deviations !== undefined && budget.pings.length === 0;
 		const jitterMs = isSpread ? Math.min(jitterMsMax, deviations * deviationMs) : jitterMsMax;
-		return delayMs + jitterMs + (wireMs < EXCESS_MS_MIN || isPinged(budget) ? 0 : wireMs);
+		return delayMs + jitterMs + (wireMs < EXCESS_MS_MIN || isFullyPinged(budget) ? 0 : wireMs);
 	});
 	return roundedMs(maxOf(figures, 0));
 }

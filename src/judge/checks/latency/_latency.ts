@@ -16,10 +16,10 @@ import {tunnelCost, type TunnelCost} from '../../../model/network/queries/tunnel
 import {unjoinedPairs} from '../../../model/network/queries/unjoined-pairs.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import type {CheckInput} from '../check.types.ts';
-import {answersInPeace} from '../_probes.ts';
+import {listFaultFreeProbes} from '../_probes.ts';
 import {roundedMs} from '../_words.ts';
 
-export type LatencyMeaning = {
+export type TokenTiming = {
 	/** The time of one token rotation: the one-way delay times the number of nodes. It omits 0.3 to 1 ms of processing for each hop. */
 	readonly rotationMs: number;
 	/** Median time until an ordered message is delivered everywhere: half a rotation. */
@@ -34,7 +34,7 @@ export type LatencyMeaning = {
 const RETRANSMITS = 4.2;
 
 /** What a round trip means for corosync's token, or `null` without a cluster. */
-export function latencyMeaning({cluster}: Network, rttMs: number): LatencyMeaning | null {
+export function calculateTokenTiming({cluster}: Network, rttMs: number): TokenTiming | null {
 	if (cluster === null) {
 		return null;
 	}
@@ -91,7 +91,7 @@ export function idlePairs(
 	{network, runs}: CheckInput,
 	links: readonly Ring[] = linksInUse(network),
 ): readonly IdlePair[] {
-	return answersInPeace(runs, 'rtt').flatMap(({run, result}) => {
+	return listFaultFreeProbes(runs, 'rtt').flatMap(({run, result}) => {
 		const link = links.find(({linkNumber}) => result.path === `ring:${linkNumber}`);
 		if (link === undefined) {
 			return [];

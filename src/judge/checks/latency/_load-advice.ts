@@ -11,7 +11,7 @@ import {
 } from '../../../model/workload/traffic/round-trips.ts';
 import {isMet} from '../_requirements.ts';
 import {linkUse} from './_fallback.ts';
-import {misses} from './_loaded.ts';
+import {missesUnderLoad} from './_loaded.ts';
 import {linkBudgets} from './_ranges.ts';
 
 const TEXT = {
@@ -32,12 +32,12 @@ const TEXT = {
 	rentOthers: 'Rent servers that have a further NIC for corosync, or faster ports.',
 };
 
-export function remedyFor(
+export function adviseOnLoad(
 	network: Network,
 	trip: LoadedRoundTrip | null,
 	limit: Requirement,
 ): string {
-	const free = freeLink(network, limit);
+	const free = findFreeLink(network, limit);
 	return free === undefined || linksInUse(network).includes(free)
 		? trafficRemedy(network, trip)
 		: TEXT.prefer(free);
@@ -64,11 +64,11 @@ export function trafficRemedy(network: Network, trip: LoadedRoundTrip | null): s
 export const unlimitedRemedy = ({load}: LoadedRoundTrip): string => TEXT.relieve(load.kind);
 
 /** A link that stays within the limit under every load. */
-export function freeLink(network: Network, limit: Requirement): Ring | undefined {
+export function findFreeLink(network: Network, limit: Requirement): Ring | undefined {
 	const links = [...healthyRoundTrips(network)];
 	const isUsable = (ring: Ring): boolean =>
 		linksInUse(network).includes(ring) ||
 		(linkUse(network, ring) === 'spare' &&
 			linkBudgets(network)(ring).every(({typicalMs}) => isMet(limit, typicalMs)));
-	return links.find(([ring, trip]) => isUsable(ring) && !misses(trip, limit))?.[0];
+	return links.find(([ring, trip]) => isUsable(ring) && !missesUnderLoad(trip, limit))?.[0];
 }

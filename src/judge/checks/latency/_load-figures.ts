@@ -1,6 +1,6 @@
 /** The round trips under load that `ring-under-load` judges, and how its result stores them. */
 import type {Network} from '../../../model/network/network.types.ts';
-import {judgedLoadsOf, loadsOf} from '../../../model/workload/traffic/loads.ts';
+import {judgedLoadsOf, listTrafficLoads} from '../../../model/workload/traffic/loads.ts';
 import {
 	isBurst,
 	linksInUse,
@@ -13,8 +13,8 @@ import {
 import type {CheckInput, CheckOutcome} from '../check.types.ts';
 import {roundedMs} from '../_words.ts';
 import {type LoadedFallback, loadedFallback} from './_fallback.ts';
-import {loadCause, slowestUnderLoad, type LoadedAnswer} from './_loaded.ts';
-import {switches} from '../_switches.ts';
+import {describeLoadCause, slowestUnderLoad, type LoadedAnswer} from './_loaded.ts';
+import {outcomeFlags} from '../_switches.ts';
 import {figures} from '../_figures.ts';
 
 export type LoadFigures = {
@@ -41,7 +41,7 @@ function findSlowerUndeclaredTrip(
 	network: Network,
 	judged: LoadedRoundTrip | null,
 ): LoadFigures['undeclared'] {
-	const loads = loadsOf(network).filter(load => !judgedLoadsOf(network).includes(load));
+	const loads = listTrafficLoads(network).filter(load => !judgedLoadsOf(network).includes(load));
 	const trips = linksInUse(network).map(ring =>
 		worstRoundTrip(network, {ring, loads, failure: null}),
 	);
@@ -50,13 +50,13 @@ function findSlowerUndeclaredTrip(
 }
 
 /** Returns the worst round trip under sustained load. A burst drains within 100 ms, so it causes no token loss. */
-export function keptFull(network: Network, trip: LoadedRoundTrip): LoadedRoundTrip | null {
+export function findSustainedTrip(network: Network, trip: LoadedRoundTrip): LoadedRoundTrip | null {
 	return isBurst(trip)
 		? worstInUse(network, {loads: judgedLoadsOf(network), withoutBursts: true})
 		: trip;
 }
 
-export function valuesOf({
+export function toLoadValues({
 	trip: judged,
 	undeclared,
 	observed,
@@ -67,8 +67,8 @@ export function valuesOf({
 		...(judged === null && undeclared !== null && {onlyUndeclared: true}),
 		...figures({rttMsMax: trip && roundedMs(trip.rttMs)}),
 		...(trip !== null && {
-			cause: loadCause(trip),
-			...(trip.failure !== null && switches({afterFailure: true})),
+			cause: describeLoadCause(trip),
+			...(trip.failure !== null && outcomeFlags({afterFailure: true})),
 			idleMs: roundedMs(trip.idleMs),
 			bufferBytes: trip.queues[0]?.queueBytes ?? null,
 		}),
@@ -84,7 +84,7 @@ export function valuesOf({
 		...(fallback !== null && {
 			fallbackLink: fallback.ring.linkNumber,
 			...figures({fallbackRttMsMax: roundedMs(fallback.trip.rttMs)}),
-			fallbackCause: loadCause(fallback.trip),
+			fallbackCause: describeLoadCause(fallback.trip),
 		}),
 	};
 }

@@ -14,19 +14,25 @@ import {
 import {lastingLoadsOf} from '../../../model/workload/traffic/short-jobs.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import type {CheckInput, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed, unknown, titled} from '../_outcome.ts';
-import {isMet, limitText, requirementsFor} from '../_requirements.ts';
+import {evidenceOf, failed, notApplicable, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
+import {isMet, formatRequirementLimit, requirementsFor} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
 import {certainP99Ms, designedRttMsMax, idlePairs} from './_latency.ts';
-import {loadCause, misses, resetsNodes, unlessSkewed, type LoadedAnswer} from './_loaded.ts';
+import {
+	describeLoadCause,
+	missesUnderLoad,
+	resetsNodes,
+	unlessHostWasBusy,
+	type LoadedAnswer,
+} from './_loaded.ts';
 import {ringBudgets} from './_ranges.ts';
 import {crossesSlowMedium} from './_slow-medium.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {capital} from '../../../core/text.ts';
 import {asNote} from '../_breach.ts';
-import {switches} from '../_switches.ts';
-import {freeLink, remedyFor, trafficRemedy, unlimitedRemedy} from './_load-advice.ts';
-import {keptFull, type LoadFigures} from './_load-figures.ts';
+import {outcomeFlags} from '../_switches.ts';
+import {findFreeLink, adviseOnLoad, trafficRemedy, unlimitedRemedy} from './_load-advice.ts';
+import {findSustainedTrip, type LoadFigures} from './_load-figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 
 /** Formats the p99 that is forecast for typical switch buffers, or that of a run if it is higher. The result's answer on latency gives the range. */
@@ -39,30 +45,31 @@ const seenMsOf = ({observed, undeclared}: Pick<LoadFigures, 'observed' | 'undecl
 
 export const RESET_TEXT = {
 	unlimited: (trip: LoadedRoundTrip) =>
-		`When ${loadCause(trip)}, corosync has no free link to use instead. If it then loses packets, watchdogs reset nodes.`,
+		`When ${describeLoadCause(trip)}, corosync has no free link to use instead. If it then loses packets, watchdogs reset nodes.`,
 	watchdog: ' No corosync link stays within the limit, and watchdogs reset nodes that lose quorum.',
 };
 
 const TEXT = {
 	onlyDeclared: 'Declared traffic keeps round trips within the limit',
 	keepsPackets: 'Corosync’s packets get through under load',
-	mayLosePackets: (trip: LoadedRoundTrip) => `Corosync may lose packets when ${loadCause(trip)}.`,
+	mayLosePackets: (trip: LoadedRoundTrip) =>
+		`Corosync may lose packets when ${describeLoadCause(trip)}.`,
 	free: 'No bulk traffic fills a queue that corosync waits in.',
 	notJudged: (trip: LoadedRoundTrip) =>
 		`No declared traffic delays corosync. ${capital(loadTitle(trip.load))} is judged only if the design declares it.`,
 	slowAtRest: (limit: Requirement) =>
-		`Round trips are not ${limitText(limit)} even when idle, which the check ring-latency judges.`,
+		`Round trips are not ${formatRequirementLimit(limit)} even when idle, which the check ring-latency judges.`,
 	shared: (storage: string) => `${storage} shares corosync’s only link. `,
 	forecast: (trip: LoadedRoundTrip, seenMs: number) =>
-		`Round trips between ${trip.pair.join(' and ')} typically reach ${formatTypicalRtt(trip, seenMs)} when ${loadCause(trip)}`,
+		`Round trips between ${trip.pair.join(' and ')} typically reach ${formatTypicalRtt(trip, seenMs)} when ${describeLoadCause(trip)}`,
 	observed: ({p99Ms}: LoadedAnswer) =>
 		`Under load, one round trip in a hundred takes ${formatRoundTrips(p99Ms)} or more`,
 	observedAtMost: ({p99Ms}: LoadedAnswer) =>
 		`In the run under load, 99 % took at most ${formatRoundTrips(p99Ms)}.`,
-	required: (limit: Requirement) => `; required: ${limitText(limit)}.`,
+	required: (limit: Requirement) => `; required: ${formatRequirementLimit(limit)}.`,
 	fallback: ({linkNumber, over}: Ring, trip: LoadedRoundTrip, limit: Requirement) =>
 		`If corosync falls back to link ${linkNumber} (${over}), ` +
-		`its round trips typically reach ${formatTypicalRtt(trip)} when ${loadCause(trip)}; required: ${limitText(limit)}.`,
+		`its round trips typically reach ${formatTypicalRtt(trip)} when ${describeLoadCause(trip)}; required: ${formatRequirementLimit(limit)}.`,
 };
 
 /** An outcome, with the round trips that its reason already mentions, so that a caller who adds to the reason does not repeat them. */
@@ -75,16 +82,16 @@ export type NamedTrips = {
 	readonly unlimited?: LoadedRoundTrip;
 };
 
-export function outcomeOf(
+export function judgeLoadFigures(
 	input: CheckInput,
 	{trip, undeclared, observed, fallback}: LoadFigures,
 ): LoadOutcome {
 	const {network} = input;
 	const limits = requirementsFor(network, 'rtt');
-	const missed = limits.filter(limit => misses(trip, limit));
+	const missed = limits.filter(limit => missesUnderLoad(trip, limit));
 	const unlimited = resetsNodes(network) ? unlimitedOnEveryLink(network) : null;
 	if (trip !== null && missed.length > 0) {
-		const seenMs = seenMsOf({observed: unlessSkewed(network, observed), undeclared});
+		const seenMs = seenMsOf({observed: unlessHostWasBusy(network, observed), undeclared});
 		const slow = describeMiss(network, {trip, seenMs}, missed);
 		return unlimited !== null && isBurst(trip)
 			? {
@@ -101,7 +108,7 @@ export function outcomeOf(
 	// A run applies the worst load, even an undeclared one. Its figure can fail the check only if that load is a declared one.
 	if (observed !== null && missedInRun !== undefined && undeclared === null) {
 		const reason = `${TEXT.observed(observed)}${TEXT.required(missedInRun)}`;
-		const remedy = remedyFor(network, trip, missedInRun);
+		const remedy = adviseOnLoad(network, trip, missedInRun);
 		return {...failed(evidenceOf([observed.run]), {reason, remedy}), gate: isRttGate(missedInRun)};
 	}
 	const spare = judgeFallback(network, fallback, unlimited === null);
@@ -113,7 +120,7 @@ export function outcomeOf(
 		return describePossibleLoss(unlimited, missedWhenIdle !== undefined);
 	}
 	return missedWhenIdle === undefined
-		? describePass({trip, observed: unlessSkewed(network, observed), undeclared}, limits)
+		? describePass({trip, observed: unlessHostWasBusy(network, observed), undeclared}, limits)
 		: notApplicable(TEXT.slowAtRest(missedWhenIdle));
 }
 
@@ -129,7 +136,7 @@ function describePossibleLoss(trip: LoadedRoundTrip, isSlowAtRest: boolean): Che
 	return {
 		...unknown(RESET_TEXT.unlimited(trip), unlimitedRemedy(trip)),
 		...(isSlowAtRest && {title: TEXT.keepsPackets, gist: TEXT.mayLosePackets(trip)}),
-		values: switches({unlimited: true, ...(isSlowAtRest && {isSlowAtRest})}),
+		values: outcomeFlags({unlimited: true, ...(isSlowAtRest && {isSlowAtRest})}),
 	};
 }
 
@@ -147,7 +154,7 @@ function describePass(
 		observed === null
 			? passed('static', forecast)
 			: passed(evidenceOf([observed.run]), `${forecast} ${TEXT.observedAtMost(observed)}`);
-	return undeclared === null ? outcome : titled(TEXT.onlyDeclared, outcome);
+	return undeclared === null ? outcome : withOutcomeTitle(TEXT.onlyDeclared, outcome);
 }
 
 function describeMiss(
@@ -156,21 +163,21 @@ function describeMiss(
 	missed: readonly Requirement[],
 ): CheckOutcome {
 	const mandatory = missed.find(isRttGate);
-	const missedOnEveryLink = missed.find(limit => freeLink(network, limit) === undefined);
+	const missedOnEveryLink = missed.find(limit => findFreeLink(network, limit) === undefined);
 	const limit =
 		mandatory ?? missedOnEveryLink ?? missed[0] ?? bug('A round trip is too slow for no limit.');
 	const isFull =
 		mandatory === undefined &&
 		missedOnEveryLink !== undefined &&
 		resetsNodes(network) &&
-		misses(keptFull(network, trip), missedOnEveryLink);
+		missesUnderLoad(findSustainedTrip(network, trip), missedOnEveryLink);
 	const resets = isFull && staysFull(network, trip, missedOnEveryLink);
 	const reason = `${describeSharedLink(network, trip)}${TEXT.forecast(trip, seenMs)}${TEXT.required(limit)}${resets ? RESET_TEXT.watchdog : ''}`;
 	return {
 		...failed(
 			'static',
-			{reason, remedy: remedyFor(network, trip, limit)},
-			switches({resetsNodes: resets, ...(isFull !== resets && {isShortJob: true})}),
+			{reason, remedy: adviseOnLoad(network, trip, limit)},
+			outcomeFlags({resetsNodes: resets, ...(isFull !== resets && {isShortJob: true})}),
 		),
 		gate: mandatory !== undefined || (resets && network.requirements.survival.purpose !== 'home'),
 	};
@@ -187,7 +194,7 @@ function staysFull(network: Network, trip: LoadedRoundTrip, limit: Requirement):
 	const loads = lastingLoadsOf(network);
 	return (
 		(loads.includes(trip.load) && !isBurst(trip)) ||
-		misses(worstInUse(network, {loads, withoutBursts: true}), limit)
+		missesUnderLoad(worstInUse(network, {loads, withoutBursts: true}), limit)
 	);
 }
 
@@ -210,7 +217,7 @@ function judgeFallback(
 	}
 	const {ring, trip} = fallback;
 	const missed = requirementsFor(network, 'rtt').find(
-		limit => isMet(limit, trip.idleMs) && misses(trip, limit),
+		limit => isMet(limit, trip.idleMs) && missesUnderLoad(trip, limit),
 	);
 	if (missed === undefined) {
 		return null;

@@ -22,7 +22,7 @@ export type LoadedAnswer = {
 };
 
 /** Whether a round trip under load misses the limit. If it misses even when idle, ring-latency reports that, and only the queueing counts here. */
-export function misses(trip: LoadedRoundTrip | null, limit: Requirement): boolean {
+export function missesUnderLoad(trip: LoadedRoundTrip | null, limit: Requirement): boolean {
 	return (
 		trip !== null &&
 		!isMet(limit, roundedMs(isMet(limit, trip.idleMs) ? trip.rttMs : trip.rttMs - trip.idleMs))
@@ -44,7 +44,10 @@ export function slowestUnderLoad(
 }
 
 /** Returns the answer, or `null` if the lab's host was too busy for reliable figures. */
-export function unlessSkewed(network: Network, answer: LoadedAnswer | null): LoadedAnswer | null {
+export function unlessHostWasBusy(
+	network: Network,
+	answer: LoadedAnswer | null,
+): LoadedAnswer | null {
 	return answer !== null && busySigns(network, answer.run).length > 0 ? null : answer;
 }
 
@@ -84,7 +87,7 @@ export function hasHa(network: Network): boolean {
 }
 
 /** Says which traffic fills which queue, as a clause. */
-export function loadCause(trip: LoadedRoundTrip): string {
+export function describeLoadCause(trip: LoadedRoundTrip): string {
 	const {load, failure} = trip;
 	return (
 		`${loadTitle(load)} fills ${fullestTitle(trip)}` +

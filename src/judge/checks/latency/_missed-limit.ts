@@ -10,18 +10,21 @@ import {roundLimitMs} from '../_words.ts';
 import type {CheckOutcome} from '../check.types.ts';
 import {fallbackLinks} from './_fallback.ts';
 import {linkBudgets, ringBudgets} from './_ranges.ts';
-import {hasTolerance, isBinding, type Miss, TOLERATED} from './_tolerance.ts';
+import {hasTolerance, isBlockingMiss, type RttMiss, TOLERATED} from './_tolerance.ts';
 import {slowPathAdvice} from './_way-out.ts';
 
-export function missedLimit(
+export function judgeMissedLimit(
 	network: Network,
-	miss: Miss,
+	miss: RttMiss,
 	{evidence, reason, values}: Pick<CheckOutcome, 'evidence' | 'reason' | 'values'>,
 ): CheckOutcome {
 	const acceptance = withPlatformWarning(describeAcceptance(network, miss), network, miss.rttMs);
 	const texts = {reason, remedy: slowPathAdvice(network), acceptance};
 	const tolerance = hasTolerance(network, miss.limit) && figures({toleratedMs: TOLERATED.rttMs});
-	return {...failed(evidence, texts, {...values, ...tolerance}), gate: isBinding(network, miss)};
+	return {
+		...failed(evidence, texts, {...values, ...tolerance}),
+		gate: isBlockingMiss(network, miss),
+	};
 }
 
 /** Adds a warning to the advice on accepting a round trip, if that round trip is beyond the platform's own limit. */
@@ -31,7 +34,7 @@ export function withPlatformWarning(offer: string, network: Network, rttMs: numb
 }
 
 /** Says what to write to accept the latency. If the default limit is missed, that is the platform's profile, unless its limit would block too. */
-function describeAcceptance(network: Network, {limit, rttMs}: Miss): string {
+function describeAcceptance(network: Network, {limit, rttMs}: RttMiss): string {
 	const lineFor = (ms: number): string =>
 		`"${limit.metric}: ${limit.statistic} ${limit.relation} ${roundLimitMs(ms)}ms"`;
 	if (!isDefaultLimit(limit)) {
@@ -40,7 +43,7 @@ function describeAcceptance(network: Network, {limit, rttMs}: Miss): string {
 	const platform = lowestLimit(network, 'rtt');
 	const isAllowed =
 		platform !== undefined &&
-		(isMet(platform, rttMs) || !isBinding(network, {limit: platform, rttMs}));
+		(isMet(platform, rttMs) || !isBlockingMiss(network, {limit: platform, rttMs}));
 	const entry = isAllowed
 		? `profile: ${network.requirements.profile}`
 		: `lines: [${lineFor(Math.max(rttMs, slowestBoundMs(network)))}]`;

@@ -7,7 +7,7 @@ import {memoize} from '../../../core/memoize.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {capital, counted} from '../../../core/text.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
-import {type Budget, budgetOf, pingTailMs} from '../../../model/network/delays/budget.ts';
+import {type DelayBudget, budgetOf, pingTailMs} from '../../../model/network/delays/budget.ts';
 import type {DelayPart, DelayRange, Ping} from '../../../model/network/delays/delays.types.ts';
 import {ADD_THE_LINK} from '../_words.ts';
 import {MISSING_LINK, withOpenPath} from '../../../model/network/delays/open-path.ts';
@@ -22,7 +22,7 @@ import {roundedMs} from '../_words.ts';
 import {designedRttMsMax} from './_latency.ts';
 import {spansTarget} from '../../../model/network/two-ms.ts';
 
-export type PairBudget = Budget & {
+export type PairBudget = DelayBudget & {
 	readonly from: Pick<RingEnd, 'device'>;
 	readonly to: Pick<RingEnd, 'device' | 'address'>;
 	readonly path: Path;
@@ -48,7 +48,7 @@ export const ringBudgets = memoize((network: Network): readonly LinkBudget[] =>
 );
 
 /** The high end of a range. A `highMs` of `null` means that there is no upper bound. */
-export const highOf = ({highMs}: Pick<DelayRange, 'highMs'>): number => highMs ?? Infinity;
+export const highEndMs = ({highMs}: Pick<DelayRange, 'highMs'>): number => highMs ?? Infinity;
 
 /** Returns the first of the items for which the figure is largest. */
 export function largest<Item>(items: readonly Item[], figure: (item: Item) => number) {
@@ -58,20 +58,21 @@ export function largest<Item>(items: readonly Item[], figure: (item: Item) => nu
 	);
 }
 
-const jitterOf = ({parts}: Budget): number =>
+const jitterOf = ({parts}: DelayBudget): number =>
 	sum(parts.filter(({kind}) => kind === 'jitter').map(({typicalMs}) => typicalMs));
 
 /** Whether the design states the delay of every part, so that none is estimated. */
-export const isStated = ({parts}: Budget): boolean => parts.every(({basis}) => basis === 'stated');
+export const isStated = ({parts}: DelayBudget): boolean =>
+	parts.every(({basis}) => basis === 'stated');
 
 /** Whether a ping measured the whole path. Other parts then only widen its range upwards. */
-export const isPinged = ({parts}: Budget): boolean =>
+export const isFullyPinged = ({parts}: DelayBudget): boolean =>
 	parts.some(({kind}) => kind === 'ping') &&
 	parts.every(({kind, typicalMs}) => kind === 'ping' || typicalMs === 0);
 
 /** A budget counts pings and jitter at their p99. If there are any, this returns the slowest path's usual round trip, which leaves that tail out. */
 export function findUsualReply(
-	budgets: readonly Budget[],
+	budgets: readonly DelayBudget[],
 	excessMs = 0,
 ): {readonly usualMs?: number} {
 	const hasTail = budgets.some(budget => budget.pings.length > 0 || jitterOf(budget) > 0);
@@ -82,7 +83,7 @@ export function findUsualReply(
 }
 
 /** A round trip at the typical delays, by the forecast or by a run. */
-export type Figure = {readonly figureMs: number; readonly isInLab: boolean};
+export type TypicalRtt = {readonly figureMs: number; readonly isInLab: boolean};
 
 /** The least by which a run must exceed the design's round trip to count as slower. A smaller excess is only the time to send the probe's bits. */
 export const EXCESS_MS_MIN = 0.05;
@@ -95,7 +96,7 @@ const addsOnlyWireTime = (network: Network, figureMs: number): boolean =>
 	figureMs - (designedRttMsMax(network) ?? figureMs) < WIRE_TIME_MS_MAX;
 
 /** Returns the figure without an excess that is too small to count. */
-export function countedFigure(network: Network, {figureMs, isInLab}: Figure): Figure {
+export function withoutTinyExcess(network: Network, {figureMs, isInLab}: TypicalRtt): TypicalRtt {
 	const designedMs = designedRttMsMax(network) ?? figureMs;
 	const counts = roundedMs(figureMs - designedMs) >= EXCESS_MS_MIN;
 	return {figureMs: counts ? figureMs : Math.min(figureMs, designedMs), isInLab};
@@ -105,9 +106,9 @@ export function countedFigure(network: Network, {figureMs, isInLab}: Figure): Fi
  * Returns the range in which the slowest of these pairs' round trips lies. If a run is slower than the design, both ends are raised by that excess.
  * On a pinged path, a simulated excess that is only the time to send the bits is not added, because the ping includes that time.
  */
-export function restRange(
+export function idleRttRange(
 	network: Network,
-	{figureMs, isInLab}: Figure,
+	{figureMs, isInLab}: TypicalRtt,
 	budgets: readonly PairBudget[] = ringBudgets(network),
 ) {
 	if (ringBudgets(network).every(isStated)) {
@@ -115,12 +116,15 @@ export function restRange(
 	}
 	const excessMs = figureMs - (designedRttMsMax(network) ?? figureMs);
 	const isWireTime = !isInLab && addsOnlyWireTime(network, figureMs);
-	const excessOf = (budget: Budget): number => (isPinged(budget) && isWireTime ? 0 : excessMs);
+	const excessOf = (budget: DelayBudget): number =>
+		isFullyPinged(budget) && isWireTime ? 0 : excessMs;
 	return {
 		lowMs: roundedMs(
 			maxOf(budgets.map(budget => budget.lowMs + Math.max(0, jitterOf(budget) + excessOf(budget)))),
 		),
-		highMs: roundedMs(maxOf(budgets.map(budget => highOf(budget) + Math.max(0, excessOf(budget))))),
+		highMs: roundedMs(
+			maxOf(budgets.map(budget => highEndMs(budget) + Math.max(0, excessOf(budget)))),
+		),
 	};
 }
 
@@ -132,14 +136,15 @@ export function isOwnPing(network: Network, {from, to, pings}: PairBudget): bool
 }
 
 /** Returns the part whose range is the widest. */
-export const decidingPart = ({parts}: Budget): DelayPart | undefined =>
-	largest(parts, part => highOf(part) - part.lowMs);
+export const findWidestPart = ({parts}: DelayBudget): DelayPart | undefined =>
+	largest(parts, part => highEndMs(part) - part.lowMs);
 
-export const rangeText = ({lowMs, highMs}: DelayRange): string => formatRoundTrips(lowMs, highMs);
+export const formatDelayRange = ({lowMs, highMs}: DelayRange): string =>
+	formatRoundTrips(lowMs, highMs);
 
 /** Says which part of the path makes its round trip uncertain. */
-export function decidingText(budget: Budget): string {
-	const part = decidingPart(budget);
+export function describeWidestPart(budget: DelayBudget): string {
+	const part = findWidestPart(budget);
 	if (part === undefined) {
 		return '';
 	}
@@ -151,14 +156,14 @@ export function decidingText(budget: Budget): string {
 	}
 	return part.highMs === null
 		? `That depends on ${part.title}, which the design does not state.`
-		: `That depends on ${part.title}, which can add ${rangeText(part)}.`;
+		: `That depends on ${part.title}, which can add ${formatDelayRange(part)}.`;
 }
 
 /** Says how to make an uncertain round trip certain: which missing key to add to the design, or which ping to run. */
-export function settlingText(network: Network, budget: PairBudget): string {
+export function describeHowToMeasure(network: Network, budget: PairBudget): string {
 	const {from, to} = budget;
 	const found = pingFor(network, budget);
-	const part = decidingPart(budget);
+	const part = findWidestPart(budget);
 	if (part === MISSING_LINK) {
 		return ADD_THE_LINK;
 	}

@@ -33,7 +33,7 @@ export function isAtHoster(network: Network): boolean {
  * Returns `null` unless the nodes are rented at several sites, and the design need not survive the loss of one. If it states no purpose, that is
  * assumed only where one site has most of the nodes, because the cluster would not survive the loss of that site anyway.
  */
-export function rentedApart(network: Network): RentedApart | null {
+export function findRentedApart(network: Network): RentedApart | null {
 	const nodes = memberIds(network);
 	const bySite = groupBy(nodes, node => deviceOf(network, node).site);
 	const [[id, near] = [null, []]] = [...bySite].sort(([, a], [, b]) => b.length - a.length);
@@ -51,5 +51,5 @@ export function rentedApart(network: Network): RentedApart | null {
 }
 
 /** Returns the advice as a clause, such as `rent node3 at fsn1, the same site as node1 and node2`. */
-export const rentingText = ({site, near, far}: RentedApart): string =>
+export const adviseRenting = ({site, near, far}: RentedApart): string =>
 	`rent ${listed(far)} at ${asName(site.title)}, the same site as ${listed(near)}`;

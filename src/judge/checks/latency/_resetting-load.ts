@@ -35,7 +35,7 @@ import {
 import {resetsNodes} from './_loaded.ts';
 import {ringAndStorage} from './ring-and-storage.ts';
 import {ringUnderLoad} from './ring-under-load.ts';
-import {switchesOf} from '../_switches.ts';
+import {readOutcomeFlags} from '../_switches.ts';
 
 type LoadDoubt = {
 	readonly sinceMs: number;
@@ -147,7 +147,7 @@ const findWarningCheck = memoize((network: Network): string | null => {
 		return null;
 	}
 	const check = [ringAndStorage, ringUnderLoad].find(({judge}) => {
-		const found = switchesOf(judge({network, runs: []}));
+		const found = readOutcomeFlags(judge({network, runs: []}));
 		// A job that is too short to reset nodes in the design counts too, because a test can keep it running for any time.
 		return found.resetsNodes === true || found.isShortJob === true;
 	});

@@ -3,10 +3,10 @@ import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
-import {makeshiftOf} from './_distance-advice.ts';
+import {slowMediumOf} from './_distance-advice.ts';
 
 /** Whether the link in use crosses a radio or a power line. That medium is then the cause, and no limit or priority makes it fast. */
 export const crossesSlowMedium = (network: Network): boolean =>
 	[...new Set(ringPaths(network, linksInUse(network)).flatMap(cablesOf))].some(
-		id => makeshiftOf(network, cableOf(network, id)) !== undefined,
+		id => slowMediumOf(network, cableOf(network, id)) !== undefined,
 	);

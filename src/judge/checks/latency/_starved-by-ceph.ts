@@ -1,6 +1,6 @@
 /** Whether Ceph can crowd corosync out of all its links. The rate of a cable or tunnel decides that, and the size of a switch's buffer does not. */
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
-import {kindOf} from '../../../model/overlays/index.ts';
+import {overlayKindOf} from '../../../model/overlays/index.ts';
 import type {RouteChannel} from '../../../model/workload/traffic/channels.ts';
 import {rebuildOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import {resetsNodes} from './_loaded.ts';
@@ -53,4 +53,4 @@ export function bottleneckBeneathTunnels(network: Network): RouteChannel | null 
 
 /** The top of a tunnel's range of throughput. It is doubled if both directions share one thread, because a new disk is filled in one direction only. */
 const fastestRateBps = (overlay: Overlay): number =>
-	kindOf(overlay).throughput.rangeBps[1] * (overlay.queue.isShared ? 2 : 1);
+	overlayKindOf(overlay).throughput.rangeBps[1] * (overlay.queue.isShared ? 2 : 1);

@@ -7,7 +7,7 @@ import {isMet, requirementsFor} from '../_requirements.ts';
 import {designedRttMsMax} from './_latency.ts';
 import {ringBudgets} from './_ranges.ts';
 
-export type Miss = {readonly limit: Requirement; readonly rttMs: number};
+export type RttMiss = {readonly limit: Requirement; readonly rttMs: number};
 
 /**
  * The latency that a small cluster may tolerate. Up to about 10 ms may work with few nodes, without a guarantee. Above that,
@@ -27,7 +27,7 @@ export const hasTolerance = ({cluster, requirements}: Network, limit: Requiremen
 	(cluster?.members.length ?? 0) <= TOLERATED.members;
 
 /** Whether a miss blocks the design. */
-export const isBinding = (network: Network, {limit, rttMs}: Miss): boolean =>
+export const isBlockingMiss = (network: Network, {limit, rttMs}: RttMiss): boolean =>
 	!hasTolerance(network, limit) || Math.round(rttMs) > TOLERATED.rttMs;
 
 /**
@@ -40,7 +40,7 @@ export function mayStayStretched(network: Network): boolean {
 		designedRttMsMax(network) ?? 0,
 	);
 	const isTolerated = (limit: Requirement): boolean =>
-		network.requirements.statesProfile === true && !isBinding(network, {limit, rttMs});
+		network.requirements.statesProfile === true && !isBlockingMiss(network, {limit, rttMs});
 	return requirementsFor(network, 'rtt').every(
 		limit => !isOwnersLimit(limit) && (isMet(limit, rttMs) || isTolerated(limit)),
 	);

@@ -15,7 +15,7 @@ import {LOSS_RATIO_MAX} from '../_loss.ts';
 import {isMet, requirementsFor} from '../_requirements.ts';
 import {storageLimits} from '../_storage-limit.ts';
 import {percent} from '../_words.ts';
-import {highOf, linkBudgets} from './_ranges.ts';
+import {highEndMs, linkBudgets} from './_ranges.ts';
 import {TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 
 /** One figure of a tree. A higher `rank` is worse, and trees of equal rank give the same answer. */
@@ -67,7 +67,7 @@ function listTreeFigures(network: Network): readonly TreeFigure[] {
 	const linkFigures = (network.cluster?.rings ?? []).flatMap(ring => {
 		const budgets = linkBudgets(network)(ring);
 		const link = `corosync link ${ring.linkNumber}`;
-		const idleMs = maxOf(budgets.map(highOf), 0);
+		const idleMs = maxOf(budgets.map(highEndMs), 0);
 		const trip = healthyRoundTrips(network).get(ring);
 		const loaded = roundTrip(`${link} under load`, idleMs + (trip ? trip.rttMs - trip.idleMs : 0));
 		const lossRatio = maxOf(

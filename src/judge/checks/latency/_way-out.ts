@@ -5,7 +5,12 @@ import {settlingPingOf} from '../../../model/network/delays/settling-ping.ts';
 import {overlayOf} from '../../../model/network/queries/lookup.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {SLOW_REPLIES_ADVICE} from '../_words.ts';
-import {blamedDistance, cableAdvice, distanceAdvice, goalText} from './_distance-advice.ts';
+import {
+	findBlamedDistance,
+	cableAdvice,
+	distanceAdvice,
+	formatRttGoal,
+} from './_distance-advice.ts';
 import {fasterNetworks} from './_faster-networks.ts';
 import {largest, type PairBudget, ringBudgets} from './_ranges.ts';
 import {isAtHoster} from './_rented-apart.ts';
@@ -40,7 +45,7 @@ export function waysOutIn(request: string, network: Network): readonly string[] 
 }
 
 const asAdvice = (network: Network, way: SpeedUp): string =>
-	'clause' in way ? `To meet ${goalText(network)}, ${way.clause}.` : way.sentences;
+	'clause' in way ? `To meet ${formatRttGoal(network)}, ${way.clause}.` : way.sentences;
 
 const asCondition = (way: SpeedUp): string =>
 	`If replies are too slow${'clause' in way ? `, ${way.clause}.` : `: ${way.sentences}`}`;
@@ -51,7 +56,7 @@ function findSpeedUpForLimit(network: Network): SpeedUp {
 }
 
 function findSpeedUpForTwoMs(network: Network): SpeedUp {
-	const distance = blamedDistance(network);
+	const distance = findBlamedDistance(network);
 	if (distance === null) {
 		return findSpeedUpWithinSite(network);
 	}
@@ -60,7 +65,7 @@ function findSpeedUpForTwoMs(network: Network): SpeedUp {
 		return {clause: renting};
 	}
 	if (isOutOfReach) {
-		const goal = goalText(network);
+		const goal = formatRttGoal(network);
 		return {
 			sentences: `No line between ${where} can meet ${goal}. That takes sites that are closer together.`,
 		};

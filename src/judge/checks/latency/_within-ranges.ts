@@ -3,31 +3,31 @@ import {certainMs} from '../../../model/network/delays/budget.ts';
 import {isDefaultLimit} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {CheckOutcome} from '../check.types.ts';
-import {isMet, limitText} from '../_requirements.ts';
-import {isBinding} from './_tolerance.ts';
+import {isMet, formatRequirementLimit} from '../_requirements.ts';
+import {isBlockingMiss} from './_tolerance.ts';
 import {
-	countedFigure,
-	type Figure,
-	highOf,
+	withoutTinyExcess,
+	type TypicalRtt,
+	highEndMs,
 	isStated,
 	largest,
 	type PairBudget,
-	rangeText,
-	restRange,
+	formatDelayRange,
+	idleRttRange,
 	ringBudgets,
-	settlingText,
-	isPinged,
+	describeHowToMeasure,
+	isFullyPinged,
 } from './_ranges.ts';
 import {ifNotBelowTwoMs, ifTooSlow} from './_way-out.ts';
-import {switches} from '../_switches.ts';
+import {outcomeFlags} from '../_switches.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {askWithWayOut} from '../_request.ts';
 
 const TEXT = {
 	range: (budget: PairBudget, limit: Requirement) =>
-		`Round trips between ${budget.from.device} and ${budget.to.device} take ${rangeText(budget)}; required: ${limitText(limit)}.`,
+		`Round trips between ${budget.from.device} and ${budget.to.device} take ${formatDelayRange(budget)}; required: ${formatRequirementLimit(limit)}.`,
 	pinged: (title: string, lowMs: number, limit: Requirement) =>
-		`By ${title}, the ${limit.statistic} round trip is at least ${formatRoundTrips(lowMs)}; required: ${limitText(limit)}.`,
+		`By ${title}, the ${limit.statistic} round trip is at least ${formatRoundTrips(lowMs)}; required: ${formatRequirementLimit(limit)}.`,
 	mostly: (title: string) => `Most of that comes from ${title}.`,
 };
 
@@ -39,10 +39,10 @@ export type CertainMiss = {
 };
 
 /** Returns the limit that a pair misses at the low end of every range, unless the design states that pair's delays. */
-export function certainMiss(
+export function findCertainMiss(
 	network: Network,
 	limits: readonly Requirement[],
-	figure: Figure,
+	figure: TypicalRtt,
 ): CertainMiss | null {
 	const [miss] = limits.flatMap(limit => {
 		const budget = largest(ringBudgets(network), pair => certainMs(pair, limit.statistic));
@@ -54,11 +54,11 @@ export function certainMiss(
 	}
 	const {limit, budget, lowMs} = miss;
 	const {title = ''} = largest(budget.parts, part => part.lowMs) ?? {};
-	const shown = restRange(network, countedFigure(network, figure), [budget]);
+	const shown = idleRttRange(network, withoutTinyExcess(network, figure), [budget]);
 	const highMs = budget.highMs === null ? null : Math.max(shown.highMs, lowMs);
 	const range = {...budget, lowMs: shown.lowMs, highMs};
 	const slowReplies = isOfSlowReplies(budget, limit) ? budget.slowReplies : null;
-	const sentences = isPinged(budget)
+	const sentences = isFullyPinged(budget)
 		? [TEXT.pinged(title, lowMs, limit), slowReplies ?? []]
 		: [TEXT.range(range, limit), slowReplies ?? TEXT.mostly(title)];
 	return {
@@ -80,18 +80,21 @@ const isOfSlowReplies = ({slowReplies, pings}: PairBudget, limit: Requirement): 
  * If the high ends miss a limit by themselves, the pass stays, and the result lists the delay as an assumption that matters. Each assumption
  * names only one answer, though, so the default limit of 2 ms becomes `unknown` here, without blocking.
  */
-export function unlessOpen(
+export function unlessUncertain(
 	network: Network,
 	{limits, figureMs}: {readonly limits: readonly Requirement[]; readonly figureMs: number},
 	outcome: CheckOutcome,
 ): CheckOutcome {
-	const budget = largest(ringBudgets(network), highOf);
+	const budget = largest(ringBudgets(network), highEndMs);
 	if (budget === undefined || outcome.status === 'unknown') {
 		return outcome;
 	}
-	const {lowMs, highMs} = restRange(network, {figureMs, isInLab: outcome.evidence === 'measured'});
+	const {lowMs, highMs} = idleRttRange(network, {
+		figureMs,
+		isInLab: outcome.evidence === 'measured',
+	});
 	const isFailed = outcome.status === 'fail';
-	const isMetAtHighEnd = (limit: Requirement): boolean => isMet(limit, highOf(budget));
+	const isMetAtHighEnd = (limit: Requirement): boolean => isMet(limit, highEndMs(budget));
 	const open = limits.find(limit =>
 		isFailed
 			? !isMet(limit, figureMs)
@@ -102,13 +105,13 @@ export function unlessOpen(
 	}
 	const undecided = askForPing(network, {budget, range: {lowMs, highMs}, limit: open}, outcome);
 	// An excess that would be tolerated even if it were certain is a risk, and holds up no verdict.
-	const mayBlock = isMetAtHighEnd(open) && isBinding(network, {limit: open, rttMs: highMs});
+	const mayBlock = isMetAtHighEnd(open) && isBlockingMiss(network, {limit: open, rttMs: highMs});
 	return isFailed || mayBlock ? undecided : {...undecided, gate: false};
 }
 
 type OpenLimit = {
 	readonly budget: PairBudget;
-	readonly range: ReturnType<typeof restRange>;
+	readonly range: ReturnType<typeof idleRttRange>;
 	readonly limit: Requirement;
 };
 
@@ -120,7 +123,7 @@ function askForPing(
 ): CheckOutcome {
 	const isFailed = status === 'fail';
 	const isDefault = isDefaultLimit(limit);
-	const question = settlingText(network, budget);
+	const question = describeHowToMeasure(network, budget);
 	const wayOut = isDefault ? ifNotBelowTwoMs : ifTooSlow;
 	// Without an upper bound, no other limit would settle the question.
 	const isAcceptable = isDefault && range.highMs < Infinity;
@@ -129,7 +132,7 @@ function askForPing(
 		evidence,
 		reason: [TEXT.range({...budget, ...range}, limit), budget.slowReplies ?? []].flat().join(' '),
 		...(isFailed ? askWithWayOut(question, wayOut(network)) : {remedy: question}),
-		values: {...values, ...(isFailed && switches({isLikelyMissed: true}))},
+		values: {...values, ...(isFailed && outcomeFlags({isLikelyMissed: true}))},
 		...(isAcceptable && acceptance !== undefined && {acceptance}),
 		...(gate !== undefined && {gate}),
 	};

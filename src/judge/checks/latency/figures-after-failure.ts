@@ -7,16 +7,16 @@ import type {Detour} from '../../../model/network/queries/detours.ts';
 import {distinctStorageDetours} from '../../../model/workload/storage-paths.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import type {Caveat, Check, CheckOutcome} from '../check.types.ts';
-import {withAlike} from '../_caveats.ts';
+import {withEquivalentFailures} from '../_caveats.ts';
 import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
-import {isMet, limitText, requirementsFor} from '../_requirements.ts';
+import {isMet, formatRequirementLimit, requirementsFor} from '../_requirements.ts';
 import {percent, roundedMs} from '../_words.ts';
 import {storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
-import {latencyMeaning} from './_latency.ts';
+import {calculateTokenTiming} from './_latency.ts';
 import {isRttGate} from '../../../model/network/rtt-gate.ts';
 import {judgedRingDetours} from './_fallback.ts';
-import {switches} from '../_switches.ts';
+import {outcomeFlags} from '../_switches.ts';
 import {figures} from '../_figures.ts';
 import {sum} from '../../../core/lists.ts';
 import {pathLoss} from '../../../model/network/delays/path-loss.ts';
@@ -38,7 +38,7 @@ const TEXT = {
 	lossy: ({failure, title, from, to, lossRatio}: BackupPath) =>
 		`After ${failure.title} fails, ${title} loses ${percent(lossRatio)} of its packets ` +
 		`between ${from.device} and ${to.device}; limit: below ${percent(LOSS_RATIO_MAX)}.`,
-	required: (limit: Requirement) => `required: ${limitText(limit)}`,
+	required: (limit: Requirement) => `required: ${formatRequirementLimit(limit)}`,
 	breaks: (rttMs: number) =>
 		`memberships break above about ${formatDurationMs(rttMs)}, so the cluster falls apart`,
 	storage: 'at most 10 ms is usual for copies that a write waits for',
@@ -91,7 +91,7 @@ export const figuresAfterFailure: Check = {
 				{
 					failure: failure.title,
 					...figures({rttMs, lossRatio}),
-					...switches({isLoss}),
+					...outcomeFlags({isLoss}),
 					...ringValues(ring),
 				},
 			),
@@ -117,7 +117,7 @@ function listCaveats(network: Network): readonly Caveat[] {
 							? `packet loss ${percent(backup.lossRatio)}`
 							: `round trips about ${formatRoundTrips(roundedMs(backup.rttMs))}`;
 					const text = `${opening} ${effect}`;
-					return {failures: withAlike(network, id), cells: {[aspect]: text}};
+					return {failures: withEquivalentFailures(network, id), cells: {[aspect]: text}};
 				}),
 		),
 	);
@@ -172,7 +172,7 @@ const misses = ({rttMs, rttMsMax}: BackupPath, limit: Requirement): boolean =>
 
 function ringProblems(network: Network, backups: readonly BackupPath[]): readonly Problem[] {
 	const limits = requirementsFor(network, 'rtt');
-	const breaksAtMs = latencyMeaning(network, 0)?.breaksAtRttMs ?? Infinity;
+	const breaksAtMs = calculateTokenTiming(network, 0)?.breaksAtRttMs ?? Infinity;
 	const slowest = worstBy(backups, ({rttMs}) => rttMs);
 	const missed = limits.find(limit => slowest !== null && misses(slowest, limit));
 	return [

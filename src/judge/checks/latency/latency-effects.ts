@@ -5,8 +5,8 @@ import type {Check, CheckInput} from '../check.types.ts';
 import {
 	designedRttMsMax,
 	idlePairs,
-	latencyMeaning,
-	type LatencyMeaning,
+	calculateTokenTiming,
+	type TokenTiming,
 	type SlowestPair,
 	slowestPairs,
 	tunnelsBetween,
@@ -23,12 +23,12 @@ import {roundedMs} from '../_words.ts';
 import {figures} from '../_figures.ts';
 
 const TEXT = {
-	figures: (rttMs: number, {rotationMs, orderedWriteMs}: LatencyMeaning) =>
+	figures: (rttMs: number, {rotationMs, orderedWriteMs}: TokenTiming) =>
 		`At a median round trip of ${formatDurationMs(rttMs)}, a token rotation takes about ` +
 		`${formatDurationMs(rotationMs)} and an ordered write about ${formatDurationMs(orderedWriteMs)}`,
-	limit: ({breaksAtRttMs}: LatencyMeaning) =>
+	limit: ({breaksAtRttMs}: TokenTiming) =>
 		`memberships break above a round trip of about ${formatDurationMs(breaksAtRttMs)}`,
-	resends: ({resendsAboveRotationMs}: LatencyMeaning) =>
+	resends: ({resendsAboveRotationMs}: TokenTiming) =>
 		`corosync retransmits the token above ${formatDurationMs(resendsAboveRotationMs)}`,
 	remedy: 'Raise the token timeout, or run a separate cluster at each site.',
 };
@@ -50,7 +50,7 @@ export const latencyEffects: Check = {
 			return NO_CLUSTER;
 		}
 		const trip = findSlowestRoundTrip(input);
-		const meaning = trip === null ? null : latencyMeaning(network, trip.rttMs);
+		const meaning = trip === null ? null : calculateTokenTiming(network, trip.rttMs);
 		if (trip === null || meaning === null) {
 			return NO_PATH;
 		}
@@ -128,7 +128,7 @@ function rampValues(ramp: readonly RampStep[]): Readonly<Record<string, number |
 function describeRampResult(
 	network: Network,
 	ramp: readonly RampStep[],
-	{breaksAtRttMs}: LatencyMeaning,
+	{breaksAtRttMs}: TokenTiming,
 ): string {
 	const text = describeDelayRamp(network, ramp);
 	const {broken} = findRampLimits(ramp);

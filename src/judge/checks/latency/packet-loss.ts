@@ -4,19 +4,19 @@ import {ringPath} from '../../../model/network/queries/reach.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
 import {evidenceOf, failed, NO_CLUSTER, NO_PATH, passed} from '../_outcome.ts';
-import {answersInPeace} from '../_probes.ts';
+import {listFaultFreeProbes} from '../_probes.ts';
 import {describeLossRamp, rampSteps} from './_ramps.ts';
-import {isMet, limitText, lowestLimit} from '../_requirements.ts';
+import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
 import {percent} from '../_words.ts';
 import {figures} from '../_figures.ts';
 import {type PathLoss, pathLoss} from '../../../model/network/delays/path-loss.ts';
-import {whereOf} from '../../../model/network/delays/pinged.ts';
+import {describePingEnds} from '../../../model/network/delays/pinged.ts';
 
 const TEXT = {
 	loss: ({ratio, pair, samples}: Loss, limit: string) =>
 		`${percent(ratio)} of ${samples === null ? 'packets' : `${samples} round trips`} are lost between ${pair}; limit: ${limit}.`,
 	pinged: ({ratio}: Loss, {ping, isOwn}: NonNullable<Loss['source']>, limit: string) =>
-		`The ping ${whereOf(ping)} lost ${percent(ping.lossRatio)} of its packets` +
+		`The ping ${describePingEnds(ping)} lost ${percent(ping.lossRatio)} of its packets` +
 		`${isOwn ? '' : `, so corosync may lose about ${percent(ratio)} on the same cables`}; limit: ${limit}.`,
 	remedy: 'Fix the lossy link: corosync tolerates latency far better than loss.',
 };
@@ -56,7 +56,9 @@ function judgeLoss({network, runs}: CheckInput, worst: Loss): CheckOutcome {
 	const requirement = lowestLimit(network, 'loss');
 	const isGood =
 		requirement === undefined ? worst.ratio < LOSS_RATIO_MAX : isMet(requirement, worst.ratio);
-	const limit = requirement ? limitText(requirement) : `below ${percent(LOSS_RATIO_MAX)}`;
+	const limit = requirement
+		? formatRequirementLimit(requirement)
+		: `below ${percent(LOSS_RATIO_MAX)}`;
 	const broken = rampSteps(network, runs, 'lossRatio').find(({broke}) => broke);
 	const ramp = broken === undefined ? '' : ` In the ramp, ${describeLossRamp(network, [broken])}.`;
 
@@ -88,7 +90,9 @@ function listLosses(input: CheckInput): readonly Loss[] {
 		network.delays.statedLoss === undefined
 			? []
 			: forecastPairLosses(network).filter(({hasPingedCables}) => hasPingedCables);
-	const answers = answersInPeace(runs, 'rtt').filter(({result}) => result.path.startsWith('ring:'));
+	const answers = listFaultFreeProbes(runs, 'rtt').filter(({result}) =>
+		result.path.startsWith('ring:'),
+	);
 	const evidence = evidenceOf(answers.map(({run}) => run));
 	const probed = answers.flatMap(({result}) =>
 		result.pairs

@@ -11,7 +11,14 @@ import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {RouteChannel} from '../../../model/workload/traffic/channels.ts';
 import {channelTitle} from '../../../model/workload/traffic/share.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, NO_CLUSTER, notApplicable, passed, titled} from '../_outcome.ts';
+import {
+	evidenceOf,
+	failed,
+	NO_CLUSTER,
+	notApplicable,
+	passed,
+	withOutcomeTitle,
+} from '../_outcome.ts';
 import {roundedMs} from '../_words.ts';
 import {listed, joined, oneOrMany} from '../../../core/text.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
@@ -19,7 +26,7 @@ import {bottleneckBeneathTunnels, cephBottleneck} from './_starved-by-ceph.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {asNote} from '../_breach.ts';
 import {loadMatters} from './_loaded.ts';
-import {switches} from '../_switches.ts';
+import {outcomeFlags} from '../_switches.ts';
 
 const TEXT = {
 	noStorage: 'No storage traffic crosses the network.',
@@ -126,7 +133,7 @@ function judgeSharing(input: CheckInput): CheckOutcome {
 	return failIfOneSegment(
 		network,
 		{link, titles},
-		usesShared ? titled(TEXT.oneOfSeveral, apart) : apart,
+		usesShared ? withOutcomeTitle(TEXT.oneOfSeveral, apart) : apart,
 	);
 }
 
@@ -139,7 +146,7 @@ function failIfOneSegment(
 		? failed(
 				'static',
 				{reason: TEXT.oneSegment(link, titles), remedy: TEXT.ownVlans},
-				{...apart.values, ...switches({isOneSegment: true})},
+				{...apart.values, ...outcomeFlags({isOneSegment: true})},
 			)
 		: apart;
 }
@@ -159,7 +166,11 @@ function blockingIfSlow(
 	const reason = TEXT.starved(workingLinks(network).length, bottleneck, condition);
 	const remedy = bottleneck.cable === null ? TEXT.offTheTunnel(bottleneck.overlay) : TEXT.remedy;
 	return {
-		...failed(risk.evidence, {reason, remedy}, {...risk.values, ...switches({resetsNodes: true})}),
+		...failed(
+			risk.evidence,
+			{reason, remedy},
+			{...risk.values, ...outcomeFlags({resetsNodes: true})},
+		),
 		gate: true,
 	};
 }

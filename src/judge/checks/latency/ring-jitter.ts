@@ -3,11 +3,11 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {RttPair} from '../../../engines/interface/probe.types.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import type {Ping} from '../../../model/network/delays/delays.types.ts';
-import {topMs, whereOf} from '../../../model/network/delays/pinged.ts';
+import {topMs, describePingEnds} from '../../../model/network/delays/pinged.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {isMet, limitText, requirementsFor} from '../_requirements.ts';
+import {isMet, formatRequirementLimit, requirementsFor} from '../_requirements.ts';
 import {roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
 import {fallbackLinks} from './_fallback.ts';
 import {type IdlePair, idlePairs} from './_latency.ts';
@@ -17,9 +17,9 @@ const TEXT = {
 	noLimit: 'The design limits no jitter.',
 	notMeasured: 'No scenario timed round trips between nodes.',
 	jitter: (pair: RttPair, ms: number, limit: Requirement) =>
-		`Between ${pair.from} and ${pair.to}, the ${limit.statistic} round trip is ${formatDurationMs(ms)} above the median; required: ${limitText(limit)}.`,
+		`Between ${pair.from} and ${pair.to}, the ${limit.statistic} round trip is ${formatDurationMs(ms)} above the median; required: ${formatRequirementLimit(limit)}.`,
 	pinged: (ping: Ping, range: string, limit: Requirement) =>
-		`By the ping ${whereOf(ping)}, the ${limit.statistic} round trip is ${range} above the median; required: ${limitText(limit)}.`,
+		`By the ping ${describePingEnds(ping)}, the ${limit.statistic} round trip is ${range} above the median; required: ${formatRequirementLimit(limit)}.`,
 	pingAgain: 'Ping again, with more replies.',
 	remedy: 'Keep other traffic off the corosync path.',
 };

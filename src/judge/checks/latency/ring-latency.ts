@@ -15,16 +15,16 @@ import {
 	tunnelsBetween,
 	userspaceSwitches,
 } from './_latency.ts';
-import {missedLimit} from './_missed-limit.ts';
-import {certainMiss, unlessOpen} from './_within-ranges.ts';
+import {judgeMissedLimit} from './_missed-limit.ts';
+import {findCertainMiss, unlessUncertain} from './_within-ranges.ts';
 import {evidenceOf, NO_PATH, notApplicable, passed, unknown} from '../_outcome.ts';
-import {isMet, limitText} from '../_requirements.ts';
+import {isMet, formatRequirementLimit} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
 import {listed, counted} from '../../../core/text.ts';
-import {figures, figuresOf} from '../_figures.ts';
-import {highOf, isPinged, largest, ringBudgets} from './_ranges.ts';
+import {figures, readCheckFigures} from '../_figures.ts';
+import {highEndMs, isFullyPinged, largest, ringBudgets} from './_ranges.ts';
 import type {Ping} from '../../../model/network/delays/delays.types.ts';
-import {whereOf} from '../../../model/network/delays/pinged.ts';
+import {describePingEnds} from '../../../model/network/delays/pinged.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 
 const TEXT = {
@@ -44,8 +44,8 @@ const TEXT = {
 	},
 	byPing: (ping: Ping) =>
 		ping.p99MsMax === null
-			? `The ping ${whereOf(ping)} took up to ${formatDurationMs(ping.slowestMs)} in ${counted(ping.replies, 'round trip')}`
-			: `By the ping ${whereOf(ping)}, 99 % of round trips take at most ${formatDurationMs(ping.p99MsMax)}`,
+			? `The ping ${describePingEnds(ping)} took up to ${formatDurationMs(ping.slowestMs)} in ${counted(ping.replies, 'round trip')}`
+			: `By the ping ${describePingEnds(ping)}, 99 % of round trips take at most ${formatDurationMs(ping.p99MsMax)}`,
 	tooFew: ({received, sent, from, to}: RttPair) =>
 		`Only ${received} of ${sent} round trips between ${from} and ${to} came back; ${SAMPLES_MIN} are needed.`,
 	seeLoss: 'First fix what loses packets between these nodes, or keeps them apart.',
@@ -98,8 +98,8 @@ function judgeIdle(input: CheckInput, requirements: readonly Requirement[]): Che
 	}
 	const forecast = correctByRanges(network, requirements, judgeDesign(network, requirements));
 	const values = {...probed.values, ...forecast.values};
-	const widest = largest(ringBudgets(network), highOf);
-	if (widest !== undefined && isPinged(widest)) {
+	const widest = largest(ringBudgets(network), highEndMs);
+	if (widest !== undefined && isFullyPinged(widest)) {
 		return {...forecast, values};
 	}
 	const bothPass = forecast.status === 'pass' && probed.status === 'pass';
@@ -119,7 +119,7 @@ function judgeWithoutProbes(input: CheckInput, requirements: readonly Requiremen
 const repeatsForecast = (network: Network, probed: CheckOutcome): boolean =>
 	probed.evidence === 'simulated' &&
 	probed.status !== 'unknown' &&
-	!exceedsForecast(network, figuresOf(probed).p99Ms ?? 0);
+	!exceedsForecast(network, readCheckFigures(probed).p99Ms ?? 0);
 
 /** A limit is missed for certain if the low ends of the ranges miss it. If only the typical delays do, the outcome is `unknown`. */
 function correctByRanges(
@@ -128,22 +128,22 @@ function correctByRanges(
 	typical: CheckOutcome,
 ): CheckOutcome {
 	const {values} = typical;
-	const {p99Ms, p99MsMin, rttMsMax} = figuresOf(typical);
+	const {p99Ms, p99MsMin, rttMsMax} = readCheckFigures(typical);
 	// An outcome without an answer may have no figure.
 	const typicalMs = p99Ms ?? (rttMsMax === undefined ? null : forecastRttMs(network));
-	const miss = certainMiss(network, limits, {
+	const miss = findCertainMiss(network, limits, {
 		figureMs: p99MsMin ?? p99Ms ?? forecastRttMs(network),
 		isInLab: typical.evidence === 'measured',
 	});
 	if (miss === null) {
 		// A pass holds even with the delay that the lab's host may have added. Only the rest of the figure (`p99MsMin`) may raise the ranges.
 		const figureMs = typical.status === 'pass' ? (p99MsMin ?? typicalMs) : typicalMs;
-		return figureMs === null ? typical : unlessOpen(network, {limits, figureMs}, typical);
+		return figureMs === null ? typical : unlessUncertain(network, {limits, figureMs}, typical);
 	}
 	const {limit, lowMs, reason, pair} = miss;
 	const rttMs = Math.max(lowMs, typicalMs ?? lowMs);
 	const evidence = typical.status === 'fail' ? typical.evidence : 'static';
-	return missedLimit(network, {limit, rttMs}, {evidence, reason, values: {...values, pair}});
+	return judgeMissedLimit(network, {limit, rttMs}, {evidence, reason, values: {...values, pair}});
 }
 
 /** Judges the latency from the delays of cables and tunnels only, without queues and the switches' processing. */
@@ -170,18 +170,22 @@ function judgeDesign(network: Network, requirements: readonly Requirement[]): Ch
 		{statistic, forecastMs},
 		tunnelsBetween(network, slowest),
 	);
-	const widest = largest(ringBudgets(network), highOf);
-	const [ping] = widest !== undefined && isPinged(widest) ? widest.pings : [];
+	const widest = largest(ringBudgets(network), highEndMs);
+	const [ping] = widest !== undefined && isFullyPinged(widest) ? widest.pings : [];
 	return missed === undefined
 		? passed(
 				'static',
 				`${ping === undefined ? figure : TEXT.byPing(ping)}; required: ${formatLimits(requirements)}.`,
 				values,
 			)
-		: missedLimit(
+		: judgeMissedLimit(
 				network,
 				{limit: missed, rttMs: forecastMs},
-				{evidence: 'static', reason: `${figure}; required: ${limitText(missed)}.`, values},
+				{
+					evidence: 'static',
+					reason: `${figure}; required: ${formatRequirementLimit(missed)}.`,
+					values,
+				},
 			);
 }
 
@@ -217,7 +221,7 @@ function judgeProbes(
 		...realSpeedValues(pair),
 		...(pair.slowMotion !== undefined && figures({p99MsMin: atLeast(pair).p99Ms})),
 	};
-	const figure = `${figureText(decisive)}; required: ${limitText(requirement)}`;
+	const figure = `${figureText(decisive)}; required: ${formatRequirementLimit(requirement)}`;
 	const parts = `${partsText(decisive)}${realSpeedSentence(pair)}`;
 	if (decisive.met) {
 		return passed(evidence, `${figure}.${parts}`, values);
@@ -236,7 +240,7 @@ function judgeProbes(
 		};
 	}
 	const reason = `${figure}.${parts}`;
-	return missedLimit(network, {limit: requirement, rttMs: ms}, {evidence, reason, values});
+	return judgeMissedLimit(network, {limit: requirement, rttMs: ms}, {evidence, reason, values});
 }
 
 /** Describes a measured figure. If the lab's host was busy, it gives only the bound that decides: the upper for a pass, the lower for a miss. */
@@ -285,5 +289,5 @@ function statisticOf(pair: RttPair, statistic: Requirement['statistic']): number
 }
 
 function formatLimits(requirements: readonly Requirement[]): string {
-	return [...new Set(requirements.map(limitText))].join(', ');
+	return [...new Set(requirements.map(formatRequirementLimit))].join(', ');
 }

@@ -1,7 +1,7 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import {interchangeableDomains} from '../../../model/network/queries/distinct-failures.ts';
 import {hasRttGate, withoutRttGate} from '../../../model/network/rtt-gate.ts';
-import {judgedLoadsOf, loadsOf} from '../../../model/workload/traffic/loads.ts';
+import {judgedLoadsOf, listTrafficLoads} from '../../../model/workload/traffic/loads.ts';
 import {
 	healthyRoundTrips,
 	linksInUse,
@@ -13,11 +13,17 @@ import {asNote} from '../_breach.ts';
 import {RESET_CELLS} from '../_caveats.ts';
 import {NO_CLUSTER, notApplicable} from '../_outcome.ts';
 import {requirementsFor} from '../_requirements.ts';
-import {switches, switchesOf} from '../_switches.ts';
+import {outcomeFlags, readOutcomeFlags} from '../_switches.ts';
 import type {Caveat, Check, CheckOutcome} from '../check.types.ts';
-import {keptFull, type LoadFigures, loadFiguresOf, valuesOf} from './_load-figures.ts';
-import {type NamedTrips, outcomeOf, RESET_TEXT} from './_load-outcome.ts';
-import {loadCause, loadMatters, misses, resetsNodes, unlessSkewed} from './_loaded.ts';
+import {findSustainedTrip, type LoadFigures, loadFiguresOf, toLoadValues} from './_load-figures.ts';
+import {type NamedTrips, judgeLoadFigures, RESET_TEXT} from './_load-outcome.ts';
+import {
+	describeLoadCause,
+	loadMatters,
+	missesUnderLoad,
+	resetsNodes,
+	unlessHostWasBusy,
+} from './_loaded.ts';
 
 const TEXT = {
 	noTraffic: 'The design has no guests or storage whose traffic crosses a cable.',
@@ -41,17 +47,17 @@ export const ringUnderLoad: Check = {
 		if (network.cluster === null) {
 			return NO_CLUSTER;
 		}
-		if (loadsOf(network).length === 0) {
+		if (listTrafficLoads(network).length === 0) {
 			return notApplicable(TEXT.noTraffic);
 		}
 		const found = loadFiguresOf(input);
-		const {reported, ...plain} = outcomeOf(input, found);
+		const {reported, ...plain} = judgeLoadFigures(input, found);
 		const outcome = withResetWarning(network, downgradeIfHarmless(network, found, plain), reported);
 		return {
 			...outcome,
 			values: {
 				...outcome.values,
-				...valuesOf({...found, observed: unlessSkewed(network, found.observed)}),
+				...toLoadValues({...found, observed: unlessHostWasBusy(network, found.observed)}),
 			},
 		};
 	},
@@ -76,7 +82,7 @@ function downgradeIfHarmless(
 	if (!loadMatters(network)) {
 		return noted(TEXT.withoutHa);
 	}
-	return keptFull(network, trip) === null ? noted(TEXT.onlyBursts) : outcome;
+	return findSustainedTrip(network, trip) === null ? noted(TEXT.onlyBursts) : outcome;
 }
 
 /**
@@ -88,29 +94,29 @@ function withResetWarning(
 	outcome: CheckOutcome,
 	reported?: NamedTrips,
 ): CheckOutcome {
-	const needsWarning = outcome.status === 'fail' && switchesOf(outcome).resetsNodes !== true;
+	const needsWarning = outcome.status === 'fail' && readOutcomeFlags(outcome).resetsNodes !== true;
 	if (!needsWarning || !hasRttGate(network) || !resetsNodes(network)) {
 		return outcome;
 	}
 	const plain = withoutRttGate(network);
 	const usual = ringUnderLoad.judge({network: plain, runs: []});
-	const {resetsNodes: resets, isShortJob} = switchesOf(usual);
+	const {resetsNodes: resets, isShortJob} = readOutcomeFlags(usual);
 	if (resets === true && outcome.gate === true) {
 		const isSameLoad = [reported?.trip, reported?.unlimited].some(
-			trip => trip !== undefined && loadCause(trip) === usual.values['cause'],
+			trip => trip !== undefined && describeLoadCause(trip) === usual.values['cause'],
 		);
 		return {
 			...outcome,
 			reason: isSameLoad
 				? outcome.reason + RESET_TEXT.watchdog
 				: `${outcome.reason} ${usual.reason}`,
-			values: {...outcome.values, ...switches({resetsNodes: true, missesRttGate: true})},
+			values: {...outcome.values, ...outcomeFlags({resetsNodes: true, missesRttGate: true})},
 		};
 	}
 	return {
 		...outcome,
 		reason: outcome.reason + unlimitedWarning(plain, reported),
-		values: {...outcome.values, ...(isShortJob === true && switches({isShortJob}))},
+		values: {...outcome.values, ...(isShortJob === true && outcomeFlags({isShortJob}))},
 	};
 }
 
@@ -126,15 +132,16 @@ function listLoadCaveats(
 	network: Network,
 	outcome: Pick<CheckOutcome, 'status' | 'values'>,
 ): readonly Caveat[] {
-	const {afterFailure, isNote, resetsNodes} = switchesOf(outcome);
+	const {afterFailure, isNote, resetsNodes} = readOutcomeFlags(outcome);
 	if (outcome.status !== 'fail' || afterFailure !== true || isNote === true) {
 		return [];
 	}
 	const rings = linksInUse(network);
 	const limits = requirementsFor(network, 'rtt').filter(limit =>
-		rings.every(ring => !misses(healthyRoundTrips(network).get(ring) ?? null, limit)),
+		rings.every(ring => !missesUnderLoad(healthyRoundTrips(network).get(ring) ?? null, limit)),
 	);
-	const isTooSlow = (trip: LoadedRoundTrip | null) => limits.some(limit => misses(trip, limit));
+	const isTooSlow = (trip: LoadedRoundTrip | null) =>
+		limits.some(limit => missesUnderLoad(trip, limit));
 	const loads = judgedLoadsOf(network);
 	const failures = (limits.length === 0 ? [] : interchangeableDomains(network))
 		.filter(([failure = null]) =>

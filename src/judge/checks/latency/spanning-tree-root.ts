@@ -6,7 +6,7 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, requirementsFor} from '../_requirements.ts';
 import {differingTrees, type Tree, type TreeFigure} from './_tree-figures.ts';
-import {switches} from '../_switches.ts';
+import {outcomeFlags} from '../_switches.ts';
 
 const TEXT = {
 	oneTree: 'No spanning tree has a random root that decides which cables are blocked.',
@@ -54,7 +54,7 @@ export const spanningTreeRoot: Check = {
 		const values = {
 			root: assumed.root.device,
 			bestRoot: best.root.device,
-			...switches({changesLatency: changesLatency(trees)}),
+			...outcomeFlags({changesLatency: changesLatency(trees)}),
 		};
 		return limitRestsOnGuess(network, assumed, trees)
 			? {...unknown(reason, TEXT.remedy(best)), gate: true, values}

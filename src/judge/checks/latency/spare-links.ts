@@ -5,21 +5,21 @@ import {unjoinedByAll, unjoinedPairs} from '../../../model/network/queries/unjoi
 import {hasRttGate, isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed, unknown} from '../_outcome.ts';
-import {causeOf} from '../_reach-causes.ts';
-import {isMet, limitText, requirementsFor, lowestLimit} from '../_requirements.ts';
+import {findReachCause} from '../_reach-causes.ts';
+import {isMet, formatRequirementLimit, requirementsFor, lowestLimit} from '../_requirements.ts';
 import {fallbackLinks, linkUse} from './_fallback.ts';
 import {certainP99Ms, idlePairs} from './_latency.ts';
 import {
-	decidingText,
-	highOf,
+	describeWidestPart,
+	highEndMs,
 	largest,
 	linkBudgets,
 	type PairBudget,
-	rangeText,
-	settlingText,
+	formatDelayRange,
+	describeHowToMeasure,
 } from './_ranges.ts';
 import {asNote} from '../_breach.ts';
-import {switches, switchesOf} from '../_switches.ts';
+import {outcomeFlags, readOutcomeFlags} from '../_switches.ts';
 import {figures} from '../_figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 
@@ -29,14 +29,14 @@ const TEXT = {
 	noSpare: 'Corosync has no spare link.',
 	noCluster: 'Some nodes reach each other on no link, which the check cluster-forms reports.',
 	holds: (links: readonly Ring[], limit: Requirement | undefined) =>
-		`Every node reaches every other on the spare ${listed(links.map(nameOf))}${limit === undefined ? '' : `, with idle round trips ${limitText(limit)}`}.`,
+		`Every node reaches every other on the spare ${listed(links.map(nameOf))}${limit === undefined ? '' : `, with idle round trips ${formatRequirementLimit(limit)}`}.`,
 	slowTitle: 'A spare corosync link is slower than the limit',
 	dead: (ring: Ring, nodes: readonly string[], connectsNone: boolean) =>
 		`Corosync’s ${nameOf(ring)} ${connectsNone ? 'connects no two nodes' : `does not reach ${listed(nodes)}`}, so it cannot take over.`,
 	connect: ({over}: Ring, nodes: readonly string[]) =>
 		`Check the cable, the VLAN and the address of ${over} on ${listed(nodes)}.`,
 	range: (ring: Ring, budget: PairBudget, limit: Requirement) =>
-		`On the spare ${nameOf(ring)}, round trips between ${budget.from.device} and ${budget.to.device} take ${rangeText(budget)}; required: ${limitText(limit)}.`,
+		`On the spare ${nameOf(ring)}, round trips between ${budget.from.device} and ${budget.to.device} take ${formatDelayRange(budget)}; required: ${formatRequirementLimit(limit)}.`,
 	mostly: (title: string) => `Most of that comes from ${title}.`,
 	faster: (ring: Ring) => `Move ${nameOf(ring)} to a wired network at one site.`,
 };
@@ -75,12 +75,12 @@ export const spareLinks: Check = {
 function mergeFlaws(flaws: readonly CheckOutcome[]): CheckOutcome | undefined {
 	const rankOf = ({gate, status, values}: CheckOutcome): number =>
 		4 * Number(gate === true) +
-		2 * Number(switchesOf({values}).isNote !== true) +
+		2 * Number(readOutcomeFlags({values}).isNote !== true) +
 		Number(status === 'fail');
 	const sorted = flaws.toSorted((a, b) => rankOf(b) - rankOf(a));
 	const [worst] = sorted;
 	const hasAny = (name: 'isDead' | 'isFallback'): boolean =>
-		flaws.some(flaw => switchesOf(flaw)[name] === true);
+		flaws.some(flaw => readOutcomeFlags(flaw)[name] === true);
 	return (
 		worst && {
 			...worst,
@@ -89,7 +89,7 @@ function mergeFlaws(flaws: readonly CheckOutcome[]): CheckOutcome | undefined {
 			remedy: sorted.map(({remedy}) => remedy).join(' '),
 			values: {
 				...worst.values,
-				...switches({isDead: hasAny('isDead'), isFallback: hasAny('isFallback')}),
+				...outcomeFlags({isDead: hasAny('isDead'), isFallback: hasAny('isFallback')}),
 			},
 		}
 	);
@@ -108,7 +108,7 @@ function judgeDeadLink(network: Network, ring: Ring): CheckOutcome | null {
 	const most = Math.max(...nodes.map(missCount));
 	const apart = nodes.filter(node => missCount(node) === most);
 	const connectsNone = nodes.every(node => missCount(node) === nodes.length - 1);
-	const cause = causeOf(network, ring, first);
+	const cause = findReachCause(network, ring, first);
 	const isExplained = cause !== null && cause.isPlain !== true;
 	return failed(
 		'static',
@@ -116,7 +116,7 @@ function judgeDeadLink(network: Network, ring: Ring): CheckOutcome | null {
 			reason: `${TEXT.dead(ring, apart, connectsNone)}${isExplained ? ` The cause is that ${cause.sentence}.` : ''}`,
 			remedy: isExplained ? cause.remedy : TEXT.connect(ring, apart),
 		},
-		{...figures({link: ring.linkNumber}), ...switches({isDead: true})},
+		{...figures({link: ring.linkNumber}), ...outcomeFlags({isDead: true})},
 	);
 }
 
@@ -135,7 +135,7 @@ function judgeSlowLink(input: CheckInput, ring: Ring): CheckOutcome | null {
 	}
 	const slow = {
 		...outcome,
-		values: {...figures({link: ring.linkNumber}), ...switches({isFallback})},
+		values: {...figures({link: ring.linkNumber}), ...outcomeFlags({isFallback})},
 	};
 	return outcome.gate || hasRttGate(network) ? slow : asNote(slow);
 }
@@ -144,7 +144,7 @@ function judgeCertainMiss(input: CheckInput, ring: Ring, limit: Requirement): Ch
 	const budgets = linkBudgets(input.network)(ring);
 	const isStated = ({parts}: PairBudget): boolean => parts.every(({basis}) => basis === 'stated');
 	// Stated jitter is certain to occur in the slowest round trips.
-	const leastMs = (pair: PairBudget): number => (isStated(pair) ? highOf(pair) : pair.lowMs);
+	const leastMs = (pair: PairBudget): number => (isStated(pair) ? highEndMs(pair) : pair.lowMs);
 	const budget = largest(budgets, leastMs);
 	if (budget === undefined) {
 		return null;
@@ -162,7 +162,7 @@ function judgeCertainMiss(input: CheckInput, ring: Ring, limit: Requirement): Ch
 		(seen.run.evidence === 'measured' ||
 			exceedsForecast(input.network, certainP99Ms(seen), budgets));
 	const seenMs = isOfRun ? certainP99Ms(seen) : forecastRttMs(input.network, 'p99', budgets);
-	const isExcess = !isMet(limit, seenMs) && budgets.every(pair => isMet(limit, highOf(pair)));
+	const isExcess = !isMet(limit, seenMs) && budgets.every(pair => isMet(limit, highEndMs(pair)));
 	return isExcess
 		? failed(isOfRun ? seen.run.evidence : 'static', {
 				reason: TEXT.range(ring, {...budget, lowMs: seenMs, highMs: seenMs}, limit),
@@ -172,11 +172,11 @@ function judgeCertainMiss(input: CheckInput, ring: Ring, limit: Requirement): Ch
 }
 
 function judgePossibleMiss(network: Network, ring: Ring, limit: Requirement): CheckOutcome | null {
-	const budget = largest(linkBudgets(network)(ring), highOf);
-	return budget === undefined || isMet(limit, highOf(budget))
+	const budget = largest(linkBudgets(network)(ring), highEndMs);
+	return budget === undefined || isMet(limit, highEndMs(budget))
 		? null
 		: unknown(
-				`${TEXT.range(ring, budget, limit)} ${decidingText(budget)}`,
-				settlingText(network, budget),
+				`${TEXT.range(ring, budget, limit)} ${describeWidestPart(budget)}`,
+				describeHowToMeasure(network, budget),
 			);
 }

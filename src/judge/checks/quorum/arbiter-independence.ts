@@ -5,8 +5,8 @@ import type {FailureDomain, Network} from '../../../model/network/network.types.
 import {reachesArbiter} from '../../../model/network/queries/arbiter.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {NOTHING_REMOVED, type Removal, removalOf} from '../../../model/network/queries/removal.ts';
-import {isQuorateAlone, singleFailures, wholeClusterDomains} from '../../impact/judging.ts';
-import {failed, notApplicable, passed, titled} from '../_outcome.ts';
+import {isQuorateAlone, singleFailures, domainsHoldingEveryNode} from '../../impact/judging.ts';
+import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {listed} from '../../../core/text.ts';
 import {figures} from '../_figures.ts';
@@ -42,7 +42,7 @@ export const arbiterIndependence: Check = {
 		if (cluster === null || arbiter === undefined) {
 			return notApplicable(TEXT.noDevice);
 		}
-		const everywhere = new Set(wholeClusterDomains(network).map(({id}) => id));
+		const everywhere = new Set(domainsHoldingEveryNode(network).map(({id}) => id));
 		const host = guestMachines(network).find(({machine}) => machine === arbiter)?.server ?? arbiter;
 		const shared = network.failureDomains.filter(
 			({id, devices}) =>
@@ -58,8 +58,10 @@ export const arbiterIndependence: Check = {
 		const [place] = listTransitDomains(network, cluster);
 		if (place === undefined) {
 			const outcome = passed('static', TEXT.independent(arbiter), values);
-			const isWithAll = wholeClusterDomains(network).some(({devices}) => devices.includes(host));
-			return isWithAll ? titled(TEXT.withAll, outcome) : outcome;
+			const isWithAll = domainsHoldingEveryNode(network).some(({devices}) =>
+				devices.includes(host),
+			);
+			return isWithAll ? withOutcomeTitle(TEXT.withAll, outcome) : outcome;
 		}
 		return failed(
 			'static',

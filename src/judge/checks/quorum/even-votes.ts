@@ -1,11 +1,11 @@
 import {memberVotes} from '../../../model/network/queries/votes.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
-import {removalBy} from '../../impact/forecast/index.ts';
+import {removalOfDamage} from '../../impact/forecast/index.ts';
 import {isQuorumLoss} from '../../impact/index.ts';
 import {forecastLosses, partitionsOf} from '../../impact/judging.ts';
 import type {Check} from '../check.types.ts';
-import {failed, NO_CLUSTER, passed, titled} from '../_outcome.ts';
-import {addVote} from '../_words.ts';
+import {failed, NO_CLUSTER, passed, withOutcomeTitle} from '../_outcome.ts';
+import {adviseAddingVote} from '../_words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {asNote} from '../_breach.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
@@ -47,7 +47,7 @@ export const evenVotes: Check = {
 			return {...failed('static', texts, values), title: TEXT.oddTitle};
 		}
 		if (cluster.quorum.twoNode && isFencedFirst(cluster)) {
-			return titled(TEXT.pairTitle, passed('static', TEXT.pair, values));
+			return withOutcomeTitle(TEXT.pairTitle, passed('static', TEXT.pair, values));
 		}
 		const total = votes + deviceVotes;
 		if (total % 2 === 1) {
@@ -55,7 +55,7 @@ export const evenVotes: Check = {
 		}
 		const even = failed(
 			'static',
-			{reason: TEXT.even(total, splitOutcome(cluster, total)), remedy: addVote(total)},
+			{reason: TEXT.even(total, splitOutcome(cluster, total)), remedy: adviseAddingVote(total)},
 			values,
 		);
 		return isSplitByAFailure(network, total) ? even : asNote(even);
@@ -80,7 +80,7 @@ function isSplitByAFailure(network: Network, total: number): boolean {
 	return (forecastLosses(network) ?? [])
 		.filter(({losses}) => losses.some(isQuorumLoss))
 		.some(({failure: {dead, damage}}) =>
-			partitionsOf(network, dead, removalBy([damage])).some(
+			partitionsOf(network, dead, removalOfDamage([damage])).some(
 				side => 2 * memberVotes(members.filter(({device}) => side.includes(device))) === total,
 			),
 		);

@@ -8,9 +8,9 @@ import {deviceOf, lookupOf, memberIds, overlayOf} from '../../../model/network/q
 import {natRouterBefore} from '../../../model/network/queries/nat.ts';
 import {subnetOf} from '../../../model/network/subnet.ts';
 import type {Check} from '../check.types.ts';
-import {lostOnRoute} from '../_broken-routes.ts';
-import {lostFrames} from '../_lost-frames.ts';
-import {behindIpv6Firewall, natCause} from '../_nat-cause.ts';
+import {findLossOnRoute} from '../_broken-routes.ts';
+import {findLostFrames} from '../_lost-frames.ts';
+import {behindIpv6Firewall, findNatCause} from '../_nat-cause.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
 type QDevice = NonNullable<Cluster['qdevice']>;
@@ -48,8 +48,8 @@ export const qdeviceReachable: Check = {
 		}
 		const what = connectedNodes.size === 0 ? TEXT.byNone(qdevice) : TEXT.notBy(cutOff, qdevice);
 		const {why, remedy} =
-			lostOnRoute(network, {from: first, address: qdevice.address}) ??
-			natCause(network, {from: first, address: qdevice.address}) ??
+			findLossOnRoute(network, {from: first, address: qdevice.address}) ??
+			findNatCause(network, {from: first, address: qdevice.address}) ??
 			findObstacle(network, first, qdevice);
 		return failed('static', {reason: `${what}: ${why}.`, remedy}, values);
 	},
@@ -88,7 +88,7 @@ function findObstacle(network: Network, node: DeviceId, {device, address}: QDevi
 	);
 	const far = lookupOf(network).serverPorts.get(address);
 	return near !== undefined
-		? ((far && lostFrames(network, [{device: node, port: near.name}, far])) ?? {
+		? ((far && findLostFrames(network, [{device: node, port: near.name}, far])) ?? {
 				why: `${node} is in its subnet, but no cable or VLAN joins the two`,
 				remedy: `Connect ${device} to the switch and VLAN that the nodes use for ${subnet}.`,
 			})

@@ -1,11 +1,11 @@
 import {counted, listed, oneOrMany} from '../../../core/text.ts';
 import {isCombination, losesQuorum} from '../../impact/index.ts';
-import {consequencesOf} from '../../impact/judging.ts';
+import {buildImpactTable} from '../../impact/judging.ts';
 import {withoutRepeatedKind} from '../../impact/words/index.ts';
 import type {Check} from '../check.types.ts';
-import {CANNOT_START, failed, NO_CLUSTER, passed, titled} from '../_outcome.ts';
+import {CANNOT_START, failed, NO_CLUSTER, passed, withOutcomeTitle} from '../_outcome.ts';
 import {requirementsFor} from '../_requirements.ts';
-import {testedText} from '../_words.ts';
+import {describeRowEvidence} from '../_words.ts';
 
 const TEXT = {
 	stopped: (lost: readonly string[], failures: number) =>
@@ -34,7 +34,7 @@ export const quorumThroughEverySingleFailure: Check = {
 		if (network.cluster === null) {
 			return NO_CLUSTER;
 		}
-		const rows = consequencesOf(network, runs);
+		const rows = buildImpactTable(network, runs);
 		if (rows === null) {
 			return CANNOT_START;
 		}
@@ -68,9 +68,9 @@ export const quorumThroughEverySingleFailure: Check = {
 		const allowed = failures.filter(losesQuorum).map(withoutRepeatedKind);
 		const outcome = passed(
 			evidence,
-			TEXT.survived(allowed, failures.length, testedText(failures)),
+			TEXT.survived(allowed, failures.length, describeRowEvidence(failures)),
 			values,
 		);
-		return allowed.length === 0 ? outcome : titled(TEXT.lostWithoutHarm, outcome);
+		return allowed.length === 0 ? outcome : withOutcomeTitle(TEXT.lostWithoutHarm, outcome);
 	},
 };

@@ -1,10 +1,10 @@
 import {broadcastLoops} from '../../../model/network/queries/path.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {inOrder} from '../../../engines/interface/timeline.ts';
+import {inTimeOrder} from '../../../engines/interface/timeline.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed} from '../_outcome.ts';
-import {OPEN_LOOP, testsText} from '../_words.ts';
+import {OPEN_LOOP, nameTests} from '../_words.ts';
 import {listed} from '../../../core/text.ts';
 
 const TEXT = {
@@ -61,11 +61,11 @@ export const broadcastLoopsKeptOpen: Check = {
 		const {run, durationMs, text} = longest;
 		const values = {scenario: run.scenario, stormMs: Math.round(durationMs)};
 		return durationMs <= STORM_MS_MAX
-			? passed(evidenceOf([run]), TEXT.reopened(testsText([run]), durationMs), values)
+			? passed(evidenceOf([run]), TEXT.reopened(nameTests([run]), durationMs), values)
 			: failed(
 					evidenceOf([run]),
 					{
-						reason: TEXT.storm(testsText([run]), durationMs, text),
+						reason: TEXT.storm(nameTests([run]), durationMs, text),
 						remedy,
 					},
 					values,
@@ -100,7 +100,7 @@ function stormsIn(run: ScenarioRun): readonly Storm[] {
 			begun = null;
 		}
 	};
-	const events = inOrder(run.events);
+	const events = inTimeOrder(run.events);
 	for (const event of events) {
 		if (event.kind === 'note' && event.topic === 'broadcast-storm') {
 			if (event.values['devices'] === '') {

@@ -2,17 +2,17 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {maxOf, unorderedPairs} from '../../../core/lists.ts';
 import {counted} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {followBeliefs, isWhole} from '../../../engines/interface/beliefs.ts';
+import {followBeliefs, isClusterHealthy} from '../../../engines/interface/beliefs.ts';
 import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {aroundPhase, inOrder} from '../../../engines/interface/timeline.ts';
+import {aroundPhase, inTimeOrder} from '../../../engines/interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
-import {standings} from '../../impact/forecast/index.ts';
+import {forecastSurvivingStates} from '../../impact/forecast/index.ts';
 import {figures} from '../_figures.ts';
 import {ADD_A_TUNNEL, lacksTunnel} from '../_missing-tunnel.ts';
 import {CANNOT_START, evidenceOf, failed, NO_CLUSTER, passed} from '../_outcome.ts';
-import {causeOf, type ReachCause} from '../_reach-causes.ts';
+import {findReachCause, type ReachCause} from '../_reach-causes.ts';
 import {unusedTunnelAdvice} from '../_unused-tunnel.ts';
 import {roundedMs} from '../_words.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
@@ -54,7 +54,7 @@ export const clusterForms: Check = {
 };
 
 function judgeDesign(network: Network): CheckOutcome {
-	const forecast = standings(network, []);
+	const forecast = forecastSurvivingStates(network, []);
 	const count = network.cluster?.members.length ?? 0;
 	if (forecast === null) {
 		return CANNOT_START;
@@ -109,7 +109,7 @@ function explainFailure(network: Network): Readonly<Record<'cause' | 'reason' | 
 	const pairs = unorderedPairs(members);
 	const causes = pairs.flatMap(pair => {
 		// A pair that reaches each other on one link needs no other.
-		const perRing = (cluster?.rings ?? []).map(ring => causeOf(network, ring, pair));
+		const perRing = (cluster?.rings ?? []).map(ring => findReachCause(network, ring, pair));
 		const [first] = perRing;
 		return perRing.some(cause => cause === null) || first === undefined || first === null
 			? []
@@ -146,7 +146,7 @@ function listStarts(network: Network, runs: readonly ScenarioRun[]): readonly Cl
 }
 
 function readStart({cluster}: Network, run: ScenarioRun): ClusterStart | null {
-	const {upToEnd, hasEnded} = aroundPhase(inOrder(run.events), 'bring-up');
+	const {upToEnd, hasEnded} = aroundPhase(inTimeOrder(run.events), 'bring-up');
 	const members = memberIds({cluster});
 	const bringUp = followBringUp(upToEnd, members);
 	if (!hasEnded || !bringUp.allRun) {
@@ -177,7 +177,7 @@ function followBringUp(events: readonly HistoryEvent[], members: readonly Device
 		if (event.kind === 'daemon' && event.daemon === 'corosync' && event.state === 'started') {
 			startedAtMs = event.atMs;
 		}
-		formedAtMs = isWhole(beliefs) ? (formedAtMs ?? event.atMs) : null;
+		formedAtMs = isClusterHealthy(beliefs) ? (formedAtMs ?? event.atMs) : null;
 		largest = Math.max(largest, ...[...beliefs.values()].map(belief => belief.members.length));
 	}
 	const allRun = [...follower.read([]).values()].every(({state}) => state === 'running');

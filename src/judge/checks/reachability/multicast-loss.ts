@@ -2,8 +2,8 @@ import type {Network, Requirement} from '../../../model/network/network.types.ts
 import {multicastHearers, ringPath} from '../../../model/network/queries/reach.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {answersInPeace} from '../_probes.ts';
-import {isMet, limitText, requirementsFor} from '../_requirements.ts';
+import {listFaultFreeProbes} from '../_probes.ts';
+import {isMet, formatRequirementLimit, requirementsFor} from '../_requirements.ts';
 import {percent} from '../_words.ts';
 import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import {pathLoss} from '../../../model/network/delays/path-loss.ts';
@@ -54,7 +54,7 @@ function judgeLoss(
 	worst: Loss,
 	evidence: CheckOutcome['evidence'],
 ): CheckOutcome {
-	const required = limits.map(limitText).join(' and ');
+	const required = limits.map(formatRequirementLimit).join(' and ');
 	const reason = TEXT.loss(worst, required);
 	const values = {lossRatio: worst.ratio, pair: worst.pair, packets: worst.sent};
 	return limits.every(line => isMet(line, worst.ratio))
@@ -79,7 +79,7 @@ function findLosses(input: CheckInput): LossReport {
 }
 
 function readProbedLosses({runs}: CheckInput): LossReport | null {
-	const answers = answersInPeace(runs, 'multicast').filter(({result}) =>
+	const answers = listFaultFreeProbes(runs, 'multicast').filter(({result}) =>
 		result.path.startsWith('ring:'),
 	);
 	if (answers.length === 0) {

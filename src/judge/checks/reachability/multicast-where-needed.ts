@@ -6,8 +6,8 @@ import {forgetfulBridges} from '../../../model/network/queries/multicast-groups.
 import {multicastHearers} from '../../../model/network/queries/reach.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
-import {answersInPeace, type ProbeReading} from '../_probes.ts';
-import {causeOf} from '../_reach-causes.ts';
+import {listFaultFreeProbes, type ProbeReading} from '../_probes.ts';
+import {findReachCause} from '../_reach-causes.ts';
 
 const TEXT = {
 	notNeeded: (transport: string) => `The transport ${transport} needs no multicast.`,
@@ -49,7 +49,7 @@ export const multicastWhereNeeded: Check = {
 		if (network.cluster.transport !== 'udp') {
 			return notApplicable(TEXT.notNeeded(network.cluster.transport));
 		}
-		const answers = answersInPeace(runs, 'multicast').filter(({result}) =>
+		const answers = listFaultFreeProbes(runs, 'multicast').filter(({result}) =>
 			result.path.startsWith('ring:'),
 		);
 		const pairCount = answers.flatMap(({result}) => result.pairs).length;
@@ -152,7 +152,7 @@ function explain(
 	if (first === undefined || ring === undefined) {
 		throw new Error('A pair that does not hear each other belongs to a ring.');
 	}
-	const cause = causeOf(network, ring, [first.from, first.to]) ?? {
+	const cause = findReachCause(network, ring, [first.from, first.to]) ?? {
 		sentence: TEXT.unexplained(first.from, first.to),
 		remedy: TEXT.trace,
 	};

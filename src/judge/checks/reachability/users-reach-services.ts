@@ -2,13 +2,13 @@ import {counted} from '../../../core/text.ts';
 import type {Evidence} from '../../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {lastingTieAt, tieText} from '../../../model/network/queries/guest-address.ts';
+import {lastingTieAt, describeAddressTie} from '../../../model/network/queries/guest-address.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {statesUsers, whyUnreached} from '../../../model/network/queries/users.ts';
 import type {Check} from '../check.types.ts';
 import {missingPathOutcome, missingPathsOf} from '../_missing-path.ts';
-import {evidenceOf, failed, notApplicable, passed, titled} from '../_outcome.ts';
-import {switches} from '../_switches.ts';
+import {evidenceOf, failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
+import {outcomeFlags} from '../_switches.ts';
 import {describeUnreached} from '../../../model/network/queries/unreached-text.ts';
 
 export const usersReachServices: Check = {
@@ -39,7 +39,7 @@ export const usersReachServices: Check = {
 				...missing,
 				...(!isAtHome && {title: 'A node is off its guests’ network'}),
 				evidence: cutOff[0]?.isObserved === true ? packets.evidence : 'static',
-				values: {places, unreached, ...switches({isAtHome}), ...missing.values},
+				values: {places, unreached, ...outcomeFlags({isAtHome}), ...missing.values},
 			};
 		}
 		if (placements.length === 0) {
@@ -60,7 +60,7 @@ export const usersReachServices: Check = {
 		);
 		const title = 'Users reach the guests that name them';
 		if (first === undefined) {
-			return tested < network.workload.services.length ? titled(title, reached) : reached;
+			return tested < network.workload.services.length ? withOutcomeTitle(title, reached) : reached;
 		}
 		return failed(
 			evidence,
@@ -86,7 +86,7 @@ function judgePlacements(network: Network, packets: ProbeResults) {
 		return (highlyAvailable ? group : [server]).map(place => {
 			const tie = lastingTieAt(network, guest, place);
 			if (tie?.kind === 'subnet') {
-				return {name, place, isObserved: false, why: tieText(guest, tie)};
+				return {name, place, isObserved: false, why: describeAddressTie(guest, tie)};
 			}
 			const wasReached = packets.passed.get(`${name} ${place}`);
 			const visit = {guest, server: place, removal: NOTHING_REMOVED};

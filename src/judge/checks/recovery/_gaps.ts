@@ -8,10 +8,15 @@ import {memberIds, overlayOf} from '../../../model/network/queries/lookup.ts';
 import {tunnelName} from '../../../model/network/queries/removal.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import type {Caveat} from '../check.types.ts';
-import {cableFailuresAt, RESET_CELLS, silencingFailures, withAlike} from '../_caveats.ts';
+import {
+	cableFailuresAt,
+	RESET_CELLS,
+	silencingFailures,
+	withEquivalentFailures,
+} from '../_caveats.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
-import type {Keeper} from './_switching.ts';
-import {uncoveredKeepers} from './_uncovered.ts';
+import type {FailoverMechanism} from './_switching.ts';
+import {listUncoveredFailovers} from './_uncovered.ts';
 
 type Gap = {
 	readonly failures: readonly string[];
@@ -57,7 +62,7 @@ function multicastGaps(network: Network, msOf: (overlay: Overlay) => number): re
 
 /** The failures that LACP, a spanning tree or routing covers in more than this time, while no other corosync link does. */
 export function failoverGaps(network: Network, limitMs: number): readonly Gap[] {
-	const slow = uncoveredKeepers(network).filter(({silentMs}) => silentMs > limitMs);
+	const slow = listUncoveredFailovers(network).filter(({silentMs}) => silentMs > limitMs);
 	return [...groupBy(slow, ({silentMs}) => silentMs)].map(([ms, failovers]) => ({
 		failures: [
 			...listCoveredFailures(
@@ -72,11 +77,14 @@ export function failoverGaps(network: Network, limitMs: number): readonly Gap[] 
 }
 
 /** Lists the failures that these mechanisms recover from: any cable of a bond, but for a spanning tree or routing only the cables with a detour. */
-function listCoveredFailures(network: Network, failovers: readonly Keeper[]): readonly string[] {
+function listCoveredFailures(
+	network: Network,
+	failovers: readonly FailoverMechanism[],
+): readonly string[] {
 	const detoured = failovers.every(({isBond}) => isBond === true)
 		? []
 		: [...new Set(distinctRingDetours(network).map(({failure}) => failure.id))];
-	const hasDetour = new Set(detoured.flatMap(id => withAlike(network, id)));
+	const hasDetour = new Set(detoured.flatMap(id => withEquivalentFailures(network, id)));
 	return failovers.flatMap(({covers, isBond}) =>
 		covers.flatMap(part => {
 			if (!('overlay' in part)) {

@@ -4,7 +4,7 @@ import type {Cluster} from '../../../model/network/cluster.types.ts';
 
 export const reformMsOf = ({totem}: Cluster): number => totem.effectiveTokenMs + totem.consensusMs;
 
-export const reformText = (cluster: Cluster): string =>
+export const describeReformTime = (cluster: Cluster): string =>
 	`With ${cluster.members.length} nodes, corosync needs ${formatDurationMs(reformMsOf(cluster))} to re-form`;
 
 /** corosync's default consensus is 1.2 times the token. */

@@ -24,7 +24,7 @@ import {timeMs} from '../../../model/network/times.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 
 /** A failover mechanism and the time that it takes. */
-export type Keeper = {
+export type FailoverMechanism = {
 	/** The mechanism's name at the start of a sentence, such as `Spanning tree (RSTP)`. */
 	readonly title: string;
 	/** The failover time when a cable keeps its link but carries nothing. */
@@ -40,7 +40,7 @@ export type Keeper = {
 
 type TunnelStep = Extract<PathStep, {kind: 'tunnel'}>;
 
-type Mechanism = Omit<Keeper, 'covers'>;
+type Mechanism = Omit<FailoverMechanism, 'covers'>;
 
 const {helloMs, maxAgeMs, forwardDelayMs} = SPANNING_TREE_TIMES;
 
@@ -59,7 +59,7 @@ const RSTP: Mechanism = {
 };
 
 /** The failover mechanisms beneath a corosync link, the slowest first. */
-export function keepersOf(network: Network, ring: Ring): readonly Keeper[] {
+export function listFailoverMechanisms(network: Network, ring: Ring): readonly FailoverMechanism[] {
 	const paths = ringPaths(network, [ring]);
 	const ends = paths.flatMap(path => cableEnds(network, path));
 	const routing = routingOf(network, ring);
@@ -89,8 +89,10 @@ export const COVERED_TITLE = 'Another corosync link covers a slow failover';
  * The bonds that carry every corosync link, as when the links are VLANs on one. The default hash puts them all on one
  * of its cables, so no link covers for another while that cable is silent.
  */
-export function sharedBonds(network: Network): readonly Keeper[] {
-	const [first = [], ...others] = workingLinks(network).map(ring => keepersOf(network, ring));
+export function sharedBonds(network: Network): readonly FailoverMechanism[] {
+	const [first = [], ...others] = workingLinks(network).map(ring =>
+		listFailoverMechanisms(network, ring),
+	);
 	return first.filter(
 		({title, isBond}) =>
 			isBond === true &&
@@ -173,7 +175,7 @@ function cableEnds(network: Network, {steps}: Path): readonly PortRef[] {
 	});
 }
 
-function lacpAt(network: Network, end: PortRef): Keeper | null {
+function lacpAt(network: Network, end: PortRef): FailoverMechanism | null {
 	const bond = mastersOf(network, end).find(({over}) => over?.kind === 'bond');
 	const rate = bond?.over?.kind === 'bond' ? slowerLacpRate(bond.over) : null;
 	if (bond === undefined || rate === null) {

@@ -10,24 +10,24 @@ import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
-import {type Keeper, keepersOf, sharedBonds} from './_switching.ts';
+import {type FailoverMechanism, listFailoverMechanisms, sharedBonds} from './_switching.ts';
 
-export type Uncovered = Keeper & {
+export type UncoveredFailover = FailoverMechanism & {
 	/** Set if another corosync link avoids the bond's cables, but crosses these switches at their ends. The failover then matters only if one hangs. */
 	readonly switches?: readonly DeviceId[];
 };
 
 /** Lists these failovers, the slowest first. Among equally slow ones, those that a silent cable triggers come before those that need a hung switch. */
-export function uncoveredKeepers(network: Network): readonly Uncovered[] {
+export function listUncoveredFailovers(network: Network): readonly UncoveredFailover[] {
 	if (isCoveredByAnotherLink(network)) {
 		return sharedBonds(network);
 	}
 	const links = workingLinks(network);
-	const needsSwitch = ({switches}: Uncovered): number => Number(switches !== undefined);
+	const needsSwitch = ({switches}: UncoveredFailover): number => Number(switches !== undefined);
 	return links
 		.flatMap(ring => {
 			const others = links.filter(link => link !== ring).map(link => partsOf(network, link));
-			return keepersOf(network, ring).flatMap(
+			return listFailoverMechanisms(network, ring).flatMap(
 				failover => findUncoveredPart(network, failover, others) ?? [],
 			);
 		})
@@ -39,7 +39,10 @@ export const switchesText = (switches: readonly DeviceId[]): string =>
 	`switch ${joined(switches.map(asName), 'or')}`;
 
 /** Says why corosync's other links do not help. It is empty if there is no independent link, which other findings report. */
-export function whyUncovered(network: Network, {switches}: Pick<Uncovered, 'switches'>): string {
+export function whyUncovered(
+	network: Network,
+	{switches}: Pick<UncoveredFailover, 'switches'>,
+): string {
 	if (switches !== undefined) {
 		return `Another corosync link covers for that bond’s cables, but not if ${switchesText(switches)} hangs with its ports up. `;
 	}
@@ -70,9 +73,9 @@ function partsOf(network: Network, ring: Ring): LinkParts {
 /** Returns `null` for a bond if some other link avoids each of its cables and switches, since corosync then never waits for its LACP. */
 function findUncoveredPart(
 	network: Network,
-	failover: Keeper,
+	failover: FailoverMechanism,
 	others: readonly LinkParts[],
-): Uncovered | null {
+): UncoveredFailover | null {
 	const plugs = failover.covers.flatMap(part =>
 		'overlay' in part ? [] : plugsBelow(network, part),
 	);

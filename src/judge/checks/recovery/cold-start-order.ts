@@ -2,7 +2,7 @@ import {coldStartLoss, coldStarts} from '../../impact/judging.ts';
 import {describeLoss} from '../../impact/words/index.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import type {Check} from '../check.types.ts';
-import {failed, notApplicable, passed, titled} from '../_outcome.ts';
+import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 
 const TEXT = {
@@ -32,7 +32,7 @@ export const coldStartOrder: Check = {
 		const starts = coldStarts(network, runs);
 		const stuck = starts.find(({cause}) => cause === 'circular');
 		if (stuck === undefined) {
-			return titled(TEXT.noCircle, passed('static', TEXT.starts(machines)));
+			return withOutcomeTitle(TEXT.noCircle, passed('static', TEXT.starts(machines)));
 		}
 		const {missing, seen} = stuck;
 		const reason = TEXT.stuck(missing, describeLoss(network, coldStartLoss(stuck)));

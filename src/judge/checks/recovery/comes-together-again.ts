@@ -6,9 +6,9 @@ import {reconnectMsMax} from '../../../model/overlays/index.ts';
 import type {Check} from '../check.types.ts';
 import {observationsOf} from '../../impact/judging.ts';
 import {evidenceOf, failed, NO_CLUSTER, passed, unknown} from '../_outcome.ts';
-import {roundedMs, testsText} from '../_words.ts';
+import {roundedMs, nameTests} from '../_words.ts';
 import {tunnelWithGroup} from './_lost-group.ts';
-import {switches} from '../_switches.ts';
+import {outcomeFlags} from '../_switches.ts';
 
 const TEXT = {
 	untested: 'No scenario broke and repaired anything in a fully formed cluster.',
@@ -61,14 +61,14 @@ export const comesTogetherAgain: Check = {
 			return passed(evidence, reason, values);
 		}
 		if (apart.every(({run}) => isRecoveryCutShort(network, run))) {
-			const reason = `${TEXT.cutShort(testsText(apart.map(({run}) => run)))}${becauseOfTunnels(network)}.`;
+			const reason = `${TEXT.cutShort(nameTests(apart.map(({run}) => run)))}${becauseOfTunnels(network)}.`;
 			return {
 				...unknown(reason, TEXT.waitLonger, evidence),
-				values: {...values, ...switches({simulatorOnly: true})},
+				values: {...values, ...outcomeFlags({simulatorOnly: true})},
 			};
 		}
 		const watchedMs = Math.min(...apart.map(({timeline, fault}) => timeline.toMs - fault.toMs));
-		const reason = TEXT.apart(testsText(apart.map(({run}) => run)), watchedMs);
+		const reason = TEXT.apart(nameTests(apart.map(({run}) => run)), watchedMs);
 		const tunnel = tunnelWithGroup(network);
 		if (tunnel !== undefined && watchedMs > reconnectMsMax(network, tunnel)) {
 			const texts = {reason: `${reason}. ${TEXT.lostGroup(tunnel.id)}`, remedy: TEXT.useUnicast};

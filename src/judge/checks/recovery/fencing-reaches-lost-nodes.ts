@@ -1,4 +1,4 @@
-import {unfencedFailures} from '../../impact/judging.ts';
+import {findFencingGaps} from '../../impact/judging.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
@@ -30,7 +30,7 @@ export const fencingReachesLostNodes: Check = {
 	gate: false,
 	finds: ['unfenced'],
 	judge({network}) {
-		const found = unfencedFailures(network);
+		const found = findFencingGaps(network);
 		if (found === null) {
 			return notApplicable(TEXT.noDevice);
 		}

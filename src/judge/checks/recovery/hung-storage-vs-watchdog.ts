@@ -3,7 +3,7 @@ import {
 	hostDeadMs,
 	renewalFailMs,
 	toleratedPauseMs,
-	WATCHDOG_MS,
+	SANLOCK_WATCHDOG_MS,
 	WATCHDOG_TEST_MS,
 } from '../../../model/cluster/sanlock/timing.ts';
 import {formatDurationMs} from '../../../core/units.ts';
@@ -20,7 +20,7 @@ import {
 	storagePauses,
 } from '../../../model/workload/storage-pauses.ts';
 import {pausingFailures} from '../_caveats.ts';
-import {switches} from '../_switches.ts';
+import {outcomeFlags} from '../_switches.ts';
 
 const TEXT = {
 	noLeases: 'No watchdog guards leases on a shared disk.',
@@ -98,7 +98,12 @@ function describeLeaseExpiry(
 			? `Raise ${longer}${alsoResets ? ` ${watchdogOutcome.remedy ?? ''}` : ''}`
 			: `${shorterPingTimeout(volume, Math.min(leaseMs, shortestDiskTimeoutMs(network)))} Or raise ${longer}`;
 	const reason = TEXT.kills(pause, leaseMs) + (alsoResets ? ` ${watchdogOutcome.reason}` : '');
-	const values = {...watchdogOutcome.values, pauseMs, leaseMs, ...switches({losesLeases: true})};
+	const values = {
+		...watchdogOutcome.values,
+		pauseMs,
+		leaseMs,
+		...outcomeFlags({losesLeases: true}),
+	};
 	// If even a lease that was just renewed expires during the pause, the guests are killed every time, and not only with bad timing.
 	const gate =
 		pauseMs > renewalFailMs(leased.ioTimeoutMs) &&
@@ -122,7 +127,7 @@ function iscsiRemedy(noPathWaitMs: number, limitMs: number): string {
  * may come one test interval before the lease fails.
  */
 const resetAfterMs = (ioTimeoutMs: number): number =>
-	toleratedPauseMs(ioTimeoutMs) + WATCHDOG_MS - WATCHDOG_TEST_MS;
+	toleratedPauseMs(ioTimeoutMs) + SANLOCK_WATCHDOG_MS - WATCHDOG_TEST_MS;
 
 /** Judges a Gluster volume, whose clients fail their requests to a silent brick after up to twice `network.ping-timeout`. */
 function judgeGluster(volume: GlusterVolume, resetMs: number): CheckOutcome {

@@ -1,12 +1,12 @@
 import {counted, listed} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {inOrder, aroundPhase, runTimeline} from '../../../engines/interface/timeline.ts';
+import {inTimeOrder, aroundPhase, runTimeline} from '../../../engines/interface/timeline.ts';
 import {followWorkload} from '../../../engines/interface/workload-state.ts';
 import {leasedDisk, type LeasedDisk} from '../../../model/network/queries/leases.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {roundedMs, testsText, describeWorstRun} from '../_words.ts';
+import {roundedMs, nameTests, describeWorstRun} from '../_words.ts';
 import {heldSpans} from '../../../engines/interface/guest-spans.ts';
 import {outageWithin} from '../../../engines/outcome/harm/downtime.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -16,7 +16,7 @@ const TEXT = {
 	untested: 'No scenario broke anything while guests ran under leases.',
 	moved: ({outageMs, run}: Outage, cases: number) =>
 		`In ${counted(cases, 'case')}, no leased guest stayed down while a node of its group reached the disk; ` +
-		`the longest outage was ${formatDurationMs(outageMs)}, in ${testsText([run])}.`,
+		`the longest outage was ${formatDurationMs(outageMs)}, in ${nameTests([run])}.`,
 	left: (guests: readonly string[], tests: string) =>
 		`${listed(guests)} did not restart in ${tests}, though a node of the group could reach the disk.`,
 	remedy: 'Set `highlyAvailable: true` on the guest, and add a second node to its `group`.',
@@ -75,7 +75,7 @@ type Outage = {
 
 /** The outage of each guest that ran when the first fault came. The time after the faults ended is left out. */
 function outagesIn(network: Network, run: ScenarioRun, leased: LeasedDisk): readonly Outage[] {
-	const {upToEnd} = aroundPhase(inOrder(run.events), 'faults');
+	const {upToEnd} = aroundPhase(inTimeOrder(run.events), 'faults');
 	const first = upToEnd.findIndex(({kind}) => kind === 'fault');
 	const fault = upToEnd[first];
 	if (fault === undefined) {

@@ -5,7 +5,7 @@ import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import type {Check} from '../check.types.ts';
-import {figures, figuresOf} from '../_figures.ts';
+import {figures, readCheckFigures} from '../_figures.ts';
 import {gapCaveat} from './_gaps.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
@@ -24,7 +24,7 @@ export const linksVsToken: Check = {
 	gate: false,
 	followsFrom: ['token-vs-stalls'],
 	caveats(network, {status, values}) {
-		const {noticedMs = 0} = figuresOf({values});
+		const {noticedMs = 0} = readCheckFigures({values});
 		const cables = new Set(
 			status === 'fail' ? ringPaths(network, linksInUse(network)).flatMap(cablesOf) : [],
 		);

@@ -5,18 +5,18 @@ import {SAFE_WITHOUT_QUORUM_MS} from '../../../model/cluster/ha/times.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {observationsOf, type ObservedFault} from '../../impact/judging.ts';
-import {evidenceOf, failed, notApplicable, passed, unknown, titled} from '../_outcome.ts';
-import {isMet, limitText, lowestLimit} from '../_requirements.ts';
+import {evidenceOf, failed, notApplicable, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
+import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
 import {singleFaults} from '../_single-faults.ts';
-import {roundedMs, testsText} from '../_words.ts';
-import {switches} from '../_switches.ts';
+import {roundedMs, nameTests} from '../_words.ts';
+import {outcomeFlags} from '../_switches.ts';
 import {figures} from '../_figures.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no time without quorum.',
 	untested: 'No scenario broke anything in a fully formed cluster.',
 	longest: ({run, regained, quorate}: ObservedFault, ms: number, required: string) =>
-		`In ${testsText([run])}, the cluster had no working quorum ${quorate.length > 0 ? 'for' : 'until the repair, and then for'} ${formatDurationMs(ms)}` +
+		`In ${nameTests([run])}, the cluster had no working quorum ${quorate.length > 0 ? 'for' : 'until the repair, and then for'} ${formatDurationMs(ms)}` +
 		`${regained ? '' : ', and none at its end'}; required: ${required}.`,
 	tested: (faults: number, lasting: number) =>
 		`${counted(faults, 'fault')} tested${lasting === 0 ? '' : `; in ${lasting}, quorum is lost until the repair, and only the time after it counts`}.`,
@@ -73,7 +73,7 @@ function judgeOutages(
 		),
 	};
 
-	const reason = TEXT.longest(longest.observation, longest.ms, limitText(requirement));
+	const reason = TEXT.longest(longest.observation, longest.ms, formatRequirementLimit(requirement));
 	if (!isMet(requirement, longest.ms)) {
 		return failed(evidence, {reason, remedy: remedyFor(network, longest.ms)}, values);
 	}
@@ -85,15 +85,15 @@ function judgeOutages(
 	const lasting = observations.filter(({quorate}) => quorate.length === 0).length;
 	const inTime = passed(evidence, `${reason} ${TEXT.tested(observations.length, lasting)}`, values);
 	if (unsure === undefined) {
-		return lasting === 0 ? inTime : titled(TEXT.afterRepair, inTime);
+		return lasting === 0 ? inTime : withOutcomeTitle(TEXT.afterRepair, inTime);
 	}
 	return {
 		...unknown(
-			TEXT.unfinished(testsText([unsure.observation.run]), unsure.ms),
+			TEXT.unfinished(nameTests([unsure.observation.run]), unsure.ms),
 			TEXT.watchLonger,
 			evidence,
 		),
-		values: switches({simulatorOnly: evidence === 'measured'}),
+		values: outcomeFlags({simulatorOnly: evidence === 'measured'}),
 	};
 }
 

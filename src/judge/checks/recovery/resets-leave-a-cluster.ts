@@ -1,9 +1,15 @@
-import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
-import {consequencesOf} from '../../impact/judging.ts';
+import {listResetNodes} from '../../../engines/outcome/harm/incidents.ts';
+import {buildImpactTable} from '../../impact/judging.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed, titled} from '../_outcome.ts';
-import {leftToSimulator, inWords, resets, type Reset, runsWithGuests} from '../_guests.ts';
+import {evidenceOf, failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
+import {
+	leftToSimulator,
+	labelResets,
+	listWatchdogResets,
+	type WatchdogReset,
+	runsWithGuests,
+} from '../_guests.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {nodesText} from '../../../engines/outcome/words.ts';
 import {listed} from '../../../core/text.ts';
@@ -46,15 +52,19 @@ export const resetsLeaveACluster: Check = {
 		if (guestRuns.length === 0) {
 			return leftToSimulator(network, TEXT.untested);
 		}
-		const all = resets(network, runs);
-		const rows = consequencesOf(network, runs) ?? [];
+		const all = listWatchdogResets(network, runs);
+		const rows = buildImpactTable(network, runs) ?? [];
 		const accepted = new Set(
 			rows.filter(({status}) => status === 'accepted').flatMap(row => row.runs),
 		);
 		const useless = all.filter(
 			({othersHadQuorum, run}) => !othersHadQuorum && !accepted.has(run.id),
 		);
-		const values = {resets: all.length, inVain: useless.length, nodes: inWords(useless).join(', ')};
+		const values = {
+			resets: all.length,
+			inVain: useless.length,
+			nodes: labelResets(useless).join(', '),
+		};
 		return useless.length === 0
 			? {...describePass(network, all), evidence: evidenceOf(guestRuns), values}
 			: failed(
@@ -69,11 +79,14 @@ export const resetsLeaveACluster: Check = {
 };
 
 /** The check passes even if a failure resets every node, provided that the design accepts that failure. The title then says so. */
-function describePass(network: Network, all: readonly Reset[]): CheckOutcome {
+function describePass(network: Network, all: readonly WatchdogReset[]): CheckOutcome {
 	const allowed = all.filter(({othersHadQuorum}) => !othersHadQuorum);
 	return allowed.length > 0
-		? titled(TEXT.allowedTitle, passed('static', describeResets(network, allowed, TEXT.allowed)))
-		: passed('static', all.length === 0 ? TEXT.noReset : TEXT.useful(inWords(all)));
+		? withOutcomeTitle(
+				TEXT.allowedTitle,
+				passed('static', describeResets(network, allowed, TEXT.allowed)),
+			)
+		: passed('static', all.length === 0 ? TEXT.noReset : TEXT.useful(labelResets(all)));
 }
 
 function remedyFor({cluster}: Network): string {
@@ -83,9 +96,9 @@ function remedyFor({cluster}: Network): string {
 
 const describeResets = (
 	network: Network,
-	found: readonly Reset[],
+	found: readonly WatchdogReset[],
 	sentence: (resets: string) => string,
 ): string =>
 	describeWorstRun(found, ([{run}], test) =>
-		sentence(`${nodesText(network, resetNodes(run.events))} in ${test}`),
+		sentence(`${nodesText(network, listResetNodes(run.events))} in ${test}`),
 	);

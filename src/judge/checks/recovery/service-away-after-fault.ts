@@ -5,18 +5,21 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {isMet, limitText, lowestLimit} from '../_requirements.ts';
-import {absences, type GuestAbsence, leftToSimulator} from '../_guests.ts';
-import {roundedMs, testsText} from '../_words.ts';
+import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
+import {listGuestDowntimes, type GuestDowntimeInFault, leftToSimulator} from '../_guests.ts';
+import {roundedMs, nameTests} from '../_words.ts';
 import {timeMs} from '../../../model/network/times.ts';
 import {figures} from '../_figures.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no guest downtime.',
 	untested: 'No scenario showed where guests run.',
-	longest: ({guest, longestMs, run, isBack, waitsForRepair}: GuestAbsence, required: string) =>
+	longest: (
+		{guest, longestMs, run, isBack, waitsForRepair}: GuestDowntimeInFault,
+		required: string,
+	) =>
 		`${guest} was down for ${formatDurationMs(longestMs)}${waitsForRepair ? ' after the repair' : ''} ` +
-		`in ${testsText([run])}${isBack ? '' : ' and did not restart'}; required: ${required}.`,
+		`in ${nameTests([run])}${isBack ? '' : ' and did not restart'}; required: ${required}.`,
 	onlyIf: (required: string, condition: string) =>
 		`The guests’ downtime stays ${required} ${condition}.`,
 	state: (key: string) => `Time it on a node, and write it as \`${key}\`.`,
@@ -43,7 +46,7 @@ export const serviceAwayAfterFault: Check = {
 			return notApplicable(TEXT.noLimit);
 		}
 		const bootMs = timeMs(network, 'guest-boot');
-		const downtimes = absences(network, runs).map(downtime => ({
+		const downtimes = listGuestDowntimes(network, runs).map(downtime => ({
 			...downtime,
 			longestMs: downtime.longestMs > 0 ? downtime.longestMs + bootMs : 0,
 		}));
@@ -55,7 +58,8 @@ export const serviceAwayAfterFault: Check = {
 		const values = figures({longestMs: roundedMs(longest.longestMs), limitMs: requirement.value});
 
 		const reason =
-			TEXT.longest(longest, limitText(requirement)) + (bootMs === 0 ? TEXT.withoutBoot : '');
+			TEXT.longest(longest, formatRequirementLimit(requirement)) +
+			(bootMs === 0 ? TEXT.withoutBoot : '');
 		if (!longest.isBack || !isMet(requirement, longest.longestMs)) {
 			return failed(evidence, {reason, remedy: TEXT.remedy}, values);
 		}
@@ -67,7 +71,7 @@ export const serviceAwayAfterFault: Check = {
 				}
 			: {
 					...unknown(
-						TEXT.onlyIf(limitText(requirement), condition.text),
+						TEXT.onlyIf(formatRequirementLimit(requirement), condition.text),
 						TEXT.state(condition.key),
 						evidence,
 					),
@@ -77,7 +81,11 @@ export const serviceAwayAfterFault: Check = {
 };
 
 /** Returns how long an assumed time, such as a boot or a fence, may be without breaking the limit. The longest outage is tried first. */
-function findTimeCondition(network: Network, downtimes: readonly GuestAbsence[], limitMs: number) {
+function findTimeCondition(
+	network: Network,
+	downtimes: readonly GuestDowntimeInFault[],
+	limitMs: number,
+) {
 	const [condition] = downtimes
 		.toSorted((a, b) => b.longestMs - a.longestMs)
 		.flatMap(({run, guest, outages}) => {

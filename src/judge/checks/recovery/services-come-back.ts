@@ -9,34 +9,34 @@ import {
 	type Row,
 	staysDown,
 } from '../../impact/index.ts';
-import {consequencesOf, findingsOf, lossesOf} from '../../impact/judging.ts';
+import {buildImpactTable, groupRowsIntoFindings, lossesOf} from '../../impact/judging.ts';
 import type {Check, CheckInput} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, untested} from '../_outcome.ts';
 import {
 	leftToSimulator,
-	absences,
-	inWords,
-	resets,
-	type GuestAbsence,
-	type Reset,
+	listGuestDowntimes,
+	labelResets,
+	listWatchdogResets,
+	type GuestDowntimeInFault,
+	type WatchdogReset,
 } from '../_guests.ts';
 import {guestsText} from '../../../engines/outcome/words.ts';
-import {findingsText} from '../_remedies.ts';
-import {roundedMs, testsText, describeWorstRun} from '../_words.ts';
-import {titlesOf} from '../storage/_storage-outages.ts';
+import {describeRowFindings} from '../_remedies.ts';
+import {roundedMs, nameTests, describeWorstRun} from '../_words.ts';
+import {joinRowTitles} from '../storage/_storage-outages.ts';
 
 const TEXT = {
 	noServices: 'The cluster moves no guests of this design.',
 	untested: 'No scenario showed where guests run.',
-	stranded: (guests: string, test: string, {waitsForRepair}: GuestAbsence) =>
+	stranded: (guests: string, test: string, {waitsForRepair}: GuestDowntimeInFault) =>
 		`In ${test}, ${guests} did not restart ${waitsForRepair ? 'even after' : 'before'} the repair.`,
-	longest: ({guest, longestMs, run, waitsForRepair}: GuestAbsence, faults: number) =>
+	longest: ({guest, longestMs, run, waitsForRepair}: GuestDowntimeInFault, faults: number) =>
 		`The longest downtime was ${formatDurationMs(longestMs)}${waitsForRepair ? ' after the repair' : ''} ` +
-		`(${guest}, in ${testsText([run])}). ${counted(faults, 'fault')} tested`,
+		`(${guest}, in ${nameTests([run])}). ${counted(faults, 'fault')} tested`,
 	exceptions: (rows: readonly Row[]) =>
-		` They stay down if ${titlesOf(rows)} fails, which breaks no requirement.`,
+		` They stay down if ${joinRowTitles(rows)} fails, which breaks no requirement.`,
 	losesMore: (rows: readonly Row[]) =>
-		`the table already shows that they stay down if ${titlesOf(rows)} fails`,
+		`the table already shows that they stay down if ${joinRowTitles(rows)} fails`,
 	noWatchdog: 'no watchdog fired',
 	watchdogs: (resets: number, nodes: readonly string[]) =>
 		`watchdogs fired ${counted(resets, 'time')}, on ${listed(nodes)}`,
@@ -60,14 +60,18 @@ export const servicesComeBack: Check = {
 		if (movedGuests(network).length === 0) {
 			return notApplicable(TEXT.noServices);
 		}
-		const downtimes = absences(network, runs);
+		const downtimes = listGuestDowntimes(network, runs);
 		const [longest] = [...downtimes].sort((a, b) => b.longestMs - a.longestMs);
-		const fenced = resets(network, runs);
-		const values = {...downtimeByRun(downtimes), reset: inWords(fenced).join(', ')};
-		const rows = consequencesOf(network, runs) ?? [];
+		const fenced = listWatchdogResets(network, runs);
+		const values = {...downtimeByRun(downtimes), reset: labelResets(fenced).join(', ')};
+		const rows = buildImpactTable(network, runs) ?? [];
 		const down = rows.filter(row => keepsHaGuestsDown({network, runs}, row));
 		if (down[0] !== undefined) {
-			return failed(down[0].evidence, {reason: findingsText(findingsOf(down, rows))}, values);
+			return failed(
+				down[0].evidence,
+				{reason: describeRowFindings(groupRowsIntoFindings(down, rows))},
+				values,
+			);
 		}
 		if (longest === undefined) {
 			return leftToSimulator(network, TEXT.untested);
@@ -132,13 +136,15 @@ function haGuestsDown({network, runs}: CheckInput, row: Row): readonly Loss[] {
 	);
 }
 
-function describeResets(fenced: readonly Reset[]): string {
+function describeResets(fenced: readonly WatchdogReset[]): string {
 	const nodes = [...new Set(fenced.map(({node}) => node))].sort();
 	return nodes.length === 0 ? TEXT.noWatchdog : TEXT.watchdogs(fenced.length, nodes);
 }
 
 /** Returns the longest downtime of any guest in each run. */
-function downtimeByRun(downtimes: readonly GuestAbsence[]): Readonly<Record<string, number>> {
+function downtimeByRun(
+	downtimes: readonly GuestDowntimeInFault[],
+): Readonly<Record<string, number>> {
 	const longest: Record<string, number> = {};
 	for (const {run, longestMs} of downtimes) {
 		const key = `awayMs ${run.id}`;

@@ -1,11 +1,11 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Check} from '../check.types.ts';
-import {failed, NO_CLUSTER, notApplicable, passed, titled} from '../_outcome.ts';
+import {failed, NO_CLUSTER, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {failoverGaps, gapCaveat} from './_gaps.ts';
 import {reformMsOf} from './_reform.ts';
-import {keepersOf, COVERED_TITLE} from './_switching.ts';
-import {uncoveredKeepers, whyUncovered} from './_uncovered.ts';
+import {listFailoverMechanisms, COVERED_TITLE} from './_switching.ts';
+import {listUncoveredFailovers, whyUncovered} from './_uncovered.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
 
@@ -43,19 +43,19 @@ export const switchingVsToken: Check = {
 			return NO_CLUSTER;
 		}
 		const [slowest] = workingLinks(network)
-			.flatMap(ring => keepersOf(network, ring))
+			.flatMap(ring => listFailoverMechanisms(network, ring))
 			.sort((a, b) => b.silentMs - a.silentMs);
 		if (slowest === undefined) {
 			return notApplicable(TEXT.noFailover);
 		}
-		const [uncovered] = uncoveredKeepers(network);
+		const [uncovered] = listUncoveredFailovers(network);
 		const {title, silentMs, carrierMs, remedy} = uncovered ?? slowest;
 		const reformMs = reformMsOf(cluster);
 		const values = {...figures({silentMs}), carrierMs, tokenAndConsensusMs: reformMs};
 		const summary = TEXT.figures(title, silentMs, reformMs);
 		if (uncovered === undefined) {
 			const covered = passed('static', `${summary}. ${TEXT.otherLink}`, values);
-			return silentMs <= reformMs ? covered : titled(COVERED_TITLE, covered);
+			return silentMs <= reformMs ? covered : withOutcomeTitle(COVERED_TITLE, covered);
 		}
 		return silentMs <= reformMs
 			? passed('static', `${summary}. ${describeEffect(cluster, silentMs)}`, values)

@@ -2,12 +2,17 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {safeOutageMs} from '../../../model/cluster/ha/times.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
 import type {Check} from '../check.types.ts';
-import {failed, notApplicable, passed, titled} from '../_outcome.ts';
+import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
 import {failoverGaps, gapCaveat, tunnelGaps} from './_gaps.ts';
-import {keepersOf, COVERED_TITLE} from './_switching.ts';
-import {switchesText, type Uncovered, uncoveredKeepers, whyUncovered} from './_uncovered.ts';
+import {listFailoverMechanisms, COVERED_TITLE} from './_switching.ts';
+import {
+	switchesText,
+	type UncoveredFailover,
+	listUncoveredFailovers,
+	whyUncovered,
+} from './_uncovered.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
 
@@ -23,7 +28,7 @@ const TEXT = {
 	tunnelRemedy: (id: string) => `Shorten the timers of ${id}, or take corosync off that tunnel`,
 };
 
-type Recovery = Pick<Uncovered, 'title' | 'silentMs' | 'remedy' | 'switches'>;
+type Recovery = Pick<UncoveredFailover, 'title' | 'silentMs' | 'remedy' | 'switches'>;
 
 export const switchingVsWatchdog: Check = {
 	id: 'switching-vs-watchdog',
@@ -55,13 +60,16 @@ export const switchingVsWatchdog: Check = {
 		}
 		const links = workingLinks(network);
 		const tunnels = links.flatMap(ring => overlayBeneath(network, ring) ?? []).map(tunnelRecovery);
-		const slowest = slowestOf([...links.flatMap(ring => keepersOf(network, ring)), ...tunnels]);
+		const slowest = slowestOf([
+			...links.flatMap(ring => listFailoverMechanisms(network, ring)),
+			...tunnels,
+		]);
 		if (slowest === undefined) {
 			return notApplicable(TEXT.noFailover);
 		}
 		const safeMs = safeOutageMs(network.cluster.totem.effectiveTokenMs);
 		const uncovered = slowestOf([
-			...uncoveredKeepers(network),
+			...listUncoveredFailovers(network),
 			...(isCoveredByAnotherLink(network) ? [] : tunnels),
 		]);
 		const recovery = uncovered ?? slowest;
@@ -69,7 +77,7 @@ export const switchingVsWatchdog: Check = {
 		const summary = TEXT.figures(recovery, safeMs);
 		if (uncovered === undefined) {
 			const covered = passed('static', `${summary}. ${TEXT.otherLink}`, values);
-			return recovery.silentMs <= safeMs ? covered : titled(COVERED_TITLE, covered);
+			return recovery.silentMs <= safeMs ? covered : withOutcomeTitle(COVERED_TITLE, covered);
 		}
 		return recovery.silentMs <= safeMs
 			? passed('static', `${summary}.`, values)

@@ -2,7 +2,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {asNote, isProxmox, NOT_PROXMOX} from '../_breach.ts';
 import {failed, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
-import {reformMsOf, reformRemedy, reformText} from './_reform.ts';
+import {reformMsOf, reformRemedy, describeReformTime} from './_reform.ts';
 
 const SUGGESTED_MS = 30_000;
 
@@ -22,7 +22,7 @@ export const tokenAndConsensus: Check = {
 		if (cluster === null || !isProxmox(network)) {
 			return NOT_PROXMOX;
 		}
-		const reason = `${reformText(cluster)}; Proxmox VE suggests less than ${formatDurationMs(SUGGESTED_MS)}.`;
+		const reason = `${describeReformTime(cluster)}; Proxmox VE suggests less than ${formatDurationMs(SUGGESTED_MS)}.`;
 		const values = {tokenAndConsensusMs: reformMsOf(cluster), suggestedMs: SUGGESTED_MS};
 		return reformMsOf(cluster) < SUGGESTED_MS
 			? passed('static', reason, values)

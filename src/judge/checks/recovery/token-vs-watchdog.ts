@@ -3,9 +3,9 @@ import {SAFE_STALL_MS, safeOutageMs} from '../../../model/cluster/ha/times.ts';
 import {oneNodeCanKeepQuorum} from '../../impact/judging.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
-import {reformMsOf, reformRemedy, reformText} from './_reform.ts';
-import {figures, figuresOf} from '../_figures.ts';
-import {switches, switchesOf} from '../_switches.ts';
+import {reformMsOf, reformRemedy, describeReformTime} from './_reform.ts';
+import {figures, readCheckFigures} from '../_figures.ts';
+import {outcomeFlags, readOutcomeFlags} from '../_switches.ts';
 
 /** Proxmox VE's limit for token and consensus together in a cluster with HA. */
 const LIMIT_MS = 45_000;
@@ -44,9 +44,9 @@ export const tokenVsWatchdog: Check = {
 			tokenAndConsensusMs: reformMs,
 			watchdogMs: LIMIT_MS,
 			...figures({safeOutageMs: safeMs}),
-			...(oneNodeCanKeepQuorum(cluster) && switches({oneNodeCanKeepQuorum: true})),
+			...(oneNodeCanKeepQuorum(cluster) && outcomeFlags({oneNodeCanKeepQuorum: true})),
 		};
-		const summary = `${reformText(cluster)}; ${TEXT.limit}`;
+		const summary = `${describeReformTime(cluster)}; ${TEXT.limit}`;
 		if (reformMs >= LIMIT_MS) {
 			return failed('static', {reason: `${summary}. ${TEXT.late}`, remedy}, values);
 		}
@@ -61,8 +61,8 @@ export const tokenVsWatchdog: Check = {
 
 /** Says how long corosync's links may be down, from this check's outcome. It is `null` if that states no such time. */
 export function safeOutageText(outcome: Pick<CheckOutcome, 'values'>): string | null {
-	const {safeOutageMs: safeMs = 0} = figuresOf(outcome);
+	const {safeOutageMs: safeMs = 0} = readCheckFigures(outcome);
 	return safeMs <= 0
 		? null
-		: TEXT.outage(safeMs, switchesOf(outcome).oneNodeCanKeepQuorum === true);
+		: TEXT.outage(safeMs, readOutcomeFlags(outcome).oneNodeCanKeepQuorum === true);
 }

@@ -1,14 +1,14 @@
 import {counted, listed, oneOrMany, joined, folded} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {type Failure, failuresOf, isSmallPart} from '../../impact/catalogue/index.ts';
-import {standings, type SurvivingState} from '../../impact/forecast/index.ts';
+import {forecastSurvivingStates, type SurvivingState} from '../../impact/forecast/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {controllersOf, pathsOf} from '../../../model/network/queries/disk-paths.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import {shareSegment} from '../../../model/network/queries/shared-segments.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import type {Check} from '../check.types.ts';
-import {CANNOT_START, failed, notApplicable, passed, titled} from '../_outcome.ts';
+import {CANNOT_START, failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 
 const TEXT = {
 	onePath: 'No shared disk has several paths.',
@@ -45,7 +45,7 @@ export const diskPathsIndependent: Check = {
 			return notApplicable(TEXT.onePath);
 		}
 		const failures = failuresOf(network).filter(failure => !isSmallPart(failure));
-		const found = standings(network, failures);
+		const found = forecastSurvivingStates(network, failures);
 		if (found === null) {
 			return CANNOT_START;
 		}
@@ -73,7 +73,7 @@ export const diskPathsIndependent: Check = {
 			return failed('static', {reason, remedy: TEXT.ownVlans}, values);
 		}
 		return first === undefined
-			? titled(TEXT.apartTitle, passed('static', TEXT.apart(disks.length), values))
+			? withOutcomeTitle(TEXT.apartTitle, passed('static', TEXT.apart(disks.length), values))
 			: failed(
 					'static',
 					{

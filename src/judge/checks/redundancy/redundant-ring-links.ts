@@ -12,7 +12,7 @@ import type {Check} from '../check.types.ts';
 import {asNote} from '../_breach.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {sharedParts} from '../_shared-parts.ts';
-import {switches} from '../_switches.ts';
+import {outcomeFlags} from '../_switches.ts';
 import {figures} from '../_figures.ts';
 
 const TEXT = {
@@ -80,7 +80,7 @@ export const redundantRingLinks: Check = {
 		const working = workingLinks(network);
 		if (working.length < LINKS_WANTED) {
 			const texts = {reason: TEXT.oneWorks(links), remedy: TEXT.addLink};
-			return failed('static', texts, {...values, ...switches({followsFrom: 'spare-links'})});
+			return failed('static', texts, {...values, ...outcomeFlags({followsFrom: 'spare-links'})});
 		}
 		const samePort = sharedPort(network, working);
 		if (samePort !== null) {
@@ -95,7 +95,7 @@ export const redundantRingLinks: Check = {
 				{
 					...values,
 					...figures({sharedPort: samePort.port.name}),
-					...switches({standsAlone: true}),
+					...outcomeFlags({standsAlone: true}),
 					...figures({harmfulFailures: sharedIds}),
 				},
 			);

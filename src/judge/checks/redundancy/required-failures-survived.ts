@@ -1,18 +1,18 @@
 import {counted} from '../../../core/text.ts';
 import {type Row, staysDown} from '../../impact/index.ts';
-import {consequencesOf, findingsOf, hasNothingToJudge} from '../../impact/judging.ts';
-import {acceptanceOf} from '../../impact/words/index.ts';
+import {buildImpactTable, groupRowsIntoFindings, hasNothingToJudge} from '../../impact/judging.ts';
+import {describeHowToAccept} from '../../impact/words/index.ts';
 import type {Check} from '../check.types.ts';
-import {CANNOT_START, failed, passed, unknown, titled} from '../_outcome.ts';
-import {causesValue, findingsText} from '../_remedies.ts';
-import {testedText} from '../_words.ts';
+import {CANNOT_START, failed, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
+import {causesValue, describeRowFindings} from '../_remedies.ts';
+import {describeRowEvidence} from '../_words.ts';
 
 const TEXT = {
 	nothing: 'Nothing to judge: no two servers form a cluster, or share storage or an address.',
 	describe:
 		'Add the other nodes and the `stack` to the design, or import corosync.conf and the files of every node.',
 	survived: (rows: readonly Row[], others: number) =>
-		`None of ${counted(rows.length, 'single failure')} costs more than the requirements allow. ${testedText(rows)}` +
+		`None of ${counted(rows.length, 'single failure')} costs more than the requirements allow. ${describeRowEvidence(rows)}` +
 		(others === 0 ? '' : ` The requirements set no limit for ${counted(others, 'other failure')}.`),
 	withinRequirements: 'No failure costs more than the requirements allow',
 	runAgain: 'Run these scenarios again, with other seeds.',
@@ -33,7 +33,7 @@ export const requiredFailuresSurvived: Check = {
 		if (hasNothingToJudge(network)) {
 			return unknown(TEXT.nothing, TEXT.describe);
 		}
-		const rows = consequencesOf(network, runs);
+		const rows = buildImpactTable(network, runs);
 		if (rows === null) {
 			return CANNOT_START;
 		}
@@ -48,19 +48,23 @@ export const requiredFailuresSurvived: Check = {
 			tried: rows.filter(row => row.runs.length > 0).length,
 		};
 		if (broken.length > 0) {
-			const findings = findingsOf(broken, rows);
+			const findings = groupRowsIntoFindings(broken, rows);
 			return failed(
 				evidence,
 				{
-					reason: findingsText(findings),
-					acceptance: acceptanceOf(network, broken),
+					reason: describeRowFindings(findings),
+					acceptance: describeHowToAccept(network, broken),
 				},
 				{...values, causes: causesValue(findings)},
 			);
 		}
 		if (unclear.length > 0) {
 			return {
-				...unknown(findingsText(findingsOf(unclear, rows)), TEXT.runAgain, evidence),
+				...unknown(
+					describeRowFindings(groupRowsIntoFindings(unclear, rows)),
+					TEXT.runAgain,
+					evidence,
+				),
 				values,
 			};
 		}
@@ -75,6 +79,6 @@ export const requiredFailuresSurvived: Check = {
 		const isAboutGuests =
 			network.workload.services.length > 0 &&
 			!rows.some(row => row.status === 'survived' && staysDown(row));
-		return isAboutGuests ? outcome : titled(TEXT.withinRequirements, outcome);
+		return isAboutGuests ? outcome : withOutcomeTitle(TEXT.withinRequirements, outcome);
 	},
 };

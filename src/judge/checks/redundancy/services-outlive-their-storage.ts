@@ -5,7 +5,7 @@ import {guestsText} from '../../../engines/outcome/words.ts';
 import {staysDown} from '../../impact/index.ts';
 import {lossesOf} from '../../impact/judging.ts';
 import type {Check, CheckInput} from '../check.types.ts';
-import {failed, notApplicable, passed, titled} from '../_outcome.ts';
+import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {joined, folded, oneOrMany} from '../../../core/text.ts';
 
 const TEXT = {
@@ -48,7 +48,7 @@ export const servicesOutliveTheirStorage: Check = {
 		if (fragile.length === 0) {
 			return users.every(({needed}) => needed.length === 0)
 				? passed('static', TEXT.several(unmirrored), values)
-				: titled(TEXT.localTitle, passed('static', TEXT.local, values));
+				: withOutcomeTitle(TEXT.localTitle, passed('static', TEXT.local, values));
 		}
 		return failed(
 			'static',

@@ -1,9 +1,14 @@
 import {counted} from '../../../core/text.ts';
 import {isCombination, isSinglePoint} from '../../impact/index.ts';
-import {consequencesOf, findingsOf, isOnlySite, wholeClusterDomains} from '../../impact/judging.ts';
+import {
+	buildImpactTable,
+	groupRowsIntoFindings,
+	isOnlySite,
+	domainsHoldingEveryNode,
+} from '../../impact/judging.ts';
 import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, NO_CLUSTER, passed} from '../_outcome.ts';
-import {causesValue, findingsText} from '../_remedies.ts';
+import {causesValue, describeRowFindings} from '../_remedies.ts';
 
 const TEXT = {
 	none: (failures: number, site?: string) =>
@@ -25,18 +30,18 @@ export const singlePointsOfFailure: Check = {
 		if (network.cluster === null) {
 			return NO_CLUSTER;
 		}
-		const rows = consequencesOf(network, runs);
+		const rows = buildImpactTable(network, runs);
 		if (rows === null) {
 			return CANNOT_START;
 		}
 		const single = rows.filter(row => isSinglePoint(row) && !isOnlySite(network, row));
 		const site = rows.find(row => isOnlySite(network, row));
-		const findings = findingsOf(single, rows);
+		const findings = groupRowsIntoFindings(single, rows);
 		const evidence = single[0]?.evidence ?? 'static';
 		const values = {
 			count: single.length,
 			domains: single.map(({id}) => id).join(', '),
-			holdTheWholeCluster: wholeClusterDomains(network)
+			holdTheWholeCluster: domainsHoldingEveryNode(network)
 				.map(({id}) => id)
 				.join(', '),
 		};
@@ -51,7 +56,7 @@ export const singlePointsOfFailure: Check = {
 				)
 			: failed(
 					evidence,
-					{reason: findingsText(findings)},
+					{reason: describeRowFindings(findings)},
 					{...values, causes: causesValue(findings)},
 				);
 	},

@@ -3,7 +3,12 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {outageWithin} from '../../../engines/outcome/harm/downtime.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
-import {answerers, isGateway, observationsOf, whoHeld} from '../../impact/judging.ts';
+import {
+	findAnsweringServers,
+	isGatewayAddress,
+	observationsOf,
+	readAddressHolding,
+} from '../../impact/judging.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, oneOrMany} from '../../../core/text.ts';
@@ -39,7 +44,7 @@ export const addressHeldOnce: Check = {
 			return notApplicable(TEXT.noAddresses);
 		}
 		const twice = addresses
-			.map(address => ({address, holders: answerers(network, address)}))
+			.map(address => ({address, holders: findAnsweringServers(network, address)}))
 			.filter(({holders}) => holders.length > 1);
 		const [first] = twice;
 		const values = {addresses: addresses.length, heldTwice: twice.length};
@@ -65,14 +70,14 @@ function judgeDoubleGateway(
 	runs: readonly ScenarioRun[],
 	values: CheckOutcome['values'],
 ): CheckOutcome | null {
-	const gateways = network.workload.addresses.filter(address => isGateway(network, address));
+	const gateways = network.workload.addresses.filter(address => isGatewayAddress(network, address));
 	const [worst] = gateways
 		.flatMap(address =>
 			observationsOf(network, runs)
 				.filter(({failures}) => failures.length > 0)
 				.map(seen => {
 					const within = {fromMs: seen.fault.fromMs, toMs: seen.endOfStepsMs};
-					const {twice} = whoHeld(network, address, seen);
+					const {twice} = readAddressHolding(network, address, seen);
 					return {address, run: seen.run, ...outageWithin(twice, within)};
 				}),
 		)

@@ -2,14 +2,14 @@ import {counted, joined} from '../../../core/text.ts';
 import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {roundedMs, testsText} from '../_words.ts';
-import {type Double, guestsTwice} from '../_guests.ts';
+import {roundedMs, nameTests} from '../_words.ts';
+import {type GuestOverlap, listGuestOverlaps} from '../_guests.ts';
 import {tellsHolders} from '../../../engines/interface/guest-spans.ts';
 
 const TEXT = {
 	noLeases: 'No guest runs under a lease.',
-	twice: ({guest, nodes, length, run}: Double) =>
-		`In ${testsText([run])}, ${guest} ran on ${joined(nodes)} at the same time ${length}.`,
+	twice: ({guest, nodes, length, run}: GuestOverlap) =>
+		`In ${nameTests([run])}, ${guest} ran on ${joined(nodes)} at the same time ${length}.`,
 	noWatchdog:
 		'No watchdog stops a node whose guests hang on the disk, so another node takes their leases while they still run.',
 	untested: 'By its timers a lease has one holder at a time, but no scenario tested it.',
@@ -34,7 +34,7 @@ export const leaseHeldOnce: Check = {
 			return notApplicable(TEXT.noLeases);
 		}
 		const seen = runs.filter(run => tellsHolders(run, 'lease'));
-		const holds = guestsTwice(network, seen, 'lease');
+		const holds = listGuestOverlaps(network, seen, 'lease');
 		const [longest] = holds;
 		if (longest !== undefined) {
 			return failed(

@@ -5,15 +5,15 @@ import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed} from '../_outcome.ts';
-import {possibleSplit} from '../_possible-split.ts';
-import {runsWithGuests, type Double, guestsTwice} from '../_guests.ts';
-import {roundedMs, testsText} from '../_words.ts';
-import {switches} from '../_switches.ts';
+import {findPossibleSplit} from '../_possible-split.ts';
+import {runsWithGuests, type GuestOverlap, listGuestOverlaps} from '../_guests.ts';
+import {roundedMs, nameTests} from '../_words.ts';
+import {outcomeFlags} from '../_switches.ts';
 
 const TEXT = {
 	noServices: 'The cluster moves no guests of this design.',
-	twice: ({guest, nodes, length, run, sharesDisk}: Double) =>
-		`In ${testsText([run])}, ${guest} ran on ${joined(nodes)} at the same time ${length}, ` +
+	twice: ({guest, nodes, length, run, sharesDisk}: GuestOverlap) =>
+		`In ${nameTests([run])}, ${guest} ran on ${joined(nodes)} at the same time ${length}, ` +
 		(sharesDisk ? 'both writing to the same disk.' : 'each writing to its own copy of the disk.'),
 	noFencing:
 		'Nothing fences an isolated node: it keeps running its guests while others start them.',
@@ -48,7 +48,7 @@ export const servicesRunOnce: Check = {
 			return notApplicable(TEXT.noServices);
 		}
 		const guestRuns = runsWithGuests(runs);
-		const overlaps = guestsTwice(network, guestRuns, 'service');
+		const overlaps = listGuestOverlaps(network, guestRuns, 'service');
 		const [longest] = overlaps;
 		const {cluster} = network;
 		if (isUnfenced(network)) {
@@ -57,7 +57,7 @@ export const servicesRunOnce: Check = {
 			);
 		}
 		const split =
-			cluster?.haFencing === true && !isFencedFirst(cluster) ? possibleSplit(cluster) : null;
+			cluster?.haFencing === true && !isFencedFirst(cluster) ? findPossibleSplit(cluster) : null;
 		if (longest !== undefined) {
 			return describeOverlaps(overlaps, longest, split === null ? TEXT.remedy : TEXT.oneQuorum);
 		}
@@ -77,8 +77,8 @@ const isUnfenced = ({cluster}: Network): boolean =>
 	cluster?.fencing?.agent !== 'fence_watchdog';
 
 function describeOverlaps(
-	overlaps: readonly Double[],
-	longest: Double,
+	overlaps: readonly GuestOverlap[],
+	longest: GuestOverlap,
 	remedy: string,
 ): CheckOutcome {
 	const scenarios = [...new Set(overlaps.map(overlap => overlap.run.id))];
@@ -106,6 +106,6 @@ function judgeWithoutOverlap({cluster}: Network, guestRuns: readonly ScenarioRun
 /** No change to the votes makes up for missing fencing, so this outcome is not merged into another check's finding. */
 function describeMissingFencing(shown: CheckOutcome | null): CheckOutcome {
 	const reason = [TEXT.noFencing, ...(shown === null ? [] : [shown.reason])].join(' ');
-	const values = {twice: 0, ...shown?.values, ...switches({standsAlone: true})};
+	const values = {twice: 0, ...shown?.values, ...outcomeFlags({standsAlone: true})};
 	return failed(shown?.evidence ?? 'static', {reason, remedy: TEXT.remedy}, values);
 }

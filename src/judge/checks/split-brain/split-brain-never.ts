@@ -7,12 +7,12 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {awaitsFence, isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {sharesAnything} from '../../impact/judging.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, NO_CLUSTER, passed, unknown, titled} from '../_outcome.ts';
-import {roundedMs, testsText} from '../_words.ts';
+import {evidenceOf, failed, NO_CLUSTER, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
+import {roundedMs, nameTests} from '../_words.ts';
 import {sum} from '../../../core/lists.ts';
 import {describeSplitLength, lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
-import {possibleSplit} from '../_possible-split.ts';
+import {findPossibleSplit} from '../_possible-split.ts';
 
 const TEXT = {
 	overlap: ({run, groups, length}: {run: string; groups: readonly string[]; length: string}) =>
@@ -87,7 +87,7 @@ function describeOverlaps(
 		evidenceOf([worst.run]),
 		{
 			reason: TEXT.overlap({
-				run: testsText([worst.run]),
+				run: nameTests([worst.run]),
 				groups,
 				length: describeSplitLength(network, worst.run, worst),
 			}),
@@ -104,10 +104,13 @@ function describeOverlaps(
 
 function judgeWithoutOverlap({network}: CheckInput, runs: readonly ScenarioRun[]): CheckOutcome {
 	const {cluster} = network;
-	const split = cluster === null ? null : possibleSplit(cluster);
+	const split = cluster === null ? null : findPossibleSplit(cluster);
 	if (split !== null) {
 		return isFencedFirst(cluster)
-			? titled(TEXT.fencedTitle, passed(evidenceOf(runs), TEXT.fencedFirst, {overlaps: 0}))
+			? withOutcomeTitle(
+					TEXT.fencedTitle,
+					passed(evidenceOf(runs), TEXT.fencedFirst, {overlaps: 0}),
+				)
 			: {
 					...failed(
 						'static',
@@ -144,7 +147,7 @@ function adviseOnSplitBrain(cluster: Cluster | null): string {
 	if ((cluster.quorum.expectedVotes ?? Infinity) < sum(cluster.members.map(({votes}) => votes))) {
 		return 'Remove `expected_votes` from corosync.conf: with fewer votes than the nodes have, a minority has quorum.';
 	}
-	const option = possibleSplit(cluster)?.option;
+	const option = findPossibleSplit(cluster)?.option;
 	if (option !== undefined) {
 		return `Remove \`${option}\` from corosync.conf. A QDevice adds a vote without that risk.`;
 	}

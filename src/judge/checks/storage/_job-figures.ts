@@ -1,8 +1,8 @@
 /** A job's figures. A result stores them only among the `values` of jobs-finish-in-time, under names that begin with the job's kind. */
-import {JOB_KINDS, type Job} from '../../../model/workload/traffic/jobs.ts';
+import {JOB_KINDS, type TrafficJob} from '../../../model/workload/traffic/jobs.ts';
 import type {CheckOutcome} from '../check.types.ts';
 
-export type JobFigures = Pick<Job, 'kind' | 'durationMs'> & {
+export type JobFigures = Pick<TrafficJob, 'kind' | 'durationMs'> & {
 	/** The job's name, with its size. */
 	readonly title: string;
 	readonly limitedBy: string;

@@ -1,6 +1,6 @@
 /** The rows of the impact table in which shared storage stops. */
 import {readEffect, type Row} from '../../impact/index.ts';
-import {consequencesOf} from '../../impact/judging.ts';
+import {buildImpactTable} from '../../impact/judging.ts';
 import {withoutRepeatedKind} from '../../impact/words/index.ts';
 import type {CheckInput} from '../check.types.ts';
 import {joined, folded} from '../../../core/text.ts';
@@ -18,7 +18,7 @@ export function storageOutages(
 	{network, runs}: CheckInput,
 	isRelevant: (row: Row) => boolean,
 ): StorageOutages | null {
-	const all = consequencesOf(network, runs)?.filter(
+	const all = buildImpactTable(network, runs)?.filter(
 		row => readEffect(row).storage?.state === 'down' && isRelevant(row),
 	);
 	if (all === undefined) {
@@ -27,9 +27,9 @@ export function storageOutages(
 	const violated = all.filter(({status}) => status === 'violated');
 	const others = all.filter(({status}) => status !== 'violated');
 	const note =
-		others.length === 0 ? '' : ` The requirements allow an outage for ${titlesOf(others)}.`;
+		others.length === 0 ? '' : ` The requirements allow an outage for ${joinRowTitles(others)}.`;
 	return {all, violated, note};
 }
 
-export const titlesOf = (rows: readonly Row[]): string =>
+export const joinRowTitles = (rows: readonly Row[]): string =>
 	joined(folded(rows.map(withoutRepeatedKind)), 'or');

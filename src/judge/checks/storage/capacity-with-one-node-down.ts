@@ -5,7 +5,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {formatGiB} from '../../../model/workload/capacity.ts';
 import {guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
-import {failed, notApplicable, passed, unknown, titled} from '../_outcome.ts';
+import {failed, notApplicable, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
 import {
 	BACKFILL_FULL_RATIO,
 	NEARFULL_RATIO,
@@ -181,7 +181,7 @@ function judgeCapacity({neededBytes, diskBytes, isRebuilt, site}: Capacity): Che
 	}
 	return isRebuilt
 		? passed('static', `${words}.`, values)
-		: titled(TEXT.onlyFits, passed('static', words + TEXT.waits, values));
+		: withOutcomeTitle(TEXT.onlyFits, passed('static', words + TEXT.waits, values));
 }
 
 /** The disk space of each OSD host, or `null` if one of them does not state it. */

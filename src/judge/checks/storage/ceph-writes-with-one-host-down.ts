@@ -1,5 +1,5 @@
 import {minOf} from '../../../core/lists.ts';
-import {copyLayout, shortageOf} from '../../../model/network/queries/ceph-copies.ts';
+import {copyLayout, findCopyShortage} from '../../../model/network/queries/ceph-copies.ts';
 import {isStorageLoss, staysDown} from '../../impact/index.ts';
 import {lossesOf} from '../../impact/judging.ts';
 import {describeLoss} from '../../impact/words/index.ts';
@@ -37,11 +37,12 @@ export const cephWritesWithOneHostDown: Check = {
 			return notApplicable(TEXT.none);
 		}
 		const {osdHosts, size, minSize} = ceph;
-		// `shortageOf` counts the remaining copies only if there are fewer than `minSize`. Requiring every copy makes it count after any loss.
+		// `findCopyShortage` counts the remaining copies only if there are fewer than `minSize`. Requiring every copy makes it count after any loss.
 		const needingAllCopies = {...layout, minSize: layout.copies, isStretched: false};
 		const left = minOf(
 			osdHosts.map(
-				({device}) => shortageOf(needingAllCopies, host => host !== device)?.left ?? layout.copies,
+				({device}) =>
+					findCopyShortage(needingAllCopies, host => host !== device)?.left ?? layout.copies,
 			),
 		);
 		const values = {hosts: osdHosts.length, size, minSize, copiesWithOneHostDown: left};
@@ -49,7 +50,10 @@ export const cephWritesWithOneHostDown: Check = {
 		const [outage] = osdHosts.flatMap(({device}) =>
 			lossesOf(network, runs, `server:${device}`)
 				.filter(loss => isStorageLoss(loss) && staysDown(loss))
-				.filter(({store, subject, exemption: excuse}) => (store ?? subject) === 'ceph' && excuse === 'none')
+				.filter(
+					({store, subject, exemption: excuse}) =>
+						(store ?? subject) === 'ceph' && excuse === 'none',
+				)
 				.map(loss => ({device, loss})),
 		);
 		if (outage !== undefined && left >= minSize) {

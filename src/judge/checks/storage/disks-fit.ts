@@ -1,6 +1,6 @@
 import {diskUsage, type DiskUsage, formatGiB} from '../../../model/workload/capacity.ts';
 import type {Check} from '../check.types.ts';
-import {failed, notApplicable, passed, titled} from '../_outcome.ts';
+import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 
 const TEXT = {
@@ -49,7 +49,7 @@ export const disksFit: Check = {
 			const fits = passed('static', figures + TEXT.unchecked(unstated), values);
 			const isComplete =
 				unstated.length === 0 && network.workload.services.every(({diskBytes}) => diskBytes > 0);
-			return isComplete ? fits : titled(TEXT.asFarAsStated, fits);
+			return isComplete ? fits : withOutcomeTitle(TEXT.asFarAsStated, fits);
 		}
 		const remedy = TEXT.remedy(namesOf(over));
 		// Local disks alone are often thin-provisioned, and no failover depends on them.

@@ -2,11 +2,11 @@ import {formatBytes} from '../../../core/quantity-text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestsByNode} from '../../../model/workload/traffic/flows.ts';
-import {jobsOf, type Job} from '../../../model/workload/traffic/jobs.ts';
+import {listLongestJobs, type TrafficJob} from '../../../model/workload/traffic/jobs.ts';
 import {channelTitle} from '../../../model/workload/traffic/share.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {asNote} from '../_breach.ts';
-import {failed, notApplicable, passed, unknown, titled} from '../_outcome.ts';
+import {failed, notApplicable, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
 import {missingPathOutcome} from '../_missing-path.ts';
 import {jobValues} from './_job-figures.ts';
 
@@ -14,10 +14,10 @@ const TEXT = {
 	noJobs: 'The design has no backup job, and no replication with `traffic.changedPerDay`.',
 	noSizes: 'The design does not say how much each backup sends, as its guests have no disk sizes.',
 	addSizes: 'Give each guest its `disk` size.',
-	fullFits: ({durationMs, bottleneck}: Job, everyMs: number) =>
+	fullFits: ({durationMs, bottleneck}: TrafficJob, everyMs: number) =>
 		`Even a full backup fits into the interval of ${formatDurationMs(everyMs)}: ` +
 		`it needs at least ${formatDurationMs(durationMs)}, limited by ${describeBottleneck(bottleneck)}.`,
-	fullIsLate: ({durationMs}: Job, everyMs: number) =>
+	fullIsLate: ({durationMs}: TrafficJob, everyMs: number) =>
 		`A full backup needs at least ${formatDurationMs(durationMs)} and backups run every ${formatDurationMs(everyMs)}, so it depends on how much data changes.`,
 	addChanges:
 		'Set `traffic.changedPerDay` to the share of the disks that changes in a day, such as `5%`.',
@@ -32,10 +32,10 @@ const TEXT = {
 		`${fasterText(kind, bottleneck)}${kind === 'backup' ? '; or back up incrementally or less often' : ''}.`,
 };
 
-const describeBottleneck = (bottleneck: Job['bottleneck']): string =>
+const describeBottleneck = (bottleneck: TrafficJob['bottleneck']): string =>
 	bottleneck === null ? 'its bandwidth limit' : channelTitle(bottleneck);
 
-function fasterText(kind: Job['kind'], bottleneck: Job['bottleneck']): string {
+function fasterText(kind: TrafficJob['kind'], bottleneck: TrafficJob['bottleneck']): string {
 	if (bottleneck === null) {
 		return `Raise \`traffic.${kind}.limit\``;
 	}
@@ -44,7 +44,7 @@ function fasterText(kind: Job['kind'], bottleneck: Job['bottleneck']): string {
 		: `Move the ${kind} to a faster network, or replace cable ${bottleneck.cable} with a faster one`;
 }
 
-type RepeatedJob = Job & {readonly repeat: NonNullable<Job['repeat']>};
+type RepeatedJob = TrafficJob & {readonly repeat: NonNullable<TrafficJob['repeat']>};
 
 /** The check's values hold every job's duration, whatever its status, for the reports and `compare`. */
 export const jobsFinishInTime: Check = {
@@ -58,7 +58,7 @@ export const jobsFinishInTime: Check = {
 		'The guests’ sizes over the rates of the cables and tunnels on the way. Disks and CPUs can only make a job slower, and are not modelled.',
 	gate: false,
 	judge({network}) {
-		const jobs = jobsOf(network);
+		const jobs = listLongestJobs(network);
 		const values = jobs.flatMap(job => Object.entries(valuesOf(job)));
 		const timed = judgeJobs(network, jobs);
 		const missing = timed.gate === true ? null : missingPathOutcome(network, 'jobs-finish-in-time');
@@ -67,7 +67,7 @@ export const jobsFinishInTime: Check = {
 	},
 };
 
-function judgeJobs(network: Network, jobs: readonly Job[]): CheckOutcome {
+function judgeJobs(network: Network, jobs: readonly TrafficJob[]): CheckOutcome {
 	const {backup} = network.traffic;
 	const nodes = backup === null ? [] : [...guestsByNode(network).keys()];
 	const senders = nodes.filter(node => node !== backup?.ends[0]?.device);
@@ -94,7 +94,7 @@ function judgeJobs(network: Network, jobs: readonly Job[]): CheckOutcome {
 
 /** Judges a backup by its full copy. An incremental one sends no more, so the daily change matters only if the full copy takes too long. */
 function judgeByFullCopy(
-	full: Job | undefined,
+	full: TrafficJob | undefined,
 	everyMs: number,
 	others: readonly RepeatedJob[],
 ): CheckOutcome {
@@ -107,9 +107,9 @@ function judgeByFullCopy(
 }
 
 /** Only the network is timed, and only for the jobs whose size is known. */
-function describePass(jobs: readonly Job[], sentences: readonly string[]): CheckOutcome {
+function describePass(jobs: readonly TrafficJob[], sentences: readonly string[]): CheckOutcome {
 	const kinds = [...new Set(jobs.map(({kind}) => `${kind}s`))];
-	return titled(
+	return withOutcomeTitle(
 		`The network is fast enough for the ${kinds.join(' and ')}`,
 		passed('static', sentences.join(' ')),
 	);
@@ -120,7 +120,7 @@ function readsUnchangedFiles({traffic: {backup}, workload}: Network): boolean {
 	return backup !== null && backup.isIncremental && backup.readsContainersWhole && isRead;
 }
 
-function valuesOf(job: Job): CheckOutcome['values'] {
+function valuesOf(job: TrafficJob): CheckOutcome['values'] {
 	const title = `${job.title} (${formatBytes(job.bytes)})`;
 	return jobValues({...job, title, limitedBy: describeBottleneck(job.bottleneck)});
 }

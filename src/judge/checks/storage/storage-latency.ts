@@ -10,10 +10,10 @@ import {isRttGate} from '../../../model/network/rtt-gate.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {isMet, limitText} from '../_requirements.ts';
+import {isMet, formatRequirementLimit} from '../_requirements.ts';
 import {storageBudgets, storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
 import {roundLimitMs, roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
-import {decidingPart, highOf, settlingText} from '../latency/_ranges.ts';
+import {findWidestPart, highEndMs, describeHowToMeasure} from '../latency/_ranges.ts';
 
 const TEXT = {
 	noStorage: 'No write waits for the network.',
@@ -53,14 +53,14 @@ export const storageLatency: Check = {
 
 function judgeLimit(network: Network, limit: Requirement, slowest: TimedPath): CheckOutcome {
 	const {from, to, rttMs, slowReplies} = slowest;
-	const reason = TEXT.rtt(slowest, limitText(limit));
+	const reason = TEXT.rtt(slowest, formatRequirementLimit(limit));
 	const values = {rttMs, from: from.device, to: to.device};
 	if (isMet(limit, rttMs)) {
 		return passed('static', isRttGate(limit) ? `${reason} ${TEXT.idle}` : reason, values);
 	}
 	if (isRttGate(limit) && slowReplies === null && isMissOnlyEstimated(network, limit)) {
 		const budget = {...slowest, ...budgetOf(network, slowest.path)};
-		return {...unknown(TEXT.typical(rttMs), settlingText(network, budget)), values};
+		return {...unknown(TEXT.typical(rttMs), describeHowToMeasure(network, budget)), values};
 	}
 	return failed(
 		'static',
@@ -76,7 +76,7 @@ function judgeLimit(network: Network, limit: Requirement, slowest: TimedPath): C
 /** Whether every path keeps the limit, or may keep it at the low end of a range that the design does not state. */
 const isMissOnlyEstimated = (network: Network, limit: Requirement): boolean =>
 	storageBudgets(network).every(budget =>
-		isMet(limit, decidingPart(budget)?.basis === 'stated' ? highOf(budget) : budget.lowMs),
+		isMet(limit, findWidestPart(budget)?.basis === 'stated' ? highEndMs(budget) : budget.lowMs),
 	);
 
 /** A storage path with its round trip. `slowReplies` is a sentence on a ping's slow replies if they cause that figure, and otherwise `null`. */

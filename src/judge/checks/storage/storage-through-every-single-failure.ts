@@ -1,11 +1,11 @@
 import {maxOf} from '../../../core/lists.ts';
-import {storesOf} from '../../../engines/interface/workload-state.ts';
+import {sharedStoresOf} from '../../../engines/interface/workload-state.ts';
 import {readEffect} from '../../impact/index.ts';
-import {consequencesOf} from '../../impact/judging.ts';
+import {buildImpactTable} from '../../impact/judging.ts';
 import {CANNOT_START, failed, notApplicable, passed} from '../_outcome.ts';
 import {roundedMs} from '../_words.ts';
 import type {Check} from '../check.types.ts';
-import {storageOutages, titlesOf} from './_storage-outages.ts';
+import {storageOutages, joinRowTitles} from './_storage-outages.ts';
 
 const TEXT = {
 	none: 'The design has no shared storage.',
@@ -26,14 +26,14 @@ export const storageThroughEverySingleFailure: Check = {
 	gate: false,
 	readsTable: true,
 	judge(input) {
-		if (storesOf(input.network).length === 0) {
+		if (sharedStoresOf(input.network).length === 0) {
 			return notApplicable(TEXT.none);
 		}
 		const outages = storageOutages(input, () => true);
 		if (outages === null) {
 			return CANNOT_START;
 		}
-		const rows = consequencesOf(input.network, input.runs) ?? [];
+		const rows = buildImpactTable(input.network, input.runs) ?? [];
 		const pausesMs = rows.map(row => readEffect(row).storage?.lastsMs ?? 0);
 		const values = {
 			runs: new Set(rows.flatMap(({runs}) => runs)).size,
@@ -41,7 +41,7 @@ export const storageThroughEverySingleFailure: Check = {
 			longestMs: roundedMs(maxOf(pausesMs, 0)),
 		};
 		const [first] = outages.violated;
-		const reason = TEXT.lost(titlesOf(outages.violated));
+		const reason = TEXT.lost(joinRowTitles(outages.violated));
 		return first === undefined
 			? passed('static', TEXT.usable + outages.note, values)
 			: failed(first.evidence, {reason}, values);

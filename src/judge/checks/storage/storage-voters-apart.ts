@@ -5,7 +5,7 @@ import type {Check} from '../check.types.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
 import {cutOffVoters} from '../../impact/judging.ts';
-import {storageOutages, titlesOf} from './_storage-outages.ts';
+import {storageOutages, joinRowTitles} from './_storage-outages.ts';
 
 const TEXT = {
 	none: 'The design has no Ceph and no Gluster volume with three bricks.',
@@ -48,7 +48,7 @@ export const storageVotersApart: Check = {
 			return CANNOT_START;
 		}
 		const values = {sharedDomains: shared.length};
-		const reason = TEXT.together(titlesOf(outages.violated));
+		const reason = TEXT.together(joinRowTitles(outages.violated));
 		return outages.violated.length === 0
 			? passed('static', TEXT.apart + outages.note, values)
 			: failed('static', {reason, remedy: TEXT.remedy}, values);

@@ -1,8 +1,11 @@
 import {formatBytes} from '../../../core/quantity-text.ts';
 import {counted} from '../../../core/text.ts';
-import {type StretchSite, stretchSites} from '../../../model/workload/storage/_ceph-capacity.ts';
+import {
+	type StretchSite,
+	cephStretchSites,
+} from '../../../model/workload/storage/_ceph-capacity.ts';
 import type {Check} from '../check.types.ts';
-import {failed, notApplicable, passed, titled} from '../_outcome.ts';
+import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 
 const TEXT = {
 	notStretched: 'The design has no Ceph in stretch mode.',
@@ -34,7 +37,7 @@ export const stretchSitesEqual: Check = {
 		'Ceph, src/mon/OSDMonitor.cc, try_enable_stretch_mode: Reef refuses sites of different weights, and Tentacle a difference of more than 10 %.',
 	gate: true,
 	judge({network}) {
-		const sites = stretchSites(network);
+		const sites = cephStretchSites(network);
 		if (sites.length === 0) {
 			return notApplicable(TEXT.notStretched);
 		}
@@ -46,7 +49,7 @@ export const stretchSitesEqual: Check = {
 		if (differenceRatio <= ROUNDING_RATIO) {
 			return isSized
 				? passed('static', figures)
-				: titled(TEXT.sameCount, passed('static', figures));
+				: withOutcomeTitle(TEXT.sameCount, passed('static', figures));
 		}
 		const isAlwaysRefused = differenceRatio > DIFFERENCE_RATIO_MAX;
 		const reason = `${figures} ${isAlwaysRefused ? TEXT.refused : TEXT.refusedByReef}`;

@@ -4,8 +4,8 @@ import {createPrng} from '../../../core/prng.ts';
 import type {Failure} from '../../impact/catalogue/index.ts';
 import {MINUTES_A_YEAR} from '../../impact/index.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
-import {liveThrough} from './long-run.ts';
-import {meanTimeToStop, standstillOf, type System} from './markov.ts';
+import {simulateLongRun} from './long-run.ts';
+import {meanTimeToStop, computeStandstill, type RepairableSystem} from './markov.ts';
 
 type Availability = NonNullable<Exploration['availability']>;
 
@@ -39,14 +39,14 @@ const ASSUMPTIONS = [
 ];
 
 /** Estimates the availability. Returns `null` if no part has a failure rate. */
-export function availabilityOf(request: AvailabilityRequest): Availability | null {
+export function estimateAvailability(request: AvailabilityRequest): Availability | null {
 	const {elements, seed} = request;
 	const rated = ratedElements(request);
 	if (rated.length === 0) {
 		return null;
 	}
 	const system = systemOf(request, rated);
-	const {lowerRatio, upperRatio, lossRate} = standstillOf(system);
+	const {lowerRatio, upperRatio, lossRate} = computeStandstill(system);
 	const transitionMinutes = transitionMinutesPerYear(request, rated, system);
 	const bounds = {
 		lower: lowerRatio * MINUTES_A_YEAR + transitionMinutes,
@@ -79,7 +79,7 @@ export function standstillMinutes(
 	if (rated.length === 0) {
 		return null;
 	}
-	const {lowerRatio, upperRatio} = standstillOf(systemOf(request, rated));
+	const {lowerRatio, upperRatio} = computeStandstill(systemOf(request, rated));
 	return {lower: lowerRatio * MINUTES_A_YEAR, upper: upperRatio * MINUTES_A_YEAR};
 }
 
@@ -87,7 +87,7 @@ export function standstillMinutes(
  * Returns the minutes per year that the cluster spends reacting to single failures and repairs, or `null` without
  * failure rates.
  */
-export function answeringMinutes(request: Omit<AvailabilityRequest, 'seed'>): number | null {
+export function failoverMinutesPerYear(request: Omit<AvailabilityRequest, 'seed'>): number | null {
 	const rated = ratedElements(request);
 	return rated.length === 0
 		? null
@@ -103,7 +103,7 @@ function ratedElements({elements}: Pick<AvailabilityRequest, 'elements'>): reado
 function systemOf(
 	{cutSets, depth}: Pick<AvailabilityRequest, 'cutSets' | 'depth'>,
 	rated: readonly RatedElement[],
-): System {
+): RepairableSystem {
 	return {
 		parts: rated.map(({reliability: {mtbfMs, mttrMs}}) => ({
 			mtbf: mtbfMs / YEAR_MS,
@@ -126,7 +126,7 @@ export function shareOfTimeFailed({reliability}: Failure): number {
 function createStopTest(
 	cutSets: AvailabilityRequest['cutSets'],
 	ratedNumbers: readonly number[],
-): System['isStopped'] {
+): RepairableSystem['isStopped'] {
 	const partOf = new Map(ratedNumbers.map((number, part) => [number, part]));
 	const cuts = cutSets
 		.map(cut => cut.map(number => partOf.get(number) ?? -1))
@@ -152,7 +152,7 @@ type RatedElement = {
 function transitionMinutesPerYear(
 	{outages}: Pick<AvailabilityRequest, 'outages'>,
 	rated: readonly RatedElement[],
-	{isStopped}: System,
+	{isStopped}: RepairableSystem,
 ): number {
 	return rated.reduce((sum, {number, reliability: {mtbfMs, mttrMs}}, part) => {
 		const {failureMs = 0, repairMs = 0} = outages[number] ?? {};
@@ -161,10 +161,10 @@ function transitionMinutesPerYear(
 	}, 0);
 }
 
-function longRunOf(system: System, seed: number): Availability['longRun'] {
+function longRunOf(system: RepairableSystem, seed: number): Availability['longRun'] {
 	const eventsPerYear = system.parts.reduce((sum, {mtbf, mttr}) => sum + 2 / (mtbf + mttr), 0);
 	const years = Math.max(1, Math.round(LONG_RUN_EVENTS / eventsPerYear));
-	const {ratio, standardError} = liveThrough(system, {
+	const {ratio, standardError} = simulateLongRun(system, {
 		time: years,
 		prng: createPrng(seed, 'long run'),
 	});

@@ -2,7 +2,7 @@
 import type {BigNumber} from 'mathjs';
 import mathjs from 'mathjs/lib/browser/math.js';
 
-export type Chain = {
+export type MarkovChain = {
 	/** `rates[from][to]` is the rate of that transition. The rate from a state to itself is ignored. */
 	readonly rates: readonly (readonly number[])[];
 	/** For each state, the rate at which the chain ends from there. */
@@ -27,7 +27,7 @@ const math = mathjs.create(PRECISION);
  *
  * Each state gives one equation: rate out × time from here − Σ rate to a state × time from there = 1.
  */
-export function meanTimeToEnd({rates, endingRates}: Chain): number {
+export function meanTimeToEnd({rates, endingRates}: MarkovChain): number {
 	if (endingRates.every(rate => rate === 0)) {
 		return Infinity;
 	}

@@ -13,7 +13,7 @@ import type {Failure} from '../../impact/catalogue/index.ts';
 import {
 	awayTimes,
 	type AwayTimes,
-	basisOf,
+	usersBasisOf,
 	downtimeBy,
 	MINUTES_A_YEAR,
 	unratedAmong,
@@ -21,7 +21,7 @@ import {
 import type {GuestOutage} from '../../impact/judging.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import type {Cut, EventCuts} from '../conclude/cut-sets.ts';
-import {anyOverlapMinutes, type CutSet, overlapDowntime} from './overlapping-failures.ts';
+import {anyOverlapMinutes, type GuestCutSet, overlapDowntime} from './overlapping-failures.ts';
 
 export type GuestDowntime = NonNullable<Exploration['guestDowntime']>;
 
@@ -34,7 +34,7 @@ export type GuestDowntimeRequest = {
 	readonly cuts: readonly EventCuts[];
 };
 
-type CutSetsByGuest = ReadonlyMap<string, readonly CutSet[]>;
+type CutSetsByGuest = ReadonlyMap<string, readonly GuestCutSet[]>;
 
 const CAUSES_MAX = 10;
 
@@ -42,7 +42,7 @@ const CAUSES_MAX = 10;
 const SAME_WITHIN_MINUTES = 1 / 60;
 
 /** Returns the downtime of the worst-affected guest with its causes, or `undefined` if the design has no guests. */
-export function guestDowntimeOf(request: GuestDowntimeRequest): GuestDowntime | undefined {
+export function estimateGuestDowntime(request: GuestDowntimeRequest): GuestDowntime | undefined {
 	const {network, failures} = request;
 	const cutSets = cutSetsByGuest(request);
 	const outagesByGuest = singleFailureOutages(request, cutSets);
@@ -74,7 +74,7 @@ export function guestDowntimeOf(request: GuestDowntimeRequest): GuestDowntime | 
 		unrated: unratedAmong(failures, outagesByGuest)
 			.map(({failure, ...counts}) => ({failure: failure.id, ...counts}))
 			.sort((a, b) => b.guestsDown - a.guestsDown || b.guestsInterrupted - a.guestsInterrupted),
-		users: basisOf(network).basis,
+		users: usersBasisOf(network).basis,
 	};
 }
 
@@ -105,7 +105,7 @@ function singleFailureOutages(
 		const failure = failuresById.get(outage.failure);
 		return failure === undefined ? [] : {...outage, failure};
 	});
-	const singleFailuresIn = memoize((sets: readonly CutSet[]) =>
+	const singleFailuresIn = memoize((sets: readonly GuestCutSet[]) =>
 		sets.filter(set => set.length === 1).flat(),
 	);
 	const fromSearch = [...cutSets].flatMap(([guest, sets]) =>

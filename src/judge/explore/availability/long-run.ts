@@ -1,6 +1,6 @@
 /** Cross-checks the formulas of `markov.ts` by a Monte Carlo run: it draws failures and repairs one by one, and counts the time that the system is down. */
 import type {Prng} from '../../../core/prng.ts';
-import type {System} from './markov.ts';
+import type {RepairableSystem} from './markov.ts';
 
 export type LongRun = {
 	/** The share of the time in which the system was down. */
@@ -13,8 +13,8 @@ export type LongRun = {
 /** The run is divided into this many batches of equal length. Their spread shows how far chance may have moved the mean. */
 const BATCHES = 20;
 
-export function liveThrough(
-	{parts, isStopped}: Pick<System, 'parts' | 'isStopped'>,
+export function simulateLongRun(
+	{parts, isStopped}: Pick<RepairableSystem, 'parts' | 'isStopped'>,
 	{time, prng}: {readonly time: number; readonly prng: Prng},
 ): LongRun {
 	const batchLength = time / BATCHES;

@@ -9,14 +9,14 @@
  */
 import {meanTimeToEnd} from './first-passage.ts';
 
-export type Rated = {
+export type RatedPart = {
 	/** The mean time from a repair to the next failure. `mttr` is that from a failure to its repair. All parts must use the same unit. */
 	readonly mtbf: number;
 	readonly mttr: number;
 };
 
-export type System = {
-	readonly parts: readonly Rated[];
+export type RepairableSystem = {
+	readonly parts: readonly RatedPart[];
 	/** Whether the failure of these parts, by their numbers in ascending order, stops the system. */
 	readonly isStopped: (failed: readonly number[]) => boolean;
 	/** Sets of more failures than this are not looked at. */
@@ -31,7 +31,7 @@ export type Standstill = {
 	readonly lossRate: number;
 };
 
-export function standstillOf({parts, isStopped, depth}: System): Standstill {
+export function computeStandstill({parts, isStopped, depth}: RepairableSystem): Standstill {
 	const unavailable = parts.map(({mtbf, mttr}) => mttr / (mtbf + mttr));
 	const allWork = unavailable.reduce((product, ratio) => product * (1 - ratio), 1);
 	const odds = unavailable.map(ratio => ratio / (1 - ratio));
@@ -56,7 +56,7 @@ export function standstillOf({parts, isStopped, depth}: System): Standstill {
 
 /** Returns the total rate of the further failures that would each stop the system in this state. */
 function stoppingRate(
-	{parts, isStopped}: Pick<System, 'parts' | 'isStopped'>,
+	{parts, isStopped}: Pick<RepairableSystem, 'parts' | 'isStopped'>,
 	failed: readonly number[],
 ): number {
 	return parts.reduce(
@@ -73,7 +73,7 @@ const CHAIN_STATES_MAX = 600;
  * Returns the mean time from a healthy system to its first stop, by an absorbing chain over all sets of at most `depth` failures. More
  * failures at once count as a stop, so it is a lower bound. Returns `null` if nothing stops the system, or the chain is too large.
  */
-export function meanTimeToStop({parts, isStopped, depth}: System): number | null {
+export function meanTimeToStop({parts, isStopped, depth}: RepairableSystem): number | null {
 	const states: (readonly number[])[] = [];
 	for (const failed of setsUpTo(parts.length, depth)) {
 		if (!isStopped(failed)) {

@@ -5,19 +5,19 @@
 import {sum, unorderedPairs} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {combine, type Failure} from '../../impact/catalogue/index.ts';
+import {combineFailures, type Failure} from '../../impact/catalogue/index.ts';
 import {MINUTES_A_YEAR} from '../../impact/index.ts';
-import {forecastOf, guestOutagesOf} from '../../impact/judging.ts';
+import {forecastFailures, guestOutagesOf} from '../../impact/judging.ts';
 import {shareOfTimeFailed} from './availability.ts';
 
 /** A smallest set of failures that together stop a guest. */
-export type CutSet = readonly Failure[];
+export type GuestCutSet = readonly Failure[];
 
 type FailurePair = readonly [Failure, Failure];
 
 type ExposedGuest = {
 	readonly name: string;
-	readonly cutSets: readonly CutSet[];
+	readonly cutSets: readonly GuestCutSet[];
 	/** The length of the guest's outage in each single failure. It is `Infinity` if only the repair ends it. */
 	readonly outageMs: ReadonlyMap<Failure, number>;
 };
@@ -38,7 +38,7 @@ export function overlapDowntime(
 		pair,
 		lostGuests: guestsLostIn(network, pair),
 	}));
-	const summaryOf = memoize((cutSets: readonly CutSet[]) => ({
+	const summaryOf = memoize((cutSets: readonly GuestCutSet[]) => ({
 		searchedMinutes: sum(cutSets.filter(set => set.length > 1).map(overlapMinutes)),
 		unsearched: forecasts.filter(({pair}) => !cutSets.some(set => isSameSet(set, pair))),
 	}));
@@ -63,7 +63,7 @@ export function anyOverlapMinutes(failures: readonly Failure[]): number {
 const overlapMinutes = (failures: readonly Failure[]): number =>
 	failures.reduce((minutes, failure) => minutes * shareOfTimeFailed(failure), MINUTES_A_YEAR);
 
-const isSameSet = (set: CutSet, pair: FailurePair): boolean =>
+const isSameSet = (set: GuestCutSet, pair: FailurePair): boolean =>
 	set.length === pair.length && pair.every(failure => set.includes(failure));
 
 function likeliestPairs(failures: readonly Failure[]): readonly FailurePair[] {
@@ -78,7 +78,7 @@ function likeliestPairs(failures: readonly Failure[]): readonly FailurePair[] {
 
 /** Returns the guests that stay away from their users until one of the two parts is repaired. */
 function guestsLostIn(network: Network, [first, second]: FailurePair): ReadonlySet<string> {
-	const forecasts = forecastOf(network, [combine(network, first, [second])]) ?? [];
+	const forecasts = forecastFailures(network, [combineFailures(network, first, [second])]) ?? [];
 	const outages = forecasts.flatMap(guestOutagesOf);
 	return new Set(outages.flatMap(({guests, lastsMs}) => (lastsMs === null ? guests : [])));
 }

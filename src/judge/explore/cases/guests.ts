@@ -5,15 +5,15 @@
 import {downtimeOf, outageWithin} from '../../../engines/outcome/harm/downtime.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
+import {listResetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import type {GuestsFinding} from './finding.schema.ts';
-import {type CaseRequest, judged, planOf, runPlan} from './simulate.ts';
+import {type CaseRequest, judgeCaseRun, planCase, runPlan} from './simulate.ts';
 
 export async function simulateGuests(
 	network: Network,
 	{failures, seed, element}: CaseRequest,
 ): Promise<GuestsFinding> {
-	const run = await runPlan(network, planOf(network, failures), seed);
+	const run = await runPlan(network, planCase(network, failures), seed);
 	const timeline = runTimeline(network, run);
 	const [first] = timeline.faults;
 	if (run.status !== 'completed' || first === undefined) {
@@ -32,7 +32,7 @@ export async function simulateGuests(
 					twiceMs: outageWithin(twice, window).longestMs,
 				};
 			}),
-		...judged(network, element, run),
-		resets: resetNodes(run.events.filter(({atMs}) => atMs < window.toMs)).toSorted(),
+		...judgeCaseRun(network, element, run),
+		resets: listResetNodes(run.events.filter(({atMs}) => atMs < window.toMs)).toSorted(),
 	};
 }

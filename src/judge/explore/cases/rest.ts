@@ -1,10 +1,10 @@
 /** Reads from a run in which state the cluster and its stores settled, on the same scale as the forecast's outcomes. */
 import {type Belief, followBeliefs} from '../../../engines/interface/beliefs.ts';
 import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
-import {inOrder, aroundPhase} from '../../../engines/interface/timeline.ts';
+import {inTimeOrder, aroundPhase} from '../../../engines/interface/timeline.ts';
 import {
 	followWorkload,
-	storesOf,
+	sharedStoresOf,
 	type WorkloadState,
 } from '../../../engines/interface/workload-state.ts';
 import {WAITED} from '../../../engines/interface/stored-words.ts';
@@ -12,7 +12,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {ClusterOutcome} from '../../impact/forecast/index.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 
-export type Rest = {
+export type SettledState = {
 	readonly outcome: ClusterOutcome;
 	/** Stores that nobody can use. */
 	readonly storesLost: readonly string[];
@@ -22,11 +22,14 @@ export type Rest = {
  * Returns one state for each time that the run waited for the cluster to settle during its faults. A wait that timed out gives
  * `unsettled`, whatever the nodes believed at that moment. Without corosync only the stores count.
  */
-export function restsOf(network: Network, events: readonly HistoryEvent[]): readonly Rest[] {
+export function readSettledStates(
+	network: Network,
+	events: readonly HistoryEvent[],
+): readonly SettledState[] {
 	const beliefs = followBeliefs(memberIds(network));
 	const workload = followWorkload();
-	const rests: Rest[] = [];
-	for (const event of aroundPhase(inOrder(events), 'faults').upToEnd) {
+	const rests: SettledState[] = [];
+	for (const event of aroundPhase(inTimeOrder(events), 'faults').upToEnd) {
 		const now = beliefs.see(event);
 		const state = workload.see(event);
 		if (event.kind === 'waited' && event.condition === WAITED.settled) {
@@ -44,7 +47,7 @@ export function restsOf(network: Network, events: readonly HistoryEvent[]): read
 }
 
 function lostStores(network: Network, {stores}: WorkloadState): readonly string[] {
-	return storesOf(network)
+	return sharedStoresOf(network)
 		.map(({store}) => store)
 		.filter(store => {
 			const views = [...(stores.get(store)?.values() ?? [])];

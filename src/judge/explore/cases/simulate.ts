@@ -6,7 +6,7 @@ import {bug} from '../../../core/errors.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {silentCableFailoverMs} from '../../../engines/scenario/patience.ts';
 import {longestStall} from '../../../engines/interface/stalls.ts';
-import {rowOfElement} from '../../impact/judging.ts';
+import {judgeExploredFailure} from '../../impact/judging.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Effect} from '../../../engines/interface/effect.types.ts';
 import {splitBrainSpans} from '../../../engines/interface/quorum-time.ts';
@@ -18,7 +18,7 @@ import type {PlannedRun, PlannedStep} from '../../../engines/scenario/plan.types
 import {runScenarios} from '../../../engines/scenario/runner.ts';
 import {createSimulator} from '../../../engines/simulator/simulator.ts';
 import type {CaseFinding} from './finding.schema.ts';
-import {restsOf} from './rest.ts';
+import {readSettledStates} from './rest.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
@@ -36,24 +36,24 @@ export async function simulateCase(
 	network: Network,
 	{failures, seed, element}: CaseRequest,
 ): Promise<CaseFinding> {
-	const run = await runOnce(network, planOf(network, failures), seed);
+	const run = await runWithoutHa(network, planCase(network, failures), seed);
 	return {
 		...findingOf(network, run),
-		...(movedGuests(network).length === 0 && judged(network, element, run)),
+		...(movedGuests(network).length === 0 && judgeCaseRun(network, element, run)),
 	};
 }
 
-export function judged(
+export function judgeCaseRun(
 	network: Network,
 	element: string | undefined,
 	run: ScenarioRun,
 ): Pick<CaseFinding, 'row'> {
-	const row = element === undefined ? undefined : rowOfElement(network, element, [run]);
+	const row = element === undefined ? undefined : judgeExploredFailure(network, element, [run]);
 	return row === undefined ? {} : {row: {...row, runs: []}};
 }
 
 /** Simulates a plan without the HA manager, which would make every run wait for minutes of locks and watchdogs. */
-export async function runOnce(
+export async function runWithoutHa(
 	network: Network,
 	plan: PlannedRun,
 	seed: number,
@@ -86,7 +86,7 @@ const withoutHa = memoize((network: Network): Network => ({
 	},
 }));
 
-export function planOf(network: Network, failures: CaseRequest['failures']): PlannedRun {
+export function planCase(network: Network, failures: CaseRequest['failures']): PlannedRun {
 	const now = {atMs: null, afterMs: 0};
 	const wait: PlannedStep = {...now, kind: 'wait', until: 'settled', limitMs: null};
 	return {
@@ -118,7 +118,8 @@ function findingOf(network: Network, run: ScenarioRun): CaseFinding {
 	const healMs = timeline.repairMs;
 	const outages = outagesAround(network, run, healMs);
 	const overlaps = splitBrainSpans(timeline).map(({fromMs, toMs}) => toMs - fromMs);
-	const rest = run.status === 'completed' ? restsOf(network, run.events).at(-1) : undefined;
+	const rest =
+		run.status === 'completed' ? readSettledStates(network, run.events).at(-1) : undefined;
 	return {
 		outcome: rest?.outcome ?? null,
 		storesLost: rest?.storesLost ?? [],

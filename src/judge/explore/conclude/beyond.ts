@@ -1,12 +1,12 @@
 /** Finds the failures and combinations that cost more than the requirements allow, and that the table of `prove` does not report. */
 import type {Failure} from '../../impact/catalogue/index.ts';
 import {type Row, severityOf} from '../../impact/index.ts';
-import {rowOfElement, rowsOfCombinations} from '../../impact/judging.ts';
+import {judgeExploredFailure, judgeCombinations} from '../../impact/judging.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {type TaskResults, caseAnswer, guestsAnswer} from '../run/tasks.ts';
+import {type TaskResults, caseAnswer, guestsCaseAnswer} from '../run/tasks.ts';
 import type {EventCuts} from './cut-sets.ts';
 
-export type Search = {
+export type SearchEvidence = {
 	readonly network: Network;
 	readonly elements: readonly Failure[];
 	readonly answers: TaskResults;
@@ -15,14 +15,22 @@ export type Search = {
 };
 
 /** Lists single failures and then combinations, each the most severe first. A combination is left out if one of its failures costs too much alone. */
-export function beyondOf({network, elements, answers, cuts, table}: Search): readonly Row[] {
+export function findFurtherViolations({
+	network,
+	elements,
+	answers,
+	cuts,
+	table,
+}: SearchEvidence): readonly Row[] {
 	const isViolated = ({status}: Row): boolean => status === 'violated';
 	const required = new Set(table.map(({id}) => id));
 	const known = new Set(table.filter(isViolated).map(({id}) => id));
 	const singles = elements
 		.flatMap(({id}, index) => {
-			const simulated = (guestsAnswer(answers, [index]) ?? caseAnswer(answers, [index]))?.row;
-			return simulated ?? (required.has(id) ? undefined : rowOfElement(network, id, [])) ?? [];
+			const simulated = (guestsCaseAnswer(answers, [index]) ?? caseAnswer(answers, [index]))?.row;
+			return (
+				simulated ?? (required.has(id) ? undefined : judgeExploredFailure(network, id, [])) ?? []
+			);
 		})
 		.filter(isViolated);
 	const fatal = new Set([...known, ...singles.map(({id}) => id)]);
@@ -30,7 +38,7 @@ export function beyondOf({network, elements, answers, cuts, table}: Search): rea
 	const sets = [...new Map(distinct.map(cut => [cut.elements.join(), cut.elements])).values()]
 		.map(numbers => numbers.flatMap(number => elements[number]?.id ?? []))
 		.filter(ids => ids.length > 1 && !ids.some(id => fatal.has(id)));
-	return [singles, rowsOfCombinations(network, sets).filter(isViolated)].flatMap(rows =>
+	return [singles, judgeCombinations(network, sets).filter(isViolated)].flatMap(rows =>
 		rows.filter(({id}) => !known.has(id)).sort((a, b) => severityOf(b) - severityOf(a)),
 	);
 }

@@ -1,11 +1,11 @@
 /** Finds the minimal cut sets, from forecast and simulation: the smallest sets of failures that cause an event, such as lost quorum or a stopped guest. */
 import {groupBy} from '../../../core/group-by.ts';
 import {memoize} from '../../../core/memoize.ts';
-import {type QuorumForecast as Static, EVENTS, type Event} from '../exhaustive.ts';
+import {type QuorumForecast as Static, QUORUM_EVENTS, type QuorumLossEvent} from '../exhaustive.ts';
 import type {WorkloadForecast} from '../workload/exhaustive.ts';
 import {type Failure, isSmallPart} from '../../impact/catalogue/index.ts';
 import type {WorkloadEvent} from '../../impact/forecast/index.ts';
-import type {CaseVerdict, Verdicts} from './verdicts.ts';
+import type {CaseVerdict, CaseVerdicts} from './verdicts.ts';
 
 type Evidence = 'static' | 'simulated';
 
@@ -16,7 +16,7 @@ export type Cut = {
 };
 
 export type EventCuts = {
-	readonly event: Event | WorkloadEvent;
+	readonly event: QuorumLossEvent | WorkloadEvent;
 	/** The store or guest, or `null` if the event is about quorum. */
 	readonly subject: string | null;
 	/** Guests that the same failures stop share one list. */
@@ -26,12 +26,12 @@ export type EventCuts = {
 export type FoundCut = Omit<EventCuts, 'cuts'> & Cut;
 
 /** Whether the case causes the event. A membership that never settles counts as having no quorum. */
-export function bringsAbout({outcome, isSplit}: CaseVerdict, event: Event): boolean {
+export function causesEvent({outcome, isSplit}: CaseVerdict, event: QuorumLossEvent): boolean {
 	return event === 'split-brain' ? isSplit : outcome === 'lost' || outcome === 'unsettled';
 }
 
 export type CutSetRequest = {
-	readonly verdicts: Verdicts;
+	readonly verdicts: CaseVerdicts;
 	readonly forecast: Static;
 	readonly workload: WorkloadForecast;
 	readonly elements: readonly Failure[];
@@ -52,7 +52,7 @@ type CutQuestion = Pick<FoundCut, 'event' | 'subject'> & {
  * Returns the cut sets of each event. Smaller sets come first, and among equal ones those with the fewest small parts, such as daemons.
  * An event that happens even without a failure has none.
  */
-export function cutSetsOf(request: CutSetRequest): readonly EventCuts[] {
+export function findCutSets(request: CutSetRequest): readonly EventCuts[] {
 	const {verdicts, elements} = request;
 	const known = new Map<string, readonly Cut[]>();
 	const findCuts = (question: CutQuestion): readonly Cut[] =>
@@ -78,11 +78,11 @@ function questionsOf(request: CutSetRequest): readonly CutQuestion[] {
 	const distinct = [...new Set(all.map(({troubles}) => troubles))].filter(({size}) => size > 0);
 	const triplesOf = groupBy(workload.triples, ({subject}) => subject);
 	return [
-		...(hasQuorum ? EVENTS : []).map((event): CutQuestion => ({
+		...(hasQuorum ? QUORUM_EVENTS : []).map((event): CutQuestion => ({
 			event,
 			subject: null,
 			key: event,
-			evidenceIn: verdict => (bringsAbout(verdict, event) ? verdict.evidence : null),
+			evidenceIn: verdict => (causesEvent(verdict, event) ? verdict.evidence : null),
 			triples: forecast.cutSets
 				.filter(cut => cut.event === event && cut.elements.length > 2)
 				.map(cut => cut.elements),
@@ -102,7 +102,7 @@ function questionsOf(request: CutSetRequest): readonly CutQuestion[] {
 
 function cutsFor(
 	{evidenceIn, triples}: CutQuestion,
-	{singles, pairs, triples: simulated}: Verdicts,
+	{singles, pairs, triples: simulated}: CaseVerdicts,
 ): readonly Cut[] {
 	const cuts: Cut[] = [];
 	const kept = new Set<string>();

@@ -1,24 +1,28 @@
 /** Derives the findings of an exploration from the answers of its search. */
-import {CLUSTER_OUTCOMES, type ClusterOutcome, type Subject} from '../../impact/forecast/index.ts';
+import {
+	CLUSTER_OUTCOMES,
+	type ClusterOutcome,
+	type WorkloadSubject,
+} from '../../impact/forecast/index.ts';
 import type {Row} from '../../impact/index.ts';
 import {type GuestOutage, usedGuests} from '../../impact/judging.ts';
-import {beyondOf} from './beyond.ts';
-import {overruledOf} from './overruled.ts';
+import {findFurtherViolations} from './beyond.ts';
+import {findOverruledForecasts} from './overruled.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
-import {availabilityOf, type AvailabilityRequest} from '../availability/availability.ts';
-import {guestDowntimeOf} from '../availability/guest-downtime.ts';
+import {estimateAvailability, type AvailabilityRequest} from '../availability/availability.ts';
+import {estimateGuestDowntime} from '../availability/guest-downtime.ts';
 import type {SearchOptions, SearchPlan} from '../run/search-plan.ts';
 import {type TaskResults, caseAnswer} from '../run/tasks.ts';
-import {samplingOf} from '../sample/summary.ts';
-import {bringsAbout, countCuts, cutSetsOf, listedCuts} from './cut-sets.ts';
-import {type CaseVerdict, type Verdicts, verdictsOf} from './verdicts.ts';
-import {weakPointsOf} from './weak-points.ts';
-import {workloadOf} from './workload-minutes.ts';
+import {summariseSampling} from '../sample/summary.ts';
+import {causesEvent, countCuts, findCutSets, listedCuts} from './cut-sets.ts';
+import {type CaseVerdict, type CaseVerdicts, judgeAllCases} from './verdicts.ts';
+import {findWeakPoints} from './weak-points.ts';
+import {estimateWorkloadDowntime} from './workload-minutes.ts';
 import {statesUsers} from '../../../model/network/queries/users.ts';
 
-export type Findings = Pick<
+export type ExplorationFindings = Pick<
 	Exploration,
 	| 'elements'
 	| 'baseline'
@@ -47,18 +51,18 @@ export type FindingsRequest = {
 	readonly guestOutages: readonly GuestOutage[];
 };
 
-export function findingsOf(request: FindingsRequest): Findings {
+export function deriveExplorationFindings(request: FindingsRequest): ExplorationFindings {
 	const {network, plan, options, answers, table} = request;
 	const {elements, forecast, workload} = plan;
 	const hasQuorum = network.cluster !== null;
-	const verdicts = verdictsOf({network, plan, options, answers});
-	const cuts = cutSetsOf({verdicts, forecast, workload, elements, hasQuorum});
+	const verdicts = judgeAllCases({network, plan, options, answers});
+	const cuts = findCutSets({verdicts, forecast, workload, elements, hasQuorum});
 	const listed = listedCuts(cuts);
 	const idsOf = (numbers: readonly number[]): readonly string[] =>
 		numbers.flatMap(number => elements[number]?.id ?? []);
-	const sampling = samplingOf(request);
+	const sampling = summariseSampling(request);
 	const guestDowntime = isHealthyAsBuilt(request, verdicts)
-		? guestDowntimeOf({network, failures: elements, outages: request.guestOutages, cuts})
+		? estimateGuestDowntime({network, failures: elements, outages: request.guestOutages, cuts})
 		: undefined;
 	return {
 		elements: elements.map(({id, kind, title, reliability}) => ({
@@ -79,13 +83,13 @@ export function findingsOf(request: FindingsRequest): Findings {
 		].flatMap(verdict => simulatedOf(verdict, {idsOf, hasQuorum, subjects: workload.subjects})),
 		...(sampling !== null && {sampling}),
 		cutSets: listed.map(cut => ({...cut, elements: idsOf(cut.elements)})),
-		weakPoints: weakPointsOf(network, table, {elements, cuts: listed}),
-		beyond: beyondOf({network, elements, answers, cuts, table}),
-		overruled: overruledOf({network, elements, answers, table}),
+		weakPoints: findWeakPoints(network, table, {elements, cuts: listed}),
+		beyond: findFurtherViolations({network, elements, answers, cuts, table}),
+		overruled: findOverruledForecasts({network, elements, answers, table}),
 		availability:
-			!hasQuorum || bringsAbout(verdicts.baseline, 'no-quorum')
+			!hasQuorum || causesEvent(verdicts.baseline, 'no-quorum')
 				? null
-				: availabilityOf({
+				: estimateAvailability({
 						elements,
 						cutSets: cuts
 							.filter(({event}) => event === 'no-quorum')
@@ -95,7 +99,7 @@ export function findingsOf(request: FindingsRequest): Findings {
 						seed: options.seed,
 					}),
 		...(guestDowntime && {guestDowntime}),
-		workload: workloadOf({
+		workload: estimateWorkloadDowntime({
 			network,
 			elements,
 			subjects: workload.subjects,
@@ -111,7 +115,7 @@ export function findingsOf(request: FindingsRequest): Findings {
 }
 
 /** Whether the cluster is healthy without any failure. Otherwise yearly figures are meaningless. */
-function isHealthyAsBuilt(request: FindingsRequest, verdicts: Verdicts): boolean {
+function isHealthyAsBuilt(request: FindingsRequest, verdicts: CaseVerdicts): boolean {
 	const {network} = request;
 	const reached = new Set(usedGuests(network));
 	return (
@@ -140,7 +144,7 @@ const FOLDED_NOTE =
 
 function baselineOf(
 	{network, options, answers}: FindingsRequest,
-	{baseline}: Verdicts,
+	{baseline}: CaseVerdicts,
 ): Exploration['baseline'] {
 	const finding = caseAnswer(answers, []);
 	const {forecast} = baseline;
@@ -170,7 +174,7 @@ const REASONS: Readonly<Record<ClusterOutcome, string>> = {
 };
 
 function tallyOf(
-	{baseline, singles, pairs}: Verdicts,
+	{baseline, singles, pairs}: CaseVerdicts,
 	{forecast}: SearchPlan,
 ): Exploration['tally'] {
 	const counted = (verdicts: Iterable<CaseVerdict>): Record<string, number> => {
@@ -206,7 +210,7 @@ const LETTERS: Readonly<Record<ClusterOutcome, string>> = {
 	split: 'S',
 };
 
-function matrixOf({singles, pairs}: Verdicts, count: number): readonly string[] {
+function matrixOf({singles, pairs}: CaseVerdicts, count: number): readonly string[] {
 	const letter = (verdict: CaseVerdict | undefined): string =>
 		verdict === undefined ? '?' : verdict.isSplit ? LETTERS.split : LETTERS[verdict.outcome];
 	return singles.map((single, row) =>
@@ -224,7 +228,7 @@ type SimulatedRequest = {
 	readonly idsOf: (numbers: readonly number[]) => readonly string[];
 	/** Whether the design has a quorum to judge. Otherwise the outcome follows from its stores and guests. */
 	readonly hasQuorum: boolean;
-	readonly subjects: readonly Subject[];
+	readonly subjects: readonly WorkloadSubject[];
 };
 
 function simulatedOf(

@@ -1,23 +1,23 @@
 /** Finds the single failures outside the table of `prove` that the forecast and the simulator judge differently. */
 import {severityOf} from '../../impact/index.ts';
-import {rowOfElement} from '../../impact/judging.ts';
+import {judgeExploredFailure} from '../../impact/judging.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
-import {caseAnswer, guestsAnswer} from '../run/tasks.ts';
-import type {Search} from './beyond.ts';
+import {caseAnswer, guestsCaseAnswer} from '../run/tasks.ts';
+import type {SearchEvidence} from './beyond.ts';
 
-export function overruledOf({
+export function findOverruledForecasts({
 	network,
 	elements,
 	answers,
 	table,
-}: Omit<Search, 'cuts'>): NonNullable<Exploration['overruled']> {
+}: Omit<SearchEvidence, 'cuts'>): NonNullable<Exploration['overruled']> {
 	const required = new Set(table.map(({id}) => id));
 	return elements.flatMap(({id}, index) => {
-		const simulated = (guestsAnswer(answers, [index]) ?? caseAnswer(answers, [index]))?.row;
+		const simulated = (guestsCaseAnswer(answers, [index]) ?? caseAnswer(answers, [index]))?.row;
 		if (simulated === undefined || required.has(id)) {
 			return [];
 		}
-		const forecast = rowOfElement(network, id, []);
+		const forecast = judgeExploredFailure(network, id, []);
 		return forecast === undefined ||
 			severityOf(forecast) === severityOf(simulated) ||
 			(forecast.status !== 'violated' && simulated.status !== 'violated')

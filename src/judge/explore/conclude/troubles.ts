@@ -1,16 +1,16 @@
 /** Which stores and guests a case loses, by the forecast and by the simulator where that runs the store's daemons. */
 import {memoize} from '../../../core/memoize.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
-import {storesOf} from '../../../engines/interface/workload-state.ts';
+import {sharedStoresOf} from '../../../engines/interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {type Bits, hasBit, type Subject} from '../../impact/forecast/index.ts';
+import {type Bits, hasBit, type WorkloadSubject} from '../../impact/forecast/index.ts';
 import type {CaseFinding, GuestFinding} from '../cases/finding.schema.ts';
 
 /** Maps the index of each lost store or guest to the evidence for its loss. */
 export type Troubles = ReadonlyMap<number, 'static' | 'simulated'>;
 
 export type TroubleRequest = {
-	readonly subjects: readonly Subject[];
+	readonly subjects: readonly WorkloadSubject[];
 	readonly forecast: Bits | undefined;
 	/** The findings for each order of the failures. A store counts as lost if any order loses it. */
 	readonly findings: readonly CaseFinding[];
@@ -34,14 +34,17 @@ export function mergedTroubles(
 	return troubles;
 }
 
-const forecastTroubles = memoize<readonly Subject[], Map<string, Troubles>>(() => new Map());
+const forecastTroubles = memoize<readonly WorkloadSubject[], Map<string, Troubles>>(
+	() => new Map(),
+);
 
 function troublesOf(
 	network: Pick<Network, 'workload' | 'cluster'>,
 	{subjects, forecast, findings, services}: TroubleRequest,
 ): Troubles {
 	const completed = findings.filter(({outcome}) => outcome !== null);
-	const simulatedStores = completed.length === 0 ? [] : storesOf(network).map(({store}) => store);
+	const simulatedStores =
+		completed.length === 0 ? [] : sharedStoresOf(network).map(({store}) => store);
 	// These runs have no HA manager, so no guest is started on a second copy.
 	const mayRestart = movedGuests(network).length > 0;
 	const away = new Set(services.flatMap(({service, isBack}) => (isBack ? [] : service)));

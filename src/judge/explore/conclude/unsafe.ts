@@ -1,6 +1,6 @@
 import {damagesData} from '../../impact/index.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
-import {isHarmful} from '../random/properties.ts';
+import {isHarmfulViolation} from '../random/properties.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 
 /** Names the danger that fails an exploration whatever the design's verdict is, or returns `null` if it found none. */
@@ -17,6 +17,6 @@ export function unsafeFinding({
 	if (beyond.some(damagesData) || cutSets.some(({event}) => event === 'storage-split')) {
 		return 'failures can put data at risk';
 	}
-	const isViolated = random?.violations.some(({property}) => isHarmful(property)) === true;
+	const isViolated = random?.violations.some(({property}) => isHarmfulViolation(property)) === true;
 	return isViolated ? 'a random sequence of faults did harm' : null;
 }

@@ -5,12 +5,12 @@
 import type {CaseFinding, GuestsFinding} from '../cases/finding.schema.ts';
 import {whyTimed} from '../cases/timed.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {pairsOf, type SearchOptions, type SearchPlan} from '../run/search-plan.ts';
-import {type TaskResults, caseAnswer, guestsAnswer} from '../run/tasks.ts';
+import {indexPairs, type SearchOptions, type SearchPlan} from '../run/search-plan.ts';
+import {type TaskResults, caseAnswer, guestsCaseAnswer} from '../run/tasks.ts';
 import {
 	CLUSTER_OUTCOMES,
 	type ClusterOutcome,
-	outcomeOf,
+	decodeOutcome,
 	outcomeOfTroubles,
 } from '../../impact/forecast/index.ts';
 import {mergedTroubles, type Troubles} from './troubles.ts';
@@ -39,7 +39,7 @@ export type SimulatedOrder = {
 	readonly services: GuestsFinding | null;
 };
 
-export type Verdicts = {
+export type CaseVerdicts = {
 	/** The case in which nothing fails. */
 	readonly baseline: CaseVerdict;
 	readonly singles: readonly CaseVerdict[];
@@ -56,19 +56,19 @@ export type VerdictRequest = {
 	readonly answers: TaskResults;
 };
 
-export function verdictsOf(request: VerdictRequest): Verdicts {
+export function judgeAllCases(request: VerdictRequest): CaseVerdicts {
 	const {plan, options} = request;
 	const {elements, forecast, workload, sameAs} = plan;
 	const count = elements.length;
-	const baseline = verdictOf(request, {
+	const baseline = judgeCase(request, {
 		elements: [],
-		forecast: outcomeOf(forecast.baseline),
+		forecast: decodeOutcome(forecast.baseline),
 		troubles: workload.baseline,
 	});
 	const singles = elements.map((_, index) =>
-		verdictOf(request, {
+		judgeCase(request, {
 			elements: [index],
-			forecast: outcomeOf(forecast.singles[index] ?? 0),
+			forecast: decodeOutcome(forecast.singles[index] ?? 0),
 			troubles: workload.singles[index],
 		}),
 	);
@@ -77,15 +77,15 @@ export function verdictsOf(request: VerdictRequest): Verdicts {
 		if (first === undefined) return undefined;
 		return second === undefined ? singles[first] : pairs.get(first * count + second);
 	};
-	for (const pair of options.depth > 1 ? pairsOf(count) : []) {
+	for (const pair of options.depth > 1 ? indexPairs(count) : []) {
 		const pairKey = pair[0] * count + pair[1];
 		const equivalent = knownVerdict(sameAs.get(pairKey));
 		pairs.set(
 			pairKey,
 			equivalent === undefined
-				? verdictOf(request, {
+				? judgeCase(request, {
 						elements: pair,
-						forecast: outcomeOf(forecast.pairs[pairKey] ?? 0),
+						forecast: decodeOutcome(forecast.pairs[pairKey] ?? 0),
 						troubles: workload.pairs.get(pairKey),
 					})
 				: {...equivalent, elements: pair, simulated: []},
@@ -95,12 +95,12 @@ export function verdictsOf(request: VerdictRequest): Verdicts {
 }
 
 /** The plan lists only triples that the forecast singled out, so each comes with its own forecast. */
-function simulatedTriples(request: VerdictRequest): Verdicts['triples'] {
+function simulatedTriples(request: VerdictRequest): CaseVerdicts['triples'] {
 	const {triples} = request.plan;
 	return new Map(
 		triples.map(({elements, forecast, troubles}) => [
 			elements.join(),
-			verdictOf(request, {elements, forecast, troubles}),
+			judgeCase(request, {elements, forecast, troubles}),
 		]),
 	);
 }
@@ -112,14 +112,14 @@ type Case = {
 	readonly troubles: Parameters<typeof mergedTroubles>[1]['forecast'] | undefined;
 };
 
-export function verdictOf(
+export function judgeCase(
 	{network, plan, options, answers}: VerdictRequest,
 	{elements: failing, forecast, troubles: forecastTroubles}: Case,
 ): CaseVerdict {
 	const orders = failing.length < 2 ? [failing] : [failing, failing.toReversed()];
 	const simulated = orders.flatMap(order => {
 		const finding = caseAnswer(answers, order);
-		return finding === null ? [] : [{order, finding, services: guestsAnswer(answers, order)}];
+		return finding === null ? [] : [{order, finding, services: guestsCaseAnswer(answers, order)}];
 	});
 	const failed = failing.flatMap(index => plan.elements[index] ?? []);
 	const outcomes = simulated.flatMap(({finding}) => finding.outcome ?? []);

@@ -17,7 +17,7 @@ import type {FoundCut} from './cut-sets.ts';
 type WeakPoint = Exploration['weakPoints'][number];
 
 /** They are ordered by whether they cause a split brain, then by whether they are violations, then by lost guests, and then by minutes a year. */
-export function weakPointsOf(
+export function findWeakPoints(
 	network: Network,
 	table: readonly Row[],
 	{elements, cuts}: {readonly elements: readonly Failure[]; readonly cuts: readonly FoundCut[]},

@@ -1,25 +1,25 @@
 /** Estimates the minutes a year for which each store and guest is down, and gives the evidence for each figure. */
 import {groupBy} from '../../../core/group-by.ts';
 import {memoize} from '../../../core/memoize.ts';
-import {storesOf} from '../../../engines/interface/workload-state.ts';
+import {sharedStoresOf} from '../../../engines/interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
-import {answeringMinutes, standstillMinutes} from '../availability/availability.ts';
+import {failoverMinutesPerYear, standstillMinutes} from '../availability/availability.ts';
 import type {Failure} from '../../impact/catalogue/index.ts';
-import type {Subject} from '../../impact/forecast/index.ts';
+import type {WorkloadSubject} from '../../impact/forecast/index.ts';
 import type {Cut, EventCuts} from './cut-sets.ts';
-import type {Verdicts} from './verdicts.ts';
+import type {CaseVerdicts} from './verdicts.ts';
 
 export type WorkloadRequest = {
 	readonly network: Network;
 	readonly elements: readonly Failure[];
-	readonly subjects: readonly Subject[];
+	readonly subjects: readonly WorkloadSubject[];
 	readonly cuts: readonly EventCuts[];
-	readonly verdicts: Verdicts;
+	readonly verdicts: CaseVerdicts;
 	readonly depth: number;
 };
 
-export function workloadOf(request: WorkloadRequest): Exploration['workload'] {
+export function estimateWorkloadDowntime(request: WorkloadRequest): Exploration['workload'] {
 	const {network, subjects, cuts: all, verdicts} = request;
 	const standstillOf = memoize((cuts: readonly Cut[]) => ({
 		minutes: standstillMinutes({...request, cutSets: cuts.map(cut => cut.elements)}),
@@ -42,17 +42,19 @@ export function workloadOf(request: WorkloadRequest): Exploration['workload'] {
 			event,
 			subject: name,
 			minutesPerYear: standstillOf(cuts).minutes,
-			answeringMinutesPerYear: isMoved ? answeringMinutes({...request, cutSets, outages}) : null,
+			answeringMinutesPerYear: isMoved
+				? failoverMinutesPerYear({...request, cutSets, outages})
+				: null,
 			evidence: isMoved || isRun(network, {event, name}, verdicts) ? 'simulated' : 'static',
 		};
 	});
 }
 
 /** Whether the simulator ran the store's daemons. */
-function isRun(network: Network, {event, name}: Subject, {singles}: Verdicts): boolean {
+function isRun(network: Network, {event, name}: WorkloadSubject, {singles}: CaseVerdicts): boolean {
 	return (
 		event !== 'service-down' &&
-		storesOf(network).some(({store}) => store === name) &&
+		sharedStoresOf(network).some(({store}) => store === name) &&
 		singles.some(({simulated}) => simulated.length > 0)
 	);
 }

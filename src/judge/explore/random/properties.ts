@@ -2,11 +2,11 @@
 import {maxOf} from '../../../core/lists.ts';
 import {splitBrainSpans} from '../../../engines/interface/quorum-time.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {inOrder, runTimeline, aroundPhase} from '../../../engines/interface/timeline.ts';
+import {inTimeOrder, runTimeline, aroundPhase} from '../../../engines/interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {longestMsOf} from '../../../engines/interface/spans.ts';
 import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
-import type {Phase} from '../../../engines/interface/history.types.ts';
+import type {RunPhase} from '../../../engines/interface/history.types.ts';
 import {WAITED} from '../../../engines/interface/stored-words.ts';
 
 export const PROPERTIES = [
@@ -28,7 +28,8 @@ export const PROPERTY_TITLES: Readonly<Record<Property, string>> = {
 };
 
 /** A brief overlap is reported and fails nothing, as in `prove`. */
-export const isHarmful = (property: Property): boolean => property !== 'quorum-overlap-never';
+export const isHarmfulViolation = (property: Property): boolean =>
+	property !== 'quorum-overlap-never';
 
 export type Violation = {
 	readonly property: Property;
@@ -37,7 +38,7 @@ export type Violation = {
 };
 
 /** Lists the properties that a run violates. A run that did not complete, as when the cluster never formed, violates none. */
-export function violationsOf(network: Network, run: ScenarioRun): readonly Violation[] {
+export function findPropertyViolations(network: Network, run: ScenarioRun): readonly Violation[] {
 	if (run.status !== 'completed') {
 		return [];
 	}
@@ -61,7 +62,7 @@ export function violationsOf(network: Network, run: ScenarioRun): readonly Viola
 
 /** Returns the longest time for which a server reported a split brain of a store. It is at least 1 ms if any did. */
 function longestContradictionMs({events}: ScenarioRun): number {
-	const sorted = inOrder(events);
+	const sorted = inTimeOrder(events);
 	const endMs = sorted.at(-1)?.atMs ?? 0;
 	const lengths = sorted.flatMap((event, index) => {
 		if (event.kind !== 'storage' || event.state !== 'split-brain') {
@@ -79,7 +80,7 @@ function longestContradictionMs({events}: ScenarioRun): number {
 }
 
 /** Returns how long the phase had run when its wait for this condition timed out. It is 0 if the condition was met, or nothing waited for it. */
-function timedOutWaitMs({events}: ScenarioRun, phase: Phase, condition: string): number {
+function timedOutWaitMs({events}: ScenarioRun, phase: RunPhase, condition: string): number {
 	const inPhase = aroundPhase(events, phase).during;
 	const waited = inPhase.findLast(
 		event => event.kind === 'waited' && event.condition.startsWith(condition),

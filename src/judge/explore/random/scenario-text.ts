@@ -22,7 +22,7 @@ export const SCRATCH_WORDS: ScenarioWords = {
  * The scenario ends with a wait for the cluster to settle, which starts once every temporary fault has healed. A cluster that still
  * changes after that will never settle.
  */
-export function scenarioText({events}: Schedule, words: ScenarioWords): string {
+export function formatScheduleAsScenario({events}: Schedule, words: ScenarioWords): string {
 	const {name, title, purpose, comment} = words;
 	const steps = [...events.map(stepOf), {wait: 'settled', at: formatTime(quietFromMs(events))}];
 	const document = new Document({

@@ -1,12 +1,12 @@
 /** Runs one schedule in a fresh simulator and says which properties it violates. */
 import {bug, RingproofError} from '../../../core/errors.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {loadScenario} from '../../../engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../engines/scenario/load-scenario.ts';
 import {planRuns} from '../../../engines/scenario/plan.ts';
 import type {PlannedRun} from '../../../engines/scenario/plan.types.ts';
-import {runOnce} from '../cases/simulate.ts';
-import {type Violation, violationsOf} from './properties.ts';
-import {scenarioText, SCRATCH_WORDS} from './scenario-text.ts';
+import {runWithoutHa} from '../cases/simulate.ts';
+import {type Violation, findPropertyViolations} from './properties.ts';
+import {formatScheduleAsScenario, SCRATCH_WORDS} from './scenario-text.ts';
 import type {SingleStep, Schedule} from './schedule.types.ts';
 
 export type ScheduleFinding = {
@@ -23,8 +23,8 @@ export async function trySchedule(
 	if (plan === undefined) {
 		bug('A schedule has one run.');
 	}
-	const run = await runOnce(network, plan, seed);
-	return {eventCount: schedule.events.length, violations: violationsOf(network, run)};
+	const run = await runWithoutHa(network, plan, seed);
+	return {eventCount: schedule.events.length, violations: findPropertyViolations(network, run)};
 }
 
 /** Whether the network has the target and can bring the fault about there. */
@@ -42,7 +42,7 @@ export function isRealisable(network: Network, step: SingleStep): boolean {
 
 /** Throws invalid input where the network lacks a target, or a fault cannot be realised on it. */
 function plansOf(network: Network, schedule: Schedule): readonly PlannedRun[] {
-	const text = scenarioText(schedule, SCRATCH_WORDS);
+	const text = formatScheduleAsScenario(schedule, SCRATCH_WORDS);
 	// Every target has its name, so the plan's own seed decides nothing.
-	return planRuns([loadScenario(text, 'schedule.yaml')], {network, seed: 0});
+	return planRuns([parseScenario(text, 'schedule.yaml')], {network, seed: 0});
 }

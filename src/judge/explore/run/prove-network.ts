@@ -4,8 +4,8 @@ import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {planRuns} from '../../../engines/scenario/plan.ts';
 import {
-	jobsOf,
-	repeater,
+	scenarioJobsOf,
+	createRunRepeater,
 	type RunJob,
 	type ScenarioJob,
 } from '../../../engines/scenario/isolated.ts';
@@ -57,12 +57,12 @@ export async function runSuite(
 		return [];
 	}
 	const targets = every ? 'every' : 'one-of-each-kind';
-	const jobs = jobsOf(
+	const jobs = scenarioJobsOf(
 		planRuns(loadDefaultSuite(predictedHarm(network)), {network, seed, each: targets}),
 		seed,
 	);
 	const runs = isParallel ? await Promise.all(jobs.map(job => run(job))) : await inTurn(jobs, run);
-	return withOtherSeeds({network, runs}, {seed, rerun: repeater(jobs, run)});
+	return withOtherSeeds({network, runs}, {seed, rerun: createRunRepeater(jobs, run)});
 }
 
 async function inTurn(jobs: readonly ScenarioJob[], run: RunJob): Promise<readonly ScenarioRun[]> {

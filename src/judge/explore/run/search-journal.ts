@@ -6,7 +6,7 @@ import {dirname} from 'node:path';
 import * as z from 'zod';
 import {invalidInput} from '../../../core/errors.ts';
 import {stableJson} from '../../../core/stable-json.ts';
-import {addTo, makeFolder, writeWhole} from '../../../core/files/write.ts';
+import {addTo, makeFolder, writeAtomically} from '../../../core/files/write.ts';
 import {caseFindingSchema, figureSchema, guestsFindingSchema} from '../cases/finding.schema.ts';
 import {PROPERTIES} from '../random/properties.ts';
 import {SIMULATE_CHOICES} from './search-plan.ts';
@@ -68,7 +68,7 @@ export function parseJournal(text: string, file: string): SearchJournal {
 
 export async function beginJournal(file: string, head: JournalHead): Promise<void> {
 	await makeFolder(dirname(file));
-	await writeWhole(file, `${stableJson(head)}\n`);
+	await writeAtomically(file, `${stableJson(head)}\n`);
 }
 
 /** A line that an interruption cut off stays behind as a line of its own, and is passed over. */

@@ -8,12 +8,12 @@ import {
 	type ClusterOutcome,
 	compileStatic,
 	createWalker,
-	outcomeOf,
+	decodeOutcome,
 	type StaticModel,
 } from '../../impact/forecast/index.ts';
 import {closureOf} from '../cases/closure.ts';
 import {whyTimed} from '../cases/timed.ts';
-import {type Depth, exploreAll, type QuorumForecast} from '../exhaustive.ts';
+import {type Depth, forecastAllFailureSets, type QuorumForecast} from '../exhaustive.ts';
 import {type CaseGroup, groupCases} from '../sample/groups.ts';
 import {forecastWorkload, type WorkloadForecast} from '../workload/exhaustive.ts';
 import type {SearchProgress} from './search.ts';
@@ -64,7 +64,10 @@ export function planSearch(
 	// Every set of failures is forecast twice: for quorum, then for storage and guests.
 	const sets = countSets(elements.length, depth);
 	const total = model.workload.subjects.length === 0 ? sets : 2 * sets;
-	const forecast = exploreAll(model, {depth, onProgress: done => onProgress({done, total})});
+	const forecast = forecastAllFailureSets(model, {
+		depth,
+		onProgress: done => onProgress({done, total}),
+	});
 	const workload = forecastWorkload(model, depth, done => onProgress({done: sets + done, total}));
 	const timed = simulate === 'none' ? [] : findTimedTriples(network, model, {forecast, workload});
 	const triples = timed.slice(0, TRIPLES_SIMULATED_MAX);
@@ -134,13 +137,13 @@ function pairsToSimulate(context: CaseContext): readonly (readonly number[])[] {
 	const {network, elements, forecast, sameAs, simulate} = context;
 	const count = elements.length;
 	const mayFail = [...elements.keys()].map(isRealisable(context));
-	return [...pairsOf(count)].flatMap(([first, second]) => {
+	return [...indexPairs(count)].flatMap(([first, second]) => {
 		const place = first * count + second;
 		if (sameAs.has(place) || mayFail[first] !== true || mayFail[second] !== true) {
 			return [];
 		}
 		const failing = [first, second].flatMap(index => elements[index] ?? []);
-		const outcome = outcomeOf(forecast.pairs[place] ?? 0);
+		const outcome = decodeOutcome(forecast.pairs[place] ?? 0);
 		return simulate === 'all' || whyTimed(network, failing, outcome) !== null
 			? [[first, second]]
 			: [];
@@ -169,7 +172,7 @@ function guestCases(
 			return false;
 		}
 		const place = Math.min(first, second) * elements.length + Math.max(first, second);
-		return outcomeOf(forecast.pairs[place] ?? 0) === 'reduced';
+		return decodeOutcome(forecast.pairs[place] ?? 0) === 'reduced';
 	});
 }
 
@@ -177,7 +180,7 @@ function isRealisable({elements}: CaseContext): (index: number) => boolean {
 	return index => elements[index]?.areStepsExact === true;
 }
 
-export function* pairsOf(count: number): Generator<SimulatedPair> {
+export function* indexPairs(count: number): Generator<SimulatedPair> {
 	for (let first = 0; first < count; first += 1) {
 		for (let second = first + 1; second < count; second += 1) {
 			yield [first, second];
@@ -208,7 +211,7 @@ function findEquivalentPairs(
 		known.set(signature, known.get(signature) ?? [index]);
 	});
 	const equivalents = new Map<number, readonly number[]>();
-	for (const pair of pairsOf(count)) {
+	for (const pair of indexPairs(count)) {
 		const [first, second] = pair;
 		const union = new Set([...(closures[first] ?? []), ...(closures[second] ?? [])]);
 		const signature = signatureOf(union);
@@ -251,7 +254,7 @@ function findTimedTriples(
 		.flatMap((elements): readonly TripleForecast[] => {
 			const failing = elements.flatMap(number => model.elements[number] ?? []);
 			elements.forEach(walker.push);
-			const outcome = outcomeOf(walker.verdict());
+			const outcome = decodeOutcome(walker.verdict());
 			const troubles = walker.troubles().slice();
 			elements.forEach(walker.pop);
 			const needsSimulation =

@@ -1,7 +1,7 @@
 /** Runs the unanswered tasks of this shard on all cores. */
 import type {WorkerPool} from './worker-pool.types.ts';
-import {isMine, type Shard} from './shard.ts';
-import {type TaskResult, keyOf, type Task} from './tasks.ts';
+import {belongsToShard, type Shard} from './shard.ts';
+import {type TaskResult, taskKey, type Task} from './tasks.ts';
 
 export type SearchWork = {
 	readonly tasks: readonly Task[];
@@ -23,8 +23,8 @@ const KEEP_EVERY = 20;
 /** Returns all answers of this shard, including the known ones. */
 export async function runSearch(work: SearchWork): Promise<ReadonlyMap<string, TaskResult>> {
 	const {shard, known, pool, signal, keep, onProgress} = work;
-	const mine = work.tasks.filter((_, index) => isMine(shard, index));
-	const open = mine.filter(task => !known.has(keyOf(task)));
+	const mine = work.tasks.filter((_, index) => belongsToShard(shard, index));
+	const open = mine.filter(task => !known.has(taskKey(task)));
 	const answers = new Map(known);
 	if (open.length === 0) {
 		return answers;
@@ -41,8 +41,8 @@ export async function runSearch(work: SearchWork): Promise<ReadonlyMap<string, T
 		open.map(async task => {
 			const answer = await pool.ask(task);
 			signal?.throwIfAborted();
-			answers.set(keyOf(task), answer);
-			fresh.push([keyOf(task), answer]);
+			answers.set(taskKey(task), answer);
+			fresh.push([taskKey(task), answer]);
 			done += 1;
 			onProgress({done, total: mine.length});
 			if (fresh.length >= KEEP_EVERY) {

@@ -5,9 +5,9 @@ export type Shard = {
 	readonly count: number;
 };
 
-export const WHOLE_SEARCH: Shard = {index: 0, count: 1};
+export const SINGLE_SHARD: Shard = {index: 0, count: 1};
 
-export function isMine({index, count}: Shard, taskNumber: number): boolean {
+export function belongsToShard({index, count}: Shard, taskNumber: number): boolean {
 	return taskNumber % count === index;
 }
 

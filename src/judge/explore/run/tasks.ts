@@ -24,26 +24,26 @@ export type TaskResult = CaseFinding | GuestsFinding | ScheduleFinding;
 /** Answers by the keys of their tasks. */
 export type TaskResults = ReadonlyMap<string, TaskResult>;
 
-export function keyOf(task: Task): string {
+export function taskKey(task: Task): string {
 	return task.kind === 'schedule'
 		? `schedule:${task.number}`
 		: `${task.kind}:${task.elements.join('>')}`;
 }
 
 export function caseAnswer(answers: TaskResults, elements: readonly number[]): CaseFinding | null {
-	const answer = answers.get(keyOf({kind: 'failures', elements}));
+	const answer = answers.get(taskKey({kind: 'failures', elements}));
 	return answer !== undefined && 'outcome' in answer ? answer : null;
 }
 
-export function guestsAnswer(
+export function guestsCaseAnswer(
 	answers: TaskResults,
 	elements: readonly number[],
 ): GuestsFinding | null {
-	const answer = answers.get(keyOf({kind: 'services', elements}));
+	const answer = answers.get(taskKey({kind: 'services', elements}));
 	return answer !== undefined && 'services' in answer ? answer : null;
 }
 
 export function scheduleAnswer(answers: TaskResults, number: number): ScheduleFinding | null {
-	const answer = answers.get(keyOf({kind: 'schedule', number}));
+	const answer = answers.get(taskKey({kind: 'schedule', number}));
 	return answer !== undefined && 'violations' in answer ? answer : null;
 }

@@ -2,8 +2,8 @@
  * What is simulated after the samples. No case takes its outcome from another: one that is not simulated keeps its own
  * forecast. So where a sample is not what the forecast says, the rest of its group is simulated too.
  */
-import {CLUSTER_OUTCOMES, outcomeOf} from '../../impact/forecast/index.ts';
-import {type CaseVerdict, verdictOf, type VerdictRequest} from '../conclude/verdicts.ts';
+import {CLUSTER_OUTCOMES, decodeOutcome} from '../../impact/forecast/index.ts';
+import {type CaseVerdict, judgeCase, type VerdictRequest} from '../conclude/verdicts.ts';
 import {tasksOf} from '../run/search-plan.ts';
 import type {Task} from '../run/tasks.ts';
 import {type CaseGroup, forecastOfCase} from './groups.ts';
@@ -30,9 +30,9 @@ type SampleResult = 'as-forecast' | 'better' | 'worse';
 
 export function sampleResult(request: VerdictRequest, {sample}: CaseGroup): SampleResult {
 	const {verdict, troubles} = forecastOfCase(request.plan, sample);
-	const failing = {elements: sample, forecast: outcomeOf(verdict), troubles};
-	const simulated = verdictOf(request, failing);
-	const forecast = verdictOf({...request, answers: new Map()}, failing);
+	const failing = {elements: sample, forecast: decodeOutcome(verdict), troubles};
+	const simulated = judgeCase(request, failing);
+	const forecast = judgeCase({...request, answers: new Map()}, failing);
 	if (isWorse(simulated, forecast) || hurtsGuests(simulated)) {
 		return 'worse';
 	}

@@ -4,7 +4,7 @@
  */
 import {groupBy} from '../../../core/group-by.ts';
 import type {Failure} from '../../impact/catalogue/index.ts';
-import {type Bits, hasBit, isSame, outcomeOf} from '../../impact/forecast/index.ts';
+import {type Bits, hasBit, areSameBits, decodeOutcome} from '../../impact/forecast/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {whyTimed} from '../cases/timed.ts';
 import type {QuorumForecast} from '../exhaustive.ts';
@@ -55,7 +55,7 @@ export function groupCases(request: GroupRequest, cases: readonly Case[]): reado
 	const groups = groupBy(sampled, failing => {
 		const {verdict, troubles} = forecastOfCase(request, failing);
 		// Two nodes that lose only each other stop the token only if it passes between them.
-		const stopsToken = outcomeOf(verdict) === 'unsettled' && areNeighbours(failing);
+		const stopsToken = decodeOutcome(verdict) === 'unsettled' && areNeighbours(failing);
 		return `${keyOf(failing)}|${verdict}|${lossesOf(troubles)}|${String(stopsToken)}`;
 	});
 	return [...groups.values()]
@@ -63,7 +63,7 @@ export function groupCases(request: GroupRequest, cases: readonly Case[]): reado
 		.map(group => {
 			const sample = group.reduce((most, next) => (rolesAt(next) > rolesAt(most) ? next : most));
 			const {verdict, troubles} = forecastOfCase(request, sample);
-			const isHarmless = outcomeOf(verdict) === 'whole' && lossesOf(troubles) === '';
+			const isHarmless = decodeOutcome(verdict) === 'whole' && lossesOf(troubles) === '';
 			return {
 				sample,
 				others: group.filter(failing => failing !== sample),
@@ -87,7 +87,7 @@ export function forecastOfCase(
 function createLossKey({subjects, baseline}: WorkloadForecast): (troubles?: Bits) => string {
 	const stores = [...subjects.keys()].filter(number => subjects[number]?.event !== 'service-down');
 	return troubles =>
-		troubles === undefined || isSame(troubles, baseline)
+		troubles === undefined || areSameBits(troubles, baseline)
 			? ''
 			: `lost ${stores.filter(store => hasBit(troubles, store)).join()}`;
 }

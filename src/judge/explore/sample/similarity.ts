@@ -6,8 +6,8 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {tunnelName} from '../../../model/network/queries/removal.ts';
-import {coloursOf} from '../../../model/network/symmetry/colours.ts';
-import {graphOf, nameKey} from '../../../model/network/symmetry/graph.ts';
+import {refineColours} from '../../../model/network/symmetry/colours.ts';
+import {buildSymmetryGraph, vertexKey} from '../../../model/network/symmetry/graph.ts';
 import {namelessForm} from '../../../model/network/symmetry/nameless.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import type {Failure} from '../../impact/catalogue/index.ts';
@@ -22,13 +22,13 @@ export type Similarity = {
 	readonly rolesAt: (failing: readonly number[]) => number;
 };
 
-/** A device, cable, overlay or site (as its `nameKey`), and how a failure involves it, such as `dead` or `cut`. */
+/** A device, cable, overlay or site (as its `vertexKey`), and how a failure involves it, such as `dead` or `cut`. */
 type Involved = readonly [name: string, part: string];
 
 export function similarityOf(network: Network, elements: readonly Failure[]): Similarity {
-	const graph = graphOf(withoutRoles(network));
+	const graph = buildSymmetryGraph(withoutRoles(network));
 	// Parts get the same colour when the cabling around them looks the same.
-	const colours = coloursOf(graph);
+	const colours = refineColours(graph);
 	const colourOf = (name: string): number => colours[graph.names.get(name) ?? -1] ?? -1;
 	const members = memberIds(network);
 	const monitors = (network.workload.ceph?.monitors ?? []).map(({device}) => device);
@@ -45,7 +45,7 @@ export function similarityOf(network: Network, elements: readonly Failure[]): Si
 		const shape = shapes.get(text) ?? shapes.size;
 		shapes.set(text, shape);
 		const isInvolved = (id: DeviceId): boolean =>
-			involved.some(([name]) => name === nameKey('device', id));
+			involved.some(([name]) => name === vertexKey('device', id));
 		// These are the positions of the failure's nodes in the token's ring.
 		const positions = [...members.entries()].flatMap(([at, id]) => (isInvolved(id) ? [at] : []));
 		return {shape, parts, positions, roles: roles.filter(isInvolved).length};
@@ -106,7 +106,7 @@ function withoutRoles(network: Network): object {
 
 function involvedIn(network: Network, {damage}: Failure): readonly Involved[] {
 	const named = (kind: string, part: string, ids: Iterable<string> = []): readonly Involved[] =>
-		[...ids].map(id => [nameKey(kind, id), part]);
+		[...ids].map(id => [vertexKey(kind, id), part]);
 	const tunnels = new Set(damage.tunnels);
 	return [
 		...named('device', 'dead', damage.devices),
@@ -143,15 +143,15 @@ function involvedIn(network: Network, {damage}: Failure): readonly Involved[] {
 function surroundings(network: Network, involved: readonly Involved[]): readonly Involved[] {
 	const names = new Set(involved.map(([name]) => name));
 	return network.devices
-		.filter(({id, kind}) => kind === 'server' && names.has(nameKey('device', id)))
+		.filter(({id, kind}) => kind === 'server' && names.has(vertexKey('device', id)))
 		.flatMap(({id, site, ports}): readonly Involved[] => [
-			...(site === null ? [] : [[nameKey('site', site), 'site'] as const]),
+			...(site === null ? [] : [[vertexKey('site', site), 'site'] as const]),
 			...ports.flatMap(({cable}): readonly Involved[] => {
 				if (cable === null) {
 					return [];
 				}
 				const {a, b} = cableOf(network, cable);
-				return [[nameKey('device', a.device === id ? b.device : a.device), 'cabled']];
+				return [[vertexKey('device', a.device === id ? b.device : a.device), 'cabled']];
 			}),
 		]);
 }

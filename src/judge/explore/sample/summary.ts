@@ -7,7 +7,7 @@ import {sampleResult} from './follow-up.ts';
 type Sampling = NonNullable<Exploration['sampling']>;
 
 /** Returns `null` if every case that depends on timing was simulated. */
-export function samplingOf(request: VerdictRequest): Sampling | null {
+export function summariseSampling(request: VerdictRequest): Sampling | null {
 	const {plan, answers} = request;
 	const left = plan.groups
 		.map(group => ({

@@ -1,22 +1,22 @@
 /** Forecasts which stores and guests are lost, for every set of up to `depth` failures. */
 import {
-	add,
+	addBits,
 	type Bits,
 	bitsOf,
-	copy,
+	copyBits,
 	createWalker,
 	hasBit,
-	isEmpty,
-	remove,
+	hasNoBits,
+	removeBits,
 	type StaticModel,
-	type Subject,
+	type WorkloadSubject,
 	type Walker,
 	wordsFor,
 } from '../../impact/forecast/index.ts';
 import {type Depth, type WalkOptions, progressTick} from '../exhaustive.ts';
 
 export type WorkloadForecast = {
-	readonly subjects: readonly Subject[];
+	readonly subjects: readonly WorkloadSubject[];
 	/** The indexes of the subjects that are lost before anything fails. `singles` has the same for each single failure. */
 	readonly baseline: Bits;
 	readonly singles: readonly Bits[];
@@ -80,19 +80,19 @@ function walkTriples(
 	const known = bitsOf(wordsFor(subjects.length), []);
 	const addKnown = (bits: Bits | undefined): void => {
 		if (bits !== undefined) {
-			add(known, bits);
+			addBits(known, bits);
 		}
 	};
 	const judge = (elements: readonly [number, number, number]): void => {
 		const [first, second, third] = elements;
-		copy(known, baseline);
+		copyBits(known, baseline);
 		elements.forEach(element => addKnown(singles[element]));
 		addKnown(pairs.get(first * count + second));
 		addKnown(pairs.get(first * count + third));
 		addKnown(pairs.get(second * count + third));
-		copy(fresh, walker.troubles());
-		remove(fresh, known);
-		if (!isEmpty(fresh)) {
+		copyBits(fresh, walker.troubles());
+		removeBits(fresh, known);
+		if (!hasNoBits(fresh)) {
 			subjects.forEach((_, subject) => {
 				if (hasBit(fresh, subject)) {
 					cuts.push({subject, elements});

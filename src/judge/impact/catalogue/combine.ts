@@ -9,7 +9,11 @@ import {findFailure} from './failures.ts';
 import {idsCombinedIn, isOfKind} from '../../../model/network/failure-ids.ts';
 
 /** Combines simultaneous failures into one, which is judged by the most lenient of their requirements. */
-export function combine(network: Network, first: Failure, others: readonly Failure[]): Failure {
+export function combineFailures(
+	network: Network,
+	first: Failure,
+	others: readonly Failure[],
+): Failure {
 	const all = [first, ...others];
 	const leniency = (failure: Failure): number =>
 		SURVIVALS.indexOf(demandOn(network.requirements.survival, failure));
@@ -41,7 +45,7 @@ export function findCombination(network: Network, id: string): Failure | undefin
 	const ids = isOfKind(id, 'together') ? idsCombinedIn({id}) : [];
 	const [first, ...others] = ids.flatMap(part => findFailure(network, part) ?? []);
 	return first !== undefined && others.length === ids.length - 1
-		? combine(network, first, others)
+		? combineFailures(network, first, others)
 		: undefined;
 }
 

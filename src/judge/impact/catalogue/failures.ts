@@ -17,7 +17,7 @@ import {stepsOfDomain} from './steps.ts';
 /** Lists all failures in a fixed order: the network's failure domains, and then the small parts by kind. */
 export const failuresOf = memoize((network: Network): readonly Failure[] => {
 	const domains = network.failureDomains
-		.filter(domain => !isOnlooker(network, domain) && !virtualParts(network).has(domain.id))
+		.filter(domain => !isUnneededServer(network, domain) && !virtualParts(network).has(domain.id))
 		.map(domain => domainFailure(network, domain));
 	return [...domains, ...smallPartFailures(network, domains)];
 });
@@ -43,7 +43,7 @@ export function isSmallPart(failure: Pick<Failure, 'kind'> | undefined): boolean
 const SMALL_KINDS: readonly Failure['kind'][] = ['one-way', 'tunnel', 'daemon', 'multicast'];
 
 /** Whether this is a server that nothing depends on, such as a client: it does not vote, forward, fence, store or run guests. */
-export function isOnlooker(network: Network, {kind, devices}: FailureDomain): boolean {
+export function isUnneededServer(network: Network, {kind, devices}: FailureDomain): boolean {
 	const {overlays, cluster} = network;
 	const isNeeded = (device: Device): boolean =>
 		device.kind !== 'server' ||

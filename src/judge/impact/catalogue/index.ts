@@ -1,5 +1,5 @@
 /** The failures that a design can have, and the fault steps that cause them. */
-export {combine, findCombination} from './combine.ts';
+export {combineFailures, findCombination} from './combine.ts';
 export type {Failure, FaultStep} from './failure.types.ts';
 export {failuresOf, findFailure, isSmallPart, tableFailuresOf} from './failures.ts';
 export {failureFrom} from './small-parts.ts';

@@ -3,7 +3,7 @@ import type {CableId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import type {Failure} from './failure.types.ts';
-import {faultStep} from './steps.ts';
+import {createFaultStep} from './steps.ts';
 
 /** Lists the cables that keep their link if this part fails silently. Only cables and switches have any. */
 export function listSilentCables(
@@ -24,7 +24,7 @@ export function keepLinksUp(network: Network, failure: Failure): Failure {
 		damage: {...failure.damage, silentCables},
 		steps:
 			failure.kind === 'switch'
-				? [faultStep('switch-hang', failure.id)]
-				: silentCables.map(id => faultStep('cable-cut', `cable:${id}`, {mode: 'silent'})),
+				? [createFaultStep('switch-hang', failure.id)]
+				: silentCables.map(id => createFaultStep('cable-cut', `cable:${id}`, {mode: 'silent'})),
 	};
 }

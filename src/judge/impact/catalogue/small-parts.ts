@@ -6,8 +6,8 @@ import {hasDaemon} from '../../../model/overlays/index.ts';
 import {virtualParts} from '../../../model/workload/guest-machines.ts';
 import type {DamageParts} from '../forecast/damage.ts';
 import type {Failure} from './failure.types.ts';
-import {faultStep, powerOffStep} from './steps.ts';
-import {wholeOf} from '../../../model/network/failure-ids.ts';
+import {createFaultStep, powerOffStep} from './steps.ts';
+import {coveringFailureId} from '../../../model/network/failure-ids.ts';
 
 type FailureDraft = Pick<Failure, 'id' | 'kind' | 'title' | 'damage' | 'steps'> & Partial<Failure>;
 
@@ -35,7 +35,7 @@ export function failureFrom(entry: FailureDraft): Failure {
 	return {
 		class: 'component',
 		judgedBy: 'table',
-		acceptId: wholeOf(entry.id),
+		acceptId: coveringFailureId(entry.id),
 		parts: [],
 		dead: new Set(entry.damage.devices),
 		unpowered: new Set(),
@@ -60,7 +60,7 @@ function oneWayCuts({id, kind, a, b}: Cable, classes: Classes): readonly Failure
 		class: classes.get(cableFailureId) ?? 'component',
 		judgedBy: 'explore',
 		damage: {oneWayCuts: [[id, direction]]},
-		steps: [faultStep('cable-cut', `cable:${id}`, {direction})],
+		steps: [createFaultStep('cable-cut', `cable:${id}`, {direction})],
 	}));
 }
 
@@ -105,7 +105,7 @@ function tunnelLoss(
 		);
 	})?.device;
 	if (end === undefined || !hasDaemon(overlay)) {
-		const steps = lost.map(({a, b}) => faultStep('route-loss', [`node:${a}`, `node:${b}`]));
+		const steps = lost.map(({a, b}) => createFaultStep('route-loss', [`node:${a}`, `node:${b}`]));
 		return {damage, steps, areStepsExact: false};
 	}
 	// The fault kills the daemons of all overlays on the server.
@@ -114,7 +114,7 @@ function tunnelLoss(
 	);
 	return {
 		damage,
-		steps: [faultStep('daemon-kill', `node:${end}`, {daemon: 'overlay'})],
+		steps: [createFaultStep('daemon-kill', `node:${end}`, {daemon: 'overlay'})],
 		areStepsExact: killed.length === 1,
 	};
 }
@@ -125,7 +125,7 @@ function daemonFailure(device: DeviceId, name: string, damage: DamageParts): Fai
 		kind: 'daemon',
 		title: `${name} on ${device}`,
 		damage,
-		steps: [faultStep('daemon-kill', `node:${device}`, {daemon: name})],
+		steps: [createFaultStep('daemon-kill', `node:${device}`, {daemon: name})],
 	};
 }
 
@@ -170,6 +170,6 @@ function multicastBlocks({cluster, devices}: Network, classes: Classes): readonl
 				classes.get(`switch:${device.id}`) ?? classes.get(`provider:${device.id}`) ?? 'component',
 			judgedBy: 'explore',
 			damage: {multicastBlockedAt: [device.id]},
-			steps: [faultStep('multicast-block', powerOffStep(device).target)],
+			steps: [createFaultStep('multicast-block', powerOffStep(device).target)],
 		}));
 }

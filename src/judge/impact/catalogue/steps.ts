@@ -3,7 +3,7 @@ import type {Device, FailureDomain, Network} from '../../../model/network/networ
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import type {FaultStep} from './failure.types.ts';
 
-export const faultStep = (
+export const createFaultStep = (
 	fault: string,
 	target: FaultStep['target'],
 	params: FaultStep['params'] = {},
@@ -11,16 +11,16 @@ export const faultStep = (
 
 /** Both ends see the link go down. */
 export const unplugStep = (cable: string): FaultStep =>
-	faultStep('cable-cut', `cable:${cable}`, {mode: 'no-carrier'});
+	createFaultStep('cable-cut', `cable:${cable}`, {mode: 'no-carrier'});
 
 export function powerOffStep(device: Device): FaultStep {
 	switch (device.kind) {
 		case 'server':
-			return faultStep('node-kill', `node:${device.id}`);
+			return createFaultStep('node-kill', `node:${device.id}`);
 		case 'switch':
-			return faultStep('switch-down', `switch:${device.id}`);
+			return createFaultStep('switch-down', `switch:${device.id}`);
 		case 'router':
-			return faultStep('provider-down', `provider:${device.provider}`);
+			return createFaultStep('provider-down', `provider:${device.provider}`);
 	}
 }
 
@@ -33,12 +33,12 @@ export function stepsOfDomain(network: Network, domain: FailureDomain): readonly
 			// The fault finds the other lines on the same NIC by itself.
 			return domain.cables.slice(0, 1).map(unplugStep);
 		case 'site':
-			return [faultStep('site-down', domain.id)];
+			return [createFaultStep('site-down', domain.id)];
 		case 'shared-risk':
-			return [faultStep('shared-risk', domain.id)];
+			return [createFaultStep('shared-risk', domain.id)];
 		case 'overlay':
 			return domain.overlays.map(id =>
-				faultStep('daemon-kill', `overlay:${id}`, {daemon: 'overlay'}),
+				createFaultStep('daemon-kill', `overlay:${id}`, {daemon: 'overlay'}),
 			);
 	}
 }

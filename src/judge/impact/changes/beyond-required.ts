@@ -18,7 +18,7 @@ import {findStore} from '../../../model/workload/storage/index.ts';
 export type FaultBackground = {readonly how: string; readonly helps: string};
 
 /** Looks up a run's background by the kind of the run's first fault. */
-export function backgroundOf(network: Network, {events}: ScenarioRun): FaultBackground {
+export function explainFaultBackground(network: Network, {events}: ScenarioRun): FaultBackground {
 	const fault = events.find(event => event.kind === 'fault');
 	return (
 		(fault && explainSilentFault(network, fault)) ??

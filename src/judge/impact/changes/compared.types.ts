@@ -10,7 +10,7 @@ export type WithTable = {
 export type WithNetwork = {readonly network: Network; readonly result: WithTable};
 
 /** The status is `unknown` if the change may be harmless, and `slight` if an answer is weaker without turning to no or unknown. */
-export type Identified<Facts> = Facts & {
+export type IdentifiedChange<Facts> = Facts & {
 	readonly id: string;
 	readonly status: 'fail' | 'unknown' | 'slight';
 };

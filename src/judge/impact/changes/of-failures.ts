@@ -1,12 +1,18 @@
 /** Finds the failures that cost more than they did. Each guest is compared with itself, so that no other guest can hide its loss. */
 import {groupBy} from '../../../core/group-by.ts';
-import {named} from '../../../engines/outcome/words.ts';
-import type {Identified, WithTable} from './compared.types.ts';
-import {howWorse, worseCell, worseStatus} from './of-rows.ts';
-import type {Aspect, Row} from '../consequence.types.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
+import type {IdentifiedChange, WithTable} from './compared.types.ts';
+import {describeRowRegression, describeWorseCell, describeWorseStatus} from './of-rows.ts';
+import type {ImpactAspect, Row} from '../consequence.types.ts';
 import {partName} from '../words/failure-names.ts';
-import {earlierGuests, guestsOf, staysPut} from './same-guests.ts';
-import {didCostAsMuch, howCostlier, shareOf, type Subject, tableOf} from './subject-costs.ts';
+import {earlierGuests, listComparedGuests, staysPut} from './same-guests.ts';
+import {
+	didCostAsMuch,
+	describeCostIncrease,
+	shareOf,
+	type ComparedSubject,
+	indexTable,
+} from './subject-costs.ts';
 
 export type CostlierFailure = {
 	readonly row: Row;
@@ -15,18 +21,18 @@ export type CostlierFailure = {
 	readonly how: string;
 };
 
-export function costlierFailures(
+export function findCostlierFailures(
 	before: WithTable,
 	after: WithTable,
-): readonly Identified<CostlierFailure>[] {
-	const {rows} = tableOf(before.consequences);
+): readonly IdentifiedChange<CostlierFailure>[] {
+	const {rows} = indexTable(before.consequences);
 	const pairs = before.subjects && after.subjects && pairSubjects(before, after);
 	return after.consequences.flatMap(row => {
 		const old = rows.get(row.id);
 		// A cold start keeps every guest down, so there is nothing to compare guest by guest.
 		const how =
 			pairs === undefined || row.class === 'cold-start'
-				? howWorse(old, row)
+				? describeRowRegression(old, row)
 				: describeWorseRow({old, row}, pairs, () => findKnownRisks(row, before, after).length > 0);
 		const status = row.status === 'unclear' ? 'unknown' : 'fail';
 		return how === null ? [] : {id: `failure:${row.id}`, status, row, old, how};
@@ -35,14 +41,14 @@ export function costlierFailures(
 
 /** A guest, store or address in the earlier design and in the present one. It has no `old` if it is new. */
 type SubjectPair = {
-	readonly aspect: Aspect;
-	readonly old: Subject | undefined;
-	readonly now: Subject;
+	readonly aspect: ImpactAspect;
+	readonly old: ComparedSubject | undefined;
+	readonly now: ComparedSubject;
 };
 
 function pairSubjects(before: WithTable, after: WithTable): readonly SubjectPair[] {
 	const earlier = earlierGuests(before, after);
-	const guests = guestsOf(after);
+	const guests = listComparedGuests(after);
 	return [
 		...(['guests', 'users'] as const).flatMap(aspect =>
 			guests.map(now => ({aspect, old: earlier.get(now.name), now})),
@@ -52,8 +58,8 @@ function pairSubjects(before: WithTable, after: WithTable): readonly SubjectPair
 				.filter(name => before.subjects?.[aspect].includes(name) === true)
 				.map(name => ({
 					aspect,
-					old: {name, table: tableOf(before.consequences)},
-					now: {name, table: tableOf(after.consequences)},
+					old: {name, table: indexTable(before.consequences)},
+					now: {name, table: indexTable(after.consequences)},
 				})),
 		),
 	];
@@ -64,12 +70,12 @@ function pairSubjects(before: WithTable, after: WithTable): readonly SubjectPair
  * For example, vm1 stopped with pve1 and now runs on pve2: that it stops with pve2 is the risk that the earlier row of pve1 had.
  */
 export function findKnownRisks(row: Row, before: WithTable, after: WithTable): readonly Row[] {
-	const similar = (tableOf(before.consequences).byKind.get(partName(row)) ?? []).filter(
+	const similar = (indexTable(before.consequences).byKind.get(partName(row)) ?? []).filter(
 		earlier =>
 			earlier.id !== row.id &&
 			earlier.cause === row.cause &&
-			worseStatus(earlier, row) === null &&
-			worseCell(earlier, row, SHARED_ASPECTS) === null,
+			describeWorseStatus(earlier, row) === null &&
+			describeWorseCell(earlier, row, SHARED_ASPECTS) === null,
 	);
 	const hit = (similar.length > 0 && before.subjects ? pairSubjects(before, after) : []).filter(
 		({aspect, now}) => shareOf(row, aspect, now.name) !== undefined,
@@ -106,11 +112,11 @@ function describeWorseRow(
 		row.status === 'accepted' &&
 		old?.demand === 'accept' &&
 		hit.some(pair => pair.old === undefined);
-	const status = worseStatus(old, row);
+	const status = describeWorseStatus(old, row);
 	return (
 		(status === null || isAcceptedForNewGuest || isKnown() ? null : status) ??
 		describeWorseSubjects(row, hit) ??
-		worseCell(old, row, SHARED_ASPECTS)
+		describeWorseCell(old, row, SHARED_ASPECTS)
 	);
 }
 
@@ -129,13 +135,13 @@ function describeWorseSubjects(row: Row, hit: readonly SubjectPair[]): string | 
 		old === undefined || old.name === now.name ? now.name : `${now.name} in place of ${old.name}`,
 	);
 	const more = new Set(worse.map(({now}) => now.name)).size - firstGroup.length;
-	return `${aspect === 'users' ? 'users of ' : ''}${named(names)}: ${how}${more > 0 ? `, and ${more} more worse off` : ''}`;
+	return `${aspect === 'users' ? 'users of ' : ''}${formatNameList(names)}: ${how}${more > 0 ? `, and ${more} more worse off` : ''}`;
 }
 
 /** A new guest had no cost to compare with. It counts only where the requirements do not allow its loss. */
 function describeWorseSubject(row: Row, {aspect, old, now}: SubjectPair): string | null {
 	if (old !== undefined) {
-		const how = howCostlier(old, now, {row, aspect});
+		const how = describeCostIncrease(old, now, {row, aspect});
 		const hasLostHa = old.highlyAvailable === true && now.highlyAvailable === false;
 		return how !== null && hasLostHa ? `${how}, without \`highlyAvailable: true\`` : how;
 	}

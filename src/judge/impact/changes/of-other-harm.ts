@@ -1,33 +1,33 @@
 /** Compares the harm of scenarios that have no row in the table, such as a cable that fails in one direction. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
+import {listResetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {isAboutGuest, isRestart, severityOf} from '../consequence.ts';
-import {howSlower} from './of-rows.ts';
+import {describeLongerOutage} from './of-rows.ts';
 import type {Loss} from '../consequence.types.ts';
 import {observedLosses} from '../observed/cost.ts';
 import {observationsOf} from '../observed/fault.ts';
 import type {WithNetwork} from './compared.types.ts';
-import {earlierGuests, guestsOf, staysPut} from './same-guests.ts';
+import {earlierGuests, listComparedGuests, staysPut} from './same-guests.ts';
 import {takesEveryGuest} from '../effect.ts';
-import {cellsOf} from '../row.ts';
+import {buildCells} from '../row.ts';
 import {worstBySubject} from '../evidence.ts';
 
 /** Losses of one kind in one run. Timing decides which nodes they hit, so only the number of nodes is compared. */
-export type OtherHarm = readonly [Loss, ...Loss[]];
+export type RunLossGroup = readonly [Loss, ...Loss[]];
 
 export const lossesIn = (network: Network, run: ScenarioRun): readonly Loss[] =>
 	observationsOf(network, [run]).flatMap(observation => observedLosses(network, observation));
 
 /** Lists the severe harm in a run of the changed design. Only guests, stores and addresses that both designs have count. */
-export function otherHarmIn(
+export function findSevereLossGroups(
 	run: ScenarioRun,
 	before: WithNetwork,
 	after: WithNetwork,
-): readonly OtherHarm[] {
+): readonly RunLossGroup[] {
 	const losses = lossesIn(after.network, run)
 		.filter(isSevere)
 		.filter(existsInBothDesigns(before, after));
@@ -44,12 +44,12 @@ export function otherHarmIn(
  * Whether a run of `network` does about as much harm as `harm`. It does unless `harm` is more severe, much longer, or hits at least
  * twice as many nodes and two more. `of` is the network in which `harm` was seen, and `beside` has the losses of that run.
  */
-export function doesAsMuch(
+export function doesAsMuchHarm(
 	{
 		harm,
 		of,
 		beside,
-	}: {readonly harm: OtherHarm; readonly of: Network; readonly beside: readonly Loss[]},
+	}: {readonly harm: RunLossGroup; readonly of: Network; readonly beside: readonly Loss[]},
 	run: ScenarioRun,
 	network: Network,
 ): boolean {
@@ -58,7 +58,7 @@ export function doesAsMuch(
 		harm[0].aspect === 'storage' &&
 		harm[0].consequence === 'interrupted' &&
 		takesEveryGuest(
-			{cells: cellsOf(network, worstBySubject(lossesIn(network, run)))},
+			{cells: buildCells(network, worstBySubject(lossesIn(network, run)))},
 			network.workload.services.length,
 		)
 	) {
@@ -90,10 +90,10 @@ export function findLostResets(
 	{old, now}: {readonly old: ScenarioRun; readonly now: ScenarioRun},
 ): readonly string[] {
 	const stuck = harm.filter(loss => isAboutGuest(loss) && loss.consequence === 'down');
-	const spared = resetNodes(old.events).filter(node =>
+	const spared = listResetNodes(old.events).filter(node =>
 		stuck.some(loss => placeOf(network, loss) === node),
 	);
-	return resetNodes(now.events).length === 0 ? spared : [];
+	return listResetNodes(now.events).length === 0 ? spared : [];
 }
 
 function isAsBad(other: Loss, loss: Loss): boolean {
@@ -102,7 +102,9 @@ function isAsBad(other: Loss, loss: Loss): boolean {
 		return isSevere(other) && !isFailover(other);
 	}
 	const isAsSevere = severityOf(other) >= severityOf(loss) || loss.consequence === 'interrupted';
-	return victimOf(other) === victimOf(loss) && isAsSevere && howSlower(other, loss) === null;
+	return (
+		victimOf(other) === victimOf(loss) && isAsSevere && describeLongerOutage(other, loss) === null
+	);
 }
 
 const isSevere = ({consequence, exemption, lastsMs}: Loss): boolean =>
@@ -126,7 +128,7 @@ const countPlaces = (network: Network, losses: readonly Loss[]): number =>
 /** Leaves out guests that have moved, which may only have landed on the scenario's target, and those whose HA setting has changed. */
 function existsInBothDesigns(before: WithNetwork, after: WithNetwork): (loss: Loss) => boolean {
 	const earlier = earlierGuests(before.result, after.result);
-	const guests = new Map(guestsOf(after.result).map(guest => [guest.name, guest]));
+	const guests = new Map(listComparedGuests(after.result).map(guest => [guest.name, guest]));
 	return ({aspect, subject}) => {
 		if (aspect === 'management') {
 			return before.network.cluster !== null;

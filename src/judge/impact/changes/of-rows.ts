@@ -2,9 +2,9 @@
 import {oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {findCell, severityOf} from '../consequence.ts';
-import type {Aspect, Cell, Row, RowStatus} from '../consequence.types.ts';
+import type {ImpactAspect, Cell, Row, RowStatus} from '../consequence.types.ts';
 import {dataLostText} from '../words/amounts.ts';
-import {ASPECTS} from '../row.schema.ts';
+import {IMPACT_ASPECTS} from '../row.schema.ts';
 
 const STATUS_RANKS: Readonly<Record<RowStatus, number>> = {
 	survived: 0,
@@ -20,19 +20,19 @@ const LONGER_MS = 20_000;
  * Says briefly how a row got worse, or returns `null` if it did not. A new failure counts unless it is survived. It compares only the
  * worst guest of each cell, which is all that older results store.
  */
-export const howWorse = (before: Row | undefined, after: Row): string | null =>
-	worseStatus(before, after) ?? worseCell(before, after, ASPECTS);
+export const describeRowRegression = (before: Row | undefined, after: Row): string | null =>
+	describeWorseStatus(before, after) ?? describeWorseCell(before, after, IMPACT_ASPECTS);
 
-export function worseStatus(before: Row | undefined, after: Row): string | null {
+export function describeWorseStatus(before: Row | undefined, after: Row): string | null {
 	return STATUS_RANKS[after.status] > STATUS_RANKS[before?.status ?? 'survived']
 		? `${before === undefined ? 'new' : `was ${before.status}`}, now ${after.status}: ${after.reason ?? after.consequence}`
 		: null;
 }
 
-export function worseCell(
+export function describeWorseCell(
 	before: Row | undefined,
 	after: Row,
-	aspects: readonly Aspect[],
+	aspects: readonly ImpactAspect[],
 ): string | null {
 	const earlier = before?.cells ?? [];
 	const [first = null] = after.cells.flatMap(cell => {
@@ -47,8 +47,8 @@ export function worseCell(
 			return [];
 		}
 		// A forecast knows no failover pauses, and a cell without evidence was stored before stalls were counted.
-		const areTimesComparable = old.evidence === cell.evidence && !lacksPauses(earlier);
-		const slower = areTimesComparable ? howSlower(old, cell) : null;
+		const areTimesComparable = old.evidence === cell.evidence && !hasUnknownPauses(earlier);
+		const slower = areTimesComparable ? describeLongerOutage(old, cell) : null;
 		const was = describeEarlierState(old, earlier);
 		return (
 			describeWorseConsequence({old, was}, cell, after.status) ??
@@ -60,7 +60,7 @@ export function worseCell(
 }
 
 /** Whether a row does not know how long its storage pauses. */
-export const lacksPauses = (cells: readonly Cell[]): boolean =>
+export const hasUnknownPauses = (cells: readonly Cell[]): boolean =>
 	cells.some(({aspect, unknown}) => aspect === 'storage' && unknown === true);
 
 /** Describes a cell of the earlier row. Guests that kept running are not called unaffected if their users could not reach them. */
@@ -126,7 +126,7 @@ function describeLostCopies(old: Cell, cell: Cell): string | null {
 
 type Outage = Pick<Cell, 'consequence' | 'lastsMs'>;
 
-export function howSlower(old: Outage, cell: Outage): string | null {
+export function describeLongerOutage(old: Outage, cell: Outage): string | null {
 	const [wasMs, nowMs] = [old.lastsMs ?? 0, cell.lastsMs ?? 0];
 	const wasEndless = old.lastsMs === null && old.consequence !== 'unnoticed';
 	return !wasEndless &&

@@ -1,6 +1,6 @@
 /** A failure's id holds the name of its part, so a part that was only renamed would count as a new failure. */
 import type {WithTable} from './compared.types.ts';
-import {howWorse} from './of-rows.ts';
+import {describeRowRegression} from './of-rows.ts';
 import type {Row} from '../consequence.types.ts';
 import {partName} from '../words/failure-names.ts';
 
@@ -44,7 +44,7 @@ const costsTheSame = (old: Row, row: Row): boolean =>
 	old.status === row.status &&
 	old.cause === row.cause &&
 	lastingHarmKey(old) === lastingHarmKey(row) &&
-	howWorse(old, row) === null;
+	describeRowRegression(old, row) === null;
 
 const hitsTheSame = (old: Row, row: Row): boolean =>
 	costsTheSame(old, row) && victimsKey(old) === victimsKey(row);

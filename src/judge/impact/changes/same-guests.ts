@@ -1,23 +1,28 @@
 /** Pairs the guests of a result with those of an earlier one. A guest that is gone is taken to have been renamed only if a new one looks like it. */
 import {memoize} from '../../../core/memoize.ts';
-import {named} from '../../../engines/outcome/words.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {WithNetwork, WithTable} from './compared.types.ts';
-import {howCostlier, type Subject, tableOf} from './subject-costs.ts';
+import {describeCostIncrease, type ComparedSubject, indexTable} from './subject-costs.ts';
 
 /** Maps the name of each present guest to its counterpart in the earlier result. A new guest has no entry. */
-export const earlierGuests = (before: WithTable, after: WithTable): ReadonlyMap<string, Subject> =>
-	pairGuests(before)(after);
+export const earlierGuests = (
+	before: WithTable,
+	after: WithTable,
+): ReadonlyMap<string, ComparedSubject> => pairGuests(before)(after);
 
-export const guestsOf = ({subjects, consequences}: WithTable): readonly Subject[] =>
-	(subjects?.guests ?? []).map(guest => ({...guest, table: tableOf(consequences)}));
+export const listComparedGuests = ({
+	subjects,
+	consequences,
+}: WithTable): readonly ComparedSubject[] =>
+	(subjects?.guests ?? []).map(guest => ({...guest, table: indexTable(consequences)}));
 
 const pairGuests = memoize((before: WithTable) =>
 	memoize((after: WithTable) => {
-		const gone = new Map(guestsOf(before).map(guest => [guest.name, guest]));
-		const found = new Map<string, Subject>();
+		const gone = new Map(listComparedGuests(before).map(guest => [guest.name, guest]));
+		const found = new Map<string, ComparedSubject>();
 		for (const fits of MATCHES) {
-			for (const now of guestsOf(after).filter(({name}) => !found.has(name))) {
+			for (const now of listComparedGuests(after).filter(({name}) => !found.has(name))) {
 				const old = [...gone.values()].find(candidate => fits(candidate, now));
 				if (old !== undefined) {
 					found.set(now.name, old);
@@ -29,11 +34,13 @@ const pairGuests = memoize((before: WithTable) =>
 	}),
 );
 
-type Match = (old: Subject, now: Subject) => boolean;
+type Match = (old: ComparedSubject, now: ComparedSubject) => boolean;
 
 const isNoWorse: Match = (old, now) =>
 	[...now.table.rows.values()].every(row =>
-		(['guests', 'users'] as const).every(aspect => howCostlier(old, now, {row, aspect}) === null),
+		(['guests', 'users'] as const).every(
+			aspect => describeCostIncrease(old, now, {row, aspect}) === null,
+		),
 	);
 
 const costsTheSame: Match = (old, now) =>
@@ -94,7 +101,7 @@ const SURE_MATCHES: readonly Match[] = [
 
 /** Maps present names to earlier ones. It leaves out the pairs that were matched only by cost, because unrelated guests often cost the same. */
 export function pairSameGuests(before: WithTable, after: WithTable): ReadonlyMap<string, string> {
-	const pairs = guestsOf(after).flatMap(now => {
+	const pairs = listComparedGuests(after).flatMap(now => {
 		const old = earlierGuests(before, after).get(now.name);
 		return old && SURE_MATCHES.some(fits => fits(old, now)) ? [[now.name, old.name] as const] : [];
 	});
@@ -108,14 +115,14 @@ const MATCHES: readonly Match[] = [...SURE_MATCHES, costsTheSame, isNoWorse];
 export function unpairedNotes(before: WithNetwork, after: WithTable): readonly string[] {
 	const pairs = pairSameGuests(before.result, after);
 	const kept = new Set(pairs.values());
-	const gone = guestsOf(before.result).flatMap(({name}) => (kept.has(name) ? [] : name));
-	const added = guestsOf(after).flatMap(({name}) => (pairs.has(name) ? [] : name));
+	const gone = listComparedGuests(before.result).flatMap(({name}) => (kept.has(name) ? [] : name));
+	const added = listComparedGuests(after).flatMap(({name}) => (pairs.has(name) ? [] : name));
 	const apart = gone.filter(name => guestNamed(before.network, name)?.apartFrom.length !== 0);
 	const rule =
 		apart.length === 0
 			? ''
-			: ` In the baseline, ${named(apart)} had an anti-affinity rule (\`apartFrom\`).`;
-	const note = `Not compared, because they do not look alike: ${named(gone)} (removed) and ${named(added)} (new).`;
+			: ` In the baseline, ${formatNameList(apart)} had an anti-affinity rule (\`apartFrom\`).`;
+	const note = `Not compared, because they do not look alike: ${formatNameList(gone)} (removed) and ${formatNameList(added)} (new).`;
 	return gone.length === 0 || added.length === 0
 		? []
 		: [`${note}${rule} A renamed guest is recognised by its \`vmid\`.`];

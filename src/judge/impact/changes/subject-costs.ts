@@ -2,23 +2,24 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {dataLostMsOf, howSlower, lacksPauses} from './of-rows.ts';
+import {dataLostMsOf, describeLongerOutage, hasUnknownPauses} from './of-rows.ts';
 import {severityOf} from '../consequence.ts';
-import type {Aspect, Row, Share, Subjects} from '../consequence.types.ts';
+import type {ImpactAspect, Row, CostShare, Subjects} from '../consequence.types.ts';
 import {partName} from '../words/failure-names.ts';
 import {dataLostText} from '../words/amounts.ts';
 
-export type Guest = Subjects['guests'][number];
+export type StoredGuest = Subjects['guests'][number];
 
 /** A guest, a store or an address, with the table of its design. */
-export type Subject = Pick<Guest, 'name'> & Partial<Guest> & {readonly table: Table};
+export type ComparedSubject = Pick<StoredGuest, 'name'> &
+	Partial<StoredGuest> & {readonly table: IndexedTable};
 
-export type Table = {
+export type IndexedTable = {
 	readonly rows: ReadonlyMap<string, Row>;
 	readonly byKind: ReadonlyMap<string, readonly Row[]>;
 };
 
-export const tableOf = memoize((rows: readonly Row[]): Table => ({
+export const indexTable = memoize((rows: readonly Row[]): IndexedTable => ({
 	rows: new Map(rows.map(row => [row.id, row])),
 	byKind: groupBy(rows, partName),
 }));
@@ -33,18 +34,18 @@ const sharesByName = memoize(
 		),
 );
 
-export const shareOf = (row: Row, aspect: Aspect, name: string): Share | undefined =>
+export const shareOf = (row: Row, aspect: ImpactAspect, name: string): CostShare | undefined =>
 	sharesByName(row).get(aspect)?.get(name);
 
-type TablePosition = {readonly row: Row; readonly aspect: Aspect};
+type TablePosition = {readonly row: Row; readonly aspect: ImpactAspect};
 
 /**
  * Says how a failure costs a subject more than it did, or returns `null`. If vm1 has moved from pve1 to pve2, the failure of pve2 may
  * cost it as much as that of pve1 did. In the same way, a new part may cost as much as the part of its kind that it replaces.
  */
-export function howCostlier(
-	old: Subject,
-	now: Subject,
+export function describeCostIncrease(
+	old: ComparedSubject,
+	now: ComparedSubject,
 	{row, aspect}: TablePosition,
 ): string | null {
 	if (
@@ -88,8 +89,8 @@ export function howCostlier(
 
 /** Whether an earlier failure cost the subject at least as much. */
 export const didCostAsMuch = (
-	old: Subject,
-	now: Subject,
+	old: ComparedSubject,
+	now: ComparedSubject,
 	place: TablePosition & {readonly earlier: Row},
 ): boolean =>
 	describeIncrease(
@@ -107,8 +108,8 @@ const costlierFirst = (a: SubjectCost, b: SubjectCost): number =>
  * an identical part knows only roughly whose guests pause. This never applies to a guest that the failure stopped before too.
  */
 function onlyChangedVictim(
-	old: Subject,
-	now: Subject,
+	old: ComparedSubject,
+	now: ComparedSubject,
 	place: TablePosition & {readonly same: Row},
 ): boolean {
 	const {aspect, same} = place;
@@ -133,9 +134,15 @@ function onlyChangedVictim(
 const isPause = ({consequence, restarts}: SubjectCost): boolean =>
 	consequence === 'unnoticed' || (consequence === 'interrupted' && restarts !== true);
 
-type SubjectCost = Omit<Share, 'names'> & {readonly row: Row; readonly disks: Subject['disks']};
+type SubjectCost = Omit<CostShare, 'names'> & {
+	readonly row: Row;
+	readonly disks: ComparedSubject['disks'];
+};
 
-function readSubjectCost({name, disks}: Subject, {row, aspect}: TablePosition): SubjectCost {
+function readSubjectCost(
+	{name, disks}: ComparedSubject,
+	{row, aspect}: TablePosition,
+): SubjectCost {
 	const share =
 		shareOf(row, aspect, name) ?? (aspect === 'users' ? shareOf(row, 'guests', name) : undefined);
 	const {names: _, ...cost} = share ?? {...UNAFFECTED, evidence: row.evidence};
@@ -154,10 +161,10 @@ function describeIncrease(old: SubjectCost, now: SubjectCost): string | null {
 	// A forecast knows no failover pauses.
 	const areTimesComparable =
 		(old.evidence === now.evidence || old.row.evidence === now.row.evidence) &&
-		!lacksPauses(old.row.cells);
+		!hasUnknownPauses(old.row.cells);
 	return (
 		describeMoreDataLost(old, now) ??
-		(areTimesComparable ? howSlower(old, now) : null) ??
+		(areTimesComparable ? describeLongerOutage(old, now) : null) ??
 		(isNewViolation ? `${now.consequence}, which is no longer allowed` : null)
 	);
 }

@@ -30,40 +30,40 @@ export function hasBit(bits: Bits, member: number): boolean {
 	return ((bits[member >>> 5] ?? 0) & (1 << (member & 31))) !== 0;
 }
 
-export function clearAll(bits: Bits): void {
+export function clearBits(bits: Bits): void {
 	bits.fill(0);
 }
 
-export function copy(bits: Bits, from: Bits): void {
+export function copyBits(bits: Bits, from: Bits): void {
 	bits.set(from);
 }
 
-export function keep(bits: Bits, allowed: Bits): void {
+export function intersectBits(bits: Bits, allowed: Bits): void {
 	for (let word = 0; word < bits.length; word += 1) {
 		bits[word] = (bits[word] ?? 0) & (allowed[word] ?? 0);
 	}
 }
 
-export function add(bits: Bits, more: Bits): void {
+export function addBits(bits: Bits, more: Bits): void {
 	for (let word = 0; word < bits.length; word += 1) {
 		bits[word] = (bits[word] ?? 0) | (more[word] ?? 0);
 	}
 }
 
 /** Adds the members that are in both `first` and `second`. */
-export function addCommon(bits: Bits, first: Bits, second: Bits): void {
+export function addCommonBits(bits: Bits, first: Bits, second: Bits): void {
 	for (let word = 0; word < bits.length; word += 1) {
 		bits[word] = (bits[word] ?? 0) | ((first[word] ?? 0) & (second[word] ?? 0));
 	}
 }
 
-export function remove(bits: Bits, gone: Bits): void {
+export function removeBits(bits: Bits, gone: Bits): void {
 	for (let word = 0; word < bits.length; word += 1) {
 		bits[word] = (bits[word] ?? 0) & ~(gone[word] ?? 0);
 	}
 }
 
-export function isEmpty(bits: Bits): boolean {
+export function hasNoBits(bits: Bits): boolean {
 	for (const word of bits) {
 		if (word !== 0) {
 			return false;
@@ -73,7 +73,7 @@ export function isEmpty(bits: Bits): boolean {
 }
 
 /** Whether every member of `part` is in `superset`. */
-export function includesAll(superset: Bits, part: Bits): boolean {
+export function includesAllBits(superset: Bits, part: Bits): boolean {
 	for (let word = 0; word < part.length; word += 1) {
 		if (((part[word] ?? 0) & ~(superset[word] ?? 0)) !== 0) {
 			return false;
@@ -82,7 +82,7 @@ export function includesAll(superset: Bits, part: Bits): boolean {
 	return true;
 }
 
-export function isSame(first: Bits, second: Bits): boolean {
+export function areSameBits(first: Bits, second: Bits): boolean {
 	for (let word = 0; word < first.length; word += 1) {
 		if (first[word] !== second[word]) {
 			return false;
@@ -130,7 +130,7 @@ export function nextBit(bits: Bits, from: number): number {
 }
 
 /** Returns the smallest member that is not in `seen`, or −1 if there is none. */
-export function firstUnseen(bits: Bits, seen: Bits): number {
+export function firstUnseenBit(bits: Bits, seen: Bits): number {
 	for (let word = 0; word < bits.length; word += 1) {
 		const fresh = (bits[word] ?? 0) & ~(seen[word] ?? 0);
 		if (fresh !== 0) {

@@ -14,7 +14,7 @@ export type DamageParts = Parameters<typeof removal>[0] & {
 };
 
 /** Merges the damage of several failures into what the network loses. A cable that loses one direction in each of two failures counts as cut. */
-export function removalBy(parts: readonly DamageParts[]): Removal {
+export function removalOfDamage(parts: readonly DamageParts[]): Removal {
 	const cuts = parts.flatMap(({oneWayCuts = []}) => [...oneWayCuts]);
 	const both = cuts.filter(([cable, direction]) =>
 		cuts.some(([other, way]) => other === cable && way !== direction),

@@ -3,10 +3,10 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {compileStatic} from './model/model.ts';
 import {createWalker} from './model/walker.ts';
-import type {Stage} from './model/cascade.ts';
+import type {CascadeStage} from './model/cascade.ts';
 import type {Failure} from '../catalogue/failure.types.ts';
 import type {SurvivingState} from './standing.types.ts';
-import {standingOf} from './workload/troubles.ts';
+import {toSurvivingState} from './workload/troubles.ts';
 
 export type {SurvivingState};
 
@@ -18,14 +18,17 @@ export type SurvivingStates = {
 };
 
 /** Returns the state that each failure leaves by itself, or `null` if corosync would not start or there is nothing to lose. */
-export function standings(network: Network, elements: readonly Failure[]): SurvivingStates | null {
+export function forecastSurvivingStates(
+	network: Network,
+	elements: readonly Failure[],
+): SurvivingStates | null {
 	const model = compileStatic(network, elements);
 	if (model === null) {
 		return null;
 	}
 	const walker = createWalker(model);
-	const readState = (stage?: Stage): SurvivingState =>
-		standingOf(model.workload, walker.look(stage));
+	const readState = (stage?: CascadeStage): SurvivingState =>
+		toSurvivingState(model.workload, walker.look(stage));
 	return {
 		healthy: readState(),
 		after: elements.map((_, element) => {

@@ -16,13 +16,13 @@ import {whyUnreached} from '../../../model/network/queries/users.ts';
 import {usedGuests} from '../users.ts';
 import {expiredLeases} from './leases.ts';
 import {hungGuests, observedStorage} from './storage.ts';
-import {observedUsers, toldUsers} from './users.ts';
+import {observedUsers, guestsWithObservedUsers} from './users.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {FloatingAddress} from '../../../model/network/workload.types.ts';
 import {movedGuests, restartedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED, type Removal} from '../../../model/network/queries/removal.ts';
-import {excuseOfUnreached, groupsOf, isGateway} from '../addresses.ts';
-import {excusedIf} from '../consequence.ts';
+import {exemptionForUnreachedAddress, groupHolders, isGatewayAddress} from '../addresses.ts';
+import {exemptIf} from '../consequence.ts';
 import type {Loss} from '../consequence.types.ts';
 import {awaitsFence} from '../../../model/network/queries/fencing.ts';
 import {WAITS_FOR_FENCE} from '../fenced.ts';
@@ -30,7 +30,7 @@ import {fromReplica, isCutOffAlone} from '../guests.ts';
 import type {ObservedFault} from './fault.ts';
 import {losesMember, sharesAnything, whyNoQuorum} from '../votes.ts';
 import {endsWithFault, lastingSplits} from '../../../engines/outcome/harm/splits.ts';
-import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
+import {listResetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {timeMs} from '../../../model/network/times.ts';
 
@@ -124,7 +124,7 @@ function observedAddressLosses(
 	within: Span,
 ): readonly Loss[] {
 	return network.workload.addresses.flatMap((address): readonly Loss[] => {
-		const {groups, away, twice} = whoHeld(network, address, observation);
+		const {groups, away, twice} = readAddressHolding(network, address, observation);
 		const {longestMs: gapMs, isOpen} = outageWithin(away, within);
 		const doubled = outageWithin(twice, within);
 		const common = {aspect: 'addresses', subject: address.name, exemption: 'none'} as const;
@@ -134,7 +134,9 @@ function observedAddressLosses(
 				address: address.address,
 				forMs: doubled.longestMs,
 			} as const;
-			return [{...common, ...harmOfTwoHolders(isGateway(network, address), doubled), detail}];
+			return [
+				{...common, ...harmOfTwoHolders(isGatewayAddress(network, address), doubled), detail},
+			];
 		}
 		if (gapMs <= 0) {
 			return [];
@@ -143,7 +145,7 @@ function observedAddressLosses(
 			? [
 					{
 						...common,
-						exemption: excuseOfUnreached(network, address, groups),
+						exemption: exemptionForUnreachedAddress(network, address, groups),
 						consequence: 'down',
 						detail: {kind: 'address-unreachable', address: address.address},
 						lastsMs: null,
@@ -161,13 +163,13 @@ function observedAddressLosses(
 }
 
 /** Finds when the address had no holder that users can reach, and when it had two. */
-export function whoHeld(
+export function readAddressHolding(
 	network: Network,
 	address: FloatingAddress,
 	{run, removal, lasted}: ObservedFault,
 ) {
 	// A holder that was repaired during the steps may have taken the address back.
-	const groups = groupsOf(network, address, lasted ? removal : NOTHING_REMOVED);
+	const groups = groupHolders(network, address, lasted ? removal : NOTHING_REMOVED);
 	const reached = groups.filter(({isReached}) => isReached);
 	// If several holders still hear each other, their network works. Then it is the address's only user that is cut off, and these holders count.
 	const core = groups.filter(({holders}) => holders.length > 1);
@@ -221,7 +223,7 @@ function observedQuorumLosses(
 	const common = {
 		aspect: 'management',
 		subject: 'cluster',
-		exemption: excusedIf(!losesMember(network, dead)),
+		exemption: exemptIf(!losesMember(network, dead)),
 	} as const;
 	const [longestSplit] = lastingSplits(network, observation.run, within).toSorted(
 		(a, b) => lengthOf(b) - lengthOf(a),
@@ -251,7 +253,7 @@ function observedQuorumLosses(
 
 /** Quorum has not held if it came back only after every node that was left had been reset. */
 function withResets({run, timeline, domain, endOfStepsMs}: ObservedFault, loss: Loss): Loss {
-	const reset = resetNodes(run.events.filter(({atMs}) => atMs < endOfStepsMs));
+	const reset = listResetNodes(run.events.filter(({atMs}) => atMs < endOfStepsMs));
 	const gone = new Set([...reset, ...(domain?.devices ?? [])]);
 	if (reset.length === 0 || !timeline.nodes.every(({node}) => gone.has(node))) {
 		return loss;
@@ -268,8 +270,8 @@ function withResets({run, timeline, domain, endOfStepsMs}: ObservedFault, loss: 
 /** Returns the losses of the guests that stop when their node is reset, and that no HA manager moves. */
 function resetGuestLosses(network: Network, observation: ObservedFault): readonly Loss[] {
 	const moved = new Set(restartedGuests(network));
-	const reset = new Set(resetNodes(observation.run.events));
-	const exemption = excusedIf(isCutOffAlone({quorate: new Set(observation.quorate)}, reset));
+	const reset = new Set(listResetNodes(observation.run.events));
+	const exemption = exemptIf(isCutOffAlone({quorate: new Set(observation.quorate)}, reset));
 	return network.workload.services
 		.filter(guest => reset.has(guest.server) && !moved.has(guest))
 		.map(({name}) => ({
@@ -283,9 +285,9 @@ function resetGuestLosses(network: Network, observation: ObservedFault): readonl
 }
 
 /** Returns the subjects that a run reports on, such as `guests:web`. All others are known only from the forecast. */
-export function toldSubjects(network: Network, run: ScenarioRun): ReadonlySet<string> {
+export function listObservedSubjects(network: Network, run: ScenarioRun): ReadonlySet<string> {
 	const subjects = new Set<string>(network.cluster === null ? [] : ['management:cluster']);
-	for (const {name} of toldUsers(network, run)) {
+	for (const {name} of guestsWithObservedUsers(network, run)) {
 		subjects.add(`users:${name}`);
 	}
 	for (const event of run.events) {

@@ -1,13 +1,13 @@
 /** What a run showed of one fault: the surviving nodes, their views once the cluster had settled, and the times. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {followBeliefs, isQuorate, isWhole} from '../../../engines/interface/beliefs.ts';
+import {followBeliefs, isQuorate, isClusterHealthy} from '../../../engines/interface/beliefs.ts';
 import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {longestStall} from '../../../engines/interface/stalls.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {
-	inOrder,
+	inTimeOrder,
 	runTimeline,
 	type FaultSpan,
 	type RunTimeline,
@@ -88,7 +88,7 @@ function observe(network: Network, run: ScenarioRun): ObservedFault | null {
 	if (run.endedEarly === true) {
 		return null;
 	}
-	const events = inOrder(run.events);
+	const events = inTimeOrder(run.events);
 	const {upToEnd, hasEnded} = aroundPhase(events, 'faults');
 	if (!hasEnded || !wasHealthyBeforeFault(network, events)) {
 		return null;
@@ -105,7 +105,7 @@ function observe(network: Network, run: ScenarioRun): ObservedFault | null {
 		endOfStepsMs,
 		lasted: !fault.healed || fault.toMs >= endOfStepsMs,
 		quorate: [...after].filter(([, belief]) => isQuorate(belief)).map(([node]) => node),
-		settled: cameToRest(run),
+		settled: hasSettledAfterFaults(run),
 		outageMs: outage.toMs - outage.fromMs,
 		outageAfterHealMs: afterHeal.toMs - afterHeal.fromMs,
 		regained: outage.toMs < timeline.toMs || outage.toMs === outage.fromMs,
@@ -116,11 +116,11 @@ function observe(network: Network, run: ScenarioRun): ObservedFault | null {
 function wasHealthyBeforeFault(network: Network, events: readonly HistoryEvent[]): boolean {
 	const fault = events.findIndex(({kind}) => kind === 'fault');
 	const beliefs = followBeliefs(memberIds(network)).read(events.slice(0, fault));
-	return network.cluster === null || isWhole(beliefs);
+	return network.cluster === null || isClusterHealthy(beliefs);
 }
 
 /** Whether the last wait for the cluster to settle succeeded. Steps without such a wait count as settled. */
-export function cameToRest({events}: ScenarioRun): boolean {
+export function hasSettledAfterFaults({events}: ScenarioRun): boolean {
 	const {upToEnd} = aroundPhase(events, 'faults');
 	const last = upToEnd.findLast(
 		event => event.kind === 'waited' && event.condition === WAITED.settled,
@@ -135,8 +135,8 @@ function restoredMs({cluster}: Network, run: ScenarioRun, fault: FaultSpan): num
 	}
 	const beliefs = followBeliefs(memberIds({cluster}));
 	let healthySinceMs: number | null = null;
-	for (const event of inOrder(run.events)) {
-		healthySinceMs = isWhole(beliefs.see(event)) ? (healthySinceMs ?? event.atMs) : null;
+	for (const event of inTimeOrder(run.events)) {
+		healthySinceMs = isClusterHealthy(beliefs.see(event)) ? (healthySinceMs ?? event.atMs) : null;
 	}
 	return healthySinceMs === null ? null : Math.max(0, healthySinceMs - fault.toMs);
 }

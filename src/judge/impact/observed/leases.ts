@@ -4,7 +4,7 @@ import type {Span} from '../../../engines/interface/timeline.ts';
 import {downtimeOf, outageWithin} from '../../../engines/outcome/harm/downtime.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {restartedGuests} from '../../../model/network/queries/moved-guests.ts';
-import {excusedIf} from '../consequence.ts';
+import {exemptIf} from '../consequence.ts';
 import type {Loss} from '../consequence.types.ts';
 import type {ObservedFault} from './fault.ts';
 
@@ -34,7 +34,7 @@ export function expiredLeases(
 		aspect: 'guests',
 		consequence: 'down',
 		subject: name,
-		exemption: excusedIf(isCutOff && cutOffHosts.size === 1),
+		exemption: exemptIf(isCutOff && cutOffHosts.size === 1),
 		detail: {kind: 'lease-expires'},
 		lastsMs: null,
 		...(isCutOff ? {cause: 'storage-path'} : {cause: 'slow', losesLease: true}),

@@ -10,7 +10,7 @@ import {
 	outagesWithHangs,
 	outageWithin,
 } from '../../../engines/outcome/harm/downtime.ts';
-import {startableExcuse} from '../consequence.ts';
+import {manualStartExemption} from '../consequence.ts';
 import type {Loss} from '../consequence.types.ts';
 import {withoutDisk} from '../guests.ts';
 import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
@@ -88,7 +88,9 @@ export function hungGuests(network: Network, run: ScenarioRun, within: Span): re
 		}
 		// The guest can be started by hand on a node that still reaches the disk.
 		const exemption =
-			isOneServer && !lost.has(storage) ? startableExcuse({isManaged: moved.has(guest)}) : 'none';
+			isOneServer && !lost.has(storage)
+				? manualStartExemption({isManaged: moved.has(guest)})
+				: 'none';
 		return {
 			...withoutDisk(guest),
 			exemption,

@@ -7,7 +7,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {recordsGuests} from '../../../engines/interface/guest-spans.ts';
-import {inOrder, type Span} from '../../../engines/interface/timeline.ts';
+import {inTimeOrder, type Span} from '../../../engines/interface/timeline.ts';
 import {followWorkload, type WorkloadState} from '../../../engines/interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
@@ -22,7 +22,10 @@ import {addressMoveMs} from '../../../engines/outcome/harm/reach.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 
 /** Lists the guests with stated users for which the run recorded enough to tell whether those users reached them. */
-export function toldUsers(network: Network, run: Pick<ScenarioRun, 'events'>): readonly Guest[] {
+export function guestsWithObservedUsers(
+	network: Network,
+	run: Pick<ScenarioRun, 'events'>,
+): readonly Guest[] {
 	const tellsMoves = recordsGuests(run);
 	const reported = new Set(
 		run.events.flatMap(event =>
@@ -51,7 +54,7 @@ export function observedUsers(
 ): readonly Loss[] {
 	const reached = new Set(usedGuests(network));
 	// No failure is to blame for a guest that nobody reached before it. Real packets outrank the design in that.
-	return toldUsers(network, observation.run)
+	return guestsWithObservedUsers(network, observation.run)
 		.filter(guest => reached.has(guest) || answeredBefore(observation.run, guest, within.fromMs))
 		.flatMap(guest => lossOf(network, {guest, observation, within}) ?? []);
 }
@@ -202,7 +205,7 @@ function eventsAbout(run: ScenarioRun, guest: Guest): readonly HistoryEvent[] {
 		`reach:${name}`,
 		gatewayKey(guest),
 	];
-	return inOrder(keys.flatMap(key => eventIndex(run).byKey.get(key) ?? []));
+	return inTimeOrder(keys.flatMap(key => eventIndex(run).byKey.get(key) ?? []));
 }
 
 const eventIndex = memoize((run: Pick<ScenarioRun, 'events'>) => {

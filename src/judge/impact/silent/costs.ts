@@ -11,10 +11,10 @@ import type {Failure} from '../catalogue/failure.types.ts';
 import {tableFailuresOf} from '../catalogue/failures.ts';
 import {keepLinksUp, listSilentCables} from '../catalogue/silent.ts';
 import type {Row} from '../consequence.types.ts';
-import {type Forecast, forecastLosses, forecastOf} from '../cost.ts';
-import {costOf} from '../evidence.ts';
-import {rowOf} from '../row.ts';
-import {compareHarm, countCutOff, type Harm, listWorse, readHarm} from './harm.ts';
+import {type Forecast, forecastLosses, forecastFailures} from '../cost.ts';
+import {combineEvidence} from '../evidence.ts';
+import {judgeRow} from '../row.ts';
+import {compareHarm, countCutOff, type SilentHarm, listWorseTopics, readHarm} from './harm.ts';
 import {chooseRemedies} from './remedy.ts';
 import {findSilentRuns, type ObservedHarm, observeHarm} from './runs.ts';
 import type {SilentCost} from './silent.types.ts';
@@ -44,11 +44,11 @@ export function withSilentCosts(
 		forecastLosses(network)?.map(forecast => [forecast.failure.id, forecast]),
 	);
 	const rowsById = new Map(rows.map(row => [row.id, row]));
-	const compare = (id: string, harm: Harm): SilentCost['worseFor'] => {
+	const compare = (id: string, harm: SilentHarm): SilentCost['worseFor'] => {
 		const [row, usual] = [rowsById.get(id), withLostLinks.get(id)];
 		return row === undefined || usual === undefined
 			? []
-			: listWorse(harm, readHarm(row, countCutOff(network, usual)));
+			: listWorseTopics(harm, readHarm(row, countCutOff(network, usual)));
 	};
 	const observed = observeHarm(network, silentRuns, {
 		findForecast: id => forecasts.get(id) ?? withLostLinks.get(id),
@@ -72,9 +72,9 @@ export function withSilentCosts(
 type PartSources = Pick<Sources, 'slowFailovers'> & {
 	readonly observed: readonly ObservedHarm[];
 	/** Reads the harm of a lost link. */
-	readonly readUsual: () => Harm;
+	readonly readUsual: () => SilentHarm;
 	/** Lists the respects, such as `quorum` or `guests`, in which this harm is worse than that of a lost link. */
-	readonly compare: (id: string, harm: Harm) => SilentCost['worseFor'];
+	readonly compare: (id: string, harm: SilentHarm) => SilentCost['worseFor'];
 };
 
 /** Returns the worst of the forecast and the runs, since a run that shows less may have been lucky. It is `undefined` if a lost link costs as much. */
@@ -116,7 +116,7 @@ function findSilentCost(
 }
 
 /** The worst that a failover can do if it takes longer than the watchdog waits. */
-function resetEveryNode(network: Network): Harm {
+function resetEveryNode(network: Network): SilentHarm {
 	const nodes = memberIds(network);
 	const guests = network.workload.services.filter(({server}) => nodes.includes(server));
 	const restarted = restartedGuests(network).length;
@@ -134,12 +134,15 @@ const forecastSilently = memoize((network: Network): ReadonlyMap<string, Forecas
 	const unnoticed = tableFailuresOf(network)
 		.filter(failure => listSilentCables(network, failure).some(id => goesUnnoticed(network, id)))
 		.map(failure => keepLinksUp(network, failure));
-	const forecasts = unnoticed.length === 0 ? [] : forecastOf(network, unnoticed);
+	const forecasts = unnoticed.length === 0 ? [] : forecastFailures(network, unnoticed);
 	return new Map(forecasts?.map(forecast => [forecast.failure.id, forecast]));
 });
 
 const forecastHarm = memoize((network: Network) =>
 	memoize((forecast: Forecast) =>
-		readHarm(rowOf(network, costOf(network, forecast, [])), countCutOff(network, forecast)),
+		readHarm(
+			judgeRow(network, combineEvidence(network, forecast, [])),
+			countCutOff(network, forecast),
+		),
 	),
 );

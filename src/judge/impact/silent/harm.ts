@@ -10,14 +10,14 @@ import {readEffect} from '../effect.ts';
 import type {GuestGroup} from '../effect.types.ts';
 import type {SilentCost} from './silent.types.ts';
 
-export type Harm = Pick<
+export type SilentHarm = Pick<
 	SilentCost,
 	'quorum' | 'nodesCutOff' | 'guests' | 'pause' | 'stopsStorage' | 'evidence'
 >;
 
 const sizeOf = (group: GuestGroup | null): number => group?.count ?? 0;
 
-export function readHarm(row: Row, nodesCutOff: number): Harm {
+export function readHarm(row: Row, nodesCutOff: number): SilentHarm {
 	const {guests, storage} = readEffect(row);
 	return {
 		quorum: readQuorum(row),
@@ -36,7 +36,7 @@ export function readHarm(row: Row, nodesCutOff: number): Harm {
 }
 
 /** A guest that also stops, restarts or is unreachable counts only there. */
-function readLongPause(row: Row): Harm['pause'] {
+function readLongPause(row: Row): SilentHarm['pause'] {
 	const shares = pausedShares(row).filter(({lastsMs}) => (lastsMs ?? 0) > HARM_MS.diskTimeout);
 	const waiting = new Set(shares.flatMap(({names}) => names));
 	const guests = Math.min(waiting.size, sizeOf(readEffect(row).guests.paused));
@@ -44,7 +44,7 @@ function readLongPause(row: Row): Harm['pause'] {
 	return guests === 0 ? undefined : {guests, lastsMs: maxOf(waitsMs, 0)};
 }
 
-function readQuorum(row: Row): Harm['quorum'] {
+function readQuorum(row: Row): SilentHarm['quorum'] {
 	const {state = 'holds', resetsNodes = false} = readEffect(row).quorum ?? {};
 	if (state === 'lost' && row.cause === 'unstable' && !resetsNodes) {
 		return 'unstable';
@@ -58,23 +58,25 @@ export const countCutOff = (network: Network, {surviving: {quorate}}: Forecast):
 const QUORUM_RANKS = {holds: 0, unstable: 1, lost: 2, split: 3} as const;
 
 /** How many guests stop, how many are lost until somebody acts, and how many are lost at all. */
-const countLosses = ({guests: {stopped, unreachable, restarted}}: Harm): readonly number[] => [
+const countLosses = ({
+	guests: {stopped, unreachable, restarted},
+}: SilentHarm): readonly number[] => [
 	stopped,
 	stopped + unreachable,
 	stopped + unreachable + restarted,
 ];
 
-const countPaused = ({pause}: Harm): number => pause?.guests ?? 0;
+const countPaused = ({pause}: SilentHarm): number => pause?.guests ?? 0;
 
-export const countLost = ({guests}: Harm): number =>
+export const countHarmedGuests = ({guests}: SilentHarm): number =>
 	guests.stopped + guests.unreachable + guests.restarted;
 
 /** A pause is no worse for a guest that a lost link would stop. */
-const pausesMore = (harm: Harm, usual: Harm): boolean =>
+const pausesMore = (harm: SilentHarm, usual: SilentHarm): boolean =>
 	countPaused(harm) > countPaused(usual) &&
-	countLost(harm) + countPaused(harm) > countLost(usual) + countPaused(usual);
+	countHarmedGuests(harm) + countPaused(harm) > countHarmedGuests(usual) + countPaused(usual);
 
-export function listWorse(harm: Harm, usual: Harm): SilentCost['worseFor'] {
+export function listWorseTopics(harm: SilentHarm, usual: SilentHarm): SilentCost['worseFor'] {
 	const usualCounts = countLosses(usual);
 	return [
 		...(QUORUM_RANKS[harm.quorum] > QUORUM_RANKS[usual.quorum] ? (['quorum'] as const) : []),
@@ -88,8 +90,8 @@ export function listWorse(harm: Harm, usual: Harm): SilentCost['worseFor'] {
 }
 
 /** Orders harm, the worst first. */
-export function compareHarm(a: Harm, b: Harm): number {
-	const weigh = (harm: Harm): readonly number[] => {
+export function compareHarm(a: SilentHarm, b: SilentHarm): number {
+	const weigh = (harm: SilentHarm): readonly number[] => {
 		const [stopped = 0, lasting = 0, all = 0] = countLosses(harm);
 		return [
 			QUORUM_RANKS[harm.quorum],

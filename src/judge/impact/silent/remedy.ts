@@ -7,7 +7,7 @@ import {mastersOf, treeAt} from '../../../model/network/queries/masters.ts';
 import {logicalSwitch} from '../../../model/network/queries/mlag.ts';
 import {plugsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import type {SilentRemedy} from './silent.types.ts';
-import {type Bond, listBondsOn, trackedCables} from './watchers.ts';
+import {type FailoverBond, listBondsOn, trackedCables} from './watchers.ts';
 
 export function chooseRemedies(
 	network: Network,
@@ -30,7 +30,7 @@ export function chooseRemedies(
 }
 
 /** Linux has no ARP monitoring for balance-tlb and balance-alb (bonding.h, bond_mode_uses_arp), and Open vSwitch has none at all. */
-function chooseForBond(network: Network, bond: Bond): SilentRemedy['kind'] | null {
+function chooseForBond(network: Network, bond: FailoverBond): SilentRemedy['kind'] | null {
 	const {settings} = bond;
 	if (settings.lacpRate !== null) {
 		return slowerLacpRate(settings) === 'slow' ? 'fast-lacp' : null;
@@ -45,7 +45,7 @@ function chooseForBond(network: Network, bond: Bond): SilentRemedy['kind'] | nul
 }
 
 /** LACP needs one partner that the owner can configure: a server, a managed switch, an MLAG pair or a stack. */
-function canUseLacp(network: Network, bond: Bond): boolean {
+function canUseLacp(network: Network, bond: FailoverBond): boolean {
 	const partners = plugsBeneath(network, bond).map(({to}) => deviceOf(network, to.device));
 	return (
 		new Set(partners.map(logicalSwitch)).size === 1 &&

@@ -6,13 +6,13 @@ import {interchangeableDomains} from '../../../model/network/queries/distinct-fa
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {removalOf} from '../../../model/network/queries/removal.ts';
 import type {Forecast} from '../cost.ts';
-import {type Cost, costByAnalogy, costOf} from '../evidence.ts';
+import {type FailureCost, costByAnalogy, combineEvidence} from '../evidence.ts';
 import {type ObservedFault, observationsOf} from '../observed/fault.ts';
-import {rowOf} from '../row.ts';
+import {judgeRow} from '../row.ts';
 import {signatureOfDomain, signatureOfEffects} from '../single-failures.ts';
-import {type Harm, readHarm} from './harm.ts';
+import {type SilentHarm, readHarm} from './harm.ts';
 
-export type ObservedHarm = Harm & {readonly isOneWay?: boolean};
+export type ObservedHarm = SilentHarm & {readonly isOneWay?: boolean};
 
 /** Groups these runs by the id of the part's row. A run that is evidence for a row already is left out. */
 export function findSilentRuns(
@@ -52,7 +52,7 @@ const listCutCables = ({fault}: ObservedFault) =>
 type RowLookup = {
 	readonly findForecast: (id: string) => Forecast | undefined;
 	/** Whether this is more than the part costs with a lost link. */
-	readonly isWorse: (id: string, harm: Harm) => boolean;
+	readonly isWorse: (id: string, harm: SilentHarm) => boolean;
 };
 
 /** Returns the harm that these runs add to each row. A run also stands for the untested parts that are interchangeable with its own. */
@@ -61,14 +61,14 @@ export function observeHarm(
 	silentRuns: ReadonlyMap<string, readonly ObservedFault[]>,
 	{findForecast, isWorse}: RowLookup,
 ): ReadonlyMap<string, readonly ObservedHarm[]> {
-	const read = (cost: Cost, {quorate, fault}: ObservedFault): ObservedHarm => ({
-		...readHarm(rowOf(network, cost), memberIds(network).length - quorate.length),
+	const read = (cost: FailureCost, {quorate, fault}: ObservedFault): ObservedHarm => ({
+		...readHarm(judgeRow(network, cost), memberIds(network).length - quorate.length),
 		isOneWay: fault.effects.some(effect => effect.kind === 'cut' && effect.direction !== 'both'),
 	});
 	const harms = [...silentRuns].flatMap(([id, observations]) =>
 		observations.flatMap(observation => {
 			const forecast = findForecast(id);
-			const cost = forecast && costOf(network, forecast, [observation]);
+			const cost = forecast && combineEvidence(network, forecast, [observation]);
 			if (cost === undefined || !isWorse(id, read(cost, observation))) {
 				return [];
 			}

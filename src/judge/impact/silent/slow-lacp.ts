@@ -6,7 +6,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {plugsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {guestsOn, type Store} from '../../../model/workload/storage/kind.ts';
-import {countLost, type Harm} from './harm.ts';
+import {countHarmedGuests, type SilentHarm} from './harm.ts';
 import {listBondsOn} from './watchers.ts';
 
 /** LACP gives a cable up 90 s after its last frame, which may have come 30 s before the failure (IEEE 802.1AX, 6.4.4). */
@@ -16,14 +16,14 @@ const SLOW_LACP_MS_MIN = 60_000;
 export function forecastPauses(
 	network: Network,
 	cables: readonly CableId[],
-	readUsual: () => Harm,
-): readonly Harm[] {
+	readUsual: () => SilentHarm,
+): readonly SilentHarm[] {
 	const waiting = new Set(cables.flatMap(cable => waitingGuests(network).get(cable) ?? []));
 	if (waiting.size === 0) {
 		return [];
 	}
 	const usual = readUsual();
-	const guests = waiting.size - countLost(usual);
+	const guests = waiting.size - countHarmedGuests(usual);
 	return guests > 0
 		? [{...usual, pause: {guests, lastsMs: SLOW_LACP_MS_MIN}, evidence: 'static'}]
 		: [];

@@ -9,10 +9,10 @@ import {plugsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {viewOf} from '../../../model/network/queries/view.ts';
 
-export type Bond = PortRef & {readonly settings: BondPort};
+export type FailoverBond = PortRef & {readonly settings: BondPort};
 
 /** Lists the bonds that fail over from this cable to another. A broadcast bond never does, since it sends through all. */
-export function listBondsOn(network: Network, cable: CableId): readonly Bond[] {
+export function listBondsOn(network: Network, cable: CableId): readonly FailoverBond[] {
 	const {lookup} = viewOf(network, NOTHING_REMOVED);
 	const {a, b} = cableOf(network, cable);
 	return [a, b].flatMap(nic => {

@@ -1,11 +1,11 @@
 /** The words of the full table, which has a column for each aspect. */
 import {findCell, isQuorumLoss, restartsBeside, staysDown} from '../consequence.ts';
-import type {Aspect, Cell, Consequence, Row} from '../consequence.types.ts';
+import type {ImpactAspect, Cell, Consequence, Row} from '../consequence.types.ts';
 import {readEffect} from '../effect.ts';
 import {dataLostText} from './amounts.ts';
 import {interruptionText, roughTime} from './interruption.ts';
 
-export const ASPECT_WORDS: Readonly<Record<Aspect, string>> = {
+export const ASPECT_WORDS: Readonly<Record<ImpactAspect, string>> = {
 	users: 'Users',
 	guests: 'Guests',
 	storage: 'Storage',
@@ -78,7 +78,7 @@ export function explainCellWords(cells: readonly Cell[]): string {
 }
 
 /** Returns the cells that show harm or are unknown. The users' cell is left out if it only repeats the guests' loss. */
-export function tellingCells(cells: readonly Cell[]): readonly Cell[] {
+export function cellsWorthShowing(cells: readonly Cell[]): readonly Cell[] {
 	return cells.filter(
 		({consequence, origin, unknown, caveat}) =>
 			origin !== 'guests' &&

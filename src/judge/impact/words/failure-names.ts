@@ -9,7 +9,7 @@ import {
 	failureKind,
 	nameInId,
 	partInId,
-	wholeOf,
+	coveringFailureId,
 } from '../../../model/network/failure-ids.ts';
 
 type Named = Pick<Row, 'id' | 'title' | 'part'>;
@@ -29,7 +29,8 @@ export function alternatives(phrases: readonly Phrase[]): Phrase {
 	};
 }
 
-export const anyOf = (names: readonly string[]): Phrase => alternatives(names.map(plainPhrase));
+export const anyOfNames = (names: readonly string[]): Phrase =>
+	alternatives(names.map(plainPhrase));
 
 /** A longer list of names is replaced by a count. */
 const NAMES_MAX = 3;
@@ -97,19 +98,19 @@ function rangeOrExample(names: readonly string[], example: number): string {
 }
 
 /** Drops a daemon's failure if its server's failure is listed too, and costs no less in any respect. */
-export function withoutEchoingDaemons(rows: readonly Row[]): readonly Row[] {
+export function withoutRedundantDaemons(rows: readonly Row[]): readonly Row[] {
 	const byId = new Map(rows.map(row => [row.id, row]));
 	const addsNothing = ({cells}: Row, server: Row | undefined): boolean =>
 		server !== undefined &&
 		cells.every((cell, index) => severityOf(cell) <= severityOf(server.cells[index] ?? cell));
 	return rows.filter(
-		row => failureKind(row) !== 'daemon' || !addsNothing(row, byId.get(wholeOf(row.id))),
+		row => failureKind(row) !== 'daemon' || !addsNothing(row, byId.get(coveringFailureId(row.id))),
 	);
 }
 
 /** Names failures of several kinds: `switch1 or any of the 3 nodes`. */
 export function partsPhrase(rows: readonly Row[], all: readonly Named[]): Phrase {
-	const kinds = [...groupBy(withoutEchoingDaemons(rows), partName).values()];
+	const kinds = [...groupBy(withoutRedundantDaemons(rows), partName).values()];
 	return alternatives(
 		kinds.map(group =>
 			failureKind(group[0]) === 'cold-start'
@@ -124,7 +125,7 @@ export const partsText = (rows: readonly Row[], all: readonly Named[]): string =
 
 function nameMissingNodes(nodes: readonly string[]): Phrase {
 	const {text, hasOr} =
-		nodes.length <= NAMES_MAX ? anyOf(nodes) : plainPhrase(`any one of ${nodes.length} nodes`);
+		nodes.length <= NAMES_MAX ? anyOfNames(nodes) : plainPhrase(`any one of ${nodes.length} nodes`);
 	return {text: `${text} in a cold start`, hasOr};
 }
 

@@ -8,11 +8,11 @@ export {
 	describeRow,
 	describeUnreachable,
 	explainCellWords,
-	tellingCells,
+	cellsWorthShowing,
 } from './cells.ts';
 export {
 	alternatives,
-	anyOf,
+	anyOfNames,
 	failuresPhrase,
 	failuresText,
 	inSentence,
@@ -22,16 +22,16 @@ export {
 	partsText,
 	type Phrase,
 	plainPhrase,
-	withoutEchoingDaemons,
+	withoutRedundantDaemons,
 	withoutRepeatedKind,
 } from './failure-names.ts';
 export {interruptionText} from './interruption.ts';
 export {effectText} from './long.ts';
 export {describeLoss} from './loss.ts';
-export {worstFirst} from './losses.ts';
-export {acceptableIds, acceptanceOf, remedyText} from './remedies.ts';
+export {describeWorstLosses} from './losses.ts';
+export {acceptableIds, describeHowToAccept, remedyText} from './remedies.ts';
 export {rolePhrase} from './role-names.ts';
-export {quorumEffect, type Subject, subjectOf, workloadEffect} from './short.ts';
+export {quorumEffect, type EffectColumn, chooseEffectColumn, workloadEffect} from './short.ts';
 export {
 	describeSilentCause,
 	describeSilentGroup,

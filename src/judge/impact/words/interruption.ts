@@ -1,8 +1,8 @@
 /** Words the length of an outage. It varies by many seconds with timers and the moment of the failure, so it is rounded up. */
 import {oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {LOCK_LIFETIME_MS, ROUND_MS} from '../../../model/cluster/ha/times.ts';
-import type {Interruption} from '../effect.types.ts';
+import {LOCK_LIFETIME_MS, HA_ROUND_MS} from '../../../model/cluster/ha/times.ts';
+import type {GuestInterruption} from '../effect.types.ts';
 
 /** Each entry is a time and the step to which times up to it are rounded. */
 const STEPS_MS = [
@@ -13,7 +13,7 @@ const STEPS_MS = [
 ] as const;
 
 /** A run shows one moment of failure. At another, the HA manager and the guest's new node may each act a round later. */
-const RESTART_SLACK_MS = 2 * ROUND_MS;
+const RESTART_SLACK_MS = 2 * HA_ROUND_MS;
 
 /** `4 min` for 3 min 9 s, `30 s` for 27.3 s. */
 export function roughTime(ms: number): string {
@@ -27,7 +27,7 @@ const roughPause = (ms: number): string =>
 
 /** Describes an interruption, such as `restart within 4 min` or `pause for 30 s`. A forecast knows only its shortest length. */
 export function interruptionText(
-	{lastsMs, restarts, unknown, evidence}: Interruption,
+	{lastsMs, restarts, unknown, evidence}: GuestInterruption,
 	guestCount = Infinity,
 ): string {
 	const verb =
@@ -50,5 +50,5 @@ export function interruptionText(
 }
 
 /** Describes how long the guests that keep running wait while others stop or restart. */
-export const describeOthersPause = (pause: Interruption): string =>
+export const describeOthersPause = (pause: GuestInterruption): string =>
 	pause.unknown === true ? 'pause for an unknown time' : interruptionText(pause);

@@ -85,7 +85,7 @@ function describeOthers(others: readonly Loss[]): string {
 }
 
 /** Describes the root of the harm and then its main effect, or returns `null` if there is no harm. */
-export function worstFirst(network: Network, losses: readonly Loss[]): string | null {
+export function describeWorstLosses(network: Network, losses: readonly Loss[]): string | null {
 	const aspects = groupDecidingLosses(losses);
 	const [rootGroup] = aspects;
 	// The effect on guests is preferred to that on storage or addresses, because it is what people notice.

@@ -2,7 +2,7 @@
 import {joined} from '../../../core/text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Row} from '../consequence.types.ts';
-import {wholeOf} from '../../../model/network/failure-ids.ts';
+import {coveringFailureId} from '../../../model/network/failure-ids.ts';
 
 export type Remedy = {
 	/** Sentences, the most urgent first. */
@@ -27,12 +27,12 @@ export function acceptableIds({failureDomains}: Network, rows: readonly Row[]): 
 		.filter(({consequence}) => consequence !== 'corrupts')
 		// An entry for a server would accept its loss too, which is more than a start without it.
 		.filter(row => row.class !== 'cold-start')
-		.map(({id}) => wholeOf(id));
+		.map(({id}) => coveringFailureId(id));
 	return [...new Set(ids)].filter(id => failureDomains.some(domain => domain.id === id));
 }
 
 /** Says how to accept these failures by name. Accepting their class would also accept every other server or switch. */
-export function acceptanceOf(network: Network, rows: readonly Row[]): string | null {
+export function describeHowToAccept(network: Network, rows: readonly Row[]): string | null {
 	if (rows.length === 0 || rows.some(({consequence}) => consequence === 'corrupts')) {
 		return null;
 	}
@@ -42,7 +42,7 @@ export function acceptanceOf(network: Network, rows: readonly Row[]): string | n
 	const ids = acceptableIds(network, rows);
 	const names = ids.map(id => `\`${id}\``);
 	// A single tunnel, for example, has no entry.
-	const share = rows.every(({id}) => ids.includes(wholeOf(id))) ? '' : 'part of ';
+	const share = rows.every(({id}) => ids.includes(coveringFailureId(id))) ? '' : 'part of ';
 	if (names.length > IDS_SHOWN_MAX) {
 		return `To accept ${share}them, list each of the ${names.length} failures under \`requirements.accept\`, such as ${names[0] ?? ''}.`;
 	}

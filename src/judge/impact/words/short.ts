@@ -16,7 +16,7 @@ import {listCaveats} from './cells.ts';
 import {describeOthersPause, interruptionText, roughTime} from './interruption.ts';
 
 /** What the table's last column is about: the guests, or in a design without any, its storage or its shared addresses. */
-export type Subject = {
+export type EffectColumn = {
 	readonly aspect: (typeof TITLES)[number][0];
 	readonly title: string;
 	readonly guests: number;
@@ -28,7 +28,7 @@ const TITLES = [
 	['addresses', 'Shared address'],
 ] as const;
 
-export function subjectOf([first]: readonly Row[], guests: number): Subject | null {
+export function chooseEffectColumn([first]: readonly Row[], guests: number): EffectColumn | null {
 	const found = TITLES.find(([aspect]) => first && findCell(first, aspect));
 	return found === undefined ? null : {aspect: found[0], title: found[1], guests};
 }
@@ -73,7 +73,7 @@ const CAUSE_WORDS: Readonly<Partial<Record<Cause, string>>> = {
 };
 
 /** A caveat takes the place of `keep running`, and follows any other effect. */
-export function workloadEffect(rows: readonly Row[], subject: Subject): string {
+export function workloadEffect(rows: readonly Row[], subject: EffectColumn): string {
 	const combined = combineEffects(rows, subject.guests);
 	const caveats = listCaveats(rows, 'workload');
 	const isReplaced = caveats.length > 0 && !combined.effects.some(hitsWorkload);
@@ -88,7 +88,7 @@ const hitsWorkload = ({guests, usersOutage, storage, addresses}: FailureEffect):
 function describeEffect(
 	rows: readonly Row[],
 	combined: CombinedEffect,
-	{aspect, guests}: Subject,
+	{aspect, guests}: EffectColumn,
 ): readonly string[] {
 	const worst = rows.reduce((a, b) => (severityOf(b) > severityOf(a) ? b : a));
 	const [lasting, temporary] =
@@ -185,7 +185,7 @@ function describeInterruptions(combined: CombinedEffect, total: number): readonl
 }
 
 /** Describes failures after which everything goes on by itself, and no guest is interrupted. */
-function describeBriefPause({effects}: CombinedEffect, aspect: Subject['aspect']): string {
+function describeBriefPause({effects}: CombinedEffect, aspect: EffectColumn['aspect']): string {
 	const isOfGuests = aspect === 'guests';
 	const services = effects.flatMap(
 		(effect): ServiceEffect | [] => effect[isOfGuests ? 'storage' : aspect] ?? [],

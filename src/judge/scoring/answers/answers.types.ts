@@ -5,7 +5,7 @@ import type {LatencyAnswer, LinkFigures, Range} from './schema.ts';
 import type {Ping} from '../../../model/network/delays/delays.types.ts';
 
 /** A result, or a judgement with its network's requirements. */
-export type Judged = WithFindings &
+export type AnswerInput = WithFindings &
 	Pick<Result, 'users' | 'assumed' | 'latency'> & {
 		readonly requirements: Pick<NonNullable<Result['requirements']>, 'profile' | 'lines'> | null;
 	};
@@ -26,7 +26,7 @@ export type LoadedRange = NonNullable<LatencyAnswer['loaded']> & {
 };
 
 /** The round trips between nodes. All but `links` are about the links that corosync uses. */
-export type RoundTrips = {
+export type AnswerRoundTrips = {
 	readonly idle: Range;
 	readonly afterFailure: LatencyAnswer['afterFailure'];
 	readonly loaded: LoadedRange | null;
@@ -46,4 +46,7 @@ export type RoundTrips = {
 };
 
 /** What the answers need beyond the other fields of a result. */
-export type AnswerFacts = {readonly trips: RoundTrips | null; readonly guestsWithoutHa: number};
+export type AnswerFacts = {
+	readonly trips: AnswerRoundTrips | null;
+	readonly guestsWithoutHa: number;
+};

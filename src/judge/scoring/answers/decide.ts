@@ -1,19 +1,20 @@
 /** Decides the three answers: latency, quorum and guests. They are stored in the result with their sentences, and every format shows them as they are. */
-import type {AnswerFacts, Judged} from './answers.types.ts';
-import {guestsAnswer} from './guests.ts';
-import {latencyAnswer} from './latency.ts';
-import {quorumAnswer} from './quorum.ts';
+import type {AnswerFacts, AnswerInput} from './answers.types.ts';
+import {decideGuestsAnswer} from './guests.ts';
+import {decideLatencyAnswer} from './latency.ts';
+import {decideQuorumAnswer} from './quorum.ts';
 import type {Answers} from './schema.ts';
 
-export function decideAnswers(judged: Judged, {trips, guestsWithoutHa}: AnswerFacts): Answers {
+export function decideAnswers(judged: AnswerInput, {trips, guestsWithoutHa}: AnswerFacts): Answers {
 	const hasCluster = !judged.checks.some(
 		({id, status}) => id === 'split-brain-never' && status === 'not-applicable',
 	);
-	const latency = hasCluster ? latencyAnswer(judged, trips) : undefined;
-	const quorum = hasCluster ? quorumAnswer(judged, {latency}) : undefined;
+	const latency = hasCluster ? decideLatencyAnswer(judged, trips) : undefined;
+	const quorum = hasCluster ? decideQuorumAnswer(judged, {latency}) : undefined;
 	// The first releases did not judge what users notice.
 	const guests =
-		judged.users && guestsAnswer(judged, {users: judged.users, guestsWithoutHa}, {latency, quorum});
+		judged.users &&
+		decideGuestsAnswer(judged, {users: judged.users, guestsWithoutHa}, {latency, quorum});
 	return {
 		...(latency && quorum && {latency, quorum}),
 		...(guests && {guests}),

@@ -9,7 +9,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {beyondPlatformText} from '../../../model/network/platform-limit.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {restartedGuests} from '../../../model/network/queries/moved-guests.ts';
-import {judgedLoadsOf, type Load, loadsOf} from '../../../model/workload/traffic/loads.ts';
+import {judgedLoadsOf, type Load, listTrafficLoads} from '../../../model/workload/traffic/loads.ts';
 import {
 	fullestTitle,
 	healthyRoundTrips,
@@ -26,30 +26,35 @@ import {extremeSizes} from '../../assumptions/queues.ts';
 import {withSlowestTunnels} from '../../assumptions/tunnel-rate.ts';
 import {roundedMs} from '../../checks/_words.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
-import {makeshiftOf} from '../../checks/latency/_distance-advice.ts';
+import {slowMediumOf} from '../../checks/latency/_distance-advice.ts';
 import {fallbackLinks, judgedRingDetours, linkUse} from '../../checks/latency/_fallback.ts';
-import {hasHa, loadCause, slowestUnderLoad, unlessSkewed} from '../../checks/latency/_loaded.ts';
+import {
+	hasHa,
+	describeLoadCause,
+	slowestUnderLoad,
+	unlessHostWasBusy,
+} from '../../checks/latency/_loaded.ts';
 import {
 	findUsualReply,
-	highOf,
+	highEndMs,
 	largest,
 	linkBudgets,
 	ringBudgets,
 	isOwnPing,
-	isPinged,
+	isFullyPinged,
 	type PairBudget,
 } from '../../checks/latency/_ranges.ts';
 import type {Latency} from '../latency.schema.ts';
-import type {AnswerFacts, LoadedRange, RoundTrips} from './answers.types.ts';
+import type {AnswerFacts, LoadedRange, AnswerRoundTrips} from './answers.types.ts';
 import type {LinkFigures, Range} from './schema.ts';
 import {hasRttGate} from '../../../model/network/rtt-gate.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import {isBelowTarget} from '../../../model/network/two-ms.ts';
-import {storedLoad} from './latency.ts';
+import {toStoredLoadedRange} from './latency.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {exceedsForecast} from '../../checks/latency/_forecast.ts';
 
-export function answerFacts(input: CheckInput, latency: Latency | undefined): AnswerFacts {
+export function collectAnswerFacts(input: CheckInput, latency: Latency | undefined): AnswerFacts {
 	return {
 		trips: latency === undefined ? null : roundTripsOf(input, latency),
 		guestsWithoutHa: input.network.workload.services.length - restartedGuests(input.network).length,
@@ -59,7 +64,7 @@ export function answerFacts(input: CheckInput, latency: Latency | undefined): An
 function roundTripsOf(
 	input: CheckInput,
 	{lowMs, typicalMs, highMs, from, to, parts}: Latency,
-): RoundTrips {
+): AnswerRoundTrips {
 	const {network} = input;
 	const excessMs = parts.find(({kind}) => kind === 'run')?.typicalMs;
 	const idle = {lowMs, typicalMs, highMs, ...findUsualReply(ringBudgets(network), excessMs)};
@@ -81,7 +86,9 @@ function roundTripsOf(
 			over: ring.over,
 			use: linkUse(network, ring),
 			isFallback: fallbackLinks(network).includes(ring),
-			...(isOnlyLinkInUse(ring) ? {idle, loaded: storedLoad(loaded)} : figuresOf(network, ring)),
+			...(isOnlyLinkInUse(ring)
+				? {idle, loaded: toStoredLoadedRange(loaded)}
+				: figuresOf(network, ring)),
 		})),
 		storage: storageName(network),
 		slowReplies: isUsuallyFast ? budget.slowReplies : null,
@@ -90,22 +97,22 @@ function roundTripsOf(
 	};
 }
 
-function pingFacts(network: Network, budget: PairBudget): Pick<RoundTrips, 'ping'> {
-	if (!isPinged(budget)) {
+function pingFacts(network: Network, budget: PairBudget): Pick<AnswerRoundTrips, 'ping'> {
+	if (!isFullyPinged(budget)) {
 		return {};
 	}
 	const ping = {
 		minMs: sum(budget.pings.map(({minMs}) => minMs)),
 		usualMs: sum(budget.pings.map(({usualMs}) => usualMs)),
 		isOwn: isOwnPing(network, budget),
-		coversAllPairs: ringBudgets(network).every(isPinged),
+		coversAllPairs: ringBudgets(network).every(isFullyPinged),
 	};
 	return {ping};
 }
 
 /** Combines the ranges of several paths into the worst one, by taking the largest low end, typical value and high end. */
-export function slowestOf(ranges: readonly (DelayRange | Range)[]): Range {
-	const highMs = maxOf(ranges.map(highOf));
+export function combineSlowestRange(ranges: readonly (DelayRange | Range)[]): Range {
+	const highMs = maxOf(ranges.map(highEndMs));
 	return {
 		lowMs: roundedMs(maxOf(ranges.map(({lowMs}) => lowMs))),
 		typicalMs: roundedMs(maxOf(ranges.map(({typicalMs}) => typicalMs))),
@@ -125,10 +132,10 @@ function detoursOn(network: Network, links: readonly Ring[]) {
  * Lists the detours, which are the paths that remain after a single failure, on the links in use and on the fallback links. One failure can take the
  * active link and a part of a fallback link at once. A fallback link's detour counts only if it is slower than that link usually is.
  */
-export function judgedDetours(network: Network) {
+export function listJudgedDetours(network: Network) {
 	const isSlowerThanItsLink = (ring: Ring) => {
-		const usualMs = maxOf(linkBudgets(network)(ring).map(highOf));
-		return detoursOn(network, [ring]).filter(detour => highOf(detour) > usualMs);
+		const usualMs = maxOf(linkBudgets(network)(ring).map(highEndMs));
+		return detoursOn(network, [ring]).filter(detour => highEndMs(detour) > usualMs);
 	};
 	return [
 		...detoursOn(network, linksInUse(network)),
@@ -136,16 +143,19 @@ export function judgedDetours(network: Network) {
 	];
 }
 
-function afterFailureOf(network: Network, idle: Range): NonNullable<RoundTrips['afterFailure']> {
-	const detours = judgedDetours(network);
+function afterFailureOf(
+	network: Network,
+	idle: Range,
+): NonNullable<AnswerRoundTrips['afterFailure']> {
+	const detours = listJudgedDetours(network);
 	const range = {
-		...slowestOf([idle, ...detours]),
+		...combineSlowestRange([idle, ...detours]),
 		...findUsualReply([...ringBudgets(network), ...detours]),
 	};
-	const isSlower = highOf(range) > highOf(idle) || range.typicalMs > idle.typicalMs;
+	const isSlower = highEndMs(range) > highEndMs(idle) || range.typicalMs > idle.typicalMs;
 	const worst = largest(
 		detours,
-		detour => Math.min(highOf(detour), Number.MAX_VALUE) + detour.typicalMs,
+		detour => Math.min(highEndMs(detour), Number.MAX_VALUE) + detour.typicalMs,
 	);
 	return {...range, failure: isSlower ? (worst?.failure.title ?? null) : null};
 }
@@ -156,11 +166,14 @@ function figuresOf(network: Network, ring: Ring): Pick<LinkFigures, 'idle' | 'lo
 		return {idle: null, loaded: null};
 	}
 	const idle = {
-		...withEnginesDelay(network, slowestOf(budgets), budgets),
+		...withEnginesDelay(network, combineSlowestRange(budgets), budgets),
 		...findUsualReply(budgets),
 	};
 	const trips = {typical: typicalTripOn(network, ring), deepest: worstCaseTripOn(network, ring)};
-	return {idle, loaded: storedLoad(loadedRange(network, {idle, afterFailure: idle}, trips))};
+	return {
+		idle,
+		loaded: toStoredLoadedRange(loadedRange(network, {idle, afterFailure: idle}, trips)),
+	};
 }
 
 /**
@@ -173,16 +186,16 @@ function withEnginesDelay(network: Network, range: Range, budgets: readonly Pair
 	}
 	const figures = budgets.map(({path}) => pathFigures(network, path));
 	const ms = maxOf(figures.map(({oneWayDelayMs, jitterMs}) => 2 * (oneWayDelayMs + jitterMs)));
-	return {...range, typicalMs: roundedMs(Math.min(highOf(range), Math.max(range.lowMs, ms)))};
+	return {...range, typicalMs: roundedMs(Math.min(highEndMs(range), Math.max(range.lowMs, ms)))};
 }
 
 const hasUndeclaredLoads = (network: Network): boolean =>
-	judgedLoadsOf(network).length < loadsOf(network).length;
+	judgedLoadsOf(network).length < listTrafficLoads(network).length;
 
 /** The worst round trip on a link while nothing has failed. Traffic that nobody declared counts too. */
 const typicalTripOn = (network: Network, ring: Ring): LoadedRoundTrip | null =>
 	hasUndeclaredLoads(network)
-		? worstRoundTrip(network, {ring, loads: loadsOf(network), failure: null})
+		? worstRoundTrip(network, {ring, loads: listTrafficLoads(network), failure: null})
 		: (healthyRoundTrips(network).get(ring) ?? null);
 
 /** The worst round trip on a link while nothing has failed, with the largest plausible buffers and the slowest plausible tunnels. */
@@ -192,7 +205,7 @@ function worstCaseTripOn(network: Network, ring: Ring): LoadedRoundTrip | null {
 		return null;
 	}
 	const sizeOf = extremeSizes(slow).largest;
-	return worstRoundTrip(slow, {ring, loads: loadsOf(slow), failure: null, sizeOf});
+	return worstRoundTrip(slow, {ring, loads: listTrafficLoads(slow), failure: null, sizeOf});
 }
 
 /** The range under load on the links in use. Traffic that the design declares also counts after each failure that these links survive. */
@@ -226,7 +239,7 @@ function loadedRangeInUse({network, runs}: CheckInput, idle: IdleRanges): Loaded
 
 /** The p99 of a run under load, or 0. A simulation that is no slower than when idle shows nothing beyond the forecast. */
 function seenUnderLoadMs({network, runs}: CheckInput): number {
-	const seen = unlessSkewed(network, slowestUnderLoad(runs, linksInUse(network)));
+	const seen = unlessHostWasBusy(network, slowestUnderLoad(runs, linksInUse(network)));
 	const repeatsForecast =
 		seen?.run.evidence === 'simulated' && !exceedsForecast(network, seen.p99Ms);
 	return repeatsForecast ? 0 : (seen?.p99Ms ?? 0);
@@ -244,12 +257,13 @@ function withHealthySender(network: Network, range: LoadedRange | null): LoadedR
 		slowest(linksInUse(network).map(ring => worstRoundTrip(network, {ring, loads, failure: null})));
 	const isSame = ({kind}: Load): boolean => senderOf(network, kind).name === range.sender.name;
 	const trip =
-		slowestTripUnder(loadsOf(network).filter(isSame)) ?? slowestTripUnder(loadsOf(network));
+		slowestTripUnder(listTrafficLoads(network).filter(isSame)) ??
+		slowestTripUnder(listTrafficLoads(network));
 	return trip === null ? range : {...range, healthySender: senderOf(network, trip.load.kind)};
 }
 
 function raisedTo(seenMs: number, range: LoadedRange): LoadedRange {
-	const typicalMs = range.cause === null && seenMs <= highOf(range) ? range.typicalMs : seenMs;
+	const typicalMs = range.cause === null && seenMs <= highEndMs(range) ? range.typicalMs : seenMs;
 	return {
 		...range,
 		typicalMs,
@@ -287,10 +301,10 @@ function loadedRange(
 	if (trip === null) {
 		const unnamed = {cause: null, sender: senderOf(network, 'limited'), place: null};
 		const unqueued = {...idle, ...unnamed, isAfterFailure: false, dependsOnBuffers: false};
-		return loadsOf(network).length === 0 ? null : unqueued;
+		return listTrafficLoads(network).length === 0 ? null : unqueued;
 	}
 	const highEndOf = (loadedTrip: LoadedRoundTrip | null): number =>
-		highOf(loadedTrip?.failure ? afterFailure : idle) + queuedMs(loadedTrip);
+		highEndMs(loadedTrip?.failure ? afterFailure : idle) + queuedMs(loadedTrip);
 	const leastMs = queuedMs(typical && resized(typical, extremeSizes(network).smallest));
 	const typicalMs = roundedMs(Math.max(idle.typicalMs, typical?.rttMs ?? 0));
 	const highMs = Math.max(highEndOf(typical), highEndOf(deepest), typicalMs);
@@ -303,7 +317,7 @@ function loadedRange(
 				((trip.failure && afterFailure.usualMs) ?? idle.usualMs) + queuedMs(typical),
 			),
 		}),
-		cause: loadCause(trip),
+		cause: describeLoadCause(trip),
 		...findExemption(network, trip),
 		sender: senderOf(network, trip.load.kind),
 		isAfterFailure: trip.failure !== null,
@@ -329,7 +343,7 @@ function findExemption(network: Network, trip: LoadedRoundTrip): Pick<LoadedRang
 /** Names the queue in which corosync waits longest. A radio or a power line is named as such, because it is the cause. */
 function describeFullestQueue(network: Network, trip: LoadedRoundTrip): string {
 	const cable = trip.queues[0]?.cable ?? null;
-	const medium = cable === null ? undefined : makeshiftOf(network, cableOf(network, cable));
+	const medium = cable === null ? undefined : slowMediumOf(network, cableOf(network, cable));
 	return medium === undefined
 		? fullestTitle(trip)
 		: `the ${MEDIUM_DELAYS[medium].title} link ${cable ?? ''}`;

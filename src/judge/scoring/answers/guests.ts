@@ -11,32 +11,32 @@ import {
 } from '../../impact/index.ts';
 import {dataLostText, interruptionText} from '../../impact/words/index.ts';
 import {isFatal} from '../findings/draft.ts';
-import {type Finding, isOpen} from '../findings/read.ts';
+import {type Finding, isOpenFinding} from '../findings/read.ts';
 import type {Result} from '../result.types.ts';
-import type {Judged} from './answers.types.ts';
-import {splitCheckOf} from './quorum.ts';
-import type {Answer, GuestsAnswer} from './schema.ts';
+import type {AnswerInput} from './answers.types.ts';
+import {findFailedSplitBrainCheck} from './quorum.ts';
+import type {StoredAnswer, GuestsAnswer} from './schema.ts';
 import {describeException, findGuestsException, qualifyYes} from './silent.ts';
 import {
-	denialAmong,
+	findDenyingFinding,
 	findDenial,
-	gravestSentence,
+	describeWorstFinding,
 	isOutweighed,
 	isUnformed,
-	leadingQuestion,
-	notAssured,
+	findLeadingQuestion,
+	describeNotAssured,
 	type EarlierAnswers,
-	type Sentence,
-	type Sentences,
-	standingOf,
-	type State,
+	type AnswerSentence,
+	type AnswerSentences,
+	decideStateAndMark,
+	type AnswerState,
 	type UnwordedAnswer,
-	withoutTable,
-	worded,
+	answerWithoutTable,
+	addAnswerText,
 } from './standing.ts';
-import {isWithoutHa, stopSentence} from './stopped-guests.ts';
+import {isWithoutHa, describeStoppedGuests} from './stopped-guests.ts';
 import {ACCESS_UNCHECKED, isAccessUnchecked} from './unchecked-access.ts';
-import {switchesOf} from '../../checks/_switches.ts';
+import {readOutcomeFlags} from '../../checks/_switches.ts';
 
 type Users = NonNullable<Result['users']>;
 
@@ -56,8 +56,8 @@ type GuestFacts = {
 	readonly hasSilentException: boolean;
 };
 
-export function guestsAnswer(
-	judged: Judged,
+export function decideGuestsAnswer(
+	judged: AnswerInput,
 	{users, guestsWithoutHa}: {readonly users: Users; readonly guestsWithoutHa: number},
 	earlier: EarlierAnswers,
 ): GuestsAnswer {
@@ -77,7 +77,7 @@ export function guestsAnswer(
 		hasGuests && sites.length > 1 && sites.every(isSiteSurvived) ? 'node or site' : 'node';
 	const hasSilentException = findGuestsException(judged, users.guests) !== null;
 	const facts = {users, stopping, behind, recovery, withoutHa, part, hasSilentException};
-	const unworded = standingOf(stateFromFailures(judged, facts), behind);
+	const unworded = decideStateAndMark(stateFromFailures(judged, facts), behind);
 	const {restarts: isRestart, lastsMs = null, evidence, unknown} = recovery ?? {};
 	const isBounded = isRestart === true && evidence !== 'static' && unknown !== true;
 	return {
@@ -91,25 +91,25 @@ export function guestsAnswer(
 /** Words the answer. It ends with what a silent failure (one with the links up) costs, and with what is unknown without a guest network. */
 function wordWithCaveats(
 	unworded: UnwordedAnswer,
-	{judged, facts}: {readonly judged: Judged; readonly facts: GuestFacts},
+	{judged, facts}: {readonly judged: AnswerInput; readonly facts: GuestFacts},
 	earlier: EarlierAnswers,
-): Answer & Pick<GuestsAnswer, 'isAccessUnchecked'> {
+): StoredAnswer & Pick<GuestsAnswer, 'isAccessUnchecked'> {
 	const sentences = sentencesOf(unworded.state, judged, facts);
 	const silent = findGuestsException(judged, facts.users.guests, findDenial(sentences));
 	const beginsWithAccess =
 		unworded.state === 'unknown' &&
 		answerBeforeFailures(judged, facts) === null &&
-		!facts.behind.some(isOpen);
+		!facts.behind.some(isOpenFinding);
 	const access = isAccessUnchecked(judged) && !beginsWithAccess ? ACCESS_UNCHECKED : null;
 	const caveats = [describeException(silent, unworded.state), access];
 	return {
-		...worded(qualifyYes(unworded, silent), [...sentences, ...caveats], earlier),
+		...addAnswerText(qualifyYes(unworded, silent), [...sentences, ...caveats], earlier),
 		...(isAccessUnchecked(judged) && {isAccessUnchecked: true}),
 	};
 }
 
 /** Lists the findings that bear on this answer. A mere note about other failures is left out, such as the one that the users' own switch can fail. */
-function findingsBehind(judged: Judged, stopping: readonly Row[]): readonly Finding[] {
+function findingsBehind(judged: AnswerInput, stopping: readonly Row[]): readonly Finding[] {
 	const exceptions = new Set(
 		judged.consequences.flatMap(row =>
 			stopping.includes(row) || row.status === 'unclear' ? row.id : [],
@@ -119,7 +119,8 @@ function findingsBehind(judged: Judged, stopping: readonly Row[]): readonly Find
 		finding =>
 			finding.id === 'gap:guests' ||
 			finding.failures.some(id => exceptions.has(id)) ||
-			(finding.questions.includes('users') && (isOpen(finding) || finding.failures.length === 0)),
+			(finding.questions.includes('users') &&
+				(isOpenFinding(finding) || finding.failures.length === 0)),
 	);
 }
 
@@ -128,12 +129,12 @@ function findingsBehind(judged: Judged, stopping: readonly Row[]): readonly Find
  * promised, which is when a check denies the answer, or the loss of some node leaves guests with HA down.
  */
 function findRecovery(
-	judged: Judged,
+	judged: AnswerInput,
 	{users, stopping, behind}: Pick<GuestFacts, 'users' | 'stopping' | 'behind'>,
 ): CombinedGroup | null {
 	const isDenied =
-		denialAmong(behind) !== undefined ||
-		splitCheckOf(judged.checks)?.gate === true ||
+		findDenyingFinding(behind) !== undefined ||
+		findFailedSplitBrainCheck(judged.checks)?.gate === true ||
 		stopping.some(row => row.part === 'node' && !isWithoutHa(row));
 	const rows = judged.consequences.filter(row => !stopping.includes(row) || isWithoutHa(row));
 	const {restarted, paused} = combineEffects(rows, users.guests);
@@ -141,25 +142,25 @@ function findRecovery(
 }
 
 /** The state by the failures and the open questions alone. `decideStateAndMark` makes it worse if a finding blocks. */
-function stateFromFailures(judged: Judged, facts: GuestFacts): State {
+function stateFromFailures(judged: AnswerInput, facts: GuestFacts): AnswerState {
 	const {users, behind, withoutHa} = facts;
 	const broken = answerBeforeFailures(judged, facts);
 	if (broken !== null) {
 		return broken.state;
 	}
-	if (leadingQuestion(behind) !== undefined) {
+	if (findLeadingQuestion(behind) !== undefined) {
 		return 'unknown';
 	}
 	if (describeExceptions(judged, facts).some(Boolean)) {
 		return 'partly';
 	}
-	if (users.basis === 'unknown' && !behind.some(isOpen)) {
+	if (users.basis === 'unknown' && !behind.some(isOpenFinding)) {
 		return 'unknown';
 	}
 	return withoutHa === 0 ? 'yes' : 'partly';
 }
 
-function sentencesOf(state: State, judged: Judged, facts: GuestFacts): Sentences {
+function sentencesOf(state: AnswerState, judged: AnswerInput, facts: GuestFacts): AnswerSentences {
 	const [kept, lost] = describeSurvival(facts);
 	if (state === 'yes') {
 		return [`${kept}${lost === null ? '' : `, and lose ${lost}`}.`];
@@ -169,7 +170,7 @@ function sentencesOf(state: State, judged: Judged, facts: GuestFacts): Sentences
 		return [broken.sentence];
 	}
 	const [denial, stops] = describeExceptions(judged, facts);
-	const open = gravestSentence(facts.behind);
+	const open = describeWorstFinding(facts.behind);
 	const later = describeNodeFailure(facts);
 	if (state === 'unknown') {
 		return [open ?? ACCESS_UNCHECKED, stops ?? later];
@@ -185,20 +186,20 @@ function sentencesOf(state: State, judged: Judged, facts: GuestFacts): Sentences
 
 /** Returns two sentences, each of which may be `null`: what a finding says against the answer, and which failures stop guests. */
 function describeExceptions(
-	judged: Judged,
+	judged: AnswerInput,
 	facts: GuestFacts,
-): readonly [Sentence | null, string | null] {
+): readonly [AnswerSentence | null, string | null] {
 	const {users, stopping, behind} = facts;
 	const denial = denialSentence(judged, facts);
 	const isLeftToTable = denial !== null && isOutweighed(judged, stopping, behind);
-	return [denial, isLeftToTable ? null : stopSentence(judged, stopping, users.guests)];
+	return [denial, isLeftToTable ? null : describeStoppedGuests(judged, stopping, users.guests)];
 }
 
 /** The answer if it is settled without looking at any failure, such as when the cluster does not form or there are no guests. Otherwise `null`. */
 function answerBeforeFailures(
-	judged: Judged,
+	judged: AnswerInput,
 	{users: {guests}, behind}: GuestFacts,
-): {readonly state: State; readonly sentence: Sentence} | null {
+): {readonly state: AnswerState; readonly sentence: AnswerSentence} | null {
 	if (isUnformed(judged)) {
 		return {state: 'no', sentence: 'Not assured: the cluster does not form.'};
 	}
@@ -208,22 +209,25 @@ function answerBeforeFailures(
 	const unreached = judged.checks.find(
 		({id, status}) => id === 'users-reach-services' && status === 'fail',
 	);
-	if (unreached !== undefined && switchesOf(unreached).isAtHome !== false) {
+	if (unreached !== undefined && readOutcomeFlags(unreached).isAtHome !== false) {
 		return {state: 'no', sentence: 'Some are unreachable even before anything fails.'};
 	}
 	return judged.consequences.length === 0
-		? {state: 'unknown', sentence: withoutTable(behind)}
+		? {state: 'unknown', sentence: answerWithoutTable(behind)}
 		: null;
 }
 
 /** What a finding says against the answer. Returns `null` if there is none, or if it does not block while a failure that stops guests does. */
-function denialSentence(judged: Judged, {stopping, behind}: GuestFacts): Sentence | null {
-	if (splitCheckOf(judged.checks)?.gate === true) {
+function denialSentence(
+	judged: AnswerInput,
+	{stopping, behind}: GuestFacts,
+): AnswerSentence | null {
+	if (findFailedSplitBrainCheck(judged.checks)?.gate === true) {
 		return 'Not safe: a split brain can damage their data.';
 	}
 	const stopsGuests = ({failures}: Finding): boolean =>
 		stopping.some(({id}) => failures.includes(id));
-	const open = behind.filter(finding => isOpen(finding) && finding.unanswered !== true);
+	const open = behind.filter(finding => isOpenFinding(finding) && finding.unanswered !== true);
 	const denial = open.find(finding => !stopsGuests(finding));
 	const isOutranked = open.some(finding => stopsGuests(finding) && isFatal(finding));
 	if (denial === undefined || (isOutranked && !isFatal(denial))) {
@@ -232,7 +236,7 @@ function denialSentence(judged: Judged, {stopping, behind}: GuestFacts): Sentenc
 	const isUnbounded = judged.consequences.some(row => readEffect(row).dataLost.dataLostUnbounded);
 	return isUnbounded && hasCheck(denial.checks, 'jobs-finish-in-time')
 		? 'Not assured: replication falls behind, so a restart can lose any amount of data.'
-		: notAssured(denial);
+		: describeNotAssured(denial);
 }
 
 /** Returns two clauses for an answer without other exceptions: what happens to the guests, and how much data a restart loses (`null`: none). */

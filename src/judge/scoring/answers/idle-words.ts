@@ -1,20 +1,20 @@
 /** The sentences of a latency answer that the idle round trip decides. They name the part that is slow or unknown. */
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {joined} from '../../../core/text.ts';
-import {highOf, largest} from '../../checks/latency/_ranges.ts';
+import {highEndMs, largest} from '../../checks/latency/_ranges.ts';
 import type {Latency} from '../latency.schema.ts';
-import type {Judged} from './answers.types.ts';
+import type {AnswerInput} from './answers.types.ts';
 import {
 	idleSentence,
 	isMissed,
 	type LatencyCase,
-	rangeText,
-	TARGET,
+	formatLatencyRange,
+	TARGET_TEXT,
 	mayHaveMissedReplies,
 	pairBasisText,
 } from './latency-case.ts';
 import {TARGET_RTT_MS, missesTarget} from '../../../model/network/two-ms.ts';
-import {figuresIn} from '../../checks/_figures.ts';
+import {findCheckFigures} from '../../checks/_figures.ts';
 import {otherPairsClause, pairRange} from '../slowest-pair.ts';
 
 type Part = Latency['parts'][number];
@@ -27,7 +27,7 @@ export function idleSentences(latencyCase: LatencyCase): readonly string[] {
 	if (!isAbove && !isMissed(latencyCase)) {
 		return unknownSentences(latencyCase);
 	}
-	const lead = isAbove ? `Not below ${TARGET}` : 'Too slow';
+	const lead = isAbove ? `Not below ${TARGET_TEXT}` : 'Too slow';
 	const doubt = finding?.unanswered === true ? ', and unknown whether within the limit' : '';
 	// Without a finding no limit is missed. The slow part is then not named, and `latencySentences` names the limit in its place.
 	const cause = trips.slowReplies ?? (finding === undefined ? null : slowPartSentence(judged));
@@ -37,8 +37,8 @@ export function idleSentences(latencyCase: LatencyCase): readonly string[] {
 
 const figuresText = ({judged: {latency}, trips}: LatencyCase): string =>
 	latency === undefined
-		? rangeText(trips.idle)
-		: `${rangeText(pairRange(latency))} ${pairText(latency)}`;
+		? formatLatencyRange(trips.idle)
+		: `${formatLatencyRange(pairRange(latency))} ${pairText(latency)}`;
 
 const pairText = ({from, to}: Latency): string => `between ${from} and ${to}`;
 
@@ -60,19 +60,21 @@ function pingedText(latencyCase: LatencyCase, range: ReturnType<typeof pairRange
 	const {minMs = 0, usualMs = 0} = latencyCase.trips.ping ?? {};
 	const isLowerBoundOnly = range.highMs === null || mayHaveMissedReplies(latencyCase);
 	const isTail = range.lowMs > (isLowerBoundOnly ? minMs : TAIL_FACTOR * usualMs);
-	const figures = isLowerBoundOnly ? `at least ${formatRoundTrips(range.lowMs)}` : rangeText(range);
+	const figures = isLowerBoundOnly
+		? `at least ${formatRoundTrips(range.lowMs)}`
+		: formatLatencyRange(range);
 	return isTail ? `slow replies take ${figures}` : figures;
 }
 
 /** Names the slowest part of the path, if it is an estimate from published figures. Naming a stated delay or a ping would tell the owner nothing new. */
-function slowPartSentence({latency}: Judged): string | null {
+function slowPartSentence({latency}: AnswerInput): string | null {
 	const part = largest(latency?.parts ?? [], ({typicalMs}) => typicalMs);
 	return part?.basis === 'published' && part.kind !== 'short-ping'
 		? `Most of that comes from ${part.title}.`
 		: null;
 }
 
-const rangeWidthMs = (part: Part): number => highOf(part) - part.lowMs;
+const rangeWidthMs = (part: Part): number => highEndMs(part) - part.lowMs;
 
 function unknownSentences(latencyCase: LatencyCase): readonly string[] {
 	const {judged, trips, limit} = latencyCase;
@@ -81,7 +83,7 @@ function unknownSentences(latencyCase: LatencyCase): readonly string[] {
 	if (trips.slowReplies !== null) {
 		return [`Unknown: ${describeFiguresWithBasis(latencyCase)}.`, trips.slowReplies];
 	}
-	const isRangeFine = highOf(trips.idle) < Math.min(TARGET_RTT_MS, limit?.value ?? Infinity);
+	const isRangeFine = highEndMs(trips.idle) < Math.min(TARGET_RTT_MS, limit?.value ?? Infinity);
 	return widest === undefined || isRangeFine
 		? [`Unknown: ${whyUnconfirmed(judged)}.`, idleSentence(latencyCase)]
 		: openRangeSentences(latencyCase, parts, widest);
@@ -103,7 +105,7 @@ function openRangeSentences(latencyCase: LatencyCase, parts: readonly Part[], wi
 		// The range is that of all pairs, so its lower end can be another pair's ping.
 		return ping.typicalMs < latencyCase.trips.idle.lowMs
 			? [
-					`Unknown: ${rangeText(latencyCase.trips.idle)}.`,
+					`Unknown: ${formatLatencyRange(latencyCase.trips.idle)}.`,
 					'Your pings had too few replies to rule out spikes.',
 				]
 			: [`Unknown: ${figures}.`, `Your ping${usual} had too few replies to rule out spikes.`];
@@ -119,8 +121,8 @@ function openRangeSentences(latencyCase: LatencyCase, parts: readonly Part[], wi
 	return [`Unknown: ${figures} (${pairBasisText(latencyCase)}), depending on ${titles}.`];
 }
 
-function whyUnconfirmed({checks}: Judged): string {
-	const {hostWasBusy, untrusted} = figuresIn(checks, 'ring-latency');
+function whyUnconfirmed({checks}: AnswerInput): string {
+	const {hostWasBusy, untrusted} = findCheckFigures(checks, 'ring-latency');
 	return hostWasBusy === true || untrusted === true
 		? 'the lab could not confirm the forecast, because its own delays were too large'
 		: 'this run did not confirm the forecast';

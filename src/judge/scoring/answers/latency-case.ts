@@ -1,9 +1,9 @@
 /** What the sentences of the latency answer are written from, and the words that they share. */
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import type {Requirement} from '../../../model/network/network.types.ts';
-import {switchesOf} from '../../checks/_switches.ts';
+import {readOutcomeFlags} from '../../checks/_switches.ts';
 import type {Finding} from '../findings/read.ts';
-import type {Judged, RoundTrips} from './answers.types.ts';
+import type {AnswerInput, AnswerRoundTrips} from './answers.types.ts';
 import type {Range} from './schema.ts';
 import {spansTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {minOf} from '../../../core/lists.ts';
@@ -13,7 +13,7 @@ import {allRttLimitsIn} from '../../../model/network/stored-requirements.ts';
  * The situation that keeps the answer from a yes: round trips when idle, under load, after a failure, on the fallback link, or on the fallback link
  * under load. `none`: nothing does. `other`: a finding that is about none of these figures.
  */
-export type Situation =
+export type LatencySituation =
 	| 'none'
 	| 'idle'
 	| 'load'
@@ -23,17 +23,17 @@ export type Situation =
 	| 'other';
 
 export type LatencyCase = {
-	readonly judged: Judged;
-	readonly trips: RoundTrips;
-	readonly situation: Situation;
+	readonly judged: AnswerInput;
+	readonly trips: AnswerRoundTrips;
+	readonly situation: LatencySituation;
 	readonly limit: Requirement | undefined;
 	/** The finding about that situation, if one blocks or is to decide. */
 	readonly finding: Finding | undefined;
 };
 
-export const TARGET = formatRoundTrips(TARGET_RTT_MS);
+export const TARGET_TEXT = formatRoundTrips(TARGET_RTT_MS);
 
-export const rangeText = ({lowMs, highMs}: Pick<Range, 'lowMs' | 'highMs'>): string =>
+export const formatLatencyRange = ({lowMs, highMs}: Pick<Range, 'lowMs' | 'highMs'>): string =>
 	formatRoundTrips(lowMs, highMs);
 
 /** Whether a finding says that a limit is missed for certain, as opposed to leaving that open. */
@@ -45,7 +45,7 @@ export const isUndecided = ({finding}: LatencyCase): boolean =>
 	finding?.state === 'blocks' && finding.unanswered === true;
 
 export const idleSentence = (latencyCase: LatencyCase): string =>
-	`Idle round trips take ${rangeText(latencyCase.trips.idle)} (${basisText(latencyCase)}).`;
+	`Idle round trips take ${formatLatencyRange(latencyCase.trips.idle)} (${basisText(latencyCase)}).`;
 
 /** Says what kind of figure the idle range of all pairs is. Only a ping is a measurement, and it measures neither load nor a detour. */
 export function basisText(
@@ -119,14 +119,14 @@ export function describeMargin(range: Range, limitMs: number): string {
 		return '';
 	}
 	const subject = isClose(typicalMs, nearMs) ? '' : 'may come ';
-	return `; ${subject}close to ${nearMs === limitMs ? 'the limit' : TARGET}`;
+	return `; ${subject}close to ${nearMs === limitMs ? 'the limit' : TARGET_TEXT}`;
 }
 
 /** Whether storage traffic crosses the cables of the link in use. A full queue drops packets, however short it is. */
-export const sharesWithStorage = ({checks}: Pick<Judged, 'checks'>): boolean =>
+export const sharesWithStorage = ({checks}: Pick<AnswerInput, 'checks'>): boolean =>
 	checks.some(
 		check =>
 			check.id === 'ring-and-storage' &&
 			check.status === 'fail' &&
-			switchesOf(check).isOneSegment !== true,
+			readOutcomeFlags(check).isOneSegment !== true,
 	);

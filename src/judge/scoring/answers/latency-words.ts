@@ -3,8 +3,8 @@ import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import type {Requirement} from '../../../model/network/network.types.ts';
 import {isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
 import {hasCheck} from '../../../model/network/check-ids.ts';
-import {highOf, largest} from '../../checks/latency/_ranges.ts';
-import type {LoadedRange, RoundTrips} from './answers.types.ts';
+import {highEndMs, largest} from '../../checks/latency/_ranges.ts';
+import type {LoadedRange, AnswerRoundTrips} from './answers.types.ts';
 import {idleSentences} from './idle-words.ts';
 import {
 	basisText,
@@ -12,31 +12,32 @@ import {
 	isMissed,
 	isUndecided,
 	type LatencyCase,
-	rangeText,
+	formatLatencyRange,
 	sharesWithStorage,
-	type Situation,
-	TARGET,
+	type LatencySituation,
+	TARGET_TEXT,
 } from './latency-case.ts';
 import type {Range} from './schema.ts';
-import {notAssured, notConfirmed, type Sentences} from './standing.ts';
+import {describeNotAssured, describeUnconfirmed, type AnswerSentences} from './standing.ts';
 import {isFatal} from '../findings/draft.ts';
 import {titleAsClause} from '../findings/read.ts';
-import {figuresIn} from '../../checks/_figures.ts';
-import {switchesOf} from '../../checks/_switches.ts';
+import {findCheckFigures} from '../../checks/_figures.ts';
+import {readOutcomeFlags} from '../../checks/_switches.ts';
 import {TARGET_RTT_MS, missesTarget, mayMissTarget} from '../../../model/network/two-ms.ts';
 import {rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 
-const SENTENCES: Readonly<Record<Situation, (latencyCase: LatencyCase) => Sentences>> = {
-	none: yesSentences,
-	idle: idleSentences,
-	load: loadSentences,
-	failure: failureSentences,
-	fallback: latencyCase => fallbackSentences(latencyCase, 'idle'),
-	'loaded-fallback': latencyCase => fallbackSentences(latencyCase, 'loaded'),
-	other: otherSentences,
-};
+const SENTENCES: Readonly<Record<LatencySituation, (latencyCase: LatencyCase) => AnswerSentences>> =
+	{
+		none: yesSentences,
+		idle: idleSentences,
+		load: loadSentences,
+		failure: failureSentences,
+		fallback: latencyCase => fallbackSentences(latencyCase, 'idle'),
+		'loaded-fallback': latencyCase => fallbackSentences(latencyCase, 'loaded'),
+		other: otherSentences,
+	};
 
-export function latencySentences(latencyCase: LatencyCase): Sentences {
+export function latencySentences(latencyCase: LatencyCase): AnswerSentences {
 	const {situation, limit} = latencyCase;
 	const main = SENTENCES[situation](latencyCase);
 	if (latencyCase.trips.beyondPlatform !== null) {
@@ -53,16 +54,16 @@ export function latencySentences(latencyCase: LatencyCase): Sentences {
 	return [...main, (isLimitNamed ? limitSentence(latencyCase, limit) : null) ?? spare];
 }
 
-function yesSentences(latencyCase: LatencyCase): Sentences {
+function yesSentences(latencyCase: LatencyCase): AnswerSentences {
 	const {idle, loaded, afterFailure} = latencyCase.trips;
-	const highMs = Math.max(...[idle, loaded ?? idle, afterFailure ?? idle].map(highOf));
+	const highMs = Math.max(...[idle, loaded ?? idle, afterFailure ?? idle].map(highEndMs));
 	const isDelayed = loaded !== null && loaded.cause !== null;
-	const detourClause = highMs > highOf(idle) ? 'after a failure' : undefined;
+	const detourClause = highMs > highEndMs(idle) ? 'after a failure' : undefined;
 	const basis = basisText(latencyCase, isDelayed ? 'under load' : detourClause);
-	const figures = `${rangeText({lowMs: idle.lowMs, highMs})} (${basis})`;
+	const figures = `${formatLatencyRange({lowMs: idle.lowMs, highMs})} (${basis})`;
 	return loaded === null
-		? [`Below ${TARGET}: ${figures}.`, 'The design has no traffic that could add load.']
-		: [`Below ${TARGET}, idle or under load: ${figures}.`];
+		? [`Below ${TARGET_TEXT}: ${figures}.`, 'The design has no traffic that could add load.']
+		: [`Below ${TARGET_TEXT}, idle or under load: ${figures}.`];
 }
 
 /** A typical figure is rounded up to a tenth, or from 10 ms on to the nearest whole number, because its range is wide. */
@@ -72,20 +73,23 @@ function describeTypical({lowMs, typicalMs, highMs}: Range): string {
 	return lowMs === highMs ? formatRoundTrips(typicalMs) : `about ${formatRoundTrips(roundedMs)}`;
 }
 
-function loadSentences(latencyCase: LatencyCase): Sentences {
+function loadSentences(latencyCase: LatencyCase): AnswerSentences {
 	const {judged, trips, finding} = latencyCase;
 	const {idle, loaded} = trips;
 	if (loaded !== null && isUndecided(latencyCase)) {
 		const buffers = loaded.dependsOnBuffers ? ', depending on the buffers' : '';
-		return [`Unknown under load: ${rangeText(loaded)}${buffers}.`, idleSentence(latencyCase)];
+		return [
+			`Unknown under load: ${formatLatencyRange(loaded)}${buffers}.`,
+			idleSentence(latencyCase),
+		];
 	}
 	if (finding !== undefined && isFatal(finding)) {
 		return [blockingLoadSentence(latencyCase)];
 	}
 	const check = judged.checks.find(({id}) => id === finding?.id);
-	const isOneSegment = check !== undefined && switchesOf(check).isOneSegment === true;
+	const isOneSegment = check !== undefined && readOutcomeFlags(check).isOneSegment === true;
 	return [
-		`Below ${TARGET} when idle: ${rangeText(idle)} (${basisText(latencyCase)}).`,
+		`Below ${TARGET_TEXT} when idle: ${formatLatencyRange(idle)} (${basisText(latencyCase)}).`,
 		isOneSegment
 			? `${findSharingTraffic(latencyCase).sender.name} traffic may arrive on corosync’s NIC.`
 			: sharingSentence(latencyCase),
@@ -138,11 +142,11 @@ function blockingLoadSentence(latencyCase: LatencyCase): string {
 		trips: {idle, loaded},
 	} = latencyCase;
 	const {sender, when} = findSharingTraffic(latencyCase);
-	const figures = `${rangeText(idle)} when idle (${basisText(latencyCase)})`;
-	const opening = missesTarget(idle) ? `Not below ${TARGET}: ${figures}` : figures;
+	const figures = `${formatLatencyRange(idle)} when idle (${basisText(latencyCase)})`;
+	const opening = missesTarget(idle) ? `Not below ${TARGET_TEXT}: ${figures}` : figures;
 	const subject = titleAsClause({title: sender.name});
 	const moment = loaded?.isAfterFailure === true ? ' after a failure' : '';
-	const resets = judged.checks.some(check => switchesOf(check).resetsNodes === true);
+	const resets = judged.checks.some(check => readOutcomeFlags(check).resetsNodes === true);
 	const harm = resets ? ', and a full link resets nodes' : '';
 	return loaded === null || !rttLimitsIn(judged).some(isRttGate)
 		? `${opening}, but ${subject} can fill the link${when}, and nodes are then reset.`
@@ -160,61 +164,61 @@ function leadOf(latencyCase: LatencyCase, range: Range): string {
 	if (isUndecided(latencyCase)) {
 		return 'Unknown';
 	}
-	return missesTarget(range) ? `Not below ${TARGET}` : `May exceed ${TARGET}`;
+	return missesTarget(range) ? `Not below ${TARGET_TEXT}` : `May exceed ${TARGET_TEXT}`;
 }
 
-function failureSentences(latencyCase: LatencyCase): Sentences {
+function failureSentences(latencyCase: LatencyCase): AnswerSentences {
 	const {afterFailure} = latencyCase.trips;
 	const failure = afterFailure?.failure ?? null;
 	return afterFailure === null || failure === null
 		? otherSentences(latencyCase)
 		: [
-				`${leadOf(latencyCase, afterFailure)} if ${failure} fails: ${rangeText(afterFailure)}.`,
+				`${leadOf(latencyCase, afterFailure)} if ${failure} fails: ${formatLatencyRange(afterFailure)}.`,
 				activeSentence(latencyCase, 'Otherwise, round trips take'),
 			];
 }
 
 const activeSentence = (latencyCase: LatencyCase, opening: string): string =>
-	`${opening} ${rangeText(latencyCase.trips.idle)} when idle (${basisText(latencyCase)}).`;
+	`${opening} ${formatLatencyRange(latencyCase.trips.idle)} when idle (${basisText(latencyCase)}).`;
 
 /** The range of the fallback link with the largest high end. */
-const slowestFallback = ({links}: RoundTrips, when: 'idle' | 'loaded'): Range | undefined =>
+const slowestFallback = ({links}: AnswerRoundTrips, when: 'idle' | 'loaded'): Range | undefined =>
 	largest(
 		links.flatMap(link => (link.isFallback ? (link[when] ?? []) : [])),
-		highOf,
+		highEndMs,
 	);
 
-function fallbackSentences(latencyCase: LatencyCase, when: 'idle' | 'loaded'): Sentences {
+function fallbackSentences(latencyCase: LatencyCase, when: 'idle' | 'loaded'): AnswerSentences {
 	const range = slowestFallback(latencyCase.trips, when);
 	if (range === undefined) {
 		return otherSentences(latencyCase);
 	}
 	const figure =
 		when === 'idle'
-			? rangeText(range)
-			: `${rangeText(range)} under load, ${describeTypical(range)} with typical buffers`;
+			? formatLatencyRange(range)
+			: `${formatLatencyRange(range)} under load, ${describeTypical(range)} with typical buffers`;
 	return [
 		`${leadOf(latencyCase, range)} on the fallback link: ${figure}.`,
 		activeSentence(latencyCase, 'The active link takes'),
 	];
 }
 
-function otherSentences(latencyCase: LatencyCase): Sentences {
+function otherSentences(latencyCase: LatencyCase): AnswerSentences {
 	const {finding} = latencyCase;
-	const describe = finding?.unanswered === true ? notConfirmed : notAssured;
+	const describe = finding?.unanswered === true ? describeUnconfirmed : describeNotAssured;
 	return [...(finding === undefined ? [] : [describe(finding)]), idleSentence(latencyCase)];
 }
 
 /** An owner who counts on a spare link has to know that it is slow. */
-function spareSentence(trips: RoundTrips): string | null {
+function spareSentence(trips: AnswerRoundTrips): string | null {
 	const idle = slowestFallback(trips, 'idle');
-	return idle !== undefined && mayMissTarget(idle) && highOf(idle) > highOf(trips.idle)
-		? `The spare link takes ${rangeText(idle)}.`
+	return idle !== undefined && mayMissTarget(idle) && highEndMs(idle) > highEndMs(trips.idle)
+		? `The spare link takes ${formatLatencyRange(idle)}.`
 		: null;
 }
 
 const toleranceIn = ({checks}: LatencyCase['judged']): number | undefined =>
-	figuresIn(checks, 'ring-latency').toleratedMs;
+	findCheckFigures(checks, 'ring-latency').toleratedMs;
 
 function limitSentence(
 	{judged, situation, trips, finding}: LatencyCase,

@@ -4,25 +4,28 @@
  */
 import {type CheckId, hasCheck} from '../../../model/network/check-ids.ts';
 import {isFatal} from '../findings/draft.ts';
-import {type Finding, isOpen, UNTESTED} from '../findings/read.ts';
+import {type Finding, isOpenFinding, UNTESTED} from '../findings/read.ts';
 import type {CheckResult, Result} from '../result.types.ts';
-import type {Judged, RoundTrips} from './answers.types.ts';
-import {type LatencyCase, sharesWithStorage, type Situation} from './latency-case.ts';
+import type {AnswerInput, AnswerRoundTrips} from './answers.types.ts';
+import {type LatencyCase, sharesWithStorage, type LatencySituation} from './latency-case.ts';
 import {latencySentences} from './latency-words.ts';
 import type {LatencyAnswer, Range} from './schema.ts';
-import {isUnformed, standingOf, type State, worded} from './standing.ts';
-import {switchesOf} from '../../checks/_switches.ts';
+import {isUnformed, decideStateAndMark, type AnswerState, addAnswerText} from './standing.ts';
+import {readOutcomeFlags} from '../../checks/_switches.ts';
 import {
 	isBelowTarget,
 	missesTarget,
 	mayMissTarget,
 	spansTarget,
 } from '../../../model/network/two-ms.ts';
-import {figuresOf} from '../../checks/_figures.ts';
+import {readCheckFigures} from '../../checks/_figures.ts';
 import type {Requirement} from '../../../model/network/network.types.ts';
 import {allRttLimitsIn, rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 
-export function latencyAnswer(judged: Judged, trips: RoundTrips | null): LatencyAnswer {
+export function decideLatencyAnswer(
+	judged: AnswerInput,
+	trips: AnswerRoundTrips | null,
+): LatencyAnswer {
 	const idleLimit = strictest(allRttLimitsIn(judged));
 	const limitMs = idleLimit?.value ?? null;
 	const behind = findingsBehind(judged);
@@ -31,18 +34,20 @@ export function latencyAnswer(judged: Judged, trips: RoundTrips | null): Latency
 			? 'the nodes do not reach each other'
 			: 'no round trip was timed';
 		const noFigures = {idle: null, afterFailure: null, loaded: null, links: []};
-		const answer = worded(standingOf('unknown', []), [`Unknown: ${why}.`]);
+		const answer = addAnswerText(decideStateAndMark('unknown', []), [`Unknown: ${why}.`]);
 		return {...answer, belowTarget: 'unknown', limitMs, ...noFigures};
 	}
 	const {idle, afterFailure, links} = trips;
 	const belowTarget = belowTargetOf(trips);
 	const {situation, finding} = chooseSubject(judged, trips, behind);
 	const state = stateOf(trips, situation, finding);
-	const figures = {limitMs, idle, afterFailure, loaded: storedLoad(trips.loaded), links};
+	const figures = {limitMs, idle, afterFailure, loaded: toStoredLoadedRange(trips.loaded), links};
 	// If some nodes have no path, the other pairs can show that the target is missed, but not that it is met.
 	if (state !== 'no' && hasUnreachablePair(judged)) {
 		return {
-			...worded(standingOf('unknown', behind), ['Unknown: not all nodes reach each other.']),
+			...addAnswerText(decideStateAndMark('unknown', behind), [
+				'Unknown: not all nodes reach each other.',
+			]),
 			about: null,
 			belowTarget: belowTarget === 'no' ? 'no' : 'unknown',
 			...figures,
@@ -50,14 +55,14 @@ export function latencyAnswer(judged: Judged, trips: RoundTrips | null): Latency
 	}
 	const limit = situation === 'idle' ? idleLimit : strictest(rttLimitsIn(judged));
 	const sentences = latencySentences({judged, trips, situation, limit, finding});
-	const answer = worded(standingOf(state, behind), sentences);
+	const answer = addAnswerText(decideStateAndMark(state, behind), sentences);
 	return {...answer, about: finding?.id ?? null, belowTarget, ...figures};
 }
 
 const strictest = (limits: readonly Requirement[]): Requirement | undefined =>
 	limits.toSorted((a, b) => a.value - b.value)[0];
 
-const hasUnreachablePair = ({checks}: Judged): boolean =>
+const hasUnreachablePair = ({checks}: AnswerInput): boolean =>
 	checks.some(
 		({id, values: {cause}}) =>
 			id === 'cluster-forms' &&
@@ -66,7 +71,7 @@ const hasUnreachablePair = ({checks}: Judged): boolean =>
 
 export const rangeOf = ({lowMs, typicalMs, highMs}: Range): Range => ({lowMs, typicalMs, highMs});
 
-export const storedLoad = (loaded: RoundTrips['loaded']): LatencyAnswer['loaded'] =>
+export const toStoredLoadedRange = (loaded: AnswerRoundTrips['loaded']): LatencyAnswer['loaded'] =>
 	loaded && {
 		...rangeOf(loaded),
 		...(loaded.usualMs !== undefined && {usualMs: loaded.usualMs}),
@@ -75,7 +80,7 @@ export const storedLoad = (loaded: RoundTrips['loaded']): LatencyAnswer['loaded'
 	};
 
 /** The checks about round trips, with the situation that each judges. */
-const SITUATIONS: readonly (readonly [CheckId, Situation])[] = [
+const SITUATIONS: readonly (readonly [CheckId, LatencySituation])[] = [
 	['ring-latency', 'idle'],
 	['ring-under-load', 'load'],
 	['ring-and-storage', 'load'],
@@ -84,7 +89,7 @@ const SITUATIONS: readonly (readonly [CheckId, Situation])[] = [
 ];
 
 /** figures-after-failure also judges loss and storage, so it counts only where it is about corosync's round trips. */
-function findingsBehind(judged: Judged): readonly Finding[] {
+function findingsBehind(judged: AnswerInput): readonly Finding[] {
 	const detours = judged.checks.find(({id}) => id === 'figures-after-failure');
 	const isAboutRing = detours !== undefined && isAboutCorosync(detours);
 	return judged.findings.filter(
@@ -96,9 +101,9 @@ function findingsBehind(judged: Judged): readonly Finding[] {
 }
 
 function isAboutCorosync(detours: CheckResult): boolean {
-	const {rttMs, ringRttMsMax} = figuresOf(detours);
+	const {rttMs, ringRttMsMax} = readCheckFigures(detours);
 	const isSlowest = rttMs !== undefined && (ringRttMsMax ?? 0) >= rttMs;
-	return switchesOf(detours).isLoss !== true && (detours.status === 'unknown' || isSlowest);
+	return readOutcomeFlags(detours).isLoss !== true && (detours.status === 'unknown' || isSlowest);
 }
 
 const mayMiss = (range: Range | null): boolean => range !== null && mayMissTarget(range);
@@ -106,17 +111,17 @@ const mayMiss = (range: Range | null): boolean => range !== null && mayMissTarge
 const misses = (range: Range | null): boolean => range !== null && !isBelowTarget(range.typicalMs);
 
 /** The ranges under load and after a failure. A yes needs them below the target too. Spare links are looked at separately, and only when idle. */
-const otherRanges = ({loaded, afterFailure}: RoundTrips) =>
+const otherRanges = ({loaded, afterFailure}: AnswerRoundTrips) =>
 	[
 		['load', loaded],
 		['failure', afterFailure],
 	] as const;
 
 /** Whether queues alone take a round trip beyond the target, whatever the open idle range turns out to be. */
-const missesByLoadAlone = ({idle, loaded}: RoundTrips): boolean =>
+const missesByLoadAlone = ({idle, loaded}: AnswerRoundTrips): boolean =>
 	loaded !== null && !isBelowTarget(idle.lowMs + loaded.typicalMs - idle.typicalMs);
 
-function belowTargetOf(trips: RoundTrips): LatencyAnswer['belowTarget'] {
+function belowTargetOf(trips: AnswerRoundTrips): LatencyAnswer['belowTarget'] {
 	if (spansTarget(trips.idle)) {
 		return missesByLoadAlone(trips) ? 'no' : 'unknown';
 	}
@@ -133,12 +138,12 @@ function belowTargetOf(trips: RoundTrips): LatencyAnswer['belowTarget'] {
  * range may miss the target, the idle range comes first.
  */
 function chooseSubject(
-	judged: Judged,
-	trips: RoundTrips,
+	judged: AnswerInput,
+	trips: AnswerRoundTrips,
 	behind: readonly Finding[],
 ): Pick<LatencyCase, 'situation' | 'finding'> {
 	const subjects = behind
-		.filter(isOpen)
+		.filter(isOpenFinding)
 		.map(finding => ({finding, situation: situationOfFinding(judged, finding)}));
 	const [worst] = subjects;
 	if (worst !== undefined && (worst.finding.state === 'blocks' || !mayMiss(trips.idle))) {
@@ -151,7 +156,7 @@ function chooseSubject(
 	);
 }
 
-function situationOfFigures(judged: Judged, trips: RoundTrips): Situation {
+function situationOfFigures(judged: AnswerInput, trips: AnswerRoundTrips): LatencySituation {
 	if (mayMiss(trips.idle)) {
 		return 'idle';
 	}
@@ -163,7 +168,7 @@ function situationOfFigures(judged: Judged, trips: RoundTrips): Situation {
 }
 
 /** Whether a fallback link typically misses the target. One failure brings corosync onto it, so it is an exception to a yes even without a finding. */
-const hasSlowFallback = ({links}: RoundTrips): boolean =>
+const hasSlowFallback = ({links}: AnswerRoundTrips): boolean =>
 	links.some(({isFallback, idle}) => isFallback && misses(idle));
 
 /** Whether the answer is a yes, or its only exception is a spare link that meets the limit but not the 2 ms. A slow spare link is better than none. */
@@ -176,7 +181,7 @@ export function isFastButForSpare(judged: Pick<Result, 'answers' | 'checks'>): b
 	return mark === 'pass' || (mark === 'accepted' && !isSpareTooSlow && !hasOtherException);
 }
 
-function situationOfFinding(judged: Judged, {checks}: Finding): Situation {
+function situationOfFinding(judged: AnswerInput, {checks}: Finding): LatencySituation {
 	const [id, situation = 'other'] = SITUATIONS.find(([check]) => checks.includes(check)) ?? [];
 	const check = judged.checks.find(result => result.id === id);
 	const isOfFallback =
@@ -184,15 +189,19 @@ function situationOfFinding(judged: Judged, {checks}: Finding): Situation {
 	return isOfFallback && !hasCheck(checks, 'ring-and-storage') ? 'loaded-fallback' : situation;
 }
 
-function missesOnlyOnFallback(judged: Judged, underLoad: CheckResult): boolean {
-	const {fallbackRttMsMax, rttMsMax} = figuresOf(underLoad);
+function missesOnlyOnFallback(judged: AnswerInput, underLoad: CheckResult): boolean {
+	const {fallbackRttMsMax, rttMsMax} = readCheckFigures(underLoad);
 	return (
 		fallbackRttMsMax !== undefined &&
 		rttLimitsIn(judged).some(({value}) => fallbackRttMsMax >= value && (rttMsMax ?? 0) < value)
 	);
 }
 
-function stateOf(trips: RoundTrips, situation: Situation, finding: Finding | undefined): State {
+function stateOf(
+	trips: AnswerRoundTrips,
+	situation: LatencySituation,
+	finding: Finding | undefined,
+): AnswerState {
 	if (missesTarget(trips.idle) || (finding !== undefined && isFatal(finding))) {
 		return 'no';
 	}

@@ -3,13 +3,13 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {Row} from '../../impact/index.ts';
 import {
 	alternatives,
-	anyOf,
+	anyOfNames,
 	inSentence,
 	partName,
 	partsPhrase,
 	plainPhrase,
 	rolePhrase,
-	withoutEchoingDaemons,
+	withoutRedundantDaemons,
 	withoutRepeatedKind,
 } from '../../impact/words/index.ts';
 
@@ -28,12 +28,12 @@ const inOrder = (a: Row, b: Row): number =>
 	rankOf(a) - rankOf(b) || a.id.length - b.id.length || Number(a.id > b.id) - Number(a.id < b.id);
 
 /** Names the parts of `rows`, and then those of `others`: `switch1 or node pve1`, or `switch1 or a node’s Ceph cable`. `all` is the complete impact table. */
-export function decidingParts(
+export function nameDecidingParts(
 	rows: readonly Row[],
 	all: readonly Row[],
 	others: readonly Row[] = [],
 ): string {
-	const parts = withoutEchoingDaemons([
+	const parts = withoutRedundantDaemons([
 		...new Set([...rows.toSorted(inOrder), ...others.toSorted(inOrder)]),
 	]).filter(row => row.class !== 'cold-start');
 	const kinds = [...groupBy(parts, partName).values()];
@@ -43,7 +43,7 @@ export function decidingParts(
 			rolePhrase(sameKind, all) ??
 			// A count would hide which providers are meant, so they are named however long that is.
 			(isMixedFew || (partName(sameKind[0]) === 'provider' && sameKind.length <= NAMES_MAX)
-				? anyOf(sameKind.map(nameOf))
+				? anyOfNames(sameKind.map(nameOf))
 				: partsPhrase(sameKind, all)),
 	);
 	const texts = phrases.map(({text}) => text);

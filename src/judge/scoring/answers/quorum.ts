@@ -4,30 +4,30 @@ import {losesQuorum, type Row, splitsQuorum, waitsForFence} from '../../impact/i
 import {failuresText} from '../../impact/words/index.ts';
 import {isFatal} from '../findings/draft.ts';
 import {LINK_GAP} from '../findings/of-gaps.ts';
-import {type Finding, isOpen, titleAsClause} from '../findings/read.ts';
+import {type Finding, isOpenFinding, titleAsClause} from '../findings/read.ts';
 import type {CheckResult} from '../result.types.ts';
-import type {Judged} from './answers.types.ts';
-import {decidingParts} from './part-names.ts';
+import type {AnswerInput} from './answers.types.ts';
+import {nameDecidingParts} from './part-names.ts';
 import type {QuorumAnswer} from './schema.ts';
 import {describeException, findQuorumException, qualifyYes} from './silent.ts';
 import {
-	denialAmong,
+	findDenyingFinding,
 	findDenial,
 	findingsOn,
-	gravestOf,
-	gravestSentence,
+	keepWorstRows,
+	describeWorstFinding,
 	isOutweighed,
 	isUnformed,
-	leadingQuestion,
-	notAssured,
+	findLeadingQuestion,
+	describeNotAssured,
 	type EarlierAnswers,
-	type Sentence,
-	type Sentences,
-	standingOf,
-	type State,
+	type AnswerSentence,
+	type AnswerSentences,
+	decideStateAndMark,
+	type AnswerState,
 	toleratedText,
-	withoutTable,
-	worded,
+	answerWithoutTable,
+	addAnswerText,
 } from './standing.ts';
 
 type SplitBrain = QuorumAnswer['splitBrain'];
@@ -38,7 +38,7 @@ const SPLIT_SENTENCES: Readonly<Record<SplitBrain, string>> = {
 	'not-tested': 'Split brain is not tested yet.',
 };
 
-export function quorumAnswer(judged: Judged, earlier: EarlierAnswers): QuorumAnswer {
+export function decideQuorumAnswer(judged: AnswerInput, earlier: EarlierAnswers): QuorumAnswer {
 	const lost = judged.consequences.filter(losesQuorum);
 	const splitBrain = lost.some(splitsQuorum) ? 'possible' : splitBrainOf(judged.checks);
 	const unclear = judged.consequences.flatMap(({id, status}) => (status === 'unclear' ? id : []));
@@ -48,7 +48,7 @@ export function quorumAnswer(judged: Judged, earlier: EarlierAnswers): QuorumAns
 		(splitBrain === 'not-tested' && hasCheck(checks, 'split-brain-never'));
 	const behind = judged.findings.filter(isBehind);
 	const facts = {lost, splitBrain, behind, survives: 'Survives any single failure.'};
-	const unworded = standingOf(stateFromFailures(judged, facts), behind);
+	const unworded = decideStateAndMark(stateFromFailures(judged, facts), behind);
 	const sentences = sentencesOf(unworded.state, judged, facts);
 	const silent = findQuorumException(judged, findDenial(sentences));
 	// If a silent failure (one with the links up) is the only exception, it goes into the first sentence: `Survives any single failure, except if …`.
@@ -63,7 +63,7 @@ export function quorumAnswer(judged: Judged, earlier: EarlierAnswers): QuorumAns
 			})
 		: [...sentences, describeException(silent, unworded.state)];
 	return {
-		...worded(qualifyYes(unworded, silent), withSilent, earlier),
+		...addAnswerText(qualifyYes(unworded, silent), withSilent, earlier),
 		exceptions: lost.map(({id}) => id),
 		// No run has partitioned a cluster that never formed.
 		splitBrain: splitBrain === 'ruled-out' && isUnformed(judged) ? 'not-tested' : splitBrain,
@@ -71,13 +71,15 @@ export function quorumAnswer(judged: Judged, earlier: EarlierAnswers): QuorumAns
 }
 
 /** The failed check about split brain, a mandatory one first. It may be about storage, guests or addresses, which can split while quorum does not. */
-export const splitCheckOf = (checks: readonly CheckResult[]): CheckResult | undefined =>
+export const findFailedSplitBrainCheck = (
+	checks: readonly CheckResult[],
+): CheckResult | undefined =>
 	checks
 		.filter(({category, status}) => category === 'split-brain' && status === 'fail')
 		.sort((a, b) => Number(b.gate) - Number(a.gate))[0];
 
 function splitBrainOf(checks: readonly CheckResult[]): SplitBrain {
-	if (splitCheckOf(checks) !== undefined) {
+	if (findFailedSplitBrainCheck(checks) !== undefined) {
 		return 'possible';
 	}
 	const isRuledOut = checks.some(({id, status}) => id === 'split-brain-never' && status === 'pass');
@@ -97,19 +99,19 @@ type QuorumFacts = {
 const lacksLink = (behind: readonly Finding[]): boolean =>
 	behind.some(({id}) => id === LINK_GAP.id);
 
-const isOnlyUntested = (state: State, {behind}: QuorumFacts): boolean =>
-	state === 'unknown' && !behind.some(isOpen) && !lacksLink(behind);
+const isOnlyUntested = (state: AnswerState, {behind}: QuorumFacts): boolean =>
+	state === 'unknown' && !behind.some(isOpenFinding) && !lacksLink(behind);
 
 /** The state by the failures and the open questions alone. `decideStateAndMark` makes it worse if a finding blocks. */
-function stateFromFailures(judged: Judged, facts: QuorumFacts): State {
+function stateFromFailures(judged: AnswerInput, facts: QuorumFacts): AnswerState {
 	const {lost, splitBrain, behind} = facts;
 	const {length: all} = judged.consequences;
 	if (isUnformed(judged)) {
 		return 'no';
 	}
 	const isDenied = denialSentence(judged, facts) !== null;
-	const isUntested = splitBrain === 'not-tested' && !behind.some(isOpen);
-	if (all === 0 || (!isDenied && (leadingQuestion(behind) !== undefined || isUntested))) {
+	const isUntested = splitBrain === 'not-tested' && !behind.some(isOpenFinding);
+	if (all === 0 || (!isDenied && (findLeadingQuestion(behind) !== undefined || isUntested))) {
 		return 'unknown';
 	}
 	if (lost.length === all) {
@@ -118,7 +120,7 @@ function stateFromFailures(judged: Judged, facts: QuorumFacts): State {
 	return isDenied || lost.length > 0 ? 'partly' : 'yes';
 }
 
-function sentencesOf(state: State, judged: Judged, facts: QuorumFacts): Sentences {
+function sentencesOf(state: AnswerState, judged: AnswerInput, facts: QuorumFacts): AnswerSentences {
 	const {lost, splitBrain, behind, survives} = facts;
 	const split = SPLIT_SENTENCES[splitBrain];
 	if (state === 'yes') {
@@ -128,16 +130,16 @@ function sentencesOf(state: State, judged: Judged, facts: QuorumFacts): Sentence
 		return ['The cluster does not form: not all nodes can join.'];
 	}
 	if (judged.consequences.length === 0) {
-		return [withoutTable(behind)];
+		return [answerWithoutTable(behind)];
 	}
 	const losses = describeQuorumLosses(judged, lost);
 	if (lacksLink(behind)) {
 		return behind.some(isFatal)
-			? [denialSentence(judged, facts) ?? losses ?? gravestSentence(behind)]
+			? [denialSentence(judged, facts) ?? losses ?? describeWorstFinding(behind)]
 			: ['Unknown: the design does not state the link that corosync uses.'];
 	}
 	if (state === 'unknown') {
-		const open = gravestSentence(behind);
+		const open = describeWorstFinding(behind);
 		return open === null
 			? [split, losses ?? survives]
 			: [open, denialSentence(judged, facts) ?? losses];
@@ -145,26 +147,26 @@ function sentencesOf(state: State, judged: Judged, facts: QuorumFacts): Sentence
 	return exceptionSentences(judged, facts);
 }
 
-function exceptionSentences(judged: Judged, facts: QuorumFacts): Sentences {
+function exceptionSentences(judged: AnswerInput, facts: QuorumFacts): AnswerSentences {
 	const {lost, splitBrain, behind} = facts;
 	const split = SPLIT_SENTENCES[splitBrain];
 	const losses = describeQuorumLosses(judged, lost);
 	const denial = denialSentence(judged, facts);
 	if (denial === null) {
-		return [losses ?? gravestSentence(behind), split];
+		return [losses ?? describeWorstFinding(behind), split];
 	}
 	const namedLosses = isOutweighed(judged, lost, behind) ? null : losses;
 	return [denial, namedLosses ?? (splitBrain === 'possible' ? null : split)];
 }
 
 /** What a finding says against the answer. Returns `null` if there is none, or if the failures that lose quorum have a finding that is as severe. */
-function denialSentence(judged: Judged, {lost, behind}: QuorumFacts): Sentence | null {
-	const split = splitCheckOf(judged.checks);
+function denialSentence(judged: AnswerInput, {lost, behind}: QuorumFacts): AnswerSentence | null {
+	const split = findFailedSplitBrainCheck(judged.checks);
 	if (split !== undefined && (split.gate || !behind.some(isFatal))) {
 		return `Split brain is possible: ${titleAsClause(split)}.`;
 	}
 	const open = findingsOn(judged, 'quorum').filter(
-		finding => isOpen(finding) && finding.unanswered !== true,
+		finding => isOpenFinding(finding) && finding.unanswered !== true,
 	);
 	// What is wrong before anything fails comes before any failure.
 	const unreached = open.find(
@@ -173,17 +175,17 @@ function denialSentence(judged: Judged, {lost, behind}: QuorumFacts): Sentence |
 			judged.checks.some(({id, category}) => id === finding.id && category === 'reachability'),
 	);
 	if (unreached !== undefined) {
-		return notAssured(unreached);
+		return describeNotAssured(unreached);
 	}
-	const denial = denialAmong(open) ?? (lost.length === 0 ? open[0] : undefined);
+	const denial = findDenyingFinding(open) ?? (lost.length === 0 ? open[0] : undefined);
 	const isAsSevere = ({state, failures}: Finding): boolean =>
 		(state === 'blocks' || state === denial?.state) && lost.some(({id}) => failures.includes(id));
-	return denial === undefined || open.some(isAsSevere) ? null : notAssured(denial);
+	return denial === undefined || open.some(isAsSevere) ? null : describeNotAssured(denial);
 }
 
-function describeQuorumLosses(judged: Judged, lost: readonly Row[]): string | null {
+function describeQuorumLosses(judged: AnswerInput, lost: readonly Row[]): string | null {
 	const {consequences: all} = judged;
-	const [first, ...others] = gravestOf(judged, lost);
+	const [first, ...others] = keepWorstRows(judged, lost);
 	if (first === undefined) {
 		return null;
 	}
@@ -195,7 +197,7 @@ function describeQuorumLosses(judged: Judged, lost: readonly Row[]): string | nu
 			? `No quorum in ${start}.`
 			: `Survives any single failure, but not ${start}${tolerated}.`;
 	}
-	const names = decidingParts(parts, all, lost);
+	const names = nameDecidingParts(parts, all, lost);
 	if (tolerated !== null) {
 		return `Survives any single failure except ${names}${tolerated}.`;
 	}

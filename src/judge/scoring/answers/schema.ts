@@ -137,6 +137,6 @@ export type Answers = DeepReadonly<z.infer<typeof answersSchema>>;
 export type LatencyAnswer = NonNullable<Answers['latency']>;
 export type QuorumAnswer = NonNullable<Answers['quorum']>;
 export type GuestsAnswer = NonNullable<Answers['guests']>;
-export type Answer = Pick<LatencyAnswer, keyof typeof answer>;
+export type StoredAnswer = Pick<LatencyAnswer, keyof typeof answer>;
 export type Range = NonNullable<LatencyAnswer['idle']>;
 export type LinkFigures = LatencyAnswer['links'][number];

@@ -11,8 +11,8 @@ import {
 	groupSilentRows,
 	onlyPauses,
 } from '../../impact/words/index.ts';
-import type {Judged} from './answers.types.ts';
-import {isUnformed, type State, type UnwordedAnswer} from './standing.ts';
+import type {AnswerInput} from './answers.types.ts';
+import {isUnformed, type AnswerState, type UnwordedAnswer} from './standing.ts';
 
 type SilentException = {
 	/** Such as `all 3 guests stop`. */
@@ -27,7 +27,10 @@ type SilentException = {
 };
 
 /** Words the exception as a sentence, which begins with `But` if it follows a plain yes. */
-export function describeException(exception: SilentException | null, state: State): string | null {
+export function describeException(
+	exception: SilentException | null,
+	state: AnswerState,
+): string | null {
 	if (exception === null) {
 		return null;
 	}
@@ -40,14 +43,17 @@ export function describeException(exception: SilentException | null, state: Stat
  * Lists the rows that the answer has not covered yet. If its reason is the check `deniedBy`, the rows in which that check warns of cut-off nodes are
  * left out.
  */
-const listUnmentioned = (judged: Judged, deniedBy: string | undefined): readonly Row[] =>
+const listUnmentioned = (judged: AnswerInput, deniedBy: string | undefined): readonly Row[] =>
 	isUnformed(judged)
 		? []
 		: judged.consequences.filter(
 				({warning}) => warning?.cutsOffNodes !== true || warning.finding !== deniedBy,
 			);
 
-export function findQuorumException(judged: Judged, deniedBy?: string): SilentException | null {
+export function findQuorumException(
+	judged: AnswerInput,
+	deniedBy?: string,
+): SilentException | null {
 	const rows = listUnmentioned(judged, deniedBy);
 	// A node that drops out together with its guests is reported in the answer on guests, and not here.
 	const withoutGuests = rows.filter(({silent}) => silent?.worseFor.includes('guests') === false);
@@ -68,7 +74,7 @@ export function findQuorumException(judged: Judged, deniedBy?: string): SilentEx
 }
 
 export function findGuestsException(
-	judged: Judged,
+	judged: AnswerInput,
 	total: number,
 	deniedBy?: string,
 ): SilentException | null {

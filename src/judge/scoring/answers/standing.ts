@@ -11,27 +11,27 @@ import {
 	type Finding,
 	findingsByFailure,
 	isOfCheck,
-	isOpen,
+	isOpenFinding,
 	titleAsClause,
 	type WithFindings,
 } from '../findings/read.ts';
-import {STATES} from '../findings/schema.ts';
+import {FINDING_STATES} from '../findings/schema.ts';
 import type {Result} from '../result.types.ts';
-import type {Answer} from './schema.ts';
+import type {StoredAnswer} from './schema.ts';
 
 type Question = Finding['questions'][number];
 
-export type State = Answer['state'];
+export type AnswerState = StoredAnswer['state'];
 
-export type UnwordedAnswer = Omit<Answer, 'text'>;
+export type UnwordedAnswer = Omit<StoredAnswer, 'text'>;
 
 /** A sentence that gives a failed check as the reason keeps its id, so that a later answer need not repeat it. */
-export type Sentence = string | {readonly text: string; readonly deniedBy: string};
+export type AnswerSentence = string | {readonly text: string; readonly deniedBy: string};
 
-export type Sentences = readonly (Sentence | null)[];
+export type AnswerSentences = readonly (AnswerSentence | null)[];
 
 /** The answers that the reader has seen already, by their question. */
-export type EarlierAnswers = Readonly<Record<string, Answer | undefined>>;
+export type EarlierAnswers = Readonly<Record<string, StoredAnswer | undefined>>;
 
 /** The findings that bear on a question, the most severe first. */
 export const findingsOn = (judged: WithFindings, question: Question): readonly Finding[] =>
@@ -56,7 +56,7 @@ export const isLatencyUnknown = ({
  *   there is an exception                                      ○
  *   there is none                                    yes       ✓
  */
-export function standingOf(state: State, behind: readonly Finding[]): UnwordedAnswer {
+export function decideStateAndMark(state: AnswerState, behind: readonly Finding[]): UnwordedAnswer {
 	const findings = behind.map(({id}) => id);
 	if (behind.some(isFatal)) {
 		return {state: 'no', mark: 'fail', findings};
@@ -64,29 +64,29 @@ export function standingOf(state: State, behind: readonly Finding[]): UnwordedAn
 	if (state === 'unknown' || behind.some(finding => finding.state === 'blocks')) {
 		return {state: state === 'no' ? state : 'unknown', mark: 'unknown', findings};
 	}
-	if (state === 'yes' && !behind.some(isOpen)) {
+	if (state === 'yes' && !behind.some(isOpenFinding)) {
 		return {state, mark: 'pass', findings: []};
 	}
 	return {
 		state: state === 'no' ? state : 'partly',
-		mark: behind.some(isOpen) ? 'risk' : 'accepted',
+		mark: behind.some(isOpenFinding) ? 'risk' : 'accepted',
 		findings,
 	};
 }
 
 /** The failed check that these sentences give as their reason. */
-export const findDenial = (sentences: Sentences): string | undefined =>
+export const findDenial = (sentences: AnswerSentences): string | undefined =>
 	sentences.find(sentence => sentence !== null && typeof sentence !== 'string')?.deniedBy;
 
 /**
  * Adds the text to an answer whose state is decided, so that the two cannot contradict each other. If the first sentence blames a check that an
  * earlier answer has blamed already, it is shortened: `Not assured, for the same reason as quorum.`
  */
-export function worded(
+export function addAnswerText(
 	unworded: UnwordedAnswer,
-	sentences: Sentences,
+	sentences: AnswerSentences,
 	earlier: EarlierAnswers = {},
-): Answer {
+): StoredAnswer {
 	const present = sentences.filter(sentence => sentence !== null);
 	const deniedBy = findDenial(sentences);
 	const texts = present.map((sentence, index) => {
@@ -104,10 +104,12 @@ export function worded(
 }
 
 /** Finds the most severe open finding in which a failed check denies an answer, whatever the impact table shows. */
-export const denialAmong = (behind: readonly Finding[]): Finding | undefined =>
-	behind.find(finding => isOpen(finding) && isOfCheck(finding) && finding.unanswered !== true);
+export const findDenyingFinding = (behind: readonly Finding[]): Finding | undefined =>
+	behind.find(
+		finding => isOpenFinding(finding) && isOfCheck(finding) && finding.unanswered !== true,
+	);
 
-export function notAssured(finding: Finding): Sentence {
+export function describeNotAssured(finding: Finding): AnswerSentence {
 	const text = `Not assured: ${titleAsClause(finding)}.`;
 	if (isOfCheck(finding)) {
 		return {text, deniedBy: finding.id};
@@ -116,7 +118,7 @@ export function notAssured(finding: Finding): Sentence {
 }
 
 /** The sentence for a finding without an answer. It says what is unknown. */
-export function notConfirmed(finding: Finding): string {
+export function describeUnconfirmed(finding: Finding): string {
 	if (finding.id === DISK_TIMEOUT) {
 		return `Unknown: ${titleAsClause(finding)}.`;
 	}
@@ -129,9 +131,9 @@ export function notConfirmed(finding: Finding): string {
 }
 
 /** Keeps those rows whose findings have the most severe state. For example, if one row blocks, the rows that are only to decide are dropped. */
-export function gravestOf(judged: WithFindings, rows: readonly Row[]): readonly Row[] {
+export function keepWorstRows(judged: WithFindings, rows: readonly Row[]): readonly Row[] {
 	const findings = findingsByFailure(judged);
-	const rankOf = ({id}: Row): number => STATES.indexOf(findings.get(id)?.state ?? 'note');
+	const rankOf = ({id}: Row): number => FINDING_STATES.indexOf(findings.get(id)?.state ?? 'note');
 	const rank = Math.min(...rows.map(rankOf));
 	return rows.filter(row => rankOf(row) === rank);
 }
@@ -149,24 +151,24 @@ export function toleratedText(judged: WithFindings, ...rows: readonly Row[]): st
 }
 
 /** The unanswered finding that an answer begins with. Returns `undefined` if a known flaw is at least as severe. */
-export function leadingQuestion(behind: readonly Finding[]): Finding | undefined {
-	const [worst] = behind.filter(isOpen);
+export function findLeadingQuestion(behind: readonly Finding[]): Finding | undefined {
+	const [worst] = behind.filter(isOpenFinding);
 	return worst?.unanswered === true && !behind.some(isFatal) ? worst : undefined;
 }
 
 /** The answer for a design without a table of failures. A flaw that keeps the cluster from starting is a no. */
-export function withoutTable(behind: readonly Finding[]): Sentence {
+export function answerWithoutTable(behind: readonly Finding[]): AnswerSentence {
 	const flaw = behind.find(isFatal);
-	return flaw === undefined ? 'Unknown: no failure was judged.' : notAssured(flaw);
+	return flaw === undefined ? 'Unknown: no failure was judged.' : describeNotAssured(flaw);
 }
 
 /** Words the most severe open finding, for an answer that is not a yes although no failure in the table speaks against it. */
-export function gravestSentence(behind: readonly Finding[]): Sentence | null {
-	const worst = behind.find(isOpen);
+export function describeWorstFinding(behind: readonly Finding[]): AnswerSentence | null {
+	const worst = behind.find(isOpenFinding);
 	if (worst === undefined) {
 		return null;
 	}
-	return worst.unanswered === true ? notConfirmed(worst) : notAssured(worst);
+	return worst.unanswered === true ? describeUnconfirmed(worst) : describeNotAssured(worst);
 }
 
 /** Whether an answer should leave these failures unmentioned: they are accepted or allowed, and another flaw blocks the design. */
@@ -175,6 +177,6 @@ export function isOutweighed(
 	rows: readonly Row[],
 	behind: readonly Finding[],
 ): boolean {
-	const [worst] = gravestOf(judged, rows);
+	const [worst] = keepWorstRows(judged, rows);
 	return worst !== undefined && toleratedText(judged, worst) !== null && behind.some(isFatal);
 }

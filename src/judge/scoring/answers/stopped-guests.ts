@@ -2,10 +2,10 @@
 import {maxOf} from '../../../core/lists.ts';
 import {capital, oneOrMany} from '../../../core/text.ts';
 import {losesQuorum, readEffect, type Row} from '../../impact/index.ts';
-import {countGuests, partName, withoutEchoingDaemons} from '../../impact/words/index.ts';
-import type {Judged} from './answers.types.ts';
-import {decidingParts} from './part-names.ts';
-import {gravestOf, toleratedText} from './standing.ts';
+import {countGuests, partName, withoutRedundantDaemons} from '../../impact/words/index.ts';
+import type {AnswerInput} from './answers.types.ts';
+import {nameDecidingParts} from './part-names.ts';
+import {keepWorstRows, toleratedText} from './standing.ts';
 
 /** Whether a node takes only its own guests down, and nobody promised to restart them. */
 export const isWithoutHa = (row: Row): boolean =>
@@ -16,18 +16,18 @@ export const isWithoutHa = (row: Row): boolean =>
 	!losesQuorum(row);
 
 /** Returns a sentence about the worst of these failures, or `null` if they do no more than the loss of a node without HA. */
-export function stopSentence(
-	judged: Judged,
+export function describeStoppedGuests(
+	judged: AnswerInput,
 	stopping: readonly Row[],
 	guests: number,
 ): string | null {
-	const others = withoutEchoingDaemons(stopping).filter(row => !isWithoutHa(row));
-	const worstRows = gravestOf(judged, others);
+	const others = withoutRedundantDaemons(stopping).filter(row => !isWithoutHa(row));
+	const worstRows = keepWorstRows(judged, others);
 	const mostAffected = maxOf(worstRows.map(countAffectedGuests), 0);
 	const first = worstRows.find(row => countAffectedGuests(row) === mostAffected);
 	const stopsAll = mostAffected === guests;
 	// A failure that takes only some guests is mentioned only if its finding is more severe than that of losing a node without HA.
-	const addsToNodeLoss = stopsAll || !gravestOf(judged, stopping).some(isWithoutHa);
+	const addsToNodeLoss = stopsAll || !keepWorstRows(judged, stopping).some(isWithoutHa);
 	if (first === undefined || !addsToNodeLoss) {
 		return null;
 	}
@@ -53,7 +53,7 @@ export function stopSentence(
 	const verbs = [
 		...new Set([...similar, ...alsoStoppingAll].map(row => verbOf(row, mostAffected))),
 	].sort();
-	const parts = decidingParts(similar, judged.consequences, alsoStoppingAll);
+	const parts = nameDecidingParts(similar, judged.consequences, alsoStoppingAll);
 	return `${subject} ${verbs.toReversed().slice(0, 2).join(' or ')} if ${parts} fails${toleratedText(judged, ...similar) ?? ''}.`;
 }
 

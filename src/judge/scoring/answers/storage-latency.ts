@@ -6,57 +6,60 @@ import {mayMissTarget, missesTarget} from '../../../model/network/two-ms.ts';
 import {hasCheck} from '../../../model/network/check-ids.ts';
 import {storageBudgets, storageLimits} from '../../checks/_storage-limit.ts';
 import {
-	highOf,
-	isPinged,
+	highEndMs,
+	isFullyPinged,
 	isStated,
 	largest,
 	type PairBudget,
-	rangeText,
-	settlingText,
+	formatDelayRange,
+	describeHowToMeasure,
 } from '../../checks/latency/_ranges.ts';
 import type {WithFindings} from '../findings/read.ts';
-import {describeMargin, TARGET} from './latency-case.ts';
+import {describeMargin, TARGET_TEXT} from './latency-case.ts';
 import type {StorageLatency} from './schema.ts';
-import {standingOf, worded} from './standing.ts';
+import {decideStateAndMark, addAnswerText} from './standing.ts';
 
 const NOTHING_WAITS = 'No limit applies: there is no corosync, and no write waits for the network.';
 
-export function storageLatencyAnswer(network: Network, {findings}: WithFindings): StorageLatency {
+export function decideStorageLatencyAnswer(
+	network: Network,
+	{findings}: WithFindings,
+): StorageLatency {
 	const budgets = storageBudgets(network);
-	const slowest = largest(budgets.filter(missesTarget), highOf) ?? largest(budgets, highOf);
+	const slowest = largest(budgets.filter(missesTarget), highEndMs) ?? largest(budgets, highEndMs);
 	const [limit] = storageLimits(network);
 	if (slowest === undefined || limit === undefined) {
 		const isCutOff = findings.some(({checks}) => hasCheck(checks, 'storage-reachable'));
 		return isCutOff
-			? worded(standingOf('unknown', []), ['Unknown: the storage is not reached.'])
-			: worded(standingOf('partly', []), [NOTHING_WAITS]);
+			? addAnswerText(decideStateAndMark('unknown', []), ['Unknown: the storage is not reached.'])
+			: addAnswerText(decideStateAndMark('partly', []), [NOTHING_WAITS]);
 	}
 	const behind = findings.filter(({checks}) => hasCheck(checks, 'storage-latency'));
 	const {state, lead} = judgeIdleBudget(slowest);
 	const {from, to} = slowest;
-	const answer = worded(standingOf(state, behind), [
-		`${lead}: ${rangeText(slowest)} between ${from.device} and ${to.device} (${basisOf(slowest)}${describeMargin(slowest, limit.value)}).`,
+	const answer = addAnswerText(decideStateAndMark(state, behind), [
+		`${lead}: ${formatDelayRange(slowest)} between ${from.device} and ${to.device} (${basisOf(slowest)}${describeMargin(slowest, limit.value)}).`,
 		`${isOwnersLimit(limit) ? 'Your limit' : 'Without corosync, the storage’s limit'} is ${formatRoundTrips(limit.value)}.`,
 	]);
 	return {
 		...answer,
 		...(budgets.some(({pings}) => pings.length > 0) && {isPinged: true}),
-		...(state === 'unknown' && {settling: settlingText(network, slowest)}),
+		...(state === 'unknown' && {settling: describeHowToMeasure(network, slowest)}),
 	};
 }
 
 /** The storage's round trips under load are not modelled, so the best answer is about the idle ones. */
 function judgeIdleBudget(budget: PairBudget) {
 	if (missesTarget(budget)) {
-		return {state: 'no', lead: `Not below ${TARGET}`} as const;
+		return {state: 'no', lead: `Not below ${TARGET_TEXT}`} as const;
 	}
 	return mayMissTarget(budget)
 		? ({state: 'unknown', lead: 'Unknown'} as const)
-		: ({state: 'partly', lead: `Below ${TARGET} when idle`} as const);
+		: ({state: 'partly', lead: `Below ${TARGET_TEXT} when idle`} as const);
 }
 
 function basisOf(budget: PairBudget): string {
-	if (isPinged(budget)) {
+	if (isFullyPinged(budget)) {
 		return 'pinged';
 	}
 	return isStated(budget) ? 'stated' : 'estimated';

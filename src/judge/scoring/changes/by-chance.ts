@@ -2,7 +2,7 @@
 import {sum} from '../../../core/lists.ts';
 
 /** How often one failure occurred in each design, with the same seeds. */
-export type Tally = {readonly seeds: number; readonly before: number; readonly after: number};
+export type SeedTally = {readonly seeds: number; readonly before: number; readonly after: number};
 
 /** Whether a failure occurred with one seed, in the baseline and in the changed design. */
 type SeedOutcomes = readonly [before: boolean, after: boolean];
@@ -23,7 +23,7 @@ const P_VALUE_MAX = {meanwhile: 0.01, atLast: 0.05};
  * Lists the looks: the numbers of seeds after which the failures are counted. For example, 50 affordable seeds give 8, 16, 32 and 50. There are at
  * least two.
  */
-export function looksUpTo(affordable: number): readonly number[] {
+export function listSeedCounts(affordable: number): readonly number[] {
 	const last = Math.min(SEEDS.max, Math.max(2 * SEEDS.min, affordable));
 	return [...[1, 2, 4, 8].map(times => times * SEEDS.min).filter(count => count < last), last];
 }
@@ -35,10 +35,10 @@ type StoppingRule = {
 };
 
 /** Decides whether one failure has become more frequent, at the first look that is conclusive. Returns `null` if more seeds are needed. */
-export function weigh(
+export function weighFailureRate(
 	all: readonly SeedOutcomes[],
 	{looks, isForbidden}: StoppingRule,
-): (Tally & {readonly isWorse: boolean}) | null {
+): (SeedTally & {readonly isWorse: boolean}) | null {
 	const last = Math.max(...looks);
 	// Eight seeds miss a rise from 75 to 100 % once in ten times. So they may clear a failure only if the run is too slow to afford many seeds.
 	const seedsMin = last >= SEEDS.max / 2 ? 2 * SEEDS.min : SEEDS.min;
@@ -70,7 +70,7 @@ function upperBoundOfRise(draws: readonly SeedOutcomes[]): number {
 }
 
 /** Fisher's exact test, one-sided: the chance that at least this many of all failures fall to the changed design, if both have the same rate. */
-function fisherPValue({seeds, before, after}: Tally): number {
+function fisherPValue({seeds, before, after}: SeedTally): number {
 	const failures = before + after;
 	const ways = Array.from(
 		{length: before + 1},

@@ -1,11 +1,11 @@
 /** What differs between two judged designs. */
-import type {CostlierFailure, Identified} from '../../impact/changes/index.ts';
+import type {CostlierFailure, IdentifiedChange} from '../../impact/changes/index.ts';
 import type {Compared} from '../judge.ts';
 import type {Verdict} from '../result.types.ts';
-import type {Tally} from './by-chance.ts';
+import type {SeedTally} from './by-chance.ts';
 import type {AnswerChange} from './of-answers.ts';
 import type {WorseCheck} from './of-checks.ts';
-import type {GraverFinding} from './of-findings.ts';
+import type {WorseFinding} from './of-findings.ts';
 import type {LostProtection} from './of-protections.ts';
 import type {SlowerLink} from './of-round-trips.ts';
 
@@ -18,14 +18,14 @@ export type WorseHarm = {
 	readonly noLongerReset?: readonly string[];
 	readonly helps?: string | null;
 	/** How often the harm occurred in each design. It is missing if only a lab saw the harm. */
-	readonly tally?: Tally;
+	readonly tally?: SeedTally;
 };
 
 /** The facts that describe each kind of change. */
 export type ChangeFacts = {
 	check: WorseCheck;
 	failure: CostlierFailure;
-	finding: GraverFinding;
+	finding: WorseFinding;
 	answer: AnswerChange;
 	link: SlowerLink;
 	verdict: {readonly before: Verdict; readonly after: Compared};
@@ -37,7 +37,7 @@ export type ChangeKind = keyof ChangeFacts;
 
 /** One difference between two designs. A change for the better is found by comparing them in reverse, so its facts describe that reverse edit. */
 export type DesignChange<Kind extends ChangeKind = ChangeKind> = {
-	[Key in Kind]: Identified<ChangeFacts[Key]> & {
+	[Key in Kind]: IdentifiedChange<ChangeFacts[Key]> & {
 		readonly kind: Key;
 		readonly direction: 'worse' | 'better';
 	};

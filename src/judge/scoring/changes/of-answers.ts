@@ -1,30 +1,30 @@
 /** How the three answers differ between two judgements. */
 import {maxOf, sum} from '../../../core/lists.ts';
-import type {Identified} from '../../impact/changes/index.ts';
+import type {IdentifiedChange} from '../../impact/changes/index.ts';
 import {countLostGuests} from '../../impact/index.ts';
-import {splitCheckOf} from '../answers/quorum.ts';
-import type {Answer, Answers} from '../answers/schema.ts';
+import {findFailedSplitBrainCheck} from '../answers/quorum.ts';
+import type {StoredAnswer, Answers} from '../answers/schema.ts';
 import {isWithoutHa} from '../answers/stopped-guests.ts';
 import type {Result} from '../result.types.ts';
 
-export type Question = keyof Answers;
+export type AnswerKey = keyof Answers;
 
 type Answered = Pick<Result, 'answers' | 'checks' | 'consequences'>;
 
 /** Each trend is positive if the answer is better afterwards, and negative if it is worse. */
 export type AnswerChange = {
-	readonly question: Question;
-	readonly before: Answer;
-	readonly after: Answer;
+	readonly question: AnswerKey;
+	readonly before: StoredAnswer;
+	readonly after: StoredAnswer;
 	readonly markTrend: number;
 	/** The trend of what stands behind the mark: the round trip, the safety of data, and the failures that the answer excepts. */
 	readonly harmTrend: number;
 };
 
-const QUESTIONS: readonly Question[] = ['latency', 'quorum', 'guests'];
+const QUESTIONS: readonly AnswerKey[] = ['latency', 'quorum', 'guests'];
 
 /** An answer that is unknown may hide anything, so it ranks with a risk. */
-const MARK_RANKS: Readonly<Record<Answer['mark'], number>> = {
+const MARK_RANKS: Readonly<Record<StoredAnswer['mark'], number>> = {
 	pass: 0,
 	accepted: 1,
 	risk: 2,
@@ -32,7 +32,7 @@ const MARK_RANKS: Readonly<Record<Answer['mark'], number>> = {
 	fail: 3,
 };
 
-export function answerChanges(earlier: Answered, later: Answered): readonly AnswerChange[] {
+export function listAnswerChanges(earlier: Answered, later: Answered): readonly AnswerChange[] {
 	return QUESTIONS.flatMap(question => {
 		const [before, after] = [earlier.answers[question], later.answers[question]];
 		if (before === undefined || after === undefined) {
@@ -52,8 +52,8 @@ export function answerChanges(earlier: Answered, later: Answered): readonly Answ
 	});
 }
 
-export const worseAnswers = (earlier: Answered, later: Answered) =>
-	answerChanges(earlier, later).flatMap((change): Identified<AnswerChange> | [] => {
+export const findWorseAnswers = (earlier: Answered, later: Answered) =>
+	listAnswerChanges(earlier, later).flatMap((change): IdentifiedChange<AnswerChange> | [] => {
 		const {question, before, after, markTrend, harmTrend} = change;
 		const id = `answer:${question}`;
 		if (['no', 'unknown'].includes(after.state) && !['no', after.state].includes(before.state)) {
@@ -63,7 +63,8 @@ export const worseAnswers = (earlier: Answered, later: Answered) =>
 	});
 
 /** Whether a mandatory check about split brain fails. This is compared first: storage that stops instead of splitting loses more failures, but is better. */
-const endangersData = ({checks}: Answered): boolean => splitCheckOf(checks)?.gate === true;
+const endangersData = ({checks}: Answered): boolean =>
+	findFailedSplitBrainCheck(checks)?.gate === true;
 
 /**
  * Compares the costs of two answers' exceptions. The side with more failures of the highest cost is worse: [5, 5] is worse than [5, 1, 1]. If those

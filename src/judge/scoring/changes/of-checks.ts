@@ -1,11 +1,11 @@
 /** Finds the checks that got worse between two judgements. */
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {Status} from '../../checks/check.types.ts';
-import type {Identified} from '../../impact/changes/index.ts';
+import type {IdentifiedChange} from '../../impact/changes/index.ts';
 import {isNoted} from '../findings/read.ts';
 import type {Compared} from '../judge.ts';
 import type {CheckResult} from '../result.types.ts';
-import {type Figures, figuresOf} from '../../checks/_figures.ts';
+import {type Figures, readCheckFigures} from '../../checks/_figures.ts';
 
 export type WorseCheck = {
 	readonly check: CheckResult;
@@ -24,7 +24,10 @@ const SEVERITIES: Readonly<Record<Status, number>> = {
 };
 
 /** Lists the checks with a worse status or a clearly larger figure. A check that the earlier judgement lacks counts if it does not pass. */
-export function worseChecks(before: Compared, after: Compared): readonly Identified<WorseCheck>[] {
+export function findWorseChecks(
+	before: Compared,
+	after: Compared,
+): readonly IdentifiedChange<WorseCheck>[] {
 	return after.checks.flatMap(check => {
 		const old = before.checks.find(({id}) => id === check.id);
 		const status = check.status === 'fail' ? 'fail' : 'unknown';
@@ -72,7 +75,7 @@ export function hasGrown(old: CheckResult, check: CheckResult): boolean {
 		return false;
 	}
 	return (FIGURES[check.id] ?? []).some(key => {
-		const [before, now] = [figuresOf(old)[key], figuresOf(check)[key]];
+		const [before, now] = [readCheckFigures(old)[key], readCheckFigures(check)[key]];
 		return (
 			typeof before === 'number' && typeof now === 'number' && now > before * GROWTH[check.evidence]
 		);

@@ -1,15 +1,15 @@
 /** Finds the open findings that an earlier judgement lacks or has in a milder state. This is the only place that decides when two findings are the same. */
 import {memoize} from '../../../core/memoize.ts';
-import {findKnownRisks, type Identified} from '../../impact/changes/index.ts';
+import {findKnownRisks, type IdentifiedChange} from '../../impact/changes/index.ts';
 import type {Row} from '../../impact/index.ts';
 import {partName} from '../../impact/words/index.ts';
-import {graverFirst} from '../findings/draft.ts';
+import {compareFindingSeverity} from '../findings/draft.ts';
 import {
 	type Finding,
 	findingOfCheck,
 	isOfCheck,
-	rowsOf,
-	toActOn,
+	rowsOfFinding,
+	listOpenFindings,
 	type WithFindings,
 } from '../findings/read.ts';
 import type {FindingId} from '../findings/schema.ts';
@@ -18,7 +18,7 @@ import {blockerIdOf} from '../pipeline.ts';
 
 type FindingState = Pick<Finding, 'state' | 'unanswered'>;
 
-export type GraverFinding = {
+export type WorseFinding = {
 	readonly finding: Finding;
 	/** The earlier state of its check, or the worst earlier state of its failures. It is `null` if no earlier finding covered them. */
 	readonly was: FindingState | null;
@@ -28,11 +28,11 @@ export type GraverFinding = {
 	readonly isNewHarm: boolean;
 };
 
-export function graverFindings(
+export function findWorseFindings(
 	before: Compared,
 	after: Compared,
-): readonly Identified<GraverFinding>[] {
-	return toActOn(after).flatMap(finding => {
+): readonly IdentifiedChange<WorseFinding>[] {
+	return listOpenFindings(after).flatMap(finding => {
 		const isCheck = finding.failures.length === 0 || isOfCheck(finding);
 		const worsened = isCheck
 			? compareByCheck(finding, before)
@@ -43,14 +43,14 @@ export function graverFindings(
 }
 
 /** Whether the other judgement has no part of the finding. A risk that it accepts still counts as present there. */
-export const isOnlyHere = ({finding, was}: GraverFinding): boolean =>
+export const isOnlyHere = ({finding, was}: WorseFinding): boolean =>
 	was?.state !== 'accepted' && isMilder(was, finding);
 
 const isMilder = (old: FindingState | null, now: FindingState): boolean =>
-	old === null || graverFirst(now, old) < 0;
+	old === null || compareFindingSeverity(now, old) < 0;
 
 const worstState = (states: readonly FindingState[]): FindingState | null =>
-	states.toSorted(graverFirst)[0] ?? null;
+	states.toSorted(compareFindingSeverity)[0] ?? null;
 
 /** These two checks both report that bulk traffic shares corosync's link. */
 const SHARED_LINK: readonly FindingId[] = ['ring-and-storage', 'ring-under-load'];
@@ -59,7 +59,7 @@ const SHARED_LINK: readonly FindingId[] = ['ring-and-storage', 'ring-under-load'
  * Returns the finding of a check if it is worse than before. The earlier state is also looked for in findings that the check was merged into, and in
  * those of the symptoms that it now explains.
  */
-function compareByCheck(finding: Finding, before: WithFindings): readonly GraverFinding[] {
+function compareByCheck(finding: Finding, before: WithFindings): readonly WorseFinding[] {
 	const ids = SHARED_LINK.includes(finding.id) ? SHARED_LINK : [finding.id];
 	const names = new Set([...ids, ...(finding.explains ?? [])]);
 	const states = before.findings.flatMap((old): readonly FindingState[] => {
@@ -78,10 +78,10 @@ function compareByFailures(
 	finding: Finding,
 	before: Compared,
 	after: Compared,
-): readonly GraverFinding[] {
+): readonly WorseFinding[] {
 	const {rows, byFailure} = indexFailures(before);
 	const wasMilder = ({id}: Row): boolean => isMilder(byFailure.get(id) ?? null, finding);
-	const worseRows = rowsOf(finding, after).filter(
+	const worseRows = rowsOfFinding(finding, after).filter(
 		row => wasMilder(row) && findKnownRisks(row, before, after).every(wasMilder),
 	);
 	if (worseRows.length === 0) {

@@ -10,7 +10,11 @@ import {
 	replicationJob,
 	SHUTDOWN_LIMIT_MS,
 } from '../../../model/workload/traffic/jobs.ts';
-import {type Identified, pairSameGuests, type WithNetwork} from '../../impact/changes/index.ts';
+import {
+	type IdentifiedChange,
+	pairSameGuests,
+	type WithNetwork,
+} from '../../impact/changes/index.ts';
 
 type Edit = {
 	readonly before: Network;
@@ -41,10 +45,10 @@ export type LostProtection<Kind extends Protection = Protection> = {
 	};
 }[Kind];
 
-export function lostProtections(
+export function findLostProtections(
 	before: WithNetwork,
 	after: WithNetwork,
-): readonly Identified<LostProtection>[] {
+): readonly IdentifiedChange<LostProtection>[] {
 	const guests = [...pairSameGuests(before.result, after.result)].flatMap(([name, oldName]) => {
 		const [old, now] = [guestNamed(before.network, oldName), guestNamed(after.network, name)];
 		return old && now ? {old, now} : [];

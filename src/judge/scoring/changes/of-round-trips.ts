@@ -2,11 +2,11 @@
  * Finds the corosync links that got clearly slower, where no check has to change with them. Only the design's delays and pings
  * are compared, so the noise of a lab never counts.
  */
-import {totalOf} from '../../../model/network/delays/ranges.ts';
+import {sumDelayRanges} from '../../../model/network/delays/ranges.ts';
 import {rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 import {isBelowTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {isMet} from '../../checks/_requirements.ts';
-import type {Identified} from '../../impact/changes/index.ts';
+import type {IdentifiedChange} from '../../impact/changes/index.ts';
 import type {LinkFigures, Range} from '../answers/schema.ts';
 import type {Compared} from '../judge.ts';
 
@@ -25,15 +25,15 @@ const CLEAR_GROWTH = 1.25;
 const hasGrown = (before: Range, after: Range): boolean =>
 	after.typicalMs > CLEAR_GROWTH * before.typicalMs;
 
-export const slowerLinks = (
+export const findSlowerLinks = (
 	before: Compared,
 	after: Compared,
-): readonly Identified<SlowerLink>[] => [
+): readonly IdentifiedChange<SlowerLink>[] => [
 	...slowerInUse(before, after),
 	...slowerSpares(before, after),
 ];
 
-function slowerInUse(earlier: Compared, later: Compared): readonly Identified<SlowerLink>[] {
+function slowerInUse(earlier: Compared, later: Compared): readonly IdentifiedChange<SlowerLink>[] {
 	const [before, after] = [designedRange(earlier), designedRange(later)];
 	if (before === null || after === null || isBelowTarget(after.typicalMs)) {
 		return [];
@@ -47,11 +47,11 @@ function slowerInUse(earlier: Compared, later: Compared): readonly Identified<Sl
 /** The slowest pair's idle round trip, without what a run has added to it. */
 function designedRange({latency}: Compared): Range | null {
 	const parts = latency?.parts.filter(({kind}) => kind !== 'run');
-	return parts === undefined ? null : totalOf(parts);
+	return parts === undefined ? null : sumDelayRanges(parts);
 }
 
 /** A link that is new is left out, because a slow spare link is better than none. */
-function slowerSpares(earlier: Compared, later: Compared): readonly Identified<SlowerLink>[] {
+function slowerSpares(earlier: Compared, later: Compared): readonly IdentifiedChange<SlowerLink>[] {
 	const links = later.answers.latency?.links ?? [];
 	const limits = rttLimitsIn({requirements: later.requirements ?? null});
 	const spares = links.filter(({use}) => use === 'spare');

@@ -1,21 +1,21 @@
 /** Finds the expectations that are worse than in a baseline, and the tests that are no longer judged. */
 import {joined} from '../../../core/text.ts';
 import {earlierGuests} from '../../impact/changes/index.ts';
-import {type Blocker, blockerOf, expectationsOf} from '../pipeline.ts';
+import {type Blocker, blockerOf, listRunExpectations} from '../pipeline.ts';
 import type {Result} from '../result.types.ts';
-import {outcomeOf, testsOf} from '../tests/outcome.ts';
+import {testOutcomeOf, testsOf} from '../tests/outcome.ts';
 import {type ClaimResult, REQUIREMENTS_KEY, type TestResult} from '../tests/schema.ts';
 
 /**
  * Lists the expectations that do not pass, except those that are no worse than in the baseline. `bySeeds` says for an expectation's id whether
  * further seeds have shown it to be worse. Without an entry there, the two statuses are compared.
  */
-export function worseExpectations(
+export function findWorseExpectations(
 	baseline: Result,
 	result: Result,
 	bySeeds?: ReadonlyMap<string, boolean>,
 ): readonly Blocker[] {
-	const statusBefore = statusesIn(baseline, result);
+	const statusBefore = lookUpBaselineStatus(baseline, result);
 	const ran = new Set(
 		result.scenarios.flatMap(({id, status}) => (status === 'completed' ? id : [])),
 	);
@@ -32,24 +32,24 @@ export function worseExpectations(
 	};
 	// A baseline from before shipped scenarios were tests has no answers for them. Its checks and failures are compared instead.
 	const shipped = new Set(
-		expectationsOf(result).flatMap(({key, run}) => (key === REQUIREMENTS_KEY ? run : [])),
+		listRunExpectations(result).flatMap(({key, run}) => (key === REQUIREMENTS_KEY ? run : [])),
 	);
-	const answered = new Set(expectationsOf(baseline).map(({run}) => run));
-	return expectationsOf(result).flatMap(expectation =>
+	const answered = new Set(listRunExpectations(baseline).map(({run}) => run));
+	return listRunExpectations(result).flatMap(expectation =>
 		isNoWorse(expectation) || (shipped.has(expectation.run) && !answered.has(expectation.run))
 			? []
 			: blockerOf({...expectation, reason: expectation.found}),
 	);
 }
 
-type RunExpectation = ReturnType<typeof expectationsOf>[number];
+type RunExpectation = ReturnType<typeof listRunExpectations>[number];
 
 /** Returns a function that gives an expectation's status in the baseline, where its guest may have had another name. */
-export function statusesIn(
+export function lookUpBaselineStatus(
 	baseline: Result,
 	result: Result,
 ): (expectation: RunExpectation) => string | undefined {
-	const parts = expectationsOf(baseline);
+	const parts = listRunExpectations(baseline);
 	const byId = new Map(parts.map(({id, status}) => [id, status]));
 	const keyOf = ({run, moment, key}: RunExpectation, guest = ''): string =>
 		[run, moment, key, guest].join();
@@ -67,11 +67,11 @@ export function statusesIn(
 }
 
 /** Returns a blocker if scenarios were named to prove the design, and none of them ran to its end. */
-export function nothingRan(result: Result): readonly Blocker[] {
+export function blockIfNothingRan(result: Result): readonly Blocker[] {
 	const {named, scenarios} = result;
 	if (
 		named !== true ||
-		outcomeOf(result) !== null ||
+		testOutcomeOf(result) !== null ||
 		scenarios.some(({status}) => status === 'completed')
 	) {
 		return [];
@@ -93,7 +93,7 @@ const isAnswered = ({status, cannotFail}: ClaimResult): boolean =>
 	status === 'fail' || (status === 'pass' && cannotFail !== true);
 
 /** Returns the tests that the baseline answered, and that the design no longer has the parts for, wholly or in part. */
-export function lostTests(baseline: Result, result: Result): readonly Blocker[] {
+export function findLostTests(baseline: Result, result: Result): readonly Blocker[] {
 	return testsOf(result).flatMap(test => {
 		const earlier = testsOf(baseline).filter(({name}) => name === test.name);
 		const reason = describeLostClaims(

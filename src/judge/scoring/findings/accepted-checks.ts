@@ -1,6 +1,6 @@
 /** A risk that a check finds is accepted as `check:ID`. What blocks cannot be accepted, and neither can a risk to data. */
 import type {CheckResult} from '../result.types.ts';
-import {type FindingDraft, PLAIN} from './draft.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 import type {FindingId} from './schema.ts';
 
 const PREFIX = 'check:';
@@ -37,7 +37,7 @@ export function withAcceptedChecks(
 }
 
 const noteOnUnknownEntry = (entry: string): FindingDraft => ({
-	...PLAIN,
+	...DRAFT_DEFAULTS,
 	id: `accept:${entry}`,
 	state: 'note',
 	title: 'An accepted check does not exist',

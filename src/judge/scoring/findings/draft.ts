@@ -1,11 +1,11 @@
 /** A finding before the score is known. */
-import {type Finding, STATES} from './schema.ts';
+import {type Finding, FINDING_STATES} from './schema.ts';
 
 /** `riskPoints` measure the finding's risk (see ../risk.ts). `calculateScore` turns them into its `scoreCost`. */
 export type FindingDraft = Omit<Finding, 'scoreCost'> & {readonly riskPoints: number};
 
 /** The default fields of a draft. */
-export const PLAIN = {
+export const DRAFT_DEFAULTS = {
 	remedy: null,
 	checks: [],
 	failures: [],
@@ -18,7 +18,7 @@ export const PLAIN = {
  * Merges two findings that have the same cause. The first keeps its words and its state, and gains the checks, failures, questions and points of the
  * other.
  */
-export function merged(primary: FindingDraft, other: FindingDraft): FindingDraft {
+export function mergeFindings(primary: FindingDraft, other: FindingDraft): FindingDraft {
 	return {
 		...primary,
 		checks: [...new Set([...primary.checks, ...other.checks])],
@@ -31,8 +31,8 @@ export function merged(primary: FindingDraft, other: FindingDraft): FindingDraft
 type Ranked = Pick<Finding, 'state' | 'unanswered'>;
 
 /** Sorts findings by state, the most severe first. Within a state, a known flaw comes before an unanswered question. */
-export const graverFirst = (a: Ranked, b: Ranked): number =>
-	STATES.indexOf(a.state) - STATES.indexOf(b.state) ||
+export const compareFindingSeverity = (a: Ranked, b: Ranked): number =>
+	FINDING_STATES.indexOf(a.state) - FINDING_STATES.indexOf(b.state) ||
 	Number(a.unanswered === true) - Number(b.unanswered === true);
 
 /** Whether a finding makes the design not ready: it blocks, and is not merely unanswered. */

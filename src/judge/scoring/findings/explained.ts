@@ -8,10 +8,10 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import type {CheckResult} from '../result.types.ts';
-import {type FindingDraft, graverFirst, isFatal, merged} from './draft.ts';
+import {type FindingDraft, compareFindingSeverity, isFatal, mergeFindings} from './draft.ts';
 import {findingOfCheck, isOfCheck, titleAsClause} from './read.ts';
-import {switchesOf} from '../../checks/_switches.ts';
-import {figuresOf, idsIn} from '../../checks/_figures.ts';
+import {readOutcomeFlags} from '../../checks/_switches.ts';
+import {readCheckFigures, splitFailureIds} from '../../checks/_figures.ts';
 import {failuresOfRelays} from '../../checks/recovery/address-vs-tunnel.ts';
 import {pauseBeyondLeases} from '../../checks/recovery/hung-storage-vs-watchdog.ts';
 
@@ -36,7 +36,7 @@ const SHARE_MIN = 0.5;
 /** Whether the longest time without quorum fits a wait of this length beneath corosync. */
 function isOutageOf(waitMs: number, {network, failed}: Facts): boolean {
 	const {effectiveTokenMs = 0, consensusMs = 0} = network.cluster?.totem ?? {};
-	const outageMs = figuresOf(failed(OUTAGE)).longestMs ?? 0;
+	const outageMs = readCheckFigures(failed(OUTAGE)).longestMs ?? 0;
 	return (
 		outageMs > OWN_TIMERS_FACTOR * (effectiveTokenMs + consensusMs) &&
 		waitMs >= SHARE_MIN * outageMs
@@ -48,9 +48,9 @@ const slowFailover: Explains = ({id, cause, failures}, facts) => {
 	const {failed} = facts;
 	const failoverMs = maxOf(
 		[
-			figuresOf(failed('switching-vs-watchdog')).mendsMs,
-			figuresOf(failed('switching-vs-token')).silentMs,
-			figuresOf(failed('token-vs-tunnel-restart')).tunnelMs,
+			readCheckFigures(failed('switching-vs-watchdog')).mendsMs,
+			readCheckFigures(failed('switching-vs-token')).silentMs,
+			readCheckFigures(failed('token-vs-tunnel-restart')).tunnelMs,
 		].map(ms => ms ?? 0),
 	);
 	const isOfPaths = failures.every(failure =>
@@ -65,7 +65,7 @@ const resetsHealthyNodes: Explains = (symptom, facts) =>
 /** Memberships do not last, although every node has a path to every other. */
 const unstableMembership: Explains = ({id}, {failed}) =>
 	id === 'cluster-forms'
-		? figuresOf(failed(id)).cause === 'unknown'
+		? readCheckFigures(failed(id)).cause === 'unknown'
 		: [OUTAGE, RESETS, DOES_NOT_REJOIN].includes(id);
 
 /** The checks that can be a cause. A symptom goes to the first one that has failed and explains it. */
@@ -80,7 +80,8 @@ const CAUSES: readonly (readonly [CheckId, Explains])[] = [
 	[
 		'broadcast-loops',
 		(symptom, facts) =>
-			(symptom.id === 'cluster-forms' && figuresOf(facts.failed(symptom.id)).cause === 'loop') ||
+			(symptom.id === 'cluster-forms' &&
+				readCheckFigures(facts.failed(symptom.id)).cause === 'loop') ||
 			unstableMembership(symptom, facts),
 	],
 	[
@@ -106,7 +107,8 @@ const CAUSES: readonly (readonly [CheckId, Explains])[] = [
 	[
 		'ring-mtu',
 		({id}, facts) =>
-			id === OUTAGE && isOutageOf(figuresOf(facts.failed('ring-mtu')).discoveryMs ?? 0, facts),
+			id === OUTAGE &&
+			isOutageOf(readCheckFigures(facts.failed('ring-mtu')).discoveryMs ?? 0, facts),
 	],
 	['multicast-where-needed', unstableMembership],
 	['multicast-loss', unstableMembership],
@@ -118,7 +120,7 @@ const CAUSES: readonly (readonly [CheckId, Explains])[] = [
 		'corosync-bond-mode',
 		({id}, {failed}) =>
 			(id === OUTAGE || id === RESETS) &&
-			switchesOf(failed('corosync-bond-mode')).isEveryLink === true,
+			readOutcomeFlags(failed('corosync-bond-mode')).isEveryLink === true,
 	],
 ];
 
@@ -153,7 +155,7 @@ function withCause(
 	check: CheckResult,
 	symptoms: readonly FindingDraft[],
 ): readonly FindingDraft[] {
-	const [worst] = symptoms.toSorted(graverFirst);
+	const [worst] = symptoms.toSorted(compareFindingSeverity);
 	const checkDraft = drafts.find(({id}) => id === check.id);
 	const isAvailable =
 		checkDraft !== undefined || symptoms.some(({checks}) => checks.includes(check.id));
@@ -166,7 +168,7 @@ function withCause(
 		riskPoints: 0,
 	};
 	const joined: FindingDraft = {
-		...symptoms.reduce(merged, cause),
+		...symptoms.reduce(mergeFindings, cause),
 		explains: symptoms.map(({id}) => id),
 		...(isFatal(cause)
 			? {text: `${cause.text} ${resultText(worst)}`}
@@ -198,18 +200,18 @@ function withWeakSpot(
 	drafts: readonly FindingDraft[],
 	check: CheckResult,
 ): readonly FindingDraft[] {
-	const harmful = idsIn(figuresOf(check).harmfulFailures);
+	const harmful = splitFailureIds(readCheckFigures(check).harmfulFailures);
 	const [target] = drafts
 		.filter(draft => isOpen(draft) && !isOfCheck(draft) && draft.explains === undefined)
 		.filter(({questions}) => questions.includes('quorum'))
 		.filter(({failures}) => failures.slice(0, 1).some(worst => harmful.includes(worst)))
-		.sort(graverFirst);
+		.sort(compareFindingSeverity);
 	if (target === undefined) {
 		return drafts;
 	}
 	const checkDraft = drafts.find(({id}) => id === check.id);
 	const joined: FindingDraft = {
-		...(checkDraft === undefined ? target : merged(target, checkDraft)),
+		...(checkDraft === undefined ? target : mergeFindings(target, checkDraft)),
 		checks: [...new Set([...target.checks, check.id])],
 		text: `${check.reason} ${target.text}`,
 		quotes: [check.id],

@@ -5,8 +5,8 @@ import {damagesData, readEffect, type Row, takesEveryGuest} from '../../impact/i
 import type {CheckResult} from '../result.types.ts';
 import type {FindingDraft} from './draft.ts';
 import type {Finding} from './schema.ts';
-import {switchesOf} from '../../checks/_switches.ts';
-import {figuresOf} from '../../checks/_figures.ts';
+import {readOutcomeFlags} from '../../checks/_switches.ts';
+import {readCheckFigures} from '../../checks/_figures.ts';
 
 type Harm = NonNullable<Finding['harm']>;
 
@@ -34,10 +34,15 @@ function classifyCheck({id, category, status, values}: CheckResult): Harm | unde
 	if (category === 'split-brain') {
 		return 'data';
 	}
-	if (switchesOf({values}).resetsNodes === true || switchesOf({values}).isEveryLink === true) {
+	if (
+		readOutcomeFlags({values}).resetsNodes === true ||
+		readOutcomeFlags({values}).isEveryLink === true
+	) {
 		return 'every-guest';
 	}
-	return figuresOf({values}).sharedPort === undefined ? HARM_OF_CHECK[id] : 'hidden-dependency';
+	return readCheckFigures({values}).sharedPort === undefined
+		? HARM_OF_CHECK[id]
+		: 'hidden-dependency';
 }
 
 function classifyRow({workload}: Network, row: Row): Harm | undefined {

@@ -1,11 +1,11 @@
 /** Builds the list of findings, on which the verdict, the score and every report are based. */
 import type {Check, CheckInput} from '../../checks/check.types.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
-import {consequencesOf} from '../../impact/judging.ts';
+import {buildImpactTable} from '../../impact/judging.ts';
 import {expectationDrafts} from '../expectations.ts';
 import type {Result} from '../result.types.ts';
 import {withAcceptedChecks} from './accepted-checks.ts';
-import {type FindingDraft, graverFirst, PLAIN} from './draft.ts';
+import {type FindingDraft, compareFindingSeverity, DRAFT_DEFAULTS} from './draft.ts';
 import {withCausesFirst} from './explained.ts';
 import {withHarm} from './harm.ts';
 import {deadLabDrafts, whatDidNotComeUp} from './not-up.ts';
@@ -37,7 +37,7 @@ export function listFindings(
 	}: {readonly rules: readonly Check[]; readonly forecastDelays: ForecastDelays},
 ): readonly FindingDraft[] {
 	const {network, runs} = input;
-	const rows = consequencesOf(network, runs) ?? [];
+	const rows = buildImpactTable(network, runs) ?? [];
 	const hasGate = results.some(({gate, status}) => gate && status !== 'not-applicable');
 	const separate = withChecks([...expectationDrafts(scenarios), ...failureDrafts(input, rows)], {
 		file: network.file,
@@ -73,7 +73,7 @@ export function listFindings(
 	});
 	const drafts = withHarm(network, judged, {rows, results}).toSorted(
 		(a, b) =>
-			graverFirst(a, b) ||
+			compareFindingSeverity(a, b) ||
 			isTooFarRank(b) - isTooFarRank(a) ||
 			endangersData(b) - endangersData(a) ||
 			losesSite(b) - losesSite(a),
@@ -82,7 +82,7 @@ export function listFindings(
 }
 
 const NOTHING_SHOWN: FindingDraft = {
-	...PLAIN,
+	...DRAFT_DEFAULTS,
 	id: 'nothing-shown',
 	state: 'blocks',
 	unanswered: true,

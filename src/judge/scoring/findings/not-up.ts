@@ -2,9 +2,9 @@
 import {listed} from '../../../core/text.ts';
 import {partsNotUp} from '../../../engines/interface/parts-not-up.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {storesOf} from '../../../engines/interface/workload-state.ts';
+import {sharedStoresOf} from '../../../engines/interface/workload-state.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
-import {type FindingDraft, PLAIN} from './draft.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 
 export type NotUp = Pick<FindingDraft, 'id' | 'title' | 'text' | 'remedy'>;
 
@@ -37,7 +37,7 @@ export function deadLabDrafts({network, runs}: CheckInput): readonly FindingDraf
 		return [];
 	}
 	// A lab never reports on storage that it cannot run. It always runs Ceph, which is silent until a monitor has started.
-	const leftOut = storesOf(network)
+	const leftOut = sharedStoresOf(network)
 		.map(({store}) => store)
 		.filter(store => store !== 'ceph')
 		.filter(
@@ -47,7 +47,7 @@ export function deadLabDrafts({network, runs}: CheckInput): readonly FindingDraf
 	const what = parts.length === 0 ? 'the cluster' : listed(parts);
 	return [
 		{
-			...PLAIN,
+			...DRAFT_DEFAULTS,
 			id: 'not-up',
 			state: 'blocks',
 			unanswered: true,

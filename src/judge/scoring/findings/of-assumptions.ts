@@ -1,13 +1,13 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import {isCheckId} from '../../../model/network/check-ids.ts';
-import {type FindingDraft, PLAIN} from './draft.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 
 /** Reports each name under an assumption's `checks` that is no check, since the first screen would never name that assumption. */
 export const strayAssumptionNotes = ({guesses}: Network): readonly FindingDraft[] =>
 	[...new Set(guesses.stated.flatMap(({checks}) => checks))]
 		.filter(id => !isCheckId(id))
 		.map(id => ({
-			...PLAIN,
+			...DRAFT_DEFAULTS,
 			id: `assumption:${id}`,
 			state: 'note',
 			title: 'An assumption names a check that does not exist',

@@ -6,13 +6,19 @@ import {askForRun} from '../../checks/_outcome.ts';
 import type {Check} from '../../checks/check.types.ts';
 import type {CheckResult} from '../result.types.ts';
 import {checkPoints} from '../risk.ts';
-import {type FindingDraft, graverFirst, isFatal, merged, PLAIN} from './draft.ts';
+import {
+	type FindingDraft,
+	compareFindingSeverity,
+	isFatal,
+	mergeFindings,
+	DRAFT_DEFAULTS,
+} from './draft.ts';
 import type {NotUp} from './not-up.ts';
-import {REQUIRED} from './of-failures.ts';
+import {REQUIRED_FAILURES_CHECK} from './of-failures.ts';
 import {findingOfCheck, isNoted, UNTESTED} from './read.ts';
-import {untried} from './untried.ts';
-import {switchesOf} from '../../checks/_switches.ts';
-import {figuresOf, idsIn} from '../../checks/_figures.ts';
+import {markAsUntried} from './untried.ts';
+import {readOutcomeFlags} from '../../checks/_switches.ts';
+import {readCheckFigures, splitFailureIds} from '../../checks/_figures.ts';
 
 type Rule = Partial<Pick<Check, 'id' | 'finds' | 'followsFrom' | 'explains' | 'readsTable'>>;
 
@@ -66,7 +72,9 @@ function withEffectsJoined(
 	return drafts
 		.filter(draft => !effects.includes(draft))
 		.map(draft =>
-			draft === cause ? {...effects.reduce(merged, cause), riskPoints: cause.riskPoints} : draft,
+			draft === cause
+				? {...effects.reduce(mergeFindings, cause), riskPoints: cause.riskPoints}
+				: draft,
 		);
 }
 
@@ -86,7 +94,7 @@ function depthOf(id: string, rules: readonly Rule[]): number {
 const draftOf = (check: CheckResult): FindingDraft => ({
 	...findingOfCheck(check),
 	...(check.status === 'fail' && {
-		remedy: isNoted(check) && check.remedy !== null ? untried(check.remedy) : null,
+		remedy: isNoted(check) && check.remedy !== null ? markAsUntried(check.remedy) : null,
 	}),
 	...(check.acceptance !== undefined && {acceptance: check.acceptance}),
 	riskPoints: checkPoints(check),
@@ -100,8 +108,10 @@ function softenByTableCheck(
 	drafts: readonly FindingDraft[],
 	results: readonly CheckResult[],
 ): readonly FindingDraft[] {
-	const check = results.find(({id}) => id === REQUIRED);
-	const fatal = drafts.filter(draft => isFatal(draft) && draft.checks.includes(REQUIRED));
+	const check = results.find(({id}) => id === REQUIRED_FAILURES_CHECK);
+	const fatal = drafts.filter(
+		draft => isFatal(draft) && draft.checks.includes(REQUIRED_FAILURES_CHECK),
+	);
 	if (check === undefined || fatal.length === 0 || (check.status === 'fail' && check.gate)) {
 		return drafts;
 	}
@@ -113,7 +123,7 @@ const replaceWithMerged = (
 	all: readonly FindingDraft[],
 	explained: readonly FindingDraft[],
 	primary: FindingDraft,
-) => [...all.filter(draft => !explained.includes(draft)), explained.reduce(merged, primary)];
+) => [...all.filter(draft => !explained.includes(draft)), explained.reduce(mergeFindings, primary)];
 
 /** Adds a failed check: to the most severe finding that it belongs to, or else as a finding of its own. */
 function withFailed(
@@ -125,9 +135,9 @@ function withFailed(
 	const effects: readonly string[] = check.gate ? (rule.explains ?? []) : [];
 	const [target] = drafts
 		.filter(draft => !effects.includes(draft.id) && belongsTo(draft, check, rule))
-		.sort(graverFirst);
+		.sort(compareFindingSeverity);
 	if (target !== undefined) {
-		return drafts.map(draft => (draft === target ? merged(target, checkDraft) : draft));
+		return drafts.map(draft => (draft === target ? mergeFindings(target, checkDraft) : draft));
 	}
 	// A mandatory check that finds the cause in the design says more than the failures that show it.
 	const explained = drafts.filter(draft =>
@@ -150,7 +160,7 @@ function belongsTo(draft: FindingDraft, check: CheckResult, rule: Rule): boolean
  * rule has to decide.
  */
 function belongsByOutcome({checks}: FindingDraft, {values}: CheckResult): boolean | null {
-	const {followsFrom, standsAlone: isAlone} = switchesOf({values});
+	const {followsFrom, standsAlone: isAlone} = readOutcomeFlags({values});
 	return followsFrom !== undefined || isAlone === true
 		? checks.some(other => other === followsFrom)
 		: null;
@@ -170,7 +180,7 @@ function belongsByRule(draft: FindingDraft, check: CheckResult, rule: Rule): boo
 		return true;
 	}
 	if (rule.readsTable === true) {
-		return draft.checks.includes(REQUIRED) || draft.id === 'cluster-forms';
+		return draft.checks.includes(REQUIRED_FAILURES_CHECK) || draft.id === 'cluster-forms';
 	}
 	// Accepting a failure accepts the missing redundancy, but not a wrong setting with the same effect.
 	const isAboutParts = category === 'redundancy' || category === 'quorum';
@@ -185,7 +195,7 @@ const isAbout = (draft: FindingDraft, check: CheckResult, rule: Rule): boolean =
 const acceptsSharedParts = ({state, failures}: FindingDraft, {id, values}: CheckResult): boolean =>
 	id === 'redundant-ring-links' &&
 	state === 'accepted' &&
-	idsIn(figuresOf({values}).shared).every(part => failures.includes(part));
+	splitFailureIds(readCheckFigures({values}).shared).every(part => failures.includes(part));
 
 const sharesCause = ({cause}: FindingDraft, {finds = []}: Rule): boolean =>
 	cause !== undefined && finds.includes(cause);
@@ -204,7 +214,7 @@ function withUnanswered(
 		unknown
 			.filter(check => findContainingDraft(check) === draft)
 			.map(draftOf)
-			.reduce(merged, draft),
+			.reduce(mergeFindings, draft),
 	);
 	const open = unknown.filter(check => findContainingDraft(check) === undefined);
 	const isDecided = drafts.some(isFatal);
@@ -225,10 +235,10 @@ function withUnanswered(
 const standsAlone = ({id, gate, values}: CheckResult): boolean =>
 	(id === 'ring-under-load' && !gate) ||
 	id === 'spare-links' ||
-	switchesOf({values}).isLikelyMissed === true;
+	readOutcomeFlags({values}).isLikelyMissed === true;
 
 const awaitsRun = ({awaits, values}: CheckResult): boolean =>
-	awaits === 'run' || switchesOf({values}).simulatorOnly === true;
+	awaits === 'run' || readOutcomeFlags({values}).simulatorOnly === true;
 
 function draftUntested(
 	checks: readonly CheckResult[],
@@ -242,7 +252,7 @@ function draftUntested(
 	const open = `${counted(checks.length, 'check')} without an answer`;
 	const isWaiting = checks.every(awaitsRun);
 	return {
-		...PLAIN,
+		...DRAFT_DEFAULTS,
 		id: UNTESTED,
 		state: others.some(isFatal) ? 'note' : state,
 		unanswered: true,

@@ -1,7 +1,7 @@
 /** Reports what a design says about its round trips that does not count: pings that are set aside, and doubtful places. */
 import {counted} from '../../../core/text.ts';
 import type {PingSetAside} from '../../../model/network/delays/delays.types.ts';
-import {slowRepliesText, whereOf} from '../../../model/network/delays/pinged.ts';
+import {slowRepliesText, describePingEnds} from '../../../model/network/delays/pinged.ts';
 import {lightMs} from '../../../model/network/delays/distance.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {placeSuggestedBy} from '../../../model/network/places/read-place.ts';
@@ -9,7 +9,7 @@ import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {LOSS_RATIO_MAX} from '../../checks/_loss.ts';
 import {percent} from '../../checks/_words.ts';
 import {ringBudgets} from '../../checks/latency/_ranges.ts';
-import {type FindingDraft, PLAIN} from './draft.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 
 export const delayDrafts = (network: Network): readonly FindingDraft[] => [
 	...setAsideDrafts(network),
@@ -27,14 +27,14 @@ function setAsideDrafts({delays: {pingsSetAside}}: Network): readonly FindingDra
 	}
 	const others = pingsSetAside.length - 1;
 	const sentences = [
-		`The ping ${whereOf(ping)} is set aside${others > 0 ? `, like ${counted(others, 'other')}` : ''}.`,
+		`The ping ${describePingEnds(ping)} is set aside${others > 0 ? `, like ${counted(others, 'other')}` : ''}.`,
 		ping.reason,
 		slowRepliesText(ping) ?? [],
 		isLossy(ping) ? `It also lost ${percent(ping.lossRatio)} of its packets.` : [],
 	];
 	return [
 		{
-			...PLAIN,
+			...DRAFT_DEFAULTS,
 			id: 'ping-set-aside',
 			state: isLossy(ping) ? 'blocks' : 'to-decide',
 			unanswered: true,
@@ -54,7 +54,7 @@ function placeDrafts(network: Network): readonly FindingDraft[] {
 		const decides = ringBudgets(network).some(({highMs}) => highMs === null);
 		return [
 			{
-				...PLAIN,
+				...DRAFT_DEFAULTS,
 				id: `doubtful-place:${id}`,
 				state: decides ? 'blocks' : 'to-decide',
 				unanswered: true,
@@ -93,7 +93,7 @@ function namedSiteDrafts(network: Network): readonly FindingDraft[] {
 	const {site, location} = guessed;
 	return [
 		{
-			...PLAIN,
+			...DRAFT_DEFAULTS,
 			id: `doubtful-place:${site.id}`,
 			state: 'blocks',
 			unanswered: true,

@@ -4,16 +4,16 @@ import {hasCheck} from '../../../model/network/check-ids.ts';
 import {isVersionGuessed} from '../../../model/network/queries/guessed-version.ts';
 import {ringBudgets} from '../../checks/latency/_ranges.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
-import {type FindingDraft, PLAIN} from './draft.ts';
-import {untried} from './untried.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
+import {markAsUntried} from './untried.ts';
 
 const NEEDS_MULTICAST: FindingDraft = {
-	...PLAIN,
+	...DRAFT_DEFAULTS,
 	id: 'needs-multicast',
 	state: 'note',
 	title: 'The cluster depends on multicast',
 	text: 'The cluster depends on multicast: if a switch, a firewall or a provider starts to drop it, all nodes lose quorum.',
-	remedy: untried('Set `transport: udpu`, which needs no multicast and costs nothing.'),
+	remedy: markAsUntried('Set `transport: udpu`, which needs no multicast and costs nothing.'),
 	harm: 'hidden-dependency',
 	// It weighs as much as a failed check of the configuration.
 	riskPoints: 0.1,

@@ -5,7 +5,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {isProxmoxIscsi, tryingMsOf} from '../../../model/network/queries/disk-paths.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
-import {type FindingDraft, PLAIN} from './draft.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 
 export function diskPathDrafts(network: Network): readonly FindingDraft[] {
 	return network.workload.sharedDisks.flatMap((disk): readonly FindingDraft[] => {
@@ -14,7 +14,7 @@ export function diskPathDrafts(network: Network): readonly FindingDraft[] {
 		if (harm === null || returns) {
 			return [];
 		}
-		const common = {...PLAIN, id: `disk-paths-return:${disk.store}`} as const;
+		const common = {...DRAFT_DEFAULTS, id: `disk-paths-return:${disk.store}`} as const;
 		return [
 			disk.keepsTrying !== undefined
 				? {

@@ -13,7 +13,7 @@ import {guestsOn} from '../../../model/workload/storage/kind.ts';
 import {pausingFailures} from '../../checks/_caveats.ts';
 import {pauseBeyondLeases} from '../../checks/recovery/hung-storage-vs-watchdog.ts';
 import {pausedShares, type Row} from '../../impact/index.ts';
-import {type FindingDraft, PLAIN} from './draft.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 import {DISK_TIMEOUT} from './read.ts';
 
 type Pause = Pick<FindingDraft, 'title' | 'failures' | 'evidence'> & {
@@ -42,7 +42,7 @@ export function diskTimeoutDrafts(network: Network, rows: readonly Row[]): reado
 	const longer = `the disk timeout in the guests above ${formatDurationMs(longestMs)}, and write it as \`times.guestDiskTimeout\`.`;
 	return [
 		{
-			...PLAIN,
+			...DRAFT_DEFAULTS,
 			id: DISK_TIMEOUT,
 			...(pauseMs > timeoutMs ? {state: 'to-decide', questions: ['users']} : {state: 'note'}),
 			...(!isStated && {unanswered: true}),

@@ -6,14 +6,20 @@ import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import {isSinglePoint, losesQuorum, readEffect, type Row} from '../../impact/index.ts';
-import {costsOf, findingsOf, isOnlySite, type RiskState, standingOf} from '../../impact/judging.ts';
-import {acceptanceOf, partsText} from '../../impact/words/index.ts';
+import {
+	costsOf,
+	groupRowsIntoFindings,
+	isOnlySite,
+	type RiskState,
+	judgeRiskState,
+} from '../../impact/judging.ts';
+import {describeHowToAccept, partsText} from '../../impact/words/index.ts';
 import {rowPoints} from '../risk.ts';
 import type {FindingDraft} from './draft.ts';
 import type {Finding} from './schema.ts';
 
 /** The id of the gate that reports the violations in the impact table. */
-export const REQUIRED = 'required-failures-survived' satisfies CheckId;
+export const REQUIRED_FAILURES_CHECK = 'required-failures-survived' satisfies CheckId;
 const SINGLE_POINTS = 'single-points-of-failure' satisfies CheckId;
 
 export function failureDrafts(
@@ -27,7 +33,7 @@ export function failureDrafts(
 		isSinglePoint(row) && !isOnlySite(network, row);
 	const harmful = all.flatMap(row => {
 		const riskState =
-			standingOf(network, row, losses.get(row.id) ?? []) ??
+			judgeRiskState(network, row, losses.get(row.id) ?? []) ??
 			// An example is a cable whose loss resets a node, but whose guests are back in time.
 			(rowPoints(network, row) > 0 ? ({state: 'note'} as const) : null);
 		// If the purpose is a guess, a node that its users cannot reach raises the same question as a dead one. Dropping the cause puts both in one
@@ -43,7 +49,7 @@ export function failureDrafts(
 		JSON.stringify([riskState, row.status === 'unclear', repairFamilyOf(row)]),
 	);
 	const drafts = [...groups.values()].flatMap(group =>
-		findingsOf(
+		groupRowsIntoFindings(
 			group.map(({row}) => row),
 			all,
 		).map(({cause, rows, text}): FindingDraft => ({
@@ -52,7 +58,7 @@ export function failureDrafts(
 			text,
 			...describeAcceptance(network, group[0].riskState, rows),
 			checks: [
-				...(group[0].riskState.state === 'blocks' ? [REQUIRED] : []),
+				...(group[0].riskState.state === 'blocks' ? [REQUIRED_FAILURES_CHECK] : []),
 				...(network.cluster !== null && rows.some(countsAsSinglePoint) ? [SINGLE_POINTS] : []),
 			],
 			failures: rows.map(({id}) => id),
@@ -102,7 +108,7 @@ function describeAcceptance(
 	const acceptance =
 		riskState.state === 'to-decide' && riskState.isGuess
 			? `To accept it, confirm the guessed purpose: write \`requirements.purpose: ${network.requirements.survival.purpose}\`.`
-			: acceptanceOf(network, rows);
+			: describeHowToAccept(network, rows);
 	return {
 		state,
 		remedy: null,

@@ -4,13 +4,13 @@ import {lacksLinkInUse} from '../../../model/network/delays/open-path.ts';
 import {ADD_THE_LINK} from '../../checks/_words.ts';
 import {whyNoOsds} from '../../../model/network/queries/ceph-pool.ts';
 import {feedsOf} from '../../../model/network/queries/power.ts';
-import {basisOf, NO_GUEST_NETWORK, readEffect, type Row} from '../../impact/index.ts';
-import {type FindingDraft, PLAIN} from './draft.ts';
+import {usersBasisOf, NO_GUEST_NETWORK, readEffect, type Row} from '../../impact/index.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 
 export const isGap = ({id}: Pick<FindingDraft, 'id'>): boolean => id.startsWith('gap:');
 
 export const LINK_GAP: FindingDraft = {
-	...PLAIN,
+	...DRAFT_DEFAULTS,
 	id: 'gap:corosync-link',
 	state: 'blocks',
 	unanswered: true,
@@ -21,9 +21,9 @@ export const LINK_GAP: FindingDraft = {
 };
 
 export function gapDrafts(network: Network, rows: readonly Row[]): readonly FindingDraft[] {
-	const gap = {...PLAIN, state: 'note', unanswered: true} as const;
+	const gap = {...DRAFT_DEFAULTS, state: 'note', unanswered: true} as const;
 	const drafts: FindingDraft[] = lacksLinkInUse(network) ? [LINK_GAP] : [];
-	if (network.workload.services.length > 0 && basisOf(network).basis === 'unknown') {
+	if (network.workload.services.length > 0 && usersBasisOf(network).basis === 'unknown') {
 		drafts.push({
 			...gap,
 			id: 'gap:guest-network',
@@ -54,7 +54,7 @@ function bmcPowerDrafts(network: Network): readonly FindingDraft[] {
 		({member, sharesPower}) => sharesPower && feedsOf(network, member).length === 0,
 	);
 	const draft: FindingDraft = {
-		...PLAIN,
+		...DRAFT_DEFAULTS,
 		id: 'gap:bmc-power',
 		state: 'note',
 		unanswered: true,

@@ -5,8 +5,8 @@ import {slowestMs, timeMs} from '../../../model/network/times.ts';
 import {networkBeforeCluster} from '../../checks/recovery/network-before-cluster.ts';
 import {serviceAwayAfterFault} from '../../checks/recovery/service-away-after-fault.ts';
 import type {CheckResult} from '../result.types.ts';
-import {type FindingDraft, PLAIN} from './draft.ts';
-import {figuresOf} from '../../checks/_figures.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
+import {readCheckFigures} from '../../checks/_figures.ts';
 
 export function timeDrafts(
 	network: Network,
@@ -26,7 +26,7 @@ export function timeDrafts(
  * a boot time.
  */
 function guestBootDrafts(network: Network, restart: CheckResult): readonly FindingDraft[] {
-	const {longestMs, limitMs} = figuresOf(restart);
+	const {longestMs, limitMs} = readCheckFigures(restart);
 	const uncountedMs = slowestMs(network, 'guest-boot') - timeMs(network, 'guest-boot');
 	const isTimed = longestMs !== undefined && longestMs > 0 && limitMs !== undefined;
 	if (!isTimed || longestMs + uncountedMs <= limitMs) {
@@ -34,7 +34,7 @@ function guestBootDrafts(network: Network, restart: CheckResult): readonly Findi
 	}
 	return [
 		{
-			...PLAIN,
+			...DRAFT_DEFAULTS,
 			id: 'time:guest-boot',
 			state: 'note',
 			unanswered: true,
@@ -59,7 +59,7 @@ function edgePortDrafts(network: Network): readonly FindingDraft[] {
 	}
 	return [
 		{
-			...PLAIN,
+			...DRAFT_DEFAULTS,
 			id: 'time:edge-port',
 			state: 'note',
 			title: 'The nodes need edge ports',
@@ -75,7 +75,7 @@ function hostNameDrafts({workload: {sanlock}}: Network): readonly FindingDraft[]
 	}
 	return [
 		{
-			...PLAIN,
+			...DRAFT_DEFAULTS,
 			id: 'time:sanlock-host-name',
 			state: 'note',
 			title: 'sanlock needs fixed host names',

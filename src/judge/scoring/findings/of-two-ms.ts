@@ -16,7 +16,7 @@ import {findUsualReply, ringBudgets} from '../../checks/latency/_ranges.ts';
 import {adviceForTwoMs, ifNotBelowTwoMs} from '../../checks/latency/_way-out.ts';
 import type {Latency} from '../latency.schema.ts';
 import {entryOfCheck} from './accepted-checks.ts';
-import {type FindingDraft, PLAIN} from './draft.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 import {otherPairsClause, pairRange} from '../slowest-pair.ts';
 import {askWithWayOut} from '../../checks/_request.ts';
 
@@ -92,7 +92,7 @@ function missDraft(network: Network, latency: Latency): FindingDraft {
 	const {usualMs = Infinity} = findUsualReply(ringBudgets(network));
 	const statistic = usualMs < pair.lowMs ? ' (p99)' : '';
 	const draft = {
-		...PLAIN,
+		...DRAFT_DEFAULTS,
 		id: 'misses-2ms',
 		title: `Round trips are not below ${TARGET}`,
 		text:
@@ -116,7 +116,7 @@ function missDraft(network: Network, latency: Latency): FindingDraft {
 }
 
 const openDraft = ({deciding, settling}: Latency): FindingDraft => ({
-	...PLAIN,
+	...DRAFT_DEFAULTS,
 	id: 'gap:latency',
 	state: 'note',
 	unanswered: true,

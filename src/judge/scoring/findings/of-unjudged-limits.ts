@@ -7,8 +7,8 @@ import {isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import {FAILURES_JUDGED_MAX, failuresDemanded} from '../../impact/judging.ts';
 import type {CheckResult} from '../result.types.ts';
-import {type FindingDraft, PLAIN} from './draft.ts';
-import {switchesOf} from '../../checks/_switches.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
+import {readOutcomeFlags} from '../../checks/_switches.ts';
 
 /** Why a limit was not used, and what to do instead of removing it. */
 type Obstacle = {readonly why: string; readonly instead: string};
@@ -56,7 +56,7 @@ export function unjudgedLimitDrafts(
 		const [{limit, why, instead}] = group;
 		const names = group.map(entry => `\`${asWritten(entry.limit)}\``);
 		return {
-			...PLAIN,
+			...DRAFT_DEFAULTS,
 			id: `unjudged:${isRttGate(limit) ? 'max-rtt' : limit.metric}`,
 			state: 'blocks',
 			unanswered: true,
@@ -78,7 +78,9 @@ function findObstacle(
 	const judge =
 		isRttGate(limit) && network.cluster === null ? GATE_WITHOUT_COROSYNC : JUDGES[limit.metric];
 	const check = results.find(({id}) => id === judge.check);
-	return check?.status === 'not-applicable' && switchesOf(check).isUntested !== true ? judge : null;
+	return check?.status === 'not-applicable' && readOutcomeFlags(check).isUntested !== true
+		? judge
+		: null;
 }
 
 function findObstacleToFailureCount(count: number, {requirements, file}: Network): Obstacle | null {

@@ -1,14 +1,14 @@
 /** A result with an open question or an undecided risk never scores 100, however little that question weighs. */
 import {sum} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {type FindingDraft, PLAIN} from './draft.ts';
+import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 
 /** This much risk makes a score of 99. */
 const OPEN_POINTS_MIN = 0.104;
 
 /** The answer about guests already says this. It becomes a finding only where no other finding would explain why the score is below 100. */
 const NO_GUESTS: FindingDraft = {
-	...PLAIN,
+	...DRAFT_DEFAULTS,
 	id: 'gap:guests',
 	state: 'note',
 	unanswered: true,

@@ -2,7 +2,7 @@
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {CheckResult} from '../result.types.ts';
 import type {Finding} from './schema.ts';
-import {switchesOf} from '../../checks/_switches.ts';
+import {readOutcomeFlags} from '../../checks/_switches.ts';
 
 type Questions = Finding['questions'];
 type ByCheck = Readonly<Partial<Record<CheckId, Questions>>>;
@@ -54,21 +54,23 @@ const BLOCKING_CHECKS: ByCheck = {
 } satisfies Partial<Record<CheckId, Questions>>;
 
 export const questionsOfCheck = (check: CheckResult): Questions =>
-	switchesOf(check).losesLeases === true ? ['users'] : lookUpQuestions(check);
+	readOutcomeFlags(check).losesLeases === true ? ['users'] : lookUpQuestions(check);
 
 function lookUpQuestions({id, category, gate, status, values}: CheckResult): Questions {
 	// A flaw beneath every corosync link leaves no way to keep quorum.
-	const {isEveryLink, risksQuorum: isAtRisk} = switchesOf({values});
+	const {isEveryLink, risksQuorum: isAtRisk} = readOutcomeFlags({values});
 	const risksQuorum = category === 'split-brain' || isEveryLink === true || isAtRisk === true;
-	const slowsFallback = id === 'spare-links' && switchesOf({values}).isFallback === true && gate;
+	const slowsFallback =
+		id === 'spare-links' && readOutcomeFlags({values}).isFallback === true && gate;
 	const always =
-		slowsFallback || switchesOf({values}).changesLatency === true
+		slowsFallback || readOutcomeFlags({values}).changesLatency === true
 			? (['latency'] as const)
 			: (ALWAYS[id] ?? (risksQuorum ? ['quorum'] : []));
 	if (!gate || status !== 'fail') {
 		return always;
 	}
-	const ofResets: Questions = switchesOf({values}).resetsNodes === true ? ['quorum', 'users'] : [];
+	const ofResets: Questions =
+		readOutcomeFlags({values}).resetsNodes === true ? ['quorum', 'users'] : [];
 	return [...new Set([...always, ...deniedBy({id, category, values}), ...ofResets])];
 }
 
@@ -79,7 +81,7 @@ function deniedBy({
 	values,
 }: Pick<CheckResult, 'id' | 'category' | 'values'>): Questions {
 	return (
-		BLOCKING_CHECKS[switchesOf({values}).isLoss === true ? 'packet-loss' : id] ??
+		BLOCKING_CHECKS[readOutcomeFlags({values}).isLoss === true ? 'packet-loss' : id] ??
 		BLOCKING_CATEGORIES[category]
 	);
 }

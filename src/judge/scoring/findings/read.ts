@@ -4,8 +4,8 @@ import type {CheckResult, Result} from '../result.types.ts';
 
 import {questionsOfCheck} from './questions.ts';
 import type {Finding} from './schema.ts';
-import {findingsOf} from '../../impact/judging.ts';
-import {switchesOf} from '../../checks/_switches.ts';
+import {groupRowsIntoFindings} from '../../impact/judging.ts';
+import {readOutcomeFlags} from '../../checks/_switches.ts';
 import {joined} from '../../../core/text.ts';
 
 export type {Finding} from './schema.ts';
@@ -21,15 +21,15 @@ export const UNTESTED = 'untested';
 export const DISK_TIMEOUT = 'time:guest-disk-timeout';
 
 /** Whether a finding blocks or needs a decision. The note that nothing has run yet does neither. */
-export const isOpen = ({id, state}: Pick<Finding, 'id' | 'state'>): boolean =>
+export const isOpenFinding = ({id, state}: Pick<Finding, 'id' | 'state'>): boolean =>
 	id !== UNTESTED && (state === 'blocks' || state === 'to-decide');
 
-export const toActOn = ({findings}: Pick<Result, 'findings'>): readonly Finding[] =>
-	findings.filter(isOpen);
+export const listOpenFindings = ({findings}: Pick<Result, 'findings'>): readonly Finding[] =>
+	findings.filter(isOpenFinding);
 
 /** Whether the design misses 2 ms, and its owner has not accepted that. */
 export const missesTwoMs = (result: Pick<Result, 'findings'>): boolean =>
-	toActOn(result).some(finding => finding.missesTwoMs === true);
+	listOpenFindings(result).some(finding => finding.missesTwoMs === true);
 
 /** The finding for each row of the impact table, by the row's id. */
 export function findingsByFailure(result: WithFindings): ReadonlyMap<string, Finding> {
@@ -38,7 +38,7 @@ export function findingsByFailure(result: WithFindings): ReadonlyMap<string, Fin
 	);
 }
 
-export const rowsOf = ({failures}: Finding, {consequences}: WithFindings) =>
+export const rowsOfFinding = ({failures}: Finding, {consequences}: WithFindings) =>
 	failures.flatMap(failure => consequences.find(row => row.id === failure) ?? []);
 
 /** Whether the verdict is open only because the design has not been run. In older results, the finding that says so blocks. */
@@ -56,7 +56,9 @@ export function foundNoFlaw(result: WithFindings): boolean {
  * little harm.
  */
 export const isNoted = ({status, gate, values}: CheckResult): boolean =>
-	(status === 'unknown' || status === 'fail') && !gate && switchesOf({values}).isNote === true;
+	(status === 'unknown' || status === 'fail') &&
+	!gate &&
+	readOutcomeFlags({values}).isNote === true;
 
 /** The finding of a check that failed or has no answer. */
 export function findingOfCheck(check: CheckResult): Finding {
@@ -86,7 +88,7 @@ export function mainText(finding: Finding, {checks, consequences}: WithFindings)
 		return checks.find(({id}) => id === finding.id)?.reason ?? finding.text;
 	}
 	const worst = consequences.filter(({id}) => id === finding.failures[0]);
-	return findingsOf(worst, consequences)[0]?.text ?? finding.text;
+	return groupRowsIntoFindings(worst, consequences)[0]?.text ?? finding.text;
 }
 
 /** What a finding says on the first screen. Unlike a check's title, it names its subject. */
@@ -113,5 +115,7 @@ export const withDrawback = (text: string, {drawback}: Pick<Finding, 'drawback'>
 	drawback === undefined ? text : `${text} Drawback: ${drawback}`;
 
 /** A finding's remedy as people read it, or `null` if it has none. */
-export const wholeRemedy = (finding: Pick<Finding, 'remedy' | 'drawback'>): string | null =>
+export const formatRemedyWithDrawback = (
+	finding: Pick<Finding, 'remedy' | 'drawback'>,
+): string | null =>
 	finding.remedy === null ? null : withDrawback(shownRemedy(finding.remedy), finding);

@@ -2,11 +2,11 @@
 import * as z from 'zod';
 import type {DeepReadonly} from '../../../core/deep-readonly.types.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
-import {CAUSES, evidenceSchema} from '../../impact/index.ts';
+import {ROOT_CAUSES, evidenceSchema} from '../../impact/index.ts';
 import {requestSchema} from '../../checks/_request.ts';
 
 /** The states of a finding, the most serious first. */
-export const STATES = ['blocks', 'to-decide', 'accepted', 'note'] as const;
+export const FINDING_STATES = ['blocks', 'to-decide', 'accepted', 'note'] as const;
 
 /** A finding has the id of its check, or a kind and a name such as `gap:storage`, or one of a few ids of its own. */
 export type FindingId =
@@ -26,7 +26,7 @@ const findingIdSchema = z.string() as z.ZodType as z.ZodType<FindingId>;
 export const findingSchema = z.object({
 	id: findingIdSchema.describe('Unique in a result: the id of a check, or `failures:STATE:CAUSE`.'),
 	state: z
-		.enum(STATES)
+		.enum(FINDING_STATES)
 		.describe('`blocks` makes a design not ready, and `to-decide` ready with risks.'),
 	unanswered: z
 		.literal(true)
@@ -104,7 +104,7 @@ export const findingSchema = z.object({
 		.describe('The ids of the symptoms whose cause this finding names. They are not listed apart.')
 		.optional(),
 	failures: z.array(z.string()).describe('Ids in `consequences`, the worst first.'),
-	cause: z.enum(CAUSES).describe('What the harm of its failures comes down to.').optional(),
+	cause: z.enum(ROOT_CAUSES).describe('What the harm of its failures comes down to.').optional(),
 	questions: z
 		.array(z.enum(['latency', 'quorum', 'users']))
 		.describe('The answers whose mark it sets.'),

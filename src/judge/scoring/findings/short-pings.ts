@@ -7,11 +7,11 @@ import {ifTooSlow} from '../../checks/latency/_way-out.ts';
 import type {Latency} from '../latency.schema.ts';
 import {latencyOf} from '../latency.ts';
 import type {CheckResult} from '../result.types.ts';
-import {type FindingDraft, graverFirst, PLAIN} from './draft.ts';
+import {type FindingDraft, compareFindingSeverity, DRAFT_DEFAULTS} from './draft.ts';
 import {delayDrafts} from './of-delays.ts';
 import {withTwoMs} from './of-two-ms.ts';
-import {findingOfCheck, isOpen, UNTESTED} from './read.ts';
-import {STATES} from './schema.ts';
+import {findingOfCheck, isOpenFinding, UNTESTED} from './read.ts';
+import {FINDING_STATES} from './schema.ts';
 import {withAcceptedChecks} from './accepted-checks.ts';
 import {askWithWayOut} from '../../checks/_request.ts';
 
@@ -37,7 +37,7 @@ export function withShortPingsUnproven(
 		.filter(
 			finding => !withPings.some(other => other.id === finding.id && isAsSevere(other, finding)),
 		)
-		.sort(graverFirst);
+		.sort(compareFindingSeverity);
 	if (
 		hiddenByPing === undefined ||
 		drafts.some(existing => existing.id !== UNTESTED && isAsSevere(existing, hiddenByPing))
@@ -55,7 +55,7 @@ export function withShortPingsUnproven(
 }
 
 const questionAbout = ({state, text}: FindingDraft): FindingDraft => ({
-	...PLAIN,
+	...DRAFT_DEFAULTS,
 	id: 'short-ping',
 	state,
 	unanswered: true,
@@ -64,7 +64,7 @@ const questionAbout = ({state, text}: FindingDraft): FindingDraft => ({
 });
 
 const isAsSevere = (draft: FindingDraft, other: FindingDraft): boolean =>
-	STATES.indexOf(draft.state) <= STATES.indexOf(other.state);
+	FINDING_STATES.indexOf(draft.state) <= FINDING_STATES.indexOf(other.state);
 
 /** What blocks or is to decide because of the network's delays. */
 function delayFindings(network: Network, forecastDelays: ForecastDelays): readonly FindingDraft[] {
@@ -74,7 +74,7 @@ function delayFindings(network: Network, forecastDelays: ForecastDelays): readon
 		.map(check => ({...findingOfCheck(check), riskPoints: 0}));
 	const {accepted} = network.requirements.survival;
 	const all = [...withAcceptedChecks(ofChecks, checks, accepted), ...delayDrafts(network)];
-	return withTwoMs(all, network, latencyOf(network, checks)).filter(isOpen);
+	return withTwoMs(all, network, latencyOf(network, checks)).filter(isOpenFinding);
 }
 
 /** Returns `null` if the design has no short ping. */

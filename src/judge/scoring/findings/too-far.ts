@@ -2,7 +2,7 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import {distanceAdvice} from '../../checks/latency/_distance-advice.ts';
 import type {Finding} from './schema.ts';
-import {isOpen} from './read.ts';
+import {isOpenFinding} from './read.ts';
 
 /** Whether this is that finding. The missed limit may block or be a risk, but it no longer counts once the owner has accepted it. */
 export const isTooFar = (
@@ -10,6 +10,6 @@ export const isTooFar = (
 	network: Network,
 ): boolean =>
 	id === 'ring-latency' &&
-	isOpen({id, state}) &&
+	isOpenFinding({id, state}) &&
 	unanswered !== true &&
 	distanceAdvice(network) !== null;

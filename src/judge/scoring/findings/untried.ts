@@ -6,7 +6,7 @@ const STORED_MARK = 'Not tried: ';
 const SHOWN_MARK = 'Suggestion (not simulated): ';
 
 /** Returns the remedy that a result stores for such advice. */
-export const untried = (advice: string): string => STORED_MARK + advice;
+export const markAsUntried = (advice: string): string => STORED_MARK + advice;
 
 export const isUntried = (remedy: string): boolean => remedy.startsWith(STORED_MARK);
 

@@ -7,7 +7,7 @@ import {roundedMs} from '../../checks/_words.ts';
 import type {Result} from '../result.types.ts';
 import type {LabRuns} from './runs.ts';
 import type {LabRow} from './schema.ts';
-import {millisecondsText, READERS, type Seen} from './seen.ts';
+import {millisecondsText, LAB_RUN_READERS, type LabObservation} from './seen.ts';
 
 const IDS = ['latency', 'cut', 'multicast', 'partition'] as const;
 
@@ -16,7 +16,11 @@ type Context = Partial<Pick<Result, 'answers' | 'latency'>> & {
 	readonly simulated: readonly ScenarioRun[];
 };
 
-export function labRows(network: Network, inLab: LabRuns, context: Context): readonly LabRow[] {
+export function buildLabRows(
+	network: Network,
+	inLab: LabRuns,
+	context: Context,
+): readonly LabRow[] {
 	const ids = inLab.failure?.status === 'completed' ? [...IDS, 'failure' as const] : IDS;
 	return ids.map(id => {
 		const run = inLab[id];
@@ -27,8 +31,8 @@ export function labRows(network: Network, inLab: LabRuns, context: Context): rea
 			candidate => candidate.id === run.id && candidate.status === 'completed',
 		);
 		const [seen, modelled] = [
-			READERS[id](network, run),
-			counterpart && READERS[id](network, counterpart),
+			LAB_RUN_READERS[id](network, run),
+			counterpart && LAB_RUN_READERS[id](network, counterpart),
 		];
 		const hasSameOutcome = modelled?.clause === seen.clause;
 		const sentences = [
@@ -53,12 +57,12 @@ const NO_MULTICAST = 'Not needed: this corosync sends none.';
 /** Blocking multicast tests nothing where none is sent. A cluster that did not form is reported all the same. */
 const rowText = (
 	{cluster}: Network,
-	{id, seen}: {readonly id: LabRow['id']; readonly seen: Seen},
+	{id, seen}: {readonly id: LabRow['id']; readonly seen: LabObservation},
 	text: string,
 ): string =>
 	id === 'multicast' && cluster?.transport !== 'udp' && seen.ms !== null ? NO_MULTICAST : text;
 
-function assumptionsText({tunnelMs = 0}: Seen, context: Context): string {
+function assumptionsText({tunnelMs = 0}: LabObservation, context: Context): string {
 	const ofTunnel = tunnelMs > 0 ? [`${millisecondsText(tunnelMs)} for the tunnel`] : [];
 	const assumed = [...conditionsOf(context), ...ofTunnel];
 	return assumed.length === 0 ? '' : `That assumes ${joined(assumed)}.`;
@@ -80,12 +84,12 @@ function conditionsOf({answers: {latency: answer} = {}, latency}: Context): read
 	];
 }
 
-const figureOf = ({ms}: Seen): number | null => (ms === null ? null : roundedMs(ms));
+const figureOf = ({ms}: LabObservation): number | null => (ms === null ? null : roundedMs(ms));
 
-const clauseOf = ({clause, ms}: Seen): string =>
+const clauseOf = ({clause, ms}: LabObservation): string =>
 	ms === null ? clause : `${clause} ${millisecondsText(ms)}`;
 
-function describeSimulated(seen: Seen, modelled: Seen): string {
+function describeSimulated(seen: LabObservation, modelled: LabObservation): string {
 	if (modelled.clause !== seen.clause) {
 		return clauseOf(modelled);
 	}

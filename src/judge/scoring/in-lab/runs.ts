@@ -41,7 +41,7 @@ export type LabRuns = Readonly<Record<LabRow['id'], ScenarioRun | undefined>>;
  * Of several cuts, one in a cluster that had settled is preferred, and then the one with the longest stall. If no cable was cut alone, a partition
  * that needed only one cut stands in. `worstRunId` is the run behind the most severe finding.
  */
-export function labRunsOf(
+export function pickLabRuns(
 	network: Network,
 	runs: readonly ScenarioRun[],
 	worstRunId?: string,

@@ -7,12 +7,12 @@ import {atLeast} from '../../../engines/interface/round-trip-bounds.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {clip, lengthOf, longestMsOf} from '../../../engines/interface/spans.ts';
 import {longestStall} from '../../../engines/interface/stalls.ts';
-import {inOrder, runTimeline} from '../../../engines/interface/timeline.ts';
-import {outagesOf} from '../../../engines/outcome/harm/outages.ts';
+import {inTimeOrder, runTimeline} from '../../../engines/interface/timeline.ts';
+import {describeRunOutages} from '../../../engines/outcome/harm/outages.ts';
 import {longestLossOfQuorum} from '../../../engines/outcome/harm/quorum-loss.ts';
 import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
-import {named, nodesText} from '../../../engines/outcome/words.ts';
+import {formatNameList, nodesText} from '../../../engines/outcome/words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {awaitsFence} from '../../../model/network/queries/fencing.ts';
 import {idlePairs} from '../../checks/latency/_latency.ts';
@@ -20,7 +20,7 @@ import {isBelowTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {cutCablesOf} from './runs.ts';
 import type {LabRow} from './schema.ts';
 
-export type Seen = {
+export type LabObservation = {
 	/** The first words, which name the fault or give the answer. */
 	readonly lead: string;
 	/** A clause on what happened. If there is a figure, it follows the clause: `every node lost quorum after` and `7 s`. */
@@ -32,9 +32,9 @@ export type Seen = {
 	readonly tunnelMs?: number;
 };
 
-type Read = (network: Network, run: ScenarioRun) => Seen;
+type Read = (network: Network, run: ScenarioRun) => LabObservation;
 
-export const READERS: Readonly<Record<LabRow['id'], Read>> = {
+export const LAB_RUN_READERS: Readonly<Record<LabRow['id'], Read>> = {
 	latency,
 	cut,
 	multicast,
@@ -46,7 +46,7 @@ export const READERS: Readonly<Record<LabRow['id'], Read>> = {
 const SAMPLES_MIN = 100;
 
 /** The lab's figure is an upper bound. It misses the target only if the lower bound does too. */
-function latency(network: Network, run: ScenarioRun): Seen {
+function latency(network: Network, run: ScenarioRun): LabObservation {
 	const pairs = idlePairs({network, runs: [run]});
 	const [slowest] = pairs.toSorted((a, b) => (b.pair.p99Ms ?? 0) - (a.pair.p99Ms ?? 0));
 	if (slowest === undefined || pairs.some(({pair}) => pair.received < SAMPLES_MIN)) {
@@ -106,21 +106,21 @@ function underFault(network: Network, run: ScenarioRun) {
 	};
 }
 
-function cut(network: Network, run: ScenarioRun): Seen {
-	return quorumAfter(network, run, `Without “${named(cutCablesOf(network, run))}”`);
+function cut(network: Network, run: ScenarioRun): LabObservation {
+	return quorumAfter(network, run, `Without “${formatNameList(cutCablesOf(network, run))}”`);
 }
 
 /** The run behind the most severe finding. That finding may be about storage, so other outages are named too: quorum alone could read like good news. */
-function failure(network: Network, run: ScenarioRun): Seen {
+function failure(network: Network, run: ScenarioRun): LabObservation {
 	const timeline = runTimeline(network, run);
-	const outages = outagesOf(network, run, timeline.steps ?? timeline);
+	const outages = describeRunOutages(network, run, timeline.steps ?? timeline);
 	return {
 		...quorumAfter(network, run, `“${run.title}”`),
 		...(outages.length > 0 && {caveat: `Also seen: ${outages.join('; ')}.`}),
 	};
 }
 
-function quorumAfter(network: Network, run: ScenarioRun, lead: string): Seen {
+function quorumAfter(network: Network, run: ScenarioRun, lead: string): LabObservation {
 	const {span, quorate, lostAfterMs, regainedAfterMs, isHealthy, nameNodes} = underFault(
 		network,
 		run,
@@ -137,7 +137,7 @@ function quorumAfter(network: Network, run: ScenarioRun, lead: string): Seen {
 	if (stallMs >= HARM_MS.outage) {
 		return {lead, clause: `${kept}, after a pause of`, ms: stallMs};
 	}
-	const down = inOrder(run.events).find(
+	const down = inTimeOrder(run.events).find(
 		event =>
 			event.kind === 'knet-link' &&
 			event.state === 'down' &&
@@ -153,7 +153,7 @@ function quorumAfter(network: Network, run: ScenarioRun, lead: string): Seen {
 			};
 }
 
-function multicast(network: Network, run: ScenarioRun): Seen {
+function multicast(network: Network, run: ScenarioRun): LabObservation {
 	const {span, quorate, isHealthy, nameNodes} = underFault(network, run);
 	const lead = 'Blocked';
 	if (!isHealthy) {
@@ -164,7 +164,7 @@ function multicast(network: Network, run: ScenarioRun): Seen {
 	return {lead, clause: `${nameNodes(quorate)} still joined in`, ms: formedMs - span.fromMs};
 }
 
-function partition(network: Network, run: ScenarioRun): Seen {
+function partition(network: Network, run: ScenarioRun): LabObservation {
 	const faulted = underFault(network, run);
 	const {timeline, span, others, isHealthy} = faulted;
 	if (isHealthy) {
@@ -183,7 +183,7 @@ function partition(network: Network, run: ScenarioRun): Seen {
 	};
 }
 
-function sides(faulted: ReturnType<typeof underFault>): Pick<Seen, 'clause' | 'ms'> {
+function sides(faulted: ReturnType<typeof underFault>): Pick<LabObservation, 'clause' | 'ms'> {
 	const {quorate, others, lostAfterMs, regainedAfterMs, nameNodes} = faulted;
 	if (quorate.length === 0) {
 		return {clause: 'both sides lost quorum after', ms: lostAfterMs};

@@ -3,27 +3,32 @@ import {sum} from '../../../core/lists.ts';
 import {type AssumptionId, ASSUMPTIONS} from '../../../model/network/assumptions.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import {readEffect} from '../../impact/index.ts';
-import type {AnswerFacts, Judged, LoadedRange, RoundTrips} from '../answers/answers.types.ts';
+import type {
+	AnswerFacts,
+	AnswerInput,
+	LoadedRange,
+	AnswerRoundTrips,
+} from '../answers/answers.types.ts';
 import type {LinkFigures, Range} from '../answers/schema.ts';
 import {isWithoutHa} from '../answers/stopped-guests.ts';
 import {rangeOf} from '../answers/latency.ts';
 
-export function factsOfOlderResult(result: Judged): AnswerFacts {
+export function factsOfOlderResult(result: AnswerInput): AnswerFacts {
 	const stopped = result.consequences
 		.filter(isWithoutHa)
 		.map(row => readEffect(row).guests.stopped?.count ?? 0);
 	return {trips: roundTripsOf(result), guestsWithoutHa: sum(stopped)};
 }
 
-const valuesOf = ({checks}: Judged, id: CheckId) =>
+const valuesOf = ({checks}: AnswerInput, id: CheckId) =>
 	checks.find(check => check.id === id)?.values ?? {};
 
-function figureOf(result: Judged, check: CheckId, name: string): number | null {
+function figureOf(result: AnswerInput, check: CheckId, name: string): number | null {
 	const value = valuesOf(result, check)[name];
 	return typeof value === 'number' ? value : null;
 }
 
-function roundTripsOf(result: Judged): RoundTrips | null {
+function roundTripsOf(result: AnswerInput): AnswerRoundTrips | null {
 	const idle = result.latency ? rangeOf(result.latency) : null;
 	return (
 		idle && {
@@ -38,7 +43,7 @@ function roundTripsOf(result: Judged): RoundTrips | null {
 	);
 }
 
-function afterFailureOf(result: Judged, idle: Range): RoundTrips['afterFailure'] {
+function afterFailureOf(result: AnswerInput, idle: Range): AnswerRoundTrips['afterFailure'] {
 	const {ringFailure} = valuesOf(result, 'figures-after-failure');
 	const ms = figureOf(result, 'figures-after-failure', 'ringRttMsMax') ?? 0;
 	const bound = result.latency?.highMsAfterFailure ?? null;
@@ -50,7 +55,7 @@ function afterFailureOf(result: Judged, idle: Range): RoundTrips['afterFailure']
 	};
 }
 
-function loadedOf(result: Judged, idle: Range): LoadedRange | null {
+function loadedOf(result: AnswerInput, idle: Range): LoadedRange | null {
 	const values = valuesOf(result, 'ring-under-load');
 	if (!('rttMsMax' in values)) {
 		return null;
@@ -83,7 +88,7 @@ function underLoad(idle: Range, ms: number, factor: number): Range {
 }
 
 /** These results did not record whether the fallback link's buffers were guessed, so its range has no upper end. */
-function fallbackOf(result: Judged, idle: Range): readonly LinkFigures[] {
+function fallbackOf(result: AnswerInput, idle: Range): readonly LinkFigures[] {
 	const ms = figureOf(result, 'ring-under-load', 'fallbackRttMsMax');
 	const {fallbackLink: link, fallbackCause} = valuesOf(result, 'ring-under-load');
 	if (ms === null || typeof link !== 'number') {

@@ -1,16 +1,16 @@
 /** Gives a result of an earlier release what every later one has, so that no reader has to know its age. */
 import {losesQuorum, type Row} from '../../impact/index.ts';
-import type {Judged} from '../answers/answers.types.ts';
+import type {AnswerInput} from '../answers/answers.types.ts';
 import {decideAnswers} from '../answers/decide.ts';
-import type {Answer, Answers} from '../answers/schema.ts';
-import {findingsOn, isUnformed, standingOf, worded} from '../answers/standing.ts';
+import type {StoredAnswer, Answers} from '../answers/schema.ts';
+import {findingsOn, isUnformed, decideStateAndMark, addAnswerText} from '../answers/standing.ts';
 import {ACCESS_UNCHECKED, isAccessUnchecked} from '../answers/unchecked-access.ts';
-import {graverFirst, PLAIN} from '../findings/draft.ts';
+import {compareFindingSeverity, DRAFT_DEFAULTS} from '../findings/draft.ts';
 import {
 	type Finding,
 	findingOfCheck,
 	mainText,
-	toActOn,
+	listOpenFindings,
 	UNTESTED,
 	type WithFindings,
 } from '../findings/read.ts';
@@ -19,7 +19,7 @@ import type {NextStep} from '../next-steps.ts';
 import type {CheckResult, Result, StoredResult} from '../result.types.ts';
 import {factsOfOlderResult} from './figures.ts';
 
-export function upToDate(stored: StoredResult): Result {
+export function upgradeResult(stored: StoredResult): Result {
 	const found = {
 		...stored,
 		consequences: stored.consequences.map(withFenceMark),
@@ -38,7 +38,7 @@ export function upToDate(stored: StoredResult): Result {
 
 /** Results of 0.3.0 and earlier have a remedy for each finding, and no list. */
 const stepsFromRemedies = (result: WithFindings): readonly NextStep[] =>
-	toActOn(result).flatMap(finding => {
+	listOpenFindings(result).flatMap(finding => {
 		const {id, state, remedy, toBuy = []} = finding;
 		return remedy === null
 			? []
@@ -82,7 +82,7 @@ function rebuiltFindings(result: StoredResult): readonly Finding[] {
 				? []
 				: withFailures(findingOfCheck(check), result);
 		}
-		const {riskPoints: _, ...plain} = PLAIN;
+		const {riskPoints: _, ...plain} = DRAFT_DEFAULTS;
 		const isOpen = verdict !== 'not-ready';
 		return {
 			...plain,
@@ -93,7 +93,7 @@ function rebuiltFindings(result: StoredResult): readonly Finding[] {
 			text,
 		};
 	});
-	return findings.sort(graverFirst);
+	return findings.sort(compareFindingSeverity);
 }
 
 /** The check of the required failures stands for the rows that break the requirements. */
@@ -113,7 +113,7 @@ function withFailures(finding: Finding, {consequences}: StoredResult): Finding {
  * Decides the answers of a result of 0.2.0 or earlier, from the figures that it has. Version 0.1.0 timed round trips without their ranges, and its
  * first builds had no table of failures.
  */
-function rebuiltAnswers(result: Judged): Answers {
+function rebuiltAnswers(result: AnswerInput): Answers {
 	const answers = decideAnswers(result, factsOfOlderResult(result));
 	const {latency, quorum} = answers;
 	const isFirstVersion = result.latency === undefined && !isUnformed(result);
@@ -126,19 +126,19 @@ function rebuiltAnswers(result: Judged): Answers {
 }
 
 /** The answer to a question that the old version did not judge. A flaw that the run found still counts, but its title, worded as a pass, cannot be quoted. */
-function notJudged(result: Judged, question: 'latency' | 'quorum'): Answer {
-	const unworded = standingOf('unknown', findingsOn(result, question));
+function notJudged(result: AnswerInput, question: 'latency' | 'quorum'): StoredAnswer {
+	const unworded = decideStateAndMark('unknown', findingsOn(result, question));
 	const opening =
 		unworded.state === 'no'
 			? 'Not assured: this run found a flaw that blocks.'
 			: 'Unknown: the version that saved this run did not judge it.';
-	return worded(unworded, [opening, 'Run `ringproof recheck`.']);
+	return addAnswerText(unworded, [opening, 'Run `ringproof recheck`.']);
 }
 
 /** Results of 0.10.0 have this text in place of `isAccessUnchecked`, and earlier ones may lack both. */
 const OLDER_ACCESS_TEXT = 'Unknown whether users reach them: the design has no guest network.';
 
-function withAccessCaveat(answers: Answers, result: Pick<Judged, 'users'>): Answers {
+function withAccessCaveat(answers: Answers, result: Pick<AnswerInput, 'users'>): Answers {
 	const {guests} = answers;
 	if (guests === undefined || guests.isAccessUnchecked === true || !isAccessUnchecked(result)) {
 		return answers;

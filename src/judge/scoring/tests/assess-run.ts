@@ -35,17 +35,17 @@ import {
 import {loadDoubts, unlessLoadResets} from '../../checks/latency/_resetting-load.ts';
 import type {ScenarioResult} from '../result.types.ts';
 import {demandedRoundTrips, judgeByRequirements} from './by-requirements.ts';
-import {type Harm, unmentionedHarm} from './harm.ts';
-import {brokenPremises} from './premises.ts';
-import {stallBehind} from './stall-excuse.ts';
+import {type TestHarm, findUnmentionedHarm} from './harm.ts';
+import {findBrokenPremises} from './premises.ts';
+import {findExplainingStall} from './stall-excuse.ts';
 
-export type Assessed = {
+export type AssessedRun = {
 	readonly run: ScenarioRun;
 	/** There is one expectation for each guest, address and store. */
 	readonly expectations: ScenarioResult['expectations'];
 	/** There is one row for each claim as it is written, and for each further condition that the run missed or was asked about. */
 	readonly rows: readonly ClaimRow[];
-	readonly harm: readonly Harm[];
+	readonly harm: readonly TestHarm[];
 	/** A sentence on the harm that this engine cannot show, or `null` if there is none. */
 	readonly unwatched: string | null;
 };
@@ -57,16 +57,16 @@ const UNWATCHED =
 export const isTest = ({test, expectations = []}: ScenarioRun): boolean =>
 	test !== undefined || expectations.length > 0;
 
-export const assessRun = (network: Network, run: ScenarioRun): Assessed =>
+export const assessRun = (network: Network, run: ScenarioRun): AssessedRun =>
 	cachedAssessments(network)(run);
 
 const cachedAssessments = memoize((network: Network) =>
-	memoize((run: ScenarioRun): Assessed => {
+	memoize((run: ScenarioRun): AssessedRun => {
 		if (!isTest(run)) {
 			return {run, expectations: [], rows: [], harm: [], unwatched: null};
 		}
 		const seen = unlessQueueIsHidden(network, run, judgeAllowingForBusyHost(network, run));
-		const unmentioned = unmentionedHarm(network, run, seen);
+		const unmentioned = findUnmentionedHarm(network, run, seen);
 		const judged =
 			run.test?.isByRequirements === true
 				? judgeByRequirements(network, run, unmentioned)
@@ -79,7 +79,7 @@ const cachedAssessments = memoize((network: Network) =>
 		const cannotSeeGuests = isBlindToGuests(network, run);
 		const isFilledIn = run.test?.fromSimulator !== undefined && !isFillIn(run);
 		const furtherRows = [
-			...[...brokenPremises(network, run), ...judged.rows].map(row =>
+			...[...findBrokenPremises(network, run), ...judged.rows].map(row =>
 				runRow({...row, found: markIfSimulated(run, row.found), place: null}),
 			),
 			...splitBrainRows(network, run, answers),
@@ -107,7 +107,7 @@ const cachedAssessments = memoize((network: Network) =>
 	}),
 );
 
-type ExpectationResult = Assessed['expectations'][number];
+type ExpectationResult = AssessedRun['expectations'][number];
 
 function toExpectationResult({
 	moment,
@@ -181,7 +181,7 @@ function judgeAllowingForBusyHost(network: Network, run: ScenarioRun): readonly 
 		if (claim.asked.kind !== 'round-trip' || measured === undefined) {
 			return unlessBusy(
 				claim,
-				claim.asked.kind === 'round-trip' ? sign : stallBehind(network, run, claim),
+				claim.asked.kind === 'round-trip' ? sign : findExplainingStall(network, run, claim),
 			);
 		}
 		const best = atBest[index];
@@ -246,14 +246,14 @@ const withOverloadNote = (found: string, sign: string): string =>
 export const HARM_KEY = 'failOnHarm';
 
 /** The `moment` of the rows that belong to no step. */
-export const WHOLE_RUN = 'in the whole run';
+export const RUN_WIDE_MOMENT = 'in the whole run';
 
 type RunRow = ClaimRow & {readonly status: JudgedClaim['status']};
 
 const runRow = (
 	fields: Pick<RunRow, 'key' | 'claim' | 'status' | 'found' | 'place'> & Partial<RunRow>,
 ): RunRow => ({
-	moment: WHOLE_RUN,
+	moment: RUN_WIDE_MOMENT,
 	turn: null,
 	measured: null,
 	limit: null,
@@ -287,7 +287,7 @@ function splitBrainRows(
 /** The row that says whether the run did harm. There is none if the design gave the run nothing to break. */
 function harmRow(
 	run: ScenarioRun,
-	harm: readonly Harm[],
+	harm: readonly TestHarm[],
 	{
 		cannotSeeGuests,
 		doubt,

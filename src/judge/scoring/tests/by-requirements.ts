@@ -4,13 +4,13 @@ import {stallOf} from '../../../engines/interface/busyness.ts';
 import {isFillIn} from '../../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {ClaimRow} from '../../../engines/outcome/expectations/claim-rows.ts';
-import {storyOf} from '../../../engines/outcome/story/story.ts';
+import {describeRunStory} from '../../../engines/outcome/story/story.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {hasRttGate, rttGateMs} from '../../../model/network/rtt-gate.ts';
 import {mayMissTarget, missesTarget, spansTarget} from '../../../model/network/two-ms.ts';
-import {assumedOf} from '../../assumptions/index.ts';
+import {listUsedAssumptions} from '../../assumptions/index.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
-import {switchesOf} from '../../checks/_switches.ts';
+import {readOutcomeFlags} from '../../checks/_switches.ts';
 import type {Check, CheckInput} from '../../checks/check.types.ts';
 import {CHECKS} from '../../checks/index.ts';
 import {idlePairs} from '../../checks/latency/_latency.ts';
@@ -19,16 +19,16 @@ import {latencyEffects} from '../../checks/latency/latency-effects.ts';
 import {ringLatency} from '../../checks/latency/ring-latency.ts';
 import {storageLatency} from '../../checks/storage/storage-latency.ts';
 import {isSinglePoint, readEffect, type Row} from '../../impact/index.ts';
-import {consequencesOf, observationsOf, otherHarmOf} from '../../impact/judging.ts';
+import {buildImpactTable, observationsOf, listHarmOutsideTable} from '../../impact/judging.ts';
 import {describeRow} from '../../impact/words/index.ts';
-import {outcomeOf} from '../ask.ts';
+import {evaluateCheck} from '../ask.ts';
 import {withGuesses} from '../assumed.ts';
 import {latencyOf} from '../latency.ts';
 import {rampText} from '../ramp-text.ts';
 import type {CheckResult} from '../result.types.ts';
-import {trusted} from '../trust.ts';
-import {TARGET} from '../answers/latency-case.ts';
-import type {Harm} from './harm.ts';
+import {discountBusyHost} from '../trust.ts';
+import {TARGET_TEXT} from '../answers/latency-case.ts';
+import type {TestHarm} from './harm.ts';
 import {REQUIREMENTS_KEY, ROUND_TRIP_KEY} from './schema.ts';
 
 type RowAnswer = Pick<ClaimRow, 'found'> & {readonly status: 'pass' | 'fail' | 'unknown'};
@@ -38,7 +38,7 @@ type RequirementRows = {
 		Pick<ClaimRow, 'key' | 'claim' | 'measured' | 'limit'> &
 		Partial<Pick<ClaimRow, 'moment'>>)[];
 	/** The harm that the design allows, but that is still named beside a pass. */
-	readonly harm: readonly Harm[];
+	readonly harm: readonly TestHarm[];
 };
 
 /** The moment of the rows about the design's own round trips. */
@@ -50,13 +50,13 @@ type Input = CheckInput & {readonly run: ScenarioRun};
 export function judgeByRequirements(
 	network: Network,
 	run: ScenarioRun,
-	harm: readonly Harm[],
+	harm: readonly TestHarm[],
 ): RequirementRows {
 	if (run.events.length === 0) {
 		return {rows: [], harm: []};
 	}
 	const input = {network, run, runs: [run]};
-	const table = consequencesOf(network, input.runs) ?? [];
+	const table = buildImpactTable(network, input.runs) ?? [];
 	const testedRows = table.filter(({runs, sameAs}) => runs.length > 0 && sameAs === undefined);
 	// The table says what a failure costs if it lasts. If a fault ended early, a survived row may describe what never happened, so it is not quoted.
 	const hasEndedEarly = observationsOf(network, input.runs).some(({lasted}) => !lasted);
@@ -66,11 +66,11 @@ export function judgeByRequirements(
 		...gateAnswers(input),
 		...loadAnswers(input),
 	]);
-	const story = rampText(network, run) ?? storyOf(network, run) ?? 'nothing was observed';
+	const story = rampText(network, run) ?? describeRunStory(network, run) ?? 'nothing was observed';
 	const isNotable =
 		testedRows.some(row => row.status !== 'survived' || isSinglePoint(row)) ||
 		(run.events.some(({kind}) => kind === 'fault') && harm.some(({kind}) => kind === 'quorum')) ||
-		otherHarmOf(network, input.runs, table).length > 0;
+		listHarmOutsideTable(network, input.runs, table).length > 0;
 	const costRow = {
 		key: REQUIREMENTS_KEY,
 		claim: 'no more harm than the design allows',
@@ -136,7 +136,7 @@ function gateAnswers(input: Input): readonly RowAnswer[] {
 			({id, evidence, status}) =>
 				evidence !== 'static' || (status === 'fail' && asked.includes(id)),
 		)
-		.filter(result => !(isFilledIn && switchesOf(result).simulatorOnly === true))
+		.filter(result => !(isFilledIn && readOutcomeFlags(result).simulatorOnly === true))
 		.flatMap(result => answerIfBlocking(result) ?? []);
 }
 
@@ -148,8 +148,8 @@ const loadAnswers = ({network, run}: Input): readonly RowAnswer[] =>
 
 function resultOf(check: Check, input: CheckInput): CheckResult {
 	const {id, titles, category, gate, source} = check;
-	const ask = (asked: CheckInput) => outcomeOf(check, asked);
-	const outcome = trusted(category, ask(input), {input, ask});
+	const ask = (asked: CheckInput) => evaluateCheck(check, asked);
+	const outcome = discountBusyHost(category, ask(input), {input, ask});
 	return {id, title: titles.pass, category, gate, source, ...outcome};
 }
 
@@ -160,7 +160,7 @@ const answerIfBlocking = ({gate, status, reason}: CheckResult): RowAnswer | null
 const roundTripCheck = (input: CheckInput): CheckResult =>
 	withGuesses(
 		resultOf(input.network.cluster === null ? storageLatency : ringLatency, input),
-		assumedOf(input.network),
+		listUsedAssumptions(input.network),
 	);
 
 /**
@@ -223,7 +223,7 @@ export function demandedRoundTrips(network: Network, run: ScenarioRun): Requirem
 
 function againstTarget(range: Parameters<typeof spansTarget>[0]): string {
 	const verb = spansTarget(range) ? 'may not be' : missesTarget(range) ? 'are not' : 'are';
-	return `idle round trips ${verb} below ${TARGET}: ${formatRoundTrips(range.lowMs, range.highMs)}`;
+	return `idle round trips ${verb} below ${TARGET_TEXT}: ${formatRoundTrips(range.lowMs, range.highMs)}`;
 }
 
 const ONLY_A_RISK = ' For this cluster that is a risk, and does not block.';

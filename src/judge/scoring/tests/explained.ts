@@ -5,7 +5,7 @@ import type {CommandClaim} from '../../../engines/interface/expectation.types.ts
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import type {JudgedClaim} from '../../../engines/outcome/expectations/answer.types.ts';
-import {causeOf, symptomOf} from '../../../engines/outcome/story/cause.ts';
+import {explainSymptom, symptomOf} from '../../../engines/outcome/story/cause.ts';
 import type {FailedClaim} from '../../../engines/outcome/story/change.types.ts';
 import type {ClaimRow} from '../../../engines/outcome/expectations/claim-rows.ts';
 import {isMomentary} from '../../../engines/outcome/expectations/claims.ts';
@@ -19,7 +19,7 @@ import {
 	crashTexts,
 	lifeEventsIn,
 	lifeWords,
-	nameOf,
+	containerNameOf,
 	whenWords,
 } from '../../../engines/outcome/containers/container-life.ts';
 import {brokenWords, firstStepMs} from '../../../engines/outcome/faults/fault-words.ts';
@@ -32,14 +32,14 @@ import {
 import {twoSidedQuorums} from '../../../engines/outcome/harm/splits.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {type Assessed, HARM_KEY} from './assess-run.ts';
+import {type AssessedRun, HARM_KEY} from './assess-run.ts';
 import {REQUIREMENTS_KEY, type TestResult} from './schema.ts';
 
 type Explained = Pick<TestResult, 'cause' | 'timeline'>;
 
 const UNEXPLAINED: Explained = {cause: null, timeline: []};
 
-export function explained(network: Network, {run, rows, harm}: Assessed): Explained {
+export function explainTestRun(network: Network, {run, rows, harm}: AssessedRun): Explained {
 	const failures = rows.filter(({status}) => status === 'fail');
 	const [failed] = failures;
 	if (failed !== undefined && failed.key !== HARM_KEY) {
@@ -57,7 +57,7 @@ export function explained(network: Network, {run, rows, harm}: Assessed): Explai
 	const cause =
 		trouble !== undefined && worstHarm.kind === 'containers'
 			? containerCause(network, run, trouble)
-			: causeOf(network, run, {...worstHarm.symptom, orFaults: failed !== undefined});
+			: explainSymptom(network, run, {...worstHarm.symptom, orFaults: failed !== undefined});
 	const untilMs = trouble === undefined ? worstHarm.symptom.atMs : Infinity;
 	return {
 		cause,
@@ -127,7 +127,7 @@ function splitBrainFailed(network: Network, run: ScenarioRun): Failure {
 	const {failedAtMs} = splitBrainFailure(splits);
 	const {faults} = runTimeline(network, run);
 	const endMs = Math.max(...faults.flatMap(({fromMs, toMs}) => (fromMs <= failedAtMs ? toMs : [])));
-	const broken = causeOf(network, run, {
+	const broken = explainSymptom(network, run, {
 		atMs: Math.min(failedAtMs, endMs),
 		about: 'other',
 		orFaults: true,
@@ -156,13 +156,13 @@ function claimFailed(
 	}
 	const {asked, failedAtMs = mark.atMs, measured = 0} = claim;
 	const endMs = isMomentary(asked) ? mark.sinceMs + measured + 1 : 0;
-	const ofFaults = causeOf(network, run, {...symptomOf(asked, failedAtMs), orFaults: true});
+	const ofFaults = explainSymptom(network, run, {...symptomOf(asked, failedAtMs), orFaults: true});
 	return {
 		cause:
 			asked.kind === 'command'
 				? commandCause(network, run, {asked, failedAtMs, ofFaults})
 				: ofFaults,
-		broken: causeOf(network, run, {atMs: failedAtMs, about: 'other', orFaults: true}),
+		broken: explainSymptom(network, run, {atMs: failedAtMs, about: 'other', orFaults: true}),
 		untilMs: Math.max(mark.atMs, endMs),
 	};
 }
@@ -183,7 +183,7 @@ function commandCause(
 	{asked, failedAtMs, ofFaults}: FailedCommand,
 ): string | null {
 	const before = lifeEventsIn(run).filter(({atMs}) => atMs <= failedAtMs);
-	const last = before.findLast(event => nameOf(event) === nameOf(asked));
+	const last = before.findLast(event => containerNameOf(event) === containerNameOf(asked));
 	if (last?.state === 'crashed' || last?.state === 'finished') {
 		return containerCause(network, run, {atMs: last.atMs, text: lifeWords(last)});
 	}

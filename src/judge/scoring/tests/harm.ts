@@ -5,7 +5,7 @@ import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {clip, complement, lengthOf} from '../../../engines/interface/spans.ts';
 import {
 	type FaultSpan,
-	inOrder,
+	inTimeOrder,
 	runTimeline,
 	type Span,
 } from '../../../engines/interface/timeline.ts';
@@ -42,15 +42,15 @@ import {
 import {followSituation} from '../../../engines/outcome/situation.ts';
 import type {AssumedWait} from '../../../engines/outcome/doubts/assumed-times.ts';
 import {waitBehindHarm, waitBehindOutage} from '../../../engines/outcome/doubts/faster-times.ts';
-import {guestsText, named, nodesText} from '../../../engines/outcome/words.ts';
+import {guestsText, formatNameList, nodesText} from '../../../engines/outcome/words.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {splitBrainFailure, splitBrainsIn} from '../../../engines/outcome/harm/split-brains.ts';
-import {failedStores, isReset, resetNodes} from '../../../engines/outcome/harm/incidents.ts';
+import {failedStores, isReset, listResetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import type {HarmKind} from './schema.ts';
 
-export type Harm = {
+export type TestHarm = {
 	readonly kind: HarmKind;
 	readonly text: string;
 	readonly symptom: Symptom;
@@ -74,11 +74,11 @@ type WatchedRun = {
 };
 
 /** Lists the harm that no answered claim mentions, the most severe kind first. */
-export function unmentionedHarm(
+export function findUnmentionedHarm(
 	network: Network,
 	run: ScenarioRun,
 	answers: readonly JudgedClaim[],
-): readonly Harm[] {
+): readonly TestHarm[] {
 	const {steps, repairMs, toMs} = runTimeline(network, run);
 	if (steps === null) {
 		return [];
@@ -104,7 +104,7 @@ export function unmentionedHarm(
 }
 
 /** Reports a split brain in a test that allows one. Any other test fails with a row of its own for it. */
-function allowedSplitBrain({network, run, watched, claims}: WatchedRun): readonly Harm[] {
+function allowedSplitBrain({network, run, watched, claims}: WatchedRun): readonly TestHarm[] {
 	const hasFailed = claims.get('split-brain')?.some(({status}) => status === 'fail') === true;
 	const found =
 		run.test?.allowsSplitBrain === true && !hasFailed ? splitBrainsIn(network, run, watched) : [];
@@ -117,7 +117,7 @@ function allowedSplitBrain({network, run, watched, claims}: WatchedRun): readonl
 	];
 }
 
-function dataAtRisk({network, run, watched, claims}: WatchedRun): readonly Harm[] {
+function dataAtRisk({network, run, watched, claims}: WatchedRun): readonly TestHarm[] {
 	const {addresses} = downtimeOf(network, run);
 	const hasFailedIn = (address: string, {fromMs, toMs}: Span): boolean =>
 		(claims.get(`address:${address}`) ?? []).some(
@@ -130,8 +130,8 @@ function dataAtRisk({network, run, watched, claims}: WatchedRun): readonly Harm[
 		.map(({name}) => name);
 	const failed = failedStores(run.events.filter(({atMs}) => atMs >= watched.fromMs));
 	const texts = [
-		failed.length > 0 && `writes to ${named(failed)} ended with errors`,
-		addressesTwice.length > 0 && `two servers held ${named(addressesTwice)} at once`,
+		failed.length > 0 && `writes to ${formatNameList(failed)} ended with errors`,
+		addressesTwice.length > 0 && `two servers held ${formatNameList(addressesTwice)} at once`,
 		...lostWritesWords(network, run, watched),
 	];
 	const symptom = {atMs: watched.toMs, about: 'other'} as const;
@@ -139,7 +139,7 @@ function dataAtRisk({network, run, watched, claims}: WatchedRun): readonly Harm[
 }
 
 /** No expectation can mention a crash, because none is about a container's exit. */
-function crashes({network, run}: WatchedRun): readonly Harm[] {
+function crashes({network, run}: WatchedRun): readonly TestHarm[] {
 	const all = crashesIn(run);
 	const symptom = {atMs: all[0]?.atMs ?? 0, about: 'other'} as const;
 	return crashTexts(all, firstStepMs(network, run)).map(text => ({
@@ -151,7 +151,7 @@ function crashes({network, run}: WatchedRun): readonly Harm[] {
 }
 
 /** A service may be unhealthy while a fault lasts. Each was healthy before the first step, or the run would not have begun. */
-function unrecovered({run}: WatchedRun): readonly Harm[] {
+function unrecovered({run}: WatchedRun): readonly TestHarm[] {
 	return checksAfterRepair(run)
 		.filter(({isHealthy}) => !isHealthy)
 		.map(check => ({
@@ -163,7 +163,7 @@ function unrecovered({run}: WatchedRun): readonly Harm[] {
 
 type Outage = {readonly name: string; readonly span: Span; readonly bootMs?: number};
 
-function guestsDown(watchedRun: WatchedRun): readonly Harm[] {
+function guestsDown(watchedRun: WatchedRun): readonly TestHarm[] {
 	const {network, run, watched} = watchedRun;
 	const outages = downtimeOf(network, run).guests.flatMap(guest => {
 		const {name, hung} = guest;
@@ -208,7 +208,7 @@ function guestsDown(watchedRun: WatchedRun): readonly Harm[] {
 }
 
 /** Finds guests that run but are out of their users' reach, by looking just before each fault ends. Only the fault that cuts off most guests is reported. */
-function usersCutOff(watchedRun: WatchedRun): readonly Harm[] {
+function usersCutOff(watchedRun: WatchedRun): readonly TestHarm[] {
 	const {network, run} = watchedRun;
 	const {faults} = runTimeline(network, run);
 	const situation = followSituation(network);
@@ -217,7 +217,7 @@ function usersCutOff(watchedRun: WatchedRun): readonly Harm[] {
 		readonly who: string;
 		readonly fault: FaultSpan;
 	}[] = [];
-	for (const event of inOrder(run.events)) {
+	for (const event of inTimeOrder(run.events)) {
 		const isEnd = event.kind === 'fault' && event.action === 'heal';
 		const fault = isEnd ? faults.find(({id}) => id === event.id) : undefined;
 		if (fault !== undefined && isLong(watchedRun, fault)) {
@@ -248,7 +248,7 @@ function usersCutOff(watchedRun: WatchedRun): readonly Harm[] {
 	];
 }
 
-function outOfMemory({network, run, repairMs, claims}: WatchedRun): readonly Harm[] {
+function outOfMemory({network, run, repairMs, claims}: WatchedRun): readonly TestHarm[] {
 	const reported = [...claims.values()]
 		.flat()
 		.flatMap(({asked, lacksMemory}) => (lacksMemory === true && 'name' in asked ? asked.name : []));
@@ -258,7 +258,7 @@ function outOfMemory({network, run, repairMs, claims}: WatchedRun): readonly Har
 		.map(({text}) => ({kind: 'guests', text, symptom: {atMs: repairMs, about: 'other'}}));
 }
 
-function othersDown(watchedRun: WatchedRun): readonly Harm[] {
+function othersDown(watchedRun: WatchedRun): readonly TestHarm[] {
 	const {guests, stores, addresses} = downtimeOf(watchedRun.network, watchedRun.run);
 	const outagesOf = (subjects: typeof addresses, kind: Claim['kind']): readonly Outage[] =>
 		subjects.flatMap(({name, away}) =>
@@ -276,19 +276,19 @@ function othersDown(watchedRun: WatchedRun): readonly Harm[] {
 		...describeOutages(watchedRun, outagesOf(stores, 'storage'), {
 			kind: 'storage',
 			about: 'storage',
-			who: named,
+			who: formatNameList,
 			state: 'unusable',
 		}),
 		...describeOutages(watchedRun, outagesOf(addresses, 'address'), {
 			kind: 'addresses',
 			about: 'other',
-			who: named,
+			who: formatNameList,
 			state: 'held by nobody',
 		}),
 	];
 }
 
-function noQuorum(watchedRun: WatchedRun): readonly Harm[] {
+function noQuorum(watchedRun: WatchedRun): readonly TestHarm[] {
 	const {network, run, watched} = watchedRun;
 	const timeline = runTimeline(network, run);
 	const span = longestLossOfQuorum(timeline.nodes, watched);
@@ -299,18 +299,18 @@ function noQuorum(watchedRun: WatchedRun): readonly Harm[] {
 		: describeOutages(watchedRun, [{name: 'the cluster', span}], {
 				kind: 'quorum',
 				about: 'quorum',
-				who: named,
+				who: formatNameList,
 				state: 'without quorum',
 			});
 }
 
-function resets(watchedRun: WatchedRun): readonly Harm[] {
+function resets(watchedRun: WatchedRun): readonly TestHarm[] {
 	const {network, run} = watchedRun;
 	const events = run.events
 		.filter(isReset)
 		.filter(({atMs}) => !isLimited(watchedRun, 'reset', {fromMs: atMs, toMs: atMs}));
 	const [first] = events;
-	const nodes = resetNodes(events);
+	const nodes = listResetNodes(events);
 	const text = `${nodesText(network, nodes)} ${oneOrMany(nodes, 'was', 'were')} reset by ${resetterOf(network)}`;
 	const waits = events.map(({atMs}) => waitBehindHarm(watchedRun, atMs));
 	return first === undefined
@@ -319,9 +319,9 @@ function resets(watchedRun: WatchedRun): readonly Harm[] {
 }
 
 /** Reports trouble with corosync.conf after the last claim about it. A refused reload keeps quorum, so nothing else would show it. */
-function configFailed({run, claims}: WatchedRun): readonly Harm[] {
+function configFailed({run, claims}: WatchedRun): readonly TestHarm[] {
 	const marksMs = (claims.get('config') ?? []).flatMap(({mark}) => mark?.atMs ?? []);
-	return configTroubles(inOrder(run.events))
+	return configTroubles(inTimeOrder(run.events))
 		.filter(({atMs}) => marksMs.every(markMs => markMs < atMs))
 		.map(trouble => ({
 			kind: 'config',
@@ -384,7 +384,7 @@ function isLimited({claims, repairMs, run}: WatchedRun, kind: Claim['kind'], spa
 	);
 }
 
-type Wording = Pick<Harm, 'kind'> &
+type Wording = Pick<TestHarm, 'kind'> &
 	Pick<Symptom, 'about'> & {
 		readonly who: (names: readonly string[]) => string;
 		readonly state: string;
@@ -395,7 +395,7 @@ function describeOutages(
 	{network, run, watched, repairMs}: WatchedRun,
 	outages: readonly Outage[],
 	{kind, about, who, state}: Wording,
-): readonly Harm[] {
+): readonly TestHarm[] {
 	const endingOf = ({span}: Outage): string => {
 		if (span.toMs === watched.toMs && span.toMs > repairMs) {
 			return 'even after the repair';

@@ -7,10 +7,10 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {ClaimRow} from '../../../engines/outcome/expectations/claim-rows.ts';
 import {versionNote} from '../../../engines/outcome/expectations/version-note.ts';
 import {faultLinesOf} from '../../../engines/outcome/faults/fault-lines.ts';
-import {storyOf} from '../../../engines/outcome/story/story.ts';
+import {describeRunStory} from '../../../engines/outcome/story/story.ts';
 import type {Result} from '../result.types.ts';
-import {type Assessed, assessRun, isTest, writtenId} from './assess-run.ts';
-import {explained} from './explained.ts';
+import {type AssessedRun, assessRun, isTest, writtenId} from './assess-run.ts';
+import {explainTestRun} from './explained.ts';
 import {overallOutcome, worstOutcome} from './outcome.ts';
 import type {ClaimResult, TestResult} from './schema.ts';
 
@@ -44,8 +44,8 @@ export const worstRun = (
 ): ScenarioRun =>
 	worstOf([assessRun(network, first), ...others.map(run => assessRun(network, run))]).run;
 
-function worstOf(all: readonly [Assessed, ...Assessed[]]): Assessed {
-	const countHarmIfPassed = (assessed: Assessed): number =>
+function worstOf(all: readonly [AssessedRun, ...AssessedRun[]]): AssessedRun {
+	const countHarmIfPassed = (assessed: AssessedRun): number =>
 		judgeRunOutcome(assessed) === 'passed' ? assessed.harm.length : 0;
 	const [worst = all[0]] = all.toSorted(
 		(a, b) =>
@@ -56,7 +56,7 @@ function worstOf(all: readonly [Assessed, ...Assessed[]]): Assessed {
 	return worst;
 }
 
-function judgeTest(network: Network, all: readonly [Assessed, ...Assessed[]]): TestResult {
+function judgeTest(network: Network, all: readonly [AssessedRun, ...AssessedRun[]]): TestResult {
 	const worst = worstOf(all);
 	const {run} = worst;
 	const {title = run.scenario, failsOnHarm, isRepeated, seeds, command = null} = run.test ?? {};
@@ -79,7 +79,7 @@ function judgeTest(network: Network, all: readonly [Assessed, ...Assessed[]]): T
 		runs: all.map(assessed => assessed.run.id),
 		worstRun: run.id,
 		happened: happenedIn(network, run, faults),
-		...explained(network, worst),
+		...explainTestRun(network, worst),
 		...(run.logs?.lastLines && {lastLines: run.logs.lastLines}),
 		...(seeds && {seeds}),
 		...(isRepeated === true && {seeds: seedsOf(all)}),
@@ -89,7 +89,7 @@ function judgeTest(network: Network, all: readonly [Assessed, ...Assessed[]]): T
 
 function versionNoteOf(
 	network: Network,
-	all: readonly Assessed[],
+	all: readonly AssessedRun[],
 ): Pick<TestResult, 'versionNote'> {
 	const hasPassed = worstOutcome(all.map(judgeRunOutcome)) === 'passed';
 	const [note] = hasPassed ? all.flatMap(({run}) => versionNote(network, run) ?? []) : [];
@@ -102,7 +102,7 @@ function happenedIn(
 	run: ScenarioRun,
 	faults: NonNullable<TestResult['faults']>,
 ): string | null {
-	const story = storyOf(network, run);
+	const story = describeRunStory(network, run);
 	const {length} = faults.filter(fault => fault.run === run.id && fault.touchedNothing);
 	return story === null || length === 0
 		? story
@@ -110,7 +110,7 @@ function happenedIn(
 }
 
 /** Returns the share of a limit that was used by the claim that comes closest to its limit, or misses it by most. */
-function limitUsed({rows}: Assessed): number {
+function limitUsed({rows}: AssessedRun): number {
 	const shares = rows.map(({status, measured, limit}) =>
 		measured === null
 			? Number(status === 'fail') * Number.MAX_VALUE
@@ -120,7 +120,7 @@ function limitUsed({rows}: Assessed): number {
 }
 
 /** A run whose claims are all about things that the design lacks has tested nothing. */
-function judgeRunOutcome({run, rows}: Assessed): TestResult['outcome'] {
+function judgeRunOutcome({run, rows}: AssessedRun): TestResult['outcome'] {
 	const has = (wanted: ClaimRow['status']): boolean => rows.some(({status}) => status === wanted);
 	if (has('fail')) {
 		return 'failed';
@@ -141,7 +141,7 @@ function labelOf({test, id, scenario}: ScenarioRun, turn: string | null = null):
 const labelled = (label: string, text: string): string =>
 	label === '' ? text : `${label}: ${text}`;
 
-function reasonOf(all: readonly Assessed[]): string | null {
+function reasonOf(all: readonly AssessedRun[]): string | null {
 	const unfinished = all.map(({run}) => run).filter(({reason}) => reason !== null);
 	const first = unfinished.find(({test}) => test?.isSkipped !== true) ?? unfinished[0];
 	if (first === undefined) {
@@ -155,7 +155,7 @@ function reasonOf(all: readonly Assessed[]): string | null {
 		: `${unfinished.length} of ${all.length} runs did not take place or finish. ${labelled(labelOf(first), reason)}`;
 }
 
-function claimsOf(all: readonly Assessed[]): readonly ClaimResult[] {
+function claimsOf(all: readonly AssessedRun[]): readonly ClaimResult[] {
 	const rows = all.flatMap(({run, rows: runRows}) => runRows.map(row => ({row, run})));
 	const byClaim = [...groupBy(rows, ({row}) => writtenId(row)).values()];
 	return byClaim.map(ofBothEngines => {
@@ -207,7 +207,7 @@ function pickDecidingEngine(
 }
 
 /** Returns each kind of harm as it appears in the run where it lasted longest. */
-function listWorstHarms(all: readonly Assessed[]): TestResult['harm'] {
+function listWorstHarms(all: readonly AssessedRun[]): TestResult['harm'] {
 	const found = all.flatMap(({run, harm}) =>
 		[...groupBy(harm, ({kind}) => kind)].map(([kind, harms]) => ({run, kind, harms})),
 	);
@@ -223,7 +223,7 @@ function listWorstHarms(all: readonly Assessed[]): TestResult['harm'] {
 	});
 }
 
-function seedsOf(all: readonly Assessed[]): NonNullable<TestResult['seeds']> {
+function seedsOf(all: readonly AssessedRun[]): NonNullable<TestResult['seeds']> {
 	const bySeed = [...groupBy(all, ({run}) => run.test?.seed ?? 0)];
 	return {
 		tried: bySeed.map(([seed]) => seed),

@@ -17,7 +17,7 @@ export function overallOutcome(tests: readonly TestResult[]): Outcome {
 }
 
 /** The overall outcome of a result's tests, or `null` if the run was to prove the design, so that its verdict counts. */
-export function outcomeOf(result: Tested): Outcome | null {
+export function testOutcomeOf(result: Tested): Outcome | null {
 	if (result.tests !== undefined) {
 		return result.outcome ?? null;
 	}

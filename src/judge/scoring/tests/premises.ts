@@ -3,11 +3,11 @@
  * does not hold.
  */
 import {groupBy} from '../../../core/group-by.ts';
-import {followBeliefs, isWhole} from '../../../engines/interface/beliefs.ts';
+import {followBeliefs, isClusterHealthy} from '../../../engines/interface/beliefs.ts';
 import {stallOf} from '../../../engines/interface/busyness.ts';
 import type {FaultEvent, HistoryEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {aroundPhase, inOrder} from '../../../engines/interface/timeline.ts';
+import {aroundPhase, inTimeOrder} from '../../../engines/interface/timeline.ts';
 import {SPLIT_BRAIN_TEST, WAITED} from '../../../engines/interface/stored-words.ts';
 import {missedFaults} from '../../../engines/outcome/containers/container-life.ts';
 import {endsProcess, firstStepMs, stepIdOf} from '../../../engines/outcome/faults/fault-words.ts';
@@ -17,11 +17,11 @@ import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {ClaimResult} from './schema.ts';
 import {findRefusedOrder} from '../../../engines/outcome/faults/refused-orders.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
-import {possibleSplit} from '../../checks/_possible-split.ts';
+import {findPossibleSplit} from '../../checks/_possible-split.ts';
 
 type Premise = Pick<ClaimResult, 'key' | 'claim' | 'found'> & {readonly status: 'fail' | 'unknown'};
 
-export function brokenPremises(network: Network, run: ScenarioRun): readonly Premise[] {
+export function findBrokenPremises(network: Network, run: ScenarioRun): readonly Premise[] {
 	return [
 		neverFormed(network, run),
 		deadContainers(network, run),
@@ -35,7 +35,7 @@ export function brokenPremises(network: Network, run: ScenarioRun): readonly Pre
 function findUntriedSplit({cluster}: Network, {test, status}: ScenarioRun): Premise | null {
 	const isAsked = test?.source === SPLIT_BRAIN_TEST && status === 'completed';
 	const split =
-		isAsked && cluster !== null && !isFencedFirst(cluster) ? possibleSplit(cluster) : null;
+		isAsked && cluster !== null && !isFencedFirst(cluster) ? findPossibleSplit(cluster) : null;
 	return split === null || split.takes === 'partition'
 		? null
 		: {
@@ -103,7 +103,7 @@ function neverFormed(network: Network, run: ScenarioRun): Premise | null {
 	if (run.status !== 'completed' && run.evidence === 'measured') {
 		return null;
 	}
-	const events = inOrder(run.events);
+	const events = inTimeOrder(run.events);
 	const hasNeverFormed = waitedInVain(network, events);
 	const isUnderFault =
 		run.test?.isByRequirements === true &&
@@ -146,6 +146,6 @@ function waitedInVain(network: Network, events: readonly HistoryEvent[]): boolea
 	return (
 		waits.length > 0 &&
 		waits.every(({outcome}) => outcome === 'limit') &&
-		!events.some(event => event.kind === 'config' || isWhole(beliefs.see(event)))
+		!events.some(event => event.kind === 'config' || isClusterHealthy(beliefs.see(event)))
 	);
 }

@@ -14,7 +14,11 @@ const TIMEOUT_MS = 3000;
 const STALLS_PER_NOTE = 3;
 
 /** Describes the stall that may have caused the miss, or returns `null` if each was too short or came too late. */
-export function stallBehind(network: Network, run: ScenarioRun, claim: JudgedClaim): string | null {
+export function findExplainingStall(
+	network: Network,
+	run: ScenarioRun,
+	claim: JudgedClaim,
+): string | null {
 	const untilMs = Math.max(claim.mark?.atMs ?? Infinity, claim.failedAtMs ?? 0);
 	// Only corosync's notes have the time of their stall.
 	const events = run.events.filter(

@@ -15,7 +15,7 @@ export function createConnections(): Connections {
 }
 
 /** Only connectivity elections ask what the pings have shown. */
-export function ping(monitor: Monitor): void {
+export function pingMonitors(monitor: Monitor): void {
 	const {config, connections, sink} = monitor;
 	const {reports, unanswered} = connections;
 	if (config.elections === 'classic') {
@@ -27,7 +27,7 @@ export function ping(monitor: Monitor): void {
 		unanswered.set(rank, (unanswered.get(rank) ?? 0) + 1);
 	}
 	reports.set(config.rank, {version: (reports.get(config.rank)?.version ?? 0) + 1, alive});
-	tellAll(monitor, {kind: 'ping', from: config.rank, reports: new Map(reports)});
+	sendToAllMonitors(monitor, {kind: 'ping', from: config.rank, reports: new Map(reports)});
 	sink.setTimer('ping', PING_MS);
 }
 
@@ -98,7 +98,7 @@ function scoreOf({config, connections}: Monitor, rank: number): number {
 	return rank === config.tiebreaker ? -1 : reachedBy.length;
 }
 
-export function tellAll(monitor: Monitor, message: MonitorMessage): void {
+export function sendToAllMonitors(monitor: Monitor, message: MonitorMessage): void {
 	for (let rank = 0; rank < monitor.config.count; rank += 1) {
 		if (rank !== monitor.config.rank) {
 			monitor.sink.send(rank, message);

@@ -14,8 +14,8 @@ import {
 	hearPing,
 	isBetter,
 	keepsVote,
-	ping,
-	tellAll,
+	pingMonitors,
+	sendToAllMonitors,
 } from './connections.ts';
 import {ELECTION_MS, LEASE_ACK_MS, LEASE_RENEWAL_MS, PROBE_MS, DEFERRED_MS} from './timing.ts';
 import type {
@@ -46,7 +46,7 @@ export function createMonitor(config: MonitorConfig, sink: MonitorSink): Monitor
 export function handleMonitor(monitor: Monitor, input: MonitorInput): void {
 	switch (input.type) {
 		case 'start':
-			ping(monitor);
+			pingMonitors(monitor);
 			probe(monitor);
 			break;
 		case 'message':
@@ -61,7 +61,7 @@ export function handleMonitor(monitor: Monitor, input: MonitorInput): void {
 function expire(monitor: Monitor, timer: MonitorTimer): void {
 	switch (timer) {
 		case 'ping':
-			ping(monitor);
+			pingMonitors(monitor);
 			break;
 		case 'election':
 			endElection(monitor);
@@ -82,7 +82,7 @@ function probe(monitor: Monitor): void {
 	const {sink, config} = monitor;
 	leave(monitor, 'probing');
 	monitor.reached = new Set([config.rank]);
-	tellAll(monitor, {kind: 'probe', from: config.rank, epoch: monitor.epoch});
+	sendToAllMonitors(monitor, {kind: 'probe', from: config.rank, epoch: monitor.epoch});
 	sink.setTimer('probe', PROBE_MS);
 	if (config.count === 1) {
 		elect(monitor);
@@ -141,7 +141,7 @@ function elect(monitor: Monitor): void {
 	monitor.epoch += monitor.epoch % 2 === 0 ? 1 : 0;
 	monitor.acked = new Set([config.rank]);
 	monitor.deferredTo = null;
-	tellAll(monitor, {kind: 'propose', from: config.rank, epoch: monitor.epoch});
+	sendToAllMonitors(monitor, {kind: 'propose', from: config.rank, epoch: monitor.epoch});
 	sink.setTimer('election', ELECTION_MS);
 	decideIfAllAgree(monitor);
 }

@@ -10,7 +10,7 @@ import {indexesWhere} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {
 	BEACON_TIMEOUT_MS,
-	GRACE_MS,
+	OSD_HEARTBEAT_GRACE_MS,
 	HEALTHY_RATIO_MIN,
 	MARK_DOWN_PERIOD_MS,
 	MARK_DOWNS_MAX,
@@ -27,14 +27,14 @@ export type Surroundings = {
 	/** `ended`: it announced its stop, or its host refuses connections. `silent`: no power, or frozen. */
 	readonly osds: readonly ('runs' | 'ended' | 'silent')[];
 	/** Pairs of powered hosts between which packets do not get there and back, in both orders. */
-	readonly apart: Readonly<Record<'front' | 'back', readonly Pair[]>>;
+	readonly apart: Readonly<Record<'front' | 'back', readonly OsdPair[]>>;
 	/** A map needs every monitor of the quorum, so none is made between the loss of one and the next election. */
 	readonly canCommit: boolean;
 	/** How each monitor responds, by host, and then by rank. `refuses`: the monitor has ended or is out of quorum. */
 	readonly monitors: readonly (readonly ('serves' | 'refuses' | 'silent')[])[];
 };
 
-export type Pair = readonly [from: number, to: number];
+export type OsdPair = readonly [from: number, to: number];
 
 type Osd = {
 	isUp: boolean;
@@ -164,7 +164,10 @@ function notePeers({osds, random}: Pool, osd: Osd, {unheard, nowMs}: Pings): voi
 	const reportAtMs = (peer: number): number =>
 		osd.reportsAtMs.get(peer) ??
 		// What is left of an interval that is itself random.
-		nowMs + Math.min(random(), random()) * PING_MS_MAX + GRACE_MS + random() * REPORT_MS_MAX;
+		nowMs +
+			Math.min(random(), random()) * PING_MS_MAX +
+			OSD_HEARTBEAT_GRACE_MS +
+			random() * REPORT_MS_MAX;
 	const peers = [...unheard].filter(peer => osd.isUp && osds[peer]?.isUp === true);
 	osd.reportsAtMs = new Map(peers.map(peer => [peer, reportAtMs(peer)]));
 }

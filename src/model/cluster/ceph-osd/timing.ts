@@ -1,7 +1,7 @@
 /** Ceph's defaults (src/common/options/*.yaml.in) for noticing a lost OSD, and what the live lab shows of the steps between them. */
 
 /** osd_heartbeat_grace: a ping that is unanswered for so long makes its sender report the peer (OSD::heartbeat_check). */
-export const GRACE_MS = 20_000;
+export const OSD_HEARTBEAT_GRACE_MS = 20_000;
 
 /** Pings go out at random intervals of 0.5 s plus up to 0.9 × osd_heartbeat_interval (OSD::heartbeat_entry). */
 export const PING_MS_MAX = 5900;

@@ -15,7 +15,7 @@ import {
 	LOCK_RETRY_MS,
 	LOCK_TRIES,
 	RESTARTS_MAX,
-	ROUND_MS,
+	HA_ROUND_MS,
 	WAITING_ROUND_MS,
 } from './times.ts';
 
@@ -184,18 +184,18 @@ function wantsNoLock(agent: Agent): boolean {
 function work(agent: Agent): number | null {
 	if (agent.ending === 'leave' && !isIdle(agent)) {
 		obey(agent);
-		return ROUND_MS;
+		return HA_ROUND_MS;
 	}
 	if (agent.ending !== null) {
 		// Before a restart the master has to freeze what is here; what stays until then is at work.
-		return agent.ending === 'shutdown' || isIdle(agent) ? finish(agent) : ROUND_MS;
+		return agent.ending === 'shutdown' || isIdle(agent) ? finish(agent) : HA_ROUND_MS;
 	}
 	if (hasBeenIdle(agent)) {
 		giveUp(agent);
 		return WAITING_ROUND_MS;
 	}
 	obey(agent);
-	return ROUND_MS;
+	return HA_ROUND_MS;
 }
 
 /**

@@ -17,7 +17,7 @@ import {isUnfinished} from './orders.ts';
 import {bestNode, migrationTarget, type RunningService} from './place.ts';
 import {FENCE_DELAY_MS, RELOCATIONS_MAX, wholeSecondsMs} from './times.ts';
 
-export type Direction = {
+export type HaMasterState = {
 	readonly node: HaNode;
 	readonly held: HeldLocks;
 	readonly lastOnlineMs: Map<string, number>;
@@ -25,7 +25,7 @@ export type Direction = {
 	settled: {readonly inputs: readonly unknown[]; readonly waiting: readonly HaService[]} | null;
 };
 
-export function direct(master: Direction): void {
+export function direct(master: HaMasterState): void {
 	const {node, settled} = master;
 	writeFiles(node, files => {
 		lookAtNodes(master, files);
@@ -58,7 +58,7 @@ export function direct(master: Direction): void {
 }
 
 /** Manager.pm, handle_disarm: what is under way is finished first, and nodes that are offline do not count. */
-function disarm(master: Direction, files: HaFiles): void {
+function disarm(master: HaMasterState, files: HaFiles): void {
 	const {node} = master;
 	master.settled = null;
 	if (files.armedState === 'disarmed') {
@@ -77,7 +77,7 @@ function disarm(master: Direction, files: HaFiles): void {
 }
 
 /** Whether any of them got into another state. */
-function advance(master: Direction, files: HaFiles, services: readonly HaService[]): boolean {
+function advance(master: HaMasterState, files: HaFiles, services: readonly HaService[]): boolean {
 	const moved = services.map(service => {
 		const isNew = nextState(master, files, service);
 		return freeze(files, service.name) || isNew;
@@ -86,7 +86,7 @@ function advance(master: Direction, files: HaFiles, services: readonly HaService
 }
 
 /** NodeStatus.pm, update. */
-function lookAtNodes({node, lastOnlineMs}: Direction, {nodes, leaving}: HaFiles): void {
+function lookAtNodes({node, lastOnlineMs}: HaMasterState, {nodes, leaving}: HaFiles): void {
 	const online = node.online();
 	for (const name of online) {
 		lastOnlineMs.set(name, wholeSecondsMs(node.nowMs()));
@@ -131,7 +131,7 @@ function change(files: HaFiles, name: string, next: Change): true {
 }
 
 /** Whether the service got into another state. */
-function nextState(master: Direction, files: HaFiles, service: HaService): boolean {
+function nextState(master: HaMasterState, files: HaFiles, service: HaService): boolean {
 	const entry = files.services.get(service.name);
 	switch (entry?.state) {
 		case 'started':
@@ -164,7 +164,7 @@ function freeze(files: HaFiles, name: string): boolean {
 
 /** Manager.pm, next_state_started. */
 function afterStarted(
-	master: Direction,
+	master: HaMasterState,
 	files: HaFiles,
 	{service, entry}: RunningService,
 ): boolean {
@@ -179,7 +179,7 @@ function afterStarted(
 }
 
 /** Whether a service on a node that is there has to move, or is given up. */
-function place(master: Direction, files: HaFiles, {service, entry}: RunningService): boolean {
+function place(master: HaMasterState, files: HaFiles, {service, entry}: RunningService): boolean {
 	const {node} = entry;
 	const state = files.nodes.get(node);
 	const leftNode = state === 'maintenance' ? node : entry.leftNode;
@@ -206,7 +206,11 @@ function place(master: Direction, files: HaFiles, {service, entry}: RunningServi
 }
 
 /** A start that failed is tried on another node, or on the same if none is left; after that only a person can help. */
-function relocate(master: Direction, files: HaFiles, {service, entry}: RunningService): boolean {
+function relocate(
+	master: HaMasterState,
+	files: HaFiles,
+	{service, entry}: RunningService,
+): boolean {
 	const failedNodes = [...entry.failedNodes, entry.node];
 	const failed = {...entry, failedNodes};
 	if (failedNodes.length > (service.maxRelocate ?? RELOCATIONS_MAX)) {
@@ -226,7 +230,7 @@ function migrate(files: HaFiles, {service, entry}: RunningService, target: strin
 }
 
 function afterMigration(
-	master: Direction,
+	master: HaMasterState,
 	files: HaFiles,
 	{service, entry}: RunningService,
 ): boolean {
@@ -244,7 +248,7 @@ function resultOf({results}: HaFiles, {node, uid}: ServiceEntry): boolean | null
 
 /** NodeStatus.pm, node_is_offline_delayed: a master that never saw the node begins to count now. */
 function fenceIfGone(
-	{node, lastOnlineMs}: Direction,
+	{node, lastOnlineMs}: HaMasterState,
 	files: HaFiles,
 	{service, entry}: RunningService,
 ): boolean {
@@ -257,7 +261,7 @@ function fenceIfGone(
 
 /** Whether some service may be recovered now. */
 function fenceNodes(
-	{node, held}: Direction,
+	{node, held}: HaMasterState,
 	files: HaFiles,
 	services: readonly HaService[],
 ): boolean {
@@ -280,7 +284,7 @@ function fenceNodes(
 }
 
 /** Recovers a service on another node. If no node fits, the next round tries again. */
-function recover(master: Direction, files: HaFiles, service: HaService): boolean {
+function recover(master: HaMasterState, files: HaFiles, service: HaService): boolean {
 	const leftNode = files.services.get(service.name)?.leftNode ?? null;
 	const node = bestNode(master.node, files, {service, without: [], leftNode});
 	return node !== null && change(files, service.name, {state: 'started', node});

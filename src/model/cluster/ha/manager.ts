@@ -4,9 +4,9 @@
  */
 import {MANAGER_LOCK, releaseLock, tryLock, type HeldLocks} from './files.ts';
 import type {HaNode} from './ha.types.ts';
-import {direct, type Direction} from './direct.ts';
+import {direct, type HaMasterState} from './direct.ts';
 import {ordersOf} from './orders.ts';
-import {LOCK_RETRY_MS, LOCK_TRIES, ROUND_MS, WAITING_ROUND_MS} from './times.ts';
+import {LOCK_RETRY_MS, LOCK_TRIES, HA_ROUND_MS, WAITING_ROUND_MS} from './times.ts';
 
 export type Manager = {
 	readonly node: HaNode;
@@ -15,7 +15,7 @@ export type Manager = {
 	tries: number;
 	/** When a master saw each node last; a new master knows nothing of it. */
 	lastOnlineMs: Map<string, number>;
-	settled: Direction['settled'];
+	settled: HaMasterState['settled'];
 };
 
 export function createManager(node: HaNode): Manager {
@@ -50,7 +50,7 @@ export function managerRound(manager: Manager): number {
 		node.feedWatchdog('manager');
 	}
 	direct(manager);
-	return ROUND_MS;
+	return HA_ROUND_MS;
 }
 
 /** An orderly end gives the lock back, so that another one takes over at once. */

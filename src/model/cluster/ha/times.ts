@@ -7,7 +7,7 @@
 export const LOCK_LIFETIME_MS = 120_000;
 
 /** LRM.pm and CRM.pm, `max_time`: from one round at work to the next. */
-export const ROUND_MS = 10_000;
+export const HA_ROUND_MS = 10_000;
 
 /** LRM.pm and CRM.pm: the same while waiting for quorum, for something to do, or for a lock that is lost. */
 export const WAITING_ROUND_MS = 5000;
@@ -39,7 +39,7 @@ export const WATCHDOG_DEVICE_MS = 10_000;
 export const wholeSecondsMs = (atMs: number): number => Math.floor(atMs / 1000) * 1000;
 
 /** The longest that a lock's renewal may be held up without a reset: the last one may be a round old. */
-export const SAFE_STALL_MS = WATCHDOG_CLIENT_MS - ROUND_MS;
+export const SAFE_STALL_MS = WATCHDOG_CLIENT_MS - HA_ROUND_MS;
 
 /** The longest time without quorum that resets no node: an LRM that has lost its lock tries again only in its next round. */
 export const SAFE_WITHOUT_QUORUM_MS = SAFE_STALL_MS - WAITING_ROUND_MS;

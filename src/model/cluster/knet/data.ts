@@ -1,7 +1,7 @@
 import {messageBytes, type TotemMessage} from '../totem/messages.ts';
 import {dataPacketBytes} from './sizes.ts';
 import {
-	findPeer,
+	findKnetPeer,
 	isReachable,
 	type KnetPacket,
 	type KnetPeer,
@@ -22,7 +22,8 @@ export type Send = {
  */
 export function sendData(state: KnetState, {to, message}: Send, turn: KnetTurn): void {
 	state.seq += 1;
-	const peers = to === 'all' ? state.peers : typeof to === 'number' ? [findPeer(state, to)] : to;
+	const peers =
+		to === 'all' ? state.peers : typeof to === 'number' ? [findKnetPeer(state, to)] : to;
 	const {seq, userBytesMax} = state;
 	const {nodeid: from, framing} = state.config;
 	const bytes = messageBytes(message);
@@ -43,7 +44,7 @@ export function sendData(state: KnetState, {to, message}: Send, turn: KnetTurn):
 
 /** threads_rx.c:435: only from peers that this node reaches, and each message once. */
 export function receiveDataPacket(state: KnetState, packet: DataPacket, turn: KnetTurn): void {
-	const peer = findPeer(state, packet.from);
+	const peer = findKnetPeer(state, packet.from);
 	if (peer === undefined || !isReachable(peer)) {
 		return;
 	}

@@ -3,7 +3,7 @@ import {pingPacketBytes} from './sizes.ts';
 import {
 	BACKOFF_TICKS,
 	findLink,
-	findPeer,
+	findKnetPeer,
 	LATENCY_FACTOR,
 	TICK_MS,
 	type KnetLink,
@@ -50,7 +50,7 @@ export function receivePong(
 	pong: {readonly from: number; readonly link: number; readonly sentMs: number},
 	turn: KnetTurn,
 ): void {
-	const peer = findPeer(state, pong.from);
+	const peer = findKnetPeer(state, pong.from);
 	const link = peer === undefined ? undefined : findLink(peer, pong.link);
 	if (peer === undefined || link === undefined) {
 		return;

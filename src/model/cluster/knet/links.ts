@@ -1,9 +1,9 @@
 import {smallestUserBytes} from './sizes.ts';
 import {
 	BACKOFF_START,
-	createPeers,
+	createKnetPeers,
 	findLink,
-	findPeer,
+	findKnetPeer,
 	TICK_MS,
 	type KnetConfig,
 	type KnetLink,
@@ -43,8 +43,8 @@ export function disconnectLink(state: KnetState, {peer, link}: PeerLink, turn: K
 
 /** corosync has reloaded: peers and links come and go, and those that stay keep their state under their new settings. */
 export function reconfigureKnet(state: KnetState, config: KnetConfig, nowMs: number): void {
-	state.peers = createPeers(config).map(fresh => {
-		const known = findPeer(state, fresh.nodeid);
+	state.peers = createKnetPeers(config).map(fresh => {
+		const known = findKnetPeer(state, fresh.nodeid);
 		const links = fresh.links.map(link => {
 			const kept = known && findLink(known, link.number);
 			return kept === undefined ? link : {...kept, priority: link.priority, timers: link.timers};

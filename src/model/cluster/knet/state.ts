@@ -173,7 +173,7 @@ const INCARNATION_SPAN = 2 ** 32;
 export function createKnet(config: KnetConfig, nowMs: number): KnetState {
 	return {
 		config,
-		peers: createPeers(config),
+		peers: createKnetPeers(config),
 		seq: config.incarnation * INCARNATION_SPAN,
 		tickMs: nowMs,
 		tickNumber: 0,
@@ -189,7 +189,7 @@ export function createKnet(config: KnetConfig, nowMs: number): KnetState {
 	};
 }
 
-export function createPeers(config: KnetConfig): readonly KnetPeer[] {
+export function createKnetPeers(config: KnetConfig): readonly KnetPeer[] {
 	const seen = new Float64Array(SEEN_WINDOW * config.peers.length);
 	return config.peers.map((peer, index) => ({
 		nodeid: peer.nodeid,
@@ -233,7 +233,7 @@ export function isReachable(peer: KnetPeer): boolean {
 	return peer.active.length > 0;
 }
 
-export function findPeer(state: KnetState, nodeid: number): KnetPeer | undefined {
+export function findKnetPeer(state: KnetState, nodeid: number): KnetPeer | undefined {
 	// Node ids mostly count from 1.
 	const likely = state.peers[nodeid - (nodeid > state.config.nodeid ? 2 : 1)];
 	if (likely?.nodeid === nodeid) {

@@ -63,7 +63,7 @@ export function stopForwarding({sink}: Bridge, port: SpanningTreePort): void {
 }
 
 /** A designated port that has to ask again: it discards, and waits for an answer, silence, or its timers. */
-export function startOver(bridge: Bridge, port: SpanningTreePort, nowMs: number): void {
+export function restartPortTransition(bridge: Bridge, port: SpanningTreePort, nowMs: number): void {
 	stopForwarding(bridge, port);
 	port.stateDueMs = nowMs + forwardDelayMs(bridge, port);
 	awaitSilence(bridge, port, nowMs);

@@ -20,7 +20,10 @@ export function findRoot(bridge: Bridge): Pick<Bridge, 'root' | 'rootCost' | 'ro
 	return {root, rootCost, rootPort};
 }
 
-export function roleOf(bridge: Bridge, port: SpanningTreePort): SpanningTreePort['role'] {
+export function spanningTreeRoleOf(
+	bridge: Bridge,
+	port: SpanningTreePort,
+): SpanningTreePort['role'] {
 	if (!port.linked) {
 		return 'disabled';
 	}

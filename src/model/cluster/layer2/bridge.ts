@@ -6,10 +6,10 @@ import {
 	openPort,
 	speak,
 	speakEverywhere,
-	startOver,
+	restartPortTransition,
 	stopForwarding,
 } from './bridge-ports.ts';
-import {compareNews, findRoot, ownVector, roleOf} from './bridge-roles.ts';
+import {compareNews, findRoot, ownVector, spanningTreeRoleOf} from './bridge-roles.ts';
 import {
 	NEW_LINK,
 	NOTHING_HEARD,
@@ -97,7 +97,7 @@ export function expireBridge(bridge: Bridge, nowMs: number): void {
 /** Somebody worse takes the wire for its own, and so does not hear this bridge: one of the two has to shut its port. */
 function dispute(bridge: Bridge, port: SpanningTreePort, nowMs: number): void {
 	port.agreed = false;
-	startOver(bridge, port, nowMs);
+	restartPortTransition(bridge, port, nowMs);
 }
 
 /** Better news, or the same neighbour's own: its last, or with RSTP also worse than that (IEEE 802.1D-2004, 17.6). */
@@ -138,7 +138,7 @@ function agree(bridge: Bridge, port: SpanningTreePort, nowMs: number): void {
 	for (const other of bridge.ports) {
 		const isOpen = other.state !== 'discarding' && !other.edge && !other.agreed;
 		if (other.role === 'designated' && isOpen) {
-			startOver(bridge, other, nowMs);
+			restartPortTransition(bridge, other, nowMs);
 			speak(bridge, other, nowMs);
 		}
 	}
@@ -172,7 +172,7 @@ function elect(bridge: Bridge, nowMs: number): void {
 	}
 	if (bridge.rapid && rootPort?.role === 'designated' && best.rootPort !== null) {
 		// What led to the root until now may be where the new way comes from: it has to ask again.
-		startOver(bridge, rootPort, nowMs);
+		restartPortTransition(bridge, rootPort, nowMs);
 	}
 	for (const [index, port] of bridge.ports.entries()) {
 		openPort(bridge, port, {before: before[index] ?? 'disabled', nowMs});
@@ -183,7 +183,7 @@ function elect(bridge: Bridge, nowMs: number): void {
 }
 
 function giveRole(bridge: Bridge, port: SpanningTreePort): void {
-	port.role = roleOf(bridge, port);
+	port.role = spanningTreeRoleOf(bridge, port);
 	if (port.role === 'designated') {
 		Object.assign(port, NOTHING_HEARD);
 	} else if (port.role !== 'root') {

@@ -21,18 +21,18 @@ export type LacpEnd = {
 	attached: boolean;
 	attachDueMs: number;
 	/** The state that the other end last reported, or the most cautious one while that is unknown. */
-	partner: LacpState;
+	partner: LacpActorState;
 	/** This end's state as the partner has it: the one last sent, or the one that the partner last echoed. */
-	knownToPartner: LacpState | null;
+	knownToPartner: LacpActorState | null;
 	txDueMs: number;
 	rxDueMs: number;
 };
 
-export type LacpState = {readonly attached: boolean; readonly fast: boolean};
+export type LacpActorState = {readonly attached: boolean; readonly fast: boolean};
 
-export type Lacpdu = {readonly actor: LacpState; readonly partner: LacpState};
+export type Lacpdu = {readonly actor: LacpActorState; readonly partner: LacpActorState};
 
-const NOBODY: LacpState = {attached: false, fast: false};
+const NOBODY: LacpActorState = {attached: false, fast: false};
 
 export function createLacpEnd({
 	fast,

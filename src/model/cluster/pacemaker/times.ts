@@ -4,7 +4,7 @@
 export const DC_DEADTIME_MS = 20_000;
 
 /** How often the modelled controller polls its surroundings. The real one is notified of changes. */
-export const ROUND_MS = 500;
+export const PACEMAKER_ROUND_MS = 500;
 
 /**
  * From a new membership to the first orders: 1.0 to 2.1 s in the live lab, whether the controller was lost or not. It sleeps for a

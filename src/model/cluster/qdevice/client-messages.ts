@@ -1,7 +1,7 @@
 import {type QdeviceClient} from './client-state.ts';
 import {takeVote} from './client-votes.ts';
-import {type QdeviceVote, type QnetdMessage, sameRing} from './qdevice.types.ts';
-import {type RingId} from '../votequorum/votequorum.types.ts';
+import {type QdeviceVote, type QnetdMessage, isSameQuorumRing} from './qdevice.types.ts';
+import {type QuorumRingId} from '../votequorum/votequorum.types.ts';
 
 /** Takes a message of qnetd; `disconnect` where the connection must not go on. */
 export const takeMessage = (
@@ -68,6 +68,6 @@ export const sendMembership = (client: QdeviceClient): void => {
 };
 
 /** A vote for a ring that is no longer reported to qnetd changes nothing. */
-const takeVoteForRing = (client: QdeviceClient, ringId: RingId, vote: QdeviceVote): void => {
-	takeVote(client, sameRing(ringId, client.lastSentRingId) ? vote : 'no-change');
+const takeVoteForRing = (client: QdeviceClient, ringId: QuorumRingId, vote: QdeviceVote): void => {
+	takeVote(client, isSameQuorumRing(ringId, client.lastSentRingId) ? vote : 'no-change');
 };

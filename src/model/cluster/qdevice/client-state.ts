@@ -1,4 +1,4 @@
-import {type RingId} from '../votequorum/votequorum.types.ts';
+import {type QuorumRingId} from '../votequorum/votequorum.types.ts';
 import {type QdeviceNetConfig} from './config.ts';
 import {type QdeviceMessage, type QnetdMessage} from './qdevice.types.ts';
 
@@ -15,7 +15,7 @@ export type QdeviceSink = {
 	readonly disconnect: () => void;
 	readonly send: (message: QdeviceMessage) => void;
 	/** Tell the node's votequorum whether it has the device's vote. */
-	readonly poll: (ringId: RingId, castVote: boolean) => void;
+	readonly poll: (ringId: QuorumRingId, castVote: boolean) => void;
 	/** Start the timer, or start it again from zero. Timers run once. */
 	readonly armTimer: (timer: QdeviceTimer, delayMs: number) => void;
 	readonly cancelTimer: (timer: QdeviceTimer) => void;
@@ -25,7 +25,11 @@ export type QdeviceSink = {
 
 /** What happens to a qdevice-net daemon. */
 export type QdeviceInput =
-	| {readonly type: 'ring-formed'; readonly ringId: RingId; readonly nodeids: readonly number[]}
+	| {
+			readonly type: 'ring-formed';
+			readonly ringId: QuorumRingId;
+			readonly nodeids: readonly number[];
+	  }
 	| {readonly type: 'quorum-notified'; readonly quorate: boolean}
 	| {readonly type: 'nodelist-reloaded'; readonly nodeids: readonly number[]}
 	| {readonly type: 'connected'}
@@ -62,12 +66,12 @@ export type QdeviceClient = QdeviceOptions & {
 	/** What the cast vote timer tells votequorum; undefined while it is stopped. */
 	castVote: 'ack' | 'nack' | undefined;
 
-	ringId: RingId;
+	ringId: QuorumRingId;
 	nodeids: readonly number[];
 	quorate: boolean;
 
 	/** Answers that name another ring than this are out of date. */
-	lastSentRingId: RingId;
+	lastSentRingId: QuorumRingId;
 	echoSent: number;
 	echoReceived: number;
 

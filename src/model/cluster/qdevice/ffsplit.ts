@@ -9,7 +9,7 @@
  * Source: corosync-qdevice 3.0.3, qdevices/qnetd-algo-ffsplit.c.
  */
 import {type QnetdClient, type QnetdCluster, type QnetdSink, sendVote} from './qnetd-state.ts';
-import {type QdeviceVote, sameRing} from './qdevice.types.ts';
+import {type QdeviceVote, isSameQuorumRing} from './qdevice.types.ts';
 
 /**
  * Decides anew with what the nodes reported last. The votes go out on their own; the result is the
@@ -56,7 +56,8 @@ const isStable = (clients: readonly QnetdClient[]): boolean =>
 				const member = clients.find(client => client.nodeid === nodeid);
 				return (
 					member === undefined ||
-					(sameRing(client.ringId, member.ringId) && isSubset(client.nodeids, member.nodeids))
+					(isSameQuorumRing(client.ringId, member.ringId) &&
+						isSubset(client.nodeids, member.nodeids))
 				);
 			}),
 	);

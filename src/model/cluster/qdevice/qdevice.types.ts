@@ -6,7 +6,7 @@
  *
  * Source: corosync-qdevice 3.0.3, qdevices/msg.h and tlv.h.
  */
-import {type RingId} from '../votequorum/votequorum.types.ts';
+import {type QuorumRingId} from '../votequorum/votequorum.types.ts';
 
 /** Which half of an even split wins, and what happens to the vote without qnetd. */
 export type QdeviceAlgorithm = 'ffsplit' | 'lms';
@@ -29,11 +29,15 @@ export type QdeviceMessage =
 			readonly algorithm: QdeviceAlgorithm;
 			readonly tieBreaker: QdeviceTieBreaker;
 			readonly heartbeatMs: number;
-			readonly ringId: RingId;
+			readonly ringId: QuorumRingId;
 	  }
 	| {readonly type: 'set-option'; readonly keepActivePartition: boolean}
 	| {readonly type: 'config'; readonly initial: boolean; readonly nodeids: readonly number[]}
-	| {readonly type: 'membership'; readonly ringId: RingId; readonly nodeids: readonly number[]}
+	| {
+			readonly type: 'membership';
+			readonly ringId: QuorumRingId;
+			readonly nodeids: readonly number[];
+	  }
 	| {readonly type: 'quorum'; readonly quorate: boolean}
 	| {readonly type: 'vote-info-reply'; readonly sequence: number}
 	| {readonly type: 'echo-request'; readonly sequence: number};
@@ -48,15 +52,16 @@ export type QnetdMessage =
 	| {readonly type: 'set-option-reply'}
 	| {
 			readonly type: 'config-reply' | 'membership-reply' | 'quorum-reply';
-			readonly ringId: RingId;
+			readonly ringId: QuorumRingId;
 			readonly vote: QdeviceVote;
 	  }
 	| {
 			readonly type: 'vote-info';
 			readonly sequence: number;
-			readonly ringId: RingId;
+			readonly ringId: QuorumRingId;
 			readonly vote: 'ack' | 'nack';
 	  }
 	| {readonly type: 'echo-reply'; readonly sequence: number};
 
-export const sameRing = (a: RingId, b: RingId): boolean => a.nodeid === b.nodeid && a.seq === b.seq;
+export const isSameQuorumRing = (a: QuorumRingId, b: QuorumRingId): boolean =>
+	a.nodeid === b.nodeid && a.seq === b.seq;

@@ -1,4 +1,4 @@
-import {type RingId} from '../votequorum/votequorum.types.ts';
+import {type QuorumRingId} from '../votequorum/votequorum.types.ts';
 import {type QdeviceAlgorithm, type QdeviceTieBreaker, type QnetdMessage} from './qdevice.types.ts';
 
 /** A connection as the caller numbers it; a number is not used again. */
@@ -28,7 +28,7 @@ export type QnetdClient = {
 	keepActivePartition: boolean;
 	configNodeids: readonly number[];
 	nodeids: readonly number[];
-	ringId: RingId;
+	ringId: QuorumRingId;
 
 	/** ffsplit: the vote that is on its way to the node and not confirmed. */
 	pendingVote: 'ack' | 'nack' | undefined;

@@ -13,8 +13,15 @@
  * Here, and in the live lab, every host tries again after a second or two.
  */
 import type {SanlockConfig, SanlockInput, SanlockSink} from './host.types.ts';
-import {isSame, type LeaseImage, type Owner} from './lease-disk.ts';
-import {CHECK_MS, GRACE_MS, hostDeadMs, joinMs, renewalFailMs, renewalMs} from './timing.ts';
+import {isSameLeaseOwner, type LeaseImage, type Owner} from './lease-disk.ts';
+import {
+	CHECK_MS,
+	SANLOCK_GRACE_MS,
+	hostDeadMs,
+	joinMs,
+	renewalFailMs,
+	renewalMs,
+} from './timing.ts';
 
 /** How often a host asks again for what it did not get; the live lab's does the same. */
 const RETRY_MS = 1000;
@@ -188,7 +195,7 @@ function check(host: SanlockHost): void {
 		host.phase = 'ending';
 	}
 	if (host.phase === 'ending') {
-		const isLate = sinceMs >= renewalFailMs(ioTimeoutMs) + GRACE_MS;
+		const isLate = sinceMs >= renewalFailMs(ioTimeoutMs) + SANLOCK_GRACE_MS;
 		for (const guest of [...held]) {
 			sink.end(guest, isLate ? 'KILL' : 'TERM');
 		}
@@ -235,7 +242,7 @@ function claim(host: SanlockHost, guest: string): void {
 		}
 		ask(host, {kind: 'claim', guest, from, to}, after => {
 			asking.delete(guest);
-			if (after !== null && isSame(after.owners.get(guest) ?? null, to)) {
+			if (after !== null && isSameLeaseOwner(after.owners.get(guest) ?? null, to)) {
 				take(host, guest, to);
 			}
 		});

@@ -36,17 +36,17 @@ export function applyToLeases(disk: LeaseDisk, request: LeaseRequest): LeaseImag
 	if (request.kind === 'renew') {
 		hosts.set(request.hostId, request.lease);
 	} else if (request.kind === 'claim') {
-		if (isSame(owners.get(request.guest) ?? null, request.from)) {
+		if (isSameLeaseOwner(owners.get(request.guest) ?? null, request.from)) {
 			owners.set(request.guest, request.to);
 		}
 	} else if (request.kind === 'release') {
-		if (isSame(owners.get(request.guest) ?? null, request.owner)) {
+		if (isSameLeaseOwner(owners.get(request.guest) ?? null, request.owner)) {
 			owners.delete(request.guest);
 		}
 	}
 	return {hosts: new Map(hosts), owners: new Map(owners)};
 }
 
-export function isSame(a: Owner | null, b: Owner | null): boolean {
+export function isSameLeaseOwner(a: Owner | null, b: Owner | null): boolean {
 	return a?.hostId === b?.hostId && a?.generation === b?.generation;
 }

@@ -22,16 +22,17 @@ export const toleratedPauseMs = (ioTimeoutMs: number): number =>
 export const joinMs = (ioTimeoutMs: number): number => 2 * ioTimeoutMs;
 
 /** DEFAULT_WATCHDOG_FIRE_TIMEOUT. */
-export const WATCHDOG_MS = 60_000;
+export const SANLOCK_WATCHDOG_MS = 60_000;
 
 /** How often wdmd looks (wdmd/main.c, DEFAULT_TEST_INTERVAL). */
 export const WATCHDOG_TEST_MS = 10_000;
 
 /** calc_host_dead_seconds. */
-export const hostDeadMs = (ioTimeoutMs: number): number => renewalFailMs(ioTimeoutMs) + WATCHDOG_MS;
+export const hostDeadMs = (ioTimeoutMs: number): number =>
+	renewalFailMs(ioTimeoutMs) + SANLOCK_WATCHDOG_MS;
 
 /** DEFAULT_GRACE_SEC: from SIGTERM to SIGKILL. */
-export const GRACE_MS = 40_000;
+export const SANLOCK_GRACE_MS = 40_000;
 
 /** main.c, STANDARD_CHECK_INTERVAL and RECOVERY_CHECK_INTERVAL. */
 export const CHECK_MS = 1000;

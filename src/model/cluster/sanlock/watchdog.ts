@@ -2,7 +2,7 @@
  * wdmd and the device that it keeps from firing: every 10 s it looks whether all that it guards has been renewed, and
  * only then sets the device's 60 s back.
  */
-import {WATCHDOG_MS, WATCHDOG_TEST_MS} from './timing.ts';
+import {SANLOCK_WATCHDOG_MS, WATCHDOG_TEST_MS} from './timing.ts';
 
 export type WatchdogSink = {
 	readonly nowMs: () => number;
@@ -25,6 +25,6 @@ export function startWatchdog(sink: WatchdogSink): LeaseWatchdog {
 export function testWatchdog({sink, guardedUntilMs}: LeaseWatchdog): void {
 	sink.setTimer('test', WATCHDOG_TEST_MS);
 	if (guardedUntilMs === null || sink.nowMs() < guardedUntilMs) {
-		sink.setTimer('fire', WATCHDOG_MS);
+		sink.setTimer('fire', SANLOCK_WATCHDOG_MS);
 	}
 }

@@ -1,6 +1,6 @@
 import {type DataMessage, sameRing} from './messages.ts';
 import {enterGather} from './gather.ts';
-import {union} from './node-set.ts';
+import {nodeSetUnion} from './node-set.ts';
 import {inRange, type SortQueue} from './sort-queue.ts';
 import type {TotemState, Turn} from './state.ts';
 
@@ -25,7 +25,7 @@ export function receiveData(state: TotemState, message: DataMessage, turn: Turn)
 export function receiveForeign(state: TotemState, from: number, turn: Turn): void {
 	const {phase} = state;
 	if (phase === 'operational' || (phase === 'gather' && !state.proc.includes(from))) {
-		state.proc = union(state.proc, [from]);
+		state.proc = nodeSetUnion(state.proc, [from]);
 		enterGather(state, turn);
 	}
 }

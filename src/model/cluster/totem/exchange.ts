@@ -5,7 +5,7 @@ import {countMiss, inRange} from './sort-queue.ts';
 import {restartRetransmitTimer, type PendingSend, type TotemState, type Turn} from './state.ts';
 
 /** Repeats what others miss, asks for what is missing here, and sends what waits, as far as the window allows. */
-export function exchangeMessages(state: TotemState, token: OrfToken, turn: Turn): void {
+export function exchangeOnToken(state: TotemState, token: OrfToken, turn: Turn): void {
 	if (isIdle(state, token)) {
 		return;
 	}

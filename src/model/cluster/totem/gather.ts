@@ -1,5 +1,5 @@
 import type {JoinMessage} from './messages.ts';
-import {isSubset, union, without, type NodeSet} from './node-set.ts';
+import {isSubset, nodeSetUnion, without, type NodeSet} from './node-set.ts';
 import {cancelTimer, TIMER, type TotemState, type Turn} from './state.ts';
 
 /** Starts (over) to look for members: says whom it knows, forgets who agreed, restarts the consensus timer (:2165). */
@@ -8,7 +8,7 @@ export function enterGather(state: TotemState, turn: Turn): void {
 	state.answers = 0;
 	state.discardTokens = true;
 	state.originatedToken = false;
-	state.proc = union(state.proc, [state.nodeid]);
+	state.proc = nodeSetUnion(state.proc, [state.nodeid]);
 	sendJoin(state, turn);
 	state.deadlinesMs[TIMER.join] = turn.nowMs + timers.joinMs;
 	state.deadlinesMs[TIMER.consensus] = turn.nowMs + timers.consensusMs;
@@ -47,7 +47,7 @@ export function sendJoin(state: TotemState, turn: Turn): void {
 /** The goodbye of an orderly stop: a JOIN without oneself, naming oneself as failed (:3366). The machine must not be called again. */
 export function sendLeave(state: TotemState, turn: Turn): void {
 	const self = [state.nodeid];
-	state.failed = union(state.failed, self);
+	state.failed = nodeSetUnion(state.failed, self);
 	sendLists(state, turn, {
 		kind: 'join',
 		from: state.nodeid,

@@ -2,7 +2,7 @@ import type {JoinMessage} from './messages.ts';
 import {createCommitToken, enterCommit} from './commit.ts';
 import {dispute} from './dispute.ts';
 import {candidates, consensusReached, enterGather} from './gather.ts';
-import {isSubset, NO_NODES, sameNodes, union} from './node-set.ts';
+import {isSubset, NO_NODES, sameNodes, nodeSetUnion} from './node-set.ts';
 import {loseRecovery} from './loss.ts';
 import type {TotemState, Turn} from './state.ts';
 
@@ -107,7 +107,7 @@ function addsNothing(state: TotemState, join: JoinMessage): boolean {
 
 function agree(state: TotemState, join: JoinMessage, turn: Turn): void {
 	if (!join.leaving && !state.consensus.includes(join.from)) {
-		state.consensus = union(state.consensus, [join.from]);
+		state.consensus = nodeSetUnion(state.consensus, [join.from]);
 	}
 	if (!consensusReached(state)) {
 		return;
@@ -124,10 +124,10 @@ function agree(state: TotemState, join: JoinMessage, turn: Turn): void {
 }
 
 function learn(state: TotemState, join: JoinMessage): void {
-	state.proc = union(state.proc, join.proc);
+	state.proc = nodeSetUnion(state.proc, join.proc);
 	if (join.failed.includes(state.nodeid)) {
-		state.failed = union(state.failed, [join.from]);
+		state.failed = nodeSetUnion(state.failed, [join.from]);
 	} else if (state.members.includes(join.from)) {
-		state.failed = union(state.failed, join.failed);
+		state.failed = nodeSetUnion(state.failed, join.failed);
 	}
 }

@@ -1,5 +1,5 @@
 import {consensusReached, enterGather} from './gather.ts';
-import {union, without} from './node-set.ts';
+import {nodeSetUnion, without} from './node-set.ts';
 import {restartTokenTimer, type TotemState, type Turn} from './state.ts';
 
 /** The token did not come back in time (:1760). */
@@ -35,7 +35,7 @@ export function expireConsensus(state: TotemState, turn: Turn): void {
 		state.consensus = [state.nodeid];
 		restartTokenTimer(state, turn.nowMs);
 	} else {
-		state.failed = union(state.failed, without(state.proc, state.consensus));
+		state.failed = nodeSetUnion(state.failed, without(state.proc, state.consensus));
 		enterGather(state, turn);
 	}
 }

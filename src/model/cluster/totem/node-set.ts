@@ -3,7 +3,7 @@ export type NodeSet = readonly number[];
 
 export const NO_NODES: NodeSet = [];
 
-export function union(a: NodeSet, b: NodeSet): NodeSet {
+export function nodeSetUnion(a: NodeSet, b: NodeSet): NodeSet {
 	if (isSubset(b, a)) {
 		return a;
 	}

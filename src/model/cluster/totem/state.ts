@@ -15,7 +15,7 @@ import {NO_NODES, type NodeSet} from './node-set.ts';
 import {createSortQueue, type SortQueue} from './sort-queue.ts';
 import type {TotemLimits, TotemTimers} from './timers.ts';
 
-export type Phase = 'operational' | 'gather' | 'commit' | 'recovery';
+export type TotemPhase = 'operational' | 'gather' | 'commit' | 'recovery';
 
 /** What a log of corosync would say. */
 export type TotemReport =
@@ -91,7 +91,7 @@ export type TotemState = {
 	/** A reload replaces its timers. */
 	config: TotemConfig;
 	readonly nodeid: number;
-	phase: Phase;
+	phase: TotemPhase;
 	readonly deadlinesMs: Float64Array;
 
 	ring: RingId;

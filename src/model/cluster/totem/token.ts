@@ -1,9 +1,9 @@
 /** One visit of the token: whether it counts, how an idle ring slows it down, and when it goes on to the next node. */
 import {deliverInOrder} from './delivery.ts';
-import {exchangeMessages} from './exchange.ts';
+import {exchangeOnToken} from './exchange.ts';
 import {enterGather} from './gather.ts';
 import {sameRing, type OrfToken} from './messages.ts';
-import {union} from './node-set.ts';
+import {nodeSetUnion} from './node-set.ts';
 import {enterOperational} from './recovery.ts';
 import {releaseUpTo} from './sort-queue.ts';
 import {
@@ -38,7 +38,7 @@ export function receiveToken(state: TotemState, token: OrfToken, turn: Turn): vo
 	const next = copyOf(token);
 	const previousAru = state.lastAru;
 	state.lastAru = token.aru;
-	exchangeMessages(state, next, turn);
+	exchangeOnToken(state, next, turn);
 	lowerAru(state, next);
 	if (next.aru === previousAru && next.aruNode !== 0) {
 		state.aruStandstill += 1;
@@ -124,7 +124,7 @@ function lowerAru(state: TotemState, token: OrfToken): void {
 function giveUp(state: TotemState, turn: Turn): void {
 	turn.sink.report({kind: 'failed-to-receive'});
 	state.failedToReceive = true;
-	state.failed = union(state.failed, [state.nodeid]);
+	state.failed = nodeSetUnion(state.failed, [state.nodeid]);
 	enterGather(state, turn);
 }
 

@@ -4,7 +4,7 @@
  */
 import {hasFlag, setFlag, type Votequorum} from './state.ts';
 import {sendDeviceInfo, sendOwnInfo} from './send.ts';
-import {NODE_FLAGS, type RingId} from './votequorum.types.ts';
+import {NODE_FLAGS, type QuorumRingId} from './votequorum.types.ts';
 
 /** Why a poll was refused; `accepted` is the only answer that keeps the vote alive. */
 export type PollAnswer = 'accepted' | 'not-registered' | 'stale-ring';
@@ -38,7 +38,7 @@ export const unregisterDevice = (vq: Votequorum): void => {
 };
 
 /** The device says whether it gives this node its vote, for the ring that it has in mind. */
-export const pollDevice = (vq: Votequorum, ringId: RingId, castVote: boolean): PollAnswer => {
+export const pollDevice = (vq: Votequorum, ringId: QuorumRingId, castVote: boolean): PollAnswer => {
 	if (!hasFlag(vq.self, NODE_FLAGS.qdeviceRegistered)) return 'not-registered';
 	if (ringId.nodeid !== vq.ringId.nodeid || ringId.seq !== vq.ringId.seq) return 'stale-ring';
 	const flags = vq.self.flags;

@@ -53,7 +53,7 @@ export const quorumFor = (config: QuorumConfig): QuorumSums => {
 };
 
 /** All listed nodes in one ring, for the first time. */
-export const wholeCluster = (config: QuorumConfig, deviceCasts: boolean): QuorumMoment =>
+export const healthyQuorumMoment = (config: QuorumConfig, deviceCasts: boolean): QuorumMoment =>
 	coldStart(config, {members: new Set(config.nodeVotes.keys()), deviceCasts});
 
 /** These nodes boot and meet, and nobody was quorate before. */

@@ -1,9 +1,9 @@
 import {type QuorumConfig} from './config.types.ts';
 import {UNKNOWN_NODEID} from './rules.ts';
-import {NODE_FLAGS, type RingId, type VotequorumSink} from './votequorum.types.ts';
+import {NODE_FLAGS, type QuorumRingId, type VotequorumSink} from './votequorum.types.ts';
 
 /** What an instance believes of one node, itself included. */
-export type Peer = {
+export type QuorumPeer = {
 	readonly nodeid: number;
 	/** `leaving` is a node that said good-bye under allow_downscale and is still in the ring. */
 	state: 'member' | 'dead' | 'leaving';
@@ -21,9 +21,9 @@ export type Votequorum = {
 	readonly nodeid: number;
 	config: QuorumConfig;
 	readonly sink: VotequorumSink;
-	readonly self: Peer;
+	readonly self: QuorumPeer;
 	/** Every node ever heard of, the own one first. Dead ones stay, with what was last known. */
-	readonly peers: Peer[];
+	readonly peers: QuorumPeer[];
 	/** Falls for good once any node is seen to have more than one vote. */
 	lastManStanding: boolean;
 	deviceVotes: number;
@@ -40,7 +40,7 @@ export type Votequorum = {
 
 	members: readonly number[];
 	previousMembers: readonly number[];
-	ringId: RingId;
+	ringId: QuorumRingId;
 
 	syncInProgress: boolean;
 	syncInfoSent: boolean;
@@ -63,7 +63,7 @@ export const initialState = (options: VotequorumOptions): Votequorum => {
 	const {nodeid, config, sink} = options;
 	const stored = config.allowDownscale ? (options.storedExpectedVotes ?? 0) : 0;
 	const expectedVotes = stored > 0 ? stored : config.expectedVotes;
-	const localPeer: Peer = {
+	const localPeer: QuorumPeer = {
 		nodeid,
 		state: 'member',
 		votes: config.nodeVotes.get(nodeid) ?? 1,
@@ -97,14 +97,14 @@ export const initialState = (options: VotequorumOptions): Votequorum => {
 	};
 };
 
-export const findPeer = (vq: Votequorum, nodeid: number): Peer | undefined => {
+export const findQuorumPeer = (vq: Votequorum, nodeid: number): QuorumPeer | undefined => {
 	for (const peer of vq.peers) if (peer.nodeid === nodeid) return peer;
 	return undefined;
 };
 
-export const hasFlag = (peer: Peer, flag: number): boolean => (peer.flags & flag) !== 0;
+export const hasFlag = (peer: QuorumPeer, flag: number): boolean => (peer.flags & flag) !== 0;
 
-export const setFlag = (peer: Peer, flag: number, on: boolean): void => {
+export const setFlag = (peer: QuorumPeer, flag: number, on: boolean): void => {
 	peer.flags = on ? peer.flags | flag : peer.flags & ~flag;
 };
 

@@ -23,10 +23,10 @@ import {
 } from './recalculate.ts';
 import {acceptRegistration, armSyncTimer, deviceTimerExpired} from './device.ts';
 import {
-	findPeer,
+	findQuorumPeer,
 	hasFlag,
 	initialState,
-	type Peer,
+	type QuorumPeer,
 	setFlag,
 	setWaitForAllPending,
 	type Votequorum,
@@ -36,7 +36,7 @@ import {
 	NODE_FLAGS,
 	type NodeInfoMessage,
 	QDEVICE_NODEID,
-	type RingId,
+	type QuorumRingId,
 	type VotequorumMessage,
 	type VotequorumTimer,
 } from './votequorum.types.ts';
@@ -55,7 +55,11 @@ export const createVotequorum = (options: VotequorumOptions): Votequorum => {
 };
 
 /** A new ring has formed with these members, this node among them. */
-export const beginSync = (vq: Votequorum, members: readonly number[], ringId: RingId): void => {
+export const beginSync = (
+	vq: Votequorum,
+	members: readonly number[],
+	ringId: QuorumRingId,
+): void => {
 	vq.syncInProgress = true;
 	vq.syncInfoSent = false;
 	vq.waitsForDevicePoll = false;
@@ -73,7 +77,7 @@ const buryMissing = (vq: Votequorum, members: readonly number[]): boolean => {
 	for (const nodeid of vq.members) {
 		if (members.includes(nodeid)) continue;
 		someoneLeft = true;
-		const peer = findPeer(vq, nodeid);
+		const peer = findQuorumPeer(vq, nodeid);
 		if (peer !== undefined) peer.state = 'dead';
 	}
 	return someoneLeft;
@@ -130,7 +134,7 @@ export const deliver = (vq: Votequorum, senderNodeid: number, message: Votequoru
 
 /** All nodes end up with the most votes that any of them gives the device, or the quorate one's. */
 const takeDeviceInfo = (vq: Votequorum, senderNodeid: number, message: NodeInfoMessage): void => {
-	const sender = findPeer(vq, senderNodeid);
+	const sender = findQuorumPeer(vq, senderNodeid);
 	const followsSender = !vq.quorate && sender !== undefined && hasFlag(sender, NODE_FLAGS.quorate);
 	const votes = followsSender ? message.votes : Math.max(vq.deviceVotes, message.votes);
 	if (votes === vq.deviceVotes) return;
@@ -139,7 +143,7 @@ const takeDeviceInfo = (vq: Votequorum, senderNodeid: number, message: NodeInfoM
 };
 
 const takeNodeInfo = (vq: Votequorum, message: NodeInfoMessage): void => {
-	let peer = findPeer(vq, message.nodeid);
+	let peer = findQuorumPeer(vq, message.nodeid);
 	const isNew = peer === undefined;
 	peer ??= addPeer(vq, message.nodeid);
 	const {state, votes, expectedVotes, flags} = peer;
@@ -163,8 +167,8 @@ const takeNodeInfo = (vq: Votequorum, message: NodeInfoMessage): void => {
 	}
 };
 
-const addPeer = (vq: Votequorum, nodeid: number): Peer => {
-	const peer: Peer = {nodeid, state: 'dead', votes: 0, expectedVotes: 0, flags: 0};
+const addPeer = (vq: Votequorum, nodeid: number): QuorumPeer => {
+	const peer: QuorumPeer = {nodeid, state: 'dead', votes: 0, expectedVotes: 0, flags: 0};
 	vq.peers.push(peer);
 	return peer;
 };
@@ -173,7 +177,7 @@ const addPeer = (vq: Votequorum, nodeid: number): Peer => {
  * Writes what the message says. The node's own message counts like any other, so that flags which
  * changed while it was under way fall back to what it says, as they do in corosync.
  */
-const updatePeer = (vq: Votequorum, peer: Peer, message: NodeInfoMessage): Recalculation => {
+const updatePeer = (vq: Votequorum, peer: QuorumPeer, message: NodeInfoMessage): Recalculation => {
 	let how = KEEP;
 	peer.flags = message.flags;
 	peer.votes = message.votes;
@@ -192,7 +196,7 @@ const updatePeer = (vq: Votequorum, peer: Peer, message: NodeInfoMessage): Recal
 	return how;
 };
 
-const dropLastManStanding = (vq: Votequorum, peer: Peer): void => {
+const dropLastManStanding = (vq: Votequorum, peer: QuorumPeer): void => {
 	if (!vq.lastManStanding || peer.votes <= 1) return;
 	vq.lastManStanding = false;
 	if (!vq.lastManStandingTimerArmed) return;

@@ -6,7 +6,7 @@
  */
 
 /** Identifies one formation of a totem ring: its representative and a number that only grows. */
-export type RingId = {readonly nodeid: number; readonly seq: number};
+export type QuorumRingId = {readonly nodeid: number; readonly seq: number};
 
 /** The nodeid under which a member reports the votes of its quorum device. Real nodes start at 1. */
 export const QDEVICE_NODEID = 0;
@@ -61,9 +61,13 @@ export type VotequorumSink = {
 	readonly armTimer: (timer: VotequorumTimer, delayMs: number) => void;
 	readonly cancelTimer: (timer: VotequorumTimer) => void;
 	/** A new ring is being synchronised; quorum devices have to vote on it. */
-	readonly notifyRing: (members: readonly number[], ringId: RingId) => void;
+	readonly notifyRing: (members: readonly number[], ringId: QuorumRingId) => void;
 	/** The membership and the quorum state as shown to services from now on. */
-	readonly notifyQuorum: (members: readonly number[], ringId: RingId, quorate: boolean) => void;
+	readonly notifyQuorum: (
+		members: readonly number[],
+		ringId: QuorumRingId,
+		quorate: boolean,
+	) => void;
 	/** Keep this number on the node's disk; it is the `storedExpectedVotes` of its next start. */
 	readonly storeExpectedVotes: (expectedVotes: number) => void;
 };

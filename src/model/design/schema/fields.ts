@@ -1,6 +1,13 @@
 /** The written forms that the design's fields share. Each `error` is the phrase that completes "Write …" in a message. */
 import * as z from 'zod';
-import {deviceName, form, price, reference, whole, type WrittenForm} from '../../../core/fields.ts';
+import {
+	deviceName,
+	form,
+	price,
+	reference,
+	wholeNumber,
+	type WrittenForm,
+} from '../../../core/fields.ts';
 
 export {
 	bool,
@@ -14,7 +21,7 @@ export {
 	size,
 	text,
 	udpPort,
-	whole,
+	wholeNumber,
 } from '../../../core/fields.ts';
 import {asDescription, withoutWork} from './key-effects.ts';
 
@@ -98,13 +105,13 @@ export const corosyncFlag = (description: string) =>
 		.meta({description});
 
 /** The schema of a VLAN tag. IEEE 802.1Q reserves 0 and 4095. */
-export const vlanTag = (description: string) => whole(description, {min: 1, max: 4094});
+export const vlanTag = (description: string) => wholeNumber(description, {min: 1, max: 4094});
 
-export const portVlans = z
+export const portVlansSchema = z
 	.strictObject({
 		untagged: vlanTag('The VLAN of frames without a tag. Default: they are dropped.').optional(),
 		tagged: z
-			.union([z.literal('all'), z.array(whole('A VLAN.', {min: 1, max: 4094})).max(4094)], {
+			.union([z.literal('all'), z.array(wholeNumber('A VLAN.', {min: 1, max: 4094})).max(4094)], {
 				error: '`all`, or a list of VLANs from 1 to 4094',
 			})
 			.meta({description: 'The VLANs whose frames pass with their tag. Default: none.'})
@@ -115,4 +122,4 @@ export const portVlans = z
 	});
 
 export const mtuBytes = (description: string) =>
-	whole(`${description} In bytes.`, {min: 576, max: 65_535});
+	wholeNumber(`${description} In bytes.`, {min: 576, max: 65_535});

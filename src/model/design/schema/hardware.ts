@@ -10,7 +10,7 @@ import {
 	duration,
 	interfaceName,
 	mtuBytes,
-	portVlans,
+	portVlansSchema,
 	monthlyPrice,
 	purchasePrice,
 	rate,
@@ -21,7 +21,7 @@ import {
 	subnet,
 	text,
 	thingName,
-	whole,
+	wholeNumber,
 } from './fields.ts';
 import {bridging, interfaceSchema} from './interfaces.ts';
 import {suppliesSchema} from './power.ts';
@@ -120,7 +120,7 @@ export const providerSchema = z
 
 const resourcesSchema = z
 	.strictObject({
-		cpuCores: whole('Cores. Guests may overcommit them.', {min: 1, max: 4096}).optional(),
+		cpuCores: wholeNumber('Cores. Guests may overcommit them.', {min: 1, max: 4096}).optional(),
 		memory: memorySize('Main memory, of which the host and each OSD take their share.').optional(),
 		hostMemory: memorySize(
 			'The host’s share, with ZFS’s cache and a Ceph monitor. Default: 2GB, or 3GB with a monitor, which is an assumption.',
@@ -145,11 +145,11 @@ export const serverSchema = z
 					'uplinks (a pair shares an entry under `addresses`); `bystander`: none of these.',
 			})
 			.optional(),
-		nodeid: whole('corosync’s nodeid. Default: numbered in the order of the file.', {
+		nodeid: wholeNumber('corosync’s nodeid. Default: numbered in the order of the file.', {
 			min: 1,
 			max: 4_294_967_295,
 		}).optional(),
-		votes: whole('Votes in votequorum. Default: 1.', {min: 0, max: 1000}).optional(),
+		votes: wholeNumber('Votes in votequorum. Default: 1.', {min: 0, max: 1000}).optional(),
 		interfaces: z
 			.record(interfaceName, interfaceSchema)
 			.meta({description: 'Its network interfaces.'}),
@@ -190,7 +190,8 @@ export const serverSchema = z
 	})
 	.meta({description: 'A node, or another server that runs daemons.'});
 
-const packetsPerSecond = (description: string) => whole(description, {min: 1, max: 100_000_000});
+const packetsPerSecond = (description: string) =>
+	wholeNumber(description, {min: 1, max: 100_000_000});
 
 export const switchSchema = z
 	.strictObject({
@@ -260,7 +261,7 @@ export const cableSchema = z
 			.array(reference('`server.interface`, or a switch.'))
 			.length(2, {error: 'a list of two ends such as `[serveur1.eth1, sw1]`'})
 			.meta({description: 'What it connects: `server.interface` or the name of a switch.'}),
-		vlans: portVlans
+		vlans: portVlansSchema
 			.meta({
 				description:
 					'What the switch ports at its ends pass. Default: frames pass as they are, tagged or not.',

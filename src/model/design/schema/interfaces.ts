@@ -6,10 +6,10 @@ import {
 	bool,
 	interfaceName,
 	mtuBytes,
-	portVlans,
+	portVlansSchema,
 	reference,
 	vlanTag,
-	whole,
+	wholeNumber,
 } from './fields.ts';
 
 /** The keys that switches and the bridges in servers share. */
@@ -18,7 +18,7 @@ export const bridging = {
 		.enum(['none', 'stp', 'rstp'])
 		.meta({description: 'The protocol that blocks loops. Default: `none`.'})
 		.optional(),
-	priority: whole(
+	priority: wholeNumber(
 		'Priority in the election of the spanning tree’s root: the lowest wins. Default: 32768.',
 		{
 			min: 0,
@@ -89,11 +89,11 @@ export const interfaceSchema = z
 					'`bond` with LACP: the rate that the switch is set to. Each end times out by its own setting. Default: `lacpRate`.',
 			})
 			.optional(),
-		miimon: whole(
+		miimon: wholeNumber(
 			'`bond`: how often it checks its links, in milliseconds. With 0 an active-backup bond never fails over. Default: 100.',
 			{min: 0, max: 600_000},
 		).optional(),
-		downdelay: whole(
+		downdelay: wholeNumber(
 			'`bond`: how long it waits after a link is lost, in milliseconds. It postpones the failover of active-backup. Default: 0.',
 			{min: 0, max: 600_000},
 		).optional(),
@@ -102,7 +102,7 @@ export const interfaceSchema = z
 			.meta({description: '`bridge`: its software. Default: `linux-bridge`.'})
 			.optional(),
 		vlans: z
-			.record(interfaceName, portVlans)
+			.record(interfaceName, portVlansSchema)
 			.meta({
 				description:
 					'`bridge`: the VLANs of its ports. A port not listed passes all frames unchanged.',

@@ -1,6 +1,6 @@
 /** Round trips that were measured on hardware. */
 import * as z from 'zod';
-import {bool, duration, reference, text, whole} from './fields.ts';
+import {bool, duration, reference, text, wholeNumber} from './fields.ts';
 
 /** If none of n replies is slow, fewer than 3/n of all replies are, with 95 % confidence. For a p99 that takes 300. */
 export const REPLIES_FOR_P99 = 300;
@@ -13,7 +13,7 @@ export const settlingPing = (address: string): string => `ping -c 1000 -i 0.2 ${
 
 export const PINGS_MAX = 1000;
 
-const count = (description: string) => whole(description, {min: 1, max: 1_000_000_000});
+const count = (description: string) => wholeNumber(description, {min: 1, max: 1_000_000_000});
 
 const pingSchema = z
 	.strictObject({
@@ -43,7 +43,7 @@ const pingSchema = z
 			`The path’s p99 is at most this, with 95 % confidence. Default: the slowest of ${REPLIES_FOR_P99} or more replies.`,
 		).optional(),
 		max: duration('The slowest round trip.').optional(),
-		slow: whole(`The replies that took ${SLOW_REPLY_MS} ms or more.`, {
+		slow: wholeNumber(`The replies that took ${SLOW_REPLY_MS} ms or more.`, {
 			min: 0,
 			max: 1_000_000_000,
 		}).optional(),

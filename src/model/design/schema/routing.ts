@@ -1,6 +1,6 @@
 /** Servers that route for each other: a mesh of cables without a switch. FRR's timers have its own names and defaults. */
 import * as z from 'zod';
-import {deviceName, reference, whole, wholeSeconds} from '../../../core/fields.ts';
+import {deviceName, reference, wholeNumber, wholeSeconds} from '../../../core/fields.ts';
 import {address} from './fields.ts';
 
 export const routingSchema = z
@@ -21,7 +21,7 @@ export const routingSchema = z
 		helloInterval: wholeSeconds(
 			'Time between hellos. Default: `3s` with OpenFabric, `10s` with OSPF.',
 		).optional(),
-		helloMultiplier: whole(
+		helloMultiplier: wholeNumber(
 			'OpenFabric: hellos missed until a silent neighbour counts as lost. Default: 10.',
 			{min: 2, max: 100},
 		).optional(),

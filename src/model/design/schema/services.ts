@@ -11,17 +11,17 @@ import {
 	size,
 	text,
 	thingName,
-	whole,
+	wholeNumber,
 } from './fields.ts';
 import {asDescription, withoutWork} from './key-effects.ts';
 
 const holderSchema = z
 	.strictObject({
-		priority: whole('`keepalived`: the highest holds the address. Default: 100.', {
+		priority: wholeNumber('`keepalived`: the highest holds the address. Default: 100.', {
 			min: 1,
 			max: 254,
 		}).optional(),
-		advskew: whole('`ucarp`: the lowest holds the address. Default: 0.', {
+		advskew: wholeNumber('`ucarp`: the lowest holds the address. Default: 0.', {
 			min: 0,
 			max: 255,
 		}).optional(),
@@ -51,7 +51,7 @@ export const floatingAddressSchema = z
 		interval: duration(
 			'Time between advertisements, whole seconds for ucarp. Default: 1s.',
 		).optional(),
-		routerId: whole('The group’s number (virtual_router_id, vhid). Default: counted up.', {
+		routerId: wholeNumber('The group’s number (virtual_router_id, vhid). Default: counted up.', {
 			min: 1,
 			max: 255,
 		}).optional(),
@@ -116,7 +116,7 @@ export const serviceSchema = z
 					'That server then stops and starts with the guest.',
 			})
 			.optional(),
-		cpuCores: whole('Cores.', {min: 1, max: 4096}).optional(),
+		cpuCores: wholeNumber('Cores.', {min: 1, max: 4096}).optional(),
 		memory: memorySize('Main memory.').optional(),
 		disk: size('Disk space.').optional(),
 		storage: reference(
@@ -137,7 +137,7 @@ export const serviceSchema = z
 			.union(
 				[
 					z.array(deviceName).min(1).max(64),
-					z.record(deviceName, whole('Its priority.', {min: 0, max: 1_000_000})),
+					z.record(deviceName, wholeNumber('Its priority.', {min: 0, max: 1_000_000})),
 				],
 				{error: 'a list of servers, or servers with their priorities: `{pve1: 2, pve2: 1}`'},
 			)
@@ -151,17 +151,17 @@ export const serviceSchema = z
 		strict: bool(
 			'Whether it stays down when none of its `group` is left (`strict`, until Proxmox VE 8 `restricted`); otherwise any other node starts it. Default: yes.',
 		).optional(),
-		maxRestart: whole(
+		maxRestart: wholeNumber(
 			'How often Proxmox VE repeats a failed start on the same node (`max_restart`). Default: 1.',
 			{min: 0, max: 1000},
 		).optional(),
 		vmid: withoutWork(
-			whole(
+			wholeNumber(
 				'Its number in Proxmox VE. Without it, the commands of a plan look the guest up by its name.',
 				{min: 100, max: 999_999_999},
 			).optional(),
 		),
-		maxRelocate: whole(
+		maxRelocate: wholeNumber(
 			'On how many other nodes Proxmox VE tries a start that failed (`max_relocate`). Default: 1.',
 			{min: 0, max: 1000},
 		).optional(),

@@ -1,7 +1,16 @@
 /** The cluster stack: corosync's own keys are spelt as in corosync.conf(5), votequorum(5) and corosync-qdevice(8). */
 import * as z from 'zod';
 import {STACK_PRESETS} from '../presets/stacks.ts';
-import {address, bool, corosyncFlag, over, reference, thingName, udpPort, whole} from './fields.ts';
+import {
+	address,
+	bool,
+	corosyncFlag,
+	over,
+	reference,
+	thingName,
+	udpPort,
+	wholeNumber,
+} from './fields.ts';
 import {fencingSchema} from './fencing.ts';
 import {
 	cephSchema,
@@ -28,7 +37,7 @@ export const REFUSED_BESIDE_QDEVICE = [
 
 /** corosync refuses timers below 30 ms (exec/totemconfig.c, MINIMUM_TIMEOUT). */
 const timerMs = (description: string) =>
-	whole(`${description} In ms.`, {min: 30, max: 3_600_000}).optional();
+	wholeNumber(`${description} In ms.`, {min: 30, max: 3_600_000}).optional();
 
 const totemSchema = z
 	.strictObject({
@@ -37,23 +46,29 @@ const totemSchema = z
 			.meta({description: '`udp`: multicast; `udpu`: unicast; `knet`: kronosnet links.'})
 			.optional(),
 		token: timerMs('Token timeout, before the coefficient.'),
-		token_coefficient: whole('Added for each node above two. In ms.', {
+		token_coefficient: wholeNumber('Added for each node above two. In ms.', {
 			min: 0,
 			max: 60_000,
 		}).optional(),
 		consensus: timerMs('Time to agree on a membership. Default: 1.2 × the effective token.'),
 		join: timerMs('Time between join messages.'),
 		merge: timerMs('Time between checks for other rings.'),
-		send_join: whole('Random wait before a join message. In ms.', {min: 0, max: 60_000}).optional(),
-		token_retransmits_before_loss_const: whole('Retransmissions before a token counts as lost.', {
-			min: 1,
-			max: 1000,
+		send_join: wholeNumber('Random wait before a join message. In ms.', {
+			min: 0,
+			max: 60_000,
 		}).optional(),
+		token_retransmits_before_loss_const: wholeNumber(
+			'Retransmissions before a token counts as lost.',
+			{
+				min: 1,
+				max: 1000,
+			},
+		).optional(),
 		link_mode: z
 			.enum(['passive', 'active', 'rr'])
 			.meta({description: 'How knet uses several links. Default: `passive`.'})
 			.optional(),
-		knet_mtu: whole(
+		knet_mtu: wholeNumber(
 			'The largest IP packet that knet sends. Default: it discovers the path’s MTU.',
 			{min: 576, max: 65_535},
 		).optional(),
@@ -64,7 +79,7 @@ const totemSchema = z
 const linkSchema = z
 	.strictObject({
 		over: over('What the link runs over'),
-		knet_link_priority: whole(
+		knet_link_priority: wholeNumber(
 			'With passive links, the highest is used. Default: 1, which 0 means too.',
 			{
 				min: 0,
@@ -73,14 +88,17 @@ const linkSchema = z
 		).optional(),
 		knet_ping_interval: timerMs('Time between heartbeats. Default: a quarter of the token.'),
 		knet_ping_timeout: timerMs('Silence after which the link is down. Default: half the token.'),
-		knet_pong_count: whole('Answers after which a link is up again. Default: 2.', {
+		knet_pong_count: wholeNumber('Answers after which a link is up again. Default: 2.', {
 			min: 1,
 			max: 127,
 		}).optional(),
-		knet_ping_precision: whole('Heartbeats over which the latency is averaged. Default: 2048.', {
-			min: 1,
-			max: 1_000_000,
-		}).optional(),
+		knet_ping_precision: wholeNumber(
+			'Heartbeats over which the latency is averaged. Default: 2048.',
+			{
+				min: 1,
+				max: 1_000_000,
+			},
+		).optional(),
 		mcastaddr: address('The multicast group of the transport udp.').optional(),
 		mcastport: udpPort('The UDP port. Default: 5405 + the link’s number.').optional(),
 	})
@@ -88,10 +106,13 @@ const linkSchema = z
 
 const deviceSchema = z
 	.strictObject({
-		votes: whole('Votes of the QDevice. Default: 1 with ffsplit, the nodes’ votes − 1 with lms.', {
-			min: 1,
-			max: 1000,
-		}).optional(),
+		votes: wholeNumber(
+			'Votes of the QDevice. Default: 1 with ffsplit, the nodes’ votes − 1 with lms.',
+			{
+				min: 1,
+				max: 1000,
+			},
+		).optional(),
 		net: z
 			.strictObject({
 				host: reference('The QDevice: a server with `role: arbiter`.'),
@@ -119,7 +140,7 @@ const deviceSchema = z
 
 const quorumSchema = z
 	.strictObject({
-		expected_votes: whole('Overrides the sum of the nodes’ votes.', {
+		expected_votes: wholeNumber('Overrides the sum of the nodes’ votes.', {
 			min: 1,
 			max: 100_000,
 		}).optional(),

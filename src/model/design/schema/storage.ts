@@ -1,6 +1,6 @@
 /** Storage that servers share: Ceph, Gluster, DRBD, disks on a SAN, shares and sanlock, with the daemons' own keys where they have any. */
 import * as z from 'zod';
-import {bool, deviceName, memorySize, over, reference, thingName, whole} from './fields.ts';
+import {bool, deviceName, memorySize, over, reference, thingName, wholeNumber} from './fields.ts';
 
 const servers = (description: string) =>
 	z
@@ -17,18 +17,21 @@ export const cephSchema = z
 			'The network on which OSDs replicate to each other, if it is not the public one',
 		).optional(),
 		osds: z
-			.record(deviceName, whole('OSDs on this server.', {min: 1, max: 1000}))
+			.record(deviceName, wholeNumber('OSDs on this server.', {min: 1, max: 1000}))
 			.meta({description: 'The servers that hold data, and how many OSDs each has.'})
 			.optional(),
 		osd_memory_target: memorySize(
 			'The memory of each OSD. Default: 4GiB, which is an assumption; Proxmox recommends 8GiB.',
 		).optional(),
-		size: whole('Copies of every object. Default: 3.', {min: 1, max: 10}).optional(),
-		min_size: whole('Copies without which nothing is written. Default: `size` − ⌊`size`/2⌋.', {
-			min: 1,
-			max: 10,
-		}).optional(),
-		mon_osd_min_down_reporters: whole(
+		size: wholeNumber('Copies of every object. Default: 3.', {min: 1, max: 10}).optional(),
+		min_size: wholeNumber(
+			'Copies without which nothing is written. Default: `size` − ⌊`size`/2⌋.',
+			{
+				min: 1,
+				max: 10,
+			},
+		).optional(),
+		mon_osd_min_down_reporters: wholeNumber(
 			'Hosts that have to report a silent OSD before it is marked down. With fewer left, writes block for 15 minutes or more, so two hosts need 1. Default: 2.',
 			{min: 1, max: 64},
 		).optional(),
@@ -62,14 +65,14 @@ export const cephSchema = z
 
 const glusterOptions = z
 	.strictObject({
-		'network.ping-timeout': whole(
+		'network.ping-timeout': wholeNumber(
 			'In seconds. A client drops a silent brick after one to two such timeouts. Default: 42.',
 			{
 				min: 1,
 				max: 1013,
 			},
 		).optional(),
-		'network.frame-timeout': whole(
+		'network.frame-timeout': wholeNumber(
 			'Seconds until a request without an answer fails. Default: 1800.',
 			{min: 1, max: 86_400},
 		).optional(),
@@ -80,7 +83,7 @@ const glusterOptions = z
 					'How many bricks a client needs for a write. `auto`: more than half, or half with the first. Default: `none` for two bricks, `auto` for more.',
 			})
 			.optional(),
-		'cluster.quorum-count': whole('`fixed`: the bricks that a write needs.', {
+		'cluster.quorum-count': wholeNumber('`fixed`: the bricks that a write needs.', {
 			min: 1,
 			max: 64,
 		}).optional(),
@@ -125,11 +128,11 @@ const multipathSchema = z
 					'What becomes of requests once no path is left: an error at once, waiting until a path is back, or waiting for that many path checks. Default: `fail`.',
 			})
 			.optional(),
-		polling_interval: whole('Seconds between two checks of a path. Default: 5.', {
+		polling_interval: wholeNumber('Seconds between two checks of a path. Default: 5.', {
 			min: 1,
 			max: 3600,
 		}).optional(),
-		fast_io_fail_tmo: whole(
+		fast_io_fail_tmo: wholeNumber(
 			'Seconds that requests wait for a lost session before they take another path; multipathd sets it as the session’s `replacement_timeout`. Default: 5.',
 			{min: 1, max: 86_400},
 		).optional(),
@@ -210,7 +213,7 @@ export const iscsiSchema = z
 				description: 'open-iscsi in the kernel, or libiscsi inside qemu. Default: `open-iscsi`.',
 			})
 			.optional(),
-		replacement_timeout: whole(
+		replacement_timeout: wholeNumber(
 			'open-iscsi: seconds that requests wait for a lost session before they fail. Default: 120.',
 			{min: 0, max: 86_400},
 		).optional(),
@@ -221,7 +224,7 @@ export const nvmeSchema = z
 	.strictObject({
 		...diskShape,
 		keepsTrying,
-		ctrl_loss_tmo: whole(
+		ctrl_loss_tmo: wholeNumber(
 			'Seconds that requests wait without any path before they fail; -1: forever. ' +
 				'Default: 600. The export writes it as `fast_io_fail_tmo`, unless `keepsTrying` is false.',
 			{min: -1, max: 86_400},
@@ -276,15 +279,15 @@ export const drbdSchema = z
 			'Whether two nodes may write at once, as with LVM for all guests on one resource. ' +
 				'Without it each guest has a resource of its own, set up like this one. Default: no.',
 		).optional(),
-		'ping-int': whole('Seconds of silence until a node is asked. Default: 10.', {
+		'ping-int': wholeNumber('Seconds of silence until a node is asked. Default: 10.', {
 			min: 1,
 			max: 120,
 		}).optional(),
-		'ping-timeout': whole('Tenths of a second that it has for its answer. Default: 5.', {
+		'ping-timeout': wholeNumber('Tenths of a second that it has for its answer. Default: 5.', {
 			min: 1,
 			max: 300,
 		}).optional(),
-		'connect-int': whole('Seconds between tries to connect. Default: 10.', {
+		'connect-int': wholeNumber('Seconds between tries to connect. Default: 10.', {
 			min: 1,
 			max: 120,
 		}).optional(),
@@ -307,10 +310,10 @@ export const shareSchema = z
 export const sanlockSchema = z
 	.strictObject({
 		hosts: z
-			.record(deviceName, whole('The host_id.', {min: 1, max: 2000}))
+			.record(deviceName, wholeNumber('The host_id.', {min: 1, max: 2000}))
 			.meta({description: 'The servers that take leases, with their host_id.'}),
 		storage: reference('Where the lockspace lies: `gluster:VOLUME` or `iscsi:DISK`.'),
-		io_timeout: whole('Seconds that a disk operation may take. Default: 10.', {
+		io_timeout: wholeNumber('Seconds that a disk operation may take. Default: 10.', {
 			min: 1,
 			max: 600,
 		}).optional(),

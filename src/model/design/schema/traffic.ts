@@ -1,6 +1,6 @@
 /** What a design adds to the traffic that follows from its guests and storage. */
 import * as z from 'zod';
-import {bool, duration, over, rateLimit, ratio, reference, whole} from './fields.ts';
+import {bool, duration, over, rateLimit, ratio, reference, wholeNumber} from './fields.ts';
 
 const migrationSchema = z
 	.strictObject({
@@ -9,7 +9,7 @@ const migrationSchema = z
 				'the addresses under `hosts`, else the interface with the default gateway, else `vmbr0`, else the first one',
 		).optional(),
 		limit: rateLimit('Bandwidth limit of each migration.').optional(),
-		workers: whole('How many run at once on a node (`max_workers`). Default: 4.', {
+		workers: wholeNumber('How many run at once on a node (`max_workers`). Default: 4.', {
 			min: 1,
 			max: 1000,
 		}).optional(),

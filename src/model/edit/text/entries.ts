@@ -11,24 +11,24 @@ type Collection = YAMLMap | YAMLSeq;
 
 type Span = {readonly start: number; readonly end: number};
 
-export type Entry = Span & {
+export type YamlEntry = Span & {
 	readonly item: unknown;
 	readonly lead: string;
 	/** Without the comma. */
 	readonly tail: string;
 };
 
-export type Layout = Span & {
+export type CollectionLayout = Span & {
 	readonly text: string;
 	readonly spot: Spot;
-	readonly entries: readonly Entry[];
+	readonly entries: readonly YamlEntry[];
 	/** What follows the last entry's tail, up to the end of the collection. */
 	readonly closing: string;
 	readonly hasLastComma: boolean;
 };
 
 /** An entry of the new text. `before` is the one whose place, lead and tail it takes. */
-export type NewEntry = {readonly before: Entry | undefined; readonly body: string};
+export type NewEntry = {readonly before: YamlEntry | undefined; readonly body: string};
 
 /** Returns where a node's own text is, without its anchor. A block ends with its last line, whose comment belongs to its last entry. */
 export function spanOf(text: string, node: unknown): Span {
@@ -64,7 +64,7 @@ function startsOf(collection: Collection): readonly number[] {
 /** The comma that ends an entry, which is in no comment. */
 const COMMA = /^((?:\s|#[^\n]*\n)*),/;
 
-export function layoutOf(text: string, collection: Collection, style: Style): Layout {
+export function layoutOf(text: string, collection: Collection, style: Style): CollectionLayout {
 	const {start, end} = spanOf(text, collection);
 	const bracket = collection.flow === true ? 1 : 0;
 	const starts = startsOf(collection);
@@ -74,7 +74,7 @@ export function layoutOf(text: string, collection: Collection, style: Style): La
 		bracket === 0
 			? {kind: 'block', indent: ' '.repeat(first - lineStartAt(text, first)), style}
 			: {kind: opening.includes('\n') ? 'lines' : 'line', indent: indentAt(text, first), style};
-	const entries: Entry[] = [];
+	const entries: YamlEntry[] = [];
 	let [lead, hasLastComma] = [opening, false];
 	for (const [index, item] of collection.items.entries()) {
 		const span = {start: starts[index] ?? start, end: endOf(text, item)};
@@ -96,7 +96,7 @@ function tailOf(gap: string, {kind, indent}: Spot): string {
 }
 
 /** Returns the collection's text with these entries. The comment lines of an entry that is gone stay, above the next one. */
-export function joined(layout: Layout, entries: readonly NewEntry[]): string {
+export function joinEntries(layout: CollectionLayout, entries: readonly NewEntry[]): string {
 	const {text, start, end, spot, entries: old} = layout;
 	if (entries.length === old.length && entries.every(({before}, index) => before === old[index])) {
 		const gaps = [start, ...old.map(entry => entry.end)].map((from, index) =>
@@ -126,9 +126,13 @@ function belowComments(lead: string, tail: string, spot: Spot): string {
 }
 
 /** An entry keeps its lead, except that the first lead stays first. A new entry is set off like its neighbour. */
-function leadOf({spot, entries: old}: Layout, entries: readonly NewEntry[], index: number): string {
+function leadOf(
+	{spot, entries: old}: CollectionLayout,
+	entries: readonly NewEntry[],
+	index: number,
+): string {
 	const [first] = old;
-	const laterLead = (entry: Entry | undefined): string | undefined =>
+	const laterLead = (entry: YamlEntry | undefined): string | undefined =>
 		entry === first ? undefined : entry?.lead;
 	const previousLead = laterLead(entries[index]?.before);
 	if (index === 0) return previousLead?.includes('#') === true ? previousLead : (first?.lead ?? '');
@@ -150,11 +154,11 @@ function spacedLike(lead: string | undefined, spot: Spot): string {
 
 /** Returns the comment lines of removed entries, by the next entry that stays. Those after the last one are under `undefined`. */
 function orphanedComments(
-	old: readonly Entry[],
+	old: readonly YamlEntry[],
 	entries: readonly NewEntry[],
-): ReadonlyMap<Entry | undefined, string> {
+): ReadonlyMap<YamlEntry | undefined, string> {
 	const kept = new Set(entries.map(({before}) => before));
-	const orphans = new Map<Entry | undefined, string>();
+	const orphans = new Map<YamlEntry | undefined, string>();
 	let lines = '';
 	for (const entry of old) {
 		if (kept.has(entry)) {

@@ -1,39 +1,40 @@
 /** Decides which keys a mapping's new text has, and whose place each one takes. */
 import {isScalar, type Pair} from 'yaml';
 import type {Mapping} from '../../../core/ranges.ts';
-import {isEqual, namesOf} from '../fold.ts';
-import type {Entry} from './entries.ts';
+import {isEqual, namesInRangeKey} from '../fold.ts';
+import type {YamlEntry} from './entries.ts';
 
 const MERGE = '<<';
 
-export function keyOf({item}: Entry): string {
+export function yamlKeyOf({item}: YamlEntry): string {
 	const {key} = item as Pair;
 	return isScalar(key) && typeof key.value === 'symbol' ? MERGE : String(key);
 }
 
-export const isMerge = (entry: Entry): boolean => keyOf(entry) === MERGE;
+export const isMerge = (entry: YamlEntry): boolean => yamlKeyOf(entry) === MERGE;
 
-export type PlacedKey = {readonly key: string; readonly before: Entry | undefined};
+export type PlacedKey = {readonly key: string; readonly before: YamlEntry | undefined};
 
 /**
  * An entry that is split, joined or renamed hands its place and its comments to its first successor, and so does a merge that is
  * written out. `merged` is what the merges that stay give to the mapping.
  */
 export function placedKeys(
-	entries: readonly Entry[],
+	entries: readonly YamlEntry[],
 	value: Mapping,
 	merged: Mapping | null,
 ): readonly PlacedKey[] {
 	const byName = new Map(
-		entries.flatMap(entry => namesOf(keyOf(entry)).map(name => [name, entry] as const)),
+		entries.flatMap(entry => namesInRangeKey(yamlKeyOf(entry)).map(name => [name, entry] as const)),
 	);
-	const entryOf = (key: string): Entry | undefined => byName.get(namesOf(key)[0] ?? key);
+	const entryOf = (key: string): YamlEntry | undefined =>
+		byName.get(namesInRangeKey(key)[0] ?? key);
 	const keys = Object.keys(value).filter(
 		key => entryOf(key) !== undefined || merged === null || !isEqual(merged[key], value[key]),
 	);
 	const kept = new Set(keys.map(entryOf));
 	const unused = new Set(entries);
-	const isFree = (entry: Entry | undefined): boolean =>
+	const isFree = (entry: YamlEntry | undefined): boolean =>
 		entry !== undefined && merged === null && !kept.has(entry) && unused.has(entry);
 	const merges = entries.filter(isMerge);
 	return keys.map((key, index) => {
@@ -47,11 +48,11 @@ export const fits = (merged: Mapping, value: Mapping): boolean =>
 	Object.keys(merged).every(key => Object.hasOwn(value, key));
 
 /** JavaScript puts merged keys and numbers first, whatever their order in the text. Such a mapping keeps the order of its text. */
-export function inOrder<One extends Pick<PlacedKey, 'before'>>(
+export function inWrittenOrder<One extends Pick<PlacedKey, 'before'>>(
 	all: readonly One[],
-	written: readonly Entry[],
+	written: readonly YamlEntry[],
 ): readonly One[] {
 	const placeOf = ({before}: One): number => before?.start ?? Number.MAX_SAFE_INTEGER;
-	const keepsOrder = written.some(entry => isMerge(entry) || /^\d+$/.test(keyOf(entry)));
+	const keepsOrder = written.some(entry => isMerge(entry) || /^\d+$/.test(yamlKeyOf(entry)));
 	return keepsOrder ? all.toSorted((a, b) => placeOf(a) - placeOf(b)) : all;
 }

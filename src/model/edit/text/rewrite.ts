@@ -21,13 +21,20 @@ import {groupBy} from '../../../core/group-by.ts';
 import {isMapping, type Mapping} from '../../../core/ranges.ts';
 import {stableJson} from '../../../core/stable-json.ts';
 import {isEqual} from '../fold.ts';
-import {type Entry, joined, type Layout, layoutOf, type NewEntry, spanOf} from './entries.ts';
-import {fits, inOrder, isMerge, keyOf, placedKeys} from './keys.ts';
+import {
+	type YamlEntry,
+	joinEntries,
+	type CollectionLayout,
+	layoutOf,
+	type NewEntry,
+	spanOf,
+} from './entries.ts';
+import {fits, inWrittenOrder, isMerge, yamlKeyOf, placedKeys} from './keys.ts';
 import {entryText, inlineText, isInline, type Spot, styleOf} from './style.ts';
 
 type Source = {readonly text: string; readonly document: Document; readonly value: unknown};
 
-export function sourceOf(text: string): Source {
+export function parseYamlSource(text: string): Source {
 	const document: Document = parseDocument(text, {merge: true, keepSourceTokens: true});
 	return {text, document, value: document.toJS({maxAliasCount: -1})};
 }
@@ -111,36 +118,36 @@ function collectionText(writer: Writer, node: unknown, {old, value, spot}: Chang
 		return null;
 	const layout = layoutOf(writer.text, node, spot.style);
 	if (isSeq(node) && Array.isArray(value)) {
-		return joined(layout, listEntries(writer, layout, [old as unknown[], value]));
+		return joinEntries(layout, listEntries(writer, layout, [old as unknown[], value]));
 	}
 	return isMap(node) && isMapping(value)
-		? joined(layout, mappingEntries(writer, layout, [old as Mapping, value]))
+		? joinEntries(layout, mappingEntries(writer, layout, [old as Mapping, value]))
 		: null;
 }
 
 function mappingEntries(
 	writer: Writer,
-	layout: Layout,
+	layout: CollectionLayout,
 	[old, value]: readonly [Mapping, Mapping],
 ): readonly NewEntry[] {
 	const {entries: written, spot} = layout;
 	const merges = keptMerges(writer, layout, value);
 	// Anchors count from where they stand, so the entries are patched in the order of the new text.
-	const entries = inOrder(placedKeys(written, value, merges?.value ?? null), written).map(
+	const entries = inWrittenOrder(placedKeys(written, value, merges?.value ?? null), written).map(
 		({key, before}) => ({
 			before,
 			body: bodyOf(
 				writer,
 				{key, before},
-				{old: before && old[keyOf(before)], value: value[key], spot},
+				{old: before && old[yamlKeyOf(before)], value: value[key], spot},
 			),
 		}),
 	);
-	return inOrder([...(merges?.entries ?? []), ...entries], written);
+	return inWrittenOrder([...(merges?.entries ?? []), ...entries], written);
 }
 
 /** Returns the merges and what they stand for in the new text, or `null` if there is none or they no longer fit. */
-function keptMerges(writer: Writer, {entries: written, spot}: Layout, value: Mapping) {
+function keptMerges(writer: Writer, {entries: written, spot}: CollectionLayout, value: Mapping) {
 	const {text, document, anchors} = writer;
 	const merges = written
 		.filter(isMerge)
@@ -171,7 +178,7 @@ type List = readonly unknown[];
 /** Items that stay keep their comments. A changed one is patched where it stands. */
 function listEntries(
 	writer: Writer,
-	{entries, spot}: Layout,
+	{entries, spot}: CollectionLayout,
 	[old, value]: readonly [List, List],
 ): readonly NewEntry[] {
 	const byContent = groupBy(old.keys(), index => JSON.stringify(old[index]));
@@ -185,7 +192,7 @@ function listEntries(
 }
 
 /** The key is `null` in a list. */
-type Place = {readonly key: string | null; readonly before: Entry | undefined};
+type Place = {readonly key: string | null; readonly before: YamlEntry | undefined};
 
 function bodyOf(writer: Writer, {key, before}: Place, change: Change): string {
 	const fresh = (): string => entryText(key, change.value, change.spot);
@@ -200,9 +207,9 @@ function bodyOf(writer: Writer, {key, before}: Place, change: Change): string {
 	}
 	const written =
 		start === end ? text.slice(before.start, before.end) : text.slice(before.start, start) + inner;
-	if (key === null || keyOf(before) === key) return written;
+	if (key === null || yamlKeyOf(before) === key) return written;
 	const keyLength = spanOf(text, (before.item as Pair).key).end - before.start;
 	return inlineText(key, {...change.spot, kind: 'line'}) + written.slice(keyLength);
 }
 
-const isMergePair = (entry: Entry): boolean => isPair(entry.item) && isMerge(entry);
+const isMergePair = (entry: YamlEntry): boolean => isPair(entry.item) && isMerge(entry);

@@ -5,7 +5,7 @@ import {boundPathPorts, targetNames} from '../../design/storage.ts';
 import type {Cable, InterfaceAddress, PortRef, Segment} from '../network.types.ts';
 import {isRoutedBridge} from '../queries/routed-bridge.ts';
 import {isInSubnet, isOffSubnet, overlaps, parseAddress, subnetOf} from '../subnet.ts';
-import {isTold, report, type Compilation} from './compilation.ts';
+import {isAlreadyReported, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevice, DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
 
 /** Gives each router port the gateway addresses that its servers name, unless a server has that address itself. */
@@ -82,7 +82,7 @@ function checkDuplicates(compilation: Compilation, servers: readonly DraftServer
 				if (owner === undefined) {
 					owners.set(address, {server, port});
 				} else if (owner.server === server || ![owner.port, port].every(isRoutedBridge)) {
-					report(compilation, addressPath(port), {
+					reportMistake(compilation, addressPath(port), {
 						code: 'duplicate-address',
 						message: `${address} is given to \`${owner.server.id}.${owner.port.name}\` and to \`${server.id}.${port.name}\`.`,
 						remedy: 'Give every interface an address of its own.',
@@ -117,7 +117,7 @@ function checkOverlaps(compilation: Compilation, server: DraftServer): void {
 			)
 			.find(({port, subnet}) => port !== later.port && overlaps(subnet, later.subnet));
 		if (earlier !== undefined) {
-			report(compilation, addressPath(later.port), {
+			reportMistake(compilation, addressPath(later.port), {
 				code: 'overlapping-subnets',
 				message:
 					`\`${server.id}\` reaches ${later.subnet} through \`${later.port.name}\` ` +
@@ -133,7 +133,7 @@ function checkSingleGateway(compilation: Compilation, server: DraftServer): void
 	for (const family of ['.', ':']) {
 		const [first, second] = server.ports.filter(port => port.gateway?.includes(family) === true);
 		if (first !== undefined && second !== undefined) {
-			report(compilation, [...second.path, 'gateway'], {
+			reportMistake(compilation, [...second.path, 'gateway'], {
 				code: 'two-gateways',
 				message: `\`${server.id}\` has a default gateway on \`${first.name}\` and on \`${second.name}\`.`,
 				remedy: 'Keep the one that unknown addresses are sent to.',
@@ -157,7 +157,7 @@ function checkPrefixes(compilation: Compilation, devices: DraftDevices, segment:
 					overlaps(known, subnet) && prefixLength !== address.prefixLength,
 			);
 			if (other !== undefined) {
-				report(compilation, addressPath(port), {
+				reportMistake(compilation, addressPath(port), {
 					code: 'prefix-mismatch',
 					message: `${address.address}/${address.prefixLength} shares a network with ${other[1].where}, which has the prefix /${other[1].prefixLength}.`,
 					remedy: 'Give all interfaces on one network the same prefix length.',
@@ -180,7 +180,10 @@ function checkOffSubnetGateways(
 	devices: DraftDevices,
 	segments: readonly Segment[],
 ): void {
-	if (isTold(compilation, ['uplinks']) || isTold(compilation, ['providers'])) {
+	if (
+		isAlreadyReported(compilation, ['uplinks']) ||
+		isAlreadyReported(compilation, ['providers'])
+	) {
 		return;
 	}
 	for (const {ports} of segments) {
@@ -194,7 +197,7 @@ function checkOffSubnetGateways(
 		});
 		if (first !== undefined) {
 			const {device, port, hop, isShared} = first;
-			report(compilation, [...port.path, hop === port.gateway ? 'gateway' : 'address'], {
+			reportMistake(compilation, [...port.path, hop === port.gateway ? 'gateway' : 'address'], {
 				code: 'gateway-outside-subnet',
 				message: `The gateway ${hop} is outside the subnet of \`${device.id}.${port.name}\`, which has no uplink of its own to a routed provider.`,
 				remedy: isShared ? SHARED_REMEDY : ALONE_REMEDY,
@@ -225,9 +228,9 @@ function checkUplinks(
 		const written = writtenFor(compilation, device.id, port.name);
 		const hasRoute =
 			device.routes.some(route => [port.name, written.name].includes(route.port)) ||
-			isTold(compilation, [...device.path, 'routes']);
+			isAlreadyReported(compilation, [...device.path, 'routes']);
 		if (written.address === undefined || (written.gateway === undefined && !hasRoute)) {
-			report(compilation, port.path, {
+			reportMistake(compilation, port.path, {
 				code: 'uplink-without-gateway',
 				message:
 					`\`${device.id}.${port.name}\` leads into the routed network \`${cable.b.device}\` ` +

@@ -4,7 +4,7 @@ import type {DocumentPath} from '../../../core/places.ts';
 import type {InterfaceSpec} from '../../design/design.types.ts';
 import type {InterfaceAddress} from '../network.types.ts';
 import {isInSubnet, isLinkLocal, parseAddress, subnetEdges, subnetOf} from '../subnet.ts';
-import {isTold, report, type Compilation} from './compilation.ts';
+import {isAlreadyReported, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftPort} from './draft.types.ts';
 
 /** Ethernet's own (IEEE 802.3). */
@@ -45,7 +45,7 @@ export function hostAddress(
 ): InterfaceAddress | null {
 	const address = parseAddress(text);
 	if (address === null) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'address-invalid',
 			message: `\`${text}\` is not an IP address with a prefix length.`,
 			remedy:
@@ -55,7 +55,7 @@ export function hostAddress(
 	}
 	const fault = faultOf(address);
 	if (fault !== null) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: fault.code,
 			message: `\`${text}\` is ${fault.what}, which no interface can have.`,
 			remedy: fault.remedy,
@@ -75,7 +75,7 @@ export function writtenSubnet(
 	if (parsed !== null && subnetOf(parsed) === `${parsed.address}/${parsed.prefixLength}`) {
 		return subnetOf(parsed);
 	}
-	report(compilation, path, {
+	reportMistake(compilation, path, {
 		code: 'subnet-invalid',
 		message: `\`${text}\` is not a subnet.`,
 		remedy: parsed === null ? 'Write one such as `10.1.0.0/24`.' : `Write \`${subnetOf(parsed)}\`.`,
@@ -133,7 +133,7 @@ function gateway(
 	const path = [...owner.path, 'gateway'];
 	const parsed = parseAddress(text, 'host');
 	if (parsed === null) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'address-invalid',
 			message: `\`${text}\` is not an IP address.`,
 			remedy: 'Write it without a prefix length, such as `10.1.0.254`.',
@@ -141,12 +141,12 @@ function gateway(
 		return null;
 	}
 	const home = addressFor(parsed, owner.addresses);
-	if (home === undefined && isTold(compilation, owner.path)) {
+	if (home === undefined && isAlreadyReported(compilation, owner.path)) {
 		return null;
 	}
 	if (home === undefined) {
 		const subnets = owner.addresses.map(subnetOf).join(', ');
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'gateway-outside-subnet',
 			message: `The gateway ${text} is outside the interface’s subnet (${subnets === '' ? 'it has no address' : subnets}).`,
 			remedy: OUTSIDE_REMEDY,
@@ -155,7 +155,7 @@ function gateway(
 	}
 	const fault = faultOf({...home, address: parsed.address});
 	if (fault !== null || parsed.address === home.address) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'gateway-invalid',
 			message: `The gateway ${text} is ${fault?.what ?? 'the interface’s own address'}.`,
 			remedy: fault?.remedy ?? 'Give the router’s address.',

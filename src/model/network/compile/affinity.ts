@@ -2,7 +2,7 @@
 import {memoize} from '../../../core/memoize.ts';
 import type {DocumentPath} from '../../../core/places.ts';
 import type {Guest} from '../workload.types.ts';
-import {isKnown, own, report, type Compilation} from './compilation.ts';
+import {isKnown, entryAt, reportMistake, type Compilation} from './compilation.ts';
 
 type Affinity = Pick<Guest, 'apartFrom' | 'togetherWith'>;
 
@@ -22,19 +22,19 @@ function namesOf(
 	{name, path}: {readonly name: string; readonly path: DocumentPath},
 ): readonly string[] {
 	const guests = compilation.spec.services ?? {};
-	if (own(guests, name)?.[key] === undefined && !namedInRules(guests).has(name)) {
+	if (entryAt(guests, name)?.[key] === undefined && !namedInRules(guests).has(name)) {
 		return [];
 	}
 	const managed = Object.keys(guests).filter(
-		other => other !== name && own(guests, other)?.highlyAvailable === true,
+		other => other !== name && entryAt(guests, other)?.highlyAvailable === true,
 	);
-	const written = own(guests, name)?.[key] ?? [];
+	const written = entryAt(guests, name)?.[key] ?? [];
 	written.forEach((other, index) => {
 		const what = 'another guest that the HA manager moves';
 		isKnown(compilation, {name: other, path: [...path, key, index], what, candidates: managed});
 	});
-	if (written.length > 0 && own(guests, name)?.highlyAvailable !== true) {
-		report(compilation, [...path, key], {
+	if (written.length > 0 && entryAt(guests, name)?.highlyAvailable !== true) {
+		reportMistake(compilation, [...path, key], {
 			code: 'rule-without-ha',
 			message: `Nothing moves \`${name}\`, so nothing keeps it from others or with them.`,
 			remedy: 'Set `highlyAvailable: true`, or leave the rule out.',
@@ -42,7 +42,7 @@ function namesOf(
 		});
 	}
 	return managed.filter(
-		other => written.includes(other) || own(guests, other)?.[key]?.includes(name) === true,
+		other => written.includes(other) || entryAt(guests, other)?.[key]?.includes(name) === true,
 	);
 }
 

@@ -1,6 +1,6 @@
 /** Compiles link aggregation between switches into a bond on each switch or MLAG pair. */
 import type {SwitchUnion} from '../network.types.ts';
-import {report, type Compilation} from './compilation.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftSwitch} from './draft.types.ts';
 
 export function compileAggregates(compilation: Compilation, devices: DraftDevices): void {
@@ -9,7 +9,7 @@ export function compileAggregates(compilation: Compilation, devices: DraftDevice
 	for (const [name, {lag, ends, lacpRate}] of Object.entries(cables)) {
 		if (lag === undefined) {
 			if (lacpRate !== undefined) {
-				report(compilation, ['cables', name, 'lacpRate'], {
+				reportMistake(compilation, ['cables', name, 'lacpRate'], {
 					code: 'lonely-cable',
 					message: `\`${name}\` has an LACP rate, but belongs to no \`lag\`.`,
 					remedy: 'Name its `lag`. For a server’s bond, write `lacpRate` on the bond’s interface.',
@@ -19,7 +19,7 @@ export function compileAggregates(compilation: Compilation, devices: DraftDevice
 			continue;
 		}
 		if (ends.some(end => devices.get(end)?.kind !== 'switch')) {
-			report(compilation, ['cables', name, 'lag'], {
+			reportMistake(compilation, ['cables', name, 'lag'], {
 				code: 'not-between-switches',
 				message: `\`${name}\` does not connect two switches.`,
 				remedy:
@@ -42,7 +42,7 @@ export function compileAggregates(compilation: Compilation, devices: DraftDevice
 			addBond(device, {lag, lacpRate}, portsIn(device, members));
 		}
 		if (bonded.length === 0) {
-			report(compilation, ['cables', members[0] ?? '', 'lag'], {
+			reportMistake(compilation, ['cables', members[0] ?? '', 'lag'], {
 				code: 'lonely-cable',
 				message: `No switch has a second cable of \`${lag}\`.`,
 				remedy: 'Give all cables of the aggregate the same `lag`, or remove the key.',

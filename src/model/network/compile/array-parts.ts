@@ -5,7 +5,7 @@
 import type {DocumentPath} from '../../../core/places.ts';
 import {chassisName, controllersNamed, machinePath} from '../../design/arrays.ts';
 import type {ArraySpec, DesignSpec, ServerSpec} from '../../design/design.types.ts';
-import {own, report, type Compilation} from './compilation.ts';
+import {entryAt, reportMistake, type Compilation} from './compilation.ts';
 
 type SharedRisks = NonNullable<DesignSpec['sharedRisks']>;
 
@@ -18,7 +18,7 @@ export function withArrayParts(written: Compilation): Compilation {
 	const controllers = Object.entries(spec.arrays).flatMap(([name, array]) => {
 		isFree(name, ['arrays', name]);
 		if (Object.keys(array.controllers).length === 0) {
-			report(written, ['arrays', name, 'controllers'], {
+			reportMistake(written, ['arrays', name, 'controllers'], {
 				code: 'array-without-controller',
 				message: `The array \`${name}\` has no controller.`,
 				remedy: `Add one with its ports, such as \`${name}1: {interfaces: {p1: {address: 10.20.1.101/24}}}\`.`,
@@ -59,7 +59,7 @@ function nameChecker(compilation: Compilation): (name: string, path: DocumentPat
 	const taken = new Set([servers, switches, providers].flatMap(part => Object.keys(part ?? {})));
 	return (name, path) => {
 		if (taken.has(name)) {
-			report(compilation, path, {
+			reportMistake(compilation, path, {
 				code: 'duplicate-name',
 				message: `\`${name}\` is already the name of another server, switch, provider, array or controller.`,
 				remedy: 'Give each of them a name of its own.',
@@ -86,8 +86,8 @@ function sharedRisksOf(compilation: Compilation): SharedRisks {
 	const chassis = Object.entries(spec.arrays ?? {}).flatMap(
 		([name, {controllers, reliability}]) => {
 			const devices = Object.keys(controllers);
-			if (own(spec.sharedRisks, chassisName(name)) !== undefined) {
-				report(compilation, ['sharedRisks', chassisName(name)], {
+			if (entryAt(spec.sharedRisks, chassisName(name)) !== undefined) {
+				reportMistake(compilation, ['sharedRisks', chassisName(name)], {
 					code: 'duplicate-name',
 					message: `\`${chassisName(name)}\` is already the name of the chassis of the array \`${name}\`.`,
 					remedy: 'Remove this risk, or give it another name.',
@@ -108,7 +108,7 @@ function sharedRisksOf(compilation: Compilation): SharedRisks {
 function writtenPath(spec: DesignSpec, path: DocumentPath): DocumentPath {
 	const [part, key, ...rest] = path;
 	const name = String(key);
-	if (part === 'servers' && key !== undefined && own(spec.servers, name) === undefined) {
+	if (part === 'servers' && key !== undefined && entryAt(spec.servers, name) === undefined) {
 		const controller = machinePath(spec, name);
 		const isOfArray = rest[0] === 'site' || rest[0] === 'power';
 		return [...(isOfArray ? controller.slice(0, 2) : controller), ...rest];

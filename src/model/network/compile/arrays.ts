@@ -6,9 +6,9 @@ import type {ArraySpec} from '../../design/design.types.ts';
 import {ASSUMPTIONS} from '../assumptions.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import type {Mirror, StackEnd, StorageArray} from '../workload.types.ts';
-import {isKnown, report, type Compilation} from './compilation.ts';
+import {isKnown, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
-import {addressedEnds, endsOf, findEnd, serversOf} from './ends.ts';
+import {addressedEnds, resolveEnds, findEnd, resolveServers} from './ends.ts';
 
 type MirrorSpec = NonNullable<ArraySpec['mirror']>;
 
@@ -63,7 +63,7 @@ function isPair(
 	}
 	const taken = [name, spec.with].find(array => mirrors.has(array));
 	if (taken !== undefined) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'mirrored-twice',
 			message: `\`${taken}\` is already mirrored with \`${mirrors.get(taken)?.partner ?? ''}\`.`,
 			remedy: 'Write `mirror` once for each pair, on the preferred array.',
@@ -83,7 +83,7 @@ function mirrorOf(compilation: Compilation, devices: DraftDevices, {name, spec}:
 			const names = controllers.slice(0, 1).map(({id}) => String(id));
 			return ends.length > 0
 				? ends
-				: endsOf(compilation, devices, {names, path, form: 'single', over, overPath});
+				: resolveEnds(compilation, devices, {names, path, form: 'single', over, overPath});
 		});
 	});
 	const witnessNetwork = witnessEnds(compilation, devices, {spec, path, controllers: sides.flat()});
@@ -112,7 +112,7 @@ function witnessEnds(
 	const overPath = [...path, 'witnessOver'];
 	if (name === undefined) {
 		if (over !== undefined) {
-			report(compilation, overPath, {
+			reportMistake(compilation, overPath, {
 				code: 'key-out-of-place',
 				message: 'The mirror has no `witness` to speak to.',
 				remedy: 'Name a server under `witness`, or remove the key.',
@@ -124,24 +124,24 @@ function witnessEnds(
 	const named = {names: [name], path: [...path, 'witness'], form: 'single'} as const;
 	const {spec} = compilation;
 	if (findArray(spec, name) !== undefined || arrayWithController(spec, name) !== undefined) {
-		report(compilation, named.path, {
+		reportMistake(compilation, named.path, {
 			code: 'witness-is-an-array',
 			message: `\`${name}\` is an array or a controller, and cannot be a witness.`,
 			remedy: 'Name a server, best one at a third site.',
 		});
 		return [];
 	}
-	const [witness] = serversOf(compilation, devices, named);
+	const [witness] = resolveServers(compilation, devices, named);
 	if (witness === undefined) {
 		return [];
 	}
 	if (over !== undefined) {
 		const names = [witness, ...controllers].map(({id}) => String(id));
-		return endsOf(compilation, devices, {...named, names, over, overPath});
+		return resolveEnds(compilation, devices, {...named, names, over, overPath});
 	}
 	const ends = firstSharedSubnet([witness, ...controllers]);
 	if (ends === undefined) {
-		report(compilation, named.path, {
+		reportMistake(compilation, named.path, {
 			code: 'witness-without-path',
 			message: `\`${name}\` shares no subnet with all controllers of both arrays.`,
 			remedy: 'Name the interfaces that they communicate over under `witnessOver`.',

@@ -1,6 +1,6 @@
 /** A broadcast bond is modelled only as part of a mesh. Behind switches its frames arrive twice, and make their tables flap. */
 import type {Cable} from '../network.types.ts';
-import {report, type Compilation} from './compilation.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
 
 export function checkBroadcastBonds(
@@ -24,7 +24,7 @@ export function checkBroadcastBonds(
 				new Set(peers).size === peers.length &&
 				peers.every(peer => devices.get(peer)?.kind === 'server');
 			if (!isMesh) {
-				report(compilation, ['servers', id, 'interfaces', name, 'mode'], {
+				reportMistake(compilation, ['servers', id, 'interfaces', name, 'mode'], {
 					code: 'broadcast-without-mesh',
 					message: `Ringproof models the broadcast bond \`${id}.${name}\` only if each of its cables leads directly to a different server.`,
 					remedy:

@@ -3,9 +3,9 @@ import {parseMemoryBytes} from '../../../core/units.ts';
 import type {StackSpec} from '../../design/design.types.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import type {Ceph, StackEnd} from '../workload.types.ts';
-import {report, type Compilation} from './compilation.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
-import {endsOf, findEnd, serversOf} from './ends.ts';
+import {resolveEnds, findEnd, resolveServers} from './ends.ts';
 
 /** The defaults of osd_pool_default_size and mon_stretch_pool_size (ceph, src/common/options/global.yaml.in). */
 const SIZE = 3;
@@ -27,18 +27,18 @@ export function compileCeph(compilation: Compilation, devices: DraftDevices): Ce
 	const size = spec.size ?? (spec.tiebreaker_mon === undefined ? SIZE : STRETCH_SIZE);
 	const minSize = spec.min_size ?? size - Math.floor(size / 2);
 	if (minSize > size) {
-		report(compilation, [...PATH, 'min_size'], {
+		reportMistake(compilation, [...PATH, 'min_size'], {
 			code: 'min-size-above-size',
 			message: `\`min_size\` ${minSize} asks for more copies than \`size\` ${size} makes.`,
 			remedy: `Write at most ${size}.`,
 		});
 	}
-	const hosts = serversOf(compilation, devices, {
+	const hosts = resolveServers(compilation, devices, {
 		names: Object.keys(osds),
 		path: [...PATH, 'osds'],
 		form: 'keys',
 	});
-	const monitors = endsOf(compilation, devices, {
+	const monitors = resolveEnds(compilation, devices, {
 		names: spec.monitors,
 		path: [...PATH, 'monitors'],
 		form: 'list',
@@ -109,14 +109,14 @@ function clusterEnds(
 	}
 	const overPath = [...PATH, 'cluster_network'];
 	if (Object.keys(spec.osds ?? {}).length === 0) {
-		report(compilation, overPath, {
+		reportMistake(compilation, overPath, {
 			code: 'cluster-network-without-osds',
 			message: 'Only OSDs use `cluster_network`, and the design names none.',
 			remedy: 'List the servers that hold data under `osds`, or remove the key.',
 			part: 'key',
 		});
 	}
-	return endsOf(compilation, devices, {
+	return resolveEnds(compilation, devices, {
 		names: hosts.map(({id}) => id),
 		path: [...PATH, 'osds'],
 		form: 'keys',
@@ -128,7 +128,7 @@ function clusterEnds(
 /** Reports OSD hosts without a site, which CRUSH cannot use when it places copies by site. */
 function checkSites(compilation: Compilation, hosts: readonly DraftServer[]): void {
 	for (const {id} of hosts.filter(({site}) => site === null)) {
-		report(compilation, [...PATH, 'osds', id], {
+		reportMistake(compilation, [...PATH, 'osds', id], {
 			code: 'osds-without-site',
 			message: `\`${id}\` has OSDs and no \`site\`, so Ceph cannot place copies by site.`,
 			remedy: `Give \`${id}\` its \`site\`, or leave \`failure_domain\` out.`,
@@ -150,7 +150,7 @@ function tiebreakerOf(
 	const path = [...PATH, 'tiebreaker_mon'];
 	const tiebreaker = devices.get(name);
 	if (!spec.monitors.includes(name) || tiebreaker?.kind !== 'server') {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'tiebreaker-no-monitor',
 			message: `\`${name}\` is not one of the \`monitors\`.`,
 			remedy: `Name one of ${spec.monitors.join(', ')}.`,
@@ -160,7 +160,7 @@ function tiebreakerOf(
 	checkSites(compilation, hosts);
 	const sites = new Set(hosts.flatMap(({site}) => site ?? []));
 	if (sites.size !== 2 || tiebreaker.site === null || sites.has(tiebreaker.site)) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'stretch-sites',
 			message:
 				'Stretch mode needs OSDs at exactly two sites and its tiebreaker at a third; ' +
@@ -180,7 +180,7 @@ function checkStretched(compilation: Compilation, spec: CephSpec): void {
 		election_strategy: spec.election_strategy === 'classic',
 	};
 	for (const [key] of Object.entries(wrong).filter(([, isWrong]) => isWrong)) {
-		report(compilation, [...PATH, key], {
+		reportMistake(compilation, [...PATH, key], {
 			code: 'stretch-settings',
 			message:
 				'Stretch mode keeps four copies, two at each site, and elects monitors by `connectivity`.',

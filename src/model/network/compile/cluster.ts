@@ -5,7 +5,7 @@ import {type CorosyncDefaults, STACK_PRESETS} from '../../design/presets/stacks.
 import type {Cluster, ClusterMember, QuorumSettings} from '../cluster.types.ts';
 import {hasHaManager} from '../queries/moved-guests.ts';
 import {RETRANSMIT_MS_MIN, retransmitMsOf, totemSettings} from '../totem-timers.ts';
-import {type Compilation, report} from './compilation.ts';
+import {type Compilation, reportMistake} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
 import {compileFencing} from './fencing.ts';
 import {isOn} from './flag.ts';
@@ -24,7 +24,7 @@ export function compileCluster(compilation: Compilation, devices: DraftDevices):
 	const {totem = {}, quorum = {}} = stack.corosync ?? {};
 	const members = compileMembers(compilation, devices);
 	if (members.length < 2) {
-		report(compilation, ['servers'], {
+		reportMistake(compilation, ['servers'], {
 			code: 'too-few-members',
 			message: `The stack \`${stack.preset}\` needs at least two nodes; the design has ${members.length}.`,
 			remedy: 'Add servers with `role: member`, or choose the stack `none`.',
@@ -85,7 +85,7 @@ function checkRetransmits(compilation: Compilation, totem: Cluster['totem']): vo
 		const key = 'token_retransmits_before_loss_const';
 		const isWritten = compilation.spec.stack.corosync?.totem?.[key] !== undefined;
 		const lackingMs = Math.round(RETRANSMIT_MS_MIN * (count + 0.2)) - effectiveTokenMs;
-		report(compilation, ['stack', 'corosync', 'totem', isWritten ? key : 'token'], {
+		reportMistake(compilation, ['stack', 'corosync', 'totem', isWritten ? key : 'token'], {
 			code: 'retransmit-too-short',
 			message:
 				`corosync would not start: ${count} retransmissions in a token timeout of ` +
@@ -105,7 +105,7 @@ function checkTransport(
 	transport: Cluster['transport'],
 ): void {
 	if (version === 2 && transport === 'knet') {
-		report(compilation, ['stack', 'corosync', 'totem', 'transport'], {
+		reportMistake(compilation, ['stack', 'corosync', 'totem', 'transport'], {
 			code: 'transport-not-available',
 			message: 'corosync 2 has no transport `knet`.',
 			remedy: 'Use `udp` or `udpu`, or a stack with corosync 3.',
@@ -114,7 +114,7 @@ function checkTransport(
 	const links = compilation.spec.stack.corosync?.links ?? [];
 	const linksMax = transport === 'knet' ? 8 : version === 2 ? 2 : 1;
 	if (links.length > linksMax) {
-		report(compilation, ['stack', 'corosync', 'links', linksMax], {
+		reportMistake(compilation, ['stack', 'corosync', 'links', linksMax], {
 			code: 'too-many-links',
 			message: `The transport \`${transport}\` of corosync ${version} takes at most ${counted(linksMax, 'link')}; the design has ${links.length}.`,
 			remedy: 'Remove links, or use the transport `knet` (corosync 3).',
@@ -132,7 +132,7 @@ function compileMembers(compilation: Compilation, devices: DraftDevices): readon
 		const nodeid = specs[id]?.nodeid;
 		const owner = nodeid === undefined ? undefined : owners.get(nodeid);
 		if (owner !== undefined) {
-			report(compilation, ['servers', id, 'nodeid'], {
+			reportMistake(compilation, ['servers', id, 'nodeid'], {
 				code: 'duplicate-nodeid',
 				message: `\`${owner}\` and \`${id}\` both have the nodeid ${String(nodeid)}.`,
 				remedy: 'corosync refuses two nodes with one nodeid: give each its own.',
@@ -196,7 +196,7 @@ function checkNodeids(
 ): void {
 	for (const nodeid of nodeids) {
 		if (!members.some(member => member.nodeid === nodeid)) {
-			report(compilation, ['stack', 'corosync', 'quorum', 'auto_tie_breaker_node'], {
+			reportMistake(compilation, ['stack', 'corosync', 'quorum', 'auto_tie_breaker_node'], {
 				code: 'unknown-nodeid',
 				message: `No node has the nodeid ${nodeid}.`,
 				remedy: `Known: ${members.map(member => `${member.nodeid} (${member.device})`).join(', ')}.`,

@@ -23,7 +23,11 @@ type Mistake = Pick<Problem, 'word' | 'expected' | 'meant'> & {
 	readonly part?: 'key' | 'value';
 };
 
-export function report(compilation: Compilation, path: DocumentPath, mistake: Mistake): void {
+export function reportMistake(
+	compilation: Compilation,
+	path: DocumentPath,
+	mistake: Mistake,
+): void {
 	const {part = 'value', ...problem} = mistake;
 	if (compilation.refused.some(refused => isRelatedPath(refused, path))) {
 		return;
@@ -33,7 +37,7 @@ export function report(compilation: Compilation, path: DocumentPath, mistake: Mi
 }
 
 /** Whether a problem at or below this path was already reported, so that its consequences need not be. */
-export function isTold(compilation: Compilation, path: DocumentPath): boolean {
+export function isAlreadyReported(compilation: Compilation, path: DocumentPath): boolean {
 	const reported = [...compilation.refused, ...compilation.problems.map(problem => problem.path)];
 	return reported.some(at => at.length >= path.length && isRelatedPath(at, path));
 }
@@ -58,7 +62,7 @@ export function isKnown(compilation: Compilation, named: Named): boolean {
 	}
 	// `switch2` is a different device from `switch1`, so it is not suggested as a correction.
 	const meant = isOtherNumber(name, candidates) ? undefined : nearest(name, candidates);
-	report(compilation, path, {
+	reportMistake(compilation, path, {
 		code: 'unknown-name',
 		message: `\`${name}\` is not ${what}.`,
 		remedy: suggest(meant === undefined ? '' : name, candidates, 'Known'),
@@ -76,7 +80,7 @@ const isOtherNumber = (name: string, candidates: readonly string[]): boolean =>
 	nearest(name, candidates)?.replaceAll(/\d/g, '0') === name.replaceAll(/\d/g, '0');
 
 /** Looks up a key in a mapping from the document, ignoring inherited properties. */
-export function own<Value>(
+export function entryAt<Value>(
 	mapping: Readonly<Record<string, Value>> | undefined,
 	key: string,
 ): Value | undefined {

@@ -7,7 +7,7 @@ import type {CableDelay, DelayPart, Delays} from '../delays/delays.types.ts';
 import {exactly} from '../delays/ranges.ts';
 import {TUNNEL_DELAYS} from '../delays/table.ts';
 import type {Cable, Network, Overlay} from '../network.types.ts';
-import {own, type Compilation} from './compilation.ts';
+import {entryAt, type Compilation} from './compilation.ts';
 import {cableParts, lengthMs, oneWayMsOf, uplinkParts} from './medium-delay.ts';
 
 type Parts = Pick<Network, 'cables' | 'devices' | 'overlays' | 'guesses'>;
@@ -97,11 +97,11 @@ type Line = {
 };
 
 function lineOf(spec: DesignSpec, {id, kind, impairment}: Cable, serverCount: number): Line {
-	const uplink = kind === 'uplink' ? own(spec.uplinks, id) : undefined;
+	const uplink = kind === 'uplink' ? entryAt(spec.uplinks, id) : undefined;
 	if (uplink !== undefined) {
-		return uplinkLine(uplink, own(spec.providers, uplink.to) ?? {preset: 'routed'});
+		return uplinkLine(uplink, entryAt(spec.providers, uplink.to) ?? {preset: 'routed'});
 	}
-	const cable = own(spec.cables, id) ?? {ends: []};
+	const cable = entryAt(spec.cables, id) ?? {ends: []};
 	return {
 		medium: cable.medium ?? 'ethernet',
 		isStated: cable.oneWayDelay !== undefined,

@@ -10,7 +10,7 @@ import {
 } from '../../design/presets/providers.ts';
 import type {Resources, Site, StormControl} from '../network.types.ts';
 import {interfacePort} from './addresses.ts';
-import {isKnown, report, type Compilation} from './compilation.ts';
+import {isKnown, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevice, DraftDevices} from './draft.types.ts';
 import {DEFAULT_BRIDGE_PRIORITY} from './stacks.ts';
 import {unionOf} from './switch-union.ts';
@@ -29,7 +29,7 @@ export function draftDevices(compilation: Compilation): DraftDevices {
 	const devices = new Map<string, DraftDevice>();
 	const add = (name: string, path: DocumentPath, make: () => DraftDevice): void => {
 		if (devices.has(name)) {
-			report(compilation, path, {
+			reportMistake(compilation, path, {
 				code: 'duplicate-name',
 				message: `\`${name}\` is already the name of another server, switch or provider.`,
 				remedy: 'Give each of them a name of its own.',
@@ -62,7 +62,7 @@ function draftServer(compilation: Compilation, name: string, spec: ServerSpec): 
 	const role = spec.role ?? (compilation.spec.stack.preset === 'none' ? 'bystander' : 'member');
 	const isFirewall = role === 'firewall';
 	if (role !== 'member' && (spec.nodeid !== undefined || spec.votes !== undefined)) {
-		report(compilation, [...path, spec.nodeid === undefined ? 'votes' : 'nodeid'], {
+		reportMistake(compilation, [...path, spec.nodeid === undefined ? 'votes' : 'nodeid'], {
 			code: 'not-a-member',
 			message: `\`${name}\` is not a cluster node (role \`${role}\`), yet it has a nodeid or votes.`,
 			remedy: 'Remove them, or set `role: member`.',
@@ -161,7 +161,7 @@ const MANAGED_KEYS = [
 function checkUnmanaged(compilation: Compilation, spec: SwitchSpec, path: DocumentPath): void {
 	for (const key of spec.kind === 'unmanaged' ? MANAGED_KEYS : []) {
 		if (spec[key] !== undefined && spec[key] !== false && spec[key] !== 'none') {
-			report(compilation, [...path, key], {
+			reportMistake(compilation, [...path, key], {
 				code: 'unmanaged-switch',
 				message: `An unmanaged switch has no \`${key}\`.`,
 				remedy: 'Remove the key, or buy a managed switch: `kind: managed`.',

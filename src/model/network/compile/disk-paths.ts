@@ -3,9 +3,15 @@ import type {DocumentPath} from '../../../core/places.ts';
 import {arrayWithController, findArray, servingMachines} from '../../design/arrays.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import type {DiskPath, StackEnd} from '../workload.types.ts';
-import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
+import {
+	isKnown,
+	isAlreadyReported,
+	entryAt,
+	reportMistake,
+	type Compilation,
+} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
-import {addressedEnds, endsOf, hbaEnd, type Over, serversOf} from './ends.ts';
+import {addressedEnds, resolveEnds, hbaEnd, type OverSpec, resolveServers} from './ends.ts';
 import {zoned} from './zoning.ts';
 
 type WrittenPaths = {
@@ -15,14 +21,14 @@ type WrittenPaths = {
 	readonly targetKey: string;
 	readonly hosts: readonly string[];
 	readonly hostsKey: string;
-	readonly over: Over | Over[];
+	readonly over: OverSpec | OverSpec[];
 	readonly zoning?: Readonly<Record<string, readonly string[]>> | undefined;
 	/** Whether `over` names HBAs instead of interfaces with an address. */
 	readonly usesHbas: boolean;
 };
 
 /** One entry of `over`. */
-type Fabric = {readonly over: Over; readonly overPath: DocumentPath; readonly isOnly: boolean};
+type Fabric = {readonly over: OverSpec; readonly overPath: DocumentPath; readonly isOnly: boolean};
 
 type Context = {
 	readonly compilation: Compilation;
@@ -39,7 +45,7 @@ export function compilePaths(
 	const {path, over} = written;
 	const context = {compilation, devices, written};
 	const controllers = controllersOf(context);
-	const hosts = serversOf(compilation, devices, {
+	const hosts = resolveServers(compilation, devices, {
 		names: written.hosts,
 		path: [...path, written.hostsKey],
 		form: 'list',
@@ -58,8 +64,8 @@ export function compilePaths(
 	return zoned(compilation, paths, written);
 }
 
-const nameOn = (over: Over, server: string): string | undefined =>
-	typeof over === 'string' ? over : own(over, server);
+const nameOn = (over: OverSpec, server: string): string | undefined =>
+	typeof over === 'string' ? over : entryAt(over, server);
 
 function controllersOf({compilation, devices, written}: Context): readonly DraftServer[] {
 	const {spec} = compilation;
@@ -67,7 +73,7 @@ function controllersOf({compilation, devices, written}: Context): readonly Draft
 	const path = [...written.path, written.targetKey];
 	const form = typeof written.target === 'string' ? 'single' : 'list';
 	if (spec.arrays === undefined) {
-		return serversOf(compilation, devices, {names, path, form});
+		return resolveServers(compilation, devices, {names, path, form});
 	}
 	const candidates = [...Object.keys(spec.arrays), ...Object.keys(spec.servers)];
 	const known = names.filter((name, index) => {
@@ -81,7 +87,7 @@ function controllersOf({compilation, devices, written}: Context): readonly Draft
 		return partner !== undefined && arrays.includes(partner);
 	});
 	if (arrays.length > (isPair ? 2 : 1)) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'targets-not-mirrored',
 			message:
 				'These targets do not hold the same data: they are neither one array nor a mirrored pair.',
@@ -100,7 +106,13 @@ function endsOn(
 		return machines.flatMap(machine => hbaEnd(compilation, machine, {over, overPath}) ?? []);
 	}
 	const names = machines.map(({id}) => String(id));
-	return endsOf(compilation, devices, {names, path: written.path, form: 'single', over, overPath});
+	return resolveEnds(compilation, devices, {
+		names,
+		path: written.path,
+		form: 'single',
+		over,
+		overPath,
+	});
 }
 
 /**
@@ -116,7 +128,7 @@ function pathsTo(
 	const {over, isOnly, hosts} = fabric;
 	const findsPorts =
 		written.usesHbas || arrayWithController(compilation.spec, controller.id) !== undefined;
-	if (findsPorts && (typeof over === 'string' || own(over, controller.id) === undefined)) {
+	if (findsPorts && (typeof over === 'string' || entryAt(over, controller.id) === undefined)) {
 		return addressedEnds(controller, {hbas: written.usesHbas})
 			.map(target => ({target, initiators: hosts.filter(host => isBeside(devices, host, target))}))
 			.filter(({initiators}) => initiators.length > 0);
@@ -146,7 +158,7 @@ function checkEverybodyOnAPath(
 ): void {
 	const {path, targetKey, usesHbas} = written;
 	const causes = [path, ['servers'], ['arrays'], ...(usesHbas ? [['cables']] : [])];
-	if (causes.some(part => isTold(compilation, part))) {
+	if (causes.some(part => isAlreadyReported(compilation, part))) {
 		return;
 	}
 	const ends = paths.flatMap(({target, initiators}) => [target, ...initiators]);
@@ -154,7 +166,7 @@ function checkEverybodyOnAPath(
 	const unused = controllers.filter(isLeftOut);
 	for (const {id} of unused) {
 		const isOfArray = arrayWithController(compilation.spec, id) !== undefined;
-		report(compilation, [...path, targetKey], {
+		reportMistake(compilation, [...path, targetKey], {
 			code: 'controller-without-path',
 			message: `\`${id}\` is on none of the disk’s paths.`,
 			remedy: usesHbas
@@ -165,7 +177,7 @@ function checkEverybodyOnAPath(
 		});
 	}
 	for (const {id} of unused.length > 0 ? [] : hosts.filter(isLeftOut)) {
-		report(compilation, [...path, 'over'], {
+		reportMistake(compilation, [...path, 'over'], {
 			code: 'host-without-path',
 			message: `\`${id}\` is on none of the disk’s paths.`,
 			remedy: `Under \`over\`, name an interface of \`${id}\` that ${usesHbas ? 'is cabled to the target or its switch' : 'shares a subnet with the target'}.`,

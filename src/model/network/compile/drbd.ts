@@ -6,9 +6,9 @@ import {isFencedFirst} from '../queries/fencing.ts';
 import {areEndsJoined} from '../queries/joined-ends.ts';
 import {routeOf, sourceAddress} from '../queries/routes.ts';
 import type {DrbdResource, EndPair, StackEnd} from '../workload.types.ts';
-import {report, type Compilation} from './compilation.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
-import {endsOf} from './ends.ts';
+import {resolveEnds} from './ends.ts';
 
 type DrbdSpec = NonNullable<StackSpec['drbd']>[string];
 
@@ -26,26 +26,26 @@ export function compileDrbd(
 		const path = ['stack', 'drbd', name];
 		const {quorum = 'off', diskless = [], fencing = 'dont-care'} = spec;
 		const ends = {form: 'list', over: spec.over, overPath: [...path, 'over']} as const;
-		const withCopy = endsOf(compilation, devices, {
+		const withCopy = resolveEnds(compilation, devices, {
 			...ends,
 			names: spec.nodes,
 			path: [...path, 'nodes'],
 		});
-		const without = endsOf(compilation, devices, {
+		const without = resolveEnds(compilation, devices, {
 			...ends,
 			names: diskless,
 			path: [...path, 'diskless'],
 		});
 		const copies = spec.nodes.length;
 		for (const twice of diskless.filter(node => spec.nodes.includes(node))) {
-			report(compilation, [...path, 'diskless'], {
+			reportMistake(compilation, [...path, 'diskless'], {
 				code: 'duplicate-member',
 				message: `\`${twice}\` is among \`nodes\` and \`diskless\`.`,
 				remedy: 'Name it under `nodes` if it has a disk, else under `diskless`.',
 			});
 		}
 		if (fencing !== 'dont-care' && (cluster?.fencing ?? null) === null) {
-			report(compilation, [...path, 'fencing'], {
+			reportMistake(compilation, [...path, 'fencing'], {
 				code: 'drbd-fencing-without-pacemaker',
 				message: `\`fencing: ${fencing}\` asks Pacemaker to bar the other copy, and this design has no Pacemaker.`,
 				remedy:

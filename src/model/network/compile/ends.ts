@@ -3,22 +3,28 @@ import type {DocumentPath} from '../../../core/places.ts';
 import {isHba} from '../queries/hbas.ts';
 import {pathAddresses} from '../queries/lookup.ts';
 import type {StackEnd} from '../workload.types.ts';
-import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
+import {
+	isKnown,
+	isAlreadyReported,
+	entryAt,
+	reportMistake,
+	type Compilation,
+} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
 
-export type Over = string | Readonly<Record<string, string>>;
+export type OverSpec = string | Readonly<Record<string, string>>;
 
 export type EndsOf = {
 	readonly names: readonly string[];
 	/** The document path of the names, which may be a list, the keys of a mapping, or a single name. */
 	readonly path: DocumentPath;
 	readonly form: 'list' | 'keys' | 'single';
-	readonly over: Over;
+	readonly over: OverSpec;
 	readonly overPath: DocumentPath;
 };
 
 /** Resolves names to servers without duplicates, and reports unknown names. */
-export function serversOf(
+export function resolveServers(
 	compilation: Compilation,
 	devices: DraftDevices,
 	{names, path, form}: Pick<EndsOf, 'names' | 'path' | 'form'>,
@@ -40,7 +46,7 @@ export function serversOf(
 			return [];
 		}
 		if (seen.has(name)) {
-			report(compilation, at, {
+			reportMistake(compilation, at, {
 				code: 'duplicate-member',
 				message: `\`${name}\` is listed twice.`,
 				remedy: 'Name each server once.',
@@ -52,19 +58,19 @@ export function serversOf(
 	});
 }
 
-export function endsOf(
+export function resolveEnds(
 	compilation: Compilation,
 	devices: DraftDevices,
 	wanted: EndsOf,
 ): readonly StackEnd[] {
-	return serversOf(compilation, devices, wanted).flatMap(
+	return resolveServers(compilation, devices, wanted).flatMap(
 		server => endOf(compilation, server, wanted) ?? [],
 	);
 }
 
 /** Returns the server's address on that overlay or interface, or `null` if it has none. */
-export function findEnd(server: DraftServer, over: Over): StackEnd | null {
-	const name = typeof over === 'string' ? over : own(over, server.id);
+export function findEnd(server: DraftServer, over: OverSpec): StackEnd | null {
+	const name = typeof over === 'string' ? over : entryAt(over, server.id);
 	const port = server.ports.find(({overlay}) => overlay === name);
 	const found = port ?? server.ports.find(candidate => candidate.name === name);
 	const [address] = found?.addresses ?? [];
@@ -78,15 +84,18 @@ function endOf(
 	server: DraftServer,
 	{over, overPath}: EndsOf,
 ): StackEnd | null {
-	const name = typeof over === 'string' ? over : own(over, server.id);
+	const name = typeof over === 'string' ? over : entryAt(over, server.id);
 	const path = typeof over === 'string' || name === undefined ? overPath : [...overPath, server.id];
 	const end = findEnd(server, over);
 	if (end !== null) {
 		return end;
 	}
 	// Nothing is reported if the interface or the name already has an error.
-	if (!isTold(compilation, ['servers', server.id, 'interfaces']) && !isTold(compilation, path)) {
-		report(compilation, path, {
+	if (
+		!isAlreadyReported(compilation, ['servers', server.id, 'interfaces']) &&
+		!isAlreadyReported(compilation, path)
+	) {
+		reportMistake(compilation, path, {
 			code: 'no-address-for-stack',
 			message:
 				name === undefined
@@ -106,11 +115,15 @@ export function hbaEnd(
 	server: DraftServer,
 	{over, overPath}: Pick<EndsOf, 'over' | 'overPath'>,
 ): StackEnd | null {
-	const name = typeof over === 'string' ? over : own(over, server.id);
+	const name = typeof over === 'string' ? over : entryAt(over, server.id);
 	const hbas = addressedEnds(server, {hbas: true});
 	const end = hbas.find(({port}) => port === name);
-	if (end === undefined && !isTold(compilation, server.path) && !isTold(compilation, overPath)) {
-		report(compilation, overPath, {
+	if (
+		end === undefined &&
+		!isAlreadyReported(compilation, server.path) &&
+		!isAlreadyReported(compilation, overPath)
+	) {
+		reportMistake(compilation, overPath, {
 			code: 'not-an-hba',
 			message:
 				name === undefined

@@ -5,7 +5,13 @@ import {servingMachines} from '../../design/arrays.ts';
 import {writtenDisks} from '../../design/storage.ts';
 import type {ClusterMember, Fencing} from '../cluster.types.ts';
 import {hasHaManager} from '../queries/moved-guests.ts';
-import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
+import {
+	isKnown,
+	isAlreadyReported,
+	entryAt,
+	reportMistake,
+	type Compilation,
+} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
 
 const PATH = ['stack', 'fencing'];
@@ -30,7 +36,7 @@ export function compileFencing(
 	checkStack(compilation, preset);
 	const isEnabled = spec['stonith-enabled'] !== false;
 	if (isEnabled && spec.agent === undefined) {
-		report(compilation, PATH, {
+		reportMistake(compilation, PATH, {
 			code: 'fencing-without-device',
 			message:
 				'Pacemaker starts no guest while `stonith-enabled` is on and there is no fence device.',
@@ -48,12 +54,12 @@ export function compileFencing(
 		agent,
 		devices: members.map(({device: member}) => {
 			const at = placeOf(compilation, devices, {spec, agent, member});
-			const isAtProvider = at.some(name => own(compilation.spec.providers, name) !== undefined);
+			const isAtProvider = at.some(name => entryAt(compilation.spec.providers, name) !== undefined);
 			return {
 				member,
 				at,
 				sharesPower: agent === 'fence_ipmilan' && !(spec.independentPower ?? isAtProvider),
-				delayMs: ms(typeof delay === 'string' ? delay : own(delay, member)),
+				delayMs: ms(typeof delay === 'string' ? delay : entryAt(delay, member)),
 			};
 		}),
 		disk: diskOf(compilation, spec),
@@ -71,7 +77,7 @@ function diskOf(compilation: Compilation, {agent, disk}: Spec): Fencing['disk'] 
 
 function checkStack(compilation: Compilation, preset: string): void {
 	if (hasHaManager(preset)) {
-		report(compilation, PATH, {
+		reportMistake(compilation, PATH, {
 			code: 'fencing-of-another-stack',
 			message: 'Proxmox VE has no Pacemaker: its nodes are fenced by their own watchdogs.',
 			remedy: 'Leave `fencing` out.',
@@ -79,7 +85,7 @@ function checkStack(compilation: Compilation, preset: string): void {
 		});
 	}
 	if (compilation.spec.stack.haFencing !== undefined) {
-		report(compilation, ['stack', 'haFencing'], {
+		reportMistake(compilation, ['stack', 'haFencing'], {
 			code: 'fencing-twice',
 			message: '`fencing` already defines how nodes are fenced.',
 			remedy: 'Leave `haFencing` out.',
@@ -112,7 +118,7 @@ function placeOf(
 function targetsOf(compilation: Compilation, {disk}: Spec): readonly (string | undefined)[] {
 	const disks = writtenDisks(compilation.spec);
 	const path = [...PATH, disk === undefined ? 'agent' : 'disk'];
-	if (!isTold(compilation, path)) {
+	if (!isAlreadyReported(compilation, path)) {
 		const what = 'a shared disk under `iscsi`, `nvme`, `fc` or `sas`, which `fence_sbd` needs';
 		isKnown(compilation, {name: disk ?? '', path, what, candidates: disks.map(({name}) => name)});
 	}
@@ -125,13 +131,13 @@ function switchOf(
 	devices: DraftDevices,
 	{spec: {at}, member}: Pick<Place, 'spec' | 'member'>,
 ): string | undefined {
-	const name = typeof at === 'string' ? at : own(at, member);
+	const name = typeof at === 'string' ? at : entryAt(at, member);
 	const path = [...PATH, at === undefined ? 'agent' : 'at'];
-	if (isTold(compilation, path)) {
+	if (isAlreadyReported(compilation, path)) {
 		return undefined;
 	}
 	if (name === undefined) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'fence-device-nowhere',
 			message: `The design does not say where the fence device of \`${member}\` can be reached.`,
 			remedy: 'Name the switch that it is connected to under `at`.',

@@ -1,7 +1,12 @@
 /** Places the users of guests behind a declared firewall at the far end of that firewall's uplinks. */
 import {joined} from '../../../core/text.ts';
 import type {Network} from '../network.types.ts';
-import {type Attachment, attachmentAt, guestPortsOf, routersOf} from '../queries/guest-network.ts';
+import {
+	type Attachment,
+	attachmentAt,
+	guestPortsOf,
+	gatewayRoutersOf,
+} from '../queries/guest-network.ts';
 import {deviceOf, portOf} from '../queries/lookup.ts';
 import {isRented} from '../queries/rented.ts';
 import {wayOutOf} from '../queries/routed-bridge.ts';
@@ -16,7 +21,8 @@ export function withUsersBehindFirewalls(network: Network): Network {
 	if (firewalls.length === 0 || network.workload.services.length === 0) {
 		return network;
 	}
-	const routersFor = ({users}: Guest) => (users?.gateway ? routersOf(network, users.gateway) : []);
+	const routersFor = ({users}: Guest) =>
+		users?.gateway ? gatewayRoutersOf(network, users.gateway) : [];
 	const guests = network.workload.services.map(guest => {
 		const behind = statesUsers(guest) ? guest : behindItsGateway(network, guest);
 		return routersFor(behind).some(router => firewalls.includes(router)) ? behind : guest;

@@ -5,7 +5,7 @@ import type {Segment, StaticRoute} from '../network.types.ts';
 import {isInSubnet, isOffSubnet, parseAddress, subnetOf} from '../subnet.ts';
 import {neighbourKinds} from './address-plan.ts';
 import {writtenSubnet} from './addresses.ts';
-import {isTold, report, type Compilation} from './compilation.ts';
+import {isAlreadyReported, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
 
 type Owners = ReadonlyMap<string, DraftServer>;
@@ -61,11 +61,14 @@ function staticRoute(
 	const path = [...server.path, 'routes', to];
 	const subnet = writtenSubnet(compilation, to, {path, part: 'key'});
 	// An interface or a tunnel that was refused is not there to be routed through.
-	if (subnet === null || [server.path, ['overlays']].some(part => isTold(compilation, part))) {
+	if (
+		subnet === null ||
+		[server.path, ['overlays']].some(part => isAlreadyReported(compilation, part))
+	) {
 		return null;
 	}
 	const refuse = (message: string, remedy: string): null => {
-		report(compilation, path, {code: 'route-invalid', message, remedy});
+		reportMistake(compilation, path, {code: 'route-invalid', message, remedy});
 		return null;
 	};
 	const serverSubnets = addressesOf(server).map(subnetOf);
@@ -119,7 +122,7 @@ function checkForwards(
 ): void {
 	const owner = owners.get(gateway);
 	if (owner?.forwards === false) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'gateway-is-a-server',
 			message: `The gateway ${gateway} is the address of \`${owner.id}\`, which does not route.`,
 			remedy: `Set \`forwards: true\` on \`${owner.id}\`, or give the address of a router.`,

@@ -3,7 +3,7 @@ import {matchesAny} from '../../../core/patterns.ts';
 import {PROVIDER_PRESETS, type ProviderPreset} from '../../design/presets/providers.ts';
 import type {Guesses} from '../assumptions.ts';
 import type {Cable, Device} from '../network.types.ts';
-import {own, type Compilation} from './compilation.ts';
+import {entryAt, type Compilation} from './compilation.ts';
 import type {ImpairmentSpec} from './impairment.ts';
 
 type Parts = {readonly cables: readonly Cable[]; readonly devices: readonly Device[]};
@@ -14,9 +14,9 @@ export function compileGuesses({spec}: Compilation, {cables, devices}: Parts): G
 		open.some(
 			({assumption, cables: named = ['*']}) => assumption === id && matchesAny(named, cable.id),
 		);
-	const providerOf = ({id}: Cable) => own(spec.providers, own(spec.uplinks, id)?.to ?? '');
+	const providerOf = ({id}: Cable) => entryAt(spec.providers, entryAt(spec.uplinks, id)?.to ?? '');
 	const states = (cable: Cable, key: keyof ImpairmentSpec): boolean =>
-		[own(spec.cables, cable.id), own(spec.uplinks, cable.id), providerOf(cable)].some(
+		[entryAt(spec.cables, cable.id), entryAt(spec.uplinks, cable.id), providerOf(cable)].some(
 			(written?: ImpairmentSpec) => written?.[key] !== undefined,
 		);
 	const isUnverified = (cable: Cable, name: string): boolean => {
@@ -34,7 +34,7 @@ export function compileGuesses({spec}: Compilation, {cables, devices}: Parts): G
 	return {
 		stated: (spec.assumptions ?? []).filter(assumption => typeof assumption !== 'string'),
 		'switch-buffer': those(cable => !states(cable, 'queue')),
-		'server-queue': those(({id}) => own(spec.cables, id)?.serverQueue === undefined),
+		'server-queue': those(({id}) => entryAt(spec.cables, id)?.serverQueue === undefined),
 		'line-delay': those(
 			cable => isLine(cable) && (isOpen('line-delay', cable) || !states(cable, 'oneWayDelay')),
 		),

@@ -1,16 +1,16 @@
 /** Servers of the design that are guests of others. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {own, report, type Compilation} from './compilation.ts';
+import {entryAt, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
-import {serversOf} from './ends.ts';
+import {resolveServers} from './ends.ts';
 
-export function machineOf(
+export function compileGuestMachine(
 	compilation: Compilation,
 	devices: DraftDevices,
 	name: string,
 ): DeviceId | null {
 	const guests = compilation.spec.services ?? {};
-	const {machine, server = ''} = own(guests, name) ?? {};
+	const {machine, server = ''} = entryAt(guests, name) ?? {};
 	if (machine === undefined) {
 		return null;
 	}
@@ -19,20 +19,22 @@ export function machineOf(
 		Object.entries(guests).find(([, spec]) => spec.machine === device);
 	const [first = name] = guestOf(machine) ?? [];
 	if (first !== name) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'machine-twice',
 			message: `\`${machine}\` is already the guest \`${first}\`.`,
 			remedy: 'Give each such guest an entry of its own under `servers`.',
 		});
 	}
 	if (hostsOf(server, host => guestOf(host)?.[1].server).has(machine)) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'machine-inside-itself',
 			message: `\`${machine}\` would run inside itself.`,
 			remedy: '`server` names the host, and `machine` the guest’s own entry under `servers`.',
 		});
 	}
-	return serversOf(compilation, devices, {names: [machine], path, form: 'single'})[0]?.id ?? null;
+	return (
+		resolveServers(compilation, devices, {names: [machine], path, form: 'single'})[0]?.id ?? null
+	);
 }
 
 /** The server, and all that it runs inside. */

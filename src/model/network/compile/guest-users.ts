@@ -5,7 +5,7 @@ import {parseDurationMs} from '../../../core/units.ts';
 import type {ServiceSpec} from '../../design/design.types.ts';
 import type {PortRef} from '../network.types.ts';
 import type {GuestGateway, GuestUsers} from '../workload.types.ts';
-import {isKnown, own, report, type Compilation} from './compilation.ts';
+import {isKnown, entryAt, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
 
 type Written = {
@@ -60,12 +60,12 @@ function portAt(
 			? ownNetworkOf(server)
 			: typeof network === 'string'
 				? network
-				: own(network, host);
+				: entryAt(network, host);
 	const port = server.ports.find(port => port.name === name || port.overlay === name);
 	if (port !== undefined) {
 		return {device: host, port: port.name};
 	}
-	report(compilation, [...path, network === undefined ? 'users' : 'network'], {
+	reportMistake(compilation, [...path, network === undefined ? 'users' : 'network'], {
 		code: 'no-network-for-service',
 		message:
 			name === undefined

@@ -4,15 +4,21 @@ import {parseDurationMs, parseMemoryBytes, parseSizeBytes} from '../../../core/u
 import type {FloatingAddressSpec, ServiceSpec} from '../../design/design.types.ts';
 import type {AddressHolder, FloatingAddress, Guest, StackEnd} from '../workload.types.ts';
 import {hostAddress} from './addresses.ts';
-import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
+import {
+	isKnown,
+	isAlreadyReported,
+	entryAt,
+	reportMistake,
+	type Compilation,
+} from './compilation.ts';
 import type {DraftDevices, DraftPort} from './draft.types.ts';
-import {endsOf, serversOf} from './ends.ts';
+import {resolveEnds, resolveServers} from './ends.ts';
 import {affinityOf} from './affinity.ts';
 import {placesOf} from './places.ts';
 import {replicationOf} from './replication.ts';
 import {guestUsers} from './guest-users.ts';
 import {storageName} from './storage-name.ts';
-import {machineOf} from './guest-machines.ts';
+import {compileGuestMachine} from './guest-machines.ts';
 
 /** The defaults of priority and advert_int in keepalived.conf(5), and of --advskew and --advbase in ucarp(8). */
 const PRIORITY = 100;
@@ -31,7 +37,7 @@ export function compileFloatingAddresses(
 		const routerId = spec.routerId ?? index + 1;
 		const owner = taken.get(routerId);
 		if (owner !== undefined) {
-			report(compilation, [...path, spec.routerId === undefined ? 'address' : 'routerId'], {
+			reportMistake(compilation, [...path, spec.routerId === undefined ? 'address' : 'routerId'], {
 				code: 'duplicate-router-id',
 				message: `\`${owner}\` and \`${name}\` both have the group number ${routerId}.`,
 				remedy: 'Groups of one number hear each other: give each its own `routerId`.',
@@ -66,7 +72,7 @@ function checkIsFree(
 ): void {
 	for (const {id, ports} of devices.values()) {
 		if (ports.some(port => port.addresses.some(held => held.address === address))) {
-			report(compilation, path, {
+			reportMistake(compilation, path, {
 				code: 'duplicate-address',
 				message: `\`${id}\` has the address ${address ?? ''} all the time.`,
 				remedy: 'An address that moves belongs to no interface: choose a free one.',
@@ -82,21 +88,21 @@ function holdersOf(
 ): readonly AddressHolder[] {
 	const names = Object.keys(spec.holders);
 	if (names.length < 2) {
-		report(compilation, [...path, 'holders'], {
+		reportMistake(compilation, [...path, 'holders'], {
 			code: 'too-few-holders',
 			message: `An address that moves needs at least two servers; this one has ${names.length}.`,
 			remedy: 'Name the servers that may hold it.',
 		});
 	}
 	checkHolderKeys(compilation, spec, path);
-	return endsOf(compilation, devices, {
+	return resolveEnds(compilation, devices, {
 		names,
 		path: [...path, 'holders'],
 		form: 'keys',
 		over: spec.over,
 		overPath: [...path, 'over'],
 	}).map(end => {
-		const {priority = PRIORITY, advskew = ADVSKEW} = own(spec.holders, end.device) ?? {};
+		const {priority = PRIORITY, advskew = ADVSKEW} = entryAt(spec.holders, end.device) ?? {};
 		const tracked = trackedPorts(compilation, devices, {end, spec, path});
 		const line = devices.get(end.device)?.ports.find(({name}) => name === tracked[1]);
 		const probe = spec.probe === true ? probeOver(compilation, line, path) : null;
@@ -112,8 +118,8 @@ function probeOver(
 	if (line !== undefined && line.gateway !== null) {
 		return {port: line.name, address: line.gateway, intervalMs: 2000, count: 3};
 	}
-	if (!isTold(compilation, path)) {
-		report(compilation, [...path, 'probe'], {
+	if (!isAlreadyReported(compilation, path)) {
+		reportMistake(compilation, [...path, 'probe'], {
 			code: 'holder-key',
 			message: '`probe` pings the gateway of the interface under `track`, and there is none.',
 			remedy: 'Under `track`, name each holder’s interface with the `gateway` of its line.',
@@ -138,7 +144,7 @@ function trackedPorts(
 	devices: DraftDevices,
 	{end, spec: {track}, path}: Tracking,
 ): readonly string[] {
-	const name = typeof track === 'string' ? track : own(track, end.device);
+	const name = typeof track === 'string' ? track : entryAt(track, end.device);
 	const candidates = devices.get(end.device)?.ports.map(port => port.name) ?? [];
 	const isThere =
 		name !== undefined &&
@@ -162,7 +168,7 @@ function checkHolderKeys(
 		kind === 'ucarp' ? (['priority', 'advskew'] as const) : (['advskew', 'priority'] as const);
 	for (const key of kind === 'ucarp' ? (['unicast', 'track', 'probe'] as const) : []) {
 		if (spec[key] !== undefined) {
-			report(compilation, [...path, key], {
+			reportMistake(compilation, [...path, key], {
 				code: 'holder-key',
 				message: `ucarp has no \`${key}\`.`,
 				remedy: 'Leave it out, or use keepalived.',
@@ -172,7 +178,7 @@ function checkHolderKeys(
 	}
 	for (const [name, holder] of Object.entries(holders)) {
 		if (holder[foreign] !== undefined) {
-			report(compilation, [...path, 'holders', name, foreign], {
+			reportMistake(compilation, [...path, 'holders', name, foreign], {
 				code: 'holder-key',
 				message: `${kind} has no \`${foreign}\`.`,
 				remedy: `Write \`${right}\`.`,
@@ -192,7 +198,7 @@ function checkInterval(
 	const fits =
 		kind === 'ucarp' ? ms >= 1000 && ms <= 255_000 && ms % 1000 === 0 : ms >= 10 && ms <= 40_950;
 	if (!fits) {
-		report(compilation, [...path, 'interval'], {
+		reportMistake(compilation, [...path, 'interval'], {
 			code: 'interval-out-of-range',
 			message: `${kind} cannot advertise every ${interval}.`,
 			remedy:
@@ -212,7 +218,7 @@ export function compileGuests(compilation: Compilation, devices: DraftDevices): 
 	checkVmids(compilation);
 	return Object.entries(compilation.spec.services ?? {}).flatMap(([name, spec]) => {
 		const path = ['services', name];
-		const [server] = serversOf(compilation, devices, {
+		const [server] = resolveServers(compilation, devices, {
 			names: [spec.server],
 			path: [...path, 'server'],
 			form: 'single',
@@ -222,7 +228,7 @@ export function compileGuests(compilation: Compilation, devices: DraftDevices): 
 		if (server === undefined) {
 			// The group is still resolved, so that its unknown names are reported in the same run.
 			const {group = []} = spec;
-			serversOf(compilation, devices, {
+			resolveServers(compilation, devices, {
 				path: [...path, 'group'],
 				...(Array.isArray(group)
 					? {names: group, form: 'list'}
@@ -245,7 +251,7 @@ export function compileGuests(compilation: Compilation, devices: DraftDevices): 
 				server: server.id,
 				...figures(spec),
 				title: spec.title ?? name,
-				machine: machineOf(compilation, devices, name),
+				machine: compileGuestMachine(compilation, devices, name),
 				storage,
 				...places,
 				...(spec.vmid !== undefined && {vmid: spec.vmid}),
@@ -276,7 +282,7 @@ function checkVmids(compilation: Compilation): void {
 	for (const [name, {vmid}] of Object.entries(compilation.spec.services ?? {})) {
 		const owner = owners.get(vmid);
 		if (vmid !== undefined && owner !== undefined) {
-			report(compilation, ['services', name, 'vmid'], {
+			reportMistake(compilation, ['services', name, 'vmid'], {
 				code: 'duplicate-vmid',
 				message: `\`${owner}\` and \`${name}\` both have the VMID ${vmid}.`,
 				remedy: 'Give each guest its own, as `qm list` and `pct list` show them.',

@@ -2,7 +2,7 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {PortRef, Segment} from '../network.types.ts';
 import {portKey} from '../queries/lookup.ts';
-import {own, report, type Compilation} from './compilation.ts';
+import {entryAt, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftPort} from './draft.types.ts';
 
 const IP_KEYS = ['address', 'moreAddresses', 'gateway', 'mtu'] as const;
@@ -37,12 +37,12 @@ export function numberHbas(
 }
 
 const interfacesOf = ({spec}: Compilation, device: string) =>
-	own(spec.servers, device)?.interfaces ?? {};
+	entryAt(spec.servers, device)?.interfaces ?? {};
 
 function checkKeys(compilation: Compilation, {ref, port}: Hba): void {
 	const interfaces = interfacesOf(compilation, ref.device);
 	for (const key of IP_KEYS.filter(ipKey => interfaces[ref.port]?.[ipKey] !== undefined)) {
-		report(compilation, [...port.path, key], {
+		reportMistake(compilation, [...port.path, key], {
 			code: 'key-out-of-place',
 			message: `An HBA carries no IP, so it has no \`${key}\`.`,
 			remedy: 'Remove it. For iSCSI or NVMe/TCP, remove `kind: hba` instead.',
@@ -51,7 +51,7 @@ function checkKeys(compilation: Compilation, {ref, port}: Hba): void {
 	}
 	for (const [name, {kind, ports = [], of}] of Object.entries(interfaces)) {
 		if (of === ref.port || ports.includes(ref.port)) {
-			report(compilation, [...port.path.slice(0, -1), name], {
+			reportMistake(compilation, [...port.path.slice(0, -1), name], {
 				code: 'hba-in-interface',
 				message: `The HBA \`${ref.port}\` cannot be part of the ${kind ?? 'interface'} \`${name}\`.`,
 				remedy: 'List each HBA under the disk’s `over`: multipath joins them.',
@@ -67,11 +67,11 @@ function checkFabric(
 	connected: readonly PortRef[],
 ): void {
 	const nic = connected.find(({device, port: name}) => {
-		const written = own(interfacesOf(compilation, device), name);
+		const written = entryAt(interfacesOf(compilation, device), name);
 		return written !== undefined && written.kind !== 'hba';
 	});
 	if (nic !== undefined) {
-		report(compilation, port.path, {
+		reportMistake(compilation, port.path, {
 			code: 'hba-on-ethernet',
 			message: `The HBA \`${portKey(ref)}\` is connected to the Ethernet interface \`${portKey(nic)}\`.`,
 			remedy: 'Cable HBAs only to each other, directly or through switches of their own.',

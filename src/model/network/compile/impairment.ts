@@ -12,7 +12,7 @@ import type {CableSpec} from '../../design/design.types.ts';
 import {ASSUMPTIONS} from '../assumptions.ts';
 import {WIRED} from '../delays/table.ts';
 import type {BurstLoss, Impairment} from '../network.types.ts';
-import {report, type Compilation} from './compilation.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 
 /** The settings of one direction as written. */
 export type ImpairmentSpec = NonNullable<CableSpec['reverse']>;
@@ -58,7 +58,7 @@ export function checkImpairment(
 	impairment: Impairment,
 ): void {
 	if (impairment.jitterMs > impairment.oneWayDelayMs) {
-		report(compilation, [...path, 'jitter'], {
+		reportMistake(compilation, [...path, 'jitter'], {
 			code: 'jitter-above-delay',
 			message: `The jitter of ${impairment.jitterMs} ms is larger than the one-way delay of ${impairment.oneWayDelayMs} ms.`,
 			remedy: 'Jitter is the half-width around the delay: make it at most the delay.',
@@ -75,7 +75,7 @@ function checkLimits(
 	checkRate(compilation, [...path, 'rate'], rateBps);
 	// A jitter above its delay is reported as a mistake, so that the delay bounds both.
 	if (oneWayDelayMs > LINE_LIMITS.delayMsMax) {
-		report(compilation, [...path, 'oneWayDelay'], {
+		reportMistake(compilation, [...path, 'oneWayDelay'], {
 			code: 'out-of-range',
 			message: `A one-way delay of ${formatDurationMs(oneWayDelayMs)} is out of range.`,
 			remedy: `Write ${LINE_PHRASES.delay}.`,
@@ -91,13 +91,13 @@ export function checkRate(
 ): void {
 	const {rateBpsMin, rateBpsMax} = LINE_LIMITS;
 	if (rateBps === 0) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'rate-zero',
 			message: 'The rate is zero, so nothing would ever pass.',
 			remedy: 'Give a rate above zero, or remove the line.',
 		});
 	} else if (rateBps !== null && (rateBps < rateBpsMin || rateBps > rateBpsMax)) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'out-of-range',
 			message: `The rate of ${String(rateBps)} bit/s is out of range.`,
 			remedy: `Write ${LINE_PHRASES.rate}.`,
@@ -107,7 +107,7 @@ export function checkRate(
 
 export function checkQueue(compilation: Compilation, path: DocumentPath, queueBytes: number): void {
 	if (queueBytes > LINE_LIMITS.queueBytesMax) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'out-of-range',
 			message: `A queue of ${String(queueBytes)} bytes is out of range.`,
 			remedy: `Write ${LINE_PHRASES.queue}.`,

@@ -4,7 +4,7 @@
  */
 import type {DocumentPath} from '../../../core/places.ts';
 import type {InterfaceSpec} from '../../design/design.types.ts';
-import {report, type Compilation} from './compilation.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 
 type Kind = NonNullable<InterfaceSpec['kind']>;
 type Key = keyof InterfaceSpec;
@@ -47,7 +47,7 @@ export function checkInterfaceKeys(
 	);
 	for (const key of stray) {
 		const kinds = KIND_NAMES.filter(other => ownKeys(other).includes(key));
-		report(compilation, [...path, key], {
+		reportMistake(compilation, [...path, key], {
 			code: 'key-out-of-place',
 			message: `A ${kind} has no \`${key}\`.`,
 			remedy: `Remove it, or set ${kinds.map(other => `\`kind: ${other}\``).join(' or ')}.`,
@@ -56,7 +56,7 @@ export function checkInterfaceKeys(
 	}
 	const missing = KINDS[kind].required.filter(key => spec[key] === undefined);
 	for (const key of missing) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'missing-key',
 			message: `The ${kind} \`${String(path.at(-1))}\` lacks \`${key}\`.`,
 			remedy: `Add \`${key}\`.`,

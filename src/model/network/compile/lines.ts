@@ -8,9 +8,9 @@ import {ASSUMPTIONS} from '../assumptions.ts';
 import type {PortVlans} from '../layer2.types.ts';
 import type {Cable, Impairment, PortRef} from '../network.types.ts';
 import {isServerQueue} from '../queries/server-queue.ts';
-import {isKnown, own, report, type Compilation} from './compilation.ts';
+import {isKnown, entryAt, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevice, DraftDevices, DraftPort} from './draft.types.ts';
-import {portVlans} from './stacks.ts';
+import {compilePortVlans} from './stacks.ts';
 import {checkImpairment, checkQueue, defaultImpairment, withWritten} from './impairment.ts';
 import {cableParts, lengthMs, oneWayMsOf, uplinkParts} from './medium-delay.ts';
 
@@ -33,14 +33,14 @@ function compileCable({compilation, devices}: Plug, name: string, spec: CableSpe
 	const [first = '', second = ''] = spec.ends;
 	const id = cableId(name);
 	if (first === second && first.includes('.')) {
-		report(compilation, [...path, 'ends'], {
+		reportMistake(compilation, [...path, 'ends'], {
 			code: 'cable-to-itself',
 			message: `Both ends of \`${name}\` are \`${first}\`.`,
 			remedy: 'Plug the second end into another device.',
 		});
 		return null;
 	}
-	const vlans = portVlans(spec.vlans);
+	const vlans = compilePortVlans(spec.vlans);
 	const a = plugIn(compilation, devices, {end: first, path: [...path, 'ends', 0], id, vlans});
 	const b = plugIn(compilation, devices, {end: second, path: [...path, 'ends', 1], id, vlans});
 	if (a === null || b === null) {
@@ -74,8 +74,8 @@ function compileUplink({compilation, devices}: Plug, name: string, spec: UplinkS
 	const path = ['uplinks', name];
 	const providers = compilation.spec.providers ?? {};
 	const id = cableId(name);
-	if (own(compilation.spec.cables, name) !== undefined) {
-		report(compilation, path, {
+	if (entryAt(compilation.spec.cables, name) !== undefined) {
+		reportMistake(compilation, path, {
 			code: 'duplicate-name',
 			message: `\`${name}\` is already the name of a cable.`,
 			remedy: 'Give the uplink a name of its own.',
@@ -94,7 +94,7 @@ function compileUplink({compilation, devices}: Plug, name: string, spec: UplinkS
 		what: 'a provider',
 		candidates: Object.keys(providers),
 	});
-	const provider = own(providers, spec.to);
+	const provider = entryAt(providers, spec.to);
 	const device = devices.get(spec.to);
 	if (a === null || !known || provider === undefined || device === undefined) {
 		return null;
@@ -159,7 +159,7 @@ function hasPortAfterColon(
 	const device = devices.get(name);
 	if (device === undefined || devices.has(end)) return false;
 	const isServer = device.kind === 'server';
-	report(compilation, path, {
+	reportMistake(compilation, path, {
 		code: isServer ? 'interface-missing' : 'switch-port-named',
 		message: `\`${end}\` names a port of \`${name}\`.`,
 		remedy: isServer
@@ -198,7 +198,7 @@ function plugIn(
 				port: addPort(device, device.kind === 'switch' ? device.mtuBytes : 1500, {path, id, vlans}),
 			};
 		}
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'switch-port-named',
 			message: `\`${end}\` names a port of the switch \`${deviceName}\`.`,
 			remedy: `Ports of switches are counted by themselves: write \`${deviceName}\`.`,
@@ -209,7 +209,7 @@ function plugIn(
 	}
 	const interfaces = device.ports.map(port => port.name);
 	if (dot === -1) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'interface-missing',
 			message: `\`${end}\` is a server, but the interface is missing.`,
 			remedy: `Write ${interfaces.map(name => `\`${end}.${name}\``).join(' or ')}.`,
@@ -240,7 +240,7 @@ function serverEnd(
 		return null;
 	}
 	if (port.cable !== null) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'port-in-use',
 			message: `\`${device.id}.${name}\` is already plugged into \`${port.cable}\`.`,
 			remedy: 'An interface takes one cable: add an interface or a switch.',
@@ -254,7 +254,7 @@ function serverEnd(
 		kind !== 'hba' &&
 		!(path[0] === 'uplinks' && isVlanOfNic(interfaces, name))
 	) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'not-a-card',
 			message: `\`${device.id}.${name}\` is a ${kind}, into which nothing can be plugged.`,
 			remedy: 'Plug the cable into a NIC.',
@@ -267,8 +267,8 @@ function serverEnd(
 
 /** Whether an interface is a VLAN directly on a NIC, which is how hosting providers deliver private networks. */
 function isVlanOfNic(interfaces: Readonly<Record<string, InterfaceSpec>>, name: string): boolean {
-	const {kind, of = ''} = own(interfaces, name) ?? {};
-	return kind === 'vlan' && (own(interfaces, of)?.kind ?? 'card') === 'card';
+	const {kind, of = ''} = entryAt(interfaces, name) ?? {};
+	return kind === 'vlan' && (entryAt(interfaces, of)?.kind ?? 'card') === 'card';
 }
 
 type NewPort = {

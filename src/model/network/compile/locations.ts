@@ -2,8 +2,8 @@
 import {latitudeBeyond} from '../delays/distance.ts';
 import type {Location, Site} from '../network.types.ts';
 import {distanceKmOf, DISTANCES_MAX} from '../places/distances.ts';
-import {placeText, readPlace} from '../places/read-place.ts';
-import {report, type Compilation} from './compilation.ts';
+import {formatWrittenPlace, readPlace} from '../places/read-place.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 
 /** Returns the location of a site's `place`. A doubtful place gives a question instead, and a mistake is reported. */
 export function locate(
@@ -25,7 +25,7 @@ export function locate(
 		return {location: null, placeQuestion: {text, remedy}};
 	}
 	if ('mistake' in reading) {
-		report(compilation, ['sites', site, 'place'], {...reading.mistake, word: place});
+		reportMistake(compilation, ['sites', site, 'place'], {...reading.mistake, word: place});
 		return {location: null};
 	}
 	return reading;
@@ -40,7 +40,7 @@ type WrittenPlace = {
 
 const writtenPlaces = ({spec}: Compilation): readonly WrittenPlace[] =>
 	Object.entries(spec.sites ?? {}).map(([name, site]) => {
-		const place = site.place === undefined ? null : placeText(site.place);
+		const place = site.place === undefined ? null : formatWrittenPlace(site.place);
 		return {name, place, km: distanceKmOf(place ?? '')};
 	});
 
@@ -57,7 +57,7 @@ function atDistance(compilation: Compilation, site: string, km: number): Locatio
 	const position = places.filter(placed => placed.km !== null).findIndex(({name}) => name === site);
 	const hasTowns = places.some(placed => placed.place !== null && placed.km === null);
 	if (origin === undefined || (origin.place === null && hasTowns) || position >= DISTANCES_MAX) {
-		report(compilation, ['sites', site, 'place'], {
+		reportMistake(compilation, ['sites', site, 'place'], {
 			code: 'distance-without-origin',
 			message: `A distance does not say where \`${site}\` is among the other sites.`,
 			remedy:

@@ -2,7 +2,7 @@
 import type {DocumentPath} from '../../../core/places.ts';
 import type {ResolvedName} from '../network.types.ts';
 import {parseAddress} from '../subnet.ts';
-import {isKnown, own, report, type Compilation} from './compilation.ts';
+import {isKnown, entryAt, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
 
 export function compileNames(
@@ -24,7 +24,7 @@ export function compileNames(
 		const named = isServer(name, path) ? servers.find(id => id === name) : undefined;
 		return named === undefined
 			? []
-			: servers.map(at => ({name: named, at, address: own(exceptions, at) ?? everywhere}));
+			: servers.map(at => ({name: named, at, address: entryAt(exceptions, at) ?? everywhere}));
 	});
 }
 
@@ -32,7 +32,7 @@ export function compileNames(
 function canonical(compilation: Compilation, text: string, path: DocumentPath): string {
 	const parsed = parseAddress(text, 'host');
 	if (parsed === null) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'address-invalid',
 			message: `\`${text}\` is not an IP address.`,
 			remedy: 'Write an address without a prefix length, such as `10.1.0.1`.',

@@ -3,7 +3,7 @@ import type {DocumentPath} from '../../../core/places.ts';
 import type {OverlaySpec} from '../../design/design.types.ts';
 import type {AnyKind} from '../../overlays/index.ts';
 import type {OverlayMember} from '../network.types.ts';
-import {isKnown, own, report, type Compilation} from './compilation.ts';
+import {isKnown, entryAt, reportMistake, type Compilation} from './compilation.ts';
 
 export type RuledOverlay = {
 	readonly spec: OverlaySpec;
@@ -35,19 +35,19 @@ export function checkBridges(
 	members: readonly OverlayMember[],
 ): void {
 	for (const {device, port} of members) {
-		const interfaces = Object.entries(own(compilation.spec.servers, device)?.interfaces ?? {});
+		const interfaces = Object.entries(entryAt(compilation.spec.servers, device)?.interfaces ?? {});
 		const bridge = interfaces.find(
 			([, {kind, ports}]) => kind === 'bridge' && ports?.includes(port) === true,
 		);
 		const made = bridge?.[1].implementation ?? 'linux-bridge';
 		if (rules.bridge === 'never' && bridge !== undefined) {
-			report(compilation, ['servers', device, 'interfaces', bridge[0], 'ports'], {
+			reportMistake(compilation, ['servers', device, 'interfaces', bridge[0], 'ports'], {
 				code: 'port-without-frames',
 				message: `\`${port}\` carries IP packets and no Ethernet frames, so it cannot belong to the bridge \`${bridge[0]}\`.`,
 				remedy: 'Bridge a VXLAN over it instead.',
 			});
 		} else if (rules.bridge === 'openvswitch' && (bridge === undefined || made !== 'openvswitch')) {
-			report(compilation, [...path, 'between'], {
+			reportMistake(compilation, [...path, 'between'], {
 				code: 'port-without-bridge',
 				word: device,
 				message: `\`${port}\` of \`${device}\` belongs to no bridge of Open vSwitch.`,
@@ -75,7 +75,7 @@ export function checkListening(
 		),
 	);
 	if (port !== null && clash !== undefined) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'port-taken',
 			message: `Another overlay of \`${clash.device}\` already listens on ${clash.underlayAddress}, port ${port}.`,
 			remedy: `Give one of them another \`port\`${identifier !== null && takenAt(clash.underlayAddress).includes(identifier) ? ' or `vni`' : ''}.`,

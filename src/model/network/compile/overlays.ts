@@ -5,12 +5,18 @@ import type {DocumentPath} from '../../../core/places.ts';
 import {parseDurationMs, parseRateBps} from '../../../core/units.ts';
 import type {OverlaySpec} from '../../design/design.types.ts';
 import type {NamedMember} from '../../overlays/_overlay.types.ts';
-import {hasDaemon, kindOf} from '../../overlays/index.ts';
+import {hasDaemon, overlayKindOf} from '../../overlays/index.ts';
 import {TUNNEL_DELAYS} from '../delays/table.ts';
 import type {InterfaceAddress, Overlay, OverlayMember} from '../network.types.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import {hostAddress, writtenSubnet} from './addresses.ts';
-import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
+import {
+	isKnown,
+	isAlreadyReported,
+	entryAt,
+	reportMistake,
+	type Compilation,
+} from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
 import {checkRate} from './impairment.ts';
 import {checkBridges, checkListening, checkReferences, type TakenPorts} from './overlay-rules.ts';
@@ -49,7 +55,7 @@ function compileOverlay(
 	{name, spec, taken}: Named,
 ): Overlay | null {
 	const path = ['overlays', name];
-	const rules = kindOf(spec);
+	const rules = overlayKindOf(spec);
 	const servers = memberServers(compilation, devices, {named: rules.members(spec), path});
 	if (!checkSubnet(compilation, spec, path)) {
 		return null;
@@ -99,7 +105,7 @@ function compileOverlay(
 }
 
 function defaultMtuBytes(spec: OverlaySpec, members: readonly MemberServer[]): number {
-	const {innerMtuBytesDefault, innerMtuBytesOverIpv6 = innerMtuBytesDefault} = kindOf(spec);
+	const {innerMtuBytesDefault, innerMtuBytesOverIpv6 = innerMtuBytesDefault} = overlayKindOf(spec);
 	const isOverIpv6 = members.some(
 		({server}) => portNamed(server, underlayName(spec, server))?.addresses[0]?.family === 6,
 	);
@@ -107,7 +113,7 @@ function defaultMtuBytes(spec: OverlaySpec, members: readonly MemberServer[]): n
 }
 
 const underlayName = ({underlay}: OverlaySpec, {id}: DraftServer): string | undefined =>
-	typeof underlay === 'string' ? underlay : own(underlay, id);
+	typeof underlay === 'string' ? underlay : entryAt(underlay, id);
 
 const portNamed = (server: DraftServer, named: string | undefined): DraftPort | undefined =>
 	named === undefined ? publicPort(server) : server.ports.find(({name}) => name === named);
@@ -116,7 +122,7 @@ function checkSubnet(compilation: Compilation, spec: OverlaySpec, path: Document
 	if (spec.subnet === undefined) {
 		const isNumbered = Object.keys(spec.addresses ?? {}).length > 0;
 		if (isNumbered) {
-			report(compilation, [...path, 'addresses'], {
+			reportMistake(compilation, [...path, 'addresses'], {
 				code: 'subnet-missing',
 				message: 'The overlay has addresses, but no subnet.',
 				remedy: 'Add `subnet`, such as `10.1.0.0/24`.',
@@ -145,7 +151,7 @@ function memberServers(
 			return [];
 		}
 		if (seen.has(name)) {
-			report(compilation, where, {
+			reportMistake(compilation, where, {
 				code: 'duplicate-member',
 				message: `\`${name}\` is named twice.`,
 				remedy: 'A server is one end of an overlay once.',
@@ -193,8 +199,8 @@ function joinMember(
 	const needsAddress = !isUnnumbered(compilation, server.id, joining);
 	const address = needsAddress ? innerAddress(compilation, server.id, joining) : null;
 	if (server.ports.some(port => port.name === portName)) {
-		if (!isTold(compilation, [...path, 'device'])) {
-			report(compilation, [...path, 'device'], {
+		if (!isAlreadyReported(compilation, [...path, 'device'])) {
+			reportMistake(compilation, [...path, 'device'], {
 				code: 'port-name-taken',
 				message: `\`${server.id}\` already has an interface \`${portName}\`.`,
 				remedy: 'Give the overlay another `device` name.',
@@ -251,18 +257,18 @@ function tunnelPort(
 
 /** Whether a tunnel's port has no address because it is in a bridge. */
 function isUnnumbered({spec}: Compilation, device: DeviceId, joining: Joining): boolean {
-	const interfaces = Object.values(own(spec.servers, device)?.interfaces ?? {});
+	const interfaces = Object.values(entryAt(spec.servers, device)?.interfaces ?? {});
 	const isBridged = interfaces.some(
 		({kind, ports}) => kind === 'bridge' && ports?.includes(joining.portName) === true,
 	);
-	return isBridged && own(joining.spec.addresses, device) === undefined;
+	return isBridged && entryAt(joining.spec.addresses, device) === undefined;
 }
 
 function innerAddress(compilation: Compilation, device: DeviceId, {spec, path}: Joining) {
-	const written = own(spec.addresses, device);
+	const written = entryAt(spec.addresses, device);
 	if (written === undefined || spec.subnet === undefined) {
 		const part = spec.addresses === undefined ? [] : ['addresses'];
-		report(compilation, [...path, ...part], {
+		reportMistake(compilation, [...path, ...part], {
 			code: 'address-missing',
 			message: `\`${device}\` has no address in the overlay.`,
 			remedy: `Add \`${device}\` to \`addresses\`${spec.subnet === undefined ? '' : ` with an address of ${spec.subnet}`}, or put its interface into a bridge.`,
@@ -274,7 +280,7 @@ function innerAddress(compilation: Compilation, device: DeviceId, {spec, path}: 
 	const prefixLength = spec.subnet.split('/')[1] ?? '';
 	const address = hostAddress(compilation, `${written}/${prefixLength}`, where);
 	if (address !== null && !isInSubnet(address.address, spec.subnet)) {
-		report(compilation, where, {
+		reportMistake(compilation, where, {
 			code: 'address-outside-subnet',
 			message: `${written} is outside the overlay’s subnet ${spec.subnet}.`,
 			remedy: 'Choose an address of that subnet.',
@@ -304,10 +310,10 @@ function underlayPort(
 	}
 	const port = portNamed(server, named);
 	if (port?.addresses[0] === undefined) {
-		if (isTold(compilation, ['servers', server.id, 'interfaces'])) {
+		if (isAlreadyReported(compilation, ['servers', server.id, 'interfaces'])) {
 			return null;
 		}
-		report(compilation, where, {
+		reportMistake(compilation, where, {
 			code: 'underlay-without-address',
 			message: `\`${server.id}\` has no interface with an address for the tunnel packets${named === undefined ? '' : ` (\`${named}\` has none)`}.`,
 			remedy: 'Give the interface an address, or name another one as `underlay`.',

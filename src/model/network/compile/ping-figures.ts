@@ -6,7 +6,7 @@ import type {DesignSpec} from '../../design/design.types.ts';
 import {REPLIES_FOR_P99, SLOW_REPLY_MS} from '../../design/schema/pings.ts';
 import type {PingFigures} from '../delays/delays.types.ts';
 import {p99Ranks} from '../delays/p99.ts';
-import {report, type Compilation} from './compilation.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 
 export type PingSpec = NonNullable<DesignSpec['pings']>[number];
 
@@ -29,7 +29,7 @@ const QUANTILES = ['median', 'p99AtLeast', 'p99', 'p99AtMost'] as const;
 
 const msOf = (text = ''): number | null => parseDurationMs(text) ?? null;
 
-export function figuresOf(
+export function compilePingFigures(
 	compilation: Compilation,
 	{spec, path}: {readonly spec: PingSpec; readonly path: DocumentPath},
 ): PingFigures | null {
@@ -41,7 +41,7 @@ export function figuresOf(
 			message,
 			remedy = 'Copy the figures from the ping’s summary, or let `ringproof ping` write them.',
 		} = found;
-		report(compilation, [...path, key], {code: 'ping-contradicts-itself', message, remedy});
+		reportMistake(compilation, [...path, key], {code: 'ping-contradicts-itself', message, remedy});
 		return null;
 	}
 	const {replies, lossRatio, minMs, meanMs, maxMs} = written;

@@ -11,14 +11,14 @@ import type {Network, PortRef} from '../network.types.ts';
 import {portOf} from '../queries/lookup.ts';
 import type {Path} from '../queries/path.types.ts';
 import {subnetOf} from '../subnet.ts';
-import {isKnown, report, type Compilation} from './compilation.ts';
-import {figuresOf, type PingSpec} from './ping-figures.ts';
+import {isKnown, reportMistake, type Compilation} from './compilation.ts';
+import {compilePingFigures, type PingSpec} from './ping-figures.ts';
 import {withPingedDelays} from './pinged-delays.ts';
 
 type Entry = {readonly spec: PingSpec; readonly path: DocumentPath};
 
 /** Returns the network with its pings, and with the delays, jitter and loss that they show. */
-export function withPings(compilation: Compilation, network: Network): Network {
+export function withCompiledPings(compilation: Compilation, network: Network): Network {
 	const compiled = (compilation.spec.pings ?? []).flatMap((spec, index) => {
 		const result = compilePing(compilation, network, {spec, path: ['pings', index]});
 		return result === null ? [] : [{...result, index}];
@@ -84,7 +84,7 @@ function withRunsAddedUp(entries: readonly Compiled[]): readonly Compiled[] {
 }
 
 function compilePing(compilation: Compilation, network: Network, entry: Entry) {
-	const figures = figuresOf(compilation, entry);
+	const figures = compilePingFigures(compilation, entry);
 	const measured = reportedPath(compilation, network, entry);
 	if (figures === null || measured === undefined) {
 		return null;
@@ -210,7 +210,7 @@ function reportedPath(compilation: Compilation, network: Network, {spec, path}: 
 	const found = pingedPath(network, spec);
 	if (found === undefined) {
 		const [first, second] = namesOf(spec);
-		report(compilation, [...path, over === undefined ? 'between' : 'over'], {
+		reportMistake(compilation, [...path, over === undefined ? 'between' : 'over'], {
 			code: 'ping-without-path',
 			message: `The design has no path between \`${first}\` and \`${second}\`${over === undefined ? '' : ` over \`${over}\``}.`,
 			remedy: `Name two different servers, and under \`over\` an overlay or an interface of \`${first}\` that joins them.`,

@@ -3,9 +3,9 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {DocumentPath} from '../../../core/places.ts';
 import type {ServiceSpec} from '../../design/design.types.ts';
 import type {Guest} from '../workload.types.ts';
-import {own, report, type Compilation} from './compilation.ts';
+import {entryAt, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
-import {serversOf} from './ends.ts';
+import {resolveServers} from './ends.ts';
 
 type Placed = {
 	readonly spec: ServiceSpec;
@@ -30,12 +30,12 @@ export function placesOf(
 	// In a list without priorities, a guest that returns prefers its own server to the others.
 	const home = priorities === undefined && failback ? server : null;
 	const priorityOf = (device: DeviceId): number =>
-		device === home ? 1 : inside.includes(device) ? (own(priorities, device) ?? 0) : OUTSIDE;
+		device === home ? 1 : inside.includes(device) ? (entryAt(priorities, device) ?? 0) : OUTSIDE;
 	const tiers = spec.highlyAvailable === true ? tiersOf(group, priorityOf) : [group];
 	const [first = []] = tiers;
 	if (failback && !first.includes(server)) {
 		const better = first.join(' or ');
-		report(compilation, [...path, 'server'], {
+		reportMistake(compilation, [...path, 'server'], {
 			code: 'server-not-preferred',
 			message: `The HA manager moves it from \`${server}\` to ${better}, with a higher priority.`,
 			remedy: `Write \`server: ${first[0] ?? ''}\`, or \`failback: false\`.`,
@@ -62,7 +62,7 @@ function namedIn(
 	{spec: {group = []}, path}: Placed,
 ): readonly DeviceId[] {
 	const isList = Array.isArray(group);
-	return serversOf(compilation, devices, {
+	return resolveServers(compilation, devices, {
 		names: isList ? group : Object.keys(group),
 		path: [...path, 'group'],
 		form: isList ? 'list' : 'keys',

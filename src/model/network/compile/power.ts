@@ -4,15 +4,15 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {nameRanges} from '../../../core/name-ranges.ts';
 import type {Network, PowerFeed} from '../network.types.ts';
 import {feedsOf} from '../queries/power.ts';
-import {isKnown, own, report, type Compilation} from './compilation.ts';
+import {isKnown, entryAt, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevice, DraftDevices} from './draft.types.ts';
 
 export function compilePower(compilation: Compilation, drafts: DraftDevices): readonly PowerFeed[] {
 	const devices = [...drafts.values()];
 	const supplies = new Map(devices.map(device => [device, suppliesOf(compilation, device)]));
 	return Object.entries(compilation.spec.power ?? {}).map(([name, feed]) => {
-		if (own(compilation.spec.sharedRisks, name) !== undefined) {
-			report(compilation, ['power', name], {
+		if (entryAt(compilation.spec.sharedRisks, name) !== undefined) {
+			reportMistake(compilation, ['power', name], {
 				code: 'duplicate-name',
 				message: `\`${name}\` is already the name of a shared risk.`,
 				remedy: 'A power feed is a shared risk by itself: remove the entry under `sharedRisks`.',
@@ -34,12 +34,12 @@ export function compilePower(compilation: Compilation, drafts: DraftDevices): re
 
 function suppliesOf(compilation: Compilation, device: DraftDevice): readonly string[] {
 	const {servers, switches, power = {}} = compilation.spec;
-	const written = (own(servers, device.id) ?? own(switches, device.id))?.power ?? [];
+	const written = (entryAt(servers, device.id) ?? entryAt(switches, device.id))?.power ?? [];
 	const path = [...device.path, 'power'];
 	const names = [written].flat();
 	const candidates = Object.keys(power);
 	if (names.length > 0 && candidates.length === 0) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'unknown-name',
 			message: 'The design has no power feeds.',
 			remedy: `Name them at its top: \`power: {${names.map(name => `${name}: {}`).join(', ')}}\`.`,

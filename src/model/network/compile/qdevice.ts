@@ -2,7 +2,7 @@
 import {memberVotes} from '../queries/votes.ts';
 import type {StackSpec} from '../../design/design.types.ts';
 import type {ClusterMember, Qdevice} from '../cluster.types.ts';
-import {isKnown, report, type Compilation} from './compilation.ts';
+import {isKnown, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
 import {isOn} from './flag.ts';
 import {publicPort} from './overlays.ts';
@@ -78,7 +78,7 @@ function arbiterAddress(
 	if (address !== undefined && hostAddresses.includes(address)) {
 		return address;
 	}
-	report(compilation, [...PATH, 'net', written === undefined ? 'host' : 'address'], {
+	reportMistake(compilation, [...PATH, 'net', written === undefined ? 'host' : 'address'], {
 		code: 'arbiter-address',
 		message: `\`${host.id}\` has ${address === undefined ? 'no address' : `no interface with the address ${address}`}.`,
 		remedy:

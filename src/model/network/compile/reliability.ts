@@ -6,7 +6,7 @@ import type {DesignSpec} from '../../design/design.types.ts';
 import {RELIABILITY_PRESETS, type ReliabilityKind} from '../../design/presets/reliability.ts';
 import {failureKind, nameInId} from '../failure-ids.ts';
 import type {Reliability} from '../network.types.ts';
-import {own, report, type Compilation} from './compilation.ts';
+import {entryAt, reportMistake, type Compilation} from './compilation.ts';
 
 type Written = NonNullable<DesignSpec['reliability']>[ReliabilityKind];
 
@@ -48,15 +48,15 @@ export function reliabilityOf(compilation: Compilation, domainId: string): Relia
 	const things: Readonly<Record<string, {reliability?: Written}>> = spec[part] ?? {};
 	const path = [part, name, 'reliability'];
 	return (
-		read(compilation, own(things, name)?.reliability, path) ??
+		read(compilation, entryAt(things, name)?.reliability, path) ??
 		(kind && read(compilation, spec.reliability?.[kind], ['reliability', kind])) ??
 		(kind && RELIABILITY_PRESETS[kind])
 	);
 }
 
 function placeNamed(spec: DesignSpec, word: string, name: string): Place | undefined {
-	const isFeed = word === 'shared-risk' && own(spec.power, name) !== undefined;
-	return isFeed ? {part: 'power', kind: null} : own(PLACES, word);
+	const isFeed = word === 'shared-risk' && entryAt(spec.power, name) !== undefined;
+	return isFeed ? {part: 'power', kind: null} : entryAt(PLACES, word);
 }
 
 /** Returns `null` if no figures are written there, or if they are invalid. Invalid ones are reported. */
@@ -74,7 +74,7 @@ function read(compilation: Compilation, written: Written, path: DocumentPath): R
 		if (isReported) {
 			return null;
 		}
-		report(compilation, place, {
+		reportMistake(compilation, place, {
 			code: 'reliability-without-time',
 			message: 'A mean time between failures of 0 is no time in which anything works.',
 			remedy: 'Write the mean time from a repair to the next failure, such as `20000h`.',

@@ -3,9 +3,9 @@ import type {DocumentPath} from '../../../core/places.ts';
 import {parseDurationMs} from '../../../core/units.ts';
 import type {ServiceSpec} from '../../design/design.types.ts';
 import type {Replication} from '../workload.types.ts';
-import {isTold, report, type Compilation} from './compilation.ts';
+import {isAlreadyReported, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
-import {serversOf} from './ends.ts';
+import {resolveServers} from './ends.ts';
 
 /** A job runs every 15 minutes by default, and at most once a minute (pve-docs, pvesr). */
 const EVERY = '15min';
@@ -21,8 +21,8 @@ export function replicationOf(
 		return null;
 	}
 	const replicationPath = [...path, 'replication'];
-	if (storage !== 'local' && !isTold(compilation, [...path, 'storage'])) {
-		report(compilation, replicationPath, {
+	if (storage !== 'local' && !isAlreadyReported(compilation, [...path, 'storage'])) {
+		reportMistake(compilation, replicationPath, {
 			code: 'replicated-shared-disk',
 			message: `The disk lies on \`${storage}\`, which other servers reach without a replica.`,
 			remedy: 'Leave `replication` out, or write `storage: local`.',
@@ -31,7 +31,7 @@ export function replicationOf(
 	}
 	// A range of guests shares one list, so it may name a guest's own server beside others.
 	if (replication.to.every(name => name === server)) {
-		report(compilation, [...replicationPath, 'to', 0], {
+		reportMistake(compilation, [...replicationPath, 'to', 0], {
 			code: 'replica-at-home',
 			message: `\`${server}\` holds the disk itself.`,
 			remedy: 'Name other servers.',
@@ -39,13 +39,13 @@ export function replicationOf(
 	}
 	const everyMs = parseDurationMs(replication.every ?? EVERY) ?? 0;
 	if (everyMs < EVERY_MS_MIN) {
-		report(compilation, [...replicationPath, 'every'], {
+		reportMistake(compilation, [...replicationPath, 'every'], {
 			code: 'replication-too-often',
 			message: `pvesr runs a job at most once a minute, not every ${replication.every ?? EVERY}.`,
 			remedy: 'Write `1min` or more.',
 		});
 	}
-	const targets = serversOf(compilation, devices, {
+	const targets = resolveServers(compilation, devices, {
 		names: replication.to,
 		path: [...replicationPath, 'to'],
 		form: 'list',

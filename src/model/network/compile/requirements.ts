@@ -6,7 +6,7 @@ import {DEFAULT_LIMIT} from '../default-limit.ts';
 import type {Network, Requirement, Requirements} from '../network.types.ts';
 import {parseRequirement} from '../requirement-line.ts';
 import {isOwnersLimit, rttGate} from '../rtt-gate.ts';
-import {report, type Compilation} from './compilation.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 import {setBy} from '../stored-requirements.ts';
 
 export function compileRequirements(
@@ -48,7 +48,7 @@ function ownGate(compilation: Compilation): readonly Requirement[] {
 	}
 	const maxRttMs = parseDurationMs(text) ?? 0;
 	if (maxRttMs < 0.001 || maxRttMs > 60_000) {
-		report(compilation, ['requirements', 'maxRtt'], {
+		reportMistake(compilation, ['requirements', 'maxRtt'], {
 			code: 'out-of-range',
 			message: `A round trip of ${text} is out of range.`,
 			remedy: 'Write a duration from 1us to 60s, such as `2ms`.',

@@ -5,7 +5,13 @@ import type {DocumentPath} from '../../../core/places.ts';
 import type {StackSpec} from '../../design/design.types.ts';
 import type {ClusterMember, Ring} from '../cluster.types.ts';
 import {parseAddress} from '../subnet.ts';
-import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
+import {
+	isKnown,
+	isAlreadyReported,
+	entryAt,
+	reportMistake,
+	type Compilation,
+} from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
 import {publicPort} from './overlays.ts';
 
@@ -94,9 +100,9 @@ function ringAddress(
 	{link, path}: {link: LinkSpec; path: DocumentPath},
 ): RingAddress | null {
 	const where = [...path, 'over', ...(typeof link.over === 'string' ? [] : [String(server.id)])];
-	const name = typeof link.over === 'string' ? link.over : own(link.over, server.id);
+	const name = typeof link.over === 'string' ? link.over : entryAt(link.over, server.id);
 	if (name === undefined) {
-		report(compilation, [...path, 'over'], {
+		reportMistake(compilation, [...path, 'over'], {
 			code: 'ring-without-member',
 			message: `The link names no interface for the node \`${server.id}\`.`,
 			remedy: `Add \`${server.id}\` with one of its interfaces.`,
@@ -133,8 +139,8 @@ function reportNoAddress(
 	path: DocumentPath,
 	{server, ...words}: {server: DraftServer; message: string; remedy: string},
 ): void {
-	if (!isTold(compilation, ['servers', server.id, 'interfaces'])) {
-		report(compilation, path, {code: 'ring-without-address', ...words});
+	if (!isAlreadyReported(compilation, ['servers', server.id, 'interfaces'])) {
+		reportMistake(compilation, path, {code: 'ring-without-address', ...words});
 	}
 }
 
@@ -144,7 +150,7 @@ function reportUnknown(
 	path: DocumentPath,
 	{name, server}: {name: string; server: DraftServer},
 ): void {
-	if (!isTold(compilation, path)) {
+	if (!isAlreadyReported(compilation, path)) {
 		const overlays = Object.keys(compilation.spec.overlays ?? {});
 		const interfaces = server.ports.map(candidate => candidate.name);
 		const candidates = [...new Set([...overlays, ...interfaces])];
@@ -163,9 +169,9 @@ function reportNoMember(
 	path: DocumentPath,
 	{name, server}: {name: string; server: DraftServer},
 ): void {
-	const broken = isTold(compilation, ['overlays', name]);
+	const broken = isAlreadyReported(compilation, ['overlays', name]);
 	if (!broken) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'not-in-overlay',
 			message: `The node \`${server.id}\` is not part of the overlay \`${name}\`.`,
 			remedy: 'Add it to the overlay, or run the link over something that all nodes have.',
@@ -184,7 +190,7 @@ function checkFamilies(
 ): void {
 	const families = new Set(addresses.map(({address}) => familyOf(address)));
 	if (families.size > 1) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'mixed-families',
 			message: 'The link has IPv4 addresses on some nodes and IPv6 addresses on others.',
 			remedy: 'A link uses one address family: list the same one first on every interface.',
@@ -207,7 +213,7 @@ function multicastAddress(compilation: Compilation, parts: WrittenRing): string 
 			? parsed.address.startsWith('ff')
 			: /^2(2[4-9]|3\d)\./.test(parsed.address));
 	if (!isGroup) {
-		report(compilation, [...path, 'mcastaddr'], {
+		reportMistake(compilation, [...path, 'mcastaddr'], {
 			code: 'address-not-multicast',
 			message: `\`${link.mcastaddr}\` is not a multicast group.`,
 			remedy: 'Groups for private use begin with 239.192 (RFC 2365).',

@@ -5,9 +5,9 @@ import {parseDurationMs} from '../../../core/units.ts';
 import type {StackSpec} from '../../design/design.types.ts';
 import {LOOPBACK, type Routing, type RoutingServer} from '../routing.types.ts';
 import {hostAddress} from './addresses.ts';
-import {isKnown, report, type Compilation} from './compilation.ts';
+import {isKnown, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
-import {serversOf} from './ends.ts';
+import {resolveServers} from './ends.ts';
 
 type RoutingSpec = NonNullable<StackSpec['routing']>;
 
@@ -28,7 +28,7 @@ export function compileRouting(compilation: Compilation, devices: DraftDevices):
 		return null;
 	}
 	checkTimers(compilation, spec);
-	const servers = serversOf(compilation, devices, {
+	const servers = resolveServers(compilation, devices, {
 		names: Object.keys(spec.addresses),
 		path: [...PATH, 'addresses'],
 		form: 'keys',
@@ -60,7 +60,7 @@ function checkTimers(compilation: Compilation, {protocol, ...spec}: RoutingSpec)
 	} as const;
 	for (const key of foreign[protocol]) {
 		if (spec[key] !== undefined) {
-			report(compilation, [...PATH, key], {
+			reportMistake(compilation, [...PATH, key], {
 				code: 'key-out-of-place',
 				message: `\`${key}\` means nothing with \`protocol: ${protocol}\`.`,
 				remedy: 'Remove it, or choose the protocol that has it.',
@@ -95,7 +95,7 @@ function joinServer(
 		return null;
 	}
 	if (nics.length === 0) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'no-interface-for-routing',
 			message: `\`${server.id}\` has none of the interfaces that lead to the others.`,
 			remedy: 'Add one of its interfaces to `over`.',

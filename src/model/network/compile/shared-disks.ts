@@ -10,7 +10,7 @@ import {
 	writtenDisks,
 } from '../../design/storage.ts';
 import type {DiskPath, SharedDisk, StackEnd} from '../workload.types.ts';
-import {isTold, report, type Compilation} from './compilation.ts';
+import {isAlreadyReported, reportMistake, type Compilation} from './compilation.ts';
 import {compilePaths} from './disk-paths.ts';
 import type {DraftDevices} from './draft.types.ts';
 
@@ -96,8 +96,8 @@ function sessionOf(compilation: Compilation, kind: DiskKind, written: Written): 
 	if (paths.length > 1) {
 		return {initiator, ...multipathSession(compilation, written)};
 	}
-	if (spec.multipath !== undefined && paths.length === 1 && !isTold(compilation, path)) {
-		report(compilation, [...path, 'multipath'], {
+	if (spec.multipath !== undefined && paths.length === 1 && !isAlreadyReported(compilation, path)) {
+		reportMistake(compilation, [...path, 'multipath'], {
 			code: 'multipath-without-paths',
 			message: 'The disk has one path, which `multipath` has no use for.',
 			remedy: 'List the paths under `over`, or the controllers under `target`.',
@@ -126,14 +126,14 @@ function multipathSession(
 	{spec, path, paths}: Written,
 ): Omit<Session, 'initiator'> {
 	if (spec.initiator === 'libiscsi') {
-		report(compilation, [...path, 'initiator'], {
+		reportMistake(compilation, [...path, 'initiator'], {
 			code: 'multipath-with-libiscsi',
 			message: 'libiscsi has one session for each disk: it cannot use several paths.',
 			remedy: 'Let the initiator be `open-iscsi`, or name one target and one path.',
 		});
 	}
 	if (spec.replacement_timeout !== undefined) {
-		report(compilation, [...path, 'replacement_timeout'], {
+		reportMistake(compilation, [...path, 'replacement_timeout'], {
 			code: 'no-replacement-timeout',
 			message: 'With several paths multipathd overrides `replacement_timeout`.',
 			remedy: 'Write `multipath: {fast_io_fail_tmo: …}` instead.',
@@ -162,7 +162,7 @@ function replacementTimeout(compilation: Compilation, {spec, path}: Written): nu
 		return 1000 * (written ?? REPLACEMENT_TIMEOUT_S);
 	}
 	if (written !== undefined) {
-		report(compilation, [...path, 'replacement_timeout'], {
+		reportMistake(compilation, [...path, 'replacement_timeout'], {
 			code: 'no-replacement-timeout',
 			message: 'libiscsi has no `replacement_timeout`: its requests wait forever.',
 			remedy: 'Leave it out, or let the initiator be `open-iscsi`.',
@@ -212,8 +212,8 @@ function shares(
 }
 
 function refuseSubnets(compilation: Compilation, path: DocumentPath): void {
-	if (!isTold(compilation, path) && !isTold(compilation, ['servers'])) {
-		report(compilation, [...path, 'over'], {
+	if (!isAlreadyReported(compilation, path) && !isAlreadyReported(compilation, ['servers'])) {
+		reportMistake(compilation, [...path, 'over'], {
 			code: 'share-in-several-subnets',
 			message: 'The clients are in different subnets, but a share has one address.',
 			remedy: 'Put them into one subnet, or name the controllers’ port under `over`.',

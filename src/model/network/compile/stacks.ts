@@ -4,7 +4,7 @@ import type {InterfaceSpec} from '../../design/design.types.ts';
 import type {PortStack, PortVlans} from '../layer2.types.ts';
 import {namesBelow} from '../queries/lookup.ts';
 import {DEFAULT_VLAN} from '../vlan.ts';
-import {isKnown, report, type Compilation} from './compilation.ts';
+import {isKnown, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
 import {checkInterfaceKeys} from './interface-keys.ts';
 
@@ -29,7 +29,7 @@ export function compileStacks(compilation: Compilation, devices: DraftDevices): 
 }
 
 /** `null`: every frame passes as it is. */
-export function portVlans(
+export function compilePortVlans(
 	spec: NonNullable<InterfaceSpec['vlans']>[string] | undefined,
 ): PortVlans | null {
 	return spec === undefined ? null : {untagged: spec.untagged ?? null, tagged: spec.tagged ?? []};
@@ -122,13 +122,13 @@ function claimPorts(compilation: Compilation, part: Part, owners: Map<string, st
 		const below = server.ports.find(candidate => candidate.name === name);
 		const owner = owners.get(name);
 		if (owner !== undefined) {
-			report(compilation, [...path, 'ports', index], {
+			reportMistake(compilation, [...path, 'ports', index], {
 				code: 'port-in-use',
 				message: `\`${name}\` already belongs to \`${owner}\`.`,
 				remedy: 'Keep it in one of the two.',
 			});
 		} else if ((below?.addresses.length ?? 0) > 0) {
-			report(compilation, [...path, 'ports', index], {
+			reportMistake(compilation, [...path, 'ports', index], {
 				code: 'member-with-address',
 				message: `\`${name}\` has an address, though it belongs to \`${port.name}\`.`,
 				remedy: `Give the address to \`${port.name}\`.`,
@@ -155,7 +155,7 @@ function nameVlans(compilation: Compilation, {server, port, spec, path}: Part): 
 			part: 'key',
 		});
 		if (known && below !== undefined) {
-			const portSettings = portVlans(vlans);
+			const portSettings = compilePortVlans(vlans);
 			below.vlans =
 				portSettings?.untagged === DEFAULT_VLAN && hasOwnVlan
 					? {...portSettings, isBridgesOwn: true}
@@ -173,7 +173,7 @@ function checkLoop(compilation: Compilation, {server, port, path}: Part): void {
 		}
 	}
 	if (seen.has(port.name)) {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'interface-in-itself',
 			message: `\`${server.id}.${port.name}\` is made of itself.`,
 			remedy: 'Name the interfaces below it.',

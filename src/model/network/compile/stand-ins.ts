@@ -4,7 +4,7 @@
  * VLANs; its flows make several switches act as one.
  */
 import type {BondPort} from '../layer2.types.ts';
-import {report, type Compilation} from './compilation.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftSwitch} from './draft.types.ts';
 
 export function chooseStandIns(compilation: Compilation, devices: DraftDevices): void {
@@ -19,7 +19,7 @@ export function chooseStandIns(compilation: Compilation, devices: DraftDevices):
 	for (const device of devices.values()) {
 		if (device.kind === 'switch') {
 			if (!device.managed && device.ports.some(({vlans}) => vlans !== null)) {
-				report(compilation, ['switches', device.id, 'kind'], {
+				reportMistake(compilation, ['switches', device.id, 'kind'], {
 					code: 'unmanaged-switch',
 					message: 'An unmanaged switch knows no VLANs, yet cables at it have `vlans`.',
 					remedy: 'Remove them from its cables, or buy a managed switch.',

@@ -2,9 +2,9 @@
 import type {StackSpec} from '../../design/design.types.ts';
 import {writtenDisks} from '../../design/storage.ts';
 import type {GlusterQuorum, GlusterVolume, Sanlock, StorageName} from '../workload.types.ts';
-import {report, type Compilation} from './compilation.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
-import {endsOf, findEnd, serversOf} from './ends.ts';
+import {resolveEnds, findEnd, resolveServers} from './ends.ts';
 import {storageName} from './storage-name.ts';
 
 /** glusterfs, xlators/mgmt/glusterd/src/glusterd-volume-set.c: network.ping-timeout and network.frame-timeout, in s. */
@@ -35,14 +35,14 @@ export function compileGluster(
 		checkArbiter(compilation, volume, path);
 		return {
 			name,
-			bricks: endsOf(compilation, devices, {
+			bricks: resolveEnds(compilation, devices, {
 				names: bricks,
 				path: [...path, 'bricks'],
 				form: 'list',
 				...ends,
 			}),
 			arbiter,
-			clients: endsOf(compilation, devices, {
+			clients: resolveEnds(compilation, devices, {
 				names: volume.clients ?? [...new Set([...withData, ...withGuests])],
 				path: [...path, 'clients'],
 				form: 'list',
@@ -63,7 +63,7 @@ function checkArbiter(
 	path: readonly string[],
 ): void {
 	if (arbiter && bricks.length !== 3) {
-		report(compilation, [...path, 'bricks'], {
+		reportMistake(compilation, [...path, 'bricks'], {
 			code: 'arbiter-bricks',
 			message: `An arbiter needs exactly three bricks; the volume has ${bricks.length}.`,
 			remedy: 'List two bricks with data and then the arbiter.',
@@ -83,7 +83,7 @@ function quorumOf(
 	}
 	const count = options['cluster.quorum-count'];
 	if (count === undefined || count > bricks.length) {
-		report(compilation, [...path, 'options'], {
+		reportMistake(compilation, [...path, 'options'], {
 			code: 'quorum-count',
 			message: 'A `fixed` quorum needs a `cluster.quorum-count` of at most the number of bricks.',
 			remedy: `Write one from 1 to ${bricks.length}.`,
@@ -101,7 +101,7 @@ export function compileSanlock(compilation: Compilation, devices: DraftDevices):
 	checkHostIds(compilation, spec.hosts);
 	checkHostsSeeDisk(compilation, spec);
 	return {
-		hosts: serversOf(compilation, devices, {
+		hosts: resolveServers(compilation, devices, {
 			names: Object.keys(spec.hosts),
 			path: [...path, 'hosts'],
 			form: 'keys',
@@ -117,7 +117,7 @@ function checkHostIds(compilation: Compilation, hosts: Readonly<Record<string, n
 	for (const [name, hostId] of Object.entries(hosts)) {
 		const owner = owners.get(hostId);
 		if (owner !== undefined) {
-			report(compilation, ['stack', 'sanlock', 'hosts', name], {
+			reportMistake(compilation, ['stack', 'sanlock', 'hosts', name], {
 				code: 'duplicate-host-id',
 				message: `\`${owner}\` and \`${name}\` both have the host_id ${hostId}.`,
 				remedy: 'Two hosts with one host_id share every lease: give each its own.',
@@ -137,7 +137,7 @@ function checkHostsSeeDisk(
 	)?.disk;
 	for (const name of disk === undefined ? [] : Object.keys(hosts)) {
 		if (disk?.initiators.includes(name) === false) {
-			report(compilation, ['stack', 'sanlock', 'hosts', name], {
+			reportMistake(compilation, ['stack', 'sanlock', 'hosts', name], {
 				code: 'host-without-disk',
 				message: `\`${name}\` takes leases on \`${storage}\` without being one of its initiators.`,
 				remedy: 'Name it under `initiators`, or take it out here.',
@@ -151,7 +151,7 @@ function sharedStorage(compilation: Compilation, written: string): StorageName {
 	const path = ['stack', 'sanlock', 'storage'];
 	const storage = storageName(compilation, written, path);
 	if (written === 'local' || written === 'ceph') {
-		report(compilation, path, {
+		reportMistake(compilation, path, {
 			code: 'leases-not-shared',
 			message: `sanlock’s lockspace is a file or disk that all hosts see; \`${storage}\` is none.`,
 			remedy: 'Name a volume `gluster:NAME` or a disk `iscsi:NAME`.',

@@ -8,7 +8,7 @@ import type {Cable, Device, FailureDomain, SurvivalDemands} from '../network.typ
 import {fenceAgentOf} from '../queries/fencing.ts';
 import {memberIds} from '../queries/lookup.ts';
 import {parseRequirement} from '../requirement-line.ts';
-import {own, report, type Compilation} from './compilation.ts';
+import {entryAt, reportMistake, type Compilation} from './compilation.ts';
 
 type Parts = {
 	readonly devices: readonly Device[];
@@ -57,7 +57,8 @@ function hasOneProvider({spec}: Compilation, {devices, cables, cluster}: Parts):
 		.filter(({id}) => uplinks.some(({b}) => b.device === id));
 	const outward = used.filter(({scope}) => scope !== 'private');
 	const hosted = used.filter(({id, scope}) => {
-		const preset: ProviderPreset = PROVIDER_PRESETS[own(spec.providers, id)?.preset ?? 'routed'];
+		const preset: ProviderPreset =
+			PROVIDER_PRESETS[entryAt(spec.providers, id)?.preset ?? 'routed'];
 		return preset.isOfOneHoster === true || (scope === 'public' && outward.length === 1);
 	});
 	const hasEveryNode = ({id}: Device): boolean =>
@@ -125,7 +126,7 @@ function checkAccepted(compilation: Compilation, failureDomains: readonly Failur
 	for (const id of Object.keys(compilation.spec.requirements?.accept ?? {})) {
 		// The ids of checks are validated in `judge`, which has their registry.
 		if (!known.includes(id) && !id.startsWith('check:')) {
-			report(compilation, ['requirements', 'accept', id], {
+			reportMistake(compilation, ['requirements', 'accept', id], {
 				code: 'unknown-name',
 				message: `There is no failure \`${id}\` in this design.`,
 				remedy: suggest(id, known, 'Valid'),

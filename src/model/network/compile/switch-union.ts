@@ -3,7 +3,7 @@ import type {DocumentPath} from '../../../core/places.ts';
 import {parseDurationMs} from '../../../core/units.ts';
 import type {SwitchSpec} from '../../design/design.types.ts';
 import type {SwitchUnion} from '../network.types.ts';
-import {report, type Compilation} from './compilation.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 import {ASSUMPTIONS} from '../assumptions.ts';
 
 const MLAG_KEYS = ['initDelay', 'reloadTimer', 'lacpIdFallback'] as const;
@@ -15,7 +15,7 @@ export function unionOf(
 ): SwitchUnion | null {
 	const {stack, mlag, keepalive = false} = spec;
 	if (stack !== undefined && mlag !== undefined) {
-		report(compilation, [...path, 'mlag'], {
+		reportMistake(compilation, [...path, 'mlag'], {
 			code: 'stack-and-mlag',
 			message: 'A switch of a stack is in no MLAG pair of its own.',
 			remedy: 'Keep `stack` if both restart together, and `mlag` if they do not.',
@@ -24,7 +24,7 @@ export function unionOf(
 	}
 	const name = stack ?? mlag;
 	if (name === undefined && keepalive) {
-		report(compilation, [...path, 'keepalive'], {
+		reportMistake(compilation, [...path, 'keepalive'], {
 			code: 'keepalive-without-peer',
 			message: 'A switch that stands alone has no peer to send keepalives to.',
 			remedy: 'Give both switches the same `mlag` or `stack`, or remove the key.',
@@ -49,7 +49,7 @@ const pairSettings = ({initDelay = '', reloadTimer = '', lacpIdFallback = false}
 function checkMlagKeys(compilation: Compilation, spec: SwitchSpec, path: DocumentPath): void {
 	if (spec.mlag === undefined) {
 		for (const key of MLAG_KEYS.filter(mlagKey => spec[mlagKey] !== undefined)) {
-			report(compilation, [...path, key], {
+			reportMistake(compilation, [...path, key], {
 				code: 'mlag-key-without-pair',
 				message: `Only a switch of an MLAG pair has \`${key}\`.`,
 				remedy: 'Give both switches the same `mlag`, or remove the key.',
@@ -62,7 +62,7 @@ function checkMlagKeys(compilation: Compilation, spec: SwitchSpec, path: Documen
 		({mlag, keepalive}) => mlag === spec.mlag && keepalive === true,
 	);
 	if (spec.lacpIdFallback === true && !hasKeepalive) {
-		report(compilation, [...path, 'lacpIdFallback'], {
+		reportMistake(compilation, [...path, 'lacpIdFallback'], {
 			code: 'fallback-without-keepalive',
 			message: 'A secondary needs a keepalive to tell a dead primary from a dead peer link.',
 			remedy: 'Add `keepalive: true`: Cumulus Linux requires a backup address.',

@@ -2,7 +2,7 @@
 import {parseDurationMs} from '../../../core/units.ts';
 import type {Network} from '../network.types.ts';
 import {TIME_ASSUMPTIONS} from '../times.ts';
-import {report, type Compilation} from './compilation.ts';
+import {reportMistake, type Compilation} from './compilation.ts';
 
 /** Runs wait for these times, so a wrong unit would keep them busy for days. */
 const TIME_MS_MAX = 3_600_000;
@@ -11,7 +11,7 @@ export function compileTimes(compilation: Compilation): Pick<Network, 'times'> {
 	const stated = Object.entries(compilation.spec.times ?? {}).flatMap(([name, text = '']) => {
 		const durationMs = parseDurationMs(text) ?? 0;
 		if (durationMs > TIME_MS_MAX) {
-			report(compilation, ['times', name], {
+			reportMistake(compilation, ['times', name], {
 				code: 'out-of-range',
 				message: `A time of ${text} is out of range.`,
 				remedy: 'Write a duration of at most 1h.',

@@ -9,9 +9,9 @@ import {
 	type TransferSettings,
 } from '../traffic.types.ts';
 import {memberIds} from '../queries/lookup.ts';
-import {own, report, type Compilation} from './compilation.ts';
+import {entryAt, reportMistake, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
-import {endsOf, findEnd, serversOf} from './ends.ts';
+import {resolveEnds, findEnd, resolveServers} from './ends.ts';
 
 /** pve-common, JSONSchema.pm, `bwlimit`: limits are in KiB/s, and 0 means none. */
 const LIMIT_BPS_MIN = 8192;
@@ -35,7 +35,7 @@ export function compileTraffic(
 			ends:
 				over === undefined
 					? null
-					: endsOf(compilation, devices, {
+					: resolveEnds(compilation, devices, {
 							names,
 							path,
 							form: 'single',
@@ -53,7 +53,7 @@ export function compileTraffic(
 		guestLimitBps: limitOf(compilation, traffic.guests?.limit, ['traffic', 'guests']),
 		changedPerDayRatio: changedPerDay(compilation),
 		prioritySwitches: [...devices.values()]
-			.filter(({id}) => own(switches, id)?.corosyncPriority === true)
+			.filter(({id}) => entryAt(switches, id)?.corosyncPriority === true)
 			.filter(({id}) => canPrioritise(compilation, id))
 			.map(({id}) => id),
 	};
@@ -68,13 +68,17 @@ function backupOf(compilation: Compilation, devices: DraftDevices): Backup | nul
 	const wanted = {names: [spec.to], path: [...path, 'to'], form: 'single'} as const;
 	const ends =
 		spec.over === undefined
-			? serversOf(compilation, devices, wanted).flatMap(server =>
+			? resolveServers(compilation, devices, wanted).flatMap(server =>
 					server.ports.flatMap(({name}) => findEnd(server, name) ?? []),
 				)
-			: endsOf(compilation, devices, {...wanted, over: spec.over, overPath: [...path, 'over']});
+			: resolveEnds(compilation, devices, {
+					...wanted,
+					over: spec.over,
+					overPath: [...path, 'over'],
+				});
 	const everyMs = parseDurationMs(spec.every ?? '1d') ?? 0;
 	if (everyMs < BACKUP_EVERY_MS_MIN) {
-		report(compilation, [...path, 'every'], {
+		reportMistake(compilation, [...path, 'every'], {
 			code: 'out-of-range',
 			message: `A backup job runs at most once a minute, not every ${spec.every ?? ''}.`,
 			remedy: 'Write `1min` or more.',
@@ -96,7 +100,7 @@ function limitOf(
 ): number | null {
 	const limitBps = text === undefined ? null : (parseLimitBps(text) ?? 0);
 	if (limitBps !== null && limitBps < LIMIT_BPS_MIN) {
-		report(compilation, [...path, 'limit'], {
+		reportMistake(compilation, [...path, 'limit'], {
 			code: 'out-of-range',
 			message: `A limit of ${text ?? ''} is too low to transfer anything.`,
 			remedy: 'Write `10kbit` or more, or remove the key for no limit.',
@@ -109,7 +113,7 @@ function changedPerDay(compilation: Compilation): number | null {
 	const text = compilation.spec.traffic?.changedPerDay;
 	const ratio = text === undefined ? null : parseRatio(text);
 	if (ratio === undefined) {
-		report(compilation, ['traffic', 'changedPerDay'], {
+		reportMistake(compilation, ['traffic', 'changedPerDay'], {
 			code: 'out-of-range',
 			message: `${text ?? ''} is more than the whole disk.`,
 			remedy: 'Write a share from 0% to 100%.',
@@ -119,9 +123,9 @@ function changedPerDay(compilation: Compilation): number | null {
 }
 
 function canPrioritise(compilation: Compilation, name: string): boolean {
-	const isUnmanaged = own(compilation.spec.switches, name)?.kind === 'unmanaged';
+	const isUnmanaged = entryAt(compilation.spec.switches, name)?.kind === 'unmanaged';
 	if (isUnmanaged) {
-		report(compilation, ['switches', name, 'corosyncPriority'], {
+		reportMistake(compilation, ['switches', name, 'corosyncPriority'], {
 			code: 'unmanaged-switch',
 			message: `\`${name}\` is unmanaged, so no priority queue can be set up on it.`,
 			remedy: 'Remove `corosyncPriority`, or use a managed switch.',

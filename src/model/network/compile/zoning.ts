@@ -5,7 +5,13 @@ import type {Network} from '../network.types.ts';
 import {areEndsJoined} from '../queries/joined-ends.ts';
 import {portKey} from '../queries/lookup.ts';
 import type {DiskPath, SharedDisk, StackEnd} from '../workload.types.ts';
-import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
+import {
+	isKnown,
+	isAlreadyReported,
+	entryAt,
+	reportMistake,
+	type Compilation,
+} from './compilation.ts';
 
 type Written = {
 	readonly path: DocumentPath;
@@ -19,7 +25,7 @@ export function zoned(
 	paths: readonly DiskPath[],
 	{path, hosts, zoning}: Written,
 ): readonly DiskPath[] {
-	if (zoning === undefined || isTold(compilation, path)) {
+	if (zoning === undefined || isAlreadyReported(compilation, path)) {
 		return paths;
 	}
 	const namesOf = (target: StackEnd): readonly string[] => [
@@ -30,7 +36,7 @@ export function zoned(
 	const left = paths.map(({target, initiators}) => ({
 		target,
 		initiators: initiators.filter(
-			({device}) => own(zoning, device)?.some(name => namesOf(target).includes(name)) ?? true,
+			({device}) => entryAt(zoning, device)?.some(name => namesOf(target).includes(name)) ?? true,
 		),
 	}));
 	const candidates = [...new Set(paths.flatMap(({target}) => namesOf(target)))];
@@ -42,8 +48,8 @@ export function zoned(
 			isKnown(compilation, {name, path: [...at, index], what: 'a target of this disk', candidates});
 		}
 		const hasPath = left.some(({initiators}) => initiators.some(({device}) => device === host));
-		if (!hasPath && !isTold(compilation, at)) {
-			report(compilation, at, {
+		if (!hasPath && !isAlreadyReported(compilation, at)) {
+			reportMistake(compilation, at, {
 				code: 'host-without-path',
 				message: `\`${host}\` has no path to the targets that it may see.`,
 				remedy: 'Name a target that shares a network with it.',

@@ -5,7 +5,7 @@ import {joined, oneOrMany} from '../../../core/text.ts';
 import type {Network, Requirement} from '../network.types.ts';
 import type {Path} from '../queries/path.types.ts';
 import {isBelowTarget} from '../two-ms.ts';
-import {type Hop, hopsOf, ownCrossings} from './crossings.ts';
+import {type CableHop, hopsOf, ownCrossings} from './crossings.ts';
 import type {DelayPart, DelayRange, Ping} from './delays.types.ts';
 import {distanceParts, lightMsOn, lightParts} from './distance-parts.ts';
 import {
@@ -16,11 +16,11 @@ import {
 	slowRepliesText,
 	topMs,
 	tunnelsOf,
-	whereOf,
+	describePingEnds,
 } from './pinged.ts';
-import {totalOf} from './ranges.ts';
+import {sumDelayRanges} from './ranges.ts';
 
-export type Budget = DelayRange & {
+export type DelayBudget = DelayRange & {
 	readonly parts: readonly DelayPart[];
 	/** The pings that it rests on, those beneath its tunnels included. */
 	readonly pings: readonly Ping[];
@@ -29,22 +29,25 @@ export type Budget = DelayRange & {
 };
 
 /** Returns the budget of a round trip. Each direction contributes half of what its parts add to a round trip. */
-export function budgetOf(network: Network, there: Path, back: Path = there): Budget {
+export function budgetOf(network: Network, there: Path, back: Path = there): DelayBudget {
 	const out = partsOn(network, there);
 	const both = [...out, ...(back === there ? out : partsOn(network, back))];
 	const averaged = [...groupBy(both, ({id}) => id).values()].map(same => ({
 		...same[0],
-		...totalOf(same, 1 / 2),
+		...sumDelayRanges(same, 1 / 2),
 	}));
 	const pings = pingsOn(network, there);
 	const parts =
 		pings.length > 0 ? averaged : [...averaged, ...slowPingParts(network, there, averaged)];
 	const [slowReplies = null] = pings.flatMap(ping => slowRepliesText(ping) ?? []);
-	return {...totalOf(parts), parts, pings, slowReplies};
+	return {...sumDelayRanges(parts), parts, pings, slowReplies};
 }
 
 /** Returns what a statistic of a path's round trips is at least. A ping's range is that of its p99, so the others need its replies. */
-export function certainMs({lowMs, pings}: Budget, statistic: Requirement['statistic']): number {
+export function certainMs(
+	{lowMs, pings}: DelayBudget,
+	statistic: Requirement['statistic'],
+): number {
 	if (statistic === 'max') {
 		return maxOf(
 			pings.map(({slowestMs}) => slowestMs),
@@ -55,7 +58,7 @@ export function certainMs({lowMs, pings}: Budget, statistic: Requirement['statis
 }
 
 /** How much the p99 of a path's pings exceeds their usual replies, at least. */
-export const pingTailMs = ({pings}: Pick<Budget, 'pings'>): number =>
+export const pingTailMs = ({pings}: Pick<DelayBudget, 'pings'>): number =>
 	sum(pings.map(({p99MsMin, usualMs}) => Math.max(0, p99MsMin - usualMs)));
 
 export function pingsOn(network: Network, path: Path): readonly Ping[] {
@@ -72,10 +75,10 @@ function partsOn(network: Network, path: Path): readonly DelayPart[] {
 		ping === undefined
 			? designed
 			: [
-					...pingParts(ping, totalOf(designed), lightMsOn(network, path)),
+					...pingParts(ping, sumDelayRanges(designed), lightMsOn(network, path)),
 					...uncrossedParts(network, path, ping),
 				];
-	return [...parts, ...setAsideParts(setAsideOn(network, path), totalOf(parts))];
+	return [...parts, ...setAsideParts(setAsideOn(network, path), sumDelayRanges(parts))];
 }
 
 function designedParts(network: Network, path: Path): readonly DelayPart[] {
@@ -89,15 +92,15 @@ function designedParts(network: Network, path: Path): readonly DelayPart[] {
 			...(network.delays.tunnels[step.overlay] ?? []),
 		]),
 	];
-	return [...parts, ...lightParts(network, path, totalOf(parts))];
+	return [...parts, ...lightParts(network, path, sumDelayRanges(parts))];
 }
 
-const cableParts = ({delays}: Network, {cable}: Hop): readonly DelayPart[] =>
+const cableParts = ({delays}: Network, {cable}: CableHop): readonly DelayPart[] =>
 	delays.cables[cable.id]?.parts ?? [];
 
 /** A short ping can miss slow replies, so it leaves the high end where it would be without the ping. */
 function pingParts(ping: Ping, unpinged: DelayRange, lightMs: number): readonly DelayPart[] {
-	const title = `the ping ${whereOf(ping)} (${ping.replies} ${oneOrMany(ping.replies, 'reply', 'replies')})`;
+	const title = `the ping ${describePingEnds(ping)} (${ping.replies} ${oneOrMany(ping.replies, 'reply', 'replies')})`;
 	const id = `ping:${ping.between.join()}:${ping.replies}`;
 	const range = pingRange(ping);
 	// Some programs round the fastest reply down.
@@ -165,7 +168,8 @@ function slowPingParts(
 			candidate => !isBelowTarget(topMs(candidate)) && isThroughDirectTunnel(network, candidate),
 		)
 		.toSorted((a, b) => topMs(b) - topMs(a));
-	const slowerMs = ping === undefined ? 0 : topMs(ping) - (totalOf(parts).highMs ?? Infinity);
+	const slowerMs =
+		ping === undefined ? 0 : topMs(ping) - (sumDelayRanges(parts).highMs ?? Infinity);
 	if (ping === undefined || slowerMs <= 0) {
 		return [];
 	}
@@ -181,4 +185,5 @@ function isThroughDirectTunnel({overlays}: Network, ping: Ping): boolean {
 }
 
 /** Whether a path has no ping, and a slow one through a tunnel has crossed its cables. */
-export const sharesSlowPing = ({parts}: Budget): boolean => parts.some(({id}) => id === SLOW_PING);
+export const sharesSlowPing = ({parts}: DelayBudget): boolean =>
+	parts.some(({id}) => id === SLOW_PING);

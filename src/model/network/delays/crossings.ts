@@ -5,21 +5,21 @@ import {cableOf, deviceOf} from '../queries/lookup.ts';
 import type {Path, PathStep} from '../queries/path.types.ts';
 import {type Carrier, LIGHT_MS_PER_KM} from './table.ts';
 
-export type Hop = {
+export type CableHop = {
 	readonly cable: Cable;
 	readonly from: Device;
 	readonly to: Device;
 };
 
 /** The cables from the last device of one site to the first of the next. The first or last device of a path may have no site. */
-export type Crossing = {
+export type SiteCrossing = {
 	readonly ends: readonly [Device, Device];
 	readonly cables: readonly Cable[];
 	readonly carrier: Carrier;
 };
 
 /** Lists the cables of a path in the order of travel, those beneath tunnels included. */
-export function hopsOf(network: Network, {steps}: Pick<Path, 'steps'>): readonly Hop[] {
+export function hopsOf(network: Network, {steps}: Pick<Path, 'steps'>): readonly CableHop[] {
 	return steps.flatMap(step => {
 		if (step.kind === 'tunnel') {
 			return hopsOf(network, step.path);
@@ -39,7 +39,7 @@ export function carrierOf({kind}: Cable, secondEnd: Device): Carrier {
 }
 
 /** Lists the crossings of a path, those beneath its tunnels included. */
-export const crossingsOn = (network: Network, path: Path): readonly Crossing[] => [
+export const crossingsOn = (network: Network, path: Path): readonly SiteCrossing[] => [
 	...ownCrossings(network, path),
 	...path.steps.flatMap(step => (step.kind === 'tunnel' ? crossingsOn(network, step.path) : [])),
 ];
@@ -48,7 +48,7 @@ export const crossesInternet = (network: Network, path: Path): boolean =>
 	crossingsOn(network, path).some(({carrier}) => carrier === 'internet');
 
 /** Lists the crossings of the cables before, between and after a path's tunnels. */
-export function ownCrossings(network: Network, {steps}: Path): readonly Crossing[] {
+export function ownCrossings(network: Network, {steps}: Path): readonly SiteCrossing[] {
 	const stretches: PathStep[][] = [[]];
 	for (const step of steps) {
 		if (step.kind === 'tunnel') {
@@ -61,7 +61,7 @@ export function ownCrossings(network: Network, {steps}: Path): readonly Crossing
 }
 
 /** A server without a site may be anywhere, unless the server at the other end has none either. */
-function crossingsOf(network: Network, hops: readonly Hop[]): readonly Crossing[] {
+function crossingsOf(network: Network, hops: readonly CableHop[]): readonly SiteCrossing[] {
 	const [first, last] = [hops[0]?.from, hops.at(-1)?.to];
 	if (first === undefined || last === undefined) {
 		return [];
@@ -69,7 +69,7 @@ function crossingsOf(network: Network, hops: readonly Hop[]): readonly Crossing[
 	const hasSite = first.site !== null || last.site !== null;
 	const areApart = ({site: here}: Device, {site: there}: Device): boolean =>
 		here !== there && (hasSite || (here !== null && there !== null));
-	const crossings: Crossing[] = [];
+	const crossings: SiteCrossing[] = [];
 	let from = first;
 	let cables: Cable[] = [];
 	for (const {cable, to} of hops) {
@@ -122,7 +122,7 @@ const endsAtServer = (network: Network, {a, b}: Cable): boolean =>
  */
 export function isSpanned(
 	network: Network,
-	{cables, carrier}: Pick<Crossing, 'cables' | 'carrier'>,
+	{cables, carrier}: Pick<SiteCrossing, 'cables' | 'carrier'>,
 ): boolean {
 	const isLong = (cable: Cable): boolean => {
 		const {statedMs = null, lengthMs = null} = network.delays.cables[cable.id] ?? {};

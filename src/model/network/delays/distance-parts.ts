@@ -2,7 +2,7 @@
 import {sum, unorderedPairs} from '../../../core/lists.ts';
 import type {Device, Location, Network} from '../network.types.ts';
 import type {Path} from '../queries/path.types.ts';
-import {type Crossing, hopsOf, isSpanned, locationsOf, spanMsOf} from './crossings.ts';
+import {type SiteCrossing, hopsOf, isSpanned, locationsOf, spanMsOf} from './crossings.ts';
 import type {DelayPart, DelayRange} from './delays.types.ts';
 import {distanceRange, greatCircleKm, lightMs} from './distance.ts';
 import {exactly} from './ranges.ts';
@@ -14,7 +14,7 @@ export type PlacedWay = {
 	readonly locations: readonly [Location, Location];
 };
 
-export function distanceParts(network: Network, crossing: Crossing): readonly DelayPart[] {
+export function distanceParts(network: Network, crossing: SiteCrossing): readonly DelayPart[] {
 	const {cables, carrier} = crossing;
 	const way = placedWay(network, crossing.ends);
 	if (isSpanned(network, crossing)) {

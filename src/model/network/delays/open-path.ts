@@ -1,7 +1,7 @@
 /** What the open questions of a design leave unknown about the path between two nodes. */
 import type {Network} from '../network.types.ts';
 import type {Path} from '../queries/path.types.ts';
-import type {Budget} from './budget.ts';
+import type {DelayBudget} from './budget.ts';
 import {hopsOf} from './crossings.ts';
 import type {DelayPart} from './delays.types.ts';
 
@@ -31,7 +31,7 @@ export const lacksLinkInUse = ({unconfirmed}: Network): boolean =>
 	);
 
 /** Returns the budget without an upper end while a question about its path, or about a provider on it, is open. */
-export function withOpenPath(network: Network, path: Path, budget: Budget): Budget {
+export function withOpenPath(network: Network, path: Path, budget: DelayBudget): DelayBudget {
 	const open = network.unconfirmed.filter(({confirmed, worstCase}) => !confirmed && !worstCase);
 	if (open.length === 0) {
 		return budget;

@@ -5,7 +5,7 @@ import {SLOW_REPLY_MS} from '../../design/schema/pings.ts';
 import type {Cable, Network} from '../network.types.ts';
 import {overlaysOn} from '../queries/figures.ts';
 import type {Path} from '../queries/path.types.ts';
-import {type Crossing, crossingsOn, type Hop, hopsOf, LONG_CABLE_MS} from './crossings.ts';
+import {type SiteCrossing, crossingsOn, type CableHop, hopsOf, LONG_CABLE_MS} from './crossings.ts';
 import type {DelayRange, Ping} from './delays.types.ts';
 
 /** Returns the last ping between the ends of this path. Of several that only stand for their sites, the slowest counts. */
@@ -79,7 +79,7 @@ function carriersOf(network: Network, path: Path): string[] {
 	const ends = new Set([hops[0]?.from.id, hops.at(-1)?.to.id]);
 	const isOwn = ({a, b}: Cable): boolean => ends.has(a.device) || ends.has(b.device);
 	// Each server has a cable or an uplink of its own, which is the line only where there is no other.
-	const linesOf = ({cables, carrier}: Crossing): readonly Cable[] =>
+	const linesOf = ({cables, carrier}: SiteCrossing): readonly Cable[] =>
 		carrier === 'cable' && cables.every(isOwn) ? cables : cables.filter(cable => !isOwn(cable));
 	const providers = hops.flatMap(({cable}) => (cable.kind === 'uplink' ? [cable.b.device] : []));
 	const lines = crossingsOn(network, path)
@@ -91,7 +91,7 @@ function carriersOf(network: Network, path: Path): string[] {
 }
 
 /** Lists what sets the cables apart from plain ones. */
-export function peculiaritiesOf({delays}: Network, hops: readonly Hop[]): readonly string[] {
+export function peculiaritiesOf({delays}: Network, hops: readonly CableHop[]): readonly string[] {
 	return hops
 		.flatMap(({cable}) => delays.cables[cable.id] ?? [])
 		.flatMap(({medium, statedMs, lengthMs}) => [
@@ -115,7 +115,7 @@ export function pingRange(ping: Ping): DelayRange {
 	return {lowMs: p99MsMin, typicalMs: Math.max(p99MsMin, usualMs), highMs: topMs(ping)};
 }
 
-export const whereOf = ({between: [first, second]}: Ping): string =>
+export const describePingEnds = ({between: [first, second]}: Ping): string =>
 	first === second ? `within ${first}` : `between ${first} and ${second}`;
 
 /** A reply that takes this many times as long as the usual one is no longer part of its spread. */

@@ -5,7 +5,7 @@ import type {DelayRange} from './delays.types.ts';
 export const exactly = (ms: number): DelayRange => ({lowMs: ms, typicalMs: ms, highMs: ms});
 
 /** Adds up ranges, to the microsecond. */
-export function totalOf(ranges: readonly DelayRange[], factor = 1): DelayRange {
+export function sumDelayRanges(ranges: readonly DelayRange[], factor = 1): DelayRange {
 	const total = (figure: (range: DelayRange) => number): number =>
 		Math.round(factor * sum(ranges.map(figure)) * 1000) / 1000;
 	return {

@@ -14,7 +14,7 @@ const PLAIN_LETTERS: Readonly<Record<string, string>> = {
 	þ: 'th',
 };
 
-export function nameKey(name: string): string {
+export function placeNameKey(name: string): string {
 	return name
 		.toLowerCase()
 		.normalize('NFKD')

@@ -20,7 +20,7 @@ export function readPlace(place: string): PlaceReading {
 }
 
 /** Returns a place as one text. A design may have coordinates as a list. */
-export const placeText = (place: string | readonly number[]): string =>
+export const formatWrittenPlace = (place: string | readonly number[]): string =>
 	typeof place === 'string' ? place : place.join(', ');
 
 /** Returns the place that a site's name suggests, such as `berlin` or `fsn1`. It is only ever the reason for a question. */

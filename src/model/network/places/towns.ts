@@ -3,7 +3,7 @@ import {distance} from 'fastest-levenshtein';
 import {joined} from '../../../core/text.ts';
 import type {Location} from '../network.types.ts';
 import {hasCampus, LONG_CODES} from './hosters.ts';
-import {nameKey} from './name-key.ts';
+import {placeNameKey} from './name-key.ts';
 import type {PlaceMistake, PlaceReading} from './place.types.ts';
 import {areasCalled, type Town, townsCalled, townsSpeltLike} from './town-table.ts';
 
@@ -45,7 +45,7 @@ const ROOM_WORDS = new Set(
 export function readTown(place: string): PlaceReading {
 	const {key, towns, hasArea} = bearersOf(place.normalize('NFKC'));
 	const town = clearlyMeant(key, towns);
-	if (EVERYDAY_WORDS.has(nameKey(place))) {
+	if (EVERYDAY_WORDS.has(placeNameKey(place))) {
 		return {mistake: tooVague(place, 'does not say where the site is', towns)};
 	}
 	if (isRatherAnArea(place, town ?? towns[0])) {
@@ -144,7 +144,7 @@ function queriesOf(place: string): readonly Query[] {
 		place.replace(/^(?:[A-Z]{1,2}-)?\d{4,5} /, '').split(','),
 		...splits,
 	]
-		.map(parts => parts.map(nameKey))
+		.map(parts => parts.map(placeNameKey))
 		.map(([key = '', ...areas]) => ({key, areas: areas.filter(area => area !== '')}));
 }
 
@@ -171,7 +171,7 @@ const isSameTown = (town: Town, other: Town): boolean =>
 	Math.hypot(town.latitude - other.latitude, town.longitude - other.longitude) < SAME_TOWN_DEGREES;
 
 function isRatherAnArea(place: string, town: Town | undefined): boolean {
-	const key = nameKey(place);
+	const key = placeNameKey(place);
 	const isPlainlyTown =
 		town !== undefined && (liesIn(town, [key]) || town.population >= WELL_KNOWN_POPULATION);
 	return !isPlainlyTown && areasCalled(key).length > 0;
@@ -245,7 +245,7 @@ function unknownPlace(place: string): PlaceMistake {
 		};
 	}
 	const code = LONG_CODES.find(longCode => distance(longCode, place.toLowerCase()) <= 1);
-	const spellings = ROOM_WORDS.has(nameKey(name)) ? [] : nearSpellings(nameKey(name));
+	const spellings = ROOM_WORDS.has(placeNameKey(name)) ? [] : nearSpellings(placeNameKey(name));
 	const guesses = code === undefined ? spellings : [`\`${code}\``];
 	return {
 		code: 'unknown-place',

@@ -3,7 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Arrival, PathStep} from './path.types.ts';
 
 /** What was crossed on the way to an arrival, in the order of travel. */
-export function stepsOf(arrival: Arrival): readonly PathStep[] {
+export function stepsToArrival(arrival: Arrival): readonly PathStep[] {
 	const steps: PathStep[] = [];
 	for (let at: Arrival | null = arrival; at !== null; at = at.from) {
 		if (at.step !== null) {
@@ -14,7 +14,7 @@ export function stepsOf(arrival: Arrival): readonly PathStep[] {
 }
 
 /** The devices after the first one on the way to an arrival. */
-export function devicesOf(arrival: Arrival): readonly DeviceId[] {
+export function devicesToArrival(arrival: Arrival): readonly DeviceId[] {
 	const devices: DeviceId[] = [];
 	for (let at: Arrival | null = arrival; at !== null; at = at.from) {
 		if (at.step !== null) {

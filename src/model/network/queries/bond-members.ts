@@ -57,7 +57,7 @@ function withSilentFirst(
 }
 
 /** Whether a switch's own bond, or its port towards a server's bond, is in use. */
-export function isMemberUp(view: View, end: NetworkEnd): boolean {
+export function isBondMemberInUse(view: View, end: NetworkEnd): boolean {
 	const nic = farEnd(view, end);
 	if (nic === undefined) {
 		return membersInUse(view, end).length > 0;

@@ -1,7 +1,7 @@
 /** In a mesh whose broadcasts follow a spanning tree, two connected members may hear each other's multicast only through a third. */
 import {unorderedPairs} from '../../../core/lists.ts';
 import type {Network, Overlay, PortRef} from '../network.types.ts';
-import {stepsOf} from './arrival.ts';
+import {stepsToArrival} from './arrival.ts';
 import {portKey} from './lookup.ts';
 import {hearersOf} from './path.ts';
 import {NOTHING_REMOVED} from './removal.ts';
@@ -37,7 +37,7 @@ export function broadcastRelays(
 function endsIn(network: Network, {id}: Overlay, [from, to]: readonly [PortRef, PortRef]) {
 	const hearers = hearersOf(network, from, {removal: NOTHING_REMOVED, multicast: true});
 	const arrival = hearers.get(portKey(to));
-	const hops = (arrival === undefined ? [] : stepsOf(arrival))
+	const hops = (arrival === undefined ? [] : stepsToArrival(arrival))
 		.filter(step => step.kind === 'tunnel')
 		.filter(({overlay}) => overlay === id);
 	const [first, last] = [hops.at(0), hops.at(-1)];

@@ -63,7 +63,7 @@ export type CopyShortage = {
 };
 
 /** Returns `null` if every object has the copies that a write needs. */
-export function shortageOf<Machine>(
+export function findCopyShortage<Machine>(
 	{copies, minSize, isStretched, places}: CopyLayout<Machine>,
 	isThere: (machine: Machine) => boolean,
 	hasOsdsUp = isThere,

@@ -1,4 +1,4 @@
-import {kindOf, OVERLAYS} from '../../overlays/index.ts';
+import {overlayKindOf, OVERLAYS} from '../../overlays/index.ts';
 import type {Network} from '../network.types.ts';
 import type {FloatingAddress} from '../workload.types.ts';
 
@@ -10,7 +10,10 @@ export function daemonsIn({
 }: Network): Readonly<Record<string, boolean>> {
 	const tunnels = OVERLAYS.flatMap(({log}) => log ?? []).map(
 		log =>
-			[log.title.toLowerCase(), overlays.some(overlay => kindOf(overlay).log === log)] as const,
+			[
+				log.title.toLowerCase(),
+				overlays.some(overlay => overlayKindOf(overlay).log === log),
+			] as const,
 	);
 	const hasAddress = (kind: FloatingAddress['kind']): boolean =>
 		workload.addresses.some(address => address.kind === kind);

@@ -9,7 +9,7 @@ import type {Path} from './path.types.ts';
 import {ringPath} from './reach.ts';
 import {removalOf} from './removal.ts';
 import type {StoragePath} from './storage-paths.ts';
-import {hitBy, type Need, needsOfPath} from './ways.ts';
+import {hitBy, type PathNeed, needsOfPath} from './ways.ts';
 
 export type Detour = StoragePath & {
 	readonly failure: FailureDomain;
@@ -46,7 +46,7 @@ export function detoursOf(
 	storage: readonly StoragePath[],
 	tried: FailureSelection,
 ): readonly Detour[] {
-	const needing = new Map<Need, number[]>();
+	const needing = new Map<PathNeed, number[]>();
 	for (const [index, way] of storage.entries()) {
 		for (const need of needsOfPath(network, way.path)) {
 			if (needing.get(need)?.push(index) === undefined) {

@@ -2,11 +2,11 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {FailureDomain, Network} from '../network.types.ts';
-import {interchangeable} from './interchangeable.ts';
+import {groupInterchangeable} from './interchangeable.ts';
 
 /** The network's failure domains, in groups of interchangeable ones. */
 export const interchangeableDomains = memoize((network: Network) =>
-	interchangeable(network, network.failureDomains),
+	groupInterchangeable(network, network.failureDomains),
 );
 
 /** The first of each group in the design's order, with the size of its group. */

@@ -2,7 +2,7 @@
 import type {DrbdResource, EndPair, StackEnd} from '../workload.types.ts';
 
 /** Returns the nodes that all connect to each other on their addresses in `nodes`. */
-export const meshOf = ({nodes, sideConnections}: DrbdResource): readonly StackEnd[] =>
+export const drbdMeshOf = ({nodes, sideConnections}: DrbdResource): readonly StackEnd[] =>
 	nodes.filter(end => sideConnections.every(([, outside]) => outside.device !== end.device));
 
 /** Returns the ends of the connection between two nodes, in their order. */

@@ -5,7 +5,7 @@ import {plugsBelow} from './guest-network.ts';
 import {deviceOf} from './lookup.ts';
 import {accessOf, differentlyAttached} from './users.ts';
 
-export type Entry = {
+export type UserEntryPoint = {
 	/** The guests' interface on one node. */
 	readonly port: PortRef;
 	readonly switches: readonly DeviceId[];
@@ -13,7 +13,7 @@ export type Entry = {
 	readonly isStated: boolean;
 };
 
-export function entriesOf(network: Network): readonly Entry[] {
+export function listUserEntryPoints(network: Network): readonly UserEntryPoint[] {
 	return differentlyAttached(network.workload.services).flatMap(guest => {
 		const {basis, attachments} = accessOf(network, guest, guest.server);
 		return attachments.map(({port, gateway, at}) => {

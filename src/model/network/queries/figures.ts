@@ -4,7 +4,7 @@ import {minOf} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Impairment, Network, Overlay, PortRef} from '../network.types.ts';
 import {pieceBytesMax, carriedBytesMax} from '../../overlays/index.ts';
-import {paddingOf, wholeBytesMax} from '../padding.ts';
+import {paddingOf, unfragmentedBytesMax} from '../padding.ts';
 import {cableOf, overlayOf, portOf, namesBelow} from './lookup.ts';
 import type {Path, PathStep} from './path.types.ts';
 
@@ -134,7 +134,7 @@ function stepMtuBytes(network: Network, step: PathStep): number {
 	const underneath = pathMtuBytes(network, step.path);
 	const padding = paddingOf(overlay);
 	if (padding !== null) {
-		return Math.min(carriedBytesMax(overlay), wholeBytesMax(padding, underneath));
+		return Math.min(carriedBytesMax(overlay), unfragmentedBytesMax(padding, underneath));
 	}
 	const isCarriedInPieces =
 		splitsLargePackets && (pieceBytesMax(overlay) <= underneath || losesNoSize(network, step.path));

@@ -7,7 +7,7 @@ import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import type {AddressHolder, FloatingAddress} from '../workload.types.ts';
 import {activeHolders, type HolderOf} from './address-holders.ts';
-import {devicesOf, stepsOf} from './arrival.ts';
+import {devicesToArrival, stepsToArrival} from './arrival.ts';
 import {floodFrom} from './flood.ts';
 import {type Course, courseOf, type Leg} from './legs.ts';
 import {deviceOf, portKey, portOf} from './lookup.ts';
@@ -15,7 +15,7 @@ import {presentCourse} from './nat.ts';
 import {answeringPort} from './neighbours.ts';
 import type {Arrival, Path, PathQuestion} from './path.types.ts';
 import {isRoutedBridge} from './routed-bridge.ts';
-import {hopsBetween, routedEnds, type Hop, type RoutedEnds} from './routed-hops.ts';
+import {hopsBetween, routedEnds, type RoutedHop, type RoutedEnds} from './routed-hops.ts';
 import {type Route, routerTakes} from './routes.ts';
 import type {View} from './view.types.ts';
 
@@ -109,7 +109,7 @@ function pathOfLeg(view: View, {from, address, route, target}: Leg): Path | null
 	const answering = answeringPort(network, fromPort, {owner: target, address});
 	const direct = arrivalAt(view, fromPort, answering);
 	if (route.gateway === null && direct !== undefined) {
-		return {fromPort, steps: stepsOf(direct), devices: [from, ...devicesOf(direct)]};
+		return {fromPort, steps: stepsToArrival(direct), devices: [from, ...devicesToArrival(direct)]};
 	}
 	return throughRouter(view, {fromPort, target, address, route});
 }
@@ -130,10 +130,10 @@ function arrivalAt(view: View, start: PortRef, target: PortRef): Arrival | undef
 
 /** Returns the path through a routed mesh, once its routing protocol has noticed the failures. */
 function acrossServers(view: View, ends: RoutedEnds): Path | null {
-	const heard = ({from, to}: Hop): Arrival | undefined =>
+	const heard = ({from, to}: RoutedHop): Arrival | undefined =>
 		findHearers(view, from, {multicast: false}).get(portKey(to));
 	// Two servers are neighbours only while each hears the other's hellos.
-	const isNeighbour = (hop: Hop): boolean =>
+	const isNeighbour = (hop: RoutedHop): boolean =>
 		heard(hop) !== undefined && heard({from: hop.to, to: hop.from}) !== undefined;
 	const hops = hopsBetween(view.network, ends, isNeighbour) ?? [];
 	const arrivals = hops.flatMap(hop => heard(hop) ?? []);
@@ -142,8 +142,8 @@ function acrossServers(view: View, ends: RoutedEnds): Path | null {
 		? null
 		: {
 				fromPort: first.from,
-				steps: arrivals.flatMap(stepsOf),
-				devices: [first.from.device, ...arrivals.flatMap(devicesOf)],
+				steps: arrivals.flatMap(stepsToArrival),
+				devices: [first.from.device, ...arrivals.flatMap(devicesToArrival)],
 			};
 }
 
@@ -172,8 +172,8 @@ function throughRouter(view: View, {fromPort, target, address, route}: Journey):
 		if (onward !== null) {
 			return {
 				fromPort,
-				steps: [...stepsOf(arrival), ...stepsOf(onward)],
-				devices: [fromPort.device, ...devicesOf(arrival), ...devicesOf(onward)],
+				steps: [...stepsToArrival(arrival), ...stepsToArrival(onward)],
+				devices: [fromPort.device, ...devicesToArrival(arrival), ...devicesToArrival(onward)],
 			};
 		}
 	}

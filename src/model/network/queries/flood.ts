@@ -2,7 +2,7 @@
 import type {DeviceId, OverlayId} from '../../../core/ids.ts';
 import {keyJoiner} from '../../../core/key-joiner.ts';
 import type {PortRef} from '../network.types.ts';
-import {isMemberUp, membersInUse} from './bond-members.ts';
+import {isBondMemberInUse, membersInUse} from './bond-members.ts';
 import {floodedPorts, portsTowards} from './flooded-ports.ts';
 import {overlayOf, portKey, type NetworkEnd} from './lookup.ts';
 import type {Arrival, PathStep} from './path.types.ts';
@@ -89,7 +89,7 @@ function groundOf(
 		mlag,
 		portsOf:
 			towards === undefined ? floodedPorts : device => portsTowards(network, device, towards),
-		isMemberUp: end => isMemberUp(view, end),
+		isMemberUp: end => isBondMemberInUse(view, end),
 		cross: ({key}, from) => {
 			const plug = lookup.plugs.get(key);
 			if (plug === undefined) {

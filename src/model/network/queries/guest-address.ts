@@ -48,7 +48,7 @@ export function lastingTieAt(network: Network, guest: Guest, server: DeviceId): 
 }
 
 /** Explains a tie in a clause about one guest. */
-export function tieText(guest: Guest, tie: AddressTie): string {
+export function describeAddressTie(guest: Guest, tie: AddressTie): string {
 	switch (tie.kind) {
 		case 'provider':
 			return `${tie.provider} still sends their traffic to ${guest.server}`;

@@ -37,12 +37,12 @@ export function guestPortsOf(network: Network, server: DeviceId): GuestPorts {
 const guestPorts = memoize((network: Network) =>
 	memoize((device: Device): GuestPorts => {
 		const isUsedElsewhere = (name: string): boolean =>
-			hostsOf(network)
+			guestHostsOf(network)
 				.map(host => cabledGuestPorts(network)(deviceOf(network, host)))
 				.some(({ports, isKnown}) => isKnown && ports.some(({port}) => port === name));
 		const unplugged = device.ports
 			.map(({name}) => ({device: device.id, port: name}))
-			.filter(ref => isBridged(network, ref) && !hasLink(network, ref, NOTHING_REMOVED))
+			.filter(ref => isBridged(network, ref) && !hasLinkBeneath(network, ref, NOTHING_REMOVED))
 			.filter(({port}) => isUsedElsewhere(port));
 		return unplugged.length > 0
 			? {ports: unplugged, isKnown: true}
@@ -131,7 +131,7 @@ function guessAttachment(network: Network, port: PortRef): Attachment {
 }
 
 export function providersBehind(network: Network, gateway: GuestGateway): readonly DeviceId[] {
-	const providers = routersOf(network, gateway).flatMap(router =>
+	const providers = gatewayRoutersOf(network, gateway).flatMap(router =>
 		deviceOf(network, router).ports.flatMap(({name}) =>
 			providersAt(network, {device: router, port: name}),
 		),
@@ -177,7 +177,7 @@ function isForwarder(network: Network, id: DeviceId): boolean {
 	return device.kind === 'server' && device.forwards;
 }
 
-export function routersOf({workload}: Network, gateway: GuestGateway): readonly DeviceId[] {
+export function gatewayRoutersOf({workload}: Network, gateway: GuestGateway): readonly DeviceId[] {
 	return gateway.kind === 'server'
 		? [gateway.device]
 		: workload.addresses
@@ -196,7 +196,7 @@ function providersAt(network: Network, ref: PortRef): readonly DeviceId[] {
 }
 
 /** Whether any cable beneath the port shows a link. A tunnel has no cable to lose, and neither has a bridge that has no port on any node. */
-export function hasLink(network: Network, port: PortRef, removal: Removal): boolean {
+export function hasLinkBeneath(network: Network, port: PortRef, removal: Removal): boolean {
 	if (deadEndAt(network, port) !== undefined) {
 		return false;
 	}
@@ -207,18 +207,18 @@ export function hasLink(network: Network, port: PortRef, removal: Removal): bool
 	);
 }
 
-/** Like `hasLink`, but a tunnel has a link only while the port beneath it has one. */
+/** Like `hasLinkBeneath`, but a tunnel has a link only while the port beneath it has one. */
 function hasCarrier(network: Network, ref: PortRef, removal: Removal): boolean {
 	const {over, overlay} = portOf(network, ref);
 	const end = network.overlays
 		.find(({id}) => id === overlay)
 		?.members.find(({device}) => device === ref.device);
 	if (end !== undefined) {
-		return hasLink(network, {...ref, port: end.underlayPort}, removal);
+		return hasLinkBeneath(network, {...ref, port: end.underlayPort}, removal);
 	}
 	const below = namesBelow(over);
 	return (
-		hasLink(network, ref, removal) &&
+		hasLinkBeneath(network, ref, removal) &&
 		(below.length === 0 || below.some(port => hasCarrier(network, {...ref, port}, removal)))
 	);
 }
@@ -255,7 +255,7 @@ export function isWithMostHosts(network: Network, port: PortRef, removal: Remova
 export function sidesOf(network: Network, port: PortRef, removal: Removal) {
 	// A server that has no link beneath its tunnel is no rival for one that has.
 	const isLinked =
-		network.overlays.length > 0 && hasCarrier(network, port, removal) ? hasCarrier : hasLink;
+		network.overlays.length > 0 && hasCarrier(network, port, removal) ? hasCarrier : hasLinkBeneath;
 	const linked = hostPortsBeside(network, port).filter(
 		peer => !removal.devices.has(peer.device) && isLinked(network, peer, removal),
 	);
@@ -273,7 +273,7 @@ const majorities = memoize<Network, (removal: Removal) => Map<string, boolean>>(
 /** The guest ports of other servers that hear this one while nothing is broken. */
 function hostPortsBeside(network: Network, port: PortRef): readonly PortRef[] {
 	const heard = hearersOf(network, port, {removal: NOTHING_REMOVED, multicast: false});
-	return hostsOf(network)
+	return guestHostsOf(network)
 		.filter(host => host !== port.device)
 		.flatMap(
 			host =>
@@ -284,6 +284,6 @@ function hostPortsBeside(network: Network, port: PortRef): readonly PortRef[] {
 }
 
 /** The servers that may run a guest. */
-export const hostsOf = memoize(({workload}: Network): readonly DeviceId[] => [
+export const guestHostsOf = memoize(({workload}: Network): readonly DeviceId[] => [
 	...new Set(workload.services.flatMap(({server, group}) => [server, ...group])),
 ]);

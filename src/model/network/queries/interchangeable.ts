@@ -4,16 +4,21 @@
  */
 import type {CableId, DeviceId, OverlayId} from '../../../core/ids.ts';
 import type {Network} from '../network.types.ts';
-import {coloursOf} from '../symmetry/colours.ts';
-import {canExchange, grouped, groupsOf, type ColouredGraph} from '../symmetry/exchange.ts';
-import {graphOf, nameKey, type Graph} from '../symmetry/graph.ts';
-import {covers, heaviestFirst, loadOf, type ToPlace} from '../symmetry/guests.ts';
+import {refineColours} from '../symmetry/colours.ts';
+import {
+	canExchange,
+	toColouredGraph,
+	groupNeighbours,
+	type ColouredGraph,
+} from '../symmetry/exchange.ts';
+import {buildSymmetryGraph, vertexKey, type SymmetryGraph} from '../symmetry/graph.ts';
+import {coversLoad, heaviestFirst, guestLoadOf, type GuestLoad} from '../symmetry/guests.ts';
 import {namelessForm} from '../symmetry/nameless.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {movedGuests} from './moved-guests.ts';
 
 /** Anything that is made of devices, cables and overlays: a failure domain, a fault's target. */
-export type Part = {
+export type NetworkPart = {
 	readonly devices: readonly DeviceId[];
 	readonly cables: readonly CableId[];
 	readonly overlays?: readonly OverlayId[];
@@ -23,14 +28,14 @@ export type Part = {
  * Sorts parts into groups of interchangeable ones; the first of a group carries at least the load of each of the others.
  * The parts of one group are proven equivalent. Two groups may be equivalent too, if their symmetry is too intricate to be found.
  */
-export function interchangeable<P extends Part>(
+export function groupInterchangeable<P extends NetworkPart>(
 	network: Network,
 	parts: readonly P[],
 ): readonly (readonly P[])[] {
 	const {graph, names} = symmetryOf(network);
 	const kinds: {readonly look: string; readonly first: Groups; readonly members: P[]}[] = [];
 	for (const part of parts) {
-		const groups = groupsOf(verticesOf(names, part), graph.colours);
+		const groups = groupNeighbours(verticesOf(names, part), graph.colours);
 		const signature = groups.map(({key, members}) => `${key} ${members.length}`).join('\n');
 		const kind = kinds.find(
 			known => known.look === signature && canExchange(graph, known.first, groups),
@@ -45,14 +50,14 @@ export function interchangeable<P extends Part>(
 }
 
 /** A node with few or small guests never stands for one with more or larger ones. */
-function splitByLoad<P extends Part>(
+function splitByLoad<P extends NetworkPart>(
 	network: Network,
 	symmetric: readonly P[],
 ): readonly (readonly P[])[] {
-	const groups: {readonly load: ToPlace; readonly members: P[]}[] = [];
+	const groups: {readonly load: GuestLoad; readonly members: P[]}[] = [];
 	const loaded = symmetric.map(part => ({part, load: loadBehind(network, part)}));
 	for (const {part, load} of loaded.sort((a, b) => heaviestFirst(a.load, b.load))) {
-		const group = groups.find(known => covers(known.load, load));
+		const group = groups.find(known => coversLoad(known.load, load));
 		if (group === undefined) {
 			groups.push({load, members: [part]});
 		} else {
@@ -63,28 +68,28 @@ function splitByLoad<P extends Part>(
 }
 
 /** The HA guests on the part's servers and at the ends of its cables. */
-function loadBehind(network: Network, {devices, cables}: Part): ToPlace {
+function loadBehind(network: Network, {devices, cables}: NetworkPart): GuestLoad {
 	const ends = network.cables
 		.filter(({id}) => cables.includes(id))
 		.flatMap(({a, b}) => [a.device, b.device]);
 	const hosts = new Set([...devices, ...ends]);
-	return loadOf(movedGuests(network).filter(({server}) => hosts.has(server)));
+	return guestLoadOf(movedGuests(network).filter(({server}) => hosts.has(server)));
 }
 
-type Groups = ReturnType<typeof groupsOf>;
+type Groups = ReturnType<typeof groupNeighbours>;
 
 function verticesOf(
-	names: Graph['names'],
-	{devices, cables, overlays = []}: Part,
-): Graph['edges'][number] {
+	names: SymmetryGraph['names'],
+	{devices, cables, overlays = []}: NetworkPart,
+): SymmetryGraph['edges'][number] {
 	const found = (kind: string, ids: readonly string[]) =>
-		ids.map(id => ({label: kind, to: names.get(nameKey(kind, id)) ?? -1}));
+		ids.map(id => ({label: kind, to: names.get(vertexKey(kind, id)) ?? -1}));
 	return [...found('device', devices), ...found('cable', cables), ...found('overlay', overlays)];
 }
 
-type Symmetry = {readonly graph: ColouredGraph; readonly names: Graph['names']};
+type Symmetry = {readonly graph: ColouredGraph; readonly names: SymmetryGraph['names']};
 
 const symmetryOf = memoize((network: Network): Symmetry => {
-	const graph = graphOf(namelessForm(network));
-	return {graph: grouped(graph, coloursOf(graph)), names: graph.names};
+	const graph = buildSymmetryGraph(namelessForm(network));
+	return {graph: toColouredGraph(graph, refineColours(graph)), names: graph.names};
 });

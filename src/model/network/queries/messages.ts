@@ -1,18 +1,18 @@
 /** How corosync's messages get from one member to another over one ring. */
 import type {Cluster, Ring} from '../cluster.types.ts';
 import type {Network} from '../network.types.ts';
-import {devicesOf, stepsOf} from './arrival.ts';
+import {devicesToArrival, stepsToArrival} from './arrival.ts';
 import {portKey} from './lookup.ts';
 import {hasLostQuerier} from './multicast-groups.ts';
 import {hearersOf, pathTo} from './path.ts';
 import type {Arrival, Path} from './path.types.ts';
 import type {Removal} from './removal.ts';
-import {type Need, needsOfPath} from './ways.ts';
+import {type PathNeed, needsOfPath} from './ways.ts';
 
 /** One member of a ring, with its address on it. */
 export type RingEnd = Ring['addresses'][number];
 
-export type Ends = {readonly from: RingEnd; readonly to: RingEnd};
+export type RingEndPair = {readonly from: RingEnd; readonly to: RingEnd};
 
 /** `path` is that of unicast. `group` says how multicast arrives, and is `null` if the transport sends none. */
 export type MessageRoute = {readonly path: Path; readonly group: Arrival | null};
@@ -20,7 +20,7 @@ export type MessageRoute = {readonly path: Path; readonly group: Arrival | null}
 /** Returns how one member's messages reach another, or `null` if they do not. */
 export function messageRoute(
 	network: Network,
-	{from, to}: Ends,
+	{from, to}: RingEndPair,
 	{removal, transport}: {readonly removal: Removal; readonly transport: Cluster['transport']},
 ): MessageRoute | null {
 	const path = pathTo(network, {from: from.device, address: to.address}, removal);
@@ -35,9 +35,15 @@ export function messageRoute(
 		: {path, group};
 }
 
-export function needsOfMessages(network: Network, {path, group}: MessageRoute): readonly Need[] {
+export function needsOfMessages(
+	network: Network,
+	{path, group}: MessageRoute,
+): readonly PathNeed[] {
 	const needs = needsOfPath(network, path);
 	return group === null
 		? needs
-		: [...needs, ...needsOfPath(network, {devices: devicesOf(group), steps: stepsOf(group)})];
+		: [
+				...needs,
+				...needsOfPath(network, {devices: devicesToArrival(group), steps: stepsToArrival(group)}),
+			];
 }

@@ -11,7 +11,7 @@
 import {familyOf, isIpv6} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
-import {memberOf} from '../../overlays/_common.ts';
+import {overlayMemberOf} from '../../overlays/_common.ts';
 import type {Network, Overlay, PortRef} from '../network.types.ts';
 import {isInSubnet} from '../subnet.ts';
 import {type HolderOf, preferredHolder, virtualGateways} from './address-holders.ts';
@@ -63,7 +63,7 @@ type Ends = {readonly from: DeviceId; readonly to: DeviceId};
 
 /** The question for the packets that carry a tunnel from one of its ends to the other. */
 export function underlayQuestion(network: Network, overlay: Overlay, ends: Ends): PathQuestion {
-	const address = memberOf(overlay, ends.to).underlayAddress;
+	const address = overlayMemberOf(overlay, ends.to).underlayAddress;
 	const question = answerQuestion(network, ends.from, address);
 	return question.via === undefined || natInTheWay(network, overlay, ends).length === 0
 		? question
@@ -79,7 +79,7 @@ export function hiddenEnds(network: Network, overlay: Overlay, ends: Ends): read
 		[ends.from, ends.to],
 	] as const;
 	return directions.flatMap(([sender, end]) => {
-		const router = natRouterBefore(network, sender, memberOf(overlay, end).underlayAddress);
+		const router = natRouterBefore(network, sender, overlayMemberOf(overlay, end).underlayAddress);
 		return router === null ? [] : {end, router};
 	});
 }
@@ -95,7 +95,7 @@ export function natInTheWay(network: Network, overlay: Overlay, ends: Ends): rea
 		case 'calling-end':
 			return hidden.length > 1 ? hidden : hidden.filter(end => !calls(network, overlay, end));
 		case 'client':
-			return hidden.filter(({end}) => memberOf(overlay, end).role === 'server');
+			return hidden.filter(({end}) => overlayMemberOf(overlay, end).role === 'server');
 		case 'no-end':
 			return hidden;
 	}
@@ -108,7 +108,7 @@ function calls(network: Network, overlay: Overlay, {end, router}: HiddenEnd): bo
 		return true;
 	}
 	const device = deviceOf(network, end);
-	const {underlayAddress} = memberOf(overlay, end);
+	const {underlayAddress} = overlayMemberOf(overlay, end);
 	const isBehindRouter = (node: DeviceId): boolean =>
 		natAbove(network, {from: node, address: underlayAddress}).some(
 			above => above.device === router,
@@ -142,10 +142,10 @@ function tunnelConnections(
 	holderOf: HolderOf,
 ): readonly NatConnection[] {
 	const opened = (caller: DeviceId, called: DeviceId): NatConnection => ({
-		toAddress: memberOf(overlay, called).underlayAddress,
+		toAddress: overlayMemberOf(overlay, called).underlayAddress,
 		routers: natBetween(
 			network,
-			{from: called, address: memberOf(overlay, caller).underlayAddress},
+			{from: called, address: overlayMemberOf(overlay, caller).underlayAddress},
 			holderOf,
 		),
 	});

@@ -1,6 +1,6 @@
 /** Which daemons a lab of the network runs: the release that they come from, and how many of them. */
 import type {Cluster} from '../cluster.types.ts';
-import {isOpenVswitchPort, kindOf} from '../../overlays/index.ts';
+import {isOpenVswitchPort, overlayKindOf} from '../../overlays/index.ts';
 import type {Network, Device} from '../network.types.ts';
 import {fenceAgentOf} from './fencing.ts';
 import {haManagerOf, movedGuests} from './moved-guests.ts';
@@ -81,4 +81,4 @@ export function isOpenVswitch(device: Device): boolean {
 
 /** Whether the program that makes its tunnels where the kernel cannot is in no older release. */
 const needsDebian12 = (overlay: Network['overlays'][number]): boolean =>
-	(kindOf(overlay).kernel?.program?.debian ?? 11) > 11;
+	(overlayKindOf(overlay).kernel?.program?.debian ?? 11) > 11;

@@ -48,10 +48,10 @@ export function multicastHearers(
 }
 
 /** For every running member the others that it exchanges corosync's messages with. Itself is not among them. */
-export type Reach = ReadonlyMap<DeviceId, ReadonlySet<DeviceId>>;
+export type MemberReach = ReadonlyMap<DeviceId, ReadonlySet<DeviceId>>;
 
 /** Two members reach each other if unicast passes both ways on at least one link. The transport `udp` needs multicast both ways too. */
-export function memberReach(network: Network, removal: Removal = NOTHING_REMOVED): Reach {
+export function memberReach(network: Network, removal: Removal = NOTHING_REMOVED): MemberReach {
 	const strangers = strangersAmong(network, removal);
 	const members = [...strangers.keys()];
 	return new Map(
@@ -63,7 +63,7 @@ export function memberReach(network: Network, removal: Removal = NOTHING_REMOVED
 }
 
 /** Whether two members reach each other, by the rule of `memberReach`. */
-export function exchangeMessages(
+export function canExchangeMessages(
 	network: Network,
 	pair: readonly [DeviceId, DeviceId],
 	removal: Removal,

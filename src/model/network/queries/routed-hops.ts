@@ -8,7 +8,7 @@ import type {Device, Network, PortRef} from '../network.types.ts';
 import type {Routing, RoutingServer} from '../routing.types.ts';
 import type {PathQuestion} from './path.types.ts';
 
-export type Hop = {readonly from: PortRef; readonly to: PortRef};
+export type RoutedHop = {readonly from: PortRef; readonly to: PortRef};
 
 export type RoutedEnds = {readonly from: RoutingServer; readonly to: RoutingServer};
 
@@ -26,13 +26,13 @@ export function routedEnds({routing}: Network, {from, address}: PathQuestion): R
 export function hopsBetween(
 	network: Network,
 	{from, to}: RoutedEnds,
-	isNeighbour: (hop: Hop) => boolean,
-): readonly Hop[] | null {
+	isNeighbour: (hop: RoutedHop) => boolean,
+): readonly RoutedHop[] | null {
 	if (network.routing?.protocol === 'static') {
 		const hop = neighbourHops(network, from.device).find(({to: end}) => end.device === to.device);
 		return hop === undefined ? null : [hop];
 	}
-	const ways = new Map<DeviceId, readonly Hop[]>([[from.device, []]]);
+	const ways = new Map<DeviceId, readonly RoutedHop[]>([[from.device, []]]);
 	for (const [device, way] of ways) {
 		if (device === to.device) {
 			return way;
@@ -47,7 +47,10 @@ export function hopsBetween(
 }
 
 /** Returns the hops from a server's interfaces to those of others in the same broadcast domain, in the order of the interfaces. */
-export function neighbourHops({routing, segments}: Network, device: DeviceId): readonly Hop[] {
+export function neighbourHops(
+	{routing, segments}: Network,
+	device: DeviceId,
+): readonly RoutedHop[] {
 	const isRouting = ({device: id, port}: PortRef): boolean =>
 		routing?.servers.some(server => server.device === id && server.ports.includes(port)) === true;
 	const routedPorts = routing?.servers.find(server => server.device === device)?.ports ?? [];

@@ -14,7 +14,7 @@ import {memoize} from '../../../core/memoize.ts';
  * its next NIC. That NIC may lead elsewhere, or into a loop if its server passes frames on. A split MLAG pair also breaks paths that never
  * used its peer link. `reachesAll` says that no path is missing in the healthy network, so that a bond's next NIC cannot add one.
  */
-export function onlyTakesAway(
+export function opensNoNewPaths(
 	network: Network,
 	removal: Removal,
 	{reachesAll}: {readonly reachesAll: boolean},

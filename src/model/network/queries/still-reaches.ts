@@ -6,15 +6,15 @@ import {courseOf, type Course} from './legs.ts';
 import {pathTo} from './path.ts';
 import type {PathQuestion} from './path.types.ts';
 import type {Removal} from './removal.ts';
-import {onlyTakesAway} from './steady.ts';
-import {hitBy, type Need, needsOfPath} from './ways.ts';
+import {opensNoNewPaths} from './steady.ts';
+import {hitBy, type PathNeed, needsOfPath} from './ways.ts';
 
 export function stillReaches(
 	network: Network,
 	removal: Removal,
 ): (question: PathQuestion) => boolean {
 	const hits = hitBy(network, removal);
-	const keepsPaths = onlyTakesAway(network, removal, {reachesAll: true});
+	const keepsPaths = opensNoNewPaths(network, removal, {reachesAll: true});
 	const needsOf = intactNeeds(network);
 	return question => {
 		const needs = keepsPaths && !mayChangeGateway(network, question) ? needsOf(question) : null;
@@ -32,8 +32,8 @@ const mayChangeGateway = (network: Network, question: PathQuestion): boolean =>
 
 /** What a path needs while nothing is broken; `null`: there is none. */
 const intactNeeds = memoize((network: Network) => {
-	const known = new Map<Course, readonly Need[] | null>();
-	return (question: PathQuestion): readonly Need[] | null => {
+	const known = new Map<Course, readonly PathNeed[] | null>();
+	return (question: PathQuestion): readonly PathNeed[] | null => {
 		const course = courseOf(network, question);
 		let needs = known.get(course);
 		if (needs === undefined) {

@@ -11,8 +11,8 @@ import type {Network} from '../network.types.ts';
 import {messageRoute, needsOfMessages, type RingEnd} from './messages.ts';
 import {canLoseQuerier} from './multicast-groups.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
-import {onlyTakesAway} from './steady.ts';
-import {hitBy, type Need} from './ways.ts';
+import {opensNoNewPaths} from './steady.ts';
+import {hitBy, type PathNeed} from './ways.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {memberIds} from './lookup.ts';
 
@@ -23,7 +23,7 @@ type Pair = {
 	readonly a: DeviceId;
 	readonly b: DeviceId;
 	/** What the messages in both directions need on each ring, or `null` where they do not get through. */
-	readonly needs: readonly (readonly Need[] | null)[];
+	readonly needs: readonly (readonly PathNeed[] | null)[];
 };
 
 type HealthyPairs = {
@@ -33,7 +33,7 @@ type HealthyPairs = {
 	readonly pairs: readonly Pair[];
 	readonly strangers: readonly Pair[];
 	/** For each part, the pairs that have a route over it. */
-	readonly needing: ReadonlyMap<Need, readonly Pair[]>;
+	readonly needing: ReadonlyMap<PathNeed, readonly Pair[]>;
 };
 
 /** Empty without a cluster. */
@@ -62,7 +62,7 @@ function findStrangerPairs(
 	}
 	const reachesAll = healthy.strangers.length === 0;
 	// Multicast depends on the IGMP querier, which may be on none of the routes. Then all pairs are searched again.
-	if (canLoseQuerier(network) || !onlyTakesAway(network, removal, {reachesAll})) {
+	if (canLoseQuerier(network) || !opensNoNewPaths(network, removal, {reachesAll})) {
 		return findPartedPairs(network, healthy, {pairs: healthy.pairs, removal, hits: null});
 	}
 	const hits = hitBy(network, removal);
@@ -74,7 +74,7 @@ type Recheck = {
 	readonly pairs: readonly Pair[];
 	readonly removal: Removal;
 	/** The failed parts, if every route that avoids them still works. It is `null` if any route may have changed. */
-	readonly hits: ReadonlySet<Need> | null;
+	readonly hits: ReadonlySet<PathNeed> | null;
 };
 
 /** Returns those of the given pairs that no ring connects any more. */
@@ -128,7 +128,7 @@ function findHealthyPairs(network: Network, cluster: Cluster): HealthyPairs {
 			return {a, b, needs: ends.map(ring => needsOn(ring.get(a), ring.get(b)))};
 		}),
 	);
-	const needing = new Map<Need, Pair[]>();
+	const needing = new Map<PathNeed, Pair[]>();
 	for (const pair of pairs) {
 		for (const needs of pair.needs) {
 			for (const need of needs ?? []) {

@@ -1,7 +1,7 @@
 /** The tunnels that begin at a member of an overlay, and whether their packets get through. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
-import {memberOf} from '../../overlays/_common.ts';
+import {overlayMemberOf} from '../../overlays/_common.ts';
 import type {Network, Overlay, PortRef} from '../network.types.ts';
 import {underlayQuestion} from './nat.ts';
 import type {Path, PathQuestion, PathStep} from './path.types.ts';
@@ -26,7 +26,7 @@ const tunnelsByMember = memoize((overlay: Overlay) => {
 	for (const tunnel of overlay.tunnels) {
 		const name = tunnelName(overlay.id, tunnel);
 		const add = (from: DeviceId, device: DeviceId): void => {
-			const to = {device, port: memberOf(overlay, device).port};
+			const to = {device, port: overlayMemberOf(overlay, device).port};
 			byMember.get(from)?.push({overlay, name, from, to});
 		};
 		add(tunnel.a, tunnel.b);

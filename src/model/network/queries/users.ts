@@ -10,8 +10,8 @@ import {
 	type Attachment,
 	attachmentAt,
 	guestPortsOf,
-	hasLink,
-	hostsOf,
+	hasLinkBeneath,
+	guestHostsOf,
 	isBridged,
 	isWithMostHosts,
 	providersBehind,
@@ -55,7 +55,7 @@ export function attachmentOf(network: Network, {users}: Guest, port: PortRef): A
 		return attachmentWith(network, {port, gateway, at});
 	}
 	// The design may name a node as the gateway, but on this bridge it is whichever node runs the guest.
-	const isNode = gateway?.kind === 'server' && hostsOf(network).includes(gateway.device);
+	const isNode = gateway?.kind === 'server' && guestHostsOf(network).includes(gateway.device);
 	const outside = attachmentWith(network, {port: wayOut, gateway: isNode ? null : gateway, at});
 	return {...outside, routedBridge: port};
 }
@@ -178,7 +178,8 @@ function findReason(network: Network, visit: Visit): Unreached | null {
 		return cutOff({kind: 'server-down', server});
 	}
 	if (basis === 'unknown') {
-		return attachments.length === 0 || attachments.some(({port}) => hasLink(network, port, removal))
+		return attachments.length === 0 ||
+			attachments.some(({port}) => hasLinkBeneath(network, port, removal))
 			? null
 			: cutOff({kind: 'no-switch', server});
 	}
@@ -186,7 +187,7 @@ function findReason(network: Network, visit: Visit): Unreached | null {
 	const hasNoLink =
 		why?.extent === 'all-users' &&
 		attachments.every(
-			({port}) => isShownPort(network, guest, port) && !hasLink(network, port, removal),
+			({port}) => isShownPort(network, guest, port) && !hasLinkBeneath(network, port, removal),
 		);
 	return hasNoLink ? {...why, hasNoLink} : (why ?? null);
 }
@@ -296,7 +297,8 @@ function usersDown(
 	removal: Removal,
 ): Unreached {
 	const isUsersOwn =
-		hasLink(network, port, removal) && at.every(id => deviceOf(network, id).kind !== 'router');
+		hasLinkBeneath(network, port, removal) &&
+		at.every(id => deviceOf(network, id).kind !== 'router');
 	return {
 		reason: {kind: 'users-down', places: at},
 		extent: isUsersOwn ? 'users-down' : 'all-users',
@@ -304,7 +306,7 @@ function usersDown(
 }
 
 function offItsNetwork(network: Network, port: PortRef, removal: Removal): Unreached | null {
-	if (!hasLink(network, port, removal)) {
+	if (!hasLinkBeneath(network, port, removal)) {
 		return cutOff({kind: 'no-link', port});
 	}
 	return isWithMostHosts(network, port, removal) ? null : cutOff({kind: 'network-split', port});

@@ -8,10 +8,10 @@ import type {PathStep} from './path.types.ts';
 import {tunnelName, type Removal} from './removal.ts';
 
 /** A part that a path depends on. Overlays and tunnels are strings, such as `overlay vpn`. */
-export type Need = Device | Cable | string;
+export type PathNeed = Device | Cable | string;
 
 /** What this removal takes away, wholly or in part. */
-export function hitBy(network: Network, removal: Removal): ReadonlySet<Need> {
+export function hitBy(network: Network, removal: Removal): ReadonlySet<PathNeed> {
 	const {devices, cables, oneWayCuts, overlays, tunnels, multicastBlockedAt} = removal;
 	const lookup = lookupOf(network);
 	return new Set([
@@ -25,8 +25,8 @@ export function hitBy(network: Network, removal: Removal): ReadonlySet<Need> {
 export function needsOfPath(
 	network: Network,
 	{devices, steps}: {readonly devices: readonly DeviceId[]; readonly steps: readonly PathStep[]},
-): readonly Need[] {
-	const needs: Need[] = devices.map(id => deviceOf(network, id));
+): readonly PathNeed[] {
+	const needs: PathNeed[] = devices.map(id => deviceOf(network, id));
 	for (const step of steps) {
 		if (step.kind === 'cable') {
 			needs.push(cableOf(network, step.cable));
@@ -40,7 +40,10 @@ export function needsOfPath(
 type TunnelStep = Extract<PathStep, {kind: 'tunnel'}>;
 
 /** A tunnel lives while its packets get through both ways. */
-function needsOfTunnel(network: Network, {overlay, from, to, path}: TunnelStep): readonly Need[] {
+function needsOfTunnel(
+	network: Network,
+	{overlay, from, to, path}: TunnelStep,
+): readonly PathNeed[] {
 	const ends = {from: to, to: from};
 	const back = pathTo(network, underlayQuestion(network, overlayOf(network, overlay), ends));
 	return [

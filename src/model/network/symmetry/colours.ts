@@ -2,12 +2,12 @@
  * Colour refinement: two vertices get the same colour only if they have the same content and equally many neighbours of every colour.
  * Vertices of different colours cannot be exchanged. Whether those of one colour can is for `exchange.ts` to prove.
  */
-import type {Graph} from './graph.ts';
+import type {SymmetryGraph} from './graph.ts';
 
 /** The colour of each vertex. */
 export type Colours = readonly number[];
 
-export function coloursOf({words, edges}: Graph): Colours {
+export function refineColours({words, edges}: SymmetryGraph): Colours {
 	const labels = numberDistinct(edges.flatMap(vertexEdges => vertexEdges.map(({label}) => label)));
 	let colours = numberDistinct(words);
 	for (;;) {

@@ -7,23 +7,26 @@
  * backtracks over the first such choice only.
  */
 import type {Colours} from './colours.ts';
-import type {Edge, Graph} from './graph.ts';
+import type {SymmetryEdge, SymmetryGraph} from './graph.ts';
 
 export type ColouredGraph = {
 	readonly colours: Colours;
 	/** The groups of neighbours around each vertex. */
-	readonly around: readonly (readonly Group[])[];
+	readonly around: readonly (readonly NeighbourGroup[])[];
 };
 
 /** Neighbours of one label and one colour. */
-export type Group = {readonly key: string; readonly members: readonly number[]};
+export type NeighbourGroup = {readonly key: string; readonly members: readonly number[]};
 
-export function grouped({edges}: Graph, colours: Colours): ColouredGraph {
-	return {colours, around: edges.map(vertexEdges => groupsOf(vertexEdges, colours))};
+export function toColouredGraph({edges}: SymmetryGraph, colours: Colours): ColouredGraph {
+	return {colours, around: edges.map(vertexEdges => groupNeighbours(vertexEdges, colours))};
 }
 
 /** Returns groups in the order of their keys, so that two vertices of one colour have their matching groups at the same index. */
-export function groupsOf(edges: readonly Edge[], colours: Colours): readonly Group[] {
+export function groupNeighbours(
+	edges: readonly SymmetryEdge[],
+	colours: Colours,
+): readonly NeighbourGroup[] {
 	const groups = new Map<string, number[]>();
 	for (const {label, to} of edges) {
 		const key = `${label} ${colours[to] ?? -1}`;
@@ -39,8 +42,8 @@ export function groupsOf(edges: readonly Edge[], colours: Colours): readonly Gro
 /** Whether an exchange moves the first groups onto the second ones, which have the same keys and sizes. */
 export function canExchange(
 	{around}: ColouredGraph,
-	a: readonly Group[],
-	b: readonly Group[],
+	a: readonly NeighbourGroup[],
+	b: readonly NeighbourGroup[],
 ): boolean {
 	const attempt: Attempt = {
 		around,
@@ -86,7 +89,11 @@ type Attempt = {
 	round: number;
 };
 
-function addTasks({tasks}: Attempt, a: readonly Group[], b: readonly Group[]): void {
+function addTasks(
+	{tasks}: Attempt,
+	a: readonly NeighbourGroup[],
+	b: readonly NeighbourGroup[],
+): void {
 	a.forEach(({members}, index) => tasks.push({a: members, b: b[index]?.members ?? []}));
 }
 

@@ -5,22 +5,22 @@
  *
  * An exchange of vertices that leaves the graph unchanged is thus a renaming that leaves the document's meaning unchanged.
  */
-import {KINDS_OF_NAMES, SAYS_NOTHING, WITHOUT_ORDER} from './nameless.ts';
+import {KINDS_OF_NAMES, KEYS_WITHOUT_EFFECT, UNORDERED_LISTS} from './nameless.ts';
 
-export type Graph = {
+export type SymmetryGraph = {
 	/** The content of each vertex: a record's plain values, or the kind of a name. */
 	readonly words: readonly string[];
 	/** The edges of each vertex. */
-	readonly edges: readonly (readonly Edge[])[];
+	readonly edges: readonly (readonly SymmetryEdge[])[];
 	/** The vertices of names, by `vertexKey`. */
 	readonly names: ReadonlyMap<string, number>;
 };
 
-export type Edge = {readonly label: string; readonly to: number};
+export type SymmetryEdge = {readonly label: string; readonly to: number};
 
 type GraphDraft = {
 	readonly words: string[];
-	readonly edges: Edge[][];
+	readonly edges: SymmetryEdge[][];
 	readonly names: Map<string, number>;
 	/** The strings under keys that are not known to hold names. Any of them may be a name nevertheless. */
 	readonly texts: {readonly text: string; readonly from: number; readonly label: string}[];
@@ -34,15 +34,15 @@ type Position = {
 	readonly device: string;
 };
 
-export const nameKey = (kind: string, name: string): string => `${kind} ${name}`;
+export const vertexKey = (kind: string, name: string): string => `${kind} ${name}`;
 
-export function graphOf(document: object): Graph {
+export function buildSymmetryGraph(document: object): SymmetryGraph {
 	const draft: GraphDraft = {words: [], edges: [], names: new Map(), texts: []};
 	addRecord(draft, document, '');
 	for (const {text, ...mention} of draft.texts) {
 		// A name under an unlisted key ties its part to this record, whose content has the name itself. So that part is not exchanged.
 		for (const kind of new Set(Object.values(KINDS_OF_NAMES))) {
-			const to = draft.names.get(nameKey(kind, text));
+			const to = draft.names.get(vertexKey(kind, text));
 			if (to !== undefined) {
 				connect(draft, {...mention, to});
 			}
@@ -56,7 +56,10 @@ function addVertex({words, edges}: GraphDraft, content: string): number {
 	return words.push(content) - 1;
 }
 
-function connect({edges}: GraphDraft, {from, to, label}: Edge & {readonly from: number}): void {
+function connect(
+	{edges}: GraphDraft,
+	{from, to, label}: SymmetryEdge & {readonly from: number},
+): void {
 	edges[from]?.push({label: `>${label}`, to});
 	edges[to]?.push({label: `<${label}`, to: from});
 }
@@ -71,7 +74,7 @@ function addRecord(draft: GraphDraft, record: object, outerDevice: string): numb
 
 function addFields(draft: GraphDraft, fields: object, position: Position): void {
 	for (const [key, value] of Object.entries(fields)) {
-		if (!SAYS_NOTHING.has(key)) {
+		if (!KEYS_WITHOUT_EFFECT.has(key)) {
 			addValue(draft, value, {...position, key, path: `${position.path}.${key}`});
 		}
 	}
@@ -79,7 +82,7 @@ function addFields(draft: GraphDraft, fields: object, position: Position): void 
 
 function addValue(draft: GraphDraft, value: unknown, position: Position): void {
 	if (Array.isArray(value)) {
-		const isOrdered = !WITHOUT_ORDER.has(position.key);
+		const isOrdered = !UNORDERED_LISTS.has(position.key);
 		value.forEach((member: unknown, index) => {
 			const path = isOrdered ? `${position.path}[${index}]` : position.path;
 			addMember(draft, member, {...position, path});
@@ -108,7 +111,7 @@ function addMember(draft: GraphDraft, member: unknown, position: Position): void
 function addScalar(draft: GraphDraft, value: unknown, {record, key, path, device}: Position): void {
 	const kind = KINDS_OF_NAMES[key];
 	if (typeof value === 'string' && kind !== undefined) {
-		const name = nameKey(kind, kind === 'port' ? `${device}.${value}` : value);
+		const name = vertexKey(kind, kind === 'port' ? `${device}.${value}` : value);
 		const to = draft.names.get(name) ?? addVertex(draft, kind);
 		draft.names.set(name, to);
 		connect(draft, {from: record, to, label: path});

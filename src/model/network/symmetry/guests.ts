@@ -39,13 +39,13 @@ function behaviourOf(guest: Guest): object {
 }
 
 /** The guests that have to restart elsewhere when nodes fail: their total memory, the memory of the largest, and their number. */
-export type ToPlace = {
+export type GuestLoad = {
 	readonly memoryBytes: number;
 	readonly largestBytes: number;
 	readonly count: number;
 };
 
-export function loadOf(guests: readonly Guest[]): ToPlace {
+export function guestLoadOf(guests: readonly Guest[]): GuestLoad {
 	return {
 		memoryBytes: guests.reduce((sum, {memoryBytes}) => sum + memoryBytes, 0),
 		largestBytes: guests.reduce((most, {memoryBytes}) => Math.max(most, memoryBytes), 0),
@@ -54,9 +54,9 @@ export function loadOf(guests: readonly Guest[]): ToPlace {
 }
 
 /** Whether the first load is at least as heavy in every respect. */
-export const covers = (a: ToPlace, b: ToPlace): boolean =>
+export const coversLoad = (a: GuestLoad, b: GuestLoad): boolean =>
 	a.memoryBytes >= b.memoryBytes && a.largestBytes >= b.largestBytes && a.count >= b.count;
 
 /** Sorts loads so that each comes before all lighter ones that it covers. */
-export const heaviestFirst = (a: ToPlace, b: ToPlace): number =>
+export const heaviestFirst = (a: GuestLoad, b: GuestLoad): number =>
 	b.memoryBytes - a.memoryBytes || b.largestBytes - a.largestBytes || b.count - a.count;

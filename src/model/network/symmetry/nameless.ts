@@ -12,7 +12,7 @@
  */
 import {familyOf} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {kindOf} from '../../overlays/index.ts';
+import {overlayKindOf} from '../../overlays/index.ts';
 import type {Cluster} from '../cluster.types.ts';
 import type {Cable, Device, InterfaceAddress, Network, Overlay, Port} from '../network.types.ts';
 import {firstMaster} from '../queries/moved-guests.ts';
@@ -56,7 +56,7 @@ export const KINDS_OF_NAMES: Readonly<Record<string, string>> = {
 };
 
 /** The lists whose order does not matter. It matters in all others, such as the NICs of a bond or the bricks of a volume. */
-export const WITHOUT_ORDER: ReadonlySet<string> = new Set([
+export const UNORDERED_LISTS: ReadonlySet<string> = new Set([
 	'sites',
 	'devices',
 	'ports',
@@ -88,7 +88,12 @@ export const WITHOUT_ORDER: ReadonlySet<string> = new Set([
 ]);
 
 /** The keys that do not affect behaviour, such as titles and unique numbers. */
-export const SAYS_NOTHING: ReadonlySet<string> = new Set(['title', 'source', 'mac', 'hostId']);
+export const KEYS_WITHOUT_EFFECT: ReadonlySet<string> = new Set([
+	'title',
+	'source',
+	'mac',
+	'hostId',
+]);
 
 /** The keys of `Network` that the search does not see. A new key is a type error until it is listed here or added to the form. */
 type IgnoredKey =
@@ -226,7 +231,7 @@ const SMALL_MESH_MEMBERS_MAX = 16;
 function namelessOverlay(network: Network, overlay: Overlay): object {
 	const {id, tunnels, ...rest} = overlay;
 	if (overlay.members.length > SMALL_MESH_MEMBERS_MAX && isFullMesh(network, overlay)) {
-		const options = kindOf(overlay).optionsOfFullMesh?.(overlay.options) ?? overlay.options;
+		const options = overlayKindOf(overlay).optionsOfFullMesh?.(overlay.options) ?? overlay.options;
 		return {...rest, overlay: id, options};
 	}
 	const ends = tunnels.map(({a, b}) => ({ends: [{device: a}, {device: b}]}));

@@ -88,7 +88,7 @@ export type StretchSite = {
 };
 
 /** The two sites of a cluster in stretch mode; none for any other cluster. */
-export function stretchSites({workload: {ceph}, devices}: Network): readonly StretchSite[] {
+export function cephStretchSites({workload: {ceph}, devices}: Network): readonly StretchSite[] {
 	const hosts = (ceph?.tiebreaker === null ? [] : (ceph?.osdHosts ?? [])).flatMap(
 		({device, osds}) => {
 			const server = devices.find(({id}) => id === device);

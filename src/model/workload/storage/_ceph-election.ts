@@ -8,7 +8,7 @@ import {deviceOf, memberIds} from '../../network/queries/lookup.ts';
 import {guestsOn} from './kind.ts';
 
 /** Ranks what it costs if Ceph goes on only at this monitor's site. The worst is a site without quorum, and then one without guests. */
-export function harmOfLeader(
+export function rankLeaderImpact(
 	network: Network,
 	monitor: DeviceId,
 	isQuorate: (node: DeviceId) => boolean,

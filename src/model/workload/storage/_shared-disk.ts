@@ -6,8 +6,8 @@ import {diskServer} from '../../network/queries/disk-server.ts';
 import type {SharedDisk, StorageArray, Workload} from '../../network/workload.types.ts';
 import {mirrorNetworks, offlineControllers, takeoverShortages} from './_mirror.ts';
 import {
-	daemonsOn,
-	devicesOf,
+	placeDaemons,
+	devicesOfEnds,
 	type FullCopies,
 	guestsOn,
 	type StorageState,
@@ -27,7 +27,7 @@ type Traits = {
 export function diskStore(disk: SharedDisk, workload: Workload, traits: Traits): Store {
 	const {title, blocksForever, failoverMs} = traits;
 	const paths = pathsOf(disk);
-	const clients = devicesOf(disk.initiators);
+	const clients = devicesOfEnds(disk.initiators);
 	const controllers = controllersOf(disk);
 	const arrays = arraysServing(workload, disk);
 	const betweenArrays = mirrorNetworks(arrays);
@@ -49,8 +49,8 @@ export function diskStore(disk: SharedDisk, workload: Workload, traits: Traits):
 			...paths.map(({target, initiators}) => ({title, froms: initiators, tos: [target]})),
 			...mirrorTraffic(arrays),
 		],
-		serverDaemons: daemonsOn(controllers, diskServer(disk)),
-		clientDaemons: daemonsOn(clients, disk.store),
+		serverDaemons: placeDaemons(controllers, diskServer(disk)),
+		clientDaemons: placeDaemons(clients, disk.store),
 		status: {nodes: clients, members: node => seen.get(node)?.size ?? 0},
 		isReplicated: false,
 		mayDiverge: false,
@@ -88,14 +88,14 @@ function usersOf(
 		disk.standby.length === 0
 			? undefined
 			: paths.find(({target}) => !offline.includes(target.device) && state.hasLink(target));
-	return devicesOf(disk.initiators).filter(client =>
+	return devicesOfEnds(disk.initiators).filter(client =>
 		paths.some(
 			(path, network) =>
 				(portal ?? path) === path &&
 				state.connected(client, path.target.device, network) &&
 				!offline.includes(path.target.device) &&
 				// A server is connected to itself on every network.
-				(client !== path.target.device || devicesOf(path.initiators).includes(client)),
+				(client !== path.target.device || devicesOfEnds(path.initiators).includes(client)),
 		),
 	);
 }

@@ -3,15 +3,15 @@ import {FAILOVER_MS_MAX} from '../../cluster/ceph-osd/timing.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {ASSUMPTIONS} from '../../network/assumptions.ts';
 import {withoutWayToCeph} from '../../network/queries/ceph-clients.ts';
-import {copyLayout, shortageOf} from '../../network/queries/ceph-copies.ts';
+import {copyLayout, findCopyShortage} from '../../network/queries/ceph-copies.ts';
 import {cephPool, lacksReporters} from '../../network/queries/ceph-pool.ts';
 import type {Network} from '../../network/network.types.ts';
 import type {Ceph} from '../../network/workload.types.ts';
-import {harmOfLeader} from './_ceph-election.ts';
+import {rankLeaderImpact} from './_ceph-election.ts';
 import {
 	type Availability,
-	daemonsOn,
-	devicesOf,
+	placeDaemons,
+	devicesOfEnds,
 	type Shortage,
 	type StorageKind,
 	type StorageState,
@@ -42,8 +42,8 @@ export const ceph: StorageKind<Ceph> = {
 	fullCopies: null,
 	store(config) {
 		const {publicNetwork, clusterNetwork, osdHosts} = config;
-		const monitors = devicesOf(config.monitors);
-		const dataHosts = devicesOf(osdHosts);
+		const monitors = devicesOfEnds(config.monitors);
+		const dataHosts = devicesOfEnds(osdHosts);
 		const osdBytes = config.osdMemoryBytes ?? ASSUMPTIONS['osd-memory'].typical;
 		const osds = publicNetwork.filter(({device}) => dataHosts.includes(device));
 		return {
@@ -56,7 +56,7 @@ export const ceph: StorageKind<Ceph> = {
 				{title: 'Ceph', froms: osds, tos: osds},
 				{title: 'Ceph’s cluster network', froms: clusterNetwork, tos: clusterNetwork},
 			],
-			serverDaemons: daemonsOn(monitors, 'ceph-mon'),
+			serverDaemons: placeDaemons(monitors, 'ceph-mon'),
 			clientDaemons: [],
 			status: {nodes: monitors, members: () => monitors.length},
 			voters: monitors,
@@ -79,9 +79,9 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 	const servers = network.devices
 		.filter(({id, kind}) => kind === 'server' && !withoutWayToCeph(network).has(id))
 		.map(({id}) => id);
-	const addressed = new Set(devicesOf(config.publicNetwork));
-	const osdHosts = devicesOf(config.osdHosts).filter(host => addressed.has(host));
-	const replicating = devicesOf(config.clusterNetwork);
+	const addressed = new Set(devicesOfEnds(config.publicNetwork));
+	const osdHosts = devicesOfEnds(config.osdHosts).filter(host => addressed.has(host));
+	const replicating = devicesOfEnds(config.clusterNetwork);
 	// In stretch mode OSDs use the monitors of their own site only.
 	const siteMonitors = new Map(
 		(layout?.isStretched === true ? layout.places : []).flatMap(({hosts, monitors}) =>
@@ -102,7 +102,7 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 		const isUp = (host: DeviceId): boolean => isServed(host) && down?.includes(host) === false;
 		const up = osdHosts.filter(isUp);
 		const upHosts = new Set(up);
-		const quorum = devicesOf(config.monitors).filter(
+		const quorum = devicesOfEnds(config.monitors).filter(
 			monitor => state.runs(monitor, 'ceph-mon') && state.connected(leader, monitor),
 		);
 		const hasMonitor = (host: DeviceId): boolean =>
@@ -111,7 +111,7 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 			down !== null &&
 			!isPartlyConnected(osdHosts.filter(hasMonitor), up, state) &&
 			(pool === null || !lacksReporters(pool, isUp)) &&
-			(layout === null || shortageOf(layout, isServed, isUp) === null);
+			(layout === null || findCopyShortage(layout, isServed, isUp) === null);
 		// A client writes to every OSD in turn.
 		const isClient = (server: DeviceId): boolean =>
 			isServed(server) &&
@@ -129,7 +129,7 @@ function shortages(
 ): readonly Shortage[] {
 	const found: Shortage[] = [];
 	const layout = copyLayout(network);
-	const copies = layout && shortageOf(layout, isPowered);
+	const copies = layout && findCopyShortage(layout, isPowered);
 	const pool = cephPool(network);
 	if (copies !== null) {
 		found.push({missing: 'copies', ...copies});
@@ -149,7 +149,7 @@ function leaderOf(
 	{monitors, tiebreaker, elections}: Ceph,
 	state: StorageState,
 ): DeviceId | undefined {
-	const running = devicesOf(monitors).filter(server => state.runs(server, 'ceph-mon'));
+	const running = devicesOfEnds(monitors).filter(server => state.runs(server, 'ceph-mon'));
 	const reach = (monitor: DeviceId): number =>
 		running.filter(other => state.connected(monitor, other)).length;
 	const first = running.find(
@@ -158,7 +158,7 @@ function leaderOf(
 	if (first === undefined || elections === 'classic') {
 		return first;
 	}
-	const harm = (monitor: DeviceId): number => harmOfLeader(network, monitor, state.isQuorate);
+	const harm = (monitor: DeviceId): number => rankLeaderImpact(network, monitor, state.isQuorate);
 	const rivals = running.filter(
 		monitor =>
 			monitor !== tiebreaker && !state.connected(first, monitor) && reach(monitor) === reach(first),

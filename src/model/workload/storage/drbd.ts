@@ -1,13 +1,13 @@
 /** A DRBD resource: a node may write while it has DRBD's own quorum. */
 import {hasQuorum, outdatesCopies} from '../../cluster/drbd/quorum.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {meshOf} from '../../network/queries/drbd-connections.ts';
+import {drbdMeshOf} from '../../network/queries/drbd-connections.ts';
 import type {DrbdResource, Guest} from '../../network/workload.types.ts';
 import {
 	type Availability,
 	copyKey,
-	daemonsOn,
-	devicesOf,
+	placeDaemons,
+	devicesOfEnds,
 	guestsOn,
 	type StorageKind,
 	type StorageState,
@@ -43,7 +43,7 @@ export const drbd: StorageKind<DrbdResource> = {
 	configs: workload => workload.drbd,
 	fullCopies: ({store, nodes, copies}, workload) => ({
 		guests: guestsOn(workload, store),
-		servers: devicesOf(nodes.slice(0, copies)),
+		servers: devicesOfEnds(nodes.slice(0, copies)),
 	}),
 	store(resource, workload) {
 		const {store, nodes, copies, pingIntervalMs, pingTimeoutMs, connectIntervalMs} = resource;
@@ -54,14 +54,14 @@ export const drbd: StorageKind<DrbdResource> = {
 		return {
 			name: store,
 			ends: nodes,
-			dataHosts: devicesOf(diskful),
-			clients: devicesOf(nodes),
-			networks: [meshOf(resource)],
+			dataHosts: devicesOfEnds(diskful),
+			clients: devicesOfEnds(nodes),
+			networks: [drbdMeshOf(resource)],
 			sideConnections: resource.sideConnections,
 			traffic: trafficOf(resource, guests),
 			serverDaemons: [],
-			clientDaemons: daemonsOn(devicesOf(nodes), store),
-			status: {nodes: devicesOf(nodes), members: () => copies},
+			clientDaemons: placeDaemons(devicesOfEnds(nodes), store),
+			status: {nodes: devicesOfEnds(nodes), members: () => copies},
 			isReplicated: true,
 			mayDiverge: mayDiverge(resource, guests),
 			splitBrain: splitBrainWords(resource),
@@ -86,7 +86,7 @@ function trafficOf(resource: DrbdResource, guests: readonly Guest[]): Store['tra
 	return [
 		{...common, froms: diskful, tos: diskful},
 		...sideConnections
-			.filter(([inside]) => devicesOf(diskful).includes(inside.device))
+			.filter(([inside]) => devicesOfEnds(diskful).includes(inside.device))
 			.filter(([, outside]) => guests.some(({server}) => server === outside.device))
 			.map(([inside, outside]) => ({...common, froms: [outside], tos: [inside]})),
 	];
@@ -116,13 +116,13 @@ function availability(
 	guests: readonly Guest[],
 	state: StorageState,
 ): Availability {
-	const nodes = devicesOf(resource.nodes);
+	const nodes = devicesOfEnds(resource.nodes);
 	const {copies, quorum, allowsTwoPrimaries} = resource;
 	const rule = {copies, quorum, diskless: nodes.length - copies};
 	const connected = (node: DeviceId, other: DeviceId): boolean => {
 		// The mesh is the first network, and the side connections follow it.
 		const side = resource.sideConnections.findIndex(pair =>
-			[node, other].every(node => devicesOf(pair).includes(node)),
+			[node, other].every(node => devicesOfEnds(pair).includes(node)),
 		);
 		return state.connected(node, other, side + 1);
 	};

@@ -4,8 +4,8 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {GlusterVolume} from '../../network/workload.types.ts';
 import {
 	type Availability,
-	daemonsOn,
-	devicesOf,
+	placeDaemons,
+	devicesOfEnds,
 	guestsOn,
 	type StorageKind,
 	type StorageState,
@@ -25,7 +25,7 @@ export const gluster: StorageKind<GlusterVolume> = {
 	configs: workload => workload.gluster,
 	fullCopies: ({name, bricks, arbiter}, workload) => ({
 		guests: guestsOn(workload, `gluster:${name}`),
-		servers: devicesOf(arbiter ? bricks.slice(0, -1) : bricks),
+		servers: devicesOfEnds(arbiter ? bricks.slice(0, -1) : bricks),
 	}),
 	store(volume) {
 		const {bricks, clients, pingTimeoutMs} = volume;
@@ -34,14 +34,14 @@ export const gluster: StorageKind<GlusterVolume> = {
 		return {
 			name,
 			ends,
-			dataHosts: devicesOf(bricks),
-			clients: devicesOf(clients),
+			dataHosts: devicesOfEnds(bricks),
+			clients: devicesOfEnds(clients),
 			networks: [ends],
 			traffic: [{title: `the volume ${volume.name}`, froms: clients, tos: bricks}],
-			serverDaemons: daemonsOn(devicesOf(bricks), 'glusterd'),
-			clientDaemons: daemonsOn(devicesOf(clients), name),
-			status: {nodes: devicesOf(clients), members: () => bricks.length},
-			voters: devicesOf(bricks),
+			serverDaemons: placeDaemons(devicesOfEnds(bricks), 'glusterd'),
+			clientDaemons: placeDaemons(devicesOfEnds(clients), name),
+			status: {nodes: devicesOfEnds(clients), members: () => bricks.length},
+			voters: devicesOfEnds(bricks),
 			arbiter: volume.arbiter ? bricks.at(-1)?.device : undefined,
 			isReplicated: true,
 			mayDiverge: mayBeWrittenApart(volume),
@@ -76,7 +76,7 @@ export function mayBeWrittenApart({bricks, quorum}: GlusterVolume): boolean {
 }
 
 function availability(volume: GlusterVolume, state: StorageState): Availability {
-	const bricks = devicesOf(volume.bricks);
+	const bricks = devicesOfEnds(volume.bricks);
 	const running = bricks.filter(brick => state.runs(brick, 'glusterd'));
 	// With server quorum a glusterd stops its brick unless it sees more than half of the pool.
 	const hasPool = (brick: DeviceId): boolean =>
@@ -93,7 +93,7 @@ function availability(volume: GlusterVolume, state: StorageState): Availability 
 			mayWrite(new Set(reached), {bricks: bricks.length, quorum: volume.quorum}),
 		);
 	return {
-		users: devicesOf(writers),
+		users: devicesOfEnds(writers),
 		isSplit: writers.some(writer =>
 			writers.some(other => writer.reached.every(brick => !other.reached.includes(brick))),
 		),

@@ -169,10 +169,10 @@ export type Availability = {
 
 export const copyKey = ({name}: Guest, server: DeviceId): string => `${name} ${server}`;
 
-export const devicesOf = (ends: readonly {readonly device: DeviceId}[]): readonly DeviceId[] =>
+export const devicesOfEnds = (ends: readonly {readonly device: DeviceId}[]): readonly DeviceId[] =>
 	ends.map(({device}) => device);
 
-export const daemonsOn = (
+export const placeDaemons = (
 	devices: readonly DeviceId[],
 	daemon: StorageDaemon,
 ): readonly PlacedDaemon[] => devices.map(device => ({device, daemon}));

@@ -6,7 +6,7 @@ import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Cable, Network} from '../../network/network.types.ts';
-import {stepsOf} from '../../network/queries/arrival.ts';
+import {stepsToArrival} from '../../network/queries/arrival.ts';
 import {membersInUse} from '../../network/queries/bond-members.ts';
 import {findHearers, findPath} from '../../network/queries/find-path.ts';
 import {deviceOf, overlayOf, portKey} from '../../network/queries/lookup.ts';
@@ -145,7 +145,7 @@ function stepsBetween(view: View, {from, to, address}: FlowEnds): readonly PathS
 		return findPath(view, {from: from.device, address})?.steps;
 	}
 	const arrival = findHearers(view, from, {multicast: false}).get(portKey(to));
-	return arrival && stepsOf(arrival);
+	return arrival && stepsToArrival(arrival);
 }
 
 function routeAlong(view: View, steps: readonly PathStep[]): ChannelRoute {

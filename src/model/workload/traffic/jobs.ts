@@ -18,7 +18,7 @@ import {cephRebuild} from './rebuild.ts';
 
 export const JOB_KINDS = ['migration', 'rebuild', 'backup', 'replication'] as const;
 
-export type Job = Bound & {
+export type TrafficJob = Bound & {
 	readonly kind: (typeof JOB_KINDS)[number];
 	/** A title such as `Emptying node1`. */
 	readonly title: string;
@@ -44,7 +44,7 @@ export const DAY_MS = 86_400_000;
 export const SHUTDOWN_LIMIT_MS = 1_800_000;
 
 /** Returns the longest job of each kind that the design has and gives sizes for. */
-export function jobsOf(network: Network): readonly Job[] {
+export function listLongestJobs(network: Network): readonly TrafficJob[] {
 	const nodes = [...guestsByNode(network)];
 	const hosts = (network.workload.ceph?.osdHosts ?? []).map(({device}) => device);
 	return [
@@ -59,7 +59,7 @@ export function migrationJob(
 	network: Network,
 	node: DeviceId,
 	guests: readonly Guest[],
-): Job | null {
+): TrafficJob | null {
 	const {limitBps} = network.traffic.migration;
 	const all = migrationTargets(network, node, guests).flatMap(
 		to => flowTo(network, {kind: 'migration', node, to, limitBps}) ?? [],
@@ -87,7 +87,7 @@ export function migratedBytes({kind, memoryBytes, diskBytes, storage, replicatio
 	return (kind === 'vm' ? memoryBytes : 0) + (isDiskMoved ? diskBytes : 0);
 }
 
-function rebuildJob(network: Network, lost: DeviceId): Job | null {
+function rebuildJob(network: Network, lost: DeviceId): TrafficJob | null {
 	const rebuild = cephRebuild(network, lost);
 	if (rebuild === null) {
 		return null;
@@ -100,7 +100,7 @@ function rebuildJob(network: Network, lost: DeviceId): Job | null {
 }
 
 /** Estimates the backup. Each node backs up its guests one after the other, and first reads those on shared storage from there. */
-function backupJob(network: Network): Job | null {
+function backupJob(network: Network): TrafficJob | null {
 	const {backup, changedPerDayRatio} = network.traffic;
 	const flows = flowsOf(network).filter(({kind}) => kind === 'backup');
 	const bounds = (sentRatio: number, readRatioOf: (guest: Guest) => number): readonly Bound[] => {
@@ -162,7 +162,7 @@ function reads(
 }
 
 /** Estimates the replication. A node runs its jobs one after the other (pve-manager, API2/Replication.pm, run_jobs). */
-export function replicationJob(network: Network): Job | null {
+export function replicationJob(network: Network): TrafficJob | null {
 	const transfers = flowsOf(network)
 		.filter(({kind}) => kind === 'replication')
 		.map(flow => {
@@ -204,7 +204,10 @@ export const replicasLag = memoize((network: Network): boolean => {
 	return repeat !== null && repeat !== undefined && repeat.durationMs > repeat.everyMs;
 });
 
-function jobOf(job: Pick<Job, 'kind' | 'title' | 'bytes'>, bounds: readonly Bound[]): Job | null {
+function jobOf(
+	job: Pick<TrafficJob, 'kind' | 'title' | 'bytes'>,
+	bounds: readonly Bound[],
+): TrafficJob | null {
 	const bound = longest(bounds);
 	return bound === undefined || bound.durationMs === 0 ? null : {...job, ...bound, repeat: null};
 }

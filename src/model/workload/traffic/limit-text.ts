@@ -13,7 +13,7 @@ export type LimitedKind = keyof typeof LIMIT_FIELDS;
 const UNIT_BPS = {'MiB/s': 8 * 2 ** 20, 'MB/s': 8e6};
 
 /** Formats a limit such as `23 MiB/s`, rounded down so that it allows no more than was tried. */
-export function limitText(kind: LimitedKind, limitBps: number): string {
+export function formatRateLimit(kind: LimitedKind, limitBps: number): string {
 	const {unit} = LIMIT_FIELDS[kind];
 	const value = limitBps / UNIT_BPS[unit];
 	const steps = value < 10 ? 100 : 1;

@@ -20,7 +20,7 @@ export type Load = {
  * backup has the server to itself and only then fills its own cable. Limited kinds also run together, because their
  * limits add up.
  */
-export const loadsOf = memoize((network: Network): readonly Load[] => {
+export const listTrafficLoads = memoize((network: Network): readonly Load[] => {
 	const flows = flowsOf(network);
 	const byKind = groupBy(flows, ({kind}) => kind);
 	const limited = flows.filter(({limitBps}) => limitBps !== null);
@@ -69,8 +69,8 @@ export const judgedLoadsOf = memoize((network: Network): readonly Load[] => {
 		(kind === 'guests' && traffic.guestLimitBps === null) ||
 		(kind === 'migration' && isHome && ends === null && limitBps === null);
 	return hasRttGate(network)
-		? loadsOf(network)
-		: loadsOf(network).filter(load => !isUndeclared(load));
+		? listTrafficLoads(network)
+		: listTrafficLoads(network).filter(load => !isUndeclared(load));
 });
 
 const TITLES: Readonly<Record<Load['kind'], string>> = {

@@ -6,12 +6,12 @@ import {NOTHING_REMOVED, type Removal} from '../../network/queries/removal.ts';
 import type {StackEnd} from '../../network/workload.types.ts';
 import {type FlowEnds, lanesOf, type RouteChannel} from './channels.ts';
 import {migratedBytes} from './jobs.ts';
-import {migrationDataPairs, type Move} from './networks.ts';
+import {migrationDataPairs, type GuestMove} from './networks.ts';
 
 /** Returns the rate of each of some migrations that run at once. It is infinite if no cable states a rate and no limit is set. */
 export function migrationRatesBps(
 	network: Network,
-	moves: readonly Move[],
+	moves: readonly GuestMove[],
 	removal: Removal,
 ): readonly number[] {
 	const routes = moves.map(move => {
@@ -31,7 +31,11 @@ export function migrationRatesBps(
 }
 
 /** Returns the time until all these migrations are done, with as many at once as the design allows. */
-export function migrationsMs(network: Network, moves: readonly Move[], removal: Removal): number {
+export function migrationsMs(
+	network: Network,
+	moves: readonly GuestMove[],
+	removal: Removal,
+): number {
 	let queue = moves.map(move => ({...move, bits: 8 * migratedBytes(move.guest)}));
 	let seconds = 0;
 	while (queue.length > 0) {
@@ -51,7 +55,7 @@ export function migrationsMs(network: Network, moves: readonly Move[], removal: 
 /** The channels that a migration crosses, once for each choice of the bonds. */
 function routesOf(
 	network: Network,
-	move: Move,
+	move: GuestMove,
 	removal: Removal,
 ): readonly (readonly RouteChannel[])[] {
 	const [pair] = migrationDataPairs(network, move);

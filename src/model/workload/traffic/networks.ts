@@ -32,7 +32,7 @@ export function replicationEnds(network: Network): readonly StackEnd[] {
 	return dedicated ?? migrationEnds(network);
 }
 
-export type Move = {readonly guest: Guest; readonly from: DeviceId; readonly to: DeviceId};
+export type GuestMove = {readonly guest: Guest; readonly from: DeviceId; readonly to: DeviceId};
 
 /** Connections between two nodes, with `null` for one that lacks an address. */
 type Pairs = readonly (EndPair | null)[];
@@ -41,30 +41,30 @@ type Pairs = readonly (EndPair | null)[];
  * Returns the connections that carry a migration's data. A guest with a replica is replicated once more on its way
  * (qemu-server, QemuMigrate.pm, handle_replication).
  */
-export const migrationDataPairs = (network: Network, move: Move): Pairs => [
+export const migrationDataPairs = (network: Network, move: GuestMove): Pairs => [
 	pairAmong(migrationEnds(network), move),
 	...(move.guest.replication === null ? [] : [pairAmong(replicationEnds(network), move)]),
 ];
 
 /** Returns the connections without which a migration does not start. */
-export const migrationPairs = (network: Network, move: Move): Pairs => [
+export const migrationPairs = (network: Network, move: GuestMove): Pairs => [
 	...migrationDataPairs(network, move),
 	...loginPairs(network, move),
 ];
 
 /** Returns the connections that a replication job needs. */
-export const replicationPairs = (network: Network, move: Move): Pairs => [
+export const replicationPairs = (network: Network, move: GuestMove): Pairs => [
 	pairAmong(replicationEnds(network), move),
 	...loginPairs(network, move),
 ];
 
 /** Proxmox VE first logs in at the target's name, and asks there for its address in the other network (get_ssh_info). */
-const loginPairs = (network: Network, move: Move): Pairs =>
+const loginPairs = (network: Network, move: GuestMove): Pairs =>
 	network.cluster !== null && hasHaManager(network.cluster.preset)
 		? [pairAmong(managementEnds(network), move)]
 		: [];
 
-function pairAmong(ends: readonly StackEnd[], {from, to}: Move): EndPair | null {
+function pairAmong(ends: readonly StackEnd[], {from, to}: GuestMove): EndPair | null {
 	const [source, target] = [from, to].map(node => ends.find(({device}) => device === node));
 	return source === undefined || target === undefined ? null : [source, target];
 }

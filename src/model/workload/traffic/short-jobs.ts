@@ -2,7 +2,7 @@
 import {WATCHDOG_CLIENT_MS} from '../../cluster/ha/times.ts';
 import type {Network} from '../../network/network.types.ts';
 import type {TrafficKind} from '../../network/traffic.types.ts';
-import {jobsOf} from './jobs.ts';
+import {listLongestJobs} from './jobs.ts';
 import {judgedLoadsOf, type Load} from './loads.ts';
 
 /** Returns the judged loads without the short jobs. */
@@ -18,7 +18,7 @@ export function lastingLoadsOf(network: Network): readonly Load[] {
 /** How long each job is known to run. Without sizes, only a full backup is sure to be long. */
 function usualRunsMs(network: Network): Partial<Record<TrafficKind, number>> {
 	const knownMs = new Map(
-		jobsOf(network).map(({kind, durationMs, repeat}) => [
+		listLongestJobs(network).map(({kind, durationMs, repeat}) => [
 			kind,
 			kind === 'migration' ? durationMs : repeat?.durationMs,
 		]),

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../network/network.types.ts';
 import {pathsOf} from '../../network/queries/disk-paths.ts';
-import {meshOf} from '../../network/queries/drbd-connections.ts';
+import {drbdMeshOf} from '../../network/queries/drbd-connections.ts';
 import type {
 	DrbdResource,
 	SharedDisk,
@@ -10,7 +10,7 @@ import type {
 	StorageName,
 } from '../../network/workload.types.ts';
 import {applyAdapters} from '../storage/index.ts';
-import {devicesOf, guestsOn, type StorageAdapters} from '../storage/kind.ts';
+import {devicesOfEnds, guestsOn, type StorageAdapters} from '../storage/kind.ts';
 
 /** Data goes both ways between each of `ones` and each of `others`. */
 export type Exchange = {
@@ -59,12 +59,14 @@ function drbdExchanges(resource: DrbdResource, network: Network): readonly Excha
 	const {nodes, copies, store, sideConnections} = resource;
 	const diskful = nodes.slice(0, copies);
 	const writes = ({device}: StackEnd): boolean => hasGuests(network, device, store);
-	const diskless = meshOf(resource).slice(copies).filter(writes);
+	const diskless = drbdMeshOf(resource).slice(copies).filter(writes);
 	return [
 		{kind: 'rebuild', ones: diskful, others: diskful},
 		{kind: 'disks', ones: [...diskful, ...diskless], others: diskful},
 		...sideConnections
-			.filter(([inside, outside]) => devicesOf(diskful).includes(inside.device) && writes(outside))
+			.filter(
+				([inside, outside]) => devicesOfEnds(diskful).includes(inside.device) && writes(outside),
+			)
 			.map(([inside, outside]): Exchange => ({kind: 'disks', ones: [outside], others: [inside]})),
 	];
 }

@@ -1,26 +1,26 @@
 /** A line of the page, made of its items. */
 import {listed} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import type {AcceptanceCheck, Item, ItemStatus} from '../acceptance.types.ts';
-import type {MatchedNode, Nic} from '../match.ts';
-import {NOT_READ, type Pair} from '../pairs.ts';
+import type {AcceptanceCheck, AcceptanceItem, ItemStatus} from '../acceptance.types.ts';
+import type {MatchedNode, MatchedNic} from '../match.ts';
+import {NOT_READ, type PingPair} from '../pairs.ts';
 import type {Machine} from '../read/machine.ts';
-import type {Gap} from '../../collect/script.ts';
+import type {MeasurementGap} from '../../collect/script.ts';
 
 /** What a check shows in place of a figure. */
 export const NOT_MEASURED = 'not measured';
 
-export type Measurement = Pick<Item, 'status' | 'measured' | 'remedy' | 'values'>;
+export type ItemMeasurement = Pick<AcceptanceItem, 'status' | 'measured' | 'remedy' | 'values'>;
 
-export const pass = (measured: string): Measurement => ({status: 'pass', measured});
+export const passedItem = (measured: string): ItemMeasurement => ({status: 'pass', measured});
 
-export const fail = (measured: string, remedy: string): Measurement => ({
+export const failedItem = (measured: string, remedy: string): ItemMeasurement => ({
 	status: 'fail',
 	measured,
 	remedy,
 });
 
-export const unmeasured = (gap: Gap | string): Measurement => ({
+export const unmeasuredItem = (gap: MeasurementGap | string): ItemMeasurement => ({
 	status: 'unmeasured',
 	...(typeof gap === 'string' ? {measured: gap} : gap),
 });
@@ -29,7 +29,10 @@ type Head = Pick<AcceptanceCheck, 'id' | 'title'> &
 	Partial<Pick<AcceptanceCheck, 'network' | 'designed' | 'measured'>>;
 
 /** Builds a check, or none if there are no items. Its `designed` and `measured` texts sum up those of the items, unless `head` gives them. */
-export function checkOf(head: Head, items: readonly Item[]): readonly AcceptanceCheck[] {
+export function buildAcceptanceCheck(
+	head: Head,
+	items: readonly AcceptanceItem[],
+): readonly AcceptanceCheck[] {
 	const measured = items.filter(({status}) => status !== 'unmeasured');
 	const check = {
 		network: null,
@@ -37,13 +40,13 @@ export function checkOf(head: Head, items: readonly Item[]): readonly Acceptance
 		measured: tally(measured.map(item => item.measured)),
 		...head,
 		...(measured.length === 0 && {measured: NOT_MEASURED}),
-		status: worstOf(items),
+		status: worstItemStatus(items),
 		items,
 	};
 	return items.length === 0 ? [] : [check];
 }
 
-export const worstOf = (all: readonly {readonly status: ItemStatus}[]): ItemStatus =>
+export const worstItemStatus = (all: readonly {readonly status: ItemStatus}[]): ItemStatus =>
 	(['fail', 'unmeasured'] as const).find(worst => all.some(({status}) => status === worst)) ??
 	'pass';
 
@@ -56,31 +59,32 @@ function tally(texts: readonly string[]): string {
 	return listed(counted, 4);
 }
 
-export const passing = (items: readonly Item[]): number =>
+export const countPassing = (items: readonly AcceptanceItem[]): number =>
 	items.filter(({status}) => status === 'pass').length;
 
 /** An item that is judged on one node, if that node was read. */
 export const nodeItem = (
 	{server, machine}: MatchedNode,
 	head: {readonly subject?: string; readonly designed: string},
-	judge: (machine: Machine) => Measurement,
-): Item => ({
+	judge: (machine: Machine) => ItemMeasurement,
+): AcceptanceItem => ({
 	subject: server.id,
 	nodes: [server.id],
 	...head,
-	...(machine === null ? unmeasured(NOT_READ) : judge(machine)),
+	...(machine === null ? unmeasuredItem(NOT_READ) : judge(machine)),
 });
 
-const nicTitle = ({node, name, port}: Nic): string => `${node.server.id} ${name ?? port.name}`;
+const nicTitle = ({node, name, port}: MatchedNic): string =>
+	`${node.server.id} ${name ?? port.name}`;
 
 /** `judge` is asked only about a NIC that was found. */
 export function nicItem(
-	nic: Nic,
+	nic: MatchedNic,
 	designed: string,
-	judge: (machine: Machine, name: string) => Measurement,
-): Item {
+	judge: (machine: Machine, name: string) => ItemMeasurement,
+): AcceptanceItem {
 	return nodeItem(nic.node, {subject: nicTitle(nic), designed}, machine =>
-		nic.name === null ? unmeasured(NOT_FOUND) : judge(machine, nic.name),
+		nic.name === null ? unmeasuredItem(NOT_FOUND) : judge(machine, nic.name),
 	);
 }
 
@@ -91,16 +95,23 @@ const NOT_FOUND = {
 };
 
 /** `judge` is asked only about a pair that was pinged. */
-export const pairItem = (pair: Pair, designed: string, judge: () => Measurement): Item => ({
+export const pairItem = (
+	pair: PingPair,
+	designed: string,
+	judge: () => ItemMeasurement,
+): AcceptanceItem => ({
 	subject: `${pair.from.server.id} → ${pair.to} (${pair.address})`,
 	nodes: [pair.from.server.id, pair.to],
 	designed,
-	...(pair.obstacle === null ? judge() : unmeasured(pair.obstacle)),
+	...(pair.obstacle === null ? judge() : unmeasuredItem(pair.obstacle)),
 });
 
 /** The item with the largest value; a failing one before any that passes. */
-export function worstItem(items: readonly Item[], value: string): Item | undefined {
-	const rank = ({values}: Item): number => values?.[value] ?? Number.MAX_VALUE;
+export function worstItem(
+	items: readonly AcceptanceItem[],
+	value: string,
+): AcceptanceItem | undefined {
+	const rank = ({values}: AcceptanceItem): number => values?.[value] ?? Number.MAX_VALUE;
 	const sorted = items.toSorted((a, b) => rank(b) - rank(a));
 	return (
 		sorted.find(({status}) => status === 'fail') ?? sorted.find(({status}) => status === 'pass')

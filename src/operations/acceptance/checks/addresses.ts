@@ -1,7 +1,7 @@
 /** Checks whether each address is configured, with its MTU, on as many NICs of its own as the design has. */
 import {counted, listed, oneOrMany} from '../../../core/text.ts';
 import type {InterfaceAddress, Port} from '../../../model/network/network.types.ts';
-import type {AcceptanceCheck, Item} from '../acceptance.types.ts';
+import type {AcceptanceCheck, AcceptanceItem} from '../acceptance.types.ts';
 import {designedBelow, foundBelow, type Matched, type MatchedNode} from '../match.ts';
 import {
 	configuredAs,
@@ -12,7 +12,15 @@ import {
 	READ,
 } from '../read/machine.ts';
 import {gapOf, outputOf} from '../../collect/script.ts';
-import {checkOf, fail, type Measurement, nodeItem, pass, passing, unmeasured} from './_check.ts';
+import {
+	buildAcceptanceCheck,
+	failedItem,
+	type ItemMeasurement,
+	nodeItem,
+	passedItem,
+	countPassing,
+	unmeasuredItem,
+} from './_check.ts';
 
 type Place = {readonly matched: Matched; readonly node: MatchedNode; readonly port: Port};
 
@@ -24,10 +32,13 @@ export function addressChecks(matched: Matched): readonly AcceptanceCheck[] {
 	);
 	const head = {id: 'addresses', title: 'Addresses and interfaces'};
 	const designed = `${items.length} ${oneOrMany(items, 'address', 'addresses')}`;
-	return checkOf({...head, designed, measured: `${passing(items)} as designed`}, items);
+	return buildAcceptanceCheck(
+		{...head, designed, measured: `${countPassing(items)} as designed`},
+		items,
+	);
 }
 
-function itemOf(place: Place, designedAddress: InterfaceAddress): Item {
+function itemOf(place: Place, designedAddress: InterfaceAddress): AcceptanceItem {
 	const {server} = place.node;
 	const nics = designedBelow(server, place.port).length;
 	const subject = `${designedAddress.address} on ${server.id}`;
@@ -43,27 +54,30 @@ function judge(
 	place: Place,
 	machine: Machine,
 	{address, prefixLength}: InterfaceAddress,
-): Measurement {
+): ItemMeasurement {
 	if (outputOf(machine.answers, READ.addresses) === null) {
-		return unmeasured(gapOf(machine.answers, READ.addresses));
+		return unmeasuredItem(gapOf(machine.answers, READ.addresses));
 	}
 	const found = prefixLengthOf(machine, address);
 	const isOnNics = designedBelow(place.node.server, place.port).length > 0;
 	if (found === undefined) {
 		return isOnNics
-			? fail('not configured', renameRemedy(place, machine))
-			: unmeasured({measured: 'not configured yet', remedy: 'Set up tunnels and routing first.'});
+			? failedItem('not configured', renameRemedy(place, machine))
+			: unmeasuredItem({
+					measured: 'not configured yet',
+					remedy: 'Set up tunnels and routing first.',
+				});
 	}
-	if (found !== prefixLength) return fail(`/${found}`, CORRECT);
+	if (found !== prefixLength) return failedItem(`/${found}`, CORRECT);
 	const [holder] = holdersOf(machine, address);
-	if (!isOnNics || holder === undefined) return pass(`/${found}`);
+	if (!isOnNics || holder === undefined) return passedItem(`/${found}`);
 	const outcome = judgeNics(place, machine, holder.name);
 	return outcome.status === 'fail' || holder.mtu === place.port.mtuBytes
 		? outcome
-		: fail(`${holder.name} has MTU ${holder.mtu ?? 'unknown'}`, CORRECT);
+		: failedItem(`${holder.name} has MTU ${holder.mtu ?? 'unknown'}`, CORRECT);
 }
 
-function judgeNics(place: Place, machine: Machine, holder: string): Measurement {
+function judgeNics(place: Place, machine: Machine, holder: string): ItemMeasurement {
 	const {matched, node, port} = place;
 	const designed = designedBelow(node.server, port);
 	const found = foundBelow(machine, node.server, port);
@@ -71,13 +85,13 @@ function judgeNics(place: Place, machine: Machine, holder: string): Measurement 
 		found.join() === holder
 			? holder
 			: `${holder} on ${found.length === 0 ? 'no NIC' : listed(found)}`;
-	if (found.length !== designed.length) return fail(text, renameRemedy(place, machine));
+	if (found.length !== designed.length) return failedItem(text, renameRemedy(place, machine));
 	const designedNicNames = matched.nics
 		.filter(nic => designed.includes(nic.port))
 		.map(({name}) => name);
 	return found.every(name => designedNicNames.includes(name))
-		? pass(text)
-		: fail(`${text}, so networks share NICs otherwise than designed`, CORRECT);
+		? passedItem(text)
+		: failedItem(`${text}, so networks share NICs otherwise than designed`, CORRECT);
 }
 
 /**

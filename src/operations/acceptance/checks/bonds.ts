@@ -2,27 +2,27 @@
 import {counted, listed} from '../../../core/text.ts';
 import type {BondState} from '../../import/facts.types.ts';
 import type {BondPort} from '../../../model/network/layer2.types.ts';
-import type {AcceptanceCheck, Item} from '../acceptance.types.ts';
-import {type Nic, nicsBelow} from '../match.ts';
+import type {AcceptanceCheck, AcceptanceItem} from '../acceptance.types.ts';
+import {type MatchedNic, nicsBelow} from '../match.ts';
 import type {Measured} from '../measure.ts';
-import {bondsOf, bondStateOf, type MemberProbe, memberResultIn} from '../member-probes.ts';
+import {designedBondsOf, bondStateOf, type MemberProbe, memberResultIn} from '../member-probes.ts';
 import type {Machine} from '../read/machine.ts';
 import {gapOf} from '../../collect/script.ts';
 import {
-	checkOf,
-	fail,
-	type Measurement,
+	buildAcceptanceCheck,
+	failedItem,
+	type ItemMeasurement,
 	nicItem,
 	nodeItem,
-	pass,
-	passing,
-	unmeasured,
+	passedItem,
+	countPassing,
+	unmeasuredItem,
 } from './_check.ts';
 import {judgeLoss} from './networks.ts';
 
 export function bondChecks(measured: Measured): readonly AcceptanceCheck[] {
 	const bonds = measured.nodes.flatMap(node =>
-		bondsOf(node).flatMap((port): readonly Item[] => {
+		designedBondsOf(node).flatMap((port): readonly AcceptanceItem[] => {
 			const {over, name} = port;
 			if (over?.kind !== 'bond') return [];
 			const nics = nicsBelow(measured, node, port);
@@ -35,9 +35,9 @@ export function bondChecks(measured: Measured): readonly AcceptanceCheck[] {
 	const head = {id: 'bond-members', title: 'Each bond member alone'};
 	const designed = 'delivers, also at the full MTU';
 	return [
-		...checkOf({id: 'bonds', title: 'Bonds and LACP partners'}, bonds),
-		...checkOf(
-			{...head, designed, measured: `${passing(members)} of ${members.length} deliver`},
+		...buildAcceptanceCheck({id: 'bonds', title: 'Bonds and LACP partners'}, bonds),
+		...buildAcceptanceCheck(
+			{...head, designed, measured: `${countPassing(members)} of ${members.length} deliver`},
 			members,
 		),
 	];
@@ -48,10 +48,14 @@ const bondText = (mode: string, lacpRate: string | null, members: number): strin
 
 const CORRECT = 'Correct the bond in /etc/network/interfaces.';
 
-function judgeBond(machine: Machine, designed: BondPort, nics: readonly Nic[]): Measurement {
+function judgeBond(
+	machine: Machine,
+	designed: BondPort,
+	nics: readonly MatchedNic[],
+): ItemMeasurement {
 	const bond = bondStateOf(machine, nics);
 	if (bond === undefined) {
-		return unmeasured({
+		return unmeasuredItem({
 			measured: '/proc/net/bonding has no bond of its NICs',
 			remedy: 'Bonds of Open vSwitch are not read: check them with `ovs-appctl bond/show`.',
 		});
@@ -59,43 +63,47 @@ function judgeBond(machine: Machine, designed: BondPort, nics: readonly Nic[]): 
 	const text = bondText(bond.mode ?? 'an unknown mode', bond.lacpRate, bond.members.length);
 	const isSlower = designed.lacpRate === 'fast' && bond.lacpRate !== 'fast';
 	if (bond.mode !== designed.mode || bond.members.length !== nics.length || isSlower) {
-		return fail(text, CORRECT);
+		return failedItem(text, CORRECT);
 	}
 	const down = bond.members.filter(({isUp}) => !isUp).map(({nic}) => nic);
 	if (down.length > 0)
-		return fail(`no link on ${listed(down)}`, 'Check the cable and the switch port.');
-	return (bond.mode === '802.3ad' ? judgeLacp(bond, designed) : null) ?? pass(text);
+		return failedItem(`no link on ${listed(down)}`, 'Check the cable and the switch port.');
+	return (bond.mode === '802.3ad' ? judgeLacp(bond, designed) : null) ?? passedItem(text);
 }
 
 /** Judges a bond's LACP state, and returns `null` if nothing is wrong. */
-function judgeLacp({hasPartner, members}: BondState, designed: BondPort): Measurement | null {
+function judgeLacp({hasPartner, members}: BondState, designed: BondPort): ItemMeasurement | null {
 	if (hasPartner === null) {
-		return unmeasured({measured: 'only root sees the LACP partner', remedy: 'Log in as root.'});
+		return unmeasuredItem({measured: 'only root sees the LACP partner', remedy: 'Log in as root.'});
 	}
-	if (!hasPartner) return fail('no LACP partner', 'Configure a LAG with LACP on its switch ports.');
+	if (!hasPartner)
+		return failedItem('no LACP partner', 'Configure a LAG with LACP on its switch ports.');
 	const idle = members.filter(({isAggregated}) => isAggregated !== true).map(({nic}) => nic);
 	if (idle.length > 0) {
-		return fail(
+		return failedItem(
 			`not aggregated: ${listed(idle)}`,
 			'Put all its switch ports in one LAG; two switches need MLAG or stacking for that.',
 		);
 	}
 	const wantsFast = (designed.switchLacpRate ?? designed.lacpRate) === 'fast';
 	return wantsFast && members.some(({partner}) => partner?.lacpRate === 'slow')
-		? fail('the switch uses the slow LACP rate', 'Set the fast rate on the switch ports too.')
+		? failedItem('the switch uses the slow LACP rate', 'Set the fast rate on the switch ports too.')
 		: null;
 }
 
 const PORT_REMEDY =
 	'Check the cable, and the VLANs of its switch port: traffic takes it after a failover.';
 
-function memberItem({probed, memberProbes}: Measured, {nic, pair, command}: MemberProbe): Item {
+function memberItem(
+	{probed, memberProbes}: Measured,
+	{nic, pair, command}: MemberProbe,
+): AcceptanceItem {
 	const answers = probed.get(nic.node) ?? new Map();
 	return nicItem(nic, `reaches ${pair.address} with ${pair.designed.mtuBytes} bytes`, () => {
-		if (typeof command === 'string') return unmeasured(command);
+		if (typeof command === 'string') return unmeasuredItem(command);
 		const result = memberResultIn(answers, command);
 		if (result === undefined) {
-			return unmeasured({remedy: 'The probe needs root.', ...gapOf(answers, command)});
+			return unmeasuredItem({remedy: 'The probe needs root.', ...gapOf(answers, command)});
 		}
 		const isAnswered = memberProbes.some(
 			other =>
@@ -104,11 +112,12 @@ function memberItem({probed, memberProbes}: Measured, {nic, pair, command}: Memb
 				(memberResultIn(answers, other.command)?.received ?? 0) > 0,
 		);
 		// An ordinary ping has passed over one of them.
-		if (!isAnswered) return unmeasured('no member gets a reply, so a firewall may drop the probe');
+		if (!isAnswered)
+			return unmeasuredItem('no member gets a reply, so a firewall may drop the probe');
 		const loss = judgeLoss(result, pair, []);
 		if (loss.status === 'fail') return {...loss, remedy: PORT_REMEDY};
 		return result.large > 0
 			? loss
-			: fail('only small packets arrive', 'Raise the MTU of its switch port.');
+			: failedItem('only small packets arrive', 'Raise the MTU of its switch port.');
 	});
 }

@@ -7,7 +7,14 @@ import {clockPairs, type Measured} from '../measure.ts';
 import {type Machine, READ} from '../read/machine.ts';
 import {clockOffsetMs, clockPing} from '../read/pings.ts';
 import {gapOf, outputOf} from '../../collect/script.ts';
-import {checkOf, fail, type Measurement, nodeItem, pass, unmeasured} from './_check.ts';
+import {
+	buildAcceptanceCheck,
+	failedItem,
+	type ItemMeasurement,
+	nodeItem,
+	passedItem,
+	unmeasuredItem,
+} from './_check.ts';
 import {worstTexts} from './networks.ts';
 
 /** Ceph's mon_clock_drift_allowed. */
@@ -22,8 +29,11 @@ export function clockChecks(measured: Measured): readonly AcceptanceCheck[] {
 		),
 	);
 	return [
-		...checkOf({id: 'clock-offset', title: 'Clocks', ...worstTexts(apart, 'apartMs')}, apart),
-		...checkOf(
+		...buildAcceptanceCheck(
+			{id: 'clock-offset', title: 'Clocks', ...worstTexts(apart, 'apartMs')},
+			apart,
+		),
+		...buildAcceptanceCheck(
 			{id: 'time-service', title: 'Time service'},
 			nodes.map(node => nodeItem(node, {designed: 'synchronised'}, judgeService)),
 		),
@@ -67,25 +77,29 @@ const isChronySynchronised = (tracking: string): boolean =>
 const REMEDY = 'Give all nodes the same NTP servers, and check `chronyc sources`.';
 
 /** Of two clocks that are too far apart, the one further from the median is blamed. */
-function judgeOffset(offsetMs: number | undefined, all: readonly number[]): Measurement {
+function judgeOffset(offsetMs: number | undefined, all: readonly number[]): ItemMeasurement {
 	if (offsetMs === undefined || all.length < 2)
-		return unmeasured('no ping with timestamps was answered');
+		return unmeasuredItem('no ping with timestamps was answered');
 	const medianMs = all.toSorted((a, b) => a - b)[Math.floor((all.length - 1) / 2)] ?? 0;
 	const better = all.filter(other => Math.abs(other - medianMs) <= Math.abs(offsetMs - medianMs));
 	const apartMs = maxOf(better.map(other => Math.abs(other - offsetMs)));
 	// The timestamps count whole milliseconds.
 	const text = apartMs <= 1 ? 'within 1 ms' : `${formatDurationMs(apartMs)} from another node`;
-	return {...(apartMs > APART_MS_MAX ? fail(text, REMEDY) : pass(text)), values: {apartMs}};
+	return {
+		...(apartMs > APART_MS_MAX ? failedItem(text, REMEDY) : passedItem(text)),
+		values: {apartMs},
+	};
 }
 
-function judgeService(machine: Machine): Measurement {
+function judgeService(machine: Machine): ItemMeasurement {
 	const tracking = trackingOf(machine);
 	const byKernel = /^NTPSynchronized=(yes|no)$/m.exec(
 		outputOf(machine.answers, READ.timedatectl) ?? '',
 	)?.[1];
 	const hasChrony = tracking.includes('Leap status');
-	if (!hasChrony && byKernel === undefined) return unmeasured(gapOf(machine.answers, READ.chrony));
+	if (!hasChrony && byKernel === undefined)
+		return unmeasuredItem(gapOf(machine.answers, READ.chrony));
 	return (hasChrony ? isChronySynchronised(tracking) : byKernel === 'yes')
-		? pass('synchronised')
-		: fail('not synchronised', REMEDY);
+		? passedItem('synchronised')
+		: failedItem('not synchronised', REMEDY);
 }

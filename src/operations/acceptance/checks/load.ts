@@ -4,7 +4,7 @@ import {isMet, requirementsFor} from '../../../judge/checks/_requirements.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {AcceptanceCheck, Item} from '../acceptance.types.ts';
+import type {AcceptanceCheck, AcceptanceItem} from '../acceptance.types.ts';
 import {
 	corosyncPairs,
 	designedRateBps,
@@ -13,10 +13,17 @@ import {
 	throughputIn,
 } from '../load.ts';
 import type {Loaded, Measured} from '../measure.ts';
-import type {Pair} from '../pairs.ts';
+import type {PingPair} from '../pairs.ts';
 import {pingIn, statisticOf} from '../read/pings.ts';
-import {checkOf, fail, type Measurement, pairItem, pass, unmeasured} from './_check.ts';
-import {limitText, timeOf, worstTexts} from './networks.ts';
+import {
+	buildAcceptanceCheck,
+	failedItem,
+	type ItemMeasurement,
+	pairItem,
+	passedItem,
+	unmeasuredItem,
+} from './_check.ts';
+import {formatAcceptanceLimit, timeOf, worstTexts} from './networks.ts';
 
 type Sent = Loaded['sent'][number];
 
@@ -27,9 +34,14 @@ export function loadChecks({network, pairs, loaded}: Measured): readonly Accepta
 		subject: server.id,
 		nodes: [server.id],
 		designed,
-		...unmeasured(gap),
+		...unmeasuredItem(gap),
 	}));
-	const idle = {subject: 'all nodes', nodes: [], designed, ...unmeasured('no two share a network')};
+	const idle = {
+		subject: 'all nodes',
+		nodes: [],
+		designed,
+		...unmeasuredItem('no two share a network'),
+	};
 	return [
 		...loaded.sent.flatMap(load => {
 			const rates = load.streams.map(stream =>
@@ -38,11 +50,11 @@ export function loadChecks({network, pairs, loaded}: Measured): readonly Accepta
 			const times = corosyncPairs(pairs).map(pair => timeItem(network, load, pair));
 			const place = {network: load.network};
 			return [
-				...checkOf(
+				...buildAcceptanceCheck(
 					{id: 'throughput', title: 'Throughput', ...place, ...worstTexts(rates, 'shortfallRatio')},
 					rates,
 				),
-				...checkOf(
+				...buildAcceptanceCheck(
 					{
 						id: 'corosync-under-load',
 						title: 'corosync while it is full',
@@ -53,7 +65,7 @@ export function loadChecks({network, pairs, loaded}: Measured): readonly Accepta
 				),
 			];
 		}),
-		...checkOf(
+		...buildAcceptanceCheck(
 			{id: 'load', title: 'Load'},
 			loaded.sent.length + refusals.length === 0 ? [idle] : refusals,
 		),
@@ -64,12 +76,16 @@ export function loadChecks({network, pairs, loaded}: Measured): readonly Accepta
 const RATE_SHARE_MIN = 0.8;
 const PROCESSOR_PERCENT_MAX = 90;
 
-function rateItem(network: Network, load: Sent & Pick<Loaded, 'threads'>, stream: Pair): Item {
+function rateItem(
+	network: Network,
+	load: Sent & Pick<Loaded, 'threads'>,
+	stream: PingPair,
+): AcceptanceItem {
 	const designedBps = designedRateBps(network, load, stream);
 	const hasLimit = Number.isFinite(designedBps);
 	return pairItem(stream, hasLimit ? formatRateBps(designedBps) : 'any rate', () => {
 		const result = throughputIn(load.answers.get(stream.from) ?? new Map(), stream);
-		if (typeof result === 'string') return unmeasured(`iperf3 failed (${result})`);
+		if (typeof result === 'string') return unmeasuredItem(`iperf3 failed (${result})`);
 		const {rateBps, senderPercent, receiverPercent} = result;
 		const processorPercent = Math.max(
 			senderPercent / (load.threads.get(stream.from.server.id) ?? 1),
@@ -77,45 +93,53 @@ function rateItem(network: Network, load: Sent & Pick<Loaded, 'threads'>, stream
 		);
 		const values = {rateBps, shortfallRatio: hasLimit ? 1 - rateBps / designedBps : 0};
 		const text = formatRateBps(rateBps);
-		if (values.shortfallRatio <= 1 - RATE_SHARE_MIN) return {...pass(text), values};
+		if (values.shortfallRatio <= 1 - RATE_SHARE_MIN) return {...passedItem(text), values};
 		return processorPercent > PROCESSOR_PERCENT_MAX
-			? unmeasured(`iperf3 reached ${text} with a processor full`)
+			? unmeasuredItem(`iperf3 reached ${text} with a processor full`)
 			: {
-					...fail(text, 'Check the cables between switches, rate limits, and the NIC’s PCIe slot.'),
+					...failedItem(
+						text,
+						'Check the cables between switches, rate limits, and the NIC’s PCIe slot.',
+					),
 					values,
 				};
 	});
 }
 
-function timeItem(network: Network, load: Sent, pair: Pair): Item {
+function timeItem(network: Network, load: Sent, pair: PingPair): AcceptanceItem {
 	const limits = requirementsFor(network, 'rtt');
-	return pairItem(pair, limits.map(limitText).join(', ') || 'under 1 % lost', (): Measurement => {
-		const isFull = load.streams.every(
-			stream =>
-				typeof throughputIn(load.answers.get(stream.from) ?? new Map(), stream) !== 'string',
-		);
-		const ping = pingIn(load.answers.get(pair.from) ?? new Map(), loadedPing(pair));
-		if (!isFull || ping === undefined)
-			return unmeasured(isFull ? 'ping did not end' : 'the load was not sent in full');
-		const lost = ping.sent - ping.received;
-		const p99Ms = statisticOf(ping.samplesMs, 'p99');
-		const text =
-			ping.received === 0
-				? 'no answer'
-				: `p99 ${formatDurationMs(p99Ms)}, ${lost} of ${ping.sent} lost`;
-		const isSlow =
-			lost / ping.sent >= LOSS_BREAKS_RATIO ||
-			limits.some(limit => !isMet(limit, timeOf(limit, ping.samplesMs)));
-		if (isSlow && passesPrioritySwitch(network, pair)) {
-			return unmeasured({
-				measured: `${text}, for pings outside corosync’s priority queue`,
-				remedy: 'Put ICMP into that queue too for this test, and measure again.',
-			});
-		}
-		const remedy = 'Give corosync a NIC of its own or a priority queue, or limit the bulk traffic.';
-		return {
-			...(isSlow ? fail(text, remedy) : pass(text)),
-			values: {lost, ...(ping.received > 0 && {p99Ms})},
-		};
-	});
+	return pairItem(
+		pair,
+		limits.map(formatAcceptanceLimit).join(', ') || 'under 1 % lost',
+		(): ItemMeasurement => {
+			const isFull = load.streams.every(
+				stream =>
+					typeof throughputIn(load.answers.get(stream.from) ?? new Map(), stream) !== 'string',
+			);
+			const ping = pingIn(load.answers.get(pair.from) ?? new Map(), loadedPing(pair));
+			if (!isFull || ping === undefined)
+				return unmeasuredItem(isFull ? 'ping did not end' : 'the load was not sent in full');
+			const lost = ping.sent - ping.received;
+			const p99Ms = statisticOf(ping.samplesMs, 'p99');
+			const text =
+				ping.received === 0
+					? 'no answer'
+					: `p99 ${formatDurationMs(p99Ms)}, ${lost} of ${ping.sent} lost`;
+			const isSlow =
+				lost / ping.sent >= LOSS_BREAKS_RATIO ||
+				limits.some(limit => !isMet(limit, timeOf(limit, ping.samplesMs)));
+			if (isSlow && passesPrioritySwitch(network, pair)) {
+				return unmeasuredItem({
+					measured: `${text}, for pings outside corosync’s priority queue`,
+					remedy: 'Put ICMP into that queue too for this test, and measure again.',
+				});
+			}
+			const remedy =
+				'Give corosync a NIC of its own or a priority queue, or limit the bulk traffic.';
+			return {
+				...(isSlow ? failedItem(text, remedy) : passedItem(text)),
+				values: {lost, ...(ping.received > 0 && {p99Ms})},
+			};
+		},
+	);
 }

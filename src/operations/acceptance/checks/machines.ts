@@ -1,37 +1,45 @@
 /** Checks whether every node was read, and has the processors and memory of the design. */
 import {counted} from '../../../core/text.ts';
-import type {AcceptanceCheck, Item} from '../acceptance.types.ts';
+import type {AcceptanceCheck, AcceptanceItem} from '../acceptance.types.ts';
 import type {MatchedNode} from '../match.ts';
 import type {Measured} from '../measure.ts';
 import {NOT_READ} from '../pairs.ts';
 import {type Machine, processorsOf, READ} from '../read/machine.ts';
 import {gapOf, outputOf} from '../../collect/script.ts';
-import {checkOf, fail, type Measurement, pass, passing, unmeasured, worstOf} from './_check.ts';
+import {
+	buildAcceptanceCheck,
+	failedItem,
+	type ItemMeasurement,
+	passedItem,
+	countPassing,
+	unmeasuredItem,
+	worstItemStatus,
+} from './_check.ts';
 
 export function machineChecks(measured: Measured): readonly AcceptanceCheck[] {
 	const read = readItems(measured);
 	const designed = counted(measured.nodes.length, 'node');
 	return [
-		...checkOf(
-			{id: 'nodes', title: 'Nodes', designed, measured: `${passing(read)} read over SSH`},
+		...buildAcceptanceCheck(
+			{id: 'nodes', title: 'Nodes', designed, measured: `${countPassing(read)} read over SSH`},
 			read,
 		),
-		...checkOf(
+		...buildAcceptanceCheck(
 			{id: 'resources', title: 'Processors and memory'},
 			measured.nodes.flatMap(resourceItems),
 		),
 	];
 }
 
-function readItems({nodes, failures}: Measured): readonly Item[] {
-	const known = nodes.map(({server: {id}, machine}): Item => {
+function readItems({nodes, failures}: Measured): readonly AcceptanceItem[] {
+	const known = nodes.map(({server: {id}, machine}): AcceptanceItem => {
 		const failure = failures.get(machine?.host ?? '')?.replace(/\.$/, '');
 		const outcome =
 			machine === null
-				? unmeasured({measured: 'not read', remedy: 'Name every node with `--ssh`.'})
+				? unmeasuredItem({measured: 'not read', remedy: 'Name every node with `--ssh`.'})
 				: failure === undefined
-					? pass(machine.host)
-					: unmeasured(failure);
+					? passedItem(machine.host)
+					: unmeasuredItem(failure);
 		return {subject: id, nodes: [id], designed: 'a node', ...outcome};
 	});
 	const unreachable = [...failures]
@@ -40,7 +48,7 @@ function readItems({nodes, failures}: Measured): readonly Item[] {
 			subject: host,
 			nodes: [],
 			designed: 'a node',
-			...unmeasured({measured: why.replace(/\.$/, ''), remedy: UNREACHABLE_REMEDY}),
+			...unmeasuredItem({measured: why.replace(/\.$/, ''), remedy: UNREACHABLE_REMEDY}),
 		}));
 	return [...unreachable, ...known];
 }
@@ -48,7 +56,7 @@ function readItems({nodes, failures}: Measured): readonly Item[] {
 const UNREACHABLE_REMEDY =
 	'If its hardware has changed, compare `ip link` with /etc/network/interfaces at its console: a new card can rename the NICs.';
 
-function resourceItems({server: {id, resources}, machine}: MatchedNode): readonly Item[] {
+function resourceItems({server: {id, resources}, machine}: MatchedNode): readonly AcceptanceItem[] {
 	const {cpuCores = null, memoryBytes = null} = resources ?? {};
 	const orderedBytes = memoryBytes === null ? null : asModules(memoryBytes);
 	const designed = [
@@ -57,29 +65,29 @@ function resourceItems({server: {id, resources}, machine}: MatchedNode): readonl
 	].join(', ');
 	if (designed === '') return [];
 	const head = {subject: id, nodes: [id], designed};
-	if (machine === null) return [{...head, ...unmeasured(NOT_READ)}];
+	if (machine === null) return [{...head, ...unmeasuredItem(NOT_READ)}];
 	const outcomes = [
 		...(cpuCores === null ? [] : [judgeCores(machine, cpuCores)]),
 		...(orderedBytes === null ? [] : [judgeMemory(machine, orderedBytes)]),
 	];
 	const measured = outcomes.map(outcome => outcome.measured).join(', ');
 	return outcomes
-		.filter(({status}) => status === worstOf(outcomes))
+		.filter(({status}) => status === worstItemStatus(outcomes))
 		.slice(0, 1)
 		.map(worst => ({...head, ...worst, measured}));
 }
 
-function judgeCores(machine: Machine, designedCores: number): Measurement {
+function judgeCores(machine: Machine, designedCores: number): ItemMeasurement {
 	const found = processorsOf(machine);
-	if (found === undefined) return unmeasured('/proc/cpuinfo could not be read');
+	if (found === undefined) return unmeasuredItem('/proc/cpuinfo could not be read');
 	const text = counted(found.cores, 'core');
-	if (found.cores >= designedCores) return pass(text);
+	if (found.cores >= designedCores) return passedItem(text);
 	return found.threads >= designedCores
-		? fail(
+		? failedItem(
 				`${text} with ${found.threads} threads`,
 				'Compare the server with the order. If the design counts threads, as an imported one does, write its cores as `cpuCores`.',
 			)
-		: fail(text, 'Compare the server with the order.');
+		: failedItem(text, 'Compare the server with the order.');
 }
 
 const GIB = 2 ** 30;
@@ -105,12 +113,12 @@ function asModules(bytes: number): number {
 const RESERVED_RATIO = 0.025;
 const RESERVED_BYTES = GIB;
 
-function judgeMemory({answers}: Machine, orderedBytes: number): Measurement {
+function judgeMemory({answers}: Machine, orderedBytes: number): ItemMeasurement {
 	const bytes = 1024 * Number(/\d+/.exec(outputOf(answers, READ.memory) ?? '')?.[0]);
-	if (Number.isNaN(bytes)) return unmeasured(gapOf(answers, READ.memory));
+	if (Number.isNaN(bytes)) return unmeasuredItem(gapOf(answers, READ.memory));
 	return bytes >= orderedBytes * (1 - RESERVED_RATIO) - Math.min(RESERVED_BYTES, orderedBytes / 8)
-		? pass(gibText(bytes))
-		: fail(
+		? passedItem(gibText(bytes))
+		: failedItem(
 				gibText(bytes),
 				'A module may be missing or disabled, or set aside for graphics or mirroring: compare `dmidecode -t memory` with the order.',
 			);

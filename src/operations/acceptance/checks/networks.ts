@@ -3,13 +3,13 @@ import {isMet, requirementsFor} from '../../../judge/checks/_requirements.ts';
 import {percent} from '../../../judge/checks/_words.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import type {Ping} from '../../import/facts.types.ts';
+import type {ReportedPing} from '../../import/facts.types.ts';
 import {isDefaultLimit, listedLines} from '../../../model/network/default-limit.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
-import type {AcceptanceCheck, Item} from '../acceptance.types.ts';
+import type {AcceptanceCheck, AcceptanceItem} from '../acceptance.types.ts';
 import type {Measured} from '../measure.ts';
-import {NO_ANSWER, type Pair} from '../pairs.ts';
+import {NO_ANSWER, type PingPair} from '../pairs.ts';
 import {
 	fullSizePing,
 	pingIn,
@@ -19,8 +19,16 @@ import {
 	smallPing,
 	statisticOf,
 } from '../read/pings.ts';
-import {type Command, gapOf} from '../../collect/script.ts';
-import {checkOf, fail, type Measurement, pairItem, pass, unmeasured, worstItem} from './_check.ts';
+import {type NodeCommand, gapOf} from '../../collect/script.ts';
+import {
+	buildAcceptanceCheck,
+	failedItem,
+	type ItemMeasurement,
+	pairItem,
+	passedItem,
+	unmeasuredItem,
+	worstItem,
+} from './_check.ts';
 
 export const networkChecks = (measured: Measured): readonly AcceptanceCheck[] =>
 	[...groupBy(measured.pairs, ({network}) => network)].flatMap(([network, pairs]) => {
@@ -28,34 +36,41 @@ export const networkChecks = (measured: Measured): readonly AcceptanceCheck[] =>
 		const roundTrips = timed.map(pair => roundTripItem(measured, pair));
 		const losses = timed.map(pair => lossItem(measured, pair));
 		return [
-			...checkOf(
+			...buildAcceptanceCheck(
 				{id: 'round-trip', title: 'Round trip', network, ...worstTexts(roundTrips, 'p99Ms')},
 				roundTrips,
 			),
-			...checkOf({id: 'loss', title: 'Loss', network, ...worstTexts(losses, 'lossRatio')}, losses),
-			...checkOf(
+			...buildAcceptanceCheck(
+				{id: 'loss', title: 'Loss', network, ...worstTexts(losses, 'lossRatio')},
+				losses,
+			),
+			...buildAcceptanceCheck(
 				{id: 'mtu', title: 'MTU', network},
 				pairs.map(pair => mtuItem(measured, pair)),
 			),
 		];
 	});
 
-export function worstTexts(items: readonly Item[], value: string) {
+export function worstTexts(items: readonly AcceptanceItem[], value: string) {
 	const {designed = '', measured = ''} = worstItem(items, value) ?? items[0] ?? {};
 	return {designed, measured};
 }
 
 /** Asks `judge` where the ping has run to its end. */
 const pinged =
-	({pinged: answers}: Measured, pair: Pair) =>
-	(command: Command, judge: (ping: Ping) => Measurement): Measurement => {
+	({pinged: answers}: Measured, pair: PingPair) =>
+	(command: NodeCommand, judge: (ping: ReportedPing) => ItemMeasurement): ItemMeasurement => {
 		const senderAnswers = answers.get(pair.from) ?? new Map();
 		const ping = pingIn(senderAnswers, command);
-		return ping === undefined ? unmeasured(gapOf(senderAnswers, command)) : judge(ping);
+		return ping === undefined ? unmeasuredItem(gapOf(senderAnswers, command)) : judge(ping);
 	};
 
 /** Judges a pair by its long ping. If the short ping had no answer, no long one was sent, and the short one is judged. */
-const sampled = (measured: Measured, pair: Pair, judge: (ping: Ping) => Measurement): Measurement =>
+const sampled = (
+	measured: Measured,
+	pair: PingPair,
+	judge: (ping: ReportedPing) => ItemMeasurement,
+): ItemMeasurement =>
 	pinged(measured, pair)(smallPing(pair), short =>
 		short.received === 0
 			? judge(short)
@@ -63,7 +78,7 @@ const sampled = (measured: Measured, pair: Pair, judge: (ping: Ping) => Measurem
 	);
 
 /** What the design requires of a pair's times. */
-const timeLimits = (network: Network, {link, isStorage}: Pair): readonly Requirement[] =>
+const timeLimits = (network: Network, {link, isStorage}: PingPair): readonly Requirement[] =>
 	listedLines(network.requirements).filter(limit => {
 		const {metric} = limit;
 		if (isDefaultLimit(limit)) {
@@ -74,7 +89,7 @@ const timeLimits = (network: Network, {link, isStorage}: Pair): readonly Require
 			: link !== null && (metric === 'rtt' || metric === 'jitter');
 	});
 
-export const limitText = ({metric, statistic, relation, value}: Requirement): string =>
+export const formatAcceptanceLimit = ({metric, statistic, relation, value}: Requirement): string =>
 	`${metric === 'jitter' ? 'jitter ' : ''}${statistic} ${relation} ${formatDurationMs(value)}`;
 
 export function timeOf({metric, statistic}: Requirement, samplesMs: readonly number[]): number {
@@ -92,14 +107,16 @@ export const HOW_TO_READ = `Each network shows its worst pair of nodes. A median
 /** A p99 of fewer says little. */
 const REPLIES_MIN = 500;
 
-function roundTripItem(measured: Measured, pair: Pair): Item {
+function roundTripItem(measured: Measured, pair: PingPair): AcceptanceItem {
 	const {rttMs, jitterMs} = pair.designed;
 	const limits = timeLimits(measured.network, pair);
-	const designed = [`median ${formatDurationMs(rttMs)}`, ...limits.map(limitText)].join(', ');
+	const designed = [`median ${formatDurationMs(rttMs)}`, ...limits.map(formatAcceptanceLimit)].join(
+		', ',
+	);
 	return pairItem(pair, designed, () =>
 		sampled(measured, pair, ({samplesMs}) => {
 			if (samplesMs.length < REPLIES_MIN)
-				return unmeasured(samplesMs.length === 0 ? NO_ANSWER : 'too few replies');
+				return unmeasuredItem(samplesMs.length === 0 ? NO_ANSWER : 'too few replies');
 			const [medianMs, p99Ms] = [statisticOf(samplesMs, 'p50'), statisticOf(samplesMs, 'p99')];
 			const values = {
 				medianMs,
@@ -122,12 +139,12 @@ function roundTripItem(measured: Measured, pair: Pair): Item {
 				medianMs > rttMs + jitterMs + Math.max(HOSTS_MS, rttMs * DELAY_TOLERANCE) ||
 				limits.some(limit => !isMet(limit, timeOf(limit, samplesMs)));
 			const remedy = 'Find the slow hop, or put the real delay into the design and prove it again.';
-			return {...(isSlow ? fail(text, remedy) : pass(text)), values};
+			return {...(isSlow ? failedItem(text, remedy) : passedItem(text)), values};
 		}),
 	);
 }
 
-function lossItem(measured: Measured, pair: Pair): Item {
+function lossItem(measured: Measured, pair: PingPair): AcceptanceItem {
 	const limits = pair.link === null ? [] : requirementsFor(measured.network, 'loss');
 	const designed = [percent(pair.designed.lossRatio), ...limits.map(({text}) => text)].join(', ');
 	return pairItem(pair, designed, () =>
@@ -139,15 +156,15 @@ function lossItem(measured: Measured, pair: Pair): Item {
 const STRAY_LOSSES = 1;
 
 export function judgeLoss(
-	{sent, received}: Pick<Ping, 'sent' | 'received'>,
-	{designed}: Pair,
+	{sent, received}: Pick<ReportedPing, 'sent' | 'received'>,
+	{designed}: PingPair,
 	limits: readonly Requirement[],
-): Measurement {
+): ItemMeasurement {
 	const lost = sent - received;
 	const values = {sent, lost, lossRatio: lost / sent};
 	if (received === 0) {
 		return {
-			...fail(NO_ANSWER, 'Check the cables, the VLANs of the switch ports, and firewalls.'),
+			...failedItem(NO_ANSWER, 'Check the cables, the VLANs of the switch ports, and firewalls.'),
 			values,
 		};
 	}
@@ -156,27 +173,30 @@ export function judgeLoss(
 	// Four standard deviations, since a large cluster has hundreds of pairs.
 	const isLossy = lost > expected + 4 * Math.sqrt(expected) + STRAY_LOSSES;
 	if (isLossy || limits.some(limit => !isMet(limit, lost / sent))) {
-		return {...fail(text, 'A cable, a transceiver or a full port is behind most loss.'), values};
+		return {
+			...failedItem(text, 'A cable, a transceiver or a full port is behind most loss.'),
+			values,
+		};
 	}
 	return limits.some(({value}) => samplesFor(value) > sent)
-		? unmeasured(`${sent} packets cannot show so little loss`)
-		: {...pass(text), values};
+		? unmeasuredItem(`${sent} packets cannot show so little loss`)
+		: {...passedItem(text), values};
 }
 
-function mtuItem(measured: Measured, pair: Pair): Item {
+function mtuItem(measured: Measured, pair: PingPair): AcceptanceItem {
 	const {mtuBytes} = pair.designed;
 	const asked = pinged(measured, pair);
 	return pairItem(pair, `${mtuBytes} bytes`, () =>
 		asked(fullSizePing(pair), large =>
 			large.received > 0
-				? pass(`${mtuBytes} bytes`)
+				? passedItem(`${mtuBytes} bytes`)
 				: asked(smallPing(pair), small =>
 						small.received > 0
-							? fail(
+							? failedItem(
 									'only smaller packets arrive',
 									'Raise the MTU of the switch ports and NICs on the way.',
 								)
-							: unmeasured(NO_ANSWER),
+							: unmeasuredItem(NO_ANSWER),
 					),
 		),
 	);

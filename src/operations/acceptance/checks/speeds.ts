@@ -1,13 +1,20 @@
 /** Each NIC's link, speed and duplex, by ethtool. */
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import type {AcceptanceCheck} from '../acceptance.types.ts';
-import type {Matched, Nic} from '../match.ts';
+import type {Matched, MatchedNic} from '../match.ts';
 import {interfaceNamed, type Machine} from '../read/machine.ts';
 import {gapOf, outputOf} from '../../collect/script.ts';
-import {checkOf, fail, nicItem, type Measurement, pass, unmeasured} from './_check.ts';
+import {
+	buildAcceptanceCheck,
+	failedItem,
+	nicItem,
+	type ItemMeasurement,
+	passedItem,
+	unmeasuredItem,
+} from './_check.ts';
 
 export const speedChecks = ({nics}: Matched): readonly AcceptanceCheck[] =>
-	checkOf(
+	buildAcceptanceCheck(
 		{id: 'link-speed', title: 'Link speed, full duplex'},
 		nics.map(nic => {
 			const rateBps = rateOf(nic);
@@ -16,24 +23,25 @@ export const speedChecks = ({nics}: Matched): readonly AcceptanceCheck[] =>
 		}),
 	);
 
-const rateOf = ({cable: {a, impairment}, node}: Nic): number | null =>
+const rateOf = ({cable: {a, impairment}, node}: MatchedNic): number | null =>
 	(a.device === node.server.id ? impairment.aToB : impairment.bToA).rateBps;
 
 const REMEDY = 'Check its cable or transceiver, and autonegotiation at both ends.';
 
-function judge(machine: Machine, name: string, designedBps: number): Measurement {
+function judge(machine: Machine, name: string, designedBps: number): ItemMeasurement {
 	const {facts, answers} = machine;
 	if (facts.unplugged.includes(name) || interfaceNamed(machine, name)?.isDown === true) {
-		return fail('no link', REMEDY);
+		return failedItem('no link', REMEDY);
 	}
 	const speed = facts.speeds.find(({value}) => value.nic === name)?.value;
 	const output = outputOf(answers, ['ethtool', name]);
-	if (output === null) return unmeasured(gapOf(answers, ['ethtool', name]));
+	if (output === null) return unmeasuredItem(gapOf(answers, ['ethtool', name]));
 	if (speed === undefined || output.includes('Duplex: Unknown')) {
-		return unmeasured('its driver reports no speed or duplex');
+		return unmeasuredItem('its driver reports no speed or duplex');
 	}
 	const rateBps = speed.megabits * 1e6;
 	const text = `${formatRateBps(rateBps)}${speed.isHalfDuplex ? ' half duplex' : ''}`;
-	const outcome = speed.isHalfDuplex || rateBps < designedBps ? fail(text, REMEDY) : pass(text);
+	const outcome =
+		speed.isHalfDuplex || rateBps < designedBps ? failedItem(text, REMEDY) : passedItem(text);
 	return {...outcome, values: {rateBps}};
 }

@@ -7,11 +7,19 @@ import {serversWithStrictArp} from '../../../model/network/queries/shared-segmen
 import type {AcceptanceCheck} from '../acceptance.types.ts';
 import {nodeNamed} from '../match.ts';
 import type {Measured} from '../measure.ts';
-import {answeringMac, NO_ANSWER, NOT_READ, type Pair} from '../pairs.ts';
+import {answeringMac, NO_ANSWER, NOT_READ, type PingPair} from '../pairs.ts';
 import {LINKS, NEIGHBOURS} from '../read/links.ts';
 import {holdersOf, type Machine, stackFrom} from '../read/machine.ts';
 import {gapOf, outputOf} from '../../collect/script.ts';
-import {checkOf, fail, type Measurement, pairItem, pass, passing, unmeasured} from './_check.ts';
+import {
+	buildAcceptanceCheck,
+	failedItem,
+	type ItemMeasurement,
+	pairItem,
+	passedItem,
+	countPassing,
+	unmeasuredItem,
+} from './_check.ts';
 
 const DESIGNED = 'the address’s own NIC answers';
 
@@ -21,7 +29,10 @@ export function swapChecks(measured: Measured): readonly AcceptanceCheck[] {
 		.filter(({path}) => path.devices.every(id => deviceOf(measured.network, id).kind !== 'router'))
 		.map(pair => pairItem(pair, DESIGNED, () => judge(measured, pair)));
 	const head = {id: 'swapped-cables', title: 'Swapped cables, by ARP'};
-	return checkOf({...head, measured: `${passing(items)} of ${items.length} times`}, items);
+	return buildAcceptanceCheck(
+		{...head, measured: `${countPassing(items)} of ${items.length} times`},
+		items,
+	);
 }
 
 const SWAPPED =
@@ -29,28 +40,35 @@ const SWAPPED =
 const SHARED =
 	'Two cables are swapped, or the node lacks `net.ipv4.conf.all.arp_ignore = 1`, which this design needs.';
 
-function judge(measured: Measured, pair: Pair): Measurement {
+function judge(measured: Measured, pair: PingPair): ItemMeasurement {
 	const answers = measured.pinged.get(pair.from) ?? new Map();
 	const peer = nodeNamed(measured, pair.to)?.machine ?? null;
-	if (peer === null) return unmeasured(NOT_READ);
-	if (peer.links.size === 0) return unmeasured(gapOf(peer.answers, LINKS));
-	if (outputOf(answers, NEIGHBOURS) === null) return unmeasured(gapOf(answers, NEIGHBOURS));
+	if (peer === null) return unmeasuredItem(NOT_READ);
+	if (peer.links.size === 0) return unmeasuredItem(gapOf(peer.answers, LINKS));
+	if (outputOf(answers, NEIGHBOURS) === null) return unmeasuredItem(gapOf(answers, NEIGHBOURS));
 	const mac = answeringMac(pair, answers);
-	if (mac === undefined) return unmeasured(NO_ANSWER);
+	if (mac === undefined) return unmeasuredItem(NO_ANSWER);
 	return judgeAnswer(measured, pair, {peer, mac});
 }
 
 type ArpReply = {readonly peer: Machine; readonly mac: string};
 
-function judgeAnswer({network}: Measured, {to, address}: Pair, {peer, mac}: ArpReply): Measurement {
+function judgeAnswer(
+	{network}: Measured,
+	{to, address}: PingPair,
+	{peer, mac}: ArpReply,
+): ItemMeasurement {
 	const owners = [...peer.links].filter(([, link]) => link.mac === mac).map(([name]) => name);
 	const holderStack = holdersOf(peer, address).flatMap(({name}) => stackFrom(peer, name));
 	const right = holderStack.find(name => owners.includes(name));
-	if (right !== undefined) return pass(`${right} answers`);
+	if (right !== undefined) return passedItem(`${right} answers`);
 	if (owners[0] === undefined) {
-		return fail(`${mac} answers, which is not ${to}`, 'Look for another device with this address.');
+		return failedItem(
+			`${mac} answers, which is not ${to}`,
+			'Look for another device with this address.',
+		);
 	}
-	return fail(
+	return failedItem(
 		`${owners[0]} of ${to} answers`,
 		serversWithStrictArp(network).has(to) ? SHARED : SWAPPED,
 	);

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import {maxOf} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
-import {type CommandResults, jsonIn, outputOf, run} from '../../collect/script.ts';
+import {type CommandResults, jsonIn, outputOf, recordedCommand} from '../../collect/script.ts';
 
 export type IpLink = {
 	readonly index: number;
@@ -20,7 +20,7 @@ export const NEIGHBOURS = ['ip', '-j', 'neighbour'];
 export const forEachNic = (command: string): string =>
 	`for path in /sys/class/net/*/; do nic=$(basename "$path"); case $nic in lo|tap*i*|veth*|fw*) ;; *) run ${command} "$nic" ;; esac; done`;
 
-export const COUNTER_LINES = [run(LINKS), forEachNic('ethtool -S')];
+export const COUNTER_LINES = [recordedCommand(LINKS), forEachNic('ethtool -S')];
 
 const counters = {packets: z.number(), errors: z.number()};
 
@@ -70,7 +70,7 @@ const neighboursSchema = z.array(
 
 type NeighbourEntry = z.infer<typeof neighboursSchema>[number];
 
-export const neighboursIn = memoize(
+export const readNeighbourTable = memoize(
 	(answers: CommandResults): readonly NeighbourEntry[] =>
 		neighboursSchema.safeParse(jsonIn(outputOf(answers, NEIGHBOURS))).data ?? [],
 );

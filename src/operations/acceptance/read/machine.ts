@@ -1,5 +1,5 @@
 /** What a machine says of itself before anything is sent. */
-import type {Facts, Interface} from '../../import/facts.types.ts';
+import type {MachineFacts, Interface} from '../../import/facts.types.ts';
 import {bonding} from '../../import/formats/bonding.ts';
 import {ethtool} from '../../import/formats/ethtool.ts';
 import {interfaces} from '../../import/formats/interfaces.ts';
@@ -13,7 +13,7 @@ import {
 	excerptOf,
 	outputOf,
 	readAnswers,
-	run,
+	recordedCommand,
 	script,
 } from '../../collect/script.ts';
 
@@ -22,7 +22,7 @@ export type Machine = {
 	readonly host: string;
 	/** The host name, without its domain. */
 	readonly hostname: string;
-	readonly facts: Facts;
+	readonly facts: MachineFacts;
 	readonly links: ReadonlyMap<string, IpLink>;
 	/** Names that a file of systemd gives to a NIC. */
 	readonly pinnedNames: readonly string[];
@@ -45,7 +45,7 @@ const PINNED =
 	'run grep -hs ^Name= /etc/systemd/network/*.link /usr/local/lib/systemd/network/*.link';
 
 export const INVENTORY_SCRIPT = script([
-	...Object.values(READ).map(run),
+	...Object.values(READ).map(recordedCommand),
 	CONFIGURED,
 	PINNED,
 	forEachNic('ethtool'),
@@ -64,7 +64,7 @@ export function readMachine(host: string, text: string): Machine {
 	const pinned = [...answers].find(([command]) => command.includes('^Name='))?.[1].output ?? '';
 	return {
 		host,
-		hostname: shortName(outputOf(answers, READ.hostname) ?? ''),
+		hostname: shortHostName(outputOf(answers, READ.hostname) ?? ''),
 		facts: joinFacts(readings),
 		links: linksIn(answers),
 		pinnedNames: [...pinned.matchAll(/^Name=(\S+)/gm)].map(([, name = '']) => name),
@@ -82,7 +82,7 @@ export function processorsOf({answers}: Machine): {cores: number; threads: numbe
 }
 
 /** `pve1` for `PVE1.example.org`. An IP address is left as it is. */
-export const shortName = (name: string): string =>
+export const shortHostName = (name: string): string =>
 	/^[\d.]+$/.test(name) ? name : name.replace(/\..*/, '').toLowerCase();
 
 export const interfaceNamed = ({facts}: Machine, name: string): Interface | undefined =>
@@ -109,11 +109,12 @@ export const hasAddress = (machine: Machine, address: string): boolean =>
 /** The interface and all below it. The kernel does not show what belongs to Open vSwitch, so the file is asked for that. */
 export function stackFrom(machine: Machine, top: string): readonly string[] {
 	const stack = new Set([top]);
-	for (const name of stack) for (const below of namesBelow(machine, name)) stack.add(below);
+	for (const name of stack)
+		for (const below of interfaceNamesBelow(machine, name)) stack.add(below);
 	return [...stack];
 }
 
-export function namesBelow(machine: Machine, name: string): readonly string[] {
+export function interfaceNamesBelow(machine: Machine, name: string): readonly string[] {
 	const running = interfaceNamed(machine, name);
 	const iface = (running?.kind ?? null) === null ? configuredAs(machine, name) : running;
 	const names = iface === undefined ? [] : iface.of === null ? iface.ports : [iface.of];

@@ -1,11 +1,16 @@
 /** The pings between two nodes: for round trips and loss, at the full MTU, and for the difference of their clocks. */
 import {familyOf, PING_HEADERS_BYTES} from '../../../core/address-family.ts';
-import type {Ping} from '../../import/facts.types.ts';
-import {ping} from '../../import/formats/ping.ts';
+import type {ReportedPing} from '../../import/facts.types.ts';
+import {pingFormat} from '../../import/formats/ping.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {percentileOf} from '../../pings/figures.ts';
-import type {Pair} from '../pairs.ts';
-import {type CommandResults, answerTo, type Command, excerptOf} from '../../collect/script.ts';
+import type {PingPair} from '../pairs.ts';
+import {
+	type CommandResults,
+	findCommandResult,
+	type NodeCommand,
+	excerptOf,
+} from '../../collect/script.ts';
 
 /** Ten samples lie above the p99 of a thousand. */
 export const SAMPLES = 1000;
@@ -29,30 +34,34 @@ export function samplesOf({requirements}: Network): number {
 /** ping falls behind its interval on a busy machine. */
 export const limitSecondsFor = (samples: number): number => 2 * samples * INTERVAL_SECONDS + 20;
 
-const pingCommand = (count: number, intervalSeconds: number, ...rest: Command): Command => [
+const pingCommand = (count: number, intervalSeconds: number, ...rest: NodeCommand): NodeCommand => [
 	...`ping -n -W 1 -c ${count} -i ${intervalSeconds}`.split(' '),
 	...rest,
 ];
 
-export const roundTripPing = ({address}: Pair, samples: number, ...flags: Command): Command =>
-	pingCommand(samples, INTERVAL_SECONDS, ...flags, address);
+export const roundTripPing = (
+	{address}: PingPair,
+	samples: number,
+	...flags: NodeCommand
+): NodeCommand => pingCommand(samples, INTERVAL_SECONDS, ...flags, address);
 
 /** The ping with the largest packet of the design. It may be fragmented only if its path is not all cables, since some tunnels split packets by design. */
-export function fullSizePing({address, designed, path}: Pair): Command {
+export function fullSizePing({address, designed, path}: PingPair): NodeCommand {
 	const payloadBytes = designed.mtuBytes - PING_HEADERS_BYTES[familyOf(address)];
 	const fragments = path.steps.every(({kind}) => kind === 'cable') ? 'do' : 'dont';
 	return pingCommand(5, 0.2, '-M', fragments, '-s', String(payloadBytes), address);
 }
 
-export const smallPing = ({address}: Pair): Command => pingCommand(5, 0.2, address);
+export const smallPing = ({address}: PingPair): NodeCommand => pingCommand(5, 0.2, address);
 
 /** Returns a ping with IPv4's timestamp option (RFC 791), which both kernels fill in. */
-export const clockPing = ({address}: Pair): Command => pingCommand(5, 0.2, '-T', 'tsonly', address);
+export const clockPing = ({address}: PingPair): NodeCommand =>
+	pingCommand(5, 0.2, '-T', 'tsonly', address);
 
 /** `undefined`: ping did not run to its end. */
-export function pingIn(answers: CommandResults, command: Command): Ping | undefined {
-	const output = answerTo(answers, command)?.output ?? '';
-	const read = ping.read(excerptOf('ping', output)).facts.pings?.[0]?.value;
+export function pingIn(answers: CommandResults, command: NodeCommand): ReportedPing | undefined {
+	const output = findCommandResult(answers, command)?.output ?? '';
+	const read = pingFormat.read(excerptOf('ping', output)).facts.pings?.[0]?.value;
 	return read?.run.counts === null ? undefined : read;
 }
 
@@ -65,8 +74,8 @@ export function statisticOf(samplesMs: readonly number[], name: Requirement['sta
 }
 
 /** How far the peer's clock is ahead. Ping prints the first of the four times, and then their differences. */
-export function clockOffsetMs(answers: CommandResults, command: Command): number | undefined {
-	const output = answerTo(answers, command)?.output ?? '';
+export function clockOffsetMs(answers: CommandResults, command: NodeCommand): number | undefined {
+	const output = findCommandResult(answers, command)?.output ?? '';
 	const replies = [...output.matchAll(/^TS:\s+\d+ absolute((?:\n\t-?\d+)+)/gm)]
 		.map(([, differences = '']) => differences.trim().split(/\s+/).map(Number))
 		// Routers add times of their own.

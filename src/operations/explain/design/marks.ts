@@ -12,7 +12,7 @@ import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
  * A set of log signatures. Each begins with the id of the node that logged it: `1 link 2/0` means that node 1 lost node 2 on link 0,
  * and `1 without 2` that node 1 formed a membership without node 2. `app/explain/name-cause.ts` parses these strings too.
  */
-export type Marks = ReadonlySet<string>;
+export type LogSignatures = ReadonlySet<string>;
 
 /** The period that signatures are taken from. It covers all corosync timers, and ends before the HA watchdog makes all failures look the same. */
 const WINDOW_MS = 50_000;
@@ -20,11 +20,11 @@ const WINDOW_MS = 50_000;
 const BEFORE_MS = 3000;
 
 /** Returns the signatures of the nodes that have a log, each prefixed with the node's id. */
-export function marksOf(
+export function collectLogSignatures(
 	{nodelist, observations}: ClusterLog,
 	ends: readonly NodeStop[],
 	firstMs: number,
-): Marks {
+): LogSignatures {
 	const signatures = new Set<string>();
 	for (const {name, nodeid, hasLog} of nodelist.members) {
 		if (!hasLog) {
@@ -90,22 +90,22 @@ function frequencySignatures(nodeLines: readonly Observation[]): readonly string
 }
 
 /** Whether a failure leaves different signatures each time, as when a spanning tree is recomputed or links flap. */
-export const isByChance = (outcomes: readonly Marks[]): boolean =>
+export const variesByChance = (outcomes: readonly LogSignatures[]): boolean =>
 	new Set(outcomes.map(signatures => [...signatures].sort().join())).size > 1 ||
 	outcomes.some(signatures =>
 		[...signatures].some(signature => /(?:flaps?|retransmits)$/.test(signature)),
 	);
 
 /** How similar two sets of signatures are, from 0 to 1: the weight of the shared signatures, divided by the weight of all. */
-export function likeness(first: Marks, second: Marks): number {
+export function signatureSimilarity(first: LogSignatures, second: LogSignatures): number {
 	const all = new Set([...first, ...second]);
-	const weigh = (signatures: Iterable<string>): number => sum([...signatures].map(weightOf));
+	const weigh = (signatures: Iterable<string>): number => sum([...signatures].map(signatureWeight));
 	const shared = [...all].filter(signature => first.has(signature) && second.has(signature));
 	return all.size === 0 ? 0 : weigh(shared) / weigh(all);
 }
 
 /** Returns a signature's weight. One that is specific to a kind of failure weighs more than one that all failures leave. */
-export function weightOf(signature: string): number {
+export function signatureWeight(signature: string): number {
 	const [, kind = ''] = signature.split(' ');
 	return WEIGHTS.get(kind) ?? 1;
 }

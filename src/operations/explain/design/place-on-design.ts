@@ -2,10 +2,10 @@
 import {invalid} from '../../../core/errors.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {named} from '../../../engines/outcome/words.ts';
-import {nodelistOf} from '../reading/nodelist.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
+import {inferNodelist} from '../reading/nodelist.ts';
 import type {MergedLog} from '../reading/observation.types.ts';
-import {type NamedLog, renamed} from '../reading/rename.ts';
+import {type NamedLog, renameLoggedNodes} from '../reading/rename.ts';
 
 /** @throws RingproofError (65) when the logs speak of nodes that the design does not have */
 export function placeOnDesign(merged: MergedLog, {cluster, name}: Network): NamedLog {
@@ -14,7 +14,7 @@ export function placeOnDesign(merged: MergedLog, {cluster, name}: Network): Name
 		...merged.bootSpans.map(({node}) => node),
 		...merged.observations.flatMap(({names = []}) => names),
 	]);
-	const nodelist = nodelistOf(
+	const nodelist = inferNodelist(
 		merged,
 		new Map(
 			members
@@ -28,7 +28,7 @@ export function placeOnDesign(merged: MergedLog, {cluster, name}: Network): Name
 	if (strangers.length > 0) {
 		throw invalid(
 			'other-cluster',
-			`The logs speak of ${named(strangers.map(({nodeid}) => `node ${nodeid}`))}, which the design \`${name}\` does not have.`,
+			`The logs speak of ${formatNameList(strangers.map(({nodeid}) => `node ${nodeid}`))}, which the design \`${name}\` does not have.`,
 			'Give the design of the cluster that wrote the logs; `ringproof import` makes one of its reports.',
 		);
 	}
@@ -38,7 +38,7 @@ export function placeOnDesign(merged: MergedLog, {cluster, name}: Network): Name
 			members.find(member => member.nodeid === nodeid)?.device ?? loggedName,
 		]),
 	);
-	const placed = renamed(
+	const placed = renameLoggedNodes(
 		{merged, nodelist},
 		{nameOf: loggedName => names.get(loggedName) ?? loggedName},
 	);

@@ -4,12 +4,15 @@ import {quorumFor} from '../../../model/cluster/votequorum/forecast.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {named} from '../../../engines/outcome/words.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 
-export function settingsIn({cluster}: Network, {observations}: ClusterLog): readonly string[] {
+export function findWrongSettings(
+	{cluster}: Network,
+	{observations}: ClusterLog,
+): readonly string[] {
 	const nodesWith = (kind: LogEventKind): readonly string[] => [
 		...new Set(observations.filter(line => line.kind === kind).map(({node}) => node)),
 	];
@@ -24,7 +27,9 @@ export function settingsIn({cluster}: Network, {observations}: ClusterLog): read
 				]),
 		...(strangers.length === 0
 			? []
-			: [`${named(strangers)} received packets of another key: compare /etc/corosync/authkey.`]),
+			: [
+					`${formatNameList(strangers)} received packets of another key: compare /etc/corosync/authkey.`,
+				]),
 		...(large === undefined
 			? []
 			: [

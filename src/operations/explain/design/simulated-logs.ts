@@ -30,7 +30,7 @@ type Writer = {
 const PULSE_MS = 20_000;
 
 /** Each node’s log from the first fault on, with a short healthy period before it. */
-export function logsOf(
+export function simulateLogs(
 	network: Network,
 	run: Pick<ScenarioRun, 'events'>,
 	zeroUnixMs: number,

@@ -1,11 +1,11 @@
 /** Ranks the failures that were simulated on the design by how well they explain the logs. */
 import {groupBy} from '../../../core/group-by.ts';
-import {likeness, type Marks, weightOf} from './marks.ts';
+import {signatureSimilarity, type LogSignatures, signatureWeight} from './marks.ts';
 
 export type SimulatedFailure<Failure> = {
 	readonly failure: Failure;
 	/** The log signatures that the failure leaves in the logs of all nodes. */
-	readonly signatures: Marks;
+	readonly signatures: LogSignatures;
 };
 
 export type Suspect<Failure> = {
@@ -27,8 +27,8 @@ export type Decider = {
 const LIKENESS_MIN = 0.5;
 
 /** Returns the failures that resemble the logs, the likeliest first. `nodesWithLog` holds the ids of the nodes whose logs were given. */
-export function rank<Failure extends {readonly title: string}>(
-	seen: Marks,
+export function rankSimulatedFailures<Failure extends {readonly title: string}>(
+	seen: LogSignatures,
 	tried: readonly SimulatedFailure<Failure>[],
 	nodesWithLog: ReadonlySet<number>,
 ): readonly Suspect<Failure>[] {
@@ -40,7 +40,7 @@ export function rank<Failure extends {readonly title: string}>(
 		[...groups.values()]
 			.map(group => ({
 				failures: group.map(({failure}) => failure),
-				likeness: likeness(seen, ofNodes(group[0].signatures, nodesWithLog)),
+				likeness: signatureSimilarity(seen, ofNodes(group[0].signatures, nodesWithLog)),
 				decider: findDecider(group),
 			}))
 			.filter(suspect => suspect.likeness >= LIKENESS_MIN)
@@ -57,10 +57,10 @@ export function rank<Failure extends {readonly title: string}>(
 const isNew = (known: Set<string>, title: string): boolean =>
 	!known.has(title) && known.add(title).size > 0;
 
-export const nodeOf = (signature: string): number => Number(signature.split(' ', 1)[0]);
+export const nodeidOfSignature = (signature: string): number => Number(signature.split(' ', 1)[0]);
 
-const ofNodes = (signatures: Marks, nodes: ReadonlySet<number>): Marks =>
-	new Set([...signatures].filter(signature => nodes.has(nodeOf(signature))));
+const ofNodes = (signatures: LogSignatures, nodes: ReadonlySet<number>): LogSignatures =>
+	new Set([...signatures].filter(signature => nodes.has(nodeidOfSignature(signature))));
 
 /** Finds a signature that only some of these failures leave in a missing log. It prefers the heaviest, then the one that splits them most evenly. */
 function findDecider(group: readonly SimulatedFailure<unknown>[]): Decider | null {
@@ -72,8 +72,10 @@ function findDecider(group: readonly SimulatedFailure<unknown>[]): Decider | nul
 		.filter(([, count]) => count < group.length)
 		.sort(
 			([signatureA, a], [signatureB, b]) =>
-				weightOf(signatureB) - weightOf(signatureA) ||
+				signatureWeight(signatureB) - signatureWeight(signatureA) ||
 				Math.abs(a - group.length / 2) - Math.abs(b - group.length / 2),
 		);
-	return best === undefined ? null : {nodeid: nodeOf(best[0]), signature: best[0].replace(/^\d+ /, '')};
+	return best === undefined
+		? null
+		: {nodeid: nodeidOfSignature(best[0]), signature: best[0].replace(/^\d+ /, '')};
 }

@@ -7,8 +7,8 @@ import type {Nodelist} from './nodelist.ts';
 import type {Clocks} from './clocks.ts';
 import {withMembers} from './memberships.ts';
 import type {MergedLog, Observation, BootSpan} from './observation.types.ts';
-import {within} from './time-search.ts';
-import {type Stack, stackOf} from './programs.ts';
+import {itemsBetween} from './time-search.ts';
+import {type LoggedStack, detectLoggedStack} from './programs.ts';
 
 export type ClusterLog = {
 	readonly nodelist: Nodelist;
@@ -18,7 +18,7 @@ export type ClusterLog = {
 	readonly bootSpans: readonly BootSpan[];
 	/** Whether the logs have times. Without them, each line counts as one second. */
 	readonly isTimed: boolean;
-	readonly stack: Stack;
+	readonly stack: LoggedStack;
 	readonly localhosts: MergedLog['localhosts'];
 	/** Whether some of corosync's lines were not understood, for example because they are shortened. */
 	readonly isRingUnclear: boolean;
@@ -53,12 +53,12 @@ export function clusterLogOf(merged: MergedLog, nodelist: Nodelist, {correct}: C
 		ofKind,
 		detectionMs,
 		localhosts: merged.localhosts,
-		stack: stackOf(merged.programs),
+		stack: detectLoggedStack(merged.programs),
 		isRingUnclear: merged.programs.some(
 			({name, unknownCount = 0}) => name === 'corosync' && unknownCount > 0,
 		),
 		tokenMs: detectionMs / (1 + CONSENSUS_FACTOR),
-		between: (fromMs, toMs) => within(observations, fromMs, toMs),
+		between: (fromMs, toMs) => itemsBetween(observations, fromMs, toMs),
 		bootSpans: merged.bootSpans.map(bootSpan => ({
 			...bootSpan,
 			fromMs: correct(bootSpan.node, bootSpan.fromMs),
@@ -91,7 +91,7 @@ function withoutSecondInstances(nodeLines: readonly Observation[]): readonly Obs
 		({kind, what, atMs}) =>
 			what !== 'corosync' ||
 			kind === 'daemon-stopped' ||
-			within(refusals, atMs - 1000, atMs + 1000).length === 0,
+			itemsBetween(refusals, atMs - 1000, atMs + 1000).length === 0,
 	);
 }
 
@@ -129,9 +129,9 @@ function detectionMsOf(ofKind: ClusterLog['ofKind'], {members}: Nodelist): numbe
 export const linesBy =
 	({ofKind}: ClusterLog, node: string) =>
 	(kind: LogEventKind, fromMs: number, toMs: number): readonly Observation[] =>
-		within(ofKind(kind), fromMs, toMs).filter(line => line.node === node);
+		itemsBetween(ofKind(kind), fromMs, toMs).filter(line => line.node === node);
 
 export const loggedBy =
 	(log: ClusterLog, node: string) =>
 	(kind: LogEventKind, fromMs: number, toMs: number): boolean =>
-		within(log.ofKind(kind), fromMs, toMs).some(line => line.node === node);
+		itemsBetween(log.ofKind(kind), fromMs, toMs).some(line => line.node === node);

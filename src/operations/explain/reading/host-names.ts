@@ -2,7 +2,7 @@
 import {groupBy} from '../../../core/group-by.ts';
 
 /** The host's name without its domain, in the form that a design’s nodes have. */
-export function nameOf(host: string): string {
+export function nodeNameOfHost(host: string): string {
 	const short = /^[\d.]+$/.test(host) ? host : host.replace(/\..*$/, '');
 	const name = short
 		.replace(/[^A-Za-z0-9]+/g, '-')
@@ -37,7 +37,7 @@ export function hostOfFile(
 		longestFirst.find(isIn(base)) ??
 		only(inFile) ??
 		longestFirst.find(isIn(folder)) ??
-		nameOf(specificName ?? only(inAll) ?? (GENERIC.test(folder) ? '' : folder))
+		nodeNameOfHost(specificName ?? only(inAll) ?? (GENERIC.test(folder) ? '' : folder))
 	);
 }
 
@@ -60,7 +60,7 @@ export function namesOfLocalhosts(files: readonly string[]): ReadonlyMap<string,
 	);
 	const names = paths.map(({file, base, folder}) => {
 		const name = isByBase || byFolder.length === 1 ? base : folder || base;
-		return [file, nameOf(name)] as const;
+		return [file, nodeNameOfHost(name)] as const;
 	});
 	const isSeveral = differ(names.map(([, name]) => name).filter(name => name !== UNNAMED));
 	return new Map(isSeveral ? names : []);

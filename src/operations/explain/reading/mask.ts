@@ -2,9 +2,9 @@
  * Masks logs so that they can be shown to strangers: hosts, addresses and people get other names, the same ones everywhere, so that
  * the story can still be followed.
  */
-import {type NamedLog, renamed} from './rename.ts';
+import {type NamedLog, renameLoggedNodes} from './rename.ts';
 
-export function masked({merged, nodelist}: NamedLog): NamedLog {
+export function maskLogs({merged, nodelist}: NamedLog): NamedLog {
 	const names = new Map<string, string>(
 		nodelist.members.map(({name, nodeid}) => [name, `node-${nodeid}`]),
 	);
@@ -19,7 +19,7 @@ export function masked({merged, nodelist}: NamedLog): NamedLog {
 	}
 	const hide = textMask(names);
 	const nameOf = (name: string): string => names.get(name) ?? hide(name);
-	return renamed(
+	return renameLoggedNodes(
 		{merged, nodelist},
 		{
 			nameOf,

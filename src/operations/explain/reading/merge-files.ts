@@ -1,15 +1,15 @@
 /** Merges files, in any order and overlapping, into one sequence of observations for each node and boot. */
-import {within} from './time-search.ts';
+import {itemsBetween} from './time-search.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {pushAll} from '../../../core/lists.ts';
 import {SINCE} from '../../../engines/logs/lines/line.types.ts';
 import {lineReader} from '../../../engines/logs/lines/read-line.ts';
 import {ids} from '../../../engines/logs/words/sign.types.ts';
 import {type FileLine, fileReader} from './file-reader.ts';
-import {hostOfFile, nameOf, namesOfLocalhosts, UNNAMED} from './host-names.ts';
+import {hostOfFile, nodeNameOfHost, namesOfLocalhosts, UNNAMED} from './host-names.ts';
 import type {MergedLog, Observation, BootSpan} from './observation.types.ts';
 import {type Timed, undoClockChanges} from './summer-time.ts';
-import {type Pulse, type Track, trackWriter, type TrackWriter} from './tracks.ts';
+import {type Pulse, type LogTrack, trackWriter, type TrackWriter} from './tracks.ts';
 import {nameReader} from './posted-node-names.ts';
 import {type ProgramCounter, programCounter} from './programs.ts';
 
@@ -71,7 +71,7 @@ function readerOf(writing: Writing, file: string, nowUnixMs: number): (line: str
 				since === 'epoch' && zoneMinutes === null ? (host ?? '') : `${host ?? ''} ${since}`;
 			let track = tracks.get(key);
 			if (track === undefined) {
-				track = trackWriter(file, host === null ? null : nameOf(host), line);
+				track = trackWriter(file, host === null ? null : nodeNameOfHost(host), line);
 				tracks.set(key, track);
 				writing.tracks.push(track);
 			}
@@ -108,7 +108,7 @@ function learnNames(
 ): void {
 	for (const {kind, what = '', nodes = [], names = []} of signs) {
 		if (kind === 'peer-name') {
-			nodes.forEach((id, index) => peerNames.set(id, nameOf(names[index] ?? '')));
+			nodes.forEach((id, index) => peerNames.set(id, nodeNameOfHost(names[index] ?? '')));
 		} else if (kind === 'own-id' && logged.host !== null) {
 			// In a list such as `2/1697, 3/1701`, find the member whose process wrote the line. Two nodes may use the same process id.
 			const entriesWithPid = what.split(',').filter(member => ids(member)[1] === logged.pid);
@@ -177,19 +177,19 @@ function mergeTracks({
 	};
 }
 
-const hostsOf = (tracks: readonly Track[]): readonly string[] => [
+const hostsOf = (tracks: readonly LogTrack[]): readonly string[] => [
 	...new Set(tracks.flatMap(({host}) => host ?? [])),
 ];
 
-const filesOfLocalhost = (all: readonly Track[]): readonly string[] =>
+const filesOfLocalhost = (all: readonly LogTrack[]): readonly string[] =>
 	[...groupBy(all, ({file}) => file)].flatMap(([file, fileTracks]) =>
 		hostsOf(fileTracks).join() === UNNAMED ? file : [],
 	);
 
 function nodeNamer(
-	all: readonly Track[],
+	all: readonly LogTrack[],
 	localhosts: ReadonlyMap<string, string>,
-): (track: Track) => string {
+): (track: LogTrack) => string {
 	const inAll = [...new Set(all.flatMap(({host, file}) => localhosts.get(file) ?? host ?? []))];
 	return ({host, file}) => {
 		const inFile = hostsOf(all.filter(other => other.file === file));
@@ -200,14 +200,14 @@ function nodeNamer(
 	};
 }
 
-const inOrderOfLogging = ({observations, pulses, isBackwards}: Track): readonly Timed[] =>
+const inOrderOfLogging = ({observations, pulses, isBackwards}: LogTrack): readonly Timed[] =>
 	[...observations, ...pulses].sort(
 		(a, b) => (isBackwards ? -1 : 1) * (a.quote.line - b.quote.line),
 	);
 
 function nodeLogOf(
 	node: string,
-	tracks: readonly Track[],
+	tracks: readonly LogTrack[],
 ): {readonly observations: readonly Observation[]; readonly bootSpans: readonly BootSpan[]} {
 	// Of lines that two files hold, those of the fuller file are kept, whichever was given first.
 	const fullestFirst = tracks.toSorted((a, b) => b.observations.length - a.observations.length);
@@ -231,7 +231,7 @@ function nodeLogOf(
 /** dmesg computes its times from the uptime, and syslog stamps a boot when its own daemon has started. */
 const BOOT_SKEW_MS = 120_000;
 
-function withEachBootOnce(fullestFirst: readonly Track[]): Observation[] {
+function withEachBootOnce(fullestFirst: readonly LogTrack[]): Observation[] {
 	const known: number[] = [];
 	return fullestFirst.flatMap(({observations}) => {
 		const keptLines = observations.filter(
@@ -281,7 +281,7 @@ const EARLY_MS = 5000;
 
 /** The earliest time that belongs to a boot. A VM can restart within seconds, and its shutdown still belongs to the boot before. */
 function beginOfBoot({atMs}: Observation, observations: readonly Observation[]): number {
-	const stop = within(observations, atMs - EARLY_MS, atMs - 1).findLast(
+	const stop = itemsBetween(observations, atMs - EARLY_MS, atMs - 1).findLast(
 		({kind}) => kind === 'shutdown' || kind === 'daemon-stopped',
 	);
 	return stop === undefined ? atMs - EARLY_MS : stop.atMs + 1;

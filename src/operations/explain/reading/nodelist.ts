@@ -4,7 +4,7 @@ import type {QuorumConfig} from '../../../model/cluster/votequorum/config.types.
 import type {MergedLog, Observation} from './observation.types.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 
-export type Member = {
+export type LoggedMember = {
 	readonly name: string;
 	readonly nodeid: number;
 	readonly hasLog: boolean;
@@ -14,7 +14,7 @@ export type Member = {
 
 export type Nodelist = {
 	/** The members, in the order of their node ids. */
-	readonly members: readonly Member[];
+	readonly members: readonly LoggedMember[];
 	/** How many corosync links the logs mention. */
 	readonly linkCount: number;
 	/** The votes and their rules, where a design gives them. */
@@ -29,7 +29,7 @@ type Clues = {
 	ownIds: ReadonlySet<number> | null;
 };
 
-export function nodelistOf(merged: MergedLog, given = new Map<string, number>()): Nodelist {
+export function inferNodelist(merged: MergedLog, given = new Map<string, number>()): Nodelist {
 	const {observations, bootSpans, peerNames} = merged;
 	const heard = new Set([...observations, ...bootSpans].map(({node}) => node));
 	const nodeids = new Map([

@@ -2,7 +2,7 @@
  * Reads node ids and names from what people post beside their logs: the nodelist of corosync.conf, and the tables of `pvecm nodes`,
  * `pvecm status` and `corosync-quorumtool`.
  */
-import {nameOf} from './host-names.ts';
+import {nodeNameOfHost} from './host-names.ts';
 
 export type NameReader = (text: string) => void;
 
@@ -15,7 +15,10 @@ export function nameReader(names: Map<number, string>): NameReader {
 	return text => {
 		const [, hex, decimal, listed] = TABLE.exec(text) ?? [];
 		if (listed !== undefined) {
-			names.set(hex === undefined ? Number(decimal) : Number.parseInt(hex, 16), nameOf(listed));
+			names.set(
+				hex === undefined ? Number(decimal) : Number.parseInt(hex, 16),
+				nodeNameOfHost(listed),
+			);
 			return;
 		}
 		if (/^\s*node \{/.test(text)) {
@@ -28,7 +31,7 @@ export function nameReader(names: Map<number, string>): NameReader {
 		block.set(field, value);
 		const [id, name] = [block.get('nodeid'), block.get('name') ?? block.get('ring0_addr')];
 		if (id !== undefined && name !== undefined && /[a-z]/i.test(name)) {
-			names.set(Number(id), nameOf(name));
+			names.set(Number(id), nodeNameOfHost(name));
 		}
 	};
 }

@@ -3,7 +3,7 @@ import {
 	isHarmlessLine,
 	isKnownProgram,
 	isUnreadError,
-	sourceOf,
+	logSourceOf,
 } from '../../../engines/logs/words/index.ts';
 import type {LoggedProgram, Quote} from '../explanation.types.ts';
 import type {FileLine} from './file-reader.ts';
@@ -84,7 +84,7 @@ export function programCounter(): ProgramCounter {
 const isSkipped = ({logged: {program, message}, signs, isUnknown}: FileLine): boolean =>
 	signs.length === 0 &&
 	!isUnknown &&
-	sourceOf(program) !== 'corosync' &&
+	logSourceOf(program) !== 'corosync' &&
 	!isHarmlessLine(program, message);
 
 /** Whether each line of the program was understood, or is known to be harmless. */
@@ -96,9 +96,9 @@ export const isUnderstood = ({
 }: LoggedProgram): boolean => isRead && errorCount + unknownCount + skippedCount === 0;
 
 /** Which software the logs show, so that advice names only what runs there. */
-export type Stack = {readonly isProxmox: boolean; readonly hasCorosync: boolean};
+export type LoggedStack = {readonly isProxmox: boolean; readonly hasCorosync: boolean};
 
-export function stackOf(programs: readonly LoggedProgram[]): Stack {
+export function detectLoggedStack(programs: readonly LoggedProgram[]): LoggedStack {
 	const has = (names: RegExp): boolean => programs.some(({name}) => names.test(name));
 	const isProxmox = has(/^(?:pve|pmxcfs|watchdog-mux|vzdump)/);
 	return {isProxmox, hasCorosync: isProxmox || has(/^(?:corosync|pacemaker|crmd|pengine|sbd)/)};

@@ -12,7 +12,7 @@ export type Renaming = {
 
 export type NamedLog = {readonly merged: MergedLog; readonly nodelist: Nodelist};
 
-export function renamed(
+export function renameLoggedNodes(
 	{merged, nodelist}: NamedLog,
 	{nameOf, textOf = text => text, quoteOf = quote => quote}: Renaming,
 ): NamedLog {

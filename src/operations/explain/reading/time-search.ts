@@ -10,7 +10,7 @@ export function indexAt(list: readonly {readonly atMs: number}[], atMs: number):
 	return low;
 }
 
-export const within = <Item extends {readonly atMs: number}>(
+export const itemsBetween = <Item extends {readonly atMs: number}>(
 	list: readonly Item[],
 	fromMs: number,
 	toMs: number,

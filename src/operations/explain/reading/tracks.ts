@@ -7,7 +7,7 @@ import {type Source, sourcesOf} from '../../../engines/logs/words/index.ts';
 import type {LogEvent, LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {bootClock} from './boot-clock.ts';
 import type {FileLine} from './file-reader.ts';
-import {nameOf} from './host-names.ts';
+import {nodeNameOfHost} from './host-names.ts';
 import type {Observation} from './observation.types.ts';
 import {otherZones} from './other-zones.ts';
 import type {Quote} from '../explanation.types.ts';
@@ -18,7 +18,7 @@ export type Growing = {-readonly [Key in keyof Observation]: Observation[Key]};
 /** A line that shows no more than that the node ran. */
 export type Pulse = {atMs: number; readonly quote: Quote};
 
-export type Track = {
+export type LogTrack = {
 	readonly file: string;
 	/** The host name, or `null` if the lines have none. */
 	readonly host: string | null;
@@ -117,7 +117,7 @@ const RESTART_MS_MIN = 10_000;
 export type TrackWriter = {
 	/** Adds a line. `isMarked` says that journalctl's boot separator precedes it. */
 	readonly add: (line: FileLine, isMarked: boolean) => void;
-	readonly finish: () => Track;
+	readonly finish: () => LogTrack;
 };
 
 export function trackWriter(file: string, host: string | null, first: FileLine): TrackWriter {
@@ -164,7 +164,7 @@ export function trackWriter(file: string, host: string | null, first: FileLine):
 		last = timeOf(line) >= timeOf(last) ? line : last;
 		previous = line;
 	};
-	const finish = (): Track => {
+	const finish = (): LogTrack => {
 		const isBackwards = backwards > forwards && backwards > 1;
 		for (const [above, below] of bootSeparators) {
 			observe({kind: 'boot'}, {file, line: isBackwards ? above : below}, {observations, latest});
@@ -267,7 +267,7 @@ const detachedTexts = ({what, detail, ring, names}: LogEvent): Partial<LogEvent>
 	...(detail !== undefined && {detail: detached(detail)}),
 	...(what !== undefined && {what: detached(what)}),
 	...(ring !== undefined && {ring: detached(ring)}),
-	...(names !== undefined && {names: names.map(name => nameOf(detached(name)))}),
+	...(names !== undefined && {names: names.map(name => nodeNameOfHost(detached(name)))}),
 });
 
 function extend(

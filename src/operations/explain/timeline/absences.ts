@@ -4,7 +4,7 @@ import type {Span} from '../../../engines/interface/timeline.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import {isSameRingAgain} from '../reading/memberships.ts';
-import {within} from '../reading/time-search.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 import {isAway, type LoggedState, type NodeStatus} from './node-states.ts';
 import type {Timelines} from './node-timelines.ts';
 
@@ -29,7 +29,7 @@ const REFUSED_MS = 30_000;
 /** A node that merely waits for its peers forms no new membership. One that hears them and cannot join forms one after another. */
 const FUTILE_RINGS_MIN = 2;
 
-export function absencesOf(log: ClusterLog, timelines: Timelines): readonly Absence[] {
+export function findAbsences(log: ClusterLog, timelines: Timelines): readonly Absence[] {
 	// The state after the last line is given a second, since it would otherwise have no duration.
 	const endMs = maxOf(log.bootSpans.map(({toMs}) => toMs)) + 1000;
 	const all = [...timelines].flatMap(([node, states]) =>
@@ -97,7 +97,9 @@ function judged(run: Run & {readonly node: string}, log: ClusterLog): readonly A
 
 function isEmergency({node, fromMs}: Run & {readonly node: string}, {ofKind}: ClusterLog): boolean {
 	const lastLineOf = (kind: LogEventKind) =>
-		within(ofKind(kind), fromMs - 3_600_000, fromMs + 5000).findLast(line => line.node === node);
+		itemsBetween(ofKind(kind), fromMs - 3_600_000, fromMs + 5000).findLast(
+			line => line.node === node,
+		);
 	return EMERGENCIES.some(
 		kind => (lastLineOf(kind)?.atMs ?? -Infinity) > (lastLineOf('power-back')?.atMs ?? -Infinity),
 	);
@@ -119,7 +121,9 @@ export function failedReturnMs(
 	log: ClusterLog,
 ): number | null {
 	const of = (kinds: readonly LogEventKind[], sinceMs: number) =>
-		kinds.flatMap(kind => within(log.ofKind(kind), sinceMs, toMs)).sort((a, b) => a.atMs - b.atMs);
+		kinds
+			.flatMap(kind => itemsBetween(log.ofKind(kind), sinceMs, toMs))
+			.sort((a, b) => a.atMs - b.atMs);
 	const isOfNode = ({node: who}: {readonly node: string}): boolean => who === node;
 	const starts = of(['boot', 'daemon-started', 'membership', 'quorum-lost'], fromMs).filter(
 		line =>

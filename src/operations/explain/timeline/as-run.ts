@@ -6,7 +6,7 @@ import type {Span} from '../../../engines/interface/timeline.ts';
 import type {ExplainedOutage} from '../explanation.types.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
-import {indexAt, within} from '../reading/time-search.ts';
+import {indexAt, itemsBetween} from '../reading/time-search.ts';
 import type {LoggedState} from './node-states.ts';
 import type {Timelines} from './node-timelines.ts';
 
@@ -19,7 +19,7 @@ const MARGIN_MS = 30_000;
 const LINES_MAX = 20_000;
 
 /** Builds the run of the outage, or of the logs' whole period if there is none. */
-export function runOf(
+export function buildRunFromLogs(
 	{log, timelines}: {readonly log: ClusterLog; readonly timelines: Timelines},
 	outage: ExplainedOutage | null,
 	logs: Span,
@@ -40,12 +40,13 @@ export function runOf(
 		...log.nodelist.members.flatMap(({name, nodeid}) => {
 			const states = timelines.get(name) ?? [];
 			const before = states[indexAt(states, beginMs) - 1] ?? supposedBefore(states[0]);
-			return [{...before, atMs: beginMs}, ...within(states, beginMs, endMs)].flatMap((state, seq) =>
-				happeningsOf(state, {
-					name,
-					seq,
-					members: state.members ?? (state.status === 'quorate' ? everybody : [nodeid]),
-				}).map(happening => ({atMs: state.atMs, happening})),
+			return [{...before, atMs: beginMs}, ...itemsBetween(states, beginMs, endMs)].flatMap(
+				(state, seq) =>
+					happeningsOf(state, {
+						name,
+						seq,
+						members: state.members ?? (state.status === 'quorate' ? everybody : [nodeid]),
+					}).map(happening => ({atMs: state.atMs, happening})),
 			);
 		}),
 		...log

@@ -2,7 +2,7 @@
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {within} from '../reading/time-search.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 
 export type CephIncident = {
 	readonly fromMs: number;
@@ -57,7 +57,7 @@ const PAUSE_MS = 600_000;
 const REMINDER_MS = 3_900_000;
 
 /** Groups Ceph's trouble into incidents, the worst first. */
-export function cephIncidentsOf(log: ClusterLog): readonly CephIncident[] {
+export function findCephIncidents(log: ClusterLog): readonly CephIncident[] {
 	const groups: {readonly lines: Observation[]; toMs: number}[] = [];
 	let untilMs = -Infinity;
 	for (const {line, toMs} of troubleOf(log)) {
@@ -159,7 +159,9 @@ const PEERING_MS = 30_000;
 function followsOrderlyStop(line: Observation, log: ClusterLog): boolean {
 	const {kind, what = '', atMs} = line;
 	const follows = (...kinds: readonly LogEventKind[]): boolean =>
-		kinds.some(earlier => within(log.ofKind(earlier), atMs - NOTICED_MS, atMs + 1000).length > 0);
+		kinds.some(
+			earlier => itemsBetween(log.ofKind(earlier), atMs - NOTICED_MS, atMs + 1000).length > 0,
+		);
 	if (kind === 'ceph-health' && what === 'PG_AVAILABILITY') {
 		return isBriefPeering(line, log) && follows('ceph-stopped', 'osd-up');
 	}
@@ -176,12 +178,14 @@ function followsOrderlyStop(line: Observation, log: ClusterLog): boolean {
 /** A monitor that was stopped on purpose refuses its clients for a moment after its start, until it is in the quorum again. */
 const isJoining = ({what, atMs, lastMs}: Observation, log: ClusterLog): boolean =>
 	lastMs - atMs < ELECTION_MS &&
-	within(log.ofKind('ceph-stopped'), atMs - PAUSE_MS, atMs).some(stop => stop.what === what) &&
-	within(log.ofKind('monitors-quorum'), lastMs, lastMs + ELECTION_MS).length > 0;
+	itemsBetween(log.ofKind('ceph-stopped'), atMs - PAUSE_MS, atMs).some(
+		stop => stop.what === what,
+	) &&
+	itemsBetween(log.ofKind('monitors-quorum'), lastMs, lastMs + ELECTION_MS).length > 0;
 
 /** Whether placement groups were only peering briefly. One that has long been idle counts as inactive as soon as it peers. */
 function isBriefPeering({detail = '', atMs, lastMs}: Observation, log: ClusterLog): boolean {
-	const clearedMs = within(log.ofKind('ceph-cleared'), lastMs, Infinity).find(
+	const clearedMs = itemsBetween(log.ofKind('ceph-cleared'), lastMs, Infinity).find(
 		({what = 'PG_AVAILABILITY'}) => what === 'PG_AVAILABILITY',
 	)?.atMs;
 	if (clearedMs !== undefined && clearedMs - atMs <= PEERING_MS) {
@@ -197,7 +201,7 @@ function isBriefPeering({detail = '', atMs, lastMs}: Observation, log: ClusterLo
 
 /** The orderly stop just before a line, if there is one. */
 export const stopBefore = ({atMs}: Observation, log: ClusterLog): Observation | undefined =>
-	within(log.ofKind('ceph-stopped'), atMs - STOP_LEAD_MS, atMs).at(-1);
+	itemsBetween(log.ofKind('ceph-stopped'), atMs - STOP_LEAD_MS, atMs).at(-1);
 
 /** Ceph calls a placement group inactive after 60 s (`mon_pg_stuck_threshold`). */
 const STOP_LEAD_MS = 90_000;

@@ -1,7 +1,7 @@
 /** Guests that died while their node ran on. Several programs log one death, and only some of them name the guest. */
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {within} from '../reading/time-search.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 
 /** The lines about one death lie this far apart at most, because freeing a large VM's memory takes a while. It is a guess. */
 export const ONE_DEATH_MS = 60_000;
@@ -10,7 +10,7 @@ export const ONE_DEATH_MS = 60_000;
 const KERNEL_LAG_MS = 10_000;
 
 /** Returns the first line of each death. Its `what` names the guest, or the guests that it may be. */
-export function guestLossesOf(log: ClusterLog): readonly Observation[] {
+export function findGuestDeaths(log: ClusterLog): readonly Observation[] {
 	const lastMsByGuest = new Map<string, number>();
 	return log
 		.ofKind('guest-killed')
@@ -27,7 +27,7 @@ export function guestLossesOf(log: ClusterLog): readonly Observation[] {
 function withGuest(line: Observation, log: ClusterLog): readonly Observation[] {
 	if (line.what !== undefined) return [line];
 	const near = (kind: Observation['kind']) =>
-		within(log.ofKind(kind), line.atMs - KERNEL_LAG_MS, line.atMs + ONE_DEATH_MS).filter(
+		itemsBetween(log.ofKind(kind), line.atMs - KERNEL_LAG_MS, line.atMs + ONE_DEATH_MS).filter(
 			({node, what}) => node === line.node && what !== undefined,
 		);
 	if (near('guest-killed').some(({detail}) => detail === line.detail)) return [];

@@ -2,15 +2,15 @@
 import {
 	type Follow,
 	isAway,
-	now,
-	set,
+	latestNodeState,
+	setNodeState,
 	type Sweep,
 	type TrackedNode,
 	UNKNOWN,
 } from './node-states.ts';
 import {type ClusterLog, hasCorosyncLines, SHUTDOWN_MS} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {indexAt, within} from '../reading/time-search.ts';
+import {indexAt, itemsBetween} from '../reading/time-search.ts';
 
 /** Updates a peer's state from a line of Pacemaker or the HA manager. They refer to nodes by name, and report a change later than corosync. */
 export const followNamed: Follow = (node, observation, {nodes, log}) => {
@@ -19,16 +19,20 @@ export const followNamed: Follow = (node, observation, {nodes, log}) => {
 	if (peer === undefined) {
 		return;
 	}
-	const {status} = now(peer);
+	const {status} = latestNodeState(peer);
 	// A node may be back before its fencing is confirmed.
 	const wasAway = peer.states
 		.slice(Math.max(0, indexAt(peer.states, atMs - 300_000) - 1))
 		.some(state => isAway(state.status));
 	if (kind === 'peer-back') {
-		set(peer, atMs, status === 'out' && node.formed.length === 0 ? {status: 'quorate'} : now(peer));
+		setNodeState(
+			peer,
+			atMs,
+			status === 'out' && node.formed.length === 0 ? {status: 'quorate'} : latestNodeState(peer),
+		);
 	} else if (status === 'unknown' || (kind === 'fenced' && !wasAway)) {
 		const isOrderly = kind === 'peer-lost' && wasStopped(peer, atMs, log);
-		set(peer, atMs, {status: 'out', members: null, isOrderly});
+		setNodeState(peer, atMs, {status: 'out', members: null, isOrderly});
 	}
 };
 
@@ -48,18 +52,21 @@ function peerOf(
  * moves the resources away first.
  */
 const wasStopped = ({name}: TrackedNode, atMs: number, log: ClusterLog): boolean =>
-	within(log.ofKind('peer-stopped'), atMs - SHUTDOWN_MS, atMs).some(stop =>
+	itemsBetween(log.ofKind('peer-stopped'), atMs - SHUTDOWN_MS, atMs).some(stop =>
 		stop.names === undefined
 			? stop.atMs >= atMs - 30_000
 			: stop.names.includes(name) &&
-				!within(log.ofKind('peer-back'), stop.atMs, atMs).some(
+				!itemsBetween(log.ofKind('peer-back'), stop.atMs, atMs).some(
 					back => back.names?.includes(name) === true,
 				),
-	) || within(log.ofKind('pacemaker-stopped'), atMs - 30_000, atMs).some(({node}) => node === name);
+	) ||
+	itemsBetween(log.ofKind('pacemaker-stopped'), atMs - 30_000, atMs).some(
+		({node}) => node === name,
+	);
 
 export const followPacemakerStop: Follow = (node, {atMs}, sweep) => {
 	if (!hasCorosyncLines(sweep.log, node.name)) {
-		set(node, atMs, UNKNOWN);
+		setNodeState(node, atMs, UNKNOWN);
 		forgetUnwitnessed(node, atMs, sweep);
 	}
 };
@@ -68,11 +75,11 @@ export const followPacemakerStop: Follow = (node, {atMs}, sweep) => {
 export function forgetUnwitnessed(stopped: TrackedNode, atMs: number, {nodes}: Sweep): void {
 	const peers = [...nodes.values()].filter(peer => peer !== stopped);
 	const hasWitness = peers.some(
-		peer => peer.hasLog && peer.untilMs > atMs && now(peer).status !== 'down',
+		peer => peer.hasLog && peer.untilMs > atMs && latestNodeState(peer).status !== 'down',
 	);
 	for (const peer of hasWitness ? [] : peers) {
-		if (!peer.hasLog && now(peer).status === 'out') {
-			set(peer, atMs, UNKNOWN);
+		if (!peer.hasLog && latestNodeState(peer).status === 'out') {
+			setNodeState(peer, atMs, UNKNOWN);
 		}
 	}
 }
@@ -80,8 +87,8 @@ export function forgetUnwitnessed(stopped: TrackedNode, atMs: number, {nodes}: S
 /** Pacemaker fences only where it has quorum, whatever a peer says of that side. */
 export const followFencing: Follow = (node, observation, sweep) => {
 	const {atMs, what, names = []} = observation;
-	if (what !== undefined && !names.includes(node.name) && now(node).status === 'out') {
-		set(node, atMs, {status: 'quorate', members: [node.nodeid]});
+	if (what !== undefined && !names.includes(node.name) && latestNodeState(node).status === 'out') {
+		setNodeState(node, atMs, {status: 'quorate', members: [node.nodeid]});
 	} else {
 		followNamed(node, observation, sweep);
 	}
@@ -89,16 +96,16 @@ export const followFencing: Follow = (node, observation, sweep) => {
 
 /** A node of which nothing else is known counts as without quorum for as long as its commands fail for that reason. */
 export const followRefusal: Follow = (node, {atMs, lastMs}, {log}) => {
-	const isBrief = within(log.ofKind('quorum'), atMs, atMs + BOOT_WAIT_MS).some(
+	const isBrief = itemsBetween(log.ofKind('quorum'), atMs, atMs + BOOT_WAIT_MS).some(
 		quorumLine => quorumLine.node === node.name,
 	);
-	if (now(node).status === 'unknown' && !isBrief) {
-		set(node, atMs, {status: 'no-quorum'});
+	if (latestNodeState(node).status === 'unknown' && !isBrief) {
+		setNodeState(node, atMs, {status: 'no-quorum'});
 		if (
 			node.untilMs > lastMs + BOOT_WAIT_MS &&
 			node.formed.every(membership => membership.atMs < lastMs)
 		) {
-			set(node, lastMs + REFUSALS_APART_MS, UNKNOWN);
+			setNodeState(node, lastMs + REFUSALS_APART_MS, UNKNOWN);
 		}
 	}
 };

@@ -1,5 +1,5 @@
 /** Tracks the states of one node while the log lines are read in time order. */
-import type {Member} from '../reading/nodelist.ts';
+import type {LoggedMember} from '../reading/nodelist.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 
@@ -15,7 +15,7 @@ export type LoggedState = {
 	readonly isOrderly: boolean;
 };
 
-export type TrackedNode = Member & {
+export type TrackedNode = LoggedMember & {
 	readonly states: LoggedState[];
 	/** The memberships that this node logged itself. */
 	readonly formed: readonly Observation[];
@@ -36,11 +36,11 @@ export const UNKNOWN: LoggedState = {
 /** Updates the nodes' states for one observation, which `node` logged. */
 export type Follow = (node: TrackedNode, observation: Observation, sweep: Sweep) => void;
 
-export const now = ({states}: TrackedNode): LoggedState => states.at(-1) ?? UNKNOWN;
+export const latestNodeState = ({states}: TrackedNode): LoggedState => states.at(-1) ?? UNKNOWN;
 export const isAway = (status: NodeStatus): boolean => status !== 'quorate' && status !== 'unknown';
 
-export function set(node: TrackedNode, atMs: number, change: StateChange): void {
-	const before = now(node);
+export function setNodeState(node: TrackedNode, atMs: number, change: StateChange): void {
+	const before = latestNodeState(node);
 	const next = {...before, isOrderly: false, ...change, atMs: Math.max(atMs, before.atMs)};
 	if (next.status !== before.status || next.members?.join() !== before.members?.join()) {
 		node.states.push(next);

@@ -4,7 +4,7 @@ import {maxOf} from '../../../core/lists.ts';
 import type {Observation, BootSpan} from '../reading/observation.types.ts';
 import type {Quote} from '../explanation.types.ts';
 import {type ClusterLog, loggedBy, SHUTDOWN_MS} from '../reading/cluster-log.ts';
-import {within} from '../reading/time-search.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 
 /**
@@ -36,14 +36,14 @@ export type NodeStop = {
  * The watchdog multiplexer waits 60 s for the HA manager, the device another 10 s, and the last renewal may have been 10 s
  * before the quorum was lost. (pve-ha-manager, src/watchdog-mux.c)
  */
-export const WATCHDOG_MS = {min: 45_000, usual: 60_000, max: 150_000};
+export const WATCHDOG_RESET_MS = {min: 45_000, usual: 60_000, max: 150_000};
 /** A longer silence before a boot may be a quiet journal as well as a dead node. */
 const SILENCE_MS_MAX = 600_000;
 /** The time within which a booting node mounts its root and opens its journal. */
 const ROOT_MOUNTED_MS = 30_000;
 const INITRAMFS_MS = 15_000;
 
-export function nodeStopsOf(log: ClusterLog): readonly NodeStop[] {
+export function findNodeStops(log: ClusterLog): readonly NodeStop[] {
 	const ends = [...groupBy(log.bootSpans, ({node}) => node).values()].flatMap(nodeSpans =>
 		nodeSpans.flatMap((bootSpan, index) => endOf(log, bootSpan, nodeSpans[index + 1]) ?? []),
 	);
@@ -124,7 +124,7 @@ function endBeforeBoot(
 function loggedStopKind(nodeLines: readonly Observation[], endMs: number): StopKind | null {
 	const has = (kind: Observation['kind'], withinMs: number): boolean =>
 		nodeLines.some(line => line.kind === kind && endMs - line.lastMs <= withinMs);
-	if (has('watchdog-expired', WATCHDOG_MS.max)) {
+	if (has('watchdog-expired', WATCHDOG_RESET_MS.max)) {
 		return 'watchdog';
 	}
 	// A power key may be ignored, and the kernel survives many an oops: then corosync goes on.
@@ -152,9 +152,11 @@ function watchdogDueMs(
 	const lost = recent.find(({kind}) => kind === 'quorum-lost' || kind === 'lock-lost');
 	const stuck = recent.findLast(({kind}) => kind === 'writes-stuck');
 	const sinceMs = (lost ?? stuck)?.atMs ?? -Infinity;
-	const isArmed = sources.has('ha') || toMs - sinceMs >= WATCHDOG_MS.min;
-	return isArmed && toMs - sinceMs <= WATCHDOG_MS.max && bootMs - sinceMs >= WATCHDOG_MS.usual
-		? Math.max(toMs, sinceMs + WATCHDOG_MS.usual)
+	const isArmed = sources.has('ha') || toMs - sinceMs >= WATCHDOG_RESET_MS.min;
+	return isArmed &&
+		toMs - sinceMs <= WATCHDOG_RESET_MS.max &&
+		bootMs - sinceMs >= WATCHDOG_RESET_MS.usual
+		? Math.max(toMs, sinceMs + WATCHDOG_RESET_MS.usual)
 		: null;
 }
 
@@ -214,9 +216,9 @@ function howByOthers(
 		return 'shutdown';
 	}
 	// The HA manager of Proxmox VE only waits for a node to fence itself; Pacemaker resets it.
-	const isFenced = within(
+	const isFenced = itemsBetween(
 		log.ofKind('fencing'),
-		toMs - WATCHDOG_MS.max,
+		toMs - WATCHDOG_RESET_MS.max,
 		seen[0]?.atMs ?? toMs + 30_000,
 	).some(({names = [], what}) => what !== undefined && names.includes(node));
 	if (isFenced || nodeLines.some(({kind}) => kind === 'was-fenced')) {

@@ -20,14 +20,14 @@ import {
 	type Follow,
 	type TrackedNode,
 	isAway,
-	now,
-	set,
+	latestNodeState,
+	setNodeState,
 	type LoggedState,
 	type NodeStatus,
 	type Sweep,
 	UNKNOWN,
 } from './node-states.ts';
-import {within} from '../reading/time-search.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 import {QDEVICE_MS, wouldHaveQuorum} from './votes.ts';
 
 /** The states of each node, in time order. */
@@ -36,7 +36,7 @@ export type Timelines = ReadonlyMap<string, readonly LoggedState[]>;
 /** All members log one change within this time. */
 const TOGETHER_MS = 3000;
 
-export function timelinesOf(log: ClusterLog, ends: readonly NodeStop[]): Timelines {
+export function buildNodeTimelines(log: ClusterLog, ends: readonly NodeStop[]): Timelines {
 	const formed = groupBy(log.ofKind('membership'), ({node}) => node);
 	const followers = log.nodelist.members.map(member => ({
 		...member,
@@ -70,10 +70,10 @@ export function timelinesOf(log: ClusterLog, ends: readonly NodeStop[]): Timelin
 }
 
 function followEnd(node: TrackedNode, {atMs, how}: NodeStop): void {
-	set(
+	setNodeState(
 		node,
 		atMs,
-		how === 'unknown' && !isAway(now(node).status)
+		how === 'unknown' && !isAway(latestNodeState(node).status)
 			? UNKNOWN
 			: {status: 'down', members: [], isOrderly: how === 'shutdown'},
 	);
@@ -82,18 +82,18 @@ function followEnd(node: TrackedNode, {atMs, how}: NodeStop): void {
 /** A node whose log ends while it has no quorum stays out only as long as a peer says so. */
 function followEndOfLog(node: TrackedNode, atMs: number, {nodes}: Sweep): void {
 	const isWitnessed = [...nodes.values()].some(
-		peer => peer.untilMs > atMs && now(peer).members?.includes(node.nodeid) === false,
+		peer => peer.untilMs > atMs && latestNodeState(peer).members?.includes(node.nodeid) === false,
 	);
-	const {status} = now(node);
+	const {status} = latestNodeState(node);
 	if ((status === 'no-quorum' || status === 'starting') && !isWitnessed) {
 		const isLast = [...nodes.values()].every(({untilMs}) => untilMs < atMs + 60_000);
-		set(node, atMs, isLast ? {} : UNKNOWN);
+		setNodeState(node, atMs, isLast ? {} : UNKNOWN);
 	}
 }
 
 const followMembership: Follow = (node, observation, sweep) => {
 	const {atMs, nodes, joined = [], left = []} = observation;
-	const before = now(node);
+	const before = latestNodeState(node);
 	const everybody = sweep.log.nodelist.members.map(({nodeid}) => nodeid);
 	const members =
 		nodes ??
@@ -102,7 +102,10 @@ const followMembership: Follow = (node, observation, sweep) => {
 		);
 	const isStart = joined.includes(node.nodeid) && members.length === 1;
 	const isQuorate = quorumAfter(node, {...observation, nodes: members}, sweep);
-	set(node, atMs, {members, status: statusOf(isQuorate, {isStart, before: before.status})});
+	setNodeState(node, atMs, {
+		members,
+		status: statusOf(isQuorate, {isStart, before: before.status}),
+	});
 	tellPeers(node, observation, sweep);
 };
 
@@ -128,7 +131,7 @@ function quorumAfter(node: TrackedNode, observation: Observation, {log}: Sweep):
 	if (quorumLine !== undefined && isAlone) {
 		return quorumLine.kind === 'quorum';
 	}
-	const {status} = now(node);
+	const {status} = latestNodeState(node);
 	const isCounted = near.some(({kind}) => kind === 'members');
 	const isKnown =
 		!['unknown', 'out'].includes(status) &&
@@ -146,7 +149,7 @@ function quorumAfter(node: TrackedNode, observation: Observation, {log}: Sweep):
 
 /** Whether the node counted its votes after waiting for the QDevice, and logged no loss of quorum. */
 const keptQuorumAfterWait = (node: TrackedNode, atMs: number, log: ClusterLog): boolean =>
-	!isAway(now(node).status) &&
+	!isAway(latestNodeState(node).status) &&
 	log
 		.between(atMs + 1, atMs + QDEVICE_MS)
 		.find(
@@ -162,7 +165,7 @@ function isGuessedLoss(
 ): boolean {
 	const sinceMs = node.states.findLast(({status}) => status === 'quorate')?.atMs ?? -Infinity;
 	return (
-		now(node).status === 'no-quorum' &&
+		latestNodeState(node).status === 'no-quorum' &&
 		joined.length > 0 &&
 		!loggedBy(log, node.name)('quorum-lost', sinceMs, atMs)
 	);
@@ -170,16 +173,16 @@ function isGuessedLoss(
 
 /** Members that appear without having joined show that lines were cut out in between. */
 const hasJumped = (node: TrackedNode, {nodes = [], joined = []}: Observation): boolean =>
-	nodes.some(id => !joined.includes(id) && now(node).members?.includes(id) === false);
+	nodes.some(id => !joined.includes(id) && latestNodeState(node).members?.includes(id) === false);
 
 /** Applies one node's membership to the peers that logged none of their own. */
 function tellPeers(node: TrackedNode, observation: Observation, sweep: Sweep): void {
 	const {atMs, left = []} = observation;
-	const {status, members} = now(node);
+	const {status, members} = latestNodeState(node);
 	// With short timeouts, a peer can die within moments of the last membership that both logged.
-	const previous = within(node.formed, atMs - TOGETHER_MS, atMs - 1).at(-1)?.ring;
+	const previous = itemsBetween(node.formed, atMs - TOGETHER_MS, atMs - 1).at(-1)?.ring;
 	const isSilent = ({formed}: TrackedNode): boolean => {
-		const latest = within(formed, atMs - TOGETHER_MS, atMs + TOGETHER_MS).at(-1);
+		const latest = itemsBetween(formed, atMs - TOGETHER_MS, atMs + TOGETHER_MS).at(-1);
 		return latest === undefined || (previous !== undefined && latest.ring === previous);
 	};
 	const silent = [...sweep.nodes.values()].filter(peer => peer !== node && isSilent(peer));
@@ -188,11 +191,11 @@ function tellPeers(node: TrackedNode, observation: Observation, sweep: Sweep): v
 			// A member list that was only inferred does not bring an absent node back.
 			const isNamed =
 				observation.nodes !== undefined || observation.joined?.includes(peer.nodeid) === true;
-			if (isNamed || !isAway(now(peer).status)) {
-				set(peer, atMs, {status, members});
+			if (isNamed || !isAway(latestNodeState(peer).status)) {
+				setNodeState(peer, atMs, {status, members});
 			}
-		} else if (left.includes(peer.nodeid) && !isAway(now(peer).status)) {
-			set(peer, atMs, lostBy(node, {peer, observation}, sweep));
+		} else if (left.includes(peer.nodeid) && !isAway(latestNodeState(peer).status)) {
+			setNodeState(peer, atMs, lostBy(node, {peer, observation}, sweep));
 		}
 	}
 }
@@ -202,14 +205,14 @@ function lostBy(
 	{peer, observation}: {readonly peer: TrackedNode; readonly observation: Observation},
 	{log, nodes}: Sweep,
 ): StateChange {
-	const {status, members} = now(node);
+	const {status, members} = latestNodeState(node);
 	const {atMs} = observation;
 	const isOrderly = leftOrderly(peer, observation, log);
 	// The others may hold quorum among themselves, or with a quorum device, unless they lost this peer too.
 	const others = [...nodes.values()]
 		.filter(
 			({formed}) =>
-				!within(formed, atMs - TOGETHER_MS, atMs + TOGETHER_MS).some(({left = []}) =>
+				!itemsBetween(formed, atMs - TOGETHER_MS, atMs + TOGETHER_MS).some(({left = []}) =>
 					left.includes(peer.nodeid),
 				),
 		)
@@ -247,21 +250,21 @@ const ROUGH: ReadonlySet<LogEventKind> = new Set([
 ]);
 
 const followQuorum: Follow = (node, {kind, atMs}, {nodes, log}) => {
-	const {status: before, members} = now(node);
+	const {status: before, members} = latestNodeState(node);
 	if (kind === 'quorum-lost' && ['down', 'starting'].includes(before)) {
 		return;
 	}
 	if (kind === 'quorum-lost' && hasJustStarted(node, atMs, log)) {
-		set(node, atMs, {status: 'starting'});
+		setNodeState(node, atMs, {status: 'starting'});
 		return;
 	}
 	const status = kind === 'quorum' ? 'quorate' : 'no-quorum';
-	set(node, atMs, {status, ...(before === 'down' && {members: null})});
+	setNodeState(node, atMs, {status, ...(before === 'down' && {members: null})});
 	// A quorum device changes the answer for all members without a new membership.
-	const isOfRing = within(node.formed, atMs - TOGETHER_MS, atMs + TOGETHER_MS).length > 0;
+	const isOfRing = itemsBetween(node.formed, atMs - TOGETHER_MS, atMs + TOGETHER_MS).length > 0;
 	for (const peer of isOfRing ? [] : nodes.values()) {
 		if (!peer.isWitness && members?.includes(peer.nodeid) === true) {
-			set(peer, atMs, {status});
+			setNodeState(peer, atMs, {status});
 		}
 	}
 };
@@ -271,7 +274,7 @@ const FIRST_QUORUM_MS = 10_000;
 
 /** Pacemaker also logs "Quorum lost" if it starts without quorum. */
 const hasJustStarted = (node: TrackedNode, atMs: number, log: ClusterLog): boolean =>
-	now(node).status === 'unknown' &&
+	latestNodeState(node).status === 'unknown' &&
 	loggedBy(log, node.name)('pacemaker-started', atMs - FIRST_QUORUM_MS, atMs);
 
 /** corosync forms a one-node membership as it starts, or logs why it cannot. A log that goes on without either was filtered. */
@@ -279,7 +282,7 @@ const followStart: Follow = (node, {atMs}, {log}) => {
 	const isFiltered =
 		node.untilMs > atMs + START_MS &&
 		!log.between(atMs, atMs + START_MS).some(line => line.node === node.name && showsStart(line));
-	set(node, atMs, isFiltered ? UNKNOWN : {status: 'starting', members: []});
+	setNodeState(node, atMs, isFiltered ? UNKNOWN : {status: 'starting', members: []});
 };
 
 const START_MS = 60_000;
@@ -304,8 +307,8 @@ const showsStart = ({kind, what = ''}: Observation): boolean =>
 /** Sets a booting node to `down`. If no log has corosync’s lines, none would show it rejoin, so its state becomes unknown instead. */
 const followBoot: Follow = (node, {atMs}, {nodes}) => {
 	const isWatched = [...nodes.values()].some(({isWitness}) => isWitness);
-	if (now(node).status !== 'unknown') {
-		set(node, atMs, isWatched ? {status: 'down', members: []} : UNKNOWN);
+	if (latestNodeState(node).status !== 'unknown') {
+		setNodeState(node, atMs, isWatched ? {status: 'down', members: []} : UNKNOWN);
 	}
 };
 
@@ -316,7 +319,7 @@ const followStop: Follow = (node, {kind, atMs, what}, sweep) => {
 		const isOrderly =
 			(kind === 'daemon-stopped' || near.some(line => STOPS.has(line.kind))) &&
 			!near.some(line => FORCED.has(line.kind));
-		set(node, atMs, {status: 'down', members: [], isOrderly});
+		setNodeState(node, atMs, {status: 'down', members: [], isOrderly});
 		forgetUnwitnessed(node, atMs, sweep);
 	}
 };
@@ -331,7 +334,7 @@ const FORCED: ReadonlySet<LogEventKind> = new Set([
 ]);
 
 const followReset: Follow = (node, {atMs}) => {
-	set(node, atMs, {status: 'down', members: []});
+	setNodeState(node, atMs, {status: 'down', members: []});
 };
 
 const FOLLOW: ReadonlyMap<LogEventKind, Follow> = new Map<LogEventKind, Follow>([

@@ -2,16 +2,16 @@
 import {minOf} from '../../../core/lists.ts';
 import type {Absence} from './absences.ts';
 import type {LossKind} from '../weighing/causes.ts';
-import {type NodeStop, WATCHDOG_MS} from './node-stops.ts';
+import {type NodeStop, WATCHDOG_RESET_MS} from './node-stops.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {type Reach, reachOf} from './reach.ts';
+import {type BreakExtent, findBreakExtent} from './reach.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import {isSameRingAgain} from '../reading/memberships.ts';
-import {indexAt, within} from '../reading/time-search.ts';
+import {indexAt, itemsBetween} from '../reading/time-search.ts';
 import {isAway} from './node-states.ts';
 import type {Timelines} from './node-timelines.ts';
 import {QDEVICE_MS} from './votes.ts';
-import {witnessesOf} from './witnesses.ts';
+import {findWitnesses} from './witnesses.ts';
 import type {LogEvent, LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 
 export type Onset = {
@@ -23,10 +23,10 @@ export type Onset = {
 	readonly symptoms: readonly Observation[];
 	/** The nodes at which a cause is expected, each with the kinds of loss that fit the logs. */
 	readonly suspects: ReadonlyMap<string, readonly LossKind[]>;
-	readonly reach: Reach | null;
+	readonly reach: BreakExtent | null;
 };
 
-export type ClusterState = {
+export type ReconstructedCluster = {
 	readonly log: ClusterLog;
 	readonly timelines: Timelines;
 	readonly ends: readonly NodeStop[];
@@ -36,7 +36,7 @@ export type ClusterState = {
 /** How far back symptoms are followed at most. */
 const LEAD_MS_MAX = 900_000;
 
-export function onsetOf(loss: Absence, state: ClusterState): Onset {
+export function findOnset(loss: Absence, state: ReconstructedCluster): Onset {
 	const {log, timelines, absences} = state;
 	const atMs = beginOf(loss, log);
 	if (loss.isFailedReturn) {
@@ -55,7 +55,7 @@ export function onsetOf(loss: Absence, state: ClusterState): Onset {
 		const states = timelines.get(name) ?? [];
 		return (
 			!isAway(states[indexAt(states, atMs - 5000) - 1]?.status ?? 'unknown') ||
-			within(states, atMs - 5000, atMs - 1).some(({status}) => status === 'quorate')
+			itemsBetween(states, atMs - 5000, atMs - 1).some(({status}) => status === 'quorate')
 		);
 	});
 	// The links and members that were lost in an earlier planned stop say nothing about this loss.
@@ -64,7 +64,8 @@ export function onsetOf(loss: Absence, state: ClusterState): Onset {
 	const formedMs = loss.status === 'down' ? atMs + detectionMs : atMs;
 	const near = log.between(Math.max(atMs - 2 * detectionMs - 5000, returnMs), formedMs + 2000);
 	const reach =
-		reachByQDevice(present, atMs, log) ?? reachOf(present, witnessesOf(present, near, log));
+		reachByQDevice(present, atMs, log) ??
+		findBreakExtent(present, findWitnesses(present, near, log));
 	const suspects = new Map(lost.map(absence => [absence.node, lossKindsOf(absence, state)]));
 	// Either of two nodes may have lost the other.
 	if (present.length === 2 && suspects.get(loss.node)?.includes('cut') === true) {
@@ -78,7 +79,7 @@ export function onsetOf(loss: Absence, state: ClusterState): Onset {
 		(loss.status === 'out' && near.every(({kind}) => kind !== 'membership'));
 	const symptoms = symptomsBefore(log, {atMs, isReset}).filter(({lastMs}) => lastMs >= returnMs);
 	const recent = symptoms.filter(
-		symptom => symptom.atMs >= atMs - (isReset ? WATCHDOG_MS.max : detectionMs + 2000),
+		symptom => symptom.atMs >= atMs - (isReset ? WATCHDOG_RESET_MS.max : detectionMs + 2000),
 	);
 	return {
 		atMs,
@@ -109,7 +110,7 @@ function reachByQDevice(
 	present: ClusterLog['nodelist']['members'],
 	atMs: number,
 	log: ClusterLog,
-): Reach | null {
+): BreakExtent | null {
 	if (present.length !== 2) {
 		return null;
 	}
@@ -128,12 +129,12 @@ function reachByQDevice(
 
 function lossKindsOf(
 	{node, fromMs, status}: Absence,
-	{log, ends}: ClusterState,
+	{log, ends}: ReconstructedCluster,
 ): readonly LossKind[] {
 	const near = log.between(fromMs - log.detectionMs - 2000, fromMs + 2000);
 	const has = (...kinds: readonly string[]): boolean =>
 		near.some(line => line.node === node && kinds.includes(line.kind));
-	const end = within(ends, fromMs - 2000, fromMs + 2000).find(stop => stop.node === node);
+	const end = itemsBetween(ends, fromMs - 2000, fromMs + 2000).find(stop => stop.node === node);
 	if (wasFencedFirst(node, fromMs, log)) {
 		return ['reset', 'fenced'];
 	}
@@ -184,11 +185,11 @@ const MANNERS: ReadonlyMap<NodeStop['how'], readonly LossKind[]> = new Map([
 
 /** Whether Pacemaker had its own reason to fence the node before corosync lost it. */
 const wasFencedFirst = (node: string, atMs: number, {between}: ClusterLog): boolean =>
-	between(atMs - WATCHDOG_MS.max, atMs).some(
+	between(atMs - WATCHDOG_RESET_MS.max, atMs).some(
 		({kind, node: writer, names = kind === 'resource-failed' ? [writer] : []}) =>
 			(kind === 'resource-failed' || kind === 'fence-reason') && names.includes(node),
 	) &&
-	between(atMs - WATCHDOG_MS.max, atMs).find(
+	between(atMs - WATCHDOG_RESET_MS.max, atMs).find(
 		({kind}) => kind === 'fencing' || kind === 'token-lost' || kind === 'peer-lost',
 	)?.kind === 'fencing';
 
@@ -221,8 +222,8 @@ function symptomsBefore(
 		.toReversed()) {
 		// The watchdog fires a minute after whatever kept the HA manager from renewing it.
 		const pauseMs =
-			isReset && beginMs > atMs - WATCHDOG_MS.usual
-				? WATCHDOG_MS.usual + 20_000
+			isReset && beginMs > atMs - WATCHDOG_RESET_MS.usual
+				? WATCHDOG_RESET_MS.usual + 20_000
 				: detectionMs + 2000;
 		if (beginMs - line.lastMs <= pauseMs) {
 			found.push(line);

@@ -2,8 +2,8 @@
 import {maxOf} from '../../../core/lists.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
 import {type Absence, NOTICEABLE_MS} from './absences.ts';
-import {type NodeStop, WATCHDOG_MS} from './node-stops.ts';
-import {indexAt, within} from '../reading/time-search.ts';
+import {type NodeStop, WATCHDOG_RESET_MS} from './node-stops.ts';
+import {indexAt, itemsBetween} from '../reading/time-search.ts';
 import {isAway, type LoggedState} from './node-states.ts';
 import type {Timelines} from './node-timelines.ts';
 import type {Nodelist} from '../reading/nodelist.ts';
@@ -32,7 +32,10 @@ type Context = {
 };
 
 /** Groups the unplanned absences into outages, the worst first. */
-export function outagesOf(absences: readonly Absence[], context: Context): readonly Outage[] {
+export function groupIntoOutages(
+	absences: readonly Absence[],
+	context: Context,
+): readonly Outage[] {
 	const {dark, split} = clusterSpans(context);
 	const groups = grouped(absences.filter(absence => !isIntended(absence, {absences, ...context})));
 	// Both sides of a two-node cluster may keep quorum. No node is then absent, but the split brain is worse.
@@ -44,15 +47,15 @@ export function outagesOf(absences: readonly Absence[], context: Context): reado
 		const fromMs = Math.min(group.fromMs, splits[0]?.fromMs ?? Infinity);
 		const begins = losses.map(loss => ({atMs: loss.fromMs}));
 		const isOwn = ({fromMs: sinceMs}: Span): boolean =>
-			within(begins, sinceMs - NOTICEABLE_MS, sinceMs + NOTICEABLE_MS).length > 0;
-		const [nobody] = within(dark, fromMs - NOTICEABLE_MS, toMs)
+			itemsBetween(begins, sinceMs - NOTICEABLE_MS, sinceMs + NOTICEABLE_MS).length > 0;
+		const [nobody] = itemsBetween(dark, fromMs - NOTICEABLE_MS, toMs)
 			.filter(isOwn)
 			.toSorted((a, b) => overlap(b, group) - overlap(a, group));
 		return {
 			fromMs,
 			toMs,
 			losses,
-			ends: within(context.ends, fromMs - PAUSE_MS, toMs).filter(({node}) =>
+			ends: itemsBetween(context.ends, fromMs - PAUSE_MS, toMs).filter(({node}) =>
 				losses.some(loss => loss.node === node && !loss.isFailedReturn),
 			),
 			nobodyMs: nobody === undefined ? 0 : overlap(nobody, group),
@@ -79,7 +82,7 @@ function isIntended(
 	if (isPlanned || status !== 'no-quorum') {
 		return isPlanned;
 	}
-	const soon = within(timelines.get(node) ?? [], fromMs, Math.min(toMs, fromMs + 300_000));
+	const soon = itemsBetween(timelines.get(node) ?? [], fromMs, Math.min(toMs, fromMs + 300_000));
 	return (
 		soon.some(({isOrderly}) => isOrderly) &&
 		absences.some(other => other.isPlanned && Math.abs(other.fromMs - fromMs) <= 5000)
@@ -102,7 +105,7 @@ function grouped(losses: readonly Absence[]): readonly Group[] {
 			group.losses.push(loss);
 			group.toMs = Math.max(group.toMs, toMs);
 		}
-		openUntilMs = Math.max(openUntilMs, Math.min(toMs + PAUSE_MS, fromMs + WATCHDOG_MS.max));
+		openUntilMs = Math.max(openUntilMs, Math.min(toMs + PAUSE_MS, fromMs + WATCHDOG_RESET_MS.max));
 	}
 	return groups;
 }

@@ -1,8 +1,8 @@
 /** Classifies which nodes lost contact with which. That shows where a network broke, without any knowledge of its cables. */
-import type {Member} from '../reading/nodelist.ts';
+import type {LoggedMember} from '../reading/nodelist.ts';
 import type {Witness, Witnesses} from './witnesses.ts';
 
-export type Reach =
+export type BreakExtent =
 	/** The other nodes lost this node, and still reached each other. */
 	| {readonly kind: 'one-node'; readonly node: string; readonly isSure: boolean}
 	/** All nodes lost each other, so something that they share has failed. */
@@ -22,10 +22,10 @@ export type Reach =
 	| {readonly kind: 'unclear'};
 
 /** Classifies the break, or returns `null` if no log shows that a node lost a peer. */
-export function reachOf(
-	members: readonly Member[],
+export function findBreakExtent(
+	members: readonly LoggedMember[],
 	{byLinks, byMemberships}: Witnesses,
-): Reach | null {
+): BreakExtent | null {
 	const links = classifyLosses(members, byLinks);
 	// Links show who could not hear whom; memberships only whom corosync then left out.
 	return links?.kind === 'pair' || links?.kind === 'one-way'
@@ -33,9 +33,12 @@ export function reachOf(
 		: classifyLosses(members, byMemberships);
 }
 
-type Loss = {readonly from: Member; readonly to: Member};
+type Loss = {readonly from: LoggedMember; readonly to: LoggedMember};
 
-function classifyLosses(members: readonly Member[], witnesses: readonly Witness[]): Reach | null {
+function classifyLosses(
+	members: readonly LoggedMember[],
+	witnesses: readonly Witness[],
+): BreakExtent | null {
 	const losses = witnesses.flatMap(({member, lost}) => lost.map(to => ({from: member, to})));
 	const [first] = losses;
 	if (first === undefined) {
@@ -65,12 +68,12 @@ function classifyLosses(members: readonly Member[], witnesses: readonly Witness[
 }
 
 function oneNode(
-	members: readonly Member[],
+	members: readonly LoggedMember[],
 	losses: readonly Loss[],
 	complete: readonly Witness[],
-): Reach | null {
+): BreakExtent | null {
 	// If two nodes lost each other, prefer the one that more nodes lost.
-	const timesLost = (member: Member): number => losses.filter(({to}) => to === member).length;
+	const timesLost = (member: LoggedMember): number => losses.filter(({to}) => to === member).length;
 	const node = members
 		.toSorted((a, b) => timesLost(b) - timesLost(a))
 		.find(
@@ -90,10 +93,10 @@ function oneNode(
 }
 
 function onePair(
-	members: readonly Member[],
+	members: readonly LoggedMember[],
 	losses: readonly Loss[],
 	complete: readonly Witness[],
-): Reach | null {
+): BreakExtent | null {
 	const [first] = losses;
 	if (
 		first === undefined ||
@@ -117,10 +120,10 @@ function onePair(
 
 /** Recognises a split into groups whose nodes reach each other and nobody else. */
 function sidesOf(
-	members: readonly Member[],
+	members: readonly LoggedMember[],
 	losses: readonly Loss[],
 	complete: readonly Witness[],
-): Reach | null {
+): BreakExtent | null {
 	const sides = complete.map(({lost}) =>
 		members.filter(member => !lost.includes(member)).map(({name}) => name),
 	);

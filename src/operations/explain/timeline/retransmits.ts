@@ -11,7 +11,7 @@ export const AT_A_JOIN = 'join';
 export const RETRANSMITS_MIN = 5;
 
 /** Counts the retransmits in a period. Every node that the token passes logs the same list, so it takes the highest count of any one node. */
-export function retransmitsIn(observations: readonly Observation[], span: Span): number {
+export function countRetransmits(observations: readonly Observation[], span: Span): number {
 	const lines = observations.filter(({kind, what}) => kind === 'retransmit' && what !== AT_A_JOIN);
 	const counts = [...groupBy(lines, ({node}) => node).values()].map(nodeLines =>
 		nodeLines.reduce((sum, line) => sum + countWithin(line, span), 0),

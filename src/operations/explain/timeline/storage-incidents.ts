@@ -5,14 +5,18 @@ import type {Span} from '../../../engines/interface/timeline.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {within} from '../reading/time-search.ts';
-import {type Interruption, interruptionsOf, isOfPath} from './storage-interruptions.ts';
+import {itemsBetween} from '../reading/time-search.ts';
+import {
+	type StorageInterruption,
+	findStorageInterruptions,
+	isOfPath,
+} from './storage-interruptions.ts';
 
 export type StorageIncident = Span & {
 	/** The interruptions, in the order in which they began. */
-	readonly interruptions: readonly Interruption[];
+	readonly interruptions: readonly StorageInterruption[];
 	/** The interruptions that left a node without its storage. If there is one, the incident is an outage. */
-	readonly losses: readonly Interruption[];
+	readonly losses: readonly StorageInterruption[];
 	/** The errors that reached whoever was reading or writing. */
 	readonly failures: readonly Observation[];
 	/** Every line about storage in that time. */
@@ -25,10 +29,10 @@ const PAUSE_MS = 180_000;
 const OPEN_MS_MAX = 900_000;
 
 /** Groups the storage interruptions into incidents, the worst first. */
-export function storageIncidentsOf(log: ClusterLog): readonly StorageIncident[] {
-	const groups: Interruption[][] = [];
+export function findStorageIncidents(log: ClusterLog): readonly StorageIncident[] {
+	const groups: StorageInterruption[][] = [];
 	let openUntilMs = -Infinity;
-	for (const interruption of interruptionsOf(log)) {
+	for (const interruption of findStorageInterruptions(log)) {
 		const {fromMs, toMs} = interruption;
 		if (fromMs > openUntilMs) {
 			groups.push([]);
@@ -60,11 +64,14 @@ const ABOUT_STORAGE: readonly LogEventKind[] = [
 	'task-hangs',
 ];
 
-function incidentOf(interruptions: readonly Interruption[], log: ClusterLog): StorageIncident {
+function incidentOf(
+	interruptions: readonly StorageInterruption[],
+	log: ClusterLog,
+): StorageIncident {
 	const nodes = new Set(interruptions.map(({first}) => first.node));
 	const beginMs = minOf(interruptions.map(({fromMs}) => fromMs));
 	const endMs = maxOf(interruptions.map(({toMs, isBack}) => toMs + (isBack ? 0 : PAUSE_MS)));
-	const lines = ABOUT_STORAGE.flatMap(kind => within(log.ofKind(kind), beginMs, endMs))
+	const lines = ABOUT_STORAGE.flatMap(kind => itemsBetween(log.ofKind(kind), beginMs, endMs))
 		.filter(({node}) => nodes.has(node))
 		.sort((a, b) => a.atMs - b.atMs || a.quote.line - b.quote.line);
 	const byNode = [...groupBy(interruptions, ({first}) => first.node)].map(
@@ -99,7 +106,7 @@ const showsMultipath = ({kind, detail, ms = Infinity}: Observation): boolean =>
 
 /** Finds the storage losses and I/O errors that one node's interruptions caused. */
 function effectsOn(
-	interruptions: readonly Interruption[],
+	interruptions: readonly StorageInterruption[],
 	lines: readonly Observation[],
 ): Pick<StorageIncident, 'losses' | 'failures'> {
 	const paths = interruptions.filter(isOfPath);
@@ -115,7 +122,7 @@ function effectsOn(
 				isLostStorage(interruption) || (paths.length === 0 && isLateStorage(interruption, lines)),
 		)
 		.map(interruption => sinceLastPath(interruption, paths));
-	const isOnlySession = ({first, isGivenUp, isBack, fromMs, toMs}: Interruption): boolean =>
+	const isOnlySession = ({first, isGivenUp, isBack, fromMs, toMs}: StorageInterruption): boolean =>
 		!hasMultipath &&
 		first.detail === 'iscsi' &&
 		(isGivenUp || (isBack && toMs - fromMs >= SESSION_LOSS_MS));
@@ -130,7 +137,7 @@ function effectsOn(
 
 /** Whether the lost paths explain a disk error. Multipath retries what fails on a single path's device, such as `sdb` or `nvme0c1n1`. */
 function isErrorOf(
-	paths: readonly Interruption[],
+	paths: readonly StorageInterruption[],
 	{what = '', detail}: Observation,
 	hasMultipath: boolean,
 ): boolean {
@@ -147,7 +154,10 @@ function isErrorOf(
 /** A client reports that no path is left only after the last one's own timeout. */
 const PATH_TIMEOUT_MS = 60_000;
 
-function sinceLastPath(storage: Interruption, paths: readonly Interruption[]): Interruption {
+function sinceLastPath(
+	storage: StorageInterruption,
+	paths: readonly StorageInterruption[],
+): StorageInterruption {
 	const transportMs = paths
 		.filter(({first}) => first.detail === 'iscsi' || first.detail === 'nvme')
 		.map(({fromMs}) => fromMs)
@@ -160,12 +170,15 @@ function sinceLastPath(storage: Interruption, paths: readonly Interruption[]): I
  * Whether a node was without its storage: it failed to connect repeatedly and had no session until afterwards. Failed attempts
  * alone are not enough, as a spare portal may never answer.
  */
-function isLateStorage({first, count, toMs}: Interruption, lines: readonly Observation[]): boolean {
+function isLateStorage(
+	{first, count, toMs}: StorageInterruption,
+	lines: readonly Observation[],
+): boolean {
 	const connectedMs = lines.find(({kind}) => kind === 'path-up')?.atMs ?? -Infinity;
 	return first.kind === 'connect-failed' && count > 2 && connectedMs >= toMs;
 }
 
 /** Whether an interruption counts as lost storage. One failed probe may only be a slow answer, and no guest runs on a backup server. */
-function isLostStorage({first: {kind, detail}, count}: Interruption): boolean {
+function isLostStorage({first: {kind, detail}, count}: StorageInterruption): boolean {
 	return kind === 'storage-away' && detail !== 'backup' && (detail !== 'proxmox' || count > 1);
 }

@@ -5,7 +5,7 @@ import {type ClusterLog, linesBy, SHUTDOWN_MS} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 
 /** One node's time without one storage or path. Where no line shows the return, it ends with the last complaint. */
-export type Interruption = Span & {
+export type StorageInterruption = Span & {
 	readonly first: Observation;
 	/** The number of lines that reported the loss. */
 	readonly count: number;
@@ -14,7 +14,7 @@ export type Interruption = Span & {
 	readonly isGivenUp: boolean;
 };
 
-type OpenInterruption = {-readonly [Key in keyof Interruption]: Interruption[Key]};
+type OpenInterruption = {-readonly [Key in keyof StorageInterruption]: StorageInterruption[Key]};
 
 const BEGINS: ReadonlySet<LogEventKind> = new Set([
 	'storage-away',
@@ -24,11 +24,11 @@ const BEGINS: ReadonlySet<LogEventKind> = new Set([
 ]);
 const ENDS: ReadonlySet<LogEventKind> = new Set(['storage-back', 'path-up', 'path-closed', 'boot']);
 
-export const isOfPath = ({first}: Interruption): boolean =>
+export const isOfPath = ({first}: StorageInterruption): boolean =>
 	first.kind === 'path-down' || first.kind === 'path-given-up';
 
 /** Whether a probe reported the loss. A probe logs each failure, but logs nothing when it succeeds again. */
-export const isProbed = ({first}: Interruption): boolean =>
+export const isProbed = ({first}: StorageInterruption): boolean =>
 	first.kind === 'connect-failed' || first.detail === 'proxmox' || first.detail === 'backup';
 
 /** These clients always log a return, so their silence means that the storage is still away. */
@@ -43,7 +43,7 @@ const LOGS_ITS_RETURN: ReadonlySet<string | undefined> = new Set([
 const SILENCE_MS = 600_000;
 
 /** Lists the storage interruptions by their start, except those that belong to a boot, a shutdown or a logout. */
-export function interruptionsOf(log: ClusterLog): readonly Interruption[] {
+export function findStorageInterruptions(log: ClusterLog): readonly StorageInterruption[] {
 	const all: OpenInterruption[] = [];
 	const open = new Map<string, OpenInterruption>();
 	for (const line of log.observations) {
@@ -77,7 +77,7 @@ export function interruptionsOf(log: ClusterLog): readonly Interruption[] {
 /** Returns when the loss began. A session that is given up was lost one timeout earlier. */
 const beginOf = ({atMs, ms = 0}: Observation): number => atMs - ms;
 
-const hasLapsed = ({first, toMs}: Interruption, {atMs}: Observation): boolean =>
+const hasLapsed = ({first, toMs}: StorageInterruption, {atMs}: Observation): boolean =>
 	!LOGS_ITS_RETURN.has(first.detail) && atMs - toMs > SILENCE_MS;
 
 function close(open: Map<string, OpenInterruption>, line: Observation): void {
@@ -109,7 +109,7 @@ const LOGOUT_MS = 3000;
 /** A shutdown takes the network down within this time of the storage. */
 const TEARDOWN_MS = 60_000;
 
-function isRoutine(interruption: Interruption, log: ClusterLog): boolean {
+function isRoutine(interruption: StorageInterruption, log: ClusterLog): boolean {
 	const {first, fromMs, toMs} = interruption;
 	const logged = linesBy(log, first.node);
 	const isLogout = logged('path-closed', fromMs - LOGOUT_MS, fromMs + LOGOUT_MS).some(

@@ -1,5 +1,5 @@
 /** Whether some nodes have quorum among themselves, where no line says so. */
-import {afterLoss, wholeCluster} from '../../../model/cluster/votequorum/forecast.ts';
+import {afterLoss, healthyQuorumMoment} from '../../../model/cluster/votequorum/forecast.ts';
 import type {Nodelist} from '../reading/nodelist.ts';
 
 /**
@@ -15,7 +15,8 @@ export function wouldHaveQuorum(
 	}
 	const isQuorate = (deviceCasts: boolean): boolean =>
 		nodeids.length > 0 &&
-		afterLoss(quorum, wholeCluster(quorum, true), {members: new Set(nodeids), deviceCasts}).quorate;
+		afterLoss(quorum, healthyQuorumMoment(quorum, true), {members: new Set(nodeids), deviceCasts})
+			.quorate;
 	if (isQuorate(false)) {
 		return true;
 	}

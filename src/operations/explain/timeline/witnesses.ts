@@ -1,14 +1,14 @@
 /** Finds the peers that each node lost, from its own log. A log that begins late or ends early does not show that the node kept the rest. */
 import {groupBy} from '../../../core/group-by.ts';
 import {maxOf, minOf} from '../../../core/lists.ts';
-import type {Member} from '../reading/nodelist.ts';
+import type {LoggedMember} from '../reading/nodelist.ts';
 import type {Observation, BootSpan} from '../reading/observation.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 
 export type Witness = {
-	readonly member: Member;
-	readonly lost: readonly Member[];
+	readonly member: LoggedMember;
+	readonly lost: readonly LoggedMember[];
 	/** Whether the log shows that the node kept all its other peers. */
 	readonly isComplete: boolean;
 };
@@ -29,8 +29,8 @@ const AFTER_THE_LINKS: ReadonlySet<LogEventKind> = new Set([
 /** kronosnet gives up on each link separately, within one ping interval. */
 const LINKS_APART_MS = 1000;
 
-export function witnessesOf(
-	members: readonly Member[],
+export function findWitnesses(
+	members: readonly LoggedMember[],
 	observations: readonly Observation[],
 	{bootSpans}: ClusterLog,
 ): Witnesses {
@@ -78,11 +78,12 @@ function coversLinks(
 	);
 }
 
-const linksTo = ({nodeid}: Member, down: readonly Observation[]): number =>
+const linksTo = ({nodeid}: LoggedMember, down: readonly Observation[]): number =>
 	new Set(down.filter(({nodes = []}) => nodes.includes(nodeid)).map(({link}) => link)).size;
 
-const isStart = ({joined = []}: Observation, {nodeid}: Member): boolean => joined.includes(nodeid);
+const isStart = ({joined = []}: Observation, {nodeid}: LoggedMember): boolean =>
+	joined.includes(nodeid);
 
 /** An excerpt may end between the list of members and the line that says who left. */
-const isWithout = ({nodes, left = [], ring}: Observation, {nodeid}: Member): boolean =>
+const isWithout = ({nodes, left = [], ring}: Observation, {nodeid}: LoggedMember): boolean =>
 	left.includes(nodeid) || (ring === undefined && nodes?.includes(nodeid) === false);

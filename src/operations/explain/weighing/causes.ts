@@ -57,7 +57,7 @@ export const TUNNEL_STOPPED: CauseRule = {
 	isAnywhere: true,
 };
 
-export const CAUSES: ReadonlyMap<LogEventKind, CauseRule> = new Map<LogEventKind, CauseRule>([
+export const CAUSE_RULES: ReadonlyMap<LogEventKind, CauseRule> = new Map<LogEventKind, CauseRule>([
 	[
 		'power-out',
 		{weight: 1, explains: ['dead', 'stopped'], leadMs: 60 * MINUTE_MS, until: 'power-back'},

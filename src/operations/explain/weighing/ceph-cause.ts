@@ -1,7 +1,7 @@
 /** Finds what began a Ceph incident: its earliest clue, and a fault on that node that explains it. */
 import {maxOf, minOf} from '../../../core/lists.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import {GRACE_MS} from '../../../model/cluster/ceph-osd/timing.ts';
+import {OSD_HEARTBEAT_GRACE_MS} from '../../../model/cluster/ceph-osd/timing.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {LoggedCause} from '../explanation.types.ts';
 import type {Observation} from '../reading/observation.types.ts';
@@ -55,13 +55,13 @@ const LEADS: ReadonlyMap<LogEventKind, Lead> = new Map<LogEventKind, Lead>([
 	['ceph-died', {delayMs: 0, causes: ['out-of-memory', ...DISK]}],
 	['ceph-start-failed', {delayMs: 0, causes: DISK}],
 	['osd-refused', {delayMs: 0, causes: ['out-of-memory', ...DISK]}],
-	['osd-no-reply', {delayMs: GRACE_MS, causes: [...NODE, ...DISK, ...NETWORK]}],
-	['osd-marked-down', {delayMs: GRACE_MS, causes: [...NODE, ...DISK, ...NETWORK]}],
+	['osd-no-reply', {delayMs: OSD_HEARTBEAT_GRACE_MS, causes: [...NODE, ...DISK, ...NETWORK]}],
+	['osd-marked-down', {delayMs: OSD_HEARTBEAT_GRACE_MS, causes: [...NODE, ...DISK, ...NETWORK]}],
 	['osd-flapped', {delayMs: 0, causes: NETWORK}],
-	['monitor-without-quorum', {delayMs: GRACE_MS, causes: [...NETWORK, 'clock-skew']}],
+	['monitor-without-quorum', {delayMs: OSD_HEARTBEAT_GRACE_MS, causes: [...NETWORK, 'clock-skew']}],
 	['monitor-out', {delayMs: 0, causes: [...NODE, ...NETWORK, 'disk-full', 'clock-skew']}],
 	['monitors-down', {delayMs: 0, causes: [...NODE, ...NETWORK, 'disk-full', 'clock-skew']}],
-	['osd-slow-requests', {delayMs: GRACE_MS, causes: [...DISK, ...NETWORK]}],
+	['osd-slow-requests', {delayMs: OSD_HEARTBEAT_GRACE_MS, causes: [...DISK, ...NETWORK]}],
 ]);
 
 /** One fault shows in all of these lines within this time. */
@@ -78,7 +78,7 @@ type Context = {
 	readonly log: ClusterLog;
 };
 
-export function cephCauseOf(
+export function findCephCause(
 	incident: CephIncident,
 	{hosts, suspicions, log}: Context,
 ): CephCause | null {
@@ -141,7 +141,7 @@ function canReachCeph(
 ): boolean {
 	const {cause, what, toMs} = fault;
 	if (cause === 'port-down') {
-		return toMs >= lead.atMs - 2 * GRACE_MS && !hasFailedOver(fault, suspicions, log);
+		return toMs >= lead.atMs - 2 * OSD_HEARTBEAT_GRACE_MS && !hasFailedOver(fault, suspicions, log);
 	}
 	if (cause === 'task-hangs') {
 		return CEPH_TASK.test(what);

@@ -2,17 +2,17 @@
 import {isClusterDaemon} from '../../../engines/logs/words/kernel.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import type {ClusterState} from '../timeline/onset.ts';
+import type {ReconstructedCluster} from '../timeline/onset.ts';
 import {type ClusterLog, linesBy} from '../reading/cluster-log.ts';
 import type {Suspicion} from './suspicion.types.ts';
-import {describe} from '../wording/describe.ts';
-import {within} from '../reading/time-search.ts';
+import {describeObservation} from '../wording/describe.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {INFERRED_WEIGHTS} from './factors.ts';
 
-type Refine = (suspicion: Suspicion, line: Observation, state: ClusterState) => Suspicion;
+type Refine = (suspicion: Suspicion, line: Observation, state: ReconstructedCluster) => Suspicion;
 
-export const inContext: Refine = (suspicion, line, state) =>
+export const refineByContext: Refine = (suspicion, line, state) =>
 	REFINE.get(line.kind)?.(suspicion, line, state) ?? suspicion;
 
 /** corosync unloads its services within this time. */
@@ -98,7 +98,7 @@ const asDeath: Refine = (suspicion, line, {log}) =>
 				...weighing(suspicion, INFERRED_WEIGHTS.daemonLostWithoutStop),
 				cause: 'daemon-died',
 				text: () =>
-					`${describe({...line, kind: 'daemon-died'}, log.nodelist)}: other daemons lost it, and no line shows a stop`,
+					`${describeObservation({...line, kind: 'daemon-died'}, log.nodelist)}: other daemons lost it, and no line shows a stop`,
 			}
 		: suspicion;
 
@@ -106,7 +106,7 @@ const asDeath: Refine = (suspicion, line, {log}) =>
 function endedWithoutAWord({node, atMs}: Observation, log: ClusterLog): boolean {
 	const {nodelist, ofKind, detectionMs, bootSpans} = log;
 	const id = nodelist.members.find(({name}) => name === node)?.nodeid ?? -1;
-	const missed = within(ofKind('went-silent'), atMs, atMs + detectionMs + 2000);
+	const missed = itemsBetween(ofKind('went-silent'), atMs, atMs + detectionMs + 2000);
 	return (
 		missed.some(({nodes = []}) => nodes.includes(id)) ||
 		bootSpans.some(
@@ -172,7 +172,12 @@ const unlessStorageWasLost: Refine = (suspicion, {node, atMs, what, detail}, {lo
 	const lost = path ?? transport;
 	return lost === undefined || detail === 'medium'
 		? suspicion
-		: {...suspicion, cause: lost.kind, quote: lost.quote, text: () => describe(lost, log.nodelist)};
+		: {
+				...suspicion,
+				cause: lost.kind,
+				quote: lost.quote,
+				text: () => describeObservation(lost, log.nodelist),
+			};
 };
 
 const DRIVE = /^(?:[sv]d[a-z]+|nvme\d+)/;
@@ -196,7 +201,7 @@ const unlessReconnected: Refine = (suspicion, line, {log}) => {
 		? {
 				...suspicion,
 				cause: 'transport-failed',
-				text: () => describe({...line, kind: 'transport-failed'}, log.nodelist),
+				text: () => describeObservation({...line, kind: 'transport-failed'}, log.nodelist),
 			}
 		: suspicion;
 };

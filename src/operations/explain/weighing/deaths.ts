@@ -1,17 +1,17 @@
 /** A node or daemon that dies logs nothing about it: what shows it is a log that breaks off, or a start without a stop. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {Absence} from '../timeline/absences.ts';
-import {CAUSES, type CauseRule} from './causes.ts';
-import {type NodeStop, WATCHDOG_MS} from '../timeline/node-stops.ts';
+import {CAUSE_RULES, type CauseRule} from './causes.ts';
+import {type NodeStop, WATCHDOG_RESET_MS} from '../timeline/node-stops.ts';
 import type {Observation, BootSpan} from '../reading/observation.types.ts';
-import type {ClusterState} from '../timeline/onset.ts';
+import type {ReconstructedCluster} from '../timeline/onset.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Suspicion} from './suspicion.types.ts';
-import {within} from '../reading/time-search.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {INFERRED_WEIGHTS} from './factors.ts';
 
-export function deathsOf(state: ClusterState): readonly Suspicion[] {
+export function findUnloggedDeaths(state: ReconstructedCluster): readonly Suspicion[] {
 	const seenByPeers = silentRestarts(state);
 	const quoted = new Set(seenByPeers.map(({quote}) => quote));
 	return [
@@ -41,7 +41,7 @@ const gone = ({node, atMs, last}: NodeStop): Suspicion => ({
 });
 
 /** Finds nodes that started again after their peers lost them, without having logged that loss or a stop. */
-function silentRestarts({log, absences}: ClusterState): readonly Suspicion[] {
+function silentRestarts({log, absences}: ReconstructedCluster): readonly Suspicion[] {
 	return absences.flatMap((loss): readonly Suspicion[] => {
 		const {node, status, fromMs, toMs, isPlanned} = loss;
 		const start =
@@ -81,8 +81,8 @@ function spanWithoutStop(
 }
 
 const mayHaveBeenReset = (startMs: number, {fromMs}: Absence, log: ClusterLog): boolean =>
-	startMs - fromMs >= WATCHDOG_MS.min ||
-	within(log.ofKind('fencing'), fromMs - WATCHDOG_MS.max, startMs).length > 0;
+	startMs - fromMs >= WATCHDOG_RESET_MS.min ||
+	itemsBetween(log.ofKind('fencing'), fromMs - WATCHDOG_RESET_MS.max, startMs).length > 0;
 
 const STARTS_OR_RUNS: ReadonlySet<LogEventKind> = new Set(['daemon-started', 'boot', 'membership']);
 
@@ -118,7 +118,11 @@ function restarted(
 		? {
 				...base,
 				cause: 'daemon-died',
-				rule: {...GONE, ...CAUSES.get('daemon-died'), weight: INFERRED_WEIGHTS.startedWithoutStop},
+				rule: {
+					...GONE,
+					...CAUSE_RULES.get('daemon-died'),
+					weight: INFERRED_WEIGHTS.startedWithoutStop,
+				},
 				text: () =>
 					`corosync on ${node} died: it was started again without having been stopped, while the node stayed up`,
 			}
@@ -180,7 +184,7 @@ function startsWithoutStop({observations, bootSpans}: ClusterLog): readonly Susp
 /** A log that ends so shortly before its peers lose the node, while theirs go on, hardly ends there by chance. */
 const LAST_LINE_MS = 1_800_000;
 
-function logsThatEnd({log, absences}: ClusterState): readonly Suspicion[] {
+function logsThatEnd({log, absences}: ReconstructedCluster): readonly Suspicion[] {
 	const lastOf = groupBy(log.bootSpans, ({node}) => node);
 	const lost = absences.filter(
 		({status, isPlanned, isBack, fromMs, toMs}) =>

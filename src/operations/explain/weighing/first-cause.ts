@@ -1,16 +1,16 @@
 /** The answer to "why?": the cause that weighs most and its runners-up, or the first symptom where none weighs enough. */
 import {firstOfEach} from '../../../core/group-by.ts';
-import {named} from '../../../engines/outcome/words.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {LoggedCause, FirstCause, RunnerUp} from '../explanation.types.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {Onset} from '../timeline/onset.ts';
-import {patternOf} from './patterns.ts';
+import {inferLossPattern} from './patterns.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Suspicion} from './suspicion.types.ts';
-import {opening, sentenceOf} from '../wording/describe.ts';
+import {capitalizeClause, sentenceOf} from '../wording/describe.ts';
 import {TOGETHER_MS, type Weighed} from './fit.ts';
 import {commonEndOf, isOfTunnel} from './tunnels.ts';
-import {whereOf} from '../wording/where.ts';
+import {describeFaultLocation} from '../wording/where.ts';
 
 /** The lowest scores at which a cause is named as likely, is called sure, and is listed as a runner-up. */
 const SCORE = {named: 0.5, sure: 0.72, shown: 0.15};
@@ -113,7 +113,7 @@ function firstCause(
 	if (nodes.length > 1 && cause === 'port-down') {
 		return {
 			...base,
-			text: `The network ports of ${named(nodes)} lost their links at the same moment.`,
+			text: `The network ports of ${formatNameList(nodes)} lost their links at the same moment.`,
 			where:
 				'Ports of several nodes that go down together end at one switch: it lost power, restarted or was reconfigured.',
 		};
@@ -121,14 +121,14 @@ function firstCause(
 	if (nodes.length > 1 && cause === 'machine-gone') {
 		return {
 			...base,
-			text: `${named(nodes)} went down at the same moment, without a shutdown: their logs stop in the middle. That is what a power failure looks like.`,
+			text: `${formatNameList(nodes)} went down at the same moment, without a shutdown: their logs stop in the middle. That is what a power failure looks like.`,
 		};
 	}
 	const where =
 		nodes.length > 1 && cause === 'tunnel-stopped'
-			? `The daemons of ${named(nodes)} ended together.`
+			? `The daemons of ${formatNameList(nodes)} ended together.`
 			: null;
-	return {...base, where, text: `${opening(log, text())}.`};
+	return {...base, where, text: `${capitalizeClause(log, text())}.`};
 }
 
 /** Locates the fault behind lost tunnels. The node that logs such a loss need not be the one at fault. */
@@ -155,12 +155,12 @@ function runnersUp(weighed: readonly Weighed[], log: ClusterLog): readonly Runne
 			quote,
 			atMs: fromMs,
 			nodes: [node],
-			text: `${opening(log, text())}${doubt === null ? '' : `; but ${doubt}`}.`,
+			text: `${capitalizeClause(log, text())}${doubt === null ? '' : `; but ${doubt}`}.`,
 		}));
 }
 
 function firstSign(sign: Observation, onset: Onset, log: ClusterLog): FirstCause {
-	const pattern = patternOf(onset, log);
+	const pattern = inferLossPattern(onset, log);
 	const nodes = suspectsOf(onset);
 	return {
 		atMs: sign.atMs,
@@ -170,7 +170,7 @@ function firstSign(sign: Observation, onset: Onset, log: ClusterLog): FirstCause
 		certainty: 'cannot-tell',
 		nodes,
 		pattern,
-		where: whereOf(onset.reach, {pattern, nodes}),
+		where: describeFaultLocation(onset.reach, {pattern, nodes}),
 	};
 }
 

@@ -1,7 +1,7 @@
 /** Recognises events that had no effect on the cluster: warnings, spare ports, and the connections that end with a planned stop. */
 import type {LoggedCause} from '../explanation.types.ts';
 import {type ClusterLog, loggedBy} from '../reading/cluster-log.ts';
-import type {ClusterState} from '../timeline/onset.ts';
+import type {ReconstructedCluster} from '../timeline/onset.ts';
 import {EARLY_BOOT_MS} from './context.ts';
 import type {Suspicion} from './suspicion.types.ts';
 import {isMtuProbe} from './symptom-fit.ts';
@@ -29,7 +29,7 @@ const WARNINGS: ReadonlySet<LoggedCause> = new Set([
  * Whether a suspicion is only a warning, as when the log continues and would have shown an effect. Pacemaker notes a high load
  * whenever it throttles itself.
  */
-export const isMereWarning = (suspicion: Suspicion, state: ClusterState): boolean =>
+export const isMereWarning = (suspicion: Suspicion, state: ReconstructedCluster): boolean =>
 	suspicion.cause === 'high-load' ||
 	suspicion.cause === 'no-fence-device' ||
 	suspicion.cause === 'tunnel-stopped' ||
@@ -38,7 +38,7 @@ export const isMereWarning = (suspicion: Suspicion, state: ClusterState): boolea
 	(WARNINGS.has(suspicion.cause) && isWatched({...suspicion, fromMs: suspicion.toMs}, state.log));
 
 /** Whether a node had only just started when it failed to connect, or the logs end before a tunnel to a restarted node is due. */
-function isStillConnecting(suspicion: Suspicion, state: ClusterState): boolean {
+function isStillConnecting(suspicion: Suspicion, state: ReconstructedCluster): boolean {
 	const {cause, node, what, fromMs, toMs} = suspicion;
 	const {log} = state;
 	if (cause === 'tunnel-down') {
@@ -100,7 +100,7 @@ const CONNECTIONS_MS = 30_000;
 /** Whether a connection was lost only because one of its ends was away on purpose. */
 export function isOfPlannedStop(
 	{cause, node, peer, fromMs, toMs}: Suspicion,
-	{absences, log}: ClusterState,
+	{absences, log}: ReconstructedCluster,
 ): boolean {
 	if (cause !== 'tunnel-down' && cause !== 'device-vote-lost') {
 		return false;

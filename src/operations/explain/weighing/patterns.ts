@@ -6,8 +6,8 @@ import {SLACK_MS} from './fit.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {Onset} from '../timeline/onset.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
-import {RETRANSMITS_MIN, retransmitsIn} from '../timeline/retransmits.ts';
-import {within} from '../reading/time-search.ts';
+import {RETRANSMITS_MIN, countRetransmits} from '../timeline/retransmits.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 
 /** Returns how often one link went down again after it had come back. */
 function relapsesIn(observations: readonly Observation[]): number {
@@ -25,7 +25,7 @@ function relapsesIn(observations: readonly Observation[]): number {
 function isLossy({symptoms, atMs, breakMs}: Onset, {between}: ClusterLog): boolean {
 	const span = {fromMs: breakMs - 30_000, toMs: atMs + 30_000};
 	const around = between(Math.min(span.fromMs, symptoms[0]?.atMs ?? atMs), span.toMs);
-	const retransmits = retransmitsIn(around, span);
+	const retransmits = countRetransmits(around, span);
 	// Two clean cuts in a row also take a link down twice. Between them the node rejoins, and no message has to be sent again.
 	const lastDownMs = around.findLast(({kind}) => kind === 'link-down')?.atMs ?? atMs;
 	const wasClean =
@@ -62,7 +62,7 @@ function isOfOneLink({suspects, symptoms}: Onset, log: ClusterLog): boolean {
 	const nodeSpans = log.bootSpans.filter(bootSpan => bootSpan.node === node);
 	const goesOn = (ms: number): boolean => nodeSpans.some(({toMs}) => toMs >= atMs + ms);
 	const {tokenMs} = log;
-	const isBack = within(log.ofKind('link-up'), atMs, atMs + tokenMs).some(
+	const isBack = itemsBetween(log.ofKind('link-up'), atMs, atMs + tokenMs).some(
 		line => line.node === node,
 	);
 	// If the only link stays down, the token is lost, unless the peer had left before the log begins.
@@ -72,7 +72,7 @@ function isOfOneLink({suspects, symptoms}: Onset, log: ClusterLog): boolean {
 	return isAlone && !wasLast && hasAnother && (isBack || goesOn(SLACK_MS));
 }
 
-export function patternOf(onset: Onset, log: ClusterLog): Pattern | null {
+export function inferLossPattern(onset: Onset, log: ClusterLog): Pattern | null {
 	const {reach, suspects, symptoms} = onset;
 	if (isOfOneLink(onset, log)) {
 		return 'one-link';
@@ -106,7 +106,7 @@ function mayHavePaused(node: string, {suspects, symptoms}: Onset, log: ClusterLo
 	return (
 		suspects.size === 0 &&
 		down !== undefined &&
-		within(log.ofKind('link-up'), down.atMs, down.atMs + log.tokenMs).length > 0
+		itemsBetween(log.ofKind('link-up'), down.atMs, down.atMs + log.tokenMs).length > 0
 	);
 }
 

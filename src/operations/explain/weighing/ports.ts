@@ -2,30 +2,30 @@
 import type {Absence} from '../timeline/absences.ts';
 import {type Fit, FITS, SLACK_MS} from './fit.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import type {Reach} from '../timeline/reach.ts';
+import type {BreakExtent} from '../timeline/reach.ts';
 import {type ClusterLog, loggedBy} from '../reading/cluster-log.ts';
 import type {Suspicion} from './suspicion.types.ts';
-import {within} from '../reading/time-search.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 import {FACTORS} from './factors.ts';
 
-export type Around = {
+export type PortContext = {
 	readonly log: ClusterLog;
 	/** What corosync noticed, in the order of time. */
 	readonly symptoms: readonly Observation[];
-	readonly reach: Reach | null;
+	readonly reach: BreakExtent | null;
 	/** Suspicions that are near in time. */
 	readonly all: readonly Suspicion[];
 };
 
 /** Rates a port by its timing, and by whether corosync runs over it. The doubts about the latter overlap, so only the strongest counts. */
-export const portFits = (port: Suspicion, around: Around): readonly Fit[] => [
+export const portFits = (port: Suspicion, around: PortContext): readonly Fit[] => [
 	promptness(port, around),
 	[carriesRing, explainsLinks, explainsReach]
 		.map(judge => judge(port, around))
 		.reduce((worst, fit) => (fit[0] < worst[0] ? fit : worst)),
 ];
 
-function carriesRing(port: Suspicion, {log, all}: Around): Fit {
+function carriesRing(port: Suspicion, {log, all}: PortContext): Fit {
 	const {cause, node, what} = port;
 	const nodeSuspicions = all.filter(other => other.cause === cause && other.node === node);
 	if (hasFailedOver(port, nodeSuspicions, log)) {
@@ -34,7 +34,7 @@ function carriesRing(port: Suspicion, {log, all}: Around): Fit {
 	const isIgnored = (other: Suspicion): boolean =>
 		other.what === what &&
 		other.toMs - other.fromMs >= KNET_TIMEOUT_MS &&
-		within(log.ofKind('link-down'), other.fromMs - SLACK_MS, other.fromMs + log.detectionMs)
+		itemsBetween(log.ofKind('link-down'), other.fromMs - SLACK_MS, other.fromMs + log.detectionMs)
 			.length === 0;
 	const isWatched = log.ofKind('link-down').length > 0;
 	return isWatched && nodeSuspicions.some(other => other !== port && isIgnored(other))
@@ -68,12 +68,12 @@ const KNET_TIMEOUT_MS = 3000;
 const STAMP_MS = 1000;
 
 /** The kernel reports a lost link at once, and kronosnet gives up on it within the token timeout. */
-function promptness({what, fromMs, toMs}: Suspicion, {log, symptoms}: Around): Fit {
+function promptness({what, fromMs, toMs}: Suspicion, {log, symptoms}: PortContext): Fit {
 	if (!log.isTimed) {
 		return FITS;
 	}
 	const {tokenMs} = log;
-	const noticed = within(symptoms, fromMs - tokenMs, fromMs + 2 * log.detectionMs).find(
+	const noticed = itemsBetween(symptoms, fromMs - tokenMs, fromMs + 2 * log.detectionMs).find(
 		({kind}) => kind === 'link-down',
 	);
 	if (noticed === undefined) {
@@ -96,8 +96,8 @@ function promptness({what, fromMs, toMs}: Suspicion, {log, symptoms}: Around): F
 }
 
 /** Discounts a single port if corosync lost several links. Its links may share a port, but mostly do not. */
-function explainsLinks({cause, node, what, fromMs}: Suspicion, {log, all}: Around): Fit {
-	const links = within(log.ofKind('link-down'), fromMs - SLACK_MS, fromMs + log.detectionMs)
+function explainsLinks({cause, node, what, fromMs}: Suspicion, {log, all}: PortContext): Fit {
+	const links = itemsBetween(log.ofKind('link-down'), fromMs - SLACK_MS, fromMs + log.detectionMs)
 		.filter(line => line.node === node)
 		.map(({link}) => link);
 	const isOnlyPort = all.every(
@@ -110,7 +110,7 @@ function explainsLinks({cause, node, what, fromMs}: Suspicion, {log, all}: Aroun
 }
 
 /** Discounts a port if only two nodes lost each other. A lost port takes down the links to all peers, except in a full mesh. */
-const explainsReach = ({node}: Suspicion, {reach}: Around): Fit =>
+const explainsReach = ({node}: Suspicion, {reach}: PortContext): Fit =>
 	reach?.kind === 'pair'
 		? [
 				reach.nodes.includes(node) ? FACTORS.onlyPairLost : FACTORS.otherPairLost,
@@ -122,7 +122,7 @@ const explainsReach = ({node}: Suspicion, {reach}: Around): Fit =>
 const SPANNING_TREE_MS = 50_000;
 
 /** Rates a port by whether the cluster recovered when the port came back. */
-export function recovery(
+export function recoveryFit(
 	{node, what, fromMs, toMs}: Suspicion,
 	{
 		loss,

@@ -1,8 +1,8 @@
 /** Finds the fault on the node that explains why it lost its storage: a network port, or a disk under a file system that stopped. */
 import type {LoggedCause} from '../explanation.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
-import {type Interruption, isProbed} from '../timeline/storage-interruptions.ts';
-import {within} from '../reading/time-search.ts';
+import {type StorageInterruption, isProbed} from '../timeline/storage-interruptions.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 import {mayHold} from './context.ts';
 import {SLACK_MS} from './fit.ts';
 import {hasFailedOver} from './ports.ts';
@@ -32,11 +32,11 @@ const PROBE_MS = 15_000;
 /** A client has reconnected this long after its network is back. */
 const RECONNECT_MS = 75_000;
 
-export const isLocal = ({first}: Interruption): boolean =>
+export const isLocal = ({first}: StorageInterruption): boolean =>
 	first.detail === 'file-system' || first.detail === 'pool';
 
-export function storageCauseOf(
-	interruption: Interruption,
+export function findStorageCause(
+	interruption: StorageInterruption,
 	suspicions: readonly Suspicion[],
 	log: ClusterLog,
 ): StorageCause | null {
@@ -84,7 +84,7 @@ export function storageCauseOf(
  * Whether a fault lasted long enough to explain the interruption. A port is not the cause if it was up before the first
  * complaint or the last failed probe, or if the storage returned while it was down.
  */
-function lastsUntil({cause, toMs}: Suspicion, interruption: Interruption): boolean {
+function lastsUntil({cause, toMs}: Suspicion, interruption: StorageInterruption): boolean {
 	if (cause !== 'port-down') {
 		return toMs >= interruption.fromMs - NOTICED_MS;
 	}
@@ -100,7 +100,7 @@ const RETRIES_MS = 30_000;
 
 /** Older kernels fail a path whose disk reports a bad sector, although the path has delivered that report. */
 function mediumErrorBehind(
-	{first, fromMs}: Interruption,
+	{first, fromMs}: StorageInterruption,
 	suspicions: readonly Suspicion[],
 	log: ClusterLog,
 ): StorageCause | null {
@@ -112,7 +112,7 @@ function mediumErrorBehind(
 			error.detail === 'medium' &&
 			error.node === first.node &&
 			Math.abs(error.fromMs - fromMs) <= RETRIES_MS &&
-			within(log.ofKind('path-down'), error.fromMs - SLACK_MS, error.fromMs + SLACK_MS).some(
+			itemsBetween(log.ofKind('path-down'), error.fromMs - SLACK_MS, error.fromMs + SLACK_MS).some(
 				path => path.node === error.node && mayHold(error.what, path.what),
 			),
 	);

@@ -3,24 +3,24 @@
  * which it was in effect. `CAUSES` says which kinds of event qualify, and how much each weighs.
  */
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
-import {CAUSES, type CauseRule} from './causes.ts';
-import {inContext, STOP_MS} from './context.ts';
-import {deathsOf} from './deaths.ts';
-import {followsFromTunnelEnd, tunnelDeathsOf} from './tunnels.ts';
+import {CAUSE_RULES, type CauseRule} from './causes.ts';
+import {refineByContext, STOP_MS} from './context.ts';
+import {findUnloggedDeaths} from './deaths.ts';
+import {followsFromTunnelEnd, findTunnelDeaths} from './tunnels.ts';
 import {INFERRED_WEIGHTS} from './factors.ts';
-import {WATCHDOG_MS} from '../timeline/node-stops.ts';
+import {WATCHDOG_RESET_MS} from '../timeline/node-stops.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import type {ClusterState} from '../timeline/onset.ts';
+import type {ReconstructedCluster} from '../timeline/onset.ts';
 import {type ClusterLog, loggedBy} from '../reading/cluster-log.ts';
 import type {Suspicion} from './suspicion.types.ts';
-import {within} from '../reading/time-search.ts';
-import {nameOf, describe} from '../wording/describe.ts';
+import {itemsBetween} from '../reading/time-search.ts';
+import {memberNameOf, describeObservation} from '../wording/describe.ts';
 
-export function suspicionsOf(state: ClusterState): readonly Suspicion[] {
+export function findSuspicions(state: ReconstructedCluster): readonly Suspicion[] {
 	const found = [
-		...[...CAUSES].flatMap(([kind, rule]) => suspicionsOfKind(kind, rule, state)),
-		...deathsOf(state),
-		...tunnelDeathsOf(state),
+		...[...CAUSE_RULES].flatMap(([kind, rule]) => suspicionsOfKind(kind, rule, state)),
+		...findUnloggedDeaths(state),
+		...findTunnelDeaths(state),
 	].sort((a, b) => a.fromMs - b.fromMs);
 	const tunnelEnds = found.filter(({cause}) => cause === 'tunnel-stopped');
 	const all = found.filter(
@@ -30,7 +30,7 @@ export function suspicionsOf(state: ClusterState): readonly Suspicion[] {
 		.filter(({cause}) => cause === 'port-down' || cause === 'lockup')
 		.map(origin => ({...origin, atMs: origin.fromMs}));
 	return all.map(suspicion =>
-		within(origins, suspicion.fromMs - LOST_LINK_LEAD_MS, suspicion.fromMs).some(origin =>
+		itemsBetween(origins, suspicion.fromMs - LOST_LINK_LEAD_MS, suspicion.fromMs).some(origin =>
 			origin.cause === 'lockup'
 				? followsFromLockup(origin, suspicion)
 				: followsFrom(origin, suspicion),
@@ -76,7 +76,7 @@ function followsFrom(port: Suspicion, {cause, node, what, fromMs, quote}: Suspic
 function suspicionsOfKind(
 	kind: LogEventKind,
 	rule: CauseRule,
-	state: ClusterState,
+	state: ReconstructedCluster,
 ): readonly Suspicion[] {
 	const {log} = state;
 	const spans = rule.until === undefined ? null : endTimesOf(kind, rule.until, log);
@@ -96,16 +96,16 @@ function suspicionsOfKind(
 			toMs,
 			quote,
 			fromMs: rule.isDatedBack === true && log.isTimed ? atMs - ms : atMs,
-			text: () => describe(line, log.nodelist),
+			text: () => describeObservation(line, log.nodelist),
 		};
-		return [inContext(suspicion, line, state)];
+		return [refineByContext(suspicion, line, state)];
 	});
 }
 
 /** The node that a log line is about, which may differ from the node that logged it. */
 function subjectOf({kind, node, names, nodes = []}: Observation, {nodelist}: ClusterLog): string {
 	if (kind === 'peer-stopped') {
-		return names?.[0] ?? nameOf(nodelist, nodes[0] ?? 0);
+		return names?.[0] ?? memberNameOf(nodelist, nodes[0] ?? 0);
 	}
 	return kind === 'tunnel-down' ? node : (names?.[0] ?? node);
 }
@@ -175,7 +175,9 @@ const ROUTINE: ReadonlyMap<LogEventKind, IsRoutine> = new Map<LogEventKind, IsRo
 	[
 		'clock-stepped',
 		({atMs, what, ms = 0}, nodeLogged) =>
-			what !== 'forward' || ms < WATCHDOG_MS.min || nodeLogged('boot', atMs - ms - BOOT_MS, atMs),
+			what !== 'forward' ||
+			ms < WATCHDOG_RESET_MS.min ||
+			nodeLogged('boot', atMs - ms - BOOT_MS, atMs),
 	],
 	// Two ends that start together both connect, and then close one of the two connections.
 	[
@@ -210,7 +212,7 @@ const isLeaseGivenUp = (
 	restarts: readonly Observation[],
 ): boolean =>
 	kind === 'address-lost' &&
-	within(restarts, atMs - BOOT_MS, atMs).some(
+	itemsBetween(restarts, atMs - BOOT_MS, atMs).some(
 		restart => restart.node === node && restart.what === what && restart.lastMs >= atMs - 1000,
 	);
 

@@ -6,22 +6,22 @@ import type {Span} from '../../../engines/interface/timeline.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {FITS, isShared, NEAR_MS, type Weighed, weighedBy} from './fit.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {isSymptom, type ClusterState, type Onset} from '../timeline/onset.ts';
-import {type Around, portFits} from './ports.ts';
-import {type Reach, reachOf} from '../timeline/reach.ts';
+import {isSymptom, type ReconstructedCluster, type Onset} from '../timeline/onset.ts';
+import {type PortContext, portFits} from './ports.ts';
+import {type BreakExtent, findBreakExtent} from '../timeline/reach.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import {AT_A_JOIN, RETRANSMITS_MIN} from '../timeline/retransmits.ts';
-import {indexAt, within} from '../reading/time-search.ts';
+import {indexAt, itemsBetween} from '../reading/time-search.ts';
 import type {Suspicion} from './suspicion.types.ts';
-import {opening} from '../wording/describe.ts';
-import {witnessesOf} from '../timeline/witnesses.ts';
+import {capitalizeClause} from '../wording/describe.ts';
+import {findWitnesses} from '../timeline/witnesses.ts';
 import type {LoggedCause} from '../explanation.types.ts';
 import {isMereWarning, isOfPlannedStop, isUnmissed, MAY_BE_SPARE} from './no-effect.ts';
 import {tunnelFit} from './tunnels.ts';
 import {FACTORS} from './factors.ts';
 import {symptomFit} from './symptom-fit.ts';
 
-export type Trouble = Span & {
+export type LoggedTrouble = Span & {
 	readonly sentences: readonly string[];
 	readonly onset: Onset;
 	readonly weighed: readonly Weighed[];
@@ -93,7 +93,7 @@ function notable(
 /** A port may flap thousands of times: the first few stand for the rest. */
 const PORT_FLAPS_MAX = 50;
 
-function withPortFits(weighed: readonly Weighed[], around: Around): readonly Weighed[] {
+function withPortFits(weighed: readonly Weighed[], around: PortContext): readonly Weighed[] {
 	const isPort = ({suspicion, doubt}: Weighed): boolean =>
 		suspicion.cause === 'port-down' && doubt === null;
 	const byPort = groupBy(weighed.filter(isPort), ({suspicion: {node, what}}) => `${node} ${what}`);
@@ -104,7 +104,7 @@ function withPortFits(weighed: readonly Weighed[], around: Around): readonly Wei
 	].sort((a, b) => b.score - a.score || a.suspicion.fromMs - b.suspicion.fromMs);
 }
 
-function weighedPort(suspicion: Suspicion, around: Around): Weighed {
+function weighedPort(suspicion: Suspicion, around: PortContext): Weighed {
 	const {reach} = around;
 	const all = around.all.filter(
 		({fromMs, toMs}) => fromMs <= suspicion.fromMs + NEAR_MS && toMs >= suspicion.fromMs - NEAR_MS,
@@ -122,11 +122,11 @@ function weighedPort(suspicion: Suspicion, around: Around): Weighed {
 }
 
 /** Finds the trouble, or returns `null` for quiet logs. `flapping` is a port that counts as trouble even if the cluster does not use it. */
-export function troubleIn(
-	state: ClusterState,
+export function findLoggedTrouble(
+	state: ReconstructedCluster,
 	all: readonly Suspicion[],
 	flapping?: Suspicion,
-): Trouble | null {
+): LoggedTrouble | null {
 	const {log} = state;
 	const isPlanned = plannedTimes(state);
 	const symptoms = notable(
@@ -165,7 +165,9 @@ export function troubleIn(
 		weighed,
 		sign,
 		sentences:
-			sentences.length > 0 || best === undefined ? sentences : [`${opening(log, best.text())}.`],
+			sentences.length > 0 || best === undefined
+				? sentences
+				: [`${capitalizeClause(log, best.text())}.`],
 		onset: {
 			atMs,
 			breakMs: atMs,
@@ -199,13 +201,13 @@ function strayRetransmitsNear(
 }
 
 /** Works out which nodes lost contact with which when links first went down. */
-function firstBreak(symptoms: readonly Observation[], log: ClusterLog): Reach | null {
+function firstBreak(symptoms: readonly Observation[], log: ClusterLog): BreakExtent | null {
 	const {members} = log.nodelist;
 	const breakMs = symptoms.find(({kind}) => kind === 'link-down')?.atMs ?? Infinity;
-	const burst = within(symptoms, breakMs, breakMs + log.detectionMs)
+	const burst = itemsBetween(symptoms, breakMs, breakMs + log.detectionMs)
 		.slice(0, 1000)
 		.filter(({kind}) => kind !== 'membership');
-	const reach = reachOf(members, witnessesOf(members, burst, log));
+	const reach = findBreakExtent(members, findWitnesses(members, burst, log));
 	if (reach?.kind !== 'one-way') {
 		return reach;
 	}
@@ -229,7 +231,7 @@ function often(kind: LogEventKind, list: readonly Observation[]): string {
 }
 
 /** Returns a test for times near a planned stop or start. Links go down when a peer stops, and a starting node waits for quorum. */
-function plannedTimes({absences, log}: ClusterState): (atMs: number) => boolean {
+function plannedTimes({absences, log}: ReconstructedCluster): (atMs: number) => boolean {
 	const moments = [
 		...absences.filter(({isPlanned}) => isPlanned).map(({fromMs}) => ({atMs: fromMs})),
 		...log.ofKind('peer-stopped'),
@@ -243,7 +245,7 @@ function plannedTimes({absences, log}: ClusterState): (atMs: number) => boolean 
 function weighedAlone(
 	suspicion: Suspicion,
 	symptoms: readonly Observation[],
-	state: ClusterState,
+	state: ReconstructedCluster,
 ): Weighed {
 	const {log} = state;
 	const {rule, cause, fromMs} = suspicion;

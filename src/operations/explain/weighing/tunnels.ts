@@ -1,8 +1,8 @@
 /** Tells a failed tunnel daemon from a tunnel that only went down with its other end, or with the network below it. */
 import {type ClusterLog, loggedBy} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {within} from '../reading/time-search.ts';
-import {type ClusterState, isSymptom, type Onset} from '../timeline/onset.ts';
+import {itemsBetween} from '../reading/time-search.ts';
+import {type ReconstructedCluster, isSymptom, type Onset} from '../timeline/onset.ts';
 import {TUNNEL_STOPPED} from './causes.ts';
 import {FACTORS, INFERRED_WEIGHTS} from './factors.ts';
 import {type Fit, FITS, NEAR_MS, SLACK_MS} from './fit.ts';
@@ -15,7 +15,7 @@ export const isOfTunnel = ({cause}: Suspicion): boolean =>
 const START_MS = 120_000;
 
 /** Finds the tunnel daemons that started again without a stop, while corosync ran on and missed its peers. */
-export function tunnelDeathsOf(state: ClusterState): readonly Suspicion[] {
+export function findTunnelDeaths(state: ReconstructedCluster): readonly Suspicion[] {
 	const {log} = state;
 	return log.ofKind('tunnel-started').flatMap((start): readonly Suspicion[] => {
 		const {node, what = '', atMs, quote} = start;
@@ -52,7 +52,10 @@ export function tunnelDeathsOf(state: ClusterState): readonly Suspicion[] {
 }
 
 /** When the node's corosync first noticed the trouble that a start falls into, or `null` if it noticed none. */
-function breakAround({node, atMs}: Observation, {log, absences}: ClusterState): number | null {
+function breakAround(
+	{node, atMs}: Observation,
+	{log, absences}: ReconstructedCluster,
+): number | null {
 	// A second link keeps the cluster together, and then only the tunnel's link stays down.
 	const change = log
 		.between(atMs - NEAR_MS, atMs)
@@ -87,7 +90,7 @@ export function followsFromTunnelEnd(
 export function tunnelFit(
 	tunnel: Suspicion,
 	{symptoms, breakMs, reach}: Pick<Onset, 'symptoms' | 'breakMs' | 'reach'>,
-	{log, absences}: Pick<ClusterState, 'log' | 'absences'>,
+	{log, absences}: Pick<ReconstructedCluster, 'log' | 'absences'>,
 ): Fit {
 	if (!isOfTunnel(tunnel)) {
 		return FITS;
@@ -112,7 +115,7 @@ export function tunnelFit(
 	if (reach?.kind === 'one-node' && cause === 'tunnel-stopped' && !isEnd(reach.node)) {
 		return [FACTORS.otherNodeLost, `the others lost ${reach.node}, not ${node}`];
 	}
-	const lost = within(symptoms, breakMs - log.detectionMs, breakMs + log.detectionMs).filter(
+	const lost = itemsBetween(symptoms, breakMs - log.detectionMs, breakMs + log.detectionMs).filter(
 		({kind}) => kind === 'link-down',
 	);
 	return new Set(lost.map(({link}) => link)).size > 1

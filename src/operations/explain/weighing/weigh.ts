@@ -3,7 +3,7 @@
  * being able to cause what happened there, and for being in effect when the membership broke.
  */
 import type {Absence} from '../timeline/absences.ts';
-import {WATCHDOG_MS} from '../timeline/node-stops.ts';
+import {WATCHDOG_RESET_MS} from '../timeline/node-stops.ts';
 import {
 	type Fit,
 	FITS,
@@ -15,7 +15,7 @@ import {
 	weighedBy,
 } from './fit.ts';
 import type {Onset} from '../timeline/onset.ts';
-import {portFits, recovery} from './ports.ts';
+import {portFits, recoveryFit} from './ports.ts';
 import {type ClusterLog, loggedBy} from '../reading/cluster-log.ts';
 import type {Suspicion} from './suspicion.types.ts';
 import type {LoggedCause} from '../explanation.types.ts';
@@ -33,12 +33,12 @@ type Case = {
 };
 
 /** Scores the suspicions near a loss, and returns the best first. */
-export function weigh(
+export function weighSuspicions(
 	suspicions: readonly Suspicion[],
 	given: Omit<Case, 'all'>,
 ): readonly Weighed[] {
 	const {onset, loss} = given;
-	const untilMs = loss.isFailedReturn ? loss.toMs : onset.atMs + WATCHDOG_MS.max;
+	const untilMs = loss.isFailedReturn ? loss.toMs : onset.atMs + WATCHDOG_RESET_MS.max;
 	const all = suspicions.filter(
 		({fromMs, toMs, rule}) =>
 			fromMs <= untilMs && toMs + (rule.leadMs ?? 0) >= onset.atMs - NEAR_MS,
@@ -80,7 +80,7 @@ function nearnessFit({fromMs, toMs, rule, node}: Suspicion, {onset, loss, log}: 
 	const {atMs, breakMs, symptoms, suspects} = onset;
 	const reachMs = log.detectionMs + SLACK_MS + (rule.leadMs ?? 0);
 	const isReset = suspects.get(node)?.[0] === 'reset';
-	const dueMs = isReset ? Math.min(breakMs, atMs - WATCHDOG_MS.usual) : breakMs;
+	const dueMs = isReset ? Math.min(breakMs, atMs - WATCHDOG_RESET_MS.usual) : breakMs;
 	if (loss.isFailedReturn || fromMs >= dueMs - reachMs) {
 		return FITS;
 	}
@@ -200,5 +200,5 @@ function complaintFit(
 
 const ofPort = (port: Suspicion, {log, all, loss, onset}: Case): readonly Fit[] => [
 	...portFits(port, {log, all, symptoms: onset.symptoms, reach: onset.reach}),
-	loss.isFailedReturn ? FITS : recovery(port, {loss, log, breakMs: onset.breakMs}),
+	loss.isFailedReturn ? FITS : recoveryFit(port, {loss, log, breakMs: onset.breakMs}),
 ];

@@ -1,16 +1,16 @@
 /** An incident of Ceph in words: what it cost, what began it, and what to do. */
 import {firstOfEach, groupBy} from '../../../core/group-by.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
-import {named} from '../../../engines/outcome/words.ts';
-import type {FirstCause, PlannedPeriod, Story} from '../explanation.types.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
+import type {FirstCause, PlannedPeriod, OutageStory} from '../explanation.types.ts';
 import {type ClusterLog, SHUTDOWN_MS} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {within} from '../reading/time-search.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 import {blocksIo, type CephIncident, osdHostsOf, stopBefore} from '../timeline/ceph-incidents.ts';
-import {type CephCause, cephCauseOf} from '../weighing/ceph-cause.ts';
+import {type CephCause, findCephCause} from '../weighing/ceph-cause.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
-import {describe, entriesOf, opening, stepOf} from './describe.ts';
-import {remedyFor} from './remedies.ts';
+import {describeObservation, describeLogEntries, capitalizeClause, stepOf} from './describe.ts';
+import {findCauseRemedies} from './remedies.ts';
 
 const STEPS_MAX = 8;
 
@@ -18,9 +18,9 @@ export function cephStory(
 	incident: CephIncident,
 	log: ClusterLog,
 	suspicions: readonly Suspicion[],
-): Story {
+): OutageStory {
 	const {fromMs, toMs, lines} = incident;
-	const cause = cephCauseOf(incident, {
+	const cause = findCephCause(incident, {
 		hosts: osdHostsOf(log),
 		suspicions,
 		log,
@@ -35,17 +35,17 @@ export function cephStory(
 	const remedies =
 		cause?.behind === undefined && first?.cause !== 'ceph-stopped'
 			? []
-			: remedyFor(first, {...log, stack});
+			: findCauseRemedies(first, {...log, stack});
 	return {
 		fromMs,
 		toMs,
 		first,
-		lost: cephLosses(incident, log),
+		lost: describeCephIncidentLosses(incident, log),
 		runnersUp: [],
 		chain: steps.slice(0, STEPS_MAX).map(line => stepOf(log, line)),
 		nextTime: remedies.length > 0 || ownRemedy === undefined ? remedies : [ownRemedy],
 		besides: [],
-		timeline: entriesOf(log, lines),
+		timeline: describeLogEntries(log, lines),
 	};
 }
 
@@ -98,7 +98,7 @@ function firstOf(cause: CephCause, {lines}: CephIncident, log: ClusterLog): Firs
 			cause: behind.cause,
 			certainty: hosts.includes(behind.node) && behind.cause !== 'machine-gone' ? 'sure' : 'likely',
 			nodes: [behind.node],
-			text: `${opening(log, behind.text())}; then ${text}.`,
+			text: `${capitalizeClause(log, behind.text())}; then ${text}.`,
 		};
 	}
 	if (cause.reason !== undefined) {
@@ -110,7 +110,7 @@ function firstOf(cause: CephCause, {lines}: CephIncident, log: ClusterLog): Firs
 			quote,
 			cause: lead.kind,
 			certainty: 'likely',
-			text: `${opening(log, text)}, after this error: ${error}`,
+			text: `${capitalizeClause(log, text)}, after this error: ${error}`,
 		};
 	}
 	const certainty = certaintyOf(cause);
@@ -124,7 +124,7 @@ function firstOf(cause: CephCause, {lines}: CephIncident, log: ClusterLog): Firs
 		quote: lead.quote,
 		cause: isCause ? lead.kind : null,
 		certainty,
-		text: `${opening(log, text)}.`,
+		text: `${capitalizeClause(log, text)}.`,
 		where: lead.kind === 'osd-no-reply' && !isCause ? silenceMeans(daemons, ranOn) : null,
 	};
 }
@@ -156,12 +156,12 @@ const NETWORKS: ReadonlyMap<string, string> = new Map([
 ]);
 
 function leadText({lead, daemons, hosts}: CephCause, {nodelist}: ClusterLog): string {
-	const who = `${daemons.length === 0 ? 'a Ceph daemon' : named(daemons)}${hosts.length === 0 ? '' : ` on ${named(hosts)}`}`;
+	const who = `${daemons.length === 0 ? 'a Ceph daemon' : formatNameList(daemons)}${hosts.length === 0 ? '' : ` on ${formatNameList(hosts)}`}`;
 	const network = NETWORKS.get(lead.detail ?? '');
 	if (lead.kind === 'osd-no-reply' && daemons.length > 0) {
 		return `${who} stopped answering Ceph’s heartbeats${network === undefined ? '' : `, on ${network} only`}`;
 	}
-	return describe(
+	return describeObservation(
 		CAUSES.has(lead.kind)
 			? {
 					...lead,
@@ -241,7 +241,10 @@ const DOWN: ReadonlySet<LogEventKind> = new Set([
 	'ceph-start-failed',
 ]);
 
-export function cephLosses({lines, toMs}: CephIncident, log: ClusterLog): readonly string[] {
+export function describeCephIncidentLosses(
+	{lines, toMs}: CephIncident,
+	log: ClusterLog,
+): readonly string[] {
 	const hosts = osdHostsOf(log);
 	const placed = (daemon: string): string =>
 		hosts.has(daemon) ? `${daemon} on ${hosts.get(daemon)}` : daemon;
@@ -252,7 +255,7 @@ export function cephLosses({lines, toMs}: CephIncident, log: ClusterLog): readon
 		),
 	];
 	const isBack = ([daemon, downLines]: readonly [string, readonly Observation[]]): boolean =>
-		within(log.ofKind('osd-up'), downLines.at(-1)?.atMs ?? toMs, Infinity).some(
+		itemsBetween(log.ofKind('osd-up'), downLines.at(-1)?.atMs ?? toMs, Infinity).some(
 			({what}) => what === daemon,
 		);
 	const [back = [], gone = []] = [true, false].map(wanted =>
@@ -278,9 +281,9 @@ export function cephLosses({lines, toMs}: CephIncident, log: ClusterLog): readon
 			lines[0]?.isReminder === true,
 			() => 'It had begun before these logs do: their first line about it is a reminder.',
 		],
-		[alone.length > 0, () => `Ceph’s ${named(alone)} had no quorum.`],
-		[gone.length > 0, () => `Ceph lost ${named(gone)}; the logs do not show a return.`],
-		[back.length > 0, () => `Ceph lost ${named(back)} for a while.`],
+		[alone.length > 0, () => `Ceph’s ${formatNameList(alone)} had no quorum.`],
+		[gone.length > 0, () => `Ceph lost ${formatNameList(gone)}; the logs do not show a return.`],
+		[back.length > 0, () => `Ceph lost ${formatNameList(back)} for a while.`],
 		[checks.length > 0, () => `Ceph reported ${checks.slice(0, STEPS_MAX).join('; ')}.`],
 	];
 	const applicable = sentences.flatMap(([applies, text]) => (applies ? [text()] : []));
@@ -296,11 +299,11 @@ export function plannedCephStops(log: ClusterLog): readonly PlannedPeriod[] {
 		const isKnown = atMs - (lastMs.get(what) ?? -Infinity) <= ONE_STOP_MS;
 		lastMs.set(what, atMs);
 		const isWithNode =
-			within(log.ofKind('shutdown'), atMs - SHUTDOWN_MS, atMs + ONE_STOP_MS).length > 0;
+			itemsBetween(log.ofKind('shutdown'), atMs - SHUTDOWN_MS, atMs + ONE_STOP_MS).length > 0;
 		if (isKnown || isWithNode) {
 			return [];
 		}
-		const up = within(log.ofKind('osd-up'), atMs, Infinity).find(line => line.what === what);
+		const up = itemsBetween(log.ofKind('osd-up'), atMs, Infinity).find(line => line.what === what);
 		return {
 			fromMs: atMs,
 			toMs: up?.atMs ?? atMs,

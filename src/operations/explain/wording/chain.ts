@@ -1,14 +1,14 @@
 /** Describes the chain of events from the first fault to the damage. Each of its few sentences sums up several log lines. */
 import {formatDurationMs} from '../../../core/units.ts';
-import {named} from '../../../engines/outcome/words.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {ChainStep} from '../explanation.types.ts';
 import type {OutageFacts} from './outage-facts.types.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {describe, nameOf, opening, stepAt, stepOf} from './describe.ts';
+import {describeObservation, memberNameOf, capitalizeClause, stepAt, stepOf} from './describe.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
 
-export function chainOf(facts: OutageFacts): readonly ChainStep[] {
+export function describeEventChain(facts: OutageFacts): readonly ChainStep[] {
 	const {during} = facts;
 	return [
 		...linksStep(facts, during),
@@ -40,10 +40,10 @@ function linksStep(facts: OutageFacts, during: readonly Observation[]): readonly
 	const observers = nodesOf(soon);
 	const text =
 		soon.length === 1
-			? describe(first, facts.nodelist)
-			: `${named(observers)} lost ${soon.length} links to other nodes within ` +
-				`${formatDurationMs(Math.max(1000, (soon.at(-1)?.atMs ?? 0) - first.atMs))}, on link ${named(links.map(String))}`;
-	return [stepAt(first, `${opening(facts, text)}.`)];
+			? describeObservation(first, facts.nodelist)
+			: `${formatNameList(observers)} lost ${soon.length} links to other nodes within ` +
+				`${formatDurationMs(Math.max(1000, (soon.at(-1)?.atMs ?? 0) - first.atMs))}, on link ${formatNameList(links.map(String))}`;
+	return [stepAt(first, `${capitalizeClause(facts, text)}.`)];
 }
 
 function tokenStep(facts: OutageFacts, during: readonly Observation[]): readonly ChainStep[] {
@@ -55,9 +55,9 @@ function tokenStep(facts: OutageFacts, during: readonly Observation[]): readonly
 	const {ms, consensusMs} = first;
 	const text =
 		ms === undefined || consensusMs === undefined
-			? describe(first, facts.nodelist)
+			? describeObservation(first, facts.nodelist)
 			: `corosync waited ${formatDurationMs(ms)} for the token, then gave the others ${formatDurationMs(consensusMs)} to answer`;
-	return [stepAt(first, `${opening(facts, text)}.`)];
+	return [stepAt(first, `${capitalizeClause(facts, text)}.`)];
 }
 
 const PLAIN: readonly LogEventKind[] = [
@@ -77,7 +77,7 @@ function syncStep({nodelist}: OutageFacts, during: readonly Observation[]): read
 		return [];
 	}
 	const text =
-		`${named(nodesOf(stuck))} joined a new membership of ${first.nodes?.length ?? nodelist.members.length} nodes, ` +
+		`${formatNameList(nodesOf(stuck))} joined a new membership of ${first.nodes?.length ?? nodelist.members.length} nodes, ` +
 		'but never finished synchronising: quorum was there, and nothing could be written to /etc/pve.';
 	return [stepAt(first, text)];
 }
@@ -139,10 +139,10 @@ function partStep({nodelist}: OutageFacts, during: readonly Observation[]): read
 	if (fewest === undefined) {
 		return [];
 	}
-	const gone = (fewest.left ?? []).map(id => nameOf(nodelist, id));
+	const gone = (fewest.left ?? []).map(id => memberNameOf(nodelist, id));
 	const rest = fewest.nodes?.length ?? nodelist.members.length - gone.length;
 	const text =
-		`${fewest.node} formed a membership without ${named(gone)}: ` +
+		`${fewest.node} formed a membership without ${formatNameList(gone)}: ` +
 		`${rest} of ${nodelist.members.length} nodes ${oneOrMany(rest, 'was', 'were')} left in its partition.`;
 	return [stepAt(fewest, text)];
 }
@@ -159,13 +159,18 @@ function quorumSteps({outage}: OutageFacts, during: readonly Observation[]): rea
 	}
 	const nodes = nodesOf(lost);
 	const all = nodes.length > 1 && outage.nobodyMs > 0;
-	return [stepAt(first, `${all ? `No node had quorum any more` : `${named(nodes)} lost quorum`}.`)];
+	return [
+		stepAt(
+			first,
+			`${all ? `No node had quorum any more` : `${formatNameList(nodes)} lost quorum`}.`,
+		),
+	];
 }
 
 function lockStep(during: readonly Observation[]): readonly ChainStep[] {
 	const found = during.filter(({kind}) => kind === 'lock-lost' || kind === 'writes-stuck');
 	const text =
-		`${named(nodesOf(found))} could no longer write to /etc/pve` +
+		`${formatNameList(nodesOf(found))} could no longer write to /etc/pve` +
 		`${found.some(({kind}) => kind === 'lock-lost') ? ', so the HA manager could not renew its lock' : ''}.`;
 	return found.slice(0, 1).map(first => stepAt(first, text));
 }
@@ -180,9 +185,9 @@ function endSteps({ends}: OutageFacts): readonly ChainStep[] {
 				{
 					atMs: first.atMs,
 					text: isSure
-						? `The HA watchdog reset ${named(nodesOf(dogs))}: a node that can no longer prove ` +
+						? `The HA watchdog reset ${formatNameList(nodesOf(dogs))}: a node that can no longer prove ` +
 							'that it belongs to the cluster restarts, so that its guests may start elsewhere.'
-						: `${named(nodesOf(dogs))} went down without a shutdown, as long after losing quorum as the HA watchdog waits. ` +
+						: `${formatNameList(nodesOf(dogs))} went down without a shutdown, as long after losing quorum as the HA watchdog waits. ` +
 							'So the watchdog reset them; its own line is often lost with the reset.',
 					quote: first.last,
 				},
@@ -191,6 +196,6 @@ function endSteps({ends}: OutageFacts): readonly ChainStep[] {
 
 function recoveredStep(during: readonly Observation[]): readonly ChainStep[] {
 	const moved = ofKind(during, 'recovered');
-	const text = `The HA manager started ${named([...new Set(moved.map(({what = 'a guest'}) => what))])} on other nodes.`;
+	const text = `The HA manager started ${formatNameList([...new Set(moved.map(({what = 'a guest'}) => what))])} on other nodes.`;
 	return moved.slice(0, 1).map(first => stepAt(first, text));
 }

@@ -1,6 +1,6 @@
 /** One clause for each kind of log line, such as `pve1 lost pve2 on link 0`. */
 import {formatDurationMs} from '../../../core/units.ts';
-import {named} from '../../../engines/outcome/words.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {ChainStep, Entry} from '../explanation.types.ts';
 import type {Nodelist} from '../reading/nodelist.ts';
 import type {Observation} from '../reading/observation.types.ts';
@@ -332,19 +332,22 @@ const WORDS: ReadonlyMap<LogEventKind, Describe> = new Map<LogEventKind, Describ
 ]);
 
 /** Describes a log line in one clause, such as `pve1 lost pve2 on link 0`. */
-export function describe(observation: Observation, nodelist: Nodelist): string {
+export function describeObservation(observation: Observation, nodelist: Nodelist): string {
 	const {nodes = [], joined = [], left = [], names = []} = observation;
 	const about = left.length > 0 ? left : joined.length > 0 ? joined : nodes;
-	const all = about.length > 0 ? about.map(id => nameOf(nodelist, id)) : names;
-	const words = WORDS.get(observation.kind)?.(observation, all.length === 0 ? '' : named(all));
+	const all = about.length > 0 ? about.map(id => memberNameOf(nodelist, id)) : names;
+	const words = WORDS.get(observation.kind)?.(
+		observation,
+		all.length === 0 ? '' : formatNameList(all),
+	);
 	return (words ?? observation.kind).replace(/ {2,}/g, ' ').replace(/[. ]+$/, '');
 }
 
-export const nameOf = ({members}: Nodelist, id: number): string =>
+export const memberNameOf = ({members}: Nodelist, id: number): string =>
 	members.find(({nodeid}) => nodeid === id)?.name ?? `node-${id}`;
 
 /** Capitalises a clause, unless it begins with a program's name or a name from the logs. */
-export function opening(log: ClusterLog, clause: string): string {
+export function capitalizeClause(log: ClusterLog, clause: string): string {
 	const [word = ''] = /^[^\s,:’]*/.exec(clause) ?? [];
 	const isName =
 		!/^[a-z]+$/.test(word) ||
@@ -365,7 +368,7 @@ const namesIn = memoize(
 
 /** One log line as a sentence. */
 export const sentenceOf = (log: ClusterLog, observation: Observation): string =>
-	`${opening(log, describe(observation, log.nodelist))}.`;
+	`${capitalizeClause(log, describeObservation(observation, log.nodelist))}.`;
 
 /** Builds a step of the chain of events, with a log line's time and quote. */
 export const stepAt = ({atMs, quote}: Observation, text: string): ChainStep => ({
@@ -379,11 +382,11 @@ export const stepOf = (log: ClusterLog, line: Observation): ChainStep =>
 
 const ENTRIES_MAX = 2000;
 
-export const entriesOf = (
+export const describeLogEntries = (
 	{nodelist}: ClusterLog,
 	lines: readonly Observation[],
 ): readonly Entry[] =>
 	lines.slice(0, ENTRIES_MAX).map(line => {
 		const {atMs, node, kind, quote} = line;
-		return {atMs, node, kind, quote, text: describe(line, nodelist)};
+		return {atMs, node, kind, quote, text: describeObservation(line, nodelist)};
 	});

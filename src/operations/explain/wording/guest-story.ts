@@ -1,13 +1,13 @@
 /** Describes the loss of one guest. */
-import type {FirstCause, Story} from '../explanation.types.ts';
+import type {FirstCause, OutageStory} from '../explanation.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {within} from '../reading/time-search.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 import {ONE_DEATH_MS} from '../timeline/guest-losses.ts';
-import {entriesOf, sentenceOf, stepOf} from './describe.ts';
-import {remedyFor} from './remedies.ts';
+import {describeLogEntries, sentenceOf, stepOf} from './describe.ts';
+import {findCauseRemedies} from './remedies.ts';
 
-export function guestStory(loss: Observation, log: ClusterLog): Story {
+export function guestStory(loss: Observation, log: ClusterLog): OutageStory {
 	const {atMs} = loss;
 	const first = firstCauseOf(loss, log);
 	return {
@@ -17,16 +17,16 @@ export function guestStory(loss: Observation, log: ClusterLog): Story {
 		first,
 		runnersUp: [],
 		chain: [],
-		nextTime: remedyFor(first, log),
+		nextTime: findCauseRemedies(first, log),
 		besides: [],
-		timeline: entriesOf(log, [loss]),
+		timeline: describeLogEntries(log, [loss]),
 	};
 }
 
 function firstCauseOf(loss: Observation, log: ClusterLog): FirstCause {
 	const isOfMemory = loss.detail === 'memory';
 	const shortages = isOfMemory
-		? within(log.ofKind('out-of-memory'), loss.atMs - ONE_DEATH_MS, loss.atMs + ONE_DEATH_MS)
+		? itemsBetween(log.ofKind('out-of-memory'), loss.atMs - ONE_DEATH_MS, loss.atMs + ONE_DEATH_MS)
 		: [];
 	const line = shortages.find(({node}) => node === loss.node) ?? loss;
 	const unplaced = {...stepOf(log, line), pattern: null, where: null};

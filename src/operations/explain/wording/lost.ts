@@ -1,7 +1,7 @@
 /** What was lost and for how long, the worst first. */
 import {maxOf, minOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {named} from '../../../engines/outcome/words.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
 import {NOTICEABLE_MS} from '../timeline/absences.ts';
 import type {NodeStop, StopKind} from '../timeline/node-stops.ts';
 import type {OutageFacts} from './outage-facts.types.ts';
@@ -9,7 +9,7 @@ import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {failedFencingLines, isOnlyToBeFenced} from './fencing.ts';
 
-export function lostIn(facts: OutageFacts): readonly string[] {
+export function describeOutageLosses(facts: OutageFacts): readonly string[] {
 	const {outage, ends} = facts;
 	const isPlanned = ({how}: NodeStop): boolean => how === 'shutdown';
 	return [
@@ -103,7 +103,7 @@ function endLines(facts: OutageFacts, ends: readonly NodeStop[]): readonly strin
 		const who =
 			nodes.length === all && all > 1
 				? `${all === 2 ? 'Both' : `All ${all}`} nodes were`
-				: `${named(nodes)} ${oneOrMany(nodes, 'was', 'were')}`;
+				: `${formatNameList(nodes)} ${oneOrMany(nodes, 'was', 'were')}`;
 		return [`${who} ${words}${back}.`];
 	});
 }
@@ -121,7 +121,9 @@ function fencedLine({between, outage, ends}: OutageFacts): readonly string[] {
 		.sort();
 	return nodes.length === 0
 		? []
-		: [`${named(nodes)} ${oneOrMany(nodes, 'was', 'were')} fenced by the rest of the cluster.`];
+		: [
+				`${formatNameList(nodes)} ${oneOrMany(nodes, 'was', 'were')} fenced by the rest of the cluster.`,
+			];
 }
 
 /** A loss ends without a return when the logs end, or when the only node that logged it is stopped. */
@@ -163,11 +165,11 @@ function outLines(facts: OutageFacts): readonly string[] {
 	return [
 		...(failed.length === 0
 			? []
-			: [`${named(failed)} did not get back into a quorate cluster after a start.`]),
+			: [`${formatNameList(failed)} did not get back into a quorate cluster after a start.`]),
 		...(back.length === 0
 			? []
 			: [
-					`${named(backNodes)} ${oneOrMany(backNodes, 'was', 'were')} out of the quorate cluster${lasting(
+					`${formatNameList(backNodes)} ${oneOrMany(backNodes, 'was', 'were')} out of the quorate cluster${lasting(
 						facts,
 						back.map(([, ms]) => ms),
 					)}${dropOuts}.`,
@@ -175,12 +177,12 @@ function outLines(facts: OutageFacts): readonly string[] {
 		...(gone.length === 0 || isTotalOutage
 			? []
 			: [
-					`${named(gone)} ${oneOrMany(gone, 'was', 'were')} still out of the quorate cluster when ${lastSeen(facts)}.`,
+					`${formatNameList(gone)} ${oneOrMany(gone, 'was', 'were')} still out of the quorate cluster when ${lastSeen(facts)}.`,
 				]),
 		...(undecided.length === 0
 			? []
 			: [
-					`${named(undecided)} ${oneOrMany(undecided, 'was', 'were')} to be fenced; the logs do not show the outcome.`,
+					`${formatNameList(undecided)} ${oneOrMany(undecided, 'was', 'were')} to be fenced; the logs do not show the outcome.`,
 				]),
 	];
 }

@@ -3,23 +3,23 @@
  * then whatever else went wrong. The losses of the others are added to it if they fall into its time, and listed apart if they do not.
  */
 import type {Span} from '../../../engines/interface/timeline.ts';
-import type {LoggedWarning, Period, Story} from '../explanation.types.ts';
-import {cephIncidentsOf} from '../timeline/ceph-incidents.ts';
-import {type ClusterState, isSymptom} from '../timeline/onset.ts';
-import {guestLossesOf, unexplainedRecovery} from '../timeline/guest-losses.ts';
+import type {LoggedWarning, Period, OutageStory} from '../explanation.types.ts';
+import {findCephIncidents} from '../timeline/ceph-incidents.ts';
+import {type ReconstructedCluster, isSymptom} from '../timeline/onset.ts';
+import {findGuestDeaths, unexplainedRecovery} from '../timeline/guest-losses.ts';
 import type {Outage} from '../timeline/outages.ts';
-import {storageIncidentsOf} from '../timeline/storage-incidents.ts';
+import {findStorageIncidents} from '../timeline/storage-incidents.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
-import {cephLosses, cephStory} from './ceph-story.ts';
+import {describeCephIncidentLosses, cephStory} from './ceph-story.ts';
 import {sentenceOf} from './describe.ts';
 import {guestStory} from './guest-story.ts';
-import {storageLosses, storageStory} from './storage-story.ts';
+import {describeStorageIncidentLosses, storageStory} from './storage-story.ts';
 import {outageStory, troubleStory} from './story.ts';
-import {warningsOf} from './warnings.ts';
+import {describeLoggedWarnings} from './warnings.ts';
 
 export type MainStory = {
 	/** The main story, or `null` if the logs show no trouble. */
-	readonly story: Story | null;
+	readonly story: OutageStory | null;
 	readonly isOutage: boolean;
 	/** Whether the story is about storage or a guest, which corosync's lines would not explain. */
 	readonly isOutsideCorosync: boolean;
@@ -34,7 +34,7 @@ type Incident = Span & {
 	readonly isOutage: boolean;
 	readonly losses: () => readonly string[];
 	/** `trouble` is what else went wrong in the cluster. */
-	readonly story: (trouble: Story | null) => Story;
+	readonly story: (trouble: OutageStory | null) => OutageStory;
 };
 
 /** Storage notices a lost node later than corosync does. */
@@ -44,7 +44,7 @@ const isNear = (a: Span, b: Span): boolean =>
 	a.fromMs <= b.toMs + NOTICED_MS && a.toMs >= b.fromMs - NOTICED_MS;
 
 export function mainStory(
-	state: ClusterState,
+	state: ReconstructedCluster,
 	worst: Outage | undefined,
 	suspicions: readonly Suspicion[],
 ): MainStory {
@@ -61,7 +61,7 @@ export function mainStory(
 			lost: [...new Set([...story.lost, ...during.flatMap(({losses}) => losses())])],
 		},
 		isOutage: worst !== undefined || chosen?.incident.isOutage === true,
-		warnings: story === null ? warningsOf(suspicions, state) : [],
+		warnings: story === null ? describeLoggedWarnings(suspicions, state) : [],
 		isOutsideCorosync: chosen !== null,
 		otherIncidents: rest
 			.filter(incident => !during.includes(incident))
@@ -73,27 +73,30 @@ export function mainStory(
  * Lists all incidents, the worst first. Proxmox VE finds CephFS offline while Ceph is down, so Ceph goes before other
  * storage at the same time.
  */
-function incidentsOf({log}: ClusterState, suspicions: readonly Suspicion[]): readonly Incident[] {
-	const ofCeph = cephIncidentsOf(log).map(incident => ({
+function incidentsOf(
+	{log}: ReconstructedCluster,
+	suspicions: readonly Suspicion[],
+): readonly Incident[] {
+	const ofCeph = findCephIncidents(log).map(incident => ({
 		fromMs: incident.fromMs,
 		toMs: incident.toMs,
 		isOutage: incident.blocksIo,
-		losses: () => cephLosses(incident, log),
+		losses: () => describeCephIncidentLosses(incident, log),
 		story: () => cephStory(incident, log, suspicions),
 	}));
-	const ofStorage = storageIncidentsOf(log).map(incident => ({
+	const ofStorage = findStorageIncidents(log).map(incident => ({
 		fromMs: incident.fromMs,
 		toMs: incident.toMs,
 		isOutage: incident.losses.length > 0,
-		losses: () => storageLosses(incident, log),
+		losses: () => describeStorageIncidentLosses(incident, log),
 		story: () => storageStory(incident, log, suspicions),
 	}));
-	const ofGuests = [...guestLossesOf(log), ...unexplainedRecovery(log)].map(loss => ({
+	const ofGuests = [...findGuestDeaths(log), ...unexplainedRecovery(log)].map(loss => ({
 		fromMs: loss.atMs,
 		toMs: loss.atMs,
 		isOutage: loss.kind === 'guest-killed',
 		losses: () => [sentenceOf(log, loss)],
-		story: (trouble: Story | null) => withSymptoms(guestStory(loss, log), trouble),
+		story: (trouble: OutageStory | null) => withSymptoms(guestStory(loss, log), trouble),
 	}));
 	const [[ceph], [storage]] = [ofCeph, ofStorage];
 	const isStorageWorse =
@@ -110,9 +113,9 @@ function incidentsOf({log}: ClusterState, suspicions: readonly Suspicion[]): rea
  * named fault if the incident names none.
  */
 function chosenOver(
-	trouble: Story | null,
+	trouble: OutageStory | null,
 	incident: Incident | undefined,
-): {readonly incident: Incident; readonly story: Story} | null {
+): {readonly incident: Incident; readonly story: OutageStory} | null {
 	if (incident === undefined) {
 		return null;
 	}
@@ -122,7 +125,7 @@ function chosenOver(
 		: null;
 }
 
-function isMinor(story: Story, trouble: Story): boolean {
+function isMinor(story: OutageStory, trouble: OutageStory): boolean {
 	const [cause = null, otherCause = null] = [story.first?.cause, trouble.first?.cause];
 	if (cause === null) {
 		return otherCause !== null;
@@ -142,13 +145,13 @@ function isMinor(story: Story, trouble: Story): boolean {
 const SAYS_LITTLE: ReadonlySet<string> = new Set(['storage-away', 'connect-failed']);
 
 /** What kills a guest often stalls corosync too, and the guest must not hide that. */
-const withSymptoms = (story: Story, trouble: Story | null): Story =>
+const withSymptoms = (story: OutageStory, trouble: OutageStory | null): OutageStory =>
 	trouble !== null && isNear(story, trouble) && trouble.timeline.some(isSymptom)
 		? {...story, lost: [...story.lost, ...trouble.lost], chain: trouble.chain}
 		: story;
 
 /** Adds a quote of the other trouble to an incident's story. */
-function withTrouble(story: Story, trouble: Story | null): Story {
+function withTrouble(story: OutageStory, trouble: OutageStory | null): OutageStory {
 	const first = trouble?.first ?? null;
 	const isKnown = [story.first, ...story.timeline].some(step => step?.quote === first?.quote);
 	return first === null || isKnown

@@ -1,17 +1,20 @@
 /** Advice on preventing the next outage. Each rule gives one piece of advice, with the fact that it rests on. */
 import {formatDurationMs} from '../../../core/units.ts';
-import {named} from '../../../engines/outcome/words.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {FirstCause} from '../explanation.types.ts';
 import type {OutageFacts} from './outage-facts.types.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {retransmitsIn} from '../timeline/retransmits.ts';
+import {countRetransmits} from '../timeline/retransmits.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {failedFencingLines} from './fencing.ts';
-import {remedyFor} from './remedies.ts';
+import {findCauseRemedies} from './remedies.ts';
 
 type Advice = (facts: OutageFacts, first: FirstCause | null) => string | null;
 
-export function nextTimeOf(facts: OutageFacts, first: FirstCause | null): readonly string[] {
+export function listPreventionAdvice(
+	facts: OutageFacts,
+	first: FirstCause | null,
+): readonly string[] {
 	return ADVICE.flatMap(advice => advice(facts, first) ?? []);
 }
 
@@ -33,11 +36,11 @@ const ADVICE: readonly Advice[] = [
 			? 'Read the log of the switch that these ports end ' +
 				`at${stack.hasCorosync ? ', and route corosync’s second link over another one, with power of its own' : ''}.`
 			: first?.cause === 'port-down'
-				? `Look at the cable, the transceiver and the switch’s port at ${named(first.nodes)}; the switch’s own log says which end dropped the link.`
+				? `Look at the cable, the transceiver and the switch’s port at ${formatNameList(first.nodes)}; the switch’s own log says which end dropped the link.`
 				: null,
 	({nodelist, outage, stack}, first) =>
 		STOPS.includes(first?.cause ?? '') && first !== null && outage.nobodyMs > 0
-			? `The cluster could not spare ${named(first.nodes)}. ` +
+			? `The cluster could not spare ${formatNameList(first.nodes)}. ` +
 				`Before a node is shut down, \`${stack.isProxmox ? 'pvecm status' : 'corosync-quorumtool -s'}\` must show ` +
 				`more votes than quorum needs${nodelist.members.length === 2 ? '; with two nodes it never does' : ''}.`
 			: null,
@@ -75,7 +78,7 @@ const ADVICE: readonly Advice[] = [
 	},
 	facts =>
 		failedFencingLines(facts).length > 0
-			? (remedyFor({cause: 'fence-failed', atMs: facts.outage.fromMs}, facts)[0] ?? null)
+			? (findCauseRemedies({cause: 'fence-failed', atMs: facts.outage.fromMs}, facts)[0] ?? null)
 			: null,
 	({ends, stack}) => {
 		const dogs = new Set(
@@ -96,7 +99,7 @@ const ADVICE: readonly Advice[] = [
 	},
 	({observations, outage}) => {
 		const asked = Math.round(
-			retransmitsIn(observations, {fromMs: outage.fromMs - 600_000, toMs: outage.toMs}),
+			countRetransmits(observations, {fromMs: outage.fromMs - 600_000, toMs: outage.toMs}),
 		);
 		return asked >= 20
 			? `Messages had to be sent again ${asked} times: packets were lost. Keep backups, ` +

@@ -3,14 +3,14 @@ import {firstOfEach} from '../../../core/group-by.ts';
 import {maxOf, minOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
-import {named} from '../../../engines/outcome/words.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {Absence} from '../timeline/absences.ts';
 import type {NodeStop} from '../timeline/node-stops.ts';
 import type {Explanation, FirstCause} from '../explanation.types.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
-import {describe, opening} from './describe.ts';
+import {describeObservation, capitalizeClause} from './describe.ts';
 
 /** Formats a time as the logs would show it. It is `null` if the logs have no dates. */
 export type LocalTime = ((atMs: number) => string) | null;
@@ -43,13 +43,16 @@ export function openQuestions(
 	const gaps = [
 		...gap(
 			stopped,
-			`These logs do not show whether ${named(stopped)} started cleanly; that takes a node’s own log from its stop to its return.`,
+			`These logs do not show whether ${formatNameList(stopped)} started cleanly; that takes a node’s own log from its stop to its return.`,
 		),
-		...gap(waiting, `${named(waiting)} had started, and had no quorum yet when these logs end.`),
+		...gap(
+			waiting,
+			`${formatNameList(waiting)} had started, and had no quorum yet when these logs end.`,
+		),
 		...gapsIn(log, about),
 		...gap(
 			restarted,
-			`${named(restarted)} restarted; without systemd’s lines it is not known whether on purpose.`,
+			`${formatNameList(restarted)} restarted; without systemd’s lines it is not known whether on purpose.`,
 		),
 	];
 	const isOpen = about?.first?.cause === null;
@@ -58,7 +61,7 @@ export function openQuestions(
 		...(log.localhosts.length === 0
 			? []
 			: [
-					`Several files say \`localhost\`, so their paths name the nodes: ${named(log.localhosts)}. If that is wrong, name each file after its node.`,
+					`Several files say \`localhost\`, so their paths name the nodes: ${formatNameList(log.localhosts)}. If that is wrong, name each file after its node.`,
 				]),
 		...gaps.map(({text}) => text),
 		...unnoticedPortLines(ports, log),
@@ -66,7 +69,7 @@ export function openQuestions(
 			.slice(0, 2)
 			.map(
 				line =>
-					`Not weighed, because its time cannot be compared (${line.quote.file}:${line.quote.line}): ${describe(line, log.nodelist)}.`,
+					`Not weighed, because its time cannot be compared (${line.quote.file}:${line.quote.line}): ${describeObservation(line, log.nodelist)}.`,
 			),
 	];
 	const filtered = log.nodelist.members
@@ -110,7 +113,7 @@ function unnoticedPortLines(ports: readonly Suspicion[], log: ClusterLog): reado
 				log.isTimed && Number.isFinite(toMs) && toMs > fromMs
 					? `, ${formatDurationMs(toMs - fromMs)}`
 					: '';
-			return `${opening(log, text())} (${quote.file}:${quote.line}${length}). No line shows that the cluster noticed, or what else uses that port.`;
+			return `${capitalizeClause(log, text())} (${quote.file}:${quote.line}${length}). No line shows that the cluster noticed, or what else uses that port.`;
 		});
 }
 
@@ -147,7 +150,7 @@ function gapsIn({nodelist, bootSpans, isTimed}: ClusterLog, about: Asked['about'
 				'No line is from corosync or another cluster daemon, so the state of the cluster is unknown.',
 			),
 			...gap(coveredMs < AFTER_MS ? logged : [], 'These lines cover only a few minutes or less.'),
-			...gap(silent, `There is no log of ${named(silent)}.`),
+			...gap(silent, `There is no log of ${formatNameList(silent)}.`),
 		];
 	}
 	const suspects = about.first?.nodes ?? [];
@@ -164,15 +167,21 @@ function gapsIn({nodelist, bootSpans, isTimed}: ClusterLog, about: Asked['about'
 			openQuestion => ({...openQuestion, isOfProgram: true}),
 		),
 		...(missing.length > 0
-			? gap(missing, `The log of ${named(missing)} would help most; it is not among the files.`)
+			? gap(
+					missing,
+					`The log of ${formatNameList(missing)} would help most; it is not among the files.`,
+				)
 			: gap(
 					silent,
-					`There is no log of ${named(silent)}; what is said of them is what the others saw.`,
+					`There is no log of ${formatNameList(silent)}; what is said of them is what the others saw.`,
 				)),
-		...gap(late, `The log of ${named(late)} does not cover the time before the first sign.`),
+		...gap(
+			late,
+			`The log of ${formatNameList(late)} does not cover the time before the first sign.`,
+		),
 		...gap(
 			noKernel,
-			`There is no kernel line of ${named(noKernel)}, which would show a NIC, memory or disk fault.`,
+			`There is no kernel line of ${formatNameList(noKernel)}, which would show a NIC, memory or disk fault.`,
 		),
 	];
 }
@@ -190,6 +199,8 @@ function fetchOf(
 			? '--since "2 days ago"'
 			: `--since "${localTime(about.fromMs - BEFORE_MS)}" --until "${localTime(Math.min(about.toMs, about.fromMs + 3_600_000) + AFTER_MS)}"`;
 	const on =
-		nodes.length <= NAMED_NODES_MAX && !nodes.includes('this-node') ? named(nodes) : 'each node';
+		nodes.length <= NAMED_NODES_MAX && !nodes.includes('this-node')
+			? formatNameList(nodes)
+			: 'each node';
 	return {on, command: `journalctl ${range} -o short-iso > $(hostname).log`};
 }

@@ -2,7 +2,7 @@
 import type {Absence} from '../timeline/absences.ts';
 import type {NodeStop} from '../timeline/node-stops.ts';
 import type {Outage} from '../timeline/outages.ts';
-import type {Reach} from '../timeline/reach.ts';
+import type {BreakExtent} from '../timeline/reach.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 
 export type OutageFacts = ClusterLog & {
@@ -14,7 +14,7 @@ export type OutageFacts = ClusterLog & {
 	/** Whether some node is known to have had quorum all the time. */
 	readonly isRestQuorate: boolean;
 	/** Which nodes lost contact with which when the outage began, or `null` if the logs do not show it. */
-	readonly reach: Reach | null;
+	readonly reach: BreakExtent | null;
 	/** The observations from its first sign to its end. */
 	readonly during: ClusterLog['observations'];
 };

@@ -1,7 +1,7 @@
 /** What to do about each cause. */
 import type {FirstCause} from '../explanation.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
-import {within} from '../reading/time-search.ts';
+import {itemsBetween} from '../reading/time-search.ts';
 
 const FIND_THE_LOAD =
 	'Find what held the node up: a full disk queue, swapping, or a snapshot or migration if it is a VM. ';
@@ -230,7 +230,7 @@ const FOR_COROSYNC: ReadonlyMap<FirstCause['cause'], string> = new Map([
 	['high-load', LONGER_TOKEN],
 ]);
 
-export function remedyFor(
+export function findCauseRemedies(
 	first: Pick<FirstCause, 'cause' | 'atMs'> | null,
 	{stack, ofKind}: Pick<ClusterLog, 'stack' | 'ofKind'>,
 ): readonly string[] {
@@ -241,7 +241,7 @@ export function remedyFor(
 	const lines =
 		cause === 'machine-gone'
 			? []
-			: within(ofKind(cause), first.atMs, first.atMs + DETAIL_WITHIN_MS);
+			: itemsBetween(ofKind(cause), first.atMs, first.atMs + DETAIL_WITHIN_MS);
 	const remedy =
 		lines.map(({detail = ''}) => BY_DETAIL.get(`${cause} ${detail}`)).find(Boolean) ??
 		(stack.isProxmox ? FOR_PROXMOX.get(cause) : undefined) ??

@@ -5,16 +5,16 @@ import {maxOf, minOf} from '../../../core/lists.ts';
 import {listed} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {PathProtocol} from '../../../engines/logs/words/storage.ts';
-import {named} from '../../../engines/outcome/words.ts';
-import type {FirstCause, Story} from '../explanation.types.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
+import type {FirstCause, OutageStory} from '../explanation.types.ts';
 import {type ClusterLog, linesBy} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {StorageIncident} from '../timeline/storage-incidents.ts';
-import {type Interruption, isOfPath, isProbed} from '../timeline/storage-interruptions.ts';
-import {isLocal, storageCauseOf} from '../weighing/storage-cause.ts';
+import {type StorageInterruption, isOfPath, isProbed} from '../timeline/storage-interruptions.ts';
+import {isLocal, findStorageCause} from '../weighing/storage-cause.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
-import {describe, entriesOf, opening, stepOf} from './describe.ts';
-import {remedyFor} from './remedies.ts';
+import {describeObservation, describeLogEntries, capitalizeClause, stepOf} from './describe.ts';
+import {findCauseRemedies} from './remedies.ts';
 import {lostStorageClause} from './storage-names.ts';
 
 const LOSSES_MAX = 6;
@@ -23,7 +23,7 @@ export function storageStory(
 	incident: StorageIncident,
 	log: ClusterLog,
 	suspicions: readonly Suspicion[],
-): Story {
+): OutageStory {
 	const {fromMs, toMs, lines} = incident;
 	const first = firstCauseOf(incident, log, suspicions);
 	const steps = firstOfEach(lines, ({kind}) => kind)
@@ -35,13 +35,13 @@ export function storageStory(
 	return {
 		fromMs,
 		toMs,
-		lost: storageLosses(incident, log),
+		lost: describeStorageIncidentLosses(incident, log),
 		first,
 		runnersUp: [],
 		chain: steps.map(line => stepOf(log, line)),
-		nextTime: storageRemedy(first, incident, log) ?? remedyFor(first, {...log, stack}),
+		nextTime: storageRemedy(first, incident, log) ?? findCauseRemedies(first, {...log, stack}),
 		besides: [],
-		timeline: entriesOf(log, lines),
+		timeline: describeLogEntries(log, lines),
 	};
 }
 
@@ -61,8 +61,8 @@ const CHECK_THE_PORT =
 	'Look at that port’s cable, transceiver and switch port; the switch’s own log says which end dropped the link.';
 
 /** Picks the interruption that began the incident. A lost path explains the loss of its storage, but an offline backup server explains nothing. */
-function leadOf({interruptions, losses}: StorageIncident): Interruption {
-	const isBehindLoss = (path: Interruption): boolean =>
+function leadOf({interruptions, losses}: StorageIncident): StorageInterruption {
+	const isBehindLoss = (path: StorageInterruption): boolean =>
 		isOfPath(path) &&
 		losses.some(
 			loss => loss.first.node === path.first.node && (!path.isBack || path.toMs >= loss.fromMs),
@@ -80,8 +80,8 @@ function firstCauseOf(
 	suspicions: readonly Suspicion[],
 ): FirstCause {
 	const lead = leadOf(incident);
-	const clause = describe(lead.first, log.nodelist);
-	const behind = storageCauseOf(lead, suspicions, log);
+	const clause = describeObservation(lead.first, log.nodelist);
+	const behind = findStorageCause(lead, suspicions, log);
 	if (behind !== null) {
 		const {cause, node, fromMs, quote, text} = behind.fault;
 		return {
@@ -91,7 +91,7 @@ function firstCauseOf(
 			certainty: behind.isSure ? 'sure' : 'likely',
 			pattern: null,
 			nodes: [node],
-			text: `${opening(log, text())}; then ${clause}.`,
+			text: `${capitalizeClause(log, text())}; then ${clause}.`,
 			where: null,
 		};
 	}
@@ -111,24 +111,26 @@ function firstCauseOf(
 		certainty: isStated ? 'sure' : 'cannot-tell',
 		pattern: null,
 		nodes,
-		text: `${opening(log, lostPeers === null ? clause : `${lostPeers.clause}; then ${clause}`)}.`,
+		text: `${capitalizeClause(log, lostPeers === null ? clause : `${lostPeers.clause}; then ${clause}`)}.`,
 		where: isStated ? placeText(lead, nodes) : null,
 	};
 }
 
-function placeText({first}: Interruption, nodes: readonly string[]): string {
+function placeText({first}: StorageInterruption, nodes: readonly string[]): string {
 	if (first.detail === 'drbd') {
 		return 'DRBD reached too few replicas, so it allowed no writes there. The peers’ logs show whether they failed, or the network to them.';
 	}
 	return nodes.length > 1
-		? `${named(nodes)} were affected together, so look at what they share: the storage server, or the network to it.`
+		? `${formatNameList(nodes)} were affected together, so look at what they share: the storage server, or the network to it.`
 		: 'These lines do not show whether the storage server failed, or the network to it.';
 }
 
 /** Several layers report one lost path. The first of these that a node logged stands for the others. */
 const PATH_LAYERS: readonly PathProtocol[] = ['iscsi', 'nvme', 'fc', 'multipath', 'device-mapper'];
 
-function withoutEchoes(interruptions: readonly Interruption[]): readonly Interruption[] {
+function withoutEchoes(
+	interruptions: readonly StorageInterruption[],
+): readonly StorageInterruption[] {
 	return [...groupBy(interruptions, ({first}) => first.node).values()].flatMap(
 		nodeInterruptions => {
 			const layer = PATH_LAYERS.find(protocol =>
@@ -145,13 +147,16 @@ function withoutEchoes(interruptions: readonly Interruption[]): readonly Interru
 	);
 }
 
-export function storageLosses(incident: StorageIncident, log: ClusterLog): readonly string[] {
+export function describeStorageIncidentLosses(
+	incident: StorageIncident,
+	log: ClusterLog,
+): readonly string[] {
 	const {interruptions, losses, failures} = incident;
 	const shown = withoutEchoes(losses.length > 0 ? losses : interruptions);
 	const subjects = [...groupBy(shown, ({first}) => lostStorageClause(first)).entries()];
 	const sentences = subjects.slice(0, LOSSES_MAX).map(([clause, group]) => {
 		const nodes = [...new Set(group.map(({first}) => first.node))].sort();
-		return `${named(nodes)} ${clause}${lengthText(group, log)}.`;
+		return `${formatNameList(nodes)} ${clause}${lengthText(group, log)}.`;
 	});
 	const more = subjects.length - sentences.length;
 	const failedOn = [...new Set(failures.map(({node}) => node))].sort();
@@ -190,7 +195,7 @@ const remainingPathsText = ({lines}: StorageIncident): string =>
 /** The shortest duration that timestamps in whole seconds can show. */
 const MEASURABLE_MS = 1000;
 
-function lengthText(interruptions: readonly Interruption[], {isTimed}: ClusterLog): string {
+function lengthText(interruptions: readonly StorageInterruption[], {isTimed}: ClusterLog): string {
 	const byNode = [...groupBy(interruptions, ({first}) => first.node).values()];
 	const times = maxOf(byNode.map(nodeInterruptions => nodeInterruptions.length));
 	const lengthMs =
@@ -209,7 +214,7 @@ function lengthText(interruptions: readonly Interruption[], {isTimed}: ClusterLo
 /** Peers that fall silent together time out within DRBD's `ping-int` of 10 s of each other, or a few of them under load. */
 const PEERS_TOGETHER_MS = 60_000;
 
-function peerLines({first, fromMs}: Interruption, log: ClusterLog, sinceMs: number) {
+function peerLines({first, fromMs}: StorageInterruption, log: ClusterLog, sinceMs: number) {
 	const lines =
 		first.detail === 'drbd' ? linesBy(log, first.node)('replica-lost', sinceMs, fromMs) : [];
 	return lines.filter(({what}) => what === first.what);
@@ -220,20 +225,20 @@ const peersIn = (lines: readonly Observation[]): readonly string[] =>
 
 /** Returns the first line about the named peers that were lost right before, or `null` if there is none. */
 function peerLossOf(
-	loss: Interruption,
+	loss: StorageInterruption,
 	log: ClusterLog,
 ): {readonly first: Observation; readonly clause: string} | null {
 	const lines = peerLines(loss, log, loss.fromMs - PEERS_TOGETHER_MS);
 	const [[first], peers] = [lines, peersIn(lines)];
 	return first === undefined || peers.length === 0
 		? null
-		: {first, clause: `DRBD on ${first.node} lost its connection to ${named(peers)}`};
+		: {first, clause: `DRBD on ${first.node} lost its connection to ${formatNameList(peers)}`};
 }
 
-function drbdRemedy(loss: Interruption, log: ClusterLog): string {
+function drbdRemedy(loss: StorageInterruption, log: ClusterLog): string {
 	const together = peersIn(peerLines(loss, log, loss.fromMs - PEERS_TOGETHER_MS));
 	if (together.length > 1) {
-		return `${loss.first.node} lost ${named(together)} together, so look at what they share: its own load and NICs, and the replication network.`;
+		return `${loss.first.node} lost ${formatNameList(together)} together, so look at what they share: its own load and NICs, and the replication network.`;
 	}
 	const hasSeveralPeers = peersIn(peerLines(loss, log, -Infinity)).length > 1;
 	return hasSeveralPeers ? CHECK_PEERS : `${CHECK_PEERS} ${THIRD_NODE}`;

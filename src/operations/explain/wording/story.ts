@@ -2,21 +2,21 @@
 import {bug} from '../../../core/errors.ts';
 import {firstOfEach} from '../../../core/group-by.ts';
 import {type Absence, failedReturnMs} from '../timeline/absences.ts';
-import {chainOf} from './chain.ts';
-import type {ChainStep, Story} from '../explanation.types.ts';
+import {describeEventChain} from './chain.ts';
+import type {ChainStep, OutageStory} from '../explanation.types.ts';
 import type {OutageFacts} from './outage-facts.types.ts';
 import {type CauseRanking, rankCauses} from '../weighing/first-cause.ts';
-import {lostIn} from './lost.ts';
-import {nextTimeOf} from './next-time.ts';
+import {describeOutageLosses} from './lost.ts';
+import {listPreventionAdvice} from './next-time.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {type ClusterState, type Onset, onsetOf} from '../timeline/onset.ts';
+import {type ReconstructedCluster, type Onset, findOnset} from '../timeline/onset.ts';
 import type {Outage} from '../timeline/outages.ts';
-import {remedyFor} from './remedies.ts';
+import {findCauseRemedies} from './remedies.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
-import {entriesOf, stepOf} from './describe.ts';
-import {indexAt, within} from '../reading/time-search.ts';
-import {troubleIn} from '../weighing/trouble.ts';
-import {weigh} from '../weighing/weigh.ts';
+import {describeLogEntries, stepOf} from './describe.ts';
+import {indexAt, itemsBetween} from '../reading/time-search.ts';
+import {findLoggedTrouble} from '../weighing/trouble.ts';
+import {weighSuspicions} from '../weighing/weigh.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {fenceAgentError} from './fencing.ts';
 import {portTroubles} from './ports.ts';
@@ -25,9 +25,9 @@ type Diagnosis = CauseRanking & {readonly onset: Onset};
 
 export function outageStory(
 	outage: Outage,
-	state: ClusterState,
+	state: ReconstructedCluster,
 	suspicions: readonly Suspicion[],
-): Story {
+): OutageStory {
 	const {losses, fromMs, toMs, nobodySinceMs} = outage;
 	// No node is lost in a split brain, but every running node is cut off from some other.
 	const sides: readonly Absence[] = state.log.nodelist.members.map(({name}) => ({
@@ -60,7 +60,7 @@ export function outageStory(
 		candidate => isNamed(candidate) && candidate.first?.quote !== main.first?.quote,
 	);
 	const facts = factsOf(outage, main, state);
-	const story = storyOf(facts, main, lostIn(facts));
+	const story = storyOf(facts, main, describeOutageLosses(facts));
 	const causes = further.flatMap(({first}) => first ?? []);
 	const steps = firstOfEach(causes, ({quote}) => quote).map(({atMs, text, quote}) => ({
 		atMs,
@@ -73,20 +73,27 @@ export function outageStory(
 		runnersUp: story.runnersUp.filter(({cause}) => cause !== 'fence-failed'),
 		chain: [...story.chain, ...steps].sort((a, b) => a.atMs - b.atMs),
 		nextTime: [
-			...new Set([...story.nextTime, ...further.flatMap(({first}) => remedyFor(first, facts))]),
+			...new Set([
+				...story.nextTime,
+				...further.flatMap(({first}) => findCauseRemedies(first, facts)),
+			]),
 		],
 	};
 }
 
-function diagnose(loss: Absence, suspicions: readonly Suspicion[], state: ClusterState): Diagnosis {
+function diagnose(
+	loss: Absence,
+	suspicions: readonly Suspicion[],
+	state: ReconstructedCluster,
+): Diagnosis {
 	const {log} = state;
-	const onset = onsetOf(loss, state);
-	const weighed = weigh(suspicions, {onset, loss, log, absences: state.absences});
+	const onset = findOnset(loss, state);
+	const weighed = weighSuspicions(suspicions, {onset, loss, log, absences: state.absences});
 	const atLoss = log.between(loss.fromMs - 1000, loss.fromMs + 1000);
 	// An error that no rule knows, just before all else, is the best lead there is.
 	const beginMs = onset.symptoms[0]?.atMs ?? loss.fromMs;
 	const sign =
-		within(log.ofKind('unknown-error'), beginMs - log.detectionMs, beginMs)[0] ??
+		itemsBetween(log.ofKind('unknown-error'), beginMs - log.detectionMs, beginMs)[0] ??
 		onset.symptoms[0] ??
 		atLoss.find(({left = []}) => left.length > 0) ??
 		atLoss.find(({kind}) => !UNTOLD.has(kind)) ??
@@ -95,9 +102,12 @@ function diagnose(loss: Absence, suspicions: readonly Suspicion[], state: Cluste
 }
 
 /** Describes trouble that caused no outage, or returns `null` if the logs are quiet. */
-export function troubleStory(state: ClusterState, suspicions: readonly Suspicion[]): Story | null {
+export function troubleStory(
+	state: ReconstructedCluster,
+	suspicions: readonly Suspicion[],
+): OutageStory | null {
 	const ports = portTroubles(suspicions, state.log);
-	const unrest = troubleIn(state, suspicions, ports[0]?.first);
+	const unrest = findLoggedTrouble(state, suspicions, ports[0]?.first);
 	if (unrest === null) {
 		return null;
 	}
@@ -123,7 +133,7 @@ export function troubleStory(state: ClusterState, suspicions: readonly Suspicion
 function factsOf(
 	outage: Outage,
 	{first, onset}: Diagnosis,
-	{log, absences, timelines}: ClusterState,
+	{log, absences, timelines}: ReconstructedCluster,
 ): OutageFacts {
 	const {fromMs, toMs, ends, losses} = outage;
 	const outageLosses = new Set(losses);
@@ -155,7 +165,7 @@ function storyOf(
 	facts: OutageFacts,
 	{first, runnersUp}: Diagnosis,
 	lost: readonly string[],
-): Story {
+): OutageStory {
 	const {fromMs, toMs} = facts.outage;
 	const firstMs = Math.min(first?.atMs ?? fromMs, fromMs);
 	const around = facts.between(firstMs - 60_000, toMs + 30_000);
@@ -166,12 +176,14 @@ function storyOf(
 		lost,
 		first,
 		runnersUp,
-		chain: chainOf(facts).filter(
+		chain: describeEventChain(facts).filter(
 			({quote, text}) => text !== first?.text && (quote === null || quote !== first?.quote),
 		),
-		nextTime: [...new Set([...remedyFor(first, facts), ...nextTimeOf(facts, first)])],
+		nextTime: [
+			...new Set([...findCauseRemedies(first, facts), ...listPreventionAdvice(facts, first)]),
+		],
 		besides: besidesOf(facts, firstMs).filter(({quote}) => !quoted.has(quote)),
-		timeline: entriesOf(
+		timeline: describeLogEntries(
 			facts,
 			around.filter(({kind}) => !UNTOLD.has(kind)),
 		),

@@ -1,17 +1,17 @@
 /** Describes the warnings that had no effect. They stand beside the answer, and are neither its trouble nor its cause. */
 import {groupBy} from '../../../core/group-by.ts';
-import {named} from '../../../engines/outcome/words.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {LoggedWarning} from '../explanation.types.ts';
-import type {ClusterState} from '../timeline/onset.ts';
+import type {ReconstructedCluster} from '../timeline/onset.ts';
 import {isMereWarning, isOfPlannedStop} from '../weighing/no-effect.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
-import {opening} from './describe.ts';
-import {remedyFor} from './remedies.ts';
+import {capitalizeClause} from './describe.ts';
+import {findCauseRemedies} from './remedies.ts';
 
 /** Returns the first warning of each kind, and names the other nodes that logged one. */
-export function warningsOf(
+export function describeLoggedWarnings(
 	suspicions: readonly Suspicion[],
-	state: ClusterState,
+	state: ReconstructedCluster,
 ): readonly LoggedWarning[] {
 	const {log} = state;
 	const warnings = suspicions.filter(
@@ -28,8 +28,15 @@ export function warningsOf(
 			.filter(node => node !== first.node)
 			.sort();
 		const elsewhere =
-			others.length === 0 ? '' : ` There is a similar warning for ${named(others)}.`;
-		const [remedy = null] = cause === 'high-load' ? [] : remedyFor({cause, atMs}, {...log, stack});
-		return {kind: cause, atMs, quote, remedy, text: `${opening(log, first.text())}.${elsewhere}`};
+			others.length === 0 ? '' : ` There is a similar warning for ${formatNameList(others)}.`;
+		const [remedy = null] =
+			cause === 'high-load' ? [] : findCauseRemedies({cause, atMs}, {...log, stack});
+		return {
+			kind: cause,
+			atMs,
+			quote,
+			remedy,
+			text: `${capitalizeClause(log, first.text())}.${elsewhere}`,
+		};
 	});
 }

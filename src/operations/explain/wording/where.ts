@@ -1,16 +1,16 @@
 /** Describes where the fault was, as far as the pattern of losses shows it. */
-import {named} from '../../../engines/outcome/words.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {Pattern} from '../explanation.types.ts';
-import type {Reach} from '../timeline/reach.ts';
+import type {BreakExtent} from '../timeline/reach.ts';
 
-export function whereOf(
-	reach: Reach | null,
+export function describeFaultLocation(
+	reach: BreakExtent | null,
 	{pattern, nodes}: {readonly pattern: Pattern | null; readonly nodes: readonly string[]},
 ): string | null {
 	if (pattern === 'packet-loss') {
 		return (
 			'Links came and went, or messages had to be sent again and again: ' +
-			`packets were lost or delayed${nodes.length === 1 ? ` on the way to ${named(nodes)}` : ''}. ` +
+			`packets were lost or delayed${nodes.length === 1 ? ` on the way to ${formatNameList(nodes)}` : ''}. ` +
 			'The network was congested, a link was bad, or a node could not keep up.'
 		);
 	}
@@ -19,7 +19,7 @@ export function whereOf(
 	}
 	if (pattern === 'node-network') {
 		return (
-			`${named(nodes)} stayed up and lost the others, which stayed connected, so the network between it and them failed: ` +
+			`${formatNameList(nodes)} stayed up and lost the others, which stayed connected, so the network between it and them failed: ` +
 			'its NIC, cable, switch port, firewall or tunnel, or a line between their sites.'
 		);
 	}
@@ -29,14 +29,14 @@ export function whereOf(
 	return reach === null ? null : byReach(reach);
 }
 
-const placeOfLink = (reach: Reach | null): string =>
+const placeOfLink = (reach: BreakExtent | null): string =>
 	reach?.kind === 'everybody'
 		? ', between all nodes: check its switch'
 		: reach?.kind === 'one-node' && reach.isSure
 			? `, at ${reach.node}: check that link’s NIC, cable and switch port`
 			: ': check its NICs, cables and switch';
 
-function byReach(reach: Reach): string | null {
+function byReach(reach: BreakExtent): string | null {
 	switch (reach.kind) {
 		case 'one-node':
 			return reach.isSure
@@ -47,14 +47,14 @@ function byReach(reach: Reach): string | null {
 		case 'pair': {
 			const [first, second] = reach.nodes;
 			return (
-				`${first} and ${second} lost each other while ${named(reach.between)} still heard both. ` +
+				`${first} and ${second} lost each other while ${formatNameList(reach.between)} still heard both. ` +
 				'corosync needs every node to hear every other; it cannot form a lasting cluster like this.'
 			);
 		}
 		case 'one-way':
 			return `${reach.deaf} did not hear ${reach.to}, while ${reach.to} heard ${reach.deaf}: packets got through in one direction only.`;
 		case 'sides':
-			return `The cluster split into ${reach.sides.map(side => named(side)).join(' | ')}: the fault was between them.`;
+			return `The cluster split into ${reach.sides.map(side => formatNameList(side)).join(' | ')}: the fault was between them.`;
 		case 'one-log':
 			return (
 				`${reach.node} lost all others at once. Whether they lost each other too, ` +

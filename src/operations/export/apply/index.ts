@@ -1,7 +1,7 @@
 /** Generates each server's `apply.sh`. The script uses only POSIX sh and awk, because it runs before any package is installed. */
 import type {Network, Server} from '../../../model/network/network.types.ts';
 import {LOOPBACK} from '../../../model/network/routing.types.ts';
-import {kindOf} from '../../../model/overlays/index.ts';
+import {overlayKindOf} from '../../../model/overlays/index.ts';
 import type {ServerFile} from '../export.types.ts';
 import {madeUpAddresses} from '../made-up-addresses.ts';
 import {isVps} from '../vps.ts';
@@ -31,7 +31,7 @@ export function applyScript(
 			.join(' '),
 		VPS: isVps(network, server) ? 'yes' : '',
 		BRIDGEABLE: bridgeable(network, server).join(' '),
-		KEYS: tunnels.map(overlay => `${kindOf(overlay).identity} ${overlay.id}`).join('\n'),
+		KEYS: tunnels.map(overlay => `${overlayKindOf(overlay).identity} ${overlay.id}`).join('\n'),
 		FILES: files
 			.flatMap(({set, mode = 0o644, path}) =>
 				set === undefined ? [] : `${set} ${mode.toString(8)} ${path}`,

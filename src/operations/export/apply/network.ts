@@ -1,5 +1,5 @@
 /** The part of apply.sh that replaces the network. Only the server knows what it has today, so the guards run there. */
-import {NAME_LENGTH_MAX} from '../address-stanzas.ts';
+import {IFNAME_LENGTH_MAX} from '../address-stanzas.ts';
 
 /** Long enough for spanning tree to forward (30 s) and for a new login. */
 export const ROLLBACK_SECONDS = 180;
@@ -165,7 +165,7 @@ prepare_network() {
 	[ ! -e "/$FILE.new" ] ||
 		fail "/$FILE.new would replace this at the next boot. Apply or revert the changes in the web interface."
 	merged_interfaces >"$MERGED"
-	long=$(awk '$1 == "iface" && $2 ~ /:/ && length($2) > ${NAME_LENGTH_MAX} { print $2; exit }' "$MERGED")
+	long=$(awk '$1 == "iface" && $2 ~ /:/ && length($2) > ${IFNAME_LENGTH_MAX} { print $2; exit }' "$MERGED")
 	[ -z "$long" ] || fail "The alias $long is too long for ifupdown2. Use the interface's real name in the design, and export again."
 }
 

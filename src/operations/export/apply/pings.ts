@@ -11,7 +11,7 @@ import {LOOPBACK} from '../../../model/network/routing.types.ts';
 import {subnetOf} from '../../../model/network/subnet.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {allNetworksOf} from '../../../model/workload/storage/kind.ts';
-import {serversOf} from '../../procedures/servers.ts';
+import {serversWithoutHbas} from '../../procedures/servers.ts';
 
 export type PingCheck = {
 	readonly address: string;
@@ -31,7 +31,7 @@ export const pingsOf = (network: Network, {id}: Server): readonly PingCheck[] =>
 const pingsByServer = memoize((network: Network): ReadonlyMap<DeviceId, readonly PingCheck[]> => {
 	const groups = peerGroups(network);
 	return new Map(
-		serversOf(network).map(server => {
+		serversWithoutHbas(network).map(server => {
 			const serverAddresses = addressesOf(server).map(({address}) => address);
 			const peers = new Set(
 				groups.filter(group => group.some(address => serverAddresses.includes(address))).flat(),
@@ -50,7 +50,7 @@ const addressesOf = ({ports}: Server): readonly InterfaceAddress[] =>
 /** Addresses that talk to each other: those of a subnet, a corosync link, a store, or beneath a tunnel. */
 function peerGroups(network: Network): readonly (readonly string[])[] {
 	const {cluster, overlays} = network;
-	const subnets = groupBy(serversOf(network).flatMap(addressesOf), subnetOf).values();
+	const subnets = groupBy(serversWithoutHbas(network).flatMap(addressesOf), subnetOf).values();
 	const rings = (cluster?.rings ?? []).map(({addresses}) => addresses);
 	const qdevice = cluster?.qdevice ? [[cluster.qdevice, ...(rings[0] ?? [])]] : [];
 	return [

@@ -1,6 +1,6 @@
 /** The last check: the running cluster against its design. */
 import {forEach, WORKSTATION} from '../../procedures/blocks.ts';
-import {run} from '../../procedures/shell.ts';
+import {runOn} from '../../procedures/shell.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
@@ -11,7 +11,7 @@ export function auditStep({network}: ExportContext): SetupStep | null {
 	}
 	return {
 		title: 'Compare with the design',
-		commands: run(WORKSTATION, [
+		commands: runOn(WORKSTATION, [
 			'mkdir -p reports',
 			...forEach('host', memberIds(network), host => [
 				`ssh root@${host} pvereport >reports/${host}.txt`,

@@ -3,7 +3,7 @@ import {formatRateBps} from '../../../core/quantity-text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {backupEnd} from '../../../model/workload/traffic/networks.ts';
 import {kibPerSecond, when} from '../../procedures/blocks.ts';
-import {run} from '../../procedures/shell.ts';
+import {runOn} from '../../procedures/shell.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
@@ -60,7 +60,7 @@ export function backupStep({network}: ExportContext): SetupStep | null {
 				`No schedule runs exactly every ${formatDurationMs(everyMs)}. \`${schedule}\` leaves at least ${formatDurationMs(gapMs)} between two runs.`,
 			),
 		],
-		commands: run(members.slice(0, 1), [
+		commands: runOn(members.slice(0, 1), [
 			`pvesh create /cluster/backup --all 1 --storage ${STORAGE} --schedule '${schedule}'${limit}${mode} --prune-backups 'keep-last=<NUMBER>'`,
 		]),
 	};

@@ -1,14 +1,14 @@
 /** The runbook's step that forms the cluster, with pvecm, with pcs, or from corosync.conf alone. */
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {forEach, when, wrapped, WORKSTATION} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {forEach, when, wrapShellCommand, WORKSTATION} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import type {Commands, Instruction, Step} from '../../procedures/step.types.ts';
 import {clusterName, corosyncText} from '../corosync.ts';
 import {addressOfName} from '../../../model/network/queries/names.ts';
 import {isRhel, proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
-import {linksOf, memberFlags, pcsdLines, pvecmAdd} from '../../procedures/membership.ts';
+import {nodeLinksOf, memberFlags, pcsdLines, pvecmAdd} from '../../procedures/membership.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 
 export function clusterStep({network, lab}: ExportContext): SetupStep | null {
@@ -34,7 +34,7 @@ export function clusterStep({network, lab}: ExportContext): SetupStep | null {
 			names: isRhel(network) ? ['pcs', 'pacemaker'] : ['corosync'],
 		}),
 		commands: [
-			...run(
+			...runOn(
 				members,
 				'timedatectl show --property NTPSynchronized',
 				'to check the clocks (if one does not show `yes`, first set up chrony with a server that it reaches)',
@@ -54,7 +54,7 @@ export function clusterCheck({members, rings, transport, totem}: Cluster): Instr
 		.filter(member => member.votes !== 1)
 		.map(member => `${member.votes} votes for node ${member.nodeid}`);
 	const nodes = `${members.length} nodes${votes.length === 0 ? '' : ` (${votes.join(', ')})`}`;
-	return check(
+	return checkThat(
 		`\`corosync-quorumtool -s\` shows \`Quorate: Yes\` and ${nodes}, ${links}, ` +
 			`and \`corosync-cmapctl -g runtime.config.totem.token\` shows ${totem.effectiveTokenMs}.`,
 	);
@@ -72,13 +72,13 @@ function byPvecm(network: Network, cluster: Cluster): Work {
 			proxmoxVersion(network) >= 9,
 			`--token-coefficient ${cluster.totem.tokenCoefficientMs}`,
 		),
-		...(cluster.corosyncVersion === 2 ? linksOf(cluster, first.device) : []).map(
+		...(cluster.corosyncVersion === 2 ? nodeLinksOf(cluster, first.device) : []).map(
 			({linkNumber, address}) => `--bindnet${linkNumber}_addr ${address}`,
 		),
 	];
 	const joins = others.flatMap(member => {
 		const address = addressOfName(network, {name: first.device, at: member.device}) ?? '';
-		return run([member.device], pvecmAdd(cluster, member, address));
+		return runOn([member.device], pvecmAdd(cluster, member, address));
 	});
 	return {
 		text: [
@@ -89,8 +89,8 @@ function byPvecm(network: Network, cluster: Cluster): Work {
 				`Proxmox VE takes 15 letters, digits and hyphens for a name, so the cluster is called \`${name}\`; \`stack.clusterName\` chooses another.`,
 			),
 		].join(' '),
-		commands: [...run([first.device], create.join(' ')), ...joins],
-		check: check(
+		commands: [...runOn([first.device], create.join(' ')), ...joins],
+		check: checkThat(
 			`\`pvecm status\` shows \`Quorate: Yes\` and ${cluster.members.length} nodes, and \`corosync-cfgtool -s\` shows no link that is down.`,
 		),
 	};
@@ -100,29 +100,30 @@ function byPvecm(network: Network, cluster: Cluster): Work {
 function byPcs(network: Network, cluster: Cluster): Work {
 	const members = memberIds(network);
 	const nodes = cluster.members.map(member =>
-		[member.device, ...linksOf(cluster, member.device).map(({address}) => `addr=${address}`)].join(
-			' ',
-		),
+		[
+			member.device,
+			...nodeLinksOf(cluster, member.device).map(({address}) => `addr=${address}`),
+		].join(' '),
 	);
 	const commands = [
 		...pcsLogin(network),
-		...run(
+		...runOn(
 			members.slice(0, 1),
-			wrapped([`pcs cluster setup ${cluster.name}`, ...nodes, '--enable']),
+			wrapShellCommand([`pcs cluster setup ${cluster.name}`, ...nodes, '--enable']),
 		),
 	];
-	return {commands, check: check('`pcs cluster config` lists every node.')};
+	return {commands, check: checkThat('`pcs cluster config` lists every node.')};
 }
 
 export function pcsLogin(network: Network): readonly Commands[] {
 	const members = memberIds(network);
 	return [
-		...run(
+		...runOn(
 			members,
 			[...pcsdLines(isRhel(network)), 'passwd hacluster'],
 			'with the same password everywhere',
 		),
-		...run(members.slice(0, 1), wrapped(['pcs host auth', ...members, '-u hacluster'])),
+		...runOn(members.slice(0, 1), wrapShellCommand(['pcs host auth', ...members, '-u hacluster'])),
 	];
 }
 
@@ -133,15 +134,15 @@ function byHand(network: Network, cluster: Cluster): Work {
 		...(first === undefined || !cluster.secauth
 			? []
 			: [
-					...run([first], ['corosync-keygen']),
-					...run(
+					...runOn([first], ['corosync-keygen']),
+					...runOn(
 						WORKSTATION,
 						forEach('host', others, host => [
 							`ssh root@${first} 'cat ${key}' | ssh root@${host} 'umask 277; cat >${key}'`,
 						]),
 					),
 				]),
-		...run(memberIds(network), [
+		...runOn(memberIds(network), [
 			'sh apply.sh install corosync',
 			'systemctl enable corosync',
 			'systemctl restart corosync',

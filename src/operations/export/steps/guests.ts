@@ -5,7 +5,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {type GuestUplink, guestUplinks} from '../../../model/network/queries/guest-uplinks.ts';
 import {portOf} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {sizeText, listed, when} from '../../procedures/blocks.ts';
+import {formatDesignSize, formatNameRanges, when} from '../../procedures/blocks.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {storageId} from '../storage/_proxmox.ts';
@@ -35,7 +35,7 @@ export function guestsStep({network}: ExportContext): SetupStep | null {
 			...hosterConditions(network),
 			...[...moves].map(
 				([ms, guests]) =>
-					`After a failover, something has to move the address of ${listed(namesOf(guests))} at the hoster within ${formatDurationMs(ms)}.`,
+					`After a failover, something has to move the address of ${formatNameRanges(guestNamesOf(guests))} at the hoster within ${formatDurationMs(ms)}.`,
 			),
 			...sharedIpTexts(network),
 		],
@@ -48,7 +48,7 @@ export function guestsStep({network}: ExportContext): SetupStep | null {
 				head: ['Node', 'Kind', 'Cores', 'Memory', 'Disk', 'Storage', 'Network', 'Guests'],
 				rows: [...byCells.values()].map(guests => [
 					...cellsOf(network, guests[0]),
-					listed(namesOf(guests)),
+					formatNameRanges(guestNamesOf(guests)),
 				]),
 			},
 		],
@@ -60,7 +60,7 @@ function sharedIpTexts(network: Network): readonly string[] {
 	const ips = failoverIpsOf(network).filter(({guests}) => sharesNodeAddress(network, guests[0]));
 	const shared = ips
 		.filter(({guests}) => guests.length > 1)
-		.map(({guests}) => listed(namesOf(guests)));
+		.map(({guests}) => formatNameRanges(guestNamesOf(guests)));
 	const alone = [...groupBy(ips, ({guests}) => guests[0].server).values()]
 		.filter(({length}) => length > 1)
 		.flat()
@@ -72,7 +72,7 @@ function sharedIpTexts(network: Network): readonly string[] {
 		),
 		...when(
 			alone.length > 0,
-			`Order a failover IP for each of ${listed(namesOf(alone).toSorted())}: HA may restart a node’s guests on different nodes, and an address goes to one. ` +
+			`Order a failover IP for each of ${formatNameRanges(guestNamesOf(alone).toSorted())}: HA may restart a node’s guests on different nodes, and an address goes to one. ` +
 				'Guests that share one have to restart together. For that, rank the nodes in their `group`, and prove and export the design again.',
 		),
 	];
@@ -113,7 +113,7 @@ function conditionsAt(network: Network, {provider, port}: GuestUplink): readonly
 	];
 }
 
-export const namesOf = (guests: readonly Guest[]): readonly string[] =>
+export const guestNamesOf = (guests: readonly Guest[]): readonly string[] =>
 	guests.map(({name}) => name);
 
 function cellsOf(network: Network, guest: Guest): readonly string[] {
@@ -123,8 +123,8 @@ function cellsOf(network: Network, guest: Guest): readonly string[] {
 		server,
 		kind === 'vm' ? 'VM' : 'container',
 		cpuCores === 0 ? '' : String(cpuCores),
-		sizeText(memoryBytes),
-		sizeText(diskBytes),
+		formatDesignSize(memoryBytes),
+		formatDesignSize(diskBytes),
 		storage === 'local' ? local : storageId(network, storage),
 		users?.ports.find(({device}) => device === server)?.port ?? '',
 	];

@@ -5,12 +5,12 @@ import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {haGuests, togetherSets} from '../../../model/workload/ha-rules.ts';
 import {ruleConflicts} from '../../../model/workload/rule-conflicts.ts';
-import {forEach, listed, when, wrapped} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {forEach, formatNameRanges, when, wrapShellCommand} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
-import {namesOf} from './guests.ts';
+import {guestNamesOf} from './guests.ts';
 
 export function haManagerStep({network}: ExportContext): SetupStep | null {
 	const version = proxmoxVersion(network);
@@ -28,10 +28,10 @@ export function haManagerStep({network}: ExportContext): SetupStep | null {
 		title: 'High availability',
 		left: when(
 			refused.size > 0,
-			`Proxmox VE ${version} refuses the rules that keep ${listed([...refused])} apart or together, ` +
+			`Proxmox VE ${version} refuses the rules that keep ${formatNameRanges([...refused])} apart or together, ` +
 				`so they are left out. \`ringproof check\` says what to change.`,
 		),
-		commands: run(memberIds(network).slice(0, 1), [
+		commands: runOn(memberIds(network).slice(0, 1), [
 			...when(
 				policy !== 'conditional',
 				`pvesh set /cluster/options --ha shutdown_policy=${policy}`,
@@ -41,7 +41,7 @@ export function haManagerStep({network}: ExportContext): SetupStep | null {
 				: [...withRules(network), ...affinities(network, refused)]),
 		]),
 		...(guests.length > 0 && {
-			check: check(`\`ha-manager status\` lists ${guests.length} services as \`started\`.`),
+			check: checkThat(`\`ha-manager status\` lists ${guests.length} services as \`started\`.`),
 		}),
 	};
 }
@@ -56,7 +56,7 @@ const sids = (names: readonly string[]): readonly string[] =>
 const add = (guests: readonly Guest[], flags: readonly string[]): readonly string[] =>
 	[...groupBy(guests, guest => [...flags, ...startLimits(guest)].join(' '))].flatMap(
 		([options, group]) =>
-			forEach('guest', namesOf(group), name => [
+			forEach('guest', guestNamesOf(group), name => [
 				['ha-manager add', ...sids([name]), options].join(' ').trimEnd(),
 			]),
 	);
@@ -104,7 +104,9 @@ function withRules(network: Network): readonly string[] {
 			add(guests, stays ? ['--failback 0'] : []),
 		),
 		...[...groupBy(all, keyOf)].flatMap(([flags, guests]) =>
-			flags === '' ? [] : rule(`node-affinity nodes-${guests[0].name} ${flags}`, namesOf(guests)),
+			flags === ''
+				? []
+				: rule(`node-affinity nodes-${guests[0].name} ${flags}`, guestNamesOf(guests)),
 		),
 	];
 }
@@ -128,10 +130,10 @@ function nodeRule(network: Network, guest: Guest): {nodes: string; strict: numbe
 }
 
 function affinities(network: Network, refused: ReadonlySet<string>): readonly string[] {
-	const moved = new Set(namesOf(movedGuests(network)));
+	const moved = new Set(guestNamesOf(movedGuests(network)));
 	const isPossible = (names: readonly string[]): boolean =>
 		names.length > 1 && names.every(name => moved.has(name) && !refused.has(name));
-	const sets = [...new Set(togetherSets(network).values())].map(namesOf);
+	const sets = [...new Set(togetherSets(network).values())].map(guestNamesOf);
 	const pairs = movedGuests(network).flatMap(({name, apartFrom}) =>
 		apartFrom.filter(other => name < other).map(other => [name, other]),
 	);
@@ -150,4 +152,4 @@ function affinities(network: Network, refused: ReadonlySet<string>): readonly st
 }
 
 const rule = (words: string, names: readonly string[]): readonly string[] =>
-	wrapped([`ha-manager rules add ${words} --resources`, ...sids(names)]);
+	wrapShellCommand([`ha-manager rules add ${words} --resources`, ...sids(names)]);

@@ -22,7 +22,7 @@ import {tunnelsStep} from './tunnels.ts';
 import {virtualIpsStep} from './virtual-ips.ts';
 import {witnessStep} from './witness.ts';
 
-export function stepsOf(context: ExportContext): readonly SetupStep[] {
+export function listSetupSteps(context: ExportContext): readonly SetupStep[] {
 	const storage = storageSteps(context);
 	const steps = [
 		powerStep(context),

@@ -4,8 +4,8 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {fittingLimits} from '../../../model/workload/traffic/fitting-limits.ts';
 import {migrationEnds} from '../../../model/workload/traffic/networks.ts';
-import {kibPerSecond, when, wrapped} from '../../procedures/blocks.ts';
-import {run} from '../../procedures/shell.ts';
+import {kibPerSecond, when, wrapShellCommand} from '../../procedures/blocks.ts';
+import {runOn} from '../../procedures/shell.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import {subnetFor} from '../../procedures/subnet-for.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
@@ -38,14 +38,17 @@ export function migrationStep({network}: ExportContext): SetupStep | null {
 	if (version === 0 || options.length + left.length + suggested.length === 0) {
 		return null;
 	}
-	const commands = when(options.length > 0, ...wrapped(['pvesh set /cluster/options', ...options]));
+	const commands = when(
+		options.length > 0,
+		...wrapShellCommand(['pvesh set /cluster/options', ...options]),
+	);
 	return {
 		title: TITLE,
 		left,
 		...(suggested.length > 0 && {
 			text: `${suggested.join(' ')} The design was judged without that.`,
 		}),
-		commands: run(
+		commands: runOn(
 			memberIds(network).slice(0, 1),
 			commands,
 			'to set the networks and limits of the design',

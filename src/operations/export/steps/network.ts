@@ -6,22 +6,22 @@ import {overlayOf, portOf} from '../../../model/network/queries/lookup.ts';
 import {portsSharingSubnets} from '../../../model/network/queries/routes.ts';
 import {serversWithStrictArp} from '../../../model/network/queries/shared-segments.ts';
 import {ROLLBACK_SECONDS} from '../apply/network.ts';
-import {fileText, listed, when} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {fileText, formatNameRanges, when} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
-import {interfacesText, isVlanAware, ovsBridgeOf, usesOpenVswitch} from '../interfaces.ts';
+import {interfacesText, isVlanAware, ovsBridgeOf, hasOpenVswitchPorts} from '../interfaces.ts';
 import {addressOfName} from '../../../model/network/queries/names.ts';
 import {
 	appliancesOf,
-	hostsOf,
+	configurableServersOf,
 	idsOf,
 	isProxmoxNode,
 	isRhel,
 	proxmoxVersion,
-	serversOf,
+	serversWithoutHbas,
 } from '../../procedures/servers.ts';
 import type {ExportContext, ServerFile, SetupStep} from '../export.types.ts';
-import {kindOf} from '../../../model/overlays/index.ts';
+import {overlayKindOf} from '../../../model/overlays/index.ts';
 import {misnamedPorts} from '../proxmox-ports.ts';
 import {portsUnknownToProxmox} from '../tunnel-stanzas.ts';
 import {isVps} from '../vps.ts';
@@ -44,26 +44,26 @@ const arpSettings = (network: Network, machine: DeviceId): string =>
 
 export function networkStep(context: ExportContext): SetupStep {
 	const {network} = context;
-	const servers = serversOf(network);
+	const servers = serversWithoutHbas(network);
 	const rented = servers.filter(server => isVps(network, server));
 	const isOwn = (server: Server): boolean => !rented.includes(server);
-	const hosts = (isRhel(network) ? [] : hostsOf(network)).filter(isOwn);
+	const hosts = (isRhel(network) ? [] : configurableServersOf(network)).filter(isOwn);
 	const byHand = (isRhel(network) ? servers : appliancesOf(network)).filter(isOwn);
 	const others = hosts.filter(({id}) => !isProxmoxNode(network, id));
 	const tabled = servers.filter(server => byHand.includes(server) || others.includes(server));
 	const shared = serversWithStrictArp(network);
-	const sharing = idsOf(hostsOf(network)).filter(id => shared.has(id));
+	const sharing = idsOf(configurableServersOf(network)).filter(id => shared.has(id));
 	return {
 		title: 'Network',
 		left: [
 			...when(
 				byHand.length > 0,
-				`Set the addresses of ${listed(idsOf(byHand))} with ${isRhel(network) ? 'NetworkManager or ' : ''}the ` +
+				`Set the addresses of ${formatNameRanges(idsOf(byHand))} with ${isRhel(network) ? 'NetworkManager or ' : ''}the ` +
 					`device’s own tools, and the names as in \`etc/hosts\`.`,
 			),
 			...when(
 				others.length > 0,
-				`The commands for ${listed(idsOf(others))} need Debian with ifupdown2 (\`apt install ifupdown2\`). ` +
+				`The commands for ${formatNameRanges(idsOf(others))} need Debian with ifupdown2 (\`apt install ifupdown2\`). ` +
 					'With NetworkManager, netplan or an appliance, set what the table lists instead.',
 			),
 			...rented.map(server => vpsText(network, server)),
@@ -76,7 +76,7 @@ export function networkStep(context: ExportContext): SetupStep {
 				on: proxmoxVersion(network) < 7 ? idsOf(hosts.filter(host => !others.includes(host))) : [],
 				names: ['ifupdown2'],
 			},
-			{on: idsOf(hosts.filter(usesOpenVswitch)), names: ['openvswitch-switch']},
+			{on: idsOf(hosts.filter(hasOpenVswitchPorts)), names: ['openvswitch-switch']},
 		],
 		files: [
 			...servers.flatMap(server => filesOf(context, server)),
@@ -96,16 +96,17 @@ export function networkStep(context: ExportContext): SetupStep {
 			ifFails: 'To go back: `sh apply.sh restore network`.',
 		}),
 		commands: [...allowVlanBridges(hosts), ...applying(hosts), ...strictArp(sharing)],
-		check: check(
+		check: checkThat(
 			'once all servers are done, every network passes its full MTU.',
-			run(idsOf(hostsOf(network)), 'sh apply.sh ping direct'),
+			runOn(idsOf(configurableServersOf(network)), 'sh apply.sh ping direct'),
 		),
 	};
 }
 
 function vpsText(network: Network, {id, ports}: Server): string {
 	const hasStanza = ports.some(
-		({overlay}) => overlay !== null && kindOf(overlayOf(network, overlay)).stanza !== undefined,
+		({overlay}) =>
+			overlay !== null && overlayKindOf(overlayOf(network, overlay)).stanza !== undefined,
 	);
 	return [
 		`${id} keeps the network that its hoster gave it, and the design has to have that address. Add the names in its \`etc/hosts\` to /etc/hosts.`,
@@ -132,13 +133,13 @@ function precautions(version: number): string {
 
 /** Each command has its own box, so that the preview is read before the change, and a new login proves the change. */
 const applying = (hosts: readonly Server[]): readonly Commands[] => [
-	...run(
+	...runOn(
 		idsOf(hosts),
 		'sh apply.sh check',
 		'to see what would change. Finish all three boxes on one server before you start the next',
 	),
-	...run(idsOf(hosts), 'sh apply.sh network', 'once you have read that preview'),
-	...run(
+	...runOn(idsOf(hosts), 'sh apply.sh network', 'once you have read that preview'),
+	...runOn(
 		idsOf(hosts),
 		'sh apply.sh keep',
 		`from a new login within ${ROLLBACK_SECONDS} s, or the change is rolled back`,
@@ -146,7 +147,7 @@ const applying = (hosts: readonly Server[]): readonly Commands[] => [
 ];
 
 const allowVlanBridges = (hosts: readonly Server[]): readonly Commands[] =>
-	run(
+	runOn(
 		idsOf(hosts.filter(({ports}) => ports.filter(port => isVlanAware(port, ports)).length > 1)),
 		[
 			"sed -i 's/^multiple_vlan_aware_bridge_support=0/multiple_vlan_aware_bridge_support=1/' /etc/network/ifupdown2/ifupdown2.conf",
@@ -155,7 +156,7 @@ const allowVlanBridges = (hosts: readonly Server[]): readonly Commands[] =>
 	);
 
 const strictArp = (machines: readonly DeviceId[]): readonly Commands[] =>
-	run(
+	runOn(
 		machines,
 		['sh apply.sh install arp', `sysctl -p ${ARP_FILE}`, 'ip neigh flush all'],
 		'because several of their interfaces share a broadcast domain, and Linux would answer ARP on any of them',
@@ -164,8 +165,10 @@ const strictArp = (machines: readonly DeviceId[]): readonly Commands[] =>
 /** Lists the design's bridges and bonds that Debian's kernel and packages cannot provide. */
 function unmatched(network: Network): readonly string[] {
 	const having = (isIt: (port: Port, server: Server) => boolean): string =>
-		listed(
-			idsOf(serversOf(network).filter(server => server.ports.some(port => isIt(port, server)))),
+		formatNameRanges(
+			idsOf(
+				serversWithoutHbas(network).filter(server => server.ports.some(port => isIt(port, server))),
+			),
 		);
 	const rapid = having(
 		({over}) =>
@@ -175,7 +178,9 @@ function unmatched(network: Network): readonly string[] {
 	);
 	const foreign = having(
 		({over}, server) =>
-			over?.kind === 'bond' && /^balance-(slb|tcp)$/.test(over.mode) && !usesOpenVswitch(server),
+			over?.kind === 'bond' &&
+			/^balance-(slb|tcp)$/.test(over.mode) &&
+			!hasOpenVswitchPorts(server),
 	);
 	const kernelOnly = having(
 		(port, {ports}) =>
@@ -204,17 +209,17 @@ function unsavable(network: Network): readonly string[] {
 		...portsUnknownToProxmox(network, node),
 		...when(isProxmoxNode(network, node.id), ...misnamedPorts(node)),
 	];
-	const nodes = serversOf(network).filter(node => refusedOn(node).length > 0);
+	const nodes = serversWithoutHbas(network).filter(node => refusedOn(node).length > 0);
 	const ports = nodes.flatMap(refusedOn);
 	return when(
 		nodes.length > 0,
-		`Proxmox VE’s web interface cannot save network changes on ${listed(idsOf(nodes))}, because it does not accept ${listed(ports)} as a port. ` +
+		`Proxmox VE’s web interface cannot save network changes on ${formatNameRanges(idsOf(nodes))}, because it does not accept ${formatNameRanges(ports)} as a port. ` +
 			'Edit /etc/network/interfaces there, and run `ifreload -a`.',
 	);
 }
 
 function filesOf({network, spec}: ExportContext, server: Server): readonly ServerFile[] {
-	const names = serversOf(network).flatMap(({id: name}) => {
+	const names = serversWithoutHbas(network).flatMap(({id: name}) => {
 		const address = addressOfName(network, {name, at: server.id});
 		return address === undefined ? [] : [`${address} ${name}`];
 	});

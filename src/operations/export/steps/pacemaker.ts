@@ -4,13 +4,13 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {locationScore, STICKINESS} from '../../../model/workload/pacemaker-scores.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {listed, seconds, when} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {formatNameRanges, seconds, when} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import {isRhel, proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {pcsLogin} from './cluster.ts';
-import {namesOf} from './guests.ts';
+import {guestNamesOf} from './guests.ts';
 
 export function fencingStep({network}: ExportContext): SetupStep | null {
 	const fencing = network.cluster?.fencing ?? null;
@@ -32,14 +32,14 @@ export function fencingStep({network}: ExportContext): SetupStep | null {
 		commands: [
 			...(isRhel(network)
 				? []
-				: [...run(members, ['systemctl enable --now pacemaker']), ...pcsLogin(network)]),
-			...run(members.slice(0, 1), [
+				: [...runOn(members, ['systemctl enable --now pacemaker']), ...pcsLogin(network)]),
+			...runOn(members.slice(0, 1), [
 				...deviceCommands(fencing),
 				`pcs property set no-quorum-policy=${withoutQuorum} stonith-timeout=${seconds(timeoutMs)}s`,
 			]),
 		],
 		...(agent !== null && {
-			check: check(
+			check: checkThat(
 				'`pcs stonith fence NAME` restarts each node, one after the other, and `pcs status` lists it as online again.',
 			),
 		}),
@@ -48,7 +48,7 @@ export function fencingStep({network}: ExportContext): SetupStep | null {
 
 function bmcNote({devices}: Fencing): string {
 	const switches = devices.flatMap(({at}) => at);
-	return `Give each member’s BMC an address and a user${switches.length === 0 ? '' : `, and cable it to ${listed(switches)}`}.`;
+	return `Give each member’s BMC an address and a user${switches.length === 0 ? '' : `, and cable it to ${formatNameRanges(switches)}`}.`;
 }
 
 function deviceCommands({agent, devices, watchdogMs, assumedAfterMs}: Fencing): readonly string[] {
@@ -92,7 +92,7 @@ export function placementStep({network}: ExportContext): SetupStep | null {
 		return null;
 	}
 	const title = 'High availability';
-	const names = listed(namesOf(guests));
+	const names = formatNameRanges(guestNamesOf(guests));
 	if (network.cluster?.fencing === null) {
 		const left = `Set up a resource manager with fencing that restarts ${names}. The design names none; \`stack.fencing\` describes Pacemaker.`;
 		return {title, left: [left], commands: []};
@@ -100,11 +100,11 @@ export function placementStep({network}: ExportContext): SetupStep | null {
 	return {
 		title,
 		left: [`Create a Pacemaker resource of the same name for ${names}.`],
-		commands: run(memberIds(network).slice(0, 1), [
+		commands: runOn(memberIds(network).slice(0, 1), [
 			`pcs resource defaults update resource-stickiness=${STICKINESS}`,
 			...guests.flatMap(guest => constraints(network, guest)),
 		]),
-		check: check('`pcs status` lists each resource as started on its node.'),
+		check: checkThat('`pcs status` lists each resource as started on its node.'),
 	};
 }
 

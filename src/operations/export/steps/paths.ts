@@ -1,16 +1,16 @@
 /** The check of all that tunnels, routing and virtual IPs have added to the network. */
 import {pingsOf} from '../apply/pings.ts';
-import {run} from '../../procedures/shell.ts';
-import {hostsOf, idsOf} from '../../procedures/servers.ts';
+import {runOn} from '../../procedures/shell.ts';
+import {configurableServersOf, idsOf} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 
 export function pathsStep({network}: ExportContext): SetupStep {
-	const hosts = hostsOf(network).filter(server =>
+	const hosts = configurableServersOf(network).filter(server =>
 		pingsOf(network, server).some(({isDirect}) => !isDirect),
 	);
 	return {
 		title: 'Check every path',
-		commands: run(
+		commands: runOn(
 			idsOf(hosts),
 			['sh apply.sh ping all'],
 			'to ping through tunnels, routers and virtual IPs',

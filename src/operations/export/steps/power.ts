@@ -1,8 +1,8 @@
 /** Which power supply goes to which feed. The verdict on a feed's failure rests on it. */
 import {groupBy} from '../../../core/group-by.ts';
 import {feedsOf} from '../../../model/network/queries/power.ts';
-import {listed} from '../../procedures/blocks.ts';
-import {check} from '../../procedures/shell.ts';
+import {formatNameRanges} from '../../procedures/blocks.ts';
+import {checkThat} from '../../procedures/shell.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 
 export function powerStep({network}: ExportContext): SetupStep | null {
@@ -16,7 +16,7 @@ export function powerStep({network}: ExportContext): SetupStep | null {
 			.join(),
 	);
 	const rows = [...byFeeds.values()].map(devices => [
-		listed(devices),
+		formatNameRanges(devices),
 		...feedsOf(network, devices[0]).map(({title}) => title),
 	]);
 	return {
@@ -24,7 +24,7 @@ export function powerStep({network}: ExportContext): SetupStep | null {
 		left: ['Plug each power supply into the feed that the table gives it.'],
 		commands: [],
 		tables: [{head: ['Device', 'First supply', 'Second supply'], rows}],
-		check: check(
+		check: checkThat(
 			'follow each cord. Where a feed supplies nothing that is in use yet, switch it off once: only the devices without another feed go off.',
 		),
 	};

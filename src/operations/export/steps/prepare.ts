@@ -2,22 +2,29 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network, Server} from '../../../model/network/network.types.ts';
-import {forEach, sizeText, listed, runEach, when, WORKSTATION} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
 import {
-	hostsOf,
+	forEach,
+	formatDesignSize,
+	formatNameRanges,
+	runEach,
+	when,
+	WORKSTATION,
+} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
+import {
+	configurableServersOf,
 	idsOf,
 	isProxmoxNode,
 	isRhel,
 	proxmoxVersion,
-	serversOf,
+	serversWithoutHbas,
 } from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep, Table} from '../export.types.ts';
+import type {ExportContext, SetupStep, RunbookTable} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {givenResources} from '../../../model/network/compile/answered.ts';
 
 export function prepareStep({network}: ExportContext, later: readonly SetupStep[]): SetupStep {
-	const hosts = idsOf(hostsOf(network));
+	const hosts = idsOf(configurableServersOf(network));
 	const needs = later.flatMap(({packages = []}) => packages);
 	const install = (device: DeviceId): readonly string[] => {
 		const names = new Set(needs.flatMap(need => (need.on.includes(device) ? need.names : [])));
@@ -33,26 +40,29 @@ export function prepareStep({network}: ExportContext, later: readonly SetupStep[
 		].join(' '),
 		tables: [serverTable(network)],
 		commands: [
-			...run(
+			...runOn(
 				WORKSTATION,
 				forEach('host', hosts, host => [
 					`tar -C ${host} -cf - . | ssh root@${host} 'mkdir -p ringproof && tar -C ringproof -xof -'`,
 				]),
 				'to copy each server’s folder to it',
 			),
-			...run(
+			...runOn(
 				hosts.filter(host => isProxmoxNode(network, host)),
 				['sh apply.sh repository'],
 				'because `apt update` fails on the enterprise repository without a subscription (with one, set its key first and nothing is changed)',
 			),
 			...runEach(hosts, install),
 		],
-		check: check('the host name and the NICs’ names are right.', run(hosts, 'sh apply.sh machine')),
+		check: checkThat(
+			'the host name and the NICs’ names are right.',
+			runOn(hosts, 'sh apply.sh machine'),
+		),
 	};
 }
 
 function nicNames(network: Network): readonly string[] {
-	const nics = cabledNics(hostsOf(network)[0]?.ports ?? []);
+	const nics = cabledNics(configurableServersOf(network)[0]?.ports ?? []);
 	const example = nics.map((name, index) => `${name}=eno${index + 1}`).join(' ');
 	return when(
 		nics.length > 0,
@@ -66,26 +76,29 @@ function nicNames(network: Network): readonly string[] {
 function systemOf(network: Network): string {
 	const version = proxmoxVersion(network);
 	if (version > 0) {
-		return `Proxmox VE ${version === 9 ? '9.2 or later' : version} on ${listed(memberIds(network))}`;
+		return `Proxmox VE ${version === 9 ? '9.2 or later' : version} on ${formatNameRanges(memberIds(network))}`;
 	}
 	return isRhel(network) ? 'RHEL 8 or later with its High Availability repository' : 'Debian';
 }
 
-function serverTable(network: Network): Table {
+function serverTable(network: Network): RunbookTable {
 	const cells = (server: Server): readonly string[] => {
 		const {cpuCores, memoryBytes, diskBytes} = givenResources(network, server);
 		return [
 			server.site ?? '',
 			String(cpuCores ?? ''),
-			sizeText(memoryBytes),
-			sizeText(diskBytes),
+			formatDesignSize(memoryBytes),
+			formatDesignSize(diskBytes),
 			cabledNics(server.ports).join(', '),
 		];
 	};
-	const byCells = groupBy(serversOf(network), server => cells(server).join('\n'));
+	const byCells = groupBy(serversWithoutHbas(network), server => cells(server).join('\n'));
 	return {
 		head: ['Server', 'Site', 'Cores', 'Memory', 'Disk', 'NICs'],
-		rows: [...byCells.values()].map(servers => [listed(idsOf(servers)), ...cells(servers[0])]),
+		rows: [...byCells.values()].map(servers => [
+			formatNameRanges(idsOf(servers)),
+			...cells(servers[0]),
+		]),
 	};
 }
 

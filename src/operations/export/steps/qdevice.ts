@@ -1,8 +1,8 @@
 /** The runbook's step that sets up the QDevice with the stack's own tool. */
 import type {Cluster, Qdevice} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {when, wrapped} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {when, wrapShellCommand} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import type {Step} from '../../procedures/step.types.ts';
 import {isRhel, proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
@@ -33,7 +33,7 @@ export function qdeviceStep({network}: ExportContext): SetupStep | null {
 
 type Work = Omit<Step, 'title'>;
 
-const CONNECTED = check('`corosync-qdevice-tool -s` shows `State: Connected` on every node.');
+const CONNECTED = checkThat('`corosync-qdevice-tool -s` shows `State: Connected` on every node.');
 
 const byPvecm = (network: Network, {members}: Cluster, qdevice: Qdevice): Work => ({
 	...(members.length % 2 === 1 && {
@@ -45,21 +45,21 @@ const byPvecm = (network: Network, {members}: Cluster, qdevice: Qdevice): Work =
 
 const byPcs = (network: Network, _: Cluster, qdevice: Qdevice): Work => ({
 	commands: pcsQdevice(memberIds(network), qdevice),
-	check: check('`pcs quorum config` lists the device.'),
+	check: checkThat('`pcs quorum config` lists the device.'),
 });
 
 const byHand = (network: Network, {name}: Cluster, qdevice: Qdevice): Work => ({
 	commands: [
-		...run([qdevice.device], ['systemctl enable --now corosync-qnetd']),
-		...run(
+		...runOn([qdevice.device], ['systemctl enable --now corosync-qnetd']),
+		...runOn(
 			memberIds(network).slice(0, qdevice.tls ? 1 : 0),
-			wrapped([
+			wrapShellCommand([
 				`corosync-qdevice-net-certutil -Q -n ${name} ${qdevice.address}`,
 				...memberIds(network),
 			]),
 			'which needs SSH as root to all nodes too',
 		),
-		...run(memberIds(network), [
+		...runOn(memberIds(network), [
 			'systemctl enable corosync-qdevice',
 			'systemctl restart corosync-qdevice',
 		]),

@@ -2,13 +2,13 @@
 import {joined} from '../../../core/text.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {listed, when} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {formatNameRanges, when} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {hasWatchdogs, maintenanceCommand} from '../../procedures/ha.ts';
 import {findFailure} from '../../../judge/impact/catalogue/index.ts';
-import {forecastOf} from '../../../judge/impact/judging.ts';
+import {forecastFailures} from '../../../judge/impact/judging.ts';
 import {redundancyCheck} from '../../procedures/health.ts';
 import {nooutCommand} from '../../procedures/ceph.ts';
 import {END_BRICKS} from '../../procedures/power.ts';
@@ -28,7 +28,7 @@ export function rebootStep({network}: ExportContext): SetupStep | null {
 	const needed = neededForQuorum(network);
 	if (hasHa && needed.length > 0) {
 		const left =
-			`Without ${listed(needed)} there is no quorum, and nodes with HA guests reset themselves. ` +
+			`Without ${formatNameRanges(needed)} there is no quorum, and nodes with HA guests reset themselves. ` +
 			`Stop \`pve-ha-lrm\` on every node and then \`pve-ha-crm\` before such a reboot.`;
 		return {title: TITLE, left: [left], commands: []};
 	}
@@ -58,18 +58,18 @@ export function rebootStep({network}: ExportContext): SetupStep | null {
 			howGuestsLeave(maintenance(true).length > 0),
 		].join(' '),
 		commands: [
-			...run(
+			...runOn(
 				memberIds(network),
 				[...maintenance(true), ...noout('set'), reboot.join(' && ')],
 				'one at a time',
 			),
-			...run(
+			...runOn(
 				memberIds(network),
 				[...noout('unset'), ...maintenance(false)],
 				'once that node is back',
 			),
 		],
-		check: check(
+		check: checkThat(
 			`\`sh apply.sh ping all\` passes; the guests run again; ${health.text}.`,
 			health.commands,
 		),
@@ -79,7 +79,7 @@ export function rebootStep({network}: ExportContext): SetupStep | null {
 function neededForQuorum(network: Network): readonly DeviceId[] {
 	const members = memberIds(network);
 	const stops = members.flatMap(node => findFailure(network, `server:${node}`) ?? []);
-	return (forecastOf(network, stops) ?? [])
+	return (forecastFailures(network, stops) ?? [])
 		.filter(({surviving}) => surviving.quorate?.size === 0)
 		.flatMap(({failure}) => members.filter(node => failure.id === `server:${node}`));
 }

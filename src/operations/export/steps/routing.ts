@@ -6,9 +6,9 @@ import {routesIpv6, routingDaemon} from '../../../model/network/queries/routed-h
 import {userRoutes} from '../../../model/network/queries/user-routes.ts';
 import {accessOf} from '../../../model/network/queries/users.ts';
 import {isPrivateAddress, subnetOf} from '../../../model/network/subnet.ts';
-import {fileText, listed, runEach, when} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
-import {idsOf, isProxmoxNode, serversOf} from '../../procedures/servers.ts';
+import {fileText, formatNameRanges, runEach, when} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
+import {idsOf, isProxmoxNode, serversWithoutHbas} from '../../procedures/servers.ts';
 import type {ExportContext, ServerFile, SetupStep} from '../export.types.ts';
 
 const FORWARDING = '/etc/sysctl.d/90-routing.conf';
@@ -29,7 +29,9 @@ export function routingStep({network, lab}: ExportContext): SetupStep | null {
 	const routers = routing === null || routing.protocol === 'static' ? [] : routing.servers;
 	const withFrr = routers.map(({device}) => device);
 	const gateways = gatewaysOf(network);
-	const forwarding = serversOf(network).filter(({id}) => [...gateways, ...withFrr].includes(id));
+	const forwarding = serversWithoutHbas(network).filter(({id}) =>
+		[...gateways, ...withFrr].includes(id),
+	);
 	if (forwarding.length === 0) {
 		return null;
 	}
@@ -40,7 +42,7 @@ export function routingStep({network, lab}: ExportContext): SetupStep | null {
 		left: [
 			...when(
 				gateways.length > 0,
-				`Firewall rules and NAT on ${listed(gateways)}. As exported, they forward everything unchanged.`,
+				`Firewall rules and NAT on ${formatNameRanges(gateways)}. As exported, they forward everything unchanged.`,
 			),
 			...new Set(routedBridges(network).flatMap(routed => masqueradeText(network, routed))),
 		],
@@ -72,7 +74,7 @@ export function routingStep({network, lab}: ExportContext): SetupStep | null {
 			...nodes.map(device => daemonsFile(device, daemon)),
 		],
 		commands: [
-			...run(idsOf(forwarding), ['sh apply.sh install routing', `sysctl -p ${FORWARDING}`]),
+			...runOn(idsOf(forwarding), ['sh apply.sh install routing', `sysctl -p ${FORWARDING}`]),
 			...runEach(withFrr, device => [
 				...when(
 					!nodes.includes(device),
@@ -81,13 +83,13 @@ export function routingStep({network, lab}: ExportContext): SetupStep | null {
 				'systemctl enable frr',
 				'systemctl restart frr',
 			]),
-			...run(
+			...runOn(
 				nodes,
 				['cp -b /etc/frr/frr.conf /etc/frr/frr.conf.local'],
 				'because Proxmox VE’s SDN rewrites frr.conf and keeps only what is in this copy',
 			),
 		],
-		check: check(
+		check: checkThat(
 			withFrr.length === 0 ? '`sysctl net.ipv4.ip_forward` shows 1.' : meshCheck(daemon, nodes),
 		),
 	};
@@ -116,7 +118,7 @@ const meshCheck = (daemon: Daemon, nodes: readonly DeviceId[]): string =>
 const gatewaysOf = (network: Network): readonly DeviceId[] => [
 	...new Set([
 		...routedBridges(network).map(({bridge}) => bridge.device),
-		...idsOf(serversOf(network).filter(({forwards}) => forwards)),
+		...idsOf(serversWithoutHbas(network).filter(({forwards}) => forwards)),
 		...userRoutes(network).flatMap(({gateway}) =>
 			(gateway?.routers ?? []).map(({inside}) => inside.device),
 		),

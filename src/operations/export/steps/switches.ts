@@ -11,16 +11,16 @@ import type {
 	Segment,
 	Switch,
 } from '../../../model/network/network.types.ts';
-import {entriesOf} from '../../../model/network/queries/entry-switches.ts';
+import {listUserEntryPoints} from '../../../model/network/queries/entry-switches.ts';
 import {plugsBelow} from '../../../model/network/queries/guest-network.ts';
 import {isFabricSwitch} from '../../../model/network/queries/hbas.ts';
 import {deviceOf, lookupOf, portKey, portOf} from '../../../model/network/queries/lookup.ts';
 import {isAggregated, switchGroups} from '../../../model/network/queries/mlag.ts';
 import {DEFAULT_PORT_VLANS, DEFAULT_VLAN} from '../../../model/network/vlan.ts';
-import {listed, when} from '../../procedures/blocks.ts';
-import {check} from '../../procedures/shell.ts';
-import {serversOf} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep, Table} from '../export.types.ts';
+import {formatNameRanges, when} from '../../procedures/blocks.ts';
+import {checkThat} from '../../procedures/shell.ts';
+import {serversWithoutHbas} from '../../procedures/servers.ts';
+import type {ExportContext, SetupStep, RunbookTable} from '../export.types.ts';
 
 export function switchesStep({network}: ExportContext): SetupStep {
 	const uplinks = network.cables.filter(({kind}) => kind === 'uplink');
@@ -32,7 +32,7 @@ export function switchesStep({network}: ExportContext): SetupStep {
 		left: [
 			...when(
 				switches.length > 0,
-				`Cable and configure ${listed(switches.map(({id}) => id))} by the port tables.`,
+				`Cable and configure ${formatNameRanges(switches.map(({id}) => id))} by the port tables.`,
 			),
 			...routerCables(network),
 			...when(uplinks.length > 0, 'Order or set up the providers’ networks as listed.'),
@@ -65,7 +65,7 @@ export function switchesStep({network}: ExportContext): SetupStep {
 				}),
 			}),
 		],
-		check: check('every link is up at its speed (`ethtool NIC`).'),
+		check: checkThat('every link is up at its speed (`ethtool NIC`).'),
 	};
 }
 
@@ -73,10 +73,10 @@ export function switchesStep({network}: ExportContext): SetupStep {
 const isProviders = ({cables}: Network, id: Switch['id']): boolean =>
 	cables.some(({kind, b}) => kind === 'uplink' && b.device === id);
 
-function portTable(network: Network, device: Switch): Table {
+function portTable(network: Network, device: Switch): RunbookTable {
 	const {plugs} = lookupOf(network);
 	const largest = maxOf(
-		serversOf(network).flatMap(({ports}) => ports.map(({mtuBytes}) => mtuBytes)),
+		serversWithoutHbas(network).flatMap(({ports}) => ports.map(({mtuBytes}) => mtuBytes)),
 		1500,
 	);
 	const rows = device.ports.flatMap(port => {
@@ -138,7 +138,7 @@ function settingsOf(network: Network, device: Switch): readonly string[] {
 		`IGMP snooping: ${igmpSnooping ? `on, ${igmpQuerier ? 'with' : 'without'} querier` : 'off'}.`,
 		...when(
 			network.traffic.prioritySwitches.includes(device.id),
-			`Priority: put corosync (UDP ${listed((network.cluster?.rings ?? []).map(({udpPort}) => String(udpPort)))}) ` +
+			`Priority: put corosync (UDP ${formatNameRanges((network.cluster?.rings ?? []).map(({udpPort}) => String(udpPort)))}) ` +
 				'into the highest queue of every port, with strict priority.',
 		),
 		`Storm control: ${limits.length === 0 ? 'off' : limits.join(', ')}.`,
@@ -160,7 +160,7 @@ function edgePorts(network: Network, device: Switch): string {
 		.map(endText);
 	const exceptions = when(
 		bridged.length > 0,
-		`, except those to ${listed(bridged)}, where a bridge takes part in the tree`,
+		`, except those to ${formatNameRanges(bridged)}, where a bridge takes part in the tree`,
 	);
 	return `Make the ports to servers edge ports (PortFast)${exceptions.join('')}. Otherwise a change of the tree can block them for 30 s.`;
 }
@@ -169,7 +169,7 @@ function unionOf(network: Network, {id}: Switch): readonly string[] {
 	return switchGroups(network)
 		.filter(({members}) => members.includes(id))
 		.map(({kind, name, members, keepalive}) => {
-			const group = `${escapeMarkdown(name)} with ${listed(members.filter(other => other !== id))}`;
+			const group = `${escapeMarkdown(name)} with ${formatNameRanges(members.filter(other => other !== id))}`;
 			return kind === 'stack'
 				? `Stack ${group}.`
 				: `MLAG ${group}, as ${members[0] === id ? 'primary' : 'secondary'}, ` +
@@ -234,7 +234,7 @@ function vlanText({untagged, tagged}: PortVlans): string {
 
 /** The groups of switches that each need a cable from the users' router, since the guests count as reachable while one of them runs. */
 function routerGroups(network: Network): readonly (readonly Switch['id'][])[] {
-	const groups = entriesOf(network)
+	const groups = listUserEntryPoints(network)
 		.map(({port, switches}) => {
 			const cabled = plugsBelow(network, port).map(({to}) => to.device);
 			return switches.filter(id => cabled.includes(id) && !isProviders(network, id)).toSorted();
@@ -246,11 +246,11 @@ function routerGroups(network: Network): readonly (readonly Switch['id'][])[] {
 const routerCables = (network: Network): readonly string[] =>
 	routerGroups(network).map(
 		group =>
-			`Give the users’ router a cable to each of ${listed(group)}, in one bond. With only one, the loss of its switch cuts everybody off.`,
+			`Give the users’ router a cable to each of ${formatNameRanges(group)}, in one bond. With only one, the loss of its switch cuts everybody off.`,
 	);
 
 /** Lists the switch ports for gateways that are not servers of the design. */
-function gatewayPorts(network: Network): readonly Table[] {
+function gatewayPorts(network: Network): readonly RunbookTable[] {
 	const inDesign = new Set(
 		[
 			...network.devices.flatMap(({ports}) => ports.flatMap(({addresses}) => addresses)),
@@ -263,7 +263,9 @@ function gatewayPorts(network: Network): readonly Table[] {
 		const gateways = new Set(ports.flatMap(port => portOf(network, port).gateway ?? []));
 		const groups = routerGroups(network).filter(group => group.every(id => switches.includes(id)));
 		const places =
-			groups.length === 0 ? switches.join(' or ') : groups.map(group => listed(group)).join('; ');
+			groups.length === 0
+				? switches.join(' or ')
+				: groups.map(group => formatNameRanges(group)).join('; ');
 		return [...gateways]
 			.filter(gateway => !inDesign.has(gateway) && switches.length > 0)
 			.map(gateway => [gateway, places, `untagged ${vlanOf(segment)}`]);
@@ -276,7 +278,7 @@ function gatewayPorts(network: Network): readonly Table[] {
 	});
 }
 
-function directCables(network: Network): readonly Table[] {
+function directCables(network: Network): readonly RunbookTable[] {
 	const isServer = ({device}: PortRef): boolean => deviceOf(network, device).kind === 'server';
 	const rows = network.cables
 		.filter(({a, b}) => isServer(a) && isServer(b))

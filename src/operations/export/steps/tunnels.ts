@@ -1,9 +1,9 @@
 /** The runbook's step that creates the tunnels' keys and files, and starts them at boot. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
-import {kindOf, refusalOf, tunnelDaemon} from '../../../model/overlays/index.ts';
-import {forEach, listed, runEach, when, WORKSTATION} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {overlayKindOf, findTunnelFlaw, tunnelDaemon} from '../../../model/overlays/index.ts';
+import {forEach, formatNameRanges, runEach, when, WORKSTATION} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import {isRhel} from '../../procedures/servers.ts';
 import {placeholderIdentity} from '../placeholders.ts';
@@ -21,23 +21,23 @@ export function tunnelsStep({network}: ExportContext): SetupStep | null {
 		...devicesIn(overlays).flatMap(device => bootOrderFiles(network, device)),
 	];
 	if (isRhel(network)) {
-		const left = `Set up ${listed(overlays.map(({id}) => id))} as the files in each server’s folder have them for Debian, and start them before corosync.`;
+		const left = `Set up ${formatNameRanges(overlays.map(({id}) => id))} as the files in each server’s folder have them for Debian, and start them before corosync.`;
 		return {title: 'Tunnels', left: [left], files, commands: []};
 	}
 	const later = overlays.filter(overlay => !comesWithNetwork(overlay));
-	const keyed = devicesIn(overlays.filter(overlay => kindOf(overlay).identity !== 'none'));
+	const keyed = devicesIn(overlays.filter(overlay => overlayKindOf(overlay).identity !== 'none'));
 	return {
 		title: 'Tunnels',
 		left: [
-			...overlays.filter(overlay => kindOf(overlay).notInLab !== undefined).map(vendorNote),
+			...overlays.filter(overlay => overlayKindOf(overlay).notInLab !== undefined).map(vendorNote),
 			...overlays
-				.flatMap(overlay => refusalOf(overlays, overlay) ?? [])
+				.flatMap(overlay => findTunnelFlaw(overlays, overlay) ?? [])
 				.map(({reason, remedy}) => `${reason} ${remedy}`),
-			...overlays.flatMap(overlay => kindOf(overlay).setupNote?.(overlay) ?? []),
+			...overlays.flatMap(overlay => overlayKindOf(overlay).setupNote?.(overlay) ?? []),
 		],
 		packages: overlays.map(overlay => ({
 			on: devicesIn([overlay]),
-			names: kindOf(overlay).packaged?.packages ?? [],
+			names: overlayKindOf(overlay).packaged?.packages ?? [],
 		})),
 		files,
 		commands: [
@@ -49,7 +49,7 @@ export function tunnelsStep({network}: ExportContext): SetupStep | null {
 			]),
 		],
 		...(later.length > 0 && {
-			check: check('`ip -br address` shows each tunnel’s interface.'),
+			check: checkThat('`ip -br address` shows each tunnel’s interface.'),
 			ifFails: 'To go back, stop the tunnels and run `sh apply.sh restore tunnels`.',
 		}),
 	};
@@ -60,7 +60,7 @@ export function tunnelsStep({network}: ExportContext): SetupStep | null {
  * depends on it.
  */
 export const comesWithNetwork = (overlay: Overlay): boolean =>
-	kindOf(overlay).stanza !== undefined && kindOf(overlay).identity === 'none';
+	overlayKindOf(overlay).stanza !== undefined && overlayKindOf(overlay).identity === 'none';
 
 const devicesIn = (overlays: readonly Overlay[]): readonly DeviceId[] => [
 	...new Set(overlays.flatMap(({members}) => members.map(({device}) => device))),
@@ -78,12 +78,12 @@ function vendorNote({id, kind, members, innerMtuBytes}: Overlay): string {
 
 function keyCommands(devices: readonly DeviceId[]): readonly Commands[] {
 	return [
-		...run(
+		...runOn(
 			devices,
 			['sh apply.sh keys'],
 			'to make the keys; the private ones never leave their server',
 		),
-		...run(
+		...runOn(
 			WORKSTATION,
 			[
 				...forEach('host', devices, host => [
@@ -100,13 +100,13 @@ function keyCommands(devices: readonly DeviceId[]): readonly Commands[] {
 
 function overlayFiles(network: Network, overlay: Overlay): readonly ServerFile[] {
 	const set = comesWithNetwork(overlay) ? 'network' : 'tunnels';
-	const moved = kindOf(overlay).packaged?.moved?.(overlay.id) ?? {};
+	const moved = overlayKindOf(overlay).packaged?.moved?.(overlay.id) ?? {};
 	return overlay.members.flatMap(member => {
 		const {device, port} = member;
 		const stanza = isInMainFile(network, member) ? null : tunnelStanza(network, overlay, member);
 		const path = `/etc/network/interfaces.d/${port}`;
 		// A bridge needs its tap before the daemon starts.
-		const stanzaSet = kindOf(overlay).stanza === undefined ? 'network' : set;
+		const stanzaSet = overlayKindOf(overlay).stanza === undefined ? 'network' : set;
 		return [
 			...daemonOf(network, overlay, device).files.map(file => ({
 				...file,
@@ -131,7 +131,7 @@ function daemonOf(network: Network, overlay: Overlay, device: DeviceId) {
 
 function startCommands(network: Network, overlay: Overlay, device: DeviceId): readonly string[] {
 	const me = overlay.members.find(member => member.device === device);
-	const {stanza, packaged} = kindOf(overlay);
+	const {stanza, packaged} = overlayKindOf(overlay);
 	if (me === undefined) {
 		return [];
 	}

@@ -2,8 +2,8 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {type FirewallPair, firewallPairs} from '../../../model/network/queries/firewall-pairs.ts';
 import type {AddressHolder, FloatingAddress} from '../../../model/network/workload.types.ts';
-import {fileText, listed, runEach, serviceUnit, when} from '../../procedures/blocks.ts';
-import {check} from '../../procedures/shell.ts';
+import {fileText, formatNameRanges, runEach, serviceUnit, when} from '../../procedures/blocks.ts';
+import {checkThat} from '../../procedures/shell.ts';
 import {afterInterfaces} from '../boot-order.ts';
 import type {ExportContext, ServerFile, SetupStep} from '../export.types.ts';
 
@@ -38,7 +38,7 @@ export function virtualIpsStep(context: ExportContext): SetupStep | null {
 				.map(
 					({name, holders}) =>
 						`Write one password of at most ${UCARP_PASSWORD_LENGTH_MAX} characters ` +
-						`into \`private/PASSWORD-OF-${name}\` on ${listed(holders.map(({device}) => device))}.`,
+						`into \`private/PASSWORD-OF-${name}\` on ${formatNameRanges(holders.map(({device}) => device))}.`,
 				),
 			...firewallPairs(network).flatMap(firewallsLeft),
 		],
@@ -59,8 +59,8 @@ export function virtualIpsStep(context: ExportContext): SetupStep | null {
 				`systemctl restart ${units}`,
 			];
 		}),
-		check: check(
-			`\`ip -br address\` shows ${listed(addresses.map(({address}) => address))} on exactly one server.`,
+		check: checkThat(
+			`\`ip -br address\` shows ${formatNameRanges(addresses.map(({address}) => address))} on exactly one server.`,
 		),
 	};
 }
@@ -71,7 +71,7 @@ function firewallsLeft({
 	sharesOneLine,
 	outsideAddress,
 }: FirewallPair): readonly string[] {
-	const names = listed(outside.map(({device}) => device));
+	const names = formatNameRanges(outside.map(({device}) => device));
 	const shared = outsideAddress?.address ?? 'an outside address that both share';
 	return [
 		...when(

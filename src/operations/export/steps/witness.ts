@@ -2,14 +2,14 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {plugsBeneath} from '../../../model/network/queries/ports-beneath.ts';
-import {listed} from '../../procedures/blocks.ts';
-import {serversOf} from '../../procedures/servers.ts';
+import {formatNameRanges} from '../../procedures/blocks.ts';
+import {serversWithoutHbas} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 
 export function witnessStep({network}: ExportContext): SetupStep | null {
 	const left = bondedToSites(network).map(
 		witness =>
-			`When a site fails, its line has to drop the link at ${listed([witness])}, or the bond stays on the dead site. ` +
+			`When a site fails, its line has to drop the link at ${formatNameRanges([witness])}, or the bond stays on the dead site. ` +
 			'A VPN does not do that, and a carrier’s line only with link-loss forwarding. Test it by switching off the switch at each far end.',
 	);
 	return left.length === 0 ? null : {title: 'Witness', left, commands: []};
@@ -17,7 +17,7 @@ export function witnessStep({network}: ExportContext): SetupStep | null {
 
 /** The servers with a bond whose lines end at two other sites. */
 const bondedToSites = (network: Network): readonly string[] =>
-	serversOf(network)
+	serversWithoutHbas(network)
 		.filter(({id, site, ports}) =>
 			ports.some(({name, over}) => {
 				const isBond = over?.kind === 'bond' && over.mode === 'active-backup';

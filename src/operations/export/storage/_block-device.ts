@@ -2,8 +2,8 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
-import {fileText, listed, seconds, serviceUnit, when} from '../../procedures/blocks.ts';
-import {run} from '../../procedures/shell.ts';
+import {fileText, formatNameRanges, seconds, serviceUnit, when} from '../../procedures/blocks.ts';
+import {runOn} from '../../procedures/shell.ts';
 import {isRhel} from '../../procedures/servers.ts';
 import type {ServerFile, SetupStep} from '../export.types.ts';
 import {clientsOf, nodesFlag, storageId} from './_proxmox.ts';
@@ -22,7 +22,7 @@ export function multipathSetup(
 	hosts: readonly DeviceId[],
 	disksOf: (host: DeviceId) => readonly SharedDisk[],
 ): Required<Pick<SetupStep, 'files' | 'commands'>> & {readonly note: Pick<SetupStep, 'text'>} {
-	const multipathed = hosts.filter(host => multipathConf(disksOf(host)) !== null);
+	const multipathed = hosts.filter(host => formatMultipathConf(disksOf(host)) !== null);
 	const isManageable = network.cluster?.preset === 'proxmox-ve-9' && multipathed.length > 0;
 	return {
 		note: isManageable ? {text: MANAGED_MULTIPATH} : {},
@@ -30,9 +30,9 @@ export function multipathSetup(
 			device,
 			path: '/etc/multipath.conf',
 			set: 'multipath',
-			text: multipathConf(disksOf(device)) ?? '',
+			text: formatMultipathConf(disksOf(device)) ?? '',
 		})),
-		commands: run(multipathed, [
+		commands: runOn(multipathed, [
 			'sh apply.sh install multipath',
 			'systemctl enable multipathd',
 			'systemctl restart multipathd',
@@ -41,7 +41,7 @@ export function multipathSetup(
 }
 
 /** Writes multipath.conf. It uses `overrides`, because the built-in table of arrays takes precedence over `defaults`. */
-export function multipathConf(disks: readonly SharedDisk[]): string | null {
+export function formatMultipathConf(disks: readonly SharedDisk[]): string | null {
 	const disk = disks.find(({multipath}) => multipath !== null);
 	if (!disk?.multipath) {
 		return null;
@@ -97,7 +97,7 @@ export function protectionLeft(
 	return [
 		...when(
 			protection === 'cluster-lvm' && others.length > 0,
-			`Set up shared LVM (lvmlockd) on ${name} for ${listed(others)}.`,
+			`Set up shared LVM (lvmlockd) on ${name} for ${formatNameRanges(others)}.`,
 		),
 		...when(protection === 'single-user', `Make sure that only one server at a time uses ${name}.`),
 	];

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {StackEnd, StorageName} from '../../../model/network/workload.types.ts';
-import {devicesOf} from '../../../model/workload/storage/kind.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {isProxmoxNode} from '../../procedures/servers.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
@@ -24,7 +24,7 @@ export type Clients = {readonly nodes: readonly DeviceId[]; readonly others: rea
 
 /** Nodes of Proxmox VE get a store through pvesm; other servers mount it themselves. */
 export function clientsOf(network: Network, ends: readonly StackEnd[]): Clients {
-	const devices = [...new Set(devicesOf(ends))];
+	const devices = [...new Set(devicesOfEnds(ends))];
 	return {
 		nodes: devices.filter(device => isProxmoxNode(network, device)),
 		others: devices.filter(device => !isProxmoxNode(network, device)),

@@ -1,7 +1,7 @@
 /** Arrays are set up with their vendor's tools, so the runbook only states what the results assume of them. */
 import {formatDurationMs} from '../../../core/units.ts';
 import type {StackEnd, StorageArray} from '../../../model/network/workload.types.ts';
-import {listed, when} from '../../procedures/blocks.ts';
+import {formatNameRanges, when} from '../../procedures/blocks.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 
 export function arraySteps({network}: ExportContext): readonly SetupStep[] {
@@ -21,7 +21,8 @@ function mirrorLeft({name, mirror}: StorageArray): readonly string[] {
 	if (mirror?.isPreferred !== true) {
 		return [];
 	}
-	const addresses = (ends: readonly StackEnd[]): string => listed(ends.map(({address}) => address));
+	const addresses = (ends: readonly StackEnd[]): string =>
+		formatNameRanges(ends.map(({address}) => address));
 	const {partner, syncNetworks, witness, witnessNetwork, takeoverMs} = mirror;
 	return [
 		`Mirror ${name} and ${partner} synchronously over ${addresses(syncNetworks.flat())}, with ${name} preferred.`,

@@ -5,20 +5,20 @@ import {deviceOf, portOf} from '../../../model/network/queries/lookup.ts';
 import {LOOPBACK} from '../../../model/network/routing.types.ts';
 import {isInSubnet, parseAddress, subnetOf} from '../../../model/network/subnet.ts';
 import type {Ceph, StackEnd} from '../../../model/network/workload.types.ts';
-import {devicesOf} from '../../../model/workload/storage/kind.ts';
-import {listed, runEach, when} from '../../procedures/blocks.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
+import {formatNameRanges, runEach, when} from '../../procedures/blocks.ts';
 import {isProxmoxNode, proxmoxVersion} from '../../procedures/servers.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {clientsOf, storageId} from './_proxmox.ts';
 
 export function cephStep(ceph: Ceph, {network}: ExportContext): SetupStep {
 	const {monitors, osdHosts, size, minSize} = ceph;
-	const daemons = [...devicesOf(monitors), ...devicesOf(osdHosts)];
+	const daemons = [...devicesOfEnds(monitors), ...devicesOfEnds(osdHosts)];
 	const byHand = daemons.filter(device => !isProxmoxNode(network, device));
 	const hasPveceph = monitors.some(({device}) => isProxmoxNode(network, device));
-	const outside = devicesOf(monitors).filter(device => byHand.includes(device));
+	const outside = devicesOfEnds(monitors).filter(device => byHand.includes(device));
 	const networks = networkLines(network, ceph).map(line => `\`${line}\``);
 	const health = `\`ceph -s\` shows \`HEALTH_OK\`, ${monitors.length} monitors in quorum and ${osdHosts.reduce((sum, {osds}) => sum + osds, 0)} OSDs up.`;
 	const daemonTable = {
@@ -34,7 +34,7 @@ export function cephStep(ceph: Ceph, {network}: ExportContext): SetupStep {
 		left: [
 			...when(
 				byHand.length > 0,
-				`Deploy Ceph on ${listed(byHand)} with its own tools, as in the step’s table, with ${networks.join(' and ')}.`,
+				`Deploy Ceph on ${formatNameRanges(byHand)} with its own tools, as in the step’s table, with ${networks.join(' and ')}.`,
 			),
 			...when(hasPveceph && outside.length > 0, outsideMonitorText(outside)),
 			...when(
@@ -45,14 +45,14 @@ export function cephStep(ceph: Ceph, {network}: ExportContext): SetupStep {
 		tables: when(byHand.length > 0, daemonTable),
 		commands: hasPveceph
 			? byPveceph(network, ceph)
-			: run(devicesOf(monitors).slice(0, 1), placementCommands(network, ceph)),
-		check: check(health),
+			: runOn(devicesOfEnds(monitors).slice(0, 1), placementCommands(network, ceph)),
+		check: checkThat(health),
 	};
 }
 
 /** A quorum refuses a monitor of an older release (src/mon/Monitor.cc, handle_probe_probe). */
 const outsideMonitorText = (servers: readonly string[]): string =>
-	`The monitor on ${listed(servers)} needs the same Ceph release as the nodes (\`ceph versions\`); Debian’s own may be too old to join. ` +
+	`The monitor on ${formatNameRanges(servers)} needs the same Ceph release as the nodes (\`ceph versions\`); Debian’s own may be too old to join. ` +
 	'It also needs their `ceph.conf`, the monitors’ keyring (`ceph auth get mon.`), a clock within 50 ms of theirs (NTP), ' +
 	'and TCP 3300 and 6789 open in both directions, without NAT. ' +
 	'Follow “Adding a Monitor (Manual)” at https://docs.ceph.com/en/latest/rados/operations/add-or-rm-mons/.';
@@ -62,7 +62,7 @@ function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 	const version = proxmoxVersion(network);
 	const monitors = ceph.monitors.filter(({device}) => isProxmoxNode(network, device));
 	const hosts = ceph.osdHosts.filter(({device}) => isProxmoxNode(network, device));
-	const first = devicesOf(monitors).slice(0, 1);
+	const first = devicesOfEnds(monitors).slice(0, 1);
 	const [front, back] = [ceph.publicNetwork, ceph.clusterNetwork].map(ends =>
 		subnetsOf(network, ends),
 	);
@@ -73,19 +73,19 @@ function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 	// `pveceph init` takes one subnet for each network.
 	const several = networkLines(network, ceph).filter(line => line.includes(','));
 	return [
-		...run(
+		...runOn(
 			clientsOf(network, ceph.publicNetwork).nodes,
 			[`pveceph install${version < 8 ? '' : ' --repository no-subscription'}`],
 			version < 8 ? undefined : 'with `enterprise` instead if you have a subscription',
 		),
-		...run(first, [
+		...runOn(first, [
 			`pveceph init --network ${front?.[0] ?? ''}${back?.[0] === undefined ? '' : ` --cluster-network ${back[0]}`} ${sizes}`,
 			...several.map(
 				line => `sed -i 's|${line.split(' ')[0] ?? ''} *=.*|${line}|' /etc/pve/ceph.conf`,
 			),
 		]),
 		...monitors.flatMap(({device, address}, rank) =>
-			run(
+			runOn(
 				[device],
 				// The first monitor brings a manager; in version 5 all do.
 				[
@@ -95,7 +95,7 @@ function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 			),
 		),
 		...runEach(
-			devicesOf(hosts),
+			devicesOfEnds(hosts),
 			device =>
 				Array.from(
 					{length: hosts.find(host => host.device === device)?.osds ?? 0},
@@ -103,7 +103,7 @@ function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 				),
 			'with empty disks such as /dev/sdb',
 		),
-		...run(
+		...runOn(
 			first,
 			[
 				...placementCommands(network, ceph),

@@ -1,11 +1,11 @@
 /** Exports a DRBD 9 resource with its quorum and timers. */
 import {bracketed, isIpv6} from '../../../core/address-family.ts';
-import {meshOf} from '../../../model/network/queries/drbd-connections.ts';
+import {drbdMeshOf} from '../../../model/network/queries/drbd-connections.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import type {DrbdResource} from '../../../model/network/workload.types.ts';
-import {devicesOf} from '../../../model/workload/storage/kind.ts';
-import {fileText, listed, seconds, when} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
+import {fileText, formatNameRanges, seconds, when} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import {isRhel} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {clientsOf, nodesFlag, storageId} from './_proxmox.ts';
@@ -22,7 +22,7 @@ const FENCE_HANDLERS = [
 export function drbdStep(resource: DrbdResource, context: ExportContext): SetupStep {
 	const {network} = context;
 	const {name, store, nodes, copies, allowsTwoPrimaries} = resource;
-	const [all, withDisk] = [devicesOf(nodes), devicesOf(nodes).slice(0, copies)];
+	const [all, withDisk] = [devicesOfEnds(nodes), devicesOfEnds(nodes).slice(0, copies)];
 	const minor = network.workload.drbd.indexOf(resource);
 	const [set, id] = [`drbd-${name}`, storageId(network, store)];
 	const text = resourceText(resource, minor, context);
@@ -33,7 +33,7 @@ export function drbdStep(resource: DrbdResource, context: ExportContext): SetupS
 	return {
 		title: `DRBD resource ${name}`,
 		left: [
-			`Install DRBD 9 from LINBIT on ${listed(all)}: the kernel’s own module is 8.4, which has no quorum.`,
+			`Install DRBD 9 from LINBIT on ${formatNameRanges(all)}: the kernel’s own module is 8.4, which has no quorum.`,
 			`In \`etc/drbd.d/${name}.res\` of each of them, replace \`<DISK-OF-…>\` by that server’s empty backing device.`,
 			...when(
 				!allowsTwoPrimaries,
@@ -46,18 +46,21 @@ export function drbdStep(resource: DrbdResource, context: ExportContext): SetupS
 				`Add ${name} to Pacemaker as a promotable clone of \`ocf:linbit:drbd\`. Nothing else starts it after a ` +
 					`boot${resource.fencing === 'dont-care' ? '' : ', and its fence-peer handler looks for that resource'}.`,
 			),
-			...when(allowsTwoPrimaries, `Make ${name} primary on ${listed(withDisk)} at every boot.`),
+			...when(
+				allowsTwoPrimaries,
+				`Make ${name} primary on ${formatNameRanges(withDisk)} at every boot.`,
+			),
 		],
 		packages: when(!isRhel(network), {on: all, names: ['drbd-utils']}),
 		files: all.map(device => ({device, path: `/etc/drbd.d/${name}.res`, text, set})),
 		commands: [
-			...run(all, [`sh apply.sh install ${set}`]),
-			...run(withDisk, [`drbdadm create-md ${name}`]),
-			...run(all, [
+			...runOn(all, [`sh apply.sh install ${set}`]),
+			...runOn(withDisk, [`drbdadm create-md ${name}`]),
+			...runOn(all, [
 				`drbdadm up ${name}`,
 				`systemctl ${isUnderPacemaker ? 'disable' : 'enable'} drbd`,
 			]),
-			...run(
+			...runOn(
 				withDisk.slice(0, 1),
 				[
 					`drbdadm primary --force ${name}`,
@@ -67,15 +70,15 @@ export function drbdStep(resource: DrbdResource, context: ExportContext): SetupS
 			),
 			...(allowsTwoPrimaries
 				? [
-						...run(withDisk.slice(1, 2), [`drbdadm primary ${name}`]),
-						...run(members.slice(0, 1), [
+						...runOn(withDisk.slice(1, 2), [`drbdadm primary ${name}`]),
+						...runOn(members.slice(0, 1), [
 							`vgcreate ${id} /dev/drbd${minor}`,
 							`pvesm add lvm ${id} --vgname ${id} --shared 1 --content images,rootdir${nodesFlag(network, members)}`,
 						]),
 					]
 				: []),
 		],
-		check: check(`\`drbdadm status ${name}\` shows ${copies} disks as \`UpToDate\`.`),
+		check: checkThat(`\`drbdadm status ${name}\` shows ${copies} disks as \`UpToDate\`.`),
 	};
 }
 
@@ -85,7 +88,7 @@ function resourceText(resource: DrbdResource, minor: number, {spec}: ExportConte
 	const protocol = stated?.protocol ?? (isAsynchronous ? 'A' : 'C');
 	const needed = quorum > Math.floor(copies / 2) + 1 ? 'all' : 'majority';
 	const written = quorum === 0 ? 'off' : needed;
-	const mesh = devicesOf(meshOf(resource));
+	const mesh = devicesOfEnds(drbdMeshOf(resource));
 	const addressLine = (address: string): string =>
 		`address ${isIpv6(address) ? `ipv6 ${bracketed(address)}` : address}:${FIRST_PORT + minor};`;
 	return fileText(

@@ -2,9 +2,9 @@
 import {isIpv6} from '../../../core/address-family.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {GlusterVolume} from '../../../model/network/workload.types.ts';
-import {devicesOf} from '../../../model/workload/storage/kind.ts';
-import {listed, seconds, when, wrapped} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
+import {formatNameRanges, seconds, when, wrapShellCommand} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
@@ -21,12 +21,12 @@ const usesIpv6 = (bricks: GlusterVolume['bricks']): boolean =>
 
 export function glusterStep(volume: GlusterVolume, {network}: ExportContext): SetupStep {
 	const {name, bricks, arbiter, clients} = volume;
-	const servers = devicesOf(bricks);
+	const servers = devicesOfEnds(bricks);
 	const folder = `/srv/gluster/${name}`;
 	return {
 		title: `Gluster volume ${name}`,
 		left: [
-			`Mount a file system for the brick at \`${folder}\` on ${listed(servers)}.`,
+			`Mount a file system for the brick at \`${folder}\` on ${formatNameRanges(servers)}.`,
 			...when(
 				usesIpv6(bricks),
 				'Gluster 11’s clients misread an IPv6 address. With that version, mount the volume by a host name.',
@@ -34,13 +34,13 @@ export function glusterStep(volume: GlusterVolume, {network}: ExportContext): Se
 		],
 		packages: [
 			{on: servers, names: ['glusterfs-server']},
-			{on: devicesOf(clients), names: ['glusterfs-client']},
+			{on: devicesOfEnds(clients), names: ['glusterfs-client']},
 		],
 		commands: [
-			...run(servers, [...(usesIpv6(bricks) ? TO_IPV6 : []), 'systemctl enable --now glusterd']),
-			...run(servers.slice(0, 1), [
+			...runOn(servers, [...(usesIpv6(bricks) ? TO_IPV6 : []), 'systemctl enable --now glusterd']),
+			...runOn(servers.slice(0, 1), [
 				...bricks.slice(1).map(({address}) => `gluster peer probe ${address}`),
-				...wrapped([
+				...wrapShellCommand([
 					// Script mode: it would ask whether two bricks are meant, and take the next line for the answer.
 					`gluster --mode=script volume create ${name}`,
 					...when(bricks.length > 1, `replica ${bricks.length}`),
@@ -52,7 +52,7 @@ export function glusterStep(volume: GlusterVolume, {network}: ExportContext): Se
 			]),
 			...clientCommands(network, volume),
 		],
-		check: check(`\`gluster volume status ${name}\` shows ${bricks.length} bricks online.`),
+		check: checkThat(`\`gluster volume status ${name}\` shows ${bricks.length} bricks online.`),
 	};
 }
 
@@ -85,11 +85,11 @@ function clientCommands(
 		? `glusterfs ${id} --server ${first}${spare[0] === undefined ? '' : ` --server2 ${spare[0]}`} --volume ${name}`
 		: `dir ${id} --path ${folder} --is_mountpoint yes --shared 1`;
 	return [
-		...run(
+		...runOn(
 			hasPlugin ? others : [...nodes, ...others],
 			mountCommands(`${first}:/${name}`, folder, `glusterfs ${options}`),
 		),
-		...run(nodes.slice(0, 1), [
+		...runOn(nodes.slice(0, 1), [
 			`pvesm add ${storage} --content images${nodesFlag(network, nodes)}`,
 		]),
 	];

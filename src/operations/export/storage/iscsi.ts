@@ -13,16 +13,16 @@ import {
 	zonedHosts,
 } from '../../../model/network/queries/disk-paths.ts';
 import type {SharedDisk, StackEnd} from '../../../model/network/workload.types.ts';
-import {devicesOf} from '../../../model/workload/storage/kind.ts';
-import {listed, runEach, seconds, when} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
+import {formatNameRanges, runEach, seconds, when} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import {isRhel} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {
 	lvmCommands,
-	multipathConf,
+	formatMultipathConf,
 	multipathPackage,
 	multipathSetup,
 	protectionLeft,
@@ -31,10 +31,10 @@ import {
 import {clientsOf, nodesFlag, storageId} from './_proxmox.ts';
 
 export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext): SetupStep {
-	const initiators = [...new Set(disks.flatMap(disk => devicesOf(disk.initiators)))];
+	const initiators = [...new Set(disks.flatMap(disk => devicesOfEnds(disk.initiators)))];
 	const disksOf = (device: DeviceId): readonly SharedDisk[] =>
 		disks.filter(
-			disk => disk.initiator === 'open-iscsi' && devicesOf(disk.initiators).includes(device),
+			disk => disk.initiator === 'open-iscsi' && devicesOfEnds(disk.initiators).includes(device),
 		);
 	const multipath = multipathSetup(network, initiators, disksOf);
 	const retriedOf = (device: DeviceId): readonly SharedDisk[] =>
@@ -48,11 +48,11 @@ export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext
 			...disks.flatMap(disk => leftOf(network, disk)),
 			...when(
 				differing.length > 0,
-				`The disks of ${listed(differing)} were proven with different timeouts, and iscsid.conf and multipath.conf hold one set: set the others for their targets.`,
+				`The disks of ${formatNameRanges(differing)} were proven with different timeouts, and iscsid.conf and multipath.conf hold one set: set the others for their targets.`,
 			),
 		],
 		packages: disks.map(disk => ({
-			on: devicesOf(disk.initiators),
+			on: devicesOfEnds(disk.initiators),
 			names: packagesOf(network, disk),
 		})),
 		files: [
@@ -72,11 +72,11 @@ export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext
 			...runEach(initiators, device =>
 				disksOf(device).flatMap(disk => login(network, disk, device)),
 			),
-			...run(retrying, ['sh apply.sh install iscsi', 'systemctl enable iscsi-retry']),
+			...runOn(retrying, ['sh apply.sh install iscsi', 'systemctl enable iscsi-retry']),
 			...disks.flatMap(disk => proxmoxStorage(network, disk)),
 		],
-		check: check(
-			`\`${multipath.files.length === 0 ? 'iscsiadm -m session' : 'multipath -ll'}\` shows every path of ${listed(disks.map(({name}) => name))} on each server.`,
+		check: checkThat(
+			`\`${multipath.files.length === 0 ? 'iscsiadm -m session' : 'multipath -ll'}\` shows every path of ${formatNameRanges(disks.map(({name}) => name))} on each server.`,
 		),
 	};
 }
@@ -85,8 +85,8 @@ function leftOf(network: Network, disk: SharedDisk): readonly string[] {
 	const {name, initiators} = disk;
 	const portals = [...new Set(pathsOf(disk).map(({target}) => target.address))];
 	return [
-		`On ${listed(controllersOf(disk))}, create the LUN ${name} with ` +
-			`${oneOrMany(portals, 'the portal', 'the portals')} ${portals.join(', ')}, for ${listed(devicesOf(initiators))}.`,
+		`On ${formatNameRanges(controllersOf(disk))}, create the LUN ${name} with ` +
+			`${oneOrMany(portals, 'the portal', 'the portals')} ${portals.join(', ')}, for ${formatNameRanges(devicesOfEnds(initiators))}.`,
 		...zoningLeft(disk),
 		...protectionLeft(network, disk),
 	];
@@ -94,7 +94,8 @@ function leftOf(network: Network, disk: SharedDisk): readonly string[] {
 
 function zoningLeft(disk: SharedDisk): readonly string[] {
 	return [...groupBy(zonedHosts(disk), host => portalsFrom(disk, host).join(', '))].map(
-		([portals, hosts]) => `Offer ${listed(hosts)} only these portals of ${disk.name}: ${portals}.`,
+		([portals, hosts]) =>
+			`Offer ${formatNameRanges(hosts)} only these portals of ${disk.name}: ${portals}.`,
 	);
 }
 
@@ -152,7 +153,7 @@ const ifaceFlag = (network: Network, initiator: StackEnd): string =>
 
 function differ(disks: readonly SharedDisk[]): boolean {
 	const single = disks.filter(({multipath}) => multipath === null);
-	const confs = disks.flatMap(disk => multipathConf([disk]) ?? []);
+	const confs = disks.flatMap(disk => formatMultipathConf([disk]) ?? []);
 	return new Set(single.map(disk => disk.replacementTimeoutMs)).size > 1 || new Set(confs).size > 1;
 }
 
@@ -164,13 +165,13 @@ function proxmoxStorage(network: Network, disk: SharedDisk): readonly Commands[]
 	if (!isProxmoxIscsi(network, disk)) {
 		// The sessions above start by themselves.
 		const note = 'with the empty LUN’s device under /dev/mapper';
-		return run(nodes.slice(0, 1), lvmCommands(network, disk), note);
+		return runOn(nodes.slice(0, 1), lvmCommands(network, disk), note);
 	}
 	if (initiator === 'libiscsi' || (protection !== 'cluster-lvm' && multipath === null)) {
 		const type = initiator === 'libiscsi' ? 'iscsidirect' : 'iscsi';
-		return run(nodes.slice(0, 1), [`pvesm add ${type} ${id} ${where} --content images${only}`]);
+		return runOn(nodes.slice(0, 1), [`pvesm add ${type} ${id} ${where} --content images${only}`]);
 	}
-	return run(
+	return runOn(
 		nodes.slice(0, 1),
 		[`pvesm add iscsi ${id}-target ${where} --content none${only}`, ...lvmCommands(network, disk)],
 		`with the empty LUN’s device under ${multipath === null ? '/dev/disk/by-id' : '/dev/mapper'}`,

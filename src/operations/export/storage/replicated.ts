@@ -2,12 +2,12 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {StorageConfigs} from '../../../model/workload/storage/kind.ts';
-import {forEach, listed, when, scheduleOf} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {forEach, formatNameRanges, when, scheduleOf} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
-import {namesOf} from '../steps/guests.ts';
+import {guestNamesOf} from '../steps/guests.ts';
 import {nodesFlag} from './_proxmox.ts';
 
 type Guest = StorageConfigs['replicated'];
@@ -24,20 +24,22 @@ export function zfsPoolStep(guests: readonly Guest[], {network}: ExportContext):
 	const onEach = memberIds(network).filter(member => nodes.includes(member));
 	return {
 		title: 'ZFS pool',
-		left: [`${listed(nodes)} need a ZFS pool of the same name for the replicated guests’ disks.`],
+		left: [
+			`${formatNameRanges(nodes)} need a ZFS pool of the same name for the replicated guests’ disks.`,
+		],
 		text: 'Skip this step if the nodes were installed on ZFS and the guests are to use `local-zfs`.',
 		commands: when(
 			proxmoxVersion(network) > 0,
-			...run(
+			...runOn(
 				onEach,
 				[`zpool create -o ashift=12 ${POOL} mirror <DISK-1> <DISK-2>`],
 				'with empty disks from /dev/disk/by-id',
 			),
-			...run(onEach.slice(0, 1), [
+			...runOn(onEach.slice(0, 1), [
 				`pvesm add zfspool ${POOL} --pool ${POOL} --content images,rootdir${nodesFlag(network, onEach)}`,
 			]),
 		),
-		check: check(`\`pvesm status\` shows \`${POOL}\` as active on each of them.`),
+		check: checkThat(`\`pvesm status\` shows \`${POOL}\` as active on each of them.`),
 	};
 }
 
@@ -48,21 +50,21 @@ export function replicationStep(guests: readonly Guest[], {network}: ExportConte
 	if (proxmoxVersion(network) === 0) {
 		const left = groupByReplication(guests).map(group => {
 			const {devices, everyMs} = group[0].replication;
-			return `Copy the disks of ${listed(namesOf(group))} to ${listed(devices)} every ${formatDurationMs(everyMs)}.`;
+			return `Copy the disks of ${formatNameRanges(guestNamesOf(group))} to ${formatNameRanges(devices)} every ${formatDurationMs(everyMs)}.`;
 		});
 		return {title: TITLE, left, commands: []};
 	}
 	return {
 		title: TITLE,
 		commands: [...groupBy(guests, ({server}) => server)].flatMap(([server, serverGuests]) =>
-			run(
+			runOn(
 				[server],
 				groupByReplication(serverGuests).flatMap(group =>
 					jobs(group, network.traffic.replication.limitBps),
 				),
 			),
 		),
-		check: check('`pvesr status` shows `OK` for every job after its first run.'),
+		check: checkThat('`pvesr status` shows `OK` for every job after its first run.'),
 	};
 }
 
@@ -70,7 +72,7 @@ export function replicationStep(guests: readonly Guest[], {network}: ExportConte
 function jobs(guests: readonly [Guest, ...Guest[]], limitBps: number | null): readonly string[] {
 	const {devices, everyMs} = guests[0].replication;
 	const rate = limitBps === null ? '' : ` --rate ${Math.max(1, limitBps / 8e6)}`;
-	return forEach('guest', namesOf(guests), name =>
+	return forEach('guest', guestNamesOf(guests), name =>
 		devices.map(
 			(target, index) =>
 				`pvesr create-local-job "$(sh apply.sh vmid ${name})-${index}" ${target} --schedule '${scheduleOf(everyMs)}'${rate}`,

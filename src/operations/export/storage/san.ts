@@ -11,9 +11,9 @@ import {
 import {diskServer} from '../../../model/network/queries/disk-server.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
-import {devicesOf} from '../../../model/workload/storage/kind.ts';
-import {fileText, listed, seconds, when} from '../../procedures/blocks.ts';
-import {check, run} from '../../procedures/shell.ts';
+import {devicesOfEnds} from '../../../model/workload/storage/kind.ts';
+import {fileText, formatNameRanges, seconds, when} from '../../procedures/blocks.ts';
+import {checkThat, runOn} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {
@@ -29,7 +29,7 @@ import {clientsOf} from './_proxmox.ts';
 const NVME_PORT = 4420;
 
 const hostsOf = (disks: readonly SharedDisk[]): readonly DeviceId[] => [
-	...new Set(disks.flatMap(({initiators}) => devicesOf(initiators))),
+	...new Set(disks.flatMap(({initiators}) => devicesOfEnds(initiators))),
 ];
 
 export function nvmeStep(disks: readonly SharedDisk[], {network}: ExportContext): SetupStep {
@@ -38,8 +38,8 @@ export function nvmeStep(disks: readonly SharedDisk[], {network}: ExportContext)
 	return {
 		title: 'NVMe/TCP',
 		left: disks.flatMap(disk => [
-			`On ${listed(controllersOf(disk))}, create the namespace ${disk.name} for the host NQNs ` +
-				`(\`/etc/nvme/hostnqn\`) of ${listed(devicesOf(disk.initiators))}, with discovery on port ${NVME_PORT}.`,
+			`On ${formatNameRanges(controllersOf(disk))}, create the namespace ${disk.name} for the host NQNs ` +
+				`(\`/etc/nvme/hostnqn\`) of ${formatNameRanges(devicesOfEnds(disk.initiators))}, with discovery on port ${NVME_PORT}.`,
 			...protectionLeft(network, disk),
 		]),
 		packages: [{on: hosts, names: ['nvme-cli']}],
@@ -62,7 +62,7 @@ export function nvmeStep(disks: readonly SharedDisk[], {network}: ExportContext)
 			}),
 		]),
 		commands: [
-			...run(hosts, [
+			...runOn(hosts, [
 				'sh apply.sh install nvme',
 				'udevadm control --reload',
 				'modprobe nvme-tcp',
@@ -70,10 +70,10 @@ export function nvmeStep(disks: readonly SharedDisk[], {network}: ExportContext)
 				'nvme connect-all',
 				'systemctl enable nvmf-autoconnect',
 			]),
-			...run(hostsOf(retried), ['systemctl enable nvme-retry']),
+			...runOn(hostsOf(retried), ['systemctl enable nvme-retry']),
 			...disks.flatMap(disk => sharedLvm(network, disk, '/dev/disk/by-id')),
 		],
-		check: check('`nvme list-subsys` shows every path as `live` on each server.'),
+		check: checkThat('`nvme list-subsys` shows every path as `live` on each server.'),
 	};
 }
 
@@ -104,21 +104,21 @@ export function hbaStep(disks: readonly SharedDisk[], {network}: ExportContext):
 	const setup = multipathSetup(
 		network,
 		hosts.filter(host => !withConf.includes(host)),
-		host => disks.filter(({initiators}) => devicesOf(initiators).includes(host)),
+		host => disks.filter(({initiators}) => devicesOfEnds(initiators).includes(host)),
 	);
 	const kinds = new Set(disks.map(({initiator}) => (initiator === 'fc' ? 'Fibre Channel' : 'SAS')));
 	return {
-		title: listed([...kinds]),
+		title: formatNameRanges([...kinds]),
 		...setup.note,
 		left: [
 			...disks.flatMap(disk => [
-				`On ${listed(controllersOf(disk))}, create the LUN ${disk.name} and map it to the HBAs in the ` +
+				`On ${formatNameRanges(controllersOf(disk))}, create the LUN ${disk.name} and map it to the HBAs in the ` +
 					`table.${disk.initiator === 'fc' ? ' Zone any Fibre Channel switches likewise: a design has no WWPNs, so no zoning is exported.' : ''}`,
 				...protectionLeft(network, disk),
 			]),
 			...when(
 				withConf.length > 0,
-				`The multipath.conf of ${listed(withConf)} has the timeouts of iSCSI: add those of the other disks in a \`multipaths\` section.`,
+				`The multipath.conf of ${formatNameRanges(withConf)} has the timeouts of iSCSI: add those of the other disks in a \`multipaths\` section.`,
 			),
 		],
 		packages: [{on: hostsOf(multipathed(disks)), names: [multipathPackage(network)]}],
@@ -126,15 +126,15 @@ export function hbaStep(disks: readonly SharedDisk[], {network}: ExportContext):
 		tables: [{head: ['LUN', 'HBA', 'Target port'], rows: disks.flatMap(pathRows)}],
 		commands: [
 			...setup.commands,
-			...run(hosts, [
+			...runOn(hosts, [
 				'for scan in /sys/class/scsi_host/host*/scan; do echo "- - -" >"$scan"; done',
 			]),
 			...disks.flatMap(disk =>
 				sharedLvm(network, disk, disk.multipath === null ? '/dev/disk/by-id' : '/dev/mapper'),
 			),
 		],
-		check: check(
-			`\`${multipathed(disks).length === 0 ? 'lsblk' : 'multipath -ll'}\` shows every path of ${listed(disks.map(({name}) => name))} on each server.`,
+		check: checkThat(
+			`\`${multipathed(disks).length === 0 ? 'lsblk' : 'multipath -ll'}\` shows every path of ${formatNameRanges(disks.map(({name}) => name))} on each server.`,
 		),
 	};
 }
@@ -152,5 +152,5 @@ function pathRows(disk: SharedDisk): readonly (readonly string[])[] {
 function sharedLvm(network: Network, disk: SharedDisk, folder: string): readonly Commands[] {
 	const {nodes} = clientsOf(network, disk.initiators);
 	const note = `with the empty disk’s device under ${folder}`;
-	return run(nodes.slice(0, 1), lvmCommands(network, disk), note);
+	return runOn(nodes.slice(0, 1), lvmCommands(network, disk), note);
 }

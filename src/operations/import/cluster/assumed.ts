@@ -2,19 +2,19 @@
 import {usualPrefix} from '../../../core/address-family.ts';
 import {listed, oneOrMany} from '../../../core/text.ts';
 import {
-	bare,
+	withoutPrefixLength,
 	freeAddress,
 	isOnLink,
 	isPrivate,
 	networkOf,
-	numberOf,
+	addressAsBigInt,
 	prefixOf,
 	shifted,
 } from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
 import {emptyInterface} from '../formats/_interface.ts';
 import {type Notes} from '../../../model/draft/import-notes.ts';
-import type {RingLink, Node} from './cluster.types.ts';
+import type {RingLink, ImportedNode} from './cluster.types.ts';
 import {holderOf, interfaceOn, isNear, partsBelow, takenAddresses} from './stack.ts';
 
 type Needs = {
@@ -24,13 +24,13 @@ type Needs = {
 };
 
 /** An interface of a known node, and its address in the network in question. */
-type Model = {readonly node: Node; readonly holder: Interface; readonly address: string};
+type Model = {readonly node: ImportedNode; readonly holder: Interface; readonly address: string};
 
 export function withAssumedNodes(
-	nodes: readonly Node[],
+	nodes: readonly ImportedNode[],
 	{links, targets}: Needs,
 	notes: Notes,
-): readonly Node[] {
+): readonly ImportedNode[] {
 	const known = nodes.filter(({interfaces}) =>
 		interfaces.some(({addresses}) => addresses.length > 0),
 	);
@@ -40,8 +40,8 @@ export function withAssumedNodes(
 		...links.flatMap(({addresses}) => [...addresses.values()]),
 	]);
 	const prefixes = links.map(link => guessedPrefix(link, links));
-	const assume = (node: Node): Node => {
-		let made: Node = {...node, isAssumed: true, interfaces: []};
+	const assume = (node: ImportedNode): ImportedNode => {
+		let made: ImportedNode = {...node, isAssumed: true, interfaces: []};
 		for (const [index, link] of links.entries()) {
 			const linkAddress = link.addresses.get(node.name);
 			if (linkAddress === undefined || holderOf(made, linkAddress) !== undefined) continue;
@@ -63,12 +63,12 @@ export function withAssumedNodes(
 }
 
 type Around = {
-	readonly known: readonly Node[];
+	readonly known: readonly ImportedNode[];
 	readonly taken: Set<string>;
 	readonly link: RingLink | undefined;
 };
 
-function withWayTo(node: Node, target: string, {known, taken, link}: Around): Node {
+function withWayTo(node: ImportedNode, target: string, {known, taken, link}: Around): ImportedNode {
 	const isSubnet = target.includes('/');
 	const model = modelNear(target, known) ?? (isSubnet ? undefined : modelWithGateway(known));
 	if (model === undefined && !(isSubnet && known.length === 0)) return node;
@@ -85,16 +85,17 @@ function withWayTo(node: Node, target: string, {known, taken, link}: Around): No
 
 /** Guesses a node's address in a subnet. It assumes that nodes are numbered the same way in every network. */
 function likelyAddress(
-	node: Node,
+	node: ImportedNode,
 	{subnet, model, link}: {subnet: string; model: Model | undefined; link: RingLink | undefined},
 ): string {
-	const numberOn = ({name}: Node): bigint => numberOf(link?.addresses.get(name) ?? '0.0.0.1');
+	const numberOn = ({name}: ImportedNode): bigint =>
+		addressAsBigInt(link?.addresses.get(name) ?? '0.0.0.1');
 	return model === undefined
 		? shifted(networkOf(subnet), numberOn(node) % 256n)
 		: shifted(model.address, numberOn(node) - numberOn(model.node));
 }
 
-function withAddress(node: Node, address: string, model: Model | undefined): Node {
+function withAddress(node: ImportedNode, address: string, model: Model | undefined): ImportedNode {
 	const made = new Map(node.interfaces.map(iface => [iface.name, iface]));
 	const copy = (iface: Interface): Interface => ({
 		...iface,
@@ -117,7 +118,7 @@ function withAddress(node: Node, address: string, model: Model | undefined): Nod
 	return {...node, interfaces: [...made.values()]};
 }
 
-function newNic({interfaces, from}: Node): Interface {
+function newNic({interfaces, from}: ImportedNode): Interface {
 	let number = 0;
 	while (interfaces.some(({name}) => name === `eth${number}`)) number += 1;
 	return {
@@ -126,18 +127,20 @@ function newNic({interfaces, from}: Node): Interface {
 	};
 }
 
-const modelsIn = (nodes: readonly Node[]): readonly Model[] =>
+const modelsIn = (nodes: readonly ImportedNode[]): readonly Model[] =>
 	nodes.flatMap(node =>
 		node.interfaces.flatMap(holder => holder.addresses.map(address => ({node, holder, address}))),
 	);
 
-const modelOnLink = ({addresses}: RingLink, known: readonly Node[]) =>
-	modelsIn(known).find(({node, address}) => bare(address) === addresses.get(node.name));
+const modelOnLink = ({addresses}: RingLink, known: readonly ImportedNode[]) =>
+	modelsIn(known).find(
+		({node, address}) => withoutPrefixLength(address) === addresses.get(node.name),
+	);
 
-const modelNear = (target: string, known: readonly Node[]) =>
+const modelNear = (target: string, known: readonly ImportedNode[]) =>
 	modelsIn(known).find(({address}) => isNear(address, target));
 
-const modelWithGateway = (known: readonly Node[]) =>
+const modelWithGateway = (known: readonly ImportedNode[]) =>
 	modelsIn(known).find(({holder}) => holder.gateway !== null);
 
 /**
@@ -158,7 +161,7 @@ function guessedPrefix(link: RingLink, links: readonly RingLink[]): number {
 	return [usual, ...wider, 25, 26, 27, 28, 29].find(holdsOwnOnly) ?? usual;
 }
 
-function ask(nodes: readonly Node[], notes: Notes): void {
+function ask(nodes: readonly ImportedNode[], notes: Notes): void {
 	const names = nodes.filter(({isAssumed}) => isAssumed).map(({name}) => name);
 	const path = ['servers', names[0] ?? ''];
 	const subnets = new Set(modelsIn(nodes).map(({address}) => networkOf(address)));

@@ -1,21 +1,21 @@
 /** The server that the cluster's backup job writes to. */
 import {canonical} from '../addresses.ts';
-import type {BackupJob, Facts, Said} from '../facts.types.ts';
-import {minor, type Notes} from '../../../model/draft/import-notes.ts';
-import type {Node} from './cluster.types.ts';
+import type {BackupJob, MachineFacts, Sourced} from '../facts.types.ts';
+import {noteMinor, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ImportedNode} from './cluster.types.ts';
 import {resolved} from './names.ts';
 import {interfaceOn} from './stack.ts';
 
 export type BackupTarget = {
-	readonly job: Said<BackupJob>;
+	readonly job: Sourced<BackupJob>;
 	readonly address: string;
 	readonly isIncremental: boolean;
 };
 
 /** A design has one job: the most frequent one, preferably of those for all guests. Jobs to local storage cross no cable. */
 export function backupTarget(
-	facts: Facts,
-	nodes: readonly Node[],
+	facts: MachineFacts,
+	nodes: readonly ImportedNode[],
 	notes: Notes,
 ): BackupTarget | null {
 	const remote = facts.backups
@@ -41,7 +41,7 @@ export function backupTarget(
 		const why = chosen
 			? 'a design has one backup server'
 			: 'no subnet of the nodes is known to hold that server';
-		minor(notes, `The backups to ${address} are left out of the load: ${why}.`, job.from);
+		noteMinor(notes, `The backups to ${address} are left out of the load: ${why}.`, job.from);
 	}
 	return chosen ?? null;
 }

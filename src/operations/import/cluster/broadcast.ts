@@ -3,16 +3,16 @@
  * A design has that mode only for such a mesh.
  */
 import {groupBy} from '../../../core/group-by.ts';
-import {dropped, ALL_BUT_VOTES, type Notes} from '../../../model/draft/import-notes.ts';
+import {noteDropped, ALL_BUT_VOTES, type Notes} from '../../../model/draft/import-notes.ts';
 import {isInSubnet, parseAddress} from '../../../model/network/subnet.ts';
 import {subnetsOf} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
-import type {Node} from './cluster.types.ts';
-import {shortName} from './names.ts';
+import type {ImportedNode} from './cluster.types.ts';
+import {serverNameOfHost} from './names.ts';
 import {partsBelow} from './stack.ts';
 
 export type BroadcastBond = {
-	readonly node: Node;
+	readonly node: ImportedNode;
 	readonly bond: Interface;
 	/** The bond itself, and the bridges and VLANs on it. */
 	readonly above: readonly Interface[];
@@ -22,7 +22,9 @@ const subnetsAbove = ({above}: BroadcastBond): readonly string[] =>
 	above.flatMap(({addresses}) => subnetsOf(addresses));
 
 /** Returns the broadcast bonds of each subnet. */
-export function broadcastGroups(nodes: readonly Node[]): readonly (readonly BroadcastBond[])[] {
+export function broadcastGroups(
+	nodes: readonly ImportedNode[],
+): readonly (readonly BroadcastBond[])[] {
 	const bonds = nodes.flatMap(node =>
 		node.interfaces
 			.filter(({mode}) => mode === 'broadcast')
@@ -38,7 +40,10 @@ export function broadcastGroups(nodes: readonly Node[]): readonly (readonly Broa
 }
 
 /** Turns the broadcast bonds that cannot be a mesh into `active-backup` bonds, and says so. Other machines must be among the nodes. */
-export function withBroadcastMeshes(nodes: readonly Node[], notes: Notes): readonly Node[] {
+export function withBroadcastMeshes(
+	nodes: readonly ImportedNode[],
+	notes: Notes,
+): readonly ImportedNode[] {
 	const switched = broadcastGroups(nodes).flatMap(group => {
 		const bonds = group.map(({bond}) => bond);
 		const [first] = bonds;
@@ -47,7 +52,7 @@ export function withBroadcastMeshes(nodes: readonly Node[], notes: Notes): reado
 			askAboutCables(group, notes);
 			return [];
 		}
-		dropped(
+		noteDropped(
 			notes,
 			`${first.name} has the mode \`broadcast\`, which a design has only for a mesh. \`active-backup\` on a switch stands for it.`,
 			{from: first.from, ...ALL_BUT_VOTES},
@@ -63,7 +68,7 @@ export function withBroadcastMeshes(nodes: readonly Node[], notes: Notes): reado
 }
 
 /** A gateway, another machine in the subnet, or a switch that LLDP shows speaks against a mesh. */
-function isMesh(group: readonly BroadcastBond[], nodes: readonly Node[]): boolean {
+function isMesh(group: readonly BroadcastBond[], nodes: readonly ImportedNode[]): boolean {
 	const subnets = group.flatMap(subnetsAbove);
 	const inSubnet = nodes.filter(({interfaces}) =>
 		interfaces
@@ -85,7 +90,7 @@ function isMesh(group: readonly BroadcastBond[], nodes: readonly Node[]): boolea
 const neighboursOf = ({node, bond}: BroadcastBond): readonly string[] =>
 	(node.facts?.neighbours ?? [])
 		.filter(({value}) => bond.ports.includes(value.nic) && value.device !== value.chassis)
-		.map(({value}) => shortName(value.device));
+		.map(({value}) => serverNameOfHost(value.device));
 
 function askAboutCables(group: readonly BroadcastBond[], notes: Notes): void {
 	const unheard = group.find(member => neighboursOf(member).length < member.bond.ports.length);

@@ -1,34 +1,34 @@
 /** Builds the cluster from the machines' facts, including the outside machines that it depends on. */
-import type {ConfigSection, Facts} from '../facts.types.ts';
-import {within} from '../formats/_sections.ts';
+import type {ConfigSection, MachineFacts} from '../facts.types.ts';
+import {subsectionsOf} from '../formats/_sections.ts';
 import {joinFacts, type MachineFiles} from '../input/collect.ts';
 import type {Notes} from '../../../model/draft/import-notes.ts';
 import {backupTarget, type BackupTarget} from './backup.ts';
 import {withBroadcastMeshes} from './broadcast.ts';
-import type {RingLink, Node} from './cluster.types.ts';
+import type {RingLink, ImportedNode} from './cluster.types.ts';
 import {configuredNodes, newestConfiguration} from './corosync.ts';
-import {withGatewaysInside, withRouters, type Need} from './gateways.ts';
-import {grounded, withOuterNetwork} from './grounded.ts';
+import {withGatewaysInside, withRouters, type NeededRoute} from './gateways.ts';
+import {withAssumedNics, withOuterNetwork} from './grounded.ts';
 import {withNodelist} from './members.ts';
 import {compareMtus} from './mtus.ts';
 import {resolved} from './names.ts';
-import {nodesOf} from './nodes.ts';
+import {buildImportedNodes} from './nodes.ts';
 import {withOutsiders, type Outsider} from './outsiders.ts';
 import {splitRented, type RentedVlan} from './rented.ts';
 import {withProviderRoutes} from './routed-private.ts';
 import {addressesOfNode, holderOf, interfaceOn} from './stack.ts';
-import {storesOf, type Stores} from './stores.ts';
-import {joinTunnels, type Tunnel} from './tunnels.ts';
-import {nicsOf} from './networks.ts';
+import {importStores, type Stores} from './stores.ts';
+import {joinTunnels, type ImportedTunnel} from './tunnels.ts';
+import {nicNamesBelow} from './networks.ts';
 
 export type ImportedCluster = {
 	/** The facts of all machines together: /etc/pve is the same on every node. */
-	readonly facts: Facts;
+	readonly facts: MachineFacts;
 	readonly configuration: ConfigSection | null;
-	readonly nodes: readonly Node[];
-	readonly members: readonly Node[];
+	readonly nodes: readonly ImportedNode[];
+	readonly members: readonly ImportedNode[];
 	readonly links: readonly RingLink[];
-	readonly tunnels: readonly Tunnel[];
+	readonly tunnels: readonly ImportedTunnel[];
 	readonly vlans: readonly RentedVlan[];
 	readonly stores: Stores;
 	readonly backup: BackupTarget | null;
@@ -36,7 +36,7 @@ export type ImportedCluster = {
 };
 
 /** Builds the cluster. The storages in `keptStores` stay in the design even if no guest uses them. */
-export function clusterOf(
+export function buildImportedCluster(
 	machines: readonly MachineFiles[],
 	notes: Notes,
 	keptStores: readonly string[],
@@ -44,10 +44,10 @@ export function clusterOf(
 	const facts = joinFacts(machines.map(machine => machine.facts));
 	const configuration = withNodelist(newestConfiguration(facts.corosync, notes), machines, notes);
 	const configured = configuredNodes(configuration, {facts, machines}, notes);
-	const {remote, places} = storesOf(facts, notes, keptStores);
+	const {remote, places} = importStores(facts, notes, keptStores);
 	const device = quorumDevice(configuration, facts);
 	const deviceHost = device[0]?.hosts[0] ?? null;
-	const {nodes: inside, links} = nodesOf(
+	const {nodes: inside, links} = buildImportedNodes(
 		{machines, facts, configured, deviceHost, storageHosts: remote.flatMap(({hosts}) => hosts)},
 		notes,
 	);
@@ -60,7 +60,7 @@ export function clusterOf(
 	const outsiders = [...device, ...servers, ...backupServer];
 	const {nodes: all, addresses} = withOutsiders(inside, outsiders, notes);
 	const connected = withBroadcastMeshes(all, notes).map((node, index) =>
-		withOuterNetwork(grounded(node, links, notes), index, notes),
+		withOuterNetwork(withAssumedNics(node, links, notes), index, notes),
 	);
 	const {nodes: joined, tunnels} = joinTunnels(
 		withGatewaysInside(withProviderRoutes(connected), notes),
@@ -94,19 +94,22 @@ export function clusterOf(
 	};
 }
 
-function quorumDevice(configuration: ConfigSection | null, facts: Facts): readonly Outsider[] {
-	const [quorum] = within(configuration ?? undefined, 'quorum');
-	const host = within(within(quorum, 'device')[0], 'net')[0]?.entries.get('host');
+function quorumDevice(
+	configuration: ConfigSection | null,
+	facts: MachineFacts,
+): readonly Outsider[] {
+	const [quorum] = subsectionsOf(configuration ?? undefined, 'quorum');
+	const host = subsectionsOf(subsectionsOf(quorum, 'device')[0], 'net')[0]?.entries.get('host');
 	return host === undefined
 		? []
 		: [{name: 'qdevice', role: 'arbiter', hosts: [resolved(facts, host.value)], from: host.from}];
 }
 
 function needsOf(
-	nodes: readonly Node[],
+	nodes: readonly ImportedNode[],
 	links: readonly RingLink[],
 	servers: readonly string[],
-): readonly Need[] {
+): readonly NeededRoute[] {
 	const amongMembers = links.flatMap(({addresses}) =>
 		[...addresses].flatMap(([node, source]) =>
 			[...addresses.values()].map(to => ({node, source, to})),
@@ -125,12 +128,15 @@ function needsOf(
 }
 
 /** Marks the bridges that guests use. Even without an address they matter, because their cables connect guests to users. */
-function withGuestBridges(nodes: readonly Node[], {guests}: Facts): readonly Node[] {
+function withGuestBridges(
+	nodes: readonly ImportedNode[],
+	{guests}: MachineFacts,
+): readonly ImportedNode[] {
 	const used = new Set(guests.flatMap(({nics}) => nics.map(({bridge}) => bridge)));
-	const bridgesOf = ({interfaces, role}: Node): readonly string[] =>
+	const bridgesOf = ({interfaces, role}: ImportedNode): readonly string[] =>
 		interfaces
 			.filter(iface => role === 'member' && iface.kind === 'bridge' && used.has(iface.name))
-			.filter(iface => nicsOf(iface, interfaces).length > 0)
+			.filter(iface => nicNamesBelow(iface, interfaces).length > 0)
 			.map(({name}) => name);
 	const all = nodes.flatMap(bridgesOf);
 	return nodes.map(node => ({

@@ -1,5 +1,5 @@
 /** The cluster that the files describe together: what they say, put in one place, and nothing added. */
-import type {Facts, Interface, Origin} from '../facts.types.ts';
+import type {MachineFacts, Interface, Origin} from '../facts.types.ts';
 import type {FrrInterface, HostRoute, SubnetRoute} from '../routing.types.ts';
 
 export type RingLink = {
@@ -9,7 +9,7 @@ export type RingLink = {
 };
 
 /** How a machine knows the way to the loopback addresses of others. */
-export type Spoken = {
+export type LoopbackRouting = {
 	readonly protocol: HostRoute['protocol'];
 	/** What frr.conf says of the first interface that leads to them; `null`: it is not among the files. */
 	readonly timers: FrrInterface | null;
@@ -17,20 +17,20 @@ export type Spoken = {
 	readonly isGuessed?: true;
 };
 
-export type Node = {
+export type ImportedNode = {
 	readonly name: string;
 	readonly role: 'member' | 'arbiter' | 'bystander';
 	readonly nodeid: number | null;
 	readonly votes: number | null;
 	/** `null`: nobody handed in a report of this node. */
-	readonly facts: Facts | null;
+	readonly facts: MachineFacts | null;
 	/** No file has its interfaces. */
 	readonly isAssumed: boolean;
 	readonly interfaces: readonly Interface[];
 	/** The bridges that guests use, and that lead to other nodes. */
 	readonly guestBridges?: readonly string[];
 	/** How the node routes. It is set only if the node has a report, and a loopback address for the others. */
-	readonly spoken?: Spoken;
+	readonly spoken?: LoopbackRouting;
 	/** The routes into a provider's routed private network, each with the NIC that has a /32 in it. */
 	readonly providerRoutes?: readonly (SubnetRoute & {readonly nic: string; readonly mtu: number})[];
 	readonly from: Origin | null;

@@ -2,12 +2,17 @@
 import {listed} from '../../../core/text.ts';
 import {DESIGN_LIMITS} from '../../../model/design/limits.ts';
 import type {MachineFiles} from '../input/collect.ts';
-import type {ConfigSection, Facts, Origin, Said} from '../facts.types.ts';
-import {valueOf, within} from '../formats/_sections.ts';
-import {EVERYTHING, dropped, serious, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ConfigSection, MachineFacts, Origin, Sourced} from '../facts.types.ts';
+import {sectionValueOf, subsectionsOf} from '../formats/_sections.ts';
+import {
+	EVERYTHING,
+	noteDropped,
+	noteSerious,
+	type Notes,
+} from '../../../model/draft/import-notes.ts';
 import {canonical} from '../addresses.ts';
 import {nodeSections} from './members.ts';
-import {nameInHosts, ownAddresses, resolved, shortName} from './names.ts';
+import {nameInHosts, ownAddresses, resolved, serverNameOfHost} from './names.ts';
 
 export type ConfiguredNode = {
 	readonly name: string;
@@ -20,14 +25,17 @@ export type ConfiguredNode = {
 };
 
 /** The copy with the highest `config_version`. Older copies on other nodes are reported. */
-export function newestConfiguration(copies: Facts['corosync'], notes: Notes): ConfigSection | null {
-	const versionOf = ({value}: Said<ConfigSection>): number =>
-		Number(valueOf(within(value, 'totem')[0], 'config_version') ?? 0);
+export function newestConfiguration(
+	copies: MachineFacts['corosync'],
+	notes: Notes,
+): ConfigSection | null {
+	const versionOf = ({value}: Sourced<ConfigSection>): number =>
+		Number(sectionValueOf(subsectionsOf(value, 'totem')[0], 'config_version') ?? 0);
 	const [newest, ...older] = joinBlocks(copies).toSorted((a, b) => versionOf(b) - versionOf(a));
 	if (newest === undefined) return null;
 	const stale = older.filter(copy => versionOf(copy) < versionOf(newest));
 	if (stale.length > 0) {
-		serious(
+		noteSerious(
 			notes,
 			`corosync.conf differs between nodes: version ${versionOf(newest)} in ${newest.from.file}, ` +
 				`older in ${listed(stale.map(({from}) => from.file))}. ` +
@@ -39,7 +47,7 @@ export function newestConfiguration(copies: Facts['corosync'], notes: Notes): Co
 		copy => !stale.includes(copy) && settingsOf(copy.value) !== settingsOf(newest.value),
 	);
 	if (other !== undefined) {
-		serious(
+		noteSerious(
 			notes,
 			`corosync.conf differs between ${newest.from.file} and ${other.from.file}, with the same \`config_version\`. The design has the first.`,
 			other.from,
@@ -50,12 +58,12 @@ export function newestConfiguration(copies: Facts['corosync'], notes: Notes): Co
 }
 
 /** A page may show one corosync.conf section by section. Blocks of one file belong together until a section comes again. */
-function joinBlocks(blocks: Facts['corosync']): Facts['corosync'] {
-	const copies: Said<ConfigSection>[] = [];
+function joinBlocks(blocks: MachineFacts['corosync']): MachineFacts['corosync'] {
+	const copies: Sourced<ConfigSection>[] = [];
 	for (const block of blocks) {
 		const last = copies.at(-1);
 		const isRepeated = block.value.sections.some(
-			({name}) => name !== 'node' && within(last?.value, name).length > 0,
+			({name}) => name !== 'node' && subsectionsOf(last?.value, name).length > 0,
 		);
 		if (last?.from.file !== block.from.file || isRepeated) {
 			copies.push(block);
@@ -72,9 +80,9 @@ function joinBlocks(blocks: Facts['corosync']): Facts['corosync'] {
  * Reports an incomplete corosync.conf. The missing part may hold a QDevice, `two_node` or more nodes, so it affects
  * every verdict.
  */
-function reportMissingParts({value, from}: Said<ConfigSection>, notes: Notes): void {
+function reportMissingParts({value, from}: Sourced<ConfigSection>, notes: Notes): void {
 	if (lacksQuorumProvider(value)) {
-		dropped(
+		noteDropped(
 			notes,
 			'corosync.conf names no `quorum.provider`. Is there a QDevice or `two_node`? ' +
 				'Add the `quorum` section if it was cut off. ' +
@@ -82,7 +90,7 @@ function reportMissingParts({value, from}: Said<ConfigSection>, notes: Notes): v
 			{from, ...EVERYTHING},
 		);
 	} else if (value.isCutOff === true) {
-		dropped(notes, 'corosync.conf ends inside a section. Give the whole file.', {
+		noteDropped(notes, 'corosync.conf ends inside a section. Give the whole file.', {
 			from,
 			...EVERYTHING,
 		});
@@ -91,8 +99,8 @@ function reportMissingParts({value, from}: Said<ConfigSection>, notes: Notes): v
 
 /** Whether a complete-looking file lacks a quorum provider. An excerpt of one section does not count. */
 const lacksQuorumProvider = (configuration: ConfigSection): boolean =>
-	['totem', 'nodelist'].every(name => within(configuration, name).length > 0) &&
-	valueOf(within(configuration, 'quorum')[0], 'provider') === null;
+	['totem', 'nodelist'].every(name => subsectionsOf(configuration, name).length > 0) &&
+	sectionValueOf(subsectionsOf(configuration, 'quorum')[0], 'provider') === null;
 
 /** Returns the settings that all nodes must agree on, as a text that does not depend on their order. */
 const settingsOf = ({name, entries, sections}: ConfigSection): string =>
@@ -105,7 +113,7 @@ const settingsOf = ({name, entries, sections}: ConfigSection): string =>
 		.toSorted()
 		.join(' ')}}`;
 
-type Known = {readonly facts: Facts; readonly machines: readonly MachineFiles[]};
+type Known = {readonly facts: MachineFacts; readonly machines: readonly MachineFiles[]};
 
 export function configuredNodes(
 	configuration: ConfigSection | null,
@@ -117,7 +125,7 @@ export function configuredNodes(
 	// A paste may hold the file of several nodes.
 	const nodes = [...new Map(sections.map(node => [settingsOf(node), node])).values()];
 	if (nodes.length > most) {
-		dropped(
+		noteDropped(
 			notes,
 			`Only the first ${most} of ${nodes.length} nodes are in the design: it takes no more.`,
 			EVERYTHING,
@@ -134,14 +142,14 @@ export function configuredNodes(
 					: [[Number(number), resolved(known.facts, value)] as const];
 			}),
 		]);
-		const written = shortName(
-			valueOf(node, 'name') ??
-				nameAt(valueOf(node, 'ring0_addr') ?? '', known) ??
+		const written = serverNameOfHost(
+			sectionValueOf(node, 'name') ??
+				nameAt(sectionValueOf(node, 'ring0_addr') ?? '', known) ??
 				`node${index + 1}`,
 		);
 		const name = names.has(written) ? `${written}-${index + 1}` : written;
 		if (name !== written)
-			serious(
+			noteSerious(
 				notes,
 				`corosync.conf lists ${written} twice; the second is ${name} in the design.`,
 				node.from,
@@ -149,8 +157,8 @@ export function configuredNodes(
 		names.add(name);
 		return {
 			name,
-			nodeid: atLeast(1, valueOf(node, 'nodeid')),
-			votes: atLeast(0, valueOf(node, 'quorum_votes')),
+			nodeid: atLeast(1, sectionValueOf(node, 'nodeid')),
+			votes: atLeast(0, sectionValueOf(node, 'quorum_votes')),
 			addresses,
 			isResolved: [...addresses.values()].every(text => canonical(text) !== null),
 			from: node.from,
@@ -163,11 +171,11 @@ export function configuredNodes(
  * more than that.
  */
 function boundOnly(configuration: ConfigSection | null): readonly (readonly [number, string])[] {
-	const [totem] = within(configuration ?? undefined, 'totem');
-	return within(totem, 'interface').flatMap(ring => {
+	const [totem] = subsectionsOf(configuration ?? undefined, 'totem');
+	return subsectionsOf(totem, 'interface').flatMap(ring => {
 		const [number, subnet] = [
-			atLeast(1, valueOf(ring, 'ringnumber')),
-			valueOf(ring, 'bindnetaddr'),
+			atLeast(1, sectionValueOf(ring, 'ringnumber')),
+			sectionValueOf(ring, 'bindnetaddr'),
 		];
 		return number === null || number > 7 || subnet === null
 			? []

@@ -1,11 +1,11 @@
 /** The cluster runs, so its machines reach each other. This adds the gateways and routers which that takes and no file describes. */
 import {addressBits, usualPrefix} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
-import {bare, freeAddress, isOnLink, networkOf, prefixOf} from '../addresses.ts';
+import {withoutPrefixLength, freeAddress, isOnLink, networkOf, prefixOf} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
 import {emptyInterface} from '../formats/_interface.ts';
-import {broken, minor, type Notes} from '../../../model/draft/import-notes.ts';
-import type {Node} from './cluster.types.ts';
+import {noteBroken, noteMinor, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ImportedNode} from './cluster.types.ts';
 import {outsideNode} from './outsiders.ts';
 import {
 	addressesOfNode,
@@ -15,31 +15,34 @@ import {
 	takenAddresses,
 	wireTag,
 } from './stack.ts';
-import {isInWire, wiresOf} from './networks.ts';
+import {isInLayer2Network, findLayer2Networks} from './networks.ts';
 
 /**
  * Hosters give a server a /32 and an on-link gateway elsewhere, or fe80::1. A design takes that only on an uplink, which the
  * files need not show, so a small subnet stands in for it. The real lines are kept for the export.
  */
-export function withGatewaysInside(nodes: readonly Node[], notes: Notes): readonly Node[] {
+export function withGatewaysInside(
+	nodes: readonly ImportedNode[],
+	notes: Notes,
+): readonly ImportedNode[] {
 	const owned = new Set(nodes.flatMap(addressesOfNode));
-	const paired = (held: string): string => `${bare(held)}/${addressBits(held) - 1}`;
+	const paired = (held: string): string => `${withoutPrefixLength(held)}/${addressBits(held) - 1}`;
 	const singles = nodes.flatMap(({interfaces}) =>
 		interfaces.flatMap(iface => (iface.gateway === null ? [] : iface.addresses.filter(isSingle))),
 	);
 	const areAdjacent = singles.some(held => freeAddress(paired(held), owned) === null);
-	const inside = (node: Node, iface: Interface): Interface => {
+	const inside = (node: ImportedNode, iface: Interface): Interface => {
 		const {gateway, addresses} = iface;
 		if (gateway === null || addresses.some(held => isOnLink(gateway, held))) return iface;
 		const localAddress = addresses.find(text => addressBits(text) === addressBits(gateway));
 		if (localAddress === undefined) return {...iface, gateway: null, otherGateway: gateway};
 		const widened = areAdjacent
-			? `${bare(localAddress)}/${usualPrefix(localAddress)}`
+			? `${withoutPrefixLength(localAddress)}/${usualPrefix(localAddress)}`
 			: paired(localAddress);
 		const address = isSingle(localAddress) ? widened : localAddress;
 		const standIn = freeAddress(address, owned);
 		if (!node.isAssumed)
-			minor(
+			noteMinor(
 				notes,
 				`${node.name}: the gateway ${gateway} is outside ${localAddress}. In the design, ${standIn ?? 'none'} stands for it.`,
 				iface.from,
@@ -62,20 +65,20 @@ export function withGatewaysInside(nodes: readonly Node[], notes: Notes): readon
 const isSingle = (held: string): boolean => prefixOf(held) === addressBits(held);
 
 /** A machine, by name, that has to reach an address. `source`: its own address on the same corosync link. */
-export type Need = {readonly node: string; readonly to: string; readonly source?: string};
+export type NeededRoute = {readonly node: string; readonly to: string; readonly source?: string};
 
 type Hop = {
-	readonly node: Node;
+	readonly node: ImportedNode;
 	readonly iface: Interface;
 	readonly via: string;
 	readonly isStatic: boolean;
 };
 
 export function withRouters(
-	given: readonly Node[],
-	needs: readonly Need[],
+	given: readonly ImportedNode[],
+	needs: readonly NeededRoute[],
 	notes: Notes,
-): readonly Node[] {
+): readonly ImportedNode[] {
 	const routed = new Map(
 		given.map(node => [
 			node.name,
@@ -89,7 +92,8 @@ export function withRouters(
 		.filter(({via}) => !owned.has(via));
 	// The wiring adds a provider's router, which joins separate layer-2 networks, untagged and by the default route only.
 	const vias = [...new Set(hops.map(({via}) => via))];
-	const isWithinOne = vias.length > 1 && wiresOf(nodes).some(wire => vias.every(isInWire(wire)));
+	const isWithinOne =
+		vias.length > 1 && findLayer2Networks(nodes).some(wire => vias.every(isInLayer2Network(wire)));
 	if (
 		!isWithinOne &&
 		!hops.some(({node, iface, isStatic}) => isStatic || wireTag(iface, node.interfaces) !== null)
@@ -115,7 +119,7 @@ export function withRouters(
 }
 
 /** Whether a node needs a gateway to reach another machine's address. Tunnels, meshes and a provider's private network bring their own routes. */
-function isBeyond(node: Node, {to}: Need, nodes: readonly Node[]): boolean {
+function isBeyond(node: ImportedNode, {to}: NeededRoute, nodes: readonly ImportedNode[]): boolean {
 	return (
 		(node.providerRoutes ?? []).every(({subnet}) => !isOnLink(to, subnet)) &&
 		interfaceOn(node, to) === undefined &&
@@ -126,7 +130,7 @@ function isBeyond(node: Node, {to}: Need, nodes: readonly Node[]): boolean {
 	);
 }
 
-function hopTo(node: Node, to: string): Hop | undefined {
+function hopTo(node: ImportedNode, to: string): Hop | undefined {
 	const route = node.facts?.subnetRoutes.find(({value}) => isOnLink(to, value.subnet))?.value.via;
 	const via =
 		route ??
@@ -140,10 +144,10 @@ function hopTo(node: Node, to: string): Hop | undefined {
 
 /** A node whose own files give it no way to another member is at fault. For any other, a gateway is assumed. */
 function withMissingGateways(
-	nodes: readonly Node[],
-	routed: ReadonlyMap<string, readonly Need[]>,
+	nodes: readonly ImportedNode[],
+	routed: ReadonlyMap<string, readonly NeededRoute[]>,
 	notes: Notes,
-): readonly Node[] {
+): readonly ImportedNode[] {
 	const taken = takenAddresses(nodes);
 	const made = nodes.map(node => {
 		const need = routed.get(node.name)?.find(({to}) => hopTo(node, to) === undefined);
@@ -156,7 +160,7 @@ function withMissingGateways(
 		const localAddress = way?.addresses.find(isOfFamily);
 		if (way === undefined || localAddress === undefined) return node;
 		if (need.source !== undefined && !node.isAssumed && way.unknownAddress === null) {
-			broken(
+			noteBroken(
 				notes,
 				`${node.name} has no route to ${need.to}, which corosync uses: it is outside ${networkOf(localAddress)}, and there is no gateway.`,
 				way.from,

@@ -5,15 +5,15 @@
 import type {Interface} from '../facts.types.ts';
 import {emptyInterface} from '../formats/_interface.ts';
 import type {Notes} from '../../../model/draft/import-notes.ts';
-import type {RingLink, Node} from './cluster.types.ts';
-import {nicsOf} from './networks.ts';
+import type {RingLink, ImportedNode} from './cluster.types.ts';
+import {nicNamesBelow} from './networks.ts';
 import {holderOf} from './stack.ts';
 
 /** Adds a placeholder NIC, and asks about it, if a node has a tunnel but its files show no network below it. */
-export function withOuterNetwork(node: Node, index: number, notes: Notes): Node {
+export function withOuterNetwork(node: ImportedNode, index: number, notes: Notes): ImportedNode {
 	const hasTunnel = node.interfaces.some(({kind}) => kind === 'tunnel');
 	const isReached = node.interfaces.some(
-		iface => iface.addresses.length > 0 && nicsOf(iface, node.interfaces).length > 0,
+		iface => iface.addresses.length > 0 && nicNamesBelow(iface, node.interfaces).length > 0,
 	);
 	const [first] = node.interfaces;
 	if (!hasTunnel || isReached || first === undefined) {
@@ -37,10 +37,14 @@ export function withOuterNetwork(node: Node, index: number, notes: Notes): Node 
 	return {...node, interfaces: [nic, ...node.interfaces]};
 }
 
-export function grounded(node: Node, links: readonly RingLink[], notes: Notes): Node {
+export function withAssumedNics(
+	node: ImportedNode,
+	links: readonly RingLink[],
+	notes: Notes,
+): ImportedNode {
 	const isLost = (iface: Interface): boolean =>
 		iface.kind !== 'tunnel' &&
-		nicsOf(iface, node.interfaces).length === 0 &&
+		nicNamesBelow(iface, node.interfaces).length === 0 &&
 		iface.ports.every(name => node.interfaces.every(other => other.name !== name));
 	const lost = links
 		.flatMap(({addresses}) => holderOf(node, addresses.get(node.name)) ?? [])

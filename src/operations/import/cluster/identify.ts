@@ -1,12 +1,17 @@
 /** Matches each machine to a node by its host name, by an address in corosync.conf, or by the name of its folder or file. */
 import {listed} from '../../../core/text.ts';
-import {bare} from '../addresses.ts';
-import type {Facts} from '../facts.types.ts';
+import {withoutPrefixLength} from '../addresses.ts';
+import type {MachineFacts} from '../facts.types.ts';
 import {baseName} from '../formats/_options.ts';
 import {joinFacts, type MachineFiles} from '../input/collect.ts';
-import {ANY_FAILURE, dropped, minor, type Notes} from '../../../model/draft/import-notes.ts';
+import {
+	ANY_FAILURE,
+	noteDropped,
+	noteMinor,
+	type Notes,
+} from '../../../model/draft/import-notes.ts';
 import type {ConfiguredNode} from './corosync.ts';
-import {nameInHosts, ownAddresses, shortName} from './names.ts';
+import {nameInHosts, ownAddresses, serverNameOfHost} from './names.ts';
 
 /**
  * Returns the facts of each machine by its name, and merges sources about the same machine.
@@ -18,8 +23,8 @@ export function identify(
 	machines: readonly MachineFiles[],
 	configured: readonly ConfiguredNode[],
 	notes: Notes,
-): ReadonlyMap<string, Facts> {
-	const named = new Map<string, Facts>();
+): ReadonlyMap<string, MachineFacts> {
+	const named = new Map<string, MachineFacts>();
 	const add = (name: string, {facts}: MachineFiles): void => {
 		const known = named.get(name);
 		const twice = (['configured', 'running'] as const).filter(
@@ -27,7 +32,7 @@ export function identify(
 				known?.[key].some(iface => facts[key].some(other => other.name === iface.name)) === true,
 		);
 		if (twice.length > 0)
-			minor(
+			noteMinor(
 				notes,
 				`The interfaces of ${name} appear twice; the first are used.`,
 				facts.configured[0]?.from ?? facts.running[0]?.from,
@@ -65,7 +70,7 @@ export function identify(
 const isNamedLikeHost = ({source}: Pick<MachineFiles, 'source'>): boolean =>
 	/^[A-Za-z][\w-]*\d$/.test(baseName(source));
 
-const hasInterfaces = ({configured, running}: Facts): boolean =>
+const hasInterfaces = ({configured, running}: MachineFacts): boolean =>
 	configured.length + running.length > 0;
 
 function nameOf(
@@ -74,17 +79,18 @@ function nameOf(
 ): string | null {
 	const machineAddresses = ownAddresses(facts);
 	const masked = facts.configured
-		.map(({unknownAddress}) => bare(unknownAddress ?? ''))
+		.map(({unknownAddress}) => withoutPrefixLength(unknownAddress ?? ''))
 		.filter(text => /\d$/.test(text));
 	const called = (text: string) =>
-		configured.find(({name}) => name.toLowerCase() === shortName(text).toLowerCase());
+		configured.find(({name}) => name.toLowerCase() === serverNameOfHost(text).toLowerCase());
 	const byAddress = configured.find(({addresses}) =>
 		[...addresses.values()].some(
 			address => machineAddresses.includes(address) || masked.includes(address),
 		),
 	);
 	const hostname = facts.hostname[0]?.value;
-	if (hostname !== undefined) return (called(hostname) ?? byAddress)?.name ?? shortName(hostname);
+	if (hostname !== undefined)
+		return (called(hostname) ?? byAddress)?.name ?? serverNameOfHost(hostname);
 	const words = `-${baseName(source)
 		.toLowerCase()
 		.replaceAll(/[^a-z0-9]+/g, '-')}-`;
@@ -94,7 +100,7 @@ function nameOf(
 
 type NamingContext = {
 	readonly configured: readonly ConfiguredNode[];
-	readonly named: ReadonlyMap<string, Facts>;
+	readonly named: ReadonlyMap<string, MachineFacts>;
 	readonly isAlone: boolean;
 };
 
@@ -134,7 +140,10 @@ function guessName(
 		{length: named.size + configured.length + 1},
 		(_, index) => `node${index + 1}`,
 	);
-	const names = [...(!isAlone && isNamedLikeHost({source}) ? [shortName(label)] : []), ...numbered];
+	const names = [
+		...(!isAlone && isNamedLikeHost({source}) ? [serverNameOfHost(label)] : []),
+		...numbered,
+	];
 	return (
 		names.find(name => !named.has(name) && configured.every(node => node.name !== name)) ?? 'node'
 	);
@@ -156,7 +165,7 @@ function reportOrphan(
 		[frr, tunnels, vrrp, neighbours, speeds, pings].flat().map(({from}) => from.file),
 	);
 	if (files.size > 0) {
-		dropped(
+		noteDropped(
 			notes,
 			`Nothing shows which node ${listed([...files])} came from. ${namingText(configured)}`,
 			ANY_FAILURE,

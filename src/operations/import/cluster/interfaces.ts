@@ -3,20 +3,24 @@ import {addressBits} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
 import {DESIGN_LIMITS} from '../../../model/design/limits.ts';
 import {canonical} from '../addresses.ts';
-import type {Facts, Interface} from '../facts.types.ts';
+import type {MachineFacts, Interface} from '../facts.types.ts';
 import {emptyInterface, isGuestPort} from '../formats/_interface.ts';
 import {partsBelow} from './stack.ts';
 import {bridgedTunnels, tunnelInterfaces} from './tunnel-ends.ts';
 import {
 	ANY_FAILURE,
-	broken,
-	dropped,
-	minor,
-	serious,
+	noteBroken,
+	noteDropped,
+	noteMinor,
+	noteSerious,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
 
-export function combineInterfaces(node: string, facts: Facts, notes: Notes): readonly Interface[] {
+export function combineInterfaces(
+	node: string,
+	facts: MachineFacts,
+	notes: Notes,
+): readonly Interface[] {
 	const {running, defaultRoutes} = facts;
 	const configured = withImplied(withRunningNames(withTunnels(facts), running), facts);
 	const names = namesWithinLimit(node, [...configured, ...running], notes);
@@ -72,7 +76,7 @@ function namesWithinLimit(
 		.filter(({addresses}) => addresses.length > 0)
 		.slice(0, most)
 		.flatMap(iface => [...partsBelow(iface, all), iface]);
-	dropped(
+	noteDropped(
 		notes,
 		`${node} has ${names.length} interfaces; a design takes ${most}, those with an address first.`,
 		ANY_FAILURE,
@@ -81,7 +85,7 @@ function namesWithinLimit(
 }
 
 /** Adds the NICs and VLANs that a bond, a bridge or FRR names but that have no stanza of their own. */
-function withImplied(configured: readonly Interface[], {frr}: Facts): readonly Interface[] {
+function withImplied(configured: readonly Interface[], {frr}: MachineFacts): readonly Interface[] {
 	const all = new Map(configured.map(iface => [iface.name, iface]));
 	const imply = (name: string, from: Interface['from']): void => {
 		const [, of, tag] = /^(.+)\.(\d+)$/.exec(name) ?? [];
@@ -134,7 +138,7 @@ const withOneGateway = (
 					other.gateway !== null && addressBits(other.gateway) === addressBits(gateway ?? ''),
 			);
 		if (gateway === null || first === undefined) return iface;
-		minor(
+		noteMinor(
 			notes,
 			`${node} has a second default gateway, ${gateway} on ${iface.name}. The design uses only that of ${first.name}.`,
 			iface.from,
@@ -147,13 +151,13 @@ function reportDown(node: string, all: readonly Interface[], notes: Notes): void
 		const above = all.filter(iface => iface === nic || partsBelow(iface, all).includes(nic));
 		const addresses = above.flatMap(iface => iface.addresses);
 		if (addresses.length > 0) {
-			broken(
+			noteBroken(
 				notes,
 				`${node}: \`${nic.name}\`, used for ${listed(addresses)}, is down or has no carrier. The design has no cable there.`,
 				nic.from,
 			);
 		} else if (above.length > 1) {
-			minor(notes, `${node}: \`${nic.name}\` is down or has no carrier.`, nic.from);
+			noteMinor(notes, `${node}: \`${nic.name}\` is down or has no carrier.`, nic.from);
 		}
 	}
 }
@@ -187,7 +191,7 @@ function wellFormed(node: string, iface: Interface, notes: Notes): Interface {
 	);
 	for (const text of addresses.length === 0 ? [] : [unknownAddress, ...gateways]) {
 		if (text !== null && text !== 'dhcp' && canonical(text) === null) {
-			dropped(
+			noteDropped(
 				notes,
 				`${node}: \`${text.slice(0, 50)}\` of ${iface.name} is masked or no address, and is left out.`,
 				{from: iface.from, ...ANY_FAILURE},
@@ -239,7 +243,7 @@ function mergeByName(interfaces: readonly Interface[]): readonly Interface[] {
 }
 
 /** Adds the interfaces that tunnel daemons create. A stanza of the same name may give them their addresses. */
-function withTunnels(facts: Facts): readonly Interface[] {
+function withTunnels(facts: MachineFacts): readonly Interface[] {
 	const tunnels = tunnelInterfaces(facts);
 	const bridged = bridgedTunnels(facts);
 	const stanzas = mergeByName(facts.configured).map((iface): Interface => {
@@ -330,9 +334,9 @@ function tellMissing(
 	const renamed =
 		kind === 'tunnel' ? 'Does the tunnel’s daemon run?' : 'Was a NIC renamed or removed?';
 	if (addresses.length > 0) {
-		serious(notes, `${problem}, so ${listed(addresses)} is missing. ${renamed}`, from);
+		noteSerious(notes, `${problem}, so ${listed(addresses)} is missing. ${renamed}`, from);
 	} else {
-		(isUsed ? serious : minor)(notes, `${problem}. ${renamed}`, from);
+		(isUsed ? noteSerious : noteMinor)(notes, `${problem}. ${renamed}`, from);
 	}
 }
 
@@ -343,7 +347,7 @@ function compare(
 ): void {
 	const {name, from} = written;
 	if (written.mtu !== null && runs.mtu !== null && written.mtu !== runs.mtu) {
-		serious(
+		noteSerious(
 			notes,
 			`${node}: \`${name}\` runs with MTU ${runs.mtu}, its configuration says ${written.mtu}. The design has the MTU that runs.`,
 			from,
@@ -351,7 +355,7 @@ function compare(
 	}
 	const absent = written.ports.filter(port => !runs.ports.includes(port));
 	if (runs.kind === 'bond' && runs.ports.length > 0 && absent.length > 0) {
-		serious(
+		noteSerious(
 			notes,
 			`${node}: \`${name}\` runs without ${listed(absent)}, which its configuration lists.`,
 			from,
@@ -359,7 +363,7 @@ function compare(
 	}
 	const lost = written.addresses.filter(address => !runs.addresses.includes(address));
 	if (lost.length > 0) {
-		serious(
+		noteSerious(
 			notes,
 			`${node}: \`${name}\` is configured with ${listed(lost)} but has ` +
 				`${runs.addresses.length === 0 ? 'no address' : listed(runs.addresses)}. The design has what runs.`,

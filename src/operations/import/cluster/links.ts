@@ -5,10 +5,10 @@
  */
 import {usualPrefix} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
-import {bare, canonical, freeAddress} from '../addresses.ts';
+import {withoutPrefixLength, canonical, freeAddress} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
-import {placeText, type Notes} from '../../../model/draft/import-notes.ts';
-import type {RingLink, Node} from './cluster.types.ts';
+import {formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
+import type {RingLink, ImportedNode} from './cluster.types.ts';
 import type {ConfiguredNode} from './corosync.ts';
 import {holderOf, takenAddresses} from './stack.ts';
 
@@ -16,10 +16,10 @@ import {holderOf, takenAddresses} from './stack.ts';
 const checks = ['resolved-names', 'ring-on-public-network'] as const;
 
 export function withUnknownAddresses(
-	nodes: readonly Node[],
+	nodes: readonly ImportedNode[],
 	configured: readonly ConfiguredNode[],
 	notes: Notes,
-): readonly Node[] {
+): readonly ImportedNode[] {
 	const names = [
 		...new Set(
 			nodes.flatMap(({interfaces}) => interfaces.filter(lacksAddress).map(({name}) => name)),
@@ -49,7 +49,7 @@ export function withUnknownAddresses(
 				text:
 					`Which address does ${iface.name} of ${node.name} have? ` +
 					`${written === 'dhcp' ? 'It comes from DHCP' : `\`${written}\` is masked or no address`} ` +
-					`(${placeText(iface.from)}); ${address} stands for it.`,
+					`(${formatOrigin(iface.from)}); ${address} stands for it.`,
 				path: ['servers', node.name, 'interfaces', iface.name],
 				checks,
 			});
@@ -64,13 +64,13 @@ const lacksAddress = ({unknownAddress, addresses}: Interface): boolean =>
 
 /** Whether an address matches a masked one, such as `10.0.x.11`. */
 const fits = (masked: string, address: string): boolean =>
-	bare(masked)
+	withoutPrefixLength(masked)
 		.split('.')
 		.every((part, index) => !/^\d+$/.test(part) || part === address.split('.')[index]);
 
-export function linksOf(
+export function inferRingLinks(
 	configured: readonly ConfiguredNode[],
-	nodes: readonly Node[],
+	nodes: readonly ImportedNode[],
 	notes: Notes,
 ): readonly RingLink[] {
 	const numbers = [...new Set(configured.flatMap(({addresses}) => [...addresses.keys()]))].toSorted(
@@ -96,7 +96,7 @@ export function linksOf(
 			canonical((written[0]?.text ?? '').replace(/[^.]*$/, '1/24')) ??
 			`198.18.${200 + number}.1/24`;
 		const addresses = written.map(({name}, index) => {
-			const address = bare(
+			const address = withoutPrefixLength(
 				found[index] ??
 					freeAddress(subnet, new Set([...onLinks, ...takenAddresses(nodes)])) ??
 					`198.18.${200 + number}.${index + 2}`,
@@ -124,16 +124,17 @@ export function linksOf(
 }
 
 function likelyAddress(
-	node: Node | undefined,
+	node: ImportedNode | undefined,
 	text: string,
 	onLinks: ReadonlySet<string>,
 ): string | undefined {
 	const free = (node?.interfaces ?? []).filter(
-		({addresses}) => addresses.length > 0 && !addresses.some(held => onLinks.has(bare(held))),
+		({addresses}) =>
+			addresses.length > 0 && !addresses.some(held => onLinks.has(withoutPrefixLength(held))),
 	);
-	const fitting = free.filter(({addresses}) => fits(text, bare(addresses[0] ?? '')));
+	const fitting = free.filter(({addresses}) => fits(text, withoutPrefixLength(addresses[0] ?? '')));
 	const iface =
-		free.find(({unknownAddress}) => bare(unknownAddress ?? '') === text) ??
+		free.find(({unknownAddress}) => withoutPrefixLength(unknownAddress ?? '') === text) ??
 		fitting.find(({gateway}) => gateway !== null) ??
 		fitting[0] ??
 		free[0];

@@ -1,8 +1,8 @@
 /** Finds the nodes without a `nodelist`, from `pvecm status`, `memberaddr`, or the machines in the subnet of `bindnetaddr`. */
 import {sum} from '../../../core/lists.ts';
-import {bare, isOnLink} from '../addresses.ts';
-import type {ConfigSection, Membership, Origin, Said} from '../facts.types.ts';
-import {valueOf, within} from '../formats/_sections.ts';
+import {withoutPrefixLength, isOnLink} from '../addresses.ts';
+import type {ConfigSection, Membership, Origin, Sourced} from '../facts.types.ts';
+import {sectionValueOf, subsectionsOf} from '../formats/_sections.ts';
 import type {MachineFiles} from '../input/collect.ts';
 import {
 	ALL_BUT_VOTES,
@@ -33,7 +33,7 @@ export function withNodelist(
 export const nodeSections = (configuration: ConfigSection): readonly ConfigSection[] =>
 	configuration.sections.flatMap(inner => [
 		...(inner.name === 'node' ? [inner] : []),
-		...within(inner, 'node'),
+		...subsectionsOf(inner, 'node'),
 	]);
 
 const section = (
@@ -53,7 +53,7 @@ const section = (
 
 function presentNodes(
 	{members}: Membership,
-	lists: readonly Said<Membership>[],
+	lists: readonly Sourced<Membership>[],
 ): readonly ConfigSection[] {
 	const named = lists.flatMap(({value}) => value.members).filter(({name}) => name !== null);
 	return members.map(({nodeid, votes, host, from}) =>
@@ -78,7 +78,7 @@ function scopeOfStatus({members, expectedVotes, flags}: Membership): Scope {
 	return isComplete ? ALL_BUT_VOTES : EVERYTHING;
 }
 
-function settingsOf({value: status, from}: Said<Membership>, notes: Notes): ConfigSection {
+function settingsOf({value: status, from}: Sourced<Membership>, notes: Notes): ConfigSection {
 	const {name, transport, flags} = status;
 	notes.questions.push({
 		weight: 96,
@@ -116,17 +116,19 @@ function boundNodes(
 	machines: readonly MachineFiles[],
 	notes: Notes,
 ): readonly ConfigSection[] {
-	const rings = within(within(configuration, 'totem')[0], 'interface').map(ring => {
-		const members = within(ring, 'member').flatMap(member => valueOf(member, 'memberaddr') ?? []);
+	const rings = subsectionsOf(subsectionsOf(configuration, 'totem')[0], 'interface').map(ring => {
+		const members = subsectionsOf(ring, 'member').flatMap(
+			member => sectionValueOf(member, 'memberaddr') ?? [],
+		);
 		const bound = machines.flatMap(
 			({facts}) =>
 				[...facts.running, ...facts.configured]
 					.flatMap(({addresses}) => addresses)
-					.find(held => isOnLink(valueOf(ring, 'bindnetaddr') ?? '', held)) ?? [],
+					.find(held => isOnLink(sectionValueOf(ring, 'bindnetaddr') ?? '', held)) ?? [],
 		);
 		return {
 			isListed: members.length > 0,
-			addresses: members.length > 0 ? members : bound.map(bare),
+			addresses: members.length > 0 ? members : bound.map(withoutPrefixLength),
 		};
 	});
 	if (rings[0]?.isListed !== true) {

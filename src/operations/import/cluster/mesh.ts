@@ -1,23 +1,23 @@
 /** Finds which NICs of a routed mesh or of broadcast bonds are cabled together: as routes, subnets and LLDP tell, else in their order. */
 import {isInSubnet} from '../../../model/network/subnet.ts';
 import {broadcastGroups} from './broadcast.ts';
-import type {Node} from './cluster.types.ts';
-import {bare, subnetsOf} from '../addresses.ts';
-import {shortName} from './names.ts';
-import type {Nic} from './networks.ts';
-import {routersOf, type Router} from './routing.ts';
+import type {ImportedNode} from './cluster.types.ts';
+import {withoutPrefixLength, subnetsOf} from '../addresses.ts';
+import {serverNameOfHost} from './names.ts';
+import type {ImportedNic} from './networks.ts';
+import {findMeshRouters, type MeshRouter} from './routing.ts';
 
 export type Mesh = {
-	readonly cables: readonly (readonly [Nic, Nic])[];
+	readonly cables: readonly (readonly [ImportedNic, ImportedNic])[];
 	/** The number of cables at the end of the list that are assumed, because no file shows them. */
 	readonly assumed: number;
 };
 
 /** A NIC with the machine at the other end of its cable. `to` is `null` if no file shows that machine. */
-type End = Nic & {readonly to: string | null};
+type End = ImportedNic & {readonly to: string | null};
 
-export function meshOf(nodes: readonly Node[]): Mesh {
-	const routers = routersOf(nodes);
+export function inferMesh(nodes: readonly ImportedNode[]): Mesh {
+	const routers = findMeshRouters(nodes);
 	const routed = cabled(
 		routers.flatMap(router => endsOf(router, routers)),
 		routers.map(({node}) => node.name),
@@ -34,7 +34,7 @@ export function meshOf(nodes: readonly Node[]): Mesh {
 
 function cabled(ends: readonly End[], names: readonly string[]): Mesh {
 	const free = [...ends];
-	const cables: (readonly [Nic, Nic])[] = [];
+	const cables: (readonly [ImportedNic, ImportedNic])[] = [];
 	const take = (from: string, to: string, fits: (end: End, at: string) => boolean): void => {
 		const a = free.find(end => end.node === from && fits(end, to));
 		const b = free.find(end => end.node === to && fits(end, from));
@@ -67,7 +67,7 @@ const inOrder = (names: readonly string[]): readonly (readonly [string, string])
  * Returns the NICs that are cabled directly to another node. Bonds, bridges and subnets of several machines are
  * assumed to lead to a switch.
  */
-function endsOf({node, ports}: Router, routers: readonly Router[]): readonly End[] {
+function endsOf({node, ports}: MeshRouter, routers: readonly MeshRouter[]): readonly End[] {
 	return node.interfaces
 		.filter(iface => ports.includes(iface.name) && (iface.kind ?? 'card') === 'card')
 		.flatMap((iface): readonly End[] => {
@@ -80,18 +80,22 @@ function endsOf({node, ports}: Router, routers: readonly Router[]): readonly End
 		});
 }
 
-const hasAddressIn = ({interfaces}: Node, subnets: readonly string[]): boolean =>
+const hasAddressIn = ({interfaces}: ImportedNode, subnets: readonly string[]): boolean =>
 	interfaces.some(({addresses}) =>
-		addresses.some(held => subnets.some(subnet => isInSubnet(bare(held), subnet))),
+		addresses.some(held => subnets.some(subnet => isInSubnet(withoutPrefixLength(held), subnet))),
 	);
 
-function neighbourOf({facts}: Node, nic: string): string | null {
+function neighbourOf({facts}: ImportedNode, nic: string): string | null {
 	const device = facts?.neighbours.find(({value}) => value.nic === nic)?.value.device;
-	return device === undefined ? null : shortName(device);
+	return device === undefined ? null : serverNameOfHost(device);
 }
 
 /** Finds the node behind a NIC from a host route without a next hop. */
-function routedTo({facts}: Node, nic: string, routers: readonly Router[]): string | null {
+function routedTo(
+	{facts}: ImportedNode,
+	nic: string,
+	routers: readonly MeshRouter[],
+): string | null {
 	const route = facts?.hostRoutes.find(
 		({value: {device, via, to}}) =>
 			device === nic && via === null && routers.some(({address}) => address === to),

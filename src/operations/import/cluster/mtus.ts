@@ -2,10 +2,10 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {listed} from '../../../core/text.ts';
 import {parseAddress, subnetOf} from '../../../model/network/subnet.ts';
-import {serious, type Notes} from '../../../model/draft/import-notes.ts';
-import type {Node} from './cluster.types.ts';
+import {noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ImportedNode} from './cluster.types.ts';
 
-export function compareMtus(nodes: readonly Node[], notes: Notes): void {
+export function compareMtus(nodes: readonly ImportedNode[], notes: Notes): void {
 	const uses = nodes
 		.filter(({isAssumed}) => !isAssumed)
 		.flatMap(({name, interfaces}) =>
@@ -21,7 +21,7 @@ export function compareMtus(nodes: readonly Node[], notes: Notes): void {
 		const [first] = same;
 		if (same.some(({mtu}) => mtu !== first.mtu)) {
 			const values = same.map(({name, mtu}) => `${mtu} on ${name}`);
-			serious(
+			noteSerious(
 				notes,
 				`The MTUs in ${subnet} differ: ${listed(values, 8)}. Packets larger than the smallest vanish.`,
 				first.from,

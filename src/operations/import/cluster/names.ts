@@ -1,9 +1,9 @@
 /** Names of machines and things, and the addresses that they stand for. */
-import {bare, canonical} from '../addresses.ts';
-import type {Facts} from '../facts.types.ts';
+import {withoutPrefixLength, canonical} from '../addresses.ts';
+import type {MachineFacts} from '../facts.types.ts';
 
 /** Returns a host name without its domain, in the characters that a design allows for a server. */
-export function shortName(name: string): string {
+export function serverNameOfHost(name: string): string {
 	// pcs takes addresses for names.
 	const [first = ''] = /^\d+(\.\d+){3}$/.test(name) ? [`node-${name}`] : name.split('.');
 	const clean = first
@@ -21,29 +21,29 @@ export const plainName = (name: string): string =>
 		.replace(/^[-_]+/, '')
 		.slice(0, 50);
 
-export const ownAddresses = ({running, configured, loopbacks}: Facts): readonly string[] =>
+export const ownAddresses = ({running, configured, loopbacks}: MachineFacts): readonly string[] =>
 	[
 		...[...running, ...configured].flatMap(({addresses}) => addresses),
 		...loopbacks.map(({value}) => value),
-	].map(bare);
+	].map(withoutPrefixLength);
 
 /** The address that a host name has in the machines' hosts files; otherwise the text as it is. */
-export function resolved({hosts}: Facts, host: string): string {
+export function resolved({hosts}: MachineFacts, host: string): string {
 	const line = hosts.find(
 		({value: {names, address}}) =>
 			!/^(127\.|::1$)/.test(address) &&
 			names.some(name => name.toLowerCase() === host.toLowerCase()),
 	);
-	return canonical(bare(host)) ?? line?.value.address ?? host;
+	return canonical(withoutPrefixLength(host)) ?? line?.value.address ?? host;
 }
 
 /** The name that a machine's own hosts file gives to one of its addresses. */
-export function nameInHosts(facts: Facts): string | null {
+export function nameInHosts(facts: MachineFacts): string | null {
 	const machineAddresses = ownAddresses(facts);
 	const line = facts.hosts.find(
 		({value}) => value.address === '127.0.1.1' || machineAddresses.includes(value.address),
 	);
 	return line === undefined
 		? null
-		: shortName(line.value.names.find(name => !name.startsWith('localhost')) ?? '');
+		: serverNameOfHost(line.value.names.find(name => !name.startsWith('localhost')) ?? '');
 }

@@ -8,27 +8,27 @@
 import {isInSubnet} from '../../../model/network/subnet.ts';
 import {subnetsOf} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
-import type {Node} from './cluster.types.ts';
+import type {ImportedNode} from './cluster.types.ts';
 import {partsBelow} from './stack.ts';
 
-export type Nic = {readonly node: string; readonly name: string};
+export type ImportedNic = {readonly node: string; readonly name: string};
 
 /** One layer-2 network: the subnets in it, and the NICs that lead to it. */
-export type Wire = {
-	readonly nics: readonly Nic[];
+export type Layer2Network = {
+	readonly nics: readonly ImportedNic[];
 	readonly subnets: readonly string[];
 	readonly nodes: readonly string[];
 };
 
-export const isInWire =
-	({subnets}: Wire) =>
+export const isInLayer2Network =
+	({subnets}: Layer2Network) =>
 	(address: string): boolean =>
 		subnets.some(subnet => isInSubnet(address, subnet));
 
 /** `subnet`: also the name of a guests' bridge, which is one network on all nodes. */
-type Use = {readonly subnet: string; readonly node: string; readonly nics: readonly Nic[]};
+type Use = {readonly subnet: string; readonly node: string; readonly nics: readonly ImportedNic[]};
 
-export function wiresOf(nodes: readonly Node[]): readonly Wire[] {
+export function findLayer2Networks(nodes: readonly ImportedNode[]): readonly Layer2Network[] {
 	let groups: (readonly Use[])[] = [];
 	for (const use of nodes.flatMap(usesOf)) {
 		const related = groups.filter(group => group.some(other => touches(use, other)));
@@ -52,18 +52,18 @@ const touches = (use: Use, other: Use): boolean =>
 	use.subnet === other.subnet || use.nics.some(nic => other.nics.some(same(nic)));
 
 const same =
-	(nic: Nic) =>
-	(other: Nic): boolean =>
+	(nic: ImportedNic) =>
+	(other: ImportedNic): boolean =>
 		nic.node === other.node && nic.name === other.name;
 
-const unique = (nics: readonly Nic[]): readonly Nic[] =>
+const unique = (nics: readonly ImportedNic[]): readonly ImportedNic[] =>
 	nics.filter((nic, index) => nics.findIndex(same(nic)) === index);
 
-function usesOf({name: node, interfaces, guestBridges = []}: Node): readonly Use[] {
+function usesOf({name: node, interfaces, guestBridges = []}: ImportedNode): readonly Use[] {
 	return interfaces.flatMap(iface => {
 		// Each NIC below a loopback leads to another machine.
 		const nics =
-			iface.kind === 'loopback' ? [] : nicsOf(iface, interfaces).map(name => ({node, name}));
+			iface.kind === 'loopback' ? [] : nicNamesBelow(iface, interfaces).map(name => ({node, name}));
 		const subnets = subnetsOf(iface.addresses);
 		const keys = [
 			...subnets,
@@ -74,7 +74,10 @@ function usesOf({name: node, interfaces, guestBridges = []}: Node): readonly Use
 }
 
 /** Returns the names of the NICs under an interface. A tunnel has none, and neither has a bridge without ports, which only local guests see. */
-export const nicsOf = (iface: Interface, interfaces: readonly Interface[]): readonly string[] =>
+export const nicNamesBelow = (
+	iface: Interface,
+	interfaces: readonly Interface[],
+): readonly string[] =>
 	[...partsBelow(iface, interfaces), iface]
 		.filter(({kind, ports}) => (kind ?? 'card') === 'card' && ports.length === 0)
 		.map(({name}) => name);

@@ -2,45 +2,45 @@
 import {addressBits} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
 import {DESIGN_LIMITS} from '../../../model/design/limits.ts';
-import {bare, canonical, networkOf} from '../addresses.ts';
-import type {Facts, Interface} from '../facts.types.ts';
+import {withoutPrefixLength, canonical, networkOf} from '../addresses.ts';
+import type {MachineFacts, Interface} from '../facts.types.ts';
 import type {MachineFiles} from '../input/collect.ts';
 import {
 	EVERYTHING,
-	dropped,
-	minor,
-	serious,
+	noteDropped,
+	noteMinor,
+	noteSerious,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
 import {withAssumedNodes} from './assumed.ts';
-import type {RingLink, Node} from './cluster.types.ts';
+import type {RingLink, ImportedNode} from './cluster.types.ts';
 import type {ConfiguredNode} from './corosync.ts';
 import {identify} from './identify.ts';
 import {combineInterfaces} from './interfaces.ts';
-import {linksOf, withUnknownAddresses} from './links.ts';
-import {shortName} from './names.ts';
+import {inferRingLinks, withUnknownAddresses} from './links.ts';
+import {serverNameOfHost} from './names.ts';
 import {withLoopbacks} from './routing.ts';
 import {holderOf} from './stack.ts';
 import {cephSubnets} from './ways.ts';
-import {nicsOf} from './networks.ts';
+import {nicNamesBelow} from './networks.ts';
 
 type Known = {
 	readonly machines: readonly MachineFiles[];
 	/** The facts of all machines together. */
-	readonly facts: Facts;
+	readonly facts: MachineFacts;
 	readonly configured: readonly ConfiguredNode[];
 	/** The QDevice, which may be among the machines. */
 	readonly deviceHost: string | null;
 	readonly storageHosts: readonly string[];
 };
 
-export function nodesOf(
+export function buildImportedNodes(
 	known: Known,
 	notes: Notes,
-): {readonly nodes: readonly Node[]; readonly links: readonly RingLink[]} {
+): {readonly nodes: readonly ImportedNode[]; readonly links: readonly RingLink[]} {
 	const {facts, configured, deviceHost, storageHosts} = known;
 	const reported = withUnknownAddresses(reportedNodes(known, notes), configured, notes);
-	const links = linksOf(configured, reported, notes);
+	const links = inferRingLinks(configured, reported, notes);
 	const onLinks = links.flatMap(({addresses}) => [...addresses.values()]);
 	const asked = [...onLinks, ...facts.monitors.flatMap(({value}) => value.address ?? [])];
 	const targets = [
@@ -64,7 +64,10 @@ export function nodesOf(
 	return {nodes, links};
 }
 
-function reportedNodes({machines, configured, deviceHost}: Known, notes: Notes): readonly Node[] {
+function reportedNodes(
+	{machines, configured, deviceHost}: Known,
+	notes: Notes,
+): readonly ImportedNode[] {
 	const named = identify(machines, configured, notes);
 	const others = [...named.keys()].filter(name => configured.every(node => node.name !== name));
 	const all = [
@@ -72,23 +75,23 @@ function reportedNodes({machines, configured, deviceHost}: Known, notes: Notes):
 		...others.map(name => ({name, nodeid: null, votes: null, from: null})),
 	];
 	if (all.length > DESIGN_LIMITS.servers)
-		dropped(
+		noteDropped(
 			notes,
 			`A design takes ${DESIGN_LIMITS.servers} of the ${all.length} servers.`,
 			EVERYTHING,
 		);
-	return all.slice(0, DESIGN_LIMITS.servers).map((node): Node => {
+	return all.slice(0, DESIGN_LIMITS.servers).map((node): ImportedNode => {
 		const facts = named.get(node.name) ?? null;
 		const interfaces = facts === null ? [] : combineInterfaces(node.name, facts, notes);
 		const made = {...node, role: 'member' as const, facts, interfaces, isAssumed: false};
 		if (configured.length === 0 || !others.includes(node.name)) return made;
 		if (
 			deviceHost !== null &&
-			(holderOf(made, deviceHost) !== undefined || shortName(deviceHost) === node.name)
+			(holderOf(made, deviceHost) !== undefined || serverNameOfHost(deviceHost) === node.name)
 		)
 			return {...made, role: 'arbiter'};
 		// A firewall or a storage server is expected beside the cluster; a machine that runs corosync is not.
-		const report = facts?.corosync.length === 0 ? minor : serious;
+		const report = facts?.corosync.length === 0 ? noteMinor : noteSerious;
 		report(
 			notes,
 			`corosync.conf does not list ${node.name}: the design has it beside the cluster.`,
@@ -98,9 +101,9 @@ function reportedNodes({machines, configured, deviceHost}: Known, notes: Notes):
 }
 
 /** Treats the addresses of Ceph's monitors like a link. They show the storage addresses of nodes that have no report. */
-function monitorLink({monitors}: Facts): readonly RingLink[] {
+function monitorLink({monitors}: MachineFacts): readonly RingLink[] {
 	const addresses = monitors.flatMap(({value: {name, address}}) =>
-		name === null || address === null ? [] : [[shortName(name), address] as const],
+		name === null || address === null ? [] : [[serverNameOfHost(name), address] as const],
 	);
 	return addresses.length === 0 ? [] : [{number: 9, addresses: new Map(addresses)}];
 }
@@ -109,12 +112,16 @@ function monitorLink({monitors}: Facts): readonly RingLink[] {
  * Keeps one interface for each subnet, as the kernel uses only one and a design allows no second. It prefers the one
  * that the cluster uses.
  */
-function withoutOverlaps(node: Node, asked: readonly string[], notes: Notes): Node {
+function withoutOverlaps(node: ImportedNode, asked: readonly string[], notes: Notes): ImportedNode {
 	const rank = (iface: Interface): number =>
-		iface.addresses.some(held => asked.includes(bare(held))) ? 0 : iface.gateway === null ? 2 : 1;
+		iface.addresses.some(held => asked.includes(withoutPrefixLength(held)))
+			? 0
+			: iface.gateway === null
+				? 2
+				: 1;
 	const owners = new Map(
 		node.interfaces
-			.filter(iface => nicsOf(iface, node.interfaces).length > 0)
+			.filter(iface => nicNamesBelow(iface, node.interfaces).length > 0)
 			.toSorted((a, b) => rank(a) - rank(b))
 			.toReversed()
 			.flatMap(iface => iface.addresses.map(held => [networkOf(held), iface] as const)),
@@ -124,7 +131,7 @@ function withoutOverlaps(node: Node, asked: readonly string[], notes: Notes): No
 			held => rank(iface) > 0 && (owners.get(networkOf(held)) ?? iface) !== iface,
 		);
 		if (lost.length === 0) return iface;
-		dropped(
+		noteDropped(
 			notes,
 			`${node.name}: ${listed(lost)} of ${iface.name} is left out, as another interface is in the same subnet. Linux sends through only one of them.`,
 			{from: iface.from},
@@ -140,8 +147,9 @@ function withoutOverlaps(node: Node, asked: readonly string[], notes: Notes): No
  */
 function withFirst(iface: Interface, asked: readonly string[]): Interface {
 	const first =
-		asked.map(address => iface.addresses.find(held => bare(held) === address)).find(Boolean) ??
-		iface.addresses[0];
+		asked
+			.map(address => iface.addresses.find(held => withoutPrefixLength(held) === address))
+			.find(Boolean) ?? iface.addresses[0];
 	if (first === undefined) return iface;
 	const isSwapped =
 		iface.otherGateway !== null && addressBits(iface.otherGateway) === addressBits(first);

@@ -1,11 +1,11 @@
 /** Machines that the cluster needs and that are no nodes of it: the QDevice, and servers of shared storage. */
 import {usualPrefix} from '../../../core/address-family.ts';
-import {bare, canonical, freeAddress, isOnLink, prefixOf} from '../addresses.ts';
+import {withoutPrefixLength, canonical, freeAddress, isOnLink, prefixOf} from '../addresses.ts';
 import type {Interface, Origin} from '../facts.types.ts';
 import {emptyInterface} from '../formats/_interface.ts';
-import {comment, placeText, type Notes} from '../../../model/draft/import-notes.ts';
-import type {Node} from './cluster.types.ts';
-import {shortName} from './names.ts';
+import {comment, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ImportedNode} from './cluster.types.ts';
+import {serverNameOfHost} from './names.ts';
 import {addressesOfNode, holderOf, takenAddresses} from './stack.ts';
 
 export type Outsider = {
@@ -20,10 +20,10 @@ export type Outsider = {
 
 /** Adds the machines outside the cluster to the nodes. The returned `addresses` gives the address that each of their hosts has in the design. */
 export function withOutsiders(
-	given: readonly Node[],
+	given: readonly ImportedNode[],
 	wanted: readonly Outsider[],
 	notes: Notes,
-): {readonly nodes: readonly Node[]; readonly addresses: ReadonlyMap<string, string>} {
+): {readonly nodes: readonly ImportedNode[]; readonly addresses: ReadonlyMap<string, string>} {
 	const nodes = [...given];
 	const addresses = new Map<string, string>();
 	const taken = new Set([...takenAddresses(given), ...wanted.flatMap(({hosts}) => hosts)]);
@@ -53,7 +53,7 @@ export function withOutsiders(
 		}
 		for (const interfaces of controllers) {
 			const node = outsideNode({name: outsider.name, role: outsider.role, interfaces}, nodes);
-			comment(notes, ['servers', node.name], `from ${placeText(outsider.from)}`);
+			comment(notes, ['servers', node.name], `from ${formatOrigin(outsider.from)}`);
 			nodes.push(node);
 		}
 	}
@@ -61,9 +61,9 @@ export function withOutsiders(
 }
 
 export function outsideNode(
-	{name, role, interfaces}: Pick<Node, 'name' | 'role' | 'interfaces'>,
-	nodes: readonly Node[],
-): Node {
+	{name, role, interfaces}: Pick<ImportedNode, 'name' | 'role' | 'interfaces'>,
+	nodes: readonly ImportedNode[],
+): ImportedNode {
 	const names = [name, ...nodes.map((_, index) => `${name}${index + 2}`)];
 	const free = names.find(candidate => nodes.every(node => node.name !== candidate)) ?? name;
 	return {
@@ -80,12 +80,14 @@ export function outsideNode(
 
 type Around = {
 	readonly outsider: Outsider;
-	readonly nodes: readonly Node[];
+	readonly nodes: readonly ImportedNode[];
 	readonly taken: Set<string>;
 };
 
 function placeholder(host: string, {outsider, nodes, taken}: Around, notes: Notes): string {
-	const [known] = nodes.filter(({name}) => name === shortName(host)).flatMap(addressesOfNode);
+	const [known] = nodes
+		.filter(({name}) => name === serverNameOfHost(host))
+		.flatMap(addressesOfNode);
 	if (known !== undefined) return known;
 	const interfaces = nodes.flatMap(node => node.interfaces);
 	const subnets = [...interfaces.filter(({gateway}) => gateway !== null), ...interfaces].flatMap(
@@ -112,7 +114,7 @@ function placeholder(host: string, {outsider, nodes, taken}: Around, notes: Note
 /** Places an outside address in a subnet or a VPN of the nodes, or beyond their gateways, with a gateway of its own. */
 function placeOf(
 	address: string,
-	nodes: readonly Node[],
+	nodes: readonly ImportedNode[],
 	taken: ReadonlySet<string>,
 ): Partial<Interface> {
 	const near = nodes
@@ -121,7 +123,10 @@ function placeOf(
 		)
 		// Tailscale gives single addresses out of 100.64.0.0/10.
 		.find(({iface, held}) =>
-			isOnLink(address, iface.name.startsWith('tailscale') ? `${bare(held)}/10` : held),
+			isOnLink(
+				address,
+				iface.name.startsWith('tailscale') ? `${withoutPrefixLength(held)}/10` : held,
+			),
 		);
 	if (near === undefined) {
 		const withPrefix = `${address}/${usualPrefix(address)}`;

@@ -6,8 +6,8 @@
 import {parseAddress, subnetOf} from '../../../model/network/subnet.ts';
 import {isPrivate, prefixOf} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
-import type {Node} from './cluster.types.ts';
-import type {Nic} from './networks.ts';
+import type {ImportedNode} from './cluster.types.ts';
+import type {ImportedNic} from './networks.ts';
 import {partsBelow} from './stack.ts';
 
 export type RentedVlan = {
@@ -19,8 +19,8 @@ export type RentedVlan = {
 	readonly mtu: number;
 };
 
-export function splitRented(nodes: readonly Node[]): {
-	readonly nodes: readonly Node[];
+export function splitRented(nodes: readonly ImportedNode[]): {
+	readonly nodes: readonly ImportedNode[];
 	readonly vlans: readonly RentedVlan[];
 } {
 	const homes = nodes.map(homeOf);
@@ -59,7 +59,7 @@ export const isVswitch = ({tag, mtu}: RentedVlan): boolean =>
 const isHostersSubnet = (subnet: string): boolean => !isPrivate(subnet) && prefixOf(subnet) > 24;
 
 /** Where a node's default gateway is: the subnet, and the NICs that lead there. */
-function homeOf({interfaces}: Node): {subnet: string; nics: readonly string[]} | undefined {
+function homeOf({interfaces}: ImportedNode): {subnet: string; nics: readonly string[]} | undefined {
 	const way = interfaces.find(({gateway, addresses}) => gateway !== null && addresses.length > 0);
 	const address = parseAddress(way?.addresses[0] ?? '');
 	return way === undefined || address === null
@@ -71,7 +71,7 @@ function homeOf({interfaces}: Node): {subnet: string; nics: readonly string[]} |
 }
 
 function vlanOn(
-	{name: node}: Node,
+	{name: node}: ImportedNode,
 	iface: Interface,
 	nics: readonly string[],
 ): readonly RentedVlan[] {
@@ -83,5 +83,5 @@ function vlanOn(
 
 export const isVlanOf =
 	(vlans: readonly RentedVlan[]) =>
-	({node, name}: Nic): boolean =>
+	({node, name}: ImportedNic): boolean =>
 		vlans.some(vlan => vlan.node === node && vlan.name === name);

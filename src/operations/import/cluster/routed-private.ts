@@ -1,15 +1,15 @@
 /** A cloud's private network is routed: each server has a /32, and a route to the whole network through the provider's router. */
 import {addressBits} from '../../../core/address-family.ts';
-import {bare, isOnLink, prefixOf} from '../addresses.ts';
+import {withoutPrefixLength, isOnLink, prefixOf} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
 import type {SubnetRoute} from '../routing.types.ts';
-import type {Node} from './cluster.types.ts';
+import type {ImportedNode} from './cluster.types.ts';
 import {addressesOfNode, interfaceOn} from './stack.ts';
 
 /** Gives each machine its routes of that kind. One without files is taken to be attached like the others. */
-export function withProviderRoutes(nodes: readonly Node[]): readonly Node[] {
+export function withProviderRoutes(nodes: readonly ImportedNode[]): readonly ImportedNode[] {
 	const owned = new Set(nodes.flatMap(addressesOfNode));
-	const writtenOn = (node: Node): readonly SubnetRoute[] =>
+	const writtenOn = (node: ImportedNode): readonly SubnetRoute[] =>
 		(node.facts?.subnetRoutes ?? [])
 			.map(({value}) => value)
 			.filter(({via}) => !owned.has(via) && interfaceOn(node, via) === undefined)
@@ -30,11 +30,13 @@ const isSingleIn = ({subnet}: SubnetRoute, {kind, gateway, addresses}: Interface
 	(kind ?? 'card') === 'card' &&
 	gateway === null &&
 	prefixOf(subnet) > 0 &&
-	addresses.some(held => prefixOf(held) === addressBits(held) && isOnLink(bare(held), subnet));
+	addresses.some(
+		held => prefixOf(held) === addressBits(held) && isOnLink(withoutPrefixLength(held), subnet),
+	);
 
-function attachedLike(routes: readonly SubnetRoute[], node: Node): Node {
+function attachedLike(routes: readonly SubnetRoute[], node: ImportedNode): ImportedNode {
 	const isInside = (held: string): boolean =>
-		routes.some(({subnet}) => isOnLink(bare(held), subnet));
+		routes.some(({subnet}) => isOnLink(withoutPrefixLength(held), subnet));
 	return {
 		...node,
 		interfaces: node.interfaces.map(iface =>
@@ -42,7 +44,9 @@ function attachedLike(routes: readonly SubnetRoute[], node: Node): Node {
 				? {
 						...iface,
 						gateway: null,
-						addresses: iface.addresses.map(held => `${bare(held)}/${addressBits(held)}`),
+						addresses: iface.addresses.map(
+							held => `${withoutPrefixLength(held)}/${addressBits(held)}`,
+						),
 					}
 				: iface,
 		),

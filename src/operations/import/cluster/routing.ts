@@ -14,30 +14,30 @@ import {LOOPBACK} from '../../../model/network/routing.types.ts';
 import type {Interface} from '../facts.types.ts';
 import type {FrrInterface, HostRoute} from '../routing.types.ts';
 import {emptyInterface} from '../formats/_interface.ts';
-import {ANY_FAILURE, dropped, type Notes} from '../../../model/draft/import-notes.ts';
-import type {Node, Spoken} from './cluster.types.ts';
-import {bare, canonical} from '../addresses.ts';
-import {shortName} from './names.ts';
+import {ANY_FAILURE, noteDropped, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ImportedNode, LoopbackRouting} from './cluster.types.ts';
+import {withoutPrefixLength, canonical} from '../addresses.ts';
+import {serverNameOfHost} from './names.ts';
 import {interfaceOn} from './stack.ts';
 
-export type Router = {
-	readonly node: Node;
+export type MeshRouter = {
+	readonly node: ImportedNode;
 	readonly address: string;
 	/** The interfaces that lead to the others. */
 	readonly ports: readonly string[];
 };
 
-type Speaker = Router & {readonly spoken: Spoken};
+type Speaker = MeshRouter & {readonly spoken: LoopbackRouting};
 
 /**
  * Adds a loopback interface to each node of a routed mesh. `asked` holds the addresses by which corosync and Ceph
  * reach the nodes.
  */
 export function withLoopbacks(
-	nodes: readonly Node[],
+	nodes: readonly ImportedNode[],
 	asked: readonly string[],
 	notes: Notes,
-): readonly Node[] {
+): readonly ImportedNode[] {
 	const knownSpeakers = nodes.map(node => speakerOf(node, {nodes, asked}));
 	const model = knownSpeakers.find(speaker => speaker !== null);
 	const speakers = nodes.flatMap(
@@ -50,7 +50,7 @@ export function withLoopbacks(
 	);
 	if (others.length > 0) {
 		const protocols = new Set(others.flatMap(routerProtocols));
-		dropped(
+		noteDropped(
 			notes,
 			`FRR on ${listed(others.map(({name}) => name))} is left out${protocols.size === 0 ? '' : ` (${listed([...protocols])})`}: ` +
 				'a design has routes between servers that are cabled to each other, ' +
@@ -92,7 +92,9 @@ function reachEachOther(speakers: readonly Speaker[], {nodes, asked}: Around): b
 	const ends = speakers.flatMap(({ports}) => ports).length;
 	const isNumbered = ({node, ports, address}: Speaker): boolean =>
 		node.interfaces.some(
-			iface => ports.includes(iface.name) && iface.addresses.some(held => bare(held) !== address),
+			iface =>
+				ports.includes(iface.name) &&
+				iface.addresses.some(held => withoutPrefixLength(held) !== address),
 		);
 	return (
 		speakers.every(({spoken}) => spoken.protocol === first.spoken.protocol) &&
@@ -101,7 +103,7 @@ function reachEachOther(speakers: readonly Speaker[], {nodes, asked}: Around): b
 	);
 }
 
-const isUnknown = ({facts}: Node): boolean => facts === null;
+const isUnknown = ({facts}: ImportedNode): boolean => facts === null;
 
 /** Reports a NIC name that is part of the mesh on one node but not on another. A design names these NICs once for all servers. */
 function reportMixedNicNames(speakers: readonly Speaker[], notes: Notes): void {
@@ -110,7 +112,7 @@ function reportMixedNicNames(speakers: readonly Speaker[], notes: Notes): void {
 		const wrong = node.interfaces.filter(({name}) => all.has(name) && !ports.includes(name));
 		if (wrong.length > 0) {
 			const names = listed(wrong.map(({name}) => name));
-			dropped(
+			noteDropped(
 				notes,
 				`${node.name}: ${names} does not lead to the other servers, but a NIC of this name does on another one. ` +
 					`The design has both in \`routing.over\`; rename one of them there.`,
@@ -120,7 +122,7 @@ function reportMixedNicNames(speakers: readonly Speaker[], notes: Notes): void {
 	}
 }
 
-const routerProtocols = ({facts}: Node): readonly string[] =>
+const routerProtocols = ({facts}: ImportedNode): readonly string[] =>
 	(facts?.frr ?? []).flatMap(({value}) => value.protocols);
 
 /**
@@ -128,7 +130,7 @@ const routerProtocols = ({facts}: Node): readonly string[] =>
  * for static routes, or because of `arp_ignore`. They keep it as a line for the export.
  */
 function interfacesOf({node, address, ports}: Speaker): readonly Interface[] {
-	const isIt = (held: string): boolean => bare(held) === address;
+	const isIt = (held: string): boolean => withoutPrefixLength(held) === address;
 	const from = node.facts?.loopbacks.find(({value}) => isIt(value))?.from;
 	const [first] = node.interfaces;
 	// The design uses the first address. The others are reached in the same way.
@@ -157,20 +159,20 @@ function interfacesOf({node, address, ports}: Speaker): readonly Interface[] {
 /** Whether this is a dummy interface, which Proxmox VE's fabrics use instead of the loopback. */
 const isDummy = (name: string): boolean => name.startsWith('dummy');
 
-type Around = {readonly nodes: readonly Node[]; readonly asked: readonly string[]};
+type Around = {readonly nodes: readonly ImportedNode[]; readonly asked: readonly string[]};
 
-const loopbackAddresses = ({facts, interfaces}: Node): readonly string[] =>
+const loopbackAddresses = ({facts, interfaces}: ImportedNode): readonly string[] =>
 	[
 		...(facts?.loopbacks ?? []).map(({value}) => value),
 		...interfaces.filter(({name}) => isDummy(name)).flatMap(({addresses}) => addresses),
-	].flatMap(text => canonical(bare(text)) ?? []);
+	].flatMap(text => canonical(withoutPrefixLength(text)) ?? []);
 
 /**
  * Guesses the mesh if the cluster uses an address on `lo` and no file shows its routing. It takes the NICs that
  * nothing else uses.
  */
 function guessedSpeaker(
-	node: Node,
+	node: ImportedNode,
 	asked: readonly string[],
 	model: Speaker | undefined,
 ): Speaker | null {
@@ -198,7 +200,7 @@ function guessedSpeaker(
 			};
 }
 
-function speakerOf(node: Node, {nodes, asked}: Around): Speaker | null {
+function speakerOf(node: ImportedNode, {nodes, asked}: Around): Speaker | null {
 	const loopbacks = loopbackAddresses(node);
 	const known = new Set([...asked, ...nodes.flatMap(addressesOf)]);
 	const {spoken, ports: all} = spokenBy(node, {known, nodes});
@@ -210,16 +212,16 @@ function speakerOf(node: Node, {nodes, asked}: Around): Speaker | null {
 	return address === null || ports.length === 0 ? null : {node, spoken, address, ports};
 }
 
-const addressesOf = ({facts, interfaces}: Node): readonly string[] =>
+const addressesOf = ({facts, interfaces}: ImportedNode): readonly string[] =>
 	[
 		...(facts?.loopbacks ?? []).map(({value}) => value),
 		...interfaces.flatMap(({addresses}) => addresses),
-	].map(bare);
+	].map(withoutPrefixLength);
 
 /** Finds a node's routing protocol and its ports, from frr.conf or else from the kernel's routes. */
 function spokenBy(
-	node: Node,
-	{known, nodes}: {readonly known: ReadonlySet<string>; readonly nodes: readonly Node[]},
+	node: ImportedNode,
+	{known, nodes}: {readonly known: ReadonlySet<string>; readonly nodes: readonly ImportedNode[]},
 ): Pick<Speaker, 'spoken' | 'ports'> {
 	const {facts, interfaces} = node;
 	const configuration = facts?.frr[0]?.value;
@@ -228,7 +230,9 @@ function spokenBy(
 		interfaces.some(
 			iface =>
 				iface.name === name &&
-				iface.addresses.some(held => networks.some(subnet => isInSubnet(bare(held), subnet))),
+				iface.addresses.some(held =>
+					networks.some(subnet => isInSubnet(withoutPrefixLength(held), subnet)),
+				),
 		);
 	const speaking = interfaces.flatMap(({name}) => {
 		const frrInterface = configuration?.interfaces.find(iface => iface.name === name);
@@ -257,11 +261,14 @@ function spokenBy(
  * Returns the static routes to another machine's loopback address whose next hop is that machine itself, at the other
  * end of a cable.
  */
-function routesToLoopbacks(node: Node, nodes: readonly Node[]): readonly HostRoute[] {
+function routesToLoopbacks(
+	node: ImportedNode,
+	nodes: readonly ImportedNode[],
+): readonly HostRoute[] {
 	const {hostRoutes = [], subnetRoutes = []} = node.facts ?? {};
 	return [
 		...hostRoutes.map(({value: {to, via}}) => ({to, via})),
-		...subnetRoutes.map(({value: {subnet, via}}) => ({to: bare(subnet), via})),
+		...subnetRoutes.map(({value: {subnet, via}}) => ({to: withoutPrefixLength(subnet), via})),
 	].flatMap(({to, via}) => {
 		const owner = nodes.find(other => loopbackAddresses(other).includes(to));
 		const port = via === null ? undefined : interfaceOn(node, via);
@@ -276,28 +283,28 @@ function routesToLoopbacks(node: Node, nodes: readonly Node[]): readonly HostRou
  * Whether a port leads to another node and not to a router. The signs of a router are the default gateway, an unknown
  * LLDP neighbour, or a subnet without another node.
  */
-function leadsToNode(node: Node, port: string, nodes: readonly Node[]): boolean {
+function leadsToNode(node: ImportedNode, port: string, nodes: readonly ImportedNode[]): boolean {
 	const neighbour = node.facts?.neighbours.find(({value}) => value.nic === port)?.value.device;
 	const iface = node.interfaces.find(({name}) => name === port);
 	const subnets = (iface?.addresses ?? [])
 		.flatMap(text => parseAddress(text) ?? [])
 		.filter(({family, prefixLength}) => prefixLength < (family === 4 ? 32 : 128))
 		.map(subnetOf);
-	const isNear = (other: Node): boolean =>
+	const isNear = (other: ImportedNode): boolean =>
 		isUnknown(other) ||
 		addressesOf(other).some(address => subnets.some(subnet => isInSubnet(address, subnet)));
 	return (
 		iface?.gateway === null &&
-		(neighbour === undefined || nodes.some(({name}) => name === shortName(neighbour))) &&
+		(neighbour === undefined || nodes.some(({name}) => name === serverNameOfHost(neighbour))) &&
 		(subnets.length === 0 || nodes.some(other => other !== node && isNear(other)))
 	);
 }
 
 /** Returns the address that all these NICs share, as in the simple mesh of Proxmox’s page “Full Mesh Network for Ceph Server”. */
-function sharedAddress({interfaces}: Node, ports: readonly string[]): string | null {
+function sharedAddress({interfaces}: ImportedNode, ports: readonly string[]): string | null {
 	const [first, ...others] = interfaces
 		.filter(({name}) => ports.includes(name))
-		.map(({addresses}) => addresses.map(bare));
+		.map(({addresses}) => addresses.map(withoutPrefixLength));
 	return others.length === 0
 		? null
 		: (first?.find(address => others.every(otherAddresses => otherAddresses.includes(address))) ??
@@ -305,11 +312,11 @@ function sharedAddress({interfaces}: Node, ports: readonly string[]): string | n
 }
 
 /** Returns the machines that others have a route to, with the address and the interfaces that lead there. */
-export const routersOf = (nodes: readonly Node[]): readonly Router[] =>
+export const findMeshRouters = (nodes: readonly ImportedNode[]): readonly MeshRouter[] =>
 	nodes.flatMap(node => {
 		const loopback = node.interfaces.find(({kind}) => kind === 'loopback');
 		const address = loopback?.addresses[0];
 		return loopback === undefined || address === undefined
 			? []
-			: [{node, address: bare(address), ports: loopback.ports}];
+			: [{node, address: withoutPrefixLength(address), ports: loopback.ports}];
 	});

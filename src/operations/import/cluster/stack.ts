@@ -1,25 +1,28 @@
 /** Looks up the interfaces of an imported node, and how its VLANs, bridges and bonds are stacked on its NICs. */
-import {bare, isOnLink} from '../addresses.ts';
+import {withoutPrefixLength, isOnLink} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
-import type {Node} from './cluster.types.ts';
+import type {ImportedNode} from './cluster.types.ts';
 
 /** The interface that has exactly this address. */
-export const holderOf = ({interfaces}: Node, address: string | undefined): Interface | undefined =>
-	interfaces.find(({addresses}) => addresses.some(held => bare(held) === address));
+export const holderOf = (
+	{interfaces}: ImportedNode,
+	address: string | undefined,
+): Interface | undefined =>
+	interfaces.find(({addresses}) => addresses.some(held => withoutPrefixLength(held) === address));
 
 /** The interface that has this address as a neighbour, or that has an address in this subnet. */
-export const interfaceOn = ({interfaces}: Node, target: string): Interface | undefined =>
+export const interfaceOn = ({interfaces}: ImportedNode, target: string): Interface | undefined =>
 	interfaces.find(({addresses}) => addresses.some(held => isNear(held, target)));
 
 /** Whether the address `own` lies in the subnet `target`, or the plain address `target` lies in the subnet of `own`. */
 export const isNear = (held: string, target: string): boolean =>
 	target.includes('/') ? isOnLink(held, target) : isOnLink(target, held);
 
-export const addressesOfNode = ({interfaces}: Node): readonly string[] =>
-	interfaces.flatMap(({addresses}) => addresses.map(bare));
+export const addressesOfNode = ({interfaces}: ImportedNode): readonly string[] =>
+	interfaces.flatMap(({addresses}) => addresses.map(withoutPrefixLength));
 
 /** All addresses and gateways in use, which a placeholder address must avoid. */
-export const takenAddresses = (nodes: readonly Node[]): Set<string> =>
+export const takenAddresses = (nodes: readonly ImportedNode[]): Set<string> =>
 	new Set(
 		nodes.flatMap(node => [
 			...addressesOfNode(node),
@@ -49,10 +52,10 @@ export function wireTag(iface: Interface, interfaces: readonly Interface[]): num
 }
 
 /** The nodes' own addresses, and those that move between them. */
-export const heldAddresses = (nodes: readonly Node[]): ReadonlySet<string> =>
+export const heldAddresses = (nodes: readonly ImportedNode[]): ReadonlySet<string> =>
 	new Set([
 		...nodes.flatMap(addressesOfNode),
 		...nodes
 			.flatMap(({facts}) => facts?.vrrp ?? [])
-			.flatMap(({value}) => value.addresses.map(({address}) => bare(address))),
+			.flatMap(({value}) => value.addresses.map(({address}) => withoutPrefixLength(address))),
 	]);

@@ -1,6 +1,6 @@
 /** What each storage of storage.cfg is in a design: local, the cluster's Ceph or Gluster, or a store on a server elsewhere. */
-import type {Facts, Origin, Said, Storage} from '../facts.types.ts';
-import {minor, type Notes} from '../../../model/draft/import-notes.ts';
+import type {MachineFacts, Origin, Sourced, StorageEntry} from '../facts.types.ts';
+import {noteMinor, type Notes} from '../../../model/draft/import-notes.ts';
 import {plainName, resolved} from './names.ts';
 
 export type ImportedStore = {
@@ -20,7 +20,7 @@ export type Stores = {
 	readonly places: ReadonlyMap<string, string>;
 };
 
-export function storesOf(facts: Facts, notes: Notes, kept: readonly string[]): Stores {
+export function importStores(facts: MachineFacts, notes: Notes, kept: readonly string[]): Stores {
 	const remote: ImportedStore[] = [];
 	const places = new Map<string, string>();
 	const used = new Set(facts.guests.flatMap(({storages}) => storages));
@@ -34,7 +34,7 @@ export function storesOf(facts: Facts, notes: Notes, kept: readonly string[]): S
 			knowsAllDisks(facts) &&
 			!kept.includes(plainName(name))
 		) {
-			minor(
+			noteMinor(
 				notes,
 				`No guest in these files has a disk on the storage ${name}, so the design leaves it out.`,
 				storage.from,
@@ -50,7 +50,7 @@ export function storesOf(facts: Facts, notes: Notes, kept: readonly string[]): S
 	return {remote, places};
 }
 
-function knowsAllDisks({guests, haServices, haResources}: Facts): boolean {
+function knowsAllDisks({guests, haServices, haResources}: MachineFacts): boolean {
 	const known = new Set(guests.map(({id}) => id));
 	return (
 		known.size > 0 &&
@@ -59,8 +59,8 @@ function knowsAllDisks({guests, haServices, haResources}: Facts): boolean {
 }
 
 function placeInCluster(
-	{type, name, isShared, servers, volume}: Storage,
-	{monitors, gluster, drbd}: Facts,
+	{type, name, isShared, servers, volume}: StorageEntry,
+	{monitors, gluster, drbd}: MachineFacts,
 ): string | null {
 	if (!isShared) return 'local';
 	if (gluster.some(({value}) => value.name === volume)) return `gluster:${volume ?? ''}`;
@@ -78,7 +78,11 @@ const KINDS = new Map<string, ImportedStore['kind']>([
 	['dir', 'nfs'],
 ]);
 
-function storeOf({value, from}: Said<Storage>, facts: Facts, notes: Notes): ImportedStore {
+function storeOf(
+	{value, from}: Sourced<StorageEntry>,
+	facts: MachineFacts,
+	notes: Notes,
+): ImportedStore {
 	const {type, base} = value;
 	const [name, kind] = [plainName(value.name) || 'shared', KINDS.get(type) ?? 'iscsi'];
 	const hosts = [...new Set(hostsOf(value, facts).map(host => resolved(facts, host)))];
@@ -118,8 +122,8 @@ function storeOf({value, from}: Said<Storage>, facts: Facts, notes: Notes): Impo
 
 /** Returns a store's addresses. For iSCSI these are all portals of the target, because Proxmox VE logs in to all that it discovers. */
 function hostsOf(
-	{type, servers, base, target}: Storage,
-	{storages, portals}: Facts,
+	{type, servers, base, target}: StorageEntry,
+	{storages, portals}: MachineFacts,
 ): readonly string[] {
 	if (type !== 'lvm' && type !== 'iscsi') return servers.slice(0, 1);
 	const entries = storages.map(({value}) => value).filter(entry => entry.type === 'iscsi');

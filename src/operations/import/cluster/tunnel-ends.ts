@@ -1,9 +1,9 @@
 /** Assembles a machine's tunnel ends from the daemon's configuration, its up script and tinc's host files. */
-import type {Facts, Interface, Said, TunnelEnd} from '../facts.types.ts';
+import type {MachineFacts, Interface, Sourced, TunnelEndConfig} from '../facts.types.ts';
 import {emptyInterface} from '../formats/_interface.ts';
 import {baseName} from '../formats/_options.ts';
 
-export const tunnelEnds = (facts: Facts): readonly Said<TunnelEnd>[] =>
+export const tunnelEnds = (facts: MachineFacts): readonly Sourced<TunnelEndConfig>[] =>
 	facts.tunnels.map(({value, from}) => {
 		const script = scriptOf(value, facts);
 		const end = value.kind === 'tinc' ? withHosts(value, facts) : value;
@@ -21,7 +21,7 @@ export const tunnelEnds = (facts: Facts): readonly Said<TunnelEnd>[] =>
 		};
 	});
 
-function scriptOf({script}: TunnelEnd, {tunnelScripts}: Facts) {
+function scriptOf({script}: TunnelEndConfig, {tunnelScripts}: MachineFacts) {
 	if (script === null) {
 		return undefined;
 	}
@@ -33,7 +33,7 @@ function scriptOf({script}: TunnelEnd, {tunnelScripts}: Facts) {
 }
 
 /** Adds the addresses of tinc's peers, each of which has its own host file. */
-function withHosts(end: TunnelEnd, {tincHosts}: Facts): TunnelEnd {
+function withHosts(end: TunnelEndConfig, {tincHosts}: MachineFacts): TunnelEndConfig {
 	const folder = end.script?.replace(/\/tinc-up$/, '');
 	const hosts = tincHosts.map(({value}) => value).filter(host => host.folder === folder);
 	const tincName = end.options.get('name');
@@ -62,7 +62,7 @@ const MADE_BY = {
 } as const;
 
 /** Returns the interfaces that tunnel daemons create, which /etc/network/interfaces may not mention. */
-export const tunnelInterfaces = (facts: Facts): readonly Interface[] =>
+export const tunnelInterfaces = (facts: MachineFacts): readonly Interface[] =>
 	tunnelEnds(facts).flatMap(({value: {kind, device, addresses, mtu}, from}) =>
 		device === null
 			? []
@@ -78,7 +78,7 @@ export const tunnelInterfaces = (facts: Facts): readonly Interface[] =>
 	);
 
 /** Returns the tunnels that up scripts add to each bridge. */
-export const bridgedTunnels = (facts: Facts): ReadonlyMap<string, readonly string[]> => {
+export const bridgedTunnels = (facts: MachineFacts): ReadonlyMap<string, readonly string[]> => {
 	const pairs = facts.tunnels.flatMap(({value}) => {
 		const bridge = scriptOf(value, facts)?.bridge ?? null;
 		return bridge === null || value.device === null ? [] : [{bridge, device: value.device}];

@@ -4,25 +4,25 @@
  */
 import {addressBits} from '../../../core/address-family.ts';
 import {isInSubnet} from '../../../model/network/subnet.ts';
-import type {Interface, TunnelEnd, TunnelPeer} from '../facts.types.ts';
-import type {Node} from './cluster.types.ts';
-import {bare, subnetsOf} from '../addresses.ts';
+import type {Interface, TunnelEndConfig, TunnelPeer} from '../facts.types.ts';
+import type {ImportedNode} from './cluster.types.ts';
+import {withoutPrefixLength, subnetsOf} from '../addresses.ts';
 import {addressesOfNode} from './stack.ts';
 import {tunnelEnds} from './tunnel-ends.ts';
 
-export type End = {
-	readonly node: Node;
+export type VpnEnd = {
+	readonly node: ImportedNode;
 	readonly iface: Interface;
 	/** `null`: only its interface is known. */
-	readonly config: TunnelEnd | null;
+	readonly config: TunnelEndConfig | null;
 };
 
 /** The ends of one VPN. */
-export type Tunnel = {readonly device: string; readonly ends: readonly End[]};
+export type ImportedTunnel = {readonly device: string; readonly ends: readonly VpnEnd[]};
 
-export function joinTunnels(nodes: readonly Node[]): {
-	readonly nodes: readonly Node[];
-	readonly tunnels: readonly Tunnel[];
+export function joinTunnels(nodes: readonly ImportedNode[]): {
+	readonly nodes: readonly ImportedNode[];
+	readonly tunnels: readonly ImportedTunnel[];
 } {
 	const ends = nodes.flatMap(node => {
 		const configs = node.facts === null ? [] : tunnelEnds(node.facts).map(({value}) => value);
@@ -55,10 +55,10 @@ export function joinTunnels(nodes: readonly Node[]): {
 	return {nodes: renamed, tunnels};
 }
 
-function groupsOf(ends: readonly End[]): readonly (readonly End[])[] {
-	let groups: (readonly End[])[] = [];
+function groupsOf(ends: readonly VpnEnd[]): readonly (readonly VpnEnd[])[] {
+	let groups: (readonly VpnEnd[])[] = [];
 	for (const end of ends) {
-		const isNear = (group: readonly End[]): boolean => group.some(other => isJoined(end, other));
+		const isNear = (group: readonly VpnEnd[]): boolean => group.some(other => isJoined(end, other));
 		const near = groups.filter(isNear);
 		groups = [...groups.filter(group => !near.includes(group)), [...near.flat(), end]];
 	}
@@ -68,7 +68,7 @@ function groupsOf(ends: readonly End[]): readonly (readonly End[])[] {
 /** The kinds of tunnel in which every node names every other. In the rest, two ends name each other, or clients name their server. */
 const MESHES = ['wireguard', 'tinc', 'vxlan'];
 
-function isJoined(end: End, other: End): boolean {
+function isJoined(end: VpnEnd, other: VpnEnd): boolean {
 	if (end.node === other.node) {
 		return false;
 	}
@@ -86,27 +86,32 @@ function isJoined(end: End, other: End): boolean {
 	return hasSameSettings && ((points.length > 0 && isNamed) || isInOneSubnet(end, other));
 }
 
-function isInOneSubnet(end: End, other: End): boolean {
+function isInOneSubnet(end: VpnEnd, other: VpnEnd): boolean {
 	// Tailscale and its like give each machine an address by itself.
-	const isHost = ({iface}: End): boolean => iface.addresses.some(text => /\/(32|128)$/.test(text));
+	const isHost = ({iface}: VpnEnd): boolean =>
+		iface.addresses.some(text => /\/(32|128)$/.test(text));
 	if (end.iface.name === other.iface.name && isHost(end) && isHost(other)) {
 		return true;
 	}
 	const subnets = subnetsOf(end.iface.addresses);
-	return other.iface.addresses.some(text => subnets.some(subnet => isInSubnet(bare(text), subnet)));
+	return other.iface.addresses.some(text =>
+		subnets.some(subnet => isInSubnet(withoutPrefixLength(text), subnet)),
+	);
 }
 
 /** Whether the one's configuration names the other's end: by its address outside or inside the tunnel, or by name. */
-export function isPeer({peers, kind}: TunnelEnd, end: End): boolean {
+export function isPeer({peers, kind}: TunnelEndConfig, end: VpnEnd): boolean {
 	const isNamed = ({name, port}: TunnelPeer): boolean =>
 		kind === 'tinc' && name !== null && isTincNode(end.config, {name, port});
 	const isInside = ({addresses}: TunnelPeer): boolean =>
-		end.iface.addresses.some(held => addresses.includes(`${bare(held)}/${addressBits(held)}`));
+		end.iface.addresses.some(held =>
+			addresses.includes(`${withoutPrefixLength(held)}/${addressBits(held)}`),
+		);
 	return peers.some(peer => isOutside(peer, end) || isNamed(peer) || isInside(peer));
 }
 
 /** Whether the peer's packets go to the address and the port that the other end listens on. */
-function isOutside({endpoint, port}: TunnelPeer, {node, config}: End): boolean {
+function isOutside({endpoint, port}: TunnelPeer, {node, config}: VpnEnd): boolean {
 	const bound = config?.local ?? null;
 	const addresses = bound === null ? addressesOfNode(node) : [bound];
 	const listens = config?.port ?? null;
@@ -121,13 +126,13 @@ function isOutside({endpoint, port}: TunnelPeer, {node, config}: End): boolean {
 const TINC_PORT = 655;
 
 const isTincNode = (
-	config: TunnelEnd | null,
+	config: TunnelEndConfig | null,
 	{name, port}: Pick<TunnelPeer, 'name' | 'port'>,
 ): boolean =>
 	name === config?.options.get('name') && (port ?? TINC_PORT) === (config.port ?? TINC_PORT);
 
 /** The commonest name, unless another VPN of the same nodes has it. */
-function named(groups: readonly (readonly End[])[]): readonly Tunnel[] {
+function named(groups: readonly (readonly VpnEnd[])[]): readonly ImportedTunnel[] {
 	const taken = new Map<string, string>();
 	return groups.map(ends => {
 		const names = ends.map(({iface}) => iface.name);

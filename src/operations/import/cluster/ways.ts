@@ -1,13 +1,13 @@
 /** Finds the interface over which machines reach a store, and the owner of an address or a name. */
 import {networkOf} from '../addresses.ts';
-import type {Facts} from '../facts.types.ts';
-import type {Node} from './cluster.types.ts';
-import {resolved, shortName} from './names.ts';
+import type {MachineFacts} from '../facts.types.ts';
+import type {ImportedNode} from './cluster.types.ts';
+import {resolved, serverNameOfHost} from './names.ts';
 import {holderOf} from './stack.ts';
 
 /** Each node's interface in the network that the addresses belong to. */
 export function waysOf(
-	nodes: readonly Node[],
+	nodes: readonly ImportedNode[],
 	addresses: readonly string[],
 ): Record<string, string> {
 	const subnets = nodes
@@ -29,12 +29,16 @@ export function waysOf(
 	);
 }
 
-export const ownerOf = (nodes: readonly Node[], facts: Facts, host: string): Node | undefined =>
+export const ownerOf = (
+	nodes: readonly ImportedNode[],
+	facts: MachineFacts,
+	host: string,
+): ImportedNode | undefined =>
 	nodes.find(node => holderOf(node, resolved(facts, host)) !== undefined) ??
-	nodes.find(({name}) => name === shortName(host));
+	nodes.find(({name}) => name === serverNameOfHost(host));
 
 export const cephSubnets = (
-	{settings}: Facts,
+	{settings}: MachineFacts,
 	network: 'public_network' | 'cluster_network',
 ): readonly string[] =>
 	(settings.find(({key}) => key === network)?.value ?? '')
@@ -43,7 +47,9 @@ export const cephSubnets = (
 		.filter(Boolean);
 
 /** Turns each machine's interface into the design's `over` key, which is a single name if all machines have the same. */
-export function overOf(ways: Readonly<Record<string, string>>): string | Record<string, string> {
+export function formatOverKey(
+	ways: Readonly<Record<string, string>>,
+): string | Record<string, string> {
 	const [only = '', ...others] = new Set(Object.values(ways));
 	return others.length === 0 ? only : ways;
 }

@@ -2,7 +2,7 @@
  * The keys of a guest's configuration that are known to stand in the way of a migration, from `$confdesc` in qemu-server 9.2
  * (QemuServer.pm) and pve-container 6.1 (LXC/Config.pm). The list is not complete: a plan asks Proxmox VE about every guest.
  */
-import type {Guest, GuestTie} from '../facts.types.ts';
+import type {GuestConfig, GuestTie} from '../facts.types.ts';
 
 type KeyRule = {
 	readonly key: RegExp;
@@ -20,7 +20,7 @@ export const VOLUME_KEY =
 const DEVICE = {effect: 'blocks', why: 'is a device of its node'} as const;
 
 /** qemu-server refuses the `blocks` in QemuMigrate.pm and its Helpers.pm. QEMU itself refuses a display with OpenGL. */
-const RULES: Readonly<Record<Guest['kind'], readonly KeyRule[]>> = {
+const RULES: Readonly<Record<GuestConfig['kind'], readonly KeyRule[]>> = {
 	vm: [
 		{
 			key: /^hostpci\d+$/,
@@ -70,7 +70,7 @@ const RULES: Readonly<Record<Guest['kind'], readonly KeyRule[]>> = {
 
 /** How a setting ties a guest to its node, by the first rule that applies. Volumes give no ties here. */
 export function tiesOfSetting(
-	kind: Guest['kind'],
+	kind: GuestConfig['kind'],
 	key: string,
 	value: string,
 ): readonly GuestTie[] {

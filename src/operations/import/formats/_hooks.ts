@@ -1,7 +1,7 @@
 /** The commands of `up` and its like. What one sets becomes an option of the interface that it names; unknown ones are reported. */
 import type {Unread} from '../facts.types.ts';
 import {commandsIn} from '../secrets.ts';
-import type {Line} from './_lines.ts';
+import type {SourceLine} from './_lines.ts';
 import {stanzaNamed, type Stanza} from './_stanzas.ts';
 import {maskBits} from './tunnel-script.ts';
 
@@ -43,7 +43,7 @@ const ROUTE = /^ip r\w* (add|replace) (?!.* table |blackhole|unreachable)/;
 
 /** Adds the settings to the stanzas, and returns the commands that add routes. */
 export function applyHooks(stanzas: Map<string, Stanza>): {
-	readonly routes: readonly Line[];
+	readonly routes: readonly SourceLine[];
 	readonly unread: readonly Unread[];
 } {
 	const commands = [...stanzas.values()].flatMap(({name, options}) =>

@@ -44,7 +44,7 @@ const BOND_MODES: readonly string[] = [
 	'balance-alb',
 ];
 
-export const bondMode = (text: string): string => BOND_MODES[Number(text)] ?? text;
+export const bondModeName = (text: string): string => BOND_MODES[Number(text)] ?? text;
 
 type Monitoring = Readonly<
 	Record<'mode' | 'miimon' | 'downdelay' | 'arpInterval', string | null | undefined>
@@ -68,7 +68,7 @@ export function monitoringLines(bond: Monitoring, unit: 'ms' | 's' = 'ms'): read
 		bond.downdelay,
 		bond.arpInterval,
 	].map(msOf);
-	if (bondMode(bond.mode ?? 'balance-rr') !== 'active-backup' || arpMs > 0) {
+	if (bondModeName(bond.mode ?? 'balance-rr') !== 'active-backup' || arpMs > 0) {
 		return [];
 	}
 	return [

@@ -1,7 +1,7 @@
 /** What the readers share: lines with their places, and words that are safe to repeat. */
-import type {Excerpt, Origin, Said, Setting, Unread} from '../facts.types.ts';
+import type {Excerpt, Origin, Sourced, ClusterSetting, Unread} from '../facts.types.ts';
 
-export type Line = {readonly text: string; readonly from: Origin};
+export type SourceLine = {readonly text: string; readonly from: Origin};
 
 /** Where an excerpt begins. */
 export const originOf = ({what, file, firstLine}: Excerpt): Origin => ({
@@ -10,13 +10,13 @@ export const originOf = ({what, file, firstLine}: Excerpt): Origin => ({
 	line: firstLine,
 });
 
-export function linesOf({what, file, firstLine, lines}: Excerpt): readonly Line[] {
+export function sourceLinesOf({what, file, firstLine, lines}: Excerpt): readonly SourceLine[] {
 	return lines.map((text, index) => ({text, from: {what, file, line: firstLine + index}}));
 }
 
 /** Returns the lines, without blank lines and comments. */
-export function writtenLines(excerpt: Excerpt): readonly Line[] {
-	return linesOf(excerpt)
+export function writtenLines(excerpt: Excerpt): readonly SourceLine[] {
+	return sourceLinesOf(excerpt)
 		.map(({text, from}) => ({text: text.trim(), from}))
 		.filter(({text}) => text !== '' && !/^(#|cat: )/.test(text));
 }
@@ -24,7 +24,7 @@ export function writtenLines(excerpt: Excerpt): readonly Line[] {
 export const wordsOf = (text: string): readonly string[] => text.trim().split(/\s+/);
 
 /** Records a line that was not understood by its first word. A word that does not look like a setting may be a secret, and becomes `?`. */
-export function unread({text, from}: Line): Unread {
+export function unread({text, from}: SourceLine): Unread {
 	const word = /^[A-Za-z][\w.:-]{0,39}(?=$|[\s=:])/.exec(text.trim())?.[0] ?? '?';
 	// A word alone on its line may be a password.
 	if (word === text.trim() && !/^[a-z]+([-_][a-z]+)+$/.test(word)) return {word: '?', from};
@@ -36,17 +36,17 @@ export const sentencesFor = (
 	excerpt: Excerpt,
 	pattern: RegExp,
 	sentence = (match: string): string => match,
-): readonly Said<string>[] =>
-	saidIn(writtenLines(excerpt), text => {
+): readonly Sourced<string>[] =>
+	readSourced(writtenLines(excerpt), text => {
 		const match = pattern.exec(text);
 		return match === null ? null : sentence(match[1] ?? '');
 	});
 
 /** What `read` finds in each line, with the line's place. */
-export const saidIn = <Value>(
-	lines: readonly Line[],
+export const readSourced = <Value>(
+	lines: readonly SourceLine[],
 	read: (text: string) => Value | null,
-): readonly Said<Value>[] =>
+): readonly Sourced<Value>[] =>
 	lines.flatMap(({text, from}) => {
 		const value = read(text);
 		return value === null ? [] : [{value, from}];
@@ -55,8 +55,8 @@ export const saidIn = <Value>(
 /** The settings of a file, each read from the first group of its pattern. */
 export const settingsFor = (
 	excerpt: Excerpt,
-	patterns: readonly (readonly [Setting['key'], RegExp])[],
-): readonly Setting[] =>
+	patterns: readonly (readonly [ClusterSetting['key'], RegExp])[],
+): readonly ClusterSetting[] =>
 	patterns.flatMap(([key, pattern]) =>
 		sentencesFor(excerpt, pattern).map(setting => ({...setting, key})),
 	);

@@ -1,8 +1,8 @@
 /** Files of `option value…` lines, and those of `[Section]` with `Key = Value`, as daemons and systemd have them. */
-import type {Excerpt, Said} from '../facts.types.ts';
+import type {Excerpt, Sourced} from '../facts.types.ts';
 import {originOf, writtenLines} from './_lines.ts';
 
-export type Option = Said<string> & {readonly key: string};
+export type Option = Sourced<string> & {readonly key: string};
 
 export type IniSection = {
 	readonly name: string;
@@ -30,11 +30,11 @@ export function iniSections(excerpt: Excerpt): readonly [IniSection, ...IniSecti
 	return sections;
 }
 
-export const valuesOf = (options: readonly Option[], key: string): readonly string[] =>
+export const optionValuesOf = (options: readonly Option[], key: string): readonly string[] =>
 	options.filter(option => option.key === key).map(({value}) => value);
 
 export const firstOf = (options: readonly Option[], key: string): string | null =>
-	valuesOf(options, key)[0] ?? null;
+	optionValuesOf(options, key)[0] ?? null;
 
 /** A whole number above 0, as MTUs, ports and times are. */
 export function countOf(text: string | null | undefined): number | null {

@@ -1,12 +1,12 @@
 /** What a bridge passes at its ports, as ifupdown2 and Open vSwitch write it. */
 import type {PortVlans} from '../../../model/network/layer2.types.ts';
-import type {Interface, Said} from '../facts.types.ts';
+import type {Interface, Sourced} from '../facts.types.ts';
 
 import {takeFrom, type Stanza, type TakeOption} from './_stanzas.ts';
 import {tagOutside} from '../../../model/network/vlan.ts';
 
 /** Reads the VLANs of the port's own stanza. */
-export function portVlans(take: TakeOption): PortVlans | null {
+export function readPortVlans(take: TakeOption): PortVlans | null {
 	const access = take('bridge-access');
 	const [pvid, vids] = [take('bridge-pvid'), take('bridge-vids')];
 	const untagged = take('bridge-allow-untagged') !== 'no';
@@ -96,7 +96,7 @@ const passesAll = (vlansOfPort: PortVlans | null, {untagged, tagged}: PortVlans)
 export const filteredVlans = (
 	interfaces: readonly Interface[],
 	stanzas: ReadonlyMap<string, Stanza>,
-): readonly Said<string>[] =>
+): readonly Sourced<string>[] =>
 	interfaces.flatMap(({name, of, tag, addresses, from}) => {
 		const vlans = of === null || addresses.length === 0 ? null : defaultsOf(stanzas.get(of));
 		return tag === null || tagOutside(vlans, tag) !== null

@@ -36,7 +36,7 @@ const TEXT_MAX = 200;
 const known = new Map<string, Gaps | null>();
 
 /** Returns the gaps between a schedule's runs, or `null` if the text is no schedule or does not repeat. */
-export function gapsOf(schedule: string): Gaps | null {
+export function parseScheduleGaps(schedule: string): Gaps | null {
 	const text = schedule
 		.toLowerCase()
 		.replace(/ ?utc$/, '')

@@ -1,11 +1,11 @@
 /** Files of `name { key: value }` sections, such as corosync.conf. */
-import type {ConfigSection, Excerpt, Origin, Said} from '../facts.types.ts';
+import type {ConfigSection, Excerpt, Origin, Sourced} from '../facts.types.ts';
 import {originOf, writtenLines} from './_lines.ts';
 
 type Open = {
 	readonly name: string;
 	readonly from: Origin;
-	readonly entries: Map<string, Said<string>>;
+	readonly entries: Map<string, Sourced<string>>;
 	readonly sections: Open[];
 };
 
@@ -50,10 +50,10 @@ const tokensOf = (excerpt: Excerpt) =>
 const open = (name: string, from: Origin): Open => ({name, from, entries: new Map(), sections: []});
 
 /** All sections of a name directly within another. */
-export const within = (
+export const subsectionsOf = (
 	section: ConfigSection | undefined,
 	name: string,
 ): readonly ConfigSection[] => (section?.sections ?? []).filter(inner => inner.name === name);
 
-export const valueOf = (section: ConfigSection | undefined, key: string): string | null =>
+export const sectionValueOf = (section: ConfigSection | undefined, key: string): string | null =>
 	section?.entries.get(key)?.value ?? null;

@@ -1,5 +1,5 @@
 /** What becomes of each option of interfaces(5): the design models it, or carries its line for the export, or it is unknown. */
-import type {Interface, Said, Unread} from '../facts.types.ts';
+import type {Interface, Sourced, Unread} from '../facts.types.ts';
 import {isPublic} from '../secrets.ts';
 import {onlyAddsAddresses} from './_hooks.ts';
 import {TUNNEL_OPTIONS} from './_stanza-tunnel.ts';
@@ -48,7 +48,7 @@ const isOption = (option: StanzaOption): boolean =>
 const isCopied = (option: StanzaOption): boolean =>
 	isOption(option) && isPublic(option.text) && /^[ -~]*[^\\]$/.test(option.text);
 
-export const withheldLines = ({name, options}: Stanza): readonly Said<string>[] =>
+export const withheldLines = ({name, options}: Stanza): readonly Sourced<string>[] =>
 	options
 		.filter(option => isOption(option) && !isPublic(option.text))
 		.map(({key, from}) => ({

@@ -2,7 +2,7 @@
  * Reads the tunnels that /etc/network/interfaces makes itself: VXLAN of ifupdown2 and of Proxmox’s SDN, GRE ports of
  * Open vSwitch.
  */
-import type {TunnelEnd, TunnelPeer} from '../facts.types.ts';
+import type {TunnelEndConfig, TunnelPeer} from '../facts.types.ts';
 import {countOf} from './_options.ts';
 
 export const TUNNEL_OPTIONS = [
@@ -20,7 +20,7 @@ export const TUNNEL_OPTIONS = [
 export function stanzaTunnel(
 	device: string,
 	read: (key: string) => string | null,
-): TunnelEnd | null {
+): TunnelEndConfig | null {
 	const common = {
 		network: device,
 		device,

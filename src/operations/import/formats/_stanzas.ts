@@ -1,8 +1,8 @@
 /** The syntax of interfaces(5): stanzas of options. */
-import type {Excerpt, Origin, Said, Unread} from '../facts.types.ts';
-import {unread, wordsOf, writtenLines, type Line} from './_lines.ts';
+import type {Excerpt, Origin, Sourced, Unread} from '../facts.types.ts';
+import {unread, wordsOf, writtenLines, type SourceLine} from './_lines.ts';
 
-export type StanzaOption = Said<string> & {
+export type StanzaOption = Sourced<string> & {
 	/** `bridge_ports` and `bridge-ports` are one. */
 	readonly key: string;
 	/** The line as written; empty for a setting that a hook makes. */
@@ -61,7 +61,7 @@ export function stanzaNamed(stanzas: Map<string, Stanza>, label: string, from: O
 	return stanza;
 }
 
-function optionOf({text, from}: Line): StanzaOption {
+function optionOf({text, from}: SourceLine): StanzaOption {
 	const [word = '', ...rest] = wordsOf(text);
 	const key = word.replaceAll('_', '-');
 	const value = rest.join(' ').replace(HOOK.test(key) ? /\s#.*/ : REMARK, '');
@@ -69,8 +69,8 @@ function optionOf({text, from}: Line): StanzaOption {
 }
 
 /** A backslash continues a line. */
-function joined(lines: readonly Line[]): readonly Line[] {
-	const joinedLines: Line[] = [];
+function joined(lines: readonly SourceLine[]): readonly SourceLine[] {
+	const joinedLines: SourceLine[] = [];
 	for (const line of lines) {
 		const last = joinedLines.at(-1);
 		if (last?.text.endsWith('\\') === true && last.text.length < 2000) {

@@ -2,8 +2,8 @@
  * `/proc/net/bonding/NAME`: a running bond and its members (Linux, drivers/net/bonding/bond_procfs.c). The kernel shows the active
  * aggregator and the LACP partner to root only.
  */
-import type {BondMember, BondState, Excerpt, Format, Said} from '../facts.types.ts';
-import {linesOf} from './_lines.ts';
+import type {BondMember, BondState, Excerpt, Format, Sourced} from '../facts.types.ts';
+import {sourceLinesOf} from './_lines.ts';
 
 const HEAD = 'Ethernet Channel Bonding Driver:';
 
@@ -25,8 +25,8 @@ export const bonding: Format = {
 };
 
 /** The file does not name its bond. Without a file name, as in `cat /proc/net/bonding/*`, its members stand for it. */
-function bondsIn(excerpt: Excerpt): readonly Said<BondState>[] {
-	const lines = linesOf(excerpt);
+function bondsIn(excerpt: Excerpt): readonly Sourced<BondState>[] {
+	const lines = sourceLinesOf(excerpt);
 	const heads = lines.filter(({text}) => text.trim().startsWith(HEAD));
 	const name =
 		heads.length === 1 ? /(?:bonding\/([\w.-]+)|(bond\d+)[\w.-]*)$/.exec(excerpt.path) : null;

@@ -1,5 +1,5 @@
 /** ceph.conf and `ceph config dump`. Blanks, dashes and underscores in keys mean the same. */
-import type {CephMonitor, CephRules, Excerpt, Format, Said} from '../facts.types.ts';
+import type {CephMonitor, CephRules, Excerpt, Format, Sourced} from '../facts.types.ts';
 import {writtenLines} from './_lines.ts';
 import {canonical, hostsIn} from '../addresses.ts';
 
@@ -28,7 +28,7 @@ const UNDERSTOOD = [
 
 const DUMP_HEADER = /^WHO\s+(MASK\s+)?LEVEL\s+OPTION\s/;
 
-export const cephConf: Format = {
+export const cephConfFormat: Format = {
 	name: 'ceph.conf',
 	command: /^(cat \S*ceph\.conf|ceph config dump\b.*)$/,
 	starts: new RegExp(String.raw`^\[global\]$|${DUMP_HEADER.source}`),
@@ -67,7 +67,7 @@ export const cephConf: Format = {
 };
 
 /** One Ceph option. A masked option applies only to one host or one class of disks. */
-type Entry = Said<string> & {
+type Entry = Sourced<string> & {
 	readonly section: string;
 	readonly isMasked: boolean;
 	readonly key: string;
@@ -98,7 +98,7 @@ const isUnderstood = (entry: Entry): boolean =>
 	osdMemoryOf(entry) !== null ||
 	UNDERSTOOD.some(pattern => pattern.test(`${entry.key}=${entry.value}`));
 
-function monitorsIn(entries: readonly Entry[]): readonly Said<CephMonitor>[] {
+function monitorsIn(entries: readonly Entry[]): readonly Sourced<CephMonitor>[] {
 	const named = entries
 		.filter(({key, section}) => section.startsWith('mon') && /^(public_addr|mon_addr)$/.test(key))
 		.map(({section, value, from}) => ({

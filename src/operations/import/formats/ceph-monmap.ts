@@ -1,6 +1,6 @@
 /** `ceph mon dump`: the monitors with their addresses, and how they elect. */
 import type {Format} from '../facts.types.ts';
-import {linesOf, saidIn, sentencesFor} from './_lines.ts';
+import {sourceLinesOf, readSourced, sentencesFor} from './_lines.ts';
 import {canonical, hostsIn} from '../addresses.ts';
 
 /** `0: [v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0] mon.a`, in newer releases with its place behind it. */
@@ -11,7 +11,7 @@ export const cephMonmap: Format = {
 	command: /^ceph mon dump\b/,
 	isLike: lines => lines.some(line => line.startsWith('min_mon_release ')),
 	read: excerpt => {
-		const lines = linesOf(excerpt);
+		const lines = sourceLinesOf(excerpt);
 		return {
 			facts: {
 				dropped: sentencesFor(
@@ -20,13 +20,13 @@ export const cephMonmap: Format = {
 					name =>
 						`Ceph runs in stretch mode. Give the servers their \`site\`, and set \`tiebreaker_mon: ${name}\`.`,
 				),
-				monitors: saidIn(lines, text => {
+				monitors: readSourced(lines, text => {
 					const [, address, name] = MONITOR.exec(text) ?? [];
 					return address === undefined || name === undefined
 						? null
 						: {name, address: canonical(hostsIn(address)[0] ?? '')};
 				}),
-				cephRules: saidIn(lines, text =>
+				cephRules: readSourced(lines, text =>
 					text.trim() === 'election_strategy: 3' ? {election_strategy: 'connectivity'} : null,
 				),
 			},

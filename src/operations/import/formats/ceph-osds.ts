@@ -1,6 +1,6 @@
 /** `ceph osd tree` and `ceph osd df tree`: each host with its OSDs below it. */
 import type {Format} from '../facts.types.ts';
-import {linesOf, sentencesFor} from './_lines.ts';
+import {sourceLinesOf, sentencesFor} from './_lines.ts';
 
 export const cephOsds: Format = {
 	name: 'ceph osd tree',
@@ -9,7 +9,7 @@ export const cephOsds: Format = {
 	isLike: lines => lines.some(line => /^\s*-?\d+\s.*\bhost \S+/.test(line)),
 	read: excerpt => {
 		let host = '';
-		const rows = linesOf(excerpt).flatMap(({text, from}) => {
+		const rows = sourceLinesOf(excerpt).flatMap(({text, from}) => {
 			host = /\bhost (\S+)\s*$|\bhost (\S+)\s/.exec(text)?.slice(1).find(Boolean) ?? host;
 			const id = /\bosd\.\d+\b/.exec(text)?.[0];
 			return host === '' || id === undefined ? [] : [{value: {id, host}, from, text}];

@@ -1,6 +1,6 @@
 /** `pveceph pool ls` and `ceph osd pool ls detail`: how many copies each pool keeps, and by which CRUSH rule. */
-import type {CephPool, Format} from '../facts.types.ts';
-import {saidIn, writtenLines} from './_lines.ts';
+import type {ReportedCephPool, Format} from '../facts.types.ts';
+import {readSourced, writtenLines} from './_lines.ts';
 
 const HEADER = /^[│|]?\s*Name\s*[│|]?\s*Size\s+[│|]?\s*Min.Size/i;
 const DETAIL =
@@ -16,12 +16,15 @@ export const cephPools: Format = {
 		const lines = writtenLines(excerpt);
 		const header = lines.find(({text}) => HEADER.test(text))?.text ?? '';
 		const ruleColumn = cellsOf(header).indexOf('Crush Rule Name');
-		const pools = saidIn(lines, text => detailedPool(text) ?? poolOfRow(cellsOf(text), ruleColumn));
+		const pools = readSourced(
+			lines,
+			text => detailedPool(text) ?? poolOfRow(cellsOf(text), ruleColumn),
+		);
 		return {facts: {pools}};
 	},
 };
 
-function detailedPool(line: string): CephPool | null {
+function detailedPool(line: string): ReportedCephPool | null {
 	const {name, kind, size, minSize, rule} = DETAIL.exec(line)?.groups ?? {};
 	if (name === undefined) return null;
 	return {
@@ -34,7 +37,7 @@ function detailedPool(line: string): CephPool | null {
 }
 
 /** The table shows an erasure-coded pool like a replicated one: 2+1 reads as size 3. */
-function poolOfRow(cells: readonly string[], ruleColumn: number): CephPool | null {
+function poolOfRow(cells: readonly string[], ruleColumn: number): ReportedCephPool | null {
 	const [name = '', size = '', minSize = ''] = cells;
 	if (!/^\S+$/.test(name) || !/^\d{1,2}$/.test(size) || !/^\d{1,2}$/.test(minSize)) return null;
 	return {

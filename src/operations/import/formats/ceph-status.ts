@@ -1,7 +1,7 @@
 /** Reads the monitors, managers, OSDs and placement groups, and what blocks Ceph, from `ceph status` or `pveceph status`. */
-import type {CephService, Excerpt, Format, Origin, Said} from '../facts.types.ts';
+import type {CephService, Excerpt, Format, Origin, Sourced} from '../facts.types.ts';
 import type {CephState} from '../state.types.ts';
-import {linesOf, sentencesFor, writtenLines} from './_lines.ts';
+import {sourceLinesOf, sentencesFor, writtenLines} from './_lines.ts';
 
 /** Matches a line such as `mon: 3 daemons, quorum a,b (age 6w), out of quorum: c`. */
 const MONITORS = /^\s*mon: \d+ daemons?, quorum ([^\s(]+)(?:.*out of quorum: (\S+))?/;
@@ -21,7 +21,7 @@ export const cephStatus: Format = {
 			),
 			otherCephServices: otherServices(excerpt),
 			workingCeph: workingOsds(excerpt),
-			monitors: linesOf(excerpt).flatMap(({text, from}) => {
+			monitors: sourceLinesOf(excerpt).flatMap(({text, from}) => {
 				const [, inside = '', outside = ''] = MONITORS.exec(text) ?? [];
 				return [...inside.split(','), ...outside.split(',')]
 					.filter(name => name !== '')
@@ -38,8 +38,8 @@ const OTHER_SERVICE =
 /** A spare is a standby, or a daemon on a second host. Without `hosts`, two daemons are taken to be on two. */
 const SPARE = /standby|\(([2-9]|\d\d+) hosts|^([2-9]|\d\d+) \w+ active(?! \(1 hosts)/;
 
-function otherServices(excerpt: Excerpt): readonly Said<CephService>[] {
-	const lines = linesOf(excerpt);
+function otherServices(excerpt: Excerpt): readonly Sourced<CephService>[] {
+	const lines = sourceLinesOf(excerpt);
 	const first = lines.findIndex(({text}) => MONITORS.test(text));
 	const end = lines.findIndex(({text}, index) => index > first && /^\s*(data|pgs):/.test(text));
 	return lines.slice(first + 1, end === -1 ? undefined : end).flatMap(({text, from}) => {
@@ -53,7 +53,7 @@ const WAITS =
 	/slow|block|stuck|inactive|peering|activating|stale|unknown|\bdown\b|laggy|heartbeat/i;
 
 function workingOsds(excerpt: Excerpt): readonly Origin[] {
-	const lines = linesOf(excerpt);
+	const lines = sourceLinesOf(excerpt);
 	const hasData = lines.some(({text}) => /^\s*objects:\s+[1-9]/.test(text));
 	return hasData && !lines.some(({text}) => WAITS.test(text))
 		? lines.filter(({text}) => ALL_UP.test(text)).map(({from}) => from)
@@ -62,7 +62,7 @@ function workingOsds(excerpt: Excerpt): readonly Origin[] {
 
 const PLACEMENT_GROUPS = /^(?:pgs:\s+)?(\d+)\s+([a-z_]+(?:\+[a-z_]+)*)$/;
 
-function cephHealthIn(excerpt: Excerpt): readonly Said<CephState>[] {
+function cephHealthIn(excerpt: Excerpt): readonly Sourced<CephState>[] {
 	const lines = writtenLines(excerpt);
 	const texts = lines.map(({text}) => text);
 	const monitors = lines.find(({text}) => /^mon: \d+ daemons?, quorum/.test(text));

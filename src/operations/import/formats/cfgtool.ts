@@ -1,6 +1,6 @@
 /** `corosync-cfgtool -n` and `-s` of corosync 3: which of knet's links work (corosync, tools/corosync-cfgtool.c). */
-import type {Format, Said} from '../facts.types.ts';
-import type {LinkState} from '../state.types.ts';
+import type {Format, Sourced} from '../facts.types.ts';
+import type {ReportedLinkState} from '../state.types.ts';
 import {writtenLines} from './_lines.ts';
 
 const HEAD = /^Local node ID (\d+)\b/;
@@ -27,7 +27,7 @@ export const cfgtool: Format = {
 	starts: HEAD,
 	isLike: lines => lines.some(line => HEAD.test(line.trim())),
 	read: excerpt => {
-		const state: Said<LinkState>[] = [];
+		const state: Sourced<ReportedLinkState>[] = [];
 		let [localId, peer, link] = [NaN, NaN, NaN];
 		for (const {text, from} of writtenLines(excerpt)) {
 			localId = numberIn(text, HEAD) ?? localId;

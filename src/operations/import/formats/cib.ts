@@ -1,7 +1,7 @@
 /** Reads Pacemaker's configuration as `cibadmin --query` and `pcs cluster cib` print it (Pacemaker Explained). */
 import {sum} from '../../../core/lists.ts';
 import {ANY_FAILURE, type Scope} from '../../../model/draft/import-notes.ts';
-import type {Format, Said} from '../facts.types.ts';
+import type {Format, Sourced} from '../facts.types.ts';
 import type {Cib, CibFenceDevice, CibResource} from '../pacemaker.types.ts';
 import {allBelow, attributeOf, childrenOf, readXml, type Element} from './_xml.ts';
 
@@ -119,7 +119,7 @@ const UNITS_MS: Readonly<Record<string, number>> = {
 };
 
 /** Parses a Pacemaker duration, in which a bare number means seconds. Returns `null` for other text. */
-export function durationMs(text: string | undefined): number | null {
+export function parsePacemakerDurationMs(text: string | undefined): number | null {
 	const [, digits, unit = ''] =
 		/^(\d{1,9}) ?(ms|msec|s|sec|m|min|h|hr)?$/.exec(text?.trim() ?? '') ?? [];
 	return digits === undefined ? null : Number(digits) * (UNITS_MS[unit] ?? 1000);
@@ -172,10 +172,10 @@ function fenceDeviceOf(primitive: Element, agent: Element, outer: Element): CibF
 		...mapped,
 		...(first('pcmk_host_list', 'hostlist', 'hostname') ?? '').split(/[;,\s]+/),
 	].filter(Boolean);
-	const agentDelayMs = durationMs(first('delay')) ?? 0;
+	const agentDelayMs = parsePacemakerDurationMs(first('delay')) ?? 0;
 	const delays = (first('pcmk_delay_base') ?? '0').split(/[;\s]+/).map(entry => {
 		const [time, node = '*'] = entry.split(':').toReversed();
-		return [node, (durationMs(time) ?? 0) + agentDelayMs] as const;
+		return [node, (parsePacemakerDurationMs(time) ?? 0) + agentDelayMs] as const;
 	});
 	return {
 		ids: [primitive, outer].map(resource => attributeOf(resource, 'id')),
@@ -312,7 +312,7 @@ function ordersOf(order: Element): Cib['orders'] {
 }
 
 /** Reports the resources whose fail count on a node is INFINITY, as it is after a failed start. */
-function permanentFailures(node: Element): readonly Said<string>[] {
+function permanentFailures(node: Element): readonly Sourced<string>[] {
 	return allBelow(node, 'nvpair').flatMap(pair => {
 		const resource = /^fail-count-([^#]+)/.exec(attributeOf(pair, 'name'))?.[1];
 		const value =
@@ -324,12 +324,13 @@ function permanentFailures(node: Element): readonly Said<string>[] {
 	});
 }
 
-function droppedIn(configuration: Element): readonly (Said<string> & Scope)[] {
+function droppedIn(configuration: Element): readonly (Sourced<string> & Scope)[] {
 	const all = (name: string) => allBelow(configuration, name);
 	const pairs = (name: string) =>
 		all('nvpair').filter(
 			pair =>
-				attributeOf(pair, 'name') === name && (durationMs(attributeOf(pair, 'value')) ?? 0) > 0,
+				attributeOf(pair, 'name') === name &&
+				(parsePacemakerDurationMs(attributeOf(pair, 'value')) ?? 0) > 0,
 		);
 	const kinds: readonly (readonly [readonly Element[], string, Scope?])[] = [
 		[all('fencing-level'), 'fencing levels; the design has one device for each node', ANY_FAILURE],

@@ -1,13 +1,13 @@
 /** `pvesh get /cluster/resources --type node --output-format=yaml`: every node's cores and memory. */
-import type {Format, NodeResources, Said} from '../facts.types.ts';
-import {linesOf, type Line} from './_lines.ts';
+import type {Format, NodeResources, Sourced} from '../facts.types.ts';
+import {sourceLinesOf, type SourceLine} from './_lines.ts';
 
 export const clusterResources: Format = {
 	name: 'cluster resources',
 	command: /^pvesh get \/cluster\/resources\b/,
 	isLike: lines => lines.some(line => /^\s*-?\s*maxcpu: \d/.test(line)),
 	read: excerpt => {
-		const nodes = entriesOf(linesOf(excerpt)).flatMap(resourcesOf);
+		const nodes = entriesOf(sourceLinesOf(excerpt)).flatMap(resourcesOf);
 		return {
 			facts: {
 				resources: nodes.map(({value: {usedBytes, ...value}, from}) => ({value, from})),
@@ -22,8 +22,8 @@ export const clusterResources: Format = {
 };
 
 /** Perl’s YAML writer puts the dash on a line of its own, others put it before the first key. */
-function entriesOf(lines: readonly Line[]): readonly (readonly Line[])[] {
-	const entries: Line[][] = [];
+function entriesOf(lines: readonly SourceLine[]): readonly (readonly SourceLine[])[] {
+	const entries: SourceLine[][] = [];
 	for (const line of lines) {
 		if (/^\s*-(\s|$)/.test(line.text)) entries.push([]);
 		entries.at(-1)?.push(line);
@@ -32,8 +32,8 @@ function entriesOf(lines: readonly Line[]): readonly (readonly Line[])[] {
 }
 
 function resourcesOf(
-	lines: readonly Line[],
-): readonly Said<NodeResources & {readonly usedBytes: number}>[] {
+	lines: readonly SourceLine[],
+): readonly Sourced<NodeResources & {readonly usedBytes: number}>[] {
 	const entry = new Map(
 		lines.flatMap(({text}) => {
 			const [, key, value] = /^[\s-]*(\w+): ['"]?([^'"]*)['"]?\s*$/.exec(text) ?? [];

@@ -27,7 +27,7 @@ const KNOWN = new Map([
 
 const IRRELEVANT = /^(logging|system|qb|uidgid|service|amf|aisexec|event|$)/;
 
-export const corosyncConf: Format = {
+export const corosyncConfFormat: Format = {
 	name: 'corosync.conf',
 	command: /^cat \S*corosync\.conf$/,
 	starts: /^(logging|totem|nodelist|quorum)\s*\{/,

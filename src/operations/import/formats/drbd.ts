@@ -1,5 +1,5 @@
 /** drbd.conf(5), `*.res` and `drbdadm dump`: who holds a copy, and the options that decide what a failure costs. */
-import type {DrbdSection, Excerpt, Format, Origin, Said} from '../facts.types.ts';
+import type {DrbdSection, Excerpt, Format, Origin, Sourced} from '../facts.types.ts';
 import {writtenLines} from './_lines.ts';
 
 /** The others concern disks, rates and secrets. */
@@ -30,7 +30,7 @@ export const drbdConf: Format = {
 	},
 };
 
-type Open = Said<
+type Open = Sourced<
 	Pick<DrbdSection, 'name'> & {
 		readonly options: Map<string, string>;
 		readonly addresses: Map<string, string>;

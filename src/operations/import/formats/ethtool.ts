@@ -1,6 +1,6 @@
 /** `ethtool NIC`: the speed that NIC and switch have agreed on. */
 import type {Format} from '../facts.types.ts';
-import {linesOf} from './_lines.ts';
+import {sourceLinesOf} from './_lines.ts';
 
 export const ethtool: Format = {
 	name: 'ethtool',
@@ -8,7 +8,7 @@ export const ethtool: Format = {
 	isLike: lines => lines.some(line => /^Settings for \S+:$/.test(line)),
 	read: excerpt => {
 		let nic = '';
-		const lines = linesOf(excerpt);
+		const lines = sourceLinesOf(excerpt);
 		return {
 			facts: {
 				unplugged: excerpt.lines

@@ -1,11 +1,11 @@
 /** FRR's integrated configuration, as vtysh writes it: what each interface speaks, and the routers behind that. */
 import type {Excerpt, Format} from '../facts.types.ts';
 import type {FrrConfig, FrrInterface} from '../routing.types.ts';
-import {type Line, originOf, writtenLines} from './_lines.ts';
+import {type SourceLine, originOf, writtenLines} from './_lines.ts';
 import {countOf} from './_options.ts';
 import {canonical} from '../addresses.ts';
 
-type Block = {readonly title: string; readonly from: Line['from']; readonly lines: string[]};
+type Block = {readonly title: string; readonly from: SourceLine['from']; readonly lines: string[]};
 
 const ROUTES = /^(interface|router|vrf|ip(v6)? route)\b/;
 
@@ -15,7 +15,7 @@ const TITLE = /^(interface|router|vrf|route-map|line|segment-routing|key chain|i
 const KNOWN =
 	/^(exit|end|description|ip(v6)? (address|router|forwarding|protocol)|(no )?ipv6 (nd|forwarding)|(no )?(ip ospf|openfabric) (\d+ )?(area|passive|hello-|dead-interval \d|network|[cp]snp-|authentication|message-digest|password|mtu-ignore)|net |network |passive-interface (?!default)|(ospf6? )?router-id|log|lsp-|max-lsp|fabric-tier|redistribute connected|\w+-password|access-list)/;
 
-export const frrConf: Format = {
+export const frrConfFormat: Format = {
 	name: 'frr.conf',
 	command: /^(cat \S*\/frr\.conf|vtysh .*running-config.*)$/,
 	starts: /^(frr (version|defaults) \S+)$/,

@@ -1,5 +1,5 @@
 /** Reads the bricks and options from `gluster volume info`. */
-import type {Format, GlusterInfo, Said} from '../facts.types.ts';
+import type {Format, GlusterInfo, Sourced} from '../facts.types.ts';
 import {writtenLines} from './_lines.ts';
 
 export const glusterInfo: Format = {
@@ -24,7 +24,7 @@ export const glusterInfo: Format = {
 	},
 };
 
-type Volume = {value: GlusterInfo; readonly from: Said<GlusterInfo>['from']};
+type Volume = {value: GlusterInfo; readonly from: Sourced<GlusterInfo>['from']};
 
 function add(volume: Volume | undefined, key: string, value: string): void {
 	if (volume === undefined) {

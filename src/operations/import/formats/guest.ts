@@ -1,9 +1,16 @@
 /** Reads the configuration of a virtual machine or container: `/etc/pve/qemu-server/100.conf`, `/etc/pve/lxc/101.conf`. */
 import {canonical} from '../addresses.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import type {Excerpt, Format, Guest, GuestMigration, HeldVolume, Volume} from '../facts.types.ts';
+import type {
+	Excerpt,
+	Format,
+	GuestConfig,
+	GuestMigration,
+	HeldVolume,
+	Volume,
+} from '../facts.types.ts';
 import {tiesOfSetting, VOLUME_KEY} from './_guest-keys.ts';
-import {writtenLines, type Line} from './_lines.ts';
+import {writtenLines, type SourceLine} from './_lines.ts';
 
 const FILE = /(?:^|\/)(qemu-server|lxc)\/(\d+)\.conf$/;
 
@@ -23,7 +30,7 @@ export const guest: Format = {
 	read: excerpt => ({facts: {guests: guestOf(excerpt)}}),
 };
 
-function guestOf(excerpt: Excerpt): readonly Guest[] {
+function guestOf(excerpt: Excerpt): readonly GuestConfig[] {
 	const id = LOOSE_FILE.exec(excerpt.path)?.[1];
 	const lines = writtenLines(excerpt);
 	const [first] = lines;
@@ -55,7 +62,7 @@ function guestOf(excerpt: Excerpt): readonly Guest[] {
 const placeOf = (
 	path: string,
 	entries: ReadonlyMap<string, string>,
-): Pick<Guest, 'kind' | 'node' | 'hasHostDevice'> => ({
+): Pick<GuestConfig, 'kind' | 'node' | 'hasHostDevice'> => ({
 	kind: FILE.exec(path)?.[1] === 'lxc' || entries.has('rootfs') ? 'container' : 'vm',
 	node: /(?:^|\/)nodes\/([^/]+)\/(?:qemu-server|lxc)\//.exec(path)?.[1] ?? null,
 	hasHostDevice: [...entries].some(
@@ -91,7 +98,7 @@ function volumesOf([key, value]: readonly [string, string]): readonly Volume[] {
 	return [{key, storage, kind, skipsReplication: /\breplicate=(0|no|off|false)\b/.test(value)}];
 }
 
-function networkOf(entries: ReadonlyMap<string, string>): Pick<Guest, 'nics' | 'addresses'> {
+function networkOf(entries: ReadonlyMap<string, string>): Pick<GuestConfig, 'nics' | 'addresses'> {
 	const valuesOf = (key: RegExp) =>
 		[...entries].flatMap(([entryKey, value]) => (key.test(entryKey) ? value : []));
 	return {
@@ -110,7 +117,7 @@ function networkOf(entries: ReadonlyMap<string, string>): Pick<Guest, 'nics' | '
 
 function sizesOf(
 	entries: ReadonlyMap<string, string>,
-): Pick<Guest, 'cpuCores' | 'memoryMib' | 'diskGib' | 'storages'> {
+): Pick<GuestConfig, 'cpuCores' | 'memoryMib' | 'diskGib' | 'storages'> {
 	const disks = [...entries]
 		.filter(([key, value]) => DISK.test(key) && !value.includes('media=cdrom'))
 		.map(([, value]) => value);
@@ -132,7 +139,7 @@ type Section = {
 };
 
 /** The current settings come first. Pending changes and snapshots follow in sections of their own, with the same keys. */
-function sectionsOf(lines: readonly Line[]): readonly [Section, ...Section[]] {
+function sectionsOf(lines: readonly SourceLine[]): readonly [Section, ...Section[]] {
 	let section: Section = {name: '', entries: new Map()};
 	const sections: [Section, ...Section[]] = [section];
 	for (const {text} of lines) {
@@ -151,7 +158,7 @@ function sectionsOf(lines: readonly Line[]): readonly [Section, ...Section[]] {
 const isPending = ({name}: Section): boolean => /^(pve:)?pending$/i.test(name);
 
 function migrationOf(
-	kind: Guest['kind'],
+	kind: GuestConfig['kind'],
 	[current, ...others]: readonly [Section, ...Section[]],
 ): GuestMigration {
 	const snapshots = others.filter(

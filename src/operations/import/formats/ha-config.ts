@@ -1,5 +1,5 @@
 /** The HA manager's `resources.cfg`, `groups.cfg` (until Proxmox VE 8) and `rules.cfg` (from 9 on), below /etc/pve/ha. */
-import type {Format, HaResource, HaRule, Said} from '../facts.types.ts';
+import type {Format, HaResource, HaRule, Sourced} from '../facts.types.ts';
 import {configEntries, isSet, unknownKeys, type ConfigEntry} from './_section-config.ts';
 
 const HEAD = /^((vm|ct): ?\d+|group: (?!root$)\S+|(node|resource)-affinity: \S+)$/;
@@ -29,7 +29,7 @@ export const haConfig: Format = {
 	},
 };
 
-function resourceOf({type, name, options, from}: ConfigEntry): Said<HaResource> {
+function resourceOf({type, name, options, from}: ConfigEntry): Sourced<HaResource> {
 	const state = options.get('state') ?? 'started';
 	const maxRestart = Number(options.get('max_restart') ?? 1);
 	const maxRelocate = Number(options.get('max_relocate') ?? 1);
@@ -50,7 +50,7 @@ function resourceOf({type, name, options, from}: ConfigEntry): Said<HaResource> 
 const isChangedLimit = (limit: number): boolean =>
 	Number.isSafeInteger(limit) && limit >= 0 && limit !== 1;
 
-function ruleOf({type, name, options, from}: ConfigEntry): Said<HaRule> {
+function ruleOf({type, name, options, from}: ConfigEntry): Sourced<HaRule> {
 	return {
 		value: {
 			name,

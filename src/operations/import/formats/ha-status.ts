@@ -1,5 +1,5 @@
 /** `ha-manager status`: which guests the HA manager looks after, and where they run. */
-import type {Excerpt, Format, Said} from '../facts.types.ts';
+import type {Excerpt, Format, Sourced} from '../facts.types.ts';
 import type {HaState} from '../state.types.ts';
 import {sentencesFor, writtenLines} from './_lines.ts';
 
@@ -49,7 +49,7 @@ export const haStatus: Format = {
 const ARMED_STATES = ['disarming', 'disarmed', 'standby', 'armed'] as const;
 
 /** Reads the HA manager's state. The list is empty if no manager has ever run. */
-function haStateIn(excerpt: Excerpt): readonly Said<HaState>[] {
+function haStateIn(excerpt: Excerpt): readonly Sourced<HaState>[] {
 	const lines = writtenLines(excerpt);
 	const agents = lines.flatMap(({text, from}) => {
 		const [, node, status] = /^lrm (\S+) \((.*)/.exec(text) ?? [];

@@ -1,6 +1,6 @@
 /** `hostname`. */
 import type {Format} from '../facts.types.ts';
-import {linesOf} from './_lines.ts';
+import {sourceLinesOf} from './_lines.ts';
 
 export const hostname: Format = {
 	name: 'hostname',
@@ -12,7 +12,7 @@ export const hostname: Format = {
 		/^[A-Za-z0-9][A-Za-z0-9.-]{0,252}$/.test(lines[0] ?? ''),
 	read: excerpt => ({
 		facts: {
-			hostname: linesOf(excerpt)
+			hostname: sourceLinesOf(excerpt)
 				.filter(({text}) => text.trim() !== '')
 				.slice(0, 1)
 				.map(({text, from}) => ({value: text.trim(), from})),

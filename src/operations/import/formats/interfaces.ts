@@ -1,12 +1,12 @@
 /** Reads interfaces(5), with the extensions of ifupdown2 and Open vSwitch. */
 import {addressBits, isIpv6} from '../../../core/address-family.ts';
 import {canonical} from '../addresses.ts';
-import type {Format, Interface, Said} from '../facts.types.ts';
+import type {Format, Interface, Sourced} from '../facts.types.ts';
 import {applyHooks} from './_hooks.ts';
-import {bondMode, emptyInterface} from './_interface.ts';
-import {saidIn} from './_lines.ts';
+import {bondModeName, emptyInterface} from './_interface.ts';
+import {readSourced} from './_lines.ts';
 import {countOf} from './_options.ts';
-import {filteredVlans, portVlans, withBridgeVlans} from './_port-vlans.ts';
+import {filteredVlans, readPortVlans, withBridgeVlans} from './_port-vlans.ts';
 import {carriedLines, isWireless, unknownOptions, withheldLines} from './_stanza-options.ts';
 import {stanzaTunnel} from './_stanza-tunnel.ts';
 import {headOf, readStanzas, restarts, takeFrom, type Stanza, type TakeOption} from './_stanzas.ts';
@@ -53,7 +53,7 @@ export const interfaces: Format = {
 					.flatMap(({addresses, from}) => addresses.map(value => ({value, from})))
 					.filter(({value}) => !/^(127\.|::1\/)/.test(value)),
 				subnetRoutes: subnetRoutesIn(hooks.routes),
-				hostRoutes: saidIn(hooks.routes, text => hostRoute(text.replace(/^ip \S+ \S+ /, ''))),
+				hostRoutes: readSourced(hooks.routes, text => hostRoute(text.replace(/^ip \S+ \S+ /, ''))),
 				tunnels: stanzas.flatMap(stanza => {
 					const value = stanzaTunnel(stanza.name, takeFrom(stanza));
 					return value === null ? [] : [{value, from: stanza.from}];
@@ -81,7 +81,7 @@ export const interfaces: Format = {
 function notStarted(
 	all: readonly Interface[],
 	started: ReadonlyMap<string, string>,
-): readonly Said<string>[] {
+): readonly Sourced<string>[] {
 	const names = new Set([...started.keys()].map(name => name.replace(/:.*/, '')));
 	const below = new Set(all.flatMap(({ports, of}) => [...ports, of]));
 	return all.some(({name}) => names.has(name))
@@ -126,7 +126,7 @@ function interfaceOf(stanza: Stanza): Interface {
 		gateway,
 		otherGateway: gateways.find(other => addressBits(other) !== addressBits(gateway ?? '')) ?? null,
 		mtu: countOf(lastOf(take('mtu', 'ovs-mtu'))),
-		vlans: portVlans(take),
+		vlans: readPortVlans(take),
 		isWireless: isWireless(stanza) || null,
 	};
 }
@@ -185,7 +185,7 @@ function bondOf({take, ovs}: Shape, ports: readonly string[]): Partial<Interface
 	const mode = lastOf(take('bond-mode')) ?? /bond_mode=(\S+)/.exec(ovs.options)?.[1] ?? usual;
 	const rate = take('bond-lacp-rate');
 	const isFast = rate === 'fast' || rate === '1' || ovs.options.includes('lacp-time=fast');
-	return {kind: 'bond', ports, mode: bondMode(mode), lacpRate: isFast ? 'fast' : null};
+	return {kind: 'bond', ports, mode: bondModeName(mode), lacpRate: isFast ? 'fast' : null};
 }
 
 /** Recognizes a VLAN: `eno1.20`, `vlan20` with a raw device, or a tagged port of Open vSwitch. */

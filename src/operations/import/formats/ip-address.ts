@@ -1,7 +1,7 @@
 /** `ip -details address`: the interfaces as they run, each with lines of details below it. */
-import type {Excerpt, Format, Interface, LacpState, Said} from '../facts.types.ts';
-import {bondMode, emptyInterface, isGuestPort, monitoringLines} from './_interface.ts';
-import {linesOf, type Line} from './_lines.ts';
+import type {Excerpt, Format, Interface, ReportedLacpState, Sourced} from '../facts.types.ts';
+import {bondModeName, emptyInterface, isGuestPort, monitoringLines} from './_interface.ts';
+import {sourceLinesOf, type SourceLine} from './_lines.ts';
 import {rateOfState, slowestRate} from './bonding.ts';
 
 /** `5: eno1.100@eno1: <BROADCAST,UP> mtu 1500 qdisc noqueue master vmbr0 state UP` */
@@ -38,11 +38,11 @@ export const ipAddress: Format = {
 	},
 };
 
-type Block = {readonly head: RegExpExecArray; readonly lines: [Line, ...Line[]]};
+type Block = {readonly head: RegExpExecArray; readonly lines: [SourceLine, ...SourceLine[]]};
 
 function blocksOf(excerpt: Excerpt): readonly Block[] {
 	const blocks: Block[] = [];
-	for (const line of linesOf(excerpt)) {
+	for (const line of sourceLinesOf(excerpt)) {
 		const head = HEAD.exec(line.text);
 		if (head === null) {
 			blocks.at(-1)?.lines.push(line);
@@ -80,9 +80,12 @@ const FORWARDS = 0x30;
 const isUpIn = (port: string, bond: string): boolean =>
 	port.includes(` master ${bond} `) && !/NO-CARRIER| state DOWN/.test(port);
 
-function lacpOf({head, lines}: Block, blocks: readonly Block[]): readonly Said<LacpState>[] {
+function lacpOf(
+	{head, lines}: Block,
+	blocks: readonly Block[],
+): readonly Sourced<ReportedLacpState>[] {
 	const [, bond = ''] = head;
-	const textOf = (blockLines: readonly Line[]): string =>
+	const textOf = (blockLines: readonly SourceLine[]): string =>
 		blockLines.map(({text}) => text.trim()).join(' ');
 	const [, aggregator] = / ad_aggregator (\d+)/.exec(textOf(lines)) ?? [];
 	if (aggregator === undefined) return [];
@@ -111,7 +114,7 @@ type Named = {readonly name: string; readonly below: string | null};
 const NIC_NAME = /^(eth\d+|en[osp]\w+)$/;
 
 /** The details name what made the interface; a NIC's own have no such word. */
-function shapeOf(lines: readonly Line[], {name, below}: Named): Partial<Interface> {
+function shapeOf(lines: readonly SourceLine[], {name, below}: Named): Partial<Interface> {
 	const details = lines
 		.map(({text}) => text.trim())
 		.filter(text => !/^(inet|link\/|valid|RX|TX|altname)/.test(text));
@@ -129,7 +132,7 @@ function shapeOf(lines: readonly Line[], {name, below}: Named): Partial<Interfac
 		);
 		return {
 			kind: 'bond',
-			mode: bondMode(bond[1] ?? ''),
+			mode: bondModeName(bond[1] ?? ''),
 			lacpRate: isFast ? 'fast' : null,
 			extraLines: monitoringLines({mode: bond[1], miimon, downdelay, arpInterval}),
 		};
@@ -149,7 +152,7 @@ function shapeOf(lines: readonly Line[], {name, below}: Named): Partial<Interfac
 }
 
 /** Guesses an interface's kind from its name and flags, for output without `-details`. */
-function shapeByName([head]: readonly Line[], {name, below}: Named): Partial<Interface> {
+function shapeByName([head]: readonly SourceLine[], {name, below}: Named): Partial<Interface> {
 	const tag = /(?:\.|^vlan)(\d+)$/.exec(name)?.[1];
 	if (below !== null && tag !== undefined) return {kind: 'vlan', of: below, tag: Number(tag)};
 	if (head?.text.includes(',MASTER') === true) return {kind: 'bond'};

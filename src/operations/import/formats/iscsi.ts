@@ -1,6 +1,6 @@
 /** `iscsiadm -m session` and multipath.conf(5): the paths to a SAN, and what happens when they fail. */
-import {hostOf} from '../addresses.ts';
-import type {Excerpt, Format, Setting} from '../facts.types.ts';
+import {hostWithoutPort} from '../addresses.ts';
+import type {Excerpt, Format, ClusterSetting} from '../facts.types.ts';
 import {wordsOf, writtenLines} from './_lines.ts';
 
 /** `tcp: [1] 10.0.0.50:3260,1 iqn.2024-01.org.example:array (non-flash)` */
@@ -14,7 +14,7 @@ export const iscsiSessions: Format = {
 		facts: {
 			portals: writtenLines(excerpt).flatMap(({text, from}) => {
 				const [, portal, target = ''] = SESSION.exec(text) ?? [];
-				return portal === undefined ? [] : [{value: {host: hostOf(portal), target}, from}];
+				return portal === undefined ? [] : [{value: {host: hostWithoutPort(portal), target}, from}];
 			}),
 		},
 	}),
@@ -26,14 +26,14 @@ const TIMERS = ['no_path_retry', 'polling_interval', 'fast_io_fail_tmo'] as cons
 const SECTIONS = ['multipaths', 'overrides', 'devices', 'defaults'];
 
 /** Reads multipath.conf. The keys that are not read only choose devices and balance the load. */
-export const multipathConf: Format = {
+export const multipathConfFormat: Format = {
 	name: 'multipath.conf',
 	command: /^cat (\S*\/)?multipath\.conf$/,
 	isLike: lines =>
 		lines.some(line => /^\s*(no_path_retry|path_grouping_policy|user_friendly_names)\s/.test(line)),
 	read: excerpt => {
 		const all = valuesIn(excerpt).toSorted((a, b) => a.rank - b.rank);
-		const settings = TIMERS.flatMap((key): readonly Setting[] => {
+		const settings = TIMERS.flatMap((key): readonly ClusterSetting[] => {
 			const [first, ...others] = all.filter(setting => setting.key === key);
 			if (first === undefined) return [];
 			const {value, from, rank} = first;
@@ -49,7 +49,7 @@ export const multipathConf: Format = {
 };
 
 /** The feature `queue_if_no_path` counts only where no section has `no_path_retry`. */
-function valuesIn(excerpt: Excerpt): readonly (Setting & {readonly rank: number})[] {
+function valuesIn(excerpt: Excerpt): readonly (ClusterSetting & {readonly rank: number})[] {
 	let rank = SECTIONS.indexOf('defaults');
 	return writtenLines(excerpt).flatMap(({text, from}) => {
 		const words = wordsOf(text.replace(/[#!].*/, '').replaceAll(/["{}]/g, ' '));

@@ -1,6 +1,6 @@
 /** Proxmox VE's jobs.cfg (vzdump(1), Backup Jobs): where backups go, how often, and how fast. */
 import type {Format} from '../facts.types.ts';
-import {gapsOf} from './_schedule.ts';
+import {parseScheduleGaps} from './_schedule.ts';
 import {configEntries, isSet} from './_section-config.ts';
 
 const JOB = /^(vzdump|realm-sync): \S+$/;
@@ -18,7 +18,7 @@ export const jobsCfg: Format = {
 			.map(({options, from}) => ({
 				value: {
 					storage: options.get('storage') ?? 'local',
-					everyMinutes: gapsOf(options.get('schedule') ?? '')?.shortestMinutes ?? null,
+					everyMinutes: parseScheduleGaps(options.get('schedule') ?? '')?.shortestMinutes ?? null,
 					limitKib: options.has('bwlimit') ? Number(options.get('bwlimit')) || 0 : null,
 					changeDetection: options.get('pbs-change-detection-mode') ?? null,
 					isOfAll: isSet(options, 'all'),

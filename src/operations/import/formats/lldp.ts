@@ -2,8 +2,8 @@
  * What is plugged in where, as `lldpctl` of lldpd shows it: plain, `-f keyvalue`, `-f json` and `-f json0` (src/client/*_writer.c).
  * Only each neighbour's name, chassis and port are taken.
  */
-import type {Excerpt, Format, Neighbour, Said} from '../facts.types.ts';
-import {linesOf, type Line} from './_lines.ts';
+import type {Excerpt, Format, Neighbour, Sourced} from '../facts.types.ts';
+import {sourceLinesOf, type SourceLine} from './_lines.ts';
 
 const KEY_VALUE = /^lldp\.([^.]+(?:\.\d+)?)\.(chassis|port)\.(name|mac|ifname|local|descr)=(.*)$/;
 
@@ -14,7 +14,7 @@ export const lldp: Format = {
 		lines.some(line => line.startsWith('LLDP neighbors:') || KEY_VALUE.test(line)) ||
 		(/^\s*\{/.test(lines[0] ?? '') && lines.slice(0, 4).some(line => line.includes('"lldp"'))),
 	read: excerpt => {
-		const lines = linesOf(excerpt);
+		const lines = sourceLinesOf(excerpt);
 		const isJson = lines
 			.find(({text}) => text.trim() !== '')
 			?.text.trimStart()
@@ -29,11 +29,11 @@ export const lldp: Format = {
 	},
 };
 
-type Found = {value: Neighbour; readonly from: Line['from']};
+type Found = {value: Neighbour; readonly from: SourceLine['from']};
 
 const CHASSIS_KEYS = {SysName: 'chassis.name', ChassisID: 'chassis.id'} as const;
 
-function fromText(lines: readonly Line[]): readonly Said<Neighbour>[] {
+function fromText(lines: readonly SourceLine[]): readonly Sourced<Neighbour>[] {
 	const found: Found[] = [];
 	for (const {text, from} of lines) {
 		const nic = /^Interface:\s+([^\s,]+),/.exec(text)?.[1];
@@ -54,7 +54,7 @@ function fromText(lines: readonly Line[]): readonly Said<Neighbour>[] {
 }
 
 /** A key that comes again begins the NIC's next neighbour. */
-function fromKeys(lines: readonly Line[]): readonly Said<Neighbour>[] {
+function fromKeys(lines: readonly SourceLine[]): readonly Sourced<Neighbour>[] {
 	const found: Found[] = [];
 	let before = {nic: '', keys: new Set<string>()};
 	for (const {text, from} of lines) {
@@ -82,7 +82,7 @@ function withKey(known: Neighbour, key: string, value: string): Neighbour {
 type Tree = Readonly<Record<string, unknown>>;
 
 /** `json` names things by their keys and has no list around a single one; `json0` has lists everywhere. */
-function fromJson({what, file, firstLine, lines}: Excerpt): readonly Said<Neighbour>[] {
+function fromJson({what, file, firstLine, lines}: Excerpt): readonly Sourced<Neighbour>[] {
 	const from = {what, file, line: firstLine};
 	const text = lines.join('\n');
 	return listOf(treeOf(text)['lldp'])

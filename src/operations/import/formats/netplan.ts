@@ -1,7 +1,7 @@
 /** netplan's YAML (netplan.io, reference): NICs, radios, bonds, bridges and VLANs. Modems and keys are passed over. */
 import {parse} from 'yaml';
 import type {Excerpt, Format, Interface, Unread} from '../facts.types.ts';
-import {bondMode, emptyInterface, monitoringLines} from './_interface.ts';
+import {bondModeName, emptyInterface, monitoringLines} from './_interface.ts';
 
 type Tree = Readonly<Record<string, unknown>>;
 
@@ -128,7 +128,7 @@ function shapeOf(kind: Exclude<Entry['kind'], 'wifis'>, options: Tree): Partial<
 			return {
 				kind: 'bond',
 				ports,
-				mode: bondMode(textOf(parameters['mode']) ?? 'balance-rr'),
+				mode: bondModeName(textOf(parameters['mode']) ?? 'balance-rr'),
 				lacpRate: textOf(parameters['lacp-rate']) === 'fast' ? 'fast' : null,
 				extraLines: monitoringOf(parameters),
 			};

@@ -3,8 +3,15 @@
  * bridge that it belongs to, so that each file says a part of several interfaces.
  */
 import type {Format, Interface} from '../facts.types.ts';
-import {bondMode, emptyInterface, monitoringLines} from './_interface.ts';
-import {countOf, firstOf, iniSections, valuesOf, type IniSection, type Option} from './_options.ts';
+import {bondModeName, emptyInterface, monitoringLines} from './_interface.ts';
+import {
+	countOf,
+	firstOf,
+	iniSections,
+	optionValuesOf,
+	type IniSection,
+	type Option,
+} from './_options.ts';
 
 const SECTIONS =
 	/^(|Match|Network|Address|Route|Link|NetDev|VLAN|Bond|Bridge|DHCP.*|IPv6.*|WireGuard.*)$/;
@@ -76,7 +83,7 @@ function deviceOf(netdev: readonly Option[], optionsOf: OptionsOf): Partial<Inte
 			return {
 				kind: 'bond',
 				mtu,
-				mode: bondMode(firstOf(bond, 'mode') ?? 'balance-rr'),
+				mode: bondModeName(firstOf(bond, 'mode') ?? 'balance-rr'),
 				lacpRate: firstOf(bond, 'lacptransmitrate') === 'fast' ? 'fast' : null,
 				extraLines: monitoringOf(bond),
 			};
@@ -96,11 +103,11 @@ function deviceOf(netdev: readonly Option[], optionsOf: OptionsOf): Partial<Inte
 
 function networkOf(optionsOf: OptionsOf): Partial<Interface> {
 	const network = optionsOf('Network');
-	const gateway = valuesOf([...network, ...optionsOf('Route')], 'gateway').find(
+	const gateway = optionValuesOf([...network, ...optionsOf('Route')], 'gateway').find(
 		text => !text.startsWith('_'),
 	);
 	return {
-		addresses: valuesOf([...network, ...optionsOf('Address')], 'address').filter(text =>
+		addresses: optionValuesOf([...network, ...optionsOf('Address')], 'address').filter(text =>
 			text.includes('/'),
 		),
 		gateway: gateway ?? null,
@@ -112,10 +119,10 @@ function networkOf(optionsOf: OptionsOf): Partial<Interface> {
 /** The bond, the bridge and the VLANs that this interface is named for. */
 function ownersOf({name, from}: Interface, network: readonly Option[]): readonly Interface[] {
 	return [
-		...[...valuesOf(network, 'bond'), ...valuesOf(network, 'bridge')].map(owner => ({
+		...[...optionValuesOf(network, 'bond'), ...optionValuesOf(network, 'bridge')].map(owner => ({
 			...emptyInterface(owner, from),
 			ports: [name],
 		})),
-		...valuesOf(network, 'vlan').map(vlan => ({...emptyInterface(vlan, from), of: name})),
+		...optionValuesOf(network, 'vlan').map(vlan => ({...emptyInterface(vlan, from), of: name})),
 	];
 }

@@ -1,7 +1,7 @@
 /** Reads the configuration file of openvpn(8). Inline certificates and keys are skipped. */
 import type {Excerpt, Format, TunnelPeer} from '../facts.types.ts';
 import {writtenLines} from './_lines.ts';
-import {baseName, countOf, firstOf, folderOf, valuesOf, type Option} from './_options.ts';
+import {baseName, countOf, firstOf, folderOf, optionValuesOf, type Option} from './_options.ts';
 import {maskBits} from './tunnel-script.ts';
 
 /** The options that a design can express, besides those that have a field of their own below. */
@@ -21,7 +21,7 @@ const SILENT =
 const TAKEN =
 	/^(mode|server|server-ipv6|server-bridge|client|remote|local|port|lport|rport|proto|dev|dev-type|dev-node|ifconfig|ifconfig-ipv6|tun-mtu|up)$/;
 
-export const openvpn: Format = {
+export const openvpnFormat: Format = {
 	name: 'OpenVPN',
 	command: /^cat \/etc\/openvpn\/\S+\.conf$/,
 	isLike: lines =>
@@ -45,7 +45,7 @@ export const openvpn: Format = {
 			mtu: countOf(word('tun-mtu')),
 			local: word('local'),
 			port: countOf(word('lport') ?? word('port')),
-			peers: valuesOf(options, 'remote').map(remote =>
+			peers: optionValuesOf(options, 'remote').map(remote =>
 				peerOf(remote, word('rport') ?? word('port')),
 			),
 			options: new Map([

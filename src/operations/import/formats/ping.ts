@@ -1,10 +1,10 @@
 /** `ping`: how far away another node is, and whether packets of a size arrive there. */
 import type {PingRun} from '../../pings/output/ping-run.types.ts';
 import {readPings} from '../../pings/output/read-pings.ts';
-import {countsOf, flawOf} from '../../pings/runs.ts';
-import type {Excerpt, Format, Reading} from '../facts.types.ts';
+import {countsOf, findPingFlaw} from '../../pings/runs.ts';
+import type {Excerpt, Format, FormatReading} from '../facts.types.ts';
 
-export const ping: Format = {
+export const pingFormat: Format = {
 	name: 'ping',
 	command: /^ping6? (-.* )?[\w.:-]+$/,
 	isLike: lines =>
@@ -14,12 +14,12 @@ export const ping: Format = {
 	read: pingsIn,
 };
 
-function pingsIn({what, file, firstLine, lines}: Excerpt): Reading {
+function pingsIn({what, file, firstLine, lines}: Excerpt): FormatReading {
 	const at = (line: number) => ({what, file, line: firstLine + line - 1});
 	const {runs, unread} = readPings(lines);
 	const flaws = [
 		...unread.map(({number}) => number),
-		...runs.flatMap(run => (flawOf(run) === null ? [] : run.line)),
+		...runs.flatMap(run => (findPingFlaw(run) === null ? [] : run.line)),
 	];
 	// An unread line may belong to any run that has no counts of its own.
 	const usableRuns = runs.filter(({counts}) => counts !== null || unread.length === 0);

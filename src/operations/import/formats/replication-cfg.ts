@@ -1,6 +1,6 @@
 /** Proxmox VE's replication.cfg (pvesr(1)): a job for each guest and target. */
 import type {Format} from '../facts.types.ts';
-import {gapsOf} from './_schedule.ts';
+import {parseScheduleGaps} from './_schedule.ts';
 import {configEntries, isSet, unknownKeys} from './_section-config.ts';
 
 const JOB = /^local: \d+-\d+$/;
@@ -18,7 +18,7 @@ export const replicationCfg: Format = {
 				guest: name.replace(/-\d+$/, ''),
 				target: options.get('target') ?? '',
 				source: options.get('source') ?? null,
-				everyMinutes: gapsOf(options.get('schedule') ?? '*/15')?.longestMinutes ?? null,
+				everyMinutes: parseScheduleGaps(options.get('schedule') ?? '*/15')?.longestMinutes ?? null,
 				rateMegabytes: Number(options.get('rate')) || null,
 				isActive: !isSet(options, 'disable') && !options.has('remove_job'),
 			},

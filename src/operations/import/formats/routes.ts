@@ -1,11 +1,11 @@
 /** `ip route show`: default routes, for nodes whose addresses come by DHCP, and routes to subnets and single addresses. */
 import {addressBits} from '../../../core/address-family.ts';
-import type {Format, Said} from '../facts.types.ts';
+import type {Format, Sourced} from '../facts.types.ts';
 import type {HostRoute, SubnetRoute} from '../routing.types.ts';
-import {type Line, saidIn, writtenLines} from './_lines.ts';
+import {type SourceLine, readSourced, writtenLines} from './_lines.ts';
 import {canonical} from '../addresses.ts';
 
-export const routes: Format = {
+export const routesFormat: Format = {
 	name: 'ip route',
 	command: /^ip (-\S+ )*r(oute)?( show)?$/,
 	isLike: lines => lines.some(line => /^(unicast )?default via \S+ dev \S+/.test(line)),
@@ -19,7 +19,7 @@ export const routes: Format = {
 					return via === undefined || device === undefined ? [] : [{value: {via, device}, from}];
 				}),
 				subnetRoutes: subnetRoutesIn(lines),
-				hostRoutes: saidIn(lines, hostRoute),
+				hostRoutes: readSourced(lines, hostRoute),
 			},
 		};
 	},
@@ -41,8 +41,8 @@ export function hostRoute(text: string): HostRoute | null {
 const SUBNET_ROUTE =
 	/(?:^(?:unicast )?|\bip (?:-[46] )?r\w* (?:add|replace) )([\d.:a-f]+(?:\/\d+)?) via ([\d.:a-f]+)/;
 
-export function subnetRoutesIn(lines: readonly Line[]): readonly Said<SubnetRoute>[] {
-	return saidIn(lines, text => {
+export function subnetRoutesIn(lines: readonly SourceLine[]): readonly Sourced<SubnetRoute>[] {
+	return readSourced(lines, text => {
 		const [, subnet, via] = SUBNET_ROUTE.exec(text) ?? [];
 		const isLearnt = / proto (?!static|boot|dhcp)/.test(text);
 		return subnet === undefined || via === undefined || isLearnt

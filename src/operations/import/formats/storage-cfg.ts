@@ -1,6 +1,6 @@
 /** Reads Proxmox VE's storage.cfg: where each storage is, and which nodes reach it. */
 import {hostsIn} from '../addresses.ts';
-import type {Format, Storage} from '../facts.types.ts';
+import type {Format, StorageEntry} from '../facts.types.ts';
 import {configEntries, isSet, unknownKeys, type ConfigEntry} from './_section-config.ts';
 
 const HEAD =
@@ -53,7 +53,7 @@ const isStorage = ({type, name, options}: ConfigEntry): boolean =>
 const holdsGuests = ({type, options}: ConfigEntry): boolean =>
 	type !== 'pbs' && /\b(images|rootdir)\b/.test(options.get('content') ?? 'images');
 
-function storageOf(entry: ConfigEntry): Storage {
+function storageOf(entry: ConfigEntry): StorageEntry {
 	const {type, name, options} = entry;
 	const option = (key: string): string | null => options.get(key) ?? null;
 	return {

@@ -1,6 +1,6 @@
 /** Reads tinc.conf(5) and the files in `hosts/`. The keys that follow the options are not read. */
 import type {Format} from '../facts.types.ts';
-import {baseName, countOf, firstOf, folderOf, iniSections, valuesOf} from './_options.ts';
+import {baseName, countOf, firstOf, folderOf, iniSections, optionValuesOf} from './_options.ts';
 
 const KNOWN =
 	/^(name|mode|interface|device|devicetype|addressfamily|bindtoaddress|port|connectto|pinginterval|pingtimeout|autoconnect|broadcast|forwarding|cipher|digest|compression|keyexpire|processpriority|strictsubnets|tunnelserver|localdiscovery|pmtudiscovery|privatekeyfile|ed25519privatekeyfile|maxtimeout)$/;
@@ -29,7 +29,7 @@ export const tincConf: Format = {
 			mtu: null,
 			local: firstOf(options, 'bindtoaddress')?.split(/\s+/)[0] ?? null,
 			port: countOf(firstOf(options, 'port')),
-			peers: valuesOf(options, 'connectto').map(peer => ({
+			peers: optionValuesOf(options, 'connectto').map(peer => ({
 				name: peer,
 				endpoint: null,
 				port: null,

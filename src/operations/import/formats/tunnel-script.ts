@@ -1,7 +1,7 @@
 /** What OpenVPN's `up` and tinc's `tinc-up` run: the commands that give the tunnel's interface its place. */
 import {sum} from '../../../core/lists.ts';
 import type {Format} from '../facts.types.ts';
-import {linesOf, writtenLines, type Line} from './_lines.ts';
+import {sourceLinesOf, writtenLines, type SourceLine} from './_lines.ts';
 import {countOf} from './_options.ts';
 import {subnetRoutesIn} from './routes.ts';
 
@@ -28,7 +28,7 @@ export const tunnelScript: Format = {
 		(lines[0]?.startsWith('#!') === true &&
 			lines.some(line => MULTICAST.test(line) || /^ip route .* via /.test(line))),
 	read: excerpt => {
-		const lines = linesOf(excerpt);
+		const lines = sourceLinesOf(excerpt);
 		const found = (pattern: RegExp) => lines.flatMap(({text}) => pattern.exec(text)?.[1] ?? []);
 		const [first] = lines;
 		if (first === undefined) {
@@ -46,7 +46,7 @@ export const tunnelScript: Format = {
 	},
 };
 
-function ifconfigAddress({text}: Line): readonly string[] {
+function ifconfigAddress({text}: SourceLine): readonly string[] {
 	const [, address, mask] = IFCONFIG.exec(text) ?? [];
 	return address === undefined || mask === undefined ? [] : [`${address}/${maskBits(mask)}`];
 }

@@ -1,12 +1,12 @@
 /** Reads the configuration file of wg(8) and wg-quick(8), without its keys. */
 import type {Format, TunnelPeer} from '../facts.types.ts';
 import type {SubnetRoute} from '../routing.types.ts';
-import {countOf, endpointOf, firstOf, iniSections, valuesOf} from './_options.ts';
+import {countOf, endpointOf, firstOf, iniSections, optionValuesOf} from './_options.ts';
 
 const KNOWN =
 	/^(privatekey|publickey|presharedkey|listenport|address|mtu|dns|table|fwmark|saveconfig|(pre|post)(up|down)|endpoint|allowedips|persistentkeepalive)$/;
 
-export const wireguard: Format = {
+export const wireguardFormat: Format = {
 	name: 'WireGuard',
 	command: /^cat \/etc\/wireguard\/\S+\.conf$/,
 	starts: /^\[Interface\]$/,
@@ -21,20 +21,20 @@ export const wireguard: Format = {
 		}
 		const peers = sections.filter(({name}) => name === 'Peer');
 		const device = /([^/]+)\.conf$/.exec(excerpt.path)?.[1] ?? 'wg0';
-		const keepalive = peers.flatMap(({options}) => valuesOf(options, 'persistentkeepalive'));
+		const keepalive = peers.flatMap(({options}) => optionValuesOf(options, 'persistentkeepalive'));
 		const value = {
 			kind: 'wireguard' as const,
 			network: device,
 			device,
 			local: null,
 			script: null,
-			addresses: listOf(valuesOf(interfaceSection.options, 'address')),
+			addresses: listOf(optionValuesOf(interfaceSection.options, 'address')),
 			mtu: countOf(firstOf(interfaceSection.options, 'mtu')),
 			port: countOf(firstOf(interfaceSection.options, 'listenport')),
 			peers: peers.map(({options}): TunnelPeer => ({
 				name: null,
 				...endpointOf(firstOf(options, 'endpoint')),
-				addresses: listOf(valuesOf(options, 'allowedips')),
+				addresses: listOf(optionValuesOf(options, 'allowedips')),
 			})),
 			options: new Map(keepalive.slice(0, 1).map(text => ['persistentkeepalive', text])),
 		};

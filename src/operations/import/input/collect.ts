@@ -1,18 +1,18 @@
 /** Groups files into machines. A machine is one report, the files of one folder, or the text after one host's prompt. */
 import {listed} from '../../../core/text.ts';
 import {pushAll} from '../../../core/lists.ts';
-import type {Facts, Unread} from '../facts.types.ts';
+import type {MachineFacts, Unread} from '../facts.types.ts';
 import {baseName} from '../formats/_options.ts';
 import {
 	ANY_FAILURE,
-	dropped,
+	noteDropped,
 	EVERYTHING,
-	minor,
+	noteMinor,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
 import {locator, type Located} from './paths.ts';
 import {followSources, includedPath} from './sources.ts';
-import {split, type Piece} from './split.ts';
+import {splitIntoPieces, type InputPiece} from './split.ts';
 
 export type InputFile = {
 	readonly name: string;
@@ -27,7 +27,7 @@ type NamedFile = InputFile & {readonly path: string};
 export type MachineFiles = {
 	/** The report, or the folder of its files. */
 	readonly source: string;
-	readonly facts: Facts;
+	readonly facts: MachineFacts;
 };
 
 type Collected = {
@@ -39,7 +39,7 @@ type Collected = {
 	readonly usedFiles: readonly string[];
 };
 
-type Placed = Piece & {readonly folder: string};
+type Placed = InputPiece & {readonly folder: string};
 
 export function collect(files: readonly NamedFile[], notes: Notes): Collected {
 	const locate = locator(files.map(({path}) => path));
@@ -49,7 +49,7 @@ export function collect(files: readonly NamedFile[], notes: Notes): Collected {
 	const placed = located
 		.filter(({use, problem}) => use === 'read' && problem === undefined)
 		.flatMap(({name, text, path, systemPath, machine}) => {
-			const {pieces, unknown} = split({
+			const {pieces, unknown} = splitIntoPieces({
 				name,
 				text,
 				path: systemPath ?? path,
@@ -57,7 +57,7 @@ export function collect(files: readonly NamedFile[], notes: Notes): Collected {
 			});
 			if (pieces.length === 0) unknownFiles.push(name);
 			for (const {word, from} of pieces.length === 0 ? [] : unknown) {
-				minor(
+				noteMinor(
 					notes,
 					word === ''
 						? `${name} has text of an unknown kind from line ${from.line}.`
@@ -86,22 +86,22 @@ function reportSkipped(files: readonly (NamedFile & Located)[], notes: Notes): v
 		files.filter(({use}) => use === wanted).map(({name}) => name);
 	const [backups, unsupported] = [named('backup'), named('unsupported')];
 	const others = named('secret').length + named('irrelevant').length;
-	if (backups.length > 0) minor(notes, `Backups, not read: ${listed(backups)}.`);
-	if (others > 0) minor(notes, `Files that a design does not need, not read: ${others}.`);
+	if (backups.length > 0) noteMinor(notes, `Backups, not read: ${listed(backups)}.`);
+	if (others > 0) noteMinor(notes, `Files that a design does not need, not read: ${others}.`);
 	if (unsupported.length > 0) {
-		dropped(
+		noteDropped(
 			notes,
 			`There is no reader for ${listed(unsupported)}. Add these settings to the design by hand.`,
 			ANY_FAILURE,
 		);
 	}
 	for (const {problem} of files) {
-		if (problem !== undefined) dropped(notes, problem, EVERYTHING);
+		if (problem !== undefined) noteDropped(notes, problem, EVERYTHING);
 	}
 }
 
 /** Groups files by machine. A folder is one machine, unless it has two files of one kind; then their names decide. */
-function byMachine(pieces: readonly Placed[]): ReadonlyMap<string, readonly Piece[]> {
+function byMachine(pieces: readonly Placed[]): ReadonlyMap<string, readonly InputPiece[]> {
 	const home = ({host, folder, excerpt}: Placed): string =>
 		host === null ? folder : `${excerpt.file}/${host}`;
 	const {crowded} = grouped(pieces, home);
@@ -113,7 +113,7 @@ function byMachine(pieces: readonly Placed[]): ReadonlyMap<string, readonly Piec
 }
 
 function grouped(pieces: readonly Placed[], keyOf: (piece: Placed) => string) {
-	const machines = new Map<string, Piece[]>();
+	const machines = new Map<string, InputPiece[]>();
 	const crowded = new Map<string, string>();
 	for (const piece of pieces) {
 		const key = keyOf(piece);
@@ -128,7 +128,7 @@ function grouped(pieces: readonly Placed[], keyOf: (piece: Placed) => string) {
 	return {machines, crowded};
 }
 
-function isSecond(piece: Piece, known: readonly Piece[]): boolean {
+function isSecond(piece: InputPiece, known: readonly InputPiece[]): boolean {
 	const {format, excerpt} = piece;
 	if (format.identity === undefined || includedPath(piece) !== null) return false;
 	const identities = new Set(format.identity(excerpt.lines));
@@ -144,13 +144,13 @@ const FILE_WORDS =
 	/^(etc|network|interfaces?|hosts|hostname|corosync|ceph|frr|keepalived|netplan|lldp(ctl|cli)?|ethtool|ip|addr(ess)?|routes?|wg\d|conf|cfg|txt|json|ya?ml|log|out)$/i;
 
 /** Guesses the machine from a file's name: `pve1` for `pve1-interfaces.txt`, `frr.conf.pve1` and `==> pve1/interfaces <==`. */
-const labelOf = ({excerpt: {file, path, what}}: Piece): string =>
+const labelOf = ({excerpt: {file, path, what}}: InputPiece): string =>
 	(what.startsWith('cat ') && !path.startsWith('/etc/') ? path : baseName(file))
 		.split(/[^A-Za-z0-9]+/)
 		.filter(word => !FILE_WORDS.test(word))
 		.join('-');
 
-const NO_FACTS: Facts = {
+const NO_FACTS: MachineFacts = {
 	hostname: [],
 	versions: [],
 	configured: [],
@@ -210,15 +210,15 @@ const NO_FACTS: Facts = {
 	formats: [],
 };
 
-export const joinFacts = (parts: readonly Partial<Facts>[]): Facts =>
+export const joinFacts = (parts: readonly Partial<MachineFacts>[]): MachineFacts =>
 	Object.fromEntries(
-		(Object.keys(NO_FACTS) as (keyof Facts)[]).map(key => [
+		(Object.keys(NO_FACTS) as (keyof MachineFacts)[]).map(key => [
 			key,
 			parts.flatMap((facts): readonly unknown[] => facts[key] ?? []),
 		]),
-	) as unknown as Facts;
+	) as unknown as MachineFacts;
 
-function factsOf(pieces: readonly Piece[], unread: Unread[]): Facts {
+function factsOf(pieces: readonly InputPiece[], unread: Unread[]): MachineFacts {
 	const readings = pieces.map(({format, excerpt}) => format.read(excerpt));
 	pushAll(
 		unread,

@@ -3,7 +3,7 @@ import {headingAt} from './headings.ts';
 import type {Unwrapped} from './unwrap.ts';
 
 /** The lines below one heading. */
-export type Section = {
+export type ReportSection = {
 	/** The command that printed them. `null`: they have no heading. Empty: the heading is only a title. */
 	readonly command: string | null;
 	/** The machine that a prompt or the output of `hostname` has named. */
@@ -13,8 +13,8 @@ export type Section = {
 	readonly lines: string[];
 };
 
-export function sectionsOf({lines, blockEnds}: Unwrapped): readonly Section[] {
-	let current: Section = {command: null, host: null, firstLine: 1, lines: []};
+export function sectionsOf({lines, blockEnds}: Unwrapped): readonly ReportSection[] {
+	let current: ReportSection = {command: null, host: null, firstLine: 1, lines: []};
 	const sections = [current];
 	for (const [index, line] of lines.entries()) {
 		const nextLineNumber = index + 2;
@@ -40,7 +40,7 @@ export function sectionsOf({lines, blockEnds}: Unwrapped): readonly Section[] {
 	return sections;
 }
 
-export const hasText = ({lines}: Section): boolean => lines.some(line => line !== '');
+export const hasText = ({lines}: ReportSection): boolean => lines.some(line => line !== '');
 
 /** A forum may put blank lines between the command and its output. */
 const printedHostname = (lines: readonly string[], headingIndex: number): string | undefined =>

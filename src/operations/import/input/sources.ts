@@ -1,22 +1,27 @@
 /** Of the files below /etc/network, only those count that `interfaces` includes with `source` (interfaces(5)). */
-import type {Said} from '../facts.types.ts';
+import type {Sourced} from '../facts.types.ts';
 import {originOf, writtenLines} from '../formats/_lines.ts';
 import {baseName, folderOf} from '../formats/_options.ts';
 import {interfaces} from '../formats/interfaces.ts';
-import {ANY_FAILURE, dropped, minor, type Notes} from '../../../model/draft/import-notes.ts';
-import type {Piece} from './split.ts';
+import {
+	ANY_FAILURE,
+	noteDropped,
+	noteMinor,
+	type Notes,
+} from '../../../model/draft/import-notes.ts';
+import type {InputPiece} from './split.ts';
 
 const MAIN = '/etc/network/interfaces';
 
 /** The path of an included interfaces file, or `null` for the main file or one that was given by itself. */
-export function includedPath({format, excerpt: {path}}: Piece): string | null {
+export function includedPath({format, excerpt: {path}}: InputPiece): string | null {
 	const below = /(?:^\/etc\/network\/|(?=interfaces\.d\/))(.+)$/.exec(path)?.[1];
 	return format !== interfaces || below === undefined || path === MAIN
 		? null
 		: `/etc/network/${below}`;
 }
 
-export function followSources(pieces: readonly Piece[], notes: Notes): readonly Piece[] {
+export function followSources(pieces: readonly InputPiece[], notes: Notes): readonly InputPiece[] {
 	const files = pieces.filter(({format}) => format === interfaces);
 	const active = new Set(files.filter(piece => includedPath(piece) === null));
 	if (active.size === 0) {
@@ -30,7 +35,7 @@ export function followSources(pieces: readonly Piece[], notes: Notes): readonly 
 			const found = files.filter(other => matches(pattern, other));
 			for (const other of found) active.add(other);
 			if (found.length === 0 && !/interfaces\.d\/(\*|sdn$|$)/.test(pattern)) {
-				dropped(
+				noteDropped(
 					notes,
 					`\`${pattern}\` is included by the interfaces file, but was not read. Copy it to the node’s folder.`,
 					{from, ...ANY_FAILURE},
@@ -39,7 +44,7 @@ export function followSources(pieces: readonly Piece[], notes: Notes): readonly 
 		}
 	}
 	for (const {excerpt} of files.filter(piece => !active.has(piece))) {
-		minor(
+		noteMinor(
 			notes,
 			`${excerpt.path} is not in use: no \`source\` line includes it.`,
 			originOf(excerpt),
@@ -49,7 +54,7 @@ export function followSources(pieces: readonly Piece[], notes: Notes): readonly 
 }
 
 /** The absolute patterns that a file includes. Those of `source-directory` end with a slash. */
-const patternsIn = (piece: Piece): readonly Said<string>[] =>
+const patternsIn = (piece: InputPiece): readonly Sourced<string>[] =>
 	writtenLines(piece.excerpt).flatMap(({text, from}) => {
 		const [, directory, written] = /^source(-directory)?\s+(\S+)/.exec(text) ?? [];
 		if (written === undefined) return [];
@@ -59,7 +64,7 @@ const patternsIn = (piece: Piece): readonly Said<string>[] =>
 		return [{value: directory === undefined ? path : path.replace(/\/?$/, '/'), from}];
 	});
 
-function matches(pattern: string, piece: Piece): boolean {
+function matches(pattern: string, piece: InputPiece): boolean {
 	const path = includedPath(piece);
 	if (path === null) return baseName(pattern) === baseName(piece.excerpt.path);
 	const parts = pattern

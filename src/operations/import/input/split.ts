@@ -9,10 +9,10 @@
 import type {Excerpt, Format, Unread} from '../facts.types.ts';
 import {FORMATS} from '../formats/index.ts';
 import {isIrrelevant} from './headings.ts';
-import {hasText, sectionsOf, type Section} from './sections.ts';
+import {hasText, sectionsOf, type ReportSection} from './sections.ts';
 import {dedent, unwrap} from './unwrap.ts';
 
-export type Piece = {
+export type InputPiece = {
 	readonly format: Format;
 	readonly excerpt: Excerpt;
 	/** The machine that a prompt or `hostname` before it names. */
@@ -30,12 +30,12 @@ type Input = {
 };
 
 type Split = {
-	readonly pieces: readonly Piece[];
+	readonly pieces: readonly InputPiece[];
 	/** Where text of no known format begins. `word` is the command that printed it, or empty. */
 	readonly unknown: readonly Unread[];
 };
 
-export function split(input: Input): Split {
+export function splitIntoPieces(input: Input): Split {
 	const text = unwrap(input.text);
 	const sections = input.isInPlace
 		? [{command: `cat ${input.path}`, host: null, firstLine: 1, lines: [...text.lines]}]
@@ -50,17 +50,17 @@ export function split(input: Input): Split {
 }
 
 /** The output of a command such as `lscpu` says nothing that a design has. */
-const isOutputToSkip = ({command}: Section): boolean =>
+const isOutputToSkip = ({command}: ReportSection): boolean =>
 	command !== null && command !== '' && isIrrelevant(command);
 
-function splitSection(section: Section, input: Input): Split {
+function splitSection(section: ReportSection, input: Input): Split {
 	const {host, firstLine, lines} = section;
 	const {name: file, isInPlace} = input;
 	const command = section.command ?? '';
 	const formatOfHeading = FORMATS.find(format => format.command.test(command));
 	const path = fileShownBy(command) ?? input.path;
 	const starts = isInPlace ? [0] : partStarts(lines, formatOfHeading);
-	const pieces: Piece[] = [];
+	const pieces: InputPiece[] = [];
 	const unknown: Unread[] = [];
 	for (const [index, start] of starts.entries()) {
 		const part = dedent(lines.slice(start, starts[index + 1]));
@@ -86,7 +86,7 @@ function splitSection(section: Section, input: Input): Split {
 }
 
 /** Names the command of a section in which nothing was recognised. Its arguments are left out, since they may hold a password. */
-function unknownOutput(section: Section, file: string): readonly Unread[] {
+function unknownOutput(section: ReportSection, file: string): readonly Unread[] {
 	const command = section.command ?? '';
 	if (command === '' || !hasText(section)) return [];
 	const word = /^(cat [\w./-]+|[\w./-]+)/.exec(command)?.[0] ?? '?';

@@ -4,17 +4,26 @@ import {groupBy} from '../../../core/group-by.ts';
 import {listed} from '../../../core/text.ts';
 import type {DesignSpec, FloatingAddressSpec} from '../../../model/design/design.types.ts';
 import {isInSubnet, parseAddress, subnetOf} from '../../../model/network/subnet.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import {bare} from '../addresses.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {withoutPrefixLength} from '../addresses.ts';
 import type {Origin, VrrpInstance} from '../facts.types.ts';
-import {comment, minor, placeText, serious, type Notes} from '../../../model/draft/import-notes.ts';
+import {
+	comment,
+	noteMinor,
+	formatOrigin,
+	noteSerious,
+	type Notes,
+} from '../../../model/draft/import-notes.ts';
 import {plainName} from '../cluster/names.ts';
-import {overOf} from '../cluster/ways.ts';
+import {formatOverKey} from '../cluster/ways.ts';
 
-type Holder = {readonly node: Node; readonly vrrp: VrrpInstance; readonly from: Origin};
+type Holder = {readonly node: ImportedNode; readonly vrrp: VrrpInstance; readonly from: Origin};
 type Holders = readonly [Holder, ...Holder[]];
 
-export function addressesOf(nodes: readonly Node[], notes: Notes): Pick<DesignSpec, 'addresses'> {
+export function importVirtualAddresses(
+	nodes: readonly ImportedNode[],
+	notes: Notes,
+): Pick<DesignSpec, 'addresses'> {
 	const holders = nodes.flatMap(node =>
 		(node.facts?.vrrp ?? []).map(({value, from}): Holder => ({node, vrrp: value, from})),
 	);
@@ -24,7 +33,7 @@ export function addressesOf(nodes: readonly Node[], notes: Notes): Pick<DesignSp
 		const name = freeName(first.vrrp, made);
 		const spec = addressOf(group, notes);
 		if (spec !== null) {
-			comment(notes, ['addresses', name], placeText(first.from));
+			comment(notes, ['addresses', name], formatOrigin(first.from));
 			made.set(name, spec);
 		}
 	}
@@ -32,7 +41,8 @@ export function addressesOf(nodes: readonly Node[], notes: Notes): Pick<DesignSp
 }
 
 /** Identifies a virtual IP by its first address, so that holders with different router ids are compared too. */
-const keyOf = ({vrrp: {addresses}}: Holder): string => bare(addresses[0]?.address ?? '');
+const keyOf = ({vrrp: {addresses}}: Holder): string =>
+	withoutPrefixLength(addresses[0]?.address ?? '');
 
 function freeName({name, routerId}: VrrpInstance, taken: ReadonlyMap<string, unknown>): string {
 	const clean = plainName(name);
@@ -48,7 +58,7 @@ function addressOf(group: Holders, notes: Notes): FloatingAddressSpec | null {
 	const {vrrp, from} = first;
 	if (further.length > 0) {
 		const others = listed(further.map(({address}) => address));
-		minor(notes, `${vrrp.name}: ${others} moves with ${moving.address} and is left out.`, from);
+		noteMinor(notes, `${vrrp.name}: ${others} moves with ${moving.address} and is left out.`, from);
 	}
 	compare(group, notes);
 	const ways = group.map(({node, vrrp: instance}) => [node.name, wayOf(instance)] as const);
@@ -81,7 +91,8 @@ function probesItsLine({node, vrrp: {device, tracked, probed}}: Holder): boolean
 
 const wayOf = ({device, addresses}: VrrpInstance): string => device ?? addresses[0]?.device ?? '';
 
-const toOver = (ways: readonly (readonly [string, string])[]) => overOf(Object.fromEntries(ways));
+const toOver = (ways: readonly (readonly [string, string])[]) =>
+	formatOverKey(Object.fromEntries(ways));
 
 /** Gives an address without a prefix length that of the holder's subnet. keepalived itself treats it as a single host. */
 function withPrefix(address: string, {node, vrrp}: Holder): string {
@@ -112,7 +123,7 @@ function compare(group: Holders, notes: Notes): void {
 		for (const [key, valueOf] of SHARED_SETTINGS) {
 			const [holderValue, firsts] = [valueOf(vrrp), valueOf(first.vrrp)];
 			if (holderValue !== null && firsts !== null && holderValue !== firsts) {
-				serious(
+				noteSerious(
 					notes,
 					`${vrrp.name}: \`${key}\` is ${holderValue} on ${node.name} and ${firsts} on ${first.node.name}. ` +
 						'keepalived drops such advertisements, and both take the address. The design assumes that you make them equal.',
@@ -123,6 +134,6 @@ function compare(group: Holders, notes: Notes): void {
 	}
 	const priorities = group.map(({vrrp}) => vrrp.priority ?? 100);
 	if (new Set(priorities).size < priorities.length) {
-		minor(notes, `${first.vrrp.name}: two holders have the same priority.`, first.from);
+		noteMinor(notes, `${first.vrrp.name}: two holders have the same priority.`, first.from);
 	}
 }

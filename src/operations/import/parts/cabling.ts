@@ -3,33 +3,37 @@
  * either, all NICs of a network are put on one switch.
  */
 import {listed} from '../../../core/text.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import type {Nic, Wire} from '../cluster/networks.ts';
-import {serious, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import type {ImportedNic, Layer2Network} from '../cluster/networks.ts';
+import {noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import {shortName} from '../cluster/names.ts';
+import {serverNameOfHost} from '../cluster/names.ts';
 import type {Neighbour} from '../facts.types.ts';
 import {bridgesIn, directCables, hasGateway, loopingNics} from './direct.ts';
 import type {SwitchAnswer} from './switch-answer.ts';
 
 export type Cabling = {
-	readonly wire: Wire;
+	readonly wire: Layer2Network;
 	/** The network's switches. A real switch has the same name in all networks. */
 	readonly switches: readonly string[];
 	/** Whether nothing is known about the switches, so that one switch stands in for them. */
 	readonly isGuessed: boolean;
 	/** Each NIC and its switch. */
-	readonly plugs: readonly {readonly nic: Nic; readonly to: string; readonly isKnown: boolean}[];
+	readonly plugs: readonly {
+		readonly nic: ImportedNic;
+		readonly to: string;
+		readonly isKnown: boolean;
+	}[];
 	/** The direct cables between two machines. */
-	readonly straight: readonly (readonly [Nic, Nic])[];
+	readonly straight: readonly (readonly [ImportedNic, ImportedNic])[];
 };
 
-export type Known = {readonly nodes: readonly Node[]; readonly answer: SwitchAnswer | null};
+export type Known = {readonly nodes: readonly ImportedNode[]; readonly answer: SwitchAnswer | null};
 
-type FarEndLookup = (nic: Nic) => FarEnd | undefined;
+type FarEndLookup = (nic: ImportedNic) => FarEnd | undefined;
 
-export function cablingsOf(
-	wires: readonly Wire[],
+export function inferCablings(
+	wires: readonly Layer2Network[],
 	{nodes, answer}: Known,
 	notes: Notes,
 ): readonly Cabling[] {
@@ -66,7 +70,7 @@ export function cablingsOf(
 }
 
 /** Assumes that a node without files is cabled like the others, if those agree. */
-function withAssumedNodes(heard: FarEndLookup, nodes: readonly Node[]): FarEndLookup {
+function withAssumedNodes(heard: FarEndLookup, nodes: readonly ImportedNode[]): FarEndLookup {
 	return nic => {
 		const nicNode = nodes.find(({name}) => name === nic.node);
 		if (nicNode?.isAssumed !== true || nicNode.role !== 'member') return heard(nic);
@@ -95,7 +99,7 @@ function withAnswer(heard: FarEndLookup, {switches}: SwitchAnswer, notes: Notes)
 			groups.slice(0, index).some(other => other.end.id === end.id),
 	);
 	if (isContradicted)
-		serious(
+		noteSerious(
 			notes,
 			'LLDP shows other switches than the answer about switches. The design follows LLDP.',
 		);
@@ -110,7 +114,7 @@ function withAnswer(heard: FarEndLookup, {switches}: SwitchAnswer, notes: Notes)
 
 /** Returns a function that gives each switch a unique name. Switches that share a name, such as the factory's, get a number. */
 function switchNames(
-	nodes: readonly Node[],
+	nodes: readonly ImportedNode[],
 ): (device: {readonly id: string; readonly name: string}) => string {
 	const taken = new Set(nodes.map(({name}) => name));
 	const names = new Map<string, string>();
@@ -125,13 +129,13 @@ function switchNames(
 }
 
 function askAboutSilent(
-	nics: readonly Nic[],
-	{first, nodes}: {readonly first: string; readonly nodes: readonly Node[]},
+	nics: readonly ImportedNic[],
+	{first, nodes}: {readonly first: string; readonly nodes: readonly ImportedNode[]},
 	notes: Notes,
 ): void {
 	if (nics.length === 0) return;
 	// If a node has only one NIC in a network, its switch is a single point of failure, whichever switch that is.
-	const isSingle = ({node, name}: Nic): boolean =>
+	const isSingle = ({node, name}: ImportedNic): boolean =>
 		nodes.some(
 			other =>
 				other.name === node &&
@@ -149,15 +153,15 @@ function askAboutSilent(
 
 /** Returns the pairs of NICs that see only each other's machine by LLDP, and so are cabled directly. */
 function straightPairs(
-	wire: Wire,
-	nodes: readonly Node[],
+	wire: Layer2Network,
+	nodes: readonly ImportedNode[],
 	heard: FarEndLookup,
-): readonly (readonly [Nic, Nic])[] {
+): readonly (readonly [ImportedNic, ImportedNic])[] {
 	const {nics} = wire;
-	const used = new Set<Nic>();
-	const hears = (nic: Nic, {node}: Nic): boolean =>
+	const used = new Set<ImportedNic>();
+	const hears = (nic: ImportedNic, {node}: ImportedNic): boolean =>
 		heard(nic)?.kind === 'node' && heard(nic)?.name === node;
-	const pairs = nics.flatMap((nic): readonly (readonly [Nic, Nic])[] => {
+	const pairs = nics.flatMap((nic): readonly (readonly [ImportedNic, ImportedNic])[] => {
 		const end = heard(nic);
 		const ends = nics.filter(other => !used.has(other) && hears(nic, other) && hears(other, nic));
 		const other = ends.find(({name}) => end?.kind === 'node' && name === end.port) ?? ends[0];
@@ -179,7 +183,7 @@ type FarEnd =
  * Returns a function that finds a NIC's LLDP neighbour, or `undefined`. A NIC that sees several devices has none,
  * because its switch only forwards LLDP.
  */
-function farEnds(nodes: readonly Node[]): (nic: Nic) => FarEnd | undefined {
+function farEnds(nodes: readonly ImportedNode[]): (nic: ImportedNic) => FarEnd | undefined {
 	const all = nodes.flatMap(({name, facts}) =>
 		(facts?.neighbours ?? []).map(({value}) => ({...value, at: `${name}.${value.nic}`})),
 	);
@@ -193,10 +197,10 @@ function farEnds(nodes: readonly Node[]): (nic: Nic) => FarEnd | undefined {
 		const [first, ...others] = named.length > 0 ? named : nicNeighbours;
 		if (
 			first === undefined ||
-			others.some(({device}) => shortName(device) !== shortName(first.device))
+			others.some(({device}) => serverNameOfHost(device) !== serverNameOfHost(first.device))
 		)
 			return undefined;
-		const device = shortName(first.device);
+		const device = serverNameOfHost(first.device);
 		if (nodes.every(other => other.name !== device))
 			return {kind: 'switch', id: idOf(first), name: device};
 		return others.length > 0 || device === node

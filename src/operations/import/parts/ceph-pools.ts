@@ -1,14 +1,20 @@
 /** A design has one Ceph pool, and a cluster has many. The weakest pool with guests stands for them, and what it hides is reported. */
 import type {StackSpec} from '../../../model/design/design.types.ts';
-import {comment, dropped, minor, placeText, type Notes} from '../../../model/draft/import-notes.ts';
+import {
+	comment,
+	noteDropped,
+	noteMinor,
+	formatOrigin,
+	type Notes,
+} from '../../../model/draft/import-notes.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import type {CephPool, Facts, Said} from '../facts.types.ts';
+import type {ReportedCephPool, MachineFacts, Sourced} from '../facts.types.ts';
 
 type Copies = Pick<NonNullable<StackSpec['ceph']>, 'size' | 'min_size'>;
 
 const CEPHS_OWN = /^(\.mgr|device_health_metrics)$/;
 
-export function copiesOf(cluster: ImportedCluster, notes: Notes): Copies {
+export function importCephCopies(cluster: ImportedCluster, notes: Notes): Copies {
 	const {facts} = cluster;
 	const pools = distinctPools(facts);
 	const {used, offered} = poolsOfGuests(cluster);
@@ -21,21 +27,21 @@ export function copiesOf(cluster: ImportedCluster, notes: Notes): Copies {
 	for (const pool of pools) {
 		const mayHoldGuests = candidates.includes(pool) || offered.has(pool.value.name);
 		const text = differenceOf(pool.value, weakest?.value);
-		if (text !== null && mayHoldGuests) dropped(notes, text, {from: pool.from});
-		else if (text !== null) minor(notes, `${text} No storage keeps guests on it.`, pool.from);
+		if (text !== null && mayHoldGuests) noteDropped(notes, text, {from: pool.from});
+		else if (text !== null) noteMinor(notes, `${text} No storage keeps guests on it.`, pool.from);
 	}
 	if (weakest === undefined) return defaultCopies(facts, notes);
 	comment(
 		notes,
 		['stack', 'ceph', 'min_size'],
-		`pool ${weakest.value.name}, ${placeText(weakest.from)}`,
+		`pool ${weakest.value.name}, ${formatOrigin(weakest.from)}`,
 	);
 	return {size: weakest.value.size, min_size: weakest.value.minSize};
 }
 
 /** Every report lists all pools. A line of `ceph osd pool ls detail` says more than a row of the table. */
-function distinctPools({pools}: Facts): readonly Said<CephPool>[] {
-	const byName = new Map<string, Said<CephPool>>();
+function distinctPools({pools}: MachineFacts): readonly Sourced<ReportedCephPool>[] {
+	const byName = new Map<string, Sourced<ReportedCephPool>>();
 	for (const pool of pools) {
 		const {name, size} = pool.value;
 		const isDetailed = typeof byName.get(name)?.value.isErasureCoded === 'boolean';
@@ -64,7 +70,7 @@ function poolsOfGuests(
 /** `pveceph pool create --erasure-coding` sets `data-pool`, which is all that `pvereport` shows of it. */
 function reportDataPools(
 	cluster: ImportedCluster,
-	pools: readonly Said<CephPool>[],
+	pools: readonly Sourced<ReportedCephPool>[],
 	notes: Notes,
 ): void {
 	for (const {
@@ -74,7 +80,7 @@ function reportDataPools(
 		const isErasureCoded =
 			pools.find(({value}) => value.name === dataPool)?.value.isErasureCoded ?? null;
 		if (dataPool !== null && isErasureCoded === null) {
-			dropped(
+			noteDropped(
 				notes,
 				`The storage ${name} keeps its data in the pool ${dataPool}, which is probably erasure-coded. ${ERASURE} \`ceph osd pool ls detail\` shows it.`,
 				{from},
@@ -87,7 +93,7 @@ const ERASURE = 'The design has whole copies, and may show more redundancy than 
 
 /** Describes the pools whose copies may lie elsewhere than the design's do. */
 export const unmodelledPools = (
-	facts: Facts,
+	facts: MachineFacts,
 ): readonly {readonly name: string; readonly text: string}[] =>
 	distinctPools(facts).flatMap(({value}) => {
 		const text = differenceOf(value, undefined);
@@ -95,7 +101,10 @@ export const unmodelledPools = (
 	});
 
 /** Describes how a pool differs from the design's. Returns `null` if it survives everything that the design's pool survives. */
-function differenceOf(pool: CephPool, weakest: CephPool | undefined): string | null {
+function differenceOf(
+	pool: ReportedCephPool,
+	weakest: ReportedCephPool | undefined,
+): string | null {
 	const {name, size, minSize, isErasureCoded, ownRule} = pool;
 	if (isErasureCoded === true) return `The Ceph pool ${name} is erasure-coded. ${ERASURE}`;
 	if (
@@ -112,7 +121,7 @@ function differenceOf(pool: CephPool, weakest: CephPool | undefined): string | n
 		: `The Ceph pool ${name} has its own CRUSH rule, ${ownRule}. The design puts each copy on another host, and uses all OSDs.`;
 }
 
-function defaultCopies({poolDefaults, pools}: Facts, notes: Notes): Copies {
+function defaultCopies({poolDefaults, pools}: MachineFacts, notes: Notes): Copies {
 	const written = (name: string) =>
 		poolDefaults.find(({value}) => value.name === name)?.value.copies;
 	const [size, minSize] = [written('size'), written('min_size')];

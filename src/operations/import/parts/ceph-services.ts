@@ -1,7 +1,7 @@
 /** The services of Ceph that no design has, such as CephFS. They are named, since guests may depend on them. */
 import {groupBy} from '../../../core/group-by.ts';
-import {dropped, minor, type Notes} from '../../../model/draft/import-notes.ts';
-import type {Facts, Origin} from '../facts.types.ts';
+import {noteDropped, noteMinor, type Notes} from '../../../model/draft/import-notes.ts';
+import type {MachineFacts, Origin} from '../facts.types.ts';
 
 export type OtherCephService = {
 	/** For a sentence: `CephFS`. */
@@ -18,10 +18,10 @@ const TITLES = new Map([
 	['rgw', 'Ceph’s object gateway'],
 ]);
 
-export function otherCephServicesOf(facts: Facts): readonly OtherCephService[] {
+export function otherCephServicesOf(facts: MachineFacts): readonly OtherCephService[] {
 	const mounted = facts.storages
 		.filter(({value}) => value.type === 'cephfs')
-		.map(({from}): Facts['otherCephServices'][number] => ({value: {name: 'mds'}, from}));
+		.map(({from}): MachineFacts['otherCephServices'][number] => ({value: {name: 'mds'}, from}));
 	const byName = groupBy([...facts.otherCephServices, ...mounted], ({value}) => value.name);
 	return [...byName].map(([name, mentions]) => {
 		const hosts = [...new Set(mentions.flatMap(({value}) => value.host ?? []))];
@@ -36,16 +36,16 @@ export function otherCephServicesOf(facts: Facts): readonly OtherCephService[] {
 	});
 }
 
-export function reportOtherCephServices(facts: Facts, notes: Notes): void {
+export function reportOtherCephServices(facts: MachineFacts, notes: Notes): void {
 	for (const {title, hasSpare, from} of otherCephServicesOf(facts)) {
 		if (hasSpare === false) {
-			dropped(
+			noteDropped(
 				notes,
 				`${title} is not modelled, and has no standby. Its clients hang while the node of its daemon is down.`,
 				{from},
 			);
 		} else {
-			minor(notes, `${title} is not modelled.`, from);
+			noteMinor(notes, `${title} is not modelled.`, from);
 		}
 	}
 }

@@ -1,21 +1,21 @@
 /** Writes the design's Ceph section: the monitors and OSDs of each node, their network, and the number of copies. */
 import {listed} from '../../../core/text.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
-import type {Node} from '../cluster/cluster.types.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
 import {addressesOfNode, holderOf, interfaceOn} from '../cluster/stack.ts';
-import {shortName} from '../cluster/names.ts';
-import {cephSubnets, overOf, waysOf} from '../cluster/ways.ts';
+import {serverNameOfHost} from '../cluster/names.ts';
+import {cephSubnets, formatOverKey, waysOf} from '../cluster/ways.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import type {CephMonitor, Facts} from '../facts.types.ts';
+import type {CephMonitor, MachineFacts} from '../facts.types.ts';
 import {
 	ANY_FAILURE,
 	comment,
-	dropped,
+	noteDropped,
 	ALL_BUT_VOTES,
-	placeText,
+	formatOrigin,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
-import {copiesOf} from './ceph-pools.ts';
+import {importCephCopies} from './ceph-pools.ts';
 import {reportOtherCephServices} from './ceph-services.ts';
 
 type CephSpec = NonNullable<StackSpec['ceph']>;
@@ -23,7 +23,7 @@ type CephSpec = NonNullable<StackSpec['ceph']>;
 const PATH = ['stack', 'ceph'];
 const DEFAULT_OSD_MEMORY_BYTES = 4 * 2 ** 30;
 
-export function cephOf(cluster: ImportedCluster, notes: Notes): {readonly ceph?: CephSpec} {
+export function importCeph(cluster: ImportedCluster, notes: Notes): {readonly ceph?: CephSpec} {
 	const {facts, nodes, members, stores} = cluster;
 	const from = facts.monitors[0]?.from;
 	if (
@@ -44,28 +44,35 @@ export function cephOf(cluster: ImportedCluster, notes: Notes): {readonly ceph?:
 		.map(({name}) => name)
 		.filter(name => ways[name] === undefined);
 	if (lost.length > 0) {
-		dropped(notes, `Ceph is left out: no file says by which address ${listed(lost)} reaches it.`, {
-			from,
-			...ANY_FAILURE,
-		});
+		noteDropped(
+			notes,
+			`Ceph is left out: no file says by which address ${listed(lost)} reaches it.`,
+			{
+				from,
+				...ANY_FAILURE,
+			},
+		);
 		return {};
 	}
 	reportOtherCephServices(facts, notes);
-	if (from !== undefined) comment(notes, [...PATH, 'monitors'], placeText(from));
+	if (from !== undefined) comment(notes, [...PATH, 'monitors'], formatOrigin(from));
 	return {
 		ceph: {
 			monitors: monitors.map(({name}) => name),
-			over: overOf(ways),
+			over: formatOverKey(ways),
 			...clusterNetworkOf({hosts, facts, ways}, notes),
 			osds,
-			...copiesOf(cluster, notes),
+			...importCephCopies(cluster, notes),
 			...osdMemoryOf(facts, notes),
 			...facts.cephRules.reduce((rules, {value}) => ({...rules, ...value}), {}),
 		},
 	};
 }
 
-function monitorsOf({facts, nodes, members}: ImportedCluster, notes: Notes): readonly Node[] {
+function monitorsOf(
+	{facts, nodes, members}: ImportedCluster,
+	notes: Notes,
+): readonly ImportedNode[] {
 	const statedMonitors = facts.monitors.map(({value}) => value);
 	const found = nodes.filter(node => statedMonitors.some(monitor => isOn(node, monitor)));
 	const count = Math.max(
@@ -73,7 +80,7 @@ function monitorsOf({facts, nodes, members}: ImportedCluster, notes: Notes): rea
 		new Set(statedMonitors.flatMap(({name}) => (/^[a-z][\w-]*$/i.test(name ?? '') ? name : [])))
 			.size,
 	);
-	const isHidden = ({isAssumed, interfaces}: Node): boolean =>
+	const isHidden = ({isAssumed, interfaces}: ImportedNode): boolean =>
 		count === 0 || isAssumed || interfaces.some(iface => iface.unknownAddress !== null);
 	const guessed = members
 		.filter(node => !found.includes(node) && isHidden(node))
@@ -87,7 +94,7 @@ function monitorsOf({facts, nodes, members}: ImportedCluster, notes: Notes): rea
 	}
 	const missing = count - found.length - guessed.length;
 	if (missing > 0) {
-		dropped(
+		noteDropped(
 			notes,
 			`${missing} of Ceph’s ${count} monitors are on no server in these files, and are left out.`,
 			{from: facts.monitors[0]?.from, ...ALL_BUT_VOTES},
@@ -96,11 +103,14 @@ function monitorsOf({facts, nodes, members}: ImportedCluster, notes: Notes): rea
 	return nodes.filter(node => found.includes(node) || guessed.includes(node));
 }
 
-const isOn = (node: Node, {name, address}: CephMonitor): boolean =>
+const isOn = (node: ImportedNode, {name, address}: CephMonitor): boolean =>
 	holderOf(node, address ?? undefined) !== undefined ||
-	(name !== null && shortName(name) === node.name);
+	(name !== null && serverNameOfHost(name) === node.name);
 
-const waysInto = (nodes: readonly Node[], subnets: readonly string[]): Record<string, string> =>
+const waysInto = (
+	nodes: readonly ImportedNode[],
+	subnets: readonly string[],
+): Record<string, string> =>
 	Object.fromEntries(
 		nodes.flatMap(node =>
 			subnets
@@ -110,7 +120,11 @@ const waysInto = (nodes: readonly Node[], subnets: readonly string[]): Record<st
 		),
 	);
 
-function publicWays(nodes: readonly Node[], facts: Facts, notes: Notes): Record<string, string> {
+function publicWays(
+	nodes: readonly ImportedNode[],
+	facts: MachineFacts,
+	notes: Notes,
+): Record<string, string> {
 	const addresses = facts.monitors.flatMap(({value}) => value.address ?? []);
 	const subnets = cephSubnets(facts, 'public_network');
 	if (addresses.length + subnets.length > 0)
@@ -128,8 +142,8 @@ function publicWays(nodes: readonly Node[], facts: Facts, notes: Notes): Record<
 }
 
 type Hosts = {
-	readonly hosts: readonly Node[];
-	readonly facts: Facts;
+	readonly hosts: readonly ImportedNode[];
+	readonly facts: MachineFacts;
 	readonly ways: Readonly<Record<string, string>>;
 };
 
@@ -142,7 +156,7 @@ function clusterNetworkOf(
 	const clusterWays = waysInto(hosts, cephSubnets(facts, 'cluster_network'));
 	const lost = hosts.map(({name}) => name).filter(name => clusterWays[name] === undefined);
 	if (lost.length > 0) {
-		dropped(
+		noteDropped(
 			notes,
 			`Ceph’s \`cluster_network\` is left out: ${setting.value} holds no address of ${listed(lost)}.`,
 			{from: setting.from, ...ANY_FAILURE},
@@ -151,17 +165,17 @@ function clusterNetworkOf(
 	}
 	return hosts.every(({name}) => clusterWays[name] === ways[name])
 		? {}
-		: {cluster_network: overOf(clusterWays)};
+		: {cluster_network: formatOverKey(clusterWays)};
 }
 
 function osdsOf({nodes, members, facts}: ImportedCluster, notes: Notes): Record<string, number> {
 	// Each report has the whole tree.
 	const hosts = [
-		...new Map(facts.osds.map(({value}) => [value.id, shortName(value.host)])).values(),
+		...new Map(facts.osds.map(({value}) => [value.id, serverNameOfHost(value.host)])).values(),
 	];
 	const unknown = new Set(hosts.filter(host => nodes.every(({name}) => name !== host)));
 	if (unknown.size > 0)
-		dropped(
+		noteDropped(
 			notes,
 			`The OSDs of ${listed([...unknown])} are left out: no file describes these servers.`,
 			ALL_BUT_VOTES,
@@ -185,7 +199,7 @@ function osdsOf({nodes, members, facts}: ImportedCluster, notes: Notes): Record<
 }
 
 /** The design has one figure for all OSDs, so it takes the largest. */
-function osdMemoryOf({osdMemory}: Facts, notes: Notes): Pick<CephSpec, 'osd_memory_target'> {
+function osdMemoryOf({osdMemory}: MachineFacts, notes: Notes): Pick<CephSpec, 'osd_memory_target'> {
 	const [largest] = osdMemory.toSorted((a, b) => b.value.bytes - a.value.bytes);
 	if (largest === undefined) return {};
 	// The OSDs that no value is for have Ceph's default.
@@ -193,7 +207,7 @@ function osdMemoryOf({osdMemory}: Facts, notes: Notes): Pick<CephSpec, 'osd_memo
 	const bytes = Math.max(largest.value.bytes, floor);
 	const target =
 		bytes % 2 ** 30 === 0 ? `${bytes / 2 ** 30}GiB` : `${Math.ceil(bytes / 2 ** 20)}MiB`;
-	comment(notes, [...PATH, 'osd_memory_target'], placeText(largest.from));
+	comment(notes, [...PATH, 'osd_memory_target'], formatOrigin(largest.from));
 	if (osdMemory.some(({value}) => value.bytes !== bytes) || (floor > 0 && bytes > floor)) {
 		notes.questions.push({
 			weight: 60,

@@ -2,14 +2,19 @@
 import {addressBits} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
 import {prefixOf} from '../addresses.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import {nicsOf, isInWire, type Nic, type Wire} from '../cluster/networks.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {
+	nicNamesBelow,
+	isInLayer2Network,
+	type ImportedNic,
+	type Layer2Network,
+} from '../cluster/networks.ts';
 import {type Notes} from '../../../model/draft/import-notes.ts';
 
-type Pair = readonly [Nic, Nic];
+type Pair = readonly [ImportedNic, ImportedNic];
 
 /** Returns the bridges that have several ports in this network, with the NICs of each port. */
-export const bridgesIn = ({nics}: Wire, nodes: readonly Node[]) =>
+export const bridgesIn = ({nics}: Layer2Network, nodes: readonly ImportedNode[]) =>
 	nodes.flatMap(({name: node, interfaces}) =>
 		interfaces
 			.filter(({kind}) => kind === 'bridge')
@@ -18,7 +23,9 @@ export const bridgesIn = ({nics}: Wire, nodes: readonly Node[]) =>
 				ports: interfaces
 					.filter(({name, kind}) => bridge.ports.includes(name) && kind !== 'vlan')
 					.map(port =>
-						nics.filter(nic => nic.node === node && nicsOf(port, interfaces).includes(nic.name)),
+						nics.filter(
+							nic => nic.node === node && nicNamesBelow(port, interfaces).includes(nic.name),
+						),
 					)
 					.filter(group => group.length > 0),
 			}))
@@ -26,17 +33,21 @@ export const bridgesIn = ({nics}: Wire, nodes: readonly Node[]) =>
 	);
 
 /** Whether a network leads outside. One without subnets does, because it is for guests, whose users are outside. */
-export const hasGateway = (wire: Wire, nodes: readonly Node[]): boolean =>
+export const hasGateway = (wire: Layer2Network, nodes: readonly ImportedNode[]): boolean =>
 	wire.subnets.length === 0 ||
 	nodes.some(({interfaces}) =>
-		interfaces.some(({gateway}) => gateway !== null && isInWire(wire)(gateway)),
+		interfaces.some(({gateway}) => gateway !== null && isInLayer2Network(wire)(gateway)),
 	);
 
 /**
  * Infers direct cables. A /30 between two NICs is one cable. Bridges with spanning tree, two NICs each and no gateway
  * form a ring.
  */
-export function directCables(wire: Wire, nodes: readonly Node[], notes: Notes): readonly Pair[] {
+export function directCables(
+	wire: Layer2Network,
+	nodes: readonly ImportedNode[],
+	notes: Notes,
+): readonly Pair[] {
 	const [a, b, third] = wire.nics;
 	if (a === undefined || b === undefined || hasGateway(wire, nodes) || wire.nodes.length < 2)
 		return [];
@@ -63,7 +74,11 @@ export function directCables(wire: Wire, nodes: readonly Node[], notes: Notes): 
  * Returns the NICs that cannot be on the same switch as their bridge's first port, because without spanning tree that
  * would be a loop.
  */
-export function loopingNics(wire: Wire, nodes: readonly Node[], notes: Notes): readonly Nic[] {
+export function loopingNics(
+	wire: Layer2Network,
+	nodes: readonly ImportedNode[],
+	notes: Notes,
+): readonly ImportedNic[] {
 	const nics = bridgesIn(wire, nodes)
 		.filter(({bridge}) => bridge.spanningTree === null)
 		.flatMap(({ports}) => ports.slice(1).flat());

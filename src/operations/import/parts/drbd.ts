@@ -6,20 +6,20 @@ import {canonical} from '../addresses.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import {plainName} from '../cluster/names.ts';
 import {holderOf, interfaceOn} from '../cluster/stack.ts';
-import {overOf} from '../cluster/ways.ts';
-import type {DrbdSection, Said} from '../facts.types.ts';
+import {formatOverKey} from '../cluster/ways.ts';
+import type {DrbdSection, Sourced} from '../facts.types.ts';
 import {
 	comment,
-	dropped,
+	noteDropped,
 	ANY_FAILURE,
-	placeText,
+	formatOrigin,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
 import {newestCib} from './fencing.ts';
 
 type DrbdSpec = NonNullable<StackSpec['drbd']>[string];
 
-export function drbdOf(cluster: ImportedCluster, notes: Notes): Pick<StackSpec, 'drbd'> {
+export function importDrbd(cluster: ImportedCluster, notes: Notes): Pick<StackSpec, 'drbd'> {
 	const resources = firstOfEach(cluster.facts.drbd, ({value}) => value.name)
 		.filter(({value}) => value.name !== null)
 		.flatMap(resource => resourceOf(resource, cluster, notes));
@@ -27,13 +27,13 @@ export function drbdOf(cluster: ImportedCluster, notes: Notes): Pick<StackSpec, 
 }
 
 function resourceOf(
-	{value, from}: Said<DrbdSection>,
+	{value, from}: Sourced<DrbdSection>,
 	cluster: ImportedCluster,
 	notes: Notes,
 ): readonly (readonly [string, DrbdSpec])[] {
 	const name = plainName(value.name ?? '');
 	const drop = (text: string): void =>
-		dropped(notes, `DRBD resource ${name} ${text}`, {from, ...ANY_FAILURE});
+		noteDropped(notes, `DRBD resource ${name} ${text}`, {from, ...ANY_FAILURE});
 	const ends = [...addressesOf(value)].map(([host, address]) => {
 		const node = cluster.nodes.find(candidate => holderOf(candidate, address) !== undefined);
 		return {host, address, node: node?.name ?? '', way: node && holderOf(node, address)?.name};
@@ -56,8 +56,8 @@ function resourceOf(
 	}
 	const named = (isDiskless: boolean): string[] =>
 		ends.filter(({host}) => value.diskless.includes(host) === isDiskless).map(({node}) => node);
-	comment(notes, ['stack', 'drbd', name], placeText(from));
-	const over = overOf(Object.fromEntries(ends.map(({node, way = ''}) => [node, way])));
+	comment(notes, ['stack', 'drbd', name], formatOrigin(from));
+	const over = formatOverKey(Object.fromEntries(ends.map(({node, way = ''}) => [node, way])));
 	const diskless = named(true).length > 0 && {diskless: named(true)};
 	return [[name, {nodes: named(false), ...diskless, over, ...settingsOf(options)}]];
 }

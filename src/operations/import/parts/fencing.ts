@@ -3,17 +3,17 @@ import {listed} from '../../../core/text.ts';
 import {sum} from '../../../core/lists.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import {resolved, shortName} from '../cluster/names.ts';
-import {nicsOf} from '../cluster/networks.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {resolved, serverNameOfHost} from '../cluster/names.ts';
+import {nicNamesBelow} from '../cluster/networks.ts';
 import {interfaceOn} from '../cluster/stack.ts';
-import type {Facts, Said} from '../facts.types.ts';
-import {durationMs, isFalse, isTrue, MANDATORY} from '../formats/cib.ts';
+import type {MachineFacts, Sourced} from '../facts.types.ts';
+import {parsePacemakerDurationMs, isFalse, isTrue, MANDATORY} from '../formats/cib.ts';
 import {
 	comment,
-	dropped,
-	placeText,
-	serious,
+	noteDropped,
+	formatOrigin,
+	noteSerious,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
 import type {Cib, CibFenceDevice} from '../pacemaker.types.ts';
@@ -26,21 +26,21 @@ type Around = {readonly cluster: ImportedCluster; readonly wiring: Wiring};
 const POLICIES = ['freeze', 'demote', 'suicide', 'ignore'] as const;
 
 /** Returns the newest of the nodes' copies of the CIB, which is the one that Pacemaker uses. */
-export const newestCib = ({cibs}: Facts): Said<Cib> | undefined =>
+export const newestCib = ({cibs}: MachineFacts): Sourced<Cib> | undefined =>
 	cibs.toSorted(({value: {version: a}}, {value: {version: b}}) => b[0] - a[0] || b[1] - a[1])[0];
 
-export function fencingOf(around: Around, notes: Notes): Pick<StackSpec, 'fencing'> {
+export function importFencing(around: Around, notes: Notes): Pick<StackSpec, 'fencing'> {
 	const cib = newestCib(around.cluster.facts);
 	if (cib === undefined || around.cluster.configuration === null) return {};
 	const {properties} = cib.value;
 	const written = properties.get('no-quorum-policy')?.replace(/^fence$/, 'suicide');
 	const policy = POLICIES.find(known => known === written);
-	const timeoutMs = durationMs(properties.get('stonith-timeout'));
-	comment(notes, ['stack', 'fencing'], placeText(cib.from));
+	const timeoutMs = parsePacemakerDurationMs(properties.get('stonith-timeout'));
+	comment(notes, ['stack', 'fencing'], formatOrigin(cib.from));
 	if (properties.get('stonith-action')?.endsWith('off') === true) {
 		const text =
 			'Pacemaker leaves a fenced node powered off (`stonith-action`). In the design it restarts.';
-		dropped(notes, text, {from: cib.from});
+		noteDropped(notes, text, {from: cib.from});
 	}
 	return {
 		fencing: {
@@ -55,21 +55,21 @@ export function fencingOf(around: Around, notes: Notes): Pick<StackSpec, 'fencin
 
 const timeText = (ms: number): string => (ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`);
 
-function agentOf(cib: Said<Cib>, around: Around, notes: Notes): Fencing {
+function agentOf(cib: Sourced<Cib>, around: Around, notes: Notes): Fencing {
 	const {members} = around.cluster;
 	const devices = cib.value.fenceDevices.filter(
 		({agent}) => !/kdump|fence_watchdog|heuristics/.test(agent),
 	);
-	const helpersOf = (device: CibFenceDevice, victim: Node): readonly Node[] =>
+	const helpersOf = (device: CibFenceDevice, victim: ImportedNode): readonly ImportedNode[] =>
 		members.filter(node => node !== victim && mayUse(node, device, cib.value));
-	const deviceFor = (victim: Node) =>
+	const deviceFor = (victim: ImportedNode) =>
 		devicesFor(victim, devices).find(
 			device => members.length === 1 || helpersOf(device, victim).length > 0,
 		);
 	const assumed = cib.value.properties.get('stonith-watchdog-timeout') ?? '0';
-	if (devices.length === 0 && durationMs(assumed) !== 0) {
+	if (devices.length === 0 && parsePacemakerDurationMs(assumed) !== 0) {
 		return hasWatchdog(cib, notes)
-			? watchdogOf(durationMs(assumed), around.cluster.facts, notes)
+			? watchdogOf(parsePacemakerDurationMs(assumed), around.cluster.facts, notes)
 			: {'stonith-enabled': false};
 	}
 	const unfenced = members.filter(member => deviceFor(member) === undefined);
@@ -82,7 +82,7 @@ function agentOf(cib: Said<Cib>, around: Around, notes: Notes): Fencing {
 	});
 	if (limited.length > 0) {
 		const text = `Location constraints let only some of the other nodes fence ${namesOf(limited)}. In the design, all of them can.`;
-		dropped(notes, text, {from: cib.from});
+		noteDropped(notes, text, {from: cib.from});
 	}
 	if (unfenced.length === members.length) return {'stonith-enabled': false};
 	const agents = [...new Set(devices.map(({agent}) => agent))];
@@ -96,7 +96,7 @@ function agentOf(cib: Said<Cib>, around: Around, notes: Notes): Fencing {
 	const places = [...new Set(Object.values(at))];
 	const failures = places.flatMap(name => [`switch:${name}`, `provider:${name}`]);
 	if (agents.some(agent => /sbd|scsi|mpath/.test(agent))) {
-		dropped(
+		noteDropped(
 			notes,
 			`Pacemaker fences through a shared disk (${listed(agents)}), and no file says where that is. ` +
 				`A device at ${listed(places)} stands for it. For sbd, write \`agent: fence_sbd\` and its \`disk\`.`,
@@ -119,21 +119,25 @@ function agentOf(cib: Said<Cib>, around: Around, notes: Notes): Fencing {
 	};
 }
 
-const namesOf = (nodes: readonly Node[]): string => listed(nodes.map(({name}) => name));
+const namesOf = (nodes: readonly ImportedNode[]): string => listed(nodes.map(({name}) => name));
 
 /** Returns the devices that can fence a node. Those that name it come before those without a host list. */
 const devicesFor = (
-	{name}: Node,
+	{name}: ImportedNode,
 	devices: readonly CibFenceDevice[],
 ): readonly CibFenceDevice[] => [
-	...devices.filter(({hosts}) => hosts?.map(shortName).includes(name) === true),
+	...devices.filter(({hosts}) => hosts?.map(serverNameOfHost).includes(name) === true),
 	...devices.filter(({hosts}) => hosts === null),
 ];
 
 /** Whether a node may use a fence device. A negative location score forbids it (Pacemaker Explained, Fencing). */
-function mayUse({name}: Node, {ids}: CibFenceDevice, {locations, properties}: Cib): boolean {
+function mayUse(
+	{name}: ImportedNode,
+	{ids}: CibFenceDevice,
+	{locations, properties}: Cib,
+): boolean {
 	const scores = locations
-		.filter(({resource, node}) => ids.includes(resource) && shortName(node) === name)
+		.filter(({resource, node}) => ids.includes(resource) && serverNameOfHost(node) === name)
 		.map(({score}) => score);
 	return scores.length === 0
 		? !isFalse(properties.get('symmetric-cluster'))
@@ -141,8 +145,8 @@ function mayUse({name}: Node, {ids}: CibFenceDevice, {locations, properties}: Ci
 }
 
 function reportUnfenced(
-	nodes: readonly Node[],
-	{devices, cib}: {readonly devices: readonly CibFenceDevice[]; readonly cib: Said<Cib>},
+	nodes: readonly ImportedNode[],
+	{devices, cib}: {readonly devices: readonly CibFenceDevice[]; readonly cib: Sourced<Cib>},
 	notes: Notes,
 ): void {
 	const banned = nodes.filter(node => devicesFor(node, devices).length > 0);
@@ -151,7 +155,7 @@ function reportUnfenced(
 		[banned, 'its location constraints let no other node use the fence device for'],
 	] as const;
 	for (const [victims, why] of reasons.filter(([some]) => some.length > 0)) {
-		serious(
+		noteSerious(
 			notes,
 			`Pacemaker has \`stonith-enabled\` on, but ${why} ${namesOf(victims)}. Resources of a node that cannot be fenced are never recovered.`,
 			cib.from,
@@ -160,10 +164,10 @@ function reportUnfenced(
 }
 
 /** Whether sbd runs. Pacemaker sets `have-watchdog` itself when it finds sbd. */
-function hasWatchdog({value: {properties}, from}: Said<Cib>, notes: Notes): boolean {
+function hasWatchdog({value: {properties}, from}: Sourced<Cib>, notes: Notes): boolean {
 	const isRunning = isTrue(properties.get('have-watchdog'));
 	if (!isRunning) {
-		serious(
+		noteSerious(
 			notes,
 			'Pacemaker has `stonith-watchdog-timeout`, but not `have-watchdog`: sbd is not running, so no node can be fenced.',
 			from,
@@ -173,14 +177,15 @@ function hasWatchdog({value: {properties}, from}: Said<Cib>, notes: Notes): bool
 }
 
 const delayOf = (device: CibFenceDevice | undefined, node: string): number =>
-	[...(device?.delaysMs ?? [])].find(([name]) => name === '*' || shortName(name) === node)?.[1] ??
-	0;
+	[...(device?.delaysMs ?? [])].find(
+		([name]) => name === '*' || serverNameOfHost(name) === node,
+	)?.[1] ?? 0;
 
 /**
  * Imports watchdog fencing. `assumedMs` is `null` for a negative setting, with which Pacemaker waits twice the
  * watchdog's timeout.
  */
-function watchdogOf(assumedMs: number | null, {settings}: Facts, notes: Notes): Fencing {
+function watchdogOf(assumedMs: number | null, {settings}: MachineFacts, notes: Notes): Fencing {
 	const seconds = settings.find(({key}) => key === 'SBD_WATCHDOG_TIMEOUT')?.value;
 	if (seconds === undefined) {
 		notes.questions.push({
@@ -200,7 +205,7 @@ function watchdogOf(assumedMs: number | null, {settings}: Facts, notes: Notes): 
 /** Returns the switch or provider of the device's subnet, else that of the node's default gateway. */
 function placeOf(
 	device: CibFenceDevice | undefined,
-	node: Node,
+	node: ImportedNode,
 	{cluster, wiring}: Around,
 ): string {
 	const ways = [
@@ -214,7 +219,9 @@ function placeOf(
 			.filter(([, to]) => to?.includes('.') === false),
 		...Object.values(wiring.uplinks ?? {}).map(({from, to}) => [from, to]),
 	];
-	const nics = ways.flatMap(iface => (iface === undefined ? [] : nicsOf(iface, node.interfaces)));
+	const nics = ways.flatMap(iface =>
+		iface === undefined ? [] : nicNamesBelow(iface, node.interfaces),
+	);
 	return (
 		nics.flatMap(nic => lines.find(([from]) => from === `${node.name}.${nic}`)?.[1] ?? [])[0] ?? ''
 	);

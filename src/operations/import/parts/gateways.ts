@@ -1,20 +1,23 @@
 /** Machines that route for others, such as firewalls with a tunnel between them, where their files are among those read. */
 import type {ServerSpec} from '../../../model/design/design.types.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import {bare} from '../addresses.ts';
-import {comment, placeText, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {withoutPrefixLength} from '../addresses.ts';
+import {comment, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
 import {addressesOfNode} from '../cluster/stack.ts';
 
 type Gateway = Pick<ServerSpec, 'forwards' | 'routes'>;
 
 /** Returns a function that gives a machine's routing keys for the design. */
-export function gatewaysAmong(nodes: readonly Node[], notes: Notes): (node: Node) => Gateway {
+export function gatewaysAmong(
+	nodes: readonly ImportedNode[],
+	notes: Notes,
+): (node: ImportedNode) => Gateway {
 	const known = new Set(nodes.flatMap(addressesOfNode));
 	// Routes between the loopback addresses of a mesh belong to `stack.routing`.
 	const meshed = new Set(nodes.filter(({spoken}) => spoken !== undefined).flatMap(addressesOfNode));
-	const routesOf = ({facts}: Node) =>
+	const routesOf = ({facts}: ImportedNode) =>
 		(facts?.subnetRoutes ?? []).filter(
-			({value}) => known.has(value.via) && !meshed.has(bare(value.subnet)),
+			({value}) => known.has(value.via) && !meshed.has(withoutPrefixLength(value.subnet)),
 		);
 	const nextHops = new Set(
 		nodes.flatMap(node => [
@@ -26,7 +29,7 @@ export function gatewaysAmong(nodes: readonly Node[], notes: Notes): (node: Node
 		const routes = routesOf(node);
 		const [first] = routes;
 		if (first !== undefined)
-			comment(notes, ['servers', node.name, 'routes'], placeText(first.from));
+			comment(notes, ['servers', node.name, 'routes'], formatOrigin(first.from));
 		const all = [...routes.map(({value}) => value), ...(node.providerRoutes ?? [])];
 		return {
 			...(addressesOfNode(node).some(address => nextHops.has(address)) && {forwards: true}),

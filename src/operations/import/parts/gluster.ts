@@ -3,13 +3,13 @@ import {firstOfEach} from '../../../core/group-by.ts';
 import {listed} from '../../../core/text.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
 import {addressesOfNode} from '../cluster/stack.ts';
-import {overOf, ownerOf, waysOf} from '../cluster/ways.ts';
-import type {GlusterInfo, Said} from '../facts.types.ts';
+import {formatOverKey, ownerOf, waysOf} from '../cluster/ways.ts';
+import type {GlusterInfo, Sourced} from '../facts.types.ts';
 import {
 	ANY_FAILURE,
 	comment,
-	dropped,
-	placeText,
+	noteDropped,
+	formatOrigin,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
 import {canonical} from '../addresses.ts';
@@ -19,7 +19,7 @@ import {resolved} from '../cluster/names.ts';
 type GlusterSpec = NonNullable<StackSpec['gluster']>;
 type VolumeSpec = GlusterSpec['volumes'][string];
 
-export function glusterOf(
+export function importGluster(
 	cluster: ImportedCluster,
 	notes: Notes,
 ): {readonly gluster?: GlusterSpec} {
@@ -41,7 +41,7 @@ export function glusterOf(
 		const inNetwork = clients.filter(client => client in ways);
 		return [name, {...volume, ...(inNetwork.length > 0 && {clients: inNetwork})}] as const;
 	});
-	return {gluster: {over: overOf(ways), volumes: Object.fromEntries(reached)}};
+	return {gluster: {over: formatOverKey(ways), volumes: Object.fromEntries(reached)}};
 }
 
 /** Returns the nodes that mount a volume. In Proxmox VE, these are all nodes unless the storage lists some. */
@@ -56,7 +56,7 @@ function clientsOf(volume: string, {facts, members}: ImportedCluster): string[] 
 
 /** Imports a volume. A distributed volume becomes one replicated volume for each set of bricks. */
 function volumesOf(
-	{value: info, from}: Said<GlusterInfo>,
+	{value: info, from}: Sourced<GlusterInfo>,
 	cluster: ImportedCluster,
 	notes: Notes,
 ): readonly (readonly [string, VolumeSpec])[] {
@@ -64,7 +64,7 @@ function volumesOf(
 	const {name, copies, bricks, arbiter} = info;
 	const unknown = bricks.filter(host => ownerOf(nodes, facts, host) === undefined);
 	if (/disperse/i.test(info.type)) {
-		dropped(
+		noteDropped(
 			notes,
 			`Gluster volume ${name} is left out: it is erasure-coded, and a design has whole copies only.`,
 			{from, ...ANY_FAILURE},
@@ -74,7 +74,7 @@ function volumesOf(
 	if (copies < 2 || unknown.length > 0) {
 		const why =
 			copies < 2 ? `it keeps no copies (${info.type})` : `no file describes ${listed(unknown)}`;
-		dropped(notes, `Gluster volume ${name} is left out: ${why}.`, {
+		noteDropped(notes, `Gluster volume ${name} is left out: ${why}.`, {
 			from,
 			...(copies >= 2 && ANY_FAILURE),
 		});
@@ -87,7 +87,7 @@ function volumesOf(
 	);
 	return groups.map((group, index) => {
 		const storeName = index === 0 ? name : `${name}-${index + 1}`;
-		comment(notes, ['stack', 'gluster', 'volumes', storeName], placeText(from));
+		comment(notes, ['stack', 'gluster', 'volumes', storeName], formatOrigin(from));
 		return [
 			storeName,
 			{
@@ -117,7 +117,7 @@ const HARMLESS_OPTION = new RegExp(
 		.join('|'),
 );
 
-function reportOptions({value: info, from}: Said<GlusterInfo>, notes: Notes): void {
+function reportOptions({value: info, from}: Sourced<GlusterInfo>, notes: Notes): void {
 	const taken = optionsOf(info).options ?? {};
 	const others = [...info.options]
 		.filter(
@@ -125,7 +125,7 @@ function reportOptions({value: info, from}: Said<GlusterInfo>, notes: Notes): vo
 		)
 		.map(([key]) => `\`${key}\``);
 	if (others.length > 0) {
-		dropped(
+		noteDropped(
 			notes,
 			`Gluster volume ${info.name} has options that the design does not model: ${listed(others, 8)}.`,
 			{from},

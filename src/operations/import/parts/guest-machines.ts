@@ -1,44 +1,52 @@
 /** Finds machines that the cluster depends on and that are its own guests: a QDevice, a NAS, a firewall. */
 import {listed} from '../../../core/text.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import {shortName} from '../cluster/names.ts';
+import {serverNameOfHost} from '../cluster/names.ts';
 import {addressesOfNode} from '../cluster/stack.ts';
-import type {Guest} from '../facts.types.ts';
-import {valueOf, within} from '../formats/_sections.ts';
-import {dropped, serious, type Notes} from '../../../model/draft/import-notes.ts';
+import type {GuestConfig} from '../facts.types.ts';
+import {sectionValueOf, subsectionsOf} from '../formats/_sections.ts';
+import {noteDropped, noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
 
 /** Finds the server of the design that is really this guest, by its address or its name. */
-export function machineOf(
-	{guest, server}: {readonly guest: Guest; readonly server: string},
+export function findGuestMachine(
+	{guest, server}: {readonly guest: GuestConfig; readonly server: string},
 	{facts, nodes, members, configuration}: ImportedCluster,
 	notes: Notes,
 ): string | undefined {
 	const isItsName = (host: string): boolean =>
-		guest.name !== '' && shortName(host).toLowerCase() === shortName(guest.name).toLowerCase();
+		guest.name !== '' &&
+		serverNameOfHost(host).toLowerCase() === serverNameOfHost(guest.name).toLowerCase();
 	const named = facts.hosts.filter(({value}) => value.names.some(isItsName));
 	const addresses = [...guest.addresses, ...named.map(({value}) => value.address)];
-	const [net] = within(within(within(configuration ?? undefined, 'quorum')[0], 'device')[0], 'net');
+	const [net] = subsectionsOf(
+		subsectionsOf(subsectionsOf(configuration ?? undefined, 'quorum')[0], 'device')[0],
+		'net',
+	);
 	const machine = nodes.find(
 		node =>
 			node.role !== 'member' &&
 			(addressesOfNode(node).some(held => addresses.includes(held)) ||
-				(node.role === 'arbiter' && isItsName(valueOf(net, 'host') ?? '-'))),
+				(node.role === 'arbiter' && isItsName(sectionValueOf(net, 'host') ?? '-'))),
 	);
 	const what = `guest ${guest.id} (${guest.name}) on ${server}`;
 	if (machine?.role === 'arbiter') {
-		serious(
+		noteSerious(
 			notes,
 			`The QDevice runs in ${what}, so that node takes two votes with it. Run qnetd on a server outside the cluster.`,
 			guest.from,
 		);
 	} else if (machine !== undefined) {
-		serious(notes, `The server ${machine.name} is ${what}, and stops with that node.`, guest.from);
+		noteSerious(
+			notes,
+			`The server ${machine.name} is ${what}, and stops with that node.`,
+			guest.from,
+		);
 	} else if (
 		members.some(({interfaces}) =>
 			interfaces.some(({gateway}) => addresses.includes(gateway ?? '')),
 		)
 	) {
-		dropped(notes, `The nodes’ gateway is ${what}. The design has it outside the cluster.`, {
+		noteDropped(notes, `The nodes’ gateway is ${what}. The design has it outside the cluster.`, {
 			from: guest.from,
 		});
 	}

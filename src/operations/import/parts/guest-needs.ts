@@ -3,13 +3,13 @@ import {listed, oneOrMany} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {ServiceSpec} from '../../../model/design/design.types.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import type {Facts, Guest, GuestNic, Interface, Volume} from '../facts.types.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import type {MachineFacts, GuestConfig, GuestNic, Interface, Volume} from '../facts.types.ts';
 import {storageScope} from '../storage-scope.ts';
-import {serious, type Notes} from '../../../model/draft/import-notes.ts';
+import {noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
 
 export type Obstacle = {
-	readonly guest: Guest;
+	readonly guest: GuestConfig;
 	readonly node: string;
 	/** The reason, as a sentence without its full stop. */
 	readonly why: string;
@@ -24,7 +24,7 @@ type Why = Pick<Obstacle, 'why' | 'effect'>;
 
 /** Returns what keeps a guest from working on the nodes that its rules allow. */
 export function obstaclesOf(
-	guest: Guest,
+	guest: GuestConfig,
 	service: ServiceSpec,
 	cluster: ImportedCluster,
 ): readonly Obstacle[] {
@@ -50,7 +50,7 @@ export function allowedNodes(
 
 function volumeObstacle(
 	volume: Volume,
-	{node, guest}: {readonly node: Node; readonly guest: Guest},
+	{node, guest}: {readonly node: ImportedNode; readonly guest: GuestConfig},
 	{facts, stores}: ImportedCluster,
 ): Why | null {
 	const {key, storage: name, kind} = volume;
@@ -69,10 +69,10 @@ function volumeObstacle(
 	return storageScope(name, facts) === 'local' ? localObstacle(volume, guest, facts) : null;
 }
 
-const isInactive = (storage: string, {facts}: Node): boolean =>
+const isInactive = (storage: string, {facts}: ImportedNode): boolean =>
 	facts?.inactiveStorages.some(({value}) => value === storage) === true;
 
-function localObstacle(volume: Volume, guest: Guest, facts: Facts): Why | null {
+function localObstacle(volume: Volume, guest: GuestConfig, facts: MachineFacts): Why | null {
 	const {key, storage, kind} = volume;
 	if (kind === 'file') {
 		const what = /^(hookscript|cicustom)$/.test(key) ? 'a snippet' : 'an ISO image';
@@ -90,7 +90,7 @@ function localObstacle(volume: Volume, guest: Guest, facts: Facts): Why | null {
  */
 export function isLeftBehind(
 	{storage: name, kind, skipsReplication}: Volume,
-	{storages}: Facts,
+	{storages}: MachineFacts,
 ): boolean {
 	if (name === null || kind !== 'disk') return false;
 	const storage = storages.find(({value}) => value.name === name)?.value;
@@ -103,7 +103,11 @@ export function isLeftBehind(
  * Checks that a node has the bridge and VLAN of a guest's NIC. If the guest's own node lacks the bridge too, it comes
  * from SDN or a missing file, and is no obstacle.
  */
-function nicObstacle({bridge, tag}: GuestNic, home: Node | undefined, node: Node): Why | null {
+function nicObstacle(
+	{bridge, tag}: GuestNic,
+	home: ImportedNode | undefined,
+	node: ImportedNode,
+): Why | null {
 	const homeUplinks = home && bridgeUplinks(bridge, home);
 	if (homeUplinks === undefined || node.isAssumed) return null;
 	const there = bridgeUplinks(bridge, node);
@@ -120,7 +124,10 @@ function nicObstacle({bridge, tag}: GuestNic, home: Node | undefined, node: Node
 }
 
 /** The ports of a bridge that are up, or `undefined` if the node has no such bridge. */
-function bridgeUplinks(bridge: string, {interfaces}: Node): readonly Interface[] | undefined {
+function bridgeUplinks(
+	bridge: string,
+	{interfaces}: ImportedNode,
+): readonly Interface[] | undefined {
 	const ports = interfaces.find(({name}) => name === bridge)?.ports;
 	return ports && interfaces.filter(({name, isDown}) => ports.includes(name) && !isDown);
 }
@@ -169,6 +176,6 @@ export function reportObstacles(obstacles: readonly Obstacle[], notes: Notes): v
 		);
 		const names = `${oneOrMany(guests.size, 'The HA guest', 'The HA guests')} ${listed([...guests])}`;
 		const nodes = listed([...new Set(same.map(({node}) => node))]);
-		serious(notes, SENTENCES[effect](names, nodes, why), guest.from);
+		noteSerious(notes, SENTENCES[effect](names, nodes, why), guest.from);
 	}
 }

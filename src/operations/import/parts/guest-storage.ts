@@ -2,8 +2,8 @@
 import {maxOf} from '../../../core/lists.ts';
 import type {ServiceSpec} from '../../../model/design/design.types.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import {shortName} from '../cluster/names.ts';
-import type {Facts, Guest} from '../facts.types.ts';
+import {serverNameOfHost} from '../cluster/names.ts';
+import type {MachineFacts, GuestConfig} from '../facts.types.ts';
 import {storageScope} from '../storage-scope.ts';
 import {isLeftBehind} from './guest-needs.ts';
 
@@ -20,7 +20,7 @@ type Placed = {
 	readonly number: string;
 	readonly server: string;
 	/** The guest's configuration. It is absent if only the HA manager's files name the guest. */
-	readonly guest: Guest | undefined;
+	readonly guest: GuestConfig | undefined;
 };
 
 type Found = {
@@ -29,7 +29,7 @@ type Found = {
 };
 
 /** Finds a guest's storage. `places` is `Stores.places`, limited to the storages that the design has. */
-export function storageOf(
+export function findGuestStorage(
 	placed: Placed,
 	cluster: ImportedCluster,
 	places: ReadonlyMap<string, string>,
@@ -59,8 +59,8 @@ export function storageOf(
 /** Keeps a guest's replication only if it covers every local disk. */
 function ofAllDisks(
 	replicated: Found,
-	guest: Guest | undefined,
-	{facts, places}: {readonly facts: Facts; readonly places: ReadonlyMap<string, string>},
+	guest: GuestConfig | undefined,
+	{facts, places}: {readonly facts: MachineFacts; readonly places: ReadonlyMap<string, string>},
 ): Found {
 	if (guest?.volumes.some(volume => isLeftBehind(volume, facts)) === true)
 		return {spec: {}, doubts: []};
@@ -73,7 +73,7 @@ function ofAllDisks(
 const specOf = (storage: string): Found['spec'] => (storage === 'local' ? {} : {storage});
 
 /** Whether a guest is on ZFS and replication.cfg is missing, as it is from the `pvereport` of Proxmox VE 8. */
-const mayBeReplicated = (guest: Guest, {formats, storages}: Facts): boolean =>
+const mayBeReplicated = (guest: GuestConfig, {formats, storages}: MachineFacts): boolean =>
 	!formats.includes('replication.cfg') &&
 	guest.storages.some(name =>
 		(storages.find(({value}) => value.name === name)?.value.type ?? name).includes('zfs'),
@@ -85,7 +85,7 @@ function replicationOf({number, server}: Placed, {facts, members}: ImportedClust
 		.filter(({guest, isActive}) => guest === number && isActive);
 	// A job reverses its direction when its guest moves to the target.
 	const targets = jobs.map(({target, source}) =>
-		shortName(shortName(target) === server ? (source ?? target) : target),
+		serverNameOfHost(serverNameOfHost(target) === server ? (source ?? target) : target),
 	);
 	const to = members
 		.map(({name}) => name)

@@ -6,14 +6,14 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {listed, oneOrMany} from '../../../core/text.ts';
 import type {ServiceSpec} from '../../../model/design/design.types.ts';
-import {dropped, type Notes} from '../../../model/draft/import-notes.ts';
+import {noteDropped, type Notes} from '../../../model/draft/import-notes.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import type {Guest, GuestNic, Interface} from '../facts.types.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import type {GuestConfig, GuestNic, Interface} from '../facts.types.ts';
 import {allowedNodes} from './guest-needs.ts';
 
 export type TagConflict = GuestNic & {
-	readonly guest: Guest;
+	readonly guest: GuestConfig;
 	readonly node: string;
 	/** The node's interface whose address stops working. */
 	readonly victim: string;
@@ -21,7 +21,7 @@ export type TagConflict = GuestNic & {
 
 /** Checks the guest's own node, and the nodes that HA may move it to. */
 export function findTagConflicts(
-	guest: Guest,
+	guest: GuestConfig,
 	service: ServiceSpec,
 	cluster: ImportedCluster,
 ): readonly TagConflict[] {
@@ -35,7 +35,7 @@ export function findTagConflicts(
 		);
 }
 
-function findVictims({interfaces}: Node, {bridge, tag}: GuestNic): readonly Interface[] {
+function findVictims({interfaces}: ImportedNode, {bridge, tag}: GuestNic): readonly Interface[] {
 	const {isVlanAware, ports = []} = interfaces.find(({name}) => name === bridge) ?? {};
 	if (tag === null || isVlanAware !== false) return [];
 	return interfaces.filter(
@@ -53,7 +53,7 @@ export function reportTagConflicts(conflicts: readonly TagConflict[], notes: Not
 		const guests = [...new Set(same.map(conflict => conflict.guest.id))];
 		const nodes = listed([...new Set(same.map(({node}) => node))]);
 		const newBridge = `${bridge}v${tag ?? ''}`;
-		dropped(
+		noteDropped(
 			notes,
 			`Starting ${oneOrMany(guests, 'guest', 'guests')} ${listed(guests)} with tag ${tag ?? ''} cuts off the address on ${victim} of ${nodes}. ` +
 				`${bridge} is not VLAN-aware, so Proxmox VE gives that VLAN to a new bridge, ${newBridge}. ` +

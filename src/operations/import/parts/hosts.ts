@@ -1,17 +1,20 @@
 /** What the nodes' names mean, as each node's own hosts file says. */
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import {serious, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
 
-export function hostsOf(nodes: readonly Node[], notes: Notes): Pick<DesignSpec, 'hosts'> {
+export function importHosts(
+	nodes: readonly ImportedNode[],
+	notes: Notes,
+): Pick<DesignSpec, 'hosts'> {
 	return {hosts: Object.fromEntries(nodes.flatMap(node => entryOf(node, nodes, notes)))};
 }
 
 type HostSpec = NonNullable<DesignSpec['hosts']>[string];
 
 function entryOf(
-	{name, interfaces}: Node,
-	nodes: readonly Node[],
+	{name, interfaces}: ImportedNode,
+	nodes: readonly ImportedNode[],
 	notes: Notes,
 ): readonly (readonly [string, HostSpec])[] {
 	const entries = nodes.flatMap(({name: at, facts}) => {
@@ -28,7 +31,7 @@ function entryOf(
 	}
 	const others = entries.filter(entry => entry.address !== address);
 	for (const other of others) {
-		serious(
+		noteSerious(
 			notes,
 			isLoopback(other.address)
 				? `${other.at}: the name ${name} means ${other.address}, a loopback address. Proxmox VE needs the node’s real address there.`

@@ -1,13 +1,13 @@
 /** A switch's MTU, which no file states. It is taken to pass what its NICs are set to: if it does not, large packets vanish. */
 import type {SwitchSpec} from '../../../model/design/design.types.ts';
 import {isInSubnet} from '../../../model/network/subnet.ts';
-import {bare} from '../addresses.ts';
+import {withoutPrefixLength} from '../addresses.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import {nicsOf, isInWire, type Wire} from '../cluster/networks.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {nicNamesBelow, isInLayer2Network, type Layer2Network} from '../cluster/networks.ts';
 import {cephSubnets} from '../cluster/ways.ts';
-import type {Facts, Interface, Origin} from '../facts.types.ts';
-import {comment, minor, placeText, type Notes} from '../../../model/draft/import-notes.ts';
+import type {MachineFacts, Interface, Origin} from '../facts.types.ts';
+import {comment, noteMinor, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
 import type {Cabling} from './cabling.ts';
 
 const STANDARD_MTU = 1500;
@@ -39,12 +39,12 @@ export function switchMtu(
 			path: ['switches', name],
 		});
 	} else if (first === undefined) {
-		minor(
+		noteMinor(
 			notes,
 			`Only guests can send packets of ${mtu} bytes through ${name}. Whether it passes them is not checked.`,
 		);
 	} else {
-		comment(notes, ['switches', name, 'mtu'], `Large packets pass: ${placeText(first)}`);
+		comment(notes, ['switches', name, 'mtu'], `Large packets pass: ${formatOrigin(first)}`);
 	}
 	return {mtu};
 }
@@ -56,20 +56,26 @@ const largestMtu = (interfaces: readonly Interface[]): number =>
 	Math.max(STANDARD_MTU, ...interfaces.map(({mtu}) => mtu ?? STANDARD_MTU));
 
 /** The NICs of a network, and all that is built on them. */
-const interfacesOn = ({nics}: Wire, nodes: readonly Node[]): readonly Interface[] =>
+const interfacesOn = (
+	{nics}: Layer2Network,
+	nodes: readonly ImportedNode[],
+): readonly Interface[] =>
 	nodes.flatMap(({name, interfaces}) => {
 		const nicNames = nics.filter(({node}) => node === name).map(nic => nic.name);
 		return interfaces.filter(iface =>
-			nicsOf(iface, interfaces).some(nic => nicNames.includes(nic)),
+			nicNamesBelow(iface, interfaces).some(nic => nicNames.includes(nic)),
 		);
 	});
 
 /** A ping takes one path, so it shows nothing of a second switch. */
-function largePing({wire, switches, packetBytes}: Use, nodes: readonly Node[]): Origin | undefined {
+function largePing(
+	{wire, switches, packetBytes}: Use,
+	nodes: readonly ImportedNode[],
+): Origin | undefined {
 	const toOthers = nodes.flatMap(({facts, interfaces}) => {
-		const nodeAddresses = interfaces.flatMap(({addresses}) => addresses.map(bare));
+		const nodeAddresses = interfaces.flatMap(({addresses}) => addresses.map(withoutPrefixLength));
 		return (facts?.pings ?? []).filter(
-			({value: {to}}) => !nodeAddresses.includes(to) && isInWire(wire)(to),
+			({value: {to}}) => !nodeAddresses.includes(to) && isInLayer2Network(wire)(to),
 		);
 	});
 	return switches.length > 1
@@ -78,14 +84,17 @@ function largePing({wire, switches, packetBytes}: Use, nodes: readonly Node[]): 
 }
 
 /** OSDs replicate in full packets, over many flows. They show nothing of a switch that only a bond's spare NIC leads to. */
-function workingCeph({switches, interfaces, packetBytes}: Use, facts: Facts): Origin | undefined {
+function workingCeph(
+	{switches, interfaces, packetBytes}: Use,
+	facts: MachineFacts,
+): Origin | undefined {
 	const subnets = [
 		...cephSubnets(facts, 'public_network'),
 		...cephSubnets(facts, 'cluster_network'),
 	];
 	const isUsedByCeph = interfaces
 		.filter(({mtu}) => mtu === packetBytes)
-		.flatMap(({addresses}) => addresses.map(bare))
+		.flatMap(({addresses}) => addresses.map(withoutPrefixLength))
 		.some(address => subnets.some(subnet => isInSubnet(address, subnet)));
 	const usesEveryNic = interfaces.every(
 		({kind, mode}) => kind !== 'bond' || mode === '802.3ad' || mode === 'balance-tcp',

@@ -4,7 +4,7 @@
  */
 import {listed} from '../../../core/text.ts';
 import type {InterfaceSpec, ServerSpec} from '../../../model/design/design.types.ts';
-import type {Node} from '../cluster/cluster.types.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
 import type {Interface} from '../facts.types.ts';
 import {slowestRate} from '../formats/bonding.ts';
 import {type Notes} from '../../../model/draft/import-notes.ts';
@@ -12,8 +12,8 @@ import {type Notes} from '../../../model/draft/import-notes.ts';
 /** Returns the switch's rate as the running bond shows it. A node without files is assumed to be like the others. */
 export function switchRateOf(
 	bond: Interface,
-	node: Node,
-	nodes: readonly Node[],
+	node: ImportedNode,
+	nodes: readonly ImportedNode[],
 ): Pick<InterfaceSpec, 'switchLacpRate'> {
 	if (bond.lacpRate !== 'fast') return {};
 	const states = (node.isAssumed ? nodes : [node]).flatMap(({facts}) => facts?.lacp ?? []);

@@ -1,15 +1,15 @@
 /** The speed that a NIC and its switch have agreed on, where a report has it. */
 import type {DocumentPath} from '../../../core/places.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import type {Nic} from '../cluster/networks.ts';
-import {comment, placeText, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import type {ImportedNic} from '../cluster/networks.ts';
+import {comment, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
 
-export const cableName = ({node, name}: Nic): string =>
+export const cableNameOfNic = ({node, name}: ImportedNic): string =>
 	`${node}-${name.replaceAll(/[^A-Za-z0-9_-]/g, '-')}`;
 
 export function lineSpeed(
-	nodes: readonly Node[],
-	{node, name}: Nic,
+	nodes: readonly ImportedNode[],
+	{node, name}: ImportedNic,
 	{notes, path}: {notes: Notes; path: DocumentPath},
 ): {readonly rate?: string} {
 	const speeds = nodes.find(candidate => candidate.name === node)?.facts?.speeds ?? [];
@@ -18,7 +18,7 @@ export function lineSpeed(
 		return {};
 	}
 	const {megabits} = found.value;
-	comment(notes, path, placeText(found.from));
+	comment(notes, path, formatOrigin(found.from));
 	return {
 		rate: megabits % 1000 === 0 ? `${megabits / 1000}Gbit` : `${megabits}Mbit`,
 	};

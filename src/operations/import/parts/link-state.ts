@@ -1,19 +1,19 @@
 /** Reports links that are up but degraded, because LACP was not negotiated or the speed fell back. */
 import {listed} from '../../../core/text.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import {serious, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
 
-export function reportLinkState({name: node, facts, interfaces}: Node, notes: Notes): void {
+export function reportLinkState({name: node, facts, interfaces}: ImportedNode, notes: Notes): void {
 	for (const {value, from} of facts?.lacp ?? []) {
 		const {bond, hasPartner, idle} = value;
 		if (!hasPartner) {
-			serious(
+			noteSerious(
 				notes,
 				`${node}: \`${bond}\` has no LACP partner, so it uses one port at most. Configure a LAG with LACP on its switch ports.`,
 				from,
 			);
 		} else if (idle.length > 0) {
-			serious(
+			noteSerious(
 				notes,
 				`${node}: LACP has not aggregated ${listed(idle)} into \`${bond}\`, so no traffic goes there. ` +
 					'Put all its switch ports in one LAG; two switches need MLAG or stacking for that.',
@@ -32,7 +32,7 @@ export function reportLinkState({name: node, facts, interfaces}: Node, notes: No
 	for (const {value, from} of speeds.filter(
 		({value: {isHalfDuplex, nic}}) => isHalfDuplex && isUsed(nic),
 	)) {
-		serious(
+		noteSerious(
 			notes,
 			`${node}: \`${value.nic}\` runs at ${value.megabits} Mbit/s half duplex. Check its cable, and autonegotiation at both ends.`,
 			from,
@@ -43,7 +43,7 @@ export function reportLinkState({name: node, facts, interfaces}: Node, notes: No
 		const portSpeeds = speeds.filter(({value}) => ports.includes(value.nic));
 		if (new Set(portSpeeds.map(({value}) => value.megabits)).size > 1) {
 			const speedTexts = portSpeeds.map(({value}) => `${value.nic} at ${value.megabits} Mbit/s`);
-			serious(
+			noteSerious(
 				notes,
 				`${node}: \`${name}\` has ${listed(speedTexts)}. LACP aggregates only ports of one speed.`,
 				portSpeeds[0]?.from,

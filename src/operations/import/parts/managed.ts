@@ -2,10 +2,10 @@
 import {listed} from '../../../core/text.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {ServiceSpec} from '../../../model/design/design.types.ts';
-import type {Node} from '../cluster/cluster.types.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import type {Facts, HaResource, HaRule, Said} from '../facts.types.ts';
-import {minor, serious, type Notes} from '../../../model/draft/import-notes.ts';
+import type {MachineFacts, HaResource, HaRule, Sourced} from '../facts.types.ts';
+import {noteMinor, noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
 
 export type Managed = (
 	id: string,
@@ -18,7 +18,7 @@ export type Managed = (
 >;
 
 /** Returns the ids of the HA-managed guests, from resources.cfg or else from `ha-manager status`. */
-export function managedIds({haResources, haServices}: Facts): ReadonlySet<string> {
+export function managedIds({haResources, haServices}: MachineFacts): ReadonlySet<string> {
 	const states = new Map([
 		...haServices.map(
 			({value: {id, state}}) =>
@@ -52,7 +52,7 @@ export function managedBy(cluster: ImportedCluster, notes: Notes): Managed {
 	}
 	for (const {value, from} of overlappingRules(facts)) {
 		const text = `Proxmox VE ignores the rule ${value.name}, because another node affinity rule names one of its guests. The design leaves it out too.`;
-		serious(notes, text, from);
+		noteSerious(notes, text, from);
 	}
 	return (id, server) => {
 		if (!managed.has(id)) return {};
@@ -74,7 +74,7 @@ const startLimits = ({maxRestart, maxRelocate}: Partial<HaResource> = {}): Retur
 });
 
 /** Warns of an HA manager before 5.1.2, which unlike the model does not count unmanaged guests as load (debian/changelog). */
-function noteOldScheduler({versions}: Facts, notes: Notes): void {
+function noteOldScheduler({versions}: MachineFacts, notes: Notes): void {
 	const old = versions.find(
 		({value}) => value.name === 'pve-ha-manager' && /^5\.(0\.|1\.[01]\b)/.test(value.version),
 	);
@@ -82,7 +82,7 @@ function noteOldScheduler({versions}: Facts, notes: Notes): void {
 		const text =
 			`pve-ha-manager ${old.value.version} counts only HA guests when it picks a recovery node. ` +
 			'The design counts all guests, as 5.1.2 and later do, so it may name another node.';
-		minor(notes, text, old.from);
+		noteMinor(notes, text, old.from);
 	}
 }
 
@@ -90,7 +90,7 @@ function noteOldScheduler({versions}: Facts, notes: Notes): void {
  * Returns the node rules that share a guest. The HA manager drops them all (Rules/NodeAffinity.pm,
  * check_single_resource_reference).
  */
-const overlappingRules = memoize(({haRules}: Facts): ReadonlySet<Said<HaRule>> => {
+const overlappingRules = memoize(({haRules}: MachineFacts): ReadonlySet<Sourced<HaRule>> => {
 	const rules = haRules.filter(isNodeRule);
 	return new Set(
 		rules.filter(({value: {name, resources}}) =>
@@ -102,13 +102,14 @@ const overlappingRules = memoize(({haRules}: Facts): ReadonlySet<Said<HaRule>> =
 	);
 });
 
-const isNodeRule = ({value}: Said<HaRule>): boolean => value.kind === 'nodes' && !value.isDisabled;
+const isNodeRule = ({value}: Sourced<HaRule>): boolean =>
+	value.kind === 'nodes' && !value.isDisabled;
 
 /** Returns the rule or group in force for a guest. One that names nodes to avoid is given as a rule for all the others. */
 export function nodeRuleOf(
 	id: string,
 	{facts, members}: ImportedCluster,
-): Said<HaRule> | undefined {
+): Sourced<HaRule> | undefined {
 	const group = facts.haResources.find(({value}) => value.id === id)?.value.group;
 	const rule = facts.haRules.find(
 		candidate =>
@@ -128,8 +129,8 @@ export function nodeRuleOf(
 type Ruled = {
 	readonly id: string;
 	readonly server: string;
-	readonly rule: Said<HaRule>;
-	readonly nodes: readonly Node[];
+	readonly rule: Sourced<HaRule>;
+	readonly nodes: readonly ImportedNode[];
 	readonly failback: boolean;
 };
 
@@ -140,7 +141,11 @@ function placeOf(ruled: Ruled, notes: Notes): ReturnType<Managed> {
 	const group = known.map(({node}) => node);
 	if (isStrict && !group.includes(server)) {
 		const allowed = group.length === 0 ? 'no node of the cluster' : `only ${listed(group)}`;
-		serious(notes, `${id} runs on ${server}, but the rule ${name} allows ${allowed}.`, rule.from);
+		noteSerious(
+			notes,
+			`${id} runs on ${server}, but the rule ${name} allows ${allowed}.`,
+			rule.from,
+		);
 		return {group: [server, ...group]};
 	}
 	if (group.length === 0) {
@@ -171,7 +176,7 @@ function preferenceOf(
 	const [home = server] = homes.includes(server) ? [server] : homes;
 	if (home !== server) {
 		const where = `${id} runs on ${server}, but the rule ${rule.value.name} prefers ${home}.`;
-		minor(notes, where, rule.from);
+		noteMinor(notes, where, rule.from);
 	}
 	return {group, server: home};
 }
@@ -182,7 +187,7 @@ function preferenceOf(
  */
 export function keepApartOrTogether(
 	services: Map<string, ServiceSpec>,
-	{haRules}: Facts,
+	{haRules}: MachineFacts,
 	names: ReadonlyMap<string, string>,
 ): void {
 	for (const {value} of haRules.filter(rule => !rule.value.isDisabled)) {

@@ -1,8 +1,8 @@
 /** Finds the NICs that are not plain Ethernet, such as a radio, and gives their cables that `medium`. */
 import {groupBy} from '../../../core/group-by.ts';
 import {listed, oneOrMany} from '../../../core/text.ts';
-import {minor, type Notes} from '../../../model/draft/import-notes.ts';
-import type {Node} from '../cluster/cluster.types.ts';
+import {noteMinor, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
 import type {Interface} from '../facts.types.ts';
 import type {Wiring} from './wiring.types.ts';
 
@@ -28,7 +28,7 @@ const MAC_NAME = /^enx[\da-f]{12}$/;
 const FASTER_THAN_USB_MEGABITS = 10_000;
 
 /** Returns the wiring with a `medium` on each cable and uplink that has such a NIC, and notes them. */
-export function withMedia(wiring: Wiring, nodes: readonly Node[], notes: Notes): Wiring {
+export function withMedia(wiring: Wiring, nodes: readonly ImportedNode[], notes: Notes): Wiring {
 	const nics = nodes.flatMap(node =>
 		node.interfaces.flatMap(nic => {
 			const medium = mediumOf(nic, node);
@@ -45,7 +45,7 @@ export function withMedia(wiring: Wiring, nodes: readonly Node[], notes: Notes):
 		const names = listed(mediumNics.map(({end}) => end));
 		const fact = `${names} ${oneOrMany(mediumNics, 'runs', 'run')} over ${WORDS[medium]}`;
 		const text = `${fact}, which can be slower than plain Ethernet. The design has \`medium: ${medium}\` there.`;
-		minor(notes, text, mediumNics[0].from);
+		noteMinor(notes, text, mediumNics[0].from);
 	}
 	const mediumAt = (ends: readonly string[]) => {
 		const nic = used.find(({end}) => ends.includes(end));
@@ -63,7 +63,7 @@ export function withMedia(wiring: Wiring, nodes: readonly Node[], notes: Notes):
 }
 
 /** A radio on USB counts as a radio. */
-function mediumOf(nic: Interface, node: Node): SlowMedium | null {
+function mediumOf(nic: Interface, node: ImportedNode): SlowMedium | null {
 	const isCalled = (pattern: RegExp): boolean =>
 		[nic.name, ...nic.otherNames].some(name => pattern.test(name));
 	if (nic.isWireless === true || isCalled(WIFI_NAME)) {
@@ -81,7 +81,7 @@ function mediumOf(nic: Interface, node: Node): SlowMedium | null {
 	return isCalled(USB_PORT_NAME) || hasUsbMacName(nic, node) ? 'usb' : null;
 }
 
-function hasUsbMacName({name, otherNames}: Interface, {facts}: Node): boolean {
+function hasUsbMacName({name, otherNames}: Interface, {facts}: ImportedNode): boolean {
 	const megabits = facts?.speeds.find(({value}) => value.nic === name)?.value.megabits ?? 0;
 	// An alternative name that is not a USB port's is a place on another bus.
 	return MAC_NAME.test(name) && otherNames.length === 0 && megabits < FASTER_THAN_USB_MEGABITS;

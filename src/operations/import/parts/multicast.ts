@@ -1,9 +1,9 @@
 /** What the nodes heard of each other's multicast in one network. */
 import {listed} from '../../../core/text.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import {isInWire, type Wire} from '../cluster/networks.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {isInLayer2Network, type Layer2Network} from '../cluster/networks.ts';
 import type {Multicast, Origin} from '../facts.types.ts';
-import {minor, serious, type Notes} from '../../../model/draft/import-notes.ts';
+import {noteMinor, noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
 
 type Listener = {readonly node: string; readonly heard: Multicast; readonly from: Origin};
 
@@ -11,8 +11,12 @@ type Listener = {readonly node: string; readonly heard: Multicast; readonly from
 const LOSS_RATIO_MAX = 0.01;
 
 /** Whether a network carries multicast. It is `false` if that was tested and nothing arrived, and `null` if it was not tested. */
-export function carriesMulticast(nodes: readonly Node[], wire: Wire, notes: Notes): boolean | null {
-	const isInside = isInWire(wire);
+export function carriesMulticast(
+	nodes: readonly ImportedNode[],
+	wire: Layer2Network,
+	notes: Notes,
+): boolean | null {
+	const isInside = isInLayer2Network(wire);
 	const listeners = nodes.flatMap(({name, facts}) =>
 		(facts?.multicast ?? [])
 			.filter(({value}) => value.at.some(isInside))
@@ -37,7 +41,7 @@ export function carriesMulticast(nodes: readonly Node[], wire: Wire, notes: Note
 	const silent = pairs.filter(({lossRatio}) => lossRatio === 1).map(({way}) => way);
 	const lossy = pairs.filter(({lossRatio}) => lossRatio > LOSS_RATIO_MAX && lossRatio < 1);
 	if (silent.length === pairs.length) {
-		minor(
+		noteMinor(
 			notes,
 			`Multicast does not pass in ${where}. corosync over knet does not need it; corosync 2 does, and so does keepalived without \`unicast_peer\`.`,
 			first.from,
@@ -45,11 +49,15 @@ export function carriesMulticast(nodes: readonly Node[], wire: Wire, notes: Note
 		return false;
 	}
 	if (silent.length > 0) {
-		serious(notes, `Multicast in ${where} does not get from ${listed(silent)}.`, first.from);
+		noteSerious(notes, `Multicast in ${where} does not get from ${listed(silent)}.`, first.from);
 	}
 	if (lossy.length > 0) {
 		const ways = lossy.map(({way, lossRatio}) => `${way} (${(100 * lossRatio).toFixed(1)}%)`);
-		serious(notes, `Multicast in ${where} is lost on the way from ${listed(ways)}.`, first.from);
+		noteSerious(
+			notes,
+			`Multicast in ${where} is lost on the way from ${listed(ways)}.`,
+			first.from,
+		);
 	}
 	return true;
 }

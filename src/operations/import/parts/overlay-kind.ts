@@ -2,13 +2,13 @@
 import {listed} from '../../../core/text.ts';
 import type {OverlaySpec} from '../../../model/design/design.types.ts';
 import {DEFAULT_PAUSE_MAX_MS} from '../../../model/overlays/_openvpn-retry.ts';
-import {type End, isPeer} from '../cluster/tunnels.ts';
+import {type VpnEnd, isPeer} from '../cluster/tunnels.ts';
 import {countOf} from '../formats/_options.ts';
-import {minor, serious, type Notes} from '../../../model/draft/import-notes.ts';
+import {noteMinor, noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
 
-type Vpn = {readonly name: string; readonly ends: readonly End[]};
+type Vpn = {readonly name: string; readonly ends: readonly VpnEnd[]};
 
-export function kindOf(vpn: Vpn, notes: Notes): OverlaySpec {
+export function importOverlayKind(vpn: Vpn, notes: Notes): OverlaySpec {
 	const kind = vpn.ends.find(({config}) => config !== null)?.config?.kind;
 	switch (kind) {
 		case undefined:
@@ -79,7 +79,7 @@ function wireguard(vpn: Vpn, notes: Notes): OverlaySpec {
 			other => other.node !== node && config !== null && !isPeer(config, other),
 		);
 		if (missing.length > 0) {
-			serious(
+			noteSerious(
 				notes,
 				`${node.name}: ${name} has no peer ${listed(missing.map(other => other.node.name))}. The design has a full mesh.`,
 				iface.from,
@@ -100,7 +100,7 @@ const CIPHERS = ['AES-256-GCM', 'AES-128-GCM', 'CHACHA20-POLY1305', 'none'] as c
 function openvpn(vpn: Vpn, notes: Notes): OverlaySpec {
 	const {name, ends} = vpn;
 	if (optionOf(vpn, 'dev-type') === 'tun') {
-		minor(
+		noteMinor(
 			notes,
 			`${name} carries IP packets only (\`dev tun\`); the design’s OpenVPN carries Ethernet frames, and so multicast.`,
 			ends[0]?.iface.from,
@@ -149,7 +149,7 @@ function retryPauseOf({name, ends}: Vpn, notes: Notes) {
 			.split(/\s+/)
 			.map(word => countOf(word));
 		if (first !== null && first > 1) {
-			minor(
+			noteMinor(
 				notes,
 				`${node.name}: ${name} pauses for at least ${first} s between attempts to connect (\`connect-retry\`); a design only has the longest pause.`,
 				iface.from,
@@ -183,7 +183,7 @@ function openvpnP2p(vpn: Vpn, notes: Notes): OverlaySpec {
 function tinc(vpn: Vpn, notes: Notes): OverlaySpec {
 	const {name, ends} = vpn;
 	if (!/^(switch|hub)$/i.test(optionOf(vpn, 'mode') ?? 'router')) {
-		minor(
+		noteMinor(
 			notes,
 			`${name} routes IP packets (\`Mode = router\`); the design’s tinc is a switch, which carries multicast too.`,
 			ends[0]?.iface.from,

@@ -2,16 +2,16 @@
 import {isIpv6} from '../../../core/address-family.ts';
 import type {OverlaySpec} from '../../../model/design/design.types.ts';
 import {isInSubnet} from '../../../model/network/subnet.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import {bare, subnetsOf} from '../addresses.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {withoutPrefixLength, subnetsOf} from '../addresses.ts';
 import {addressesOfNode, holderOf} from '../cluster/stack.ts';
-import {isPeer, type End, type Tunnel} from '../cluster/tunnels.ts';
-import {comment, placeText, type Notes} from '../../../model/draft/import-notes.ts';
-import {kindOf} from './overlay-kind.ts';
+import {isPeer, type VpnEnd, type ImportedTunnel} from '../cluster/tunnels.ts';
+import {comment, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
+import {importOverlayKind} from './overlay-kind.ts';
 
-export function overlaysOf(
-	tunnels: readonly Tunnel[],
-	nodes: readonly Node[],
+export function importOverlays(
+	tunnels: readonly ImportedTunnel[],
+	nodes: readonly ImportedNode[],
 	notes: Notes,
 ): Record<string, OverlaySpec> {
 	return Object.fromEntries(inOrder(tunnels.map(tunnel => overlayOf(tunnel, nodes, notes))));
@@ -30,13 +30,13 @@ function inOrder(
 }
 
 function overlayOf(
-	{device, ends}: Tunnel,
-	nodes: readonly Node[],
+	{device, ends}: ImportedTunnel,
+	nodes: readonly ImportedNode[],
 	notes: Notes,
 ): readonly [string, OverlaySpec] {
 	const name = nameOf(ends, device);
 	const [first] = ends;
-	if (first !== undefined) comment(notes, ['overlays', name], placeText(first.iface.from));
+	if (first !== undefined) comment(notes, ['overlays', name], formatOrigin(first.iface.from));
 	const inner = ends.flatMap(end => {
 		const address = innerAddress(end, ends);
 		return address === null ? [] : [[end.node.name, address] as const];
@@ -54,21 +54,23 @@ function overlayOf(
 		device,
 		...(inner.length > 0 && {
 			subnet: subnetAround(inner.map(([, address]) => address)),
-			addresses: Object.fromEntries(inner.map(([node, address]) => [node, bare(address)])),
+			addresses: Object.fromEntries(
+				inner.map(([node, address]) => [node, withoutPrefixLength(address)]),
+			),
 		}),
 		...(way !== undefined && {underlay: isOne ? way : ways}),
 		...(mtu !== null && {mtu}),
 	};
-	return [name, {...kindOf({name, ends}, notes), ...common}];
+	return [name, {...importOverlayKind({name, ends}, notes), ...common}];
 }
 
-function nameOf(ends: readonly End[], device: string): string {
+function nameOf(ends: readonly VpnEnd[], device: string): string {
 	const network = ends.find(({config}) => config !== null)?.config?.network ?? device;
 	return /^[A-Za-z0-9][\w-]{0,62}$/.test(network) ? network : device;
 }
 
 /** Returns an end's address inside the tunnel. A file for `wg setconf` has only the peers' addresses, so it may come from a peer's file. */
-function innerAddress({node, iface, config}: End, ends: readonly End[]): string | null {
+function innerAddress({node, iface, config}: VpnEnd, ends: readonly VpnEnd[]): string | null {
 	const outside = addressesOfNode(node);
 	const addressFromPeers = ends
 		.flatMap(other => (other.node === node ? [] : (other.config?.peers ?? [])))
@@ -87,10 +89,12 @@ function subnetAround(addresses: readonly string[]): string {
 	const lengths = isIpv6(first) ? [64, 48, 32] : [24, 16, 8];
 	const subnets = subnetsOf([
 		...subnetAddresses,
-		...lengths.map(length => `${bare(first)}/${length}`),
+		...lengths.map(length => `${withoutPrefixLength(first)}/${length}`),
 	]);
 	return (
-		subnets.find(subnet => addresses.every(address => isInSubnet(bare(address), subnet))) ??
+		subnets.find(subnet =>
+			addresses.every(address => isInSubnet(withoutPrefixLength(address), subnet)),
+		) ??
 		subnets[0] ??
 		''
 	);
@@ -98,8 +102,8 @@ function subnetAround(addresses: readonly string[]): string {
 
 /** The interface whose address it binds to, or that the others send to. */
 function underlayOf(
-	end: End,
-	{ends, nodes}: {readonly ends: readonly End[]; readonly nodes: readonly Node[]},
+	end: VpnEnd,
+	{ends, nodes}: {readonly ends: readonly VpnEnd[]; readonly nodes: readonly ImportedNode[]},
 ): string | undefined {
 	const node = nodes.find(({name}) => name === end.node.name) ?? end.node;
 	const endpointsFromPeers = ends.flatMap(({config}) =>

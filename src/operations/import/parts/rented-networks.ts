@@ -2,18 +2,18 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {ProviderSpec, UplinkSpec} from '../../../model/design/design.types.ts';
 import {PROVIDER_PRESETS} from '../../../model/design/presets/providers.ts';
-import {isInWire, type Wire} from '../cluster/networks.ts';
+import {isInLayer2Network, type Layer2Network} from '../cluster/networks.ts';
 import {isVlanOf, isVswitch, type RentedVlan} from '../cluster/rented.ts';
 import type {Notes} from '../../../model/draft/import-notes.ts';
 import {ABOUT_THE_PATH} from '../../../model/network/delays/open-path.ts';
-import {cableName} from './line-speed.ts';
-import {isPinged} from './measured.ts';
+import {cableNameOfNic} from './line-speed.ts';
+import {hasPingReply} from './measured.ts';
 import {carriesMulticast} from './multicast.ts';
 import type {ClusterToWire, Wiring} from './wiring.types.ts';
 
 export function rentedNetworks(
 	{nodes: all, vlans}: ClusterToWire,
-	wires: readonly Wire[],
+	wires: readonly Layer2Network[],
 	notes: Notes,
 ): Pick<Wiring, 'providers' | 'uplinks' | 'sharedRisks'> {
 	const made = wires.flatMap(wire => {
@@ -27,7 +27,7 @@ export function rentedNetworks(
 						wireVlans,
 						first,
 						name: `vlan${first.tag}`,
-						hasPing: isPinged(all, isInWire(wire)),
+						hasPing: hasPingReply(all, isInLayer2Network(wire)),
 						multicast: carriesMulticast(all, wire, notes),
 					},
 				];
@@ -53,16 +53,16 @@ export function rentedNetworks(
 		),
 		uplinks: Object.fromEntries(
 			made.flatMap(({wireVlans, name}) =>
-				wireVlans.map(vlan => [cableName(vlan), uplinkOf(vlan, name)]),
+				wireVlans.map(vlan => [cableNameOfNic(vlan), uplinkOf(vlan, name)]),
 			),
 		),
 		sharedRisks: Object.fromEntries(
 			made.flatMap(({wireVlans}) =>
 				wireVlans.map(({node, nic, name}) => [
-					`${cableName({node, name: nic})}-port`,
+					`${cableNameOfNic({node, name: nic})}-port`,
 					{
 						title: `${node}: one NIC for both networks`,
-						cables: [`${node}-uplink`, cableName({node, name})],
+						cables: [`${node}-uplink`, cableNameOfNic({node, name})],
 					},
 				]),
 			),
@@ -89,7 +89,7 @@ export function routedPrivateNetworks(
 			title: `The hoster’s ${subnet}`,
 		};
 		for (const {node, nic} of subnetEnds) {
-			uplinks[cableName({node, name: nic})] = {from: `${node}.${nic}`, to};
+			uplinks[cableNameOfNic({node, name: nic})] = {from: `${node}.${nic}`, to};
 		}
 		notes.questions.push({
 			weight: 85,

@@ -5,17 +5,22 @@ import {listed} from '../../../core/text.ts';
 import type {ServiceSpec, StackSpec} from '../../../model/design/design.types.ts';
 import {DESIGN_LIMITS} from '../../../model/design/limits.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import {plainName, shortName} from '../cluster/names.ts';
-import type {Said} from '../facts.types.ts';
+import {plainName, serverNameOfHost} from '../cluster/names.ts';
+import type {Sourced} from '../facts.types.ts';
 import {isFalse, isTrue, MANDATORY} from '../formats/cib.ts';
-import {dropped, minor, serious, type Notes} from '../../../model/draft/import-notes.ts';
+import {
+	noteDropped,
+	noteMinor,
+	noteSerious,
+	type Notes,
+} from '../../../model/draft/import-notes.ts';
 import type {Cib, CibResource} from '../pacemaker.types.ts';
 import {newestCib} from './fencing.ts';
 
 /** Agents whose resource has data on a disk. */
 const USES_DISK = /Filesystem|LVM|VirtualDomain|Xen|ZFS|iSCSI|Raid|drbd|exportfs/i;
 
-export function resourcesOf(
+export function importPacemakerResources(
 	{facts, members}: ImportedCluster,
 	{drbd = {}}: StackSpec,
 	notes: Notes,
@@ -42,7 +47,7 @@ export function resourcesOf(
 			taken: [...services.values()].map(({server}) => server),
 		});
 		if (place === null) {
-			serious(
+			noteSerious(
 				notes,
 				`Pacemaker’s constraints let ${nameOf(resource)} run on no node. The design leaves it out.`,
 				sourcedCib.from,
@@ -79,7 +84,7 @@ export function resourcesOf(
 const nameOf = ({ids: [id]}: CibResource): string => plainName(id) || 'resource';
 
 /** A clone runs everywhere. Its promoted role moves, and stands for itself where nothing is colocated with it. */
-function movingResources({value: cib, from}: Said<Cib>, notes: Notes): readonly CibResource[] {
+function movingResources({value: cib, from}: Sourced<Cib>, notes: Notes): readonly CibResource[] {
 	const singles = cib.resources.filter(({kind}) => kind === 'single');
 	const most = DESIGN_LIMITS.services;
 	const needed = new Set(singles.slice(0, most).flatMap(single => withNeeded(single, cib)));
@@ -89,19 +94,19 @@ function movingResources({value: cib, from}: Said<Cib>, notes: Notes): readonly 
 	];
 	const clones = cib.resources.filter(({kind}) => kind === 'clone').map(nameOf);
 	if (clones.length > 0)
-		minor(
+		noteMinor(
 			notes,
 			`Clones run on every node and are no guests of the design: ${listed(clones)}.`,
 			from,
 		);
 	if (all.length > most)
-		dropped(notes, `${all.length - most} resources are left out: a design takes ${most}.`);
+		noteDropped(notes, `${all.length - most} resources are left out: a design takes ${most}.`);
 	return all.slice(0, most);
 }
 
 /** Gives whether Pacemaker moves nothing at all. */
 function reportState(
-	{value: cib, from}: Said<Cib>,
+	{value: cib, from}: Sourced<Cib>,
 	nodes: readonly string[],
 	notes: Notes,
 ): boolean {
@@ -110,7 +115,7 @@ function reportState(
 	);
 	const unmanaged = cib.resources.filter(({isManaged}) => !isManaged).map(nameOf);
 	const strangers = cib.locations
-		.map(({node}) => shortName(node))
+		.map(({node}) => serverNameOfHost(node))
 		.filter(node => !nodes.includes(node));
 	const findings = [
 		[modes, 'Pacemaker recovers nothing while this is on'],
@@ -119,7 +124,7 @@ function reportState(
 		[[...new Set(strangers)], 'Pacemaker’s constraints name nodes that corosync.conf does not'],
 	] as const;
 	for (const [names, text] of findings)
-		if (names.length > 0) serious(notes, `${text}: ${listed(names)}.`, from);
+		if (names.length > 0) noteSerious(notes, `${text}: ${listed(names)}.`, from);
 	return modes.length > 0;
 }
 
@@ -161,12 +166,14 @@ function placeOf(
 	const isOptIn = isFalse(cib.properties.get('symmetric-cluster'));
 	const scoresOf = ({ids}: CibResource, node: string): readonly number[] =>
 		cib.locations
-			.filter(location => ids.includes(location.resource) && shortName(location.node) === node)
+			.filter(
+				location => ids.includes(location.resource) && serverNameOfHost(location.node) === node,
+			)
 			.map(({score}) => score);
 	const sumAt = (node: string): number =>
 		sum(together.flatMap(candidate => scoresOf(candidate, node)));
 	const isAllowed = (node: string): boolean =>
-		!cib.standbyNodes.map(shortName).includes(node) &&
+		!cib.standbyNodes.map(serverNameOfHost).includes(node) &&
 		sumAt(node) >= 0 &&
 		together.every(
 			candidate =>
@@ -179,7 +186,7 @@ function placeOf(
 	const lead = sumAt(best) - sumAt(allowed.at(-1) ?? best);
 	const failback = lead > sum(together.map(({stickiness}) => stickiness));
 	const running = together.flatMap(({runsOn, kind}) =>
-		runsOn === null || kind === 'clone' ? [] : shortName(runsOn),
+		runsOn === null || kind === 'clone' ? [] : serverNameOfHost(runsOn),
 	);
 	const load = (node: string): number => taken.filter(other => other === node).length;
 	// Of equally good nodes, Pacemaker takes the one with the fewest resources.
@@ -200,7 +207,7 @@ function placeOf(
 
 /** A design has no start order. That matters where the first resource cannot follow the next one to another node. */
 function reportOrders(
-	{value: cib, from}: Said<Cib>,
+	{value: cib, from}: Sourced<Cib>,
 	{
 		services,
 		nodes,
@@ -225,7 +232,7 @@ function reportOrders(
 			isConfined(first) &&
 			!withNeeded(next, cib).includes(first)
 		) {
-			dropped(
+			noteDropped(
 				notes,
 				`Pacemaker stops ${nameOf(next)} while ${nameOf(first)} is down, which cannot run on every node. The design has no start order.`,
 				{from},
@@ -243,7 +250,7 @@ function askAboutData(
 	notes: Notes,
 ): void {
 	if (services.some(({replication}) => replication !== undefined))
-		minor(
+		noteMinor(
 			notes,
 			'`replication` stands for Pacemaker’s resources that every node can start; its times and data loss do not apply.',
 		);

@@ -2,26 +2,36 @@
 import {isIpv6} from '../../../core/address-family.ts';
 import type {UplinkSpec} from '../../../model/design/design.types.ts';
 import {isPrivate} from '../addresses.ts';
-import {type Nic, nicsOf, isInWire, type Wire} from '../cluster/networks.ts';
+import {
+	type ImportedNic,
+	nicNamesBelow,
+	isInLayer2Network,
+	type Layer2Network,
+} from '../cluster/networks.ts';
 import type {Notes} from '../../../model/draft/import-notes.ts';
 import {heldAddresses} from '../cluster/stack.ts';
 import {lineSpeed} from './line-speed.ts';
-import {isPinged} from './measured.ts';
+import {hasPingReply} from './measured.ts';
 import type {ClusterToWire, Wiring} from './wiring.types.ts';
 
 const ROUTER = 'router';
 
 export function routedWays(
 	{nodes}: ClusterToWire,
-	{wires, switches}: {wires: readonly Wire[]; switches: ReadonlyMap<Wire, string>},
+	{
+		wires,
+		switches,
+	}: {wires: readonly Layer2Network[]; switches: ReadonlyMap<Layer2Network, string>},
 	notes: Notes,
 ): Pick<Wiring, 'providers' | 'uplinks'> {
 	// A gateway that is one of the imported machines, or their virtual IP, is not an outside router.
 	const inside = heldAddresses(nodes);
-	const isOut = ({node, name}: Nic): boolean =>
+	const isOut = ({node, name}: ImportedNic): boolean =>
 		(nodes.find(candidate => candidate.name === node)?.interfaces ?? []).some(
 			(iface, _, all) =>
-				iface.gateway !== null && !inside.has(iface.gateway) && nicsOf(iface, all).includes(name),
+				iface.gateway !== null &&
+				!inside.has(iface.gateway) &&
+				nicNamesBelow(iface, all).includes(name),
 		);
 	const ways = wires.filter(({nics}) => nics.some(isOut));
 	if (ways.length < 2) {
@@ -35,7 +45,7 @@ export function routedWays(
 			wireSwitch === undefined ? lineSpeed(nodes, nic, {notes, path: ['uplinks', name]}) : {};
 		return [name, {from: wireSwitch ?? `${nic.node}.${nic.name}`, to: ROUTER, ...rate}];
 	});
-	if (!isPinged(nodes, address => ways.some(way => isInWire(way)(address)))) {
+	if (!hasPingReply(nodes, address => ways.some(way => isInLayer2Network(way)(address)))) {
 		notes.questions.push({
 			weight: 80,
 			text:

@@ -1,14 +1,17 @@
 /** How the servers route for each other, with FRR's timers. */
 import {listed} from '../../../core/text.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
-import type {Node, Spoken} from '../cluster/cluster.types.ts';
-import {routersOf, type Router} from '../cluster/routing.ts';
-import {comment, placeText, serious, type Notes} from '../../../model/draft/import-notes.ts';
+import type {ImportedNode, LoopbackRouting} from '../cluster/cluster.types.ts';
+import {findMeshRouters, type MeshRouter} from '../cluster/routing.ts';
+import {comment, formatOrigin, noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
 
 type RoutingSpec = NonNullable<StackSpec['routing']>;
 
-export function routingOf(nodes: readonly Node[], notes: Notes): Pick<StackSpec, 'routing'> {
-	const routers = routersOf(nodes);
+export function importRouting(
+	nodes: readonly ImportedNode[],
+	notes: Notes,
+): Pick<StackSpec, 'routing'> {
+	const routers = findMeshRouters(nodes);
 	const first = routers.find(({node}) => node.spoken !== undefined)?.node;
 	if (first?.spoken === undefined) {
 		return {};
@@ -23,7 +26,7 @@ export function routingOf(nodes: readonly Node[], notes: Notes): Pick<StackSpec,
 			failures: ['cable:*'],
 		});
 	} else if (from !== undefined) {
-		comment(notes, ['stack', 'routing'], placeText(from));
+		comment(notes, ['stack', 'routing'], formatOrigin(from));
 		compareTimers(routers, notes);
 	} else if (protocol !== 'static') {
 		notes.questions.push({
@@ -42,7 +45,7 @@ export function routingOf(nodes: readonly Node[], notes: Notes): Pick<StackSpec,
 	};
 }
 
-function timersOf({protocol, timers}: Spoken): Partial<RoutingSpec> {
+function timersOf({protocol, timers}: LoopbackRouting): Partial<RoutingSpec> {
 	const {helloSeconds = null, helloMultiplier = null, deadSeconds = null} = timers ?? {};
 	return {
 		...(helloSeconds !== null && {helloInterval: `${helloSeconds}s` as const}),
@@ -59,7 +62,7 @@ const timersText = ({helloInterval, helloMultiplier, deadInterval}: Partial<Rout
 	].join(', ') || 'defaults';
 
 /** OSPF takes nobody for a neighbour whose timers differ (RFC 2328, 10.5); OpenFabric does, and notices later. */
-function compareTimers(routers: readonly Router[], notes: Notes): void {
+function compareTimers(routers: readonly MeshRouter[], notes: Notes): void {
 	const known = routers.flatMap(({node: {name, spoken}}) =>
 		spoken?.timers ? [{name, spoken}] : [],
 	);
@@ -70,6 +73,6 @@ function compareTimers(routers: readonly Router[], notes: Notes): void {
 			known[0]?.spoken.protocol === 'ospf'
 				? 'OSPF takes no neighbour whose timers differ.'
 				: 'The design has the first.';
-		serious(notes, `FRR’s timers differ: ${listed(values, 8)}. ${meaning}`);
+		noteSerious(notes, `FRR’s timers differ: ${listed(values, 8)}. ${meaning}`);
 	}
 }

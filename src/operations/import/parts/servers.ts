@@ -3,42 +3,48 @@ import {isIpv6} from '../../../core/address-family.ts';
 import {listed, oneOrMany} from '../../../core/text.ts';
 import type {InterfaceSpec, ServerSpec} from '../../../model/design/design.types.ts';
 import type {PortVlans} from '../../../model/network/layer2.types.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import {shortName} from '../cluster/names.ts';
-import {nicsOf} from '../cluster/networks.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {serverNameOfHost} from '../cluster/names.ts';
+import {nicNamesBelow} from '../cluster/networks.ts';
 import {partsBelow} from '../cluster/stack.ts';
-import type {Interface, NodeResources, Said} from '../facts.types.ts';
-import {comment, dropped, minor, placeText, type Notes} from '../../../model/draft/import-notes.ts';
+import type {Interface, NodeResources, Sourced} from '../facts.types.ts';
+import {
+	comment,
+	noteDropped,
+	noteMinor,
+	formatOrigin,
+	type Notes,
+} from '../../../model/draft/import-notes.ts';
 import {gatewaysAmong} from './gateways.ts';
 import {askAboutSwitchRates, switchRateOf} from './lacp-rate.ts';
-import {hasStrictArp} from './strict-arp.ts';
-import {bare} from '../addresses.ts';
+import {readStrictArp} from './strict-arp.ts';
+import {withoutPrefixLength} from '../addresses.ts';
 
 type Known = {
-	readonly nodes: readonly Node[];
-	readonly resources: readonly Said<NodeResources>[];
+	readonly nodes: readonly ImportedNode[];
+	readonly resources: readonly Sourced<NodeResources>[];
 	/** Interfaces that the design has as overlays. */
 	readonly tunnels: ReadonlySet<string>;
 };
 
-export function serversOf(
+export function importServers(
 	{nodes, resources, tunnels}: Known,
 	notes: Notes,
 ): Record<string, ServerSpec> {
 	const gatewayOf = gatewaysAmong(nodes, notes);
 	const servers = Object.fromEntries(
 		nodes.map(node => {
-			const nodeResources = resources.find(({value}) => shortName(value.node) === node.name);
+			const nodeResources = resources.find(({value}) => serverNameOfHost(value.node) === node.name);
 			const path = ['servers', node.name];
 			if (nodeResources !== undefined)
-				comment(notes, [...path, 'resources'], placeText(nodeResources.from));
-			if (node.from !== null) comment(notes, [...path, 'nodeid'], placeText(node.from));
+				comment(notes, [...path, 'resources'], formatOrigin(nodeResources.from));
+			if (node.from !== null) comment(notes, [...path, 'nodeid'], formatOrigin(node.from));
 			const server: ServerSpec = {
 				...(node.role !== 'member' && {role: node.role}),
 				...(node.nodeid !== null && {nodeid: node.nodeid}),
 				...(node.votes !== null && node.votes !== 1 && {votes: node.votes}),
 				...(nodeResources !== undefined && {resources: resourcesOf(nodeResources.value)}),
-				...(hasStrictArp(node) === true && {strictArp: true}),
+				...(readStrictArp(node) === true && {strictArp: true}),
 				...interfacesOf(node, {nodes, tunnels}, notes),
 				...gatewayOf(node),
 			};
@@ -52,23 +58,23 @@ export function serversOf(
 const GIB = 2 ** 30;
 
 /** Rounds a size to a tenth of a GiB, as a person would write it. */
-export const gib = (bytes: number): string =>
+export const formatRoundedGib = (bytes: number): string =>
 	`${Math.max(1, Math.round((bytes / GIB) * 10)) / 10}GiB`;
 
 /** A node's resources. `disk` is left out, because a report shows only the root file system. */
 const resourcesOf = ({cpuCores, memoryBytes}: NodeResources) => ({
 	cpuCores,
-	memory: gib(memoryBytes),
+	memory: formatRoundedGib(memoryBytes),
 });
 
 function interfacesOf(
-	node: Node,
+	node: ImportedNode,
 	{nodes, tunnels}: Pick<Known, 'nodes' | 'tunnels'>,
 	notes: Notes,
 ): Pick<ServerSpec, 'interfaces' | 'extraStanzas'> {
 	const {name, interfaces, guestBridges = []} = node;
 	const leadsOut = (iface: Interface): boolean =>
-		nicsOf(iface, interfaces).length > 0 ||
+		nicNamesBelow(iface, interfaces).length > 0 ||
 		partsBelow(iface, interfaces).some(part => tunnels.has(part.name));
 	// Bridges of guests that a tunnel joins need no address of their own.
 	const used = interfaces.filter(
@@ -85,13 +91,13 @@ function interfacesOf(
 		iface => !kept.has(iface) && !tunnels.has(iface.name) && iface.kind !== 'loopback',
 	);
 	if (others.length > 0) {
-		minor(
+		noteMinor(
 			notes,
 			`${name}: ${listed(others.map(other => other.name))} ${oneOrMany(others, 'is', 'are')} not modelled: no address that other servers reach.`,
 		);
 	}
 	for (const iface of others.filter(({kind}) => kind === 'tunnel')) {
-		minor(
+		noteMinor(
 			notes,
 			`${name}: the other end of the tunnel ${iface.name} is not among the files.`,
 			iface.from,
@@ -100,7 +106,7 @@ function interfacesOf(
 	for (const iface of [...kept].filter(
 		({kind, mode}) => kind === 'bond' && modeOf(mode) !== mode,
 	)) {
-		dropped(notes, `The mode of ${iface.name} is unknown; \`active-backup\` stands for it.`, {
+		noteDropped(notes, `The mode of ${iface.name} is unknown; \`active-backup\` stands for it.`, {
 			from: iface.from,
 		});
 	}
@@ -114,7 +120,7 @@ function interfacesOf(
 		interfaces
 			.filter(iface => kept.has(iface))
 			.map(iface => {
-				comment(notes, ['servers', name, 'interfaces', iface.name], placeText(iface.from));
+				comment(notes, ['servers', name, 'interfaces', iface.name], formatOrigin(iface.from));
 				return [iface.name, {...interfaceSpec(iface, known), ...switchRateOf(iface, node, nodes)}];
 			}),
 	);
@@ -122,13 +128,17 @@ function interfacesOf(
 }
 
 /** Keeps further loopback addresses as plain stanzas. A design models only one address on `lo`, and only in a mesh. */
-function loopbackStanzas({name, interfaces, facts}: Node, notes: Notes): readonly string[] {
+function loopbackStanzas({name, interfaces, facts}: ImportedNode, notes: Notes): readonly string[] {
 	const [modelled = '', ...further] =
 		interfaces.find(({kind}) => kind === 'loopback')?.addresses ?? [];
 	const written = [...new Set(facts?.loopbacks.map(({value}) => value))];
-	const ofDummies = further.filter(address => !written.map(bare).includes(bare(address)));
-	const others = [...written, ...ofDummies].filter(address => bare(address) !== bare(modelled));
-	if (others.length > 0) minor(notes, `${name}: ${listed(others)} on \`lo\` is not modelled.`);
+	const ofDummies = further.filter(
+		address => !written.map(withoutPrefixLength).includes(withoutPrefixLength(address)),
+	);
+	const others = [...written, ...ofDummies].filter(
+		address => withoutPrefixLength(address) !== withoutPrefixLength(modelled),
+	);
+	if (others.length > 0) noteMinor(notes, `${name}: ${listed(others)} on \`lo\` is not modelled.`);
 	return others.map(
 		address => `iface lo ${isIpv6(address) ? 'inet6' : 'inet'} static\n\taddress ${address}`,
 	);

@@ -6,17 +6,17 @@ import {listed} from '../../../core/text.ts';
 import type {ServiceSpec, StackSpec} from '../../../model/design/design.types.ts';
 import {DESIGN_LIMITS} from '../../../model/design/limits.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import {plainName, shortName} from '../cluster/names.ts';
-import type {Facts, Guest} from '../facts.types.ts';
+import {plainName, serverNameOfHost} from '../cluster/names.ts';
+import type {MachineFacts, GuestConfig} from '../facts.types.ts';
 import {
 	comment,
-	dropped,
+	noteDropped,
 	EVERYTHING,
-	minor,
-	placeText,
+	noteMinor,
+	formatOrigin,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
-import {askAboutQdevice, machineOf} from './guest-machines.ts';
+import {askAboutQdevice, findGuestMachine} from './guest-machines.ts';
 import {
 	allowedNodes,
 	obstaclesOf,
@@ -24,10 +24,10 @@ import {
 	withoutBlockedNodes,
 	type Obstacle,
 } from './guest-needs.ts';
-import {storageOf, type Doubt} from './guest-storage.ts';
+import {findGuestStorage, type Doubt} from './guest-storage.ts';
 import {findTagConflicts, reportTagConflicts, type TagConflict} from './guest-tags.ts';
 import {keepApartOrTogether, managedBy, managedIds, nodeRuleOf} from './managed.ts';
-import {gib} from './servers.ts';
+import {formatRoundedGib} from './servers.ts';
 
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;
@@ -75,7 +75,7 @@ const QUESTIONS: Readonly<
 	],
 };
 
-export function servicesOf(
+export function importServices(
 	cluster: ImportedCluster,
 	stack: StackSpec,
 	notes: Notes,
@@ -92,7 +92,7 @@ export function servicesOf(
 		const node = nodeOf(id, guest, cluster);
 		const server = node ?? likelyNode(id, services.size, cluster);
 		const placed = {...serviceOf(id, guest), server, ...haOf(id, server)};
-		const {spec, doubts} = storageOf(
+		const {spec, doubts} = findGuestStorage(
 			{number: id.slice(3), server: placed.server, guest},
 			cluster,
 			places,
@@ -100,7 +100,7 @@ export function servicesOf(
 		const name = freeName(id, guest, services);
 		const service = withSurroundings({...placed, ...spec}, {guest, cluster, obstacles}, notes);
 		if (guest !== undefined) {
-			comment(notes, ['services', name], placeText(guest.from));
+			comment(notes, ['services', name], formatOrigin(guest.from));
 			conflicts.push(...findTagConflicts(guest, service, cluster));
 		}
 		services.set(name, {...service, ...vmidOf(name, id, guest)});
@@ -133,7 +133,7 @@ export function servicesOf(
 }
 
 type Surroundings = {
-	readonly guest: Guest | undefined;
+	readonly guest: GuestConfig | undefined;
 	readonly cluster: ImportedCluster;
 	/** The obstacles of all guests so far, to which this guest's are added. */
 	readonly obstacles: Obstacle[];
@@ -149,7 +149,7 @@ function withSurroundings(
 	const guestObstacles = given.highlyAvailable === true ? obstaclesOf(guest, given, cluster) : [];
 	obstacles.push(...guestObstacles);
 	const service = withoutBlockedNodes(given, guestObstacles, cluster);
-	const machine = machineOf({guest, server: service.server}, cluster, notes);
+	const machine = findGuestMachine({guest, server: service.server}, cluster, notes);
 	const allowed = allowedNodes(service, cluster);
 	const hosts = cluster.members.filter(
 		({name}) => name === service.server || allowed.includes(name),
@@ -172,7 +172,7 @@ const PINNED = {
 	checks: ['services-can-move', 'capacity-with-one-node-down'] as const,
 };
 
-const doubtsAbout = (guest: Guest | undefined): readonly Question[] =>
+const doubtsAbout = (guest: GuestConfig | undefined): readonly Question[] =>
 	guest === undefined ? ['no-configuration'] : guest.hasHostDevice ? ['host-device'] : [];
 
 function placesIn(
@@ -197,8 +197,8 @@ function placesIn(
 function guestsOf(
 	{facts}: ImportedCluster,
 	notes: Notes,
-): readonly (readonly [string, Guest | undefined])[] {
-	const guests = new Map<string, Guest | undefined>();
+): readonly (readonly [string, GuestConfig | undefined])[] {
+	const guests = new Map<string, GuestConfig | undefined>();
 	for (const guest of facts.guests) {
 		const id = `${guest.kind === 'vm' ? 'vm' : 'ct'}:${guest.id}`;
 		if (typeof guests.get(id)?.node !== 'string') guests.set(id, guest);
@@ -209,7 +209,7 @@ function guestsOf(
 		id => !managed.has(id) && facts.stoppedGuests.includes(id.slice(3)),
 	);
 	for (const id of stopped) guests.delete(id);
-	if (stopped.length > 0) minor(notes, `Stopped guests: ${listed(stopped)}.`);
+	if (stopped.length > 0) noteMinor(notes, `Stopped guests: ${listed(stopped)}.`);
 	reportListedOnly(facts, guests, notes);
 	const jobs = new Set(
 		facts.replication
@@ -217,19 +217,19 @@ function guestsOf(
 			.filter(number => !guests.has(`vm:${number}`) && !guests.has(`ct:${number}`)),
 	);
 	if (jobs.size > 0)
-		minor(
+		noteMinor(
 			notes,
 			`replication.cfg has jobs for guests that are not in the design: ${listed([...jobs])}.`,
 		);
 	const {services: most} = DESIGN_LIMITS;
 	if (guests.size > most)
-		dropped(notes, `${guests.size - most} guests are left out: a design takes ${most}.`);
+		noteDropped(notes, `${guests.size - most} guests are left out: a design takes ${most}.`);
 	return [...guests].slice(0, most);
 }
 
 /** A list of guests shows neither their disks nor their networks, so they cannot be placed in the design. */
 function reportListedOnly(
-	{listedGuests}: Facts,
+	{listedGuests}: MachineFacts,
 	known: ReadonlyMap<string, unknown>,
 	notes: Notes,
 ): void {
@@ -238,7 +238,7 @@ function reportListedOnly(
 	);
 	const names = new Set(missing.map(({value: {id, name}}) => `${id} ${plainName(name)}`.trim()));
 	if (names.size > 0) {
-		dropped(
+		noteDropped(
 			notes,
 			`Running guests are left out, because only \`qm list\` or \`pct list\` names them: ` +
 				`${listed([...names], 12)}. Add /etc/pve/nodes, or the output of \`pvereport\`.`,
@@ -249,7 +249,7 @@ function reportListedOnly(
 
 function nodeOf(
 	id: string,
-	guest: Guest | undefined,
+	guest: GuestConfig | undefined,
 	{facts, members}: ImportedCluster,
 ): string | undefined {
 	return [
@@ -260,7 +260,7 @@ function nodeOf(
 		facts.replication.find(({value}) => value.guest === id.slice(3))?.value.source,
 	]
 		.flatMap(name => name ?? [])
-		.map(shortName)
+		.map(serverNameOfHost)
 		.find(name => members.some(member => member.name === name));
 }
 
@@ -274,7 +274,7 @@ function likelyNode(id: string, index: number, cluster: ImportedCluster): string
 
 function freeName(
 	id: string,
-	guest: Guest | undefined,
+	guest: GuestConfig | undefined,
 	taken: ReadonlyMap<string, unknown>,
 ): string {
 	if (guest === undefined) return id.replace(':', '-');
@@ -283,17 +283,21 @@ function freeName(
 }
 
 /** Adds the VMID if the design's name differs from the guest's own, because the name then cannot find the guest. */
-const vmidOf = (name: string, id: string, guest: Guest | undefined): Pick<ServiceSpec, 'vmid'> =>
+const vmidOf = (
+	name: string,
+	id: string,
+	guest: GuestConfig | undefined,
+): Pick<ServiceSpec, 'vmid'> =>
 	name === guest?.name || Number(id.slice(3)) < 100 ? {} : {vmid: Number(id.slice(3))};
 
-function serviceOf(id: string, guest: Guest | undefined): Omit<ServiceSpec, 'server'> {
+function serviceOf(id: string, guest: GuestConfig | undefined): Omit<ServiceSpec, 'server'> {
 	const {cpuCores = null, memoryMib = null, diskGib = null} = guest ?? {};
 	const isVm = id.startsWith('vm');
 	return {
 		title: `${isVm ? 'VM' : 'Container'} ${id.slice(3)}`,
 		...(!isVm && {kind: 'container' as const}),
 		...(cpuCores !== null && {cpuCores}),
-		...(memoryMib !== null && {memory: gib(memoryMib * MIB)}),
-		...(diskGib !== null && diskGib > 0 && {disk: gib(diskGib * GIB)}),
+		...(memoryMib !== null && {memory: formatRoundedGib(memoryMib * MIB)}),
+		...(diskGib !== null && diskGib > 0 && {disk: formatRoundedGib(diskGib * GIB)}),
 	};
 }

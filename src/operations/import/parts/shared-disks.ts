@@ -3,16 +3,16 @@ import {withoutEmpty} from '../../../core/merge-patch.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
 import {isOnLink} from '../addresses.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import type {Node} from '../cluster/cluster.types.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
 import {holderOf, interfaceOn} from '../cluster/stack.ts';
-import type {Facts} from '../facts.types.ts';
+import type {MachineFacts} from '../facts.types.ts';
 import {countOf} from '../formats/_options.ts';
-import {comment, placeText, type Notes} from '../../../model/draft/import-notes.ts';
+import {comment, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
 
 type Disks = Pick<StackSpec, 'iscsi' | 'nfs' | 'smb'>;
 type IscsiSpec = NonNullable<Disks['iscsi']>[string];
 
-export function sharedDisksOf(
+export function importSharedDisks(
 	{members, nodes, stores, facts}: ImportedCluster,
 	notes: Notes,
 ): Disks {
@@ -23,7 +23,7 @@ export function sharedDisksOf(
 		const paths = pathsTo(hosts, servers, users);
 		const [targets, names] = [servers.map(node => node.name), users.map(node => node.name)];
 		const [[server = ''], [over = {}]] = [targets, paths];
-		comment(notes, ['stack', kind, name], placeText(from));
+		comment(notes, ['stack', kind, name], formatOrigin(from));
 		if (kind === 'iscsi') {
 			disks.iscsi[name] = {
 				target: targets.length > 1 ? targets : server,
@@ -56,8 +56,8 @@ export function sharedDisksOf(
 /** Returns one path for each network, which names every machine's interface in that network. */
 function pathsTo(
 	hosts: readonly string[],
-	servers: readonly Node[],
-	users: readonly Node[],
+	servers: readonly ImportedNode[],
+	users: readonly ImportedNode[],
 ): Record<string, string>[] {
 	const paths = hosts.map(host =>
 		Object.fromEntries(
@@ -71,7 +71,7 @@ function pathsTo(
 }
 
 /** Returns the interface in the server's subnet, else that of a route to it, else the one with the default gateway. */
-function interfaceTowards(host: string, node: Node): string {
+function interfaceTowards(host: string, node: ImportedNode): string {
 	const via =
 		node.facts?.subnetRoutes.find(({value}) => isOnLink(host, value.subnet))?.value.via ?? host;
 	const addressed = node.interfaces.filter(({addresses}) => addresses.length > 0);
@@ -82,7 +82,7 @@ function interfaceTowards(host: string, node: Node): string {
 }
 
 function multipathOf(
-	{settings}: Facts,
+	{settings}: MachineFacts,
 	name: string,
 	notes: Notes,
 ): NonNullable<IscsiSpec['multipath']> {

@@ -1,23 +1,23 @@
 /** The design's stack: corosync.conf's own keys, as they are written there. */
 import type {StackSpec} from '../../../model/design/design.types.ts';
-import type {RingLink, Node} from '../cluster/cluster.types.ts';
-import {bare} from '../addresses.ts';
+import type {RingLink, ImportedNode} from '../cluster/cluster.types.ts';
+import {withoutPrefixLength} from '../addresses.ts';
 import {holderOf} from '../cluster/stack.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import type {ConfigSection, Facts} from '../facts.types.ts';
-import {valueOf, within} from '../formats/_sections.ts';
+import type {ConfigSection, MachineFacts} from '../facts.types.ts';
+import {sectionValueOf, subsectionsOf} from '../formats/_sections.ts';
 import {
 	ANY_FAILURE,
 	comment,
-	dropped,
-	serious,
-	placeText,
+	noteDropped,
+	noteSerious,
+	formatOrigin,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
 import {ABOUT_THE_PATH} from '../../../model/network/delays/open-path.ts';
 import {ABOUT_THE_VERSION} from '../../../model/network/queries/guessed-version.ts';
 import {isInSubnet} from '../../../model/network/subnet.ts';
-import {isPinged} from './measured.ts';
+import {hasPingReply} from './measured.ts';
 import {datacenterCfg} from '../formats/datacenter-cfg.ts';
 import {guestList} from '../formats/guest-list.ts';
 import {haStatus} from '../formats/ha-status.ts';
@@ -31,12 +31,12 @@ type LinkSpec = NonNullable<Corosync['links']>[number];
 
 const POLICIES = ['freeze', 'failover', 'migrate'] as const;
 
-export function stackOf(cluster: ImportedCluster, notes: Notes): StackSpec {
+export function importStack(cluster: ImportedCluster, notes: Notes): StackSpec {
 	const {configuration, facts} = cluster;
 	if (configuration === null) {
 		return {preset: 'none'};
 	}
-	const [totem] = within(configuration, 'totem');
+	const [totem] = subsectionsOf(configuration, 'totem');
 	const preset = presetOf(configuration, facts);
 	const policy = POLICIES.find(known =>
 		facts.settings.some(({key, value}) => key === 'shutdown_policy' && value === known),
@@ -50,8 +50,8 @@ export function stackOf(cluster: ImportedCluster, notes: Notes): StackSpec {
 			checks: ['quorum-through-every-single-failure'],
 		});
 	askAboutVersion(preset, facts, notes);
-	const name = valueOf(totem, 'cluster_name');
-	if (totem !== undefined) comment(notes, ['stack', 'corosync', 'totem'], placeText(totem.from));
+	const name = sectionValueOf(totem, 'cluster_name');
+	if (totem !== undefined) comment(notes, ['stack', 'corosync', 'totem'], formatOrigin(totem.from));
 	const links = linkSpecs(cluster, totem, notes);
 	const written = totemSpec(totem, {preset, version: versionOf(facts, 'corosync')});
 	return {
@@ -66,7 +66,7 @@ export function stackOf(cluster: ImportedCluster, notes: Notes): StackSpec {
 	};
 }
 
-function versionOf({versions}: Facts, name: string): readonly number[] | null {
+function versionOf({versions}: MachineFacts, name: string): readonly number[] | null {
 	const found = versions.find(({value}) => value.name === name)?.value.version;
 	return found === undefined ? null : found.split(/[.-]/).map(Number);
 }
@@ -74,32 +74,33 @@ function versionOf({versions}: Facts, name: string): readonly number[] | null {
 const PVE_FROM_6 = ['proxmox-ve-6', 'proxmox-ve-7', 'proxmox-ve-8'] as const;
 
 /** Proxmox VE 6 brought corosync 3 and knet. Without a version, the configuration's own keys tell. */
-function presetOf(configuration: ConfigSection, facts: Facts): StackSpec['preset'] {
-	const [totem] = within(configuration, 'totem');
+function presetOf(configuration: ConfigSection, facts: MachineFacts): StackSpec['preset'] {
+	const [totem] = subsectionsOf(configuration, 'totem');
 	const [pve] = versionOf(facts, 'pve-manager') ?? [];
 	if (pve !== undefined) {
 		return pve < 6 ? 'proxmox-ve-5' : (PVE_FROM_6[pve - 6] ?? 'proxmox-ve-9');
 	}
 	// `pvecm create` writes both (PVE/Corosync.pm); nobody else does.
 	const isPve =
-		(valueOf(totem, 'config_version') !== null && valueOf(totem, 'secauth') === 'on') ||
+		(sectionValueOf(totem, 'config_version') !== null &&
+			sectionValueOf(totem, 'secauth') === 'on') ||
 		showsProxmox(facts);
 	if (!isPve) return isCorosync2(configuration, facts) ? 'corosync-2' : 'corosync-3';
 	return isProxmox5(totem, facts) ? 'proxmox-ve-5' : 'proxmox-ve-9';
 }
 
-function isProxmox5(totem: ConfigSection | undefined, facts: Facts): boolean {
+function isProxmox5(totem: ConfigSection | undefined, facts: MachineFacts): boolean {
 	const [major] = versionOf(facts, 'corosync') ?? [];
 	if (major !== undefined) return major < 3;
 	return (
-		within(totem, 'interface').some(candidate => candidate.entries.has('ringnumber')) &&
-		valueOf(totem, 'link_mode') === null &&
-		valueOf(totem, 'transport') !== 'knet'
+		subsectionsOf(totem, 'interface').some(candidate => candidate.entries.has('ringnumber')) &&
+		sectionValueOf(totem, 'link_mode') === null &&
+		sectionValueOf(totem, 'transport') !== 'knet'
 	);
 }
 
 /** Old keys outlive an upgrade, and corosync 3 ignores them. So they only suggest corosync 2. */
-function askAboutVersion(preset: StackSpec['preset'], facts: Facts, notes: Notes): void {
+function askAboutVersion(preset: StackSpec['preset'], facts: MachineFacts, notes: Notes): void {
 	const isStated = ['pve-manager', 'corosync'].some(name => versionOf(facts, name) !== null);
 	if (isStated || (preset !== 'corosync-2' && preset !== 'proxmox-ve-5')) {
 		return;
@@ -145,27 +146,27 @@ const showsProxmox = ({
 	configured,
 	running,
 	cibs,
-}: Facts): boolean =>
+}: MachineFacts): boolean =>
 	storages.length + haResources.length + guests.length > 0 ||
 	PROXMOX_FORMATS.some(({name}) => formats.includes(name)) ||
 	(cibs.length === 0 && [...configured, ...running].some(({name}) => /^vmbr\d+$/.test(name)));
 
 /** Recognises corosync 2 by what 3 lacks: redundant rings without knet, members outside the nodelist, multicast by default, unnamed nodes. */
-function isCorosync2(configuration: ConfigSection, facts: Facts): boolean {
-	const [totem] = within(configuration, 'totem');
+function isCorosync2(configuration: ConfigSection, facts: MachineFacts): boolean {
+	const [totem] = subsectionsOf(configuration, 'totem');
 	const [major] = versionOf(facts, 'corosync') ?? [];
 	if (major !== undefined) return major < 3;
-	const transport = valueOf(totem, 'transport');
-	const nodes = within(within(configuration, 'nodelist')[0], 'node');
+	const transport = sectionValueOf(totem, 'transport');
+	const nodes = subsectionsOf(subsectionsOf(configuration, 'nodelist')[0], 'node');
 	const isUnnamed = nodes.length > 0 && nodes.every(({entries}) => !entries.has('name'));
 	const isOldRing = ({entries, sections}: ConfigSection): boolean =>
 		sections.length > 0 ||
 		(transport === null && entries.has('ringnumber') && entries.has('mcastaddr'));
 	return (
 		transport !== 'knet' &&
-		(/^(active|passive)$/.test(valueOf(totem, 'rrp_mode') ?? '') ||
+		(/^(active|passive)$/.test(sectionValueOf(totem, 'rrp_mode') ?? '') ||
 			(transport !== null && isUnnamed) ||
-			within(totem, 'interface').some(isOldRing))
+			subsectionsOf(totem, 'interface').some(isOldRing))
 	);
 }
 
@@ -182,11 +183,11 @@ function totemSpec(
 	{preset, version}: {preset: StackSpec['preset']; version: readonly number[] | null},
 ): NonNullable<Corosync['totem']> {
 	const numbers = TIMERS.flatMap(key => {
-		const value = Number(valueOf(totem, key) ?? Number.NaN);
+		const value = Number(sectionValueOf(totem, key) ?? Number.NaN);
 		return Number.isInteger(value) ? [[key, value] as const] : [];
 	});
-	const transport = TRANSPORTS.find(name => name === valueOf(totem, 'transport'));
-	const linkMode = LINK_MODES.find(name => name === valueOf(totem, 'link_mode'));
+	const transport = TRANSPORTS.find(name => name === sectionValueOf(totem, 'transport'));
+	const linkMode = LINK_MODES.find(name => name === sectionValueOf(totem, 'link_mode'));
 	return {
 		...defaultsOf(preset, version ?? []),
 		...(transport !== undefined && {transport}),
@@ -201,8 +202,9 @@ function secauthOf(
 	totem: ConfigSection | undefined,
 	preset: StackSpec['preset'],
 ): {secauth?: boolean} {
-	const cipher = valueOf(totem, 'crypto_cipher');
-	const written = cipher === null ? valueOf(totem, 'secauth') : cipher === 'none' ? 'off' : 'on';
+	const cipher = sectionValueOf(totem, 'crypto_cipher');
+	const written =
+		cipher === null ? sectionValueOf(totem, 'secauth') : cipher === 'none' ? 'off' : 'on';
 	const isPreset = preset !== 'corosync-3';
 	return written === null || (written === 'on') === isPreset ? {} : {secauth: written === 'on'};
 }
@@ -235,17 +237,18 @@ function linkSpecs(
 		askAboutVpn({number, addresses}, missing.length === 0 ? nodes : [], notes);
 		const names = new Set(holders.map(([, name]) => name));
 		const [only] = names;
-		const section = within(totem, 'interface').find(
+		const section = subsectionsOf(totem, 'interface').find(
 			candidate =>
-				Number(valueOf(candidate, 'linknumber') ?? valueOf(candidate, 'ringnumber') ?? 0) ===
-				number,
+				Number(
+					sectionValueOf(candidate, 'linknumber') ?? sectionValueOf(candidate, 'ringnumber') ?? 0,
+				) === number,
 		);
 		return only === undefined || missing.length > 0
 			? []
 			: [
 					{
 						over: names.size === 1 ? only : Object.fromEntries(holders),
-						...linkOptions(section, {number, transport: valueOf(totem, 'transport')}),
+						...linkOptions(section, {number, transport: sectionValueOf(totem, 'transport')}),
 					},
 				];
 	});
@@ -255,10 +258,14 @@ function linkSpecs(
 const VPN_RANGES = ['100.64.0.0/10', 'fd7a:115c:a1e0::/48'];
 
 /** Nodes on such addresses seem to share a subnet, wherever they are. */
-function askAboutVpn({number, addresses}: RingLink, nodes: readonly Node[], notes: Notes): void {
+function askAboutVpn(
+	{number, addresses}: RingLink,
+	nodes: readonly ImportedNode[],
+	notes: Notes,
+): void {
 	const isOfVpn = (address = ''): boolean => VPN_RANGES.some(range => isInSubnet(address, range));
 	const mayBeVpn = nodes.some(({name}) => isOfVpn(addresses.get(name)));
-	if (number === 0 && mayBeVpn && !isPinged(nodes, isOfVpn)) {
+	if (number === 0 && mayBeVpn && !hasPingReply(nodes, isOfVpn)) {
 		notes.questions.push({
 			weight: 80,
 			text:
@@ -272,13 +279,13 @@ function askAboutVpn({number, addresses}: RingLink, nodes: readonly Node[], note
 
 function reportLeftOut(
 	{number, addresses, isFirst}: RingLink & {readonly isFirst: boolean},
-	missing: readonly Node[],
+	missing: readonly ImportedNode[],
 	notes: Notes,
 ): void {
-	const isOnLoopback = ({name, facts}: Node): boolean =>
-		facts?.loopbacks.some(({value}) => bare(value) === addresses.get(name)) === true;
+	const isOnLoopback = ({name, facts}: ImportedNode): boolean =>
+		facts?.loopbacks.some(({value}) => withoutPrefixLength(value) === addresses.get(name)) === true;
 	for (const {name, from} of missing.filter(node => !isOnLoopback(node))) {
-		serious(
+		noteSerious(
 			notes,
 			`Link ${number}: corosync.conf gives ${name} the address ${addresses.get(name) ?? '(none)'}, which none of its interfaces has.`,
 			from,
@@ -290,7 +297,7 @@ function reportLeftOut(
 			: 'a design needs its address on every node';
 		// Corosync prefers its first link.
 		const scope = isFirst ? {...ANY_FAILURE, checks: [ABOUT_THE_PATH] as const} : ANY_FAILURE;
-		dropped(notes, `Link ${number} is left out: ${why}.`, scope);
+		noteDropped(notes, `Link ${number} is left out: ${why}.`, scope);
 	}
 }
 
@@ -303,9 +310,9 @@ function linkOptions(
 	section: ConfigSection | undefined,
 	{number, transport}: {readonly number: number; readonly transport: string | null},
 ): Omit<LinkSpec, 'over'> {
-	const group = transport === 'udp' ? valueOf(section, 'mcastaddr') : null;
+	const group = transport === 'udp' ? sectionValueOf(section, 'mcastaddr') : null;
 	const values = LINK_NUMBERS.flatMap(key => {
-		const value = Number(valueOf(section, key) ?? 0);
+		const value = Number(sectionValueOf(section, key) ?? 0);
 		const isDefault = key === 'mcastport' && value === 5405 + number;
 		return Number.isInteger(value) && value > 0 && !isDefault ? [[key, value] as const] : [];
 	});
@@ -324,20 +331,20 @@ function quorumSpec(
 	configuration: ConfigSection,
 	cluster: ImportedCluster,
 ): Pick<Corosync, 'quorum'> {
-	const [quorum] = within(configuration, 'quorum');
+	const [quorum] = subsectionsOf(configuration, 'quorum');
 	const flags = FLAGS.flatMap(key => {
-		const value = valueOf(quorum, key);
+		const value = sectionValueOf(quorum, key);
 		return value === null ? [] : [[key, isOn(value)] as const];
 	});
-	const expected = Number(valueOf(quorum, 'expected_votes') ?? Number.NaN);
-	const window = Number(valueOf(quorum, 'last_man_standing_window') ?? 0);
-	const winner = nodeChoice(valueOf(quorum, 'auto_tie_breaker_node'));
+	const expected = Number(sectionValueOf(quorum, 'expected_votes') ?? Number.NaN);
+	const window = Number(sectionValueOf(quorum, 'last_man_standing_window') ?? 0);
+	const winner = nodeChoice(sectionValueOf(quorum, 'auto_tie_breaker_node'));
 	const spec = {
 		...(Number.isInteger(expected) && {expected_votes: expected}),
 		...Object.fromEntries(flags),
 		...(winner !== null && {auto_tie_breaker_node: winner}),
 		...(window > 0 && window !== 10_000 && {last_man_standing_window: window}),
-		...deviceSpec(within(quorum, 'device')[0], cluster),
+		...deviceSpec(subsectionsOf(quorum, 'device')[0], cluster),
 	};
 	return Object.keys(spec).length === 0 ? {} : {quorum: spec};
 }
@@ -361,16 +368,18 @@ function deviceSpec(
 	device: ConfigSection | undefined,
 	{nodes, deviceAddress}: ImportedCluster,
 ): Pick<NonNullable<Corosync['quorum']>, 'device'> {
-	const [net] = within(device, 'net');
+	const [net] = subsectionsOf(device, 'net');
 	const arbiter = nodes.find(node => holderOf(node, deviceAddress ?? undefined) !== undefined);
 	if (net === undefined || arbiter === undefined) {
 		return {};
 	}
-	const algorithm = (['ffsplit', 'lms'] as const).find(name => name === valueOf(net, 'algorithm'));
-	const votes = Number(valueOf(device, 'votes') ?? 0);
-	const keepsActive = valueOf(net, 'keep_active_partition_tie_breaker');
-	const tls = valueOf(net, 'tls');
-	const winner = nodeChoice(valueOf(net, 'tie_breaker'));
+	const algorithm = (['ffsplit', 'lms'] as const).find(
+		name => name === sectionValueOf(net, 'algorithm'),
+	);
+	const votes = Number(sectionValueOf(device, 'votes') ?? 0);
+	const keepsActive = sectionValueOf(net, 'keep_active_partition_tie_breaker');
+	const tls = sectionValueOf(net, 'tls');
+	const winner = nodeChoice(sectionValueOf(net, 'tie_breaker'));
 	return {
 		device: {
 			...(votes > 0 && {votes}),
@@ -387,8 +396,11 @@ function deviceSpec(
 }
 
 /** Returns the address that the nodes use, if the machine has several. */
-function addressAmong({interfaces}: Node, host: string | null): {readonly address?: string} {
-	const nodeAddresses = interfaces.flatMap(({addresses}) => addresses.map(bare));
+function addressAmong(
+	{interfaces}: ImportedNode,
+	host: string | null,
+): {readonly address?: string} {
+	const nodeAddresses = interfaces.flatMap(({addresses}) => addresses.map(withoutPrefixLength));
 	return host !== null && nodeAddresses.length > 1 && nodeAddresses.includes(host)
 		? {address: host}
 		: {};

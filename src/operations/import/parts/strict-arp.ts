@@ -1,25 +1,25 @@
 /** Servers whose NICs answer ARP only for their own addresses, and the mesh NICs that this silences. */
 import {isIpv6} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
-import {serious, type Notes} from '../../../model/draft/import-notes.ts';
+import {noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {routedKernel} from '../../../model/network/queries/routed-hops.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import {routersOf} from '../cluster/routing.ts';
-import type {Interface, Setting} from '../facts.types.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {findMeshRouters} from '../cluster/routing.ts';
+import type {Interface, ClusterSetting} from '../facts.types.ts';
 
 /** Returns `null` if no file sets `arp_ignore`. The files apply in the order of their names (sysctl.d(5)). */
-export function hasStrictArp({facts}: Node): boolean | null {
+export function readStrictArp({facts}: ImportedNode): boolean | null {
 	const last = facts?.settings
 		.filter(({key}) => key === 'arp_ignore')
-		.reduce<Setting | undefined>(
+		.reduce<ClusterSetting | undefined>(
 			(latest, next) => (latest && fileNameOf(latest) > fileNameOf(next) ? latest : next),
 			undefined,
 		);
 	return last === undefined ? null : ['1', '2'].includes(last.value);
 }
 
-const fileNameOf = ({from: {what, file}}: Setting): string =>
+const fileNameOf = ({from: {what, file}}: ClusterSetting): string =>
 	(what.includes('/') ? what : file).replace(/.*\//, '');
 
 /** `presumed`: the servers that count as strict where no file says. */
@@ -28,12 +28,12 @@ export function reportSilentMeshNics(
 	{
 		nodes,
 		presumed = [],
-	}: {readonly nodes: readonly Node[]; readonly presumed: readonly string[] | undefined},
+	}: {readonly nodes: readonly ImportedNode[]; readonly presumed: readonly string[] | undefined},
 	notes: Notes,
 ): void {
-	for (const {node, address} of routersOf(nodes)) {
+	for (const {node, address} of findMeshRouters(nodes)) {
 		const server = network.devices.find(({id}) => id === node.name);
-		const isStrict = hasStrictArp(node) ?? presumed.includes(node.name);
+		const isStrict = readStrictArp(node) ?? presumed.includes(node.name);
 		if (server === undefined || node.isAssumed || !isStrict || isIpv6(address)) continue;
 		const {borrowing} = routedKernel(network, server, true);
 		const silent = node.interfaces.filter(
@@ -43,7 +43,7 @@ export function reportSilentMeshNics(
 				!iface.extraLines.some(line => line.startsWith(`address ${address}/`)),
 		);
 		if (silent.length > 0)
-			serious(
+			noteSerious(
 				notes,
 				`${node.name}: ${address}/32 is missing on ${listed(silent.map(({name}) => name))}. ` +
 					'With `arp_ignore`, that cuts the mesh. An export adds the address.',
@@ -53,6 +53,6 @@ export function reportSilentMeshNics(
 }
 
 /** A neighbour that routes through the NIC's own address never asks for the loopback's. */
-const usesNextHop = ({name, addresses}: Interface, {facts}: Node): boolean =>
+const usesNextHop = ({name, addresses}: Interface, {facts}: ImportedNode): boolean =>
 	addresses.length > 0 &&
 	facts?.hostRoutes.some(({value}) => value.device === name && value.via === null) !== true;

@@ -8,22 +8,25 @@
  */
 import {usage} from '../../../core/errors.ts';
 import {suggest} from '../../../core/nearest.ts';
-import type {RingLink, Node} from '../cluster/cluster.types.ts';
-import {shortName} from '../cluster/names.ts';
-import {nicsOf, type Nic} from '../cluster/networks.ts';
+import type {RingLink, ImportedNode} from '../cluster/cluster.types.ts';
+import {serverNameOfHost} from '../cluster/names.ts';
+import {nicNamesBelow, type ImportedNic} from '../cluster/networks.ts';
 import {holderOf} from '../cluster/stack.ts';
 
 export type SwitchAnswer = {
 	readonly isStack: boolean;
 	/** `name`: as the owner calls it. */
-	readonly switches: readonly {readonly name: string | null; readonly nics: readonly Nic[]}[];
+	readonly switches: readonly {
+		readonly name: string | null;
+		readonly nics: readonly ImportedNic[];
+	}[];
 };
 
 type Known = {
-	readonly nodes: readonly Node[];
+	readonly nodes: readonly ImportedNode[];
 	readonly links: readonly RingLink[];
 	/** The NICs that may be plugged into a switch. */
-	readonly nics: readonly Nic[];
+	readonly nics: readonly ImportedNic[];
 };
 
 const FORM = 'Write `1`, `2`, or the NICs of each switch, such as `eno1,eno3/eno2,eno4`.';
@@ -44,9 +47,9 @@ export function readSwitchAnswer(answer: string, known: Known): SwitchAnswer {
 		const words = list.split(/[\s,]+/).filter(Boolean);
 		if (words.length === 0) throw usage('usage', 'The answer has a switch without NICs.', FORM);
 		for (const word of words) requireKnown(word, known);
-		return {name: name === undefined ? null : shortName(name), words};
+		return {name: name === undefined ? null : serverNameOfHost(name), words};
 	});
-	const switchOf = (nic: Nic): number => {
+	const switchOf = (nic: ImportedNic): number => {
 		// `pve1.eno1` is an exception to `eno1`.
 		const [holders = []] = namesOf(nic, known.nodes)
 			.map(names => groups.filter(({words}) => words.some(word => names.includes(word))))
@@ -70,10 +73,13 @@ export function readSwitchAnswer(answer: string, known: Known): SwitchAnswer {
 }
 
 /** What a NIC may be called, the most exact first. A bond or bridge stands for its NICs. */
-function namesOf({node, name}: Nic, nodes: readonly Node[]): readonly (readonly string[])[] {
+function namesOf(
+	{node, name}: ImportedNic,
+	nodes: readonly ImportedNode[],
+): readonly (readonly string[])[] {
 	const interfaces = nodes.find(other => other.name === node)?.interfaces ?? [];
 	const above = interfaces
-		.filter(iface => nicsOf(iface, interfaces).includes(name))
+		.filter(iface => nicNamesBelow(iface, interfaces).includes(name))
 		.map(iface => iface.name);
 	return [[`${node}.${name}`], above.map(upper => `${node}.${upper}`), [node], [name], above];
 }
@@ -89,7 +95,7 @@ function requireKnown(word: string, {nics, nodes}: Known): void {
 }
 
 /** Guesses which of two switches a NIC goes to (0 or 1), by its place in its bond or by its corosync link. Returns `null` if it has neither. */
-function sideOf({node, name}: Nic, {nodes, links}: Known): number | null {
+function sideOf({node, name}: ImportedNic, {nodes, links}: Known): number | null {
 	const nicNode = nodes.find(other => other.name === node);
 	if (nicNode === undefined) return null;
 	const bond = nicNode.interfaces.find(({kind, ports}) => kind === 'bond' && ports.includes(name));
@@ -97,7 +103,7 @@ function sideOf({node, name}: Nic, {nodes, links}: Known): number | null {
 		bond?.ports.indexOf(name) ??
 		links.findIndex(({addresses}) => {
 			const holder = holderOf(nicNode, addresses.get(node));
-			return holder !== undefined && nicsOf(holder, nicNode.interfaces).includes(name);
+			return holder !== undefined && nicNamesBelow(holder, nicNode.interfaces).includes(name);
 		});
 	return index === -1 ? null : index % 2;
 }

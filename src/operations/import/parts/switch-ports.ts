@@ -2,15 +2,15 @@
 import {listed} from '../../../core/text.ts';
 import type {CableSpec} from '../../../model/design/design.types.ts';
 import {networkOf} from '../addresses.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import {nicsOf, type Nic} from '../cluster/networks.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import {nicNamesBelow, type ImportedNic} from '../cluster/networks.ts';
 import {wireTag} from '../cluster/stack.ts';
-import {broken, type Notes} from '../../../model/draft/import-notes.ts';
+import {noteBroken, type Notes} from '../../../model/draft/import-notes.ts';
 
-export function switchPorts(
-	nodes: readonly Node[],
+export function inferSwitchPortVlans(
+	nodes: readonly ImportedNode[],
 	notes: Notes,
-): (nic: Nic) => Pick<CableSpec, 'vlans'> {
+): (nic: ImportedNic) => Pick<CableSpec, 'vlans'> {
 	const uses = nodes
 		.flatMap(({name: node, interfaces, isAssumed}) =>
 			interfaces.flatMap(iface =>
@@ -20,7 +20,7 @@ export function switchPorts(
 					from: iface.from,
 					subnet: networkOf(address),
 					tag: wireTag(iface, interfaces),
-					nics: nicsOf(iface, interfaces),
+					nics: nicNamesBelow(iface, interfaces),
 				})),
 			),
 		)
@@ -31,7 +31,7 @@ export function switchPorts(
 		const [tag, other] = new Set(same.flatMap(use => use.tag ?? []));
 		if (tag === undefined) continue;
 		if (other !== undefined) {
-			broken(
+			noteBroken(
 				notes,
 				`The VLAN tags of ${subnet} differ: ${listed(
 					same.map(use => `${use.tag ?? 'none'} on ${use.node}`),

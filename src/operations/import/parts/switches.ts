@@ -3,17 +3,17 @@ import {listed} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {CableSpec, SwitchSpec} from '../../../model/design/design.types.ts';
 import {createUnion} from '../../../model/network/compile/union.ts';
-import type {Node} from '../cluster/cluster.types.ts';
-import type {Facts} from '../facts.types.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
+import type {MachineFacts} from '../facts.types.ts';
 import {type Notes} from '../../../model/draft/import-notes.ts';
 import type {Cabling, Known} from './cabling.ts';
 import {switchMtu} from './jumbo-frames.ts';
 import {carriesMulticast} from './multicast.ts';
 import type {Wiring} from './wiring.types.ts';
 
-export function switchesOf(
+export function importSwitches(
 	cablings: readonly Cabling[],
-	{nodes, answer, facts}: Known & {readonly facts: Facts},
+	{nodes, answer, facts}: Known & {readonly facts: MachineFacts},
 	notes: Notes,
 ): {readonly [Key in 'switches' | 'cables' | 'sharedRisks']: NonNullable<Wiring[Key]>} {
 	const uses = cablings.flatMap(cabling => {
@@ -65,7 +65,7 @@ export function switchesOf(
 type Pair = {readonly names: readonly string[]; readonly isProven: boolean};
 
 /** Finds the MLAG pairs. An LACP bond across two switches implies one, unless the bond's state shows otherwise. */
-function mlagPairs(cablings: readonly Cabling[], nodes: readonly Node[]): readonly Pair[] {
+function mlagPairs(cablings: readonly Cabling[], nodes: readonly ImportedNode[]): readonly Pair[] {
 	const plugs = cablings.flatMap(cabling => cabling.plugs);
 	const bonds = nodes.flatMap(({name: node, interfaces, facts}) =>
 		interfaces

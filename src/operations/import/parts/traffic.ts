@@ -8,12 +8,12 @@ import {isCable} from '../../../model/workload/traffic/channels.ts';
 import {healthyRoundTrips, linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import {holderOf, interfaceOn} from '../cluster/stack.ts';
-import type {BackupJob, Facts, Setting} from '../facts.types.ts';
-import {comment, placeText, serious, type Notes} from '../../../model/draft/import-notes.ts';
+import type {BackupJob, MachineFacts, ClusterSetting} from '../facts.types.ts';
+import {comment, formatOrigin, noteSerious, type Notes} from '../../../model/draft/import-notes.ts';
 
 type TrafficSpec = NonNullable<DesignSpec['traffic']>;
 
-export function trafficOf(cluster: ImportedCluster, notes: Notes): TrafficSpec {
+export function importTraffic(cluster: ImportedCluster, notes: Notes): TrafficSpec {
 	const {facts} = cluster;
 	const parts = {
 		migration: {
@@ -29,8 +29,10 @@ export function trafficOf(cluster: ImportedCluster, notes: Notes): TrafficSpec {
 	);
 }
 
-const settingOf = ({settings}: Facts, wanted: Setting['key']): Setting | undefined =>
-	settings.find(({key}) => key === wanted);
+const settingOf = (
+	{settings}: MachineFacts,
+	wanted: ClusterSetting['key'],
+): ClusterSetting | undefined => settings.find(({key}) => key === wanted);
 
 function networkOf(
 	{facts, members}: ImportedCluster,
@@ -49,28 +51,28 @@ function networkOf(
 			members.some(node => node.name === name && !node.isAssumed),
 		);
 		const text = `The ${kind} network is ${setting.value}, but the files show no address in it on ${listed(known)}. Without one, ${kind} fails there.`;
-		if (known.length > 0) serious(notes, text, setting.from);
+		if (known.length > 0) noteSerious(notes, text, setting.from);
 		return {};
 	}
-	comment(notes, ['traffic', kind, 'over'], placeText(setting.from));
+	comment(notes, ['traffic', kind, 'over'], formatOrigin(setting.from));
 	const named = ports.map(([name, port = '']) => [name, port] as const);
 	const [only, ...others] = new Set(named.map(([, port]) => port));
 	return {over: only !== undefined && others.length === 0 ? only : Object.fromEntries(named)};
 }
 
-function workersOf(facts: Facts, notes: Notes): {readonly workers?: number} {
+function workersOf(facts: MachineFacts, notes: Notes): {readonly workers?: number} {
 	const setting = settingOf(facts, 'max_workers');
 	if (setting === undefined || Number(setting.value) < 1) {
 		return {};
 	}
-	comment(notes, ['traffic', 'migration', 'workers'], `max_workers, ${placeText(setting.from)}`);
+	comment(notes, ['traffic', 'migration', 'workers'], `max_workers, ${formatOrigin(setting.from)}`);
 	return {workers: Math.min(Number(setting.value), 1000)};
 }
 
 /** Returns a setting from each node's vzdump.conf, with `undefined` for a node that does not set it. */
 function nodeDefaults(
 	{facts, members}: ImportedCluster,
-	key: Setting['key'],
+	key: ClusterSetting['key'],
 ): readonly (string | undefined)[] {
 	const memberValues = members.flatMap(node =>
 		node.facts ? [settingOf(node.facts, key)?.value] : [],
@@ -82,7 +84,7 @@ function nodeDefaults(
 }
 
 /** Returns the highest limit of any job, because a design has one limit for all. */
-function replicationLimit({replication}: Facts): {readonly limit?: string} {
+function replicationLimit({replication}: MachineFacts): {readonly limit?: string} {
 	const jobs = replication.filter(({value}) => value.isActive);
 	return limitOf(1e6 * maxOf(jobs.map(({value}) => value.rateMegabytes ?? Infinity)));
 }
@@ -99,7 +101,7 @@ function backupOf(cluster: ImportedCluster, notes: Notes): TrafficSpec['backup']
 		return undefined;
 	}
 	const {value: job, from} = backup.job;
-	comment(notes, ['traffic', 'backup'], placeText(from));
+	comment(notes, ['traffic', 'backup'], formatOrigin(from));
 	askAboutBackup(job, server.isAssumed ? server.name : null, notes);
 	const over = server.interfaces.length > 1 ? holderOf(server, backup.address)?.name : undefined;
 	// A design has one setting for all nodes, so the one that loads the network most counts.

@@ -6,21 +6,21 @@
  */
 import type {CableSpec} from '../../../model/design/design.types.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
-import {wiresOf, type Nic, type Wire} from '../cluster/networks.ts';
-import {meshOf, type Mesh} from '../cluster/mesh.ts';
+import {findLayer2Networks, type ImportedNic, type Layer2Network} from '../cluster/networks.ts';
+import {inferMesh, type Mesh} from '../cluster/mesh.ts';
 import {isVlanOf} from '../cluster/rented.ts';
 import type {Notes} from '../../../model/draft/import-notes.ts';
-import {cablingsOf, type Cabling} from './cabling.ts';
-import {cableName, lineSpeed} from './line-speed.ts';
+import {inferCablings, type Cabling} from './cabling.ts';
+import {cableNameOfNic, lineSpeed} from './line-speed.ts';
 import {reportLostSizes} from './measured.ts';
 import {withMedia} from './media.ts';
 import {reportLinkState} from './link-state.ts';
 import {routedWays} from './routed.ts';
 import {readSwitchAnswer} from './switch-answer.ts';
-import {switchesOf} from './switches.ts';
+import {importSwitches} from './switches.ts';
 import {rentedNetworks, routedPrivateNetworks} from './rented-networks.ts';
 import type {ClusterToWire, Wiring} from './wiring.types.ts';
-import {switchPorts} from './switch-ports.ts';
+import {inferSwitchPortVlans} from './switch-ports.ts';
 
 export type Wired = {
 	readonly wiring: Wiring;
@@ -31,24 +31,24 @@ export type Wired = {
 };
 
 /** Infers the wiring. `answer` says which NICs go to which switch, in the form that `readSwitchAnswer` reads. */
-export function wiringOf(
+export function inferWiring(
 	cluster: ImportedCluster,
 	answer: string | undefined,
 	notes: Notes,
 ): Wired {
 	const {nodes, vlans, links, members} = cluster;
-	const mesh = meshOf(nodes);
-	const isDirect = ({node, name}: Nic): boolean =>
+	const mesh = inferMesh(nodes);
+	const isDirect = ({node, name}: ImportedNic): boolean =>
 		mesh.cables.some(ends => ends.some(end => end.node === node && end.name === name));
-	const wires = wiresOf(nodes).filter(({nics}) => !nics.every(isDirect));
-	const isRented = (wire: Wire): boolean => wire.nics.every(isVlanOf(vlans));
+	const wires = findLayer2Networks(nodes).filter(({nics}) => !nics.every(isDirect));
+	const isRented = (wire: Layer2Network): boolean => wire.nics.every(isVlanOf(vlans));
 	const shared = wires.filter(wire => wire.nics.length > 1 && !isRented(wire));
 	const nics = shared.flatMap(wire => wire.nics);
 	const known = {
 		nodes,
 		answer: answer === undefined ? null : readSwitchAnswer(answer, {nodes, links, nics}),
 	};
-	const cablings = cablingsOf(shared, known, notes);
+	const cablings = inferCablings(shared, known, notes);
 	for (const node of nodes) reportLinkState(node, notes);
 	reportLostSizes(nodes, notes);
 	const switches = new Map(
@@ -63,8 +63,8 @@ export function wiringOf(
 	);
 	const rented = rentedNetworks(cluster, wires.filter(isRented), notes);
 	const cloud = routedPrivateNetworks(cluster, notes);
-	const between = switchesOf(cablings, {...known, facts: cluster.facts}, notes);
-	const portOf = switchPorts(nodes, notes);
+	const between = importSwitches(cablings, {...known, facts: cluster.facts}, notes);
+	const portOf = inferSwitchPortVlans(nodes, notes);
 	const down = new Set(
 		nodes.flatMap(node =>
 			node.interfaces.filter(iface => iface.isDown).map(iface => `${node.name}.${iface.name}`),
@@ -75,7 +75,7 @@ export function wiringOf(
 		...cablings.flatMap(cabling => cablesOf(cabling, {nodes, portOf}, notes)),
 		...straightCables(mesh.cables, cluster, notes),
 	].filter(([, {ends}]) => !ends.some(end => down.has(end)));
-	const wordFor = ({node, name}: Nic): string =>
+	const wordFor = ({node, name}: ImportedNic): string =>
 		members.some(member => member.name === node) ? name : node;
 	const wiring = {
 		switches: between.switches,
@@ -103,7 +103,7 @@ export function wiringOf(
 
 type NamedCable = readonly [string, CableSpec];
 
-const endOf = ({node, name}: Nic): string => `${node}.${name}`;
+const endOf = ({node, name}: ImportedNic): string => `${node}.${name}`;
 
 const straightCables = (
 	pairs: Cabling['straight'],
@@ -111,22 +111,26 @@ const straightCables = (
 	notes: Notes,
 ): readonly NamedCable[] =>
 	pairs.map(([nic, other]) => [
-		cableName(nic),
+		cableNameOfNic(nic),
 		{
 			ends: [endOf(nic), endOf(other)],
-			...lineSpeed(nodes, nic, {notes, path: ['cables', cableName(nic)]}),
+			...lineSpeed(nodes, nic, {notes, path: ['cables', cableNameOfNic(nic)]}),
 		},
 	]);
 
 function cablesOf(
 	{plugs, straight}: Cabling,
-	{nodes, portOf}: Pick<ClusterToWire, 'nodes'> & {readonly portOf: ReturnType<typeof switchPorts>},
+	{
+		nodes,
+		portOf,
+	}: Pick<ClusterToWire, 'nodes'> & {readonly portOf: ReturnType<typeof inferSwitchPortVlans>},
 	notes: Notes,
 ): readonly NamedCable[] {
-	const speedOf = (nic: Nic) => lineSpeed(nodes, nic, {notes, path: ['cables', cableName(nic)]});
+	const speedOf = (nic: ImportedNic) =>
+		lineSpeed(nodes, nic, {notes, path: ['cables', cableNameOfNic(nic)]});
 	return [
 		...plugs.map(({nic, to}): NamedCable => [
-			cableName(nic),
+			cableNameOfNic(nic),
 			{ends: [endOf(nic), to], ...portOf(nic), ...speedOf(nic)},
 		]),
 		...straightCables(straight, {nodes}, notes),
@@ -139,7 +143,7 @@ function askAboutMesh({cables, assumed}: Mesh, notes: Notes): void {
 		notes.questions.push({
 			weight: 65,
 			text: 'Which NIC is cabled to which server? The order of the NICs is assumed. `ip route` on each server shows it while all cables work.',
-			path: ['cables', cableName(first)],
+			path: ['cables', cableNameOfNic(first)],
 			// In a full mesh the order changes nothing but names.
 			worstCase: cables.length <= 3,
 		});

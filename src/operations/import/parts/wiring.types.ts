@@ -1,10 +1,10 @@
 /** What the files on switches, routers and hosters' networks share. */
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import type {Node} from '../cluster/cluster.types.ts';
+import type {ImportedNode} from '../cluster/cluster.types.ts';
 import type {RentedVlan} from '../cluster/rented.ts';
 
 export type ClusterToWire = {
-	readonly nodes: readonly Node[];
+	readonly nodes: readonly ImportedNode[];
 	readonly vlans: readonly RentedVlan[];
 };
 

@@ -4,9 +4,10 @@ import type {OpenRun, OutputLine, PingRun, Times} from './ping-run.types.ts';
 /** A time, with a decimal point or a decimal comma. */
 export const NUMBER = String.raw`\d{1,9}(?:[.,]\d{1,20})?`;
 
-export const numberOf = (text: string | undefined): number => Number(text?.replace(',', '.'));
+export const parseLocalizedNumber = (text: string | undefined): number =>
+	Number(text?.replace(',', '.'));
 
-export function openRun(
+export function openPingRun(
 	program: PingRun['program'],
 	{number, prompt}: OutputLine,
 	to: readonly (string | undefined)[],
@@ -27,5 +28,9 @@ export function openRun(
 
 /** Makes a summary of the printed minimum, mean and maximum. */
 export function timesOf([min, mean, max]: readonly (string | undefined)[]): Times {
-	return {minMs: numberOf(min), meanMs: numberOf(mean), maxMs: numberOf(max)};
+	return {
+		minMs: parseLocalizedNumber(min),
+		meanMs: parseLocalizedNumber(mean),
+		maxMs: parseLocalizedNumber(max),
+	};
 }

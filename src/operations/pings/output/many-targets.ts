@@ -10,7 +10,7 @@
  * omping's multicast lines are left out: their replies take another way than their requests.
  */
 import {groupBy} from '../../../core/group-by.ts';
-import {NUMBER, numberOf, openRun, timesOf} from './_runs.ts';
+import {NUMBER, parseLocalizedNumber, openPingRun, timesOf} from './_runs.ts';
 import type {OpenRun, OutputLine, PingRun} from './ping-run.types.ts';
 
 /** `fping -D` prints a time before the target, and `fping -A -n` its address behind it. */
@@ -49,7 +49,7 @@ function runsOfCommand(lines: readonly OutputLine[]): readonly PingRun[] {
 		const {name, address, rest = ''} = TARGET_LINE.exec(line.text)?.groups ?? {};
 		if (name === undefined) continue;
 		const program = /^(?:unicast|response)/.test(rest) ? 'omping' : 'fping';
-		const run = open.get(name) ?? openRun(program, line, [address, name]);
+		const run = open.get(name) ?? openPingRun(program, line, [address, name]);
 		if (readReply(rest, run)) {
 			runs.add(run);
 			open.set(name, run);
@@ -82,7 +82,7 @@ function coveredBy(run: OpenRun, name: string, {runs, summedUp}: Intervals): rea
 function readReply(text: string, run: OpenRun): boolean {
 	const [, ms] = REPLY.exec(text) ?? [];
 	const isLost = NO_REPLY.test(text);
-	if (ms !== undefined) run.samplesMs.push(numberOf(ms));
+	if (ms !== undefined) run.samplesMs.push(parseLocalizedNumber(ms));
 	if (isLost) run.unanswered += 1;
 	return ms !== undefined || isLost;
 }
@@ -103,7 +103,7 @@ function readEachTime(text: string, run: OpenRun): boolean {
 	const isTimes =
 		words.length > 1 && words.every(word => TIME_OR_DASH.test(word) && !/^\d\d?$/.test(word));
 	if (!isTimes) return false;
-	run.samplesMs = words.filter(word => word !== '-').map(numberOf);
+	run.samplesMs = words.filter(word => word !== '-').map(parseLocalizedNumber);
 	run.counts = {sent: words.length, received: run.samplesMs.length};
 	return true;
 }

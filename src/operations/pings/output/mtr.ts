@@ -5,7 +5,7 @@
  *     1.|-- 10.1.0.254     0.0%    10    0.3   0.3   0.2   0.4   0.1
  *     2.|-- 10.2.0.2       0.0%    10    0.8   0.8   0.6   1.1   0.1
  */
-import {numberOf, openRun, timesOf} from './_runs.ts';
+import {parseLocalizedNumber, openPingRun, timesOf} from './_runs.ts';
 import type {OutputLine, PingRun} from './ping-run.types.ts';
 
 /** `mtr --order` chooses the columns, so they are found by their names. */
@@ -52,7 +52,7 @@ function rowOf(line: OutputLine, table: Table | null): {hop: number; run: PingRu
 	}
 	// A last row without figures must not make the hop before it the target.
 	return isOfReport || SILENT_HOP.test(rest)
-		? {hop: Number(hop), run: openRun('mtr', line, [])}
+		? {hop: Number(hop), run: openPingRun('mtr', line, [])}
 		: null;
 }
 
@@ -61,14 +61,24 @@ function runOf(line: OutputLine, words: readonly string[], {columns, host}: Tabl
 	if (names.length === 0 || !figures.every(figure => FIGURE.test(figure))) return null;
 	const figureOf = (column: string): string | undefined =>
 		figures[columns.indexOf(column)]?.replace('%', '');
-	const [sent, lossPercent] = [numberOf(figureOf('Snt')), numberOf(figureOf('Loss%'))];
+	const [sent, lossPercent] = [
+		parseLocalizedNumber(figureOf('Snt')),
+		parseLocalizedNumber(figureOf('Loss%')),
+	];
 	const times = ['Best', 'Avg', 'Wrst'].map(figureOf);
 	if (Number.isNaN(sent + lossPercent) || times.includes(undefined)) return null;
 	const hop = names.toReversed().map(name => name.replaceAll(/[()]/g, ''));
 	const missed = missedTarget(line, hop);
-	const run = openRun('mtr', line, missed === null ? hop.filter(name => name !== '???') : [missed]);
+	const run = openPingRun(
+		'mtr',
+		line,
+		missed === null ? hop.filter(name => name !== '???') : [missed],
+	);
 	// One decimal of a percentage hides a single loss among thousands.
-	const [answered, dropped] = [numberOf(figureOf('Rcv')), numberOf(figureOf('Drop'))];
+	const [answered, dropped] = [
+		parseLocalizedNumber(figureOf('Rcv')),
+		parseLocalizedNumber(figureOf('Drop')),
+	];
 	const counted = [answered, sent - dropped].find(count => !Number.isNaN(count));
 	const received = missed === null ? (counted ?? Math.round(sent * (1 - lossPercent / 100))) : 0;
 	return {

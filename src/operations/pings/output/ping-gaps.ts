@@ -1,12 +1,12 @@
 /** The lines of `ping` that have no time and no counts. They may stand for a request without a reply, or for lines that were left out. */
-import {openRun} from './_runs.ts';
+import {openPingRun} from './_runs.ts';
 import {fieldsIn, replyIn, senderIn} from './ping-lines.ts';
 import {
 	type At,
-	begin,
+	beginReading,
 	countedOn,
 	type Reader,
-	type Reading,
+	type PingReading,
 	textAt,
 	unfinished,
 	windowsCountsAt,
@@ -56,7 +56,7 @@ function readOutsideRuns(line: At, reader: Reader): void {
 	const {text, index} = line;
 	// A run of Windows without its head may begin with a request that failed.
 	if ((WINDOWS_FAILURE.test(text) || isErrorReply(text)) && isAboveWindows(reader, index)) {
-		readWindowsMessage(line, begin(reader, openRun('windows', line, []), line), reader);
+		readWindowsMessage(line, beginReading(reader, openPingRun('windows', line, []), line), reader);
 	} else if (LIKE_REPLY.test(text) && /\d ?[muµμ]s/.test(text)) {
 		reader.stray ??= line;
 	}
@@ -81,7 +81,7 @@ export function isAboveWindows(reader: Reader, index: number): boolean {
 /** No prose goes on for this many lines that look like Windows's messages. */
 const MESSAGES_AHEAD_MAX = 8;
 
-function readWindowsMessage(line: At, open: Reading, reader: Reader): void {
+function readWindowsMessage(line: At, open: PingReading, reader: Reader): void {
 	const {text} = line;
 	// Half a reply can look like a message, but has no full stop.
 	if (isErrorReply(text) && (!isLast(line, reader) || /[.。]$/.test(text))) {
@@ -104,7 +104,7 @@ function mayBelongToPing(line: At, reader: Reader): boolean {
 	return isSuspect || (isNextLine && MESSAGE.test(text));
 }
 
-function readGap(line: At, open: Reading): void {
+function readGap(line: At, open: PingReading): void {
 	const {text, fields} = line;
 	const [, english] = ICMP_SEQUENCE.exec(text) ?? [];
 	const number =

@@ -11,7 +11,7 @@
  * Counts have to agree with their own loss. No pattern spells a letter outside ASCII, because Windows's code pages mangle those.
  */
 import {familyOf, PING_HEADERS_BYTES} from '../../../core/address-family.ts';
-import {NUMBER, numberOf, timesOf} from './_runs.ts';
+import {NUMBER, parseLocalizedNumber, timesOf} from './_runs.ts';
 import type {Counts, PingRun, Times} from './ping-run.types.ts';
 
 type Program = PingRun['program'];
@@ -23,7 +23,7 @@ export type Head = {
 	readonly packetBytes: number | null;
 };
 
-export type Reply = {
+export type PingReply = {
 	readonly program: Program;
 	readonly to: readonly string[];
 	/** It is `null` for a duplicate or a damaged reply. */
@@ -69,7 +69,7 @@ export function fieldsIn(text: string): readonly Field[] {
 	const found = [...text.matchAll(FIELD)];
 	return found.map(({0: matched, 1: key = '', 2: relation, 3: value, index}, at) => ({
 		key,
-		value: numberOf(value),
+		value: parseLocalizedNumber(value),
 		isBelow: relation === '<',
 		after: text.slice(index + matched.length, found[at + 1]?.index),
 	}));
@@ -139,7 +139,7 @@ const NO_PROPER_REPLY = /[!！]\)/;
 /** A plain name before the colon that ends the beginning of a reply. */
 const LAST_NAME = /[a-z][\w-]{0,62}(?= ?:[^:]*$)/i;
 
-export function replyIn(text: string, fields: readonly Field[]): Reply | null {
+export function replyIn(text: string, fields: readonly Field[]): PingReply | null {
 	if (fields.length > 4 || !fields.some(isTime)) return null;
 	const lead = text.slice(0, text.search(/[=<]/));
 	const address = senderIn(lead) ?? LAST_NAME.exec(lead)?.[0];
@@ -156,7 +156,7 @@ function unixReply(
 	lead: string,
 	address: string,
 	[sequence, ...rest]: readonly Field[],
-): Reply | null {
+): PingReply | null {
 	const time = rest.at(-1);
 	const hasSize = integersIn(lead.slice(0, lead.indexOf(address))).length > 0;
 	if (
@@ -173,7 +173,7 @@ function unixReply(
 }
 
 /** The time stands between the size and the TTL. Over IPv6 it stands alone. */
-function windowsReply(address: string, fields: readonly Field[]): Reply | null {
+function windowsReply(address: string, fields: readonly Field[]): PingReply | null {
 	const isAlone = ({key, after}: Field): boolean =>
 		fields.length === 1 && familyOf(address) === 6 && !key.includes('seq') && after.length <= 10;
 	const time = fields.length === 3 ? fields[1] : fields.find(isAlone);
@@ -199,7 +199,7 @@ export function unixCounts(text: string): {program: Program; counts: Counts} | n
 	const counts = countsOf(integersIn(lead).slice(-2));
 	if (loss === null || counts === null || /=|\d\/\d/.test(lead)) return null;
 	const lossPercent = 100 * (1 - counts.received / counts.sent);
-	const agrees = Math.abs(lossPercent - numberOf(loss[1] ?? loss[2])) < 1;
+	const agrees = Math.abs(lossPercent - parseLocalizedNumber(loss[1] ?? loss[2])) < 1;
 	return agrees ? {program: 'iputils', counts} : null;
 }
 

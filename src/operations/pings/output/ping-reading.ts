@@ -3,7 +3,7 @@ import {maxOf, minOf} from '../../../core/lists.ts';
 import {type Field, windowsCounts} from './ping-lines.ts';
 import type {OpenRun, OutputLine, PingRun} from './ping-run.types.ts';
 
-export type Reading = {
+export type PingReading = {
 	readonly run: OpenRun;
 	readonly prompt: OutputLine['prompt'];
 	/** The sequence numbers of replies and errors, counted on where the program begins again at 0. */
@@ -22,7 +22,7 @@ export type Reading = {
 
 export type Reader = {
 	readonly lines: readonly OutputLine[];
-	readonly readings: Reading[];
+	readonly readings: PingReading[];
 	readonly unread: OutputLine[];
 	/** The first line like a reply outside a run. Counts that follow it account for it. */
 	stray: OutputLine | null;
@@ -30,7 +30,7 @@ export type Reader = {
 
 export type At = OutputLine & {readonly index: number; readonly fields: readonly Field[]};
 
-export function begin({readings}: Reader, run: OpenRun, {prompt}: OutputLine): Reading {
+export function beginReading({readings}: Reader, run: OpenRun, {prompt}: OutputLine): PingReading {
 	const reading = {
 		run,
 		prompt,
@@ -48,14 +48,14 @@ export function begin({readings}: Reader, run: OpenRun, {prompt}: OutputLine): R
 }
 
 /** Returns the last run, unless a prompt has ended it. */
-export function current({readings}: Reader, {prompt}: OutputLine): Reading | undefined {
+export function currentReading({readings}: Reader, {prompt}: OutputLine): PingReading | undefined {
 	const last = readings.at(-1);
 	return last?.prompt === prompt ? last : undefined;
 }
 
 /** Returns the last run if its summary is still to come. */
-export function unfinished(reader: Reader, line: OutputLine): Reading | undefined {
-	const last = current(reader, line);
+export function unfinished(reader: Reader, line: OutputLine): PingReading | undefined {
+	const last = currentReading(reader, line);
 	return last?.run.counts === null && last.run.times === null ? last : undefined;
 }
 
@@ -67,12 +67,12 @@ export const windowsCountsAt = (reader: Reader, index: number) =>
 const SEQUENCE_NUMBERS = 2 ** 16;
 
 /** Sequence numbers have 16 bits. Returns the number's place in a run that may be longer. */
-export function countedOn({lastNumber}: Reading, number: number): number {
+export function countedOn({lastNumber}: PingReading, number: number): number {
 	const rounds = Math.max(0, Math.round((lastNumber - number) / SEQUENCE_NUMBERS));
 	return number + rounds * SEQUENCE_NUMBERS;
 }
 
-export function closed(reading: Reading): PingRun {
+export function closed(reading: PingReading): PingRun {
 	const {run, errorReplies} = reading;
 	const {counts} = run;
 	return {
@@ -83,7 +83,7 @@ export function closed(reading: Reading): PingRun {
 }
 
 /** Counts the requests by their sequence numbers. Linux prints no line for a request that is lost. */
-function requestsOf({run, sequence, hasHead, isAbridged}: Reading): number {
+function requestsOf({run, sequence, hasHead, isAbridged}: PingReading): number {
 	if (isAbridged || sequence.size === 0) return sequence.size;
 	const firstOfProgram = run.program === 'iputils' ? 1 : 0;
 	return maxOf(sequence) - minOf(sequence, hasHead ? firstOfProgram : Infinity) + 1;

@@ -44,10 +44,10 @@ export type OutputLine = {
 	readonly text: string;
 	readonly number: number;
 	/** The last prompt at or before this line. */
-	readonly prompt: Prompt | null;
+	readonly prompt: ShellPrompt | null;
 };
 
-export type Prompt = {
+export type ShellPrompt = {
 	/** The machine that the prompt names, if any. */
 	readonly host: string | null;
 	readonly command: string;

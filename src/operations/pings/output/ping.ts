@@ -4,14 +4,14 @@
  * A run's own counts account for all of its lines. Without them, a line that looks like a reply or a count and is not understood is
  * returned as unread, because the lost requests may be in it.
  */
-import {openRun} from './_runs.ts';
+import {openPingRun} from './_runs.ts';
 import {isAboveWindows, LIKE_COUNTS, readOther} from './ping-gaps.ts';
 import {
 	addressesIn,
 	bsdHead6,
 	fieldsIn,
 	type Head,
-	type Reply,
+	type PingReply,
 	replyIn,
 	unixCounts,
 	unixHead,
@@ -21,12 +21,12 @@ import {
 } from './ping-lines.ts';
 import {
 	type At,
-	begin,
+	beginReading,
 	closed,
 	countedOn,
-	current,
+	currentReading,
 	type Reader,
-	type Reading,
+	type PingReading,
 	textAt,
 	unfinished,
 	windowsCountsAt,
@@ -66,10 +66,10 @@ function readHead(line: At, reader: Reader): boolean {
 	if (head === null) return false;
 	if (reader.stray !== null) reader.unread.push(reader.stray);
 	reader.stray = null;
-	const run = openRun(head.program, line, head.to);
+	const run = openPingRun(head.program, line, head.to);
 	run.packetBytes = head.packetBytes;
 	run.from = head.source === undefined ? run.from : [head.source, ...run.from];
-	begin(reader, run, line).hasHead = true;
+	beginReading(reader, run, line).hasHead = true;
 	return true;
 }
 
@@ -88,8 +88,8 @@ function readReply(line: At, reader: Reader): boolean {
 	return true;
 }
 
-function readingFor({program, to, sequence}: Reply, line: At, reader: Reader): Reading {
-	const last = current(reader, line);
+function readingFor({program, to, sequence}: PingReply, line: At, reader: Reader): PingReading {
+	const last = currentReading(reader, line);
 	const isSameTarget = to.some(name => last?.run.to.includes(name) === true);
 	if (last?.run.program === 'windows' && last.hasHead && isSameTarget) {
 		// After Ctrl-Break, Windows prints a summary and goes on. The next summary covers these replies again.
@@ -101,7 +101,7 @@ function readingFor({program, to, sequence}: Reply, line: At, reader: Reader): R
 	// A number that was answered before begins the next run of a log that has no heads.
 	const isRepeated = open && sequence && open.answered.has(countedOn(open, sequence.value));
 	if (open === undefined || isRepeated === true || !(isSameTarget || isFirstReply)) {
-		return begin(reader, openRun(program, line, to), line);
+		return beginReading(reader, openPingRun(program, line, to), line);
 	}
 	open.run.to = [...new Set([...open.run.to, ...to])];
 	return open;
@@ -115,7 +115,7 @@ function readCounts(line: At, reader: Reader): boolean {
 	const open = unfinished(reader, line);
 	const {run} =
 		open === undefined || isOtherAddress(targets, open.run)
-			? begin(reader, openRun(found.program, line, []), line)
+			? beginReading(reader, openPingRun(found.program, line, []), line)
 			: open;
 	Object.assign(run, found, {line: line.number, to: [...new Set([...run.to, ...targets])]});
 	reader.stray = null;
@@ -139,9 +139,9 @@ function readTimes(line: At, reader: Reader): boolean {
 	const windows = windowsTimes(line.text);
 	const times = windows ?? unixTimes(line.text);
 	if (times === null) return false;
-	const last = current(reader, line);
+	const last = currentReading(reader, line);
 	const reading =
-		last?.run.times === null ? last : begin(reader, openRun('iputils', line, []), line);
+		last?.run.times === null ? last : beginReading(reader, openPingRun('iputils', line, []), line);
 	reading.run.times = times;
 	if (windows !== null) reading.run.program = 'windows';
 	// The counts stand just above the times, or a router has both in one line.

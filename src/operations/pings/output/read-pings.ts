@@ -1,7 +1,7 @@
 /** The one reader for the output of ping programs. It finds their runs among whatever else was copied from a terminal. */
 import {isOfManyTargets, manyTargetRuns} from './many-targets.ts';
 import {isRowOfMtr, mtrRuns} from './mtr.ts';
-import type {OutputLine, Prompt, ReadPings} from './ping-run.types.ts';
+import type {OutputLine, ShellPrompt, ReadPings} from './ping-run.types.ts';
 import {pingRuns} from './ping.ts';
 
 /** Only `fping -C` prints a longer line, with all the times of a target. Any other is many lines that a chat has joined. */
@@ -48,7 +48,7 @@ const PROMPT =
 
 /** Returns the lines that are not empty. */
 function outputLines(lines: readonly string[]): readonly OutputLine[] {
-	let prompt: Prompt | null = null;
+	let prompt: ShellPrompt | null = null;
 	return lines.flatMap((written, index) => {
 		if (written === '') return [];
 		const spaced = written.replaceAll(INVISIBLE, '').replaceAll(/\s+/g, ' ');

@@ -5,7 +5,7 @@ import {lookupOf} from '../../../model/network/queries/lookup.ts';
 import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
 import {transferLeftOn} from './transfer-networks.ts';
 import type {DesignDifference} from './differences.ts';
-import type {Scope} from './scope.ts';
+import type {ChangeScope} from './scope.ts';
 
 export type AddressChange = {
 	readonly node: string;
@@ -18,7 +18,7 @@ export type AddressChange = {
 };
 
 export function addressChanges(
-	scope: Scope,
+	scope: ChangeScope,
 	differences: readonly DesignDifference[],
 ): readonly AddressChange[] {
 	const whyKept = (node: string, address: string): string | null => {
@@ -61,7 +61,7 @@ const hasOtherUsers = (network: Network, address: string): boolean =>
 	usesOf(network).includes(`"${address}"`);
 
 /** Whether the backup server is in the subnet of this old address, and the node's new addresses are not. */
-function leadsToBackup({old, next}: Scope, node: string, host: string): boolean {
+function leadsToBackup({old, next}: ChangeScope, node: string, host: string): boolean {
 	const subnetsIn = (network: Network, only?: string): readonly string[] =>
 		network.devices
 			.filter(({id}) => id === node)
@@ -79,7 +79,7 @@ function leadsToBackup({old, next}: Scope, node: string, host: string): boolean 
 
 /** Returns the interfaces, such as `pve1.eth0`, that the change removes although something besides corosync needs them. */
 export function stillNeeded(
-	scope: Scope,
+	scope: ChangeScope,
 	differences: readonly DesignDifference[],
 ): readonly string[] {
 	const {old, going} = scope;

@@ -3,19 +3,19 @@
  * otherwise edit a copy.
  */
 import type {DeviceId} from '../../../core/ids.ts';
-import {isSame} from '../../../core/merge-patch.ts';
+import {isSameJson} from '../../../core/merge-patch.ts';
 import {shellLine} from '../../../core/shell-line.ts';
 import {clusterIn, type ConfigFile} from '../../../engines/scenario/config/config-file.ts';
 import type {Qdevice} from '../../../model/network/cluster.types.ts';
 import {hasHaManager} from '../../../model/network/queries/moved-guests.ts';
 import {
-	linksOf,
+	nodeLinksOf,
 	pcsdLines,
 	pcsQdevice,
 	pvecmAdd,
 	pvecmQdevice,
 } from '../../procedures/membership.ts';
-import {run} from '../../procedures/shell.ts';
+import {runOn} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import {COPY, editLines, interfaceKeys, keyLines, netKeys, nodeKeys} from './edit-lines.ts';
 import {quorumKeys, totemKeys} from './written-edit.ts';
@@ -60,13 +60,13 @@ export function editCopy(
 	{source, install}: {readonly source: string; readonly install: string},
 ): readonly Commands[] {
 	return [
-		...run(on, [
+		...runOn(on, [
 			`cp ${source} "/root/corosync.conf.version-$(awk '/config_version/ {print $2}' ${source})"`,
 			`cp ${source} ${COPY}`,
 			...editLines(versions.before, versions.after, source),
 			`diff ${source} ${COPY}`,
 		]).map(box => ({...box, expected: expectedDiff(versions.before, versions.after)})),
-		...run(
+		...runOn(
 			on,
 			`corosync -t -c ${COPY} && ${install}`,
 			'once the diff is as expected (the test ends with “exiting normally”)',
@@ -105,11 +105,11 @@ function addNode(versions: Versions, node: DeviceId): readonly Commands[] {
 			return cluster.members
 				.filter(({device}) => device === node)
 				.flatMap(member => [
-					...run([node], pvecmAdd(cluster, member, peer)),
+					...runOn([node], pvecmAdd(cluster, member, peer)),
 					...(member.votes === 0 ? removeVote(versions, node) : []),
 				]);
 		case 'pcs': {
-			const addresses = linksOf(cluster, node).map(({address}) => `addr=${address}`);
+			const addresses = nodeLinksOf(cluster, node).map(({address}) => `addr=${address}`);
 			const join = shellLine([
 				'pcs',
 				'cluster',
@@ -121,15 +121,21 @@ function addNode(versions: Versions, node: DeviceId): readonly Commands[] {
 				'--enable',
 			]);
 			return [
-				...run([node], [...pcsdLines(true), 'passwd hacluster']),
-				...run(editor, `${shellLine(['pcs', 'host', 'auth', node, '-u', 'hacluster'])} && ${join}`),
+				...runOn([node], [...pcsdLines(true), 'passwd hacluster']),
+				...runOn(
+					editor,
+					`${shellLine(['pcs', 'host', 'auth', node, '-u', 'hacluster'])} && ${join}`,
+				),
 			];
 		}
 		case null:
 			return [
-				...run(editor, shellLine(['scp', '-p', '/etc/corosync/authkey', `${node}:/etc/corosync/`])),
+				...runOn(
+					editor,
+					shellLine(['scp', '-p', '/etc/corosync/authkey', `${node}:/etc/corosync/`]),
+				),
 				...editEverywhere(versions),
-				...run([node], 'systemctl enable --now corosync'),
+				...runOn([node], 'systemctl enable --now corosync'),
 			];
 	}
 }
@@ -152,10 +158,10 @@ function removeNode(versions: Versions, node: DeviceId): readonly Commands[] {
 	const editor = editorOf(versions);
 	switch (toolOf(versions.before)) {
 		case 'pvecm':
-			return run(editor, shellLine(['pvecm', 'delnode', node]));
+			return runOn(editor, shellLine(['pvecm', 'delnode', node]));
 		case 'pcs':
 			// pcs asks the node itself whether quorum would be lost, and refuses without an answer.
-			return run(
+			return runOn(
 				editor,
 				shellLine(['pcs', 'cluster', 'node', 'remove', node, '--skip-offline', '--force']),
 			);
@@ -170,20 +176,20 @@ function addQdevice(versions: Versions, qdevice: Qdevice): readonly Commands[] {
 	const tool = toolOf(before);
 	if (tool === 'pcs') {
 		return [
-			...run([device], 'dnf install pcs corosync-qnetd'),
-			...run(after.nodes, 'dnf install corosync-qdevice'),
+			...runOn([device], 'dnf install pcs corosync-qnetd'),
+			...runOn(after.nodes, 'dnf install corosync-qdevice'),
 			...pcsQdevice(after.nodes, qdevice),
 		];
 	}
 	const packages = [
-		...run([device], 'apt install corosync-qnetd'),
-		...run(after.nodes, 'apt install corosync-qdevice'),
+		...runOn([device], 'apt install corosync-qnetd'),
+		...runOn(after.nodes, 'apt install corosync-qdevice'),
 	];
 	if (tool === null) {
 		return [
 			...packages,
 			...editEverywhere(versions),
-			...run(after.nodes, 'systemctl enable --now corosync-qdevice'),
+			...runOn(after.nodes, 'systemctl enable --now corosync-qdevice'),
 		];
 	}
 	const isOdd = after.nodes.length % 2 === 1;
@@ -198,11 +204,11 @@ function addQdevice(versions: Versions, qdevice: Qdevice): readonly Commands[] {
 	return [
 		...packages,
 		...pvecmQdevice(after.nodes, qdevice),
-		...(isSame(written, qdevice)
+		...(isSameJson(written, qdevice)
 			? []
 			: [
 					...editEverywhere({before: asPvecmHasIt, after}),
-					...run(after.nodes, 'systemctl restart corosync-qdevice'),
+					...runOn(after.nodes, 'systemctl restart corosync-qdevice'),
 				]),
 	];
 }
@@ -210,13 +216,13 @@ function addQdevice(versions: Versions, qdevice: Qdevice): readonly Commands[] {
 function removeQdevice(versions: Versions): readonly Commands[] {
 	switch (toolOf(versions.before)) {
 		case 'pvecm':
-			return run(editorOf(versions), 'pvecm qdevice remove');
+			return runOn(editorOf(versions), 'pvecm qdevice remove');
 		case 'pcs':
-			return run(editorOf(versions), 'pcs quorum device remove');
+			return runOn(editorOf(versions), 'pcs quorum device remove');
 		case null:
 			return [
 				...editEverywhere(versions),
-				...run(versions.after.nodes, 'systemctl disable --now corosync-qdevice'),
+				...runOn(versions.after.nodes, 'systemctl disable --now corosync-qdevice'),
 			];
 	}
 }
@@ -229,7 +235,9 @@ function expectedDiff(before: ConfigFile, after: ConfigFile): NonNullable<Comman
 	const hadDevice = before.settings.qdevice !== null;
 	const [was, is] = [settingsOf(before, hadDevice), settingsOf(after, hadDevice)];
 	const onlyIn = (settings: readonly Setting[], others: readonly Setting[]): readonly string[] =>
-		settings.filter(setting => !others.some(other => isSame(setting, other))).map(({line}) => line);
+		settings
+			.filter(setting => !others.some(other => isSameJson(setting, other)))
+			.map(({line}) => line);
 	const removed = [...onlyIn(was, is), 'config_version: N'];
 	const added = [...onlyIn(is, was), 'config_version: N+1'];
 	return {

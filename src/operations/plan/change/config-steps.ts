@@ -7,7 +7,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {clusterIn, type ConfigFile} from '../../../engines/scenario/config/config-file.ts';
 import type {Instruction, PlanStep, ScenarioStep} from '../../procedures/step.types.ts';
 import {quorumCommand} from '../../procedures/health.ts';
-import {nodeSelector, run} from '../../procedures/shell.ts';
+import {nodeSelector, runOn} from '../../procedures/shell.ts';
 import {
 	commandsBetween,
 	editCopy,
@@ -18,14 +18,18 @@ import {
 	toolOf,
 } from './commands.ts';
 import {COPY} from './edit-lines.ts';
-import type {Edit} from './order.ts';
+import type {CorosyncEdit} from './order.ts';
 import {changedKeys, quorumKeys, totemKeys, writtenEdit} from './written-edit.ts';
 
 /** The assumed time for an edit and its check. */
 const EDIT_MS = 120_000;
 
 /** The step that makes one edit of corosync.conf. `absent` lists the nodes that are down and are removed later. */
-export function editStep(stage: Network, edit: Edit, absent: readonly DeviceId[]): PlanStep {
+export function editStep(
+	stage: Network,
+	edit: CorosyncEdit,
+	absent: readonly DeviceId[],
+): PlanStep {
 	const {before, after} = edit;
 	const editor = editorOf(edit);
 	const isNewToken =
@@ -36,7 +40,7 @@ export function editStep(stage: Network, edit: Edit, absent: readonly DeviceId[]
 		...wordsOf(edit),
 		commands: [
 			...commandsBetween(edit),
-			...(reloadsAgain ? run(editor, 'sleep 5 && corosync-cfgtool -R') : []),
+			...(reloadsAgain ? runOn(editor, 'sleep 5 && corosync-cfgtool -R') : []),
 		],
 		check: checkOf(stage, after, edit.kind),
 		ifFails:
@@ -81,7 +85,7 @@ const NOTES = {
 
 const notesOf = (file: ConfigFile) => NOTES[toolOf(file) ?? 'none'];
 
-function wordsOf(edit: Edit): Pick<PlanStep, 'title' | 'text'> {
+function wordsOf(edit: CorosyncEdit): Pick<PlanStep, 'title' | 'text'> {
 	const {before, after} = edit;
 	const notes = notesOf(before);
 	switch (edit.kind) {
@@ -126,7 +130,7 @@ function wordsOf(edit: Edit): Pick<PlanStep, 'title' | 'text'> {
 	}
 }
 
-function timerWords({before, after}: Edit): Pick<PlanStep, 'title' | 'text'> {
+function timerWords({before, after}: CorosyncEdit): Pick<PlanStep, 'title' | 'text'> {
 	return {
 		title: 'Set corosync’s timers and link settings',
 		...(before.totem.tokenMs !== after.totem.tokenMs ||
@@ -144,7 +148,7 @@ function linkWords({
 	isTemporary,
 	before,
 	after,
-}: Extract<Edit, {ring: unknown}>): Pick<PlanStep, 'title' | 'text'> {
+}: Extract<CorosyncEdit, {ring: unknown}>): Pick<PlanStep, 'title' | 'text'> {
 	const link = `${isTemporary ? 'the temporary ' : ''}link ${ring.linkNumber}`;
 	if (kind === 'remove-link') {
 		const [fromMs = 0, toMs = 0] = [before, after].map(
@@ -167,7 +171,7 @@ function linkWords({
 	};
 }
 
-function checkOf(stage: Network, file: ConfigFile, kind: Edit['kind']): Instruction {
+function checkOf(stage: Network, file: ConfigFile, kind: CorosyncEdit['kind']): Instruction {
 	const {members, rings, totem, qdevice, quorum} = clusterIn(file);
 	const votes = allVotes({members, qdevice});
 	const numbers = rings.map(({linkNumber}) => String(linkNumber));
@@ -183,7 +187,7 @@ function checkOf(stage: Network, file: ConfigFile, kind: Edit['kind']): Instruct
 	const keys = `totem.config_version config.reload_status${kind === 'timers' ? ' runtime.config.totem.token' : ''}`;
 	return {
 		text: `On every node: ${facts.join('; ')}. Quorum alone does not show a refused reload.`,
-		commands: run(file.nodes, [
+		commands: runOn(file.nodes, [
 			`grep config_version ${toolOf(file) === 'pvecm' ? SHARED_FILE : LOCAL_FILE}`,
 			`corosync-cmapctl ${keys}`,
 			'corosync-cfgtool -n',
@@ -192,7 +196,7 @@ function checkOf(stage: Network, file: ConfigFile, kind: Edit['kind']): Instruct
 	};
 }
 
-function wayBackOf(edit: Edit): Instruction {
+function wayBackOf(edit: CorosyncEdit): Instruction {
 	const commands = commandsBetween({before: edit.after, after: edit.before});
 	if (edit.kind === 'add-node') {
 		return {
@@ -231,7 +235,7 @@ export function rescueSteps(
 		commands: editLocal(versions),
 		check: {
 			text: 'The cluster is quorate, and every peer is `connected` on the new link.',
-			commands: run(after.nodes, ['corosync-cfgtool -n', quorumCommand(stage)]),
+			commands: runOn(after.nodes, ['corosync-cfgtool -n', quorumCommand(stage)]),
 		},
 		wayBack: {
 			text: 'Undo the edit on every node.',
@@ -251,10 +255,10 @@ export function rescueSteps(
 	const shared: PlanStep = {
 		title: 'Copy the local file to /etc/pve',
 		text: 'Otherwise the next edit of the shared file takes the new link away again.',
-		commands: run(editorOf(versions), `cp ${LOCAL_FILE} ${COPY} && ${INSTALL_SHARED}`),
+		commands: runOn(editorOf(versions), `cp ${LOCAL_FILE} ${COPY} && ${INSTALL_SHARED}`),
 		check: {
 			text: 'The files do not differ.',
-			commands: run(after.nodes, `diff ${SHARED_FILE} ${LOCAL_FILE}`),
+			commands: runOn(after.nodes, `diff ${SHARED_FILE} ${LOCAL_FILE}`),
 		},
 		wayBack: null,
 		durationMs: EDIT_MS,

@@ -1,14 +1,14 @@
 /** Lists every difference between two designs, and whether a step of the plan makes it. */
-import {isSame} from '../../../core/merge-patch.ts';
+import {isSameJson} from '../../../core/merge-patch.ts';
 import {isMapping} from '../../../core/ranges.ts';
 import {
-	designDifferences,
+	listDesignDifferences,
 	effectOfKey,
 	type KeyDifference,
 } from '../../../model/design/differences.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {isReplicationPlanned} from './replicas.ts';
-import type {Hardware, Scope, Side} from './scope.ts';
+import type {Hardware, ChangeScope, ChangeSide} from './scope.ts';
 
 export type DesignDifference = KeyDifference & {
 	/**
@@ -20,11 +20,11 @@ export type DesignDifference = KeyDifference & {
 };
 
 /** Lists the differences, except in corosync's section and the nodeids, which are compared in compiled form. */
-export function differencesOf(scope: Scope): readonly DesignDifference[] {
+export function differencesOf(scope: ChangeScope): readonly DesignDifference[] {
 	const isIndivisible = (found: KeyDifference): boolean =>
 		[found.before, found.after].some(Array.isArray) ||
 		(found.path.length > 1 && kindOf(scope, found) !== null);
-	return designDifferences({before: scope.old.spec, after: scope.next.spec}, isIndivisible)
+	return listDesignDifferences({before: scope.old.spec, after: scope.next.spec}, isIndivisible)
 		.filter(found => !isLeftOut(found.path) && !isUnusedNicsOnly(scope, found))
 		.map(found => ({...found, kind: kindOf(scope, found) ?? 'other'}));
 }
@@ -39,7 +39,7 @@ function isLeftOut(path: readonly string[]): boolean {
 }
 
 /** The kind of a difference, or `null` if no step makes that change as a whole. */
-function kindOf(scope: Scope, found: KeyDifference): DesignDifference['kind'] | null {
+function kindOf(scope: ChangeScope, found: KeyDifference): DesignDifference['kind'] | null {
 	const {path} = found;
 	const [section, name = '', ...rest] = path;
 	if (isComingOrGoing(scope, found)) {
@@ -57,10 +57,10 @@ function kindOf(scope: Scope, found: KeyDifference): DesignDifference['kind'] | 
 	return followsHardware(scope, found) ? 'list' : null;
 }
 
-const followsHardware = (scope: Scope, found: KeyDifference): boolean =>
+const followsHardware = (scope: ChangeScope, found: KeyDifference): boolean =>
 	isList(found.path) ? differsInNamesOnly(scope, found) : isClientsOnly(scope, found);
 
-function isComingOrGoing(scope: Scope, {path, before, after}: KeyDifference): boolean {
+function isComingOrGoing(scope: ChangeScope, {path, before, after}: KeyDifference): boolean {
 	const hardware = before === undefined ? scope.coming : after === undefined ? scope.going : null;
 	return hardware !== null && isPartOf(hardware, path);
 }
@@ -93,7 +93,7 @@ function isPartOf(
 }
 
 function kindAtServer(
-	{coming, going}: Scope,
+	{coming, going}: ChangeScope,
 	server: string,
 	[key, port, setting]: readonly string[],
 ): DesignDifference['kind'] | null {
@@ -108,7 +108,10 @@ function kindAtServer(
 }
 
 /** `import` keeps the lines of a NIC without a use under `extraStanzas`. They leave that list when a link takes the NIC. */
-function isUnusedNicsOnly({coming, going}: Scope, {path, before, after}: KeyDifference): boolean {
+function isUnusedNicsOnly(
+	{coming, going}: ChangeScope,
+	{path, before, after}: KeyDifference,
+): boolean {
 	const [section, server = '', key] = path;
 	const otherLines = (stanzas: unknown): readonly unknown[] =>
 		[stanzas ?? []].flat().filter(stanza => {
@@ -119,12 +122,17 @@ function isUnusedNicsOnly({coming, going}: Scope, {path, before, after}: KeyDiff
 			return ![coming, going].some(({ports}) => ports.has(`${server}.${nic ?? ''}`));
 		});
 	return (
-		section === 'servers' && key === 'extraStanzas' && isSame(otherLines(before), otherLines(after))
+		section === 'servers' &&
+		key === 'extraStanzas' &&
+		isSameJson(otherLines(before), otherLines(after))
 	);
 }
 
 /** The stores on which one of these nodes has data or a vote. */
-export const storesServedBy = ({network}: Side, nodes: readonly string[]): readonly string[] =>
+export const storesServedBy = (
+	{network}: ChangeSide,
+	nodes: readonly string[],
+): readonly string[] =>
 	sharedStores(network)
 		.filter(({dataHosts, isReplicated, status, voters = isReplicated ? status.nodes : []}) =>
 			[...dataHosts, ...voters].some(host => nodes.includes(host)),
@@ -132,7 +140,7 @@ export const storesServedBy = ({network}: Side, nodes: readonly string[]): reado
 		.map(({name}) => name);
 
 /** Whether a store differs only in that the new nodes use it, and the removed ones no longer do. */
-function isClientsOnly(scope: Scope, {path, before, after}: KeyDifference): boolean {
+function isClientsOnly(scope: ChangeScope, {path, before, after}: KeyDifference): boolean {
 	const {old, next, added, removed} = scope;
 	const store = path.slice(1).join(':');
 	const nodes = new Set<string>([...added, ...removed]);
@@ -140,12 +148,12 @@ function isClientsOnly(scope: Scope, {path, before, after}: KeyDifference): bool
 		path[0] === 'stack' &&
 		sharedStores(old.network).some(({name}) => name === store) &&
 		![...storesServedBy(old, removed), ...storesServedBy(next, added)].includes(store) &&
-		isSame(without(before, nodes), without(after, nodes))
+		isSameJson(without(before, nodes), without(after, nodes))
 	);
 }
 
 /** Whether a key of a guest differs only because the guest ran on a removed node, had a replica there, or named it in its rules. */
-function followsRemoval(scope: Scope, {path, before, after}: KeyDifference): boolean {
+function followsRemoval(scope: ChangeScope, {path, before, after}: KeyDifference): boolean {
 	const [, name = '', key, ...rest] = path;
 	if (key === undefined || rest.length > 0) {
 		return false;
@@ -155,12 +163,12 @@ function followsRemoval(scope: Scope, {path, before, after}: KeyDifference): boo
 	}
 	return key === 'replication'
 		? isReplicationPlanned(scope, name)
-		: isSame(without(before, new Set(scope.removed)), after);
+		: isSameJson(without(before, new Set(scope.removed)), after);
 }
 
-function differsInNamesOnly({coming, going}: Scope, {before, after}: KeyDifference): boolean {
+function differsInNamesOnly({coming, going}: ChangeScope, {before, after}: KeyDifference): boolean {
 	const names = new Set([coming, going].flatMap(({machines, cables}) => [...machines, ...cables]));
-	return isSame(without(before, names), without(after, names));
+	return isSameJson(without(before, names), without(after, names));
 }
 
 /** Removes the list items and keys that are one of these names, or a port of one. */

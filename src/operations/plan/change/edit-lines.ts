@@ -1,11 +1,11 @@
 /** Shell lines that edit a copy of corosync.conf. They expect one key a line, as pvecm, pcs and `ringproof export` write it. */
-import {isSame} from '../../../core/merge-patch.ts';
+import {isSameJson} from '../../../core/merge-patch.ts';
 import {shellLine} from '../../../core/shell-line.ts';
 import type {Cluster, ClusterMember, Qdevice, Ring} from '../../../model/network/cluster.types.ts';
 import {hasHaManager} from '../../../model/network/queries/moved-guests.ts';
 import {clusterIn, type ConfigFile} from '../../../engines/scenario/config/config-file.ts';
 import {ringNumbered} from './order.ts';
-import {addressOn} from './scope.ts';
+import {addressOnRing} from './scope.ts';
 import {changedKeys, type Keys, linkKeys, quorumKeys, totemKeys} from './written-edit.ts';
 
 export const COPY = '/root/corosync.conf.new';
@@ -30,11 +30,11 @@ export function editLines(
 		...setNodes(was, is),
 		...setKeys('totem', {
 			// `ringproof export` writes the computed consensus into the file, where it would not follow a new token.
-			...(!isSame(before.totem, after.totem) && {consensus: after.totem.consensusMs}),
+			...(!isSameJson(before.totem, after.totem) && {consensus: after.totem.consensusMs}),
 			...changedKeys(totemKeys(before), totemKeys(after)),
 		}),
 		...setKeys('quorum', changedKeys(quorumKeys(before), quorumKeys(after))),
-		...(isSame(was.qdevice, is.qdevice) ? [] : setQdevice(was.qdevice, is.qdevice)),
+		...(isSameJson(was.qdevice, is.qdevice) ? [] : setQdevice(was.qdevice, is.qdevice)),
 		`cmp -s ${source} ${COPY} || ${perl(String.raw`s/config_version:\s*\K(\d+)/$1+1/e`)}`,
 	];
 }
@@ -86,7 +86,9 @@ function setLink(before: Ring | undefined, ring: Ring): readonly string[] {
 	const keys = interfaceKeys(ring);
 	const section = append('^totem {', sectionLines('interface', keyLines(keys, '    ')));
 	if (before !== undefined) {
-		return isSame(linkKeys(before), linkKeys(ring)) ? [] : [removeInterface(linkNumber), section];
+		return isSameJson(linkKeys(before), linkKeys(ring))
+			? []
+			: [removeInterface(linkNumber), section];
 	}
 	return [
 		...removeLink(ring),
@@ -146,6 +148,6 @@ export const nodeKeys = ({device, nodeid, votes}: ClusterMember, rings: readonly
 	nodeid,
 	quorum_votes: votes,
 	...Object.fromEntries(
-		rings.map(ring => [`ring${ring.linkNumber}_addr`, addressOn(ring, device) ?? null]),
+		rings.map(ring => [`ring${ring.linkNumber}_addr`, addressOnRing(ring, device) ?? null]),
 	),
 });

@@ -6,7 +6,7 @@ import {type Failure, tableFailuresOf} from '../../../judge/impact/catalogue/ind
 import {failuresText} from '../../../judge/impact/words/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {clusterIn, type ConfigFile} from '../../../engines/scenario/config/config-file.ts';
-import {serverPart, together} from '../parts.ts';
+import {serverPart, combineParts} from '../parts.ts';
 import {forecastAll} from '../state/start.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 
@@ -23,7 +23,7 @@ type State = {
 	readonly down: readonly Failure[];
 };
 
-export function exposureOf(stage: Network, {file, absent, down}: State): Exposure {
+export function forecastExposure(stage: Network, {file, absent, down}: State): Exposure {
 	const cluster = clusterIn(file);
 	// The forecast expects a link's number to be its index, so the links are renumbered. Guests do not affect quorum, and are left out.
 	const rings = cluster.rings.map((ring, linkNumber) => ({...ring, linkNumber}));
@@ -37,14 +37,14 @@ export function exposureOf(stage: Network, {file, absent, down}: State): Exposur
 		({id}) => !gone.some(goneFailure => goneFailure.id === id),
 	);
 	const [now, ...after] = forecastAll(network, [
-		together(stage, gone),
-		...failures.map(failure => together(stage, [...gone, failure])),
+		combineParts(stage, gone),
+		...failures.map(failure => combineParts(stage, [...gone, failure])),
 	]).map(({surviving}) => (surviving.quorate?.size ?? 0) > 0);
 	return {hasQuorum: now === true, fatal: failures.filter((_, index) => after[index] !== true)};
 }
 
 /** Names the failures that are fatal now and were not before, such as `server pve1 or pve2 or the switch sw1`. Returns `null` if there are none. */
-export function newlyFatal(stage: Network, now: Exposure, before: Exposure): string | null {
+export function describeNewlyFatal(stage: Network, now: Exposure, before: Exposure): string | null {
 	const fresh = now.fatal.filter(failure => !before.fatal.includes(failure));
 	// A node's cables and daemons add nothing to the node itself.
 	const nodes = new Set(fresh.filter(({kind}) => kind === 'server').flatMap(({dead}) => [...dead]));

@@ -7,10 +7,10 @@ import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {Commands, PlanStep} from '../../procedures/step.types.ts';
 import {permanentLines, permanentText} from '../../procedures/health.ts';
 import {runEach} from '../../procedures/blocks.ts';
-import {BY_HAND, run} from '../../procedures/shell.ts';
+import {BY_HAND, runOn} from '../../procedures/shell.ts';
 import {type AddressChange, addressChanges, stillNeeded} from './addresses.ts';
 import type {DesignDifference} from './differences.ts';
-import type {Scope, Side} from './scope.ts';
+import type {ChangeScope, ChangeSide} from './scope.ts';
 
 /** Names the changed hardware, such as "the servers pve4 and pve5, and the cable pve4-sw1". */
 function hardwareWords(differences: readonly DesignDifference[]): string {
@@ -38,7 +38,7 @@ const hardwareOnlyIn = (
 	);
 
 export function prepareSteps(
-	scope: Scope,
+	scope: ChangeScope,
 	differences: readonly DesignDifference[],
 ): readonly PlanStep[] {
 	const hardware = hardwareOnlyIn('after', differences);
@@ -48,7 +48,7 @@ export function prepareSteps(
 	const changes = addressChanges(scope, differences);
 	const addresses = (verb: string): readonly Commands[] =>
 		changes.flatMap(({node, port, after}) =>
-			after === null ? [] : run([node], shellLine(['ip', 'address', verb, after, 'dev', port])),
+			after === null ? [] : runOn([node], shellLine(['ip', 'address', verb, after, 'dev', port])),
 		);
 	const pings = pingsOnNewLinks(scope);
 	const written = permanentChecks(
@@ -86,7 +86,10 @@ export function prepareSteps(
 	];
 }
 
-function permanentChecks({old}: Scope, changes: readonly AddressChange[]): readonly Commands[] {
+function permanentChecks(
+	{old}: ChangeScope,
+	changes: readonly AddressChange[],
+): readonly Commands[] {
 	const byNode = groupBy(changes, ({node}) => node);
 	return runEach([...byNode.keys()], device =>
 		permanentLines(
@@ -97,21 +100,21 @@ function permanentChecks({old}: Scope, changes: readonly AddressChange[]): reado
 	);
 }
 
-function pingsOnNewLinks({old, next, kept}: Scope): readonly Commands[] {
-	const addressesOf = ({cluster}: Side): readonly string[] => [
+function pingsOnNewLinks({old, next, kept}: ChangeScope): readonly Commands[] {
+	const addressesOf = ({cluster}: ChangeSide): readonly string[] => [
 		...cluster.rings.flatMap(({addresses}) => addresses.map(({address}) => address)),
 		...(cluster.qdevice === null ? [] : [cluster.qdevice.address]),
 	];
 	const known = new Set(addressesOf(old));
 	const fresh = addressesOf(next).filter(address => !known.has(address));
-	return run(
+	return runOn(
 		fresh.length === 0 ? [] : kept,
 		`for address in ${shellLine(fresh)}; do ping -q -c 3 "$address" || echo "FAILED: $address"; done`,
 	);
 }
 
 export function cleanUpSteps(
-	scope: Scope,
+	scope: ChangeScope,
 	differences: readonly DesignDifference[],
 ): readonly PlanStep[] {
 	const hardware =
@@ -121,7 +124,7 @@ export function cleanUpSteps(
 	);
 	const addresses = (verb: string): readonly Commands[] =>
 		changes.flatMap(({node, port, before}) =>
-			run(
+			runOn(
 				[node],
 				[
 					// Linux otherwise removes all addresses of a subnet together with the first.
@@ -154,7 +157,7 @@ export function cleanUpSteps(
 					check: {
 						text: `Every link is still \`connected\`${changes.length > 0 ? ', and the old addresses are gone' : ''}.${permanentText(written, 'address')}`,
 						commands: [
-							...run(scope.kept, [
+							...runOn(scope.kept, [
 								'corosync-cfgtool -n',
 								...(changes.length > 0 ? ['ip -br address'] : []),
 							]),

@@ -2,14 +2,14 @@
 import {shellLine} from '../../../core/shell-line.ts';
 import {addressOfName} from '../../../model/network/queries/names.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
-import {BY_HAND, run} from '../../procedures/shell.ts';
+import {BY_HAND, runOn} from '../../procedures/shell.ts';
 import type {PlanStep} from '../../procedures/step.types.ts';
 import {addressChanges} from './addresses.ts';
 import type {DesignDifference} from './differences.ts';
-import {nodesOf, type Scope} from './scope.ts';
+import {memberDevicesOf, type ChangeScope} from './scope.ts';
 
 export function hostNameSteps(
-	scope: Scope,
+	scope: ChangeScope,
 	differences: readonly DesignDifference[],
 ): readonly PlanStep[] {
 	const {old, next, kept} = scope;
@@ -25,9 +25,9 @@ export function hostNameSteps(
 	if (moves.length === 0 || proxmoxVersion(old.network) === 0) {
 		return [];
 	}
-	const members = nodesOf(next.cluster);
+	const members = memberDevicesOf(next.cluster);
 	const boxes = (from: 'before' | 'after', to: 'before' | 'after') => [
-		...run(members, [
+		...runOn(members, [
 			'cp /etc/hosts /root/hosts.new',
 			// `t` ends the work on a changed line, since one node's new address may be another's old one.
 			shellLine([
@@ -40,7 +40,7 @@ export function hostNameSteps(
 			]),
 			'cp /root/hosts.new /etc/hosts',
 		]),
-		...run(
+		...runOn(
 			moves.map(({node}) => node),
 			'systemctl restart pve-cluster',
 			'one node at a time',
@@ -56,7 +56,7 @@ export function hostNameSteps(
 			commands: boxes('before', 'after'),
 			check: {
 				text: `Both files have only the new addresses: ${moves.map(({node, after}) => `${node} at ${after}`).join(', ')}.`,
-				commands: run(
+				commands: runOn(
 					members,
 					shellLine([
 						'grep',

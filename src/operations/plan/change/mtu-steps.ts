@@ -14,11 +14,11 @@ import {subnetOf} from '../../../model/network/subnet.ts';
 import {SCENARIO_LIMITS} from '../../../engines/scenario/limits.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import type {Commands, PlanStep, ScenarioStep} from '../../procedures/step.types.ts';
-import {asRanges, run} from '../../procedures/shell.ts';
+import {asRanges, runOn} from '../../procedures/shell.ts';
 import {permanentLines, permanentText} from '../../procedures/health.ts';
 import {runEach} from '../../procedures/blocks.ts';
 import type {DesignDifference} from './differences.ts';
-import {type Scope, withPortsBeneath} from './scope.ts';
+import {type ChangeScope, withPortsBeneath} from './scope.ts';
 
 type Sizes = {readonly fromBytes: number; readonly toBytes: number};
 type PortChange = Sizes & {readonly device: DeviceId; readonly port: Port};
@@ -31,7 +31,7 @@ type Fault = ScenarioStep & {readonly id: string};
  * Lowering an MTU starts that fault, and raising it ends the fault.
  */
 export function mtuSteps(
-	scope: Scope,
+	scope: ChangeScope,
 	differences: readonly DesignDifference[],
 ): {readonly before: readonly ScenarioStep[]; readonly steps: readonly PlanStep[]} {
 	const written = differences.filter(({kind}) => kind === 'mtu');
@@ -50,7 +50,7 @@ export function mtuSteps(
 	};
 }
 
-function portChanges({old, next}: Scope): readonly PortChange[] {
+function portChanges({old, next}: ChangeScope): readonly PortChange[] {
 	const {ports} = lookupOf(old.network);
 	return next.network.devices
 		.filter(({kind}) => kind === 'server')
@@ -67,7 +67,7 @@ function portChanges({old, next}: Scope): readonly PortChange[] {
 
 /** Returns the cables whose own MTU, or whose switch's MTU, changes. */
 function cableChanges(
-	{old, next}: Scope,
+	{old, next}: ChangeScope,
 	written: readonly DesignDifference[],
 ): readonly CableChange[] {
 	const named = (section: string) =>
@@ -147,7 +147,7 @@ function switchStep(changes: readonly CableChange[]): readonly PlanStep[] {
 	];
 }
 
-function serverStep({old, next}: Scope, changes: readonly PortChange[]): readonly PlanStep[] {
+function serverStep({old, next}: ChangeScope, changes: readonly PortChange[]): readonly PlanStep[] {
 	const [first] = changes;
 	if (first === undefined) {
 		return [];
@@ -235,7 +235,7 @@ function fullSizePings(changes: readonly PortChange[]): readonly Commands[] {
 			Math.min(...subnetEnds.map(({toBytes}) => toBytes)) -
 			PING_HEADERS_BYTES[subnetEnds[0].address.family];
 		const addresses = shellLine(subnetEnds.map(({address}) => address.address));
-		return run(
+		return runOn(
 			subnetEnds.map(({device}) => device),
 			`for address in ${addresses}; do ping -q -c 3 -M do -s ${bytes} "$address" || echo "FAILED: $address"; done`,
 		);

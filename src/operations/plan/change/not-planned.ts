@@ -1,16 +1,16 @@
 /** Describes the differences that the plan has no step for. */
 import {joined, listed} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import {isSame, valueOf} from '../../../core/merge-patch.ts';
+import {isSameJson, ownValueOf} from '../../../core/merge-patch.ts';
 import {nameRanges} from '../../../core/name-ranges.ts';
 import {shortened} from '../../../core/visible.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import {addressChanges, stillNeeded} from './addresses.ts';
 import type {DesignDifference} from './differences.ts';
-import type {Scope} from './scope.ts';
+import type {ChangeScope} from './scope.ts';
 
 export function notPlanned(
-	scope: Scope,
+	scope: ChangeScope,
 	differences: readonly DesignDifference[],
 ): readonly string[] {
 	const others = differences.filter(({kind}) => kind === 'other');
@@ -69,7 +69,10 @@ const START_KEYS = new Map<string, (cluster: Cluster) => unknown>([
 	['allow_downscale', ({quorum}) => quorum.allowDownscale],
 ]);
 
-function corosyncLines({old: {cluster: before}, next: {cluster: after}}: Scope): readonly string[] {
+function corosyncLines({
+	old: {cluster: before},
+	next: {cluster: after},
+}: ChangeScope): readonly string[] {
 	const isPortMoved = after.rings.some(
 		({linkNumber, udpPort}) => udpPort !== (before.rings[linkNumber]?.udpPort ?? 5405 + linkNumber),
 	);
@@ -77,7 +80,7 @@ function corosyncLines({old: {cluster: before}, next: {cluster: after}}: Scope):
 		before.qdevice !== null && after.qdevice !== null && before.qdevice.tls !== after.qdevice.tls;
 	return [
 		...[...START_KEYS]
-			.filter(([, read]) => !isSame(read(before), read(after)))
+			.filter(([, read]) => !isSameJson(read(before), read(after)))
 			.map(
 				([key]) =>
 					`\`${key}\` changes. corosync reads it only when it starts, so all nodes would have to restart.`,
@@ -89,9 +92,9 @@ function corosyncLines({old: {cluster: before}, next: {cluster: after}}: Scope):
 }
 
 /** Reports the nodeids that will differ from those that the new design states. */
-function nodeidLines(scope: Scope): readonly string[] {
+function nodeidLines(scope: ChangeScope): readonly string[] {
 	return [...nodeidsOf(scope)].flatMap(([node, nodeid]) => {
-		const written = valueOf(valueOf(scope.next.spec.servers, node), 'nodeid');
+		const written = ownValueOf(ownValueOf(scope.next.spec.servers, node), 'nodeid');
 		return typeof written === 'number' &&
 			written !== nodeid &&
 			!scope.removed.some(removedNode => removedNode === node)
@@ -101,7 +104,7 @@ function nodeidLines(scope: Scope): readonly string[] {
 }
 
 /** The nodeid of every node of either design. */
-export function nodeidsOf({old, next, added}: Scope): ReadonlyMap<string, number> {
+export function nodeidsOf({old, next, added}: ChangeScope): ReadonlyMap<string, number> {
 	const nodeids = new Map<string, number>(
 		old.cluster.members.map(({device, nodeid}) => [device, nodeid]),
 	);

@@ -4,14 +4,14 @@
  *   dead nodes out → longer timers → QDevice and quorum overrides off → nodes and links → overrides and QDevice on → shorter timers
  */
 import type {DeviceId} from '../../../core/ids.ts';
-import {isSame} from '../../../core/merge-patch.ts';
+import {isSameJson} from '../../../core/merge-patch.ts';
 import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
 import {totemSettings, writtenTotemOf} from '../../../model/network/totem-timers.ts';
 import type {ConfigFile} from '../../../engines/scenario/config/config-file.ts';
-import {isSameLink, nodesOf, type Scope} from './scope.ts';
+import {isSameLink, memberDevicesOf, type ChangeScope} from './scope.ts';
 import {lookupOf, portKey, portOf} from '../../../model/network/queries/lookup.ts';
 
-export type Edit = {readonly before: ConfigFile; readonly after: ConfigFile} & Purpose;
+export type CorosyncEdit = {readonly before: ConfigFile; readonly after: ConfigFile} & Purpose;
 
 type Purpose =
 	| {readonly kind: 'add-node' | 'remove-node'; readonly node: DeviceId}
@@ -20,13 +20,13 @@ type Purpose =
 	| {readonly kind: 'timers' | 'knet-mtu' | 'overrides' | 'add-qdevice' | 'remove-qdevice'};
 
 /** Returns corosync.conf before and after the change. A link that stays lists the addresses of the removed and the added nodes in both. */
-export function endsOf(
-	{old, next, kept}: Scope,
+export function firstAndLastConfigFiles(
+	{old, next, kept}: ChangeScope,
 	stage: Cluster,
 ): readonly [first: ConfigFile, last: ConfigFile] {
 	const fileOf = (cluster: Cluster, other: Cluster): ConfigFile => ({
 		version: 1,
-		nodes: nodesOf(stage).filter(node => nodesOf(cluster).includes(node)),
+		nodes: memberDevicesOf(stage).filter(node => memberDevicesOf(cluster).includes(node)),
 		settings: {
 			...stage,
 			rings: cluster.rings.map(ring => {
@@ -48,17 +48,17 @@ export function endsOf(
 }
 
 type EditSequence = {
-	readonly scope: Scope;
+	readonly scope: ChangeScope;
 	readonly last: ConfigFile;
 	file: ConfigFile;
-	readonly edits: Edit[];
+	readonly edits: CorosyncEdit[];
 };
 
 export function editsBetween(
-	scope: Scope,
+	scope: ChangeScope,
 	[first, last]: readonly [ConfigFile, ConfigFile],
 	dead: readonly DeviceId[],
-): readonly Edit[] {
+): readonly CorosyncEdit[] {
 	const sequence: EditSequence = {scope, last, file: first, edits: []};
 	const {added, removed} = scope;
 	const alive = removed.filter(node => !dead.includes(node));
@@ -75,7 +75,7 @@ export function editsBetween(
 		edit(sequence, {kind: 'knet-mtu'}, {knetMtuBytes});
 	}
 	const areNodesChanged = added.length + removed.length > 0;
-	if (areNodesChanged || !isSame(first.settings.qdevice, last.settings.qdevice)) {
+	if (areNodesChanged || !isSameJson(first.settings.qdevice, last.settings.qdevice)) {
 		edit(sequence, {kind: 'remove-qdevice'}, {qdevice: null});
 		if (!isPcs(sequence)) {
 			setOverrides(sequence, {twoNode: false, expectedVotes: null});
@@ -104,7 +104,7 @@ export function editsBetween(
 }
 
 /** knet finds a smaller MTU only at its next discovery, and the ring stalls until then, unless `knet_mtu` was lowered first. */
-function loweredLinkMtuBytes({old, next}: Scope): number {
+function loweredLinkMtuBytes({old, next}: ChangeScope): number {
 	const {ports} = lookupOf(next.network);
 	const sizes = old.cluster.rings
 		.flatMap(({addresses}) => addresses)
@@ -117,7 +117,7 @@ function loweredLinkMtuBytes({old, next}: Scope): number {
 	);
 }
 
-export const hasNewLinks = ({old, next, kept}: Scope): boolean =>
+export const hasNewLinks = ({old, next, kept}: ChangeScope): boolean =>
 	next.cluster.rings.some(
 		ring => !old.cluster.rings.some(candidate => isSameLink(candidate, ring, kept)),
 	);
@@ -145,7 +145,7 @@ function edit(
 		totem: totem ?? before.totem,
 		settings: {...before.settings, ...settings},
 	};
-	if (isSame(changed, before)) {
+	if (isSameJson(changed, before)) {
 		return;
 	}
 	const {quorum, qdevice} = changed.settings;
@@ -164,7 +164,7 @@ function edit(
 
 function editNodes(sequence: EditSequence, purpose: Purpose, nodes: readonly DeviceId[]): void {
 	edit(sequence, purpose, {
-		nodes: nodesOf(sequence.file.settings).filter(node => nodes.includes(node)),
+		nodes: memberDevicesOf(sequence.file.settings).filter(node => nodes.includes(node)),
 	});
 }
 

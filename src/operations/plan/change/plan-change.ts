@@ -2,7 +2,7 @@
 import {joined} from '../../../core/text.ts';
 import {RingproofError} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {isSame, keysOf, patchBetween} from '../../../core/merge-patch.ts';
+import {isSameJson, keysOf, patchBetween} from '../../../core/merge-patch.ts';
 import type {Mapping} from '../../../core/ranges.ts';
 import {shellLine} from '../../../core/shell-line.ts';
 import type {Failure} from '../../../judge/impact/catalogue/index.ts';
@@ -11,7 +11,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {
 	type ConfigFile,
 	designedFile,
-	flawOf,
+	findConfigFlaw,
 } from '../../../engines/scenario/config/config-file.ts';
 import {findPart} from '../parts.ts';
 import type {Plan, ScenarioFrame, Section} from '../plan.types.ts';
@@ -21,26 +21,31 @@ import {faultSteps, healthStep} from '../expected.ts';
 import {nodeSelector} from '../../procedures/shell.ts';
 import {editStep, rescueSteps} from './config-steps.ts';
 import {type DesignDifference, differencesOf} from './differences.ts';
-import {type Exposure, exposureOf, newlyFatal} from './exposure.ts';
+import {type Exposure, forecastExposure, describeNewlyFatal} from './exposure.ts';
 import {cleanUpSteps, prepareSteps} from './hardware-steps.ts';
 import {retireSteps} from './retire-steps.ts';
 import {mtuSteps} from './mtu-steps.ts';
 import {nodeidsOf, notPlanned} from './not-planned.ts';
-import {type Edit, editsBetween, endsOf} from './order.ts';
-import {type Scope, scopeOf, type Side} from './scope.ts';
-import {stageOf} from './stage.ts';
+import {type CorosyncEdit, editsBetween, firstAndLastConfigFiles} from './order.ts';
+import {type ChangeScope, scopeOf, type ChangeSide} from './scope.ts';
+import {buildStagingDesign} from './stage.ts';
 import {writtenEdit} from './written-edit.ts';
-import {brokenLink, gapIn, narrowCable, refusalOf} from './refusals.ts';
+import {
+	describeBrokenLink,
+	describeMissingPath,
+	describeNarrowCable,
+	findChangeRefusal,
+} from './refusals.ts';
 import {type ChangePhase, withHaDisarmedWhereDelicate} from './disarmed.ts';
 import {addressChanges} from './addresses.ts';
-import {recoverySteps, strandedGuests, unrecoveredLines} from './stranded-guests.ts';
+import {recoverySteps, findGuestsOfDeadNodes, unrecoveredLines} from './stranded-guests.ts';
 import {hostNameSteps} from './host-names.ts';
 import {jobDeletionSteps, jobReplacementSteps} from './replication-steps.ts';
 import {transferNetworkSteps} from './transfer-networks.ts';
 
 export type ChangeRequest = {
-	readonly old: Side;
-	readonly next: Side;
+	readonly old: ChangeSide;
+	readonly next: ChangeSide;
 	/** Parts of the old design that are down already. */
 	readonly down: readonly Failure[];
 	/** Whether the running cluster was read, and its release has no `disarm-ha` command. */
@@ -51,7 +56,7 @@ export type ChangeRequest = {
 };
 
 type Change = Pick<ChangeRequest, 'lacksDisarmCommand' | 'checksBeforeEmptying'> & {
-	readonly scope: Scope;
+	readonly scope: ChangeScope;
 	readonly differences: readonly DesignDifference[];
 	readonly stage: Network;
 	readonly first: ConfigFile;
@@ -73,14 +78,14 @@ export function planChange(request: ChangeRequest): Plan {
 	);
 	const gone = dead.filter(node => scope.removed.includes(node));
 	const blank = blankPlan(scope, [
-		...unrecoveredLines(strandedGuests(scope, gone), dead),
+		...unrecoveredLines(findGuestsOfDeadNodes(scope, gone), dead),
 		...notPlanned(scope, differences),
 	]);
-	const refusal = refusalOf(scope, dead);
+	const refusal = findChangeRefusal(scope, dead);
 	if (refusal !== null) {
 		return {...blank, ...refusal};
 	}
-	const patch = patchBetween(scope.next.spec, stageOf(scope, differences));
+	const patch = patchBetween(scope.next.spec, buildStagingDesign(scope, differences));
 	const stage = compiled(request, patch);
 	if (typeof stage === 'string' || stage.cluster === null) {
 		const why = typeof stage === 'string' ? stage : '';
@@ -95,18 +100,21 @@ export function planChange(request: ChangeRequest): Plan {
 			sections: [{id: 'conflict', title: 'Conflict', lines}, ...blank.sections],
 		};
 	}
-	const [first, last] = endsOf(scope, stage.cluster);
+	const [first, last] = firstAndLastConfigFiles(scope, stage.cluster);
 	const down = request.down.map(({id}) => findPart(stage, id));
 	const change = {...request, scope, differences, stage, first, last, down, dead};
 	const edits = editsBetween(scope, [first, last], dead);
-	const flaw = [first, ...edits.map(({after}) => after)].map(flawOf).find(found => found !== null);
+	const flaw = [first, ...edits.map(({after}) => after)]
+		.map(findConfigFlaw)
+		.find(found => found !== null);
 	if (flaw !== undefined) {
 		return {
 			...blank,
 			reason: `corosync would not start with a configuration on the way, since ${flaw}`,
 		};
 	}
-	const gap = cleanUpSteps(scope, differences).length === 0 ? null : gapIn(scope.next);
+	const gap =
+		cleanUpSteps(scope, differences).length === 0 ? null : describeMissingPath(scope.next);
 	if (gap !== null) {
 		return {...blank, answer: 'no', reason: `once the old parts are taken away, ${gap}`};
 	}
@@ -116,7 +124,7 @@ export function planChange(request: ChangeRequest): Plan {
 	return {...plan, scenario: {...plan.scenario, keys: {...head, ...plan.scenario.keys}}};
 }
 
-function blankPlan({old, next}: Scope, unplanned: readonly string[]): Plan {
+function blankPlan({old, next}: ChangeScope, unplanned: readonly string[]): Plan {
 	const slug = next.network.name
 		.toLowerCase()
 		.replaceAll(/[^a-z0-9]+/g, '-')
@@ -149,9 +157,9 @@ function compiled({compile}: ChangeRequest, patch: Mapping): Network | string {
 	}
 }
 
-function withSteps(blank: Plan, change: Change, edits: readonly Edit[]): Plan {
+function withSteps(blank: Plan, change: Change, edits: readonly CorosyncEdit[]): Plan {
 	const {scope, differences, stage, first, last, down, dead} = change;
-	const exposure = exposureOf(stage, {file: first, absent: [], down});
+	const exposure = forecastExposure(stage, {file: first, absent: [], down});
 	const prepare = prepareSteps(scope, differences);
 	if (!exposure.hasQuorum) {
 		const isRescue =
@@ -171,8 +179,8 @@ function withSteps(blank: Plan, change: Change, edits: readonly Edit[]): Plan {
 	}
 	const mtu = mtuSteps(scope, differences);
 	const reason =
-		(down.length === 0 ? null : brokenLink(stage, edits, down)) ??
-		(mtu.steps.length === 0 ? null : narrowCable(scope.next));
+		(down.length === 0 ? null : describeBrokenLink(stage, edits, down)) ??
+		(mtu.steps.length === 0 ? null : describeNarrowCable(scope.next));
 	if (reason !== null) {
 		return {...blank, answer: 'no', reason};
 	}
@@ -193,7 +201,7 @@ function withSteps(blank: Plan, change: Change, edits: readonly Edit[]): Plan {
 /** The steps of a change on a cluster that has quorum, in their order. */
 function workSteps(
 	change: Change,
-	edits: readonly Edit[],
+	edits: readonly CorosyncEdit[],
 	{exposure, mtu}: {readonly exposure: Exposure; readonly mtu: readonly PlanStep[]},
 ): readonly PlanStep[] {
 	const {scope, differences, stage, first, last, dead, lacksDisarmCommand} = change;
@@ -205,7 +213,7 @@ function workSteps(
 				(edit.after.settings.knetMtuBytes ?? Infinity) <
 					(edit.before.settings.knetMtuBytes ?? Infinity),
 		) + 1;
-	const phasesOf = (some: readonly Edit[]) =>
+	const phasesOf = (some: readonly CorosyncEdit[]) =>
 		some.flatMap(edit => phasesOfEdit(change, edit, exposure));
 	const renumbers = addressChanges(scope, differences).some(({before}) => before !== null);
 	const running = ({nodes}: ConfigFile): readonly DeviceId[] =>
@@ -214,7 +222,7 @@ function workSteps(
 	const recovery = (targets: readonly DeviceId[]): readonly PlanStep[] =>
 		recoverySteps(
 			scope,
-			strandedGuests(scope, dead).filter(({to}) => targets.includes(to)),
+			findGuestsOfDeadNodes(scope, dead).filter(({to}) => targets.includes(to)),
 		);
 	const deadJobs = dead.flatMap(node =>
 		jobDeletionSteps(scope.old.network, node, {on: running(first), isDead: true}),
@@ -242,14 +250,18 @@ function workSteps(
 	]);
 }
 
-function phasesOfEdit(change: Change, edit: Edit, atFirst: Exposure): readonly ChangePhase[] {
+function phasesOfEdit(
+	change: Change,
+	edit: CorosyncEdit,
+	atFirst: Exposure,
+): readonly ChangePhase[] {
 	const {scope, stage, dead, down, last} = change;
 	const isAlive = 'node' in edit && !dead.includes(edit.node);
 	// A node is listed before it votes, and stops voting before it is removed.
 	const file = edit.kind === 'remove-node' && isAlive ? edit.before : edit.after;
-	const exposure = exposureOf(stage, {file, absent: isAlive ? [edit.node] : [], down});
-	const isFinal = !isAlive && isSame({...file, version: 1}, last);
-	const fatal = isFinal ? null : newlyFatal(stage, exposure, atFirst);
+	const exposure = forecastExposure(stage, {file, absent: isAlive ? [edit.node] : [], down});
+	const isFinal = !isAlive && isSameJson({...file, version: 1}, last);
+	const fatal = isFinal ? null : describeNewlyFatal(stage, exposure, atFirst);
 	const until =
 		edit.kind === 'add-node'
 			? `Until ${edit.node} has joined`
@@ -272,7 +284,7 @@ function phasesOfEdit(change: Change, edit: Edit, atFirst: Exposure): readonly C
 	return [{steps: [{...step, cost}], isDelicate, nodes}];
 }
 
-const needsDisarming = ({kind}: Edit, {hasQuorum}: Exposure): boolean =>
+const needsDisarming = ({kind}: CorosyncEdit, {hasQuorum}: Exposure): boolean =>
 	!hasQuorum || ['add-link', 'remove-link', 'knet-mtu'].includes(kind);
 
 function quorumCost({hasQuorum}: Exposure, fatal: string | null, until: string): StepCost | null {
@@ -285,7 +297,11 @@ function quorumCost({hasQuorum}: Exposure, fatal: string | null, until: string):
 }
 
 function afterwards({scope, stage, last, down}: Change, atFirst: Exposure): readonly Section[] {
-	const fatal = newlyFatal(stage, exposureOf(stage, {file: last, absent: [], down}), atFirst);
+	const fatal = describeNewlyFatal(
+		stage,
+		forecastExposure(stage, {file: last, absent: [], down}),
+		atFirst,
+	);
 	const nodeids = nodeidsOf(scope);
 	const renumbered = scope.next.cluster.members.filter(
 		({device, nodeid}) => nodeids.get(device) !== nodeid,

@@ -2,24 +2,24 @@
 import {joined} from '../../../core/text.ts';
 import {clusterIn} from '../../../engines/scenario/config/config-file.ts';
 import type {Failure} from '../../../judge/impact/catalogue/index.ts';
-import {removalBy} from '../../../judge/impact/forecast/index.ts';
+import {removalOfDamage} from '../../../judge/impact/forecast/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {arbiterReach} from '../../../model/network/queries/arbiter.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';
-import {namesOf, together} from '../parts.ts';
+import {formatPartNames, combineParts} from '../parts.ts';
 import {mtuGap} from '../../../engines/outcome/expectations/mtu-answer.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import type {Plan} from '../plan.types.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
-import type {Scope, Side} from './scope.ts';
+import type {ChangeScope, ChangeSide} from './scope.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import {type Edit, hasNewLinks} from './order.ts';
+import {type CorosyncEdit, hasNewLinks} from './order.ts';
 import {storageOn} from './stage.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {whyNotEmptied} from './retire-steps.ts';
 
-export function refusalOf(
-	scope: Scope,
+export function findChangeRefusal(
+	scope: ChangeScope,
 	dead: readonly DeviceId[],
 ): Pick<Plan, 'answer' | 'reason'> | null {
 	const {old, next, kept, removed} = scope;
@@ -62,7 +62,7 @@ export function refusalOf(
 }
 
 /** Describes a cable of the new design that passes less than a server sends, or returns `null`. */
-export function narrowCable({network}: Side): string | null {
+export function describeNarrowCable({network}: ChangeSide): string | null {
 	const gap = mtuGap(network);
 	return (
 		gap &&
@@ -71,18 +71,18 @@ export function narrowCable({network}: Side): string | null {
 }
 
 /** Describes a link or QDevice that is unreachable because parts are down. The check after each edit needs them all. */
-export function brokenLink(
+export function describeBrokenLink(
 	stage: Network,
-	edits: readonly Edit[],
+	edits: readonly CorosyncEdit[],
 	down: readonly Failure[],
 ): string | null {
-	const lost = together(stage, down);
-	const removal = removalBy([lost.damage]);
+	const lost = combineParts(stage, down);
+	const removal = removalOfDamage([lost.damage]);
 	for (const {linkNumber, addresses} of edits.flatMap(({after}) => clusterIn(after).rings)) {
 		const [from, ...others] = addresses.filter(({device}) => !lost.dead.has(device));
 		const to = from && others.find(end => ringPath(stage, {from, to: end}, removal) === null);
 		if (from !== undefined && to !== undefined) {
-			return `link ${linkNumber} would not connect ${from.device} to ${to.device}. Bring ${namesOf(down)} back first`;
+			return `link ${linkNumber} would not connect ${from.device} to ${to.device}. Bring ${formatPartNames(down)} back first`;
 		}
 	}
 	const withoutVote = edits.some(({after}) => {
@@ -94,7 +94,7 @@ export function brokenLink(
 		);
 	});
 	return withoutVote
-		? `the QDevice would not vote for every node. Bring ${namesOf(down)} back first`
+		? `the QDevice would not vote for every node. Bring ${formatPartNames(down)} back first`
 		: null;
 }
 
@@ -102,7 +102,10 @@ export function brokenLink(
  * Describes a missing path in the new design. The simulation could hide it, because it keeps the old cables and
  * addresses to its end.
  */
-export function gapIn({network, cluster: {members, rings, qdevice}}: Side): string | null {
+export function describeMissingPath({
+	network,
+	cluster: {members, rings, qdevice},
+}: ChangeSide): string | null {
 	const ends = [
 		...rings.flatMap(({addresses}) => addresses),
 		...(qdevice === null ? [] : [qdevice]),

@@ -1,10 +1,10 @@
 /** What becomes of a replicated guest's copies when a node is removed. */
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
-import type {Scope} from './scope.ts';
+import type {ChangeScope} from './scope.ts';
 
 /** Compares the replicas that a guest keeps with those of the new design. Returns `null` if no removed node held its disk. */
-export function replicasAfterRemoval({old, next, removed}: Scope, name: string) {
+export function replicasAfterRemoval({old, next, removed}: ChangeScope, name: string) {
 	const [before, guest] = [old, next].map(({network}) => guestNamed(network, name));
 	const holders = before?.replication ? [before.server, ...before.replication.devices] : [];
 	if (guest === undefined || !holders.some(node => removed.includes(node))) {
@@ -22,6 +22,6 @@ export function replicasAfterRemoval({old, next, removed}: Scope, name: string) 
 }
 
 /** Whether the steps around a removed node leave a guest with the replication of the new design. */
-export const isReplicationPlanned = (scope: Scope, name: string): boolean =>
+export const isReplicationPlanned = (scope: ChangeScope, name: string): boolean =>
 	proxmoxVersion(scope.old.network) > 0 &&
 	replicasAfterRemoval(scope, name)?.isOtherwiseSame === true;

@@ -8,10 +8,10 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import {scheduleOf} from '../../procedures/blocks.ts';
 import {nameInProxmox, vmidLookup} from '../../procedures/guests.ts';
 import {isProxmoxNode, proxmoxVersion} from '../../procedures/servers.ts';
-import {BY_HAND, run} from '../../procedures/shell.ts';
+import {BY_HAND, runOn} from '../../procedures/shell.ts';
 import type {PlanStep} from '../../procedures/step.types.ts';
 import {replicasAfterRemoval} from './replicas.ts';
-import type {Scope} from './scope.ts';
+import type {ChangeScope} from './scope.ts';
 
 /** A guest's jobs are numbered from 0, so this number and those after it are free. */
 const JOB_NUMBER = 90;
@@ -33,7 +33,7 @@ export function jobCreationSteps(
 }
 
 /** Creates the jobs that take the place of those to a removed node. */
-export function jobReplacementSteps(scope: Scope): readonly PlanStep[] {
+export function jobReplacementSteps(scope: ChangeScope): readonly PlanStep[] {
 	const {network} = scope.next;
 	const jobs = network.workload.services
 		.flatMap(({name}) => replicasAfterRemoval(scope, name) ?? [])
@@ -53,7 +53,7 @@ function creationSteps(
 ): readonly PlanStep[] {
 	const byNode = groupBy(jobs, ({guest}) => guest.server);
 	const runForJobs = (line: (job: Job) => string) =>
-		[...byNode].flatMap(([node, nodeJobs]) => run([node], nodeJobs.map(line)));
+		[...byNode].flatMap(([node, nodeJobs]) => runOn([node], nodeJobs.map(line)));
 	const step: PlanStep = {
 		...BY_HAND,
 		title: `Replicate ${guestsText(network, [...new Set(jobs.map(({guest}) => guest.name))])} ${where}`,
@@ -64,7 +64,7 @@ function creationSteps(
 		}),
 		check: {
 			text: 'Every replication job is `OK`, and the new ones have a `LastSync`. The first run copies the whole disk.',
-			commands: run([...byNode.keys()], 'pvesr status'),
+			commands: runOn([...byNode.keys()], 'pvesr status'),
 		},
 		wayBack: {
 			text: 'Delete the new jobs.',
@@ -103,11 +103,11 @@ export function jobDeletionSteps(
 		text:
 			`${isDead ? 'The node cannot clean up, so this needs `--force`.' : 'The removal runs in the background, and needs the node.'} ` +
 			'A guest whose only job goes has no replica, unless the new design gives it another.',
-		commands: run(firstNode, [
+		commands: runOn(firstNode, [
 			`ids=$(pvesr list | awk -v target=local/${name} '$2 == target {print $1}')`,
 			`for id in $ids; do pvesr delete "$id"${isDead ? ' --force' : ''}; done`,
 		]),
-		check: {text: `No job has the target ${node}.`, commands: run(firstNode, 'pvesr list')},
+		check: {text: `No job has the target ${node}.`, commands: runOn(firstNode, 'pvesr list')},
 		ifFails: 'Wait a few minutes for the next run of the replication, and look again.',
 		wayBack: null,
 	};

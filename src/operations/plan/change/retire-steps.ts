@@ -1,7 +1,7 @@
 /** A running node is emptied and shut down before it is removed. */
 import {joined} from '../../../core/text.ts';
-import type {Scope, Side} from './scope.ts';
-import {BY_HAND, faultId, nodeSelector, run} from '../../procedures/shell.ts';
+import type {ChangeScope, ChangeSide} from './scope.ts';
+import {BY_HAND, faultId, nodeSelector, runOn} from '../../procedures/shell.ts';
 import {quorumCommand} from '../../procedures/health.ts';
 import {guestsMigrated, guestWords} from '../../procedures/guests.ts';
 import {mayGoDown} from '../../procedures/power.ts';
@@ -15,19 +15,19 @@ import {isKeptApartFrom, restartsToMove, withGuestsAt} from '../guests.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {PlanStep} from '../../procedures/step.types.ts';
 import {osdHostsAmong} from '../../procedures/ceph.ts';
-import type {Edit} from './order.ts';
+import type {CorosyncEdit} from './order.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {diskUsage, freeMemoryBytes} from '../../../model/workload/capacity.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {jobCreationSteps, jobDeletionSteps} from './replication-steps.ts';
-import {allowedMs} from '../../../model/network/times.ts';
+import {allowedTimeMs} from '../../../model/network/times.ts';
 
 /** Returns the steps that empty a node and power it off. The scenario starts with its guests and storage already moved. */
 export function retireSteps(
-	scope: Scope,
+	scope: ChangeScope,
 	stage: Network,
-	{node, after}: Edit & {readonly node: DeviceId},
+	{node, after}: CorosyncEdit & {readonly node: DeviceId},
 ): {readonly emptying: readonly PlanStep[]; readonly powerOff: PlanStep} {
 	const served = storesServedBy(scope.old, [node]);
 	const sections = storageOn(scope.old, [node])
@@ -51,13 +51,13 @@ export function retireSteps(
 	};
 	const powerOff: PlanStep = {
 		title: `Shut down ${node}`,
-		commands: run([node], 'systemctl poweroff'),
+		commands: runOn([node], 'systemctl poweroff'),
 		check: {
 			text: 'The others are quorate.',
-			commands: run(after.nodes.slice(0, 1), quorumCommand(stage)),
+			commands: runOn(after.nodes.slice(0, 1), quorumCommand(stage)),
 		},
 		wayBack: {text: 'Power it on.', commands: []},
-		durationMs: allowedMs(scope.old.network, 'server-shutdown'),
+		durationMs: allowedTimeMs(scope.old.network, 'server-shutdown'),
 		cost: null,
 		scenario: [
 			{fault: 'node-stop', target: `node:${node}`, id: faultId(stage, 'off', node)},
@@ -77,13 +77,13 @@ export function retireSteps(
 }
 
 /** Explains in which order to change Ceph. It becomes healthy without a host only if the others can take all its copies. */
-function cephOrder({old, next}: Scope): string {
-	const daemons = ({network: {workload}}: Side) =>
+function cephOrder({old, next}: ChangeScope): string {
+	const daemons = ({network: {workload}}: ChangeSide) =>
 		[...(workload.ceph?.osdHosts ?? []), ...(workload.ceph?.monitors ?? [])].map(
 			({device}) => device,
 		);
 	const hosts = [...new Set(daemons(next))];
-	const count = (side: Side, host: DeviceId): number =>
+	const count = (side: ChangeSide, host: DeviceId): number =>
 		daemons(side).filter(daemonHost => daemonHost === host).length;
 	const fresh = hosts.filter(host => count(next, host) > count(old, host));
 	const first =
@@ -94,7 +94,7 @@ function cephOrder({old, next}: Scope): string {
 }
 
 /** Explains why the removed nodes cannot be emptied as the new design says, or returns `null` if they can. */
-export function whyNotEmptied({old, next, removed}: Scope): string | null {
+export function whyNotEmptied({old, next, removed}: ChangeScope): string | null {
 	const {ceph} = next.network.workload;
 	const hostCount = ceph?.osdHosts.length ?? 0;
 	const losesOsds = osdHostsAmong(old.network, removed).length > 0;
@@ -138,7 +138,7 @@ function ruleSteps(network: Network, node: DeviceId): readonly PlanStep[] {
 		commands: [],
 		check: {
 			text: `No rule or group names ${node}.`,
-			commands: run([node], `grep -sw ${shellLine([node])} /etc/pve/ha/*.cfg`),
+			commands: runOn([node], `grep -sw ${shellLine([node])} /etc/pve/ha/*.cfg`),
 		},
 		wayBack: {text: `Put ${node} back into the rules.`, commands: []},
 	};
@@ -169,7 +169,7 @@ function separationSteps(
 }
 
 function emptySteps(
-	{old: {network}, next}: Scope,
+	{old: {network}, next}: ChangeScope,
 	stage: Network,
 	from: DeviceId,
 ): readonly PlanStep[] {
@@ -213,7 +213,7 @@ function emptySteps(
 					commands: migration?.commands ?? [],
 					check: {
 						text: `No guest is left on ${from}, and no HA rule names it.`,
-						commands: run(isProxmox ? [from] : [], [
+						commands: runOn(isProxmox ? [from] : [], [
 							'qm list; pct list',
 							`grep -sw ${shellLine([from])} /etc/pve/ha/*.cfg`,
 						]),

@@ -7,16 +7,16 @@ import {deviceOf, portKey, portOf} from '../../../model/network/queries/lookup.t
 import {subnetOf} from '../../../model/network/subnet.ts';
 
 /** One of the two designs. */
-export type Side = {
+export type ChangeSide = {
 	readonly file: string;
 	readonly spec: DesignSpec;
 	readonly network: Network;
 	readonly cluster: Cluster;
 };
 
-export type Scope = {
-	readonly old: Side;
-	readonly next: Side;
+export type ChangeScope = {
+	readonly old: ChangeSide;
+	readonly next: ChangeSide;
 	readonly kept: readonly DeviceId[];
 	readonly added: readonly DeviceId[];
 	readonly removed: readonly DeviceId[];
@@ -36,11 +36,11 @@ export type Hardware = {
 	readonly overlays: ReadonlySet<string>;
 };
 
-export const nodesOf = ({members}: Cluster): readonly DeviceId[] =>
+export const memberDevicesOf = ({members}: Cluster): readonly DeviceId[] =>
 	members.map(({device}) => device);
 
-export function scopeOf(old: Side, next: Side): Scope {
-	const [before, after] = [nodesOf(old.cluster), nodesOf(next.cluster)];
+export function scopeOf(old: ChangeSide, next: ChangeSide): ChangeScope {
+	const [before, after] = [memberDevicesOf(old.cluster), memberDevicesOf(next.cluster)];
 	return {
 		old,
 		next,
@@ -54,15 +54,15 @@ export function scopeOf(old: Side, next: Side): Scope {
 
 /** Whether the nodes that stay have the same addresses on both links. */
 export const isSameLink = (ring: Ring, other: Ring, kept: readonly DeviceId[]): boolean =>
-	kept.every(node => addressOn(ring, node) === addressOn(other, node));
+	kept.every(node => addressOnRing(ring, node) === addressOnRing(other, node));
 
-export const addressOn = ({addresses}: Ring, node: DeviceId): string | undefined =>
+export const addressOnRing = ({addresses}: Ring, node: DeviceId): string | undefined =>
 	addresses.find(({device}) => device === node)?.address;
 
-function hardwareOnlyOf({network, cluster}: Side, other: Cluster): Hardware {
+function hardwareOnlyOf({network, cluster}: ChangeSide, other: Cluster): Hardware {
 	const arbiter = cluster.qdevice?.device;
 	const machines = new Set<string>([
-		...nodesOf(cluster).filter(node => !nodesOf(other).includes(node)),
+		...memberDevicesOf(cluster).filter(node => !memberDevicesOf(other).includes(node)),
 		...(arbiter === undefined || arbiter === other.qdevice?.device ? [] : [arbiter]),
 	]);
 	const known = new Set(

@@ -2,19 +2,22 @@
  * Builds the staging design, on which a change is simulated: the old one, with all hardware that the plan adds already in place. Its corosync
  * section only has to name every node and the QDevice, since the scenario says what corosync.conf holds at each step.
  */
-import {isSame, keysOf, mergePatch, valueOf} from '../../../core/merge-patch.ts';
+import {isSameJson, keysOf, mergePatch, ownValueOf} from '../../../core/merge-patch.ts';
 import {isMapping, type Mapping} from '../../../core/ranges.ts';
 import {NAMED_KINDS} from '../../../model/design/storage.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
 import {type DesignDifference, mentions} from './differences.ts';
 import {nodeidsOf} from './not-planned.ts';
-import type {Scope, Side} from './scope.ts';
+import type {ChangeScope, ChangeSide} from './scope.ts';
 
 type Setting = readonly [path: readonly string[], value: unknown];
 
 const STORAGE = ['ceph', ...NAMED_KINDS, 'sanlock'];
 
-export function stageOf(scope: Scope, differences: readonly DesignDifference[]): Mapping {
+export function buildStagingDesign(
+	scope: ChangeScope,
+	differences: readonly DesignDifference[],
+): Mapping {
 	const {old, next} = scope;
 	const settings: readonly Setting[] = [
 		...(['schemaVersion', 'name', 'title', 'builtBy', 'assumptions'] as const).map(
@@ -23,7 +26,7 @@ export function stageOf(scope: Scope, differences: readonly DesignDifference[]):
 		// Risks that the owner accepts may name parts that only one design has, and a plan's proof does not ask for them.
 		[
 			['requirements'],
-			isSame(old.spec.requirements, next.spec.requirements) ? old.spec.requirements : undefined,
+			isSameJson(old.spec.requirements, next.spec.requirements) ? old.spec.requirements : undefined,
 		],
 		...differences.flatMap(difference => settingsFor(scope, difference)),
 		...emptiedNodes(scope),
@@ -41,14 +44,14 @@ function withValue(
 	[key = '', ...rest]: readonly string[],
 	value: unknown,
 ): Mapping {
-	const inner = rest.length === 0 ? value : withValue(valueOf(holder, key), rest, value);
+	const inner = rest.length === 0 ? value : withValue(ownValueOf(holder, key), rest, value);
 	const entries = keysOf(holder, {[key]: inner}).map(
-		entryKey => [entryKey, entryKey === key ? inner : valueOf(holder, entryKey)] as const,
+		entryKey => [entryKey, entryKey === key ? inner : ownValueOf(holder, entryKey)] as const,
 	);
 	return Object.fromEntries(entries.filter(([, kept]) => kept !== undefined));
 }
 
-function settingsFor(scope: Scope, difference: DesignDifference): readonly Setting[] {
+function settingsFor(scope: ChangeScope, difference: DesignDifference): readonly Setting[] {
 	const {path, before, after, kind} = difference;
 	switch (kind) {
 		case 'hardware':
@@ -68,7 +71,7 @@ function settingsFor(scope: Scope, difference: DesignDifference): readonly Setti
 }
 
 /** Whether a difference is a new site or a new node's fence device. The staging design would not load without them. */
-function isNeededToLoad({added}: Scope, {path, before, after}: DesignDifference): boolean {
+function isNeededToLoad({added}: ChangeScope, {path, before, after}: DesignDifference): boolean {
 	return path[0] === 'sites'
 		? before === undefined
 		: path[1] === 'fencing' && (mentions(path, added) || mentions(after, added));
@@ -83,18 +86,27 @@ function roleOnStage(before: unknown, after: unknown): unknown {
 function union(before: unknown, after: unknown): unknown {
 	if (Array.isArray(before) && Array.isArray(after)) {
 		const items = [before, after].flat<unknown[]>();
-		return items.filter((item, index) => items.findIndex(other => isSame(other, item)) === index);
+		return items.filter(
+			(item, index) => items.findIndex(other => isSameJson(other, item)) === index,
+		);
 	}
 	return isMapping(before) && isMapping(after)
 		? Object.fromEntries(
-				keysOf(before, after).map(key => [key, union(valueOf(before, key), valueOf(after, key))]),
+				keysOf(before, after).map(key => [
+					key,
+					union(ownValueOf(before, key), ownValueOf(after, key)),
+				]),
 			)
 		: (before ?? after);
 }
 
-const valueAt = (holder: unknown, path: readonly string[]): unknown => path.reduce(valueOf, holder);
+const valueAt = (holder: unknown, path: readonly string[]): unknown =>
+	path.reduce(ownValueOf, holder);
 
-function bothAddresses({old}: Scope, {path, before, after}: DesignDifference): readonly Setting[] {
+function bothAddresses(
+	{old}: ChangeScope,
+	{path, before, after}: DesignDifference,
+): readonly Setting[] {
 	const hostOf = (address: unknown): string | undefined => String(address).split('/')[0];
 	if (before === undefined || after === undefined || hostOf(before) === hostOf(after)) {
 		return [[path, before ?? after]];
@@ -104,7 +116,7 @@ function bothAddresses({old}: Scope, {path, before, after}: DesignDifference): r
 }
 
 /** Returns the MTU of an interface, a switch or a cable. A cable that states none sets no limit. */
-function mtuBytesAt({spec, network}: Side, path: readonly string[]): number {
+function mtuBytesAt({spec, network}: ChangeSide, path: readonly string[]): number {
 	const [section, name = '', , port = ''] = path;
 	const written = valueAt(spec, path);
 	if (section === 'servers') {
@@ -114,13 +126,13 @@ function mtuBytesAt({spec, network}: Side, path: readonly string[]): number {
 }
 
 /** Returns the settings that move guests and storage off the removed nodes. A guest that goes to a new node is left out of the simulation. */
-function emptiedNodes({old, next, added, removed}: Scope): readonly Setting[] {
+function emptiedNodes({old, next, added, removed}: ChangeScope): readonly Setting[] {
 	const guests = Object.entries(old.spec.services ?? {}).filter(([, guest]) =>
 		mentions(guest, removed),
 	);
 	return [
 		...guests.map(([name]): Setting => {
-			const after = valueOf(next.spec.services, name);
+			const after = ownValueOf(next.spec.services, name);
 			return [['services', name], mentions(after, added) ? undefined : after];
 		}),
 		...storageOn(old, removed).map((path): Setting => [path, valueAt(next.spec, path)]),
@@ -128,13 +140,16 @@ function emptiedNodes({old, next, added, removed}: Scope): readonly Setting[] {
 }
 
 /** The sections of storage and moving addresses that name one of these nodes. */
-export function storageOn({spec}: Side, nodes: readonly string[]): readonly (readonly string[])[] {
+export function storageOn(
+	{spec}: ChangeSide,
+	nodes: readonly string[],
+): readonly (readonly string[])[] {
 	return [...STORAGE.map(kind => ['stack', kind]), ['addresses']].filter(path =>
 		mentions(valueAt(spec, path), nodes),
 	);
 }
 
-function nodeidSettings(scope: Scope): readonly Setting[] {
+function nodeidSettings(scope: ChangeScope): readonly Setting[] {
 	const {next, removed} = scope;
 	const nodeids = nodeidsOf(scope);
 	const isAsNew =
@@ -146,7 +161,7 @@ function nodeidSettings(scope: Scope): readonly Setting[] {
 	});
 }
 
-function corosyncOf(scope: Scope): Mapping | undefined {
+function corosyncOf(scope: ChangeScope): Mapping | undefined {
 	const {old, next, added, removed} = scope;
 	const [before, after] = [old.spec.stack.corosync, next.spec.stack.corosync];
 	const device = qdeviceOnStage(scope);
@@ -166,7 +181,7 @@ function corosyncOf(scope: Scope): Mapping | undefined {
 	return keysOf(kept).length === 0 ? undefined : kept;
 }
 
-function qdeviceOnStage({old, next}: Scope): unknown {
+function qdeviceOnStage({old, next}: ChangeScope): unknown {
 	const [before, after] = [old.spec.stack.corosync, next.spec.stack.corosync];
 	const {quorum} = old.cluster;
 	const refusesQdevice = quorum.autoTieBreaker || quorum.lastManStanding || quorum.allowDownscale;

@@ -7,9 +7,9 @@ import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {isProxmoxNode} from '../../procedures/servers.ts';
 import {listing, recoveryLines} from '../../procedures/guests.ts';
-import {BY_HAND, run} from '../../procedures/shell.ts';
+import {BY_HAND, runOn} from '../../procedures/shell.ts';
 import type {PlanStep} from '../../procedures/step.types.ts';
-import type {Scope} from './scope.ts';
+import type {ChangeScope} from './scope.ts';
 
 export type StrandedGuest = {
 	readonly guest: Guest;
@@ -19,7 +19,10 @@ export type StrandedGuest = {
 	readonly recovery: 'manager' | 'step' | 'none';
 };
 
-export function strandedGuests(scope: Scope, dead: readonly DeviceId[]): readonly StrandedGuest[] {
+export function findGuestsOfDeadNodes(
+	scope: ChangeScope,
+	dead: readonly DeviceId[],
+): readonly StrandedGuest[] {
 	const {old, next} = scope;
 	const recoveryOf = (guest: Guest, to: DeviceId): StrandedGuest['recovery'] => {
 		const hasDisk = (node: DeviceId): boolean =>
@@ -62,7 +65,7 @@ function remedy(guest: Guest, to: DeviceId, dead: readonly DeviceId[]): string {
 }
 
 export function recoverySteps(
-	{old: {network}, kept}: Scope,
+	{old: {network}, kept}: ChangeScope,
 	stranded: readonly StrandedGuest[],
 ): readonly PlanStep[] {
 	const namesOf = (some: readonly StrandedGuest[]): string =>
@@ -80,7 +83,7 @@ export function recoverySteps(
 		title: `Recover ${namesOf(byStep)} from ${homes}`,
 		text: `First cut the power of ${homes}: a guest that runs twice destroys its disk. Nothing else restarts a guest outside HA.`,
 		commands: targets.flatMap(([to, movedGuests]) =>
-			run(
+			runOn(
 				[to],
 				movedGuests.flatMap(({guest}) => recoveryLines(guest, to)),
 			),
@@ -115,7 +118,7 @@ export function recoverySteps(
 			commands: kept
 				.slice(0, 1)
 				.flatMap(node =>
-					run([node], isProxmoxNode(network, node) ? 'ha-manager status' : 'crm_mon -1r'),
+					runOn([node], isProxmoxNode(network, node) ? 'ha-manager status' : 'crm_mon -1r'),
 				),
 		},
 		wayBack: null,

@@ -1,25 +1,28 @@
 /** Updates the migration and replication networks in datacenter.cfg when a change gives the nodes new addresses. */
 import {joined} from '../../../core/text.ts';
-import {isSame, valueOf} from '../../../core/merge-patch.ts';
+import {isSameJson, ownValueOf} from '../../../core/merge-patch.ts';
 import {isInSubnet} from '../../../model/network/subnet.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
-import {run} from '../../procedures/shell.ts';
+import {runOn} from '../../procedures/shell.ts';
 import type {PlanStep} from '../../procedures/step.types.ts';
 import {subnetFor} from '../../procedures/subnet-for.ts';
-import {nodesOf, type Scope} from './scope.ts';
+import {memberDevicesOf, type ChangeScope} from './scope.ts';
 
 const TRANSFERS = ['migration', 'replication'] as const;
 
 type Transfer = (typeof TRANSFERS)[number];
 
 /** Whether a step can move this network. One that the new design puts on other interfaces is a difference that is not planned. */
-function canFollow({old, next}: Scope, transfer: Transfer): boolean {
-	const [before, after] = [old, next].map(({spec}) => valueOf(spec.traffic, transfer));
-	return proxmoxVersion(old.network) > 0 && isSame(valueOf(before, 'over'), valueOf(after, 'over'));
+function canFollow({old, next}: ChangeScope, transfer: Transfer): boolean {
+	const [before, after] = [old, next].map(({spec}) => ownValueOf(spec.traffic, transfer));
+	return (
+		proxmoxVersion(old.network) > 0 &&
+		isSameJson(ownValueOf(before, 'over'), ownValueOf(after, 'over'))
+	);
 }
 
 /** The transfer that would still need this old address after the plan, if there is one. */
-export const transferLeftOn = (scope: Scope, address: string): Transfer | undefined =>
+export const transferLeftOn = (scope: ChangeScope, address: string): Transfer | undefined =>
 	TRANSFERS.find(
 		transfer =>
 			!canFollow(scope, transfer) &&
@@ -27,7 +30,7 @@ export const transferLeftOn = (scope: Scope, address: string): Transfer | undefi
 	);
 
 /** A migration fails when its target has no address in the subnet that datacenter.cfg names (pve-cluster, SSHInfo.pm). */
-export function transferNetworkSteps(scope: Scope): readonly PlanStep[] {
+export function transferNetworkSteps(scope: ChangeScope): readonly PlanStep[] {
 	const {old, next, kept} = scope;
 	// Before version 9, replication has no option of its own.
 	const options = TRANSFERS.filter(
@@ -46,7 +49,7 @@ export function transferNetworkSteps(scope: Scope): readonly PlanStep[] {
 		return [];
 	}
 	const set = (side: 'before' | 'after') =>
-		run(
+		runOn(
 			kept.slice(0, 1),
 			moves.map(
 				move => `pvesh set /cluster/options --${move.transfer} type=secure,network=${move[side]}`,
@@ -62,7 +65,7 @@ export function transferNetworkSteps(scope: Scope): readonly PlanStep[] {
 			commands: set('after'),
 			check: {
 				text: `The file names ${joined(subnets)}, and every node has an address there.`,
-				commands: run(nodesOf(next.cluster), [
+				commands: runOn(memberDevicesOf(next.cluster), [
 					"grep -E '^(migration|replication):' /etc/pve/datacenter.cfg",
 					...subnets.map(subnet => `ip -br address show to ${subnet}`),
 				]),

@@ -1,5 +1,5 @@
 /** The edit between two versions of corosync.conf, in the scenario language. Its keys are corosync's own. */
-import {isSame, withoutEmpty} from '../../../core/merge-patch.ts';
+import {isSameJson, withoutEmpty} from '../../../core/merge-patch.ts';
 import type {Qdevice, Ring} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {portOf} from '../../../model/network/queries/lookup.ts';
@@ -60,7 +60,7 @@ export function writtenEdit(stage: Network, before: ConfigFile, after: ConfigFil
 			totem: writtenKeys(totemKeys(before), totemKeys(after)),
 			quorum: writtenKeys(quorumKeys(before), quorumKeys(after)),
 		}),
-		...(!isSame(before.settings.qdevice, qdevice) && {
+		...(!isSameJson(before.settings.qdevice, qdevice) && {
 			qdevice:
 				qdevice === null
 					? 'none'
@@ -92,7 +92,7 @@ function writtenLink(
 		return 'none';
 	}
 	const isKnown = after.addresses.every(
-		end => before?.addresses.some(known => isSame(known, end)) === true,
+		end => before?.addresses.some(known => isSameJson(known, end)) === true,
 	);
 	return {
 		...(!isKnown && {over: overOf(stage, after)}),

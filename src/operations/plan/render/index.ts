@@ -1,7 +1,7 @@
 /** The formats of a plan, besides the terminal's. */
 import {stableJson} from '../../../core/stable-json.ts';
 import type {Plan} from '../plan.types.ts';
-import {scenarioText} from './scenario.ts';
+import {formatPlanScenario} from './scenario.ts';
 import {documentMarkdown} from '../../../report/document/markdown.ts';
 import {planDocument} from './document.ts';
 import {documentPage} from '../../../report/document/html.ts';
@@ -10,7 +10,7 @@ const RENDERERS = {
 	json: (plan: Plan) => `${stableJson(plan, 2)}\n`,
 	markdown: (plan: Plan) => documentMarkdown(planDocument(plan)),
 	html: (plan: Plan) => documentPage(planDocument(plan)),
-	scenario: scenarioText,
+	scenario: formatPlanScenario,
 };
 
 export type PlanFormat = keyof typeof RENDERERS;

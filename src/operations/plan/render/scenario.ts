@@ -5,7 +5,7 @@ import type {Plan} from '../plan.types.ts';
 import type {ScenarioStep} from '../../procedures/step.types.ts';
 import {EXPERIMENTAL} from './words.ts';
 
-export function scenarioText({name, title, steps, scenario: {before, keys}}: Plan): string {
+export function formatPlanScenario({name, title, steps, scenario: {before, keys}}: Plan): string {
 	const lines = [
 		...group('The state before the plan', before),
 		...steps.flatMap((step, index) => group(`${index + 1}. ${step.title}`, step.scenario)),

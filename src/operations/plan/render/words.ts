@@ -13,10 +13,10 @@ const ANSWER_WORDS: Readonly<Record<PlanAnswer, string>> = {
 	'cannot-tell': 'Cannot tell',
 };
 
-export const answerWords = ({answer, onlyIf}: Plan): string =>
+export const formatPlanAnswer = ({answer, onlyIf}: Plan): string =>
 	ANSWER_WORDS[answer] + (onlyIf === undefined ? '' : `, but only if ${onlyIf}`);
 
-export const headline = (plan: Plan): string => `${answerWords(plan)}: ${plan.reason}.`;
+export const headline = (plan: Plan): string => `${formatPlanAnswer(plan)}: ${plan.reason}.`;
 
 /** Estimates get no more digits than they deserve. */
 export function roundedDuration(durationMs: number): string {

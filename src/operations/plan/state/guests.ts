@@ -2,11 +2,11 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {plainName} from '../../import/cluster/names.ts';
-import type {Facts, Guest} from '../../import/facts.types.ts';
+import type {MachineFacts, GuestConfig} from '../../import/facts.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Live} from './live.types.ts';
 import {serverAt} from './members.ts';
-import {type Placed, type Ties, tiesOf} from './ties.ts';
+import {type GuestOnNode, type Ties, tiesOf} from './ties.ts';
 import type {MachineFiles} from '../../import/input/collect.ts';
 
 const OFF = /^(stopped|disabled|error)$/;
@@ -14,8 +14,8 @@ const OFF = /^(stopped|disabled|error)$/;
 /** Matches the running guests to the design's. `reports` has the facts of each server that sent its own report. */
 export function readGuests(
 	design: Network,
-	{facts, machines}: {readonly facts: Facts; readonly machines: readonly MachineFiles[]},
-	reports: ReadonlyMap<DeviceId, Facts>,
+	{facts, machines}: {readonly facts: MachineFacts; readonly machines: readonly MachineFiles[]},
+	reports: ReadonlyMap<DeviceId, MachineFacts>,
 ): Pick<Live, 'guests' | 'otherGuests'> & Ties {
 	const designed = new Map(
 		design.workload.services
@@ -27,7 +27,7 @@ export function readGuests(
 	const reporters = new Map(
 		[...reports].flatMap(([node, report]) => report.guests.map(guest => [guest, node] as const)),
 	);
-	const nodeOf = (guest: Guest): DeviceId | undefined => {
+	const nodeOf = (guest: GuestConfig): DeviceId | undefined => {
 		const host = managed.get(guest.id)?.node ?? guest.node;
 		return host === null ? reporters.get(guest) : serverAt(design, host);
 	};
@@ -53,7 +53,7 @@ export function readGuests(
 		};
 	});
 	const guests = new Map<string, DeviceId | null>();
-	const matched = new Map<string, Placed>();
+	const matched = new Map<string, GuestOnNode>();
 	const others: {readonly label: string; readonly node: DeviceId}[] = [];
 	// If two guests share a name, as a stopped clone may, the running one is taken for the design's.
 	for (const {guest, label, name, node, isOff} of found.toSorted(

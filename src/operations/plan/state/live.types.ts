@@ -6,7 +6,7 @@ export type Live = {
 	/** Servers whose own output was read. */
 	readonly reported: ReadonlySet<DeviceId>;
 	/** When the oldest dated report was taken. */
-	readonly taken: Taken | null;
+	readonly taken: ReportTime | null;
 	/** Whether every report of a state has a date with its time zone. */
 	readonly isDated: boolean;
 	/** Messages that explain why a source gave no data. */
@@ -67,7 +67,7 @@ export type Warning = {
 	readonly node?: DeviceId | undefined;
 };
 
-export type Taken = {
+export type ReportTime = {
 	/** The report's time, such as `2025-03-04 09:12 +0100`. */
 	readonly text: string;
 	/** The latest moment that the text can mean. */

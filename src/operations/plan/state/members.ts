@@ -1,26 +1,26 @@
 /** Which node of the design a report means, and what corosync says of its votes and links. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {configuredNodes, newestConfiguration} from '../../import/cluster/corosync.ts';
-import {shortName} from '../../import/cluster/names.ts';
-import type {Facts} from '../../import/facts.types.ts';
+import {serverNameOfHost} from '../../import/cluster/names.ts';
+import type {MachineFacts} from '../../import/facts.types.ts';
 import {createNotes} from '../../../model/draft/import-notes.ts';
-import type {State, VotesState} from '../../import/state.types.ts';
+import type {ReportedState, VotesState} from '../../import/state.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Live, LiveLink, Votes} from './live.types.ts';
 
-export function statesOf<Kind extends State['kind']>(
-	{state}: Facts,
+export function statesOf<Kind extends ReportedState['kind']>(
+	{state}: MachineFacts,
 	kind: Kind,
-): readonly Extract<State, {kind: Kind}>[] {
+): readonly Extract<ReportedState, {kind: Kind}>[] {
 	return state
 		.map(({value}) => value)
-		.filter((value): value is Extract<State, {kind: Kind}> => value.kind === kind);
+		.filter((value): value is Extract<ReportedState, {kind: Kind}> => value.kind === kind);
 }
 
 /** Finds a server by its name, with or without a domain, or by one of its addresses. */
 export function serverAt({devices}: Network, host: string): DeviceId | undefined {
 	const servers = devices.filter(({kind}) => kind === 'server');
-	const names = [host, shortName(host)].map(name => name.toLowerCase());
+	const names = [host, serverNameOfHost(host)].map(name => name.toLowerCase());
 	return (
 		servers.find(({id}) => names.includes(id.toLowerCase())) ??
 		servers.find(({ports}) =>
@@ -34,7 +34,7 @@ export function serverAt({devices}: Network, host: string): DeviceId | undefined
 type Corosync = Pick<Live, 'votes' | 'links' | 'strangers'>;
 
 /** Node ids are the cluster's own, which need not be the design's. */
-export function readCorosync(design: Network, facts: Facts): Corosync {
+export function readCorosync(design: Network, facts: MachineFacts): Corosync {
 	const notes = createNotes();
 	const configured = configuredNodes(
 		newestConfiguration(facts.corosync, notes),
@@ -75,7 +75,7 @@ export function readCorosync(design: Network, facts: Facts): Corosync {
 
 /** The links between members. Of several reports of one link, one that has it down counts. */
 function readLinks(
-	facts: Facts,
+	facts: MachineFacts,
 	nodeOf: (nodeid: number) => DeviceId | undefined,
 	votes: Votes | null,
 ): readonly LiveLink[] {

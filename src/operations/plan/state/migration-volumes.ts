@@ -3,13 +3,13 @@
  * and `phase1` in pve-container's LXC/Migrate.pm. Both look at unused volumes, pending ones and those of snapshots
  * too.
  */
-import type {Facts, Guest, GuestTie, HeldVolume} from '../../import/facts.types.ts';
+import type {MachineFacts, GuestConfig, GuestTie, HeldVolume} from '../../import/facts.types.ts';
 import {isLeftBehind} from '../../import/parts/guest-needs.ts';
 import {storageScope} from '../../import/storage-scope.ts';
 
 export type VolumeContext = {
-	readonly guest: Guest;
-	readonly facts: Facts;
+	readonly guest: GuestConfig;
+	readonly facts: MachineFacts;
 	/** Whether the guest has a replication job to any node. */
 	readonly isReplicated: boolean;
 };
@@ -21,7 +21,7 @@ const OWNER = /(?:^|\/)(\d+)\/[^/]+$|^(?:vm|subvol|base|basevol)-(\d+)-/;
 
 const blocks = (why: string): GuestTie => ({effect: 'blocks', why});
 
-const typeOf = (name: string | null, {storages}: Facts): string | undefined =>
+const typeOf = (name: string | null, {storages}: MachineFacts): string | undefined =>
 	storages.find(({value}) => value.name === name)?.value.type;
 
 export const volumeLabel = ({key, isAttached, isInSnapshot}: HeldVolume): string =>

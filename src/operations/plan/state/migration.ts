@@ -5,7 +5,7 @@ import {listed} from '../../../core/text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import type {Facts, Guest, GuestTie, HeldVolume} from '../../import/facts.types.ts';
+import type {MachineFacts, GuestConfig, GuestTie, HeldVolume} from '../../import/facts.types.ts';
 import {isLeftBehind} from '../../import/parts/guest-needs.ts';
 import {storageScope} from '../../import/storage-scope.ts';
 import type {Migratability, MigrationTarget} from './live.types.ts';
@@ -19,13 +19,13 @@ import {
 
 export type ClusterFacts = {
 	readonly design: Network;
-	readonly facts: Facts;
+	readonly facts: MachineFacts;
 	/** The facts of each server that gave its own. */
-	readonly reports: ReadonlyMap<DeviceId, Facts>;
+	readonly reports: ReadonlyMap<DeviceId, MachineFacts>;
 };
 
 export type PlacedGuest = {
-	readonly guest: Guest;
+	readonly guest: GuestConfig;
 	/** The guest's name in the design. */
 	readonly name: string;
 	readonly node: DeviceId;
@@ -156,7 +156,7 @@ function coresTie(target: DeviceId, {guest, design, facts}: Context): GuestTie |
  * The reports of a guest's node and of its target. Either may be missing. They show what Proxmox VE's own check does not: a live migration
  * needs processors of one vendor, and packages on the target that are at least as new (pve-docs, qm.adoc, "Online Migration" and "CPU Type").
  */
-type Reports = readonly [source: Facts | undefined, target: Facts | undefined];
+type Reports = readonly [source: MachineFacts | undefined, target: MachineFacts | undefined];
 
 /** Models that every server of the last 15 years can run, if no flag is added. Without a model, a VM has `kvm64`. */
 const PORTABLE = /^(cputype=)?(kvm64|kvm32|qemu64|qemu32|x86-64-v2(-AES)?)(,hidden=\w+)?$/;
@@ -164,7 +164,7 @@ const PORTABLE = /^(cputype=)?(kvm64|kvm32|qemu64|qemu32|x86-64-v2(-AES)?)(,hidd
 /** These CPU types pass on every feature of the node's own processor. */
 const PASSED_THROUGH = /(^|,|cputype=)(host|max)(,|$)/;
 
-function processorTie({kind, migration}: Guest, reports: Reports): GuestTie | null {
+function processorTie({kind, migration}: GuestConfig, reports: Reports): GuestTie | null {
 	const [source, target] = reports.map(report => report?.processors[0]);
 	const cpu = migration.cpu ?? 'kvm64';
 	if (kind !== 'vm' || source === undefined || target === undefined) {
@@ -184,12 +184,12 @@ function processorTie({kind, migration}: Guest, reports: Reports): GuestTie | nu
 }
 
 /** The packages that run a guest, the most telling first. */
-const PACKAGES: Readonly<Record<Guest['kind'], readonly string[]>> = {
+const PACKAGES: Readonly<Record<GuestConfig['kind'], readonly string[]>> = {
 	vm: ['pve-qemu-kvm', 'qemu-server', 'pve-manager'],
 	container: ['pve-container', 'pve-manager'],
 };
 
-function versionTie({kind}: Guest, reports: Reports): GuestTie | null {
+function versionTie({kind}: GuestConfig, reports: Reports): GuestTie | null {
 	const differences = PACKAGES[kind].flatMap(name => {
 		const [sourceVersion, targetVersion] = reports.map(
 			report => report?.versions.find(({value}) => value.name === name)?.value.version,

@@ -9,29 +9,33 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {PlanStep} from '../../procedures/step.types.ts';
 import {
 	checkOfMigrations,
-	type Migration,
+	type PlannedMigration,
 	refusalAt,
 	withMigrationCondition,
 } from '../migrations.ts';
 import type {Plan} from '../plan.types.ts';
-import {assess} from '../stop/assess.ts';
+import {assessStop} from '../stop/assess.ts';
 import {lockAmong} from '../stop/objections.ts';
 import {lostSection, verdictOn} from '../stop/plan-stop.ts';
 import type {Live} from './live.types.ts';
-import type {Start} from './start.ts';
+import type {PlanStart} from './start.ts';
 
 /** @param next the new design */
-export function withStateRead(plan: Plan, start: Start, next: Network): Plan {
+export function withStateRead(plan: Plan, start: PlanStart, next: Network): Plan {
 	const migrations = plan.steps.length === 0 ? [] : migrationsTo(next, start);
 	return withMigrationCondition(answeredByState(plan, start, migrations), start, migrations);
 }
 
-function answeredByState(plan: Plan, start: Start, migrations: readonly Migration[]): Plan {
+function answeredByState(
+	plan: Plan,
+	start: PlanStart,
+	migrations: readonly PlannedMigration[],
+): Plan {
 	const {live} = start;
 	if (live === null) {
 		return plan;
 	}
-	const general = verdictOn(assess(start, []));
+	const general = verdictOn(assessStop(start, []));
 	const broken = live.links.find(({isConnected}) => !isConnected);
 	const doubt =
 		broken === undefined ? null : `corosync’s link ${broken.linkNumber} is down between some nodes`;
@@ -46,10 +50,10 @@ function answeredByState(plan: Plan, start: Start, migrations: readonly Migratio
 }
 
 /** The running guests of the nodes that the change removes. */
-function migrationsTo(next: Network, {network, off}: Start): readonly Migration[] {
+function migrationsTo(next: Network, {network, off}: PlanStart): readonly PlannedMigration[] {
 	return network.workload.services
 		.filter(({name, server}) => !off.has(name) && !memberIds(next).includes(server))
-		.flatMap((guest): readonly Migration[] => {
+		.flatMap((guest): readonly PlannedMigration[] => {
 			const target = guestNamed(next, guest.name)?.server;
 			return target === undefined ? [] : [{guest, targets: [target]}];
 		});
@@ -58,14 +62,14 @@ function migrationsTo(next: Network, {network, off}: Start): readonly Migration[
 /** The step that asks Proxmox VE before a node is emptied. */
 export function checksBeforeEmptying(
 	node: DeviceId,
-	start: Start,
+	start: PlanStart,
 	next: Network,
 ): readonly PlanStep[] {
 	const leaving = migrationsTo(next, start).filter(({guest}) => guest.server === node);
 	return [checkOfMigrations(start, leaving, 'removal') ?? []].flat();
 }
 
-function whyRefused({guest, targets: [target]}: Migration, live: Live): string | null {
+function whyRefused({guest, targets: [target]}: PlannedMigration, live: Live): string | null {
 	const {name, replication} = guest;
 	const tie = live.unmovable.get(name);
 	if (tie !== undefined) {

@@ -6,7 +6,7 @@ import {naturalOrder} from '../../../core/name-ranges.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import {ownAddresses} from '../../import/cluster/names.ts';
-import type {Facts} from '../../import/facts.types.ts';
+import type {MachineFacts} from '../../import/facts.types.ts';
 import {baseName} from '../../import/formats/_options.ts';
 import {collect, type InputFile, joinFacts, type MachineFiles} from '../../import/input/collect.ts';
 import {otherCephServicesOf} from '../../import/parts/ceph-services.ts';
@@ -16,7 +16,7 @@ import {readGuests} from './guests.ts';
 import type {Live} from './live.types.ts';
 import {lostParts} from './lost-parts.ts';
 import {readCorosync, serverAt, statesOf} from './members.ts';
-import {takenAt} from './taken.ts';
+import {readReportTimes} from './taken.ts';
 import {readWarnings} from './warnings.ts';
 
 /** @throws RingproofError (65) where the files hold nothing that a reader knows */
@@ -48,7 +48,7 @@ export function readLive(design: Network, files: readonly InputFile[]): Live {
 		...corosync,
 		...ceph,
 		...readGuests(design, {facts, machines}, reports),
-		...takenAt(
+		...readReportTimes(
 			files,
 			facts.state.map(({from}) => from.file),
 		),
@@ -83,7 +83,7 @@ export function readLive(design: Network, files: readonly InputFile[]): Live {
 }
 
 /** The command that disarms HA came with pve-ha-manager 5.1.3, which every Proxmox VE 9.2 has. */
-function lacksDisarmCommand({versions}: Facts): boolean {
+function lacksDisarmCommand({versions}: MachineFacts): boolean {
 	const installed = (name: string): readonly string[] =>
 		versions.filter(({value}) => value.name === name).map(({value}) => value.version);
 	const haManagerVersions = installed('pve-ha-manager');
@@ -93,7 +93,7 @@ function lacksDisarmCommand({versions}: Facts): boolean {
 }
 
 /** The free memory of each node. If several reports differ, the lowest figure counts. */
-const readMemory = (design: Network, facts: Facts): Live['freeMemoryBytes'] =>
+const readMemory = (design: Network, facts: MachineFacts): Live['freeMemoryBytes'] =>
 	new Map(
 		statesOf(facts, 'memory')
 			.toSorted((a, b) => b.freeBytes - a.freeBytes)
@@ -120,7 +120,7 @@ function serverOf(design: Network, {facts, source}: MachineFiles): DeviceId | un
 function nicsOf(
 	design: Network,
 	device: DeviceId,
-	facts: Facts,
+	facts: MachineFacts,
 ): readonly (readonly [string, boolean])[] {
 	const ports = design.devices.find(({id}) => id === device)?.ports ?? [];
 	const members = facts.bonds.flatMap(({value}) => value.members);
@@ -148,14 +148,14 @@ function nicsOf(
 	});
 }
 
-function hasLacpPartner(facts: Facts, nicOfBond: string): boolean {
+function hasLacpPartner(facts: MachineFacts, nicOfBond: string): boolean {
 	const bond =
 		facts.bonds.find(({value}) => value.members.some(({nic}) => nic === nicOfBond))?.value.bond ??
 		facts.running.find(iface => iface.ports.includes(nicOfBond))?.name;
 	return facts.lacp.some(({value}) => value.bond === bond && value.hasPartner);
 }
 
-const inactiveGuestStorages = (report: Facts, {storages}: Facts): readonly string[] =>
+const inactiveGuestStorages = (report: MachineFacts, {storages}: MachineFacts): readonly string[] =>
 	report.inactiveStorages
 		.map(({value}) => value)
 		.filter(name => storages.some(({value}) => value.name === name && value.holdsGuests));
@@ -165,7 +165,7 @@ const LACKS_COPIES = /degraded|undersized|recover|peer|stale|down|incomplete|inc
 
 function readCeph(
 	design: Network,
-	facts: Facts,
+	facts: MachineFacts,
 ): Pick<Live, 'ceph' | 'osds' | 'pool' | 'strangers'> {
 	const views = statesOf(facts, 'ceph').filter(({placementGroups}) => placementGroups.length > 0);
 	const unclean = views.map(({placementGroups}) =>
@@ -212,7 +212,7 @@ function readCeph(
 	};
 }
 
-function readHa(design: Network, facts: Facts): Live['ha'] {
+function readHa(design: Network, facts: MachineFacts): Live['ha'] {
 	const views = statesOf(facts, 'ha');
 	const nodes = (names: readonly string[]): ReadonlySet<DeviceId> =>
 		new Set(names.flatMap(name => serverAt(design, name) ?? []));

@@ -1,16 +1,16 @@
 /** Works out the state in which a plan starts: which parts are down, and where the guests run as a result. */
 import type {Failure} from '../../../judge/impact/catalogue/index.ts';
-import {removalBy, type SurvivingState} from '../../../judge/impact/forecast/index.ts';
+import {removalOfDamage, type SurvivingState} from '../../../judge/impact/forecast/index.ts';
 import {isGuestLoss, type Loss} from '../../../judge/impact/index.ts';
-import {fatesAfter, type Forecast, forecastOf} from '../../../judge/impact/judging.ts';
+import {fatesAfter, type Forecast, forecastFailures} from '../../../judge/impact/judging.ts';
 import {allVotes} from '../../../model/network/queries/votes.ts';
 import {bug, invalid} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Ceph, Guest} from '../../../model/network/workload.types.ts';
-import {evacuate, withGuestsAt, withHaDisarmed} from '../guests.ts';
-import {together, uniqueParts} from '../parts.ts';
+import {planEvacuation, withGuestsAt, withHaDisarmed} from '../guests.ts';
+import {combineParts, uniqueParts} from '../parts.ts';
 import type {Live} from './live.types.ts';
 
 export type Given = {
@@ -23,7 +23,7 @@ export type Given = {
 	readonly live: Live | null;
 };
 
-export type Start = Given & {
+export type PlanStart = Given & {
 	/** The network with the guests where they are now. */
 	readonly network: Network;
 	/** Which servers have power, quorum and storage when the plan starts. */
@@ -44,16 +44,16 @@ export function givenOf(given: Omit<Given, 'maintenance'>): Given {
 	};
 }
 
-export function startOf(given: Given): Start {
+export function startOf(given: Given): PlanStart {
 	const {design, down, maintenance, live} = given;
 	const isHaDisarmed = (live?.ha?.state ?? 'armed') !== 'armed';
 	const read = live === null ? design : asRead(design, live);
-	const failure = together(design, down);
-	const failed = forecast(read, failure);
+	const failure = combineParts(design, down);
+	const failed = forecastFailure(read, failure);
 	const recovered = isHaDisarmed ? read : withGuestsAt(read, failovers(read, failed));
-	const {surviving, losses} = recovered === read ? failed : forecast(recovered, failure);
+	const {surviving, losses} = recovered === read ? failed : forecastFailure(recovered, failure);
 	const off = new Set(losses.filter(isGuestLoss).map(({subject}) => subject));
-	const {moves} = evacuate(recovered, {
+	const {moves} = planEvacuation(recovered, {
 		nodes: [...maintenance],
 		surviving,
 		closed: maintenance,
@@ -68,7 +68,7 @@ export function startOf(given: Given): Start {
 }
 
 /** Returns the guests that run on without their disks. */
-export const hangingGuests = ({network, surviving, off}: Start): readonly Guest[] =>
+export const hangingGuests = ({network, surviving, off}: PlanStart): readonly Guest[] =>
 	network.workload.services.filter(
 		({name, server, storage}) =>
 			off.has(name) &&
@@ -80,7 +80,7 @@ export const hangingGuests = ({network, surviving, off}: Start): readonly Guest[
 export const underHa = (network: Network, isDisarmed: boolean): Network =>
 	isDisarmed ? withHaDisarmed(network) : network;
 
-export function forecast(network: Network, failure: Failure): Forecast {
+export function forecastFailure(network: Network, failure: Failure): Forecast {
 	const [found] = forecastAll(network, [failure]);
 	if (found === undefined) {
 		bug('The forecast has one answer for each failure.');
@@ -90,7 +90,7 @@ export function forecast(network: Network, failure: Failure): Forecast {
 
 /** @throws RingproofError (65) for a design that has nothing to keep running */
 export function forecastAll(network: Network, failures: readonly Failure[]): readonly Forecast[] {
-	const found = forecastOf(network, failures);
+	const found = forecastFailures(network, failures);
 	if (found === null) {
 		throw invalid(
 			'nothing-to-plan',
@@ -105,11 +105,8 @@ export function forecastAll(network: Network, failures: readonly Failure[]): rea
 	return found;
 }
 
-function failovers(
-	network: Network,
-	{failure, surviving}: Forecast,
-): Map<Guest, DeviceId> {
-	const removal = removalBy([failure.damage]);
+function failovers(network: Network, {failure, surviving}: Forecast): Map<Guest, DeviceId> {
+	const removal = removalOfDamage([failure.damage]);
 	const fates = fatesAfter(network, {surviving, removal, unpowered: failure.unpowered});
 	return new Map(
 		[...fates].flatMap(([guest, {kind, target}]) =>

@@ -2,7 +2,7 @@
 import type {InputFile} from '../../import/input/collect.ts';
 import type {Plan} from '../plan.types.ts';
 import {withCondition} from './condition.ts';
-import type {Live, Taken} from './live.types.ts';
+import type {Live, ReportTime} from './live.types.ts';
 
 const HOUR_MS = 3_600_000;
 
@@ -19,11 +19,11 @@ const WITHOUT_ZONE = /\bDate: +[A-Z][a-z]{2} ([A-Z][a-z]{2} +\d+ \d\d:\d\d:\d\d 
 const LAST_ZONE = '-1200';
 
 /** @param sources the names of the files that show a state, and not only a configuration */
-export function takenAt(
+export function readReportTimes(
 	files: readonly InputFile[],
 	sources: readonly string[],
 ): Pick<Live, 'taken' | 'isDated'> {
-	const times = files.flatMap(({text}): readonly Taken[] => {
+	const times = files.flatMap(({text}): readonly ReportTime[] => {
 		const [, time, zone] = WITH_ZONE.exec(text) ?? WITHOUT_ZONE.exec(text) ?? [];
 		const latestMs = Date.parse(`${time ?? ''} ${zone ?? LAST_ZONE}`);
 		if (time === undefined || Number.isNaN(latestMs)) {

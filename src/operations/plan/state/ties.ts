@@ -1,6 +1,6 @@
 /** Finds the ties of a running cluster's guests: whatever can keep a guest on its node, such as a lock, its HA state or a local disk. */
-import {clusterOf} from '../../import/cluster/cluster.ts';
-import type {Guest} from '../../import/facts.types.ts';
+import {buildImportedCluster} from '../../import/cluster/cluster.ts';
+import type {GuestConfig} from '../../import/facts.types.ts';
 import type {MachineFiles} from '../../import/input/collect.ts';
 import {createNotes} from '../../../model/draft/import-notes.ts';
 import {isLeftBehind, obstaclesOf} from '../../import/parts/guest-needs.ts';
@@ -17,17 +17,17 @@ export type Ties = Pick<
 	'vmids' | 'unmanaged' | 'unmovable' | 'migratability' | 'locks' | 'obstacles'
 >;
 
-export type Placed = {readonly guest: Guest; readonly node: DeviceId};
+export type GuestOnNode = {readonly guest: GuestConfig; readonly node: DeviceId};
 
 /** Collects the ties of these guests, which are keyed by their names in the design. */
 export function tiesOf(
-	guests: ReadonlyMap<string, Placed>,
+	guests: ReadonlyMap<string, GuestOnNode>,
 	cluster: ClusterFacts,
 	machines: readonly MachineFiles[],
 ): Ties {
 	const {design, facts} = cluster;
 	const byName = <Value>(
-		valueOf: (placed: Placed, name: string) => Value | null,
+		valueOf: (placed: GuestOnNode, name: string) => Value | null,
 	): ReadonlyMap<string, Value> =>
 		new Map(
 			[...guests].flatMap(([name, placed]) => {
@@ -39,7 +39,7 @@ export function tiesOf(
 	const managed = managedIds(facts);
 	const haStates = new Map(facts.haServices.map(({value}) => [value.id, value.state]));
 	// A manager that is disarmed in the mode `ignore` shows that in its status alone.
-	const isManaged = (guest: Guest): boolean =>
+	const isManaged = (guest: GuestConfig): boolean =>
 		managed.has(haId(guest)) && haStates.get(haId(guest)) !== 'ignored';
 	const migratability = byName((placed, name) =>
 		migratabilityOf({...placed, name, isManaged: isManaged(placed.guest)}, cluster),
@@ -60,7 +60,7 @@ export function tiesOf(
 	};
 }
 
-const haId = ({kind, id}: Guest): string => `${kind === 'vm' ? 'vm' : 'ct'}:${id}`;
+const haId = ({kind, id}: GuestConfig): string => `${kind === 'vm' ? 'vm' : 'ct'}:${id}`;
 
 /**
  * Returns a function that finds the nodes on which a guest cannot work. It finds none if the files cannot be imported
@@ -69,10 +69,10 @@ const haId = ({kind, id}: Guest): string => `${kind === 'vm' ? 'vm' : 'ct'}:${id
 function obstacleFinder(
 	design: Network,
 	machines: readonly MachineFiles[],
-): (placed: Placed) => readonly NodeObstacle[] {
+): (placed: GuestOnNode) => readonly NodeObstacle[] {
 	const notes = createNotes();
 	try {
-		const cluster = clusterOf(machines, notes, []);
+		const cluster = buildImportedCluster(machines, notes, []);
 		const rulesOf = managedBy(cluster, notes);
 		return ({guest, node: home}) => {
 			const server =

@@ -1,13 +1,13 @@
 /** Adds to a plan what neither the design nor the reports can show, and what could make the answer "yes" wrong. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
-import {guestsText, named, nodesText} from '../../../engines/outcome/words.ts';
+import {guestsText, formatNameList, nodesText} from '../../../engines/outcome/words.ts';
 import type {Failure} from '../../../judge/impact/catalogue/index.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import type {Plan} from '../plan.types.ts';
 import {withCondition} from './condition.ts';
-import type {Start} from './start.ts';
+import type {PlanStart} from './start.ts';
 
 /**
  * `import` makes a server of its own of every address that storage.cfg or corosync.conf names, unless a guest's configuration has
@@ -15,7 +15,7 @@ import type {Start} from './start.ts';
  */
 export function withPossibleGuestServers(
 	plan: Plan,
-	start: Start,
+	start: PlanStart,
 	halted: readonly DeviceId[],
 ): Plan {
 	const {network, live, off} = start;
@@ -43,21 +43,21 @@ export function withPossibleGuestServers(
 		...halted.flatMap(node => live?.otherGuests.get(node) ?? []),
 	];
 	const servers = outside.filter(server => guestsFor(server).length > 0);
-	const subject = `${oneOrMany(servers, 'the server', 'the servers')} ${named(servers)}`;
+	const subject = `${oneOrMany(servers, 'the server', 'the servers')} ${formatNameList(servers)}`;
 	const candidates = [...new Set(servers.flatMap(guestsFor))];
 	return servers.length === 0
 		? plan
 		: withCondition(plan, {
 				onlyIf: `${subject} ${oneOrMany(servers, 'is not a guest', 'are not guests')} of ${nodesText(network, halted)}`,
 				why:
-					`The import assumed a machine of its own for ${named(servers)}, but the reports do not show the addresses of most guests. ` +
+					`The import assumed a machine of its own for ${formatNameList(servers)}, but the reports do not show the addresses of most guests. ` +
 					`If it is ${oneOrMany(candidates, '', 'one of ')}${guestsText(network, candidates)}, its storage or its vote stops with that guest. ` +
 					`Then write \`machine: ${servers.length === 1 ? servers.join() : 'NAME'}\` at the guest, and plan again.`,
 			});
 }
 
 /** Ceph's monitors, managers and OSDs are modelled. Whatever else the cluster runs is named. */
-export function withOtherCephParts(plan: Plan, {live}: Start): Plan {
+export function withOtherCephParts(plan: Plan, {live}: PlanStart): Plan {
 	const parts = live?.otherCephServices.map(({title}) => title) ?? [];
 	return parts.length === 0
 		? plan
@@ -72,7 +72,7 @@ export function withOtherCephParts(plan: Plan, {live}: Start): Plan {
 /** A warning about a node does not count if that node is down, or is the one to stop. */
 export function withWarnings(
 	plan: Plan,
-	{live, surviving}: Start,
+	{live, surviving}: PlanStart,
 	stopped: readonly Failure[],
 ): Plan {
 	const staysOn = (node: DeviceId): boolean =>
@@ -83,7 +83,7 @@ export function withWarnings(
 }
 
 /** Lists what the import left out of the design, and the owner confirmed. That no longer prevents a "yes", but the answer does not cover it. */
-export function withOmissions(plan: Plan, {design}: Start): Plan {
+export function withOmissions(plan: Plan, {design}: PlanStart): Plan {
 	const lines = design.unconfirmed
 		.filter(({kind, confirmed}) => kind === 'dropped' && confirmed)
 		.map(({text}) => text);

@@ -1,12 +1,12 @@
 /** Finds the problems in the reports that no rule of a plan evaluates. Each becomes a condition of the answer "yes". */
 import {joined} from '../../../core/text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {Facts} from '../../import/facts.types.ts';
+import type {MachineFacts} from '../../import/facts.types.ts';
 import {unmodelledPools} from '../../import/parts/ceph-pools.ts';
 import type {Warning} from './live.types.ts';
 import {serverAt, statesOf} from './members.ts';
 
-export const readWarnings = (design: Network, facts: Facts): readonly Warning[] => [
+export const readWarnings = (design: Network, facts: MachineFacts): readonly Warning[] => [
 	...cephWarnings(facts),
 	...poolWarnings(design, facts),
 	...agentWarnings(design, facts),
@@ -25,7 +25,7 @@ const UNDERSTOOD = [
 	/^mons? (is|are) allowing insecure global_id reclaim$/,
 ];
 
-function cephWarnings(facts: Facts): readonly Warning[] {
+function cephWarnings(facts: MachineFacts): readonly Warning[] {
 	const all = new Set(statesOf(facts, 'ceph').flatMap(({warnings}) => warnings));
 	const texts = [...all]
 		.filter(text => !UNDERSTOOD.some(pattern => pattern.test(text)))
@@ -45,7 +45,7 @@ function cephWarnings(facts: Facts): readonly Warning[] {
 }
 
 /** A pool that the import has named already is an open question of the design, or its owner has confirmed it. */
-const poolWarnings = ({unconfirmed}: Network, facts: Facts): readonly Warning[] =>
+const poolWarnings = ({unconfirmed}: Network, facts: MachineFacts): readonly Warning[] =>
 	unmodelledPools(facts)
 		.filter(({text}) => !unconfirmed.some(known => known.text.includes(text)))
 		.map(({name, text}) => ({
@@ -53,7 +53,7 @@ const poolWarnings = ({unconfirmed}: Network, facts: Facts): readonly Warning[] 
 			why: `${text} Ask Ceph with \`ceph osd ok-to-stop\` and the OSDs that go down.`,
 		}));
 
-function agentWarnings(design: Network, facts: Facts): readonly Warning[] {
+function agentWarnings(design: Network, facts: MachineFacts): readonly Warning[] {
 	const agents = new Map(
 		statesOf(facts, 'ha').flatMap(({troubled}) =>
 			troubled.map(entry => [entry.node, entry.status] as const),
@@ -69,7 +69,7 @@ function agentWarnings(design: Network, facts: Facts): readonly Warning[] {
 /** Matches the HA states that need no warning. A guest that is being moved or is frozen is handled by a rule of its own. */
 const CALM_GUEST = /^(started|stopped|disabled|ignored|freeze)$/;
 
-function haWarnings(facts: Facts): readonly Warning[] {
+function haWarnings(facts: MachineFacts): readonly Warning[] {
 	const guests = new Set(
 		facts.haServices.flatMap(({value: {id, state}}) =>
 			CALM_GUEST.test(state) ? [] : `${id} (${state})`,

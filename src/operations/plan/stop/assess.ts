@@ -1,7 +1,7 @@
 /** Forecasts the cost of an orderly stop. Servers are emptied first, and earlier losses do not count. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Failure} from '../../../judge/impact/catalogue/index.ts';
-import {removalBy, type SurvivingState} from '../../../judge/impact/forecast/index.ts';
+import {removalOfDamage, type SurvivingState} from '../../../judge/impact/forecast/index.ts';
 import {addedLosses, isAboutGuest, type Loss} from '../../../judge/impact/index.ts';
 import {
 	addressLeftBehind,
@@ -13,13 +13,13 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {Removal} from '../../../model/network/queries/removal.ts';
 import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
 import {statesUsers, whyUnreached} from '../../../model/network/queries/users.ts';
-import {evacuate, type Evacuation, withGuestsAt} from '../guests.ts';
-import {isServer, together} from '../parts.ts';
-import {forecastAll, type Start, underHa} from '../state/start.ts';
+import {planEvacuation, type Evacuation, withGuestsAt} from '../guests.ts';
+import {isServer, combineParts} from '../parts.ts';
+import {forecastAll, type PlanStart, underHa} from '../state/start.ts';
 import {hasWatchdogs} from '../../procedures/ha.ts';
 
-export type Assessment = Evacuation & {
-	readonly start: Start;
+export type StopAssessment = Evacuation & {
+	readonly start: PlanStart;
 	readonly parts: readonly Failure[];
 	/** The network with the guests where they are during the stop. */
 	readonly network: Network;
@@ -37,10 +37,10 @@ export type Assessment = Evacuation & {
 	readonly allLosses: readonly Loss[];
 };
 
-export function assess(start: Start, parts: readonly Failure[]): Assessment {
+export function assessStop(start: PlanStart, parts: readonly Failure[]): StopAssessment {
 	const {design, down, maintenance, off, isHaDisarmed} = start;
 	const nodes = parts.filter(isServer).flatMap(({dead}) => [...dead]);
-	const evacuation = evacuate(start.network, {
+	const evacuation = planEvacuation(start.network, {
 		nodes,
 		surviving: start.surviving,
 		closed: maintenance,
@@ -48,13 +48,13 @@ export function assess(start: Start, parts: readonly Failure[]): Assessment {
 		tied: start.live?.unmovable,
 	});
 	const network = withGuestsAt(start.network, evacuation.moves);
-	const failure = together(design, [...down, ...parts]);
+	const failure = combineParts(design, [...down, ...parts]);
 	const [before, after] = forecastAll(underHa(network, isHaDisarmed), [
-		together(design, down),
+		combineParts(design, down),
 		failure,
 	]) as readonly [Forecast, Forecast];
 	const surviving = after.surviving;
-	const removal = removalBy([failure.damage]);
+	const removal = removalOfDamage([failure.damage]);
 	const reportedElsewhere = new Set([
 		...evacuation.pinned.map(({name}) => name),
 		...evacuation.stuck.map(({guest}) => guest.name),
@@ -88,7 +88,7 @@ export function assess(start: Start, parts: readonly Failure[]): Assessment {
  */
 function usersLeftBehind(network: Network, {moves}: Evacuation): readonly Loss[] {
 	const used = new Set(usedGuests(network));
-	const removal = removalBy([]);
+	const removal = removalOfDamage([]);
 	return [...moves].flatMap(([guest, server]): readonly Loss[] => {
 		if (!used.has(guest)) {
 			return [];
@@ -108,7 +108,7 @@ function usersLeftBehind(network: Network, {moves}: Evacuation): readonly Loss[]
 }
 
 /** Whether HA must be disarmed, because a node loses quorum or a stopped switch carries corosync (pve-docs, ha-manager). */
-export function needsDisarming({start, parts, outvoted, moves}: Assessment): boolean {
+export function needsDisarming({start, parts, outvoted, moves}: StopAssessment): boolean {
 	const {design} = start;
 	const ringEnds = design.cluster?.rings.flatMap(({addresses}) => addresses) ?? [];
 	const ringSwitches = design.segments

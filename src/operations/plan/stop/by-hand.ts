@@ -9,10 +9,10 @@ import {freeMemoryBytes} from '../../../model/workload/capacity.ts';
 import {haGuests} from '../../../model/workload/ha-rules.ts';
 import {isProxmoxNode} from '../../procedures/servers.ts';
 import {isKeptApartFrom, withGuestsAt} from '../guests.ts';
-import type {Assessment} from './assess.ts';
+import type {StopAssessment} from './assess.ts';
 
 /** The nodes that take guests during the stop. */
-function openNodes({start, halted}: Assessment): readonly DeviceId[] {
+function openNodes({start, halted}: StopAssessment): readonly DeviceId[] {
 	const {network, surviving, maintenance} = start;
 	return memberIds(network).filter(
 		node =>
@@ -33,7 +33,7 @@ function isAllowedByRules(network: Network, {name}: Guest, node: DeviceId): bool
 }
 
 /** Where an admin would put the HA guests that the manager cannot place. One that returns to its node by itself is left out. */
-export function placesByHand(assessment: Assessment): ReadonlyMap<Guest, DeviceId> {
+export function placesByHand(assessment: StopAssessment): ReadonlyMap<Guest, DeviceId> {
 	const {start, stuck, moves} = assessment;
 	const places = new Map<Guest, DeviceId>();
 	const guests = stuck
@@ -63,7 +63,7 @@ export function placesByHand(assessment: Assessment): ReadonlyMap<Guest, DeviceI
 }
 
 /** The guests that are shut down for their local disks alone. Proxmox VE can copy those during a migration (pve-docs, qm.adoc). */
-export function copyableGuests(assessment: Assessment): readonly Guest[] {
+export function copyableGuests(assessment: StopAssessment): readonly Guest[] {
 	const {start, network, pinned} = assessment;
 	const suits = (guest: Guest, node: DeviceId): boolean =>
 		isAllowedByRules(network, guest, node) &&

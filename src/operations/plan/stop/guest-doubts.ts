@@ -1,16 +1,16 @@
 /** Finds reasons in a running cluster's state why guests may not be able to move as forecast. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {Live} from '../state/live.types.ts';
-import {type Migration, refusalAt} from '../migrations.ts';
-import type {Assessment} from './assess.ts';
+import {type PlannedMigration, refusalAt} from '../migrations.ts';
+import type {StopAssessment} from './assess.ts';
 import {sum} from '../../../core/lists.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {formatBytes} from '../../../core/quantity-text.ts';
-import {named} from '../../../engines/outcome/words.ts';
+import {formatNameList} from '../../../engines/outcome/words.ts';
 
 /** Returns the doubts as clauses that follow "Cannot tell: ". */
-export function doubtsAboutGuests(assessment: Assessment, live: Live): readonly string[] {
+export function doubtsAboutGuests(assessment: StopAssessment, live: Live): readonly string[] {
 	const {design} = assessment.start;
 	const hasHaGuests = (live.ha?.occupied.size ?? 0) > 0;
 	return [
@@ -25,7 +25,7 @@ export function doubtsAboutGuests(assessment: Assessment, live: Live): readonly 
 	];
 }
 
-function doubtsAboutTargets({moves}: Assessment, live: Live): readonly string[] {
+function doubtsAboutTargets({moves}: StopAssessment, live: Live): readonly string[] {
 	return [...groupBy([...moves], ([, node]) => node)].flatMap(([node, coming]) => {
 		const storages = live.withoutStorage.get(node) ?? [];
 		const neededBytes = sum(coming.map(([{memoryBytes}]) => memoryBytes));
@@ -33,7 +33,7 @@ function doubtsAboutTargets({moves}: Assessment, live: Live): readonly string[] 
 		return [
 			...(storages.length === 0
 				? []
-				: [`guests may move to ${node}, where ${named(storages)} is not active`]),
+				: [`guests may move to ${node}, where ${formatNameList(storages)} is not active`]),
 			...(neededBytes <= freeBytes
 				? []
 				: [
@@ -44,7 +44,7 @@ function doubtsAboutTargets({moves}: Assessment, live: Live): readonly string[] 
 }
 
 /** The sizes are those that the guests see. A thin volume may need less, so this is no certain refusal. */
-function doubtsAboutSpace({moves}: Assessment, live: Live): readonly string[] {
+function doubtsAboutSpace({moves}: StopAssessment, live: Live): readonly string[] {
 	const copies = [...moves].flatMap(([{name}, node]) =>
 		(live.migratability.get(name)?.targetAt(node).copies ?? []).map(copy => ({...copy, node})),
 	);
@@ -58,11 +58,11 @@ function doubtsAboutSpace({moves}: Assessment, live: Live): readonly string[] {
 	});
 }
 
-const isInService = ({start, surviving}: Assessment, node: DeviceId): boolean =>
+const isInService = ({start, surviving}: StopAssessment, node: DeviceId): boolean =>
 	surviving.powered.has(node) && !start.maintenance.has(node);
 
 /** Lists each move with its possible targets. The HA manager may pick any node in service that the guest's rules allow. */
-export function migrationsOf(assessment: Assessment): readonly Migration[] {
+export function listPlannedMigrations(assessment: StopAssessment): readonly PlannedMigration[] {
 	return [...assessment.moves].map(([guest, target]) => {
 		const others = guest.highlyAvailable ? guest.group : [];
 		return {
@@ -73,8 +73,8 @@ export function migrationsOf(assessment: Assessment): readonly Migration[] {
 }
 
 /** Describes the obstacles on all possible targets. The HA manager does not know them, so it may pick any node that the guest's real rules allow. */
-function possibleObstacles(assessment: Assessment, live: Live): readonly string[] {
-	return migrationsOf(assessment).flatMap(({guest: {name, highlyAvailable}, targets}) => {
+function possibleObstacles(assessment: StopAssessment, live: Live): readonly string[] {
+	return listPlannedMigrations(assessment).flatMap(({guest: {name, highlyAvailable}, targets}) => {
 		const refusals = targets.flatMap(node => {
 			const why = refusalAt(live, name, node);
 			return why === null ? [] : {node, why};

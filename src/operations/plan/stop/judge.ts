@@ -2,22 +2,22 @@
 import {formatCommand} from '../../../core/design-commands.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {shellLine} from '../../../core/shell-line.ts';
-import {removalBy} from '../../../judge/impact/forecast/index.ts';
+import {removalOfDamage} from '../../../judge/impact/forecast/index.ts';
 import {
-	causeOf,
+	findRootCause,
 	isHarm,
 	isQuorumLoss,
 	isStorageLoss,
 	type Loss,
 } from '../../../judge/impact/index.ts';
-import {worstFirst} from '../../../judge/impact/words/index.ts';
+import {describeWorstLosses} from '../../../judge/impact/words/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
-import {named, nodesText} from '../../../engines/outcome/words.ts';
+import {formatNameList, nodesText} from '../../../engines/outcome/words.ts';
 import {guestWords} from '../../procedures/guests.ts';
 import {whyStuck, withGuestsAt, withoutGuests} from '../guests.ts';
-import {namesOf, serverPart, together} from '../parts.ts';
-import {hangingGuests, type Start, startOf} from '../state/start.ts';
-import {assess, type Assessment} from './assess.ts';
+import {formatPartNames, serverPart, combineParts} from '../parts.ts';
+import {hangingGuests, type PlanStart, startOf} from '../state/start.ts';
+import {assessStop, type StopAssessment} from './assess.ts';
 import {placesByHand} from './by-hand.ts';
 import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
@@ -33,20 +33,20 @@ export type Objection = {
 };
 
 /** Returns the objection to a stop, or `null` if it keeps quorum and storage, and has room for the guests. */
-export function objectionTo(assessment: Assessment): Objection | null {
+export function findObjection(assessment: StopAssessment): Objection | null {
 	const reason = whyNot(assessment);
 	return reason === null ? null : {reason, ...remedyFor(assessment)};
 }
 
-const certainLossesOf = ({losses}: Assessment): readonly Loss[] =>
+const certainLossesOf = ({losses}: StopAssessment): readonly Loss[] =>
 	losses.filter(loss => isHarm(loss) && loss.assumed !== true);
 
-export const lostAlready = ({losses}: Start): readonly Loss[] =>
+export const lostAlready = ({losses}: PlanStart): readonly Loss[] =>
 	losses.filter(loss => isQuorumLoss(loss) || isStorageLoss(loss));
 
-function whyNot(assessment: Assessment): string | null {
+function whyNot(assessment: StopAssessment): string | null {
 	const {start} = assessment;
-	const already = worstFirst(start.network, lostAlready(start));
+	const already = describeWorstLosses(start.network, lostAlready(start));
 	if (already !== null) {
 		return `even before the stop, ${already}`;
 	}
@@ -59,8 +59,8 @@ function whyNot(assessment: Assessment): string | null {
 }
 
 /** Guests leave before the stop, so only the parts that are down already are in their way. Pacemaker migrates none of its own. */
-function whyNoMigration({start: {design, down}, moves}: Assessment): string | null {
-	const removal = removalBy([together(design, down).damage]);
+function whyNoMigration({start: {design, down}, moves}: StopAssessment): string | null {
+	const removal = removalOfDamage([combineParts(design, down).damage]);
 	const lost = [...moves]
 		.filter(([{highlyAvailable}]) => !highlyAvailable || haManagerOf(design) !== 'pacemaker')
 		.map(([guest, to]) => ({guest, from: guest.server, to}))
@@ -74,9 +74,9 @@ function whyNoMigration({start: {design, down}, moves}: Assessment): string | nu
 		: `${lost.guest.name} has no path to migrate from ${lost.from} to ${lost.to}`;
 }
 
-function whyHarmful(assessment: Assessment): string | null {
+function whyHarmful(assessment: StopAssessment): string | null {
 	const {start, network, stuck} = assessment;
-	const harm = worstFirst(network, certainLossesOf(assessment));
+	const harm = describeWorstLosses(network, certainLossesOf(assessment));
 	const cutOff = outvotedWithGuests(assessment);
 	const outvoted = `${nodesText(network, cutOff)} would lose quorum with guests running`;
 	if (harm !== null) {
@@ -91,7 +91,11 @@ function whyHarmful(assessment: Assessment): string | null {
 	return cutOff.length === 0 ? null : outvoted;
 }
 
-export const outvotedWithGuests = ({outvoted, network, start}: Assessment): readonly DeviceId[] =>
+export const outvotedWithGuests = ({
+	outvoted,
+	network,
+	start,
+}: StopAssessment): readonly DeviceId[] =>
 	outvoted.filter(node =>
 		network.workload.services.some(({name, server}) => server === node && !start.off.has(name)),
 	);
@@ -100,11 +104,11 @@ export const outvotedWithGuests = ({outvoted, network, start}: Assessment): read
 const REPAIRS_TRIED_MAX = 8;
 
 /** A remedy is offered only after the forecast has shown that it helps. */
-function remedyFor(assessment: Assessment): Omit<Objection, 'reason'> {
+function remedyFor(assessment: StopAssessment): Omit<Objection, 'reason'> {
 	const {start, parts} = assessment;
 	const {down, maintenance, design} = start;
-	const isAllowed = (from: Start, stopped = parts): boolean =>
-		whyNot(assess(from, stopped)) === null;
+	const isAllowed = (from: PlanStart, stopped = parts): boolean =>
+		whyNot(assessStop(from, stopped)) === null;
 	const repairs = [
 		...(down.length > 1 ? down.slice(0, REPAIRS_TRIED_MAX).map(part => [part]) : []),
 		...(down.length > 0 ? [down] : []),
@@ -113,7 +117,7 @@ function remedyFor(assessment: Assessment): Omit<Objection, 'reason'> {
 		isAllowed(startOf({...start, down: down.filter(part => !some.includes(part))})),
 	);
 	if (repair !== undefined) {
-		return {first: `bring ${namesOf(repair)} back first`};
+		return {first: `bring ${formatPartNames(repair)} back first`};
 	}
 	if (maintenance.size > 0 && isAllowed(startOf({...start, maintenance: new Set()}))) {
 		return {first: `take ${nodesText(design, [...maintenance])} out of maintenance first`};
@@ -128,7 +132,7 @@ function remedyFor(assessment: Assessment): Omit<Objection, 'reason'> {
 	if (isLocal && nodes.length > 0 && isAllowed(start, [...nodes, ...parts])) {
 		const flags = shellLine(nodes.flatMap(node => ['--stop', nameInId(node)]));
 		return {
-			first: `evacuate and shut down ${namesOf(nodes)} first`,
+			first: `evacuate and shut down ${formatPartNames(nodes)} first`,
 			advice: [`With \`${flags}\` added, this command has the steps for all of it.`],
 		};
 	}
@@ -138,15 +142,15 @@ function remedyFor(assessment: Assessment): Omit<Objection, 'reason'> {
 	return {first: null, advice: generalAdvice(assessment)};
 }
 
-function remedyForStuckGuests(assessment: Assessment): Omit<Objection, 'reason'> | null {
+function remedyForStuckGuests(assessment: StopAssessment): Omit<Objection, 'reason'> | null {
 	const {start, parts} = assessment;
-	const helps = (network: Start['network']): boolean =>
-		whyNot(assess({...start, network}, parts)) === null;
+	const helps = (network: PlanStart['network']): boolean =>
+		whyNot(assessStop({...start, network}, parts)) === null;
 	const byHand = placesByHand(assessment);
 	if (byHand.size > 0 && helps(withGuestsAt(start.network, byHand))) {
 		const moves = [...byHand].map(([{name}, node]) => `${name} to ${node}`);
 		return {
-			first: `migrate ${named(moves)} by hand first`,
+			first: `migrate ${formatNameList(moves)} by hand first`,
 			advice: [
 				'Maintenance mode alone would try the unfit node again and again. The steps below include the migration by hand.',
 				'A strict HA rule with the nodes that suit a guest makes the answer yes.',
@@ -159,7 +163,7 @@ function remedyForStuckGuests(assessment: Assessment): Omit<Objection, 'reason'>
 	const names = keptApart.map(({guest}) => guest.name);
 	if (names.length > 0 && helps(withoutGuests(start.network, names))) {
 		return {
-			first: `shut ${named(names)} down first, or disable that HA rule for the time of the work`,
+			first: `shut ${formatNameList(names)} down first, or disable that HA rule for the time of the work`,
 			advice: [
 				'The HA manager refuses a migration against its rules, also one by hand. The steps below include the shutdown.',
 			],
@@ -169,7 +173,7 @@ function remedyForStuckGuests(assessment: Assessment): Omit<Objection, 'reason'>
 }
 
 /** The nodes whose guests the stop would harm. */
-function nodesInTheWay(assessment: Assessment): readonly DeviceId[] {
+function nodesInTheWay(assessment: StopAssessment): readonly DeviceId[] {
 	const harmed = new Set(certainLossesOf(assessment).map(({subject}) => subject));
 	const homes = assessment.network.workload.services
 		.filter(({name}) => harmed.has(name))
@@ -177,10 +181,10 @@ function nodesInTheWay(assessment: Assessment): readonly DeviceId[] {
 	return [...new Set([...homes, ...outvotedWithGuests(assessment)])];
 }
 
-function generalAdvice(assessment: Assessment): readonly string[] {
+function generalAdvice(assessment: StopAssessment): readonly string[] {
 	const {start, stuck} = assessment;
 	const harm = [...lostAlready(start), ...certainLossesOf(assessment)];
-	const cause = causeOf(harm, harm);
+	const cause = findRootCause(harm, harm);
 	if (cause === undefined) {
 		return stuck.length === 0
 			? []

@@ -1,17 +1,17 @@
 /** Warns if the migrations that empty a node would fill the queues of all remaining corosync links. */
 import {formatDurationMs} from '../../../core/units.ts';
-import {removalBy} from '../../../judge/impact/forecast/index.ts';
+import {removalOfDamage} from '../../../judge/impact/forecast/index.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';
-import {loadsOf, loadTitle} from '../../../model/workload/traffic/loads.ts';
+import {listTrafficLoads, loadTitle} from '../../../model/workload/traffic/loads.ts';
 import {fullestTitle, worstRoundTrip} from '../../../model/workload/traffic/round-trips.ts';
-import {together} from '../parts.ts';
-import type {Assessment} from './assess.ts';
+import {combineParts} from '../parts.ts';
+import type {StopAssessment} from './assess.ts';
 
 /**
  * Describes the delay on the best remaining link, or returns `null` if some link stays within the design's limit. For
  * a link that exceeds the limit even when idle, only the added delay counts.
  */
-export function migrationDelay({start, moves}: Assessment): string | null {
+export function migrationDelay({start, moves}: StopAssessment): string | null {
 	const {design, down, surviving} = start;
 	const limits = design.requirements.lines.filter(({metric}) => metric === 'rtt');
 	const nodes = new Set(
@@ -21,14 +21,14 @@ export function migrationDelay({start, moves}: Assessment): string | null {
 		return null;
 	}
 	const limitMs = Math.min(...limits.map(({value}) => value));
-	const removal = removalBy([together(design, down).damage]);
+	const removal = removalOfDamage([combineParts(design, down).damage]);
 	const rings = (design.cluster?.rings ?? []).filter(({addresses}) => {
 		const [from, ...others] = addresses.filter(
 			({device}) => surviving.quorate?.has(device) === true,
 		);
 		return from !== undefined && others.every(to => ringPath(design, {from, to}, removal) !== null);
 	});
-	const loads = loadsOf(design).filter(
+	const loads = listTrafficLoads(design).filter(
 		({kind, node}) => kind === 'migration' && node !== null && nodes.has(node),
 	);
 	const trips = rings.map(ring => worstRoundTrip(design, {ring, loads, failure: null}));

@@ -1,19 +1,19 @@
 /** Finds objections to a stop in the states of a running cluster that the forecast does not model. */
 import {joined, oneOrMany} from '../../../core/text.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {copyLayout, shortageOf} from '../../../model/network/queries/ceph-copies.ts';
+import {copyLayout, findCopyShortage} from '../../../model/network/queries/ceph-copies.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';
-import {named, nodesText} from '../../../engines/outcome/words.ts';
+import {formatNameList, nodesText} from '../../../engines/outcome/words.ts';
 import type {LiveLink, Live} from '../state/live.types.ts';
 import {allVotes} from '../../../model/network/queries/votes.ts';
 import {osdHostsAmong} from '../../procedures/ceph.ts';
 import {refusalAt} from '../migrations.ts';
-import type {Assessment} from './assess.ts';
+import type {StopAssessment} from './assess.ts';
 import type {Objection} from './judge.ts';
 import {cutOffHosts} from './stop-steps.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 
-export function liveObjection(assessment: Assessment): Objection | null {
+export function liveObjection(assessment: StopAssessment): Objection | null {
 	const {live} = assessment.start;
 	const rules = [
 		noQuorum,
@@ -29,7 +29,7 @@ export function liveObjection(assessment: Assessment): Objection | null {
 }
 
 /** Explains a lack of votes by a removed node that corosync still expects. The forecast alone would blame the design. */
-export function staleVotes({start, surviving}: Assessment, found: Objection): Objection {
+export function staleVotes({start, surviving}: StopAssessment, found: Objection): Objection {
 	const {live, network} = start;
 	const {expected = 0, total = 0} = live?.votes ?? {};
 	const known = network.cluster === null ? expected : allVotes(network.cluster);
@@ -43,7 +43,7 @@ export function staleVotes({start, surviving}: Assessment, found: Objection): Ob
 }
 
 /** Objects if the cluster has no quorum now. That can happen with enough votes, while corosync waits for all nodes. */
-const noQuorum = (_: Assessment, {votes}: Live): Objection | null =>
+const noQuorum = (_: StopAssessment, {votes}: Live): Objection | null =>
 	votes === null || votes.isQuorate
 		? null
 		: {
@@ -53,7 +53,7 @@ const noQuorum = (_: Assessment, {votes}: Live): Objection | null =>
 
 /** Whether a pair would still have a path on some link that `mayWork`. */
 export function keepsLink(
-	{start, removal}: Assessment,
+	{start, removal}: StopAssessment,
 	ends: LiveLink['ends'],
 	mayWork: (linkNumber: number) => boolean,
 ): boolean {
@@ -71,7 +71,7 @@ export function keepsLink(
 export const isBetween = ({ends}: LiveLink, [first, second]: LiveLink['ends']): boolean =>
 	ends.includes(first) && ends.includes(second);
 
-function lastLink(assessment: Assessment, {links}: Live): Objection | null {
+function lastLink(assessment: StopAssessment, {links}: Live): Objection | null {
 	const broken = links.filter(({isConnected}) => !isConnected);
 	const fatal = broken.find(
 		({ends}) =>
@@ -91,7 +91,7 @@ function lastLink(assessment: Assessment, {links}: Live): Objection | null {
 }
 
 /** Objects if the stop would leave Ceph too few copies. Only complete copies count, as for `ceph osd ok-to-stop`. */
-function cephCopies(assessment: Assessment, {ceph, osds}: Live): Objection | null {
+function cephCopies(assessment: StopAssessment, {ceph, osds}: Live): Objection | null {
 	const {start, halted} = assessment;
 	const leaving = osdHostsAmong(start.network, [...halted, ...cutOffHosts(assessment)]);
 	const layout = copyLayout(start.network);
@@ -103,13 +103,17 @@ function cephCopies(assessment: Assessment, {ceph, osds}: Live): Objection | nul
 		(osds?.get(host) ?? []).filter(({isUp, isIn}) => !isUp && (isIn || !isClean)).map(({id}) => id);
 	const isThere = (host: DeviceId): boolean =>
 		assessment.surviving.powered.has(host) && !leaving.includes(host);
-	const shortage = shortageOf(layout, isThere, host => isThere(host) && downOn(host).length === 0);
+	const shortage = findCopyShortage(
+		layout,
+		isThere,
+		host => isThere(host) && downOn(host).length === 0,
+	);
 	const hosts = [...(osds?.keys() ?? [])];
 	const others = hosts.filter(isThere).flatMap(downOn);
 	if (shortage !== null && others.length > 0) {
 		return {
 			reason:
-				`${named(others)} ${oneOrMany(others, 'is', 'are')} down, ` +
+				`${formatNameList(others)} ${oneOrMany(others, 'is', 'are')} down, ` +
 				`so some of Ceph’s data would have ${shortage.left} of the ${shortage.needed} copies that a write needs`,
 			first: 'bring those OSDs back first, or wait until Ceph has rebuilt their copies',
 		};
@@ -137,7 +141,7 @@ function cephCopies(assessment: Assessment, {ceph, osds}: Live): Objection | nul
 const isRecovering = (unclean: readonly string[], downOsds: readonly string[]): boolean =>
 	unclean.some(state => downOsds.length === 0 || !/ active\+undersized(\+degraded)?$/.test(state));
 
-function haNotReady({start, moves, halted}: Assessment, {ha}: Live): Objection | null {
+function haNotReady({start, moves, halted}: StopAssessment, {ha}: Live): Objection | null {
 	if (ha === null) {
 		return null;
 	}
@@ -145,7 +149,7 @@ function haNotReady({start, moves, halted}: Assessment, {ha}: Live): Objection |
 		return {
 			reason:
 				ha.busy.length > 0
-					? `the HA manager is still at work on ${named(ha.busy)}`
+					? `the HA manager is still at work on ${formatNameList(ha.busy)}`
 					: 'HA is still disarming, and some watchdogs may be armed',
 			first: 'wait until `ha-manager status` shows that it has finished',
 		};
@@ -171,7 +175,7 @@ function haNotReady({start, moves, halted}: Assessment, {ha}: Live): Objection |
 			};
 }
 
-function cephBlocked(_: Assessment, {ceph}: Live): Objection | null {
+function cephBlocked(_: StopAssessment, {ceph}: Live): Objection | null {
 	return ceph === null || ceph.blocks.length === 0
 		? null
 		: {
@@ -180,7 +184,7 @@ function cephBlocked(_: Assessment, {ceph}: Live): Objection | null {
 			};
 }
 
-function managerSilent({start, moves}: Assessment, {ha}: Live): Objection | null {
+function managerSilent({start, moves}: StopAssessment, {ha}: Live): Objection | null {
 	const targets = [...moves].flatMap(([guest, node]) => (guest.highlyAvailable ? node : []));
 	const silent = targets.find(node => ha?.silent.has(node) === true);
 	if (targets.length > 0 && ha?.isMasterSilent === true) {
@@ -197,7 +201,7 @@ function managerSilent({start, moves}: Assessment, {ha}: Live): Objection | null
 			};
 }
 
-const lockedGuest = ({moves, pinned}: Assessment, live: Live): Objection | null =>
+const lockedGuest = ({moves, pinned}: StopAssessment, live: Live): Objection | null =>
 	lockAmong([...moves.keys(), ...pinned], live);
 
 /** Objects if a guest is locked, because it can then neither migrate nor shut down. */
@@ -211,7 +215,7 @@ export function lockAmong(guests: readonly Guest[], {locks}: Live): Objection | 
 			};
 }
 
-function unfitTarget({moves}: Assessment, live: Live): Objection | null {
+function unfitTarget({moves}: StopAssessment, live: Live): Objection | null {
 	for (const [{name}, target] of moves) {
 		const why =
 			live.obstacles.get(name)?.find(({node, isCertain}) => node === target && isCertain)?.why ??

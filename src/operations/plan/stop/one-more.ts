@@ -4,22 +4,22 @@ import {groupBy} from '../../../core/group-by.ts';
 import {type Failure, tableFailuresOf} from '../../../judge/impact/catalogue/index.ts';
 import {
 	addedLosses,
-	causeOf,
+	findRootCause,
 	damagesData,
 	type Loss,
 	severityOf,
 	stopsMoreThanGuests,
 } from '../../../judge/impact/index.ts';
-import {failuresText, worstFirst} from '../../../judge/impact/words/index.ts';
-import {together} from '../parts.ts';
+import {failuresText, describeWorstLosses} from '../../../judge/impact/words/index.ts';
+import {combineParts} from '../parts.ts';
 import {forecastAll, underHa} from '../state/start.ts';
 import {failureKind, nameInId} from '../../../model/network/failure-ids.ts';
-import {type Assessment, needsDisarming} from './assess.ts';
+import {type StopAssessment, needsDisarming} from './assess.ts';
 
 export type Further = {readonly failure: Failure; readonly losses: readonly Loss[]};
 
 /** Every failure of the impact table that is not part of the stop, with the losses that it adds. */
-export function furtherFailures(assessment: Assessment): readonly Further[] {
+export function furtherFailures(assessment: StopAssessment): readonly Further[] {
 	const {start, parts, network, allLosses} = assessment;
 	const gone = [...start.down, ...parts];
 	const failures = tableFailuresOf(start.design).filter(
@@ -27,7 +27,7 @@ export function furtherFailures(assessment: Assessment): readonly Further[] {
 	);
 	const forecasts = forecastAll(
 		underHa(network, start.isHaDisarmed || needsDisarming(assessment)),
-		failures.map(failure => together(start.design, [...gone, failure])),
+		failures.map(failure => combineParts(start.design, [...gone, failure])),
 	);
 	return failures.map((failure, index) => ({
 		failure,
@@ -38,7 +38,10 @@ export function furtherFailures(assessment: Assessment): readonly Further[] {
 const LINES_MAX = 5;
 
 /** Failures of one kind and cause share a line, the worst first. */
-export function oneMoreLines({network}: Assessment, all: readonly Further[]): readonly string[] {
+export function oneMoreLines(
+	{network}: StopAssessment,
+	all: readonly Further[],
+): readonly string[] {
 	const harmful = all
 		.filter(({losses}) => losses.length > 0)
 		.map(further => ({...further, weight: weightOf(further.losses)}))
@@ -46,7 +49,7 @@ export function oneMoreLines({network}: Assessment, all: readonly Further[]): re
 	const groups = [
 		...groupBy(
 			harmful,
-			({failure, losses}) => `${failureKind(failure)} ${causeOf(losses, losses) ?? ''}`,
+			({failure, losses}) => `${failureKind(failure)} ${findRootCause(losses, losses) ?? ''}`,
 		).values(),
 	];
 	const lines = groups.slice(0, LINES_MAX).map(([worst, ...others]) => {
@@ -55,8 +58,10 @@ export function oneMoreLines({network}: Assessment, all: readonly Further[]): re
 			named,
 			all.map(({failure}) => failure),
 		);
-		const text = worstFirst(network, worst.losses) ?? '';
-		const haveSameLosses = others.every(({losses}) => worstFirst(network, losses) === text);
+		const text = describeWorstLosses(network, worst.losses) ?? '';
+		const haveSameLosses = others.every(
+			({losses}) => describeWorstLosses(network, losses) === text,
+		);
 		const example = haveSameLosses
 			? ''
 			: ` (the worst is ${nameInId(worst.failure).replace(/\/.*/, '')})`;

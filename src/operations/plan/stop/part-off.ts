@@ -7,7 +7,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {faultSteps} from '../expected.ts';
-import {allowedMs} from '../../../model/network/times.ts';
+import {allowedTimeMs} from '../../../model/network/times.ts';
 
 /** The assumed time to switch a part off or on by hand. */
 /** The timetable allows this long for pressing a button, or for plugging a cable in and seeing its link. */
@@ -57,7 +57,7 @@ export function partOff(
 			}),
 			commands: [],
 			check: after.check,
-			durationMs: isCable ? BY_HAND_MS : allowedMs(network, 'switch-boot') + heldMs,
+			durationMs: isCable ? BY_HAND_MS : allowedTimeMs(network, 'switch-boot') + heldMs,
 			// A switch that is back takes a while to forward, and no expectation would wait for that.
 			scenario: [
 				...faults.map(({id}) => ({heal: id})),

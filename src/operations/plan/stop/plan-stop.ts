@@ -2,31 +2,31 @@
 import {capital, oneOrMany} from '../../../core/text.ts';
 import type {Failure} from '../../../judge/impact/catalogue/index.ts';
 import {isHarm, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
-import {worstFirst} from '../../../judge/impact/words/index.ts';
+import {describeWorstLosses} from '../../../judge/impact/words/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
-import {isServer, namesOf} from '../parts.ts';
+import {isServer, formatPartNames} from '../parts.ts';
 import type {Plan, Section} from '../plan.types.ts';
 import {sentence} from '../render/words.ts';
-import type {Start} from '../state/start.ts';
+import type {PlanStart} from '../state/start.ts';
 import {frameOf, healthStep} from '../expected.ts';
-import {assess, type Assessment} from './assess.ts';
+import {assessStop, type StopAssessment} from './assess.ts';
 import {withMigrationCondition} from '../migrations.ts';
-import {migrationsOf} from './guest-doubts.ts';
-import {objectionTo} from './judge.ts';
+import {listPlannedMigrations} from './guest-doubts.ts';
+import {findObjection} from './judge.ts';
 import {liveObjection, staleVotes} from './objections.ts';
 import {furtherFailures, oneMoreLines} from './one-more.ts';
 import {stopSteps} from './stop-steps.ts';
 import {unreadThatMatters} from './unread.ts';
-import {assumptionsOf, costLines, keptText, lostLines, restarted} from './words.ts';
+import {listStopAssumptions, costLines, keptText, lostLines, restartedGuestsOf} from './words.ts';
 
-export function planStop(start: Start, parts: readonly Failure[]): Plan {
-	const assessment = assess(start, parts);
+export function planStop(start: PlanStart, parts: readonly Failure[]): Plan {
+	const assessment = assessStop(start, parts);
 	const {answer, reason, sections, unforeseen = null} = verdictOn(assessment);
 	const isNetwork = !parts.every(isServer);
 	const plan: Plan = {
 		schemaVersion: 1,
 		name: scenarioName(['stop', ...parts.map(nameInId)]),
-		title: `Stop ${namesOf(parts)}`,
+		title: `Stop ${formatPartNames(parts)}`,
 		design: start.file,
 		answer,
 		reason: reason ?? keptText([assessment]),
@@ -38,10 +38,10 @@ export function planStop(start: Start, parts: readonly Failure[]): Plan {
 			...(unforeseen === null ? [oneMoreSection(assessment, 'One more failure meanwhile')] : []),
 		],
 		steps: [healthStep(start, {isNetwork}), ...stopSteps(assessment, {isReboot: false})],
-		assumptions: assumptionsOf(start, [assessment]),
-		scenario: frameOf(start, {hasRestarts: restarted(assessment).length > 0}),
+		assumptions: listStopAssumptions(start, [assessment]),
+		scenario: frameOf(start, {hasRestarts: restartedGuestsOf(assessment).length > 0}),
 	};
-	return withMigrationCondition(plan, start, migrationsOf(assessment));
+	return withMigrationCondition(plan, start, listPlannedMigrations(assessment));
 }
 
 export type StopAnswer = Pick<Plan, 'answer' | 'sections'> & {
@@ -51,8 +51,8 @@ export type StopAnswer = Pick<Plan, 'answer' | 'sections'> & {
 	readonly unforeseen?: string;
 };
 
-export function verdictOn(assessment: Assessment): StopAnswer {
-	const foreseen = objectionTo(assessment);
+export function verdictOn(assessment: StopAssessment): StopAnswer {
+	const foreseen = findObjection(assessment);
 	const objection =
 		foreseen === null ? liveObjection(assessment) : staleVotes(assessment, foreseen);
 	if (objection !== null) {
@@ -89,8 +89,8 @@ export function verdictOn(assessment: Assessment): StopAnswer {
  * Lists the guesses that prevent a yes: what an import guessed or dropped, and harm that depends on where the users
  * are assumed to be.
  */
-function guesses({network, losses, halted, failure}: Assessment): readonly string[] {
-	const users = worstFirst(
+function guesses({network, losses, halted, failure}: StopAssessment): readonly string[] {
+	const users = describeWorstLosses(
 		network,
 		losses.filter(loss => isHarm(loss) && loss.assumed === true),
 	);
@@ -115,14 +115,14 @@ function guesses({network, losses, halted, failure}: Assessment): readonly strin
 	];
 }
 
-export const lostSection = (start: Start): Section => ({
+export const lostSection = (start: PlanStart): Section => ({
 	id: 'lost',
 	title: 'Lost already',
 	lines: lostLines(start),
 });
 
 /** Lists what one more failure would cost. The list is empty if quorum or storage is already lost. */
-export function oneMoreSection(assessment: Assessment, title: string): Section {
+export function oneMoreSection(assessment: StopAssessment, title: string): Section {
 	const isLost = assessment.allLosses.some(loss => isQuorumLoss(loss) || isStorageLoss(loss));
 	return {
 		id: 'one-more-failure',

@@ -3,7 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {isHarm, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {guestsText, named} from '../../../engines/outcome/words.ts';
+import {guestsText, formatNameList} from '../../../engines/outcome/words.ts';
 import {migrationJob} from '../../../model/workload/traffic/jobs.ts';
 import {isHaManaged} from '../../../engines/interface/cluster-daemons.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
@@ -22,15 +22,15 @@ import {
 	keepsStorage,
 	runningMembers,
 } from '../expected.ts';
-import {type Bracket, faultId, merged, nested, run} from '../../procedures/shell.ts';
+import {type Bracket, faultId, mergeCommandBlocks, nested, runOn} from '../../procedures/shell.ts';
 import {quorumCommand} from '../../procedures/health.ts';
-import {type Gate, mayGoDown, serversOff, updateStep} from '../../procedures/power.ts';
+import {type Checkpoint, mayGoDown, serversOff, updateStep} from '../../procedures/power.ts';
 import {partOff} from './part-off.ts';
-import {type Assessment, needsDisarming} from './assess.ts';
+import {type StopAssessment, needsDisarming} from './assess.ts';
 import {copyableGuests, placesByHand} from './by-hand.ts';
 import {outvotedWithGuests} from './judge.ts';
-import {migrationsOf} from './guest-doubts.ts';
-import {checkOfMigrations, type Migration} from '../migrations.ts';
+import {listPlannedMigrations} from './guest-doubts.ts';
+import {checkOfMigrations, type PlannedMigration} from '../migrations.ts';
 import {stopCost, tieTexts} from './words.ts';
 import {joined} from '../../../core/text.ts';
 
@@ -42,7 +42,7 @@ type StopOptions = {
 
 /** Returns the steps of a stop. Guests leave before HA is disarmed, since a disarmed manager moves nothing. */
 export function stopSteps(
-	assessment: Assessment,
+	assessment: StopAssessment,
 	{isReboot, isDisarmed}: StopOptions,
 ): readonly PlanStep[] {
 	const {start, parts, halted} = assessment;
@@ -61,13 +61,13 @@ export function stopSteps(
 	const disarms = isDisarmed !== true && needsDisarming(assessment);
 	const disarmId = faultId(design, 'disarm', first === undefined ? '' : nameInId(first));
 	// While only the servers are off, less is lost than during the whole stop.
-	const interim: Gate = {check: gates.during.check, expect: {wait: 'settled'}};
-	const byHand = [...placesByHand(assessment)].map(([guest, node]): Migration => ({
+	const interim: Checkpoint = {check: gates.during.check, expect: {wait: 'settled'}};
+	const byHand = [...placesByHand(assessment)].map(([guest, node]): PlannedMigration => ({
 		guest,
 		targets: [node],
 	}));
 	return nested([
-		checkOfMigrations(start, [...byHand, ...migrationsOf(assessment)], 'stop'),
+		checkOfMigrations(start, [...byHand, ...listPlannedMigrations(assessment)], 'stop'),
 		...halted.flatMap(node => [...unsticking(assessment, node), ...emptying(assessment, node)]),
 		...(isReboot ? halted.map(server => updateStep(design, server)) : []),
 		disarms ? disarming(start, disarmId) : null,
@@ -94,21 +94,21 @@ export function stopSteps(
 }
 
 /** Adds a check of corosync's links, because quorum alone does not show whether a spare link remains. */
-function withLinks(gate: Gate, {start, surviving}: Assessment): Gate {
+function withLinks(gate: Checkpoint, {start, surviving}: StopAssessment): Checkpoint {
 	const quorate = [...(surviving.quorate ?? [])];
 	if (start.design.cluster?.transport !== 'knet' || quorate.length < 2) {
 		return gate;
 	}
 	const text = `${gate.check.text} Each quorate node is still connected on at least one link.`;
-	const commands = merged([
+	const commands = mergeCommandBlocks([
 		...gate.check.commands,
-		...run(quorate.slice(0, 1), 'corosync-cfgtool -n'),
+		...runOn(quorate.slice(0, 1), 'corosync-cfgtool -n'),
 	]);
 	return {...gate, check: {text, commands}};
 }
 
 /** Returns the servers that keep running but lose access to Ceph. */
-export const cutOffHosts = ({start, surviving}: Assessment): readonly DeviceId[] =>
+export const cutOffHosts = ({start, surviving}: StopAssessment): readonly DeviceId[] =>
 	[...(start.surviving.users.get('ceph') ?? [])].filter(
 		host => surviving.powered.has(host) && surviving.users.get('ceph')?.has(host) !== true,
 	);
@@ -117,7 +117,7 @@ export const cutOffHosts = ({start, surviving}: Assessment): readonly DeviceId[]
 const MIGRATION_MS_MIN = 30_000;
 
 /** The steps for stuck guests, shown when the answer is no. The scenario leaves them out, so that `prove` shows the reason. */
-function unsticking(assessment: Assessment, node: DeviceId): readonly Bracket[] {
+function unsticking(assessment: StopAssessment, node: DeviceId): readonly Bracket[] {
 	const {network} = assessment.start;
 	const places = placesByHand(assessment);
 	const moves = [...places].filter(([{server}]) => server === node);
@@ -133,7 +133,7 @@ function unsticking(assessment: Assessment, node: DeviceId): readonly Bracket[] 
 	].map(({open, close}) => ({open: {...open, scenario: []}, close: {...close, scenario: []}}));
 }
 
-function emptying(assessment: Assessment, node: DeviceId): readonly (Bracket | null)[] {
+function emptying(assessment: StopAssessment, node: DeviceId): readonly (Bracket | null)[] {
 	const {start, moves, pinned} = assessment;
 	const {network, design, maintenance} = start;
 	const leaving = [...moves].filter(([{server}]) => server === node);
@@ -183,7 +183,7 @@ function emptying(assessment: Assessment, node: DeviceId): readonly (Bracket | n
 	];
 }
 
-function whyStaying(assessment: Assessment, guests: readonly Guest[]): string {
+function whyStaying(assessment: StopAssessment, guests: readonly Guest[]): string {
 	const {live} = assessment.start;
 	const copyable = copyableGuests(assessment).filter(guest => guests.includes(guest));
 	const others = guests
@@ -194,9 +194,9 @@ function whyStaying(assessment: Assessment, guests: readonly Guest[]): string {
 	);
 	return [
 		...tieTexts(assessment.start, guests).map(text => `${text}.`),
-		others.length > 0 && `No other node suits the disks and HA rules of ${named(others)}.`,
+		others.length > 0 && `No other node suits the disks and HA rules of ${formatNameList(others)}.`,
 		copyable.length > 0 &&
-			`To avoid the downtime, you can try to migrate ${named(copyable.map(({name}) => name))} instead, with ${joined(commands)}. ` +
+			`To avoid the downtime, you can try to migrate ${formatNameList(copyable.map(({name}) => name))} instead, with ${joined(commands)}. ` +
 				'That copies the local disks, so the target needs a storage of the same name with enough free space, and the memory.',
 	]
 		.filter(text => text !== false)
@@ -204,7 +204,7 @@ function whyStaying(assessment: Assessment, guests: readonly Guest[]): string {
 }
 
 /** Returns the check and the expectation during the stop. They describe a safe stop, so that an unsafe one fails in `prove`. */
-function duringGate(assessment: Assessment): Gate {
+function duringGate(assessment: StopAssessment): Checkpoint {
 	const {start, surviving, outvoted, losses} = assessment;
 	const {design} = start;
 	const running = runningMembers(start).filter(node => surviving.powered.has(node));
@@ -223,7 +223,7 @@ function duringGate(assessment: Assessment): Gate {
 
 /** The check during a stop, which tells the operator to expect what the plan predicts. */
 function duringCheck(
-	{start: {design}, surviving, losses}: Assessment,
+	{start: {design}, surviving, losses}: StopAssessment,
 	running: readonly DeviceId[],
 ): Instruction {
 	const quorate = running.filter(node => surviving.quorate?.has(node) === true);
@@ -243,9 +243,9 @@ function duringCheck(
 	];
 	return {
 		text: `${signs.join('; ')}.`,
-		commands: merged([
-			...run(quorate.slice(0, 1), quorumCommand(design)),
-			...run(monitors.slice(0, 1), 'ceph pg stat'),
+		commands: mergeCommandBlocks([
+			...runOn(quorate.slice(0, 1), quorumCommand(design)),
+			...runOn(monitors.slice(0, 1), 'ceph pg stat'),
 		]),
 	};
 }

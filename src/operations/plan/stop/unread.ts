@@ -6,7 +6,7 @@ import {formatCommand} from '../../../core/design-commands.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {type Failure, tableFailuresOf} from '../../../judge/impact/catalogue/index.ts';
-import {removalBy} from '../../../judge/impact/forecast/index.ts';
+import {removalOfDamage} from '../../../judge/impact/forecast/index.ts';
 import {addedLosses, isHarm, isStorageLoss, type Loss} from '../../../judge/impact/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import {reachesArbiter} from '../../../model/network/queries/arbiter.ts';
@@ -14,19 +14,19 @@ import {portKey} from '../../../model/network/queries/lookup.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import type {Cable, Network} from '../../../model/network/network.types.ts';
 import {haManagerOf, guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import {named, nodesText} from '../../../engines/outcome/words.ts';
+import {formatNameList, nodesText} from '../../../engines/outcome/words.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
-import {together} from '../parts.ts';
+import {combineParts} from '../parts.ts';
 import type {Live} from '../state/live.types.ts';
 import {forecastAll, underHa} from '../state/start.ts';
 import {osdHostsAmong} from '../../procedures/ceph.ts';
-import type {Assessment} from './assess.ts';
+import type {StopAssessment} from './assess.ts';
 import {isBetween, keepsLink} from './objections.ts';
 import {cutOffHosts} from './stop-steps.ts';
 import {doubtsAboutGuests} from './guest-doubts.ts';
 
 /** Returns clauses that follow "Cannot tell: ". Each names an unread state, and says how to find it out. */
-export function unreadThatMatters(assessment: Assessment): readonly string[] {
+export function unreadThatMatters(assessment: StopAssessment): readonly string[] {
 	const {live} = assessment.start;
 	return live === null
 		? []
@@ -45,7 +45,7 @@ const LINKS =
 	'corosync’s links were not read (`corosync-cfgtool -n`, which `--ssh` runs and reports lack)';
 const CEPH = 'Ceph’s health was not read (`ceph status` and `ceph osd tree`)';
 
-function unreadStates(assessment: Assessment, live: Live): readonly string[] {
+function unreadStates(assessment: StopAssessment, live: Live): readonly string[] {
 	const {start, halted, moves} = assessment;
 	const {design, network} = start;
 	const hosts = osdHostsAmong(network, [...halted, ...cutOffHosts(assessment)]);
@@ -53,7 +53,7 @@ function unreadStates(assessment: Assessment, live: Live): readonly string[] {
 	const others = halted.flatMap(node => live.otherGuests.get(node) ?? []);
 	return [
 		live.strangers.length > 0 &&
-			`the cluster has ${named(live.strangers)}, which the design lacks; \`${formatCommand('audit', design)}\` shows the differences`,
+			`the cluster has ${formatNameList(live.strangers)}, which the design lacks; \`${formatCommand('audit', design)}\` shows the differences`,
 		design.cluster !== null && live.votes === null && VOTES,
 		hosts.length > 0 &&
 			(live.ceph === null || hosts.some(host => live.osds?.has(host) !== true)) &&
@@ -61,14 +61,14 @@ function unreadStates(assessment: Assessment, live: Live): readonly string[] {
 		live.ceph?.hasError === true && 'Ceph is in `HEALTH_ERR`; `ceph health detail` says why',
 		movesHaGuests && live.ha === null && unreadHa(design),
 		others.length > 0 &&
-			`${nodesText(design, halted)} also runs ${named(others)}, which the design lacks; import the cluster again`,
+			`${nodesText(design, halted)} also runs ${formatNameList(others)}, which the design lacks; import the cluster again`,
 		doubtfulLink(assessment, live),
 		...assessment.parts.map(part => live.down.find(lost => lost.part.id === part.id)?.sign),
 	].filter(text => typeof text === 'string');
 }
 
 /** Reports Ceph services that are not modelled and would lose their last daemon. Their users are unknown, so that is a doubt and not a "no". */
-function lastCephDaemons(assessment: Assessment, live: Live): readonly string[] {
+function lastCephDaemons(assessment: StopAssessment, live: Live): readonly string[] {
 	const {halted, surviving} = assessment;
 	const leaving = [...halted, ...cutOffHosts(assessment)];
 	const isGone = (host: DeviceId): boolean =>
@@ -92,7 +92,7 @@ const unreadHa = (design: Network): string =>
 		: 'it was not read which nodes are in standby; add the output of `cibadmin -Q` with `--report`';
 
 /** Reports two nodes whose links were not read. A link that is down between pve1 and pve2 may also be down between pve1 and pve3. */
-function doubtfulLink(assessment: Assessment, {links}: Live): string | null {
+function doubtfulLink(assessment: StopAssessment, {links}: Live): string | null {
 	const members = [...(assessment.surviving.quorate ?? [])];
 	const broken = links.filter(({isConnected}) => !isConnected);
 	const pairs = members.flatMap((member, index) =>
@@ -107,13 +107,13 @@ function doubtfulLink(assessment: Assessment, {links}: Live): string | null {
 			: pairs.find(ends => !keepsLink(assessment, ends, isSure(ends)));
 	return pair === undefined
 		? null
-		: `a corosync link is down elsewhere, and those between ${named(pair)} were not read; add \`--ssh\` for one of them`;
+		: `a corosync link is down elsewhere, and those between ${formatNameList(pair)} were not read; add \`--ssh\` for one of them`;
 }
 
 /** Sites and shared risks consist of parts that are looked at one by one. */
 const COMPOSITE: readonly Failure['kind'][] = ['site', 'shared-risk'];
 
-function unreadParts(assessment: Assessment, live: Live): readonly string[] {
+function unreadParts(assessment: StopAssessment, live: Live): readonly string[] {
 	const {start, parts, network, allLosses} = assessment;
 	const {design, down} = start;
 	const candidates = tableFailuresOf(design).filter(
@@ -123,8 +123,8 @@ function unreadParts(assessment: Assessment, live: Live): readonly string[] {
 	const forecasts = forecastAll(
 		underHa(network, start.isHaDisarmed),
 		candidates.flatMap(candidate => [
-			together(design, [...down, candidate]),
-			together(design, [...down, candidate, ...parts]),
+			combineParts(design, [...down, candidate]),
+			combineParts(design, [...down, candidate, ...parts]),
 		]),
 	);
 	const gaps = candidates.flatMap((failure, index) => {
@@ -153,7 +153,7 @@ function unreadParts(assessment: Assessment, live: Live): readonly string[] {
 	return [
 		...states,
 		...[...unseen.values()].map(
-			some => `this stop relies on ${named(some.map(nameInId))}, whose state was not read`,
+			some => `this stop relies on ${formatNameList(some.map(nameInId))}, whose state was not read`,
 		),
 	];
 }
@@ -163,7 +163,7 @@ function isShownByDeviceVote(design: Network, {votes}: Live, failure: Failure): 
 	if (votes === null || (design.cluster?.qdevice ?? null) === null) {
 		return false;
 	}
-	const removal = removalBy([failure.damage]);
+	const removal = removalOfDamage([failure.damage]);
 	return [...votes.members.keys()].some(
 		node =>
 			!votes.withoutDeviceVote.includes(node) &&

@@ -4,41 +4,41 @@ import {groupBy} from '../../../core/group-by.ts';
 import {capital, joined, oneOrMany} from '../../../core/text.ts';
 import {
 	addedLosses,
-	basisOf,
+	usersBasisOf,
 	type Consequence,
 	isQuorumLoss,
 	isStorageLoss,
 	type Loss,
-	worstOf,
+	worstConsequence,
 } from '../../../judge/impact/index.ts';
-import {worstFirst} from '../../../judge/impact/words/index.ts';
+import {describeWorstLosses} from '../../../judge/impact/words/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {named, nodesText} from '../../../engines/outcome/words.ts';
+import {formatNameList, nodesText} from '../../../engines/outcome/words.ts';
 import {serverMemory} from '../../../model/workload/capacity.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {guestWords} from '../../procedures/guests.ts';
 import {restartsToMove, whyStuck, withHaDisarmed} from '../guests.ts';
-import {isServer, namesOf} from '../parts.ts';
+import {isServer, formatPartNames} from '../parts.ts';
 import type {StepCost} from '../../procedures/step.types.ts';
 import {sentence} from '../render/words.ts';
 import type {Live} from '../state/live.types.ts';
-import {forecast, type Start} from '../state/start.ts';
-import {type Assessment, needsDisarming} from './assess.ts';
+import {forecastFailure, type PlanStart} from '../state/start.ts';
+import {type StopAssessment, needsDisarming} from './assess.ts';
 import {copyableGuests} from './by-hand.ts';
 import {migrationDelay} from './migration-load.ts';
 
-export const restarted = ({start, moves}: Assessment): readonly Guest[] =>
+export const restartedGuestsOf = ({start, moves}: StopAssessment): readonly Guest[] =>
 	[...moves.keys()].filter(guest => restartsToMove(start.design, guest));
 
 /** Describes what one or several stops keep, such as "quorum and storage are kept, and the guests have room". */
-export function keptText(assessments: readonly [Assessment, ...Assessment[]]): string {
+export function keptText(assessments: readonly [StopAssessment, ...StopAssessment[]]): string {
 	const {design} = assessments[0].start;
 	const kept = [
 		...(design.cluster === null ? [] : ['quorum']),
 		...(sharedStores(design).length === 0 ? [] : ['storage']),
 	];
-	const moved = assessments.flatMap(restarted);
+	const moved = assessments.flatMap(restartedGuestsOf);
 	const outvoted = [...new Set(assessments.flatMap(assessment => assessment.outvoted))];
 	const stops = [
 		...(outvoted.length === 0 ? [] : [outvotedText(design, outvoted)]),
@@ -62,7 +62,7 @@ export function keptText(assessments: readonly [Assessment, ...Assessment[]]): s
 }
 
 /** Says how the guests fare where none is shut down or restarted. Whether one that migrates keeps running is not known. */
-function undisturbedText(assessments: readonly [Assessment, ...Assessment[]]): string {
+function undisturbedText(assessments: readonly [StopAssessment, ...StopAssessment[]]): string {
 	const {design, off} = assessments[0].start;
 	const targets = assessments.flatMap(({moves}) => [...moves.values()]);
 	if (targets.length === 0) {
@@ -74,7 +74,9 @@ function undisturbedText(assessments: readonly [Assessment, ...Assessment[]]): s
 const outvotedText = (network: Network, nodes: readonly string[]): string =>
 	`${nodesText(network, nodes)} ${oneOrMany(nodes, 'is', 'are')} cut off from the cluster meanwhile`;
 
-function shutdownTexts(assessments: readonly [Assessment, ...Assessment[]]): readonly string[] {
+function shutdownTexts(
+	assessments: readonly [StopAssessment, ...StopAssessment[]],
+): readonly string[] {
 	const {network} = assessments[0].start;
 	const copyable = assessments.flatMap(copyableGuests);
 	const tied = assessments.flatMap(({pinned}) => pinned).filter(guest => !copyable.includes(guest));
@@ -88,10 +90,12 @@ function shutdownTexts(assessments: readonly [Assessment, ...Assessment[]]): rea
 }
 
 /** Says what the reports show against the migration of these guests, once for those with the same obstacle. */
-export function tieTexts({live}: Start, some: readonly Guest[]): readonly string[] {
+export function tieTexts({live}: PlanStart, some: readonly Guest[]): readonly string[] {
 	const names = some.map(({name}) => name);
 	return [...groupBy(names, name => live?.unmovable.get(name))].flatMap(([why, same]) =>
-		why === undefined ? [] : `${named(same)} ${oneOrMany(same, 'is', 'are')} not migrated: ${why}`,
+		why === undefined
+			? []
+			: `${formatNameList(same)} ${oneOrMany(same, 'is', 'are')} not migrated: ${why}`,
 	);
 }
 
@@ -99,15 +103,18 @@ const restartText = (network: Network, some: readonly Guest[]): string =>
 	`${guestWords(network, some)} ${oneOrMany(some, 'restarts', 'restart')} to move`;
 
 /** Describes the cost of a stop. `unforeseen` is harm that the cluster's state shows but the forecast does not. */
-export function costLines(assessment: Assessment, unforeseen: string | null): readonly string[] {
+export function costLines(
+	assessment: StopAssessment,
+	unforeseen: string | null,
+): readonly string[] {
 	const {start, network, moves, stuck, losses} = assessment;
-	const moved = restarted(assessment);
+	const moved = restartedGuestsOf(assessment);
 	const live = [...moves.keys()].filter(guest => !moved.includes(guest));
 	const targets = [...new Set(live.flatMap(guest => moves.get(guest) ?? []))];
 	const delay = migrationDelay(assessment);
 	const texts = [
 		unforeseen,
-		worstFirst(network, losses),
+		describeWorstLosses(network, losses),
 		disarmedText(assessment),
 		...stuck.slice(0, 3).map(stuckGuest => whyStuck(start.network, stuckGuest)),
 		...shutdownTexts([assessment]),
@@ -126,19 +133,19 @@ export function costLines(assessment: Assessment, unforeseen: string | null): re
 }
 
 /** The losses that remain when the plan disarms the watchdogs, or `null` if disarming does not apply. */
-function lossesWhileDisarmed(assessment: Assessment): readonly Loss[] | null {
+function lossesWhileDisarmed(assessment: StopAssessment): readonly Loss[] | null {
 	const {network, failure, losses, outvoted, start, pinned} = assessment;
 	if (outvoted.length === 0 || losses.length === 0 || !needsDisarming(assessment)) {
 		return null;
 	}
-	return addedLosses(forecast(withHaDisarmed(network), failure).losses, start.losses).filter(
+	return addedLosses(forecastFailure(withHaDisarmed(network), failure).losses, start.losses).filter(
 		({subject}) => !pinned.some(({name}) => name === subject),
 	);
 }
 
-function disarmedText(assessment: Assessment): string | null {
+function disarmedText(assessment: StopAssessment): string | null {
 	const left = lossesWhileDisarmed(assessment);
-	const rest = worstFirst(assessment.network, left ?? []);
+	const rest = describeWorstLosses(assessment.network, left ?? []);
 	return (
 		left &&
 		`With HA disarmed, as in the steps below, no node is reset${rest === null ? '' : `, but ${rest}`}`
@@ -151,7 +158,7 @@ function redundancyTexts({
 	halted,
 	outvoted,
 	losses,
-}: Assessment): readonly string[] {
+}: StopAssessment): readonly string[] {
 	if (losses.some(loss => isQuorumLoss(loss) || isStorageLoss(loss))) {
 		return [];
 	}
@@ -167,7 +174,7 @@ function redundancyTexts({
 	];
 }
 
-function onlyManagerText({start: {live}, halted}: Assessment): string | null {
+function onlyManagerText({start: {live}, halted}: StopAssessment): string | null {
 	const managers = live?.ceph?.managers ?? [];
 	return managers.length > 0 && managers.every(node => halted.includes(node))
 		? `Ceph has no manager other than that on ${joined(managers)}. Disks work without one, but \`ceph status\` shows old figures meanwhile`
@@ -175,11 +182,11 @@ function onlyManagerText({start: {live}, halted}: Assessment): string | null {
 }
 
 /** The cost of the step in which the part is off. */
-export function stopCost(assessment: Assessment): StepCost | null {
+export function stopCost(assessment: StopAssessment): StepCost | null {
 	const {network} = assessment;
 	const losses = lossesWhileDisarmed(assessment) ?? assessment.losses;
-	const text = worstFirst(network, losses);
-	const consequence: Consequence = worstOf(losses);
+	const text = describeWorstLosses(network, losses);
+	const consequence: Consequence = worstConsequence(losses);
 	return text === null ? null : {consequence, text: sentence(network, text)};
 }
 
@@ -190,13 +197,14 @@ export function lostLines({
 	maintenance,
 	losses,
 	live,
-}: Start): readonly string[] {
+}: PlanStart): readonly string[] {
 	const read = live?.down ?? [];
 	const stated = down.filter(({id}) => !read.some(({part}) => part.id === id));
 	const names = [...maintenance];
-	const harm = worstFirst(network, losses);
+	const harm = describeWorstLosses(network, losses);
 	return [
-		stated.length > 0 && `${namesOf(stated)} ${oneOrMany(stated, 'is', 'are')} down, as you state`,
+		stated.length > 0 &&
+			`${formatPartNames(stated)} ${oneOrMany(stated, 'is', 'are')} down, as you state`,
 		...read.map(({sign}) => sign),
 		...(live === null ? [] : corosyncTexts(live)),
 		live !== null && uncleanText(live),
@@ -231,13 +239,16 @@ const uncleanText = ({ceph}: Live): string | null =>
 const unarmedText = ({ha}: Live): string | null =>
 	ha === null || ha.state === 'armed' ? null : `HA is ${ha.state}`;
 
-export function assumptionsOf(start: Start, assessments: readonly Assessment[]): readonly string[] {
+export function listStopAssumptions(
+	start: PlanStart,
+	assessments: readonly StopAssessment[],
+): readonly string[] {
 	const {design, network, down} = start;
 	const targets = new Set(assessments.flatMap(({moves}) => [...moves.values()]));
 	const unsized = [...targets].filter(node => !serverMemory(design).has(node));
 	const isUsersWayOpen =
 		design.workload.services.length > 0 &&
-		basisOf(design).basis === 'unknown' &&
+		usersBasisOf(design).basis === 'unknown' &&
 		assessments.some(({parts}) => !parts.every(isServer));
 	const lostHosts = (network.workload.ceph?.osdHosts ?? [])
 		.map(({device}) => device)
@@ -270,7 +281,7 @@ export function assumptionsOf(start: Start, assessments: readonly Assessment[]):
 }
 
 /** Lists what is assumed because the running cluster was not read, or only in part. */
-function readingAssumptions({design, down, live}: Start): readonly string[] {
+function readingAssumptions({design, down, live}: PlanStart): readonly string[] {
 	const unplaced = design.workload.services.filter(({name}) => live?.guests.has(name) !== true);
 	return [
 		live === null

@@ -7,7 +7,7 @@ import {exampleText} from '../openers.ts';
 import {Paragraph} from '../prose.tsx';
 import {opened} from '../store.ts';
 import {DRAFT_IN_THE_WAY} from '../work/editing.ts';
-import {current, draft} from '../work/history.ts';
+import {currentWork, draft} from '../work/history.ts';
 import {savedWorks} from '../work/saved.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
 
@@ -55,7 +55,7 @@ export function Compare({onClose}: DialogProps) {
 }
 
 function listCandidates(): readonly Candidate[] {
-	const {id, texts = [], at = 0} = current.value ?? {};
+	const {id, texts = [], at = 0} = currentWork.value ?? {};
 	const ownDesign = (title: string, text: string | undefined): Candidate => ({
 		group: 'Your designs',
 		title,

@@ -1,7 +1,7 @@
 /** The dialog that asks which network a new cable is for. */
 import {capital} from '../../../core/text.ts';
-import {type CableChoice, cableChoices, type Ends} from '../../edit/networks.ts';
-import type {Stage} from '../store.ts';
+import {type CableChoice, cableChoices, type NewCableEnds} from '../../edit/networks.ts';
+import type {DrawnDesign} from '../store.ts';
 import {askedCable} from '../work/cabling.ts';
 import {edit} from '../work/editing.ts';
 import {Dialog} from './dialog.tsx';
@@ -14,8 +14,8 @@ export function NewCable({
 	drawn: {spec, plan},
 	ends,
 }: {
-	readonly drawn: Stage;
-	readonly ends: Ends;
+	readonly drawn: DrawnDesign;
+	readonly ends: NewCableEnds;
 }) {
 	const choose = (subnet: string | null): void => {
 		close();

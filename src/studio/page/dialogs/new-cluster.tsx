@@ -11,7 +11,7 @@ import {
 	offeredChoices,
 	PART_QUESTIONS,
 	PLACE_FORMS,
-	placeQuestions,
+	placeQuestionsFor,
 	PURPOSE_QUESTIONS,
 	QUESTIONS,
 	RATES,
@@ -183,7 +183,7 @@ export function NewCluster({onClose}: DialogProps) {
 }
 
 function Places({choices}: {readonly choices: Partial<Answers>}) {
-	return placeQuestions(choices).map(question => (
+	return placeQuestionsFor(choices).map(question => (
 		<label key={question} title={capital(PLACE_FORMS)}>
 			{question}
 			<input name="places" placeholder="such as Munich, fsn1 or 15 km" spellcheck={false} />

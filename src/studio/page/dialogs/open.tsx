@@ -1,11 +1,11 @@
 /** The dialog that opens another cluster: a saved one, the user's files, an example, or a failure that really happened. */
 import {useState} from 'preact/hooks';
 import {groupBy} from '../../../core/group-by.ts';
-import {standingWords, VERDICT_TONES} from '../../../report/words.ts';
+import {describeVerdict, VERDICT_TONES} from '../../../report/words.ts';
 import {type Example, gallery, incidents} from '../examples.ts';
 import {openFiles, openFromGallery, playIncident} from '../openers.ts';
-import {openDesign, openWork} from '../work/editing.ts';
-import {current, ownFile} from '../work/history.ts';
+import {openDesignInWorker, openWork} from '../work/editing.ts';
+import {currentWork, ownFile} from '../work/history.ts';
 import {forget, savedWorks, type Work} from '../work/saved.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
 
@@ -19,7 +19,7 @@ export function Open({onClose}: DialogProps) {
 			: [
 					{
 						title: 'The file that the studio was started with',
-						open: () => openDesign(file, 'example'),
+						open: () => openDesignInWorker(file, 'example'),
 					},
 				]),
 		...gallery
@@ -90,7 +90,9 @@ function Cards({
 						>
 							<img src={`designs/${name}.svg`} alt="" loading="lazy" />
 							<span>{about}</span>{' '}
-							<small class={VERDICT_TONES[verdict]}>{standingWords({verdict, missesTwoMs})}</small>
+							<small class={VERDICT_TONES[verdict]}>
+								{describeVerdict({verdict, missesTwoMs})}
+							</small>
 						</button>
 					</li>
 				))}
@@ -157,7 +159,7 @@ function Saved({onClose}: DialogProps) {
 								})}
 							</time>
 						</button>
-						{work.id !== current.value?.id && (
+						{work.id !== currentWork.value?.id && (
 							<button type="button" class="remove" onClick={() => remove(work)}>
 								{doomed === work ? 'Really delete' : 'Delete'}
 							</button>

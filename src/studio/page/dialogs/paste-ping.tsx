@@ -2,8 +2,8 @@
 import {useState} from 'preact/hooks';
 import {TONE_MARKS} from '../../../report/words.ts';
 import {Paragraph, Prose} from '../prose.tsx';
-import {forecast, isForecastOld, opened} from '../store.ts';
-import {addPing, type PingAnswer} from '../work/editing.ts';
+import {latestForecast, isForecastOld, opened} from '../store.ts';
+import {submitPing, type PingAnswer} from '../work/editing.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
 
 export function PastePing({onClose}: DialogProps) {
@@ -17,7 +17,7 @@ export function PastePing({onClose}: DialogProps) {
 		].map(name => form.get(name) as string);
 		const between = [first, second].filter(name => name !== '');
 		setAnswer(
-			await addPing({
+			await submitPing({
 				output,
 				between: between.length === 0 ? undefined : between,
 				over: over === '' ? undefined : over,
@@ -86,7 +86,7 @@ function Outcome({isDone, note}: PingAnswer) {
 	}
 	const latency = isForecastOld.value
 		? undefined
-		: forecast.value?.answers.find(({id}) => id === 'latency');
+		: latestForecast.value?.answers.find(({id}) => id === 'latency');
 	return (
 		<div class="pinged" role="status">
 			<div dangerouslySetInnerHTML={{__html: note}} />

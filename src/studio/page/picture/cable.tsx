@@ -1,15 +1,15 @@
 import type {Cable} from '../../../model/network/network.types.ts';
 import {isDark} from '../../../report/replay.ts';
 import {px} from '../../../report/drawing/svg.ts';
-import {cableName} from '../../story/card.ts';
+import {describeCableState} from '../../story/card.ts';
 import {isSelected, press} from '../hands.ts';
-import {mode, scene, type Stage} from '../store.ts';
+import {mode, scene, type DrawnDesign} from '../store.ts';
 import {buttonProps} from './button.ts';
 import {middleOf} from '../../../report/picture/lines.ts';
 import {lineShapes, pointsText} from '../../../report/picture/shapes.ts';
 import {Shapes} from './shapes.tsx';
 
-type Props = {readonly cable: Cable; readonly index: number; readonly drawn: Stage};
+type Props = {readonly cable: Cable; readonly index: number; readonly drawn: DrawnDesign};
 
 export function CableButton({cable, index, drawn: {network, plan}}: Props) {
 	const line = plan.cables.get(cable.id);
@@ -26,7 +26,9 @@ export function CableButton({cable, index, drawn: {network, plan}}: Props) {
 	return (
 		<g
 			class={`cable ${state} ${dark} ${isSelected({kind: 'cable', id: cable.id}) ? 'chosen' : ''}`}
-			aria-label={isBuilding ? `${cable.kind} ${cable.id}` : cableName(network, cable, now)}
+			aria-label={
+				isBuilding ? `${cable.kind} ${cable.id}` : describeCableState(network, cable, now)
+			}
 			{...buttonProps(() => press({kind: 'cable', id: cable.id}))}
 		>
 			{/* A line that runs straight has no width, and would be no target for who explores by touch. */}

@@ -1,6 +1,6 @@
 import {useComputed} from '@preact/signals';
 import type {Device} from '../../../model/network/network.types.ts';
-import {px, shortened} from '../../../report/drawing/svg.ts';
+import {px, shortenLabel} from '../../../report/drawing/svg.ts';
 import type {Icon} from '../../../report/picture/picture.types.ts';
 import {shortNames} from '../../../report/picture/names.ts';
 import {iconShape, outlineShapes, textArea} from '../../../report/picture/shapes.ts';
@@ -8,11 +8,11 @@ import {ICON, NAME_CHARACTER_WIDTH} from '../../../report/picture/units.ts';
 import {NAME_MARGIN} from '../../play/layout.ts';
 import {designCard, deviceCard, type NodeCard} from '../../story/card.ts';
 import {isSelected, press} from '../hands.ts';
-import {isReplay, mode, resetsDueMs, scene, shownSecond, type Stage} from '../store.ts';
+import {isReplay, mode, resetsDueMs, scene, shownSecond, type DrawnDesign} from '../store.ts';
 import {buttonProps} from './button.ts';
 import {Shapes, zoom} from './shapes.tsx';
 
-type Props = {readonly device: Device; readonly drawn: Stage};
+type Props = {readonly device: Device; readonly drawn: DrawnDesign};
 
 /** The time from a watchdog's last update until it resets its server (watchdog-mux.c). */
 const FULL_COUNTDOWN_MS = 70_000;
@@ -94,7 +94,7 @@ function Label({area: {x, y, width}, icon, name, card, scale}: LabelProps) {
 			</text>{' '}
 			{hasDetail && (
 				<text class={width < 150 ? 'word small' : 'word'} x={x + 10} y={y + 38}>
-					{shortened(card.word, Math.floor((width - 14) / 5.4))}
+					{shortenLabel(card.word, Math.floor((width - 14) / 5.4))}
 				</text>
 			)}
 		</>

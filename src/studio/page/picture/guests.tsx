@@ -1,8 +1,8 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {shortNames} from '../../../report/picture/names.ts';
 import {GUEST_HEIGHT, GUESTS_TOP} from '../../play/layout.ts';
-import type {Guest} from '../../play/scene.ts';
-import {guests, type Stage} from '../store.ts';
+import type {SceneGuest} from '../../play/scene.ts';
+import {guests, type DrawnDesign} from '../store.ts';
 
 const MARGIN = 10;
 const GAP = 4;
@@ -11,9 +11,13 @@ const TEXT = {px: 11, letterEm: 0.62};
 
 /** What keeps a guest from its work, the worst first. */
 const GUEST_PROBLEMS = [
-	{class: 'away', word: 'down', hits: ({on}: Guest) => on === null},
-	{class: 'stalled', word: 'stalled', hits: ({stalledBy}: Guest) => stalledBy !== undefined},
-	{class: 'unreached', word: 'unreachable', hits: ({unreached}: Guest) => unreached !== undefined},
+	{class: 'away', word: 'down', hits: ({on}: SceneGuest) => on === null},
+	{class: 'stalled', word: 'stalled', hits: ({stalledBy}: SceneGuest) => stalledBy !== undefined},
+	{
+		class: 'unreached',
+		word: 'unreachable',
+		hits: ({unreached}: SceneGuest) => unreached !== undefined,
+	},
 ] as const;
 
 type Chip = {
@@ -29,7 +33,7 @@ type Chip = {
 };
 
 /** Draws each guest in its server, and animates its move to another. A guest that runs nowhere stays where it was, crossed out. */
-export function Guests({drawn}: {readonly drawn: Stage}) {
+export function GuestChips({drawn}: {readonly drawn: DrawnDesign}) {
 	const chips = [...groupBy(guests.value, ({at}) => at)]
 		.flatMap(([server, serverGuests]) => chipsOf(drawn, server, serverGuests))
 		// An element that changes its place in the document is not animated.
@@ -56,9 +60,9 @@ export function Guests({drawn}: {readonly drawn: Stage}) {
 
 /** Returns the chips of a node's guests. Guests that do not fit are counted in the last row. */
 function chipsOf(
-	{plan, seats, network}: Stage,
+	{plan, seats, network}: DrawnDesign,
 	server: string,
-	serverGuests: readonly Guest[],
+	serverGuests: readonly SceneGuest[],
 ): readonly Chip[] {
 	const box = plan.devices.get(server);
 	if (box === undefined) {

@@ -2,13 +2,13 @@
 import {useLayoutEffect, useRef} from 'preact/hooks';
 import {px} from '../../../report/drawing/svg.ts';
 import {chosen} from '../hands.ts';
-import {isBusy, mode, room, scene, stage, type Stage} from '../store.ts';
+import {isBusy, mode, room, scene, stage, type DrawnDesign} from '../store.ts';
 import {CableButton} from './cable.tsx';
 import {DeviceButton} from './device.tsx';
-import {Guests} from './guests.tsx';
+import {GuestChips} from './guests.tsx';
 import {Risks} from './risks.tsx';
 import {Token} from './token.tsx';
-import {Wiring} from './wiring.tsx';
+import {WiringHandles} from './wiring.tsx';
 import {busShape, groundShapes, labelShapes, lineShapes} from '../../../report/picture/shapes.ts';
 import {Shapes, ViewControls, zoom} from './shapes.tsx';
 
@@ -16,7 +16,7 @@ const PADDING_PX = 12;
 /** The size is rounded to this step, so that not every pixel lays the picture out again. */
 const STEP_PX = 8;
 
-export function Picture() {
+export function ClusterPicture() {
 	const place = useRef<HTMLDivElement>(null);
 	useLayoutEffect(() => {
 		// The outer box: scroll bars come and go with the picture's size, and must not change it.
@@ -58,7 +58,7 @@ function deselect({target}: MouseEvent): void {
 	}
 }
 
-function Drawing({drawn}: {readonly drawn: Stage}) {
+function Drawing({drawn}: {readonly drawn: DrawnDesign}) {
 	const {network, plan} = drawn;
 	const {x, y, width, height} = plan.view;
 	const scale = drawn.scale * zoom.value;
@@ -83,14 +83,14 @@ function Drawing({drawn}: {readonly drawn: Stage}) {
 				<DeviceButton key={device.id} device={device} drawn={drawn} />
 			))}
 			<Risks drawn={drawn} />
-			<Guests drawn={drawn} />
-			{isBuilding && <Wiring drawn={drawn} />}
+			<GuestChips drawn={drawn} />
+			{isBuilding && <WiringHandles drawn={drawn} />}
 		</svg>
 	);
 }
 
 /** Sites, buses and tunnels, which nobody clicks. */
-function Ground({network, plan}: Stage) {
+function Ground({network, plan}: DrawnDesign) {
 	const {tunnels = [], devices = []} = (mode.value === 'break' ? scene.value?.moment : null) ?? {};
 	const isOff = (device: string): boolean =>
 		devices[network.devices.findIndex(({id}) => id === device)] === 'down';

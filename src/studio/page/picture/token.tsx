@@ -4,13 +4,13 @@
  */
 import {useEffect, useMemo, useRef} from 'preact/hooks';
 import type {Point} from '../../../report/picture/picture.types.ts';
-import {type Hop, tokenRounds} from '../../play/token-way.ts';
-import {isPaused, scene, type Stage} from '../store.ts';
+import {type TokenHop, tokenRounds} from '../../play/token-way.ts';
+import {isPaused, scene, type DrawnDesign} from '../store.ts';
 import {pointAlong} from '../../../report/picture/lines.ts';
 
 const HOP_MS = 900;
 
-export function Token({drawn}: {readonly drawn: Stage}) {
+export function Token({drawn}: {readonly drawn: DrawnDesign}) {
 	const now = scene.value;
 	const key = now === null ? '' : wayKey(now);
 	const rounds = useMemo(
@@ -63,7 +63,7 @@ function Runner({hops}: {readonly hops: readonly (readonly Point[] | null)[]}) {
 }
 
 /** The cables of a hop as one line; each may be drawn from either end. */
-function lineOf({plan}: Stage, {from, cables}: Hop): readonly Point[] | null {
+function lineOf({plan}: DrawnDesign, {from, cables}: TokenHop): readonly Point[] | null {
 	const start = plan.devices.get(from);
 	if (cables === null || start === undefined) {
 		return null;

@@ -7,7 +7,7 @@ import type {Cable} from '../../../model/network/network.types.ts';
 import type {Point, Rectangle} from '../../../report/picture/picture.types.ts';
 import {px} from '../../../report/drawing/svg.ts';
 import {isSelected} from '../hands.ts';
-import type {Stage} from '../store.ts';
+import type {DrawnDesign} from '../store.ts';
 import {edit} from '../work/editing.ts';
 import {layCable} from '../work/cabling.ts';
 
@@ -19,7 +19,7 @@ const DRAG_MIN = 8;
 
 const drag = signal<Drag | null>(null);
 
-export function Wiring({drawn}: {readonly drawn: Stage}) {
+export function WiringHandles({drawn}: {readonly drawn: DrawnDesign}) {
 	const {network, plan} = drawn;
 	const now = drag.value;
 	return (
@@ -63,7 +63,7 @@ export function Wiring({drawn}: {readonly drawn: Stage}) {
 type End = {readonly end: 0 | 1; readonly at: Point; readonly far: Point};
 
 /** A line may be drawn from either end: the one that touches the device is the device's. */
-function endsOf({id, a}: Cable, {plan}: Stage): readonly End[] {
+function endsOf({id, a}: Cable, {plan}: DrawnDesign): readonly End[] {
 	const points = plan.cables.get(id)?.unsharedPoints ?? [];
 	const [first, last] = [points[0], points.at(-1)];
 	const box = plan.devices.get(a.device);
@@ -85,7 +85,7 @@ function distance({x, y}: Point, box: Rectangle): number {
 }
 
 type HandleProps = {
-	readonly drawn: Stage;
+	readonly drawn: DrawnDesign;
 	readonly at: Point;
 	/** Where the line begins that is drawn while one drags; the handle itself if not given. */
 	readonly from?: Point;
@@ -124,7 +124,7 @@ function Handle({drawn, at, from = at, drop}: HandleProps) {
 	);
 }
 
-function finish({plan}: Stage): void {
+function finish({plan}: DrawnDesign): void {
 	const done = drag.value;
 	drag.value = null;
 	if (done !== null) {

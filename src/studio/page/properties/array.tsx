@@ -1,13 +1,13 @@
 /** An array, which is shown with each of its controllers. */
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {Action, asSize, Group, setOne, TextField, withUnit} from './fields.tsx';
+import {EditButton, asSize, FieldGroup, setOne, TextField, withUnit} from './fields.tsx';
 import {Supplies} from './power.tsx';
 
 export function ArrayProperties({spec, name}: {readonly spec: DesignSpec; readonly name: string}) {
 	const {capacity = '', takeover = '', power, controllers = {}} = spec.arrays?.[name] ?? {};
 	const path = ['arrays', name];
 	return (
-		<Group title={`Array ${name}`}>
+		<FieldGroup title={`Array ${name}`}>
 			<p class="hint">Controllers: {Object.keys(controllers).join(', ')}.</p>
 			<TextField
 				title="Capacity"
@@ -23,9 +23,9 @@ export function ArrayProperties({spec, name}: {readonly spec: DesignSpec; readon
 			/>
 			<Supplies spec={spec} path={path} power={power} />
 			<div class="row">
-				<Action title="Add controller" edit={{kind: 'add-controller', array: name}} />
-				<Action title={`Remove ${name}`} edit={{kind: 'remove-array', array: name}} isRemoval />
+				<EditButton title="Add controller" edit={{kind: 'add-controller', array: name}} />
+				<EditButton title={`Remove ${name}`} edit={{kind: 'remove-array', array: name}} isRemoval />
 			</div>
-		</Group>
+		</FieldGroup>
 	);
 }

@@ -1,9 +1,14 @@
 /** A cable or an uplink. */
 import {parseDurationMs} from '../../../core/units.ts';
-import {copyOf, deviceOf, devicesOf, linesOf} from '../../../model/edit/spec.ts';
-import type {Stage} from '../store.ts';
 import {
-	Action,
+	copyOf,
+	deviceOfEnd,
+	writtenDevices,
+	writtenCablesAndUplinks,
+} from '../../../model/edit/spec.ts';
+import type {DrawnDesign} from '../store.ts';
+import {
+	EditButton,
 	asNumber,
 	type Options,
 	optionsOf,
@@ -14,7 +19,7 @@ import {
 	withUnit,
 } from './fields.tsx';
 import type {CableSpec} from '../../../model/design/design.types.ts';
-import type {Edit} from '../../edit/edit.types.ts';
+import type {StudioEdit} from '../../edit/edit.types.ts';
 
 const RATES = ['100Mbit', '1Gbit', '2.5Gbit', '10Gbit', '25Gbit', '40Gbit', '100Gbit'];
 
@@ -37,8 +42,14 @@ const MEDIUM_OPTIONS: Readonly<Record<'cables' | 'uplinks', Options>> = {
 	],
 };
 
-export function CableProperties({drawn: {spec}, id}: {readonly drawn: Stage; readonly id: string}) {
-	const line = linesOf(spec).find(({name}) => name === id);
+export function CableProperties({
+	drawn: {spec},
+	id,
+}: {
+	readonly drawn: DrawnDesign;
+	readonly id: string;
+}) {
+	const line = writtenCablesAndUplinks(spec).find(({name}) => name === id);
 	if (line === undefined) {
 		return null;
 	}
@@ -50,9 +61,9 @@ export function CableProperties({drawn: {spec}, id}: {readonly drawn: Stage; rea
 				<SelectField
 					key={end}
 					title={end === 0 ? 'From' : 'To'}
-					value={deviceOf(ends[end])}
+					value={deviceOfEnd(ends[end])}
 					options={optionsOf(
-						devicesOf(spec).filter(name => name !== deviceOf(ends[end === 0 ? 1 : 0])),
+						writtenDevices(spec).filter(name => name !== deviceOfEnd(ends[end === 0 ? 1 : 0])),
 					)}
 					toEdit={to => ({kind: 'move-cable', cable: id, end, to})}
 				/>
@@ -83,7 +94,7 @@ export function CableProperties({drawn: {spec}, id}: {readonly drawn: Stage; rea
 			/>
 			{section === 'cables' && <Vlans id={id} vlans={spec.cables?.[id]?.vlans} />}
 			<div class="row">
-				<Action title={`Remove ${id}`} edit={{kind: 'remove-cable', cable: id}} isRemoval />
+				<EditButton title={`Remove ${id}`} edit={{kind: 'remove-cable', cable: id}} isRemoval />
 			</div>
 		</>
 	);
@@ -120,7 +131,7 @@ function MediumAndLength({section, id, line = {}}: LineProps) {
 
 function Vlans({id, vlans = {}}: {readonly id: string; readonly vlans: CableSpec['vlans']}) {
 	// Without either key the port passes all frames, and with an empty mapping none.
-	const write = (changed: object): Edit => {
+	const write = (changed: object): StudioEdit => {
 		const value = copyOf({...vlans, ...changed});
 		const isEmpty = Object.keys(value).length === 0;
 		return setTo(['cables', id, 'vlans'], isEmpty ? undefined : value);

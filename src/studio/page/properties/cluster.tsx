@@ -2,13 +2,13 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {type PurposeName, GOALS} from '../../../model/design/presets/purposes.ts';
 import {STACK_PRESETS} from '../../../model/design/presets/stacks.ts';
-import {nodesOf} from '../../../model/edit/spec.ts';
-import type {Stage} from '../store.ts';
-import {Group, type Options, SelectField, setOne, SizeFields, TextField} from './fields.tsx';
+import {writtenNodes} from '../../../model/edit/spec.ts';
+import type {DrawnDesign} from '../store.ts';
+import {FieldGroup, type Options, SelectField, setOne, SizeFields, TextField} from './fields.tsx';
 import {Bonds, Links} from './network.tsx';
 import {PowerFeeds} from './power.tsx';
-import {Storage} from './storage.tsx';
-import {Traffic} from './traffic.tsx';
+import {StorageFields} from './storage.tsx';
+import {TrafficFields} from './traffic.tsx';
 
 const PURPOSE_NAMES: Readonly<Record<PurposeName, string>> = {
 	home: 'Home lab',
@@ -22,13 +22,13 @@ const PURPOSE_NAMES: Readonly<Record<PurposeName, string>> = {
 
 const PURPOSE_OPTIONS: Options = Object.entries(PURPOSE_NAMES);
 
-export function ClusterProperties({spec, network}: Stage) {
-	const nodes = nodesOf(spec);
+export function ClusterProperties({spec, network}: DrawnDesign) {
+	const nodes = writtenNodes(spec);
 	const {purpose} = network.requirements.survival;
 	const stated = spec.requirements?.purpose;
 	return (
 		<>
-			<Group title="Cluster">
+			<FieldGroup title="Cluster">
 				<TextField title="Title" value={spec.title} toEdit={setOne(['title'])} />
 				<TextField title="Short name" value={spec.name} toEdit={setOne(['name'])} />
 				<SelectField
@@ -44,20 +44,20 @@ export function ClusterProperties({spec, network}: Stage) {
 					toEdit={setOne(['requirements', 'purpose'])}
 				/>
 				<p class="hint">{GOALS.get(purpose)}.</p>
-			</Group>
-			<Storage spec={spec} />
+			</FieldGroup>
+			<StorageFields spec={spec} />
 			<Bonds spec={spec} />
 			{network.cluster !== null && <Links spec={spec} />}
 			<PowerFeeds network={network} />
-			<Traffic spec={spec} />
-			<Group title={`Each of ${nodes.length} nodes`}>
-				<Resources spec={spec} servers={nodes} />
-			</Group>
+			<TrafficFields spec={spec} />
+			<FieldGroup title={`Each of ${nodes.length} nodes`}>
+				<ResourceFields spec={spec} servers={nodes} />
+			</FieldGroup>
 		</>
 	);
 }
 
-export function Resources({
+export function ResourceFields({
 	spec,
 	servers,
 }: {

@@ -1,17 +1,17 @@
 /** A server, a switch or a provider's network. */
-import {arrayWithController, machinePath, machinesOf} from '../../../model/design/arrays.ts';
+import {arrayWithController, machinePath, writtenMachines} from '../../../model/design/arrays.ts';
 import type {DesignSpec, ServerSpec} from '../../../model/design/design.types.ts';
-import type {Edit} from '../../edit/edit.types.ts';
-import {devicesOf, endsFrom, linesAt, matesOf, nicOf} from '../../../model/edit/spec.ts';
+import type {StudioEdit} from '../../edit/edit.types.ts';
+import {writtenDevices, endsFrom, linesAt, matesOf, nicOf} from '../../../model/edit/spec.ts';
 import {chosen} from '../hands.ts';
-import type {Stage} from '../store.ts';
+import type {DrawnDesign} from '../store.ts';
 import {ArrayProperties} from './array.tsx';
-import {Resources} from './cluster.tsx';
+import {ResourceFields} from './cluster.tsx';
 import {
-	Action,
+	EditButton,
 	asNumber,
 	CheckField,
-	Group,
+	FieldGroup,
 	type Options,
 	SelectField,
 	setOne,
@@ -19,7 +19,7 @@ import {
 	TextField,
 } from './fields.tsx';
 import {Supplies} from './power.tsx';
-import {Site} from './site.tsx';
+import {SiteFields} from './site.tsx';
 import {layCable} from '../work/cabling.ts';
 
 type Props = {readonly spec: DesignSpec; readonly id: string};
@@ -31,14 +31,14 @@ export function DeviceProperties({
 	drawn: {spec, network},
 	id,
 }: {
-	readonly drawn: Stage;
+	readonly drawn: DrawnDesign;
 	readonly id: string;
 }) {
 	const server = spec.servers[id];
 	const array = arrayWithController(spec, id);
 	return (
 		<>
-			<Site spec={spec} network={network} id={id} />
+			<SiteFields spec={spec} network={network} id={id} />
 			{server !== undefined && <Server spec={spec} id={id} server={server} />}
 			{array !== undefined && (
 				<>
@@ -59,12 +59,12 @@ function Actions({spec, id}: Props) {
 		<div class="row">
 			{server?.role === 'firewall' &&
 				linesAt(spec, id).every(({section}) => section === 'cables') && (
-					<Action title="Add uplink" edit={{kind: 'add-uplink', firewall: id}} />
+					<EditButton title="Add uplink" edit={{kind: 'add-uplink', firewall: id}} />
 				)}
 			{server !== undefined && isSized(server) && (
-				<Action title="Duplicate" edit={{kind: 'add-server', like: id}} />
+				<EditButton title="Duplicate" edit={{kind: 'add-server', like: id}} />
 			)}
-			<Action title={`Remove ${id}`} edit={{kind: 'remove-device', id}} isRemoval />
+			<EditButton title={`Remove ${id}`} edit={{kind: 'remove-device', id}} isRemoval />
 		</div>
 	);
 }
@@ -74,10 +74,10 @@ function Server({spec, id, server}: Props & {readonly server: ServerSpec}) {
 	return (
 		<>
 			<Supplies spec={spec} path={['servers', id]} power={server.power} />
-			{isSized(server) && <Resources spec={spec} servers={[id]} />}
+			{isSized(server) && <ResourceFields spec={spec} servers={[id]} />}
 			<Addresses spec={spec} id={id} />
 			{ceph !== undefined && server.role !== 'firewall' && (
-				<Group title="Ceph">
+				<FieldGroup title="Ceph">
 					<TextField
 						title="OSDs"
 						isNumber
@@ -97,18 +97,18 @@ function Server({spec, id, server}: Props & {readonly server: ServerSpec}) {
 							)
 						}
 					/>
-				</Group>
+				</FieldGroup>
 			)}
 		</>
 	);
 }
 
 function Addresses({spec, id}: Props) {
-	const addressed = Object.entries(machinesOf(spec)[id]?.interfaces ?? {}).filter(
+	const addressed = Object.entries(writtenMachines(spec)[id]?.interfaces ?? {}).filter(
 		([, {address}]) => address !== undefined,
 	);
 	return (
-		<Group title="Addresses">
+		<FieldGroup title="Addresses">
 			{addressed.map(([port, {address}]) => (
 				<TextField
 					key={port}
@@ -117,7 +117,7 @@ function Addresses({spec, id}: Props) {
 					toEdit={setOne([...machinePath(spec, id), 'interfaces', port, 'address'])}
 				/>
 			))}
-		</Group>
+		</FieldGroup>
 	);
 }
 
@@ -130,7 +130,7 @@ function Switch({spec, id}: Props) {
 			[`mlag ${name}`, `MLAG with ${name}`] as const,
 			[`stack ${name}`, `stack with ${name}`] as const,
 		]);
-	const toPair = (choice: string): Edit => {
+	const toPair = (choice: string): StudioEdit => {
 		const [as, other] = choice.split(' ');
 		return {
 			kind: 'pair',
@@ -181,7 +181,7 @@ function Cables({spec, id}: Props) {
 		chosen.value = {kind: 'cable', id: name};
 	};
 	return (
-		<Group title="Cables">
+		<FieldGroup title="Cables">
 			<ul class="entries">
 				{linesAt(spec, id).map(line => {
 					const [near, far] = endsFrom(line, id);
@@ -206,13 +206,13 @@ function Cables({spec, id}: Props) {
 					<option value="" disabled>
 						…
 					</option>
-					{devicesOf(spec)
+					{writtenDevices(spec)
 						.filter(name => name !== id)
 						.map(name => (
 							<option key={name}>{name}</option>
 						))}
 				</select>
 			</label>
-		</Group>
+		</FieldGroup>
 	);
 }

@@ -3,7 +3,7 @@ import type {ComponentChildren} from 'preact';
 import {useId, useRef, useState} from 'preact/hooks';
 import type {ServiceSpec} from '../../../model/design/design.types.ts';
 import {complain} from '../store.ts';
-import type {Edit, Setting} from '../../edit/edit.types.ts';
+import type {StudioEdit, Setting} from '../../edit/edit.types.ts';
 import {Prose} from '../prose.tsx';
 import {edit, tryEdit} from '../work/editing.ts';
 
@@ -12,7 +12,7 @@ type Path = Setting['path'];
 /** Builds an edit that sets all these paths to one value. An empty text removes the key. */
 export const setAll =
 	(paths: readonly Path[], convert: (text: string) => unknown = text => text) =>
-	(text: string): Edit => ({
+	(text: string): StudioEdit => ({
 		kind: 'set',
 		settings: paths.map(path => ({path, value: text === '' ? undefined : convert(text)})),
 	});
@@ -43,7 +43,7 @@ type FieldProps = {
 	readonly title: string;
 	/** The current value, or `undefined` if the field stands for several parts whose values differ. */
 	readonly value: string | undefined;
-	readonly toEdit: (text: string) => Edit;
+	readonly toEdit: (text: string) => StudioEdit;
 	readonly onDone?: (text: string) => void;
 };
 
@@ -146,7 +146,7 @@ export function SelectField({options, ...field}: FieldProps & {readonly options:
 export function CheckField({
 	toEdit,
 	...field
-}: Omit<FieldProps, 'toEdit'> & {toEdit: (isOn: boolean) => Edit}) {
+}: Omit<FieldProps, 'toEdit'> & {toEdit: (isOn: boolean) => StudioEdit}) {
 	const {shown, commit} = useEntry({...field, toEdit: text => toEdit(text === 'true')});
 	return (
 		<label class="choice">
@@ -194,9 +194,9 @@ export function SizeFields({values, paths}: SizeProps) {
 	);
 }
 
-type ActionProps = {readonly title: string; readonly edit: Edit; readonly isRemoval?: true};
+type ActionProps = {readonly title: string; readonly edit: StudioEdit; readonly isRemoval?: true};
 
-export function Action({title, edit: wanted, isRemoval}: ActionProps) {
+export function EditButton({title, edit: wanted, isRemoval}: ActionProps) {
 	return (
 		<button type="button" class={isRemoval ? 'remove' : ''} onClick={() => void edit(wanted)}>
 			{title}
@@ -204,7 +204,7 @@ export function Action({title, edit: wanted, isRemoval}: ActionProps) {
 	);
 }
 
-export function Group({
+export function FieldGroup({
 	title,
 	children,
 }: {
@@ -219,7 +219,7 @@ export function Group({
 	);
 }
 
-export const setTo = (path: Path, value: unknown): Edit => ({
+export const setTo = (path: Path, value: unknown): StudioEdit => ({
 	kind: 'set',
 	settings: [{path, value}],
 });

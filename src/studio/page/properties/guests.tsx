@@ -3,13 +3,13 @@ import {useState} from 'preact/hooks';
 import {groupBy} from '../../../core/group-by.ts';
 import {naturalOrder} from '../../../core/name-ranges.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {nodesOf} from '../../../model/edit/spec.ts';
-import {guests, type Stage} from '../store.ts';
+import {writtenNodes} from '../../../model/edit/spec.ts';
+import {guests, type DrawnDesign} from '../store.ts';
 import {
-	Action,
+	EditButton,
 	CheckField,
 	common,
-	Group,
+	FieldGroup,
 	optionsOf,
 	SelectField,
 	SizeFields,
@@ -17,14 +17,14 @@ import {
 } from './fields.tsx';
 import {GuestStorage} from './storage.tsx';
 
-export function Guests({spec}: Stage) {
+export function Guests({spec}: DrawnDesign) {
 	const [wanted, choose] = useState<string | null>(null);
 	const all = Object.keys(spec.services ?? {});
 	const name = all.find(guest => guest === wanted);
 	return (
 		<>
 			{name === undefined ? (
-				<Group title="All guests">
+				<FieldGroup title="All guests">
 					<TextField
 						title="Number"
 						isNumber
@@ -32,7 +32,7 @@ export function Guests({spec}: Stage) {
 						toEdit={text => ({kind: 'guest-count', count: text === '' ? -1 : Number(text)})}
 					/>
 					{all.length > 0 && <Settings spec={spec} names={all} />}
-				</Group>
+				</FieldGroup>
 			) : (
 				<div key={name}>
 					<div class="heading">
@@ -50,12 +50,12 @@ export function Guests({spec}: Stage) {
 					<SelectField
 						title="Runs on"
 						value={spec.services?.[name]?.server}
-						options={optionsOf(nodesOf(spec))}
+						options={optionsOf(writtenNodes(spec))}
 						toEdit={server => ({kind: 'change-guests', names: [name], to: {server}})}
 					/>
 					<Settings spec={spec} names={[name]} />
 					<div class="row">
-						<Action title={`Remove ${name}`} edit={{kind: 'remove-guest', name}} isRemoval />
+						<EditButton title={`Remove ${name}`} edit={{kind: 'remove-guest', name}} isRemoval />
 					</div>
 				</div>
 			)}

@@ -1,8 +1,16 @@
 /** The networks of all nodes: bonds, and corosync's links. */
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import type {Edit} from '../../edit/edit.types.ts';
-import {isSingleNic, networksOf, nodesOf} from '../../../model/edit/spec.ts';
-import {common, Group, type Options, optionsOf, SelectField, setAll, setOne} from './fields.tsx';
+import type {StudioEdit} from '../../edit/edit.types.ts';
+import {isSingleNic, networksOf, writtenNodes} from '../../../model/edit/spec.ts';
+import {
+	common,
+	FieldGroup,
+	type Options,
+	optionsOf,
+	SelectField,
+	setAll,
+	setOne,
+} from './fields.tsx';
 
 type Props = {readonly spec: DesignSpec};
 
@@ -25,17 +33,17 @@ const MODES: Options = [
 ];
 
 export function Bonds({spec}: Props) {
-	const nodes = nodesOf(spec).flatMap(name => spec.servers[name] ?? []);
+	const nodes = writtenNodes(spec).flatMap(name => spec.servers[name] ?? []);
 	const names = [...new Set(nodes.flatMap(({interfaces}) => Object.keys(interfaces)))];
 	const withBond = (bond: string): readonly string[] =>
 		Object.keys(spec.servers).filter(name => spec.servers[name]?.interfaces[bond]?.kind === 'bond');
-	const addBond = (nic: string, mode: string): Edit => ({
+	const addBond = (nic: string, mode: string): StudioEdit => ({
 		kind: 'add-bond',
 		nic,
 		mode: mode === '802.3ad' ? mode : 'active-backup',
 	});
 	return (
-		<Group title="Bonds">
+		<FieldGroup title="Bonds">
 			{names.map(name =>
 				withBond(name).length > 0 ? (
 					<SelectField
@@ -67,11 +75,11 @@ export function Bonds({spec}: Props) {
 				A new bond gives every node a second NIC, cabled to a second switch; with LACP the two
 				become an MLAG pair.
 			</p>
-		</Group>
+		</FieldGroup>
 	);
 }
 
-function setMode(servers: readonly string[], bond: string, mode: string): Edit {
+function setMode(servers: readonly string[], bond: string, mode: string): StudioEdit {
 	const values = {mode, lacpRate: mode === '802.3ad' ? 'fast' : undefined};
 	return {
 		kind: 'set',
@@ -92,7 +100,7 @@ export function Links({spec}: Props) {
 	const unused = networksOf(spec).filter(name => !links.some(({over}) => over === name));
 	const path = ['stack', 'corosync', 'links'];
 	return (
-		<Group title="Corosync">
+		<FieldGroup title="Corosync">
 			{links.map(({over}, index) => (
 				<SelectField
 					key={index}
@@ -116,6 +124,6 @@ export function Links({spec}: Props) {
 					toEdit={setOne(path, over => [...links, {over}])}
 				/>
 			)}
-		</Group>
+		</FieldGroup>
 	);
 }

@@ -1,12 +1,12 @@
 /** The power feeds of the cluster, and the supplies of one device. */
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import type {Edit, Setting} from '../../edit/edit.types.ts';
-import type {Stage} from '../store.ts';
-import {Action, Group, optionsOf, SelectField, setOne, setTo} from './fields.tsx';
+import type {StudioEdit, Setting} from '../../edit/edit.types.ts';
+import type {DrawnDesign} from '../store.ts';
+import {EditButton, FieldGroup, optionsOf, SelectField, setOne, setTo} from './fields.tsx';
 
-export function PowerFeeds({network: {power, failureDomains}}: Pick<Stage, 'network'>) {
+export function PowerFeeds({network: {power, failureDomains}}: Pick<DrawnDesign, 'network'>) {
 	return power.length === 0 ? null : (
-		<Group title="Power">
+		<FieldGroup title="Power">
 			{power.map(({id, kind, devices, domain}) => {
 				const alone = failureDomains.find(candidate => candidate.id === domain)?.devices ?? [];
 				return (
@@ -25,12 +25,12 @@ export function PowerFeeds({network: {power, failureDomains}}: Pick<Stage, 'netw
 								Devices on it: {devices.length}. Without another feed:{' '}
 								{alone.length > 3 ? alone.length : alone.join(', ') || 'none'}.
 							</p>
-							<Action title={`Remove ${id}`} edit={{kind: 'remove-feed', feed: id}} isRemoval />
+							<EditButton title={`Remove ${id}`} edit={{kind: 'remove-feed', feed: id}} isRemoval />
 						</div>
 					</div>
 				);
 			})}
-		</Group>
+		</FieldGroup>
 	);
 }
 
@@ -44,7 +44,7 @@ type Props = {
 export function Supplies({spec, path, power = []}: Props) {
 	const feeds = Object.keys(spec.power ?? {});
 	const [first = '', second = ''] = [power].flat();
-	const plug = (...wanted: readonly string[]): Edit => {
+	const plug = (...wanted: readonly string[]): StudioEdit => {
 		const names = wanted.filter(name => name !== '');
 		return setTo([...path, 'power'], names.length > 1 ? names : names[0]);
 	};

@@ -5,12 +5,12 @@ import {nameRanges} from '../../../core/name-ranges.ts';
 import {orderOf} from '../../../report/summary/order.ts';
 import {equalPieces, hardwareOf} from '../../../report/summary/hardware.ts';
 import {priceEdit} from '../../edit/prices.ts';
-import type {Stage} from '../store.ts';
+import type {DrawnDesign} from '../store.ts';
 import {common, TextField} from './fields.tsx';
 
 const NAMES_MAX = 4;
 
-export function Prices({spec, network}: Stage) {
+export function Prices({spec, network}: DrawnDesign) {
 	const {prices = {}} = network;
 	const kinds = equalPieces(network).map(pieces => ({
 		pieces,

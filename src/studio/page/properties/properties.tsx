@@ -1,7 +1,7 @@
 /** The properties of what is selected, or of the whole cluster. */
 
 import {chosen, type Selection} from '../hands.ts';
-import type {Stage} from '../store.ts';
+import type {DrawnDesign} from '../store.ts';
 import {CableProperties} from './cable.tsx';
 import {ClusterProperties} from './cluster.tsx';
 import {DeviceProperties} from './device.tsx';
@@ -11,7 +11,7 @@ export function Properties({
 	drawn,
 	thing,
 }: {
-	readonly drawn: Stage;
+	readonly drawn: DrawnDesign;
 	readonly thing: Selection | null;
 }) {
 	if (thing === null) {

@@ -1,20 +1,20 @@
 /** The site of a server or a switch, and where that site is. */
-import {placeText} from '../../../model/network/places/read-place.ts';
-import type {Edit} from '../../edit/edit.types.ts';
-import type {Stage} from '../store.ts';
+import {formatWrittenPlace} from '../../../model/network/places/read-place.ts';
+import type {StudioEdit} from '../../edit/edit.types.ts';
+import type {DrawnDesign} from '../store.ts';
 import {setOne, TextField} from './fields.tsx';
 
-type Props = Pick<Stage, 'spec' | 'network'> & {readonly id: string};
+type Props = Pick<DrawnDesign, 'spec' | 'network'> & {readonly id: string};
 
 /** Entering a site that the design does not have adds it. Nothing is shown for a device that is neither a server nor a switch. */
-export function Site({spec, network, id}: Props) {
+export function SiteFields({spec, network, id}: Props) {
 	const section = (['servers', 'switches'] as const).find(key =>
 		Object.hasOwn(spec[key] ?? {}, id),
 	);
 	if (section === undefined) {
 		return null;
 	}
-	const toEdit = (site: string): Edit => ({
+	const toEdit = (site: string): StudioEdit => ({
 		kind: 'set',
 		settings: [
 			{path: [section, id, 'site'], value: site === '' ? undefined : site},
@@ -34,7 +34,7 @@ export function Site({spec, network, id}: Props) {
 
 /** The place of the site `id`. A name may fit several towns, so the one that was taken is shown. */
 function Place({spec, network, id}: Props) {
-	const place = placeText(spec.sites?.[id]?.place ?? '');
+	const place = formatWrittenPlace(spec.sites?.[id]?.place ?? '');
 	const taken = network.sites.find(site => site.id === id)?.location?.title ?? place;
 	return (
 		<>

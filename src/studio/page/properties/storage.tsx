@@ -4,10 +4,10 @@ import {networksOf} from '../../../model/edit/spec.ts';
 import {storeNames} from '../../../model/design/storage.ts';
 import {opened} from '../store.ts';
 import {
-	Action,
+	EditButton,
 	asNumber,
 	common,
-	Group,
+	FieldGroup,
 	type Options,
 	optionsOf,
 	SelectField,
@@ -61,11 +61,11 @@ export function GuestStorage({spec, names}: Props & {readonly names: readonly st
 	);
 }
 
-export function Storage({spec}: Props) {
+export function StorageFields({spec}: Props) {
 	const names = Object.keys(spec.services ?? {});
 	const used = Object.values(spec.services ?? {}).map(storageOf);
 	return (
-		<Group title="Storage">
+		<FieldGroup title="Storage">
 			{names.length === 0 ? (
 				<p class="hint">Add guests first, under Guests.</p>
 			) : (
@@ -76,7 +76,7 @@ export function Storage({spec}: Props) {
 					<Network spec={spec} storage={storage} />
 					{storage === 'ceph' && <Ceph spec={spec} />}
 					{!used.includes(storage) && (
-						<Action
+						<EditButton
 							title={`Remove ${storage}`}
 							edit={{kind: 'remove-storage', storage}}
 							isRemoval
@@ -84,7 +84,7 @@ export function Storage({spec}: Props) {
 					)}
 				</div>
 			))}
-		</Group>
+		</FieldGroup>
 	);
 }
 

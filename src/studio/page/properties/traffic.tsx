@@ -1,10 +1,10 @@
 /** Networks and limits of migration, replication and backup, and the round trip that corosync has to keep under them. */
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import type {Edit} from '../../edit/edit.types.ts';
-import {networksOf, nodesOf} from '../../../model/edit/spec.ts';
+import type {StudioEdit} from '../../edit/edit.types.ts';
+import {networksOf, writtenNodes} from '../../../model/edit/spec.ts';
 import {
 	CheckField,
-	Group,
+	FieldGroup,
 	optionsOf,
 	SelectField,
 	setOne,
@@ -21,12 +21,12 @@ const asRate = (text: string): string => withUnit('Mbit')(text).replace(/\/s$/, 
 /** No server can have this name. */
 const NEW_SERVER = '+';
 
-export function Traffic({spec}: Props) {
+export function TrafficFields({spec}: Props) {
 	const hasReplication = Object.values(spec.services ?? {}).some(
 		({replication}) => replication !== undefined,
 	);
 	return (
-		<Group title="Traffic">
+		<FieldGroup title="Traffic">
 			<Transfer spec={spec} kind="migration" title="Migration" />
 			{hasReplication && <Transfer spec={spec} kind="replication" title="Replication" />}
 			<Backup spec={spec} />
@@ -43,7 +43,7 @@ export function Traffic({spec}: Props) {
 				value={spec.requirements?.maxRtt ?? ''}
 				toEdit={setOne(['requirements', 'maxRtt'], withUnit('ms'))}
 			/>
-		</Group>
+		</FieldGroup>
 	);
 }
 
@@ -78,11 +78,11 @@ function Limit({spec, kind, title}: Titled<'migration' | 'replication' | 'backup
 
 function Backup({spec}: Props) {
 	const backup = spec.traffic?.backup;
-	const nodes = nodesOf(spec);
+	const nodes = writtenNodes(spec);
 	const servers = Object.keys(spec.servers).filter(
 		name => !nodes.includes(name) && spec.servers[name]?.role !== 'firewall',
 	);
-	const set = (path: readonly string[], value: unknown): Edit =>
+	const set = (path: readonly string[], value: unknown): StudioEdit =>
 		setTo(['traffic', 'backup', ...path], value);
 	return (
 		<>

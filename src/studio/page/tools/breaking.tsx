@@ -1,20 +1,25 @@
 /** The buttons for further faults of the last clicked part, and for parts that fail together. */
 import type {Network} from '../../../model/network/network.types.ts';
-import {sharedWays, type BreakablePart, type FailureMode, waysFor} from '../../play/harms.ts';
-import {isInForce, switchWay} from '../hands.ts';
+import {
+	listSharedFailureModes,
+	type ClickablePart,
+	type FailureMode,
+	listFailureModes,
+} from '../../play/harms.ts';
+import {isInForce, toggleFailureMode} from '../hands.ts';
 import {Quality} from './quality.tsx';
 
 export function Breaking({
 	thing,
 	network,
 }: {
-	readonly thing: BreakablePart;
+	readonly thing: ClickablePart;
 	readonly network: Network;
 }) {
 	return (
 		<div class="tools" role="group" aria-label={`Ways to break ${thing.id}`}>
 			<h2>{thing.id}</h2>
-			<Ways ways={waysFor(network, thing)} />
+			<Ways ways={listFailureModes(network, thing)} />
 			{thing.kind === 'cable' && <Quality key={thing.id} cable={thing.id} />}
 		</div>
 	);
@@ -22,7 +27,7 @@ export function Breaking({
 
 /** Offers the failures of sites and shared risks, which have no single part to click in the picture. */
 export function Together({network}: {readonly network: Network}) {
-	const ways = sharedWays(network);
+	const ways = listSharedFailureModes(network);
 	return ways.length === 0 ? null : (
 		<div class="tools" role="group" aria-label="Failure together">
 			<h2>Fails together</h2>
@@ -39,7 +44,7 @@ function Ways({ways}: {readonly ways: readonly FailureMode[]}) {
 					key={way.title}
 					type="button"
 					aria-pressed={isInForce(way)}
-					onClick={() => switchWay(way)}
+					onClick={() => toggleFailureMode(way)}
 				>
 					{way.title}
 				</button>

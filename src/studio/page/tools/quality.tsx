@@ -1,7 +1,7 @@
 /** The sliders for a cable's delay and packet loss. Both make one fault, which each new setting replaces. */
 import {useState} from 'preact/hooks';
-import {harm, repair} from '../hands.ts';
-import {broken} from '../store.ts';
+import {injectFault, healFault} from '../hands.ts';
+import {activeFaultSteps} from '../store.ts';
 
 /** The one-way delays on the slider. Beyond the last, no cluster message arrives in time. */
 const DELAYS_MS = [0, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000];
@@ -9,16 +9,18 @@ const LOSSES_PERCENT = [0, 1, 2, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90];
 
 export function Quality({cable}: {readonly cable: string}) {
 	const target = `cable:${cable}`;
-	const step = broken.value.find(({fault, target: of}) => fault === 'impairment' && of === target);
+	const step = activeFaultSteps.value.find(
+		({fault, target: of}) => fault === 'impairment' && of === target,
+	);
 	const delay = typeof step?.['delay'] === 'string' ? step['delay'] : '0ms';
 	const loss = typeof step?.['loss'] === 'string' ? step['loss'] : '0%';
 	const set = (wanted: {readonly delay: string; readonly loss: string}): void => {
 		if (step !== undefined) {
-			repair(step);
+			healFault(step);
 		}
 		const settings = Object.entries(wanted).filter(([, value]) => Number.parseInt(value) > 0);
 		if (settings.length > 0) {
-			harm({fault: 'impairment', target, ...Object.fromEntries(settings)});
+			injectFault({fault: 'impairment', target, ...Object.fromEntries(settings)});
 		}
 	};
 	return (

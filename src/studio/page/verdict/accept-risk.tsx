@@ -8,7 +8,7 @@ import {setTo} from '../properties/fields.tsx';
 import {Paragraph} from '../prose.tsx';
 import {edit} from '../work/editing.ts';
 import type {Finding} from '../../../judge/scoring/findings/read.ts';
-import {wholeOf} from '../../../model/network/failure-ids.ts';
+import {coveringFailureId} from '../../../model/network/failure-ids.ts';
 
 type Props = {readonly network: Network; readonly finding: Finding; readonly rows: readonly Row[]};
 
@@ -33,8 +33,8 @@ export function AcceptRisk({network, finding, rows}: Props) {
 			</button>
 		);
 	}
-	const ids = (isOfCheck ? [entryOfCheck(id)] : rows.map(row => wholeOf(row.id))).filter(entry =>
-		Object.hasOwn(network.requirements.survival.accepted, entry),
+	const ids = (isOfCheck ? [entryOfCheck(id)] : rows.map(row => coveringFailureId(row.id))).filter(
+		entry => Object.hasOwn(network.requirements.survival.accepted, entry),
 	);
 	return ids.length === 0 ? (
 		<p class="hint">

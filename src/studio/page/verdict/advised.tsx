@@ -2,15 +2,15 @@
 import {joined} from '../../../core/text.ts';
 import type {TriedSet, Unrepaired} from '../../../app/advise/advice.types.ts';
 import {lineDiff} from '../../../app/advise/line-diff.ts';
-import {standingWords} from '../../../report/words.ts';
+import {describeVerdict} from '../../../report/words.ts';
 import {repairTradeOffTexts} from '../../../report/summary/trade-off.ts';
 import {Prose} from '../prose.tsx';
 import {opened} from '../store.ts';
 import {applyText} from '../work/editing.ts';
 import {draft} from '../work/history.ts';
-import {advised, ask, work} from './judging.ts';
+import {advised, requestJudging, work} from './judging.ts';
 
-export function Advised() {
+export function AdvisedRepairs() {
 	const found = advised.value;
 	if (found === null) {
 		return (
@@ -18,7 +18,7 @@ export function Advised() {
 				type="button"
 				class="primary"
 				disabled={work.value !== null || draft.value !== null}
-				onClick={() => ask('advise')}
+				onClick={() => requestJudging('advise')}
 			>
 				Find what would help
 			</button>
@@ -37,7 +37,7 @@ export function Advised() {
 	);
 }
 
-export const purchaseText = (toBuy: readonly string[]): string =>
+export const formatToBuy = (toBuy: readonly string[]): string =>
 	toBuy.length === 0 ? 'Nothing to buy.' : `To buy: ${joined(toBuy)}.`;
 
 type RepairProps = {readonly repair: TriedSet; readonly number: number; readonly text: string};
@@ -48,7 +48,7 @@ function Repair({repair, number, text}: RepairProps) {
 	return (
 		<section class="advice" aria-label={`Repair ${number}`}>
 			<h2>
-				Repair {number}: {standingWords(repair).toLowerCase()} <span class="tag">simulated</span>
+				Repair {number}: {describeVerdict(repair).toLowerCase()} <span class="tag">simulated</span>
 			</h2>
 			<ul>
 				{changes.map(({id, title, weakens}) => (
@@ -60,7 +60,7 @@ function Repair({repair, number, text}: RepairProps) {
 					</li>
 				))}
 			</ul>
-			<p>{purchaseText(toBuy)}</p>
+			<p>{formatToBuy(toBuy)}</p>
 			{repairTradeOffTexts(tradeOff).map(line => (
 				<p key={line}>{line}</p>
 			))}

@@ -1,12 +1,12 @@
 /** Above the picture: the verdict, the way to the report, and the three answers. */
 import {TONE_MARKS, VERDICT_TONES} from '../../../report/words.ts';
 import type {Tone} from '../../../report/summary/answer.types.ts';
-import type {Assessment} from '../../play/assessment.ts';
+import type {ResultForPage} from '../../play/assessment.ts';
 import {Prose} from '../prose.tsx';
 import {showTab} from '../show-tab.ts';
 import {isForecastOld, problems, stage} from '../store.ts';
 import {draft} from '../work/history.ts';
-import {ask, assessment, cancel, proved, work} from './judging.ts';
+import {requestJudging, assessment, cancel, proved, work} from './judging.ts';
 
 export function VerdictBar() {
 	const hasMistake = problems.value.length > 0;
@@ -40,7 +40,7 @@ type TileProps = {
 	readonly tab?: 'findings' | 'yaml';
 };
 
-function verdictTile({result: {verdict, score, engine}, verdict: text}: Assessment): TileProps {
+function verdictTile({result: {verdict, score, engine}, verdict: text}: ResultForPage): TileProps {
 	return {
 		tone: VERDICT_TONES[verdict],
 		label:
@@ -82,7 +82,7 @@ function Asking() {
 					type="button"
 					disabled={lacksDesign}
 					title="Run every failure in the simulator"
-					onClick={() => ask('prove')}
+					onClick={() => requestJudging('prove')}
 				>
 					Test
 				</button>
@@ -94,7 +94,7 @@ function Asking() {
 					class="primary"
 					disabled={lacksDesign}
 					title="Test the design and download its report"
-					onClick={() => ask('report')}
+					onClick={() => requestJudging('report')}
 				>
 					Report
 				</button>

@@ -1,7 +1,7 @@
 /** The panel that explains the verdict: the next steps, the findings with their remedies, the three questions, and each failure. */
 import {Fragment} from 'preact';
 import {useState} from 'preact/hooks';
-import {type Finding, wholeRemedy} from '../../../judge/scoring/findings/read.ts';
+import {type Finding, formatRemedyWithDrawback} from '../../../judge/scoring/findings/read.ts';
 import type {Result} from '../../../judge/scoring/result.types.ts';
 import type {QuestionAnswer} from '../../../report/summary/answer.types.ts';
 import {findingTone, fixLabel, scoreCostText} from '../../../report/summary/findings.ts';
@@ -10,10 +10,10 @@ import {EVIDENCE_TAGS, TONE_MARKS} from '../../../report/words.ts';
 import {PastePing} from '../dialogs/paste-ping.tsx';
 import {CheckField, setTo} from '../properties/fields.tsx';
 import {Paragraph, Prose} from '../prose.tsx';
-import {isForecastOld, problems, type Stage} from '../store.ts';
+import {isForecastOld, problems, type DrawnDesign} from '../store.ts';
 import {DRAFT_IN_THE_WAY, edit} from '../work/editing.ts';
 import {AcceptRisk} from './accept-risk.tsx';
-import {Advised, purchaseText} from './advised.tsx';
+import {AdvisedRepairs, formatToBuy} from './advised.tsx';
 import {assessment, proved} from './judging.ts';
 import {Matrix} from './matrix.tsx';
 
@@ -66,7 +66,7 @@ function SlowestPath({drawing}: {readonly drawing: string}) {
 	);
 }
 
-export function Findings({network}: Stage) {
+export function Findings({network}: DrawnDesign) {
 	if (problems.value.length > 0) {
 		return <p class="hint">{DRAFT_IN_THE_WAY}</p>;
 	}
@@ -79,7 +79,7 @@ export function Findings({network}: Stage) {
 		<>
 			<Paragraph text={verdictMeaning} />
 			<Steps {...steps} />
-			{toActOn > 0 && <Advised />}
+			{toActOn > 0 && <AdvisedRepairs />}
 			{findings.map(([heading, group]) => (
 				<section key={heading}>
 					<h2>{heading}</h2>
@@ -126,14 +126,14 @@ function Answered({question, tone, text: answer, facts}: QuestionAnswer) {
 }
 
 type EntryProps = {
-	readonly network: Stage['network'];
+	readonly network: DrawnDesign['network'];
 	readonly result: Result;
 	readonly finding: Finding;
 };
 
 function Entry({network, result, finding}: EntryProps) {
 	const {repair, toBuy, alternative, failures} = finding;
-	const remedy = wholeRemedy(finding);
+	const remedy = formatRemedyWithDrawback(finding);
 	return (
 		<li class={`is-${findingTone(finding)}`}>
 			<FindingView finding={finding} result={result} />
@@ -141,13 +141,13 @@ function Entry({network, result, finding}: EntryProps) {
 				<p class="remedy">
 					{repair !== undefined && `${fixLabel(finding, result)}: `}
 					<Prose text={remedy} />{' '}
-					{toBuy !== undefined && <span class="hint">{purchaseText(toBuy)}</span>}
+					{toBuy !== undefined && <span class="hint">{formatToBuy(toBuy)}</span>}
 				</p>
 			)}
 			{alternative !== undefined && (
 				<p class="hint">
-					<Prose text={`Alternative: ${wholeRemedy(alternative)}`} />{' '}
-					{purchaseText(alternative.toBuy)}
+					<Prose text={`Alternative: ${formatRemedyWithDrawback(alternative)}`} />{' '}
+					{formatToBuy(alternative.toBuy)}
 				</p>
 			)}
 			<div class="row">
@@ -201,7 +201,7 @@ function RepairButton({repair: ids}: Finding) {
 }
 
 /** What an import guessed keeps the verdict open until somebody confirms it. */
-function Assumed({assumptions, unconfirmed}: Stage['network']) {
+function Assumed({assumptions, unconfirmed}: DrawnDesign['network']) {
 	return assumptions.length + unconfirmed.length === 0 ? null : (
 		<section>
 			<h2>Assumed</h2>

@@ -2,12 +2,12 @@
 import {computed, effect, signal} from '@preact/signals';
 import type {Advice} from '../../../app/advise/advice.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {Assessment} from '../../play/assessment.ts';
+import type {ResultForPage} from '../../play/assessment.ts';
 import type {ProverReply, ProverRequest} from '../../play/messages.types.ts';
-import {complain, forecast, isForecastOld, isReplay, stage, tab} from '../store.ts';
+import {complain, latestForecast, isForecastOld, isReplay, stage, tab} from '../store.ts';
 import {download} from '../work/download.ts';
 import {inTurn} from '../work/editing.ts';
-import {current, draft} from '../work/history.ts';
+import {currentWork, draft} from '../work/history.ts';
 
 type Work = {
 	readonly what: ProverRequest['kind'];
@@ -23,8 +23,8 @@ const isSmall = ({cluster, devices, workload}: Network): boolean =>
 /** What the worker is doing, or `null` if it is idle. */
 export const work = signal<Work | null>(null);
 /** The result of all simulated tests for the present design, or `null` if they have not been run on it. */
-export const proved = signal<Assessment | null>(null);
-export const assessment = computed(() => proved.value ?? forecast.value);
+export const proved = signal<ResultForPage | null>(null);
+export const assessment = computed(() => proved.value ?? latestForecast.value);
 export const advised = signal<{
 	readonly advice: Advice;
 	readonly changedTexts: readonly string[];
@@ -53,7 +53,7 @@ effect(() => {
 let opened: string | undefined;
 effect(() => {
 	// The forecast comes first, and tells that the design on the stage is the one that was opened.
-	const [id, network] = [current.peek()?.id, stage.peek()?.network];
+	const [id, network] = [currentWork.peek()?.id, stage.peek()?.network];
 	if (isForecastOld.value || id === opened || network === undefined) {
 		return;
 	}
@@ -71,7 +71,7 @@ export function cancel(): void {
 	}
 }
 
-export function ask(what: Work['what']): void {
+export function requestJudging(what: Work['what']): void {
 	void inTurn(() => begin(what));
 }
 
@@ -123,7 +123,7 @@ function hear(reply: ProverReply): void {
 	}
 }
 
-function showProof(proof: Assessment, now: Work): void {
+function showProof(proof: ResultForPage, now: Work): void {
 	proved.value = proof;
 	if (now.what === 'prove' && !now.isUnasked && tab.value !== 'yaml') {
 		tab.value = 'findings';

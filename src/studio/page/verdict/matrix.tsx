@@ -1,10 +1,14 @@
 /** What can fail, and what that costs whom. A click on a line plays that failure in the picture. */
-import {ASPECT_WORDS, cellText, tellingCells} from '../../../judge/impact/words/index.ts';
+import {ASPECT_WORDS, cellText, cellsWorthShowing} from '../../../judge/impact/words/index.ts';
 import type {Result} from '../../../judge/scoring/result.types.ts';
 import {TONE_MARKS} from '../../../report/words.ts';
-import {type FailureLine, failureTable, keyOf} from '../../../report/summary/failure-table.ts';
+import {
+	type FailureLine,
+	failureTable,
+	describeTableMarks,
+} from '../../../report/summary/failure-table.ts';
 import {listSilentNotes} from '../../../report/summary/silent-failures.ts';
-import {harmsOfFailure} from '../../play/harms.ts';
+import {listStepsOfFailure} from '../../play/harms.ts';
 import {playAlone} from '../hands.ts';
 import {Prose} from '../prose.tsx';
 import {stage} from '../store.ts';
@@ -32,15 +36,17 @@ export function Matrix({result}: {readonly result: Result}) {
 					<Prose text={text} />
 				</p>
 			))}
-			<p class="hint">Click a failure to see it happen. {keyOf(lines)}</p>
+			<p class="hint">Click a failure to see it happen. {describeTableMarks(lines)}</p>
 		</section>
 	);
 }
 
 function Line({title, tone, outcome, rows, cells, evidence}: FailureLine) {
 	const network = stage.value?.network;
-	const harms = network === undefined ? [] : harmsOfFailure(network, rows[0]?.id ?? '');
-	const costs = tellingCells(cells).map(cell => `${ASPECT_WORDS[cell.aspect]}: ${cellText(cell)}.`);
+	const harms = network === undefined ? [] : listStepsOfFailure(network, rows[0]?.id ?? '');
+	const costs = cellsWorthShowing(cells).map(
+		cell => `${ASPECT_WORDS[cell.aspect]}: ${cellText(cell)}.`,
+	);
 	return (
 		<tr>
 			<th scope="row">

@@ -2,7 +2,7 @@
 import {useState} from 'preact/hooks';
 import type {GalleryName} from '../../../model/draft/gallery.ts';
 import {Brand} from '../brand.tsx';
-import {NewCluster, Open} from '../dialogs/index.tsx';
+import {NewClusterDialog, OpenDialog} from '../dialogs/index.tsx';
 import {incidents} from '../examples.ts';
 import {Message} from '../message.tsx';
 import {openFromGallery, playIncident} from '../openers.ts';
@@ -111,8 +111,8 @@ export function Welcome() {
 				<p class="hint">The simulator runs in your browser. Your design is not uploaded.</p>
 				<Message />
 			</main>
-			{dialog === 'new' && <NewCluster onClose={() => show(null)} />}
-			{dialog === 'open' && <Open onClose={() => show(null)} />}
+			{dialog === 'new' && <NewClusterDialog onClose={() => show(null)} />}
+			{dialog === 'open' && <OpenDialog onClose={() => show(null)} />}
 		</div>
 	);
 }

@@ -1,10 +1,10 @@
 /** A new cable. From a server to a switch, the visitor is first asked which network it is for. */
 import {signal} from '@preact/signals';
-import type {Ends} from '../../edit/networks.ts';
+import type {NewCableEnds} from '../../edit/networks.ts';
 import {opened} from '../store.ts';
 import {edit} from './editing.ts';
 
-export const askedCable = signal<Ends | null>(null);
+export const askedCable = signal<NewCableEnds | null>(null);
 
 export function layCable(between: readonly [string, string]): void {
 	const {spec, network} = opened.value ?? {};

@@ -2,16 +2,16 @@
 
 import type {Answers} from '../../../model/draft/answers.types.ts';
 import type {InputFile} from '../../../operations/import/import.ts';
-import {messageOf} from '../../play/error-text.ts';
-import type {Edit} from '../../edit/edit.types.ts';
-import type {TextSource, Reply, Request} from '../../play/messages.types.ts';
-import {ask, listen} from '../channel.ts';
+import {formatErrorForPage} from '../../play/error-text.ts';
+import type {StudioEdit} from '../../edit/edit.types.ts';
+import type {TextSource, WorkerReply, Request} from '../../play/messages.types.ts';
+import {sendToWorker, listen} from '../channel.ts';
 import {firstDesign} from '../examples.ts';
 import {chosen} from '../hands.ts';
 import {zoom} from '../picture/shapes.tsx';
-import {leaveLab, setMode, setPaused} from '../simulation.ts';
+import {leaveLab, setMode, setSimulationPaused} from '../simulation.ts';
 import * as store from '../store.ts';
-import {current, draft, remember, resume, setDraft, step} from './history.ts';
+import {currentWork, draft, remember, resume, setDraft, step} from './history.ts';
 import type {Shared} from './link.ts';
 import type {Work} from './saved.ts';
 
@@ -21,31 +21,31 @@ const TYPING_MS = 400;
 type Past = Omit<Shared, 'design'>;
 
 /** Opens a design and replays its past. Clicks later than `atMs` are applied when their time comes. */
-export function openDesign(
+export function openDesignInWorker(
 	design: string,
 	origin: TextSource,
 	past: Past = {clicks: [], atMs: 0},
 ): void {
 	leaveLab();
 	store.notice.value = null;
-	ask({kind: 'open', origin, design, clicks: past.clicks, atMs: past.atMs});
+	sendToWorker({kind: 'open', origin, design, clicks: past.clicks, atMs: past.atMs});
 }
 
 export function openWork(work: Work): void {
 	resume(work);
 	store.problems.value = [];
-	openDesign(work.texts[work.at] ?? '', 'history');
+	openDesignInWorker(work.texts[work.at] ?? '', 'history');
 	if (work.draft !== null) {
 		store.tab.value = 'yaml';
-		openDesign(work.draft, 'typed');
+		openDesignInWorker(work.draft, 'typed');
 	}
 }
 
 /** Hands the worker the files that the user dropped, chose or pasted. */
-export function takeFiles(files: readonly InputFile[]): void {
+export function sendFilesToWorker(files: readonly InputFile[]): void {
 	leaveLab();
 	store.message.value = null;
-	ask({kind: 'take', files});
+	sendToWorker({kind: 'take', files});
 }
 
 /** Creates a design from the answers. Resolves to `null` on success, or else to the reason. */
@@ -63,14 +63,14 @@ export const DRAFT_IN_THE_WAY = 'The YAML has a mistake. Fix or discard it first
 /** Replaces the whole text of the open design. */
 export function applyText(text: string): void {
 	if (draft.value === null) {
-		openDesign(text, 'edit');
+		openDesignInWorker(text, 'edit');
 	} else {
 		store.complain(DRAFT_IN_THE_WAY);
 	}
 }
 
 /** Resolves to whether the edit was made. If it was not, the page says why. */
-export async function edit(wanted: Edit): Promise<boolean> {
+export async function edit(wanted: StudioEdit): Promise<boolean> {
 	const refusal = await tryEdit(() => wanted);
 	if (refusal !== null) {
 		store.complain(refusal);
@@ -82,7 +82,7 @@ export async function edit(wanted: Edit): Promise<boolean> {
  * Resolves to `null`, or to why the edit was refused. `makeEdit` is called when its turn has come,
  * so that it sees the design that earlier edits have left. It may throw to refuse.
  */
-export function tryEdit(makeEdit: () => Edit): Promise<string | null> {
+export function tryEdit(makeEdit: () => StudioEdit): Promise<string | null> {
 	return inTurn(async () => {
 		if (draft.value !== null) {
 			return DRAFT_IN_THE_WAY;
@@ -90,13 +90,13 @@ export function tryEdit(makeEdit: () => Edit): Promise<string | null> {
 		const {isDone, note} = await answerTo({kind: 'edit', edit: makeEdit()});
 		store.message.value = isDone && note !== '' ? {text: note, isError: false} : null;
 		return isDone ? null : note;
-	}).catch(messageOf);
+	}).catch(formatErrorForPage);
 }
 
 /** `note` is the refusal as text, or what the replies show as HTML. */
 export type PingAnswer = Pick<Edited, 'isDone' | 'note'>;
 
-export function addPing(ping: (Asked & {readonly kind: 'ping'})['ping']): Promise<PingAnswer> {
+export function submitPing(ping: (Asked & {readonly kind: 'ping'})['ping']): Promise<PingAnswer> {
 	return inTurn<PingAnswer>(() =>
 		draft.value === null ? answerTo({kind: 'ping', ping}) : {isDone: false, note: DRAFT_IN_THE_WAY},
 	);
@@ -116,13 +116,13 @@ export function inTurn<Outcome>(action: () => Outcome | Promise<Outcome>): Promi
 }
 
 type Asked = Request & {readonly kind: 'init' | 'edit' | 'ping'};
-type Edited = Reply & {readonly kind: 'edited'};
+type Edited = WorkerReply & {readonly kind: 'edited'};
 
 let asked: {readonly request: Asked; readonly resolve: (reply: Edited) => void} | null = null;
 
 function answerTo(request: Asked): Promise<Edited> {
 	leaveLab();
-	ask(request);
+	sendToWorker(request);
 	return new Promise(resolve => {
 		asked = {request, resolve};
 	});
@@ -144,21 +144,21 @@ let typing: ReturnType<typeof setTimeout> | undefined;
 export function typeText(text: string | null): void {
 	setDraft(text);
 	clearTimeout(typing);
-	const id = current.value?.id;
+	const id = currentWork.value?.id;
 	if (draft.value === null) {
 		store.problems.value = [];
 	}
 	if (text !== null) {
 		typing = setTimeout(() => {
-			if (current.value?.id === id && text !== store.opened.value?.design) {
-				openDesign(text, 'typed');
+			if (currentWork.value?.id === id && text !== store.opened.value?.design) {
+				openDesignInWorker(text, 'typed');
 			}
 		}, TYPING_MS);
 	}
 }
 
 export function canStep(by: -1 | 1): boolean {
-	const {texts = [], at = 0} = current.value ?? {};
+	const {texts = [], at = 0} = currentWork.value ?? {};
 	const isIdle = store.editsWaiting.value === 0;
 	return isIdle && (draft.value === null ? texts[at + by] !== undefined : by === -1);
 }
@@ -170,7 +170,7 @@ export function stepThroughTexts(by: -1 | 1): void {
 	}
 	store.message.value = null;
 	if (draft.value === null) {
-		openDesign(step(by) ?? '', 'history');
+		openDesignInWorker(step(by) ?? '', 'history');
 	} else {
 		typeText(null);
 	}
@@ -178,13 +178,13 @@ export function stepThroughTexts(by: -1 | 1): void {
 
 listen(hear);
 
-function hear(reply: Reply): void {
+function hear(reply: WorkerReply): void {
 	switch (reply.kind) {
 		case 'opened':
 			hearOpened(reply);
 			break;
 		case 'forecast':
-			store.forecast.value = reply;
+			store.latestForecast.value = reply;
 			store.isForecastOld.value = false;
 			break;
 		case 'edited':
@@ -198,7 +198,7 @@ function hear(reply: Reply): void {
 			store.notice.value = reply;
 			store.isReplay.value = true;
 			setMode('break');
-			setPaused(false);
+			setSimulationPaused(false);
 			break;
 		case 'refused':
 			hearProblems(reply);
@@ -211,7 +211,7 @@ function hear(reply: Reply): void {
 	}
 }
 
-function hearOpened({origin, design, network}: Reply & {readonly kind: 'opened'}): void {
+function hearOpened({origin, design, network}: WorkerReply & {readonly kind: 'opened'}): void {
 	const isAnother = origin === 'example' || origin === 'own';
 	remember({origin, design, title: network.title});
 	followRename();
@@ -221,14 +221,14 @@ function hearOpened({origin, design, network}: Reply & {readonly kind: 'opened'}
 	if (isAnother) {
 		chosen.value = null;
 		zoom.value = 1;
-		store.forecast.value = null;
+		store.latestForecast.value = null;
 	}
 	if (origin !== 'example') {
 		store.notice.value = null;
 	}
 }
 
-function hearProblems({origin, design, problems}: Reply & {readonly kind: 'refused'}): void {
+function hearProblems({origin, design, problems}: WorkerReply & {readonly kind: 'refused'}): void {
 	const messages = problems.map(({message}) => message).join(' ');
 	if (origin === 'typed') {
 		store.problems.value = draft.value === null ? [] : problems;
@@ -239,20 +239,20 @@ function hearProblems({origin, design, problems}: Reply & {readonly kind: 'refus
 	} else {
 		store.complain(`This design cannot be opened. ${messages}`);
 		if (store.opened.value === null || origin === 'history') {
-			openDesign(firstDesign, 'example');
+			openDesignInWorker(firstDesign, 'example');
 		}
 	}
 }
 
 function showInEditor(text: string): void {
-	const isFirst = current.value === null;
+	const isFirst = currentWork.value === null;
 	if (isFirst) {
 		// The editor needs a valid design for the picture beside it, and the start page has opened none.
 		remember({origin: 'example', design: firstDesign, title: ''});
 	}
 	setDraft(text);
-	if (isFirst && current.value !== null) {
-		openWork(current.value);
+	if (isFirst && currentWork.value !== null) {
+		openWork(currentWork.value);
 	}
 	store.tab.value = 'yaml';
 	leaveWelcome();

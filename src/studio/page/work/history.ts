@@ -6,8 +6,8 @@ import {keepInTab, savedWork, store, type Work} from './saved.ts';
 /** The number of changes that can be undone. */
 const TEXTS_MAX = 100;
 
-export const current = signal<Work | null>(null);
-export const draft = computed(() => current.value?.draft ?? null);
+export const currentWork = signal<Work | null>(null);
+export const draft = computed(() => currentWork.value?.draft ?? null);
 /** The browser has refused to store the last change. */
 export const isUnsaved = signal(false);
 
@@ -17,7 +17,7 @@ export const ownFile = signal<string | null>(null);
 type Opened = {readonly origin: TextSource; readonly design: string; readonly title: string};
 
 export function remember({origin, design, title}: Opened): void {
-	const work = current.value;
+	const work = currentWork.value;
 	if (work === null || origin === 'example' || origin === 'own') {
 		const file = design === ownFile.value ? design : null;
 		const fresh = {id: newId(), title, texts: [design], at: 0, draft: null, file, savedAtMs: null};
@@ -35,13 +35,13 @@ export function remember({origin, design, title}: Opened): void {
 }
 
 export function resume(work: Work): void {
-	current.value = work;
+	currentWork.value = work;
 	isUnsaved.value = false;
 	keepInTab(work);
 }
 
 export function setDraft(text: string | null): void {
-	const work = current.value;
+	const work = currentWork.value;
 	if (work !== null) {
 		save({...work, draft: text === work.texts[work.at] ? null : text});
 	}
@@ -49,7 +49,7 @@ export function setDraft(text: string | null): void {
 
 /** Moves to the version before (-1) or after (1), and returns it. */
 export function step(by: -1 | 1): string | undefined {
-	const work = current.value;
+	const work = currentWork.value;
 	const text = work?.texts[work.at + by];
 	if (work !== null && text !== undefined) {
 		save({...work, at: work.at + by});
@@ -61,8 +61,8 @@ export function step(by: -1 | 1): string | undefined {
 function save(work: Work): void {
 	const stored = savedWork(work.id);
 	const id = stored === null || stored.savedAtMs === work.savedAtMs ? work.id : newId();
-	current.value = {...work, id, savedAtMs: Date.now()};
-	isUnsaved.value = !store(current.value);
+	currentWork.value = {...work, id, savedAtMs: Date.now()};
+	isUnsaved.value = !store(currentWork.value);
 }
 
 const newId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');

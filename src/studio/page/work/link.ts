@@ -4,7 +4,7 @@
  */
 import {
 	type Click,
-	type FaultStep,
+	type ClickedFault,
 	type HealStep,
 	PAST_MS_MAX,
 	withinReach,
@@ -70,7 +70,7 @@ function clickOf(value: unknown): Click {
 	if (!isTime(atMs) || typeof step !== 'object' || step === null) {
 		throw new Error('The link holds an invalid action');
 	}
-	return {atMs, step: step as FaultStep | HealStep};
+	return {atMs, step: step as ClickedFault | HealStep};
 }
 
 function isTime(value: unknown): value is number {

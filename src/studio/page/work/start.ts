@@ -2,7 +2,7 @@
 import {hasLab} from '../live.ts';
 import {setMode} from '../simulation.ts';
 import {complain, message, showsWelcome} from '../store.ts';
-import {openDesign, openWork} from './editing.ts';
+import {openDesignInWorker, openWork} from './editing.ts';
 import {ownFile} from './history.ts';
 import {readLink} from './link.ts';
 import {savedWorks, workOfTab} from './saved.ts';
@@ -19,7 +19,7 @@ export async function start(): Promise<void> {
 		if (file === null) {
 			showsWelcome.value = true;
 		} else {
-			openDesign(file, 'example');
+			openDesignInWorker(file, 'example');
 		}
 		return;
 	}
@@ -42,7 +42,7 @@ export async function openLink(fragment: string): Promise<boolean> {
 	// Remove the link from the address bar, or it would replace the edited design at the next reload.
 	history.replaceState(null, '', location.pathname + location.search);
 	setMode('break');
-	openDesign(shared.design, 'example', shared);
+	openDesignInWorker(shared.design, 'example', shared);
 	return true;
 }
 

@@ -4,9 +4,9 @@ import test from 'ava';
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {deviceId} from '../../../../src/core/ids.ts';
 import type {Happening} from '../../../../src/engines/interface/history.types.ts';
-import {loadScenario} from '../../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../../src/engines/scenario/load-scenario.ts';
 import {planNamed} from '../../../../src/engines/scenario/plan-tests.ts';
-import {expectationsOf} from '../../../../src/engines/scenario/runner.ts';
+import {plannedExpectationsOf} from '../../../../src/engines/scenario/runner.ts';
 import {judgeTests} from '../../../../src/judge/scoring/tests/judge-tests.ts';
 import type {TestResult} from '../../../../src/judge/scoring/tests/schema.ts';
 import {scenarioText} from '../../../_support/chaos.ts';
@@ -22,7 +22,7 @@ function judged(
 	evidence: readonly Happening[] = [],
 ): TestResult | undefined {
 	const text = scenarioText(`compose: {place: {db: node1..2, client: node3}}\n${body}`);
-	const [plan] = planNamed([loadScenario(text)], {network, seed: 1});
+	const [plan] = planNamed([parseScenario(text)], {network, seed: 1});
 	const events = [
 		{kind: 'phase', phase: 'faults', state: 'begin'} as const,
 		...happenings,
@@ -31,7 +31,8 @@ function judged(
 		{kind: 'phase', phase: 'faults', state: 'end'} as const,
 	].map((happening, seq) => ({seq, atMs: 1000 * seq, ...happening}));
 	const run = {...ran('chaos', () => undefined), events, test: plan?.test};
-	return judgeTests(network, [{...run, expectations: plan ? expectationsOf(plan) : []}]).tests?.[0];
+	return judgeTests(network, [{...run, expectations: plan ? plannedExpectationsOf(plan) : []}])
+		.tests?.[0];
 }
 
 const answer = (

@@ -1,10 +1,10 @@
 /** The story of a run, its tests and the impact table call the same things harm. */
 import test from 'ava';
 import {splitBrainsIn} from '../../../../src/engines/outcome/harm/split-brains.ts';
-import {storyOf} from '../../../../src/engines/outcome/story/story.ts';
+import {describeRunStory} from '../../../../src/engines/outcome/story/story.ts';
 import {observedLosses} from '../../../../src/judge/impact/observed/cost.ts';
 import {observationsOf} from '../../../../src/judge/impact/observed/fault.ts';
-import {unmentionedHarm} from '../../../../src/judge/scoring/tests/harm.ts';
+import {findUnmentionedHarm} from '../../../../src/judge/scoring/tests/harm.ts';
 import {deviceId} from '../../../../src/core/ids.ts';
 import {ran} from '../../../_support/history.ts';
 import {networkOf} from '../../../_support/networks.ts';
@@ -33,10 +33,10 @@ function whoCallsItHarm(design: string, of: string, twiceMs: number) {
 		at(20_000).fault('crash', 'heal', effects);
 	});
 	return {
-		story: storyOf(network, run)?.includes('on several servers at once'),
+		story: describeRunStory(network, run)?.includes('on several servers at once'),
 		test:
 			splitBrainsIn(network, run, {fromMs: 1000, toMs: 20_000}).length > 0 ||
-			unmentionedHarm(network, run, []).some(({kind}) => kind === 'data'),
+			findUnmentionedHarm(network, run, []).some(({kind}) => kind === 'data'),
 		table: observationsOf(network, [run])
 			.flatMap(observed => observedLosses(network, observed))
 			.some(({consequence}) => consequence === 'corrupts'),

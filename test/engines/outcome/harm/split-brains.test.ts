@@ -3,7 +3,7 @@ import test from 'ava';
 import {pipelineOf} from '../../../../src/judge/scoring/pipeline.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 import {testSuites} from '../../../../src/report/test/junit-suites.ts';
-import {headlineOf} from '../../../../src/report/test/words.ts';
+import {summariseTests} from '../../../../src/report/test/words.ts';
 import {chaos} from '../../../_support/chaos.ts';
 import {haGuest, smallCluster, TWO_NODE} from '../../../_support/small-clusters.ts';
 import {glusterDesign} from '../../../_support/workload-designs.ts';
@@ -31,7 +31,7 @@ for (const [what, body] of Object.entries({
 		const result = await resultOf(PAIR, body);
 		t.deepEqual(failedKeys(result), ['splitBrain']);
 		t.is(pipelineOf(result).exitCode, 1);
-		t.regex(headlineOf(result).summary, /split brain/);
+		t.regex(summariseTests(result).summary, /split brain/);
 		t.is(testSuites(result)[0]?.cases.filter(({outcome}) => outcome === 'failure').length, 1);
 	});
 }
@@ -39,7 +39,7 @@ for (const [what, body] of Object.entries({
 test('with `failOnHarm: false`, a split brain is named and passes', async t => {
 	const result = await resultOf(PAIR, `${UNRELATED}\nfailOnHarm: false`);
 	t.like(result, {outcome: 'passed', tests: [{harm: [{kind: 'data'}]}]});
-	t.regex(headlineOf(result).summary, /split brain/);
+	t.regex(summariseTests(result).summary, /split brain/);
 });
 
 test('a node that is fenced in time passes, and gets no row that nobody asked for', async t => {

@@ -1,6 +1,6 @@
 import test from 'ava';
 import {chaos, chaosTest} from '../../../_support/chaos.ts';
-import {storyOf} from '../../../../src/engines/outcome/story/story.ts';
+import {describeRunStory} from '../../../../src/engines/outcome/story/story.ts';
 import {draw} from '../../../_support/drawn-network.ts';
 import {ran} from '../../../_support/history.ts';
 
@@ -30,7 +30,7 @@ test('a crash: who was left, how long without quorum, and when all were back', t
 		at(20_000).phase('settle', 'end');
 	});
 	t.is(
-		storyOf(network, run),
+		describeRunStory(network, run),
 		'a and b quorate again after 2 s without quorum; all joined again 3 s after the repair',
 	);
 });
@@ -46,7 +46,7 @@ test('partitions that are quorate at once come first, and one that never re-form
 		at(20_000).phase('settle', 'end');
 	});
 	t.regex(
-		storyOf(network, run) ?? '',
+		describeRunStory(network, run) ?? '',
 		/^two partitions had quorum at once for 17 s; .*; not all joined again after the repair$/,
 	);
 });
@@ -59,7 +59,7 @@ test('quorum that is lost in a run’s first instant was there before', t => {
 			for (const node of NAMES) at(0).device(node, 'killed');
 			at(9000).phase('faults', 'end');
 		});
-		return storyOf(network, run) ?? '';
+		return describeRunStory(network, run) ?? '';
 	};
 	t.regex(story(true), /until the repair/);
 	t.regex(story(false), /from the start/);
@@ -76,7 +76,7 @@ test('a quorum that formed after the fault and was lost again is not called abse
 			for (const node of ['a', 'b']) at(60_000).device(node, 'killed');
 			at(100_000).phase('faults', 'end');
 		});
-		return storyOf(network, run) ?? '';
+		return describeRunStory(network, run) ?? '';
 	};
 	t.regex(story(true), /^quorum held at times, but not in the last 40 s before the repair/);
 	t.regex(story(false), /^no quorum until the repair/);
@@ -84,7 +84,7 @@ test('a quorum that formed after the fault and was lost again is not called abse
 
 test('what never came to its steps has no story', t => {
 	t.is(
-		storyOf(
+		describeRunStory(
 			network,
 			ran('none', () => undefined),
 		),
@@ -141,5 +141,5 @@ test('a node that only the repair brings back is not among those that were quora
 		at(40_000).phase('faults', 'end');
 		at(50_000).phase('settle', 'end');
 	});
-	t.regex(storyOf(network, run) ?? '', /^a and b quorate again after 2 s without quorum/);
+	t.regex(describeRunStory(network, run) ?? '', /^a and b quorate again after 2 s without quorum/);
 });

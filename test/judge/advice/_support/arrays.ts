@@ -1,8 +1,8 @@
 /** Arrays with one flaw each, and the repair that the finding has to name. */
 import {parse, stringify} from 'yaml';
-import {machinesOf} from '../../../../src/model/design/arrays.ts';
+import {writtenMachines} from '../../../../src/model/design/arrays.ts';
 import type {DesignSpec} from '../../../../src/model/design/design.types.ts';
-import {drop, set} from '../../../../src/model/edit/spec.ts';
+import {drop, applySetting} from '../../../../src/model/edit/spec.ts';
 import {arrayDesign, type ArrayShape} from '../../../_support/realistic/arrays.ts';
 
 function flawed(shape: Partial<ArrayShape>, flaw?: (spec: DesignSpec) => void): string {
@@ -12,7 +12,7 @@ function flawed(shape: Partial<ArrayShape>, flaw?: (spec: DesignSpec) => void): 
 }
 
 function removeSecondPort(spec: DesignSpec, machines: RegExp): void {
-	for (const [name, {interfaces}] of Object.entries(machinesOf(spec))) {
+	for (const [name, {interfaces}] of Object.entries(writtenMachines(spec))) {
 		if (machines.test(name)) {
 			drop(interfaces, 'b');
 			drop(spec.cables, `${name}-b`);
@@ -22,11 +22,11 @@ function removeSecondPort(spec: DesignSpec, machines: RegExp): void {
 
 const onePath = (kind: string) => (spec: DesignSpec) => {
 	removeSecondPort(spec, /node|east/);
-	set(spec, {path: ['stack', kind, 'data', 'over'], value: 'a'});
+	applySetting(spec, {path: ['stack', kind, 'data', 'over'], value: 'a'});
 };
 
 const setOnDisk = (key: string, value: unknown) => (spec: DesignSpec) =>
-	set(spec, {path: ['stack', 'iscsi', 'data', key], value});
+	applySetting(spec, {path: ['stack', 'iscsi', 'data', key], value});
 
 /** The flaw, the design, and its remedy. */
 export const ARRAY_CASES: readonly (readonly [string, string, RegExp])[] = [
@@ -62,7 +62,9 @@ export const ARRAY_CASES: readonly (readonly [string, string, RegExp])[] = [
 	],
 	[
 		'a cable in the wrong switch',
-		flawed({}, spec => set(spec, {path: ['cables', 'node2-b', 'ends', 1], value: 'san-a'})),
+		flawed({}, spec =>
+			applySetting(spec, {path: ['cables', 'node2-b', 'ends', 1], value: 'san-a'}),
+		),
 		/^Move b of node2 from san-a to san-b/,
 	],
 	[

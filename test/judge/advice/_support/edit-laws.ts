@@ -2,7 +2,7 @@
 import type {RepairPlan} from '../../../../src/app/advise/plan-repairs.ts';
 import type {Variant} from '../../../../src/app/advise/search.ts';
 import type {Proposal} from '../../../../src/judge/advice/_change.ts';
-import {compiledSpec} from '../../../../src/judge/advice/_edited.ts';
+import {compileSpecIfValid} from '../../../../src/judge/advice/_edited.ts';
 import {judge, type Judgement} from '../../../../src/judge/scoring/judge.ts';
 import type {NextStep} from '../../../../src/judge/scoring/next-steps.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
@@ -190,7 +190,7 @@ function hasSpareBond(before: DesignSpec, {design: {spec}, judgement}: Variant):
 		const cables = Object.entries(spec.cables ?? {}).filter(
 			([, {ends}]) => !ends.some(end => pulled.has(end)),
 		);
-		const {network} = compiledSpec({...spec, cables: Object.fromEntries(cables)}) ?? {};
+		const {network} = compileSpecIfValid({...spec, cables: Object.fromEntries(cables)}) ?? {};
 		return (
 			network !== undefined &&
 			listBlockers(judge({network, runs: []})).every(id => blockers.includes(id))

@@ -2,12 +2,16 @@
 import {isDeepStrictEqual} from 'node:util';
 import {isFree} from '../../../../src/app/advise/effort.ts';
 import type {RepairPlan} from '../../../../src/app/advise/plan-repairs.ts';
-import {isRepaired, leftOf} from '../../../../src/app/advise/repair-outcome.ts';
+import {isRepaired, listRemainingFindings} from '../../../../src/app/advise/repair-outcome.ts';
 import {searchFrom, type Variant, withChanges} from '../../../../src/app/advise/search.ts';
-import type {Stage} from '../../../../src/app/advise/stages.ts';
-import {problemsOf} from '../../../../src/judge/advice/_problems.ts';
+import type {RepairStep} from '../../../../src/app/advise/stages.ts';
+import {listProblemsOfFinding} from '../../../../src/judge/advice/_problems.ts';
 import {repairsFor} from '../../../../src/judge/advice/index.ts';
-import {missesTwoMs, rowsOf, toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {
+	missesTwoMs,
+	rowsOfFinding,
+	listOpenFindings,
+} from '../../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 import {riskText} from '../../../../src/report/summary/risks.ts';
 import {shownSteps} from '../../../../src/report/summary/steps.ts';
@@ -46,7 +50,7 @@ export function fairLaws({base, plan, result}: Planned): Record<string, boolean>
 		'“Also removes” names only what the step removes': [...needed, ...recommended].every(step => {
 			const claim = step.why?.split('Also removes')[1] ?? '';
 			const index = repairs.indexOf(step);
-			return toActOn(result)
+			return listOpenFindings(result)
 				.filter(finding => claim.includes(riskText(finding, result)))
 				.every(
 					({id}) => index >= 0 && hasFinding(upTo(index), id) && !hasFinding(upTo(index + 1), id),
@@ -59,12 +63,12 @@ export function fairLaws({base, plan, result}: Planned): Record<string, boolean>
 }
 
 /** Whether the stage removes a risk that a single free change removes too. */
-function displacesFreeStep({before, after}: Stage): boolean {
+function displacesFreeStep({before, after}: RepairStep): boolean {
 	const {design, judgement} = before;
-	return toActOn(judgement)
-		.filter(risk => leftOf(risk, after.judgement).length === 0)
+	return listOpenFindings(judgement)
+		.filter(risk => listRemainingFindings(risk, after.judgement).length === 0)
 		.some(risk =>
-			problemsOf(design.network, judgement, risk)
+			listProblemsOfFinding(design.network, judgement, risk)
 				.flatMap(problem => repairsFor(design, problem))
 				.filter(proposal => isFree({proposals: [proposal]}))
 				.some(proposal => {
@@ -74,8 +78,8 @@ function displacesFreeStep({before, after}: Stage): boolean {
 		);
 }
 
-function isForAllowedFailure({finding, before}: Stage): boolean {
-	const rows = rowsOf(finding, before.judgement);
+function isForAllowedFailure({finding, before}: RepairStep): boolean {
+	const rows = rowsOfFinding(finding, before.judgement);
 	return (
 		finding.harm !== 'data' && rows.length > 0 && rows.every(({demand}) => demand === 'accept')
 	);

@@ -1,10 +1,10 @@
 /** The laws of the steps that `prove` and `advise` share. Each is tried by a proof of the changed design's text. */
 import {planAroundSplit} from '../../../../src/app/advise/after-split.ts';
-import {nextStepsOf} from '../../../../src/app/advise/next-steps.ts';
-import {isReady, type ProvenSet, proverFor} from '../../../../src/app/advise/proofs.ts';
+import {buildNextSteps} from '../../../../src/app/advise/next-steps.ts';
+import {isVariantReady, type ProvenSet, proverFor} from '../../../../src/app/advise/proofs.ts';
 import {provePlan} from '../../../../src/app/advise/prove-plan.ts';
 import {searchFrom} from '../../../../src/app/advise/search.ts';
-import {listWorse} from '../../../../src/app/compare/changes.ts';
+import {listWorseChanges} from '../../../../src/app/compare/changes.ts';
 import {withProposals} from '../../../../src/app/design/changed-design.ts';
 import {type Design, openDesign} from '../../../../src/app/design/design.ts';
 import type {Proposal} from '../../../../src/judge/advice/_change.ts';
@@ -30,7 +30,7 @@ export async function provenSteps(text: string, {withRecommended = false} = {}) 
 	const prove = proverFor(design, changed => proveNetwork(changed, 1));
 	const before = await proveNetwork(network, 1);
 	const plan = await provePlan(planAroundSplit(before, search), {before, search, prove});
-	const {nextSteps, afterNeededSteps} = nextStepsOf(network, before, plan);
+	const {nextSteps, afterNeededSteps} = buildNextSteps(network, before, plan);
 	const proofOf = (proposals: readonly Proposal[]) => prove({...base, proposals});
 	const broken: string[] = [];
 
@@ -60,7 +60,7 @@ async function brokenPromises(
 ): Promise<readonly string[]> {
 	const isReadyWith = async (proposals: readonly Proposal[]): Promise<boolean> => {
 		const proof = await proofOf(proposals);
-		return proof !== null && isReady(proof);
+		return proof !== null && isVariantReady(proof);
 	};
 	const broken = (await isReadyWith(needed)) ? [] : ['the steps do not make it ready'];
 	for (const spare of needed.length > 1 ? needed : []) {
@@ -84,8 +84,8 @@ function untoldHarm(before: Judgement, after: Judgement, steps: readonly NextSte
 	const drawbacks = steps.map(({drawback}) => drawback).join(' ');
 	const isCostStated = /costs more|no longer restart|does not move its guests/.test(drawbacks);
 	const [failures, findings] = [
-		listWorse('failure', before, after),
-		listWorse('finding', before, after),
+		listWorseChanges('failure', before, after),
+		listWorseChanges('finding', before, after),
 	];
 	return [
 		...failures.flatMap(({row, old, how}) =>

@@ -1,7 +1,7 @@
 /** The property of remedies: each, once written into the design's text, does what it says. */
 import {check, openDesign, prove} from '../../../../src/app/index.ts';
 import {createPrng} from '../../../../src/core/prng.ts';
-import {type Finding, toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {type Finding, listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 import {scoreGain} from '../../../../src/judge/scoring/score.ts';
 import {applyEdit} from '../../../../src/studio/edit/apply-edit.ts';
@@ -52,7 +52,7 @@ export async function tryRemedies(text: string, engine: 'forecast' | 'simulator'
 		.filter(({state, remedy}) => state !== 'note' && remedy?.startsWith('Not tried: ') !== true)
 		.map(({id}) => `${id} has a remedy that was not tried, and does not say so`);
 	const repairs = groupBy(
-		toActOn(before).filter(({repair}) => repair !== undefined),
+		listOpenFindings(before).filter(({repair}) => repair !== undefined),
 		({repair}) => String(repair),
 	);
 	for (const findings of repairs.values()) {
@@ -76,7 +76,7 @@ export async function tryRemedies(text: string, engine: 'forecast' | 'simulator'
 		];
 		faults.push(...wrong.map(what => `${String(findings[0].repair)} ${what}`));
 	}
-	return {findings: toActOn(before), faults, results};
+	return {findings: listOpenFindings(before), faults, results};
 }
 
 function isStillThere(
@@ -84,7 +84,7 @@ function isStillThere(
 	after: Result,
 ): boolean {
 	const admitsRest = leavesRisk === true;
-	return toActOn(after).some(other =>
+	return listOpenFindings(after).some(other =>
 		failures.length === 0 || id === checks[0]
 			? other.id === id && other.state === state && !(admitsRest && id === 'ring-under-load')
 			: other.failures.some(failure => failures.includes(failure)) &&

@@ -2,7 +2,7 @@
 import {stringify} from 'yaml';
 import {changeDesign} from '../../../../src/app/design/changed-design.ts';
 import {check, openDesign} from '../../../../src/app/index.ts';
-import {toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 import type {CableSpec, DesignSpec} from '../../../../src/model/design/design.types.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
@@ -40,7 +40,7 @@ function stackOf(spec: DesignSpec, place: Place) {
 const bondAt = (spec: DesignSpec, place: Place) =>
 	stackOf(spec, place).find(({kind}) => kind === 'bond') ?? {};
 
-export const SLIPS = {
+export const MISCONFIGURATIONS = {
 	'a wrong VLAN': onCable(cable => (cable.vlans = {untagged: 777})),
 	'a missing cable': (spec: DesignSpec, place: Place) =>
 		drop(spec.cables, cableAt(spec, place)?.[0] ?? ''),
@@ -97,7 +97,7 @@ function wiringOf(text: string): string {
 }
 
 const openIn = (result: Result): readonly string[] =>
-	toActOn(result).map(({id, state, failures}) => `${id} ${state} ${failures.length}`);
+	listOpenFindings(result).map(({id, state, failures}) => `${id} ${state} ${failures.length}`);
 
 type Grade = {
 	/** `harmless`: the misconfiguration adds no finding. `corrected`: the first step names the node, and restores the sound design. */
@@ -105,13 +105,13 @@ type Grade = {
 	readonly step: string | undefined;
 };
 
-export function withSlip(
+export function withMisconfiguration(
 	sound: string,
-	misconfiguration: keyof typeof SLIPS,
+	misconfiguration: keyof typeof MISCONFIGURATIONS,
 	place: Place,
 ): string {
 	const spec = copyOf(specOf(sound));
-	SLIPS[misconfiguration](spec, place);
+	MISCONFIGURATIONS[misconfiguration](spec, place);
 	return stringify(copyOf(spec), {aliasDuplicateObjects: false});
 }
 

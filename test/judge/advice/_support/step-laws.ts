@@ -1,30 +1,30 @@
 /** The laws of a list of next steps. Each is tried on the design's text, as its owner would change it. */
 import {parse, stringify} from 'yaml';
-import {rungOfSet} from '../../../../src/app/advise/effort.ts';
+import {costTierOfSet} from '../../../../src/app/advise/effort.ts';
 import {planAroundSplit} from '../../../../src/app/advise/after-split.ts';
 import {isGoodEnough} from '../../../../src/app/advise/repair-outcome.ts';
 import {searchFrom, withChanges} from '../../../../src/app/advise/search.ts';
-import type {Stage} from '../../../../src/app/advise/stages.ts';
+import type {RepairStep} from '../../../../src/app/advise/stages.ts';
 import {withProposals} from '../../../../src/app/design/changed-design.ts';
 import {check, openDesign} from '../../../../src/app/index.ts';
 import type {Proposal} from '../../../../src/judge/advice/_change.ts';
-import {problemsOf} from '../../../../src/judge/advice/_problems.ts';
+import {listProblemsOfFinding} from '../../../../src/judge/advice/_problems.ts';
 import {repairsFor} from '../../../../src/judge/advice/index.ts';
-import {toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../../../src/judge/scoring/judge.ts';
 import type {DesignSpec} from '../../../../src/model/design/design.types.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
 import {testEditLaws} from './edit-laws.ts';
 import {fairLaws} from './fair-laws.ts';
-import {untoldIn} from '../../../report/_support/told.ts';
+import {findUnreportedFindings} from '../../../report/_support/told.ts';
 import {falseCures, hidingDrawbacks} from './worth-laws.ts';
 
 const forecastOf = (text: string): Judgement =>
 	judge({network: openDesign(text).network, runs: []});
 
 const blockersIn = (judgement: Judgement): readonly string[] =>
-	toActOn(judgement)
+	listOpenFindings(judgement)
 		.filter(({state}) => state === 'blocks')
 		.flatMap(({id, failures}) => [id, ...failures]);
 
@@ -90,7 +90,7 @@ export function brokenLaws(text: string): readonly string[] {
 		'nothing is bought for a free step': nextSteps.every(
 			({isFree, toBuy}) => !isFree || toBuy.length === 0,
 		),
-		'the screen tells every blocker and risk': untoldIn(screen, result).length === 0,
+		'the screen tells every blocker and risk': findUnreportedFindings(screen, result).length === 0,
 		'traffic that nobody declared decides nothing': !restsOnGuests(text, base.judgement),
 		[`${hiding.join(', ')} must show the whole drawback`]: hiding.length === 0,
 		'a step that saves users no guest says so':
@@ -105,12 +105,12 @@ export function brokenLaws(text: string): readonly string[] {
 }
 
 /** Tries every single repair in a lower cost tier, even those that the search would skip. One that repairs less does not count. */
-function hasLowerCostTier(stage: Stage): boolean {
+function hasLowerCostTier(stage: RepairStep): boolean {
 	const {finding, before} = stage;
 	const {design, judgement} = before;
-	return problemsOf(design.network, judgement, finding)
+	return listProblemsOfFinding(design.network, judgement, finding)
 		.flatMap(problem => repairsFor(design, problem))
-		.filter(proposal => rungOfSet({proposals: [proposal]}) < rungOfSet(stage))
+		.filter(proposal => costTierOfSet({proposals: [proposal]}) < costTierOfSet(stage))
 		.some(proposal => {
 			const changed = withChanges(searchFrom(before), [...before.proposals, proposal]);
 			return (
@@ -136,6 +136,6 @@ function restsOnGuests(text: string, busy: Judgement): boolean {
 		{...spec, traffic: {...spec.traffic, guests: {limit: '1Mbit'}}},
 		{aliasDuplicateObjects: false},
 	);
-	const known = toActOn(forecastOf(quiet)).map(({id, state}) => `${id} ${state}`);
-	return toActOn(busy).some(({id, state}) => !known.includes(`${id} ${state}`));
+	const known = listOpenFindings(forecastOf(quiet)).map(({id, state}) => `${id} ${state}`);
+	return listOpenFindings(busy).some(({id, state}) => !known.includes(`${id} ${state}`));
 }

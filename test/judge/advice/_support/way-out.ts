@@ -2,7 +2,7 @@
 import {check, openDesign} from '../../../../src/app/index.ts';
 
 import {distanceAdvice} from '../../../../src/judge/checks/latency/_distance-advice.ts';
-import {type Finding, toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {type Finding, listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import type {Network} from '../../../../src/model/network/network.types.ts';
 import {arraysOf} from '../../../../src/model/network/queries/arrays.ts';
 
@@ -14,7 +14,7 @@ export function followRepairs(start: string) {
 	let design = openDesign(start);
 	const repaired: Finding[] = [];
 	for (;;) {
-		const left = toActOn(check(design).result);
+		const left = listOpenFindings(check(design).result);
 		const first = left.find(({repair}) => repair !== undefined);
 		if (first?.repair === undefined || repaired.length === STEPS_MAX) {
 			const {text, network} = design;

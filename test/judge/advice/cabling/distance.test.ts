@@ -8,7 +8,7 @@ import {
 	distanceAdvice,
 } from '../../../../src/judge/checks/latency/_distance-advice.ts';
 import {slowPathAdvice} from '../../../../src/judge/checks/latency/_way-out.ts';
-import {toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import type {DesignSpec} from '../../../../src/model/design/design.types.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {addCable, addCableLike} from '../../../../src/model/edit/cables.ts';
@@ -47,7 +47,7 @@ uplinks:
 `;
 
 const latencyFinding = (text: string) =>
-	toActOn(check(text).result).find(({id}) => id === 'ring-latency');
+	listOpenFindings(check(text).result).find(({id}) => id === 'ring-latency');
 
 /** Everything that a design says about how long its lines take. */
 const delaysOf = ({sites, cables, uplinks, providers}: DesignSpec): string =>

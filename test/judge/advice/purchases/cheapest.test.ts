@@ -2,7 +2,7 @@
 import test from 'ava';
 import {check, init, openDesign} from '../../../../src/app/index.ts';
 import {generalAdvice} from '../../../../src/judge/advice/general/_general-advice.ts';
-import {findingsByFailure, toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {findingsByFailure, listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import {editDesignData} from '../../../../src/model/edit/edit-design.ts';
 import {applyEdit} from '../../../../src/studio/edit/apply-edit.ts';
@@ -26,7 +26,7 @@ const SMALL_NODES = init({
 
 test('`init` spreads the replicas, so that the guests of a lost node fit on the others', t => {
 	t.deepEqual(
-		toActOn(check(SMALL_NODES).result).filter(({cause}) => cause === 'memory'),
+		listOpenFindings(check(SMALL_NODES).result).filter(({cause}) => cause === 'memory'),
 		[],
 	);
 });

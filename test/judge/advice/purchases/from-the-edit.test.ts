@@ -4,13 +4,13 @@ import test from 'ava';
 import {orderByDowntime} from '../../../../src/app/advise/benefit.ts';
 import {searchFrom, withChanges} from '../../../../src/app/advise/search.ts';
 import {check, openDesign} from '../../../../src/app/index.ts';
-import type {Change} from '../../../../src/judge/advice/_change.ts';
-import {NO_PROBLEM, problemsOf} from '../../../../src/judge/advice/_problems.ts';
+import type {RepairKind} from '../../../../src/judge/advice/_change.ts';
+import {NO_PROBLEM, listProblemsOfFinding} from '../../../../src/judge/advice/_problems.ts';
 import {deriveProposal} from '../../../../src/judge/advice/_proposal.ts';
-import {upgrade} from '../../../../src/judge/advice/cabling/_upgrade.ts';
+import {proposeFasterCables} from '../../../../src/judge/advice/cabling/_upgrade.ts';
 import {ringBesideTunnels} from '../../../../src/judge/advice/corosync/ring-beside-tunnels.ts';
 import {proposalsOf, repairsFor} from '../../../../src/judge/advice/index.ts';
-import {correctSlip} from '../../../../src/judge/advice/slips/correct-slip.ts';
+import {correctMisconfiguration} from '../../../../src/judge/advice/slips/correct-slip.ts';
 import {secondController} from '../../../../src/judge/advice/storage/second-controller.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
@@ -25,13 +25,14 @@ import {brokenLaws} from '../_support/step-laws.ts';
 
 const readDesign = (text: string) => ({spec: specOf(text), network: openDesign(text).network});
 
-const propose = (change: Change, text: string) => proposalsOf(change, readDesign(text), NO_PROBLEM);
+const propose = (change: RepairKind, text: string) =>
+	proposalsOf(change, readDesign(text), NO_PROBLEM);
 
 function searchRepairs(text: string) {
 	const design = readDesign(text);
 	const judgement = judge({network: design.network, runs: []});
 	const proposals = judgement.findings
-		.flatMap(finding => problemsOf(design.network, judgement, finding))
+		.flatMap(finding => listProblemsOfFinding(design.network, judgement, finding))
 		.flatMap(problem => repairsFor(design, problem));
 	const search = searchFrom({design, proposals: [], judgement});
 	const find = (id: string) => proposals.filter(proposal => proposal.id === id).slice(0, 1);
@@ -92,7 +93,7 @@ test('a faster cable has neither the price of the one that it replaces, nor is i
 		const design = readDesign(ONE_SWITCH.replaceAll('rate: 1Gbit', `rate: 1Gbit, price: ${price}`));
 		const slow = design.network.cables.filter(({id}) => id === 'node1-lan');
 		const after = copyOf(design.spec);
-		deriveProposal(design, upgrade({id: 'faster', slow, gbit: 10}))?.change(after);
+		deriveProposal(design, proposeFasterCables({id: 'faster', slow, gbit: 10}))?.change(after);
 		t.deepEqual(
 			['node1-lan', 'node2-lan'].map(name => after.cables?.[name]?.price),
 			[undefined, price],
@@ -264,7 +265,7 @@ requirements: {purpose: home}
 `;
 
 test('guests whose VLAN takes the node’s frames keep it, and the address moves', t => {
-	t.false(propose(correctSlip, TAKEN_VLAN).some(({id}) => id.endsWith('eno1.40')));
+	t.false(propose(correctMisconfiguration, TAKEN_VLAN).some(({id}) => id.endsWith('eno1.40')));
 	t.is(check(TAKEN_VLAN).result.nextSteps[0]?.change, 'rejoin-network:address');
 });
 

@@ -3,9 +3,9 @@ import test from 'ava';
 import {advise, check, openDesign} from '../../../../src/app/index.ts';
 import {isRepaired} from '../../../../src/app/advise/repair-outcome.ts';
 
-import {findingsByFailure, toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {findingsByFailure, listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
-import {stopSentence} from '../../../../src/judge/scoring/answers/stopped-guests.ts';
+import {describeStoppedGuests} from '../../../../src/judge/scoring/answers/stopped-guests.ts';
 import {applyEdit} from '../../../../src/studio/edit/apply-edit.ts';
 
 const forecastOf = (text: string) => judge({network: openDesign(text).network, runs: []});
@@ -52,7 +52,7 @@ test('the same pair over a short line gets a third vote', t => {
 test('the answer about guests names a node that takes fewer of them as well', t => {
 	const {result} = check(pairOver('20ms'));
 	const rows = result.consequences.filter(({id}) => id.startsWith('server:'));
-	t.regex(stopSentence(result, rows, 3) ?? '', /\ba or b\b/);
+	t.regex(describeStoppedGuests(result, rows, 3) ?? '', /\ba or b\b/);
 });
 
 const WITH_FILER = `
@@ -138,7 +138,7 @@ test('a check that finds the same under an accepted failure is not repaired', t 
 	const text = judgement.checks.find(checked => checked.id === id)?.reason ?? '';
 	const [any] = judgement.findings;
 	const risk = any && ({...any, id, text, state: 'to-decide', checks: [id], failures: []} as const);
-	t.false(toActOn(judgement).some(({checks}) => checks.includes(id)));
+	t.false(listOpenFindings(judgement).some(({checks}) => checks.includes(id)));
 	t.is(risk && isRepaired(risk, judgement, judgement), false);
 });
 

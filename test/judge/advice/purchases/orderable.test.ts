@@ -5,7 +5,7 @@ import {changeDesign, proposalsFor} from '../../../../src/app/design/changed-des
 import {check, init, openDesign} from '../../../../src/app/index.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {ARRAY_CASES, NO_WITNESS, ONE_CONTROLLER} from '../_support/arrays.ts';
-import {toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 
 const fixture = (name: string): string =>
 	readFileSync(`test/fixtures/designs/${name}.yaml`, 'utf8');
@@ -23,7 +23,7 @@ const repaired = (text: string, ...ids: readonly string[]): string =>
 
 for (const [flaw, text, remedy] of ARRAY_CASES) {
 	test(`an array with ${flaw} gets its repair`, t => {
-		const remedies = toActOn(check(text).result).map(finding => finding.remedy ?? '');
+		const remedies = listOpenFindings(check(text).result).map(finding => finding.remedy ?? '');
 		t.true(
 			remedies.some(offered => remedy.test(offered)),
 			remedies.join('\n'),

@@ -3,7 +3,7 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {changeDesign} from '../../../../src/app/design/changed-design.ts';
 import {check, init, openDesign} from '../../../../src/app/index.ts';
-import {toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import {shippedText} from '../../../_support/networks.ts';
 import {betterOf} from '../_support/advice-loop.ts';
 
@@ -41,7 +41,7 @@ test('where the hoster has no further NIC to rent, replication replaces Ceph (lo
 test('a tunnel protects corosync beside it from Ceph only if its speed is known', t => {
 	const beside = changed(shippedText('tinc-ovs-hyperconverged'), 'ring-beside-tunnels');
 	const blocks = (text: string): boolean =>
-		toActOn(check(text).result).some(
+		listOpenFindings(check(text).result).some(
 			({state, checks}) => state === 'blocks' && checks.includes('ring-and-storage'),
 		);
 	t.true(blocks(beside));
@@ -91,7 +91,7 @@ test('a second link that saves quorum raises the score, and a comparison does no
 	const [before, after] = [check(oneLink).result, check(twoLinks).result];
 	t.true(before.nextSteps.some(({change}) => change === 'second-ring-link:eth0'));
 	t.true(after.score > before.score);
-	t.false(toActOn(after).some(({id}) => id === 'redundant-ring-links'));
+	t.false(listOpenFindings(after).some(({id}) => id === 'redundant-ring-links'));
 	t.not(betterOf(oneLink, twoLinks), 0);
 	t.not(betterOf(twoLinks, oneLink), 1);
 });

@@ -2,10 +2,10 @@
 import test from 'ava';
 import {changeDesign} from '../../../../src/app/design/changed-design.ts';
 import {check, openDesign} from '../../../../src/app/index.ts';
-import {brokenRoutes} from '../../../../src/judge/checks/_broken-routes.ts';
+import {listBrokenRoutes} from '../../../../src/judge/checks/_broken-routes.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {editDesignData} from '../../../../src/model/edit/edit-design.ts';
-import {linesAt, nodesOf, set} from '../../../../src/model/edit/spec.ts';
+import {linesAt, writtenNodes, applySetting} from '../../../../src/model/edit/spec.ts';
 import {SHARED_GATEWAY} from '../../../_support/shared-gateway.ts';
 import {siteToSite} from '../../../_support/site-to-site.ts';
 
@@ -15,7 +15,7 @@ function restores(text: string) {
 	return {
 		change: step?.change?.split(':')[0],
 		toBuy: step?.toBuy.filter(item => !['1 cable', '1 line to a provider'].includes(item)),
-		broken: after && brokenRoutes(after.network),
+		broken: after && listBrokenRoutes(after.network),
 	};
 }
 
@@ -24,7 +24,7 @@ const RESTORED = {change: 'correct-slip', toBuy: [], broken: []};
 for (const sound of [SHARED_GATEWAY, siteToSite()]) {
 	const spec = specOf(sound);
 	const paths = Object.entries(spec.servers)
-		.filter(([server]) => !nodesOf(spec).includes(server))
+		.filter(([server]) => !writtenNodes(spec).includes(server))
 		.flatMap(([server, {routes}]) => [
 			...linesAt(spec, server).map(({section, name}) => [section, name]),
 			...(routes === undefined ? [] : [['servers', server, 'routes']]),
@@ -32,7 +32,7 @@ for (const sound of [SHARED_GATEWAY, siteToSite()]) {
 	for (const path of paths) {
 		test(`${spec.name} without ${path.join('.')} gets it back first`, t => {
 			t.deepEqual(
-				restores(editDesignData(sound, draft => set(draft, {path, value: undefined}))),
+				restores(editDesignData(sound, draft => applySetting(draft, {path, value: undefined}))),
 				RESTORED,
 			);
 		});

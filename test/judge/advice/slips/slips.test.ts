@@ -3,11 +3,11 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {check} from '../../../../src/app/index.ts';
 import {NO_PROBLEM} from '../../../../src/judge/advice/_problems.ts';
-import {correctSlip} from '../../../../src/judge/advice/slips/correct-slip.ts';
+import {correctMisconfiguration} from '../../../../src/judge/advice/slips/correct-slip.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {editDesignData} from '../../../../src/model/edit/edit-design.ts';
 import {networkOf, shippedNetwork, shippedText} from '../../../_support/networks.ts';
-import {graderFor, withSlip} from '../_support/slips.ts';
+import {graderFor, withMisconfiguration} from '../_support/slips.ts';
 
 const SOUND = `
 schemaVersion: 1
@@ -52,33 +52,39 @@ for (const [misconfiguration, node, nic] of [
 	['a mistyped subnet', 'node1', 'eth1'],
 ] as const) {
 	test(`the first step corrects ${misconfiguration} at ${nic} of ${node}`, t => {
-		const {grade: found, step} = grade(withSlip(SOUND, misconfiguration, {node, nic}), {node, nic});
+		const {grade: found, step} = grade(withMisconfiguration(SOUND, misconfiguration, {node, nic}), {
+			node,
+			nic,
+		});
 		t.is(found, 'corrected', step);
 	});
 }
 
 test('a misconfiguration is found where the odd node’s NICs have other names', t => {
-	const text = withSlip(SOUND, 'a wrong VLAN', {node: 'node3', nic: 'eth3'})
+	const text = withMisconfiguration(SOUND, 'a wrong VLAN', {node: 'node3', nic: 'eth3'})
 		.replace(/node3:\n[^]*?(?=\nswitches:)/, section => section.replaceAll('eth3', 'enp3s0'))
 		.replace('node3.eth3', 'node3.enp3s0');
 	t.is(check(text).result.nextSteps[0]?.change, 'correct-slip:vlan:node3.enp3s0');
 });
 
 test('a difference that no finding depends on gets no step', t => {
-	const text = withSlip(SOUND, 'a small MTU on the switch port', {node: 'node2', nic: 'eth5'});
+	const text = withMisconfiguration(SOUND, 'a small MTU on the switch port', {
+		node: 'node2',
+		nic: 'eth5',
+	});
 	t.deepEqual(check(text).result.nextSteps, check(SOUND).result.nextSteps);
 });
 
 test('a blade on the switches of its own chassis is no misconfiguration', t => {
 	const design = {spec: specOf(shippedText('campus-san')), network: shippedNetwork('campus-san')};
-	t.deepEqual(correctSlip.propose(design, NO_PROBLEM), []);
+	t.deepEqual(correctMisconfiguration.propose(design, NO_PROBLEM), []);
 });
 
 const firstChange = (text: string) => check(text).result.nextSteps[0]?.change;
 
 test('swapped cables are swapped back although they hide another blocker', t => {
 	const oneMonitor = SOUND.replace('monitors: [node1..3]', 'monitors: [node2]');
-	const text = withSlip(oneMonitor, 'swapped cables', {node: 'node2', nic: 'eth1'});
+	const text = withMisconfiguration(oneMonitor, 'swapped cables', {node: 'node2', nic: 'eth1'});
 	t.deepEqual(
 		check(text)
 			.result.nextSteps.filter(({need}) => need === 'needed')
@@ -112,7 +118,10 @@ const TWO_ROOMS = readFileSync('topology/gallery/two-rooms.yaml', 'utf8');
 
 for (const node of ['1', '2']) {
 	test(`a direct cable that is swapped at site ${node} is swapped back there`, t => {
-		const text = withSlip(TWO_ROOMS, 'swapped cables', {node: `pve${node}`, nic: 'eth1'});
+		const text = withMisconfiguration(TWO_ROOMS, 'swapped cables', {
+			node: `pve${node}`,
+			nic: 'eth1',
+		});
 		t.is(firstChange(text), `correct-slip:swap:pve${node}.eth0+pve${node}.eth1`);
 	});
 
@@ -125,14 +134,17 @@ for (const node of ['1', '2']) {
 }
 
 test('a direct cable gets the MTU of its ends, unless it is a line between sites', t => {
-	const narrow = withSlip(PAIR, 'a small MTU on the switch port', {node: 'node1', nic: 'eth1'});
+	const narrow = withMisconfiguration(PAIR, 'a small MTU on the switch port', {
+		node: 'node1',
+		nic: 'eth1',
+	});
 	t.is(firstChange(narrow), 'correct-slip:mtu:direct');
 	const apart = editDesignData(narrow, draft => {
 		draft.sites = {node1: {}, node2: {}};
 		Object.keys(draft.sites).forEach(site => Object.assign(draft.servers[site] ?? {}, {site}));
 	});
 	t.deepEqual(
-		correctSlip.propose({spec: specOf(apart), network: networkOf(apart)}, NO_PROBLEM),
+		correctMisconfiguration.propose({spec: specOf(apart), network: networkOf(apart)}, NO_PROBLEM),
 		[],
 	);
 });

@@ -7,7 +7,7 @@ import {fittingMtu} from '../../../../src/judge/advice/corosync/fitting-mtu.ts';
 import {secondController} from '../../../../src/judge/advice/storage/second-controller.ts';
 import {redundantRingLinks} from '../../../../src/judge/checks/redundancy/redundant-ring-links.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
-import {limitText} from '../../../../src/model/workload/traffic/limit-text.ts';
+import {formatRateLimit} from '../../../../src/model/workload/traffic/limit-text.ts';
 import {tells} from '../../../_support/tells.ts';
 import {exported} from '../../../operations/_support/runbook.ts';
 
@@ -66,7 +66,11 @@ test('the runbook cables the router to both switches of the guests’ bond', t =
 
 test('a limit is given in the unit of its field, and never rounded up', t => {
 	t.deepEqual(
-		[limitText('migration', 200e6), limitText('replication', 200e6), limitText('backup', 1e6)],
+		[
+			formatRateLimit('migration', 200e6),
+			formatRateLimit('replication', 200e6),
+			formatRateLimit('backup', 1e6),
+		],
 		['23 MiB/s', '25 MB/s', '0.11 MiB/s'],
 	);
 	const step = stepOf(AT_HOME.replace(/traffic: .*/, ''), 'traffic-limit');

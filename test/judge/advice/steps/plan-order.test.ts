@@ -3,15 +3,15 @@ import {readFileSync} from 'node:fs';
 import assert from 'node:assert';
 import test from 'ava';
 import {isFree} from '../../../../src/app/advise/effort.ts';
-import {withLiftingStages} from '../../../../src/app/advise/needed-stages.ts';
-import {nextStepsOf} from '../../../../src/app/advise/next-steps.ts';
+import {withUnblockingSteps} from '../../../../src/app/advise/needed-stages.ts';
+import {buildNextSteps} from '../../../../src/app/advise/next-steps.ts';
 import {planRepairs} from '../../../../src/app/advise/plan-repairs.ts';
-import {plannedRepair} from '../../../../src/app/advise/planned-repair.ts';
-import {repairsOf} from '../../../../src/app/advise/remedies.ts';
+import {findPlannedRepair} from '../../../../src/app/advise/planned-repair.ts';
+import {findRepairsByFinding} from '../../../../src/app/advise/remedies.ts';
 import {searchFrom, type Variant} from '../../../../src/app/advise/search.ts';
 import {check, init, openDesign} from '../../../../src/app/index.ts';
-import {isFatal, PLAIN} from '../../../../src/judge/scoring/findings/draft.ts';
-import {toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {isFatal, DRAFT_DEFAULTS} from '../../../../src/judge/scoring/findings/draft.ts';
+import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {shippedText} from '../../../_support/networks.ts';
@@ -33,24 +33,30 @@ const PAIR = shippedText('openvpn-two-node');
 
 test('a recommended repair that lifts a blocker becomes a needed one', t => {
 	const {search, plan} = planOf(PAIR);
-	const blockersOf = ({judgement}: Variant) => toActOn(judgement).filter(isFatal);
+	const blockersOf = ({judgement}: Variant) => listOpenFindings(judgement).filter(isFatal);
 	const asWishes = {needed: [], recommended: plan.needed};
-	t.is(withLiftingStages(search, asWishes, blockersOf)?.length, 1);
-	t.is(withLiftingStages(search, plan, blockersOf), undefined);
+	t.is(withUnblockingSteps(search, asWishes, blockersOf)?.length, 1);
+	t.is(withUnblockingSteps(search, plan, blockersOf), undefined);
 });
 
 test('the design is called ready after the needed steps only if they leave no blocker', t => {
 	const {network, judgement, search, plan} = planOf(shippedText('openvpn-two-node-public-ring'));
-	t.is(nextStepsOf(network, judgement, plan).afterNeededSteps?.blocker, null);
+	t.is(buildNextSteps(network, judgement, plan).afterNeededSteps?.blocker, null);
 	const futile = {...plan, unblocked: search.base};
-	t.is(typeof nextStepsOf(network, judgement, futile).afterNeededSteps?.blocker, 'string');
+	t.is(typeof buildNextSteps(network, judgement, futile).afterNeededSteps?.blocker, 'string');
 });
 
 test('nothing is bought against a risk while a blocker has no repair', t => {
 	const {text} = init({nodes: 3, ports: '1x10G', storage: 'ceph', purpose: 'home-ha'});
 	const {judgement, search, plan} = planOf(text);
 	t.false(plan.recommended.every(isFree));
-	const ofRun = {...PLAIN, id: 'run:failed', state: 'blocks', title: 'A', text: 'B.'} as const;
+	const ofRun = {
+		...DRAFT_DEFAULTS,
+		id: 'run:failed',
+		state: 'blocks',
+		title: 'A',
+		text: 'B.',
+	} as const;
 	const proof = {...judgement, findings: [ofRun, ...judgement.findings]};
 	t.true(planRepairs(proof, search).recommended.every(isFree));
 });
@@ -74,7 +80,7 @@ const realistic = (name: string) =>
 
 test('without HA, nothing is bought for the quorum that goes with an allowed switch', t => {
 	const result = realistic('sound/b23-home-lab');
-	t.true(toActOn(result).some(({cause}) => cause === 'partition'));
+	t.true(listOpenFindings(result).some(({cause}) => cause === 'partition'));
 	t.deepEqual(
 		result.nextSteps.flatMap(({toBuy}) => toBuy),
 		[],
@@ -90,7 +96,7 @@ test('a finding’s fix has the earlier step without which its own does not work
 	const text = readFileSync('test/fixtures/reality/owners/n15-fire-compartments-drbd.yaml', 'utf8');
 	const {judgement, search, plan} = planOf(text);
 	const unfenced = judgement.findings.find(({id}) => id === 'services-run-once');
-	t.deepEqual(unfenced && plannedRepair(unfenced, plan, search)?.proposals.map(({id}) => id), [
+	t.deepEqual(unfenced && findPlannedRepair(unfenced, plan, search)?.proposals.map(({id}) => id), [
 		'witness',
 		'fencing:sbd',
 	]);
@@ -121,7 +127,7 @@ test('a blocker that has a repair is not searched again, which led to a longer a
 
 test('a free setting before a purchase costs no second search for the purchase (long)', t => {
 	const {judgement, search} = searchOf(shippedText('campus-san'));
-	repairsOf(judgement, search);
+	findRepairsByFinding(judgement, search);
 	const known = new Set(search.variants.values());
 	const {unblocked} = planRepairs(judgement, search);
 	const needed = ['shared-disk:locks', 'second-switch:access+blades2+blades1'];
@@ -138,7 +144,7 @@ test('a free setting before a purchase costs no second search for the purchase (
 
 test('a change keeps a true reason if the change whose harm it undid is left out', t => {
 	const {judgement, search} = searchOf(ONE_SWITCH);
-	repairsOf(judgement, search);
+	findRepairsByFinding(judgement, search);
 	const linked = [...search.variants.values()].find(
 		({proposals}) => String(proposals.map(({id}) => id)) === 'second-ring-link:own-switch',
 	);

@@ -3,7 +3,7 @@ import test from 'ava';
 import {advise, check, openDesign, prove, recheck} from '../../../../src/app/index.ts';
 import {budgetFor} from '../../../../src/app/advise/budget.ts';
 import {withProvenRemedies} from '../../../../src/app/advise/remedies.ts';
-import {mainText, toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {mainText, listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 import {shownSteps} from '../../../../src/report/summary/steps.ts';
@@ -57,7 +57,7 @@ test('the outcome of the steps is that of their proof, even where the forecast f
 	const {afterNeededSteps} = await withProvenRemedies(design, before, () =>
 		Promise.resolve(before),
 	);
-	const [blocker] = toActOn(before);
+	const [blocker] = listOpenFindings(before);
 	t.like(afterNeededSteps, {blocker: blocker && mainText(blocker, before), evidence: 'simulated'});
 });
 

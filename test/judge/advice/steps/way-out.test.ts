@@ -2,7 +2,7 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {check} from '../../../../src/app/index.ts';
-import {toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {addSecondFirewall} from '../../../../src/model/edit/firewalls.ts';
 import {editDesignData} from '../../../../src/model/edit/edit-design.ts';
@@ -83,7 +83,7 @@ test('a far node becomes the QDevice, and its guest moves to its users', t => {
 });
 
 test('nodes that alternate between two sites are numbered site by site', t => {
-	const findings = toActOn(
+	const findings = listOpenFindings(
 		check(drawn({nodes: 5, fabric: 'sites', storage: 'replicated', purpose: 'home'})).result,
 	);
 	t.deepEqual(findings.find(({id}) => id === 'nodeid-order')?.repair, ['node-ids']);
@@ -113,7 +113,7 @@ requirements: {purpose: company-ha, accept: {'switch:lan': There is a spare one.
 `;
 
 test('a mesh of broadcast bonds is routed', t => {
-	t.deepEqual(toActOn(check(cephOver('bond0')).result)[0]?.repair, ['routed-mesh']);
+	t.deepEqual(listOpenFindings(check(cephOver('bond0')).result)[0]?.repair, ['routed-mesh']);
 });
 
 test('Ceph on the only gigabit port gets a port and a small switch for corosync, and no priority queue', t => {
@@ -121,7 +121,7 @@ test('Ceph on the only gigabit port gets a port and a small switch for corosync,
 		.replaceAll(/ +(bond0|mesh\d):.*\n/g, '')
 		.replace('eth0..2', 'eth0')
 		.replace('10Gbit', '1Gbit');
-	t.deepEqual(toActOn(check(text).result)[0]?.repair, ['second-ring-link:own-switch']);
+	t.deepEqual(listOpenFindings(check(text).result)[0]?.repair, ['second-ring-link:own-switch']);
 	const end = followRepairs(text.replace('lan: {}', 'lan: {kind: unmanaged}'));
 	t.is(idsOf(end)[0], 'second-ring-link:own-switch');
 	t.deepEqual(end.deadEnds, []);
@@ -135,7 +135,7 @@ test('a remedy that moves a bond’s cable to a new switch names that cable’s 
 			'  pve1..3-a: {ends: [pve$n.eth1, san]}\n  pve1..3-b: {ends: [pve$n.eth2, san]}\n',
 		)
 		.replace('{lan: {}}', '{lan: {}, san: {}}');
-	t.regex(toActOn(check(text).result)[0]?.remedy ?? '', /move eth2 to the new one/);
+	t.regex(listOpenFindings(check(text).result)[0]?.remedy ?? '', /move eth2 to the new one/);
 });
 
 test('one NAS under Pacemaker is replaced with an array', t => {
@@ -177,14 +177,14 @@ test('a firewall that ends a VPN gets a standby, and the VPN is routed through i
 });
 
 test('a VLAN that is missing on the way to the QDevice is allowed', t => {
-	const findings = toActOn(check(designOf(2033)).result);
+	const findings = listOpenFindings(check(designOf(2033)).result);
 	t.deepEqual(findings.find(({cause}) => cause === 'qdevice-path')?.repair, [
 		'correct-slip:vlan:node2.eth0+node2.eth1',
 	]);
 });
 
 test('the outage of the only hoster gets no advice', t => {
-	const findings = toActOn(
+	const findings = listOpenFindings(
 		check(readFileSync('topology/gallery/rented-wireguard.yaml', 'utf8')).result,
 	);
 	t.is(findings.find(({cause}) => cause === 'users')?.remedy, null);
@@ -213,7 +213,7 @@ requirements: {purpose: home-ha}
 `;
 
 test('a DRBD tie-breaker that is a guest is named as the cause, and moves to the QDevice’s server', t => {
-	const [first] = toActOn(check(GUEST_TIE_BREAKER).result);
+	const [first] = listOpenFindings(check(GUEST_TIE_BREAKER).result);
 	t.regex(first?.text ?? '', /tie is a guest of pve1/);
 	t.deepEqual(first?.repair, ['witness:pi']);
 });

@@ -1,7 +1,7 @@
 /** What is proposed for a shared disk follows from what the disk lacks. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import type {Flaw} from '../../../../src/judge/advice/_problems.ts';
+import type {ProblemToRepair} from '../../../../src/judge/advice/_problems.ts';
 import {sharedDisk} from '../../../../src/judge/advice/storage/shared-disk.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import type {Network} from '../../../../src/model/network/network.types.ts';
@@ -25,7 +25,7 @@ test('locks are proposed for a disk without protection, unless it is the fencing
 			cluster: {...network.cluster, fencing},
 			workload: {...network.workload, sharedDisks},
 		} as Network;
-		const flaw = {cause: 'shared-disks-protected'} as Flaw;
+		const flaw = {cause: 'shared-disks-protected'} as ProblemToRepair;
 		return sharedDisk.propose({spec, network: changed}, flaw).map(({id}) => id);
 	};
 	t.deepEqual(proposed('none'), ['shared-disk:locks']);

@@ -10,7 +10,7 @@ import {specOf} from '../../../../src/model/design/load-design.ts';
 import {editDesignData} from '../../../../src/model/edit/edit-design.ts';
 import {placeWitness} from '../../../../src/model/edit/witness.ts';
 import type {Network} from '../../../../src/model/network/network.types.ts';
-import {purchaseText} from '../../../../src/report/sheet/purchase.ts';
+import {describeClusterPurchase} from '../../../../src/report/sheet/purchase.ts';
 import {WITHOUT_WITNESS} from '../../../_support/shared-gateway.ts';
 import {exported} from '../../../operations/_support/runbook.ts';
 
@@ -248,7 +248,7 @@ for (const where of ['rooms', 'sites'] as const) {
 				linesOf(compiled, 'arbiter').map(({b}) => String(b.device)),
 				[`${place}1-switch1`, `${place}2-switch1`],
 			);
-			t.regex(purchaseText(compiled), /third site .* 2 lines .*1 and .*2/);
+			t.regex(describeClusterPurchase(compiled), /third site .* 2 lines .*1 and .*2/);
 		});
 	}
 }

@@ -1,19 +1,19 @@
 /** The cached connections of a model against a search of every path, without any shortcut. */
 import type {DeviceId} from '../../../../src/core/ids.ts';
 import {hasBit} from '../../../../src/judge/impact/forecast/bits.ts';
-import {removalBy} from '../../../../src/judge/impact/forecast/damage.ts';
+import {removalOfDamage} from '../../../../src/judge/impact/forecast/damage.ts';
 import {connectionsOf} from '../../../../src/judge/impact/forecast/model/connections.ts';
 import type {StaticModel} from '../../../../src/judge/impact/forecast/model/model.ts';
 import {arbiterReach} from '../../../../src/model/network/queries/arbiter.ts';
 import {pathTo} from '../../../../src/model/network/queries/path.ts';
-import {exchangeMessages} from '../../../../src/model/network/queries/reach.ts';
+import {canExchangeMessages} from '../../../../src/model/network/queries/reach.ts';
 import type {StackEnd} from '../../../../src/model/network/workload.types.ts';
 
 /** In words, each pair of servers about which the two disagree after these failures. */
 export function disagreements(model: StaticModel, failed: readonly number[]): readonly string[] {
 	const {network, workload, elements, damages} = model;
 	const {corosync, arbiter, nets} = connectionsOf(model);
-	const removal = removalBy(failed.flatMap(number => damages[number] ?? []));
+	const removal = removalOfDamage(failed.flatMap(number => damages[number] ?? []));
 	const reaches = (from: StackEnd, to: StackEnd): boolean =>
 		pathTo(network, {from: from.device, address: to.address}, removal) !== null;
 	const meet = (ends: readonly StackEnd[], a: DeviceId, b: DeviceId): boolean =>
@@ -24,7 +24,7 @@ export function disagreements(model: StaticModel, failed: readonly number[]): re
 		);
 	const host = network.cluster?.qdevice?.device;
 	const kinds: [string, typeof arbiter, (a: DeviceId, b: DeviceId) => boolean][] = [
-		['corosync', corosync, (a, b) => exchangeMessages(network, [a, b], removal)],
+		['corosync', corosync, (a, b) => canExchangeMessages(network, [a, b], removal)],
 		[
 			'qdevice',
 			arbiter,

@@ -13,12 +13,12 @@ import type {
 import {
 	afterLoss,
 	type QuorumMoment,
-	wholeCluster,
+	healthyQuorumMoment,
 } from '../../../../src/model/cluster/votequorum/forecast.ts';
 import type {QuorumConfig} from '../../../../src/model/cluster/votequorum/config.types.ts';
 import {quorumConfigOf} from '../../../../src/model/cluster/votequorum/section.ts';
 import type {DeviceId} from '../../../../src/core/ids.ts';
-import {removalBy} from '../../../../src/judge/impact/forecast/damage.ts';
+import {removalOfDamage} from '../../../../src/judge/impact/forecast/damage.ts';
 import type {ClusterOutcome} from '../../../../src/judge/impact/forecast/model/cluster-outcome.ts';
 import type {Cluster} from '../../../../src/model/network/cluster.types.ts';
 import type {Network} from '../../../../src/model/network/network.types.ts';
@@ -36,7 +36,7 @@ export function expectedAfter(network: Network, elements: readonly Failure[]): E
 		throw new Error('A cluster that starts is needed.');
 	}
 	const damages = elements.map(element => element.damage);
-	const removal = removalBy(damages);
+	const removal = removalOfDamage(damages);
 	const withoutCorosync = new Set(damages.flatMap(({corosync = []}) => corosync));
 	const withoutQdevice = new Set(damages.flatMap(({qdevice = []}) => qdevice));
 	const running = new Map(
@@ -62,7 +62,7 @@ type Case = {
 
 function judge({cluster, config, islands, inTouch}: Case): Expected {
 	const casters = castersOf({cluster, config, islands, inTouch});
-	const before = wholeCluster(config, cluster.qdevice !== null);
+	const before = healthyQuorumMoment(config, cluster.qdevice !== null);
 	const quorate = (island: Island, deviceCasts: boolean): boolean =>
 		quorateAfter(config, before, {
 			members: new Set(island.members.map(device => nodeidOf(cluster, device))),

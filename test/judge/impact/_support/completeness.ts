@@ -1,8 +1,8 @@
 /** Properties against a false green: no harm without a row, no gain from less redundancy, no downtime left out. */
 import {sum} from '../../../../src/core/lists.ts';
 import {MINUTES_A_YEAR} from '../../../../src/judge/impact/yearly-downtime.ts';
-import {guestDowntimeOf} from '../../../../src/judge/explore/availability/guest-downtime.ts';
-import {planOf, runPlan} from '../../../../src/judge/explore/cases/simulate.ts';
+import {estimateGuestDowntime} from '../../../../src/judge/explore/availability/guest-downtime.ts';
+import {planCase, runPlan} from '../../../../src/judge/explore/cases/simulate.ts';
 import {
 	type ProofForSearch,
 	proveNetwork,
@@ -72,7 +72,7 @@ async function harmWithoutRow(network: Network, rows: readonly Row[]): Promise<r
 	];
 	const found: string[] = [];
 	for (const {id, step} of parts) {
-		const run = await runPlan(network, planOf(network, [effectsOfSteps(network, [step])]), 1);
+		const run = await runPlan(network, planCase(network, [effectsOfSteps(network, [step])]), 1);
 		const cells = rows.find(row => row.id === id)?.cells ?? [];
 		const isListed = (loss: Loss): boolean =>
 			cells.some(cell => cell.aspect === loss.aspect && severityOf(cell) >= severityOf(loss));
@@ -124,7 +124,7 @@ function downtimeLeftOut(
 		}),
 	);
 	const failures = failuresOf(network);
-	const found = guestDowntimeOf({network, failures, outages: guestOutages, cuts: []});
+	const found = estimateGuestDowntime({network, failures, outages: guestOutages, cuts: []});
 	const counted = (found?.meanMinutesPerYear ?? 0) * (found?.guests ?? 0);
 	return counted >= implied * (1 - 1e-9)
 		? []

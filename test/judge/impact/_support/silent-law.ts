@@ -1,15 +1,15 @@
 /** Holds the forecast of silent failures against the simulator's `cable-silent` and `switch-hangs`. */
-import {simulated} from '../../../../src/app/prove/fill-in.ts';
+import {simulateAsOneStep} from '../../../../src/app/prove/fill-in.ts';
 import {plansFor} from '../../../../src/app/prove/prove.ts';
 import type {ScenarioRun} from '../../../../src/engines/interface/run.types.ts';
 import {aroundPhase} from '../../../../src/engines/interface/timeline.ts';
-import {findScenario} from '../../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../../src/engines/scenario/suite.ts';
 import type {Row} from '../../../../src/judge/impact/consequence.types.ts';
 import {readEffect} from '../../../../src/judge/impact/effect.ts';
 import {withSilentCosts} from '../../../../src/judge/impact/silent/costs.ts';
 import {findSilentRuns} from '../../../../src/judge/impact/silent/runs.ts';
 import type {SilentCost} from '../../../../src/judge/impact/silent/silent.types.ts';
-import {consequencesOf} from '../../../../src/judge/impact/table.ts';
+import {buildImpactTable} from '../../../../src/judge/impact/table.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import type {Network} from '../../../../src/model/network/network.types.ts';
 import {memberIds} from '../../../../src/model/network/queries/lookup.ts';
@@ -18,16 +18,16 @@ const SCENARIOS = ['cable-silent', 'switch-hangs', 'cable-cut', 'switch-down'];
 
 /** Lists the failures in which the forecast says less than their run, or is certain of more. */
 export async function listSilentBreaches(network: Network): Promise<readonly string[]> {
-	const scenarios = SCENARIOS.map(findScenario);
+	const scenarios = SCENARIOS.map(findShippedScenario);
 	const plans = plansFor(network, {scenarios, every: false, seed: 1, seeds: undefined}).filter(
 		({refusal}) => refusal === null,
 	);
-	const runs = await simulated(
+	const runs = await simulateAsOneStep(
 		{network, plans, signal: undefined, onProgress: () => undefined},
 		{seed: 1, scenarios: [], unseeded: undefined, what: 'a law'},
 	);
 	const forecast = judge({network, runs: []}).consequences;
-	const observed = withSilentCosts(network, consequencesOf(network, runs) ?? [], {
+	const observed = withSilentCosts(network, buildImpactTable(network, runs) ?? [], {
 		runs,
 		slowFailovers: new Set(),
 	});

@@ -2,14 +2,14 @@
 import {prove} from '../../../../src/app/prove/prove.ts';
 import {
 	DEFAULT_SUITE,
-	findScenario,
+	findShippedScenario,
 	FURTHER_SCENARIOS,
 } from '../../../../src/engines/scenario/suite.ts';
 import {isFatal} from '../../../../src/judge/scoring/findings/draft.ts';
-import {toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 
 const SINGLE_FAILURES = [...DEFAULT_SUITE, ...FURTHER_SCENARIOS]
-	.map(findScenario)
+	.map(findShippedScenario)
 	.filter(({tags}) => tags.includes('single-failure'));
 
 /** Returns what blocks after those failures, or `null` if the design is not ready in the first place. */
@@ -19,7 +19,7 @@ export async function blockersBeyondTheSuite(text: string, scenarios = SINGLE_FA
 		return null;
 	}
 	const aimed = await prove(text, {scenarios});
-	return toActOn(aimed.result)
+	return listOpenFindings(aimed.result)
 		.filter(isFatal)
 		.map(({id, text: words}) => `${id}: ${words}`);
 }

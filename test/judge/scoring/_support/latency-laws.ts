@@ -5,13 +5,13 @@
 import {parse, stringify} from 'yaml';
 import type {Proof} from '../../../../src/app/prove/prove.ts';
 import type {HistoryEvent} from '../../../../src/engines/interface/history.types.ts';
-import {loadScenario} from '../../../../src/engines/scenario/load-scenario.ts';
+import {parseScenario} from '../../../../src/engines/scenario/load-scenario.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 import {dependenceText} from '../../../../src/report/summary/assumed.ts';
 import {linkRows} from '../../../../src/report/summary/latency-facts.ts';
 import {ownCopyOf} from '../../../_support/own-scenarios.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../../_support/without-advice.ts';
-import {findScenario} from '../../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../../src/engines/scenario/suite.ts';
 
 type Refutations = readonly (string | null)[];
 
@@ -78,7 +78,7 @@ function refuteBelowTwoMs(proof: Proof): Refutations {
 	return [unless(ms < 2 + ANSWER_MS, `“${text}”, but probes took ${ms} ms`)];
 }
 
-const PULLED_CABLE = loadScenario(`{schemaVersion: 2, name: pulled, steps: [
+const PULLED_CABLE = parseScenario(`{schemaVersion: 2, name: pulled, steps: [
 	{fault: cable-cut, target: ring-cable, mode: no-carrier}, {wait: 20s}, {probe: rtt, count: 20}]}`);
 
 /** After a cable is pulled, each pair of nodes takes the first link that still answers. */
@@ -185,7 +185,7 @@ function refuteIndependence(text: string, forecast: Result): Refutations {
 /** A ramp worsens the link in use and names it. The value that it reports was in force for two minutes without a change. */
 export async function refuteRampClaims(text: string): Promise<Refutations> {
 	const proof = await proveWithoutAdvice(text, {
-		scenarios: ['steady-state', 'latency-ramp', 'loss-ramp'].map(findScenario),
+		scenarios: ['steady-state', 'latency-ramp', 'loss-ramp'].map(findShippedScenario),
 		seed: 1,
 	});
 	const [link = 0] = rankLinks(proof);

@@ -3,12 +3,16 @@ import {groupBy} from '../../../../src/core/group-by.ts';
 import {sum} from '../../../../src/core/lists.ts';
 import type {Row} from '../../../../src/judge/impact/consequence.types.ts';
 import {isFatal} from '../../../../src/judge/scoring/findings/draft.ts';
-import {type Finding, foundNoFlaw, toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	foundNoFlaw,
+	listOpenFindings,
+} from '../../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 
 import {answersOf} from '../../../../src/report/summary/answers.ts';
 import {failureTable} from '../../../../src/report/summary/failure-table.ts';
-import {untoldIn} from '../../../report/_support/told.ts';
+import {findUnreportedFindings} from '../../../report/_support/told.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
 
 /** The names of the properties that do not hold. */
@@ -89,7 +93,8 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 	},
 	'an open question or a risk never scores 100': result =>
 		Math.round(result.score) < 100 ||
-		(toActOn(result).length === 0 && answersOf(result).every(({tone}) => tone !== 'unknown')),
+		(listOpenFindings(result).length === 0 &&
+			answersOf(result).every(({tone}) => tone !== 'unknown')),
 	'a finding without an answer says what settles it': result =>
 		result.findings.every(({unanswered, remedy}) => unanswered !== true || remedy !== null),
 	'no finding or failure is there twice': result =>
@@ -133,7 +138,7 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 				(tone !== 'risk' || result.verdict !== 'ready'),
 		),
 	'no check denies a single point of failure that is to act on': result => {
-		const open = new Set(toActOn(result).flatMap(({failures}) => failures));
+		const open = new Set(listOpenFindings(result).flatMap(({failures}) => failures));
 		const stopsMore = (row: Row): boolean =>
 			has(row, 'management', 'frozen') || has(row, 'storage', 'down');
 		return (
@@ -158,7 +163,7 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 		answersOf(result).every(
 			({id, tone}) =>
 				tone !== 'pass' ||
-				toActOn(result).every(
+				listOpenFindings(result).every(
 					({questions, unanswered, state, failures}) =>
 						!questions.includes(id) ||
 						unanswered === true ||
@@ -180,7 +185,7 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 		!/\brestart (within|in)\b/i.test(answerTo(result, 'users')?.text ?? '') ||
 		!GUEST_GATES.some(id => blocks(result, id)),
 	'no symptom has a finding of its own beside the check that explains it': result => {
-		const open = toActOn(result).filter(({unanswered}) => unanswered !== true);
+		const open = listOpenFindings(result).filter(({unanswered}) => unanswered !== true);
 		const speaks = (id: string): boolean => open.some(finding => finding.id === id);
 		const formation = result.checks.find(({id}) => id === 'cluster-forms');
 		return [
@@ -193,11 +198,13 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 		].every(isApart => !isApart);
 	},
 	'the screen tells every blocker and every risk': result =>
-		untoldIn(terminalSummary(result, {width: 80, colour: false, reportPath: null}), result)
-			.length === 0,
+		findUnreportedFindings(
+			terminalSummary(result, {width: 80, colour: false, reportPath: null}),
+			result,
+		).length === 0,
 	'no finding names a scenario by its id, a seed or knet': result => {
 		const ids = result.scenarios.map(({id}) => id).filter(id => id.includes('-'));
-		return toActOn(result).every(
+		return listOpenFindings(result).every(
 			({text}) => !/\b(seeds?|knet)\b/.test(text) && ids.every(id => !text.includes(id)),
 		);
 	},

@@ -1,5 +1,5 @@
 /** The law that a design with a cable, a VLAN or an address less is never judged better. */
-import {listWorse} from '../../../../src/app/compare/changes.ts';
+import {listWorseChanges} from '../../../../src/app/compare/changes.ts';
 import {RingproofError} from '../../../../src/core/errors.ts';
 import {groupBy} from '../../../../src/core/group-by.ts';
 import {valueAt} from '../../../../src/core/shape-problems.ts';
@@ -57,8 +57,8 @@ export function improvementsOf(text: string) {
 	});
 	const broken = judged.flatMap(({name, less}) => {
 		return [
-			...listWorse('verdict', less, complete).map(() => `the verdict is ${less.verdict}`),
-			...listWorse('answer', less, complete)
+			...listWorseChanges('verdict', less, complete).map(() => `the verdict is ${less.verdict}`),
+			...listWorseChanges('answer', less, complete)
 				.filter(({question, markTrend}) => question !== 'latency' && markTrend < 0)
 				.map(
 					({question, before, after}) => `${question}: “${after.text}” becomes “${before.text}”`,

@@ -3,7 +3,7 @@ import {report} from '../../../../src/app/index.ts';
 import type {ReportInput} from '../../../../src/report/report.types.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
 import {TONE_MARKS} from '../../../../src/report/words.ts';
-import {assess} from '../../../../src/studio/play/assessment.ts';
+import {prepareResultForPage} from '../../../../src/studio/play/assessment.ts';
 
 /** Leaves the letters and digits, which no format wraps, escapes or marks up. */
 const bare = (text: string): string =>
@@ -23,7 +23,7 @@ export async function differingFormats(run: ReportInput): Promise<readonly strin
 	const formats: Record<string, string> = {
 		screen,
 		verbose,
-		studio: assess(result)
+		studio: prepareResultForPage(result)
 			.answers.map(({text}) => text)
 			.join(' '),
 	};

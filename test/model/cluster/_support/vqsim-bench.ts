@@ -2,7 +2,7 @@
 import type {QuorumConfig} from '../../../../src/model/cluster/votequorum/config.types.ts';
 import type {Votequorum} from '../../../../src/model/cluster/votequorum/state.ts';
 import type {
-	RingId,
+	QuorumRingId,
 	VotequorumTimer,
 } from '../../../../src/model/cluster/votequorum/votequorum.types.ts';
 import {createClock, scheduleAt, type BenchClock} from './bench-clock.ts';
@@ -32,7 +32,7 @@ export type BenchNode = {
 	partition: Partition;
 	vq: Votequorum | undefined;
 	quorate: boolean;
-	notifiedRing: RingId;
+	notifiedRing: QuorumRingId;
 	deviceRegistered: boolean;
 	/** Set from the first poll on, also while no further poll is due; cleared by «qdevice off». */
 	devicePolls: boolean;
@@ -44,7 +44,7 @@ export type BenchNode = {
 	running: boolean;
 };
 
-export type Partition = {readonly nodes: BenchNode[]; ring: RingId};
+export type Partition = {readonly nodes: BenchNode[]; ring: QuorumRingId};
 
 export type Bench = BenchClock & {
 	readonly config: QuorumConfig;

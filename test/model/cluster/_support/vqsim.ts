@@ -11,7 +11,7 @@
  *   synchronisation stops waiting for it.
  */
 import type {
-	RingId,
+	QuorumRingId,
 	VotequorumMessage,
 	VotequorumSink,
 } from '../../../../src/model/cluster/votequorum/votequorum.types.ts';
@@ -119,7 +119,7 @@ const relay = (bench: Bench, sender: BenchNode, message: VotequorumMessage): voi
 	}
 };
 
-type View = {readonly members: readonly number[]; readonly ringId: RingId};
+type View = {readonly members: readonly number[]; readonly ringId: QuorumRingId};
 
 const synchronise = (bench: Bench, partition: Partition, newRing: boolean): void => {
 	const members = partition.nodes.map(node => node.nodeid);

@@ -1,6 +1,6 @@
 import test from 'ava';
 import type {Network} from '../../../../src/model/network/network.types.ts';
-import {interchangeable} from '../../../../src/model/network/queries/interchangeable.ts';
+import {groupInterchangeable} from '../../../../src/model/network/queries/interchangeable.ts';
 import {islandsOf} from '../../../_support/islands.ts';
 import {removalOf} from '../../../../src/model/network/queries/removal.ts';
 import {strangersAmong} from '../../../../src/model/network/queries/strangers.ts';
@@ -11,7 +11,7 @@ import {meshDesign} from '../../../_support/mesh-design.ts';
 
 /** The network's failures in groups, as `server:a server:b`. */
 function kindsIn(network: Network): readonly string[] {
-	return interchangeable(network, network.failureDomains).map(kind =>
+	return groupInterchangeable(network, network.failureDomains).map(kind =>
 		kind.map(({id}) => id).join(' '),
 	);
 }
@@ -66,7 +66,7 @@ test('sites that are built the same way can change places with all that stands i
 		switches: ['home', 'paris', 'rome'],
 		cables: ['paris-home', 'rome-home', 'n1-home', 'n2-paris', 'n3-paris', 'n4-rome', 'n5-rome'],
 	});
-	const names = interchangeable(network, partsOf(network)).map(kind =>
+	const names = groupInterchangeable(network, partsOf(network)).map(kind =>
 		kind.map(({name}) => name).join(' '),
 	);
 	t.deepEqual(names, ['n1', 'n2 n3 n4 n5', 'home', 'paris rome']);
@@ -82,7 +82,7 @@ test('rings of different length are told apart, though everybody in them has the
 	});
 	const parts = network.cables.map(({id}) => ({devices: [], cables: [id]}));
 	t.deepEqual(
-		interchangeable(network, parts).map(({length}) => length),
+		groupInterchangeable(network, parts).map(({length}) => length),
 		[3, 4],
 	);
 });
@@ -90,7 +90,7 @@ test('rings of different length are told apart, though everybody in them has the
 test('what is interchangeable leaves equal islands behind', t => {
 	const names = ['openvpn-three-node', 'reference-three-node', 'dedibox-gluster', 'campus-san'];
 	for (const network of [lan(), ...names.map(shippedNetwork)]) {
-		for (const kind of interchangeable(network, network.failureDomains)) {
+		for (const kind of groupInterchangeable(network, network.failureDomains)) {
 			const left = kind.map(domain =>
 				islandsOf(strangersAmong(network, removalOf([domain])))
 					.map(({members, missing}) => `${members.length}/${missing.length}`)

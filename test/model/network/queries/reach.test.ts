@@ -3,14 +3,14 @@ import {islandsOf} from '../../../_support/islands.ts';
 import {
 	memberReach,
 	multicastHearers,
-	type Reach,
+	type MemberReach,
 } from '../../../../src/model/network/queries/reach.ts';
 import {removal, removalOf, tunnelName} from '../../../../src/model/network/queries/removal.ts';
 import {strangersAmong} from '../../../../src/model/network/queries/strangers.ts';
 import {cable, device, domain, ring} from '../../../_support/names.ts';
 import {networkOf, shippedNetwork} from '../../../_support/networks.ts';
 
-function shown(reach: Reach): Record<string, string> {
+function shown(reach: MemberReach): Record<string, string> {
 	return Object.fromEntries([...reach].map(([id, others]) => [id, [...others].join(' ')]));
 }
 

@@ -1,15 +1,15 @@
 import type {ScenarioRun} from '../../../../src/engines/interface/run.types.ts';
 import type {Row} from '../../../../src/judge/impact/consequence.types.ts';
-import {consequencesOf} from '../../../../src/judge/impact/table.ts';
+import {buildImpactTable} from '../../../../src/judge/impact/table.ts';
 import type {Network} from '../../../../src/model/network/network.types.ts';
 import {planRuns} from '../../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../../src/engines/scenario/runner.ts';
-import {findScenario} from '../../../../src/engines/scenario/suite.ts';
+import {findShippedScenario} from '../../../../src/engines/scenario/suite.ts';
 import {createSimulator} from '../../../../src/engines/simulator/simulator.ts';
 
 /** The run of that id, such as `node-crash:pve1`. */
 export async function simulate(network: Network, id: string): Promise<readonly ScenarioRun[]> {
-	const plans = planRuns([findScenario(id.replace(/:.*/, ''))], {network, seed: 1});
+	const plans = planRuns([findShippedScenario(id.replace(/:.*/, ''))], {network, seed: 1});
 	const engine = createSimulator({network, seed: 1, onProgress: () => undefined});
 	await engine.up();
 	return runScenarios(
@@ -22,4 +22,4 @@ export const rowOf = (
 	network: Network,
 	id: string,
 	runs: readonly ScenarioRun[] = [],
-): Row | undefined => consequencesOf(network, runs)?.find(row => row.id === id);
+): Row | undefined => buildImpactTable(network, runs)?.find(row => row.id === id);

@@ -6,7 +6,7 @@ import type {
 	ItemStatus,
 } from '../../../../src/operations/acceptance/acceptance.types.ts';
 import {INVENTORY_SCRIPT} from '../../../../src/operations/acceptance/read/machine.ts';
-import {accept} from '../../../../src/app/audit/accept.ts';
+import {runAcceptanceTest} from '../../../../src/app/audit/accept.ts';
 import {type CaseName, DESIGN, NODES, recordingOf} from './bonded.ts';
 
 const read = (name: CaseName) =>
@@ -41,7 +41,7 @@ export function replay(changes: Changes = {}): Promise<Acceptance> {
 			const isFirst = script === INVENTORY_SCRIPT.text;
 			return edit(isFirst ? first : later.join('\n'), host, isFirst);
 		});
-	return accept(design, {
+	return runAcceptanceTest(design, {
 		hosts,
 		ask,
 		load,

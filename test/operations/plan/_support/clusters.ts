@@ -2,7 +2,7 @@
 import {plan, type PlanOptions} from '../../../../src/app/plan/plan.ts';
 import {prove} from '../../../../src/app/prove/prove.ts';
 import type {Plan} from '../../../../src/operations/plan/plan.types.ts';
-import {scenarioText} from '../../../../src/operations/plan/render/scenario.ts';
+import {formatPlanScenario} from '../../../../src/operations/plan/render/scenario.ts';
 
 type Shape = {
 	readonly nodes: number;
@@ -65,7 +65,7 @@ export async function proved(design: string, steps: Plan | string) {
 	const scenario =
 		typeof steps === 'string'
 			? `schemaVersion: 1\nname: order\ntitle: An order\npurpose: To try it.\n${steps}`
-			: scenarioText(steps);
+			: formatPlanScenario(steps);
 	const {result, runs} = await prove(design, {scenario});
 	const [test] = result.tests ?? [];
 	const failed = test?.claims.filter(({status}) => status !== 'pass') ?? [];

@@ -6,9 +6,9 @@ import {plan} from '../../../../src/app/plan/plan.ts';
 import {createPrng} from '../../../../src/core/prng.ts';
 import type {Cluster} from '../../../../src/model/network/cluster.types.ts';
 import type {Plan} from '../../../../src/operations/plan/plan.types.ts';
-import {scenarioText} from '../../../../src/operations/plan/render/scenario.ts';
-import {clusterIn, edited} from '../../../../src/engines/scenario/config/config-file.ts';
-import {loadScenario} from '../../../../src/engines/scenario/load-scenario.ts';
+import {formatPlanScenario} from '../../../../src/operations/plan/render/scenario.ts';
+import {clusterIn, applyConfigEdit} from '../../../../src/engines/scenario/config/config-file.ts';
+import {parseScenario} from '../../../../src/engines/scenario/load-scenario.ts';
 import {planNamed} from '../../../../src/engines/scenario/plan-tests.ts';
 import {clusterDesign, type ClusterShape} from '../../../_support/changing-cluster.ts';
 
@@ -74,12 +74,12 @@ export async function flawOfPlan(old: string, next: string): Promise<string | nu
 
 /** The configurations before and after the scenario's edits, read from its file. */
 function endsOf(planned: Plan, next: string): readonly Cluster[] {
-	const scenario = loadScenario(scenarioText(planned));
+	const scenario = parseScenario(formatPlanScenario(planned));
 	const {network} = designFor(openDesign(next), [scenario]);
 	const [run] = planNamed([scenario], {network, seed: 1});
 	const first = run?.changes?.first;
 	const edits = run?.steps.flatMap(step => (step.kind === 'config' ? step.edit : [])) ?? [];
-	return first === undefined ? [] : [first, edits.reduce(edited, first)].map(clusterIn);
+	return first === undefined ? [] : [first, edits.reduce(applyConfigEdit, first)].map(clusterIn);
 }
 
 /** Without the nodeids, which the designs leave open. */

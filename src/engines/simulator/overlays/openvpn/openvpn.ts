@@ -7,9 +7,9 @@ import {after, type World} from '../../world.ts';
 import {startProcess} from '../daemon.ts';
 import type {SimulatedOverlay} from '../overlay.types.ts';
 import {connectTunnels, daemonName, underlayRoute} from '../tunnels.ts';
-import type {Control, Node, Openvpn, OpenvpnSession} from './openvpn.types.ts';
+import type {Control, OpenvpnNode, Openvpn, OpenvpnSession} from './openvpn.types.ts';
 import {
-	connect,
+	connectOpenvpnClient,
 	CONTROL_BYTES,
 	dropSession,
 	isUp,
@@ -28,7 +28,7 @@ export function createOpenvpn(
 	overlay: Overlay,
 	options: OpenvpnOptions,
 ): SimulatedOverlay {
-	const nodes = new Map<DeviceId, Node>();
+	const nodes = new Map<DeviceId, OpenvpnNode>();
 	for (const member of overlay.members) {
 		const host = world.hosts.get(member.device);
 		if (host !== undefined) {
@@ -81,7 +81,7 @@ function hearEverybody(openvpn: Openvpn): void {
 	}
 }
 
-function start(openvpn: Openvpn, node: Node): void {
+function start(openvpn: Openvpn, node: OpenvpnNode): void {
 	const {world, overlay} = openvpn;
 	const name = daemonName(overlay);
 	node.ready = false;
@@ -119,7 +119,7 @@ function start(openvpn: Openvpn, node: Node): void {
 		if (node.member.role === 'server') {
 			sayReady(openvpn, node);
 		} else {
-			connect(openvpn, node);
+			connectOpenvpnClient(openvpn, node);
 		}
 		keepAlive(openvpn, node, starts);
 	});

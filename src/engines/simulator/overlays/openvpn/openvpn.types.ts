@@ -9,12 +9,12 @@ export type Openvpn = {
 	readonly world: World;
 	readonly overlay: Overlay;
 	readonly options: OpenvpnOptions;
-	readonly nodes: ReadonlyMap<DeviceId, Node>;
+	readonly nodes: ReadonlyMap<DeviceId, OpenvpnNode>;
 	/** Counts connection attempts over all clients. */
 	attempts: number;
 };
 
-export type Node = TunnelProcess & {
+export type OpenvpnNode = TunnelProcess & {
 	readonly member: OverlayMember;
 	readonly sessions: Map<DeviceId, OpenvpnSession>;
 	running: boolean;

@@ -16,7 +16,7 @@ import {launch, type Packet} from '../../net/frames.ts';
 import {activeEffects, after} from '../../world.ts';
 import {recordTunnel} from '../daemon.ts';
 import {daemonName, daemonPassMs, underlayRoute} from '../tunnels.ts';
-import type {Control, Node, Openvpn, OpenvpnSession} from './openvpn.types.ts';
+import type {Control, OpenvpnNode, Openvpn, OpenvpnSession} from './openvpn.types.ts';
 
 /** A client resends its first packet after 2 s, 4 s, 8 s …, and starts over when a minute has passed. */
 const RESEND_MS = 2000;
@@ -27,7 +27,7 @@ const FROZEN_LOOK_MS = 1000;
 const HANDSHAKE_MS = 200;
 export const CONTROL_BYTES = 150;
 
-export function works(node: Node | undefined): boolean {
+export function works(node: OpenvpnNode | undefined): boolean {
 	return node !== undefined && node.running && !node.frozen;
 }
 
@@ -38,7 +38,7 @@ export function isUp({nodes}: Openvpn, a: DeviceId, b: DeviceId): boolean {
 }
 
 /** Connects a client to its server, and retries until that works. */
-export function connect(openvpn: Openvpn, node: Node): void {
+export function connectOpenvpnClient(openvpn: Openvpn, node: OpenvpnNode): void {
 	const server = openvpn.overlay.members.find(({role}) => role === 'server');
 	if (server === undefined || !node.running) {
 		return;
@@ -72,7 +72,7 @@ export function connect(openvpn: Openvpn, node: Node): void {
 /** The first attempt after a working tunnel is not counted. */
 function connectAfterPause(
 	openvpn: Openvpn,
-	node: Node,
+	node: OpenvpnNode,
 	{isCounted}: {readonly isCounted: boolean},
 ): void {
 	const {world, options} = openvpn;
@@ -80,12 +80,12 @@ function connectAfterPause(
 	after(world, retryPauseMs(world.network, options, node.failures), () => {
 		if (node.starts === starts) {
 			node.failures += isCounted ? 1 : 0;
-			connect(openvpn, node);
+			connectOpenvpnClient(openvpn, node);
 		}
 	});
 }
 
-export function receive(openvpn: Openvpn, node: Node, control: Control): void {
+export function receive(openvpn: Openvpn, node: OpenvpnNode, control: Control): void {
 	const {world} = openvpn;
 	const {from, attempt, kind} = control;
 	const session = node.sessions.get(from);
@@ -118,7 +118,7 @@ export function receive(openvpn: Openvpn, node: Node, control: Control): void {
 	}
 }
 
-function raise(openvpn: Openvpn, node: Node, session: OpenvpnSession): void {
+function raise(openvpn: Openvpn, node: OpenvpnNode, session: OpenvpnSession): void {
 	session.up = true;
 	node.failures = 0;
 	session.heardMs = openvpn.world.nowMs;
@@ -127,7 +127,7 @@ function raise(openvpn: Openvpn, node: Node, session: OpenvpnSession): void {
 }
 
 /** Drops a session when its peer has been silent for too long. */
-function watch(openvpn: Openvpn, node: Node, session: OpenvpnSession): void {
+function watch(openvpn: Openvpn, node: OpenvpnNode, session: OpenvpnSession): void {
 	const {world, options} = openvpn;
 	const isServer = node.member.role === 'server';
 	const limitMs = options.keepaliveTimeoutMs * (isServer ? 2 : 1) + roundingMs(openvpn, session);
@@ -160,7 +160,7 @@ function roundingMs({world, overlay, options}: Openvpn, {attempt}: OpenvpnSessio
 }
 
 /** Sends a ping over every session, as often as `keepalive` says. */
-export function keepAlive(openvpn: Openvpn, node: Node, starts: number): void {
+export function keepAlive(openvpn: Openvpn, node: OpenvpnNode, starts: number): void {
 	const {world, options} = openvpn;
 	after(world, options.keepaliveIntervalMs, () => {
 		if (node.starts !== starts) {
@@ -181,7 +181,11 @@ type Send = {
 	readonly attempt: number;
 };
 
-function send({world, overlay, nodes}: Openvpn, node: Node, {to, kind, attempt}: Send): void {
+function send(
+	{world, overlay, nodes}: Openvpn,
+	node: OpenvpnNode,
+	{to, kind, attempt}: Send,
+): void {
 	const target = nodes.get(to);
 	if (!works(node) || target === undefined) {
 		return;
@@ -202,7 +206,7 @@ function send({world, overlay, nodes}: Openvpn, node: Node, {to, kind, attempt}:
 	launch(world.queue, packet, {route, startMs: world.nowMs + quantised(daemonPassMs(overlay))});
 }
 
-export function dropSession(openvpn: Openvpn, node: Node, peer: DeviceId): void {
+export function dropSession(openvpn: Openvpn, node: OpenvpnNode, peer: DeviceId): void {
 	const session = node.sessions.get(peer);
 	node.sessions.delete(peer);
 	if (session?.up === true) {
@@ -210,7 +214,7 @@ export function dropSession(openvpn: Openvpn, node: Node, peer: DeviceId): void 
 	}
 }
 
-export function sayReady({world, overlay}: Openvpn, node: Node): void {
+export function sayReady({world, overlay}: Openvpn, node: OpenvpnNode): void {
 	if (node.ready) {
 		return;
 	}

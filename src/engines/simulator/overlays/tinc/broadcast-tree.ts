@@ -8,8 +8,8 @@
  */
 import type {DeviceId} from '../../../../core/ids.ts';
 import {conditionOf} from './condition.ts';
-import {treeNeighbours, type Edge} from './graph.ts';
-import {changed} from './talk.ts';
+import {treeNeighbours, type TincEdge} from './graph.ts';
+import {invalidateTincRoutes} from './talk.ts';
 import type {Tinc, TincNode} from './tinc.types.ts';
 
 /**
@@ -26,11 +26,11 @@ export function createBroadcastTree(tinc: Tinc): (node: TincNode) => readonly De
 	const {world, overlay} = tinc;
 	// Loss and a frozen daemon change no other route, but they change this tree.
 	world.linkWatchers.add(() => {
-		changed(tinc);
+		invalidateTincRoutes(tinc);
 	});
 	const headStarts = new Map<string, number>();
 	let {version} = world.fabric;
-	const unluckyWeight = (edge: Edge): number => {
+	const unluckyWeight = (edge: TincEdge): number => {
 		const key = `${edge.from} ${edge.to}`;
 		const ms = headStarts.get(key) ?? HEAD_START_MS[conditionOf(tinc, edge.from, edge.to)];
 		headStarts.set(key, ms);

@@ -6,9 +6,9 @@
  * Here the identity of the message stands for that number.
  */
 import {wholeSecondsMs} from '../../../../model/cluster/ha/times.ts';
-import {addEdge, deleteEdge, edgeOf, type Edge} from './graph.ts';
+import {addEdge, deleteEdge, edgeOf, type TincEdge} from './graph.ts';
 import {forgetEdgeFrom, updateReach} from './reach.ts';
-import {tell, tellAll} from './talk.ts';
+import {sendMeta, broadcastMeta} from './talk.ts';
 import type {EdgeRequest, Meta, Tinc, TincNode} from './tinc.types.ts';
 
 type Received<Kind> = {readonly meta: Meta; readonly message: EdgeRequest & {readonly kind: Kind}};
@@ -25,7 +25,7 @@ export function takeEdge(tinc: Tinc, node: TincNode, {meta, message}: Received<'
 		return;
 	}
 	if (from === node.id) {
-		tell(
+		sendMeta(
 			node,
 			meta,
 			known === undefined ? {kind: 'del-edge', from, to} : {kind: 'add-edge', edge: known},
@@ -33,7 +33,7 @@ export function takeEdge(tinc: Tinc, node: TincNode, {meta, message}: Received<'
 		return;
 	}
 	addEdge(node.graph, edge);
-	tellAll(node, message, meta);
+	broadcastMeta(node, message, meta);
 	updateReach(tinc, node, edge);
 }
 
@@ -41,7 +41,7 @@ export function takeEdge(tinc: Tinc, node: TincNode, {meta, message}: Received<'
 export function takeListedEdge(
 	tinc: Tinc,
 	node: TincNode,
-	{meta, edge}: {readonly meta: Meta; readonly edge: Edge},
+	{meta, edge}: {readonly meta: Meta; readonly edge: TincEdge},
 ): void {
 	if (edgeOf(node.graph, edge.from, edge.to)?.weight !== edge.weight) {
 		takeEdge(tinc, node, {meta, message: {kind: 'add-edge', edge}});
@@ -58,10 +58,10 @@ export function takeEdgeAway(
 		return;
 	}
 	if (edge.from === node.id) {
-		tell(node, meta, {kind: 'add-edge', edge});
+		sendMeta(node, meta, {kind: 'add-edge', edge});
 		return;
 	}
-	tellAll(node, message, meta);
+	broadcastMeta(node, message, meta);
 	deleteEdge(node.graph, edge);
 	updateReach(tinc, node, edge);
 	forgetEdgeFrom(node, edge.to);

@@ -5,8 +5,8 @@
  */
 import type {DeviceId} from '../../../../core/ids.ts';
 import {startProbing} from './probes.ts';
-import {changed, passOn} from './talk.ts';
-import {later} from './timers.ts';
+import {invalidateTincRoutes, passOn} from './talk.ts';
+import {setTincTimer} from './timers.ts';
 import type {MetaMessage, TincPeer, Tinc, TincNode} from './tinc.types.ts';
 
 /** A key that does not come is asked for again after 10 s (net_packet.c, send_udppacket). */
@@ -17,7 +17,7 @@ const FIRST_FRAME_MS = 5;
 
 /** As long as it has no key of the other one. */
 export function askForKeySoon(node: TincNode, peer: TincPeer): void {
-	later(node, FIRST_FRAME_MS, () => {
+	setTincTimer(node, FIRST_FRAME_MS, () => {
 		askForKey(node, peer);
 	});
 }
@@ -27,7 +27,7 @@ function askForKey(node: TincNode, peer: TincPeer): void {
 		return;
 	}
 	passOn(node, {kind: 'ask-key', from: node.id, to: peer.id});
-	later(node, ASK_AGAIN_MS, () => {
+	setTincTimer(node, ASK_AGAIN_MS, () => {
 		askForKey(node, peer);
 	});
 }
@@ -46,7 +46,7 @@ export function takeKeyRequest(tinc: Tinc, node: TincNode, message: KeyRequest):
 export function giveKey(tinc: Tinc, node: TincNode, to: DeviceId): void {
 	node.keysMade += 1;
 	node.keysFor.set(to, node.keysMade);
-	changed(tinc);
+	invalidateTincRoutes(tinc);
 	passOn(node, {kind: 'key', from: node.id, to, key: node.keysMade});
 }
 
@@ -62,7 +62,7 @@ export function takeKey(
 	const peer = node.peers.get(message.from);
 	if (peer !== undefined) {
 		peer.key = message.key;
-		changed(tinc);
+		invalidateTincRoutes(tinc);
 		startProbing(tinc, node, peer);
 	}
 }

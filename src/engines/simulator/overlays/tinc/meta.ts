@@ -17,16 +17,16 @@
  */
 import type {DeviceId} from '../../../../core/ids.ts';
 import {wholeSecondsMs} from '../../../../model/cluster/ha/times.ts';
-import {connect, type Connection, type ConnectionEvents} from '../../hosts/connection.ts';
+import {connectTcp, type Connection, type ConnectionEvents} from '../../hosts/connection.ts';
 import {recordTunnel} from '../daemon.ts';
 import {daemonName} from '../tunnels.ts';
 import {conditionOf, failsArp} from './condition.ts';
 import {takeEdge, takeEdgeAway, takeListedEdge} from './edges.ts';
-import {addEdge, allEdges, deleteAllEdges, deleteEdge, type Edge} from './graph.ts';
+import {addEdge, allEdges, deleteAllEdges, deleteEdge, type TincEdge} from './graph.ts';
 import {takeKey, takeKeyRequest} from './keys.ts';
 import {forgetEdgeFrom, updateReach} from './reach.ts';
-import {changed, tell, tellAll} from './talk.ts';
-import {later} from './timers.ts';
+import {invalidateTincRoutes, sendMeta, broadcastMeta} from './talk.ts';
+import {setTincTimer} from './timers.ts';
 import type {Meta, MetaMessage, Tinc, TincNode} from './tinc.types.ts';
 
 /** net_socket.c, retry_outgoing: each attempt waits 5 s longer than the one before, at most `maxtimeout`. */
@@ -85,7 +85,7 @@ export function connectTo(tinc: Tinc, node: TincNode, peer: DeviceId): void {
 			}
 		},
 	};
-	const connection = connect(node.socket, address, events);
+	const connection = connectTcp(node.socket, address, events);
 	meta = newMeta(connection, {peer, isOutgoing: true, nowMs: world.nowMs});
 	node.connections.add(meta);
 	awaitArpFailure(tinc, node, {meta, target});
@@ -97,7 +97,7 @@ type Attempt = {readonly meta: Meta; readonly target: TincNode};
 function awaitArpFailure(tinc: Tinc, node: TincNode, {meta, target}: Attempt): void {
 	const silentMs = tinc.world.nowMs - (node.lostMs.get(target.id) ?? -Infinity);
 	if (tinc.reportsUnreachable && silentMs >= NEIGHBOUR_TRUSTED_MS) {
-		later(node, ARP_FAILS_MS, () => {
+		setTincTimer(node, ARP_FAILS_MS, () => {
 			if (meta.state === 'opening' && failsArp(tinc, node, target)) {
 				terminate(tinc, node, {meta, announcesLoss: true});
 			}
@@ -106,7 +106,7 @@ function awaitArpFailure(tinc: Tinc, node: TincNode, {meta, target}: Attempt): v
 }
 
 /** Registers an incoming connection, and returns its event handlers. Its peer is unknown until the first `auth` message. */
-export function accept(tinc: Tinc, node: TincNode, connection: Connection): ConnectionEvents {
+export function acceptMeta(tinc: Tinc, node: TincNode, connection: Connection): ConnectionEvents {
 	const meta = newMeta(connection, {peer: null, isOutgoing: false, nowMs: tinc.world.nowMs});
 	meta.state = 'authenticating';
 	node.connections.add(meta);
@@ -142,7 +142,7 @@ function newMeta(connection: Connection, {peer, isOutgoing, nowMs}: NewMetaOptio
 }
 
 /** Clears a node's state when its daemon has ended. The kernel has closed the connections already, so nothing is sent or retried. */
-export function dropAll(tinc: Tinc, node: TincNode): void {
+export function clearTincNode(tinc: Tinc, node: TincNode): void {
 	for (const meta of node.connections) {
 		if (meta.state === 'active' && meta.peer !== null) {
 			recordTunnel(tinc, [node.id, meta.peer], 'down');
@@ -168,7 +168,7 @@ function forgetAllNodes(tinc: Tinc, node: TincNode): void {
 	if (node.keysFor.size > 0 || node.frameBytesMax.size > 0) {
 		node.keysFor.clear();
 		node.frameBytesMax.clear();
-		changed(tinc);
+		invalidateTincRoutes(tinc);
 	}
 }
 
@@ -191,7 +191,7 @@ export function checkConnections(tinc: Tinc, node: TincNode): void {
 		} else if (silentMs >= options.pingIntervalMs) {
 			meta.pinged = true;
 			meta.lastPingMs = world.nowMs;
-			tell(node, meta, {kind: 'ping'});
+			sendMeta(node, meta, {kind: 'ping'});
 		}
 	}
 }
@@ -229,7 +229,7 @@ function terminate(tinc: Tinc, node: TincNode, {meta, announcesLoss: report}: Te
 		recordTunnel(tinc, [node.id, peer], 'down');
 		const edge = {from: node.id, to: peer};
 		if (report) {
-			tellAll(node, {kind: 'del-edge', ...edge});
+			broadcastMeta(node, {kind: 'del-edge', ...edge});
 		}
 		deleteEdge(node.graph, edge);
 		updateReach(tinc, node, edge);
@@ -250,7 +250,7 @@ function scheduleRetry(tinc: Tinc, node: TincNode, peer: DeviceId): void {
 	node.backoffMs.set(peer, waitMs);
 	const {nowMs} = tinc.world;
 	const dueMs = wholeSecondsMs(nowMs) + waitMs + node.draws.next() * WAKES_WITHIN_MS;
-	later(node, dueMs - nowMs, () => {
+	setTincTimer(node, dueMs - nowMs, () => {
 		connectTo(tinc, node, peer);
 	});
 }
@@ -260,10 +260,10 @@ type AuthStep = {readonly meta: Meta; readonly step: number};
 /** Sends one step of the authentication, after the time that its cryptography takes. */
 function authenticate(tinc: Tinc, node: TincNode, {meta, step}: AuthStep): void {
 	const {world} = tinc;
-	later(node, AUTH_STEP_MS, () => {
+	setTincTimer(node, AUTH_STEP_MS, () => {
 		if (meta.state === 'authenticating') {
 			const weight = Math.floor(world.nowMs - meta.startMs);
-			tell(node, meta, {kind: 'auth', from: node.id, step, weight});
+			sendMeta(node, meta, {kind: 'auth', from: node.id, step, weight});
 		}
 	});
 }
@@ -287,7 +287,7 @@ function takeMessage(tinc: Tinc, node: TincNode, {meta, message}: Received): voi
 			takeAuth(tinc, node, {meta, message});
 			break;
 		case 'ping':
-			tell(node, meta, {kind: 'pong'});
+			sendMeta(node, meta, {kind: 'pong'});
 			break;
 		case 'pong':
 			meta.pinged = false;
@@ -322,7 +322,7 @@ function takeAuth(tinc: Tinc, node: TincNode, {meta, message}: Authentication): 
 	if (step >= LAST_AUTH_STEP - 1) {
 		if (step < LAST_AUTH_STEP) {
 			const localWeight = Math.floor(tinc.world.nowMs - meta.startMs);
-			tell(node, meta, {kind: 'auth', from: node.id, step: step + 1, weight: localWeight});
+			sendMeta(node, meta, {kind: 'auth', from: node.id, step: step + 1, weight: localWeight});
 		}
 		activate(tinc, node, {meta, peer: from, weight});
 	} else {
@@ -345,11 +345,11 @@ function activate(tinc: Tinc, node: TincNode, {meta, peer, weight}: Activation):
 	node.active.set(peer, meta);
 	recordTunnel(tinc, [node.id, peer], 'up');
 	for (const edge of allEdges(node.graph)) {
-		tell(node, meta, {kind: 'listed-edge', edge});
+		sendMeta(node, meta, {kind: 'listed-edge', edge});
 	}
 	const localWeight = Math.floor(tinc.world.nowMs - meta.startMs);
-	const edge: Edge = {from: node.id, to: peer, weight: Math.floor((weight + localWeight) / 2)};
+	const edge: TincEdge = {from: node.id, to: peer, weight: Math.floor((weight + localWeight) / 2)};
 	addEdge(node.graph, edge);
-	tellAll(node, {kind: 'add-edge', edge});
+	broadcastMeta(node, {kind: 'add-edge', edge});
 	updateReach(tinc, node, edge);
 }

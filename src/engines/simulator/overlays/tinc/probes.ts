@@ -13,13 +13,13 @@ import {opens} from './seal.ts';
 import {
 	FRAME_BYTES_MAX,
 	frameBytesMax,
-	isAnswered,
+	hasAnsweredProbe,
 	limitTo,
 	sealedBytes,
 	underlayMtuBytes,
 } from './sizes.ts';
-import {changed} from './talk.ts';
-import {later} from './timers.ts';
+import {invalidateTincRoutes} from './talk.ts';
+import {setTincTimer} from './timers.ts';
 import type {TincPeer, UdpProbe, Tinc, TincNode} from './tinc.types.ts';
 
 const GIVE_UP_AFTER = 10;
@@ -46,7 +46,7 @@ export function startProbing(tinc: Tinc, node: TincNode, peer: TincPeer): void {
  */
 export function moveProbes({nodes, world}: Tinc): void {
 	for (const peer of [...nodes.values()].flatMap(({peers}) => [...peers.values()])) {
-		if (peer.probes === ASLEEP && isAnswered(peer)) {
+		if (peer.probes === ASLEEP && hasAnsweredProbe(peer)) {
 			peer.sleepsFromMs ??= world.nowMs;
 		}
 	}
@@ -59,7 +59,7 @@ function probe(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 	}
 	const asleepMs = (peer.sleepsFromMs ?? -Infinity) + options.pingIntervalMs - tinc.world.nowMs;
 	if (peer.probes === ASLEEP && quantised(asleepMs) > 0) {
-		later(node, asleepMs, () => {
+		setTincTimer(node, asleepMs, () => {
 			probe(tinc, node, peer);
 		});
 		return;
@@ -75,7 +75,7 @@ function probe(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 			: peer.probes === ASKING
 				? options.pingTimeoutMs
 				: BATCH_EVERY_MS;
-	later(node, waitMs, () => {
+	setTincTimer(node, waitMs, () => {
 		probe(tinc, node, peer);
 	});
 }
@@ -83,7 +83,7 @@ function probe(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 function advance(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 	peer.probes += 1;
 	if (peer.probes > ASKING) {
-		if (isAnswered(peer)) {
+		if (hasAnsweredProbe(peer)) {
 			peer.probes = 1;
 			peer.mostBytes = FRAME_BYTES_MAX;
 			setLeast(tinc, peer, 0);
@@ -91,7 +91,7 @@ function advance(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 			peer.probes = ASLEEP;
 		}
 	}
-	if (peer.probes >= GIVE_UP_AFTER && peer.probes < ASLEEP && !isAnswered(peer)) {
+	if (peer.probes >= GIVE_UP_AFTER && peer.probes < ASLEEP && !hasAnsweredProbe(peer)) {
 		peer.probes = ASLEEP;
 	}
 	if (peer.probes === FOUND || (peer.probes < FOUND && peer.leastBytes >= peer.mostBytes)) {
@@ -130,17 +130,17 @@ export function takeProbe(tinc: Tinc, node: TincNode, {kind, from, bytes}: UdpPr
 			peer.probes = GIVE_UP_AFTER;
 			return;
 		}
-		peer.probes = isAnswered(peer) ? FOUND : 1;
+		peer.probes = hasAnsweredProbe(peer) ? FOUND : 1;
 	}
 	setLeast(tinc, peer, Math.max(peer.leastBytes, Math.min(bytes, peer.mostBytes)));
 }
 
 /** Sets the size that is known to reach a peer. Routes change when the peer starts or stops answering. */
 function setLeast(tinc: Tinc, peer: TincPeer, bytes: number): void {
-	const before = isAnswered(peer);
+	const before = hasAnsweredProbe(peer);
 	peer.leastBytes = bytes;
-	if (isAnswered(peer) !== before) {
-		changed(tinc);
+	if (hasAnsweredProbe(peer) !== before) {
+		invalidateTincRoutes(tinc);
 	}
 }
 

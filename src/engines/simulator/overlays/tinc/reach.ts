@@ -1,13 +1,13 @@
 /** What follows when a node's edges have changed: whom it reaches now, and what it forgets of those that are gone. */
 import type {DeviceId} from '../../../../core/ids.ts';
-import {deleteEdge, edgeOf, hasReverse, nextHops, type Ends} from './graph.ts';
+import {deleteEdge, edgeOf, hasReverse, nextHops, type TincEdgeEnds} from './graph.ts';
 import {askForKeySoon, giveKey} from './keys.ts';
 import {FRAME_BYTES_MAX} from './sizes.ts';
-import {changed, isActive, tellAll} from './talk.ts';
+import {invalidateTincRoutes, isActive, broadcastMeta} from './talk.ts';
 import type {Tinc, TincNode} from './tinc.types.ts';
 
 /** tinc's graph(), after an edge has come or gone: nodes that come into reach exchange keys, nodes that leave it are forgotten. */
-export function updateReach(tinc: Tinc, node: TincNode, edge: Ends): void {
+export function updateReach(tinc: Tinc, node: TincNode, edge: TincEdgeEnds): void {
 	if (!hasReverse(node.graph, edge)) {
 		return;
 	}
@@ -37,7 +37,7 @@ export function updateReach(tinc: Tinc, node: TincNode, edge: Ends): void {
 			askForKeySoon(node, peer);
 		}
 	}
-	changed(tinc);
+	invalidateTincRoutes(tinc);
 }
 
 /** An edge that leads back from a node that is out of reach would never be taken back by its owner. */
@@ -45,6 +45,6 @@ export function forgetEdgeFrom(node: TincNode, peer: DeviceId): void {
 	const edge = edgeOf(node.graph, peer, node.id);
 	if (edge !== undefined && !node.peers.has(peer)) {
 		deleteEdge(node.graph, edge);
-		tellAll(node, {kind: 'del-edge', from: peer, to: node.id});
+		broadcastMeta(node, {kind: 'del-edge', from: peer, to: node.id});
 	}
 }

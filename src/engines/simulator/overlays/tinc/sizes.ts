@@ -7,14 +7,14 @@ import type {DeviceId} from '../../../../core/ids.ts';
 import type {Overlay} from '../../../../model/network/network.types.ts';
 import {paddedBytes, paddingOf} from '../../../../model/network/padding.ts';
 import {FRAME_BYTES_MAX} from '../../../../model/overlays/tinc.ts';
-import {changed} from './talk.ts';
+import {invalidateTincRoutes} from './talk.ts';
 import type {TincPeer, Tinc, TincNode} from './tinc.types.ts';
 
 export {FRAME_BYTES_MAX};
 const ETHERNET_BYTES = 14;
 
 /** Whether frames can go straight to it: a probe of some size came back. */
-export function isAnswered({leastBytes}: TincPeer): boolean {
+export function hasAnsweredProbe({leastBytes}: TincPeer): boolean {
 	return leastBytes > 0;
 }
 
@@ -30,7 +30,7 @@ export function underlayMtuBytes({host, member}: TincNode): number {
 }
 
 /** The largest IP packet that the node takes for another one if it may not split it. */
-export function wholeBytesMax(node: TincNode | undefined, to: DeviceId): number {
+export function tincPacketBytesMax(node: TincNode | undefined, to: DeviceId): number {
 	return frameBytesMax(node, to) - ETHERNET_BYTES;
 }
 
@@ -47,6 +47,6 @@ export function limitTo(
 ): void {
 	if (frameBytesMax(node, to) !== bytes) {
 		node.frameBytesMax.set(to, bytes);
-		changed(tinc);
+		invalidateTincRoutes(tinc);
 	}
 }

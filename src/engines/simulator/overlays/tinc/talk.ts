@@ -8,7 +8,7 @@ import type {Meta, MetaMessage, Tinc, TincNode} from './tinc.types.ts';
 const MESSAGES_PER_SEGMENT = 28;
 
 /** Marks the cached routes through tunnels as outdated. */
-export function changed({world}: Tinc): void {
+export function invalidateTincRoutes({world}: Tinc): void {
 	noteChangeInTunnels(world.fabric);
 }
 
@@ -17,7 +17,7 @@ export function isActive(node: TincNode | undefined, peer: DeviceId): boolean {
 }
 
 /** Messages wait in the connection's buffer until the daemon has handled all that is due (meta.c, send_meta and flush_meta). */
-export function tell(node: TincNode, meta: Meta, message: MetaMessage): void {
+export function sendMeta(node: TincNode, meta: Meta, message: MetaMessage): void {
 	const {world, unflushed} = node;
 	if (unflushed.length === 0) {
 		after(world, 0, () => {
@@ -37,10 +37,14 @@ function flush({buffer, connection}: Meta): void {
 }
 
 /** Sends a message over all active connections, except the one that it came from. */
-export function tellAll(node: TincNode, message: MetaMessage, source: Meta | null = null): void {
+export function broadcastMeta(
+	node: TincNode,
+	message: MetaMessage,
+	source: Meta | null = null,
+): void {
 	for (const meta of node.active.values()) {
 		if (meta !== source) {
-			tell(node, meta, message);
+			sendMeta(node, meta, message);
 		}
 	}
 }
@@ -50,6 +54,6 @@ export function passOn(node: TincNode, message: MetaMessage & {readonly to: Devi
 	const hop = node.hops.get(message.to);
 	const meta = hop === undefined ? undefined : node.active.get(hop);
 	if (meta !== undefined) {
-		tell(node, meta, message);
+		sendMeta(node, meta, message);
 	}
 }

@@ -3,7 +3,7 @@ import {readOn} from '../../hosts/connection.ts';
 import {after} from '../../world.ts';
 import type {TincNode} from './tinc.types.ts';
 
-export function later(node: TincNode, delayMs: number, work: () => void): void {
+export function setTincTimer(node: TincNode, delayMs: number, work: () => void): void {
 	const {world, starts} = node;
 	after(world, delayMs, () => {
 		if (node.starts !== starts) {
@@ -18,7 +18,7 @@ export function later(node: TincNode, delayMs: number, work: () => void): void {
 }
 
 /** A daemon that runs again reads its connections before it looks at its timers (net.c, main_loop). */
-export function catchUp({socket, overdue}: TincNode): void {
+export function runOverdueTimers({socket, overdue}: TincNode): void {
 	if (socket !== null) {
 		readOn(socket);
 	}

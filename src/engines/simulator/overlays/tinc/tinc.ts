@@ -17,7 +17,7 @@
 import type {DeviceId} from '../../../../core/ids.ts';
 import type {Overlay} from '../../../../model/network/network.types.ts';
 import type {TincOptions} from '../../../../model/overlays/tinc.ts';
-import {memberOf, peersOf} from '../../../../model/overlays/_common.ts';
+import {overlayMemberOf, peersOf} from '../../../../model/overlays/_common.ts';
 import {closeSocket, openSocket} from '../../hosts/connection.ts';
 import type {World} from '../../world.ts';
 import {startProcess} from '../daemon.ts';
@@ -26,12 +26,12 @@ import {connectTunnels, daemonName} from '../tunnels.ts';
 import {createBroadcastTree} from './broadcast-tree.ts';
 import {agePastRequests} from './edges.ts';
 import {createGraph} from './graph.ts';
-import {accept, checkConnections, connectTo, dropAll} from './meta.ts';
+import {acceptMeta, checkConnections, connectTo, clearTincNode} from './meta.ts';
 import {moveProbes, takeProbe} from './probes.ts';
-import {isHeard, straightKey} from './seal.ts';
-import {wholeBytesMax} from './sizes.ts';
-import {changed} from './talk.ts';
-import {catchUp, later} from './timers.ts';
+import {canDecryptFrames, straightKey} from './seal.ts';
+import {tincPacketBytesMax} from './sizes.ts';
+import {invalidateTincRoutes} from './talk.ts';
+import {runOverdueTimers, setTincTimer} from './timers.ts';
 import type {UdpProbe, Tinc, TincNode} from './tinc.types.ts';
 
 /** From starting the daemon to listening: it reads its keys and opens the tap. */
@@ -58,8 +58,8 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 			overlay,
 			state: {
 				sends: from => works(from),
-				receives: (from, to) => works(to) && isHeard(nodes.get(from), nodes.get(to)),
-				unfragmentedBytesMax: (from, to) => wholeBytesMax(nodes.get(from), to),
+				receives: (from, to) => works(to) && canDecryptFrames(nodes.get(from), nodes.get(to)),
+				unfragmentedBytesMax: (from, to) => tincPacketBytesMax(nodes.get(from), to),
 			},
 			neighbours: (from, kind) => {
 				const node = nodes.get(from);
@@ -95,7 +95,7 @@ function createNodes(world: World, overlay: Overlay): ReadonlyMap<DeviceId, Tinc
 				world,
 				id: device,
 				host,
-				member: memberOf(overlay, device),
+				member: overlayMemberOf(overlay, device),
 				draws: world.prng.fork(`tinc ${overlay.id} ${device}`),
 				socket: null,
 				frozen: false,
@@ -139,19 +139,19 @@ function start(tinc: Tinc, node: TincNode): void {
 			closeSocket(node.socket);
 			node.socket = null;
 		}
-		dropAll(tinc, node);
-		changed(tinc);
+		clearTincNode(tinc, node);
+		invalidateTincRoutes(tinc);
 	};
 	const thawed = (): void => {
-		catchUp(node);
+		runOverdueTimers(node);
 	};
 	startProcess(tinc, node, {ended, thawed});
 	// Two nodes that connect to each other in the same instant would each close the other's connection.
 	const spreadMs = node.draws.next() * world.profile.startSpreadMs;
-	later(node, START_MS + spreadMs, () => {
+	setTincTimer(node, START_MS + spreadMs, () => {
 		listen(tinc, node);
 		world.journal.record({kind: 'daemon', node: node.id, daemon: name, state: 'ready'});
-		changed(tinc);
+		invalidateTincRoutes(tinc);
 		for (const peer of options.connectTo.get(node.id) ?? []) {
 			node.backoffMs.set(peer, 0);
 			connectTo(tinc, node, peer);
@@ -159,9 +159,9 @@ function start(tinc: Tinc, node: TincNode): void {
 		const tick = (): void => {
 			checkConnections(tinc, node);
 			agePastRequests(tinc, node);
-			later(node, options.pingTimeoutMs, tick);
+			setTincTimer(node, options.pingTimeoutMs, tick);
 		};
-		later(node, options.pingTimeoutMs, tick);
+		setTincTimer(node, options.pingTimeoutMs, tick);
 	});
 }
 
@@ -174,7 +174,7 @@ function listen(tinc: Tinc, node: TincNode): void {
 		host: node.host,
 		service,
 		isFrozen: () => node.frozen,
-		accept: connection => accept(tinc, node, connection),
+		accept: connection => acceptMeta(tinc, node, connection),
 	});
 	const takeSegment = node.host.listeners.get(service);
 	node.host.listeners.set(service, (body, atMs) => {

@@ -6,7 +6,7 @@ import type {TincOptions} from '../../../../model/overlays/tinc.ts';
 import type {Connection, Socket} from '../../hosts/connection.ts';
 import type {World} from '../../world.ts';
 import type {TunnelProcess} from '../daemon.ts';
-import type {Edge, Graph} from './graph.ts';
+import type {TincEdge, TincGraph} from './graph.ts';
 
 export type Tinc = {
 	readonly world: World;
@@ -29,7 +29,7 @@ export type TincNode = TunnelProcess & {
 	/** Timers that have run out while the daemon was frozen. */
 	readonly overdue: (() => void)[];
 	/** All edges that it knows, its own included. */
-	readonly graph: Graph;
+	readonly graph: TincGraph;
 	/** The next hop to each node that it reaches. */
 	hops: ReadonlyMap<DeviceId, DeviceId>;
 	/** The requests that it has seen lately, with the time of the first sight, oldest first. */
@@ -87,7 +87,7 @@ export type TincPeer = {
 };
 
 export type EdgeRequest =
-	| {readonly kind: 'add-edge'; readonly edge: Edge}
+	| {readonly kind: 'add-edge'; readonly edge: TincEdge}
 	| {readonly kind: 'del-edge'; readonly from: DeviceId; readonly to: DeviceId};
 
 /** What travels on a meta connection, several to a segment. */
@@ -95,7 +95,7 @@ export type MetaMessage =
 	| {readonly kind: 'auth'; readonly from: DeviceId; readonly step: number; readonly weight: number}
 	| EdgeRequest
 	/** An `add-edge` of the list with which a connection begins. Only this one peer has it, so it cannot have been seen. */
-	| {readonly kind: 'listed-edge'; readonly edge: Edge}
+	| {readonly kind: 'listed-edge'; readonly edge: TincEdge}
 	| {readonly kind: 'ask-key'; readonly from: DeviceId; readonly to: DeviceId}
 	| {readonly kind: 'key'; readonly from: DeviceId; readonly to: DeviceId; readonly key: number}
 	| {readonly kind: 'ping' | 'pong'};

@@ -2,10 +2,10 @@
  * Forecasts which partition gets the QDevice's vote once the cluster has settled. That is the result of the exchange which
  * `src/model/cluster/qdevice` models message by message. A node without a session with qnetd gets no vote from it.
  */
-import {type Bits, clearAll, copy, countBits, hasBit, isEmpty, setBit} from '../bits.ts';
-import type {Ballot, VotingDevice} from './ballot.ts';
+import {type Bits, clearBits, copyBits, countBits, hasBit, hasNoBits, setBit} from '../bits.ts';
+import type {VotingRules, VotingDevice} from './ballot.ts';
 
-export type Party = {
+export type VotingPartition = {
 	readonly members: Bits;
 	/** The members that hold a session with the QDevice. */
 	readonly inTouch: Bits;
@@ -13,22 +13,22 @@ export type Party = {
 
 /** Writes the servers that cast the device's vote into `casters`. */
 export function castDeviceVote(
-	ballot: Ballot,
-	{device, parties}: {readonly device: VotingDevice; readonly parties: readonly Party[]},
+	ballot: VotingRules,
+	{device, parties}: {readonly device: VotingDevice; readonly parties: readonly VotingPartition[]},
 	casters: Bits,
 ): void {
-	clearAll(casters);
+	clearBits(casters);
 	if (device.algorithm === 'ffsplit') {
 		const winner = betterHalf(ballot, device, parties);
 		if (winner !== undefined) {
-			copy(casters, winner.inTouch);
+			copyBits(casters, winner.inTouch);
 		}
 		return;
 	}
 	const leaders = largestParties(parties);
 	const [leader] = leaders;
 	if (leaders.length === 1 && leader !== undefined) {
-		copy(casters, leader.inTouch);
+		copyBits(casters, leader.inTouch);
 	} else if (leaders.length > 1) {
 		breakTie(device, parties, casters);
 	}
@@ -36,14 +36,14 @@ export function castDeviceVote(
 
 /** Applies ffsplit: more than half of the configured nodes win. Of two halves, the one with more sessions wins, and then that of the preferred node. */
 function betterHalf(
-	{memberCount}: Ballot,
+	{memberCount}: VotingRules,
 	{preference}: VotingDevice,
-	parties: readonly Party[],
-): Party | undefined {
-	let best: Party | undefined;
+	parties: readonly VotingPartition[],
+): VotingPartition | undefined {
+	let best: VotingPartition | undefined;
 	for (const party of parties) {
 		const doubled = 2 * countBits(party.members);
-		if (isEmpty(party.inTouch) || doubled < memberCount) {
+		if (hasNoBits(party.inTouch) || doubled < memberCount) {
 			continue;
 		}
 		if (doubled > memberCount) {
@@ -57,7 +57,7 @@ function betterHalf(
 	return best;
 }
 
-function largestParties(parties: readonly Party[]): readonly Party[] {
+function largestParties(parties: readonly VotingPartition[]): readonly VotingPartition[] {
 	const most = Math.max(1, ...parties.map(({inTouch}) => countBits(inTouch)));
 	return parties.filter(({inTouch}) => countBits(inTouch) === most);
 }
@@ -68,7 +68,7 @@ function largestParties(parties: readonly Party[]): readonly Party[] {
  */
 function breakTie(
 	{preference, isNamed}: VotingDevice,
-	parties: readonly Party[],
+	parties: readonly VotingPartition[],
 	casters: Bits,
 ): void {
 	for (const server of preference) {
@@ -77,7 +77,7 @@ function breakTie(
 			if (isNamed) {
 				setBit(casters, server);
 			} else {
-				copy(casters, party.inTouch);
+				copyBits(casters, party.inTouch);
 			}
 			return;
 		}

@@ -7,12 +7,12 @@ import {hasVotingDevice} from '../../../../model/cluster/qdevice/config.ts';
 import type {DeviceId} from '../../../../core/ids.ts';
 import {quorumConfigOf} from '../../../../model/cluster/votequorum/section.ts';
 import type {QuorumConfig} from '../../../../model/cluster/votequorum/config.types.ts';
-import {wholeCluster} from '../../../../model/cluster/votequorum/forecast.ts';
+import {healthyQuorumMoment} from '../../../../model/cluster/votequorum/forecast.ts';
 import {isTie, listBreaksTie, quorumVotesOf} from '../../../../model/cluster/votequorum/rules.ts';
 import type {Cluster} from '../../../../model/network/cluster.types.ts';
 import {bitsOf, type Bits, countBits, hasBit, nextBit} from '../bits.ts';
 
-export type Ballot = {
+export type VotingRules = {
 	readonly members: Bits;
 	readonly memberCount: number;
 	/** The votes of each server, by its number. */
@@ -44,17 +44,17 @@ export type VotingDevice = {
 };
 
 /** Compiles the voting rules, or returns `null` if corosync would not start with this quorum section. */
-export function compileBallot(
+export function compileVotingRules(
 	cluster: Cluster,
 	servers: ReadonlyMap<DeviceId, number>,
 	words: number,
-): Ballot | null {
+): VotingRules | null {
 	const result = quorumConfigOf(cluster);
 	if (!result.ok) {
 		return null;
 	}
 	const {config} = result;
-	const healthy = wholeCluster(config, config.device !== undefined);
+	const healthy = healthyQuorumMoment(config, config.device !== undefined);
 	const serverOf = (nodeid: number): number => {
 		const member = cluster.members.find(candidate => candidate.nodeid === nodeid);
 		return member === undefined ? -1 : (servers.get(member.device) ?? -1);
@@ -91,7 +91,7 @@ export function compileBallot(
 
 function compileTieBreak(
 	{tieBreaker}: QuorumConfig,
-	healthy: ReturnType<typeof wholeCluster>,
+	healthy: ReturnType<typeof healthyQuorumMoment>,
 	serverOf: (nodeid: number) => number,
 ): TieBreak | null {
 	switch (tieBreaker.kind) {
@@ -126,7 +126,7 @@ function compileVotingDevice(
 	return {votes: device.votes, algorithm, preference, isNamed};
 }
 
-function votesOf({votes, evenVotes}: Ballot, partition: Bits): number {
+function votesOf({votes, evenVotes}: VotingRules, partition: Bits): number {
 	if (evenVotes > 0) {
 		return evenVotes * countBits(partition);
 	}
@@ -138,7 +138,11 @@ function votesOf({votes, evenVotes}: Ballot, partition: Bits): number {
 }
 
 /** Whether the nodes of this partition are quorate, with the device's vote or without it. */
-export function isQuorate(ballot: Ballot, partition: Bits, deviceCasts: boolean): boolean {
+export function isQuoratePartition(
+	ballot: VotingRules,
+	partition: Bits,
+	deviceCasts: boolean,
+): boolean {
 	const count = countBits(partition);
 	const voters = count + (deviceCasts ? 1 : 0);
 	const totalVotes = votesOf(ballot, partition) + (deviceCasts ? (ballot.device?.votes ?? 0) : 0);
@@ -152,7 +156,7 @@ export function isQuorate(ballot: Ballot, partition: Bits, deviceCasts: boolean)
 }
 
 function breaksTie(
-	{tieBreak, expectedVotes, memberCount, members}: Ballot,
+	{tieBreak, expectedVotes, memberCount, members}: VotingRules,
 	partition: Bits,
 	situation: {readonly totalVotes: number; readonly quorumVotes: number; readonly count: number},
 ): boolean {

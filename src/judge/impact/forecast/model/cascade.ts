@@ -16,10 +16,14 @@ export type CascadeSteps = {
 };
 
 /** `failover`: before the HA manager has restarted anything. `settled`: afterwards. */
-export type Stage = 'failover' | 'settled';
+export type CascadeStage = 'failover' | 'settled';
 
 /** Stops the machines that are down at this stage, calls `ask`, and then undoes the stops. */
-export function withCascade<Answer>(steps: CascadeSteps, stage: Stage, ask: () => Answer): Answer {
+export function withCascade<Answer>(
+	steps: CascadeSteps,
+	stage: CascadeStage,
+	ask: () => Answer,
+): Answer {
 	const first = stopUntilStable(steps, []);
 	let {count} = first;
 	const undoAll = (): void => {

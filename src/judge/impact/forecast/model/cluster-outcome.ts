@@ -1,25 +1,25 @@
 /** Works out what becomes of the cluster from which nodes reach each other. */
 import {bug} from '../../../../core/errors.ts';
 import {
-	add,
+	addBits,
 	bitsOf,
 	type Bits,
-	clearAll,
-	copy,
+	clearBits,
+	copyBits,
 	countBits,
 	firstBit,
-	firstUnseen,
+	firstUnseenBit,
 	hasBit,
-	includesAll,
-	isEmpty,
-	isSame,
-	keep,
+	includesAllBits,
+	hasNoBits,
+	areSameBits,
+	intersectBits,
 	nextBit,
-	remove,
+	removeBits,
 	setBit,
 } from '../bits.ts';
-import {castDeviceVote, type Party} from './arbiter-choice.ts';
-import {type Ballot, isQuorate} from './ballot.ts';
+import {castDeviceVote, type VotingPartition} from './arbiter-choice.ts';
+import {type VotingRules, isQuoratePartition} from './ballot.ts';
 
 /** What becomes of the cluster, the worst last. */
 export const CLUSTER_OUTCOMES = ['whole', 'reduced', 'unsettled', 'lost', 'split'] as const;
@@ -33,12 +33,12 @@ export type ClusterOutcome = (typeof CLUSTER_OUTCOMES)[number];
 /** The lowest three bits are an index into `CLUSTER_OUTCOMES`. The higher bits count the running members that have no quorum. */
 export type OutcomeCode = number;
 
-export function outcomeOf(verdict: OutcomeCode): ClusterOutcome {
+export function decodeOutcome(verdict: OutcomeCode): ClusterOutcome {
 	return CLUSTER_OUTCOMES[verdict & 7] ?? 'lost';
 }
 
-export type Judge = {
-	readonly ballot: Ballot;
+export type PartitionJudge = {
+	readonly ballot: VotingRules;
 	/** Buffers that every judgement reuses, so that it allocates nothing. */
 	readonly memory: {
 		readonly left: Bits;
@@ -51,7 +51,7 @@ export type Judge = {
 };
 
 /** Running members that are connected, directly or through other members. */
-export type Island = Party & {
+export type Island = VotingPartition & {
 	/** Every member reaches every other one. */
 	complete: boolean;
 };
@@ -65,7 +65,7 @@ export type QuorumBits = {
 	readonly inTouch: Bits;
 };
 
-export function createJudge(ballot: Ballot): Judge {
+export function createPartitionJudge(ballot: VotingRules): PartitionJudge {
 	const words = ballot.members.length;
 	const empty = (): Bits => bitsOf(words, []);
 	return {
@@ -84,27 +84,27 @@ export function createJudge(ballot: Ballot): Judge {
 	};
 }
 
-export function judgeReach(judge: Judge, situation: QuorumBits): OutcomeCode {
-	if (isEmpty(situation.alive)) {
-		clearAll(judge.memory.quorate);
+export function judgeReach(judge: PartitionJudge, situation: QuorumBits): OutcomeCode {
+	if (hasNoBits(situation.alive)) {
+		clearBits(judge.memory.quorate);
 		return encodeOutcome('lost', 0);
 	}
 	return judgeIslands(judge, situation.alive, findIslands(judge, situation));
 }
 
 /** Writes the islands into the judge's buffers, and returns how many there are. */
-function findIslands({memory}: Judge, situation: QuorumBits): number {
+function findIslands({memory}: PartitionJudge, situation: QuorumBits): number {
 	const {left, islands} = memory;
 	const {alive, inTouch} = situation;
 	let count = 0;
-	copy(left, alive);
+	copyBits(left, alive);
 	for (let first = firstBit(left); first !== -1; first = firstBit(left)) {
 		const island = islands[count] ?? bug('More islands than members.');
 		count += 1;
 		growIsland(island, {situation, first, seen: memory.seen});
-		copy(island.inTouch, island.members);
-		keep(island.inTouch, inTouch);
-		remove(left, island.members);
+		copyBits(island.inTouch, island.members);
+		intersectBits(island.inTouch, inTouch);
+		removeBits(left, island.members);
 	}
 	return count;
 }
@@ -116,32 +116,32 @@ function growIsland(
 ): void {
 	const {alive, reach} = situation;
 	const {members} = island;
-	clearAll(members);
-	clearAll(seen);
+	clearBits(members);
+	clearBits(seen);
 	setBit(members, first);
-	for (let next = first; next !== -1; next = firstUnseen(members, seen)) {
+	for (let next = first; next !== -1; next = firstUnseenBit(members, seen)) {
 		setBit(seen, next);
-		add(members, reach[next] ?? members);
-		keep(members, alive);
+		addBits(members, reach[next] ?? members);
+		intersectBits(members, alive);
 	}
 	island.complete = true;
 	for (let member = first; member !== -1; member = nextBit(seen, member + 1)) {
 		const row = reach[member];
 		if (row !== undefined) {
 			setBit(row, member);
-			island.complete &&= includesAll(row, members);
+			island.complete &&= includesAllBits(row, members);
 		}
 	}
 }
 
-function judgeIslands({ballot, memory}: Judge, alive: Bits, count: number): OutcomeCode {
+function judgeIslands({ballot, memory}: PartitionJudge, alive: Bits, count: number): OutcomeCode {
 	const {islands, casters, quorate} = memory;
 	const {device} = ballot;
-	clearAll(casters);
+	clearBits(casters);
 	if (device !== null) {
 		castDeviceVote(ballot, {device, parties: islands.slice(0, count)}, casters);
 	}
-	clearAll(quorate);
+	clearBits(quorate);
 	let quorateIslands = 0;
 	let unsettledIslands = 0;
 	for (let index = 0; index < count; index += 1) {
@@ -153,7 +153,9 @@ function judgeIslands({ballot, memory}: Judge, alive: Bits, count: number): Outc
 		if (island.complete) {
 			addQuorate(ballot, island, {casters, quorate});
 			quorateIslands += countBits(quorate) > before ? 1 : 0;
-		} else if (isQuorate(ballot, island.members, device !== null && !isEmpty(island.inTouch))) {
+		} else if (
+			isQuoratePartition(ballot, island.members, device !== null && !hasNoBits(island.inTouch))
+		) {
 			unsettledIslands += 1;
 		}
 	}
@@ -167,21 +169,21 @@ function judgeIslands({ballot, memory}: Judge, alive: Bits, count: number): Outc
 	if (quorateIslands === 0) {
 		return encodeOutcome('lost', withoutQuorum);
 	}
-	return encodeOutcome(isSame(quorate, alive) ? 'whole' : 'reduced', withoutQuorum);
+	return encodeOutcome(areSameBits(quorate, alive) ? 'whole' : 'reduced', withoutQuorum);
 }
 
 /** Adds the island's quorate members. A member counts the QDevice's vote only if qnetd has granted it to that member. */
 function addQuorate(
-	ballot: Ballot,
+	ballot: VotingRules,
 	{members}: Island,
 	{casters, quorate}: {readonly casters: Bits; readonly quorate: Bits},
 ): void {
-	if (isQuorate(ballot, members, false)) {
-		add(quorate, members);
+	if (isQuoratePartition(ballot, members, false)) {
+		addBits(quorate, members);
 		return;
 	}
 	for (let member = firstBit(members); member !== -1; member = nextBit(members, member + 1)) {
-		if (hasBit(casters, member) && isQuorate(ballot, members, true)) {
+		if (hasBit(casters, member) && isQuoratePartition(ballot, members, true)) {
 			setBit(quorate, member);
 		}
 	}

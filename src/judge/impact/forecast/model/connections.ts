@@ -9,7 +9,7 @@ import {sum} from '../../../../core/lists.ts';
 import {memoize} from '../../../../core/memoize.ts';
 import type {Removal} from '../../../../model/network/queries/removal.ts';
 import {type Bits, clearBit, hasBit, setBit} from '../bits.ts';
-import {type DamageParts, removalBy} from '../damage.ts';
+import {type DamageParts, removalOfDamage} from '../damage.ts';
 import {cutsToIsolateSwitch, damageByLeaf, isolatesSwitch, type LeafDamage} from './leaves.ts';
 import type {StaticModel} from './model.ts';
 import {arbiterTraffic, corosyncTraffic, type PairTraffic, trafficAmong} from './packets.ts';
@@ -167,7 +167,8 @@ function cutIntoPieces({network, damages}: StaticModel): Pieces {
 				pieceOf(JSON.stringify(leafDamage), {damage: leafDamage, atLeaf: leafDamage}),
 			) ?? [pieceOf(String(element), {damage, atLeaf: null})],
 	);
-	const merged = (pieces: readonly Piece[]): Removal => removalBy(pieces.map(({damage}) => damage));
+	const merged = (pieces: readonly Piece[]): Removal =>
+		removalOfDamage(pieces.map(({damage}) => damage));
 	const isolatingCuts = cutsToIsolateSwitch(network);
 	const cutCounts = damages.map(
 		({cables = [], oneWayCuts = []}) => [...cables, ...oneWayCuts].length,

@@ -6,7 +6,7 @@ import {leavesOf} from '../../../../model/network/queries/leaves.ts';
 import {deviceOf} from '../../../../model/network/queries/lookup.ts';
 import {switchGroups} from '../../../../model/network/queries/mlag.ts';
 import type {CableDirection, Removal} from '../../../../model/network/queries/removal.ts';
-import {removalBy, type DamageParts} from '../damage.ts';
+import {removalOfDamage, type DamageParts} from '../damage.ts';
 
 /** What fails at one leaf. */
 export type LeafDamage = {
@@ -22,7 +22,7 @@ export type LeafDamage = {
 export function damageByLeaf(network: Network, damage: DamageParts): readonly LeafDamage[] | null {
 	const {servers, byCable} = leavesOf(network);
 	const {devices, cables, oneWayCuts, silentCables, overlays, tunnels, multicastBlockedAt} =
-		removalBy([damage]);
+		removalOfDamage([damage]);
 	const owners = new Set([
 		...[...devices, ...multicastBlockedAt].map(id => (servers.has(id) ? id : undefined)),
 		...[...cables, ...oneWayCuts.keys()].map(id => byCable.get(id)),

@@ -9,7 +9,7 @@ import {wordsFor} from '../bits.ts';
 import {compileWorkload, type WorkloadModel} from '../workload/model.ts';
 import {guestMachines} from '../../../../model/workload/guest-machines.ts';
 import type {DamageParts} from '../damage.ts';
-import {type Ballot, compileBallot} from './ballot.ts';
+import {type VotingRules, compileVotingRules} from './ballot.ts';
 import type {Failure} from '../../catalogue/failure.types.ts';
 
 export type StaticModel = {
@@ -20,7 +20,7 @@ export type StaticModel = {
 	/** The length of a set of servers, in words of 32 bits. */
 	readonly words: number;
 	/** The voting rules, or `null` if the network has no corosync, only storage and guests. */
-	readonly ballot: Ballot | null;
+	readonly ballot: VotingRules | null;
 	readonly workload: WorkloadModel;
 	/** The damage of each element, followed by that of each guest machine, and then that of each entry of `feedPairs`. */
 	readonly damages: readonly DamageParts[];
@@ -36,7 +36,7 @@ export function compileStatic(network: Network, elements: readonly Failure[]): S
 	const ids = network.devices.filter(({kind}) => kind === 'server').map(({id}) => id);
 	const servers = new Map(ids.map((id, number) => [id, number]));
 	const words = wordsFor(servers.size);
-	const ballot = cluster && compileBallot(cluster, servers, words);
+	const ballot = cluster && compileVotingRules(cluster, servers, words);
 	const workload = compileWorkload(network, servers);
 	if (ballot === null && (cluster !== null || workload.subjects.length === 0)) {
 		return null;

@@ -7,7 +7,7 @@ import {arbiterReach, reachesArbiter} from '../../../../model/network/queries/ar
 import {courseOf} from '../../../../model/network/queries/legs.ts';
 import {portKey, portOf, namesBelow} from '../../../../model/network/queries/lookup.ts';
 import {answeringPort} from '../../../../model/network/queries/neighbours.ts';
-import {exchangeMessages, memberReach} from '../../../../model/network/queries/reach.ts';
+import {canExchangeMessages, memberReach} from '../../../../model/network/queries/reach.ts';
 import type {Removal} from '../../../../model/network/queries/removal.ts';
 import {questionFrom} from '../../../../model/network/queries/routes.ts';
 import {stillReaches} from '../../../../model/network/queries/still-reaches.ts';
@@ -34,7 +34,7 @@ export function corosyncTraffic(network: Network): PairTraffic {
 			),
 		connects: removal => {
 			if (transport === 'udp') {
-				return pair => exchangeMessages(network, pair, removal);
+				return pair => canExchangeMessages(network, pair, removal);
 			}
 			const byRing = unicast.map(ring => ring.connects(removal));
 			return pair => byRing.some(connects => connects(pair));

@@ -5,8 +5,16 @@
 import {bug} from '../../../../core/errors.ts';
 import type {DeviceId} from '../../../../core/ids.ts';
 import {guestMachines} from '../../../../model/workload/guest-machines.ts';
-import {addCommon, type Bits, bitsOf, clearAll, clearBit, hasBit, keep} from '../bits.ts';
-import {type DamageParts, removalBy} from '../damage.ts';
+import {
+	addCommonBits,
+	type Bits,
+	bitsOf,
+	clearBits,
+	clearBit,
+	hasBit,
+	intersectBits,
+} from '../bits.ts';
+import {type DamageParts, removalOfDamage} from '../damage.ts';
 import {
 	createWorkloadJudge,
 	judgeGuests,
@@ -15,8 +23,13 @@ import {
 	type WorkloadCase,
 	type WorkloadJudge,
 } from '../workload/troubles.ts';
-import {type CascadeSteps, type Stage, withCascade} from './cascade.ts';
-import {CLUSTER_OUTCOMES, createJudge, judgeReach, type OutcomeCode} from './cluster-outcome.ts';
+import {type CascadeSteps, type CascadeStage, withCascade} from './cascade.ts';
+import {
+	CLUSTER_OUTCOMES,
+	createPartitionJudge,
+	judgeReach,
+	type OutcomeCode,
+} from './cluster-outcome.ts';
 import {connectionsOf} from './connections.ts';
 import type {StaticModel} from './model.ts';
 
@@ -29,7 +42,7 @@ export type Walker = {
 	/** Returns the indexes of the workload's subjects that are lost or split. The next call to the walker may overwrite the result. */
 	readonly troubles: () => Bits;
 	/** Returns the full state of this case. The next call to the walker may overwrite the result. */
-	readonly look: (stage?: Stage) => WorkloadCase & {
+	readonly look: (stage?: CascadeStage) => WorkloadCase & {
 		/** The servers that can use each store. */
 		readonly users: readonly Bits[];
 		readonly outdated: WorkloadJudge['outdated'];
@@ -101,7 +114,7 @@ function createPlainWalker(model: StaticModel, workload: WorkloadJudge): Walker 
 	const earlier: Running[] = [];
 	let running = allRunning(model);
 	const failed: WorkloadCase['failed'] = () => ({
-		removal: removalBy(path.flatMap(element => model.damages[element] ?? [])),
+		removal: removalOfDamage(path.flatMap(element => model.damages[element] ?? [])),
 		unpowered: new Set(path.flatMap(element => unpoweredAt(model, element))),
 	});
 	const workloadCase = (): WorkloadCase => {
@@ -154,17 +167,17 @@ function createQuorumJudge(model: StaticModel): QuorumJudge | null {
 	if (ballot === null) {
 		return null;
 	}
-	const judge = createJudge(ballot);
+	const judge = createPartitionJudge(ballot);
 	const {corosync, arbiter} = connectionsOf(model);
 	const arbiterId = network.cluster?.qdevice?.device;
 	const arbiterNumber = (arbiterId && servers.get(arbiterId)) ?? -1;
 	const inTouch = bitsOf(words, []);
 	return {
 		verdict: (failed, {alive, casting, hasQnetd}) => {
-			clearAll(inTouch);
+			clearBits(inTouch);
 			if (arbiter !== null && hasQnetd) {
-				addCommon(inTouch, arbiter(failed)[arbiterNumber] ?? inTouch, alive);
-				keep(inTouch, casting);
+				addCommonBits(inTouch, arbiter(failed)[arbiterNumber] ?? inTouch, alive);
+				intersectBits(inTouch, casting);
 			}
 			return judgeReach(judge, {alive, reach: corosync(failed), inTouch});
 		},

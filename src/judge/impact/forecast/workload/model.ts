@@ -8,12 +8,12 @@ import {
 	type Availability,
 	type StorageState,
 } from '../../../../model/workload/storage/kind.ts';
-import {type Subject, subjectsOf} from './subjects.ts';
+import {type WorkloadSubject, listWorkloadSubjects} from './subjects.ts';
 
 export type WorkloadModel = {
 	readonly network: Network;
 	readonly servers: ReadonlyMap<DeviceId, number>;
-	readonly subjects: readonly Subject[];
+	readonly subjects: readonly WorkloadSubject[];
 	/** The storage networks, each as the interfaces that exchange packets. Stores that use the same interfaces share an entry. */
 	readonly nets: readonly (readonly StackEnd[])[];
 	readonly stores: readonly StoreModel[];
@@ -43,7 +43,7 @@ export function compileWorkload(
 		nets: allNetworksOf(store).map(netOf),
 		availability: store.availability(network),
 	}));
-	return {network, servers, subjects: subjectsOf(network), nets, stores};
+	return {network, servers, subjects: listWorkloadSubjects(network), nets, stores};
 }
 
 function hasSameEnds(ends: readonly StackEnd[], other: readonly StackEnd[]): boolean {

@@ -1,9 +1,9 @@
 /** Translates the forecast's sets of bits into the `StorageState` from which each kind of storage decides who can use it. */
 import type {DeviceId} from '../../../../core/ids.ts';
-import {hasLink} from '../../../../model/network/queries/guest-network.ts';
+import {hasLinkBeneath} from '../../../../model/network/queries/guest-network.ts';
 import type {Removal} from '../../../../model/network/queries/removal.ts';
 import type {StorageDaemon, StorageState} from '../../../../model/workload/storage/kind.ts';
-import {type Bits, bitsOf, clearBit, hasBit, includesAll, setBit} from '../bits.ts';
+import {type Bits, bitsOf, clearBit, hasBit, includesAllBits, setBit} from '../bits.ts';
 import type {StoreModel, WorkloadModel} from './model.ts';
 
 /** What runs and what is connected in one case. Each set holds the numbers of servers. */
@@ -36,7 +36,8 @@ export function storageState(
 		isPowered,
 		runs: (server, daemon) => hasServer(model, running[daemon] ?? powered, server),
 		isQuorate: server => quorate === null || hasServer(model, quorate, server),
-		hasLink: port => isPowered(port.device) && hasLink(model.network, port, failed().removal),
+		hasLink: port =>
+			isPowered(port.device) && hasLinkBeneath(model.network, port, failed().removal),
 		connected(from, to, network = 0) {
 			const row = reach[nets[network] ?? -1]?.[model.servers.get(from) ?? -1];
 			return isPowered(from) && isPowered(to) && (from === to || hasServer(model, row, to));
@@ -49,7 +50,7 @@ export function storageState(
 				numbers.every(number => {
 					const row = reach[nets[0] ?? -1]?.[number];
 					clearBit(others, number);
-					const reachesOthers = row !== undefined && includesAll(row, others);
+					const reachesOthers = row !== undefined && includesAllBits(row, others);
 					setBit(others, number);
 					return reachesOthers;
 				})

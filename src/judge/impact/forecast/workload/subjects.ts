@@ -10,14 +10,16 @@ export const WORKLOAD_EVENTS = ['storage-lost', 'storage-split', 'service-down']
 
 export type WorkloadEvent = (typeof WORKLOAD_EVENTS)[number];
 
-export type Subject = {
+export type WorkloadSubject = {
 	readonly event: WorkloadEvent;
 	/** A store, such as `ceph`, `gluster:images` or `iscsi:disk`, or a guest's name. */
 	readonly name: string;
 };
 
 /** Lists the stores and guests that a failure can harm, in a fixed order. */
-export function subjectsOf(network: Pick<Network, 'workload'>): readonly Subject[] {
+export function listWorkloadSubjects(
+	network: Pick<Network, 'workload'>,
+): readonly WorkloadSubject[] {
 	const stores = sharedStores(network);
 	return [
 		...stores.map(({name}) => ({event: 'storage-lost' as const, name})),

@@ -1,17 +1,26 @@
 /** Works out which stores and guests are lost, from which servers reach each other. */
 import type {DeviceId} from '../../../../core/ids.ts';
 import {isRunningAfter} from '../../../../model/workload/placement.ts';
-import {add, bitsOf, type Bits, clearAll, hasBit, keyOfBits, setBit, wordsFor} from '../bits.ts';
-import {type ClusterOutcome, outcomeOf, type OutcomeCode} from '../model/cluster-outcome.ts';
+import {
+	addBits,
+	bitsOf,
+	type Bits,
+	clearBits,
+	hasBit,
+	keyOfBits,
+	setBit,
+	wordsFor,
+} from '../bits.ts';
+import {type ClusterOutcome, decodeOutcome, type OutcomeCode} from '../model/cluster-outcome.ts';
 import {type GuestMachine, guestMachines} from '../../../../model/workload/guest-machines.ts';
 import type {Fate} from '../../../../model/workload/placement.types.ts';
 import type {Availability} from '../../../../model/workload/storage/kind.ts';
 import type {StoreModel, WorkloadModel} from './model.ts';
 import {storageState, type WorkloadMoment} from './stores.ts';
-import {fatesAfter, resetNodes, unfencedNodes} from '../../guests.ts';
-import type {Lost} from '../../fenced.ts';
+import {fatesAfter, forecastResetNodes, unfencedNodes} from '../../guests.ts';
+import type {FailureAftermath} from '../../fenced.ts';
 import type {SurvivingState} from '../standing.types.ts';
-import type {Subject} from './subjects.ts';
+import type {WorkloadSubject} from './subjects.ts';
 import type {Network} from '../../../../model/network/network.types.ts';
 import type {Guest} from '../../../../model/network/workload.types.ts';
 import {fenceAgentOf} from '../../../../model/network/queries/fencing.ts';
@@ -44,7 +53,7 @@ export type WorkloadCase = {
 	readonly verdict: OutcomeCode;
 	readonly moment: WorkloadMoment;
 	/** Returns the failed parts. Only fence devices and shares that move need them, so they are computed on demand. */
-	readonly failed: () => Pick<Lost, 'removal' | 'unpowered'>;
+	readonly failed: () => Pick<FailureAftermath, 'removal' | 'unpowered'>;
 };
 
 export function createWorkloadJudge(model: WorkloadModel, words: number): WorkloadJudge {
@@ -62,11 +71,11 @@ export function createWorkloadJudge(model: WorkloadModel, words: number): Worklo
 export function judgeWorkload(judge: WorkloadJudge, workloadCase: WorkloadCase): Bits {
 	const {model, users, outdated, troubles} = judge;
 	outdated.length = 0;
-	clearAll(troubles);
+	clearBits(troubles);
 	model.stores.forEach((store, index) => {
 		const found = availabilityOf(judge, store, workloadCase);
 		const bits = users[index] ?? bitsOf(0, []);
-		clearAll(bits);
+		clearBits(bits);
 		found.users.forEach(server => setBit(bits, model.servers.get(server) ?? 0));
 		found.outdated?.forEach(copy => outdated.push(copy));
 		if (found.users.length === 0 || found.isSplit) {
@@ -79,7 +88,7 @@ export function judgeWorkload(judge: WorkloadJudge, workloadCase: WorkloadCase):
 			}
 		}
 	});
-	add(troubles, judgeGuests(judge, workloadCase).down);
+	addBits(troubles, judgeGuests(judge, workloadCase).down);
 	return troubles;
 }
 
@@ -117,11 +126,11 @@ export function judgeGuests(judge: WorkloadJudge, workloadCase: WorkloadCase): G
 	if (cache.size >= CACHE_ENTRIES_MAX) {
 		cache.clear();
 	}
-	const lost = (): Lost => ({
+	const lost = (): FailureAftermath => ({
 		...workloadCase.failed(),
-		surviving: standingOf(model, {verdict, moment, users, outdated, troubles}),
+		surviving: toSurvivingState(model, {verdict, moment, users, outdated, troubles}),
 	});
-	const outcome = outcomeOf(verdict);
+	const outcome = decodeOutcome(verdict);
 	const dependsOnFencing =
 		fenceAgentOf(network.cluster) !== null && movedGuests(network).length > 0;
 	const fencing = dependsOnFencing ? fencingKey(network, lost()) : '';
@@ -135,8 +144,8 @@ export function judgeGuests(judge: WorkloadJudge, workloadCase: WorkloadCase): G
 	return guests;
 }
 
-function fencingKey(network: Network, lost: Lost): string {
-	const reset = resetNodes(network, lost);
+function fencingKey(network: Network, lost: FailureAftermath): string {
+	const reset = forecastResetNodes(network, lost);
 	return `${[...reset].join()} ${unfencedNodes(network, lost, reset).join()}`;
 }
 
@@ -161,7 +170,7 @@ type JudgedCase = Pick<WorkloadCase, 'verdict' | 'moment'> &
 	Pick<WorkloadJudge, 'users' | 'outdated' | 'troubles'>;
 
 /** Converts a judged case from bits to names. */
-export function standingOf(
+export function toSurvivingState(
 	{servers, stores, subjects}: WorkloadModel,
 	{verdict, moment, users, outdated, troubles}: JudgedCase,
 ): SurvivingState {
@@ -170,7 +179,7 @@ export function standingOf(
 	return {
 		powered: named(moment.powered),
 		quorate: moment.quorate && named(moment.quorate),
-		outcome: outcomeOf(verdict),
+		outcome: decodeOutcome(verdict),
 		users: new Map(stores.map(({name}, index) => [name, named(users[index] ?? moment.powered)])),
 		...(outdated.length > 0 && {outdated: new Set(outdated)}),
 		divergedStores: new Set(
@@ -183,10 +192,10 @@ export function standingOf(
 
 /** Returns the outcome for a design without corosync, from its stores and guests. */
 export function outcomeOfTroubles(
-	subjects: readonly Subject[],
+	subjects: readonly WorkloadSubject[],
 	isInTrouble: (subject: number) => boolean,
 ): ClusterOutcome {
-	const has = (wanted: Subject['event']): boolean =>
+	const has = (wanted: WorkloadSubject['event']): boolean =>
 		subjects.some(({event}, number) => event === wanted && isInTrouble(number));
 	if (has('storage-split')) {
 		return 'split';
