@@ -1,6 +1,6 @@
 /** Chooses which engines run a design. */
 import {availableParallelism} from 'node:os';
-import {requireAble, findBlockingUnsupportedFeature} from '../app/lacks.ts';
+import {requireAble, findBlockingUnsupportedFeature} from '../app/unsupported-features.ts';
 import type {MakeEngine, ProveOptions} from '../app/prove/prove.ts';
 import {EXIT, hasProblem, isFailure, RingproofError} from '../core/errors.ts';
 import {storesLeftOut} from '../engines/docker/lab-network.ts';

@@ -3,7 +3,7 @@ import {EXIT, RingproofError} from '../core/errors.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
 import {columns} from './text/columns.ts';
 import {printFailure} from './text/failure.ts';
-import {answerCells} from './text/tell.ts';
+import {answerCells} from './text/print-result.ts';
 import type {Terminal} from './text/terminal.ts';
 
 export type Concluded = {readonly exitCode: number; readonly result: Result};

@@ -29,7 +29,7 @@ import {answersOf} from './summary/answers.ts';
 import {dependenceText} from './summary/assumed.ts';
 import {verdictText} from './summary/findings.ts';
 import {otherPingsText, pingRequest} from './summary/pings.ts';
-import {purposeText, readyForText, triedText} from './summary/standing.ts';
+import {purposeText, readyForText, triedText} from './summary/verdict-scope.ts';
 import {testBlocks, testHeadline, testOverview, testScreen} from './test/terminal.ts';
 import {inLabLines} from './in-lab.ts';
 import {namedLines} from './screen/named.ts';

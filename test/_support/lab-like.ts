@@ -1,6 +1,6 @@
 /** A stand-in for the live lab in tests of what a proof does around it. */
 import {labNetwork} from '../../src/engines/docker/lab-network.ts';
-import {listUnsupportedInAnyLab} from '../../src/engines/docker/lacks.ts';
+import {listUnsupportedInAnyLab} from '../../src/engines/docker/unsupported.ts';
 import type {Engine, EngineOptions} from '../../src/engines/interface/engine.types.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 

@@ -3,7 +3,7 @@ import test from 'ava';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {type Key, watchLab} from '../../src/cli/watch/lab.ts';
 import {type Watched, watchLines} from '../../src/cli/watch/view.ts';
-import {listWatchedParts} from '../../src/cli/watch/things.ts';
+import {listWatchedParts} from '../../src/cli/watch/watched-parts.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import {ringproof, ringproofHere} from '../_support/cli.ts';

@@ -1,7 +1,7 @@
 import test from 'ava';
 import {init} from '../../src/app/init/init.ts';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
-import {listUnsupportedInAnyLab} from '../../src/engines/docker/lacks.ts';
+import {listUnsupportedInAnyLab} from '../../src/engines/docker/unsupported.ts';
 import {type Answers, NODES, QUESTIONS} from '../../src/model/draft/answers.types.ts';
 import {networkMisfit} from '../../src/model/draft/misfits.ts';
 

@@ -11,7 +11,7 @@ import {html} from '../../src/report/formats/html.ts';
 import type {ReportInput} from '../../src/report/report.types.ts';
 import {listReportAssumptions} from '../../src/report/summary/coverage.ts';
 import {listHarmsBeyondTable} from '../../src/report/summary/harm.ts';
-import {letters, findUnreportedFindings} from './_support/told.ts';
+import {letters, findUnreportedFindings} from './_support/unreported-findings.ts';
 import {openPage, startBrowser, violations} from '../_support/browser.ts';
 import {companyDesign} from '../_support/company-design.ts';
 import {HOSTILE_TEXT} from '../_support/hostile.ts';

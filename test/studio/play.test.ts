@@ -11,7 +11,7 @@ import {
 	listStepsOfFailure,
 	listSharedFailureModes,
 	listFailureModes,
-} from '../../src/studio/play/harms.ts';
+} from '../../src/studio/play/failure-modes.ts';
 import {clicksOfScenario} from '../../scripts/site/incident-clicks.ts';
 import {plannedClick} from '../../src/studio/play/planned-click.ts';
 import {openPlay, repeatPlay} from '../../src/studio/play/play.ts';

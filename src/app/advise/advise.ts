@@ -17,7 +17,7 @@ import {isVariantReady} from './proofs.ts';
 import {type Candidate, type ProvenRepairs, proveRepairs, makesReady} from './prove-repairs.ts';
 import {type Design, openDesign} from '../design/design.ts';
 import {listSpoiledAnswers} from './repair-outcome.ts';
-import {hasToSplit} from './needed-stages.ts';
+import {hasToSplit} from './needed-steps.ts';
 import type {WorkOptions} from '../work-options.types.ts';
 import {capScore} from '../../judge/scoring/score.ts';
 

@@ -17,11 +17,11 @@ import type {Network} from '../../model/network/network.types.ts';
 import {beyondPlatformText} from '../../model/network/platform-limit.ts';
 import {deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
 import {findRepair} from './find-repair.ts';
-import {asksForSplit} from './needed-stages.ts';
+import {asksForSplit} from './needed-steps.ts';
 import {planRepairs, type RepairPlan} from './plan-repairs.ts';
 import {resolvesFinding} from './planned-repair.ts';
 import {type RepairSearch, searchFrom, type Variant} from './search.ts';
-import {type RepairStep, makeRepairStep} from './stages.ts';
+import {type RepairStep, makeRepairStep} from './repair-steps.ts';
 
 const SETTLED_BY_SPLIT = markAsUntried(
 	'Splitting the cluster settles the loss of quorum too, so buy nothing for it. You then restore a lost site’s guests by hand.',

@@ -10,7 +10,7 @@ import {
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
-import {isUnformed} from '../../judge/scoring/answers/standing.ts';
+import {isUnformed} from '../../judge/scoring/answers/state-and-mark.ts';
 import {listWorseChanges} from '../compare/changes.ts';
 import {isFastButForSpare} from '../../judge/scoring/answers/latency.ts';
 

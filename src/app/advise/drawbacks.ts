@@ -5,7 +5,7 @@ import type {NextStep} from '../../judge/scoring/next-steps.ts';
 import {type ChangedRow, type RepairHarm, findRepairHarm, describeRepairHarm} from './harm.ts';
 import {findLostFailover} from './lost-failover.ts';
 import type {RepairPlan} from './plan-repairs.ts';
-import type {RepairStep} from './stages.ts';
+import type {RepairStep} from './repair-steps.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {raisesDowntime, describeDowntimeRise} from './benefit.ts';
 import {isFree} from './effort.ts';

@@ -2,7 +2,7 @@
 import {COST_TIERS} from '../../judge/advice/_purchase.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
-import {isUnformed} from '../../judge/scoring/answers/standing.ts';
+import {isUnformed} from '../../judge/scoring/answers/state-and-mark.ts';
 import type {FindingId} from '../../judge/scoring/findings/schema.ts';
 import {cheaperSetFirst, isFree, costTierOfSet} from './effort.ts';
 import {isHarmfulRepair} from './harm.ts';

@@ -3,9 +3,9 @@ import {groupBy} from '../../core/group-by.ts';
 import {forecastCausesByFailure} from '../../judge/advice/_caused-losses.ts';
 import type {DesignAsWritten} from '../../judge/advice/_change.ts';
 import {checkItem, type ProblemToRepair} from '../../judge/advice/_problems.ts';
-import {readOutcomeFlags} from '../../judge/checks/_switches.ts';
+import {readOutcomeFlags} from '../../judge/checks/_flags.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
-import {evaluateCheck} from '../../judge/scoring/ask.ts';
+import {evaluateCheck} from '../../judge/scoring/evaluate-check.ts';
 import {failureKind, isOfKind} from '../../model/network/failure-ids.ts';
 
 /** Failures of one kind, such as the cables of identical nodes, mostly have the same outcome. A first look samples only this many. */

@@ -2,7 +2,7 @@
 import {describeHigherCost} from '../../judge/impact/changes/index.ts';
 import {type Row, severityOf} from '../../judge/impact/index.ts';
 import {partsText} from '../../judge/impact/words/index.ts';
-import {isUnformed} from '../../judge/scoring/answers/standing.ts';
+import {isUnformed} from '../../judge/scoring/answers/state-and-mark.ts';
 import {type Finding, gistOf, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {listWorseChanges} from '../compare/changes.ts';

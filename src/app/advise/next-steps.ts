@@ -6,9 +6,9 @@ import {formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
 import {describeManualTakeover} from '../../judge/advice/general/_general-advice.ts';
 import {describePairTakeover} from '../../judge/advice/general/_pair-takeover.ts';
 import {listPurchases} from '../../judge/advice/_proposal.ts';
-import {correctMisconfiguration} from '../../judge/advice/slips/correct-slip.ts';
-import {adviceForTwoMs} from '../../judge/checks/latency/_way-out.ts';
-import {isLatencyUnknown} from '../../judge/scoring/answers/standing.ts';
+import {correctMisconfiguration} from '../../judge/advice/misconfigurations/correct-slip.ts';
+import {adviceForTwoMs} from '../../judge/checks/latency/_speed-advice.ts';
+import {isLatencyUnknown} from '../../judge/scoring/answers/state-and-mark.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 import {
@@ -28,7 +28,7 @@ import {findPendingSplit} from './after-split.ts';
 import {isFree} from './effort.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 import {isMadeFor, resolvesFinding} from './planned-repair.ts';
-import type {RepairStep} from './stages.ts';
+import type {RepairStep} from './repair-steps.ts';
 import {
 	isGone,
 	isOpenLatency,
@@ -41,7 +41,7 @@ import {
 } from './repair-outcome.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {isGuess} from '../../report/summary/findings.ts';
-import {readOutcomeFlags} from '../../judge/checks/_switches.ts';
+import {readOutcomeFlags} from '../../judge/checks/_flags.ts';
 import {describeStepDrawbacks} from './drawbacks.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 

@@ -12,7 +12,7 @@ import {RECOMMENDED_MAX} from '../../judge/scoring/next-steps.ts';
 import {isBadBuy} from './benefit.ts';
 import {isFree, weightOfSet} from './effort.ts';
 import {findRepair} from './find-repair.ts';
-import {hasToSplit, findNeededSteps, withUnblockingSteps} from './needed-stages.ts';
+import {hasToSplit, findNeededSteps, withUnblockingSteps} from './needed-steps.ts';
 import {
 	acceptedIn,
 	isOpenLatency,
@@ -23,14 +23,14 @@ import {
 	wantsRepair,
 } from './repair-outcome.ts';
 import {addedTo, type RepairSearch, searchFrom, type Variant} from './search.ts';
-import {findCorrectionSteps} from './slip-stages.ts';
+import {findCorrectionSteps} from './correction-steps.ts';
 import {
 	type ListBlockers,
 	type RepairStep,
 	makeRepairStep,
 	withFreeSubstitute,
 	withoutRedundantStep,
-} from './stages.ts';
+} from './repair-steps.ts';
 import {isSevereRisk, isWorthMoney, smallStepTierFor} from './worth-buying.ts';
 
 export type RepairPlan = {

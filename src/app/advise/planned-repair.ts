@@ -9,7 +9,7 @@ import {
 	findCounterpartFinding,
 } from './repair-outcome.ts';
 import {type RepairSearch, type Variant, withChanges} from './search.ts';
-import type {RepairStep} from './stages.ts';
+import type {RepairStep} from './repair-steps.ts';
 import {isOfOnlySite} from './still-lost.ts';
 
 /** Whether the step was made for this finding of the unchanged design. */

@@ -1,5 +1,5 @@
 /** Proves a design with a set of changes in the simulator, for both `prove` and `advise`. */
-import {isSimulated} from '../../engines/simulator/lacks.ts';
+import {isSimulated} from '../../engines/simulator/unsupported.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {withProposals} from '../design/changed-design.ts';

@@ -5,12 +5,12 @@
 import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {budgetFor} from './budget.ts';
-import {hasToSplit, findNeededSteps} from './needed-stages.ts';
+import {hasToSplit, findNeededSteps} from './needed-steps.ts';
 import {blockersBy, planAfter, type RepairPlan} from './plan-repairs.ts';
 import {isVariantReady, type Prover} from './proofs.ts';
 import {listRemainingFindings} from './repair-outcome.ts';
 import {type RepairSearch, searchFrom, type Variant} from './search.ts';
-import {type RepairStep, withoutChange} from './stages.ts';
+import {type RepairStep, withoutChange} from './repair-steps.ts';
 
 type Steps = readonly RepairStep[];
 

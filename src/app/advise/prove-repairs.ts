@@ -7,7 +7,7 @@ import type {WorkerPool} from '../../judge/explore/run/worker-pool.types.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {judge} from '../../judge/scoring/judge.ts';
-import {isSimulated} from '../../engines/simulator/lacks.ts';
+import {isSimulated} from '../../engines/simulator/unsupported.ts';
 import {specOf} from '../../model/design/load-design.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Design} from '../design/design.ts';

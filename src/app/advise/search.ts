@@ -2,7 +2,7 @@
  * The search for repairs, which all commands share. It makes a finding's repairs on copies of the design, the cheapest first, and the forecast judges
  * each copy. A repair that helps but is not enough is extended by another. Forecasts are slow, so each search has a budget of them.
  */
-import {isSimulated} from '../../engines/simulator/lacks.ts';
+import {isSimulated} from '../../engines/simulator/unsupported.ts';
 import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
 import {applyEditToSpec} from '../../judge/advice/_edited.ts';
 import {type ProblemToRepair, listProblemsOfFinding} from '../../judge/advice/_problems.ts';

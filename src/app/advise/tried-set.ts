@@ -4,7 +4,7 @@ import {maxOf} from '../../core/lists.ts';
 import {listPurchases} from '../../judge/advice/_proposal.ts';
 import {shoppingList, sumPurchases} from '../../judge/advice/_purchase.ts';
 import {whyNoRepair} from '../../judge/advice/index.ts';
-import {slowPathAdvice} from '../../judge/checks/latency/_way-out.ts';
+import {slowPathAdvice} from '../../judge/checks/latency/_speed-advice.ts';
 import {awayTimes, downtimeBy, recoversByItself, staysDown} from '../../judge/impact/index.ts';
 import {forecastLosses, guestOutagesOf} from '../../judge/impact/judging.ts';
 import {gistOf, isOfCheck, missesTwoMs} from '../../judge/scoring/findings/read.ts';

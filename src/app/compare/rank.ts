@@ -1,5 +1,5 @@
 /** Chooses the better of two designs. Safety decides first, then 2 ms, then the price, then speed. */
-import {isSimulated} from '../../engines/simulator/lacks.ts';
+import {isSimulated} from '../../engines/simulator/unsupported.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';

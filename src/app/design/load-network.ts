@@ -5,7 +5,7 @@ import type {DocumentPath} from '../../core/places.ts';
 import {certainProblems} from '../../model/design/certain-problems.ts';
 import {withExcerpts} from '../../model/design/excerpts.ts';
 import {parseDesignDraft} from '../../model/design/load-design.ts';
-import {findPossibleTypos} from '../../model/design/slips.ts';
+import {findPossibleTypos} from '../../model/design/typos.ts';
 import {compileDraft} from '../../model/network/compile.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {oneOrMany} from '../../core/text.ts';

@@ -14,7 +14,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type Clock, platformClock} from '../clock.ts';
 import {nameCause} from './name-cause.ts';
-import {makeDesignFromLogs} from './stage.ts';
+import {makeDesignFromLogs} from './design-from-logs.ts';
 import {type Design, openDesign} from '../design/design.ts';
 import type {OnProgress} from '../progress.types.ts';
 

@@ -1,14 +1,17 @@
 /**
  * Names the failure of a design that best explains the logs of an outage. Each single failure is simulated, and its logs are compared with the real
  * ones. If none is similar enough, pairs of failures are tried too.
- * Logs are compared as sets of "marks", which `operations/explain/design/marks.ts` builds. A mark is a string of a node's id and something that this
+ * Logs are compared as sets of "marks", which `operations/explain/design/log-signatures.ts` builds. A mark is a string of a node's id and something that this
  * node logged: `1 link 2/0` means that node 1 lost node 2 on link 0, and `1 port eno1` that its NIC eno1 lost its link. The "likeness" of two sets runs
  * from 0, for no common mark, to 1, for equal sets.
  */
 import {firstOfEach} from '../../core/group-by.ts';
 import type {Explanation, NamedCause} from '../../operations/explain/explanation.types.ts';
 import type {ClusterLog} from '../../operations/explain/reading/cluster-log.ts';
-import {signatureSimilarity, type LogSignatures} from '../../operations/explain/design/marks.ts';
+import {
+	signatureSimilarity,
+	type LogSignatures,
+} from '../../operations/explain/design/log-signatures.ts';
 import {
 	type Decider,
 	nodeidOfSignature,

@@ -12,7 +12,7 @@ import {
 	variesByChance,
 	type LogSignatures,
 	collectLogSignatures,
-} from '../../operations/explain/design/marks.ts';
+} from '../../operations/explain/design/log-signatures.ts';
 import {simulateLogs} from '../../operations/explain/design/simulated-logs.ts';
 import type {SimulatedFailure} from '../../operations/explain/design/suspects.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';

@@ -11,7 +11,7 @@ import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {runPlanned} from '../prove/run-planned.ts';
 import type {Explored} from './conclude-search.ts';
-import {requireAble} from '../lacks.ts';
+import {requireAble} from '../unsupported-features.ts';
 import type {OnProgress} from '../progress.types.ts';
 import type {MakeEngine} from '../prove/prove.ts';
 

@@ -13,7 +13,7 @@ import {type TaskResults, taskKey, type Task} from '../../judge/explore/run/task
 import {followUpTasks} from '../../judge/explore/sample/follow-up.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';
 import type {Design} from '../design/design.ts';
-import {requireAble, findBlockingUnsupportedFeature} from '../lacks.ts';
+import {requireAble, findBlockingUnsupportedFeature} from '../unsupported-features.ts';
 import type {OnProgress} from '../progress.types.ts';
 import type {ProofForSearch} from '../../judge/explore/run/prove-network.ts';
 

@@ -16,7 +16,7 @@ import {
 } from '../arguments.ts';
 import {platformClock} from '../clock.ts';
 import {type Design, openDesign} from '../design/design.ts';
-import {requireAble} from '../lacks.ts';
+import {requireAble} from '../unsupported-features.ts';
 import type {OnProgress} from '../progress.types.ts';
 import {runningLab} from './running-lab.ts';
 import type {RunningLab} from './running-lab.types.ts';

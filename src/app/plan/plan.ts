@@ -16,7 +16,7 @@ import {givenOf, type PlanStart, startOf} from '../../operations/plan/state/star
 import {planStop} from '../../operations/plan/stop/plan-stop.ts';
 import {type Design, openDesign} from '../design/design.ts';
 import {isImported} from '../design/is-imported.ts';
-import {withAgeOfState} from '../../operations/plan/state/taken.ts';
+import {withAgeOfState} from '../../operations/plan/state/report-age.ts';
 import {
 	withOmissions,
 	withOtherCephParts,
@@ -24,7 +24,7 @@ import {
 	withWarnings,
 } from '../../operations/plan/state/unknowns.ts';
 import {linked} from '../../operations/procedures/shell.ts';
-import {withEveryTurn, withoutRepeats} from '../../operations/plan/alike-turns.ts';
+import {withEveryTurn, withoutRepeats} from '../../operations/plan/sample-turns.ts';
 
 export type PlanOptions = {
 	/** The design's file name, for messages and commands. */

@@ -1,7 +1,7 @@
 /** Finds out which measured scenario each failed check comes from, so that a report can link a finding to its logs. */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
-import {evaluateCheck} from '../../judge/scoring/ask.ts';
+import {evaluateCheck} from '../../judge/scoring/evaluate-check.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 
 /**

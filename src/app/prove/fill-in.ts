@@ -12,7 +12,7 @@ import {isBlindToGuests, writtenId} from '../../judge/scoring/tests/assess-run.t
 import {quickPlans, withSiteSplit} from './quick-plans.ts';
 import type {PlannedWork} from './run-planned.ts';
 import {simulate} from './simulate.ts';
-import {findBlockingUnsupportedFeature} from '../lacks.ts';
+import {findBlockingUnsupportedFeature} from '../unsupported-features.ts';
 
 type Request = {
 	readonly seed: number;

@@ -31,7 +31,7 @@ import {shellLine} from '../shell-line.ts';
 import {simulate} from './simulate.ts';
 import {stepSimulator} from './simulate-steps.ts';
 import {type Design, openDesign} from '../design/design.ts';
-import {requireAble, standInNotes} from '../lacks.ts';
+import {requireAble, standInNotes} from '../unsupported-features.ts';
 import type {WorkOptions} from '../work-options.types.ts';
 
 export type MakeEngine = (options: EngineOptions) => Engine | Promise<Engine>;

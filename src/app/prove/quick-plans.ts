@@ -11,7 +11,7 @@ import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import {findShippedScenario} from '../../engines/scenario/suite.ts';
 import type {CheckInput} from '../../judge/checks/check.types.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
-import {evaluateCheck} from '../../judge/scoring/ask.ts';
+import {evaluateCheck} from '../../judge/scoring/evaluate-check.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {
 	cablesInUse,

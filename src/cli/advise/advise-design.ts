@@ -16,7 +16,7 @@ import {withRttGate} from '../../model/network/rtt-gate.ts';
 import {documentText} from '../../report/document/terminal.ts';
 import {adviceDocument, isAdviceReady} from './advice-text.ts';
 import {createProgress} from '../text/progress.ts';
-import {showProgress} from '../text/tell-progress.ts';
+import {showProgress} from '../text/show-progress.ts';
 import type {Terminal} from '../text/terminal.ts';
 
 export type AdviseFlags = {

@@ -7,7 +7,7 @@ import {checkPlacement, checkScenario, sortedPaths} from './check-scenario.ts';
 import {readDesign} from '../runs/read-design.ts';
 import {eachDesign} from '../several-designs.ts';
 import {showReading} from '../text/progress.ts';
-import {printJson, printResult} from '../text/tell.ts';
+import {printJson, printResult} from '../text/print-result.ts';
 import type {Terminal} from '../text/terminal.ts';
 import type {CheckFlags} from '../options/flags.types.ts';
 

@@ -19,7 +19,7 @@ import {check} from '../../app/check/check.ts';
 import {prove} from '../../app/prove/prove.ts';
 import {interruptible, type Guard} from '../interruption.ts';
 import {createProgress, type ProgressLine} from '../text/progress.ts';
-import {showProgress} from '../text/tell-progress.ts';
+import {showProgress} from '../text/show-progress.ts';
 import {readRun} from '../runs/read-run.ts';
 import {writeOutput} from '../runs/write-output.ts';
 import type {Terminal} from '../text/terminal.ts';

@@ -10,7 +10,7 @@ import {writeOutput} from '../runs/write-output.ts';
 import {explanationPage} from '../../report/explanation/page.ts';
 import {explanationText} from '../../report/explanation/document.ts';
 import {createProgress} from '../text/progress.ts';
-import {showProgress} from '../text/tell-progress.ts';
+import {showProgress} from '../text/show-progress.ts';
 import type {Terminal} from '../text/terminal.ts';
 import {scenarioLogsIn} from './saved-run.ts';
 

@@ -19,8 +19,8 @@ import {toolVersion} from '../version.ts';
 import {readDesign} from '../runs/read-design.ts';
 import {openJournal} from './search-journal.ts';
 import {createProgress, showReading} from '../text/progress.ts';
-import {printExploration} from './tell-exploration.ts';
-import {showProgress} from '../text/tell-progress.ts';
+import {printExploration} from './print-exploration.ts';
+import {showProgress} from '../text/show-progress.ts';
 import type {Terminal} from '../text/terminal.ts';
 
 export async function exploreDesign(

@@ -21,8 +21,8 @@ import {draftNotes} from './init-notes.ts';
 import {askOpen, requireTerminal} from './init-questions.ts';
 import {keepRun} from '../runs/run-folder.ts';
 import {createProgress} from '../text/progress.ts';
-import {showProgress} from '../text/tell-progress.ts';
-import {printResult} from '../text/tell.ts';
+import {showProgress} from '../text/show-progress.ts';
+import {printResult} from '../text/print-result.ts';
 import type {Terminal} from '../text/terminal.ts';
 
 export type InitFlags = Partial<Answers> & {

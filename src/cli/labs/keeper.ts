@@ -5,7 +5,7 @@
 import {once} from 'node:events';
 import {openDesign} from '../../app/design/design.ts';
 import {readLog} from '../../app/lab/logs.ts';
-import {requireAble} from '../../app/lacks.ts';
+import {requireAble} from '../../app/unsupported-features.ts';
 import {bug, EXIT, invalidInput, usage} from '../../core/errors.ts';
 import {suggest} from '../../core/nearest.ts';
 import {connectDocker} from '../../engines/docker/client.ts';

@@ -8,7 +8,7 @@ import {verdictText, verdictWords} from '../../report/summary/findings.ts';
 import {listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {formatAnswerLine} from '../text/tell.ts';
+import {formatAnswerLine} from '../text/print-result.ts';
 import type {Terminal} from '../text/terminal.ts';
 
 /** How many entries the terminal shows. The report has the rest. */

@@ -17,7 +17,7 @@ import {proveDesign, type Proved} from './prove-design.ts';
 import {readDesign} from '../runs/read-design.ts';
 import {baselineFor, readBaseline} from '../runs/read-result.ts';
 import {eachDesign} from '../several-designs.ts';
-import {printJson, printResult} from '../text/tell.ts';
+import {printJson, printResult} from '../text/print-result.ts';
 import type {Terminal} from '../text/terminal.ts';
 import type {ProveFlags} from '../options/flags.types.ts';
 

@@ -36,7 +36,7 @@ import {inputFiles} from '../runs/input-files.ts';
 import {keepRun, keepUnfinished, type Unfinished} from '../runs/run-folder.ts';
 import {LATEST_LINK} from '../runs/run-names.ts';
 import type {ProgressLine} from '../text/progress.ts';
-import {type BarSpan, showProgress} from '../text/tell-progress.ts';
+import {type BarSpan, showProgress} from '../text/show-progress.ts';
 
 export type DesignProof = {
 	readonly engine: EngineChoice;

@@ -1,7 +1,7 @@
 /** How many live labs the Docker host can run side by side. */
 import {setTimeout} from 'node:timers/promises';
 import {watchedDockerHost} from '../../engines/docker/docker-host.ts';
-import {labsInNeighbourTable} from '../../engines/docker/neighbour-lacks.ts';
+import {labsInNeighbourTable} from '../../engines/docker/neighbour-table-size.ts';
 import type {Network} from '../../model/network/network.types.ts';
 
 const LABS_MAX = 3;

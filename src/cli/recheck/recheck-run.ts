@@ -2,7 +2,7 @@
 import {recheck} from '../../app/recheck/recheck.ts';
 import {pipelineOf, withPipeline} from '../../judge/scoring/pipeline.ts';
 import {readRun} from '../runs/read-run.ts';
-import {printJson, printResult} from '../text/tell.ts';
+import {printJson, printResult} from '../text/print-result.ts';
 import type {Terminal} from '../text/terminal.ts';
 
 export async function recheckRun(

@@ -16,7 +16,7 @@ import {
 	listUnsupportedDriver,
 	listUnsupportedOnHypervisor,
 	listUnsupportedSignals,
-} from '../../engines/docker/machine-lacks.ts';
+} from '../../engines/docker/unsupported-by-machine.ts';
 import {surveyMachine, type Survey} from '../../engines/docker/survey.ts';
 import type {Lack} from '../../engines/interface/engine.types.ts';
 import {tryLab} from './trial.ts';

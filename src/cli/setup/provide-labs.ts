@@ -3,7 +3,7 @@ import {ownPlace} from '../../core/files/own.ts';
 import {connectDocker, dockerAnswers, type DockerClient} from '../../engines/docker/client.ts';
 import {isRemote} from '../../engines/docker/endpoint.ts';
 import {builtImages} from '../../engines/docker/image.ts';
-import {allowOnHypervisor} from '../../engines/docker/machine-lacks.ts';
+import {allowOnHypervisor} from '../../engines/docker/unsupported-by-machine.ts';
 import {surveyMachine} from '../../engines/docker/survey.ts';
 import type {NeededDaemons} from '../../model/network/queries/needed-daemons.ts';
 

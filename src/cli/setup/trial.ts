@@ -1,5 +1,5 @@
 /** Tries a lab of two nodes and one cable, which shows whether labs really run on this Docker daemon. */
-import {requireAble} from '../../app/lacks.ts';
+import {requireAble} from '../../app/unsupported-features.ts';
 import {loadNetwork} from '../../app/design/load-network.ts';
 import {unavailable} from '../../core/errors.ts';
 import type {DockerClient} from '../../engines/docker/client.ts';

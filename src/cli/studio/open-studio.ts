@@ -1,6 +1,6 @@
 /** What `studio` does with its flags. */
 import {spawn} from 'node:child_process';
-import {requireAble} from '../../app/lacks.ts';
+import {requireAble} from '../../app/unsupported-features.ts';
 import {loadNetwork} from '../../app/design/load-network.ts';
 import {EXIT, unavailable} from '../../core/errors.ts';
 import {liveOn} from '../../studio/play/live.ts';

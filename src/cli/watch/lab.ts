@@ -6,7 +6,7 @@ import {followRun} from '../../report/replay.ts';
 import {createLab, type ScenarioLab} from '../../engines/scenario/lab.ts';
 import {patienceFor} from '../../engines/scenario/patience.ts';
 import type {Watched} from './view.ts';
-import {type WatchedPart, listWatchedParts} from './things.ts';
+import {type WatchedPart, listWatchedParts} from './watched-parts.ts';
 
 export type Key = 'up' | 'down' | 'toggle' | 'heal' | 'quit';
 

@@ -8,7 +8,7 @@ import {type Moment, type NodeView, viewWords} from '../../report/replay.ts';
 import {EVIDENCE_TAGS} from '../../report/words.ts';
 import {partitionLetter} from '../../report/drawing/replay.ts';
 import {clockText, happeningWords} from './words.ts';
-import type {WatchedPart} from './things.ts';
+import type {WatchedPart} from './watched-parts.ts';
 
 export type Watched = {
 	readonly network: Network;

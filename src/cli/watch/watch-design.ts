@@ -10,7 +10,7 @@ import {readDesign} from '../runs/read-design.ts';
 import type {Terminal} from '../text/terminal.ts';
 import {type Key, watchLab, type WatchLabOptions} from './lab.ts';
 import {openWatchScreen, type WatchScreen} from './screen.ts';
-import {findWatchedPart, listWatchedParts} from './things.ts';
+import {findWatchedPart, listWatchedParts} from './watched-parts.ts';
 import {watchLines} from './view.ts';
 import {clockText, happeningWords} from './words.ts';
 

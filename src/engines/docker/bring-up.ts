@@ -18,7 +18,7 @@ import {imageFor, nodeImageTag} from './image.ts';
 import type {Lab, LabNode} from './lab.ts';
 import {mountsVolumes} from './lab-network.ts';
 import {missingFeatures} from './layer2/kernel-features.ts';
-import {neededFeatures} from './layer2/lacks.ts';
+import {neededFeatures} from './layer2/unsupported.ts';
 import {updateMlag} from './layer2/mlag-control.ts';
 import {hasStrictArpInLab} from './layer2/server-steps.ts';
 import {awaitBonds, awaitSpanningTrees} from './layer2/settled.ts';

@@ -18,7 +18,7 @@ import {openLiveJournal, type LiveJournal} from './live-journal.ts';
 import {newRunId, ownerName} from './labels.ts';
 import {runningNode} from './lab.ts';
 import {labNetwork} from './lab-network.ts';
-import {findUnsupportedInLab} from './lacks.ts';
+import {findUnsupportedInLab} from './unsupported.ts';
 import {runLabProbe} from './probes/probes.ts';
 import {startReaper, type Reaper} from './reaper.ts';
 import {recordsOf, restartLogs} from './records.ts';

@@ -5,7 +5,7 @@ import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {startObstacle} from '../../model/workload/ha-rules.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {defineFault, notRealisable} from './_fault.ts';
-import {guestNames, guestsNamed} from './_guests.ts';
+import {guestNames, guestsNamed} from './_named-guests.ts';
 
 export const guestsMigrate = defineFault({
 	kind: 'guests-migrate',

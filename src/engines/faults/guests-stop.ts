@@ -1,7 +1,7 @@
 import * as z from 'zod';
 
 import {defineFault, notRealisable} from './_fault.ts';
-import {guestNames, guestsNamed} from './_guests.ts';
+import {guestNames, guestsNamed} from './_named-guests.ts';
 
 export const guestsStop = defineFault({
 	kind: 'guests-stop',

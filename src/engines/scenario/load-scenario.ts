@@ -13,7 +13,7 @@ import {readStep} from './read-step.ts';
 import type {Scenario, Step} from './scenario.types.ts';
 import {SCENARIO_NAME_LENGTH_MAX, scenarioSchema, versionOneSchema} from './schema.ts';
 import {SHIPPED_TEXTS} from './shipped-texts.ts';
-import {expectsNothing, faultsTooLong, problemsOfSteps, unusedKeys} from './whole-checks.ts';
+import {expectsNothing, faultsTooLong, problemsOfSteps, unusedKeys} from './cross-step-checks.ts';
 import {checksumOf} from '../../core/checksum.ts';
 
 /** Throws all mistakes at once, as invalid input (exit code 65). */

@@ -25,7 +25,7 @@ import {
 	stopStepSchema,
 	waitStepSchema,
 } from './schema.ts';
-import {expectsNothing} from './whole-checks.ts';
+import {expectsNothing} from './cross-step-checks.ts';
 
 export type ReadStep = {
 	/** The step, or `null` if its mistakes make it unreadable. */

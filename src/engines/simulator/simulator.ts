@@ -12,7 +12,7 @@ import type {Processes} from './hosts/cluster.ts';
 import {isHaAtWork} from './ha/ha-daemon.ts';
 import {createHa} from './ha/services.ts';
 import {createHost} from './hosts/host.ts';
-import {findUnsupportedInSimulator} from './lacks.ts';
+import {findUnsupportedInSimulator} from './unsupported.ts';
 import {createGates} from './net/gates.ts';
 import {createRouter} from './net/routes.ts';
 import {createOverlay, MODELLED_TUNNELS} from './overlays/index.ts';

@@ -9,8 +9,8 @@ import type {Check} from '../checks/check.types.ts';
 import {missesUnderLoad} from '../checks/latency/_loaded.ts';
 import {jobsFinishInTime} from '../checks/storage/jobs-finish-in-time.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
-import {roundTripsStay} from './tipping.ts';
-import {readOutcomeFlags} from '../checks/_switches.ts';
+import {roundTripsStay} from './threshold.ts';
+import {readOutcomeFlags} from '../checks/_flags.ts';
 
 /** A statement of the result, with a test of whether it still holds for a changed network. */
 type Claim = Pick<AssumptionThreshold, 'check' | 'isDemanded'> & {

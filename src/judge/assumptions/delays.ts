@@ -26,7 +26,7 @@ import {
 } from '../checks/latency/_ranges.ts';
 import {distinctStorageDetours} from '../../model/workload/storage-paths.ts';
 import {findBlamedDistance} from '../checks/latency/_distance-advice.ts';
-import {ifTooSlow} from '../checks/latency/_way-out.ts';
+import {ifTooSlow} from '../checks/latency/_speed-advice.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
 import {askWithWayOut} from '../checks/_request.ts';
 

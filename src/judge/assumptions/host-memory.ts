@@ -19,7 +19,7 @@ import {guestsFitInMemory} from '../checks/configuration/guests-fit-in-memory.ts
 import {tableFailuresOf} from '../impact/catalogue/index.ts';
 import {buildImpactTable, combineEvidence, forecastFailures, judgeRow} from '../impact/judging.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
-import {bisectThreshold} from './tipping.ts';
+import {bisectThreshold} from './threshold.ts';
 
 const {typical, range} = ASSUMPTIONS['host-memory'];
 

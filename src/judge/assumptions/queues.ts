@@ -20,7 +20,7 @@ import type {Sizes} from '../../model/workload/traffic/waits.ts';
 import {isMet, requirementsFor} from '../checks/_requirements.ts';
 import {missesUnderLoad} from '../checks/latency/_loaded.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
-import {bisectThreshold, roundTripsStay} from './tipping.ts';
+import {bisectThreshold, roundTripsStay} from './threshold.ts';
 
 const SERVER = ASSUMPTIONS['server-queue'];
 const SWITCH = ASSUMPTIONS['switch-buffer'];

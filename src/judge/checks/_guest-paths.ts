@@ -25,7 +25,7 @@ import {
 	tagOf,
 } from './_lost-frames.ts';
 import type {MissingPath} from './_missing-path.types.ts';
-import {findMisconfiguredInterface} from './_odd-interface.ts';
+import {findMisconfiguredInterface} from './_misconfigured-interface.ts';
 import {describeUnreached} from '../../model/network/queries/unreached-text.ts';
 
 /** Guests with the same node, the same possible hosts and the same users. `ports` are the interfaces that they use on those hosts. */

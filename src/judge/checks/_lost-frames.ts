@@ -14,7 +14,7 @@ import {portsBeneath, plugsBeneath} from '../../model/network/queries/ports-bene
 import {NOTHING_REMOVED} from '../../model/network/queries/removal.ts';
 import {subnetOf} from '../../model/network/subnet.ts';
 import {DEFAULT_VLAN, vlanInside} from '../../model/network/vlan.ts';
-import {findMisconfiguredInterface} from './_odd-interface.ts';
+import {findMisconfiguredInterface} from './_misconfigured-interface.ts';
 
 export type LostFrames = {
 	/** A clause to follow "because". */

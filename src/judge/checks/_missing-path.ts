@@ -10,7 +10,7 @@ import type {MissingPath, PathUse} from './_missing-path.types.ts';
 import {missingPaths} from './_needed-paths.ts';
 import {failed} from './_outcome.ts';
 import type {CheckOutcome} from './check.types.ts';
-import {outcomeFlags} from './_switches.ts';
+import {outcomeFlags} from './_flags.ts';
 
 /**
  * The check that reports a missing path of each use. The order matters: if one unplugged NIC carries both corosync and storage,

@@ -5,7 +5,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {CheckOutcome} from './check.types.ts';
 import {remedyText} from '../impact/words/index.ts';
-import {outcomeFlags} from './_switches.ts';
+import {outcomeFlags} from './_flags.ts';
 
 type Values = CheckOutcome['values'];
 

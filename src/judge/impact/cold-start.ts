@@ -17,8 +17,8 @@ import {
 import {isRunningAfter} from '../../model/workload/placement.ts';
 import {failureFrom} from './catalogue/small-parts.ts';
 import type {Cause, Loss} from './consequence.types.ts';
-import {forecastSurvivingStates, type SurvivingState} from './forecast/standing.ts';
-import {fatesAfter} from './guests.ts';
+import {forecastSurvivingStates, type SurvivingState} from './forecast/surviving-states.ts';
+import {fatesAfter} from './guest-losses.ts';
 import type {BootDeadlock, ColdStartDetail} from './loss-detail.types.ts';
 
 export type ColdStart = {

@@ -6,7 +6,7 @@ import {
 	type SurvivingState,
 	type SurvivingStates,
 	forecastSurvivingStates,
-} from './forecast/standing.ts';
+} from './forecast/surviving-states.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {awaitsFence, fenceAgentOf, isFencedFirst} from '../../model/network/queries/fencing.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
@@ -16,7 +16,7 @@ import {addressLosses} from './addresses.ts';
 import {exemptIf} from './consequence.ts';
 import type {Loss} from './consequence.types.ts';
 import {fencedInSplit, WAITS_FOR_FENCE} from './fenced.ts';
-import {type AftermathWithDead, guestLosses, forecastResetNodes} from './guests.ts';
+import {type AftermathWithDead, guestLosses, forecastResetNodes} from './guest-losses.ts';
 import {userLosses} from './users.ts';
 import {losesMember, partitionsOf, sharesAnything, whyNoQuorum} from './votes.ts';
 import {memoize} from '../../core/memoize.ts';

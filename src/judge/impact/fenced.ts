@@ -1,7 +1,7 @@
 /** Forecasts which nodes Pacemaker fences after a failure, and which it cannot fence, so that their guests stay down. */
 import type {DeviceId} from '../../core/ids.ts';
 import {confirmationMs} from '../../engines/interface/fence-device.ts';
-import type {SurvivingState} from './forecast/standing.types.ts';
+import type {SurvivingState} from './forecast/surviving-state.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {
 	awaitsFence,

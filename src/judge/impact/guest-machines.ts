@@ -2,8 +2,8 @@
 import type {Network} from '../../model/network/network.types.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
 import type {Loss} from './consequence.types.ts';
-import type {SurvivingState} from './forecast/standing.ts';
-import {HA_RESTART_MS} from './guests.ts';
+import type {SurvivingState} from './forecast/surviving-states.ts';
+import {HA_RESTART_MS} from './guest-losses.ts';
 import type {Failure} from './catalogue/failure.types.ts';
 import {timeMs} from '../../model/network/times.ts';
 

@@ -2,7 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {Loss} from './consequence.types.ts';
 import type {Forecast} from './cost.ts';
-import {HA_RESTART_MS} from './guests.ts';
+import {HA_RESTART_MS} from './guest-losses.ts';
 
 export type GuestOutage = {
 	/** An id in the catalogue. */

@@ -7,7 +7,7 @@ import type {Failure} from './catalogue/failure.types.ts';
 import type {Cause, Loss} from './consequence.types.ts';
 import {cutOffVoters} from './cut-off-voters.ts';
 import {removalOfDamage} from './forecast/damage.ts';
-import type {SurvivingState} from './forecast/standing.types.ts';
+import type {SurvivingState} from './forecast/surviving-state.types.ts';
 import type {CutOffVoters} from './loss-detail.types.ts';
 
 type StateChange = {readonly surviving: SurvivingState; readonly healthy: SurvivingState};

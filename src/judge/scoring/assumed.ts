@@ -1,7 +1,7 @@
 /** A check that passes only because of a guessed value becomes unknown. Its reason then gives the threshold at which the answer changes, and what to ask. */
 import type {Assumed, AssumptionThreshold} from '../assumptions/assumed.schema.ts';
 import type {CheckOutcome} from '../checks/check.types.ts';
-import {outcomeFlags} from '../checks/_switches.ts';
+import {outcomeFlags} from '../checks/_flags.ts';
 import {withRemedy} from '../checks/_outcome.ts';
 
 type JudgedCheck = Pick<CheckOutcome, 'status' | 'reason' | 'remedy' | 'values'> & {

@@ -16,7 +16,7 @@ import {
 import {decideAnswers} from './answers/decide.ts';
 import {collectAnswerFacts} from './answers/facts.ts';
 import {decideStorageLatencyAnswer} from './answers/storage-latency.ts';
-import {evaluateCheck} from './ask.ts';
+import {evaluateCheck} from './evaluate-check.ts';
 import {withGuesses} from './assumed.ts';
 import {withCaveats} from './caveats.ts';
 import {isRare, timingRisksOf, withFrequency, findFailedGates} from './timing-risks.ts';
@@ -30,7 +30,7 @@ import {summariseRun} from './summarise-run.ts';
 import {judgeTests} from './tests/judge-tests.ts';
 import {discountBusyHost} from './trust.ts';
 import {withOpenQuestions} from './unconfirmed.ts';
-import {readOutcomeFlags} from '../checks/_switches.ts';
+import {readOutcomeFlags} from '../checks/_flags.ts';
 import {withoutUntestedPasses} from './premises.ts';
 
 /** The part of a result that can be recalculated from the saved histories. */

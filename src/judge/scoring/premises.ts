@@ -10,7 +10,7 @@ import {unjoinedByAll} from '../../model/network/queries/unjoined-pairs.ts';
 import {detourBudgets} from '../assumptions/delays.ts';
 import {isMet, requirementsFor} from '../checks/_requirements.ts';
 import {storageBudgets, storageLimits} from '../checks/_storage-limit.ts';
-import {readOutcomeFlags} from '../checks/_switches.ts';
+import {readOutcomeFlags} from '../checks/_flags.ts';
 import {
 	findWidestPart,
 	highEndMs,

@@ -6,7 +6,7 @@ import type {Check, CheckInput} from '../checks/check.types.ts';
 import {CHECKS} from '../checks/index.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {ratioOfLimitUsed} from '../impact/judging.ts';
-import {failsGate, evaluateCheck} from './ask.ts';
+import {failsGate, evaluateCheck} from './evaluate-check.ts';
 import {explainFailedGate, isRare} from './timing-risks.ts';
 
 const FURTHER_SEEDS = 4;

@@ -2,7 +2,7 @@
 import type {Network} from '../../model/network/network.types.ts';
 import {plugsBelow} from '../../model/network/queries/guest-network.ts';
 import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
-import {listFailoverMechanisms} from '../checks/recovery/_switching.ts';
+import {listFailoverMechanisms} from '../checks/recovery/_failover-mechanisms.ts';
 import {switchingVsWatchdog} from '../checks/recovery/switching-vs-watchdog.ts';
 import type {CheckResult} from './result.types.ts';
 

@@ -8,7 +8,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {damagesData} from '../impact/index.ts';
 import {buildImpactTable} from '../impact/judging.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {failsGate, evaluateCheck} from './ask.ts';
+import {failsGate, evaluateCheck} from './evaluate-check.ts';
 import type {Result} from './result.types.ts';
 import {predictedHarm} from './predicted-harm.ts';
 

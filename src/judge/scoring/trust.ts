@@ -9,7 +9,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {certainRoundTrips, withoutHostTails} from './host-tails.ts';
 import {figures} from '../checks/_figures.ts';
-import {readOutcomeFlags} from '../checks/_switches.ts';
+import {readOutcomeFlags} from '../checks/_flags.ts';
 import {withRemedy} from '../checks/_outcome.ts';
 
 const REMEDY = 'Re-run on an idle host, or use `prove --retry-busy`.';

@@ -5,7 +5,7 @@ import {createNotes, type Question} from './import-notes.ts';
 import {byWeight, writeDesign} from './write.ts';
 import {type Answers, flagOf} from './answers.types.ts';
 import {withGuestSize} from './guest-size.ts';
-import {draftGuests, nodeResources} from './guests.ts';
+import {draftGuests, nodeResources} from './draft-guests.ts';
 import {isTunnelOnly, isUnmanaged, monitorBesideNodes, qdeviceHost} from './machines.ts';
 import {findDraftObstacle} from './obstacle.ts';
 import {portUsesText} from './port-plan.ts';

@@ -1,7 +1,7 @@
 /** Sizes the guests where nobody did. They shrink to fit the nodes that were given, so that a guess neither fails a check nor calls for more hardware. */
 import {ASSUMPTIONS, MONITOR_MEMORY_BYTES, zfsCacheBytes} from '../network/assumptions.ts';
 import {type Answers, GUEST_SIZE} from './answers.types.ts';
-import {mostRunning, nodeLoad} from './guests.ts';
+import {mostRunning, nodeLoad} from './draft-guests.ts';
 import {DISK_FILL_RATIO, parseSizeGib} from './sizes.ts';
 import {DRAFT_OSDS_PER_NODE} from './storage.ts';
 

@@ -3,7 +3,7 @@ import {counted, oneOrMany} from '../../core/text.ts';
 import {type Answers, isAsked} from './answers.types.ts';
 import {sitePlaces} from './distance.ts';
 import {guestMemoryMax, withGuestSize} from './guest-size.ts';
-import {nodeResources} from './guests.ts';
+import {nodeResources} from './draft-guests.ts';
 import type {Question} from './import-notes.ts';
 import {hasArbiter, isTunnelOnly, qdeviceHost} from './machines.ts';
 import {meshPortsMin} from './mesh.ts';

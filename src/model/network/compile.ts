@@ -35,7 +35,7 @@ import {compilePrices} from './compile/prices.ts';
 import {compileRequirements} from './compile/requirements.ts';
 import {natAssumptions} from './compile/nat-assumptions.ts';
 import {compileSegments} from './compile/segments.ts';
-import {compileFloatingAddresses, compileGuests} from './compile/guests.ts';
+import {compileFloatingAddresses, compileGuests} from './compile/compile-guests.ts';
 import {compileSurvival} from './compile/survival.ts';
 import {chooseStandIns} from './compile/stand-ins.ts';
 import {withRouterCables} from './compile/router-cables.ts';

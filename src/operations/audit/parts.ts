@@ -10,7 +10,7 @@ import {
 	addRules,
 	addSizes,
 	describeReplicas,
-} from './guests.ts';
+} from './guest-traits.ts';
 import {addNames, addResources, addRouting, addTunnels, addVirtualIps} from './machines.ts';
 import {
 	addCephTraits,

@@ -9,7 +9,7 @@ import {allVotes} from '../../model/network/queries/votes.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
 import {formatNameRanges, when} from '../procedures/blocks.ts';
-import {recoveryLines} from '../procedures/guests.ts';
+import {recoveryLines} from '../procedures/stop-or-migrate-guests.ts';
 import {proxmoxVersion} from '../procedures/servers.ts';
 import {checkThat, runOn} from '../procedures/shell.ts';
 import type {Instruction} from '../procedures/step.types.ts';

@@ -5,7 +5,7 @@ import {naturalOrder} from '../../core/name-ranges.ts';
 import {guestsText, formatNameList} from '../../engines/outcome/words.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
-import {HA_SHUTDOWN_OPTION} from '../procedures/guests.ts';
+import {HA_SHUTDOWN_OPTION} from '../procedures/stop-or-migrate-guests.ts';
 import {migrationCheck} from '../procedures/migration-check.ts';
 import {isProxmoxNode, proxmoxVersion} from '../procedures/servers.ts';
 import type {PlanStep} from '../procedures/step.types.ts';

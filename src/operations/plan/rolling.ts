@@ -21,7 +21,7 @@ import {listPlannedMigrations} from './stop/guest-doubts.ts';
 import {lostSection, oneMoreSection, verdictOn} from './stop/plan-stop.ts';
 import {stopSteps} from './stop/stop-steps.ts';
 import {listStopAssumptions, costLines, keptText, restartedGuestsOf} from './stop/words.ts';
-import {sampleTurns, sampleSections} from './alike-turns.ts';
+import {sampleTurns, sampleSections} from './sample-turns.ts';
 
 export const ROLLING_KINDS = ['nodes', 'switches'] as const;
 

@@ -21,7 +21,7 @@ import {roundedDuration} from './render/words.ts';
 import type {PlanStart} from './state/start.ts';
 import {noout} from '../procedures/ceph.ts';
 import {allGuestsShutDown, runningGuestsNoted} from '../procedures/all-guests.ts';
-import {guestsShutDown} from '../procedures/guests.ts';
+import {guestsShutDown} from '../procedures/stop-or-migrate-guests.ts';
 import {hasWatchdogs} from '../procedures/ha.ts';
 import {
 	backAsBefore,

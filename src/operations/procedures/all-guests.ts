@@ -8,7 +8,7 @@ import {
 	nameInProxmox,
 	STILL_RUNNING,
 	TOOLS,
-} from './guests.ts';
+} from './stop-or-migrate-guests.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {asRanges, type Bracket, bracket, nodeSelector, runOn} from './shell.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';

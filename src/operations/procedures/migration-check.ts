@@ -7,7 +7,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {nodesText} from '../../engines/outcome/words.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
-import {guestWords, TOOLS} from './guests.ts';
+import {guestWords, TOOLS} from './stop-or-migrate-guests.ts';
 import {proxmoxVersion} from './servers.ts';
 import {checkStep, runOn} from './shell.ts';
 import type {PlanStep} from './step.types.ts';

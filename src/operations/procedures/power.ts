@@ -16,7 +16,7 @@ import {
 	nodeSelector,
 	runOn,
 } from './shell.ts';
-import {listing} from './guests.ts';
+import {listing} from './stop-or-migrate-guests.ts';
 import {allowedTimeMs} from '../../model/network/times.ts';
 
 export type Checkpoint = {readonly check: Instruction; readonly expect: ScenarioStep};

@@ -13,7 +13,7 @@ import {answersOf} from '../summary/answers.ts';
 import {shortTone} from '../summary/findings.ts';
 import {type HardwareItem, hardwareOf} from '../summary/hardware.ts';
 import {orderOf, pieceCount} from '../summary/order.ts';
-import {describeGoalForBuyer} from '../summary/standing.ts';
+import {describeGoalForBuyer} from '../summary/verdict-scope.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
 import type {Comparison, Side} from './comparison.types.ts';
 import {conclusionOf, distinctFileNames, NOT_COMPARED, type RankedPair} from './conclusion.ts';

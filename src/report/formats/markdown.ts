@@ -10,7 +10,7 @@ import type {ReportFormat, ReportInput} from '../report.types.ts';
 import {baselineSection} from '../screen/baseline.ts';
 import {engineersSections} from '../sections/engineer.ts';
 import {sheetBlocks} from '../sheet/sheet.ts';
-import {triedText} from '../summary/standing.ts';
+import {triedText} from '../summary/verdict-scope.ts';
 import {isTestReport, testDocument} from '../test/document.ts';
 import {verdictWords} from '../summary/findings.ts';
 

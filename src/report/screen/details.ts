@@ -10,7 +10,7 @@ import {findingSections} from '../sections/findings.ts';
 import {slowestPathBlocks} from '../sections/latency.ts';
 import {scenariosSection} from '../sections/scenarios.ts';
 import {answersOf} from '../summary/answers.ts';
-import {purposeText, readyForText, triedText} from '../summary/standing.ts';
+import {purposeText, readyForText, triedText} from '../summary/verdict-scope.ts';
 import {dimmed, type Lines, type Screen} from './lines.ts';
 import {stepBlocks} from '../sheet/steps.ts';
 

@@ -15,7 +15,7 @@ import {aside, list, section, text} from '../document/blocks.ts';
 import type {Block, ListItem, SectionBlock} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
 import {findingTone, fixLabel, isGuess, scoreCostText, stateWords} from '../summary/findings.ts';
-import {purposeText, readyForText} from '../summary/standing.ts';
+import {purposeText, readyForText} from '../summary/verdict-scope.ts';
 import {isUntried, shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {logLinks} from './logs.ts';
 

@@ -6,7 +6,7 @@ import {alternatives, partName} from '../../judge/impact/words/index.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {feedsOf} from '../../model/network/queries/power.ts';
-import {isUnformed} from '../../judge/scoring/answers/standing.ts';
+import {isUnformed} from '../../judge/scoring/answers/state-and-mark.ts';
 import {
 	type Finding,
 	foundNoFlaw,

@@ -14,7 +14,7 @@ import type {ReportInput} from '../report.types.ts';
 import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
 import {explainScoreCap} from '../summary/score-cap.ts';
 import {listSilentRemedies} from '../summary/silent-failures.ts';
-import {describeGoalForBuyer, triedText} from '../summary/standing.ts';
+import {describeGoalForBuyer, triedText} from '../summary/verdict-scope.ts';
 import {shownSteps} from '../summary/steps.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
 import {answerList, evidenceText, termsText} from './answers.ts';

@@ -1,5 +1,5 @@
 /** The next steps on the report's first page, and in the terminal's details. */
-import {waysOutIn} from '../../judge/checks/latency/_way-out.ts';
+import {waysOutIn} from '../../judge/checks/latency/_speed-advice.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Blocks, List} from '../document/document.types.ts';

@@ -10,7 +10,7 @@ import {
 	type WithFindings,
 } from '../../judge/scoring/findings/read.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
-import {isLatencyUnknown} from '../../judge/scoring/answers/standing.ts';
+import {isLatencyUnknown} from '../../judge/scoring/answers/state-and-mark.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import {type VerdictFacts, describeVerdict} from '../words.ts';
 import type {Tone} from './answer.types.ts';

@@ -1,6 +1,6 @@
 /** What the first screen and page 1 say about pings beside the answer on latency. */
 import {formatRoundTrips} from '../../core/quantity-text.ts';
-import {isLatencyUnknown} from '../../judge/scoring/answers/standing.ts';
+import {isLatencyUnknown} from '../../judge/scoring/answers/state-and-mark.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import {asksForRoundTrip} from './steps.ts';

@@ -16,7 +16,7 @@ import {addUps, removePowerFeed} from '../../model/edit/power.ts';
 import {addBond, removeBond} from '../../model/edit/bonds.ts';
 import {addCable, moveCable, removeCable} from '../../model/edit/cables.ts';
 import type {StudioEdit} from './edit.types.ts';
-import {changeGuests, removeGuest, setGuestCount} from './guests.ts';
+import {changeGuests, removeGuest, setGuestCount} from './edit-guests.ts';
 import {removeArray, removeDevice} from './remove-device.ts';
 import {rename} from './rename.ts';
 import {addServer} from '../../model/edit/servers.ts';

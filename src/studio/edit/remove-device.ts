@@ -5,7 +5,7 @@ import {dissolvePair, writtenFirewalls} from '../../model/edit/firewalls.ts';
 import {withControllersAsServers} from '../../model/edit/arrays.ts';
 import {chassisName} from '../../model/design/arrays.ts';
 import {DISK_KINDS, SHARE_KINDS, WRITTEN_KINDS, writtenStores} from '../../model/design/storage.ts';
-import {moveGuestsOffServer} from './guests.ts';
+import {moveGuestsOffServer} from './edit-guests.ts';
 import {deviceReferences, dropReferences, replaceInFailures} from '../../model/edit/references.ts';
 import {
 	writtenDevices,

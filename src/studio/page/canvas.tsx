@@ -1,7 +1,7 @@
 /** The picture, with its toolbar above and the time controls below. */
 import {isDirect, linesAt, writtenNodes} from '../../model/edit/spec.ts';
 import {Controls} from './controls.tsx';
-import {chosen} from './hands.ts';
+import {chosen} from './visitor-actions.ts';
 import {lab} from './live.ts';
 import {ClusterPicture} from './picture/picture.tsx';
 import {EditButton} from './properties/fields.tsx';

@@ -1,7 +1,7 @@
 /** The introduction that is shown until there is a story. It says what the picture shows and what to try first. */
 import {failureKind, nameInId} from '../../model/network/failure-ids.ts';
-import {listStepsOfFailure} from '../play/harms.ts';
-import {injectFault} from './hands.ts';
+import {listStepsOfFailure} from '../play/failure-modes.ts';
+import {injectFault} from './visitor-actions.ts';
 import {latestForecast, stage} from './store.ts';
 import {assessment} from './verdict/judging.ts';
 

@@ -1,5 +1,5 @@
 /** Beside the picture: events or properties, the guests, the YAML, or the findings. */
-import {chosen} from './hands.ts';
+import {chosen} from './visitor-actions.ts';
 import {lazy} from './lazy.tsx';
 import {Notice} from './notice.tsx';
 import {showTab} from './show-tab.ts';
@@ -10,7 +10,7 @@ import {assessment} from './verdict/judging.ts';
 import {currentWork} from './work/history.ts';
 import {Yaml} from './yaml/yaml.tsx';
 
-const Guests = lazy(async () => (await import('./properties/guests.tsx')).Guests);
+const Guests = lazy(async () => (await import('./properties/guest-panel.tsx')).Guests);
 const Prices = lazy(async () => (await import('./properties/prices.tsx')).Prices);
 const Properties = lazy(async () => (await import('./properties/properties.tsx')).Properties);
 const Findings = lazy(async () => (await import('./verdict/findings.tsx')).Findings);

@@ -14,7 +14,7 @@ import {
 } from '../../judge/scoring/findings/read.ts';
 import {verdictText} from '../../report/summary/findings.ts';
 import {type ShownSteps, shownSteps} from '../../report/summary/steps.ts';
-import {purposeText, readyForText} from '../../report/summary/standing.ts';
+import {purposeText, readyForText} from '../../report/summary/verdict-scope.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 
 export type ResultForPage = {

@@ -7,7 +7,7 @@ import {faultSentence} from './faults.ts';
 import {followLinks} from './links.ts';
 import type {StoryLine, StorySentence} from './line.types.ts';
 import {memberSentence, tokenSentence} from './membership.ts';
-import {followGuests} from './guests.ts';
+import {followGuests} from './follow-guests.ts';
 import {followVote} from './qdevice.ts';
 import {followStores} from './stores.ts';
 import {followUsers} from './users.ts';

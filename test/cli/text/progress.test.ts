@@ -3,7 +3,7 @@ import {once} from 'node:events';
 import test from 'ava';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {createProgress} from '../../../src/cli/text/progress.ts';
-import {showProgress} from '../../../src/cli/text/tell-progress.ts';
+import {showProgress} from '../../../src/cli/text/show-progress.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {shippedText} from '../../_support/networks.ts';
 import {memoryTerminal} from '../../_support/terminal.ts';

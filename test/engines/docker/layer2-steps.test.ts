@@ -1,7 +1,10 @@
 import test from 'ava';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {deviceSteps} from '../../../src/engines/docker/addressing.ts';
-import {listUnsupportedLayer2, neededFeatures} from '../../../src/engines/docker/layer2/lacks.ts';
+import {
+	listUnsupportedLayer2,
+	neededFeatures,
+} from '../../../src/engines/docker/layer2/unsupported.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 
 type Parts = {

@@ -1,6 +1,6 @@
 /** A Docker host whose containers may not signal their own processes. The labels are those of public reports. */
 import test from 'ava';
-import {listUnsupportedSignals} from '../../../src/engines/docker/machine-lacks.ts';
+import {listUnsupportedSignals} from '../../../src/engines/docker/unsupported-by-machine.ts';
 
 const STACKED = 'docker-default//&unconfined (enforce)';
 

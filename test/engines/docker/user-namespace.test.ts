@@ -1,7 +1,7 @@
 /** What the live lab refuses where the Docker daemon runs its containers in a user namespace. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {listUnsupportedInUserNamespace} from '../../../src/engines/docker/machine-lacks.ts';
+import {listUnsupportedInUserNamespace} from '../../../src/engines/docker/unsupported-by-machine.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {diskDesign, shareDesign} from '../../_support/workload-designs.ts';
 

@@ -1,5 +1,5 @@
 import test from 'ava';
-import {listUnsupportedInAnyLab} from '../../../src/engines/docker/lacks.ts';
+import {listUnsupportedInAnyLab} from '../../../src/engines/docker/unsupported.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {formed} from './_support/lan.ts';
 

@@ -1,7 +1,7 @@
 /** Settings that a tunnel's software refuses or cannot keep. */
 import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
-import {listUnsupportedInAnyLab} from '../../../src/engines/docker/lacks.ts';
+import {listUnsupportedInAnyLab} from '../../../src/engines/docker/unsupported.ts';
 import {CHECKS} from '../../../src/judge/checks/index.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {bridgedTunnel, jumboTunnel, tunnelledDesign} from '../../_support/tunnelled-design.ts';

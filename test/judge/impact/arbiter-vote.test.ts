@@ -1,7 +1,7 @@
 /** Which partition the forecast gives the QDevice's vote to. */
 import test from 'ava';
 import {cableId} from '../../../src/core/ids.ts';
-import {forecastSurvivingStates} from '../../../src/judge/impact/forecast/standing.ts';
+import {forecastSurvivingStates} from '../../../src/judge/impact/forecast/surviving-states.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {failureFrom} from '../../../src/judge/impact/catalogue/small-parts.ts';
 

@@ -5,11 +5,14 @@ import type {
 	AnswerInput,
 	AnswerRoundTrips,
 } from '../../../src/judge/scoring/answers/answers.types.ts';
-import {decideGuestsAnswer} from '../../../src/judge/scoring/answers/guests.ts';
+import {decideGuestsAnswer} from '../../../src/judge/scoring/answers/guest-availability.ts';
 import {decideLatencyAnswer} from '../../../src/judge/scoring/answers/latency.ts';
 import {decideQuorumAnswer} from '../../../src/judge/scoring/answers/quorum.ts';
 import type {Range} from '../../../src/judge/scoring/answers/schema.ts';
-import {findDenyingFinding, keepWorstRows} from '../../../src/judge/scoring/answers/standing.ts';
+import {
+	findDenyingFinding,
+	keepWorstRows,
+} from '../../../src/judge/scoring/answers/state-and-mark.ts';
 import {isWithoutHa} from '../../../src/judge/scoring/answers/stopped-guests.ts';
 import type {Finding} from '../../../src/judge/scoring/findings/read.ts';
 import {CEPH_ON_ETH0, loadedDesign} from '../../_support/loaded-design.ts';

@@ -2,7 +2,7 @@ import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
 import {cableId} from '../../../src/core/ids.ts';
 import {failuresOf} from '../../../src/judge/impact/catalogue/failures.ts';
-import {forecastSurvivingStates} from '../../../src/judge/impact/forecast/standing.ts';
+import {forecastSurvivingStates} from '../../../src/judge/impact/forecast/surviving-states.ts';
 import {storageGaps} from '../../../src/model/workload/storage-gaps.ts';
 import {storagePaths} from '../../../src/model/workload/storage-paths.ts';
 import {networkOf} from '../../_support/networks.ts';

@@ -3,7 +3,7 @@ import type {Design} from '../../../src/app/design/design.ts';
 import {formatRoundTrips} from '../../../src/core/quantity-text.ts';
 import {formatDurationMs} from '../../../src/core/units.ts';
 import {findCheckFigures, readCheckFigures} from '../../../src/judge/checks/_figures.ts';
-import {readOutcomeFlags} from '../../../src/judge/checks/_switches.ts';
+import {readOutcomeFlags} from '../../../src/judge/checks/_flags.ts';
 import {highEndMs} from '../../../src/judge/checks/latency/_ranges.ts';
 import {losesQuorum} from '../../../src/judge/impact/consequence.ts';
 import type {LatencyAnswer, Range} from '../../../src/judge/scoring/answers/schema.ts';
@@ -16,7 +16,7 @@ import {crossingText} from '../../../src/report/drawing/latency-bars.ts';
 import {failureTable} from '../../../src/report/summary/failure-table.ts';
 import {latencyFacts} from '../../../src/report/summary/latency-facts.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
-import {isUnformed} from '../../../src/judge/scoring/answers/standing.ts';
+import {isUnformed} from '../../../src/judge/scoring/answers/state-and-mark.ts';
 
 const breaches = (laws: Record<string, boolean>): string[] =>
 	Object.keys(laws).filter(law => laws[law] !== true);

@@ -2,7 +2,7 @@
 import {TUNNEL_LOGS} from '../../../model/overlays/index.ts';
 import {CEPH, CEPH_UNITS, isCephError} from './ceph.ts';
 import {COROSYNC, QDEVICE_LOG_RULES} from './corosync.ts';
-import {GUEST_UNITS, QEMU, QMEVENTD} from './guests.ts';
+import {GUEST_UNITS, QEMU, QMEVENTD} from './killed-guests.ts';
 import * as harmless from './harmless.ts';
 import {KERNEL} from './kernel.ts';
 import {CLOCK, NETWORK_MANAGERS, POWER, SYSLOG, SYSTEMD} from './system.ts';

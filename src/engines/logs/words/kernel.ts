@@ -2,7 +2,7 @@
  * What Linux 2.6 to 6.17 logs about NICs, bonds, bridges, processors, memory and disks (net/sched/sch_generic.c,
  * drivers/net, net/bridge, kernel/watchdog.c, kernel/hung_task.c, mm/oom_kill.c).
  */
-import {guestKilled, GUESTS_IN_KERNEL, QEMU_NAMES} from './guests.ts';
+import {guestKilled, GUESTS_IN_KERNEL, QEMU_NAMES} from './killed-guests.ts';
 import type {Rule, LogEvent, LogEventKind} from './sign.types.ts';
 import {STORAGE_KERNEL} from './storage.ts';
 

@@ -4,7 +4,7 @@ import {suggest} from '../../../core/nearest.ts';
 import type {PlaceOf} from '../../../core/places.ts';
 import type {Expected} from '../expect.schema.ts';
 import type {Step} from '../scenario.types.ts';
-import {problemAt} from '../whole-checks.ts';
+import {problemAt} from '../cross-step-checks.ts';
 
 type Run = Extract<Step, {kind: 'run'}>;
 

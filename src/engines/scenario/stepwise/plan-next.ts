@@ -9,7 +9,7 @@ import {planRuns} from '../plan.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import {readStep} from '../read-step.ts';
 import type {Scenario, ScenarioVersion, Step} from '../scenario.types.ts';
-import {problemsOfSteps} from '../whole-checks.ts';
+import {problemsOfSteps} from '../cross-step-checks.ts';
 
 /** A step as a scenario file has it, such as `{fault: 'cable-cut', target: 'cable:uplink1'}`. */
 export type WrittenStep = Readonly<Record<string, unknown>>;

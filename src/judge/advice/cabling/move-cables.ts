@@ -4,7 +4,11 @@ import {deviceOfEnd, writtenNodes} from '../../../model/edit/spec.ts';
 import {isSwitch, type CabledNic, plugsOf, switchIslands} from './_cabling.ts';
 import {listLostDevices} from '../_caused-losses.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
-import {correctionAsRepair, isPlacedApart, findNodeCorrections} from '../slips/_corrections.ts';
+import {
+	correctionAsRepair,
+	isPlacedApart,
+	findNodeCorrections,
+} from '../misconfigurations/_corrections.ts';
 import {isWithinReach, replug} from './_other-switch.ts';
 import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 

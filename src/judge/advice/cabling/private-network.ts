@@ -6,7 +6,7 @@ import {linesOnNic} from '../../../model/network/queries/lines-on-nic.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {isRented, rentsFurtherNics} from '../../../model/network/queries/rented.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
-import {isProxmox} from '../../checks/_breach.ts';
+import {isProxmox} from '../../checks/_vendor-rules.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {siteOf} from './_cabling.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';

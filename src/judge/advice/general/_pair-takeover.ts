@@ -1,6 +1,6 @@
 /** What the owner of two nodes can do without a third vote. */
 import type {Network} from '../../../model/network/network.types.ts';
-import {isProxmox} from '../../checks/_breach.ts';
+import {isProxmox} from '../../checks/_vendor-rules.ts';
 import {hasHa} from '../../checks/latency/_loaded.ts';
 
 /** Returns `null` unless the cluster is a pair without HA. With HA, the watchdog resets the survivor before anybody can act. */

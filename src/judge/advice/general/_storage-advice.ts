@@ -4,9 +4,9 @@ import {arraysOf} from '../../../model/network/queries/arrays.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
-import {isProxmox} from '../../checks/_breach.ts';
+import {isProxmox} from '../../checks/_vendor-rules.ts';
 import {DATA_MOVES} from '../storage/_data-move.ts';
-import type {FailureFacts} from './_harm.ts';
+import type {FailureFacts} from './_failure-facts.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 
 /** Ceph needs this many monitors, and as many hosts with OSDs, to go on without one of them. */

@@ -4,7 +4,7 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writtenNodes} from '../../../model/edit/spec.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {findStore, sharedStores} from '../../../model/workload/storage/index.ts';
-import {isProxmox} from '../../checks/_breach.ts';
+import {isProxmox} from '../../checks/_vendor-rules.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';

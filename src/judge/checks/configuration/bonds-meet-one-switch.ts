@@ -11,8 +11,8 @@ import {
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, counted, joined} from '../../../core/text.ts';
-import {asNote} from '../_breach.ts';
-import {readOutcomeFlags} from '../_switches.ts';
+import {asNote} from '../_vendor-rules.ts';
+import {readOutcomeFlags} from '../_flags.ts';
 
 const TEXT = {
 	none: 'No bond needs an aggregate on the switch.',

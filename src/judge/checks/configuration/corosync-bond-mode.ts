@@ -6,7 +6,7 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {cableFailuresAt} from '../_caveats.ts';
-import {outcomeFlags, readOutcomeFlags} from '../_switches.ts';
+import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 
 const TEXT = {
 	noBond: 'No corosync link runs over a bond.',

@@ -2,7 +2,7 @@ import {listed} from '../../../core/text.ts';
 import {slowerLacpRate} from '../../../model/network/bond-timing.ts';
 import {portsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
-import {asNote, isProxmox, NOT_PROXMOX} from '../_breach.ts';
+import {asNote, isProxmox, NOT_PROXMOX} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 

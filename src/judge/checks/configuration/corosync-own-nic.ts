@@ -9,7 +9,7 @@ import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import type {TrafficKind} from '../../../model/network/traffic.types.ts';
 import {flowsOf} from '../../../model/workload/traffic/flows.ts';
 import {migrationEnds, replicationEnds} from '../../../model/workload/traffic/networks.ts';
-import {asNote, isProxmox, NOT_PROXMOX} from '../_breach.ts';
+import {asNote, isProxmox, NOT_PROXMOX} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 

@@ -11,7 +11,7 @@ import {guestFates} from '../../../model/workload/placement.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {outcomeFlags} from '../_flags.ts';
 
 const TEXT = {
 	unstated: 'The design does not give the memory of nodes and guests.',

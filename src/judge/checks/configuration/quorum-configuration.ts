@@ -4,7 +4,7 @@ import type {Cluster} from '../../../model/network/cluster.types.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {outcomeFlags} from '../_flags.ts';
 import {mayFenceInLoop} from '../../../model/network/queries/fencing.ts';
 
 const TEXT = {

@@ -1,4 +1,4 @@
-import {asNote, isProxmox, NOT_PROXMOX} from '../_breach.ts';
+import {asNote, isProxmox, NOT_PROXMOX} from '../_vendor-rules.ts';
 import {failed, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 

@@ -14,7 +14,7 @@ import type {CheckInput, CheckOutcome} from '../check.types.ts';
 import {roundedMs} from '../_words.ts';
 import {type LoadedFallback, loadedFallback} from './_fallback.ts';
 import {describeLoadCause, slowestUnderLoad, type LoadedAnswer} from './_loaded.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 
 export type LoadFigures = {

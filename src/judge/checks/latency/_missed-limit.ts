@@ -11,7 +11,7 @@ import type {CheckOutcome} from '../check.types.ts';
 import {fallbackLinks} from './_fallback.ts';
 import {linkBudgets, ringBudgets} from './_ranges.ts';
 import {hasTolerance, isBlockingMiss, type RttMiss, TOLERATED} from './_tolerance.ts';
-import {slowPathAdvice} from './_way-out.ts';
+import {slowPathAdvice} from './_speed-advice.ts';
 
 export function judgeMissedLimit(
 	network: Network,

@@ -35,7 +35,7 @@ import {
 import {resetsNodes} from './_loaded.ts';
 import {ringAndStorage} from './ring-and-storage.ts';
 import {ringUnderLoad} from './ring-under-load.ts';
-import {readOutcomeFlags} from '../_switches.ts';
+import {readOutcomeFlags} from '../_flags.ts';
 
 type LoadDoubt = {
 	readonly sinceMs: number;

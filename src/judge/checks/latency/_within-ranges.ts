@@ -18,8 +18,8 @@ import {
 	describeHowToMeasure,
 	isFullyPinged,
 } from './_ranges.ts';
-import {ifNotBelowTwoMs, ifTooSlow} from './_way-out.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {ifNotBelowTwoMs, ifTooSlow} from './_speed-advice.ts';
+import {outcomeFlags} from '../_flags.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {askWithWayOut} from '../_request.ts';
 

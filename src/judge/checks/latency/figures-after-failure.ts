@@ -16,7 +16,7 @@ import {storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
 import {calculateTokenTiming} from './_latency.ts';
 import {isRttGate} from '../../../model/network/rtt-gate.ts';
 import {judgedRingDetours} from './_fallback.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 import {sum} from '../../../core/lists.ts';
 import {pathLoss} from '../../../model/network/delays/path-loss.ts';

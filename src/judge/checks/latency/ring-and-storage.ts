@@ -24,9 +24,9 @@ import {listed, joined, oneOrMany} from '../../../core/text.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {bottleneckBeneathTunnels, cephBottleneck} from './_starved-by-ceph.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
-import {asNote} from '../_breach.ts';
+import {asNote} from '../_vendor-rules.ts';
 import {loadMatters} from './_loaded.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {outcomeFlags} from '../_flags.ts';
 
 const TEXT = {
 	noStorage: 'No storage traffic crosses the network.',

@@ -9,11 +9,11 @@ import {
 	worstRoundTrip,
 } from '../../../model/workload/traffic/round-trips.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
-import {asNote} from '../_breach.ts';
+import {asNote} from '../_vendor-rules.ts';
 import {RESET_CELLS} from '../_caveats.ts';
 import {NO_CLUSTER, notApplicable} from '../_outcome.ts';
 import {requirementsFor} from '../_requirements.ts';
-import {outcomeFlags, readOutcomeFlags} from '../_switches.ts';
+import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 import type {Caveat, Check, CheckOutcome} from '../check.types.ts';
 import {findSustainedTrip, type LoadFigures, loadFiguresOf, toLoadValues} from './_load-figures.ts';
 import {type NamedTrips, judgeLoadFigures, RESET_TEXT} from './_load-outcome.ts';

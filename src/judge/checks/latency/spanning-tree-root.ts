@@ -6,7 +6,7 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, requirementsFor} from '../_requirements.ts';
 import {differingTrees, type Tree, type TreeFigure} from './_tree-figures.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {outcomeFlags} from '../_flags.ts';
 
 const TEXT = {
 	oneTree: 'No spanning tree has a random root that decides which cables are blocked.',

@@ -18,8 +18,8 @@ import {
 	formatDelayRange,
 	describeHowToMeasure,
 } from './_ranges.ts';
-import {asNote} from '../_breach.ts';
-import {outcomeFlags, readOutcomeFlags} from '../_switches.ts';
+import {asNote} from '../_vendor-rules.ts';
+import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 

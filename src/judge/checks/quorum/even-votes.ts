@@ -7,7 +7,7 @@ import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, passed, withOutcomeTitle} from '../_outcome.ts';
 import {adviseAddingVote} from '../_words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {asNote} from '../_breach.ts';
+import {asNote} from '../_vendor-rules.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 

@@ -8,7 +8,7 @@ import {statesUsers, whyUnreached} from '../../../model/network/queries/users.ts
 import type {Check} from '../check.types.ts';
 import {missingPathOutcome, missingPathsOf} from '../_missing-path.ts';
 import {evidenceOf, failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {outcomeFlags} from '../_flags.ts';
 import {describeUnreached} from '../../../model/network/queries/unreached-text.ts';
 
 export const usersReachServices: Check = {

@@ -15,7 +15,7 @@ import {
 	withEquivalentFailures,
 } from '../_caveats.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
-import type {FailoverMechanism} from './_switching.ts';
+import type {FailoverMechanism} from './_failover-mechanisms.ts';
 import {listUncoveredFailovers} from './_uncovered.ts';
 
 type Gap = {

@@ -10,7 +10,11 @@ import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
-import {type FailoverMechanism, listFailoverMechanisms, sharedBonds} from './_switching.ts';
+import {
+	type FailoverMechanism,
+	listFailoverMechanisms,
+	sharedBonds,
+} from './_failover-mechanisms.ts';
 
 export type UncoveredFailover = FailoverMechanism & {
 	/** Set if another corosync link avoids the bond's cables, but crosses these switches at their ends. The failover then matters only if one hangs. */

@@ -8,7 +8,7 @@ import {observationsOf} from '../../impact/judging.ts';
 import {evidenceOf, failed, NO_CLUSTER, passed, unknown} from '../_outcome.ts';
 import {roundedMs, nameTests} from '../_words.ts';
 import {tunnelWithGroup} from './_lost-group.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {outcomeFlags} from '../_flags.ts';
 
 const TEXT = {
 	untested: 'No scenario broke and repaired anything in a fully formed cluster.',

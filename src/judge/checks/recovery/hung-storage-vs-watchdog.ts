@@ -20,7 +20,7 @@ import {
 	storagePauses,
 } from '../../../model/workload/storage-pauses.ts';
 import {pausingFailures} from '../_caveats.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {outcomeFlags} from '../_flags.ts';
 
 const TEXT = {
 	noLeases: 'No watchdog guards leases on a shared disk.',

@@ -1,7 +1,7 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
-import {aloneReadyAfterMs, readyAfterMs} from './_switching.ts';
+import {aloneReadyAfterMs, readyAfterMs} from './_failover-mechanisms.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 
 const TEXT = {

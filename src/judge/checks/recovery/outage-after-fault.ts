@@ -9,7 +9,7 @@ import {evidenceOf, failed, notApplicable, passed, unknown, withOutcomeTitle} fr
 import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
 import {singleFaults} from '../_single-faults.ts';
 import {roundedMs, nameTests} from '../_words.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 
 const TEXT = {

@@ -9,7 +9,7 @@ import {
 	listWatchdogResets,
 	type WatchdogReset,
 	runsWithGuests,
-} from '../_guests.ts';
+} from '../_guest-downtime.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {nodesText} from '../../../engines/outcome/words.ts';
 import {listed} from '../../../core/text.ts';

@@ -6,7 +6,11 @@ import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, formatRequirementLimit, lowestLimit} from '../_requirements.ts';
-import {listGuestDowntimes, type GuestDowntimeInFault, leftToSimulator} from '../_guests.ts';
+import {
+	listGuestDowntimes,
+	type GuestDowntimeInFault,
+	leftToSimulator,
+} from '../_guest-downtime.ts';
 import {roundedMs, nameTests} from '../_words.ts';
 import {timeMs} from '../../../model/network/times.ts';
 import {figures} from '../_figures.ts';

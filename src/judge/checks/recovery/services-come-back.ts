@@ -19,9 +19,9 @@ import {
 	listWatchdogResets,
 	type GuestDowntimeInFault,
 	type WatchdogReset,
-} from '../_guests.ts';
+} from '../_guest-downtime.ts';
 import {guestsText} from '../../../engines/outcome/words.ts';
-import {describeRowFindings} from '../_remedies.ts';
+import {describeRowFindings} from '../_row-findings.ts';
 import {roundedMs, nameTests, describeWorstRun} from '../_words.ts';
 import {joinRowTitles} from '../storage/_storage-outages.ts';
 

@@ -4,7 +4,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed} from '../_outcome.ts';
-import {runsWithGuests} from '../_guests.ts';
+import {runsWithGuests} from '../_guest-downtime.ts';
 
 const TEXT = {
 	notTried: 'No scenario shut a node down in maintenance mode or under the `migrate` policy.',

@@ -4,7 +4,7 @@ import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {failoverGaps, gapCaveat} from './_gaps.ts';
 import {reformMsOf} from './_reform.ts';
-import {listFailoverMechanisms, COVERED_TITLE} from './_switching.ts';
+import {listFailoverMechanisms, COVERED_TITLE} from './_failover-mechanisms.ts';
 import {listUncoveredFailovers, whyUncovered} from './_uncovered.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';

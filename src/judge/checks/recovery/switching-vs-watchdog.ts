@@ -6,7 +6,7 @@ import {failed, notApplicable, passed, withOutcomeTitle} from '../_outcome.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
 import {failoverGaps, gapCaveat, tunnelGaps} from './_gaps.ts';
-import {listFailoverMechanisms, COVERED_TITLE} from './_switching.ts';
+import {listFailoverMechanisms, COVERED_TITLE} from './_failover-mechanisms.ts';
 import {
 	switchesText,
 	type UncoveredFailover,

@@ -1,5 +1,5 @@
 import {formatDurationMs} from '../../../core/units.ts';
-import {asNote, isProxmox, NOT_PROXMOX} from '../_breach.ts';
+import {asNote, isProxmox, NOT_PROXMOX} from '../_vendor-rules.ts';
 import {failed, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {reformMsOf, reformRemedy, describeReformTime} from './_reform.ts';

@@ -5,7 +5,7 @@ import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {reformMsOf, reformRemedy, describeReformTime} from './_reform.ts';
 import {figures, readCheckFigures} from '../_figures.ts';
-import {outcomeFlags, readOutcomeFlags} from '../_switches.ts';
+import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 
 /** Proxmox VE's limit for token and consensus together in a cluster with HA. */
 const LIMIT_MS = 45_000;

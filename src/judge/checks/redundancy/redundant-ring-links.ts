@@ -9,10 +9,10 @@ import {isRented} from '../../../model/network/queries/rented.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {shareSegment} from '../../../model/network/queries/shared-segments.ts';
 import type {Check} from '../check.types.ts';
-import {asNote} from '../_breach.ts';
+import {asNote} from '../_vendor-rules.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {sharedParts} from '../_shared-parts.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 
 const TEXT = {

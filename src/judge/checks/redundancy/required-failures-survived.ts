@@ -4,7 +4,7 @@ import {buildImpactTable, groupRowsIntoFindings, hasNothingToJudge} from '../../
 import {describeHowToAccept} from '../../impact/words/index.ts';
 import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
-import {causesValue, describeRowFindings} from '../_remedies.ts';
+import {causesValue, describeRowFindings} from '../_row-findings.ts';
 import {describeRowEvidence} from '../_words.ts';
 
 const TEXT = {

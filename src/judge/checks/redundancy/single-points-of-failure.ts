@@ -8,7 +8,7 @@ import {
 } from '../../impact/judging.ts';
 import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, NO_CLUSTER, passed} from '../_outcome.ts';
-import {causesValue, describeRowFindings} from '../_remedies.ts';
+import {causesValue, describeRowFindings} from '../_row-findings.ts';
 
 const TEXT = {
 	none: (failures: number, site?: string) =>

@@ -3,7 +3,7 @@ import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {roundedMs, nameTests} from '../_words.ts';
-import {type GuestOverlap, listGuestOverlaps} from '../_guests.ts';
+import {type GuestOverlap, listGuestOverlaps} from '../_guest-downtime.ts';
 import {tellsHolders} from '../../../engines/interface/guest-spans.ts';
 
 const TEXT = {

@@ -6,9 +6,9 @@ import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed} from '../_outcome.ts';
 import {findPossibleSplit} from '../_possible-split.ts';
-import {runsWithGuests, type GuestOverlap, listGuestOverlaps} from '../_guests.ts';
+import {runsWithGuests, type GuestOverlap, listGuestOverlaps} from '../_guest-downtime.ts';
 import {roundedMs, nameTests} from '../_words.ts';
-import {outcomeFlags} from '../_switches.ts';
+import {outcomeFlags} from '../_flags.ts';
 
 const TEXT = {
 	noServices: 'The cluster moves no guests of this design.',

@@ -2,7 +2,7 @@ import {formatBytes} from '../../../core/quantity-text.ts';
 import {counted} from '../../../core/text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
-import {asNote, noteAtHome} from '../_breach.ts';
+import {asNote, noteAtHome} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 

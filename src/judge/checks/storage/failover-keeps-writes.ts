@@ -3,7 +3,7 @@ import {guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
-import {asNote} from '../_breach.ts';
+import {asNote} from '../_vendor-rules.ts';
 
 const TEXT = {
 	noDrbd: 'The design has no replicated DRBD resource.',

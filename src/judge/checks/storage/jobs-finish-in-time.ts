@@ -5,7 +5,7 @@ import {guestsByNode} from '../../../model/workload/traffic/flows.ts';
 import {listLongestJobs, type TrafficJob} from '../../../model/workload/traffic/jobs.ts';
 import {channelTitle} from '../../../model/workload/traffic/share.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
-import {asNote} from '../_breach.ts';
+import {asNote} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
 import {missingPathOutcome} from '../_missing-path.ts';
 import {jobValues} from './_job-figures.ts';

@@ -6,7 +6,7 @@ import {distinctStorageDetours, storagePaths} from '../../../model/workload/stor
 import {overlaysOn, pathFigures} from '../../../model/network/queries/figures.ts';
 import type {StoragePath} from '../../../model/network/queries/storage-paths.ts';
 import type {Check} from '../check.types.ts';
-import {noteAtHome} from '../_breach.ts';
+import {noteAtHome} from '../_vendor-rules.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
 const TEXT = {

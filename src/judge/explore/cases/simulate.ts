@@ -18,7 +18,7 @@ import type {PlannedRun, PlannedStep} from '../../../engines/scenario/plan.types
 import {runScenarios} from '../../../engines/scenario/runner.ts';
 import {createSimulator} from '../../../engines/simulator/simulator.ts';
 import type {CaseFinding} from './finding.schema.ts';
-import {readSettledStates} from './rest.ts';
+import {readSettledStates} from './settled-state.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';

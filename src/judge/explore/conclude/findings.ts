@@ -6,7 +6,7 @@ import {
 } from '../../impact/forecast/index.ts';
 import type {Row} from '../../impact/index.ts';
 import {type GuestOutage, usedGuests} from '../../impact/judging.ts';
-import {findFurtherViolations} from './beyond.ts';
+import {findFurtherViolations} from './further-violations.ts';
 import {findOverruledForecasts} from './overruled.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';

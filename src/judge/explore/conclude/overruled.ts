@@ -3,7 +3,7 @@ import {severityOf} from '../../impact/index.ts';
 import {judgeExploredFailure} from '../../impact/judging.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import {caseAnswer, guestsCaseAnswer} from '../run/tasks.ts';
-import type {SearchEvidence} from './beyond.ts';
+import type {SearchEvidence} from './further-violations.ts';
 
 export function findOverruledForecasts({
 	network,

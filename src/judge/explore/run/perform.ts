@@ -1,6 +1,6 @@
 /** Answers one job of a search. The same setting and job give the same answer in any thread and on any machine. */
 import {effectsOfSteps} from '../../../engines/scenario/step-effects.ts';
-import {simulateGuests} from '../cases/guests.ts';
+import {simulateGuests} from '../cases/simulate-guests.ts';
 import {type CaseRequest, simulateCase} from '../cases/simulate.ts';
 import {type Menu, menuFor} from '../random/menu.ts';
 import {drawSchedule} from '../random/draw.ts';

@@ -10,7 +10,7 @@ import {
 	type ScenarioJob,
 } from '../../../engines/scenario/isolated.ts';
 import {judge, type Judgement} from '../../scoring/judge.ts';
-import {isSimulated} from '../../../engines/simulator/lacks.ts';
+import {isSimulated} from '../../../engines/simulator/unsupported.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import {costsOf, type GuestOutage, guestOutagesOf} from '../../impact/judging.ts';
 import {loadDefaultSuite} from '../../../engines/scenario/suite.ts';

@@ -19,7 +19,7 @@ export {
 } from './model/cluster-outcome.ts';
 export {compileStatic, type StaticModel} from './model/model.ts';
 export {createWalker, type Walker} from './model/walker.ts';
-export {forecastSurvivingStates} from './standing.ts';
-export type {SurvivingState} from './standing.types.ts';
+export {forecastSurvivingStates} from './surviving-states.ts';
+export type {SurvivingState} from './surviving-state.types.ts';
 export type {WorkloadSubject, WorkloadEvent} from './workload/subjects.ts';
 export {outcomeOfTroubles} from './workload/troubles.ts';

@@ -26,7 +26,7 @@ import {exemptIf} from '../consequence.ts';
 import type {Loss} from '../consequence.types.ts';
 import {awaitsFence} from '../../../model/network/queries/fencing.ts';
 import {WAITS_FOR_FENCE} from '../fenced.ts';
-import {fromReplica, isCutOffAlone} from '../guests.ts';
+import {fromReplica, isCutOffAlone} from '../guest-losses.ts';
 import type {ObservedFault} from './fault.ts';
 import {losesMember, sharesAnything, whyNoQuorum} from '../votes.ts';
 import {endsWithFault, lastingSplits} from '../../../engines/outcome/harm/splits.ts';

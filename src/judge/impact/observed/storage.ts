@@ -12,7 +12,7 @@ import {
 } from '../../../engines/outcome/harm/downtime.ts';
 import {manualStartExemption} from '../consequence.ts';
 import type {Loss} from '../consequence.types.ts';
-import {withoutDisk} from '../guests.ts';
+import {withoutDisk} from '../guest-losses.ts';
 import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {hasUnseenPause} from '../../../engines/outcome/ceph/blind-spots.ts';

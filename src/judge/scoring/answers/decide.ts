@@ -1,6 +1,6 @@
 /** Decides the three answers: latency, quorum and guests. They are stored in the result with their sentences, and every format shows them as they are. */
 import type {AnswerFacts, AnswerInput} from './answers.types.ts';
-import {decideGuestsAnswer} from './guests.ts';
+import {decideGuestsAnswer} from './guest-availability.ts';
 import {decideLatencyAnswer} from './latency.ts';
 import {decideQuorumAnswer} from './quorum.ts';
 import type {Answers} from './schema.ts';

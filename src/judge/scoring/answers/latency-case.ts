@@ -1,7 +1,7 @@
 /** What the sentences of the latency answer are written from, and the words that they share. */
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import type {Requirement} from '../../../model/network/network.types.ts';
-import {readOutcomeFlags} from '../../checks/_switches.ts';
+import {readOutcomeFlags} from '../../checks/_flags.ts';
 import type {Finding} from '../findings/read.ts';
 import type {AnswerInput, AnswerRoundTrips} from './answers.types.ts';
 import type {Range} from './schema.ts';

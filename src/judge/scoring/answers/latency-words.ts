@@ -18,11 +18,11 @@ import {
 	TARGET_TEXT,
 } from './latency-case.ts';
 import type {Range} from './schema.ts';
-import {describeNotAssured, describeUnconfirmed, type AnswerSentences} from './standing.ts';
+import {describeNotAssured, describeUnconfirmed, type AnswerSentences} from './state-and-mark.ts';
 import {isFatal} from '../findings/draft.ts';
 import {titleAsClause} from '../findings/read.ts';
 import {findCheckFigures} from '../../checks/_figures.ts';
-import {readOutcomeFlags} from '../../checks/_switches.ts';
+import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {TARGET_RTT_MS, missesTarget, mayMissTarget} from '../../../model/network/two-ms.ts';
 import {rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 

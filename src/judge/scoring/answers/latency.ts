@@ -10,8 +10,8 @@ import type {AnswerInput, AnswerRoundTrips} from './answers.types.ts';
 import {type LatencyCase, sharesWithStorage, type LatencySituation} from './latency-case.ts';
 import {latencySentences} from './latency-words.ts';
 import type {LatencyAnswer, Range} from './schema.ts';
-import {isUnformed, decideStateAndMark, type AnswerState, addAnswerText} from './standing.ts';
-import {readOutcomeFlags} from '../../checks/_switches.ts';
+import {isUnformed, decideStateAndMark, type AnswerState, addAnswerText} from './state-and-mark.ts';
+import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {
 	isBelowTarget,
 	missesTarget,

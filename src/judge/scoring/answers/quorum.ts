@@ -28,7 +28,7 @@ import {
 	toleratedText,
 	answerWithoutTable,
 	addAnswerText,
-} from './standing.ts';
+} from './state-and-mark.ts';
 
 type SplitBrain = QuorumAnswer['splitBrain'];
 

@@ -12,7 +12,7 @@ import {
 	onlyPauses,
 } from '../../impact/words/index.ts';
 import type {AnswerInput} from './answers.types.ts';
-import {isUnformed, type AnswerState, type UnwordedAnswer} from './standing.ts';
+import {isUnformed, type AnswerState, type UnwordedAnswer} from './state-and-mark.ts';
 
 type SilentException = {
 	/** Such as `all 3 guests stop`. */

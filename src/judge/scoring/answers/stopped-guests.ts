@@ -5,7 +5,7 @@ import {losesQuorum, readEffect, type Row} from '../../impact/index.ts';
 import {countGuests, partName, withoutRedundantDaemons} from '../../impact/words/index.ts';
 import type {AnswerInput} from './answers.types.ts';
 import {nameDecidingParts} from './part-names.ts';
-import {keepWorstRows, toleratedText} from './standing.ts';
+import {keepWorstRows, toleratedText} from './state-and-mark.ts';
 
 /** Whether a node takes only its own guests down, and nobody promised to restart them. */
 export const isWithoutHa = (row: Row): boolean =>

@@ -17,7 +17,7 @@ import {
 import type {WithFindings} from '../findings/read.ts';
 import {describeMargin, TARGET_TEXT} from './latency-case.ts';
 import type {StorageLatency} from './schema.ts';
-import {decideStateAndMark, addAnswerText} from './standing.ts';
+import {decideStateAndMark, addAnswerText} from './state-and-mark.ts';
 
 const NOTHING_WAITS = 'No limit applies: there is no corosync, and no write waits for the network.';
 

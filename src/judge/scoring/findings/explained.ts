@@ -10,7 +10,7 @@ import {failureKind} from '../../../model/network/failure-ids.ts';
 import type {CheckResult} from '../result.types.ts';
 import {type FindingDraft, compareFindingSeverity, isFatal, mergeFindings} from './draft.ts';
 import {findingOfCheck, isOfCheck, titleAsClause} from './read.ts';
-import {readOutcomeFlags} from '../../checks/_switches.ts';
+import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {readCheckFigures, splitFailureIds} from '../../checks/_figures.ts';
 import {failuresOfRelays} from '../../checks/recovery/address-vs-tunnel.ts';
 import {pauseBeyondLeases} from '../../checks/recovery/hung-storage-vs-watchdog.ts';

@@ -5,7 +5,7 @@ import {damagesData, readEffect, type Row, takesEveryGuest} from '../../impact/i
 import type {CheckResult} from '../result.types.ts';
 import type {FindingDraft} from './draft.ts';
 import type {Finding} from './schema.ts';
-import {readOutcomeFlags} from '../../checks/_switches.ts';
+import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {readCheckFigures} from '../../checks/_figures.ts';
 
 type Harm = NonNullable<Finding['harm']>;

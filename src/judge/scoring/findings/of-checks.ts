@@ -17,7 +17,7 @@ import type {NotUp} from './not-up.ts';
 import {REQUIRED_FAILURES_CHECK} from './of-failures.ts';
 import {findingOfCheck, isNoted, UNTESTED} from './read.ts';
 import {markAsUntried} from './untried.ts';
-import {readOutcomeFlags} from '../../checks/_switches.ts';
+import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {readCheckFigures, splitFailureIds} from '../../checks/_figures.ts';
 
 type Rule = Partial<Pick<Check, 'id' | 'finds' | 'followsFrom' | 'explains' | 'readsTable'>>;

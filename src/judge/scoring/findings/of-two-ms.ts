@@ -13,7 +13,7 @@ import {roundLimitMs} from '../../checks/_words.ts';
 import {designedRttMsMax} from '../../checks/latency/_latency.ts';
 import {withPlatformWarning} from '../../checks/latency/_missed-limit.ts';
 import {findUsualReply, ringBudgets} from '../../checks/latency/_ranges.ts';
-import {adviceForTwoMs, ifNotBelowTwoMs} from '../../checks/latency/_way-out.ts';
+import {adviceForTwoMs, ifNotBelowTwoMs} from '../../checks/latency/_speed-advice.ts';
 import type {Latency} from '../latency.schema.ts';
 import {entryOfCheck} from './accepted-checks.ts';
 import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';

@@ -8,7 +8,7 @@ import type {CheckId} from '../../../model/network/check-ids.ts';
 import {FAILURES_JUDGED_MAX, failuresDemanded} from '../../impact/judging.ts';
 import type {CheckResult} from '../result.types.ts';
 import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
-import {readOutcomeFlags} from '../../checks/_switches.ts';
+import {readOutcomeFlags} from '../../checks/_flags.ts';
 
 /** Why a limit was not used, and what to do instead of removing it. */
 type Obstacle = {readonly why: string; readonly instead: string};

@@ -2,7 +2,7 @@
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {CheckResult} from '../result.types.ts';
 import type {Finding} from './schema.ts';
-import {readOutcomeFlags} from '../../checks/_switches.ts';
+import {readOutcomeFlags} from '../../checks/_flags.ts';
 
 type Questions = Finding['questions'];
 type ByCheck = Readonly<Partial<Record<CheckId, Questions>>>;

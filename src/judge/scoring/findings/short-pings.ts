@@ -3,7 +3,7 @@
  * such pings stays as an open question. For example, ten fast replies do not clear a line whose estimate misses the limit.
  */
 import type {Network} from '../../../model/network/network.types.ts';
-import {ifTooSlow} from '../../checks/latency/_way-out.ts';
+import {ifTooSlow} from '../../checks/latency/_speed-advice.ts';
 import type {Latency} from '../latency.schema.ts';
 import {latencyOf} from '../latency.ts';
 import type {CheckResult} from '../result.types.ts';

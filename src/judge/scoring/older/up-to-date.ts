@@ -3,7 +3,12 @@ import {losesQuorum, type Row} from '../../impact/index.ts';
 import type {AnswerInput} from '../answers/answers.types.ts';
 import {decideAnswers} from '../answers/decide.ts';
 import type {StoredAnswer, Answers} from '../answers/schema.ts';
-import {findingsOn, isUnformed, decideStateAndMark, addAnswerText} from '../answers/standing.ts';
+import {
+	findingsOn,
+	isUnformed,
+	decideStateAndMark,
+	addAnswerText,
+} from '../answers/state-and-mark.ts';
 import {ACCESS_UNCHECKED, isAccessUnchecked} from '../answers/unchecked-access.ts';
 import {compareFindingSeverity, DRAFT_DEFAULTS} from '../findings/draft.ts';
 import {

@@ -37,7 +37,7 @@ import type {ScenarioResult} from '../result.types.ts';
 import {demandedRoundTrips, judgeByRequirements} from './by-requirements.ts';
 import {type TestHarm, findUnmentionedHarm} from './harm.ts';
 import {findBrokenPremises} from './premises.ts';
-import {findExplainingStall} from './stall-excuse.ts';
+import {findExplainingStall} from './host-stalls.ts';
 
 export type AssessedRun = {
 	readonly run: ScenarioRun;

@@ -9,7 +9,7 @@ import type {Path} from './path.types.ts';
 import {ringPath} from './reach.ts';
 import {removalOf} from './removal.ts';
 import type {StoragePath} from './storage-paths.ts';
-import {hitBy, type PathNeed, needsOfPath} from './ways.ts';
+import {hitBy, type PathNeed, needsOfPath} from './path-needs.ts';
 
 export type Detour = StoragePath & {
 	readonly failure: FailureDomain;

@@ -12,7 +12,7 @@ import {
 	type ColouredGraph,
 } from '../symmetry/exchange.ts';
 import {buildSymmetryGraph, vertexKey, type SymmetryGraph} from '../symmetry/graph.ts';
-import {coversLoad, heaviestFirst, guestLoadOf, type GuestLoad} from '../symmetry/guests.ts';
+import {coversLoad, heaviestFirst, guestLoadOf, type GuestLoad} from '../symmetry/guest-kinds.ts';
 import {namelessForm} from '../symmetry/nameless.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {movedGuests} from './moved-guests.ts';

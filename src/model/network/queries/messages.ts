@@ -7,7 +7,7 @@ import {hasLostQuerier} from './multicast-groups.ts';
 import {hearersOf, pathTo} from './path.ts';
 import type {Arrival, Path} from './path.types.ts';
 import type {Removal} from './removal.ts';
-import {type PathNeed, needsOfPath} from './ways.ts';
+import {type PathNeed, needsOfPath} from './path-needs.ts';
 
 /** One member of a ring, with its address on it. */
 export type RingEnd = Ring['addresses'][number];

@@ -6,8 +6,8 @@ import {courseOf, type Course} from './legs.ts';
 import {pathTo} from './path.ts';
 import type {PathQuestion} from './path.types.ts';
 import type {Removal} from './removal.ts';
-import {opensNoNewPaths} from './steady.ts';
-import {hitBy, type PathNeed, needsOfPath} from './ways.ts';
+import {opensNoNewPaths} from './no-new-paths.ts';
+import {hitBy, type PathNeed, needsOfPath} from './path-needs.ts';
 
 export function stillReaches(
 	network: Network,

@@ -11,8 +11,8 @@ import type {Network} from '../network.types.ts';
 import {messageRoute, needsOfMessages, type RingEnd} from './messages.ts';
 import {canLoseQuerier} from './multicast-groups.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
-import {opensNoNewPaths} from './steady.ts';
-import {hitBy, type PathNeed} from './ways.ts';
+import {opensNoNewPaths} from './no-new-paths.ts';
+import {hitBy, type PathNeed} from './path-needs.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {memberIds} from './lookup.ts';
 

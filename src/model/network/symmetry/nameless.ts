@@ -21,7 +21,7 @@ import {speakingBridges} from '../queries/spanning-tree.ts';
 import {stepThrough, tunnelsFrom} from '../queries/tunnel-steps.ts';
 import {viewOf} from '../queries/view.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
-import {guestKinds} from './guests.ts';
+import {guestKinds} from './guest-kinds.ts';
 
 /** The keys whose strings are names, with the kind of part that they name. All other strings are plain values, which no swap may change. */
 export const KINDS_OF_NAMES: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 /** Ranks the failures that were simulated on the design by how well they explain the logs. */
 import {groupBy} from '../../../core/group-by.ts';
-import {signatureSimilarity, type LogSignatures, signatureWeight} from './marks.ts';
+import {signatureSimilarity, type LogSignatures, signatureWeight} from './log-signatures.ts';
 
 export type SimulatedFailure<Failure> = {
 	readonly failure: Failure;

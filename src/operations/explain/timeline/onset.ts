@@ -4,7 +4,7 @@ import type {Absence} from './absences.ts';
 import type {LossKind} from '../weighing/causes.ts';
 import {type NodeStop, WATCHDOG_RESET_MS} from './node-stops.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import {type BreakExtent, findBreakExtent} from './reach.ts';
+import {type BreakExtent, findBreakExtent} from './break-extent.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import {isSameRingAgain} from '../reading/memberships.ts';
 import {indexAt, itemsBetween} from '../reading/time-search.ts';

@@ -2,7 +2,7 @@
 import type {Absence} from '../timeline/absences.ts';
 import {type Fit, FITS, SLACK_MS} from './fit.ts';
 import type {Observation} from '../reading/observation.types.ts';
-import type {BreakExtent} from '../timeline/reach.ts';
+import type {BreakExtent} from '../timeline/break-extent.ts';
 import {type ClusterLog, loggedBy} from '../reading/cluster-log.ts';
 import type {Suspicion} from './suspicion.types.ts';
 import {itemsBetween} from '../reading/time-search.ts';

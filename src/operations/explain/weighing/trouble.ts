@@ -8,7 +8,7 @@ import {FITS, isShared, NEAR_MS, type Weighed, weighedBy} from './fit.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import {isSymptom, type ReconstructedCluster, type Onset} from '../timeline/onset.ts';
 import {type PortContext, portFits} from './ports.ts';
-import {type BreakExtent, findBreakExtent} from '../timeline/reach.ts';
+import {type BreakExtent, findBreakExtent} from '../timeline/break-extent.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import {AT_A_JOIN, RETRANSMITS_MIN} from '../timeline/retransmits.ts';
 import {indexAt, itemsBetween} from '../reading/time-search.ts';

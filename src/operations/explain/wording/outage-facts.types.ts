@@ -2,7 +2,7 @@
 import type {Absence} from '../timeline/absences.ts';
 import type {NodeStop} from '../timeline/node-stops.ts';
 import type {Outage} from '../timeline/outages.ts';
-import type {BreakExtent} from '../timeline/reach.ts';
+import type {BreakExtent} from '../timeline/break-extent.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 
 export type OutageFacts = ClusterLog & {

@@ -1,7 +1,7 @@
 /** Describes where the fault was, as far as the pattern of losses shows it. */
 import {formatNameList} from '../../../engines/outcome/words.ts';
 import type {Pattern} from '../explanation.types.ts';
-import type {BreakExtent} from '../timeline/reach.ts';
+import type {BreakExtent} from '../timeline/break-extent.ts';
 
 export function describeFaultLocation(
 	reach: BreakExtent | null,

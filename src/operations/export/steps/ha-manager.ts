@@ -10,7 +10,7 @@ import {checkThat, runOn} from '../../procedures/shell.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
-import {guestNamesOf} from './guests.ts';
+import {guestNamesOf} from './create-guests.ts';
 
 export function haManagerStep({network}: ExportContext): SetupStep | null {
 	const version = proxmoxVersion(network);

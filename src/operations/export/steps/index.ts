@@ -6,7 +6,7 @@ import {backupStep} from './backup.ts';
 import {clusterStep} from './cluster.ts';
 import {corosyncSettingsStep} from './corosync-settings.ts';
 import {firewallStep} from './firewall.ts';
-import {guestsStep} from './guests.ts';
+import {guestsStep} from './create-guests.ts';
 import {haManagerStep} from './ha-manager.ts';
 import {migrationStep} from './migration.ts';
 import {networkStep} from './network.ts';

@@ -10,7 +10,7 @@ import {isRhel, proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {pcsLogin} from './cluster.ts';
-import {guestNamesOf} from './guests.ts';
+import {guestNamesOf} from './create-guests.ts';
 
 export function fencingStep({network}: ExportContext): SetupStep | null {
 	const fencing = network.cluster?.fencing ?? null;

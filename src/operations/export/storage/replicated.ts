@@ -7,7 +7,7 @@ import {checkThat, runOn} from '../../procedures/shell.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
-import {guestNamesOf} from '../steps/guests.ts';
+import {guestNamesOf} from '../steps/create-guests.ts';
 import {nodesFlag} from './_proxmox.ts';
 
 type Guest = StorageConfigs['replicated'];

@@ -8,7 +8,7 @@ import {withBroadcastMeshes} from './broadcast.ts';
 import type {RingLink, ImportedNode} from './cluster.types.ts';
 import {configuredNodes, newestConfiguration} from './corosync.ts';
 import {withGatewaysInside, withRouters, type NeededRoute} from './gateways.ts';
-import {withAssumedNics, withOuterNetwork} from './grounded.ts';
+import {withAssumedNics, withOuterNetwork} from './assumed-nics.ts';
 import {withNodelist} from './members.ts';
 import {compareMtus} from './mtus.ts';
 import {resolved} from './names.ts';

@@ -6,7 +6,7 @@ import {guestsText} from '../../../engines/outcome/words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {scheduleOf} from '../../procedures/blocks.ts';
-import {nameInProxmox, vmidLookup} from '../../procedures/guests.ts';
+import {nameInProxmox, vmidLookup} from '../../procedures/stop-or-migrate-guests.ts';
 import {isProxmoxNode, proxmoxVersion} from '../../procedures/servers.ts';
 import {BY_HAND, runOn} from '../../procedures/shell.ts';
 import type {PlanStep} from '../../procedures/step.types.ts';

@@ -6,7 +6,7 @@ import {guestsText} from '../../../engines/outcome/words.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {isProxmoxNode} from '../../procedures/servers.ts';
-import {listing, recoveryLines} from '../../procedures/guests.ts';
+import {listing, recoveryLines} from '../../procedures/stop-or-migrate-guests.ts';
 import {BY_HAND, runOn} from '../../procedures/shell.ts';
 import type {PlanStep} from '../../procedures/step.types.ts';
 import type {ChangeScope} from './scope.ts';

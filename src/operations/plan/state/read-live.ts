@@ -12,11 +12,11 @@ import {collect, type InputFile, joinFacts, type MachineFiles} from '../../impor
 import {otherCephServicesOf} from '../../import/parts/ceph-services.ts';
 import {createNotes} from '../../../model/draft/import-notes.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {readGuests} from './guests.ts';
+import {readGuests} from './locate-guests.ts';
 import type {Live} from './live.types.ts';
 import {lostParts} from './lost-parts.ts';
 import {readCorosync, serverAt, statesOf} from './members.ts';
-import {readReportTimes} from './taken.ts';
+import {readReportTimes} from './report-age.ts';
 import {readWarnings} from './warnings.ts';
 
 /** @throws RingproofError (65) where the files hold nothing that a reader knows */

@@ -13,7 +13,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {Removal} from '../../../model/network/queries/removal.ts';
 import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
 import {statesUsers, whyUnreached} from '../../../model/network/queries/users.ts';
-import {planEvacuation, type Evacuation, withGuestsAt} from '../guests.ts';
+import {planEvacuation, type Evacuation, withGuestsAt} from '../evacuation.ts';
 import {isServer, combineParts} from '../parts.ts';
 import {forecastAll, type PlanStart, underHa} from '../state/start.ts';
 import {hasWatchdogs} from '../../procedures/ha.ts';

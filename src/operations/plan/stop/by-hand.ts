@@ -8,7 +8,7 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import {freeMemoryBytes} from '../../../model/workload/capacity.ts';
 import {haGuests} from '../../../model/workload/ha-rules.ts';
 import {isProxmoxNode} from '../../procedures/servers.ts';
-import {isKeptApartFrom, withGuestsAt} from '../guests.ts';
+import {isKeptApartFrom, withGuestsAt} from '../evacuation.ts';
 import type {StopAssessment} from './assess.ts';
 
 /** The nodes that take guests during the stop. */

@@ -13,8 +13,8 @@ import {
 import {describeWorstLosses} from '../../../judge/impact/words/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import {formatNameList, nodesText} from '../../../engines/outcome/words.ts';
-import {guestWords} from '../../procedures/guests.ts';
-import {whyStuck, withGuestsAt, withoutGuests} from '../guests.ts';
+import {guestWords} from '../../procedures/stop-or-migrate-guests.ts';
+import {whyStuck, withGuestsAt, withoutGuests} from '../evacuation.ts';
 import {formatPartNames, serverPart, combineParts} from '../parts.ts';
 import {hangingGuests, type PlanStart, startOf} from '../state/start.ts';
 import {assessStop, type StopAssessment} from './assess.ts';

@@ -7,11 +7,11 @@ import {guestsText, formatNameList} from '../../../engines/outcome/words.ts';
 import {migrationJob} from '../../../model/workload/traffic/jobs.ts';
 import {isHaManaged} from '../../../engines/interface/cluster-daemons.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
-import {restartsToMove} from '../guests.ts';
+import {restartsToMove} from '../evacuation.ts';
 import {isServer} from '../parts.ts';
 import type {Instruction, PlanStep, StepCost} from '../../procedures/step.types.ts';
 import {noout, okToStop} from '../../procedures/ceph.ts';
-import {guestsMigrated, guestsShutDown, TOOLS} from '../../procedures/guests.ts';
+import {guestsMigrated, guestsShutDown, TOOLS} from '../../procedures/stop-or-migrate-guests.ts';
 import {hasMaintenanceMode, maintenanceMode} from '../../procedures/ha.ts';
 import {
 	backAsBefore,

@@ -2,7 +2,7 @@ import type {Cable} from '../../../model/network/network.types.ts';
 import {isDark} from '../../../report/replay.ts';
 import {px} from '../../../report/drawing/svg.ts';
 import {describeCableState} from '../../story/card.ts';
-import {isSelected, press} from '../hands.ts';
+import {isSelected, press} from '../visitor-actions.ts';
 import {mode, scene, type DrawnDesign} from '../store.ts';
 import {buttonProps} from './button.ts';
 import {middleOf} from '../../../report/picture/lines.ts';

@@ -7,7 +7,7 @@ import {iconShape, outlineShapes, textArea} from '../../../report/picture/shapes
 import {ICON, NAME_CHARACTER_WIDTH} from '../../../report/picture/units.ts';
 import {NAME_MARGIN} from '../../play/layout.ts';
 import {designCard, deviceCard, type NodeCard} from '../../story/card.ts';
-import {isSelected, press} from '../hands.ts';
+import {isSelected, press} from '../visitor-actions.ts';
 import {isReplay, mode, resetsDueMs, scene, shownSecond, type DrawnDesign} from '../store.ts';
 import {buttonProps} from './button.ts';
 import {Shapes, zoom} from './shapes.tsx';

@@ -1,11 +1,11 @@
 /** The running cluster. Every device and cable is a button that says what it is and how it is. */
 import {useLayoutEffect, useRef} from 'preact/hooks';
 import {px} from '../../../report/drawing/svg.ts';
-import {chosen} from '../hands.ts';
+import {chosen} from '../visitor-actions.ts';
 import {isBusy, mode, room, scene, stage, type DrawnDesign} from '../store.ts';
 import {CableButton} from './cable.tsx';
 import {DeviceButton} from './device.tsx';
-import {GuestChips} from './guests.tsx';
+import {GuestChips} from './guest-chips.tsx';
 import {Risks} from './risks.tsx';
 import {Token} from './token.tsx';
 import {WiringHandles} from './wiring.tsx';

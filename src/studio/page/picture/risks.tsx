@@ -1,7 +1,7 @@
 /** Power feeds and other shared risks. While breaking, a click makes one fail. */
 import {letterShapes, riskShapes} from '../../../report/picture/shapes.ts';
-import {listStepsOfFailure} from '../../play/harms.ts';
-import {isInForce, toggleFailureMode} from '../hands.ts';
+import {listStepsOfFailure} from '../../play/failure-modes.ts';
+import {isInForce, toggleFailureMode} from '../visitor-actions.ts';
 import {mode, type DrawnDesign} from '../store.ts';
 import {buttonProps} from './button.ts';
 import {Shapes} from './shapes.tsx';

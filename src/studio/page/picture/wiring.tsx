@@ -6,7 +6,7 @@ import {signal} from '@preact/signals';
 import type {Cable} from '../../../model/network/network.types.ts';
 import type {Point, Rectangle} from '../../../report/picture/picture.types.ts';
 import {px} from '../../../report/drawing/svg.ts';
-import {isSelected} from '../hands.ts';
+import {isSelected} from '../visitor-actions.ts';
 import type {DrawnDesign} from '../store.ts';
 import {edit} from '../work/editing.ts';
 import {layCable} from '../work/cabling.ts';

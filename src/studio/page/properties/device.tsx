@@ -3,7 +3,7 @@ import {arrayWithController, machinePath, writtenMachines} from '../../../model/
 import type {DesignSpec, ServerSpec} from '../../../model/design/design.types.ts';
 import type {StudioEdit} from '../../edit/edit.types.ts';
 import {writtenDevices, endsFrom, linesAt, matesOf, nicOf} from '../../../model/edit/spec.ts';
-import {chosen} from '../hands.ts';
+import {chosen} from '../visitor-actions.ts';
 import type {DrawnDesign} from '../store.ts';
 import {ArrayProperties} from './array.tsx';
 import {ResourceFields} from './cluster.tsx';

@@ -1,6 +1,6 @@
 /** The properties of what is selected, or of the whole cluster. */
 
-import {chosen, type Selection} from '../hands.ts';
+import {chosen, type Selection} from '../visitor-actions.ts';
 import type {DrawnDesign} from '../store.ts';
 import {CableProperties} from './cable.tsx';
 import {ClusterProperties} from './cluster.tsx';

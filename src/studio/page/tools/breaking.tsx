@@ -5,8 +5,8 @@ import {
 	type ClickablePart,
 	type FailureMode,
 	listFailureModes,
-} from '../../play/harms.ts';
-import {isInForce, toggleFailureMode} from '../hands.ts';
+} from '../../play/failure-modes.ts';
+import {isInForce, toggleFailureMode} from '../visitor-actions.ts';
 import {Quality} from './quality.tsx';
 
 export function Breaking({

@@ -1,6 +1,6 @@
 /** The sliders for a cable's delay and packet loss. Both make one fault, which each new setting replaces. */
 import {useState} from 'preact/hooks';
-import {injectFault, healFault} from '../hands.ts';
+import {injectFault, healFault} from '../visitor-actions.ts';
 import {activeFaultSteps} from '../store.ts';
 
 /** The one-way delays on the slider. Beyond the last, no cluster message arrives in time. */

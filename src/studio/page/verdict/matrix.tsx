@@ -8,8 +8,8 @@ import {
 	describeTableMarks,
 } from '../../../report/summary/failure-table.ts';
 import {listSilentNotes} from '../../../report/summary/silent-failures.ts';
-import {listStepsOfFailure} from '../../play/harms.ts';
-import {playAlone} from '../hands.ts';
+import {listStepsOfFailure} from '../../play/failure-modes.ts';
+import {playAlone} from '../visitor-actions.ts';
 import {Prose} from '../prose.tsx';
 import {stage} from '../store.ts';
 

@@ -7,7 +7,7 @@ import type {StudioEdit} from '../../edit/edit.types.ts';
 import type {TextSource, WorkerReply, Request} from '../../play/messages.types.ts';
 import {sendToWorker, listen} from '../channel.ts';
 import {firstDesign} from '../examples.ts';
-import {chosen} from '../hands.ts';
+import {chosen} from '../visitor-actions.ts';
 import {zoom} from '../picture/shapes.tsx';
 import {leaveLab, setMode, setSimulationPaused} from '../simulation.ts';
 import * as store from '../store.ts';

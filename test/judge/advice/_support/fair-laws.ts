@@ -4,7 +4,7 @@ import {isFree} from '../../../../src/app/advise/effort.ts';
 import type {RepairPlan} from '../../../../src/app/advise/plan-repairs.ts';
 import {isRepaired, listRemainingFindings} from '../../../../src/app/advise/repair-outcome.ts';
 import {searchFrom, type Variant, withChanges} from '../../../../src/app/advise/search.ts';
-import type {RepairStep} from '../../../../src/app/advise/stages.ts';
+import type {RepairStep} from '../../../../src/app/advise/repair-steps.ts';
 import {listProblemsOfFinding} from '../../../../src/judge/advice/_problems.ts';
 import {repairsFor} from '../../../../src/judge/advice/index.ts';
 import {

@@ -10,7 +10,7 @@ import {type Design, openDesign} from '../../../../src/app/design/design.ts';
 import type {Proposal} from '../../../../src/judge/advice/_change.ts';
 import {ringBudgets} from '../../../../src/judge/checks/latency/_ranges.ts';
 import {proveNetwork} from '../../../../src/judge/explore/run/prove-network.ts';
-import {isUnformed} from '../../../../src/judge/scoring/answers/standing.ts';
+import {isUnformed} from '../../../../src/judge/scoring/answers/state-and-mark.ts';
 import {isFatal} from '../../../../src/judge/scoring/findings/draft.ts';
 import {gistOf, isOfCheck} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../../../src/judge/scoring/judge.ts';

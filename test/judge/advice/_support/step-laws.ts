@@ -4,7 +4,7 @@ import {costTierOfSet} from '../../../../src/app/advise/effort.ts';
 import {planAroundSplit} from '../../../../src/app/advise/after-split.ts';
 import {isGoodEnough} from '../../../../src/app/advise/repair-outcome.ts';
 import {searchFrom, withChanges} from '../../../../src/app/advise/search.ts';
-import type {RepairStep} from '../../../../src/app/advise/stages.ts';
+import type {RepairStep} from '../../../../src/app/advise/repair-steps.ts';
 import {withProposals} from '../../../../src/app/design/changed-design.ts';
 import {check, openDesign} from '../../../../src/app/index.ts';
 import type {Proposal} from '../../../../src/judge/advice/_change.ts';
@@ -17,7 +17,7 @@ import {specOf} from '../../../../src/model/design/load-design.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
 import {testEditLaws} from './edit-laws.ts';
 import {fairLaws} from './fair-laws.ts';
-import {findUnreportedFindings} from '../../../report/_support/told.ts';
+import {findUnreportedFindings} from '../../../report/_support/unreported-findings.ts';
 import {falseCures, hidingDrawbacks} from './worth-laws.ts';
 
 const forecastOf = (text: string): Judgement =>

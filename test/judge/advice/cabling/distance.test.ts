@@ -7,7 +7,7 @@ import {
 	cableAdvice,
 	distanceAdvice,
 } from '../../../../src/judge/checks/latency/_distance-advice.ts';
-import {slowPathAdvice} from '../../../../src/judge/checks/latency/_way-out.ts';
+import {slowPathAdvice} from '../../../../src/judge/checks/latency/_speed-advice.ts';
 import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import type {DesignSpec} from '../../../../src/model/design/design.types.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';

@@ -10,7 +10,7 @@ import {deriveProposal} from '../../../../src/judge/advice/_proposal.ts';
 import {proposeFasterCables} from '../../../../src/judge/advice/cabling/_upgrade.ts';
 import {ringBesideTunnels} from '../../../../src/judge/advice/corosync/ring-beside-tunnels.ts';
 import {proposalsOf, repairsFor} from '../../../../src/judge/advice/index.ts';
-import {correctMisconfiguration} from '../../../../src/judge/advice/slips/correct-slip.ts';
+import {correctMisconfiguration} from '../../../../src/judge/advice/misconfigurations/correct-slip.ts';
 import {secondController} from '../../../../src/judge/advice/storage/second-controller.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';

@@ -3,7 +3,7 @@ import {readFileSync} from 'node:fs';
 import assert from 'node:assert';
 import test from 'ava';
 import {isFree} from '../../../../src/app/advise/effort.ts';
-import {withUnblockingSteps} from '../../../../src/app/advise/needed-stages.ts';
+import {withUnblockingSteps} from '../../../../src/app/advise/needed-steps.ts';
 import {buildNextSteps} from '../../../../src/app/advise/next-steps.ts';
 import {planRepairs} from '../../../../src/app/advise/plan-repairs.ts';
 import {findPlannedRepair} from '../../../../src/app/advise/planned-repair.ts';
@@ -15,7 +15,7 @@ import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {shippedText} from '../../../_support/networks.ts';
-import {withoutChange} from '../../../../src/app/advise/stages.ts';
+import {withoutChange} from '../../../../src/app/advise/repair-steps.ts';
 
 function searchOf(text: string) {
 	const {network} = openDesign(text);

@@ -12,7 +12,7 @@ import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 
 import {answersOf} from '../../../../src/report/summary/answers.ts';
 import {failureTable} from '../../../../src/report/summary/failure-table.ts';
-import {findUnreportedFindings} from '../../../report/_support/told.ts';
+import {findUnreportedFindings} from '../../../report/_support/unreported-findings.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
 
 /** The names of the properties that do not hold. */

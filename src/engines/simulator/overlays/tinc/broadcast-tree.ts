@@ -9,7 +9,7 @@
 import type {DeviceId} from '../../../../core/ids.ts';
 import {conditionOf} from './condition.ts';
 import {treeNeighbours, type TincEdge} from './graph.ts';
-import {invalidateTincRoutes} from './talk.ts';
+import {invalidateTincRoutes} from './send-meta.ts';
 import type {Tinc, TincNode} from './tinc.types.ts';
 
 /**

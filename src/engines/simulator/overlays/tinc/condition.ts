@@ -3,7 +3,7 @@ import type {DeviceId} from '../../../../core/ids.ts';
 import {isDropped, isParted} from '../../net/fabric.ts';
 import {isWayLossy, isWayOpen} from '../../net/way.ts';
 import {underlayRoute} from '../tunnels.ts';
-import {isActive} from './talk.ts';
+import {isActive} from './send-meta.ts';
 import type {Tinc, TincNode} from './tinc.types.ts';
 
 /** The size of a small packet of the tunnel, such as a ping or a CARP advertisement. */

@@ -8,7 +8,7 @@
 import {wholeSecondsMs} from '../../../../model/cluster/ha/times.ts';
 import {addEdge, deleteEdge, edgeOf, type TincEdge} from './graph.ts';
 import {forgetEdgeFrom, updateReach} from './reach.ts';
-import {sendMeta, broadcastMeta} from './talk.ts';
+import {sendMeta, broadcastMeta} from './send-meta.ts';
 import type {EdgeRequest, Meta, Tinc, TincNode} from './tinc.types.ts';
 
 type Received<Kind> = {readonly meta: Meta; readonly message: EdgeRequest & {readonly kind: Kind}};

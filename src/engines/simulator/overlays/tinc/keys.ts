@@ -5,7 +5,7 @@
  */
 import type {DeviceId} from '../../../../core/ids.ts';
 import {startProbing} from './probes.ts';
-import {invalidateTincRoutes, passOn} from './talk.ts';
+import {invalidateTincRoutes, passOn} from './send-meta.ts';
 import {setTincTimer} from './timers.ts';
 import type {MetaMessage, TincPeer, Tinc, TincNode} from './tinc.types.ts';
 

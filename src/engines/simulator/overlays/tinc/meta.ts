@@ -25,7 +25,7 @@ import {takeEdge, takeEdgeAway, takeListedEdge} from './edges.ts';
 import {addEdge, allEdges, deleteAllEdges, deleteEdge, type TincEdge} from './graph.ts';
 import {takeKey, takeKeyRequest} from './keys.ts';
 import {forgetEdgeFrom, updateReach} from './reach.ts';
-import {invalidateTincRoutes, sendMeta, broadcastMeta} from './talk.ts';
+import {invalidateTincRoutes, sendMeta, broadcastMeta} from './send-meta.ts';
 import {setTincTimer} from './timers.ts';
 import type {Meta, MetaMessage, Tinc, TincNode} from './tinc.types.ts';
 

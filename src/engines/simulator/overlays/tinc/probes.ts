@@ -18,7 +18,7 @@ import {
 	sealedBytes,
 	underlayMtuBytes,
 } from './sizes.ts';
-import {invalidateTincRoutes} from './talk.ts';
+import {invalidateTincRoutes} from './send-meta.ts';
 import {setTincTimer} from './timers.ts';
 import type {TincPeer, UdpProbe, Tinc, TincNode} from './tinc.types.ts';
 

@@ -3,7 +3,7 @@ import type {DeviceId} from '../../../../core/ids.ts';
 import {deleteEdge, edgeOf, hasReverse, nextHops, type TincEdgeEnds} from './graph.ts';
 import {askForKeySoon, giveKey} from './keys.ts';
 import {FRAME_BYTES_MAX} from './sizes.ts';
-import {invalidateTincRoutes, isActive, broadcastMeta} from './talk.ts';
+import {invalidateTincRoutes, isActive, broadcastMeta} from './send-meta.ts';
 import type {Tinc, TincNode} from './tinc.types.ts';
 
 /** tinc's graph(), after an edge has come or gone: nodes that come into reach exchange keys, nodes that leave it are forgotten. */

@@ -7,7 +7,7 @@ import type {DeviceId} from '../../../../core/ids.ts';
 import type {Overlay} from '../../../../model/network/network.types.ts';
 import {paddedBytes, paddingOf} from '../../../../model/network/padding.ts';
 import {FRAME_BYTES_MAX} from '../../../../model/overlays/tinc.ts';
-import {invalidateTincRoutes} from './talk.ts';
+import {invalidateTincRoutes} from './send-meta.ts';
 import type {TincPeer, Tinc, TincNode} from './tinc.types.ts';
 
 export {FRAME_BYTES_MAX};

@@ -30,7 +30,7 @@ import {acceptMeta, checkConnections, connectTo, clearTincNode} from './meta.ts'
 import {moveProbes, takeProbe} from './probes.ts';
 import {canDecryptFrames, straightKey} from './seal.ts';
 import {tincPacketBytesMax} from './sizes.ts';
-import {invalidateTincRoutes} from './talk.ts';
+import {invalidateTincRoutes} from './send-meta.ts';
 import {runOverdueTimers, setTincTimer} from './timers.ts';
 import type {UdpProbe, Tinc, TincNode} from './tinc.types.ts';
 

@@ -3,7 +3,7 @@ import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
 import {memoize, memoizeByList} from '../../core/memoize.ts';
 import {isFillIn} from '../../engines/interface/fill-in.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {readOutcomeFlags} from '../checks/_switches.ts';
+import {readOutcomeFlags} from '../checks/_flags.ts';
 
 type Runs = CheckInput['runs'];
 

@@ -14,14 +14,14 @@ import {isFree, costTierOfSet, weightOfSet} from './effort.ts';
 import {findRepair} from './find-repair.ts';
 import {isGoodEnough, listRemainingFindings, wantsRepair} from './repair-outcome.ts';
 import {addedTo, type RepairSearch, searchFrom, type Variant, withChanges} from './search.ts';
-import {findCorrectionSteps} from './slip-stages.ts';
+import {findCorrectionSteps} from './correction-steps.ts';
 import {
 	type ListBlockers,
 	type PlannedSteps,
 	type RepairStep,
 	makeRepairStep,
 	withoutRedundantChanges,
-} from './stages.ts';
+} from './repair-steps.ts';
 
 /** A design that needs more repair steps than this should be redesigned instead. */
 const NEEDED_STEPS_MAX = 6;

@@ -6,7 +6,7 @@ import {
 	defaultFaultOf,
 	type ClickablePart,
 	type FailureMode,
-} from '../play/harms.ts';
+} from '../play/failure-modes.ts';
 import {sendStep, setMode, startAfresh} from './simulation.ts';
 import {allClicks, activeFaultSteps, mode, stage, tab} from './store.ts';
 

@@ -4,7 +4,7 @@
  */
 import {NO_PROBLEM} from '../../judge/advice/_problems.ts';
 import {proposalsOf} from '../../judge/advice/index.ts';
-import {correctMisconfiguration} from '../../judge/advice/slips/correct-slip.ts';
+import {correctMisconfiguration} from '../../judge/advice/misconfigurations/correct-slip.ts';
 import {listBrokenRoutes} from '../../judge/checks/_broken-routes.ts';
 import {missingPathCount} from '../../judge/checks/_needed-paths.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
@@ -12,7 +12,7 @@ import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.
 import {scoreGain} from '../../judge/scoring/score.ts';
 import {isGoodEnough, listRemainingFindings} from './repair-outcome.ts';
 import {type RepairSearch, type Variant, withChanges} from './search.ts';
-import {type RepairStep, makeRepairStep} from './stages.ts';
+import {type RepairStep, makeRepairStep} from './repair-steps.ts';
 
 /** Returns up to `countMax` corrections, each of which removes one of the findings that `findingsOf` selects. */
 export function findCorrectionSteps(

@@ -5,7 +5,7 @@ import {compileStatic} from './model/model.ts';
 import {createWalker} from './model/walker.ts';
 import type {CascadeStage} from './model/cascade.ts';
 import type {Failure} from '../catalogue/failure.types.ts';
-import type {SurvivingState} from './standing.types.ts';
+import type {SurvivingState} from './surviving-state.types.ts';
 import {toSurvivingState} from './workload/troubles.ts';
 
 export type {SurvivingState};

@@ -33,10 +33,10 @@ import {
 	type UnwordedAnswer,
 	answerWithoutTable,
 	addAnswerText,
-} from './standing.ts';
+} from './state-and-mark.ts';
 import {isWithoutHa, describeStoppedGuests} from './stopped-guests.ts';
 import {ACCESS_UNCHECKED, isAccessUnchecked} from './unchecked-access.ts';
-import {readOutcomeFlags} from '../../checks/_switches.ts';
+import {readOutcomeFlags} from '../../checks/_flags.ts';
 
 type Users = NonNullable<Result['users']>;
 

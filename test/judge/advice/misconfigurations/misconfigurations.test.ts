@@ -3,11 +3,11 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {check} from '../../../../src/app/index.ts';
 import {NO_PROBLEM} from '../../../../src/judge/advice/_problems.ts';
-import {correctMisconfiguration} from '../../../../src/judge/advice/slips/correct-slip.ts';
+import {correctMisconfiguration} from '../../../../src/judge/advice/misconfigurations/correct-slip.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {editDesignData} from '../../../../src/model/edit/edit-design.ts';
 import {networkOf, shippedNetwork, shippedText} from '../../../_support/networks.ts';
-import {graderFor, withMisconfiguration} from '../_support/slips.ts';
+import {graderFor, withMisconfiguration} from '../_support/misconfigurations.ts';
 
 const SOUND = `
 schemaVersion: 1

@@ -3,7 +3,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {hasHaManager} from '../../model/network/queries/moved-guests.ts';
 import type {CheckOutcome} from './check.types.ts';
 import {notApplicable} from './_outcome.ts';
-import {outcomeFlags} from './_switches.ts';
+import {outcomeFlags} from './_flags.ts';
 
 export const NOT_PROXMOX = notApplicable('The design has no Proxmox VE cluster.');
 

@@ -1,7 +1,7 @@
 /** Forecasts what a failure costs the guests: which nodes are reset, where their guests can restart, and why some cannot. */
 import type {DeviceId} from '../../core/ids.ts';
 import {memoize} from '../../core/memoize.ts';
-import type {SurvivingState} from './forecast/standing.types.ts';
+import type {SurvivingState} from './forecast/surviving-state.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {ignoresQuorum} from '../../model/network/queries/fencing.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';

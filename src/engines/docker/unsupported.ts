@@ -1,7 +1,7 @@
 /** Lists the parts of a network that the live lab cannot run on this machine, each with a reason and a remedy. */
 import {RingproofError} from '../../core/errors.ts';
 import type {Lack} from '../interface/engine.types.ts';
-import {listUnsupportedWorkload} from '../interface/workload-lacks.ts';
+import {listUnsupportedWorkload} from '../interface/unsupported-workload.ts';
 import type {Device, Network} from '../../model/network/network.types.ts';
 import type {SharedDisk} from '../../model/network/workload.types.ts';
 import {neededDaemons, runsPacemaker} from '../../model/network/queries/needed-daemons.ts';
@@ -11,7 +11,7 @@ import {overlayKindOf, findTunnelFlaw} from '../../model/overlays/index.ts';
 import {type DockerClient, requireDocker} from './client.ts';
 import {FUSE, TUN} from './containers.ts';
 import {listUnsupportedByKernel, missingFeatures} from './layer2/kernel-features.ts';
-import {listUnsupportedLayer2, neededFeatures} from './layer2/lacks.ts';
+import {listUnsupportedLayer2, neededFeatures} from './layer2/unsupported.ts';
 import {type BuiltImage, imageFor, nodeImageTag} from './image.ts';
 import {labNetwork, mountsVolumes, storesLeftOut} from './lab-network.ts';
 import {
@@ -19,8 +19,8 @@ import {
 	listUnsupportedOnHypervisor,
 	listUnsupportedSignals,
 	listUnsupportedInUserNamespace,
-} from './machine-lacks.ts';
-import {listTooSmallNeighbourTables} from './neighbour-lacks.ts';
+} from './unsupported-by-machine.ts';
+import {listTooSmallNeighbourTables} from './neighbour-table-size.ts';
 import {surveyMachine} from './survey.ts';
 
 const SIMULATED = {

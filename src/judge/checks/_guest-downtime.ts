@@ -21,7 +21,7 @@ import {clip, lengthOf} from '../../engines/interface/spans.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {singleFaults} from './_single-faults.ts';
 import {unknown} from './_outcome.ts';
-import {outcomeFlags} from './_switches.ts';
+import {outcomeFlags} from './_flags.ts';
 
 /**
  * Returns `unknown` for a check that the live lab cannot answer, because Debian has no package of Proxmox VE's HA manager. The

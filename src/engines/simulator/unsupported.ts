@@ -2,7 +2,7 @@
 import {formatCommand} from '../../core/design-commands.ts';
 import type {CableId} from '../../core/ids.ts';
 import type {Lack} from '../interface/engine.types.ts';
-import {listUnsupportedWorkload} from '../interface/workload-lacks.ts';
+import {listUnsupportedWorkload} from '../interface/unsupported-workload.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf, hasHaManager, movedGuests} from '../../model/network/queries/moved-guests.ts';
 

@@ -1,6 +1,6 @@
 /** Forecasts which single failures keep Pacemaker from fencing a node. The guests of a lost node restart only once it has been fenced. */
 import {removalOfDamage} from './forecast/damage.ts';
-import {forecastSurvivingStates} from './forecast/standing.ts';
+import {forecastSurvivingStates} from './forecast/surviving-states.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {fencersOf} from '../../model/network/queries/fencing.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';

@@ -1,6 +1,6 @@
 import test from 'ava';
 import {labsFitting} from '../../../src/cli/prove/room-for-labs.ts';
-import {listTooSmallNeighbourTables} from '../../../src/engines/docker/neighbour-lacks.ts';
+import {listTooSmallNeighbourTables} from '../../../src/engines/docker/neighbour-table-size.ts';
 import {lanCluster} from '../../_support/lab-networks.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {glusterDesign} from '../../_support/workload-designs.ts';
