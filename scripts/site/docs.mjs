@@ -214,7 +214,7 @@ function siteAddress(name, href) {
 		: addressOf(target) + (fragment === undefined ? '' : `#${fragment}`);
 }
 
-/** The studio's own links: see src/studio/page/design/link.ts. */
+/** The studio's own links: see src/studio/page/work/link.ts. */
 async function withClusters(root, text) {
 	const frames = new Map();
 	for (const [mark, name] of text.matchAll(PLAY)) {

@@ -51,7 +51,7 @@ export function thumbnailOf(network: Network, {isOutage = false} = {}): string {
 	const beneath = shapes([
 		...groundShapes(picture),
 		...picture.buses.map(busShape),
-		...picture.lines.filter(({unsharedPoints: own}) => own.length > 0).flatMap(lineShapes),
+		...picture.lines.filter(({unsharedPoints}) => unsharedPoints.length > 0).flatMap(lineShapes),
 	]);
 	const boxes = picture.boxes.map(box => {
 		const [device] = box.devices;

@@ -48,7 +48,7 @@ export async function ringproof(
  * start and load it. For all but the first command of a subject, and never where the environment or the process matters.
  */
 export async function ringproofHere(args: readonly string[]): Promise<Ran> {
-	const {terminal, written: said} = memoryTerminal();
+	const {terminal, written} = memoryTerminal();
 	const exitCode = await runCli(args, terminal);
-	return {exitCode, stdout: said.out, stderr: said.err};
+	return {exitCode, stdout: written.out, stderr: written.err};
 }

@@ -5,16 +5,16 @@ export function memoryTerminal(options: Partial<Terminal> = {}): {
 	readonly terminal: Terminal;
 	readonly written: {out: string; err: string; status: string[]};
 } {
-	const said = {out: '', err: '', status: [] as string[]};
+	const written = {out: '', err: '', status: [] as string[]};
 	const terminal: Terminal = {
 		out: text => {
-			said.out += `${text}\n`;
+			written.out += `${text}\n`;
 		},
 		err: text => {
-			said.err += `${text}\n`;
+			written.err += `${text}\n`;
 		},
 		status: text => {
-			said.status.push(text);
+			written.status.push(text);
 		},
 		columns: 80,
 		interactive: false,
@@ -22,5 +22,5 @@ export function memoryTerminal(options: Partial<Terminal> = {}): {
 		errColour: false,
 		...options,
 	};
-	return {terminal, written: said};
+	return {terminal, written};
 }

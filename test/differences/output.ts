@@ -45,13 +45,13 @@ export async function openBuild(folder: string): Promise<Build> {
 	return async call => {
 		const out = await mkdtemp(join(tmpdir(), 'ringproof-differences-'));
 		try {
-			const {terminal, written: said} = memoryTerminal();
+			const {terminal, written} = memoryTerminal();
 			const args = await Promise.all(call.map(word => withSavedRun(word.replace(OUT, out))));
 			const exitCode = await build.runCli(args, terminal);
 			const texts: (readonly [string, string])[] = [
 				['exit code', `${exitCode}\n`],
-				['standard output', said.out],
-				['standard error', said.err],
+				['standard output', written.out],
+				['standard error', written.err],
 				...(await filesIn(out)),
 			];
 			return new Map(texts.map(([name, text]) => [steady(name, out), steady(text, out)]));

@@ -137,10 +137,11 @@ const FORBIDDEN = [
 			target => sibling.test(target),
 		);
 	}),
+	// The studio's first view needs findings.ts, and would load the whole forecast if that came through judging.ts.
 	rule(
-		'Import the impact table through one of its entry points: an index.ts, or judging.ts.',
+		'Import the impact table through one of its entry points: an index.ts, judging.ts or findings.ts.',
 		/^src\/(?!judge\/impact\/)/,
-		target => /^src\/judge\/impact\/(?!([a-z]+\/)?index\.ts$|judging\.ts$)/.test(target),
+		target => /^src\/judge\/impact\/(?!([a-z]+\/)?index\.ts$|(judging|findings)\.ts$)/.test(target),
 	),
 	rule('The tool runs without its tests.', /^src\//, target => target.startsWith('test/')),
 	rule(

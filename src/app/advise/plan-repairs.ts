@@ -189,8 +189,8 @@ function isWorthIt(step: RepairStep, placesLeft: number): boolean {
 		isRepaired(finding, before.judgement, after.judgement) ||
 		listRemainingFindings(finding, after.judgement).every(({cause}) => cause !== finding.cause);
 	const needsUnknownFeature = proposals.some(
-		({costTierMin: rungMin, purchase}) =>
-			rungMin === COST_TIERS.feature && (purchase.switches ?? 0) === 0,
+		({costTierMin, purchase}) =>
+			costTierMin === COST_TIERS.feature && (purchase.switches ?? 0) === 0,
 	);
 	return (
 		proposals.length <= placesLeft &&

@@ -28,7 +28,10 @@ export function listBlockingChanges(
 	});
 }
 
-/** Returns a blocker for each check that got worse, the blocking checks first. All failures that cost more share one blocker, with the id `REQUIRED`. */
+/**
+ * Returns a blocker for each check that got worse, the blocking checks first. All failures that cost more share one blocker, with the id
+ * `REQUIRED_FAILURES_CHECK`.
+ */
 export function checkBlockers(
 	changes: readonly DesignChange[],
 	{checks}: Compared,

@@ -52,7 +52,7 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 			side => !failing.includes(side) && unsharedFindings(compared, otherSide(side)).some(isFatal),
 		);
 	}
-	if (SIDES.every(has('grave'))) {
+	if (SIDES.every(has('severe'))) {
 		return theOnlySide(
 			side =>
 				isSurelyCheaper(comparison, side) &&
@@ -61,11 +61,11 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 				listOpenFindings(results[otherSide(side)]).length > 0,
 		);
 	}
-	if (SIDES.some(has('grave'))) {
+	if (SIDES.some(has('severe'))) {
 		// A design without a guest network may only seem safer.
 		return theOnlySide(
 			side =>
-				has('grave')(side) &&
+				has('severe')(side) &&
 				(knowsUsers[side] || !knowsUsers[otherSide(side)]) &&
 				!carriesMoreRisk(side),
 		);

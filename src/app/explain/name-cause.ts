@@ -1,9 +1,9 @@
 /**
  * Names the failure of a design that best explains the logs of an outage. Each single failure is simulated, and its logs are compared with the real
  * ones. If none is similar enough, pairs of failures are tried too.
- * Logs are compared as sets of "marks", which `operations/explain/design/log-signatures.ts` builds. A mark is a string of a node's id and something that this
- * node logged: `1 link 2/0` means that node 1 lost node 2 on link 0, and `1 port eno1` that its NIC eno1 lost its link. The "likeness" of two sets runs
- * from 0, for no common mark, to 1, for equal sets.
+ * Logs are compared as sets of "signatures", which `operations/explain/design/log-signatures.ts` builds. Each is a node's id and something that
+ * this node logged: `1 link 2/0` means that node 1 lost node 2 on link 0, and `1 port eno1` that its NIC eno1 lost its link. The "likeness" of two sets
+ * runs from 0, for no common signature, to 1, for equal sets.
  */
 import {firstOfEach} from '../../core/group-by.ts';
 import type {Explanation, NamedCause} from '../../operations/explain/explanation.types.ts';
@@ -99,12 +99,12 @@ async function rankSuspects(
 	};
 }
 
-/** Drops the marks of unknown ports, since NICs may have other names in the design than on the node. */
-function withoutUnknownPorts({devices}: Network, marks: LogSignatures): LogSignatures {
+/** Drops the signatures of unknown ports, since NICs may have other names in the design than on the node. */
+function withoutUnknownPorts({devices}: Network, signatures: LogSignatures): LogSignatures {
 	const ports = new Set(devices.flatMap(device => device.ports.map(({name}) => name)));
 	return new Set(
-		[...marks].filter(mark => {
-			const [, port] = / port (\S+)$/.exec(mark) ?? [];
+		[...signatures].filter(signature => {
+			const [, port] = / port (\S+)$/.exec(signature) ?? [];
 			return port === undefined || ports.has(port);
 		}),
 	);
@@ -115,18 +115,18 @@ function listLikelyPairs(
 	singles: readonly SimulatedFailure<SuspectFailure>[],
 	nodesWithLog: ReadonlySet<number>,
 ): readonly SuspectFailure[] {
-	const visible = (marks: LogSignatures): LogSignatures =>
-		new Set([...marks].filter(mark => nodesWithLog.has(nodeidOfSignature(mark))));
+	const visible = (signatures: LogSignatures): LogSignatures =>
+		new Set([...signatures].filter(signature => nodesWithLog.has(nodeidOfSignature(signature))));
 	const similar = singles
-		.map(({failure, signatures: marks}) => ({
+		.map(({failure, signatures}) => ({
 			failure,
-			signatures: marks,
-			share: signatureSimilarity(seen, visible(marks)),
+			signatures,
+			share: signatureSimilarity(seen, visible(signatures)),
 		}))
 		.filter(({share}) => share > 0)
 		.sort((a, b) => b.share - a.share);
-	// Failures that leave the same marks are represented by the first of them.
-	const bestSingles = firstOfEach(similar, ({signatures: marks}) => [...marks].sort().join()).slice(
+	// Failures that leave the same signatures are represented by the first of them.
+	const bestSingles = firstOfEach(similar, ({signatures}) => [...signatures].sort().join()).slice(
 		0,
 		PAIRED_FAILURES_MAX,
 	);
@@ -135,8 +135,8 @@ function listLikelyPairs(
 	);
 }
 
-/** Turns a mark, without its node's id, into the log line that the user should look for. A new kind of mark needs an entry, or is shown as it is. */
-const LOG_LINE_BY_MARK: readonly (readonly [pattern: RegExp, line: string])[] = [
+/** Turns a signature, without its node's id, into the log line that the user should look for. A new kind needs an entry, or is shown as it is. */
+const LOG_LINE_BY_SIGNATURE: readonly (readonly [pattern: RegExp, line: string])[] = [
 	[/^link (\d+)\/(\d+)$/, 'link: host: $1 link: $2 is down'],
 	[/^without (\d+)$/, 'A new membership … left: $1'],
 	[/^port (\S+)$/, '$1 … Link is Down'],
@@ -150,14 +150,13 @@ const LOG_LINE_BY_MARK: readonly (readonly [pattern: RegExp, line: string])[] = 
 	[/^daemon-stopped$/, 'Node was shut down by a signal'],
 ];
 
-/** Asks for the log that would tell equally likely failures apart. The mark `abrupt` has no line: it means that the log just stops. */
-function describeDecider({nodeid, signature: mark}: Decider, {nodelist}: ClusterLog): string {
+/** Asks for the log that would tell equally likely failures apart. The signature `abrupt` has no line: it means that the log just stops. */
+function describeDecider({nodeid, signature}: Decider, {nodelist}: ClusterLog): string {
 	const node = nodelist.members.find(member => member.nodeid === nodeid)?.name ?? String(nodeid);
-	const [pattern, line] = LOG_LINE_BY_MARK.find(([candidate]) => candidate.test(mark)) ?? [
-		/.*/,
-		mark,
-	];
-	return mark === 'abrupt'
+	const [pattern, line] = LOG_LINE_BY_SIGNATURE.find(([candidate]) =>
+		candidate.test(signature),
+	) ?? [/.*/, signature];
+	return signature === 'abrupt'
 		? `The log of ${node} would tell some of them apart: does it stop without a shutdown?`
-		: `The log of ${node} would tell some of them apart: does it say \`${mark.replace(pattern, line)}\`?`;
+		: `The log of ${node} would tell some of them apart: does it say \`${signature.replace(pattern, line)}\`?`;
 }

@@ -1,6 +1,6 @@
 /**
- * Simulates every failure that a design can have, and collects the marks that each leaves in the nodes' logs. A mark is a short string for one logged
- * event, such as `1 link 2/0`: node 1 lost node 2 on link 0.
+ * Simulates every failure that a design can have, and collects the signatures that each leaves in the nodes' logs. A signature is a short string
+ * for one logged event, such as `1 link 2/0`: node 1 lost node 2 on link 0.
  */
 import {bug} from '../../core/errors.ts';
 import {inferNodelist} from '../../operations/explain/reading/nodelist.ts';
@@ -82,12 +82,12 @@ export async function tryFailures(
 				break;
 			}
 		}
-		tried.push(...outcomes.map(marks => ({failure, signatures: marks})));
+		tried.push(...outcomes.map(signatures => ({failure, signatures})));
 		count += 1;
 		onTried?.(count, failures.length);
 	}
-	// A failure that leaves no mark cannot be the one that the logs show.
-	return tried.filter(({signatures: marks}) => marks.size > 0);
+	// A failure that leaves no signature cannot be the one that the logs show.
+	return tried.filter(({signatures}) => signatures.size > 0);
 }
 
 /** When the failure is injected. It waits out the longer timeouts that kronosnet gives to links that have just come up. */
@@ -138,7 +138,7 @@ const idsOf = ({cluster}: Network): Map<string, number> =>
 /** How long before the explanation's first event related trouble may have begun. */
 const LEAD_MS = 60_000;
 
-/** Returns the logs' marks from the first trouble on. Logs may go back for days, so it starts near the explanation's first event. */
+/** Returns the logs' signatures from the first trouble on. Logs may go back for days, so it starts near the explanation's first event. */
 export function marksSeen(log: ClusterLog, firstMs: number | null): LogSignatures {
 	const {observations} = log;
 	const fromMs = firstMs === null ? -Infinity : firstMs - LEAD_MS;

@@ -135,7 +135,7 @@ function setSection(name: string, set: TriedSet): SectionBlock {
 	);
 }
 
-/** Names checks by what is wrong where they fail. The title of `REQUIRED` speaks of guests, which a design may lack or still lose. */
+/** Names checks by what is wrong where they fail. The title of `REQUIRED_FAILURES_CHECK` speaks of guests, which a design may lack or still lose. */
 const flawsText = (ids: readonly string[]): string =>
 	`${CHECKS.filter(({id}) => ids.includes(id))
 		.map(({id, titles}) =>

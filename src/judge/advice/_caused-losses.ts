@@ -111,11 +111,11 @@ const NOTHING_KNOWN = {store: null, guests: [], after: null, ports: [], cutPorts
 
 function causesOfFailure(
 	network: Network,
-	{failure, losses, surviving: standing}: Forecast,
+	{failure, losses, surviving}: Forecast,
 	harmful: readonly Loss[],
 ): readonly CausedLoss[] {
 	const {id, dead, unpowered, damage} = failure;
-	const after = {surviving: standing, dead, unpowered, removal: removalOfDamage([damage])};
+	const after = {surviving, dead, unpowered, removal: removalOfDamage([damage])};
 	if (harmful.length === 0) {
 		// The forecast finds no loss, so only a run showed it. That means that another path is left, but is taken too late.
 		return [{...NOTHING_KNOWN, id, cause: 'slow', after}];

@@ -198,7 +198,7 @@ export const rowSchema = z.object({
 	demand: z.enum(SURVIVALS).describe('What this failure may cost.'),
 	status: z.enum(['survived', 'accepted', 'violated', 'unclear']),
 	consequence: costSchema.describe('The worst of the cells.'),
-	/** One cell for each aspect that the design has, in the order of `ASPECTS`. */
+	/** One cell for each aspect that the design has, in the order of `IMPACT_ASPECTS`. */
 	cells: z.array(cellSchema),
 	/** The evidence for the row. `static` means a forecast. */
 	evidence: evidenceSchema,

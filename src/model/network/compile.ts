@@ -58,6 +58,13 @@ export type CompileOptions = {
 	readonly refused?: readonly DocumentPath[];
 };
 
+const listAssumptions = (spec: DesignSpec, guessed: Network['unconfirmed']): readonly string[] => [
+	...(spec.assumptions ?? []).map(assumption =>
+		typeof assumption === 'string' ? assumption : assumption.text,
+	),
+	...guessed.filter(({confirmed}) => !confirmed).map(({text}) => text),
+];
+
 /** Compiles a design and returns its mistakes instead of throwing. With mistakes, the network may be incomplete. */
 export function compileDraft(
 	spec: DesignSpec,
@@ -96,12 +103,7 @@ export function compileDraft(
 	const network: Network = {
 		name: spec.name,
 		title: spec.title ?? spec.name,
-		assumptions: [
-			...(spec.assumptions ?? []).map(assumption =>
-				typeof assumption === 'string' ? assumption : assumption.text,
-			),
-			...unconfirmed.filter(({confirmed}) => !confirmed).map(({text}) => text),
-		],
+		assumptions: listAssumptions(spec, unconfirmed),
 		unconfirmed,
 		guesses,
 		delays: compileDelays(compilation, {cables, devices, overlays, guesses}),

@@ -17,10 +17,10 @@ import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
 export type Advantage = {
 	/**
-	 * `grave`: it concerns outages or lost data. `scope`: the design describes more than the other, which makes it neither better
+	 * `severe`: it concerns outages or lost data. `scope`: the design describes more than the other, which makes it neither better
 	 * nor worse. `target`: only this design stays below 2 ms. `safer`: a pipeline would reject the other for it. `minor`: it is faster.
 	 */
-	readonly weight: 'grave' | 'scope' | 'target' | 'safer' | 'minor';
+	readonly weight: 'severe' | 'scope' | 'target' | 'safer' | 'minor';
 	/** Worded to follow the design's name. */
 	readonly text: string;
 	/** Sentences in place of `text`, where there is room for them. */
@@ -68,7 +68,7 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 		...drawbacks
 			.filter(change => change.kind === 'protection')
 			.filter(({status}) => status === 'fail')
-			.map(change => ({weight: 'grave' as const, text: describeMerit(change)})),
+			.map(change => ({weight: 'severe' as const, text: describeMerit(change)})),
 	];
 	const isUnnamed = weighty.every(({weight}) => weight === 'minor');
 	return [
@@ -128,7 +128,7 @@ function findingAdvantage(findings: readonly Finding[], other: ReportInput): rea
 	const details = groupFindingsByRepair(findings).map(
 		([finding]) => `Avoids ${nounOf(finding, 1)} of the other: ${findingText(finding, other)}`,
 	);
-	return [{weight: 'grave', text: `avoids ${which}`, details}];
+	return [{weight: 'severe', text: `avoids ${which}`, details}];
 }
 
 function nounOf({state, unanswered}: Finding, count: number): string {
@@ -152,7 +152,7 @@ function quorumAdvantage(
 	);
 	return worse === undefined
 		? []
-		: [{weight: 'grave', text: `keeps quorum if ${plainPartText(worse, other)} fails`}];
+		: [{weight: 'severe', text: `keeps quorum if ${plainPartText(worse, other)} fails`}];
 }
 
 /** An accepted risk is no finding, but a design that survives it is still the better one. */
@@ -165,7 +165,7 @@ function survivalAdvantage(pair: Side<ReportInput>, side: 0 | 1): readonly Advan
 		.map(({part}) => part);
 	const text = `survives the loss of ${joined(parts, 'or')}`;
 	const details = [`Survives the loss of ${joined(parts, 'or')}, which the other does not.`];
-	return parts.length === 0 ? [] : [{weight: 'grave', text, details}];
+	return parts.length === 0 ? [] : [{weight: 'severe', text, details}];
 }
 
 const isClearlyLess = (value: number, other: number): boolean => other > RATIO_MIN * value;
@@ -187,7 +187,8 @@ function downtimeAdvantage({tradeOff}: Comparison, side: 0 | 1): readonly Advant
 	const what = `the expected yearly downtime${isWithoutRoom ? ', apart from the room’s,' : ''}`;
 	return [
 		{
-			weight: others >= Math.max(2 * sideMinutes, sideMinutes + SEVERE_MINUTES) ? 'grave' : 'minor',
+			weight:
+				others >= Math.max(2 * sideMinutes, sideMinutes + SEVERE_MINUTES) ? 'severe' : 'minor',
 			text: `cuts ${what} from ${texts[other]} to ${texts[side]}`,
 			isFigure: true,
 		},
@@ -210,5 +211,5 @@ function figureAdvantage({kind, subject, ms}: FigureComparison, side: 0 | 1): re
 		sideMs === 0
 			? `loses no data in a failover instead of up to ${from}`
 			: `cuts ${subject} from ${from} to ${to}`;
-	return [{weight: 'grave', text}];
+	return [{weight: 'severe', text}];
 }

@@ -63,7 +63,7 @@ function advantageSections({better, advantages}: RankedPair, all: boolean): Bloc
 			list(
 				sideAdvantages.flatMap(({weight, text, details = [`${capital(text)}.`]}) =>
 					details.map((words): ListItem => ({
-						tone: weight === 'grave' ? 'pass' : null,
+						tone: weight === 'severe' ? 'pass' : null,
 						text: words,
 					})),
 				),

@@ -37,9 +37,9 @@ function failureOf(text: string): RingproofError {
 }
 
 function screenOf(text: string): string {
-	const {terminal, written: said} = memoryTerminal();
+	const {terminal, written} = memoryTerminal();
 	printFailure(failureOf(text), terminal);
-	return said.err;
+	return written.err;
 }
 
 function corrected(text: string): string {

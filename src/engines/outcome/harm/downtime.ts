@@ -165,6 +165,9 @@ const blockedKey = keyJoiner(' blocked on ');
 
 type SpansOf = (condition: string) => readonly Span[];
 
+const listMoves = ({events}: ScenarioRun) =>
+	events.filter(event => event.kind === 'holder').filter(({movesTo}) => movesTo !== undefined);
+
 function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonly GuestInRun[] {
 	const moved = new Set(movedGuests(network));
 	const timelines = new Map(
@@ -179,9 +182,7 @@ function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonl
 		hasLeases ? leasedDisk(network.workload)?.guests.map(({name}) => name) : [],
 	);
 	const byHand = staysByHand(network, run);
-	const moves = run.events
-		.filter(event => event.kind === 'holder')
-		.filter(({movesTo}) => movesTo !== undefined);
+	const moves = listMoves(run);
 	return network.workload.services.flatMap((guest): GuestInRun | readonly GuestInRun[] => {
 		const {name, server, storage} = guest;
 		const blockedOn = (node: DeviceId) => spansOf(blockedKey(storage, node));

@@ -125,7 +125,8 @@ function votesAdvice({network: {cluster}, rows, part, isLost}: FailureFacts): st
 
 function qdevicePathAdvice({network: {cluster}, rows, part}: FailureFacts): string | null {
 	return cluster?.qdevice && rows[0] && isOfKind(rows[0].id, 'site')
-		? `Let the other site reach ${formatNamesBriefly([cluster.qdevice.device])} without passing through ${part}: over a line or an internet connection of its own.`
+		? `Let the other site reach ${formatNamesBriefly([cluster.qdevice.device])} without ` +
+				`passing through ${part}: over a line or an internet connection of its own.`
 		: null;
 }
 

@@ -38,7 +38,9 @@ export const moreMemory: RepairKind = {
 			: [
 					defineRepair({
 						id: `more-memory:${sizeGiB}GiB`,
-						title: `Raise the memory ${from}to ${sizeGiB} GiB on ${servers.length > 1 ? 'each of ' : ''}${formatNamesBriefly(servers.map(([server]) => server))}${need}.`,
+						title:
+							`Raise the memory ${from}to ${sizeGiB} GiB on ` +
+							`${servers.length > 1 ? 'each of ' : ''}${formatNamesBriefly(servers.map(([server]) => server))}${need}.`,
 						change: draft =>
 							servers.forEach(([server]) =>
 								Object.assign(draft.servers[server]?.resources ?? {}, {memory: `${sizeGiB}GiB`}),

@@ -29,7 +29,9 @@ export const zoning: RepairKind = {
 				applySetting(draft, {path: ['stack', kind, name, 'zoning'], value});
 			const toArrays = defineRepair({
 				id: `zoning:${store}`,
-				title: `Zone ${formatNamesBriefly(narrow.map(([host]) => host))} to every controller and port of ${formatNamesBriefly(narrow.flatMap(([, targets]) => targets))}.`,
+				title:
+					`Zone ${formatNamesBriefly(narrow.map(([host]) => host))} to every controller ` +
+					`and port of ${formatNamesBriefly(narrow.flatMap(([, targets]) => targets))}.`,
 				change: write(Object.fromEntries(wider)),
 			});
 			const toAll = defineRepair({

@@ -60,10 +60,10 @@ export const pathMtuCheck: Check = {
 			return {
 				...way,
 				title: `${way.title}, after ${detour.failure.title} fails,`,
-				alike: detour.alike,
+				equivalentCount: detour.equivalentCount,
 			};
 		});
-		const lost = [...ways.map(way => ({...way, alike: 1})), ...afterFailures].filter(
+		const lost = [...ways.map(way => ({...way, equivalentCount: 1})), ...afterFailures].filter(
 			({sentBytes, passesBytes, splits}) => !splits && passesBytes < sentBytes,
 		);
 		const [worst] = lost.sort(
@@ -86,7 +86,12 @@ export const pathMtuCheck: Check = {
 				reason: TEXT.lost(worst),
 				remedy: worst.remedy ?? TEXT.remedy(passesBytes),
 			},
-			{way: title, sentBytes, passesBytes, lost: lost.reduce((sum, {alike}) => sum + alike, 0)},
+			{
+				way: title,
+				sentBytes,
+				passesBytes,
+				lost: lost.reduce((sum, {equivalentCount}) => sum + equivalentCount, 0),
+			},
 		);
 		// Only a storage path blocks: storage hangs, whereas guests behind a tunnel can be given a smaller MTU.
 		return {...found, gate: lost.some(({carriesStorage}) => carriesStorage)};

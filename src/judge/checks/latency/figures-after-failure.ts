@@ -100,7 +100,8 @@ export const figuresAfterFailure: Check = {
 	},
 };
 
-const countPaths = (backups: readonly BackupPath[]): number => sum(backups.map(({alike}) => alike));
+const countPaths = (backups: readonly BackupPath[]): number =>
+	sum(backups.map(({equivalentCount}) => equivalentCount));
 
 /** The check's reason names only the worst failure. These caveats mark every failure whose backup path misses a limit. */
 function listCaveats(network: Network): readonly Caveat[] {

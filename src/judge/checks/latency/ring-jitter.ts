@@ -17,7 +17,8 @@ const TEXT = {
 	noLimit: 'The design limits no jitter.',
 	notMeasured: 'No scenario timed round trips between nodes.',
 	jitter: (pair: RttPair, ms: number, limit: Requirement) =>
-		`Between ${pair.from} and ${pair.to}, the ${limit.statistic} round trip is ${formatDurationMs(ms)} above the median; required: ${formatRequirementLimit(limit)}.`,
+		`Between ${pair.from} and ${pair.to}, the ${limit.statistic} round trip is ` +
+		`${formatDurationMs(ms)} above the median; required: ${formatRequirementLimit(limit)}.`,
 	pinged: (ping: Ping, range: string, limit: Requirement) =>
 		`By the ping ${describePingEnds(ping)}, the ${limit.statistic} round trip is ${range} above the median; required: ${formatRequirementLimit(limit)}.`,
 	pingAgain: 'Ping again, with more replies.',

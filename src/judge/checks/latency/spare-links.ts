@@ -29,14 +29,16 @@ const TEXT = {
 	noSpare: 'Corosync has no spare link.',
 	noCluster: 'Some nodes reach each other on no link, which the check cluster-forms reports.',
 	holds: (links: readonly Ring[], limit: Requirement | undefined) =>
-		`Every node reaches every other on the spare ${listed(links.map(nameOf))}${limit === undefined ? '' : `, with idle round trips ${formatRequirementLimit(limit)}`}.`,
+		'Every node reaches every other on the spare ' +
+		`${listed(links.map(nameOf))}${limit === undefined ? '' : `, with idle round trips ${formatRequirementLimit(limit)}`}.`,
 	slowTitle: 'A spare corosync link is slower than the limit',
 	dead: (ring: Ring, nodes: readonly string[], connectsNone: boolean) =>
 		`Corosync’s ${nameOf(ring)} ${connectsNone ? 'connects no two nodes' : `does not reach ${listed(nodes)}`}, so it cannot take over.`,
 	connect: ({over}: Ring, nodes: readonly string[]) =>
 		`Check the cable, the VLAN and the address of ${over} on ${listed(nodes)}.`,
 	range: (ring: Ring, budget: PairBudget, limit: Requirement) =>
-		`On the spare ${nameOf(ring)}, round trips between ${budget.from.device} and ${budget.to.device} take ${formatDelayRange(budget)}; required: ${formatRequirementLimit(limit)}.`,
+		`On the spare ${nameOf(ring)}, round trips between ${budget.from.device} and ${budget.to.device} ` +
+		`take ${formatDelayRange(budget)}; required: ${formatRequirementLimit(limit)}.`,
 	mostly: (title: string) => `Most of that comes from ${title}.`,
 	faster: (ring: Ring) => `Move ${nameOf(ring)} to a wired network at one site.`,
 };

@@ -34,16 +34,16 @@ export const fencingReachesLostNodes: Check = {
 		if (found === null) {
 			return notApplicable(TEXT.noDevice);
 		}
-		const {unfenceable: fatal, unpowered, latent: idle} = found;
-		const values = {unreached: fatal.length, whileDown: idle.length};
-		if (fatal.length > 0) {
-			const reason = TEXT.unreached(fatal) + (unpowered.length > 0 ? TEXT.unpowered : '');
+		const {unfenceable, unpowered, latent} = found;
+		const values = {unreached: unfenceable.length, whileDown: latent.length};
+		if (unfenceable.length > 0) {
+			const reason = TEXT.unreached(unfenceable) + (unpowered.length > 0 ? TEXT.unpowered : '');
 			return failed(
 				'static',
 				{reason, remedy: unpowered.length > 0 ? TEXT.addPower : TEXT.remedy},
 				values,
 			);
 		}
-		return passed('static', idle.length === 0 ? TEXT.reached : TEXT.latent(idle), values);
+		return passed('static', latent.length === 0 ? TEXT.reached : TEXT.latent(latent), values);
 	},
 };

@@ -122,7 +122,7 @@ function keepsHaGuestsDown(input: CheckInput, row: Row): boolean {
 		row.status === 'violated' &&
 		!isCombination(row) &&
 		!losesMore &&
-		haGuestsDown(input, row).some(({exemption: excuse}) => excuse === 'none')
+		haGuestsDown(input, row).some(({exemption}) => exemption === 'none')
 	);
 }
 

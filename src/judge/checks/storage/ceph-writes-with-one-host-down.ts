@@ -51,8 +51,7 @@ export const cephWritesWithOneHostDown: Check = {
 			lossesOf(network, runs, `server:${device}`)
 				.filter(loss => isStorageLoss(loss) && staysDown(loss))
 				.filter(
-					({store, subject, exemption: excuse}) =>
-						(store ?? subject) === 'ceph' && excuse === 'none',
+					({store, subject, exemption}) => (store ?? subject) === 'ceph' && exemption === 'none',
 				)
 				.map(loss => ({device, loss})),
 		);

@@ -4,7 +4,7 @@ import type {CheckResult, Result} from '../result.types.ts';
 
 import {questionsOfCheck} from './questions.ts';
 import type {Finding} from './schema.ts';
-import {groupRowsIntoFindings} from '../../impact/judging.ts';
+import {groupRowsIntoFindings} from '../../impact/findings.ts';
 import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {joined} from '../../../core/text.ts';
 

@@ -16,7 +16,7 @@ export type Detour = StoragePath & {
 	/** The path before the failure. */
 	readonly usual: Path;
 	/** How many interchangeable failures it stands for, its own included. */
-	readonly alike: number;
+	readonly equivalentCount: number;
 };
 
 /** Which failures are tried: all, or one of those that are interchangeable, which is enough to find the worst. */
@@ -74,9 +74,7 @@ export function detoursOf(
 			// One search from a server that lost its only cable is cheaper than a search towards it from every other.
 			const isLost = hitsOf(to) > hitsOf(from) && wayOf(to, from) === null;
 			const path = isLost ? null : wayOf(from, to);
-			return path === null
-				? []
-				: [{...way, path, failure, usual: way.path, alike: equivalentCount}];
+			return path === null ? [] : [{...way, path, failure, usual: way.path, equivalentCount}];
 		});
 	});
 }

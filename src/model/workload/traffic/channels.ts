@@ -122,7 +122,7 @@ function unchangedRoutes(view: View, lane: number): Lane {
 }
 
 /** Returns the cables whose routes a failure may change, or `null` if it may change any. */
-function touchedCables({network, removal, mlag, like}: View): ReadonlySet<CableId> | null {
+function touchedCables({network, removal, mlag, reusable}: View): ReadonlySet<CableId> | null {
 	const cablesOf = (devices: ReadonlySet<DeviceId>): readonly CableId[] =>
 		network.cables
 			.filter(({a, b}) => devices.has(a.device) || devices.has(b.device))
@@ -132,7 +132,7 @@ function touchedCables({network, removal, mlag, like}: View): ReadonlySet<CableI
 	}
 	// A tunnel also dies with its way back, which may take another cable of the same server.
 	const losesTunnels = removal.overlays.size + removal.tunnels.size > 0;
-	return like === null || losesTunnels ? null : new Set(cablesOf(like.except));
+	return reusable === null || losesTunnels ? null : new Set(cablesOf(reusable.except));
 }
 
 function findRoute(view: View, ends: FlowEnds): ChannelRoute | null {

@@ -72,7 +72,8 @@ function sharedIpTexts(network: Network): readonly string[] {
 		),
 		...when(
 			alone.length > 0,
-			`Order a failover IP for each of ${formatNameRanges(guestNamesOf(alone).toSorted())}: HA may restart a node’s guests on different nodes, and an address goes to one. ` +
+			`Order a failover IP for each of ${formatNameRanges(guestNamesOf(alone).toSorted())}: ` +
+				'HA may restart a node’s guests on different nodes, and an address goes to one. ' +
 				'Guests that share one have to restart together. For that, rank the nodes in their `group`, and prove and export the design again.',
 		),
 	];

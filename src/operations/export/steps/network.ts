@@ -213,7 +213,8 @@ function unsavable(network: Network): readonly string[] {
 	const ports = nodes.flatMap(refusedOn);
 	return when(
 		nodes.length > 0,
-		`Proxmox VE’s web interface cannot save network changes on ${formatNameRanges(idsOf(nodes))}, because it does not accept ${formatNameRanges(ports)} as a port. ` +
+		`Proxmox VE’s web interface cannot save network changes on ${formatNameRanges(idsOf(nodes))}, ` +
+			`because it does not accept ${formatNameRanges(ports)} as a port. ` +
 			'Edit /etc/network/interfaces there, and run `ifreload -a`.',
 	);
 }

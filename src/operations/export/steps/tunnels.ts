@@ -21,7 +21,9 @@ export function tunnelsStep({network}: ExportContext): SetupStep | null {
 		...devicesIn(overlays).flatMap(device => bootOrderFiles(network, device)),
 	];
 	if (isRhel(network)) {
-		const left = `Set up ${formatNameRanges(overlays.map(({id}) => id))} as the files in each server’s folder have them for Debian, and start them before corosync.`;
+		const left =
+			`Set up ${formatNameRanges(overlays.map(({id}) => id))} as the files in ` +
+			'each server’s folder have them for Debian, and start them before corosync.';
 		return {title: 'Tunnels', left: [left], files, commands: []};
 	}
 	const later = overlays.filter(overlay => !comesWithNetwork(overlay));

@@ -48,7 +48,8 @@ export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext
 			...disks.flatMap(disk => leftOf(network, disk)),
 			...when(
 				differing.length > 0,
-				`The disks of ${formatNameRanges(differing)} were proven with different timeouts, and iscsid.conf and multipath.conf hold one set: set the others for their targets.`,
+				`The disks of ${formatNameRanges(differing)} were proven with different timeouts, ` +
+					'and iscsid.conf and multipath.conf hold one set: set the others for their targets.',
 			),
 		],
 		packages: disks.map(disk => ({
@@ -76,7 +77,8 @@ export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext
 			...disks.flatMap(disk => proxmoxStorage(network, disk)),
 		],
 		check: checkThat(
-			`\`${multipath.files.length === 0 ? 'iscsiadm -m session' : 'multipath -ll'}\` shows every path of ${formatNameRanges(disks.map(({name}) => name))} on each server.`,
+			`\`${multipath.files.length === 0 ? 'iscsiadm -m session' : 'multipath -ll'}\` shows ` +
+				`every path of ${formatNameRanges(disks.map(({name}) => name))} on each server.`,
 		),
 	};
 }

@@ -110,6 +110,9 @@ const answersIn = (form: FormData): Partial<Answers> =>
 			}),
 	] as (readonly [string, unknown])[]);
 
+const SIZING_HINT =
+	'Give the size of nodes that you own; others are sized for the guests with one node down. Everything can be changed afterwards.';
+
 export function NewCluster({onClose}: DialogProps) {
 	const [choices, setChoices] = useState<Partial<Answers>>({});
 	const [refusal, setRefusal] = useState('');
@@ -166,12 +169,7 @@ export function NewCluster({onClose}: DialogProps) {
 				</label>
 				<div class="footer">
 					<p class={refusal === '' ? 'hint' : 'fail'} role="status">
-						<Prose
-							text={
-								refusal ||
-								'Give the size of nodes that you own; others are sized for the guests with one node down. Everything can be changed afterwards.'
-							}
-						/>
+						<Prose text={refusal || SIZING_HINT} />
 					</p>
 					<button type="submit" class="primary">
 						Create

@@ -26,7 +26,7 @@ test('the paths after a failure are those that a search from nothing finds', t =
 		for (const failure of network.failureDomains) {
 			const view = viewOf(network, removalOf([failure]));
 			const fresh = viewWithBonds(view, new Map());
-			keptCount += Number(view.like !== null && fresh.like === null);
+			keptCount += Number(view.reusable !== null && fresh.reusable === null);
 			t.deepEqual(
 				questions.map(question => findPath(view, question)),
 				questions.map(question => findPath(fresh, question)),
