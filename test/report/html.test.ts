@@ -126,8 +126,8 @@ test('what a sentence has between backticks is code on the page, wherever the se
 	t.false(shownText(page).includes('`'));
 	const written = page.split('Say <code>haFencing: true</code> at &lt;all&gt;.').length - 1;
 	const {checks, scenarios} = result;
-	// A finding's text and remedy stand in its step, and on the engineer's page.
-	const findings = 4;
+	// A finding's text and remedy stand in its step. The engineer's page repeats the text, and refers to the step.
+	const findings = 3;
 	const answers = answersOf({
 		...result,
 		checks: checks.map(check => ({...check, status: 'fail', reason: sentence})),
