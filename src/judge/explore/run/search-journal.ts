@@ -71,7 +71,7 @@ export async function beginJournal(file: string, head: JournalHead): Promise<voi
 	await writeAtomically(file, `${stableJson(head)}\n`);
 }
 
-/** A line that an interruption cut off stays behind as a line of its own, and is passed over. */
+/** The file must end with a complete line. A resumed search therefore begins its journal anew, which drops a line that was cut off. */
 export async function appendAnswers(
 	file: string,
 	answers: readonly (readonly [key: string, answer: TaskResult])[],
