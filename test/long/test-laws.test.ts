@@ -108,7 +108,7 @@ function edited(design: string, change: (sections: Sections) => object): string 
 const requiring = (design: string, more: object) =>
 	edited(design, ({requirements}) => ({requirements: {...requirements, ...more}}));
 
-const gravestFaults = ({nodes, failures}: Subject) => [
+const worstFaults = ({nodes, failures}: Subject) => [
 	{fault: 'partition', target: nodes.at(-1)},
 	{fault: 'node-kill', target: nodes[0]},
 	...failures
@@ -117,7 +117,7 @@ const gravestFaults = ({nodes, failures}: Subject) => [
 ];
 
 law('what ten minutes refute gets no tick, wherever it is expected', async (t, subject) => {
-	for (const fault of gravestFaults(subject)) {
+	for (const fault of worstFaults(subject)) {
 		const {failed} = await subject.run({steps: [fault, {wait: '10min'}], expect: ALL_WELL});
 		const soon = {expect: {...LIMITS, within: '2s'}};
 		const bodies = [

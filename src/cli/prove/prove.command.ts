@@ -41,7 +41,7 @@ export const proveCommand: CliCommand = (program, terminal) => {
 		.addOption(
 			new Option(
 				'--quick',
-				'run latency, a cut, multicast, a partition and the gravest failure in the lab; simulate the rest',
+				'run latency, a cut, multicast, a partition and the most severe failure in the lab; simulate the rest',
 			).conflicts('scenario'),
 		)
 		.option('--every', 'test every server, cable and switch, even interchangeable ones')

@@ -84,7 +84,7 @@ export const cellSchema = z.object({
 	aspect: z.enum(IMPACT_ASPECTS),
 	consequence: costSchema,
 	text: z.string(),
-	gravest: z.string().describe('The gravest harm alone, where `text` lists more.').optional(),
+	gravest: z.string().describe('The most severe harm alone, where `text` lists more.').optional(),
 	lastsMs: z.number().nonnegative().nullable(),
 	caveat: z
 		.string()

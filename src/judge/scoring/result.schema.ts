@@ -185,7 +185,7 @@ export const resultSchema = z
 		reasons: z.array(z.string()).describe('What decided the verdict, most important first.'),
 		findings: z
 			.array(findingSchema)
-			.describe('Everything that speaks against the design, the gravest first.')
+			.describe('Everything that speaks against the design, the most severe first.')
 			.optional(),
 		hasRebuiltFindings: z
 			.literal(true)

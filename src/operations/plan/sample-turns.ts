@@ -77,7 +77,7 @@ export function sampleSections(
 		`The other nodes are cabled and used like one of these, and their turns are forecast; \`--simulate\` runs them all.`;
 	return sample.length === turns.length
 		? []
-		: [{id: SECTION_ID, title: 'Alike nodes', lines: [line]}];
+		: [{id: SECTION_ID, title: 'Equivalent nodes', lines: [line]}];
 }
 
 export const withEveryTurn = ({sections, scenario: {before, keys}, ...plan}: Plan): Plan => ({

@@ -31,7 +31,7 @@ export const secondController: RepairKind = {
 			defineRepair({
 				id: 'second-controller',
 				title:
-					`Replace ${formatNamesBriefly(names)} with ${oneOrMany(names, 'an array that has', 'arrays that have')} two controllers, cabled alike, ` +
+					`Replace ${formatNamesBriefly(names)} with ${oneOrMany(names, 'an array that has', 'arrays that have')} two controllers, cabled the same way, ` +
 					`or ${oneOrMany(names, 'mirror it to a second box with failover, or ', '')}accept the risk.`,
 				change,
 			}),

@@ -220,5 +220,5 @@ function otherPairsText(network: Network, budget: PairBudget): string {
 	const others = ringBudgets(network).filter(pair => pair !== budget && isOpen(pair)).length;
 	return others === 0 || !ringBudgets(network).some(other => other === budget)
 		? ''
-		: ` That leaves ${counted(others, 'other pair')}. If the nodes have one \`site\`, a ping stands for all that are cabled alike.`;
+		: ` That leaves ${counted(others, 'other pair')}. If the nodes have one \`site\`, a ping stands for all that are cabled the same way.`;
 }

@@ -122,7 +122,7 @@ export function unpairedNotes(before: WithNetwork, after: WithTable): readonly s
 		apart.length === 0
 			? ''
 			: ` In the baseline, ${formatNameList(apart)} had an anti-affinity rule (\`apartFrom\`).`;
-	const note = `Not compared, because they do not look alike: ${formatNameList(gone)} (removed) and ${formatNameList(added)} (new).`;
+	const note = `Not compared, because they are not similar enough: ${formatNameList(gone)} (removed) and ${formatNameList(added)} (new).`;
 	return gone.length === 0 || added.length === 0
 		? []
 		: [`${note}${rule} A renamed guest is recognised by its \`vmid\`.`];

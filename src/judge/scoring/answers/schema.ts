@@ -23,7 +23,7 @@ const answer = {
 		.optional(),
 	findings: z
 		.array(z.string())
-		.describe('The ids of the findings that keep it from a plain yes, the gravest first.'),
+		.describe('The ids of the findings that keep it from a plain yes, the most severe first.'),
 };
 
 const rangeSchema = z.object({

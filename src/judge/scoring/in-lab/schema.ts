@@ -6,7 +6,7 @@ const rowSchema = z.object({
 	id: z
 		.enum(['latency', 'cut', 'multicast', 'partition', 'failure'])
 		.describe(
-			'`failure`: the run behind the gravest finding. It is there only if no other row has that run.',
+			'`failure`: the run behind the most severe finding. It is there only if no other row has that run.',
 		),
 	text: z.string().describe('What the real corosync did, with its figure and the simulator’s.'),
 	run: z.string().nullable().describe('An id in `scenarios`. null: the lab did not run this.'),

@@ -64,7 +64,7 @@ const testSchema = z.object({
 	reason: z.string().nullable().describe('Why it, or one of its runs, did not run to its end.'),
 	faults: z.array(faultSchema).optional().describe('What each fault of each run did.'),
 	claims: z.array(claimSchema).describe('One for each expectation as it is written.'),
-	harm: z.array(harmSchema).describe('What no expectation mentions, the gravest first.'),
+	harm: z.array(harmSchema).describe('What no expectation mentions, the most severe first.'),
 	unwatched: z.string().nullable().describe('Harm that this engine cannot show.'),
 	versionNote: z
 		.string()

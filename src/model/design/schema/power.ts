@@ -9,7 +9,9 @@ export const powerFeedSchema = z
 		title: asDescription(text('The feed in words, such as `UPS 1`.')).optional(),
 		kind: z
 			.enum(['ups', 'mains'])
-			.meta({description: '`mains`: a circuit without a UPS. Both fail alike. Default: `ups`.'})
+			.meta({
+				description: '`mains`: a circuit without a UPS. Both fail in the same way. Default: `ups`.',
+			})
 			.optional(),
 		price: purchasePrice,
 		reliability: reliabilitySchema.optional(),
