@@ -16,7 +16,11 @@ const PRINTED =
 	/`ping -c 1000 -i 0\.2 (?<address>\S+)` on (?<on>\S+), and give its output to `ringproof ping design.yaml --between (?<one>\S+) (?<other>\S+) --over (?<over>\S+)`/;
 
 function printedIn(design: Design) {
-	const remedies = check(design).result.findings.map(({remedy}) => remedy ?? '');
+	const {findings, checks} = check(design).result;
+	// Where a free step takes corosync off the path, only the check still prints the ping.
+	const remedies = [...findings, ...checks.filter(({id}) => id === 'ring-latency')].map(
+		({remedy}) => remedy ?? '',
+	);
 	return remedies.map(remedy => PRINTED.exec(remedy)?.groups).find(groups => groups !== undefined);
 }
 

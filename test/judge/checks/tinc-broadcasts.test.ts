@@ -101,7 +101,10 @@ test('one step sets the pings that both ucarp and corosync need', t => {
 	t.deepEqual(pingSteps(mesh({})), ['1']);
 	t.deepEqual(pingSteps(mesh({tinc: 'pingInterval: 2s'})), ['1']);
 	t.deepEqual(pingSteps(mesh({tinc: 'pingInterval: 1s'})), []);
-	t.deepEqual(pingSteps(mesh({address: `${KEEPALIVED}, unicast: true`})), ['2']);
+	// With knet, the step would be to take corosync out of the tunnels.
+	const unicast = mesh({address: `${KEEPALIVED}, unicast: true`});
+	const udpu = 'corosync: {totem: {transport: udpu}, ';
+	t.deepEqual(pingSteps(unicast.replace('corosync: {', udpu)), ['2']);
 });
 
 test('two holders of a gateway’s address that end by themselves are a risk (long)', async t => {
