@@ -51,16 +51,16 @@ export function replayData(
 		title,
 		ms: Math.round(durationMs),
 		zero: Math.round(firstStepMs),
-		at: Math.round(tellingTime(moments)),
+		at: Math.round(openingTimeMs(moments)),
 		anchor: anchorOf(id),
 		moments: changesOf(network, moments, numberOf),
 	}));
 	const hasLive = replays.some(({isLive}) => isLive === true);
-	const parted = replays.findIndex(
-		({moments, isLive = false}) => isLive === hasLive && moments.some(isParted),
+	const partitioned = replays.findIndex(
+		({moments, isLive = false}) => isLive === hasLive && moments.some(hasPartition),
 	);
 	return {
-		first: Math.max(0, parted >= 0 ? parted : scenarios.findIndex(({at}) => at > 0)),
+		first: Math.max(0, partitioned >= 0 ? partitioned : scenarios.findIndex(({at}) => at > 0)),
 		axis: TIME_AXIS,
 		looks: [...looks.values()].map(({look}) => [look.classes, look.word, look.sentence]),
 		scenarios,
@@ -68,7 +68,7 @@ export function replayData(
 }
 
 /** Whether a fault is active and some running node lacks quorum or is in a partition. */
-function isParted({nodes, faults}: Moment): boolean {
+function hasPartition({nodes, faults}: Moment): boolean {
 	return (
 		faults.length > 0 &&
 		nodes.some(
@@ -77,8 +77,8 @@ function isParted({nodes, faults}: Moment): boolean {
 	);
 }
 
-function tellingTime(moments: readonly Moment[]): number {
-	const moment = moments.findLast(isParted) ?? moments.find(({faults}) => faults.length > 0);
+function openingTimeMs(moments: readonly Moment[]): number {
+	const moment = moments.findLast(hasPartition) ?? moments.find(({faults}) => faults.length > 0);
 	return moment?.atMs ?? 0;
 }
 

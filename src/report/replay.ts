@@ -162,7 +162,7 @@ export function followRun(network: Network, run: Pick<ScenarioRun, 'events'>): F
 	);
 	const faults = new Map<string, FaultEvent>();
 	const devices = new Map<string, Moment['devices'][number]>();
-	const tunnels = new Set<string>();
+	const downTunnels = new Set<string>();
 	let cables = cablesUnder(network, []);
 	let hung: ReadonlySet<string> = new Set();
 	return {
@@ -187,7 +187,7 @@ export function followRun(network: Network, run: Pick<ScenarioRun, 'events'>): F
 				devices.set(event.device, DEVICE_STATES[event.state]);
 			} else if (event.kind === 'tunnel') {
 				const tunnel = tunnelKey(event.overlay, event.node, event.peer);
-				tunnels[event.state === 'down' ? 'add' : 'delete'](tunnel);
+				downTunnels[event.state === 'down' ? 'add' : 'delete'](tunnel);
 			} else if (event.kind === 'knet-link') {
 				views.see(event);
 			}
@@ -197,7 +197,9 @@ export function followRun(network: Network, run: Pick<ScenarioRun, 'events'>): F
 			nodes: members.map(({device}) => views.of(device, beliefs.get(device) ?? DOWN)),
 			cables,
 			tunnels: network.overlays.flatMap(overlay =>
-				overlay.tunnels.map(({a, b}) => (tunnels.has(tunnelKey(overlay.id, a, b)) ? 'down' : 'up')),
+				overlay.tunnels.map(({a, b}) =>
+					downTunnels.has(tunnelKey(overlay.id, a, b)) ? 'down' : 'up',
+				),
 			),
 			devices: network.devices.map(({id}) =>
 				hung.has(id) && devices.get(id) !== 'down' ? 'frozen' : (devices.get(id) ?? 'running'),

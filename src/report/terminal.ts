@@ -153,10 +153,10 @@ function headlineParts(result: Result, screen: Screen) {
 	const score = shownScore(result);
 	const points = score === null ? '' : `  ${score} of 100`;
 	const isSkewed = scenarios.some(({untrusted}) => untrusted !== null);
-	const isQuick =
+	const isPartlyInLab =
 		engine.evidence === 'simulated' && scenarios.some(scenario => scenario.evidence === 'measured');
 	const evidence =
-		(isQuick ? 'partly in the lab' : EVIDENCE_TAGS[engine.evidence]) +
+		(isPartlyInLab ? 'partly in the lab' : EVIDENCE_TAGS[engine.evidence]) +
 		(isSkewed ? ' on a busy host' : '');
 	const start = tinted(isClean ? 'pass' : VERDICT_TONES[verdict], screen).bold(word) + points;
 	return {start, evidence, spare: screen.width - word.length - points.length - evidence.length};

@@ -37,15 +37,16 @@ type GuestGroup = {
 /** Why a port is cut off. Without `isCertain`, that rests on a guess, so users are only reported as possibly cut off. */
 type PortFault = Pick<LostFrames, 'why' | 'remedy'> & {readonly isCertain: boolean};
 
+/** Returns one missing path for each interface that is cut off, with the guests that are certain to be affected. The one with the most comes first. */
 export function findMissingGuestPaths(network: Network): readonly MissingPath[] {
-	const all = groupGuestsByAttachment(network);
+	const groups = groupGuestsByAttachment(network);
 	const everyPort = [
 		...groupBy(
-			all.flatMap(({ports}) => ports),
+			groups.flatMap(({ports}) => ports),
 			portKey,
 		).values(),
 	].map(([port]) => port);
-	const found = all.flatMap(attached =>
+	const found = groups.flatMap(attached =>
 		attached.ports.flatMap(port => {
 			const ends = everyPort.filter(
 				other =>
@@ -111,6 +112,7 @@ type GuestPort = {
 	readonly ends: readonly PortRef[];
 };
 
+/** Returns the first reason why the guests' users cannot reach this interface, or `undefined` if none is found. */
 function findPortFault(network: Network, place: GuestPort): PortFault | undefined {
 	const {attached, port, ends} = place;
 	const [guest] = attached.guests;
@@ -168,13 +170,15 @@ function findGapToPeers(
 			findMisconfiguredInterface(network, other, ends) === undefined,
 	);
 	const isJoined = (other: PortRef): boolean => areJoined(network, [port, other], {isNamed});
-	const apart = [...groupBy(others, ({device}) => device).values()].filter(
+	const unreachedNodes = [...groupBy(others, ({device}) => device).values()].filter(
 		ofNode => !ofNode.some(isJoined),
 	);
 	const nodes = new Set(ends.map(({device}) => device)).size;
-	const [[peer] = []] = apart;
+	const [[peer] = []] = unreachedNodes;
 	const lost =
-		peer && 2 * apart.length >= nodes ? findLossBetweenPorts(network, [port, peer]) : undefined;
+		peer && 2 * unreachedNodes.length >= nodes
+			? findLossBetweenPorts(network, [port, peer])
+			: undefined;
 	const mayMoveThere = attached.ports.some(({device}) => device === peer?.device);
 	return (
 		lost && {

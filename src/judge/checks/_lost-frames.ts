@@ -189,6 +189,6 @@ const isInTunnel = (network: Network, end: PortRef): boolean =>
 export const tagOf = (network: Network, end: PortRef): number =>
 	portsBeneath(network, end).flatMap(({over}) => (over?.kind === 'vlan' ? over.tag : []))[0] ?? 0;
 
-/** Returns the VLAN that frames with this tag enter at the far end, or `null` if they are refused. An uplink from a VLAN interface passes its tag. */
+/** Returns the VLAN that frames with this tag enter at the far end, or `null` if refused. An uplink from a VLAN interface (end `a`) passes its tag. */
 const vlanAt = (network: Network, {cable, to}: Plug, tag: number): number | null =>
 	portOf(network, cable.a).over?.kind === 'vlan' ? tag : vlanInside(portOf(network, to).vlans, tag);

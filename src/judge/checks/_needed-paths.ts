@@ -116,7 +116,10 @@ function findCephClientGaps(network: Network): readonly MissingPath[] {
 	return guests.length === 0 ? [] : [{use: 'storage', port: null, ends: [], text, remedy, guests}];
 }
 
-/** Without its replica, a guest with HA has no disk to restart from. */
+/**
+ * Returns one missing path at most: between two nodes that replicate but are not joined, or else for the nodes without an address on the network
+ * that the design names for replication. Only guests with HA are listed, since without a replica they have no disk to restart from.
+ */
 function findReplicationGaps(network: Network): readonly MissingPath[] {
 	const ends = replicationEnds(network);
 	const endOf = (node: DeviceId): StackEnd | undefined => ends.find(({device}) => device === node);
@@ -148,13 +151,13 @@ function findReplicationGaps(network: Network): readonly MissingPath[] {
 		];
 	}
 	const {replication, migration} = network.traffic;
-	const outside = (replication.ends ?? migration.ends) === null ? [] : jobs.filter(lacksEnd);
-	const nodes = [...new Set(outside.flatMap(job => job.nodes))].filter(node => !endOf(node));
+	const jobsWithoutEnd = (replication.ends ?? migration.ends) === null ? [] : jobs.filter(lacksEnd);
+	const nodes = [...new Set(jobsWithoutEnd.flatMap(job => job.nodes))].filter(node => !endOf(node));
 	const text = `${listed(nodes)} ${oneOrMany(nodes, 'has', 'have')} no address on the network for replication`;
 	const remedy = `Give ${listed(nodes)} a port on that network, or replicate over another one.`;
-	return outside.length === 0
+	return jobsWithoutEnd.length === 0
 		? []
-		: [{use: 'replication', port: null, ends, text, remedy, guests: haGuests(outside)}];
+		: [{use: 'replication', port: null, ends, text, remedy, guests: haGuests(jobsWithoutEnd)}];
 }
 
 type Job = {readonly guest: Guest; readonly nodes: readonly DeviceId[]};

@@ -34,14 +34,14 @@ export type PossibleSplit = {
 
 /** Describes how votequorum's rules let both sides have quorum, or returns `null` if they do not. */
 export function findPossibleSplit(cluster: Cluster): PossibleSplit | null {
-	const running = findQuorateHalves(cluster, isQuorateAlone);
-	const halves = running ?? findQuorateHalves(cluster, isQuorateAfterBoot);
+	const withoutReboot = findQuorateHalves(cluster, isQuorateAlone);
+	const halves = withoutReboot ?? findQuorateHalves(cluster, isQuorateAfterBoot);
 	if (halves === null) {
 		return findSplitByOption(cluster);
 	}
 	const [left = '', right = ''] = halves.map(group => listed(group));
 	const reason = TEXT.bothQuorate(left, right);
-	return running === null
+	return withoutReboot === null
 		? {reason: `${reason} ${TEXT.afterBoot}`, takes: 'boot'}
 		: {reason, takes: 'partition'};
 }

@@ -40,6 +40,7 @@ export function findReachCause(network: Network, ring: Ring, [a, b]: Pair): Reac
 			describeNoPath(ring, [a, b])
 		);
 	}
+	// Only the transport `udp` needs multicast too.
 	if (network.cluster?.transport !== 'udp') {
 		return null;
 	}

@@ -156,6 +156,7 @@ function walkTriples(search: WalkState): void {
 	}
 }
 
+/** The lowest three bits of a verdict are its index into `CLUSTER_OUTCOMES`. */
 function countOutcome({tally}: WalkState, size: number, verdict: OutcomeCode): void {
 	const row = tally[size];
 	if (row) {
@@ -177,6 +178,7 @@ function eventsOf(verdict: OutcomeCode): number {
 	}
 }
 
+/** Records the set as a cut set of each event that it causes. `known` has the bits of the events to leave out, because a subset causes them. */
 function keepCut(
 	{cutSets}: WalkState,
 	{elements, verdict, known}: {elements: readonly number[]; verdict: OutcomeCode; known: number},

@@ -70,10 +70,10 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 			.filter(({status}) => status === 'fail')
 			.map(change => ({weight: 'severe' as const, text: describeMerit(change)})),
 	];
-	const isUnnamed = weighty.every(({weight}) => weight === 'minor');
+	const hasOnlyMinor = weighty.every(({weight}) => weight === 'minor');
 	return [
 		...weighty,
-		...(isUnnamed && haveSameScope && haveSameRequirements(compared)
+		...(hasOnlyMinor && haveSameScope && haveSameRequirements(compared)
 			? smallerMerit(drawbacks)
 			: []),
 		// A pause differs too much between two runs of one design to speak for either.
@@ -180,8 +180,8 @@ function downtimeAdvantage({tradeOff}: Comparison, side: 0 | 1): readonly Advant
 	}
 	const [sideMinutes, others] = [minutes[side], minutes[other]];
 	const unrated = new Set(downtime[other]?.unrated);
-	const isSure = (downtime[side]?.unrated ?? []).every(part => unrated.has(part));
-	if (!isSure || others - sideMinutes < 1 || !isClearlyLess(sideMinutes, others)) {
+	const omitsNoMore = (downtime[side]?.unrated ?? []).every(part => unrated.has(part));
+	if (!omitsNoMore || others - sideMinutes < 1 || !isClearlyLess(sideMinutes, others)) {
 		return [];
 	}
 	const what = `the expected yearly downtime${isWithoutRoom ? ', apart from the room’s,' : ''}`;

@@ -7,14 +7,14 @@ import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, rowsOfFinding} from '../../judge/scoring/findings/read.ts';
 import type {ComparedPair, Comparison} from './comparison.types.ts';
 
-/** Every cluster depends on these, whether or not its design names them. */
+/** Every cluster depends on these, whether or not its design names them. So a design that leaves one out gets no credit for avoiding its loss. */
 const EVER_PRESENT: ReadonlySet<string> = new Set(['site', 'firewall', 'uplink', 'power feed']);
 
 /** Whether both verdicts hold round trips to the same limit. */
 export const haveOneLimit = ({latency: [first, second]}: Comparison): boolean =>
 	first === null || second === null || first.limitMs === second.limitMs;
 
-/** What is worse in this design than in the other. */
+/** What is worse in this design than in the other. A change's `direction` leads from the first design (side 0) to the second. */
 export const listDrawbacks = ({changes}: ComparedPair, side: 0 | 1): readonly DesignChange[] =>
 	changes.filter(
 		({direction, status}) => (direction === 'worse') === (side === 1) && status !== 'slight',

@@ -210,6 +210,7 @@ function failureItems({comparison, changes}: RankedPair): readonly ListItem[] {
 	return [...groups.values()].map(rows => ({...changeOf(rows[0]), label: failuresText(rows, [])}));
 }
 
+/** Describes how a failure's cost changes from the first design (index 0) to the second (index 1). The tone is that of the second. */
 function changeOf(failure: FailureComparison): ListItem {
 	const {consequence, violated, worse, unknown} = failure;
 	const [before, after] = consequence.map((sideConsequence, side) => {

@@ -1,4 +1,4 @@
-/** What each of two designs costs, and which one costs less. */
+/** What each of two designs costs, and which one costs less. A `TradeOff` has the second design's price minus the first's, for each currency. */
 import {priceText} from '../../core/money.ts';
 import {joined} from '../../core/text.ts';
 import {pieceCount, type Total, totalTexts} from '../summary/order.ts';

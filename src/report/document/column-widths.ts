@@ -10,8 +10,8 @@ type Limits = {readonly least: number; readonly most: number};
 const SAVED_LINES_MIN = 2;
 
 /**
- * The widest column gives way first, down to its longest word; `null`: the words alone need more than `room`. One long cell is
- * wrapped by itself where it would otherwise wrap many in other columns.
+ * Returns column widths that fit into `room`, or `null` if the longest words alone need more. The widest columns are narrowed first, which
+ * gives the `even` widths. If it saves enough lines, one column is narrowed further, so that its one long cell wraps and not many in others.
  */
 export function columnWidths(rows: Rows, room: number): readonly number[] | null {
 	const columns = (rows[0] ?? []).map((_, index) => rows.map(row => row[index] ?? ''));

@@ -2,6 +2,7 @@
 import type {Span} from '../../engines/interface/timeline.ts';
 
 export type BandLook = {
+	/** The style. Guests, stores and containers borrow those of nodes: `quorate` is well, `inquorate` is hatched for trouble, and `twice` is red. */
 	readonly state: 'quorate' | 'inquorate' | 'counting' | 'frozen' | 'down' | 'some-down' | 'twice';
 	/** A text that is short enough to fit in the band. */
 	readonly text: string;

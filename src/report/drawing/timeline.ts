@@ -157,6 +157,7 @@ function faultBand(fault: FaultSpan, scale: Scale, top: number): Markup {
 	return markup`<g><title>${fault.title}, ${lasted}</title><rect class="fault" x="${px(x)}" y="${px(top + 2)}" width="${px(width)}" height="${FAULT_HEIGHT - 4}" rx="2"/><text class="${fits ? 'fault-name inside' : 'fault-name'}" x="${px(textX)}" y="${px(top + 15)}" text-anchor="${anchor}">${shortenLabel(fault.title, 70)}</text></g>`;
 }
 
+/** Draws a row with its label. The node id follows the label only if the row has one node, and its name does not end in that number. */
 function bandRow({bands, drawn}: Row, top: number, hatch: string): Markup {
 	const [y, height] = [top + 3, BAND_HEIGHT - 6];
 	const look = (state: Drawn['state']): Markup =>

@@ -15,6 +15,7 @@ export function formatLogTime({since, zoneMinutes}: Logs, atMs: number): string 
 		case 'boot':
 			return `${String(Math.floor(atMs / DAY_MS))} d ${wallClock(atMs, 0).slice(11)}`;
 		case 'first-line':
+			// Lines without timestamps are given their line number as their time in seconds.
 			return `line ${String(Math.round(atMs / 1000))}`;
 	}
 }

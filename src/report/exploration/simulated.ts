@@ -34,14 +34,14 @@ const HARM_WORDS: Readonly<Record<Consequence, string>> = {
 /** Where the simulator does not agree with what votes and cables alone say. */
 export function overruledSection(exploration: Exploration, max: number): Block {
 	const {simulated, overruled = []} = exploration;
-	const unlike = simulated.filter(({forecast, outcome}) => forecast !== outcome);
+	const differing = simulated.filter(({forecast, outcome}) => forecast !== outcome);
 	const alone = new Map(
-		unlike.flatMap(({elements: [id, second], outcome}) =>
+		differing.flatMap(({elements: [id, second], outcome}) =>
 			second === undefined ? [[id, outcome]] : [],
 		),
 	);
 	// A pair is left out if one of its failures has the same outcome alone.
-	const news = unlike.filter(
+	const worthListing = differing.filter(
 		({elements, outcome}) =>
 			elements.length === 1 || elements.every(id => alone.get(id) !== outcome),
 	);
@@ -50,7 +50,7 @@ export function overruledSection(exploration: Exploration, max: number): Block {
 			elements: [element],
 			words: `${HARM_WORDS[outcome]}; forecast: ${HARM_WORDS[forecast]}`,
 		})),
-		...news.map(({elements, forecast, outcome}) => ({
+		...worthListing.map(({elements, forecast, outcome}) => ({
 			elements,
 			words: `${EXPLORATION_OUTCOMES[outcome].words}; forecast: ${EXPLORATION_OUTCOMES[forecast].words}`,
 		})),

@@ -74,14 +74,14 @@ function findingAlerts(input: ReportInput): readonly (Alert & Pick<Finding, 'che
 	const {blockers, rule} = pipelineOf(result);
 	const placesOf = placesIn(input);
 	const listed = result.findings.filter(({id}) => id !== UNTESTED);
-	const spoken = new Set(listed.flatMap(({checks}) => checks));
-	const unspoken = result.checks
-		.filter(({id, status}) => (status === 'fail' || status === 'unknown') && !spoken.has(id))
+	const covered = new Set(listed.flatMap(({checks}) => checks));
+	const uncovered = result.checks
+		.filter(({id, status}) => (status === 'fail' || status === 'unknown') && !covered.has(id))
 		.map(check => ({...findingOfCheck(check), title: checkTitle(check)}));
 	const open = listOpenFindings({...result, findings: listed}).filter(
 		({id}) => !id.startsWith('expectation:'),
 	);
-	return [...open, ...unspoken].map(finding => {
+	return [...open, ...uncovered].map(finding => {
 		const {id, state, checks, title, text, acceptance, unanswered, evidence} = finding;
 		const fails =
 			(state === 'blocks' || rule !== 'verdict') &&

@@ -22,7 +22,7 @@ export const badge: ReportFormat = {
 	},
 };
 
-/** Green or amber exactly where the exit code is 0. */
+/** Returns the verdict whose colour the badge takes, chosen by the exit code. It is green or amber exactly where that is 0. */
 function colourOf(result: Result): Verdict {
 	const {rule, exitCode} = pipelineOf(result);
 	const isClean =

@@ -13,6 +13,7 @@ import {anchor} from './parts.ts';
 
 /** The replays' share of the page's size limit. Scenarios that do not fit still have their timeline bands. */
 const REPLAY_CHARACTERS_MAX = 350_000;
+/** After this many replays that did not fit, no further ones are built. */
 const MISSES_MAX = 3;
 /** The most moments in a replay, which is the number of steps on the slider. */
 const MOMENTS_MAX = 400;

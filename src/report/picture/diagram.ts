@@ -70,7 +70,7 @@ export function diagramOf(network: Network, options: PictureOptions & Arrangemen
 	};
 }
 
-/** Straight cables stand too close for a label each: the legend has a network's usual one, and only the others keep theirs. */
+/** Moves each network's usual label into the legend. With the servers in one row (`lower` is set), the cables stand too close for a label each. */
 function withLabelsInLegend({
 	links,
 	legend,

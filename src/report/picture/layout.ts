@@ -125,12 +125,12 @@ function riskBoxes({risks}: Diagram, above: Rectangle): PictureLayout['risks'] {
 		RISK.textMargin + Math.ceil(Math.max(0, ...risks.map(({title}) => title.length)) * 6.4),
 	);
 	const step = width + RISK.gap;
-	const aRow = Math.max(1, Math.floor(above.width / step));
-	const left = centreOf(above) - (Math.min(aRow, risks.length) * step - RISK.gap) / 2;
+	const perRow = Math.max(1, Math.floor(above.width / step));
+	const left = centreOf(above) - (Math.min(perRow, risks.length) * step - RISK.gap) / 2;
 	return risks.map((risk, index) => ({
 		...risk,
-		x: left + (index % aRow) * step,
-		y: above.y + above.height + 4 + Math.floor(index / aRow) * (RISK.height + RISK.gap),
+		x: left + (index % perRow) * step,
+		y: above.y + above.height + 4 + Math.floor(index / perRow) * (RISK.height + RISK.gap),
 		width,
 		height: RISK.height,
 	}));

@@ -65,7 +65,10 @@ export function netsOf(links: readonly Link[], rows: Rows): readonly Net[] {
 	return nets;
 }
 
-/** A bar needs no bus. A bus leaves its switch on one side only: one that went round it would pass for a cable. */
+/**
+ * Returns the key of a link's bus, or `null` for a line of its own. A bar, which is a switch as wide as its row of servers, needs no bus to
+ * them. A bus leaves its switch on one side only: one that went round it would pass for a cable.
+ */
 function busOf({bus, overlay, from, to}: Link, {slots}: Rows): string | null {
 	const [slot, peer] = [slots.get(from), slots.get(to)];
 	if (bus === null || overlay !== null || slot === undefined || peer === undefined) {
@@ -149,8 +152,8 @@ function netOf(links: readonly Link[], {slots}: Rows): Net {
 }
 
 /**
- * In the order of their peers, and to one peer in that of the legend. Links within the row go outside, the shortest outermost, so
- * that they nest.
+ * Spaces out the pins on one side of a box, in the order of their peers, and to one peer in that of the legend. Links within the row go
+ * outside, the shortest outermost, so that they nest. 1e5 and 1e6 only have to exceed any distance in the picture.
  */
 function spread(side: readonly Pin[]): void {
 	const order = ({slot, peer}: Pin): number => {

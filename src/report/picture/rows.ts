@@ -91,7 +91,7 @@ const isBar = ([first, second]: readonly Unit[], {units}: Column): boolean =>
 	(first.tier === TIERS.access || first.tier === TIERS.lower) &&
 	units.some(({tier}) => tier === TIERS.server);
 
-/** Sites that stand side by side. What connects them and has no site of its own stands above them all, and so does a witness. */
+/** A band has the sites that stand side by side, a column each. What connects them and has no site stands above them all, and so does a witness. */
 function bandsOf(
 	network: Network,
 	{units, diagram}: {readonly units: readonly Unit[]; readonly diagram: Diagram},

@@ -49,6 +49,10 @@ export const witnessSites = memoize((network: Network): ReadonlySet<string> => {
 	);
 });
 
+/**
+ * Returns the access switches that stand below their servers. A witness site has all of them there. Another site has about half, if a server
+ * is cabled to several of its switches and there is no core switch. Those with an uplink are the first to stay above.
+ */
 export function lowerSwitches(network: Network, groups: readonly BoxGroup[]): ReadonlySet<string> {
 	const neighbours = cabledNeighboursIn(network);
 	const switches = network.devices

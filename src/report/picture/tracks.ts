@@ -45,7 +45,7 @@ type Run = Pick<ChannelTrack, 'net' | 'left' | 'right'> & {
 	readonly order: number;
 };
 
-/** Ranks a run for few crossings: first what hangs from the row above, then what passes through, the outermost first, then arches. */
+/** Ranks a run for few crossings. Layer 0 hangs from the row above, layer 1 passes through, the outermost first, and layer 2 arches over the row below. */
 function runOf(net: Net, channel: number): Run {
 	const all = verticalsIn([net], channel);
 	const [left, right] = [Math.min(...all), Math.max(...all)];

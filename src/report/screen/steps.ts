@@ -15,9 +15,9 @@ const INDENT = '   ';
 export function failureLines(result: Result, screen: Screen): Lines {
 	const {columns, lines} = shortTable(result);
 	// Beside a failure that blocks, the harmless ones are left to the details. The loss of a node is always shown.
-	const blocks = lines.some(({tone}) => tone === 'fail');
+	const hasBlocker = lines.some(({tone}) => tone === 'fail');
 	const rows = lines
-		.filter(line => !blocks || line.tone !== 'pass' || hasNode(line))
+		.filter(line => !hasBlocker || line.tone !== 'pass' || hasNode(line))
 		.map(line => ({...line, tone: shortTone(line.tone)}));
 	const {otherRisks} = shownSteps(result);
 	const tones = new Set([...rows, ...otherRisks].map(({tone}) => tone));

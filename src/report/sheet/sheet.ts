@@ -111,12 +111,13 @@ const SIZES = [
 	['nodeMemory', 'the RAM of a node'],
 ] as const;
 
-/** Marks the sizes that `init` made up, since the page prints them like any others. */
+/** Asks the buyer to check those `SIZES` that `init` made up, since the page prints them like any others. Returns `null` if there are none. */
 function madeUpText(network: Network): string | null {
 	const madeUp = SIZES.flatMap(([size, words]) => (isMadeUp(network, size) ? words : []));
-	// The drafts of earlier releases do not record which cores and disks were given.
-	const areLeftOut = isMadeUp(network, 'nodeCores') || isMadeUp(network, 'nodeDisk');
-	const unstated = areLeftOut
+	// The list of parts leaves out the cores and disks that the design marks as made up. Without such a mark they are all shown, and may still
+	// be guesses, because the drafts of earlier releases did not mark them.
+	const hidesGuessedSizes = isMadeUp(network, 'nodeCores') || isMadeUp(network, 'nodeDisk');
+	const unstated = hidesGuessedSizes
 		? 'Cores and disks are shown only where you stated them.'
 		: 'It also guessed any cores and disks that you did not state.';
 	return madeUp.length === 0

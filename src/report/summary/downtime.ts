@@ -68,6 +68,7 @@ type ComparedDowntime = {
 export function comparedDowntime([first, second]: Pair): ComparedDowntime {
 	const roomMinutes = (side: Side): number | null =>
 		side?.range?.withoutRoom ? side.range.total.typical - side.range.withoutRoom.typical : null;
+	// The room is the whole site with its power. NaN makes this false if either design has no figure for it.
 	const isWithoutRoom = Math.abs((roomMinutes(first) ?? NaN) - (roomMinutes(second) ?? NaN)) < 0.01;
 	const minutesOf = ({range, minutesPerYear}: YearlyDowntime): number =>
 		(isWithoutRoom ? range?.withoutRoom : range?.total)?.typical ?? minutesPerYear;

@@ -98,7 +98,7 @@ const isFlooded = ({checks}: Judged): boolean =>
 			id === 'broadcast-loops' && status === 'fail' && evidence === 'static',
 	);
 
-/** Where no line is left out, the harmless last one needs no list of names. */
+/** Replaces a long list of names in a harmless last line by "any other part". That is true only if no line was left out of the table. */
 function withShortEnd(lines: readonly ShortLine[]): readonly ShortLine[] {
 	const last = lines.at(-1);
 	if (last?.tone !== 'pass' || hasCaveat(last)) {
@@ -147,7 +147,7 @@ function groupsOf(
 	};
 	const shown = [...groupBy(result.consequences, toneOfRow)].flatMap(([tone, rows]) =>
 		withoutRedundantDaemons(rows).filter(
-			row => isHardware(row) || (tone !== 'pass' && !echoesNode(row, result)),
+			row => isHardware(row) || (tone !== 'pass' && !repeatsNodeLoss(row, result)),
 		),
 	);
 	const keyOf = (row: Row): string => {
@@ -201,7 +201,7 @@ export const isHardware = (row: Row): boolean =>
 	!['daemon', 'cold-start'].includes(failureKind(row));
 
 /** A cold start without a node adds nothing where the loss of that node costs quorum too. */
-const echoesNode = (row: Row, {consequences}: Judged): boolean =>
+const repeatsNodeLoss = (row: Row, {consequences}: Judged): boolean =>
 	row.class === 'cold-start' &&
 	consequences.some(({part, cause}) => part === 'node' && cause === row.cause);
 

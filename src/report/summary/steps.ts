@@ -42,10 +42,10 @@ export type ShownSteps = {
 export function shownSteps(result: Result): ShownSteps {
 	const steps = result.nextSteps;
 	const covered = new Set(steps.flatMap(({findings}) => findings));
-	const left = listOpenFindings(result).filter(
+	const withoutStep = listOpenFindings(result).filter(
 		({id, waitsFor}) => !covered.has(id) && waitsFor === undefined,
 	);
-	const stuck = left.filter(({state}) => state === 'blocks');
+	const blockersLeft = withoutStep.filter(({state}) => state === 'blocks');
 	const unreported = listUnreportedRisks(result);
 	const removerOf = ({id}: Finding) => steps.find(({removes = []}) => removes.includes(id));
 	const shown = steps.map(step =>
@@ -59,7 +59,7 @@ export function shownSteps(result: Result): ShownSteps {
 	const isLatencyOpen = ['no', 'unknown'].includes(result.answers.latency?.state ?? '');
 	const isSettled =
 		!isLatencyOpen && listOpenFindings(result).every(({state}) => state !== 'blocks');
-	const enough =
+	const purchaseNote =
 		isSettled &&
 		result.named !== true &&
 		steps.every(({isFree}) => isFree) &&
@@ -73,13 +73,13 @@ export function shownSteps(result: Result): ShownSteps {
 			})),
 		needed: shown.filter((_, index) => steps[index]?.need === 'needed'),
 		outcome: [
-			...(stuck.length > 0
-				? stuck.map(finding => `No repair is known for this: ${mainText(finding, result)}`)
+			...(blockersLeft.length > 0
+				? blockersLeft.map(finding => `No repair is known for this: ${mainText(finding, result)}`)
 				: outcomeOf(result)),
 			...steps.flatMap(({need, workaround}) => (need === 'needed' ? (workaround ?? []) : [])),
 		],
 		recommended: shown.filter((_, index) => steps[index]?.need === 'recommended'),
-		closing: [enough, witnessText(result)].filter(Boolean).join(' ') || null,
+		closing: [purchaseNote, witnessText(result)].filter(Boolean).join(' ') || null,
 	};
 }
 

@@ -38,8 +38,8 @@ export function tradeOffOf(first: Side, second: Side): TradeOff {
 	});
 	const onlyIn = (pieces: typeof before, other: typeof before): readonly HardwareItem[] =>
 		[...pieces].flatMap(([name, piece]) => (other.has(name) ? [] : piece));
-	const [gone, come] = [onlyIn(before, after), onlyIn(after, before)];
-	const [added, removed] = [surplus(come, gone), surplus(gone, come)];
+	const [onlyBefore, onlyAfter] = [onlyIn(before, after), onlyIn(after, before)];
+	const [added, removed] = [surplus(onlyAfter, onlyBefore), surplus(onlyBefore, onlyAfter)];
 	const changed = [
 		...groupBy(pairs, pair => kindOf(pair.before) + kindOf(pair.after)).values(),
 	].map(same => ({
@@ -98,7 +98,7 @@ export function tradeOffOfOffers(first: Side, second: Side): TradeOff {
 	};
 }
 
-/** One more cable takes a free port of a switch, but a server needs a NIC for it. */
+/** A switch's ports are not compared, because one more cable only takes a free port there. A server needs a NIC for it. */
 const isSwitch = ({item}: HardwareItem): boolean => isItem('switch', item);
 
 /** Indexes the parts by kind and name, since a cable and a device may share a name. */

@@ -39,10 +39,10 @@ export function summariseTests(result: Result): TestHeadline {
 	const harm = tests.flatMap(test => test.harm);
 	const {word, tone} = testMarkOf({outcome, harm});
 	const but = outcome === 'passed' && harm[0] !== undefined ? `, but ${harm[0].text}` : '';
-	const isBlind = outcome === 'passed' && tests.some(({unwatched}) => unwatched !== null);
-	const blind = isBlind ? '; not all harm could be seen' : '';
+	const hasUnwatched = outcome === 'passed' && tests.some(({unwatched}) => unwatched !== null);
+	const unwatchedNote = hasUnwatched ? '; not all harm could be seen' : '';
 	const split = tests.some(hasSplitBrain) ? 'split brain: ' : '';
-	return {word, tone: tone ?? 'unknown', summary: split + summaryOf(tests) + but + blind};
+	return {word, tone: tone ?? 'unknown', summary: split + summaryOf(tests) + but + unwatchedNote};
 }
 
 const hasSplitBrain = ({claims}: TestResult): boolean =>
@@ -59,8 +59,8 @@ function summaryOf(tests: readonly TestResult[]): string {
 	const count = (wanted: ClaimResult['status']): number =>
 		claims.filter(({status}) => status === wanted).length;
 	const [failed, open] = [count('fail'), count('unknown')];
-	const certain = claims.filter(({cannotFail}) => cannotFail === true).length;
-	const idle = tests.flatMap(({faults = []}) => [
+	const alwaysTrue = claims.filter(({cannotFail}) => cannotFail === true).length;
+	const withoutEffect = tests.flatMap(({faults = []}) => [
 		...new Set(faults.filter(fault => fault.touchedNothing).map(({title}) => title)),
 	]);
 	const unfinished = tests.filter(
@@ -70,12 +70,14 @@ function summaryOf(tests: readonly TestResult[]): string {
 		failed > 0
 			? `${failed} of ${claims.length} expectations failed`
 			: `${count('pass')} of ${claims.length} expectations hold`,
-		...(certain > 0
-			? [`${certain} ${oneOrMany(certain, 'is', 'are')} always true on this design`]
+		...(alwaysTrue > 0
+			? [`${alwaysTrue} ${oneOrMany(alwaysTrue, 'is', 'are')} always true on this design`]
 			: []),
 		...(open > 0 ? [`${open} ${oneOrMany(open, 'has', 'have')} no answer`] : []),
 		...(unjudged > 0 ? [`${unjudged} more cannot be judged on this design`] : []),
-		...(idle.length > 0 ? [`${counted(idle.length, 'fault')} touched nothing`] : []),
+		...(withoutEffect.length > 0
+			? [`${counted(withoutEffect.length, 'fault')} touched nothing`]
+			: []),
 		...(unfinished.length > 0 ? [`${counted(unfinished.length, 'scenario')} did not finish`] : []),
 		...(skipped > 0 ? [`${counted(skipped, 'scenario')} skipped`] : []),
 	].join(', ');
@@ -115,13 +117,16 @@ export function faultFacts({faults = [], worstRun}: TestResult): readonly TestFa
 		...ofWorstRun.slice(0, FAULT_LINES_MAX),
 		...further.filter(fault => fault.touchedNothing),
 	];
-	const size = further.filter(fault => !fault.touchedNothing).length;
+	const otherCount = further.filter(fault => !fault.touchedNothing).length;
 	return [
 		...shown.map(({text}) => ['Fault', text] as const),
-		...(size === 0
+		...(otherCount === 0
 			? []
 			: [
-					['Also', `${counted(size, 'other fault')}, listed in junit.xml and result.json`] as const,
+					[
+						'Also',
+						`${counted(otherCount, 'other fault')}, listed in junit.xml and result.json`,
+					] as const,
 				]),
 	];
 }

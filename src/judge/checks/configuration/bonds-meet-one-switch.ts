@@ -82,7 +82,7 @@ function judgeAggregates(network: Network, bonds: readonly Aggregate[]): CheckOu
 	const scattered = bonds.filter(
 		({far}) => new Set(far.map(logicalSwitch)).size > 1 || !far.every(isManaged),
 	);
-	// A bond that loses replies is worse than one that uses half its NICs.
+	// A static LAG, which has no `lacpRate`, loses replies. That is worse than an LACP bond that uses half its NICs.
 	const worst = scattered.find(({over}) => over.lacpRate === null) ?? scattered[0];
 	const values = {aggregates: bonds.length, scattered: listed(scattered.map(({id}) => id))};
 	const unjoined = switchGroups(network).find(
@@ -103,14 +103,14 @@ function judgeAggregates(network: Network, bonds: readonly Aggregate[]): CheckOu
 	if (worst === undefined) {
 		return passed('static', TEXT.met(bonds.length), values);
 	}
-	const isFixed = worst.over.lacpRate === null;
+	const isStaticLag = worst.over.lacpRate === null;
 	const switches = worst.far.map(({id}) => id);
-	const text = !worst.far.every(isManaged) ? TEXT.unmanaged : isFixed ? TEXT.fixed : TEXT.lacp;
+	const text = !worst.far.every(isManaged) ? TEXT.unmanaged : isStaticLag ? TEXT.fixed : TEXT.lacp;
 	const reason = text(worst.id, switches);
 	const more = TEXT.more(scattered.length - 1);
 	return {
 		...failed('static', {reason: reason + more, remedy: TEXT.remedy}, values),
-		gate: isFixed,
+		gate: isStaticLag,
 	};
 }
 

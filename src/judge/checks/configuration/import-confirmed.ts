@@ -19,6 +19,7 @@ export const importConfirmed: Check = {
 	source: 'The design’s `unconfirmed` section, which `ringproof import` writes.',
 	gate: true,
 	judge({network}) {
+		// With `worstCase`, the design is already judged by the worse answer, so a ready verdict does not rest on that question.
 		const open = network.unconfirmed.filter(({worstCase, confirmed}) => !worstCase && !confirmed);
 		const [first] = open;
 		return first === undefined

@@ -52,6 +52,7 @@ export const macAddressesFit: Check = {
 	},
 };
 
+/** Counts one MAC address for each guest on a port, and one for the node itself. A guest without a fate keeps running on its own node. */
 function loadsWithout(network: Network, lost: DeviceId | null): readonly PortLoad[] {
 	const isUp = (server: DeviceId): boolean => server !== lost;
 	const fates = guestFates(network, {

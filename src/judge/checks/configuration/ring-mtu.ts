@@ -109,25 +109,25 @@ function judgeMtus(
 		pair.pathBytes === null ? [] : [{...pair, pathBytes: pair.pathBytes}],
 	);
 	// A small MTU on a fallback link matters only after the preferred link has failed.
-	const first = preferredLinkOf(network.cluster?.rings ?? [])?.linkNumber;
-	const onFirst = reachable.filter(({linkNumber}) => linkNumber === first);
-	const [narrowest] = (onFirst.length > 0 ? onFirst : reachable).toSorted(
+	const preferred = preferredLinkOf(network.cluster?.rings ?? [])?.linkNumber;
+	const onPreferred = reachable.filter(({linkNumber}) => linkNumber === preferred);
+	const [narrowest] = (onPreferred.length > 0 ? onPreferred : reachable).toSorted(
 		(a, b) => a.pathBytes - a.sentBytes - (b.pathBytes - b.sentBytes),
 	);
 	if (narrowest === undefined) {
 		return unknown(TEXT.nothingPassed, FORM_FIRST, evidence);
 	}
-	const {pair, sentBytes: port, pathBytes} = narrowest;
+	const {pair, sentBytes: senderBytes, pathBytes} = narrowest;
 	const searchMs = knetDiscoveryMs(network, narrowest);
 	const values = {
 		pair,
 		pathBytes,
-		portBytes: port,
+		portBytes: senderBytes,
 		...overheadOf(network),
 		...(searchMs === null ? {} : figures({discoveryMs: searchMs})),
 	};
-	if (pathBytes >= port) {
-		const reason = `${TEXT.passes(port, narrowest.linkNumber)}${describeFragmentation(network)}.`;
+	if (pathBytes >= senderBytes) {
+		const reason = `${TEXT.passes(senderBytes, narrowest.linkNumber)}${describeFragmentation(network)}.`;
 		const spare = reachable.find(candidate => candidate.pathBytes < candidate.sentBytes);
 		return spare === undefined
 			? passed(evidence, reason, values)
@@ -210,13 +210,13 @@ function sentBytes(network: Network, path: string, device: string): number {
 /** Returns how long encrypted kronosnet takes to discover a smaller path MTU, or `null` if that slow search does not apply. */
 function knetDiscoveryMs(
 	{cluster}: Network,
-	{pathBytes, sentBytes: port}: ReachablePair,
+	{pathBytes, sentBytes: senderBytes}: ReachablePair,
 ): number | null {
 	if (
 		cluster?.transport !== 'knet' ||
 		!cluster.secauth ||
 		cluster.knetMtuBytes !== null ||
-		pathBytes >= port
+		pathBytes >= senderBytes
 	) {
 		return null;
 	}
@@ -226,7 +226,7 @@ function knetDiscoveryMs(
 	return discoveryMs({
 		framing: framingOf(cluster),
 		pingTimeoutMs: Math.max(...timeouts),
-		interfaceBytes: port,
+		interfaceBytes: senderBytes,
 		pathBytes,
 	});
 }

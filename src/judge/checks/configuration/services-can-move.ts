@@ -32,6 +32,7 @@ export const servicesCanMove: Check = {
 	finds: ['votes', 'pinned', 'disk-access'],
 	judge({network}) {
 		const [failover, cpus] = [judgeFailover(network), judgeGuestCpus(network)];
+		// The worse outcome is reported, and that on the CPUs if both are equally bad.
 		const rankOf = ({status, gate}: CheckOutcome): number =>
 			Number(gate === true) + Number(status === 'fail');
 		return cpus === null || rankOf(failover) > rankOf(cpus) ? failover : cpus;

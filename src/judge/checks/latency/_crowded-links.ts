@@ -82,6 +82,7 @@ function isFull(network: Network, ring: Ring, effects: readonly Effect[]): boole
 		return true;
 	}
 	const flows = flowsIn(effects);
+	// All flows together form one load, which takes the kind of the first.
 	const loads = flows.slice(0, 1).map(({kind}) => ({kind, node: null, flows}));
 	const isStorage = flows.every(({kind}) => kind === 'disks' || kind === 'rebuild');
 	return [null, ...mergeFailures(effects)]

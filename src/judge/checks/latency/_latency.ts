@@ -45,6 +45,7 @@ export function calculateTokenTiming({cluster}: Network, rttMs: number): TokenTi
 		rotationMs,
 		orderedWriteMs: rotationMs / 2,
 		breaksAtRttMs: (2 * effectiveTokenMs) / count,
+		// What the retransmit timeout leaves after an idle ring has held the token, which it does for 80 % of that timeout less 10 ms.
 		resendsAboveRotationMs: 0.2 * Math.floor(effectiveTokenMs / RETRANSMITS) + 10,
 	};
 }

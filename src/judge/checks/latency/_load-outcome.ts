@@ -206,7 +206,10 @@ function describeSharedLink(network: Network, {load}: LoadedRoundTrip): string {
 		: '';
 }
 
-/** A spare link that is too slow even when idle is reported by spare-links. */
+/**
+ * Returns a failure if the fallback link misses a limit only under load; spare-links reports one that is too slow even when idle. Without a
+ * mandatory limit the failure is a note, and is returned only with `mayNote`.
+ */
 function judgeFallback(
 	network: Network,
 	fallback: LoadFigures['fallback'],

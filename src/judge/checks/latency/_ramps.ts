@@ -67,7 +67,7 @@ export function findRampLimits(steps: readonly RampStep[]) {
 	return {held: largest(survived, ({value}) => value), broken};
 }
 
-/** Probes give up after a second. A longer round trip is estimated from the last two steps at which all pairs answered. */
+/** Returns a step's round trip, or `null`. Probes give up after a second, so a longer one is estimated from the last two steps that all pairs answered. */
 export function findRoundTripAt(step: RampStep, steps: readonly RampStep[]) {
 	const ofRun = steps.filter(({run, rttP50Ms}) => run === step.run && rttP50Ms !== null);
 	const pairCount = maxOf(

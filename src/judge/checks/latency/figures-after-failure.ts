@@ -136,6 +136,7 @@ function ringValues(backups: readonly BackupPath[]): CheckOutcome['values'] {
 type Problem = {
 	readonly backup: BackupPath;
 	readonly reason: string;
+	/** Whether the problem blocks the design: the path is bad enough to break traffic, or it misses a mandatory limit. */
 	readonly breaks: boolean;
 	readonly isLoss?: true;
 };
@@ -168,6 +169,7 @@ function listWorseDetours(network: Network, detours: readonly Detour[]): readonl
 	});
 }
 
+/** A mandatory limit has to hold with the jitter too. */
 const misses = ({rttMs, rttMsMax}: BackupPath, limit: Requirement): boolean =>
 	!isMet(limit, isRttGate(limit) ? rttMsMax : rttMs);
 

@@ -50,11 +50,11 @@ export const latencyEffects: Check = {
 			return NO_CLUSTER;
 		}
 		const trip = findSlowestRoundTrip(input);
-		const meaning = trip === null ? null : calculateTokenTiming(network, trip.rttMs);
-		if (trip === null || meaning === null) {
+		const timing = trip === null ? null : calculateTokenTiming(network, trip.rttMs);
+		if (trip === null || timing === null) {
 			return NO_PATH;
 		}
-		const {rotationMs, orderedWriteMs, breaksAtRttMs, resendsAboveRotationMs} = meaning;
+		const {rotationMs, orderedWriteMs, breaksAtRttMs, resendsAboveRotationMs} = timing;
 		const ramp = rampSteps(network, runs, 'oneWayDelayMs');
 		const evidence = evidenceOf([...trip.runs, ...ramp.map(({run}) => run)]);
 		const values = {
@@ -68,13 +68,13 @@ export const latencyEffects: Check = {
 			breaksAtRttMs: roundedMs(breaksAtRttMs),
 			...rampValues(ramp),
 		};
-		const summary = TEXT.figures(trip.rttMs, meaning);
-		const limit = `${TEXT.limit(meaning)}${describeRampResult(network, ramp, meaning)}`;
+		const summary = TEXT.figures(trip.rttMs, timing);
+		const limit = `${TEXT.limit(timing)}${describeRampResult(network, ramp, timing)}`;
 		if (rotationMs > resendsAboveRotationMs) {
 			return failed(
 				evidence,
 				{
-					reason: `${summary}; ${TEXT.resends(meaning)}, and ${limit}.`,
+					reason: `${summary}; ${TEXT.resends(timing)}, and ${limit}.`,
 					remedy: TEXT.remedy,
 				},
 				values,

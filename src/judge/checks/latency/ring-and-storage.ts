@@ -88,10 +88,10 @@ function judgeSharing(input: CheckInput): CheckOutcome {
 	if (storage.length === 0) {
 		return notApplicable(TEXT.noStorage);
 	}
-	const busy = new Set(storage.flatMap(({path}) => cablesOf(path)));
+	const storageCables = new Set(storage.flatMap(({path}) => cablesOf(path)));
 	const shares = workingLinks(network).map(ring => ({
 		ring,
-		shared: cablesOfRing(network, ring).filter(cable => busy.has(cable)),
+		shared: cablesOfRing(network, ring).filter(cable => storageCables.has(cable)),
 	}));
 	const free = shares.filter(({shared}) => shared.length === 0);
 	const titles = joined([...new Set(storage.map(({title}) => title))]);
@@ -104,17 +104,21 @@ function judgeSharing(input: CheckInput): CheckOutcome {
 		...(saturated !== null && {fullP50Ms: roundedMs(saturated.p50Ms)}),
 	};
 	const evidence = saturated === null ? 'static' : evidenceOf([saturated.run]);
-	const [first] = free;
-	const used = preferredLink({...cluster, rings: workingLinks(network)});
-	if (first !== undefined && used !== undefined && !free.some(({ring}) => ring === used)) {
-		const reason = TEXT.preferred(used, first.ring, titles);
+	const [firstFree] = free;
+	const preferred = preferredLink({...cluster, rings: workingLinks(network)});
+	if (
+		firstFree !== undefined &&
+		preferred !== undefined &&
+		!free.some(({ring}) => ring === preferred)
+	) {
+		const reason = TEXT.preferred(preferred, firstFree.ring, titles);
 		return failed(
 			'static',
-			{reason, gist: TEXT.prefersShared(used, titles), remedy: TEXT.prefer(first.ring)},
+			{reason, gist: TEXT.prefersShared(preferred, titles), remedy: TEXT.prefer(firstFree.ring)},
 			values,
 		);
 	}
-	if (first === undefined) {
+	if (firstFree === undefined) {
 		const reason = `${TEXT.shared(shared, titles)}${describeSaturatedRtt(saturated)}.`;
 		return blockingIfSlow(
 			network,
@@ -122,14 +126,14 @@ function judgeSharing(input: CheckInput): CheckOutcome {
 			saturated,
 		);
 	}
-	const link = used ?? findLinkInOtherSegment(network, free) ?? first.ring;
+	const link = preferred ?? findLinkInOtherSegment(network, free) ?? firstFree.ring;
 	const apart = passed(
 		evidence,
 		`${TEXT.free(link, titles)}${describeSaturatedRtt(saturated)}.`,
 		values,
 	);
 	// Without a preferred link, corosync uses the shared ones too.
-	const usesShared = shares.some(share => share.shared.length > 0 && used === undefined);
+	const usesShared = shares.some(share => share.shared.length > 0 && preferred === undefined);
 	return failIfOneSegment(
 		network,
 		{link, titles},

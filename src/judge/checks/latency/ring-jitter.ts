@@ -41,11 +41,9 @@ export const ringJitter: Check = {
 			return notApplicable(TEXT.noLimit);
 		}
 		const links = [...linksInUse(network), ...fallbackLinks(network)];
-		const simulated = judgeRuns(idlePairs(input, links), required);
+		const byRuns = judgeRuns(idlePairs(input, links), required);
 		const pings = new Set(links.flatMap(linkBudgets(network)).flatMap(budget => budget.pings));
-		return simulated.status === 'fail'
-			? simulated
-			: (judgePings([...pings], required) ?? simulated);
+		return byRuns.status === 'fail' ? byRuns : (judgePings([...pings], required) ?? byRuns);
 	},
 };
 
@@ -71,10 +69,10 @@ function judgeRuns(answers: readonly IdlePair[], required: readonly Requirement[
 function judgePings(pings: readonly Ping[], required: readonly Requirement[]): CheckOutcome | null {
 	const spreads = required.flatMap(line =>
 		pings.map(ping => {
-			const isOfAll = line.statistic === 'max';
+			const isMax = line.statistic === 'max';
 			const certainMs = line.statistic === 'p99' ? ping.p99MsMin : ping.usualMs;
-			const lowMs = Math.max(0, (isOfAll ? ping.slowestMs : certainMs) - ping.usualMs);
-			const highMs = (isOfAll ? ping.slowestMs : topMs(ping)) - ping.usualMs;
+			const lowMs = Math.max(0, (isMax ? ping.slowestMs : certainMs) - ping.usualMs);
+			const highMs = (isMax ? ping.slowestMs : topMs(ping)) - ping.usualMs;
 			return {
 				line,
 				lowMs,

@@ -86,6 +86,7 @@ export const ringLatency: Check = {
 	},
 };
 
+/** Judges the runs' probes, or else the design. Where a simulated run only repeats the forecast, the forecast decides the status. */
 function judgeIdle(input: CheckInput, requirements: readonly Requirement[]): CheckOutcome {
 	const {network} = input;
 	const probedPairs = idlePairs(input);
@@ -226,13 +227,13 @@ function judgeProbes(
 	if (decisive.met) {
 		return passed(evidence, `${figure}.${parts}`, values);
 	}
-	const slow =
+	const labSwitches =
 		evidence === 'measured' && pair.slowMotion === undefined ? userspaceSwitches(network) : [];
 	const byCables = judgeDesign(network, requirements);
-	if (slow.length > 0 && byCables.status === 'pass') {
+	if (labSwitches.length > 0 && byCables.status === 'pass') {
 		return {
 			...unknown(
-				`${figure}. ${byCables.reason} ${TEXT.userspace(slow)}`,
+				`${figure}. ${byCables.reason} ${TEXT.userspace(labSwitches)}`,
 				TEXT.simulate(network),
 				evidence,
 			),

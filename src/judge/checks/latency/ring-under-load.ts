@@ -51,8 +51,12 @@ export const ringUnderLoad: Check = {
 			return notApplicable(TEXT.noTraffic);
 		}
 		const found = loadFiguresOf(input);
-		const {reported, ...plain} = judgeLoadFigures(input, found);
-		const outcome = withResetWarning(network, downgradeIfHarmless(network, found, plain), reported);
+		const {reported, ...judged} = judgeLoadFigures(input, found);
+		const outcome = withResetWarning(
+			network,
+			downgradeIfHarmless(network, found, judged),
+			reported,
+		);
 		return {
 			...outcome,
 			values: {
@@ -98,24 +102,24 @@ function withResetWarning(
 	if (!needsWarning || !hasRttGate(network) || !resetsNodes(network)) {
 		return outcome;
 	}
-	const plain = withoutRttGate(network);
-	const usual = ringUnderLoad.judge({network: plain, runs: []});
-	const {resetsNodes: resets, isShortJob} = readOutcomeFlags(usual);
+	const ungated = withoutRttGate(network);
+	const ungatedOutcome = ringUnderLoad.judge({network: ungated, runs: []});
+	const {resetsNodes: resets, isShortJob} = readOutcomeFlags(ungatedOutcome);
 	if (resets === true && outcome.gate === true) {
 		const isSameLoad = [reported?.trip, reported?.unlimited].some(
-			trip => trip !== undefined && describeLoadCause(trip) === usual.values['cause'],
+			trip => trip !== undefined && describeLoadCause(trip) === ungatedOutcome.values['cause'],
 		);
 		return {
 			...outcome,
 			reason: isSameLoad
 				? outcome.reason + RESET_TEXT.watchdog
-				: `${outcome.reason} ${usual.reason}`,
+				: `${outcome.reason} ${ungatedOutcome.reason}`,
 			values: {...outcome.values, ...outcomeFlags({resetsNodes: true, missesRttGate: true})},
 		};
 	}
 	return {
 		...outcome,
-		reason: outcome.reason + unlimitedWarning(plain, reported),
+		reason: outcome.reason + unlimitedWarning(ungated, reported),
 		values: {...outcome.values, ...(isShortJob === true && outcomeFlags({isShortJob}))},
 	};
 }

@@ -73,7 +73,7 @@ export const spareLinks: Check = {
 	},
 };
 
-/** Returns the most severe flaw, with the reasons of all of them. */
+/** Returns the most severe flaw, with the reasons of all of them. One that blocks ranks first, then one that is no note, then one that is certain. */
 function mergeFlaws(flaws: readonly CheckOutcome[]): CheckOutcome | undefined {
 	const rankOf = ({gate, status, values}: CheckOutcome): number =>
 		4 * Number(gate === true) +

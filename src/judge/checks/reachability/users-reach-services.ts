@@ -79,7 +79,7 @@ export const usersReachServices: Check = {
 	},
 };
 
-/** Judges each guest with named users on every node that may run it: by the probes of the runs, or else by the design. */
+/** Judges each guest with named users on every node that may run it: by the runs' probes, or else by the design. `why` is `null` if it is reached. */
 function judgePlacements(network: Network, packets: ProbeResults) {
 	return network.workload.services.filter(statesUsers).flatMap(guest => {
 		const {name, server, group, highlyAvailable} = guest;

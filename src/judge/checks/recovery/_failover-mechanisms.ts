@@ -75,9 +75,10 @@ export function listFailoverMechanisms(network: Network, ring: Ring): readonly F
 				return tree === null ? [] : {...tree, covers: [step]};
 			}),
 	];
-	const isMeshed = viewOf(network, NOTHING_REMOVED).blockedPorts.size > 0;
+	// A spanning tree has another path to fail over to only if it blocks a port.
+	const hasBlockedPort = viewOf(network, NOTHING_REMOVED).blockedPorts.size > 0;
 	return [
-		...(isMeshed ? trees : []),
+		...(hasBlockedPort ? trees : []),
 		...(routing === null ? [] : [{...routing, covers: ends}]),
 		...ends.flatMap(end => lacpAt(network, end) ?? []),
 	].sort((a, b) => b.silentMs - a.silentMs);

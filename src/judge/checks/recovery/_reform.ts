@@ -10,6 +10,7 @@ export const describeReformTime = (cluster: Cluster): string =>
 /** corosync's default consensus is 1.2 times the token. */
 const LONG_CONSENSUS_FACTOR = 2;
 
+/** Names the setting to change: an overlong consensus, or else the larger part of the token timeout, which is `token` or what the coefficient adds. */
 export function reformRemedy({totem: {tokenMs, effectiveTokenMs, consensusMs}}: Cluster): string {
 	if (consensusMs > LONG_CONSENSUS_FACTOR * effectiveTokenMs) {
 		return 'Remove `consensus`, so that it follows the token.';

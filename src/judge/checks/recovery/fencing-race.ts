@@ -30,13 +30,13 @@ export const fencingRace: Check = {
 			return notApplicable(TEXT.noRace);
 		}
 		const leadMs = a.delayMs - b.delayMs;
-		const lastsMs = Math.abs(leadMs);
-		const values = {delayMs: lastsMs};
+		const gapMs = Math.abs(leadMs);
+		const values = {delayMs: gapMs};
 		const reason = TEXT.both(a.member, b.member);
 		const survivor = leadMs > 0 ? a.member : b.member;
-		return lastsMs < LEAD_MS_MIN
+		return gapMs < LEAD_MS_MIN
 			? failed('static', {reason, remedy: TEXT.remedy(a.member)}, values)
-			: passed('static', TEXT.survivor(survivor, formatDurationMs(lastsMs)), values);
+			: passed('static', TEXT.survivor(survivor, formatDurationMs(gapMs)), values);
 	},
 };
 

@@ -91,6 +91,7 @@ function describeLeaseExpiry(
 ): CheckOutcome {
 	const {pauseMs, volume} = pause;
 	const leaseMs = toleratedPauseMs(leased.ioTimeoutMs);
+	// The tolerated pause is proportional to `io_timeout`. This is the fewest whole seconds with which leases outlast the pause.
 	const longer = TEXT.ioTimeout(Math.floor(pauseMs / toleratedPauseMs(1000)) + 1);
 	const alsoResets = watchdogOutcome.status === 'fail';
 	const remedy =

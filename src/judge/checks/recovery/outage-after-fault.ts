@@ -105,6 +105,7 @@ function judgedOutageMs({quorate, outageMs, outageAfterHealMs}: ObservedFault): 
 	return quorate.length > 0 ? outageMs : outageAfterHealMs;
 }
 
+/** Blames the timers that can account for half of the outage: a tunnel's first, then corosync's. If none can, it advises a second link. */
 function remedyFor({overlays, cluster}: Network, outageMs: number): string {
 	const slow = overlays.find(
 		({recovery}) =>

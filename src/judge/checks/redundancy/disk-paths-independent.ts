@@ -62,9 +62,9 @@ export const diskPathsIndependent: Check = {
 		const [first] = losses;
 		const values = {disks: disks.length, sharedParts: losses.length};
 		for (const {name, multipath} of disks) {
-			const idle = multipath?.idlePorts.map(portKey) ?? [];
-			if (idle.length > 0) {
-				return failed('static', {reason: TEXT.idle(name, idle), remedy: TEXT.connect}, values);
+			const deadPorts = multipath?.idlePorts.map(portKey) ?? [];
+			if (deadPorts.length > 0) {
+				return failed('static', {reason: TEXT.idle(name, deadPorts), remedy: TEXT.connect}, values);
 			}
 		}
 		const mixed = disks.find(disk => usersInOneSegment(network, disk).length > 0);

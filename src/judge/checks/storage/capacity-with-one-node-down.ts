@@ -47,8 +47,11 @@ const percent = (ratio: number): string => `${Math.round(100 * ratio)} %`;
 
 type Figures = {
 	readonly neededGiB: number;
+	/** The raw space at which Ceph is full. If `isRebuilt`, that is after the worst loss of one host. */
 	readonly thereGiB: number;
+	/** Whether the remaining hosts can hold all copies after the loss of some host. */
 	readonly isRebuilt: boolean;
+	/** The site, if each has a fixed share of the copies and is therefore judged by itself. */
 	readonly site: string | null;
 };
 
@@ -110,7 +113,7 @@ export function cephReserveBytes(network: Network): number | null {
 	if (tightest === undefined) {
 		return null;
 	}
-	// Every site gets its copies of new data, so the fullest one limits them all.
+	// Every site gets its copies of new data, so the fullest one limits them all. Its room for one copy is multiplied by the copies that are left.
 	const copiesLeft =
 		sum(capacities.map(({copies}) => copies)) -
 		Number(!capacities.every(({isRebuilt}) => isRebuilt));
@@ -126,9 +129,11 @@ const findTightestCapacity = (
 		.map(group => capacityOf(network, group, disks))
 		.toSorted((a, b) => a.diskBytes - a.neededBytes - (b.diskBytes - b.neededBytes))[0];
 
+/** The raw space of one group of hosts within which Ceph rebuilds: a site, or the whole cluster. */
 type Capacity = Pick<Figures, 'site' | 'isRebuilt'> & {
 	readonly copies: number;
 	readonly neededBytes: number;
+	/** The usable space before `FULL_RATIO` is applied. If `isRebuilt`, that is after the worst loss of one host. */
 	readonly diskBytes: number;
 };
 
@@ -165,23 +170,24 @@ function fillRisks(network: Network, group: RebuildGroup, disks: ReadonlyMap<Dev
 		: [];
 }
 
+/** Blocks if Ceph is full. If it is only too full to rebuild lost copies, that is a risk. */
 function judgeCapacity({neededBytes, diskBytes, isRebuilt, site}: Capacity): CheckOutcome {
 	const neededGiB = Math.ceil(neededBytes / GIB);
 	const thereGiB = Math.floor((diskBytes * FULL_RATIO) / GIB);
 	const values = figures({neededGiB, thereGiB});
-	const words = TEXT.figures({neededGiB, thereGiB, isRebuilt, site});
+	const summary = TEXT.figures({neededGiB, thereGiB, isRebuilt, site});
 	const {remedy} = TEXT;
 	if (neededBytes > diskBytes * FULL_RATIO) {
-		return failed('static', {reason: `${words} and stops all writes.`, remedy}, values);
+		return failed('static', {reason: `${summary} and stops all writes.`, remedy}, values);
 	}
 	if (isRebuilt && neededBytes > diskBytes * BACKFILL_FULL_RATIO) {
 		const rebuiltGiB = Math.floor((diskBytes * BACKFILL_FULL_RATIO) / GIB);
-		const reason = `${words}${TEXT.backfillFull(rebuiltGiB)}`;
+		const reason = `${summary}${TEXT.backfillFull(rebuiltGiB)}`;
 		return {...failed('static', {reason, remedy}, {...values, rebuiltGiB}), gate: false};
 	}
 	return isRebuilt
-		? passed('static', `${words}.`, values)
-		: withOutcomeTitle(TEXT.onlyFits, passed('static', words + TEXT.waits, values));
+		? passed('static', `${summary}.`, values)
+		: withOutcomeTitle(TEXT.onlyFits, passed('static', summary + TEXT.waits, values));
 }
 
 /** The disk space of each OSD host, or `null` if one of them does not state it. */

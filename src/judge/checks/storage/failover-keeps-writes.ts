@@ -32,11 +32,15 @@ export const failoverKeepsWrites: Check = {
 		if (resources.length === 0) {
 			return notApplicable(TEXT.noDrbd);
 		}
-		const stores = resources.filter(({isAsynchronous}) => isAsynchronous).map(({store}) => store);
-		const guests = stores.flatMap(store => guestsOn(network.workload, store)).map(({name}) => name);
-		const values = {asynchronous: stores.join(', ')};
+		const asyncStores = resources
+			.filter(({isAsynchronous}) => isAsynchronous)
+			.map(({store}) => store);
+		const guests = asyncStores
+			.flatMap(store => guestsOn(network.workload, store))
+			.map(({name}) => name);
+		const values = {asynchronous: asyncStores.join(', ')};
 		const reason = TEXT.loses(
-			stores,
+			asyncStores,
 			guests.length === 0 ? 'services' : guestsText(network, guests),
 		);
 		const failing = resources
@@ -45,11 +49,11 @@ export const failoverKeepsWrites: Check = {
 					quorum > 0 && onNoQuorum === 'io-error' && guestsOn(network.workload, store).length > 0,
 			)
 			.map(({store}) => store);
-		if (stores.length === 0 && failing.length > 0) {
+		if (asyncStores.length === 0 && failing.length > 0) {
 			const texts = {reason: TEXT.errors(failing), remedy: TEXT.suspend};
 			return asNote({...failed('static', texts, values), title: TEXT.errorTitle});
 		}
-		return stores.length === 0
+		return asyncStores.length === 0
 			? passed('static', TEXT.synchronous, values)
 			: failed('static', {reason, remedy: TEXT.remedy}, values);
 	},

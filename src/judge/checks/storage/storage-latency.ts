@@ -82,6 +82,7 @@ const isMissOnlyEstimated = (network: Network, limit: Requirement): boolean =>
 /** A storage path with its round trip. `slowReplies` is a sentence on a ping's slow replies if they cause that figure, and otherwise `null`. */
 type TimedPath = StoragePath & {readonly rttMs: number; readonly slowReplies: string | null};
 
+/** Returns the slowest path that a write waits for. Jitter counts only against a mandatory limit, and a ping's figure wherever it is higher. */
 function slowestPair(network: Network, limit: Requirement): TimedPath | null {
 	const pairs = storagePaths(network)
 		.filter(({isAsynchronous}) => isAsynchronous !== true)

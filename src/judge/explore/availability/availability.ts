@@ -131,7 +131,7 @@ function createStopTest(
 	const cuts = cutSets
 		.map(cut => cut.map(number => partOf.get(number) ?? -1))
 		.filter(cut => !cut.includes(-1));
-	// The cut sets are indexed by their first part, so that only those of failed parts need to be tested.
+	// The cut sets are indexed by their first part, so that only those of failed parts are tested. An empty one has the key -1, and always stops.
 	const byPart = groupBy(cuts, ([first = -1]) => first);
 	return failed =>
 		byPart.has(-1) ||
@@ -141,6 +141,7 @@ function createStopTest(
 }
 
 type RatedElement = {
+	/** The index into the request's `elements`. */
 	readonly number: number;
 	readonly reliability: {readonly mtbfMs: number; readonly mttrMs: number};
 };

@@ -35,12 +35,12 @@ export function computeStandstill({parts, isStopped, depth}: RepairableSystem): 
 	const unavailable = parts.map(({mtbf, mttr}) => mttr / (mtbf + mttr));
 	const allWork = unavailable.reduce((product, ratio) => product * (1 - ratio), 1);
 	const odds = unavailable.map(ratio => ratio / (1 - ratio));
-	let seen = 0;
+	let examined = 0;
 	let stopped = 0;
 	let lossRate = 0;
 	for (const failed of setsUpTo(parts.length, depth)) {
 		const probability = failed.reduce((product, part) => product * (odds[part] ?? 0), allWork);
-		seen += probability;
+		examined += probability;
 		if (isStopped(failed)) {
 			stopped += probability;
 		} else if (failed.length < depth) {
@@ -49,7 +49,7 @@ export function computeStandstill({parts, isStopped, depth}: RepairableSystem): 
 	}
 	return {
 		lowerRatio: stopped,
-		upperRatio: Math.min(1, stopped + Math.max(0, 1 - seen)),
+		upperRatio: Math.min(1, stopped + Math.max(0, 1 - examined)),
 		lossRate,
 	};
 }
@@ -83,6 +83,7 @@ export function meanTimeToStop({parts, isStopped, depth}: RepairableSystem): num
 			return null;
 		}
 	}
+	// The first state is the empty set, unless the system is stopped without any failure. The mean time is then 0.
 	const [first] = states;
 	const canStop = states.some(
 		failed => failed.length === depth || stoppingRate({parts, isStopped}, failed) > 0,

@@ -24,11 +24,12 @@ type ExposedGuest = {
 
 /** A pair that overlaps for less than this in a year cannot change the figure, and is not forecast. */
 const PAIR_MINUTES_MIN = 0.05;
+/** The most pairs that are forecast. They are chosen among the same number of failures, those that are down for the longest. */
 const PAIRS_MAX = 50;
 
 /**
- * Returns a function that gives a guest's minutes a year. The search finds the combinations that stop a guest, but not those that
- * only cut it off from its users. So the likeliest pairs are forecast here as well.
+ * Returns a function that gives the minutes a year for which overlapping failures take a guest away. Its `cutSets` come from the search of
+ * `explore`, which finds what stops a guest, but not what only cuts it off from its users. So the likeliest other pairs are forecast and added.
  */
 export function overlapDowntime(
 	network: Network,
@@ -38,12 +39,14 @@ export function overlapDowntime(
 		pair,
 		lostGuests: guestsLostIn(network, pair),
 	}));
+	// Guests that the same failures stop share one list of cut sets. `unsearched` has the forecast pairs that are not in that list.
 	const summaryOf = memoize((cutSets: readonly GuestCutSet[]) => ({
 		searchedMinutes: sum(cutSets.filter(set => set.length > 1).map(overlapMinutes)),
 		unsearched: forecasts.filter(({pair}) => !cutSets.some(set => isSameSet(set, pair))),
 	}));
 	return ({name, cutSets, outageMs}) => {
 		const {searchedMinutes, unsearched} = summaryOf(cutSets);
+		// Such a failure already counts among the single ones, for all the time until its repair.
 		const stopsGuestAlone = (failure: Failure): boolean => outageMs.get(failure) === Infinity;
 		const uncounted = unsearched.filter(
 			({pair, lostGuests}) => lostGuests.has(name) && !pair.some(stopsGuestAlone),
@@ -67,10 +70,10 @@ const isSameSet = (set: GuestCutSet, pair: FailurePair): boolean =>
 	set.length === pair.length && pair.every(failure => set.includes(failure));
 
 function likeliestPairs(failures: readonly Failure[]): readonly FailurePair[] {
-	const likeliest = failures
+	const longestDown = failures
 		.toSorted((a, b) => shareOfTimeFailed(b) - shareOfTimeFailed(a))
 		.slice(0, PAIRS_MAX);
-	return unorderedPairs(likeliest)
+	return unorderedPairs(longestDown)
 		.filter(pair => overlapMinutes(pair) >= PAIR_MINUTES_MIN)
 		.sort((a, b) => overlapMinutes(b) - overlapMinutes(a))
 		.slice(0, PAIRS_MAX);

@@ -28,7 +28,7 @@ export function readSettledStates(
 ): readonly SettledState[] {
 	const beliefs = followBeliefs(memberIds(network));
 	const workload = followWorkload();
-	const rests: SettledState[] = [];
+	const settledStates: SettledState[] = [];
 	for (const event of aroundPhase(inTimeOrder(events), 'faults').upToEnd) {
 		const now = beliefs.see(event);
 		const state = workload.see(event);
@@ -40,10 +40,10 @@ export function readSettledStates(
 						? 'lost'
 						: 'whole'
 					: outcomeOfBeliefs([...now.values()]);
-			rests.push({outcome: event.outcome === 'limit' ? 'unsettled' : believed, storesLost});
+			settledStates.push({outcome: event.outcome === 'limit' ? 'unsettled' : believed, storesLost});
 		}
 	}
-	return rests;
+	return settledStates;
 }
 
 function lostStores(network: Network, {stores}: WorkloadState): readonly string[] {

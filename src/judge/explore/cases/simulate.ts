@@ -39,6 +39,7 @@ export async function simulateCase(
 	const run = await runWithoutHa(network, planCase(network, failures), seed);
 	return {
 		...findingOf(network, run),
+		// With HA guests, the row comes from the run with the HA manager (`simulate-guests.ts`).
 		...(movedGuests(network).length === 0 && judgeCaseRun(network, element, run)),
 	};
 }
@@ -118,11 +119,11 @@ function findingOf(network: Network, run: ScenarioRun): CaseFinding {
 	const healMs = timeline.repairMs;
 	const outages = outagesAround(network, run, healMs);
 	const overlaps = splitBrainSpans(timeline).map(({fromMs, toMs}) => toMs - fromMs);
-	const rest =
+	const settled =
 		run.status === 'completed' ? readSettledStates(network, run.events).at(-1) : undefined;
 	return {
-		outcome: rest?.outcome ?? null,
-		storesLost: rest?.storesLost ?? [],
+		outcome: settled?.outcome ?? null,
+		storesLost: settled?.storesLost ?? [],
 		storesSplit: divergedStores(run.events).toSorted(),
 		overlapMs: maxOf(overlaps, 0),
 		...(overlaps.length > 0 && {isOverlapLasting: lastingSplits(network, run).length > 0}),

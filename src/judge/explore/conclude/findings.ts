@@ -301,5 +301,6 @@ function notesOf({network, options, plan}: FindingsRequest, isSampled: boolean):
 				: 'Pairs whose outcome votes and cables decide alone are forecast; all others are simulated, in both orders.',
 		);
 	}
+	// The first note is about multicast.
 	return plan.elements.some(({kind}) => kind === 'multicast') ? notes : notes.slice(1);
 }

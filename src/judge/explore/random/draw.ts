@@ -13,6 +13,7 @@ const EVENTS_MAX = 8;
 const SHORTEST_MS = 50;
 /** The heaviest group weighs 2 ^ 6 times as much as the lightest. */
 const WEIGHT_STEPS = 7;
+/** The chances that the next fault starts at the same time, that a fault lasts until the end, and that an earlier fault is repeated. */
 const TOGETHER_RATIO = 0.25;
 const LASTING_RATIO = 0.5;
 const AGAIN_RATIO = 0.2;
@@ -37,8 +38,8 @@ export function drawSchedule({menu, network, seed, number}: DrawRequest): Schedu
 	let atMs = 0;
 	for (let index = 0; index < count; index += 1) {
 		const {step, isTemporary} = drawStep(swarm, events, prng);
-		const lasts = prng.next() < LASTING_RATIO && !isTemporary;
-		events.push({...step, atMs, forMs: lasts ? null : drawDurationMs(prng, longestMs)});
+		const isPermanent = prng.next() < LASTING_RATIO && !isTemporary;
+		events.push({...step, atMs, forMs: isPermanent ? null : drawDurationMs(prng, longestMs)});
 		atMs += prng.next() < TOGETHER_RATIO ? 0 : drawDurationMs(prng, longestMs);
 	}
 	return {events};

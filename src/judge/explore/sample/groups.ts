@@ -51,7 +51,7 @@ export function groupCases(request: GroupRequest, cases: readonly Case[]): reado
 	}
 	const {keyOf, areNeighbours, rolesAt} = similarityOf(network, elements);
 	const lossesOf = createLossKey(request.workload);
-	const hasMemory = whyTimed(network, [], 'whole') !== null;
+	const dependsOnTiming = whyTimed(network, [], 'whole') !== null;
 	const groups = groupBy(sampled, failing => {
 		const {verdict, troubles} = forecastOfCase(request, failing);
 		// Two nodes that lose only each other stop the token only if it passes between them.
@@ -67,7 +67,7 @@ export function groupCases(request: GroupRequest, cases: readonly Case[]): reado
 			return {
 				sample,
 				others: group.filter(failing => failing !== sample),
-				isOneOrder: sample.length === 2 && isHarmless && !hasMemory,
+				isOneOrder: sample.length === 2 && isHarmless && !dependsOnTiming,
 			};
 		});
 }

@@ -18,7 +18,7 @@ export type Similarity = {
 	readonly keyOf: (failing: readonly number[]) => string;
 	/** Whether the token passes directly between a node of one failure and a node of the other. */
 	readonly areNeighbours: (failing: readonly number[]) => boolean;
-	/** Counts the special roles of the affected nodes that the key ignores: Ceph monitor and lowest node id. */
+	/** Counts the special roles of the affected nodes that the key ignores: lowest node id, Ceph monitor, and first Ceph monitor. */
 	readonly rolesAt: (failing: readonly number[]) => number;
 };
 
