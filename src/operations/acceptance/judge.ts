@@ -74,13 +74,14 @@ function findingsOf(
 	checks: readonly AcceptanceCheck[],
 	status: AcceptanceFinding['status'],
 ): readonly AcceptanceFinding[] {
-	const isSilent = checks.some(({items}) =>
+	const failsForNoAnswer = checks.some(({items}) =>
 		items.some(item => item.status === 'fail' && item.measured === NO_ANSWER),
 	);
-	const reported = status === 'fail' ? [] : [NOT_READ, ...(isSilent ? [NO_ANSWER] : [])];
+	const reportedElsewhere =
+		status === 'fail' ? [] : [NOT_READ, ...(failsForNoAnswer ? [NO_ANSWER] : [])];
 	const all = checks.flatMap(check => {
 		const unreported = check.items.filter(
-			item => item.status === status && !reported.includes(item.measured),
+			item => item.status === status && !reportedElsewhere.includes(item.measured),
 		);
 		const causes = groupBy(unreported, ({remedy, measured}) => remedy ?? measured);
 		return [...causes.values()].map(same => ({check, text: sentencesOf(same)}));

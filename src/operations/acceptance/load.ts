@@ -26,7 +26,7 @@ export type LoadTest = {readonly network: string; readonly streams: readonly Pin
 
 const PORT = '5299';
 const STREAMS = 4;
-/** The pings begin after the load, and end before it. */
+/** The load's duration. The pings begin after its start, and end before its end. */
 const LOAD_SECONDS = 28;
 const PINGS_AFTER_SECONDS = 5;
 

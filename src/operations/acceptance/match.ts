@@ -126,7 +126,7 @@ type Group = {readonly designed: readonly DesignedNic[]; readonly names: readonl
 
 function groupsOf(network: Network, {server, machine}: MatchedNode): readonly Group[] {
 	const [donePorts, doneNames] = [new Set<Port>(), new Set<string>()];
-	// The last resort for a NIC is its own name, so bonds and bridges come before.
+	// Ports with an address claim their NICs first, then bonds and bridges. A NIC that is left is matched by its own name.
 	const rank = ({addresses, over}: Port): number =>
 		addresses.length > 0 ? 0 : over === null ? 2 : 1;
 	return server.ports

@@ -64,6 +64,7 @@ export type Measured = Matched & {
 	readonly probed: ByNode;
 	/** `null`: not asked for. */
 	readonly loaded: Loaded | null;
+	/** The NICs' counters, read again after everything was sent. */
 	readonly counted: ByNode;
 };
 
@@ -75,7 +76,7 @@ export type Loaded = {
 	readonly refusals: readonly (MeasurementGap & {readonly node: MatchedNode})[];
 };
 
-/** `null`: this node has nothing to do. */
+/** Runs a script on all nodes at once. `scriptOf` returns `null` for a node that has nothing to do. */
 type RunRound = (title: string, scriptOf: (node: MatchedNode) => Script | null) => Promise<ByNode>;
 
 export async function measureCluster(network: Network, options: MeasureOptions): Promise<Measured> {
@@ -91,7 +92,7 @@ export async function measureCluster(network: Network, options: MeasureOptions):
 		if (jobs[0] !== undefined)
 			options.onRound?.({title, host: jobs[0].host, script: jobs[0].script.text});
 		const answers = jobs.map(async ({node, host, script: nodeScript}) => {
-			// Each further round would wait for it again.
+			// A host that has failed once is skipped, or each further round would wait for it again.
 			if (failures.has(host)) return [node, readAnswers('')] as const;
 			const text = await options
 				.ask(host, nodeScript.text, nodeScript.limitSeconds)
@@ -190,7 +191,7 @@ async function sendPings(
 const DISARM =
 	'Load can get nodes fenced. Name every node with `--ssh`, as root, and disarm HA meanwhile: `ha-manager crm-command disarm-ha freeze`, later `arm-ha`.';
 
-/** The watchdogs are read anew before each network. */
+/** Fills one network after the other, and stops as soon as a node could be fenced or lacks iperf3. The watchdogs are read before each. */
 async function sendLoad(
 	matched: Matched,
 	pairs: readonly PingPair[],

@@ -24,7 +24,7 @@ import {
 export type MemberProbe = {
 	readonly nic: MatchedNic;
 	readonly pair: PingPair;
-	/** Or why there is none. */
+	/** The command, or as a string the reason why there is none. */
 	readonly command: NodeCommand | string;
 };
 

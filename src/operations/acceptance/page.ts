@@ -102,6 +102,7 @@ function findingsThatFit({design, checks, findings, notes, notCovered}: Acceptan
 		Math.ceil(text.length / width) * LINE_PX;
 	const networks = new Set(checks.flatMap(({network}) => network ?? []));
 	let leftPx = SHEET_PX - networks.size * (LINE_PX + ROW_PADDING_PX);
+	// The heading's lines are 22 px high.
 	leftPx -= 1.6 * heightOf(`Acceptance test: ${design.title}`, CHARACTERS.title);
 	for (const text of [...notes, notCovered.join('; '), design.file]) leftPx -= heightOf(text);
 	for (const {designed, measured} of checks) {

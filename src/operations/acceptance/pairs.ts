@@ -45,7 +45,7 @@ export const NOT_READ = 'the node was not read';
 
 export const NO_ANSWER = 'no answer';
 
-/** More would not fit the page. */
+/** The most networks that fit the page. Beyond that, the last ones are listed together. */
 const NETWORKS_MAX = 6;
 
 export function listPingPairs(matched: Matched): readonly PingPair[] {
@@ -58,11 +58,11 @@ export function listPingPairs(matched: Matched): readonly PingPair[] {
 	);
 	return pairs.map(pair => {
 		const {from, to, network, obstacle} = pair;
-		const [fromIndex, other] = [order.indexOf(from.server.id), order.indexOf(to)];
+		const [fromIndex, toIndex] = [order.indexOf(from.server.id), order.indexOf(to)];
 		// The earlier and the later node take turns, which gives each node half of its pairs.
 		const sampler =
-			(fromIndex + other) % 2 === 0 ? Math.min(fromIndex, other) : Math.max(fromIndex, other);
-		const hasTurn = other === -1 || sampler === fromIndex;
+			(fromIndex + toIndex) % 2 === 0 ? Math.min(fromIndex, toIndex) : Math.max(fromIndex, toIndex);
+		const hasTurn = toIndex === -1 || sampler === fromIndex;
 		const isSentBack = sent.has(`${to} ${from.server.id} ${network}`);
 		const isSent = obstacle === null;
 		// Where only one direction can be pinged, that one is sampled.
@@ -123,7 +123,7 @@ export function answeringMac(
 	)?.lladdr;
 }
 
-/** A subnet with room for more than two. */
+/** Whether the address is in the local subnet, and that has room for more than two hosts. */
 const isShared = (local: InterfaceAddress, address: string): boolean =>
 	local.prefixLength < (local.family === 4 ? 30 : 126) && isInSubnet(address, subnetOf(local));
 
@@ -142,7 +142,7 @@ function roundTripOf(network: Network, way: Path, wayBack: Path) {
 	};
 }
 
-/** Without both addresses in place, a ping would follow the default route to somebody else. */
+/** Says why a pair is not pinged, or returns `null`. Without both addresses in place, a ping would follow the default route to somebody else. */
 function obstacleOf(matched: Matched, {from, to, address, port}: Omit<PingPair, 'obstacle'>) {
 	const {machine, server} = from;
 	if (machine === null) return NOT_READ;
@@ -155,7 +155,7 @@ function obstacleOf(matched: Matched, {from, to, address, port}: Omit<PingPair, 
 	return peer === null || hasAddress(peer, address) ? null : `${to} does not have ${address}`;
 }
 
-/** `10.1.0.0/24 (corosync link 0)`, corosync's first. */
+/** Gives each pair's network its title, such as `10.1.0.0/24 (corosync link 0)`, and sorts corosync's networks first. */
 function titled(pairs: readonly PingPair[]): readonly PingPair[] {
 	const hasLink = (group: readonly PingPair[]): number =>
 		Number(group.some(({link}) => link !== null));

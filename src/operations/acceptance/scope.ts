@@ -47,8 +47,8 @@ export function listNotCovered(measured: Measured): readonly string[] {
 	const others = serversWithoutHbas(network).filter(
 		({id}) => nodeNamed(measured, id) === undefined,
 	);
-	const silent = nics.filter(nic => !speaksLldp(nic, nodes));
-	const idle = nics.filter(nic => isIdle(measured, nic));
+	const withoutLldp = nics.filter(nic => !speaksLldp(nic, nodes));
+	const unpinged = nics.filter(nic => isUnpinged(measured, nic));
 	const hasTrunks = network.cables.some(({a, b}) =>
 		[a, b].every(({device}) => deviceOf(network, device).kind !== 'server'),
 	);
@@ -56,9 +56,9 @@ export function listNotCovered(measured: Measured): readonly string[] {
 		loaded === null && 'throughput and round trips under load (`--load`)',
 		others.length > 0 &&
 			`the hardware of ${listed(nameRanges(others.map(({id}) => id)))}, not named with \`--ssh\``,
-		silent.length > 0 &&
-			`the cabling of ${nicsText(silent)}, whose other ends are not designed to speak LLDP`,
-		idle.length > 0 && `loss and MTU of ${nicsText(idle)}, which no ping covers`,
+		withoutLldp.length > 0 &&
+			`the cabling of ${nicsText(withoutLldp)}, whose other ends are not designed to speak LLDP`,
+		unpinged.length > 0 && `loss and MTU of ${nicsText(unpinged)}, which no ping covers`,
 		hasTrunks && 'cables between switches',
 		'failover, power, disks and guests’ VLANs',
 		'whether the design is sound (`prove`)',
@@ -67,7 +67,7 @@ export function listNotCovered(measured: Measured): readonly string[] {
 }
 
 /** Whether a NIC carried none of the test's packets, because it has no address above it or spanning tree blocks it. */
-function isIdle(measured: Measured, nic: MatchedNic): boolean {
+function isUnpinged(measured: Measured, nic: MatchedNic): boolean {
 	const {node, name} = nic;
 	if (node.machine === null || name === null) return false;
 	const [before, after] = [node.machine.links, linksIn(measured.counted.get(node) ?? new Map())];

@@ -18,7 +18,7 @@ type Traits = Map<string, Trait>;
 type Trait = {readonly weight: Weight; readonly text: string} & Partial<Amount>;
 
 export type Comparison = {
-	/** What the verdict hangs on first. */
+	/** The serious differences come first. */
 	readonly differences: readonly Difference[];
 	/** Parts of the design that no file describes: that says nothing about whether they are there. */
 	readonly untold: readonly string[];
@@ -28,6 +28,7 @@ export type Comparison = {
 	readonly unconfirmed: readonly {readonly text: string; readonly isNew: boolean}[];
 };
 
+/** Compares the design, `proven`, with the network that the import made of the running cluster, `found`. */
 export function compareWithRunning(
 	proven: Network,
 	found: Network,
@@ -42,7 +43,7 @@ export function compareWithRunning(
 			part.isIn(found),
 	);
 	const cables = compareCables(proven, found, imported);
-	const machines = (proven.cluster?.members ?? [])
+	const unreadMachines = (proven.cluster?.members ?? [])
 		.map(({device}) => device)
 		.filter(device => !reported.includes(device));
 	const hasNames = formats.includes('hosts') && proven.names.length > 0;
@@ -81,7 +82,7 @@ export function compareWithRunning(
 	return {
 		differences: [...differences, ...cables.differences].toSorted((a, b) => rank(a) - rank(b)),
 		untold: [
-			...machines,
+			...unreadMachines,
 			...parts.filter(part => !described.includes(part)).map(({title}) => title),
 			...cables.untold,
 		],

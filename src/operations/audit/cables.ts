@@ -20,7 +20,7 @@ type Nic = {
 };
 
 /** The NICs below one address, in the design and in the cluster. Their names may differ. */
-type Below = {
+type NicsOfAddress = {
 	readonly node: string;
 	readonly address: string;
 	readonly proven: readonly Nic[];
@@ -51,7 +51,7 @@ export function compareCables(
 	};
 }
 
-function nicsByAddress(proven: Network, found: Network): readonly Below[] {
+function nicsByAddress(proven: Network, found: Network): readonly NicsOfAddress[] {
 	const all = found.devices
 		.filter(device => device.kind === 'server' && device.role === 'member')
 		.flatMap(({id: node, ports}) =>
@@ -103,7 +103,7 @@ function nicAt(
 }
 
 function speedDifferences(
-	{node, address, proven, found}: Below,
+	{node, address, proven, found}: NicsOfAddress,
 	seen: readonly string[],
 ): readonly Difference[] {
 	const slowest = Math.min(...proven.map(({rateBps}) => rateBps ?? Infinity));
@@ -125,7 +125,7 @@ function speedDifferences(
 }
 
 /** Files can show a radio or a USB NIC, but not powerline. So only a medium that was found, and that the design lacks, differs. */
-function mediumDifferences({node, address, proven, found}: Below): readonly Difference[] {
+function mediumDifferences({node, address, proven, found}: NicsOfAddress): readonly Difference[] {
 	const designed = [...new Set(proven.map(({medium}) => medium))];
 	return found
 		.filter(({medium}) => medium !== 'ethernet' && !designed.includes(medium))
@@ -137,7 +137,7 @@ function mediumDifferences({node, address, proven, found}: Below): readonly Diff
 		}));
 }
 
-function cablingDifferences(all: readonly Below[]): readonly Difference[] {
+function cablingDifferences(all: readonly NicsOfAddress[]): readonly Difference[] {
 	const designed = designedNames(all);
 	return all.flatMap(({node, address, proven, found}): readonly Difference[] => {
 		const wanted = sortedList(proven.map(({peer}) => peer));

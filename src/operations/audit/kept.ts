@@ -33,7 +33,7 @@ export function withoutKept(
 	};
 }
 
-/** It passes the frames of one port on as they are, and nothing is stacked on it. */
+/** Whether this is a Linux bridge that passes the frames of one port on as they are, and has no VLAN on it. */
 function isPlainBridge({name, over, mtuBytes}: Port, ports: readonly Port[]): boolean {
 	if (over?.kind !== 'bridge' || over.implementation !== 'linux-bridge') {
 		return false;

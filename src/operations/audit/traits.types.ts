@@ -16,7 +16,7 @@ export type Add = (weight: Weight, what: string, value: string | number | boolea
 export type AuditedPart = {
 	readonly title: string;
 	readonly isIn: (network: Network) => boolean;
-	/** The formats that describe it. With them, its absence from the cluster is a difference. */
+	/** The formats that must all be read to compare it. Without this or `isDescribed`, it is compared only if the cluster has it too. */
 	readonly formats?: readonly string[];
 	/** Whether the files describe this part. It replaces `formats` where one of several formats is enough. */
 	readonly isDescribed?: (formats: readonly string[]) => boolean;

@@ -78,6 +78,7 @@ const GUEST_KEYS = [
 	'(scsi|virtio|ide|sata|efidisk|tpmstate|unused|mp|net|ipconfig|hostpci|usb|dev|serial|numa|rng)[0-9]+',
 ].join('|');
 
+/** Shell functions: `show FILTER FILE…` prints files under their `# cat` headings, and each of the others is a filter that removes secrets. */
 const FILTERS = String.raw`show() { filter=$1; shift; for file; do [ -f "$file" ] && [ -r "$file" ] && printf '\n# cat %s\n' "$file" && $filter <"$file"; done; }
 plain() { sed -E -e 's/(^|\s)#.*//' -e '/^\s*(comment\s|[;!])/d'; }
 redacted() { plain | sed -E -e '/^\s*<[a-z]/,/^\s*<\//d' -e '/-----BEGIN/,/-----END/d' \

@@ -10,12 +10,12 @@ export type NodeCommand = readonly string[];
 
 export type NodeCommandResult = {readonly output: string; readonly exitCode: number};
 
-/** By the command's words. */
+/** The result of each command, by its words joined with spaces. */
 export type CommandResults = ReadonlyMap<string, NodeCommandResult>;
 
 export type Script = {
 	readonly text: string;
-	/** Of each command. A node that prints nothing for much longer has stopped answering. */
+	/** The time limit of each command. A node that prints nothing for much longer has stopped answering. */
 	readonly limitSeconds: number;
 };
 
@@ -69,7 +69,7 @@ export const perlProbe = (words: NodeCommand): NodeCommand => [
 	...words,
 ];
 
-/** A command whose end is missing has no answer. Login banners are skipped. */
+/** Splits a script's output into the results of its commands. One whose exit line is missing has none, and login banners are skipped. */
 export function readAnswers(text: string): CommandResults {
 	const answers = new Map<string, NodeCommandResult>();
 	let [command, lines] = ['', [] as string[]];

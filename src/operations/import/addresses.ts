@@ -44,7 +44,7 @@ export function shifted(address: string, by: bigint): string {
 	return (isIpv6(address) ? Address6.fromBigInt(value) : Address4.fromBigInt(value)).correctForm();
 }
 
-/** Returns the first free host address in the subnet of `own`, or `null` if there is none. */
+/** Returns the first free host address in the subnet of `localAddress`, or `null` if there is none. */
 export function freeAddress(localAddress: string, taken: ReadonlySet<string>): string | null {
 	const start = parseAddress(networkOf(localAddress));
 	return (

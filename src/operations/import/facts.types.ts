@@ -61,6 +61,7 @@ export type Interface = {
 	readonly isDown: boolean;
 	/** The interface's lines in /etc/network/interfaces that a design does not model. */
 	readonly extraLines: readonly string[];
+	/** Its stanza in /etc/network/interfaces without secrets, for the export of an interface that the design does not model. */
 	readonly stanza: string | null;
 	readonly mtu: number | null;
 	/** The type of a tunnel interface, as far as the kernel knows it. */
@@ -445,6 +446,7 @@ export type MachineFacts = {
 	readonly hostname: readonly Sourced<string>[];
 	/** The version of each package, from `pveversion --verbose`. */
 	readonly versions: readonly Sourced<{readonly name: string; readonly version: string}>[];
+	/** The interfaces as the configuration files have them. `running` has them as `ip address` shows them. */
 	readonly configured: readonly Interface[];
 	readonly running: readonly Interface[];
 	readonly defaultRoutes: readonly Sourced<{readonly via: string; readonly device: string}>[];

@@ -20,7 +20,7 @@ type Entry = NonNullable<DesignSpec['unconfirmed']>[number];
 const ENTRIES_MAX = 500;
 
 export function unconfirmedOf({findings, questions}: Notes, unread: readonly Unread[]): Entry[] {
-	// Lines that do not look like settings are prose around a paste.
+	// Settings begin with a small letter, apart from these sections of systemd-networkd. Anything else is prose around a paste.
 	const settings = unread.filter(({word}) =>
 		/^[a-z]|^(Match|BridgeVLAN|RoutingPolicyRule)$/.test(word),
 	);

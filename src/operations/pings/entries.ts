@@ -59,6 +59,7 @@ function olderPings(
 	// The same output must not count twice.
 	const dropped = all.filter(old => setAside.has(old) || isSameRun(old, entry));
 	const kept = all.filter(old => !dropped.includes(old));
+	// The entries that count now are the last one without `addsUp`, and all after it.
 	const counting = kept.slice(
 		Math.max(
 			0,

@@ -62,7 +62,9 @@ export function withoutCopies(runs: readonly PingRun[]): readonly PingRun[] {
 	];
 	const isPastedTwice = groups.every(({length}) => length === 2) && runs.some(hasFineSpread);
 	const copies = new Set(
-		groups.flatMap(([first, ...others]) => (isPastedTwice || isDistinct(first) ? others : [])),
+		groups.flatMap(([first, ...others]) =>
+			isPastedTwice || cannotRepeatByChance(first) ? others : [],
+		),
 	);
 	return runs.filter(run => !copies.has(run));
 }
@@ -71,14 +73,14 @@ const hasFineSpread = ({program, times, samplesMs}: PingRun): boolean =>
 	program !== 'windows' &&
 	(times === null ? new Set(samplesMs).size > 1 : times.minMs < times.maxMs);
 
-const isDistinct = (run: PingRun): boolean =>
+const cannotRepeatByChance = (run: PingRun): boolean =>
 	new Set(run.samplesMs).size >= DISTINCT_TIMES ||
 	(run.program !== 'mtr' && hasFineSpread(run) && countsOf(run).received >= DISTINCT_REPLIES);
 
 /** The default sizes of all programs are below this. */
 const SMALL_PACKET_BYTES_MAX = 128;
 
-/** A test of the MTU takes longer than a small packet, and is often meant to be lost. */
+/** Keeps the runs with small packets, or else those with the smallest. A test of the MTU takes longer, and is often meant to be lost. */
 export function withSmallestPackets(
 	runs: readonly [PingRun, ...PingRun[]],
 ): readonly [PingRun, ...PingRun[]] {

@@ -26,7 +26,7 @@ export const when = <Item>(condition: boolean, ...items: readonly Item[]): reado
 export const formatNameRanges = (names: readonly string[]): string =>
 	joined(nameRanges([...new Set(names)]));
 
-/** A shell loop, which one word does not need. */
+/** Returns a shell loop over the words, or only its body for a single word. */
 export function forEach(
 	variable: string,
 	words: readonly string[],

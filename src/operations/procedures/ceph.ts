@@ -48,7 +48,7 @@ export function noout(network: Network, servers: readonly DeviceId[]): Bracket |
 	);
 }
 
-/** Ceph's own answer, which fails with exit code 16 where it is no. */
+/** Returns the commands that ask Ceph whether the servers' OSDs and monitors may stop. They exit with 16 if not. */
 export function okToStop(network: Network, servers: readonly DeviceId[]): readonly string[] {
 	const hosts = osdHostsAmong(network, servers);
 	const monitors = servers.filter(

@@ -21,6 +21,7 @@ type Emptying = {
 	readonly cost: StepCost | null;
 };
 
+/** Whether Pacemaker's standby takes the place of maintenance mode. That is assumed for any cluster other than Proxmox VE. */
 const usesStandby = (network: Network): boolean =>
 	haManagerOf(network) === 'pacemaker' || proxmoxVersion(network) === 0;
 
@@ -84,7 +85,7 @@ type Disarming = {
 export function disarmedHa(network: Network, {nodes, id, lacksCommand}: Disarming): Bracket {
 	const hasCommand = proxmoxVersion(network) >= 9 && !lacksCommand;
 	const firstNode = nodes.slice(0, 1);
-	const guests = (verb: string, names: readonly string[]) =>
+	const onDaemons = (verb: string, names: readonly string[]) =>
 		names.flatMap(name => runOn(nodes, `systemctl ${verb} pve-ha-${name}`));
 	return bracket(
 		{
@@ -98,7 +99,7 @@ export function disarmedHa(network: Network, {nodes, id, lacksCommand}: Disarmin
 				}`,
 			commands: hasCommand
 				? runOn(firstNode, 'ha-manager crm-command disarm-ha freeze')
-				: guests('stop', ['lrm', 'crm']),
+				: onDaemons('stop', ['lrm', 'crm']),
 			check: hasCommand
 				? {
 						text: 'The `fencing` line says `disarmed`. `disarming` is not safe yet.',
@@ -117,7 +118,7 @@ export function disarmedHa(network: Network, {nodes, id, lacksCommand}: Disarmin
 			title: 'Arm HA',
 			commands: hasCommand
 				? runOn(firstNode, 'ha-manager crm-command arm-ha')
-				: guests('start', ['crm', 'lrm']),
+				: onDaemons('start', ['crm', 'lrm']),
 			check: {
 				text: 'The master is active, and no guest is frozen.',
 				commands: runOn(firstNode, 'ha-manager status'),

@@ -116,13 +116,13 @@ const afterBoot = (network: Network, servers: readonly DeviceId[]): {readonly te
 		? {text: 'Unless the cluster is enabled at boot, run `pcs cluster start` there.'}
 		: {};
 
-type AskingCeph = {readonly questions?: readonly string[]; readonly isRefusalForetold?: boolean};
+type CephQueries = {readonly questions?: readonly string[]; readonly isRefusalForetold?: boolean};
 
 /** Returns the last check before servers go down. It also finds guests that the design lacks, and migrations that have failed. */
 export function mayGoDown(
 	network: Network,
 	servers: readonly DeviceId[],
-	{questions = [], isRefusalForetold = false}: AskingCeph = {},
+	{questions = [], isRefusalForetold = false}: CephQueries = {},
 ): PlanStep | null {
 	const guests = listing(network, servers, 'No guest is `running`');
 	const monitor = network.workload.ceph?.monitors.find(({device}) =>

@@ -102,7 +102,7 @@ export function nodeSelector({cluster}: Network, nodes: readonly DeviceId[]): st
 	return selectors.length === 1 ? selectors.join('') : selectors;
 }
 
-/** A fault's id has at most 41 characters, and a part's name may have 63. */
+/** Returns `word-name`, or `word-` and the part's index if that is too long: a fault's id has at most 41 characters, and a name may have 63. */
 export function faultId({failureDomains}: Network, word: string, name: string): string {
 	const id = `${word}-${name}`;
 	return id.length <= 41

@@ -82,6 +82,7 @@ function judgeNics(place: Place, machine: Machine, holder: string): ItemMeasurem
 	const designed = designedBelow(node.server, port);
 	const found = foundBelow(machine, node.server, port);
 	const text =
+		// The address is directly on a NIC.
 		found.join() === holder
 			? holder
 			: `${holder} on ${found.length === 0 ? 'no NIC' : listed(found)}`;

@@ -78,10 +78,12 @@ function judgeLacp({hasPartner, members}: BondState, designed: BondPort): ItemMe
 	}
 	if (!hasPartner)
 		return failedItem('no LACP partner', 'Configure a LAG with LACP on its switch ports.');
-	const idle = members.filter(({isAggregated}) => isAggregated !== true).map(({nic}) => nic);
-	if (idle.length > 0) {
+	const unaggregated = members
+		.filter(({isAggregated}) => isAggregated !== true)
+		.map(({nic}) => nic);
+	if (unaggregated.length > 0) {
 		return failedItem(
-			`not aggregated: ${listed(idle)}`,
+			`not aggregated: ${listed(unaggregated)}`,
 			'Put all its switch ports in one LAG; two switches need MLAG or stacking for that.',
 		);
 	}
@@ -111,7 +113,7 @@ function memberItem(
 				typeof other.command !== 'string' &&
 				(memberResultIn(answers, other.command)?.received ?? 0) > 0,
 		);
-		// An ordinary ping has passed over one of them.
+		// An ordinary ping has passed over one of the members, so silence on all of them is not the cables' fault.
 		if (!isAnswered)
 			return unmeasuredItem('no member gets a reply, so a firewall may drop the probe');
 		const loss = judgeLoss(result, pair, []);

@@ -81,8 +81,10 @@ function judgeOffset(offsetMs: number | undefined, all: readonly number[]): Item
 	if (offsetMs === undefined || all.length < 2)
 		return unmeasuredItem('no ping with timestamps was answered');
 	const medianMs = all.toSorted((a, b) => a - b)[Math.floor((all.length - 1) / 2)] ?? 0;
-	const better = all.filter(other => Math.abs(other - medianMs) <= Math.abs(offsetMs - medianMs));
-	const apartMs = maxOf(better.map(other => Math.abs(other - offsetMs)));
+	const nearerToMedian = all.filter(
+		other => Math.abs(other - medianMs) <= Math.abs(offsetMs - medianMs),
+	);
+	const apartMs = maxOf(nearerToMedian.map(other => Math.abs(other - offsetMs)));
 	// The timestamps count whole milliseconds.
 	const text = apartMs <= 1 ? 'within 1 ms' : `${formatDurationMs(apartMs)} from another node`;
 	return {

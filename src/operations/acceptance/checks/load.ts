@@ -36,7 +36,7 @@ export function loadChecks({network, pairs, loaded}: Measured): readonly Accepta
 		designed,
 		...unmeasuredItem(gap),
 	}));
-	const idle = {
+	const nothingToSend = {
 		subject: 'all nodes',
 		nodes: [],
 		designed,
@@ -67,7 +67,7 @@ export function loadChecks({network, pairs, loaded}: Measured): readonly Accepta
 		}),
 		...buildAcceptanceCheck(
 			{id: 'load', title: 'Load'},
-			loaded.sent.length + refusals.length === 0 ? [idle] : refusals,
+			loaded.sent.length + refusals.length === 0 ? [nothingToSend] : refusals,
 		),
 	];
 }
@@ -112,13 +112,13 @@ function timeItem(network: Network, load: Sent, pair: PingPair): AcceptanceItem 
 		pair,
 		limits.map(formatAcceptanceLimit).join(', ') || 'under 1 % lost',
 		(): ItemMeasurement => {
-			const isFull = load.streams.every(
+			const wasLoadSent = load.streams.every(
 				stream =>
 					typeof throughputIn(load.answers.get(stream.from) ?? new Map(), stream) !== 'string',
 			);
 			const ping = pingIn(load.answers.get(pair.from) ?? new Map(), loadedPing(pair));
-			if (!isFull || ping === undefined)
-				return unmeasuredItem(isFull ? 'ping did not end' : 'the load was not sent in full');
+			if (!wasLoadSent || ping === undefined)
+				return unmeasuredItem(wasLoadSent ? 'ping did not end' : 'the load was not sent in full');
 			const lost = ping.sent - ping.received;
 			const p99Ms = statisticOf(ping.samplesMs, 'p99');
 			const text =

@@ -100,6 +100,7 @@ const gibText = (bytes: number): string => `${Number((bytes / GIB).toFixed(1))} 
  */
 function asModules(bytes: number): number {
 	const gib = bytes >= 1e12 && bytes % 5e11 === 0 ? (bytes / 1e12) * 1024 : bytes / 1e9;
+	// A power of two, times 3 for modules of 24 or 48 GiB, and times 3 for 6, 12 or 24 modules.
 	const isSet = [1, 3, 9].some(
 		factor => gib >= factor && Number.isInteger(Math.log2(gib / factor)),
 	);

@@ -51,13 +51,14 @@ export const networkChecks = (measured: Measured): readonly AcceptanceCheck[] =>
 		];
 	});
 
+/** Returns the texts of the worst item, for the line of its check. `value` is the key in `values` by which items are ranked. */
 export function worstTexts(items: readonly AcceptanceItem[], value: string) {
 	const {designed = '', measured = ''} = worstItem(items, value) ?? items[0] ?? {};
 	return {designed, measured};
 }
 
-/** Asks `judge` where the ping has run to its end. */
-const pinged =
+/** Returns a function that judges one of the pair's pings. A ping that did not run to its end counts as unmeasured. */
+const pingJudgeOf =
 	({pinged: answers}: Measured, pair: PingPair) =>
 	(command: NodeCommand, judge: (ping: ReportedPing) => ItemMeasurement): ItemMeasurement => {
 		const senderAnswers = answers.get(pair.from) ?? new Map();
@@ -71,10 +72,10 @@ const sampled = (
 	pair: PingPair,
 	judge: (ping: ReportedPing) => ItemMeasurement,
 ): ItemMeasurement =>
-	pinged(measured, pair)(smallPing(pair), short =>
+	pingJudgeOf(measured, pair)(smallPing(pair), short =>
 		short.received === 0
 			? judge(short)
-			: pinged(measured, pair)(roundTripPing(pair, samplesOf(measured.network)), judge),
+			: pingJudgeOf(measured, pair)(roundTripPing(pair, samplesOf(measured.network)), judge),
 	);
 
 /** What the design requires of a pair's times. */
@@ -98,13 +99,13 @@ export function timeOf({metric, statistic}: Requirement, samplesMs: readonly num
 	);
 }
 
-/** A design has the cables' delay. Interrupt coalescing and sleeping processors add to it at both ends. */
+/** What the hosts may add to the design's round trip, which is that of the cables: interrupt coalescing and sleeping processors. */
 const HOSTS_MS = 1;
 const DELAY_TOLERANCE = 0.25;
 
 export const HOW_TO_READ = `Each network shows its worst pair of nodes. A median may exceed the design by ${HOSTS_MS} ms or ${percent(DELAY_TOLERANCE)}.`;
 
-/** A p99 of fewer says little. */
+/** The fewest replies that are judged, because a p99 of fewer says little. */
 const REPLIES_MIN = 500;
 
 function roundTripItem(measured: Measured, pair: PingPair): AcceptanceItem {
@@ -152,7 +153,7 @@ function lossItem(measured: Measured, pair: PingPair): AcceptanceItem {
 	);
 }
 
-/** ping stops waiting for its last reply early. */
+/** The losses that are forgiven, because ping stops waiting for its last reply early. */
 const STRAY_LOSSES = 1;
 
 export function judgeLoss(
@@ -185,12 +186,12 @@ export function judgeLoss(
 
 function mtuItem(measured: Measured, pair: PingPair): AcceptanceItem {
 	const {mtuBytes} = pair.designed;
-	const asked = pinged(measured, pair);
+	const judgePing = pingJudgeOf(measured, pair);
 	return pairItem(pair, `${mtuBytes} bytes`, () =>
-		asked(fullSizePing(pair), large =>
+		judgePing(fullSizePing(pair), large =>
 			large.received > 0
 				? passedItem(`${mtuBytes} bytes`)
-				: asked(smallPing(pair), small =>
+				: judgePing(smallPing(pair), small =>
 						small.received > 0
 							? failedItem(
 									'only smaller packets arrive',

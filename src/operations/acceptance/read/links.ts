@@ -54,7 +54,10 @@ export const linksIn = memoize((answers: CommandResults): ReadonlyMap<string, Ip
 	);
 });
 
-/** Drivers count the same frame under several names, and not all add it to the kernel's count. Corrected errors lose nothing. */
+/**
+ * Returns the highest of a driver's CRC, FCS and alignment counters. Drivers count the same frame under several names, and not all
+ * add it to the kernel's count. Corrected errors lose nothing, so they are left out.
+ */
 function damagedFrames(answers: CommandResults, nic: string): number {
 	const output = outputOf(answers, ['ethtool', '-S', nic]) ?? '';
 	const counts = output.matchAll(/^\s*[\w.]*(?:crc|fcs|align)\w*err\w*: (\d+)$/gim);

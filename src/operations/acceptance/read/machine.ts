@@ -72,7 +72,7 @@ export function readMachine(host: string, text: string): Machine {
 	};
 }
 
-/** A thread without a `core id`, as on ARM, is a core. */
+/** Counts the cores and threads in /proc/cpuinfo. A thread without a `core id`, as on ARM, is a core. */
 export function processorsOf({answers}: Machine): {cores: number; threads: number} | undefined {
 	const threads = (outputOf(answers, READ.processors) ?? '')
 		.split(/^(?=processor\s*:)/m)

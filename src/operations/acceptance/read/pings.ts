@@ -23,7 +23,7 @@ export const INTERVAL_SECONDS = 0.02;
 export const samplesFor = (lossRatio: number): number =>
 	lossRatio === 0 ? SAMPLES : Math.ceil(3 / lossRatio);
 
-/** More where the design requires less loss than a thousand can show. */
+/** Returns the number of pings for each pair: a thousand, or more where the design requires less loss than those can show. */
 export function samplesOf({requirements}: Network): number {
 	const needed = requirements.lines.flatMap(({metric, value}) =>
 		metric === 'loss' ? samplesFor(value) : [],
@@ -31,7 +31,7 @@ export function samplesOf({requirements}: Network): number {
 	return Math.min(SAMPLES_MAX, Math.max(SAMPLES, ...needed));
 }
 
-/** ping falls behind its interval on a busy machine. */
+/** The time limit of a long ping. It is generous, because ping falls behind its interval on a busy machine. */
 export const limitSecondsFor = (samples: number): number => 2 * samples * INTERVAL_SECONDS + 20;
 
 const pingCommand = (count: number, intervalSeconds: number, ...rest: NodeCommand): NodeCommand => [

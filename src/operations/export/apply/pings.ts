@@ -74,7 +74,7 @@ function peerPing(network: Network, from: DeviceId, address: string): readonly P
 const isPlain = ({legs = [], steps}: Path): boolean =>
 	legs.length < 2 && steps.every(({kind}) => kind === 'cable');
 
-/** Listed so that they wait for their step. Any other gateway is found on the server. */
+/** Returns the pings to gateways that are virtual IPs, which `ping direct` must skip. The script finds any other gateway on the server. */
 function virtualGateways({workload}: Network, {ports}: Server): readonly PingCheck[] {
 	return workload.addresses
 		.filter(({address}) => ports.some(({gateway}) => gateway === address))

@@ -20,7 +20,7 @@ type Schedule = readonly [shortestGapMs: number, calendarEvent: string];
 
 const MONTHLY: Schedule = [28 * DAY_MS, '*-*-01 00:00'];
 
-/** A backup was proven to end within the design's interval, so no gap may be shorter. */
+/** The first schedule whose shortest gap reaches the design's interval is used, because a backup was proven to end within that. */
 const SCHEDULES: readonly Schedule[] = [
 	...[1, 2, 5, 10, 15, 20, 30].map((count): Schedule => [count * MINUTE_MS, `*/${count}`]),
 	...[1, 2, 3, 4, 6, 8, 12].map((count): Schedule => [count * HOUR_MS, `*/${count}:00`]),

@@ -87,7 +87,7 @@ function hosterConditions(network: Network): readonly string[] {
 	return [...new Set(conditions)];
 }
 
-/** pve-docs, Network Configuration, Routed Configuration: most hosters disable a port on which they see several MAC addresses. */
+/** Says what guests on this uplink need. Most hosters disable a port with several MAC addresses (pve-docs, Routed Configuration). */
 function conditionsAt(network: Network, {provider, port}: GuestUplink): readonly string[] {
 	const {name, over, mtuBytes} = portOf(network, port);
 	const isBridge = over?.kind === 'bridge';

@@ -56,6 +56,7 @@ export function migrationStep({network}: ExportContext): SetupStep | null {
 	};
 }
 
+/** Suggests limits for migration and replication that share a network with a corosync link and have none. */
 function unlimitedOnLinks(network: Network): readonly string[] {
 	const {migration, replication} = network.traffic;
 	const migratesOnLinks = isOnLinks(network);

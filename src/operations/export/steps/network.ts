@@ -45,12 +45,13 @@ const arpSettings = (network: Network, machine: DeviceId): string =>
 export function networkStep(context: ExportContext): SetupStep {
 	const {network} = context;
 	const servers = serversWithoutHbas(network);
-	const rented = servers.filter(server => isVps(network, server));
-	const isOwn = (server: Server): boolean => !rented.includes(server);
+	const vpses = servers.filter(server => isVps(network, server));
+	const isOwn = (server: Server): boolean => !vpses.includes(server);
+	// apply.sh sets up the network of `hosts`. The reader sets up those in `byHand`, and a VPS keeps its own.
 	const hosts = (isRhel(network) ? [] : configurableServersOf(network)).filter(isOwn);
 	const byHand = (isRhel(network) ? servers : appliancesOf(network)).filter(isOwn);
-	const others = hosts.filter(({id}) => !isProxmoxNode(network, id));
-	const tabled = servers.filter(server => byHand.includes(server) || others.includes(server));
+	const debian = hosts.filter(({id}) => !isProxmoxNode(network, id));
+	const tabled = servers.filter(server => byHand.includes(server) || debian.includes(server));
 	const shared = serversWithStrictArp(network);
 	const sharing = idsOf(configurableServersOf(network)).filter(id => shared.has(id));
 	return {
@@ -62,18 +63,18 @@ export function networkStep(context: ExportContext): SetupStep {
 					`device’s own tools, and the names as in \`etc/hosts\`.`,
 			),
 			...when(
-				others.length > 0,
-				`The commands for ${formatNameRanges(idsOf(others))} need Debian with ifupdown2 (\`apt install ifupdown2\`). ` +
+				debian.length > 0,
+				`The commands for ${formatNameRanges(idsOf(debian))} need Debian with ifupdown2 (\`apt install ifupdown2\`). ` +
 					'With NetworkManager, netplan or an appliance, set what the table lists instead.',
 			),
-			...rented.map(server => vpsText(network, server)),
+			...vpses.map(server => vpsText(network, server)),
 			...unmatched(network),
 			...unsavable(network),
 		],
 		packages: [
 			// Proxmox VE includes ifupdown2 from version 7 on.
 			{
-				on: proxmoxVersion(network) < 7 ? idsOf(hosts.filter(host => !others.includes(host))) : [],
+				on: proxmoxVersion(network) < 7 ? idsOf(hosts.filter(host => !debian.includes(host))) : [],
 				names: ['ifupdown2'],
 			},
 			{on: idsOf(hosts.filter(hasOpenVswitchPorts)), names: ['openvswitch-switch']},
@@ -164,25 +165,27 @@ const strictArp = (machines: readonly DeviceId[]): readonly Commands[] =>
 
 /** Lists the design's bridges and bonds that Debian's kernel and packages cannot provide. */
 function unmatched(network: Network): readonly string[] {
-	const having = (isIt: (port: Port, server: Server) => boolean): string =>
+	const serversWith = (matches: (port: Port, server: Server) => boolean): string =>
 		formatNameRanges(
 			idsOf(
-				serversWithoutHbas(network).filter(server => server.ports.some(port => isIt(port, server))),
+				serversWithoutHbas(network).filter(server =>
+					server.ports.some(port => matches(port, server)),
+				),
 			),
 		);
-	const rapid = having(
+	const withRstp = serversWith(
 		({over}) =>
 			over?.kind === 'bridge' &&
 			over.implementation === 'linux-bridge' &&
 			over.spanningTree === 'rstp',
 	);
-	const foreign = having(
+	const withOvsMode = serversWith(
 		({over}, server) =>
 			over?.kind === 'bond' &&
 			/^balance-(slb|tcp)$/.test(over.mode) &&
 			!hasOpenVswitchPorts(server),
 	);
-	const kernelOnly = having(
+	const withKernelMode = serversWith(
 		(port, {ports}) =>
 			port.over?.kind === 'bond' &&
 			!/^(active-backup|balance-(slb|tcp))$/.test(port.over.mode) &&
@@ -190,16 +193,16 @@ function unmatched(network: Network): readonly string[] {
 	);
 	return [
 		...when(
-			kernelOnly !== '',
-			`The bonds of ${kernelOnly} have a mode that Open vSwitch lacks, and will be refused: change the design. Its LACP mode is \`balance-tcp\`.`,
+			withKernelMode !== '',
+			`The bonds of ${withKernelMode} have a mode that Open vSwitch lacks, and will be refused: change the design. Its LACP mode is \`balance-tcp\`.`,
 		),
 		...when(
-			rapid !== '',
-			`The Linux bridges of ${rapid} were proven with RSTP, which needs mstpd. Without it they run STP, and take 30 to 50 s to fail over.`,
+			withRstp !== '',
+			`The Linux bridges of ${withRstp} were proven with RSTP, which needs mstpd. Without it they run STP, and take 30 to 50 s to fail over.`,
 		),
 		...when(
-			foreign !== '',
-			`The bonds of ${foreign} have a mode that only Open vSwitch knows, and will be refused: change the design.`,
+			withOvsMode !== '',
+			`The bonds of ${withOvsMode} have a mode that only Open vSwitch knows, and will be refused: change the design.`,
 		),
 	];
 }

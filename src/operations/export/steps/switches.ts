@@ -69,7 +69,7 @@ export function switchesStep({network}: ExportContext): SetupStep {
 	};
 }
 
-/** A provider's switched network is ordered, and its customer cannot configure it. */
+/** Whether a switch stands for a provider's network, which its customer cannot configure. */
 const isProviders = ({cables}: Network, id: Switch['id']): boolean =>
 	cables.some(({kind, b}) => kind === 'uplink' && b.device === id);
 
@@ -145,7 +145,7 @@ function settingsOf(network: Network, device: Switch): readonly string[] {
 	];
 }
 
-/** Some switches block every port that is not configured as an edge port whenever the tree changes, for two forward delays. */
+/** Says which ports to make edge ports. Some switches block all others for two forward delays whenever the tree changes. */
 function edgePorts(network: Network, device: Switch): string {
 	const {plugs, masters} = lookupOf(network);
 	const takesPart = (end: PortRef): boolean => {

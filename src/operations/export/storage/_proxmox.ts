@@ -7,10 +7,10 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {isProxmoxNode} from '../../procedures/servers.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 
-/** pve-common, JSONSchema.pm, parse_storage_id; the installer takes `local` and `local-…`. */
+/** Matches a valid storage id (pve-common, JSONSchema.pm, parse_storage_id) that the installer has not taken. */
 const FREE_ID = /^(?!local(-lvm|-zfs|-btrfs)?$)[a-z][\w.-]*[a-z\d]$/i;
 
-/** The design's name where Proxmox VE takes it and no other store has it. */
+/** Returns a store's id in Proxmox VE: `vms` for `nfs:vms`, or `nfs-vms` if the short name is invalid or another store has it too. */
 export function storageId(network: Network, store: StorageName): string {
 	const shortOf = (name: string): string => name.slice(name.indexOf(':') + 1);
 	const short = shortOf(store);

@@ -63,7 +63,7 @@ function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 	const monitors = ceph.monitors.filter(({device}) => isProxmoxNode(network, device));
 	const hosts = ceph.osdHosts.filter(({device}) => isProxmoxNode(network, device));
 	const first = devicesOfEnds(monitors).slice(0, 1);
-	const [front, back] = [ceph.publicNetwork, ceph.clusterNetwork].map(ends =>
+	const [publicSubnets, clusterSubnets] = [ceph.publicNetwork, ceph.clusterNetwork].map(ends =>
 		subnetsOf(network, ends),
 	);
 	const sizes = `--size ${size} --min_size ${minSize}`;
@@ -79,7 +79,7 @@ function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 			version < 8 ? undefined : 'with `enterprise` instead if you have a subscription',
 		),
 		...runOn(first, [
-			`pveceph init --network ${front?.[0] ?? ''}${back?.[0] === undefined ? '' : ` --cluster-network ${back[0]}`} ${sizes}`,
+			`pveceph init --network ${publicSubnets?.[0] ?? ''}${clusterSubnets?.[0] === undefined ? '' : ` --cluster-network ${clusterSubnets[0]}`} ${sizes}`,
 			...several.map(
 				line => `sed -i 's|${line.split(' ')[0] ?? ''} *=.*|${line}|' /etc/pve/ceph.conf`,
 			),

@@ -100,6 +100,7 @@ function resourceText(resource: DrbdResource, minor: number, {spec}: ExportConte
 				`protocol ${protocol};`,
 				`allow-two-primaries ${resource.allowsTwoPrimaries ? 'yes' : 'no'};`,
 				`ping-int ${seconds(resource.pingIntervalMs)};`,
+				// DRBD counts this one in tenths of a second.
 				`ping-timeout ${resource.pingTimeoutMs / 100};`,
 				`connect-int ${seconds(resource.connectIntervalMs)};`,
 				...when(fencing !== 'dont-care', `fencing ${fencing};`),

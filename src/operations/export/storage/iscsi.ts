@@ -40,7 +40,7 @@ export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext
 	const retriedOf = (device: DeviceId): readonly SharedDisk[] =>
 		disksOf(device).filter(({keepsTrying}) => keepsTrying !== false);
 	const retrying = initiators.filter(device => retriedOf(device).length > 0);
-	const differing = initiators.filter(device => differ(disksOf(device)));
+	const differing = initiators.filter(device => haveDifferentTimeouts(disksOf(device)));
 	return {
 		title: 'iSCSI',
 		...multipath.note,
@@ -153,7 +153,7 @@ const portalsOf = (network: Network, disk: SharedDisk, device: DeviceId): readon
 const ifaceFlag = (network: Network, initiator: StackEnd): string =>
 	needsBinding(network, initiator) ? ` -I ${initiator.port}` : '';
 
-function differ(disks: readonly SharedDisk[]): boolean {
+function haveDifferentTimeouts(disks: readonly SharedDisk[]): boolean {
 	const single = disks.filter(({multipath}) => multipath === null);
 	const confs = disks.flatMap(disk => formatMultipathConf([disk]) ?? []);
 	return new Set(single.map(disk => disk.replacementTimeoutMs)).size > 1 || new Set(confs).size > 1;

@@ -16,7 +16,7 @@ const TITLE = 'Replication';
 
 const POOL = 'replicated';
 
-/** It comes before the guests, whose disks are created on it. */
+/** The step that creates the pool. It comes before the guests, whose disks are created on it. */
 export function zfsPoolStep(guests: readonly Guest[], {network}: ExportContext): SetupStep {
 	const nodes = [
 		...new Set(guests.flatMap(({server, replication}) => [server, ...replication.devices])),

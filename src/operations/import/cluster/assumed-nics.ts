@@ -42,14 +42,14 @@ export function withAssumedNics(
 	links: readonly RingLink[],
 	notes: Notes,
 ): ImportedNode {
-	const isLost = (iface: Interface): boolean =>
+	const lacksNic = (iface: Interface): boolean =>
 		iface.kind !== 'tunnel' &&
 		nicNamesBelow(iface, node.interfaces).length === 0 &&
 		iface.ports.every(name => node.interfaces.every(other => other.name !== name));
-	const lost = links
+	const withoutNic = links
 		.flatMap(({addresses}) => holderOf(node, addresses.get(node.name)) ?? [])
-		.filter(isLost);
-	for (const {name} of new Set(lost)) {
+		.filter(lacksNic);
+	for (const {name} of new Set(withoutNic)) {
 		notes.questions.push({
 			weight: 83,
 			text: `What is ${name} of ${node.name} made of? No file says so; one NIC is assumed.`,
@@ -59,7 +59,7 @@ export function withAssumedNics(
 	return {
 		...node,
 		interfaces: node.interfaces.map(iface =>
-			lost.includes(iface)
+			withoutNic.includes(iface)
 				? {...iface, kind: 'card' as const, ports: [], of: null, tag: null}
 				: iface,
 		),

@@ -23,8 +23,8 @@ type Needs = {
 	readonly targets: readonly string[];
 };
 
-/** An interface of a known node, and its address in the network in question. */
-type Model = {readonly node: ImportedNode; readonly holder: Interface; readonly address: string};
+/** What an assumed node copies: an interface of a known node, and its address in the network in question. */
+type Template = {readonly node: ImportedNode; readonly holder: Interface; readonly address: string};
 
 export function withAssumedNodes(
 	nodes: readonly ImportedNode[],
@@ -45,57 +45,71 @@ export function withAssumedNodes(
 		for (const [index, link] of links.entries()) {
 			const linkAddress = link.addresses.get(node.name);
 			if (linkAddress === undefined || holderOf(made, linkAddress) !== undefined) continue;
-			const model = modelOnLink(link, known) ?? modelNear(linkAddress, [...known, made]);
+			const template = templateOnLink(link, known) ?? templateNear(linkAddress, [...known, made]);
 			made = withAddress(
 				made,
-				`${linkAddress}/${model === undefined ? (prefixes[index] ?? 24) : prefixOf(model.address)}`,
-				model,
+				`${linkAddress}/${template === undefined ? (prefixes[index] ?? 24) : prefixOf(template.address)}`,
+				template,
 			);
 		}
 		return targets.reduce(
-			(sofar, target) => withWayTo(sofar, target, {known, taken, link: links[0]}),
+			(sofar, target) => withAddressTowards(sofar, target, {known, taken, link: links[0]}),
 			made,
 		);
 	};
 	const all = nodes.map(node => (known.includes(node) || links.length === 0 ? node : assume(node)));
-	ask(all, notes);
+	askAboutAssumedNodes(all, notes);
 	return all;
 }
 
-type Around = {
+type AddressingContext = {
 	readonly known: readonly ImportedNode[];
 	readonly taken: Set<string>;
 	readonly link: RingLink | undefined;
 };
 
-function withWayTo(node: ImportedNode, target: string, {known, taken, link}: Around): ImportedNode {
+/** Gives the node an address from which it reaches `target`, a subnet or a host, in the way that a known node does. */
+function withAddressTowards(
+	node: ImportedNode,
+	target: string,
+	{known, taken, link}: AddressingContext,
+): ImportedNode {
 	const isSubnet = target.includes('/');
-	const model = modelNear(target, known) ?? (isSubnet ? undefined : modelWithGateway(known));
-	if (model === undefined && !(isSubnet && known.length === 0)) return node;
-	const like = model === undefined ? target : model.address;
+	const template =
+		templateNear(target, known) ?? (isSubnet ? undefined : templateWithGateway(known));
+	if (template === undefined && !(isSubnet && known.length === 0)) return node;
+	const like = template === undefined ? target : template.address;
 	const subnet = isSubnet ? target : like;
 	if (interfaceOn(node, subnet) !== undefined) return node;
-	const likely = likelyAddress(node, {subnet, model, link});
+	const likely = likelyAddress(node, {subnet, model: template, link});
 	const address =
 		isOnLink(likely, subnet) && !taken.has(likely) ? likely : freeAddress(subnet, taken);
 	if (address === null) return node;
 	taken.add(address);
-	return withAddress(node, `${address}/${prefixOf(like)}`, model);
+	return withAddress(node, `${address}/${prefixOf(like)}`, template);
 }
 
 /** Guesses a node's address in a subnet. It assumes that nodes are numbered the same way in every network. */
 function likelyAddress(
 	node: ImportedNode,
-	{subnet, model, link}: {subnet: string; model: Model | undefined; link: RingLink | undefined},
+	{
+		subnet,
+		model: template,
+		link,
+	}: {subnet: string; model: Template | undefined; link: RingLink | undefined},
 ): string {
 	const numberOn = ({name}: ImportedNode): bigint =>
 		addressAsBigInt(link?.addresses.get(name) ?? '0.0.0.1');
-	return model === undefined
+	return template === undefined
 		? shifted(networkOf(subnet), numberOn(node) % 256n)
-		: shifted(model.address, numberOn(node) - numberOn(model.node));
+		: shifted(template.address, numberOn(node) - numberOn(template.node));
 }
 
-function withAddress(node: ImportedNode, address: string, model: Model | undefined): ImportedNode {
+function withAddress(
+	node: ImportedNode,
+	address: string,
+	template: Template | undefined,
+): ImportedNode {
 	const made = new Map(node.interfaces.map(iface => [iface.name, iface]));
 	const copy = (iface: Interface): Interface => ({
 		...iface,
@@ -106,10 +120,12 @@ function withAddress(node: ImportedNode, address: string, model: Model | undefin
 		extraLines: [],
 		stanza: null,
 	});
-	for (const part of model === undefined ? [] : partsBelow(model.holder, model.node.interfaces)) {
+	for (const part of template === undefined
+		? []
+		: partsBelow(template.holder, template.node.interfaces)) {
 		if (!made.has(part.name)) made.set(part.name, copy(part));
 	}
-	const holder = model?.holder ?? newNic(node);
+	const holder = template?.holder ?? newNic(node);
 	made.set(holder.name, {
 		...copy(holder),
 		gateway: holder.gateway,
@@ -127,21 +143,21 @@ function newNic({interfaces, from}: ImportedNode): Interface {
 	};
 }
 
-const modelsIn = (nodes: readonly ImportedNode[]): readonly Model[] =>
+const templatesIn = (nodes: readonly ImportedNode[]): readonly Template[] =>
 	nodes.flatMap(node =>
 		node.interfaces.flatMap(holder => holder.addresses.map(address => ({node, holder, address}))),
 	);
 
-const modelOnLink = ({addresses}: RingLink, known: readonly ImportedNode[]) =>
-	modelsIn(known).find(
+const templateOnLink = ({addresses}: RingLink, known: readonly ImportedNode[]) =>
+	templatesIn(known).find(
 		({node, address}) => withoutPrefixLength(address) === addresses.get(node.name),
 	);
 
-const modelNear = (target: string, known: readonly ImportedNode[]) =>
-	modelsIn(known).find(({address}) => isNear(address, target));
+const templateNear = (target: string, known: readonly ImportedNode[]) =>
+	templatesIn(known).find(({address}) => isNear(address, target));
 
-const modelWithGateway = (known: readonly ImportedNode[]) =>
-	modelsIn(known).find(({holder}) => holder.gateway !== null);
+const templateWithGateway = (known: readonly ImportedNode[]) =>
+	templatesIn(known).find(({holder}) => holder.gateway !== null);
 
 /**
  * Guesses a link's prefix length, which corosync.conf lacks. Private addresses are assumed to share one subnet, unless
@@ -161,10 +177,10 @@ function guessedPrefix(link: RingLink, links: readonly RingLink[]): number {
 	return [usual, ...wider, 25, 26, 27, 28, 29].find(holdsOwnOnly) ?? usual;
 }
 
-function ask(nodes: readonly ImportedNode[], notes: Notes): void {
+function askAboutAssumedNodes(nodes: readonly ImportedNode[], notes: Notes): void {
 	const names = nodes.filter(({isAssumed}) => isAssumed).map(({name}) => name);
 	const path = ['servers', names[0] ?? ''];
-	const subnets = new Set(modelsIn(nodes).map(({address}) => networkOf(address)));
+	const subnets = new Set(templatesIn(nodes).map(({address}) => networkOf(address)));
 	if (names.length === 0) return;
 	notes.questions.push(
 		names.length < nodes.length

@@ -105,6 +105,7 @@ function quorumDevice(
 		: [{name: 'qdevice', role: 'arbiter', hosts: [resolved(facts, host.value)], from: host.from}];
 }
 
+/** Lists who has to reach which address: the members each other on every link, and members and outside servers in different subnets. */
 function needsOf(
 	nodes: readonly ImportedNode[],
 	links: readonly RingLink[],

@@ -4,7 +4,7 @@ import type {FrrInterface, HostRoute, SubnetRoute} from '../routing.types.ts';
 
 export type RingLink = {
 	readonly number: number;
-	/** Node to its address. */
+	/** Each node's address, by the node's name. */
 	readonly addresses: ReadonlyMap<string, string>;
 };
 
@@ -33,5 +33,6 @@ export type ImportedNode = {
 	readonly spoken?: LoopbackRouting;
 	/** The routes into a provider's routed private network, each with the NIC that has a /32 in it. */
 	readonly providerRoutes?: readonly (SubnetRoute & {readonly nic: string; readonly mtu: number})[];
+	/** The node's section in corosync.conf, or `null` if it has none. */
 	readonly from: Origin | null;
 };

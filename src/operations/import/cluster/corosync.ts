@@ -183,6 +183,7 @@ function boundOnly(configuration: ConfigSection | null): readonly (readonly [num
 	});
 }
 
+/** Returns the node's name for a `ring0_addr`, which is a name itself or an address. A masked one, such as `x.x.0.1`, gives none. */
 function nameAt(host: string, {facts, machines}: Known): string | undefined {
 	const address = canonical(host);
 	if (address === null) return /^[A-Za-z](?!.*\.(\d+|x+)$)/i.test(host) ? host : undefined;

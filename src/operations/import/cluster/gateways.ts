@@ -26,11 +26,13 @@ export function withGatewaysInside(
 	notes: Notes,
 ): readonly ImportedNode[] {
 	const owned = new Set(nodes.flatMap(addressesOfNode));
-	const paired = (held: string): string => `${withoutPrefixLength(held)}/${addressBits(held) - 1}`;
+	const inTwoHostSubnet = (held: string): string =>
+		`${withoutPrefixLength(held)}/${addressBits(held) - 1}`;
 	const singles = nodes.flatMap(({interfaces}) =>
 		interfaces.flatMap(iface => (iface.gateway === null ? [] : iface.addresses.filter(isSingle))),
 	);
-	const areAdjacent = singles.some(held => freeAddress(paired(held), owned) === null);
+	// If a /31 has no room for the stand-in because another node has its second address, all get a subnet of the usual size.
+	const areAdjacent = singles.some(held => freeAddress(inTwoHostSubnet(held), owned) === null);
 	const inside = (node: ImportedNode, iface: Interface): Interface => {
 		const {gateway, addresses} = iface;
 		if (gateway === null || addresses.some(held => isOnLink(gateway, held))) return iface;
@@ -38,7 +40,7 @@ export function withGatewaysInside(
 		if (localAddress === undefined) return {...iface, gateway: null, otherGateway: gateway};
 		const widened = areAdjacent
 			? `${withoutPrefixLength(localAddress)}/${usualPrefix(localAddress)}`
-			: paired(localAddress);
+			: inTwoHostSubnet(localAddress);
 		const address = isSingle(localAddress) ? widened : localAddress;
 		const standIn = freeAddress(address, owned);
 		if (!node.isAssumed)
@@ -74,6 +76,7 @@ type Hop = {
 	readonly isStatic: boolean;
 };
 
+/** Adds the gateways that `needs` call for, and a machine named `gateway` where the wiring's own router could not join the subnets. */
 export function withRouters(
 	given: readonly ImportedNode[],
 	needs: readonly NeededRoute[],
@@ -92,10 +95,10 @@ export function withRouters(
 		.filter(({via}) => !owned.has(via));
 	// The wiring adds a provider's router, which joins separate layer-2 networks, untagged and by the default route only.
 	const vias = [...new Set(hops.map(({via}) => via))];
-	const isWithinOne =
+	const shareLayer2 =
 		vias.length > 1 && findLayer2Networks(nodes).some(wire => vias.every(isInLayer2Network(wire)));
 	if (
-		!isWithinOne &&
+		!shareLayer2 &&
 		!hops.some(({node, iface, isStatic}) => isStatic || wireTag(iface, node.interfaces) !== null)
 	)
 		return nodes;

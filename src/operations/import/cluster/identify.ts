@@ -78,6 +78,7 @@ function nameOf(
 	configured: readonly ConfiguredNode[],
 ): string | null {
 	const machineAddresses = ownAddresses(facts);
+	// Only a masked address whose last part is left, such as `x.x.0.11`, can tell nodes apart.
 	const masked = facts.configured
 		.map(({unknownAddress}) => withoutPrefixLength(unknownAddress ?? ''))
 		.filter(text => /\d$/.test(text));

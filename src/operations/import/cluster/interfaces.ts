@@ -298,10 +298,10 @@ function merged(written?: Interface, runs?: Interface): Interface | undefined {
 	if (written === undefined || runs === undefined) {
 		return written ?? runs;
 	}
-	const make = CONFIGURED_SETTINGS.map(key => [key, written[key] ?? runs[key]]);
+	const settings = CONFIGURED_SETTINGS.map(key => [key, written[key] ?? runs[key]]);
 	return {
 		...runs,
-		...(Object.fromEntries(make) as Pick<Interface, (typeof CONFIGURED_SETTINGS)[number]>),
+		...(Object.fromEntries(settings) as Pick<Interface, (typeof CONFIGURED_SETTINGS)[number]>),
 		from: written.from,
 		kind: runs.kind === 'tunnel' ? 'tunnel' : (written.kind ?? runs.kind),
 		addresses: runs.addresses.length > 0 ? runs.addresses : written.addresses,

@@ -123,6 +123,7 @@ export function inferRingLinks(
 	});
 }
 
+/** Guesses which of a node's addresses a masked or unresolved `text` means. Interfaces that are on a link already are passed over. */
 function likelyAddress(
 	node: ImportedNode | undefined,
 	text: string,

@@ -42,7 +42,10 @@ export function buildImportedNodes(
 	const reported = withUnknownAddresses(reportedNodes(known, notes), configured, notes);
 	const links = inferRingLinks(configured, reported, notes);
 	const onLinks = links.flatMap(({addresses}) => [...addresses.values()]);
-	const asked = [...onLinks, ...facts.monitors.flatMap(({value}) => value.address ?? [])];
+	const clusterAddresses = [
+		...onLinks,
+		...facts.monitors.flatMap(({value}) => value.address ?? []),
+	];
 	const targets = [
 		...cephSubnets(facts, 'public_network'),
 		...cephSubnets(facts, 'cluster_network'),
@@ -53,13 +56,15 @@ export function buildImportedNodes(
 		deviceHost ?? '',
 	].filter(text => canonical(text) !== null);
 	const all = withAssumedNodes(
-		withLoopbacks(reported, asked, notes).map(node => withoutOverlaps(node, asked, notes)),
+		withLoopbacks(reported, clusterAddresses, notes).map(node =>
+			withoutOverlaps(node, clusterAddresses, notes),
+		),
 		{links: [...links, ...monitorLink(facts)], targets},
 		notes,
 	);
 	const nodes = all.map(node => ({
 		...node,
-		interfaces: node.interfaces.map(iface => withFirst(iface, asked)),
+		interfaces: node.interfaces.map(iface => withFirst(iface, clusterAddresses)),
 	}));
 	return {nodes, links};
 }
@@ -105,6 +110,7 @@ function monitorLink({monitors}: MachineFacts): readonly RingLink[] {
 	const addresses = monitors.flatMap(({value: {name, address}}) =>
 		name === null || address === null ? [] : [[serverNameOfHost(name), address] as const],
 	);
+	// The number only has to differ from corosync's, which are 0 to 7.
 	return addresses.length === 0 ? [] : [{number: 9, addresses: new Map(addresses)}];
 }
 
@@ -112,9 +118,13 @@ function monitorLink({monitors}: MachineFacts): readonly RingLink[] {
  * Keeps one interface for each subnet, as the kernel uses only one and a design allows no second. It prefers the one
  * that the cluster uses.
  */
-function withoutOverlaps(node: ImportedNode, asked: readonly string[], notes: Notes): ImportedNode {
+function withoutOverlaps(
+	node: ImportedNode,
+	clusterAddresses: readonly string[],
+	notes: Notes,
+): ImportedNode {
 	const rank = (iface: Interface): number =>
-		iface.addresses.some(held => asked.includes(withoutPrefixLength(held)))
+		iface.addresses.some(held => clusterAddresses.includes(withoutPrefixLength(held)))
 			? 0
 			: iface.gateway === null
 				? 2
@@ -145,9 +155,9 @@ function withoutOverlaps(node: ImportedNode, asked: readonly string[], notes: No
  * Puts the address that the cluster uses first, with the gateway of its family. In a design, daemons use an
  * interface's first address.
  */
-function withFirst(iface: Interface, asked: readonly string[]): Interface {
+function withFirst(iface: Interface, clusterAddresses: readonly string[]): Interface {
 	const first =
-		asked
+		clusterAddresses
 			.map(address => iface.addresses.find(held => withoutPrefixLength(held) === address))
 			.find(Boolean) ?? iface.addresses[0];
 	if (first === undefined) return iface;

@@ -78,13 +78,17 @@ export function outsideNode(
 	};
 }
 
-type Around = {
+type PlaceholderContext = {
 	readonly outsider: Outsider;
 	readonly nodes: readonly ImportedNode[];
 	readonly taken: Set<string>;
 };
 
-function placeholder(host: string, {outsider, nodes, taken}: Around, notes: Notes): string {
+function placeholder(
+	host: string,
+	{outsider, nodes, taken}: PlaceholderContext,
+	notes: Notes,
+): string {
 	const [known] = nodes
 		.filter(({name}) => name === serverNameOfHost(host))
 		.flatMap(addressesOfNode);

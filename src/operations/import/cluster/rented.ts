@@ -23,19 +23,19 @@ export function splitRented(nodes: readonly ImportedNode[]): {
 	readonly nodes: readonly ImportedNode[];
 	readonly vlans: readonly RentedVlan[];
 } {
-	const homes = nodes.map(homeOf);
+	const defaults = nodes.map(defaultNetworkOf);
 	const isRented = (index: number): boolean =>
-		homes[index] !== undefined &&
-		homes.filter(home => home?.subnet === homes[index]?.subnet).length === 1;
+		defaults[index] !== undefined &&
+		defaults.filter(network => network?.subnet === defaults[index]?.subnet).length === 1;
 	// With the files of one node only, no other subnet shows that each server has its own.
 	const isAlone =
-		nodes.filter(({role}, index) => role === 'member' && homes[index] !== undefined).length < 2;
+		nodes.filter(({role}, index) => role === 'member' && defaults[index] !== undefined).length < 2;
 	const vlans = nodes.flatMap((node, index) =>
 		nodes.length > 1 && isRented(index)
 			? node.interfaces
-					.flatMap(iface => vlanOn(node, iface, homes[index]?.nics ?? []))
+					.flatMap(iface => vlanOn(node, iface, defaults[index]?.nics ?? []))
 					.filter(
-						vlan => !isAlone || isVswitch(vlan) || isHostersSubnet(homes[index]?.subnet ?? ''),
+						vlan => !isAlone || isVswitch(vlan) || isHostersSubnet(defaults[index]?.subnet ?? ''),
 					)
 			: [],
 	);
@@ -59,7 +59,9 @@ export const isVswitch = ({tag, mtu}: RentedVlan): boolean =>
 const isHostersSubnet = (subnet: string): boolean => !isPrivate(subnet) && prefixOf(subnet) > 24;
 
 /** Where a node's default gateway is: the subnet, and the NICs that lead there. */
-function homeOf({interfaces}: ImportedNode): {subnet: string; nics: readonly string[]} | undefined {
+function defaultNetworkOf({
+	interfaces,
+}: ImportedNode): {subnet: string; nics: readonly string[]} | undefined {
 	const way = interfaces.find(({gateway, addresses}) => gateway !== null && addresses.length > 0);
 	const address = parseAddress(way?.addresses[0] ?? '');
 	return way === undefined || address === null

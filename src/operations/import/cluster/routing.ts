@@ -27,55 +27,57 @@ export type MeshRouter = {
 	readonly ports: readonly string[];
 };
 
-type Speaker = MeshRouter & {readonly spoken: LoopbackRouting};
+/** A router with its protocol and timers, which are in `spoken`. */
+type RoutingNode = MeshRouter & {readonly spoken: LoopbackRouting};
 
 /**
- * Adds a loopback interface to each node of a routed mesh. `asked` holds the addresses by which corosync and Ceph
- * reach the nodes.
+ * Adds a loopback interface to each node of a routed mesh, and reports FRR on any other node as left out.
+ * `clusterAddresses` are those by which corosync and Ceph reach the nodes.
  */
 export function withLoopbacks(
 	nodes: readonly ImportedNode[],
-	asked: readonly string[],
+	clusterAddresses: readonly string[],
 	notes: Notes,
 ): readonly ImportedNode[] {
-	const knownSpeakers = nodes.map(node => speakerOf(node, {nodes, asked}));
-	const model = knownSpeakers.find(speaker => speaker !== null);
-	const speakers = nodes.flatMap(
-		(node, index) => knownSpeakers[index] ?? guessedSpeaker(node, asked, model) ?? [],
+	const fromFiles = nodes.map(node => routerFromFiles(node, {nodes, asked: clusterAddresses}));
+	const template = fromFiles.find(router => router !== null);
+	const candidates = nodes.flatMap(
+		(node, index) => fromFiles[index] ?? guessRouter(node, clusterAddresses, template) ?? [],
 	);
-	const joined = reachEachOther(speakers, {nodes, asked}) ? speakers : [];
-	reportMixedNicNames(joined, notes);
-	const others = nodes.filter(
-		node => (node.facts?.frr ?? []).length > 0 && joined.every(speaker => speaker.node !== node),
+	const mesh = isMesh(candidates, {nodes, asked: clusterAddresses}) ? candidates : [];
+	reportMixedNicNames(mesh, notes);
+	const withUnusedFrr = nodes.filter(
+		node => (node.facts?.frr ?? []).length > 0 && mesh.every(router => router.node !== node),
 	);
-	if (others.length > 0) {
-		const protocols = new Set(others.flatMap(routerProtocols));
+	if (withUnusedFrr.length > 0) {
+		const protocols = new Set(withUnusedFrr.flatMap(routerProtocols));
 		noteDropped(
 			notes,
-			`FRR on ${listed(others.map(({name}) => name))} is left out${protocols.size === 0 ? '' : ` (${listed([...protocols])})`}: ` +
+			`FRR on ${listed(withUnusedFrr.map(({name}) => name))} is left out${protocols.size === 0 ? '' : ` (${listed([...protocols])})`}: ` +
 				'a design has routes between servers that are cabled to each other, ' +
 				`by OpenFabric or OSPF, each with an address on \`lo\`.`,
-			{from: others[0]?.facts?.frr[0]?.from, ...ANY_FAILURE},
+			{from: withUnusedFrr[0]?.facts?.frr[0]?.from, ...ANY_FAILURE},
 		);
 	}
 	return nodes.map(node => {
-		const speaker = joined.find(candidate => candidate.node === node);
-		return speaker === undefined
+		const router = mesh.find(candidate => candidate.node === node);
+		return router === undefined
 			? node
 			: {
 					...node,
-					spoken: speaker.spoken,
-					interfaces: interfacesOf(speaker).map(iface => withoutRoutes(iface, joined)),
+					spoken: router.spoken,
+					interfaces: interfacesOf(router).map(iface => withoutRoutes(iface, mesh)),
 				};
 	});
 }
 
 /** Removes the route commands that `stack.routing` replaces. An export would otherwise add each route twice, which fails. */
-function withoutRoutes(iface: Interface, speakers: readonly Speaker[]): Interface {
+function withoutRoutes(iface: Interface, mesh: readonly RoutingNode[]): Interface {
+	// Matches a line such as `up ip route add 10.15.15.2/32 dev eth1`.
 	const isRoute = (line: string): boolean => {
 		const [, to] =
 			/^\S+ \S*ip (?:-[46] )?r\w* \w+ ([\d.:a-f]+)(?:\/32|\/128)? [^;&|]*$/.exec(line) ?? [];
-		return speakers.some(({address, spoken}) => spoken.protocol === 'static' && address === to);
+		return mesh.some(({address, spoken}) => spoken.protocol === 'static' && address === to);
 	};
 	return {...iface, extraLines: iface.extraLines.filter(line => !isRoute(line))};
 }
@@ -84,31 +86,38 @@ function withoutRoutes(iface: Interface, speakers: readonly Speaker[]): Interfac
  * Whether these machines form a mesh. They do not if they share an address, which is then a service's, or have too few
  * NICs to be connected.
  */
-function reachEachOther(speakers: readonly Speaker[], {nodes, asked}: Around): boolean {
-	const [first] = speakers;
-	if (first === undefined || speakers.length === 1) {
-		return first !== undefined && asked.includes(first.address) && nodes.some(isUnknown);
+function isMesh(
+	routers: readonly RoutingNode[],
+	{nodes, asked: clusterAddresses}: ClusterContext,
+): boolean {
+	const [first] = routers;
+	if (first === undefined || routers.length === 1) {
+		// A single router counts if the cluster uses its address, and its peers may be nodes without files.
+		return (
+			first !== undefined && clusterAddresses.includes(first.address) && nodes.some(hasNoFiles)
+		);
 	}
-	const ends = speakers.flatMap(({ports}) => ports).length;
-	const isNumbered = ({node, ports, address}: Speaker): boolean =>
+	// Joining n routers takes n - 1 cables with two ports each. Ports with addresses of their own may share a switch instead.
+	const portCount = routers.flatMap(({ports}) => ports).length;
+	const hasLinkAddress = ({node, ports, address}: RoutingNode): boolean =>
 		node.interfaces.some(
 			iface =>
 				ports.includes(iface.name) &&
 				iface.addresses.some(held => withoutPrefixLength(held) !== address),
 		);
 	return (
-		speakers.every(({spoken}) => spoken.protocol === first.spoken.protocol) &&
-		new Set(speakers.map(({address}) => address)).size === speakers.length &&
-		(ends >= 2 * (speakers.length - 1) || speakers.every(isNumbered))
+		routers.every(({spoken}) => spoken.protocol === first.spoken.protocol) &&
+		new Set(routers.map(({address}) => address)).size === routers.length &&
+		(portCount >= 2 * (routers.length - 1) || routers.every(hasLinkAddress))
 	);
 }
 
-const isUnknown = ({facts}: ImportedNode): boolean => facts === null;
+const hasNoFiles = ({facts}: ImportedNode): boolean => facts === null;
 
 /** Reports a NIC name that is part of the mesh on one node but not on another. A design names these NICs once for all servers. */
-function reportMixedNicNames(speakers: readonly Speaker[], notes: Notes): void {
-	const all = new Set(speakers.flatMap(({ports}) => ports));
-	for (const {node, ports} of speakers) {
+function reportMixedNicNames(routers: readonly RoutingNode[], notes: Notes): void {
+	const all = new Set(routers.flatMap(({ports}) => ports));
+	for (const {node, ports} of routers) {
 		const wrong = node.interfaces.filter(({name}) => all.has(name) && !ports.includes(name));
 		if (wrong.length > 0) {
 			const names = listed(wrong.map(({name}) => name));
@@ -129,9 +138,9 @@ const routerProtocols = ({facts}: ImportedNode): readonly string[] =>
  * Returns a mesh node's interfaces with its address on the loopback. NICs may have borrowed that address, for OSPF or
  * for static routes, or because of `arp_ignore`. They keep it as a line for the export.
  */
-function interfacesOf({node, address, ports}: Speaker): readonly Interface[] {
-	const isIt = (held: string): boolean => withoutPrefixLength(held) === address;
-	const from = node.facts?.loopbacks.find(({value}) => isIt(value))?.from;
+function interfacesOf({node, address, ports}: RoutingNode): readonly Interface[] {
+	const isMeshAddress = (held: string): boolean => withoutPrefixLength(held) === address;
+	const from = node.facts?.loopbacks.find(({value}) => isMeshAddress(value))?.from;
 	const [first] = node.interfaces;
 	// The design uses the first address. The others are reached in the same way.
 	const addresses = [...new Set([address, ...loopbackAddresses(node)])].map(
@@ -147,10 +156,10 @@ function interfacesOf({node, address, ports}: Speaker): readonly Interface[] {
 		.filter(({name}) => !isDummy(name))
 		.map(iface => ({
 			...iface,
-			addresses: iface.addresses.filter(held => !isIt(held)),
+			addresses: iface.addresses.filter(held => !isMeshAddress(held)),
 			extraLines: [
 				...iface.extraLines,
-				...iface.addresses.filter(isIt).map(held => `address ${held}`),
+				...iface.addresses.filter(isMeshAddress).map(held => `address ${held}`),
 			],
 		}));
 	return [...others, loopback];
@@ -159,7 +168,8 @@ function interfacesOf({node, address, ports}: Speaker): readonly Interface[] {
 /** Whether this is a dummy interface, which Proxmox VE's fabrics use instead of the loopback. */
 const isDummy = (name: string): boolean => name.startsWith('dummy');
 
-type Around = {readonly nodes: readonly ImportedNode[]; readonly asked: readonly string[]};
+/** `asked` holds the addresses by which corosync and Ceph reach the nodes. */
+type ClusterContext = {readonly nodes: readonly ImportedNode[]; readonly asked: readonly string[]};
 
 const loopbackAddresses = ({facts, interfaces}: ImportedNode): readonly string[] =>
 	[
@@ -168,17 +178,19 @@ const loopbackAddresses = ({facts, interfaces}: ImportedNode): readonly string[]
 	].flatMap(text => canonical(withoutPrefixLength(text)) ?? []);
 
 /**
- * Guesses the mesh if the cluster uses an address on `lo` and no file shows its routing. It takes the NICs that
- * nothing else uses.
+ * Guesses the mesh if the cluster uses an address on `lo` and no file shows its routing. It takes the NICs that nothing
+ * else uses. `template` is a node whose files show its routing; this one is assumed to route like it.
  */
-function guessedSpeaker(
+function guessRouter(
 	node: ImportedNode,
-	asked: readonly string[],
-	model: Speaker | undefined,
-): Speaker | null {
+	clusterAddresses: readonly string[],
+	template: RoutingNode | undefined,
+): RoutingNode | null {
 	const {interfaces} = node;
 	const address = loopbackAddresses(node).find(held =>
-		model === undefined ? asked.includes(held) : addressBits(held) === addressBits(model.address),
+		template === undefined
+			? clusterAddresses.includes(held)
+			: addressBits(held) === addressBits(template.address),
 	);
 	const spare = interfaces.filter(
 		iface =>
@@ -186,29 +198,35 @@ function guessedSpeaker(
 			iface.addresses.length === 0 &&
 			interfaces.every(({ports, of}) => of !== iface.name && !ports.includes(iface.name)),
 	);
-	const started = spare.filter(
-		({stanza, name}) => model?.ports.includes(name) ?? stanza?.startsWith('iface') !== true,
+	// Prefer the template's NIC names, or else the NICs that start at boot: a stanza that begins with `iface` has no `auto` line.
+	const likely = spare.filter(
+		({stanza, name}) => template?.ports.includes(name) ?? stanza?.startsWith('iface') !== true,
 	);
-	const ports = (started.length > 0 ? started : spare).map(({name}) => name);
+	const ports = (likely.length > 0 ? likely : spare).map(({name}) => name);
+	// Nothing is guessed for a node without files, or for one whose frr.conf was read.
 	return node.facts?.frr.length !== 0 || address === undefined || ports.length === 0
 		? null
 		: {
 				node,
 				address,
 				ports,
-				spoken: {protocol: 'openfabric', timers: null, ...model?.spoken, isGuessed: true},
+				spoken: {protocol: 'openfabric', timers: null, ...template?.spoken, isGuessed: true},
 			};
 }
 
-function speakerOf(node: ImportedNode, {nodes, asked}: Around): Speaker | null {
+/** Returns the node as a router, or `null` if its files show no address to route or no port that leads to another node. */
+function routerFromFiles(
+	node: ImportedNode,
+	{nodes, asked: clusterAddresses}: ClusterContext,
+): RoutingNode | null {
 	const loopbacks = loopbackAddresses(node);
-	const known = new Set([...asked, ...nodes.flatMap(addressesOf)]);
-	const {spoken, ports: all} = spokenBy(node, {known, nodes});
+	const known = new Set([...clusterAddresses, ...nodes.flatMap(addressesOf)]);
+	const {spoken, ports: all} = protocolAndPorts(node, {known, nodes});
 	const ports = all.filter(name => leadsToNode(node, name, nodes));
 	const borrowed =
 		spoken.protocol === 'static' && loopbacks.length === 0 ? sharedAddress(node, ports) : null;
 	const address =
-		loopbacks.find(candidate => asked.includes(candidate)) ?? loopbacks[0] ?? borrowed;
+		loopbacks.find(candidate => clusterAddresses.includes(candidate)) ?? loopbacks[0] ?? borrowed;
 	return address === null || ports.length === 0 ? null : {node, spoken, address, ports};
 }
 
@@ -219,10 +237,10 @@ const addressesOf = ({facts, interfaces}: ImportedNode): readonly string[] =>
 	].map(withoutPrefixLength);
 
 /** Finds a node's routing protocol and its ports, from frr.conf or else from the kernel's routes. */
-function spokenBy(
+function protocolAndPorts(
 	node: ImportedNode,
 	{known, nodes}: {readonly known: ReadonlySet<string>; readonly nodes: readonly ImportedNode[]},
-): Pick<Speaker, 'spoken' | 'ports'> {
+): Pick<RoutingNode, 'spoken' | 'ports'> {
 	const {facts, interfaces} = node;
 	const configuration = facts?.frr[0]?.value;
 	const networks = configuration?.ospfNetworks ?? [];
@@ -234,19 +252,20 @@ function spokenBy(
 					networks.some(subnet => isInSubnet(withoutPrefixLength(held), subnet)),
 				),
 		);
-	const speaking = interfaces.flatMap(({name}) => {
+	const routingPorts = interfaces.flatMap(({name}) => {
 		const frrInterface = configuration?.interfaces.find(iface => iface.name === name);
 		const protocol = frrInterface?.protocol ?? (isOspf({name}) ? ('ospf' as const) : null);
 		return protocol === null || frrInterface?.isPassive === true || isDummy(name)
 			? []
 			: [{name, protocol, frrInterface: frrInterface ?? null}];
 	});
-	const [first] = speaking;
+	const [first] = routingPorts;
 	if (first !== undefined) {
 		const {protocol, frrInterface} = first;
-		const ports = speaking.filter(iface => iface.protocol === protocol).map(({name}) => name);
+		const ports = routingPorts.filter(iface => iface.protocol === protocol).map(({name}) => name);
 		return {spoken: {protocol, timers: frrInterface}, ports};
 	}
+	// A static route counts only if it leads directly to one of the nodes' addresses, which are in `known`.
 	const routes = (facts?.hostRoutes ?? [])
 		.map(({value}) => value)
 		.filter(({to, protocol, via}) => protocol !== 'static' || (via === null && known.has(to)))
@@ -290,13 +309,13 @@ function leadsToNode(node: ImportedNode, port: string, nodes: readonly ImportedN
 		.flatMap(text => parseAddress(text) ?? [])
 		.filter(({family, prefixLength}) => prefixLength < (family === 4 ? 32 : 128))
 		.map(subnetOf);
-	const isNear = (other: ImportedNode): boolean =>
-		isUnknown(other) ||
+	const mayBeInSubnet = (other: ImportedNode): boolean =>
+		hasNoFiles(other) ||
 		addressesOf(other).some(address => subnets.some(subnet => isInSubnet(address, subnet)));
 	return (
 		iface?.gateway === null &&
 		(neighbour === undefined || nodes.some(({name}) => name === serverNameOfHost(neighbour))) &&
-		(subnets.length === 0 || nodes.some(other => other !== node && isNear(other)))
+		(subnets.length === 0 || nodes.some(other => other !== node && mayBeInSubnet(other)))
 	);
 }
 

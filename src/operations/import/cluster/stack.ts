@@ -14,7 +14,7 @@ export const holderOf = (
 export const interfaceOn = ({interfaces}: ImportedNode, target: string): Interface | undefined =>
 	interfaces.find(({addresses}) => addresses.some(held => isNear(held, target)));
 
-/** Whether the address `own` lies in the subnet `target`, or the plain address `target` lies in the subnet of `own`. */
+/** Whether the address `held` lies in the subnet `target`, or the plain address `target` lies in the subnet of `held`. */
 export const isNear = (held: string, target: string): boolean =>
 	target.includes('/') ? isOnLink(held, target) : isOnLink(target, held);
 

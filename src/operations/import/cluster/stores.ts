@@ -50,6 +50,7 @@ export function importStores(facts: MachineFacts, notes: Notes, kept: readonly s
 	return {remote, places};
 }
 
+/** Whether guests' configurations were read, that of every HA guest among them. `slice(3)` takes the VMID from `vm:100`. */
 function knowsAllDisks({guests, haServices, haResources}: MachineFacts): boolean {
 	const known = new Set(guests.map(({id}) => id));
 	return (
@@ -58,6 +59,7 @@ function knowsAllDisks({guests, haServices, haResources}: MachineFacts): boolean
 	);
 }
 
+/** Returns a storage's name in the design if it is local or served by the cluster itself, and `null` if another server has it. */
 function placeInCluster(
 	{type, name, isShared, servers, volume}: StorageEntry,
 	{monitors, gluster, drbd}: MachineFacts,
@@ -66,10 +68,10 @@ function placeInCluster(
 	if (gluster.some(({value}) => value.name === volume)) return `gluster:${volume ?? ''}`;
 	if (/^(drbd|lvm)$/.test(type) && drbd.some(({value}) => value.name === name))
 		return `drbd:${plainName(name)}`;
-	const isOwn =
+	const isOwnCeph =
 		servers.length === 0 ||
 		monitors.some(({value}) => servers.includes(value.address ?? value.name ?? ''));
-	return /^(rbd|cephfs)$/.test(type) && isOwn ? 'ceph' : null;
+	return /^(rbd|cephfs)$/.test(type) && isOwnCeph ? 'ceph' : null;
 }
 
 const KINDS = new Map<string, ImportedStore['kind']>([

@@ -78,12 +78,14 @@ function isJoined(end: VpnEnd, other: VpnEnd): boolean {
 	}
 	const hasSameSettings =
 		a.kind === b.kind && ['vni', 'key'].every(key => a.options.get(key) === b.options.get(key));
-	const points = [
+	const namesOtherEnd = [
 		...(a.peers.length === 0 ? [] : [isPeer(a, other)]),
 		...(b.peers.length === 0 ? [] : [isPeer(b, end)]),
 	];
-	const isNamed = MESHES.includes(a.kind) ? points.includes(true) : !points.includes(false);
-	return hasSameSettings && ((points.length > 0 && isNamed) || isInOneSubnet(end, other));
+	const isNamed = MESHES.includes(a.kind)
+		? namesOtherEnd.includes(true)
+		: !namesOtherEnd.includes(false);
+	return hasSameSettings && ((namesOtherEnd.length > 0 && isNamed) || isInOneSubnet(end, other));
 }
 
 function isInOneSubnet(end: VpnEnd, other: VpnEnd): boolean {

@@ -31,7 +31,7 @@ export function unread({text, from}: SourceLine): Unread {
 	return {word: word.replace(/:$/, ''), from};
 }
 
-/** A sentence for each line that matches. */
+/** Returns the first group of `pattern` for each line that matches, or the text that `sentence` makes of it. */
 export const sentencesFor = (
 	excerpt: Excerpt,
 	pattern: RegExp,

@@ -37,7 +37,7 @@ function ovsVlans(options: string): PortVlans | null {
 	};
 }
 
-/** `2-4094` and what else leaves none out is all of them. */
+/** Parses a list such as `10 20-29`. From 4000 VLANs on, as in `2-4094`, it counts as all of them. */
 function vlanList(text: string): PortVlans['tagged'] {
 	const tags = text.split(/[\s,]+/).flatMap(part => {
 		const [, first, last = first] = /^(\d{1,4})(?:-(\d{1,4}))?$/.exec(part) ?? [];
@@ -79,10 +79,10 @@ export function withBridgeVlans(
 		if (bridge === undefined || defaults === null) return iface;
 		const vlans = iface.vlans ?? defaults;
 		const hasAddress = bridge.addresses.length > 0 || bridge.unknownAddress !== null;
-		const isOpen = hasAddress
+		const isUnfiltered = hasAddress
 			? !hasOwnPvid(stanzas.get(iface.name))
 			: passesAll(iface.vlans, defaults) && !withVlan1.has(bridge.name);
-		return {...iface, vlans: isOpen ? null : vlans};
+		return {...iface, vlans: isUnfiltered ? null : vlans};
 	});
 }
 
@@ -93,6 +93,7 @@ const hasOwnPvid = (stanza: Stanza | undefined): boolean =>
 const passesAll = (vlansOfPort: PortVlans | null, {untagged, tagged}: PortVlans): boolean =>
 	vlansOfPort === null && untagged === 1 && tagged === 'all';
 
+/** Reports each VLAN interface with an address whose tag its VLAN-aware bridge does not pass. */
 export const filteredVlans = (
 	interfaces: readonly Interface[],
 	stanzas: ReadonlyMap<string, Stanza>,

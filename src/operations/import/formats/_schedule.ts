@@ -70,7 +70,7 @@ const steps = (sorted: readonly number[]): readonly number[] =>
 /** Dates fall on the same weekdays every 28 years. */
 const CALENDAR_DAYS = 29 * 365;
 
-/** Counted from 1 January 1970, a Thursday. */
+/** Returns the days on which the event runs, counted from 1 January 1970, a Thursday. Without days of the month, only two weeks are listed. */
 function daysOf({weekdays = '*', months = '*', days}: Event): readonly number[] {
 	const numbered = weekdays.replaceAll(WEEKDAY, (_, day: string) => String(WEEKDAYS.indexOf(day)));
 	// `sat..mon` goes over the end of the week.

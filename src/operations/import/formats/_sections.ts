@@ -17,6 +17,7 @@ export function readSections(excerpt: Excerpt): ConfigSection {
 	for (const {text, from} of tokensOf(excerpt)) {
 		const [, key, value = ''] = /^([\w.-]+)\s*:\s*(.*)$/.exec(text) ?? [];
 		if (text === '{') {
+			// A section whose depth is known closes whatever a missing brace has left open.
 			path.length = TOP_LEVEL.test(word)
 				? 1
 				: Math.min(path.length, word === 'node' ? 2 : DEPTH_MAX);

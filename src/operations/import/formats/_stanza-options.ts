@@ -56,7 +56,7 @@ export const withheldLines = ({name, options}: Stanza): readonly Sourced<string>
 			from,
 		}));
 
-/** @param start `auto` or `allow-hotplug`, if the interface has such a line */
+/** Returns the lines that the export writes back. `start` is `auto` or `allow-hotplug`, if the interface has such a line. */
 export function carriedLines(
 	{name, options}: Stanza,
 	start: string | undefined,

@@ -95,6 +95,7 @@ export const takeFrom =
 		return values.length === 0 ? null : values.join('\n');
 	};
 
+/** Returns `eno1` for `iface eno1 inet static`, and `eno1 inet6` for its IPv6 stanza. */
 export const headOf = (line: string): string | undefined =>
 	/^\s*iface\s+(\S+(?: inet6)?)/.exec(line)?.[1];
 

@@ -119,7 +119,7 @@ function monitorsIn(entries: readonly Entry[]): readonly Sourced<CephMonitor>[] 
 	return [...named, ...listed];
 }
 
-/** Ceph writes bucket types and election strategies as numbers. */
+/** Reads a setting of placement or elections that the design takes. Ceph writes bucket types and election strategies as numbers. */
 function ruleOf({key, value}: Entry): CephRules | null {
 	if (key === 'osd_crush_chooseleaf_type' && value === '0') return {failure_domain: 'osd'};
 	if (key === 'mon_election_default_strategy' && value === '3')

@@ -52,6 +52,7 @@ const ALL_UP = /^\s*osd: (\d+) osds: \1 up\b/;
 const WAITS =
 	/slow|block|stuck|inactive|peering|activating|stale|unknown|\bdown\b|laggy|heartbeat/i;
 
+/** Returns the place of the `osd:` line if Ceph holds data, every OSD is up and nothing waits. */
 function workingOsds(excerpt: Excerpt): readonly Origin[] {
 	const lines = sourceLinesOf(excerpt);
 	const hasData = lines.some(({text}) => /^\s*objects:\s+[1-9]/.test(text));
@@ -107,7 +108,7 @@ function managersIn(texts: readonly string[]): readonly string[] {
 	return active === undefined ? [] : [active, ...(standbys?.split(/,\s*/) ?? [])];
 }
 
-/** With `nodown`, writes wait for a stopped OSD; with `noup` and `norecover`, its copies stay missing. */
+/** Lists what stops writes or recovery. With `nodown`, writes wait for a stopped OSD; with `noup` and `norecover`, its copies stay missing. */
 function blocksIn(texts: readonly string[]): readonly string[] {
 	const flags = texts
 		.filter(text => /^flags |flag\(s\) set/.test(text))

@@ -113,7 +113,7 @@ type Named = {readonly name: string; readonly below: string | null};
 /** The NIC names of a virtual machine or a lab, whose NICs are taps of the host. */
 const NIC_NAME = /^(eth\d+|en[osp]\w+)$/;
 
-/** The details name what made the interface; a NIC's own have no such word. */
+/** Reads an interface's kind from the first word of its details, such as `bond` or `vlan`. A NIC's details have no such word. */
 function shapeOf(lines: readonly SourceLine[], {name, below}: Named): Partial<Interface> {
 	const details = lines
 		.map(({text}) => text.trim())

@@ -48,7 +48,7 @@ export const multipathConfFormat: Format = {
 	},
 };
 
-/** The feature `queue_if_no_path` counts only where no section has `no_path_retry`. */
+/** Returns each value with its `rank` in `SECTIONS`. `queue_if_no_path` ranks behind them all: it counts only without any `no_path_retry`. */
 function valuesIn(excerpt: Excerpt): readonly (ClusterSetting & {readonly rank: number})[] {
 	let rank = SECTIONS.indexOf('defaults');
 	return writtenLines(excerpt).flatMap(({text, from}) => {

@@ -6,7 +6,7 @@ import {bondModeName, emptyInterface, monitoringLines} from './_interface.ts';
 type Tree = Readonly<Record<string, unknown>>;
 
 const KINDS = ['ethernets', 'wifis', 'bonds', 'bridges', 'vlans', 'dummy-devices'] as const;
-const OTHERS = new Set<string>([...KINDS, 'version', 'renderer']);
+const TOP_LEVEL_KEYS = new Set<string>([...KINDS, 'version', 'renderer']);
 
 /** More is no configuration of a machine. */
 const LINES_MAX = 5000;
@@ -38,7 +38,7 @@ export const netplan: Format = {
 				),
 			},
 			unread: [
-				...Object.keys(network).filter(key => !OTHERS.has(key)),
+				...Object.keys(network).filter(key => !TOP_LEVEL_KEYS.has(key)),
 				...unknownKeys(network),
 			].map((word): Unread => ({word, from: placeOf(word, excerpt)})),
 		};

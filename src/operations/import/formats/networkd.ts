@@ -116,7 +116,7 @@ function networkOf(optionsOf: OptionsOf): Partial<Interface> {
 	};
 }
 
-/** The bond, the bridge and the VLANs that this interface is named for. */
+/** Returns the bond, the bridge and the VLANs that this interface's file puts on top of it. */
 function ownersOf({name, from}: Interface, network: readonly Option[]): readonly Interface[] {
 	return [
 		...[...optionValuesOf(network, 'bond'), ...optionValuesOf(network, 'bridge')].map(owner => ({

@@ -15,10 +15,10 @@ const WANTED = [
 	'data-ciphers',
 ];
 
-const SILENT =
+const IRRELEVANT =
 	/^(verb|mute|persist-(tun|key)|ca|cert|key|pkcs12|dh|secret|crl-verify|tls-\S+|remote-cert-tls|ns-cert-type|verify-x509-name|peer-fingerprint|user|group|log(-append)?|status(-version)?|resolv-retry|nobind|float|comp-lzo|compress|allow-compression|auth|auth-\S+|topology|push|ifconfig-pool(-persist)?|client-config-dir|ccd-exclusive|script-security|down|writepid|daemon|fast-io|sndbuf|rcvbuf|mssfix|fragment|ncp-\S+|data-ciphers-fallback|explicit-exit-notify|duplicate-cn|max-clients|management|pull|route\S*|reneg-sec|remote-random|setenv|up-restart|multihome|txqueuelen|mtu-disc|chroot|cd|engine|providers|iproute|inactive|hand-window|connect-\S+)$/;
 
-const TAKEN =
+const READ_INTO_FIELDS =
 	/^(mode|server|server-ipv6|server-bridge|client|remote|local|port|lport|rport|proto|dev|dev-type|dev-node|ifconfig|ifconfig-ipv6|tun-mtu|up)$/;
 
 export const openvpnFormat: Format = {
@@ -60,7 +60,9 @@ export const openvpnFormat: Format = {
 		return {
 			facts: {tunnels: [{value, from: first.from}]},
 			unread: options
-				.filter(({key}) => !TAKEN.test(key) && !WANTED.includes(key) && !SILENT.test(key))
+				.filter(
+					({key}) => !READ_INTO_FIELDS.test(key) && !WANTED.includes(key) && !IRRELEVANT.test(key),
+				)
 				.map(({key, from}) => ({word: key, from})),
 		};
 	},

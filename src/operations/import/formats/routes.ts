@@ -30,8 +30,8 @@ export function hostRoute(text: string): HostRoute | null {
 	const [, to] =
 		/^(?:unicast )?(\d+\.\d+\.\d+\.\d+|[\da-f]+:[\da-f:]+)(?:\/32|\/128)? /.exec(text) ?? [];
 	const word = (key: string): string | null => new RegExp(` ${key} (\\S+)`).exec(text)?.[1] ?? null;
-	const [via, device, made] = [word('via'), word('dev'), word('proto')];
-	const protocol = made === 'openfabric' || made === 'ospf' ? made : 'static';
+	const [via, device, proto] = [word('via'), word('dev'), word('proto')];
+	const protocol = proto === 'openfabric' || proto === 'ospf' ? proto : 'static';
 	return to === undefined || device === null
 		? null
 		: {to: canonical(to) ?? to, device, protocol, via: via === to ? null : via};

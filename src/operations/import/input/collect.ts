@@ -112,12 +112,13 @@ function byMachine(pieces: readonly Placed[]): ReadonlyMap<string, readonly Inpu
 	).machines;
 }
 
+/** Groups pieces by key. A piece of a second machine starts a new group, and `crowded` then maps the key to the newest one. */
 function grouped(pieces: readonly Placed[], keyOf: (piece: Placed) => string) {
 	const machines = new Map<string, InputPiece[]>();
 	const crowded = new Map<string, string>();
 	for (const piece of pieces) {
 		const key = keyOf(piece);
-		if (isSecond(piece, machines.get(crowded.get(key) ?? key) ?? [])) {
+		if (isFromAnotherMachine(piece, machines.get(crowded.get(key) ?? key) ?? [])) {
 			crowded.set(key, `${key}:${machines.size}`);
 		}
 		const source = crowded.get(key) ?? key;
@@ -128,7 +129,7 @@ function grouped(pieces: readonly Placed[], keyOf: (piece: Placed) => string) {
 	return {machines, crowded};
 }
 
-function isSecond(piece: InputPiece, known: readonly InputPiece[]): boolean {
+function isFromAnotherMachine(piece: InputPiece, known: readonly InputPiece[]): boolean {
 	const {format, excerpt} = piece;
 	if (format.identity === undefined || includedPath(piece) !== null) return false;
 	const identities = new Set(format.identity(excerpt.lines));

@@ -49,7 +49,7 @@ export function splitIntoPieces(input: Input): Split {
 	};
 }
 
-/** The output of a command such as `lscpu` says nothing that a design has. */
+/** The output of a command such as `lsblk` says nothing that a design has. */
 const isOutputToSkip = ({command}: ReportSection): boolean =>
 	command !== null && command !== '' && isIrrelevant(command);
 

@@ -30,7 +30,7 @@ const FENCE = /^\s*(?:(?:`{3,}|~{3,})[\w-]*|(?:Code|Bash|INI):|Click to expand\.
 
 const CLOSES_BLOCK = /\[\/code\]|<\/pre>|^[\s>]*(```|~~~)\s*$/i;
 
-/** A quotation bar, which only counts before a line that no table has. */
+/** Shows that the text is quoted with `|`. Tables begin with a bar too, so it must stand before a line of a report or a configuration. */
 const BAR = /^\s*\| ?(?:==== |# cat |iface |totem \{)/;
 
 const NUMBERED = /^\s*(\d+)(?:\t| |$)/;

@@ -99,11 +99,11 @@ function withPrefix(address: string, {node, vrrp}: Holder): string {
 	if (address.includes('/')) {
 		return address;
 	}
-	const heldAddresses = node.interfaces
+	const heldInSubnet = node.interfaces
 		.filter(({name}) => name === wayOf(vrrp))
 		.flatMap(iface => iface.addresses.flatMap(text => parseAddress(text) ?? []))
 		.find(candidate => isInSubnet(address, subnetOf(candidate)));
-	return `${address}/${heldAddresses?.prefixLength ?? addressBits(address)}`;
+	return `${address}/${heldInSubnet?.prefixLength ?? addressBits(address)}`;
 }
 
 /** The settings that holders must share, because keepalived drops an advertisement that differs (vrrp.c, vrrp_check_packet). */
@@ -121,11 +121,11 @@ function compare(group: Holders, notes: Notes): void {
 	const [first, ...others] = group;
 	for (const {node, vrrp, from} of others) {
 		for (const [key, valueOf] of SHARED_SETTINGS) {
-			const [holderValue, firsts] = [valueOf(vrrp), valueOf(first.vrrp)];
-			if (holderValue !== null && firsts !== null && holderValue !== firsts) {
+			const [holderValue, firstValue] = [valueOf(vrrp), valueOf(first.vrrp)];
+			if (holderValue !== null && firstValue !== null && holderValue !== firstValue) {
 				noteSerious(
 					notes,
-					`${vrrp.name}: \`${key}\` is ${holderValue} on ${node.name} and ${firsts} on ${first.node.name}. ` +
+					`${vrrp.name}: \`${key}\` is ${holderValue} on ${node.name} and ${firstValue} on ${first.node.name}. ` +
 						'keepalived drops such advertisements, and both take the address. The design assumes that you make them equal.',
 					from,
 				);

@@ -37,21 +37,22 @@ export function inferCablings(
 	{nodes, answer}: Known,
 	notes: Notes,
 ): readonly Cabling[] {
+	// `heard` finds a NIC's LLDP neighbour, and `farEndOf` adds the owner's answer to that.
 	const heard = withAssumedNodes(farEnds(nodes), nodes);
 	const farEndOf = answer === null ? heard : withAnswer(heard, answer, notes);
 	const nameOf = switchNames(nodes);
-	const parted = wires.map(wire => {
+	const perNetwork = wires.map(wire => {
 		const isHeard = wire.nics.some(nic => heard(nic) !== undefined);
 		const straight = isHeard ? straightPairs(wire, nodes, heard) : directCables(wire, nodes, notes);
-		const apart = [...straight.flat(), ...(isHeard ? [] : loopingNics(wire, nodes, notes))];
+		const notOnSwitch = [...straight.flat(), ...(isHeard ? [] : loopingNics(wire, nodes, notes))];
 		const plugs = wire.nics
-			.filter(nic => !apart.includes(nic))
+			.filter(nic => !notOnSwitch.includes(nic))
 			.map(nic => ({nic, end: farEndOf(nic)}))
 			.map(({nic, end}) => ({nic, to: end?.kind === 'switch' ? nameOf(end) : null}));
 		return {wire, straight, plugs};
 	});
-	const [firstOfAll] = parted.flatMap(({plugs}) => plugs.flatMap(({to}) => to ?? []));
-	return parted.map(({wire, straight, plugs}, index): Cabling => {
+	const [firstOfAll] = perNetwork.flatMap(({plugs}) => plugs.flatMap(({to}) => to ?? []));
+	return perNetwork.map(({wire, straight, plugs}, index): Cabling => {
 		const named = [...new Set(plugs.flatMap(({to}) => to ?? []))];
 		// An answer names all switches that there are.
 		const real = named[0] ?? (answer === null ? undefined : firstOfAll);

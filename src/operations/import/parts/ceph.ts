@@ -36,10 +36,10 @@ export function importCeph(cluster: ImportedCluster, notes: Notes): {readonly ce
 	if (monitors.length === 0) return {};
 	const osds = osdsOf(cluster, notes);
 	const hosts = nodes.filter(({name}) => Object.hasOwn(osds, name));
-	const taking = nodes.filter(
+	const participants = nodes.filter(
 		node => members.includes(node) || monitors.includes(node) || hosts.includes(node),
 	);
-	const ways = publicWays(taking, facts, notes);
+	const ways = publicWays(participants, facts, notes);
 	const lost = [...new Set([...monitors, ...hosts])]
 		.map(({name}) => name)
 		.filter(name => ways[name] === undefined);
@@ -80,10 +80,11 @@ function monitorsOf(
 		new Set(statedMonitors.flatMap(({name}) => (/^[a-z][\w-]*$/i.test(name ?? '') ? name : [])))
 			.size,
 	);
-	const isHidden = ({isAssumed, interfaces}: ImportedNode): boolean =>
+	const mayHaveMonitor = ({isAssumed, interfaces}: ImportedNode): boolean =>
 		count === 0 || isAssumed || interfaces.some(iface => iface.unknownAddress !== null);
+	// If no file names any monitor, the usual three are assumed.
 	const guessed = members
-		.filter(node => !found.includes(node) && isHidden(node))
+		.filter(node => !found.includes(node) && mayHaveMonitor(node))
 		.slice(0, Math.max(0, (count || 3) - found.length));
 	if (guessed.length > 0) {
 		notes.questions.push({
@@ -107,6 +108,7 @@ const isOn = (node: ImportedNode, {name, address}: CephMonitor): boolean =>
 	holderOf(node, address ?? undefined) !== undefined ||
 	(name !== null && serverNameOfHost(name) === node.name);
 
+/** Returns the name of each node's interface in one of the subnets, by the node's name. */
 const waysInto = (
 	nodes: readonly ImportedNode[],
 	subnets: readonly string[],

@@ -21,7 +21,7 @@ import type {Wiring} from './wiring.types.ts';
 
 type Fencing = NonNullable<StackSpec['fencing']>;
 
-type Around = {readonly cluster: ImportedCluster; readonly wiring: Wiring};
+type FencingContext = {readonly cluster: ImportedCluster; readonly wiring: Wiring};
 
 const POLICIES = ['freeze', 'demote', 'suicide', 'ignore'] as const;
 
@@ -29,9 +29,9 @@ const POLICIES = ['freeze', 'demote', 'suicide', 'ignore'] as const;
 export const newestCib = ({cibs}: MachineFacts): Sourced<Cib> | undefined =>
 	cibs.toSorted(({value: {version: a}}, {value: {version: b}}) => b[0] - a[0] || b[1] - a[1])[0];
 
-export function importFencing(around: Around, notes: Notes): Pick<StackSpec, 'fencing'> {
-	const cib = newestCib(around.cluster.facts);
-	if (cib === undefined || around.cluster.configuration === null) return {};
+export function importFencing(context: FencingContext, notes: Notes): Pick<StackSpec, 'fencing'> {
+	const cib = newestCib(context.cluster.facts);
+	if (cib === undefined || context.cluster.configuration === null) return {};
 	const {properties} = cib.value;
 	const written = properties.get('no-quorum-policy')?.replace(/^fence$/, 'suicide');
 	const policy = POLICIES.find(known => known === written);
@@ -46,7 +46,7 @@ export function importFencing(around: Around, notes: Notes): Pick<StackSpec, 'fe
 		fencing: {
 			...(isFalse(properties.get('stonith-enabled'))
 				? {'stonith-enabled': false}
-				: agentOf(cib, around, notes)),
+				: agentOf(cib, context, notes)),
 			...(timeoutMs !== null && {'stonith-timeout': timeText(timeoutMs)}),
 			...(policy !== undefined && {'no-quorum-policy': policy}),
 		},
@@ -55,8 +55,10 @@ export function importFencing(around: Around, notes: Notes): Pick<StackSpec, 'fe
 
 const timeText = (ms: number): string => (ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`);
 
-function agentOf(cib: Sourced<Cib>, around: Around, notes: Notes): Fencing {
-	const {members} = around.cluster;
+/** Imports how nodes are fenced: by the watchdog, not at all, or by devices. `fence_ipmilan` stands for the agent of any device. */
+function agentOf(cib: Sourced<Cib>, context: FencingContext, notes: Notes): Fencing {
+	const {members} = context.cluster;
+	// kdump and heuristics agents switch no node off, and the watchdog is handled below.
 	const devices = cib.value.fenceDevices.filter(
 		({agent}) => !/kdump|fence_watchdog|heuristics/.test(agent),
 	);
@@ -66,10 +68,10 @@ function agentOf(cib: Sourced<Cib>, around: Around, notes: Notes): Fencing {
 		devicesFor(victim, devices).find(
 			device => members.length === 1 || helpersOf(device, victim).length > 0,
 		);
-	const assumed = cib.value.properties.get('stonith-watchdog-timeout') ?? '0';
-	if (devices.length === 0 && parsePacemakerDurationMs(assumed) !== 0) {
+	const watchdogWait = cib.value.properties.get('stonith-watchdog-timeout') ?? '0';
+	if (devices.length === 0 && parsePacemakerDurationMs(watchdogWait) !== 0) {
 		return hasWatchdog(cib, notes)
-			? watchdogOf(parsePacemakerDurationMs(assumed), around.cluster.facts, notes)
+			? watchdogOf(parsePacemakerDurationMs(watchdogWait), context.cluster.facts, notes)
 			: {'stonith-enabled': false};
 	}
 	const unfenced = members.filter(member => deviceFor(member) === undefined);
@@ -91,7 +93,7 @@ function agentOf(cib: Sourced<Cib>, around: Around, notes: Notes): Fencing {
 		return delayMs > 0 ? [[member.name, timeText(delayMs)] as const] : [];
 	});
 	const at = Object.fromEntries(
-		members.map(member => [member.name, placeOf(deviceFor(member), member, around)]),
+		members.map(member => [member.name, placeOf(deviceFor(member), member, context)]),
 	);
 	const places = [...new Set(Object.values(at))];
 	const failures = places.flatMap(name => [`switch:${name}`, `provider:${name}`]);
@@ -206,7 +208,7 @@ function watchdogOf(assumedMs: number | null, {settings}: MachineFacts, notes: N
 function placeOf(
 	device: CibFenceDevice | undefined,
 	node: ImportedNode,
-	{cluster, wiring}: Around,
+	{cluster, wiring}: FencingContext,
 ): string {
 	const ways = [
 		interfaceOn(node, resolved(cluster.facts, device?.address ?? '')),

@@ -28,13 +28,17 @@ export function importGluster(
 	const volumes = infos.flatMap(info => volumesOf(info, cluster, notes));
 	const hosts = infos.flatMap(({value}) => value.bricks);
 	const addresses = hosts.flatMap(host => canonical(resolved(facts, host)) ?? []);
-	const taking = nodes.filter(({name}) => volumes.some(([, {bricks}]) => bricks.includes(name)));
+	const brickNodes = nodes.filter(({name}) =>
+		volumes.some(([, {bricks}]) => bricks.includes(name)),
+	);
 	const ways = waysOf(
 		nodes.filter(({name}) =>
 			volumes.some(([, {bricks, clients = []}]) => [...bricks, ...clients].includes(name)),
 		),
 		// A name that is in no hosts file is assumed to resolve to the node's first address.
-		addresses.length > 0 ? addresses : taking.flatMap(node => addressesOfNode(node).slice(0, 1)),
+		addresses.length > 0
+			? addresses
+			: brickNodes.flatMap(node => addressesOfNode(node).slice(0, 1)),
 	);
 	if (volumes.length === 0) return {};
 	const reached = volumes.map(([name, {clients = [], ...volume}]) => {

@@ -15,7 +15,7 @@ const STANDARD_MTU = 1500;
 /** One network, with the largest packets that its machines send. */
 type Use = Cabling & {readonly interfaces: readonly Interface[]; readonly packetBytes: number};
 
-/** @param cablings the networks on this switch */
+/** Returns a switch's `mtu`, and asks about it unless pings or Ceph show that large packets pass. `cablings` are the networks on it. */
 export function switchMtu(
 	{name, cablings}: {readonly name: string; readonly cablings: readonly Cabling[]},
 	{nodes, facts}: Pick<ImportedCluster, 'nodes' | 'facts'>,
@@ -67,7 +67,7 @@ const interfacesOn = (
 		);
 	});
 
-/** A ping takes one path, so it shows nothing of a second switch. */
+/** Finds an answered ping of the network's largest size. A ping takes one path, so it proves nothing where there are several switches. */
 function largePing(
 	{wire, switches, packetBytes}: Use,
 	nodes: readonly ImportedNode[],
@@ -83,7 +83,7 @@ function largePing(
 		: toOthers.find(({value}) => value.received > 0 && value.packetBytes >= packetBytes)?.from;
 }
 
-/** OSDs replicate in full packets, over many flows. They show nothing of a switch that only a bond's spare NIC leads to. */
+/** Finds a healthy Ceph on this network, whose OSDs send full packets. It proves nothing of a switch that only a bond's spare NIC leads to. */
 function workingCeph(
 	{switches, interfaces, packetBytes}: Use,
 	facts: MachineFacts,

@@ -126,7 +126,7 @@ export function nodeRuleOf(
 	return {...rule, value: {...rule.value, nodes, avoidsNodes: false}};
 }
 
-type Ruled = {
+type RuledGuest = {
 	readonly id: string;
 	readonly server: string;
 	readonly rule: Sourced<HaRule>;
@@ -134,7 +134,7 @@ type Ruled = {
 	readonly failback: boolean;
 };
 
-function placeOf(ruled: Ruled, notes: Notes): ReturnType<Managed> {
+function placeOf(ruled: RuledGuest, notes: Notes): ReturnType<Managed> {
 	const {id, server, rule, nodes} = ruled;
 	const {isStrict, name} = rule.value;
 	const known = rule.value.nodes.filter(({node}) => nodes.some(other => other.name === node));
@@ -163,7 +163,7 @@ function placeOf(ruled: Ruled, notes: Notes): ReturnType<Managed> {
 
 /** Imports a guest's node priorities. With failback, its home is a node of the highest priority, wherever it runs now. */
 function preferenceOf(
-	{id, server, rule, failback}: Ruled,
+	{id, server, rule, failback}: RuledGuest,
 	known: HaRule['nodes'],
 	notes: Notes,
 ): ReturnType<Managed> {

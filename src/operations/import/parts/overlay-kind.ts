@@ -56,12 +56,12 @@ function unknownKind(vpn: Vpn, notes: Notes): OverlaySpec {
 	if (byName !== undefined) {
 		return {kind: byName, members};
 	}
-	const made = ends[0]?.iface.tunnel;
-	if (made === 'wireguard') {
+	const deviceType = ends[0]?.iface.tunnel;
+	if (deviceType === 'wireguard') {
 		return {kind: 'wireguard', members};
 	}
 	const [server = '', ...clients] = members;
-	const isTap = made === 'tap';
+	const isTap = deviceType === 'tap';
 	notes.questions.push({
 		weight: 88,
 		text: isTap
@@ -108,6 +108,7 @@ function openvpn(vpn: Vpn, notes: Notes): OverlaySpec {
 	}
 	const cipher = cipherOf(vpn);
 	const found = ends.find(({config}) => config?.options.get('mode') === 'server');
+	// A design's `openvpn-p2p` does not encrypt, so an encrypted pair becomes a server and a client.
 	if (found === undefined && ends.length === 2 && cipher === 'none') {
 		return openvpnP2p(vpn, notes);
 	}

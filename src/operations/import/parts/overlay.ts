@@ -82,7 +82,7 @@ function innerAddress({node, iface, config}: VpnEnd, ends: readonly VpnEnd[]): s
 	return iface.addresses[0] ?? addressFromPeers ?? null;
 }
 
-/** Where all have addresses of single hosts, the network around them. */
+/** Returns the first subnet that holds all addresses: one that they state, or else a common size around them, as for /32 addresses. */
 function subnetAround(addresses: readonly string[]): string {
 	const [first = ''] = addresses;
 	const subnetAddresses = addresses.filter(text => !/\/(32|128)$/.test(text));

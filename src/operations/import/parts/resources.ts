@@ -32,7 +32,7 @@ export function importPacemakerResources(
 	const isFrozen = reportState(sourcedCib, nodes, notes);
 	const moving = movingResources(sourcedCib, notes);
 	const services = new Map<CibResource, ServiceSpec>();
-	const unknown: string[] = [];
+	const withUnknownData: string[] = [];
 	for (const resource of moving) {
 		const needed = withNeeded(resource, cib);
 		const beside = moving.filter(
@@ -61,7 +61,7 @@ export function importPacemakerResources(
 			store === undefined &&
 			needed.some(({agents}) => agents.some(agent => USES_DISK.test(agent)))
 		)
-			unknown.push(nameOf(resource));
+			withUnknownData.push(nameOf(resource));
 		const to = nodes.filter(node => node !== place.server);
 		const earlier = (others: readonly CibResource[]) =>
 			others.filter(other => services.has(other)).map(nameOf);
@@ -75,7 +75,7 @@ export function importPacemakerResources(
 		});
 	}
 	reportOrders(sourcedCib, {services, nodes}, notes);
-	askAboutData([...services.values()], unknown, notes);
+	askAboutData([...services.values()], withUnknownData, notes);
 	return Object.fromEntries(
 		[...services].map(([resource, service]) => [nameOf(resource), service]),
 	);
@@ -104,7 +104,7 @@ function movingResources({value: cib, from}: Sourced<Cib>, notes: Notes): readon
 	return all.slice(0, most);
 }
 
-/** Gives whether Pacemaker moves nothing at all. */
+/** Reports what keeps Pacemaker from recovering resources, and returns whether it moves nothing at all. */
 function reportState(
 	{value: cib, from}: Sourced<Cib>,
 	nodes: readonly string[],
@@ -153,6 +153,7 @@ const keptApart = ({ids}: CibResource, cib: Cib): readonly CibResource[] =>
 type Known = {
 	readonly cib: Cib;
 	readonly nodes: readonly string[];
+	/** The node of a colocated resource that has been placed. */
 	readonly at: string | undefined;
 	/** The node of each resource that has been placed. */
 	readonly taken: readonly string[];
@@ -183,8 +184,8 @@ function placeOf(
 	const allowed = nodes.filter(isAllowed).toSorted((a, b) => sumAt(b) - sumAt(a));
 	const [best] = allowed;
 	if (best === undefined) return null;
-	const lead = sumAt(best) - sumAt(allowed.at(-1) ?? best);
-	const failback = lead > sum(together.map(({stickiness}) => stickiness));
+	const scoreSpread = sumAt(best) - sumAt(allowed.at(-1) ?? best);
+	const failback = scoreSpread > sum(together.map(({stickiness}) => stickiness));
 	const running = together.flatMap(({runsOn, kind}) =>
 		runsOn === null || kind === 'clone' ? [] : serverNameOfHost(runsOn),
 	);
@@ -197,7 +198,7 @@ function placeOf(
 		[at ?? '', ...running].find(
 			node => allowed.includes(node) && (!failback || sumAt(node) === sumAt(best)),
 		) ?? emptiest;
-	if (lead === 0) return {server, ...(allowed.length < nodes.length && {group: allowed})};
+	if (scoreSpread === 0) return {server, ...(allowed.length < nodes.length && {group: allowed})};
 	return {
 		server,
 		failback,

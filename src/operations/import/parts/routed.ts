@@ -16,6 +16,7 @@ import type {ClusterToWire, Wiring} from './wiring.types.ts';
 
 const ROUTER = 'router';
 
+/** Joins the networks that have an outside gateway by one router, if there are at least two. `switches` has each network's first switch. */
 export function routedWays(
 	{nodes}: ClusterToWire,
 	{
@@ -26,19 +27,19 @@ export function routedWays(
 ): Pick<Wiring, 'providers' | 'uplinks'> {
 	// A gateway that is one of the imported machines, or their virtual IP, is not an outside router.
 	const inside = heldAddresses(nodes);
-	const isOut = ({node, name}: ImportedNic): boolean =>
+	const leadsToRouter = ({node, name}: ImportedNic): boolean =>
 		(nodes.find(candidate => candidate.name === node)?.interfaces ?? []).some(
 			(iface, _, all) =>
 				iface.gateway !== null &&
 				!inside.has(iface.gateway) &&
 				nicNamesBelow(iface, all).includes(name),
 		);
-	const ways = wires.filter(({nics}) => nics.some(isOut));
+	const ways = wires.filter(({nics}) => nics.some(leadsToRouter));
 	if (ways.length < 2) {
 		return {};
 	}
 	const uplinks = ways.map((wire): [string, UplinkSpec] => {
-		const nic = wire.nics.find(isOut) ?? {node: '', name: ''};
+		const nic = wire.nics.find(leadsToRouter) ?? {node: '', name: ''};
 		const wireSwitch = switches.get(wire);
 		const name = `${wireSwitch ?? nic.node}-uplink`;
 		const rate =

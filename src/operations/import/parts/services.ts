@@ -112,7 +112,7 @@ export function importServices(
 	}
 	for (const [question, [text, mayFail]] of Object.entries(QUESTIONS)) {
 		const affected = open.filter(entry => entry.question === question);
-		const isPinned = affected.some(
+		const cannotMove = affected.some(
 			({service}) => service.storage === undefined && service.replication === undefined,
 		);
 		if (affected.length > 0) {
@@ -120,7 +120,7 @@ export function importServices(
 				weight: 89,
 				text: text(listed(affected.map(({id}) => id))),
 				path: ['services'],
-				...(mayFail && isPinned && PINNED),
+				...(mayFail && cannotMove && IMMOVABLE_GUEST_SCOPE),
 			});
 		}
 	}
@@ -167,7 +167,7 @@ function withSurroundings(
 	};
 }
 
-const PINNED = {
+const IMMOVABLE_GUEST_SCOPE = {
 	failures: EVERYTHING.failures,
 	checks: ['services-can-move', 'capacity-with-one-node-down'] as const,
 };
@@ -175,6 +175,7 @@ const PINNED = {
 const doubtsAbout = (guest: GuestConfig | undefined): readonly Question[] =>
 	guest === undefined ? ['no-configuration'] : guest.hasHostDevice ? ['host-device'] : [];
 
+/** Returns `Stores.places` without the storages whose store is left out of the design. */
 function placesIn(
 	{stores}: ImportedCluster,
 	{ceph, gluster, drbd}: StackSpec,
@@ -288,6 +289,7 @@ const vmidOf = (
 	id: string,
 	guest: GuestConfig | undefined,
 ): Pick<ServiceSpec, 'vmid'> =>
+	// VMIDs begin at 100.
 	name === guest?.name || Number(id.slice(3)) < 100 ? {} : {vmid: Number(id.slice(3))};
 
 function serviceOf(id: string, guest: GuestConfig | undefined): Omit<ServiceSpec, 'server'> {

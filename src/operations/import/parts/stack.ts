@@ -197,7 +197,7 @@ function totemSpec(
 	};
 }
 
-/** Returns the `secauth` key, only if it differs from the preset's default: Proxmox VE encrypts, plain corosync does not. */
+/** Returns the `secauth` key, only if it differs from the preset's default: only plain corosync 3 does not encrypt. */
 function secauthOf(
 	totem: ConfigSection | undefined,
 	preset: StackSpec['preset'],
@@ -205,11 +205,13 @@ function secauthOf(
 	const cipher = sectionValueOf(totem, 'crypto_cipher');
 	const written =
 		cipher === null ? sectionValueOf(totem, 'secauth') : cipher === 'none' ? 'off' : 'on';
-	const isPreset = preset !== 'corosync-3';
-	return written === null || (written === 'on') === isPreset ? {} : {secauth: written === 'on'};
+	const isOnByDefault = preset !== 'corosync-3';
+	return written === null || (written === 'on') === isOnByDefault
+		? {}
+		: {secauth: written === 'on'};
 }
 
-/** What corosync takes where the file says nothing and the preset means newer clusters. */
+/** Returns corosync's own defaults where the preset has other values. Any key in the file overrides them. */
 function defaultsOf(
 	preset: StackSpec['preset'],
 	[major = 3, minor = 1]: readonly number[],
@@ -257,7 +259,7 @@ function linkSpecs(
 /** The shared range of RFC 6598, from which Tailscale and NetBird give out addresses, and Tailscale's range in IPv6. */
 const VPN_RANGES = ['100.64.0.0/10', 'fd7a:115c:a1e0::/48'];
 
-/** Nodes on such addresses seem to share a subnet, wherever they are. */
+/** Asks whether link 0 runs through a VPN, if it has such addresses and no ping. Nodes on them seem to share a subnet, wherever they are. */
 function askAboutVpn(
 	{number, addresses}: RingLink,
 	nodes: readonly ImportedNode[],

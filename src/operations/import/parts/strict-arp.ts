@@ -22,7 +22,7 @@ export function readStrictArp({facts}: ImportedNode): boolean | null {
 const fileNameOf = ({from: {what, file}}: ClusterSetting): string =>
 	(what.includes('/') ? what : file).replace(/.*\//, '');
 
-/** `presumed`: the servers that count as strict where no file says. */
+/** Reports mesh NICs that lack the loopback's address although `arp_ignore` is set. The `presumed` servers have it set unless a file says otherwise. */
 export function reportSilentMeshNics(
 	network: Network,
 	{

@@ -73,6 +73,7 @@ function mlagPairs(cablings: readonly Cabling[], nodes: readonly ImportedNode[])
 			.map(({name, ports}) => {
 				const bondPlugs = plugs.filter(({nic}) => nic.node === node && ports.includes(nic.name));
 				const state = facts?.lacp.find(({value}) => value.bond === name)?.value;
+				// `undefined` if the bond's state shows nothing: it was not read, or (below) a port is down.
 				const works = state && state.hasPartner && state.idle.length === 0;
 				const isUp = interfaces.every(iface => !ports.includes(iface.name) || !iface.isDown);
 				return {

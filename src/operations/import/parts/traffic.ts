@@ -89,6 +89,7 @@ function replicationLimit({replication}: MachineFacts): {readonly limit?: string
 	return limitOf(1e6 * maxOf(jobs.map(({value}) => value.rateMegabytes ?? Infinity)));
 }
 
+/** Returns no limit for a rate that is unset (`NaN`), unlimited (0 or `Infinity`) or below 0.01 Mbit/s. */
 function limitOf(bytesPerSecond: number): {readonly limit?: string} {
 	const megabits = Number(((8 * bytesPerSecond) / 1e6).toPrecision(3));
 	return megabits >= 0.01 && megabits < 1e9 ? {limit: `${megabits}Mbit`} : {};

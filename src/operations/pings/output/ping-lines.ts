@@ -182,7 +182,7 @@ function windowsReply(address: string, fields: readonly Field[]): PingReply | nu
 		: null;
 }
 
-/** These need no loss to confirm them. */
+/** The counts in English. In any other language, the printed loss has to confirm them. */
 const ENGLISH_COUNTS = /\b(\d{1,9}) packets transmitted, (\d{1,9}) (packets )?received/;
 /** Turkish has the sign before the number. */
 const PERCENTAGE = pattern(String.raw`(${NUMBER})${SPACE}%|%(${NUMBER})`);

@@ -28,6 +28,7 @@ export type Reader = {
 	stray: OutputLine | null;
 };
 
+/** A line with its index in `Reader.lines`, and its `key=number` fields. */
 export type At = OutputLine & {readonly index: number; readonly fields: readonly Field[]};
 
 export function beginReading({readings}: Reader, run: OpenRun, {prompt}: OutputLine): PingReading {
