@@ -17,6 +17,7 @@ export function directionsOf(
 		);
 }
 
+/** How long a frame waits behind the full queue. `written` is a size in bytes that replaces the design's. */
 export function waitingMs(
 	cable: CableId,
 	{rateBps, queueBytes}: Impairment,

@@ -158,7 +158,7 @@ export function findSharedCable(network: Network): CableId | undefined {
 
 /** Sorts the storage's cables by whether corosync crosses them between any two nodes. */
 function sortStorageCables(network: Network): Record<'dedicated' | 'shared', readonly CableId[]> {
-	const cables = ownCables(
+	const cables = withoutUplinks(
 		network,
 		storagePaths(network).map(({path}) => path),
 	);
@@ -178,11 +178,11 @@ function ringCables(network: Network): readonly CableId[] {
 		const [from, to] = [ring.addresses.at(-1), ring.addresses[0]];
 		return from === undefined || to === undefined ? [] : (ringPath(network, {from, to}) ?? []);
 	});
-	return ownCables(network, paths);
+	return withoutUplinks(network, paths);
 }
 
 /** Returns the cables of these paths without the uplinks, which have their own fault. */
-function ownCables({cables}: Network, paths: readonly Path[]): readonly CableId[] {
+function withoutUplinks({cables}: Network, paths: readonly Path[]): readonly CableId[] {
 	const uplinks = new Set(cables.filter(({kind}) => kind === 'uplink').map(({id}) => id));
 	return paths.flatMap(cablesOf).filter(id => !uplinks.has(id));
 }

@@ -98,9 +98,9 @@ export function resolveSelector(text: string, context: SelectorContext): readonl
 			return namesIn(parsed.name).flatMap(name => namedTargets(context, {kind: parsed.kind, name}));
 		case 'each':
 		case 'all':
-			return manyOf(context, parsed.kind);
+			return allOfKind(context, parsed.kind);
 		case 'any-one': {
-			const candidates = manyOf(context, parsed.kind);
+			const candidates = allOfKind(context, parsed.kind);
 			return candidates.length === 0
 				? []
 				: candidates.slice(prng.fork(text).below(candidates.length)).slice(0, 1);
@@ -232,7 +232,7 @@ function onlyUplinkOf(network: Network, server: string): Target | undefined {
  * `each:node` means the cluster's members, `each:cable` leaves the uplinks to `each:uplink`, and `each:provider` leaves out
  * the internet, which does not fail as a whole.
  */
-function manyOf(
+function allOfKind(
 	{network, containers = []}: SelectorContext,
 	kind: NamedTargetKind,
 ): readonly Target[] {

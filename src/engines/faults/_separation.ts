@@ -84,6 +84,7 @@ function costOf(
 		return cuts.length;
 	}
 	const unplugged = cuts.filter(cable => unplugs(network, cable, rest)).length;
+	// Side 0 is the named group. A device is misplaced if it was named and is on another side, or was not and is on that one.
 	const misplaced = [...sides].filter(([id, side]) => named?.includes(id) === (side !== 0)).length;
 	return unplugged * network.cables.length + cuts.length + misplaced / network.devices.length;
 }

@@ -107,7 +107,10 @@ export function partsOthers(wanted: Separation, cables: readonly CableId[]): boo
 		);
 }
 
-/** If all nodes are on two switches, each side could keep one of them. That would also take the other's storage and users away. */
+/**
+ * Whether the cuts unplug one of a side's several servers from a switch or router at its own site. If all nodes are on two switches, each side
+ * could keep one of them, but that would also take its storage and users on the other away.
+ */
 function sharesOutSwitches({network, groups}: Separation, cables: readonly CableId[]): boolean {
 	const withinSites = cables.filter(cable => {
 		const {a, b} = cableOf(network, cable);

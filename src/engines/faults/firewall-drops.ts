@@ -12,11 +12,11 @@ export const firewallDrops = defineFault({
 	accepts: ['node'],
 	params: z.strictObject({}),
 	start({network, targets}) {
-		const closed = [...new Set(targets.flatMap(({devices}) => devices))];
+		const withRule = [...new Set(targets.flatMap(({devices}) => devices))];
 		const members = nodesOf(network);
-		const pairs = closed.flatMap((device, index) => {
+		const pairs = withRule.flatMap((device, index) => {
 			// Two nodes that both have the rule are one pair.
-			const done = members.includes(device) ? closed.slice(0, index + 1) : [];
+			const done = members.includes(device) ? withRule.slice(0, index + 1) : [];
 			return members
 				.filter(member => !done.includes(member))
 				.map(member => ({kind: 'part' as const, servers: [device, member] as const}));

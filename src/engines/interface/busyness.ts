@@ -102,7 +102,7 @@ export function areSkewed(
 	return isSlowMotion(pairs) ? pairs.some(isDoubtful) : busySigns(network, run).length > 0;
 }
 
-/** Beside a user's own traffic on a quiet host, a delay that no cable explains is a queue and no sign. */
+/** Reports round trips that the host may have raised. For the pairs in `mayQueue`, a delay that no cable explains is the user's own traffic, and no sign. */
 function doubtSigns(
 	pairs: readonly RttPair[],
 	mayQueue: ReadonlySet<RttPair>,

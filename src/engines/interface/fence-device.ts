@@ -7,7 +7,7 @@ import type {Fencing} from '../../model/network/cluster.types.ts';
 import type {Effect} from './effect.types.ts';
 import {timeMs} from '../../model/network/times.ts';
 
-/** The parts of a fence through a BMC, in ninths of the whole: the login, the power-off, and the agent's polling until it is off. */
+/** The parts of a fence through a BMC, in ninths of the whole. After the login, the power-off and the agent's polling until it is off run side by side. */
 export function bmcTimes(network: Network): {
 	loginMs: number;
 	powerOffMs: number;

@@ -34,12 +34,12 @@ export function guestTimelines(network: Network, run: History): readonly GuestTi
 
 /** Returns the holders as consecutive spans that cover the whole run. */
 export function heldSpans({events}: History, kind: HeldKind, name: string): readonly Held[] {
-	return folded(events)(holderKey(kind, name));
+	return spansByResource(events)(holderKey(kind, name));
 }
 
 type Draft = {nodes: readonly DeviceId[]; sinceMs: number; readonly spans: Held[]};
 
-const folded = memoize((history: ScenarioRun['events']) => {
+const spansByResource = memoize((history: ScenarioRun['events']) => {
 	const events = inTimeOrder(history);
 	const drafts = new Map<string, Draft>();
 	const draftOf = (of: string): Draft => {
@@ -52,17 +52,17 @@ const folded = memoize((history: ScenarioRun['events']) => {
 	};
 	const workload = followWorkload();
 	const {holders} = workload.read([]);
-	const idle = new Set<DeviceId>();
+	const downDevices = new Set<DeviceId>();
 	for (const event of events.filter(
 		candidate => candidate.kind === 'device' || candidate.kind === 'holder',
 	)) {
 		if (event.kind === 'device') {
-			idle[event.state === 'running' ? 'delete' : 'add'](event.device);
+			downDevices[event.state === 'running' ? 'delete' : 'add'](event.device);
 		}
 		const changed = event.kind === 'holder' ? [event.of] : heldBy(holders, event.device);
 		workload.see(event);
 		for (const of of changed) {
-			const holding = [...(holders.get(of) ?? [])].filter(node => !idle.has(node));
+			const holding = [...(holders.get(of) ?? [])].filter(node => !downDevices.has(node));
 			move(draftOf(of), holding.sort(), event.atMs);
 		}
 	}

@@ -39,10 +39,10 @@ function beneath({overlays}: Network, end: StackEnd): StackEnd {
  */
 function serverEnds(network: Network): readonly StackEnd[] {
 	const servers = network.devices.filter(({kind}) => kind === 'server') as readonly Server[];
-	const taking = nodesOf(network);
+	const nodes = nodesOf(network);
 	const storage = sharedStores(network).flatMap(store => store.ends);
 	const ends = servers
-		.filter(({id}) => taking.includes(id))
+		.filter(({id}) => nodes.includes(id))
 		.flatMap(server => storage.find(({device}) => device === server.id) ?? firstEnd(server));
 	const [first, ...others] = ends;
 	return first === undefined

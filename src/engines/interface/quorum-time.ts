@@ -49,11 +49,11 @@ function findMoments({nodes, fromMs, toMs}: RunTimeline): readonly Moment[] {
 		spans.forEach(span => edges.add(span.fromMs));
 	}
 	const sorted = [...edges].sort((a, b) => a - b);
-	const walkers = nodes.map(walk);
+	const readers = nodes.map(membershipReader);
 	return sorted.slice(0, -1).map((beginMs, index) => ({
 		fromMs: beginMs,
 		toMs: sorted[index + 1] ?? toMs,
-		witnesses: walkers.flatMap(beliefAt => beliefAt(beginMs) ?? []),
+		witnesses: readers.flatMap(beliefAt => beliefAt(beginMs) ?? []),
 	}));
 }
 
@@ -61,7 +61,7 @@ function findMoments({nodes, fromMs, toMs}: RunTimeline): readonly Moment[] {
  * Returns a function that gives the node's quorate membership at a time, or `null`. Call it with ascending times. At
  * the moment of a change, it gives the new state.
  */
-function walk({node, spans}: NodeTimeline): (atMs: number) => QuorateNode | null {
+function membershipReader({node, spans}: NodeTimeline): (atMs: number) => QuorateNode | null {
 	let next = 0;
 	return atMs => {
 		while ((spans[next]?.fromMs ?? Infinity) <= atMs) {

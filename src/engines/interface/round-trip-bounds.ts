@@ -12,7 +12,7 @@ const DOUBT_MAX = {ms: 0.2, ratio: 0.1};
 export const hostDoubtMs = ({p99Ms, slowMotion}: RttPair): number =>
 	slowMotion === undefined ? 0 : (p99Ms ?? 0) - (slowMotion.atLeast.p99Ms ?? 0);
 
-/** A delay that the host cannot explain is a result, even if its length is not known exactly. */
+/** Whether a pair's bounds are too far apart for a result. A delay that the host cannot explain is a result, even if its length is not known exactly. */
 export const isDoubtful = (pair: RttPair): boolean =>
 	pair.slowMotion?.beyondCables?.isCertain !== true &&
 	hostDoubtMs(pair) > Math.max(DOUBT_MAX.ms, DOUBT_MAX.ratio * (pair.p99Ms ?? 0));
@@ -21,7 +21,7 @@ export const isDoubtful = (pair: RttPair): boolean =>
 export const beyondCablesMs = ({slowMotion}: RttPair): number =>
 	slowMotion?.beyondCables?.p99Ms ?? 0;
 
-/** Pairs without any answer are not measured a second time. */
+/** Whether a probe was measured in slow motion. One such pair shows it, because pairs without any answer are not measured a second time. */
 export const isSlowMotion = (pairs: readonly RttPair[]): boolean =>
 	pairs.some(({slowMotion}) => slowMotion !== undefined);
 
@@ -43,7 +43,7 @@ export function withHalfOfQueue(pair: RttPair): RttPair {
 	return {...bound, p99Ms};
 }
 
-/** The pair with the slow round trips at real speed, which one long stall of the host can explain away although a queue made them. */
+/** Raises the p99 to the median plus the spread from median to p95 at real speed. One long stall of the host can explain away a tail that a queue made. */
 export function withRealTail(pair: RttPair): RttPair {
 	const {p50Ms = null, p95Ms = null} = pair.slowMotion?.realSpeed ?? {};
 	return p50Ms === null || p95Ms === null || pair.p99Ms === null

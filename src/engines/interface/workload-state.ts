@@ -134,12 +134,12 @@ function fallBackToOtherMonitors({stores, withoutMonitor}: MutableState): void {
 /**
  * Returns the stores as guests experience them, with Ceph's two entries merged into one. A node can use Ceph while its
  * writes complete and some monitor is in quorum. Without that quorum no guest starts, and the next change stops all
- * writes. A node without a client is judged by its monitor and by the other clients, except those of `idle` nodes,
+ * writes. A node without a client is judged by its monitor and by the other clients, except those on `downNodes`,
  * whose reports are stale.
  */
 export function usableStores(
 	{stores}: WorkloadState,
-	idle: ReadonlySet<DeviceId> = new Set(),
+	downNodes: ReadonlySet<DeviceId> = new Set(),
 ): WorkloadState['stores'] {
 	const clients = stores.get(CEPH_POOL);
 	if (clients === undefined) {
@@ -149,7 +149,7 @@ export function usableStores(
 	const isAvailable = (view: StoreView | undefined): boolean => view?.state === 'available';
 	const quorateView = [...monitors.values()].find(isAvailable);
 	const canAnyClientWrite = [...clients].some(
-		([node, view]) => !idle.has(node) && isAvailable(view),
+		([node, view]) => !downNodes.has(node) && isAvailable(view),
 	);
 	const views = [...new Set([...monitors.keys(), ...clients.keys()])].map(node => {
 		const canWrite = clients.has(node)

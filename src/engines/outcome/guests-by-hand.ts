@@ -22,7 +22,7 @@ export type GuestsByHand = {
 /** Gives the same object until something changes. A migration needs both of its servers and a path; otherwise the guest stays. */
 export function followGuestsByHand(network: Network): (event: Happening) => GuestsByHand {
 	const faults = new Map<string, readonly Effect[]>();
-	const idle = new Set<DeviceId>();
+	const downDevices = new Set<DeviceId>();
 	let state: GuestsByHand = {stopped: new Set(), hosts: new Map()};
 	const movesOf = (effects: readonly Effect[], isStart: boolean): readonly GuestMove[] =>
 		effects
@@ -39,7 +39,7 @@ export function followGuestsByHand(network: Network): (event: Happening) => Gues
 			.filter(({from, to}) => from !== to);
 	return event => {
 		if (event.kind === 'device') {
-			idle[event.state === 'running' ? 'delete' : 'add'](event.device);
+			downDevices[event.state === 'running' ? 'delete' : 'add'](event.device);
 		}
 		if (event.kind !== 'fault') {
 			return state;
@@ -50,7 +50,7 @@ export function followGuestsByHand(network: Network): (event: Happening) => Gues
 		if (!effects.some(isAboutGuests)) {
 			return state;
 		}
-		const broken = {effects: [...faults.values()].flat(), devices: [...idle]};
+		const broken = {effects: [...faults.values()].flat(), devices: [...downDevices]};
 		const moves = movesOf(effects, isStart).map(move => ({
 			...move,
 			reach: reachOf(network, move, broken),

@@ -122,7 +122,7 @@ function crippledCables(network: Network, effects: readonly Effect[]): readonly 
 	];
 }
 
-/** A tunnel may be relayed around a lost route, but not around a firewall rule for the addresses in it. */
+/** Whether a lost route (`part`) or a firewall rule (`drop`) keeps the two apart. A tunnel may be relayed around the first, but not around the second. */
 function separates(effect: Effect, pair: EndPair, isTunnelled: boolean): boolean {
 	if (!('servers' in effect) || !pair.every(({device}) => effect.servers.includes(device))) {
 		return false;

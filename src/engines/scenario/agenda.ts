@@ -82,6 +82,7 @@ export function createAgenda(engine: Engine): Agenda {
 		if (due.healAtMs <= due.turnAtMs) {
 			await heal(due.fault.id);
 		} else if (active.has(due.fault.id)) {
+			// A fault with a rhythm comes back after its pause, in which `appliedAs` is `null`, or begins the next pause.
 			await (due.appliedAs === null ? apply(due) : lift(due));
 		}
 	};
@@ -201,7 +202,7 @@ function enacting(engine: Engine, onEnacted: () => void) {
 
 const isFault = ({isBoot}: Active): boolean => isBoot !== true;
 
-/** A device that has kept running on its other power supply needs no boot. */
+/** Returns an entry for each device that stays down to boot once this fault has ended. One that kept running on its other power supply gets none. */
 function bootsAfter(
 	{fault}: Active,
 	active: ReadonlyMap<string, Active>,

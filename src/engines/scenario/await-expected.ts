@@ -45,7 +45,7 @@ type Waiting = {
 type Awaited = Waiting & {
 	readonly lab: ScenarioLab;
 	readonly expectation: Expectation;
-	/** The faults that end by themselves, but not before it is judged. */
+	/** The ids of the faults with a duration that are kept in force until the expectation is judged. */
 	readonly kept: readonly string[];
 };
 
@@ -58,14 +58,14 @@ export async function awaitExpected(
 	const timed = withDeadline(lab, planned);
 	const {claims, withinMs} = timed;
 	const isOfCluster = claims.length === 0 || claims.some(({kind}) => kind !== 'command');
-	const atStep = withOthers(lab, timed);
+	const atStep = withOthersResolved(lab, timed);
 	const about = [...temporaryFaultsOf(lab, atStep), ...[waiting.followsRamp ?? []].flat()];
 	const kept = faultsToKeep(lab, atStep);
 	lab.keep(kept);
 	if (isOfCluster && withinMs === null) {
 		await awaitTemporary(lab, kept, temporary => temporary.isBoot);
 	}
-	const expectation = withOthers(lab, timed);
+	const expectation = withOthersResolved(lab, timed);
 	lab.reached.set(planned, expectation);
 	const awaited = {...waiting, lab, expectation, kept};
 	// The history shows afterwards when the cluster was in which state, but not what a command would have answered.
@@ -155,7 +155,7 @@ async function askCommands(awaited: Awaited): Promise<void> {
 	lab.keep(kept);
 }
 
-const withOthers = (lab: ScenarioLab, planned: Expectation): Expectation => ({
+const withOthersResolved = (lab: ScenarioLab, planned: Expectation): Expectation => ({
 	...planned,
 	claims: planned.claims.flatMap(claim => withoutHit(lab, claim) ?? []),
 });

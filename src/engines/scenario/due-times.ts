@@ -83,6 +83,7 @@ function hasAnotherTurn(entry: Active): boolean {
 	return Math.floor(lastMomentOf(entry) + offMs + onMs) <= entry.healAtMs;
 }
 
+/** When the fault is next due to end or to pause. In a pause, that is the end of its next time in force, or `Infinity` if none comes. */
 function lastMomentOf({fault, appliedAs, healAtMs, turnAtMs}: Active): number {
 	if (appliedAs !== null) {
 		return Math.min(healAtMs, turnAtMs);

@@ -16,7 +16,10 @@ export function temporaryFaultsOf(lab: ScenarioLab, {claims}: Expectation): read
 		.map(({fault}) => fault.id);
 }
 
-/** Whether an expectation without `within` waits for the end of this fault or boot. In version 1, it does for any node that `quorate` names. */
+/**
+ * Whether an expectation without `within` waits for the end of this fault or boot. In version 2, which `isAboutActiveFaults` marks, it
+ * waits only for the restart of a node that it needs. In version 1, it waits for any node that `quorate` names.
+ */
 export function isAwaited(
 	lab: ScenarioLab,
 	temporary: Temporary,
@@ -64,11 +67,13 @@ export function faultsToKeep(lab: ScenarioLab, expectation: Expectation): readon
 	if (claims.some(claim => claim.kind === 'command' && claim.way === 'once')) {
 		return lab.overdue();
 	}
-	const timesFlap =
+	const measuresDuringFlap =
 		claims.some(({kind}) => kind === 'round-trip') &&
 		lab.activeFaults().some(({rhythm}) => rhythm !== undefined);
 	const keeps =
-		withinMs === null || timesFlap || claims.some(claim => describesOutage(lab.network, claim));
+		withinMs === null ||
+		measuresDuringFlap ||
+		claims.some(claim => describesOutage(lab.network, claim));
 	return isAboutActiveFaults === true && keeps ? temporaryFaultsOf(lab, expectation) : [];
 }
 

@@ -48,6 +48,7 @@ export function voteObserver(
 	const {engine, files} = lab;
 	const hasQdevice = files !== null && clusterIn(files.shared).qdevice !== null;
 	const isWatched = claims.some(({kind}) => kind === 'links');
+	// `lackedVoteMs` is set only in a run that has a deadline for `links`.
 	if (!hasQdevice || (!isWatched && lab.lackedVoteMs === undefined)) {
 		return null;
 	}

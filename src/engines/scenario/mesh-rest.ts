@@ -24,6 +24,7 @@ type State = {
 
 /** Tracks the meshes while a history grows. Each call reads only the new events. */
 export function watchMeshes({overlays}: Pick<Network, 'overlays'>): MeshWatch {
+	// A relaying mesh is an overlay in which several members forward packets for the others.
 	const meshes = overlays.filter(({relays}) => relays.length > 1);
 	const ids = new Set<string>(meshes.map(({id}) => id));
 	const state: State = {up: new Set(), gone: new Set(), faults: new Map()};
@@ -72,14 +73,14 @@ function isNoticed(mesh: Overlay, {up, gone, faults}: State): boolean {
 	const {id, members, tunnels} = mesh;
 	const lives = (device: DeviceId): boolean =>
 		!gone.has(device) && !gone.has(`${device} overlay:${id}`);
-	const isPower = (effect: Effect): boolean =>
+	const isKillOrStop = (effect: Effect): boolean =>
 		(effect.kind === 'device' || effect.kind === 'daemon') &&
 		effect.action !== 'freeze' &&
 		members.some(({device}) => device === effect.device);
-	const isTrue = (node: DeviceId, peer: DeviceId): boolean =>
+	const reportsCorrectly = (node: DeviceId, peer: DeviceId): boolean =>
 		!lives(node) || up.has(connectionKey(id, node, peer)) === lives(peer);
 	return (
-		[...faults.values()].flat().every(isPower) &&
-		tunnels.every(({a, b}) => isTrue(a, b) && isTrue(b, a))
+		[...faults.values()].flat().every(isKillOrStop) &&
+		tunnels.every(({a, b}) => reportsCorrectly(a, b) && reportsCorrectly(b, a))
 	);
 }

@@ -40,7 +40,7 @@ const NEED_CHECKS: readonly ((needs: Needs, network: Network) => string | null)[
 			: null,
 ];
 
-/** Blocked multicast would also put a virtual IP on two servers, which says nothing about the tunnel. */
+/** Whether corosync runs over a tunnel that carries multicast, and there is no virtual IP, which blocked multicast would put on two servers. */
 function hasMulticastTunnel({cluster, overlays, workload}: Network): boolean {
 	const isRing = (id: string): boolean => cluster?.rings.some(({over}) => over === id) === true;
 	return (

@@ -207,6 +207,7 @@ function serversIn(
 	];
 }
 
+/** Lists the fault targets that only `others` names. The driver takes them out of the claim if a fault still hits them at the step. */
 function pendingOthers(selectors: readonly string[], aim: ExpectedAim): Pick<Claim, 'unlessHit'> {
 	if (!aim.waitsForStep || !selectors.includes(OTHERS)) {
 		return {};

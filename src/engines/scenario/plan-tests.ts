@@ -25,6 +25,7 @@ export function planNamed(
 	options: TestOptions,
 ): readonly PlannedRun[] {
 	const {network, seed} = options;
+	// This is called only for its errors.
 	planRuns(scenarios, {network, seed, areNamed: true});
 	// A user's scenario that expects nothing asks for a verdict, and the shipped ones beside it then count towards that.
 	const wantsVerdict = scenarios.some(
@@ -127,7 +128,7 @@ function inTurn(
 	return [{...last, id: name, title, tags, steps}, ...plans.filter(plan => !turns.includes(plan))];
 }
 
-/** A wait at the top of a turn is for the recovery from the turn before it. */
+/** Marks the first step that is no wait as the start of a turn, which is the pass for one target. A wait before it is for the previous turn's recovery. */
 function withBegin(steps: readonly PlannedStep[]): readonly PlannedStep[] {
 	const first = steps.find(({kind}) => kind !== 'wait');
 	return steps.map(step => (step === first ? {...step, beginsTurn: true} : step));

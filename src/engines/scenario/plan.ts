@@ -171,6 +171,7 @@ function planRun(aim: Aim): PlannedRun {
 	}
 }
 
+/** A run without steps. With a `refusal` of `null`, it is the base that `planRun` fills in. */
 function refusedRun(scenario: Scenario, refusal: string | null): PlannedRun {
 	const {name, title, tags, recovery, schemaVersion} = scenario;
 	return {
@@ -240,6 +241,7 @@ function planRampStep(step: Extract<Step, {kind: 'ramp'}>, index: number, aim: A
 }
 
 function changesOf(steps: readonly PlannedStep[], aim: Aim): PlannedChanges {
+	// `configBefore` is no step. This stand-in only gives its errors a path.
 	const head = {kind: 'heal', id: '', atMs: null, afterMs: 0, path: ['configBefore']} as const;
 	const cluster = changeableCluster(aim);
 	const before = editOf(aim.scenario.configBefore ?? {}, head, aim);

@@ -47,7 +47,7 @@ export async function untilSettled(
 ): Promise<'met' | 'limit'> {
 	const quiet = wait.ignoresTimers === true ? {...watched, timersEndMs: () => 0} : watched;
 	const settle = () => untilUnstuck(quiet, wait, limitMs);
-	const outcome = await (isPatient(wait) && limitMs > 0
+	const outcome = await (outlastsTimers(wait) && limitMs > 0
 		? quiet.migrations.outlast(settle, wait.untilMs)
 		: settle());
 	const goesOn =
@@ -62,7 +62,7 @@ const cutLimitMs = ({engine}: Quiet, {untilMs = Infinity}: QuietWait, limitMs: n
 /** The longest wait for a stuck ring to fall apart or recover. With corosync 3 and its default timers, that takes minutes. */
 const STUCK_MS_MAX = 15 * 60_000;
 
-const isPatient = (wait: QuietWait): boolean =>
+const outlastsTimers = (wait: QuietWait): boolean =>
 	(wait.outlastsRetransmits ?? wait.endsIfFlapping) === true;
 
 async function untilUnstuck(
@@ -71,7 +71,7 @@ async function untilUnstuck(
 	limitMs: number,
 ): Promise<'met' | 'limit'> {
 	const {history, nowMs} = quiet.engine;
-	const outlasts = isPatient(wait) && limitMs > 0;
+	const outlasts = outlastsTimers(wait) && limitMs > 0;
 	const untilMs = Math.min(nowMs() + STUCK_MS_MAX, wait.untilMs ?? Infinity);
 	for (;;) {
 		const [begin, beginMs] = [history().length, nowMs()];
@@ -182,7 +182,7 @@ function isFlapping({history, nowMs}: Engine, fromMs: number): boolean {
 	return [...counts.values()].some(count => count > MEMBERSHIPS_MAX);
 }
 
-const NEWS: readonly HistoryEvent['kind'][] = [
+const CHANGE_KINDS: readonly HistoryEvent['kind'][] = [
 	'fault',
 	'device',
 	'daemon',
@@ -198,7 +198,9 @@ const NEWS: readonly HistoryEvent['kind'][] = [
 /** Returns the time of the last change that the cluster may still be reacting to. */
 function lastChangeMs({engine, agenda, meshes, usesMulticast}: Quiet): number {
 	const history = engine.history();
-	const index = history.findLastIndex(event => NEWS.includes(event.kind) || meshes.isNews(event));
+	const index = history.findLastIndex(
+		event => CHANGE_KINDS.includes(event.kind) || meshes.isNews(event),
+	);
 	const block = usesMulticast ? history.findLast(startsMulticastBlock) : undefined;
 	return Math.max(
 		history[index]?.atMs ?? 0,
@@ -209,7 +211,10 @@ function lastChangeMs({engine, agenda, meshes, usesMulticast}: Quiet): number {
 	);
 }
 
-/** A node that lost its token and forms no membership logs nothing. It gets a second quiet time, within which it counts as stuck. */
+/**
+ * Returns when a second quiet time began for a node that lost its token and has formed no membership, or 0 if there is none. Such a
+ * node logs nothing, and is recorded as stuck within that time.
+ */
 function formingMs({history, nowMs}: Engine, quietMs: number): number {
 	const lostMs = formingSinceMs(history(), nowMs() - 2 * quietMs);
 	return lostMs !== null && lostMs + quietMs <= nowMs() ? lostMs + quietMs : 0;

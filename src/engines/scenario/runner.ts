@@ -150,7 +150,7 @@ async function perform(
 ): Promise<Ending> {
 	const {lab} = session;
 	lab.awaitsResetNodes = isJudged(plan);
-	lab.lackedVoteMs = plannedExpectationsOf(plan).some(timesLinks) ? 0 : undefined;
+	lab.lackedVoteMs = plannedExpectationsOf(plan).some(hasLinksDeadline) ? 0 : undefined;
 	await lab.probe({kind: 'quorum'});
 	lab.retellWorkload();
 	const started = await inPhase(lab, 'bring-up', () => prepare(plan, session));
@@ -241,7 +241,7 @@ async function prepare(plan: PlannedRun, session: Session): Promise<Set<DeviceId
 const isHarmless = (step: PlannedStep): boolean =>
 	!STEP_KINDS[step.kind].mayHarm || (step.kind === 'fault' && step.fault.fault === 'load');
 
-const timesLinks = ({withinMs, claims}: Expectation): boolean =>
+const hasLinksDeadline = ({withinMs, claims}: Expectation): boolean =>
 	withinMs !== null && claims.some(({kind}) => kind === 'links');
 
 const isJudged = (plan: PlannedRun): boolean =>

@@ -30,7 +30,7 @@ export type Scenario = {
 	/** The steps in order. A top-level `expect` becomes the last step. */
 	readonly steps: readonly Step[];
 	readonly expectAfterRepair: Expected | null;
-	/** The user's services. The file's path already leads from where the scenario's own does. */
+	/** The user's services. `file` is already resolved from the scenario's folder. */
 	readonly compose?: {
 		readonly file: string;
 		readonly side?: ComparedSide;
@@ -52,9 +52,9 @@ export type Scenario = {
 	readonly isShipped?: true;
 	/** The argument of `--scenario` that selects this scenario. The default is its name. */
 	readonly source?: string | undefined;
-	/** Finds the position of a value in the scenario's file. */
 	/** Whether the steps come one by one from a test or the shell, so that messages give no place in a file. */
 	readonly isStepwise?: true;
+	/** Finds the position of a value in the scenario's file. */
 	readonly placeOf: PlaceOf;
 };
 

@@ -11,5 +11,5 @@ export const asSaved = ({text, network}: Design): Design => ({
 
 const fileOf = ({name}: Network): string => `${name}.yaml`;
 
-/** A repair is looked up by the network that was forecast, so each gets only one copy. */
+/** This is memoized, because a repair is looked up by the very network object that was forecast. */
 const renamed = memoize((network: Network): Network => ({...network, file: fileOf(network)}));

@@ -62,13 +62,16 @@ export function changeGuests(
 			keepToReplicas(spec, guest);
 		}
 		if (added !== null) {
-			store(spec, guest, added.name);
+			moveDisks(spec, guest, added.name);
 		}
 	}
 	const {sanlock, fencing} = spec.stack;
-	const forLocks = [sanlock?.storage, ...DISK_KINDS.map(kind => `${kind}:${fencing?.disk ?? ''}`)];
+	const usedForLocking = [
+		sanlock?.storage,
+		...DISK_KINDS.map(kind => `${kind}:${fencing?.disk ?? ''}`),
+	];
 	const unused = used.filter(
-		storage => usersOf(spec, storage).length === 0 && !forLocks.includes(storage),
+		storage => usersOf(spec, storage).length === 0 && !usedForLocking.includes(storage),
 	);
 	return [added?.note, ...unused.map(storage => removeStorage(spec, storage))].join(' ').trim();
 }
@@ -105,7 +108,7 @@ function replaceReplica(guest: ServiceSpec, node: string | undefined): void {
 		drop(guest, 'replication');
 	} else {
 		guest.replication = {...guest.replication, to: [node]};
-		allow(guest, node);
+		addToGroup(guest, node);
 	}
 }
 
@@ -127,10 +130,10 @@ function move(guest: ServiceSpec, server: string): void {
 		guest.replication.to = replicasOf(guest).map(to => (to === server ? guest.server : to));
 	}
 	guest.server = server;
-	allow(guest, server);
+	addToGroup(guest, server);
 }
 
-function allow(guest: ServiceSpec, server: string): void {
+function addToGroup(guest: ServiceSpec, server: string): void {
 	const {group} = guest;
 	if (group !== undefined && !groupOf(guest).includes(server)) {
 		guest.group = Array.isArray(group)
@@ -139,10 +142,12 @@ function allow(guest: ServiceSpec, server: string): void {
 	}
 }
 
-function store(spec: DesignSpec, guest: ServiceSpec, storage: string): void {
+/** `zfs` is no storage of the design. It stands for local disks with `replication`. */
+function moveDisks(spec: DesignSpec, guest: ServiceSpec, storage: string): void {
 	if (storage === 'zfs' && guest.replication !== undefined) {
 		return;
 	}
+	// A group of just the guest's node and its replicas is the one from `keepToReplicas`, and goes with the replication.
 	if (
 		guest.replication !== undefined &&
 		groupOf(guest).join() === [guest.server, ...replicasOf(guest)].join()

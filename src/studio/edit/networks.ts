@@ -33,7 +33,7 @@ export type CableChoice = {
 
 export type NewCableEnds = {readonly server: string; readonly to: string};
 
-/** The ports of a controller are paths of their own, and are never bonded. */
+/** Returns at most one choice for each subnet. The ports of an array's controller are paths of their own, and are never bonded. */
 function choicesIn(
 	spec: DesignSpec,
 	{server, to}: NewCableEnds,
@@ -45,9 +45,9 @@ function choicesIn(
 			const onServer = found.filter(entry => entry.server === server);
 			const peer =
 				found.find(({lead}) => lead?.to === to) ?? found.findLast(({lead}) => lead !== null);
-			const loose = onServer.find(({lead}) => lead === null);
-			if (loose !== undefined) {
-				return [{subnet, way: 'plug', like: {...loose, lead: peer?.lead ?? null}}];
+			const uncabled = onServer.find(({lead}) => lead === null);
+			if (uncabled !== undefined) {
+				return [{subnet, way: 'plug', like: {...uncabled, lead: peer?.lead ?? null}}];
 			}
 			if (onServer[0] !== undefined && !isController) {
 				return [{subnet, way: 'bond', like: onServer[0]}];

@@ -11,10 +11,12 @@ type TypedPrice = {
 	readonly currency: string;
 };
 
+/** The equal parts. A place is an entry of the design that may hold a part's price, written as `SECTION.NAME`, such as `servers.node1`. */
 type Pieces = readonly {readonly places: readonly string[]}[];
 
-const A_MONTH = /\s*(?:(?:\/|per |a )\s*mo(?:nth)?|monthly)$/i;
-const RENTED_SECTIONS: ReadonlySet<string> = new Set(['servers', 'uplinks', 'cables']);
+/** Matches the end of `89 a month`, `89 per month`, `89/mo` and `89 monthly`. */
+const MONTHLY_SUFFIX = /\s*(?:(?:\/|per |a )\s*mo(?:nth)?|monthly)$/i;
+const RENTABLE_SECTIONS: ReadonlySet<string> = new Set(['servers', 'uplinks', 'cables']);
 
 /**
  * The text is a purchase price, a rent such as `89 a month`, or both with a `+` between them.
@@ -27,11 +29,11 @@ export function priceEdit(
 ): StudioEdit {
 	const terms = text === '' ? [] : text.split('+').map(term => term.trim());
 	const [price, ...morePrices] = terms
-		.filter(term => !A_MONTH.test(term))
+		.filter(term => !MONTHLY_SUFFIX.test(term))
 		.map(term => readAmount(term, currency));
 	const [rent, ...moreRents] = terms
-		.filter(term => A_MONTH.test(term))
-		.map(term => readAmount(term.replace(A_MONTH, ''), currency));
+		.filter(term => MONTHLY_SUFFIX.test(term))
+		.map(term => readAmount(term.replace(MONTHLY_SUFFIX, ''), currency));
 	if (morePrices.length + moreRents.length > 0) {
 		refuseEdit(
 			'Write one purchase price and one monthly price at most, such as `500 + 89 a month`.',
@@ -42,10 +44,11 @@ export function priceEdit(
 	}
 	const sections = new Map<string, unknown>(Object.entries(spec));
 	const settings = pieces.flatMap(({places}) => {
+		// A place whose entry the design does not have is left out, so that setting a price adds no entry.
 		const paths = places
 			.map(place => place.split('.'))
 			.filter(([section = '', name = '']) => Object.hasOwn(sections.get(section) ?? {}, name));
-		const rentable = paths.filter(([section = '']) => RENTED_SECTIONS.has(section));
+		const rentable = paths.filter(([section = '']) => RENTABLE_SECTIONS.has(section));
 		if (rent !== undefined && rentable.length === 0) {
 			refuseEdit(
 				'Only servers, uplinks and cables can have a monthly price. Write what it costs to buy.',
@@ -59,20 +62,21 @@ export function priceEdit(
 	return {kind: 'set', settings};
 }
 
+/** Reads one price, and gives a bare number the currency. `9.800` is refused with its own hint, since its dot could mean either. */
 function readAmount(text: string, currency: string) {
 	const written = /^[\d\s.,'’]+$/.test(text) ? `${text} ${currency}` : text;
-	const [, thousands, rest] = /^\D*(\d{1,3})\.(\d{3})\D*$/.exec(text) ?? [];
+	const [, thousands, afterDot] = /^\D*(\d{1,3})\.(\d{3})\D*$/.exec(text) ?? [];
 	return (
 		parsePrice(written) ??
 		parsePrice(written.toUpperCase()) ??
 		refuseEdit(
 			thousands === undefined
 				? 'This is not a price. Write it like `9800`, `9800 USD` or `89 a month`.'
-				: `The dot could be a decimal point. For thousands, write \`${thousands}${rest}\`.`,
+				: `The dot could be a decimal point. For thousands, write \`${thousands}${afterDot}\`.`,
 		)
 	);
 }
 
-/** A part with several places, such as an array and its controllers, has its whole price at the first. */
+/** Sets `key` at the first path, and removes it at the others. A part with several places, such as an array, has its whole price at the first. */
 const setAtFirst = (paths: readonly (readonly string[])[], key: string, value: unknown) =>
 	paths.map((path, index) => ({path: [...path, key], value: index === 0 ? value : undefined}));

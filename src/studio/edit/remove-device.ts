@@ -69,9 +69,9 @@ function providersOfFirewall(spec: DesignSpec, id: string): readonly string[] {
 /** Removes an array with its controllers, and with the disks and shares that it holds unless its mirror goes on serving them. */
 export function removeArray(spec: DesignSpec, name: string): string {
 	const {controllers, mirror} = entryOf(spec.arrays, name);
-	const [preferred] =
+	const [mirroredArray] =
 		Object.entries(spec.arrays ?? {}).find(([, other]) => other.mirror?.with === name) ?? [];
-	const partner = mirror?.with ?? preferred;
+	const partner = mirror?.with ?? mirroredArray;
 	const notes = writtenStores(spec)
 		.filter(({holders}) => holders.includes(name))
 		.map(({kind, store}) => {
@@ -86,7 +86,7 @@ export function removeArray(spec: DesignSpec, name: string): string {
 		});
 	const names = Object.keys(controllers);
 	withControllersAsServers(spec, () => names.forEach(controller => removeDevice(spec, controller)));
-	drop(spec.arrays?.[preferred ?? ''], 'mirror');
+	drop(spec.arrays?.[mirroredArray ?? ''], 'mirror');
 	drop(spec.arrays, name);
 	drop(spec.requirements?.accept, `shared-risk:${chassisName(name)}`);
 	return [`Removed ${name}.`, ...notes].join(' ');

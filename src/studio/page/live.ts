@@ -43,6 +43,7 @@ export function actInLab(step: Click['step']): void {
 	void post({step});
 }
 
+/** A body with `design` starts the lab, one with `step` breaks or repairs a part, and an empty one ends the lab. */
 async function post(body: object): Promise<void> {
 	await fetch('live', {method: 'POST', body: JSON.stringify(body)});
 }

@@ -16,6 +16,7 @@ const say = (reply: ProverReply): void => {
 
 let last: {readonly design: string; readonly proof: Proof} | null = null;
 
+/** The title of the scenario that the page shows as running, and the one before it. */
 let titles = {shown: '', before: ''};
 
 function onProgress(progress: Progress): void {
@@ -31,7 +32,7 @@ function onProgress(progress: Progress): void {
 	}
 }
 
-async function obey({kind, design, file}: ProverRequest): Promise<void> {
+async function handleRequest({kind, design, file}: ProverRequest): Promise<void> {
 	if (kind === 'advise') {
 		const {advice, changedTexts} = await advise(design, {file, onProgress});
 		const before = specOf(design);
@@ -50,5 +51,7 @@ async function obey({kind, design, file}: ProverRequest): Promise<void> {
 }
 
 addEventListener('message', ({data}: MessageEvent<ProverRequest>) => {
-	obey(data).catch((error: unknown) => say({kind: 'failed', message: formatErrorForPage(error)}));
+	handleRequest(data).catch((error: unknown) =>
+		say({kind: 'failed', message: formatErrorForPage(error)}),
+	);
 });

@@ -52,6 +52,7 @@ export function lookBack(atMs: number): void {
 	keepPace();
 }
 
+/** Goes back to -1 ms, so that even a click at the time 0 is dropped. */
 export function rewindToStart(): void {
 	store.pastMs.value = null;
 	sendToWorker({kind: 'back', atMs: -1});

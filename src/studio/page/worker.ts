@@ -55,12 +55,12 @@ async function handleRequest(request: Request): Promise<void> {
 		case 'afresh':
 		case 'back':
 			if (stage !== null) {
-				await obeyOn(stage, request);
+				await handleRunRequest(stage, request);
 			}
 	}
 }
 
-async function obeyOn(
+async function handleRunRequest(
 	shown: Stage,
 	request: Request & {readonly kind: 'act' | 'back' | 'afresh'},
 ): Promise<void> {
@@ -173,7 +173,7 @@ addEventListener('message', ({data}: MessageEvent<Request>) => {
 	wake();
 });
 
-async function live(): Promise<never> {
+async function mainLoop(): Promise<never> {
 	let lastMs = performance.now();
 	for (;;) {
 		const beganMs = performance.now();
@@ -227,4 +227,4 @@ function complain(error: unknown): void {
 	say({kind: 'failed', message: formatErrorForPage(error)});
 }
 
-void live();
+void mainLoop();

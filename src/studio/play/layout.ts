@@ -35,6 +35,7 @@ export type Room = {readonly width: number; readonly height: number};
 
 export const isNarrow = ({width}: Room): boolean => width <= NARROW_PX_MAX;
 
+/** The grid of guests in a server's box. `aRow` is the number of guests in each row. */
 type Seats = {readonly rows: number; readonly aRow: number};
 
 export type PageLayout = {
@@ -88,8 +89,10 @@ function seatsOf(network: Network, widthPx: number): Seats {
 		...[...groupBy(services, ({server}) => server).values()].map(({length}) => length),
 	);
 	const rows = Math.ceil(Math.min(services.length, 2 * most) / aRow);
-	const isCounted = most > ROWS_MAX * aRow || network.devices.length > 16;
-	return isCounted ? {rows: Math.min(1, rows), aRow: 1} : {rows: Math.min(ROWS_MAX, rows), aRow};
+	const showsCountOnly = most > ROWS_MAX * aRow || network.devices.length > 16;
+	return showsCountOnly
+		? {rows: Math.min(1, rows), aRow: 1}
+		: {rows: Math.min(ROWS_MAX, rows), aRow};
 }
 
 const hasSmallBoxes = ({devices}: Network, widthPx: number): boolean =>

@@ -19,14 +19,14 @@ export type TokenHop = {
 export function tokenRounds(network: Network, {moment}: Scene): readonly (readonly TokenHop[])[] {
 	const members = network.cluster?.members ?? [];
 	const groups = new Map<string, readonly number[]>();
-	for (const {state, members: company} of moment.nodes) {
-		if (state === 'running' && company.length > 1) {
-			groups.set(company.join(' '), company);
+	for (const {state, members: nodeids} of moment.nodes) {
+		if (state === 'running' && nodeids.length > 1) {
+			groups.set(nodeids.join(' '), nodeids);
 		}
 	}
 	const gone = followRemoval(network)(moment);
-	return [...groups.values()].map(company => {
-		const nodes = members.filter(({nodeid}) => company.includes(nodeid)).map(({device}) => device);
+	return [...groups.values()].map(nodeids => {
+		const nodes = members.filter(({nodeid}) => nodeids.includes(nodeid)).map(({device}) => device);
 		return nodes.map((from, index) => {
 			const to = nodes[(index + 1) % nodes.length] ?? from;
 			return {from, cables: cablesBetween(network, {from, to}, gone)};

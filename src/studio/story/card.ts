@@ -28,10 +28,10 @@ export type Now = {
 export function deviceCard(network: Network, device: Device, now: Now): NodeCard {
 	const {moment, resetting} = now.scene;
 	const kind = kindWord(network, device);
-	const card: MakeCard = (tone, word, spoken = word) => ({
+	const card: MakeCard = (tone, word, accessibleText = word) => ({
 		tone,
 		word,
-		name: `${kind} ${device.id}: ${spoken}`,
+		name: `${kind} ${device.id}: ${accessibleText}`,
 		resetInMs: null,
 	});
 	const power = moment.devices[network.devices.indexOf(device)] ?? 'running';
@@ -91,7 +91,7 @@ function designWord(device: Device): string | undefined {
 	return device.role === 'arbiter' ? 'QDevice' : main?.addresses[0]?.address;
 }
 
-type MakeCard = (tone: CardTone, word: string, spoken?: string) => NodeCard;
+type MakeCard = (tone: CardTone, word: string, accessibleText?: string) => NodeCard;
 
 /** Describes a QDevice that some nodes do not reach. It still votes for the others, once they have formed a cluster of their own. */
 function qdeviceCard(network: Network, {moment, withoutQdevice}: Scene, card: MakeCard): NodeCard {

@@ -39,10 +39,10 @@ export function describeScene(network: Network, now: Now): SceneHeadline {
 		...lacking,
 		...awayText(now, away),
 	];
-	return {tone: isUseful(now, cards) ? 'wait' : 'bad', text: sentences.join(' ')};
+	return {tone: stillServes(now, cards) ? 'wait' : 'bad', text: sentences.join(' ')};
 }
 
-function isUseful({scene}: Now, cards: readonly {readonly card: NodeCard}[]): boolean {
+function stillServes({scene}: Now, cards: readonly {readonly card: NodeCard}[]): boolean {
 	const {guests, outOfReach} = scene;
 	if (
 		guests.length > 0 &&

@@ -41,6 +41,7 @@ export function memberSentence(
 				text: `${who} ${isAlone ? 'is alone' : 'see only each other'}: ${minority(network, nodeids)}${describeQuorumLoss(network)}`,
 				...(isAlone && {many: `nodes are alone, without quorum${describeQuorumLoss(network)}`}),
 				tone: 'bad',
+				// A bare full stop means that no watchdog resets the node.
 				source: describeQuorumLoss(network) === '.' ? 'quorum' : 'fencing',
 			};
 }

@@ -56,7 +56,7 @@ export function createNarrator(network: Network): Narrator {
 
 	return {
 		see: event =>
-			[ofHands(network, event), ofCluster(event), ...parts.map(part => part(event))]
+			[ofFaults(network, event), ofCluster(event), ...parts.map(part => part(event))]
 				.flat()
 				.map((sentence, index) => ({
 					...sentence,
@@ -66,6 +66,6 @@ export function createNarrator(network: Network): Narrator {
 	};
 }
 
-function ofHands(network: Network, event: HistoryEvent): readonly StorySentence[] {
+function ofFaults(network: Network, event: HistoryEvent): readonly StorySentence[] {
 	return event.kind === 'fault' ? [faultSentence(network, event)] : [];
 }

@@ -21,12 +21,12 @@ export type EntryReader = {
 };
 
 type Fields = Map<string, string>;
-type Begun = {
+type OpenEntry = {
 	readonly line: number;
 	readonly fields: Fields;
 	/** As it stands in the head of a verbose entry. */
 	readonly stamp: string | null;
-	/** A field that is written as its length, in eight bytes, and its bytes. */
+	/** The name of a field whose value is on the next line, after its length in eight bytes. */
 	binary: string | null;
 };
 
@@ -37,15 +37,15 @@ const RECORD = '\u001E';
 const JSON_BEGIN = /^(?:data: )?(?=\{)/;
 
 export function entryReader(emit: Emit): EntryReader {
-	let begun: Begun | null = null;
+	let openEntry: OpenEntry | null = null;
 	let pretty: string[] | null = null;
 	const end = (): void => {
-		if (begun !== null) {
-			emitFields(begun.fields, begun, emit);
-			begun = null;
+		if (openEntry !== null) {
+			emitFields(openEntry.fields, openEntry, emit);
+			openEntry = null;
 		}
 	};
-	const readField = (text: string, entry: Begun): boolean => {
+	const readField = (text: string, entry: OpenEntry): boolean => {
 		if (entry.binary !== null) {
 			entry.fields.set(entry.binary, text.slice(8));
 			entry.binary = null;
@@ -75,13 +75,13 @@ export function entryReader(emit: Emit): EntryReader {
 		if (readPretty(text, line)) {
 			return;
 		}
-		if (begun !== null && readField(text, begun)) {
+		if (openEntry !== null && readField(text, openEntry)) {
 			return;
 		}
 		end();
 		const stamp = text.endsWith(']') ? HEAD.exec(text)?.[1] : undefined;
 		if (stamp !== undefined || text.startsWith('__CURSOR=')) {
-			begun = {line, fields: new Map(), stamp: stamp ?? null, binary: null};
+			openEntry = {line, fields: new Map(), stamp: stamp ?? null, binary: null};
 		} else if (text === '{') {
 			pretty = [text];
 		} else if (JSON_BEGIN.test(text)) {
@@ -127,8 +127,8 @@ function emitFields(
 	}
 	const host = fields.get('_HOSTNAME');
 	const pid = fields.get('_PID') ?? fields.get('SYSLOG_PID');
-	const speaker = `${programOf(fields).replaceAll(' ', '-')}${pid === undefined ? '' : `[${pid}]`}`;
-	emit(`${at} ${host === undefined ? '' : `${host} `}${speaker}: ${message}`, line);
+	const syslogTag = `${programOf(fields).replaceAll(' ', '-')}${pid === undefined ? '' : `[${pid}]`}`;
+	emit(`${at} ${host === undefined ? '' : `${host} `}${syslogTag}: ${message}`, line);
 }
 
 const programOf = (fields: Fields): string =>

@@ -1,4 +1,4 @@
-/** From the best to the least: a log without any times has its lines counted. */
+/** What a log's times can count from, the most informative first. With `first-line` it has no times, and its lines are counted. */
 export const SINCE = ['epoch', 'midnight', 'boot', 'first-line'] as const;
 export type Since = (typeof SINCE)[number];
 

@@ -30,7 +30,7 @@ export function lineReader(nowUnixMs: number): ReadLine {
 		if (found === null) {
 			return null;
 		}
-		const {stamped, spoken} = found;
+		const {stamped, spoken: parsed} = found;
 		const {zoneMinutes, since} = stamped;
 		let {unixMs} = stamped;
 		if (since === 'midnight') {
@@ -38,7 +38,7 @@ export function lineReader(nowUnixMs: number): ReadLine {
 			beforeMs = unixMs;
 			unixMs += daysMs;
 		}
-		const {host, program, pid, message} = spoken;
+		const {host, program, pid, message} = parsed;
 		return {unixMs, zoneMinutes, since, host, program, pid, message};
 	};
 }
@@ -53,7 +53,7 @@ function stampedIn(
 ): {readonly stamped: Stamped; readonly spoken: ProgramMessage} | null {
 	const read = (text: string) => {
 		const stamped = stampOf(text);
-		return stamped && {stamped, spoken: spokenIn(text.slice(stamped.head.length), stamped)};
+		return stamped && {stamped, spoken: programMessageIn(text.slice(stamped.head.length), stamped)};
 	};
 	const found = read(raw) ?? read(undecorated(raw));
 	if (found !== null || !PREFIX.test(raw)) {
@@ -68,7 +68,7 @@ function stampedIn(
 /** OpenWrt's syslog puts the facility and level where others have the host. */
 const FACILITY = /^(?:kern|daemon|user|local\d)\.(?:emerg|alert|crit|err|warn|notice|info|debug) /;
 
-function spokenIn(afterStamp: string, {isOfDmesg}: Stamped): ProgramMessage {
+function programMessageIn(afterStamp: string, {isOfDmesg}: Stamped): ProgramMessage {
 	const rest = afterStamp.replace(FACILITY, '');
 	const {host, program, pid, message} = isOfDmesg
 		? kernelOr(rest)
@@ -102,7 +102,7 @@ function stampReader(nowUnixMs: number): (text: string) => Stamped | null {
 	};
 }
 
-/** In a container, Ceph's daemons log under the name of whatever started them. */
+/** Returns the Ceph daemon whose format the message has, or else `program`. In a container, they log under the name of whatever started them. */
 const cephOr = (program: string, message: string): string =>
 	isKnownProgram(program) && program !== 'ceph' && program !== 'ceph-mon'
 		? program
@@ -114,10 +114,11 @@ const cephIn = (rest: string): ProgramMessage | null =>
 		? {host: null, program: 'ceph', pid: null, message: rest}
 		: null;
 
+/** Takes a line after a stamp of dmesg as the kernel's, unless it names a process id or a known program. */
 function kernelOr(rest: string): ProgramMessage {
-	const spoken = speakerOf(rest);
-	return spoken.pid !== null || isKnownProgram(spoken.program)
-		? spoken
+	const parsed = speakerOf(rest);
+	return parsed.pid !== null || isKnownProgram(parsed.program)
+		? parsed
 		: {host: null, program: 'kernel', pid: null, message: rest};
 }
 
@@ -141,13 +142,14 @@ export const undecorated = (text: string): string =>
 			/^(?:&gt;|\^@|<\d{1,3}>|\[code\]|[\s\p{Cc}>|│*`"•#-]|\[(?=\d{4}-|\p{L}{3} +\d\d? \d\d:))+/iu,
 			'',
 		)
+		// `grep` puts the file and the line's number before the stamp, as in `syslog.1:2546:`.
 		.replace(
 			/^(?:[\dA-Z_./-]*[a-z][\w./-]*[:-])?(?:\d+(?:[:\s]\s*|-))?(?=\p{L}{3}\.? +\d|\d{4}-|\[|\d\d:\d\d:\d)/u,
 			'',
 		);
 
 /** Programs whose own log files do not name them in each line. */
-const NAMELESS: readonly (readonly [program: string, words: RegExp])[] = [
+const UNNAMED_PROGRAMS: readonly (readonly [program: string, words: RegExp])[] = [
 	['ceph-mon', /\bmon\.\S+/],
 	...TUNNEL_LOGS.flatMap(({program, ownWords}) =>
 		ownWords === undefined ? [] : [[program, ownWords] as const],
@@ -166,16 +168,17 @@ export function speakerOf(rest: string): ProgramMessage {
 	// BusyBox's syslogd can leave out the host, and its first line would then read as one of a program `started`.
 	return rest.startsWith('syslogd started: ')
 		? {host: null, program: 'syslogd', pid: null, message: rest.slice('syslogd '.length)}
-		: usualSpeakerOf(rest);
+		: parseProgramPrefix(rest);
 }
 
-function usualSpeakerOf(rest: string): ProgramMessage {
+function parseProgramPrefix(rest: string): ProgramMessage {
+	// Matches `pve1 corosync[1234]: `, where the host and the process id may be missing.
 	const usual = /^(?:([\w.-]+(?: +\d+)?) +)?([\w@./-]+)(?:\(pam_\w+\))?(?:\[(\d+)\])?:(?: |$)/.exec(
 		rest,
 	);
 	const [prefix = '', host = null, program = '', pid] = usual ?? [];
 	if (host === null) {
-		const nameless = NAMELESS.find(([name, words]) => name !== program && words.test(rest));
+		const nameless = UNNAMED_PROGRAMS.find(([name, words]) => name !== program && words.test(rest));
 		if (nameless !== undefined) {
 			return {host, program: nameless[0], pid: null, message: rest.trimStart()};
 		}

@@ -38,7 +38,7 @@ function writerOf(message: string): {readonly daemon?: string} {
 	return id === undefined ? {} : {daemon: `osd.${id}`};
 }
 
-const aboutItself = (kind: LogEvent['kind'], message: string, detail?: string): LogEvent => {
+const aboutWritingOsd = (kind: LogEvent['kind'], message: string, detail?: string): LogEvent => {
 	const {daemon} = writerOf(message);
 	return {
 		kind,
@@ -50,6 +50,7 @@ const aboutItself = (kind: LogEvent['kind'], message: string, detail?: string): 
 /** Pings go out at most 6 s apart, so a network whose last answer is this much older failed alone. */
 const ONE_NETWORK_MS = 10_000;
 
+/** Names the network that failed from the times of the last answers on each: `back` is Ceph's cluster network, and `front` its public one. */
 function silentNetwork(back: string, front: string): string {
 	const [backMs = 0, frontMs = 0] = [back, front].map(time =>
 		Date.parse(`${time.replace(' ', 'T')}Z`),
@@ -97,9 +98,9 @@ export const CEPH: readonly Rule[] = [
 	},
 	{
 		pattern: /marked down \d+ > osd_max_markdown_count/,
-		sign: (_, message) => aboutItself('osd-flapped', message),
+		sign: (_, message) => aboutWritingOsd('osd-flapped', message),
 	},
-	{pattern: /state: booting -> active/, sign: (_, message) => aboutItself('osd-up', message)},
+	{pattern: /state: booting -> active/, sign: (_, message) => aboutWritingOsd('osd-up', message)},
 	{pattern: /(osd\.\d+) \S+ boot$/, sign: ([what = '']) => ({kind: 'osd-up', what})},
 	{
 		pattern:
@@ -110,7 +111,7 @@ export const CEPH: readonly Rule[] = [
 		pattern:
 			/(?:bdev|bluestore|bluefs|filestore).*(Input\/output error|_verify_csum bad)|(Unexpected IO error)/,
 		sign: (errors, message) =>
-			aboutItself(
+			aboutWritingOsd(
 				'osd-disk-error',
 				message,
 				errors[0] === '_verify_csum bad' ? 'a checksum error' : 'an I/O error',
@@ -120,7 +121,7 @@ export const CEPH: readonly Rule[] = [
 		pattern:
 			/heartbeat_map is_healthy 'OSD\S* .* had (?:suicide )?timed out|slow operation observed for/,
 		sign: (_, message) =>
-			aboutItself(
+			aboutWritingOsd(
 				'osd-disk-slow',
 				message,
 				message.includes('heartbeat_map') ? 'thread' : undefined,
@@ -130,7 +131,7 @@ export const CEPH: readonly Rule[] = [
 		// This rule comes before the one for an abort, which may have been pasted onto the same line.
 		pattern:
 			/full status failsafe engaged|(?:bluefs|bluestore).*(?:enospc|ENOSPC|No space left)|bluefs _allocate allocation failed/,
-		sign: (_, message) => aboutItself('osd-full', message),
+		sign: (_, message) => aboutWritingOsd('osd-full', message),
 	},
 	{
 		pattern:
@@ -140,7 +141,7 @@ export const CEPH: readonly Rule[] = [
 	{
 		pattern:
 			/ERROR: ((?:osd init failed|unable to open OSD superblock|error (?:opening mon data|creating empty)).{0,120})/,
-		sign: ([detail], message) => aboutItself('ceph-start-failed', message, detail),
+		sign: ([detail], message) => aboutWritingOsd('ceph-start-failed', message, detail),
 	},
 	{
 		pattern: /(mon\.[\w.-]+)@.* reached critical levels of available space/,
@@ -178,7 +179,7 @@ export const CEPH: readonly Rule[] = [
 	{
 		pattern:
 			/osd\.\d+ \d+ get_health_metrics reporting \d+ slow ops|\d+ slow requests?\b|slow request (?:osd_op|[\d.]+ seconds old)/,
-		sign: (_, message) => aboutItself('osd-slow-requests', message),
+		sign: (_, message) => aboutWritingOsd('osd-slow-requests', message),
 	},
 	{
 		pattern: /calling (?:new )?(?:monitor )?election/,
@@ -191,8 +192,8 @@ const UNIT = String.raw`ceph-(?:(osd|mon|mgr|mds)@|[\da-f-]{36}@(osd|mon|mgr|mds
 
 const ofUnit =
 	(kind: LogEvent['kind']) =>
-	([packaged = '', contained = '', id = '']: readonly string[]): LogEvent => {
-		const what = `${packaged}${contained}.${id}`;
+	([packageDaemon = '', cephadmDaemon = '', id = '']: readonly string[]): LogEvent => {
+		const what = `${packageDaemon}${cephadmDaemon}.${id}`;
 		return {kind, what, ...(what.startsWith('osd') && {daemon: what})};
 	};
 

@@ -180,7 +180,7 @@ export type LogEvent = {
 	readonly count?: number;
 };
 
-/** A pattern for a daemon's message, and the events that it stands for. The first rule that matches is used. */
+/** A pattern for a daemon's message, and the events that it stands for. The first rule that matches is used. A group that did not match is `''`. */
 export type Rule = {
 	readonly pattern: RegExp;
 	readonly sign: (

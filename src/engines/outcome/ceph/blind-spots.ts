@@ -31,7 +31,7 @@ export type BlindSpot = {
 	readonly stallMsMax: number;
 };
 
-type Opening = Omit<BlindSpot, 'stallMsMax'> & {
+type OpenSpot = Omit<BlindSpot, 'stallMsMax'> & {
 	/** How long Ceph takes to go on by itself. */
 	readonly failoverMs: number;
 	/** Whether the node goes on where it was as soon as the fault ends. */
@@ -57,12 +57,15 @@ const memoized = memoize((network: Network) =>
 		}
 		const {repairMs} = runTimeline(network, run);
 		const situation = followSituation(network);
-		const open = new Map<string, Opening>();
+		const open = new Map<string, OpenSpot>();
 		const states = new Map<DeviceId, RunState>();
 		const spots: BlindSpot[] = [];
-		const close = (key: string, {failoverMs, isRunning, ...spot}: Opening, atMs: number): void => {
-			const isTimed = isRunning && atMs < repairMs;
-			const resumedMs = isTimed ? 2 * (atMs - spot.fromMs) + FIRST_RETRANSMIT_MS : Infinity;
+		const close = (key: string, {failoverMs, isRunning, ...spot}: OpenSpot, atMs: number): void => {
+			// TCP's pause has been doubling, so its next retransmission may come as long after the spot's end as the spot lasted.
+			const resumesBeforeRepair = isRunning && atMs < repairMs;
+			const resumedMs = resumesBeforeRepair
+				? 2 * (atMs - spot.fromMs) + FIRST_RETRANSMIT_MS
+				: Infinity;
 			spots.push({...spot, stallMsMax: Math.min(failoverMs, resumedMs)});
 			open.delete(key);
 		};
@@ -95,7 +98,7 @@ const memoized = memoize((network: Network) =>
 	}),
 );
 
-type Found = Omit<Opening, 'fromMs' | 'seq'>;
+type Found = Omit<OpenSpot, 'fromMs' | 'seq'>;
 
 function unprovenHosts(network: Network, situation: RunSituation): readonly Found[] {
 	const hasGuest = (node: DeviceId): boolean =>
@@ -117,8 +120,8 @@ function lostOsds(
 	states: ReadonlyMap<DeviceId, RunState>,
 ): readonly Found[] {
 	const {ceph} = network.workload;
-	const isSound = broken.effects.length + broken.devices.length === 0;
-	if (ceph === null || cephPool(network) !== null || isSound) {
+	const isIntact = broken.effects.length + broken.devices.length === 0;
+	if (ceph === null || cephPool(network) !== null || isIntact) {
 		return [];
 	}
 	const hosts = osdHostsOf(network, ceph);

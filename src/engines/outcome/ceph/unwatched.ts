@@ -27,12 +27,12 @@ type CephUsers = {
 /** Returns the monitors that some running node sees in quorum. */
 export function monitorsInQuorum(
 	views: ReadonlyMap<DeviceId, StoreView>,
-	idle: ReadonlySet<DeviceId>,
+	downDevices: ReadonlySet<DeviceId>,
 ): readonly DeviceId[] {
 	const members = [...views].flatMap(([node, view]) =>
-		view.state === 'available' && !idle.has(node) ? view.members : [],
+		view.state === 'available' && !downDevices.has(node) ? view.members : [],
 	);
-	return [...new Set(members)].filter(monitor => !idle.has(monitor)).sort();
+	return [...new Set(members)].filter(monitor => !downDevices.has(monitor)).sort();
 }
 
 /** The servers that hold Ceph's data or may run one of its guests, as far as the design gives them a way to it. */
@@ -75,14 +75,15 @@ function findUsers(network: Network, broken: BrokenParts, quorum: readonly Devic
 	// Monitors that keep their quorum have got around the dead cables between them.
 	const bypassed = new Set<CableId>(unorderedPairs(monitors).flatMap(paths.cablesBetween));
 	const isPowered = (server: DeviceId): boolean => !broken.devices.includes(server);
-	const reach = (node: DeviceId, other: DeviceId, index = 0) => {
-		const ends = index === 0 ? ceph.publicNetwork : ceph.clusterNetwork;
+	// The network with the index 0 is Ceph's public one, and any other is its cluster network.
+	const reach = (node: DeviceId, other: DeviceId, networkIndex = 0) => {
+		const ends = networkIndex === 0 ? ceph.publicNetwork : ceph.clusterNetwork;
 		const [from, to] = [node, other].map(id => ends.find(({device}) => device === id));
 		if (from === undefined || to === undefined || ![node, other].every(isPowered)) {
 			return 'no';
 		}
 		const found = from === to ? 'yes' : paths.reach([from, to], bypassed);
-		const areInQuorum = index === 0 && quorum.includes(node) && quorum.includes(other);
+		const areInQuorum = networkIndex === 0 && quorum.includes(node) && quorum.includes(other);
 		return found === 'unknown' && areInQuorum ? 'yes' : found;
 	};
 	const routedReach = (pair: EndPair) => {
@@ -102,7 +103,7 @@ function findUsers(network: Network, broken: BrokenParts, quorum: readonly Devic
 			runs: server => quorum.includes(server),
 			isQuorate: () => true,
 			hasLink: ({device}) => isPowered(device),
-			connected: (node, other, index) => isEnough(reach(node, other, index)),
+			connected: (node, other, networkIndex) => isEnough(reach(node, other, networkIndex)),
 		});
 		const hasWay = (server: DeviceId): boolean =>
 			devicesOfEnds(ceph.publicNetwork).includes(server) ||

@@ -12,6 +12,7 @@ import {cephClients, cephUsers, monitorsInQuorum} from './unwatched.ts';
 type Views = ReadonlyMap<DeviceId, StoreView>;
 
 type Circumstances = {
+	/** The devices that are off or frozen. */
 	readonly idle: ReadonlySet<DeviceId>;
 	readonly broken: BrokenParts;
 	readonly byHand: GuestsByHand;
@@ -30,6 +31,7 @@ export function withCephViews(
 	state: WorkloadState,
 	{idle, broken, byHand}: Circumstances,
 ): CephViews {
+	// The store `ceph` has the monitors' reports. `CEPH_POOL` has the clients', and exists only where the engine runs OSDs.
 	const reported = state.stores.get('ceph');
 	const pool = state.stores.get(CEPH_POOL);
 	if (reported === undefined && pool === undefined) {
@@ -40,12 +42,12 @@ export function withCephViews(
 		usableStores({...state, stores: new Map(state.stores).set('ceph', monitors)}, idle),
 	);
 	const views = new Map(stores.get('ceph'));
-	const visited = [...byHand.hosts].flatMap(([name, host]) =>
+	const migrationHosts = [...byHand.hosts].flatMap(([name, host]) =>
 		guestNamed(network, name)?.storage === 'ceph' ? host : [],
 	);
-	const unwatched = [...new Set([...views.keys(), ...cephClients(network), ...visited])].filter(
-		node => !idle.has(node) && (pool === undefined || !views.has(node)),
-	);
+	const unwatched = [
+		...new Set([...views.keys(), ...cephClients(network), ...migrationHosts]),
+	].filter(node => !idle.has(node) && (pool === undefined || !views.has(node)));
 	const unproven: DeviceId[] = [];
 	if (unwatched.length > 0) {
 		const members = monitorsInQuorum(monitors, idle);

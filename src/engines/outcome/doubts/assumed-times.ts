@@ -71,7 +71,10 @@ export function timeCondition(
 /** A machine's own state is recorded this soon before or after the end of its fault. */
 const SAME_MOMENT_MS = 100;
 
-/** A guest that fails over in a quorate cluster waits for the fence, but not for the boot of the machine that it leaves. */
+/**
+ * Whether an outage was still going on just before the wait ended, and depended on it. A guest that fails over in a quorate cluster
+ * waits for the fence, but not for the boot of the machine that it leaves.
+ */
 export function hasWaitedFor(
 	{time, endMs}: AssumedWait,
 	{span, guest}: LimitedOutage,

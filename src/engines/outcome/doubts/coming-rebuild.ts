@@ -52,11 +52,13 @@ function isRebuildDue(claim: Claim, {network, events, span}: Case): boolean {
 	const lost = osdHosts.filter(
 		({device}) => idle.has(device) || views?.get(device)?.state === 'blocked',
 	);
-	const decided = new Set([
+	const nooutOrRebuilding = new Set([
 		...broken.effects.flatMap(effect => (effect.kind === 'noout' ? effect.device : [])),
 		...seen.flatMap(event =>
 			event.kind === 'note' && event.topic === 'ceph-rebuild' ? String(event.values['node']) : [],
 		),
 	]);
-	return osdHosts.length - lost.length >= size && lost.some(({device}) => !decided.has(device));
+	return (
+		osdHosts.length - lost.length >= size && lost.some(({device}) => !nooutOrRebuilding.has(device))
+	);
 }

@@ -8,7 +8,7 @@ import {cableOf} from '../../../model/network/queries/lookup.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {effectiveCable} from '../../interface/effective.ts';
 
-/** Both limits are guesses. */
+/** From this loss or this delay on, TCP counts as stalled. Both limits are guesses. */
 const LOSS_RATIO_MIN = 0.1;
 const ONE_WAY_DELAY_MS_MIN = 1000;
 
@@ -18,7 +18,7 @@ type Impair = Effect & {readonly kind: 'impair'};
 export const losesAll = ({settings}: Pick<Impair, 'settings'>): boolean =>
 	settings.lossRatio === 1 || settings.corruptRatio === 1;
 
-/** What has to get through within that time: TCP's first window for a user (RFC 6928), and one large write for a disk. */
+/** What has to get through within `ONE_WAY_DELAY_MS_MIN`: TCP's first window for a user (RFC 6928), and one large write for a disk. */
 export const NEEDED_BYTES = {user: 10 * 1460, disk: 2 ** 20};
 
 export type Crippling = {
@@ -38,15 +38,15 @@ export function cripplingBy(
 	const costs = new Map(
 		[...groupBy(impairments, ({cable}) => cable)].map(([id, cableEffects]) => {
 			const {aToB, bToA} = effectiveCable(network, cableOf(network, id), cableEffects);
-			const ways = [aToB, bToA].map(settings => costOf({settings}));
+			const directionCosts = [aToB, bToA].map(settings => costOf({settings}));
 			const isThrottled = cableEffects.some(({settings}) => settings.rateBps !== undefined);
 			const rateBps = Math.min(aToB.rateBps ?? Infinity, bToA.rateBps ?? Infinity);
 			return [
 				id,
 				{
 					isDead: [aToB, bToA].some(settings => losesAll({settings})),
-					lossRatio: maxOf(ways.map(way => way.lossRatio)),
-					oneWayDelayMs: maxOf(ways.map(way => way.oneWayDelayMs)),
+					lossRatio: maxOf(directionCosts.map(way => way.lossRatio)),
+					oneWayDelayMs: maxOf(directionCosts.map(way => way.oneWayDelayMs)),
 					sendingMs: isThrottled ? (8000 * neededBytes) / rateBps : 0,
 				},
 			];

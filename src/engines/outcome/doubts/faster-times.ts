@@ -44,7 +44,7 @@ export function fasterQuestion(blamed: readonly (AssumedWait | undefined)[]): st
 /** Returns the wait at whose fast end an outage that is too long might have kept its limit. */
 export function waitBehindOutage(judged: Judged, outage: LimitedOutage): AssumedWait | undefined {
 	const {span, spareMs} = outage;
-	const shortening = openWaits(judged).find(wait => {
+	const shortening = unstatedWaits(judged).find(wait => {
 		if (span.toMs < wait.endMs) {
 			// The outage ended by itself during the wait, as a stall does when the watchdog resets the node.
 			const isCaused = beganWith(wait, span.fromMs, judged) || beganWithReset(wait, span.fromMs);
@@ -86,7 +86,7 @@ export function waitBehindMemberships(
 	judged: Judged,
 	{timesMs, countMax}: {readonly timesMs: readonly number[]; readonly countMax: number},
 ): AssumedWait | undefined {
-	return openWaits(judged).find(wait => {
+	return unstatedWaits(judged).find(wait => {
 		const later = timesMs.filter(atMs => atMs > wait.fastEndMs);
 		return (
 			timesMs.length - later.length + 1 <= countMax &&
@@ -97,14 +97,16 @@ export function waitBehindMemberships(
 }
 
 /** The waits whose length the design does not state. */
-const openWaits = ({network, run}: Judged): readonly AssumedWait[] =>
+const unstatedWaits = ({network, run}: Judged): readonly AssumedWait[] =>
 	assumedWaits(network)(run).filter(({fastEndMs, endMs}) => fastEndMs < endMs);
 
 /** How long after a boot the cluster may still be without the machine. It joins within seconds, and its HA services within two rounds of 10 s. */
 const REJOIN_MS = 30_000;
 
 const pendingBoots = (judged: Judged, atMs: number): readonly AssumedWait[] =>
-	openWaits(judged).filter(({fastEndMs, endMs}) => fastEndMs < atMs && atMs <= endMs + REJOIN_MS);
+	unstatedWaits(judged).filter(
+		({fastEndMs, endMs}) => fastEndMs < atMs && atMs <= endMs + REJOIN_MS,
+	);
 
 /** A fault's effects are recorded this long before the fault itself, at most. */
 const BEFORE_FAULT_MS = 100;
@@ -130,6 +132,7 @@ function isOnlyFault(
 	);
 }
 
+/** The faults that do not last for a boot time of the design, as a restart without a length of its own does. */
 function statedFaults({network, run}: Judged): readonly FaultSpan[] {
 	const assumed = new Set(
 		run.events.flatMap(event =>

@@ -30,7 +30,7 @@ export function unlessBootIsLeftOut(
 		: answer;
 }
 
-/** A guest that was only frozen with its node goes on where it was. */
+/** Whether the guest had to boot in this outage. One that was only frozen with its node goes on where it was. */
 function hasBooted({network, run}: Pick<Case, 'network' | 'run'>, {guest, span}: LimitedOutage) {
 	const {away = [], failovers = []} =
 		downtimeOf(network, run).guests.find(({name}) => name === guest) ?? {};

@@ -34,17 +34,17 @@ export function unlessStorageIsImpaired(
 	const doubts =
 		needed.length === 0
 			? []
-			: doubtsOf(context)(['stall', 'downtime'].includes(claim.kind) ? EVER : NOW);
+			: doubtsOf(context)(['stall', 'downtime'].includes(claim.kind) ? ALL_FAULTS : ACTIVE_FAULTS);
 	const found = doubts.find(({store}) => needed.includes(store))?.found;
 	return found === undefined ? answer : {status: 'unknown', found};
 }
 
 /** Which faults count: those in force at the expectation, or also those that have ended. */
-const NOW = {hasEnded: false};
-const EVER = {hasEnded: true};
+const ACTIVE_FAULTS = {hasEnded: false};
+const ALL_FAULTS = {hasEnded: true};
 
 const doubtsOf = memoize(({network, run, mark}: Case) =>
-	memoize(({hasEnded}: typeof NOW) => {
+	memoize(({hasEnded}: typeof ACTIVE_FAULTS) => {
 		const faults = runTimeline(network, run).faults.filter(
 			({fromMs, toMs}) => fromMs <= mark.atMs && (hasEnded || toMs >= mark.atMs),
 		);

@@ -14,16 +14,16 @@ export function unlessMigrationIsUnproven(
 	claim: Claim,
 	context: Case,
 ): ClaimAnswer {
-	const isOfPlace =
+	const namesGuestsNode =
 		(claim.kind === 'service' || claim.kind === 'users') && typeof claim.at !== 'string';
-	if (answer.status !== 'pass' || (!isOfPlace && claim.kind !== 'downtime')) {
+	if (answer.status !== 'pass' || (!namesGuestsNode && claim.kind !== 'downtime')) {
 		return answer;
 	}
 	const {network, run, mark, expectation} = context;
 	const relevant = listRunMigrations(network, run).filter(
-		({guest, fromMs}) => fromMs <= mark.atMs && (!isOfPlace || guest.name === claim.name),
+		({guest, fromMs}) => fromMs <= mark.atMs && (!namesGuestsNode || guest.name === claim.name),
 	);
-	const hasDeadline = isOfPlace && expectation.withinMs !== null;
+	const hasDeadline = namesGuestsNode && expectation.withinMs !== null;
 	const timed = relevant.filter(({toMs}) => hasDeadline && toMs >= mark.sinceMs);
 	const [found] = [
 		...relevant.flatMap(migration => whyMayStall(context, migration) ?? []),

@@ -17,7 +17,7 @@ import {HARM_MS} from '../thresholds.ts';
 import {formatNameList} from '../words.ts';
 import {storesBehind} from './left-out-stores.ts';
 
-/** An answer may have been watched beyond its expectation. */
+/** An answer's own `mark` says up to when it was watched, which may be later than its expectation's. */
 type Answer = ClaimAnswer & Partial<Pick<Case, 'mark'>>;
 
 export function unlessCephIsUnwatched(answer: Answer, claim: Claim, context: Case): ClaimAnswer {
@@ -34,8 +34,8 @@ export function unlessCephIsUnwatched(answer: Answer, claim: Claim, context: Cas
 	if (claim.kind === 'stall' || claim.kind === 'downtime') {
 		return limitAnswer(answer, claim, spots);
 	}
-	const isUp = 'at' in claim && (answer.status === 'pass') !== (claim.at === 'none');
-	return isUp ? stateAnswer(answer, claim, {context, spots}) : answer;
+	const foundUp = 'at' in claim && (answer.status === 'pass') !== (claim.at === 'none');
+	return foundUp ? stateAnswer(answer, claim, {context, spots}) : answer;
 }
 
 function limitAnswer(
@@ -159,9 +159,14 @@ export function unlessServerQuorumIsLost(
 	context: Case,
 ): ClaimAnswer {
 	const {network, run, events} = context;
-	const isUp = (answer.status === 'pass') === !('at' in claim && claim.at === 'none');
+	const foundUp = (answer.status === 'pass') === !('at' in claim && claim.at === 'none');
 	const volumes = network.workload.gluster.filter(({serverQuorum}) => serverQuorum);
-	if (run.evidence === 'measured' || answer.status === 'unknown' || !isUp || volumes.length === 0) {
+	if (
+		run.evidence === 'measured' ||
+		answer.status === 'unknown' ||
+		!foundUp ||
+		volumes.length === 0
+	) {
 		return answer;
 	}
 	const needed = storesBehind(network, claim, answer);

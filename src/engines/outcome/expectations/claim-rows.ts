@@ -123,7 +123,7 @@ function findingWords(
 	run: ScenarioRun,
 	{worst, deciding, limit}: Finding,
 ): string {
-	const visited = deciding.flatMap(({asked}) => (asked.kind === 'users' ? asked.name : []));
+	const reachedGuests = deciding.flatMap(({asked}) => (asked.kind === 'users' ? asked.name : []));
 	const limitText =
 		limit === null || worst.hasHeld === true ? '' : `, limit ${limitWords(worst.asked, limit)}`;
 	// The time of judging needs no remark if a limit sets it, or if the claim has already failed permanently.
@@ -136,7 +136,7 @@ function findingWords(
 			: judgedWhileWords(network, run, {...worst.mark, heldUntilMs: worst.heldUntilMs});
 	const isOfMoment = !isCountedClaim(worst.asked) && worst.hasHeld !== true;
 	const after = isOfMoment && worst.mark !== null ? judgedAfterWords(network, run, worst.mark) : '';
-	const remarks = when + after + assumedWords(network, visited);
+	const remarks = when + after + assumedWords(network, reachedGuests);
 	return foundWords(network, worst, deciding) + limitText + remarks;
 }
 
@@ -200,9 +200,9 @@ function placedWords(
 	};
 	const were = (some: readonly JudgedClaim[], state: string): string =>
 		`${who(some)} ${oneOrMany(some, 'was', 'were')} ${state}`;
-	const [well, gone] = STATES[asked.kind];
+	const [upWord, downWord] = STATES[asked.kind];
 	if (worst.measured === 0) {
-		return `${were(all, asked.at === 'none' ? gone : well)} ${alwaysWords(all)}`;
+		return `${were(all, asked.at === 'none' ? downWord : upWord)} ${alwaysWords(all)}`;
 	}
 	if (worst.measured !== undefined) {
 		// In a pass, those that came back much sooner had another reason, such as a stall of their storage.
@@ -218,7 +218,9 @@ function placedWords(
 		return were(never, 'down') + watchedWords(worst);
 	}
 	if (asked.kind === 'users' && worst.lacksMemory !== true) {
-		return were(never, asked.at === 'none' ? well : gone) + forWhom(never) + watchedWords(worst);
+		return (
+			were(never, asked.at === 'none' ? upWord : downWord) + forWhom(never) + watchedWords(worst)
+		);
 	}
 	const others = new Set(never.map(({found}) => found)).size - 1;
 	return worst.found + (others === 0 ? '' : ` (and ${others} more like it)`) + watchedWords(worst);

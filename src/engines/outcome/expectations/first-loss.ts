@@ -41,6 +41,7 @@ export function findFirstLoss(
 	const covers = ({from, to}: TruthGap, position: number): boolean =>
 		from <= position && position < to;
 	const falseStretches = stretches.filter(({status, from}) => status === 'false' && from > moment);
+	// A loss is a gap while all causes are in force, or a later one under any fault that lasts long enough for the HA manager to act.
 	const [loss] = [
 		...gapsIn(falseStretches).filter(
 			gap =>

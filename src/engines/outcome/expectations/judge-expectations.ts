@@ -66,9 +66,9 @@ function judgeOne(
 	expectation: Expectation,
 ): readonly JudgedClaim[] {
 	const {moment, place, claims} = expectation;
-	const found = caseOf(network, run, expectation);
+	const reachedCase = caseOf(network, run, expectation);
 	const hasHaManager = recordsGuests(run);
-	const states = found && judgeStateClaims(claims.filter(isMomentary), found);
+	const states = reachedCase && judgeStateClaims(claims.filter(isMomentary), reachedCase);
 	const judged = (claim: Claim, context: Case): Pick<JudgedClaim, 'mark'> & ClaimAnswer => {
 		if (!isObservable(network, claim, hasHaManager)) {
 			return {mark: context.mark, ...NO_HA_MANAGER};
@@ -91,7 +91,7 @@ function judgeOne(
 		place,
 		expectation,
 		asked,
-		...(found === null ? {mark: null, ...NOT_REACHED} : judged(asked, found)),
+		...(reachedCase === null ? {mark: null, ...NOT_REACHED} : judged(asked, reachedCase)),
 	}));
 }
 

@@ -23,6 +23,7 @@ export function judgeStateInWatch(
 		const found = `it held for only ${held}, and then ${loss.why}`;
 		return {status: 'fail', found, failedAtMs: loss.fromMs, hasHeld: true};
 	}
+	// A time of 0 means that the state was true from the last change on, so the cluster may just not have reacted yet.
 	const {cutShortMs} = measured === 0 ? cutShort(context, claim) : {};
 	if (cutShortMs !== undefined && context.span.needsSettling) {
 		const found = `${cutShortWords(cutShortMs)}; give the next change a later time, or none`;

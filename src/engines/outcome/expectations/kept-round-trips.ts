@@ -62,7 +62,10 @@ function repeatsIn(
 
 type Watched = {readonly watch: readonly HistoryEvent[]; readonly repeats: readonly MeasuredCase[]};
 
-/** A cable that was down at each measurement may be up in between while it is impaired, as under a flap. Nothing shows its round trips then. */
+/**
+ * Says why the measurements prove nothing, or returns `null`. A cable that was down at each of them may be up in between while it is
+ * impaired, as under a flap, and nothing shows its round trips then.
+ */
 function unmeasuredReturn(context: Case, {watch, repeats}: Watched): string | null {
 	const {network, events, later} = context;
 	const situation = followSituation(network);
@@ -74,20 +77,22 @@ function unmeasuredReturn(context: Case, {watch, repeats}: Watched): string | nu
 		[...new Set(states.values())],
 	].map(all => all.map(broken => impairedCables(network, broken, () => true)));
 	for (const pair of probedPairs(later)) {
-		const shown = new Set(measured?.flatMap(impairedOn => impairedOn(pair)));
-		const back = watched
+		const measuredCables = new Set(measured?.flatMap(impairedOn => impairedOn(pair)));
+		const returned = watched
 			?.flatMap(impairedOn => impairedOn(pair))
-			.find(cable => !shown.has(cable) && (pair.p99Ms === null || !staysSpare(network, cable)));
-		if (back !== undefined) {
+			.find(
+				cable => !measuredCables.has(cable) && (pair.p99Ms === null || !staysSpare(network, cable)),
+			);
+		if (returned !== undefined) {
 			return pair.p99Ms === null
 				? `${between(pair)} had no path${linkText(pair)} when it was measured, and got an impaired one later; expect it while that link is up`
-				: `the cable ${back} was not in use when it was measured, and came back impaired; expect it while that cable is up`;
+				: `the cable ${returned} was not in use when it was measured, and came back impaired; expect it while that cable is up`;
 		}
 	}
 	return null;
 }
 
-/** An active-backup bond does not return to a repaired cable while its other one works. */
+/** Whether a cable is in an active-backup bond, which does not return to a repaired cable while its other one works. */
 function staysSpare(network: Network, id: CableId): boolean {
 	const {a, b} = cableOf(network, id);
 	return [a, b].some(end => {

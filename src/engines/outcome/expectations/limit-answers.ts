@@ -134,13 +134,13 @@ function membershipAnswer(countMax: number, covered: Covered): ClaimAnswer {
 }
 
 /** Whether the time that a limit covers ended before the cluster had settled, so that an outage might have ended by itself. */
-const isCutOff = ({run, span}: Case): boolean => run.endedEarly === true && !span.endsInHeal;
+const endedUnsettled = ({run, span}: Case): boolean => run.endedEarly === true && !span.endsInHeal;
 
 /** The cause of an outage that does not end is best seen at the expectation's moment, if it had begun by then. */
 const openAtMs = ({fromMs}: Span, {mark, end}: Covered): number =>
 	fromMs <= mark.atMs ? mark.atMs : end.atMs;
 
-/** An outage counts in full, as a guest's does. */
+/** Judges `withoutQuorumMax`. A loss of quorum that began in the covered time counts in full, even if it goes on after that. */
 function quorumAnswer(durationMsMax: number, covered: Covered): ClaimAnswer {
 	const {network, run, end, watched} = covered;
 	const timeline = runTimeline(network, run);
@@ -149,7 +149,7 @@ function quorumAnswer(durationMsMax: number, covered: Covered): ClaimAnswer {
 	);
 	if (last?.toMs === watched.toMs && lengthOf(last) >= HARM_MS.outage) {
 		return {
-			status: isCutOff(covered) && lengthOf(last) <= durationMsMax ? 'unknown' : 'fail',
+			status: endedUnsettled(covered) && lengthOf(last) <= durationMsMax ? 'unknown' : 'fail',
 			found: `no node had quorum for ${formatDurationMs(lengthOf(last))}, and it had not come back`,
 			failedAtMs: openAtMs(last, covered),
 		};
@@ -224,7 +224,7 @@ function guestsAnswer(
 	};
 	const open = outages.filter(({span}) => span.toMs === watched.toMs);
 	if (open[0] !== undefined) {
-		const isCutShort = isCutOff(covered) && longest.longestMs <= durationMsMax;
+		const isCutShort = endedUnsettled(covered) && longest.longestMs <= durationMsMax;
 		return {
 			status: isCutShort ? 'unknown' : 'fail',
 			found: `${describeOutages(open)} and had not come back`,

@@ -81,6 +81,7 @@ function votesOf(context: Case, faultMs: number): readonly ClaimArrival[] {
 	}
 	const why = 'nothing shows when the QDevice’s vote was back';
 	const {lackedVoteMs} = mark;
+	// It is set only if the run followed the votes, and is 0 if none was ever missing.
 	if (lackedVoteMs !== undefined) {
 		const seenMs = lackedVoteMs === 0 ? 0 : Math.min(lackedVoteMs + LOOK_EVERY_MS, mark.atMs);
 		return [backAt(context, lackedVoteMs, 'the last vote'), unseenBefore(seenMs, why)];

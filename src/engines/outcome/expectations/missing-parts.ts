@@ -27,7 +27,7 @@ const resetter: WhyMissing = network =>
 		? null
 		: 'nothing resets a node in a design without HA guests, fencing or leases';
 
-/** By the key of an expectation. `roundTripMax` is missing, because its probes find out whether there are two ends. */
+/** The part that each key of an expectation needs. `roundTripMax` is left out, because its probes find out whether there are two ends. */
 const NEEDED_PARTS: Readonly<Record<string, WhyMissing>> = {
 	quorate: corosync,
 	membershipsMax: corosync,

@@ -104,7 +104,7 @@ export function impairedCables(
 	};
 }
 
-/** The most lost round trips that leave a p99 of 200. A smaller sample may lose as many by chance. */
+/** The most round trips that a pair may lose: 1 %, which is 2 of the usual 200. A smaller sample may lose 2 as well, by chance. */
 const LOST_MAX = {count: 2, ratio: 0.01};
 
 /** A lost round trip is slower than any limit. Returns the pair that lost most, if that reaches into its p99. */

@@ -29,6 +29,7 @@ type Marked = {
 };
 
 export function coveredSpan(marked: Marked): CoveredSpan {
+	// Only an `expect` of version 2 has `isAboutActiveFaults`.
 	const watchOf =
 		marked.expectation.isAboutActiveFaults === true ? watchInVersionTwo : watchInVersionOne;
 	const beginSeq = marked.mark.startSeq ?? beginInOlderRun(marked)?.seq ?? 0;

@@ -46,18 +46,21 @@ export function judgeStateClaims(
 type State = Case & {
 	readonly claim: MomentaryClaim;
 	readonly stretches: readonly TruthStretch[];
+	/** The events after a missed deadline, while the run waited for the recovery. There are none if it did not wait. */
 	readonly ranOn: readonly HistoryEvent[];
 };
 
 function stateAnswer(state: State): ClaimAnswer {
 	const {claim, stretches, events, span} = state;
 	const moment = events.length;
-	const then = stretches.find(({to}) => moment < to) ?? bug('A history has a last stretch');
-	if (then.status !== 'true') {
-		return then.status === 'false' ? missed(state, then) : {status: 'unknown', found: then.why};
+	const atMoment = stretches.find(({to}) => moment < to) ?? bug('A history has a last stretch');
+	if (atMoment.status !== 'true') {
+		return atMoment.status === 'false'
+			? missed(state, atMoment)
+			: {status: 'unknown', found: atMoment.why};
 	}
 	const lastGap = gapsUpTo(state, moment).at(-1) ?? bug('A history begins with a gap');
-	const answer = confirmed(state, met(state, then, lastGap.toMs));
+	const answer = withAnyAssumedTime(state, met(state, atMoment, lastGap.toMs));
 	if (answer.status !== 'pass' || (answer.measured !== 0 && !span.watchesLateStates)) {
 		return answer;
 	}
@@ -85,15 +88,15 @@ function met(state: State, {moveMs = 0}: TruthStretch, sinceMs: number): ClaimAn
 }
 
 /** Answers a claim that is false at its moment. */
-function missed(state: State, then: TruthStretch): ClaimAnswer {
+function missed(state: State, atMoment: TruthStretch): ClaimAnswer {
 	const {stretches, events, mark, ranOn} = state;
-	const {why: found, isDown = false, lacksMemory = false, someUsers} = then;
+	const {why: found, isDown = false, lacksMemory = false, someUsers} = atMoment;
 	const end = events.length + ranOn.length;
 	const {fromMs = -Infinity, to = Infinity, toMs = 0} = gapsUpTo(state, end).at(-1) ?? {};
 	// The row gives the reason at the moment, so it must not say that this lasted longer than it did.
 	const other = stretches.find(
 		stretch =>
-			stretch.from > then.from && stretch.why !== found && lengthOf(stretch) >= HARM_MS.outage,
+			stretch.from > atMoment.from && stretch.why !== found && lengthOf(stretch) >= HARM_MS.outage,
 	);
 	const untilMs = Math.min((ranOn.at(-1) ?? mark).atMs, other?.fromMs ?? Infinity);
 	const figure = to <= end ? {measured: tookMs(state, toMs)} : {watchedMs: untilMs - mark.sinceMs};
@@ -110,7 +113,7 @@ function missed(state: State, then: TruthStretch): ClaimAnswer {
 		? unlessFasterWouldHold(answer, [
 				waitBehindState(state, {heldUntilMs: fromMs, atMs: mark.atMs}),
 			])
-		: confirmed(state, answer);
+		: withAnyAssumedTime(state, answer);
 }
 
 /** The times in which the claim was false, and that had begun by a position. Something counts as down only once that is known. */
@@ -170,8 +173,11 @@ function readyMs({network, run, claim}: State, within: Span): number {
 	return Math.max(within.toMs, Math.min(stop?.toMs ?? -Infinity, within.toMs) + bootMs);
 }
 
-/** The limit `within` counts from the last change, so only a boot or a fence that ends after that change bears on it. */
-function confirmed(state: State, answer: ClaimAnswer): ClaimAnswer {
+/**
+ * Makes the answer unknown if it depends on the assumed time of a boot or a fence. The limit `within` counts from the last change,
+ * so only one that ends after that change bears on it.
+ */
+function withAnyAssumedTime(state: State, answer: ClaimAnswer): ClaimAnswer {
 	const {claim, mark, events, ranOn} = state;
 	const {withinMs} = state.expectation;
 	const {measured = 0} = answer;

@@ -70,6 +70,7 @@ export function stretchesOf(
 	return all;
 }
 
+/** A new stretch begins when one of these changes. */
 const FIELDS = ['status', 'why', 'isDown', 'someUsers', 'mayBeRecovery', 'moveMs'] as const;
 
 function extend(

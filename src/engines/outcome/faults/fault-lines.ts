@@ -69,7 +69,7 @@ function lineOf(injected: Injected): FaultLine {
 		clauses.length === 0 ||
 		(refused !== null && refused.isPartlyDone !== true) ||
 		effects.every(effect => keepsMtu(network, effect)) ||
-		isCovered(injected) ||
+		wasAlreadyDown(injected) ||
 		isUnused(injected);
 	const sentences = [
 		`${title}, ${lengthWords(injected)}: ${touchedNothing ? 'touched nothing' : clauses.join('; ') + plugHint(event)}`,
@@ -104,7 +104,7 @@ const plugHint = ({fault, effects: [effect]}: FaultEvent): string =>
 		: '';
 
 /** Whether all that it hit was down from before its start to its end. */
-function isCovered({network, event, span, earlier}: Injected): boolean {
+function wasAlreadyDown({network, event, span, earlier}: Injected): boolean {
 	const lasting = earlier.filter(({toMs}) => toMs >= span.toMs).flatMap(({effects}) => effects);
 	return event.effects.every(effect => alreadyDown(network, effect, lasting) !== undefined);
 }
@@ -118,7 +118,7 @@ const REACTIONS: readonly HistoryEvent['kind'][] = [
 	'storage',
 ];
 
-/** A virtual IP, a routing daemon or a user's service may need what corosync does not. */
+/** Whether the fault blocked only what nothing used. A virtual IP, a routing daemon or a user's service may need what corosync does not. */
 const isUnused = ({network, run: {events}, event, span}: Injected): boolean =>
 	unusedByCorosync(network, event.effects) !== null &&
 	!hasUsersContainers(events) &&

@@ -66,11 +66,13 @@ export function unusedByCorosync(network: Network, effects: readonly Effect[]): 
 			? 'Corosync’s multicast still passes inside its tunnel; to block it there, target a node or the overlay'
 			: null;
 	}
-	const isBeside = (effect: Effect): boolean =>
+	const missesCorosync = (effect: Effect): boolean =>
 		effect.kind === 'block-port' &&
 		cluster.rings.some(({udpPort}) => udpPort === effect.portNumber) &&
 		(effect.protocol === 'tcp' || !memberIds(network).includes(effect.device));
-	return effects.every(isBeside) ? 'Corosync uses that port only with UDP, on its nodes' : null;
+	return effects.every(missesCorosync)
+		? 'Corosync uses that port only with UDP, on its nodes'
+		: null;
 }
 
 export const blocksMulticast = (effect: Effect): boolean =>

@@ -105,15 +105,15 @@ export function ranTwice(run: ScenarioRun, by: 'service' | 'lease', name: string
 	return twiceIn(heldSpans(run, by, name), HARM_MS.guestTwice);
 }
 
-/** The downtime of a floating address. If its users reach only the servers in `heard`, other holders do not count. */
+/** The downtime of a floating address. If its users reach only the servers in `reachable`, other holders do not count. */
 export function addressDowntime(
 	run: ScenarioRun,
 	name: string,
-	heard?: ReadonlySet<DeviceId>,
+	reachable?: ReadonlySet<DeviceId>,
 ): Subject {
 	const spans = heldSpans(run, 'address', name).map(span => ({
 		...span,
-		nodes: span.nodes.filter(node => heard?.has(node) ?? true),
+		nodes: span.nodes.filter(node => reachable?.has(node) ?? true),
 	}));
 	return {
 		name,
@@ -163,6 +163,7 @@ const memoized = memoize((network: Network) =>
 const spaced = keyJoiner(' ');
 const blockedKey = keyJoiner(' blocked on ');
 
+/** Gives the spans of a condition that `conditionsIn` names: `off NODE`, `booting NODE`, `away STORE` or `STORE blocked on NODE`. */
 type SpansOf = (condition: string) => readonly Span[];
 
 const listMoves = ({events}: ScenarioRun) =>
@@ -201,6 +202,7 @@ function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonl
 			const [away, hung] = [mergeSpans(leases.filter(isAway)), whileHeld(leases, blockedOn)];
 			return {name, guest, isManaged: false, isLeased: true, away, failovers: [], twice, hung};
 		}
+		// Without a timeline, the guest is outside HA, or the run had no HA manager.
 		if (spans === undefined) {
 			const during = (spansAt: typeof offAt) =>
 				stays === undefined

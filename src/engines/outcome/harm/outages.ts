@@ -87,9 +87,9 @@ function sortedOutages(network: Network, run: ScenarioRun, steps: Span) {
 		...running.flatMap(({name, hung}) => noticed(name, hung)),
 	];
 	// Where no client writes, not even an election of the monitors shows how long guests wait.
-	const isOfMonitors = whyNoOsds(network) !== null && stalled.some(({name}) => name === 'ceph');
+	const isMonitorStall = whyNoOsds(network) !== null && stalled.some(({name}) => name === 'ceph');
 	const onCeph: readonly Named[] =
-		isOfMonitors || hasUnseenPause(network, run, steps)
+		isMonitorStall || hasUnseenPause(network, run, steps)
 			? [{name: 'ceph'}, ...running.filter(({guest}) => guest.storage === 'ceph')]
 			: [];
 	const untimed = onCeph.filter(

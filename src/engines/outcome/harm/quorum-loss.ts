@@ -6,7 +6,7 @@ import {HARM_MS} from '../thresholds.ts';
 
 /** Returns the times in which none of these nodes had quorum. */
 export const lossesOfQuorum = (nodes: readonly NodeTimeline[], within: Span): readonly Span[] =>
-	complement(mergeSpans(nodes.flatMap(heldSpans)), within).filter(
+	complement(mergeSpans(nodes.flatMap(spansWithQuorum)), within).filter(
 		span => lengthOf(span) >= HARM_MS.outage,
 	);
 
@@ -16,8 +16,8 @@ export function longestLossOfQuorum(nodes: readonly NodeTimeline[], within: Span
 	return losses[0] ?? {fromMs: within.fromMs, toMs: within.fromMs};
 }
 
-/** A node counts the votes of each new membership. If it had quorum before and soon has it again, it never left the primary component. */
-const heldSpans = ({spans}: NodeTimeline): readonly Span[] =>
+/** The spans in which a node had quorum. They include a brief count of votes between two such spans, in which it never left the primary component. */
+const spansWithQuorum = ({spans}: NodeTimeline): readonly Span[] =>
 	spans.filter(
 		(span, index) =>
 			isQuorate(span) ||

@@ -40,7 +40,7 @@ export function whyCutOff(
 	if (tie !== null) {
 		return describeAddressTie(guest, tie);
 	}
-	const gotThrough = measured(running, situation);
+	const gotThrough = measuredReach(running, situation);
 	if (gotThrough === true) {
 		return null;
 	}
@@ -113,7 +113,7 @@ export function doubtAbout(
 	guest: RunningGuest,
 	situation: RunSituation,
 ): string | null {
-	if (measured(guest, situation) !== undefined) {
+	if (measuredReach(guest, situation) !== undefined) {
 		return null;
 	}
 	const {basis, attachments} = accessOf(network, guest.guest, guest.server);
@@ -157,8 +157,11 @@ export function assumedWords(network: Network, guests: readonly string[]): strin
 	return isAssumed ? ' (the design names no `users`, so their place is assumed)' : '';
 }
 
-const measured = ({guest, server}: RunningGuest, {workload}: RunSituation): boolean | undefined =>
-	workload.reached.get(guest.name)?.get(server);
+/** Whether the lab's packets got through to the guest on this server, or `undefined` if none were sent. */
+const measuredReach = (
+	{guest, server}: RunningGuest,
+	{workload}: RunSituation,
+): boolean | undefined => workload.reached.get(guest.name)?.get(server);
 
 /** Whether an effect drops traffic while links stay up, so that a bond or bridge may not fail over. */
 function keepsLinksUp(effect: Effect): boolean {

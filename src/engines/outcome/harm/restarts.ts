@@ -50,6 +50,7 @@ export function withStops(
 	return boots.reduce((known, boot) => withStop(known, boot, bootMs), spans);
 }
 
+/** Inserts a stop of `STOP_MS_MIN` before the span in which the booted copy runs alone, unless the history shows a longer one. */
 function withStop(spans: readonly Held[], {node, atMs}: Boot, bootMs: number): readonly Held[] {
 	const index = spans.findIndex(({fromMs, nodes}) => fromMs >= atMs && nodes.length < 2);
 	const alone = spans[index];

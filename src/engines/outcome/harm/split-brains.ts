@@ -106,9 +106,9 @@ export function judgeSplitBrainClaim(
 		return splitBrainFailure(found);
 	}
 	const {cluster} = network;
-	const isBlind = movedGuests(network).length > 0 && !recordsGuests(run);
+	const lacksHaManager = movedGuests(network).length > 0 && !recordsGuests(run);
 	// With fencing, a guest runs twice only if two partitions have quorum, which every engine shows.
-	return isBlind && cluster?.haFencing !== true && !isFencedFirst(cluster)
+	return lacksHaManager && cluster?.haFencing !== true && !isFencedFirst(cluster)
 		? {
 				status: 'unknown',
 				found:

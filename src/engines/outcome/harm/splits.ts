@@ -38,7 +38,7 @@ export const twoSidedQuorums = (
 ): readonly Overlap[] =>
 	overlapsWithin(network, run, within).filter(span => lengthOf(span) >= HARM_MS.outage);
 
-/** A split brain that only the repair ended has no length of its own, because the scenario chose that moment. */
+/** Whether a split brain lasted until its faults had ended. It then has no length of its own, because the scenario chose that moment. */
 export function endsWithFault(network: Network, run: ScenarioRun, split: Span): boolean {
 	const causes = runTimeline(network, run).faults.filter(
 		({fromMs, toMs}) => fromMs <= split.fromMs && split.fromMs < toMs,

@@ -30,6 +30,7 @@ export type Symptom = {
 	readonly guest?: string;
 };
 
+/** A symptom with the events around its time, and the situation at it. `situation.idle` has the devices that are off or frozen. */
 type Scene = Symptom & {
 	readonly network: Network;
 	readonly situation: RunSituation;
@@ -73,8 +74,8 @@ const SUBJECTS: Partial<Record<Claim['kind'], Symptom['about']>> = {
 
 /** Returns the symptom of a failed claim. If the claim expected something to be down, there is no harm to explain. */
 export function symptomOf(claim: Claim, atMs: number): Symptom {
-	const isReversed = 'at' in claim && claim.at === 'none';
-	const about = isReversed ? 'other' : (SUBJECTS[claim.kind] ?? 'other');
+	const expectsDown = 'at' in claim && claim.at === 'none';
+	const about = expectsDown ? 'other' : (SUBJECTS[claim.kind] ?? 'other');
 	return {
 		atMs,
 		about,

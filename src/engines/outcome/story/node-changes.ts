@@ -88,7 +88,7 @@ const stateWords = (span: BeliefSpan): string | null =>
 		? `${span.quorum === 'yes' ? 'quorate' : 'without quorum'} in a partition of ${span.members.length}`
 		: null;
 
-/** A failure and its repair cause fewer memberships in a row. */
+/** From this many memberships in a row, a node counts as flapping. A failure and its repair cause fewer. */
 const FLAPPING_MEMBERSHIPS_MIN = 6;
 
 /** Memberships are in a row if each follows before corosync's timers have run out twice. */

@@ -150,8 +150,9 @@ function keptQuorum({nodes}: RunTimeline, node: DeviceId, steps: Span): boolean 
 function stallWords(network: Network, run: ScenarioRun, steps: Span): readonly string[] {
 	const timeline = runTimeline(network, run);
 	const stallMs = lengthOf(longestStall(network, run, steps));
-	const isNews = stallMs - lengthOf(longestLossOfQuorum(timeline.nodes, steps)) >= HARM_MS.outage;
-	return isNews && quorateAt(timeline, steps.toMs).length > 0
+	const outlastsQuorumLoss =
+		stallMs - lengthOf(longestLossOfQuorum(timeline.nodes, steps)) >= HARM_MS.outage;
+	return outlastsQuorumLoss && quorateAt(timeline, steps.toMs).length > 0
 		? [`cluster stalled for ${formatDurationMs(stallMs)}`]
 		: [];
 }

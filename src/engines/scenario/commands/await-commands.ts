@@ -49,14 +49,18 @@ export async function awaitCommands(
 ): Promise<void> {
 	const beginMs = lab.engine.nowMs();
 	const commands = claims.filter(claim => claim.kind === 'command');
-	const doubted = commands.filter(claim => withinMs !== null && mayBeEarly(lab, claim, withinMs));
+	const mayPassTooEarly = commands.filter(
+		claim => withinMs !== null && mayBeEarly(lab, claim, withinMs),
+	);
 	const endMs = beginMs + (withinMs ?? LIMIT_MS);
 	const met = await awaitAnswers(
 		lab,
 		commands.map(claim => ({claim, ...watch(lab, claim, {withinMs, sinceMs})})),
 		{moment, beginMs, endMs},
 	);
-	const early = met.filter(({claim, isFirst}) => doubted.includes(claim) && isFirst?.() === true);
+	const early = met.filter(
+		({claim, isFirst}) => mayPassTooEarly.includes(claim) && isFirst?.() === true,
+	);
 	if (early.length > 0) {
 		await lab.pass(Math.max(0, endMs - lab.engine.nowMs()));
 		await beforeAskingAgain?.();

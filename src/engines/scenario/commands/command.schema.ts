@@ -31,6 +31,7 @@ function isPattern(source: string): boolean {
 	}
 }
 
+/** Matches paths such as `steps.2.run`, `steps.2.expect.run.0` and `expect.output`. */
 const COMMAND_TEXT =
 	/^(steps\.\d+(\.expect)?|expect|expectAfterRepair)\.(run(\.\d+)?|output|outputMatches)$/;
 

@@ -58,14 +58,14 @@ function faultsOfJob({startedAtMs, state}: BackgroundJob, history: readonly Hist
 	const endedAtMs = state().endedAtMs ?? Infinity;
 	const faults = history.filter(event => event.kind === 'fault');
 	const starts = faults.filter(({action}) => action === 'start');
-	const lastMet = starts.findLast(
+	const lastOverlapping = starts.findLast(
 		({id, seq, atMs}) =>
 			atMs < endedAtMs &&
 			!faults.some(end => end.id === id && end.seq > seq && end.atMs <= startedAtMs),
 	);
 	return {
-		lastMetMs: lastMet?.atMs ?? -Infinity,
-		hasMissedAll: lastMet === undefined && starts.some(({atMs}) => atMs >= endedAtMs),
+		lastMetMs: lastOverlapping?.atMs ?? -Infinity,
+		hasMissedAll: lastOverlapping === undefined && starts.some(({atMs}) => atMs >= endedAtMs),
 	};
 }
 

@@ -31,12 +31,15 @@ export function wordsToRun(words: readonly string[]): readonly string[] {
 	return rewritten === text ? words : [shell, flag, NEGATE + rewritten];
 }
 
+/** Replaces each escaped character and quoted string by `x`, and each comment by `#`, so that only the shell's own syntax is left. */
 const withoutQuoted = (text: string): string =>
 	text.replaceAll(/\\.|'[^']*'|"(?:\\[^]|[^"\\])*"|(?<=^|\s)#.*/g, match =>
 		match.startsWith('#') ? '#' : 'x',
 	);
 
+/** Whether the text before a line leaves no quote open, and does not end in `\`, `|` or `&`. */
 const beginsCommand = (before: string): boolean => !/['"`]|[\\|&]\s*$/.test(withoutQuoted(before));
 
+/** Whether a line is complete, and has no list, group or comment. `2>&1` and `${NAME}` are allowed. */
 const isOnePipeline = (line: string): boolean =>
 	!/['"`;&#(){}]|\|\||[\\|]\s*$/.test(withoutQuoted(line).replaceAll(/>&[\d-]|\$\{\w+\}/g, ''));

@@ -26,8 +26,10 @@ import {
 
 export type ClusterFiles = {
 	readonly engine: Engine;
+	/** The engine's access to each node's local file and running configuration. */
 	readonly onNodes: CorosyncFiles;
 	readonly design: Cluster;
+	/** The present state. `idle` has the devices that are off or frozen, and `beliefs` each node's view of membership and quorum. */
 	readonly now: () => RunSituation;
 	shared: ConfigFile;
 	readonly local: Map<DeviceId, ConfigFile>;
@@ -38,7 +40,7 @@ export type ClusterFiles = {
 /** pmxcfs waits this long between writing the local files and `corosync-cfgtool -R`. */
 const RELOAD_DELAY_MS = 1000;
 
-/** Gives every member its first file. One that is not listed yet has the same file, with itself added. */
+/** Writes every member's first local file. One that `first` does not list yet gets itself added, and the design's `settings`. */
 export async function openClusterFiles(
 	engine: Engine,
 	network: Network,
@@ -75,50 +77,59 @@ export async function restoreFiles({onNodes, design}: ClusterFiles): Promise<voi
 	await Promise.all(design.members.map(({device}) => onNodes.write(device, design)));
 }
 
-/** Edits the shared file on the first of `places` that can write it, copies it to the nodes, and reloads them. */
+/**
+ * Edits the shared file on the first of `namedNodes` that can write it, copies it to the nodes, and reloads them. If no node is named,
+ * the listed nodes that the edit does not remove are tried. If none can write, the first one's reason is recorded.
+ */
 export async function editShared(
 	files: ClusterFiles,
 	edit: ConfigEdit,
-	places: readonly DeviceId[],
+	namedNodes: readonly DeviceId[],
 ): Promise<void> {
 	const {engine, shared: before} = files;
 	const staying = before.nodes.filter(node => !edit.removeNodes.includes(node));
-	const candidates = places.length > 0 ? places : staying.length > 0 ? staying : before.nodes;
-	const editor = candidates.find(node => obstacleAt(files, node) === null) ?? candidates[0];
-	if (editor === undefined) {
+	const candidates =
+		namedNodes.length > 0 ? namedNodes : staying.length > 0 ? staying : before.nodes;
+	const writingNode =
+		candidates.find(node => whyCannotWrite(files, node) === null) ?? candidates[0];
+	if (writingNode === undefined) {
 		return;
 	}
 	const file = applyConfigEdit(before, edit);
-	const obstacle = obstacleAt(files, editor) ?? flawText(file);
+	const obstacle = whyCannotWrite(files, writingNode) ?? flawText(file);
 	if (obstacle !== null) {
-		record(files, editor, {
+		record(files, writingNode, {
 			state: 'not-written',
 			text: `could not write the shared corosync.conf: ${obstacle}`,
 		});
 		return;
 	}
 	const powered = file.nodes.filter(node => !files.now().idle.has(node));
-	const reached = hasPmxcfs(files) ? [...partitionOf(files, editor), ...edit.addNodes] : powered;
-	record(files, editor, {
+	const reached = hasPmxcfs(files)
+		? [...partitionOf(files, writingNode), ...edit.addNodes]
+		: powered;
+	record(files, writingNode, {
 		state: 'edited',
 		text: `wrote config_version ${file.version} of the shared corosync.conf`,
 	});
 	await engine.stopCluster(edit.removeNodes.filter(node => !files.now().idle.has(node)));
 	files.shared = file;
 	files.upToDate = new Set(powered.filter(node => reached.includes(node)));
+	// A joining node's own file is forgotten, so that it gets the shared one even if its version is higher.
 	for (const node of edit.addNodes.filter(added => !before.nodes.includes(added))) {
 		files.local.delete(node);
 	}
 	await Promise.all([...files.upToDate].map(node => copyShared(files, node)));
 	await engine.pass(RELOAD_DELAY_MS);
-	await files.onNodes.reload(editor);
+	await files.onNodes.reload(writingNode);
+	// A changed QDevice also needs a restart of its daemon, which follows the reload.
 	if (stableJson(before.settings.qdevice) !== stableJson(file.settings.qdevice)) {
 		await engine.pass(RELOAD_DELAY_MS);
 		await restartDaemons(files, [...files.upToDate], ['corosync-qdevice']);
 	}
 }
 
-function obstacleAt(files: ClusterFiles, node: DeviceId): string | null {
+function whyCannotWrite(files: ClusterFiles, node: DeviceId): string | null {
 	const {idle, beliefs} = files.now();
 	if (idle.has(node)) {
 		return 'the node is down';
@@ -184,7 +195,7 @@ async function writeLocal(files: ClusterFiles, node: DeviceId, file: ConfigFile)
 	await files.onNodes.write(node, clusterIn(file));
 }
 
-/** Stops the daemons on all these nodes in reverse order, and starts them again. */
+/** Stops the daemons on all these nodes in reverse order, and starts them again. The engine starts a daemon when its `stop` effect is healed. */
 export async function restartDaemons(
 	{engine}: ClusterFiles,
 	nodes: readonly DeviceId[],
@@ -223,6 +234,7 @@ export async function nodesLackingVotes({
 		: [];
 }
 
+/** Compares each listed node's local file and running corosync with the shared file. `missing` has the links that do not reach a peer. */
 export async function survey(files: ClusterFiles): Promise<ConfigSurvey> {
 	const {shared, local, onNodes} = files;
 	const wanted = clusterIn(shared);
@@ -263,6 +275,7 @@ function partitionOf({design, now}: ClusterFiles, node: DeviceId): readonly Devi
 	return design.members.filter(({nodeid}) => nodeids.includes(nodeid)).map(({device}) => device);
 }
 
+/** Only Proxmox VE has pmxcfs, and `hasHaManager` is true for exactly its presets. */
 const hasPmxcfs = ({design}: ClusterFiles): boolean => hasHaManager(design.preset);
 
 function record(

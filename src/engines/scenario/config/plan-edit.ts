@@ -77,6 +77,7 @@ function linkEdit(link: WrittenLink, aim: EditAim): LinkEdit {
 	const {over, knet_link_priority: priority} = link;
 	return {
 		...(over !== undefined && {addresses: addressesOver(over, aim)}),
+		// corosync takes a priority of 0 as unset, and then uses 1.
 		...(priority !== undefined && {knetLinkPriority: Math.max(1, priority)}),
 		heartbeat: given({
 			intervalMs: link.knet_ping_interval,

@@ -52,8 +52,10 @@ export function createDriver(options: DriverOptions): Driver {
 	const {engine} = lab;
 	const beginMs = engine.nowMs();
 	let changedMs = beginMs;
+	/** When the last change was made that is neither a flap nor a slight impairment. */
 	let steadyMs: number | undefined;
 	let turnSeq: number | undefined;
+	/** Whether a step has waited for the cluster's reaction since the last one that needed it. */
 	let hasWaited = true;
 	const lastChangeMs = (): number =>
 		rules.countsFromEnds ? Math.max(changedMs, lab.endedAtMs()) : changedMs;

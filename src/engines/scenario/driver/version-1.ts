@@ -1,6 +1,6 @@
 /**
  * Translates version 1 into the driver's explicit steps. In that version a step's neighbours decide what is waited for, and all such
- * rules are in this file. They stay as they were released. `inVersionOne` in `span.ts` is their counterpart in the judge.
+ * rules are in this file. They stay as they were released. `watchInVersionOne` in `span.ts` is their counterpart in the judge.
  */
 import type {Network} from '../../../model/network/network.types.ts';
 import {isCountedClaim} from '../../outcome/expectations/claims.ts';
@@ -29,7 +29,7 @@ export const AS_WRITTEN: TimeRules = {
 
 /** The rules for a file with expectations. One with commands in the background always ends with a settled cluster. */
 export function fileRules(hasJobs: boolean): TimeRules {
-	const unshown = trackUnshown();
+	const unwaited = trackUnwaitedChanges();
 	const ramps = trackRamps();
 	let endsInExpectation = false;
 	return {
@@ -38,10 +38,10 @@ export function fileRules(hasJobs: boolean): TimeRules {
 			if (isDelayed(written) || takesTime(written) || !isInstant(written)) {
 				endsInExpectation = written.kind === 'expect';
 			}
-			return [...ramps.release(), ...ramps.translate(written, unshown.translate)];
+			return [...ramps.release(), ...ramps.translate(written, unwaited.translate)];
 		},
 		ending: () => [
-			...(unshown.hasAny() ? [REACT] : []),
+			...(unwaited.hasAny() ? [REACT] : []),
 			LET_END,
 			...(endsInExpectation || hasJobs ? [SETTLE] : []),
 		],
@@ -50,21 +50,21 @@ export function fileRules(hasJobs: boolean): TimeRules {
 
 /** The rules for a test in JavaScript. Its end repairs nothing, and waits only for what the test would otherwise not see. */
 export function libraryRules(lab: ScenarioLab, isJudged: () => boolean): TimeRules {
-	const unshown = trackUnshown();
+	const unwaited = trackUnwaitedChanges();
 	const ramps = trackRamps();
 	return {
-		translate: step => [...ramps.translate(step, unshown.translate), ...ramps.release()],
+		translate: step => [...ramps.translate(step, unwaited.translate), ...ramps.release()],
 		ending: watch => {
 			const open = watch.open();
 			if (lab.temporaryMs() > 0 && open.some(({claims}) => claims.some(isCountedClaim))) {
 				return [SETTLE];
 			}
-			return open.some(({withinMs}) => withinMs !== null) || (isJudged() && unshown.hasAny())
+			return open.some(({withinMs}) => withinMs !== null) || (isJudged() && unwaited.hasAny())
 				? [REACT]
 				: [];
 		},
 		noteOwnWait: () => {
-			unshown.clear();
+			unwaited.clear();
 			ramps.forget();
 		},
 		countsFromEnds: true,
@@ -86,7 +86,7 @@ export function withTimeToNotice(scenario: Scenario, network: Network): Scenario
 }
 
 /** Follows the changes that have had no time yet. The cluster gets time to react before such a fault is healed. */
-function trackUnshown() {
+function trackUnwaitedChanges() {
 	const changes = new Map<
 		string,
 		{readonly waitsBeforeHeal: boolean; readonly endsByItself?: boolean}
@@ -126,7 +126,7 @@ function takesTime(step: PlannedStep): boolean {
 	return step.kind === 'expect' || step.kind === 'ramp';
 }
 
-/** Round trips are back to normal as soon as a ramp ends. So its last value returns for a limit on them in the next step. */
+/** Puts a ramp's last value back in force for a `roundTripMax` in the next step, because round trips are normal again as soon as it ends. */
 function trackRamps() {
 	let lastValue: PlannedFault | undefined;
 	let returned: PlannedFault | undefined;

@@ -205,7 +205,7 @@ async function takeStep(state: State, written: WrittenStep): Promise<DoneStep> {
 	}
 	state.steps.push(step);
 	state.planned.push(planned);
-	await prepare(state, changes);
+	await prepareConfigFiles(state, changes);
 	const timed = {...planned, ...fromNow(planned)};
 	return timed.kind === 'fault'
 		? {fault: await startFault(state, timed, {step, id})}
@@ -273,7 +273,7 @@ function deadTarget(planned: PlannedStep, {history}: Engine): string | null {
 	return exit === undefined ? null : `The fault hits nothing: ${lifeWords(exit)}.`;
 }
 
-/** `others` depends on the faults in force, `since` on the first expectation, and the timers on all edits. */
+/** The steps that a new one is planned with: `others` depends on the faults in force, `since` on the first expectation, and the timers on all edits. */
 function earlierSteps({steps, faults, lab}: State, {kind}: Step): readonly Step[] {
 	const hasRamp = lab.activeFaults().some(({ramp}) => ramp !== undefined);
 	const ramps = hasRamp ? steps.filter(step => step.kind === 'ramp').slice(-1) : [];
@@ -285,7 +285,10 @@ function earlierSteps({steps, faults, lab}: State, {kind}: Step): readonly Step[
 		: edits;
 }
 
-async function prepare(state: State, changes: PlannedNextStep['changes']): Promise<void> {
+async function prepareConfigFiles(
+	state: State,
+	changes: PlannedNextStep['changes'],
+): Promise<void> {
 	const {lab, network, engine} = state;
 	if (changes !== undefined && network.cluster !== null) {
 		const cluster = {...network.cluster, totem: changes.slowest};

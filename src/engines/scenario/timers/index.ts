@@ -60,12 +60,12 @@ export function watchTimers(
 	const countdowns = (): readonly Countdown[] => timers.flatMap(timer => timer(now));
 	const clock = clockOf(countdowns());
 	// A mesh reports hundreds of connections at once, so reports in a row are looked at together.
-	let hasNews = false;
+	let needsUpdate = false;
 	const catchUp = (): void => {
-		if (hasNews) {
+		if (needsUpdate) {
 			clock.update(countdowns(), now.nowMs);
 		}
-		hasNews = false;
+		needsUpdate = false;
 	};
 	const see = (event: HistoryEvent): void => {
 		const damage = damageAfter(now.damage, event);
@@ -83,7 +83,7 @@ export function watchTimers(
 		}
 		if (losses.see(event) || event.kind === 'tunnel' || damage !== now.damage) {
 			now = {...now, damage, nowMs: event.atMs};
-			hasNews = true;
+			needsUpdate = true;
 		}
 	};
 	let next = 0;
@@ -95,6 +95,7 @@ export function watchTimers(
 	};
 }
 
+/** Reports that follow each other within this time lead to one update of the timers. */
 const TOGETHER_MS = 100;
 
 type Clock = {

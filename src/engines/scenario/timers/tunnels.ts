@@ -47,7 +47,9 @@ function countdownsOf(place: Place, {damage, tunnels: reports, nowMs}: Circumsta
 	// Of all that a tunnel carries, only the adverts of a virtual IP need no answer.
 	const mayUseOneWay =
 		network.workload.addresses.length > 0 && removalByDamage(damage).oneWayCuts.size > 0;
-	const directions = downSinceMs !== null || isMute || mayUseOneWay ? openWays(place, damage) : 0;
+	// The paths are searched only where the answer can start a timer.
+	const directions =
+		downSinceMs !== null || isMute || mayUseOneWay ? openDirections(place, damage) : 0;
 	if (directions === 1 && mayUseOneWay) {
 		return [[`${name} passes one way`, sessionMs(overlay)]];
 	}
@@ -63,7 +65,7 @@ function countdownsOf(place: Place, {damage, tunnels: reports, nowMs}: Circumsta
 }
 
 /** Returns in how many directions the tunnel's own packets get through. */
-function openWays({network, overlay, tunnel: {a, b}}: Place, damage: Damage): number {
+function openDirections({network, overlay, tunnel: {a, b}}: Place, damage: Damage): number {
 	const effects = effectsOf(damage);
 	const runs = (device: DeviceId): boolean =>
 		!damage.idle.has(device) &&

@@ -54,7 +54,7 @@ const NUMBERS = [
 ];
 
 /** Left empty, the nodes are sized for the guests. */
-const OWNED = [
+const NODE_SIZES = [
 	{name: 'nodeCores', title: 'Cores of a node', unit: ''},
 	{name: 'nodeMemory', title: 'Node memory, GiB', unit: 'GiB'},
 	{name: 'nodeDisk', title: 'Node disks, GiB', unit: 'GiB'},
@@ -72,6 +72,7 @@ const choicesIn = (form: FormData): Partial<Answers> =>
 		...ALL_QUESTIONS.map(name => [name, textIn(form, name)] as const).filter(
 			([, text]) => text !== '',
 		),
+		// The two answers together are the purpose's name, such as `company` and `-ha`.
 		['purpose', textIn(form, 'mayFail') + textIn(form, 'restart')] as const,
 	]);
 
@@ -87,7 +88,7 @@ function textIn(form: FormData, name: string): string {
 	return typeof value === 'string' ? value.trim() : '';
 }
 
-/** Returns the answer `places` as an entry, if any place is given. Two nodes have no other nodes. */
+/** Returns the answer `places` as an entry, if any place is given. Fields beyond the number of nodes are ignored. */
 function placesIn(form: FormData): readonly (readonly [string, readonly string[]])[] {
 	const places = form
 		.getAll('places')
@@ -102,7 +103,7 @@ const answersIn = (form: FormData): Partial<Answers> =>
 		...placesIn(form),
 		...(form.has('backup') ? [['backupEvery', '1d'] as const] : []),
 		...['ports', 'rate'].map(name => [name, textIn(form, name)]).filter(([, text]) => text !== ''),
-		...[...NUMBERS, ...OWNED]
+		...[...NUMBERS, ...NODE_SIZES]
 			.filter(({name}) => form.get(name) !== '')
 			.map(({name, unit}) => {
 				const number = Number(form.get(name));
@@ -237,7 +238,7 @@ function Hardware() {
 					))}
 				</select>
 			</label>
-			{OWNED.map(({name, title}) => (
+			{NODE_SIZES.map(({name, title}) => (
 				<label key={name}>
 					{title}
 					<input name={name} type="number" min={1} placeholder="as needed" />

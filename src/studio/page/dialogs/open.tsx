@@ -130,13 +130,13 @@ function Entries({
 
 function Saved({onClose}: DialogProps) {
 	const [works, setWorks] = useState(savedWorks);
-	const [doomed, setDoomed] = useState<Work | null>(null);
+	const [toConfirm, setToConfirm] = useState<Work | null>(null);
 	const remove = (work: Work): void => {
-		if (doomed === work) {
+		if (toConfirm === work) {
 			forget(work.id);
 			setWorks(savedWorks());
 		}
-		setDoomed(work);
+		setToConfirm(work);
 	};
 	return works.length === 0 ? null : (
 		<section aria-label="Saved in this browser">
@@ -161,7 +161,7 @@ function Saved({onClose}: DialogProps) {
 						</button>
 						{work.id !== currentWork.value?.id && (
 							<button type="button" class="remove" onClick={() => remove(work)}>
-								{doomed === work ? 'Really delete' : 'Delete'}
+								{toConfirm === work ? 'Really delete' : 'Delete'}
 							</button>
 						)}
 					</li>

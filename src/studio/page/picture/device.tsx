@@ -31,9 +31,9 @@ export function DeviceButton({device, drawn: {network, plan, scale}}: Props) {
 		return null;
 	}
 	const resetDueMs = dueMs.value;
-	const isStill = mode.value === 'build' || (isReplay.value && device.kind !== 'server');
+	const showsDesignOnly = mode.value === 'build' || (isReplay.value && device.kind !== 'server');
 
-	const card = isStill
+	const card = showsDesignOnly
 		? designCard(network, device)
 		: deviceCard(network, device, {
 				scene: now,

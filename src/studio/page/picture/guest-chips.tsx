@@ -68,6 +68,7 @@ function chipsOf(
 	if (box === undefined) {
 		return [];
 	}
+	// A box has `rows` rows with `aRow` chips in each.
 	const {rows, aRow} = seats;
 	const usableWidth = box.width - 2 * MARGIN;
 	const width = (usableWidth - (aRow - 1) * GAP) / aRow;

@@ -46,6 +46,7 @@ function measure(place: Element): void {
 	const inner = (size: number): number => Math.floor((size - 2 * PADDING_PX) / STEP_PX) * STEP_PX;
 	const box = place.getBoundingClientRect();
 	const width = inner(box.width);
+	// At this width the style sheets let the page scroll, so the picture may be as tall as it needs.
 	const height = matchMedia('(max-width: 56rem)').matches ? Infinity : inner(box.height);
 	if (width !== room.value.width || height !== room.value.height) {
 		room.value = {width, height};

@@ -23,7 +23,7 @@ export function Token({drawn}: {readonly drawn: DrawnDesign}) {
 	return (
 		<g aria-hidden="true">
 			{rounds.map((hops, index) => (
-				<Runner key={index} hops={hops} />
+				<TokenDot key={index} hops={hops} />
 			))}
 		</g>
 	);
@@ -35,7 +35,7 @@ function wayKey({moment: {nodes, cables, devices}}: NonNullable<typeof scene.val
 	return [...groups, cables.join(), devices.join()].join('|');
 }
 
-function Runner({hops}: {readonly hops: readonly (readonly Point[] | null)[]}) {
+function TokenDot({hops}: {readonly hops: readonly (readonly Point[] | null)[]}) {
 	const dot = useRef<SVGCircleElement>(null);
 	const progress = useRef(0);
 	const paused = isPaused.value;
@@ -76,7 +76,7 @@ function lineOf({plan}: DrawnDesign, {from, cables}: TokenHop): readonly Point[]
 }
 
 function startingNear(end: Point, points: readonly Point[]): readonly Point[] {
-	const far = ({x, y}: Point): number => Math.hypot(x - end.x, y - end.y);
+	const distanceOf = ({x, y}: Point): number => Math.hypot(x - end.x, y - end.y);
 	const [first = end] = points;
-	return far(first) <= far(points.at(-1) ?? end) ? points : points.toReversed();
+	return distanceOf(first) <= distanceOf(points.at(-1) ?? end) ? points : points.toReversed();
 }

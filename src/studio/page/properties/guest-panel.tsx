@@ -84,6 +84,7 @@ type ByServerProps = {
 	readonly onChoose: (name: string) => void;
 };
 
+/** Lists the guests under the server where they run or last ran (`at`). `on` is `null` for one that is down. */
 function ByServer({chosen, onChoose}: ByServerProps) {
 	const servers = [...groupBy(guests.value, ({at}) => at)].sort(([a], [b]) => naturalOrder(a, b));
 	const choose = (name: string): void => {

@@ -8,6 +8,7 @@ import {priceEdit} from '../../edit/prices.ts';
 import type {DrawnDesign} from '../store.ts';
 import {common, TextField} from './fields.tsx';
 
+/** A group with more names than this shows none. */
 const NAMES_MAX = 4;
 
 export function Prices({spec, network}: DrawnDesign) {

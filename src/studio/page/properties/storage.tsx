@@ -19,7 +19,7 @@ import {overText} from './network.tsx';
 
 type Props = {readonly spec: DesignSpec};
 
-const KINDS: Options = [
+const STORAGE_KINDS: Options = [
 	['local', 'local disk'],
 	['zfs', 'ZFS replication'],
 	['ceph', 'Ceph'],
@@ -28,11 +28,13 @@ const KINDS: Options = [
 	['gluster', 'Gluster'],
 ];
 
+/** The guest's value in the list of storage. A replicated guest has local disks in the design, and is shown as `zfs`. */
 const storageOf = ({storage = 'local', replication}: ServiceSpec): string =>
 	replication === undefined ? storage : 'zfs';
 
 export function GuestStorage({spec, names}: Props & {readonly names: readonly string[]}) {
-	const named = storeNames(spec).filter(name => name.includes(':'));
+	// All stores but Ceph are named `KIND:NAME`. A kind is offered only while the design has no store of it, and choosing it adds one.
+	const namedStores = storeNames(spec).filter(name => name.includes(':'));
 	const guests = names.flatMap(name => spec.services?.[name] ?? []);
 	const replicated = names.filter(name => spec.services?.[name]?.replication !== undefined);
 	return (
@@ -41,8 +43,10 @@ export function GuestStorage({spec, names}: Props & {readonly names: readonly st
 				title="Guests’ disks"
 				value={common(guests.map(storageOf))}
 				options={[
-					...KINDS.filter(([kind]) => !named.some(name => name.startsWith(`${kind}:`))),
-					...optionsOf(named),
+					...STORAGE_KINDS.filter(
+						([kind]) => !namedStores.some(name => name.startsWith(`${kind}:`)),
+					),
+					...optionsOf(namedStores),
 				]}
 				toEdit={storage => ({kind: 'change-guests', names, to: {storage}})}
 			/>
@@ -73,8 +77,8 @@ export function StorageFields({spec}: Props) {
 			)}
 			{storeNames(spec).map(storage => (
 				<div key={storage}>
-					<Network spec={spec} storage={storage} />
-					{storage === 'ceph' && <Ceph spec={spec} />}
+					<StorageNetwork spec={spec} storage={storage} />
+					{storage === 'ceph' && <CephFields spec={spec} />}
 					{!used.includes(storage) && (
 						<EditButton
 							title={`Remove ${storage}`}
@@ -88,7 +92,8 @@ export function StorageFields({spec}: Props) {
 	);
 }
 
-function Network({spec, storage}: Props & {readonly storage: string}) {
+/** The network that a store runs over. It is at `stack.KIND.NAME.over`, but Ceph and Gluster have only one, at `stack.KIND.over`. */
+function StorageNetwork({spec, storage}: Props & {readonly storage: string}) {
 	const path = ['stack', ...storage.replace(/^gluster:.*/, 'gluster').split(':'), 'over'];
 	const over = path.reduce<unknown>(
 		(holder, key) => (holder as Record<string, unknown>)[key],
@@ -104,16 +109,16 @@ function Network({spec, storage}: Props & {readonly storage: string}) {
 	);
 }
 
-function Ceph({spec: {stack}}: Props) {
+function CephFields({spec: {stack}}: Props) {
 	const {size = '', min_size: minSize = '', osds = {}} = stack.ceph ?? {};
-	const hosts = Object.keys(osds).map(host => ['stack', 'ceph', 'osds', host]);
+	const osdCountPaths = Object.keys(osds).map(host => ['stack', 'ceph', 'osds', host]);
 	return (
 		<div class="trio">
 			<TextField
 				title="OSDs a node"
 				isNumber
 				value={common(Object.values(osds))}
-				toEdit={setAll(hosts, asNumber)}
+				toEdit={setAll(osdCountPaths, asNumber)}
 			/>
 			<TextField
 				title="size"

@@ -14,6 +14,7 @@ type Props = {readonly network: Network; readonly finding: Finding; readonly row
 
 export function AcceptRisk({network, finding, rows}: Props) {
 	const {id, state, accepted, acceptance} = finding;
+	// `rows` are the finding's failures, so one without any is about a check. `acceptance` is the text on how to accept it.
 	const isOfCheck = rows.length === 0;
 	if (accepted === undefined) {
 		if (acceptance === undefined) {

@@ -22,7 +22,7 @@ export function VerdictBar() {
 				) : (
 					<Tile {...verdictTile(now)} />
 				)}
-				<Asking />
+				<TestButtons />
 			</section>
 			<section class="answers" aria-label="Answers">
 				{now?.answers.map(({id, tone, question, text}) => (
@@ -65,8 +65,8 @@ function Tile({tone, label, text, tab = 'findings'}: TileProps) {
 	);
 }
 
-/** The page can begin a test by itself at any moment, so Report keeps its place then. A click on its way must not land on Stop. */
-function Asking() {
+/** Test, Report and Stop. During a test that the page began by itself, Report keeps its place, so that a click meant for it cannot land on Stop. */
+function TestButtons() {
 	const now = work.value;
 	const lacksDesign = stage.value === null || draft.value !== null;
 	return (

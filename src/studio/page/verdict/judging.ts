@@ -32,11 +32,11 @@ export const advised = signal<{
 
 let worker: Worker | null = null;
 
-let judged: string | undefined;
+let judgedDesign: string | undefined;
 effect(() => {
 	const design = stage.value?.design;
-	if (design !== judged) {
-		judged = design;
+	if (design !== judgedDesign) {
+		judgedDesign = design;
 		cancel();
 		proved.value = null;
 		advised.value = null;
@@ -50,14 +50,14 @@ effect(() => {
 	}
 });
 
-let opened: string | undefined;
+let autoTestedId: string | undefined;
 effect(() => {
 	// The forecast comes first, and tells that the design on the stage is the one that was opened.
 	const [id, network] = [currentWork.peek()?.id, stage.peek()?.network];
-	if (isForecastOld.value || id === opened || network === undefined) {
+	if (isForecastOld.value || id === autoTestedId || network === undefined) {
 		return;
 	}
-	opened = id;
+	autoTestedId = id;
 	if (isSmall(network) && !isReplay.peek() && work.peek() === null && proved.peek() === null) {
 		begin('prove', true);
 	}

@@ -57,7 +57,7 @@ export async function createCluster(answers: Partial<Answers>): Promise<string |
 	return isDone ? null : note;
 }
 
-/** A change made elsewhere would be lost when the typed text becomes valid. */
+/** The refusal of any change while there is a draft, which is typed YAML that is not valid yet. The change would be lost when it becomes valid. */
 export const DRAFT_IN_THE_WAY = 'The YAML has a mistake. Fix or discard it first, under YAML.';
 
 /** Replaces the whole text of the open design. */

@@ -16,6 +16,7 @@ export const ownFile = signal<string | null>(null);
 
 type Opened = {readonly origin: TextSource; readonly design: string; readonly title: string};
 
+/** Records a text that was opened. `example` and `own` begin a new design, `history` is an undo or redo, and any other adds a version. */
 export function remember({origin, design, title}: Opened): void {
 	const work = currentWork.value;
 	if (work === null || origin === 'example' || origin === 'own') {

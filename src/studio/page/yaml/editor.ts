@@ -26,7 +26,7 @@ export type EditorOptions = {
 export function openEditor(place: HTMLElement, {text, onChange}: EditorOptions): Editor {
 	// In a shadow root CodeMirror adopts its style sheets; elsewhere it would write them inline, which the policy refuses.
 	const root = place.shadowRoot ?? place.attachShadow({mode: 'open'});
-	let isWritten = false;
+	let isSetByPage = false;
 	const view = new EditorView({
 		doc: text,
 		root,
@@ -38,7 +38,7 @@ export function openEditor(place: HTMLElement, {text, onChange}: EditorOptions):
 			autocompletion({override: [complete]}),
 			EditorView.contentAttributes.of({'aria-label': 'The design, in YAML'}),
 			EditorView.updateListener.of(({docChanged, state}) => {
-				if (docChanged && !isWritten) {
+				if (docChanged && !isSetByPage) {
 					onChange(state.doc.toString());
 				}
 			}),
@@ -47,9 +47,9 @@ export function openEditor(place: HTMLElement, {text, onChange}: EditorOptions):
 	});
 	return {
 		write: written => {
-			isWritten = true;
+			isSetByPage = true;
 			view.dispatch({changes: changeTo(view.state.doc.toString(), written)});
-			isWritten = false;
+			isSetByPage = false;
 		},
 		mark: problems => {
 			const marks = problems.map(problem => diagnosticOf(view.state.doc, problem));
