@@ -57,7 +57,10 @@ export async function onChosenEngines<Result>(
 	}
 }
 
-/** A lab that contradicts the simulator, or has finished a scenario, may have found a flaw. The simulator must not answer in its place. */
+/**
+ * Whether the simulator may answer after this error of a lab: the first lab did not start, or a lab is too large. It may not if the lab has contradicted
+ * the simulator or finished a scenario, since the lab may then have found a flaw.
+ */
 export function leavesItToSimulator(error: RingproofError, isOfFirstStart: boolean): boolean {
 	const has = (code: string): boolean => hasProblem(error, code);
 	return (isOfFirstStart || has(LAB_TOO_LARGE)) && !has(ENGINES_DISAGREE) && !has(LAB_HAS_RUNS);
@@ -114,7 +117,7 @@ export async function workersFor({devices}: Network): Promise<Pick<ProveOptions,
 	return {workers: setting => startWorkers(setting, Math.min(THREADS_MAX, availableParallelism()))};
 }
 
-/** Each engine is a large part of the program: only the one that is used is loaded. An interruption removes its lab. */
+/** Returns a factory that imports the engine only when it is used, as each is large. A live lab is removed on an interruption, and notes a failed start. */
 export function engineOf(kind: EngineKind, guard: Guard): MakeEngine {
 	return async options => {
 		if (kind === 'simulator') {

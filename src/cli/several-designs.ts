@@ -58,7 +58,7 @@ export async function eachDesign(
 	};
 }
 
-/** The reason that decided takes what is left of a line; below this width it says nothing. */
+/** The verdict's first reason gets the rest of a table's line, and is left out if fewer columns than this remain. */
 const REASON_COLUMNS_MIN = 24;
 
 /** Design, verdict, score, and the reason that decided, a line each. */

@@ -58,13 +58,14 @@ export async function advise(
 	onProgress({kind: 'end', status: 'completed', reason: null});
 	const turning = listSetsThatMakeReady(tried);
 	const {base, candidates} = tried;
+	// For a ready design, `tried.first` has the set of the result's next steps, if there is one, and then the other repairs of its risks.
 	const improving = isVariantReady(base)
 		? harmlessFirst(
 				orderByDowntime([...tried.first.slice(0, 1), ...unbeatenFirst(tried.first.slice(1))]),
 				base,
 			)
 		: [];
-	const {changedText, ...left} = afterChoice([...turning, ...improving], base, options.choose);
+	const {changedText, ...risks} = afterChoice([...turning, ...improving], base, options.choose);
 	const offered = [...turning, ...improving];
 	const judged = await Promise.all(offered.map(set => judgeAsPullRequest(set, base, seed)));
 	const describe = (set: Candidate) => judged[offered.indexOf(set)] ?? describeTriedSet(set, base);
@@ -85,7 +86,7 @@ export async function advise(
 			? {nearest: null, unrepaired: []}
 			: describeUnrepaired(tried)),
 		improving: improving.map(describe),
-		...left,
+		...risks,
 		tried: candidates.map(describe),
 		patch: changedText === null ? [] : lineDiff(text, changedText),
 		applied: null,
@@ -94,6 +95,7 @@ export async function advise(
 	return {advice, changedText, changedTexts};
 }
 
+/** Returns the text of the chosen set, counted from 1, and the risks that it leaves. Without such a set, the risks are those of the unchanged design. */
 function afterChoice(sets: readonly Candidate[], base: Candidate, choose = 1) {
 	const chosen = sets[choose - 1];
 	return {
@@ -143,13 +145,13 @@ function describeUnrepaired({
 	candidates,
 }: ProvenRepairs): Pick<Advice, 'nearest' | 'unrepaired'> {
 	// A set without problems counts only if it was simulated (`text` is set), since the forecast alone cannot confirm it.
-	const known = candidates
+	const usable = candidates
 		.filter(({problems, text}) => problems.length > 0 || text !== null)
 		.filter(
 			({judgement, text}) =>
 				listSpoiledAnswers((text === null ? forecast : base).judgement, judgement).length === 0,
 		);
-	const [nearest = base] = [base, ...known].toSorted(
+	const [nearest = base] = [base, ...usable].toSorted(
 		(a, b) => a.problems.length - b.problems.length || byEffort(base)(a, b),
 	);
 	if (hasToSplit(base) && hasToSplit(nearest)) {
@@ -161,6 +163,6 @@ function describeUnrepaired({
 	}
 	return {
 		nearest: nearest === base ? null : describeTriedSet(nearest, base),
-		unrepaired: listUnrepaired(nearest, nearest === base ? known : []),
+		unrepaired: listUnrepaired(nearest, nearest === base ? usable : []),
 	};
 }

@@ -68,6 +68,7 @@ export function planAroundSplit(judgement: Judgement, search: RepairSearch): Rep
 	}
 	if (isFatal(finding)) {
 		const plan = planRepairs(judgement, search);
+		// `final` is the unchanged design if the plan has no steps.
 		return plan.final === base ? planUntilSplit(search) : plan;
 	}
 	const after = findRepair(search, {finding, tierMax: COST_TIERS.smallParts, isUrgent: true});

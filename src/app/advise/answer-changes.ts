@@ -20,7 +20,7 @@ export const listNewBlockers = (before: Judgement, after: Judgement): readonly F
 		isNewHarm && isFatal(finding) ? finding : [],
 	);
 
-/** Returns the questions whose answer is worse afterwards. A cluster that does not start or form has no answer to spoil. */
+/** Returns the questions whose answer is worse afterwards. A cluster that does not form, or does not start (no `consequences`), has no answer to spoil. */
 export function listWorsenedAnswers(before: Judgement, after: Judgement): readonly AnswerKey[] {
 	return isUnformed(before) || before.consequences.length === 0
 		? []

@@ -47,6 +47,7 @@ export async function judgeAsPullRequest(
 	};
 }
 
+/** Whether a test does more harm because nodes are no longer reset, so that their guests stay down. Harm without that list of nodes counts too. */
 const losesFailover = (change: DesignChange): boolean =>
 	change.kind === 'harm' && change.noLongerReset?.length !== 0;
 

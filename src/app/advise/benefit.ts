@@ -75,6 +75,7 @@ const GUEST_SAVING_CHANGES = [
 	separateRisk,
 ];
 
+/** A proposal's id is that of its kind of repair, which may be followed by a colon and its target. */
 const isAmong = (changes: readonly RepairKind[], proposal: Proposal): boolean =>
 	changes.some(({id}) => id === proposal.id.split(':')[0]);
 

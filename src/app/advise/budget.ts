@@ -11,7 +11,7 @@ export type RepairSearchBudget = {
 	readonly suggestions: number;
 	/** How often the needed steps may be simulated. Once is enough unless a blocker shows only in runs. */
 	readonly proofsOfSteps: number;
-	/** Whether `advise` simulates a design that the forecast has refused already. */
+	/** Whether `advise` simulates the unchanged design even if the forecast already finds it not ready. */
 	readonly provesRefused: boolean;
 };
 

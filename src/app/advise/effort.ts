@@ -1,6 +1,7 @@
 /**
  * Compares sets of repairs by work and money. A cost tier is a coarse class, from free settings through cables and small parts up to a redesign. A
- * weight is a rough relative price, which orders the sets within a tier.
+ * weight is a rough relative price, which orders the sets within a tier. `advise` orders its suggestions in passes, so a later pass overrides an
+ * earlier one: it sorts with `byEffort`, and then applies `orderByDowntime` (in `benefit.ts`), `unbeatenFirst` and `harmlessFirst`.
  */
 import type {Proposal} from '../../judge/advice/_change.ts';
 import {
@@ -27,6 +28,7 @@ export const costTierOfSet = ({proposals}: Changes): number =>
 
 export const isFree = (set: Changes): boolean => costTierOfSet(set) === COST_TIERS.free;
 
+/** Compares by cost alone. It is not one of the passes: the search uses it to choose among repairs that it has already found. */
 export const cheaperSetFirst = (a: Changes, b: Changes): number =>
 	costTierOfSet(a) - costTierOfSet(b) || weightOfSet(a) - weightOfSet(b);
 
@@ -36,11 +38,11 @@ export const includesChanges = (set: Changes, subset: Changes): boolean =>
 /** Returns a comparator: the lowest cost tier first, then the sets that fail no further check, and then the lowest weight. */
 export function byEffort(base: RepairSet): (a: RepairSet, b: RepairSet) => number {
 	const before = failedChecks(base);
-	const addsFinding = (set: RepairSet): number =>
+	const failsNewCheck = (set: RepairSet): number =>
 		Number(failedChecks(set).some(id => !before.includes(id)));
 	return (a, b) =>
 		costTierOfSet(a) - costTierOfSet(b) ||
-		addsFinding(a) - addsFinding(b) ||
+		failsNewCheck(a) - failsNewCheck(b) ||
 		weightOfSet(a) - weightOfSet(b);
 }
 
@@ -50,20 +52,23 @@ const failedChecks = ({judgement}: RepairSet): readonly string[] =>
 const purchaseOf = ({proposals}: RepairSet): Purchase =>
 	sumPurchases(proposals.map(({purchase}) => purchase));
 
-/** Whether nobody would choose `set` over `other`, which is cheaper, buys nothing extra, scores no lower, and has no further findings or drawbacks. */
+/** Whether `set` is not worth simulating, because `other` is cheaper, buys nothing extra, scores no lower, and has no further failed checks or drawbacks. */
 export function isWaste(set: RepairSet, other: RepairSet): boolean {
-	const findings = failedChecks(set);
+	const failed = failedChecks(set);
 	const drawbacks = new Set(set.proposals.map(({weakens}) => weakens));
 	return (
 		weightOfSet(set) > weightOfSet(other) &&
 		buysAll(purchaseOf(set), purchaseOf(other)) &&
 		set.judgement.score <= other.judgement.score &&
-		failedChecks(other).every(id => findings.includes(id)) &&
+		failedChecks(other).every(id => failed.includes(id)) &&
 		other.proposals.every(({weakens}) => weakens === null || drawbacks.has(weakens))
 	);
 }
 
-/** Whether a set buys nothing that the other does not, and is better: it scores more, or as much for less, and no answer is worse. */
+/**
+ * Whether a set buys nothing that the other does not, and is better: it scores more, or as much in a lower tier, and no answer is worse. `scoreGain` is
+ * the second `score` minus the first, except that it compares the risks alone if just one of the two is inconclusive for lack of a run.
+ */
 function beats(set: RepairSet, other: RepairSet): boolean {
 	const gain = scoreGain(other.judgement, set.judgement);
 	return (
@@ -80,7 +85,7 @@ export function unbeatenFirst<Set extends RepairSet>(sets: readonly Set[]): read
 	return first === undefined ? sets : [first, ...unbeatenFirst(sets.filter(set => set !== first))];
 }
 
-/** Moves the sets that do no harm ahead of those that do. A redesign keeps its place, and so does a set that another beats. */
+/** Moves the sets without harmful side effects ahead of the others. A redesign passes no harmful set, and no set passes a harmful one that beats it. */
 export function harmlessFirst<Set extends RepairSet>(
 	sets: readonly Set[],
 	base: RepairSet,
@@ -105,6 +110,7 @@ const ALTERNATIVE = {
 	moreChangesMax: 1,
 };
 
+/** Whether `set` costs too much, or has too many changes, to be offered as an alternative to `ready`. */
 export const isOutOfProportion = (set: Changes, ready: Changes): boolean =>
 	weightOfSet(set) > ALTERNATIVE.factorMax * weightOfSet(ready) + ALTERNATIVE.allowance ||
 	set.proposals.length > ready.proposals.length + ALTERNATIVE.moreChangesMax;

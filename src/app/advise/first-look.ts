@@ -33,6 +33,7 @@ export function firstLook(
 		}
 		return isRequired && !(outcome.gate ?? check.gate) ? 'solved' : 'partial';
 	}
+	// `after` is `null` for a cold start, and `together` is the kind of a pair of failures.
 	const ids = problem.losses.flatMap(({id, after}) =>
 		after === null || isOfKind(id, 'together') ? [] : id,
 	);

@@ -17,8 +17,8 @@ export type RepairHarm = {
 };
 
 /**
- * `describedRows` are left out, because the caller describes their higher cost itself. A cluster that does not start or form cannot get worse: a repair
- * only brings its other risks to light.
+ * Returns the failures that cost more afterwards, and the new risks. `describedRows` are left out, because the caller describes their higher cost itself.
+ * A cluster that does not form, or does not start (no `consequences`), cannot get worse: a repair only brings its other risks to light.
  */
 export function findRepairHarm(
 	before: Judgement,

@@ -12,11 +12,11 @@ import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests
 export function needlessHaAdvice(network: Network, rows: readonly Row[]): string | null {
 	const managed = movedGuests(network);
 	const others = network.workload.services.filter(guest => !managed.includes(guest));
-	const isAnyHit = others.some(guest => managed.some(({server}) => server === guest.server));
-	const isArmed = network.cluster?.haFencing === true && haManagerOf(network) !== 'pacemaker';
+	const sharesNode = others.some(guest => managed.some(({server}) => server === guest.server));
+	const hasWatchdog = network.cluster?.haFencing === true && haManagerOf(network) !== 'pacemaker';
 	const resetsOnly = (row: Row): boolean =>
 		row.cause === 'partition' && losesQuorum(row) && readEffect(row).storage?.state !== 'down';
-	if (!isArmed || !isAnyHit || managed.length > others.length || !rows.some(resetsOnly)) {
+	if (!hasWatchdog || !sharesNode || managed.length > others.length || !rows.some(resetsOnly)) {
 		return null;
 	}
 	const names = formatNamesBriefly(managed.map(({name}) => name));

@@ -54,7 +54,7 @@ type WithRemedies = Judgement & {
 	readonly changesByFinding?: ReadonlyMap<Finding['id'], readonly Proposal[]>;
 };
 
-/** There is no plan for a design that is too large to search, or that only an earlier version could read. */
+/** Returns the needed steps and then the recommended ones. `plan` is `null` if nothing needs a repair, or the design is too large or too old to search. */
 export function buildNextSteps(
 	network: Network,
 	judgement: WithRemedies,
@@ -311,13 +311,15 @@ function withWorkaround(
 	const lacksVotes = (other: Finding): boolean =>
 		rowsOfFinding(other, judgement).some(({part, cause}) => part === 'node' && cause === 'votes');
 	const finding = workaround === null ? undefined : listOpenFindings(judgement).find(lacksVotes);
-	const third =
+	const voteStep =
 		finding &&
 		steps.find(({kind, findings}) => kind !== 'question' && findings.includes(finding.id));
-	return steps.map(step => (step === third && workaround !== null ? {...step, workaround} : step));
+	return steps.map(step =>
+		step === voteStep && workaround !== null ? {...step, workaround} : step,
+	);
 }
 
-/** A step rests on what the design assumes for the check that is its reason. */
+/** Adds to a step what the design only assumes for the checks of the finding that is its reason. A question gets no such note. */
 function withAssumption(step: NextStep, {findings, assumed = []}: Judgement): NextStep {
 	const reason = findings.find(({id}) => id === step.reasonOf);
 	const texts = assumed.flatMap(({text, checks = []}) =>
@@ -335,6 +337,7 @@ const costsOf = ({toBuy = [], drawback}: Finding) => ({toBuy, drawback: drawback
 const isQuestion = ({id, unanswered, repair}: Finding, {advisedIds = []}: WithRemedies): boolean =>
 	unanswered === true && repair === undefined && !advisedIds.includes(id);
 
+/** Returns the step for a finding that the plan does not repair: advice, a takeover by hand, or a question. The list has one step or none. */
 function untriedStep(
 	{judgement, built}: {readonly judgement: WithRemedies; readonly built: Judged},
 	finding: Finding,
@@ -379,10 +382,10 @@ function describeReason(finding: Finding, judgement: Judgement): string {
 	const {id, unanswered, checks} = finding;
 	const {gate, values = {}} = judgement.checks.find(check => check.id === id) ?? {};
 	const isOfLoad = id === 'ring-under-load' || id === 'ring-and-storage';
-	const isOfLimit = gate === true && readOutcomeFlags({values}).resetsNodes !== true;
+	const breaksLimit = gate === true && readOutcomeFlags({values}).resetsNodes !== true;
 	if (
 		!isOfLoad ||
-		isOfLimit ||
+		breaksLimit ||
 		(unanswered === true && readOutcomeFlags({values}).unlimited !== true) ||
 		readOutcomeFlags({values}).isOneSegment === true
 	) {

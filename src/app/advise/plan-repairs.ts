@@ -43,7 +43,10 @@ export type RepairPlan = {
 	readonly proof?: Readonly<Record<'before' | 'after', Judgement>>;
 };
 
-/** `judgement` is the forecast of the search's base, or a proof of it. A proof decides what blocks. */
+/**
+ * Plans the needed and the recommended steps. It plans again if a recommended step turns out to remove a blocker, or if a free one can replace a needed
+ * one. `judgement` is the forecast of the search's base, or a proof of it. A proof decides what blocks.
+ */
 export function planRepairs(judgement: Judgement, search: RepairSearch): RepairPlan {
 	const blockersOf = blockersBy(judgement, search.base.judgement);
 	const isRunOnly = (finding: Finding): boolean =>
@@ -81,7 +84,7 @@ const needsPlaceForAdvice = (judgement: Judgement): boolean =>
 		finding => needsManualStep(finding, judgement) || isOpenLatency(finding, judgement),
 	) || judgement.answers.latency?.mark === 'unknown';
 
-/** Advice on how to meet 2 ms gets a place too, since no forecast may be able to try it. That advice includes the ping. */
+/** Counts the recommended steps to keep free for untried advice: a manual takeover, a ping, or how to meet 2 ms, which includes the ping. */
 function countReservedPlaces(judgement: Judgement, unblocked: Judgement): number {
 	return missesTwoMs(unblocked)
 		? 1 + Number(listOpenFindings(judgement).some(finding => needsManualStep(finding, judgement)))
@@ -93,8 +96,8 @@ function countReservedPlaces(judgement: Judgement, unblocked: Judgement): number
  * `judgement` have shown to block.
  */
 export function blockersBy(judgement: Judgement, forecast: Judgement): ListBlockers {
-	const shown = listOpenFindings(judgement).filter(isFatal);
-	const counterparts = shown.flatMap(finding => findCounterpartFinding(finding, forecast) ?? []);
+	const fatal = listOpenFindings(judgement).filter(isFatal);
+	const counterparts = fatal.flatMap(finding => findCounterpartFinding(finding, forecast) ?? []);
 	const proven = new Set(counterparts.filter(({state}) => state !== 'blocks').map(({id}) => id));
 	const isReady = listOpenFindings(judgement).every(({state}) => state !== 'blocks');
 	return variant =>
@@ -116,7 +119,7 @@ function findRecommendedSteps(
 	const steps = [...findCorrectionSteps(search, countMax)];
 	const tried = new Set<string>();
 	const current = (): Variant => steps.at(-1)?.after ?? search.base;
-	const count = (): number => addedTo(search.base, current()).proposals.length;
+	const countChanges = (): number => addedTo(search.base, current()).proposals.length;
 	const addStep = (isPurchase: boolean): boolean => {
 		const before = current();
 		for (const finding of listRisks(before.judgement).filter(
@@ -133,8 +136,8 @@ function findRecommendedSteps(
 					);
 			tried.add(key);
 			const step = after && makeRepairStep(search, finding, [before, after]);
-			if (step !== undefined && isWorthIt(step, countMax - count())) {
-				const free = findFreeStepInstead(search, step, countMax - count());
+			if (step !== undefined && isWorthIt(step, countMax - countChanges())) {
+				const free = findFreeStepInstead(search, step, countMax - countChanges());
 				steps.push(free ?? step);
 				if (free !== undefined) {
 					tried.delete(key);
@@ -145,10 +148,10 @@ function findRecommendedSteps(
 		return false;
 	};
 	let isGrowing = true;
-	while (isGrowing && count() < countMax - 1) {
+	while (isGrowing && countChanges() < countMax - 1) {
 		isGrowing = addStep(false);
 	}
-	if (count() < countMax && !(mayBuy && addStep(true))) {
+	if (countChanges() < countMax && !(mayBuy && addStep(true))) {
 		addStep(false);
 	}
 	return steps;

@@ -25,7 +25,7 @@ type Request = {
 
 type Work = Request & {readonly left: {proofs: number}; readonly trials: Map<string, Trial>};
 
-/** Returns the plan as it is if the design is too large, or if the forecast shows already that the steps are not enough. */
+/** Returns the plan with the simulated steps and their `proof`. It stays as it is if the design is too large, or the forecast finds the steps not enough. */
 export async function provePlan(plan: RepairPlan, request: Request): Promise<RepairPlan> {
 	const {before, search} = request;
 	const left = {proofs: budgetFor(search.base.design.network).proofsOfSteps};

@@ -73,14 +73,14 @@ export async function proveRepairs(request: Request): Promise<ProvenRepairs> {
 	const {text, network} = request.design;
 	const design = {spec: specOf(text), network};
 	const forecast = {design, proposals: [], judgement: judge({network, runs: []})};
-	const isRefused = blockersOf(forecast).length > 0;
+	const isBlocked = blockersOf(forecast).length > 0;
 	const budget = budgetFor(network);
 	const simulate = (changed: Network) =>
 		request.pool.ask({kind: 'prove', network: changed, keepsRuns: true});
 	const [search, prove] = [searchFrom(forecast), proverFor(request.design, simulate)];
 	const work: Work = {...request, budget, search, prove, proven: []};
 	const base =
-		(isRefused && !budget.provesRefused) || !isSimulated(network)
+		(isBlocked && !budget.provesRefused) || !isSimulated(network)
 			? candidateOf(forecast, null)
 			: candidateOf({...forecast, judgement: await simulate(network)}, text);
 	const before = base.judgement;
@@ -88,7 +88,7 @@ export async function proveRepairs(request: Request): Promise<ProvenRepairs> {
 	// The forecast's findings come first, since those that only runs show often follow from them.
 	const first = await (isVariantReady(base)
 		? proveRiskRepairs(work, base, plan)
-		: proveUntilReady(work, {start: isRefused ? forecast : base, base, plan}));
+		: proveUntilReady(work, {start: isBlocked ? forecast : base, base, plan}));
 	const forecasts = [...work.search.variants.values()].filter(set => isAllowed(work, set));
 	const all = [...forecasts.map(set => candidateOf(set, null)), ...work.proven];
 	return {

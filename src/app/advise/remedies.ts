@@ -321,7 +321,7 @@ function withAdvice(finding: Finding, network: Network, judgement: Judgement): F
 	if (unanswered === true && remedy !== null) {
 		return finding;
 	}
-	const check = TABLE_READERS.has(id)
+	const check = IMPACT_TABLE_CHECKS.has(id)
 		? undefined
 		: judgement.checks.find(candidate => candidate.id === id);
 	if (needsManualStep(finding, judgement)) {
@@ -335,14 +335,14 @@ function withAdvice(finding: Finding, network: Network, judgement: Judgement): F
 	return advice === null ? finding : {...finding, remedy: markAsUntried(advice)};
 }
 
-/** A finding about guests without HA has its cause only in its id. */
+/** Returns the cause of a finding or of its worst row. A finding about guests without HA has it only in its id, `failures:STATE:CAUSE`. */
 const causeOf = ({id, state, cause}: Finding, [worst]: readonly Row[]): Cause | undefined =>
 	cause ?? worst?.cause ?? ROOT_CAUSES.find(candidate => id === `failures:${state}:${candidate}`);
 
 /** Returns the check's remedy without the way to accept the risk, which a finding has in a separate field. */
 const ownAdvice = ({remedy, advice = remedy}: CheckResult): string | null => advice;
 
-const TABLE_READERS = new Set<string>(
+const IMPACT_TABLE_CHECKS = new Set<string>(
 	CHECKS.flatMap(({id, readsTable}) => (readsTable === true ? id : [])),
 );
 
@@ -366,7 +366,7 @@ function withRemediesOfFindings(
 	const takesFindingsRemedy = [
 		isAccepted,
 		waits,
-		TABLE_READERS.has(check.id),
+		IMPACT_TABLE_CHECKS.has(check.id),
 		isOwnFinding,
 		passesAfterSteps,
 	].includes(true);

@@ -60,6 +60,7 @@ export function listRemainingFindings(
 	{id, state, failures, checks}: Finding,
 	after: Judgement,
 ): readonly Finding[] {
+	// A finding that reports a check has that check's id, and lists it first.
 	const isOfCheck = failures.length === 0 || checks[0] === id;
 	const isTolerated = state === 'accepted' || state === 'note';
 	const tolerated = isTolerated ? after.findings.filter(other => other.state === state) : [];
@@ -167,17 +168,17 @@ const isReduced = (finding: Finding, rest: readonly Finding[]): boolean =>
 	rest.length > 0 &&
 	rest.every(({cause}) => cause !== finding.cause);
 
-/** Whether the worst of the nodes' cables now cuts off fewer guests than all, as it does once a router VM has a standby. */
+/** Whether the worst of the nodes' cables (the rows with a `role`) now cuts off fewer guests than all, as it does once a router VM has a standby. */
 function isNarrowed(finding: Finding, before: Judgement, after: Judgement): boolean {
-	const cutOff = (rows: readonly Row[]): number => maxOf(rows.map(countGuestsLost), 0);
-	const byCable = (judgement: Judgement): number =>
-		cutOff(rowsOfFinding(finding, judgement).filter(({role}) => role !== undefined));
+	const mostLostIn = (rows: readonly Row[]): number => maxOf(rows.map(countGuestsLost), 0);
+	const mostLostByCable = (judgement: Judgement): number =>
+		mostLostIn(rowsOfFinding(finding, judgement).filter(({role}) => role !== undefined));
 	return (
 		!isFatal(finding) &&
 		finding.harm === 'every-guest' &&
-		byCable(before) === cutOff(rowsOfFinding(finding, before)) &&
-		byCable(after) > 0 &&
-		byCable(after) < byCable(before)
+		mostLostByCable(before) === mostLostIn(rowsOfFinding(finding, before)) &&
+		mostLostByCable(after) > 0 &&
+		mostLostByCable(after) < mostLostByCable(before)
 	);
 }
 

@@ -84,13 +84,13 @@ export function searchFrom(base: Variant, earlier?: RepairSearch): RepairSearch 
 /** Yields each variant that it tries: the cheapest while forecasts are left, and then the most promising ones from the reserve. */
 export function* tryRepairs(search: RepairSearch, goal: Goal): Generator<Variant> {
 	const {base, left, variants} = search;
-	const forOthers = Math.max(0, left.forecasts - FORECASTS_PER_FINDING);
+	const keptForOthers = Math.max(0, left.forecasts - FORECASTS_PER_FINDING);
 	const hasForecasts = (): boolean =>
-		left.forecasts > forOthers || (goal.mayUseReserve() && left.reserve > 0);
+		left.forecasts > keptForOthers || (goal.mayUseReserve() && left.reserve > 0);
 	let attempts = hasForecasts() ? listAttempts(base, [goal.finding]) : [];
 	const seen = new Set([base.design]);
 	while (hasForecasts()) {
-		const usesReserve = left.forecasts <= forOthers;
+		const usesReserve = left.forecasts <= keptForOthers;
 		attempts = attempts.filter(
 			attempt =>
 				costTierOfSet(addedTo(base, attempt)) <= goal.tierMax() &&

@@ -1,4 +1,7 @@
-/** A candidate of the search as `advise` reports it. */
+/**
+ * Describes a candidate, which is a set of changes with its judgement, as `advise` reports it. `base` is the unchanged design. A candidate's `text` is
+ * the design text that was simulated, so `text === null` means that only the forecast has judged it.
+ */
 import {formatCommand} from '../../core/design-commands.ts';
 import {maxOf} from '../../core/lists.ts';
 import {listPurchases} from '../../judge/advice/_proposal.ts';
@@ -44,9 +47,11 @@ export function describeTriedSet(candidate: Candidate, base: Candidate): TriedSe
 		})),
 		verdict: judgement.verdict,
 		...(missesTwoMs(judgement) && {missesTwoMs: true}),
+		// The score that is shown is capped while latency or quorum is in doubt. The search compares the uncapped `judgement.score`.
 		score: capScore(judgement).score,
 		evidence: text === null ? 'static' : 'simulated',
 		turns: isVariantReady(candidate) && !isVariantReady(base),
+		// A forecast leaves the checks that need a run `unknown`, so that status counts as open only on a side that was simulated.
 		mends: listChangedChecks(
 			(before, after) =>
 				after === 'pass' && (base.text === null ? before === 'fail' : isOpen(before)),
@@ -82,16 +87,16 @@ function provenDrawbacks(candidate: Candidate, base: Candidate) {
 }
 
 function repairTradeOff(candidate: Candidate, base: Candidate): TradeOff {
-	const found = tradeOffOf(sideOf(base), sideOf(candidate));
+	const found = tradeOffOf(tradeOffSideOf(base), tradeOffSideOf(candidate));
 	const purchase = sumPurchases(candidate.proposals.map(proposal => proposal.purchase));
-	// The hardware list has no line for these, and what has to be bought is never free.
+	// `unpriced` counts the parts of unknown price. The hardware list lacks sites and PDUs, and a purchase that changes no price counts as at least one.
 	const unlisted = (purchase.sites ?? 0) + (purchase.pdus ?? 0);
 	const isUncounted =
 		found.price.length === 0 && found.monthlyEur === 0 && shoppingList(purchase).length > 0;
 	return {...found, unpriced: Math.max(found.unpriced + unlisted, Number(isUncounted))};
 }
 
-const sideOf = ({design, judgement: {yearlyDowntime}}: Candidate) => ({
+const tradeOffSideOf = ({design, judgement: {yearlyDowntime}}: Candidate) => ({
 	hardware: hardwareOf(design.network),
 	yearlyDowntime,
 });
@@ -99,7 +104,7 @@ const sideOf = ({design, judgement: {yearlyDowntime}}: Candidate) => ({
 const statusIn = ({checks}: Judgement, id: string): string | undefined =>
 	checks.find(check => check.id === id)?.status;
 
-/** The risks of a design that is not ready are left for later. */
+/** Returns the risks that remain, each with how to accept or answer it (`settlement`). A design that is not ready gets none, as its blockers come first. */
 export function risksLeftIn(candidate: Candidate): readonly RiskLeft[] {
 	const {judgement} = candidate;
 	return (isVariantReady(candidate) ? countedRisks(judgement) : []).map(finding => {
@@ -125,22 +130,22 @@ export function listUnrepaired(
 	return judgement.checks
 		.filter(check => check.gate && check.status === status)
 		.map(({id, reason, remedy}) => {
-			const known = [
+			const knownWhy = [
 				...[id].filter(isCheckId),
 				...problems.filter(({check}) => check === id).map(({cause}) => cause),
 			]
 				.map(whyNoRepair)
 				.find(Boolean);
-			const why =
+			const defaultWhy =
 				status === 'fail'
 					? 'None of the known repairs for this fits the design.'
 					: 'The check has no answer, so there is nothing to repair.';
-			const wayOut =
+			const pathAdvice =
 				id === 'ring-latency' && status === 'fail' ? slowPathAdvice(design.network) : null;
 			return {
 				check: id,
 				reason,
-				why: wayOut ?? describeShortfall(tried, {id, reason}) ?? known ?? why,
+				why: pathAdvice ?? describeShortfall(tried, {id, reason}) ?? knownWhy ?? defaultWhy,
 				remedy,
 			};
 		});
@@ -192,7 +197,7 @@ function whyDowntimeRises(before: Candidate, after: Candidate): string | undefin
 	].join(' ');
 }
 
-/** The minutes a year that each failure costs each guest. */
+/** Forecasts the downtime in minutes a year, with one entry for each guest and each failure that affects it. */
 function listDowntimeCosts(network: Network) {
 	const outages = (forecastLosses(network) ?? []).flatMap(forecast =>
 		guestOutagesOf(forecast).map(outage => ({...outage, failure: forecast.failure})),

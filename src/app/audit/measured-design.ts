@@ -48,7 +48,7 @@ function speedsOf({nics}: Measured): ReadonlyMap<string, number> {
 	);
 }
 
-/** Confirms the speeds that `init` guessed for the cables that were measured. */
+/** Takes the measured cables off the list of those whose speed `init` guessed, and marks that guess as confirmed once none is left. */
 function confirmSpeeds(
 	{unconfirmed = []}: DesignSpec,
 	{guesses}: Network,

@@ -11,6 +11,10 @@ export type Worse = {
 	readonly changes: readonly DesignChange[];
 };
 
+/**
+ * Returns the blockers that no entry accepts (`left`), the ids that an entry could still accept (`acceptable`), what the entries have accepted
+ * (`accepted`), and the entries that accept nothing (`unusedEntries`).
+ */
 export function acceptRegressions({blockers, changes}: Worse, baseline: Result, result: Result) {
 	const [earlier, entries] = [readEntries(baseline), readEntries(result)];
 	const isAdded = (id: string): boolean => entries.has(id) && entries.get(id) !== earlier.get(id);

@@ -81,12 +81,12 @@ export function decideByBaseline(changed: Changed, options: BaselineOptions): Pi
 		: {worse: findWorse(changed, options)};
 	const {left, ...acceptance} = acceptRegressions(worse, baseline, result);
 	// What did not run fails a comparison, whatever the baseline says of it.
-	const untried = [...unfinishedTests(result), ...blockIfNothingRan(result)].filter(test =>
+	const notRun = [...unfinishedTests(result), ...blockIfNothingRan(result)].filter(test =>
 		left.every(({id}) => id !== test.id),
 	);
 	const removedTests = [...(options.removedTests ?? []), ...testsOnlyIn(baseline, result)];
 	return {
-		...concludePipeline('baseline', [...left, ...untried]),
+		...concludePipeline('baseline', [...left, ...notRun]),
 		...acceptance,
 		...newKnowledgeField,
 		...(removedTests.length > 0 && {removedTests}),

@@ -147,7 +147,7 @@ function listRunsToRepeat(changed: Changed, earlier: EarlierDesign): readonly Ru
 	});
 }
 
-/** A scenario of the default suite is repeated only if it has passed with some seeds. */
+/** Returns a run of the default suite for repetition if it has failed with some seeds and passed with others, and otherwise nothing. */
 function harmInSomeSeeds(run: ScenarioRun, changed: Changed): readonly RunToRepeat[] {
 	const {failed = [], tried = []} = run.seeds ?? {};
 	if (failed.length === 0 || failed.length === tried.length) {
@@ -165,7 +165,7 @@ function harmInSomeSeeds(run: ScenarioRun, changed: Changed): readonly RunToRepe
 const keyOf = ({moment, key, claim}: JudgedExpectation, guest: string | undefined): string =>
 	[moment, key, guest ?? claim].join();
 
-const partsIn = memoize((network: Network) =>
+const expectationsIn = memoize((network: Network) =>
 	memoize((run: ScenarioRun) =>
 		groupBy(assessRun(network, run).expectations, part => keyOf(part, part.guest)),
 	),
@@ -180,9 +180,9 @@ function makeMissFinder(
 		const {guest, status} = part;
 		const oldGuest = earlierGuests(earlier.result, result).get(guest ?? '')?.name ?? guest;
 		const isIn: RunFailure['isIn'] = (other, side) =>
-			(partsIn(side)(other).get(keyOf(part, side === network ? guest : oldGuest)) ?? []).some(
-				expectation => expectation.status === 'fail' || expectation.status === status,
-			);
+			(
+				expectationsIn(side)(other).get(keyOf(part, side === network ? guest : oldGuest)) ?? []
+			).some(expectation => expectation.status === 'fail' || expectation.status === status);
 		return {key: `${status} ${keyOf(part, guest)}`, isIn, isForbidden: true, part};
 	};
 	return run =>

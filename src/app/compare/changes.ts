@@ -47,7 +47,10 @@ type Filter<Kind> = {
 	readonly direction?: DesignChange['direction'];
 };
 
-/** The search for repairs asks about thousands of designs, so only what passes the filter is worked out. */
+/**
+ * Lists the changes from `before` to `after`. The rules only find what is worse, so they find what is better with the two designs swapped. The search for
+ * repairs asks about thousands of designs, so only what passes the filter is worked out.
+ */
 export function listChanges<Kind extends ChangeKind>(
 	before: JudgedDesign,
 	after: JudgedDesign,
@@ -75,6 +78,7 @@ const renamed = memoize((before: Compared) =>
 	memoize((after: Compared) => withRenamedParts(before, after)),
 );
 
+/** Adapts and caches a rule that compares two results. Renamed parts are matched first, and runs that failed by chance do not count. */
 function onResults<Facts>(rule: Rule<Facts, Compared>): Rule<Facts> {
 	const known = memoize((before: Compared) =>
 		memoize((after: Compared) => rule(renamed(before)(after), after)),

@@ -53,6 +53,7 @@ export async function findWorseHarm(
 	return found;
 }
 
+/** Runs the scenario in the earlier design too, and returns its harm as one change if further seeds show that the changed design has it more often. */
 async function confirmWorseHarm(
 	run: ScenarioRun,
 	{

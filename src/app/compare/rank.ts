@@ -36,6 +36,11 @@ export function rankDesigns(pair: Side<ReportInput & JudgedDesign>): RankedPair 
 	return {...compared, advantages, better: betterSide(compared, advantages)};
 }
 
+/**
+ * Returns the index of the better design, or `null` if neither clearly is. The first of these that applies decides: a verdict of not ready, an advantage
+ * that is `severe` (outages or lost data), of `scope` (a design describes more, so nobody wins), of `target` (below 2 ms) or `safer` (a pipeline would
+ * reject the other), the price, and a `minor` advantage (speed).
+ */
 function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']): 0 | 1 | null {
 	const {comparison, pair} = compared;
 	const has = (weight: Advantage['weight']) => (side: 0 | 1) =>

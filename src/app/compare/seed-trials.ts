@@ -75,7 +75,7 @@ export function createSampler(
 	return {network, repeat, aimed: other => createSampler(network, options, other)};
 }
 
-/** A storage cable is cut under either of two ids, depending on whether the design also runs corosync over it. */
+/** Finds the plan with this id, and prefers one that can run. A storage cable is cut under either of two ids, depending on whether corosync uses it. */
 function findPlan(plans: readonly PlannedRun[], id: string): PlannedRun | undefined {
 	const ids = ONE_WAY_STORAGE_RUNS.includes(id) ? [id, ...ONE_WAY_STORAGE_RUNS] : [id];
 	const found = ids.flatMap(wanted => plans.filter(plan => plan.id === wanted));
@@ -100,6 +100,7 @@ type TrialOutcome<Kind> = {
 	readonly passed?: ScenarioRun | undefined;
 };
 
+/** Adds seeds up to each checkpoint, a number of seeds, until all failures are decided. It returns no failures if either design lacks the run. */
 export async function tryInBoth<Kind extends RunFailure>(
 	{run, seed, failuresIn}: Trial<Kind>,
 	{before, after}: Samplers,

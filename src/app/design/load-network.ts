@@ -64,10 +64,11 @@ function withoutFollowUpErrors(
 	return problems;
 }
 
-/** A wrong key or name is one mistake, however often it is written. */
+/** Merges the problems about the same wrong key or name into the first, which then lists the lines of the others. */
 function oncePerWord(problems: readonly Problem[]): readonly Problem[] {
 	const uses = groupBy(problems, problem => {
 		const {code, word, remedy} = problem;
+		// These problems are one mistake if they have the same remedy, whichever port they name.
 		if (code === 'switch-port-named') return remedy;
 		// Addresses that all lack their prefix length are one mistake.
 		if (code === 'wrong-form' && word !== undefined)
@@ -92,7 +93,7 @@ function inFileOrder(problems: readonly Problem[]): readonly Problem[] {
 	);
 }
 
-/** A mistake in an entry with a range is one mistake, however many copies have it. */
+/** Merges the problems of the copies that an entry with a range, such as `node1..16`, expands to. */
 function oncePerPlace(
 	problems: readonly (Problem & {readonly path?: DocumentPath})[],
 ): readonly Problem[] {

@@ -18,6 +18,7 @@ export function makeDesignFromLogs({members: known, linkCount}: Nodelist): Desig
 			0,
 		) + 1;
 	const members = known.length === 1 ? [...known, {...UNKNOWN, nodeid: nextId}] : known;
+	// corosync has at most 8 links. The switches get another prefix if a node has the name that one of them would get.
 	const links = Array.from({length: Math.min(linkCount, 8)}, (_, link) => link);
 	const prefix = members.some(({name}) => /^network\d$/.test(name))
 		? 'corosync-network'

@@ -107,7 +107,7 @@ async function readLines(
 	let rest = '';
 	for await (const piece of text) {
 		signal?.throwIfAborted();
-		// Some editors end lines with a carriage return alone.
+		// Some editors end lines with a carriage return alone. One at the end of a piece does not split yet, since a line feed may follow in the next.
 		const lines = (rest + piece).split(piece.includes('\r') ? /\r+\n|\n|\r(?=[^\r\n])/ : '\n');
 		rest = lines.pop() ?? '';
 		for (const line of lines) {

@@ -43,7 +43,7 @@ export type TryOptions = {
 
 export function listSuspectFailures(network: Network): readonly SuspectFailure[] {
 	const menu = menuFor(network).flatMap(({steps}) => steps);
-	return [...menu, ...outsideMenu(network)].map(step => ({
+	return [...menu, ...listOverlookedFaults(network)].map(step => ({
 		title: titleOf(network, step),
 		steps: [step],
 	}));
@@ -53,7 +53,7 @@ export function listSuspectFailures(network: Network): readonly SuspectFailure[]
  * Returns two kinds of fault that are easily overlooked, since nothing looks broken: a firewall that drops packets, and a cable
  * that a backup fills.
  */
-function outsideMenu(network: Network): readonly SingleStep[] {
+function listOverlookedFaults(network: Network): readonly SingleStep[] {
 	const members = network.cluster?.members ?? [];
 	return [
 		...members.map(({device}) => ({fault: 'firewall-drops', target: `node:${device}`, params: {}})),
@@ -77,7 +77,7 @@ export async function tryFailures(
 		signal?.throwIfAborted();
 		const outcomes: LogSignatures[] = [];
 		for (const seed of seeds) {
-			outcomes.push(marksOfRun(network, await runFailure(network, failure, seed)));
+			outcomes.push(signaturesOfRun(network, await runFailure(network, failure, seed)));
 			if (outcomes.length > 1 && !variesByChance(outcomes)) {
 				break;
 			}
@@ -121,7 +121,7 @@ export async function runFailure(
 	return runWithoutHa(network, plan, seed);
 }
 
-function marksOfRun(network: Network, run: ScenarioRun): LogSignatures {
+function signaturesOfRun(network: Network, run: ScenarioRun): LogSignatures {
 	const writer = logMerger(0);
 	for (const [node, lines] of simulateLogs(network, run, 0)) {
 		lines.forEach(writer.file(node));

@@ -75,7 +75,7 @@ export function init(given: Partial<Answers> = {}): Draft {
 	return draftFrom(given, false);
 }
 
-/** With `awaitsPlaces`, a design whose rented nodes have no places has no ready verdict. */
+/** Checks the answers, and drafts the design. With `awaitsPlaces`, a design whose rented nodes have no places cannot get a ready verdict. */
 export function draftFrom(given: Partial<Answers>, awaitsPlaces: boolean): Draft {
 	readArguments('init', {answers: answersSchema}, [given]);
 	const stated = Object.entries<unknown>(given).filter(([, value]) => value !== undefined);
@@ -161,8 +161,8 @@ function tooFewPorts(count: number, answers: Answers): readonly [string, string]
 function checkPlaces(answers: Answers): void {
 	const {where, nodes} = answers;
 	const places = sitePlaces(answers);
-	const most = {room: 0, rooms: 0, sites: 2, rented: nodes}[where];
-	if (places.length > most) {
+	const placesMax = {room: 0, rooms: 0, sites: 2, rented: nodes}[where];
+	if (places.length > placesMax) {
 		throw usage(
 			'usage',
 			'`--places` takes one place for each site with `--where sites`, or for each node with `--where rented`.',

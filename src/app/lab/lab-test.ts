@@ -55,7 +55,7 @@ export async function requireMet(
 	);
 	const run = {...fullRun, expectations: ofThisMoment};
 	const {claims: all = [], cause = null} = judgeTests(test.design.network, [run]).tests?.[0] ?? {};
-	const claims = all.filter(({moment}) => !isOfRun(moment));
+	const claims = all.filter(({moment}) => !isRunWide(moment));
 	const splits = all.filter(claim => claim.key === SPLIT_BRAIN_KEY && isNewHarm(test, claim));
 	const mayEnd =
 		expectation.isAboutActiveFaults === true && test.scenario.watched().includes(expectation);
@@ -71,17 +71,17 @@ export async function requireMet(
 	throw errorOf(test, missed, cause);
 }
 
-/** An outage that goes on has no length yet, so its limit is judged when the watch ends. */
+/** Whether a claim limits an outage that is still going on. That has no length yet, so it is judged later, by `requireKept`. */
 const isOpenOutage = ({key, status, measured}: ClaimResult): boolean =>
 	['withoutQuorumMax', 'downtimeMax', 'stallMax'].includes(key) &&
 	status !== 'not-applicable' &&
 	measured === null;
 
-const isOfRun = (moment: string): boolean =>
+const isRunWide = (moment: string): boolean =>
 	moment === RUN_WIDE_MOMENT || moment === WITHOUT_FAULTS;
 
 const isNewHarm = ({thrown}: LabTest, {moment, key, status}: ClaimResult): boolean =>
-	isOfRun(moment) && status !== 'pass' && !thrown.has(key);
+	isRunWide(moment) && status !== 'pass' && !thrown.has(key);
 
 /** @throws RingproofError for harm that fails the test (1) or may do so (2), and that no call has thrown yet */
 export function requireUnharmed(test: LabTest, run: ScenarioRun): void {

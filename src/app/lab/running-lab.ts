@@ -101,7 +101,7 @@ type Ending = {
 	readonly isWatching: boolean;
 };
 
-/** A fault that had no time, or an expectation that passed before the cluster had reacted, is watched to its end before the lab is removed. */
+/** Takes the final run and removes the lab. It first waits if a fault has had no time to act, or an expectation passed before the cluster had reacted. */
 function endingOf(test: LabTest): Ending {
 	const {engine, scenario, watched} = test;
 	const open = scenario.watched();
@@ -119,8 +119,8 @@ function endingOf(test: LabTest): Ending {
 }
 
 /**
- * Reports an earlier expectation that has not kept holding, once the step that ends its watch is done. In version 1, one without
- * `within` has to keep holding only if it is the last, which only `stop` knows.
+ * An expectation that has passed is "watched" for as long as it has to keep holding. This throws if one whose watch has ended did not hold. With
+ * `schemaVersion` 1, one without `within` has to keep holding only if it is the last, which only `stop` knows.
  */
 async function judgeWatched(test: LabTest): Promise<void> {
 	const due = test.watched.filter(

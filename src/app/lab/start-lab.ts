@@ -74,7 +74,7 @@ async function startLabOn(
 			seed,
 			failOnHarm,
 			schemaVersion,
-			bringUp: form,
+			bringUp: formCluster,
 			onNoEffect: warn,
 		});
 		const versions = await engine.versions();
@@ -95,7 +95,10 @@ async function startLabOn(
 	}
 }
 
-async function form(lab: ScenarioLab, {formLimitMs, everyVoteLimitMs}: Patience): Promise<void> {
+async function formCluster(
+	lab: ScenarioLab,
+	{formLimitMs, everyVoteLimitMs}: Patience,
+): Promise<void> {
 	await lab.engine.startCluster(lab.members);
 	if ((await lab.waitForHealthy(formLimitMs)) !== 'met') {
 		const message = `The cluster did not form within ${formatDurationMs(formLimitMs)}.`;

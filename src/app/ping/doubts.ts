@@ -72,7 +72,7 @@ export function hopDoubts(network: Network, run: PingRun): readonly string[] {
 		: [`mtr was asked for ${asked}, but its last row is hop ${number}, ${pingTargetOf(run)}.`];
 }
 
-/** mtr cuts long names off, and hosters name a server after its address, as in `static.3.0.1.10.clients.example.net`. */
+/** Whether a hop's name is the target. mtr cuts long names off, and hosters name a server after its address, as in `static.3.0.1.10.clients.example.net`. */
 function isNameOf(name: string, asked: string): boolean {
 	const octets = /^[\d.]+$/.test(asked) ? asked.split('.') : [];
 	const numbers = `.${name.match(/\d+/g)?.join('.')}.`;

@@ -91,7 +91,7 @@ export function addPing(
 		...notes,
 		...measurements.flatMap(notesOf),
 		...contradictions(design, placed),
-		...new Set(placed.flatMap(place => unusedNotes(design.network, place))),
+		...new Set(placed.flatMap(place => unusedPingNotes(design.network, place))),
 	];
 	return {design, pings, notes: allNotes};
 }
@@ -182,7 +182,7 @@ function reopened(text: string, file: string): Design {
 }
 
 /** Says when a ping between two sites changes nothing for corosync, and with which options it would. */
-function unusedNotes(network: Network, {between}: PingPlace): readonly string[] {
+function unusedPingNotes(network: Network, {between}: PingPlace): readonly string[] {
 	const ping = network.delays.pings.findLast(
 		candidate => String(candidate.between) === String(between),
 	);

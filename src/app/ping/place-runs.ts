@@ -92,7 +92,7 @@ export function placeRuns(
 	};
 }
 
-/** Only one of the design's addresses shows whether a ping went through a tunnel. */
+/** Returns a note if the pair has a tunnel and the target is not an address of the design, so that it is unknown whether the ping went through it. */
 function tunnelNotes(
 	network: Network,
 	{between, over, runs: [run]}: PlacedRuns,

@@ -12,6 +12,7 @@ const WHAT_IS_READ =
 /** @throws RingproofError (65) if the text is too large, has no ping, or has one that is only half understood */
 export function runsIn(output: string, file: string | undefined): readonly PingRun[] {
 	const name = file ?? 'The text';
+	// `lines` is `null` if the text is too large. A line may end in `\r\0\n`, which is how UTF-16 looks when it is read as bytes.
 	const lines =
 		output.length > FILE_LIMITS.imported
 			? null

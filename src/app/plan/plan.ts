@@ -87,14 +87,16 @@ export async function plan(source: string | Design, options: PlanOptions = {}): 
 		simulate,
 		signal,
 	});
-	const halted = memberIds(network).filter(
+	const stoppedNodes = memberIds(network).filter(
 		node =>
 			rolling === 'nodes' ||
 			shutdown ||
 			(next !== null && !memberIds(next.network).includes(node)) ||
 			parts.some(({dead}) => dead.has(node)),
 	);
-	const guessed = isImported(design) ? withPossibleGuestServers(planned, start, halted) : planned;
+	const guessed = isImported(design)
+		? withPossibleGuestServers(planned, start, stoppedNodes)
+		: planned;
 	// A shutdown stops all of Ceph's clients first.
 	const known = withOmissions(
 		shutdown ? guessed : withWarnings(withOtherCephParts(guessed, start), start, parts),

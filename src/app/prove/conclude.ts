@@ -87,7 +87,7 @@ export function buildResult(
 	};
 }
 
-/** The image of each of the user's containers, with the beginning of its id. */
+/** Returns the image of each of the user's containers, with its id cut off 12 digits after `sha256:`. */
 function serviceImages(runs: readonly ScenarioRun[]): Readonly<Record<string, string>> {
 	const images = runs
 		.flatMap(({events}) => events.filter(event => event.kind === 'note'))

@@ -76,7 +76,7 @@ function whoRanWhat(plans: PlannedWork['plans'], measured: readonly ScenarioRun[
 	].join(' ');
 }
 
-/** Keeps the simulated runs that add something to the lab's. The impact table uses them only for what no measured run shows. */
+/** Keeps the simulated runs that add to the lab's: of other plans, or of parts that the lab lacks (`hasGaps`). Measured runs still take precedence. */
 function besideLab(
 	runs: readonly ScenarioRun[],
 	inLab: PlannedWork['plans'],

@@ -4,7 +4,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {describeRunStory} from '../../engines/outcome/story/story.ts';
 import type {Broken, PlannedWork} from './run-planned.ts';
 
-/** `onInterrupted` is called at once, while the labs are still being removed, and only if a scenario has finished. */
+/** Calls `run`. On an abort, `onInterrupted` gets the finished scenarios, if there are any, at once and while the labs are still being removed. */
 export async function keepingFinished<Ran>(
 	work: PlannedWork,
 	onInterrupted: ((finished: Broken) => Promise<void>) | undefined,

@@ -74,6 +74,7 @@ export function sharingOneLine(
 		if (progress.kind === 'begin') {
 			begun = progress.title;
 		} else if (progress.kind === 'end' && progress.story !== undefined) {
+			// Only the end of a scenario has a `story`. Its `begin` is repeated, since another lab may have taken the line meanwhile.
 			onProgress({kind: 'begin', title: begun});
 			onProgress({...progress, durationMs: runs.at(-1)?.durationMs ?? 0});
 		} else if (progress.kind === 'note') {

@@ -1,6 +1,6 @@
 /**
- * A user's container shares its node's network namespace. Its addresses, queues, firewall rules and lingering sockets stay
- * when it is removed, so a lab in which services ran is used no further.
+ * Splits a queue of plans into "turns", each for a fresh lab. A turn ends after a plan with a compose file: a user's container shares its node's network
+ * namespace, where its addresses, queues, firewall rules and lingering sockets stay when it is removed. A plan with a `refusal` does not run.
  */
 import type {Capture} from '../../engines/interface/engine.types.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';

@@ -37,7 +37,8 @@ const OPEN_SCENARIOS_MIN = 4;
 const isIdle = ({tags, refusal}: PlannedRun): boolean => refusal === null && tags.includes('idle');
 
 /**
- * While two nodes lose only each other, corosync can keep every processor busy for many seconds, which slows a lab beside it.
+ * Whether a run needs the host to itself. Measured round trips would be skewed by other labs. And while two nodes lose only each other, corosync can
+ * keep every processor busy for many seconds, which slows a lab beside it.
  */
 export const runsAlone = (plan: PlannedRun): boolean =>
 	measuresRoundTrips(plan) || plan.scenario === 'one-pair-apart';
@@ -45,7 +46,7 @@ export const runsAlone = (plan: PlannedRun): boolean =>
 const runnableCount = (plans: readonly PlannedRun[]): number =>
 	plans.filter(({refusal}) => refusal === null).length;
 
-/** A lab is worth its start only if it gets at least two scenarios, or a partition, which takes as long as two. */
+/** Returns how many labs to use, which may be 0. A lab is worth its start only if it gets at least two scenarios, or a partition, which takes as long. */
 export function labCountFor(plans: readonly PlannedRun[], labsMax: number): number {
 	const shared = plans.filter(plan => !runsAlone(plan));
 	const partitions = shared.filter(({tags}) => tags.includes('partition'));

@@ -29,7 +29,10 @@ type Request = {
 /** After so many second runs that stalled as well, the host is taken to stay overloaded. */
 const STALLED_AGAIN_MAX = 2;
 
-/** A failure that the host's load does not explain is kept, whichever run has it. The notes say what a replaced run had failed. */
+/**
+ * Returns the runs with each skewed one replaced by its second run, if that is usable. A failure that the host's load does not explain is kept, whichever
+ * run has it. The notes say what a replaced run had failed.
+ */
 export async function measureAgain(
 	first: Ran,
 	{work, freshEngine, includesTimes}: Request,
@@ -59,7 +62,7 @@ export async function measureAgain(
 			}
 		}
 	}
-	const ofSecondLab = await runPlanned(await freshEngine(), {
+	const secondLabNotes = await runPlanned(await freshEngine(), {
 		...work,
 		plans: again,
 		queue: queue(),
@@ -82,7 +85,7 @@ export async function measureAgain(
 				network,
 				first.runs.filter(({id}) => good.has(id)),
 			),
-			...ofSecondLab,
+			...secondLabNotes,
 		],
 	};
 }

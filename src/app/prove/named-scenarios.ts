@@ -29,7 +29,7 @@ function withOwnSources(scenarios: readonly Scenario[]): readonly Scenario[] {
 	});
 }
 
-/** Every YAML mapping has a colon, and no shipped name does. */
+/** Parses a string with a colon as a scenario's YAML text, and takes any other for the name of a shipped scenario. */
 function loaded(source: ScenarioSource): Scenario {
 	if (typeof source !== 'string') {
 		return source;

@@ -129,17 +129,17 @@ export async function proveWith(
 		makeEngine({network, seed, onProgress: waiting, captures});
 	const engine = await nextEngine();
 	const leftOut = await requireAble(engine);
-	const ofCompose = await composeNotes(engine, plans);
+	const composeFileNotes = await composeNotes(engine, plans);
 	const notes = [
 		...(options.notes ?? []),
 		...leftOut.map(({note}) => note),
 		...refusal,
-		...ofCompose,
+		...composeFileNotes,
 		...standInNotes(engine, network),
 	];
 	const onBroken = async (broken: Broken): Promise<void> => {
 		// There will be no result with these notes, and they may explain why a service did not start.
-		ofCompose.forEach(text => onProgress({kind: 'note', text}));
+		composeFileNotes.forEach(text => onProgress({kind: 'note', text}));
 		await options.onBroken?.(broken);
 	};
 	const work = {plans, network, onProgress, signal, onBroken, nextEngine};
@@ -240,7 +240,7 @@ async function measure(
 	});
 }
 
-/** Labs beyond the second start only while the machine has room, which is about half of the time. */
+/** Returns the number of labs to assume for the estimate. Those beyond the second start only while the machine has room, about half of the time. */
 const likelyLabs = ({labs, hasRoom}: LabsRequest): number =>
 	hasRoom === undefined || labs <= 2 ? labs : (labs + 2) / 2;
 
@@ -302,7 +302,7 @@ export function formatProveCommand(
 	return shellLine(['ringproof', 'prove', file, ...engine, ...named, ...numbers]);
 }
 
-/** A compose file with health checks is a test without any expectation. */
+/** Marks a run as a test if its compose file's health checks have reported, since those make it one even without any expectation. */
 function asHealthTest(run: ScenarioRun, plans: readonly PlannedRun[]): ScenarioRun {
 	const test = plans.find(({id}) => id === run.id)?.healthTest;
 	return test !== undefined && run.events.some(({kind}) => kind === 'health')

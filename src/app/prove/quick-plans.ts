@@ -24,7 +24,7 @@ import {unlessRefused} from '../../model/edit/spec.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberVotes} from '../../model/network/queries/votes.ts';
 
-/** `simulated` has the simulator's runs of the plans, from which the findings are known. */
+/** Returns the plans for the lab, in the order in which to run them. `simulated` has the simulator's runs of all plans, which give the findings. */
 export function quickPlans(
 	network: Network,
 	plans: readonly PlannedRun[],

@@ -21,7 +21,7 @@ export const WORK_MAX = 15_000;
 export const workOf = ({devices}: Network, runs: readonly ScenarioRun[]): number =>
 	(devices.length * sum(runs.map(({durationMs}) => durationMs))) / 1000;
 
-/** Only even seeds meet the slow timers of LACP and of tunnels at their worst moment. */
+/** Whether the design has a tunnel or slow LACP. It then needs at least two seeds, since only even ones meet those timers at their worst moment. */
 const hasSlowTimer = ({devices, overlays}: Network): boolean =>
 	overlays.length > 0 ||
 	devices.some(({ports}) =>

@@ -1,4 +1,4 @@
-/** Renders advice as text: the sets of repairs that make the design ready, or why there are none. */
+/** Renders advice as text: the sets of repairs that make the design ready (`turning`) or remove a ready design's risks (`improving`), or why none do. */
 import {counted, oneOrMany} from '../../core/text.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
 import {NO_GUEST_NETWORK} from '../../judge/impact/index.ts';
@@ -26,7 +26,7 @@ export function adviceDocument(advice: Advice, chosen = 1): Document {
 		blocks: [
 			{kind: 'answer', tone, word: conclusionOf(advice)},
 			text(advice.isAccessUnchecked === true ? NO_GUEST_NETWORK : null),
-			...(turning.length > 0 ? turning.map(suggestionSection) : withoutTurning(advice)),
+			...(turning.length > 0 ? turning.map(suggestionSection) : otherOutcomeBlocks(advice)),
 			section(
 				`Suggestion ${chosen} as a patch`,
 				commands(patch.slice(0, PATCH_LINES_MAX)),
@@ -73,7 +73,7 @@ function conclusionOf(advice: Advice): string {
 const purchasesOf = (set: TriedSet): string =>
 	set.toBuy.length === 0 ? 'nothing' : describePurchase(set);
 
-function withoutTurning(advice: Advice): Blocks {
+function otherOutcomeBlocks(advice: Advice): Blocks {
 	const {improving, nearest, unrepaired} = advice;
 	if (isAdviceReady(advice)) {
 		return improving.map(suggestionSection);

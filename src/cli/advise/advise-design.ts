@@ -94,7 +94,7 @@ function explainUnapplied(
 	}
 }
 
-/** Checks that `--choose` names a suggestion. A design that is ready has none, and exits with 0 whatever was chosen. */
+/** Checks that `--choose` names one of the sets that make the design ready (`turning`). A ready design has none, and exits with 0 whatever was chosen. */
 function requireChoice({turning: {length}}: Advice, choose: number): void {
 	if (length > 0 && choose > length) {
 		throw usage(

@@ -52,6 +52,7 @@ async function compareSettings(wanted: Wanted, terminal: Terminal): Promise<numb
 	if (audited === null) {
 		throw nothingToImport(imported);
 	}
+	// `untold` are the parts of the design that no file describes.
 	const {differences, untold, defects, unconfirmed} = audited;
 	if (json) {
 		terminal.out(stableJson(audited, 2));

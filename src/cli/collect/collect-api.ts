@@ -23,7 +23,7 @@ type Server = {
 	readonly fingerprint: string | null;
 };
 
-/** No files without `--api`. */
+/** Reads the cluster through the API, and returns the answers as files to import. Without `--api`, it returns none. */
 export async function collectApi({
 	api,
 	tokenFile,
@@ -49,6 +49,7 @@ export async function collectApi({
 	return readCluster(path => request(server, path));
 }
 
+/** Returns the hexadecimal digits of a fingerprint such as `SHA256 Fingerprint=ab:cd:…`. */
 const digitsOf = (fingerprint: string): string =>
 	fingerprint.replace(/^.*=/, '').replaceAll(/[:\s]/g, '').toUpperCase();
 
@@ -150,7 +151,7 @@ function verify(socket: TLSSocket, {host, fingerprint}: Server): void {
 	);
 }
 
-/** `null`: the body is not the API's JSON. */
+/** Returns the field `data` of the body, or `null` if that is not JSON. */
 async function dataOf(response: IncomingMessage): Promise<unknown> {
 	const chunks: Buffer[] = [];
 	let byteCount = 0;

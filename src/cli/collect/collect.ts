@@ -25,7 +25,7 @@ type Wanted = NodeFlags & {
 
 type Reading = {readonly host: string; output: string};
 
-/** The commands are shown before they run. */
+/** Returns what the API and the nodes report, as files to import. It prints the commands before it runs them over SSH. */
 export async function askNodes(wanted: Wanted, terminal: Terminal): Promise<readonly InputFile[]> {
 	const {ssh: hosts = [], measure = false, mayBeDown = false} = wanted;
 	const fromApi = await collectApi(wanted);

@@ -5,7 +5,7 @@ import {specOf} from '../../model/design/load-design.ts';
 import {namesText} from '../../report/summary/order.ts';
 import {listDesignDifferences, type KeyDifference} from '../../model/design/differences.ts';
 
-/** Such as `servers.{node1 to node4}.interfaces.eth2: added` and `stack.corosync.token: 3s → 10s`. */
+/** Returns lines such as `servers.{node1 to node4}.interfaces.eth2: added` and `stack.corosync.token: 3s → 10s`. A path's second key names the part. */
 export function designChanges(first: string, second: string): readonly string[] {
 	const differences = listDesignDifferences({before: specOf(first), after: specOf(second)});
 	const keyOf = (difference: KeyDifference): string =>

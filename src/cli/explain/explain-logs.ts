@@ -88,9 +88,14 @@ async function explainOutage(
 			terminal,
 		});
 	}
-	const repeats = explanation.cause?.scenario ?? null;
-	if (scenario !== undefined && repeats !== null) {
-		await writeOutput(scenario, repeats, {command: 'explain', format: 'scenario', force, terminal});
+	const scenarioText = explanation.cause?.scenario ?? null;
+	if (scenario !== undefined && scenarioText !== null) {
+		await writeOutput(scenario, scenarioText, {
+			command: 'explain',
+			format: 'scenario',
+			force,
+			terminal,
+		});
 	}
 	const {columns: width, outColour: colour} = terminal;
 	terminal.out(

@@ -3,7 +3,7 @@ import {EXIT} from '../../core/errors.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import {unsafeFinding} from '../../judge/explore/conclude/unsafe.ts';
 
-/** That of `prove`, unless the search found data at risk or a violated property. A forecast without a flaw passes. */
+/** Returns the exit code of the verdict, or "not ready" if data is at risk or a property is violated. Without simulation, an inconclusive verdict passes. */
 export function explorationExit(exploration: Exploration): number {
 	const {verdict, simulate} = exploration;
 	if (unsafeFinding(exploration) !== null || verdict === 'not-ready') {

@@ -19,7 +19,7 @@ import {DESIGN_FILE, EXPLORATION_FILE} from '../runs/run-names.ts';
 
 const TEXT_COLUMNS = 100;
 
-/** The path is needed before the folder is written: the commands that repeat a finding name it. */
+/** Returns a free path for the folder without creating it. The commands that repeat a finding name that path, so it is needed first. */
 export async function explorationFolder(
 	parent: string,
 	{name, startedAt}: {readonly name: string; readonly startedAt: Date},
@@ -33,7 +33,7 @@ export type KeptExploration = {
 	readonly scenarios: readonly {readonly fileName: string; readonly text: string}[];
 };
 
-/** `false`: another exploration has taken the folder meanwhile, and nothing was written. */
+/** Writes the folder, and links `latest-exploration` to it. Returns `false`, and writes nothing, if another exploration has taken the path meanwhile. */
 export function keepExploration(folder: string, kept: KeptExploration): Promise<boolean> {
 	return uninterrupted(async () => {
 		const isKept = await writeFolder(folder, fresh => writeExploration(fresh, kept));

@@ -83,7 +83,7 @@ export async function exploreDesign(
 	});
 }
 
-/** In a pipeline, the folder comes from a checkout, so a journal in it could hold false answers. */
+/** Whether this runs in CI, where a search starts afresh by default: the folder comes from a checkout, so a journal in it could hold false answers. */
 const isPipeline = (): boolean => (process.env['CI'] ?? '') !== '';
 
 function shardOf(text: string | undefined): Shard {

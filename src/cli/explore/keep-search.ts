@@ -24,6 +24,7 @@ export async function keepSearch(search: KeepSearch): Promise<KeptSearch> {
 	const folder = await explorationFolder(out, {name: network.name, startedAt});
 	const found = await concludeSearch({...search, folder});
 	if (!(await keepExploration(folder, {...found, designText}))) {
+		// Another exploration has taken the folder. The result names its folder, so it is built again for a new one.
 		return keepSearch(search);
 	}
 	if (!isConfirmed) {

@@ -67,8 +67,8 @@ async function knownAnswers(search: JournalRequest, file: string): Promise<TaskR
 
 function journalFile(search: JournalRequest): string {
 	const {design, options, shard, toolVersion, folder} = search;
-	const essence = JSON.stringify([design.text, options, toolVersion]);
-	const mark = createHash('sha256').update(essence).digest('hex').slice(0, 12);
+	const identity = JSON.stringify([design.text, options, toolVersion]);
+	const digest = createHash('sha256').update(identity).digest('hex').slice(0, 12);
 	const part = shard.count === 1 ? '' : `-${shard.index + 1}-of-${shard.count}`;
-	return join(folder, `search-${design.network.name}-${mark}${part}.ndjson`);
+	return join(folder, `search-${design.network.name}-${digest}${part}.ndjson`);
 }

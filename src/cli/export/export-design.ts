@@ -41,10 +41,12 @@ async function notesOnEarlierExport(
 	files: ReturnType<typeof exportDesign>,
 ): Promise<readonly string[]> {
 	if ((await readPathKind(out)) !== 'folder') return [];
-	const there = (await filesAt(out, () => undefined)).map(file => withSlashes(relative(out, file)));
-	const isCurrent = await currentFileTest(out, there, files);
-	const servers = there.filter(path => path === `${serverOf(path)}/apply.sh`).map(serverOf);
-	const stale = there
+	const present = (await filesAt(out, () => undefined)).map(file =>
+		withSlashes(relative(out, file)),
+	);
+	const isCurrent = await currentFileTest(out, present, files);
+	const servers = present.filter(path => path === `${serverOf(path)}/apply.sh`).map(serverOf);
+	const stale = present
 		.filter(path => servers.includes(serverOf(path)) && !isCurrent(path))
 		.map(path => (isCurrent(`${serverOf(path)}/apply.sh`) ? path : `${serverOf(path)}/`));
 	return stale.length === 0
@@ -54,14 +56,14 @@ async function notesOnEarlierExport(
 			];
 }
 
-/** Where the file system ignores case, the folder of a server that was renamed from `PVE1` to `pve1` keeps its old name. */
+/** Returns a test for whether a path belongs to this export. It ignores case if the file system does, where `pve1` may be in an old folder `PVE1`. */
 async function currentFileTest(
 	out: string,
-	there: readonly string[],
+	present: readonly string[],
 	files: ReturnType<typeof exportDesign>,
 ): Promise<(path: string) => boolean> {
 	const paths = files.map(({path}) => path);
-	const isFolded = findCaseClashes([...paths, ...there]).length > 0 && (await ignoresCase(out));
+	const isFolded = findCaseClashes([...paths, ...present]).length > 0 && (await ignoresCase(out));
 	const keyOf = (path: string): string => (isFolded ? path.toLowerCase() : path);
 	const keys = new Set(paths.map(keyOf));
 	return path => keys.has(keyOf(path));

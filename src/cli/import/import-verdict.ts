@@ -23,17 +23,18 @@ export function forecastImportVerdicts(text: string, file = 'the design'): Impor
 		return {verdict, reason: result.reasons[0] ?? null, ...guessedPurpose(result)};
 	if (foundNoFlaw(result) && listOpenFindings(result).length === 0)
 		return {verdict, reason: 'No check fails. `ringproof prove` answers the rest.'};
+	// Adds `confirmed: true` to each entry `- kind: guessed` under `unconfirmed` that does not have that key yet.
 	const confirmed = text.replaceAll(
 		/^ {2}- kind: guessed$(?!(?:\n {4}.*)*\n {4}confirmed:)/gm,
 		'$&\n    confirmed: true',
 	);
 	const waitsForAnswer = result.checks.some(({gate, awaits}) => gate && awaits === 'confirmation');
-	const then = waitsForAnswer && confirmed !== text ? check(confirmed, {file}).result : null;
+	const ifConfirmed = waitsForAnswer && confirmed !== text ? check(confirmed, {file}).result : null;
 	return {
 		verdict,
 		reason:
-			then?.verdict === 'not-ready'
-				? `Not ready if the assumptions hold: ${then.reasons[0] ?? ''}`
+			ifConfirmed?.verdict === 'not-ready'
+				? `Not ready if the assumptions hold: ${ifConfirmed.reasons[0] ?? ''}`
 				: nextStepOf(result),
 	};
 }

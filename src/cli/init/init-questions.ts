@@ -42,13 +42,13 @@ export function requireTerminal(given: Partial<Answers>): void {
 	}
 }
 
-/** If no flag gives an answer, the first question also leads to the gallery, whose designs have these `titles`. */
+/** Asks the open questions in turn. If no flag gives an answer, the first one also leads to the gallery, whose designs have these `titles`. */
 export async function askOpen(
 	given: Partial<Answers>,
 	ask: AskUser,
 	titles: readonly string[],
 ): Promise<InitOutcome> {
-	// A call whose flags give all five main answers has never waited for a reply.
+	// If the flags give all five main answers, nothing is asked, so that scripts which call it that way never wait for a reply.
 	if (openIn(given).length === 0) {
 		return {answers: given, awaitsPlaces: false};
 	}

@@ -48,13 +48,15 @@ const placeStep = (index: number): InitStep => ({
 		text: `${placeQuestionsFor(known)[index] ?? ''} Give ${PLACE_FORMS}, or press Enter to leave it open.`,
 		keepsCase: true,
 		parse: reply =>
-			hintAt(reply) === null ? {placeReplies: [...(known.placeReplies ?? []), reply]} : undefined,
-		help: reply => hintAt(reply) ?? '',
+			placeMistake(reply) === null
+				? {placeReplies: [...(known.placeReplies ?? []), reply]}
+				: undefined,
+		help: reply => placeMistake(reply) ?? '',
 	}),
 });
 
 /** Returns what is wrong with a reply for a place, or `null`. */
-function hintAt(reply: string): string | null {
+function placeMistake(reply: string): string | null {
 	if (!isTitle(reply)) {
 		return reply === '' ? null : `Give ${PLACE_FORMS}.`;
 	}
@@ -106,7 +108,7 @@ export const STEPS: readonly InitStep[] = [
 		prompt: hosterPrompt,
 	},
 	...[0, 1, 2].map(placeStep),
-	// A new question follows only a new choice, so that no script misses its own questions or waits at a further one.
+	// Scripts reply to the questions in order. So add a question only where a newly added choice leads to it, which no existing script takes.
 	{isOpen: ({guests}) => guests === undefined, prompt: guestsPrompt},
 	{isOpen: ({nodeMemory}) => nodeMemory === undefined, prompt: memoryPrompt},
 	{

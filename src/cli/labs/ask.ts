@@ -16,6 +16,7 @@ export async function askLab<Kind extends keyof KeeperService>(
 	argument: Parameters<KeeperService[Kind]>[0],
 ): Promise<Answer<Kind>> {
 	const {client, labs} = await openLabs();
+	// A `detached` lab is one of `up`, which a background process, its keeper, holds.
 	const kept = labs.filter(({state}) => state === 'detached');
 	const lab = chosenLab(run === undefined ? kept : labs, run);
 	if (!kept.includes(lab)) {

@@ -43,7 +43,7 @@ export const downCommand: CliCommand = (program, terminal) => {
 		});
 };
 
-/** Returns the labs to remove. A lab in use needs --force, since removing it makes its command fail. */
+/** Returns the labs to remove. One of `up` is `detached`. One that a running command uses is `owned` and needs --force, since that command then fails. */
 async function chosenLabs(
 	labs: readonly LabInfo[],
 	names: readonly string[],

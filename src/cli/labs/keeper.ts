@@ -113,11 +113,11 @@ function serviceOf(scenario: OpenScenario, logs: KeeperService['logs']): KeeperS
 		},
 		heal: async ids => {
 			const before = active();
-			const stranger = ids.find(id => !allIds().includes(id));
-			if (stranger !== undefined) {
+			const unknownId = ids.find(id => !allIds().includes(id));
+			if (unknownId !== undefined) {
 				const inForce = before.map(({id}) => id);
-				const message = `The lab has no fault "${stranger}".`;
-				throw usage('unknown-name', message, suggest(stranger, inForce, 'In force'));
+				const message = `The lab has no fault "${unknownId}".`;
+				throw usage('unknown-name', message, suggest(unknownId, inForce, 'In force'));
 			}
 			await scenario.heal(ids.length === 0 ? allIds() : ids);
 			return before.filter(({id}) => ids.length === 0 || ids.includes(id));

@@ -143,7 +143,10 @@ async function pairsOf(
 	return pairs;
 }
 
-/** If the earlier run started the changed service, a new flaw of it would fail on both sides. */
+/**
+ * Whether the earlier side can run its own version of a test's services, which also holds if no lab starts any. If it ran the changed version, a new
+ * flaw would fail on both sides, and so be excused.
+ */
 async function runsEarlierService(
 	{
 		changed,
@@ -198,7 +201,7 @@ const earlierSide = ({changed, earlier, excuses}: Pair): ReadScenario =>
 export const onSide = (scenario: ReadScenario, side: ComparedSide): ReadScenario =>
 	scenario.compose === undefined ? scenario : {...scenario, compose: {...scenario.compose, side}};
 
-/** The baseline must not know the failures of a test that has to pass. A copied file often keeps the name of its original. */
+/** Removes from the baseline the expectations of the tests that have to pass, so that it excuses none. A copied file often keeps its original's name. */
 function withoutOtherTests(result: Result, pairs: readonly Pair[]): Result {
 	const others = new Set(pairs.flatMap(({changed, excuses}) => (excuses ? [] : changed.name)));
 	const runs = new Set(testsOf(result).flatMap(test => (others.has(test.name) ? test.runs : [])));
@@ -208,7 +211,7 @@ function withoutOtherTests(result: Result, pairs: readonly Pair[]): Result {
 	};
 }
 
-/** What is wrong with the earlier files must not stop the change that repairs them. */
+/** Returns `null` for an error of usage, input or availability. What is wrong with the earlier files must not stop the change that repairs them. */
 async function unlessRefused<Value>(work: Promise<Value>): Promise<Value | null> {
 	try {
 		return await work;

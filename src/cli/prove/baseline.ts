@@ -70,14 +70,17 @@ export async function openBaseline(
 	return {baseline, isOutdated: !isCurrent, serviceTests, earlier};
 }
 
-/** A test that the baseline never ran is new, whatever the earlier design would do in it. */
+/** Returns the names of the scenarios that the baseline ran, and whose files have not changed since. */
 function findSameTests(baseline: Result, result: Result): ReadonlySet<string> {
 	const [old, now] = [baseline.inputs?.scenarios, result.inputs?.scenarios];
 	const ranBefore = baseline.scenarios.map(({id}) => scenarioOfRun(id));
 	return new Set(ranBefore.filter(name => old?.[name] === now?.[name]));
 }
 
-/** What a lab finds beyond a simulated baseline counts as worse, so other scenarios matter only on the same engine. */
+/**
+ * Whether the baseline can be used as it is: the same build made it, with the same named scenarios. Those may differ between engines, since what a lab
+ * finds beyond a simulated baseline counts as worse.
+ */
 function isComparable(baseline: Result, result: Result): boolean {
 	const isOtherEngine = baseline.engine.kind !== result.engine.kind;
 	return (
@@ -94,7 +97,7 @@ function namedScenariosOf({named, scenarios, tests = []}: Result): string {
 	return [...new Set(names)].sort().join();
 }
 
-/** Earlier releases kept the design only beside the result, in the run's folder. */
+/** Returns the baseline's design. Earlier releases kept it only in a file beside the result, and if that has changed since, this returns `null`. */
 async function designTextOf({file, result}: Baseline): Promise<string | null> {
 	if (result.inputs !== undefined) {
 		return result.inputs.design;

@@ -6,7 +6,7 @@ import type {Unfinished} from '../runs/run-folder.ts';
 
 const BROKE = 'The run ended at this error. Scenarios that are not listed here did not run.';
 
-/** There is nothing to judge in a part of the default suite. */
+/** Returns a function that judges the runs so far, or `undefined` for the default suite (no `scenarios`), since a part of that gives no verdict. */
 export function brokenJudge(
 	design: Design,
 	{scenarios, seed = 1, versions = {}, command = ''}: ProveOptions,

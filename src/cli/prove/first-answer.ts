@@ -30,6 +30,7 @@ export async function simulateFirst(
 
 export function printFirstAnswer(result: Result, terminal: Pick<Terminal, 'err'>): void {
 	terminal.err(`Simulated: ${formatAnswerLine(result)}`);
+	// Only the result of named tests has an `outcome`. It has no verdict on the design, so its findings are not shown.
 	const changes = result.outcome === undefined ? listOpenFindings(result) : [];
 	for (const {text} of changes.slice(0, REASONS_SHOWN)) {
 		terminal.err(`  ${visibleText(text)}`);

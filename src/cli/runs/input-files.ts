@@ -6,7 +6,7 @@ import {findComposeFiles} from '../../engines/docker/compose/find-files.ts';
 import type {ReadScenario} from './read-scenario.ts';
 import {INPUTS_FOLDER} from './run-names.ts';
 
-/** A compose file that cannot be read is left out here, and reported when the lab needs it. */
+/** Returns the copies with their paths in the run. A compose file that cannot be read is left out here, and reported when the lab needs it. */
 export async function inputFiles(scenarios: readonly ReadScenario[]): Promise<readonly LabFile[]> {
 	const texts = new Map<string, string | undefined>();
 	for (const {source = '', text, compose} of scenarios) {
@@ -19,7 +19,7 @@ export async function inputFiles(scenarios: readonly ReadScenario[]): Promise<re
 	return [...texts].flatMap(([path, text]) => (text === undefined ? [] : {path, text}));
 }
 
-/** The copies lie to each other as the files do, as far as those are below the working folder. */
+/** Returns the path of a file's copy, such as `inputs/tests/a.yaml` for `tests/a.yaml`. A `..` becomes `_`, and a drive loses its colon. */
 function copyOf(file: string): string {
 	const parts = relative('.', file)
 		.split(/[/\\]/)

@@ -78,7 +78,7 @@ async function isInput(file: string, call: Call): Promise<boolean> {
 	return (await isAmong(file, await filesIn(flags.report ?? []))) && holdsClusterFiles(file);
 }
 
-/** A report may replace another report of the run, but not the files that reports are made from. */
+/** Lists the files of the named runs that reports are made from. A report may replace another report of the run, but not these. */
 async function sourcesOfReport({args, flags}: Call): Promise<readonly string[]> {
 	const names = [DESIGN_FILE, HEADS_FILE, EXPLORATION_FILE, HISTORY_FOLDER];
 	if (flags.format !== 'json') names.push(RESULT_FILE);

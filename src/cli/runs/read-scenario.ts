@@ -64,15 +64,18 @@ const isComposeFile = (file: string, text: string): boolean =>
 
 export type YamlFile = {readonly file: string; readonly text: string};
 
-/** Designs and compose files may lie among the scenarios. Any other YAML file counts as one, so that a test with a misspelt key is not passed over. */
+/**
+ * Sorts a folder's YAML files into scenarios and designs. It skips compose files, and the copies in saved runs unless the folder is itself among those.
+ * Any other file counts as a scenario, so that a test with a misspelt key is not passed over.
+ */
 export async function documentsIn(
 	folder: string,
 ): Promise<{readonly scenarios: readonly YamlFile[]; readonly designs: readonly string[]}> {
 	const scenarios: YamlFile[] = [];
 	const designs: string[] = [];
-	const isOwn = (file: string): boolean =>
+	const isCandidate = (file: string): boolean =>
 		isYaml(file) && (isSavedInput(`${folder}/`) || !isSavedInput(file));
-	for (const file of (await filesAt(folder)).filter(isOwn)) {
+	for (const file of (await filesAt(folder)).filter(isCandidate)) {
 		const text = await readInput(file, 'scenario');
 		if (isComposeFile(file, text)) continue;
 		if (documentKind(text) === 'design') designs.push(file);

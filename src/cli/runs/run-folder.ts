@@ -114,7 +114,7 @@ export function keepUnfinished(unfinished: Unfinished, wanted: string): Promise<
 	});
 }
 
-/** No report of a broken run may look like a pass, or like a verdict on the design. */
+/** Writes the reports for CI, unless they would look like a pass. A run without tests gets only JUnit, since the others would show a verdict. */
 async function writeBrokenReports(folder: string, input: ReportInput): Promise<void> {
 	const wanted = testOutcomeOf(input.result) === null ? ['junit'] : ['junit', 'markdown', 'html'];
 	if (pipelineOf(input.result).exitCode !== EXIT.ready) {

@@ -91,7 +91,7 @@ async function node(): Promise<MachineFinding> {
 
 const numbers = (version: string): number[] => (version.match(/\d+/g) ?? []).map(Number);
 
-/** Only tests with a compose file need it. */
+/** Looks for Docker Compose. Without it, labs are only limited, since just the tests with a compose file need it. */
 async function compose(): Promise<MachineFinding> {
 	try {
 		return fine('Compose', `version ${await composeVersion()}`);

@@ -50,6 +50,7 @@ export function showProgress(
 				line.note(progress.text);
 				break;
 			case 'end':
+				// Only the end of a scenario has a `story`, even if that is `null`.
 				if (suite !== null && progress.story !== undefined) {
 					suite.ended += 1;
 				}

@@ -53,14 +53,14 @@ export async function watchDesign(
 			progress.end();
 			using screen = onScreen ? openWatchScreen() : null;
 			// On a screen the simulator runs in real time. In a pipeline it runs as fast as it can.
-			const isVirtual = engine.kind === 'simulator' && onScreen;
+			const needsPacing = engine.kind === 'simulator' && onScreen;
 			await watchLab(engine, {
 				network,
 				broken,
 				forMs: flags.for ?? (onScreen ? null : UNATTENDED_MS),
 				...outlets(screen, {terminal, json: flags.json === true}),
 				pace: async durationMs => {
-					if (isVirtual) {
+					if (needsPacing) {
 						await sleep(durationMs);
 					}
 				},

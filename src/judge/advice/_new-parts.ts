@@ -1,4 +1,4 @@
-/** What has to be bought or rented to get from one design to another. */
+/** What has to be bought or rented to get from one design to another. A "line" is any cable or uplink, and the part `lines` is one between sites. */
 import {sum} from '../../core/lists.ts';
 import {parseMemoryBytes, parseRateBps, parseSizeBytes} from '../../core/units.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
@@ -113,7 +113,7 @@ function buyMachines({before, after, newMachines}: Difference): readonly PartToB
 	];
 }
 
-/** The design does not say whether a present switch supports MLAG, so one that joins a pair may have to be replaced. */
+/** Lists the switches that are new or become managed. One that joins an MLAG pair is listed too, since the design does not say whether it supports MLAG. */
 function buySwitches({before, after, suffices, lines}: Difference): readonly PartToBuy[] {
 	const added = listAdded(before.switches, after.switches);
 	return Object.entries(after.switches ?? {}).flatMap(([name, {kind, mlag}]) => {
@@ -130,7 +130,7 @@ function buySwitches({before, after, suffices, lines}: Difference): readonly Par
 	});
 }
 
-/** A cable that is unplugged is used again, and so is a line between the same two sites. */
+/** Lists the new or better cables and uplinks, and the faster ports for them. An unplugged cable is used again, as is a line between the same two sites. */
 function buyLines(difference: Difference): readonly PartToBuy[] {
 	const {before, after, suffices, lines} = difference;
 	const routeOf = (spec: DesignSpec, {section, ends}: CableOrUplink): string =>
@@ -252,7 +252,7 @@ function buyCapacity({before, after, keptMachines}: Difference): readonly PartTo
 	});
 }
 
-/** A device that no longer depends on one feed has got a second supply. */
+/** Lists the new power feeds, and a second power supply for each device that no longer depends on one feed. */
 function buyPower({before, after}: Difference): readonly PartToBuy[] {
 	const onOneFeed = (spec: DesignSpec): readonly string[] => [...singlyFed(spec).values()].flat();
 	const stillSingle = new Set([
@@ -285,14 +285,14 @@ function buyPlaces({before, after, newMachines, lines}: Difference): readonly Pa
 	const separations = listAdded(before.sharedRisks, after.sharedRisks).map(name => {
 		const {devices = [], cables = []} = after.sharedRisks?.[name] ?? {};
 		const [moved = ''] = devices;
-		const leftFeed = Object.entries(before.sharedRisks ?? {}).some(
+		const leavesFeed = Object.entries(before.sharedRisks ?? {}).some(
 			([risk, old]) =>
 				isPowerRisk(before, risk) &&
 				old.devices?.includes(moved) === true &&
 				after.sharedRisks?.[risk]?.devices?.includes(moved) !== true,
 		);
 		return onePiece(
-			leftFeed ? 'powerFeeds' : devices.length === 0 && cables.length > 0 ? 'routes' : 'racks',
+			leavesFeed ? 'powerFeeds' : devices.length === 0 && cables.length > 0 ? 'routes' : 'racks',
 		);
 	});
 	return [

@@ -63,6 +63,7 @@ export function listProblemsOfFinding(
 	finding: Finding,
 ): readonly ProblemToRepair[] {
 	const rows = consequences.filter(({id}) => finding.failures.includes(id));
+	// Most findings have the id of their check. `misses-2ms` has none of its own, and gets the repairs of `ring-latency`.
 	const checkId = finding.id === 'misses-2ms' ? 'ring-latency' : REPAIRED_NOTES[finding.id];
 	const check = checks.find(({id}) => id === (checkId ?? finding.id));
 	// Where the forecast knows no cause, `slow` is a guess that only a run can confirm.
@@ -100,12 +101,13 @@ function problemsOfRows(
 		({cause}) => cause,
 	);
 	return ROOT_CAUSES.flatMap(cause => {
-		const causeHits = losses.get(cause) ?? [];
-		const items = causeHits.flatMap(({id, store, guests}) =>
+		const causeLosses = losses.get(cause) ?? [];
+		// Each loss has a key of its own (the empty name), and one for each guest.
+		const items = causeLosses.flatMap(({id, store, guests}) =>
 			['', ...guests.map(({name}) => name)].map(guest => `${cause} ${id} ${store ?? ''} ${guest}`),
 		);
-		return causeHits.length === 0
+		return causeLosses.length === 0
 			? []
-			: [{cause, check: REQUIRED_FAILURES_CHECK, losses: causeHits, values: {}, items}];
+			: [{cause, check: REQUIRED_FAILURES_CHECK, losses: causeLosses, values: {}, items}];
 	});
 }

@@ -11,7 +11,10 @@ import {titleOf} from './_repair.ts';
 import {powerNewDevices} from './shared-risks/_supplies.ts';
 import {describeRemovedOptions} from './votes/_removed-options.ts';
 
-/** Returns `null` if the edit does not fit the design. */
+/**
+ * Returns `null` if the edit does not fit the design. The proposal's `change` does more than the repair's: it also plugs new devices into a power feed,
+ * and drops the prices that do not hold for new or upgraded parts.
+ */
 export function deriveProposal(design: DesignAsWritten, repair: AnyRepair): Proposal | null {
 	const edit = (draft: DesignSpec): string | null =>
 		powerNewDevices(draft, () =>

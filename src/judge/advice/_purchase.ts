@@ -188,6 +188,7 @@ export function costTierOf({purchase, costTierMin = COST_TIERS.free}: Ranked): n
 	return Math.max(costTierMin, ...bought);
 }
 
+/** Returns 1 for the change itself, plus the weights of what it buys. */
 export function purchaseWeightOf(purchase: Purchase = {}): number {
 	return ITEM_KINDS.reduce(
 		(sum, name) => sum + PURCHASE_ITEMS[name].weight * (purchase[name] ?? 0),

@@ -104,7 +104,7 @@ const GENERAL: readonly RepairKind[] = [
 	witness,
 ];
 
-const SPREAD = [secondSupply, separateRisk];
+const SPLIT_RISK = [secondSupply, separateRisk];
 const ANOTHER_PATH = [
 	mlagPair,
 	passFrames,
@@ -114,8 +114,8 @@ const ANOTHER_PATH = [
 	ownSwitch,
 	moveCables,
 ];
-const ANOTHER_HOST = [guestDisks, haRules, ...SPREAD];
-const ANOTHER_WAY_IN = [trackUplink, ...ANOTHER_PATH, secondSwitch, secondFirewall, ...SPREAD];
+const ANOTHER_HOST = [guestDisks, haRules, ...SPLIT_RISK];
+const ANOTHER_WAY_IN = [trackUplink, ...ANOTHER_PATH, secondSwitch, secondFirewall, ...SPLIT_RISK];
 const FASTER_FAILOVER = [
 	lacpFast,
 	bondModeRepair,
@@ -130,7 +130,7 @@ const MULTICAST = [igmpQuerier, passFrames, unicastTransport, knetTransport];
 
 /** The repairs for each cause in the impact table. Repairs of equal cost are tried in this order. */
 const BY_CAUSE: Readonly<Record<Cause, readonly RepairKind[]>> = {
-	votes: [ownMachine, quorumOptions, ...SPREAD, witness, balanceVotes],
+	votes: [ownMachine, quorumOptions, ...SPLIT_RISK, witness, balanceVotes],
 	'split-brain': [quorumOptions, witness, fencing, secondRingLink, secondSwitch],
 	partition: [
 		sharedVlan,
@@ -142,7 +142,7 @@ const BY_CAUSE: Readonly<Record<Cause, readonly RepairKind[]>> = {
 		mesh,
 		secondSwitch,
 		privateNetwork,
-		...SPREAD,
+		...SPLIT_RISK,
 	],
 	'qdevice-path': [
 		witness,
@@ -151,17 +151,17 @@ const BY_CAUSE: Readonly<Record<Cause, readonly RepairKind[]>> = {
 		moveCables,
 		mlagPair,
 		secondTrunk,
-		...SPREAD,
+		...SPLIT_RISK,
 		secondSwitch,
 	],
-	monitors: [ownMachine, cephMonitors, witness, ...SPREAD, cephRule, storageKind],
-	copies: [cephRule, witness, ...SPREAD, storageKind],
+	monitors: [ownMachine, cephMonitors, witness, ...SPLIT_RISK, cephRule, storageKind],
+	copies: [cephRule, witness, ...SPLIT_RISK, storageKind],
 	'storage-host': [
 		zoning,
 		secondController,
 		ownMachine,
 		...STORAGE_VOTE,
-		...SPREAD,
+		...SPLIT_RISK,
 		storageKind,
 		storageArray,
 		mirrorArray,
@@ -169,7 +169,7 @@ const BY_CAUSE: Readonly<Record<Cause, readonly RepairKind[]>> = {
 	diverged: STORAGE_VOTE,
 	// The repair for this cause is listed under the check `path-mtu`.
 	mtu: [],
-	'storage-side': [...ANOTHER_PATH, secondSwitch, ...SPREAD],
+	'storage-side': [...ANOTHER_PATH, secondSwitch, ...SPLIT_RISK],
 	'storage-path': [
 		spreadVoters,
 		cephMonitors,
@@ -178,17 +178,17 @@ const BY_CAUSE: Readonly<Record<Cause, readonly RepairKind[]>> = {
 		...ANOTHER_PATH,
 		secondSwitch,
 		storageElsewhere,
-		...SPREAD,
+		...SPLIT_RISK,
 		witness,
 		secondFirewall,
 	],
-	unfenced: [fencing, ...SPREAD],
+	unfenced: [fencing, ...SPLIT_RISK],
 	'runs-twice': [fencing],
 	pinned: ANOTHER_HOST,
 	'group-lost': ANOTHER_HOST,
 	'disk-access': ANOTHER_HOST,
 	'not-restarted': ANOTHER_HOST,
-	affinity: [haRules, guestDisks, ...SPREAD, anotherNode],
+	affinity: [haRules, guestDisks, ...SPLIT_RISK, anotherNode],
 	memory: [spreadReplicas, moreMemory, anotherNode],
 	subnet: [failoverAddress],
 	users: [failoverAddress, ...ANOTHER_WAY_IN],
@@ -327,7 +327,7 @@ const BY_CHECK: Readonly<Partial<Record<CheckId, readonly RepairKind[]>>> = {
 	'spanning-tree-root': [rootPriority],
 	'repaired-cable-used': [routingProtocol],
 	'links-vs-token': [defaultTimers],
-	'storage-voters-apart': [cephMonitors, witness, ...SPREAD],
+	'storage-voters-apart': [cephMonitors, witness, ...SPLIT_RISK],
 	'monitors-odd': [cephMonitors, witness],
 };
 

@@ -42,13 +42,13 @@ export function searchManifest({name, image, parts, design, command}: SearchJob)
 	return JSON.stringify({apiVersion: 'v1', kind: 'List', items: [configMap, job]}, null, '\t');
 }
 
-/** A container that is started again finds its journal in the pod's volume, and goes on. */
+/** The pod searches its part, becomes ready, and waits for its answers to be fetched. A restarted container resumes from the journal in the pod's volume. */
 function podSpec({name, image, parts, command}: Omit<SearchJob, 'design'>): PodSpec {
 	const script = [
 		`${command}; code=$?`,
 		`[ $code -lt ${FAILURE_CODE} ] || exit $code`,
 		`touch ${ANSWERED}`,
-		// An hour: whoever asked may be gone.
+		// It waits for an hour at most, since the command that submitted the job may have ended.
 		`for second in $(seq 3600); do [ ! -e ${FETCHED} ] || exit 0; sleep 1; done`,
 	].join('\n');
 	return {

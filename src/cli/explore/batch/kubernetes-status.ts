@@ -1,4 +1,4 @@
-/** When waiting longer for a Job is of no use. */
+/** Reads from the status of a Job and its pods that it has failed, or why it does not start. */
 import type {Job} from 'kubernetes-types/batch/v1.js';
 import type {ContainerStatus, PodStatus} from 'kubernetes-types/core/v1.js';
 import {unavailable} from '../../../core/errors.ts';
@@ -60,5 +60,5 @@ function whyStuck({state = {}, lastState = {}}: ContainerStatus): string | undef
 	return hasFailed(exitCode) ? (lastWords ?? `it ended with ${exitCode}`) : undefined;
 }
 
-/** 128 is a container that could not be started. What was killed (more than that) is started again, and goes on. */
+/** Whether an exit code is an error of Ringproof, or 128 for a container that could not start. One that was killed (above 128) restarts and resumes. */
 const hasFailed = (exitCode: number): boolean => exitCode >= FAILURE_CODE && exitCode <= 128;

@@ -17,6 +17,7 @@ export type SecondLeg = {
 	readonly portals?: readonly string[] | undefined;
 };
 
+/** Adds each leg. A new bond takes over from its NIC in all `over` keys. An end with a dot, such as `node2.eth1`, is a NIC, and any other is a switch. */
 export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 	// A new interface gets the same name on every server, so that the design's `over` keys can remain a single name.
 	const taken = new Set(

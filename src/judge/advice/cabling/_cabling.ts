@@ -50,6 +50,7 @@ export function nicsBeneath(network: Network, ref: PortRef): readonly PortRef[] 
 	if (over === null) {
 		return cable === null ? [] : [{device: ref.device, port: ref.port}];
 	}
+	// A bridge with several ports does not count the NICs beneath those that are tunnels.
 	return namesBelow(over)
 		.filter(
 			name =>

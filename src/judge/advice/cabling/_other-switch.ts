@@ -78,11 +78,11 @@ export function listOtherSwitches(
  * are out of reach, since the owner would have used a patch cable if one could be laid.
  */
 export function isWithinReach({spec, network}: DesignAsWritten, from: string, to: string): boolean {
-	const makeshifts: readonly string[] = network.cables.flatMap(cable =>
+	const slowMediaIds: readonly string[] = network.cables.flatMap(cable =>
 		slowMediumOf(network, cable) === undefined ? [] : cable.id,
 	);
 	const islandOf = switchIslands(spec);
-	const wiredIslandOf = switchIslands(spec, name => !makeshifts.includes(name));
+	const wiredIslandOf = switchIslands(spec, name => !slowMediaIds.includes(name));
 	return (
 		siteOf(spec, from) === siteOf(spec, to) &&
 		(islandOf(from) !== islandOf(to) || wiredIslandOf(from) === wiredIslandOf(to))

@@ -7,7 +7,7 @@ import {COST_TIERS} from '../_purchase.ts';
 
 type Upgrade = {readonly id: string; readonly slow: readonly Cable[]; readonly gbit: number};
 
-/** The owner replaces cables and NICs, but the rate of an uplink is the provider's. */
+/** Proposes to raise these cables to `gbit`. The title has the owner upgrade their own cables, and order faster uplinks from the provider. */
 export function proposeFasterCables({id, slow, gbit}: Upgrade): Repair {
 	const ownersCables = slow.filter(({kind}) => kind !== 'uplink');
 	const uplinks = slow.filter(({kind}) => kind === 'uplink');

@@ -42,7 +42,7 @@ export const betterLines: RepairKind = {
 		if (cause === 'ring-under-load') {
 			return proposeEthernet(design, cables);
 		}
-		const steady = proposeReplacement(
+		const withoutJitter = proposeReplacement(
 			cablesWhere(({jitterMs}) => jitterMs > 0).filter(cable => !isProvidersLine(design, cable)),
 			{
 				id: 'jitter',
@@ -53,7 +53,7 @@ export const betterLines: RepairKind = {
 		return [
 			...(cause === 'figures-after-failure' ? lossy : []),
 			...proposeEthernet(design, cables),
-			...steady,
+			...withoutJitter,
 		];
 	},
 };
@@ -73,15 +73,15 @@ const isProvidersLine = ({spec}: DesignAsWritten, {kind, a, b}: Cable): boolean 
 /** Replaces radios and power lines with Ethernet. A line between two sites that states its delay is left alone, since that may be their distance. */
 function proposeEthernet(design: DesignAsWritten, cables: readonly Cable[]): readonly Repair[] {
 	const {spec, network} = design;
-	const makeshifts = cables
+	const slowMedia = cables
 		.filter(cable => slowMediumOf(network, cable) !== undefined)
 		.filter(
 			cable =>
 				!isProvidersLine(design, cable) || lineNamed(spec, cable.id).oneWayDelay === undefined,
 		);
-	const media = unique(makeshifts.flatMap(cable => slowMediumOf(network, cable) ?? []));
+	const media = unique(slowMedia.flatMap(cable => slowMediumOf(network, cable) ?? []));
 	const titles = joined(media.map(medium => MEDIUM_DELAYS[medium].title));
-	return proposeReplacement(makeshifts, {
+	return proposeReplacement(slowMedia, {
 		id: 'cable',
 		title: names => `Lay an Ethernet cable for ${names}, in place of ${titles}.`,
 		keys: line => ({

@@ -48,11 +48,11 @@ function proposeNewPair(spec: DesignSpec): readonly Repair[] {
 	const spans = listWrittenBonds(spec)
 		.filter(({mode}) => mode !== 'active-backup')
 		.map(({farEnds}) => unique(farEnds));
-	const isFree = (name: string): boolean => {
+	const canBePaired = (name: string): boolean => {
 		const {mlag, stack, kind} = spec.switches?.[name] ?? {};
 		return isSwitch(spec, name) && (mlag ?? stack) === undefined && kind !== 'unmanaged';
 	};
-	const [first, second] = spans.find(span => span.length === 2 && span.every(isFree)) ?? [];
+	const [first, second] = spans.find(span => span.length === 2 && span.every(canBePaired)) ?? [];
 	if (first === undefined || second === undefined) {
 		return [];
 	}

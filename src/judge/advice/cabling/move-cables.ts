@@ -63,7 +63,10 @@ function proposeControllerSwap(spec: DesignSpec): readonly Repair[] {
 		: [buildMoveRepair(moves, ', so that each reaches both controllers')];
 }
 
-/** Cables nodes like another. With one cable each, moving most nodes to another switch only moves the weak point. */
+/**
+ * Proposes to cable the nodes that differ (`odd`) like the others (`models`). Nodes with one cable each are not moved if they are the majority, since that
+ * would only move the weak point.
+ */
 const proposeCablingLikeOtherNodes = (design: DesignAsWritten): readonly Repair[] =>
 	findNodeCorrections(design)
 		.filter(({setting}) => setting === 'switch')
@@ -76,6 +79,7 @@ const proposeCablingLikeOtherNodes = (design: DesignAsWritten): readonly Repair[
 		)
 		.map(correction => correctionAsRepair('move-cables', correction));
 
+/** For each server that is not a node and has only one cable to a switch, a lost one, proposes to move that cable to a connected switch. */
 function proposeMoveOffLostSwitch(
 	design: DesignAsWritten,
 	lost: readonly string[],

@@ -26,6 +26,7 @@ export const ownSwitch: RepairKind = {
 			.flatMap(loss => moveOnePath(design, loss)),
 };
 
+/** A path is a network of the loss's store, or a corosync link if `store` is `null`. The last one that has NICs of its own, all on lost switches, moves. */
 function moveOnePath(design: DesignAsWritten, loss: CausedLoss): readonly Repair[] {
 	const {spec, network} = design;
 	const {store} = loss;

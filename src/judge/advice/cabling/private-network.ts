@@ -68,7 +68,7 @@ function canRentPrivateNetwork(design: DesignAsWritten, servers: readonly string
 	return rentsFurtherNics(design.spec, servers) && !(needsOneRack && sites.length > 1);
 }
 
-/** A second private network only helps against the loss of the first. */
+/** Whether a private network for corosync helps with this problem. A second one only helps against the loss of a provider's network. */
 const isWantedByCorosync = ({cause, losses}: ProblemToRepair, hasPrivate: boolean): boolean =>
 	cause !== 'storage-rate' &&
 	cause !== 'ring-on-public-network' &&

@@ -35,7 +35,7 @@ import {defineRepair, unique} from '../_repair.ts';
 import {isWithinReach, mlagCondition} from './_other-switch.ts';
 import {secondSwitchText, type NewPartnerSwitch} from './_second-switch-text.ts';
 
-/** Gives each server that depends on one switch or cable a bond with a second NIC, cabled to a switch that survives the failure. */
+/** Gives each server that depends on one switch or cable a bond with a second NIC and cable (a "leg"), to a switch that survives (the "partner"). */
 export const secondSwitch: RepairKind = withControllers({
 	id: 'second-switch',
 	propose(design, {losses}) {
@@ -68,8 +68,8 @@ function buildPlan(
 	const isOfSwitch = (loss: CausedLoss): number =>
 		Number(listLostDevices(loss).some(id => isSwitch(spec, id)));
 	// A stack has its second switch already.
-	const single = losses.filter(({id}) => !isOfStack(id));
-	for (const loss of single.toSorted((a, b) => isOfSwitch(b) - isOfSwitch(a))) {
+	const unstacked = losses.filter(({id}) => !isOfStack(id));
+	for (const loss of unstacked.toSorted((a, b) => isOfSwitch(b) - isOfSwitch(a))) {
 		planForLoss(design, plan, loss);
 	}
 	addEqualNodes(spec, plan);
@@ -158,7 +158,7 @@ function planForLoss(design: DesignAsWritten, plan: Plan, loss: CausedLoss): voi
 	// A port that is one path of a multipath disk gets no bond, since `second-path` repairs it. The exception is a port that also connects guests to their
 	// users, whom multipath does not help.
 	const forGuests = loss.cause === 'users' ? loss.ports.map(portKey) : [];
-	const paths = new Set(
+	const multipathPorts = new Set(
 		portsOnDisks(false)
 			.map(portKey)
 			.filter(end => !forGuests.includes(end)),
@@ -181,7 +181,7 @@ function planForLoss(design: DesignAsWritten, plan: Plan, loss: CausedLoss): voi
 	};
 	const cut = new Map(loss.cutPorts.map(port => [portKey(port), port]));
 	for (const port of [...cut.values()].filter(
-		end => !isDeviceLost(loss, end.device) && !paths.has(portKey(end)),
+		end => !isDeviceLost(loss, end.device) && !multipathPorts.has(portKey(end)),
 	)) {
 		// A controller is cut off only with all of its ports.
 		const targetPorts = targets.filter(({device}) => device === port.device);

@@ -84,10 +84,10 @@ function doubleCables(draft: DesignSpec, loss: CausedLoss): readonly AddedCable[
 		}
 		const addedCable = addCableLike(draft, [first, second], cable);
 		const switches = cable.ends.map(end => draft.switches?.[end] ?? {});
-		const isLeftToTree =
+		const leavesItToRstp =
 			switches.every(({spanningTree}) => spanningTree === 'rstp') &&
 			!switches.every(({mlag, stack}) => (mlag ?? stack) !== undefined);
-		if (cable.lag !== undefined || !isLeftToTree) {
+		if (cable.lag !== undefined || !leavesItToRstp) {
 			cable.lag ??= freeLag(draft, `${first}-lag`);
 			addedCable.lag = cable.lag;
 		}
@@ -116,12 +116,12 @@ function doubleUplinks(draft: DesignSpec, {id}: CausedLoss): readonly AddedCable
 function bypassLostSwitches(draft: DesignSpec, {id, after}: CausedLoss): readonly AddedCable[] {
 	const dead: ReadonlySet<string> = after?.removal.devices ?? new Set();
 	const cut: ReadonlySet<string> = after?.removal.cables ?? new Set();
-	const before = switchIslands(draft);
+	const oldIslandOf = switchIslands(draft);
 	const edges = [...dead].flatMap(name => trunksAt(draft, name)).filter(({far}) => !dead.has(far));
 	const sites = new Set(edges.map(({far}) => siteOf(draft, far)));
-	const isSpine = (name: string): boolean =>
+	const isWithinSite = (name: string): boolean =>
 		sites.size < 2 || (!isOfKind(id, 'site') && sites.has(siteOf(draft, name)));
-	if ([...dead].filter(name => isSwitch(draft, name)).every(isSpine)) {
+	if ([...dead].filter(name => isSwitch(draft, name)).every(isWithinSite)) {
 		return [];
 	}
 	return edges.flatMap(({far, cable}) => {
@@ -130,7 +130,7 @@ function bypassLostSwitches(draft: DesignSpec, {id, after}: CausedLoss): readonl
 			(name, {ends}) => !cut.has(name) && !ends.some(end => dead.has(end)),
 		);
 		const other = edges.find(
-			edge => before(edge.far) === before(far) && islandOf(edge.far) !== islandOf(far),
+			edge => oldIslandOf(edge.far) === oldIslandOf(far) && islandOf(edge.far) !== islandOf(far),
 		);
 		if (other === undefined) {
 			return [];

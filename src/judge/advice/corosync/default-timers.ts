@@ -10,6 +10,7 @@ export const defaultTimers: RepairKind = {
 			cause === 'consensus-vs-token'
 				? ['consensus', 'join']
 				: ['token', 'token_coefficient', 'consensus'];
+		// Proxmox VE itself writes a `token_coefficient` of 125 for new clusters, so that value does not count as tuned.
 		const isTuned = (key: string): boolean =>
 			Object.hasOwn(totem, key) && (key !== 'token_coefficient' || totem.token_coefficient !== 125);
 		const keys = suspects.filter(isTuned);

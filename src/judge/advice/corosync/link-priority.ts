@@ -14,9 +14,9 @@ export const linkPriority: RepairKind = {
 	propose({network}, {cause}) {
 		const {transport, linkMode} = network.cluster ?? {};
 		const [used] = linksInUse(network);
-		const isIdle = cause === 'ring-latency';
+		const isWithoutLoad = cause === 'ring-latency';
 		const rttMsOf = (ring: Ring): number =>
-			isIdle
+			isWithoutLoad
 				? maxOf(
 						linkBudgets(network)(ring).map(({typicalMs}) => typicalMs),
 						0,
@@ -29,8 +29,8 @@ export const linkPriority: RepairKind = {
 			return [];
 		}
 		const isFaster = rttMsOf(best) < rttMsOf(used);
-		const faster = isIdle ? 'is faster' : 'is faster under load';
-		return !isFaster && (isIdle || !carriesStorage(network, used.addresses))
+		const faster = isWithoutLoad ? 'is faster' : 'is faster under load';
+		return !isFaster && (isWithoutLoad || !carriesStorage(network, used.addresses))
 			? []
 			: [
 					defineRepair({

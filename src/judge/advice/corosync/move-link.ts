@@ -9,8 +9,9 @@ import {nicKeysBeneath} from '../cabling/_cabling.ts';
 /** Moves a corosync link that is dead, too slow or on the NIC of another link to a network that every node has on other NICs. */
 export const moveLink: RepairKind = {
 	id: 'move-link',
-	propose(design, flaw) {
-		const {link, sharedPort} = readCheckFigures(flaw);
+	propose(design, problem) {
+		// The check reports either a bad `link`, which needs a much faster network, or a `sharedPort` beneath all links. The last link then moves, at any speed.
+		const {link, sharedPort} = readCheckFigures(problem);
 		const {network} = design;
 		const rings = network.cluster?.rings ?? [];
 		const ring =

@@ -13,9 +13,11 @@ export const ringBesideTunnels: RepairKind = {
 		const {spec, network} = design;
 		const overlays = Object.keys(spec.overlays ?? {});
 		const links = corosyncOf(design).links ?? [];
-		const place = links.findIndex(({over}) => typeof over === 'string' && overlays.includes(over));
+		const linkIndex = links.findIndex(
+			({over}) => typeof over === 'string' && overlays.includes(over),
+		);
 		const port = commonPorts(design).find(name => links.every(({over}) => over !== name));
-		if (network.cluster?.transport !== 'knet' || place === -1 || port === undefined) {
+		if (network.cluster?.transport !== 'knet' || linkIndex === -1 || port === undefined) {
 			return [];
 		}
 		return [
@@ -27,12 +29,16 @@ export const ringBesideTunnels: RepairKind = {
 					? 'Corosync’s packets then cross the provider’s network, and only its own keys protect them.'
 					: null,
 				change: draft =>
-					applySetting(draft, {path: ['stack', 'corosync', 'links', place, 'over'], value: port}),
+					applySetting(draft, {
+						path: ['stack', 'corosync', 'links', linkIndex, 'over'],
+						value: port,
+					}),
 			},
 		];
 	},
 };
 
+/** Whether the first node reaches any other's address on this interface through an uplink. */
 function crossesProvider(network: Network, port: string): boolean {
 	const [first, ...others] = memberIds(network);
 	return others.some(device => {

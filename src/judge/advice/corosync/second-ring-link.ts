@@ -27,9 +27,9 @@ export const secondRingLink: RepairKind = {
 	id: 'second-ring-link',
 	propose(design, problem) {
 		const {cluster} = design.network;
-		const isNeeded = problem.losses.length > 0;
+		const isForFailure = problem.losses.length > 0;
 		const needsKnet = lacksKnet(design);
-		if (cluster === null || (!isNeeded && needsKnet) || cluster.rings.length > LINKS_MAX) {
+		if (cluster === null || (!isForFailure && needsKnet) || cluster.rings.length > LINKS_MAX) {
 			return [];
 		}
 		if (lacksTunnel(design.network)) {
@@ -45,13 +45,13 @@ export const secondRingLink: RepairKind = {
 			// Another VLAN on the same NIC is no second link, unless it leads to another network that survives.
 			.filter(
 				port =>
-					(isNeeded && addressed.includes(port)) ||
+					(isForFailure && addressed.includes(port)) ||
 					nicKeysBeneath(design.network, endsOn(design, port)).some(nic => !taken.includes(nic)),
 			)
 			.slice(0, 2)
 			.map(port => overPresentNetwork(design, port, nth));
 		const all = [
-			...(isNeeded || cluster.rings.length === 1 ? overNics : []),
+			...(isForFailure || cluster.rings.length === 1 ? overNics : []),
 			...proposeDedicatedLinks(design, problem, nth),
 		];
 		return needsKnet ? all.map(withKnet) : all;
@@ -92,7 +92,7 @@ function addAddresses(draft: DesignSpec, network: Network, port: string): void {
 	}
 }
 
-/** The new link is preferred if that takes corosync away from storage. */
+/** Proposes a link over an interface that all nodes have. It gets the highest priority if that takes corosync away from storage. */
 function overPresentNetwork(design: DesignAsWritten, port: string, nth: string): Repair {
 	const {spec, network} = design;
 	const ends = endsOn(design, port);
@@ -117,7 +117,7 @@ function overPresentNetwork(design: DesignAsWritten, port: string, nth: string):
 	});
 }
 
-/** corosync 2 takes a second ring with any transport, but corosync 3 only with knet. */
+/** Whether the design has to switch to knet first. corosync 2 takes a second ring with any transport, but corosync 3 only with knet. */
 const lacksKnet = ({spec, network}: DesignAsWritten): boolean =>
 	network.cluster?.transport !== 'knet' && hasKnet(spec);
 

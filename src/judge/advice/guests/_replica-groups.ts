@@ -22,9 +22,9 @@ export function chooseReplicaGroups(
 		}
 		const together = [guest, ...(togetherSets(design.network).get(guest.name) ?? [])];
 		const targets = targetsFor(design, guest, allowedFor(guest));
-		const turn = placed.get(guest.server) ?? 0;
-		placed.set(guest.server, turn + 1);
-		const target = targets[turn % targets.length] ?? guest.server;
+		const countPlaced = placed.get(guest.server) ?? 0;
+		placed.set(guest.server, countPlaced + 1);
+		const target = targets[countPlaced % targets.length] ?? guest.server;
 		const group = unique([...together.map(({server}) => server), target]);
 		together.filter(member => guests.includes(member)).forEach(member => groups.set(member, group));
 	}

@@ -46,6 +46,7 @@ export const anotherNode: RepairKind = {
 	},
 };
 
+/** Returns the nodes to copy: a survivor for each lost site, or else one node, if possible one whose guests are lost. */
 function templatesFor(spec: DesignSpec, losses: readonly CausedLoss[]): readonly string[] {
 	const nodes = writtenNodes(spec);
 	const lostSites = losses.filter(({id}) => isOfKind(id, 'site'));

@@ -25,12 +25,12 @@ export const guestDisks: RepairKind = {
 				: design.network.workload.services.filter(({highlyAvailable}) => highlyAvailable);
 		const local = guests.filter(({storage}) => storage === 'local');
 		// Proxmox VE can replicate with ZFS, and so can an owner who already replicates all these guests. Others get DRBD.
-		const hasReplicas =
+		const canReplicate =
 			isProxmox(design.network) || local.every(({replication}) => replication !== null);
 		return [
 			...proposeAccess(design, guests),
 			...proposeSharedStorage(design, local),
-			...(hasReplicas
+			...(canReplicate
 				? proposeReplicas(design, local, problem)
 				: proposeDrbdMirrors(design, local)),
 		];
@@ -50,7 +50,7 @@ function proposeAccess(
 		if (clients === null || withoutAccess.length === 0) {
 			return [];
 		}
-		const like = findStore(network, store)
+		const storagePort = findStore(network, store)
 			?.networks.flat()
 			.find(({device}) => hosts.includes(device))?.port;
 		const connect = defineRepair({
@@ -63,7 +63,7 @@ function proposeAccess(
 					.push(...withoutAccess);
 				rewriteStorageOvers(
 					draft,
-					(over, users) => withInterfaces(over, users, (_, port) => port ?? like),
+					(over, users) => withInterfaces(over, users, (_, port) => port ?? storagePort),
 					store,
 				);
 			},
@@ -81,7 +81,9 @@ function proposeAccess(
 					),
 				),
 		});
-		return withoutAccess.every(host => spec.servers[host]?.interfaces[like ?? ''] !== undefined)
+		return withoutAccess.every(
+			host => spec.servers[host]?.interfaces[storagePort ?? ''] !== undefined,
+		)
 			? [connect, restrict]
 			: [restrict];
 	});

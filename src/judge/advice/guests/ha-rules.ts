@@ -67,9 +67,10 @@ function resolveConflict(
 	];
 	switch (kind) {
 		case 'priorities': {
-			const isOpen = (name: string): boolean => groupOf(name).length === writtenNodes(spec).length;
+			const allowsAllNodes = (name: string): boolean =>
+				groupOf(name).length === writtenNodes(spec).length;
 			const change = editEachGuest(guests, (guest, name) =>
-				Object.assign(guest, NO_NODE_RULE, isOpen(name) ? {} : {group: groupOf(name)}),
+				Object.assign(guest, NO_NODE_RULE, allowsAllNodes(name) ? {} : {group: groupOf(name)}),
 			);
 			return [
 				defineRepair({
@@ -82,16 +83,16 @@ function resolveConflict(
 		}
 		case 'different-node-rules':
 		case 'too-few-nodes': {
-			const isLocal = guests.some(name => spec.services?.[name]?.replication !== undefined);
+			const isReplicated = guests.some(name => spec.services?.[name]?.replication !== undefined);
 			const group = unique(guests.flatMap(groupOf));
 			const change = editEachGuest(guests, guest => {
-				Object.assign(guest, NO_NODE_RULE, isLocal ? {group} : {});
+				Object.assign(guest, NO_NODE_RULE, isReplicated ? {group} : {});
 				guest.replication &&= {
 					...guest.replication,
 					to: group.filter(node => node !== guest.server),
 				};
 			});
-			const title = isLocal
+			const title = isReplicated
 				? `Give ${names} the same nodes, ${formatNamesBriefly(group)}, with a replica on each.`
 				: `Let ${names} run on any node: remove their node affinity rules.`;
 			return guests.some(name => spec.services?.[name]?.group !== undefined)

@@ -45,6 +45,7 @@ function vlanOf(endpoint: Endpoint): number | null {
 	return others.length === 0 ? vlan : null;
 }
 
+/** In each aspect's `valueOf`, `undefined` means that the endpoint is not compared, and the empty string that it is broken. `tagOf` is 0 without a tag. */
 const vlan: EndpointAspect = {
 	id: 'vlan',
 	valueOf: endpoint => (vlanOf(endpoint) === 0 ? undefined : String(vlanOf(endpoint) ?? '')),

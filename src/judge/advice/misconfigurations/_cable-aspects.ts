@@ -1,4 +1,4 @@
-/** The aspects in which one server's cables can differ from those of a model, which is a server that is taken to be correct. */
+/** The aspects in which one server's cables can differ from those of a model, a server that is taken to be correct. A "plug" is a NIC with its cable. */
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {asName, capital, joined} from '../../../core/text.ts';
 import {parseRateBps} from '../../../core/units.ts';
@@ -146,19 +146,19 @@ function fixByBonding(endpoint: Endpoint, like: CabledNic): Fix | undefined {
 	if (bond === undefined || first === undefined) {
 		return undefined;
 	}
-	const idle = plugsOf(design.spec, server).find(
+	const unusedNic = plugsOf(design.spec, server).find(
 		plug =>
 			destinationOf(plug) === destinationOf(like) &&
 			!lookupOf(design.network).masters.has(`${server}.${plug.nic}`) &&
 			endpointInterfaceOf(design.spec, endpoint, plug.nic).address === undefined,
 	)?.nic;
 	return {
-		words: `add ${idle === undefined ? `a port on ${asName(like.far)}` : asName(idle)} to ${describeEndpointPorts(endpoint, [bond])}`,
+		words: `add ${unusedNic === undefined ? `a port on ${asName(like.far)}` : asName(unusedNic)} to ${describeEndpointPorts(endpoint, [bond])}`,
 		ports: [bond],
 		change: draft =>
-			idle === undefined
+			unusedNic === undefined
 				? addLegs(draft, [{server, nic: first.nic, to: like.far}])
-				: void endpointInterfaceOf(draft, endpoint, bond).ports?.push(idle),
+				: void endpointInterfaceOf(draft, endpoint, bond).ports?.push(unusedNic),
 	};
 }
 
@@ -166,7 +166,7 @@ const GIGABIT_BPS = 1e9;
 
 const rateOf = ({cable}: CabledNic): number => parseRateBps(cable.rate ?? '') ?? Infinity;
 
-/** A port that runs below 1 Gbit/s among faster ones has a bad cable. Any other difference in speed is one of hardware. */
+/** A port below 1 Gbit/s among faster ones has a bad cable, which the empty value marks as broken. Any other difference in speed is one of hardware. */
 export const rateAspect: EndpointAspect = {
 	id: 'rate',
 	valueOf: ({plugs}) => (plugs.some(plug => rateOf(plug) < GIGABIT_BPS) ? '' : 'fast'),

@@ -114,6 +114,7 @@ function findCorrectionsInAspect(
 	aspect: EndpointAspect,
 	endpoints: readonly Endpoint[],
 ): readonly Correction[] {
+	// An endpoint whose value is `undefined` is not compared. One whose value is empty is broken, and so never a model.
 	const byValue = groupBy(endpoints, endpoint => aspect.valueOf(endpoint));
 	const compared = endpoints.filter(
 		endpoint => byValue.get(undefined)?.includes(endpoint) !== true,

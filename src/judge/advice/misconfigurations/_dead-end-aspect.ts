@@ -14,6 +14,7 @@ import {
 } from './_endpoint.ts';
 import {formatNamesBriefly} from '../_repair.ts';
 
+/** The empty value marks an endpoint as broken. The fix copies the missing part from `model`, the same attachment on a server that is taken to be correct. */
 export const deadEndAspect: EndpointAspect = {
 	id: 'dead-end',
 	valueOf: ({design, end}) => (deadEndAt(design.network, end) === undefined ? 'linked' : ''),

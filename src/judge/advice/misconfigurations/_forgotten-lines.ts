@@ -101,7 +101,7 @@ function farEnds({spec, network}: DesignAsWritten, end: PortRef): readonly FarEn
 	return [...direct, ...routers.map(({id}) => id)].map(far => ({far}));
 }
 
-/** Each NIC of a bond gets another far end. */
+/** Proposes to connect these NICs to the candidates in order, so that each NIC of a bond gets a different far end. */
 function proposeConnection(
 	spec: DesignSpec,
 	nics: readonly string[],

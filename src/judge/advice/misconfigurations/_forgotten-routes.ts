@@ -82,7 +82,7 @@ function findMissingRoute(
 	return typeof last?.route.gateway === 'string' ? {from: last.from, address} : undefined;
 }
 
-/** The next hop is a neighbour that forwards and knows the way, if possible one at the site of either end. */
+/** Returns the route that `from` needs for an address. Its next hop is a neighbour that forwards and knows the way, if possible at the site of either end. */
 function routeFor(network: Network, {from, address}: PathQuestion) {
 	const {serverPorts} = lookupOf(network);
 	const target = serverPorts.get(address);

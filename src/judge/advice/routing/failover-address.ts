@@ -25,12 +25,12 @@ export const failoverAddress: RepairKind = {
 	},
 };
 
-/** A flexible IP moves only within its zone (scaleway.com/en/developers/api/elastic-metal-flexible-ip). */
+/** Whether the nodes are in several Scaleway zones. A flexible IP moves only within one (scaleway.com/en/developers/api/elastic-metal-flexible-ip). */
 const spansScalewayZones = ({spec, network}: DesignAsWritten): boolean =>
 	Object.values(spec.providers ?? {}).some(({preset}) => preset === 'scaleway-elastic-metal') &&
 	unique(memberIds(network).map(node => spec.servers[node]?.site)).length > 1;
 
-/** Hetzner's vSwitch and OVHcloud's vRack can carry public addresses. */
+/** Proposes a public subnet in each private network that can carry one, such as Hetzner's vSwitch, if all nodes are on it with the same interface. */
 function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string[]) {
 	const uplinks = Object.values(spec.uplinks ?? {});
 	const switched = network.devices.flatMap(device =>

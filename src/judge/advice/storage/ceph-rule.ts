@@ -15,6 +15,7 @@ export const cephRule: RepairKind = {
 	id: 'ceph-rule',
 	propose(design, {losses}) {
 		const {ceph} = design.network.workload;
+		// There is nothing to propose without Ceph, or in stretch mode, which has a `tiebreaker`.
 		if (ceph?.tiebreaker !== null) {
 			return [];
 		}
@@ -74,7 +75,7 @@ function proposeThirdHost(
 ): readonly Repair[] {
 	const hosts: readonly string[] = osdHosts.map(({device}) => device);
 	const missing = COPIES - hosts.length;
-	const idle =
+	const withoutOsds =
 		clusterNetwork.length > 0
 			? []
 			: publicNetwork
@@ -82,12 +83,12 @@ function proposeThirdHost(
 					.filter(id => workerNodes(network).includes(id) && !hosts.includes(id))
 					.slice(0, missing);
 	const template = findNodeToCopy(spec, hosts);
-	const bought = missing - idle.length;
+	const bought = missing - withoutOsds.length;
 	if (bought > 0 && template === undefined) {
 		return [];
 	}
 	const where = formatNamesBriefly([
-		...idle,
+		...withoutOsds,
 		...(bought > 0
 			? [`${bought === 1 ? 'a new node' : `${bought} new nodes`} wired like ${template ?? ''}`]
 			: []),
@@ -98,7 +99,7 @@ function proposeThirdHost(
 		}
 		Object.assign(
 			draft.stack.ceph?.osds ?? {},
-			Object.fromEntries(idle.map(host => [host, osdHosts[0]?.osds ?? 1])),
+			Object.fromEntries(withoutOsds.map(host => [host, osdHosts[0]?.osds ?? 1])),
 		);
 		setRule(draft, COPIES, 'host');
 	};

@@ -7,29 +7,29 @@ import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 export const sharedDisk: RepairKind = {
 	id: 'shared-disk',
 	propose({network}, {cause}) {
-		const isOpen = cause === 'shared-disks-protected';
+		const needsLocks = cause === 'shared-disks-protected';
 		// NVMe has no multipath.conf, and its requests wait for ten minutes.
 		const disks = network.workload.sharedDisks.filter(({store, protection, multipath, initiator}) =>
-			isOpen
+			needsLocks
 				? protection === 'none' && network.cluster?.fencing?.disk !== store
 				: multipath !== null && multipath.noPathWaitMs !== null && initiator !== 'nvme-tcp',
 		);
 		const names = disks.map(({name}) => name);
-		if (names.length === 0 || (isOpen && network.cluster === null)) {
+		if (names.length === 0 || (needsLocks && network.cluster === null)) {
 			return [];
 		}
 		return [
 			defineRepair({
-				id: isOpen ? 'shared-disk:locks' : 'shared-disk:queue',
-				title: isOpen
+				id: needsLocks ? 'shared-disk:locks' : 'shared-disk:queue',
+				title: needsLocks
 					? `Put LVM with cluster locks on ${formatNamesBriefly(names)}.`
 					: `Set \`no_path_retry queue\` for ${formatNamesBriefly(names)} in multipath.conf.`,
-				weakens: isOpen ? `A new volume group erases the disk. ${DATA_MOVES}` : null,
+				weakens: needsLocks ? `A new volume group erases the disk. ${DATA_MOVES}` : null,
 				change(draft) {
 					for (const {kind, name, disk} of writtenDisks(draft)) {
 						const multipath = {...('multipath' in disk && disk.multipath), no_path_retry: 'queue'};
 						if (disks.some(({store}) => store === `${kind}:${name}`)) {
-							Object.assign(disk, isOpen ? {protection: 'cluster-lvm'} : {multipath});
+							Object.assign(disk, needsLocks ? {protection: 'cluster-lvm'} : {multipath});
 						}
 					}
 				},

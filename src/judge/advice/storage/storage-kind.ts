@@ -103,8 +103,9 @@ function storagePort(design: DesignAsWritten, stores: readonly Store[]): string 
 function toReplication(design: DesignAsWritten, stores: readonly Store[]): Repair {
 	const {spec, network} = design;
 	const groups = chooseReplicaGroups(design, guestsOf(network, stores));
-	const isRouted = (spec.traffic?.replication?.over ?? spec.traffic?.migration?.over) !== undefined;
-	const over = isRouted ? undefined : storagePort(design, stores);
+	const hasOwnNetwork =
+		(spec.traffic?.replication?.over ?? spec.traffic?.migration?.over) !== undefined;
+	const over = hasOwnNetwork ? undefined : storagePort(design, stores);
 	// The disks of a store on the nodes become their pools, and a node that replicates has one already.
 	const owners = [
 		...stores.flatMap(({dataHosts}) => dataHosts),

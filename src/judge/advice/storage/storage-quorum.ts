@@ -31,7 +31,7 @@ export const storageQuorum: RepairKind = {
 	},
 };
 
-/** Under Pacemaker with fencing, two copies need no third vote. */
+/** Proposes that DRBD uses Pacemaker's fencing, if the cluster has that (`hasStonith`). Two copies then need no third vote. */
 function withStonith({name, store, hasStonith, fencing}: DrbdResource): readonly Repair[] {
 	const value = 'resource-and-stonith';
 	return hasStonith && fencing !== value

@@ -54,7 +54,7 @@ export const ownVlans: RepairKind = {
 	},
 };
 
-/** Returns all subnets of a segment except the one that stays, which is the one with the gateway or else with the most servers. */
+/** Returns all subnets of a segment except the one that stays, which has a gateway or Proxmox VE's default bridge, or else the most servers. */
 function subnetsToMove({spec, network}: DesignAsWritten, {ports}: Segment) {
 	const bySubnet = groupBy(
 		ports.filter(port => ipv4SubnetsOf(network, port).length > 0),

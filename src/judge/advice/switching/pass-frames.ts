@@ -34,10 +34,10 @@ function missingVlans({spec, network}: DesignAsWritten): readonly Repair[] {
 	);
 	const wired = tagged.map(({tag, ...ref}) => ({tag, leads: leadsBeneath({spec, network}, ref)}));
 	const missing = wired.flatMap(({tag, leads}) => {
-		const users = new Set(
+		const farEndsOfTag = new Set(
 			wired.flatMap(other => (other.tag === tag ? other.leads.map(({far}) => far) : [])),
 		);
-		const onward = trunks.filter(([, {ends}]) => ends.every(end => users.has(end)));
+		const onward = trunks.filter(([, {ends}]) => ends.every(end => farEndsOfTag.has(end)));
 		return [...leads, ...onward.map(([name, cable]) => ({name, cable}))]
 			.filter(({cable}) => lacksTag(cable, tag))
 			.map(({name}) => ({name, tag}));

@@ -13,6 +13,7 @@ export const rootPriority: RepairKind = {
 		if (best === undefined || best.root.priority === 0) {
 			return [];
 		}
+		// `name` is that of a server's bridge, and is empty for a switch.
 		const {device, name} = best.root;
 		const priority = best.root.priority > PRIORITY_STEP ? PRIORITY_STEP : 0;
 		return [

@@ -37,6 +37,7 @@ export const spanningTreeRepair: RepairKind = {
 	},
 };
 
+/** Returns the settings of what can close a loop on a device: the switch itself, or a server's bridges with several ports. */
 function bridgesOf({switches, servers}: DesignSpec, name: string) {
 	const interfaces = Object.values(servers[name]?.interfaces ?? {});
 	const bridges = interfaces.filter(({kind, ports = []}) => kind === 'bridge' && ports.length > 1);

@@ -12,13 +12,13 @@ type Move = {
 };
 
 export function proposeTrafficMove({network}: DesignAsWritten, {id, kind, over}: Move): Repair {
-	const follows = kind === 'replication' && !hasReplicationNetwork(network);
-	const setting = follows ? 'migration' : kind;
+	const followsMigration = kind === 'replication' && !hasReplicationNetwork(network);
+	const setting = followsMigration ? 'migration' : kind;
 	const target =
 		kind === 'backup' ? `the backup server’s address on ${over}` : networkText(network, over);
 	return defineRepair({
 		id,
-		title: `Move ${setting} to ${target}.${follows ? ' Before Proxmox VE 9, replication follows it.' : ''}`,
+		title: `Move ${setting} to ${target}.${followsMigration ? ' Before Proxmox VE 9, replication follows it.' : ''}`,
 		change: draft => applySetting(draft, {path: ['traffic', setting, 'over'], value: over}),
 	});
 }

@@ -30,6 +30,7 @@ export const fasterJobs: RepairKind = {
 				return [];
 			}
 			const factor = (MARGIN * repeat.durationMs) / repeat.everyMs;
+			// Without a bottleneck, the job's own limit is what slows it.
 			if (bottleneck === null) {
 				return [higherLimit(design, kind, factor)];
 			}

@@ -130,6 +130,7 @@ export const storageElsewhere: RepairKind = {
 	},
 };
 
+/** Whether the store's servers reach each other over `port` privately and no worse than now, both with all parts working and after each failure. */
 function isBetter(
 	network: Network,
 	{ends, port}: {readonly ends: readonly StackEnd[]; readonly port: string},
@@ -161,6 +162,7 @@ function isBetter(
 	});
 }
 
+/** Up to 0.1 ms more delay counts as equal, and so does an unknown rate. */
 const isNoWorse = (proposed: PathFigures, present: PathFigures): boolean =>
 	proposed.lossRatio === 0 &&
 	proposed.oneWayDelayMs <= present.oneWayDelayMs + 0.1 &&

@@ -44,7 +44,7 @@ export const trafficLimit: RepairKind = {
 	},
 };
 
-/** Proxmox VE's fields take bytes, and the design takes bits. */
+/** Gives the limits in Mbit/s, as the design has them. On Proxmox VE (the version is 0 elsewhere), it also gives them in the bytes that its fields take. */
 function titleOf(network: Network, limits: readonly Limit[]): string {
 	if (proxmoxVersion(network) === 0) {
 		return `Limit ${joined(limits.map(({kind, megabits}) => `${LIMIT_FIELDS[kind].what} to ${megabits} Mbit/s`))}.`;

@@ -23,7 +23,7 @@ export const trafficNetwork: RepairKind = {
 			if (kind !== 'migration' && kind !== 'replication' && kind !== 'backup') {
 				return [];
 			}
-			const over = fastestAround(design, {full, isBackup: kind === 'backup'});
+			const over = findFreePort(design, {full, isBackup: kind === 'backup'});
 			return over === undefined
 				? []
 				: proposeTrafficMove(design, {id: `traffic-network:${kind}`, kind, over});
@@ -34,7 +34,7 @@ export const trafficNetwork: RepairKind = {
 type Wanted = {readonly full: readonly RouteChannel[]; readonly isBackup: boolean};
 
 /** The fastest interface whose paths avoid the full cables and tunnels, and corosync's preferred link; one that carries no corosync link comes first. */
-function fastestAround(design: DesignAsWritten, {full, isBackup}: Wanted): string | undefined {
+function findFreePort(design: DesignAsWritten, {full, isBackup}: Wanted): string | undefined {
 	const {network} = design;
 	const backupServer = network.traffic.backup?.ends.slice(0, 1).map(({device}) => device) ?? [];
 	const members = memberIds(network);

@@ -41,6 +41,7 @@ export const encryption: RepairKind = {
 			const addresses = Object.fromEntries(
 				members.map((member, index) => [member, `${subnet}.${index + 1}`]),
 			);
+			// WireGuard's usual port, counted up for each tunnel that the design has already.
 			const port = 51_820 + Object.keys(spec.overlays ?? {}).length;
 			(draft.overlays ??= {})[name] = {
 				kind: 'wireguard',

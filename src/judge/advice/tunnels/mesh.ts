@@ -7,6 +7,7 @@ export const mesh: RepairKind = {
 	id: 'mesh',
 	propose: ({spec}, {losses}) =>
 		Object.entries(spec.overlays ?? {}).flatMap(([id, overlay]) =>
+			// Only an OpenVPN star has `clients`. If the problem comes from failures, one of them has to take its server.
 			!('clients' in overlay) ||
 			overlay.clients.length < 2 ||
 			(losses.length > 0 &&

@@ -36,7 +36,7 @@ export type ThirdVote = {
 	readonly weakens?: string;
 	readonly namedOptions?: readonly string[];
 	readonly addsCopies?: true;
-	readonly assign: (draft: DesignSpec, host: string, seat: WitnessAccess) => void;
+	readonly assign: (draft: DesignSpec, host: string, access: WitnessAccess) => void;
 };
 
 /** How the other voters, whose interfaces are `ends`, reach the witness. `port` and `address` are the witness's. */
@@ -179,6 +179,7 @@ function cephMonitorVote(design: DesignAsWritten, problem: ProblemToRepair): rea
 	const hosts = unique([...writtenNodes(design.spec), ...ceph.osdHosts.map(({device}) => device)]);
 	const holder = ceph.tiebreaker ?? monitors.find(monitor => !hosts.includes(monitor));
 	const others = monitors.filter(monitor => monitor !== holder);
+	// `further` has the extra instructions for a vote that is missing, and is empty for one that exists.
 	const monitorVote = (kept: readonly string[], isStretched: boolean, further = ''): ThirdVote => ({
 		name: isStretched ? 'tie-breaker monitor for Ceph' : 'third Ceph monitor',
 		formerId: () => (isStretched ? 'ceph-rule:stretch-mode' : 'ceph-monitors:own-machine'),
@@ -279,7 +280,7 @@ function glusterArbiter({network}: DesignAsWritten): readonly ThirdVote[] {
 		}));
 }
 
-/** Without a witness, only the preferred array of a pair ever continues alone. */
+/** Returns the witness of each pair of mirrored arrays. Without one, only the preferred array ever continues alone. */
 function mirrorWitnesses(design: DesignAsWritten, {losses}: ProblemToRepair): readonly ThirdVote[] {
 	const {spec, network} = design;
 	return network.workload.arrays.flatMap(({name, mirror}) => {

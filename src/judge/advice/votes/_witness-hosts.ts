@@ -70,7 +70,7 @@ export function findWitnessAccess(
 	const serverPorts = [...lookupOf(network).serverPorts].filter(
 		([, {device}]) => device === server,
 	);
-	const seats = vote.networks.flatMap(ends =>
+	const accesses = vote.networks.flatMap(ends =>
 		serverPorts.map(([address, end]) => ({
 			ends,
 			address,
@@ -79,17 +79,17 @@ export function findWitnessAccess(
 	);
 	const addressesOf = (ends: readonly PortRef[]) =>
 		ends.flatMap(end => portOf(network, end).addresses.slice(0, 1));
-	const isBeside = ({ends, address}: (typeof seats)[number]): boolean =>
+	const isBeside = ({ends, address}: (typeof accesses)[number]): boolean =>
 		addressesOf(ends).some(other => isInSubnet(address, subnetOf(other)));
-	const isRouted = ({ends, address}: (typeof seats)[number]): boolean =>
+	const isRouted = ({ends, address}: (typeof accesses)[number]): boolean =>
 		ends.every(({device}) => pathTo(network, {from: device, address}) !== null) &&
 		addressesOf(vote.isBound ? ends : []).every(
 			other => pathTo(network, {from: server as DeviceId, address: other.address}) !== null,
 		);
 	return (
-		seats.find(isBeside) ??
+		accesses.find(isBeside) ??
 		(vote.isBound ? planJoiningNetwork(design, server, vote.networks[0] ?? []) : undefined) ??
-		seats.find(isRouted)
+		accesses.find(isRouted)
 	);
 }
 

@@ -208,7 +208,7 @@ function proposeOnNewOrMovedServer(
 	});
 }
 
-/** A witness that is reached through a provider keeps its addresses, and only changes its location. */
+/** Moves a witness that has only uplinks to a third site, where it keeps its addresses. Returns `null` for any other witness. */
 function proposeOtherLocation(
 	design: DesignAsWritten,
 	votes: readonly ThirdVote[],
@@ -217,20 +217,20 @@ function proposeOtherLocation(
 	const {spec} = design;
 	const lines = linesAt(spec, host);
 	const isRemote = lines.length > 0 && lines.every(({section}) => section === 'uplinks');
-	const there =
+	const onHost =
 		isRemote && guestOf(design, host) === undefined
 			? proposeOnExistingServer(design, votes, host)
 			: null;
 	const site = thirdSite(spec);
 	return (
-		there &&
+		onHost &&
 		buildWitnessRepair(votes, {
 			id: 'witness',
 			host,
 			sentences: [movedText(design, votes, {host, site})],
 			change(draft) {
 				moveToSite(draft, host, site);
-				there.change(draft);
+				onHost.change(draft);
 			},
 		})
 	);

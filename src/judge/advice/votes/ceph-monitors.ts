@@ -9,6 +9,7 @@ export const cephMonitors: RepairKind = {
 	id: 'ceph-monitors',
 	propose(design, problem) {
 		const {ceph} = design.network.workload;
+		// There is nothing to propose without Ceph, or in stretch mode, which has a `tiebreaker`.
 		if (ceph?.tiebreaker !== null) {
 			return [];
 		}
@@ -44,7 +45,7 @@ export const cephMonitors: RepairKind = {
 	},
 };
 
-/** A QDevice is no client of Ceph, but it can take a monitor if it has an address in their subnet. */
+/** Returns the QDevice's interface in the monitors' subnet, if it has one. Its host is no client of Ceph, but can then run a monitor. */
 function qdeviceAmongMonitors({network}: DesignAsWritten) {
 	const {monitors = []} = network.workload.ceph ?? {};
 	const host = network.devices.find(({id}) => id === network.cluster?.qdevice?.device);

@@ -73,7 +73,7 @@ export const farNodes: RepairKind = {
 	},
 };
 
-/** No node has to leave a cluster that only misses 2 ms, as long as its round trips may be within its limits. */
+/** Whether the round trips meet the limits at the low end of their ranges. No node then has to leave, even if the cluster misses 2 ms. */
 const mayMeetLimits = (network: Network): boolean =>
 	idleLimitsOf(network.requirements).every(limit =>
 		ringBudgets(network).every(({lowMs}) => isMet(limit, lowMs)),
@@ -92,7 +92,7 @@ const needsCluster = ({highlyAvailable, storage, replication}: Guest): boolean =
  * Whether the near nodes alone are still the cluster that the design is for. They are not if it needs the far site,
  * or if most guests, or any that have users at the far site, would have to move. The answer is then two clusters.
  */
-function canLeave(network: Network, {far, near}: Groups, isSamePlace: boolean): boolean {
+function canLeave(network: Network, {far, near}: Groups, needsCable: boolean): boolean {
 	const holdsData = sharedStores(network).some(({dataHosts}) =>
 		dataHosts.some(host => far.includes(host)),
 	);
@@ -101,7 +101,7 @@ function canLeave(network: Network, {far, near}: Groups, isSamePlace: boolean): 
 	}
 	const moved = guestsAt(network, far).filter(needsCluster);
 	return (
-		isSamePlace ||
+		needsCable ||
 		(!needsFarSite(network, near) &&
 			2 * moved.length <= network.workload.services.length &&
 			!moved.some(guest => hasUsersNearby(network, guest)))
@@ -114,7 +114,7 @@ function needsFarSite(network: Network, near: readonly string[]): boolean {
 	return asksToSurviveSite(network) && new Set(sites).size === 1;
 }
 
-/** Users that the design does not place are taken to be at the guest's site, unless that is a hoster's. */
+/** Whether a guest has users at its own site. Those that the design does not place are taken to be there, unless the site is a hoster's. */
 function hasUsersNearby(network: Network, {server, users}: Guest): boolean {
 	const places = (users?.at ?? []).map(id => deviceOf(network, id));
 	const {site} = deviceOf(network, server);
@@ -154,8 +154,8 @@ function takeOut(draft: DesignSpec, node: string, near: readonly string[]): void
 	['votes', 'nodeid'].forEach(key => drop(server, key));
 	drop(draft.stack.corosync?.quorum, 'expected_votes');
 	Object.values(draft.services ?? {}).forEach((guest, index) => {
-		const turn = index % near.length;
-		replaceNode(guest, node, [...near.slice(turn), ...near.slice(0, turn)]);
+		const offset = index % near.length;
+		replaceNode(guest, node, [...near.slice(offset), ...near.slice(0, offset)]);
 	});
 	dropReferences(
 		deviceReferences(draft, node).filter(({path}) =>

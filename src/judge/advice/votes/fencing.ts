@@ -31,6 +31,7 @@ export const fencing: RepairKind = {
 					]
 				: [];
 		}
+		// With `haFencing`, the HA manager's watchdog fences already. `cluster.fencing` is Pacemaker's, and its `agent` is `null` while that is off.
 		if (cluster === null || cluster.haFencing) {
 			return [];
 		}
@@ -175,7 +176,7 @@ const hosterOrOwnDevices = (
 ): readonly Repair[] =>
 	hasNodeWithoutRack(design.network) ? throughHoster(design) : ownersDevices;
 
-/** Each node reaches the hoster's API by the routed network that it is plugged into. */
+/** Proposes fencing through the hoster's API, provided that each node is plugged into a routed network by which to reach it. */
 function throughHoster({spec, network}: DesignAsWritten): readonly Repair[] {
 	const members = memberIds(network);
 	const routed = network.devices.filter(({kind}) => kind === 'router').map(({id}) => id);

@@ -5,7 +5,7 @@ import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {mayFenceInLoop} from '../../../model/network/queries/fencing.ts';
 
 /** The options that can give quorum to a minority. `expected_votes` can also deny it to a majority. */
-const TOO_EAGER = [
+const MINORITY_OPTIONS = [
 	'expected_votes',
 	'last_man_standing',
 	'allow_downscale',
@@ -26,7 +26,7 @@ export const quorumOptions: RepairKind = {
 	propose(design, {cause}) {
 		const quorum = corosyncOf(design).quorum ?? {};
 		const isLoop = cause === 'quorum-configuration' && mayFenceInLoop(design.network.cluster);
-		const suspects = SUSPECTS[isLoop ? 'wait-for-all' : cause] ?? TOO_EAGER;
+		const suspects = SUSPECTS[isLoop ? 'wait-for-all' : cause] ?? MINORITY_OPTIONS;
 		const keys = suspects.filter(key => Object.hasOwn(quorum, key));
 		const weighted = Object.entries(design.spec.servers)
 			.filter(([, {votes = 1}]) => votes !== 1)
@@ -41,7 +41,7 @@ export const quorumOptions: RepairKind = {
 			change: draft =>
 				removeKeys(
 					draft,
-					keys.length > 0 && suspects === TOO_EAGER ? [...keys, ...COMPANIONS] : keys,
+					keys.length > 0 && suspects === MINORITY_OPTIONS ? [...keys, ...COMPANIONS] : keys,
 				),
 		});
 		const votes = defineRepair({

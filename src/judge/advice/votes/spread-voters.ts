@@ -41,13 +41,13 @@ function spread(design: DesignAsWritten, {store, after}: CausedLoss): readonly R
 		.flatMap(name => ends.find(({device}) => device === name) ?? [])
 		.map(end => ({...end, leads: leadsBeneath(design, end)}));
 	const behind = cutOffVoters(network, {voters: names, networks}, after.removal);
-	const mayShare = Math.floor((names.length - 1) / 2);
+	const perSwitchMax = Math.floor((names.length - 1) / 2);
 	// A voter without data is moved first, so that the copies stay where they are.
 	const holdsData = ({device}: Voter): number => Number(dataHosts.includes(device));
 	const movers = voters
 		.filter(({device}) => behind.includes(device))
 		.sort((a, b) => holdsData(b) - holdsData(a))
-		.slice(mayShare);
+		.slice(perSwitchMax);
 	const counts = new Map(
 		[...groupBy(voters, ({leads}) => leads[0]?.far)].map(([at, switchVoters]) => [
 			at,
@@ -59,7 +59,7 @@ function spread(design: DesignAsWritten, {store, after}: CausedLoss): readonly R
 		const from = leads[0]?.far ?? '';
 		const [to] = Object.keys(spec.switches ?? {})
 			.filter(name => islandOf(name) === islandOf(from) && isWithinReach(design, from, name))
-			.filter(name => name !== from && (counts.get(name) ?? 0) < mayShare)
+			.filter(name => name !== from && (counts.get(name) ?? 0) < perSwitchMax)
 			.sort((a, b) => (counts.get(a) ?? 0) - (counts.get(b) ?? 0));
 		if (to === undefined) {
 			return [];

@@ -20,7 +20,7 @@ export const witness: RepairKind = {
 	},
 };
 
-/** With an odd number of nodes, a QDevice is a single point of failure. */
+/** Proposes to remove the QDevice. With one, the check `even-votes` fails for an odd number of node votes, where it only weakens the cluster. */
 const withoutQdevice = (host: string): Repair =>
 	defineRepair({
 		id: 'witness:no-qdevice',
