@@ -1,4 +1,4 @@
-/** The array, or a mirrored one in each place. Controllers are cabled and powered as servers, and here move into their chassis. */
+/** Drafts the storage array, or a mirrored one in each place. Earlier steps cable and power controllers as servers; this one moves them to `arrays`. */
 import type {ArraySpec} from '../design/design.types.ts';
 import type {Notes} from './import-notes.ts';
 import {type Answers, GUEST_SIZE} from './answers.types.ts';

@@ -1,4 +1,7 @@
-/** Where the sites are, and what the lines between and within them are made of. No delay is invented: what is not answered stays unknown. */
+/**
+ * Where the sites are, and what the lines between and within them are made of. No delay is invented: what is not answered stays unknown.
+ * A cable's "route" is its length and medium. `line1` is the first cable between the two rooms or sites.
+ */
 import type {CableRoute} from '../edit/routes.ts';
 import {distanceKmOf} from '../network/places/distances.ts';
 import type {Answers} from './answers.types.ts';
@@ -39,9 +42,9 @@ export function trunkRoute({where, medium = 'ethernet'}: Answers): CableRoute {
 /** Returns the route of a server's own cables. In one room, the last node is the one without an Ethernet cable. */
 export function plugRoute({name, kind}: DraftMachine, answers: Answers): CableRoute {
 	const {where, medium = 'ethernet'} = answers;
-	const hasIt =
+	const usesMedium =
 		medium === 'usb' ? kind === 'node' : where === 'room' && name === nodeNames(answers).at(-1);
-	return hasIt && medium !== 'ethernet' ? {medium} : {};
+	return usesMedium && medium !== 'ethernet' ? {medium} : {};
 }
 
 /** Returns the places of the sites or the rented nodes. Where only distances are given, they count from a first one without a place. */

@@ -55,14 +55,14 @@ export function draftGuests(
  */
 function replicaPlacements(
 	answers: Answers,
-	width = replicaNodeCount(answers),
+	targetCount = replicaNodeCount(answers),
 ): readonly Placement[] {
 	const {nodes, guests = nodes} = answers;
 	return Array.from({length: nodes}, (_, node) => {
 		const count = Math.ceil(((node + 1) * guests) / nodes) - Math.ceil((node * guests) / nodes);
-		const targets = replicaTargets(answers, node).slice(0, width);
+		const targets = replicaTargets(answers, node).slice(0, targetCount);
 		return [...Array.from({length: count}).keys()]
-			.map(turn => targets[turn % targets.length] ?? node)
+			.map(guest => targets[guest % targets.length] ?? node)
 			.sort((a, b) => a - b)
 			.map(replica => ({node, replica}));
 	}).flat();
@@ -88,15 +88,18 @@ function replicaNodeCount(answers: Answers): number {
  * own. That does not help the place with most of the nodes, because quorum is lost with it.
  */
 function replicaTargets({nodes, where}: Answers, node: number): readonly number[] {
-	const firstPlace = Math.ceil(nodes / 2);
-	const isInFirst = (index: number): boolean => index < firstPlace;
+	const firstPlaceSize = Math.ceil(nodes / 2);
+	const isInFirst = (index: number): boolean => index < firstPlaceSize;
 	const leavesPlace =
 		(where === 'rooms' || where === 'sites') && (nodes % 2 === 0 || !isInFirst(node));
 	if (!leavesPlace) {
 		return Array.from({length: nodes - 1}, (_, step) => (node + 1 + step) % nodes);
 	}
-	const start = isInFirst(node) ? firstPlace : 0;
-	return Array.from({length: firstPlace}, (_, step) => start + ((node + step) % firstPlace));
+	const start = isInFirst(node) ? firstPlaceSize : 0;
+	return Array.from(
+		{length: firstPlaceSize},
+		(_, step) => start + ((node + step) % firstPlaceSize),
+	);
 }
 
 /** The most disks on one node, of its own guests and of replicas. */
@@ -112,10 +115,11 @@ function memoryGibFor(answers: Answers, hosted: number): number {
 	return neededGib + (storage === 'zfs' ? Math.min(ZFS_CACHE_GIB_MAX, neededGib / 8) : 0);
 }
 
-/** How many copies of each guest a node needs room for. Without a spare node, a lost OSD is rebuilt on the other OSDs of its node. */
+/** How many of Ceph's copies of each guest a node needs room for. Without a spare node, a lost OSD is rebuilt on the other OSDs of its node. */
 const copiesPerNode = (copies: number, nodes: number): number =>
 	nodes > copies ? copies / (nodes - 1) : DRAFT_OSDS_PER_NODE / (DRAFT_OSDS_PER_NODE - 1);
 
+/** The nodes that remain after the worst loss that has to be survived: that of the larger site, or else of one node. */
 const nodesLeft = (answers: Answers): number =>
 	survivesSite(answers) ? Math.floor(answers.nodes / 2) : answers.nodes - 1;
 
@@ -135,12 +139,13 @@ export function mostRunning(answers: Answers): number {
 		return Math.ceil(guests / (storage === 'local' && !isHa(answers) ? nodes : nodesLeft(answers)));
 	}
 	const placements = replicaPlacements(answers, nodes);
-	const lossOf = (node: number): number =>
+	// Nodes with the same number fail together: those of one site, or else each by itself.
+	const failureUnitOf = (node: number): number =>
 		survivesSite(answers) ? Number(node < nodes / 2) : node;
-	const counts = [...new Set(placements.map(({node}) => lossOf(node)))].flatMap(lost =>
+	const counts = [...new Set(placements.map(({node}) => failureUnitOf(node)))].flatMap(lost =>
 		[
 			...groupBy(placements, ({node, replica}) =>
-				lossOf(node) === lost ? replica : node,
+				failureUnitOf(node) === lost ? replica : node,
 			).values(),
 		].map(({length}) => length),
 	);

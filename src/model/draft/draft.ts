@@ -70,6 +70,7 @@ export function draftDesign(
 		forStorage[0],
 	);
 	const host = qdeviceHost(answers);
+	// A server without a role is a node.
 	const servers = Object.entries(hardware.servers).map(
 		([name, server]) =>
 			[name, server.role === undefined ? nodeOf(server, answers) : server] as const,
@@ -110,7 +111,7 @@ export function draftDesign(
 	};
 }
 
-/** Migration and replication would otherwise use the address of a node's name, which is public, or slow beside a mesh. */
+/** Puts migration, and replication with it, on `over` where the address of a node's name is public, or is slow beside a mesh. */
 function withMigrationNetwork(
 	traffic: DesignSpec['traffic'],
 	answers: Answers,
@@ -133,7 +134,7 @@ function corosyncOf(
 
 type ServerSpec = DesignSpec['servers'][string];
 
-/** An unmanaged switch has no VLANs to keep a node's subnets apart, so each NIC answers ARP only for its own. */
+/** Adds a node's resources. An unmanaged switch has no VLANs to keep the node's subnets apart, so there each NIC answers ARP only for its own. */
 function nodeOf(server: ServerSpec, answers: Answers): ServerSpec {
 	const subnets = Object.values(server.interfaces).filter(({address}) => address !== undefined);
 	return {

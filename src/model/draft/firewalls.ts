@@ -61,7 +61,7 @@ export function withUplinks(
 	};
 }
 
-/** It stands beside the first firewall. */
+/** Adds the switch of a shared line at the first firewall's site, with a cable to each firewall. */
 function withWanSwitch(
 	{servers, switches, cables}: DraftWiring,
 	firewalls: readonly string[],
@@ -77,7 +77,10 @@ function withWanSwitch(
 	};
 }
 
-/** On one line users need an outside address that moves with the inside one. On two, a line can die with its link up. */
+/**
+ * Returns a pair's virtual IPs. On one line, users need an outside address that moves with the inside one. On two lines, each firewall probes
+ * its own, because a line can die with its link up.
+ */
 function sharedAddresses(answers: Answers): DraftWiring['addresses'] {
 	const shared = (address: string, over: string, track: string) => ({
 		kind: 'keepalived' as const,

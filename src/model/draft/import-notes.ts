@@ -13,7 +13,7 @@ export type Origin = {
 
 /**
  * The rows of the impact table and the checks that a guess or an omission alone could make fail. A final `*` matches
- * any ending.
+ * any ending, and a `!` before a check excepts it.
  */
 export type Scope = {
 	readonly failures?: readonly string[];

@@ -48,7 +48,10 @@ export function hasArbiter(answers: Answers): boolean {
 	return canTie(answers) && (thirdMachine === undefined ? wantsRedundancy : thirdMachine === 'yes');
 }
 
-/** A backup server can break a tie at no cost. Gluster on two nodes needs an arbiter's brick as well, so a vote alone would not help it. */
+/**
+ * Returns the server that runs the QDevice, or `null` without one. A backup server can break a tie at no cost, but it is not used for Gluster
+ * on two nodes, which needs an arbiter's brick as well.
+ */
 export function qdeviceHost(answers: Answers): 'arbiter' | 'backup' | null {
 	const {nodes, storage, backupEvery} = answers;
 	if (hasArbiter(answers)) {
@@ -62,7 +65,7 @@ export function qdeviceHost(answers: Answers): 'arbiter' | 'backup' | null {
 export const isStretched = (answers: Answers): boolean =>
 	answers.storage === 'ceph' && survivesSite(answers) && hasArbiter(answers) && answers.nodes >= 4;
 
-/** The QDevice's server has Ceph's third monitor beside two nodes, and the tiebreaker of stretch mode. */
+/** Returns the QDevice's server if it also runs a Ceph monitor: the third one beside two nodes, or the tiebreaker of stretch mode. */
 export const monitorBesideNodes = (answers: Answers): 'arbiter' | 'backup' | null =>
 	isStretched(answers) || (answers.storage === 'ceph' && answers.nodes === 2)
 		? qdeviceHost(answers)
@@ -114,7 +117,7 @@ function machine(
 	return {...identity, place: 0, side: 0, usesStorageNetwork: false, ...rest};
 }
 
-/** A hoster's storage box shows as one server. Where a place may fail, each has an array. */
+/** Returns the controllers of all arrays. A hoster's storage box counts as one. If the loss of a place has to be survived, each has an array. */
 export function draftControllers(answers: Answers): readonly DraftMachine[] {
 	const {storage, where, controllers} = answers;
 	const perArray = where === 'rented' || controllers === 'one' ? 1 : 2;

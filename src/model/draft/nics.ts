@@ -112,7 +112,7 @@ function otherServersPorts(machine: DraftMachine, answers: Answers): PortPlan {
 	};
 }
 
-/** One firewall of a pair may be lost with a switch. */
+/** Returns the management ports of a server that is no node. A firewall of a pair has only one, because it may be lost with its switch. */
 function lanPorts(
 	{kind, usesStorageNetwork}: DraftMachine,
 	answers: Answers,

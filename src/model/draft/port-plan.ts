@@ -30,6 +30,7 @@ export function portPlanOf(answers: Answers): PortPlan {
 	return givenPorts(answers, switches);
 }
 
+/** Plans the ports that the answers give, or else one for each switch. `nics` has the slowest first, and each use takes its ports out of it. */
 function givenPorts(answers: Answers, switches: number): PortPlan {
 	const {count = switches, rates} = readPorts(answers.ports) ?? {};
 	const nics = Array.from({length: count}, (_, index) => ({

@@ -9,7 +9,9 @@ export const PORT_FORMS = `a count up to ${PORTS_MAX}, or counts with speeds, su
 /** `rates` has the speed of each port, the slowest first. It is `null` if only their number is known. */
 type Ports = {readonly count: number; readonly rates: readonly string[] | null};
 
+/** Groups are separated by `+`, `and` or a comma. A comma counts only before a count, as in `2x1G, 2x10G`, because `2,5G` has a decimal comma. */
 const SEPARATOR = /\+|\band\b|,(?=\s*\d+\s*[x×*])/;
+/** Captures the count, the speed and its prefix in lower-case texts such as `2x10`, `2 × 2,5 gbe` or `1*100mbit/s`. */
 const GROUP = /^(\d{1,2})\s*[x×*]\s*(\d+(?:[.,]\d+)?)\s*(?:([gm])(?:be?|bps|bit(?:\/s)?|b\/s)?)?$/;
 
 /** Returns `null` for a text that names no ports. */
@@ -21,7 +23,7 @@ export function readPorts(answer: Answers['ports']): Ports | null {
 	return isValid ? {count, rates: rates?.toSorted((a, b) => bpsOf(a) - bpsOf(b)) ?? null} : null;
 }
 
-/** A group that cannot be read gives one empty speed. */
+/** Returns a speed for each port of a group. A group that cannot be read gives one empty speed, which makes the whole answer invalid. */
 function ratesIn(group: string): readonly string[] {
 	const [, count = '0', speed = '', prefix = 'g'] = GROUP.exec(group.trim()) ?? [];
 	const rate = `${speed.replace(',', '.')}${prefix.toUpperCase()}bit`;

@@ -1,4 +1,7 @@
-/** UPSs in each place. What exists twice has one supply on each side's UPS; everything else has a supply on both. */
+/**
+ * Adds one or two UPSs in each place, except at the witness's site. With two, the switches or firewalls of a pair have one supply each, on
+ * different UPSs. The arbiter has one supply too, and everything else has a supply on both.
+ */
 import type {Notes} from './import-notes.ts';
 import type {Answers} from './answers.types.ts';
 import {draftMachines} from './machines.ts';

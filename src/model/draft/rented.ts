@@ -84,7 +84,7 @@ export function rentedPortsText(answers: Answers): string {
 /** Of two ports, the slower is the public one. */
 const publicRate = ({ports}: Answers): string | undefined => readPorts(ports)?.rates?.[0];
 
-const isPrivate = ({kind, usesStorageNetwork}: DraftMachine): boolean =>
+const isOnPrivateNet = ({kind, usesStorageNetwork}: DraftMachine): boolean =>
 	kind === 'node' || usesStorageNetwork;
 
 const publicNic = (answers: Answers): string => (hosterOf(answers).sharesNic ? 'eth0' : 'eth1');
@@ -107,7 +107,8 @@ function interfacesOf(
 		return {eth0: {}, [port]: tagged, [nic]: outside, vmbr1};
 	}
 	return {
-		...(isPrivate(machine) && !isTunnelOnly(answers) && {eth0: {}, [port]: {...tagged, ...inside}}),
+		...(isOnPrivateNet(machine) &&
+			!isTunnelOnly(answers) && {eth0: {}, [port]: {...tagged, ...inside}}),
 		...(['arbiter', 'backup'].includes(kind) && {[nic]: outside}),
 		...(kind === 'node' && {[nic]: {}, vmbr0: {kind: 'bridge', ports: [nic], ...outside}}),
 	};
@@ -116,11 +117,11 @@ function interfacesOf(
 function uplinksOf(machine: DraftMachine, answers: Answers): NonNullable<DraftWiring['uplinks']> {
 	const {name, kind, usesStorageNetwork} = machine;
 	const hoster = hosterOf(answers);
-	const hasRate = isPrivate(machine) && (usesStorageNetwork || answers.rate !== undefined);
+	const hasRate = isOnPrivateNet(machine) && (usesStorageNetwork || answers.rate !== undefined);
 	const speed = hasRate && {rate: privateRate(answers)};
 	const ownRate = kind === 'node' ? publicRate(answers) : undefined;
 	return {
-		...(isPrivate(machine) &&
+		...(isOnPrivateNet(machine) &&
 			!isTunnelOnly(answers) && {
 				[`${name}-private`]: {from: `${name}.${privatePort(hoster)}`, to: 'private', ...speed},
 			}),

@@ -26,8 +26,8 @@ export function draftStorage(
 	{questions}: Notes,
 ): Storage {
 	const names = [...nodeNames(answers)];
-	const over = onEach(answers, {node: paths[0], arbiter: forArbitersStorage});
-	const [here, there] = [names.slice(0, names.length / 2), names.slice(names.length / 2)];
+	const over = interfaceByServer(answers, {node: paths[0], arbiter: forArbitersStorage});
+	const [firstHalf, secondHalf] = [names.slice(0, names.length / 2), names.slice(names.length / 2)];
 	switch (answers.storage) {
 		case 'local':
 		case 'zfs':
@@ -40,7 +40,7 @@ export function draftStorage(
 			const monitors = voters.slice(0, voters.length >= 5 ? 5 : 3);
 			const osds = Object.fromEntries(names.map(name => [name, DRAFT_OSDS_PER_NODE]));
 			const stretch = isStretched(answers) && {
-				monitors: [...here.slice(0, 2), ...there.slice(0, 2), 'arbiter'],
+				monitors: [...firstHalf.slice(0, 2), ...secondHalf.slice(0, 2), 'arbiter'],
 				tiebreaker_mon: 'arbiter',
 			};
 			return {
@@ -53,7 +53,7 @@ export function draftStorage(
 				'Does it have to be Gluster? Proxmox VE 9 has no Gluster storage, so version 8 is assumed, whose support ended in August 2026.';
 			questions.push({weight: 3, text, path: ['stack', 'preset']});
 			const bricks = hasArbiterBrick(answers)
-				? [...here.slice(0, 1), ...there.slice(0, 1), 'arbiter']
+				? [...firstHalf.slice(0, 1), ...secondHalf.slice(0, 1), 'arbiter']
 				: names.slice(0, 3);
 			const disks = {bricks, clients: names, ...(bricks.length === 3 && {arbiter: true})};
 			return {
@@ -88,8 +88,8 @@ function onArray(answers: Answers, paths: DraftWiring['forStorage']): Storage {
 	return {stack: {[protocol]: {disks}}, disk: `${protocol}:disks`};
 }
 
-/** An arbiter has other interfaces than a node. */
-function onEach(
+/** Returns the storage's `over`: one name for all servers, or a name for each if a server with a monitor or a brick has another than the nodes. */
+function interfaceByServer(
 	answers: Answers,
 	{node, arbiter}: Readonly<Record<'node' | 'arbiter', string>>,
 ): string | Record<string, string> {

@@ -22,7 +22,10 @@ export type Unanswered = Question & {
 
 type Topic = Omit<Unanswered, 'answer'>;
 
-/** Two sites have no ready verdict until their owner has said how far apart they are. With `awaitsPlaces`, neither have rented nodes. */
+/**
+ * Lists what is assumed for the answers that are missing. Two sites have no ready verdict until their owner has said how far apart they are.
+ * With `awaitsPlaces`, the same holds for rented nodes.
+ */
 export function unansweredIn(answers: Answers, awaitsPlaces: boolean): readonly Unanswered[] {
 	const topics: readonly (readonly [keyof Answers, Topic | null])[] = [
 		['places', placesOf(answers, awaitsPlaces)],
@@ -35,6 +38,7 @@ export function unansweredIn(answers: Answers, awaitsPlaces: boolean): readonly 
 		['guestMemory', guestSizeOf(answers)],
 		['nodeMemory', nodeSizeOf(answers)],
 	];
+	// `places` may be given and still be too few, which `placesOf` has decided.
 	const isOpen = (answer: keyof Answers): boolean =>
 		answer === 'places' || (answers[answer] === undefined && isAsked(answer, answers));
 	return topics.flatMap(([answer, topic]) =>

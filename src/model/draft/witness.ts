@@ -6,7 +6,7 @@ import type {Notes} from './import-notes.ts';
 import {isTunnelOnly, draftMachines, nodeNames} from './machines.ts';
 import type {DraftWiring} from './wiring.types.ts';
 
-/** With a monitor or a brick, the arbiter is on the storage network, and the nodes reach their QDevice there too. */
+/** Connects the arbiter, if there is one. With a monitor or a brick it is on the storage network, and the nodes reach their QDevice there too. */
 export function withWitness(
 	wiring: DraftWiring,
 	answers: Answers,
@@ -17,6 +17,7 @@ export function withWitness(
 		return wiring;
 	}
 	const {name, host, usesStorageNetwork} = arbiter;
+	// The edits work on whole designs, so the wiring gets the missing keys for their sake, and loses them again below.
 	const stack = {preset: 'none'} as const;
 	const draft: DesignSpec = structuredClone({schemaVersion: 2, name, stack, ...wiring});
 	const isInWritePath = usesStorageNetwork && answers.storage === 'gluster';

@@ -4,7 +4,7 @@ import type {DocumentPath} from '../../core/places.ts';
 import type {DesignSpec} from '../design/design.types.ts';
 import type {Notes, Question} from './import-notes.ts';
 
-/** Mappings that are short enough for a line, by the depth that they begin at. */
+/** A flat mapping or list is written on one line if its JSON is shorter than this. */
 const LINE_WIDTH = 150;
 
 export function writeDesign(spec: DesignSpec, notes: Notes, head: readonly string[]): string {
@@ -12,6 +12,7 @@ export function writeDesign(spec: DesignSpec, notes: Notes, head: readonly strin
 	const pings = document.get('pings');
 	visit(document, (_key, node, path) => {
 		if (!isCollection(node)) return;
+		// A section's own value has three ancestors (the document, its mapping and the pair), and stays a block.
 		if (path.length > 3 && isFlat(node) && fitsOnLine(node)) node.flow = true;
 		// A large cluster has hundreds of pings.
 		if (isMap(node) && path.at(-1) === pings) node.flow = true;
@@ -20,15 +21,15 @@ export function writeDesign(spec: DesignSpec, notes: Notes, head: readonly strin
 		const node = document.getIn(path, true) as Node | undefined;
 		if (node === undefined) continue;
 		if (isCollection(node) && node.flow !== true) {
-			before(document, path, text);
+			addCommentBefore(document, path, text);
 		} else {
 			node.comment = ` ${oneLine(text)}`;
 		}
 	}
 	notes.questions.forEach((question, index) => {
-		before(
+		addCommentBefore(
 			document,
-			nearest(document, question.path),
+			nearestExistingPath(document, question.path),
 			`Question ${String(index + 1)}: ${question.text}`,
 		);
 	});
@@ -37,7 +38,7 @@ export function writeDesign(spec: DesignSpec, notes: Notes, head: readonly strin
 	return `${head.map(line => `# ${oneLine(line)}`.trimEnd()).join('\n')}\n${body}`;
 }
 
-export const byWeight = <Own extends Question>(questions: readonly Own[]): Own[] =>
+export const byWeight = <Asked extends Question>(questions: readonly Asked[]): Asked[] =>
 	questions.toSorted((a, b) => b.weight - a.weight);
 
 /** An empty line before each part of the design. */
@@ -47,6 +48,7 @@ function spaceParts({contents}: Document): void {
 	}
 }
 
+/** A value with a line break never fits, and neither does an entry that begins with `kind` and `text`, as those of `unconfirmed` do. */
 function fitsOnLine(node: Node): boolean {
 	const text = JSON.stringify(node);
 	return text.length < LINE_WIDTH && !/\\n|^\{"kind":"\w+","text"/.test(text);
@@ -60,8 +62,8 @@ const isFlat = (node: Node): boolean =>
 		return isScalar(value) || (isCollection(value) && !isMap(value) && value.items.every(isScalar));
 	});
 
-/** A comment above the key; the first key of a mapping has the comment at the mapping itself. */
-function before(document: Document, path: DocumentPath, text: string): void {
+/** Adds a comment line above the key at `path`, below any that it has. It does nothing if the path does not end at a key of a mapping. */
+function addCommentBefore(document: Document, path: DocumentPath, text: string): void {
 	const holder = path.length === 1 ? document.contents : document.getIn(path.slice(0, -1), true);
 	if (!isMap(holder)) return;
 	const pair = holder.items.find(({key}) => isScalar(key) && key.value === path.at(-1));
@@ -72,9 +74,11 @@ function before(document: Document, path: DocumentPath, text: string): void {
 	}
 }
 
-/** What a question is about may have been left out of the design since. */
-function nearest(document: Document, path: DocumentPath): DocumentPath {
-	return path.length <= 1 || document.hasIn(path) ? path : nearest(document, path.slice(0, -1));
+/** Shortens a path until the document has it, because what a question is about may have been left out of the design. */
+function nearestExistingPath(document: Document, path: DocumentPath): DocumentPath {
+	return path.length <= 1 || document.hasIn(path)
+		? path
+		: nearestExistingPath(document, path.slice(0, -1));
 }
 
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ');

@@ -58,7 +58,7 @@ export function freshSubnet(spec: DesignSpec): string {
 	);
 }
 
-/** Hosters route every server by itself. */
+/** Returns an address and its gateway in a new subnet, because hosters route every server by itself. */
 export function routedAddress(spec: DesignSpec): {address: string; gateway: string} {
 	const subnet = freshSubnet(spec);
 	return {address: `${routedPlaceholder(subnet)}/24`, gateway: `${subnet}.1`};

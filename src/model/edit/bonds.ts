@@ -72,6 +72,7 @@ function secondNic(spec: DesignSpec, servers: readonly string[], nic: string): s
 				Object.values(interfaces).every(({of, ports = [of]}) => !ports.includes(name)),
 		);
 	const spare = all.flatMap(interfaces => Object.keys(interfaces)).find(isSpare);
+	// An interface's name has at most 15 characters, so a long one leaves no room for a number.
 	return spare ?? freeInterface(spec, servers, nic.length < 14 ? nic : 'eth0');
 }
 

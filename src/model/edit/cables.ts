@@ -46,7 +46,7 @@ export function addCableLike(
 
 type Move = {readonly cable: string; readonly end: 0 | 1; readonly to: string};
 
-/** Moves one end of a cable to another device, keeping its rate and delay. */
+/** Moves one end of a cable to another device, keeping its rate and delay. A cable that is named after its ends is renamed. The message is empty. */
 export function moveCable(spec: DesignSpec, {cable, end, to}: Move): string {
 	leaveLag(spec, cable);
 	const {ends, section, settings} = lineCalled(spec, cable);
@@ -69,6 +69,7 @@ export function moveCable(spec: DesignSpec, {cable, end, to}: Move): string {
 export function removeCable(spec: DesignSpec, cable: string): string {
 	lineCalled(spec, cable);
 	leaveLag(spec, cable);
+	// The cable's own entry is among its references.
 	dropReferences(cableReferences(spec, cable));
 	replaceInFailures(spec, cable, null);
 	return `Removed the cable ${cable}.`;
@@ -86,6 +87,7 @@ function leaveLag({cables = {}}: DesignSpec, cable: string): void {
 	}
 }
 
+/** Returns the cable or uplink of this name, and refuses the edit if there is none. */
 const lineCalled = (spec: DesignSpec, cable: string): CableOrUplink =>
 	writtenCablesAndUplinks(spec).find(({name}) => name === cable) ??
 	refuseEdit(`The design has no cable \`${cable}\`.`);
@@ -173,6 +175,6 @@ function addressBeside(
 	if (known === undefined) {
 		return {address: `${freshSubnet(spec)}.1/24`};
 	}
-	const isThere = serverInterfaces.some(({address = ''}) => overlaps(address, known));
-	return isThere ? {} : {address: nextAddress(spec, known)};
+	const isAlreadyInSubnet = serverInterfaces.some(({address = ''}) => overlaps(address, known));
+	return isAlreadyInSubnet ? {} : {address: nextAddress(spec, known)};
 }

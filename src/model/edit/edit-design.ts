@@ -16,25 +16,26 @@ import {rewritten, parseYamlSource} from './text/rewrite.ts';
 export function editDesignData(text: string, edit: (spec: DesignSpec) => void): string {
 	const source = parseYamlSource(cleanPasted(text));
 	const written = source.value;
-	const spelt = expanded(written);
-	const read = inSchemaSpelling(designSchema, spelt);
-	const spec = copyOf(read as DesignSpec);
+	const asWritten = expanded(written);
+	const normalised = inSchemaSpelling(designSchema, asWritten);
+	const spec = copyOf(normalised as DesignSpec);
 	edit(spec);
-	const edited = withWritersSpelling(copyOf(spec), read, spelt) as Mapping;
+	const edited = withWritersSpelling(copyOf(spec), normalised, asWritten) as Mapping;
 	const value = fold(withSectionsInOrder(edited, written), written);
 	return pastedLike(text, rewritten(source, value as Mapping));
 }
 
-/** Puts back spellings such as `yes` and `10s` where the edit has not changed the value. */
-function withWritersSpelling(edited: unknown, read: unknown, spelt: unknown): unknown {
-	if (read === spelt) return edited;
-	if (typeof edited !== 'object' || edited === null) return edited === read ? spelt : edited;
-	if (spelt === null && Object.keys(edited).length === 0) return null;
+/** Puts back spellings such as `yes` and `10s` where the edit has not changed the value. `normalised` is `asWritten` in the schema's spelling. */
+function withWritersSpelling(edited: unknown, normalised: unknown, asWritten: unknown): unknown {
+	if (normalised === asWritten) return edited;
+	if (typeof edited !== 'object' || edited === null)
+		return edited === normalised ? asWritten : edited;
+	if (asWritten === null && Object.keys(edited).length === 0) return null;
 	for (const [key, inner] of Object.entries(edited)) {
 		Reflect.set(
 			edited,
 			key,
-			withWritersSpelling(inner, valueAt(read, [key]), valueAt(spelt, [key])),
+			withWritersSpelling(inner, valueAt(normalised, [key]), valueAt(asWritten, [key])),
 		);
 	}
 	return edited;

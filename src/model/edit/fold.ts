@@ -93,7 +93,7 @@ function foldList(list: readonly unknown[]): readonly unknown[] {
 	return folded;
 }
 
-/** Text and numbers by turns. */
+/** Splits a text so that its numbers have the odd indices: `node1-eth0` gives `node`, `1`, `-eth`, `0` and an empty text. */
 const piecesOf = (text: string): readonly string[] => text.split(/(\d+)/);
 
 /** The first name and those that count on from it, by whichever of its numbers goes furthest. */
@@ -139,7 +139,7 @@ function longestRun(
 	return best;
 }
 
-/** A guess at what gives these copies; the caller checks it. */
+/** Guesses the value that a range expands into these copies, which the caller checks. `counter` has the numbers of the range's key. */
 function templateOf(copies: readonly unknown[], counter: readonly string[]): unknown {
 	const [first] = copies;
 	const under = (step: string | number): unknown =>
@@ -173,6 +173,7 @@ function varying(texts: readonly string[]): {
 	return {at, numbers: all.map(pieces => pieces[at] ?? '')};
 }
 
+/** Writes `node1`, `node2`, `node3` as `node1..3`, or as `node$n` if their numbers are those of `counter`. */
 function patternOf(texts: readonly string[], counter: readonly string[]): string {
 	const [text = ''] = texts;
 	const {at, numbers} = varying(texts);

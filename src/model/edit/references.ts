@@ -13,7 +13,7 @@ export type Reference = {
 };
 
 const ANY = '[^.]+';
-const under = (...paths: readonly string[]): RegExp => new RegExp(`^(?:${paths.join('|')})$`);
+const pathPattern = (...paths: readonly string[]): RegExp => new RegExp(`^(?:${paths.join('|')})$`);
 
 const storeAt = (path: readonly string[]): string => ['stack', ...path, ANY].join('\\.');
 const STORE = `(?:${Object.values(WRITTEN_KINDS)
@@ -21,7 +21,7 @@ const STORE = `(?:${Object.values(WRITTEN_KINDS)
 	.join('|')})`;
 const MIRROR = `arrays\\.${ANY}\\.mirror`;
 
-/** One interface for all servers, or one for each. */
+/** The paths of keys such as `over`, whose value is one interface for all servers, or a mapping from each server to its own. */
 const OVER = [
 	`stack\\..*\\.(?:over|cluster_network)`,
 	`${MIRROR}\\.(?:over|witnessOver)`,
@@ -31,14 +31,16 @@ const OVER = [
 	`overlays\\.${ANY}\\.underlay`,
 ].join('|');
 
-const DEVICE_KEYS = under(
+/** The paths whose last key is a device's name, such as `stack.ceph.osds.pve1`. */
+const DEVICE_KEYS = pathPattern(
 	`${STORE}\\.zoning\\.${ANY}`,
 	`(?:servers|switches|providers|hosts|hosts\\.${ANY}\\.except|${OVER})\\.${ANY}`,
 	`stack\\.(?:ceph\\.osds|sanlock\\.hosts|routing\\.addresses|fencing\\.(?:at|pcmk_delay_base))\\.${ANY}`,
 	`(?:addresses\\.${ANY}\\.holders|services\\.${ANY}\\.group|overlays\\.${ANY}\\.(?!reliability)${ANY})\\.${ANY}`,
 );
 
-const DEVICE_VALUES = under(
+/** The paths whose value, or whose list's items, name a device or its interface, such as `services.web.server` and `cables.c1.ends`. */
+const DEVICE_VALUES = pathPattern(
 	`traffic\\.backup\\.to`,
 	`(?:cables|uplinks|sharedRisks)\\.${ANY}\\.(?:ends|from|to|devices)`,
 	`services\\.${ANY}\\.(?:server|machine|group|users|gateway|replication\\.to)`,
@@ -51,9 +53,9 @@ const DEVICE_VALUES = under(
 	`${MIRROR}\\.(?:with|witness)`,
 );
 
-const INTERFACE_VALUES = under(`(?:${OVER})(?:\\.${ANY})?`, 'pings\\.over');
-const GUEST_ITEMS = under(`services\\.${ANY}\\.(?:apartFrom|togetherWith)`);
-const CABLE_ITEMS = under(`sharedRisks\\.${ANY}\\.cables`);
+const INTERFACE_VALUES = pathPattern(`(?:${OVER})(?:\\.${ANY})?`, 'pings\\.over');
+const GUEST_ITEMS = pathPattern(`services\\.${ANY}\\.(?:apartFrom|togetherWith)`);
+const CABLE_ITEMS = pathPattern(`sharedRisks\\.${ANY}\\.cables`);
 
 export const deviceReferences = (spec: DesignSpec, device: string): readonly Reference[] =>
 	find(spec, {
@@ -84,7 +86,7 @@ type Wanted = {
 	readonly isValue: (path: string, value: string) => boolean;
 };
 
-/** The last first, so that items can be dropped one after the other. */
+/** Returns the wanted references with the last one first, so that dropping an item of a list does not shift those still to come. */
 function find(spec: DesignSpec, {isKey, isValue}: Wanted): readonly Reference[] {
 	const found: Reference[] = [];
 	const walk = (holder: Record<string, unknown>, above: string): void => {
@@ -105,7 +107,7 @@ function find(spec: DesignSpec, {isKey, isValue}: Wanted): readonly Reference[] 
 	return found.reverse();
 }
 
-/** `from.eth0` becomes `to.eth0`. */
+/** Renames `from` to `to` in these references. A value keeps what follows the name, so `from.eth0` becomes `to.eth0`. */
 export function replaceAll(references: readonly Reference[], from: string, to: string): void {
 	for (const {holder, key, as} of references) {
 		if (as === 'key') {

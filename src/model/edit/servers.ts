@@ -25,6 +25,7 @@ import {
 
 /** The lists that a copy of a server joins. Monitors, bricks and replicas are left out, because their number matters. */
 const SHARED_LISTS = /\.(clients|initiators|members|devices)$/;
+/** The paths of mappings by server in which a copy gets an entry too, such as `stack.ceph.osds.pve1` and `services.web.network.pve1`. */
 const SHARED_ENTRIES = /^(stack|overlays|hosts)\.|\.network\./;
 
 /** Adds a copy of the server `like`. A new node gets access to the same storage, the same number of OSDs, and one vote. */
@@ -140,6 +141,7 @@ function interfaceLike(spec: DesignSpec, written: InterfaceSpec): InterfaceSpec 
 	const neighbours = Object.values(spec.servers)
 		.flatMap(({interfaces}) => Object.values(interfaces))
 		.filter(other => isInSubnet(other.address?.split('/')[0] ?? '', address));
+	// An interface that is alone in its subnet and has a gateway is taken to be at a hoster, where the copy needs a subnet of its own.
 	const isRouted = gateway !== undefined && spec.uplinks !== undefined && neighbours.length === 1;
 	return {...copy, ...(isRouted ? routedAddress(spec) : {address: nextAddress(spec, address)})};
 }

@@ -1,4 +1,4 @@
-/** Helpers that all edits share. They read and change a design whose ranges are expanded. */
+/** Helpers that all edits share. They read and change a design whose ranges are expanded. A "line" is a cable or an uplink. */
 import {invalidInput, RingproofError} from '../../core/errors.ts';
 import type {DesignSpec, ServerSpec} from '../design/design.types.ts';
 
@@ -55,7 +55,7 @@ export function nextName(like: string, taken: readonly string[]): string {
 	}
 }
 
-/** Shares nothing with the original, and has no key whose value is `undefined`. */
+/** Returns a deep copy without the keys whose value is `undefined`. */
 export const copyOf = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value)) as Value;
 
 export function drop(holder: object | undefined, key: string | number): void {
@@ -141,7 +141,7 @@ export const linesAt = (spec: DesignSpec, device: string): readonly CableOrUplin
 export const isDirect = ({servers}: DesignSpec, {ends}: CableOrUplink): boolean =>
 	ends.every(end => Object.hasOwn(servers, deviceOfEnd(end)));
 
-/** The end at this device first. */
+/** Returns a line's two ends, the one at this device first. */
 export const endsFrom = (
 	{ends: [a, b]}: CableOrUplink,
 	device: string,

@@ -33,6 +33,7 @@ type Pairing = {
 	readonly partner: {readonly id: string; readonly as: 'mlag' | 'stack'} | null;
 };
 
+/** Joins two switches as an MLAG pair or a stack, or only unpairs `id` if `partner` is `null`. Returns a message about new cables, or an empty one. */
 export function pair(spec: DesignSpec, {id, partner}: Pairing): string {
 	unpair(spec, id);
 	if (partner === null) {

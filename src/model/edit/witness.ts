@@ -70,6 +70,7 @@ const PREMISES_KM_MAX = 1;
 /** Returns `null` if no further server can be connected to any of the networks. */
 export function placeWitness(written: DesignSpec, needs: WitnessNeeds): WitnessPlace | null {
 	const spec = listingControllers(written);
+	// The first kind of place that fits wins, on the best network that it fits.
 	for (const placer of [atHoster, inVpn, overInternet, onNetwork]) {
 		for (const ends of needs.networks) {
 			const place = placer(spec, ends, needs);
@@ -95,7 +96,7 @@ export function addWitness(
 	return withControllersAsServers(draft, () => connect(draft, name));
 }
 
-/** A server leaves the power feeds and racks of its old site behind. */
+/** Moves a server to a site, which is added if it is new. The server leaves its power feeds and shared risks, such as a rack, behind. */
 export function moveToSite(draft: DesignSpec, name: string, site: string | undefined): void {
 	const server = entryOf(draft.servers, name);
 	if (site !== undefined) {
@@ -231,19 +232,19 @@ function inVpn(
 	for (const [vpn, overlay] of Object.entries(overlays)) {
 		const addresses = {...overlay.addresses};
 		const peers = Object.keys(addresses);
-		const isOwn = ends.every(({port}) => port === vpn) && (isBound === true || spansSites);
+		const isVotersOwnVpn = ends.every(({port}) => port === vpn) && (isBound === true || spansSites);
 		const routes = spansSites && isInWritePath !== true ? routesTo(spec, ends, addresses) : null;
-		const provider = routedProvider(spec, isOwn ? writtenDevices(spec) : peers);
-		if (!('members' in overlay) || provider === undefined || (!isOwn && routes === null)) {
+		const provider = routedProvider(spec, isVotersOwnVpn ? writtenDevices(spec) : peers);
+		if (!('members' in overlay) || provider === undefined || (!isVotersOwnVpn && routes === null)) {
 			continue;
 		}
 		// The witness takes a voter's packets only from the router that it answers through.
-		const pinned = ends.filter(end => ownRouter(spec, end) !== undefined);
+		const needingRoute = ends.filter(end => ownRouter(spec, end) !== undefined);
 		const connect: WitnessPlace['connect'] = (draft, name) => {
 			const address = addresses[name] ?? nextAddress(draft, Object.values(addresses).at(-1) ?? '');
 			addPublicPort(draft, name, provider);
 			applySetting(draft, {path: ['servers', name, 'routes'], value: routes ?? undefined});
-			pinned.forEach(end =>
+			needingRoute.forEach(end =>
 				applySetting(draft, {
 					path: ['servers', end.device, 'routes', hostRoute(address)],
 					value: ownRouter(spec, end),
@@ -264,7 +265,7 @@ function inVpn(
 			site: siteBeside(spec, ends),
 			ends,
 			port: vpn,
-			needsRoutes: pinned.length > 0,
+			needsRoutes: needingRoute.length > 0,
 			connect,
 		};
 	}
@@ -365,10 +366,10 @@ function atThirdSite(
 		.filter(device => reached.every(devices => devices.has(device)))
 		.sort();
 	const provider = shared.find(device => Object.hasOwn(spec.providers ?? {}, device));
-	const there = shared.find(device => ![undefined, ...sites].includes(siteOf(spec, device)));
-	if (there !== undefined) {
-		const legs = [legLike({...like, far: there}, {rate: GIGABIT})];
-		return {kind: 'switch' as const, site: siteOf(spec, there), legs};
+	const thirdSwitch = shared.find(device => ![undefined, ...sites].includes(siteOf(spec, device)));
+	if (thirdSwitch !== undefined) {
+		const legs = [legLike({...like, far: thirdSwitch}, {rate: GIGABIT})];
+		return {kind: 'switch' as const, site: siteOf(spec, thirdSwitch), legs};
 	}
 	if (provider !== undefined) {
 		// A provider's network carries the frames of a switch's trunk, on which only the default VLAN is untagged.

@@ -95,7 +95,7 @@ export const CHECK_IDS = [
 	'users-reach-services',
 ] as const;
 
-/** The compiler leaves this member out of the published declarations (`stripInternal`). */
+/** Tells Ringproof's own source from users' programs: the compiler leaves its member out of the published declarations (`stripInternal`). */
 type Source = {
 	/** @internal */
 	readonly isRingproof: true;

@@ -16,7 +16,7 @@ export type Cluster = {
 	readonly members: readonly ClusterMember[];
 	readonly transport: 'udp' | 'udpu' | 'knet';
 	readonly linkMode: 'passive' | 'active' | 'rr';
-	/** The IP packet that knet takes for the largest without looking for it; `null`: it looks. */
+	/** The largest IP packet that knet sends (`knet_mtu`), or `null` if knet discovers the path's MTU itself. */
 	readonly knetMtuBytes: number | null;
 	readonly rings: readonly Ring[];
 	readonly totem: TotemSettings;
@@ -35,7 +35,7 @@ export type Cluster = {
 
 /** How Pacemaker has lost nodes powered off before others take their guests. */
 export type Fencing = {
-	/** `null`: not at all, lost nodes are taken for dead. */
+	/** The fence agent, or `null` if fencing is off and lost nodes are simply taken for dead. */
 	readonly agent: 'fence_ipmilan' | 'fence_sbd' | 'fence_watchdog' | null;
 	readonly devices: readonly FenceDevice[];
 	/** The store that holds sbd's slots. */
@@ -52,11 +52,11 @@ export type Fencing = {
 export type FenceDevice = {
 	/** Whom it powers off. */
 	readonly member: DeviceId;
-	/** Others have to reach one of these for that: a switch with BMCs, or what has sbd's disk. Empty: they need nothing. */
+	/** To fence the member, another node has to reach one of these: the switch with its BMC, or a server of sbd's disk. If empty, it needs none. */
 	readonly at: readonly DeviceId[];
 	/** It draws its power from the member, as a BMC does. */
 	readonly sharesPower: boolean;
-	/** How long they wait before. */
+	/** How long the others wait before they fence this member (`pcmk_delay_base`). */
 	readonly delayMs: number;
 };
 

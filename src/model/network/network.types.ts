@@ -216,7 +216,7 @@ export type InterfaceAddress = {
 
 export type PortRef = {readonly device: DeviceId; readonly port: string};
 
-/** A cable, or an uplink to a provider. `impairment.aToB` holds for frames that leave end `a`. */
+/** A cable, or an uplink, whose end `b` is always the provider. `impairment.aToB` holds for frames that leave end `a`. */
 export type Cable = {
 	readonly id: CableId;
 	readonly kind: 'cable' | 'uplink';

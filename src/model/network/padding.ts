@@ -12,13 +12,13 @@ export type Padding = {
 	readonly outerBytes: number;
 };
 
-/** `null`: the kind has no such limit of its own. */
+/** Returns an overlay's padding, or `null` if its kind pads nothing. */
 export function paddingOf({padding, overheadBytes}: Overlay): Padding | null {
 	if (padding === null) {
 		return null;
 	}
 	const {blockBytes, innerBytes} = padding;
-	// The overhead counts a whole block of padding, of which one byte is in the least that is inside.
+	// `overheadBytes` includes a whole block of padding. `innerBytes` includes one byte of that block, which must not be taken off twice.
 	return {blockBytes, innerBytes, outerBytes: overheadBytes - blockBytes - (innerBytes - 1)};
 }
 

@@ -16,7 +16,7 @@ export const LAN_QUESTION = `Which network do management and guests use? ${DRAFT
 const range = (first: number, last: number): readonly number[] =>
 	Array.from({length: last - first + 1}, (_, index) => first + index);
 
-/** Private ranges (RFC 1918), for designs that have taken all of 10.0.0.0/8 too. */
+/** The first three bytes of each private /24 (RFC 1918) that an edit may take. Those in 172.30 are for designs that use all of 10.0.0.0/8. */
 export const FRESH_SUBNETS = [
 	...range(99, 254).map(second => `10.${second}.0`),
 	...range(99, 254).map(third => `172.30.${third}`),

@@ -1,7 +1,7 @@
 /** The longest cluster name that Proxmox VE accepts (pve-cluster, API2/ClusterConfig.pm). */
 const PROXMOX_NAME_MAX = 15;
 
-/** Returns a cluster name that Proxmox VE accepts. A long name is cut after a whole word if possible. */
+/** Returns a cluster name that Proxmox VE accepts. A long one is cut after a word if four characters remain, and loses a last word such as `and`. */
 export function proxmoxName(name: string): string {
 	const hyphenated = name.replaceAll('_', '-');
 	const cut = hyphenated.lastIndexOf('-', PROXMOX_NAME_MAX);

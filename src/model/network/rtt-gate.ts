@@ -8,7 +8,7 @@ export const isRttGate = ({origin}: Requirement): boolean =>
 
 export const hasRttGate = ({requirements}: Network): boolean => requirements.lines.some(isRttGate);
 
-/** Whether the owner wrote this limit, and no profile. It then holds on the link that corosync falls back to as well. */
+/** Whether this limit comes from the owner and not from a profile. It then holds on the link that corosync falls back to as well. */
 export const isOwnersLimit = (limit: Requirement): boolean =>
 	isRttGate(limit) || limit.origin === 'design-line';
 
@@ -34,6 +34,6 @@ export const withoutRttGate = memoize((network: Network): Network => {
 	return {...network, requirements: {...requirements, lines}};
 });
 
-/** Reads that limit from a network or a saved result. */
+/** Returns the limit of `--max-rtt` in a network or a saved result. That of `requirements.maxRtt` does not count here. */
 export const rttGateMs = (judged: WithRequirements): number | undefined =>
 	rttLimitsIn(judged).find(({origin}) => origin === 'max-rtt-flag')?.value;

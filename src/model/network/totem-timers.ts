@@ -15,6 +15,7 @@ export function retransmitMsOf(totem: TotemSettings): number {
 
 /** The inverse of `totemSettings`. A consensus timeout that equals the computed one counts as not written. */
 export function writtenTotemOf({effectiveTokenMs, ...written}: TotemSettings): WrittenTotem {
+	// With two nodes no coefficient is added, so the effective token timeout stays as it is.
 	const computed = totemSettings({...written, tokenMs: effectiveTokenMs, consensusMs: null}, 2);
 	return computed.consensusMs === written.consensusMs ? {...written, consensusMs: null} : written;
 }

@@ -38,6 +38,7 @@ export const haGuests = memoize((network: Network): readonly HaGuest[] => {
 				return [...new Set([...unfit, ...nodes])];
 			});
 			// Between nodes of one priority, Proxmox VE's flag only brings a guest back after maintenance. It is on by default.
+			// `triesLowerTiers` holds only for Pacemaker.
 			const keepsDefault = !triesLowerTiers && !guest.isFailbackOff && tiers.length === 1;
 			return {
 				guest,

@@ -18,5 +18,6 @@ export function locationScore(guest: Guest, node: DeviceId): number | null {
 		return null;
 	}
 	const priority = tiers.length - 1 - tier;
+	// Without failback a tier is worth 2, which outweighs the home's bonus of 1 and stays below the stickiness.
 	return priority * (failback ? FAILBACK : 2) + (node === server ? 1 : 0);
 }

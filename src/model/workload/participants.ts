@@ -21,8 +21,8 @@ export function participants({cluster, workload, devices}: Network): readonly De
 
 /** The servers that a scenario takes as the nodes: the participants, or all servers of a design that has none. */
 export function nodesOf(network: Network): readonly DeviceId[] {
-	const taking = participants(network);
-	return taking.length > 0
-		? taking
+	const servers = participants(network);
+	return servers.length > 0
+		? servers
 		: network.devices.filter(({kind}) => kind === 'server').map(({id}) => id);
 }

@@ -49,6 +49,7 @@ export function isRunningAfter(fate: Fate | undefined): boolean {
 	return fate === undefined || (fate.kind === 'failover' && fate.target.kind === 'node');
 }
 
+/** Whether Pacemaker stops the guests of a node without quorum. It is false without `fencing`, as in Proxmox VE. */
 const stopsWithoutQuorum = ({cluster}: Network): boolean =>
 	!['freeze', 'ignore'].includes(cluster?.fencing?.withoutQuorum ?? 'freeze');
 
@@ -89,6 +90,7 @@ function recover(
 		move(guest.name, node);
 		results.set(guest, startFailure(context, guest.guest, node) ?? node);
 	};
+	// After a failed migration Proxmox VE tries no other node, as if all its relocations were used up.
 	const startsUsed = (tried: readonly DeviceId[]): number =>
 		context.state.isMigration === true ? Infinity : tried.length;
 	let pending = lost.map(guest => ({guest, tried: [] as DeviceId[]}));
@@ -102,6 +104,7 @@ function recover(
 				return false;
 			}
 			start(guest, node);
+			// From the second node on, this is a relocation, which also concerns the guests that stay together with this one.
 			if (tried.push(node) > 1) {
 				const partners = lost.filter(
 					other => results.has(other) && guest.togetherWith.includes(other.name),
@@ -118,6 +121,7 @@ function recover(
 					}
 				}
 			}
+			// A guest stays pending if its result is a refusal, which is an object, and another node may be tried.
 			const result = results.get(guest);
 			return typeof result === 'object' && mayRelocate(guest, result, startsUsed(tried));
 		});
@@ -125,8 +129,7 @@ function recover(
 	return results;
 }
 
-/**
- * Whether another node is tried after a failed start. Pacemaker tries every node. Proxmox VE tries `max_relocate`
+/** Whether another node is tried after a failed start. Pacemaker (`triesLowerTiers`) tries every node. Proxmox VE tries `max_relocate`
  * more, and cannot move a guest on from a node that lacks its local disk.
  */
 function mayRelocate(managed: HaGuest, {kind}: PlacementRefusal, starts: number): boolean {

@@ -32,6 +32,7 @@ export function ruleConflicts(network: Network): readonly RuleConflict[] | null 
 		kind,
 		guests: ruled.filter(isAffected).map(({name}) => name),
 	});
+	// Resource affinity came with Proxmox VE 9.
 	if (isProxmox && preset !== 'proxmox-ve-9') {
 		return [find('unsupported', () => true)];
 	}
@@ -52,7 +53,7 @@ export function ruleConflicts(network: Network): readonly RuleConflict[] | null 
 			'too-few-nodes',
 			guest =>
 				(cannotLeave(guest) && sharesHome(guest).some(cannotLeave)) ||
-				(isProxmox && named(guest.guest.apartFrom).some(other => nameOneNode(guest, other))),
+				(isProxmox && named(guest.guest.apartFrom).some(other => nameTooFewNodes(guest, other))),
 		),
 		find(
 			'misplaced',
@@ -78,6 +79,6 @@ const shareANode = ([first, ...others]: readonly Guest[]): boolean =>
  * Whether the guests' rules, strict or not, name fewer nodes than there are guests
  * (check_negative_resource_affinity_node_affinity_consistency).
  */
-const nameOneNode = (...pair: readonly HaGuest[]): boolean =>
+const nameTooFewNodes = (...pair: readonly HaGuest[]): boolean =>
 	new Set(pair.flatMap(({guest}) => guest.tiers[0] ?? [])).size < pair.length &&
 	pair.every(({guest}) => guest.nodeRule !== 'ranked');

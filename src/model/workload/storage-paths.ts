@@ -23,12 +23,12 @@ export const storagePaths = memoize((network: Network): readonly StoragePath[] =
 		),
 );
 
-/** Returns the storage paths that remain after each single failure. */
+/** Returns the new path of each storage connection that a single failure hits, where one remains. */
 export const storageDetours = memoize((network: Network): readonly Detour[] =>
 	detoursOf(network, storagePaths(network), 'all'),
 );
 
-/** Returns the storage paths that remain after one failure of each kind. */
+/** Like `storageDetours`, but tries only one failure of each group of interchangeable ones. */
 export const distinctStorageDetours = memoize((network: Network): readonly Detour[] =>
 	detoursOf(network, storagePaths(network), 'distinct'),
 );

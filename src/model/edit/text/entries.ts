@@ -89,6 +89,7 @@ export function layoutOf(text: string, collection: Collection, style: Style): Co
 
 /** A tail is the rest of an entry's line, and the comments below it that are indented further. */
 function tailOf(gap: string, {kind, indent}: Spot): string {
+	// In a block, the last entry's gap lacks the line end that the pattern looks for.
 	const tail = new RegExp(
 		String.raw`^[^\r\n]*(?=\r?\n)(?:(?:\r?\n[ \t]*)*\r?\n${indent}[ \t]+#[^\r\n]*)*`,
 	);

@@ -47,7 +47,7 @@ type Writer = Source & {
 /** What a node holds, what it is to hold, and where it stands. */
 type Change = {readonly old: unknown; readonly value: unknown; readonly spot: Spot};
 
-/** The document and the value must both be mappings. */
+/** Returns the source's text, changed so that it holds `value`. The document and the value must both be mappings. */
 export function rewritten(source: Source, value: Mapping): string {
 	const {text, document} = source;
 	const writer = {...source, anchors: new Map()};
@@ -194,6 +194,7 @@ function listEntries(
 /** The key is `null` in a list. */
 type Place = {readonly key: string | null; readonly before: YamlEntry | undefined};
 
+/** Returns an entry's new text: `before` with its key and value patched, or else a newly written entry. */
 function bodyOf(writer: Writer, {key, before}: Place, change: Change): string {
 	const fresh = (): string => entryText(key, change.value, change.spot);
 	if (before === undefined || isMergePair(before)) return fresh();

@@ -16,8 +16,10 @@ export function styleOf(text: string, root: unknown): Style {
 	return {
 		isJson: isJson(text),
 		step: stepOf(text, root) ?? '  ',
+		// The pattern finds a `key:` whose next line has a dash at the same indentation.
 		indentsLists: !/^( *)[^\s#-].*:(?: +#.*)?\r?\n\1- /m.test(text),
 		padsBraces: /^[^#\n]*\{ \S/m.test(text) && !/^[^#\n]*\{[^\s}]/m.test(text),
+		// CRLF wins if more than half of the line ends have it.
 		lineEnd: 2 * text.split('\r\n').length > text.split('\n').length + 1 ? '\r\n' : '\n',
 	};
 }

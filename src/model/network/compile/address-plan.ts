@@ -72,7 +72,7 @@ export function checkAddressPlan(
 	checkOffSubnetGateways(compilation, devices, wiring.segments);
 }
 
-/** The routed bridges of several nodes may have one address, so that a guest finds its gateway on each. */
+/** Reports an address that is given twice. Only the routed bridges of different nodes may share one, so that a guest finds its gateway on each. */
 function checkDuplicates(compilation: Compilation, servers: readonly DraftServer[]): void {
 	const owners = new Map<string, {readonly server: DraftServer; readonly port: DraftPort}>();
 	for (const server of servers) {
@@ -130,6 +130,7 @@ function checkOverlaps(compilation: Compilation, server: DraftServer): void {
 }
 
 function checkSingleGateway(compilation: Compilation, server: DraftServer): void {
+	// An IPv4 address has a dot, and an IPv6 address a colon. Each family may have one gateway.
 	for (const family of ['.', ':']) {
 		const [first, second] = server.ports.filter(port => port.gateway?.includes(family) === true);
 		if (first !== undefined && second !== undefined) {
@@ -222,6 +223,7 @@ function checkUplinks(
 ): void {
 	for (const cable of cables) {
 		const {device, port} = draftPort(devices, cable.a.device, cable.a.port);
+		// An uplink has its provider at the end `b`.
 		if (devices.get(cable.b.device)?.kind !== 'router' || device.kind !== 'server') {
 			continue;
 		}

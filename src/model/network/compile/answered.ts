@@ -136,7 +136,7 @@ const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked)
 	],
 ];
 
-/** An answered entry under `unconfirmed` counts as confirmed, so that the others keep their positions. */
+/** Removes the answered questions from `assumptions`. Under `unconfirmed` they are marked as confirmed, so that the others keep their positions. */
 export function withoutAnsweredQuestions(compilation: Compilation, network: Network): Network {
 	const {spec} = compilation;
 	const isAnswered = (text: string): boolean =>
@@ -216,7 +216,7 @@ function fastestNicBps(network: Network): number {
 	);
 }
 
-/** One corosync link shows where the nodes are. Whatever is unknown about another has its own finding. */
+/** Whether `holds` is true of all pairs of nodes on some corosync link. One link shows where the nodes are; any other has its own finding. */
 function holdsOnOneLink(
 	network: Network,
 	holds: (network: Network, path: Path) => boolean,

@@ -103,7 +103,7 @@ type Witnessed = {
 	readonly controllers: readonly DraftServer[];
 };
 
-/** The witness comes first. */
+/** Returns the addresses over which a mirror's witness and its controllers talk, the witness's first. The list is empty without a valid witness. */
 function witnessEnds(
 	compilation: Compilation,
 	devices: DraftDevices,

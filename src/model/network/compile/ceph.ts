@@ -87,7 +87,7 @@ function publicEnds(
 				.filter(held => monitors.some(({address}) => isInSubnet(address, subnetOf(held))))
 				.map(({address}) => ({device: id, port: name, address})),
 		);
-	const isOnIt = (server: DraftServer): boolean =>
+	const isOnPublicNetwork = (server: DraftServer): boolean =>
 		server.role === 'member' ||
 		named.has(server.id) ||
 		(server.role !== 'arbiter' &&
@@ -95,7 +95,7 @@ function publicEnds(
 			(typeof over !== 'string' || inMonitorSubnet(server).length > 0));
 	return [...devices.values()]
 		.filter(device => device.kind === 'server')
-		.filter(isOnIt)
+		.filter(isOnPublicNetwork)
 		.flatMap(server => findEnd(server, over) ?? inMonitorSubnet(server).slice(0, 1));
 }
 

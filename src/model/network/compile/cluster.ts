@@ -84,6 +84,7 @@ function checkRetransmits(compilation: Compilation, totem: Cluster['totem']): vo
 	if (retransmitMs < RETRANSMIT_MS_MIN) {
 		const key = 'token_retransmits_before_loss_const';
 		const isWritten = compilation.spec.stack.corosync?.totem?.[key] !== undefined;
+		// corosync divides the token timeout by the number of retransmissions plus 0.2, as in `retransmitMsOf`.
 		const lackingMs = Math.round(RETRANSMIT_MS_MIN * (count + 0.2)) - effectiveTokenMs;
 		reportMistake(compilation, ['stack', 'corosync', 'totem', isWritten ? key : 'token'], {
 			code: 'retransmit-too-short',

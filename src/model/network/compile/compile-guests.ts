@@ -104,6 +104,7 @@ function holdersOf(
 	}).map(end => {
 		const {priority = PRIORITY, advskew = ADVSKEW} = entryAt(spec.holders, end.device) ?? {};
 		const tracked = trackedPorts(compilation, devices, {end, spec, path});
+		// The second tracked interface is the one under `track`.
 		const line = devices.get(end.device)?.ports.find(({name}) => name === tracked[1]);
 		const probe = spec.probe === true ? probeOver(compilation, line, path) : null;
 		return {...end, priority, advskew, tracked, probe};
@@ -146,7 +147,7 @@ function trackedPorts(
 ): readonly string[] {
 	const name = typeof track === 'string' ? track : entryAt(track, end.device);
 	const candidates = devices.get(end.device)?.ports.map(port => port.name) ?? [];
-	const isThere =
+	const exists =
 		name !== undefined &&
 		isKnown(compilation, {
 			name,
@@ -154,7 +155,7 @@ function trackedPorts(
 			what: `an interface of \`${end.device}\``,
 			candidates,
 		});
-	return isThere ? [end.port, name] : [end.port];
+	return exists ? [end.port, name] : [end.port];
 }
 
 /** ucarp ranks holders by `advskew` and keepalived by `priority`. The wrong key would silently do nothing. */

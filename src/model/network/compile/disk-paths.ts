@@ -27,7 +27,7 @@ type WrittenPaths = {
 	readonly usesHbas: boolean;
 };
 
-/** One entry of `over`. */
+/** One entry of `over`. `isOnly` says that `over` is no list, so that this entry has to fit every host. */
 type Fabric = {readonly over: OverSpec; readonly overPath: DocumentPath; readonly isOnly: boolean};
 
 type Context = {
@@ -36,7 +36,7 @@ type Context = {
 	readonly written: WrittenPaths;
 };
 
-/** All paths to the first controller come first: an array prefers the controller that owns the disk (SPC-4, ALUA). */
+/** Returns a disk's paths. All those to the first controller come first: an array prefers the controller that owns the disk (SPC-4, ALUA). */
 export function compilePaths(
 	compilation: Compilation,
 	devices: DraftDevices,
@@ -130,22 +130,27 @@ function pathsTo(
 		written.usesHbas || arrayWithController(compilation.spec, controller.id) !== undefined;
 	if (findsPorts && (typeof over === 'string' || entryAt(over, controller.id) === undefined)) {
 		return addressedEnds(controller, {hbas: written.usesHbas})
-			.map(target => ({target, initiators: hosts.filter(host => isBeside(devices, host, target))}))
+			.map(target => ({
+				target,
+				initiators: hosts.filter(host => sharesSubnet(devices, host, target)),
+			}))
 			.filter(({initiators}) => initiators.length > 0);
 	}
 	const wanted = nameOn(over, controller.id);
-	const isThere = controller.ports.some(port => port.overlay === wanted || port.name === wanted);
-	const [beside, ...others] = addressedEnds(controller).filter(target =>
-		hosts.every(host => isBeside(devices, host, target)),
+	const hasNamedPort = controller.ports.some(
+		port => port.overlay === wanted || port.name === wanted,
 	);
-	if (typeof over === 'string' && isOnly && !isThere && beside && others.length === 0) {
+	const [beside, ...others] = addressedEnds(controller).filter(target =>
+		hosts.every(host => sharesSubnet(devices, host, target)),
+	);
+	if (typeof over === 'string' && isOnly && !hasNamedPort && beside && others.length === 0) {
 		return [{target: beside, initiators: hosts}];
 	}
-	const targets = isOnly || isThere ? endsOn(context, fabric, [controller]) : [];
+	const targets = isOnly || hasNamedPort ? endsOn(context, fabric, [controller]) : [];
 	return targets.map(target => ({target, initiators: hosts}));
 }
 
-function isBeside(devices: DraftDevices, host: StackEnd, target: StackEnd): boolean {
+function sharesSubnet(devices: DraftDevices, host: StackEnd, target: StackEnd): boolean {
 	const port = devices.get(host.device)?.ports.find(({name}) => name === host.port);
 	const first = port?.fabricAddress ?? port?.addresses[0];
 	return first !== undefined && isInSubnet(target.address, subnetOf(first));

@@ -18,7 +18,7 @@ import type {Carrier} from '../delays/table.ts';
 import type {Cable, Device, Network} from '../network.types.ts';
 import {deviceOf} from '../queries/lookup.ts';
 
-/** A cable between a site and a device that has none. */
+/** A cable between a placed site, which is one with a location, and a device that has no site. */
 type Spoke = {readonly cable: Cable; readonly site: SiteId; readonly carrier: Carrier};
 
 export function withDistances(network: Network): Network {
@@ -123,6 +123,7 @@ type Star = {
 	readonly isShared: (site: SiteId) => boolean;
 };
 
+/** Returns each site's share of the round trips, as the picture at the top of this file defines it. */
 function starShares(sites: readonly SiteId[], star: Star): ReadonlyMap<SiteId, number> {
 	const {betweenMs, isShared} = star;
 	const others = (site: SiteId) => sites.filter(other => other !== site);

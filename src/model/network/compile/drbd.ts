@@ -31,7 +31,7 @@ export function compileDrbd(
 			names: spec.nodes,
 			path: [...path, 'nodes'],
 		});
-		const without = resolveEnds(compilation, devices, {
+		const withoutCopy = resolveEnds(compilation, devices, {
 			...ends,
 			names: diskless,
 			path: [...path, 'diskless'],
@@ -55,7 +55,7 @@ export function compileDrbd(
 		return {
 			name,
 			store: `drbd:${name}` as const,
-			nodes: [...withCopy, ...without],
+			nodes: [...withCopy, ...withoutCopy],
 			sideConnections: [],
 			copies,
 			quorum: {off: 0, majority: Math.floor(copies / 2) + 1, all: copies}[quorum],

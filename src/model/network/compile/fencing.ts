@@ -100,6 +100,7 @@ type Place = {
 	readonly member: DeviceId;
 };
 
+/** Returns the devices at which a member can be fenced: those with sbd's disk, or the switch of its BMC. Other agents need none. */
 function placeOf(
 	compilation: Compilation,
 	devices: DraftDevices,

@@ -19,6 +19,7 @@ export function compileGuesses({spec}: Compilation, {cables, devices}: Parts): G
 		[entryAt(spec.cables, cable.id), entryAt(spec.uplinks, cable.id), providerOf(cable)].some(
 			(written?: ImpairmentSpec) => written?.[key] !== undefined,
 		);
+	// Whether a default has no source. Only a provider's preset has figures that do.
 	const isUnverified = (cable: Cable, name: string): boolean => {
 		const provider = providerOf(cable);
 		const preset: ProviderPreset | undefined = provider && PROVIDER_PRESETS[provider.preset];
@@ -29,13 +30,13 @@ export function compileGuesses({spec}: Compilation, {cables, devices}: Parts): G
 		const [here = null, there = null] = [siteOf.get(a.device), siteOf.get(b.device)];
 		return kind === 'uplink' || (here !== null && there !== null && here !== there);
 	};
-	const those = (isGuessed: (cable: Cable) => boolean) =>
+	const cableIds = (isGuessed: (cable: Cable) => boolean) =>
 		cables.filter(isGuessed).map(({id}) => id);
 	return {
 		stated: (spec.assumptions ?? []).filter(assumption => typeof assumption !== 'string'),
-		'switch-buffer': those(cable => !states(cable, 'queue')),
-		'server-queue': those(({id}) => entryAt(spec.cables, id)?.serverQueue === undefined),
-		'line-delay': those(
+		'switch-buffer': cableIds(cable => !states(cable, 'queue')),
+		'server-queue': cableIds(({id}) => entryAt(spec.cables, id)?.serverQueue === undefined),
+		'line-delay': cableIds(
 			cable => isLine(cable) && (isOpen('line-delay', cable) || !states(cable, 'oneWayDelay')),
 		),
 		'tunnel-delay': Object.entries(spec.overlays ?? {})
@@ -44,7 +45,7 @@ export function compileGuesses({spec}: Compilation, {cables, devices}: Parts): G
 		'tunnel-rate': Object.entries(spec.overlays ?? {})
 			.filter(([, {rate}]) => rate === undefined)
 			.map(([name]) => name),
-		'cable-rate': those(
+		'cable-rate': cableIds(
 			cable =>
 				isOpen('cable-rate', cable) || (!states(cable, 'rate') && isUnverified(cable, 'rateBps')),
 		),

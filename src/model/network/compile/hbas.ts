@@ -30,6 +30,7 @@ export function numberHbas(
 		checkFabric(compilation, members, segmentOf.get(portKey(members[0].ref))?.ports ?? []);
 		for (const [index, hba] of members.entries()) {
 			checkKeys(compilation, hba);
+			// Each fabric gets a /16 of the reserved 240.0.0.0/4, short of 255.0.0.0, and its HBAs are numbered from 1.
 			const bytes = [240 + ((fabric >> 8) % 15), fabric % 256, (index + 1) >> 8, (index + 1) % 256];
 			hba.port.fabricAddress = {address: bytes.join('.'), prefixLength: 16, family: 4};
 		}

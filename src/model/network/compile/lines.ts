@@ -53,7 +53,7 @@ function compileCable({compilation, devices}: Plug, name: string, spec: CableSpe
 	// A stated delay cannot be shorter than light needs for the length.
 	const forward = {...written, oneWayDelayMs: Math.max(written.oneWayDelayMs, lengthMs(spec) / 2)};
 	const cable = line(compilation, {id, kind: 'cable', a, b, path, forward, spec});
-	const sent = (from: End, to: End, impairment: Impairment): Impairment => {
+	const withSenderQueue = (from: End, to: End, impairment: Impairment): Impairment => {
 		// On a cable between two servers, `queue` can only mean the servers' own queues.
 		const isDirect =
 			to.device.kind === 'server' && (spec.queue ?? spec.reverse?.queue) !== undefined;
@@ -63,7 +63,7 @@ function compileCable({compilation, devices}: Plug, name: string, spec: CableSpe
 			: impairment;
 	};
 	const {aToB, bToA} = cable.impairment;
-	const impairment = {aToB: sent(a, b, aToB), bToA: sent(b, a, bToA)};
+	const impairment = {aToB: withSenderQueue(a, b, aToB), bToA: withSenderQueue(b, a, bToA)};
 	if (spec.serverQueue !== undefined) {
 		checkQueue(compilation, [...path, 'serverQueue'], parseSizeBytes(spec.serverQueue) ?? 0);
 	}
@@ -139,12 +139,12 @@ function line(compilation: Compilation, {id, kind, a, b, path, forward, spec}: L
 		kind,
 		a: refOf(a),
 		b: refOf(b),
-		impairment: {aToB: between(ports, forward), bToA: between(ports, backward)},
+		impairment: {aToB: withPortMtus(ports, forward), bToA: withPortMtus(ports, backward)},
 	};
 }
 
 /** Limits a cable's MTU to that of its ports. */
-function between(ports: readonly DraftPort[], impairment: Impairment): Impairment {
+function withPortMtus(ports: readonly DraftPort[], impairment: Impairment): Impairment {
 	const mtuBytes = Math.min(impairment.mtuBytes, ...ports.map(port => port.mtuBytes));
 	return {...impairment, mtuBytes};
 }

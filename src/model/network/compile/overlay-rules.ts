@@ -39,14 +39,17 @@ export function checkBridges(
 		const bridge = interfaces.find(
 			([, {kind, ports}]) => kind === 'bridge' && ports?.includes(port) === true,
 		);
-		const made = bridge?.[1].implementation ?? 'linux-bridge';
+		const software = bridge?.[1].implementation ?? 'linux-bridge';
 		if (rules.bridge === 'never' && bridge !== undefined) {
 			reportMistake(compilation, ['servers', device, 'interfaces', bridge[0], 'ports'], {
 				code: 'port-without-frames',
 				message: `\`${port}\` carries IP packets and no Ethernet frames, so it cannot belong to the bridge \`${bridge[0]}\`.`,
 				remedy: 'Bridge a VXLAN over it instead.',
 			});
-		} else if (rules.bridge === 'openvswitch' && (bridge === undefined || made !== 'openvswitch')) {
+		} else if (
+			rules.bridge === 'openvswitch' &&
+			(bridge === undefined || software !== 'openvswitch')
+		) {
 			reportMistake(compilation, [...path, 'between'], {
 				code: 'port-without-bridge',
 				word: device,

@@ -32,7 +32,8 @@ export function compileOverlays(
 	);
 }
 
-const RARITIES = {
+/** The features that only some kinds of tunnel have, all turned off. A kind's `resolve` overrides those that it has. */
+const FEATURE_DEFAULTS = {
 	bfd: null,
 	padding: null,
 	hasSparePaths: false,
@@ -96,7 +97,7 @@ function compileOverlay(
 		rateBps,
 		rateBpsMin: rules.throughput.rangeBps[0],
 		queue: {...rules.throughput.queue(mtuBytes), isShared: hasDaemon(spec)},
-		...RARITIES,
+		...FEATURE_DEFAULTS,
 		...rules.resolve(
 			spec,
 			members.map(member => member.device),
@@ -337,5 +338,3 @@ function freePortName(prefix: string, members: readonly MemberServer[]): string 
 	}
 	return `${prefix}${index}`;
 }
-
-/** Normalizes a subnet's text but keeps its host bits, so that it can be compared with the proper form. */

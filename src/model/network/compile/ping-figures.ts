@@ -57,7 +57,7 @@ export function compilePingFigures(
 	};
 }
 
-/** The replies' own p99 is as often below the path's as above it, so it never is the upper bound. */
+/** Returns the bounds of the path's p99. The replies' own p99 is as often below the path's as above it, so it never is the upper bound. */
 function p99Bounds(spec: PingSpec, written: Written, usualMs: number) {
 	const {replies, minMs, maxMs} = written;
 	const isLong = replies >= REPLIES_FOR_P99;

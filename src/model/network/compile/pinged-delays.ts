@@ -9,7 +9,7 @@ import type {Path} from '../queries/path.types.ts';
 
 export type PingedPaths = {readonly ping: Ping; readonly paths: readonly Path[]};
 
-/** A pinged path, and those of its cables and tunnels that take the difference between the design and the ping. */
+/** A pinged path. `all` lists its cables and tunnels, and `names` those whose delays are changed so that the path matches the ping. */
 type Trip = {
 	readonly ping: Ping;
 	readonly all: readonly string[];
@@ -49,6 +49,7 @@ const crossedBy = (network: Network, path: Path): readonly string[] => [
 	...overlaysOn(network, path).map(({id}) => tunnelName(id)),
 ];
 
+/** Returns the network with its delays fitted to these pings. `settled` has the parts that earlier pings fitted, which change only as a last resort. */
 function fitted(network: Network, pings: readonly PingedPaths[], settled: ReadonlySet<string>) {
 	const roundTripsMs = new Map<string, number>([
 		...network.cables.map(
@@ -60,6 +61,7 @@ function fitted(network: Network, pings: readonly PingedPaths[], settled: Readon
 	]);
 	const totalMs = (names: readonly string[]): number =>
 		sum(names.map(name => roundTripsMs.get(name) ?? 0));
+	// What a trip's changeable parts have to add up to: the ping's round trip, less that of the other parts.
 	const leftMs = ({ping, all, names}: Trip): number => ping.usualMs - totalMs(all) + totalMs(names);
 	const trips = pings.flatMap(({ping, paths}) =>
 		paths.map((path): Trip => {

@@ -32,6 +32,7 @@ export function withCompiledPings(compilation: Compilation, network: Network): N
 	);
 	const unfitted = {...network, delays: {...network.delays, pingsSetAside}};
 	const pinged = fittedTo(unfitted, valid);
+	// Only a ping with enough replies bounds its p99.
 	const long = valid.filter(({ping}) => ping.p99MsMax !== null);
 	if (long.length === valid.length) {
 		return pinged;
@@ -83,6 +84,7 @@ function withRunsAddedUp(entries: readonly Compiled[]): readonly Compiled[] {
 	});
 }
 
+/** Returns a ping, the paths that it stands for, and any `objection` for which it is set aside. Returns `null` after a mistake in the entry. */
 function compilePing(compilation: Compilation, network: Network, entry: Entry) {
 	const figures = compilePingFigures(compilation, entry);
 	const measured = reportedPath(compilation, network, entry);
@@ -155,7 +157,7 @@ function doubtOf(spec: PingSpec): Pick<PingSetAside, 'reason' | 'remedy'> | null
 	return spec.doubt === undefined ? null : {reason: spec.doubt, remedy};
 }
 
-/** An entry without `crossed` is taken to have crossed what the design has today. */
+/** Returns an objection if the path has changed since the ping. An entry without `crossed` is taken to have crossed what the design has today. */
 function moveOf(
 	{crossed}: PingSpec,
 	today: readonly string[],

@@ -25,12 +25,12 @@ export function placesOf(
 	const {spec, path, server, members} = placed;
 	const priorities = Array.isArray(spec.group) ? undefined : spec.group;
 	const {failback = priorities !== undefined} = spec;
-	const inside = spec.group === undefined ? members : namedIn(compilation, devices, placed);
-	const group = groupOf(placed, inside);
+	const ruleNodes = spec.group === undefined ? members : namedIn(compilation, devices, placed);
+	const group = groupOf(placed, ruleNodes);
 	// In a list without priorities, a guest that returns prefers its own server to the others.
 	const home = priorities === undefined && failback ? server : null;
 	const priorityOf = (device: DeviceId): number =>
-		device === home ? 1 : inside.includes(device) ? (entryAt(priorities, device) ?? 0) : OUTSIDE;
+		device === home ? 1 : ruleNodes.includes(device) ? (entryAt(priorities, device) ?? 0) : OUTSIDE;
 	const tiers = spec.highlyAvailable === true ? tiersOf(group, priorityOf) : [group];
 	const [first = []] = tiers;
 	if (failback && !first.includes(server)) {
@@ -41,19 +41,19 @@ export function placesOf(
 			remedy: `Write \`server: ${first[0] ?? ''}\`, or \`failback: false\`.`,
 		});
 	}
-	const nodeRule = nodeRuleOf(inside, members, priorityOf);
+	const nodeRule = nodeRuleOf(ruleNodes, members, priorityOf);
 	return {group, tiers, failback, isFailbackOff: spec.failback === false, nodeRule};
 }
 
 function nodeRuleOf(
-	inside: readonly DeviceId[],
+	ruleNodes: readonly DeviceId[],
 	members: readonly DeviceId[],
 	priorityOf: (device: DeviceId) => number,
 ): Guest['nodeRule'] {
-	if (new Set(inside.map(priorityOf)).size > 1) {
+	if (new Set(ruleNodes.map(priorityOf)).size > 1) {
 		return 'ranked';
 	}
-	return members.every(member => inside.includes(member)) ? 'none' : 'flat';
+	return members.every(member => ruleNodes.includes(member)) ? 'none' : 'flat';
 }
 
 function namedIn(
@@ -72,9 +72,9 @@ function namedIn(
 /** Returns the nodes that may run a guest. Its own server is always among them. */
 function groupOf(
 	{spec: {strict = true}, server, members}: Placed,
-	inside: readonly DeviceId[],
+	ruleNodes: readonly DeviceId[],
 ): readonly DeviceId[] {
-	const open = strict ? inside : [...new Set([...inside, ...members])];
+	const open = strict ? ruleNodes : [...new Set([...ruleNodes, ...members])];
 	return open.includes(server) ? open : [server, ...open];
 }
 

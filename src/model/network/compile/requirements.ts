@@ -37,7 +37,7 @@ export function compileRequirements(
 	};
 }
 
-/** A platform that asks for 2 ms by itself needs no default. */
+/** Whether a limit takes the place of the default of 2 ms: any that the owner sets on round trips, or a platform's that is at least as strict. */
 const replacesDefault = (limit: Requirement): boolean =>
 	limit.metric === 'rtt' && (isOwnersLimit(limit) || limit.value <= DEFAULT_LIMIT.value);
 

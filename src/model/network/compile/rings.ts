@@ -207,6 +207,7 @@ function multicastAddress(compilation: Compilation, parts: WrittenRing): string 
 		return fallback;
 	}
 	const parsed = parseAddress(link.mcastaddr, 'host');
+	// Multicast groups are in ff00::/8, or begin with 224 to 239.
 	const isGroup =
 		parsed !== null &&
 		(parsed.family === 6

@@ -121,7 +121,7 @@ function joinBridge(
 	}
 }
 
-/** Such an interface takes the tagged frames, so the port's bond or bridge never gets them. */
+/** Whether a server has a VLAN interface with this tag on `parent`. It takes the tagged frames, so the port's bond or bridge never gets them. */
 function hasVlanInterface({kind, ports}: AnyDevice, parent: string, tag: number): boolean {
 	return (
 		kind === 'server' &&

@@ -88,7 +88,7 @@ function bondOf(spec: InterfaceSpec, ports: readonly string[]): PortStack {
 	};
 }
 
-/** An imported design has these settings as lines of /etc/network/interfaces. ARP monitoring replaces miimon. */
+/** Reads a bond's setting from a line such as `bond-miimon 100`, as an imported design has it. With ARP monitoring, the setting is ignored. */
 function extraValue({extraLines = []}: InterfaceSpec, key: string): number | undefined {
 	const valueOf = (option: string): string | undefined =>
 		new RegExp(`^\\s*bond[-_]${option}\\s+(\\d{1,6})\\s*$`, 'm').exec(extraLines.join('\n'))?.[1];

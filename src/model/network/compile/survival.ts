@@ -84,7 +84,7 @@ const CANDIDATES: Partial<Record<PurposeName, readonly PurposeName[]>> = {
 	'two-sites-ha': ['home', 'home-ha', 'company', 'company-ha', 'two-sites', 'two-sites-ha'],
 };
 
-/** `failures-survived: count >= 0` and the profile `none` are how designs said before that nothing has to be survived. */
+/** Infers a purpose that is not stated. Older designs say with `failures-survived: count >= 0` or the profile `none` that nothing has to be survived. */
 function purposeOf(
 	{spec}: Compilation,
 	{devices, cluster}: Parts,

@@ -106,6 +106,7 @@ function pingParts(ping: Ping, unpinged: DelayRange, lightMs: number): readonly 
 	// Some programs round the fastest reply down.
 	const lowMs = Math.min(range.typicalMs, Math.max(range.lowMs, lightMs));
 	const pinged: DelayPart = {id, kind: 'ping', title, basis: 'pinged', ...range, lowMs};
+	// The ping has enough replies to bound its p99, so it is not short.
 	if (ping.p99MsMax !== null) {
 		return [pinged];
 	}

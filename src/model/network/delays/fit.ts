@@ -5,7 +5,7 @@ import {sum} from '../../../core/lists.ts';
 /** A round trip: what it crosses, once for each time, and what those add up to. */
 export type DelaySum = {readonly names: readonly string[]; readonly totalMs: number};
 
-/** Three nodes settle within a microsecond in half as many rounds. */
+/** The number of iterations. The delays between three nodes converge to a microsecond in half as many. */
 const ROUNDS = 200;
 
 /** A delay of zero could never grow by a factor. */

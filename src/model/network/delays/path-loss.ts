@@ -27,7 +27,7 @@ export function pathLoss(network: Network, there: Path, back?: Path): PathLoss {
 	if (fitted === stated) {
 		return {ratio: stated, source: null, hasPingedCables: false};
 	}
-	// A few replies without a loss do not disprove a loss.
+	// A few replies without a loss do not disprove a loss. Only a ping with many replies has `p99MsMax`.
 	const lossPings = pingsOn(network, there).filter(
 		ping => ping.lossRatio > 0 || ping.p99MsMax !== null,
 	);
@@ -37,12 +37,13 @@ export function pathLoss(network: Network, there: Path, back?: Path): PathLoss {
 			? lossPings
 			: network.delays.pings.filter(ping => ping.cables.some(id => cables.includes(id)));
 	const [ping] = pings.toSorted((a, b) => b.lossRatio - a.lossRatio);
-	const shareOf = (ratio: number): number =>
+	// A ping's loss is that of a round trip, to which both directions are taken to contribute equally.
+	const forDirections = (ratio: number): number =>
 		back === undefined ? 1 - Math.sqrt(1 - ratio) : ratio;
 	const pinged =
 		lossPings.length > 0
-			? shareOf(combined(lossPings.map(({lossRatio}) => lossRatio)))
-			: Math.min(fitted, shareOf(ping?.lossRatio ?? 1));
+			? forDirections(combined(lossPings.map(({lossRatio}) => lossRatio)))
+			: Math.min(fitted, forDirections(ping?.lossRatio ?? 1));
 	return ping === undefined || pinged <= stated
 		? {ratio: Math.max(stated, pinged), source: null, hasPingedCables: true}
 		: {ratio: pinged, source: {ping, isOwn: lossPings.length === 1}, hasPingedCables: true};

@@ -26,6 +26,7 @@ export function pingedPath(network: Network, {between, over}: Named): BothWays |
 	// Servers behind the routers of a VPN have no path beneath it.
 	const paths =
 		named.length === 0 && over === undefined ? pathsBetween(network, sides, () => true) : named;
+	// It is 1 if only one direction crosses a tunnel. Such paths are sorted last.
 	const isLopsided = ({there, back}: BothWays): number =>
 		Number(isOver(there, undefined) !== isOver(back, undefined));
 	return paths.toSorted(
@@ -77,6 +78,7 @@ export function pathsBetween(
 	});
 }
 
+/** Whether a path leaves by the interface `over`, or crosses the overlay of that name. Without `over`, whether it crosses no tunnel. */
 function isOver({fromPort, steps}: Path, over: string | undefined): boolean {
 	const tunnels = steps.flatMap(step => (step.kind === 'tunnel' ? [String(step.overlay)] : []));
 	return over === undefined

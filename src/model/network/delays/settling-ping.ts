@@ -49,7 +49,7 @@ const addressesOf = (network: Network, device: DeviceId): readonly string[] =>
 const overOf = ({steps, fromPort}: Path): string =>
 	steps.find(step => step.kind === 'tunnel')?.overlay ?? fromPort.port;
 
-/** One ping settles a whole site if the path stays in it, and the sender's paths to its other servers are made of the same. */
+/** Returns the site that one ping can stand for, or `null`. The path has to stay in it, and be made like the sender's paths to its other servers. */
 function siteStoodFor(network: Network, from: DeviceId, path: Path): string | null {
 	const {site} = deviceOf(network, from);
 	const isWithin = hopsOf(network, path).every(({to}) => (to.site ?? site) === site);

@@ -28,6 +28,7 @@ type Angle = {
 /** Returns `null` if the text is not meant as coordinates. */
 export function readCoordinates(place: string): PlaceReading | null {
 	const text = plain(place);
+	// A text without a digit, with other letters than those of the compass, or with two of those in a row is left to be read as a name.
 	if (!/\d/.test(text) || /[^\d\s.,;/+°'"NSEWO-]|[NSEWO]{2}/.test(text)) {
 		return null;
 	}

@@ -9,7 +9,7 @@
  *
  *     Munich   DE.02     48.14   11.58   1260391   |munich|munchen|muenchen|
  *
- * The last field has the keys of all names (`nameKey`). A town's first key is that of its main name.
+ * The last field has the keys of all names (`placeNameKey`). A town's first key is that of its main name.
  */
 import {readTownTable} from '#town-table';
 import {distance} from 'fastest-levenshtein';

@@ -90,6 +90,7 @@ const KNOWN_FROM = [
 /** A town of this size is not passed over for the other name of a larger one, as Sion would be for Jerusalem. */
 const NAMESAKE_POPULATION = 25_000;
 
+/** Whether the key is only another name of the town, which is too small to be known by it or has a sizeable rival among the `bearers` of that name. */
 function isRareName(key: string, town: Town, bearers: readonly Town[]): boolean {
 	const {population = 0} = KNOWN_FROM.find(({lettersMax}) => key.length <= lettersMax) ?? {};
 	const hasNamesake = bearers.some(
@@ -101,7 +102,7 @@ function isRareName(key: string, town: Town, bearers: readonly Town[]): boolean 
 	return !isOwnName(key, town) && (town.population < population || hasNamesake);
 }
 
-/** `Halle` is as much the name of Halle (Saale) as of any other, and `Giessen` that of Gießen. */
+/** Whether the key is the town's main name or its beginning, as `Halle` is of Halle (Saale). `ae`, `oe` and `ue` count as `a`, `o` and `u`. */
 function isOwnName(key: string, {keys: [main = '']}: Town): boolean {
 	const plain = (name: string): string => name.replaceAll(/(?<=[aou])e/g, '');
 	return main === key || (key.length > 3 && plain(main).startsWith(plain(key)));

@@ -72,7 +72,7 @@ export function activeHolders(
 	);
 }
 
-/** A tunnel stays up without its cables, and so does a bridge as long as a guest is in it. */
+/** Whether a tracked interface has a link. A tunnel stays up without its cables, and so does a bridge as long as a guest is in it. */
 function isTrackedUp(
 	network: Network,
 	port: PortRef,

@@ -19,11 +19,11 @@ const deadEnds = memoize((network: Network): ReadonlyMap<string, DeadEnd> => {
 	const ends = memberIds(network)
 		.flatMap(node => portRefsOf(network, node))
 		.map(port => ({port, last: findLastPort(network, port)}));
-	const open = ends.filter(({last}) => last === undefined).map(({port}) => port);
+	const connected = ends.filter(({last}) => last === undefined).map(({port}) => port);
 	return new Map(
 		ends.flatMap(({port, last}) => {
-			const model = last && counterpartAmong(network, port, open);
-			return last && model ? [[portKey(port), {last, model}] as const] : [];
+			const counterpart = last && counterpartAmong(network, port, connected);
+			return last && counterpart ? [[portKey(port), {last, model: counterpart}] as const] : [];
 		}),
 	);
 });

@@ -43,12 +43,13 @@ export const distinctRingDetours = memoize((network: Network) => ringDetours(net
 /** Finds new paths for those that each failure touches. Pairs without any remaining path are left out. */
 export function detoursOf(
 	network: Network,
-	storage: readonly StoragePath[],
+	usualPaths: readonly StoragePath[],
 	tried: FailureSelection,
 ): readonly Detour[] {
 	const needing = new Map<PathNeed, number[]>();
-	for (const [index, way] of storage.entries()) {
+	for (const [index, way] of usualPaths.entries()) {
 		for (const need of needsOfPath(network, way.path)) {
+			// This appends to the list, or starts one.
 			if (needing.get(need)?.push(index) === undefined) {
 				needing.set(need, [index]);
 			}
@@ -61,7 +62,7 @@ export function detoursOf(
 	return failures.flatMap(([failure, equivalentCount]) => {
 		const removal = removalOf([failure]);
 		const touched = new Set([...hitBy(network, removal)].flatMap(need => needing.get(need) ?? []));
-		const hit = [...touched].sort((a, b) => a - b).flatMap(index => storage[index] ?? []);
+		const hit = [...touched].sort((a, b) => a - b).flatMap(index => usualPaths[index] ?? []);
 		const hitCounts = new Map<DeviceId, number>();
 		for (const {device} of hit.flatMap(({from, to}) => [from, to])) {
 			hitCounts.set(device, (hitCounts.get(device) ?? 0) + 1);

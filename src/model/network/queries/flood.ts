@@ -32,7 +32,7 @@ type Flood = {
 	readonly isBpdu?: boolean;
 	/** Whether bonds send through their first or their last member. */
 	readonly member: 0 | -1;
-	/** Leaves out the servers that pass nothing on, except this one. `null` leaves out all, which still finds loops. */
+	/** Leaves out the servers that pass nothing on, except this one. `null` leaves out all, which still finds loops, and `undefined` none. */
 	readonly towards?: DeviceId | null | undefined;
 	readonly onFlood?: Ground<NetworkEnd, Arrival>['onFlood'];
 };

@@ -125,7 +125,8 @@ function subnetsAt(network: Network, port: PortRef): readonly string[] {
 
 /**
  * Whether a guest can be in one broadcast domain on both nodes. The design has no VLAN tags of guests. So the guest is taken to
- * be in its old node's VLAN, or in one that both bridges share and that the nodes do not use themselves.
+ * be in its old node's VLAN, or in one that both bridges share and that the nodes do not use themselves. `isNamed` says that the design
+ * names the guest's ports; a VLAN interface then stands for its own VLAN only.
  */
 export function areJoined(
 	network: Network,

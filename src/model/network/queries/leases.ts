@@ -31,7 +31,7 @@ export function leasedDisk(workload: Workload): LeasedDisk | null {
 		return null;
 	}
 	const {hosts, ioTimeoutMs, watchdog, storage} = sanlock;
-	const able = hosts.map(({device}) => device);
+	const leaseHosts = hosts.map(({device}) => device);
 	// A disk holds the leases of its own guests. On Gluster they usually have a small volume of their own, for the guests of all volumes.
 	const guarded = place.volume === null ? [storage] : workload.gluster.map(storeOf);
 	return {
@@ -45,7 +45,7 @@ export function leasedDisk(workload: Workload): LeasedDisk | null {
 			.map(guest => ({
 				name: guest.name,
 				home: guest.server,
-				hosts: hostsOf(guest, able),
+				hosts: hostsOf(guest, leaseHosts),
 			}))
 			.filter(guest => guest.hosts.length > 0),
 	};
@@ -75,7 +75,9 @@ function placeOfLeases({sanlock, sharedDisks, gluster}: Workload): LeasePlace | 
 
 function hostsOf(
 	{highlyAvailable, group, server}: Guest,
-	able: readonly DeviceId[],
+	leaseHosts: readonly DeviceId[],
 ): readonly DeviceId[] {
-	return able.filter(device => (highlyAvailable ? group.includes(device) : device === server));
+	return leaseHosts.filter(device =>
+		highlyAvailable ? group.includes(device) : device === server,
+	);
 }

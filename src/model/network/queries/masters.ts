@@ -24,11 +24,11 @@ export function bridgedPorts({
 /** The protocol of the switch or bridge that the port belongs to; `null`: none. */
 export function treeAt(network: Network, end: PortRef): 'stp' | 'rstp' | null {
 	const device: Device = deviceOf(network, end.device);
-	const spoken =
+	const configured =
 		device.kind === 'switch'
 			? device.spanningTree
 			: mastersOf(network, end)
 					.map(({over}) => (over?.kind === 'bridge' ? over.spanningTree : 'none'))
 					.find(protocol => protocol !== 'none');
-	return spoken === undefined || spoken === 'none' ? null : spoken;
+	return configured === undefined || configured === 'none' ? null : configured;
 }

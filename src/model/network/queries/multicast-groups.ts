@@ -94,11 +94,11 @@ function bridgesOf(
 		const {over} = portOf(network, port);
 		return over?.kind === 'bridge' ? [{device: port.device, settings: over}] : [];
 	});
-	const alone = switches.flatMap(id => {
+	const inSwitches = switches.flatMap(id => {
 		const device = deviceOf(network, id);
 		return device.kind === 'switch' ? [{device: id, settings: device}] : [];
 	});
-	return [...alone, ...inServers];
+	return [...inSwitches, ...inServers];
 }
 
 function includes(ports: readonly PortRef[], wanted: PortRef): boolean {

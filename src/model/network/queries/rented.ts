@@ -3,7 +3,7 @@ import type {DesignSpec} from '../../design/design.types.ts';
 import type {Network} from '../network.types.ts';
 import {memberIds} from './lookup.ts';
 
-/** Whether the nodes, or these servers, are rented, which shows in each being plugged directly into a provider's network. */
+/** Whether the nodes, or these servers, are rented, which shows in each being plugged directly into a provider's network. An empty list counts as rented. */
 export function isRented(
 	network: Network,
 	servers: readonly string[] = memberIds(network),

@@ -76,7 +76,7 @@ const reversed = ({cable, direction}: DirectedCable): DirectedCable => ({
 	direction: direction === 'aToB' ? 'bToA' : 'aToB',
 });
 
-/** Returns the queues that a frame passes on this direction: the shared one, and its own if that is slower. */
+/** Returns the queues that a frame passes in this direction: the shared one, and its own if that is slower. */
 export function queuesOf(network: Network, directed: DirectedCable): readonly DirectedCable[] {
 	const owner = queueOwner(network, directed);
 	return rateOf(directed) < rateOf(owner) ? [owner, directed] : [owner];

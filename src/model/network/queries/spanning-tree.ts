@@ -45,32 +45,32 @@ export const speakingPorts = memoize(
 		new Set(speakingBridges(network).flatMap(({ports}) => ports.flat().map(portKey))),
 );
 
-/** The view must block every speaking port, so that a frame ends at the first one that it meets. */
+/** Returns the blocked ports as `device.port`. `view` must block all `speakingPorts`, so that a BPDU ends at the first one that it meets. */
 export function treeBlockedPorts(view: View): ReadonlySet<string> {
 	const ports = rankedPorts(view);
 	const wires = wiresOf(view, ports);
 	const beliefs = settle(ports, wires);
-	const speakers = new Set(
+	const designatedPorts = new Set(
 		ports.filter(port => designated(wires.get(port.key) ?? [], beliefs) === port),
 	);
 	const blocked = ports.filter(
 		port =>
-			(beliefs[port.bridgeRank]?.rootPort !== port && !speakers.has(port)) ||
-			isDisputed(port, wires.get(port.key) ?? [], speakers),
+			(beliefs[port.bridgeRank]?.rootPort !== port && !designatedPorts.has(port)) ||
+			isDisputed(port, wires.get(port.key) ?? [], designatedPorts),
 	);
 	return new Set(blocked.flatMap(({members}) => members.map(portKey)));
 }
 
-/** RSTP shuts a port that speaks for its wire and hears another one do so too, which then does not hear it. */
+/** RSTP shuts a designated port that hears another designated port on its wire, because that shows that the other does not hear it. */
 function isDisputed(
 	port: BridgePort,
 	wire: readonly BridgePort[],
-	speakers: ReadonlySet<BridgePort>,
+	designatedPorts: ReadonlySet<BridgePort>,
 ): boolean {
 	return (
 		port.rapid &&
-		speakers.has(port) &&
-		wire.some(other => other !== port && other.rapid && speakers.has(other))
+		designatedPorts.has(port) &&
+		wire.some(other => other !== port && other.rapid && designatedPorts.has(other))
 	);
 }
 
@@ -170,10 +170,10 @@ function wiresOf(
 			members.map(member => [portKey(member), wires.get(key)] as const),
 		),
 	);
-	for (const speaker of ports) {
-		for (const start of speaker.members) {
+	for (const sender of ports) {
+		for (const start of sender.members) {
 			for (const key of floodBy(view, start, {multicast: false, isBpdu: true, member: 0}).keys()) {
-				wireAt.get(key)?.push(speaker);
+				wireAt.get(key)?.push(sender);
 			}
 		}
 	}
@@ -240,7 +240,7 @@ function nextBelief(
 	return best.belief;
 }
 
-/** The port that speaks for a wire: that of the bridge nearest to the root. */
+/** Returns a wire's designated port, which is that of the bridge nearest to the root. `news` is the best priority vector so far. */
 function designated(wire: readonly BridgePort[], beliefs: readonly Belief[]): BridgePort | null {
 	let best: {port: BridgePort; news: readonly number[]} | null = null;
 	for (const port of wire) {

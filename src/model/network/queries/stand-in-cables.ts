@@ -1,4 +1,7 @@
-/** A guest machine's cable to a switch or provider does not exist in reality. It stands for the cables that its node has to there. */
+/**
+ * A guest machine is a server of the design that runs as a guest, such as a virtual firewall. Its cable to a switch or provider does not exist
+ * in reality. It is a "stand-in" for the cables that its node has to that device.
+ */
 import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Cable, Network} from '../network.types.ts';

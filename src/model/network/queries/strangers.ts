@@ -63,11 +63,11 @@ function findStrangerPairs(
 	const reachesAll = healthy.strangers.length === 0;
 	// Multicast depends on the IGMP querier, which may be on none of the routes. Then all pairs are searched again.
 	if (canLoseQuerier(network) || !opensNoNewPaths(network, removal, {reachesAll})) {
-		return findPartedPairs(network, healthy, {pairs: healthy.pairs, removal, hits: null});
+		return findDisconnectedPairs(network, healthy, {pairs: healthy.pairs, removal, hits: null});
 	}
 	const hits = hitBy(network, removal);
 	const pairs = [...new Set([...hits].flatMap(hit => healthy.needing.get(hit) ?? []))];
-	return [...healthy.strangers, ...findPartedPairs(network, healthy, {pairs, removal, hits})];
+	return [...healthy.strangers, ...findDisconnectedPairs(network, healthy, {pairs, removal, hits})];
 }
 
 type Recheck = {
@@ -78,7 +78,7 @@ type Recheck = {
 };
 
 /** Returns those of the given pairs that no ring connects any more. */
-function findPartedPairs(
+function findDisconnectedPairs(
 	network: Network,
 	healthy: HealthyPairs,
 	{pairs, removal, hits}: Recheck,
@@ -103,10 +103,10 @@ function findPartedPairs(
 		);
 	};
 	return inDoubt.filter(pair => {
-		const isSure = pair.needs.some(
+		const hasUntouchedRoute = pair.needs.some(
 			needs => hits !== null && needs?.some(need => hits.has(need)) === false,
 		);
-		return !isSure && !healthy.ends.some(ends => joins(pair, ends));
+		return !hasUntouchedRoute && !healthy.ends.some(ends => joins(pair, ends));
 	});
 }
 

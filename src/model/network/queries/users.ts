@@ -122,7 +122,7 @@ export const needsNoGuess = (guest: Guest, {hasNoLink}: Unreached): boolean =>
 export const isShownPort = (network: Network, {users}: Guest, port: PortRef): boolean =>
 	(users?.ports.length ?? 0) > 0 || isBridged(network, port);
 
-/** `null`: its users reach it, or, where its network is unknown, they may. */
+/** Returns why users do not reach the guest. It is `null` if they do, or if they may and the guest's network is unknown. */
 export function whyUnreached(network: Network, visit: Visit): Unreached | null {
 	const {guest, server, removal, holders} = visit;
 	if (holders !== undefined || lacksPortOn(guest, server)) {
@@ -192,6 +192,7 @@ function findReason(network: Network, visit: Visit): Unreached | null {
 	return hasNoLink ? {...why, hasNoLink} : (why ?? null);
 }
 
+/** Returns why users do not reach the guest over one attachment, or `null`. `places` are the devices with users that still run. */
 function reasonOn(
 	network: Network,
 	{port, gateway, at}: Attachment,

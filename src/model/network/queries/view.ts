@@ -24,7 +24,7 @@ type Views = {
 	readonly core: Map<string, View>;
 };
 
-/** Two switches and two cables between them. A view grows with the square of the servers. */
+/** Enough for the loss of either of two switches, and of two cables between them. Few are kept, because a view grows with the square of the servers. */
 const CORE_VIEWS_MAX = 4;
 
 export function viewOf(network: Network, removal: Removal): View {

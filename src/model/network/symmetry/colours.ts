@@ -15,11 +15,11 @@ export function refineColours({words, edges}: SymmetryGraph): Colours {
 		let edgeIndex = -1;
 		const signatures = before.map((colour, vertex) => {
 			// One number stands for an edge's label and its neighbour's colour, because long texts are slow to sort.
-			const around = (edges[vertex] ?? []).map(({to}) => {
+			const neighbours = (edges[vertex] ?? []).map(({to}) => {
 				edgeIndex += 1;
 				return (labels[edgeIndex] ?? 0) * words.length + (before[to] ?? 0);
 			});
-			return `${colour} ${around.sort((a, b) => a - b).join(' ')}`;
+			return `${colour} ${neighbours.sort((a, b) => a - b).join(' ')}`;
 		});
 		colours = numberDistinct(signatures);
 		// A round can only split colours, so the same count means that nothing has changed.

@@ -14,10 +14,10 @@ export function rankLeaderImpact(
 	isQuorate: (node: DeviceId) => boolean,
 ): number {
 	const {site} = deviceOf(network, monitor);
-	const isThere = (server: DeviceId): boolean => deviceOf(network, server).site === site;
-	const nodes = memberIds(network).filter(isThere);
+	const isAtSite = (server: DeviceId): boolean => deviceOf(network, server).site === site;
+	const nodes = memberIds(network).filter(isAtSite);
 	if (nodes.length > 0 && !nodes.some(isQuorate)) {
 		return 2;
 	}
-	return guestsOn(network.workload, 'ceph').some(({server}) => isThere(server)) ? 0 : 1;
+	return guestsOn(network.workload, 'ceph').some(({server}) => isAtSite(server)) ? 0 : 1;
 }

@@ -84,6 +84,7 @@ function usersOf(
 	const paths = pathsOf(disk);
 	const offline = offlineControllers(arrays, state, paths.length);
 	// A share's address is on the first port that has a link, wherever that link leads.
+	// Without standby ports there is no such address, and any path will do.
 	const portal =
 		disk.standby.length === 0
 			? undefined

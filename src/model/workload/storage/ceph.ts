@@ -27,6 +27,7 @@ const REACTION_MS = 15_000;
 /** The longest that writes wait for a lost host. One that shuts down says so, but an election follows if it had a monitor. */
 export const OSD_STALL_MS_MAX = {silent: FAILOVER_MS_MAX, shutdown: 20_000} as const;
 
+/** The index of the cluster network in the store's `networks`. */
 const CLUSTER_NETWORK = 1;
 
 const UNAVAILABLE: Availability = {users: [], isSplit: false};
@@ -158,12 +159,13 @@ function leaderOf(
 	if (first === undefined || elections === 'classic') {
 		return first;
 	}
-	const harm = (monitor: DeviceId): number => rankLeaderImpact(network, monitor, state.isQuorate);
+	const impactOf = (monitor: DeviceId): number =>
+		rankLeaderImpact(network, monitor, state.isQuorate);
 	const rivals = running.filter(
 		monitor =>
 			monitor !== tiebreaker && !state.connected(first, monitor) && reach(monitor) === reach(first),
 	);
-	return rivals.find(rival => harm(rival) > harm(first)) ?? first;
+	return rivals.find(rival => impactOf(rival) > impactOf(first)) ?? first;
 }
 
 /**

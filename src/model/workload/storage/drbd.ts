@@ -120,7 +120,7 @@ function availability(
 	const {copies, quorum, allowsTwoPrimaries} = resource;
 	const rule = {copies, quorum, diskless: nodes.length - copies};
 	const connected = (node: DeviceId, other: DeviceId): boolean => {
-		// The mesh is the first network, and the side connections follow it.
+		// The mesh is network 0, and the side connections follow it. Without a side connection, `side` is -1.
 		const side = resource.sideConnections.findIndex(pair =>
 			[node, other].every(node => devicesOfEnds(pair).includes(node)),
 		);
@@ -134,15 +134,15 @@ function availability(
 	});
 	const arePartitioned = (writers: readonly DeviceId[]): boolean =>
 		writers.some(writer => writers.some(other => !connected(writer, other)));
-	const meetAt = (thirds: readonly DeviceId[], node: DeviceId, other: DeviceId): boolean =>
+	const sharePeerAmong = (thirds: readonly DeviceId[], node: DeviceId, other: DeviceId): boolean =>
 		thirds.some(third => connected(node, third) && connected(other, third));
 	const outdates = outdatesCopies(resource) && !isFenced(resource);
 	// Without quorum, a node that has no news of the Primary at all may write.
 	const isOutdated = ({server}: Guest, node: DeviceId): boolean =>
 		outdates &&
 		users.includes(server) &&
-		!meetAt(nodes.slice(0, copies), server, node) &&
-		(quorum > 0 || meetAt(nodes.slice(copies), server, node));
+		!sharePeerAmong(nodes.slice(0, copies), server, node) &&
+		(quorum > 0 || sharePeerAmong(nodes.slice(copies), server, node));
 	const outdated = guests.flatMap(guest =>
 		users.filter(node => isOutdated(guest, node)).map(node => copyKey(guest, node)),
 	);
@@ -161,7 +161,7 @@ function availability(
 	}
 	if (guests.length === 0) {
 		// A third node that still sees the Primary refuses a second promotion.
-		const allMeet = users.every(user => users.every(other => meetAt(nodes, user, other)));
+		const allMeet = users.every(user => users.every(other => sharePeerAmong(nodes, user, other)));
 		return {users, isSplit: !(outdates && allMeet)};
 	}
 	const writers = guests.map(guest =>

@@ -102,6 +102,7 @@ export type Store = {
 	readonly blocksForever: boolean;
 	/** The time from a fault or a repair until the store's daemons have reacted. */
 	readonly reactionMs: number;
+	/** The longest gap between two reports of its daemons while they react. */
 	readonly silenceMs: number;
 	/** Memory that its daemons take from guests. */
 	readonly memoryBytes: ReadonlyMap<DeviceId, number>;

@@ -20,7 +20,7 @@ export const JOB_KINDS = ['migration', 'rebuild', 'backup', 'replication'] as co
 
 export type TrafficJob = Bound & {
 	readonly kind: (typeof JOB_KINDS)[number];
-	/** A title such as `Emptying node1`. */
+	/** A title such as `Evacuating node1`. */
 	readonly title: string;
 	readonly bytes: number;
 	/**
@@ -64,6 +64,7 @@ export function migrationJob(
 	const all = migrationTargets(network, node, guests).flatMap(
 		to => flowTo(network, {kind: 'migration', node, to, limitBps}) ?? [],
 	);
+	// Only the fastest targets are used. The time for one byte ranks them.
 	const timesMs = all.map(flow => streamBound(network, {flow, bytes: 1}).durationMs);
 	const flows = all.filter((_, index) => timesMs[index] === Math.min(...timesMs));
 	const sizes = guests.map(migratedBytes);
@@ -124,6 +125,7 @@ function backupJob(network: Network): TrafficJob | null {
 	// A virtual machine has a bitmap of its changed blocks; a container has none (pve-docs, vzdump, Change Detection Mode).
 	const readRatioOf = ({kind}: Guest) => (kind !== 'vm' && readsContainersWhole ? 1 : ratio);
 	const repeat = ratio === 1 ? job : (longest(bounds(ratio, readRatioOf)) ?? NO_BOUND);
+	// Without `changedPerDay`, an incremental run is known only if reading the containers alone exceeds the interval.
 	const isKnown = !isIncremental || changedPerDayRatio !== null || repeat.durationMs > everyMs;
 	return isKnown
 		? {...job, repeat: {everyMs, durationMs: repeat.durationMs, bottleneck: repeat.bottleneck}}

@@ -33,8 +33,8 @@ export const listTrafficLoads = memoize((network: Network): readonly Load[] => {
 
 /** Returns a load for all nodes and one for each node. Migrations empty only one node at a time. */
 function variantsOf(kind: Load['kind'], flows: readonly Flow[]): readonly Load[] {
-	const emptied = flows.find(flow => flow.kind === 'migration')?.from.device;
-	const all = flows.filter(flow => flow.kind !== 'migration' || flow.from.device === emptied);
+	const evacuated = flows.find(flow => flow.kind === 'migration')?.from.device;
+	const all = flows.filter(flow => flow.kind !== 'migration' || flow.from.device === evacuated);
 	const byNode = new Map(flows.map(({from}): [DeviceId, Flow[]] => [from.device, []]));
 	for (const flow of flows) {
 		byNode.get(flow.from.device)?.push(flow);

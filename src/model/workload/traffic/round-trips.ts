@@ -134,6 +134,7 @@ function congestionsInUse(
 ): readonly Congestion[] {
 	const failures = question.loads.length === 0 ? [] : interchangeableDomains(network);
 	return linksInUse(network).flatMap(ring =>
+		// The healthy network comes first, and then the first failure of each interchangeable group.
 		[[null], ...failures].flatMap(([failure = null]) =>
 			congestionsOf(network, {...question, ring, failure}),
 		),
@@ -281,12 +282,12 @@ const knownPairsByChannel = memoize((lane: Lane) =>
 function pairsByChannel(lane: Lane, ring: Ring): ReadonlyMap<RouteChannel, readonly RoutedPair[]> {
 	const byChannel = new Map<RouteChannel, RoutedPair[]>();
 	for (const [place, {pair, there, back}] of pairsOf(ring).entries()) {
-		const [out, home] = [lane(there), lane(back)];
-		if (out === null || home === null) {
+		const [out, returning] = [lane(there), lane(back)];
+		if (out === null || returning === null) {
 			continue;
 		}
-		const all = [...out.channels, ...home.channels];
-		const idleMs = out.oneWayDelayMsMax + home.oneWayDelayMsMax;
+		const all = [...out.channels, ...returning.channels];
+		const idleMs = out.oneWayDelayMsMax + returning.oneWayDelayMsMax;
 		const routed = {place, pair, idleMs, channels: all.filter(delaysCorosync)};
 		for (const channel of routed.channels) {
 			if (byChannel.get(channel)?.push(routed) === undefined) {

@@ -101,6 +101,7 @@ export function shareCables<C extends Channel>(flows: readonly RoutedFlow<C>[]):
 /** Returns the channel that sets how fast a flow arrives at this one. A tunnel passes packets on no faster than it gets them. */
 export function feederOf<C extends Channel>(channels: readonly C[], index: number): C | null {
 	const before = channels[index - 1] ?? null;
+	// The channel before is a cable, or there is none. Otherwise it is a tunnel's software.
 	if (before?.cable !== null) {
 		return before;
 	}

@@ -15,7 +15,7 @@ export function lastingLoadsOf(network: Network): readonly Load[] {
 	);
 }
 
-/** How long each job is known to run. Without sizes, only a full backup is sure to be long. */
+/** How long each job is known to run. Without sizes, only a full backup is sure to be long. Other kinds of traffic count as endless. */
 function usualRunsMs(network: Network): Partial<Record<TrafficKind, number>> {
 	const knownMs = new Map(
 		listLongestJobs(network).map(({kind, durationMs, repeat}) => [

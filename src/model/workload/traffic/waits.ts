@@ -56,6 +56,7 @@ export function waitsUnder(
 		})),
 		...fullQueues(routed),
 	];
+	// Where a channel is in both lists, the later entry wins, so a queue that stays full overrides a burst.
 	return new Map(
 		waits.filter(({channel}) => wanted.has(channel)).map(wait => [wait.channel, wait]),
 	);
