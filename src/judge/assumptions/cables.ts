@@ -18,21 +18,28 @@ type Claim = Pick<AssumptionThreshold, 'check' | 'isDemanded'> & {
 	readonly holds: (network: Network) => boolean;
 };
 
+/** The Ethernet speeds at which the claims are tried, in ascending order. */
 const RATES_BPS = [1e9, 2.5e9, 5e9, 10e9, 25e9];
 
-/** Whether the result depends on a guessed cable speed. Only `init` guesses more than the lowest plausible speed. */
+/**
+ * Finds the lowest speed of the guessed cables at which the result holds. Returns `null` if it holds at the lowest plausible speed, which is
+ * 1 Gbit/s at home and 10 Gbit/s elsewhere. Only `init` guesses more than that.
+ */
 export function findCableRateThreshold(network: Network): AssumptionThreshold | null {
 	const lowestBps = network.requirements.survival.purpose.startsWith('home') ? 1e9 : 10e9;
-	const fast = network.cables.filter(
+	const guessedFaster = network.cables.filter(
 		({id, impairment}) =>
 			(impairment.aToB.rateBps ?? 0) > lowestBps && network.guesses['cable-rate'].includes(id),
 	);
-	if (fast.length === 0) {
+	if (guessedFaster.length === 0) {
 		return null;
 	}
-	const at = (bps: number): Network =>
-		withChangedCables(network, fast, way => ({...way, rateBps: Math.min(way.rateBps ?? bps, bps)}));
-	const lost = findLostClaims(network, at(lowestBps), [
+	const withRate = (bps: number): Network =>
+		withChangedCables(network, guessedFaster, way => ({
+			...way,
+			rateBps: Math.min(way.rateBps ?? bps, bps),
+		}));
+	const lost = findLostClaims(network, withRate(lowestBps), [
 		...requirementsFor(network, 'rtt').map(loadedRoundTripClaim),
 		checkPassesClaim(jobsFinishInTime, 'Backups and replications finish in time'),
 	]);
@@ -40,9 +47,10 @@ export function findCableRateThreshold(network: Network): AssumptionThreshold | 
 	if (claim === undefined) {
 		return null;
 	}
-	const guessedBps = maxOf(fast.map(({impairment}) => impairment.aToB.rateBps ?? 0));
+	const guessedBps = maxOf(guessedFaster.map(({impairment}) => impairment.aToB.rateBps ?? 0));
 	const changesAt =
-		RATES_BPS.find(bps => bps > lowestBps && lost.every(({holds}) => holds(at(bps)))) ?? guessedBps;
+		RATES_BPS.find(bps => bps > lowestBps && lost.every(({holds}) => holds(withRate(bps)))) ??
+		guessedBps;
 	return {
 		check: claim.check,
 		isDemanded: claim.isDemanded,
@@ -84,7 +92,7 @@ export const loadedRoundTripClaim = (limit: Requirement): Claim => ({
 	holds: network => !missesUnderLoad(roundTripInUse(network), limit),
 });
 
-/** The claim that a check does not fail. */
+/** The claim that a check does not fail on the design alone, without any run. A failure that is only a note does not count. */
 export const checkPassesClaim = ({id, judge}: Check, words: string): Claim => ({
 	check: id,
 	isDemanded: false,

@@ -1,4 +1,7 @@
-/** Whether the answers hold at the slow end of the published delays, and with any distance that nobody has stated. */
+/**
+ * Whether the answers hold at the slow end of the published delays, and with any distance that nobody has stated. A budget is the range of one
+ * pair's round trip, with the delays (`parts`) that it consists of.
+ */
 import {maxOf, sum} from '../../core/lists.ts';
 import {memoize} from '../../core/memoize.ts';
 import {capital} from '../../core/text.ts';
@@ -198,6 +201,7 @@ function storageClaim(network: Network, limit: Requirement): OpenClaim | null {
  */
 function thresholdValue(id: DelayAssumptionId, part: DelayPart, claim: OpenClaim): number {
 	const ofKind = claim.budget.parts.filter(candidate => assumptionOf(candidate) === id);
+	// The tiny minimum only keeps the division below from being by zero.
 	const typicalMs = maxOf([sum(ofKind.map(delay => delay.typicalMs)), WIRED.nic.typicalMs / 100]);
 	const factor = Math.max(0, typicalMs + claim.limitMs - claim.typicalMs) / typicalMs;
 	const unit = {

@@ -39,6 +39,7 @@ export function guessedHosts({devices, workload}: Network): readonly Server[] {
 		: [];
 }
 
+/** Finds the most memory that a host may keep for itself without harm. Each host's share is tried between its own typical and highest value. */
 export function findHostMemoryThreshold(network: Network): AssumptionThreshold | null {
 	const highest = new Map(
 		guessedHosts(network).map(host => [host.id, highestBytes(network, host)]),
@@ -46,7 +47,7 @@ export function findHostMemoryThreshold(network: Network): AssumptionThreshold |
 	if (highest.size === 0) {
 		return null;
 	}
-	const at = (bytes: number): Network => ({
+	const withHostMemory = (bytes: number): Network => ({
 		...network,
 		devices: network.devices.map(device => {
 			const hostMemoryBytes = Math.min(
@@ -59,7 +60,7 @@ export function findHostMemoryThreshold(network: Network): AssumptionThreshold |
 		}),
 	});
 	const worstBytes = maxOf([...highest.values()]);
-	const changesAt = lastFitting(network, at, [typical, worstBytes]);
+	const changesAt = lastFitting(network, withHostMemory, [typical, worstBytes]);
 	if (changesAt === null) {
 		return null;
 	}
@@ -67,7 +68,7 @@ export function findHostMemoryThreshold(network: Network): AssumptionThreshold |
 		check: guestsFitInMemory.id,
 		isDemanded: false,
 		changesAt,
-		...flagIfOnlyAfterFailure(at(worstBytes)),
+		...flagIfOnlyAfterFailure(withHostMemory(worstBytes)),
 		text: `The guests fit, also after a failure, only if a node keeps at most ${formatBytes(changesAt)} of memory for itself.`,
 		question:
 			network.workload.ceph === null
@@ -92,12 +93,12 @@ export function findOsdMemoryThreshold(network: Network): AssumptionThreshold | 
 	if (ceph === null || !guessesOsdMemory(network)) {
 		return null;
 	}
-	const at = (gib: number): Network => ({
+	const withOsdGib = (gib: number): Network => ({
 		...network,
 		workload: {...workload, ceph: {...ceph, osdMemoryBytes: gib * GIB}},
 	});
 	const [lowestBytes, highestOsdBytes] = ASSUMPTIONS['osd-memory'].range;
-	const fittingGib = lastFitting(network, at, [lowestBytes / GIB, highestOsdBytes / GIB]);
+	const fittingGib = lastFitting(network, withOsdGib, [lowestBytes / GIB, highestOsdBytes / GIB]);
 	if (fittingGib === null) {
 		return null;
 	}
@@ -110,7 +111,7 @@ export function findOsdMemoryThreshold(network: Network): AssumptionThreshold | 
 		check: guestsFitInMemory.id,
 		isDemanded: false,
 		changesAt,
-		...flagIfOnlyAfterFailure(at(highestOsdBytes / GIB)),
+		...flagIfOnlyAfterFailure(withOsdGib(highestOsdBytes / GIB)),
 		text:
 			`${lead} ${formatGiB(changesAt)} of memory. ` +
 			`Proxmox recommends ${formatGiB(highestOsdBytes)}.`,
@@ -118,6 +119,7 @@ export function findOsdMemoryThreshold(network: Network): AssumptionThreshold | 
 	};
 }
 
+/** Sets the flag if, even at the worst value, the guests fit while nothing has failed. */
 const flagIfOnlyAfterFailure = (worst: Network): Pick<AssumptionThreshold, 'isAfterFailure'> =>
 	guestsFitInMemory.judge({network: worst, runs: []}).status === 'fail'
 		? {}
@@ -126,15 +128,18 @@ const flagIfOnlyAfterFailure = (worst: Network): Pick<AssumptionThreshold, 'isAf
 /** Returns the highest value at which the guests fit as well as on the guess, or `null` if no value in the range does harm. */
 function lastFitting(
 	network: Network,
-	at: (value: number) => Network,
+	networkWith: (value: number) => Network,
 	[guess, worst]: readonly [number, number],
 ): number | null {
 	const losses = judgedLosses(network);
 	const before = countShortages(network, losses);
-	const holds = (value: number): boolean => countShortages(at(value), losses) <= before;
-	return holds(worst) || !isWorse(at(worst), network) ? null : bisectThreshold(guess, worst, holds);
+	const holds = (value: number): boolean => countShortages(networkWith(value), losses) <= before;
+	return holds(worst) || !isWorse(networkWith(worst), network)
+		? null
+		: bisectThreshold(guess, worst, holds);
 }
 
+/** The most that this host plausibly keeps for itself. A host that replicates guests is taken to have ZFS and its cache. */
 function highestBytes(network: Network, {id, resources}: Server): number {
 	const {workload} = network;
 	const hasZfs = workload.services.some(

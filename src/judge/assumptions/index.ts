@@ -40,6 +40,7 @@ type AssumptionUse = {
 const typicalBytes = (id: AssumptionId): string => formatBytes(ASSUMPTIONS[id].typical);
 const typicalTime = (id: AssumptionId): string => formatDurationMs(ASSUMPTIONS[id].typical);
 
+/** Whether corosync's slowest round trip under load waits in a queue of this kind whose size is guessed. */
 const waitsIn = (network: Network, id: 'switch-buffer' | 'server-queue'): boolean =>
 	roundTripInUse(network)?.queues.some(
 		({cable, isServerQueue}) =>

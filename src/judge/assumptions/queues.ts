@@ -106,6 +106,7 @@ function queueSizes(network: Network, switchBytes: number, serverBytes: number):
 	return known;
 }
 
+/** Returns a function that gives the size of each queue. Only a guessed queue that has the typical size gets a new one. */
 function createSizes({guesses}: Network, switchBytes: number, serverBytes: number): Sizes {
 	const [ports, nics] = [new Set(guesses['switch-buffer']), new Set(guesses['server-queue'])];
 	return ({cable, isServerQueue, queueBytes, rateBps}) => {
@@ -121,6 +122,7 @@ function createSizes({guesses}: Network, switchBytes: number, serverBytes: numbe
 	};
 }
 
+/** Finds the first limit that is missed at the highest size, and the largest size that still meets it. Returns `null` if none is missed. */
 function findQueueThreshold(
 	network: Network,
 	{typical, range: [, highest]}: typeof SERVER | typeof SWITCH,

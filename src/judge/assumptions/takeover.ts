@@ -14,7 +14,7 @@ export const findTakeoverThreshold = (network: Network): AssumptionThreshold | n
 
 function findLeaseThreshold({workload, guesses}: Network): AssumptionThreshold | null {
 	const leased = leasedDisk(workload);
-	// Leases on Gluster depend on no array.
+	// There is no threshold without leases, or if they lie on a Gluster `volume`, which depends on no array.
 	if (leased?.volume !== null || leased.guests.length === 0) {
 		return null;
 	}

@@ -5,7 +5,7 @@ import type {Requirement} from '../../model/network/network.types.ts';
 /** The number of bisection steps, which gives two significant digits over the widest range. */
 const HALVINGS = 10;
 
-/** Bisects for the value nearest to `bad` at which the condition holds, to two significant digits. It must hold at `good`. */
+/** Bisects on a log scale for the largest value at which the condition holds, to two significant digits. It must hold at `good`, and 0 < good < bad. */
 export function bisectThreshold(
 	good: number,
 	bad: number,

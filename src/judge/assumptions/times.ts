@@ -5,6 +5,7 @@ import type {Network, SwitchUnion} from '../../model/network/network.types.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {TimeId} from '../../model/network/times.ts';
 
+/** An assumption that is listed if it applies, and the design does not state that time under `times`. */
 function unlessStated(
 	id: TimeId,
 	applies: (network: Network) => boolean,
@@ -18,6 +19,7 @@ function unlessStated(
 	};
 }
 
+/** An assumption that is listed if an MLAG switch has the typical value of this timer, which is taken to mean that the design states none. */
 function mlagTimer(
 	id: 'mlag-init-delay' | 'mlag-reload-timer',
 	valueMs: (union: SwitchUnion) => number,

@@ -28,7 +28,7 @@ export type ColdStart = {
 	readonly cause: Cause;
 	/** Why the forecast says that the others do not start, or `null` if it says that they do. */
 	readonly forecast: ColdStartDetail | null;
-	/** What a run showed, or `null` if no run tried this start. */
+	/** What a run showed, or `null` if no run tried this start. Where all servers boot, `isQuorate` says that every guest machine ran again. */
 	readonly seen: {readonly run: ScenarioRun; readonly isQuorate: boolean} | null;
 };
 
@@ -88,6 +88,7 @@ function findQuorumCause({quorate, totalVotes, quorumVotes}: ReturnType<typeof c
 	return quorate ? 'unstable' : totalVotes < quorumVotes ? 'votes' : 'wait-for-all';
 }
 
+/** The deadlock of each cold start, by the node that stays off. The key `null` is the start in which all servers boot. */
 const deadlocksOf = memoize((network: Network) => {
 	const missing = [null, ...memberIds(network)];
 	return new Map(missing.map(server => [server, findBootDeadlock(network, server)]));
@@ -105,7 +106,7 @@ function findPowerCutRun(network: Network, runs: readonly ScenarioRun[]): ColdSt
 		: {run, isQuorate: last.every(({state}) => state === 'running')};
 }
 
-/** Reads a run that had no fault and left exactly one node off. Returns `null` for any other run. */
+/** Reads a run that had no fault and left exactly one node off. Returns `null` for any other run, and in a cluster of fewer than three nodes. */
 function readStartWithoutMember({members}: NonNullable<Network['cluster']>, run: ScenarioRun) {
 	const {upToEnd: events, hasEnded} = aroundPhase(run.events, 'faults');
 	if (!hasEnded || run.status !== 'completed' || events.some(({kind}) => kind === 'fault')) {

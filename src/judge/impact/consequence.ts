@@ -63,13 +63,13 @@ export function worstConsequence(costs: readonly WithConsequence[]): Consequence
 	);
 }
 
-/** Whether quorum, storage, an address or the users' path is lost until somebody acts. */
+/** Whether quorum, storage, an address or the users' path is lost until somebody acts. A loss with an `origin` is not the path's, and does not count. */
 export const stopsMoreThanGuests = ({aspect, consequence, origin}: Loss | Cell): boolean =>
 	aspect !== 'guests' &&
 	origin === undefined &&
 	(consequence === 'frozen' || consequence === 'down');
 
-/** Whether a guest boots again. One that only waits for its disk does not. */
+/** Whether a guest boots again. One that only waits for its disk, and so has the cause `storage-path`, does not. */
 export const isRestart = ({aspect, consequence, cause}: Loss): boolean =>
 	aspect === 'guests' && consequence === 'interrupted' && cause !== 'storage-path';
 

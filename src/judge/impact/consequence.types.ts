@@ -71,6 +71,7 @@ export type Loss = {
 	readonly forecastOnly?: true;
 	/** The evidence of the run that showed the loss. It is absent for a forecast. */
 	readonly evidence?: Evidence | undefined;
+	/** Marks a loss of the users for which the path is not to blame. `guests`: the guest stops. `users`: their own switch or machine fails. */
 	readonly origin?: LossOrigin | undefined;
 	/** Whether the loss rests on a guess of where the users are. */
 	readonly assumed?: true | undefined;

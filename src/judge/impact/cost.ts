@@ -82,11 +82,15 @@ function resumesByHand(
 	if (failure.class !== 'site' || !hasCopies || !hasTooFewVotes) {
 		return false;
 	}
-	const [left, ...others] = partitionsOf(network, failure.dead, removalOfDamage([failure.damage]));
-	if (left === undefined || others.length > 0) {
+	const [partition, ...others] = partitionsOf(
+		network,
+		failure.dead,
+		removalOfDamage([failure.damage]),
+	);
+	if (partition === undefined || others.length > 0) {
 		return false;
 	}
-	const lowered = {...surviving, quorate: new Set(left), outcome: 'reduced'} as const;
+	const lowered = {...surviving, quorate: new Set(partition), outcome: 'reduced'} as const;
 	const guestsAfter = (after: AftermathWithDead) => guestLosses(network, after);
 	const rest = lossesAfter(network, {surviving: lowered, healthy, guestsAfter}, failure);
 	return findViolatingLosses(rest, 'run', network.requirements.survival).length === 0;
@@ -240,7 +244,7 @@ function managementLosses(
 			{...common, consequence: 'frozen', cause: 'partition', detail: {kind: 'partly-connected'}},
 		];
 	}
-	const {detail, cause} = whyNoQuorum(network, silentVoters(network, dead, damage), removal);
+	const {detail, cause} = whyNoQuorum(network, absentVoters(network, dead, damage), removal);
 	return [
 		{
 			...common,
@@ -255,7 +259,7 @@ function managementLosses(
 	];
 }
 
-function silentVoters(
+function absentVoters(
 	{cluster}: Network,
 	dead: ReadonlySet<DeviceId>,
 	{corosync = [], qnetd = false}: Failure['damage'],

@@ -37,7 +37,7 @@ export function cutOffVoters(
 	) {
 		return [];
 	}
-	const joined = networks.flatMap(ends => {
+	const inLargestPart = networks.flatMap(ends => {
 		const places = ends.flatMap(end =>
 			[
 				...new Set(
@@ -52,6 +52,8 @@ export function cutOffVoters(
 		);
 		return largest.length > second.length ? largest.map(({device}) => device) : [];
 	});
-	const apart = voters.filter(voter => !removal.devices.has(voter) && !joined.includes(voter));
-	return joined.length > 0 && 2 * apart.length >= voters.length ? apart : [];
+	const apart = voters.filter(
+		voter => !removal.devices.has(voter) && !inLargestPart.includes(voter),
+	);
+	return inLargestPart.length > 0 && 2 * apart.length >= voters.length ? apart : [];
 }

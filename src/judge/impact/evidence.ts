@@ -40,6 +40,7 @@ export function combineEvidence(
 ): FailureCost {
 	const subjectEvidence = evidenceBySubject(network, seen);
 	const predicted = bySubject(forecast.losses);
+	// A simulated loss is dropped if the lab has measured its subject, unless it damages data.
 	const observed = seen.flatMap(observation => {
 		const {evidence} = observation.run;
 		return observedLosses(network, observation)
@@ -52,13 +53,13 @@ export function combineEvidence(
 			)
 			.map(loss => {
 				const known = predicted.get(keyOf(loss));
-				const why = known
+				const explained = known
 					? withForecastExplanation(loss, known)
 					: withMtuCause(network, forecast.failure.id, loss);
 				const ofGuest = predicted.get(joinKey('guests', loss.subject));
 				const isOfGuest = loss.aspect === 'guests' || loss.aspect === 'users';
 				return {
-					...why,
+					...explained,
 					evidence,
 					...(isOfGuest && ofGuest?.isOfLostNode === true && {isOfLostNode: true}),
 				};
@@ -159,7 +160,7 @@ export function costByAnalogy(forecast: Forecast, tested: FailureCost): FailureC
 		joinKey(joinKey(aspect, consequence), exemption);
 	const predicted = bySubject(tested.forecast.losses);
 	const predictedKinds = new Set(tested.forecast.losses.map(kindOf));
-	const found = new Map(
+	const seenByKind = new Map(
 		[...new Set(tested.losses.map(kindOf))].map(kind => {
 			const sameKind = tested.losses.filter(loss => kindOf(loss) === kind);
 			return [
@@ -174,8 +175,9 @@ export function costByAnalogy(forecast: Forecast, tested: FailureCost): FailureC
 			];
 		}),
 	);
+	// A forecast loss stays as it is if the runs could not test its kind. Otherwise it gets their duration, or is dropped if they did not show it.
 	const confirmed = forecast.losses.flatMap(loss => {
-		const seen = found.get(kindOf(loss));
+		const seen = seenByKind.get(kindOf(loss));
 		if (loss.forecastOnly === true || !predictedKinds.has(kindOf(loss))) {
 			return loss;
 		}

@@ -24,33 +24,33 @@ export type FailureAftermath = {
 };
 
 /** Returns the running nodes that are reset by other nodes or by their own watchdog. Without HA guests, no node is fenced. */
-export function fencedNodes(network: Network, lost: FailureAftermath): ReadonlySet<DeviceId> {
+export function fencedNodes(network: Network, after: FailureAftermath): ReadonlySet<DeviceId> {
 	const {cluster} = network;
-	const {powered, quorate, outcome} = lost.surviving;
+	const {powered, quorate, outcome} = after.surviving;
 	const agent = fenceAgentOf(cluster);
 	if (cluster === null || agent === null || movedGuests(network).length === 0) {
 		return new Set();
 	}
 	const running = memberIds({cluster}).filter(id => powered.has(id));
 	if (outcome === 'split') {
-		return fencedInSplit(network, lost);
+		return fencedInSplit(network, after);
 	}
 	const resetsItself = cluster.fencing?.withoutQuorum === 'suicide';
 	return new Set(
 		running.filter(
 			id =>
-				isResetBySbd(network, id, lost) ||
-				(quorate?.has(id) === false && (resetsItself || hasQuorateFencer(network, id, lost))),
+				isResetBySbd(network, id, after) ||
+				(quorate?.has(id) === false && (resetsItself || hasQuorateFencer(network, id, after))),
 		),
 	);
 }
 
 /** Returns the nodes that are reset where two sides have quorum, once Pacemaker has something to run. */
-export const fencedInSplit = (network: Network, lost: FailureAftermath): ReadonlySet<DeviceId> =>
+export const fencedInSplit = (network: Network, after: FailureAftermath): ReadonlySet<DeviceId> =>
 	new Set(
 		memberIds(network)
-			.filter(id => lost.surviving.powered.has(id))
-			.filter(id => isResetBySbd(network, id, lost) || losesFencingRace(network, id, lost)),
+			.filter(id => after.surviving.powered.has(id))
+			.filter(id => isResetBySbd(network, id, after) || losesFencingRace(network, id, after)),
 	);
 
 /** What two sides with quorum lose if neither can fence the other. */
@@ -106,15 +106,15 @@ export const hasQuorateFencer = (
 	);
 
 /** Whether the quorate nodes can confirm that this node is off. Without fencing they assume it. */
-export function isKnownOff(network: Network, id: DeviceId, lost: FailureAftermath): boolean {
+export function isKnownOff(network: Network, id: DeviceId, after: FailureAftermath): boolean {
 	const fencing = network.cluster?.fencing ?? null;
 	if (fencing === null || fenceAgentOf(network.cluster) === null) {
 		return true;
 	}
 	return (
 		!isNeverConfirmed(fencing) &&
-		!isBmcDead(network, id, lost) &&
-		(hasQuorateFencer(network, id, lost) || mayFenceWithoutQuorum(network, id, lost))
+		!isBmcDead(network, id, after) &&
+		(hasQuorateFencer(network, id, after) || mayFenceWithoutQuorum(network, id, after))
 	);
 }
 
@@ -135,7 +135,7 @@ export function isBmcDead(
 	return unpowered?.has(id) === true && fenceDeviceOf(cluster, id)?.sharesPower === true;
 }
 
-/** Returns the time from a node's failure until its guests start elsewhere. */
+/** Returns the time from a node's failure until its guests start elsewhere, or `null` if the cluster has no `fencing`. */
 export function fencedRecoveryMs(network: Network, id: DeviceId): number | null {
 	const {cluster} = network;
 	const {fencing = null, totem} = cluster ?? {};

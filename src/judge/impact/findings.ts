@@ -33,10 +33,13 @@ export function groupRowsIntoFindings(
 	}));
 }
 
-/** Orders rows with the worst first. A server comes before its daemon and before a cold start without it, because it says more. */
+/**
+ * Orders rows: violations first, then whole parts, then by severity, then by how many they hit. A server is a whole part beside its daemon and
+ * a cold start without it, and comes first because it says more.
+ */
 function worseFirst(a: Row, b: Row): number {
 	const isPartOfLarger = ({id}: Row): number => Number(coveringFailureId(id) !== id);
-	const width = ({cells}: Row): number =>
+	const mostHit = ({cells}: Row): number =>
 		maxOf(
 			cells.map(({count = 0}) => count),
 			0,
@@ -45,7 +48,7 @@ function worseFirst(a: Row, b: Row): number {
 		Number(b.status === 'violated') - Number(a.status === 'violated') ||
 		isPartOfLarger(a) - isPartOfLarger(b) ||
 		severityOf(b) - severityOf(a) ||
-		width(b) - width(a)
+		mostHit(b) - mostHit(a)
 	);
 }
 

@@ -34,6 +34,7 @@ function groupByNames({guests, users}: GuestCells): GuestGroups {
 		.filter(({consequence}) => consequence === 'interrupted')
 		.sort((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0));
 	const grouped = new Set<string>();
+	// Makes a group of the guests in `shares` that no earlier call has taken. `restarts` is left out for guests that do not come back by themselves.
 	const take = (shares: readonly CostShare[], restarts?: boolean): GuestGroup | null => {
 		const members = new Set(shares.flatMap(({names}) => names.filter(name => !grouped.has(name))));
 		members.forEach(name => grouped.add(name));

@@ -66,12 +66,12 @@ function withPartitionCause(found: Loss, {surviving}: AftermathWithDead): Loss {
 /** Returns what becomes of each guest that does not simply keep running. */
 export function fatesAfter(
 	network: Network,
-	lost: FailureAftermath,
-	reset = forecastResetNodes(network, lost),
+	after: FailureAftermath,
+	reset = forecastResetNodes(network, after),
 ): ReadonlyMap<Guest, Fate> {
-	const {powered, quorate, users, outdated} = lost.surviving;
+	const {powered, quorate, users, outdated} = after.surviving;
 	const isUp = (server: DeviceId): boolean => powered.has(server) && !reset.has(server);
-	const unfenced = unfencedNodes(network, lost, reset);
+	const unfenced = unfencedNodes(network, after, reset);
 	return guestFates(network, {
 		isUp,
 		isQuorate: server => quorate?.has(server) !== false || ignoresQuorum(network.cluster),
@@ -84,13 +84,13 @@ export function fatesAfter(
 /** Lists the nodes that are off or reset, but whose fencing the other nodes cannot confirm. */
 export function unfencedNodes(
 	network: Network,
-	lost: FailureAftermath,
+	after: FailureAftermath,
 	reset: ReadonlySet<DeviceId>,
 ): readonly DeviceId[] {
 	return (network.cluster?.members ?? [])
 		.map(({device}) => device)
-		.filter(server => !lost.surviving.powered.has(server) || reset.has(server))
-		.filter(server => !isKnownOff(network, server, lost));
+		.filter(server => !after.surviving.powered.has(server) || reset.has(server))
+		.filter(server => !isKnownOff(network, server, after));
 }
 
 /** Returns the running nodes that are reset because of the failure. */

@@ -28,6 +28,7 @@ export function ratioOfLimitUsed(network: Network, run: ScenarioRun): number {
 	);
 }
 
+/** Divides a single failure's longest interruption, and its longest time without quorum, by each limit that applies to them. */
 function outageLimitRatios(network: Network, observation: ObservedFault): readonly number[] {
 	const {lines, survival} = network.requirements;
 	const limitsOf = (name: string) =>
@@ -39,15 +40,16 @@ function outageLimitRatios(network: Network, observation: ObservedFault): readon
 		interrupted.map(({lastsMs}) => lastsMs ?? 0),
 		0,
 	);
+	// If no node has quorum while the fault lasts, only the time after the repair is held against a limit.
 	const stallMs =
 		observation.quorate.length > 0 ? observation.outageMs : observation.outageAfterHealMs;
-	const watchdog = movedGuests(network).length > 0 ? [SAFE_STALL_MS] : [];
+	const watchdogMs = movedGuests(network).length > 0 ? [SAFE_STALL_MS] : [];
 	return [
 		maxOf(
 			interrupted.map(loss => (loss.lastsMs ?? 0) / allowedInterruptionMs(loss, survival)),
 			0,
 		),
 		...limitsOf('service-away').map(limitMs => awayMs / limitMs),
-		...[...watchdog, ...limitsOf('outage')].map(limitMs => stallMs / limitMs),
+		...[...watchdogMs, ...limitsOf('outage')].map(limitMs => stallMs / limitMs),
 	];
 }

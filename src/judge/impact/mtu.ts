@@ -6,6 +6,7 @@ import type {StoragePath} from '../../model/network/queries/storage-paths.ts';
 import {storageDetours} from '../../model/workload/storage-paths.ts';
 import type {Loss} from './consequence.types.ts';
 
+/** Returns the size of the packets that are sent on a path, and the largest that passes. With `splits`, too large a packet does not stall it. */
 export function packetSizes(network: Network, {to, path}: StoragePath) {
 	return {
 		// Each end announces its segment size in the TCP handshake, so packets have the smaller of the two MTUs.

@@ -85,7 +85,7 @@ function isAllowedWithSwitch(network: Network, row: Row, losses: readonly Loss[]
 
 function judgeByDemand(network: Network, row: Row, losses: readonly Loss[]): RiskState {
 	if (row.demand === 'restart') {
-		// Where some guests are HA-managed, leaving the others out was a choice.
+		// Where some guests are HA-managed, leaving the others out was a choice. The row has a `reason` if HA guests have to be moved by hand.
 		const isChosen =
 			restartedGuests(network).length > 0 &&
 			row.reason === null &&
@@ -120,6 +120,7 @@ function judgeByClass(survival: SurvivalDemands, row: Row): RiskState {
 	if (!purposeAllows(survival, row)) {
 		return TO_DECIDE;
 	}
+	// There are `candidates` only if the purpose was guessed.
 	return survival.candidates === undefined
 		? {state: 'accepted', by: 'purpose', because: null}
 		: {state: 'to-decide', isGuess: true};

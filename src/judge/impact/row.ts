@@ -1,4 +1,4 @@
-/** Decides whether a failure is survived, by comparing its cost with the requirements. No other module does this. */
+/** Decides whether a failure is survived, by comparing its cost with the requirements. Elsewhere, only the cold-start rows of `table.ts` do this. */
 import {ignoresQuorum} from '../../model/network/queries/fencing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {whyNoOsds} from '../../model/network/queries/ceph-pool.ts';
@@ -30,10 +30,11 @@ export function judgeRow(
 ): Row {
 	const {losses: found, forecast} = cost;
 	const {failure} = forecast;
-	const isManual = forecast.resumesByHand === true && allowsManualTakeover(demands);
-	const demand = isManual ? 'accept' : demandFor(demands, failure, found);
+	const isManualTakeover = forecast.resumesByHand === true && allowsManualTakeover(demands);
+	const demand = isManualTakeover ? 'accept' : demandFor(demands, failure, found);
 	const violating = findViolatingLosses(found, demand, demands);
 	const contradicted = findViolatingLosses(cost.contradicted, demand, demands);
+	// An accepted failure gets the status `accepted` only for losses that the level `run` would not allow. Without any, it is survived.
 	const accepted = demand === 'accept' ? findViolatingLosses(found, 'run', demands) : [];
 	const status = statusOf(violating, contradicted, accepted);
 	const judged = {violating, contradicted, found, byHand: listManualStarts(found, demand)};
@@ -54,7 +55,7 @@ export function judgeRow(
 		reason: reasonOf(network, status, judged),
 		...flagsOf(cost),
 		...(ignoresQuorum(network.cluster) && {isQuorumIgnored: true}),
-		...(isManual && {resumesByHand: true}),
+		...(isManualTakeover && {resumesByHand: true}),
 		...(cause && {cause}),
 	};
 }

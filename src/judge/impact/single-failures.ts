@@ -72,10 +72,10 @@ export function signatureOfDomain(
 	const servers = network.devices
 		.filter(device => device.kind === 'server' && dead.has(device.id))
 		.map(({id}) => id);
-	const lines = network.cables
+	const lostCables = network.cables
 		.filter(({id, a, b}) => cables.includes(id) || dead.has(a.device) || dead.has(b.device))
 		.map(({id}) => id);
-	return JSON.stringify([servers, lines, [...new Set(overlays)].sort()]);
+	return JSON.stringify([servers, lostCables, [...new Set(overlays)].sort()]);
 }
 
 /** Returns the overlay whose hub this daemon is, or `null` if it is no hub. */

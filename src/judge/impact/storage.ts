@@ -31,9 +31,9 @@ export function forecastStorageLosses(
 				{...common, consequence: 'corrupts', cause: 'diverged', detail: {kind: 'copies-diverge'}},
 			];
 		}
-		const users = surviving.users.get(name) ?? new Set();
+		const clients = surviving.users.get(name) ?? new Set();
 		const without = [...(healthy.users.get(name) ?? [])].filter(
-			server => surviving.powered.has(server) && !users.has(server),
+			server => surviving.powered.has(server) && !clients.has(server),
 		);
 		if (without.length === 0) {
 			return [];
@@ -48,7 +48,7 @@ export function forecastStorageLosses(
 			guests.length === 0 ||
 			guests.some(guest => guest.server === server || guest.group.includes(server));
 		// If other nodes still use the store, the loss is judged by its guests instead.
-		if (!without.some(isWanted) || (users.size > 0 && guests.length > 0)) {
+		if (!without.some(isWanted) || (clients.size > 0 && guests.length > 0)) {
 			return [];
 		}
 		const why = whyLost(network, store, {
@@ -56,7 +56,7 @@ export function forecastStorageLosses(
 			failure,
 			state: withAllPaths(surviving, failure),
 		});
-		if (users.size === 0) {
+		if (clients.size === 0) {
 			return [{...common, consequence: 'down', ...why}];
 		}
 		// The design names no guest that could be hurt while others still use the store.
@@ -95,6 +95,7 @@ function withAllPaths({powered}: SurvivingState, {damage}: Failure): StorageStat
 }
 
 type StoreLoss = {
+	/** The running servers that could use the store, and no longer can. */
 	readonly without: readonly DeviceId[];
 	readonly failure: Failure;
 	readonly state: StorageState;
@@ -116,11 +117,11 @@ function whyLost(
 			...(cause === 'copies' && {subject: `copies of ${store.name}`}),
 		};
 	}
-	const {users} = store.availability(network)(state);
+	const {users: clients} = store.availability(network)(state);
 	const cutOff = findCutOffVoters(network, store, failure);
 	return {
 		detail: {kind: 'store-lost', ...(cutOff !== null && {cutOff})},
-		cause: without.some(server => users.includes(server)) ? 'storage-path' : 'storage-host',
+		cause: without.some(server => clients.includes(server)) ? 'storage-path' : 'storage-host',
 	};
 }
 

@@ -133,7 +133,11 @@ function computeCosts(
 	return [...costs.values()];
 }
 
-/** Returns the rows for cold starts. A start that works gets no row. */
+/**
+ * Returns a row for each cold start that fails in a run or by the forecast. A cold start is a boot after a power cut, in which the server `missing`
+ * stays off, or none if that is `null`. The row is `accepted` if the requirements allow that. Otherwise it is `unclear` if the forecast fails and
+ * a run succeeded, and `violated` in any other case.
+ */
 function coldStartRows(
 	network: Network,
 	runs: readonly ScenarioRun[],
@@ -141,16 +145,18 @@ function coldStartRows(
 ): readonly Row[] {
 	// two_node turns on wait_for_all on purpose: it keeps two nodes that boot without seeing each other from both starting every guest.
 	const waitsByDesign = network.cluster?.quorum.twoNode === true;
+	// A start without one server is accepted under two_node, and if the owner accepts the loss of that server.
 	const demandWithout = (missing: string | null) =>
 		missing !== null && (waitsByDesign || Object.hasOwn(survival.accepted, `server:${missing}`))
 			? 'accept'
 			: survival.survive['cold-start'];
 	return coldStarts(network, runs).flatMap((start): readonly Row[] => {
-		const {missing, forecast, cause, seen} = start;
+		const {missing, forecast: forecastObstacle, cause, seen} = start;
 		const demand = demandWithout(missing);
-		const isLost = seen === null ? forecast !== null : !seen.isQuorate;
-		const isContradicted = forecast !== null && !isLost;
-		if (!isLost && !isContradicted) {
+		// A run decides where there is one (`seen`). The forecast names an obstacle only if it expects the start to fail.
+		const failsToStart = seen === null ? forecastObstacle !== null : !seen.isQuorate;
+		const isContradicted = forecastObstacle !== null && !failsToStart;
+		if (!failsToStart && !isContradicted) {
 			return [];
 		}
 		const loss = coldStartLoss(start);
@@ -162,6 +168,7 @@ function coldStartRows(
 				demand,
 				status: demand === 'accept' ? 'accepted' : isContradicted ? 'unclear' : 'violated',
 				consequence: 'down',
+				// `loss` is that of quorum. No guest can start either, and one loss stands for all of them.
 				cells: buildCells(network, [
 					{...loss, aspect: 'guests', consequence: 'down', subject: 'all'},
 					loss,

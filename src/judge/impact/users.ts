@@ -50,6 +50,7 @@ type AfterFailure = {
 export function userLosses(network: Network, after: AfterFailure): readonly Loss[] {
 	const {removal} = after;
 	const {running, samples, moved} = exposedGuests(network)(after.guests);
+	// The samples have one guest for each way of being attached. If none is cut off, only the guests that restart need a closer look.
 	const isAnyCutOff = samples.some(guest => cutOffLoss(network, guest, removal) !== null);
 	return (isAnyCutOff ? running : moved).flatMap(({guest, guestLoss}) => {
 		const loss =
@@ -194,6 +195,7 @@ function movedGuestLoss(
 	const {tiers, server} = guest;
 	const canStart = (host: DeviceId): boolean =>
 		host !== server && !removal.devices.has(host) && quorate?.has(host) !== false;
+	// HA chooses among the most preferred nodes that are left. A tie is what keeps the guest's address from following it to one of them.
 	const places = tiers.map(tier => tier.filter(canStart)).find(tier => tier.length > 0) ?? [];
 	const lasting = places.flatMap(host => lastingTieAt(network, guest, host) ?? []);
 	const [tie] = lasting;

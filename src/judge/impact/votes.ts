@@ -23,7 +23,7 @@ import type {QuorumDetail} from './loss-detail.types.ts';
 
 /**
  * Whether two quorate halves can start the same HA guest or write to the same storage. With fencing first, only one half starts
- * a guest. Guests on local disks just keep running, and only one side's configuration changes are lost.
+ * a guest. Guests on local disks just keep running, and only one side's configuration changes are lost. It is true if the design lists no guests.
  */
 export function sharesAnything(network: Network): boolean {
 	const {workload, cluster} = network;

@@ -9,7 +9,10 @@ type JudgedCheck = Pick<CheckOutcome, 'status' | 'reason' | 'remedy' | 'values'>
 	readonly gate: boolean;
 };
 
-/** Adds the guesses that a check depends on to its result. A mandatory limit that is missed at the typical value stays failed. */
+/**
+ * Adds the guesses that a check depends on to its result. A mandatory check that fails at the typical value stays as it is. One that passes or
+ * does not apply becomes unknown. Any other keeps its status, unless a guess decides a limit that the owner demanded: then it is unknown, and blocks.
+ */
 export function withGuesses<Result extends JudgedCheck>(
 	result: Result,
 	assumed: readonly Assumed[],

@@ -47,6 +47,7 @@ function severityOf(check: Check, {status, gate = check.gate}: CheckOutcome): nu
 	return {pass: 0, 'not-applicable': 0, unknown: 1, fail: gate ? 3 : 2}[status];
 }
 
+/** Whether the check fails and blocks. An outcome may overrule the check's own `gate`. With no runs, this asks whether the design alone fails it. */
 export function failsGate(check: Check, input: CheckInput): boolean {
 	const {status, gate = check.gate} = evaluateCheck(check, input);
 	return status === 'fail' && gate;

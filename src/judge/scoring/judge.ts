@@ -74,7 +74,9 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 		),
 		network,
 		consequences,
-	).map((result, index, all) => withTrueRemedy(withTrueTitle(result, checks[index]), all, network));
+	).map((result, index, all) =>
+		withRunRequest(withDoubtTitle(result, checks[index]), all, network),
+	);
 	const scenarios = summariseRuns(input, checks, results);
 	const latency = latencyOf(network, results);
 	const findings = listFindings(
@@ -175,7 +177,7 @@ function purposesMet(
 	if (isOpen && !isRuledOut && runs.length > 0) {
 		return undefined;
 	}
-	const steady = runs.some(run => isRare(network, run))
+	const withoutRare = runs.some(run => isRare(network, run))
 		? runs.filter(run => !isRare(network, run))
 		: runs;
 	return network.requirements.survival.candidates
@@ -183,7 +185,7 @@ function purposesMet(
 			demands =>
 				!isRuledOut &&
 				(overloads.length === 0 || demands.purpose === 'home') &&
-				buildImpactTable(network, steady, demands)?.every(
+				buildImpactTable(network, withoutRare, demands)?.every(
 					({status}) => status === 'survived' || status === 'accepted',
 				) === true,
 		)
@@ -191,7 +193,7 @@ function purposesMet(
 }
 
 /** Gives an unanswered check a title that says so: `Unknown whether …`. */
-function withTrueTitle(result: CheckResult, check: Check | undefined): CheckResult {
+function withDoubtTitle(result: CheckResult, check: Check | undefined): CheckResult {
 	if (result.status !== 'unknown' || check === undefined) {
 		return result;
 	}
@@ -202,7 +204,7 @@ function withTrueTitle(result: CheckResult, check: Check | undefined): CheckResu
 }
 
 /** Asks for the run that a check awaits, unless the cluster does not form, because no run would help then. */
-function withTrueRemedy(
+function withRunRequest(
 	result: CheckResult,
 	all: readonly CheckResult[],
 	network: Network,

@@ -30,7 +30,7 @@ import {exceedsForecast, forecastRttMs} from '../checks/latency/_forecast.ts';
 
 const nullIfUnbounded = (ms: number): number | null => (ms === Infinity ? null : roundedMs(ms));
 
-/** Returns `undefined` if no two nodes have a path to each other. */
+/** Returns the range over all pairs, with the names and the parts of the slowest one, or `undefined` if no two nodes have a path to each other. */
 export function latencyOf(network: Network, checks: readonly CheckResult[]): Latency | undefined {
 	const budgets = ringBudgets(network);
 	const budget = slowestOf(network, budgets);

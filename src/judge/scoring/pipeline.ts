@@ -61,6 +61,7 @@ export const partsOfClaim = (result: Result, test: TestResult, claim: ClaimResul
 	);
 
 function decide(result: Result, strict: boolean): Pipeline {
+	// There is such an outcome only if every scenario was a test. Their expectations then decide, and not the verdict.
 	if (testOutcomeOf(result) !== null) {
 		return concludePipeline('test', [...unmetExpectations(result), ...unfinishedTests(result)]);
 	}

@@ -30,6 +30,7 @@ type Premise = (facts: Facts) => string | null;
 
 const clusterForms: Premise = ({network, failed}) => {
 	const formation = failed('cluster-forms');
+	// `formed` counts the starts in which the cluster formed. If it did in some, the other checks had something to test.
 	if (formation !== undefined && Number(formation.values['formed'] ?? 0) === 0) {
 		return 'the cluster does not form';
 	}

@@ -26,7 +26,7 @@ const BANDS: Readonly<Record<Verdict, readonly [lowest: number, highest: number]
 	ready: [70, 100],
 };
 
-/** The top of the band for a design that is ready, but is not shown to meet both requirements. */
+/** The top of the band for a design that is ready, but misses 2 ms, or has latency or quorum in doubt. */
 export const CAPPED_SCORE_MAX = 79;
 
 const HALFWAY_POINTS = 3;

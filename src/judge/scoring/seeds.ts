@@ -9,12 +9,13 @@ import {ratioOfLimitUsed} from '../impact/judging.ts';
 import {failsGate, evaluateCheck} from './evaluate-check.ts';
 import {explainFailedGate, isRare} from './timing-risks.ts';
 
+/** How many more times a run is tried, each time with another seed. */
 const FURTHER_SEEDS = 4;
 
 /** A run that uses this share of a limit is close to it. */
 const CLOSE_SHARE = 0.8;
 
-/** Only this many of the runs that are closest to a limit are repeated. */
+/** The most runs that are repeated for being close to a limit, or for a slow failover in a design that is not ready anyway. */
 const CLOSE_RUNS_MAX = 3;
 
 type Seeds = {
@@ -24,8 +25,8 @@ type Seeds = {
 };
 
 /**
- * Returns the same scenarios, each with its worst run over the seeds. It stops at the first failure that is not rare, because the design is then not
- * ready.
+ * Returns `input.runs`, with each repeated run replaced by its worst try. That try's `seeds` lists the seeds that were tried and those that failed.
+ * A failure is rare if fewer than half of the seeds show it; `isRare` has the further conditions.
  */
 export async function withOtherSeeds(
 	input: CheckInput,
@@ -41,6 +42,7 @@ export async function withOtherSeeds(
 		}
 		const worst = pickWorstRun(input, tries) ?? first;
 		repeated.set(first, worst);
+		// Some seed failed, and not rarely. The design is then not ready, so the remaining runs are not repeated.
 		if (worst.seeds?.failed.length !== 0 && !isRare(network, worst)) {
 			break;
 		}
@@ -48,25 +50,30 @@ export async function withOtherSeeds(
 	return repeated.size === 0 ? runs : runs.map(run => repeated.get(run) ?? run);
 }
 
+/** Lists the runs to repeat: first all that fail a mandatory check (a gate), and then those that come closest to a time limit. */
 function worthRepeating(input: CheckInput): readonly ScenarioRun[] {
 	const {network, runs} = input;
-	const failed = CHECKS.filter(check => failsGate(check, input));
-	const failing = runs.filter(run => explainFailedGate(network, run, failed) !== null);
-	if (failed.some(check => failsGate(check, {network, runs: []}))) {
-		// The design is not ready anyway. A failover that was only too slow is still repeated, so that bad luck does not make it a blocker.
-		return failing
-			.filter(run => explainFailedGate(network, run, failed)?.isTooSlow === true)
+	const failedGates = CHECKS.filter(check => failsGate(check, input));
+	const failingRuns = runs.filter(run => explainFailedGate(network, run, failedGates) !== null);
+	if (failedGates.some(check => failsGate(check, {network, runs: []}))) {
+		// A gate fails even without any run, so no seed can make the design ready. Only the runs whose failover was too slow are still repeated, so
+		// that bad luck does not add a blocker.
+		return failingRuns
+			.filter(run => explainFailedGate(network, run, failedGates)?.isTooSlow === true)
 			.slice(0, CLOSE_RUNS_MAX);
 	}
 	const close = runs
-		.filter(run => !failing.includes(run))
+		.filter(run => !failingRuns.includes(run))
 		.map(run => ({run, used: ratioOfLimitUsed(network, run)}))
 		.filter(({used}) => used >= CLOSE_SHARE)
 		.sort((a, b) => b.used - a.used);
-	return [...failing, ...close.slice(0, CLOSE_RUNS_MAX).map(({run}) => run)];
+	return [...failingRuns, ...close.slice(0, CLOSE_RUNS_MAX).map(({run}) => run)];
 }
 
-/** The checks that another seed can fail. */
+/**
+ * Lists the checks by which a repeated run is judged: those that block already, and the gates whose answer can depend on a run. Such a gate reads
+ * the impact table, is about split brain, or was answered by a run and not by the design alone (`static`).
+ */
 export function checksOfSeeds(input: CheckInput): readonly Check[] {
 	return CHECKS.filter(
 		check =>
@@ -78,20 +85,21 @@ export function checksOfSeeds(input: CheckInput): readonly Check[] {
 	);
 }
 
+/** Returns the first try that puts data at risk, or else the first that fails a gate, or else the original run. It adds the field `seeds`. */
 function pickWorstRun(
 	input: CheckInput,
 	tries: readonly {readonly seed: number; readonly run: ScenarioRun}[],
 ): ScenarioRun | undefined {
 	const checks = checksOfSeeds(input);
-	const failed = tries
+	const failedTries = tries
 		.map(attempt => ({...attempt, harm: explainFailedGate(input.network, attempt.run, checks)}))
 		.filter(({harm}) => harm !== null)
 		.sort((a, b) => Number(b.harm?.dataAtRisk) - Number(a.harm?.dataAtRisk));
-	const worst = failed[0] ?? tries[0];
+	const worst = failedTries[0] ?? tries[0];
 	return (
 		worst && {
 			...worst.run,
-			seeds: {tried: tries.map(({seed}) => seed), failed: failed.map(({seed}) => seed)},
+			seeds: {tried: tries.map(({seed}) => seed), failed: failedTries.map(({seed}) => seed)},
 		}
 	);
 }

@@ -12,6 +12,7 @@ export function listSlowFailovers(
 	checks: readonly CheckResult[],
 ): ReadonlySet<string> {
 	const outcome = checks.find(({id}) => id === switchingVsWatchdog.id);
+	// `mendsMs` is how long the failover takes, and `watchdogMs` the longest stall that resets no node.
 	const {mendsMs, watchdogMs} = outcome?.values ?? {};
 	if (outcome === undefined || typeof watchdogMs !== 'number' || Number(mendsMs) <= watchdogMs) {
 		return new Set();

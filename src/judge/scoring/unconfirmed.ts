@@ -27,11 +27,12 @@ export function withOpenQuestions(
 	const causes = rows
 		.filter(({status}) => status === 'violated')
 		.map(row => open.find(entry => mayExplain(entry, row)));
-	const behindFailures = causes.includes(undefined) ? undefined : causes[0];
+	// The checks that fail with the table are excused only if an open entry may explain every violated row.
+	const entryForTable = causes.includes(undefined) ? undefined : causes[0];
 	return results.map(result => {
 		const entry =
 			open.find(({checks}) => namesCheck(checks, result.id)) ??
-			(BY_FAILURES.has(result.id) ? behindFailures : undefined);
+			(BY_FAILURES.has(result.id) ? entryForTable : undefined);
 		return result.status === 'fail' && entry !== undefined
 			? {
 					...result,

@@ -58,7 +58,7 @@ function roleOf(network: Network, failure: Failure): Pick<Row, 'role'> {
 	if (cable === undefined || end === undefined || otherEnd !== undefined) {
 		return {};
 	}
-	// Several uplinks may share one NIC, so the provider's network tells them apart.
+	// Several uplinks may share one NIC, so the provider's network, which is at the end `b`, tells them apart.
 	const use = cable.kind === 'uplink' ? asName(cable.b.device) : portRole(network, end);
 	return use === null ? {} : {role: {use, node: end.device}};
 }
@@ -138,8 +138,8 @@ function isArrayLost(network: Network, {devices, cables}: FailureDomain): boolea
 	if (devices.length > 0) {
 		return isArray(network, devices);
 	}
-	const lines = network.cables.filter(({id}) => cables.includes(id));
-	return lines.some(({a, b}) =>
+	const lostCables = network.cables.filter(({id}) => cables.includes(id));
+	return lostCables.some(({a, b}) =>
 		[a.device, b.device].some(
 			end =>
 				isArray(network, [end]) &&

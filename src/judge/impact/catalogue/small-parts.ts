@@ -64,6 +64,7 @@ function oneWayCuts({id, kind, a, b}: Cable, classes: Classes): readonly Failure
 	}));
 }
 
+/** Lists a failure for each tunnel, unless a relay outside the design takes over within seconds (`hasSparePaths`). */
 function singleTunnels(network: Network, overlay: Overlay): readonly FailureDraft[] {
 	return (overlay.hasSparePaths ? [] : overlay.tunnels).map(tunnel => ({
 		id: `tunnel:${tunnelName(overlay.id, tunnel)}`,
@@ -154,7 +155,7 @@ function storageDaemons({workload: {ceph, gluster}}: Network): readonly FailureD
 	];
 }
 
-/** Only corosync's `udp` transport uses multicast. */
+/** Lists a failure for each node, and each switch or router that carries multicast. There are none unless corosync's transport is `udp`, which uses it. */
 function multicastBlocks({cluster, devices}: Network, classes: Classes): readonly FailureDraft[] {
 	if (cluster?.transport !== 'udp') {
 		return [];

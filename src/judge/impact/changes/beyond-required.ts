@@ -74,6 +74,7 @@ const hasBondWithoutFastLacp = (network: Network, cables: readonly Cable[]): boo
 			return over?.kind === 'bond' && over.lacpRate !== 'fast';
 		});
 
+/** Explains a silent cable that faster LACP does not help against. Returns `undefined` if it is in a bond without fast LACP, where the default text fits. */
 function explainWithoutBond(
 	network: Network,
 	cables: readonly Cable[],

@@ -29,7 +29,7 @@ export function findCostlierFailures(
 	const pairs = before.subjects && after.subjects && pairSubjects(before, after);
 	return after.consequences.flatMap(row => {
 		const old = rows.get(row.id);
-		// A cold start keeps every guest down, so there is nothing to compare guest by guest.
+		// Whole rows are compared if a result is too old to have `subjects`, and for a cold start, which keeps every guest down.
 		const how =
 			pairs === undefined || row.class === 'cold-start'
 				? describeRowRegression(old, row)
@@ -70,20 +70,21 @@ function pairSubjects(before: WithTable, after: WithTable): readonly SubjectPair
  * For example, vm1 stopped with pve1 and now runs on pve2: that it stops with pve2 is the risk that the earlier row of pve1 had.
  */
 export function findKnownRisks(row: Row, before: WithTable, after: WithTable): readonly Row[] {
-	const similar = (indexTable(before.consequences).byKind.get(partName(row)) ?? []).filter(
+	const ofSameKind = (indexTable(before.consequences).byKind.get(partName(row)) ?? []).filter(
 		earlier =>
 			earlier.id !== row.id &&
 			earlier.cause === row.cause &&
 			describeWorseStatus(earlier, row) === null &&
 			describeWorseCell(earlier, row, SHARED_ASPECTS) === null,
 	);
-	const hit = (similar.length > 0 && before.subjects ? pairSubjects(before, after) : []).filter(
+	const hit = (ofSameKind.length > 0 && before.subjects ? pairSubjects(before, after) : []).filter(
 		({aspect, now}) => shareOf(row, aspect, now.name) !== undefined,
 	);
-	const same = before.consequences.filter(({id}) => id === row.id);
+	const ofSamePart = before.consequences.filter(({id}) => id === row.id);
+	// Whether the guest has moved or is new. A new guest, which has no `old`, counts only in the failure of a single component.
 	const hasArrived = ({old, now}: SubjectPair): boolean =>
 		old
-			? same.length > 0
+			? ofSamePart.length > 0
 				? old.server !== now.server
 				: !staysPut(old, now)
 			: row.class === 'component';
@@ -91,12 +92,14 @@ export function findKnownRisks(row: Row, before: WithTable, after: WithTable): r
 		const {aspect, old, now} = pair;
 		// A new node pauses the other nodes' guests as any node did.
 		const rows =
-			hasArrived(pair) || (same.length === 0 && row.class === 'component') ? similar : same;
+			hasArrived(pair) || (ofSamePart.length === 0 && row.class === 'component')
+				? ofSameKind
+				: ofSamePart;
 		return (
 			old === undefined || rows.some(earlier => didCostAsMuch(old, now, {row, aspect, earlier}))
 		);
 	};
-	return hit.some(hasArrived) && hit.every(isKnown) ? similar : [];
+	return hit.some(hasArrived) && hit.every(isKnown) ? ofSameKind : [];
 }
 
 const SHARED_ASPECTS = ['storage', 'addresses', 'management'] as const;

@@ -73,13 +73,14 @@ export function doesAsMuchHarm(
 	const losses = lossesIn(network, run).filter(
 		loss => !worseHit.has(loss.subject) || severityOf(loss) <= severityOf(harm[0]),
 	);
+	// The nodes are taken with the longest harm first, so `index + 1` of them suffer at least `loss`.
 	const longestFirst = harm.toSorted((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0));
 	return [...groupBy(longestFirst, loss => placeOf(of, loss)).values()].every(([loss], index) => {
-		const width = countPlaces(
+		const nodesAsBadlyHit = countPlaces(
 			network,
 			losses.filter(other => isAsBad(other, loss)),
 		);
-		return width > 0 && index + 1 < Math.max(2 * width, width + 2);
+		return nodesAsBadlyHit > 0 && index + 1 < Math.max(2 * nodesAsBadlyHit, nodesAsBadlyHit + 2);
 	});
 }
 
@@ -116,9 +117,11 @@ const isSevere = ({consequence, exemption, lastsMs}: Loss): boolean =>
 const isFailover = (loss: Loss): boolean =>
 	isAboutGuest(loss) && isRestart({...loss, aspect: 'guests'});
 
+/** A key for what is harmed. All guests and their users share one key. */
 const victimOf = (loss: Loss): string =>
 	isAboutGuest(loss) ? 'guests' : `${loss.aspect} ${loss.subject}`;
 
+/** The node of a guest, or for any other loss its subject. */
 const placeOf = (network: Network, loss: Loss): string =>
 	(isAboutGuest(loss) ? guestNamed(network, loss.subject)?.server : undefined) ?? loss.subject;
 

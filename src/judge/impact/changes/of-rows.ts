@@ -97,6 +97,7 @@ function describeMoreDataLost(old: Cell, cell: Cell): string | null {
 	// A guest that gains a replica starts to lose its last writes, where it used to lose its disk.
 	const gainsCopies =
 		(cell.disks?.withoutCopy ?? 0) < (old.disks?.withoutCopy ?? 0) && dataLostMsOf(old) === 0;
+	// A cell without `evidence` is from an earlier release, and is not compared.
 	return old.evidence !== undefined && !gainsCopies && dataLostMsOf(cell) > dataLostMsOf(old)
 		? `${dataLostText(cell) ?? ''} lost, was ${formatDurationMs(dataLostMsOf(old))}`
 		: null;

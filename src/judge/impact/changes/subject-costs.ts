@@ -60,11 +60,13 @@ export function describeCostIncrease(
 			readSubjectCost(now, {row, aspect}),
 		);
 	const same = old.table.rows.get(row.id);
+	// It is `undefined` if the part is new, and `null` if its failure costs no more than it did.
 	const how = same && compareWith(same);
 	if (how === null || (same !== undefined && onlyChangedVictim(old, now, {row, aspect, same}))) {
 		return null;
 	}
 	const hasMoved = old.server !== now.server;
+	// Whether the subject has shed the cost of this earlier failure: the part was replaced, or the subject has moved and now loses less by it.
 	const isLeftBehind = (earlier: Row): boolean => {
 		const later = now.table.rows.get(earlier.id);
 		if (later === undefined) {
@@ -123,10 +125,11 @@ function onlyChangedVictim(
 	return shares.some(share => {
 		const other = {...share, row: same, disks: is.disks};
 		const isSpared = (name: string): boolean => isPause(readSubjectCost({...now, name}, place));
-		const isVacant = isPause(is)
+		// Whether the harm of this share has passed on to this guest: it newly pauses as others did, or it stops while one of those no longer does.
+		const hasPassedOn = isPause(is)
 			? was.consequence === 'unnoticed' && share.consequence === 'interrupted'
 			: share.names.some(isSpared);
-		return share.evidence !== 'static' && isVacant && describeIncrease(other, is) === null;
+		return share.evidence !== 'static' && hasPassedOn && describeIncrease(other, is) === null;
 	});
 }
 

@@ -1,4 +1,4 @@
-/** What runs showed of a single failure, in the same terms as the forecast. */
+/** What runs showed of a single failure, in the same terms as the forecast. An outage `isOpen` if it still lasts when the steps end. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {clip, lengthOf, longestMsOf} from '../../../engines/interface/spans.ts';
@@ -172,9 +172,9 @@ export function readAddressHolding(
 	const groups = groupHolders(network, address, lasted ? removal : NOTHING_REMOVED);
 	const reached = groups.filter(({isReached}) => isReached);
 	// If several holders still hear each other, their network works. Then it is the address's only user that is cut off, and these holders count.
-	const core = groups.filter(({holders}) => holders.length > 1);
+	const ofSeveralHolders = groups.filter(({holders}) => holders.length > 1);
 	const heard = new Set<DeviceId>(
-		(reached.length > 0 ? reached : core).flatMap(({holders}) => holders),
+		(reached.length > 0 ? reached : ofSeveralHolders).flatMap(({holders}) => holders),
 	);
 	return {groups, ...addressDowntime(run, address.name, heard)};
 }
@@ -216,6 +216,7 @@ function observedQuorumLosses(
 	within: Span,
 ): readonly Loss[] {
 	const {timeline, settled, quorate, fault, domain} = observation;
+	// A design without corosync has no nodes.
 	if (timeline.nodes.length === 0) {
 		return [];
 	}

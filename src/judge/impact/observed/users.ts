@@ -70,10 +70,10 @@ type GuestObservation = {
 	readonly within: Span;
 };
 
-function lossOf(network: Network, look: GuestObservation): Loss | null {
-	const {guest, observation} = look;
+function lossOf(network: Network, observed: GuestObservation): Loss | null {
+	const {guest, observation} = observed;
 	const {removal} = observation;
-	const {awayMs, why, at} = followAccess(network, look, removal);
+	const {awayMs, why, at} = followAccess(network, observed, removal);
 	// A guest that does not run has a loss of its own.
 	if (at === null || removal.devices.has(at)) {
 		return null;
@@ -117,17 +117,17 @@ function followAccess(
 	const {fault, run} = observation;
 	const workload = followWorkload();
 	const gap: {sinceMs: number | null; longestMs: number} = {sinceMs: null, longestMs: 0};
-	const look = (atMs: number): void => {
+	const extendGap = (atMs: number): void => {
 		gap.longestMs = Math.max(gap.longestMs, gap.sinceMs === null ? 0 : atMs - gap.sinceMs);
 	};
 	const stopped = new Set<DeviceId>();
 	let now: Pick<AccessHistory, 'why' | 'at'> = {why: null, at: guest.server};
-	const see = (state: WorkloadState, atMs: number): void => {
+	const updateAccess = (state: WorkloadState, atMs: number): void => {
 		const failed = atMs >= fault.fromMs && atMs < fault.toMs ? broken : NOTHING_REMOVED;
 		const removal =
 			stopped.size === 0 ? failed : {...failed, devices: new Set([...failed.devices, ...stopped])};
 		now = accessAt(network, guest, {state, removal, run});
-		look(atMs);
+		extendGap(atMs);
 		gap.sinceMs = now.why === null ? null : (gap.sinceMs ?? atMs);
 	};
 	for (const event of eventsAbout(run, guest)) {
@@ -143,10 +143,10 @@ function followAccess(
 		}
 		const state = workload.see(event);
 		if (event.atMs >= within.fromMs && CHANGES.includes(event.kind)) {
-			see(state, event.atMs);
+			updateAccess(state, event.atMs);
 		}
 	}
-	look(within.toMs);
+	extendGap(within.toMs);
 	return {awayMs: gap.longestMs, ...now};
 }
 
@@ -171,8 +171,14 @@ function accessAt(
 	if (at === null) {
 		return {at, why: RUNS_NOWHERE};
 	}
-	const held = holders.get(gatewayKey(guest));
-	const visit = {guest, server: at, removal, ...(held !== undefined && {holders: held})};
+	const gatewayHolders = holders.get(gatewayKey(guest));
+	const visit = {
+		guest,
+		server: at,
+		removal,
+		...(gatewayHolders !== undefined && {holders: gatewayHolders}),
+	};
+	// It is `undefined` if the run sent no packets to the guest there. The traced path then decides.
 	const gotThrough = reached.get(guest.name)?.get(at);
 	if (gotThrough === true) {
 		return {at, why: null};

@@ -29,7 +29,10 @@ export function chooseRemedies(
 	}));
 }
 
-/** Linux has no ARP monitoring for balance-tlb and balance-alb (bonding.h, bond_mode_uses_arp), and Open vSwitch has none at all. */
+/**
+ * Returns the remedy for one bond, or `null` if it has fast LACP already. Where LACP is not possible, it is ARP monitoring. Linux has none for
+ * balance-tlb and balance-alb (bonding.h, bond_mode_uses_arp), and Open vSwitch has none at all, so the bond may have to change (`linux-bond`).
+ */
 function chooseForBond(network: Network, bond: FailoverBond): SilentRemedy['kind'] | null {
 	const {settings} = bond;
 	if (settings.lacpRate !== null) {

@@ -75,7 +75,7 @@ function nameFailures(
 	const kind = kindOf(first);
 	const {prefix, names} = namesOf(rows);
 	const isEveryOfKind = all.filter(row => kindOf(row) === kind).length === rows.length;
-	// Nobody knows what “either of the 2 shared risks” are.
+	// Shared risks may have longer names, because nobody knows what “either of the 2 shared risks” are. Three names that are all of a kind get a count.
 	const lengthMax = kind === 'shared-risk' ? 80 : 40;
 	if (names.length <= NAMES_MAX - Number(isEveryOfKind) && names.join('').length <= lengthMax) {
 		return {text: withKind(prefix, names), hasOr: true};

@@ -4,7 +4,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {LOCK_LIFETIME_MS, HA_ROUND_MS} from '../../../model/cluster/ha/times.ts';
 import type {GuestInterruption} from '../effect.types.ts';
 
-/** Each entry is a time and the step to which times up to it are rounded. */
+/** Each entry is a time and the step to which times up to it are rounded. Longer times are rounded to five minutes. */
 const STEPS_MS = [
 	[5000, 1000],
 	[30_000, 5000],

@@ -7,7 +7,7 @@ import {type Phrase, plainPhrase} from './failure-names.ts';
 /** More nodes than this are counted. */
 const NODES_MAX = 3;
 
-/** Returns `null` unless the roles tell these failures of one kind from the others in `all`. */
+/** Names failures of one kind by their roles, or several tunnels by their overlay. Returns `null` unless the roles tell them from the others in `all`. */
 export function rolePhrase(rows: readonly [Row, ...Row[]], all: readonly Row[]): Phrase | null {
 	const kind = failureKind(rows[0]);
 	const [overlay = '', ...otherOverlays] = new Set(rows.map(row => partInId(row).name));

@@ -22,7 +22,7 @@ const WAYS: Readonly<Record<SilentCost['way'], string>> = {
 	'hung-switch': 'hangs with its links up',
 };
 
-/** Groups the rows whose silent failure is worse for one of these topics, the worst group first. */
+/** Groups the rows whose silent failure is worse for one of these topics, or for any if none are given. The worst group comes first. */
 export function groupSilentRows(
 	rows: readonly Row[],
 	topics?: readonly Topic[],
@@ -36,7 +36,10 @@ export function groupSilentRows(
 	return [...groupBy(chosen, ({silent}) => keyOf(silent)).values()];
 }
 
-/** A run tries one cable of many. Its pause shares a group with the forecast ones, or only that cable would be named. */
+/**
+ * Returns a key that is equal for the costs of one group. Costs that are worse only by a pause are told apart just by cable or switch. A run tries
+ * one cable of many, and its pause must share a group with the forecast ones, or only that cable would be named.
+ */
 function keyOf({
 	way,
 	quorum,

@@ -212,6 +212,7 @@ function worstCaseTripOn(network: Network, ring: Ring): LoadedRoundTrip | null {
 function loadedRangeInUse({network, runs}: CheckInput, idle: IdleRanges): LoadedRange | null {
 	const judged = roundTripInUse(network);
 	const slow = withSlowestTunnels(network);
+	// `slow` is the network itself unless bulk traffic crosses a tunnel with a guessed rate or queue.
 	const mayQueue = judged !== null || slow !== network;
 	const undeclared = hasUndeclaredLoads(network) ? linksInUse(network) : [];
 	const worst = loadedRange(network, idle, {
@@ -262,6 +263,7 @@ function withHealthySender(network: Network, range: LoadedRange | null): LoadedR
 	return trip === null ? range : {...range, healthySender: senderOf(network, trip.load.kind)};
 }
 
+/** Raises a range to what a run saw. The typical figure stays if no traffic delays corosync (`cause` is `null`) and the run is within the range. */
 function raisedTo(seenMs: number, range: LoadedRange): LoadedRange {
 	const typicalMs = range.cause === null && seenMs <= highEndMs(range) ? range.typicalMs : seenMs;
 	return {
@@ -284,6 +286,7 @@ const SENDERS: Readonly<Partial<Record<Load['kind'], LoadedRange['sender']>>> = 
 const senderOf = (network: Network, kind: Load['kind']): LoadedRange['sender'] =>
 	SENDERS[kind] ?? {name: storageName(network)};
 
+/** The slowest round trip under load with typical queues, and with the largest plausible ones. Each is `null` if corosync waits in none. */
 type LoadedTrips = Readonly<Record<'typical' | 'deepest', LoadedRoundTrip | null>>;
 
 type IdleRanges = Readonly<Record<'idle' | 'afterFailure', Range>>;

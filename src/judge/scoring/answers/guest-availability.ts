@@ -144,9 +144,9 @@ function findRecovery(
 /** The state by the failures and the open questions alone. `decideStateAndMark` makes it worse if a finding blocks. */
 function stateFromFailures(judged: AnswerInput, facts: GuestFacts): AnswerState {
 	const {users, behind, withoutHa} = facts;
-	const broken = answerBeforeFailures(judged, facts);
-	if (broken !== null) {
-		return broken.state;
+	const earlyAnswer = answerBeforeFailures(judged, facts);
+	if (earlyAnswer !== null) {
+		return earlyAnswer.state;
 	}
 	if (findLeadingQuestion(behind) !== undefined) {
 		return 'unknown';
@@ -165,22 +165,22 @@ function sentencesOf(state: AnswerState, judged: AnswerInput, facts: GuestFacts)
 	if (state === 'yes') {
 		return [`${kept}${lost === null ? '' : `, and lose ${lost}`}.`];
 	}
-	const broken = answerBeforeFailures(judged, facts);
-	if (broken !== null) {
-		return [broken.sentence];
+	const earlyAnswer = answerBeforeFailures(judged, facts);
+	if (earlyAnswer !== null) {
+		return [earlyAnswer.sentence];
 	}
 	const [denial, stops] = describeExceptions(judged, facts);
 	const open = describeWorstFinding(facts.behind);
-	const later = describeNodeFailure(facts);
+	const ofNodeFailure = describeNodeFailure(facts);
 	if (state === 'unknown') {
-		return [open ?? ACCESS_UNCHECKED, stops ?? later];
+		return [open ?? ACCESS_UNCHECKED, stops ?? ofNodeFailure];
 	}
 	const known = [denial, stops].filter(sentence => sentence !== null);
 	if (known.length > 0) {
-		return [...known, later].slice(0, 2);
+		return [...known, ofNodeFailure].slice(0, 2);
 	}
 	return facts.withoutHa === 0
-		? [open, later]
+		? [open, ofNodeFailure]
 		: [`${kept}.`, lost === null ? null : `A restart loses ${lost}.`];
 }
 
@@ -209,6 +209,7 @@ function answerBeforeFailures(
 	const unreached = judged.checks.find(
 		({id, status}) => id === 'users-reach-services' && status === 'fail',
 	);
+	// `isAtHome` is false if guests would be unreachable only on other nodes than their own.
 	if (unreached !== undefined && readOutcomeFlags(unreached).isAtHome !== false) {
 		return {state: 'no', sentence: 'Some are unreachable even before anything fails.'};
 	}

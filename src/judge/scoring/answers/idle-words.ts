@@ -89,6 +89,7 @@ function unknownSentences(latencyCase: LatencyCase): readonly string[] {
 		: openRangeSentences(latencyCase, parts, widest);
 }
 
+/** Says why the idle range reaches beyond the target or the limit: a ping, a missing figure, the lab's host, or the parts with the widest ranges. */
 function openRangeSentences(latencyCase: LatencyCase, parts: readonly Part[], widest: Part) {
 	const figures = figuresText(latencyCase);
 	const ping = parts.find(({kind}) => kind === 'ping');

@@ -57,6 +57,7 @@ export function basisText(
 		trips: {ping},
 	} = latencyCase;
 	const basis = pairBasis(latencyCase);
+	// `own` is set if the slowest pair is pinged or stated, and other pairs have a different range.
 	const hasOthers = latency?.own !== undefined && ping?.coversAllPairs !== true;
 	if (basis !== 'estimated' && (hasOthers || mayHaveMissedReplies(latencyCase))) {
 		return withConditions(latencyCase, `partly ${basis}`);

@@ -100,16 +100,16 @@ const MAY_DELAY = ', and can delay corosync under load';
 
 function sharingSentence(latencyCase: LatencyCase): string {
 	const {sender, when} = findSharingTraffic(latencyCase);
-	const always = latencyCase.trips.loaded?.healthySender;
+	const healthySender = latencyCase.trips.loaded?.healthySender;
 	if (latencyCase.finding !== undefined) {
 		return `${sender.name} can fill the link${when}.`;
 	}
 	if (sharesWithStorage(latencyCase.judged)) {
 		return `${latencyCase.trips.storage} shares the link${MAY_DELAY}.`;
 	}
-	if (always !== undefined && when !== '') {
+	if (healthySender !== undefined && when !== '') {
 		const later = titleAsClause({title: sender.name});
-		return `${always.name} ${conjugate('share', always)} the link, and after a failure ${later} too.`;
+		return `${healthySender.name} ${conjugate('share', healthySender)} the link, and after a failure ${later} too.`;
 	}
 	return `${sender.name} ${conjugate('share', sender)} the link${when}${storageEffect(latencyCase)}.`;
 }
@@ -217,6 +217,7 @@ function spareSentence(trips: AnswerRoundTrips): string | null {
 		: null;
 }
 
+/** The round trip that the platform tolerates beyond its limit in a cluster this small, or `undefined` if that does not apply. */
 const toleranceIn = ({checks}: LatencyCase['judged']): number | undefined =>
 	findCheckFigures(checks, 'ring-latency').toleratedMs;
 

@@ -88,7 +88,7 @@ const SITUATIONS: readonly (readonly [CheckId, LatencySituation])[] = [
 	['spare-links', 'fallback'],
 ];
 
-/** figures-after-failure also judges loss and storage, so it counts only where it is about corosync's round trips. */
+/** Lists the findings that bear on this answer. `figures-after-failure` also judges loss and storage, so it counts only for corosync's round trips. */
 function findingsBehind(judged: AnswerInput): readonly Finding[] {
 	const detours = judged.checks.find(({id}) => id === 'figures-after-failure');
 	const isAboutRing = detours !== undefined && isAboutCorosync(detours);
@@ -108,7 +108,8 @@ function isAboutCorosync(detours: CheckResult): boolean {
 
 const mayMiss = (range: Range | null): boolean => range !== null && mayMissTarget(range);
 
-const misses = (range: Range | null): boolean => range !== null && !isBelowTarget(range.typicalMs);
+const typicallyMisses = (range: Range | null): boolean =>
+	range !== null && !isBelowTarget(range.typicalMs);
 
 /** The ranges under load and after a failure. A yes needs them below the target too. Spare links are looked at separately, and only when idle. */
 const otherRanges = ({loaded, afterFailure}: AnswerRoundTrips) =>
@@ -127,7 +128,7 @@ function belowTargetOf(trips: AnswerRoundTrips): LatencyAnswer['belowTarget'] {
 	}
 	const fallbacks = trips.links.filter(link => link.isFallback).map(({idle}) => idle);
 	const ranges = [trips.idle, ...otherRanges(trips).map(([, range]) => range), ...fallbacks];
-	if (ranges.some(misses)) {
+	if (ranges.some(typicallyMisses)) {
 		return 'no';
 	}
 	return ranges.some(mayMiss) ? 'probably' : 'yes';
@@ -163,13 +164,15 @@ function situationOfFigures(judged: AnswerInput, trips: AnswerRoundTrips): Laten
 	const ranges = otherRanges(trips);
 	const otherwise = hasSlowFallback(trips) ? 'fallback' : 'none';
 	const [situation = sharesWithStorage(judged) ? 'load' : otherwise] =
-		ranges.find(([, range]) => misses(range)) ?? ranges.find(([, range]) => mayMiss(range)) ?? [];
+		ranges.find(([, range]) => typicallyMisses(range)) ??
+		ranges.find(([, range]) => mayMiss(range)) ??
+		[];
 	return situation;
 }
 
 /** Whether a fallback link typically misses the target. One failure brings corosync onto it, so it is an exception to a yes even without a finding. */
 const hasSlowFallback = ({links}: AnswerRoundTrips): boolean =>
-	links.some(({isFallback, idle}) => isFallback && misses(idle));
+	links.some(({isFallback, idle}) => isFallback && typicallyMisses(idle));
 
 /** Whether the answer is a yes, or its only exception is a spare link that meets the limit but not the 2 ms. A slow spare link is better than none. */
 export function isFastButForSpare(judged: Pick<Result, 'answers' | 'checks'>): boolean {

@@ -99,22 +99,23 @@ type QuorumFacts = {
 const lacksLink = (behind: readonly Finding[]): boolean =>
 	behind.some(({id}) => id === LINK_GAP.id);
 
+/** Whether the answer is unknown only because split brain has not been tested. */
 const isOnlyUntested = (state: AnswerState, {behind}: QuorumFacts): boolean =>
 	state === 'unknown' && !behind.some(isOpenFinding) && !lacksLink(behind);
 
 /** The state by the failures and the open questions alone. `decideStateAndMark` makes it worse if a finding blocks. */
 function stateFromFailures(judged: AnswerInput, facts: QuorumFacts): AnswerState {
 	const {lost, splitBrain, behind} = facts;
-	const {length: all} = judged.consequences;
+	const {length: rowCount} = judged.consequences;
 	if (isUnformed(judged)) {
 		return 'no';
 	}
 	const isDenied = denialSentence(judged, facts) !== null;
 	const isUntested = splitBrain === 'not-tested' && !behind.some(isOpenFinding);
-	if (all === 0 || (!isDenied && (findLeadingQuestion(behind) !== undefined || isUntested))) {
+	if (rowCount === 0 || (!isDenied && (findLeadingQuestion(behind) !== undefined || isUntested))) {
 		return 'unknown';
 	}
-	if (lost.length === all) {
+	if (lost.length === rowCount) {
 		return 'no';
 	}
 	return isDenied || lost.length > 0 ? 'partly' : 'yes';

@@ -56,6 +56,7 @@ export const findWorseAnswers = (earlier: Answered, later: Answered) =>
 	listAnswerChanges(earlier, later).flatMap((change): IdentifiedChange<AnswerChange> | [] => {
 		const {question, before, after, markTrend, harmTrend} = change;
 		const id = `answer:${question}`;
+		// The answer has turned to no or to unknown. A no that became unknown does not count.
 		if (['no', 'unknown'].includes(after.state) && !['no', after.state].includes(before.state)) {
 			return {...change, id, status: after.state === 'no' ? 'fail' : 'unknown'};
 		}
@@ -80,7 +81,7 @@ function trendOfCosts(before: readonly number[], after: readonly number[]): numb
 function costsOf(question: 'quorum' | 'guests', judgement: Answered): readonly number[] {
 	const ids = new Set(judgement.answers[question]?.exceptions);
 	const rows = judgement.consequences.filter(({id}) => ids.has(id));
-	// Guests without HA stop with their node wherever a repair puts them.
+	// Guests without HA stop with their node wherever a repair puts them. A cold start, and a row of a result without counts, cost 1.
 	return question === 'quorum'
 		? rows.map(() => 1)
 		: rows.filter(row => !isWithoutHa(row)).map(row => countLostGuests(row, 1) || 1);

@@ -131,6 +131,7 @@ function replicationTime({before, after}: Edit) {
 	);
 	const [old, now] = [replicationJob(before), replicationJob(after)];
 	const fullMs = now?.durationMs ?? Infinity;
+	// A job has `repeat` only if its daily change is known.
 	if (old === null || now?.repeat || fullMs <= everyMs) {
 		return null;
 	}

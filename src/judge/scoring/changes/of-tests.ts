@@ -49,12 +49,12 @@ export function lookUpBaselineStatus(
 	baseline: Result,
 	result: Result,
 ): (expectation: RunExpectation) => string | undefined {
-	const parts = listRunExpectations(baseline);
-	const byId = new Map(parts.map(({id, status}) => [id, status]));
+	const earlier = listRunExpectations(baseline);
+	const byId = new Map(earlier.map(({id, status}) => [id, status]));
 	const keyOf = ({run, moment, key}: RunExpectation, guest = ''): string =>
 		[run, moment, key, guest].join();
 	const byGuest = new Map(
-		parts.map(expectation => [keyOf(expectation, expectation.guest), expectation.status]),
+		earlier.map(expectation => [keyOf(expectation, expectation.guest), expectation.status]),
 	);
 	return expectation => {
 		const old =

@@ -124,9 +124,10 @@ const CAUSES: readonly (readonly [CheckId, Explains])[] = [
 	],
 ];
 
-const isOpen = ({state, unanswered}: FindingDraft): boolean =>
+const isKnownFlaw = ({state, unanswered}: FindingDraft): boolean =>
 	unanswered !== true && (state === 'blocks' || state === 'to-decide');
 
+/** Merges each symptom into the failed check that explains it. A draft that has `explains` is the result of such a merge, and is not merged again. */
 export function withCausesFirst(
 	found: readonly FindingDraft[],
 	results: readonly CheckResult[],
@@ -141,7 +142,7 @@ export function withCausesFirst(
 		const check = failed.get(id);
 		if (check !== undefined) {
 			const symptoms = drafts.filter(
-				draft => isOpen(draft) && draft.explains === undefined && explains(draft, facts),
+				draft => isKnownFlaw(draft) && draft.explains === undefined && explains(draft, facts),
 			);
 			drafts = withCause(drafts, check, symptoms);
 		}
@@ -202,7 +203,7 @@ function withWeakSpot(
 ): readonly FindingDraft[] {
 	const harmful = splitFailureIds(readCheckFigures(check).harmfulFailures);
 	const [target] = drafts
-		.filter(draft => isOpen(draft) && !isOfCheck(draft) && draft.explains === undefined)
+		.filter(draft => isKnownFlaw(draft) && !isOfCheck(draft) && draft.explains === undefined)
 		.filter(({questions}) => questions.includes('quorum'))
 		.filter(({failures}) => failures.slice(0, 1).some(worst => harmful.includes(worst)))
 		.sort(compareFindingSeverity);

@@ -59,6 +59,7 @@ export function deadLabDrafts({network, runs}: CheckInput): readonly FindingDraf
 	];
 }
 
+/** Whether a run ended before its first fault, because a wait timed out. */
 const isStuck = ({status, events}: ScenarioRun): boolean =>
 	status === 'failed' &&
 	events.every(({kind}) => kind !== 'fault') &&

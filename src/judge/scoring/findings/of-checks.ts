@@ -139,7 +139,7 @@ function withFailed(
 	if (target !== undefined) {
 		return drafts.map(draft => (draft === target ? mergeFindings(target, checkDraft) : draft));
 	}
-	// A mandatory check that finds the cause in the design says more than the failures that show it.
+	// A mandatory check that finds the cause in the design says more than the failures that show it. A cluster that does not form explains them all.
 	const explained = drafts.filter(draft =>
 		check.id === 'cluster-forms'
 			? draft.failures.length > 0
@@ -220,7 +220,7 @@ function withUnanswered(
 	const isDecided = drafts.some(isFatal);
 	const waiting = open.filter(
 		check =>
-			(isDecided && !standsAlone(check)) || ((!hasRuns || notUp !== null) && awaitsRun(check)),
+			(isDecided && !keepsOwnFinding(check)) || ((!hasRuns || notUp !== null) && awaitsRun(check)),
 	);
 	const others = [...found, ...open.filter(check => !waiting.includes(check)).map(draftOf)];
 	return waiting.length === 0
@@ -232,7 +232,7 @@ function withUnanswered(
  * Whether an unanswered check keeps its own finding. The question of load on corosync's links stays open whatever else
  * is repaired, and so do an unknown spare link and a round trip that probably misses its limit.
  */
-const standsAlone = ({id, gate, values}: CheckResult): boolean =>
+const keepsOwnFinding = ({id, gate, values}: CheckResult): boolean =>
 	(id === 'ring-under-load' && !gate) ||
 	id === 'spare-links' ||
 	readOutcomeFlags({values}).isLikelyMissed === true;

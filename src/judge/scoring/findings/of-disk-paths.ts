@@ -7,11 +7,12 @@ import {isProxmoxIscsi, tryingMsOf} from '../../../model/network/queries/disk-pa
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 
+/** A disk with `keepsTrying: false` gives a risk to decide. One whose design does not say gives a note, unless Proxmox VE repeats its logins. */
 export function diskPathDrafts(network: Network): readonly FindingDraft[] {
 	return network.workload.sharedDisks.flatMap((disk): readonly FindingDraft[] => {
 		const harm = describeDefaultBehaviour(disk);
-		const returns = disk.keepsTrying ?? isProxmoxIscsi(network, disk);
-		if (harm === null || returns) {
+		const pathsComeBack = disk.keepsTrying ?? isProxmoxIscsi(network, disk);
+		if (harm === null || pathsComeBack) {
 			return [];
 		}
 		const common = {...DRAFT_DEFAULTS, id: `disk-paths-return:${disk.store}`} as const;
@@ -38,6 +39,7 @@ export function diskPathDrafts(network: Network): readonly FindingDraft[] {
 	});
 }
 
+/** Says what Linux does with this disk's paths unless it is told to keep trying, or returns `null` if it keeps trying anyway. */
 function describeDefaultBehaviour(disk: SharedDisk): string | null {
 	const {first, again} = tryingMsOf({...disk, keepsTrying: false});
 	return first === null

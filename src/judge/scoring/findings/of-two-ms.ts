@@ -70,6 +70,7 @@ function withQuestion(
 	network: Network,
 	latency: Latency,
 ): readonly FindingDraft[] {
+	// `latency.settling` is the sentence that asks for the ping, or for the key of the design, that would narrow the range.
 	const asksTheSame = ({remedy, request}: FindingDraft): boolean =>
 		(request?.question ?? remedy) === latency.settling;
 	const asking = drafts.find(asksTheSame);

@@ -175,11 +175,11 @@ function partition(network: Network, run: ScenarioRun): LabObservation {
 		return {lead, clause: 'both sides kept quorum', ms: null};
 	}
 	const overlapMs = longestMsOf(clip(splitBrainSpans(timeline), span));
-	const isBrief = overlapMs >= HARM_MS.outage;
+	const hasOverlap = overlapMs >= HARM_MS.outage;
 	return {
-		lead: isBrief ? 'No lasting split brain' : 'No split brain',
+		lead: hasOverlap ? 'No lasting split brain' : 'No split brain',
 		...sides(faulted),
-		...(isBrief && {caveat: `Both sides had quorum for ${formatDurationMs(overlapMs)}.`}),
+		...(hasOverlap && {caveat: `Both sides had quorum for ${formatDurationMs(overlapMs)}.`}),
 	};
 }
 

@@ -62,6 +62,7 @@ function loadedOf(result: AnswerInput, idle: Range): LoadedRange | null {
 	}
 	const figure = (name: string): number => figureOf(result, 'ring-under-load', name) ?? 0;
 	const ms = Math.max(...['rttMsMax', 'undeclaredRttMsMax', 'p99Ms'].map(figure));
+	// How many times its typical size a queue may have, if that size was guessed.
 	const factorOf = (id: AssumptionId): number =>
 		result.assumed?.some(assumption => assumption.id === id) === true
 			? ASSUMPTIONS[id].range[1] / ASSUMPTIONS[id].typical

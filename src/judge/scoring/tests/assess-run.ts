@@ -1,4 +1,7 @@
-/** Assesses one run as a test: which of its claims hold, whether a busy host makes that unreliable, and any harm that no claim mentions. */
+/**
+ * Assesses one run as a test: which of its claims hold, whether a busy host makes that unreliable, and any harm that no claim mentions. A fill-in
+ * is the simulator's repeat of a lab's run, for the claims that no lab can judge. Both runs list those claims in `test.fromSimulator`.
+ */
 import {counted} from '../../../core/text.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
@@ -65,8 +68,8 @@ const cachedAssessments = memoize((network: Network) =>
 		if (!isTest(run)) {
 			return {run, expectations: [], rows: [], harm: [], unwatched: null};
 		}
-		const seen = unlessQueueIsHidden(network, run, judgeAllowingForBusyHost(network, run));
-		const unmentioned = findUnmentionedHarm(network, run, seen);
+		const claims = unlessQueueIsHidden(network, run, judgeAllowingForBusyHost(network, run));
+		const unmentioned = findUnmentionedHarm(network, run, claims);
 		const judged =
 			run.test?.isByRequirements === true
 				? judgeByRequirements(network, run, unmentioned)
@@ -74,10 +77,12 @@ const cachedAssessments = memoize((network: Network) =>
 		const harm = judged.harm.map(found => ({...found, text: markIfSimulated(run, found.text)}));
 		const doubts = loadDoubts(network, run);
 		const doubt =
-			doubts.find(({affects}) => affects('quorate')) ?? unwatchedStall(network, run, seen);
-		const answers = unlessLoadResets(seen, doubts).filter(claim => isAnsweredByThisRun(run, claim));
+			doubts.find(({affects}) => affects('quorate')) ?? unwatchedStall(network, run, claims);
+		const answers = unlessLoadResets(claims, doubts).filter(claim =>
+			isAnsweredByThisRun(run, claim),
+		);
 		const cannotSeeGuests = isBlindToGuests(network, run);
-		const isFilledIn = run.test?.fromSimulator !== undefined && !isFillIn(run);
+		const hasFillIn = run.test?.fromSimulator !== undefined && !isFillIn(run);
 		const furtherRows = [
 			...[...findBrokenPremises(network, run), ...judged.rows].map(row =>
 				runRow({...row, found: markIfSimulated(run, row.found), place: null}),
@@ -85,7 +90,7 @@ const cachedAssessments = memoize((network: Network) =>
 			...splitBrainRows(network, run, answers),
 			...(run.test?.failsOnHarm === true
 				? harmRow(run, harm, {
-						cannotSeeGuests: cannotSeeGuests && !isFilledIn,
+						cannotSeeGuests: cannotSeeGuests && !hasFillIn,
 						doubt,
 						stall: stallOf(network, run),
 					})
@@ -102,7 +107,7 @@ const cachedAssessments = memoize((network: Network) =>
 			],
 			rows: [...rowsOfThisEngine(run, claimRows(network, run, answers)), ...furtherRows],
 			harm,
-			unwatched: cannotSeeGuests && !isFilledIn ? UNWATCHED : null,
+			unwatched: cannotSeeGuests && !hasFillIn ? UNWATCHED : null,
 		};
 	}),
 );

@@ -128,7 +128,7 @@ const ANSWERED_BY_DESIGN: Readonly<Record<string, readonly CheckId[] | undefined
 /** The mandatory checks that this run fails or leaves open. What else they find belongs to the design's verdict. */
 function gateAnswers(input: Input): readonly RowAnswer[] {
 	const {scenario, test} = input.run;
-	const isFilledIn = test?.fromSimulator !== undefined;
+	const usesBothEngines = test?.fromSimulator !== undefined;
 	const asked: readonly string[] = ANSWERED_BY_DESIGN[scenario] ?? [];
 	return CHECKS.filter(check => check.readsTable !== true && check !== ringLatency)
 		.map(check => resultOf(check, input))
@@ -136,7 +136,7 @@ function gateAnswers(input: Input): readonly RowAnswer[] {
 			({id, evidence, status}) =>
 				evidence !== 'static' || (status === 'fail' && asked.includes(id)),
 		)
-		.filter(result => !(isFilledIn && readOutcomeFlags(result).simulatorOnly === true))
+		.filter(result => !(usesBothEngines && readOutcomeFlags(result).simulatorOnly === true))
 		.flatMap(result => answerIfBlocking(result) ?? []);
 }
 
@@ -169,34 +169,35 @@ const roundTripCheck = (input: CheckInput): CheckResult =>
  */
 function roundTrips(input: Input): RequirementRows {
 	const {network} = input;
-	const limit = roundTripCheck(input);
-	const latency = askedLatency(input, limit);
+	const limitCheck = roundTripCheck(input);
+	const latency = askedLatency(input, limitCheck);
 	if (latency === undefined) {
 		return {rows: demandedRoundTrips(network, input.run), harm: []};
 	}
 	const text = againstTarget(latency);
-	const status = answerIfBlocking(limit)?.status ?? 'pass';
+	const status = answerIfBlocking(limitCheck)?.status ?? 'pass';
 	const row = {
 		key: ROUND_TRIP_KEY,
 		moment: WITHOUT_FAULTS,
 		claim: 'round trips that the design allows',
 		status,
-		found: `${text}. ${limit.reason}${status === 'pass' && limit.status === 'fail' ? ONLY_A_RISK : ''}`,
+		found: `${text}. ${limitCheck.reason}${status === 'pass' && limitCheck.status === 'fail' ? ONLY_A_RISK : ''}`,
 		measured: latency.typicalMs,
 		limit: null,
 	};
 	const symptom = {atMs: 0, about: 'other'} as const;
 	// A round trip that is unknown does not block a design. It gets no tick either, and is named instead.
-	const isOpen = status === 'pass' && limit.status === 'unknown';
+	const isOpen = status === 'pass' && limitCheck.status === 'unknown';
 	const isNamed = status === 'pass' && mayMissTarget(latency);
 	return {rows: isOpen ? [] : [row], harm: isNamed ? [{kind: 'latency', text, symptom}] : []};
 }
 
-function askedLatency(input: Input, limit: CheckResult) {
+function askedLatency(input: Input, limitCheck: CheckResult) {
 	const {network} = input;
-	const isAsked = idlePairs(input).length > 0 || (hasRttGate(network) && limit.status === 'fail');
+	const isAsked =
+		idlePairs(input).length > 0 || (hasRttGate(network) && limitCheck.status === 'fail');
 	return isAsked && network.cluster !== null
-		? latencyOf(network, [limit, resultOf(latencyEffects, input)])
+		? latencyOf(network, [limitCheck, resultOf(latencyEffects, input)])
 		: undefined;
 }
 

@@ -368,6 +368,7 @@ function isMentioned({claims, run}: WatchedRun, subject: string, span: Span): bo
  */
 function isLimited({claims, repairMs, run}: WatchedRun, kind: Claim['kind'], span: Span): boolean {
 	const neededMs = kind === 'without-quorum' ? Math.min(span.toMs, repairMs) : span.fromMs;
+	// Whether the claim had begun to count. With `since`, it counts from the first expectation, which must not be later than the span's start.
 	const isCounted = ({since}: JudgedClaim['expectation'], {startSeq = 0}: Mark): boolean => {
 		const start = run.events.find(
 			({seq, kind: eventKind}) =>

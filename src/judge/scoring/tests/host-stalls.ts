@@ -50,7 +50,7 @@ function withoutStall(event: HistoryEvent): readonly HistoryEvent[] {
 	return [event.kind === 'note' ? {...event, values: {...event.values, stallMs: 0}} : event];
 }
 
-/** The least time by which a claim missed its limit. It is 0 where that is not known, and no delay resets a node or forms a membership. */
+/** The least time by which a claim missed its limit, or 0 if that is not known. It is infinite for resets and memberships, which no short delay causes. */
 function missedByMs({asked, expectation, measured, watchedMs, hasHeld}: JudgedClaim): number {
 	if (asked.kind === 'reset' || asked.kind === 'memberships') {
 		return Infinity;

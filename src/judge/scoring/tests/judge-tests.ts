@@ -131,7 +131,7 @@ function judgeRunOutcome({run, rows}: AssessedRun): TestResult['outcome'] {
 	return has('pass') ? 'passed' : 'skipped';
 }
 
-/** `node3`, `node3, seed 7`; empty where the scenario has one run. */
+/** Names a run: `node3`, `node3, seed 7`, or nothing if the scenario has one run. `turn` is the current target of a run that takes its targets in turn. */
 function labelOf({test, id, scenario}: ScenarioRun, turn: string | null = null): string {
 	const target = test === undefined ? id.slice(scenario.length + 1) : (test.target ?? turn ?? '');
 	const seed = test?.isRepeated === true ? `seed ${test.seed}` : '';

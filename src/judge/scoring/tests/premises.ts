@@ -49,6 +49,7 @@ function findUntriedSplit({cluster}: Network, {test, status}: ScenarioRun): Prem
 /** Finds a step that the cluster refused to carry out. It is not reported if the test says on which node a guest has to run, because that claim shows it. */
 function findIgnoredOrder(network: Network, run: ScenarioRun): Premise | null {
 	const claims = (run.expectations ?? []).flatMap(expectation => expectation.claims);
+	// `at` is `any`, `none` or a list of nodes.
 	if (claims.some(claim => claim.kind === 'service' && typeof claim.at !== 'string')) {
 		return null;
 	}

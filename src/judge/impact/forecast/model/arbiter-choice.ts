@@ -13,18 +13,19 @@ export type VotingPartition = {
 
 /** Writes the servers that cast the device's vote into `casters`. */
 export function castDeviceVote(
-	ballot: VotingRules,
+	rules: VotingRules,
 	{device, parties}: {readonly device: VotingDevice; readonly parties: readonly VotingPartition[]},
 	casters: Bits,
 ): void {
 	clearBits(casters);
 	if (device.algorithm === 'ffsplit') {
-		const winner = betterHalf(ballot, device, parties);
+		const winner = betterHalf(rules, device, parties);
 		if (winner !== undefined) {
 			copyBits(casters, winner.inTouch);
 		}
 		return;
 	}
+	// The algorithm is lms, by which the partition with the most sessions wins.
 	const leaders = largestParties(parties);
 	const [leader] = leaders;
 	if (leaders.length === 1 && leader !== undefined) {

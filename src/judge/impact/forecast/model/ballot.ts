@@ -71,7 +71,7 @@ export function compileVotingRules(
 			twoNode: config.twoNode,
 			floorVotes: healthy.quorumVotes,
 		});
-	const kinds = new Set(cluster.members.map(member => member.votes));
+	const voteCounts = new Set(cluster.members.map(member => member.votes));
 	return {
 		members: bitsOf(
 			words,
@@ -79,7 +79,7 @@ export function compileVotingRules(
 		),
 		memberCount: cluster.members.length,
 		votes,
-		evenVotes: kinds.size === 1 ? (cluster.members[0]?.votes ?? 0) : 0,
+		evenVotes: voteCounts.size === 1 ? (cluster.members[0]?.votes ?? 0) : 0,
 		expectedVotes: healthy.expectedVotes,
 		neededVotes: needed(3),
 		neededByTwoVotes: needed(2),

@@ -41,7 +41,9 @@ export type PartitionJudge = {
 	readonly ballot: VotingRules;
 	/** Buffers that every judgement reuses, so that it allocates nothing. */
 	readonly memory: {
+		/** The running members that are in no island yet. */
 		readonly left: Bits;
+		/** The members to which qnetd has granted the QDevice's vote. */
 		readonly casters: Bits;
 		/** The members of the partitions that have quorum, as of the last judgement. */
 		readonly quorate: Bits;
@@ -128,6 +130,7 @@ function growIsland(
 	for (let member = first; member !== -1; member = nextBit(seen, member + 1)) {
 		const row = reach[member];
 		if (row !== undefined) {
+			// A row need not hold its own member, so that is added before the comparison.
 			setBit(row, member);
 			island.complete &&= includesAllBits(row, members);
 		}

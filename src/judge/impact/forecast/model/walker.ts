@@ -60,6 +60,7 @@ export function createWalker(model: StaticModel): Walker {
 	const steps: CascadeSteps = {
 		fates: () => judgeGuests(workload, walker.look()).machines,
 		stop: machine => {
+			// In `model.damages`, the guest machines follow the elements.
 			walker.push(model.elements.length + machines.indexOf(machine));
 		},
 		undo: walker.pop,
@@ -78,14 +79,14 @@ function withFeedPairs({feedPairs, damages}: StaticModel, walker: Walker): Walke
 		return walker;
 	}
 	const firstPair = damages.length - feedPairs.length;
-	const path: number[] = [];
+	const stack: number[] = [];
 	const pushCounts: number[] = [];
 	return {
 		...walker,
 		push: element => {
-			path.push(element);
+			stack.push(element);
 			const pairs = feedPairs.flatMap(({elements}, index) =>
-				elements.includes(element) && elements.every(feed => path.includes(feed))
+				elements.includes(element) && elements.every(feed => stack.includes(feed))
 					? firstPair + index
 					: [],
 			);
@@ -93,7 +94,7 @@ function withFeedPairs({feedPairs, damages}: StaticModel, walker: Walker): Walke
 			pushCounts.push(1 + pairs.length);
 		},
 		pop: () => {
-			path.pop();
+			stack.pop();
 			for (let left = pushCounts.pop() ?? 0; left > 0; left -= 1) {
 				walker.pop();
 			}
@@ -110,33 +111,34 @@ function unpoweredAt({elements, damages, feedPairs}: StaticModel, element: numbe
 function createPlainWalker(model: StaticModel, workload: WorkloadJudge): Walker {
 	const {nets} = connectionsOf(model);
 	const quorum = createQuorumJudge(model);
-	const path: number[] = [];
-	const earlier: Running[] = [];
+	const stack: number[] = [];
+	const runningBefore: Running[] = [];
 	let running = allRunning(model);
 	const failed: WorkloadCase['failed'] = () => ({
-		removal: removalOfDamage(path.flatMap(element => model.damages[element] ?? [])),
-		unpowered: new Set(path.flatMap(element => unpoweredAt(model, element))),
+		removal: removalOfDamage(stack.flatMap(element => model.damages[element] ?? [])),
+		unpowered: new Set(stack.flatMap(element => unpoweredAt(model, element))),
 	});
 	const workloadCase = (): WorkloadCase => {
-		const verdict = quorum?.verdict(path, running) ?? 0;
+		// Without corosync, the code is that of the outcome `whole`.
+		const verdict = quorum?.verdict(stack, running) ?? 0;
 		const {powered, withMonitor, withGlusterd} = running;
 		const quorate = quorum?.quorate ?? null;
-		const reach = nets.map(net => net(path));
+		const reach = nets.map(net => net(stack));
 		return {verdict, moment: {powered, withMonitor, withGlusterd, quorate, reach}, failed};
 	};
 	const troubles = (): Bits => judgeWorkload(workload, workloadCase());
 	return {
 		push: element => {
 			const damage = model.damages[element] ?? bug(`No element ${element}.`);
-			path.push(element);
-			earlier.push(running);
+			stack.push(element);
+			runningBefore.push(running);
 			running = runningAfter(model, running, damage);
 		},
 		pop: () => {
-			path.pop();
-			running = earlier.pop() ?? running;
+			stack.pop();
+			running = runningBefore.pop() ?? running;
 		},
-		verdict: () => quorum?.verdict(path, running) ?? verdictWithoutVotes(model, troubles()),
+		verdict: () => quorum?.verdict(stack, running) ?? verdictWithoutVotes(model, troubles()),
 		troubles,
 		look: () => {
 			const current = workloadCase();

@@ -126,27 +126,27 @@ export function judgeGuests(judge: WorkloadJudge, workloadCase: WorkloadCase): G
 	if (cache.size >= CACHE_ENTRIES_MAX) {
 		cache.clear();
 	}
-	const lost = (): FailureAftermath => ({
+	const aftermath = (): FailureAftermath => ({
 		...workloadCase.failed(),
 		surviving: toSurvivingState(model, {verdict, moment, users, outdated, troubles}),
 	});
 	const outcome = decodeOutcome(verdict);
 	const dependsOnFencing =
 		fenceAgentOf(network.cluster) !== null && movedGuests(network).length > 0;
-	const fencing = dependsOnFencing ? fencingKey(network, lost()) : '';
+	const fencing = dependsOnFencing ? fencingKey(network, aftermath()) : '';
 	const key =
 		outcome +
 		keyOfBits([moment.powered, moment.quorate ?? moment.powered, ...users]) +
 		fencing +
 		outdated.join();
-	const guests = cache.get(key) ?? toGuestVerdicts(model, fatesAfter(network, lost()));
+	const guests = cache.get(key) ?? toGuestVerdicts(model, fatesAfter(network, aftermath()));
 	cache.set(key, guests);
 	return guests;
 }
 
-function fencingKey(network: Network, lost: FailureAftermath): string {
-	const reset = forecastResetNodes(network, lost);
-	return `${[...reset].join()} ${unfencedNodes(network, lost, reset).join()}`;
+function fencingKey(network: Network, aftermath: FailureAftermath): string {
+	const reset = forecastResetNodes(network, aftermath);
+	return `${[...reset].join()} ${unfencedNodes(network, aftermath, reset).join()}`;
 }
 
 function toGuestVerdicts(
@@ -154,10 +154,13 @@ function toGuestVerdicts(
 	fates: ReadonlyMap<Guest, Fate>,
 ): GuestVerdicts {
 	const {services} = network.workload;
-	const first = subjects.length - services.length;
+	// The guests are the last subjects, in the order of `services`.
+	const firstGuest = subjects.length - services.length;
 	const down = bitsOf(
 		wordsFor(subjects.length),
-		services.flatMap((guest, index) => (isRunningAfter(fates.get(guest)) ? [] : [first + index])),
+		services.flatMap((guest, index) =>
+			isRunningAfter(fates.get(guest)) ? [] : [firstGuest + index],
+		),
 	);
 	const machines = guestMachines(network).flatMap(guest => {
 		const fate = fates.get(guest);
