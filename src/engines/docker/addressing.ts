@@ -26,7 +26,7 @@ export function deviceSteps(
 				...device.ports.filter(isUnplugged).flatMap(nicWithoutCarrier),
 				...serverSteps(network, device, missing),
 				...device.ports
-					.filter(port => isOwn(port) || isUnplugged(port))
+					.filter(port => isCabledOrStacked(port) || isUnplugged(port))
 					.flatMap(port => serverPort(network, device, port)),
 				...loopbackSteps(network, device),
 				...sourceRoutes(network, device),
@@ -40,8 +40,8 @@ export function deviceSteps(
 
 const LOOPBACK_UP = ip('link', 'set', 'lo', 'up');
 
-/** Ports of overlays are made and addressed by the overlay's daemon. */
-const isOwn = (port: Port): boolean => port.cable !== null || port.over !== null;
+/** Whether a port has a cable, or is a bond, bridge or VLAN. That leaves out the ports of overlays, which their daemon makes and addresses. */
+const isCabledOrStacked = (port: Port): boolean => port.cable !== null || port.over !== null;
 
 const isUnplugged = (port: Port): boolean => isNic(port) && port.cable === null;
 
@@ -87,7 +87,9 @@ const FIRST_TABLE = 1000;
 function sourceRoutes(network: Network, server: Server): readonly ToolCall[] {
 	const sharing = portsSharingSubnets(network);
 	return server.ports
-		.filter(port => isOwn(port) && sharing.has(portKey({device: server.id, port: port.name})))
+		.filter(
+			port => isCabledOrStacked(port) && sharing.has(portKey({device: server.id, port: port.name})),
+		)
 		.flatMap(port => port.addresses.map(address => ({port, address})))
 		.flatMap(({port, address}, index) => {
 			const table = String(FIRST_TABLE + index);
@@ -115,7 +117,7 @@ function sourceRoutes(network: Network, server: Server): readonly ToolCall[] {
  */
 function routerCommands(network: Network, router: Router): readonly ToolCall[] {
 	return router.ports
-		.filter(isOwn)
+		.filter(isCabledOrStacked)
 		.flatMap(port => [
 			...port.addresses.map(({address, prefixLength}) =>
 				ip('address', 'replace', `${address}/${prefixLength}`, 'dev', port.name, 'noprefixroute'),

@@ -104,7 +104,7 @@ function devicesIn(containers: readonly ContainerInfo[]): LabInfo['devices'] {
 		.sort((a, b) => (a.device < b.device ? -1 : 1));
 }
 
-/** Podman's list does not have it. */
+/** Returns a listed container's network mode, such as `container:ID`. Podman's list does not have it. */
 const networkModeOf = ({HostConfig: host}: Partial<ContainerInfo>): string | undefined =>
 	host?.NetworkMode;
 
@@ -145,10 +145,10 @@ export async function detachLab(
 const REMOVAL_TRIES = 100;
 
 /**
- * Podman removes no node while a container shares its network. The panel goes last: if this process dies meanwhile, the panel
- * stops the rest and marks the lab as dead.
+ * Returns a container's place in the order of removal. Those that share a node's network go first, because Podman removes no node before them.
+ * The panel goes last: if this process dies meanwhile, the panel stops the rest and marks the lab as dead.
  */
-function turnOf(container: ContainerInfo): number {
+function removalStageOf(container: ContainerInfo): number {
 	if (['attached', 'host'].includes(roleOf(container))) {
 		return 0;
 	}
@@ -172,10 +172,10 @@ export async function removeLab(client: DockerClient, run: string): Promise<numb
 		if (containers.some(({Id: id}) => removed.has(id))) {
 			await setTimeout(100);
 		}
-		const turn = Math.min(...containers.map(turnOf));
+		const stage = Math.min(...containers.map(removalStageOf));
 		await Promise.all(
 			containers
-				.filter(container => turnOf(container) === turn)
+				.filter(container => removalStageOf(container) === stage)
 				.map(({Id: id}) => {
 					const isFirstTry = !removed.has(id);
 					removed.add(id);

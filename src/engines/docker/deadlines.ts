@@ -56,13 +56,13 @@ export function limitRequests(docker: Docker, limits: Limits = LIMITS): CutStrea
 	modem.dial = (request, answer) => {
 		const isPing = request.path.startsWith('/_ping');
 		const abort = new AbortController();
-		let limitMs = 0;
+		let waitedMs = 0;
 		// Counting ticks leaves out the time in which this process did not run, and so could not read an answer.
 		const tickMs = limits.pingMs / TICKS_A_PING;
 		const timer = setInterval(() => {
-			limitMs += tickMs;
-			const isPingOver = isPing && limitMs >= limits.pingMs && limits.isHostBusy?.() !== true;
-			if (isPingOver || limitMs >= limits.answerMs) {
+			waitedMs += tickMs;
+			const isPingOver = isPing && waitedMs >= limits.pingMs && limits.isHostBusy?.() !== true;
+			if (isPingOver || waitedMs >= limits.answerMs) {
 				abort.abort();
 			}
 		}, tickMs);
@@ -71,7 +71,7 @@ export function limitRequests(docker: Docker, limits: Limits = LIMITS): CutStrea
 			if (result instanceof Duplex || result instanceof Readable) {
 				keep(streams, result);
 			}
-			answer(error === null ? null : explained(error, {request, limitMs, abort}), result);
+			answer(error === null ? null : explained(error, {request, limitMs: waitedMs, abort}), result);
 			if (error !== null && request.hijack === true) {
 				// docker-modem leaves such a request open for input, and its connection would keep this process from ending.
 				abort.abort();

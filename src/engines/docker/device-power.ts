@@ -79,7 +79,7 @@ export async function killDevice(lab: Lab, node: LabNode): Promise<void> {
 	}
 }
 
-/** The kernel closes the connections of processes that die, and would tell their peers what a server without power cannot. */
+/** Cuts or restores a server's cables around a kill. Its kernel would otherwise close TCP connections, which a server without power cannot. */
 async function muteCables(lab: Lab, {device}: LabNode, isMute: boolean): Promise<void> {
 	const serverCables = pluggedNetwork(lab.network, lab.active()).cables.filter(
 		({a, b}) => device.kind === 'server' && [a.device, b.device].includes(device.id),
@@ -136,14 +136,14 @@ export async function bootDevice(lab: Lab, node: LabNode): Promise<void> {
 		await setFirewall(lab, id, lab.active());
 	}
 	await forgetNeighbour(lab, node);
-	let waited = false;
+	let hasAwaitedPorts = false;
 	for (const [daemon, start] of [...node.wanted]) {
 		const state = effectiveDaemon({device: id, daemon}, lab.active());
 		if (state === 'killed' || state === 'stopped') {
 			continue;
 		}
-		if (!isOverlay(daemon) && !waited) {
-			waited = true;
+		if (!isOverlay(daemon) && !hasAwaitedPorts) {
+			hasAwaitedPorts = true;
 			await awaitOverlayPorts(lab, node);
 		}
 		await start();
@@ -151,7 +151,7 @@ export async function bootDevice(lab: Lab, node: LabNode): Promise<void> {
 			await freezeLabDaemon(lab, node, daemon);
 		}
 	}
-	if (!waited && node.afterBoot.length > 0) {
+	if (!hasAwaitedPorts && node.afterBoot.length > 0) {
 		await awaitOverlayPorts(lab, node);
 	}
 	for (const start of node.afterBoot) {

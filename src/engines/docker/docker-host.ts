@@ -27,7 +27,7 @@ export async function watchDockerHost(
 	unixMs: () => number = Date.now,
 ): Promise<DockerHost> {
 	let aheadMs = 0;
-	const ask = async (): Promise<PanelMachine> => {
+	const readPanel = async (): Promise<PanelMachine> => {
 		const askedMs = unixMs();
 		const answer = await panel.machine();
 		aheadMs = correctedAheadMs(aheadMs, {
@@ -37,9 +37,9 @@ export async function watchDockerHost(
 		});
 		return answer;
 	};
-	let state = await ask();
+	let state = await readPanel();
 	const refresh = async (): Promise<void> => {
-		state = await ask();
+		state = await readPanel();
 	};
 	const timer = setInterval(() => {
 		// A panel that has gone is reported by whoever needs it.

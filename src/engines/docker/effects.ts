@@ -58,7 +58,7 @@ export async function enact(lab: Lab, change: EffectsChange): Promise<void> {
 	await updateTraffic(lab, change.after);
 }
 
-/** The boot or thaw of a node that does not run looks at the effects again. */
+/** Applies effects on attached containers. A node that is down or frozen is left out, because its boot or thaw applies them. */
 async function enactContainers(
 	lab: Lab,
 	touched: readonly Effect[],
@@ -74,7 +74,7 @@ async function enactContainers(
 	);
 }
 
-/** What people ask of Pacemaker or Ceph. */
+/** Carries out an administrator's command to Pacemaker or Ceph, or takes it back. Other effects are ignored. */
 async function enactRequest(lab: Lab, effect: Effect, active: readonly Effect[]): Promise<void> {
 	if (effect.kind === 'maintenance') {
 		await changeStandby(lab, effect.device, active);

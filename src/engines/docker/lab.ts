@@ -21,6 +21,7 @@ import type {LabTraffic} from './traffic/traffic.types.ts';
 export type Lab = {
 	readonly client: DockerClient;
 	readonly network: Network;
+	/** The kernel features that the design needs and the Docker host lacks. */
 	readonly missing: MissingFeatures;
 	readonly seed: number;
 	readonly journal: LiveJournal;

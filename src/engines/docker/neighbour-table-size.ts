@@ -24,11 +24,11 @@ export const labsInNeighbourTable = (network: Network): number =>
 
 /** A server needs an entry for each address that it talks to, on corosync's links and on the storage networks. */
 function entriesOf(network: Network, family: Family): number {
-	const talks = [
+	const traffics = [
 		...(network.cluster?.rings ?? []).map(({addresses}) => ({froms: addresses, tos: addresses})),
 		...sharedStores(network).flatMap(({traffic}) => traffic),
 	];
-	const entries = talks.flatMap(({froms, tos}) =>
+	const entries = traffics.flatMap(({froms, tos}) =>
 		froms.flatMap(from =>
 			tos
 				.filter(to => to.device !== from.device && `ipv${familyOf(to.address)}` === family)

@@ -17,7 +17,7 @@ const BLOCKS = [
 	...Array.from({length: 256}, (_, index) => `241.${index}.0.0/16`),
 ];
 
-/** Each instrument has one half of the block. */
+/** The users' probes and the bulk flows each have one half of the block. */
 const FIRST_OFFSET = {users: 0, flows: 2 ** 15};
 
 export type SpareAddressUse = keyof typeof FIRST_OFFSET;

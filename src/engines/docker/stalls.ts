@@ -8,6 +8,7 @@ const LOOK_MS = 250;
 /** How long a stall still counts. Storage that was starved at the end of one scenario may still be recovering in the next. */
 const AFTERMATH_MS = 30_000;
 
+/** One sample of the host's state. `atMs` is on the clock of `idleMs`. */
 type Look = Starvation & {readonly atMs: number};
 
 export type Stalls = {

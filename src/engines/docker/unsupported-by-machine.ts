@@ -37,7 +37,7 @@ export function listUnsupportedDriver(
 	return unsupportedByState[devices[device]];
 }
 
-/** The same rules keep the patch panel from the nodes' namespaces, so no lab would start. */
+/** Reports a host that forbids signals within containers. The same rules keep the patch panel from the nodes' namespaces, so no lab would start. */
 export function listUnsupportedSignals({
 	allowsSignals,
 	securityLabel,

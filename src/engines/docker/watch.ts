@@ -100,7 +100,7 @@ function followAttached(
 	}
 }
 
-/** The panel ends the lab when its owner has gone, and can find only the devices by itself. */
+/** Tells the panel the pid of a container that has started, so that it ends with the lab. The panel finds only the devices by itself. */
 async function guardAttached(
 	client: DockerClient,
 	panel: WatchOptions['panel'],

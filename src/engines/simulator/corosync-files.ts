@@ -13,7 +13,7 @@ export function simulatedCorosyncFiles(session: Session): CorosyncFiles {
 		write: (node, config) => {
 			simulatedHostOf(session.world, node).disk.config = config;
 			if (config.qdevice !== null) {
-				needQnetd(session, config.qdevice.device);
+				ensureQnetd(session, config.qdevice.device);
 			}
 			return Promise.resolve();
 		},
@@ -42,7 +42,7 @@ export function simulatedCorosyncFiles(session: Session): CorosyncFiles {
 	};
 }
 
-function needQnetd(session: Session, arbiter: DeviceId): void {
+function ensureQnetd(session: Session, arbiter: DeviceId): void {
 	const host = simulatedHostOf(session.world, arbiter);
 	const start = (): void => {
 		startQnetd(session.world, host);

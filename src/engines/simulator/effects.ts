@@ -42,7 +42,7 @@ function change(world: World, edit: () => void): void {
 	settleFrames(world.queue, world.nowMs);
 	noteReports(world);
 	for (const device of devicesWithPowerEffects(touched)) {
-		moveDevice(world, device, {
+		changeDeviceState(world, device, {
 			from: effectiveDevice(device, before),
 			to: effectiveDevice(device, after),
 		});
@@ -58,6 +58,7 @@ function change(world: World, edit: () => void): void {
 		setPlugs(world.fabric, after);
 	}
 	setLines(world.fabric, after, world.nowMs);
+	// Only `part` and `drop` effects have `servers`.
 	if (touched.some(effect => 'servers' in effect)) {
 		setParted(world.fabric, after);
 	}
@@ -66,10 +67,10 @@ function change(world: World, edit: () => void): void {
 	}
 	noticeLinks(world);
 	for (const target of daemonTargets(touched)) {
-		// What a watchdog has reset starts its daemons itself.
+		// A host that a watchdog has reset is off without any effect saying so. Its boot starts its daemons.
 		const isPowered = world.hosts.get(target.device)?.device.powered === true;
 		if (isPowered && effectiveDevice(target.device, after) === 'running') {
-			moveDaemon(world, target, {
+			changeDaemonState(world, target, {
 				from: effectiveDaemon(target, before),
 				to: effectiveDaemon(target, after),
 			});
@@ -78,12 +79,12 @@ function change(world: World, edit: () => void): void {
 	updateLoad(world);
 }
 
-type Move = {readonly from: RunState; readonly to: RunState};
+type StateChange = {readonly from: RunState; readonly to: RunState};
 
-function moveDevice(world: World, id: DeviceId, {from, to}: Move): void {
+function changeDeviceState(world: World, id: DeviceId, {from, to}: StateChange): void {
 	const host = world.hosts.get(id);
 	if (host === undefined) {
-		moveForwarder(world, id, {from, to});
+		changeForwarderState(world, id, {from, to});
 		return;
 	}
 	if (isUp(from) && !isUp(to)) {
@@ -94,7 +95,7 @@ function moveDevice(world: World, id: DeviceId, {from, to}: Move): void {
 		}
 		return;
 	}
-	// One whose shutdown hung was reset by its watchdog, and is there again.
+	// A host whose shutdown hung may have been reset by its watchdog, and then has power already.
 	if (!isUp(from) && isUp(to) && !host.device.powered) {
 		bootHost(world, host);
 	}
@@ -113,7 +114,7 @@ function howItStops(world: World, id: DeviceId): 'reboot' | 'shutdown' {
 }
 
 /** A switch or a router has power or not; its forwarding is the kernel's and does not freeze. */
-function moveForwarder(world: World, id: DeviceId, {from, to}: Move): void {
+function changeForwarderState(world: World, id: DeviceId, {from, to}: StateChange): void {
 	if (from === to) {
 		return;
 	}
@@ -121,7 +122,11 @@ function moveForwarder(world: World, id: DeviceId, {from, to}: Move): void {
 	world.journal.record({kind: 'device', device: id, state: to});
 }
 
-function moveDaemon(world: World, {device, daemon}: DaemonTarget, {from, to}: Move): void {
+function changeDaemonState(
+	world: World,
+	{device, daemon}: DaemonTarget,
+	{from, to}: StateChange,
+): void {
 	const host = world.hosts.get(device);
 	if (host === undefined) {
 		return;
@@ -150,7 +155,7 @@ function startAgain(world: World, host: Host, daemon: DaemonTarget['daemon']): v
 	}
 }
 
-/** Counts an orderly end that is under way; what is returned counts it off. */
+/** Counts an orderly stop as under way, so that the session waits for it. Returns the function to call when it has finished. */
 export function ending(world: World): () => void {
 	world.endings += 1;
 	return () => {

@@ -8,7 +8,7 @@
 import {bug} from '../../core/errors.ts';
 
 export type EventQueue<Item> = {
-	/** `rank`: after all that comes at the same time without one, whenever that is added, and in the order of the ranks. */
+	/** Among items of the same time, those without a `rank` come first, and then the others by rank. The order of adding breaks ties. */
 	readonly push: (atMs: number, item: Item, rank?: number) => void;
 	/** The number of items that wait. */
 	readonly size: () => number;
@@ -104,7 +104,7 @@ type Heap<Item> = {
 	isTopEmpty: boolean;
 };
 
-/** Gives the place for the item. */
+/** Sifts a new entry up from the end of the heap. Writes its time and order, and returns the index at which the caller puts the item. */
 function placeFromBelow<Item>(heap: Heap<Item>, atMs: number, order: number): number {
 	if (heap.size === heap.times.length) {
 		heap.times = grown(heap.times);
@@ -130,7 +130,7 @@ function placeFromBelow<Item>(heap: Heap<Item>, atMs: number, order: number): nu
 	return index;
 }
 
-/** The same where the top is empty: what is earlier moves up. */
+/** Like `placeFromBelow`, but sifts the entry down from the empty top. */
 function placeFromTop<Item>(heap: Heap<Item>, atMs: number, order: number): number {
 	const {times, orders, items, size} = heap;
 	let hole = 0;
@@ -154,7 +154,7 @@ function placeFromTop<Item>(heap: Heap<Item>, atMs: number, order: number): numb
 	return hole;
 }
 
-/** Nothing new has come for an empty top: the last item takes its way down from there. */
+/** If the top is still empty after a `pop`, sifts the last item down from there. */
 function fillTop<Item>(heap: Heap<Item>): void {
 	if (heap.isTopEmpty) {
 		heap.size -= 1;

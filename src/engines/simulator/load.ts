@@ -26,7 +26,7 @@ const FOLLOW_MS = 100;
 /** TCP finds the size that fits, so a route is tried with the smallest packet that IPv4 guarantees. */
 const SEGMENT = {packetBytes: 576, multicast: false};
 
-type Loaded = {
+type LoadState = {
 	/** The wires with a full queue, as they were without it and as they are with it. */
 	readonly wires: Map<SimulatedWire, {readonly idle: WireState; readonly full: WireState}>;
 	/** The rate of each flow, by its id. */
@@ -36,7 +36,7 @@ type Loaded = {
 	isFollowing: boolean;
 };
 
-const LOADED = new WeakMap<World, Loaded>();
+const LOADED = new WeakMap<World, LoadState>();
 
 const OWN_FLOWS = new WeakMap<World, readonly Flow[]>();
 
@@ -73,7 +73,7 @@ export function updateLoad(world: World): void {
 	emptyQueues(world, loaded);
 	fillQueues(world, loaded, flows);
 	world.fabric.settings += 1;
-	loaded.stamp = stampOf(world);
+	loaded.stamp = fabricVersionOf(world);
 	if (!loaded.isFollowing) {
 		follow(world, loaded);
 	}
@@ -85,13 +85,14 @@ export function flowRateBps(world: World, flow: Flow): number | null {
 	return rateBps === Infinity ? null : Math.round(rateBps);
 }
 
-const stampOf = ({fabric}: World): number => fabric.version + fabric.settings;
+const fabricVersionOf = ({fabric}: World): number => fabric.version + fabric.settings;
 
-function follow(world: World, loaded: Loaded): void {
+/** Checks every `FOLLOW_MS` whether the network has changed, and then updates the load. It stops when no flow is left. */
+function follow(world: World, loaded: LoadState): void {
 	loaded.isFollowing = loaded.ratesBps.size > 0;
 	if (loaded.isFollowing) {
 		after(world, FOLLOW_MS, () => {
-			if (loaded.stamp !== stampOf(world)) {
+			if (loaded.stamp !== fabricVersionOf(world)) {
 				updateMidway(world);
 			}
 			follow(world, loaded);
@@ -99,7 +100,7 @@ function follow(world: World, loaded: Loaded): void {
 	}
 }
 
-function emptyQueues({nowMs}: World, {wires}: Loaded): void {
+function emptyQueues({nowMs}: World, {wires}: LoadState): void {
 	for (const [wire, {idle, full}] of wires) {
 		// A fault may have given the wire other settings meanwhile.
 		if (wire.state === full) {
@@ -113,6 +114,7 @@ function emptyQueues({nowMs}: World, {wires}: Loaded): void {
 type WireChannel = Channel & {
 	readonly wires: SimulatedWire[];
 	readonly queueBytes: number;
+	/** Whether corosync's packets have priority there, so that a full queue does not delay the simulated frames. */
 	readonly isSkipped: boolean;
 };
 
@@ -150,7 +152,7 @@ function channelsOf(world: World): ReadonlyMap<SimulatedWire, readonly WireChann
 	return channels;
 }
 
-function fillQueues(world: World, loaded: Loaded, flows: readonly Flow[]): void {
+function fillQueues(world: World, loaded: LoadState, flows: readonly Flow[]): void {
 	const channels = channelsOf(world);
 	const routed = flows.flatMap(flow =>
 		waysOf(routeOf(world, flow)).map((way, _, all): RoutedFlow<WireChannel> & {flow: Flow} => ({

@@ -3,17 +3,17 @@ import {quantised} from './clock.ts';
 
 /**
  * How fast the simulated machines are. Everything that is neither the network's nor a daemon's own timer stands here.
- * The figures are those of the live lab's containers, so that both engines can be compared; a real server is faster in
- * the ones marked (lab), which matters only below one millisecond of latency.
+ * The figures are those of the live lab's containers, so that both engines can be compared. A real server is faster in
+ * some of them, which matters only below one millisecond of latency.
  */
 export type MachineProfile = {
 	/** Handling a token or another totem message by a process that is awake. */
 	readonly tokenMs: number;
 	readonly messageMs: number;
-	/** A process that waited longer than `awakeMs` takes so much more for the square root of its further wait in ms. */
+	/** A process that has been idle for longer than `awakeMs` needs `wakePerRootMs` × √(idle time − `awakeMs`) more to wake up. */
 	readonly awakeMs: number;
 	readonly wakePerRootMs: number;
-	/** Waking up for a message while a ring forms, and writing its number to disk: averages, no two are the same. */
+	/** The averages of two random times: waking up for a message while a ring forms, and writing the ring's number to disk. */
 	readonly stirMs: number;
 	readonly ringFileMs: number;
 	/** Answering a heartbeat or a probe in a thread of its own. */

@@ -67,6 +67,7 @@ export function startCluster(session: Session, nodes: readonly DeviceId[]): void
 	const {members} = context.cluster;
 	if (members.every(({device}) => corosyncOn(session, device) === undefined)) {
 		const listed = simulatedHostOf(session.world, first).disk.config?.members ?? members;
+		// No corosync runs yet. Starting only a part of the members stands for a cold start after a power cut.
 		session.machines.begin(nodes.length < listed.length ? 'cold' : 'warm');
 	}
 	const arbiter = context.cluster.qdevice?.device;
@@ -91,7 +92,7 @@ export function stopCluster(session: Session, nodes: readonly DeviceId[]): void 
 	settleEndings(session.world);
 }
 
-/** Changes what is in force; returns when orderly ends that it asked for have ended. */
+/** Runs `change`, which applies or heals effects, and waits for the orderly stops that it began. Tunnels and LACP first count as just heard. */
 export function changeNetwork({world, overlays}: Session, change: () => void): void {
 	for (const overlay of overlays) {
 		overlay.hearEverybody();

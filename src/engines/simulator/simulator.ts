@@ -71,21 +71,21 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 		resetsDueMs: () => resetsDueMs(session),
 		lacks: () => Promise.resolve(findUnsupportedInSimulator(options.network, options.captures)),
 		up: () =>
-			soon(() => {
+			asPromise(() => {
 				bringUpSimulation(session);
 			}),
 		startCluster: nodes =>
-			soon(() => {
+			asPromise(() => {
 				startCluster(session, nodes);
 			}),
 		stopCluster: nodes =>
-			soon(() => {
+			asPromise(() => {
 				stopCluster(session, nodes);
 			}),
 		corosyncFiles: simulatedCorosyncFiles(session),
 		nowMs: () => world.nowMs,
 		apply: (id, effects) =>
-			soon(() => {
+			asPromise(() => {
 				if (world.effects.has(id)) {
 					throw new Error(`The fault ${id} is in force already`);
 				}
@@ -94,17 +94,17 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 				});
 			}),
 		heal: id =>
-			soon(() => {
+			asPromise(() => {
 				changeNetwork(session, () => {
 					healEffects(world, id);
 				});
 			}),
-		waitFor: (condition, limitMs) => soon(() => waitFor(world, condition, limitMs)),
+		waitFor: (condition, limitMs) => asPromise(() => waitFor(world, condition, limitMs)),
 		pass: durationMs =>
-			soon(() => {
+			asPromise(() => {
 				passSimulatedTime(world, durationMs);
 			}),
-		probe: probe => soon(() => runSimulatedProbe(contextOf(session), probe)),
+		probe: probe => asPromise(() => runSimulatedProbe(contextOf(session), probe)),
 		limitJoins: count => {
 			world.pace.joinsMax = count;
 		},
@@ -119,7 +119,7 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 }
 
 /** Nothing here waits for anything, but callers of an engine expect promises, also of errors. */
-async function soon<Result>(work: () => Result): Promise<Result> {
+async function asPromise<Result>(work: () => Result): Promise<Result> {
 	await Promise.resolve();
 	return work();
 }

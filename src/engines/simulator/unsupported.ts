@@ -15,7 +15,7 @@ export function findUnsupportedInSimulator(
 		...serverQuorum(network),
 		...foreignManager(network),
 		...listUnsupportedWorkload(network),
-		...packets(captures),
+		...unsupportedCaptures(captures),
 	];
 }
 
@@ -23,7 +23,7 @@ export function findUnsupportedInSimulator(
 export const isSimulated = (network: Network): boolean =>
 	findUnsupportedInSimulator(network).every(({isPartial}) => isPartial === true);
 
-function packets(captures: readonly CableId[]): readonly Lack[] {
+function unsupportedCaptures(captures: readonly CableId[]): readonly Lack[] {
 	if (captures.length === 0) {
 		return [];
 	}

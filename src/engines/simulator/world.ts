@@ -39,11 +39,11 @@ export type World = {
 	connections: number;
 	/** Orderly ends that are under way. */
 	endings: number;
-	/** Ranks given so far to what comes last at its time, in the order in which it came first. */
+	/** The next free rank of the event queue. Disk initiators take theirs from here, to order timers that are due together (disk-writer.ts). */
 	ranks: number;
 	/** Events worked off so far, for benchmarks. */
 	eventCount: number;
-	/** Since when the events are counted that time has to keep up with. */
+	/** The counters that stop a simulation whose events multiply faster than its time advances. */
 	readonly pace: Pace;
 
 	/** Daemons that look at the links of their NICs; called when cables or power have changed. */
@@ -81,7 +81,7 @@ export function createWorld({network, seed, profile, ...make}: WorldOptions): Wo
 		pace: createPace(network),
 		linkWatchers: new Set(),
 	};
-	// Both look at the rest of the world only when something happens in it.
+	// The casts are safe, because neither reads `router` or `switching` while it is being created.
 	return Object.assign(world, {
 		router: make.makeRouter(world as World),
 		switching: make.makeSwitching(world as World),

@@ -160,7 +160,7 @@ async function connect(lab: Lab, {node, attached}: OnNode): Promise<Adopted> {
 	};
 }
 
-/** The wait for the port would otherwise take the first container's answer for the second one's. */
+/** Throws if another container of the node has this port. The wait for the port would take that one's answer for the new one's. */
 async function requireFree(node: LabNode, name: string, port: number): Promise<void> {
 	for (const {container, request, held} of node.attached) {
 		const hasPort = request.ports.some(exposed => exposed.port === port);

@@ -48,7 +48,7 @@ export function recordLife(
 		const exitCode = exitCodeIn(attributes);
 		const isOutOfMemory = exitCode === KILLED && life.omens.has('memory');
 		const state = stateAfterExit(life, exitCode);
-		// One that shares another's processes may end before its own turn.
+		// While the node goes down, any exit is expected: a container that shares another's processes may end before the lab stops it.
 		life.state = ending ? 'halted' : state;
 		const exit = {exitCode, ...(isOutOfMemory && {isOutOfMemory})};
 		journal.record({...common, state: life.state, ...exit}, atMs);
@@ -61,11 +61,12 @@ export function recordLife(
 	} else if (action === 'oom') {
 		life.omens.add('memory');
 	} else if (!RELOAD_SIGNALS.includes(attributes['signal'] ?? '')) {
+		// The only action left is `kill`, which Docker reports for any signal (see the filter in watch.ts).
 		life.omens.add('signal');
 	}
 }
 
-/** Podman has the second name. */
+/** Reads an event's exit code, which Podman calls `containerExitCode`. It is −1 if there is none. */
 const exitCodeIn = (attributes: DockerContainerEvent['attributes']): number =>
 	Number(attributes['exitCode'] ?? attributes['containerExitCode'] ?? -1);
 

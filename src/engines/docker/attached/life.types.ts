@@ -14,8 +14,9 @@ export type Life = {
 	mayFinish: boolean;
 	/** The lab is removing it. */
 	isOver: boolean;
-	/** What Docker has reported since the last start. */
+	/** Whether Docker has reported a signal to end, or a lack of memory, since the last start. They explain the next exit. */
 	readonly omens: Set<'signal' | 'memory'>;
+	/** The state that was last recorded in the history, or `null` before the first start. */
 	state: LifeState | null;
 	/** The last result of its health check since the last start. */
 	isHealthy: boolean | null;

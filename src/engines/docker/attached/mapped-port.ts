@@ -22,7 +22,7 @@ type Mapping = {
 	readonly hostPort: number;
 };
 
-/** Nobody on another machine can reach the lab. */
+/** Mapped ports listen only here, so that no other machine can reach the lab. */
 export const MAPPED_HOST = '127.0.0.1';
 
 const THAW_RECHECK_MS = 100;
@@ -90,6 +90,7 @@ function relayPool(node: LabNode, words: readonly string[]): (socket: Socket) =>
 		await offer(idle.pop() ?? (await startRelay(node.container, words)));
 	};
 	return socket => {
+		// The node is off.
 		if (node.pid === null) {
 			socket.destroy();
 			return;

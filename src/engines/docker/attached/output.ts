@@ -11,7 +11,7 @@ export type FollowedOutput = {
 	/** Standard output and error as text. It ends when the container is removed, or at `close`. */
 	readonly text: Readable;
 	readonly close: () => void;
-	/** Resolves when all is read up to the container's last exit. It does not while the container runs. */
+	/** Resolves when all output is read up to the container's last exit. While the container runs, it stays pending. */
 	readonly untilRead: () => Promise<void>;
 };
 

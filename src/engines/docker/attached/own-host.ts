@@ -12,7 +12,7 @@ import type {Lab, LabNode, OwnHost} from '../lab.ts';
 import {LABEL, labelsFor} from '../labels.ts';
 import {startIn} from './exec-in.ts';
 
-/** Podman does not look for a container's network at its first process. */
+/** Whether the daemon is Docker. This fails with Podman, which does not take a container's network from its first process. */
 export async function canGiveOwnHost(client: DockerClient): Promise<boolean> {
 	const {Components: parts} = (await client.version()) as {Components?: readonly {Name: string}[]};
 	return parts?.some(({Name: name}) => name.includes('Podman')) !== true;
@@ -24,7 +24,7 @@ const WRITE_HOSTS = 'test /proc/self/ns/net -ef /proc/1/ns/net && printf %s "$1"
 const JOIN_TRIES = 100;
 const RETRY_MS = 50;
 
-/** It is one of the node's processes, and so ends when the node does. */
+/** Creates the small container, without starting it. It shares the node's process namespace, and so ends when the node does. */
 export async function createOwnHost(
 	{client}: Lab,
 	node: LabNode,

@@ -24,7 +24,7 @@ export async function moveAttached(lab: Lab, node: LabNode, to: RunState): Promi
 async function move(attached: AttachedContainer, to: RunState): Promise<void> {
 	const {container, life} = attached;
 	if (attached.held === 'paused' && to !== 'frozen') {
-		await ifItIs('paused', container, setContainerPaused(container, false));
+		await awaitIfInState('paused', container, setContainerPaused(container, false));
 		attached.held = null;
 	}
 	if (attached.held === 'down' && to === 'running') {
@@ -37,7 +37,11 @@ async function move(attached: AttachedContainer, to: RunState): Promise<void> {
 		return;
 	}
 	if (to === 'frozen') {
-		attached.held = (await ifItIs('running', container, setContainerPaused(container, true)))
+		attached.held = (await awaitIfInState(
+			'running',
+			container,
+			setContainerPaused(container, true),
+		))
 			? 'paused'
 			: null;
 	} else {
@@ -49,7 +53,9 @@ async function halt(attached: AttachedContainer, how: 'kill' | 'stop'): Promise<
 	const {container, life} = attached;
 	life.asked.push(how);
 	life.haltCount += 1;
-	if (await ifItIs('running', container, how === 'kill' ? container.kill() : container.stop())) {
+	if (
+		await awaitIfInState('running', container, how === 'kill' ? container.kill() : container.stop())
+	) {
 		attached.held = 'down';
 	} else {
 		life.asked.pop();
@@ -60,7 +66,7 @@ async function halt(attached: AttachedContainer, how: 'kill' | 'stop'): Promise<
  * Awaits a request that needs the container in one state, and returns whether it was in it. The state is asked only after a
  * refusal, whose HTTP status differs between requests and versions of Docker.
  */
-async function ifItIs(
+async function awaitIfInState(
 	needed: 'running' | 'paused',
 	container: Container,
 	request: Promise<unknown>,

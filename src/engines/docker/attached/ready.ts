@@ -16,6 +16,7 @@ export const allAttached = ({nodes}: Lab): readonly OnNode[] =>
 
 const HEALTH_RECHECK_MS = 200;
 const HEALTH_CHARACTERS_SHOWN = 300;
+/** After one container has failed, the others get this long to show whether they fail too. */
 const OTHERS_MS = 3000;
 const LOG_LINES_SHOWN = 10;
 
@@ -56,7 +57,7 @@ export async function awaitServices(all: readonly OnNode[]): Promise<void> {
 	}
 }
 
-/** A job that has ended with 0 counts as ready. */
+/** Waits for a container, and returns why it does not serve, or `null` if it does. A job that has ended with 0 counts as ready. */
 async function whyNotServing({
 	container,
 	held,
@@ -87,6 +88,7 @@ async function whyNotServing({
 const RESTARTS = {lookMs: 1000, looksMax: 15};
 
 async function untilRestarted(container: Container): Promise<void> {
+	/** The restart count at the last look, or −1 if a restart was under way. The wait ends when the count has stayed the same. */
 	let seen = 0;
 	for (let looks = 0; looks < RESTARTS.looksMax; looks += 1) {
 		const info = await container.inspect().catch(() => null);

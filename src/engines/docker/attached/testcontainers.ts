@@ -60,6 +60,7 @@ const placements = new AsyncLocalStorage<AttachedPlacement>();
 /** This flag is set while Testcontainers starts, or waits for, an attached container. */
 const isAttached = new AsyncLocalStorage<true>();
 
+/** The objects of Testcontainers that have been patched already. */
 const prepared = new WeakSet<object>();
 
 export function startOnNode<Started>(

@@ -13,6 +13,7 @@ export type Recipe = {
 export function imagesIn({dockerfile, args, contexts}: Recipe): readonly string[] {
 	const text = dockerfile.replaceAll(/^\s*#.*$/gm, '').replaceAll(/\\\s*\n/g, ' ');
 	const values = new Map<string, string>();
+	/** Removes quotes, and fills in `$NAME`, `${NAME}` and `${NAME:-default}`. */
 	const filled = (word: string): string =>
 		word.replaceAll(/["']/g, '').replaceAll(/\$\w+|\$\{[^}]*\}/g, variable => {
 			const [, name = '', otherwise] =
@@ -49,6 +50,7 @@ export function imagesIn({dockerfile, args, contexts}: Recipe): readonly string[
 	);
 }
 
+/** Captures `build` in `--from=build` and in `--mount=type=bind,from=build,target=/src`. */
 const FROM_FLAG = /^--(?:mount=(?:\S*,)?)?from=([^,]+)/i;
 
 const isStage = (name: string, stages: ReadonlySet<string>): boolean =>

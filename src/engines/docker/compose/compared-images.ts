@@ -117,13 +117,13 @@ export async function sharedWithChange(
 	if (base !== undefined) {
 		return `both sides build on the image ${base}`;
 	}
-	const now = Object.values(after.services);
+	const changedServices = Object.values(after.services);
 	for (const [name, service] of running) {
 		const [, builder = service] = builderOf(running, service) ?? [];
 		const why =
-			sharedImage(builder, now, text) ??
-			(await sharedBase(builder, now, {earlierText: text, docker})) ??
-			(await sharedMount(service, now));
+			sharedImage(builder, changedServices, text) ??
+			(await sharedBase(builder, changedServices, {earlierText: text, docker})) ??
+			(await sharedMount(service, changedServices));
 		if (why !== null) {
 			return `the service "${name}" ${why}`;
 		}
@@ -131,7 +131,7 @@ export async function sharedWithChange(
 	return null;
 }
 
-/** A tag says nothing about what is behind it: the pipeline may just have built, pushed or pulled it. */
+/** Says which image or build source both sides share, or returns `null`. Equal tags count, since the pipeline may just have made that image. */
 function sharedImage(
 	service: Service,
 	changed: readonly Service[],
@@ -165,7 +165,7 @@ function isPinned(image: string, earlierText: string): boolean {
 	return digest !== undefined && earlierText.includes(digest);
 }
 
-/** Both builds get the same image for a `FROM`, and it may hold the change. */
+/** Says which base image both sides build on, if it may hold the change. Otherwise it returns `null`. */
 async function sharedBase(
 	service: Service,
 	changed: readonly Service[],
@@ -189,7 +189,7 @@ async function sharedBase(
 	return null;
 }
 
-/** What the pipeline has compiled is missing in the earlier checkout, and the earlier service would fail for that alone. */
+/** Says which bind mount is shared or missing, or returns `null`. The earlier checkout lacks what the pipeline has compiled, and would fail for that. */
 async function sharedMount(service: Service, changed: readonly Service[]): Promise<string | null> {
 	const sourcesOf = ({volumes}: Service): readonly string[] =>
 		volumes.flatMap(({type, source}) => (type === 'bind' ? (source ?? []) : []));

@@ -37,6 +37,7 @@ export async function findComposeFiles({
 
 async function filesByVariable(folder: string): Promise<ComposeFiles['files'] | null> {
 	const dotEnv = await readInput(join(folder, '.env'), 'file of variables').catch(() => '');
+	// The environment wins over a line of `.env`, such as `export COMPOSE_FILE="a.yaml:b.yaml" # comment`.
 	const variable = (name: string): string | undefined =>
 		process.env[name] ??
 		new RegExp(String.raw`^\s*(?:export\s+)?${name}\s*=\s*(["']?)(.*?)\1\s*(?:\s#.*)?$`, 'm').exec(

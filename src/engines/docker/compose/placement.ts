@@ -48,7 +48,7 @@ export async function writtenServices(files: readonly string[]): Promise<Service
 			return null;
 		}
 		for (const [name, service] of Object.entries(written?.services ?? {})) {
-			// What it extends may have a profile.
+			// A service with `extends` counts as having a profile, because it may inherit one. It then needs no node.
 			services.set(name, {profiles: service['extends'], ...services.get(name), ...service});
 		}
 	}

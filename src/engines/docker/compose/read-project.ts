@@ -19,6 +19,7 @@ const byName = <Value extends z.ZodType>(value: Value) =>
 		z.record(z.string(), value.nullable()),
 	);
 
+/** Also reads Compose 1's short form `source:target:mode`, and keeps that text in `short`, so that the mount can be written back as it was. */
 const mountSchema = z.preprocess(
 	given => {
 		if (typeof given !== 'string') {
@@ -39,6 +40,7 @@ const mountSchema = z.preprocess(
 	}),
 );
 
+/** Of a short form such as `127.0.0.1:8080:80/udp`, it keeps the container's port and the protocol. */
 const portSchema = z.preprocess(
 	given => {
 		const [, target, protocol] =

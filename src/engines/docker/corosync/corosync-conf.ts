@@ -50,13 +50,13 @@ export function formatCorosyncConf(cluster: Cluster, place: 'lab' | 'server' = '
 const encrypts = ({secauth, transport, corosyncVersion}: Cluster, isLab: boolean): boolean =>
 	secauth && (transport === 'knet' || (corosyncVersion === 2 && !isLab));
 
-/** The lab's corosync is newer than 3.1.6; older ones never held the token while somebody missed a message. */
+/** Makes the lab's newer corosync act like corosync 2, which never held the token while a member missed a message. That changed with 3.1.6. */
 const retransmitEntries = (cluster: Cluster, isLab: boolean): readonly Entry[] =>
 	isLab && cluster.corosyncVersion === 2 ? [['cancel_token_hold_on_retransmit', 'yes']] : [];
 
 function totemSection(cluster: Cluster, isLab: boolean): Section {
 	const {totem, configVersion, members, rings, corosyncVersion, linkMode} = cluster;
-	// Left out, it follows the token when a node is added.
+	// A server's file leaves a default `consensus` out, so that it follows the token when a node is added.
 	const hasConsensus =
 		isLab ||
 		totem.consensusMs !== totemSettings({...totem, consensusMs: null}, members.length).consensusMs;

@@ -47,6 +47,10 @@ async function runTool(node: LabNode, words: readonly string[]): Promise<string>
 	return (await execute(node.container, ['timeout', '-s', 'KILL', TOOL_SECONDS, ...words])).stdout;
 }
 
+/**
+ * `keys` has lines of corosync-cmapctl, such as `totem.config_version (u64) = 3`. `nodeStatus` is from `corosync-cfgtool -n`, with a
+ * `nodeid: 2` line for each peer and a `LINK: 0 … connected` line for each link that is up. Returns `null` if corosync did not answer.
+ */
 function parseRunningConfig(keys: string, nodeStatus: string): RunningConfig | null {
 	const values = new Map(
 		[...keys.matchAll(/^(\S+) \(\w+\) = (\d+)$/gm)].map(([, key, value]) => [key, Number(value)]),

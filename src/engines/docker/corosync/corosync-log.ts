@@ -20,6 +20,7 @@ type State = {
 	members: readonly number[];
 	quorate: boolean;
 	ready: boolean;
+	/** The first link whose address a reload would change, kept until the line with the refusal comes. */
 	movedLink?: string | undefined;
 };
 

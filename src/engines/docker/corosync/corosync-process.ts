@@ -96,12 +96,12 @@ export async function startLabCluster(lab: Lab, devices: readonly DeviceId[]): P
 	const nodes = [...new Set([...newArbiter(lab), ...devices])].map(device =>
 		labNodeOf(lab, device),
 	);
-	const placeOn = (daemon: DaemonName): readonly LabNode[] =>
+	const nodesWith = (daemon: DaemonName): readonly LabNode[] =>
 		nodes.filter(node => labClusterDaemons(lab.network, node.device.id).includes(daemon));
 	const running = devices.filter(device => canRun(labNodeOf(lab, device)));
 	await beginHandshakes(lab, running);
 	for (const daemon of CLUSTER_DAEMONS) {
-		const starts = await inParallel(placeOn(daemon), CONTAINERS_AT_ONCE, async node => {
+		const starts = await inParallel(nodesWith(daemon), CONTAINERS_AT_ONCE, async node => {
 			node.wanted.set(daemon, async () => {
 				(await prepareClusterDaemon(lab, node, {daemon}))();
 			});
@@ -148,6 +148,7 @@ export async function stopLabCluster(lab: Lab, devices: readonly DeviceId[]): Pr
 	});
 }
 
+/** With `afresh`, the daemon starts without the state that an earlier run has saved. */
 type ClusterStart = {readonly daemon: DaemonName; readonly afresh?: boolean};
 
 async function prepareClusterDaemon(
@@ -183,7 +184,7 @@ async function prepareClusterDaemon(
 async function prepareCorosync(lab: Lab, node: LabNode, afresh: boolean): Promise<() => void> {
 	const {journal, network} = lab;
 	const read = corosyncLogReader(node.device.id);
-	let again = afresh ? await prepareCorosync(lab, node, false) : NOTHING;
+	let retry = afresh ? await prepareCorosync(lab, node, false) : NOTHING;
 	return prepareDaemon(lab, node, {
 		daemon: 'corosync',
 		command: startCorosync(lab, afresh),
@@ -193,7 +194,7 @@ async function prepareCorosync(lab: Lab, node: LabNode, afresh: boolean): Promis
 					happening.kind === 'membership' &&
 					happening.members.length === (node.config ?? network.cluster)?.members.length
 				) {
-					again = NOTHING;
+					retry = NOTHING;
 				}
 				if (happening.kind === 'note' && happening.topic === 'scheduler-stall') {
 					// A daemon that was frozen on purpose reports that on waking, which says nothing about the host.
@@ -206,10 +207,10 @@ async function prepareCorosync(lab: Lab, node: LabNode, afresh: boolean): Promis
 			}
 		},
 		isExcused: () => isDesignsDoing(lab, node),
-		isRetried: exitCode => exitCode === ABORTED && again !== NOTHING,
+		isRetried: exitCode => exitCode === ABORTED && retry !== NOTHING,
 		onExit: exitCode => {
 			if (exitCode === ABORTED) {
-				again();
+				retry();
 			}
 		},
 	});

@@ -10,7 +10,7 @@ const listensAs = (service: string): Words => ['grep', '-q', `@${service}`, '/pr
 
 const QNETD_PORT = 5403;
 
-const QUESTIONS: Readonly<Partial<Record<DaemonName, Words>>> = {
+const READINESS_CHECKS: Readonly<Partial<Record<DaemonName, Words>>> = {
 	corosync: listensAs('cmap'),
 	'corosync-qnetd': ['sh', '-c', `ss -Hltn sport = :${QNETD_PORT} | grep -q .`],
 	'corosync-qdevice': ['test', '-S', '/run/corosync-qdevice/corosync-qdevice.sock'],
@@ -19,25 +19,26 @@ const QUESTIONS: Readonly<Partial<Record<DaemonName, Words>>> = {
 
 const served = new WeakMap<LabNode, Set<DaemonName>>();
 
-/** Later starts, and starts under a fault, belong to the scenario. They are neither awaited nor slowed down. */
+/** Waits until a node's cluster daemons serve, once for each. Later starts, and those under a fault or a changed file, belong to the scenario. */
 export async function awaitFirstServing(lab: Lab, node: LabNode): Promise<void> {
 	const known = served.get(node) ?? new Set();
 	served.set(node, known);
 	for (const name of node.wanted.keys()) {
-		const question = QUESTIONS[name];
-		const isAsked = lab.active().length === 0 && node.config === undefined && node.pid !== null;
-		if (question !== undefined && isAsked && !known.has(name)) {
+		const question = READINESS_CHECKS[name];
+		const isUndisturbed =
+			lab.active().length === 0 && node.config === undefined && node.pid !== null;
+		if (question !== undefined && isUndisturbed && !known.has(name)) {
 			known.add(name);
 			await awaitServing(lab, node, {name, question});
 		}
 	}
 }
 
-/** corosync may refuse a file that a scenario wrote, and cannot bind to the address of a tunnel that the design keeps from connecting. */
+/** Whether corosync may fail without the lab being broken: a scenario has written its file, or a tunnel that it may bind to is not up. */
 export const isDesignsDoing = (lab: Lab, node: LabNode): boolean =>
 	node.config !== undefined || !areTunnelsUp(lab.network, lab.journal.history());
 
-/** corosync's clients end with it, which matters only if corosync's own exit does. */
+/** Whether a client of corosync, such as Pacemaker, may end without the lab being broken. It ends with corosync, whose exit is judged itself. */
 export const isClientExcused = (lab: Lab, node: LabNode): boolean =>
 	isDesignsDoing(lab, node) ||
 	lab.journal

@@ -7,7 +7,7 @@ import type {Cable, Network, Port, Switch} from '../../../model/network/network.
 import {isAggregated} from '../../../model/network/queries/mlag.ts';
 
 type Aggregate = {
-	/** Of the bond in the switch. */
+	/** The name of the bond's interface in the switch, such as `lag1`. */
 	readonly name: string;
 	readonly ports: readonly Port[];
 	readonly mode: BondMode;
@@ -47,7 +47,7 @@ function aggregatesOf(network: Network, aSwitch: Switch): readonly Aggregate[] {
 				[a, b].some(({device, port}) => device === id && over.ports.includes(port)),
 			);
 			const ports = portsAt(aSwitch, cables);
-			// Of an aggregate between two switches each has a bond of its own.
+			// Between two switches, both ends declare a bond. The other switch's is left out, so that the ports are not bonded twice.
 			return id !== aSwitch.id && ports.some(({name}) => bonded.has(name)) ? [] : [{over, ports}];
 		}),
 	);

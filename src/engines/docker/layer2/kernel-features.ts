@@ -41,7 +41,7 @@ export function listUnsupportedByKernel(
 	return [...needs]
 		.filter(([feature]) => missing.has(feature))
 		.map(([feature, who]): Lack => {
-			const {what, remedy} = questionOf(feature);
+			const {what, remedy} = kernelPartOf(feature);
 			return feature in LAYER_2
 				? {
 						what: `the kernel’s ${what} (such as ${who})`,
@@ -57,12 +57,12 @@ export function listUnsupportedByKernel(
 		});
 }
 
-function questionOf(feature: KernelFeature): KernelPart {
+function kernelPartOf(feature: KernelFeature): KernelPart {
 	const tunnel = OVERLAYS.find(({kind}) => kind === feature);
 	return tunnel?.kernel ?? LAYER_2[feature as Layer2Feature];
 }
 
-/** The container prints each feature that the kernel has. */
+/** Returns those of the features that the kernel lacks. A one-off container tries each, and prints those that work. */
 export async function missingFeatures(
 	client: DockerClient,
 	image: string,
@@ -80,7 +80,7 @@ export function questionsSpec(image: string, features: readonly KernelFeature[])
 		// The VLAN test needs a parent device, and the loopback device cannot be one.
 		'ip link add rp0 type bridge',
 		...features.map(feature => {
-			const {command, program} = questionOf(feature);
+			const {command, program} = kernelPartOf(feature);
 			const instead = program === undefined ? '' : ` || command -v ${program.name}`;
 			return `if ${command}${instead}; then echo ${feature}; fi`;
 		}),

@@ -41,11 +41,12 @@ export function linuxBridge(
 	ports: readonly BridgedPort[],
 	missing: MissingFeatures,
 ): readonly ToolCall[] {
-	const filtersItself = !missing.has('vlan-filtering');
+	const kernelFilters = !missing.has('vlan-filtering');
 	const takenTags = (port: BridgedPort): readonly number[] =>
 		missing.has('vlans') ? (port.tagsBeside ?? []) : [];
+	/** Returns the VLANs of a port's user-space filter, or `null` if the port needs no filter. */
 	const filterOf = (port: BridgedPort): PortVlans | null => {
-		const vlans = (filtersItself ? null : port.vlans) ?? EVERY_FRAME;
+		const vlans = (kernelFilters ? null : port.vlans) ?? EVERY_FRAME;
 		const passesAll = vlans.isBridgesOwn === true && vlans.tagged === 'all';
 		return passesAll && takenTags(port).length === 0 ? null : vlans;
 	};
@@ -59,7 +60,7 @@ export function linuxBridge(
 			ports.map(port => ({
 				...port,
 				name: filterOf(port) === null ? port.name : filterName(port),
-				vlans: filtersItself ? port.vlans : null,
+				vlans: kernelFilters ? port.vlans : null,
 			})),
 		),
 	];

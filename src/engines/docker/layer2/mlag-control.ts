@@ -10,7 +10,7 @@ import {mlagFlows, type GroupState} from './mlag-flows.ts';
 import {mlagGroups, type LabMlagMember, type MemberPort} from './mlag-groups.ts';
 import {SWITCH_BRIDGE} from './switch-steps.ts';
 
-/** Nothing is learnt from a peer link, so an address that has moved behind it has to be forgotten. */
+/** Replaces the switch's flows with the arguments. It also flushes the MAC table, which never learns that an address has moved behind a peer link. */
 const INSTALL = `printf '%s\\n' "$@" | ovs-ofctl --timeout=30 replace-flows ${SWITCH_BRIDGE} - && ovs-appctl --timeout=30 fdb/flush`;
 
 type Updates = {last: Promise<void>; isQueued: boolean};
@@ -34,7 +34,7 @@ export function updateMlag(lab: Lab): Promise<void> {
 	return updates.last;
 }
 
-/** It fails while a switch boots or is replugged; whoever does that updates again afterwards, and gets the error. */
+/** Updates the flows and ignores errors. They occur while a switch boots or is replugged, and the code that does that updates again afterwards. */
 export function onPortChange(lab: Lab): void {
 	updateMlag(lab).catch(() => undefined);
 }

@@ -27,6 +27,7 @@ export function mlagFlows(
 	const {reached, links} = peerTree(member, state);
 	const hasLink = ({ports}: LabMlagMember, shared: number): boolean =>
 		ports.some(port => port.shared === shared && state.up.has(port));
+	/** Whether this member sends a frame out of `port` that entered the group at `origin`. Of those with a link in an aggregate, the first does. */
 	const delivers = (origin: LabMlagMember, port: MemberPort): boolean => {
 		const {shared, isPeerLink} = port;
 		return shared === null
@@ -86,6 +87,7 @@ function peerTree(
 		owner.ports.filter(port => port.isPeerLink && up.has(port)).map(port => ({owner, port})),
 	);
 	const links = new Set<MemberPort>();
+	/** The connected component of each member, by rank. A peer link is used only if it joins two components. */
 	let parts = members.map(({rank}) => rank);
 	for (const {owner, port} of ends) {
 		const far = ends.find(

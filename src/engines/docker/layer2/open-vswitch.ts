@@ -32,9 +32,13 @@ export function ovsBridge(bridge: OvsBridge): readonly ToolCall[] {
 		ovs('set', 'bridge', name, 'datapath_type=netdev', `other-config:hwaddr=${quoted(mac)}`),
 		ovs('set', 'interface', name, `mtu_request=${mtuBytes}`),
 		...(igmpSnooping ? [snooping(name)] : []),
-		...treeOf(bridge),
+		...spanningTreeSteps(bridge),
 		...internal.flatMap(port => internalPort(name, port)),
-		...ports.flatMap(port => [...cablePort(name, port), ...placeOf(port), ...costOf(bridge, port)]),
+		...ports.flatMap(port => [
+			...cablePort(name, port),
+			...vlanSteps(port),
+			...costSteps(bridge, port),
+		]),
 	];
 }
 
@@ -55,7 +59,7 @@ function snooping(name: string): ToolCall {
 	);
 }
 
-function treeOf({name, spanningTree, priority}: OvsBridge): readonly ToolCall[] {
+function spanningTreeSteps({name, spanningTree, priority}: OvsBridge): readonly ToolCall[] {
 	return spanningTree === 'none'
 		? []
 		: [
@@ -97,7 +101,7 @@ function cablePort(bridge: string, {name, bond}: OvsPort): readonly ToolCall[] {
 /** Maps a kernel bond mode to Open vSwitch's. `balance-tcp` also uses LACP, and differs only in how it spreads traffic. */
 const ovsMode = (mode: BondMode): BondMode => (mode === '802.3ad' ? 'balance-tcp' : mode);
 
-function placeOf({name, vlans}: OvsPort): readonly ToolCall[] {
+function vlanSteps({name, vlans}: OvsPort): readonly ToolCall[] {
 	if (vlans === null) {
 		return [];
 	}
@@ -123,7 +127,7 @@ function placeOf({name, vlans}: OvsPort): readonly ToolCall[] {
 
 const ALL_VLANS = Array.from({length: 4094}, (_, index) => index + 1).join(',');
 
-function costOf({spanningTree}: OvsBridge, {name, costs, bond}: OvsPort): readonly ToolCall[] {
+function costSteps({spanningTree}: OvsBridge, {name, costs, bond}: OvsPort): readonly ToolCall[] {
 	// Open vSwitch leaves bonds out of the spanning tree (vswitchd/bridge.c, port_configure_stp and port_configure_rstp).
 	return spanningTree === 'none' || bond !== null
 		? []

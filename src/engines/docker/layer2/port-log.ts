@@ -19,6 +19,7 @@ import type {Stamped} from '../corosync/corosync-log.ts';
 import {SWITCH_BRIDGE} from './switch-steps.ts';
 import {filterName} from './user-space.ts';
 
+/** The stamps of `ip` and `bridge` have no zone. They are cut to milliseconds and read as UTC, which is the zone of the lab's containers. */
 export type PortLogReader = (line: string) => Stamped | null;
 
 type PortState = Extract<Happening, {kind: 'bridge-port'}>['state'];

@@ -66,11 +66,13 @@ const passesBpdusOn = (network: Network, {spanningTree, dropsBpdus}: Switch): bo
 
 /** Open vSwitch's own bonds need LACP and two ports, and stay out of the spanning tree, which one between switches must not. */
 function isOvsBond({spanningTree, ports}: Switch, {bond, nics}: SwitchPort): boolean {
-	const isTrunk = ports.some(
+	const isBetweenSwitches = ports.some(
 		({over}) => over?.kind === 'bond' && nics.some(({name}) => over.ports.includes(name)),
 	);
 	return (
-		(bond?.lacpRate ?? null) !== null && nics.length > 1 && (spanningTree === 'none' || !isTrunk)
+		(bond?.lacpRate ?? null) !== null &&
+		nics.length > 1 &&
+		(spanningTree === 'none' || !isBetweenSwitches)
 	);
 }
 
@@ -88,7 +90,7 @@ function memberSteps(
 		port.bond === null
 			? []
 			: userSpaceBond(port, port.bond, {
-					// The design's addresses have 72 there: the group is a system of its own.
+					// A shared aggregate has the group's own LACP system id. No port has that address, since the design's all begin with 02:72.
 					system:
 						port.shared === null ? bridging.mac : bridgeOf(primary).mac.replace(/^02:72/, '02:74'),
 					key: (port.shared ?? index) + 1,
@@ -111,7 +113,7 @@ function memberSteps(
 	];
 }
 
-/** The spanning tree would take the two halves of an aggregate for a loop. */
+/** Lets a peer link carry priority tags and all multicast. A shared aggregate leaves the spanning tree, which would take its halves for a loop. */
 function roleSettings({name, isPeerLink, shared}: MemberPort): readonly ToolCall[] {
 	const settings = [
 		...(isPeerLink ? ['priority-tags=always', 'mcast-snooping-flood=true'] : []),
@@ -139,7 +141,7 @@ function costsOf(network: Network, {id}: Switch, {name, nics}: SwitchPort): OvsP
 	return {stp: plainPortCost(rateBps), rstp: rapidPortCost(rateBps)};
 }
 
-/** For a port that has been plugged anew. Open vSwitch (vswitchd/bridge.c, ifaces_changed) and user-space drivers take it back by themselves. */
+/** Returns the steps that put a replugged port back into its bridge. Open vSwitch (bridge.c, ifaces_changed) and user-space drivers need none. */
 export function portSteps(
 	{network, missing}: {readonly network: Network; readonly missing: MissingFeatures},
 	device: Switch,

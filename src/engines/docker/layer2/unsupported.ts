@@ -50,6 +50,7 @@ export function neededFeatures(network: Network): ReadonlyMap<KernelFeature, str
 	const tunnels = network.overlays
 		.filter(overlay => overlayKindOf(overlay).kernel !== undefined)
 		.map(({id: who, kind: feature}): Need => ({feature, who}));
+	// A map keeps the last entry of a key, so the list is reversed to keep the first.
 	return new Map([...tunnels, ...needs].toReversed().map(({feature, who}) => [feature, who]));
 }
 

@@ -28,7 +28,7 @@ function options(
 	return {name, attributes: {id}, children};
 }
 
-/** An old feature set and schema: every version that a lab may have raises them to its own. */
+/** Returns the text of cib.xml. It names an old feature set and schema, which every version of Pacemaker in a lab raises to its own. */
 export function clusterConfiguration(network: Network, {members}: Cluster, fencing: Fencing) {
 	const guests = movedGuests(network);
 	const devices = members.map(({device}) => device);
@@ -51,7 +51,10 @@ export function clusterConfiguration(network: Network, {members}: Cluster, fenci
 					{name: 'resources', children: [...guests.map(resource), ...fenceDevices(fencing)]},
 					{
 						name: 'constraints',
-						children: guests.flatMap(guest => [...places(guest, devices), ...neighbours(guest)]),
+						children: guests.flatMap(guest => [
+							...locationRules(guest, devices),
+							...colocationRules(guest),
+						]),
 					},
 					{
 						name: 'rsc_defaults',
@@ -105,7 +108,7 @@ function resource({name}: Guest): Element {
 	};
 }
 
-function places(guest: Guest, members: readonly DeviceId[]): readonly Element[] {
+function locationRules(guest: Guest, members: readonly DeviceId[]): readonly Element[] {
 	const rsc = idOf(guest.name);
 	return members.map(node => {
 		const score = locationScore(guest, node) ?? '-INFINITY';
@@ -113,22 +116,25 @@ function places(guest: Guest, members: readonly DeviceId[]): readonly Element[] 
 	});
 }
 
-function neighbours({name, apartFrom, togetherWith}: Guest): readonly Element[] {
+function colocationRules({name, apartFrom, togetherWith}: Guest): readonly Element[] {
 	const rules = [
 		...apartFrom.map(other => ({other, score: '-INFINITY'})),
 		...togetherWith.map(other => ({other, score: 'INFINITY'})),
 	];
-	return rules
-		.filter(({other}) => name < other)
-		.map(({other, score}) => ({
-			name: 'rsc_colocation',
-			attributes: {
-				id: `${idOf(name)}-with-${other}`,
-				rsc: idOf(name),
-				'with-rsc': idOf(other),
-				score,
-			},
-		}));
+	return (
+		rules
+			// Both guests list a rule, so only the one whose name sorts first writes it.
+			.filter(({other}) => name < other)
+			.map(({other, score}) => ({
+				name: 'rsc_colocation',
+				attributes: {
+					id: `${idOf(name)}-with-${other}`,
+					rsc: idOf(name),
+					'with-rsc': idOf(other),
+					score,
+				},
+			}))
+	);
 }
 
 /** Names are checked, and none of them has a character that XML would take for its own. */

@@ -20,17 +20,17 @@ export async function pressPowerButton(
 	{request, target}: Request,
 ): Promise<void> {
 	const {pid} = sender;
-	const isThere = (): boolean => canRun(sender) && sender.pid === pid;
+	const isSenderAlive = (): boolean => canRun(sender) && sender.pid === pid;
 	const server = [...lab.nodes.values()].find(({device}) => device.id === target);
 	const {loginMs, powerOffMs, confirmsMs} = bmcTimes(lab.network);
 	await pass(loginMs);
-	if (server === undefined || !isThere() || !isReached(lab, sender, server)) {
+	if (server === undefined || !isSenderAlive() || !isReached(lab, sender, server)) {
 		return;
 	}
 	await pass(powerOffMs);
 	await lab.reset(server.device.id);
 	await pass(confirmsMs - powerOffMs);
-	if (isThere()) {
+	if (isSenderAlive()) {
 		lab.journal.record({kind: 'fence', node: server.device.id, state: 'acknowledged'});
 		await unlessGone(execute(sender.container, ['touch', `${AGENT_MESSAGES_FILE}.${request}`]));
 	}

@@ -19,7 +19,7 @@ const CONFIGURATION = '/etc/ringproof/cib.xml';
 const FOLLOW: Words = ['tail', '--lines=+1', '--sleep-interval=0.1', '-F', AGENT_MESSAGES_FILE];
 
 const START = 'exec env PCMK_logfacility=none pacemakerd';
-const FORGET =
+const RESET_STATE =
 	'rm -rf /var/lib/pacemaker/cib/* /var/lib/pacemaker/pengine/*; install -o hacluster -g haclient -m 600 "$1" /var/lib/pacemaker/cib/cib.xml';
 
 type Managed = {readonly cluster: Cluster; readonly fencing: Fencing};
@@ -61,7 +61,7 @@ export async function preparePacemaker(
 	await observerOf(lab, node).start();
 	return prepareDaemon(lab, node, {
 		daemon: DAEMON,
-		command: ['sh', '-c', `${afresh ? `${FORGET}; ` : ''}${START}`, 'sh', CONFIGURATION],
+		command: ['sh', '-c', `${afresh ? `${RESET_STATE}; ` : ''}${START}`, 'sh', CONFIGURATION],
 		onLine: () => undefined,
 		onEnd: () => {
 			if (!node.expectedEnds.has(DAEMON)) {
@@ -102,7 +102,7 @@ function watchAgents(lab: Lab, node: LabNode): ReturnType<typeof createObserver>
 	const {journal} = lab;
 	const {id} = node.device;
 	const held = new Set<string>();
-	const say = (name: string, isHeld: boolean, atMs = journal.nowMs()): void => {
+	const recordHolder = (name: string, isHeld: boolean, atMs = journal.nowMs()): void => {
 		held[isHeld ? 'add' : 'delete'](name);
 		const change = {kind: 'holder', node: id, of: `service:${name}`, held: isHeld} as const;
 		recordStampedChange(journal, change, atMs);
@@ -111,16 +111,17 @@ function watchAgents(lab: Lab, node: LabNode): ReturnType<typeof createObserver>
 		name: 'watch-pacemaker',
 		command: FOLLOW,
 		onLine: line => {
+			// The agents in lab/pacemaker write `UNIX_MS started GUEST`, `UNIX_MS stopped GUEST` or `UNIX_MS fence REQUEST_ID TARGET`.
 			const [unixMs, word, name = '', target = ''] = line.split(' ');
 			if (word === 'started' || word === 'stopped') {
-				say(name, word === 'started', journal.atUnixMs(Number(unixMs)));
+				recordHolder(name, word === 'started', journal.atUnixMs(Number(unixMs)));
 			} else if (word === 'fence') {
 				void pressPowerButton(lab, node, {request: name, target}).catch(journal.fail);
 			}
 		},
 		onEnd: () => {
 			for (const name of [...held]) {
-				say(name, false);
+				recordHolder(name, false);
 			}
 		},
 	});

@@ -5,7 +5,7 @@ import type {DaemonName} from '../../interface/effect.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {runsPacemaker} from '../../../model/network/queries/needed-daemons.ts';
 
-/** In the order of a start; an end goes the other way round. */
+/** Returns the cluster daemons that the lab runs on a device, in start order. They stop in reverse. */
 export function labClusterDaemons(network: Network, device: DeviceId): readonly DaemonName[] {
 	const daemons = clusterDaemons(network, device);
 	return runsPacemaker(network) && isHaManaged(network, device)

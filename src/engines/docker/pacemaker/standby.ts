@@ -10,16 +10,16 @@ import {idOf} from './cib.ts';
 const isMaintained = (device: DeviceId, effects: readonly Effect[]): boolean =>
 	effects.some(effect => effect.kind === 'maintenance' && effect.device === device);
 
-/** Any node may say it of any other, and the configuration keeps it. */
+/** Puts a node into standby or out of it, as the active effects say. Any node that runs Pacemaker can change that for the cluster. */
 export async function changeStandby(
 	{nodes}: Lab,
 	device: DeviceId,
 	active: readonly Effect[],
 ): Promise<void> {
-	const speaker = speakerOf(nodes);
-	if (speaker !== undefined) {
+	const adminNode = anyPacemakerNode(nodes);
+	if (adminNode !== undefined) {
 		const value = isMaintained(device, active) ? 'on' : 'off';
-		await executeOrThrow(speaker.container, ['crm_standby', '-N', device, '-v', value]);
+		await executeOrThrow(adminNode.container, ['crm_standby', '-N', device, '-v', value]);
 	}
 }
 
@@ -28,8 +28,8 @@ export async function changeTargetRoles(
 	guests: readonly string[],
 	active: readonly Effect[],
 ): Promise<void> {
-	const speaker = speakerOf(nodes);
-	if (speaker === undefined) {
+	const adminNode = anyPacemakerNode(nodes);
+	if (adminNode === undefined) {
 		return;
 	}
 	const stopped = stoppedGuests(active);
@@ -45,9 +45,9 @@ export async function changeTargetRoles(
 			'-v',
 			role,
 		] as const;
-		await executeOrThrow(speaker.container, words);
+		await executeOrThrow(adminNode.container, words);
 	}
 }
 
-const speakerOf = (nodes: Lab['nodes']) =>
+const anyPacemakerNode = (nodes: Lab['nodes']) =>
 	[...nodes.values()].find(node => canRun(node) && node.running.has('pacemaker'));

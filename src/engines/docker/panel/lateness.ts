@@ -14,7 +14,7 @@ export type Lateness = {
 	readonly refresh: () => Promise<void>;
 	/** Runs a measurement. From then on `note` reports the p99 of the worst measurement, and ignores the frames between them. */
 	readonly during: <Result>(measure: () => Promise<Result>) => Promise<Watched<Result>>;
-	/** Runs a measurement that judges the host for itself. */
+	/** Like `during`, but `note` does not single this measurement out. The caller judges its lateness itself. */
 	readonly latestDuring: <Result>(measure: () => Promise<Result>) => Promise<Watched<Result>>;
 	/** Returns the note for the history, or `null` before the first refresh. */
 	readonly note: () => Happening | null;

@@ -73,7 +73,7 @@ export async function startPanel(docker: DockerClient, spec: Spec): Promise<Owne
 	}
 }
 
-/** When this client leaves, the lab goes on. */
+/** Opens a connection to a running panel. Closing it does not end the lab; only the end of the owner's lifeline does. */
 export async function connectToPanel(
 	docker: DockerClient,
 	container: Container,

@@ -30,7 +30,7 @@ export async function changePlugs(lab: Lab, {before, after}: EffectsChange): Pro
 	await Promise.all(moves.map(({cable, end}) => plugEnd(lab, cable, end)));
 	await Promise.all(moves.map(({cable, end}) => joinSwitch(lab, cable[end])));
 	const servers = moves.map(({cable, end}) => cable[end === 'a' ? 'b' : 'a'].device);
-	// Nobody swaps plugs faster than both sides forget the hardware addresses behind them.
+	// A swap by hand takes long enough for ARP entries to expire, so those of the server and of its peers are flushed.
 	for (const server of new Set(servers)) {
 		const node = labNodeOf(lab, server);
 		if (node.pid !== null && !node.frozen) {

@@ -32,8 +32,8 @@ type GroupTiming = {readonly durationMs: number; readonly intervalMs: number};
 /** Returns the probe's duration and interval for this number of nodes. */
 export function groupTiming(memberCount: number): GroupTiming {
 	const deliveryCount = memberCount * (memberCount - 1);
-	const borneMs = Math.ceil((1000 * deliveryCount) / DELIVERIES_PER_SECOND_MAX);
-	const intervalMs = Math.max(GROUP_INTERVAL_MS, borneMs);
+	const intervalMsMin = Math.ceil((1000 * deliveryCount) / DELIVERIES_PER_SECOND_MAX);
+	const intervalMs = Math.max(GROUP_INTERVAL_MS, intervalMsMin);
 	return {durationMs: Math.max(GROUP_MS, GROUP_PACKETS_MIN * intervalMs), intervalMs};
 }
 

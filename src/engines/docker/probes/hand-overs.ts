@@ -34,14 +34,14 @@ export function handOversUnder(
 				[
 					pathTo(lab.network, {from: from.device, address: to.address}, removal),
 					pathTo(lab.network, {from: to.device, address: from.address}, removal),
-				].map(path => (path === null ? HAND_OVERS.cable : along(lab, path))),
+				].map(path => (path === null ? HAND_OVERS.cable : handOversOfPath(lab, path))),
 			);
 		return Math.max(without(NOTHING_REMOVED), without(broken));
 	};
 }
 
 /** The first port counts twice, because the answer comes back through it. */
-function along(lab: Built, {fromPort, devices, steps}: Path): number {
+function handOversOfPath(lab: Built, {fromPort, devices, steps}: Path): number {
 	const passes =
 		2 * passesBelow(lab, fromPort) + sum(devices.slice(1, -1).map(id => passesThrough(lab, id)));
 	return passes * HAND_OVERS.process + sum(steps.map(step => over(lab, step)));
@@ -54,7 +54,7 @@ function over(lab: Built, step: PathStep): number {
 	}
 	const overlay = overlayOf(lab.network, step.overlay);
 	const passes = hasDaemon(overlay) || overlay.encrypts ? 2 : 0;
-	return passes * HAND_OVERS.process + along(lab, step.path);
+	return passes * HAND_OVERS.process + handOversOfPath(lab, step.path);
 }
 
 /** The processes between an interface and its NIC. */

@@ -31,7 +31,7 @@ const TOO_SLOW_US = {handOver: 250, late: 1000};
 /** A median hand-over beyond this many times the fastest has waited for a processor. On a quiet host it is 1.3 to 3. */
 const HAND_OVER_SPREAD_MAX = 3;
 
-/** The count of hand-overs is this close to the work that was measured on idle paths. */
+/** On idle paths, the measured work was between `min` and `max` times the estimate from hand-overs. `certain` gives its upper bound. */
 const ESTIMATE_RATIO = {min: 0.5, max: 1.5, certain: 3};
 
 /** The most that may be allowed beyond the lowest estimate, and so the longest delay that could go unseen. */
@@ -80,11 +80,11 @@ export function paceOfAll(paces: readonly HostPace[]): HostPace {
 	};
 }
 
-/** On such a host the probes queue up behind each other, and even the fastest round trip may be the host's. */
+/** Whether the host was so slow that the probes queued up behind each other. Even the fastest round trip may then be the host's doing. */
 export const isTooSlow = ({handOverUs, lateUs}: HostPace): boolean =>
 	handOverUs.p50 > TOO_SLOW_US.handOver || lateUs.p50 > TOO_SLOW_US.late;
 
-/** The slower the host is, the further apart are the two figures. A slow host therefore leaves the answer open. */
+/** Estimates the lab's own work in a round trip with so many hand-overs. The slower the host is, the further apart are the two figures. */
 export function labWork(pace: HostPace, handOvers: number): LabWork {
 	const {min, p50} = pace.handOverUs;
 	const estimateUs = handOvers * Math.min(p50, HAND_OVER_SPREAD_MAX * min);

@@ -9,7 +9,7 @@ import type {HostPace} from './host-pace.ts';
 /** A probe that leaves so much after its time has waited for a processor; on a quiet machine it is 0.04 ms. */
 export const LATE_US = 1000;
 
-/** From what each prober says of its timetable. */
+/** Returns the note on how many probes left late, from the `timetable` line that each rp-probe prints. */
 export function probeLateness(remarks: readonly ProbeOutput[]): Happening {
 	const timetables = remarks.filter(({kind}) => kind === 'timetable');
 	const sum = (name: string): number =>

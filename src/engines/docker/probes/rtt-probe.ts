@@ -170,13 +170,13 @@ async function askRoundTrips(
 	probe: RttProbe,
 ): Promise<{readonly trips: readonly PairRoundTrips[]; readonly pace: HostPace}> {
 	const {path, count, intervalMs} = probe;
-	const isCrowd = isSideBySide(pairs.length, probe);
+	const isParallel = isSideBySide(pairs.length, probe);
 	const {scale, connections} = lab.traffic;
 	const gapsMs = (pathEnds(lab.network, path).length - 1) * scale.probeGapMs;
 	const words = (peerCount: number): readonly string[] => {
 		const betweenMs = roundTripIntervalMs(
 			Math.max(intervalMs, gapsMs),
-			isCrowd ? pairs.length : peerCount,
+			isParallel ? pairs.length : peerCount,
 		);
 		return [...pingWords(count, betweenMs), '--late-us', String(LATE_US * scale.slowdown)];
 	};
@@ -189,7 +189,7 @@ async function askRoundTrips(
 	);
 	const {result, lateUs} = await lab.lateness.during(() =>
 		lab.load.during(lab.journal.nowMs, () =>
-			ask(isCrowd ? pairs.length : probersAtOnce(lab.machine.processors)),
+			ask(isParallel ? pairs.length : probersAtOnce(lab.machine.processors)),
 		),
 	);
 	await lab.panel.spin(false);

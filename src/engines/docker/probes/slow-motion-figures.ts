@@ -26,6 +26,7 @@ export const calmest = (
 	count: number,
 ): readonly SlowMotionRound[] => rounds.toSorted((a, b) => a.lateUs - b.lateUs).slice(0, count);
 
+/** Returns each pair's figures, with the lab's own work taken out. */
 export function separated({
 	atRealSpeed,
 	rounds,
@@ -101,7 +102,7 @@ function separatedPair(
 	};
 }
 
-/** Solves the two equations for the part of a round trip that does not grow with the factor. */
+/** Returns the part of a round trip that slow motion does not stretch, from real = cables + part and slowed = factor × cables + part. */
 function unslowedUs(
 	realUs: readonly number[],
 	slowedUs: readonly number[],

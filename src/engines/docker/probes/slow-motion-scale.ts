@@ -58,7 +58,7 @@ export function probeFrameBits({overlays}: Network): number {
 	return PROBE_BITS + 8 * maxOf(overheadsBytes, 0);
 }
 
-/** The daemons' timers do not slow down. A rotation of the token may take a tenth of its timeout. */
+/** Returns the longest slowed round trip that the daemons' timers allow. A token's rotation, half a round trip a member, may take a tenth of its timeout. */
 function harmlessRttMs(network: Network): number {
 	const {cluster, overlays} = network;
 	return minOf([

@@ -160,7 +160,7 @@ async function atScale<Result>(
 	}
 }
 
-/** Rounds are replaced by how late the lab was in them, and never by what they measured. */
+/** Measures the rounds in slow motion, and further ones while in doubt. It keeps those in which the lab was least late, whatever they measured. */
 async function measureRounds(
 	lab: Lab,
 	atRealSpeed: readonly RealSpeed[],

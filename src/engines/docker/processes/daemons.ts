@@ -33,10 +33,11 @@ export type DaemonOptions = {
 	readonly isPrompt?: boolean;
 };
 
+/** The exit code by which `SEND` reports that the kernel refused the signal. */
 const REFUSED = 77;
 
 /**
- * Sends the signal `$1` to the process whose id the file `$2` holds. An end in order it passes on to its helpers `$3` itself.
+ * Sends the signal `$1` to the process whose id the file `$2` holds, and to its helpers `$3`. A daemon passes TERM on to them itself.
  * pkill's exit code does not tell a refusal from a search that found nothing, but only a refusal has a message.
  */
 const SEND = `
@@ -53,7 +54,7 @@ export async function startDaemon(
 	return (await placeDaemon(container, options))();
 }
 
-/** Gives what starts it without a wait, so that several can start at the same moment. */
+/** Prepares a daemon, and returns a function that starts it without a wait, so that several can start at the same moment. */
 export async function placeDaemon(
 	container: Container,
 	{name, command, onLine, helpers = '', isPrompt = false}: DaemonOptions,

@@ -71,6 +71,7 @@ export function closeLauncher(container: Container): void {
 	launchers.delete(container);
 }
 
+/** The handlers of a command's standard output (`o`), standard error (`e`) and exit (`x`), named as in the launcher's answers. */
 type Listener = {
 	readonly o: (bytes: Buffer) => void;
 	readonly e: (bytes: Buffer) => void;
@@ -126,8 +127,8 @@ function request(id: number, {words, isPrompt = false, pidFile = ''}: Command): 
 }
 
 /**
- * Parses the launcher's answers, which arrive in chunks of any size. Any other line is Docker's explanation of why the
- * launcher did not start.
+ * Parses the launcher's answers, which arrive in chunks of any size. `ID o BYTES` and `ID e BYTES` are followed by so many bytes of output,
+ * and `ID x CODE` is an exit. Any other line is Docker's explanation of why the launcher did not start.
  */
 function answerReader(running: ReadonlyMap<number, Listener>): (piece: Buffer) => void {
 	let rest = Buffer.of();

@@ -1,2 +1,2 @@
-/** Holds the number of the process that signals reach; a daemon with a process for the work writes that one's there. */
+/** Returns the file with the pid to which the lab sends a daemon's signals. A daemon that forks a worker, as keepalived does, writes the worker's. */
 export const pidFileOf = (name: string): string => `/run/ringproof-${name.replace(':', '-')}.pid`;

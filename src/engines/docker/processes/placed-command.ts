@@ -1,4 +1,4 @@
-/** A command on a node that waits for the word, so that all that measure the network can keep one timetable. */
+/** A command that is prepared on a node and starts at `go`, so that the probes of all nodes can start together. */
 import type {StackEnd} from '../../../model/network/workload.types.ts';
 import {placeDaemon} from './daemons.ts';
 import type {Words} from './exec.ts';
@@ -10,10 +10,10 @@ export type PlacedCommand = {
 	readonly output: Promise<string>;
 };
 
-/** Prints nothing: on a node that is down. */
+/** Stands in for the command on a node that is down or frozen. */
 const NOTHING: PlacedCommand = {go: () => undefined, output: Promise.resolve('')};
 
-/** Places commands on the devices of ends under this name, which tells them from a node's daemons, with real time. */
+/** Returns a function that prepares a command with real-time priority on an end's device. `name` must differ from those of its daemons. */
 export const placeIn =
 	(lab: Lab, name: string) =>
 	async ({device}: StackEnd, command: Words): Promise<PlacedCommand> => {

@@ -120,7 +120,7 @@ async function serves(
 		: (await executeWithin(node.container, question, limitMs))?.exitCode === 0;
 }
 
-/** The question for a daemon that has none of its own. One whose descriptors are hidden has got as far as changing its user. */
+/** A `question` that succeeds once a daemon has `count` sockets open. Unreadable descriptors count too: it has then got as far as changing its user. */
 export const hasSocket = (name: string, count = 1): Words => [
 	'sh',
 	'-c',

@@ -1,6 +1,9 @@
 /**
- * The rules by which a server blocks a port or a peer, or loses its route to another. With a lost route, each of the two drops what comes
- * from the other, and neither notices that it sends into the void, as if a router on the way dropped its packets.
+ * Sets a server's nftables rules for three kinds of effect. All rules act on incoming packets, so a sender gets no local error.
+ *
+ *   part         a lost route between two servers: each drops all that comes from the other, also what it would forward (chain `in`)
+ *   drop         a firewall rule between two servers: each drops what it receives for itself from the named addresses (chain `ports`)
+ *   block-port   drops or rejects what other machines send to one port (chain `ports`)
  */
 import {isIpv6} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
@@ -16,13 +19,13 @@ const TABLE = 'ringproof-routes';
 /** The start of the command of a daemon that reads with libpcap, and so would hear what the rules drop (lab/tools/firewall.c). */
 export const BEHIND_FIREWALL = ['env', 'LD_PRELOAD=/usr/local/bin/rp-firewall.so'] as const;
 
-/** The file is in memory, so that a boot forgets it together with the rules. */
+/** The source addresses that `rp-firewall.so` hides from libpcap. The file is in memory, so that a boot forgets it together with the rules. */
 const DROPPED_SOURCES = '/dev/shm/ringproof-dropped-sources';
 
-/** Sets the rules `$1`, and lists the further arguments for `rp-firewall.so`. */
+/** Runs the nft commands `$1`, and replaces the file `DROPPED_SOURCES` with the further arguments, one address a line. */
 const APPLY = `nft "$1" && shift && printf '%s\\n' "$@" >${DROPPED_SOURCES}.new && mv ${DROPPED_SOURCES}.new ${DROPPED_SOURCES}`;
 
-/** Makes the server drop exactly what the active effects say; also after a boot, which has forgotten it. */
+/** Replaces a server's rules with those of the active effects. It does nothing while the server is off (`pid` is `null`); its boot calls it again. */
 export async function setFirewall(
 	lab: Lab,
 	device: DeviceId,
@@ -32,17 +35,20 @@ export async function setFirewall(
 	if (node.pid === null) {
 		return;
 	}
-	const addresses = partedPeers(device, active).flatMap(peer => cabledAddresses(lab.network, peer));
-	const dropIn = (chain: string) => (address: string) =>
+	const unroutedAddresses = partedPeers(device, active).flatMap(peer =>
+		cabledAddresses(lab.network, peer),
+	);
+	const dropRuleIn = (chain: string) => (address: string) =>
 		`add rule inet ${TABLE} ${chain} ${isIpv6(address) ? 'ip6' : 'ip'} saddr ${address} drop`;
-	const lostRoutes = addresses.map(dropIn('in'));
+	const lostRoutes = unroutedAddresses.map(dropRuleIn('in'));
 	const dropped = droppedAddresses(lab.network, device, active);
-	const drops = dropped.map(dropIn('ports'));
+	const drops = dropped.map(dropRuleIn('ports'));
 	const blocks = blockedPorts(device, active).map(
 		({protocol, portNumber, mode}) =>
 			`add rule inet ${TABLE} ports iif != lo ${protocol} dport ${portNumber} ${mode === 'reject' && protocol === 'tcp' ? 'reject with tcp reset' : mode}`,
 	);
 	const rules = [...lostRoutes, ...drops, ...blocks];
+	// This removes the old rules. nft refuses to delete a table that does not exist, so the table is added first.
 	const script = [
 		`add table inet ${TABLE}`,
 		`delete table inet ${TABLE}`,
@@ -62,13 +68,13 @@ export async function setFirewall(
 		APPLY,
 		'sh',
 		script.join('; '),
-		...addresses,
+		...unroutedAddresses,
 		...dropped,
 		...unheardHolders(lab.network, device, active),
 	]);
 }
 
-/** The servers that have rules for these effects. */
+/** Returns the servers that need `setFirewall` for these effects. Only `part` and `drop` effects have `servers`. */
 export function firewalledBy(network: Network, effects: readonly Effect[]): readonly DeviceId[] {
 	const servers = effects.flatMap(effect =>
 		'servers' in effect ? effect.servers : effect.kind === 'block-port' ? effect.device : [],
@@ -79,7 +85,10 @@ export function firewalledBy(network: Network, effects: readonly Effect[]): read
 	return [...new Set([...servers, ...muted])];
 }
 
-/** The addresses of the ucarp peers that a server hears through a tap that drops multicast. libpcap reads them before the tap's filter does. */
+/**
+ * Returns the addresses of the ucarp peers that a server must not hear, because a fault blocks multicast on their tunnel's interface. ucarp
+ * reads with libpcap, which gets packets before that interface's filter does, so these addresses go into `DROPPED_SOURCES`.
+ */
 function unheardHolders(
 	network: Network,
 	device: DeviceId,
@@ -98,7 +107,7 @@ function unheardHolders(
 		);
 }
 
-/** Addresses outside tunnels. */
+/** Returns a device's addresses outside tunnels. A lost route concerns only those. */
 function cabledAddresses({devices}: Network, id: DeviceId): readonly string[] {
 	const ports = devices.find(device => device.id === id)?.ports ?? [];
 	return ports

@@ -11,6 +11,7 @@ import {lookupOf} from '../../../model/network/queries/lookup.ts';
 import {neighbourHops} from '../../../model/network/queries/routed-hops.ts';
 import type {Stamped} from '../corosync/corosync-log.ts';
 
+/** Returns a reader that makes `route` events of such lines. Their stamps are cut to milliseconds and read as UTC, the containers' zone. */
 export function routeReader(network: Network, node: DeviceId): (line: string) => Stamped | null {
 	return line => {
 		const [, stamp = '', deleted, address = '', via = '', port = ''] =

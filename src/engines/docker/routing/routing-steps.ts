@@ -12,6 +12,7 @@ export function loopbackSteps(network: Network, server: Server): readonly ToolCa
 	if (router === undefined) {
 		return [];
 	}
+	// `borrowing` are the NICs that get the loopback's address too, and `fixed` are the static routes.
 	const {borrowing, fixed} = routedKernel(network, server, hasStrictArpInLab(network, server));
 	return [
 		...[LOOPBACK, ...borrowing].map(name =>

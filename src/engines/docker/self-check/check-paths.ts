@@ -24,7 +24,7 @@ import {type DaemonPath, expectedPaths, type PathEnd} from './expected-paths.ts'
 /** rp-probe first sends a probe that pays for ARP. It then waits a second at most for the one that counts. */
 const ONE_PROBE = ['rp-probe', 'ping', '--count', '1', '--timeout-ms', '1000'] as const;
 
-type Question = {readonly path: DaemonPath; readonly from: PathEnd; readonly to: string};
+type PathProbe = {readonly path: DaemonPath; readonly from: PathEnd; readonly to: string};
 
 /**
  * Probes each path once, from one end, and returns those that stayed silent. The responders have to run at both ends. The ends take
@@ -35,10 +35,8 @@ async function silentPaths(
 	paths: readonly DaemonPath[],
 	round: number,
 ): Promise<readonly DaemonPath[]> {
-	const questions = paths.flatMap(path => questionOf(path, round));
-	const byProber = groupBy(questions, ({from, to}) =>
-		[from.device, from.address, isIpv6(to)].join(),
-	);
+	const probes = paths.flatMap(path => probeOf(path, round));
+	const byProber = groupBy(probes, ({from, to}) => [from.device, from.address, isIpv6(to)].join());
 	const silent = await inParallel([...byProber.values()], CONTAINERS_AT_ONCE, async proberPairs => {
 		const [{from}] = proberPairs;
 		const {stdout} = await executeOwn(labNodeOf(lab, from.device).container, [
@@ -52,7 +50,7 @@ async function silentPaths(
 	return silent.flat().map(({path}) => path);
 }
 
-function questionOf(path: DaemonPath, round: number): Question | readonly [] {
+function probeOf(path: DaemonPath, round: number): PathProbe | readonly [] {
 	const [end, other] = path.ends;
 	const [from, to] = round % 2 === 0 || end.address === null ? [end, other] : [other, end];
 	return to.address === null ? [] : {path, from, to: to.address};

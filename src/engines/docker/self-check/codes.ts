@@ -6,5 +6,5 @@ export const ENGINES_DISAGREE = 'engines-disagree';
 /** The host cannot run this lab. The simulator's answer stands, unless a live scenario has finished. */
 export const LAB_TOO_LARGE = 'lab-too-large';
 
-/** Accompanies `LAB_TOO_LARGE` if one has. */
+/** Accompanies `LAB_TOO_LARGE` if a live scenario has finished. */
 export const LAB_HAS_RUNS = 'lab-has-runs';

@@ -48,6 +48,7 @@ export function connectIperfFlow(lab: Lab, flow: Flow, options: Options): FlowCo
 	};
 }
 
+/** One iperf3 process, with the commands that set its interface up before each start and restore it at the end. */
 type End = {
 	readonly device: DeviceId;
 	readonly before: readonly Words[];
@@ -63,10 +64,11 @@ function endsOf(
 	const port = ['--port', String(FIRST_PORT + index)];
 	const fromAddress = spareAddress(network, 'flows', 2 * index);
 	const toAddress = spareAddress(network, 'flows', 2 * index + 1);
-	const borrow = (verb: string, borrowed: string, name: string): readonly Words[] =>
-		address === null ? [['ip', 'address', verb, `${borrowed}/31`, 'dev', name]] : [];
+	// A flow between bridges without addresses has no `address`, and gets two spare ones while it runs.
+	const changeSpareAddress = (verb: string, spare: string, name: string): readonly Words[] =>
+		address === null ? [['ip', 'address', verb, `${spare}/31`, 'dev', name]] : [];
 	// The kernel hands over 64 kB at once, which would overflow a scaled buffer.
-	const segments = (count: number): Words => [
+	const setGsoSegments = (count: number): Words => [
 		'ip',
 		'link',
 		'set',
@@ -78,7 +80,7 @@ function endsOf(
 	return {
 		receiver: {
 			device: to.device,
-			before: borrow('replace', toAddress, to.port),
+			before: changeSpareAddress('replace', toAddress, to.port),
 			command: [
 				'iperf3',
 				'--server',
@@ -91,11 +93,11 @@ function endsOf(
 				'--rcv-timeout',
 				'5000',
 			],
-			after: borrow('delete', toAddress, to.port),
+			after: changeSpareAddress('delete', toAddress, to.port),
 		},
 		sender: {
 			device: from.device,
-			before: [...borrow('replace', fromAddress, from.port), segments(1)],
+			before: [...changeSpareAddress('replace', fromAddress, from.port), setGsoSegments(1)],
 			command: [
 				'iperf3',
 				'--client',
@@ -116,7 +118,10 @@ function endsOf(
 				'1460',
 				...(limitBps === null ? [] : ['--fq-rate', String(Math.ceil(limitBps))]),
 			],
-			after: [...borrow('delete', fromAddress, from.port), segments(GSO_SEGMENTS_DEFAULT)],
+			after: [
+				...changeSpareAddress('delete', fromAddress, from.port),
+				setGsoSegments(GSO_SEGMENTS_DEFAULT),
+			],
 		},
 	};
 }
@@ -125,7 +130,7 @@ const GSO_SEGMENTS_DEFAULT = 65_535;
 
 const RESTART_MS = 400;
 
-/** Gives what ends it. */
+/** Runs `before` and `command` again whenever the command ends. Returns the function that kills it and runs `after`. */
 function keepRunning(
 	lab: Lab,
 	{

@@ -52,7 +52,7 @@ export const areTunnelsUp = ({overlays}: Network, history: readonly HistoryEvent
 			tunnels.every(({a, b}) => isUp(history, {id, a, b}) && isUp(history, {id, a: b, b: a})),
 		);
 
-/** A tunnel that does not connect is the design's doing only if its daemons try. */
+/** Throws unless each running daemon has opened a socket. Only then can a tunnel that does not connect be blamed on the design. */
 async function requireTrying(lab: Lab, overlay: Overlay): Promise<void> {
 	const name = overlayDaemon(overlay);
 	const nodes = overlay.members.map(({device}) => labNodeOf(lab, device));

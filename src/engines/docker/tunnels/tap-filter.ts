@@ -48,7 +48,7 @@ const FILTER = `filter() {
 	}
 }`;
 
-/** tc, and a kernel before 6.16, refuse a filter while its interface does not exist. */
+/** Sets the filter, and ignores a failure if the interface does not exist. tc, and a kernel before 6.16, refuse a filter then. */
 const APPLY = `${FILTER}; filter "$@" || ! ip link show dev "$1"`;
 
 /** Gives a daemon that has just started 10 s to create the interface. */
@@ -86,6 +86,7 @@ async function apply(
 		`add chain ${table} at-${hook} { type filter hook ${hook} device "${name}" priority 0; }`,
 		...RULES.map(rule => `add rule ${table} at-${hook} ${rule}`),
 	];
+	// This removes the old rules. nft refuses to delete a table that does not exist, so the table is added first.
 	const commands = [
 		`add table ${table}`,
 		`delete table ${table}`,

@@ -69,9 +69,9 @@ function watchAddress(lab: Lab, address: FloatingAddress, holder: AddressHolder)
 	const {device} = holder;
 	const wanted = `${address.address}/${address.prefixLength}`;
 	let held = false;
-	const say = (now: boolean): void => {
-		if (now !== held) {
-			held = now;
+	const setHeld = (isHeld: boolean): void => {
+		if (isHeld !== held) {
+			held = isHeld;
 			lab.journal.record({kind: 'holder', node: device, of: `address:${address.name}`, held});
 		}
 	};
@@ -82,11 +82,11 @@ function watchAddress(lab: Lab, address: FloatingAddress, holder: AddressHolder)
 		onLine: line => {
 			const words = line.split(/\s+/);
 			if (words.includes(wanted) && words.includes(holder.port)) {
-				say(!line.startsWith('Deleted'));
+				setHeld(!line.startsWith('Deleted'));
 			}
 		},
 		onEnd: () => {
-			say(false);
+			setHeld(false);
 		},
 	});
 }

@@ -117,12 +117,12 @@ export async function changeNoout(
 	host: DeviceId,
 	active: readonly Effect[],
 ): Promise<void> {
-	const speaker = [...lab.nodes.values()].find(
+	const adminNode = [...lab.nodes.values()].find(
 		node => canRun(node) && node.running.has('ceph-osd'),
 	);
 	const isSet = active.some(effect => effect.kind === 'noout' && effect.device === host);
-	if (speaker !== undefined) {
-		await administer(lab, speaker, ['noout', isSet ? 'set' : 'unset', bucketOf(host)]);
+	if (adminNode !== undefined) {
+		await administer(lab, adminNode, ['noout', isSet ? 'set' : 'unset', bucketOf(host)]);
 	}
 }
 

@@ -73,12 +73,12 @@ export async function startCeph(lab: Lab, ceph: Ceph): Promise<void> {
  * failure is ignored, because monitors without quorum have no leader anyway.
  */
 async function forbidToLead({container}: LabNode, monitor: string): Promise<void> {
-	const patience = ['--connect-timeout', '30'];
+	const timeout = ['--connect-timeout', '30'];
 	const command = [
 		'ceph',
 		'-c',
 		CONF,
-		...patience,
+		...timeout,
 		'mon',
 		'add',
 		'disallowed_leader',
@@ -111,7 +111,7 @@ type Status = {readonly state: string; readonly quorum: readonly number[]};
 
 function watchMonitor(lab: Lab, node: LabNode, ceph: Ceph): Observer {
 	let lastReported = '';
-	const say = (quorum: readonly number[]): void => {
+	const recordQuorum = (quorum: readonly number[]): void => {
 		const members = quorum.flatMap(rank => ceph.monitors[rank]?.device ?? []);
 		if (lastReported !== members.join(' ') || lastReported === '') {
 			lastReported = members.join(' ');
@@ -125,10 +125,10 @@ function watchMonitor(lab: Lab, node: LabNode, ceph: Ceph): Observer {
 		onLine: line => {
 			const {state, quorum} = JSON.parse(line) as Status;
 			// A monitor is in the quorum that it reports only in these two states (Monitor.cc, get_mon_status).
-			say(state === 'leader' || state === 'peon' ? quorum : []);
+			recordQuorum(state === 'leader' || state === 'peon' ? quorum : []);
 		},
 		onEnd: () => {
-			say([]);
+			recordQuorum([]);
 		},
 	});
 }

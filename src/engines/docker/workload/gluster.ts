@@ -220,14 +220,14 @@ function awaitMount(lab: Lab, volume: GlusterVolume, node: LabNode): Promise<voi
 	return awaitServing(lab, node, {name: `gluster:${volume.name}`, question});
 }
 
-type Finding = {
+type WriterReport = {
 	readonly state: StoreState;
 	readonly bricks: readonly number[];
 	readonly unixMs: number;
 };
 
 function watchMount(lab: Lab, volume: GlusterVolume, node: LabNode): Observer {
-	const say = (state: StoreState, members: readonly DeviceId[], atMs: number): void => {
+	const recordState = (state: StoreState, members: readonly DeviceId[], atMs: number): void => {
 		const store = `gluster:${volume.name}`;
 		recordStampedChange(
 			lab.journal,
@@ -240,10 +240,10 @@ function watchMount(lab: Lab, volume: GlusterVolume, node: LabNode): Observer {
 		command: ['python3', OBSERVER, volume.name, mountOf(volume), String(volume.bricks.length)],
 		onLine: line => {
 			if (line.startsWith('{')) {
-				const {state, bricks, unixMs} = JSON.parse(line) as Finding;
+				const {state, bricks, unixMs} = JSON.parse(line) as WriterReport;
 				// A writer whose mount has ended may go on with the disk beneath it.
 				const isRefused = state === 'failed' || !node.running.has(`gluster:${volume.name}`);
-				say(
+				recordState(
 					isRefused ? refusedState(lab, node) : state,
 					bricks.flatMap(brick => volume.bricks[brick]?.device ?? []),
 					lab.journal.atUnixMs(unixMs),
@@ -251,12 +251,12 @@ function watchMount(lab: Lab, volume: GlusterVolume, node: LabNode): Observer {
 			}
 		},
 		onEnd: () => {
-			say('blocked', [], lab.journal.nowMs());
+			recordState('blocked', [], lab.journal.nowMs());
 		},
 	});
 }
 
-/** A server that goes down ends its guests before its mounts, while the lab's writer runs to the last. */
+/** Returns the state for a refused write. While a server goes down it is only `blocked`, because real guests would have ended before the mount. */
 function refusedState(lab: Lab, {device, ending}: LabNode): StoreState {
 	return ending || effectiveDevice(device.id, lab.active()) === 'stopped' ? 'blocked' : 'failed';
 }

@@ -10,11 +10,11 @@ export type Observer = {
 };
 
 export type ObserverOptions = {
-	/** A checked name, no other daemon's of the node. */
+	/** It becomes part of a pid file's name, and must differ from those of the node's other daemons. */
 	readonly name: string;
 	readonly command: Words;
 	readonly onLine: (line: string) => void;
-	/** The node is gone, and what was seen on it. */
+	/** Called when the process has ended, usually with its node. What it reported no longer holds then. */
 	readonly onEnd: () => void;
 };
 

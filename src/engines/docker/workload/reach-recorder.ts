@@ -36,7 +36,7 @@ export function reachRecorder(
 	let reached: boolean | null = null;
 	let answeredMs = 0;
 	let wasSilentBefore = false;
-	const say = (isReached: boolean, atMs: number): void => {
+	const setReached = (isReached: boolean, atMs: number): void => {
 		if (isReached !== reached) {
 			reached = isReached;
 			for (const service of services) {
@@ -44,7 +44,7 @@ export function reachRecorder(
 			}
 		}
 	};
-	const sayCutOff = (): void => say(false, answeredMs + PROBE_INTERVAL_MS);
+	const setCutOff = (): void => setReached(false, answeredMs + PROBE_INTERVAL_MS);
 	return {
 		onStart: () => {
 			answeredMs = journal.nowMs();
@@ -53,20 +53,20 @@ export function reachRecorder(
 		onAnswer: atMs => {
 			// An outage can begin and end while this process is held up.
 			if (reached === true && atMs - answeredMs > SILENCE_MS_MAX) {
-				sayCutOff();
+				setCutOff();
 			}
 			answeredMs = atMs;
 			wasSilentBefore = false;
-			say(true, atMs);
+			setReached(true, atMs);
 		},
 		// After this process was held up, its timers run before it reads the answers that wait. So a silence takes two looks.
 		lookForSilence: () => {
 			const silentMs = journal.nowMs() - answeredMs;
 			if (wasSilentBefore && silentMs > SILENCE_MS_MAX) {
-				sayCutOff();
+				setCutOff();
 			}
 			wasSilentBefore = silentMs > SILENCE_MS_MAX - PROBE_INTERVAL_MS;
 		},
-		onEnd: () => say(false, journal.nowMs()),
+		onEnd: () => setReached(false, journal.nowMs()),
 	};
 }

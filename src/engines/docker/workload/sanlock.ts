@@ -100,7 +100,7 @@ export async function startSanlock(lab: Lab, leased: LeasedDisk): Promise<void> 
 	);
 }
 
-type Finding = {
+type HostReport = {
 	readonly renews: boolean;
 	readonly alive: readonly number[];
 	readonly held: readonly string[];
@@ -110,7 +110,7 @@ type Part = {readonly node: LabNode; readonly hostId: number};
 
 function watchHost(lab: Lab, leased: LeasedDisk, {node, hostId}: Part): Observer {
 	const {device} = node;
-	const tell = findingTeller(lab, leased, node);
+	const recordReport = reportRecorder(lab, leased, node);
 	const config = {
 		hostId,
 		path: leasePath(leased),
@@ -127,26 +127,26 @@ function watchHost(lab: Lab, leased: LeasedDisk, {node, hostId}: Part): Observer
 		command: ['python3', OBSERVER, JSON.stringify(config)],
 		onLine: line => {
 			if (line.startsWith('{')) {
-				tell(JSON.parse(line) as Finding);
+				recordReport(JSON.parse(line) as HostReport);
 			}
 		},
 		onEnd: () => {
-			tell({renews: false, alive: [], held: []});
+			recordReport({renews: false, alive: [], held: []});
 		},
 	});
 }
 
-function findingTeller(
+function reportRecorder(
 	{journal}: Lab,
 	{hosts, guests}: LeasedDisk,
 	{device: {id: node}}: LabNode,
-): (finding: Finding) => void {
+): (report: HostReport) => void {
 	let held: readonly string[] = [];
 	let lastReported = '';
-	return finding => {
-		const state = finding.renews ? 'available' : 'blocked';
+	return report => {
+		const state = report.renews ? 'available' : 'blocked';
 		const members = hosts.flatMap(({device, hostId}) =>
-			finding.alive.includes(hostId) ? [device] : [],
+			report.alive.includes(hostId) ? [device] : [],
 		);
 		const text = `${state} ${members.join(' ')}`;
 		if (text !== lastReported) {
@@ -154,11 +154,11 @@ function findingTeller(
 			journal.record({kind: 'storage', node, store: 'sanlock', state, members});
 		}
 		for (const {name} of guests) {
-			const isHeld = finding.held.includes(name);
+			const isHeld = report.held.includes(name);
 			if (isHeld !== held.includes(name)) {
 				journal.record({kind: 'holder', node, of: `lease:${name}`, held: isHeld});
 			}
 		}
-		held = finding.held;
+		held = report.held;
 	};
 }

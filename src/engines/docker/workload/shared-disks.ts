@@ -126,7 +126,7 @@ async function startInitiator(lab: Lab, disk: SharedDisk, {initiator, index}: Pa
 	await start();
 	await Promise.all(
 		pathsOf(disk).map(({target}, path) => {
-			const words = [askOf(disk, target), diskPathOf(disk, path)];
+			const words = [targetCheckOf(disk, target), diskPathOf(disk, path)];
 			return awaitServing(lab, node, {
 				name: disk.store,
 				question: ['sh', '-c', IS_SHOWN, 'sh', ...words],
@@ -135,8 +135,8 @@ async function startInitiator(lab: Lab, disk: SharedDisk, {initiator, index}: Pa
 	);
 }
 
-/** Returns the command that succeeds if the target answers over a path. */
-const askOf = (disk: SharedDisk, {address}: StackEnd): string =>
+/** Returns the command that succeeds if the target answers over a path. For NFS it calls MOUNT (RPC program 100005) in version 3. */
+const targetCheckOf = (disk: SharedDisk, {address}: StackEnd): string =>
 	diskServer(disk) === 'nfsd'
 		? `rpcinfo -t ${address} 100005 3`
 		: `iscsi-ls iscsi://${bracketed(address)}`;
@@ -162,7 +162,7 @@ function pathWords(
 	{device, target, path}: Path,
 	exportAs: (file: string) => DiskExport,
 ): Words {
-	const ask = askOf(disk, target);
+	const targetCheck = targetCheckOf(disk, target);
 	const opened =
 		diskServer(disk) === 'nfsd'
 			? nfsBlockdev(disk, fileOf(disk))
@@ -172,7 +172,17 @@ function pathWords(
 	const blockdev = {...opened, 'node-name': 'disk', cache: {direct: true}};
 	const {scripts, options} = exportAs(file);
 	const script = [LOG_IN, ...scripts, START_QEMU].join('\n');
-	return ['sh', '-c', script, 'sh', ask, file, '--blockdev', JSON.stringify(blockdev), ...options];
+	return [
+		'sh',
+		'-c',
+		script,
+		'sh',
+		targetCheck,
+		file,
+		'--blockdev',
+		JSON.stringify(blockdev),
+		...options,
+	];
 }
 
 /** The scripts to run before qemu, and the options of qemu, that show a disk as a file. */
@@ -214,7 +224,7 @@ function watchDisk(
 	{node, index}: {readonly node: LabNode; readonly index: number},
 ): Observer {
 	const paths = pathsOf(disk);
-	const say = ({state, paths: states, unixMs}: DiskReport): void => {
+	const recordState = ({state, paths: states, unixMs}: DiskReport): void => {
 		const working = paths.filter((_, path) => states[path] === 'available');
 		const members = [...new Set(working.map(({target}) => target.device))];
 		const {store} = disk;
@@ -231,11 +241,11 @@ function watchDisk(
 		command: ['python3', OBSERVER, offset, ...paths.map((_, path) => diskPathOf(disk, path))],
 		onLine: line => {
 			if (line.startsWith('{')) {
-				say(JSON.parse(line) as DiskReport);
+				recordState(JSON.parse(line) as DiskReport);
 			}
 		},
 		onEnd: () => {
-			say({state: 'blocked', paths: []});
+			recordState({state: 'blocked', paths: []});
 		},
 	});
 }

@@ -45,6 +45,7 @@ export async function startWorkload(lab: Lab): Promise<void> {
 
 async function startDisksAndLeases(disks: readonly SharedDisk[], lab: Lab): Promise<void> {
 	const found = leasedDisk(lab.network.workload);
+	// Leases without a volume are on a shared disk. Those on a Gluster volume are started with Gluster.
 	const leased = found?.volume === null ? found : null;
 	await makeDisks(lab, disks);
 	if (leased !== null) {

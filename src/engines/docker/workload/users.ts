@@ -38,7 +38,7 @@ export async function startUsers(lab: Lab): Promise<void> {
 			const observers = [
 				...(ownTaps.length > 0 ? [restoreOnTaps(lab, node, {taps: ownTaps, script})] : []),
 				...(ways.some(({way}) => way.users.some(port => port.device === device))
-					? [createObserver(lab, node, {...ANSWERS, command: RESPOND})]
+					? [createObserver(lab, node, {...RESPONDER_OPTIONS, command: RESPOND})]
 					: []),
 				...ways.filter(({way}) => way.guest.device === device).map(way => watchRoute(lab, way)),
 			];
@@ -53,7 +53,7 @@ export async function startUsers(lab: Lab): Promise<void> {
 	);
 }
 
-const ANSWERS = {name: 'users', onLine: () => undefined, onEnd: () => undefined};
+const RESPONDER_OPTIONS = {name: 'users', onLine: () => undefined, onEnd: () => undefined};
 
 /** A tunnel's interface vanishes with its daemon, and takes the probes' addresses and routes along. This sets them again when it is back. */
 function restoreOnTaps(
@@ -65,6 +65,7 @@ function restoreOnTaps(
 		name: 'users-taps',
 		command: ['ip', '-o', 'monitor', 'link'],
 		onLine: line => {
+			// Captures `tap0` in a line such as `7: tap0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500`.
 			const [, name] = /^\d+: ([^:@]+)\S* <[^>]*\bUP\b/.exec(line) ?? [];
 			if (canRun(node) && taps.some(({port}) => port === name)) {
 				// The script fails while another tap is missing, and runs again when that one is back.

@@ -67,8 +67,8 @@ function timesOf({network}: World, {agent, watchdogMs, assumedAfterMs}: Fencing)
 /** Resets the target. A BMC does that from outside, but the node itself has to read sbd's message. */
 function switchOff(world: World, {fencing, target, beforePowerChanges}: Order): void {
 	const host = world.hosts.get(target);
-	const isHeard = fencing.agent === 'fence_ipmilan' || readsDisk(world, target);
-	if (host?.device.powered === true && isHeard) {
+	const takesEffect = fencing.agent === 'fence_ipmilan' || readsDisk(world, target);
+	if (host?.device.powered === true && takesEffect) {
 		resetHost(world, host, beforePowerChanges);
 	}
 }

@@ -117,6 +117,7 @@ export function isHaAtWork({hosts, nowMs}: World, {agents, watchdogs}: Ha): bool
 	);
 }
 
+/** Whether a CRM leaves the lock to `firstMaster`, whose failure is the worst case. It does so until a master has given its first order. */
 function yieldsFirstElection({network, hosts}: World, node: HaNode): boolean {
 	const first = firstMaster(network);
 	return (
@@ -145,7 +146,7 @@ function armedGuard(
 	});
 }
 
-/** The cluster file system's locks are as old as what this machine has seen of them since it booted. */
+/** Notes the first start after each boot. The cluster file system counts the age of a lock from no earlier than that. */
 function noteBoot(world: World, {server, powerCycles: powerCycle}: Host, ha: Ha): void {
 	if (ha.filesSince.get(server.id)?.powerCycle !== powerCycle) {
 		ha.filesSince.set(server.id, {powerCycle, atMs: world.nowMs});
@@ -153,24 +154,24 @@ function noteBoot(world: World, {server, powerCycles: powerCycle}: Host, ha: Ha)
 }
 
 type Guard = {
-	/** The watchdog may be due sooner than before. */
+	/** Plans a check for the watchdog's deadline. Call it whenever that may have become earlier. */
 	readonly look: () => void;
 	readonly end: () => void;
 };
 
-/** Calls once the watchdog is due, however often it was fed meanwhile. */
+/** Calls `due` once, when the watchdog runs out. A check that finds it fed plans the next check. */
 function createGuard(world: World, watchdog: Watchdog, due: () => void): Guard {
-	let lookMs = Infinity;
+	let nextCheckMs = Infinity;
 	let isOver = false;
 	const look = (): void => {
 		const dueMs = resetDueMs(watchdog);
-		if (dueMs < lookMs && !isOver) {
-			lookMs = dueMs;
+		if (dueMs < nextCheckMs && !isOver) {
+			nextCheckMs = dueMs;
 			after(world, dueMs - world.nowMs, expire);
 		}
 	};
 	const expire = (): void => {
-		lookMs = Infinity;
+		nextCheckMs = Infinity;
 		if (isOver) {
 			return;
 		}
@@ -189,7 +190,7 @@ function createGuard(world: World, watchdog: Watchdog, due: () => void): Guard {
 	};
 }
 
-/** Manager.pm, update_crm_commands: a request that comes while HA is disarmed is dropped, and not made up for later. */
+/** Whether a node is in maintenance. A request that came while HA was disarmed is dropped for good (Manager.pm, update_crm_commands). */
 function isMaintained(world: World, {dropped}: Ha, node: DeviceId): boolean {
 	const active = activeEffects(world);
 	const disarmed = active.findIndex(({kind}) => kind === 'ha-disarmed');
@@ -213,7 +214,7 @@ function nodeOf(world: World, host: Host, {context, watchdog, guard, pmxcfs}: No
 	const {ha, cluster, corosync} = context;
 	const on = host.server.id;
 	const races = world.prng.fork(`unlock ${on} ${world.nowMs}`);
-	const tellArmed = (held: boolean): void => {
+	const recordArmed = (held: boolean): void => {
 		world.journal.record({kind: 'holder', node: on, of: `ha-lock:${on}`, held});
 	};
 	const quorate = (): boolean => corosync()?.quorum.quorate === true;
@@ -252,14 +253,14 @@ function nodeOf(world: World, host: Host, {context, watchdog, guard, pmxcfs}: No
 		migrate: (guest, to) => migrateService(world, {ha, guest, on}, deviceId(to)),
 		feedWatchdog: client => {
 			if (client === 'agent' && !watchdog.fedMs.has('agent')) {
-				tellArmed(true);
+				recordArmed(true);
 			}
 			feedWatchdog(watchdog, client, world.nowMs);
 			guard.look();
 		},
 		closeWatchdog: client => {
 			if (closeWatchdog(watchdog, client, world.nowMs) && client === 'agent') {
-				tellArmed(false);
+				recordArmed(false);
 			}
 		},
 		fenced: lost => {

@@ -19,13 +19,13 @@ export type Ha = {
 	readonly filesSince: Map<DeviceId, {readonly powerCycle: number; readonly atMs: number}>;
 	/** Guests that no cluster moves, by the server that they run on. */
 	readonly otherGuests: ReadonlyMap<string, number>;
-	/** Nodes on which the whole cluster is being ended, to begin anew. */
+	/** The nodes that `stopHostCluster` is stopping. Their LRM ends at once, whatever the shutdown policy says. */
 	readonly dismissed: Set<DeviceId>;
 	/** Requests for maintenance that came while HA was disarmed. */
 	readonly dropped: WeakSet<Effect>;
-	/** Nodes whose Pacemaker has had a controller, the first of them first. */
+	/** The nodes whose Pacemaker controller has joined the cluster, in the order of joining. */
 	readonly joined: Set<string>;
-	/** Virtual machines and containers live on when their manager dies. */
+	/** The guests that run on each node. They keep running when their manager dies. */
 	readonly running: Map<DeviceId, Set<string>>;
 	/** Asks the corosync of each node whose manager has started. */
 	readonly isQuorate: Map<DeviceId, () => boolean>;
@@ -38,17 +38,18 @@ export type Ha = {
 		readonly withoutPath: Set<string>;
 		isTicking: boolean;
 	};
-	/** Those that would reset their machine; for whoever wants to see them count down. */
+	/** The watchdog of each node whose HA manager runs. It is empty if the cluster does not use fencing. */
 	readonly watchdogs: Map<DeviceId, Watchdog>;
 	/** Called before a machine loses or gets its power in the middle of a run. */
 	readonly beforePowerChanges: () => void;
 };
 
 export type RunningMigration = GuestMove & {
-	/** The sum of both nodes' power losses at its start. Another one ends it. */
+	/** The sum of both nodes' power losses when the migration started. A further power loss aborts it. */
 	readonly powerCycles: number;
 	leftBytes: number;
 	/** For how long its path has been down. */
 	stalledMs: number;
+	/** `null` while the migration runs or waits for a worker. */
 	hasSucceeded: boolean | null;
 };

@@ -122,15 +122,15 @@ function transfer(world: World, ha: Ha): void {
 	for (const migration of unfinished(ha).filter(isAborted)) {
 		end(world, ha, migration);
 	}
-	const working = [...groupBy(unfinished(ha), ({from}) => from).values()].flatMap(queue =>
+	const withWorker = [...groupBy(unfinished(ha), ({from}) => from).values()].flatMap(queue =>
 		queue.slice(0, network.traffic.migrationsAtOnce),
 	);
-	for (const migration of working) {
+	for (const migration of withWorker) {
 		migration.stalledMs = hasPath(world, migration, migrationDataPairs)
 			? 0
 			: migration.stalledMs + TICK_MS;
 	}
-	const sending = working.filter(({stalledMs}) => stalledMs === 0);
+	const sending = withWorker.filter(({stalledMs}) => stalledMs === 0);
 	const ratesBps = migrationRatesBps(network, sending, removalForMigration(activeEffects(world)));
 	for (const [index, migration] of sending.entries()) {
 		migration.leftBytes -= ((ratesBps[index] ?? 0) * TICK_MS) / 8000;

@@ -33,7 +33,7 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 			resetHost(world, host, ha.beforePowerChanges);
 		}
 	};
-	const isResetDue = createGuard(world, localNode, context);
+	const isResetDue = createResetCheck(world, localNode, context);
 	const round = (): void => {
 		const ring = corosync();
 		if (isResetDue()) {
@@ -54,7 +54,7 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 				after(world, SBD_SILENCE_MS + fencing.watchdogMs, reset);
 			}
 		},
-		// It ends what runs here, and says so: nobody has to be fenced for that.
+		// An orderly stop ends the node's guests and announces that it leaves, so that it is not fenced.
 		stop: (atMs, ended) => {
 			timers.cancelAll();
 			ha.joined.delete(localNode);
@@ -88,14 +88,15 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 	timers.arm('round', PACEMAKER_ROUND_MS, round);
 }
 
-/** Whether the node has to reset itself, since it had quorum and lost it. */
-function createGuard(
+/** Returns a check for each round: whether a node that was once healthy has to reset itself, by the `suicide` policy or by sbd's watchdog. */
+function createResetCheck(
 	world: World,
 	localNode: DeviceId,
 	{fencing, cluster, corosync}: Context,
 ): () => boolean {
 	const {agent, withoutQuorum, watchdogMs} = fencing;
 	const isSuicide = (isQuorate: boolean): boolean => !isQuorate && withoutQuorum === 'suicide';
+	/** When sbd last fed the watchdog. It is `null` until the node is first healthy, and no reset happens before that. */
 	let fedMs: number | null = null;
 	// sbd-cluster.c: with two_node, sbd trusts quorum only while both nodes are there.
 	const membersMin = cluster.quorum.twoNode ? 2 : 1;

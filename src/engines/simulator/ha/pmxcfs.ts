@@ -20,19 +20,19 @@ const REJOIN_MS = 6000;
 /** About the size of a lock's renewal. */
 const MESSAGE_BYTES = 100;
 
-/** Asked until it has ended. */
+/** A write in progress. The caller polls it until it no longer returns `waits`. */
 export type Write = () => 'waits' | 'written' | 'failed';
 
 export type Pmxcfs = {
 	readonly startWrite: () => Write;
-	/** During a round whose first write has failed: so do its others. */
+	/** Set during an HA round whose first write has failed. The node then acts as if it had no quorum. */
 	isRefusing: boolean;
 };
 
 export function createPmxcfs(world: World, corosync: () => Corosync | undefined): Pmxcfs {
 	let rejoinedMs = -Infinity;
 	let count = 0;
-	/** A round's writes follow each other within one event, and asking every member is what a write costs. */
+	/** The ring's state, cached for one event. Finding it out asks every member, and a round makes several writes within an event. */
 	let seen = {eventCount: -1, isLossy: false, carries: false};
 	const ringNow = (ring: Corosync): typeof seen => {
 		if (seen.eventCount !== world.eventCount) {
@@ -67,7 +67,7 @@ export function createPmxcfs(world: World, corosync: () => Corosync | undefined)
 	return {startWrite, isRefusing: false};
 }
 
-/** What is returned says whether the message has come back. */
+/** Sends a message to the ring. Returns a function that says whether it has come back. */
 function send(ring: Corosync, text: string): () => boolean {
 	const watcher: Watcher = {
 		delivered: (from, delivered) => {

@@ -27,7 +27,7 @@ type Daemon = {
 	readonly localNode: DeviceId;
 	readonly timers: Timers<WatchdogClient>;
 	readonly pmxcfs: Pmxcfs;
-	/** Returns how long to wait for the next round; `null`: there is none, and `end` follows. */
+	/** Runs a round, and returns the wait for the next. Exactly `HA_ROUND_MS` marks a round at work, and `null` means that `end` follows. */
 	readonly round: () => number | null;
 	readonly end: () => void;
 };
@@ -41,37 +41,37 @@ export function runRounds(
 	const sleep = (durationMs: number, then: () => void): void => {
 		timers.arm(name, durationMs, then);
 	};
-	let unphasedUntilMs = world.nowMs + START_MS;
-	const finish = (write: Write, then: (isWritten: boolean) => void): void => {
+	let firstRoundUntilMs = world.nowMs + START_MS;
+	const awaitWrite = (write: Write, then: (isWritten: boolean) => void): void => {
 		const outcome = write();
 		if (outcome === 'waits') {
 			sleep(WRITE_AWAITED_MS, () => {
-				finish(write, then);
+				awaitWrite(write, then);
 			});
 		} else {
 			then(outcome === 'written');
 		}
 	};
-	/** PVE2.pm, sleep_until: a second at a time, until the clock shows the due second. */
+	/** Does a round's remaining writes, and then sleeps whole seconds until the next round is due (PVE2.pm, sleep_until). */
 	const endWork = (dueMs: number, writes: number): void => {
 		if (writes === 0) {
 			const workMs = scattered(WORK_MS, random);
 			sleep(workMs + Math.max(0, Math.ceil((dueMs - world.nowMs - workMs) / 1000)) * 1000, begin);
 			return;
 		}
-		finish(pmxcfs.startWrite(), isWritten => {
+		awaitWrite(pmxcfs.startWrite(), isWritten => {
 			endWork(dueMs, isWritten ? writes - 1 : 0);
 		});
 	};
 	const begin = (): void => {
-		finish(pmxcfs.startWrite(), canWrite => {
+		awaitWrite(pmxcfs.startWrite(), canWrite => {
 			pmxcfs.isRefusing = !canWrite;
 			const waitMs = round();
 			pmxcfs.isRefusing = false;
 			if (waitMs === null) {
 				end();
-			} else if (waitMs === HA_ROUND_MS && world.nowMs < unphasedUntilMs) {
-				unphasedUntilMs = 0;
+			} else if (waitMs === HA_ROUND_MS && world.nowMs < firstRoundUntilMs) {
+				firstRoundUntilMs = 0;
 				sleep(firstRoundMs(world, random), begin);
 			} else if (waitMs === HA_ROUND_MS) {
 				endWork(wholeSecondsMs(world.nowMs) + HA_ROUND_MS, STATUS_WRITES);
@@ -84,6 +84,7 @@ export function runRounds(
 }
 
 /**
+ * Returns the wait after a daemon's first round at work, which sets the phase of all its later rounds.
  * Daemons that have waited for the same new ring read the clock together, and stay in step. That gives the slowest failovers: the master
  * just misses the end of a lock, and the LRM the master's order. Half of all seeds have such a past, and the others random phases.
  */

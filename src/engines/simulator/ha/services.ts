@@ -55,12 +55,12 @@ export function startService(world: World, place: HaGuestOnNode): boolean {
 	if (!canStart(world, place)) {
 		return false;
 	}
-	say(world, place, true);
+	setRunning(world, place, true);
 	return true;
 }
 
 export function stopService(world: World, place: HaGuestOnNode): void {
-	say(world, place, false);
+	setRunning(world, place, false);
 }
 
 /** A guest stays if its disk is missing at one end, or it already runs on the target. */
@@ -82,20 +82,20 @@ export const movesLive = (place: HaGuestOnNode): boolean =>
 /** Ends a migration. A VM goes on at its target, and a container stops until the manager starts it there. */
 export function handOver(world: World, place: HaGuestOnNode, to: DeviceId): void {
 	const isLive = movesLive(place);
-	say(world, {...place, ...(!isLive && {movesTo: to})}, false);
+	setRunning(world, {...place, ...(!isLive && {movesTo: to})}, false);
 	if (isLive) {
-		say(world, {...place, on: to}, true);
+		setRunning(world, {...place, on: to}, true);
 	}
 }
 
 /** Stops all guests of a host that has lost power. */
 export function losePowerOf(world: World, ha: Ha, on: DeviceId): void {
 	for (const guest of [...(ha.running.get(on) ?? [])]) {
-		say(world, {ha, guest, on}, false);
+		setRunning(world, {ha, guest, on}, false);
 	}
 }
 
-function say(
+function setRunning(
 	{journal}: World,
 	{ha, guest, on, ...move}: HaGuestOnNode & {readonly movesTo?: DeviceId},
 	held: boolean,

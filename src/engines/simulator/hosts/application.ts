@@ -15,29 +15,29 @@ import {sendPayload} from './payload.ts';
 /** What pvestatd tells of one machine, about. */
 const MESSAGE = 'x'.repeat(200);
 
-/** Speaks for what uses this corosync, for as long as it runs. */
+/** Sends the periodic messages of this corosync's clients, for as long as it runs. Only the transport `udp` uses a multicast group. */
 export function startApplication(corosync: Corosync): void {
 	const {world, cluster, host} = corosync;
 	if (cluster.transport !== 'udp') {
 		return;
 	}
-	const speak = (atMs: number): void => {
+	const sendPeriodically = (atMs: number): void => {
 		if (corosync.gone) {
 			return;
 		}
-		if (isMissed(corosync)) {
+		if (isWorthSending(corosync)) {
 			runInMainLoop(corosync, atMs, () => {
 				sendPayload(corosync, {kind: 'application', text: MESSAGE});
 			});
 		}
-		after(world, MESSAGE_INTERVAL_MS, speak);
+		after(world, MESSAGE_INTERVAL_MS, sendPeriodically);
 	};
 	const start = world.prng.fork(`application ${host.server.id} ${host.disk.corosyncStarts}`).next();
-	after(world, MESSAGE_INTERVAL_MS * start, speak);
+	after(world, MESSAGE_INTERVAL_MS * start, sendPeriodically);
 }
 
-/** Whether a message would tell: somebody would not hear it, or the ring has not got over an earlier one. */
-function isMissed({totem, cluster, transport, host, world}: Corosync): boolean {
+/** Whether a message would have an effect: a member would not receive it, or the ring is still busy with an earlier one. */
+function isWorthSending({totem, cluster, transport, host, world}: Corosync): boolean {
 	if (totem.phase !== 'operational' || totem.members.length < 2) {
 		return false;
 	}

@@ -41,7 +41,7 @@ export type ClusterContext = {
 export function startHostCluster(context: ClusterContext, host: Host): void {
 	const {world} = context;
 	const names = daemonsOfCluster(world.network, host.server.id);
-	forget(context, host);
+	clearSavedState(context, host);
 	for (const name of names) {
 		host.wanted.set(name, () => {
 			startDaemon(context, host, name);
@@ -100,7 +100,7 @@ export function stopHostCluster(context: ClusterContext, host: Host, ended: () =
 	const next = (index: number): void => {
 		const name = names[index];
 		if (name === undefined) {
-			forget(context, host);
+			clearSavedState(context, host);
 			ended();
 			return;
 		}
@@ -115,7 +115,7 @@ export function stopHostCluster(context: ClusterContext, host: Host, ended: () =
 }
 
 /** Clears a host's saved cluster state. */
-function forget({ha}: ClusterContext, {disk, server}: Host): void {
+function clearSavedState({ha}: ClusterContext, {disk, server}: Host): void {
 	disk.ringSeq = 0;
 	disk.expectedVotes = 0;
 	if (ha !== null) {

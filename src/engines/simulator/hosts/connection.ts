@@ -36,9 +36,10 @@ export type Socket = {
 	readonly service: PortOwner;
 	/** A daemon does not read while it is frozen; its kernel still acknowledges. */
 	readonly isFrozen: () => boolean;
-	/** A new connection has come in; null on a daemon that only connects. */
+	/** Called for each incoming connection, and returns its handlers. It is `null` on a daemon that only connects. */
 	readonly accept: ((connection: Connection) => ConnectionEvents) | null;
 	readonly ends: Map<number, End>;
+	/** The events that came while the daemon was frozen. `readOn` delivers them. */
 	readonly unread: (() => void)[];
 };
 
@@ -53,12 +54,13 @@ type End = {
 	receivedSeq: number;
 	/** Messages that the peer has not confirmed, oldest first. */
 	readonly unconfirmed: Numbered[];
+	/** Messages that arrived ahead of their turn, by sequence number. */
 	readonly early: Map<number, unknown>;
 	/** Counts retransmission timers, so that an old one does nothing. */
 	timers: number;
 };
 
-const DEAF: ConnectionEvents = {
+const NO_HANDLERS: ConnectionEvents = {
 	connected: () => undefined,
 	message: () => undefined,
 	lost: () => undefined,
@@ -77,7 +79,7 @@ export function connectTcp(socket: Socket, peer: TcpPeer, events: ConnectionEven
 	world.connections += 1;
 	const end = createEnd(socket, world.connections, peer);
 	end.events = events;
-	openAgain(socket, end, SYN_RETRANSMIT_MS);
+	keepSendingSyn(socket, end, SYN_RETRANSMIT_MS);
 	return connectionOf(socket, end);
 }
 
@@ -88,7 +90,7 @@ export function readOn({unread}: Socket): void {
 	}
 }
 
-/** The process is gone; its kernel says so to all peers, unless the machine has lost its power. */
+/** Closes the socket of a process that has ended. Its kernel resets all connections, unless the machine has lost its power. */
 export function closeSocket(socket: Socket): void {
 	const {host, service, ends} = socket;
 	host.listeners.delete(service);
@@ -120,7 +122,7 @@ function createEnd({world, host, ends}: Socket, id: number, peer: TcpPeer): End 
 		id,
 		peer,
 		address: world.router.sourceAddress(host.device, peer.address) ?? '',
-		events: DEAF,
+		events: NO_HANDLERS,
 		state: 'opening',
 		sentSeq: 0,
 		receivedSeq: 0,
@@ -138,11 +140,11 @@ function forget({ends}: Socket, end: End): void {
 	ends.delete(end.id);
 }
 
-function openAgain(socket: Socket, end: End, waitMs: number): void {
+function keepSendingSyn(socket: Socket, end: End, waitMs: number): void {
 	post(socket, end, {kind: 'open', ...NOTHING});
 	after(socket.world, waitMs, () => {
 		if (end.state === 'opening') {
-			openAgain(socket, end, waitMs * 2);
+			keepSendingSyn(socket, end, waitMs * 2);
 		}
 	});
 }

@@ -28,6 +28,7 @@ export function startCorosync(
 ): void {
 	let process: Corosync | null = null;
 	let state: 'starting' | 'running' | 'ended' = 'starting';
+	/** NaN while the daemon is not frozen. */
 	let frozenSinceMs = NaN;
 	const begin = (): void => {
 		if (state !== 'starting' || !Number.isNaN(frozenSinceMs)) {

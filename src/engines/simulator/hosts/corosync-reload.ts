@@ -38,7 +38,7 @@ function hasMovedAddress({rings}: Cluster, {linkNumber, addresses}: Ring): boole
 	);
 }
 
-/** Its peers look again whether it takes their packets. */
+/** If a scenario has changed the node's file, outdates the cached knet links, so that peers check again whether it accepts their packets. */
 export function noteConfigChange({world, host}: Corosync): void {
 	if (host.disk.config !== undefined) {
 		world.fabric.settings += 1;
@@ -51,7 +51,7 @@ export function hearConfigVersion(corosync: Corosync, version: number): void {
 	}
 }
 
-/** In its first ring after the one of its own it exits if another member has a higher version. Later merges are not checked. */
+/** Makes corosync exit if another member has a higher `config_version`. Only the first ring after its own single-node ring is checked. */
 export function checkConfigVersion(corosync: Corosync): void {
 	const {world, host, cluster, highestConfigVersion: highest} = corosync;
 	if (!corosync.hasSynchronised || highest === null) {

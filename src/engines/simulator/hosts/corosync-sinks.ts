@@ -47,7 +47,7 @@ export function totemSink(self: Self): TotemSink {
 			changeMembership(self(), change);
 		},
 		report: report => {
-			tellHistory(self(), report);
+			recordReport(self(), report);
 		},
 		tokenSent: () => syncTokenSent(self().sync),
 		storeRing: ring => {
@@ -74,7 +74,7 @@ export function totemSink(self: Self): TotemSink {
 export function syncServices(self: Self): readonly SyncService[] {
 	return [
 		cmapService(self),
-		chattyService(self),
+		cpgService(self),
 		{init: nothing, process: () => true, activate: nothing},
 		{
 			init: (members, ring) => {
@@ -165,8 +165,8 @@ function cmapService(self: Self): SyncService {
 	};
 }
 
-/** A service that tells its own state once and is done. */
-function chattyService(self: Self): SyncService {
+/** Stands for cpg, which sends its state in one message and is done. */
+function cpgService(self: Self): SyncService {
 	return {
 		init: nothing,
 		process: () => {
@@ -213,12 +213,12 @@ function changeMembership(corosync: Corosync, {ring, members}: MembershipChange)
 	});
 }
 
-function tellHistory(corosync: Corosync, report: TotemReport): void {
+function recordReport(corosync: Corosync, report: TotemReport): void {
 	const node = corosync.host.server.id;
 	switch (report.kind) {
 		case 'processor-failed':
 			record(corosync, {kind: 'token-lost', node});
-			loseSockets(corosync);
+			reportTokenLoss(corosync);
 			break;
 		case 'retransmit-list':
 			record(corosync, {kind: 'retransmit', node, count: report.seqs.length});
@@ -240,8 +240,8 @@ function tellHistory(corosync: Corosync, report: TotemReport): void {
 	}
 }
 
-function loseSockets({transport, turn}: Corosync): void {
-	// What is worked off meanwhile may use the same turn for earlier moments.
+function reportTokenLoss({transport, turn}: Corosync): void {
+	// The transport may run work that changes `turn.nowMs`, so that time is restored afterwards.
 	const {nowMs} = turn;
 	transport.tokenLost(nowMs);
 	turn.nowMs = nowMs;

@@ -215,8 +215,8 @@ function handle(corosync: Corosync, message: TotemMessage, atMs: number): void {
 	const sleptMs = startMs - corosync.activeMs - profile.awakeMs;
 	const wakeMs = sleptMs > 0 ? profile.wakePerRootMs * Math.sqrt(sleptMs) : 0;
 	const workMs = message.kind === 'token' ? profile.tokenMs : profile.messageMs;
-	const stirs = startMs > corosync.activeMs && corosync.totem.phase !== 'operational';
-	const stirMs = stirs ? scattered(profile.stirMs, corosync.totem.config.random) : 0;
+	const wakesWhileForming = startMs > corosync.activeMs && corosync.totem.phase !== 'operational';
+	const stirMs = wakesWhileForming ? scattered(profile.stirMs, corosync.totem.config.random) : 0;
 	turn.nowMs = startMs + quantised(workMs + wakeMs + stirMs);
 	const {tokenSeq, phase, consensus} = corosync.totem;
 	if (message.kind === 'join') {

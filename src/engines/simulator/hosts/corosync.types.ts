@@ -24,6 +24,7 @@ export type Corosync = {
 	highestConfigVersion: number | null;
 	readonly nodeid: number;
 	readonly totem: TotemState;
+	/** The main loop's own clock, which may be ahead of the world's, and the sink for totem's outputs. */
 	readonly turn: Turn;
 	readonly transport: Transport;
 	readonly sync: SyncState;
@@ -31,16 +32,16 @@ export type Corosync = {
 	readonly quorumDeadlinesMs: Map<VotequorumTimer, number>;
 	/** Whoever wants to know of messages, memberships and quorum besides the history. */
 	readonly watchers: Set<Watcher>;
-	/** The main loop handles one thing after the other. */
+	/** When the main loop is free again. It handles one thing at a time. */
 	busyUntilMs: number;
 	/** When it last handled a message. */
 	activeMs: number;
 	/** The earliest event in the queue that will look at this process's timers. */
 	wakeMs: number;
 	readonly wake: QueuedCall;
-	/** Grows whenever the process may have changed its mind about a JOIN. */
+	/** Grows whenever a repeated JOIN that the process ignored may have an effect again (repeated-joins.ts). */
 	revision: number;
-	/** NaN unless the process stands still. */
+	/** When the process was frozen, or NaN while it runs. */
 	frozenSinceMs: number;
 	backlog: Backlog[];
 	hasSynchronised: boolean;
@@ -99,6 +100,6 @@ export type TransportOptions = {
 	readonly isFrozen: () => boolean;
 	/** The ring's interface has gone or come back, so totem looks for members anew. */
 	readonly interfaceChanged: (atMs: number) => void;
-	/** The transport's deadline may have moved forward. */
+	/** To be called when the transport's deadline may have become earlier. */
 	readonly reschedule: () => void;
 };

@@ -18,7 +18,7 @@ export type KnetLinks = {
 	/** Whether a packet gets through. It must be smaller than any MTU on the path. */
 	readonly isOpen: (peer: number, link: number, packetBytes: number) => boolean;
 	readonly isLossy: (peer: number, link: number) => boolean;
-	/** Whether a corosync that runs gets a packet at once, if it gets it at all. */
+	/** Whether the peer's corosync listens, and the round trip is within `shortcutRttMsMax`. The path may still lose packets. */
 	readonly isNear: (peer: number, link: number) => boolean;
 	/** Returns a ping's round trip on a fast, flawless path to a running corosync, and otherwise NaN. */
 	readonly certainRttMs: (peer: number, link: number) => number;
@@ -28,6 +28,7 @@ type Link = {
 	readonly peer: Host;
 	readonly number: number;
 	readonly udpPort: number;
+	/** The peer's index among the fabric's devices. */
 	readonly place: number;
 	readonly address: string;
 	readonly ownAddress: string;
@@ -132,9 +133,11 @@ function followLinks(
 		link.back === router.unicast(link.peer.device, link.ownAddress);
 	const renew = (link: Link, version: number): void => {
 		const theirs = processes.get(link.peer.server.id)?.cluster ?? cluster;
-		const isTaken = theirs === cluster || hasLink(theirs, link, server.id);
+		const isAccepted = theirs === cluster || hasLink(theirs, link, server.id);
 		const route =
-			isTaken && !blocks(link.peer.server.id, link) ? router.unicast(device, link.address) : null;
+			isAccepted && !blocks(link.peer.server.id, link)
+				? router.unicast(device, link.address)
+				: null;
 		link.version = version;
 		link.isFast = null;
 		if (isUnchanged(link, route)) {

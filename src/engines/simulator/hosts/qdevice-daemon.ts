@@ -31,7 +31,7 @@ import type {Daemon, Host} from './host.ts';
 import {createTimers, type Timers} from './timers.ts';
 
 /** The interval at which the daemon tries to connect. corosync accepts clients only after it has synchronised. */
-const ASK_AGAIN_MS = 200;
+const ATTACH_RETRY_MS = 200;
 
 export type QdeviceStart = {
 	readonly cluster: Cluster;
@@ -76,7 +76,7 @@ export function startQdevice(world: World, host: Host, start: QdeviceStart): voi
 		}
 		const corosync = start.corosync();
 		if (corosync === undefined || !corosync.hasSynchronised || corosync.gone || frozen) {
-			after(world, ASK_AGAIN_MS, attach);
+			after(world, ATTACH_RETRY_MS, attach);
 		} else {
 			process = createProcess({
 				world,
@@ -93,7 +93,7 @@ export function startQdevice(world: World, host: Host, start: QdeviceStart): voi
 			});
 		}
 	};
-	after(world, ASK_AGAIN_MS, attach);
+	after(world, ATTACH_RETRY_MS, attach);
 }
 
 type Process = {

@@ -21,7 +21,7 @@ export function createJoinFilter(
 	{peers, links}: {readonly peers: readonly KnetPeer[]; readonly links: KnetLinks},
 ): JoinFilter {
 	const devices = peers.map(peer => members.find(({nodeid}) => nodeid === peer.nodeid)?.device);
-	/** By peer: the process that ignored the last repeat, and its revision then. */
+	/** For each of `peers`, the process that ignored the last repeat and its `revision` then. It goes on ignoring until that changes. */
 	let ignoring: ({readonly process: Corosync; readonly revision: number} | undefined)[] = [];
 	let last: JoinMessage | null = null;
 	let lastMs = -Infinity;

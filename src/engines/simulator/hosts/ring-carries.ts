@@ -59,6 +59,7 @@ function hasLossyWire(fabric: Fabric): boolean {
 	return search.hasLossyWire;
 }
 
+/** Whether a member runs, and has an open path to the next member of its ring. */
 function passesTokenOn({gone, frozenSinceMs, nodeid, totem, transport}: Corosync): boolean {
 	const isAlive = !gone && Number.isNaN(frozenSinceMs);
 	return (

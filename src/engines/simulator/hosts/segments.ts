@@ -27,10 +27,10 @@ type Kernel = {readonly world: World; readonly host: Host; readonly service: Por
 /** IP and TCP headers with time stamps, and a small message. */
 const SEGMENT_BYTES = 52 + 120;
 
-/** What a segment carries that only opens, confirms opening or ends. */
+/** The empty payload of an `open`, `opened` or `reset` segment, which stand for SYN, SYN-ACK and RST. */
 export const NOTHING: Numbered = {seq: 0, message: null};
 
-/** The kernel answers for a connection that is not there. */
+/** Answers a segment with a reset, as a kernel does if it has no such connection. */
 export function refuseSegment({world, host, service}: Kernel, to: TcpSegment): void {
 	if (to.kind === 'reset') {
 		return;

@@ -4,7 +4,7 @@ import type {World} from '../world.ts';
 
 export type Timers<Name extends string> = {
 	readonly arm: (name: Name, delayMs: number, due: () => void) => void;
-	/** For this very moment; the rank is the event queue's. */
+	/** Like `arm`, with an absolute time. Timers of the same time fire in the order of their `rank`, after all events without one. */
 	readonly armAt: (
 		name: Name,
 		at: {readonly atMs: number; readonly rank: number},
@@ -12,7 +12,7 @@ export type Timers<Name extends string> = {
 	) => void;
 	readonly cancel: (name: Name) => void;
 	readonly cancelAll: () => void;
-	/** The daemon runs again: what came due meanwhile is done now. */
+	/** Runs the timers that came due while the daemon was frozen. */
 	readonly catchUp: () => void;
 };
 
@@ -22,7 +22,7 @@ export function createTimers<Name extends string>(
 ): Timers<Name> {
 	const timers = new Map<Name, () => void>();
 	const late: (() => void)[] = [];
-	/** What is to be called at that time; an earlier timer of this name no longer counts. */
+	/** Registers a timer in place of an earlier one of this name, and returns the function for the event queue. */
 	const firing = (name: Name, due: () => void): (() => void) => {
 		const fire = (): void => {
 			if (timers.get(name) !== fire) {

@@ -76,12 +76,13 @@ function withoutDeadTunnels<Found extends Routed>(
 
 const carriesFrames = (route: RouteNode | null): boolean => isWayOpen(route, SMALLEST_PACKET_BYTES);
 
-/** A point on the way, reached by a cable or a tunnel. */
+/** A node of the tree that a walk leaves behind: a device that the frame reached by a cable or a tunnel. `build` makes a route of the tree. */
 type Spot = {
-	/** The cable or tunnel, with what comes behind it. */
+	/** Puts the cable or tunnel that leads here in front of a route. Returns `null` for a tunnel whose underlay has no path. */
 	readonly make: (next: RouteNode) => RouteNode | null;
-	/** What is passed before the way goes on. */
+	/** The gates that the frame passes here, in order. */
 	readonly gates: PacketGate[];
+	/** The ports at which the frame is delivered here. */
 	readonly landings: PortEnd[];
 	readonly branches: (Spot | RouteNode)[];
 };
@@ -142,7 +143,7 @@ function newSpot(make: Spot['make']): Spot {
 }
 
 /** A new spot behind this one. */
-function beyond(spot: Spot, make: Spot['make']): Spot {
+function addBranch(spot: Spot, make: Spot['make']): Spot {
 	const next = newSpot(make);
 	spot.branches.push(next);
 	return next;
@@ -173,7 +174,7 @@ function groundOf({net, quest, landed, domain}: Exploration): Ground<PortEnd, Sp
 				pieceBytesMax,
 				next,
 			});
-			return isWireDead(wire) ? null : {end, spot: beyond(spot, make)};
+			return isWireDead(wire) ? null : {end, spot: addBranch(spot, make)};
 		},
 		tunnel: tunnelCrosser(net, quest),
 		relays: (id, {device}) => overlays.get(id)?.relays(device) === true,
@@ -227,16 +228,16 @@ function tunnelCrosser(
 			.filter(end => !except.has(end.device.device.id))
 			.map(end => {
 				const ends = {from: device, to: end.device};
-				return {end, spot: beyond(spot, next => overlay.tunnel(ends, around, next))};
+				return {end, spot: addBranch(spot, next => overlay.tunnel(ends, around, next))};
 			});
 	};
 }
 
 const unbridgedOverlays = memoize((network: Network) => {
 	const {masters, vlanPorts} = lookupOf(network);
-	const isBare = (tap: string): boolean =>
+	const isUnbridged = (tap: string): boolean =>
 		!masters.has(tap) && ![...vlanPorts.keys()].some(key => key.startsWith(`${tap} `));
-	const unbridged = network.overlays.filter(({members}) => members.map(portKey).every(isBare));
+	const unbridged = network.overlays.filter(({members}) => members.map(portKey).every(isUnbridged));
 	return new Set(unbridged.map(({id}) => id));
 });
 
@@ -258,7 +259,7 @@ function nicChooser(net: LayerTwo, quest: Quest): Ground<PortEnd, Spot>['nicOf']
 	};
 }
 
-/** The way through a spot to all that lands behind it; `null`: nobody does. */
+/** Builds the route through a spot to all receivers at it or behind it. Returns `null` if there are none. */
 function build(exploration: Exploration, spot: Spot): RouteNode | null {
 	const next: RouteNode[] = [];
 	const add = (node: RouteNode | null): void => {

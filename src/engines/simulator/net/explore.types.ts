@@ -1,4 +1,4 @@
-/** What a walk over layer 2 is asked, and whom it asks in turn: gates at devices and ports, and the overlays. */
+/** The inputs of a search for a frame's route over layer 2 (explore.ts). */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Fabric} from './fabric.ts';
 import type {FabricDevice, PortEnd} from './fabric.types.ts';
@@ -13,6 +13,7 @@ export type LayerTwo = {
 	readonly speakingPorts: ReadonlyMap<string, number>;
 };
 
+/** Makes the gates of a route. A gate is a point that may delay or drop a packet. */
 export type Gates = {
 	/** A server that routes, by the port that packets leave it through. */
 	readonly forwarder: (out: PortEnd, around: Encapsulation) => PacketGate;
@@ -40,7 +41,7 @@ export type OverlayRouting = {
 	readonly neighbours: (device: FabricDevice, kind: Quest['kind']) => readonly PortEnd[];
 	/** Whether it passes frames of one tunnel on to another. */
 	readonly relays: (device: FabricDevice) => boolean;
-	/** A tunnel in one direction, with what comes behind it; `null`: the underlay has no way. */
+	/** Returns the route through a tunnel and on to `next`, or `null` if the underlay has no path. `around` is what outer tunnels add. */
 	readonly tunnel: (
 		ends: {readonly from: FabricDevice; readonly to: FabricDevice},
 		around: Encapsulation,
@@ -48,14 +49,15 @@ export type OverlayRouting = {
 	) => RouteNode | null;
 };
 
+/** The frame whose route is searched. */
 export type Quest = {
 	readonly start: PortEnd;
 	readonly kind: 'unicast' | 'multicast' | 'spanning-tree';
-	/** Who talks to whom: bonds spread by it. */
+	/** Names the sender and the receiver. Bonds choose a NIC by its hash. */
 	readonly flow: string;
 	readonly around: Encapsulation;
 	/** The only server that the frame is for; `null`: none, only routers and loops matter. Not given: any. */
 	readonly to?: DeviceId | null;
-	/** What an end does with the frame; `null`: nothing. */
+	/** Returns how the route goes on at a port that gets the frame, usually with an arrival. It is `null` if the frame is not for that port. */
 	readonly land: (end: PortEnd) => RouteNode | null;
 };

@@ -39,6 +39,7 @@ export function transitOf(timing: Timing, packetBytes: number): number {
 
 type Arrive = (place: number, body: unknown, atMs: number) => void;
 
+/** Returns a function that schedules an arrival at the device with the index `place`. Calls in a row with one body and time share an event. */
 export function createExpress(queue: Happenings, arrive: Arrive): Arrive {
 	let lastBody: unknown;
 	let lastMs = NaN;

@@ -24,7 +24,7 @@ import {createWire, setWire, type SimulatedWire} from './wire.ts';
 
 export type Fabric = {
 	readonly network: Network;
-	/** The same as it is plugged at present. */
+	/** The network with its cables where they are plugged now. It differs from `network` only after a `swap` effect. */
 	plugged: Network;
 	readonly devices: readonly FabricDevice[];
 	readonly lines: readonly LiveCable[];
@@ -56,7 +56,7 @@ export type Fabric = {
 	changesAtLeaves: number;
 	/** How many of them concern only the routes through tunnels. */
 	changesInTunnels: number;
-	/** Grows whenever the search for a route has asked a tunnel, or may have. */
+	/** Grows whenever a search for a route may have looked at a tunnel. Caches compare it before and after, to see if a route depends on one. */
 	tunnelsAsked: number;
 	/** Grows whenever the settings of cables or the power of devices may have changed. */
 	settings: number;
@@ -183,7 +183,7 @@ export function setLines(fabric: Fabric, active: readonly Effect[], nowMs: numbe
 export const mlagText = ({leaders, suspended, isDualActive}: MlagState): string =>
 	JSON.stringify([[...leaders], [...suspended], isDualActive]);
 
-/** Nothing gets through, so that a frame that was flooded has to find another way. */
+/** Whether a wire is cut or has no carrier. The search for routes leaves such wires out, but not those that merely lose frames. */
 export function isWireDead({state, carrier}: SimulatedWire): boolean {
 	return state.cut || !carrier;
 }
@@ -222,7 +222,7 @@ export function isAggregateMemberUp(fabric: Fabric, end: PortEnd): boolean {
 	return nic !== undefined && (nic.isStaleAtSwitch || bond?.inUse.includes(nic) === true);
 }
 
-/** Takes from the active effects which servers have lost each other. */
+/** Rebuilds `parted` and `dropped` from the active `part` and `drop` effects. */
 export function setParted(fabric: Fabric, active: readonly Effect[]): void {
 	const pairs = active.flatMap(effect => {
 		const [a, b] = effect.kind === 'part' ? effect.servers : [];

@@ -10,14 +10,14 @@ export type FabricDevice = {
 	readonly ends: ReadonlyMap<string, PortEnd>;
 	/** Without power nothing passes and nothing runs. */
 	powered: boolean;
-	/** How often its own cables and bonds have changed, if it is a leaf. */
+	/** How often its own cables and bonds have changed. It is counted only for a leaf, which is a server that passes no frames on. */
 	changes: number;
 };
 
 /** A cable at work. `aToB` carries what leaves end `a`. */
 export type LiveCable = {
 	readonly cable: Cable;
-	/** What it does while nothing is in force. */
+	/** The cable's state without any fault. */
 	readonly design: CableState;
 	/** Its ends change when plugs are swapped. */
 	a: PortEnd;
@@ -33,7 +33,7 @@ export type PortEnd = {
 	readonly key: string;
 };
 
-/** A line seen from one of its ends. */
+/** A cable as one of its ends sees it. `wire` carries what this end sends to `far`. */
 export type FabricPlug = {
 	readonly line: LiveCable;
 	readonly wire: SimulatedWire;

@@ -18,18 +18,18 @@ export type RouteNode =
 			readonly next: RouteNode;
 	  }
 	| {readonly kind: 'gate'; readonly gate: PacketGate; readonly next: readonly RouteNode[]}
-	/** One packet goes this way, the next one that. */
+	/** A balance-rr bond: packets take the branches in turn, and `taken` counts them. */
 	| {
 			readonly kind: 'turns';
 			readonly turns: {taken: number};
 			readonly next: readonly RouteNode[];
 	  }
-	/** The device's place in the fabric; where bridges talk to each other, the port's among all of theirs. */
+	/** `place` is the receiver's index among the fabric's devices, or for a BPDU among the bridges' ports. It is −1 where nobody reads it. */
 	| {readonly kind: 'arrival'; readonly place: number};
 
 export type PacketGate = {
 	readonly delayMs: number;
-	/** Looked at when the packet gets there. */
+	/** Whether the gate lets a packet through. `atMs` is NaN if the caller only asks, and sends nothing. */
 	readonly passes: (atMs: number, packet: PacketFacts) => boolean;
 	/** Whether `passes` can only be decided when the packet has arrived, because the answer depends on other packets. */
 	readonly counts: boolean;
@@ -99,14 +99,14 @@ export function launch(
 	{route, startMs}: {readonly route: RouteNode; readonly startMs: number},
 ): void {
 	const frame: Frame = {kind: 'frame', packet, node: route, startNode: route, startMs};
-	if (hasToBeThere(route)) {
+	if (needsOwnEvent(route)) {
 		queue.push(startMs, frame);
 	} else {
 		walk(queue, frame, startMs);
 	}
 }
 
-/** The time of a frame's event has come. */
+/** Handles a frame's event: delivers its packet, or walks it on to its next event. */
 export function proceed(queue: Happenings, frame: Frame, atMs: number): void {
 	const {node, packet} = frame;
 	if (node.kind === 'arrival') {
@@ -121,7 +121,7 @@ function walk(queue: Happenings, frame: Frame, startMs: number): void {
 	let {node} = frame;
 	let atMs = startMs;
 	while (node.kind !== 'arrival') {
-		if (atMs > frame.startMs && hasToBeThere(node)) {
+		if (atMs > frame.startMs && needsOwnEvent(node)) {
 			break;
 		}
 		if (node.kind === 'turns') {
@@ -141,7 +141,7 @@ function walk(queue: Happenings, frame: Frame, startMs: number): void {
 			}
 			node = first;
 		} else {
-			atMs = pass(node, packet, atMs);
+			atMs = crossWire(node, packet, atMs);
 			if (Number.isNaN(atMs)) {
 				return;
 			}
@@ -155,8 +155,8 @@ function walk(queue: Happenings, frame: Frame, startMs: number): void {
 	queue.push(atMs, {kind: 'frame', packet, node, startNode, startMs: frame.startMs});
 }
 
-/** What happens here depends on what else is there by then. */
-function hasToBeThere(node: RouteNode): boolean {
+/** Whether the outcome at a node depends on other packets, so that it cannot be worked out before the packet's time there has come. */
+function needsOwnEvent(node: RouteNode): boolean {
 	switch (node.kind) {
 		case 'wire':
 			return !node.wire.stateless;
@@ -183,9 +183,10 @@ function fork(queue: Happenings, frame: Frame, atMs: number): void {
 	}
 }
 
+/** Reused for every crossing, which saves an allocation. */
 const crossing = {packetBytes: 0, multicast: false};
 
-function pass(node: RouteNode & {kind: 'wire'}, packet: Packet, atMs: number): number {
+function crossWire(node: RouteNode & {kind: 'wire'}, packet: Packet, atMs: number): number {
 	crossing.packetBytes = wireBytes(node, packet.packetBytes);
 	crossing.multicast = packet.multicast && node.extraBytes === 0;
 	return cross(node.wire, crossing, atMs);
@@ -216,7 +217,7 @@ export function settleFrames(queue: Happenings, nowMs: number): void {
 
 type Place = {readonly node: RouteNode; readonly atMs: number};
 
-/** The first node on the frame's way that it reaches at or after the given moment; null: its event is that node. */
+/** Returns the first node that a frame reaches at or after `nowMs`, or `null` if that is the node of its queued event anyway. */
 function locate(frame: Frame, from: Place, nowMs: number): Place | null {
 	const {node, atMs} = from;
 	if (node === frame.node) {

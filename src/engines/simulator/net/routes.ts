@@ -183,10 +183,10 @@ function toGroup(net: LayerTwo, start: PortEnd): RouteNode | null {
 			? null
 			: arrivalAtServer(end);
 	const {route} = exploreRoutes(net, {start, kind: 'multicast', flow, around: BARE, land});
-	return behind(net.gates.stack(start, BARE), route);
+	return withGate(net.gates.stack(start, BARE), route);
 }
 
-/** Looks from every NIC of a server; a network that has no loops of cables is not looked at again. */
+/** Returns a function that finds loops, searching from every server's NICs. A network without a loop even when unblocked is searched once. */
 function createLoopFinder(net: LayerTwo): () => readonly DeviceId[] {
 	const nics = [...net.fabric.plugs.keys()]
 		.map(key => net.fabric.plugs.get(key)?.far)
@@ -262,7 +262,7 @@ function createUnicastCache(fabric: Fabric, find: FindRoute): FindRoute {
 	};
 }
 
-/** Over one broadcast domain. */
+/** A crossing of one broadcast domain to `target`. The route goes on there with `last`. */
 type Crossing = {
 	readonly target: PortEnd;
 	readonly around: Encapsulation;
@@ -272,7 +272,7 @@ type Crossing = {
 
 type Journey = Crossing & {readonly route: Route; readonly address: string};
 
-/** Each leg over layer 2 to a neighbour, else through a provider's router. */
+/** Builds the route of all legs, each of which ends at a server. A leg goes straight over layer 2, or else through a provider's router. */
 function alongLegs(
 	net: LayerTwo,
 	[leg, ...onward]: readonly Leg[],
@@ -354,17 +354,17 @@ function acrossLayerTwo(
 	start: PortEnd,
 	{target, around, last, flow}: Crossing,
 ): RouteNode | null {
-	const land = (end: PortEnd): RouteNode | null => (isSame(end, target) ? last : null);
+	const land = (end: PortEnd): RouteNode | null => (isSamePort(end, target) ? last : null);
 	const to = target.device.device.id;
 	const routeBy = (hashed: string): RouteNode | null =>
 		exploreRoutes(net, {start, kind: 'unicast', flow: hashed, around, land, to}).route;
-	// Behind a split MLAG pair a lucky hash proves nothing.
+	// Behind a split MLAG pair the path depends on a bond's hash. It counts as working only if it does through the first and the last NIC.
 	return net.fabric.mlag.isDualActive && EXTREME_FLOWS.some(extreme => routeBy(extreme) === null)
 		? null
-		: behind(net.gates.stack(start, around), routeBy(flow));
+		: withGate(net.gates.stack(start, around), routeBy(flow));
 }
 
-function behind(gate: PacketGate | null, route: RouteNode | null): RouteNode | null {
+function withGate(gate: PacketGate | null, route: RouteNode | null): RouteNode | null {
 	return gate === null || route === null ? route : {kind: 'gate', gate, next: [route]};
 }
 
@@ -378,7 +378,7 @@ function throughRouter(net: LayerTwo, start: PortEnd, journey: Journey): RouteNo
 		return onward;
 	};
 	const found = exploreRoutes(net, {start, kind: 'unicast', flow, around, land, to: null});
-	return behind(net.gates.stack(start, around), found.route);
+	return withGate(net.gates.stack(start, around), found.route);
 }
 
 /** Finds the route from a router's other ports to the target. The router has a host route to every server behind them. */
@@ -401,6 +401,6 @@ function arrival({device}: PortEnd): RouteNode {
 	return {kind: 'arrival', place: device.index};
 }
 
-function isSame(a: PortEnd, b: PortEnd): boolean {
+function isSamePort(a: PortEnd, b: PortEnd): boolean {
 	return a.device === b.device && a.port === b.port;
 }

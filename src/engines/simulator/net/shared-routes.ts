@@ -18,7 +18,7 @@ export type FindRoute = (from: FabricDevice, address: string) => RouteNode | nul
 /** The numbers of a route's parts from its end to its start, or `null` if there is no route. */
 type StoredRoute = readonly number[] | null;
 
-/** The routes of one sender in one state of the network, by the receiver's state and address. */
+/** The routes of one server in one state, by receiver and address. The receiver's own `SenderRoutes` object is the key for it and its state. */
 type SenderRoutes = Map<SenderRoutes, Map<string, StoredRoute>>;
 
 /** Limits the memory of a search through thousands of failures. A full cache is emptied when the next simulation starts. */

@@ -103,6 +103,7 @@ function works(end: End | undefined): boolean {
 	return end !== undefined && !end.frozen && (end.state === 'waiting' || end.state === 'up');
 }
 
+/** Restarts an end's `ping-restart` timeout if its peer can reach it now, as the cluster's traffic would have done. */
 function hearPeer({world, ends}: Tunnel, end: End): void {
 	const other = ends.get(end.peer.device);
 	if (other === undefined || !works(other) || end.state !== 'up') {
@@ -119,7 +120,7 @@ function start(tunnel: Tunnel, end: End): void {
 	const name = daemonName(overlay);
 	const ended = (): void => {
 		end.host.listeners.delete(name);
-		move(tunnel, end, 'off');
+		setState(tunnel, end, 'off');
 	};
 	const starts = startProcess(tunnel, end, {ended});
 	end.restarts = 0;
@@ -132,16 +133,16 @@ function start(tunnel: Tunnel, end: End): void {
 				hear(tunnel, end);
 			}
 		});
-		wait(tunnel, end);
+		beginWaiting(tunnel, end);
 		keepPinging(tunnel, end);
-		watch(tunnel, end);
+		watchForSilence(tunnel, end);
 	});
 }
 
 /** Makes the end accept packets, and sends its first ping. */
-function wait(tunnel: Tunnel, end: End): void {
+function beginWaiting(tunnel: Tunnel, end: End): void {
 	end.heardMs = tunnel.world.nowMs;
-	move(tunnel, end, 'waiting');
+	setState(tunnel, end, 'waiting');
 	ping(tunnel, end);
 }
 
@@ -150,7 +151,7 @@ function hear(tunnel: Tunnel, end: End): void {
 	end.heardMs = world.nowMs;
 	end.restarts = 0;
 	if (end.state === 'waiting') {
-		move(tunnel, end, 'up');
+		setState(tunnel, end, 'up');
 		const node = end.member.device;
 		world.journal.record({kind: 'daemon', node, daemon: daemonName(overlay), state: 'ready'});
 		ping(tunnel, end);
@@ -167,34 +168,34 @@ function keepPinging(tunnel: Tunnel, end: End): void {
 	});
 }
 
-function watch(tunnel: Tunnel, end: End): void {
+function watchForSilence(tunnel: Tunnel, end: End): void {
 	const {world, options} = tunnel;
 	const {starts} = end;
 	const limitMs = options.pingRestartMs.get(end.member.device) ?? Infinity;
-	// A rest below the clock's resolution would never pass.
+	// Without rounding, a remainder below the clock's resolution would never run out.
 	const leftMs = (): number => quantised(end.heardMs + limitMs - world.nowMs);
 	after(world, leftMs() > 0 ? leftMs() : FROZEN_LOOK_MS, () => {
 		if (end.starts !== starts) {
 			return;
 		}
 		if (leftMs() > 0 || end.frozen) {
-			watch(tunnel, end);
+			watchForSilence(tunnel, end);
 			return;
 		}
-		move(tunnel, end, 'deaf');
+		setState(tunnel, end, 'deaf');
 		// The first attempt after a working tunnel is not counted.
 		const failures = Math.max(0, end.restarts - 1);
 		end.restarts += 1;
 		after(world, retryPauseMs(world.network, options, failures), () => {
 			if (end.starts === starts) {
-				wait(tunnel, end);
-				watch(tunnel, end);
+				beginWaiting(tunnel, end);
+				watchForSilence(tunnel, end);
 			}
 		});
 	});
 }
 
-function move(tunnel: Tunnel, end: End, state: End['state']): void {
+function setState(tunnel: Tunnel, end: End, state: End['state']): void {
 	const was = end.state;
 	end.state = state;
 	if ((was === 'up') !== (state === 'up')) {

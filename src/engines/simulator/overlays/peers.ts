@@ -73,29 +73,29 @@ function start(peers: Peers, id: DeviceId, node: Node): void {
 function findAll(peers: Peers, id: DeviceId): void {
 	for (const [peer, {state}] of peers.nodes) {
 		if (peer !== id && state === 'found') {
-			say(peers, {node: id, peer, state: 'up'});
-			say(peers, {node: peer, peer: id, state: 'up'});
+			recordChange(peers, {node: id, peer, state: 'up'});
+			recordChange(peers, {node: peer, peer: id, state: 'up'});
 		}
 	}
 }
 
-/** The others notice only that nothing comes any more. */
+/** Records the tunnels of an ended daemon as down: its own ends at once, and its peers' ends when they have noticed the silence. */
 function loseAll(peers: Peers, id: DeviceId, node: Node): void {
 	const {world, overlay, nodes} = peers;
 	const {starts} = node;
 	for (const peer of nodes.keys()) {
-		say(peers, {node: id, peer, state: 'down'});
+		recordChange(peers, {node: id, peer, state: 'down'});
 		after(world, overlay.recovery.peerLossNoticedMsMax, () => {
 			if (node.starts === starts) {
-				say(peers, {node: peer, peer: id, state: 'down'});
+				recordChange(peers, {node: peer, peer: id, state: 'down'});
 			}
 		});
 	}
 }
 
-type Word = Pick<HistoryEvent & {readonly kind: 'tunnel'}, 'node' | 'peer' | 'state'>;
+type TunnelChange = Pick<HistoryEvent & {readonly kind: 'tunnel'}, 'node' | 'peer' | 'state'>;
 
-function say({world, overlay, up}: Peers, {node, peer, state}: Word): void {
+function recordChange({world, overlay, up}: Peers, {node, peer, state}: TunnelChange): void {
 	const key = `${node} ${peer}`;
 	if ((state === 'up') !== up.has(key)) {
 		up[state === 'up' ? 'add' : 'delete'](key);

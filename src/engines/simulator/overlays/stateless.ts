@@ -9,10 +9,10 @@ import type {World} from '../world.ts';
 import type {SimulatedOverlay} from './overlay.types.ts';
 import {connectTunnels, daemonName} from './tunnels.ts';
 
-/** What has to stand between two ends besides, for kinds that agree on something first. */
+/** The hooks of a kind that needs a handshake before frames pass, which is WireGuard. `isOpen` says whether two ends have a session. */
 type Sessions = {
 	readonly isOpen: (from: DeviceId, to: DeviceId) => boolean;
-	/** This end has its interface, and has forgotten everything else. */
+	/** Called when an end has created its interface after a boot, and so has no session. */
 	readonly booted: (id: DeviceId) => void;
 };
 

@@ -109,10 +109,10 @@ type Options = {
 	readonly neighbours?: (from: DeviceId, kind: Quest['kind']) => readonly DeviceId[];
 };
 
-/** It is the same string each time, which every packet of the daemon looks up. */
+/** Returns the name of an overlay's daemon. It is memoized, because every packet of the daemon looks it up. */
 export const daemonName = memoize(({id}: Pick<Overlay, 'id'>): DaemonName => `overlay:${id}`);
 
-/** A round trip passes the software at each of the two ends twice. */
+/** The time of one pass through a tunnel's software. A round trip has four, two at each end. */
 export const daemonPassMs = ({addedRttMs}: Overlay): number => addedRttMs / 4;
 
 /** Finds the route of a daemon's own packets, such as handshakes, to the other end of a tunnel. */

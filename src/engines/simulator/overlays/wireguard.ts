@@ -45,7 +45,7 @@ type Session = {
 type Tunnels = {
 	readonly world: World;
 	readonly overlay: Overlay;
-	/** Where the interface is up: since which start of the machine. */
+	/** Each host's `powerCycles` when it created its interface. The interface exists for as long as that count stays the same. */
 	readonly upSince: Map<DeviceId, number>;
 };
 
@@ -69,7 +69,7 @@ export function createWireguard(world: World, overlay: Overlay): SimulatedOverla
 				session.isValid = false;
 				session.changes += 1;
 				session.asking.delete(id);
-				ask(tunnels, session, id);
+				beginHandshake(tunnels, session, id);
 			}
 		},
 	});
@@ -81,7 +81,7 @@ function isUp({world, upSince}: Tunnels, id: DeviceId): boolean {
 }
 
 /** Begins a handshake, and another one every five seconds until one is answered. */
-function ask(tunnels: Tunnels, session: Session, id: DeviceId): void {
+function beginHandshake(tunnels: Tunnels, session: Session, id: DeviceId): void {
 	const {world} = tunnels;
 	const host = world.hosts.get(id);
 	if (host === undefined || session.asking.has(id)) {
@@ -90,7 +90,7 @@ function ask(tunnels: Tunnels, session: Session, id: DeviceId): void {
 	const {powerCycles} = host;
 	const {changes} = session;
 	session.asking.add(id);
-	const attempt = (asked = 1): void => {
+	const attempt = (arpTries = 1): void => {
 		if (host.powerCycles !== powerCycles) {
 			return;
 		}
@@ -99,13 +99,13 @@ function ask(tunnels: Tunnels, session: Session, id: DeviceId): void {
 			session.asking.delete(id);
 		} else if (isAnswered(tunnels, session, id)) {
 			session.asking.delete(id);
-			agree(tunnels, session, id);
-		} else if (asked < NEIGHBOUR_TRIES) {
+			renewSession(tunnels, session, id);
+		} else if (arpTries < NEIGHBOUR_TRIES) {
 			after(world, NEIGHBOUR_ASKED_MS, () => {
-				attempt(asked + 1);
+				attempt(arpTries + 1);
 			});
 		} else {
-			const passedMs = (asked - 1) * NEIGHBOUR_ASKED_MS;
+			const passedMs = (arpTries - 1) * NEIGHBOUR_ASKED_MS;
 			const againMs = rekeyTimeoutMs + session.draws.next() * rekeyJitterMs - passedMs;
 			after(world, againMs, () => {
 				attempt();
@@ -115,8 +115,8 @@ function ask(tunnels: Tunnels, session: Session, id: DeviceId): void {
 	attempt();
 }
 
-/** New keys, from now on; whoever asked for them asks for the next ones. */
-function agree(tunnels: Tunnels, session: Session, asker: DeviceId): void {
+/** Makes the session valid after a handshake. Plans the next handshake, which the same end begins, and the expiry of the keys. */
+function renewSession(tunnels: Tunnels, session: Session, asker: DeviceId): void {
 	const {world} = tunnels;
 	session.isValid = true;
 	session.changes += 1;
@@ -129,14 +129,14 @@ function agree(tunnels: Tunnels, session: Session, asker: DeviceId): void {
 		});
 	};
 	later(rekeyAfterMs, () => {
-		ask(tunnels, session, asker);
+		beginHandshake(tunnels, session, asker);
 	});
 	later(rejectAfterMs, () => {
 		session.isValid = false;
 		for (const id of session.ends) {
 			// The other end has asked since it heard nothing more, at times of its own.
 			later(session.draws.next() * rekeyTimeoutMs, () => {
-				ask(tunnels, session, id);
+				beginHandshake(tunnels, session, id);
 			});
 		}
 	});

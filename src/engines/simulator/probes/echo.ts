@@ -1,4 +1,4 @@
-/** Packets that come back: the stuff of round-trip and size probes. */
+/** A request and its answer, from which the probes of round trips and MTU are made. */
 import {launch, type Packet} from '../net/frames.ts';
 import type {World} from '../world.ts';
 import {canAnswer, type ProbeEnd} from './ends.ts';

@@ -13,7 +13,7 @@ export type ProbeEnd = {
 	readonly port: PortEnd;
 };
 
-/** Those of the path that a machine stands behind. */
+/** Returns the ends of a path whose address belongs to a simulated server. */
 export function probeEnds(world: World, path: ProbePath): readonly ProbeEnd[] {
 	return pathEnds(world.network, path).flatMap(({device, address}) => {
 		const port = world.fabric.owners.get(address);

@@ -1,4 +1,4 @@
-/** Every end of a path speaks to a group, and counts what it hears of the others. */
+/** Every end of a path sends to a multicast group, and counts what it receives from the others. */
 import {orderedPairs} from '../../interface/probe-pairs.ts';
 import type {Probe, ProbeResult} from '../../interface/probe.types.ts';
 import {launch, type Packet} from '../net/frames.ts';
@@ -14,10 +14,10 @@ const PACKET_BYTES = 108;
 /** On a flawless path one packet stands for so many. */
 const BATCH = 25;
 
-/** Numbers of one speaker's packets that a listener heard. */
+/** What one listener has received of one sender's packets. */
 type Heard = {readonly to: ProbeEnd; firstSeq: number; lastSeq: number; received: number};
 
-type Speaker = {
+type Sender = {
 	readonly from: ProbeEnd;
 	/** By the listener's place in the fabric. */
 	readonly heard: ReadonlyMap<number, Heard>;
@@ -29,7 +29,7 @@ export function probeSimulatedMulticast(
 	{path}: Probe & {kind: 'multicast'},
 ): ProbeResult {
 	const ends = probeEnds(world, path);
-	const speakers = ends.map((from): Speaker => ({
+	const senders = ends.map((from): Sender => ({
 		from,
 		heard: new Map(
 			ends.map(to => [to.port.device.index, {to, firstSeq: PACKETS, lastSeq: 0, received: 0}]),
@@ -37,15 +37,15 @@ export function probeSimulatedMulticast(
 		nextSeq: 0,
 	}));
 	for (let seq = 0; seq < PACKETS; seq += 1) {
-		for (const speaker of speakers.filter(({nextSeq}) => nextSeq === seq)) {
-			speaker.nextSeq += speak(world, speaker);
+		for (const sender of senders.filter(({nextSeq}) => nextSeq === seq)) {
+			sender.nextSeq += sendNext(world, sender);
 		}
 		pass(INTERVAL_MS);
 	}
 	return {
 		kind: 'multicast',
 		path,
-		pairs: orderedPairs(speakers).map(([{from, heard}, {from: to}]) => {
+		pairs: orderedPairs(senders).map(([{from, heard}, {from: to}]) => {
 			const {firstSeq = 0, lastSeq = 0, received = 0} = heard.get(to.port.device.index) ?? {};
 			const sent = received === 0 ? 0 : lastSeq - firstSeq + 1;
 			return {from: from.device, to: to.device, heard: received > 0, sent, received};
@@ -53,10 +53,10 @@ export function probeSimulatedMulticast(
 	};
 }
 
-/** Returns how many packets that was. */
-function speak(
+/** Sends the next packet, and returns how many packets it stands for. */
+function sendNext(
 	{router, queue, nowMs, profile}: World,
-	{from, heard, nextSeq: seq}: Speaker,
+	{from, heard, nextSeq: seq}: Sender,
 ): number {
 	const route = canAnswer(from) ? router.multicast(from.port) : null;
 	if (route === null) {

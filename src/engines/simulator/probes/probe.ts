@@ -1,4 +1,4 @@
-/** The engine's probes, with the numbers of packets and the patience of the live lab's tools. */
+/** The engine's probes, with the packet counts and timeouts of the live lab's tools. */
 import {quorumStatus} from '../../../model/cluster/votequorum/status.ts';
 import {activeFlows} from '../../interface/effective.ts';
 import {orderedPairs, probedBytesMax} from '../../interface/probe-pairs.ts';
@@ -14,7 +14,7 @@ import type {ProbeContext} from './probe.types.ts';
 import {probeSimulatedRtt} from './rtt.ts';
 
 const MTU_MIN_BYTES = 68;
-const MTU_PATIENCE_MS = 300;
+const MTU_TIMEOUT_MS = 300;
 const MTU_TRIES = 3;
 
 export function runSimulatedProbe(context: ProbeContext, probe: Probe): ProbeResult {
@@ -57,7 +57,7 @@ function probeFlows({world, pass}: ProbeContext, durationMs: number): ProbeResul
 	};
 }
 
-/** By bisection, as a black hole gives no other answer than none. */
+/** Finds the path's MTU by bisection, because packets that are too large vanish without an error. Returns `null` if none gets through. */
 function findMtu(context: ProbeContext, from: ProbeEnd, to: ProbeEnd): number | null {
 	const crosses = (packetBytes: number): boolean => sizeCrosses(context, {from, to, packetBytes});
 	let good = MTU_MIN_BYTES;
@@ -92,7 +92,7 @@ function sizeCrosses({world, pass}: ProbeContext, {from, to, packetBytes}: SizeR
 	};
 	for (let tries = 0; tries < MTU_TRIES && answers.length === 0; tries += 1) {
 		echo(world, {from, to, packetBytes, dontFragment: true, answerBytes: MTU_MIN_BYTES, answered});
-		pass(MTU_PATIENCE_MS, () => answers.length > 0);
+		pass(MTU_TIMEOUT_MS, () => answers.length > 0);
 	}
 	return answers.length > 0;
 }

@@ -10,10 +10,11 @@ import type {ProbeContext} from './probe.types.ts';
 
 type RttProbe = Probe & {kind: 'rtt'};
 
-type Asked = {
+type ProbedPair = {
 	readonly from: ProbeEnd;
 	readonly to: ProbeEnd;
 	readonly rttsMs: number[];
+	/** The path there and back, or `null` if its packets have to be simulated one by one. */
 	round: WireChain | null;
 	/** The state of the fabric that `round` was worked out for. */
 	version: number;
@@ -24,7 +25,7 @@ const RTT_PAYLOAD_BYTES = 64;
 const PACKET_BYTES = IP_UDP_HEADER_BYTES + RTT_PAYLOAD_BYTES;
 
 /** A round trip that takes longer counts as lost. */
-const PATIENCE_MS = 1000;
+const TIMEOUT_MS = 1000;
 
 /** The time span and the minimum size of a batch of independent round trips that are drawn at once. */
 const BATCH_MS = 250;
@@ -33,30 +34,30 @@ const BATCH_MIN = 10;
 export function probeSimulatedRtt(context: ProbeContext, probe: RttProbe): ProbeResult {
 	const rounds = roundTripRounds(probeEnds(context.world, probe.path), probe.intervalMs);
 	const pairs = rounds.flatMap(({pairs: together, intervalMs}) => {
-		const asked = together.map(([from, to]): Asked => ({
+		const asked = together.map(([from, to]): ProbedPair => ({
 			from,
 			to,
 			rttsMs: [],
 			round: null,
 			version: -1,
 		}));
-		askTogether(context, asked, {...probe, intervalMs});
+		probeTogether(context, asked, {...probe, intervalMs});
 		return asked.map(pairTrips => rttPair(pairTrips, probe.count));
 	});
 	return {kind: 'rtt', path: probe.path, pairs};
 }
 
 /** Probes all pairs at the same interval, with their probes spread evenly over it. */
-function askTogether(
+function probeTogether(
 	{world, pass}: ProbeContext,
-	asked: readonly Asked[],
+	asked: readonly ProbedPair[],
 	{count, intervalMs}: RttProbe,
 ): void {
-	const speaking = asked.filter(({from}) => canAnswer(from));
-	if (speaking.length === 0 || count === 0) {
+	const runningPairs = asked.filter(({from}) => canAnswer(from));
+	if (runningPairs.length === 0 || count === 0) {
 		return;
 	}
-	for (const [place, pair] of speaking.entries()) {
+	for (const [place, pair] of runningPairs.entries()) {
 		const {from, to, rttsMs} = pair;
 		let sent = 0;
 		const sendNext = (): void => {
@@ -64,7 +65,7 @@ function askTogether(
 				count - sent - 1,
 				Math.max(BATCH_MIN, Math.floor(BATCH_MS / intervalMs)),
 			);
-			if (batch > 0 && intervalMs < PATIENCE_MS && drawBatch(world, pair, batch)) {
+			if (batch > 0 && intervalMs < TIMEOUT_MS && drawBatch(world, pair, batch)) {
 				sent += batch;
 				after(world, batch * quantised(intervalMs), sendNext);
 				return;
@@ -81,18 +82,18 @@ function askTogether(
 		if (place === 0) {
 			sendNext();
 		} else {
-			after(world, (intervalMs * place) / speaking.length, sendNext);
+			after(world, (intervalMs * place) / runningPairs.length, sendNext);
 		}
 	}
 	pass(quantised(intervalMs) * (count - 1));
-	if (speaking.length > 1) {
+	if (runningPairs.length > 1) {
 		pass(quantised(intervalMs));
 	}
-	pass(PATIENCE_MS, () => speaking.every(({rttsMs}) => rttsMs.length >= count));
+	pass(TIMEOUT_MS, () => runningPairs.every(({rttsMs}) => rttsMs.length >= count));
 }
 
 /** Draws a batch of round trips at once. Returns `false` if the packets must be simulated one by one. */
-function drawBatch(world: World, asked: Asked, count: number): boolean {
+function drawBatch(world: World, asked: ProbedPair, count: number): boolean {
 	const {to, rttsMs} = asked;
 	const version = world.fabric.version + world.fabric.settings;
 	if (asked.version !== version) {
@@ -114,17 +115,17 @@ function drawBatch(world: World, asked: Asked, count: number): boolean {
 }
 
 /** Returns the path there and back, or `null` if its round trips cannot be drawn. */
-function roundOf({router, profile}: World, {from, to}: Asked): WireChain | null {
+function roundOf({router, profile}: World, {from, to}: ProbedPair): WireChain | null {
 	const there = wireChainOf(router.unicast(from.port.device, to.address), PACKET_BYTES);
 	const back = there && wireChainOf(router.unicast(to.port.device, from.address), PACKET_BYTES);
 	if (there === null || back === null || profile.shortcutRttMsMax < 0) {
 		return null;
 	}
 	const round = {wires: [...there.wires, ...back.wires], gatesMs: there.gatesMs + back.gatesMs};
-	return delayOf(round) < PATIENCE_MS ? round : null;
+	return delayOf(round) < TIMEOUT_MS ? round : null;
 }
 
-function rttPair({from, to, rttsMs}: Asked, sent: number): RttPair {
+function rttPair({from, to, rttsMs}: ProbedPair, sent: number): RttPair {
 	const sorted = Float64Array.from(rttsMs).sort();
 	const rank = (percent: number): number | null => {
 		const value = sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)];

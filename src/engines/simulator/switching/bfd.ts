@@ -27,7 +27,7 @@ import {wakeAt} from './wake.ts';
 /** RFC 5880, 4.1, and the headers of UDP and IPv4. */
 const BFD_BYTES = 24 + 8 + 20;
 
-/** A session knows by itself whom it talks to. */
+/** The end of a BFD route. Its place is never read, because a session has only one receiver. */
 const OTHER_END: RouteNode = {kind: 'arrival', place: -1};
 
 /** Returns the present route of a session's messages, through the tunnel from one of its ends to the other. */
@@ -58,7 +58,7 @@ export function isBfdUpAt({switching}: World, end: PortEnd): boolean {
 	return node === undefined || isBfdUp(node.machine);
 }
 
-/** Power has changed. */
+/** Starts or stops each session's ends after a change of power. */
 export function noticeBfdPower(world: World): void {
 	for (const session of world.switching.bfd) {
 		for (const node of session.nodes) {
@@ -104,9 +104,9 @@ function createSession(world: World, {overlay, bfd, a, b, changed}: Plan): BfdSe
 
 type Moment = {readonly session: BfdSession; readonly atMs: number};
 
-/** Lets the ends do something, and then happen what came of it. */
-function act(world: World, {session, atMs}: Moment, doing: () => void): void {
-	doing();
+/** Runs an action on a session's state machines. Then it records their changes, sends their messages and plans their next timer. */
+function act(world: World, {session, atMs}: Moment, action: () => void): void {
+	action();
 	const changes = session.nodes.filter(node => node.wasUp !== isBfdUp(node.machine));
 	if (changes.length > 0) {
 		for (const node of changes) {
@@ -134,13 +134,13 @@ function record({journal}: World, {overlay, nodes}: BfdSession, node: BfdNode): 
 	}
 }
 
-type Letter = {
+type Outgoing = {
 	readonly session: BfdSession;
 	readonly from: 0 | 1;
 	readonly message: BfdMessage;
 };
 
-function send(world: World, {session, from, message}: Letter, startMs: number): void {
+function send(world: World, {session, from, message}: Outgoing, startMs: number): void {
 	const to = session.nodes[from === 0 ? 1 : 0].machine;
 	const packet: Packet<BfdMessage> = {
 		sender: 'BFD',

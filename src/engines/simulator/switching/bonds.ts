@@ -33,7 +33,7 @@ const LACPDU_BYTES = 110;
 export function createBonding(world: World, changed: () => void): readonly BondNode[] {
 	return [...new Set(world.fabric.bonds.values())].map((bond): BondNode => {
 		const review = (): void => {
-			if (useNics(world, node)) {
+			if (updateUsedNics(world, node)) {
 				changed();
 			}
 		};
@@ -53,7 +53,7 @@ export function createBonding(world: World, changed: () => void): readonly BondN
 	});
 }
 
-/** Cables or power have changed: every NIC sees what its link says. */
+/** Updates LACP and the NICs in use of every bond, after cables or power have changed. */
 export function noticeNics(world: World): void {
 	const withOwnId = switchesWithOwnLacpId(world);
 	for (const node of world.switching.bonds) {
@@ -72,7 +72,7 @@ export function noticeNics(world: World): void {
 			}
 		}
 		startDownDelays(world, node);
-		useNics(world, node);
+		updateUsedNics(world, node);
 	}
 }
 
@@ -103,6 +103,7 @@ function notePartner(world: World, link: LacpLink, hasOtherPartner: boolean): vo
 	}
 }
 
+/** Keeps a NIC that has lost its carrier in use until `downAtMs`. Without link monitoring, that is `Infinity`. */
 function startDownDelays(world: World, {bond, nics, review}: BondNode): void {
 	const delayMs = bond.device.powered ? carrierDelayMs(bond.stack) : 0;
 	for (const member of nics) {
@@ -135,8 +136,8 @@ function hasLink({fabric}: World, {device}: FabricBond, {name}: BondNic): boolea
 	return isLinked(fabric, endAt(device, name));
 }
 
-/** Brings the bond in line with what its NICs know; whether that changed anything. */
-function useNics(world: World, {bond, nics}: BondNode): boolean {
+/** Updates which NICs the bond uses, from their links and LACP. Returns whether anything changed. */
+function updateUsedNics(world: World, {bond, nics}: BondNode): boolean {
 	const isUsable = ({nic, lacp, downAtMs}: BondNode['nics'][number]): boolean =>
 		lacp === null
 			? downAtMs !== null || hasLink(world, bond, nic)
@@ -164,10 +165,10 @@ function createLink(world: World, {bond, plug, changed}: Cabling): LacpLink {
 	const {line, wire: there, far} = plug;
 	const outbox: LacpLink['outbox'] = [];
 	const peer = world.fabric.bonds.get(far.key)?.stack;
-	const end = (stack: BondPort, waits: boolean, from: 'near' | 'far'): LacpEnd =>
+	const end = (stack: BondPort, hasAggregateWait: boolean, from: 'near' | 'far'): LacpEnd =>
 		createLacpEnd({
 			fast: stack.lacpRate === 'fast',
-			waitMs: waits ? LACP_TIMES.aggregateWaitMs : 0,
+			waitMs: hasAggregateWait ? LACP_TIMES.aggregateWaitMs : 0,
 			send: message => {
 				outbox.push({from, message});
 			},
@@ -205,14 +206,14 @@ function act(world: World, {link, atMs}: Moment, doing: () => void): void {
 
 type Moment = {readonly link: LacpLink; readonly atMs: number};
 
-type Letter = {
+type Outgoing = {
 	readonly link: LacpLink;
 	readonly from: 'near' | 'far';
 	readonly message: Lacpdu;
 };
 
-/** Over the NIC's own cable and no further. */
-function send(world: World, {link, from, message}: Letter, startMs: number): void {
+/** Sends an LACPDU to the other end of the NIC's cable. */
+function send(world: World, {link, from, message}: Outgoing, startMs: number): void {
 	const to = from === 'near' ? link.far : link.near;
 	const packet: Packet<Lacpdu> = {
 		sender: 'LACP',
@@ -230,7 +231,7 @@ function send(world: World, {link, from, message}: Letter, startMs: number): voi
 	launch(world.queue, packet, {route, startMs});
 }
 
-/** LACP knows by the cable whom it talks to. */
+/** The end of an LACPDU's route. Its place is never read, because the cable has only one receiver. */
 const NEIGHBOUR: RouteNode = {kind: 'arrival', place: -1};
 
 function wake(world: World, link: LacpLink): void {

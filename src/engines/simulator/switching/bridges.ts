@@ -31,7 +31,7 @@ import {wakeAt} from './wake.ts';
 export function createBridges(world: World): readonly BridgeNode[] {
 	const bridges = speakingBridges(world.network).map((bridge, id) => createNode(world, bridge, id));
 	bridges.forEach(node => {
-		shut(world, node);
+		blockAllPorts(world, node);
 	});
 	return bridges;
 }
@@ -101,11 +101,11 @@ export function areBridgesSettled({switching}: World): boolean {
 function losePower(world: World, node: BridgeNode): void {
 	node.machine = node.make();
 	node.wakeMs = Infinity;
-	shut(world, node);
+	blockAllPorts(world, node);
 	world.fabric.version += 1;
 }
 
-function shut({fabric}: World, {ends}: BridgeNode): void {
+function blockAllPorts({fabric}: World, {ends}: BridgeNode): void {
 	ends.flat().forEach(end => fabric.blockedPorts.add(end.key));
 }
 
@@ -125,8 +125,8 @@ function seeLinks(world: World, {machine, ends}: BridgeNode): void {
 type Moment = {readonly node: BridgeNode; readonly atMs: number};
 
 /** Runs an action on a bridge's state machine, and then applies its port changes and sends its messages. */
-function act(world: World, {node, atMs}: Moment, doing: () => void): void {
-	doing();
+function act(world: World, {node, atMs}: Moment, action: () => void): void {
+	action();
 	const forwards = node.outbox.forwards.splice(0);
 	const messages = node.outbox.messages.splice(0);
 	if (forwards.length > 0) {

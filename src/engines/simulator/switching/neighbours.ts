@@ -14,7 +14,7 @@ import type {PortEnd} from '../net/fabric.types.ts';
 import {isWayOpen} from '../net/way.ts';
 import {after, type World} from '../world.ts';
 
-/** Of an OpenFabric hello between two servers. */
+/** The size of an OpenFabric hello between two servers. */
 const HELLO_BYTES = 100;
 
 /**
@@ -23,11 +23,11 @@ const HELLO_BYTES = 100;
  * after 3 to 5 s, mostly. With ospfd it is used after 0.7 to 1.3 s (five of six), and both ends have their new routes at once.
  */
 const REROUTED_MS = 110;
-const NEXT_LOOK_MS = 1000;
+const ROUTE_CALCULATION_GAP_MS = 1000;
 const LEARNT_MS = {openfabric: 3000, ospf: 300};
 const ATTEMPTS_MAX = 7;
 
-/** Cables, power or processes have changed. */
+/** Plans when each routing daemon gains or loses its neighbours. Call it after cables, power or processes have changed. */
 export function noticeNeighbours(world: World): void {
 	const {routing} = world.network;
 	if (!routing || routing.protocol === 'static') {
@@ -35,10 +35,10 @@ export function noticeNeighbours(world: World): void {
 	}
 	const {plugged, neighbours} = world.fabric;
 	const hops = routing.servers.flatMap(({device}) => neighbourHops(plugged, device));
-	const there = new Map(hops.map(hop => [hopKey(hop), hop]));
-	for (const key of new Set([...neighbours, ...there.keys()])) {
-		const hop = there.get(key);
-		expect(world, key, hop === undefined ? 'unlinked' : stateOf(world, hop));
+	const presentHops = new Map(hops.map(hop => [hopKey(hop), hop]));
+	for (const key of new Set([...neighbours, ...presentHops.keys()])) {
+		const hop = presentHops.get(key);
+		planChange(world, key, hop === undefined ? 'unlinked' : stateOf(world, hop));
 	}
 }
 
@@ -61,7 +61,7 @@ function stateOf({fabric, hosts, router}: World, {from, to}: RoutedHop): HopStat
 	return isAwake(from) && isAwake(to) && hears(a, b) && hears(b, a) ? 'open' : 'silent';
 }
 
-function expect(world: World, key: string, state: HopState): void {
+function planChange(world: World, key: string, state: HopState): void {
 	const {neighbours} = world.fabric;
 	const {turns} = world.switching.neighbours;
 	const known = state === 'open';
@@ -73,10 +73,10 @@ function expect(world: World, key: string, state: HopState): void {
 	const atMs = world.nowMs + delayMs(world, key, state);
 	// What was to be noticed anyway is not noticed later because more has happened.
 	if (planned === undefined || planned.atMs > atMs) {
-		const turn = {known, atMs};
-		turns.set(key, turn);
+		const change = {known, atMs};
+		turns.set(key, change);
 		after(world, atMs - world.nowMs, () => {
-			if (turns.get(key) === turn) {
+			if (turns.get(key) === change) {
 				turns.delete(key);
 				neighbours[known ? 'add' : 'delete'](key);
 				world.fabric.version += 1;
@@ -86,7 +86,7 @@ function expect(world: World, key: string, state: HopState): void {
 	}
 }
 
-/** Tells the history which routes are others now. */
+/** Records each route whose next hop has changed. */
 function recordRoutes({network, fabric, hosts, journal, switching}: World): void {
 	const {routes} = switching.neighbours;
 	const servers = network.routing?.servers ?? [];
@@ -105,14 +105,15 @@ function recordRoutes({network, fabric, hosts, journal, switching}: World): void
 	}
 }
 
-/** Each end notices for itself; hellos go both ways at about the same time. */
+/** Returns how long the server at a hop's start needs to notice its new state. Both directions of a hop share one random number. */
 function delayMs({network, nowMs, prng}: World, key: string, state: HopState): number {
 	const {protocol, helloMs = 0, deadMs = 0} = network.routing ?? {};
 	const isOspf = protocol === 'ospf';
 	const ends = key.split(' ');
 	const chance = prng.fork(`hello ${ends.toSorted().join(' ')} ${nowMs}`).next();
+	// The two directions list their ends in opposite order, so exactly one of them is the later one.
 	const isLater = chance < 0.5 === (ends[0] ?? '') < (ends[1] ?? '');
-	const laterMs = isLater && !isOspf ? NEXT_LOOK_MS : 0;
+	const laterMs = isLater && !isOspf ? ROUTE_CALCULATION_GAP_MS : 0;
 	return {
 		open:
 			LEARNT_MS[isOspf ? 'ospf' : 'openfabric'] +

@@ -1,7 +1,7 @@
-/** Broadcast storms: a loop that nothing keeps open fills every cable of its domain, and nothing else gets through. */
+/** Broadcast storms: a loop that no spanning tree blocks fills every cable of its domain, and nothing else gets through. */
 import type {World} from '../world.ts';
 
-/** Ways have changed: tells the history where a storm has begun, and when the last one is over. */
+/** Records a note whenever the devices in a loop change. Call it after routes have changed. An empty `storm` means that there is no loop. */
 export function noticeStorm({router, switching, journal}: World): void {
 	const storm = router.loops().join(', ');
 	if (storm === switching.storm) {

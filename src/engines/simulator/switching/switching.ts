@@ -27,7 +27,7 @@ export function createSwitching(world: World): Switching {
 	};
 }
 
-/** Cables or power have changed. */
+/** Updates bonds, BFD, bridges and routing daemons, and then calls the `linkWatchers`. Call it after cables or power have changed. */
 export function noticeLinks(world: World): void {
 	noticeNics(world);
 	noticeBfdPower(world);
@@ -39,7 +39,7 @@ export function noticeLinks(world: World): void {
 	}
 }
 
-/** Whether everything that has power has found its place, as far as the network lets it. */
+/** Whether all bonds, spanning trees and routing daemons have converged. */
 export function isSwitchingSettled(world: World): boolean {
 	return areBondsSettled(world) && areBridgesSettled(world) && areNeighboursSettled(world);
 }

@@ -22,7 +22,7 @@ export type Switching = {
 	readonly bfdPorts: ReadonlyMap<string, BfdNode>;
 	/** What servers that route for each other are about to notice. */
 	readonly neighbours: Neighbours;
-	/** The loop that was last recorded in the history. */
+	/** The devices of the loop that was last recorded in the history, joined by commas. It is empty while there is none. */
 	storm: string;
 };
 
@@ -45,7 +45,7 @@ export type BridgeNode = {
 		readonly forwards: {readonly port: number; readonly forwards: boolean}[];
 		readonly messages: {readonly port: number; readonly bpdu: Bpdu}[];
 	};
-	/** A machine without memory, as after a boot. */
+	/** Creates a fresh spanning tree state machine, as after a boot. */
 	readonly make: () => Bridge;
 	machine: Bridge;
 	powered: boolean;
@@ -59,7 +59,7 @@ export type BondNode = {
 	readonly nics: readonly {
 		readonly nic: BondNic;
 		readonly lacp: LacpLink | null;
-		/** When the bond gives up a NIC that has lost its carrier; `null`: it has one. */
+		/** When the bond gives up a NIC that it still uses without a carrier. It is `null` unless such a delay is running. */
 		downAtMs: number | null;
 	}[];
 	/** Looks at the NICs again, and tells the bridges if that changed anything. */

@@ -1,6 +1,6 @@
 import type {World} from '../world.ts';
 
-/** Plans the moment at which time alone changes something for a machine. What was planned for it before no longer counts. */
+/** Schedules a state machine's next timer in place of the earlier one. `sleeper.wakeMs` holds its time, or `Infinity` if none is pending. */
 export function wakeAt(
 	world: World,
 	sleeper: {wakeMs: number},

@@ -41,7 +41,7 @@ type Part = {readonly address: FloatingAddress; readonly holder: AddressHolder};
 export function addAddressDaemon(world: World, host: Host, part: Part): void {
 	const {address, holder} = part;
 	let isHeld = false;
-	/** A daemon that is killed leaves the address to the kernel, which goes on answering for it. */
+	/** Adds or removes the address, and records that. A killed daemon does not call it, because the kernel goes on answering for the address. */
 	const say = (held: boolean): void => {
 		if (held !== isHeld) {
 			isHeld = held;
@@ -144,7 +144,7 @@ function inBatches(
 	};
 }
 
-/** Tells whenever the holder becomes fit or unfit to hold the address. What is returned ends that. */
+/** Calls `changed` whenever the holder becomes fit or unfit to hold the address. Returns the function that ends the watch. */
 function watchHealth(
 	process: Process,
 	{address, holder}: Part,
@@ -153,7 +153,7 @@ function watchHealth(
 	const {host} = process;
 	const health = {isLinked: true, isAnswered: true, hasPort: true, hasBridgePort: true};
 	const isUp = (): boolean => Object.values(health).every(Boolean);
-	const tell = (change: Partial<typeof health>): void => {
+	const update = (change: Partial<typeof health>): void => {
 		const wasUp = isUp();
 		Object.assign(health, change);
 		if (wasUp !== isUp()) {
@@ -161,7 +161,7 @@ function watchHealth(
 		}
 	};
 	watchLine(process, holder, isAnswered => {
-		tell({isAnswered});
+		update({isAnswered});
 	});
 	// A tap takes its addresses along when it vanishes. keepalived then waits for a new one, and ucarp exits.
 	const followPort = (): void => {
@@ -169,17 +169,17 @@ function watchHealth(
 		if (!hasPort && health.hasPort && address.kind === 'ucarp' && host.device.powered) {
 			process.exit();
 		} else {
-			tell({hasPort, hasBridgePort: !isEmptyBridge(host, holder.port)});
+			update({hasPort, hasBridgePort: !isEmptyBridge(host, holder.port)});
 		}
 	};
-	tell({hasPort: host.tunnelPorts.get(holder.port) !== null});
+	update({hasPort: host.tunnelPorts.get(holder.port) !== null});
 	host.tunnelPortWatchers.add(followPort);
 	const unwatchLink = watchLink(process, {
 		ends: holder.tracked.map(port => endAt(host.device, port)),
 		patience:
 			address.kind === 'ucarp' ? {linkedMs: address.intervalMs, unlinkedMs: UCARP_SLEEP_MS} : null,
 		changed: up => {
-			tell({isLinked: up});
+			update({isLinked: up});
 		},
 	});
 	return () => {
@@ -199,11 +199,11 @@ function isEmptyBridge({device, tunnelPorts}: Host, name: string): boolean {
 	);
 }
 
-/** Pings the holder's line, if it does, and tells whenever enough pings in a row agree. */
+/** Runs the holder's ping check, if it has one. It reports the result whenever the last `probe.count` pings agree. */
 function watchLine(
 	{world, timers}: Process,
 	holder: AddressHolder,
-	tell: (isAnswered: boolean) => void,
+	update: (isAnswered: boolean) => void,
 ): void {
 	const [localEnd, gateway] = probedPorts(world.network, holder)?.map(world.fabric.endOf) ?? [];
 	const {probe} = holder;
@@ -217,7 +217,7 @@ function watchLine(
 		latest.unshift(passes(localEnd, gateway) && passes(gateway, localEnd));
 		latest.splice(probe.count);
 		if (latest.every(result => result === latest[0])) {
-			tell(latest.includes(true));
+			update(latest.includes(true));
 		}
 		timers.arm('probe', probe.intervalMs, ping);
 	};
@@ -226,25 +226,25 @@ function watchLine(
 
 type LinkWatch = {
 	readonly ends: readonly PortEnd[];
-	/** How often the daemon looks, with and without a link; `null`: the kernel tells it. */
+	/** The daemon's polling intervals with and without a link, or `null` if the kernel notifies it at once. */
 	readonly patience: {readonly linkedMs: number; readonly unlinkedMs: number} | null;
 	readonly changed: (up: boolean) => void;
 };
 
-/** Tells of each change, when the daemon notices it; what is returned ends that. */
+/** Calls `changed` when the daemon notices that its tracked links have gone or come back. Returns the function that ends the watch. */
 function watchLink({world, timers}: Process, {ends, patience, changed}: LinkWatch): () => void {
-	let believed = true;
+	let isBelievedUp = true;
 	let noticedMs = world.nowMs;
 	const notice = (): void => {
 		const up = ends.every(end => isLinked(world.fabric, end));
-		if (up !== believed) {
-			believed = up;
+		if (up !== isBelievedUp) {
+			isBelievedUp = up;
 			noticedMs = world.nowMs;
 			changed(up);
 		}
 	};
 	const look = (): void => {
-		const everyMs = believed ? patience?.linkedMs : patience?.unlinkedMs;
+		const everyMs = isBelievedUp ? patience?.linkedMs : patience?.unlinkedMs;
 		const sinceMs = world.nowMs - noticedMs;
 		timers.arm('link', everyMs === undefined ? 0 : everyMs - (sinceMs % everyMs), notice);
 	};

@@ -55,7 +55,7 @@ export function addArrays(world: World): Arrays {
 	return {modeOf, takeOver, portalOf: movingPortals(world, {modeOf, takeOver})};
 }
 
-/** The address is on the first port that has a link, wherever that link leads. It returns as soon as it can. */
+/** Returns `portalOf`. A share's address is on its first port that has a link, wherever that leads, and it fails back at once. */
 function movingPortals(
 	world: World,
 	{modeOf, takeOver}: Omit<Arrays, 'portalOf'>,

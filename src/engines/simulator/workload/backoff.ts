@@ -78,6 +78,7 @@ export function hasRetransmitted(backoff: Backoff): boolean {
 export function hasArpFailed({path: {world, from, to}, entry}: Backoff): boolean {
 	const {network, fabric} = world;
 	const route = routeOf(network, from.host.server.id, to.address);
+	// Without a route, or through a gateway, the sender does not ask for the peer's MAC address.
 	if (route?.gateway !== null) {
 		return false;
 	}

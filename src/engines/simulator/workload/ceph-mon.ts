@@ -90,7 +90,7 @@ function run(process: Process, part: Part): DaemonLogic {
 	const {timers, world, host} = process;
 	const localEnd = ceph.monitors[rank] ?? bug(`Ceph has no monitor of rank ${rank}`);
 	const streams = ceph.monitors.map(peer => openStream(process, localEnd, peer));
-	const say = (quorum: readonly number[]): void => {
+	const recordQuorum = (quorum: readonly number[]): void => {
 		world.journal.record({
 			kind: 'storage',
 			node: host.server.id,
@@ -111,7 +111,7 @@ function run(process: Process, part: Part): DaemonLogic {
 		cancelTimers: () => {
 			QUORUM_TIMERS.forEach(timers.cancel);
 		},
-		quorumChanged: say,
+		quorumChanged: recordQuorum,
 	};
 	const config = {
 		rank,
@@ -122,11 +122,11 @@ function run(process: Process, part: Part): DaemonLogic {
 		pastScore: (of: number) => worstPastScore(world.network, part, of),
 	};
 	const monitor = createMonitor(config, sink);
-	say([]);
+	recordQuorum([]);
 	handleMonitor(monitor, {type: 'start'});
 	const end = (): void => {
 		if (monitor.quorum.length > 0) {
-			say([]);
+			recordQuorum([]);
 		}
 	};
 	return {
@@ -140,7 +140,10 @@ function run(process: Process, part: Part): DaemonLogic {
 	};
 }
 
-/** The monitors may elect before the QDevice has voted, so its choice is foreseen: the half with the node that breaks ties. */
+/**
+ * Returns a monitor's `pastScore` for elections, from the harm that it would do as the leader. The monitors may elect before the QDevice has
+ * voted, so the half with the node that breaks ties is assumed to keep quorum.
+ */
 function worstPastScore(network: Network, {ceph, sharesMembership}: Part, rank: number): number {
 	const {members = [], qdevice} = network.cluster ?? {};
 	const rule = qdevice?.tieBreaker;

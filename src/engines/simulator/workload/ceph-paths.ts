@@ -19,6 +19,7 @@ export type CephNetwork = {
 	readonly apart: () => readonly OsdPair[];
 };
 
+/** Two hosts that cannot talk. `pair` has their indexes in `ends`. The entry stays until `hasPath` is true and no backoff is left. */
 type Silence = {
 	readonly pair: OsdPair;
 	hasPath: boolean;
@@ -77,10 +78,13 @@ export function watchCephNetwork(world: World, ends: readonly TcpEnd[], name: st
 	};
 }
 
-/** If each host reaches the next, all are connected, unless a fault affects single pairs by address or by a bond's hash. */
+/**
+ * Returns the pairs of powered hosts between which TCP cannot pass. As a shortcut, all are connected if each host reaches the next, unless
+ * a fault may affect single pairs by address (`part` and `drop`, which have `servers`) or by a bond's hash.
+ */
 function pairsWithoutPath(world: World, ends: readonly TcpEnd[]): readonly OsdPair[] {
 	const powered = [...ends.entries()].filter(([, {host}]) => host.device.powered);
-	const picksPairs = activeEffects(world).some(
+	const mayAffectSinglePairs = activeEffects(world).some(
 		effect =>
 			'servers' in effect ||
 			effect.kind === 'swap' ||
@@ -88,7 +92,7 @@ function pairsWithoutPath(world: World, ends: readonly TcpEnd[]): readonly OsdPa
 			(effect.kind === 'cut' && effect.mode === 'silent'),
 	);
 	if (
-		!picksPairs &&
+		!mayAffectSinglePairs &&
 		powered.every(([, end], place) => reaches(world, powered.at(place - 1)?.[1] ?? end, end))
 	) {
 		return [];

@@ -36,6 +36,7 @@ type Cluster = {
 	readonly config: CephPool;
 	/** The ends on the public network, with the OSD hosts first. */
 	readonly fronts: readonly TcpEnd[];
+	/** The OSD hosts' ends on the cluster network, in the same order. */
 	readonly backs: readonly TcpEnd[];
 	readonly monitors: readonly TcpEnd[];
 	/** The quorum that each monitor is in. */
@@ -89,22 +90,22 @@ function run(cluster: Cluster): void {
 	let up: readonly DeviceId[] = [];
 	let canRebuild = false;
 	const step = (): void => {
-		const around = look();
-		if (around !== last || !isAtRest) {
-			last = around;
-			advancePool(pool, around, world.nowMs);
+		const surroundings = look();
+		if (surroundings !== last || !isAtRest) {
+			last = surroundings;
+			advancePool(pool, surroundings, world.nowMs);
 			endFlappingOsds(cluster, pool);
 			up = config.osds
 				.filter((_, host) => pool.osds[host]?.isUp === true)
 				.map(({device}) => device);
 			const hasCopies = (host: DeviceId): boolean => up.includes(host) || rebuilds.isRebuilt(host);
-			const isShort = findCopyShortage(config.layout, hasCopies) !== null;
-			const waiting = blockedClients(pool, around, world.nowMs);
-			const blocked = isShort ? 'all' : waiting;
+			const lacksCopies = findCopyShortage(config.layout, hasCopies) !== null;
+			const waiting = blockedClients(pool, surroundings, world.nowMs);
+			const blocked = lacksCopies ? 'all' : waiting;
 			report(blocked, up);
 			// One copy is enough to rebuild from (PeeringState::recoverable, with osd_allow_recovery_below_min_size on by default).
 			const hasEveryObject = findCopyShortage({...config.layout, minSize: 1}, hasCopies) === null;
-			canRebuild = around.canCommit && waiting !== 'all' && hasEveryObject;
+			canRebuild = surroundings.canCommit && waiting !== 'all' && hasEveryObject;
 			isAtRest =
 				blocked !== 'all' &&
 				blocked.size === 0 &&
@@ -183,7 +184,7 @@ function watch(cluster: Cluster, pool: Pool): () => Surroundings {
 	let [seen, version] = [0, -1];
 	const pathsAfter = watchPaths(cluster);
 	let paths: Paths | null = null;
-	let around: Surroundings | null = null;
+	let surroundings: Surroundings | null = null;
 	world.linkWatchers.add(() => {
 		version = -1;
 	});
@@ -193,7 +194,7 @@ function watch(cluster: Cluster, pool: Pool): () => Surroundings {
 		for (const event of news) {
 			if (event.kind === 'storage' && event.store === 'ceph') {
 				quorums.set(event.node, event.members);
-				around = null;
+				surroundings = null;
 			} else if (event.kind === 'daemon') {
 				stopped[event.state === 'stopped' ? 'add' : 'delete'](`${event.node} ${event.daemon}`);
 			} else if (event.kind === 'scenario' && event.state === 'begin') {
@@ -204,9 +205,9 @@ function watch(cluster: Cluster, pool: Pool): () => Surroundings {
 		version = world.fabric.version;
 		const before = paths;
 		paths = pathsAfter(hasChanged);
-		around = paths === before ? around : null;
-		around ??= surroundingsOf(cluster, paths);
-		return around;
+		surroundings = paths === before ? surroundings : null;
+		surroundings ??= surroundingsOf(cluster, paths);
+		return surroundings;
 	};
 }
 

@@ -98,7 +98,7 @@ type Step = {
 	readonly elapsedMs: number;
 };
 
-/** All flows carry equal parts, so the slowest sets the pace. */
+/** Copies one step's worth, and returns whether the rebuild has finished. All flows carry equal parts, so the slowest sets the pace. */
 function copy(world: World, {host, state, up, elapsedMs}: Step): boolean {
 	const flows = (state.rebuild?.flows ?? []).filter(
 		({from, to}) => up.includes(from.device) && up.includes(to.device),

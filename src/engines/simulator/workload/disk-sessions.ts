@@ -49,7 +49,7 @@ type Login = (localEnd: StackEnd, portal: StackEnd, post: () => void) => void;
  * libiscsi leaves the number of SYNs to the kernel (lib/socket.c, tcp_syncnt), so an attempt to connect backs off for two minutes,
  * unless ARP fails. No other attempt begins meanwhile.
  */
-function patientLogin({world, host, timers}: Process, timer: string): Login {
+function createLibiscsiLogin({world, host, timers}: Process, timer: string): Login {
 	const prng = world.prng.fork(`${timer} ${host.server.id} ${world.nowMs}`);
 	let phase: 'closed' | 'opening' | 'connected' = 'closed';
 	let last: Backoff | null = null;
@@ -115,7 +115,7 @@ export function openSessions(process: Process, part: Part): OpenDisk {
 			return {session, localEnd, target};
 		},
 	);
-	const multipath = disk.multipath && aboveSessions(process, part, sessions);
+	const multipath = disk.multipath && multipathOver(process, part, sessions);
 	for (const {session} of sessions) {
 		handleInitiator(session, {type: 'start'});
 	}
@@ -166,7 +166,7 @@ export function openSessions(process: Process, part: Part): OpenDisk {
 	};
 }
 
-/** A fabric tells an HBA at once that a port has gone. What is returned ends the watch. */
+/** Fails a session as soon as one of its ports loses its link, as a fabric does for an HBA. Returns the function that ends the watch. */
 function watchLinks({world, timers}: Process, sessions: readonly OpenSession[]): () => void {
 	const look = (): void => {
 		timers.arm('links', 0, () => {
@@ -183,7 +183,7 @@ function watchLinks({world, timers}: Process, sessions: readonly OpenSession[]):
 	};
 }
 
-function aboveSessions(
+function multipathOver(
 	{timers, world}: Process,
 	{disk, rank}: Part,
 	sessions: readonly OpenSession[],
@@ -193,6 +193,7 @@ function aboveSessions(
 		return null;
 	}
 	const order = ['check', 'no-path'] as const;
+	// Ranks order timers that are due together: those of the sessions come first, then the writer's one, and then these two.
 	const firstRank = sessions.length * SESSION_TIMERS.length + 1;
 	const sink: MultipathSink = {
 		setTimer: (timer, delayMs) => {
@@ -224,7 +225,8 @@ function sinkOf(
 ): InitiatorSink {
 	const {world, timers, unicast, host} = process;
 	const writeBytes = bytesOfWrite(host, localEnd);
-	const login = disk.initiator === 'libiscsi' ? patientLogin(process, `connect ${path}`) : null;
+	const login =
+		disk.initiator === 'libiscsi' ? createLibiscsiLogin(process, `connect ${path}`) : null;
 	return {
 		send: message => {
 			const bytes = message.kind === 'request' ? writeBytes : HEADER_BYTES;
@@ -263,7 +265,7 @@ function sinkOf(
 	};
 }
 
-/** TCP fills its segments: where the path carries less than the server's interface says, logins pass and writes do not. */
+/** Returns the size of a write's packet, which fills the interface's MTU. On a path with a smaller MTU, logins pass and writes do not. */
 function bytesOfWrite({server}: Host, localEnd: StackEnd): number {
 	const mtuBytes = server.ports.find(({name}) => name === localEnd.port)?.mtuBytes ?? 0;
 	return Math.min(BLOCK_BYTES + HEADER_BYTES, mtuBytes);

@@ -7,17 +7,17 @@ import type {Process} from './process.ts';
 import {PATIENCE_MS, storeVoice, WRITE_INTERVAL_MS} from './store-voice.ts';
 
 export type DiskWriter = {
-	/** Says what has become of the disk, if that is news. */
+	/** Records the disk's state in the history, if it has changed. */
 	readonly say: (state: StoreState) => void;
 };
 
 /**
- * The place of a session among all that do something at the same moment, as the event queue has it. Given anew whenever
- * the writer's rhythm is.
+ * The first of an initiator's ranks in the event queue, which order the timers that are due at the same moment. The initiator gets a new
+ * block of ranks whenever its writer starts or runs late, as after a freeze.
  */
 export type Rank = {value: number};
 
-/** Each of each session has a rank of its own; the writer comes after them, and multipathd's two timers after it. */
+/** The timers of a session, in the order of their ranks. The writer's rank follows those of all sessions, and multipathd's two come last. */
 export const SESSION_TIMERS = ['retransmit', 'nop', 'login', 'replacement', 'give-up'] as const;
 
 type Written = {
@@ -30,11 +30,11 @@ export function keepWriting(process: Process, opened: OpenDisk, written: Written
 	const {timers, world} = process;
 	const {rank, disk, localEnd} = written;
 	const writerRank = pathsFrom(disk, localEnd.device).length * SESSION_TIMERS.length;
-	const ranks = writerRank + (disk.multipath === null ? 1 : 3);
+	const rankCount = writerRank + (disk.multipath === null ? 1 : 3);
 	const voice = storeVoice(process, disk.store);
 	const say: DiskWriter['say'] = state =>
 		voice.say(state, state === 'available' ? opened.reached() : []);
-	let sinceMs: number | null = null;
+	let pendingSinceMs: number | null = null;
 
 	let nextMs = NaN;
 	const plan = (atMs: number): void => {
@@ -43,9 +43,9 @@ export function keepWriting(process: Process, opened: OpenDisk, written: Written
 	};
 	const write = (): void => {
 		const sentMs = world.nowMs;
-		sinceMs = sentMs;
+		pendingSinceMs = sentMs;
 		opened.submit(null, ({ok}) => {
-			sinceMs = null;
+			pendingSinceMs = null;
 			voice.noteWrite(sentMs);
 			say(ok ? 'available' : 'failed');
 		});
@@ -54,13 +54,13 @@ export function keepWriting(process: Process, opened: OpenDisk, written: Written
 		const {nowMs} = world;
 		if (nowMs !== nextMs) {
 			rank.value = world.ranks;
-			world.ranks += ranks;
+			world.ranks += rankCount;
 		}
 		plan(nowMs + WRITE_INTERVAL_MS);
-		if (sinceMs === null) {
+		if (pendingSinceMs === null) {
 			write();
-		} else if (nowMs - sinceMs > PATIENCE_MS) {
-			voice.say('blocked', [], sinceMs);
+		} else if (nowMs - pendingSinceMs > PATIENCE_MS) {
+			voice.say('blocked', [], pendingSinceMs);
 		}
 	};
 	say('blocked');

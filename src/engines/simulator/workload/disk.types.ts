@@ -11,7 +11,7 @@ export type DiskAccess = {
 
 export type OpenDisk = DiskAccess & {
 	readonly receive: (body: unknown) => void;
-	/** A machine that runs says that it serves no disks. */
+	/** Handles a request that the target's kernel refused, because no daemon listens there. */
 	readonly refused: (body: unknown) => void;
 	readonly stop: () => void;
 	/** The controllers that it has a session with. */

@@ -41,6 +41,7 @@ export function afterResync(copy: Generations, source: Generations): Generations
 		.filter(([disk, counts]) => isAhead(counts, copy.get(disk)))
 		.map(([disk, counts]): [string, Counts] => [
 			disk,
+			// A map keeps the last entry of a key, so ascending order gives each writer its higher count.
 			new Map([...(copy.get(disk) ?? []), ...counts].sort(([, a], [, b]) => a - b)),
 		]);
 	return newer.length === 0 ? copy : new Map([...copy, ...newer]);

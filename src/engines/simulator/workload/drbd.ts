@@ -141,12 +141,12 @@ function run(process: Process, part: DrbdPart, metadata: Metadata): DaemonLogic 
 	};
 	const beat = (): void => {
 		process.timers.arm('beat', WRITE_INTERVAL_MS, beat);
-		look(node);
+		tick(node);
 	};
-	say(node, 'blocked');
+	recordState(node, 'blocked');
 	beat();
 	const end = (): void => {
-		say(node, 'blocked');
+		recordState(node, 'blocked');
 	};
 	return {
 		receive: body => {
@@ -204,10 +204,10 @@ function hear(node: Node, message: Message): void {
 	switch (kind) {
 		case 'connect':
 			send(node, peer, 'welcome');
-			meet(node, peer, message);
+			completeHandshake(node, peer, message);
 			break;
 		case 'welcome':
-			meet(node, peer, message);
+			completeHandshake(node, peer, message);
 			break;
 		case 'ping':
 			send(node, peer, 'pong');
@@ -248,7 +248,7 @@ function hearOfPrimary(node: Node, {from, generations}: Message): void {
 		.forEach(copy => send(node, copy, 'outdate'));
 }
 
-function meet(node: Node, peer: Peer, message: Message): void {
+function completeHandshake(node: Node, peer: Peer, message: Message): void {
 	catchUp(node, peer, message);
 	if (peer.hasCopy && node.hasCopy) {
 		node.fencing.release(node.localEnd.device, peer.end.device);
@@ -303,7 +303,7 @@ function endWait({resource, voice}: Node, peer: Peer): void {
 	peer.waitingSinceMs = null;
 }
 
-function look(node: Node): void {
+function tick(node: Node): void {
 	const {process, resource, peers} = node;
 	const {nowMs} = process.world;
 	for (const peer of peers) {
@@ -327,7 +327,7 @@ function look(node: Node): void {
 	if (disks.length > 0 && !node.isSuspended && peers.every(({askedMs}) => askedMs === null)) {
 		write(node, disks);
 	}
-	judge(node);
+	reportState(node);
 }
 
 function lostPeers({peers}: Node): readonly LostPeer[] {
@@ -380,8 +380,8 @@ function mayWrite({peers, hasCopy, hasQuorum: had, resource}: Node): boolean {
 }
 
 /**
- * Returns the disks that this node writes. Without guests, a manager such as drbd-reactor is assumed to promote the
- * first of the connected nodes. Without quorum, it first waits until the node has met every other copy, as `drbdadm wait-connect` does.
+ * Returns the disks that this node writes; `all` stands for the whole resource. Without guests, a manager such as drbd-reactor is assumed to promote
+ * the first of the connected nodes. With quorum off (0), it first waits until the node has met every other copy, as `drbdadm wait-connect` does.
  */
 function disksToWrite(node: Node): readonly string[] {
 	const {resource, localEnd, written, hasCopy} = node;
@@ -395,8 +395,10 @@ function disksToWrite(node: Node): readonly string[] {
 	const order = resource.nodes.map(({device}) => device);
 	// A promotion needs the consent of every peer, and one that still sees the Primary refuses.
 	const known = connected(node).flatMap(({end, sees}) => [end.device, ...sees]);
-	const isSecond = known.some(device => order.indexOf(device) < order.indexOf(localEnd.device));
-	return hasCopy && (resource.allowsTwoPrimaries || !isSecond) ? ['all'] : [];
+	const hasEarlierNode = known.some(
+		device => order.indexOf(device) < order.indexOf(localEnd.device),
+	);
+	return hasCopy && (resource.allowsTwoPrimaries || !hasEarlierNode) ? ['all'] : [];
 }
 
 /** Starts the next write once every connected copy has confirmed the previous one. */
@@ -423,7 +425,7 @@ function write(node: Node, disks: readonly string[]): void {
 	}
 }
 
-function judge(node: Node): void {
+function reportState(node: Node): void {
 	const {process, peers, resource} = node;
 	const {nowMs} = process.world;
 	if (node.splitSinceMs !== null && nowMs - node.splitSinceMs >= RESOLVED_MS) {
@@ -433,7 +435,7 @@ function judge(node: Node): void {
 		!resource.isAsynchronous &&
 		peers.some(({waitingSinceMs}) => nowMs - (waitingSinceMs ?? nowMs) > PATIENCE_MS);
 	const isRefused = !node.hasQuorum && resource.onNoQuorum === 'io-error';
-	say(
+	recordState(
 		node,
 		node.splitSinceMs !== null
 			? 'split-brain'
@@ -445,7 +447,7 @@ function judge(node: Node): void {
 	);
 }
 
-function say(node: Node, state: StoreState): void {
+function recordState(node: Node, state: StoreState): void {
 	const {localEnd, hasCopy} = node;
 	const reached = connected(node).filter(peer => peer.hasCopy);
 	const members = [...(hasCopy ? [localEnd.device] : []), ...reached.map(({end}) => end.device)];

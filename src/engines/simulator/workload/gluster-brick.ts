@@ -1,4 +1,4 @@
-/** A brick with its glusterd: takes writes and keeps, on its disk, whom they missed. */
+/** A brick with its glusterd. It takes writes, and "blames" the other bricks that missed one. Its blames are on its disk, and outlive a restart. */
 import type {GlusterVolume} from '../../../model/network/workload.types.ts';
 import type {Host} from '../hosts/host.ts';
 import type {World} from '../world.ts';
@@ -14,8 +14,9 @@ export type BrickRequest = {
 	readonly address: string;
 	/** Counts the client's requests to all bricks. */
 	readonly number: number;
+	/** `hello` only asks for an answer. `renew` clears the blames, because the writer goes on with a new file after a split brain. */
 	readonly kind: 'write' | 'hello' | 'renew';
-	/** `write`: whom the client's earlier writes missed, and who has been mended since. */
+	/** For a `write`, the bricks that it misses and that are to be blamed, and those that have been healed and are no longer. */
 	readonly missed: readonly number[];
 	readonly mended: readonly number[];
 };

@@ -30,8 +30,9 @@ const NONE: readonly number[] = [];
 const NOBODY: ReadonlySet<number> = new Set();
 const NO_BLAMES: Blames = new Map();
 
+/** The client's state for one brick. Bricks go by their index in the volume, and one "blames" those that have missed a write. */
 type Link = BrickConnection & {
-	lastWrite?: Wish;
+	lastWrite?: RequestFields;
 	/** The newest request that it answered. */
 	answered: number;
 	blamed: ReadonlySet<number>;
@@ -45,6 +46,7 @@ type Client = {
 	readonly dropsAfterMs: number;
 	/** The connected bricks. The set is replaced whenever it changes. */
 	reached: ReadonlySet<number>;
+	/** The number of the client's latest request. */
 	number: number;
 	/** Other programs' requests that the bricks have not answered yet, oldest first. */
 	readonly requests: {readonly number: number; readonly done: RequestDone}[];
@@ -126,7 +128,7 @@ function run(client: Client, unmount: () => void): DaemonLogic {
 	const beat = (): void => {
 		process.timers.arm('write', WRITE_INTERVAL_MS, beat);
 		followTimers(client);
-		judge(client);
+		reportState(client);
 		write(client);
 	};
 	const reconnect = (): void => {
@@ -178,12 +180,12 @@ function finishRequests(client: Client): void {
 const isHeldUp = ({links, process: {world}}: Client): boolean =>
 	links.some(({waitingSinceMs}) => world.nowMs - (waitingSinceMs ?? world.nowMs) > PATIENCE_MS);
 
-type Wish = Pick<BrickRequest, 'kind'> & Partial<Pick<BrickRequest, 'missed' | 'mended'>>;
+type RequestFields = Pick<BrickRequest, 'kind'> & Partial<Pick<BrickRequest, 'missed' | 'mended'>>;
 
 function ask(
 	{process, volume, localEnd, number}: Client,
 	brick: number,
-	{kind, missed = NONE, mended = NONE}: Wish,
+	{kind, missed = NONE, mended = NONE}: RequestFields,
 ): void {
 	const end = volume.bricks[brick];
 	if (end === undefined) {
@@ -271,7 +273,7 @@ function write(client: Client): void {
 }
 
 /** Reports the state of the client's writes: completed, delayed, refused, or in split brain. */
-function judge(client: Client): void {
+function reportState(client: Client): void {
 	const {links, volume, process, reached} = client;
 	const {nowMs} = process.world;
 	// With quorum, the good copy is on a brick that this client does not reach.
@@ -286,13 +288,13 @@ function judge(client: Client): void {
 		});
 	}
 	if (client.splitSinceMs !== null) {
-		say(client, 'split-brain');
+		recordState(client, 'split-brain');
 	} else if (!mayWrite(reached, ruleOf(volume)) || (lacksGoodCopy && !reachesOwnWrites(client))) {
 		// A write does not wait for dropped bricks, but ends with ENOTCONN (afr-transaction.c, afr_quorum_errno).
 		refuseWrites(client);
 	} else {
 		client.written = reached;
-		say(client, isHeldUp(client) || lacksGoodCopy ? 'blocked' : 'available');
+		recordState(client, isHeldUp(client) || lacksGoodCopy ? 'blocked' : 'available');
 	}
 }
 
@@ -301,10 +303,10 @@ const reachesOwnWrites = ({written, reached, volume}: Client): boolean =>
 	[...written].some(brick => reached.has(brick) && brick !== arbiterOf(volume));
 
 function refuseWrites(client: Client): void {
-	say(client, client.written.size > 0 ? 'failed' : 'blocked');
+	recordState(client, client.written.size > 0 ? 'failed' : 'blocked');
 }
 
-function say(client: Client, state: StoreState): void {
+function recordState(client: Client, state: StoreState): void {
 	const {volume, reached, lastReported} = client;
 	if (lastReported?.state === state && lastReported.reached === reached) {
 		return;

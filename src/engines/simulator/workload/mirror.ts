@@ -31,7 +31,7 @@ type Message = {
 	readonly to: StackEnd;
 };
 
-/** The preferred array needs a head start, however short the takeover is. */
+/** The silence after which an array may serve alone. It has a minimum, so that the preferred array reaches the witness first. */
 const decisionMs = ({takeoverMs}: Mirror): number => Math.max(takeoverMs, 2 * SILENCE_MS);
 
 export function mirrorMode(
@@ -85,7 +85,11 @@ function runController(process: Process, side: MirrorSide): DaemonLogic {
 	const {world, timers, host} = process;
 	const {array, mirror} = side;
 	const isOwn = ({device}: StackEnd): boolean => device === host.server.id;
-	const tell = (kind: Message['kind'], ends: readonly StackEnd[], peers: typeof ends): void => {
+	const sendToPeers = (
+		kind: Message['kind'],
+		ends: readonly StackEnd[],
+		peers: typeof ends,
+	): void => {
 		const from = ends.find(isOwn);
 		if (from !== undefined) {
 			peers.forEach(to => send(process, {kind, array: array.name, from, to}));
@@ -95,14 +99,14 @@ function runController(process: Process, side: MirrorSide): DaemonLogic {
 		timers.arm('beat', PING_INTERVAL_MS, beat);
 		for (const ends of mirror.syncNetworks) {
 			const partners = ends.filter(({device}) => !array.controllers.includes(device));
-			tell('ping', ends, partners);
+			sendToPeers('ping', ends, partners);
 		}
 		const aloneMs = world.nowMs - side.syncedMs;
 		const witness = mirror.witnessNetwork.slice(0, 1);
 		if (aloneMs <= SILENCE_MS) {
-			tell('release', mirror.witnessNetwork, witness);
+			sendToPeers('release', mirror.witnessNetwork, witness);
 		} else if (!side.hasWon && (mirror.isPreferred || aloneMs >= decisionMs(mirror))) {
-			tell('claim', mirror.witnessNetwork, witness);
+			sendToPeers('claim', mirror.witnessNetwork, witness);
 		}
 	};
 	beat();
@@ -122,7 +126,7 @@ function runController(process: Process, side: MirrorSide): DaemonLogic {
 	};
 }
 
-/** Its decision is on its disk, and outlives a restart. */
+/** Returns the witness's `begin`. It grants the first `claim` until a `release` comes. The winner is on its disk, and outlives a restart. */
 function createWitness(): (process: Process) => DaemonLogic {
 	let winner: string | null = null;
 	return process => ({

@@ -56,21 +56,21 @@ export function addProcess(world: World, host: Host, options: ProcessOptions): v
 }
 
 function start(world: World, host: Host, {name, startMs, begin}: ProcessOptions): void {
-	let machine: DaemonLogic | null = null;
+	let logic: DaemonLogic | null = null;
 	let frozen = false;
 	let ended = false;
 	const unread: unknown[] = [];
 	const timers = createTimers<string>(world, () => frozen);
 	const end = (): DaemonLogic | null => {
-		// Who relies on its answers, or on its timers, must not go on doing so.
+		// Stops the daemon's timers and its listener. The caller then tells its logic how it ended.
 		ended = true;
 		timers.cancelAll();
 		host.listeners.delete(name);
-		return machine;
+		return logic;
 	};
 	const read = (): void => {
 		for (const body of unread.splice(0, unread.length)) {
-			machine?.receive(body);
+			logic?.receive(body);
 		}
 	};
 	const daemon: Daemon = {
@@ -103,14 +103,14 @@ function start(world: World, host: Host, {name, startMs, begin}: ProcessOptions)
 		});
 		const refused = (body: unknown): void => {
 			if (!frozen && !ended) {
-				machine?.refused?.(body);
+				logic?.refused?.(body);
 			}
 		};
 		const exit = (): void => {
 			end()?.stop();
 			daemonExited(world, host, {name, daemon});
 		};
-		machine = begin({world, host, name, timers, exit, ...sending({world, host, name}, refused)});
+		logic = begin({world, host, name, timers, exit, ...sending({world, host, name}, refused)});
 		world.journal.record({kind: 'daemon', node: host.server.id, daemon: name, state: 'ready'});
 	});
 }

@@ -55,7 +55,7 @@ export function addSanlock(world: World, host: Host, part: Part): void {
 			// A new sanlock does not know the guests that an earlier one left running.
 			endAll(guests);
 			if (part.leased.watchdog && guarded?.cycle !== host.powerCycles) {
-				guarded = {watchdog: keepAlive(world, host, part), cycle: host.powerCycles};
+				guarded = {watchdog: startHostWatchdog(world, host, part), cycle: host.powerCycles};
 			}
 			return run(process, part, {guests, watchdog: guarded?.watchdog ?? null});
 		},
@@ -63,7 +63,7 @@ export function addSanlock(world: World, host: Host, part: Part): void {
 }
 
 /** Starts the watchdog, once for each boot of the host. It keeps running when sanlock stops. */
-function keepAlive(world: World, host: Host, {beforePowerChanges}: Part): LeaseWatchdog {
+function startHostWatchdog(world: World, host: Host, {beforePowerChanges}: Part): LeaseWatchdog {
 	const cycle = host.powerCycles;
 	const timers = createTimers<'test' | 'fire'>(world, () => false);
 	const watchdog: LeaseWatchdog = startWatchdog({
@@ -84,9 +84,9 @@ function keepAlive(world: World, host: Host, {beforePowerChanges}: Part): LeaseW
 	return watchdog;
 }
 
-type Company = {readonly guests: Guests; readonly watchdog: LeaseWatchdog | null};
+type HostParts = {readonly guests: Guests; readonly watchdog: LeaseWatchdog | null};
 
-function run(process: Process, part: Part, {guests, watchdog}: Company): DaemonLogic {
+function run(process: Process, part: Part, {guests, watchdog}: HostParts): DaemonLogic {
 	const {timers, world, host} = process;
 	const {leased, hostId, access} = part;
 	const sink: SanlockSink = {
@@ -116,7 +116,7 @@ function run(process: Process, part: Part, {guests, watchdog}: Company): DaemonL
 				watchdog.guardedUntilMs = untilMs;
 			}
 		},
-		says: viewTeller(process, leased),
+		says: viewRecorder(process, leased),
 	};
 	const sanlock = createSanlockHost(configOf(leased, host, hostId), sink);
 	handleSanlock(sanlock, {type: 'start'});
@@ -136,7 +136,7 @@ function run(process: Process, part: Part, {guests, watchdog}: Company): DaemonL
 	};
 }
 
-function viewTeller(process: Process, {hosts}: LeasedDisk): SanlockSink['says'] {
+function viewRecorder(process: Process, {hosts}: LeasedDisk): SanlockSink['says'] {
 	const voice = storeVoice(process, 'sanlock');
 	return ({renews, alive}) => {
 		const members = hosts.flatMap(({device, hostId}) => (alive.includes(hostId) ? [device] : []));

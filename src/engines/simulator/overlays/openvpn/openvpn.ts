@@ -65,6 +65,7 @@ export function createOpenvpn(
 	};
 }
 
+/** Restarts the keepalive timeout of each session whose peer can reach it now, as the cluster's traffic would have done. */
 function hearEverybody(openvpn: Openvpn): void {
 	const {nodes, world} = openvpn;
 	for (const [device, node] of nodes) {
@@ -85,6 +86,7 @@ function start(openvpn: Openvpn, node: OpenvpnNode): void {
 	const {world, overlay} = openvpn;
 	const name = daemonName(overlay);
 	node.ready = false;
+	// After a start, OpenVPN counts the first attempt too (see `retryPauseMs`).
 	node.failures = 1;
 	const ended = (): void => {
 		node.running = false;

@@ -48,10 +48,10 @@ export function connectOpenvpnClient(openvpn: Openvpn, node: OpenvpnNode): void 
 	const {starts} = node;
 	const session: OpenvpnSession = {peer: server.device, attempt, up: false, heardMs: world.nowMs};
 	node.sessions.set(server.device, session);
-	const isCurrent = (): boolean =>
+	const isStillConnecting = (): boolean =>
 		node.starts === starts && node.sessions.get(server.device) === session && !session.up;
 	const hello = (waitMs: number, spentMs: number): void => {
-		if (!isCurrent()) {
+		if (!isStillConnecting()) {
 			return;
 		}
 		// Without a route, OpenVPN gives an attempt up at once (forward.c, "Network unreachable, restarting").
@@ -69,7 +69,7 @@ export function connectOpenvpnClient(openvpn: Openvpn, node: OpenvpnNode): void 
 	hello(RESEND_MS, 0);
 }
 
-/** The first attempt after a working tunnel is not counted. */
+/** Connects again after OpenVPN's retry pause. `isCounted` adds to `failures`; it is false for the first attempt after a working tunnel. */
 function connectAfterPause(
 	openvpn: Openvpn,
 	node: OpenvpnNode,
@@ -106,7 +106,7 @@ export function receive(openvpn: Openvpn, node: OpenvpnNode, control: Control): 
 		after(world, HANDSHAKE_MS, () => {
 			if (node.starts === starts && node.sessions.get(from) === session && !session.up) {
 				send(openvpn, node, {to: from, kind: 'keys', attempt});
-				raise(openvpn, node, session);
+				markUp(openvpn, node, session);
 				if (!node.ready) {
 					openTunnelPort(node.host, openvpn.overlay);
 				}
@@ -114,20 +114,20 @@ export function receive(openvpn: Openvpn, node: OpenvpnNode, control: Control): 
 			}
 		});
 	} else if (kind === 'keys' && !session.up) {
-		raise(openvpn, node, session);
+		markUp(openvpn, node, session);
 	}
 }
 
-function raise(openvpn: Openvpn, node: OpenvpnNode, session: OpenvpnSession): void {
+function markUp(openvpn: Openvpn, node: OpenvpnNode, session: OpenvpnSession): void {
 	session.up = true;
 	node.failures = 0;
 	session.heardMs = openvpn.world.nowMs;
 	recordTunnel(openvpn, [node.host.server.id, session.peer], 'up');
-	watch(openvpn, node, session);
+	watchForSilence(openvpn, node, session);
 }
 
 /** Drops a session when its peer has been silent for too long. */
-function watch(openvpn: Openvpn, node: OpenvpnNode, session: OpenvpnSession): void {
+function watchForSilence(openvpn: Openvpn, node: OpenvpnNode, session: OpenvpnSession): void {
 	const {world, options} = openvpn;
 	const isServer = node.member.role === 'server';
 	const limitMs = options.keepaliveTimeoutMs * (isServer ? 2 : 1) + roundingMs(openvpn, session);

@@ -15,7 +15,7 @@ const ASK_AGAIN_MS = 10_000;
 /** tinc asks as soon as it has a frame for the other; a ring has one some milliseconds after it could. */
 const FIRST_FRAME_MS = 5;
 
-/** As long as it has no key of the other one. */
+/** Asks a peer for its key shortly, and again every 10 s until one has come. */
 export function askForKeySoon(node: TincNode, peer: TincPeer): void {
 	setTincTimer(node, FIRST_FRAME_MS, () => {
 		askForKey(node, peer);
@@ -42,7 +42,7 @@ export function takeKeyRequest(tinc: Tinc, node: TincNode, message: KeyRequest):
 	}
 }
 
-/** From then on nothing opens that is sealed with an earlier one. */
+/** Makes a new key for a peer and sends it there. From then on, the node drops what that peer encrypts with an earlier one. */
 export function giveKey(tinc: Tinc, node: TincNode, to: DeviceId): void {
 	node.keysMade += 1;
 	node.keysFor.set(to, node.keysMade);

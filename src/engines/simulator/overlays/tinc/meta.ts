@@ -214,7 +214,7 @@ function movePing(tinc: Tinc, {id}: TincNode, meta: Meta): void {
 type Termination = {readonly meta: Meta; readonly announcesLoss: boolean};
 
 /** Closes a connection, deletes its edge, and retries if it was outgoing. With `announcesLoss`, the other peers get a `del-edge`. */
-function terminate(tinc: Tinc, node: TincNode, {meta, announcesLoss: report}: Termination): void {
+function terminate(tinc: Tinc, node: TincNode, {meta, announcesLoss}: Termination): void {
 	if (meta.state === 'gone') {
 		return;
 	}
@@ -228,12 +228,12 @@ function terminate(tinc: Tinc, node: TincNode, {meta, announcesLoss: report}: Te
 		node.lostMs.set(peer, meta.lastPingMs);
 		recordTunnel(tinc, [node.id, peer], 'down');
 		const edge = {from: node.id, to: peer};
-		if (report) {
+		if (announcesLoss) {
 			broadcastMeta(node, {kind: 'del-edge', ...edge});
 		}
 		deleteEdge(node.graph, edge);
 		updateReach(tinc, node, edge);
-		if (report) {
+		if (announcesLoss) {
 			forgetEdgeFrom(node, peer);
 		}
 	}

@@ -22,6 +22,7 @@ import {invalidateTincRoutes} from './send-meta.ts';
 import {setTincTimer} from './timers.ts';
 import type {TincPeer, UdpProbe, Tinc, TincNode} from './tinc.types.ts';
 
+/** The first four constants are values of `peer.probes`, which is both a counter and the state in the table above. */
 const GIVE_UP_AFTER = 10;
 const FOUND = 30;
 const ASLEEP = 31;
@@ -57,9 +58,9 @@ function probe(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 	if (peer.gone) {
 		return;
 	}
-	const asleepMs = (peer.sleepsFromMs ?? -Infinity) + options.pingIntervalMs - tinc.world.nowMs;
-	if (peer.probes === ASLEEP && quantised(asleepMs) > 0) {
-		setTincTimer(node, asleepMs, () => {
+	const sleepLeftMs = (peer.sleepsFromMs ?? -Infinity) + options.pingIntervalMs - tinc.world.nowMs;
+	if (peer.probes === ASLEEP && quantised(sleepLeftMs) > 0) {
+		setTincTimer(node, sleepLeftMs, () => {
 			probe(tinc, node, peer);
 		});
 		return;

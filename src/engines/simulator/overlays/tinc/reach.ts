@@ -40,7 +40,7 @@ export function updateReach(tinc: Tinc, node: TincNode, edge: TincEdgeEnds): voi
 	invalidateTincRoutes(tinc);
 }
 
-/** An edge that leads back from a node that is out of reach would never be taken back by its owner. */
+/** Deletes the edge from an unreachable peer to this node, and announces that. Its owner cannot withdraw it any more. */
 export function forgetEdgeFrom(node: TincNode, peer: DeviceId): void {
 	const edge = edgeOf(node.graph, peer, node.id);
 	if (edge !== undefined && !node.peers.has(peer)) {

@@ -18,7 +18,7 @@ export function hasAnsweredProbe({leastBytes}: TincPeer): boolean {
 	return leastBytes > 0;
 }
 
-/** Of a frame, as an IP packet on the underlay. */
+/** Returns the size of the IP packet that carries a frame on the underlay. */
 export function sealedBytes(overlay: Overlay, frameBytes: number): number {
 	const padding = paddingOf(overlay);
 	return padding === null ? frameBytes : paddedBytes(padding, frameBytes - ETHERNET_BYTES);
@@ -39,7 +39,7 @@ export function frameBytesMax(node: TincNode | undefined, to: DeviceId): number 
 	return node?.frameBytesMax.get(to) ?? FRAME_BYTES_MAX;
 }
 
-/** From now on. */
+/** Sets the largest frame that the node sends to `to` in one piece. */
 export function limitTo(
 	tinc: Tinc,
 	node: TincNode,

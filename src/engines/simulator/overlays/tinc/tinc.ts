@@ -165,7 +165,7 @@ function start(tinc: Tinc, node: TincNode): void {
 	});
 }
 
-/** TCP and UDP on one port: what is no probe belongs to a connection. */
+/** Opens the daemon's port. TCP and UDP share one listener, so every packet that is not a UDP probe is a TCP segment. */
 function listen(tinc: Tinc, node: TincNode): void {
 	const {world, overlay} = tinc;
 	const service = daemonName(overlay);

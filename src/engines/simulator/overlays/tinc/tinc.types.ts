@@ -77,7 +77,7 @@ export type TincPeer = {
 	leastBytes: number;
 	/** No larger frame will do (tinc: `maxmtu`). */
 	mostBytes: number;
-	/** tinc's `mtuprobes`. */
+	/** tinc's `mtuprobes`, which is both a count of batches and a state. probes.ts explains its values. */
 	probes: number;
 	isProbing: boolean;
 	/** If set, its present sleep counts from this time. */
