@@ -62,8 +62,8 @@ function withLinesOf(original: Uint8Array, text: string): Uint8Array {
 
 /** Whether enough of the even (0) or odd (1) places hold zeros, as the upper halves of ASCII characters do. */
 function zerosAt(parity: 0 | 1, bytes: Uint8Array): boolean {
-	const looked = bytes.subarray(0, 512).filter((_, index) => index % 2 === parity);
+	const sample = bytes.subarray(0, 512).filter((_, index) => index % 2 === parity);
 	return (
-		looked.length > 0 && looked.filter(byte => byte === 0).length > ASCII_SHARE * looked.length
+		sample.length > 0 && sample.filter(byte => byte === 0).length > ASCII_SHARE * sample.length
 	);
 }

@@ -96,7 +96,7 @@ export function meantValue(written: unknown, issue: Issue, hints: Hints): unknow
 	if (written === null && expectsMapping(issue)) return {};
 	return typeof written === 'string' && expectsList(issue) && NAMES.test(written)
 		? written.split(/[ ,]+/)
-		: meantTruth(written, issue);
+		: meantBoolean(written, issue);
 }
 
 /** One name or several, as /etc/network/interfaces lists them. */
@@ -110,7 +110,7 @@ function inOneLine(value: unknown): string {
 	return `{${entries.join(', ')}}`;
 }
 
-const meantTruth = (written: unknown, issue: Issue): boolean | undefined =>
+const meantBoolean = (written: unknown, issue: Issue): boolean | undefined =>
 	issue.code === 'invalid_type' && issue.expected === 'boolean' && (written === 0 || written === 1)
 		? written === 1
 		: undefined;

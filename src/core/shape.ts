@@ -54,9 +54,14 @@ export function checkShape<Schema extends z.ZodType>(
 		}
 		const parsed = parseRespelt(schema, value);
 		if ('data' in parsed) return {value: withoutPrototypes(parsed.data), problems, mended, placeOf};
-		const stranger = parsed.issues.find(issue => isStranger(issue, parsed.value, hints));
-		if (stranger !== undefined && round === 0) {
-			return {value: null, problems: [strangerProblem(stranger, placeOf)], mended: [], placeOf};
+		const otherDocument = parsed.issues.find(issue => isOtherDocument(issue, parsed.value, hints));
+		if (otherDocument !== undefined && round === 0) {
+			return {
+				value: null,
+				problems: [otherDocumentProblem(otherDocument, placeOf)],
+				mended: [],
+				placeOf,
+			};
 		}
 		const keyOf = (issue: Issue): string =>
 			JSON.stringify([issue.code === 'unrecognized_keys', writtenPath(pathOf(issue), moves)]);
@@ -140,7 +145,7 @@ function refusalsOf(issue: Issue): readonly RefusedValue[] {
 }
 
 /** Whether the document is of another kind altogether. It may hold secrets, so its keys are not reported one by one. */
-function isStranger(issue: Issue, value: unknown, hints: Hints): boolean {
+function isOtherDocument(issue: Issue, value: unknown, hints: Hints): boolean {
 	return (
 		issue.code === 'unrecognized_keys' &&
 		issue.path.length === 0 &&
@@ -150,7 +155,7 @@ function isStranger(issue: Issue, value: unknown, hints: Hints): boolean {
 	);
 }
 
-function strangerProblem({message}: Issue, placeOf: PlaceOf): Problem {
+function otherDocumentProblem({message}: Issue, placeOf: PlaceOf): Problem {
 	const place = placeOf([]);
 	return {
 		code: 'unknown-document',

@@ -205,7 +205,7 @@ function syntaxProblems(
 	return problems;
 }
 
-/** The parser reads `key:value` as a text, and complains that it is no key. */
+/** Finds a colon without a space after it. The parser reads `key:value` as a text, and only complains that it is no key. */
 function findMissingSpace(
 	documents: readonly Document.Parsed[],
 	text: string,

@@ -77,7 +77,7 @@ function holdSignal(signal: NodeJS.Signals): void {
 	if (process.listenerCount(signal) === 1) heldSignal = signal;
 }
 
-/** On Windows a process that signals itself ends with 1, which would read as a verdict. */
+/** Ends the process as the signal would have. On Windows a process that signals itself ends with 1, which would read as a verdict. */
 function endBy(signal: NodeJS.Signals): void {
 	if (IS_WINDOWS) process.exit(EXIT.interrupted);
 	process.kill(process.pid, signal);

@@ -49,7 +49,7 @@ export async function freePath(file: string): Promise<string> {
 	return path;
 }
 
-/** Tries it out, because it is a setting of each disk or folder. A new folder takes it from its parent. */
+/** Whether a folder ignores the case of names. It writes a trial file, because each disk or folder has its own setting, which a new folder inherits. */
 export async function ignoresCase(folder: string): Promise<boolean> {
 	const parent = await nearestExisting(await realPlace(folder));
 	const name = `.trial-${randomBytes(6).toString('hex')}`;

@@ -35,7 +35,7 @@ export async function canLink(parent: string, link: string): Promise<boolean> {
 	return (await lstat(path).catch(() => null)) === null || (await readLinkTarget(path)) !== null;
 }
 
-/** A share may accept a junction that then leads nowhere, so the link is tried. */
+/** Creates a link, and returns whether it works. A share may accept a junction that then leads nowhere. */
 async function madeLink(path: string, name: string): Promise<boolean> {
 	try {
 		await symlink(name, path, 'junction');

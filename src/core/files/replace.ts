@@ -94,7 +94,7 @@ export const isUneditedOutput = async (file: string, command: string): Promise<b
 const textOf = (file: string): Promise<string | null> =>
 	readInput(file, 'file', FILE_LIMITS.result).catch(() => null);
 
-/** Scripts make empty files with mktemp, and there is nothing to lose in them. */
+/** Whether this is a file that is not empty. Scripts make empty files with mktemp, and there is nothing to lose in them. */
 export async function hasContent(file: string): Promise<boolean> {
 	const there = await stat(await realPlace(file)).catch(() => null);
 	return there !== null && there.isFile() && there.size > 0;
@@ -108,7 +108,7 @@ export async function isSameFile(path: string, other: string): Promise<boolean> 
 	return a?.ino !== undefined && a.ino === b?.ino && a.dev === b.dev;
 }
 
-/** No earlier copy is replaced: they are named `.bak`, `.2.bak` and so on. */
+/** Copies the file and returns the copy's path. No earlier copy is replaced: they are named `.bak`, `.2.bak` and so on. */
 async function keepCopy(file: string, stem: string): Promise<string> {
 	await makeFolder(dirname(stem));
 	const source = await realPlace(file);

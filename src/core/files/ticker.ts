@@ -25,6 +25,7 @@ export type TickerOptions = {
 	readonly everyMs: number;
 };
 
+// The slots of the array that both threads share: a lock that is held during a write, and the count of calls to `stop`.
 const LOCK = 0;
 const STOPS = 1;
 

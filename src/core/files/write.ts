@@ -54,7 +54,7 @@ export async function newFolder(parent: string, name: string): Promise<string> {
 	await makeFolder(parent);
 	for (let attempt = 1; ; attempt += 1) {
 		const folder = join(parent, attempt === 1 ? name : `${name}-${String(attempt)}`);
-		const isNew = await withFileErrors(folder, () => madeHere(folder));
+		const isNew = await withFileErrors(folder, () => createIfNew(folder));
 		if (isNew) {
 			return folder;
 		}
@@ -88,7 +88,7 @@ export function spareFolder(): Promise<string> {
 	return mkdtemp(join(tmpdir(), 'ringproof-run-'));
 }
 
-async function madeHere(folder: string): Promise<boolean> {
+async function createIfNew(folder: string): Promise<boolean> {
 	try {
 		await mkdir(folder);
 		return true;

@@ -4,14 +4,15 @@ import {NAMED_KINDS} from './storage.ts';
 
 export function exampleAt(path: DocumentPath): string | undefined {
 	// An array's controllers are written like servers.
-	const shape = pathPatternOf(path).replace('arrays.*.controllers.', 'servers.');
-	const entry = EXAMPLES.get(shape === 'arrays.*.controllers' ? 'servers.*' : `${shape}.*`);
+	const pattern = pathPatternOf(path).replace('arrays.*.controllers.', 'servers.');
+	const entry = EXAMPLES.get(pattern === 'arrays.*.controllers' ? 'servers.*' : `${pattern}.*`);
 	const servers = LISTS_OF_SERVERS.has(path.at(-1)) ? '[pve1, pve2, pve3]' : undefined;
-	return EXAMPLES.get(shape) ?? (entry === undefined ? servers : `{NAME: ${entry}}`);
+	return EXAMPLES.get(pattern) ?? (entry === undefined ? servers : `{NAME: ${entry}}`);
 }
 
 /** The path with `*` for each name, such as `servers.*.interfaces.*`. */
 export function pathPatternOf(path: DocumentPath): string {
+	// In most sections, keys and names alternate. In a fixed one, only stores have names: `stack.nfs.*` and `stack.gluster.volumes.*`.
 	const isName = (index: number): boolean =>
 		FIXED_SECTIONS.has(path[0])
 			? index === (path[1] === 'gluster' ? 3 : 2) && NAMED_STORES.has(path[index - 1])
@@ -33,6 +34,7 @@ const LISTS_OF_SERVERS = new Set<unknown>(
 	'monitors clients initiators to nodes diskless bricks members devices group'.split(' '),
 );
 
+/** The examples by path pattern. A message puts each in backticks, so an entry with two examples closes and reopens them. */
 const EXAMPLES = new Map(
 	Object.entries({
 		servers: 'pve1..3: {interfaces: {eno1: {address: 10.0.0.$n/24}}}',

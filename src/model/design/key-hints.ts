@@ -43,21 +43,21 @@ const MAIN_KEYS = new Map([
 
 /** Expands a shorthand value to its full form. */
 function rewritten(written: unknown, path: DocumentPath): unknown {
-	const shape = pathPatternOf(path);
+	const pathPattern = pathPatternOf(path);
 	if (Array.isArray(written))
-		return shape === 'cables.*' && written.every(end => typeof end === 'string')
+		return pathPattern === 'cables.*' && written.every(end => typeof end === 'string')
 			? {ends: written}
 			: undefined;
 	if (typeof written !== 'string') return undefined;
-	if (shape === 'name')
+	if (pathPattern === 'name')
 		return written
 			.toLowerCase()
 			.match(/[a-z\d]+/g)
 			?.join('-')
 			.slice(0, 63);
-	if (shape === 'cables.*') return endsIn(written);
-	if (shape === 'stack.corosync.links') return [{over: written}];
-	const key = MAIN_KEYS.get(shape);
+	if (pathPattern === 'cables.*') return endsIn(written);
+	if (pathPattern === 'stack.corosync.links') return [{over: written}];
+	const key = MAIN_KEYS.get(pathPattern);
 	if (key !== undefined) return {[key]: written};
 	return NAMED_QUANTITIES.get(`${path.at(-1) ?? ''} ${plainWord(written)}`);
 }

@@ -41,7 +41,7 @@ export function findPossibleTypos(
 	const named = problems.flatMap(({code, word}) =>
 		code === 'unknown-name' ? (word?.split('.') ?? []) : [],
 	);
-	const wanted = [...new Set(named)].slice(0, 50);
+	const unknownNames = [...new Set(named)].slice(0, 50);
 	const troubledLines = new Set(problems.map(({place}) => place?.line));
 	const correct = (
 		{text, place}: Word,
@@ -64,7 +64,7 @@ export function findPossibleTypos(
 		const meant = isName ? asRange(word.text) : null;
 		const isRelated =
 			[word.place.line, ...word.innerLines].some(line => troubledLines.has(line)) ||
-			wanted.some(name => stemOf(name) === stemOf(word.text));
+			unknownNames.some(name => stemOf(name) === stemOf(word.text));
 		return meant === null || !isRelated
 			? []
 			: [{...correct(word, meant, rangeProblem(word.text, meant)), explainsMin: 1}];
@@ -72,7 +72,7 @@ export function findPossibleTypos(
 	const names = words
 		.filter(({isKey}) => isKey)
 		.flatMap(word =>
-			[...new Set(wanted.flatMap(name => respelt(word.text, name) ?? []))].map(meant => ({
+			[...new Set(unknownNames.flatMap(name => respelt(word.text, name) ?? []))].map(meant => ({
 				...correct(word, meant, nameProblem(word.text, meant)),
 				explainsMin: 2,
 			})),

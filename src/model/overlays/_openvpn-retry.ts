@@ -20,7 +20,7 @@ export const retryPauseMaxKey = wholeSeconds(
 	'The longest pause between two attempts to connect: the second argument of OpenVPN’s `connect-retry`. Default: `300s`.',
 ).optional();
 
-/** Options that a program for 0.7.0 has built or stored have no `retryPauseMaxMs`. */
+/** `retryPauseMaxMs` is optional, because options that were built or stored with Ringproof 0.7.0 lack it. */
 type Retries = {readonly kind: 'openvpn' | 'openvpn-p2p'; readonly retryPauseMaxMs?: number};
 
 const pauseMaxMs = ({retryPauseMaxMs = DEFAULT_PAUSE_MAX_MS}: Retries): number => retryPauseMaxMs;

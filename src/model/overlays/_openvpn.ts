@@ -1,11 +1,11 @@
-/** What OpenVPN's two ways to make a tunnel have in common: how its daemon speaks of them. */
+/** What the kinds `openvpn` and `openvpn-p2p` share: the daemon's log lines, its throughput and its package. */
 import type {DeviceId} from '../../core/ids.ts';
 import {daemonQueue} from './_common.ts';
 import type {Throughput, TunnelLog} from './_overlay.types.ts';
 
 const UP = /Initialization Sequence Completed/;
 
-/** A server's word for it. Not `Peer Connection Initiated`: frames pass once the data channel has its keys, up to a second later. */
+/** What a server logs when a client's tunnel is up. Not `Peer Connection Initiated`: frames pass once the data channel has its keys, up to a second later. */
 const CLIENT_IS_UP = /Data Channel: [Cc]ipher /;
 
 const ENDED =
@@ -26,7 +26,7 @@ export const OPENVPN_LOG: TunnelLog = {
 	up: UP,
 	down: /Inactivity timeout \(--ping-restart\)|Connection reset, restarting|TLS Error: TLS key negotiation failed|SIGUSR1\[soft,(?:tls-error|ping-restart)\]/,
 	read: (line, {peer, isServer}) => {
-		if (isServer && !names(line, peer)) {
+		if (isServer && !isAboutPeer(line, peer)) {
 			return null;
 		}
 		return (isServer ? CLIENT_IS_UP : UP).test(line) ? 'up' : ENDED.test(line) ? 'down' : null;
@@ -34,7 +34,7 @@ export const OPENVPN_LOG: TunnelLog = {
 };
 
 /** `2026-11-21 08:51:31 serveur2/192.0.2.2:1194 text`, with or without the date. */
-function names(line: string, peer: DeviceId): boolean {
+function isAboutPeer(line: string, peer: DeviceId): boolean {
 	return line.startsWith(`${peer}/`) || line.includes(` ${peer}/`);
 }
 

@@ -346,6 +346,6 @@ export type TunnelDaemon = {
 	 * vSwitch runs the tunnel.
 	 */
 	readonly command: readonly string[];
-	/** A log line that says this end is ready: on a client the tunnel is up, on a server it accepts clients. */
+	/** A log line that says this end is ready: on a client the tunnel is up, on a server it accepts clients. Kinds without such a line use `/$^/`. */
 	readonly readyPattern: RegExp;
 };

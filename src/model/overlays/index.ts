@@ -34,7 +34,7 @@ export type OverlayOptions = ReturnType<(typeof OVERLAYS)[number]['resolve']>['o
 export type OverlayKind = OverlayOptions['kind'];
 export type Overlay = TunnelNetwork<OverlayOptions>;
 
-/** A kind as whoever asks about any of them sees it. */
+/** The definition of any kind, without the types of its own section and options. */
 export type AnyKind = OverlayDefinition<OverlayKind, z.ZodRawShape, OverlayOptions>;
 
 /** Each takes sections and overlays of its own kind only, which the compiler cannot follow through a lookup. */

@@ -227,7 +227,7 @@ function inWholeSecondsMs(written: string): number {
 	return ms < 500 ? ms : Math.round(ms / 1000) * 1000;
 }
 
-/** helper.c, helper_keepalive. */
+/** Whether OpenVPN refuses to start with this keepalive (helper.c, helper_keepalive). */
 export function isRefused({keepaliveIntervalMs, keepaliveTimeoutMs}: OpenvpnOptions): boolean {
 	return keepaliveIntervalMs < 1000 || keepaliveTimeoutMs < 2 * keepaliveIntervalMs;
 }

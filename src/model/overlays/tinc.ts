@@ -175,8 +175,8 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 				blockBytes: PADDING_BYTES_MAX,
 				innerBytes: SEQUENCE_NUMBER_BYTES + ETHERNET_HEADER_BYTES + PADDING_BYTES_MIN,
 			},
-			// Once, as a key is overtaken by its successor: until the probes of their way have found its size, slept and got no
-			// answer (protocol_key.c, ans_key_h, and net_packet.c, send_mtu_probe; docs/reference/tunnels.md).
+			// After a start, an outdated key may replace a newer one. The two members then stay apart until the MTU probes have finished, and the next
+			// one gets no answer (protocol_key.c, ans_key_h, and net_packet.c, send_mtu_probe; docs/reference/tunnels.md).
 			lateStartMsMax: PROBING_MS_MAX + pingIntervalMs + pingTimeoutMs,
 			options: {
 				kind: 'tinc',
@@ -205,8 +205,10 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 /** Where each member connects to all others, only the first name differs: it relays when a connection fails (graph.c, sssp_bfs). */
 function optionsOfFullMesh(options: TincOptions): object {
 	const names = [...options.connectTo.keys()].toSorted();
-	const namesAll = [...options.connectTo.values()].every(({length}) => length === names.length - 1);
-	return namesAll ? {...options, connectTo: null, lowest: names[0]} : options;
+	const isFullMesh = [...options.connectTo.values()].every(
+		({length}) => length === names.length - 1,
+	);
+	return isFullMesh ? {...options, connectTo: null, lowest: names[0]} : options;
 }
 
 function pingIntervalMsOf({pingInterval = '60s'}: TincSpec): number {

@@ -128,7 +128,7 @@ function daemon({network, overlay, device}: DaemonRequest<VxlanOptions>): Tunnel
 	const bridge = bridgeOf(network, me);
 	const address = innerAddress(overlay, me);
 	const words = (line: string): readonly string[] => line.split(' ');
-	const place =
+	const joinBridge =
 		bridge?.implementation === 'openvswitch'
 			? [words(`ovs-vsctl --may-exist add-port ${bridge.name} ${me.port}`)]
 			: bridge === null
@@ -146,7 +146,7 @@ function daemon({network, overlay, device}: DaemonRequest<VxlanOptions>): Tunnel
 				words(`bridge fdb append 00:00:00:00:00:00 dev ${me.port} dst ${peer.underlayAddress}`),
 			),
 			...(address === null ? [] : [words(`ip address replace ${address} dev ${me.port}`)]),
-			...place,
+			...joinBridge,
 			...routeCommands(network, me).map(words),
 		],
 		command: [],

@@ -80,7 +80,7 @@ export function explainClusterLog(
 		warnings,
 		isAllClear: isAllClear(main, questions.open, merged),
 		cause: null,
-		otherOutages: [...others.map(outage => inShort(outage, log)), ...otherIncidents],
+		otherOutages: [...others.map(outage => summarizeOutage(outage, log)), ...otherIncidents],
 		planned: [
 			...stops.map(stop => planned(stop, log)),
 			...plannedCephStops(log),
@@ -130,7 +130,7 @@ const localTimeOf = (merged: MergedLog): LocalTime =>
 const lasting = (durationMs: number, {isTimed}: ClusterLog): string =>
 	isTimed ? ` for ${formatDurationMs(durationMs)}` : '';
 
-function inShort({losses, nobodyMs, fromMs, toMs, ends}: Outage, log: ClusterLog): Period {
+function summarizeOutage({losses, nobodyMs, fromMs, toMs, ends}: Outage, log: ClusterLog): Period {
 	const nodes = [...new Set(losses.map(({node}) => node))];
 	const how = ends.some(end => end.how !== 'shutdown') ? 'down' : 'out of the cluster';
 	const until = losses.every(({isBack}) => isBack)

@@ -1,4 +1,4 @@
-/** Plans a rolling update, which reboots all nodes or all switches one after the other. */
+/** Plans a rolling update, which reboots all nodes or all switches one after the other. A turn is the stop of one of them. */
 import {joined} from '../../core/text.ts';
 import {usage} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';

@@ -25,13 +25,13 @@ export function sampleTurns(
 	if (kind === 'switches' || turns.length <= FULLY_SIMULATED_MAX || dependsOnEarlierTurns) {
 		return turns;
 	}
-	return [...groupBy(turns, kindOf).values()].map(similarTurns =>
+	return [...groupBy(turns, similarityKey).values()].map(similarTurns =>
 		similarTurns.reduce((a, b) => (b.moves.size > a.moves.size ? b : a)),
 	);
 }
 
 /** Returns a key that similar turns share. It covers everything that a turn depends on, except the node's name and addresses. */
-function kindOf({start: {network}, halted, moves, pinned, losses}: StopAssessment): string {
+function similarityKey({start: {network}, halted, moves, pinned, losses}: StopAssessment): string {
 	const isOwn = ({device}: {readonly device: DeviceId}): boolean => halted.includes(device);
 	const guests = [...moves.keys(), ...pinned].map(guest =>
 		[

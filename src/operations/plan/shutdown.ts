@@ -51,6 +51,7 @@ export function planShutdown(start: PlanStart): Plan {
 	const homes = servers.filter(
 		server => memberIds(design).includes(server) || running.some(guest => guest.server === server),
 	);
+	// A bracket is a step and the step that undoes it. `nested` opens them in this order, and closes them in reverse.
 	const brackets = [
 		...guestsOff(design, homes, running),
 		hasWatchdogs(design) && (!isHaDisarmed || isFrozen(start)) ? disarming(start) : null,
@@ -207,9 +208,9 @@ function wavesOf({design, surviving}: PlanStart): readonly Wave[] {
 		]),
 	].filter(isUp);
 	// Pacemaker fences or stops a minority, so its nodes go together.
-	const isSplit = monitors.length > 0 && haManagerOf(design) !== 'pacemaker';
+	const stopsMonitorsLast = monitors.length > 0 && haManagerOf(design) !== 'pacemaker';
 	const arbiter = cluster?.qdevice?.device;
-	const behind = [
+	const supporting = [
 		...new Set([
 			...stores.flatMap(({ends, dataHosts}) => [...dataHosts, ...ends.map(({device}) => device)]),
 			...(arbiter === undefined ? [] : [arbiter]),
@@ -217,17 +218,17 @@ function wavesOf({design, surviving}: PlanStart): readonly Wave[] {
 	].filter(server => isUp(server) && !nodes.includes(server));
 	return [
 		{
-			servers: nodes.filter(node => isSplit && !monitors.includes(node)),
+			servers: nodes.filter(node => stopsMonitorsLast && !monitors.includes(node)),
 			text: 'These have no Ceph monitor.',
 		},
 		{
-			servers: nodes.filter(node => !isSplit || monitors.includes(node)),
+			servers: nodes.filter(node => !stopsMonitorsLast || monitors.includes(node)),
 			text: 'Give all of them the command at once.',
 		},
-		{servers: behind, text: 'The nodes depend on these for storage or a vote.'},
+		{servers: supporting, text: 'The nodes depend on these for storage or a vote.'},
 		{
 			servers: idsOf(serversWithoutHbas(design)).filter(
-				server => isUp(server) && !nodes.includes(server) && !behind.includes(server),
+				server => isUp(server) && !nodes.includes(server) && !supporting.includes(server),
 			),
 			text: 'These are the design’s other servers. Leave on those that keep their power, and take routers last.',
 		},
@@ -239,6 +240,7 @@ function verdictOnShutdown(start: PlanStart): StopAnswer {
 	if (reason !== null) {
 		return {answer: 'no', reason, sections: []};
 	}
+	// A stop of no parts finds the objections and doubts that apply to any work.
 	const general = verdictOn(assessStop(start, []));
 	if (general.answer === 'yes' && isCephUnread(start)) {
 		return {

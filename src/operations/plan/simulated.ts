@@ -109,9 +109,10 @@ export function withoutProof(plan: Plan, why: string): Plan {
 /** Returns the longest stall that began after the cluster's initial state had settled. */
 function longestStall(network: Network, run: ScenarioRun): Stall | null {
 	const {faults, steps} = runTimeline(network, run);
-	const isGiven = run.expectations?.some(({since}) => since !== undefined) === true;
+	const hasOpeningSteps = run.expectations?.some(({since}) => since !== undefined) === true;
 	const fromMs =
-		(isGiven ? run.events.find(({kind}) => kind === 'expectation')?.atMs : steps?.fromMs) ?? 0;
+		(hasOpeningSteps ? run.events.find(({kind}) => kind === 'expectation')?.atMs : steps?.fromMs) ??
+		0;
 	const [longest] = downtimeOf(network, run)
 		.guests.flatMap(({hung}) => hung)
 		.filter(

@@ -14,7 +14,7 @@ export function createConnections(): Connections {
 	return {reports: new Map(), unanswered: new Map()};
 }
 
-/** Only connectivity elections ask what the pings have shown. */
+/** Pings the other monitors, and updates this one's report of whom it reaches. It does nothing with classic elections, which ignore that. */
 export function pingMonitors(monitor: Monitor): void {
 	const {config, connections, sink} = monitor;
 	const {reports, unanswered} = connections;
@@ -50,11 +50,13 @@ export function hearPing(
 
 /** Whether one should lead rather than the other. */
 export function isBetter(monitor: Monitor, rank: number, other: number): boolean {
-	const ahead = scoreOf(monitor, rank) - scoreOf(monitor, other) || pastLead(monitor, rank, other);
+	const ahead =
+		scoreOf(monitor, rank) - scoreOf(monitor, other) || pastScoreLead(monitor, rank, other);
 	return ahead === 0 ? rank < other : ahead > 0;
 }
 
-function pastLead(
+/** How far the remembered score of `rank` is above that of `other`. It is 0 unless neither reaches the other. */
+function pastScoreLead(
 	{config: {pastScore}, connections}: Monitor,
 	rank: number,
 	other: number,
@@ -81,10 +83,12 @@ export function keepsVote(monitor: Monitor, from: number): boolean {
 	);
 }
 
-/** The tiebreaker hears both sites, and backs only the one with the better past. Otherwise both would win one election. */
+/** Whether to ignore a proposal because a better rival that it cannot reach is alive. Otherwise the tiebreaker would let both sites win one election. */
 export function backsRivalOf(monitor: Monitor, from: number): boolean {
 	const {alive = []} = monitor.connections.reports.get(monitor.config.rank) ?? {};
-	return alive.some(rival => pastLead(monitor, rival, from) > 0 && isBetter(monitor, rival, from));
+	return alive.some(
+		rival => pastScoreLead(monitor, rival, from) > 0 && isBetter(monitor, rival, from),
+	);
 }
 
 /** How many of the others reach it; one that may not lead is below everybody. */

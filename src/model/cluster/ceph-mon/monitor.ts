@@ -109,7 +109,7 @@ function hear(monitor: Monitor, message: MonitorMessage): void {
 			hearAck(monitor, from, message.epoch);
 			break;
 		case 'victory':
-			lose(monitor, message);
+			hearVictory(monitor, message);
 			break;
 		case 'lease':
 			if (monitor.state === 'peon' && message.epoch === monitor.epoch) {
@@ -123,7 +123,7 @@ function hear(monitor: Monitor, message: MonitorMessage): void {
 	}
 }
 
-/** Who sees a quorum wants to join it; who sees none needs to reach a majority first. */
+/** Handles the reply to a probe. It calls an election once it finds an existing quorum, or a majority has answered. */
 function hearReply(monitor: Monitor, from: number, quorum: readonly number[]): void {
 	if (monitor.state !== 'probing') {
 		return;
@@ -138,6 +138,7 @@ function hearReply(monitor: Monitor, from: number, quorum: readonly number[]): v
 function elect(monitor: Monitor): void {
 	const {sink, config} = monitor;
 	leave(monitor, 'electing');
+	// The epoch is odd during an election, and even once it is decided.
 	monitor.epoch += monitor.epoch % 2 === 0 ? 1 : 0;
 	monitor.acked = new Set([config.rank]);
 	monitor.deferredTo = null;
@@ -157,15 +158,15 @@ function hearProposal(monitor: Monitor, from: number, epoch: number): void {
 		}
 		return;
 	}
-	const isNews = epoch > monitor.epoch;
+	const isNewEpoch = epoch > monitor.epoch;
 	monitor.epoch = epoch;
 	if (isBetter(monitor, monitor.config.rank, from)) {
-		// A lesser one shall not lead while this one is there; what it has deferred to already stays.
-		if (isNews || monitor.state !== 'electing') {
+		// This monitor is the better leader, so it proposes itself, unless it is already in this election.
+		if (isNewEpoch || monitor.state !== 'electing') {
 			elect(monitor);
 		}
 	} else if (
-		isNews ||
+		isNewEpoch ||
 		monitor.deferredTo === null ||
 		!isBetter(monitor, monitor.deferredTo, from)
 	) {
@@ -222,7 +223,7 @@ function win(monitor: Monitor): void {
 }
 
 /** ElectionLogic::receive_victory_claim: whoever missed the election that was won calls for another. */
-function lose(
+function hearVictory(
 	monitor: Monitor,
 	{from, epoch, quorum}: Extract<MonitorMessage, {kind: 'probe-reply' | 'victory'}>,
 ): void {
@@ -274,7 +275,7 @@ function join(monitor: Monitor, quorum: readonly number[]): void {
 	monitor.sink.quorumChanged(quorum);
 }
 
-/** Whatever this monitor was part of before, it is no longer. */
+/** Leaves the quorum, and cancels every timer but `ping`. */
 function leave(monitor: Monitor, state: 'probing' | 'electing'): void {
 	monitor.sink.cancelTimers();
 	monitor.state = state;

@@ -25,7 +25,7 @@ export type MonitorMessage =
 			readonly reports: Connections['reports'];
 	  };
 
-/** `ping` runs on whatever becomes of the quorum. */
+/** `ping` keeps running when the quorum changes. All others are cancelled then. */
 export type MonitorTimer =
 	| 'ping'
 	| 'probe'

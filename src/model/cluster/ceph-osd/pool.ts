@@ -71,30 +71,30 @@ export function createPool(osdCount: number, reportersMin: number, random: () =>
 }
 
 /** Lets the OSDs and the monitors act on what they find. */
-export function advancePool(pool: Pool, around: Surroundings, nowMs: number): void {
-	const unheard = unheardPeers(around);
+export function advancePool(pool: Pool, surroundings: Surroundings, nowMs: number): void {
+	const unheard = unheardPeers(surroundings);
 	pool.osds.forEach((osd, osdIndex) => {
-		if (around.osds[osdIndex] === 'runs') {
-			keepMonitor(pool, osd, {monitors: around.monitors[osdIndex] ?? [], nowMs});
-			notePeers(pool, osd, {unheard: unheard[osdIndex] ?? new Set(), nowMs});
+		if (surroundings.osds[osdIndex] === 'runs') {
+			updateMonitorSession(pool, osd, {monitors: surroundings.monitors[osdIndex] ?? [], nowMs});
+			scheduleReports(pool, osd, {unheard: unheard[osdIndex] ?? new Set(), nowMs});
 		} else {
 			osd.reportsAtMs.clear();
 			osd.markedDownAtMs = [];
 		}
 	});
-	if (!around.canCommit) {
+	if (!surroundings.canCommit) {
 		return;
 	}
 	const hasMonitor = (osd: Osd, osdIndex: number): boolean =>
-		around.osds[osdIndex] === 'runs' && osd.monitor !== null && osd.huntsAtMs === null;
+		surroundings.osds[osdIndex] === 'runs' && osd.monitor !== null && osd.huntsAtMs === null;
 	const heard = pool.osds.filter(hasMonitor);
 	pool.osds.forEach((osd, osdIndex) => {
 		osd.lastBeaconMs = hasMonitor(osd, osdIndex) || heard.length === 0 ? nowMs : osd.lastBeaconMs;
 		const isUp = osd.isUp
-			? !isMarkedDown(pool, osdIndex, {around, heard, nowMs})
+			? !isMarkedDown(pool, osdIndex, {around: surroundings, heard, nowMs})
 			: hasMonitor(osd, osdIndex) && isHealthy(pool, osdIndex, unheard[osdIndex] ?? new Set());
 		if (isUp !== osd.isUp) {
-			if (!isUp && around.osds[osdIndex] === 'runs') {
+			if (!isUp && surroundings.osds[osdIndex] === 'runs') {
 				const recent = osd.markedDownAtMs.filter(atMs => nowMs - atMs <= MARK_DOWN_PERIOD_MS);
 				osd.markedDownAtMs = [...recent, nowMs];
 			}
@@ -128,7 +128,7 @@ export function blockedClients(
 	return isStuck ? 'all' : new Set(apart.front.filter(([, to]) => isUp(to)).map(([from]) => from));
 }
 
-/** Pings go over both networks, and both have to be answered. */
+/** For each OSD, the peers that do not answer it. Pings go over both networks, and both have to be answered. */
 const unheardPeers = memoize(({osds, apart}: Surroundings): readonly ReadonlySet<number>[] => {
 	const gone = indexesWhere(osds, state => state !== 'runs');
 	const unheard = osds.map(() => new Set(gone));
@@ -142,7 +142,7 @@ const unheardPeers = memoize(({osds, apart}: Surroundings): readonly ReadonlySet
 
 type Session = {readonly monitors: Surroundings['monitors'][number]; readonly nowMs: number};
 
-function keepMonitor({random}: Pool, osd: Osd, {monitors, nowMs}: Session): void {
+function updateMonitorSession({random}: Pool, osd: Osd, {monitors, nowMs}: Session): void {
 	const state = osd.monitor === null ? 'refuses' : monitors[osd.monitor];
 	osd.huntsAtMs =
 		state === 'silent'
@@ -157,7 +157,7 @@ function keepMonitor({random}: Pool, osd: Osd, {monitors, nowMs}: Session): void
 
 type Pings = {readonly unheard: ReadonlySet<number>; readonly nowMs: number};
 
-function notePeers({osds, random}: Pool, osd: Osd, {unheard, nowMs}: Pings): void {
+function scheduleReports({osds, random}: Pool, osd: Osd, {unheard, nowMs}: Pings): void {
 	if (unheard.size === 0 && osd.reportsAtMs.size === 0) {
 		return;
 	}
@@ -179,16 +179,16 @@ type Reports = {
 	readonly nowMs: number;
 };
 
-/** One report of a refused connection is enough (OSDMonitor::force_failure). */
+/** Whether the monitors mark an OSD down now. For one that has ended, one report of a refused connection is enough (OSDMonitor::force_failure). */
 function isMarkedDown(
 	{osds, reportersMin}: Pool,
 	host: number,
-	{around, heard, nowMs}: Reports,
+	{around: surroundings, heard, nowMs}: Reports,
 ): boolean {
 	const reporters = heard.filter(({reportsAtMs}) => nowMs >= (reportsAtMs.get(host) ?? Infinity));
 	const isFailed =
 		reporters.length >= reportersMin ||
-		(around.osds[host] === 'ended' && heard.length > 0) ||
+		(surroundings.osds[host] === 'ended' && heard.length > 0) ||
 		nowMs - (osds[host]?.lastBeaconMs ?? nowMs) > BEACON_TIMEOUT_MS;
 	return isFailed && osds.filter(({isUp}) => isUp).length >= UP_RATIO_MIN * osds.length;
 }

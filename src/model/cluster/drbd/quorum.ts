@@ -1,7 +1,7 @@
 /** Whether a node of a DRBD 9 resource may write, by what it reaches (drbd_state.c, calc_quorum). */
 
 export type QuorumRule = {
-	/** Copies of the resource, and those that a node must reach, its own included; 0: there is no quorum. */
+	/** The copies of the resource, and how many of them a node must reach, its own included. A `quorum` of 0 turns the rule off. */
 	readonly copies: number;
 	readonly quorum: number;
 	/** Nodes that take part without a disk. */
@@ -11,7 +11,7 @@ export type QuorumRule = {
 export type ReachedPeers = {
 	readonly copies: number;
 	readonly diskless: number;
-	/** Copies on nodes that have said goodbye: nobody can write there, so they no longer count. */
+	/** Copies on nodes that have left in order. Nobody can write there, so they no longer count. */
 	readonly outdated: number;
 };
 

@@ -12,7 +12,7 @@ export type WriteQuorum =
 	| {readonly type: 'none' | 'auto'}
 	| {readonly type: 'fixed'; readonly count: number};
 
-/** Bricks by their place in the volume. */
+/** For each brick that can be reached, the bricks that it blames for a missed write. Bricks are named by their index in the volume. */
 export type Blames = ReadonlyMap<number, ReadonlySet<number>>;
 
 /** Whether a write that only these bricks take is done at all (afr-common.c, afr_has_quorum). */

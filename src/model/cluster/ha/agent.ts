@@ -78,25 +78,25 @@ export function agentRound(agent: Agent): number | null {
 	announce(agent, files);
 	stopAsAsked(agent);
 	if (hasNothingToEnd(agent)) {
-		return finish(agent);
+		return exitAgent(agent);
 	}
 	if (isFenceAsked(files, node.name)) {
 		agent.state = state === 'waiting' ? 'waiting' : 'lost';
 		return WAITING_ROUND_MS;
 	}
 	if (isDisarmed(agent, files)) {
-		return agent.ending === null ? WAITING_ROUND_MS : finish(agent);
+		return agent.ending === null ? WAITING_ROUND_MS : exitAgent(agent);
 	}
 	if (isEmptied(agent, files)) {
 		releaseLock(node, agent.held, agentLock(node.name));
 		node.closeWatchdog('agent');
-		return agent.ending === null ? WAITING_ROUND_MS : finish(agent);
+		return agent.ending === null ? WAITING_ROUND_MS : exitAgent(agent);
 	}
 	if (wantsNoLock(agent)) {
 		return WAITING_ROUND_MS;
 	}
 	if (!tryLock(node, agent.held, agentLock(node.name))) {
-		return refused(agent);
+		return afterRefusedLock(agent);
 	}
 	agent.tries = 0;
 	agent.state = 'active';
@@ -118,7 +118,7 @@ function announce(agent: Agent, files: HaFiles): void {
 const hasAnnounced = ({node, isAnnounced}: Agent, {leaving}: HaFiles): boolean =>
 	leaving.has(node.name) === node.isMaintained() && isAnnounced;
 
-/** Without quorum nobody can change a service's requested state. */
+/** Stops the services whose requested state is `stopped`. Without quorum, no such request can arrive. */
 function stopAsAsked({node}: Agent): void {
 	for (const name of node.quorate() ? node.stoppedServices() : []) {
 		if (node.isRunning(name)) {
@@ -127,7 +127,7 @@ function stopAsAsked({node}: Agent): void {
 	}
 }
 
-/** LRM.pm, the mode `disarm`: it releases its lock and its watchdog once none of its workers runs, and takes no new lock. */
+/** Carries out LRM.pm's mode `disarm`, and returns whether it is in effect. The agent releases its lock and its watchdog once none of its workers runs. */
 function isDisarmed(agent: Agent, files: HaFiles): boolean {
 	const {node, state} = agent;
 	if (files.armedState === 'armed') {
@@ -140,7 +140,7 @@ function isDisarmed(agent: Agent, files: HaFiles): boolean {
 		return false;
 	}
 	if (state !== 'waiting') {
-		giveUp(agent);
+		releaseLockAndWatchdog(agent);
 	}
 	if (!files.released.has(node.name)) {
 		writeFiles(node, ({released}) => released.add(node.name));
@@ -148,7 +148,7 @@ function isDisarmed(agent: Agent, files: HaFiles): boolean {
 	return true;
 }
 
-/** Maintenance comes before disarming. It lasts until the master freezes the services, which it puts off while any is unfinished. */
+/** Whether services are still leaving for maintenance, which delays disarming. The master freezes no service while any is unfinished. */
 const isEvacuating = (agent: Agent, {leaving, services}: HaFiles): boolean =>
 	leaving.has(agent.node.name) && !isIdle(agent) && [...services.values()].some(isUnfinished);
 
@@ -183,18 +183,18 @@ function wantsNoLock(agent: Agent): boolean {
 /** What it does while it has its lock. */
 function work(agent: Agent): number | null {
 	if (agent.ending === 'leave' && !isIdle(agent)) {
-		obey(agent);
+		carryOutOrders(agent);
 		return HA_ROUND_MS;
 	}
 	if (agent.ending !== null) {
 		// Before a restart the master has to freeze what is here; what stays until then is at work.
-		return agent.ending === 'shutdown' || isIdle(agent) ? finish(agent) : HA_ROUND_MS;
+		return agent.ending === 'shutdown' || isIdle(agent) ? exitAgent(agent) : HA_ROUND_MS;
 	}
 	if (hasBeenIdle(agent)) {
-		giveUp(agent);
+		releaseLockAndWatchdog(agent);
 		return WAITING_ROUND_MS;
 	}
-	obey(agent);
+	carryOutOrders(agent);
 	return HA_ROUND_MS;
 }
 
@@ -214,21 +214,21 @@ export function endAgent(agent: Agent, asked: AgentEnd): void {
 /** The whole cluster is taken down, manager and all: nobody is left to ask. */
 export function dismissAgent(agent: Agent): void {
 	agent.ending = 'shutdown';
-	finish(agent);
+	exitAgent(agent);
 }
 
-function finish(agent: Agent): null {
+function exitAgent(agent: Agent): null {
 	const {node} = agent;
 	for (const {name} of agent.ending === 'restart' ? [] : node.services) {
 		if (node.isRunning(name)) {
 			node.stop(name);
 		}
 	}
-	giveUp(agent);
+	releaseLockAndWatchdog(agent);
 	return null;
 }
 
-function giveUp(agent: Agent): void {
+function releaseLockAndWatchdog(agent: Agent): void {
 	const {node, held} = agent;
 	releaseLock(node, held, agentLock(node.name));
 	node.closeWatchdog('agent');
@@ -237,7 +237,7 @@ function giveUp(agent: Agent): void {
 }
 
 /** A refused lock is tried again within the round before it counts as lost. */
-function refused(agent: Agent): number {
+function afterRefusedLock(agent: Agent): number {
 	agent.tries += 1;
 	if (agent.tries < LOCK_TRIES) {
 		return LOCK_RETRY_MS;
@@ -251,7 +251,7 @@ function isFenceAsked(files: HaFiles, name: string): boolean {
 	return files.nodes.get(name) === 'fence' || ordersOf(files, name).awaitsFence;
 }
 
-/** Tools.pm, count_active_services, does not count those that are stopped. */
+/** Whether the node has no active service. As in Tools.pm, count_active_services, stopped ones do not count. */
 function isIdle({node}: Agent): boolean {
 	const {isActive, entries} = ordersOf(node.files(), node.name);
 	const stopped = node.stoppedServices();
@@ -260,10 +260,11 @@ function isIdle({node}: Agent): boolean {
 	return !isActive || areAllStopped;
 }
 
+/** Counts the rounds without a service, and returns whether there have been too many to keep the lock. */
 function hasBeenIdle(agent: Agent): boolean {
 	const {node} = agent;
-	const isNamed = ordersOf(node.files(), node.name).entries.size > 0;
-	agent.idleRounds = isNamed ? 0 : agent.idleRounds + 1;
+	const hasServices = ordersOf(node.files(), node.name).entries.size > 0;
+	agent.idleRounds = hasServices ? 0 : agent.idleRounds + 1;
 	return agent.idleRounds > IDLE_ROUNDS_MAX;
 }
 
@@ -271,7 +272,7 @@ function hasBeenIdle(agent: Agent): boolean {
  * The real manager renews every order in every round, to have the node look whether the guest still runs. That finds something
  * only after a guest has stopped, so only then does the agent look.
  */
-function obey(agent: Agent): void {
+function carryOutOrders(agent: Agent): void {
 	const {node, results: before, obeyed} = agent;
 	const orders = ordersOf(node.files(), node.name);
 	if (obeyed?.orders === orders && obeyed.running === node.runningCount()) {
@@ -297,7 +298,7 @@ function obey(agent: Agent): void {
 	writeFiles(node, files => files.results.set(node.name, results));
 }
 
-/** `null`: there is nothing to report, or it will be tried again. */
+/** Carries out one order, and returns whether it succeeded. `null` means that there is nothing to report, or that it will be tried again. */
 function carryOut(agent: Agent, name: string, {state, target}: ServiceEntry): boolean | null {
 	const {node, restarts} = agent;
 	if (state === 'migrate') {

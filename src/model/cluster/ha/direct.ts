@@ -28,12 +28,13 @@ export type HaMasterState = {
 export function direct(master: HaMasterState): void {
 	const {node, settled} = master;
 	writeFiles(node, files => {
-		lookAtNodes(master, files);
+		updateNodeStates(master, files);
 		if (node.isDisarmAsked()) {
 			disarm(master, files);
 			return;
 		}
 		files.armedState = 'armed';
+		// If none of these has changed since the last round, only the services that wait for time to pass are looked at.
 		const inputs = [
 			files,
 			files.lastUid,
@@ -86,7 +87,7 @@ function advance(master: HaMasterState, files: HaFiles, services: readonly HaSer
 }
 
 /** NodeStatus.pm, update. */
-function lookAtNodes({node, lastOnlineMs}: HaMasterState, {nodes, leaving}: HaFiles): void {
+function updateNodeStates({node, lastOnlineMs}: HaMasterState, {nodes, leaving}: HaFiles): void {
 	const online = node.online();
 	for (const name of online) {
 		lastOnlineMs.set(name, wholeSecondsMs(node.nowMs()));
@@ -152,7 +153,7 @@ function nextState(master: HaMasterState, files: HaFiles, service: HaService): b
 	}
 }
 
-/** What belongs to a node that will be back stays its own, however long that takes. */
+/** Freezes a service whose node has announced a restart, and returns whether it did. The service stays there, however long that takes. */
 function freeze(files: HaFiles, name: string): boolean {
 	const entry = files.services.get(name);
 	return (

@@ -24,7 +24,7 @@ export type ServiceState = 'started' | 'freeze' | 'migrate' | 'fence' | 'recover
 
 export type ServiceEntry = {
 	readonly state: ServiceState;
-	/** Whose order it is. */
+	/** The node that has the service, and whose LRM carries out this order. */
 	readonly node: string;
 	/** `migrate`: where to. */
 	readonly target: string | null;
@@ -73,7 +73,7 @@ export type HaFiles = {
 	lastUid: number;
 };
 
-/** Who closes without a word, or falls silent, makes the watchdog fire. */
+/** The daemons that feed the watchdog. It fires if one of them dies without closing it, or stops feeding it. */
 export type WatchdogClient = 'agent' | 'manager';
 
 /** What a node's daemons find around them. */

@@ -37,7 +37,7 @@ export function managerRound(manager: Manager): number {
 		return WAITING_ROUND_MS;
 	}
 	if (!tryLock(node, manager.held, MANAGER_LOCK)) {
-		return refused(manager);
+		return afterRefusedLock(manager);
 	}
 	manager.tries = 0;
 	if (manager.state !== 'master') {
@@ -65,7 +65,7 @@ function mayBecomeMaster(node: HaNode): boolean {
 	return node.quorate() && !ordersOf(node.files(), node.name).awaitsFence;
 }
 
-function refused(manager: Manager): number {
+function afterRefusedLock(manager: Manager): number {
 	manager.tries += 1;
 	if (manager.tries < LOCK_TRIES) {
 		return LOCK_RETRY_MS;

@@ -28,14 +28,14 @@ export function viewFiles(
 		const files = replicas.get(member);
 		newest = files !== undefined && files.version > newest.version ? files : newest;
 	}
-	let outside = 0;
+	let holdersOutside = 0;
 	for (const copy of replicas.values()) {
-		outside += Number(copy === newest);
+		holdersOutside += Number(copy === newest);
 	}
 	for (const member of members) {
-		outside -= Number(replicas.get(member) === newest);
+		holdersOutside -= Number(replicas.get(member) === newest);
 	}
-	const files = outside > 0 ? copyOf(newest) : newest;
+	const files = holdersOutside > 0 ? copyOf(newest) : newest;
 	share(replicas, members, files);
 	return files;
 }

@@ -6,7 +6,7 @@ import type {WatchdogClient} from './ha.types.ts';
 import {WATCHDOG_CLIENT_MS, WATCHDOG_DEVICE_MS, WATCHDOG_POLL_MS, wholeSecondsMs} from './times.ts';
 
 export type Watchdog = {
-	/** When each client spoke last; one that took its leave is not there. */
+	/** When each client last fed the watchdog. One that has closed it is not listed. */
 	readonly fedMs: Map<WatchdogClient, number>;
 	/** When a client died without a word or was silent for too long: the device is fed no more after that. `null`: none has. */
 	brokenMs: number | null;
@@ -23,13 +23,13 @@ export function feedWatchdog(watchdog: Watchdog, client: WatchdogClient, nowMs: 
 	watchdog.fedMs.set(client, nowMs);
 }
 
-/** The client takes its leave; whether it was there. */
+/** Closes a client's connection in order, and returns whether it had one. */
 export function closeWatchdog(watchdog: Watchdog, client: WatchdogClient, nowMs: number): boolean {
 	noteSilence(watchdog, nowMs);
 	return watchdog.fedMs.delete(client);
 }
 
-/** A client that speaks again comes too late: the multiplexer has given up for good (`update_watchdog`), and ends at that word. */
+/** Records that a client has been silent for too long. The multiplexer has then given up for good (`update_watchdog`), and exits at the next message. */
 function noteSilence(watchdog: Watchdog, nowMs: number): void {
 	const sinceMs = givenUpMs(watchdog);
 	if (sinceMs < nowMs) {
@@ -42,10 +42,10 @@ function givenUpMs({fedMs}: Watchdog): number {
 	if (fedMs.size === 0) {
 		return Infinity;
 	}
-	const lastWordMs = Math.max(...fedMs.values());
+	const lastFedMs = Math.max(...fedMs.values());
 	const overdueMs = wholeSecondsMs(Math.min(...fedMs.values())) + WATCHDOG_CLIENT_MS + 1000;
-	const looks = Math.max(1, Math.ceil((overdueMs - lastWordMs) / WATCHDOG_POLL_MS));
-	return lastWordMs + looks * WATCHDOG_POLL_MS;
+	const polls = Math.max(1, Math.ceil((overdueMs - lastFedMs) / WATCHDOG_POLL_MS));
+	return lastFedMs + polls * WATCHDOG_POLL_MS;
 }
 
 /**

@@ -20,14 +20,14 @@ import type {
 } from './initiator.types.ts';
 import {SESSION_TIMING} from './timing.ts';
 
-type Open = {readonly body: unknown; readonly done: Completion};
+type OpenRequest = {readonly body: unknown; readonly done: Completion};
 
 export type Initiator = {
 	readonly config: InitiatorConfig;
 	readonly sink: InitiatorSink;
 	phase: 'stopped' | 'logged-in' | 'recovering' | 'failed';
 	/** Requests that have not come back, by their number. */
-	readonly open: Map<number, Open>;
+	readonly open: Map<number, OpenRequest>;
 	number: number;
 	/** NOP-Outs without an answer. */
 	unanswered: number;
@@ -66,7 +66,7 @@ export function handleInitiator(initiator: Initiator, input: InitiatorInput): vo
 			break;
 		case 'refused':
 			if (initiator.phase === 'logged-in') {
-				lose(initiator, timingOf(initiator).reopenMs);
+				loseSession(initiator, timingOf(initiator).reopenMs);
 			}
 			break;
 		case 'timer':
@@ -79,7 +79,7 @@ export function handleInitiator(initiator: Initiator, input: InitiatorInput): vo
 	}
 }
 
-function submit(initiator: Initiator, {body, done}: Open): void {
+function submit(initiator: Initiator, {body, done}: OpenRequest): void {
 	const {phase, open, sink} = initiator;
 	if (phase === 'failed' || phase === 'stopped') {
 		done({ok: false});
@@ -99,7 +99,7 @@ function hear(initiator: Initiator, answer: SessionAnswer): void {
 	const {phase, open, sink} = initiator;
 	if (answer.kind === 'login') {
 		if (phase === 'recovering' || phase === 'failed') {
-			welcome(initiator);
+			completeLogin(initiator);
 		}
 		return;
 	}
@@ -122,7 +122,7 @@ function hear(initiator: Initiator, answer: SessionAnswer): void {
 	}
 }
 
-function welcome(initiator: Initiator): void {
+function completeLogin(initiator: Initiator): void {
 	const {sink} = initiator;
 	initiator.phase = 'logged-in';
 	initiator.unanswered = 0;
@@ -140,7 +140,7 @@ function welcome(initiator: Initiator): void {
 function expire(initiator: Initiator, timer: InitiatorTimer): void {
 	switch (timer) {
 		case 'nop':
-			ask(initiator);
+			sendKeepalive(initiator);
 			break;
 		case 'retransmit':
 			initiator.retransmitMs = backedOffMs(initiator.retransmitMs);
@@ -159,11 +159,11 @@ function expire(initiator: Initiator, timer: InitiatorTimer): void {
 	}
 }
 
-function ask(initiator: Initiator): void {
+function sendKeepalive(initiator: Initiator): void {
 	const {sink, unanswered} = initiator;
 	const {keepalivesOpenMax, answerMs, closingMs = 0, reopenMs} = timingOf(initiator);
 	if (unanswered >= keepalivesOpenMax) {
-		lose(initiator, closingMs === 0 ? 0 : reopenMs, closingMs);
+		loseSession(initiator, closingMs === 0 ? 0 : reopenMs, closingMs);
 		return;
 	}
 	initiator.unanswered += 1;
@@ -172,7 +172,7 @@ function ask(initiator: Initiator): void {
 }
 
 /** The session is lost. Once it has closed, the first new login follows after `loginInMs`. */
-function lose(initiator: Initiator, loginInMs: number, closingMs = 0): void {
+function loseSession(initiator: Initiator, loginInMs: number, closingMs = 0): void {
 	const {sink, config} = initiator;
 	initiator.phase = 'recovering';
 	initiator.loginTries = 0;

@@ -16,8 +16,8 @@ const LINK = 0;
 
 /**
  * How long kronosnet looks for the MTU of one link, in milliseconds; the round trips of probes that do arrive are left out.
- * While the link's patience is that of a fresh start: an encrypted one waits for each size that does not arrive 2, 4 …
- * 128 times its ping timeout (threads_pmtud.c:354).
+ * The link is taken to be new. If it is encrypted, a probe that gets no answer is repeated with a wait of 2, 4 … 128 times the ping
+ * timeout (threads_pmtud.c:354).
  */
 export function discoveryMs({
 	framing,

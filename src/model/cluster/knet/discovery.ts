@@ -1,3 +1,4 @@
+/** kronosnet's path MTU discovery, which searches each link's MTU by bisection. Bare line numbers refer to libknet/threads_pmtud.c of 1.25. */
 import {chooseLinks, type PeerLink} from './links.ts';
 import {
 	LARGEST_PACKET,
@@ -26,7 +27,7 @@ export function wakeDiscovery(state: KnetState, turn: KnetTurn): void {
 	state.probeAll = false;
 	state.nextLoopMs = Infinity;
 	if (manualMtuBytes !== null) {
-		believe(state, manualMtuBytes, turn.nowMs);
+		applyManualMtu(state, manualMtuBytes, turn.nowMs);
 		return;
 	}
 	// Each new peer is put in front of those that are known already (host.c:97), so the last one is looked at first.
@@ -36,15 +37,15 @@ export function wakeDiscovery(state: KnetState, turn: KnetTurn): void {
 	probeNext(state, turn);
 }
 
-/** Nothing is asked: every link that is up carries what the configuration says (:24, :605). */
-function believe(state: KnetState, mtuBytes: number, nowMs: number): void {
+/** Gives every link that is up the configured MTU, without a probe (:24, :605). */
+function applyManualMtu(state: KnetState, mtuBytes: number, nowMs: number): void {
 	for (const link of state.peers.flatMap(({links}) => links)) {
 		if (link.connected) {
 			link.userBytesMax = userBytesIn(mtuBytes, state.config.framing);
 			link.probedMs = nowMs;
 		}
 	}
-	finishLook(state, nowMs);
+	finishPass(state, nowMs);
 }
 
 export function answerProbe(
@@ -112,7 +113,7 @@ function probeNext(state: KnetState, turn: KnetTurn): void {
 	}
 	if (next === undefined) {
 		state.probe = null;
-		finishLook(state, turn.nowMs);
+		finishPass(state, turn.nowMs);
 	} else {
 		state.probe = newProbe(state, next);
 		sendProbe(state, state.probe, turn);
@@ -191,7 +192,7 @@ function finishProbe(state: KnetState, probe: MtuProbe, turn: KnetTurn): void {
 	if (isValid) {
 		link.probedMs = turn.nowMs;
 	}
-	judgeLink(state, probe, isValid);
+	setMtuValid(state, probe, isValid);
 	probeNext(state, turn);
 }
 
@@ -201,11 +202,11 @@ function finishProbe(state: KnetState, probe: MtuProbe, turn: KnetTurn): void {
  * first.
  */
 function giveUpProbe(state: KnetState, probe: MtuProbe, turn: KnetTurn): void {
-	judgeLink(state, probe, false);
+	setMtuValid(state, probe, false);
 	probeNext(state, turn);
 }
 
-function judgeLink(state: KnetState, {peer, link}: PeerLink, isValid: boolean): void {
+function setMtuValid(state: KnetState, {peer, link}: PeerLink, isValid: boolean): void {
 	if (isValid !== link.hasValidMtu) {
 		link.hasValidMtu = isValid;
 		chooseLinks(state, peer);
@@ -213,7 +214,7 @@ function judgeLink(state: KnetState, {peer, link}: PeerLink, isValid: boolean): 
 }
 
 /** All links were looked at: the smallest of them limits every packet. Then the thread sleeps. */
-function finishLook(state: KnetState, nowMs: number): void {
+function finishPass(state: KnetState, nowMs: number): void {
 	let smallest = Infinity;
 	let nextDueMs = Infinity;
 	for (const peer of state.peers) {
@@ -228,6 +229,6 @@ function finishLook(state: KnetState, nowMs: number): void {
 		state.userBytesMax = smallest;
 	}
 	state.loopMs = nowMs;
-	const naps = Math.max(1, Math.ceil((nextDueMs - nowMs) / TICK_MS));
-	state.nextLoopMs = nowMs + naps * TICK_MS;
+	const ticks = Math.max(1, Math.ceil((nextDueMs - nowMs) / TICK_MS));
+	state.nextLoopMs = nowMs + ticks * TICK_MS;
 }

@@ -16,7 +16,7 @@ export function tickHeartbeat(state: KnetState, turn: KnetTurn): void {
 	state.tickNumber += Math.round((state.nextTickMs - state.tickMs) / TICK_MS);
 	state.tickMs = state.nextTickMs;
 	if (state.tickNumber % BACKOFF_TICKS === 0) {
-		adjustPatience(state);
+		adjustTimeouts(state);
 	}
 	for (const peer of state.peers) {
 		for (const link of peer.links) {
@@ -84,6 +84,7 @@ function averageLatency(state: KnetState, link: KnetLink, rttUs: number): void {
 function sendPing(state: KnetState, {peer, link}: PeerLink, {nowMs, sink}: KnetTurn): void {
 	const {config} = state;
 	link.pingedMs = nowMs;
+	// If the answer is certain, the pong is recorded at once and no packet is sent. NaN, for an uncertain one, fails the comparison.
 	const rttMs = link.connected ? (sink.certainRttMs?.(peer.nodeid, link.number) ?? NaN) : NaN;
 	if (rttMs <= link.timers.pingTimeoutMs) {
 		link.pongMs = nowMs + rttMs;
@@ -97,7 +98,7 @@ function sendPing(state: KnetState, {peer, link}: PeerLink, {nowMs, sink}: KnetT
 }
 
 /** Reduces each link's backoff and recalculates its timeout, about once a second (threads_heartbeat.c:170). */
-function adjustPatience(state: KnetState): void {
+function adjustTimeouts(state: KnetState): void {
 	state.latencyMoved = false;
 	for (const peer of state.peers) {
 		for (const link of peer.links) {

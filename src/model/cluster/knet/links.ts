@@ -57,8 +57,8 @@ export function reconfigureKnet(state: KnetState, config: KnetConfig, nowMs: num
 	}
 	abortDiscovery(state, nowMs);
 	scheduleLoop(state, nowMs);
-	const naps = Math.floor((nowMs - state.tickMs) / TICK_MS) + 1;
-	state.nextTickMs = Math.min(state.nextTickMs, state.tickMs + naps * TICK_MS);
+	const ticks = Math.floor((nowMs - state.tickMs) / TICK_MS) + 1;
+	state.nextTickMs = Math.min(state.nextTickMs, state.tickMs + ticks * TICK_MS);
 }
 
 /** Which links carry data to a peer, by the policy (host.c:612). */
@@ -93,7 +93,7 @@ function abortDiscovery(state: KnetState, nowMs: number): void {
 /** Makes sure that the discovery thread looks at its next waking. */
 function scheduleLoop(state: KnetState, nowMs: number): void {
 	if (state.probe === null) {
-		const naps = Math.floor((nowMs - state.loopMs) / TICK_MS) + 1;
-		state.nextLoopMs = Math.min(state.nextLoopMs, state.loopMs + naps * TICK_MS);
+		const ticks = Math.floor((nowMs - state.loopMs) / TICK_MS) + 1;
+		state.nextLoopMs = Math.min(state.nextLoopMs, state.loopMs + ticks * TICK_MS);
 	}
 }

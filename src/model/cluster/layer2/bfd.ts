@@ -38,7 +38,7 @@ const IDLE_TX_MS = 1000;
  * Each message goes out up to a quarter earlier than agreed, drawn anew for each one (RFC 5880, 6.8.7; bfd_set_next_tx);
  * taken here is the middle, so that idle sessions repeat themselves.
  */
-const EARLY = 0.875;
+const JITTER_FACTOR = 0.875;
 
 /** What bfd_set_state forgets with the session. */
 const NOTHING_AGREED: BfdSettings = {minTxMs: 0, minRxMs: 1, multiplier: 0};
@@ -74,9 +74,9 @@ export function receiveBfd(end: BfdEnd, message: BfdMessage, nowMs: number): voi
 	if (end.state === 'off') {
 		return;
 	}
-	const isNews = message.minRxMs !== end.remote.minRxMs;
+	const hasRateChanged = message.minRxMs !== end.remote.minRxMs;
 	end.remote = message;
-	if (isNews) {
+	if (hasRateChanged) {
 		end.txDueMs = end.sentMs + bfdTxIntervalMs(end);
 	}
 	end.detectDueMs = nowMs + Math.max(end.settings.minRxMs, message.minTxMs) * message.multiplier;
@@ -116,7 +116,7 @@ export function bfdDeadlineMs({txDueMs, detectDueMs}: BfdEnd): number {
 
 /** How often an end sends at present. */
 function bfdTxIntervalMs(end: BfdEnd): number {
-	return EARLY * Math.max(ownTxMs(end, end.settings.minTxMs), end.remote.minRxMs);
+	return JITTER_FACTOR * Math.max(ownTxMs(end, end.settings.minTxMs), end.remote.minRxMs);
 }
 
 function ownTxMs({state}: BfdEnd, minTxMs: number): number {

@@ -1,4 +1,4 @@
-/** What a port of a bridge does: speak, and get from discarding to forwarding and back. */
+/** What a port of a bridge does: it sends BPDUs ("speaks"), and gets from discarding to forwarding and back. */
 import {ownVector} from './bridge-roles.ts';
 import type {Bridge, SpanningTreePort} from './bridge-state.ts';
 
@@ -75,13 +75,13 @@ export function speakEverywhere(bridge: Bridge, nowMs: number): void {
 	}
 }
 
-/** Says what the bridge knows, at a port that is to speak for its wire. */
+/** Sends the bridge's BPDU, if the port is the designated one of its link. */
 export function speak(bridge: Bridge, port: SpanningTreePort, nowMs: number): void {
 	const {rapid, rootPort, timers, sink} = bridge;
 	if (port.role !== 'designated') {
 		return;
 	}
-	// With RSTP the age counts bridges only, as everyone speaks for himself.
+	// With RSTP the age only counts hops, because each bridge sends its own BPDUs instead of relaying the root's.
 	const heldMs = rootPort === null || rapid ? 0 : nowMs - rootPort.heardAtMs;
 	const stepMs = rapid ? AGE_INCREMENT_MS.rapid : AGE_INCREMENT_MS.plain;
 	const ageMs = rootPort === null ? 0 : rootPort.heardAgeMs + heldMs + stepMs;

@@ -2,21 +2,21 @@
 import type {Bridge, SpanningTreePort, Vector} from './bridge-state.ts';
 
 export function findRoot(bridge: Bridge): Pick<Bridge, 'root' | 'rootCost' | 'rootPort'> {
-	let bestNews: readonly number[] = [bridge.id, 0, bridge.id, 0, 0];
+	let bestVector: readonly number[] = [bridge.id, 0, bridge.id, 0, 0];
 	let rootPort: SpanningTreePort | null = null;
 	for (const port of bridge.ports) {
 		if (port.heard === null) {
 			continue;
 		}
-		const [root, cost, speaker, speakerPort] = port.heard;
-		const news = [root, cost + port.cost, speaker, speakerPort, port.number];
+		const [root, cost, sender, senderPort] = port.heard;
+		const vector = [root, cost + port.cost, sender, senderPort, port.number];
 		// The bridge's own message, heard again on another port, is no path to the root.
-		if (speaker !== bridge.id && compareNews(news, bestNews) < 0) {
-			bestNews = news;
+		if (sender !== bridge.id && compareNews(vector, bestVector) < 0) {
+			bestVector = vector;
 			rootPort = port;
 		}
 	}
-	const [root = bridge.id, rootCost = 0] = bestNews;
+	const [root = bridge.id, rootCost = 0] = bestVector;
 	return {root, rootCost, rootPort};
 }
 
@@ -39,7 +39,7 @@ export function ownVector({id, root, rootCost}: Bridge, {number}: SpanningTreePo
 	return [root, rootCost, id, number];
 }
 
-/** Negative: `a` is the better news. */
+/** Compares two priority vectors field by field. The result is negative if `a` is the better one. */
 export function compareNews(a: readonly number[], b: readonly number[]): number {
 	for (let index = 0; index < a.length; index += 1) {
 		const difference = (a[index] ?? 0) - (b[index] ?? 0);

@@ -24,7 +24,7 @@ export type Bpdu = {
 	readonly ageMs: number;
 	/** The sender wants to forward and asks whether it may. */
 	readonly proposal: boolean;
-	/** It may. */
+	/** The answer to a proposal: the other end may forward. */
 	readonly agreement: boolean;
 	/** The sender's port learns addresses or forwards already. */
 	readonly learning: boolean;
@@ -45,12 +45,12 @@ export type SpanningTreePort = {
 	state: 'discarding' | 'learning' | 'forwarding';
 	/** When the next state is due; Infinity: none is. */
 	stateDueMs: number;
-	/** The best news on its wire; `null`: the bridge's own. */
+	/** The best priority vector received on this port, or `null` if the bridge's own is the best. */
 	heard: Vector | null;
 	heardAtMs: number;
 	heardAgeMs: number;
 	heardUntilMs: number;
-	/** Nobody speaks behind it. */
+	/** Whether it is an edge port, on which no BPDU arrives. */
 	edge: boolean;
 	edgeDueMs: number;
 	/** The bridge behind it has agreed to the present news. */

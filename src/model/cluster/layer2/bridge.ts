@@ -54,7 +54,7 @@ export function receiveBpdu(
 	if (bpdu.agreement) {
 		hearAgreement(bridge, port, bpdu);
 	} else if (supersedes(bridge, port, bpdu)) {
-		hearNews(bridge, port, {bpdu, nowMs});
+		acceptBpdu(bridge, port, {bpdu, nowMs});
 	} else if (port.role === 'designated') {
 		if (bpdu.learning) {
 			dispute(bridge, port, nowMs);
@@ -94,24 +94,24 @@ export function expireBridge(bridge: Bridge, nowMs: number): void {
 	}
 }
 
-/** Somebody worse takes the wire for its own, and so does not hear this bridge: one of the two has to shut its port. */
+/** Blocks the port. A worse bridge claims to be designated on this link, so it does not hear this one, and the link could close a loop. */
 function dispute(bridge: Bridge, port: SpanningTreePort, nowMs: number): void {
 	port.agreed = false;
 	restartPortTransition(bridge, port, nowMs);
 }
 
-/** Better news, or the same neighbour's own: its last, or with RSTP also worse than that (IEEE 802.1D-2004, 17.6). */
+/** Whether a BPDU replaces the stored one: it is better, or it is from the same sender and equal, or with RSTP also worse (IEEE 802.1D-2004, 17.6). */
 function supersedes(bridge: Bridge, port: SpanningTreePort, {vector}: Bpdu): boolean {
 	const known = port.heard ?? ownVector(bridge, port);
 	const order = compareNews(vector, known);
 	if (order < 0) {
 		return true;
 	}
-	const isSameSpeaker = vector[2] === known[2] && vector[3] === known[3];
-	return port.heard !== null && isSameSpeaker && (order === 0 || bridge.rapid);
+	const isSameSender = vector[2] === known[2] && vector[3] === known[3];
+	return port.heard !== null && isSameSender && (order === 0 || bridge.rapid);
 }
 
-function hearNews(
+function acceptBpdu(
 	bridge: Bridge,
 	port: SpanningTreePort,
 	{bpdu, nowMs}: {readonly bpdu: Bpdu; readonly nowMs: number},
@@ -164,10 +164,10 @@ function elect(bridge: Bridge, nowMs: number): void {
 	const {root, rootCost, rootPort} = bridge;
 	const best = findRoot(bridge);
 	Object.assign(bridge, best);
-	const isNews = !isSameRoot(best, {root, rootCost, rootPort});
+	const hasRootChanged = !isSameRoot(best, {root, rootCost, rootPort});
 	const before = bridge.ports.map(({role}) => role);
 	for (const port of bridge.ports) {
-		port.agreed &&= !isNews;
+		port.agreed &&= !hasRootChanged;
 		giveRole(bridge, port);
 	}
 	if (bridge.rapid && rootPort?.role === 'designated' && best.rootPort !== null) {
@@ -177,7 +177,7 @@ function elect(bridge: Bridge, nowMs: number): void {
 	for (const [index, port] of bridge.ports.entries()) {
 		openPort(bridge, port, {before: before[index] ?? 'disabled', nowMs});
 	}
-	if (isNews && (bridge.rapid || best.rootPort === null)) {
+	if (hasRootChanged && (bridge.rapid || best.rootPort === null)) {
 		speakEverywhere(bridge, nowMs);
 	}
 }

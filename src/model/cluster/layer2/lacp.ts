@@ -32,7 +32,7 @@ export type LacpActorState = {readonly attached: boolean; readonly fast: boolean
 
 export type Lacpdu = {readonly actor: LacpActorState; readonly partner: LacpActorState};
 
-const NOBODY: LacpActorState = {attached: false, fast: false};
+const NO_PARTNER: LacpActorState = {attached: false, fast: false};
 
 export function createLacpEnd({
 	fast,
@@ -47,7 +47,7 @@ export function createLacpEnd({
 		status: 'defaulted',
 		attached: false,
 		attachDueMs: Infinity,
-		partner: NOBODY,
+		partner: NO_PARTNER,
 		knownToPartner: null,
 		txDueMs: Infinity,
 		rxDueMs: Infinity,
@@ -92,7 +92,7 @@ export function expireLacp(end: LacpEnd, nowMs: number): void {
 			expire(end, nowMs);
 		} else {
 			end.status = 'defaulted';
-			end.partner = NOBODY;
+			end.partner = NO_PARTNER;
 			end.rxDueMs = Infinity;
 		}
 	}
@@ -119,7 +119,7 @@ function expire(end: LacpEnd, nowMs: number): void {
 	end.rxDueMs = end.carrier ? nowMs + LACP_TIMES.missed * LACP_TIMES.fastMs : Infinity;
 }
 
-/** Attaches or detaches the cable, and speaks when it is time or when there is news. */
+/** Attaches or detaches the cable, and sends an LACPDU if one is due or the partner's picture of this end is out of date. */
 function settle(end: LacpEnd, nowMs: number): void {
 	if (end.status === 'defaulted') {
 		end.attached = false;
@@ -131,9 +131,9 @@ function settle(end: LacpEnd, nowMs: number): void {
 		end.attached = true;
 		end.attachDueMs = Infinity;
 	}
-	const isNews =
+	const isPartnerOutdated =
 		end.knownToPartner?.attached !== end.attached || end.knownToPartner.fast !== end.fast;
-	if (end.carrier && (end.txDueMs <= nowMs || isNews)) {
+	if (end.carrier && (end.txDueMs <= nowMs || isPartnerOutdated)) {
 		const actor = {attached: end.attached, fast: end.fast};
 		end.knownToPartner = actor;
 		end.txDueMs = nowMs + periodMs(end.partner.fast);

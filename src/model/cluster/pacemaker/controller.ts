@@ -65,7 +65,7 @@ export function controllerRound(controller: Controller): void {
 	}
 	const files = node.files();
 	files.version += 1;
-	lookAtNodes(node, files, online);
+	updateNodeStates(node, files, online);
 	if (!node.quorate() && withoutQuorum !== 'ignore') {
 		if (withoutQuorum !== 'freeze') {
 			stopAll(node, online);
@@ -81,15 +81,16 @@ export function controllerRound(controller: Controller): void {
 function giveOrders(controller: Controller, files: HaFiles, online: readonly string[]): void {
 	const {node} = controller;
 	fenceLost(controller, files);
+	// Nothing is started while any node is unclean or has no state yet.
 	if (node.members.every(name => ![undefined, 'fence'].includes(files.nodes.get(name)))) {
 		for (const guest of node.services) {
-			direct(node, files, {guest, online});
+			placeGuest(node, files, {guest, online});
 		}
 	}
 }
 
 /** A node that has never been seen is fenced as well (`startup-fencing`). */
-function lookAtNodes(
+function updateNodeStates(
 	node: PacemakerNode,
 	{nodes, leaving}: HaFiles,
 	online: readonly string[],
@@ -136,7 +137,7 @@ function fenceLost({node, fences, fencing}: Controller, {nodes}: HaFiles): void 
 type Order = {readonly guest: HaService; readonly online: readonly string[]};
 
 /** A guest that moves is stopped first, and started in the next round: guests migrate only with `allow-migrate`. */
-function direct(node: PacemakerNode, files: HaFiles, {guest, online}: Order): void {
+function placeGuest(node: PacemakerNode, files: HaFiles, {guest, online}: Order): void {
 	const {name} = guest;
 	const places = online.filter(on => node.isRunning(name, on));
 	const [on] = places;
@@ -148,9 +149,9 @@ function direct(node: PacemakerNode, files: HaFiles, {guest, online}: Order): vo
 		start(node, files, guest);
 		return;
 	}
-	const entry = keep(files, name, {node: on});
-	const isLeft = files.nodes.get(on) === 'maintenance';
-	const target = isLeft
+	const entry = recordPlacement(files, name, {node: on});
+	const isInStandby = files.nodes.get(on) === 'maintenance';
+	const target = isInStandby
 		? bestNode(node, files, {service: guest, without: [on]})
 		: betterNode(node, files, {service: guest, entry});
 	// What runs twice is stopped everywhere and started once (`multiple-active=stop_start`).
@@ -161,7 +162,7 @@ function direct(node: PacemakerNode, files: HaFiles, {guest, online}: Order): vo
 	}
 }
 
-/** The first time where the design has it. Where it could not be started, it is not tried again. */
+/** Starts a guest, the first time on the node that the design gives it. A node on which the start has failed is not tried again. */
 function start(node: PacemakerNode, files: HaFiles, guest: HaService): void {
 	const {name, home} = guest;
 	const known = files.services.get(name);
@@ -170,11 +171,18 @@ function start(node: PacemakerNode, files: HaFiles, guest: HaService): void {
 	const target = isNew ? home : bestNode(node, files, {service: guest, without});
 	if (target !== null) {
 		const isStarted = node.start(name, target);
-		keep(files, name, {node: target, failedNodes: isStarted ? without : [...without, target]});
+		recordPlacement(files, name, {
+			node: target,
+			failedNodes: isStarted ? without : [...without, target],
+		});
 	}
 }
 
-function keep(files: HaFiles, name: string, changes: Partial<ServiceEntry>): ServiceEntry {
+function recordPlacement(
+	files: HaFiles,
+	name: string,
+	changes: Partial<ServiceEntry>,
+): ServiceEntry {
 	const {node = '', failedNodes = []} = {...files.services.get(name), ...changes};
 	const entry: ServiceEntry = {
 		node,

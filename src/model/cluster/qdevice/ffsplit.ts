@@ -13,8 +13,8 @@ import {type QdeviceVote, isSameQuorumRing} from './qdevice.types.ts';
 
 /**
  * Decides anew with what the nodes reported last. The votes go out on their own; the result is the
- * answer to the message that caused the decision. A leaver still counts as connected for the
- * keep-active option only.
+ * answer to the message that caused the decision. `leaver` is a client that is being dropped. It
+ * still counts for the keep-active option only.
  */
 export const decideFfsplit = (
 	sink: QnetdSink,
@@ -91,7 +91,7 @@ const choosePartition = (
 	return best?.nodeids ?? [];
 };
 
-type Arena = {
+type Situation = {
 	readonly clients: readonly QnetdClient[];
 	/** Empty where the keep-active option does not apply. */
 	readonly activePartition: readonly number[];
@@ -100,7 +100,7 @@ type Arena = {
 const isBetter = (
 	challenger: QnetdClient,
 	best: QnetdClient | undefined,
-	{clients, activePartition}: Arena,
+	{clients, activePartition}: Situation,
 ): boolean => {
 	const half = challenger.configNodeids.length / 2;
 	if (challenger.nodeids.length !== half) return challenger.nodeids.length > half;

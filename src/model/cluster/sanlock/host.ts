@@ -125,12 +125,12 @@ function join(host: SanlockHost): void {
 	host.session += 1;
 	host.peers.clear();
 	host.asking.clear();
-	const again = (): void => {
+	const retryLater = (): void => {
 		sink.setTimer('lockspace', RETRY_MS);
 	};
 	ask(host, {kind: 'read'}, before => {
 		if (before === null) {
-			again();
+			retryLater();
 			return;
 		}
 		const timestamp = sink.nowMs();
@@ -138,14 +138,14 @@ function join(host: SanlockHost): void {
 		const lease = {timestamp, generation: host.generation};
 		ask(host, {kind: 'renew', hostId, lease}, written => {
 			if (written === null) {
-				again();
+				retryLater();
 				return;
 			}
 			host.phase = 'member';
 			host.lastSuccessMs = timestamp;
 			host.joinedMs = timestamp + joinMs(ioTimeoutMs);
 			sink.guard(timestamp + renewalFailMs(ioTimeoutMs));
-			see(host, written);
+			notePeerLeases(host, written);
 			sink.setTimer('lockspace', renewalMs(ioTimeoutMs));
 		});
 	});
@@ -155,19 +155,19 @@ function join(host: SanlockHost): void {
 function renew(host: SanlockHost): void {
 	const {config, sink} = host;
 	const {hostId, ioTimeoutMs} = config;
-	const again = (): void => {
+	const retryLater = (): void => {
 		sink.setTimer('lockspace', RETRY_MS);
 	};
 	ask(host, {kind: 'read'}, image => {
 		if (image === null) {
-			again();
+			retryLater();
 			return;
 		}
-		see(host, image);
+		notePeerLeases(host, image);
 		const timestamp = sink.nowMs();
 		ask(host, {kind: 'renew', hostId, lease: {timestamp, generation: host.generation}}, written => {
 			if (written === null || host.phase !== 'member') {
-				again();
+				retryLater();
 				return;
 			}
 			host.lastSuccessMs = timestamp;
@@ -178,8 +178,8 @@ function renew(host: SanlockHost): void {
 	});
 }
 
-/** A host lives whose lease has changed since it was looked at last. */
-function see({peers, config, sink}: SanlockHost, {hosts}: LeaseImage): void {
+/** Notes as alive each host whose lease has changed since it was last read. */
+function notePeerLeases({peers, config, sink}: SanlockHost, {hosts}: LeaseImage): void {
 	for (const [hostId, {timestamp}] of hosts) {
 		if (hostId !== config.hostId && peers.get(hostId)?.timestamp !== timestamp) {
 			peers.set(hostId, {timestamp, lastLiveMs: sink.nowMs()});
@@ -204,10 +204,10 @@ function check(host: SanlockHost): void {
 			join(host);
 		}
 	}
-	tell(host);
+	reportView(host);
 }
 
-function tell({phase, lastSuccessMs, joinedMs, peers, config, sink}: SanlockHost): void {
+function reportView({phase, lastSuccessMs, joinedMs, peers, config, sink}: SanlockHost): void {
 	const nowMs = sink.nowMs();
 	const {ioTimeoutMs, hostId} = config;
 	const isMember = phase === 'member' && nowMs >= joinedMs;

@@ -1,3 +1,4 @@
+/** Totem's COMMIT phase. Bare line numbers refer to exec/totemsrp.c of corosync 3.1.7. */
 import {sameRing, type CommitEntry, type CommitToken} from './messages.ts';
 import {candidates} from './gather.ts';
 import {

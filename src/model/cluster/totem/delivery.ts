@@ -1,3 +1,4 @@
+/** Receives ordered messages, and delivers them in sequence. Bare line numbers refer to exec/totemsrp.c of corosync 3.1.7. */
 import {type DataMessage, sameRing} from './messages.ts';
 import {enterGather} from './gather.ts';
 import {nodeSetUnion} from './node-set.ts';

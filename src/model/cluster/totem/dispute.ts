@@ -35,7 +35,7 @@ export function dispute(state: TotemState, join: JoinMessage, turn: Turn): void 
 	}
 }
 
-/** Whether this node's lists are as much of a nuisance to the other. If not, there is no load that could part the two. */
+/** Whether this node's lists also have nodes that the other's lack, so that both keep answering. If not, there is no load that could part the two. */
 function isMutual({proc, failed}: TotemState, join: JoinMessage): boolean {
 	return !isSubset(proc, join.proc) || !isSubset(failed, join.failed);
 }

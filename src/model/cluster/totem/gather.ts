@@ -1,3 +1,4 @@
+/** Totem's GATHER phase, in which the nodes agree on the members. Bare line numbers refer to exec/totemsrp.c of corosync 3.1.7. */
 import type {JoinMessage} from './messages.ts';
 import {isSubset, nodeSetUnion, without, type NodeSet} from './node-set.ts';
 import {cancelTimer, TIMER, type TotemState, type Turn} from './state.ts';

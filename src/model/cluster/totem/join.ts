@@ -1,3 +1,4 @@
+/** Handles JOIN messages, whose lists name the known nodes (`proc`) and the failed ones. Bare line numbers refer to exec/totemsrp.c of corosync 3.1.7. */
 import type {JoinMessage} from './messages.ts';
 import {createCommitToken, enterCommit} from './commit.ts';
 import {dispute} from './dispute.ts';
@@ -88,7 +89,7 @@ function processJoin(state: TotemState, join: JoinMessage, turn: Turn): void {
 		// Nothing to learn: the lists stay, and so does the consensus timer.
 	} else {
 		const {proc, failed} = state;
-		learn(state, join);
+		mergeLists(state, join);
 		if (proc === state.proc && failed === state.failed) {
 			dispute(state, join, turn);
 		} else {
@@ -123,7 +124,7 @@ function agree(state: TotemState, join: JoinMessage, turn: Turn): void {
 	}
 }
 
-function learn(state: TotemState, join: JoinMessage): void {
+function mergeLists(state: TotemState, join: JoinMessage): void {
 	state.proc = nodeSetUnion(state.proc, join.proc);
 	if (join.failed.includes(state.nodeid)) {
 		state.failed = nodeSetUnion(state.failed, [join.from]);

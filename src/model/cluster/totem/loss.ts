@@ -1,3 +1,4 @@
+/** The token and consensus timeouts. Bare line numbers refer to exec/totemsrp.c of corosync 3.1.7. */
 import {consensusReached, enterGather} from './gather.ts';
 import {nodeSetUnion, without} from './node-set.ts';
 import {restartTokenTimer, type TotemState, type Turn} from './state.ts';

@@ -1,3 +1,4 @@
+/** Totem's RECOVERY phase, and the change to the new ring. Bare line numbers refer to exec/totemsrp.c of corosync 3.1.7. */
 import {sendCommitToken} from './commit.ts';
 import {deliverInOrder, deliverLeftovers} from './delivery.ts';
 import {sameRing, type CommitToken} from './messages.ts';

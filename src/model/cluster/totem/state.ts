@@ -100,6 +100,7 @@ export type TotemState = {
 	ringSeqSeen: number;
 	tokenTarget: number;
 
+	/** `proc` has every node that is considered for the next ring, and `failed` those of them that are left out. */
 	proc: NodeSet;
 	failed: NodeSet;
 	members: NodeSet;
@@ -123,6 +124,7 @@ export type TotemState = {
 	tokenHeld: boolean;
 	callbackWanted: boolean;
 
+	/** "All received up to": the highest sequence number before the first gap. */
 	aru: number;
 	aruStandstill: number;
 	lastAru: number;

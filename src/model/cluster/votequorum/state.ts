@@ -24,7 +24,7 @@ export type Votequorum = {
 	readonly self: QuorumPeer;
 	/** Every node ever heard of, the own one first. Dead ones stay, with what was last known. */
 	readonly peers: QuorumPeer[];
-	/** Falls for good once any node is seen to have more than one vote. */
+	/** It is switched off for good once any node is seen to have more than one vote. */
 	lastManStanding: boolean;
 	deviceVotes: number;
 

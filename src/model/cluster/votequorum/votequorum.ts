@@ -64,7 +64,7 @@ export const beginSync = (
 	vq.syncInfoSent = false;
 	vq.waitsForDevicePoll = false;
 	if (members.length > 1) setFlag(vq.self, NODE_FLAGS.first, false);
-	const someoneLeft = buryMissing(vq, members);
+	const someoneLeft = markMissingDead(vq, members);
 	armLastManStanding(vq, members.length, someoneLeft);
 	vq.previousMembers = vq.members;
 	vq.members = members;
@@ -72,7 +72,7 @@ export const beginSync = (
 	armSyncTimer(vq);
 };
 
-const buryMissing = (vq: Votequorum, members: readonly number[]): boolean => {
+const markMissingDead = (vq: Votequorum, members: readonly number[]): boolean => {
 	let someoneLeft = false;
 	for (const nodeid of vq.members) {
 		if (members.includes(nodeid)) continue;
@@ -85,12 +85,12 @@ const buryMissing = (vq: Votequorum, members: readonly number[]): boolean => {
 
 const armLastManStanding = (vq: Votequorum, members: number, someoneLeft: boolean): void => {
 	if (!vq.lastManStanding) return;
-	const majorityLost = members >= vq.quorumVotes && someoneLeft;
+	const keptQuorumAfterLoss = members >= vq.quorumVotes && someoneLeft;
 	const tieExpected =
 		members <= vq.quorumVotes &&
 		vq.config.tieBreaker.kind !== 'none' &&
 		isLiveMember(vq, vq.lowestNodeid);
-	if (!majorityLost && !tieExpected) return;
+	if (!keptQuorumAfterLoss && !tieExpected) return;
 	vq.lastManStandingTimerArmed = true;
 	vq.sink.armTimer('last-man-standing', vq.config.lastManStandingWindowMs);
 };

@@ -130,7 +130,7 @@ function followLink(daemon: AddressDaemon, up: boolean): void {
 	}
 }
 
-/** A VRRP master says goodbye; UCarp only takes the address away. */
+/** Stops the daemon. A VRRP master advertises priority 0, so that a backup takes over early; UCarp only takes the address away. */
 function stop(daemon: AddressDaemon): void {
 	if (daemon.state === 'master') {
 		if (daemon.config.protocol === 'vrrp') {

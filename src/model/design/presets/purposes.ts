@@ -55,9 +55,14 @@ const NOTHING: Demands = {
 	'cold-start': 'accept',
 };
 
-const BY_HAND: Demands = {...NOTHING, component: 'run', shared: 'frozen', 'cold-start': 'run'};
+const MANUAL_RESTART: Demands = {
+	...NOTHING,
+	component: 'run',
+	shared: 'frozen',
+	'cold-start': 'run',
+};
 
-const BY_ITSELF: Demands = {
+const AUTOMATIC_RESTART: Demands = {
 	...NOTHING,
 	component: 'restart',
 	shared: 'restart',
@@ -79,26 +84,26 @@ export const PURPOSES = {
 	},
 	company: {
 		title: 'No high availability: guests are restarted by hand',
-		survive: BY_HAND,
+		survive: MANUAL_RESTART,
 		backWithin: HA_BACK_WITHIN,
 		source:
 			'pve-docs, pvecm, Quorum: without it the cluster is read-only, and guests that run go on.',
 	},
 	'company-ha': {
 		title: 'High availability: guests restart automatically',
-		survive: BY_ITSELF,
+		survive: AUTOMATIC_RESTART,
 		backWithin: HA_BACK_WITHIN,
 		source: 'pve-docs, ha-manager, Requirements: hardware redundancy at all levels.',
 	},
 	'two-sites': {
 		title: 'Two sites: survive the loss of either; guests are restarted by hand',
-		survive: {...BY_HAND, site: 'run', provider: 'run'},
+		survive: {...MANUAL_RESTART, site: 'run', provider: 'run'},
 		backWithin: HA_BACK_WITHIN,
 		source: 'What a second site is paid for.',
 	},
 	'two-sites-ha': {
 		title: 'Two sites: survive the loss of either; guests restart automatically',
-		survive: {...BY_ITSELF, site: 'restart', provider: 'restart'},
+		survive: {...AUTOMATIC_RESTART, site: 'restart', provider: 'restart'},
 		backWithin: '5min',
 		source: 'What a second site is paid for.',
 	},
@@ -116,7 +121,7 @@ export type PurposeName = keyof typeof PURPOSES;
 const HOME_ALLOWS =
 	'a failure of the network, the power or another shared part may stop everything';
 
-/** The goal of each purpose, as people read it. A home allows more than its title says, and the titles are among the frozen types. */
+/** The goal of each purpose, as people read it. The two for a home allow more than their titles say, which are published types and cannot change. */
 export const GOALS: ReadonlyMap<string, string> = new Map<string, string>([
 	...Object.entries(PURPOSES).map(([name, {title}]) => [name, title] as const),
 	['home', `A lost node’s guests are restarted by hand; ${HOME_ALLOWS}`],

@@ -22,7 +22,7 @@ const BEFORE_MS = 3000;
 /** Returns the signatures of the nodes that have a log, each prefixed with the node's id. */
 export function collectLogSignatures(
 	{nodelist, observations}: ClusterLog,
-	ends: readonly NodeStop[],
+	stops: readonly NodeStop[],
 	firstMs: number,
 ): LogSignatures {
 	const signatures = new Set<string>();
@@ -33,13 +33,13 @@ export function collectLogSignatures(
 		const nodeLines = observations.filter(
 			({node, atMs}) => node === name && atMs >= firstMs - BEFORE_MS && atMs <= firstMs + WINDOW_MS,
 		);
-		const end = ends.find(
+		const stop = stops.find(
 			({node, atMs}) => node === name && Math.abs(atMs - firstMs) <= WINDOW_MS / 2,
 		);
 		const nodeSignatures = [
 			...nodeLines.flatMap(signaturesOfLine),
 			...frequencySignatures(nodeLines),
-			...(end === undefined ? [] : [end.how]),
+			...(stop === undefined ? [] : [stop.how]),
 		];
 		nodeSignatures.forEach(signature => signatures.add(`${nodeid} ${signature}`));
 	}

@@ -10,7 +10,7 @@ import {type NamedLog, renameLoggedNodes} from '../reading/rename.ts';
 /** @throws RingproofError (65) when the logs speak of nodes that the design does not have */
 export function placeOnDesign(merged: MergedLog, {cluster, name}: Network): NamedLog {
 	const members = cluster?.members ?? [];
-	const speaking = new Set([
+	const loggedNames = new Set([
 		...merged.bootSpans.map(({node}) => node),
 		...merged.observations.flatMap(({names = []}) => names),
 	]);
@@ -18,17 +18,17 @@ export function placeOnDesign(merged: MergedLog, {cluster, name}: Network): Name
 		merged,
 		new Map(
 			members
-				.filter(({device}) => speaking.has(device))
+				.filter(({device}) => loggedNames.has(device))
 				.map(({device, nodeid}) => [device, nodeid]),
 		),
 	);
-	const strangers = nodelist.members.filter(
+	const notInDesign = nodelist.members.filter(
 		({nodeid}) => !members.some(member => member.nodeid === nodeid),
 	);
-	if (strangers.length > 0) {
+	if (notInDesign.length > 0) {
 		throw invalid(
 			'other-cluster',
-			`The logs speak of ${formatNameList(strangers.map(({nodeid}) => `node ${nodeid}`))}, which the design \`${name}\` does not have.`,
+			`The logs speak of ${formatNameList(notInDesign.map(({nodeid}) => `node ${nodeid}`))}, which the design \`${name}\` does not have.`,
 			'Give the design of the cluster that wrote the logs; `ringproof import` makes one of its reports.',
 		);
 	}
@@ -42,10 +42,10 @@ export function placeOnDesign(merged: MergedLog, {cluster, name}: Network): Name
 		{merged, nodelist},
 		{nameOf: loggedName => names.get(loggedName) ?? loggedName},
 	);
-	const silent = members
+	const notInLogs = members
 		.filter(({nodeid}) => !nodelist.members.some(member => member.nodeid === nodeid))
 		.map(({device, nodeid}) => ({name: device, nodeid, hasLog: false, isWitness: false}));
-	const all = [...placed.nodelist.members, ...silent].toSorted((a, b) => a.nodeid - b.nodeid);
+	const all = [...placed.nodelist.members, ...notInLogs].toSorted((a, b) => a.nodeid - b.nodeid);
 	const linkCount = Math.max(nodelist.linkCount, cluster?.rings.length ?? 1);
 	const votes = cluster === null ? null : quorumConfigOf(cluster);
 	return {

@@ -17,23 +17,25 @@ export function findWrongSettings(
 		...new Set(observations.filter(line => line.kind === kind).map(({node}) => node)),
 	];
 	const refused = observations.find(({kind}) => kind === 'settings-refused');
-	const strangers = nodesWith('key-differs');
-	const large = observations.find(({kind, size}) => kind === 'mtu-differs' && size !== undefined);
+	const nodesWithKeyErrors = nodesWith('key-differs');
+	const mtuError = observations.find(
+		({kind, size}) => kind === 'mtu-differs' && size !== undefined,
+	);
 	return [
 		...(refused === undefined
 			? []
 			: [
 					`corosync on ${refused.node} refused its settings (${refused.what ?? 'see the line'}): compare /etc/corosync/corosync.conf on all nodes.`,
 				]),
-		...(strangers.length === 0
+		...(nodesWithKeyErrors.length === 0
 			? []
 			: [
-					`${formatNameList(strangers)} received packets of another key: compare /etc/corosync/authkey.`,
+					`${formatNameList(nodesWithKeyErrors)} received packets of another key: compare /etc/corosync/authkey.`,
 				]),
-		...(large === undefined
+		...(mtuError === undefined
 			? []
 			: [
-					`Packets of ${large.size} bytes did not get through on link ${large.link}: a port on the way has a smaller MTU, or set totem.knet_mtu.`,
+					`Packets of ${mtuError.size} bytes did not get through on link ${mtuError.link}: a port on the way has a smaller MTU, or set totem.knet_mtu.`,
 				]),
 		...(cluster === null
 			? []
@@ -75,8 +77,8 @@ function votesLine(cluster: Cluster, observations: readonly Observation[]): read
 	const {members} = cluster;
 	const all = memberVotes(members);
 	const needed = quorumFor(config.config).quorumVotes;
-	const odd = observations.flatMap(({kind, node, nodes = []}, index) => {
-		const hasQuorum = kind === 'membership' ? answerAfter(observations, index) : null;
+	const mismatches = observations.flatMap(({kind, node, nodes = []}, index) => {
+		const hasQuorum = kind === 'membership' ? quorumAfter(observations, index) : null;
 		const votes = memberVotes(members.filter(({nodeid}) => nodes.includes(nodeid)));
 		return hasQuorum === null || votes === 0 || hasQuorum === votes >= needed
 			? []
@@ -86,13 +88,14 @@ function votesLine(cluster: Cluster, observations: readonly Observation[]): read
 						: `${node} lost quorum with ${votes} votes, of which ${needed} are enough by the design: expected_votes is higher.`,
 				];
 	});
-	return odd.slice(0, 1);
+	return mismatches.slice(0, 1);
 }
 
+/** A line about quorum belongs to a membership if it follows within this time. */
 const COUNTED_WITHIN_MS = 2500;
 
 /** Whether a node had quorum in a membership, or `null` if its log does not say. */
-function answerAfter(observations: readonly Observation[], index: number): boolean | null {
+function quorumAfter(observations: readonly Observation[], index: number): boolean | null {
 	const {node, atMs = 0} = observations[index] ?? {};
 	const nodeLines = observations
 		.slice(index + 1)

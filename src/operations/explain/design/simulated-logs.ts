@@ -10,7 +10,7 @@ import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {aroundPhase} from '../../../engines/interface/timeline.ts';
 
-type Say = (node: DeviceId, atMs: number, words: string) => void;
+type WriteLine = (node: DeviceId, atMs: number, words: string) => void;
 type Node = {
 	members: readonly number[];
 	quorate: boolean;
@@ -20,14 +20,16 @@ type Node = {
 };
 type Writer = {
 	readonly network: Network;
-	readonly say: Say;
+	readonly say: WriteLine;
 	readonly nodes: ReadonlyMap<DeviceId, Node>;
+	/** The effects of the active faults, by fault id. */
 	readonly active: Map<string, readonly Effect[]>;
+	/** The ids of the cables that have no carrier. */
 	readonly dark: Set<string>;
 };
 
 /** The interval of filler lines. A running node always logs something, so silence shows that it has stopped. */
-const PULSE_MS = 20_000;
+const FILLER_INTERVAL_MS = 20_000;
 
 /** Each node’s log from the first fault on, with a short healthy period before it. */
 export function simulateLogs(
@@ -59,17 +61,17 @@ export function simulateLogs(
 		active: new Map(),
 		dark: new Set(),
 	};
-	let pulseMs = fromMs;
+	let fillerMs = fromMs;
 	for (const event of events) {
-		for (; pulseMs <= event.atMs; pulseMs += PULSE_MS) {
-			pulse(writer, pulseMs);
+		for (; fillerMs <= event.atMs; fillerMs += FILLER_INTERVAL_MS) {
+			writeFillerLines(writer, fillerMs);
 		}
 		write(writer, event);
 	}
 	return logs;
 }
 
-function pulse({nodes, say}: Writer, atMs: number): void {
+function writeFillerLines({nodes, say}: Writer, atMs: number): void {
 	for (const [node, {frozenMs, isUp}] of nodes) {
 		if (frozenMs === null && isUp) {
 			say(node, atMs, 'CRON[9]: pam_unix(cron:session): session opened for user root(uid=0)');
@@ -137,13 +139,13 @@ function writeDevice({nodes, say}: Writer, event: HistoryEvent & {readonly kind:
 	}
 }
 
-type Tell = (part: string, words: string) => void;
+type WriteCorosyncLine = (part: string, words: string) => void;
 type EventOfKind<Kind extends HistoryEvent['kind']> = HistoryEvent & {readonly kind: Kind};
 
 function writeCorosync(writer: Writer, event: HistoryEvent & {readonly node: DeviceId}): void {
 	const {nodes, say, network} = writer;
 	const node = nodes.get(event.node);
-	const tell: Tell = (part, words) =>
+	const tell: WriteCorosyncLine = (part, words) =>
 		say(event.node, event.atMs, `corosync[7]:   [${part.padEnd(6)}] ${words}`);
 	if (node === undefined) {
 		return;
@@ -166,7 +168,7 @@ function writeCorosync(writer: Writer, event: HistoryEvent & {readonly node: Dev
 	}
 }
 
-function writeRing({cluster}: Network, event: HistoryEvent, tell: Tell): void {
+function writeRing({cluster}: Network, event: HistoryEvent, tell: WriteCorosyncLine): void {
 	if (event.kind === 'knet-link') {
 		const {peer, link, state} = event;
 		const part = state === 'up' ? 'rx' : 'link';
@@ -185,7 +187,7 @@ function writeRing({cluster}: Network, event: HistoryEvent, tell: Tell): void {
 function writeMembership(
 	{members, ringId}: EventOfKind<'membership'>,
 	node: Node,
-	tell: Tell,
+	tell: WriteCorosyncLine,
 ): void {
 	const part = (word: string, ids: readonly number[]): string =>
 		ids.length === 0 ? '' : ` ${word}: ${ids.join(' ')}`;
@@ -200,7 +202,7 @@ function writeMembership(
 	node.members = members;
 }
 
-function writeQuorum({quorate}: EventOfKind<'quorum'>, node: Node, tell: Tell): void {
+function writeQuorum({quorate}: EventOfKind<'quorum'>, node: Node, tell: WriteCorosyncLine): void {
 	if (quorate !== node.quorate) {
 		tell(
 			'QUORUM',
@@ -213,7 +215,11 @@ function writeQuorum({quorate}: EventOfKind<'quorum'>, node: Node, tell: Tell): 
 	tell('QUORUM', `Members[${node.members.length}]: ${node.members.join(' ')}`);
 }
 
-function writeDaemon({state, atMs}: EventOfKind<'daemon'>, node: Node, tell: Tell): void {
+function writeDaemon(
+	{state, atMs}: EventOfKind<'daemon'>,
+	node: Node,
+	tell: WriteCorosyncLine,
+): void {
 	if (state === 'started') {
 		tell('MAIN', 'Corosync Cluster Engine 3.1.7 started and ready to provide service.');
 	} else if (state === 'stopped') {

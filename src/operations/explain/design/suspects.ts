@@ -54,6 +54,7 @@ export function rankSimulatedFailures<Failure extends {readonly title: string}>(
 	);
 }
 
+/** Adds the title to `known`, and returns whether it was missing there. */
 const isNew = (known: Set<string>, title: string): boolean =>
 	!known.has(title) && known.add(title).size > 0;
 

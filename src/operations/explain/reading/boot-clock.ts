@@ -14,6 +14,7 @@ const CLOCK_SET =
 const EARLY_MS = 5000;
 
 type BootClock = {
+	/** Takes each line in the file's order, with its time since the line before. */
 	readonly read: (line: FileLine, stepMs: number) => void;
 	readonly correct: (lines: readonly (Timed & {readonly quote: Quote})[]) => void;
 };

@@ -7,7 +7,7 @@ import {indexAt} from './time-search.ts';
 
 /** Members log a membership within a second of each other, and many logs have a resolution of one second. */
 const SAME_MOMENT_MS = 2500;
-const ZONE_MS = 1_800_000;
+const HALF_HOUR_MS = 1_800_000;
 
 /** One comparison of clocks: when a node's clock showed `atMs`, it was `aheadMs` ahead of the reference clock. */
 type Anchor = {readonly atMs: number; readonly aheadMs: number};
@@ -25,25 +25,26 @@ export function compareClocks({observations}: Pick<MergedLog, 'observations'>): 
 	);
 	// The common clock is the one that most nodes agree with.
 	const offsets = [...anchorsFrom(formed, nodes)].map(
-		([node, list]) => [node, typical(list)] as const,
+		([node, list]) => [node, medianAheadMs(list)] as const,
 	);
-	const agreeing = (name: string): number => {
+	const countAgreeing = (name: string): number => {
 		const ownMs = offsets.find(([node]) => node === name)?.[1] ?? Infinity;
 		return offsets.filter(([, aheadMs]) => Math.abs(aheadMs - ownMs) <= SAME_MOMENT_MS).length;
 	};
 	const anchors = anchorsFrom(
 		formed,
-		nodes.toSorted((a, b) => agreeing(b) - agreeing(a)),
+		nodes.toSorted((a, b) => countAgreeing(b) - countAgreeing(a)),
 	);
 	const aheadMs = new Map(
 		[...anchors]
-			.map(([node, list]) => [node, typical(list)] as const)
+			.map(([node, list]) => [node, medianAheadMs(list)] as const)
 			.filter(([, ms]) => Math.abs(ms) > SAME_MOMENT_MS),
 	);
 	return {aheadMs, correct: (node, atMs) => atMs - aheadAt(anchors.get(node) ?? [], atMs)};
 }
 
-const typical = (anchors: readonly Anchor[]): number => median(anchors.map(({aheadMs}) => aheadMs));
+const medianAheadMs = (anchors: readonly Anchor[]): number =>
+	median(anchors.map(({aheadMs}) => aheadMs));
 
 /** Compares each node's clock with that of the first node. Two nodes without a common membership may still be compared through a third. */
 function anchorsFrom(
@@ -92,19 +93,22 @@ function anchorsBetween(
 	if (common.length > 0) {
 		return common;
 	}
-	// The sides of a partition share no ring, but mostly its number. That is enough to recognise another time zone.
+	// The sides of a partition share no ring id (`1.5a`), but mostly its number (`5a`). That is weaker evidence, so it counts only if it shows
+	// another time zone: an offset within 10 s of a multiple of half an hour, up to a day.
 	const numberOf = (ring: string): string => ring.replace(/^.*[.:]/, '');
 	const byNumber = new Map([...(theirs ?? [])].map(([ring, atMs]) => [numberOf(ring), atMs]));
 	return nodeRings
 		.flatMap(([ring, atMs]) => anchorOf(atMs, byNumber.get(numberOf(ring))))
 		.map(({atMs, aheadMs}) => ({
 			atMs,
-			aheadMs: Math.round(aheadMs / ZONE_MS) * ZONE_MS,
+			aheadMs: Math.round(aheadMs / HALF_HOUR_MS) * HALF_HOUR_MS,
 			offMs: aheadMs,
 		}))
 		.filter(
 			({aheadMs, offMs}) =>
-				aheadMs !== 0 && Math.abs(aheadMs) <= 48 * ZONE_MS && Math.abs(aheadMs - offMs) <= 10_000,
+				aheadMs !== 0 &&
+				Math.abs(aheadMs) <= 48 * HALF_HOUR_MS &&
+				Math.abs(aheadMs - offMs) <= 10_000,
 		);
 }
 

@@ -95,6 +95,7 @@ function withoutSecondInstances(nodeLines: readonly Observation[]): readonly Obs
 	);
 }
 
+/** Stands in for `detectionMs` in logs without times, where each line counts as a second. */
 const UNTIMED_DETECTION_LINES = 60;
 
 /** The token timeout of corosync 3.1, before its coefficient. */
@@ -102,7 +103,10 @@ const DEFAULT_TOKEN_MS = 3000;
 const DEFAULT_TIMERS = totemTimers({tokenMs: DEFAULT_TOKEN_MS}, 2);
 const CONSENSUS_FACTOR = DEFAULT_TIMERS.consensusMs / DEFAULT_TIMERS.tokenMs;
 
-/** corosync 3.1 logs both timeouts, and warns before the token times out. Otherwise its defaults count. */
+/**
+ * Returns the token timeout plus the consensus timeout, which corosync 3.1 logs. Without that line, it takes the longest of three estimates:
+ * from the defaults, from the warning about a late token, and from the wait between a lost token and the next membership.
+ */
 function detectionMsOf(ofKind: ClusterLog['ofKind'], {members}: Nodelist): number {
 	const logged = maxOf(ofKind('token-lost').map(({ms = 0, consensusMs = 0}) => ms + consensusMs));
 	if (logged > 0) {
@@ -131,6 +135,7 @@ export const linesBy =
 	(kind: LogEventKind, fromMs: number, toMs: number): readonly Observation[] =>
 		itemsBetween(ofKind(kind), fromMs, toMs).filter(line => line.node === node);
 
+/** Like `linesBy`, but the function only says whether there is such an observation. */
 export const loggedBy =
 	(log: ClusterLog, node: string) =>
 	(kind: LogEventKind, fromMs: number, toMs: number): boolean =>

@@ -56,6 +56,7 @@ const LINE_MAX = 4000;
 /** The most pieces that one wrapped line is joined from. */
 const PIECES_MAX = 4;
 
+/** The latest line with a time. It is held back because the next lines may be its wrapped `rest`. */
 type Held = {logged: LogLine; text: string; readonly number: number; readonly rest: string[]};
 
 export function fileReader(
@@ -110,6 +111,7 @@ export function fileReader(
 		}
 	};
 	const entries = entryReader((text, number) => {
+		// A further time behind the line's own timestamp may begin another line that was joined to it.
 		if (TIME.test(text.slice(30))) {
 			text.split(NEXT_LINE).forEach(part => readOne(part, number));
 		} else {
@@ -138,6 +140,7 @@ const withPlainCharacters = (text: string): string =>
 				.replace(/[‘’]/g, "'")
 		: text;
 
+/** Guesses the program from the message, for a line that does not clearly name one. */
 function withProgram(line: LogLine): LogLine {
 	const {host, program, pid, message} = line;
 	if (pid !== null || isKnownProgram(program) || (host !== null && line.since !== 'first-line')) {

@@ -12,7 +12,7 @@ import type {LogEvent, LogEventKind} from '../../../engines/logs/words/sign.type
 /** Lines of one change are this close to each other. */
 const TOGETHER_MS = 2500;
 /** One membership change spans at most this many lines, counting unrelated ones in between. */
-const NEAR = 40;
+const NEAR_LINES = 40;
 
 type Members = readonly number[];
 
@@ -24,7 +24,7 @@ export function withMembers(nodeLines: readonly Observation[]): readonly Observa
 		members = STARTS.has(observation.kind) ? null : members;
 		if (observation.kind === 'membership') {
 			const complete: Observation = {
-				...completed(observation, listOf(nodeLines, index), members),
+				...completed(observation, loggedMembersOf(nodeLines, index), members),
 				...unknownChange(observation, members),
 			};
 			members = complete.nodes ?? members;
@@ -80,7 +80,7 @@ const SYNC_MS_MAX = 20_000;
 /** Whether a membership got stuck in synchronisation, in a log that reports when that completes. */
 function isStuck(nodeLines: readonly Observation[], index: number): boolean {
 	const {atMs = 0} = nodeLines[index] ?? {};
-	const later = nodeLines.slice(index + 1, index + NEAR);
+	const later = nodeLines.slice(index + 1, index + NEAR_LINES);
 	const next = later.find(({kind}) => kind === 'synced' || ENDS.has(kind));
 	// An excerpt may leave the line out; a node that is stuck complains.
 	const isWaiting = later.some(
@@ -95,6 +95,7 @@ const unknownChange = (
 ): Pick<Observation, 'isChangeUnknown'> =>
 	left === undefined && before === null ? {isChangeUnknown: true} : {};
 
+/** Fills in a membership's `nodes`, `left` and `joined`, from the logged `list` of its members and the members `before` it. Either may be unknown. */
 function completed(
 	observation: Observation,
 	list: readonly number[] | null,
@@ -114,17 +115,21 @@ function completed(
 	};
 }
 
-function listOf(nodeLines: readonly Observation[], index: number): readonly number[] | null {
+/** Returns the members that a line before or after the membership at `index` lists, or `null` if none does. */
+function loggedMembersOf(
+	nodeLines: readonly Observation[],
+	index: number,
+): readonly number[] | null {
 	const {atMs = 0, joined} = nodeLines[index] ?? {};
 	const before = nodeLines
-		.slice(Math.max(0, index - NEAR), index)
+		.slice(Math.max(0, index - NEAR_LINES), index)
 		.filter(other => atMs - other.atMs <= TOGETHER_MS);
 	const isOldForm = joined === undefined;
 	const synced = before.findLast(({kind}) => kind === 'membership' || LISTS.has(kind));
 	if (synced?.kind === 'ring-members' || (isOldForm && synced?.kind === 'members')) {
 		return synced.nodes ?? null;
 	}
-	const rest = nodeLines.slice(index + 1, index + NEAR);
+	const rest = nodeLines.slice(index + 1, index + NEAR_LINES);
 	const end = rest.findIndex(({kind}) => ENDS.has(kind));
 	const behind = (end < 0 ? rest : rest.slice(0, end)).filter(
 		({kind, nodes = []}) => kind === 'members' && nodes.length > 0,
@@ -138,7 +143,7 @@ const ENDS: ReadonlySet<LogEventKind> = new Set(['membership', 'ring-members', '
 
 const hasMembershipNear = (nodeLines: readonly Observation[], index: number): boolean =>
 	nodeLines
-		.slice(Math.max(0, index - NEAR), index + NEAR)
+		.slice(Math.max(0, index - NEAR_LINES), index + NEAR_LINES)
 		.some(
 			({kind, atMs}) =>
 				kind === 'membership' && Math.abs(atMs - (nodeLines[index]?.atMs ?? 0)) <= TOGETHER_MS,

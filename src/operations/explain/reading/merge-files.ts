@@ -52,21 +52,22 @@ export function logMerger(nowUnixMs: number): LogMerger {
 
 function readerOf(writing: Writing, file: string, nowUnixMs: number): (line: string) => void {
 	const tracks = new Map<string, TrackWriter>();
-	let prompted: string | null = null;
+	let promptHost: string | null = null;
 	const hostOf = hostFollower();
-	let isMarked = false;
+	let followsBootMark = false;
 	const reader = fileReader(lineReader(nowUnixMs), {
 		aside: nameReader(writing.peerNames),
 		stray: (text, line) => writing.programs.addStray({file, line, text}),
 		prompt: host => {
-			prompted = host;
+			promptHost = host;
 		},
 		bootMark: () => {
-			isMarked = true;
+			followsBootMark = true;
 		},
 		line: line => {
 			const {since, zoneMinutes} = line.logged;
-			const host = hostOf(line.logged.host) ?? prompted;
+			const host = hostOf(line.logged.host) ?? promptHost;
+			// A file has a track for each host and kind of timestamp. Local times are kept apart from those with a zone.
 			const key =
 				since === 'epoch' && zoneMinutes === null ? (host ?? '') : `${host ?? ''} ${since}`;
 			let track = tracks.get(key);
@@ -76,8 +77,8 @@ function readerOf(writing: Writing, file: string, nowUnixMs: number): (line: str
 				writing.tracks.push(track);
 			}
 			writing.zoneMinutes ??= zoneMinutes;
-			track.add(line, isMarked);
-			isMarked = false;
+			track.add(line, followsBootMark);
+			followsBootMark = false;
 			learnNames(writing, track, line);
 			writing.programs.add(file, line);
 		},
@@ -130,9 +131,9 @@ function mergeTracks({
 	peerNames,
 }: Writing): MergedLog {
 	const all = writers.map(writer => writer.finish());
-	const telling = all.filter(({observations}) => observations.length > 0);
+	const withEvents = all.filter(({observations}) => observations.length > 0);
 	const since = SINCE.find(candidate =>
-		(telling.length > 0 ? telling : all).some(t => t.since === candidate),
+		(withEvents.length > 0 ? withEvents : all).some(t => t.since === candidate),
 	);
 	const localhosts = namesOfLocalhosts(filesOfLocalhost(all));
 	const nodeOf = nodeNamer(all, localhosts);
@@ -259,8 +260,8 @@ function withoutCopies(
 	return nodeLines.filter(observation => {
 		const {kind, nodes, link, what, ring, atMs, quote} = observation;
 		// corosync may log to syslog twice, directly and through its standard error.
-		const isOnce = kind === 'boot' || ring !== undefined;
-		if (!isMerged && !isOnce) {
+		const isUniqueEvent = kind === 'boot' || ring !== undefined;
+		if (!isMerged && !isUniqueEvent) {
 			return true;
 		}
 		const key = [kind, nodes, link, what, ring, observation.daemon].join();
@@ -268,7 +269,7 @@ function withoutCopies(
 		const isCopy =
 			before !== undefined &&
 			atMs - before.atMs <= (kind === 'boot' ? SAME_BOOT_MS : COPY_WITHIN_MS) &&
-			(isOnce || before.quote.file !== quote.file);
+			(isUniqueEvent || before.quote.file !== quote.file);
 		if (!isCopy) {
 			seen.set(key, observation);
 		}

@@ -31,16 +31,18 @@ type Clues = {
 
 export function inferNodelist(merged: MergedLog, given = new Map<string, number>()): Nodelist {
 	const {observations, bootSpans, peerNames} = merged;
-	const heard = new Set([...observations, ...bootSpans].map(({node}) => node));
+	const nodesWithLog = new Set([...observations, ...bootSpans].map(({node}) => node));
 	const nodeids = new Map([
-		...[...peerNames].flatMap(([id, name]) => (heard.has(name) ? [[name, id] as const] : [])),
+		...[...peerNames].flatMap(([id, name]) =>
+			nodesWithLog.has(name) ? [[name, id] as const] : [],
+		),
 		...merged.nodeids,
 	]);
-	const everybody = new Set([...peerNames.keys(), ...nodeids.values(), ...given.values()]);
+	const allIds = new Set([...peerNames.keys(), ...nodeids.values(), ...given.values()]);
 	const clues = new Map<string, Clues>();
 	let linkCount = 1;
 	for (const observation of observations) {
-		idsIn(observation).forEach(id => everybody.add(id));
+		idsIn(observation).forEach(id => allIds.add(id));
 		linkCount = Math.max(linkCount, (observation.link ?? 0) + 1);
 		if (isOfMember(observation)) {
 			const known = clues.get(observation.node) ?? {others: new Set(), ownIds: null};
@@ -48,11 +50,11 @@ export function inferNodelist(merged: MergedLog, given = new Map<string, number>
 			takeClue(known, observation);
 		}
 	}
-	const ids = assign(clues, {known: new Map([...nodeids, ...given]), everybody});
-	const members = [...withSilent(ids, everybody, merged)].map(([name, nodeid]) => ({
+	const ids = assign(clues, {known: new Map([...nodeids, ...given]), everybody: allIds});
+	const members = [...withSilent(ids, allIds, merged)].map(([name, nodeid]) => ({
 		name,
 		nodeid,
-		hasLog: heard.has(name),
+		hasLog: nodesWithLog.has(name),
 		isWitness: clues.has(name),
 	}));
 	return {members: members.toSorted((a, b) => a.nodeid - b.nodeid), linkCount};
@@ -61,13 +63,13 @@ export function inferNodelist(merged: MergedLog, given = new Map<string, number>
 /** Adds the members that have no corosync lines of their own. */
 function withSilent(
 	ids: ReadonlyMap<string, number>,
-	everybody: ReadonlySet<number>,
+	allIds: ReadonlySet<number>,
 	{observations, bootSpans, peerNames}: MergedLog,
 ): ReadonlyMap<string, number> {
-	const heard = new Set(bootSpans.map(({node}) => node));
+	const nodesWithLog = new Set(bootSpans.map(({node}) => node));
 	const taken = new Set(ids.values());
-	const silentIds = [...everybody].filter(id => !taken.has(id));
-	const strangers = [...new Set([...heard, ...namesOf(observations)])];
+	const silentIds = [...allIds].filter(id => !taken.has(id));
+	const candidateNames = [...new Set([...nodesWithLog, ...namesOf(observations)])];
 	const left = new Set(observations.flatMap(line => [...(line.left ?? []), ...leftSilently(line)]));
 	const groups = [silentIds, silentIds.filter(id => left.has(id))];
 	const all = new Map(ids);
@@ -77,7 +79,7 @@ function withSilent(
 			peerNames.get(id) ??
 			guessed(
 				id,
-				strangers.filter(stranger => !all.has(stranger)),
+				candidateNames.filter(candidate => !all.has(candidate)),
 				groups,
 			);
 		isAllNamed &&= name !== undefined;
@@ -90,7 +92,7 @@ function withSilent(
 	const rest =
 		daemons.length + all.size === 0
 			? [
-					...heard,
+					...nodesWithLog,
 					...observations.flatMap(({kind, names = []}) => (kind === 'replica-lost' ? names : [])),
 				]
 			: [...daemons.map(({node}) => node), ...namesOf(observations)];
@@ -123,12 +125,12 @@ const leftSilently = ({kind, nodes = []}: Observation): readonly number[] =>
  */
 const guessed = (
 	nodeid: number,
-	strangers: readonly string[],
+	candidateNames: readonly string[],
 	groups: readonly (readonly number[])[],
 ): string | undefined =>
-	strangers.length === 1 && groups.some(group => group.length === 1 && group[0] === nodeid)
-		? strangers[0]
-		: strangers.find(name => Number(/\d+$/.exec(name)?.[0]) === nodeid);
+	candidateNames.length === 1 && groups.some(group => group.length === 1 && group[0] === nodeid)
+		? candidateNames[0]
+		: candidateNames.find(name => Number(/\d+$/.exec(name)?.[0]) === nodeid);
 
 const idsIn = ({nodes = [], joined = [], left = []}: Observation): readonly number[] => [
 	...nodes,
@@ -170,11 +172,12 @@ function takeClue(clues: Clues, {kind, nodes = [], left = []}: Observation): voi
 	}
 }
 
+/** Gives each node that has clues an id: the known one, else the only possible one, the number in its name, any possible one, or a new one. */
 function assign(
 	clues: ReadonlyMap<string, Clues>,
 	{
 		known,
-		everybody,
+		everybody: allIds,
 	}: {readonly known: ReadonlyMap<string, number>; readonly everybody: Set<number>},
 ): ReadonlyMap<string, number> {
 	// A node that was renamed or replaced leaves two names with one id: the later one keeps it.
@@ -184,13 +187,13 @@ function assign(
 	const possible = (name: string): readonly number[] => {
 		const {others = new Set<number>(), ownIds = null} = clues.get(name) ?? {};
 		const taken = new Set(ids.values());
-		return [...(ownIds ?? everybody)].filter(id => !others.has(id) && !taken.has(id));
+		return [...(ownIds ?? allIds)].filter(id => !others.has(id) && !taken.has(id));
 	};
-	const open = [...clues.keys()].filter(name => !ids.has(name)).sort();
+	const unassigned = [...clues.keys()].filter(name => !ids.has(name)).sort();
 	const settle = (choose: (name: string) => number | undefined): void => {
 		for (let again = true; again;) {
 			again = false;
-			for (const name of open.filter(candidate => !ids.has(candidate))) {
+			for (const name of unassigned.filter(candidate => !ids.has(candidate))) {
 				const id = choose(name);
 				if (id !== undefined) {
 					ids.set(name, id);
@@ -203,6 +206,6 @@ function assign(
 	// A name such as `pve3` almost always belongs to node 3.
 	settle(name => possible(name).find(id => id === Number(/\d+$/.exec(name)?.[0])));
 	settle(name => possible(name)[0]);
-	settle(() => maxOf([...everybody, ...ids.values()], 0) + 1);
+	settle(() => maxOf([...allIds, ...ids.values()], 0) + 1);
 	return ids;
 }

@@ -6,6 +6,7 @@ import {nodeNameOfHost} from './host-names.ts';
 
 export type NameReader = (text: string) => void;
 
+/** Matches a row of node id, votes, optional QDevice flags and name, such as `  0x00000001  1  A,V,NMW pve1 (local)` or `  2  1 pve2`. */
 const TABLE =
 	/^\s+(?:0x([\da-f]{8})|(\d+))\s+\d+\s+(?:\S+,\S+\s+)?([A-Za-z][\w.-]*)(?:\s+\(local\))?\s*$/;
 const FIELD = /^\s*(nodeid|name|ring0_addr): +(\S+)\s*$/;

@@ -10,6 +10,7 @@ export function indexAt(list: readonly {readonly atMs: number}[], atMs: number):
 	return low;
 }
 
+/** Returns the items from `fromMs` to `toMs`, including both ends. */
 export const itemsBetween = <Item extends {readonly atMs: number}>(
 	list: readonly Item[],
 	fromMs: number,

@@ -14,6 +14,7 @@ import type {Quote} from '../explanation.types.ts';
 import {AT_A_JOIN} from '../timeline/retransmits.ts';
 import {isNearClockChange} from './summer-time.ts';
 
+/** An observation that can still be changed, as when repeats of its line are counted into it. */
 export type Growing = {-readonly [Key in keyof Observation]: Observation[Key]};
 /** A line that shows no more than that the node ran. */
 export type Pulse = {atMs: number; readonly quote: Quote};

@@ -33,15 +33,15 @@ export function findAbsences(log: ClusterLog, timelines: Timelines): readonly Ab
 	// The state after the last line is given a second, since it would otherwise have no duration.
 	const endMs = maxOf(log.bootSpans.map(({toMs}) => toMs)) + 1000;
 	const all = [...timelines].flatMap(([node, states]) =>
-		runsOf(states, endMs).flatMap(run => judged({...run, node}, log)),
+		awayPeriodsOf(states, endMs).flatMap(period => absencesOf({...period, node}, log)),
 	);
 	return all.sort((a, b) => a.fromMs - b.fromMs);
 }
 
-type Run = Span & {readonly states: readonly LoggedState[]; readonly isBack: boolean};
+type AwayPeriod = Span & {readonly states: readonly LoggedState[]; readonly isBack: boolean};
 
-function runsOf(states: readonly LoggedState[], endMs: number): readonly Run[] {
-	const runs: Run[] = [];
+function awayPeriodsOf(states: readonly LoggedState[], endMs: number): readonly AwayPeriod[] {
+	const periods: AwayPeriod[] = [];
 	let away: LoggedState[] = [];
 	const close = (toMs: number, isBack: boolean): void => {
 		const fromMs = away[0]?.atMs;
@@ -50,7 +50,7 @@ function runsOf(states: readonly LoggedState[], endMs: number): readonly Run[] {
 			fromMs !== undefined &&
 			(!isBack || toMs - fromMs >= NOTICEABLE_MS || away[0]?.status === 'down')
 		) {
-			runs.push({fromMs, toMs: Math.max(fromMs, toMs), states: away, isBack});
+			periods.push({fromMs, toMs: Math.max(fromMs, toMs), states: away, isBack});
 		}
 		away = [];
 	};
@@ -62,7 +62,7 @@ function runsOf(states: readonly LoggedState[], endMs: number): readonly Run[] {
 		}
 	}
 	close(endMs, false);
-	return runs;
+	return periods;
 }
 
 /** What keeps a node that has started from joining. */
@@ -78,11 +78,15 @@ const OBSTACLES: readonly LogEventKind[] = [
 /** These events cause a shutdown that is orderly, but not planned. */
 const EMERGENCIES: readonly LogEventKind[] = ['power-out', 'overheated'];
 
-function judged(run: Run & {readonly node: string}, log: ClusterLog): readonly Absence[] {
-	const {node, fromMs, toMs, isBack, states} = run;
+/** Classifies a period as planned or not. A planned one is split where the node failed to return, and a start that succeeded is no absence. */
+function absencesOf(
+	period: AwayPeriod & {readonly node: string},
+	log: ClusterLog,
+): readonly Absence[] {
+	const {node, fromMs, toMs, isBack, states} = period;
 	const [{status, isOrderly} = {status: 'out' as const, isOrderly: false}] = states;
 	const absence = {node, fromMs, toMs, isBack, status, isPlanned: false, isFailedReturn: false};
-	if ((!isOrderly && status !== 'starting') || isEmergency(run, log)) {
+	if ((!isOrderly && status !== 'starting') || isEmergency(period, log)) {
 		return [absence];
 	}
 	const failedMs = failedReturnMs(absence, log);
@@ -95,7 +99,10 @@ function judged(run: Run & {readonly node: string}, log: ClusterLog): readonly A
 	];
 }
 
-function isEmergency({node, fromMs}: Run & {readonly node: string}, {ofKind}: ClusterLog): boolean {
+function isEmergency(
+	{node, fromMs}: AwayPeriod & {readonly node: string},
+	{ofKind}: ClusterLog,
+): boolean {
 	const lastLineOf = (kind: LogEventKind) =>
 		itemsBetween(ofKind(kind), fromMs - 3_600_000, fromMs + 5000).findLast(
 			line => line.node === node,
@@ -120,12 +127,12 @@ export function failedReturnMs(
 	{node, fromMs, toMs, status}: Span & {readonly node: string; readonly status: NodeStatus},
 	log: ClusterLog,
 ): number | null {
-	const of = (kinds: readonly LogEventKind[], sinceMs: number) =>
+	const linesOf = (kinds: readonly LogEventKind[], sinceMs: number) =>
 		kinds
 			.flatMap(kind => itemsBetween(log.ofKind(kind), sinceMs, toMs))
 			.sort((a, b) => a.atMs - b.atMs);
 	const isOfNode = ({node: who}: {readonly node: string}): boolean => who === node;
-	const starts = of(['boot', 'daemon-started', 'membership', 'quorum-lost'], fromMs).filter(
+	const starts = linesOf(['boot', 'daemon-started', 'membership', 'quorum-lost'], fromMs).filter(
 		line =>
 			isOfNode(line) &&
 			(line.kind === 'boot' ||
@@ -133,24 +140,24 @@ export function failedReturnMs(
 				(line.atMs === fromMs && (line.kind === 'membership' || status === 'starting'))),
 	);
 	// The fault that began the absence does not count as an obstacle, but a start can fail within the same second.
-	const obstacle = of(OBSTACLES, fromMs + Number(status !== 'starting')).find(
+	const obstacle = linesOf(OBSTACLES, fromMs + Number(status !== 'starting')).find(
 		line => isOfNode(line) || line.kind === 'key-differs' || line.kind === 'packets-rejected',
 	);
 	if (obstacle !== undefined) {
 		return starts.findLast(({atMs}) => atMs <= obstacle.atMs)?.atMs ?? obstacle.atMs;
 	}
 	const last = starts.at(-1);
-	const isStoppedAgain = of(['daemon-stopped', 'shutdown'], last?.atMs ?? toMs).some(isOfNode);
+	const isStoppedAgain = linesOf(['daemon-stopped', 'shutdown'], last?.atMs ?? toMs).some(isOfNode);
 	const logEndMs = maxOf(log.bootSpans.filter(isOfNode).map(bootSpan => bootSpan.toMs));
 	if (last === undefined || isStoppedAgain) {
 		return null;
 	}
-	const isRefused = of(['not-quorate'], last.atMs).some(
+	const isRefused = linesOf(['not-quorate'], last.atMs).some(
 		line => isOfNode(line) && line.lastMs - last.atMs >= REFUSED_MS,
 	);
 	const isLate = Math.min(toMs, logEndMs) - last.atMs > JOINS_WITHIN_MS;
 	const isCircling =
-		of(['membership'], last.atMs).filter(line => isOfNode(line) && isSameRingAgain(line)).length >=
-		FUTILE_RINGS_MIN;
+		linesOf(['membership'], last.atMs).filter(line => isOfNode(line) && isSameRingAgain(line))
+			.length >= FUTILE_RINGS_MIN;
 	return isLate || ((isRefused || isCircling) && toMs > logEndMs) ? last.atMs : null;
 }

@@ -44,8 +44,8 @@ function classifyLosses(
 	if (first === undefined) {
 		return null;
 	}
-	const others = members.length - 1;
-	const alone = witnesses.filter(({lost}) => lost.length === others && others > 1);
+	const peerCount = members.length - 1;
+	const alone = witnesses.filter(({lost}) => lost.length === peerCount && peerCount > 1);
 	if (
 		alone.length > 1 &&
 		witnesses.every(witness => alone.includes(witness) || !witness.isComplete)
@@ -105,14 +105,14 @@ function onePair(
 		return null;
 	}
 	const {from, to} = first;
-	const heard = complete.map(({member}) => member);
-	if (losses.length === 1 && heard.includes(to)) {
+	const withCompleteLog = complete.map(({member}) => member);
+	if (losses.length === 1 && withCompleteLog.includes(to)) {
 		return {kind: 'one-way', deaf: from.name, to: to.name};
 	}
 	// If the logs of both are complete, they show that both still reached every other member.
-	const between = (heard.includes(from) && heard.includes(to) ? members : heard).filter(
-		member => member !== from && member !== to,
-	);
+	const between = (
+		withCompleteLog.includes(from) && withCompleteLog.includes(to) ? members : withCompleteLog
+	).filter(member => member !== from && member !== to);
 	return members.length > 2 && between.length > 0
 		? {kind: 'pair', nodes: [from.name, to.name], between: between.map(({name}) => name)}
 		: null;

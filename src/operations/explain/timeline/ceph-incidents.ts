@@ -90,7 +90,7 @@ type RaisedCheck = {
 	readonly latest: Trouble;
 };
 
-const checkOf = ({kind, what}: Observation): string | undefined => {
+const healthCheckOf = ({kind, what}: Observation): string | undefined => {
 	if (kind === 'monitors-down' || kind === 'monitor-out') {
 		return 'MON_DOWN';
 	}
@@ -106,13 +106,14 @@ function troubleOf(log: ClusterLog): readonly Trouble[] {
 			clear(raised, line);
 		} else if (TROUBLE.has(line.kind) && !isBriefElection(line)) {
 			const latest = {line, toMs: line.lastMs};
-			const before = raised.get(checkOf(line));
+			const before = raised.get(healthCheckOf(line));
 			const isPlanned = continuesPlanned(before, line) || followsOrderlyStop(line, log);
 			extend(before, line);
 			// A warning that has stood for days would join all incidents into one.
 			const isOld = before !== undefined && line.isReminder === true && !blocksIo(line);
 			all.push(...(isPlanned || isOld ? [] : [latest]));
-			raised.set(checkOf(line), {isPlanned, isBlocking: blocksIo(line), latest});
+			raised.set(healthCheckOf(line), {isPlanned, isBlocking: blocksIo(line), latest});
+			// A line that belongs to no health check has just been stored under `undefined`.
 			raised.delete(undefined);
 		}
 	}

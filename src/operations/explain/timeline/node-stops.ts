@@ -48,14 +48,14 @@ export function findNodeStops(log: ClusterLog): readonly NodeStop[] {
 		nodeSpans.flatMap((bootSpan, index) => endOf(log, bootSpan, nodeSpans[index + 1]) ?? []),
 	);
 	const unseen = ends.filter(({silentMs}) => silentMs !== undefined);
-	return ends.map(end => together(end, unseen)).sort((a, b) => a.atMs - b.atMs);
+	return ends.map(end => alignSharedStop(end, unseen)).sort((a, b) => a.atMs - b.atMs);
 }
 
 /** A stop, with the time of the node's last line in `silentMs` if neither the node nor a peer logged the stop. */
 type Found = NodeStop & {readonly silentMs?: number};
 
 /** Gives one time to the stops of nodes that went down together: they were silent at the same time, and none logged the loss of another. */
-function together({silentMs, ...end}: Found, unseen: readonly Found[]): NodeStop {
+function alignSharedStop({silentMs, ...end}: Found, unseen: readonly Found[]): NodeStop {
 	const lastMs = unseen
 		.filter(
 			other =>
@@ -95,7 +95,7 @@ function endBeforeBoot(
 ): Found {
 	const {node, toMs, last} = bootSpan;
 	const seen = seenByPeers(log, bootSpan, bootMs);
-	const inferred = howByOthers(log, bootSpan, {seen, nodeLines});
+	const inferred = inferStopKind(log, bootSpan, {seen, nodeLines});
 	const isUnclean = loggedBy(log, node)('unclean-boot', bootMs, bootMs + ROOT_MOUNTED_MS);
 	const how = inferred === 'unknown' && isUnclean ? 'abrupt' : inferred;
 	const isAsleep = nodeLines.some(({kind, atMs}) => kind === 'suspended' && toMs - atMs <= 1000);
@@ -144,7 +144,9 @@ function watchdogDueMs(
 	{toMs, sources}: BootSpan,
 	bootMs: number,
 ): number | null {
-	const recent = nodeLines.slice(nodeLines.findLastIndex(({kind}) => SAFE_AGAIN.has(kind)) + 1);
+	const recent = nodeLines.slice(
+		nodeLines.findLastIndex(({kind}) => AVERTS_WATCHDOG.has(kind)) + 1,
+	);
 	const warning = recent.findLast(({kind}) => kind === 'watchdog-warns');
 	if (warning !== undefined && toMs - warning.atMs <= 30_000) {
 		return toMs;
@@ -160,7 +162,7 @@ function watchdogDueMs(
 		: null;
 }
 
-const SAFE_AGAIN: ReadonlySet<LogEventKind> = new Set(['quorum', 'daemon-stopped']);
+const AVERTS_WATCHDOG: ReadonlySet<LogEventKind> = new Set(['quorum', 'daemon-stopped']);
 
 /** What the others logged about losing the node, after its last line and before it was back. */
 function seenByPeers(
@@ -189,7 +191,7 @@ const ABOUT_A_PEER: ReadonlySet<LogEventKind> = new Set([
 	'peer-lost',
 ]);
 
-function howByOthers(
+function inferStopKind(
 	log: ClusterLog,
 	{node, fromMs, toMs, hasBoot, sources}: BootSpan,
 	{
@@ -215,7 +217,7 @@ function howByOthers(
 	) {
 		return 'shutdown';
 	}
-	// The HA manager of Proxmox VE only waits for a node to fence itself; Pacemaker resets it.
+	// The HA manager of Proxmox VE only waits for a node to fence itself. Pacemaker, whose lines have a `what`, resets it.
 	const isFenced = itemsBetween(
 		log.ofKind('fencing'),
 		toMs - WATCHDOG_RESET_MS.max,
@@ -236,7 +238,7 @@ const wouldShowShutdown = (sources: BootSpan['sources'], seen: readonly Observat
 	(sources.has('services') && sources.has('kernel')) ||
 	(sources.has('system') && (sources.has('cluster') || sources.has('ha')));
 
-/** A log of warnings alone shows no more of a shutdown than daemons that lose corosync. */
+/** Whether the log may hide a shutdown because it has only warnings. It then ends with daemons that lose corosync, and no peer reports a failure. */
 const mayBeFiltered = (
 	stop: Observation | undefined,
 	{seen, toMs}: {readonly seen: readonly Observation[]; readonly toMs: number},

@@ -38,18 +38,18 @@ const TOGETHER_MS = 3000;
 
 export function buildNodeTimelines(log: ClusterLog, ends: readonly NodeStop[]): Timelines {
 	const formed = groupBy(log.ofKind('membership'), ({node}) => node);
-	const followers = log.nodelist.members.map(member => ({
+	const trackedNodes = log.nodelist.members.map(member => ({
 		...member,
 		states: new Array<LoggedState>(),
 		formed: formed.get(member.name) ?? [],
 		untilMs: maxOf(log.bootSpans.filter(({node}) => node === member.name).map(({toMs}) => toMs)),
 	}));
-	const sweep = {log, nodes: new Map(followers.map(node => [node.name, node]))};
+	const sweep = {log, nodes: new Map(trackedNodes.map(node => [node.name, node]))};
 	// At equal times, log lines come before the ends of logs.
 	const steps = [
 		...log.observations.filter(({kind}) => FOLLOW.has(kind)),
 		...ends,
-		...followers
+		...trackedNodes
 			.filter(({hasLog}) => hasLog)
 			.map(({name, untilMs}) => ({node: name, atMs: untilMs + 1000})),
 	].sort((a, b) => a.atMs - b.atMs);
@@ -66,7 +66,7 @@ export function buildNodeTimelines(log: ClusterLog, ends: readonly NodeStop[]): 
 			followEndOfLog(node, step.atMs, sweep);
 		}
 	}
-	return new Map(followers.map(({name, states}) => [name, states]));
+	return new Map(trackedNodes.map(({name, states}) => [name, states]));
 }
 
 function followEnd(node: TrackedNode, {atMs, how}: NodeStop): void {
@@ -79,7 +79,7 @@ function followEnd(node: TrackedNode, {atMs, how}: NodeStop): void {
 	);
 }
 
-/** A node whose log ends while it has no quorum stays out only as long as a peer says so. */
+/** Makes the state of a node without quorum unknown when its log ends, unless a peer still shows it out or all logs end within a minute. */
 function followEndOfLog(node: TrackedNode, atMs: number, {nodes}: Sweep): void {
 	const isWitnessed = [...nodes.values()].some(
 		peer => peer.untilMs > atMs && latestNodeState(peer).members?.includes(node.nodeid) === false,
@@ -127,8 +127,8 @@ function quorumAfter(node: TrackedNode, observation: Observation, {log}: Sweep):
 	const {atMs, nodes: members = [], left = []} = observation;
 	const near = log.between(atMs - 1000, atMs + 1500).filter(line => line.node === node.name);
 	const quorumLine = near.findLast(({kind}) => kind === 'quorum' || kind === 'quorum-lost');
-	const isAlone = near.filter(({kind}) => kind === 'membership').length === 1;
-	if (quorumLine !== undefined && isAlone) {
+	const isOnlyChange = near.filter(({kind}) => kind === 'membership').length === 1;
+	if (quorumLine !== undefined && isOnlyChange) {
 		return quorumLine.kind === 'quorum';
 	}
 	const {status} = latestNodeState(node);
@@ -238,11 +238,13 @@ function leftOrderly(
 	}
 	return (
 		near.some(({kind, atMs: when}) => kind === 'synced' && when >= atMs) &&
-		!near.some(({kind, atMs: when}) => kind === 'went-silent' || (ROUGH.has(kind) && when < atMs))
+		!near.some(
+			({kind, atMs: when}) => kind === 'went-silent' || (SIGNS_OF_FAILURE.has(kind) && when < atMs),
+		)
 	);
 }
 
-const ROUGH: ReadonlySet<LogEventKind> = new Set([
+const SIGNS_OF_FAILURE: ReadonlySet<LogEventKind> = new Set([
 	'token-lost',
 	'token-late',
 	'link-down',
@@ -277,7 +279,7 @@ const hasJustStarted = (node: TrackedNode, atMs: number, log: ClusterLog): boole
 	latestNodeState(node).status === 'unknown' &&
 	loggedBy(log, node.name)('pacemaker-started', atMs - FIRST_QUORUM_MS, atMs);
 
-/** corosync forms a one-node membership as it starts, or logs why it cannot. A log that goes on without either was filtered. */
+/** Sets a node to `starting`, or to unknown if its log was filtered. A full log shows corosync's one-node membership, or why it cannot form one. */
 const followStart: Follow = (node, {atMs}, {log}) => {
 	const isFiltered =
 		node.untilMs > atMs + START_MS &&

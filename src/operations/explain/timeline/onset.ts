@@ -23,6 +23,7 @@ export type Onset = {
 	readonly symptoms: readonly Observation[];
 	/** The nodes at which a cause is expected, each with the kinds of loss that fit the logs. */
 	readonly suspects: ReadonlyMap<string, readonly LossKind[]>;
+	/** Which nodes lost contact with which, or `null` if the logs do not show it. */
 	readonly reach: BreakExtent | null;
 };
 
@@ -127,6 +128,7 @@ function reachByQDevice(
 		: null;
 }
 
+/** Lists the kinds of loss that fit an absence. Callers take `reset` in the first place as a reset, and `cut` alone as a node that ran on. */
 function lossKindsOf(
 	{node, fromMs, status}: Absence,
 	{log, ends}: ReconstructedCluster,
@@ -146,7 +148,7 @@ function lossKindsOf(
 		return has('membership', 'token-lost', 'link-down') ? ['cut'] : ['votes', 'cut'];
 	}
 	if (status === 'down') {
-		return has('daemon-stopped', 'daemon-died') ? ['stopped'] : mannersOfEnd(end, wasCut);
+		return has('daemon-stopped', 'daemon-died') ? ['stopped'] : lossKindsOfStop(end, wasCut);
 	}
 	return hasNoticedNothing(node, fromMs, log)
 		? ['paused', 'dead', 'stopped', 'reset']
@@ -170,12 +172,12 @@ const hasNoticedNothing = (
 		line => line.node === node && (line.kind === 'link-down' || line.kind === 'token-lost'),
 	);
 
-const mannersOfEnd = (end: NodeStop | undefined, wasCut: boolean): readonly LossKind[] =>
+const lossKindsOfStop = (end: NodeStop | undefined, wasCut: boolean): readonly LossKind[] =>
 	end === undefined
 		? ['stopped']
-		: [...(MANNERS.get(end.how) ?? ['reset']), ...(wasCut ? ['cut' as const] : [])];
+		: [...(LOSS_KINDS_BY_STOP.get(end.how) ?? ['reset']), ...(wasCut ? ['cut' as const] : [])];
 
-const MANNERS: ReadonlyMap<NodeStop['how'], readonly LossKind[]> = new Map([
+const LOSS_KINDS_BY_STOP: ReadonlyMap<NodeStop['how'], readonly LossKind[]> = new Map([
 	['shutdown', ['stopped']],
 	['panic', ['dead']],
 	// The last lines before a reset by the watchdog are often lost.
@@ -193,7 +195,7 @@ const wasFencedFirst = (node: string, atMs: number, {between}: ClusterLog): bool
 		({kind}) => kind === 'fencing' || kind === 'token-lost' || kind === 'peer-lost',
 	)?.kind === 'fencing';
 
-const OF_THE_RING: ReadonlySet<LogEventKind> = new Set([
+const RING_SYMPTOMS: ReadonlySet<LogEventKind> = new Set([
 	'link-down',
 	'ring-faulty',
 	'retransmit',
@@ -202,14 +204,14 @@ const OF_THE_RING: ReadonlySet<LogEventKind> = new Set([
 	'token-lost',
 	'sync-stuck',
 ]);
-const OF_THE_WATCHDOG: ReadonlySet<LogEventKind> = new Set([
+const WATCHDOG_SYMPTOMS: ReadonlySet<LogEventKind> = new Set([
 	'writes-stuck',
 	'lock-lost',
 	'watchdog-warns',
 ]);
 
 export const isSymptom = (sign: LogEvent): boolean =>
-	OF_THE_RING.has(sign.kind) || OF_THE_WATCHDOG.has(sign.kind) || isSameRingAgain(sign);
+	RING_SYMPTOMS.has(sign.kind) || WATCHDOG_SYMPTOMS.has(sign.kind) || isSameRingAgain(sign);
 
 function symptomsBefore(
 	{between, detectionMs}: ClusterLog,

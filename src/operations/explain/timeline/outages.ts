@@ -18,6 +18,7 @@ export type Outage = Span & {
 	readonly nobodyMs: number;
 	/** The start of that time, or `null` if some node may always have had quorum. */
 	readonly nobodySinceMs: number | null;
+	/** Whether two partitions had quorum at the same time. */
 	readonly isSplit: boolean;
 };
 
@@ -46,10 +47,10 @@ export function groupIntoOutages(
 		const splits = split.filter(span => touches(span, group));
 		const fromMs = Math.min(group.fromMs, splits[0]?.fromMs ?? Infinity);
 		const begins = losses.map(loss => ({atMs: loss.fromMs}));
-		const isOwn = ({fromMs: sinceMs}: Span): boolean =>
+		const beginsWithALoss = ({fromMs: sinceMs}: Span): boolean =>
 			itemsBetween(begins, sinceMs - NOTICEABLE_MS, sinceMs + NOTICEABLE_MS).length > 0;
 		const [nobody] = itemsBetween(dark, fromMs - NOTICEABLE_MS, toMs)
-			.filter(isOwn)
+			.filter(beginsWithALoss)
 			.toSorted((a, b) => overlap(b, group) - overlap(a, group));
 		return {
 			fromMs,
@@ -112,7 +113,7 @@ function grouped(losses: readonly Absence[]): readonly Group[] {
 
 type Timed = Span & {readonly atMs: number};
 
-/** Finds the periods in which no node had quorum, and those in which two partitions had it. */
+/** Finds the periods in which no node had quorum (`dark`), and those in which two partitions had it (`split`). */
 function clusterSpans({timelines, nodelist, endMs}: Context): {
 	readonly dark: Timed[];
 	readonly split: Timed[];
@@ -127,7 +128,7 @@ function clusterSpans({timelines, nodelist, endMs}: Context): {
 		const states = lists.map(timeline => timeline[indexAt(timeline, fromMs + 0.01) - 1]);
 		// Nodes in an unknown state cannot have quorum if they are a minority. One node's log is no evidence about the whole cluster.
 		const rest = nodelist.members.filter((_, at) => !isAway(states[at]?.status ?? 'unknown'));
-		const isDark =
+		const hasNoQuorum =
 			states.length > 1 &&
 			states.every(state => state?.status !== 'quorate') &&
 			wouldHaveQuorum(
@@ -136,7 +137,7 @@ function clusterSpans({timelines, nodelist, endMs}: Context): {
 			) === false;
 		// The state of a node without a log is only the last that a peer reported, and may be long out of date.
 		const logged = states.filter((_, at) => nodelist.members[at]?.hasLog === true);
-		const spans = isDark ? dark : areSplit(logged) ? split : [];
+		const spans = hasNoQuorum ? dark : areSplit(logged) ? split : [];
 		const last = spans.at(-1)?.toMs === fromMs ? spans.pop() : undefined;
 		spans.push({atMs: last?.fromMs ?? fromMs, fromMs: last?.fromMs ?? fromMs, toMs});
 	});

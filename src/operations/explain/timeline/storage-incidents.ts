@@ -154,6 +154,7 @@ function isErrorOf(
 /** A client reports that no path is left only after the last one's own timeout. */
 const PATH_TIMEOUT_MS = 60_000;
 
+/** Dates the loss of a multipath or NVMe storage back to when its last path was lost. */
 function sinceLastPath(
 	storage: StorageInterruption,
 	paths: readonly StorageInterruption[],

@@ -84,6 +84,6 @@ const linksTo = ({nodeid}: LoggedMember, down: readonly Observation[]): number =
 const isStart = ({joined = []}: Observation, {nodeid}: LoggedMember): boolean =>
 	joined.includes(nodeid);
 
-/** An excerpt may end between the list of members and the line that says who left. */
+/** Whether a membership has lost the peer. An excerpt may end before the line with the ring id and those who left; its list of members then decides. */
 const isWithout = ({nodes, left = [], ring}: Observation, {nodeid}: LoggedMember): boolean =>
 	left.includes(nodeid) || (ring === undefined && nodes?.includes(nodeid) === false);

@@ -12,6 +12,7 @@ import {hasFailedOver} from './ports.ts';
 import type {Suspicion} from './suspicion.types.ts';
 
 export type CephCause = {
+	/** The line of Ceph that is closest to the root cause. */
 	readonly lead: Observation;
 	/** The daemons at fault. The list is empty if the lines single none out. */
 	readonly daemons: readonly string[];
@@ -159,7 +160,7 @@ function reasonFor({kind, node, atMs}: Observation, log: ClusterLog): Observatio
 		: undefined;
 }
 
-/** A crashing daemon does not name itself; systemd does a moment later. */
+/** Returns the daemon that the lead is about, if any. A crashing daemon does not name itself; systemd does a moment later. */
 function daemonsOf(lead: Observation, early: readonly Observation[]): readonly string[] {
 	const named =
 		lead.what ??
@@ -169,7 +170,7 @@ function daemonsOf(lead: Observation, early: readonly Observation[]): readonly s
 	return named !== undefined && /^(?:osd|mon|mgr|mds)\./.test(named) ? [named] : [];
 }
 
-const OF_THE_WRITER: ReadonlySet<LogEventKind> = new Set([
+const ABOUT_OWN_NODE: ReadonlySet<LogEventKind> = new Set([
 	'osd-disk-error',
 	'osd-disk-slow',
 	'osd-full',
@@ -182,7 +183,7 @@ function hostsOf(
 	daemons: readonly string[],
 	hosts: Context['hosts'],
 ): readonly string[] {
-	if (OF_THE_WRITER.has(lead.kind)) {
+	if (ABOUT_OWN_NODE.has(lead.kind)) {
 		return NAMED_AFTER_FILE.test(lead.node) ? [] : [lead.node];
 	}
 	const found =
@@ -190,7 +191,7 @@ function hostsOf(
 	return [...new Set(found)].sort();
 }
 
-/** An OSD that is cut off complains about all others, so the one that most complain about is at fault. */
+/** Returns the OSDs that most others complain about, since one that is cut off complains about all. If that is unclear, the first that was marked down. */
 function silentOsds(
 	lines: readonly Observation[],
 	early: readonly Observation[],

@@ -18,7 +18,7 @@ export const refineByContext: Refine = (suspicion, line, state) =>
 /** corosync unloads its services within this time. */
 export const STOP_MS = 5000;
 
-const weighing = (suspicion: Suspicion, weight: number): Suspicion => ({
+const withWeight = (suspicion: Suspicion, weight: number): Suspicion => ({
 	...suspicion,
 	rule: {...suspicion.rule, weight},
 });
@@ -50,7 +50,7 @@ const withLastError: Refine = (suspicion, {atMs, what = '', quote}, {log}) => {
 
 const AGENT_ERRORS_MAX = 3;
 
-/** Pacemaker moves a resource that does not start, and fences nobody for it. With `on-fail=fence`, its scheduler says so in another line. */
+/** Makes a failed start or probe explain no loss, because Pacemaker only moves that resource. With `on-fail=fence`, its scheduler says so in another line. */
 const asReasonToFence: Refine = (suspicion, line, state) => {
 	const withError = withLastError(suspicion, line, state);
 	return /^(?:start|probe)/.test(line.detail ?? '')
@@ -66,14 +66,14 @@ const sinceBoot: Refine = (suspicion, {node, what = '', atMs}, {log}) => {
 		: suspicion;
 };
 
-/** Intel's drivers reset a NIC that loses its link with frames in its queue, however briefly (e1000_watchdog). */
+/** Discounts a NIC's reset in the line after its lost link. Intel's drivers reset a NIC that loses its link with frames queued (e1000_watchdog). */
 const unlessLinkWasLost: Refine = (suspicion, {node, what, atMs, quote, ms}, {log}) =>
 	ms === undefined &&
 	linesBy(log, node)('port-down', atMs - 1000, atMs).some(
 		line =>
 			line.what === what && line.quote.file === quote.file && line.quote.line === quote.line - 1,
 	)
-		? weighing(suspicion, INFERRED_WEIGHTS.afterEarlierFault)
+		? withWeight(suspicion, INFERRED_WEIGHTS.afterEarlierFault)
 		: suspicion;
 
 /** Adds whether the port's bond failed over to another port or had none left. */
@@ -93,9 +93,9 @@ const withBondOutcome: Refine = (suspicion, {node, what = '', atMs}, {log}) => {
 };
 
 const asDeath: Refine = (suspicion, line, {log}) =>
-	endedWithoutAWord(line, log)
+	endedAbruptly(line, log)
 		? {
-				...weighing(suspicion, INFERRED_WEIGHTS.daemonLostWithoutStop),
+				...withWeight(suspicion, INFERRED_WEIGHTS.daemonLostWithoutStop),
 				cause: 'daemon-died',
 				text: () =>
 					`${describeObservation({...line, kind: 'daemon-died'}, log.nodelist)}: other daemons lost it, and no line shows a stop`,
@@ -103,7 +103,7 @@ const asDeath: Refine = (suspicion, line, {log}) =>
 		: suspicion;
 
 /** Whether corosync ended abruptly. On an orderly stop, it logs the stop and notifies its peers. */
-function endedWithoutAWord({node, atMs}: Observation, log: ClusterLog): boolean {
+function endedAbruptly({node, atMs}: Observation, log: ClusterLog): boolean {
 	const {nodelist, ofKind, detectionMs, bootSpans} = log;
 	const id = nodelist.members.find(({name}) => name === node)?.nodeid ?? -1;
 	const missed = itemsBetween(ofKind('went-silent'), atMs, atMs + detectionMs + 2000);
@@ -122,7 +122,7 @@ function endedWithoutAWord({node, atMs}: Observation, log: ClusterLog): boolean 
 /** The kernel reads the processors’ and the firmware’s error records as it starts. */
 export const EARLY_BOOT_MS = 30_000;
 
-/** A fatal hardware error leaves no time to log it: the next boot reports it. */
+/** Dates a hardware error that a boot reports back to the crash before it. A fatal error leaves no time to log it. */
 const ofTheBootBefore: Refine = (suspicion, {node, atMs}, {ends}) => {
 	const end = ends.find(
 		({node: who, bootMs, how}) =>
@@ -135,7 +135,7 @@ const ofTheBootBefore: Refine = (suspicion, {node, atMs}, {ends}) => {
 	return end === undefined
 		? suspicion
 		: {
-				...weighing(suspicion, INFERRED_WEIGHTS.hardwareErrorAtBoot),
+				...withWeight(suspicion, INFERRED_WEIGHTS.hardwareErrorAtBoot),
 				fromMs: end.atMs,
 				toMs: end.atMs,
 				text: () => `${node} went down, and its next boot reported a hardware error`,
@@ -145,7 +145,7 @@ const ofTheBootBefore: Refine = (suspicion, {node, atMs}, {ends}) => {
 /** Discounts a slow loop after a clock step, because the HA manager times its loop by the wall clock. */
 const unlessClockJumped: Refine = (suspicion, {node, atMs, ms = 0}, {log}) =>
 	linesBy(log, node)('clock-stepped', atMs - 30_000, atMs).some(other => (other.ms ?? 0) > ms / 2)
-		? weighing(suspicion, 0)
+		? withWeight(suspicion, 0)
 		: suspicion;
 
 /** A session is given up after 120 s, an NVMe controller after 600 s, and only then do the errors begin. */
@@ -191,7 +191,7 @@ export function mayHold(disk = '', device = ''): boolean {
 /** A client tries to reconnect every 10 s. */
 const RECONNECT_MS = 15_000;
 
-/** An excerpt may begin after an NVMe connection was lost. Its return then shows what the errors were. */
+/** Blames disk errors on a lost NVMe connection if one returns soon after them. An excerpt may begin after the line about its loss. */
 const unlessReconnected: Refine = (suspicion, line, {log}) => {
 	const {node, what = '', detail, atMs, lastMs} = line;
 	const hasReturned = linesBy(log, node)('path-up', atMs + 1, lastMs + RECONNECT_MS).some(
@@ -239,6 +239,8 @@ const REFINE: ReadonlyMap<LogEventKind, Refine> = new Map<LogEventKind, Refine>(
 	[
 		'out-of-memory',
 		(suspicion, {what = ''}) =>
-			isClusterDaemon(what) ? weighing(suspicion, INFERRED_WEIGHTS.clusterDaemonKilled) : suspicion,
+			isClusterDaemon(what)
+				? withWeight(suspicion, INFERRED_WEIGHTS.clusterDaemonKilled)
+				: suspicion,
 	],
 ]);

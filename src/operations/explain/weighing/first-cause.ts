@@ -183,7 +183,7 @@ function suspectsOf({reach, suspects}: Onset): readonly string[] {
 	}
 	// A node that ran on is less suspect than one of which that is not known.
 	const fallen = [...suspects]
-		.filter(([, manners]) => manners.join() !== 'cut')
+		.filter(([, lossKinds]) => lossKinds.join() !== 'cut')
 		.map(([node]) => node);
 	const nodes = fallen.length > 0 ? fallen : [...suspects.keys()];
 	return reach === null || nodes.length === 1 ? nodes : [];

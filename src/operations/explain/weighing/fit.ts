@@ -12,6 +12,7 @@ export type Weighed = {
 /** The result of one test: a factor from 0 to 1, and the reason why it is below 1, such as `[0.9, 'it was logged after the first symptom']`. */
 export type Fit = readonly [share: number, doubt: string | null];
 export const FITS: Fit = [1, null];
+/** Rules the suspicion out. */
 export const NEVER: Fit = [0, null];
 
 /** The tolerance for comparing times. Timestamps have a resolution of one second, and clocks differ a little. */

@@ -67,6 +67,7 @@ export const MAY_BE_SPARE: ReadonlySet<LoggedCause> = new Set([
 	'address-lost',
 ]);
 
+/** Whether a fault concerns a port that the cluster did not need, given that corosync showed no symptom. */
 export const isUnmissed = (suspicion: Suspicion, log: ClusterLog): boolean =>
 	MAY_BE_SPARE.has(suspicion.cause) && (isWatched(suspicion, log) || isUncabled(suspicion, log));
 

@@ -100,7 +100,7 @@ const isPairApart = ({suspects, symptoms}: Onset, {nodelist: {members}}: Cluster
 		symptoms.some(({node, kind}) => node === name && kind === 'token-lost'),
 	);
 
-/** corosync logs no pause below 80 % of its token timeout. A node that resumes finds its links timed out, and has them back at once. */
+/** Whether the node may only have paused: its links timed out and were back at once. corosync logs no pause below 80 % of its token timeout. */
 function mayHavePaused(node: string, {suspects, symptoms}: Onset, log: ClusterLog): boolean {
 	const down = symptoms.find(line => line.node === node && line.kind === 'link-down');
 	return (

@@ -67,7 +67,7 @@ const KNET_TIMEOUT_MS = 3000;
 /** The resolution of the timestamps, which have whole seconds. */
 const STAMP_MS = 1000;
 
-/** The kernel reports a lost link at once, and kronosnet gives up on it within the token timeout. */
+/** Rates how soon corosync lost a link after the port went down. The kernel reports a port at once, and kronosnet gives up within the token timeout. */
 function promptness({what, fromMs, toMs}: Suspicion, {log, symptoms}: PortContext): Fit {
 	if (!log.isTimed) {
 		return FITS;

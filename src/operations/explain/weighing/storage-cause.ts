@@ -98,7 +98,7 @@ function lastsUntil({cause, toMs}: Suspicion, interruption: StorageInterruption)
 /** Multipath tries a bad sector over one path after the other. */
 const RETRIES_MS = 30_000;
 
-/** Older kernels fail a path whose disk reports a bad sector, although the path has delivered that report. */
+/** Finds a bad sector behind a lost multipath device. Older kernels fail a path whose disk reports one, although the path has delivered that report. */
 function mediumErrorBehind(
 	{first, fromMs}: StorageInterruption,
 	suspicions: readonly Suspicion[],

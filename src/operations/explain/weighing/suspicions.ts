@@ -1,6 +1,6 @@
 /**
  * Finds the suspicions in the logs. A suspicion is an event that may have caused an outage, with the time span in
- * which it was in effect. `CAUSES` says which kinds of event qualify, and how much each weighs.
+ * which it was in effect. `CAUSE_RULES` says which kinds of event qualify, and how much each weighs.
  */
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {CAUSE_RULES, type CauseRule} from './causes.ts';

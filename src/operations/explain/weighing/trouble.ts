@@ -78,7 +78,7 @@ const OF_STORAGE: ReadonlySet<LoggedCause> = new Set([
 ]);
 
 /** Drops stray retransmits, since every network loses a packet now and then. They are kept if a short excerpt shows no other symptom. */
-function notable(
+function withoutStrayRetransmits(
 	symptoms: readonly Observation[],
 	{bootSpans}: ClusterLog,
 ): readonly Observation[] {
@@ -129,7 +129,7 @@ export function findLoggedTrouble(
 ): LoggedTrouble | null {
 	const {log} = state;
 	const isPlanned = plannedTimes(state);
-	const symptoms = notable(
+	const symptoms = withoutStrayRetransmits(
 		log.observations.filter(line => isSymptom(line) && !isPlanned(line.atMs)),
 		log,
 	);
@@ -159,7 +159,7 @@ export function findLoggedTrouble(
 	}
 	const troubleLines = [...troubles, ...strayRetransmitsNear(troubles, log)];
 	const sentences = [...groupBy(troubleLines, ({kind}) => kind)].flatMap(
-		([kind, list]) => SENTENCES_BY_KIND.get(kind)?.(often(kind, list), list) ?? [],
+		([kind, list]) => SENTENCES_BY_KIND.get(kind)?.(formatCount(kind, list), list) ?? [],
 	);
 	return {
 		weighed,
@@ -220,7 +220,7 @@ function firstBreak(symptoms: readonly Observation[], log: ClusterLog): BreakExt
 		: reach;
 }
 
-function often(kind: LogEventKind, list: readonly Observation[]): string {
+function formatCount(kind: LogEventKind, list: readonly Observation[]): string {
 	const sum = (some: readonly Observation[]) => some.reduce((total, {count}) => total + count, 0);
 	// Every member logs the same membership change, so the nodes' counts are not added up.
 	const times =

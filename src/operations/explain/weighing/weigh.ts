@@ -51,7 +51,7 @@ export function weighSuspicions(
 					judge => judge(suspicion, known),
 				),
 				tunnelFit(suspicion, onset, given),
-				...(suspicion.cause === 'port-down' ? ofPort(suspicion, known) : []),
+				...(suspicion.cause === 'port-down' ? fitsOfPort(suspicion, known) : []),
 			]),
 		)
 		.filter(({score}) => score > 0)
@@ -152,7 +152,7 @@ function spreadFit(suspicion: Suspicion, {onset: {suspects, reach}, all}: Case):
 	return hasFallen ? [FACTORS.otherNodeFell, 'another node went down at that time'] : FITS;
 }
 
-/** A small MTU lets kronosnet's heartbeats pass, so it takes no link down. Its probes for the MTU also fail when the link does. */
+/** Discounts a complaint about the MTU if small packets were lost too. A small MTU takes no link down, and kronosnet's probes also fail when the link does. */
 function mtuFit({cause, detail, fromMs}: Suspicion, {onset: {symptoms, breakMs}}: Case): Fit {
 	const down = symptoms.find(({kind, atMs}) => kind === 'link-down' && atMs <= breakMs + SLACK_MS);
 	if (cause !== 'mtu-differs' || symptoms.length === 0) {
@@ -165,7 +165,12 @@ function mtuFit({cause, detail, fromMs}: Suspicion, {onset: {symptoms, breakMs}}
 	return isEffect ? [FACTORS.followsFromLoss, 'small packets were lost too'] : FITS;
 }
 
-const SILENCES: ReadonlySet<LoggedCause> = new Set(['machine-gone', 'panic', 'stall', 'lockup']);
+const NODE_NOT_RUNNING: ReadonlySet<LoggedCause> = new Set([
+	'machine-gone',
+	'panic',
+	'stall',
+	'lockup',
+]);
 
 /** Any node may log these for minutes around a loss, so their time alone says little. */
 const COMPLAINTS: ReadonlySet<LoggedCause> = new Set([
@@ -188,7 +193,7 @@ function complaintFit(
 	}
 	const silent = all.find(
 		other =>
-			SILENCES.has(other.cause) &&
+			NODE_NOT_RUNNING.has(other.cause) &&
 			other.rule.weight > INFERRED_WEIGHTS.bootedMaybeReset &&
 			suspects.has(other.node) &&
 			Math.abs(other.fromMs - breakMs) <= log.detectionMs,
@@ -198,7 +203,7 @@ function complaintFit(
 		: [FACTORS.followsFromLoss, `${silent.node} had stopped running at that time`];
 }
 
-const ofPort = (port: Suspicion, {log, all, loss, onset}: Case): readonly Fit[] => [
+const fitsOfPort = (port: Suspicion, {log, all, loss, onset}: Case): readonly Fit[] => [
 	...portFits(port, {log, all, symptoms: onset.symptoms, reach: onset.reach}),
 	loss.isFailedReturn ? FITS : recoveryFit(port, {loss, log, breakMs: onset.breakMs}),
 ];

@@ -13,7 +13,7 @@ export function describeEventChain(facts: OutageFacts): readonly ChainStep[] {
 	return [
 		...linksStep(facts, during),
 		...tokenStep(facts, during),
-		...partStep(facts, during),
+		...partitionStep(facts, during),
 		...flapStep(facts, during),
 		...syncStep(facts, during),
 		...quorumSteps(facts, during),
@@ -130,7 +130,10 @@ function alwaysMissing(
 }
 
 /** Describes the first membership that lost a node, as seen by the largest partition that has a log. */
-function partStep({nodelist}: OutageFacts, during: readonly Observation[]): readonly ChainStep[] {
+function partitionStep(
+	{nodelist}: OutageFacts,
+	during: readonly Observation[],
+): readonly ChainStep[] {
 	const parts = ofKind(during, 'membership').filter(({left = []}) => left.length > 0);
 	const [first] = parts;
 	const fewest = parts
@@ -176,18 +179,20 @@ function lockStep(during: readonly Observation[]): readonly ChainStep[] {
 }
 
 function endSteps({ends}: OutageFacts): readonly ChainStep[] {
-	const dogs = ends.filter(({how}) => how === 'watchdog' || how === 'silence-after-quorum');
-	const [first] = dogs;
-	const isSure = dogs.some(({how}) => how === 'watchdog');
+	const watchdogStops = ends.filter(
+		({how}) => how === 'watchdog' || how === 'silence-after-quorum',
+	);
+	const [first] = watchdogStops;
+	const isSure = watchdogStops.some(({how}) => how === 'watchdog');
 	return first === undefined
 		? []
 		: [
 				{
 					atMs: first.atMs,
 					text: isSure
-						? `The HA watchdog reset ${formatNameList(nodesOf(dogs))}: a node that can no longer prove ` +
+						? `The HA watchdog reset ${formatNameList(nodesOf(watchdogStops))}: a node that can no longer prove ` +
 							'that it belongs to the cluster restarts, so that its guests may start elsewhere.'
-						: `${formatNameList(nodesOf(dogs))} went down without a shutdown, as long after losing quorum as the HA watchdog waits. ` +
+						: `${formatNameList(nodesOf(watchdogStops))} went down without a shutdown, as long after losing quorum as the HA watchdog waits. ` +
 							'So the watchdog reset them; its own line is often lost with the reset.',
 					quote: first.last,
 				},

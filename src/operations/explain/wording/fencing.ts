@@ -7,12 +7,12 @@ import type {OutageFacts} from './outage-facts.types.ts';
 const BEFORE_MS = 60_000;
 const AFTER_MS = 600_000;
 
-const around = ({between, outage}: OutageFacts): readonly Observation[] =>
+const linesAroundOutage = ({between, outage}: OutageFacts): readonly Observation[] =>
 	between(outage.fromMs - BEFORE_MS, outage.toMs + AFTER_MS);
 
 /** The first error of a fence agent, if fencing failed. */
 export function fenceAgentError(facts: OutageFacts): Observation | undefined {
-	const lines = around(facts);
+	const lines = linesAroundOutage(facts);
 	return lines.some(({kind}) => kind === 'fence-failed')
 		? lines.find(({kind, what = ''}) => kind === 'unknown-error' && what.startsWith('fence_'))
 		: undefined;
@@ -29,7 +29,7 @@ const SHOW_A_LOSS: ReadonlySet<LogEventKind> = new Set([
 
 /** Whether the lines show the decision to fence a node, and nothing of its leaving the cluster. */
 export function isOnlyToBeFenced(facts: OutageFacts, node: string): boolean {
-	const lines = around(facts);
+	const lines = linesAroundOutage(facts);
 	return (
 		lines.some(({kind, names = []}) => kind === 'fencing' && names.includes(node)) &&
 		!lines.some(({kind}) => SHOW_A_LOSS.has(kind)) &&
@@ -38,7 +38,7 @@ export function isOnlyToBeFenced(facts: OutageFacts, node: string): boolean {
 }
 
 export function failedFencingLines(facts: OutageFacts): readonly string[] {
-	const lines = around(facts);
+	const lines = linesAroundOutage(facts);
 	const failures = groupBy(
 		lines.filter(({kind}) => kind === 'fence-failed'),
 		({names = []}) => names[0] ?? 'a node',

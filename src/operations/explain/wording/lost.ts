@@ -67,7 +67,7 @@ function lasting({isTimed}: OutageFacts, values: readonly number[]): string {
 	return ` for ${least === most ? String(least) : `${least} to ${most}`}`;
 }
 
-const HOW: Readonly<Record<StopKind, string>> = {
+const STOP_WORDS: Readonly<Record<StopKind, string>> = {
 	watchdog: 'reset by the HA watchdog',
 	'silence-after-quorum': 'reset, most likely by the HA watchdog',
 	shutdown: 'shut down',
@@ -80,7 +80,7 @@ const HOW: Readonly<Record<StopKind, string>> = {
 function endLines(facts: OutageFacts, ends: readonly NodeStop[]): readonly string[] {
 	const {nodelist, outage} = facts;
 	const all = nodelist.members.length;
-	return Object.entries(HOW).flatMap(([how, words]) => {
+	return Object.entries(STOP_WORDS).flatMap(([how, words]) => {
 		const such = ends.filter(end => end.how === how);
 		const nodes = [...new Set(such.map(({node}) => node))].sort();
 		if (nodes.length === 0) {
@@ -139,16 +139,17 @@ function outLines(facts: OutageFacts): readonly string[] {
 	for (const {node, fromMs, toMs} of losses) {
 		byNode.set(node, (byNode.get(node) ?? 0) + toMs - fromMs);
 	}
-	const open = new Set<string>(losses.filter(({isBack}) => !isBack).map(({node}) => node));
+	const stillAway = new Set<string>(losses.filter(({isBack}) => !isBack).map(({node}) => node));
+	// A node that was away little longer than the whole cluster lacked quorum needs no sentence of its own.
 	const back = [...byNode]
 		.filter(
 			([node, ms]) =>
-				!open.has(node) && ms >= NOTICEABLE_MS && (ms > nobodyMs * 1.2 || nobodyMs < 1500),
+				!stillAway.has(node) && ms >= NOTICEABLE_MS && (ms > nobodyMs * 1.2 || nobodyMs < 1500),
 		)
 		.toSorted(([a], [b]) => (a < b ? -1 : 1));
 	// A node that went down has its own sentence, which says how, and that no log shows its return.
-	const undecided = [...open].filter(node => isOnlyToBeFenced(facts, node)).sort();
-	const gone = [...open]
+	const undecided = [...stillAway].filter(node => isOnlyToBeFenced(facts, node)).sort();
+	const gone = [...stillAway]
 		.filter(node => !undecided.includes(node))
 		.filter(node => facts.ends.every(end => end.node !== node || end.bootMs !== null))
 		.filter(

@@ -144,7 +144,7 @@ function isMinor(story: OutageStory, trouble: OutageStory): boolean {
 /** Kinds of event that say little, because a single failed probe is enough to log them. */
 const SAYS_LITTLE: ReadonlySet<string> = new Set(['storage-away', 'connect-failed']);
 
-/** What kills a guest often stalls corosync too, and the guest must not hide that. */
+/** Adds corosync's trouble at that time to a guest's story, because what kills a guest often stalls corosync too. */
 const withSymptoms = (story: OutageStory, trouble: OutageStory | null): OutageStory =>
 	trouble !== null && isNear(story, trouble) && trouble.timeline.some(isSymptom)
 		? {...story, lost: [...story.lost, ...trouble.lost], chain: trouble.chain}

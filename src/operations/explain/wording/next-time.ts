@@ -81,15 +81,16 @@ const ADVICE: readonly Advice[] = [
 			? (findCauseRemedies({cause: 'fence-failed', atMs: facts.outage.fromMs}, facts)[0] ?? null)
 			: null,
 	({ends, stack}) => {
-		const dogs = new Set(
+		const resetNodes = new Set(
 			ends.filter(({how}) => how === 'watchdog' || how === 'silence-after-quorum').map(e => e.node),
 		);
-		return dogs.size > 1 && stack.isProxmox
+		return resetNodes.size > 1 && stack.isProxmox
 			? 'Nodes with HA guests reset themselves after about 60 s without quorum, all at once if all lose it. ' +
 					'Keep quorum, or take guests out of HA before work on the network.'
 			: null;
 	},
 	({observations}) => {
+		// corosync 2 writes a ring id as `10.0.0.1:8`, and corosync 3 as `1.5`.
 		const isVersion2 = observations.some(({ring}) => ring?.includes(':') === true);
 		return isVersion2 && hasKind(observations, ['messages-lost'])
 			? 'The token travels from node to node, messages go to all at once by multicast: these were lost. ' +

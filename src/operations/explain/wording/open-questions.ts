@@ -55,9 +55,9 @@ export function openQuestions(
 			`${formatNameList(restarted)} restarted; without systemd’s lines it is not known whether on purpose.`,
 		),
 	];
-	const isOpen = about?.first?.cause === null;
+	const isCauseUnknown = about?.first?.cause === null;
 	const open = [
-		...(isOpen ? ['These lines show the first sign, not what was behind it.'] : []),
+		...(isCauseUnknown ? ['These lines show the first sign, not what was behind it.'] : []),
 		...(log.localhosts.length === 0
 			? []
 			: [
@@ -79,7 +79,7 @@ export function openQuestions(
 	const wanted = gaps.flatMap(({nodes, isOfProgram}) =>
 		nodes.filter(node => isOfProgram !== true || filtered.includes(node)),
 	);
-	const nodes = [...new Set(wanted.length === 0 && isOpen ? filtered : wanted)];
+	const nodes = [...new Set(wanted.length === 0 && isCauseUnknown ? filtered : wanted)];
 	if (nodes.length === 0) {
 		return {open};
 	}
@@ -137,7 +137,7 @@ function gapsIn({nodelist, bootSpans, isTimed}: ClusterLog, about: Asked['about'
 	const bootSpansOfNode = (name: string) => bootSpans.filter(({node}) => node === name);
 	const lacking = (source: 'corosync' | 'kernel'): readonly string[] =>
 		logged.filter(name => bootSpansOfNode(name).every(({sources}) => !sources.has(source)));
-	const silent = nodelist.members.filter(({hasLog}) => !hasLog).map(({name}) => name);
+	const withoutLog = nodelist.members.filter(({hasLog}) => !hasLog).map(({name}) => name);
 	const noCorosync =
 		needsCorosync(about) && lacking('corosync').length === logged.length ? logged : [];
 	if (about === null) {
@@ -150,11 +150,11 @@ function gapsIn({nodelist, bootSpans, isTimed}: ClusterLog, about: Asked['about'
 				'No line is from corosync or another cluster daemon, so the state of the cluster is unknown.',
 			),
 			...gap(coveredMs < AFTER_MS ? logged : [], 'These lines cover only a few minutes or less.'),
-			...gap(silent, `There is no log of ${formatNameList(silent)}.`),
+			...gap(withoutLog, `There is no log of ${formatNameList(withoutLog)}.`),
 		];
 	}
 	const suspects = about.first?.nodes ?? [];
-	const missing = suspects.filter(node => silent.includes(node));
+	const missing = suspects.filter(node => withoutLog.includes(node));
 	const isConcerned = (node: string): boolean => suspects.length === 0 || suspects.includes(node);
 	const firstMs = beginningOf(about);
 	const noKernel = about.first?.certainty === 'sure' ? [] : lacking('kernel').filter(isConcerned);
@@ -172,8 +172,8 @@ function gapsIn({nodelist, bootSpans, isTimed}: ClusterLog, about: Asked['about'
 					`The log of ${formatNameList(missing)} would help most; it is not among the files.`,
 				)
 			: gap(
-					silent,
-					`There is no log of ${formatNameList(silent)}; what is said of them is what the others saw.`,
+					withoutLog,
+					`There is no log of ${formatNameList(withoutLog)}; what is said of them is what the others saw.`,
 				)),
 		...gap(
 			late,

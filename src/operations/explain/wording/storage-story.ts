@@ -128,7 +128,7 @@ function placeText({first}: StorageInterruption, nodes: readonly string[]): stri
 /** Several layers report one lost path. The first of these that a node logged stands for the others. */
 const PATH_LAYERS: readonly PathProtocol[] = ['iscsi', 'nvme', 'fc', 'multipath', 'device-mapper'];
 
-function withoutEchoes(
+function withOneLayerPerNode(
 	interruptions: readonly StorageInterruption[],
 ): readonly StorageInterruption[] {
 	return [...groupBy(interruptions, ({first}) => first.node).values()].flatMap(
@@ -152,7 +152,7 @@ export function describeStorageIncidentLosses(
 	log: ClusterLog,
 ): readonly string[] {
 	const {interruptions, losses, failures} = incident;
-	const shown = withoutEchoes(losses.length > 0 ? losses : interruptions);
+	const shown = withOneLayerPerNode(losses.length > 0 ? losses : interruptions);
 	const subjects = [...groupBy(shown, ({first}) => lostStorageClause(first)).entries()];
 	const sentences = subjects.slice(0, LOSSES_MAX).map(([clause, group]) => {
 		const nodes = [...new Set(group.map(({first}) => first.node))].sort();

@@ -39,7 +39,7 @@ export function outageStory(
 		isPlanned: false,
 		isFailedReturn: false,
 	}));
-	const of = (loss: Absence): Diagnosis =>
+	const diagnosisOf = (loss: Absence): Diagnosis =>
 		diagnose(loss, suspicions, sides.includes(loss) ? {...state, absences: sides} : state);
 	const firstLoss =
 		losses[0]?.fromMs === fromMs ? losses[0] : (sides[0] ?? bug('An outage has a node.'));
@@ -47,16 +47,18 @@ export function outageStory(
 	const decisive =
 		losses.find(loss => loss.fromMs === nobodySinceMs) ??
 		losses.reduce((a, b) => (b.toMs - b.fromMs > a.toMs - a.fromMs ? b : a), firstLoss);
-	const early = of(firstLoss);
-	const late = decisive.fromMs - firstLoss.fromMs > state.log.detectionMs ? of(decisive) : early;
+	const early = diagnosisOf(firstLoss);
+	const late =
+		decisive.fromMs - firstLoss.fromMs > state.log.detectionMs ? diagnosisOf(decisive) : early;
 	const isNamed = ({first}: Diagnosis): boolean => (first?.cause ?? null) !== null;
 	const main =
 		isNamed(late) && (firstLoss.toMs <= decisive.fromMs || !isNamed(early)) ? late : early;
-	const returns = losses.slice(0, 20).flatMap(loss => {
+	const failedReturns = losses.slice(0, 20).flatMap(loss => {
 		const sinceMs = loss.isFailedReturn ? null : failedReturnMs(loss, state.log);
-		return sinceMs === null ? [] : [of({...loss, fromMs: sinceMs, isFailedReturn: true})];
+		return sinceMs === null ? [] : [diagnosisOf({...loss, fromMs: sinceMs, isFailedReturn: true})];
 	});
-	const further = [early, late, ...returns].filter(
+	// The other causes that were found become steps of the chain.
+	const further = [early, late, ...failedReturns].filter(
 		candidate => isNamed(candidate) && candidate.first?.quote !== main.first?.quote,
 	);
 	const facts = factsOf(outage, main, state);
@@ -96,7 +98,7 @@ function diagnose(
 		itemsBetween(log.ofKind('unknown-error'), beginMs - log.detectionMs, beginMs)[0] ??
 		onset.symptoms[0] ??
 		atLoss.find(({left = []}) => left.length > 0) ??
-		atLoss.find(({kind}) => !UNTOLD.has(kind)) ??
+		atLoss.find(({kind}) => !NOT_IN_TIMELINE.has(kind)) ??
 		atLoss[0];
 	return {...rankCauses(weighed, {onset, log, sign}), onset};
 }
@@ -185,7 +187,7 @@ function storyOf(
 		besides: besidesOf(facts, firstMs).filter(({quote}) => !quoted.has(quote)),
 		timeline: describeLogEntries(
 			facts,
-			around.filter(({kind}) => !UNTOLD.has(kind)),
+			around.filter(({kind}) => !NOT_IN_TIMELINE.has(kind)),
 		),
 	};
 }
@@ -214,7 +216,7 @@ function besidesOf(facts: OutageFacts, firstMs: number): readonly ChainStep[] {
 		.map(line => stepOf(facts, line));
 }
 
-const UNTOLD: ReadonlySet<LogEventKind> = new Set([
+const NOT_IN_TIMELINE: ReadonlySet<LogEventKind> = new Set([
 	'members',
 	'ring-members',
 	'ring-left',

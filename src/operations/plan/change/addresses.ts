@@ -53,12 +53,13 @@ export function addressChanges(
 		}));
 }
 
-const usesOf = memoize(({workload, overlays}: Network): string =>
+const addressUsersJson = memoize(({workload, overlays}: Network): string =>
 	JSON.stringify([{...workload, services: []}, overlays.flatMap(({members}) => members)]),
 );
 
+/** Whether storage, a moving address or a tunnel has this address. Their JSON is searched, so that no kind of storage can be missed. */
 const hasOtherUsers = (network: Network, address: string): boolean =>
-	usesOf(network).includes(`"${address}"`);
+	addressUsersJson(network).includes(`"${address}"`);
 
 /** Whether the backup server is in the subnet of this old address, and the node's new addresses are not. */
 function leadsToBackup({old, next}: ChangeScope, node: string, host: string): boolean {

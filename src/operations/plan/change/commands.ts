@@ -140,7 +140,7 @@ function addNode(versions: Versions, node: DeviceId): readonly Commands[] {
 	}
 }
 
-/** `pvecm add` gives every node at least one vote. */
+/** Edits a new node's votes down to 0, because `pvecm add` gives every node at least one. */
 function removeVote(versions: Versions, node: DeviceId): readonly Commands[] {
 	const {after} = versions;
 	const members = after.settings.members.map(member =>
@@ -192,19 +192,20 @@ function addQdevice(versions: Versions, qdevice: Qdevice): readonly Commands[] {
 			...runOn(after.nodes, 'systemctl enable --now corosync-qdevice'),
 		];
 	}
+	// pvecm chooses the QDevice's settings itself. Those in which the design differs are edited afterwards.
 	const isOdd = after.nodes.length % 2 === 1;
-	const written: Qdevice = {
+	const writtenByPvecm: Qdevice = {
 		...qdevice,
 		algorithm: isOdd ? 'lms' : 'ffsplit',
 		votes: isOdd ? after.nodes.length - 1 : 1,
 		tieBreaker: 'lowest',
 		keepActivePartitionTieBreaker: true,
 	};
-	const asPvecmHasIt = {...after, settings: {...after.settings, qdevice: written}};
+	const asPvecmHasIt = {...after, settings: {...after.settings, qdevice: writtenByPvecm}};
 	return [
 		...packages,
 		...pvecmQdevice(after.nodes, qdevice),
-		...(isSameJson(written, qdevice)
+		...(isSameJson(writtenByPvecm, qdevice)
 			? []
 			: [
 					...editEverywhere({before: asPvecmHasIt, after}),

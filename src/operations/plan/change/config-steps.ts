@@ -24,7 +24,10 @@ import {changedKeys, quorumKeys, totemKeys, writtenEdit} from './written-edit.ts
 /** The assumed time for an edit and its check. */
 const EDIT_MS = 120_000;
 
-/** The step that makes one edit of corosync.conf. `absent` lists the nodes that are down and are removed later. */
+/**
+ * The step that makes one edit of corosync.conf. `stage` is the old design with all new hardware in place, and `absent` lists the nodes that
+ * are down and are removed later.
+ */
 export function editStep(
 	stage: Network,
 	edit: CorosyncEdit,

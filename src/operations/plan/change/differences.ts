@@ -173,20 +173,21 @@ function differsInNamesOnly({coming, going}: ChangeScope, {before, after}: KeyDi
 
 /** Removes the list items and keys that are one of these names, or a port of one. */
 function without(value: unknown, names: ReadonlySet<string>): unknown {
-	const isNamed = (item: unknown): boolean =>
+	const isOneOfNames = (item: unknown): boolean =>
 		typeof item === 'string' && names.has(item.split('.')[0] ?? '');
 	if (Array.isArray(value)) {
-		return value.filter(item => !isNamed(item)).map(item => without(item, names));
+		return value.filter(item => !isOneOfNames(item)).map(item => without(item, names));
 	}
 	return isMapping(value)
 		? Object.fromEntries(
 				Object.entries(value)
-					.filter(([key]) => !isNamed(key))
+					.filter(([key]) => !isOneOfNames(key))
 					.map(([key, inner]) => [key, without(inner, names)]),
 			)
 		: value;
 }
 
+/** Whether a key or a value, at any depth, is one of these names or a port of one. */
 export function mentions(value: unknown, names: readonly string[]): boolean {
 	if (typeof value === 'string') {
 		return names.includes(value.split('.')[0] ?? '');

@@ -66,7 +66,7 @@ export function editsBetween(
 		sequence,
 		removed.filter(node => dead.includes(node)),
 	);
-	const isSlower = reformationMs(last) >= reformationMs(first);
+	const isSlower = newMembershipMs(last) >= newMembershipMs(first);
 	if (isSlower) {
 		setTimers(sequence);
 	}
@@ -103,7 +103,10 @@ export function editsBetween(
 	return sequence.edits;
 }
 
-/** knet finds a smaller MTU only at its next discovery, and the ring stalls until then, unless `knet_mtu` was lowered first. */
+/**
+ * Returns the smallest MTU to which the change lowers an interface of a link, or `Infinity`. knet finds a smaller MTU only at its next
+ * discovery, and the ring stalls until then, unless `knet_mtu` was lowered first.
+ */
 function loweredLinkMtuBytes({old, next}: ChangeScope): number {
 	const {ports} = lookupOf(next.network);
 	const sizes = old.cluster.rings
@@ -122,7 +125,8 @@ export const hasNewLinks = ({old, next, kept}: ChangeScope): boolean =>
 		ring => !old.cluster.rings.some(candidate => isSameLink(candidate, ring, kept)),
 	);
 
-function reformationMs({totem}: ConfigFile): number {
+/** The token and consensus timeouts together. It only compares two files' timers, so both are computed for three nodes. */
+function newMembershipMs({totem}: ConfigFile): number {
 	const {effectiveTokenMs, consensusMs} = totemSettings(totem, 3);
 	return effectiveTokenMs + consensusMs;
 }

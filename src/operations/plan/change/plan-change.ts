@@ -58,7 +58,9 @@ export type ChangeRequest = {
 type Change = Pick<ChangeRequest, 'lacksDisarmCommand' | 'checksBeforeEmptying'> & {
 	readonly scope: ChangeScope;
 	readonly differences: readonly DesignDifference[];
+	/** The old design with all new hardware in place, on which the change is simulated. */
 	readonly stage: Network;
+	/** `first` and `last` are corosync.conf before and after the change. */
 	readonly first: ConfigFile;
 	readonly last: ConfigFile;
 	readonly down: readonly Failure[];
@@ -165,7 +167,7 @@ function withSteps(blank: Plan, change: Change, edits: readonly CorosyncEdit[]):
 		const isRescue =
 			dead.length === 0 && edits.length > 0 && edits.every(({kind}) => kind === 'add-link');
 		return isRescue
-			? answered(blank, change, {
+			? withAnswer(blank, change, {
 					before: [],
 					isRescue,
 					steps: [...prepare, ...rescueSteps(stage, {before: first, after: last})],
@@ -194,7 +196,7 @@ function withSteps(blank: Plan, change: Change, edits: readonly CorosyncEdit[]):
 	);
 	const work = workSteps(change, edits, {exposure, mtu: mtu.steps});
 	const steps = work.length === 0 ? [] : [healthStep(start, {isNetwork: true}), ...work];
-	const plan = answered(blank, change, {before: mtu.before, steps});
+	const plan = withAnswer(blank, change, {before: mtu.before, steps});
 	return {...plan, sections: [...afterwards(change, exposure), ...plan.sections]};
 }
 
@@ -206,7 +208,7 @@ function workSteps(
 ): readonly PlanStep[] {
 	const {scope, differences, stage, first, last, dead, lacksDisarmCommand} = change;
 	// knet_mtu falls before the interfaces' MTU does, and rises after it.
-	const early =
+	const editsBeforeMtu =
 		edits.findLastIndex(
 			edit =>
 				edit.kind === 'knet-mtu' &&
@@ -230,9 +232,9 @@ function workSteps(
 	return withHaDisarmedWhereDelicate({old: scope.old.network, stage, lacksDisarmCommand}, [
 		{steps: [...recovery(scope.kept), ...deadJobs], isDelicate: false, nodes: running(first)},
 		{steps: prepareSteps(scope, differences), isDelicate: renumbers, nodes: running(first)},
-		...phasesOf(edits.slice(0, early)),
+		...phasesOf(edits.slice(0, editsBeforeMtu)),
 		{steps: mtu, isDelicate: true, nodes: running(first)},
-		...phasesOf(edits.slice(early)),
+		...phasesOf(edits.slice(editsBeforeMtu)),
 		{
 			steps: [
 				...transferNetworkSteps(scope),
@@ -253,15 +255,16 @@ function workSteps(
 function phasesOfEdit(
 	change: Change,
 	edit: CorosyncEdit,
-	atFirst: Exposure,
+	initialExposure: Exposure,
 ): readonly ChangePhase[] {
 	const {scope, stage, dead, down, last} = change;
 	const isAlive = 'node' in edit && !dead.includes(edit.node);
 	// A node is listed before it votes, and stops voting before it is removed.
 	const file = edit.kind === 'remove-node' && isAlive ? edit.before : edit.after;
 	const exposure = forecastExposure(stage, {file, absent: isAlive ? [edit.node] : [], down});
+	// `last` has version 1. The risks of the final state are listed under "Afterwards", and not as this step's cost.
 	const isFinal = !isAlive && isSameJson({...file, version: 1}, last);
-	const fatal = isFinal ? null : describeNewlyFatal(stage, exposure, atFirst);
+	const fatal = isFinal ? null : describeNewlyFatal(stage, exposure, initialExposure);
 	const until =
 		edit.kind === 'add-node'
 			? `Until ${edit.node} has joined`
@@ -296,11 +299,14 @@ function quorumCost({hasQuorum}: Exposure, fatal: string | null, until: string):
 		: {consequence: 'unnoticed', text: `${until}, quorum is lost if ${fatal} fails.`};
 }
 
-function afterwards({scope, stage, last, down}: Change, atFirst: Exposure): readonly Section[] {
+function afterwards(
+	{scope, stage, last, down}: Change,
+	initialExposure: Exposure,
+): readonly Section[] {
 	const fatal = describeNewlyFatal(
 		stage,
 		forecastExposure(stage, {file: last, absent: [], down}),
-		atFirst,
+		initialExposure,
 	);
 	const nodeids = nodeidsOf(scope);
 	const renumbered = scope.next.cluster.members.filter(
@@ -322,7 +328,7 @@ function afterwards({scope, stage, last, down}: Change, atFirst: Exposure): read
 /** The steps of a change. A rescue is a change that begins without quorum. */
 type Work = Pick<ScenarioFrame, 'before'> & Pick<Plan, 'steps'> & {readonly isRescue?: boolean};
 
-function answered(blank: Plan, change: Change, work: Work): Plan {
+function withAnswer(blank: Plan, change: Change, work: Work): Plan {
 	const {scope} = change;
 	const {steps} = work;
 	const count = blank.sections.flatMap(({lines}) => lines).length;

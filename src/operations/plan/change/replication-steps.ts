@@ -18,7 +18,7 @@ const JOB_NUMBER = 90;
 
 type Job = {readonly guest: Guest; readonly target: DeviceId; readonly number: number};
 
-/** Proxmox VE refuses to migrate a replicated VM live to a node that no job of it leads to. */
+/** Creates the missing jobs to the targets of these moves. Proxmox VE refuses to migrate a replicated VM live to a node that no job of it leads to. */
 export function jobCreationSteps(
 	network: Network,
 	moves: readonly (readonly [Guest, DeviceId])[],

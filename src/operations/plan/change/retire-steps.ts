@@ -64,13 +64,13 @@ export function retireSteps(
 			{expect: {quorate: nodeSelector(stage, after.nodes)}},
 		],
 	};
-	const lastLook = mayGoDown(scope.old.network, [node]) ?? [];
+	const finalCheck = mayGoDown(scope.old.network, [node]) ?? [];
 	return {
 		emptying: [
 			...emptySteps(scope, stage, node),
 			...jobDeletionSteps(scope.old.network, node, {on: after.nodes, isDead: false}),
 			sections.length > 0 ? storage : [],
-			lastLook,
+			finalCheck,
 		].flat(),
 		powerOff,
 	};
@@ -124,7 +124,7 @@ function shortages(network: Network, {name, server, storage}: Guest): readonly s
 const hasRule = ({highlyAvailable, nodeRule}: Guest): boolean =>
 	highlyAvailable && nodeRule !== 'none';
 
-/** The HA manager refuses a target outside a strict rule, and returns a guest to the node with the highest priority. */
+/** Takes a node out of the HA rules. The HA manager refuses a target outside a strict rule, and returns a guest to the node with the highest priority. */
 function ruleSteps(network: Network, node: DeviceId): readonly PlanStep[] {
 	const ruled = network.workload.services.filter(
 		guest => hasRule(guest) && guest.group.includes(node),

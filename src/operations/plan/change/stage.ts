@@ -152,12 +152,12 @@ export function storageOn(
 function nodeidSettings(scope: ChangeScope): readonly Setting[] {
 	const {next, removed} = scope;
 	const nodeids = nodeidsOf(scope);
-	const isAsNew =
+	const matchesNewDesign =
 		removed.length === 0 &&
 		next.cluster.members.every(({device, nodeid}) => nodeids.get(device) === nodeid);
 	return [...nodeids].map(([node, nodeid]): Setting => {
 		const path = ['servers', node, 'nodeid'];
-		return [path, isAsNew ? valueAt(next.spec, path) : nodeid];
+		return [path, matchesNewDesign ? valueAt(next.spec, path) : nodeid];
 	});
 }
 
@@ -166,6 +166,7 @@ function corosyncOf(scope: ChangeScope): Mapping | undefined {
 	const [before, after] = [old.spec.stack.corosync, next.spec.stack.corosync];
 	const device = qdeviceOnStage(scope);
 	const firstLinks = [...old.cluster.rings.slice(0, 1), ...next.cluster.rings.slice(0, 1)];
+	// If nodes both come and go, neither design's links cover all of them. Each node then gets its port on the first link, the old one if it has both.
 	const over = Object.fromEntries(
 		firstLinks
 			.flatMap(({addresses}) => addresses.map(end => [end.device, end.port] as const))

@@ -27,6 +27,7 @@ export const quorumKeys = ({settings: {quorum}}: ConfigFile): Keys => ({
 	expected_votes: quorum.expectedVotes,
 });
 
+/** The keys of a link's section. Without a link, it returns the defaults. */
 export const linkKeys = (ring: Ring | undefined): Keys => ({
 	knet_link_priority: ring?.knetLinkPriority ?? 1,
 	knet_ping_interval: ring?.heartbeat.intervalMs ?? null,

@@ -123,6 +123,7 @@ export type CephHealth = {
 	readonly monitorsOut: readonly DeviceId[];
 	/** The nodes with a Ceph manager. The list is empty if they are unknown, or not all of them are in the design. */
 	readonly managers: readonly DeviceId[];
+	/** What Ceph reports that stops its writes, or that rules out a stop. */
 	readonly blocks: readonly string[];
 	readonly hasError: boolean;
 };

@@ -22,6 +22,7 @@ export function readGuests(
 			.filter(({vmid}) => vmid === undefined)
 			.map(({name}) => [name.replaceAll('_', '-'), name]),
 	);
+	// The id of an HA service is `vm:` or `ct:`, and then the VMID.
 	const managed = new Map(facts.haServices.map(({value}) => [value.id.slice(3), value]));
 	const stopped = new Set(facts.stoppedGuests);
 	const reporters = new Map(

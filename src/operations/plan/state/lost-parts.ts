@@ -23,7 +23,7 @@ export function lostParts(design: Network, live: ReportedState): Live['down'] {
 		...servers,
 		...missingDeviceVotes(design, live),
 		...monitors,
-		...deadLines(design, live, cables),
+		...deadCablesAndSwitches(design, live, cables),
 	].flatMap(({id, sign}) => {
 		const part = findFailure(design, id);
 		return part === undefined ? [] : {part, sign};
@@ -64,7 +64,7 @@ function missingDeviceVotes({cluster}: Network, {votes}: ReportedState): readonl
 }
 
 /** Returns the dead cables and switches. A switch counts as down if several of its cables were seen and all are dead. */
-function deadLines(
+function deadCablesAndSwitches(
 	design: Network,
 	live: ReportedState,
 	cables: readonly Cable[],

@@ -33,7 +33,7 @@ export function serverAt({devices}: Network, host: string): DeviceId | undefined
 
 type Corosync = Pick<Live, 'votes' | 'links' | 'strangers'>;
 
-/** Node ids are the cluster's own, which need not be the design's. */
+/** Reads the votes and links. Nodes are matched by name or address where possible, because the cluster's node ids need not be the design's. */
 export function readCorosync(design: Network, facts: MachineFacts): Corosync {
 	const notes = createNotes();
 	const configured = configuredNodes(

@@ -50,7 +50,7 @@ export function migratabilityOf(placed: PlacedGuest, cluster: ClusterFacts): Mig
 	const ties = [
 		...guest.migration.ties,
 		...guest.migration.volumes.flatMap(volume => tiesOfVolume(volume, context)),
-		...idleJobTies(context),
+		...inactiveJobTies(context),
 	];
 	const others = memberIds(cluster.design).filter(node => node !== home);
 	// Where no node has a fitting processor, nothing can be fixed, and the plan shuts the guest down.
@@ -82,7 +82,7 @@ function replicasOf(
 	return ends.filter(node => node !== home);
 }
 
-function idleJobTies({guest, facts}: Context): readonly GuestTie[] {
+function inactiveJobTies({guest, facts}: Context): readonly GuestTie[] {
 	const why = 'one of its replication jobs is disabled or marked for removal';
 	return facts.replication.some(({value}) => value.guest === guest.id && !value.isActive)
 		? [{effect: 'unsure', why}]

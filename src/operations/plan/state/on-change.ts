@@ -35,6 +35,7 @@ function answeredByState(
 	if (live === null) {
 		return plan;
 	}
+	// A stop of no parts finds the objections and doubts that apply to any work.
 	const general = verdictOn(assessStop(start, []));
 	const broken = live.links.find(({isConnected}) => !isConnected);
 	const doubt =

@@ -124,7 +124,7 @@ function nicsOf(
 ): readonly (readonly [string, boolean])[] {
 	const ports = design.devices.find(({id}) => id === device)?.ports ?? [];
 	const members = facts.bonds.flatMap(({value}) => value.members);
-	const idle = facts.lacp.flatMap(({value}) => value.idle);
+	const unusedByBond = facts.lacp.flatMap(({value}) => value.idle);
 	return ports.flatMap(({name}): readonly (readonly [string, boolean])[] => {
 		const running = facts.running.find(
 			iface => iface.name === name || iface.otherNames.includes(name),
@@ -135,7 +135,7 @@ function nicsOf(
 		if (
 			running?.isDown === true ||
 			member?.isUp === false ||
-			[...idle, ...facts.unplugged].includes(runningName)
+			[...unusedByBond, ...facts.unplugged].includes(runningName)
 		) {
 			return [[key, false] as const];
 		}

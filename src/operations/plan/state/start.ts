@@ -60,10 +60,10 @@ export function startOf(given: Given): PlanStart {
 		off,
 	});
 	// Maintenance mode has moved the HA guests, unless the cluster says where they are.
-	const left = [...moves].filter(
+	const movedByHa = [...moves].filter(
 		([{name, highlyAvailable}]) => highlyAvailable && live?.guests.has(name) !== true,
 	);
-	const network = withGuestsAt(recovered, new Map(left));
+	const network = withGuestsAt(recovered, new Map(movedByHa));
 	return {...given, network, surviving, losses, off, isHaDisarmed};
 }
 
@@ -118,6 +118,7 @@ function failovers(network: Network, {failure, surviving}: Forecast): Map<Guest,
 /** Adjusts the design to the reported state, such as the guests' real nodes and Ceph's weakest pool. */
 function asRead(design: Network, live: Live): Network {
 	const {workload} = design;
+	// A guest that was read as stopped has the node `null`. It is left out, unless it is also a server of the design.
 	const guests = workload.services
 		.filter(({name, machine}) => live.guests.get(name) !== null || machine !== null)
 		.map(guest => guestAsRead(guest, live));
@@ -151,10 +152,10 @@ function clusterAsRead(designed: Cluster, {votes}: Live): Cluster {
 		...member,
 		votes: votes.members.get(member.device) ?? member.votes,
 	}));
-	const isMore = votes.expected > allVotes({members, qdevice: designed.qdevice});
+	const expectsMoreVotes = votes.expected > allVotes({members, qdevice: designed.qdevice});
 	const quorum = {
 		...designed.quorum,
-		...(isMore && {expectedVotes: votes.expected}),
+		...(expectsMoreVotes && {expectedVotes: votes.expected}),
 		...(votes.needed > 1 && {twoNode: false}),
 	};
 	return {...designed, members, quorum};

@@ -43,7 +43,7 @@ function doubtsAboutTargets({moves}: StopAssessment, live: Live): readonly strin
 	});
 }
 
-/** The sizes are those that the guests see. A thin volume may need less, so this is no certain refusal. */
+/** Reports targets with too little space for the copied disks. That is only a doubt, because a thin volume may need less than its size. */
 function doubtsAboutSpace({moves}: StopAssessment, live: Live): readonly string[] {
 	const copies = [...moves].flatMap(([{name}, node]) =>
 		(live.migratability.get(name)?.targetAt(node).copies ?? []).map(copy => ({...copy, node})),

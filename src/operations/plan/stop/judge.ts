@@ -128,8 +128,8 @@ function remedyFor(assessment: StopAssessment): Omit<Objection, 'reason'> {
 	}
 	const nodes = nodesInTheWay(assessment).map(node => serverPart(design, node));
 	// With every user of a store shut down, its loss would go unnoticed.
-	const isLocal = !certainLossesOf(assessment).some(isStorageLoss);
-	if (isLocal && nodes.length > 0 && isAllowed(start, [...nodes, ...parts])) {
+	const keepsAllStorage = !certainLossesOf(assessment).some(isStorageLoss);
+	if (keepsAllStorage && nodes.length > 0 && isAllowed(start, [...nodes, ...parts])) {
 		const flags = shellLine(nodes.flatMap(node => ['--stop', nameInId(node)]));
 		return {
 			first: `evacuate and shut down ${formatPartNames(nodes)} first`,

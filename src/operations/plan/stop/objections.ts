@@ -99,17 +99,17 @@ function cephCopies(assessment: StopAssessment, {ceph, osds}: Live): Objection |
 		return null;
 	}
 	const isClean = ceph?.unclean.length === 0;
-	const downOn = (host: DeviceId): readonly string[] =>
+	const downOsdsOn = (host: DeviceId): readonly string[] =>
 		(osds?.get(host) ?? []).filter(({isUp, isIn}) => !isUp && (isIn || !isClean)).map(({id}) => id);
 	const isThere = (host: DeviceId): boolean =>
 		assessment.surviving.powered.has(host) && !leaving.includes(host);
 	const shortage = findCopyShortage(
 		layout,
 		isThere,
-		host => isThere(host) && downOn(host).length === 0,
+		host => isThere(host) && downOsdsOn(host).length === 0,
 	);
 	const hosts = [...(osds?.keys() ?? [])];
-	const others = hosts.filter(isThere).flatMap(downOn);
+	const others = hosts.filter(isThere).flatMap(downOsdsOn);
 	if (shortage !== null && others.length > 0) {
 		return {
 			reason:
@@ -129,7 +129,7 @@ function cephCopies(assessment: StopAssessment, {ceph, osds}: Live): Objection |
 			],
 		};
 	}
-	return isRecovering(unclean, hosts.flatMap(downOn))
+	return isRecovering(unclean, hosts.flatMap(downOsdsOn))
 		? {
 				reason: `Ceph is still recovering (${unclean.slice(0, 2).join(', ')}), and may need the copies on ${nodesText(start.design, leaving)}`,
 				first: 'wait until all placement groups are `active+clean`',
@@ -155,17 +155,17 @@ function haNotReady({start, moves, halted}: StopAssessment, {ha}: Live): Objecti
 		};
 	}
 	const homes = [...moves.keys()].filter(guest => guest.highlyAvailable).map(({server}) => server);
-	const full = halted.filter(node => homes.includes(node));
-	if (full.length > 0 && ha.state === 'disarmed') {
+	const withHaGuests = halted.filter(node => homes.includes(node));
+	if (withHaGuests.length > 0 && ha.state === 'disarmed') {
 		return {
-			reason: `HA is disarmed, so it would not move the guests of ${nodesText(start.design, full)}`,
+			reason: `HA is disarmed, so it would not move the guests of ${nodesText(start.design, withHaGuests)}`,
 			first: 'run `ha-manager crm-command arm-ha` first',
 		};
 	}
 	const waiting = halted.filter(
 		node =>
 			(ha.maintenance.has(node) && ha.occupied.has(node)) ||
-			(ha.silent.has(node) && full.includes(node)),
+			(ha.silent.has(node) && withHaGuests.includes(node)),
 	);
 	return waiting.length === 0
 		? null

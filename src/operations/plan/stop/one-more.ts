@@ -16,18 +16,19 @@ import {forecastAll, underHa} from '../state/start.ts';
 import {failureKind, nameInId} from '../../../model/network/failure-ids.ts';
 import {type StopAssessment, needsDisarming} from './assess.ts';
 
+/** One more failure, and the losses that it adds to those of the stop. */
 export type Further = {readonly failure: Failure; readonly losses: readonly Loss[]};
 
 /** Every failure of the impact table that is not part of the stop, with the losses that it adds. */
 export function furtherFailures(assessment: StopAssessment): readonly Further[] {
 	const {start, parts, network, allLosses} = assessment;
-	const gone = [...start.down, ...parts];
+	const downParts = [...start.down, ...parts];
 	const failures = tableFailuresOf(start.design).filter(
-		({id}) => !gone.some(goneFailure => goneFailure.id === id),
+		({id}) => !downParts.some(downPart => downPart.id === id),
 	);
 	const forecasts = forecastAll(
 		underHa(network, start.isHaDisarmed || needsDisarming(assessment)),
-		failures.map(failure => combineParts(start.design, [...gone, failure])),
+		failures.map(failure => combineParts(start.design, [...downParts, failure])),
 	);
 	return failures.map((failure, index) => ({
 		failure,
@@ -37,12 +38,12 @@ export function furtherFailures(assessment: StopAssessment): readonly Further[] 
 
 const LINES_MAX = 5;
 
-/** Failures of one kind and cause share a line, the worst first. */
+/** Describes the harmful failures, the worst first, and counts the rest. Those of one kind whose losses have the same root cause share a line. */
 export function oneMoreLines(
 	{network}: StopAssessment,
-	all: readonly Further[],
+	outcomes: readonly Further[],
 ): readonly string[] {
-	const harmful = all
+	const harmful = outcomes
 		.filter(({losses}) => losses.length > 0)
 		.map(further => ({...further, weight: weightOf(further.losses)}))
 		.sort((a, b) => b.weight - a.weight);
@@ -54,35 +55,39 @@ export function oneMoreLines(
 	];
 	const lines = groups.slice(0, LINES_MAX).map(([worst, ...others]) => {
 		const named = [worst.failure, ...others.map(({failure}) => failure)] as const;
-		const who = failuresText(
+		const failuresPhrase = failuresText(
 			named,
-			all.map(({failure}) => failure),
+			outcomes.map(({failure}) => failure),
 		);
 		const text = describeWorstLosses(network, worst.losses) ?? '';
 		const haveSameLosses = others.every(
 			({losses}) => describeWorstLosses(network, losses) === text,
 		);
+		// A daemon's name is like `pve1/corosync`, and the example keeps only the node.
 		const example = haveSameLosses
 			? ''
 			: ` (the worst is ${nameInId(worst.failure).replace(/\/.*/, '')})`;
-		return `If ${who} fails${example}: ${text}.`;
+		return `If ${failuresPhrase} fails${example}: ${text}.`;
 	});
-	const leftOut = groups.slice(LINES_MAX).flat().length;
-	const harmless = all.length - harmful.length;
+	const leftOutCount = groups.slice(LINES_MAX).flat().length;
+	const harmlessCount = outcomes.length - harmful.length;
 	return [
 		...lines,
-		...(leftOut > 0 ? [`${leftOut} more failures cost less than these.`] : []),
-		...(harmless > 0
+		...(leftOutCount > 0 ? [`${leftOutCount} more failures cost less than these.`] : []),
+		...(harmlessCount > 0
 			? [
 					capital(
-						`${harmful.length > 0 ? 'the other' : 'all'} ${harmless} single failures stop nothing.`,
+						`${harmful.length > 0 ? 'the other' : 'all'} ${harmlessCount} single failures stop nothing.`,
 					),
 				]
 			: []),
 	];
 }
 
-/** Ranks losses: damaged data first, then lost quorum or storage, then by their severity and number. */
+/**
+ * Returns a number to sort by. Damaged data comes first, and then lost quorum, storage or reachability; the factors only keep these classes
+ * apart. Within a class the severities are squared, so that one severe loss outweighs a few mild ones.
+ */
 function weightOf(losses: readonly Loss[]): number {
 	const factor = losses.some(damagesData) ? 1e12 : losses.some(stopsMoreThanGuests) ? 1e6 : 1;
 	return factor * losses.reduce((sum, loss) => sum + severityOf(loss) ** 2, 0);

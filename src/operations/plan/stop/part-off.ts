@@ -9,7 +9,6 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {faultSteps} from '../expected.ts';
 import {allowedTimeMs} from '../../../model/network/times.ts';
 
-/** The assumed time to switch a part off or on by hand. */
 /** The timetable allows this long for pressing a button, or for plugging a cable in and seeing its link. */
 const BY_HAND_MS = 60_000;
 

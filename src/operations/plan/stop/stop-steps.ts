@@ -1,4 +1,4 @@
-/** The steps of one stop, each undone in the opposite order. */
+/** The steps of one stop. Most come as a `Bracket`, a step and the one that undoes it, and `nested` undoes them in the opposite order. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {isHarm, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
@@ -49,9 +49,11 @@ export function stopSteps(
 	const {design} = start;
 	const others = parts.filter(part => !isServer(part));
 	const [first] = parts;
-	const gates = {
+	const stopSettings = {
 		during:
-			others.length > 0 ? withLinks(duringGate(assessment), assessment) : duringGate(assessment),
+			others.length > 0
+				? withLinks(checkpointDuringStop(assessment), assessment)
+				: checkpointDuringStop(assessment),
 		after: {check: healthCheck(start, {isNetwork: others.length > 0}), expect: backAsBefore(start)},
 		cost: stopCost(assessment),
 		isReboot,
@@ -61,14 +63,17 @@ export function stopSteps(
 	const disarms = isDisarmed !== true && needsDisarming(assessment);
 	const disarmId = faultId(design, 'disarm', first === undefined ? '' : nameInId(first));
 	// While only the servers are off, less is lost than during the whole stop.
-	const interim: Checkpoint = {check: gates.during.check, expect: {wait: 'settled'}};
+	const interim: Checkpoint = {check: stopSettings.during.check, expect: {wait: 'settled'}};
 	const byHand = [...placesByHand(assessment)].map(([guest, node]): PlannedMigration => ({
 		guest,
 		targets: [node],
 	}));
 	return nested([
 		checkOfMigrations(start, [...byHand, ...listPlannedMigrations(assessment)], 'stop'),
-		...halted.flatMap(node => [...unsticking(assessment, node), ...emptying(assessment, node)]),
+		...halted.flatMap(node => [
+			...stuckGuestSteps(assessment, node),
+			...evacuationSteps(assessment, node),
+		]),
 		...(isReboot ? halted.map(server => updateStep(design, server)) : []),
 		disarms ? disarming(start, disarmId) : null,
 		noout(start.network, [...halted, ...cutOffHosts(assessment)]),
@@ -76,7 +81,7 @@ export function stopSteps(
 		halted.length === 0
 			? null
 			: serversOff(design, {
-					...gates,
+					...stopSettings,
 					...(others.length > 0 && {during: interim, cost: null}),
 					servers: halted,
 					isInUse: true,
@@ -84,7 +89,7 @@ export function stopSteps(
 				}),
 		...others.map((part, index) =>
 			partOff(design, {
-				...gates,
+				...stopSettings,
 				...(index < others.length - 1 && {during: interim, cost: null}),
 				...((index > 0 || halted.length > 0) && {after: interim}),
 				part,
@@ -94,17 +99,17 @@ export function stopSteps(
 }
 
 /** Adds a check of corosync's links, because quorum alone does not show whether a spare link remains. */
-function withLinks(gate: Checkpoint, {start, surviving}: StopAssessment): Checkpoint {
+function withLinks(checkpoint: Checkpoint, {start, surviving}: StopAssessment): Checkpoint {
 	const quorate = [...(surviving.quorate ?? [])];
 	if (start.design.cluster?.transport !== 'knet' || quorate.length < 2) {
-		return gate;
+		return checkpoint;
 	}
-	const text = `${gate.check.text} Each quorate node is still connected on at least one link.`;
+	const text = `${checkpoint.check.text} Each quorate node is still connected on at least one link.`;
 	const commands = mergeCommandBlocks([
-		...gate.check.commands,
+		...checkpoint.check.commands,
 		...runOn(quorate.slice(0, 1), 'corosync-cfgtool -n'),
 	]);
-	return {...gate, check: {text, commands}};
+	return {...checkpoint, check: {text, commands}};
 }
 
 /** Returns the servers that keep running but lose access to Ceph. */
@@ -117,7 +122,7 @@ export const cutOffHosts = ({start, surviving}: StopAssessment): readonly Device
 const MIGRATION_MS_MIN = 30_000;
 
 /** The steps for stuck guests, shown when the answer is no. The scenario leaves them out, so that `prove` shows the reason. */
-function unsticking(assessment: StopAssessment, node: DeviceId): readonly Bracket[] {
+function stuckGuestSteps(assessment: StopAssessment, node: DeviceId): readonly Bracket[] {
 	const {network} = assessment.start;
 	const places = placesByHand(assessment);
 	const moves = [...places].filter(([{server}]) => server === node);
@@ -133,7 +138,7 @@ function unsticking(assessment: StopAssessment, node: DeviceId): readonly Bracke
 	].map(({open, close}) => ({open: {...open, scenario: []}, close: {...close, scenario: []}}));
 }
 
-function emptying(assessment: StopAssessment, node: DeviceId): readonly (Bracket | null)[] {
+function evacuationSteps(assessment: StopAssessment, node: DeviceId): readonly (Bracket | null)[] {
 	const {start, moves, pinned} = assessment;
 	const {network, design, maintenance} = start;
 	const leaving = [...moves].filter(([{server}]) => server === node);
@@ -153,7 +158,8 @@ function emptying(assessment: StopAssessment, node: DeviceId): readonly (Bracket
 	};
 	const managedInDesign = new Set(movedGuests(design).map(({name}) => name));
 	// Maintenance mode is used even without HA guests, because it keeps the manager from sending any there.
-	const takesMode = isHaManaged(design, node) && !maintenance.has(node) && !start.isHaDisarmed;
+	const entersMaintenance =
+		isHaManaged(design, node) && !maintenance.has(node) && !start.isHaDisarmed;
 	const haGuestsMoved = (): Bracket | null => {
 		const mode = maintenanceMode(design, {node, ...figures(byManager)});
 		if (hasMaintenanceMode(design)) {
@@ -179,7 +185,7 @@ function emptying(assessment: StopAssessment, node: DeviceId): readonly (Bracket
 		byHand.length === 0
 			? null
 			: guestsMigrated(network, {from: node, moves: byHand, managedInDesign, ...figures(byHand)}),
-		takesMode ? haGuestsMoved() : null,
+		entersMaintenance ? haGuestsMoved() : null,
 	];
 }
 
@@ -204,13 +210,13 @@ function whyStaying(assessment: StopAssessment, guests: readonly Guest[]): strin
 }
 
 /** Returns the check and the expectation during the stop. They describe a safe stop, so that an unsafe one fails in `prove`. */
-function duringGate(assessment: StopAssessment): Checkpoint {
+function checkpointDuringStop(assessment: StopAssessment): Checkpoint {
 	const {start, surviving, outvoted, losses} = assessment;
 	const {design} = start;
 	const running = runningMembers(start).filter(node => surviving.powered.has(node));
-	const busy = outvotedWithGuests(assessment);
+	const outvotedHosts = outvotedWithGuests(assessment);
 	const quorate = running.filter(
-		node => losses.some(isQuorumLoss) || !outvoted.includes(node) || busy.includes(node),
+		node => losses.some(isQuorumLoss) || !outvoted.includes(node) || outvotedHosts.includes(node),
 	);
 	const hasStorage =
 		losses.some(isStorageLoss) ||

@@ -98,13 +98,13 @@ function doubtfulLink(assessment: StopAssessment, {links}: Live): string | null 
 	const pairs = members.flatMap((member, index) =>
 		members.slice(index + 1).map(other => [member, other] as const),
 	);
-	const isSure = (ends: readonly [DeviceId, DeviceId]) => (number: number) =>
+	const isLikelyUp = (ends: readonly [DeviceId, DeviceId]) => (number: number) =>
 		links.some(link => link.linkNumber === number && link.isConnected && isBetween(link, ends)) ||
 		!broken.some(link => link.linkNumber === number && link.ends.some(end => ends.includes(end)));
 	const pair =
 		broken.length === 0
 			? undefined
-			: pairs.find(ends => !keepsLink(assessment, ends, isSure(ends)));
+			: pairs.find(ends => !keepsLink(assessment, ends, isLikelyUp(ends)));
 	return pair === undefined
 		? null
 		: `a corosync link is down elsewhere, and those between ${formatNameList(pair)} were not read; add \`--ssh\` for one of them`;
@@ -176,7 +176,9 @@ type Doubt = {
 	readonly design: Network;
 	readonly live: Live;
 	readonly failure: Failure;
+	/** The harm that comes only if the part is down during the stop, and that neither causes alone. */
 	readonly hidden: readonly Loss[];
+	/** Whether a node loses quorum only if both come together. */
 	readonly losesVoter: boolean;
 	/** Whether a node that has quorum now would have none without the part, which shows that it works. */
 	readonly isNeededNow: boolean;

@@ -109,8 +109,8 @@ export function costLines(
 ): readonly string[] {
 	const {start, network, moves, stuck, losses} = assessment;
 	const moved = restartedGuestsOf(assessment);
-	const live = [...moves.keys()].filter(guest => !moved.includes(guest));
-	const targets = [...new Set(live.flatMap(guest => moves.get(guest) ?? []))];
+	const migrated = [...moves.keys()].filter(guest => !moved.includes(guest));
+	const targets = [...new Set(migrated.flatMap(guest => moves.get(guest) ?? []))];
 	const delay = migrationDelay(assessment);
 	const texts = [
 		unforeseen,
@@ -120,8 +120,8 @@ export function costLines(
 		...shutdownTexts([assessment]),
 		...tieTexts(start, assessment.pinned),
 		moved.length > 0 && restartText(start.network, moved),
-		live.length > 0 &&
-			`${guestWords(start.network, live)} ${oneOrMany(live, 'is', 'are')} to migrate to ${nodesText(network, targets)}, or else to be shut down`,
+		migrated.length > 0 &&
+			`${guestWords(start.network, migrated)} ${oneOrMany(migrated, 'is', 'are')} to migrate to ${nodesText(network, targets)}, or else to be shut down`,
 		delay !== null &&
 			`${capital(delay)}. Set \`bwlimit: migration=…\` in datacenter.cfg below that cable’s rate`,
 		...redundancyTexts(assessment),
