@@ -84,7 +84,10 @@ export function forgetUnwitnessed(stopped: TrackedNode, atMs: number, {nodes}: S
 	}
 }
 
-/** Counts a node that fences another as quorate, even if a peer has reported it lost. Only Pacemaker's lines have a `what`, and it fences only with quorum. */
+/**
+ * Counts a node that fences another as quorate, even if a peer has reported it lost.
+ * Only Pacemaker's lines have a `what`, and it fences only with quorum.
+ */
 export const followFencing: Follow = (node, observation, sweep) => {
 	const {atMs, what, names = []} = observation;
 	if (what !== undefined && !names.includes(node.name) && latestNodeState(node).status === 'out') {

@@ -152,7 +152,10 @@ function spreadFit(suspicion: Suspicion, {onset: {suspects, reach}, all}: Case):
 	return hasFallen ? [FACTORS.otherNodeFell, 'another node went down at that time'] : FITS;
 }
 
-/** Discounts a complaint about the MTU if small packets were lost too. A small MTU takes no link down, and kronosnet's probes also fail when the link does. */
+/**
+ * Discounts a complaint about the MTU if small packets were lost too.
+ * A small MTU takes no link down, and kronosnet's probes also fail when the link does.
+ */
 function mtuFit({cause, detail, fromMs}: Suspicion, {onset: {symptoms, breakMs}}: Case): Fit {
 	const down = symptoms.find(({kind, atMs}) => kind === 'link-down' && atMs <= breakMs + SLACK_MS);
 	if (cause !== 'mtu-differs' || symptoms.length === 0) {
