@@ -57,7 +57,7 @@ const logs = z.custom(
 	'expected a list of {name, text}',
 );
 
-const scenario = made('what `findShippedScenario` or `parseScenario` returns', ['name', 'steps']);
+const scenario = made('what `findScenario` or `loadScenario` returns', ['name', 'steps']);
 const scenarioSource = z.string().or(scenario);
 
 /** A flag accepts any value, because JavaScript callers pass anything truthy or falsy. */

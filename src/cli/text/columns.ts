@@ -1,4 +1,4 @@
-import {maxOf} from '../../core/lists.js';
+import {maxOf} from '../../core/lists.ts';
 
 /** Rows as text in columns that are as wide as their widest cell. */
 export function columns(rows: readonly (readonly string[])[]): string {

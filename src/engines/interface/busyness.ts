@@ -2,7 +2,7 @@
  * Detects whether the host was too busy for a live lab's figures to be reliable. A process that waits for a processor
  * looks like a slow network, or like a node that does not answer.
  */
-import {maxOf} from '../../core/lists.js';
+import {maxOf} from '../../core/lists.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {HistoryEvent} from './history.types.ts';

@@ -1,7 +1,7 @@
 /** Reads one step of a scenario file. Its action key, such as `fault`, selects the schema that validates it. */
 import * as z from 'zod';
 
-import {pushAll} from '../../core/lists.js';
+import {pushAll} from '../../core/lists.ts';
 import type {Problem} from '../../core/errors.ts';
 import {suggest} from '../../core/nearest.ts';
 import type {PlaceOf} from '../../core/places.ts';
