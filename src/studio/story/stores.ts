@@ -66,6 +66,9 @@ function sentenceOf(
 }
 
 function titleOf(kind: string, name: string): string {
+	if (kind === 'sanlock') {
+		return 'The lockspace of sanlock';
+	}
 	const named = NAMED_KINDS.find(namedKind => namedKind === kind);
 	return named === undefined ? 'Ceph' : `The ${WRITTEN_KINDS[named].noun} “${name}”`;
 }
