@@ -78,6 +78,10 @@ test('a group may name one server that does not reach the disk, and no two of th
 	const blind = outcome('services-can-move', networkOf(shared('[n1, n2, n3, n4]')));
 	t.is(blind.status, 'fail');
 	t.true(blind.gate);
+	const withLimit = (group: string, limit: number) =>
+		outcome('services-can-move', networkOf(shared(`${group}, maxRelocate: ${limit}`))).status;
+	t.is(withLimit('[n1, n2, n3]', 0), 'fail', 'HA gives up on the first node without the disk');
+	t.is(withLimit('[n1, n2, n3, n4]', 2), 'pass');
 });
 
 test('runs that do not tell where guests are leave what hangs on them unknown', t => {

@@ -120,7 +120,9 @@ const PROBLEM_FINDERS: readonly ProblemFinder[] = [
 	},
 	network => {
 		const lost = movedGuests(network).filter(
-			guest => guest.replication === null && hostsWithoutDisk(network, guest).length > RELOCATIONS,
+			guest =>
+				guest.replication === null &&
+				hostsWithoutDisk(network, guest).length > relocationsOf(guest),
 		);
 		const [first] = lost;
 		return first === undefined
@@ -129,7 +131,8 @@ const PROBLEM_FINDERS: readonly ProblemFinder[] = [
 					neverRestarts: true,
 					reason:
 						`The HA manager may start ${first.name} on ${listed(hostsWithoutDisk(network, first))}, ` +
-						`where ${first.storage} is not available, and stops trying after two attempts.${describeOtherGuests(network, lost)}`,
+						`where ${first.storage} is not available, and stops trying after ${counted(relocationsOf(first) + 1, 'node')}.` +
+						describeOtherGuests(network, lost),
 					remedy:
 						'Give every node in the `group` access to the disk, or remove the ones without it.',
 				};
@@ -166,8 +169,8 @@ const PROBLEM_FINDERS: readonly ProblemFinder[] = [
 /** Whether this is a Pacemaker cluster with `two_node`, in which one node keeps quorum and fences the other. */
 const isPacemakerPair = ({fencing, quorum}: Cluster): boolean => fencing !== null && quorum.twoNode;
 
-/** How many other nodes HA tries before it leaves a guest in error (pve-docs, ha-manager: max_restart and max_relocate are 1). */
-const RELOCATIONS = 1;
+/** How many other nodes HA tries before it leaves a guest in error (pve-docs, ha-manager: max_relocate). */
+const relocationsOf = ({maxRelocate}: Guest): number => maxRelocate ?? RELOCATIONS_MAX;
 
 /** The nodes on which HA may start the guest, but which lack its disk. Every member can reach Ceph. */
 function hostsWithoutDisk(network: Network, {server, group, storage}: Guest): readonly DeviceId[] {
@@ -203,7 +206,7 @@ function judgeGuestCpus(network: Network): CheckOutcome | null {
 	const stuck = oversized.find(
 		({guest, nodes}) =>
 			nodes.includes(guest.server) ||
-			nodes.length > (guest.maxRelocate ?? RELOCATIONS_MAX) ||
+			nodes.length > relocationsOf(guest) ||
 			nodes.length === possibleHosts(guest).length - 1,
 	);
 	const worst = stuck ?? oversized[0];
