@@ -2,7 +2,7 @@
 import {spawn} from 'node:child_process';
 import {requireAble} from '../../app/unsupported-features.ts';
 import {loadNetwork} from '../../app/design/load-network.ts';
-import {EXIT, unavailable} from '../../core/errors.ts';
+import {EXIT} from '../../core/errors.ts';
 import {liveOn} from '../../studio/play/live.ts';
 import type {StartLab} from '../../studio/server/live-room.ts';
 import {startStudio, type Studio} from '../../studio/server/server.ts';
@@ -10,6 +10,7 @@ import {ownBytes} from '../../core/files/own.ts';
 import {interruptible} from '../interruption.ts';
 import {readDesign} from '../runs/read-design.ts';
 import type {Terminal} from '../text/terminal.ts';
+import {providePage} from './provide-page.ts';
 
 export type StudioFlags = {readonly port?: number; readonly open: boolean};
 
@@ -22,11 +23,7 @@ export async function openStudio(
 	terminal: Terminal,
 ): Promise<number> {
 	const readPage = (name: string): Promise<Uint8Array> => ownBytes(`build/site/${name}`);
-	await readPage('index.html').catch(() => {
-		throw unavailable('no-page', 'The studio’s page is not built.', {
-			remedy: 'Run `npm run build:site` in the tool’s own folder.',
-		});
-	});
+	await providePage(terminal);
 	const design = file === undefined ? null : (await readDesign(file)).text;
 	return interruptible(terminal, async guard => {
 		const startOn = (wanted: number): Promise<Studio> =>
