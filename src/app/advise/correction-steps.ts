@@ -41,6 +41,7 @@ function findBestCorrection(
 	before: Variant,
 	findings: readonly Finding[],
 ): RepairStep | undefined {
+	// Corrections are found from the design alone, so the problem that other repairs start from is left empty (`NO_PROBLEM`).
 	const proposals =
 		findings.length === 0 ? [] : proposalsOf(correctMisconfiguration, before.design, NO_PROBLEM);
 	const steps = proposals.flatMap(proposal => {
@@ -55,8 +56,8 @@ function findBestCorrection(
 }
 
 /**
- * While a path is missing, the forecast cannot see what failures on it would cost. So a correction that restores a path counts even if a new blocker
- * then shows.
+ * Whether the finding needs no further repair (`isGoodEnough`), which for a blocker also demands that nothing new blocks. While a path is missing,
+ * the forecast cannot see what failures on it would cost. So a correction that restores a path counts even if a new blocker then shows.
  */
 const isCorrected = (finding: Finding, before: Variant, after: Variant): boolean =>
 	isGoodEnough(finding, before.judgement, after.judgement) ||

@@ -70,6 +70,7 @@ export const impairment = defineFault({
 					.join(', ')}.`,
 			);
 		}
+		// A ramp's next value starts before the last one ends. Other settings replace each other, but extra delays of one ramp would add up without its id.
 		const extraDelay =
 			ms === undefined ? undefined : {ms, ...(step.ramp !== undefined && {ramp: step.ramp})};
 		const effects = [...new Set(targets.flatMap(({cables}) => cables))].map((cable): Effect => ({
@@ -79,10 +80,14 @@ export const impairment = defineFault({
 			settings,
 			...(extraDelay && {extraDelay}),
 		}));
-		const faster =
+		// A `delay` below the cable's own is refused only in a user's scenario of version 2. Shipped ones must run on any design, and version 1 allows it.
+		const speedUpText =
 			step.isOwnTest === true && step.schemaVersion === 2 ? spedUp(network, effects) : null;
-		if (faster !== null) {
-			throw new Mistake(`${faster}.`, 'Write `extraDelay`, which adds to a cable’s own delay.');
+		if (speedUpText !== null) {
+			throw new Mistake(
+				`${speedUpText}.`,
+				'Write `extraDelay`, which adds to a cable’s own delay.',
+			);
 		}
 		return effects;
 	},

@@ -99,7 +99,7 @@ function applyEvent(state: MutableState, event: Happening): void {
 		const nodes = getOrCreate(reached, event.service, () => new Map<DeviceId, boolean>());
 		nodes.set(event.node, event.reached);
 	} else if (event.kind === 'device' && isDown(event.state)) {
-		// A device that is off holds nothing, and its last reports no longer count.
+		// A device that is off holds nothing, and its views of the stores no longer count. `reached` stays, because the users' probes report that.
 		stores.forEach(views => views.delete(event.device));
 		holders.forEach(nodes => nodes.delete(event.device));
 		withoutMonitor.delete(event.device);
@@ -162,7 +162,7 @@ export function usableStores(
 	return new Map([...[...stores].filter(([name]) => name !== CEPH_POOL), ['ceph', new Map(views)]]);
 }
 
-/** Returns events that rebuild this state when they are applied to an empty one. */
+/** Returns events that rebuild a `WorkloadState` from an empty one. Which monitors are down is not retold, only the views that resulted from it. */
 export function retell({stores, holders, reached}: WorkloadState): readonly Happening[] {
 	return [
 		...[...stores].flatMap(([store, views]) =>
@@ -205,20 +205,24 @@ export function degradedParts(network: Network, state: WorkloadState): readonly 
 	];
 }
 
-/** A store with a missing path is up once it is as complete as its design lets it be. */
+/**
+ * Whether each node sees the store as available and complete. A gap lists the `pairs` of ends that have no path even while nothing has failed.
+ * A node need not see the other end of such a pair, and one that the gaps keep from using the store is ignored.
+ */
 function isStoreUp(
 	network: Network,
 	{store, nodes, members}: Store,
 	{stores}: WorkloadState,
 ): boolean {
 	const gaps = storageGaps(network).filter(gap => gap.store.name === store);
-	const users = gaps[0] && usersAsBuilt(network)(gaps[0].store);
-	const isUser = (node: DeviceId): boolean => users?.has(node) ?? true;
+	// All these gaps have the same store. Without a gap this is `undefined`, and every node can use it.
+	const ableNodes = gaps[0] && usersAsBuilt(network)(gaps[0].store);
+	const canUse = (node: DeviceId): boolean => ableNodes?.has(node) ?? true;
 	const seesEnough = (node: DeviceId, view: StoreView, count: number): boolean => {
-		const missed = gaps
+		const unreachable = gaps
 			.flatMap(({pairs}) => pairs.map(pair => pair.map(({device}) => device)))
 			.flatMap(pair => (pair.includes(node) ? pair.filter(device => device !== node) : []));
-		return view.members.length >= count - new Set(missed).size;
+		return view.members.length >= count - new Set(unreachable).size;
 	};
 	const isHealthy = (node: DeviceId): boolean => {
 		const view = stores.get(store)?.get(node);
@@ -227,8 +231,8 @@ function isStoreUp(
 	const clients = store === 'ceph' ? [...(stores.get(CEPH_POOL) ?? [])] : [];
 	const osdCount = cephPool(network)?.osds.length ?? 0;
 	return (
-		nodes.filter(isUser).every(isHealthy) &&
-		clients.every(([node, view]) => !isUser(node) || seesEnough(node, view, osdCount))
+		nodes.filter(canUse).every(isHealthy) &&
+		clients.every(([node, view]) => !canUse(node) || seesEnough(node, view, osdCount))
 	);
 }
 
@@ -243,7 +247,7 @@ export function areGuestsHome(network: Network, {holders}: WorkloadState): boole
 		const [node, ...others] = holders.get(holderKey('service', name)) ?? [];
 		if (node === undefined || others.length > 0) return false;
 		const mayStay = !failback || tiers[0]?.includes(node) === true;
-		// Pacemaker has its own fencing. Under Proxmox VE, a node arms its watchdog when it takes its HA lock.
+		// `fencing` is set only under Pacemaker, which needs no lock to fence. Under Proxmox VE, a node arms its watchdog when it takes its HA lock.
 		const canBeFenced =
 			network.cluster?.fencing !== null ||
 			holders.get(holderKey('ha-lock', node))?.has(node) === true;

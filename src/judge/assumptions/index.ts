@@ -115,6 +115,10 @@ function ratesText({cables, guesses}: Network): string | null {
 	return `${guessed.length === cables.length ? 'The cables' : 'Cables without a stated rate'} have a speed of ${speeds}.`;
 }
 
+/**
+ * Returns the value at which a check's answer changes, or `null`. With `isNote` it is only mentioned, and the owner is not asked for it. That is so
+ * for the check of corosync's round trips under load, unless the design has HA or a mandatory limit on round trips (`loadMatters`).
+ */
 function findThreshold(
 	network: Network,
 	{findThreshold: search}: AssumptionUse,
@@ -125,19 +129,24 @@ function findThreshold(
 		: found;
 }
 
-/** Lists the design's assumptions, those that affect the result first. */
+/**
+ * Lists the defaults that the design relies on, and the assumptions that it states itself (`guesses.stated`). Those with a threshold (`matters`)
+ * come first, even if it is only a note.
+ */
 export const listUsedAssumptions = memoize((network: Network): readonly Assumed[] =>
 	(Object.keys(ASSUMPTION_USES) as (keyof typeof ASSUMPTION_USES)[])
 		.flatMap((id): Assumed[] => {
-			const matters = findThreshold(network, ASSUMPTION_USES[id]);
+			const threshold = findThreshold(network, ASSUMPTION_USES[id]);
 			const text = ASSUMPTION_USES[id].text(network);
-			if (matters === null) {
+			if (threshold === null) {
 				return text === null ? [] : [{id, text}];
 			}
-			// A queue may matter only at a size at which another pair is the slowest.
+			// A queue can have a threshold but no `text`: at the typical size the slowest round trip does not wait in it, but at a larger size another does.
 			const isQueue = id === 'switch-buffer' || id === 'server-queue';
-			const typical = isQueue ? `${ASSUMPTIONS[id].title}: ${typicalBytes(id)}.` : matters.text;
-			return [{id, text: text ?? typical, matters}];
+			const fallbackText = isQueue
+				? `${ASSUMPTIONS[id].title}: ${typicalBytes(id)}.`
+				: threshold.text;
+			return [{id, text: text ?? fallbackText, matters: threshold}];
 		})
 		.concat(network.guesses.stated.map(premise => ({id: 'stated', ...premise})))
 		.sort((a, b) => Number('matters' in b) - Number('matters' in a)),

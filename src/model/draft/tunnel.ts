@@ -11,7 +11,10 @@ type OverlaySpec = NonNullable<DesignSpec['overlays']>[string];
 
 export const TUNNEL = 'vpn';
 
-/** The packets of all three kinds then fit into 1500 bytes over IPv6, and into the 1492 of PPPoE. */
+/**
+ * The MTU of a tunnel that `answers.vpn` asks for. The packets of all three kinds then fit into 1500 bytes over IPv6, and into the 1492 of PPPoE.
+ * The tunnel that rented.ts adds unasked runs over a hoster's public IPv4 network, and keeps WireGuard's default.
+ */
 const MTU_BYTES = 1400;
 
 /** Returns the nodes' tunnel over their interface `underlay`. An arbiter with a monitor or a brick joins if it has no other way to them. */
@@ -25,7 +28,7 @@ export function tunnelOver(underlay: string, answers: Answers): OverlaySpec {
 	const underlays = machines.map(
 		machine => [machine.name, machine.kind === 'node' ? underlay : 'eth0'] as const,
 	);
-	// On the owner's premises, the first subnets are those of corosync's NICs and of storage.
+	// Rented servers use 10.1.0.0/24 (rented.ts). On the owner's premises, 10.0.0.0/24 to 10.4.0.0/24 are for management, corosync and storage (nics.ts).
 	const net = answers.where === 'rented' ? '10.2.0' : '10.9.0';
 	const tunnel: OverlaySpec = {
 		...(kind === 'openvpn' ? {kind, server, clients} : {kind, members}),

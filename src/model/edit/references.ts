@@ -36,6 +36,7 @@ const DEVICE_KEYS = pathPattern(
 	`${STORE}\\.zoning\\.${ANY}`,
 	`(?:servers|switches|providers|hosts|hosts\\.${ANY}\\.except|${OVER})\\.${ANY}`,
 	`stack\\.(?:ceph\\.osds|sanlock\\.hosts|routing\\.addresses|fencing\\.(?:at|pcmk_delay_base))\\.${ANY}`,
+	// A key in an overlay's mapping, such as `addresses`, is taken for a member. `reliability` is left out, since its keys are `mtbf` and `mttr`.
 	`(?:addresses\\.${ANY}\\.holders|services\\.${ANY}\\.group|overlays\\.${ANY}\\.(?!reliability)${ANY})\\.${ANY}`,
 );
 

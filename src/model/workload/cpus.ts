@@ -15,6 +15,7 @@ export function cpuFit(
 	node: DeviceId,
 ): 'fits' | 'needs-threads' | 'too-wide' {
 	const cores = coresOf(network, node) ?? Infinity;
+	// The limit is Proxmox VE's alone, and `hasHaManager` is true for exactly its presets.
 	if (kind !== 'vm' || cpuCores <= cores || !hasHaManager(network.cluster?.preset ?? '')) {
 		return 'fits';
 	}

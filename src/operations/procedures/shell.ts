@@ -69,10 +69,11 @@ export function nested(
 
 /** Links the steps of a finished plan: a rollback that is also a later step names that step, and each step says what to do if its check fails. */
 export function linked(steps: readonly PlanStep[]): readonly PlanStep[] {
-	const numbers = new Map(steps.map(({commands}, index) => [commands, index + 1]));
+	// The key is the array's identity: `bracket` gives the way back and the closing step the same `commands`. A copy of it loses the link.
+	const stepNumbers = new Map(steps.map(({commands}, index) => [commands, index + 1]));
 	return steps.map(step => {
 		const {wayBack} = step;
-		const later = wayBack === null ? undefined : numbers.get(wayBack.commands);
+		const later = wayBack === null ? undefined : stepNumbers.get(wayBack.commands);
 		return {
 			ifFails: `Do not go on. Find the cause${wayBack === null ? '' : ', or take the way back'}.`,
 			...step,
@@ -110,4 +111,5 @@ export function faultId({failureDomains}: Network, word: string, name: string): 
 		: `${word}-${failureDomains.findIndex(domain => nameInId(domain) === name)}`;
 }
 
+/** The fields of a step that is manual work: its duration is unknown, it disrupts nothing, and it is not simulated. */
 export const BY_HAND = {durationMs: null, cost: null, scenario: []} as const;

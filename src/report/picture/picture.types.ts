@@ -15,7 +15,7 @@ export type LegendEntry = {
 	readonly name: string;
 	readonly subnets: readonly string[];
 	readonly isTunnel: boolean;
-	/** What its cables without a label of their own have in common, such as `25G`. */
+	/** The usual label of its cables, such as `25G`, if that is shown in the legend and not on each cable. */
 	readonly label?: string;
 };
 
@@ -32,7 +32,7 @@ export type DeviceBox = {
 	readonly risks: readonly Risk[];
 };
 
-/** A power feed or another shared risk. What depends on it carries its letter, so that no line passes for a cable. */
+/** A power feed or another shared risk. Its dependants are marked with its letter, since lines to them would look like cables. */
 export type Risk = {
 	/** The id of the risk's failure domain. */
 	readonly id: string;
@@ -55,7 +55,7 @@ export type BoxGroup = {
 	readonly members: readonly string[];
 };
 
-/** A cable, bond or tunnel between two boxes or switch groups. Where a box is folded, it stands for one of each server. */
+/** A cable, bond or tunnel between two boxes or switch groups. At a box of several servers, one link stands for that of each server. */
 export type Link = {
 	readonly from: string;
 	readonly to: string;
@@ -63,7 +63,7 @@ export type Link = {
 	/** Indices into the tunnels of all overlays, in the network's order. */
 	readonly tunnels: readonly number[];
 	readonly overlay: string | null;
-	/** `null`: between switches, where it carries whatever they do. */
+	/** The legend's entry for its traffic, or `null` for a link between switches, which carries all their networks. */
 	readonly network: LegendEntry | null;
 	readonly isBond: boolean;
 	readonly label: string;
@@ -75,7 +75,7 @@ export type Diagram = {
 	readonly boxes: readonly DeviceBox[];
 	readonly groups: readonly BoxGroup[];
 	readonly risks: readonly Risk[];
-	/** The switches that stand below their servers; `null`: all stand above, in rows that may wrap. */
+	/** The ids of the switches that are drawn below the single row of servers. With `null`, all switches are above, and the servers' rows may wrap. */
 	readonly lower: ReadonlySet<string> | null;
 	readonly links: readonly Link[];
 	readonly legend: readonly LegendEntry[];
@@ -88,7 +88,7 @@ export type PictureLine = Link & {
 	readonly unsharedPoints: readonly Point[];
 };
 
-/** The middle of the text's baseline. */
+/** A text in the picture. Its point is the middle of its baseline. */
 export type Label = Point & {readonly text: string; readonly network: LegendEntry | null};
 
 export type PictureLayout = {
@@ -104,7 +104,7 @@ export type PictureLayout = {
 	readonly buses: readonly (Link & {readonly points: readonly Point[]})[];
 	readonly labels: readonly Label[];
 	readonly legend: readonly LegendEntry[];
-	/** The shapes, by the id of each device and cable, folded or not. */
+	/** The box of each device and the line of each cable, by id. Several ids may share one shape. */
 	readonly devices: ReadonlyMap<string, Rectangle & DeviceBox>;
 	readonly cables: ReadonlyMap<string, PictureLine>;
 };
@@ -114,7 +114,7 @@ export type PictureOptions = {
 	readonly detail: 'overview' | 'every-part';
 	/** Rows wrap to stay within this. */
 	readonly width: number;
-	/** Default: as large as their text. */
+	/** The size of the boxes. By default each is as large as its text needs. */
 	readonly boxWidth?: number;
 	readonly boxHeight?: (device: Device) => number;
 	/** Height to spare, which makes the cables between the rows longer. */
@@ -123,6 +123,6 @@ export type PictureOptions = {
 	readonly labelOf?: (cable: Cable) => string;
 	/** Ids of servers that are never folded with unmarked ones, and of shared risks that are always shown. */
 	readonly marked?: ReadonlySet<string>;
-	/** Default: shown. */
+	/** Leaves out the power feeds and other shared risks. */
 	readonly hidesRisks?: boolean;
 };

@@ -1,4 +1,4 @@
-/** How rarely pairs must be probed so that the probes neither wait for each other on a slow cable, nor take the host's processors. */
+/** The shortest intervals between round-trip probes at which they neither queue on a slow cable nor overload the Docker host's processors. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {CableId} from '../../../core/ids.ts';
 import {maxOf} from '../../../core/lists.ts';
@@ -18,9 +18,10 @@ type Pairs = readonly (readonly [StackEnd, StackEnd])[];
 /** The largest share of a cable that the probes of all pairs may use. */
 const PROBES_RATIO_MAX = 0.1;
 
-/** Keeps a round of twenty probes within five seconds. */
+/** A measurement takes at least twenty round trips of each pair (slow-motion.ts), and this keeps those within five seconds. */
 const INTERVAL_MS_MAX = 250;
 
+/** Returns the interval between each pair's probes at which they use at most `PROBES_RATIO_MAX` of any cable, or `INTERVAL_MS_MAX` if that is less. */
 export function gentleIntervalMs(
 	{network, active}: Pick<Lab, 'network' | 'active'>,
 	pairs: Pairs,
@@ -35,14 +36,14 @@ export function gentleIntervalMs(
 }
 
 /**
- * The shortest gap between round trips for each Open vSwitch that they cross. At 2000 round trips a second one needs a whole core, and
- * Ceph and other daemons without real-time priority then starve.
+ * The time to leave between two round trips, for each Open vSwitch that they cross. An Open vSwitch needs a whole core for 2000 round trips
+ * a second, and Ceph and other daemons without real-time priority then starve.
  */
 export const OPEN_VSWITCH_GAP_MS = 1;
 
 /**
- * How often the longest path of these pairs crosses an Open vSwitch, also beneath a tunnel and on the way to its relay. One that is only
- * beside the paths counts once.
+ * Returns the most Open vSwitches that any pair's path crosses, also beneath a tunnel and on the way to its relay. It is at least 1 if the
+ * design has an Open vSwitch anywhere.
  */
 export function openVswitchHops(network: Network, pairs: Pairs): number {
 	if (!hasOpenVswitch(network)) {

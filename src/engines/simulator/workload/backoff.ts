@@ -51,6 +51,7 @@ export function startBackoff(path: TcpPath, lostMs: number): Backoff {
 /** Starts the retransmissions of a new connection's first packet. `before` are those of the connection that it replaces. */
 export function startOpening(path: TcpPath, before: Backoff | null): Backoff {
 	const {nowMs} = path.world;
+	// Without an earlier connection the sender is taken to have no ARP entry for the peer, which is the same as one that has failed.
 	const entry = before?.entry ?? {staleMs: nowMs, failedMs: nowMs};
 	return {path, entry, waitMs: SYN_RETRANSMIT_MS, dueMs: nowMs + SYN_RETRANSMIT_MS};
 }
@@ -83,10 +84,12 @@ export function hasArpFailed({path: {world, from, to}, entry}: Backoff): boolean
 		return false;
 	}
 	const {name, overlay} = route.port;
+	// A tunnel that carries multicast is on layer 2 and uses ARP. One on layer 3, such as WireGuard, does neither.
 	const usesArp = overlay === null || overlayOf(network, overlay).carriesMulticast;
 	// A port that loses its link forgets its neighbours at once.
 	const hasEntry =
 		world.nowMs < (entry.failedMs ?? Infinity) && isLinked(fabric, endAt(from.host.device, name));
+	// A firewall rule (`isDropped`) and a lost route (`isParted`) stop IP packets only, so ARP counts as passing under them.
 	const passesArp = (end: TcpEnd, other: TcpEnd): boolean =>
 		reaches(world, end, other) ||
 		isDropped(fabric, end.host.device, other.address) ||

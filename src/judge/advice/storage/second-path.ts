@@ -1,3 +1,7 @@
+/**
+ * Repairs for a SAN disk whose paths share a switch. A `Lead` is a cable as seen from a NIC, and `far` is its other end, usually a switch.
+ * `withControllers` lists the arrays' controllers in `spec.servers`, so that they are cabled like hosts.
+ */
 import {groupBy} from '../../../core/group-by.ts';
 import {asName} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
@@ -27,6 +31,7 @@ export const secondPath: RepairKind = withControllers({
 	id: 'second-path',
 	propose: (design, {losses}) =>
 		multipathDisks(design)
+			// `losses` are what the failure to be repaired costs. A failed check has none, and then every disk is considered.
 			.filter(disk => losses.length === 0 || losses.some(({store}) => store === disk.store))
 			.filter(disk => !usesBonds(design, disk) && !isOverTunnel(design.spec, disk))
 			.flatMap(disk => {
@@ -84,31 +89,39 @@ function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly R
 		);
 }
 
+/** Proposes a second path for a disk that is on one switch: one more port in each host and controller, cabled to another switch. */
 function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
 	const {spec} = design;
 	const ports = diskPortsByMachine(design.spec, disk);
 	const [old, ...others] = switchesBeneath(design, [...ports.values()].flat());
-	const [lead] = leadsBeneath(design, disk.target);
-	if (old === undefined || others.length > 0 || lead === undefined) {
+	const [targetLead] = leadsBeneath(design, disk.target);
+	if (old === undefined || others.length > 0 || targetLead === undefined) {
 		return [];
 	}
 	const {kind, mtu} = spec.servers[disk.target.device]?.interfaces[disk.target.port] ?? {};
-	const like = copyOf({kind: kind === 'hba' ? kind : undefined, mtu});
+	const nicSettings = copyOf({kind: kind === 'hba' ? kind : undefined, mtu});
 	const [hostNic] = disk.initiators.flatMap(end => nicsBeneath(design.network, end));
 	return listOtherSwitches(design, {
 		old,
-		moved: [lead],
+		moved: [targetLead],
+		// Ethernet may use a switch that the design already has. Fibre Channel needs a new one.
 		mayExist: kind !== 'hba',
 		isForStorage: true,
 	}).map(({name, words, add}) => {
 		const change = (draft: DesignSpec): void => {
 			add(draft);
 			const nic = freeInterface(draft, [...ports.keys()], hostNic?.port ?? 'eth0');
-			const settings = {rate: lead.cable.rate};
+			const settings = {rate: targetLead.cable.rate};
 			addPath(
 				draft,
 				disk.store,
-				addNetwork(draft, {servers: [...ports.keys()], nic, like, to: () => name, settings}),
+				addNetwork(draft, {
+					servers: [...ports.keys()],
+					nic,
+					like: nicSettings,
+					to: () => name,
+					settings,
+				}),
 			);
 		};
 		return defineRepair({
@@ -119,26 +132,28 @@ function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Rep
 	});
 }
 
-/** Recables servers whose ports all lead to one switch. Each port moves to the switch of its network, or the whole second network moves. */
+/** Recables servers whose ports all lead to one switch. Each port moves to the switch of its fabric, or the whole second fabric moves. */
 function proposeRecabling(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
 	const {spec, network} = design;
 	const machines = [...diskPortsByMachine(design.spec, disk).values()];
-	const networkOf = (end: PortRef, index: number): string =>
+	// An Ethernet port's fabric is its subnet. An HBA has no address, so a machine's HBAs are taken to alternate between two fabrics.
+	const fabricOf = (end: PortRef, index: number): string =>
 		isHbaAt(design, end) ? String(index % 2) : subnetAt(network, end);
+	// In these entries, `network` is the key of the port's fabric, and not the compiled design.
 	const ends = machines.flatMap(machinePorts =>
 		machinePorts.map((end, index) => ({
 			end,
-			network: networkOf(end, index),
+			network: fabricOf(end, index),
 			isSingle: machinePorts.length > 1 && switchesBeneath(design, machinePorts).length === 1,
 		})),
 	);
-	const byNetwork = [...groupBy(ends, entry => entry.network).values()];
-	const miscabled = byNetwork.flatMap(networkEnds => {
+	const byFabric = [...groupBy(ends, entry => entry.network).values()];
+	const miscabled = byFabric.flatMap(fabricEnds => {
 		const [rightSwitch] = switchesBeneath(
 			design,
-			networkEnds.filter(({isSingle: isOnOneSwitch}) => !isOnOneSwitch).map(({end}) => end),
+			fabricEnds.filter(({isSingle: isOnOneSwitch}) => !isOnOneSwitch).map(({end}) => end),
 		);
-		return networkEnds
+		return fabricEnds
 			.filter(({isSingle: isOnOneSwitch}) => isOnOneSwitch)
 			.flatMap(({end}) => leadsBeneath(design, end))
 			.flatMap(lead =>
@@ -159,11 +174,11 @@ function proposeRecabling(design: DesignAsWritten, disk: SharedDisk): readonly R
 			}),
 		];
 	}
-	const second = (byNetwork[1] ?? []).map(({end}) => end);
+	const second = (byFabric[1] ?? []).map(({end}) => end);
 	const [old, ...others] = switchesBeneath(design, second);
 	const isShared = switchesBeneath(
 		design,
-		(byNetwork[0] ?? []).map(({end}) => end),
+		(byFabric[0] ?? []).map(({end}) => end),
 	).includes(old ?? '');
 	if (old === undefined || others.length > 0 || !isShared) {
 		return [];
@@ -205,11 +220,11 @@ function withSecondPorts(design: DesignAsWritten, disk: SharedDisk): readonly Re
 	);
 	const change = (draft: DesignSpec): void => {
 		for (const {controller, end, lead} of missing) {
-			const like = entryOf(entryOf(spec.servers, end.device).interfaces, end.port);
+			const hostInterface = entryOf(entryOf(spec.servers, end.device).interfaces, end.port);
 			addPortLike(draft, {
 				server: controller,
 				name: end.port,
-				like,
+				like: hostInterface,
 				to: lead.far,
 				cable: lead.cable,
 			});

@@ -39,7 +39,7 @@ export type CommitEntry = {
 	readonly receivedAll: boolean;
 };
 
-/** The ordering token ("ORF"): who holds it may send. */
+/** The ordering token ("ORF"): who holds it may send. `receiveToken` in token.ts copies it, and changes only that copy before passing it on. */
 export type OrfToken = {
 	readonly kind: 'token';
 	readonly ring: RingId;

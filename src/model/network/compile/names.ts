@@ -1,4 +1,4 @@
-/** What each server finds for each server's name, exceptions resolved. */
+/** Compiles the design's `hosts`: the address to which /etc/hosts or the DNS resolves each listed name on each server. `except` overrides it for one. */
 import type {DocumentPath} from '../../../core/places.ts';
 import type {ResolvedName} from '../network.types.ts';
 import {parseAddress} from '../subnet.ts';

@@ -20,6 +20,7 @@ export function readPings(lines: readonly string[]): ReadPings {
 	const {runs, unread} = pingRuns(
 		short.filter(line => !isOfManyTargets(line) && !isRowOfMtr(line)),
 	);
+	// `isOfManyTargets` matches replies and summaries, but not a list of times. So a long line is read only if it is such a list from its start.
 	const ofManyTargets = manyTargetRuns(
 		all.filter(line => isShort(line) || (ALL_TIMES.test(line.text) && !isOfManyTargets(line))),
 	);

@@ -69,8 +69,8 @@ type Change = Pick<ChangeRequest, 'lacksDisarmCommand' | 'checksBeforeEmptying'>
 };
 
 /**
- * Plans the change from one design to another. A plan with steps answers `yes` or `cannot-tell`; only proving the
- * steps can give a no.
+ * Plans the change from one design to another. A refusal has no steps, and answers `no` or `cannot-tell`. A plan with steps answers `yes` or
+ * `cannot-tell` here, and may still become a `no` when it is simulated.
  */
 export function planChange(request: ChangeRequest): Plan {
 	const scope = scopeOf(request.old, request.next);
@@ -121,11 +121,13 @@ export function planChange(request: ChangeRequest): Plan {
 		return {...blank, answer: 'no', reason: `once the old parts are taken away, ${gap}`};
 	}
 	const configBefore = writtenEdit(stage, designedFile(stage.cluster), first);
+	// `keys` are the top-level keys of the plan's scenario. These two give the design and the corosync.conf that it starts with.
 	const head = {...(keysOf(patch).length > 0 && {designPatch: patch}), configBefore};
 	const plan = withSteps(blank, change, edits);
 	return {...plan, scenario: {...plan.scenario, keys: {...head, ...plan.scenario.keys}}};
 }
 
+/** Returns a plan without steps. Its only section lists what is not planned, and `withAnswer` counts those lines. */
 function blankPlan({old, next}: ChangeScope, unplanned: readonly string[]): Plan {
 	const slug = next.network.name
 		.toLowerCase()
@@ -186,6 +188,7 @@ function withSteps(blank: Plan, change: Change, edits: readonly CorosyncEdit[]):
 	if (reason !== null) {
 		return {...blank, answer: 'no', reason};
 	}
+	// The forecast state of the old cluster with the parts that are down, which the first step checks.
 	const start = startOf(
 		givenOf({
 			design: scope.old.network,
@@ -200,7 +203,10 @@ function withSteps(blank: Plan, change: Change, edits: readonly CorosyncEdit[]):
 	return {...plan, sections: [...afterwards(change, exposure), ...plan.sections]};
 }
 
-/** The steps of a change on a cluster that has quorum, in their order. */
+/**
+ * The steps of a change on a cluster that has quorum, in their order. A phase `isDelicate` if it may interrupt quorum: it changes links, addresses
+ * or an MTU, or leaves too few votes. HA is disarmed around it. Its `nodes` are those that run throughout it.
+ */
 function workSteps(
 	change: Change,
 	edits: readonly CorosyncEdit[],
@@ -259,10 +265,11 @@ function phasesOfEdit(
 ): readonly ChangePhase[] {
 	const {scope, stage, dead, down, last} = change;
 	const isAlive = 'node' in edit && !dead.includes(edit.node);
-	// A node is listed before it votes, and stops voting before it is removed.
+	// A node is listed before it votes, and stops voting before it is removed. Meanwhile it is `absent`: in the file, but without a vote.
 	const file = edit.kind === 'remove-node' && isAlive ? edit.before : edit.after;
 	const exposure = forecastExposure(stage, {file, absent: isAlive ? [edit.node] : [], down});
-	// `last` has version 1. The risks of the final state are listed under "Afterwards", and not as this step's cost.
+	// Each edit raises the file's version, but `last` always has 1, so the comparison resets it. The final state's risks are listed under
+	// "Afterwards", and not as this step's cost.
 	const isFinal = !isAlive && isSameJson({...file, version: 1}, last);
 	const fatal = isFinal ? null : describeNewlyFatal(stage, exposure, initialExposure);
 	const until =
@@ -325,23 +332,23 @@ function afterwards(
 	return [{id: 'afterwards', title: 'Afterwards', lines}];
 }
 
-/** The steps of a change. A rescue is a change that begins without quorum. */
+/** The steps of a change. `before` are scenario steps that set up its starting state, such as the old MTUs. A rescue begins without quorum. */
 type Work = Pick<ScenarioFrame, 'before'> & Pick<Plan, 'steps'> & {readonly isRescue?: boolean};
 
 function withAnswer(blank: Plan, change: Change, work: Work): Plan {
 	const {scope} = change;
 	const {steps} = work;
-	const count = blank.sections.flatMap(({lines}) => lines).length;
+	const unplannedCount = blank.sections.flatMap(({lines}) => lines).length;
 	const costly = steps.flatMap(({cost}, index) =>
 		cost === null || !isNoticed(cost) ? [] : `step ${index + 1}`,
 	);
 	const safe = `${steps.length} steps lead to the new design${costly.length === 0 ? ' without an outage' : `, at the cost that is named in ${joined(costly)}`}`;
 	return {
 		...blank,
-		answer: count === 0 ? 'yes' : 'cannot-tell',
+		answer: unplannedCount === 0 ? 'yes' : 'cannot-tell',
 		reason:
-			count > 0
-				? `${count === 1 ? 'one difference between the designs is' : `${count} differences between the designs are`} not planned`
+			unplannedCount > 0
+				? `${unplannedCount === 1 ? 'one difference between the designs is' : `${unplannedCount} differences between the designs are`} not planned`
 				: steps.length === 0
 					? 'the designs describe the same cluster, so there is nothing to do. A reinstall is two changes: to a design without that node, and back'
 					: safe,
