@@ -11,7 +11,7 @@ test('times are those of Proxmox VE', t => {
 		Object.fromEntries(Object.entries(times).filter(([, value]) => typeof value === 'number')),
 		{
 			LOCK_LIFETIME_MS: 120_000,
-			ROUND_MS: 10_000,
+			HA_ROUND_MS: 10_000,
 			WAITING_ROUND_MS: 5000,
 			LOCK_RETRY_MS: 1000,
 			LOCK_TRIES: 6,
