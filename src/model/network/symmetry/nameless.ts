@@ -17,6 +17,7 @@ import type {Cluster} from '../cluster.types.ts';
 import type {Cable, Device, InterfaceAddress, Network, Overlay, Port} from '../network.types.ts';
 import {firstMaster} from '../queries/moved-guests.ts';
 import {NOTHING_REMOVED} from '../queries/removal.ts';
+import {neighbourHops} from '../queries/routed-hops.ts';
 import {speakingBridges} from '../queries/spanning-tree.ts';
 import {stepThrough, tunnelsFrom} from '../queries/tunnel-steps.ts';
 import {viewOf} from '../queries/view.ts';
@@ -104,7 +105,6 @@ type IgnoredKey =
 	| 'unconfirmed'
 	| 'guesses'
 	| 'delays'
-	| 'routing'
 	| 'power'
 	| 'requirements'
 	| 'prices'
@@ -124,6 +124,7 @@ export function namelessForm(network: Network): NamelessForm {
 		devices: devices.map(namelessDevice),
 		cables: cables.map(namelessCable),
 		overlays: overlays.map(overlay => namelessOverlay(network, overlay)),
+		routing: namelessRouting(network),
 		segments: segments.map(({id, ...segment}) => segment),
 		failureDomains: failureDomains.map(({id, ...domain}) => domain),
 		names: names.map(({name, ...found}) => ({...found, device: name})),
@@ -186,6 +187,23 @@ function namelessCluster({members, quorum, qdevice, ...cluster}: Cluster): objec
 		decides: [...rules, ...(qdevice === null ? [] : [qdevice.tieBreaker])].flatMap(membersNamedBy),
 		qdevice: qdevice && {...qdevice, tieBreaker: null},
 	};
+}
+
+/** Of equally short routes, a server takes the one by its earlier port. That order does not matter if it has exactly one hop to each other server. */
+function namelessRouting(network: Network): object | null {
+	if (!network.routing) {
+		return null;
+	}
+	const {servers, ...settings} = network.routing;
+	const members = servers.map(({ports, ...server}) => {
+		const neighbours = neighbourHops(network, server.device).map(({to}) => to.device);
+		const hasChoice =
+			neighbours.length !== servers.length - 1 || new Set(neighbours).size !== neighbours.length;
+		return hasChoice
+			? {...server, inOrder: ports}
+			: {...server, ports: ports.map(port => ({port}))};
+	});
+	return {...settings, members};
 }
 
 /** Lists the addresses in each subnet, which is all that matters to routing tables. */

@@ -132,3 +132,33 @@ test('the hub of a large tinc star stands for no other member', t => {
 	const star = meshDesign(17, 'tinc').replace('mtu: 1400', `connectTo: {${spokes.join(', ')}}`);
 	t.true(kindsIn(networkOf(star)).includes('server:node17'));
 });
+
+/** Three nodes on a switch. They route over `eth1` to `eth3`, and have the given cables between them. */
+const routedNetwork = (cables: Readonly<Record<string, string>>): Network =>
+	networkOf(`schemaVersion: 2
+name: routed
+servers: {n1..3: {interfaces: {eth0: {address: 10.1.0.$n/24}, eth1: {}, eth2: {}, eth3: {}, spare: {}}}}
+switches: {lan: {}}
+cables:
+  n1..3-lan: {ends: [n$n.eth0, lan]}
+${Object.entries(cables)
+	.map(([name, ends]) => `  ${name}: {ends: [${ends}]}`)
+	.join('\n')}
+stack:
+  preset: proxmox-ve-9
+  routing: {protocol: openfabric, over: [eth1, eth2, eth3], addresses: {n1: 10.2.0.1, n2: 10.2.0.2, n3: 10.2.0.3}}
+  corosync: {links: [{over: eth0}, {over: lo}]}
+`);
+
+const TRIANGLE = {a: 'n1.eth1, n2.eth1', b: 'n1.eth2, n3.eth2', c: 'n2.eth2, n3.eth1'};
+
+test('a cable that is not routed over stands for none that is', t => {
+	t.true(kindsIn(routedNetwork(TRIANGLE)).includes('cable:a cable:b'));
+	const kinds = kindsIn(routedNetwork({...TRIANGLE, a: 'n1.spare, n2.spare'}));
+	t.true(kinds.includes('cable:b'));
+	t.true(kinds.includes('server:n3'));
+});
+
+test('of two routed cables side by side, the idle one does not stand for the one in use', t => {
+	t.true(kindsIn(routedNetwork({idle: 'n2.eth3, n3.eth3', ...TRIANGLE})).includes('cable:c'));
+});
