@@ -53,6 +53,10 @@ export function startWorkers(setting: PoolSetting, size: number | null): WorkerP
 			thread.current?.reject(error);
 			thread.current = null;
 			threads.splice(threads.indexOf(thread), 1);
+			// Without a thread, no answer will come that moves the queue on.
+			for (const {waiting} of threads.length === 0 ? queue.splice(0) : []) {
+				waiting.reject(error);
+			}
 		};
 		worker.on('message', (message: AnswerMessage) => {
 			const {current} = thread;
