@@ -141,6 +141,29 @@ test('a renamed server keeps its comment and its node id, also when it is called
 	}
 });
 
+test('a server that is called like an option of an overlay is renamed without it', t => {
+	const text = `schemaVersion: 2
+name: tunnel
+servers:
+  hub: {interfaces: {eth0: {address: 10.1.0.1/24}}}
+  timeout: {interfaces: {eth0: {address: 10.1.0.2/24}}}
+cables: {line: {ends: [hub.eth0, timeout.eth0]}}
+overlays:
+  vpn:
+    kind: openvpn
+    server: hub
+    clients: [timeout]
+    subnet: 10.2.0.0/24
+    addresses: {hub: 10.2.0.1, timeout: 10.2.0.2}
+    keepalive: {interval: 5s, timeout: 30s}
+stack: {preset: proxmox-ve-9, corosync: {links: [{over: vpn}]}}
+`;
+	const named = after(text, {kind: 'rename', what: 'device', from: 'timeout', to: 'spoke'});
+	t.like(specOf(named.text).overlays, {
+		vpn: {addresses: {spoke: '10.2.0.2'}, keepalive: {timeout: '30s'}},
+	});
+});
+
 test('ranges grow with the cluster', t => {
 	const {text} = after(
 		init({nodes: 5, network: 'mlag', storage: 'ceph', purpose: 'company-ha', guests: 80}).text,

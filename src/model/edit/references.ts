@@ -36,8 +36,7 @@ const DEVICE_KEYS = pathPattern(
 	`${STORE}\\.zoning\\.${ANY}`,
 	`(?:servers|switches|providers|hosts|hosts\\.${ANY}\\.except|${OVER})\\.${ANY}`,
 	`stack\\.(?:ceph\\.osds|sanlock\\.hosts|routing\\.addresses|fencing\\.(?:at|pcmk_delay_base))\\.${ANY}`,
-	// A key in an overlay's mapping, such as `addresses`, is taken for a member. `reliability` is left out, since its keys are `mtbf` and `mttr`.
-	`(?:addresses\\.${ANY}\\.holders|services\\.${ANY}\\.group|overlays\\.${ANY}\\.(?!reliability)${ANY})\\.${ANY}`,
+	`(?:addresses\\.${ANY}\\.holders|services\\.${ANY}\\.group|overlays\\.${ANY}\\.(?:addresses|connectTo|pingRestart))\\.${ANY}`,
 );
 
 /** The paths whose value, or whose list's items, name a device or its interface, such as `services.web.server` and `cables.c1.ends`. */
