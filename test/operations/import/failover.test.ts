@@ -116,6 +116,35 @@ for (const [title, [change, expected]] of Object.entries(PINNED)) {
 	});
 }
 
+/** Imports a guest whose only disks are on these NFS storages. The last of them is limited to two nodes. */
+function onLimitedStorage(...names: readonly string[]) {
+	const storage = names.map(
+		(name, index) => `\nnfs: ${name}\n\tserver 10.1.0.${index + 8}\n\tcontent images\n`,
+	);
+	const disks = names.map((name, index) => `scsi${index}: ${name}:100/vm-100-disk-${index}.raw\n`);
+	const own = {'cat /etc/pve/qemu-server/100.conf': `name: shop\n${disks.join('')}`};
+	return judged(
+		cluster({
+			storage: `${storage.join('')}\tnodes ash,birch\n`,
+			more: node => (node === 'ash' ? {...own, 'cat /etc/pve/replication.cfg': ''} : {}),
+		}),
+	);
+}
+
+test('a limited storage needs no group if the design has the guest on it, whatever its name', t => {
+	for (const name of ['nas-1', 'nas.1']) {
+		const {record, services} = onLimitedStorage(name);
+		t.regex(record, /cannot start on cedar: storage.cfg limits nas.1 to ash and birch\.$/m);
+		t.like(services, {shop: {storage: 'nfs:nas-1', group: undefined}});
+	}
+});
+
+test('a limited storage that holds only a further disk keeps the guest from the other nodes', t => {
+	t.like(onLimitedStorage('first', 'second').services, {
+		shop: {storage: 'nfs:first', group: ['ash', 'birch']},
+	});
+});
+
 test('a file on local storage is reported, since no report shows whether other nodes have it', t => {
 	for (const guest of [
 		'ide2: local:iso/a.iso,media=cdrom',

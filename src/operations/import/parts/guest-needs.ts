@@ -22,6 +22,12 @@ export type Obstacle = {
 
 type Why = Pick<Obstacle, 'why' | 'effect'>;
 
+type Placement = {
+	readonly node: ImportedNode;
+	readonly guest: GuestConfig;
+	readonly service: ServiceSpec;
+};
+
 /** Returns what keeps a guest from working on the nodes that its rules allow. */
 export function obstaclesOf(
 	guest: GuestConfig,
@@ -34,7 +40,9 @@ export function obstaclesOf(
 		.filter(node => node !== home && allowed.includes(node.name))
 		.flatMap(node =>
 			[
-				...guest.volumes.flatMap(volume => volumeObstacle(volume, {node, guest}, cluster) ?? []),
+				...guest.volumes.flatMap(
+					volume => volumeObstacle(volume, {node, guest, service}, cluster) ?? [],
+				),
 				...guest.nics.flatMap(nic => nicObstacle(nic, home, node) ?? []),
 			].map(why => ({...why, guest, node: node.name})),
 		);
@@ -50,7 +58,7 @@ export function allowedNodes(
 
 function volumeObstacle(
 	volume: Volume,
-	{node, guest}: {readonly node: ImportedNode; readonly guest: GuestConfig},
+	{node, guest, service}: Placement,
 	{facts, stores}: ImportedCluster,
 ): Why | null {
 	const {key, storage: name, kind} = volume;
@@ -60,8 +68,11 @@ function volumeObstacle(
 	if (facts.disabledStorages.includes(name))
 		return {effect: 'blocks', why: `the storage ${name} is disabled`};
 	if (storage?.nodes?.includes(node.name) === false) {
-		const effect =
-			kind === 'disk' && stores.remote.some(store => store.name === name) ? 'shown' : 'blocks';
+		// A design has one store for each guest, so it implies the limits of no other.
+		const isInDesign =
+			stores.places.get(name) === service.storage &&
+			stores.remote.some(store => `${store.kind}:${store.name}` === service.storage);
+		const effect = kind === 'disk' && isInDesign ? 'shown' : 'blocks';
 		return {effect, why: `storage.cfg limits ${name} to ${listed(storage.nodes)}`};
 	}
 	if (isInactive(name, node))
