@@ -103,3 +103,13 @@ test('a guessed delay of a line is settled by a ping over it, which it does not 
 	t.true(openIn(spec).includes(text));
 	t.false(openIn({...spec, pings: [{between: ['site1', 'site2'], mean: '1ms'}]}).includes(text));
 });
+
+test('every purpose that has to survive a site answers whether its loss may stop the cluster', t => {
+	const spec = specOf({where: 'rooms', nodes: 4, purpose: 'company'});
+	const isOpen = (requirements: DesignSpec['requirements']): boolean =>
+		openIn({...spec, requirements}).some(text => text.startsWith('May the loss of a whole room'));
+	t.true(isOpen({purpose: 'company'}));
+	t.false(isOpen({purpose: 'two-sites'}));
+	t.false(isOpen({purpose: 'two-sites-ha'}));
+	t.false(isOpen({}));
+});

@@ -86,8 +86,9 @@ const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked)
 	],
 	[
 		/^May the loss of a whole room or site stop the cluster\? That is assumed/,
-		({spec: {requirements}}) =>
-			requirements?.survive?.site !== undefined || requirements?.purpose === 'two-sites-ha',
+		({network, spec}) =>
+			spec.requirements?.survive?.site !== undefined ||
+			network.requirements.survival.survive.site !== 'accept',
 	],
 	[
 		/^Do users come through a firewall or router\? None/,
