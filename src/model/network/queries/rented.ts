@@ -6,13 +6,19 @@ import {memberIds} from './lookup.ts';
 /** Whether the nodes, or these servers, are rented, which shows in each being plugged directly into a provider's network. An empty list counts as rented. */
 export function isRented(
 	network: Network,
-	servers: readonly string[] = memberIds(network),
+	servers: readonly string[] = nodesOrAllServers(network),
 ): boolean {
 	const uplinks = network.cables.filter(({kind}) => kind === 'uplink');
 	return servers.every(server =>
 		uplinks.some(({a, b}) => a.device === server || b.device === server),
 	);
 }
+
+/** A design without a cluster has no nodes, so it goes by all its servers. */
+const nodesOrAllServers = (network: Network): readonly string[] =>
+	network.cluster === null
+		? network.devices.filter(({kind}) => kind === 'server').map(({id}) => id)
+		: memberIds(network);
 
 /** Whether a node has no cable but its uplinks. Nobody can put a switch or a power strip of their own beside it. */
 export const hasNodeWithoutRack = (network: Network): boolean =>
