@@ -21,7 +21,7 @@ import {sampler} from '../_support/long.ts';
 import {shippedText} from '../_support/networks.ts';
 import {ownCopyOf} from '../_support/own-scenarios.ts';
 import {tunnelledDesign} from '../_support/tunnelled-design.ts';
-import {withoutAdvice} from '../_support/without-advice.ts';
+import {proveWithoutAdvice, withoutAdvice} from '../_support/without-advice.ts';
 import {
 	latencyBreaches,
 	stricterBreaches,
@@ -88,6 +88,22 @@ function lineOf(result: Result, failure: string): readonly string[] {
 	const line = shortTable(result).lines.find(({rows}) => rows.some(({id}) => id === failure));
 	return line === undefined ? [] : [line.tone, ...line.cells.slice(1)];
 }
+
+test('a controller’s long pause keeps its line in a table that is full (long)', async t => {
+	const {text} = init({
+		guests: 45,
+		nodes: 3,
+		where: 'room',
+		network: 'redundant',
+		storage: 'san',
+		purpose: 'company-ha',
+		firewall: 'one',
+	});
+	const {result} = await proveWithoutAdvice(text);
+	const lines = shortTable(result).lines.map(({cells}) => cells.join(' | '));
+	t.true(lines.includes('any controller | holds | all 45 pause for 40 s'), lines.join('\n'));
+	t.deepEqual(tableBreaches(result), []);
+});
 
 test('a tunnel’s line has its time to recover, and a tick only if corosync waits that long', t => {
 	const lineWith = (overlay: string) =>

@@ -18,6 +18,7 @@ import {
 	plainPhrase,
 	quorumEffect,
 	rolePhrase,
+	statesWorseHarm,
 	type EffectColumn,
 	chooseEffectColumn,
 	withoutRedundantDaemons,
@@ -45,7 +46,7 @@ export type ShortTable = {
 
 type Judged = WithFindings & Pick<Result, 'users'>;
 
-/** Beyond this many lines, only what is open or warned of, costs quorum, stops every guest or is a node's failure is shown. */
+/** Beyond this many lines, only what is open or warned of, costs quorum, is a node's failure or does more harm than the other lines is shown. */
 const LINES_MAX = 6;
 
 type Group = Omit<ShortLine, 'cells'> & {
@@ -74,21 +75,32 @@ export function shortTable(result: Judged): ShortTable {
 				onlyCutsOff(a) - onlyCutsOff(b) ||
 				Number(hasCaveat(b)) - Number(hasCaveat(a)),
 		);
-	const needed = lines.filter(isNeeded);
-	const others = lines
-		.filter(line => !isNeeded(line))
-		.slice(0, Math.max(0, LINES_MAX - needed.length));
+	const shown = shortened(lines, subject?.guests ?? 0);
 	return {
 		columns: [
 			'If this fails',
 			...(hasQuorum ? ['Quorum'] : []),
 			...(subject === null ? [] : [subject.title]),
 		],
-		lines:
-			needed.length + others.length === lines.length
-				? withShortEnd(lines)
-				: lines.filter(line => needed.includes(line) || others.includes(line)),
+		lines: shown.length === lines.length ? withShortEnd(lines) : shown,
 	};
+}
+
+/** Leaves out lines from the end, but none whose harm the remaining lines would understate. */
+function shortened(lines: readonly ShortLine[], guests: number): readonly ShortLine[] {
+	let shown = lines;
+	for (const line of lines.toReversed()) {
+		const others = shown.filter(other => other !== line);
+		const otherRows = others.map(({rows}) => rows);
+		if (
+			shown.length > LINES_MAX &&
+			!isNeeded(line) &&
+			!statesWorseHarm(line.rows, otherRows, guests)
+		) {
+			shown = others;
+		}
+	}
+	return shown;
 }
 
 /** A loop takes the network before anything fails. A failure that adds nothing to that leaves no guest running. */

@@ -1,11 +1,15 @@
 /** What has to hold for every result, so that its report has one set of figures. Each law returns its breaches. */
 import type {Design} from '../../../src/app/design/design.ts';
+import {sum} from '../../../src/core/lists.ts';
 import {formatRoundTrips} from '../../../src/core/quantity-text.ts';
 import {formatDurationMs} from '../../../src/core/units.ts';
 import {findCheckFigures, readCheckFigures} from '../../../src/judge/checks/_figures.ts';
 import {readOutcomeFlags} from '../../../src/judge/checks/_flags.ts';
 import {highEndMs} from '../../../src/judge/checks/latency/_ranges.ts';
 import {losesQuorum} from '../../../src/judge/impact/consequence.ts';
+import {readEffect} from '../../../src/judge/impact/effect.ts';
+import type {GuestGroup, GuestGroups} from '../../../src/judge/impact/effect.types.ts';
+import {statedMs} from '../../../src/judge/impact/words/interruption.ts';
 import type {LatencyAnswer, Range} from '../../../src/judge/scoring/answers/schema.ts';
 import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
@@ -15,7 +19,7 @@ import {mayMissTarget} from '../../../src/model/network/two-ms.ts';
 import {crossingText} from '../../../src/report/drawing/latency-bars.ts';
 import {failureTable} from '../../../src/report/summary/failure-table.ts';
 import {latencyFacts} from '../../../src/report/summary/latency-facts.ts';
-import {shortTable} from '../../../src/report/summary/short-table.ts';
+import {isHardware, shortTable} from '../../../src/report/summary/short-table.ts';
 import {isUnformed} from '../../../src/judge/scoring/answers/state-and-mark.ts';
 
 const breaches = (laws: Record<string, boolean>): string[] =>
@@ -100,6 +104,7 @@ export function tableBreaches(result: Result): string[] {
 			({id, title}) => !named.has(id) && title !== slowDetourOf(answers.latency),
 		),
 		'every failure that costs quorum has a line': lost.every(({id}) => isShown(id)),
+		'no failure that is left out is worse than every line': !leavesOutWorse(result, shown),
 		'a warning of slow recovery leaves a cable or tunnel without a tick':
 			open.every(({checks}) => !checks.some(id => SLOW_RECOVERY.has(id))) ||
 			paths.length === 0 ||
@@ -113,6 +118,26 @@ export function tableBreaches(result: Result): string[] {
 			tunnels.length === 0 ||
 			tunnels.some(({cells}) => cells.join().includes(formatDurationMs(tunnelMs))),
 	});
+}
+
+/** Whether a part without a line hits guests in a way, in a number or for a time that no part with a line does. */
+function leavesOutWorse(result: Result, shown: ReadonlySet<string>): boolean {
+	const rows = failureTable(result).lines.flatMap(line => line.rows);
+	const stated = rows.filter(({id}) => shown.has(id)).map(row => readEffect(row).guests);
+	const leftOut = rows.filter(row => isHardware(row) && !shown.has(row.id));
+	const isAsBad = (other: GuestGroup | null, group: GuestGroup, othersHit: number): boolean =>
+		other !== null && other.count + othersHit >= group.count && statedMs(other) >= statedMs(group);
+	return leftOut.some(row =>
+		(['stopped', 'unreachable', 'restarted', 'paused'] as const).some((kind, index, kinds) => {
+			const group = readEffect(row).guests[kind];
+			// A guest is only in the worst group that fits it.
+			const countWorse = (guests: GuestGroups): number =>
+				sum(kinds.slice(0, index).map(worse => guests[worse]?.count ?? 0));
+			return (
+				group !== null && !stated.some(guests => isAsBad(guests[kind], group, countWorse(guests)))
+			);
+		}),
+	);
 }
 
 /** The failure that alone may take round trips beyond 2 ms. */

@@ -43,3 +43,4 @@ export {
 	onlyPauses,
 	type SilentGroup,
 } from './silent.ts';
+export {statesWorseHarm} from './stated-harm.ts';

@@ -15,21 +15,30 @@ const STEPS_MS = [
 /** A run shows one moment of failure. At another, the HA manager and the guest's new node may each act a round later. */
 const RESTART_SLACK_MS = 2 * HA_ROUND_MS;
 
-/** `4 min` for 3 min 9 s, `30 s` for 27.3 s. */
-export function roughTime(ms: number): string {
+function roughMs(ms: number): number {
 	const [, stepMs = 300_000] = STEPS_MS.find(([untilMs]) => ms <= untilMs) ?? [];
-	return formatDurationMs(Math.ceil(ms / stepMs) * stepMs);
+	return Math.ceil(ms / stepMs) * stepMs;
 }
 
-/** A pause is read against disk timeouts of about a minute, so 1 min 24 s must not become 2 min. */
-const roughPause = (ms: number): string =>
-	ms > 60_000 && ms <= 90_000 ? formatDurationMs(90_000) : roughTime(ms);
+/** `4 min` for 3 min 9 s, `30 s` for 27.3 s. */
+export const roughTime = (ms: number): string => formatDurationMs(roughMs(ms));
+
+/** The time that the words give for an interruption. It is infinite if that has no known end. */
+export function statedMs({lastsMs, restarts, unknown, evidence}: GuestInterruption): number {
+	if (lastsMs === null) {
+		return Infinity;
+	}
+	// A pause is read against disk timeouts of about a minute, so 1 min 24 s must not become 2 min.
+	if (restarts === false && lastsMs > 60_000 && lastsMs <= 90_000) {
+		return 90_000;
+	}
+	const isUpperBound = restarts === true && unknown !== true && evidence !== 'static';
+	return roughMs(lastsMs + (isUpperBound && lastsMs >= LOCK_LIFETIME_MS ? RESTART_SLACK_MS : 0));
+}
 
 /** Describes an interruption, such as `restart within 4 min` or `pause for 30 s`. A forecast knows only its shortest length. */
-export function interruptionText(
-	{lastsMs, restarts, unknown, evidence}: GuestInterruption,
-	guestCount = Infinity,
-): string {
+export function interruptionText(interruption: GuestInterruption, guestCount = Infinity): string {
+	const {lastsMs, restarts, unknown, evidence} = interruption;
 	const verb =
 		restarts === true
 			? oneOrMany(guestCount, 'restarts', 'restart')
@@ -37,7 +46,7 @@ export function interruptionText(
 	if (lastsMs === null) {
 		return verb;
 	}
-	const time = restarts === false ? roughPause(lastsMs) : roughTime(lastsMs);
+	const time = formatDurationMs(statedMs(interruption));
 	if (unknown === true || evidence === 'static') {
 		return `${verb} ${restarts === true ? 'in' : 'for'} ${time} or more`;
 	}
@@ -45,8 +54,7 @@ export function interruptionText(
 	if (restarts === undefined) {
 		return `back within ${time}`;
 	}
-	const slackMs = lastsMs < LOCK_LIFETIME_MS ? 0 : RESTART_SLACK_MS;
-	return restarts ? `${verb} within ${roughTime(lastsMs + slackMs)}` : `${verb} for ${time}`;
+	return `${verb} ${restarts ? 'within' : 'for'} ${time}`;
 }
 
 /** Describes how long the guests that keep running wait while others stop or restart. */
