@@ -1,6 +1,8 @@
 import test from 'ava';
+import {openDesign} from '../../../src/app/design/design.ts';
 import {HARM_MS} from '../../../src/engines/outcome/thresholds.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
+import {chooseRemedies} from '../../../src/judge/impact/silent/remedy.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
 import {listSilentRemedies} from '../../../src/report/summary/silent-failures.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
@@ -100,4 +102,13 @@ test('with fast LACP, no row tells of a silent failure', async t => {
 		result.consequences.filter(({silent}) => silent !== undefined),
 		[],
 	);
+});
+
+test('the remedy names a LAG with the switches that it joins', t => {
+	const design = cephOnLacp('fast').replace('lag: san-peer, lacpRate: fast', 'lag: san-peer');
+	const {network} = openDesign(design);
+	const cables = network.cables.map(({id}) => id).filter(id => id.includes('san-peer'));
+	t.deepEqual(chooseRemedies(network, cables), [
+		{kind: 'fast-lacp', bonds: ['the LAG san-peer between san1 and san2']},
+	]);
 });
