@@ -1,4 +1,5 @@
 import test from 'ava';
+import {failureTable} from '../../src/report/summary/failure-table.ts';
 import {shortTable} from '../../src/report/summary/short-table.ts';
 import {withoutAdvice} from '../_support/without-advice.ts';
 
@@ -22,10 +23,15 @@ services:
 requirements: {purpose: home}
 `;
 
-const hasGreenLine = (design: string): boolean =>
-	shortTable(withoutAdvice(design)).lines.some(({tone}) => tone === 'pass');
+/** Whether the short table and the full one have a tick. */
+function findTicks(design: string): readonly boolean[] {
+	const result = withoutAdvice(design);
+	return [shortTable(result), failureTable(result)].map(({lines}) =>
+		lines.map(({tone}) => tone).includes('pass'),
+	);
+}
 
 test('no failure is shown as survived while a loop floods the network', t => {
-	t.false(hasGreenLine(ringWith('')));
-	t.true(hasGreenLine(ringWith('spanningTree: rstp, ')));
+	t.deepEqual(findTicks(ringWith('')), [false, false]);
+	t.deepEqual(findTicks(ringWith('spanningTree: rstp, ')), [true, true]);
 });

@@ -8,7 +8,7 @@ import {kindText} from '../sheet/part-names.ts';
 import {BUYER_STATUS_WORDS} from '../sheet/what-if.ts';
 import {isHardware} from '../summary/short-table.ts';
 import type {Tone} from '../summary/answer.types.ts';
-import {findingsByRow, toneOf, toneRank} from '../summary/failure-table.ts';
+import {findingsByRow, isFlooded, toneOf, toneRank} from '../summary/failure-table.ts';
 import type {Side} from './comparison.types.ts';
 import {isAllowedByPurpose} from '../summary/findings.ts';
 
@@ -49,9 +49,13 @@ function caveatText({warning, cells}: Row): string {
 
 function outcomesOf({result, network}: ReportInput): ReadonlyMap<string, Outcome> {
 	const findings = findingsByRow(result);
+	const toneOfRow = (row: Row): Tone => {
+		const tone = toneOf(row, findings.get(row.id));
+		return tone === 'pass' && isFlooded(result) ? 'unknown' : tone;
+	};
 	const rated = result.consequences
 		.filter(isHardware)
-		.map(row => ({row, tone: toneOf(row, findings.get(row.id))}))
+		.map(row => ({row, tone: toneOfRow(row)}))
 		.sort((a, b) => toneRank(a.tone) - toneRank(b.tone));
 	return new Map(
 		[...groupBy(rated, ({row}) => kindText(row, network))].map(([part, ofKind]) => {

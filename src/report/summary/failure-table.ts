@@ -72,15 +72,23 @@ export function failureTable(result: WithFindings): FailureTable {
 		const tone = toneOf(row, finding);
 		return {tone, outcome: isAllowedByPurpose(finding) ? 'allowed' : OUTCOME_WORDS[tone]};
 	};
+	const listed = isFlooded(result) ? rows.filter(row => statusOf(row).tone !== 'pass') : rows;
 	return {
 		aspects: rows[0]?.cells.map(({aspect}) => aspect) ?? [],
-		lines: [...groupBy(rows, row => statusOf(row).outcome).values()]
+		lines: [...groupBy(listed, row => statusOf(row).outcome).values()]
 			.flatMap(sameStatus =>
 				foldRows(sameStatus).map(folded => lineOf(folded.rows, rows, statusOf(sameStatus[0]))),
 			)
 			.sort((a, b) => toneRank(a.tone) - toneRank(b.tone) || cost(b) - cost(a)),
 	};
 }
+
+/** A loop takes the network before anything fails. A failure that adds nothing to that leaves no guest running, so no table may tick it. */
+export const isFlooded = ({checks}: Pick<WithFindings, 'checks'>): boolean =>
+	checks.some(
+		({id, status, evidence}) =>
+			id === 'broadcast-loops' && status === 'fail' && evidence === 'static',
+	);
 
 const cost = ({cells}: FailureLine): number => Math.max(0, ...cells.map(severityOf));
 

@@ -28,7 +28,7 @@ import {failureKind, nameInId, coveringFailureId} from '../../model/network/fail
 import type {Finding, WithFindings} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Tone} from './answer.types.ts';
-import {findingsByRow, toneOf, toneRank} from './failure-table.ts';
+import {findingsByRow, isFlooded, toneOf, toneRank} from './failure-table.ts';
 import {withSilentClauses} from './silent-failures.ts';
 
 export type ShortLine = {
@@ -102,13 +102,6 @@ function shortened(lines: readonly ShortLine[], guests: number): readonly ShortL
 	}
 	return shown;
 }
-
-/** A loop takes the network before anything fails. A failure that adds nothing to that leaves no guest running. */
-const isFlooded = ({checks}: Judged): boolean =>
-	checks.some(
-		({id, status, evidence}) =>
-			id === 'broadcast-loops' && status === 'fail' && evidence === 'static',
-	);
 
 /** Replaces a long list of names in a harmless last line by "any other part". That is true only if no line was left out of the table. */
 function withShortEnd(lines: readonly ShortLine[]): readonly ShortLine[] {
