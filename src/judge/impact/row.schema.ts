@@ -179,7 +179,11 @@ const silentSchema = z.object({
 					'routing',
 					'watch',
 				]),
-				bonds: z.array(z.string()).describe('The names of the bonds to change.'),
+				bonds: z.array(z.string()).describe('The names of the servers’ bonds to change.'),
+				lags: z
+					.array(z.object({name: z.string(), switches: z.array(z.string())}))
+					.optional()
+					.describe('The LAGs between switches to change, if there are any.'),
 			}),
 		)
 		.describe('The cheapest way to make this design notice the failure.'),

@@ -109,6 +109,6 @@ test('the remedy names a LAG with the switches that it joins', t => {
 	const {network} = openDesign(design);
 	const cables = network.cables.map(({id}) => id).filter(id => id.includes('san-peer'));
 	t.deepEqual(chooseRemedies(network, cables), [
-		{kind: 'fast-lacp', bonds: ['the LAG san-peer between san1 and san2']},
+		{kind: 'fast-lacp', bonds: [], lags: [{name: 'san-peer', switches: ['san1', 'san2']}]},
 	]);
 });

@@ -1,6 +1,5 @@
 /** Chooses the cheapest way to detect a cable that drops frames while its link stays up. No remedy needs new hardware. */
 import type {CableId} from '../../../core/ids.ts';
-import {joined} from '../../../core/text.ts';
 import {slowerLacpRate} from '../../../model/network/bond-timing.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
@@ -18,30 +17,34 @@ export function chooseRemedies(
 		.flatMap(cable => listBondsOn(network, cable))
 		.flatMap(bond => {
 			const kind = chooseForBond(network, bond);
-			return kind === null ? [] : {kind, bond: nameBond(network, bond)};
+			return kind === null ? [] : {kind, bond};
 		});
 	const kinds = [...new Set(ofBonds.map(({kind}) => kind))];
 	if (kinds.length === 0) {
 		return [{kind: chooseWithoutBond(network, cables), bonds: []}];
 	}
-	return kinds.map(kind => ({
-		kind,
-		bonds: [...new Set(ofBonds.flatMap(remedy => (remedy.kind === kind ? remedy.bond : [])))],
-	}));
+	return kinds.map(kind => {
+		const bonds = ofBonds.flatMap(remedy => (remedy.kind === kind ? remedy.bond : []));
+		const lags = [...new Set(bonds.flatMap(({settings}) => settings.lag ?? []))];
+		const ports = bonds.flatMap(({port, settings}) => (settings.lag === undefined ? port : []));
+		return {
+			kind,
+			bonds: [...new Set(ports)],
+			...(lags.length > 0 && {
+				lags: lags.map(name => ({name, switches: switchesOfLag(network, name)})),
+			}),
+		};
+	});
 }
 
-/** A server's bond goes by its interface. A LAG has only a label on its cables, so it is named with its switches. */
-function nameBond(network: Network, {port, settings: {lag}}: FailoverBond): string {
-	if (lag === undefined) {
-		return port;
-	}
+function switchesOfLag(network: Network, lag: string): string[] {
 	const ends = network.devices.flatMap(({id, ports}) =>
 		ports
 			.filter(({over}) => over?.kind === 'bond' && over.lag === lag)
 			.flatMap(({name}) => plugsBeneath(network, {device: id, port: name}))
 			.flatMap(({to}) => [id, to.device]),
 	);
-	return `the LAG ${lag} between ${joined([...new Set(ends)].sort())}`;
+	return [...new Set(ends)].sort();
 }
 
 /**

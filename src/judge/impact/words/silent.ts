@@ -170,6 +170,12 @@ const REMEDIES: Readonly<Record<SilentRemedy['kind'], (bonds: string) => string>
 	watch: () => 'monitor the loss on these ports, and shut a silent one down',
 };
 
+/** A server's bond goes by its interface. A LAG has only a label on its cables, so it is named with its switches. */
+const nameBonds = ({bonds, lags = []}: SilentRemedy): readonly string[] => [
+	...bonds,
+	...lags.map(({name, switches}) => `the LAG ${name} between ${joined(switches)}`),
+];
+
 /** Names the cheapest remedy for all these failures, in one sentence. */
 export function describeSilentRemedies(rows: readonly SilentRow[]): string {
 	const byKind = groupBy(
@@ -177,7 +183,7 @@ export function describeSilentRemedies(rows: readonly SilentRow[]): string {
 		({kind}) => kind,
 	);
 	const steps = [...byKind].map(([kind, remedies]) =>
-		REMEDIES[kind](joined([...new Set(remedies.flatMap(({bonds}) => bonds))].sort())),
+		REMEDIES[kind](joined([...new Set(remedies.flatMap(nameBonds))].sort())),
 	);
 	return `${capital(oneOrMany(steps.length, 'cheapest remedy', 'cheapest remedies'))}: ${steps.join('; ')}.`;
 }
