@@ -119,8 +119,9 @@ async function main(argv) {
 	}
 	if (wanted.verb === 'test') return test(wanted, startMs);
 	if (wanted.verb === 'start') return start(wanted, startMs);
-	if (!(await attempt(() => provideTool(TOOL_ONLY)))) return EXIT_UNAVAILABLE;
-	const hasLab = await provideFor([], wanted);
+	if (!(await provideUnbundledTool(installPackages))) return EXIT_UNAVAILABLE;
+	const [hasLab, isBundled] = await Promise.all([provideFor([], wanted), provideBundles()]);
+	if (!isBundled) return EXIT_UNAVAILABLE;
 	sayReady(startMs, hasLab);
 	return hasLab ? 0 : EXIT_UNAVAILABLE;
 }
@@ -158,33 +159,35 @@ function sayReady(startMs, hasLab) {
 	say(`ready after ${seconds(startMs)}${hasLab ? '' : ', without live labs'}`);
 }
 
-/** A simulated verdict waits neither for the bundles nor for most packages. */
-async function proveAtOnce(proof) {
-	const provideFirst = () => provideTool({...TOOL_ONLY, bundles: false}, installFirstPackages);
-	if (!(await attempt(provideFirst))) return EXIT_UNAVAILABLE;
-	// All packages are installed next, and Windows replaces no program that is running.
-	await (await import('esbuild')).stop();
-	return ringproof(['prove', ...proof]);
+/** Neither the first verdict nor the lab's set-up waits for the bundles. Returns whether the tool can run. */
+function provideUnbundledTool(install) {
+	return attempt(() => provideTool({...TOOL_ONLY, bundles: false}, install));
 }
 
-/** Proves a design in the live lab. Where that has to be set up first, the simulator answers meanwhile. */
+/** The bundles are the library, and make each command start faster. */
+function provideBundles() {
+	return attempt(() => build(ROOT, TOOL_ONLY));
+}
+
+/** Proves a design in the live lab. Where that has to be set up first, the simulator answers before. */
 async function start(wanted, startMs) {
 	const proof = withDefaultDesign(wanted.rest);
+	if (!(await provideUnbundledTool(installFirstPackages))) return EXIT_UNAVAILABLE;
 	if (asksForSimulator(proof)) {
-		const exitCode = await proveAtOnce(proof);
-		// The other commands need the rest of the installation.
-		if (exitCode < EXIT_USAGE) await attempt(() => provideTool(TOOL_ONLY));
+		const exitCode = await ringproof(['prove', ...proof]);
+		if (exitCode < EXIT_USAGE) await provideBundles();
 		return exitCode;
 	}
 	const simulated = inSimulator(proof);
 	let simulatedExitCode;
 	if (simulated !== undefined && !(await hasNodeImage({daemons: 'tunnels'}))) {
-		simulatedExitCode = await proveAtOnce(simulated);
+		simulatedExitCode = await ringproof(['prove', ...simulated]);
 		if (simulatedExitCode >= EXIT_USAGE) return simulatedExitCode;
 		say('that was the simulator; next the live lab, which takes some minutes to set up once');
 	}
-	if (!(await attempt(() => provideTool(TOOL_ONLY)))) return EXIT_UNAVAILABLE;
-	const hasLab = await provideFor(designsIn(proof), wanted);
+	const lab = provideFor(designsIn(proof), wanted);
+	const [hasLab, isBundled] = await Promise.all([lab, provideBundles()]);
+	if (!isBundled) return EXIT_UNAVAILABLE;
 	if (hasLab || simulated === undefined) {
 		sayReady(startMs, hasLab);
 		return ringproof(['prove', ...proof]);

@@ -45,12 +45,16 @@ export function packagesAreCurrent(lockText, installedText) {
 	);
 }
 
-/** Installs the packages of package-lock.json when they are missing or others. */
-export async function installPackages(root) {
-	const lock = await readFile(join(root, 'package-lock.json'), 'utf8');
+/** Whether this folder has exactly the packages of this lock file. */
+export async function hasPackages(root, lockText) {
 	const noted = join(root, 'node_modules/.package-lock.json');
 	const installed = existsSync(noted) ? await readFile(noted, 'utf8') : undefined;
-	if (packagesAreCurrent(lock, installed)) return;
+	return packagesAreCurrent(lockText, installed);
+}
+
+/** Installs the packages of package-lock.json when they are missing or others. */
+export async function installPackages(root) {
+	if (await hasPackages(root, await readFile(join(root, 'package-lock.json'), 'utf8'))) return;
 	const startMs = performance.now();
 	say('installing packages (npm ci --ignore-scripts)');
 	await must('npm ci', [...NPM, 'ci', '--ignore-scripts', '--no-audit', '--no-fund'], {cwd: root});

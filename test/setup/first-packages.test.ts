@@ -8,18 +8,20 @@ const {FIRST_PACKAGES, lockOf} = (await import(
 	pathToFileURL('lab/setup/first-packages.mjs').href
 )) as {FIRST_PACKAGES: readonly string[]; lockOf: (lock: Lock) => Lock};
 
-test('the first packages are all that the tool imports, but for Docker’s client', t => {
-	const imported = readdirSync('src', {recursive: true, encoding: 'utf8'})
-		.filter(name => /^(?!studio.page|report.browser).*\.ts$/.test(name))
+test('the first packages are all that the tool, the studio and the builder of its page import', t => {
+	const filesIn = (folder: string) =>
+		readdirSync(folder, {recursive: true, encoding: 'utf8'}).map(name => `${folder}/${name}`);
+	const imported = [...filesIn('src'), ...filesIn('scripts/site'), 'scripts/build-site.mjs']
+		.filter(name => /\.(tsx?|mjs)$/.test(name))
 		.flatMap(name => [
-			...readFileSync(`src/${name}`, 'utf8').matchAll(
+			...readFileSync(name, 'utf8').matchAll(
 				/(?:^import (?!type )[^;]*? from |\bimport\()'(?!node:)((?:@[\w-]+\/)?[a-z][\w.-]*)/gm,
 			),
 		])
 		.map(([, name = '']) => name);
 	t.deepEqual(
 		[...new Set(imported)].filter(name => !FIRST_PACKAGES.includes(name)),
-		['dockerode'],
+		[],
 	);
 });
 

@@ -1,7 +1,7 @@
 /** The command line in a checkout whose set-up has ended early. */
 import {spawnSync} from 'node:child_process';
 import {cp, mkdir, symlink, writeFile} from 'node:fs/promises';
-import {join, resolve} from 'node:path';
+import {dirname, join, resolve} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import test, {type ExecutionContext} from 'ava';
 import {EXIT} from '../../src/core/errors.ts';
@@ -35,8 +35,8 @@ test('without all its packages, a command works or says in one line how to get t
 	t.is(withoutAny.status, EXIT.unavailable);
 	t.regex(withoutAny.stderr, ONE_LINE);
 
-	await mkdir(join(root, 'node_modules/@noble'), {recursive: true});
-	for (const name of FIRST_PACKAGES) {
+	for (const name of FIRST_PACKAGES.filter(each => each !== 'dockerode')) {
+		await mkdir(dirname(join(root, 'node_modules', name)), {recursive: true});
 		await symlink(resolve('node_modules', name), join(root, 'node_modules', name));
 	}
 	for (const stamp of STAMPS) await writeFile(join(root, stamp), '');
