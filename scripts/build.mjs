@@ -43,7 +43,10 @@ const TRANSPILED_STAMP = 'build/.transpiled';
 /** Each holds the fingerprint of the sources that its step last succeeded with. */
 const GENERATED_STAMP = 'build/.generated';
 const CHECKED_STAMP = 'build/.checked';
+const DECLARED_STAMP = 'build/.declared';
 const BUNDLED_STAMP = 'build/.bundled';
+
+const COMPILER = 'node_modules/typescript/bin/tsc';
 
 /** The compiler's memory of what it has checked and written, as `tsconfig.json` names it. */
 const COMPILER_STATE = 'build/.tsbuildinfo';
@@ -55,9 +58,10 @@ const LOCK_POLL_MS = 200;
  * Does the steps whose sources have changed since they last succeeded. Of several calls at once, one builds and the others wait for it.
  * The tool's JavaScript is always brought up to date. Each option that is false leaves out one more step: the JavaScript of the `tests`,
  * the check of all `types` with their declarations, and the `bundles`. Bundles that are out of date are removed in any case.
+ * A package needs only the library's `declarations`, which take a third of the time without the check.
  */
-export async function build(root = ROOT, {tests = true, types = true, bundles = true} = {}) {
-	const wanted = {tests, types, bundles};
+export async function build(root = ROOT, options = {}) {
+	const wanted = {tests: true, types: true, declarations: false, bundles: true, ...options};
 	if (stepsDue(root, sourcesOf(root), wanted).length === 0) return;
 	await lock(join(root, LOCK));
 	try {
@@ -87,7 +91,7 @@ export async function buildOrExit(options) {
 	}
 }
 
-function stepsDue(root, sources, {tests, types, bundles}) {
+function stepsDue(root, sources, {tests, types, declarations, bundles}) {
 	const holds = (stamp, fingerprint) => textOf(join(root, stamp)) === fingerprint;
 	const isGenerated =
 		holds(GENERATED_STAMP, sources.generators) &&
@@ -95,11 +99,13 @@ function stepsDue(root, sources, {tests, types, bundles}) {
 	const {changed, deleted} = changesOf(root, sources, {tests});
 	const hasStaleBundles =
 		!isBundled(root, sources) && BUNDLES.some(folder => existsSync(join(root, folder)));
+	const isChecked = () => holds(CHECKED_STAMP, sources.all) && hasDeclarations(root, sources);
 	return [
 		!isGenerated && generate,
 		(!isGenerated || hasStaleBundles || changed.length + deleted.length > 0) && transpileChanges,
 		!isGenerated && deriveTowns,
-		types && !(holds(CHECKED_STAMP, sources.all) && hasDeclarations(root, sources)) && checkTypes,
+		types && !isChecked() && checkTypes,
+		declarations && !isChecked() && !holds(DECLARED_STAMP, sources.product) && writeDeclarations,
 		bundles && !isBundled(root, sources) && bundle,
 	].filter(Boolean);
 }
@@ -127,7 +133,7 @@ async function deriveTowns(root, {generators}) {
 }
 
 async function checkTypes(root, sources) {
-	const compile = () => node(root, 'checking the types', 'node_modules/typescript/bin/tsc');
+	const compile = () => node(root, 'checking the types', COMPILER);
 	rmSync(join(root, CHECKED_STAMP), {force: true});
 	await compile();
 	// The compiler does not write a declaration twice, even if it was removed while its source was away.
@@ -136,6 +142,16 @@ async function checkTypes(root, sources) {
 		await compile();
 	}
 	writeFileSync(join(root, CHECKED_STAMP), sources.all);
+}
+
+async function writeDeclarations(root, {product}) {
+	// The next check must not take these declarations for its own.
+	for (const path of [DECLARED_STAMP, CHECKED_STAMP, COMPILER_STATE]) {
+		rmSync(join(root, path), {force: true});
+	}
+	const project = ['--project', 'scripts/release/declarations.json'];
+	await node(root, 'writing the declarations', COMPILER, ...project);
+	writeFileSync(join(root, DECLARED_STAMP), product);
 }
 
 function hasDeclarations(root, sources) {
@@ -148,8 +164,8 @@ async function bundle(root, {product}) {
 	writeFileSync(join(root, BUNDLED_STAMP), product);
 }
 
-async function node(root, what, script) {
-	const {code, output} = await run(process.execPath, [script], {cwd: root});
+async function node(root, what, ...command) {
+	const {code, output} = await run(process.execPath, command, {cwd: root});
 	if (code !== 0) throw new SetupError(`${what} failed`, {log: output.trimEnd()});
 }
 

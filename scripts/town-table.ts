@@ -161,5 +161,7 @@ function regionLine({code, name}: Region): string {
 }
 
 function keysField(names: readonly string[]): string {
-	return `|${[...new Set(names.map(placeNameKey))].filter(key => key !== '').join('|')}|`;
+	// Most towns bring the same name four times.
+	const keys = new Set([...new Set(names)].map(placeNameKey));
+	return `|${[...keys].filter(key => key !== '').join('|')}|`;
 }

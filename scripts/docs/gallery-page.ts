@@ -1,9 +1,9 @@
 /** docs/reference/gallery.md: the small designs to start from. Each says its own verdict, and a test proves that it is true. */
-import {check} from '../../src/app/check/check.ts';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {readInput} from '../../src/core/files/read.ts';
 import {GALLERY, galleryPlace, type GalleryName} from '../../src/model/draft/gallery.ts';
 import {missesTwoMs} from '../../src/judge/scoring/findings/read.ts';
+import {judge} from '../../src/judge/scoring/judge.ts';
 import {describeVerdict, VERDICT_WORDS} from '../../src/report/words.ts';
 import type {Verdict} from '../../src/judge/scoring/result.types.ts';
 import {publishedClustersSection} from './published-clusters.ts';
@@ -55,7 +55,9 @@ export function galleryComment(text: string, file: string): Omit<GalleryEntry, '
 	if (!isVerdict(verdict)) {
 		throw new Error(`${file} does not say its verdict in the second paragraph of its comment.`);
 	}
-	const misses = verdict === 'ready-with-risks' && missesTwoMs(check(text, {file}).result);
+	const misses =
+		verdict === 'ready-with-risks' &&
+		missesTwoMs(judge({network: loadNetwork(text, file), runs: []}));
 	return {verdict, missesTwoMs: misses, why};
 }
 
