@@ -12,6 +12,7 @@ const BENCHMARKS: readonly Program[] = [
 	['growth', 'build/test/bench/growth.js', 'the time of whole commands, by cluster size'],
 	['guests', 'build/test/bench/guests.js', 'the time of a live proof, by number of guests'],
 	['import', 'build/test/bench/import.js', 'the time that importing the library takes'],
+	['install', 'build/test/bench/install.js', 'the first npm start, and an installation from git'],
 	['lab', 'build/test/bench/lab.js', 'the time and memory of live labs'],
 	['latency', 'build/test/bench/latency.js', 'live latency verdicts on drawn designs'],
 	['logs', 'build/test/bench/explain-logs.js', 'how often explain is right on recorded logs'],
