@@ -13,7 +13,7 @@ import {pictureSection} from '../page/picture.ts';
 import type {ReportInput} from '../report.types.ts';
 import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
 import {explainScoreCap} from '../summary/score-cap.ts';
-import {listSilentRemedies} from '../summary/silent-failures.ts';
+import {listSilentPointers} from '../summary/silent-failures.ts';
 import {describeGoalForBuyer, triedText} from '../summary/verdict-scope.ts';
 import {shownSteps} from '../summary/steps.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
@@ -81,7 +81,7 @@ const whatIfBlocks = (result: Result): Blocks => [
 	whatIfTable(result),
 	list([
 		...shownSteps(result).otherRisks,
-		...listSilentRemedies(result),
+		...listSilentPointers(result),
 		...listTableGaps(result).map(gap => ({tone: 'unknown' as const, text: gap})),
 		...endedSupport(result),
 	]),

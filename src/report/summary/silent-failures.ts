@@ -87,15 +87,10 @@ export function listSilentNotes({consequences, users}: Judged): readonly Note[] 
 	return texts.map(text => ({tone: 'note', text}));
 }
 
-/** The note beneath the short table, whose rows have the costs. */
-export function listSilentRemedies({consequences}: Judged): readonly Note[] {
-	const rows = groupSilentRows(consequences).flat();
-	return rows.length === 0
-		? []
-		: [
-				{
-					tone: 'note',
-					text: `A failure that leaves the links up has no bearing on the verdict. ${describeSilentRemedies(rows)}`,
-				},
-			];
+const SEE_THE_REMEDY =
+	'A failure that leaves the links up has no bearing on the verdict. “What each failure costs” names its cheapest remedy.';
+
+/** The note beneath the short table, whose rows have the costs. The remedy names settings, so it stays on the engineer's pages. */
+export function listSilentPointers({consequences}: Judged): readonly Note[] {
+	return groupSilentRows(consequences).length === 0 ? [] : [{tone: 'note', text: SEE_THE_REMEDY}];
 }

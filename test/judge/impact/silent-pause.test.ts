@@ -4,7 +4,7 @@ import {HARM_MS} from '../../../src/engines/outcome/thresholds.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {chooseRemedies} from '../../../src/judge/impact/silent/remedy.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
-import {listSilentRemedies} from '../../../src/report/summary/silent-failures.ts';
+import {listSilentNotes} from '../../../src/report/summary/silent-failures.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 
 /** Ceph has a bond of its own, so corosync does not notice its cables. */
@@ -75,7 +75,7 @@ test('a run shows how long a one-way cable under slow LACP stalls the disks', as
 		result.answers.guests?.text ?? '',
 		/all 3 guests may pause for 2 min if a cable .*keeps its link/i,
 	);
-	t.regex(listSilentRemedies(result)[0]?.text ?? '', /`lacpRate: fast` on bond1/);
+	t.regex(listSilentNotes(result).at(-1)?.text ?? '', /`lacpRate: fast` on bond1/);
 });
 
 test('the forecast says that guests may pause, and judges as it does with fast LACP', t => {

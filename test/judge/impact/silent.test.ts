@@ -3,7 +3,7 @@ import {withSilentCosts} from '../../../src/judge/impact/silent/costs.ts';
 import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
-import {listSilentNotes, listSilentRemedies} from '../../../src/report/summary/silent-failures.ts';
+import {listSilentNotes, listSilentPointers} from '../../../src/report/summary/silent-failures.ts';
 import {networkOf, shippedText} from '../../_support/networks.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 import {twoBonds} from './_support/two-bonds.ts';
@@ -59,7 +59,7 @@ test('a design that notices silent failures gets no further words', t => {
 	const words = /hangs|keeps its link/;
 	const result = withoutAdvice(twoBonds(FAST_LACP));
 	t.deepEqual(listSilentIds(result), []);
-	t.deepEqual([...listSilentNotes(result), ...listSilentRemedies(result)], []);
+	t.deepEqual([...listSilentNotes(result), ...listSilentPointers(result)], []);
 	t.notRegex(firstScreen(result), words);
 	t.regex(firstScreen(withoutAdvice(twoBonds())), words);
 });
@@ -78,7 +78,7 @@ test('LACP is the remedy only where a bond has one partner', t => {
 			[{kind, bonds: ['bond0', 'bond1']}],
 			kind,
 		);
-		t.is(listSilentRemedies(result).length, 1);
+		t.is(listSilentPointers(result).length, 1);
 	}
 });
 
