@@ -15,6 +15,7 @@ overlays:
     kind: tinc
     members: [n1, n2, n3]
     underlay: eth0
+    mtu: 1400
     subnet: 10.9.0.0/24
     addresses: {n1: 10.9.0.1, n2: 10.9.0.2, n3: 10.9.0.3}
 stack: {preset: proxmox-ve-8, corosync: {links: [{over: vpn}]}}`);

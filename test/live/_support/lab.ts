@@ -3,6 +3,7 @@ import {createDockerEngine, type DockerEngine} from '../../../src/engines/docker
 import {deviceId} from '../../../src/core/ids.ts';
 import type {HistoryEvent} from '../../../src/engines/interface/history.types.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
+import {ringMtus} from '../../../src/model/network/queries/ring-mtu.ts';
 import {whatHappened} from '../../_support/what-happened.ts';
 
 export type Lab = AsyncDisposable & {
@@ -35,6 +36,9 @@ export async function openLab(network: Network): Promise<Lab> {
 	await engine.up();
 	await engine.startCluster(members.map(({device}) => device));
 	const isOneMembership: Lab['isOneMembership'] = async (names, quorate) => {
+		if (names.length < members.length) {
+			requireFittingMtu(network);
+		}
 		const nodeids = members.filter(({device}) => names.includes(device)).map(({nodeid}) => nodeid);
 		const outcome = await engine.waitFor(
 			{
@@ -60,6 +64,19 @@ export async function openLab(network: Network): Promise<Lab> {
 			),
 		[Symbol.asyncDispose]: () => engine.down(),
 	};
+}
+
+/**
+ * Where corosync's packets do not fit their path, chance decides whether a cluster recovers from the loss of a node
+ * (docs/reference/tunnels.md). A test that waits for that would fail only now and then, so this makes it fail every time.
+ */
+function requireFittingMtu(network: Network): void {
+	const narrow = ringMtus(network).find(({pathBytes, sentBytes}) => pathBytes < sentBytes);
+	if (narrow !== undefined) {
+		throw new Error(
+			`corosync sends ${narrow.sentBytes} bytes on link ${narrow.ring.linkNumber}, whose path carries ${narrow.pathBytes}. Lower the MTU in the test's design.`,
+		);
+	}
 }
 
 type Belief = {readonly nodeids: readonly number[]; readonly quorate: boolean};
