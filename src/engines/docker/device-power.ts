@@ -29,6 +29,13 @@ const SETUP_PATH = '/etc/ringproof/setup';
 /** The script that writes /etc/hosts. It writes in place, because some Docker daemons mount the file. */
 const WRITE_HOSTS = 'printf %s "$1" >/etc/hosts';
 
+/**
+ * The script that removes the pid files of the previous boot. A server's /run is empty after a boot, but a container keeps its own.
+ * Process ids repeat, so glusterd would take another process for its brick, or end it (10.3, common-utils.c, gf_is_service_running).
+ * The folders of other users are left to the daemons that own them.
+ */
+const REMOVE_PID_FILES = "find /run ! -uid 0 -prune -o -name '*.pid' -exec rm -f {} +";
+
 /** Switches power on: the container runs, and the panel may plug its cables. */
 export async function powerOn(lab: Lab, node: LabNode): Promise<void> {
 	node.ending = false;
@@ -37,7 +44,7 @@ export async function powerOn(lab: Lab, node: LabNode): Promise<void> {
 	await executeOrThrow(node.container, [
 		'sh',
 		'-c',
-		WRITE_HOSTS,
+		`${REMOVE_PID_FILES}; ${WRITE_HOSTS}`,
 		'sh',
 		hostsText(lab.network, node.device),
 	]);

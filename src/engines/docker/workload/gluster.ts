@@ -201,11 +201,18 @@ async function startClient(lab: Lab, volume: GlusterVolume, client: StackEnd): P
 	await start();
 }
 
+/**
+ * Keeps the client from telling the kernel to drop cached pages (10.3, fuse-bridge.c, fuse_invalidate). That call waits for a write
+ * in progress. If the client is killed meanwhile, the two wait for each other for ever, and Docker cannot remove the container.
+ */
+const WITHOUT_INVALIDATION = '--fopen-keep-cache=off';
+
 /** Returns the mount command. The client may fetch the volume's layout from any brick's server. */
 export function volumeMountWords(volume: GlusterVolume): Words {
 	return [
 		'glusterfs',
 		'-N',
+		WITHOUT_INVALIDATION,
 		...volume.bricks.map(({address}) => `--volfile-server=${address}`),
 		...familyOption([volume]),
 		`--volfile-id=${volume.name}`,
