@@ -1,6 +1,9 @@
 import test from 'ava';
+import {failureKindsOf} from '../../src/report/comparison/failure-kinds.ts';
+import {failuresSection} from '../../src/report/sections/failures.ts';
 import {failureTable} from '../../src/report/summary/failure-table.ts';
 import {shortTable} from '../../src/report/summary/short-table.ts';
+import {networkOf} from '../_support/networks.ts';
 import {withoutAdvice} from '../_support/without-advice.ts';
 
 const ringWith = (spanningTree: string): string => `schemaVersion: 2
@@ -34,4 +37,25 @@ function findTicks(design: string): readonly boolean[] {
 test('no failure is shown as survived while a loop floods the network', t => {
 	t.deepEqual(findTicks(ringWith('')), [false, false]);
 	t.deepEqual(findTicks(ringWith('spanningTree: rstp, ')), [true, true]);
+});
+
+test('a table that leaves out failures for a loop says so, and no other table does', t => {
+	const sectionOf = (spanningTree: string): string =>
+		JSON.stringify(failuresSection(withoutAdvice(ringWith(spanningTree))));
+	t.regex(sectionOf(''), /A loop floods the network before anything fails/);
+	t.notRegex(sectionOf('spanningTree: rstp, '), /A loop floods/);
+});
+
+test('a comparison ticks no failure of the design that a loop floods', t => {
+	const sideOf = (designText: string) => ({
+		result: withoutAdvice(designText),
+		network: networkOf(designText),
+		runs: [],
+		designText,
+		exploration: null,
+	});
+	const kinds = failureKindsOf([sideOf(ringWith('')), sideOf(ringWith('spanningTree: rstp, '))]);
+	const hasTick = (side: 0 | 1): boolean =>
+		kinds.some(({outcomes}) => outcomes[side]?.tone === 'pass');
+	t.deepEqual([hasTick(0), hasTick(1)], [false, true]);
 });

@@ -8,18 +8,10 @@ import type {SectionBlock, TableRow} from '../document/document.types.ts';
 import {anchor, replayLink} from '../page/parts.ts';
 import type {Tone} from '../summary/answer.types.ts';
 import {countedText, downtimeText} from '../summary/downtime.ts';
-import {
-	type FailureLine,
-	failureTable,
-	describeTableMarks,
-	isFlooded,
-} from '../summary/failure-table.ts';
+import {type FailureLine, failureTable, describeTableMarks} from '../summary/failure-table.ts';
 import {HARM_WORDS, harmsByScenario} from '../summary/harm.ts';
 import {runOfLine} from '../summary/scenarios.ts';
 import {listSilentNotes} from '../summary/silent-failures.ts';
-
-const FLOODED =
-	'A loop floods the network before anything fails, so failures that add no harm to that are not listed.';
 
 /** The table, and beneath it what follows for a restart of the switches and for a whole year. */
 export function costsSection(result: Result): SectionBlock {
@@ -35,14 +27,14 @@ export function costsSection(result: Result): SectionBlock {
 }
 
 export function failuresSection(result: Result): SectionBlock {
-	const {aspects, lines} = failureTable(result);
+	const {aspects, lines, omission} = failureTable(result);
 	const columns = ['Failure', ...aspects.map(aspect => ASPECT_WORDS[aspect]), 'Evidence'];
 	const rows = lines.map(line => rowOf(line, runOfLine(line, result)));
 	return {
 		...section(
 			'What each failure costs',
 			table(columns, rows),
-			text(isFlooded(result) ? FLOODED : null),
+			text(omission),
 			list(listSilentNotes(result)),
 			aside(describeTableMarks(lines)),
 		),

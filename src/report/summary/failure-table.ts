@@ -62,7 +62,12 @@ export type FailureTable = {
 	/** The aspects that the design has. The list is empty if nothing can be lost, or if the result predates the table. */
 	readonly aspects: readonly ImpactAspect[];
 	readonly lines: readonly FailureLine[];
+	/** Says why some failures have no line. It is `null` if all have one. */
+	readonly omission: string | null;
 };
+
+const FLOODED =
+	'A loop floods the network before anything fails, so failures that add no harm to that are not listed.';
 
 export function failureTable(result: WithFindings): FailureTable {
 	const {consequences: rows} = result;
@@ -80,6 +85,7 @@ export function failureTable(result: WithFindings): FailureTable {
 				foldRows(sameStatus).map(folded => lineOf(folded.rows, rows, statusOf(sameStatus[0]))),
 			)
 			.sort((a, b) => toneRank(a.tone) - toneRank(b.tone) || cost(b) - cost(a)),
+		omission: listed.length < rows.length ? FLOODED : null,
 	};
 }
 

@@ -14,8 +14,8 @@ import {Prose} from '../prose.tsx';
 import {stage} from '../store.ts';
 
 export function Matrix({result}: {readonly result: Result}) {
-	const {lines} = failureTable(result);
-	return lines.length === 0 ? null : (
+	const {lines, omission} = failureTable(result);
+	return lines.length === 0 && omission === null ? null : (
 		<section>
 			<h2>If this fails</h2>
 			<table class="matrix">
@@ -31,6 +31,7 @@ export function Matrix({result}: {readonly result: Result}) {
 					))}
 				</tbody>
 			</table>
+			{omission !== null && <p>{omission}</p>}
 			{listSilentNotes(result).map(({text}) => (
 				<p key={text}>
 					<Prose text={text} />
