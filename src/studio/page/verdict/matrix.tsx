@@ -15,9 +15,21 @@ import {stage} from '../store.ts';
 
 export function Matrix({result}: {readonly result: Result}) {
 	const {lines, omission} = failureTable(result);
-	return lines.length === 0 && omission === null ? null : (
+	const heading = <h2>If this fails</h2>;
+	const omissionNote = omission === null ? null : <p>{omission}</p>;
+	if (lines.length === 0) {
+		return (
+			omissionNote && (
+				<section>
+					{heading}
+					{omissionNote}
+				</section>
+			)
+		);
+	}
+	return (
 		<section>
-			<h2>If this fails</h2>
+			{heading}
 			<table class="matrix">
 				<thead class="hidden">
 					<tr>
@@ -31,7 +43,7 @@ export function Matrix({result}: {readonly result: Result}) {
 					))}
 				</tbody>
 			</table>
-			{omission !== null && <p>{omission}</p>}
+			{omissionNote}
 			{listSilentNotes(result).map(({text}) => (
 				<p key={text}>
 					<Prose text={text} />
