@@ -69,6 +69,7 @@ const SAVED_RUNS = {
 	'run-6214bcc8': 4,
 	'run-f1ce4b80': 4,
 	'run-a6244b62': 4,
+	'run-ad4ad552': 4,
 };
 
 for (const [name, version] of Object.entries(SAVED_RUNS)) {

@@ -1,5 +1,5 @@
 /** The commit of the newest release, with which the tasks and benchmarks compare a build. */
-export const LAST_RELEASE = 'a6244b62';
+export const LAST_RELEASE = 'ad4ad552';
 
 /** The commits that were released, the oldest first. Each has its files in test/fixtures/released. */
 export const RELEASES = [
@@ -17,5 +17,6 @@ export const RELEASES = [
 	'f2a37d37',
 	'6214bcc8',
 	'f1ce4b80',
+	'a6244b62',
 	LAST_RELEASE,
 ];
