@@ -39,7 +39,8 @@ export function followSituation(network: Network): {
 	const idle = new Set<DeviceId>();
 	const awaitingQuorum = new Set<DeviceId>();
 	const faults = new Map<string, readonly Effect[]>();
-	let broken = brokenOf(network, [], []);
+	const shutDown = new Set<DeviceId>();
+	let broken = brokenOf(network, {effects: [], devices: []});
 	const seeGuests = followGuestsByHand(network);
 	let byHand: GuestsByHand = {stopped: new Set(), hosts: new Map()};
 	const writes = followFailedWrites(network);
@@ -61,11 +62,16 @@ export function followSituation(network: Network): {
 	const note = (event: Happening): void => {
 		if (event.kind === 'device') {
 			idle[event.state === 'running' ? 'delete' : 'add'](event.device);
+			shutDown[event.state === 'stopped' ? 'add' : 'delete'](event.device);
 		} else if (event.kind === 'fault') {
 			faults.set(event.id, event.action === 'start' ? event.effects : []);
 		}
 		if (event.kind === 'device' || event.kind === 'fault') {
-			broken = brokenOf(network, [...faults.values()].flat(), [...idle]);
+			broken = brokenOf(network, {
+				effects: [...faults.values()].flat(),
+				devices: [...idle],
+				shutDown: [...shutDown],
+			});
 		}
 		byHand = seeGuests(event);
 		noteBoots(awaitingQuorum, event, beliefs.see(event));
@@ -86,14 +92,11 @@ export function followSituation(network: Network): {
 }
 
 /** A run has several readers. They get the same object for the same state, and so share the paths that were searched. */
-function brokenOf(
-	network: Network,
-	effects: BrokenParts['effects'],
-	devices: BrokenParts['devices'],
-): BrokenParts {
+function brokenOf(network: Network, parts: BrokenParts): BrokenParts {
+	const {effects, devices, shutDown = []} = parts;
 	const known = statesOf(network)(effects);
-	const key = devices.join(' ');
-	const broken = known.get(key) ?? {effects, devices};
+	const key = `${devices.join(' ')}/${shutDown.join(' ')}`;
+	const broken = known.get(key) ?? parts;
 	known.set(key, broken);
 	return broken;
 }

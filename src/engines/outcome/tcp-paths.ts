@@ -16,6 +16,8 @@ import {cripplingBy, NEEDED_BYTES} from './doubts/crippled.ts';
 export type BrokenParts = {
 	readonly effects: readonly Effect[];
 	readonly devices: readonly DeviceId[];
+	/** Those of them that have shut down cleanly. */
+	readonly shutDown?: readonly DeviceId[];
 };
 
 /** `unknown`: a path is left, but a fault that keeps links up is in the way, and a bond or a bridge may not notice it. */

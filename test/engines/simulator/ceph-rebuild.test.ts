@@ -43,6 +43,17 @@ test('a second host may fail once the first one’s copies are rebuilt, and not 
 	t.is(await afterSecondLoss(fiveHosts('250GB'), 16.5 * MINUTE), 'available');
 });
 
+test('a whole site is never marked out, but a host of a site that runs on is', async t => {
+	const bySite = fiveHosts('25GB')
+		.replace('servers:', 'sites: {s1..5: {}}\nservers:')
+		.replace(/ {2}n1\.\.5: \{(.*)\n/, `  n1..4: {site: s$$n, $1\n  n5..6: {site: s5, $1\n`)
+		.replace('c1..5', 'c1..6')
+		.replace('osds: {n1..5: 2}', 'osds: {n1..6: 2}, failure_domain: site');
+	t.is(await afterSecondLoss(bySite, 20 * MINUTE), 'available');
+	const alone = bySite.replace('osds: {n1..6: 2}', 'osds: {n1..5: 2}');
+	t.is(await afterSecondLoss(alone, 20 * MINUTE), 'blocked');
+});
+
 test('nothing is rebuilt on hosts that have no room', async t => {
 	t.is(await afterSecondLoss(fiveHosts('25GB', '20GB'), 16.5 * MINUTE), 'blocked');
 });

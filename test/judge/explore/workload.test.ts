@@ -207,6 +207,6 @@ test('stretch mode goes on at one site when the other is gone, and not when it o
 	// Both copies of some object were on these two, and the monitor of their site still stands for it.
 	t.deepEqual(after(network, ['server:b', 'server:c']), ['storage-lost ceph']);
 	t.deepEqual(after(network, ['server:a', 'server:b', 'server:c']), []);
-	// Disks speak to the monitors of their own site only.
-	t.deepEqual(after(network, ['cable:c-a']), []);
+	// Disks speak to the monitors of their own site only. Those of b and c still answer pings, so the site is not given up.
+	t.deepEqual(after(network, ['cable:c-a']), ['storage-lost ceph']);
 });

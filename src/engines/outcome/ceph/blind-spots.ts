@@ -4,7 +4,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import {unorderedPairs} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {cephPool} from '../../../model/network/queries/ceph-pool.ts';
+import {cephPool, lacksReporters} from '../../../model/network/queries/ceph-pool.ts';
 import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
 import type {Ceph} from '../../../model/network/workload.types.ts';
 import {nodesOf} from '../../../model/workload/participants.ts';
@@ -128,9 +128,10 @@ function lostOsds(
 	const lost = hosts.filter(
 		host => broken.devices.includes(host) || cutOffHosts(network)(broken).includes(host),
 	);
-	const left = hosts.filter(host => !broken.devices.includes(host));
-	const hasReporters = left.length >= Math.min(hosts.length, ceph.downReporters);
-	const silentMs = hasReporters ? OSD_STALL_MS_MAX.silent : Infinity;
+	const named = {...ceph, osdHosts: hosts.map(device => ({device, osds: 1}))};
+	const silentMs = lacksReporters(named, host => !broken.devices.includes(host))
+		? Infinity
+		: OSD_STALL_MS_MAX.silent;
 	return lost.map(node => {
 		const state = states.get(node) ?? 'running';
 		const failoverMs = state === 'stopped' ? OSD_STALL_MS_MAX.shutdown : silentMs;

@@ -100,6 +100,7 @@ function findUsers(network: Network, broken: BrokenParts, quorum: readonly Devic
 	const usersWith = (isEnough: (found: ReturnType<typeof reach>) => boolean) => {
 		const {users} = rule({
 			isPowered,
+			hasShutDown: server => broken.shutDown?.includes(server) === true,
 			runs: server => quorum.includes(server),
 			isQuorate: () => true,
 			hasLink: ({device}) => isPowered(device),

@@ -1,6 +1,7 @@
 /** Ceph marks a lost host out after ten minutes, and then copies its data. "Settled" does not wait for that, so a pass says what it has not seen. */
 import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {copyLayout, isSiteDown} from '../../../model/network/queries/ceph-copies.ts';
 import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
@@ -58,7 +59,11 @@ function isRebuildDue(claim: Claim, {network, events, span}: Case): boolean {
 			event.kind === 'note' && event.topic === 'ceph-rebuild' ? String(event.values['node']) : [],
 		),
 	]);
+	const layout = copyLayout(network);
+	const isUp = (host: string): boolean => lost.every(({device}) => device !== host);
 	return (
-		osdHosts.length - lost.length >= size && lost.some(({device}) => !nooutOrRebuilding.has(device))
+		layout !== null &&
+		osdHosts.length - lost.length >= size &&
+		lost.some(({device}) => !nooutOrRebuilding.has(device) && !isSiteDown(layout, device, isUp))
 	);
 }

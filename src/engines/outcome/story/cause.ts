@@ -139,7 +139,7 @@ function cephCopies({network, situation}: Scene): string | null {
 	}
 	return shortage.site === null
 		? `Ceph blocked all writes: some data had ${shortage.left} of the ${shortage.needed} copies that min_size requires`
-		: `Ceph blocked all writes: ${shortage.site} had no copy left`;
+		: `Ceph blocked all writes: ${shortage.site} had no usable copy left`;
 }
 
 function storeBlocked({situation}: Scene): string | null {

@@ -86,7 +86,7 @@ function run(cluster: Cluster): void {
 	const report = reporter(cluster);
 	let last: Surroundings | null = null;
 	let isAtRest = false;
-	const rebuilds = createRebuilds(world, config.ceph);
+	const rebuilds = createRebuilds(world, config);
 	let up: readonly DeviceId[] = [];
 	let canRebuild = false;
 	const step = (): void => {

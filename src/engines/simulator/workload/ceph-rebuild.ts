@@ -9,6 +9,8 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {minOf} from '../../../core/lists.ts';
 import {formatBytes} from '../../../core/quantity-text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {isSiteDown} from '../../../model/network/queries/ceph-copies.ts';
+import type {CephPool} from '../../../model/network/queries/ceph-pool.ts';
 import type {Ceph} from '../../../model/network/workload.types.ts';
 import {cephRebuild, type Rebuild} from '../../../model/workload/traffic/rebuild.ts';
 import {flowRateBps, setOwnFlows} from '../load.ts';
@@ -28,9 +30,12 @@ export type Rebuilds = {
 	readonly isRebuilt: (host: DeviceId) => boolean;
 };
 
-export function createRebuilds(world: World, ceph: Ceph): Rebuilds {
+export function createRebuilds(world: World, {ceph, layout}: CephPool): Rebuilds {
 	const lost = new Map<DeviceId, Lost>();
 	const isRebuilt = (host: DeviceId): boolean => (lost.get(host)?.leftBytes ?? Infinity) <= 0;
+	// The ten minutes of a host that is not out yet begin anew as long as its whole site is down.
+	const isKeptIn = (host: DeviceId, up: readonly DeviceId[]): boolean =>
+		lost.get(host)?.rebuild === undefined && isSiteDown(layout, host, other => up.includes(other));
 	let lastMs = world.nowMs;
 	const advance: Rebuilds['advance'] = (up, canRebuild) => {
 		const elapsedMs = world.nowMs - lastMs;
@@ -38,13 +43,13 @@ export function createRebuilds(world: World, ceph: Ceph): Rebuilds {
 		if (lost.size === 0 && up.length === ceph.osdHosts.length) {
 			return false;
 		}
-		for (const {device} of ceph.osdHosts) {
-			if (up.includes(device)) {
+		ceph.osdHosts.forEach(({device}) => {
+			if (up.includes(device) || isKeptIn(device, up)) {
 				lost.delete(device);
 			} else if (!lost.has(device)) {
 				lost.set(device, {downAtMs: world.nowMs, rebuild: undefined, leftBytes: Infinity});
 			}
-		}
+		});
 		const [host, oldest] =
 			[...lost].find(
 				([device, {rebuild}]) =>

@@ -2,6 +2,8 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addServer} from '../../../model/edit/servers.ts';
 import type {Ceph} from '../../../model/network/workload.types.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
+import {copyLayout, findCopyShortage} from '../../../model/network/queries/ceph-copies.ts';
+import {lacksReporters} from '../../../model/network/queries/ceph-pool.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import type {RepairKind, DesignAsWritten, Repair} from '../_change.ts';
 import {findNodeToCopy} from '../votes/_new-node.ts';
@@ -15,9 +17,10 @@ export const cephRule: RepairKind = {
 	id: 'ceph-rule',
 	propose(design, {losses}) {
 		const {ceph} = design.network.workload;
-		// There is nothing to propose without Ceph, or in stretch mode, which has a `tiebreaker`.
-		if (ceph?.tiebreaker !== null) {
-			return [];
+		const settings = proposeFewerReporters(design);
+		// There is no other rule to propose without Ceph, or in stretch mode, which has a `tiebreaker`.
+		if (ceph?.tiebreaker !== null || settings.length > 0) {
+			return settings;
 		}
 		const sites = unique(ceph.osdHosts.map(({device}) => siteOf(design.spec, device)));
 		const losesSite = losses.some(({id}) => isOfKind(id, 'site'));
@@ -33,6 +36,35 @@ export const cephRule: RepairKind = {
 		);
 	},
 };
+
+/** Proposes that the hosts that are left get a lost one marked down, where they hold enough copies to write safely. */
+function proposeFewerReporters({network}: DesignAsWritten): readonly Repair[] {
+	const {ceph} = network.workload;
+	const layout = copyLayout(network);
+	if (ceph === null || layout === null || ceph.minSize < 2) {
+		return [];
+	}
+	const afterEachLoss = ceph.osdHosts.map(
+		({device}) =>
+			(host: string) =>
+				host !== device,
+	);
+	const left = ceph.osdHosts.length - 1;
+	return afterEachLoss.every(
+		isUp => lacksReporters(ceph, isUp) && findCopyShortage(layout, isUp) === null,
+	)
+		? [
+				defineRepair({
+					id: 'ceph-rule:reporters',
+					title: `Set \`mon_osd_min_down_reporters: ${left}\`, so that the OSDs of a lost node are marked down.`,
+					...(left === 1 && {
+						weakens: 'A node with a faulty link can then get healthy OSDs marked down.',
+					}),
+					change: ({stack}) => Object.assign(stack.ceph ?? {}, {mon_osd_min_down_reporters: left}),
+				}),
+			]
+		: [];
+}
 
 function proposeThreeCopies(ceph: Ceph, domain: 'host' | 'site'): readonly Repair[] {
 	const size =

@@ -278,7 +278,7 @@ function describeShortage(shortage: Shortage, store: string): string {
 			const {site, left, needed} = shortage;
 			return site === null
 				? `${left} of the ${needed} copies required by min_size ${oneOrMany(left, 'remains', 'remain')}, ${result}`
-				: `some objects have no copy left at ${site}, ${result}`;
+				: `some objects have no usable copy left at ${site}, ${result}`;
 		}
 		case 'reporters':
 			return `too few nodes are left to report its OSDs down (\`mon_osd_min_down_reporters\`), ${result}`;

@@ -56,7 +56,7 @@ export function copyLayout({devices, workload}: Pick<Network, 'devices' | 'workl
 
 /** Why writes wait: some object has fewer copies left than a write needs. */
 export type CopyShortage = {
-	/** In stretch mode, the site that has no copy left. It is `null` if the cluster as a whole has too few. */
+	/** In stretch mode, the site that has no usable copy left. It is `null` if the cluster as a whole has too few. */
 	readonly site: string | null;
 	readonly left: number;
 	readonly needed: number;
@@ -73,12 +73,29 @@ export function findCopyShortage<Machine>(
 		const left = Math.max(0, copies - sum(places.map(place => copiesIn(place, isLost))));
 		return left < minSize ? {site: null, left, needed: minSize} : null;
 	}
-	// A site without any monitor is given up, and the other one goes on with a single copy (degraded stretch mode).
-	const bare = places.find(
-		place => place.monitors.some(isThere) && copiesIn(place, isLost) >= copiesIn(place, () => true),
+	// A site is given up once its monitors and all its OSDs are down, and the other one goes on with a single copy
+	// (OSDMonitor::check_for_dead_crush_zones). OSDs that outlast their monitors answer pings and stay up, but can no longer peer.
+	const needsPeering = places.some(({hosts}) => hosts.some(({host}) => !isThere(host)));
+	const bare = places.find(place =>
+		place.monitors.some(isThere)
+			? copiesIn(place, isLost) >= copiesIn(place, () => true)
+			: needsPeering && place.hosts.some(({host}) => isThere(host)),
 	);
 	return bare === undefined ? null : {site: bare.title, left: 0, needed: 1};
 }
+
+/**
+ * Whether a host's whole site is down, where copies are placed by site. Ceph then marks none of its OSDs out, and rebuilds nothing
+ * (OSDMonitor::tick, mon_osd_down_out_subtree_limit).
+ */
+export const isSiteDown = (
+	{places}: CopyLayout,
+	lost: DeviceId,
+	isUp: (host: DeviceId) => boolean,
+): boolean =>
+	places.some(
+		({hosts}) => hosts.some(({host}) => host === lost) && !hosts.some(({host}) => isUp(host)),
+	);
 
 /** Returns the most copies of one object that can lie on the hosts that are counted. */
 function copiesIn<Machine>(

@@ -47,10 +47,19 @@ export const cephPool = memoize((network: Network): CephPool | null => {
 	};
 });
 
-/** Whether OSDs are lost, and too few hosts are left to have them marked down. */
-export function lacksReporters({ceph, osds}: CephPool, isUp: (host: DeviceId) => boolean): boolean {
-	const left = osds.filter(({device}) => isUp(device)).length;
-	return left < Math.min(osds.length, ceph.downReporters);
+/**
+ * Whether OSDs have fallen silent, and too few hosts are left to have them marked down. The monitors count reporters by host, wherever
+ * the pool puts its copies (OSDMonitor::check_failure, mon_osd_reporter_subtree_level).
+ */
+export function lacksReporters(
+	{osdHosts, downReporters}: Ceph,
+	isUp: (host: DeviceId) => boolean,
+	isSilent = (host: DeviceId): boolean => !isUp(host),
+): boolean {
+	return (
+		osdHosts.some(({device}) => isSilent(device)) &&
+		osdHosts.filter(({device}) => isUp(device)).length < downReporters
+	);
 }
 
 /** Why the OSDs that a design names are not run; `null`: they are, or it names none. */
@@ -63,7 +72,10 @@ export function whyNoOsds(network: Network): string | null {
 	if (layout.isStretched) {
 		return 'in stretch mode, the simulator and the lab run only the monitors.';
 	}
-	if (ceph.failureDomain === 'osd') {
+	if (
+		ceph.size > 1 &&
+		layout.places.some(({hosts}) => hosts.some(({copiesMax}) => copiesMax > 1))
+	) {
 		return 'the simulator and the lab run one OSD a host, and this pool may keep several copies on one host.';
 	}
 	if (layout.copies < layout.minSize) {

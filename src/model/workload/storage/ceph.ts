@@ -4,7 +4,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {ASSUMPTIONS} from '../../network/assumptions.ts';
 import {withoutWayToCeph} from '../../network/queries/ceph-clients.ts';
 import {copyLayout, findCopyShortage} from '../../network/queries/ceph-copies.ts';
-import {cephPool, lacksReporters} from '../../network/queries/ceph-pool.ts';
+import {lacksReporters} from '../../network/queries/ceph-pool.ts';
 import type {Network} from '../../network/network.types.ts';
 import type {Ceph} from '../../network/workload.types.ts';
 import {rankLeaderImpact} from './_ceph-election.ts';
@@ -76,7 +76,6 @@ export const ceph: StorageKind<Ceph> = {
 
 function availability(config: Ceph, network: Network): (state: StorageState) => Availability {
 	const layout = copyLayout(network);
-	const pool = cephPool(network);
 	const servers = network.devices
 		.filter(({id, kind}) => kind === 'server' && !withoutWayToCeph(network).has(id))
 		.map(({id}) => id);
@@ -101,6 +100,7 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 			isReached(server) && (siteMonitors.get(server)?.some(isReached) ?? true);
 		const down = markedDown(replicating.filter(isServed), state);
 		const isUp = (host: DeviceId): boolean => isServed(host) && down?.includes(host) === false;
+		const isSilent = (host: DeviceId): boolean => !isUp(host) && state.hasShutDown?.(host) !== true;
 		const up = osdHosts.filter(isUp);
 		const upHosts = new Set(up);
 		const quorum = devicesOfEnds(config.monitors).filter(
@@ -111,8 +111,8 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 		const hasCopies =
 			down !== null &&
 			!isPartlyConnected(osdHosts.filter(hasMonitor), up, state) &&
-			(pool === null || !lacksReporters(pool, isUp)) &&
-			(layout === null || findCopyShortage(layout, isServed, isUp) === null);
+			!lacksReporters(config, isUp, isSilent) &&
+			(layout === null || findCopyShortage(layout, isReached, isUp) === null);
 		// A client writes to every OSD in turn.
 		const isClient = (server: DeviceId): boolean =>
 			isServed(server) &&
@@ -124,17 +124,17 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 }
 
 function shortages(
-	{monitors}: Ceph,
+	config: Ceph,
 	network: Network,
 	{runs, isPowered}: Pick<StorageState, 'runs' | 'isPowered'>,
 ): readonly Shortage[] {
+	const {monitors} = config;
 	const found: Shortage[] = [];
 	const layout = copyLayout(network);
 	const copies = layout && findCopyShortage(layout, isPowered);
-	const pool = cephPool(network);
 	if (copies !== null) {
 		found.push({missing: 'copies', ...copies});
-	} else if (pool !== null && lacksReporters(pool, isPowered)) {
+	} else if (lacksReporters(config, isPowered)) {
 		found.push({missing: 'reporters'});
 	}
 	const left = monitors.filter(({device}) => runs(device, 'ceph-mon')).length;

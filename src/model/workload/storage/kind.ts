@@ -148,6 +148,8 @@ export type StorageTraffic = {
 /** What is left after some failures. */
 export type StorageState = {
 	readonly isPowered: (server: DeviceId) => boolean;
+	/** Whether a server without power has told its peers that it leaves. A forecast knows only crashes. */
+	readonly hasShutDown?: (server: DeviceId) => boolean;
 	readonly runs: (server: DeviceId, daemon: StorageDaemon) => boolean;
 	/** Whether a server has quorum. Without corosync, this is always true. */
 	readonly isQuorate: (server: DeviceId) => boolean;

@@ -49,7 +49,9 @@ export function cephRebuild(network: Network, lost: DeviceId): Rebuild | null {
 	const weightOf = (host: DeviceId): number =>
 		(isSized ? disks.get(host) : ceph.osdHosts.find(({device}) => device === host)?.osds) ?? 0;
 	const share = weightOf(lost) / hosts.reduce((sum, host) => sum + weightOf(host), 0);
-	const copies = Math.min(group.copies * share, ceph.failureDomain === 'osd' ? Infinity : 1);
+	const {copiesMax = 1} =
+		group.places.flatMap(place => place.hosts).find(({host}) => host === lost) ?? {};
+	const copies = Math.min(group.copies * share, copiesMax);
 	const bytes = dataBytes > 0 ? dataBytes * copies : diskBytesOf(network, lost);
 	const hasRoom =
 		!isSized || group.copies * dataBytes <= BACKFILL_FULL_RATIO * usableBytesOf(network)(group);

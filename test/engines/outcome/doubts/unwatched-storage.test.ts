@@ -37,7 +37,7 @@ const STRETCHED = design(', osds: {n1..6: 1}, tiebreaker_mon: witness, cluster_n
 
 const DESIGNS = {
 	'in stretch mode': STRETCHED,
-	'with copies by OSD': design(', osds: {n1..6: 1}, failure_domain: osd'),
+	'with copies by OSD': design(', osds: {n1..6: 2}, size: 4, failure_domain: osd'),
 	'without named OSDs': design(''),
 };
 
