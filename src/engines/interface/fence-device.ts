@@ -1,9 +1,8 @@
 /** The model of a server's BMC that both engines share. Neither simulates the firmware. */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {fenceDeviceOf, fencersOf, msgwaitMs} from '../../model/network/queries/fencing.ts';
+import {fenceDeviceOf, fencersOf} from '../../model/network/queries/fencing.ts';
 import {removal} from '../../model/network/queries/removal.ts';
-import type {Fencing} from '../../model/network/cluster.types.ts';
 import type {Effect} from './effect.types.ts';
 import {timeMs} from '../../model/network/times.ts';
 
@@ -15,16 +14,6 @@ export function bmcTimes(network: Network): {
 } {
 	const ninthMs = timeMs(network, 'bmc-fence') / 9;
 	return {loginMs: ninthMs, powerOffMs: 2 * ninthMs, confirmsMs: 8 * ninthMs};
-}
-
-/** The time from the order to fence a node until it is known to be off. */
-export function confirmationMs(network: Network, fencing: Fencing): number {
-	const times = {
-		fence_ipmilan: timeMs(network, 'bmc-fence'),
-		fence_sbd: msgwaitMs(fencing),
-		fence_watchdog: fencing.assumedAfterMs,
-	};
-	return fencing.agent === null ? 0 : times[fencing.agent];
 }
 
 export type FenceObstacles = {

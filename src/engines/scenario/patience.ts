@@ -6,6 +6,7 @@ import {knetTimers} from '../../model/cluster/knet/timers.ts';
 import {carrierDelayMs, slowerLacpRate} from '../../model/network/bond-timing.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {isNeverConfirmed, longestFenceMs} from '../../model/network/queries/fencing.ts';
 import {leasedDisk, type LeasedDisk} from '../../model/network/queries/leases.ts';
 import {cableOf, deviceOf, lookupOf, portKey} from '../../model/network/queries/lookup.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
@@ -18,6 +19,8 @@ export type Quietness = {
 	readonly quietMs: number;
 	/** The quiet time once every mesh has noticed its lost peers, so that no mesh ping has to time out. */
 	readonly quietMsOnceNoticed: number;
+	/** @internal The longest silence before a guest moves, if it is not `GUESTS_MS`. */
+	readonly failoverMs?: number;
 };
 
 export type Patience = Quietness & {
@@ -62,6 +65,8 @@ const MOUNTS_MS = 90_000;
  */
 export const GUESTS_MS = 120_000 + 6000 + 60_000 + 5 * 10_000;
 
+export const failoverMsOf = ({failoverMs = GUESTS_MS}: Quietness): number => failoverMs;
+
 export function patienceFor(
 	network: Network,
 	{movesGuests}: {readonly movesGuests: boolean} = {movesGuests: false},
@@ -69,7 +74,8 @@ export function patienceFor(
 	const {cluster} = network;
 	const reformMs = cluster === null ? 0 : reformationMs(cluster);
 	const qdeviceMs = (cluster?.qdevice ?? null) === null ? 0 : QDEVICE_MS;
-	const guestsMs = movesGuests ? GUESTS_MS : 0;
+	const failoverMs = Math.max(GUESTS_MS, reformMs + fencesMs(network));
+	const guestsMs = movesGuests ? failoverMs : 0;
 	const workloadMs = workloadReactionMs(network);
 	const quietAfterMs = (noticedMs: number): number =>
 		Math.max(
@@ -89,6 +95,7 @@ export function patienceFor(
 	return {
 		quietMs,
 		quietMsOnceNoticed: quietAfterMs(0),
+		failoverMs,
 		healthyQuietMs:
 			Math.max(cluster?.totem.effectiveTokenMs ?? 0, pathsBackMs(network)) + MARGIN_MS,
 		settleLimitMs: 3 * (quietMs + guestsMs) + START_MS,
@@ -96,6 +103,14 @@ export function patienceFor(
 		recoveryLimitMs: formMs + Math.max(tunnelsMs, keyMs, mountsMs),
 		everyVoteLimitMs: quietMs,
 	};
+}
+
+/** The time allowed for Pacemaker's fence, which may have to be ordered twice. One that always times out is not waited for. */
+function fencesMs(network: Network): number {
+	const fencing = network.cluster?.fencing ?? null;
+	return fencing === null || isNeverConfirmed(network, fencing)
+		? 0
+		: 2 * longestFenceMs(network, fencing);
 }
 
 type Repaired = {readonly network: Network; readonly timersLeftMs: () => number};

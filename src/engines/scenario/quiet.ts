@@ -8,7 +8,7 @@ import {stuckUntilMs} from '../outcome/doubts/retransmits.ts';
 import type {Agenda} from './agenda.ts';
 import type {MeshWatch} from './mesh-rest.ts';
 import type {MigrationWaits} from './migration-waits.ts';
-import {GUESTS_MS, type Quietness} from './patience.ts';
+import {failoverMsOf, GUESTS_MS, type Quietness} from './patience.ts';
 
 type Quiet = {
 	readonly engine: Engine;
@@ -119,7 +119,7 @@ async function untilQuiet(
 		const isNoticed =
 			noticedMs <= nowMs && (changedMs + quietMs <= nowMs || meshes.isAtRest(engine.history()));
 		// A guest that has not moved by this time is no longer waited for.
-		const guestsMs = Math.max(changedMs, timersMs) + GUESTS_MS;
+		const guestsMs = Math.max(changedMs, timersMs) + failoverMsOf(wait);
 		const guests = isNoticed ? guestsWait(quiet, wait, guestsMs) : null;
 		if (guests?.isOver === true) {
 			return 'met';

@@ -1,10 +1,10 @@
 /** Forecasts which nodes Pacemaker fences after a failure, and which it cannot fence, so that their guests stay down. */
 import type {DeviceId} from '../../core/ids.ts';
-import {confirmationMs} from '../../engines/interface/fence-device.ts';
 import type {SurvivingState} from './forecast/surviving-state.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {
 	awaitsFence,
+	confirmationMs,
 	fenceAgentOf,
 	fenceDeviceOf,
 	fencersOf,
@@ -112,7 +112,7 @@ export function isKnownOff(network: Network, id: DeviceId, after: FailureAfterma
 		return true;
 	}
 	return (
-		!isNeverConfirmed(fencing) &&
+		!isNeverConfirmed(network, fencing) &&
 		!isBmcDead(network, id, after) &&
 		(hasQuorateFencer(network, id, after) || mayFenceWithoutQuorum(network, id, after))
 	);

@@ -1,11 +1,14 @@
 /** Pacemaker's fencing as the design has it: who cannot be fenced, who shoots whom, and what that costs. */
 import test from 'ava';
+import {check as checkDesign} from '../../../src/app/index.ts';
 import type {Cell} from '../../../src/judge/impact/consequence.types.ts';
 import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
+import {chaosTest} from '../../_support/chaos.ts';
 import {outcome} from '../../_support/judged.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {tells} from '../../_support/tells.ts';
+import {proveWithoutAdvice} from '../../_support/without-advice.ts';
 import {pacemakerText, type PacemakerOptions} from '../../engines/simulator/_support/pacemaker.ts';
 
 const fenced = (options?: PacemakerOptions): Network => networkOf(pacemakerText(options));
@@ -60,4 +63,39 @@ test('guests run once only where a lost node is powered off first', t => {
 	t.is(statusOf({fencing: 'agent: fence_watchdog'}), 'pass');
 	t.is(statusOf({fencing: 'agent: fence_watchdog, stonith-watchdog-timeout: 4s'}), 'fail');
 	t.is(statusOf({fencing: 'stonith-enabled: false'}), 'fail');
+});
+
+/** The agents without a disk, set up so that a fence takes 100 s. */
+const SLOW_FENCES = {
+	fence_ipmilan: ['at: mg', 'fencing-reaches-lost-nodes'],
+	fence_watchdog: ['SBD_WATCHDOG_TIMEOUT: 50s', 'sbd-settings'],
+} as const;
+
+for (const [agent, [keys, id]] of Object.entries(SLOW_FENCES)) {
+	test(`${agent} recovers no guest if it outlasts its timeout, and a step raises that (long)`, async t => {
+		const design = (more = ''): string =>
+			`${pacemakerText({fencing: `agent: ${agent}, ${keys}${more}`})}times: {bmcFence: 100s}\n`;
+		const steps = [{fault: 'node-kill', target: 'n1'}, {wait: '5min'}];
+		for (const [text, status, consequence] of [
+			[design(), 'fail', 'down'],
+			[design(', stonith-timeout: 120s'), 'pass', 'interrupted'],
+		] as const) {
+			t.is(outcome(id, networkOf(text)).status, status);
+			t.is(guests(networkOf(text), 'server:n1')?.consequence, consequence);
+			const {claims} = await chaosTest(text, {steps, expect: {services: 'running'}});
+			t.is(claims[0]?.status, status);
+		}
+		t.regex(JSON.stringify(checkDesign(design()).result.nextSteps), /stonith-timeout: 120s/);
+	});
+}
+
+test('a proof waits for a slow fence, and sees the guest restart (long)', async t => {
+	const fencing = 'agent: fence_ipmilan, at: mg, stonith-timeout: 20min';
+	const design = `${pacemakerText({fencing})}times: {bmcFence: 12min}\n`;
+	const {result} = await proveWithoutAdvice(design, {seed: 1, scenario: 'node-crash'});
+	const cell = result.consequences
+		.find(({id}) => id === 'server:n1')
+		?.cells.find(({aspect}) => aspect === 'guests');
+	t.like(cell, {consequence: 'interrupted', evidence: 'simulated'});
+	t.true((cell?.lastsMs ?? 0) > 12 * 60_000);
 });

@@ -1,6 +1,7 @@
 /** Acts as the servers' BMCs, and carries out the requests of fence agents. */
 import {setTimeout as pass} from 'node:timers/promises';
 import {bmcTimes, fencersNow} from '../../interface/fence-device.ts';
+import {isNeverConfirmed} from '../../../model/network/queries/fencing.ts';
 import {unlessGone} from '../client.ts';
 import {execute} from '../processes/exec.ts';
 import {canRun, type Lab, type LabNode} from '../lab.ts';
@@ -31,7 +32,11 @@ export async function pressPowerButton(
 	await lab.reset(server.device.id);
 	await pass(confirmsMs - powerOffMs);
 	if (isSenderAlive()) {
-		lab.journal.record({kind: 'fence', node: server.device.id, state: 'acknowledged'});
+		const fencing = lab.network.cluster?.fencing;
+		// An agent that Pacemaker has ended no longer reads the answer.
+		if (fencing && !isNeverConfirmed(lab.network, fencing)) {
+			lab.journal.record({kind: 'fence', node: server.device.id, state: 'acknowledged'});
+		}
 		await unlessGone(execute(sender.container, ['touch', `${AGENT_MESSAGES_FILE}.${request}`]));
 	}
 }

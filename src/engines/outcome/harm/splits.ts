@@ -5,8 +5,7 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import {lengthOf} from '../../interface/spans.ts';
 import {runTimeline, type Span} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
-import {confirmationMs} from '../../interface/fence-device.ts';
+import {isFencedFirst, longestFenceMs} from '../../../model/network/queries/fencing.ts';
 import {WAITED} from '../../interface/stored-words.ts';
 import {HARM_MS} from '../thresholds.ts';
 
@@ -74,7 +73,5 @@ const overlapsWithin = (network: Network, run: ScenarioRun, within: Span): reado
 function fenceMs(network: Network): number {
 	const {cluster} = network;
 	const fencing = cluster?.fencing ?? null;
-	return fencing === null || !isFencedFirst(cluster)
-		? 0
-		: Math.max(...fencing.devices.map(({delayMs}) => delayMs)) + confirmationMs(network, fencing);
+	return fencing === null || !isFencedFirst(cluster) ? 0 : longestFenceMs(network, fencing);
 }

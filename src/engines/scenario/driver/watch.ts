@@ -5,7 +5,7 @@ import {WAITED} from '../../interface/stored-words.ts';
 import {isRetransmitting} from '../../outcome/doubts/retransmits.ts';
 import type {ScenarioLab} from '../lab.ts';
 import {voteObserver} from '../measurements.ts';
-import {GUESTS_MS, type Patience} from '../patience.ts';
+import {failoverMsOf, type Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import {STEP_KINDS} from './step-kinds.ts';
 
@@ -89,7 +89,7 @@ export async function hasReactedTo(
 	lab: ScenarioLab,
 	{patience, changedMs}: {readonly patience: Patience; readonly changedMs: number},
 ): Promise<boolean> {
-	const failoverMs = Math.min(patience.settleLimitMs, patience.quietMs + GUESTS_MS);
+	const failoverMs = Math.min(patience.settleLimitMs, patience.quietMs + failoverMsOf(patience));
 	const nowMs = lab.engine.nowMs();
 	const hadTime =
 		nowMs - Math.max(changedMs, lab.timersEndMs()) >= failoverMs &&

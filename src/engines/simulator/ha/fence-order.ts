@@ -3,7 +3,11 @@ import {SBD_LOOP_MS} from '../../../model/cluster/pacemaker/times.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {bmcTimes, fencersNow} from '../../interface/fence-device.ts';
 import type {Fencing} from '../../../model/network/cluster.types.ts';
-import {fenceDeviceOf, isNeverConfirmed} from '../../../model/network/queries/fencing.ts';
+import {
+	attemptMsMax,
+	fenceDeviceOf,
+	isNeverConfirmed,
+} from '../../../model/network/queries/fencing.ts';
 import {resetHost} from '../hosts/reset.ts';
 import {activeEffects, after, type World} from '../world.ts';
 
@@ -20,6 +24,13 @@ export function orderFencing(world: World, order: Order): void {
 	const {fencing, target, by, done} = order;
 	const {delayMs = 0} = fenceDeviceOf(world.network.cluster, target) ?? {};
 	const {leavesMs, actsMs, confirmsMs} = timesOf(world, fencing);
+	if (leavesMs >= attemptMsMax(fencing)) {
+		// The agent is ended before it has logged in.
+		after(world, delayMs + attemptMsMax(fencing), () => {
+			done(false);
+		});
+		return;
+	}
 	after(world, delayMs + leavesMs, () => {
 		const senders = by();
 		if (senders.length === 0) {
@@ -38,8 +49,8 @@ export function orderFencing(world: World, order: Order): void {
 				switchOff(world, order);
 			});
 		}
-		const timesOut = isNeverConfirmed(fencing);
-		after(world, timesOut ? fencing.timeoutMs : confirmsMs, () => {
+		const timesOut = isNeverConfirmed(world.network, fencing);
+		after(world, timesOut ? attemptMsMax(fencing) - leavesMs : confirmsMs, () => {
 			if (timesOut) {
 				done(false);
 			} else if (by().length > 0) {

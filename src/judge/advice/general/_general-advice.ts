@@ -7,11 +7,12 @@ import {joined, oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {FAILOVER_IP_MOVES_MS} from '../../../model/design/presets/providers.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {confirmationMs} from '../../../model/network/queries/fencing.ts';
 import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
 import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
-import {timeMs} from '../../../model/network/times.ts';
+import {TIME_ASSUMPTIONS, timeMs} from '../../../model/network/times.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
@@ -242,6 +243,7 @@ function slowAdvice(facts: FailureFacts): string {
 		return `Move the guests’ addresses within ${formatDurationMs(FAILOVER_IP_MOVES_MS)}, as a script does with a failover IP, ${OR_ALLOW}`;
 	}
 	const means = [
+		...(restarts ? fasterFence(network) : []),
 		...(bootMs > 0
 			? [`guests that boot faster (now ${formatDurationMs(bootMs)})`]
 			: fasterSwitching(facts)),
@@ -250,6 +252,15 @@ function slowAdvice(facts: FailureFacts): string {
 	return means.length === 0
 		? `Run a second instance of each service that cannot wait for the failover after the loss of ${part}, ${OR_ALLOW}`
 		: `Shorten the failover after the loss of ${part} with ${joined(means)}, ${OR_ALLOW}`;
+}
+
+/** Names the fence if it takes longer than a BMC is assumed to. */
+function fasterFence(network: Network): readonly string[] {
+	const fencing = network.cluster?.fencing ?? null;
+	const fenceMs = fencing === null ? 0 : confirmationMs(network, fencing);
+	return fenceMs > TIME_ASSUMPTIONS['bmc-fence'].range[1]
+		? [`a faster fence (now ${formatDurationMs(fenceMs)})`]
+		: [];
 }
 
 const hasLongToken = ({cluster}: Network): boolean =>

@@ -2,7 +2,8 @@ import type {StackSpec} from '../../../model/design/design.types.ts';
 import {writtenDevices, freeName, linesAt} from '../../../model/edit/spec.ts';
 import {addNetwork} from '../../../model/edit/switches.ts';
 import type {Cluster, Fencing} from '../../../model/network/cluster.types.ts';
-import {msgwaitMs} from '../../../model/network/queries/fencing.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {betterTimeoutMs} from '../../../model/network/queries/fencing.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
 import {type CausedLoss, isDeviceLost} from '../_caused-losses.ts';
@@ -46,7 +47,7 @@ export const fencing: RepairKind = {
 			];
 		}
 		return [
-			...proposeTimeouts(cluster, cluster.fencing),
+			...proposeTimeouts(design.network, cluster.fencing),
 			...proposePolicies(cluster, cluster.fencing, problem),
 			...proposeDevices(design, cluster.fencing, problem),
 		];
@@ -60,33 +61,44 @@ const setting = (id: string, title: string, keys: NonNullable<StackSpec['fencing
 		change: ({stack}) => Object.assign((stack.fencing ??= {}), keys),
 	});
 
-function proposeTimeouts({qdevice}: Cluster, present: Fencing): readonly Repair[] {
-	if (present.agent === 'fence_sbd') {
-		const delayMs = Math.max(0, ...present.devices.map(device => device.delayMs));
-		const timeout = `${Math.ceil((1.2 * msgwaitMs(present) + delayMs) / 1000)}s`;
-		return present.timeoutMs > msgwaitMs(present) + delayMs
-			? []
-			: [
-					setting('stonith-timeout', `Set \`stonith-timeout: ${timeout}\`, above sbd’s msgwait.`, {
-						'stonith-timeout': timeout,
-					}),
-				];
+function proposeTimeouts(network: Network, present: Fencing): readonly Repair[] {
+	const {keys, title, isFit} = watchdogTimeouts(network, present);
+	if (present.agent === 'fence_watchdog' && !isFit) {
+		return [setting('sbd-timeouts', title, keys)];
 	}
-	const {keys, title, isFit} = watchdogTimeouts(qdevice, present);
-	return present.agent !== 'fence_watchdog' || isFit ? [] : [setting('sbd-timeouts', title, keys)];
+	const timeoutMs = betterTimeoutMs(network, present);
+	if (timeoutMs === null) {
+		return [];
+	}
+	const timeout = `${timeoutMs / 1000}s`;
+	const what = present.agent === 'fence_sbd' ? 'sbd’s msgwait' : 'the time that a fence takes';
+	return [
+		setting('stonith-timeout', `Set \`stonith-timeout: ${timeout}\`, above ${what}.`, {
+			'stonith-timeout': timeout,
+		}),
+	];
 }
 
-function watchdogTimeouts(qdevice: Cluster['qdevice'], present: Fencing) {
+function watchdogTimeouts(network: Network, present: Fencing) {
 	const watchdogS = Math.max(
 		Math.ceil(present.watchdogMs / 1000),
-		qdevice === null ? 0 : WATCHDOG_BESIDE_QDEVICE_S,
+		network.cluster?.qdevice ? WATCHDOG_BESIDE_QDEVICE_S : 0,
 	);
+	const timeoutMs = betterTimeoutMs(network, {
+		...present,
+		agent: 'fence_watchdog',
+		devices: [],
+		assumedAfterMs: 2000 * watchdogS,
+	});
+	const timeout = timeoutMs === null ? null : `${timeoutMs / 1000}s`;
+	const andTimeout = timeout === null ? '' : ` and \`stonith-timeout: ${timeout}\``;
 	return {
 		keys: {
 			SBD_WATCHDOG_TIMEOUT: `${watchdogS}s`,
 			'stonith-watchdog-timeout': `${2 * watchdogS}s`,
+			...(timeout !== null && {'stonith-timeout': timeout}),
 		},
-		title: `Set \`stonith-watchdog-timeout: ${2 * watchdogS}s\`, with \`SBD_WATCHDOG_TIMEOUT: ${watchdogS}s\`.`,
+		title: `Set \`stonith-watchdog-timeout: ${2 * watchdogS}s\`, with \`SBD_WATCHDOG_TIMEOUT: ${watchdogS}s\`${andTimeout}.`,
 		isFit:
 			present.watchdogMs >= 1000 * watchdogS && present.assumedAfterMs >= 2 * present.watchdogMs,
 	};
@@ -124,11 +136,11 @@ function proposeDevices(
 	{cause, losses}: ProblemToRepair,
 ): readonly Repair[] {
 	const {spec, network} = design;
-	const {quorum, qdevice = null} = network.cluster ?? {};
+	const {quorum} = network.cluster ?? {};
 	const bySbd =
 		quorum?.twoNode === true || present.agent === 'fence_watchdog'
 			? []
-			: [disklessSbd(qdevice, present)];
+			: [disklessSbd(network, present)];
 	if (present.agent === null) {
 		const enable = setting('stonith-enabled', 'Enable fencing: set `stonith-enabled: true`.', {
 			'stonith-enabled': true,
@@ -149,9 +161,9 @@ function proposeDevices(
  * Proposes diskless sbd, with the timeouts and the policy that it needs to be safe. sbd follows Pacemaker's policy, and resets no node that
  * ignores a lost quorum.
  */
-function disklessSbd(qdevice: Cluster['qdevice'], present: Fencing): Repair {
+function disklessSbd(network: Network, present: Fencing): Repair {
 	const ignoresQuorum = present.withoutQuorum === 'ignore';
-	const {keys, title, isFit} = watchdogTimeouts(qdevice, present);
+	const {keys, title, isFit} = watchdogTimeouts(network, present);
 	const sentences = [
 		'Fence with diskless sbd: every node resets itself by its hardware watchdog when it loses quorum.',
 		...(isFit ? [] : [title]),

@@ -1,6 +1,7 @@
 import {findFencingGaps} from '../../impact/judging.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
+import {judgeFenceTimeout} from './_fence-timeout.ts';
 import {listed} from '../../../core/text.ts';
 
 const TEXT = {
@@ -36,6 +37,13 @@ export const fencingReachesLostNodes: Check = {
 		}
 		const {unfenceable, unpowered, latent} = found;
 		const values = {unreached: unfenceable.length, whileDown: latent.length};
+		// The timeouts of sbd have a check of their own.
+		const fencing = network.cluster?.fencing;
+		const timeout =
+			fencing?.agent === 'fence_ipmilan' ? judgeFenceTimeout(network, fencing, values) : null;
+		if (timeout?.gate === true) {
+			return timeout;
+		}
 		if (unfenceable.length > 0) {
 			const reason = TEXT.unreached(unfenceable) + (unpowered.length > 0 ? TEXT.unpowered : '');
 			return failed(
@@ -44,6 +52,8 @@ export const fencingReachesLostNodes: Check = {
 				values,
 			);
 		}
-		return passed('static', latent.length === 0 ? TEXT.reached : TEXT.latent(latent), values);
+		return (
+			timeout ?? passed('static', latent.length === 0 ? TEXT.reached : TEXT.latent(latent), values)
+		);
 	},
 };

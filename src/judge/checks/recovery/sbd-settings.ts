@@ -1,9 +1,11 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Fencing} from '../../../model/network/cluster.types.ts';
-import {isNeverConfirmed, msgwaitMs} from '../../../model/network/queries/fencing.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {msgwaitMs} from '../../../model/network/queries/fencing.ts';
 import type {Workload} from '../../../model/network/workload.types.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
+import {describeFenceTimes, judgeFenceTimeout} from './_fence-timeout.ts';
 
 const TEXT = {
 	addWitness: 'Add a third node or a QDevice, or use `fence_sbd` with a shared disk.',
@@ -17,16 +19,9 @@ const TEXT = {
 		`the others take over after ${formatDurationMs(assumedAfterMs)} (stonith-watchdog-timeout).`,
 	tooEarly: ' Guests would run twice, so Pacemaker refuses such a timeout and shuts down.',
 	noMargin: ' That leaves little time for sbd to notice the loss of quorum.',
-	msgwait: (fencing: Fencing) =>
-		`sbd confirms a fence after ${formatDurationMs(msgwaitMs(fencing))} (msgwait); stonith-timeout is ${formatDurationMs(fencing.timeoutMs)}.`,
-	never: ' Every fence times out, so no guest is recovered.',
-	delayed: ' With pcmk_delay_base on top, a fence can time out.',
 	set: (key: string, ms: number) =>
 		`Set \`${key}: ${Math.ceil(ms / 1000)}s\` in \`stack.fencing\`.`,
 };
-
-/** The factor on msgwait that allows for the time that the fence agent and the disk take. */
-const MARGIN = 1.2;
 
 export const sbdSettings: Check = {
 	id: 'sbd-settings',
@@ -41,33 +36,25 @@ export const sbdSettings: Check = {
 		'Pacemaker exits where stonith-watchdog-timeout is below SBD_WATCHDOG_TIMEOUT.',
 	gate: true,
 	finds: ['unfenced'],
-	judge({network: {cluster, workload}}) {
+	judge({network}) {
+		const {cluster, workload} = network;
 		if (cluster?.fencing?.agent === 'fence_sbd') {
-			const timeouts = judgeDiskBased(cluster.fencing);
-			return timeouts.status === 'pass'
-				? (judgeMultipath(cluster.fencing, workload) ?? timeouts)
-				: timeouts;
+			const {fencing} = cluster;
+			const values = {msgwaitMs: msgwaitMs(fencing), stonithTimeoutMs: fencing.timeoutMs};
+			return (
+				judgeFenceTimeout(network, fencing, values) ??
+				judgeMultipath(fencing, workload) ??
+				passed('static', describeFenceTimes(network, fencing), values)
+			);
 		}
 		if (cluster?.fencing?.agent !== 'fence_watchdog') {
 			return notApplicable(TEXT.noSbd);
 		}
 		return cluster.quorum.twoNode
 			? failed('static', {reason: TEXT.pair, remedy: TEXT.addWitness})
-			: judgeDiskless(cluster.fencing);
+			: judgeDiskless(network, cluster.fencing);
 	},
 };
-
-function judgeDiskBased(fencing: Fencing): CheckOutcome {
-	const values = {msgwaitMs: msgwaitMs(fencing), stonithTimeoutMs: fencing.timeoutMs};
-	const delayMs = Math.max(...fencing.devices.map(device => device.delayMs));
-	if (fencing.timeoutMs > values.msgwaitMs + delayMs) {
-		return passed('static', TEXT.msgwait(fencing), values);
-	}
-	const gate = isNeverConfirmed(fencing);
-	const reason = TEXT.msgwait(fencing) + (gate ? TEXT.never : TEXT.delayed);
-	const remedy = TEXT.set('stonith-timeout', MARGIN * values.msgwaitMs + delayMs);
-	return {...failed('static', {reason, remedy}, values), gate};
-}
 
 /** Checks that sbd's watchdog outlasts the time that multipath takes to detect a failed path (sbd(8), SBD_WATCHDOG_TIMEOUT). */
 function judgeMultipath(fencing: Fencing, {sharedDisks}: Workload): CheckOutcome | null {
@@ -85,9 +72,13 @@ function judgeMultipath(fencing: Fencing, {sharedDisks}: Workload): CheckOutcome
 	return {...failed('static', words, {failoverMs, watchdogMs: fencing.watchdogMs}), gate: false};
 }
 
-function judgeDiskless(fencing: Fencing): CheckOutcome {
+function judgeDiskless(network: Network, fencing: Fencing): CheckOutcome {
 	const {watchdogMs, assumedAfterMs} = fencing;
 	const values = {watchdogMs, assumedAfterMs};
+	const timeout = judgeFenceTimeout(network, fencing, values);
+	if (timeout !== null) {
+		return timeout;
+	}
 	if (assumedAfterMs >= 2 * watchdogMs) {
 		return passed('static', TEXT.watchdog(fencing), values);
 	}

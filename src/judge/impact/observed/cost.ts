@@ -24,7 +24,7 @@ import {NOTHING_REMOVED, type Removal} from '../../../model/network/queries/remo
 import {exemptionForUnreachedAddress, groupHolders, isGatewayAddress} from '../addresses.ts';
 import {exemptIf} from '../consequence.ts';
 import type {Loss} from '../consequence.types.ts';
-import {awaitsFence} from '../../../model/network/queries/fencing.ts';
+import {awaitsFence, fenceAgentOf} from '../../../model/network/queries/fencing.ts';
 import {WAITS_FOR_FENCE} from '../fenced.ts';
 import {fromReplica, isCutOffAlone} from '../guest-losses.ts';
 import type {ObservedFault} from './fault.ts';
@@ -62,9 +62,10 @@ const cachedLosses = memoize((network: Network) =>
 
 function lossesOfMovedGuests(
 	network: Network,
-	{run, removal, lasted}: ObservedFault,
+	observation: ObservedFault,
 	within: Span,
 ): readonly Loss[] {
+	const {run, removal, lasted} = observation;
 	const restarted = new Set(restartedGuests(network));
 	return downtimeOf(network, run).guests.flatMap((downtime): readonly Loss[] => {
 		const {name, guest, isManaged, isLeased = false, away, failovers, twice} = downtime;
@@ -79,7 +80,18 @@ function lossesOfMovedGuests(
 			return [];
 		}
 		if (isOpen) {
-			return [{...common, consequence: 'down', detail: {kind: 'not-started-again'}, lastsMs: null}];
+			const cause = waitsForFence(network, observation, guest.server) && {
+				cause: 'unfenced' as const,
+			};
+			return [
+				{
+					...common,
+					...cause,
+					consequence: 'down',
+					detail: {kind: 'not-started-again'},
+					lastsMs: null,
+				},
+			];
 		}
 		const outageMs = measureOutage(network, downtime, {
 			within,
@@ -95,6 +107,23 @@ function lossesOfMovedGuests(
 		return [clip(failovers, within).length > 0 ? fromReplica(network, loss, guest) : loss];
 	});
 }
+
+/** Whether the nodes with quorum had lost this one, and its fence was not confirmed by the end of the steps. */
+const waitsForFence = (
+	network: Network,
+	{run, quorate, endOfStepsMs}: ObservedFault,
+	node: DeviceId,
+): boolean =>
+	fenceAgentOf(network.cluster) !== null &&
+	quorate.length > 0 &&
+	!quorate.includes(node) &&
+	!run.events.some(
+		event =>
+			event.kind === 'fence' &&
+			event.state === 'acknowledged' &&
+			event.node === node &&
+			event.atMs <= endOfStepsMs,
+	);
 
 /**
  * Times a guest's outage as its users see it. A node that has lost its only cable runs on for a minute until its watchdog resets it,

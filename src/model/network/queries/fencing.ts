@@ -2,6 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Cluster, FenceDevice, Fencing} from '../cluster.types.ts';
 import type {Network} from '../network.types.ts';
+import {timeMs} from '../times.ts';
 import {portKey} from './lookup.ts';
 import {hearersOf} from './path.ts';
 import type {Removal} from './removal.ts';
@@ -41,9 +42,44 @@ function isPowerCut({failureDomains}: Network, server: DeviceId, removal: Remova
 /** sbd(8): a poison pill counts as delivered after twice the watchdog's timeout. */
 export const msgwaitMs = ({watchdogMs}: Fencing): number => 2 * watchdogMs;
 
-/** Pacemaker gives each attempt up before sbd can confirm it. */
-export const isNeverConfirmed = (fencing: Fencing): boolean =>
-	fencing.agent === 'fence_sbd' && fencing.timeoutMs <= msgwaitMs(fencing);
+/** The time from the order to fence a node until it is known to be off. */
+export function confirmationMs(network: Network, fencing: Fencing): number {
+	const times = {
+		fence_ipmilan: timeMs(network, 'bmc-fence'),
+		fence_sbd: msgwaitMs(fencing),
+		fence_watchdog: fencing.assumedAfterMs,
+	};
+	return fencing.agent === null ? 0 : times[fencing.agent];
+}
+
+const longestDelayMs = ({devices}: Fencing): number =>
+	Math.max(0, ...devices.map(({delayMs}) => delayMs));
+
+/** The longest time from the decision to fence a node until it is known to be off. */
+export const longestFenceMs = (network: Network, fencing: Fencing): number =>
+	longestDelayMs(fencing) + confirmationMs(network, fencing);
+
+/** The factor on `stonith-timeout` after which Pacemaker gives a whole attempt up (fenced_remote.c, TIMEOUT_MULTIPLY_FACTOR). */
+const TIMEOUT_MARGIN = 1.2;
+
+/**
+ * How long Pacemaker lets an attempt run. An agent is ended at the timeout. The wait for a watchdog has none, and ends with the whole
+ * attempt. From 2.1.8 on Pacemaker extends that wait, but a design does not say which version runs.
+ */
+export const attemptMsMax = ({agent, timeoutMs}: Fencing): number =>
+	agent === 'fence_watchdog' ? TIMEOUT_MARGIN * timeoutMs : timeoutMs;
+
+/** Whether Pacemaker gives each attempt up before it is confirmed. */
+export const isNeverConfirmed = (network: Network, fencing: Fencing): boolean =>
+	fencing.agent !== null && attemptMsMax(fencing) <= confirmationMs(network, fencing);
+
+/** Returns a `stonith-timeout` in whole seconds that leaves a margin, or `null` if no fence outlasts the present one. */
+export function betterTimeoutMs(network: Network, fencing: Fencing): number | null {
+	const neededMs = TIMEOUT_MARGIN * confirmationMs(network, fencing) + longestDelayMs(fencing);
+	return fencing.agent === null || attemptMsMax(fencing) > longestFenceMs(network, fencing)
+		? null
+		: 1000 * Math.ceil(neededMs / 1000);
+}
 
 /** A disk with nothing but sbd's slots, which all nodes write by design. */
 export function isFenceOnlyDisk({cluster, workload}: Network, store: string): boolean {
