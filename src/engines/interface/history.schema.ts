@@ -13,6 +13,9 @@ const when = {seq: countSchema, atMs: z.number().nonnegative()};
 const beginOrEnd = z.enum(['begin', 'end']);
 const upOrDown = z.enum(['up', 'down']);
 
+/** The simulator records every port, and calls a NIC attached only while traffic is sent through it. A lab's logs do so for a spare NIC too. */
+const simulatedPortSchema = z.literal(true).optional();
+
 const atNode = <Kind extends string>(
 	kind: Kind,
 ): {
@@ -99,6 +102,7 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 		bridge: z.string(),
 		port: z.string(),
 		state: z.enum(['disabled', 'discarding', 'listening', 'learning', 'forwarding']),
+		isSimulated: simulatedPortSchema,
 	}),
 	/** A bond starts or stops using a NIC. `bond` is `null` at a switch, because the design does not name a switch's bonds. */
 	z.object({
@@ -106,6 +110,7 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 		bond: z.string().nullable(),
 		port: z.string(),
 		state: z.enum(['attached', 'detached']),
+		isSimulated: simulatedPortSchema,
 	}),
 	/** A node's route to a peer's loopback address has changed. `via` is the next hop, or `null` if there is no route. */
 	z.object({...atNode('route'), peer: deviceSchema, via: deviceSchema.nullable()}),
@@ -133,7 +138,7 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 	}),
 	/**
 	 * Whether a guest on this node would reach its users and get answers. Only the live lab records this. For a
-	 * simulated run it is calculated from the network.
+	 * simulated run it is traced over the ports that forward.
 	 */
 	z.object({...atNode('reach'), service: z.string(), reached: z.boolean()}),
 	/**

@@ -7,10 +7,17 @@ import {followGuestsByHand, type GuestsByHand} from './guests-by-hand.ts';
 import type {Happening, HistoryEvent} from '../interface/history.types.ts';
 import {concernsWorkload, followWorkload, type WorkloadState} from '../interface/workload-state.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {memberIds} from '../../model/network/queries/lookup.ts';
+import {memberIds, portKey} from '../../model/network/queries/lookup.ts';
 import type {BrokenParts} from './tcp-paths.ts';
 import {type CephViews, withCephViews} from './ceph/views.ts';
 import {followFailedWrites} from './harm/guest-places.ts';
+
+type IdlePorts = {
+	/** The NICs of bonds and the ports of bridges that are known not to forward, as `device.port`. */
+	readonly idle: readonly string[];
+	/** Whether all others do. Only the simulator records every port. */
+	readonly isComplete: boolean;
+};
 
 export type RunSituation = {
 	readonly beliefs: ReadonlyMap<DeviceId, Belief>;
@@ -24,6 +31,7 @@ export type RunSituation = {
 	readonly failedWrites: ReadonlyMap<string, DeviceId>;
 	/** The active effects and the idle devices. The object is kept until either changes, because it is the key of the path cache. */
 	readonly broken: BrokenParts;
+	readonly ports: IdlePorts;
 	/** The nodes that count as able to use Ceph, although neither a report nor the paths prove it. */
 	readonly unprovenCephUsers: readonly DeviceId[];
 };
@@ -44,6 +52,7 @@ export function followSituation(network: Network): {
 	const seeGuests = followGuestsByHand(network);
 	let byHand: GuestsByHand = {stopped: new Set(), hosts: new Map()};
 	const writes = followFailedWrites(network);
+	let ports: IdlePorts = {idle: [], isComplete: false};
 	let next = 0;
 	let seen: CephViews | null = null;
 	const now = (): RunSituation => {
@@ -56,6 +65,7 @@ export function followSituation(network: Network): {
 			byHand,
 			failedWrites: writes.failed,
 			broken,
+			ports,
 			unprovenCephUsers: seen.unproven,
 		};
 	};
@@ -73,6 +83,7 @@ export function followSituation(network: Network): {
 				shutDown: [...shutDown],
 			});
 		}
+		ports = portsAfter(ports, event);
 		byHand = seeGuests(event);
 		noteBoots(awaitingQuorum, event, beliefs.see(event));
 		writes.see(event, {workload: workload.see(event), byHand, awaitingQuorum});
@@ -109,6 +120,16 @@ const statesOf = memoize<Network, (effects: BrokenParts['effects']) => Map<strin
 export const mayChangeStores = (event: Happening): boolean =>
 	event.kind === 'fault' ||
 	(event.kind !== 'holder' && event.kind !== 'reach' && concernsWorkload(event));
+
+function portsAfter(before: IdlePorts, event: Happening): IdlePorts {
+	if (event.kind !== 'bond-port' && event.kind !== 'bridge-port') {
+		return before;
+	}
+	const key = portKey({device: event.node, port: event.port});
+	const others = before.idle.filter(port => port !== key);
+	const forwards = event.state === 'attached' || event.state === 'forwarding';
+	return {idle: forwards ? others : [...others, key], isComplete: event.isSimulated === true};
+}
 
 function noteBoots(
 	waiting: Set<DeviceId>,

@@ -29,6 +29,7 @@ import {
 	waitFor,
 	type Session,
 } from './session.ts';
+import {beginRecordingPorts} from './switching/record-ports.ts';
 import {createSwitching} from './switching/switching.ts';
 import {addWorkload} from './workload/index.ts';
 import {createWorld, type World} from './world.ts';
@@ -109,7 +110,12 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 			world.pace.joinsMax = count;
 		},
 		isHaAtWork: () => session.ha !== null && isHaAtWork(world, session.ha),
-		record: world.journal.record,
+		record: happening => {
+			world.journal.record(happening);
+			if (happening.kind === 'scenario' && happening.state === 'begin') {
+				beginRecordingPorts(world);
+			}
+		},
 		history: world.journal.history,
 		versions: () => Promise.resolve(MODELLED),
 		captures: () => Promise.resolve([]),

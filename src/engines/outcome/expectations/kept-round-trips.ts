@@ -26,6 +26,7 @@ export function judgeRoundTripsInWatch(
 ): ClaimAnswer {
 	const watch = context.span.watchOf(claim);
 	const repeats = repeatsIn(watch, context);
+	let open: ClaimAnswer | undefined;
 	for (const repeat of repeats) {
 		const again = judgeRoundTripClaim(claim.rttMsMax, repeat);
 		const {atMs} = repeat.later[0] ?? context.mark;
@@ -33,6 +34,10 @@ export function judgeRoundTripsInWatch(
 		if (again.status === 'fail') {
 			return {...again, found, failedAtMs: atMs, hasHeld: true};
 		}
+		open ??= again.status === 'unknown' ? {...again, found} : undefined;
+	}
+	if (open !== undefined) {
+		return open;
 	}
 	const found = unmeasuredReturn(context, {watch, repeats});
 	return found === null ? {...answer, ...cutShort(context, claim)} : {status: 'unknown', found};

@@ -55,9 +55,7 @@ function stateAnswer(state: State): ClaimAnswer {
 	const moment = events.length;
 	const atMoment = stretches.find(({to}) => moment < to) ?? bug('A history has a last stretch');
 	if (atMoment.status !== 'true') {
-		return atMoment.status === 'false'
-			? missed(state, atMoment)
-			: {status: 'unknown', found: atMoment.why};
+		return atMoment.status === 'false' ? missed(state, atMoment) : unanswered(atMoment);
 	}
 	const lastGap = gapsUpTo(state, moment).at(-1) ?? bug('A history begins with a gap');
 	const answer = withAnyAssumedTime(state, met(state, atMoment, lastGap.toMs));
@@ -70,9 +68,15 @@ function stateAnswer(state: State): ClaimAnswer {
 		({status, from}) => status === 'unknown' && moment < from && from <= end,
 	);
 	return loss === undefined && doubt !== undefined
-		? {status: 'unknown', found: doubt.why}
+		? unanswered(doubt)
 		: judgeStateInWatch(answer, state, {claim, loss});
 }
+
+const unanswered = ({why, needsSimulator}: TruthStretch): ClaimAnswer => ({
+	status: 'unknown',
+	found: why,
+	...(needsSimulator && {needsSimulator}),
+});
 
 /** Answers a claim that is true at its moment, and has been since this time. */
 function met(state: State, {moveMs = 0}: TruthStretch, sinceMs: number): ClaimAnswer {
@@ -81,9 +85,15 @@ function met(state: State, {moveMs = 0}: TruthStretch, sinceMs: number): ClaimAn
 	const measured = ownMs === 0 ? 0 : ownMs + moveMs;
 	const found =
 		measured === 0 ? 'it was so all the time' : `that took ${formatDurationMs(measured)}`;
+	const doubt = state.stretches.findLast(
+		({status, to}) => status === 'unknown' && to <= events.length,
+	);
 	const wasInterrupted = sinceMs > firstFaultMs(events) || mayHaveMissed(claim, events);
 	return unlessLate({status: 'pass', found, measured, wasInterrupted}, state, [
 		{atMs: mark.sinceMs + measured, late: {found, measured}},
+		...(doubt === undefined
+			? []
+			: [{atMs: doubt.toMs, late: {found: doubt.why}, isUncertain: true} as const]),
 	]);
 }
 

@@ -4,8 +4,9 @@ import {isQuorate} from '../../interface/beliefs.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {Span} from '../../interface/timeline.ts';
 import {concernsWorkload} from '../../interface/workload-state.ts';
+import {type Doubt, doubtAboutUsers} from '../doubts/users-way.ts';
 import {type MemoryShortage, memoryShortages} from '../harm/memory.ts';
-import {addressMoveMs, doubtAbout, someUsers, whyCutOff} from '../harm/reach.ts';
+import {addressMoveMs, someUsers, whyCutOff} from '../harm/reach.ts';
 import {followSituation, type RunSituation} from '../situation.ts';
 import type {ClaimAnswer} from './answer.types.ts';
 import {
@@ -16,7 +17,7 @@ import {
 	runningGuest,
 } from './claims.ts';
 
-type Truth = Pick<ClaimAnswer, 'isDown' | 'someUsers' | 'lacksMemory'> & {
+type Truth = Pick<ClaimAnswer, 'isDown' | 'someUsers' | 'lacksMemory' | 'needsSimulator'> & {
 	readonly status: 'true' | 'false' | 'unknown';
 	/** Why it is false or unknown. */
 	readonly why: string;
@@ -90,8 +91,9 @@ function truthOf(
 	{now, shortages}: {readonly now: RunSituation; readonly shortages: readonly MemoryShortage[]},
 ): Truth {
 	const facts = isOfGuest(claim) ? guestFacts(network, claim, now) : {};
-	if (typeof facts.doubt === 'string') {
-		return {status: 'unknown', why: facts.doubt};
+	if (facts.doubt) {
+		const {found: why, ...doubt} = facts.doubt;
+		return {status: 'unknown', why, ...doubt};
 	}
 	const against = describeContradiction(network, claim, now);
 	if (against !== null) {
@@ -118,13 +120,13 @@ function guestFacts(
 	network: Network,
 	{kind, name}: PlacedClaim,
 	now: RunSituation,
-): Partial<Truth> & {readonly doubt?: string | null} {
+): Partial<Truth> & {readonly doubt?: Doubt | null} {
 	const guest = runningGuest(network, name, now);
 	if (guest === null || kind !== 'users') {
 		return {isDown: guest === null};
 	}
 	return whyCutOff(network, guest, now) === null
-		? {doubt: doubtAbout(network, guest, now), moveMs: addressMoveMs(network, guest)}
+		? {doubt: doubtAboutUsers(network, guest, now), moveMs: addressMoveMs(network, guest)}
 		: {someUsers: someUsers(network, guest, now)};
 }
 
@@ -145,6 +147,9 @@ const concernsGuests = (event: HistoryEvent): boolean =>
 function mayChange(claim: MomentaryClaim, event: HistoryEvent): boolean {
 	if (claim.kind === 'quorate') {
 		return true;
+	}
+	if (event.kind === 'bond-port' || event.kind === 'bridge-port') {
+		return claim.kind === 'users';
 	}
 	return event.kind === 'holder' && /^(service|migration):/.test(event.of)
 		? event.of === `service:${claim.name}`

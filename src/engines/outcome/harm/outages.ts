@@ -126,6 +126,11 @@ export function peakWords(network: Network, run: ScenarioRun, steps: Span): read
 const untilWords = ({endedEarly}: ScenarioRun): string =>
 	endedEarly === true ? 'not back yet when the steps ended' : 'down until the repair';
 
+/** Whether an outage is harm: it outlasts the guests' disk timeout, or it is not brief and lasts until the repair. */
+export const isLongOutage = (span: Span, repairMs: number): boolean =>
+	lengthOf(span) > HARM_MS.diskTimeout ||
+	(lengthOf(span) >= HARM_MS.outage && span.fromMs < repairMs && repairMs <= span.toMs);
+
 /** Formats the longest outage, with "up to" if others were much shorter. */
 export function lengthText(outages: readonly {readonly longestMs: number}[]): string {
 	const lengths = outages.map(({longestMs}) => longestMs);

@@ -2,26 +2,20 @@
  * Decides whether users reach a guest at a moment of a run. It uses measured packets if there are any, and otherwise
  * the remaining paths.
  */
-import type {CableId, DeviceId} from '../../../core/ids.ts';
-import {memoize} from '../../../core/memoize.ts';
-import type {Effect} from '../../interface/effect.types.ts';
+import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {
 	addressTieAt,
 	lastingTieAt,
 	describeAddressTie,
 } from '../../../model/network/queries/guest-address.ts';
-import {
-	hasLinkBeneath,
-	guestHostsOf,
-	plugsBelow,
-} from '../../../model/network/queries/guest-network.ts';
-import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
+import {hasLinkBeneath} from '../../../model/network/queries/guest-network.ts';
+import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
 import {accessOf, type Visit, whyUnreached} from '../../../model/network/queries/users.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {cripplingBy, losesAll, NEEDED_BYTES} from '../doubts/crippled.ts';
+import {remainingNetwork} from './remaining-network.ts';
 import type {RunSituation} from '../situation.ts';
 import {formatNameList} from '../words.ts';
 import {describeUnreached} from '../../../model/network/queries/unreached-text.ts';
@@ -44,7 +38,7 @@ export function whyCutOff(
 	if (gotThrough === true) {
 		return null;
 	}
-	const why = whyUnreached(network, visitOf(running, situation));
+	const why = whyUnreached(network, visitOf(network, running, situation));
 	if (why === null) {
 		return gotThrough === false ? 'their packets get no answer' : null;
 	}
@@ -58,8 +52,9 @@ export function whyCutOff(
 function silentPort(
 	network: Network,
 	{guest, server}: RunningGuest,
-	{broken}: RunSituation,
+	situation: RunSituation,
 ): string | undefined {
+	const {broken} = situation;
 	const unplugged = removal({
 		devices: broken.devices,
 		cables: broken.effects.flatMap(effect =>
@@ -68,7 +63,8 @@ function silentPort(
 	});
 	return accessOf(network, guest, server).attachments.find(
 		({port}) =>
-			!hasLinkBeneath(network, port, removalIn(broken)) && hasLinkBeneath(network, port, unplugged),
+			!hasLinkBeneath(network, port, remainingNetwork(network, situation)) &&
+			hasLinkBeneath(network, port, unplugged),
 	)?.port.port;
 }
 
@@ -78,7 +74,7 @@ export function someUsers(
 	running: RunningGuest,
 	situation: RunSituation,
 ): string | null {
-	const {missed} = whyUnreached(network, visitOf(running, situation)) ?? {};
+	const {missed} = whyUnreached(network, visitOf(network, running, situation)) ?? {};
 	if (missed === undefined) {
 		return null;
 	}
@@ -95,59 +91,18 @@ export function whoseUsers(perGuest: readonly (string | null)[]): string | null 
 	return perGuest.includes(null) ? null : others.length === 0 ? first : 'some users';
 }
 
-function visitOf(running: RunningGuest, {workload, broken}: RunSituation): Visit {
+export function visitOf(network: Network, running: RunningGuest, situation: RunSituation): Visit {
+	const {workload} = situation;
 	const gateway = running.guest.users?.gateway;
 	const holders =
 		gateway?.kind === 'address' ? workload.holders.get(`address:${gateway.address}`) : undefined;
-	return {...running, removal: removalIn(broken), ...(holders && {holders})};
+	return {...running, removal: remainingNetwork(network, situation), ...(holders && {holders})};
 }
 
 /** Returns how long a routed network takes to send a guest's address to the server that it moved to. */
 export function addressMoveMs(network: Network, {guest, server}: RunningGuest): number {
 	return addressTieAt(network, guest, server) === null ? 0 : (guest.users?.addressMovesMs ?? 0);
 }
-
-/** Explains why a remaining path does not prove that users get through, or returns `null` if it does. */
-export function doubtAbout(
-	network: Network,
-	guest: RunningGuest,
-	situation: RunSituation,
-): string | null {
-	if (measuredReach(guest, situation) !== undefined) {
-		return null;
-	}
-	const {basis, attachments} = accessOf(network, guest.guest, guest.server);
-	if (basis === 'unknown') {
-		return 'the design does not say which network the guests are on; give them `users`';
-	}
-	const plugged = attachments
-		.flatMap(({port}) => plugsBelow(network, port))
-		.map(({cable}) => cable.id);
-	const isShared = (id: CableId): boolean => {
-		const {a, b} = cableOf(network, id);
-		return ![a, b].some(end => guestHostsOf(network).includes(end.device));
-	};
-	const {effects} = situation.broken;
-	const {impaired, along} = cripplingOfUsers(network)(situation.broken);
-	// The users' packets cross one of the node's cables, and may cross any that belongs to no node.
-	const [near, far] = [impaired.filter(id => plugged.includes(id)), impaired.filter(isShared)];
-	const [how] = [
-		...[...near, ...far].map(id => [id]),
-		...near.flatMap(id => far.map(other => [id, other])),
-	].flatMap(way => along(way) ?? []);
-	if (how !== undefined) {
-		return `${how}, and no packets of users were sent to see whether they get through`;
-	}
-	const isOnTheWay = (effect: Effect): boolean =>
-		!('cable' in effect) || plugged.includes(effect.cable) || isShared(effect.cable);
-	return effects.filter(keepsLinksUp).some(isOnTheWay)
-		? 'the fault keeps links up, and no packets of users were sent to see whether they get around it'
-		: null;
-}
-
-const cripplingOfUsers = memoize((network: Network) =>
-	memoize(({effects}: RunSituation['broken']) => cripplingBy(network, effects, NEEDED_BYTES.user)),
-);
 
 /** Returns a remark if the location of these guests' users is assumed, and otherwise an empty string. */
 export function assumedWords(network: Network, guests: readonly string[]): string {
@@ -158,27 +113,7 @@ export function assumedWords(network: Network, guests: readonly string[]): strin
 }
 
 /** Whether the lab's packets got through to the guest on this server, or `undefined` if none were sent. */
-const measuredReach = (
+export const measuredReach = (
 	{guest, server}: RunningGuest,
 	{workload}: RunSituation,
 ): boolean | undefined => workload.reached.get(guest.name)?.get(server);
-
-/** Whether an effect drops traffic while links stay up, so that a bond or bridge may not fail over. */
-function keepsLinksUp(effect: Effect): boolean {
-	if (effect.kind === 'cut') {
-		return effect.mode === 'silent' || effect.direction !== 'both';
-	}
-	if (effect.kind === 'impair') {
-		return losesAll(effect) || effect.settings.mtuBytes !== undefined;
-	}
-	return effect.kind === 'daemon'
-		? effect.daemon.startsWith('overlay:')
-		: effect.kind === 'swap' || 'servers' in effect;
-}
-
-const removalIn = memoize(({effects, devices}: RunSituation['broken']) =>
-	removal({
-		devices,
-		cables: effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])),
-	}),
-);

@@ -43,6 +43,7 @@ type Rule = (scene: Scene) => string | null;
 /** The rules that can explain each kind of symptom, in the order in which they are tried. */
 const RULES: Readonly<Record<Symptom['about'], readonly Rule[]>> = {
 	guests: [
+		readOnly,
 		noQuorum,
 		cephCopies,
 		disarmed,
@@ -54,7 +55,7 @@ const RULES: Readonly<Record<Symptom['about'], readonly Rule[]>> = {
 		storeBlocked,
 		stillMigrating,
 	],
-	users: [cutOff, noQuorum, cephCopies, notMoved, fencedFirst, wasReset, storeBlocked],
+	users: [cutOff, readOnly, noQuorum, cephCopies, notMoved, fencedFirst, wasReset, storeBlocked],
 	storage: [cephCopies, storeBlocked],
 	quorum: [noQuorum, wasReset, notNoticed],
 	reset: [wasReset],
@@ -112,6 +113,12 @@ function cutOff({network, situation, guest}: Scene): string | null {
 	const running = runningGuest(network, guest ?? '', situation);
 	const why = running && whyCutOff(network, running, situation);
 	return why === null ? null : `Users did not reach ${guest ?? ''}: ${why}`;
+}
+
+function readOnly({situation: {failedWrites}, guest}: Scene): string | null {
+	return (guest === undefined ? failedWrites.size > 0 : failedWrites.has(guest))
+		? 'Writes failed while the storage was away. A guest’s file system is then read-only until the guest is restarted'
+		: null;
 }
 
 function noQuorum(scene: Scene): string | null {

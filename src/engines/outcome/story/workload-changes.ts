@@ -5,15 +5,15 @@ import {timeMs} from '../../../model/network/times.ts';
 import {heldSpans} from '../../interface/guest-spans.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {clip, complement, lengthOf, mergeSpans} from '../../interface/spans.ts';
-import {inTimeOrder, type Span} from '../../interface/timeline.ts';
-import {concernsWorkload} from '../../interface/workload-state.ts';
-import {runningGuest} from '../expectations/claims.ts';
+import type {Span} from '../../interface/timeline.ts';
+import {reachInRun} from '../harm/cut-offs.ts';
 import {downSpans, downtimeOf, type StoreInRun, stopsOf} from '../harm/downtime.ts';
-import {whyCutOff} from '../harm/reach.ts';
-import {followSituation} from '../situation.ts';
+import {readOnlyGuests} from '../harm/read-only.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {formatNameList} from '../words.ts';
 import type {TimelineChange, FailedClaim} from './change.types.ts';
+
+const RUNNING = 'running again';
 
 export function workloadChanges(
 	network: Network,
@@ -25,7 +25,18 @@ export function workloadChanges(
 		failed.some(({asked}) => asked.kind === kind);
 	const bootMs = timeMs(network, 'guest-boot');
 	const started =
-		bootMs === 0 ? 'running again' : `started, with ${formatDurationMs(bootMs)} of boot to come`;
+		bootMs === 0 ? RUNNING : `started, with ${formatDurationMs(bootMs)} of boot to come`;
+	const readOnly = new Map<number, ReadonlySet<string>>();
+	const unlessReadOnly = (change: TimelineChange): TimelineChange => {
+		const {atMs, name, what} = change;
+		if (what !== RUNNING && what !== started) {
+			return change;
+		}
+		readOnly.set(atMs, readOnly.get(atMs) ?? readOnlyGuests(network, run, atMs));
+		return readOnly.get(atMs)?.has(name) === true
+			? {...change, what: 'read-only after failed writes, and in need of a restart'}
+			: change;
+	};
 	return [
 		...stores.flatMap(storeChanges),
 		...addresses.flatMap(({name, away, twice}) => [
@@ -40,10 +51,12 @@ export function workloadChanges(
 				span => complement(clip(stops, span), span),
 			);
 			return [
-				...edges(subject, stalls, ['waiting for storage', 'running again']).filter(
-					({atMs}) => !stops.some(({fromMs}) => fromMs === atMs),
-				),
-				...edges(subject, stops, ['stopped', started]),
+				...[
+					...edges(subject, stalls, ['waiting for storage', RUNNING]).filter(
+						({atMs}) => !stops.some(({fromMs}) => fromMs === atMs),
+					),
+					...edges(subject, stops, ['stopped', started]),
+				].map(unlessReadOnly),
 				...edges(subject, guest.twice, ['running twice', 'no longer running twice']),
 			];
 		}),
@@ -106,21 +119,12 @@ function placeChanges(run: ScenarioRun, {asked}: FailedClaim): readonly Timeline
 		}));
 }
 
-/** Says when running guests were cut off from their users. */
-function userChanges(network: Network, {events}: ScenarioRun): readonly TimelineChange[] {
-	const situation = followSituation(network);
-	const cutOff = new Set<string>();
-	return inTimeOrder(events).flatMap(event => {
-		const now = situation.see(event);
-		const guests =
-			event.kind === 'fault' || concernsWorkload(event) ? network.workload.services : [];
-		return guests.flatMap(({name}): readonly TimelineChange[] => {
-			const running = runningGuest(network, name, now);
-			const isCutOff = running !== null && whyCutOff(network, running, now) !== null;
-			const hasChanged = isCutOff !== cutOff.has(name);
-			cutOff[isCutOff ? 'add' : 'delete'](name);
-			const what = isCutOff ? 'cut off from users' : 'reached by users again';
-			return hasChanged && running !== null ? [{atMs: event.atMs, kind: 'guests', name, what}] : [];
-		});
-	});
+/** Says when running guests were cut off from their users. A guest that stops is not reached again. */
+function userChanges(network: Network, run: ScenarioRun): readonly TimelineChange[] {
+	return reachInRun(network, run).flatMap(({guest: {name}, cutOff, stretches}) =>
+		edges({kind: 'guests', name}, cutOff, ['cut off from users', 'reached by users again']).filter(
+			({atMs}) =>
+				stretches.findLast(({fromMs}) => fromMs <= atMs)?.status === 'true' || covers(cutOff, atMs),
+		),
+	);
 }

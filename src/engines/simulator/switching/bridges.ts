@@ -21,6 +21,7 @@ import {launch, type Packet} from '../net/frames.ts';
 import {noteReports} from '../net/gates.ts';
 import type {World} from '../world.ts';
 import {isBfdUpAt} from './bfd.ts';
+import {recordPorts} from './record-ports.ts';
 import {noticeStorm} from './storm.ts';
 import {BPDU_BYTES, type BridgeNode} from './switching.types.ts';
 import {timeMs} from '../../../model/network/times.ts';
@@ -138,6 +139,7 @@ function act(world: World, {node, atMs}: Moment, action: () => void): void {
 		}
 		world.fabric.version += 1;
 		noticeStorm(world);
+		recordPorts(world);
 	}
 	for (const {port, bpdu} of messages) {
 		send(world, {from: node.ends[port]?.find(end => isLinked(world.fabric, end)), bpdu}, atMs);

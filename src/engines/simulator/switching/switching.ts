@@ -4,6 +4,7 @@ import {createBfd, noticeBfdPower} from './bfd.ts';
 import {areBondsSettled, createBonding, noticeNics} from './bonds.ts';
 import {areBridgesSettled, createBridges, noticeBridgeLinks} from './bridges.ts';
 import {areNeighboursSettled, noticeNeighbours} from './neighbours.ts';
+import {recordPorts} from './record-ports.ts';
 import {noticeStorm} from './storm.ts';
 import type {Switching} from './switching.types.ts';
 
@@ -12,6 +13,7 @@ export function createSwitching(world: World): Switching {
 	const changed = (): void => {
 		noticeBridgeLinks(world);
 		noticeStorm(world);
+		recordPorts(world);
 	};
 	const bfd = createBfd(world, changed);
 	return {
@@ -24,6 +26,7 @@ export function createSwitching(world: World): Switching {
 		bfdPorts: new Map(bfd.flatMap(({nodes}) => nodes.map(node => [node.end.key, node]))),
 		neighbours: {turns: new Map(), routes: new Map()},
 		storm: '',
+		recordedPorts: null,
 	};
 }
 
@@ -33,6 +36,7 @@ export function noticeLinks(world: World): void {
 	noticeBfdPower(world);
 	noticeBridgeLinks(world);
 	noticeStorm(world);
+	recordPorts(world);
 	noticeNeighbours(world);
 	for (const look of world.linkWatchers) {
 		look();

@@ -24,6 +24,8 @@ export type Switching = {
 	readonly neighbours: Neighbours;
 	/** The devices of the loop that was last recorded in the history, joined by commas. It is empty while there is none. */
 	storm: string;
+	/** The state of each port of a bond or bridge as it was last recorded, by `device.port`. It is `null` until a scenario begins. */
+	recordedPorts: Map<string, string> | null;
 };
 
 /** The neighbour state of servers that route for each other. */

@@ -3,12 +3,7 @@ import type {Claim} from '../../../engines/interface/expectation.types.ts';
 import {longestLossOfQuorum} from '../../../engines/outcome/harm/quorum-loss.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {clip, complement, lengthOf} from '../../../engines/interface/spans.ts';
-import {
-	type FaultSpan,
-	inTimeOrder,
-	runTimeline,
-	type Span,
-} from '../../../engines/interface/timeline.ts';
+import {inTimeOrder, runTimeline, type Span} from '../../../engines/interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {resetterOf} from '../../../model/network/queries/moved-guests.ts';
 import type {JudgedClaim, Mark} from '../../../engines/outcome/expectations/answer.types.ts';
@@ -24,22 +19,16 @@ import {
 	hasStoppedIn,
 } from '../../../engines/outcome/harm/downtime.ts';
 import {memoryShortagesAt} from '../../../engines/outcome/harm/memory.ts';
-import {lengthText} from '../../../engines/outcome/harm/outages.ts';
+import {isLongOutage, lengthText} from '../../../engines/outcome/harm/outages.ts';
 import {lostWritesWords} from '../../../engines/outcome/harm/stale-replicas.ts';
-import {runningGuest} from '../../../engines/outcome/expectations/claims.ts';
 import {
 	checksAfterRepair,
 	unrecoveredWords,
 } from '../../../engines/outcome/containers/container-health.ts';
 import {crashesIn, crashTexts} from '../../../engines/outcome/containers/container-life.ts';
 import {brokenWords, firstStepMs} from '../../../engines/outcome/faults/fault-words.ts';
-import {
-	assumedWords,
-	someUsers,
-	whoseUsers,
-	whyCutOff,
-} from '../../../engines/outcome/harm/reach.ts';
-import {followSituation} from '../../../engines/outcome/situation.ts';
+import {assumedWords, whoseUsers} from '../../../engines/outcome/harm/reach.ts';
+import {reachInRun} from '../../../engines/outcome/harm/cut-offs.ts';
 import type {AssumedWait} from '../../../engines/outcome/doubts/assumed-times.ts';
 import {waitBehindHarm, waitBehindOutage} from '../../../engines/outcome/doubts/faster-times.ts';
 import {guestsText, formatNameList, nodesText} from '../../../engines/outcome/words.ts';
@@ -207,45 +196,50 @@ function guestsDown(watchedRun: WatchedRun): readonly TestHarm[] {
 	];
 }
 
-/** Finds guests that run but are out of their users' reach, by looking just before each fault ends. Only the fault that cuts off most guests is reported. */
+/**
+ * Finds guests that run but are out of their users' reach, for long or until a long fault ends. Of the faults, only the one that cuts off most guests is
+ * reported.
+ */
 function usersCutOff(watchedRun: WatchedRun): readonly TestHarm[] {
-	const {network, run} = watchedRun;
+	const {network, run, watched} = watchedRun;
 	const {faults} = runTimeline(network, run);
-	const situation = followSituation(network);
-	const found: {
-		readonly names: readonly string[];
-		readonly who: string;
-		readonly fault: FaultSpan;
-	}[] = [];
-	for (const event of inTimeOrder(run.events)) {
-		const isEnd = event.kind === 'fault' && event.action === 'heal';
-		const fault = isEnd ? faults.find(({id}) => id === event.id) : undefined;
-		if (fault !== undefined && isLong(watchedRun, fault)) {
-			const now = situation.read([]);
-			const cutOff = network.workload.services.flatMap(({name}) => {
-				const guest = runningGuest(network, name, now);
-				const isCutOff = guest !== null && whyCutOff(network, guest, now) !== null;
-				return isCutOff && !isMentioned(watchedRun, `users:${name}`, fault) ? guest : [];
-			});
-			const who =
-				whoseUsers(cutOff.map(cutOffGuest => someUsers(network, cutOffGuest, now))) ?? 'users';
-			found.push({names: cutOff.map(({guest}) => guest.name), who, fault});
-		}
-		situation.see(event);
-	}
-	const [widest] = found.sort((a, b) => b.names.length - a.names.length);
-	const [guest] = widest?.names ?? [];
-	if (widest === undefined || guest === undefined) {
-		return [];
-	}
-	const atMs = widest.fault.toMs - 1;
-	const broken = brokenWords(faults.filter(fault => lastsTo(fault, atMs)));
-	const text = `${widest.who} could not reach ${guestsText(network, widest.names)} while ${broken}${assumedWords(network, widest.names)}`;
-	const spareMs = HARM_MS.diskTimeout - lengthOf(widest.fault);
-	const waits = [waitBehindOutage(watchedRun, {span: widest.fault, spareMs})];
+	const longFaults = faults.filter(fault => isLong(watchedRun, fault));
+	const outages = reachInRun(network, run).flatMap(({guest: {name}, cutOff, stretches}) =>
+		clip(cutOff, watched)
+			.filter(span => !isMentioned(watchedRun, `users:${name}`, span))
+			.flatMap(span => {
+				const ends = longFaults.filter(({toMs}) => lastsTo(span, toMs));
+				const endings = ends.length === 0 && isLong(watchedRun, span) ? [undefined] : ends;
+				return endings.map(fault => {
+					const atMs = fault === undefined ? (span.fromMs + span.toMs) / 2 : fault.toMs - 1;
+					const {someUsers = null} = stretches.find(({toMs}) => atMs < toMs) ?? {};
+					return {name, span, fault, atMs, someUsers};
+				});
+			}),
+	);
+	const groups = [...groupBy(outages, ({fault}) => fault).values()].sort(
+		(a, b) => b.length - a.length,
+	);
 	return [
-		{kind: 'users', text, symptom: {atMs, about: 'users', guest}, size: widest.names.length, waits},
-	];
+		groups.find(([{fault}]) => fault !== undefined),
+		groups.find(([{fault}]) => fault === undefined),
+	].flatMap(group => {
+		if (group === undefined) {
+			return [];
+		}
+		const [{name: guest, fault, atMs}] = group;
+		const names = [...new Set(group.map(({name}) => name))];
+		const who = whoseUsers(group.map(({someUsers}) => someUsers)) ?? 'users';
+		const when =
+			fault === undefined
+				? `for ${lengthText(group.map(({span}) => ({longestMs: lengthOf(span)})))}`
+				: `while ${brokenWords(faults.filter(other => lastsTo(other, atMs)))}`;
+		const text = `${who} could not reach ${guestsText(network, names)} ${when}${assumedWords(network, names)}`;
+		const waits = (fault === undefined ? group.map(({span}) => span) : [fault]).map(span =>
+			waitBehindOutage(watchedRun, {span, spareMs: HARM_MS.diskTimeout - lengthOf(span)}),
+		);
+		return {kind: 'users', text, symptom: {atMs, about: 'users', guest}, size: names.length, waits};
+	});
 }
 
 function outOfMemory({network, run, repairMs, claims}: WatchedRun): readonly TestHarm[] {
@@ -330,13 +324,7 @@ function configFailed({run, claims}: WatchedRun): readonly TestHarm[] {
 		}));
 }
 
-/** Whether an outage is harm: it outlasts the guests' disk timeout, or it is not brief and lasts until the repair. */
-function isLong({repairMs}: WatchedRun, span: Span): boolean {
-	return (
-		lengthOf(span) > HARM_MS.diskTimeout ||
-		(lengthOf(span) >= HARM_MS.outage && lastsTo(span, repairMs))
-	);
-}
+const isLong = ({repairMs}: WatchedRun, span: Span): boolean => isLongOutage(span, repairMs);
 
 const lastsTo = ({fromMs, toMs}: Span, atMs: number): boolean => fromMs < atMs && atMs <= toMs;
 

@@ -17,6 +17,8 @@ export type Removal = {
 	readonly tunnels: ReadonlySet<string>;
 	/** Devices that pass no multicast, or, being servers, neither send nor hear any. */
 	readonly multicastBlockedAt: ReadonlySet<DeviceId>;
+	/** The ports of bridges that do not forward, as `device.port`, if a run shows them. Otherwise the spanning trees have settled. */
+	readonly blockedPorts?: ReadonlySet<string>;
 };
 
 export type CableDirection = 'aToB' | 'bToA';

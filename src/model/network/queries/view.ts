@@ -44,6 +44,9 @@ export function viewOf(network: Network, removal: Removal): View {
 }
 
 function cachedView(network: Network, removal: Removal, kept: Views['core']): View {
+	if (removal.blockedPorts !== undefined) {
+		return newView(network, removal, removal.blockedPorts);
+	}
 	const key = coreKey(network, removal);
 	const view = (key === null ? undefined : kept.get(key)) ?? settledView(network, removal);
 	if (key !== null && kept.size < CORE_VIEWS_MAX) {

@@ -25,6 +25,15 @@ test('after failed writes a guest neither runs nor ends its downtime, although i
 	t.deepEqual(failed.toSorted(), ['downtimeMax', 'services']);
 });
 
+test('a timeline says that a guest runs again only if none of its writes failed', async t => {
+	const lastLineAfter = async (length: string) =>
+		(await afterCut(length, {stallMax: '1s'})).timeline.findLast(({text}) =>
+			text.startsWith('vm '),
+		);
+	t.is((await lastLineAfter('12s'))?.text, 'vm running again');
+	t.regex((await lastLineAfter('40s'))?.text ?? '', /^vm read-only .* restart$/);
+});
+
 test('a reboot of its node restarts the guest', async t => {
 	const reboot = [{fault: 'node-kill', target: 'a', for: '5s'}, {wait: '60s'}];
 	t.deepEqual((await afterCut('40s', LIMITS, ...reboot)).failed, []);
