@@ -164,11 +164,13 @@ function plannedPacemakerStops(log: ClusterLog): readonly PlannedPeriod[] {
 }
 
 function planned(stop: Absence, log: ClusterLog): PlannedPeriod {
-	const {node, fromMs, toMs, isBack} = stop;
+	const {node, fromMs, toMs, isBack, endsWithStart = false} = stop;
+	const away = `, and away${lasting(toMs - fromMs, log)}`;
+	const end = isBack ? away : '; the logs do not show it return';
 	return {
 		fromMs,
 		toMs,
 		certainty: isCovered(stop, log) ? 'sure' : 'likely',
-		text: `${node} was stopped on purpose${isBack ? `, and away${lasting(toMs - fromMs, log)}` : '; the logs do not show it return'}`,
+		text: `${node} was stopped on purpose${endsWithStart ? `${away} until a start that failed` : end}`,
 	};
 }

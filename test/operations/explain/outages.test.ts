@@ -111,6 +111,15 @@ test('one that starts and stays alone is an outage, even where no line says why'
 	t.is(outage?.first?.cause, null);
 });
 
+test('the stop before a start that failed does not deny that start', async t => {
+	const {planned} = await explainLines(shutsDown(0, 'gamma'), boots(90, 'gamma'));
+	t.like(planned, [{certainty: 'sure'}]);
+	t.regex(planned[0]?.text ?? '', /until a start that failed$/);
+	const stopped = await explainLines(shutsDown(0, 'gamma'));
+	t.like(stopped.planned, [{certainty: 'likely'}]);
+	t.regex(stopped.planned[0]?.text ?? '', /do not show it return$/);
+});
+
 test('a boot that nobody saw coming has no invented duration', async t => {
 	const {outage} = await explainFiles(
 		filesOf([corosync(-4 * DAY, 'beta', '[TOTEM ] Retransmit List: 1'), ...boots(0, 'beta')]),

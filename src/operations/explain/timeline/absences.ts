@@ -18,6 +18,8 @@ export type Absence = Span & {
 	readonly isPlanned: boolean;
 	/** Whether the node had been started, but failed to rejoin. */
 	readonly isFailedReturn: boolean;
+	/** Whether this stop ends with such a start, which is an absence of its own. */
+	readonly endsWithStart?: true;
 };
 
 /** The shortest absence that counts. The recount of votes after each new membership is shorter, and goes unnoticed. */
@@ -94,7 +96,9 @@ function absencesOf(
 		return status === 'starting' ? [] : [{...absence, isPlanned: true}];
 	}
 	return [
-		...(failedMs > fromMs ? [{...absence, toMs: failedMs, isPlanned: true}] : []),
+		...(failedMs > fromMs
+			? [{...absence, toMs: failedMs, isPlanned: true, endsWithStart: true as const}]
+			: []),
 		{...absence, fromMs: failedMs, status: 'starting', isFailedReturn: true},
 	];
 }
@@ -112,8 +116,10 @@ function isEmergency(
 	);
 }
 
-/** Whether the node’s own log covers the time from its stop to its return. Only such a log would show a failed start. */
-export function isCovered({node, fromMs, toMs, isBack}: Absence, {bootSpans}: ClusterLog): boolean {
+/** Whether the logs show how a stop ended: with a start that failed, or with a return in the node’s own log, which would show such a start. */
+export function isCovered(stop: Absence, {bootSpans}: ClusterLog): boolean {
+	const {node, fromMs, toMs, isBack, endsWithStart = false} = stop;
+	if (endsWithStart) return true;
 	const nodeSpans = bootSpans.filter(bootSpan => bootSpan.node === node);
 	return (
 		isBack &&
