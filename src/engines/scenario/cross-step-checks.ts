@@ -182,11 +182,18 @@ function tooLong(
 	return [];
 }
 
-/** A file's run waits for the faults that end by themselves, so one that no step heals counts towards its length too. */
+/** A file's run waits for the faults that end by themselves, so one counts towards its length unless a step heals it first. */
 export function faultsTooLong(steps: readonly Step[], placeOf: PlaceOf): readonly Problem[] {
-	const healed = new Set(steps.flatMap(step => (step.kind === 'heal' ? step.id : [])));
+	const isHealedFirst = (fault: Extract<Step, {kind: 'fault'}>): boolean =>
+		steps
+			.slice(steps.indexOf(fault))
+			.find(step =>
+				step.kind === 'heal'
+					? step.id === fault.id
+					: step.kind === 'wait' && typeof step.until === 'string' && step.limitMs === null,
+			)?.kind === 'heal';
 	const lastingMs = (step: Step): number =>
-		step.kind === 'fault' && !healed.has(step.id ?? '')
+		step.kind === 'fault' && !isHealedFirst(step)
 			? (step.forMs ?? step.fault.statedMs(step.params) ?? 0)
 			: 0;
 	return tooLong(steps, placeOf).length > 0 ? [] : tooLong(steps, placeOf, lastingMs);
@@ -198,7 +205,8 @@ function ownDurationMs(step: Step): number {
 		return waitMs(step);
 	}
 	if (step.kind === 'ramp') {
-		return step.values.length * (step.holdMs + (step.probe === null ? 0 : probeMs(step.probe)));
+		const heldMs = step.holdMs + (step.probe === null ? 0 : probeMs(step.probe));
+		return step.values.length * Math.max(heldMs, step.confirmMs ?? 0);
 	}
 	if (step.kind === 'run') {
 		return step.limitMs ?? 0;

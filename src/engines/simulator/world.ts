@@ -1,5 +1,5 @@
 /** Everything that exists in one simulation, and the loop that lets its time pass. */
-import {bug} from '../../core/errors.ts';
+import {bug, invalid} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {createPrng, type Prng} from '../../core/prng.ts';
 import type {Effect} from '../interface/effect.types.ts';
@@ -96,7 +96,11 @@ export function runWorld(
 ): 'stopped' | 'reached' {
 	const {queue} = world;
 	if (untilMs > TIME_LIMIT_MS) {
-		throw new Error(`The simulator keeps time exactly for ${TIME_LIMIT_MS} ms only`);
+		throw invalid(
+			'scenario-too-long',
+			'The scenario would wait for years, and the simulator cannot keep time exactly for so long.',
+			'Shorten its longest duration.',
+		);
 	}
 	for (;;) {
 		const atMs = queue.peekMs();
