@@ -8,7 +8,8 @@ import {DESIGN_LIMITS, isOfServer} from '../../src/model/design/limits.ts';
 import {PINGS_MAX} from '../../src/model/design/schema/pings.ts';
 import {OUTPUT_LIMITS} from '../../src/engines/interface/output-limits.ts';
 import {SCENARIO_LIMITS} from '../../src/engines/scenario/limits.ts';
-import {FILE_LIMITS, PING_LINES_MAX} from '../../src/core/files/limits.ts';
+import {FILE_LIMITS} from '../../src/core/files/limits.ts';
+import {JSON_LIMITS, TEXT_LIMITS} from '../../src/core/input.ts';
 import {LOG_BYTES_MAX} from '../../src/app/prove/lab-files.ts';
 import {COUNT_LIMITS} from '../../src/cli/runs/limits.ts';
 import {section} from './reference-page.ts';
@@ -30,6 +31,14 @@ error with file, line and column, before anything runs. The exit code is ${Strin
 A test exceeds every limit on this page.
 
 This page is generated: change the limit where it stands and run \`npm run generate\`.
+`;
+
+const TEXTS = `## Every file
+
+A file may be in UTF-8, UTF-16 or Windows-1252, with any line ends. A design, scenario or report in RTF is refused as \`rich-text\`.
+
+A ping or a file to import may have ${count(TEXT_LIMITS.lines)} lines of ${count(TEXT_LIMITS.lineCharacters)} characters. \`import\` names a file beyond that as not read, and reads the others.
+A log may have any length, and a longer line of it is broken. JSON may have ${JSON_LIMITS.depth} levels, and ${count(JSON_LIMITS.collections)} mappings and lists or one for every ${JSON_LIMITS.charactersEach} characters.
 `;
 
 const CLOSING = `## The patch panel
@@ -121,7 +130,6 @@ export const KEPT_ROWS: readonly LimitRow[] = [
 
 const PING_ROWS: readonly LimitRow[] = [
 	{what: 'a ping’s text', limit: mebibytes(FILE_LIMITS.imported), code: 'file-too-large'},
-	{what: 'its lines', limit: count(PING_LINES_MAX), code: 'file-too-large'},
 	{what: 'its targets', limit: count(PINGS_MAX), code: 'too-many-targets'},
 	{what: 'entries of `pings`', limit: count(PINGS_MAX), code: 'out-of-range'},
 ];
@@ -141,6 +149,7 @@ export const OPTION_ROWS: readonly LimitRow[] = [
 export function limitsPage(): string {
 	return [
 		INTRODUCTION,
+		TEXTS,
 		table('Designs and scenarios', DOCUMENT_ROWS),
 		table('A design', DESIGN_ROWS),
 		table('A scenario', SCENARIO_ROWS),

@@ -1,4 +1,8 @@
-/** Undoes what chats, forums and word processors do to YAML. Every line keeps its number. */
+/** What chats, forums and word processors do to YAML. It is undone where the meaning is plain, and otherwise named as the cause of an error. */
+import type {Problem} from './errors.ts';
+import {ODD_SPACE} from './input.ts';
+
+/** Every line keeps its number. */
 export function cleanPasted(text: string): string {
 	const lines = withPlainSpaces(text.replaceAll(/\r(?!\n)/g, '\n')).split('\n');
 	return withoutTabs(withoutClosingMark(withoutQuoting(withoutFence(lines)))).join('\n');
@@ -29,6 +33,31 @@ export function pastedLike(original: string, edited: string): string {
 	return cleanPasted(restored.join('\n')) === edited ? restored.join('\n') : edited;
 }
 
+/** Each pattern is tried on the rest of the line at which an error points. */
+const CAUSES: readonly (readonly [pattern: RegExp, remedy: string])[] = [
+	[/^[“”„‘’‚«»]/, 'YAML takes smart quotes as part of the text. Write straight ones: `"` or `\'`.'],
+	[/^\d+,\d+ ?[a-zµ%]/i, 'Within brackets a comma ends a value. Write a decimal point.'],
+];
+
+/** Names the cause of errors that come from a word processor's characters, or from a decimal comma. */
+export function withTypingCauses(problems: readonly Problem[], source: string): readonly Problem[] {
+	const lines = cleanPasted(source).split('\n');
+	const lineOf = ({place}: Problem): string => lines[(place?.line ?? 0) - 1] ?? '';
+	for (const problem of problems) {
+		const dash = /^\s*([–—−•·▪◦])\s/.exec(lineOf(problem))?.[1];
+		if (dash !== undefined) {
+			// The other errors follow from this one.
+			const message = `This entry of a list begins with \`${dash}\`, as a word processor writes it.`;
+			return [{...problem, message, remedy: 'Begin each entry with a plain `-`.'}];
+		}
+	}
+	return problems.map(problem => {
+		const rest = lineOf(problem).slice((problem.place?.column ?? 1) - 1);
+		const [, remedy] = CAUSES.find(([pattern]) => pattern.test(rest)) ?? [];
+		return remedy === undefined ? problem : {...problem, remedy};
+	});
+}
+
 /** Blanks out a `---` that only comments follow. YAML would start an empty second document there. */
 function withoutClosingMark(lines: readonly string[]): readonly string[] {
 	const last = lines.findLastIndex(line => !/^\s*(?:#|$)/.test(line));
@@ -37,7 +66,6 @@ function withoutClosingMark(lines: readonly string[]): readonly string[] {
 	);
 }
 
-const ODD_SPACE = /[\u00A0\u2000-\u200A\u202F\u3000]/g;
 const ODD_SPACE_IN_SYNTAX = new RegExp(
 	`(?:^ *|[:,-])${ODD_SPACE.source}|${ODD_SPACE.source}$`,
 	'm',

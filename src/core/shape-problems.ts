@@ -298,7 +298,7 @@ function preview(value: unknown): string {
 	if (Array.isArray(value)) {
 		return 'a list';
 	}
-	if (value === null) {
+	if (value === null || value === '') {
 		return 'empty';
 	}
 	const text = plainText(value);

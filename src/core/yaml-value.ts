@@ -14,6 +14,7 @@ import {
 	type YAMLMap,
 } from 'yaml';
 import type {Place, Problem} from './errors.ts';
+import {noteOn} from './doubtful-values.ts';
 import {memoize} from './memoize.ts';
 import {createPlaces, formatPath, type DocumentPath, type PlaceOf} from './places.ts';
 import {dotProblem} from './thousands-dots.ts';
@@ -42,6 +43,7 @@ type Walk = Options & {
 	readonly document: Document.Parsed;
 	readonly places: ReturnType<typeof createPlaces>;
 	readonly problems: Problem[];
+	readonly notes: Map<number, string>;
 	readonly reported: Set<Node>;
 	readonly count: {aliases: number; values: number};
 };
@@ -50,6 +52,8 @@ export type PlainValue = {
 	readonly value: unknown;
 	readonly placeOf: PlaceOf;
 	readonly problems: readonly Problem[];
+	/** How a doubtful value was read, by its line. */
+	readonly notes: ReadonlyMap<number, string>;
 };
 
 /** Converts a document without throwing. A value that cannot be converted is reported and becomes `null`. */
@@ -59,6 +63,7 @@ export function plainValue(document: Document.Parsed, options: Options): PlainVa
 		document,
 		places: createPlaces(),
 		problems: [],
+		notes: new Map(),
 		reported: new Set(),
 		count: {aliases: 0, values: 0},
 	};
@@ -73,7 +78,7 @@ export function plainValue(document: Document.Parsed, options: Options): PlainVa
 		});
 	}
 	const value = convert(document.contents, [], walk);
-	return {value, placeOf: walk.places.placeOf, problems: walk.problems};
+	return {value, placeOf: walk.places.placeOf, problems: walk.problems, notes: walk.notes};
 }
 
 /** Finds the nearest anchor above each alias in one pass. The library would search the whole document for each. */
@@ -113,6 +118,8 @@ function convertScalar(node: Scalar, path: DocumentPath, walk: Walk): unknown {
 		return node.source;
 	const problem = dotProblem(path, node.source ?? '');
 	if (problem !== undefined) reportOnce(problem, node, walk);
+	const note = noteOn(path, node);
+	if (note !== undefined) walk.notes.set(placeOfNode(node, walk).line, note);
 	return node.value;
 }
 

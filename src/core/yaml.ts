@@ -4,15 +4,19 @@
  */
 import {Composer, Lexer, LineCounter, Parser, type CST, type Document} from 'yaml';
 import {bug, invalidInput, type Place, type Problem} from './errors.ts';
-import {cleanPasted} from './pasted.ts';
+import {refuseRichText} from './input.ts';
+import {cleanPasted, withTypingCauses} from './pasted.ts';
 import type {PlaceOf} from './places.ts';
-import {type IsText, plainValue, type YamlLimits} from './yaml-value.ts';
+import {type IsText, type PlainValue, plainValue, type YamlLimits} from './yaml-value.ts';
 
 export type YamlDocument = {
 	/** Objects without prototype, arrays and scalars. */
 	readonly value: unknown;
 	readonly placeOf: PlaceOf;
 };
+
+/** A document as it was read, with the values that may not mean what their writer thinks. */
+type Parsed = YamlDocument & Pick<PlainValue, 'notes'>;
 
 /** The limits allow several times the largest design within `DESIGN_LIMITS`, and keep parsing to a second or two. */
 export const YAML_LIMITS: YamlLimits = {
@@ -24,7 +28,7 @@ export const YAML_LIMITS: YamlLimits = {
 
 /** The length from which a document is cached. A design is read again for each report, and scenarios are shorter than this. */
 const CACHED_CHARACTERS_MIN = 4000;
-let cached: (Reading & {readonly source: string; readonly document: YamlDocument}) | undefined;
+let cached: (Reading & {readonly source: string; readonly document: Parsed}) | undefined;
 
 type Reading = {readonly limits: YamlLimits; readonly isText: IsText | undefined};
 
@@ -33,16 +37,17 @@ export function readYaml(
 	source: string,
 	file: string,
 	{limits = YAML_LIMITS, isText}: Partial<Reading> = {},
-): YamlDocument {
+): Parsed {
 	if (source.length < CACHED_CHARACTERS_MIN) {
 		return parse(source, file, {limits, isText});
 	}
 	if (cached?.source !== source || cached.limits !== limits || cached.isText !== isText) {
 		cached = {source, limits, isText, document: parse(source, file, {limits, isText})};
 	}
-	const {value, placeOf} = cached.document;
+	const {value, placeOf, notes} = cached.document;
 	return {
 		value,
+		notes,
 		placeOf: (path, part) => {
 			const place = placeOf(path, part);
 			return place && {...place, file};
@@ -50,7 +55,8 @@ export function readYaml(
 	};
 }
 
-function parse(source: string, file: string, {limits, isText}: Reading): YamlDocument {
+function parse(source: string, file: string, {limits, isText}: Reading): Parsed {
+	refuseRichText(source, file);
 	if (source.length > limits.characters) {
 		const message = `The file has ${source.length} characters; at most ${limits.characters} are read.`;
 		throw invalidInput([
@@ -77,7 +83,7 @@ function parse(source: string, file: string, {limits, isText}: Reading): YamlDoc
 	const documents = documentsOf(tokens, text.length);
 	const problems = syntaxProblems(documents, text, placeAt);
 	if (problems.length > 0) {
-		throw invalidInput(problems);
+		throw invalidInput(withTypingCauses(problems, text));
 	}
 	const [document] = documents;
 	if (document === undefined) {
@@ -85,9 +91,9 @@ function parse(source: string, file: string, {limits, isText}: Reading): YamlDoc
 	}
 	const result = plainValue(document, {limits, isText, placeAt});
 	if (result.problems.length > 0) {
-		throw invalidInput(result.problems);
+		throw invalidInput(withTypingCauses(result.problems, text));
 	}
-	return {value: result.value, placeOf: result.placeOf};
+	return {value: result.value, placeOf: result.placeOf, notes: result.notes};
 }
 
 /** The longest parser message. Some quote a word of the file, which can have any length. */

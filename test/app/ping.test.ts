@@ -9,7 +9,8 @@ import {check} from '../../src/app/index.ts';
 import {RingproofError} from '../../src/core/errors.ts';
 import {specOf} from '../../src/model/design/load-design.ts';
 import {PINGS_MAX, REPLIES_FOR_P99} from '../../src/model/design/schema/pings.ts';
-import {FILE_LIMITS, PING_LINES_MAX} from '../../src/core/files/limits.ts';
+import {FILE_LIMITS} from '../../src/core/files/limits.ts';
+import {TEXT_LIMITS} from '../../src/core/input.ts';
 import {shippedText} from '../_support/networks.ts';
 import {siteToSite} from '../_support/site-to-site.ts';
 import {withoutAdvice} from '../_support/without-advice.ts';
@@ -363,8 +364,8 @@ test('a text that is half understood is refused', t => {
 
 test('a text beyond each limit is refused', t => {
 	t.deepEqual(refusal(' '.repeat(FILE_LIMITS.imported + 1)), ['file-too-large']);
-	t.deepEqual(refusal('\n'.repeat(PING_LINES_MAX)), ['file-too-large']);
-	t.deepEqual(refusal('\n'.repeat(PING_LINES_MAX - 1)), ['no-ping']);
+	t.deepEqual(refusal('\n'.repeat(TEXT_LIMITS.lines)), ['file-too-large']);
+	t.deepEqual(refusal('\n'.repeat(TEXT_LIMITS.lines - 1)), ['no-ping']);
 	const targets = Array.from({length: PINGS_MAX + 1}, (_, index) => replies([1], `fd00::${index}`));
 	t.deepEqual(refusal(targets.join('')), ['too-many-targets']);
 	const entries = `pings:\n${'- {between: [pve1, pve2], mean: 1ms}\n'.repeat(PINGS_MAX + 1)}`;

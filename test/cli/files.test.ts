@@ -17,7 +17,7 @@ import {promisify} from 'node:util';
 import test from 'ava';
 import {buildProgram} from '../../src/cli/run-cli.ts';
 import type {GuardedTerminal} from '../../src/cli/text/terminal.ts';
-import {decoderFor, encodeLike} from '../../src/core/encoding.ts';
+import {decodeText, encodeLike} from '../../src/core/encoding.ts';
 import {EXIT} from '../../src/core/errors.ts';
 import {editDesignData} from '../../src/model/edit/edit-design.ts';
 import {writeNewFolder} from '../../src/core/files/folder.ts';
@@ -174,7 +174,7 @@ test('an edit keeps line ends, byte order mark, encoding and the bytes of commen
 		(all: string) => Buffer.from(all, 'latin1'),
 	]) {
 		const original = encode(text);
-		const edited = editDesignData(decoderFor(original).decode(original), spec => {
+		const edited = editDesignData(decodeText(original), spec => {
 			spec.name = 'other';
 		});
 		const expected = encode(text.replace('name: two-nodes-and-a-pi', 'name: other'));

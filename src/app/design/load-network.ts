@@ -1,6 +1,7 @@
 /** Compiles a design file's text into a network. This is the one place where the document, the compiler and the tunnel kinds meet. */
 import {invalidInput, type Problem} from '../../core/errors.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {withTypingCauses} from '../../core/pasted.ts';
 import type {DocumentPath} from '../../core/places.ts';
 import {certainProblems} from '../../model/design/certain-problems.ts';
 import {withExcerpts} from '../../model/design/excerpts.ts';
@@ -14,7 +15,8 @@ import {oneOrMany} from '../../core/text.ts';
 export function loadNetwork(text: string, file: string): Network {
 	const {network, problems} = compiled(text, file);
 	if (network === null || problems.length > 0) {
-		const all = withExcerpts(inFileOrder(withoutFollowUpErrors(text, file, problems)), text);
+		const found = inFileOrder(withoutFollowUpErrors(text, file, problems));
+		const all = withExcerpts(withTypingCauses(found, text), text);
 		throw invalidInput(oncePerWord(all));
 	}
 	return {...network, file};

@@ -1,5 +1,6 @@
 /** Explains an outage from the logs of a cluster's nodes: what was lost, why, and what follows from it. */
 import {invalid, usage} from '../../core/errors.ts';
+import {streamLines} from '../../core/input.ts';
 import {inferNodelist} from '../../operations/explain/reading/nodelist.ts';
 import {compareClocks} from '../../operations/explain/reading/clocks.ts';
 import {explainClusterLog as explainLog} from '../../operations/explain/explain.ts';
@@ -55,7 +56,7 @@ export async function explain(
 	const design = options.design === undefined ? null : openDesign(options.design, options.file);
 	const writer = logMerger(clock());
 	for await (const {name, text} of logs) {
-		await readLines(text, writer.file(name), signal);
+		await streamLines(text, writer.file(name), signal);
 	}
 	const {merged, nodelist} = nameNodes(writer.finish(), {design, mask});
 	const clocks = compareClocks(merged);
@@ -97,26 +98,6 @@ function nameNodes(merged: MergedLog, {design, mask}: Placing): NamedLog {
 		: mask
 			? maskLogs({merged, nodelist})
 			: {merged, nodelist};
-}
-
-async function readLines(
-	text: LogFile['text'],
-	read: (line: string) => void,
-	signal: AbortSignal | undefined,
-): Promise<void> {
-	let rest = '';
-	for await (const piece of text) {
-		signal?.throwIfAborted();
-		// Some editors end lines with a carriage return alone. One at the end of a piece does not split yet, since a line feed may follow in the next.
-		const lines = (rest + piece).split(piece.includes('\r') ? /\r+\n|\n|\r(?=[^\r\n])/ : '\n');
-		rest = lines.pop() ?? '';
-		for (const line of lines) {
-			read(line.endsWith('\r') ? line.trimEnd() : line);
-		}
-	}
-	if (rest !== '') {
-		read(rest.trimEnd());
-	}
 }
 
 function noLogLinesError({lineCount}: MergedLog): Error {

@@ -1,6 +1,7 @@
 /** Reads the output of a ping program, and refuses it unless all of it is understood. */
 import {invalid, invalidInput, type Problem} from '../../core/errors.ts';
-import {FILE_LIMITS, PING_LINES_MAX} from '../../core/files/limits.ts';
+import {FILE_LIMITS} from '../../core/files/limits.ts';
+import {readLines, refuseRichText} from '../../core/input.ts';
 import {formatBytes} from '../../core/quantity-text.ts';
 import type {PingRun} from '../../operations/pings/output/ping-run.types.ts';
 import {readPings} from '../../operations/pings/output/read-pings.ts';
@@ -12,31 +13,23 @@ const WHAT_IS_READ =
 /** @throws RingproofError (65) if the text is too large, has no ping, or has one that is only half understood */
 export function runsIn(output: string, file: string | undefined): readonly PingRun[] {
 	const name = file ?? 'The text';
-	// `lines` is `null` if the text is too large. A line may end in `\r\0\n`, which is how UTF-16 looks when it is read as bytes.
-	const lines =
-		output.length > FILE_LIMITS.imported
-			? null
-			: output.split(/\r\0?\n|[\r\n]/, PING_LINES_MAX + 1);
-	if (lines === null || lines.length > PING_LINES_MAX) {
-		const limit =
-			lines === null
-				? formatBytes(FILE_LIMITS.imported)
-				: `${PING_LINES_MAX.toLocaleString('en-US')} lines`;
+	if (output.length > FILE_LIMITS.imported) {
 		throw invalid(
 			'file-too-large',
-			`${name} has more than ${limit}.`,
+			`${name} has more than ${formatBytes(FILE_LIMITS.imported)}.`,
 			'Give a part of it. A ping of 1000 requests is enough.',
 		);
 	}
-	const {runs, unread} = readPings(lines);
+	const {runs, unread} = readPings(readLines(output, file));
 	const sent = runs.filter(run => hasTimes(run) || countsOf(run).sent > 0);
 	const [unreadLine] = unread;
-	if (sent.length === 0) {
+	if (sent.length > 0 && unreadLine === undefined) return sent;
+	refuseRichText(output, file);
+	if (sent.length === 0 || unreadLine === undefined) {
 		const message = `${name} ${output.trim() === '' ? 'is empty' : 'has no reply and no summary of a ping'}.`;
 		const remedy = `${WHAT_IS_READ} fping prints its summary on standard error, so add \`2>&1\`.`;
 		throw invalidInput([{code: 'no-ping', message, remedy}]);
 	}
-	if (unreadLine === undefined) return sent;
 	const message = `Line ${unreadLine.number} looks like a part of a ping, but is not understood. Lost or slow replies may be in it.`;
 	const remedy = `${WHAT_IS_READ} Copy it to its last line. For any other program, write the figures under \`pings\`.`;
 	throw invalidInput([at(file, unreadLine.number, {code: 'unread-ping', message, remedy})]);

@@ -3,7 +3,7 @@ import {advise} from '../../app/advise/advise.ts';
 import type {Advice} from '../../app/advise/advice.types.ts';
 import {loadNetwork} from '../../app/design/load-network.ts';
 import {withChecksum} from '../../core/checksum.ts';
-import {decoderFor, encodeLike} from '../../core/encoding.ts';
+import {decodeText, encodeLike} from '../../core/encoding.ts';
 import {EXIT, usage} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {visibleLine} from '../../core/visible.ts';
@@ -47,7 +47,7 @@ export async function adviseDesign(
 		quiet = false,
 	} = flags;
 	const original = await readBytes(file, 'design');
-	const text = decoderFor(original).decode(original);
+	const text = decodeText(original);
 	const design = {file, text, network: withRttGate(loadNetwork(text, file), maxRtt)};
 	const {advice: found, changedText} = await advise(design, {
 		seed,

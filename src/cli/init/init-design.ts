@@ -5,6 +5,7 @@ import {draftFrom, init} from '../../app/init/init.ts';
 import {prove} from '../../app/prove/prove.ts';
 import {shellLine} from '../../app/shell-line.ts';
 import {usage} from '../../core/errors.ts';
+import {readLines} from '../../core/input.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
 import {ownText} from '../../core/files/own.ts';
 import {filesHere, readPathKind, readInput} from '../../core/files/read.ts';
@@ -109,8 +110,10 @@ const galleryTitles = (): Promise<readonly string[]> =>
 async function offerImport(terminal: Terminal): Promise<void> {
 	const reports: string[] = [];
 	for (const name of (await filesHere()).filter(file => /\.(txt|log|report)$/.test(file))) {
-		const text = await readInput(name, 'file', FILE_LIMITS.imported).catch(() => '');
-		if (isReport(text.split(/\r\n?|\n/))) {
+		const lines = await readInput(name, 'file', FILE_LIMITS.imported)
+			.then(text => readLines(text, name))
+			.catch(() => []);
+		if (isReport(lines)) {
 			reports.push(name);
 		}
 	}

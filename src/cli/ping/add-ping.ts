@@ -4,7 +4,7 @@ import {FOLDERS_DESIGN} from '../../core/design-commands.ts';
 import {check} from '../../app/check/check.ts';
 import {addPing, type PingOptions} from '../../app/ping/ping.ts';
 import {pingedBlocks} from '../../app/ping/words.ts';
-import {decoderFor, encodeLike} from '../../core/encoding.ts';
+import {decodeText, encodeLike} from '../../core/encoding.ts';
 import {EXIT, usage} from '../../core/errors.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
 import {readPathKind, readBytes, readInput} from '../../core/files/read.ts';
@@ -73,7 +73,7 @@ async function writePing(
 ) {
 	// A piped ping takes minutes, in which the design may have been edited.
 	const original = await readBytes(options.file, 'design');
-	const text = decoderFor(original).decode(original);
+	const text = decodeText(original);
 	const pinged = addPing(text, output, options);
 	const {result} = check(pinged.design);
 	// A copy is kept only if a line of the design is gone, so that a series of pings leaves no pile of them.

@@ -14,7 +14,7 @@ import {interruptible} from '../interruption.ts';
 import {COUNT_LIMITS} from '../runs/limits.ts';
 import {createProgress, showReading} from '../text/progress.ts';
 import {proveDesign, type Proved} from './prove-design.ts';
-import {readDesign} from '../runs/read-design.ts';
+import {readDesign, showDesignNotes} from '../runs/read-design.ts';
 import {baselineFor, readBaseline} from '../runs/read-result.ts';
 import {eachDesign} from '../several-designs.ts';
 import {printJson, printResult} from '../text/print-result.ts';
@@ -43,6 +43,7 @@ export async function proveAll(
 			async file => {
 				showReading(file, terminal, quiet);
 				const design = await readDesign(file, flags.maxRtt);
+				showDesignNotes(design, terminal);
 				const baseline =
 					flags.baseline === undefined
 						? undefined

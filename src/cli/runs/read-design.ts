@@ -1,6 +1,9 @@
 /** Reads a design's file once, so that the text that is compiled is also the one that a run saves. */
 import type {Design} from '../../app/design/design.ts';
 import {invalid} from '../../core/errors.ts';
+import {visibleLine} from '../../core/visible.ts';
+import {readYaml} from '../../core/yaml.ts';
+import type {Terminal} from '../text/terminal.ts';
 import {documentKind} from '../../engines/scenario/document-kind.ts';
 import {readInput} from '../../core/files/read.ts';
 import {withSlashes} from '../../core/files/windows.ts';
@@ -22,5 +25,12 @@ export async function readDesign(path: string, maxRttMs?: number): Promise<Desig
 			`${file} is a scenario, not a design.`,
 			'Run it on a design: `ringproof prove DESIGN --scenario SCENARIO`.',
 		);
+	}
+}
+
+/** Says how the design's doubtful values were read. */
+export function showDesignNotes({file, text}: Design, terminal: Terminal): void {
+	for (const [line, note] of readYaml(text, file).notes) {
+		terminal.err(visibleLine(`${file}:${line}: note: ${note}`));
 	}
 }

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import {join} from 'node:path';
 import {invalidInput, usage} from '../../core/errors.ts';
+import {readJson} from '../../core/input.ts';
 import {isOwnLine} from '../../app/shell-line.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
 import {readPathKind, readInput} from '../../core/files/read.ts';
@@ -27,7 +28,7 @@ async function readExploration(path: string): Promise<Exploration> {
 	const file = (await readPathKind(path)) === 'folder' ? join(path, EXPLORATION_FILE) : path;
 	const text = await readInput(file, 'exploration', FILE_LIMITS.exploration);
 	try {
-		const exploration = explorationSchema.parse(JSON.parse(text));
+		const exploration = explorationSchema.parse(readJson(text));
 		const {command, random} = exploration;
 		assert.ok([command, ...(random?.violations ?? []).map(({replay}) => replay)].every(isOwnLine));
 		return exploration;

@@ -1,6 +1,7 @@
 /** Reading a result document of this or an earlier version. */
 import type {z} from 'zod';
 import {invalidInput, type RingproofError, usage} from '../../core/errors.ts';
+import {NO_JSON, readJson} from '../../core/input.ts';
 import {isNewerResult, migrateResult} from '../../judge/scoring/migrate-result.ts';
 import {resultSchema} from '../../judge/scoring/result.schema.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -26,12 +27,9 @@ export function parseResultDocument(value: unknown, file: string): Result {
 
 /** What `--baseline` names: the result of a design, or the list of results that `prove --json` gave for several. */
 export async function readBaseline(file: string): Promise<readonly Result[]> {
-	const text = await readInput(file, 'baseline', FILE_LIMITS.result);
-	let value: unknown;
-	try {
-		value = JSON.parse(text);
-	} catch {
-		throw broken(file, 'It is not JSON.', 'Use the file as `ringproof prove --json` wrote it.');
+	const value = readJson(await readInput(file, 'baseline', FILE_LIMITS.result));
+	if (value === undefined) {
+		throw broken(file, NO_JSON, 'Use the file as `ringproof prove --json` wrote it.');
 	}
 	return (Array.isArray(value) ? value : [value]).map(document =>
 		parseResultDocument(document, file),

@@ -2,6 +2,7 @@
 import {join} from 'node:path';
 import type {z} from 'zod';
 import {invalid, invalidInput} from '../../core/errors.ts';
+import {NO_JSON, readJson, readLines, RECORD_LIMITS} from '../../core/input.ts';
 import {historyEventSchema} from '../../engines/interface/history.schema.ts';
 import {runHeadSchema} from '../../engines/interface/run.schema.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
@@ -18,7 +19,7 @@ import {rttGateMs, withRttGate} from '../../model/network/rtt-gate.ts';
 /** @throws RingproofError (65) that names the file when one is missing or is not what a run writes */
 export async function readRun(path: string): Promise<ReportInput> {
 	const folder = await runFolder(path);
-	const {value, file} = await readJson(folder, RESULT_FILE);
+	const {value, file} = await readJsonPart(folder, RESULT_FILE);
 	const result = parseResultDocument(value, file);
 	const designText = await readPart(
 		{folder, name: DESIGN_FILE},
@@ -49,7 +50,7 @@ async function runFolder(path: string): Promise<string> {
 async function readRuns(folder: string): Promise<readonly ScenarioRun[]> {
 	const heads = parsed(
 		runHeadSchema.array().max(COUNT_LIMITS.keptRuns),
-		await readJson(folder, HEADS_FILE),
+		await readJsonPart(folder, HEADS_FILE),
 	);
 	const runs: ScenarioRun[] = [];
 	let bytesLeft: number = FILE_LIMITS.histories;
@@ -63,26 +64,24 @@ async function readRuns(folder: string): Promise<readonly ScenarioRun[]> {
 }
 
 function eventsIn(text: string, file: string): readonly HistoryEvent[] {
-	return text
-		.split('\n')
-		.map((line, index) => ({line, number: index + 1}))
-		.filter(({line}) => line !== '')
-		.map(({line, number}) => parsed(historyEventSchema, parseJson(line, file, number)));
+	return readLines(text, file, RECORD_LIMITS).flatMap((line, index) =>
+		line === '' ? [] : parsed(historyEventSchema, parseJson(line, file, index + 1)),
+	);
 }
 
 type Read = {readonly value: unknown; readonly file: string; readonly line: number};
 
-async function readJson(folder: string, name: string): Promise<Read> {
+async function readJsonPart(folder: string, name: string): Promise<Read> {
 	const text = await readPart({folder, name}, 'part of the run', FILE_LIMITS.result);
 	return parseJson(text, join(folder, name), 1);
 }
 
 function parseJson(text: string, file: string, line: number): Read {
-	try {
-		return {value: JSON.parse(text), file, line};
-	} catch {
-		throw broken({file, line, value: null}, 'It is not JSON.');
+	const read = {value: readJson(text), file, line};
+	if (read.value === undefined) {
+		throw broken(read, NO_JSON);
 	}
+	return read;
 }
 
 function parsed<Schema extends z.ZodType>(schema: Schema, read: Read): z.infer<Schema> {

@@ -17,6 +17,3 @@ export const FILE_LIMITS = {
 	imported: 32 * MIB,
 	importedTogether: 128 * MIB,
 } as const;
-
-/** The lines of a ping’s text, empty ones too. A reply each second for five days has fewer. */
-export const PING_LINES_MAX = 500_000;

@@ -4,7 +4,7 @@ import {constants} from 'node:fs';
 import {open} from 'node:fs/promises';
 import {Readable} from 'node:stream';
 import {createGunzip} from 'node:zlib';
-import {type Decoder, decoderFor} from '../encoding.ts';
+import {type Decode, decoderFor} from '../encoding.ts';
 import {invalidInput} from '../errors.ts';
 import {readPathKind} from './read.ts';
 import {realPlace} from './place.ts';
@@ -52,7 +52,7 @@ export async function* readStreamText(
 	raw: Readable,
 	{file, onBytes}: Source,
 ): AsyncGenerator<string> {
-	let decoder: Decoder | null = null;
+	let decode: Decode | null = null;
 	const pieces = (raw as AsyncIterable<Buffer>)[Symbol.asyncIterator]();
 	const first = await pieces.next();
 	if (first.done === true) {
@@ -74,9 +74,10 @@ export async function* readStreamText(
 		const plain =
 			packed === undefined ? all() : unpacked(Readable.from(all()), packed.program, file);
 		for await (const piece of plain) {
-			decoder ??= decoderFor(piece);
-			yield decoder.decode(piece, {stream: true});
+			decode ??= decoderFor(piece);
+			yield decode(piece);
 		}
+		yield decode?.() ?? '';
 	} catch (error) {
 		const {code} = error as NodeJS.ErrnoException;
 		if (code?.startsWith('Z_') === true) {

@@ -2,7 +2,7 @@
 import {constants, type Stats} from 'node:fs';
 import {type FileHandle, open, readdir, stat} from 'node:fs/promises';
 import {join, resolve, sep} from 'node:path';
-import {decoderFor} from '../encoding.ts';
+import {decodeText} from '../encoding.ts';
 import {invalidInput, RingproofError} from '../errors.ts';
 import {FILE_LIMITS} from './limits.ts';
 import {isGitFolder, realPlace} from './place.ts';
@@ -20,7 +20,7 @@ export async function readInput(
 	bytesMax: number = FILE_LIMITS.document,
 ): Promise<string> {
 	const bytes = await readBytes(file, what, bytesMax);
-	return decoderFor(bytes).decode(bytes);
+	return decodeText(bytes);
 }
 
 /** Reads a file like `readInput`, without decoding it. */
@@ -43,7 +43,7 @@ export async function readInputIfThere(
 	bytesMax: number,
 ): Promise<string | null> {
 	const bytes = await bytesIfThere(file, what, bytesMax);
-	return bytes === null ? null : decoderFor(bytes).decode(bytes);
+	return bytes === null ? null : decodeText(bytes);
 }
 
 /** Reads a file, or the members of an archive. `text` is `null` for members that were not selected. */
@@ -58,7 +58,7 @@ export async function readPacked(
 	try {
 		return (await unpack(file, bytes, options)).map(({name, bytes: content}) => ({
 			name,
-			text: content === null ? null : decoderFor(content).decode(content),
+			text: content === null ? null : decodeText(content),
 		}));
 	} catch {
 		throw unreadable(

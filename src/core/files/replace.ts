@@ -3,7 +3,7 @@ import {constants} from 'node:fs';
 import {copyFile, stat} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import {checksumOf, isUnedited} from '../checksum.ts';
-import {decoderFor} from '../encoding.ts';
+import {decodeText} from '../encoding.ts';
 import {uninterrupted} from './folder.ts';
 import {requireDistinct} from './letter-case.ts';
 import {FILE_LIMITS} from './limits.ts';
@@ -23,7 +23,7 @@ export async function replaceFile(
 	content: string | Uint8Array,
 	{command, force}: {readonly command: string; readonly force: boolean},
 ): Promise<string | null> {
-	const text = typeof content === 'string' ? content : decoderFor(content).decode(content);
+	const text = typeof content === 'string' ? content : decodeText(content);
 	const needsCopy =
 		!force && (await holdsWork(file, there => there === text || isUnedited(there, command)));
 	const copy = needsCopy ? await keepCopy(file, file) : null;

@@ -2,6 +2,7 @@
 import type * as z from 'zod';
 
 import {invalidInput, type Problem} from '../../core/errors.ts';
+import {withTypingCauses} from '../../core/pasted.ts';
 import type {PlaceOf} from '../../core/places.ts';
 import {isMapping} from '../../core/ranges.ts';
 import {checkShape} from '../../core/shape.ts';
@@ -46,7 +47,7 @@ export function parseScenario(text: string, file = 'scenario.yaml'): Scenario {
 			: [...unusedKeys(head, steps, placeOf), ...faultsTooLong(steps, placeOf)]),
 	];
 	if (head === null || problems.length > 0) {
-		throw invalidInput(problems);
+		throw invalidInput(withTypingCauses(problems, text));
 	}
 	const compose = head.compose && composeBeside(file, head.compose);
 	return {

@@ -150,6 +150,11 @@ const MISPLACED: readonly Misplaced[] = [
 		/^([A-Z].*|country|state|lat(itude)?|lon(gitude)?|lng)$/,
 		'Write the whole place as one text in quotes, such as `place: "Paris, FR"` or `place: "48.85, 2.35"`.',
 	],
+	[
+		/^requirements$/,
+		/^acceptregressions$/,
+		'Move it to the top level of the design, without indentation.',
+	],
 	[CABLE, /^(from|a)$/, ENDS, () => ['ends', 0]],
 	[CABLE, /^(to|b)$/, ENDS, () => ['ends', 1]],
 	[

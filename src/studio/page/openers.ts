@@ -1,5 +1,5 @@
 /** Everything that another cluster can be opened from: the gallery, an incident, files of one's own. */
-import {decoderFor} from '../../core/encoding.ts';
+import {decodeText} from '../../core/encoding.ts';
 import type {IncidentFile, Incident} from '../play/incident.ts';
 import {firstDesign, gallery} from './examples.ts';
 import {setMode, setSimulationPaused} from './simulation.ts';
@@ -60,7 +60,7 @@ export async function openFiles(files: Iterable<File>): Promise<void> {
 
 async function textOf(file: File): Promise<string> {
 	const bytes = new Uint8Array(await file.arrayBuffer());
-	return decoderFor(bytes).decode(bytes);
+	return decodeText(bytes);
 }
 
 /** Accepts designs and reports that are dropped anywhere on the page. They, and links, can also be pasted outside text fields. */

@@ -5,6 +5,7 @@
 import {dirname} from 'node:path';
 import * as z from 'zod';
 import {invalidInput} from '../../../core/errors.ts';
+import {readJson, readLines, RECORD_LIMITS} from '../../../core/input.ts';
 import {stableJson} from '../../../core/stable-json.ts';
 import {addTo, makeFolder, writeAtomically} from '../../../core/files/write.ts';
 import {caseFindingSchema, figureSchema, guestsFindingSchema} from '../cases/finding.schema.ts';
@@ -48,14 +49,14 @@ export type SearchJournal = {
 
 /** Throws an error for invalid input (exit code 65) if the text is no journal. `file` is only for that error's message. */
 export function parseJournal(text: string, file: string): SearchJournal {
-	const [first = '', ...rest] = text.split('\n');
-	const head = headSchema.safeParse(jsonOf(first));
+	const [first = '', ...rest] = readLines(text, file, RECORD_LIMITS);
+	const head = headSchema.safeParse(readJson(first));
 	if (!head.success) {
 		throw brokenJournalError(file, 1);
 	}
 	const answers = new Map<string, TaskResult>();
 	rest.forEach((line, index) => {
-		const read = lineSchema.safeParse(jsonOf(line));
+		const read = lineSchema.safeParse(readJson(line));
 		if (read.success) {
 			answers.set(read.data.key, read.data.answer);
 		} else if (index < rest.length - 1) {
@@ -84,14 +85,6 @@ export function isSameSearch(head: JournalHead, other: JournalHead): boolean {
 	const keyOf = ({toolVersion, design, options}: JournalHead): string =>
 		stableJson({toolVersion, text: design.text, options});
 	return keyOf(head) === keyOf(other);
-}
-
-function jsonOf(line: string): unknown {
-	try {
-		return JSON.parse(line);
-	} catch {
-		return undefined;
-	}
 }
 
 function brokenJournalError(file: string, line: number): Error {

@@ -2,13 +2,13 @@
  * Reads one file's lines, each with its program, time and meaning. Where possible, it repairs lines that a terminal or mail
  * wrapped, that a web page joined, or whose times were left out.
  */
+import {plainLine} from '../../../core/input.ts';
 import {entryReader} from '../../../engines/logs/lines/entries.ts';
 import type {LogLine} from '../../../engines/logs/lines/line.types.ts';
 import {
 	type ReadLine,
 	speakerOf,
 	undecorated,
-	withoutColours,
 	withoutEscapes,
 } from '../../../engines/logs/lines/read-line.ts';
 import {
@@ -130,14 +130,12 @@ export function fileReader(
 	};
 }
 
-/** Removes a terminal's colours and frames, and restores the spaces and quotes that web pages and word processors change. */
+/** Also removes a terminal's frames, and the tabs that a table puts between a line's fields. */
 const withPlainCharacters = (text: string): string =>
 	/[^ -~]/.test(text)
-		? withoutColours(text)
+		? plainLine(text)
 				.replace(/^\s*[│┃║]|(?<! ) *[│┃║]\s*$/g, '')
-				.replace(/[\u200B\uFEFF]/g, '')
-				.replace(/(?<=\S)\t|[\u00A0\u202F]/g, ' ')
-				.replace(/[‘’]/g, "'")
+				.replace(/(?<=\S)\t/g, ' ')
 		: text;
 
 /** Guesses the program from the message, for a line that does not clearly name one. */

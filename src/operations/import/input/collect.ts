@@ -1,4 +1,5 @@
 /** Groups files into machines. A machine is one report, the files of one folder, or the text after one host's prompt. */
+import {RingproofError} from '../../../core/errors.ts';
 import {listed} from '../../../core/text.ts';
 import {pushAll} from '../../../core/lists.ts';
 import type {MachineFacts, Unread} from '../facts.types.ts';
@@ -12,7 +13,7 @@ import {
 } from '../../../model/draft/import-notes.ts';
 import {locator, type Located} from './paths.ts';
 import {followSources, includedPath} from './sources.ts';
-import {splitIntoPieces, type InputPiece} from './split.ts';
+import {splitIntoPieces, type Input, type InputPiece, type Split} from './split.ts';
 
 export type InputFile = {
 	readonly name: string;
@@ -49,12 +50,8 @@ export function collect(files: readonly NamedFile[], notes: Notes): Collected {
 	const placed = located
 		.filter(({use, problem}) => use === 'read' && problem === undefined)
 		.flatMap(({name, text, path, systemPath, machine}) => {
-			const {pieces, unknown} = splitIntoPieces({
-				name,
-				text,
-				path: systemPath ?? path,
-				isInPlace: systemPath !== null,
-			});
+			const input = {name, text, path: systemPath ?? path, isInPlace: systemPath !== null};
+			const {pieces, unknown} = splitOrReport(input, notes);
 			if (pieces.length === 0) unknownFiles.push(name);
 			for (const {word, from} of pieces.length === 0 ? [] : unknown) {
 				noteMinor(
@@ -79,6 +76,19 @@ export function collect(files: readonly NamedFile[], notes: Notes): Collected {
 		unknownFiles,
 		usedFiles: [...new Set(active.flatMap(({pieces}) => pieces.map(({excerpt}) => excerpt.file)))],
 	};
+}
+
+/** A file that cannot be read is reported, and the others are still imported. */
+function splitOrReport(input: Input, notes: Notes): Split {
+	try {
+		return splitIntoPieces(input);
+	} catch (error) {
+		if (!(error instanceof RingproofError)) throw error;
+		for (const {message, remedy = ''} of error.problems) {
+			noteDropped(notes, `${message} It was not read. ${remedy}`, EVERYTHING);
+		}
+		return {pieces: [], unknown: []};
+	}
 }
 
 function reportSkipped(files: readonly (NamedFile & Located)[], notes: Notes): void {

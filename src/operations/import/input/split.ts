@@ -6,6 +6,7 @@
  * 2. A section is cut again wherever its content changes from one format to another.
  * 3. Each part gets the format that its heading names, or else the format that it looks like.
  */
+import {readLines, refuseRichText} from '../../../core/input.ts';
 import type {Excerpt, Format, Unread} from '../facts.types.ts';
 import {FORMATS} from '../formats/index.ts';
 import {isIrrelevant} from './headings.ts';
@@ -21,7 +22,7 @@ export type InputPiece = {
 	readonly isInPlace: boolean;
 };
 
-type Input = {
+export type Input = {
 	readonly name: string;
 	readonly text: string;
 	readonly path: string;
@@ -29,14 +30,16 @@ type Input = {
 	readonly isInPlace: boolean;
 };
 
-type Split = {
+export type Split = {
 	readonly pieces: readonly InputPiece[];
 	/** Where text of no known format begins. `word` is the command that printed it, or empty. */
 	readonly unknown: readonly Unread[];
 };
 
+/** @throws RingproofError (65) if the text is RTF, or beyond the limits of a text */
 export function splitIntoPieces(input: Input): Split {
-	const text = unwrap(input.text);
+	refuseRichText(input.text, input.name);
+	const text = unwrap(readLines(input.text, input.name));
 	const sections = input.isInPlace
 		? [{command: `cat ${input.path}`, host: null, firstLine: 1, lines: [...text.lines]}]
 		: sectionsOf(text);

@@ -1,17 +1,6 @@
 /** Lines as the machine wrote them, whatever a terminal, a mail or a forum has made of them. Line numbers are preserved. */
+import {plainLine} from '../../../core/input.ts';
 import {minOf} from '../../../core/lists.ts';
-
-const [ESCAPE, BELL] = ['\u001B', '\u0007'];
-
-/** Terminal colours and titles, byte order marks and zero-width characters. */
-const HIDDEN = new RegExp(
-	[
-		String.raw`${ESCAPE}\[[0-9;?]*[A-Za-z]`,
-		String.raw`${ESCAPE}\][^${BELL}${ESCAPE}]*${BELL}`,
-		'[\uFEFF\u200B\u00AD\u0000\u001A]',
-	].join('|'),
-	'g',
-);
 
 const ENTITIES: Readonly<Record<string, string>> = {
 	'&lt;': '<',
@@ -44,16 +33,14 @@ export type Unwrapped = {
 	readonly blockEnds: ReadonlySet<number>;
 };
 
-export function unwrap(text: string): Unwrapped {
-	const raw = text
-		.replace(HIDDEN, '')
-		.replaceAll(/[\u00A0\u2002-\u200A\u202F\u3000]/g, ' ')
-		.replaceAll(/[\u2010\u2011]/g, '-')
-		.replaceAll(/[“”]/g, '"')
-		.replaceAll(/[‘’]/g, "'")
-		.replaceAll(/&(?:lt|gt|quot|#39|#x27|nbsp|amp);/g, entity => ENTITIES[entity] ?? entity)
-		.split(/\r{0,2}\n|\r/)
-		.map(line => (line.startsWith('{"lldp"') ? line : line.slice(0, LINE_LENGTH_MAX)));
+export function unwrap(written: readonly string[]): Unwrapped {
+	const raw = written.map(line => {
+		const text = plainLine(line.replaceAll('\0', '')).replaceAll(
+			/&(?:lt|gt|quot|#39|#x27|nbsp|amp);/g,
+			entity => ENTITIES[entity] ?? entity,
+		);
+		return text.startsWith('{"lldp"') ? text : text.slice(0, LINE_LENGTH_MAX);
+	});
 	const quote = raw.some(line => BAR.test(line)) ? /^\s*\| ?/ : /^(?: *>)+ ?/;
 	const lines = raw.map(line =>
 		line.replace(quote, '').replace(TAGS, '').replace(FENCE, '').trimEnd(),

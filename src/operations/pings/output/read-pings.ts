@@ -1,4 +1,5 @@
 /** The one reader for the output of ping programs. It finds their runs among whatever else was copied from a terminal. */
+import {plainLine} from '../../../core/input.ts';
 import {isOfManyTargets, manyTargetRuns} from './many-targets.ts';
 import {isRowOfMtr, mtrRuns} from './mtr.ts';
 import type {OutputLine, ShellPrompt, ReadPings} from './ping-run.types.ts';
@@ -36,10 +37,6 @@ export function readPings(lines: readonly string[]): ReadPings {
 
 const isShort = ({text}: OutputLine): boolean => text.length <= LINE_CHARACTERS_MAX;
 
-/** A terminal's colours, and the zeros and marks of UTF-16 that was decoded as something else. */
-// oxlint-disable-next-line no-control-regex -- these characters are what is removed
-const INVISIBLE = /\u001B\[[\d;?]{0,20}[A-Za-z]|[\0\u200B\uFEFF]/g;
-
 /** How mails, Markdown and source code quote a line. */
 const QUOTING = /^(?:[>|] ?)+|^(?:#|\/\/) /;
 
@@ -52,7 +49,8 @@ function outputLines(lines: readonly string[]): readonly OutputLine[] {
 	let prompt: ShellPrompt | null = null;
 	return lines.flatMap((written, index) => {
 		if (written === '') return [];
-		const spaced = written.replaceAll(INVISIBLE, '').replaceAll(/\s+/g, ' ');
+		// Zeros are left of UTF-16 that was decoded as something else.
+		const spaced = plainLine(written.replaceAll('\0', '')).replaceAll(/\s{2,}|[^\S ]/g, ' ');
 		const text = spaced.trim().replace(QUOTING, '').trim();
 		const {host = null, command} = PROMPT.exec(text)?.groups ?? {};
 		if (command !== undefined) {

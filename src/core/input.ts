@@ -1,0 +1,134 @@
+/**
+ * The stage with which every reader begins, once `encoding.ts` has decoded the bytes. It limits lines, their length and depth
+ * before anything is parsed, and undoes what terminals and word processors do to a line. YAML has limits of its own, in `yaml.ts`.
+ */
+import {invalidInput, type Problem} from './errors.ts';
+
+export const TEXT_LIMITS = {
+	/** Empty lines count too. A ping with a reply each second for five days has fewer. */
+	lines: 500_000,
+	/** `fping -C` prints all times of a target in one line. Those of five days take less. */
+	lineCharacters: 4_000_000,
+} as const;
+
+/** Ringproof's own files have a value in each line, which may be long. They reach their size limits with fewer lines. */
+export const RECORD_LIMITS = {lines: 8_000_000, lineCharacters: Infinity} as const;
+
+export const JSON_LIMITS = {
+	/** Ringproof's own files have fewer than 20 levels. */
+	depth: 100,
+	/** Any number of mappings and lists up to this one is read. */
+	collections: 100_000,
+	/** Beyond it, each needs this many characters of the text. They take far more memory than that. */
+	charactersEach: 10,
+} as const;
+
+/** A terminal may double the carriage return, and `\r\0\n` is UTF-16 that was read as bytes. */
+const LINE_END = /\r{1,9}\0?\n|[\r\n]/;
+
+/** @throws RingproofError (65) if the text has too many lines, or one that is too long */
+export function readLines(
+	text: string,
+	file: string | undefined,
+	limits: Readonly<Record<keyof typeof TEXT_LIMITS, number>> = TEXT_LIMITS,
+): readonly string[] {
+	const lines = text.split(LINE_END, limits.lines + 1);
+	const index = lines.findIndex(
+		(line, at) => at === limits.lines || line.length > limits.lineCharacters,
+	);
+	if (index === -1) return lines;
+	const excess =
+		index === limits.lines
+			? `more than ${limits.lines.toLocaleString('en-US')} lines`
+			: `a line of more than ${limits.lineCharacters.toLocaleString('en-US')} characters`;
+	throw invalidInput([
+		{
+			code: 'file-too-large',
+			message: `${file ?? 'The text'} has ${excess}.`,
+			remedy: 'Give a part of it, as the program wrote it.',
+			...(file !== undefined && {place: {file, line: index + 1, column: 1}}),
+		},
+	]);
+}
+
+/** Reads a log of any length in constant memory. A line that is too long is broken, so that nothing of it is lost. */
+export async function streamLines(
+	pieces: Iterable<string> | AsyncIterable<string>,
+	read: (line: string) => void,
+	signal?: AbortSignal,
+): Promise<void> {
+	let rest = '';
+	for await (const piece of pieces) {
+		signal?.throwIfAborted();
+		// A crash or a rotation leaves runs of zeros. The journal's export format has up to eight of its own.
+		const text = rest + (piece.includes('\0') ? piece.replaceAll(/\0{16}\0*/g, '') : piece);
+		// A line feed may follow a last carriage return in the next piece.
+		const end = text.length - (/\r*$/.exec(text.slice(-9))?.[0].length ?? 0);
+		const lines = text.slice(0, end).split(text.includes('\r') ? LINE_END : '\n');
+		rest = (lines.pop() ?? '') + text.slice(end);
+		if (rest.length > TEXT_LIMITS.lineCharacters) {
+			lines.push(rest);
+			rest = '';
+		}
+		for (const line of lines) read(line);
+	}
+	if (rest !== '') read(rest.trimEnd());
+}
+
+/** A terminal's colours and titles, byte order marks, characters without width, and DOS's end of file. Before a zero, each is part of a binary number. */
+// oxlint-disable-next-line no-control-regex -- these characters are what is removed
+const HIDDEN =
+	/\u001B(?:\[[\d;?]{0,40}[A-Za-z]|\][^\u0007\u001B]*\u0007)|[\u001A\u00AD\u200B\u2060\uFEFF](?!\0)/g;
+
+export const ODD_SPACE = /[\u00A0\u2000-\u200A\u202F\u3000]/g;
+
+/** Returns a line as the program printed it, without hidden characters and with plain spaces, hyphens and quotes. */
+export const plainLine = (line: string): string =>
+	/[^\t -~]/.test(line)
+		? line
+				.replaceAll(HIDDEN, '')
+				.replaceAll(ODD_SPACE, ' ')
+				.replaceAll(/[\u2010\u2011]/g, '-')
+				.replaceAll(/[“”]/g, '"')
+				.replaceAll(/[‘’]/g, "'")
+		: line;
+
+/** Refuses RTF, which TextEdit and WordPad write unless they are told otherwise. */
+export function refuseRichText(text: string, file: string | undefined): void {
+	if (!text.startsWith(String.raw`{\rtf`)) return;
+	const problem: Problem = {
+		code: 'rich-text',
+		message: `${file ?? 'The text'} is in Rich Text Format (RTF).`,
+		remedy: 'Save it as plain text. In TextEdit, choose Format > Make Plain Text first.',
+	};
+	throw invalidInput([
+		file === undefined ? problem : {...problem, place: {file, line: 1, column: 1}},
+	]);
+}
+
+export const NO_JSON = 'It is not JSON, or has too many lists or levels.';
+
+/** Returns `undefined` if the text is not JSON, or is beyond `JSON_LIMITS`. */
+export function readJson(text: string): unknown {
+	let collectionsLeft = Math.max(JSON_LIMITS.collections, text.length / JSON_LIMITS.charactersEach);
+	let [depth, isInText] = [0, false];
+	for (let index = 0; index < text.length; index += 1) {
+		const character = text[index];
+		if (character === '"') {
+			isInText = !isInText;
+		} else if (character === '\\') {
+			index += 1;
+		} else if (!isInText && (character === '{' || character === '[')) {
+			depth += 1;
+			collectionsLeft -= 1;
+			if (depth > JSON_LIMITS.depth || collectionsLeft < 0) return undefined;
+		} else if (!isInText && (character === '}' || character === ']')) {
+			depth -= 1;
+		}
+	}
+	try {
+		return JSON.parse(text);
+	} catch {
+		return undefined;
+	}
+}
