@@ -1,6 +1,15 @@
 /** Storage that servers share: Ceph, Gluster, DRBD, disks on a SAN, shares and sanlock, with the daemons' own keys where they have any. */
 import * as z from 'zod';
-import {bool, deviceName, memorySize, over, reference, thingName, wholeNumber} from './fields.ts';
+import {
+	address,
+	bool,
+	deviceName,
+	memorySize,
+	over,
+	reference,
+	thingName,
+	wholeNumber,
+} from './fields.ts';
 
 const servers = (description: string) =>
 	z
@@ -302,6 +311,9 @@ export const shareSchema = z
 				'An array’s first port in the clients’ subnet has the share’s address, ' +
 				'which moves to the next when that port or its controller fails.',
 		}),
+		address: address(
+			'The address that the clients mount, if it is not the server’s first on `over`. It may be any address of the server, such as one that they reach by `routes`.',
+		).optional(),
 		clients: servers('The servers that mount it.'),
 		over: over('What the server and its clients communicate over'),
 	})

@@ -1,7 +1,8 @@
 /** The paths to a disk or share: each network that its hosts use, to each port that a controller has there. */
 import type {DocumentPath} from '../../../core/places.ts';
+import {listed} from '../../../core/text.ts';
 import {arrayWithController, findArray, servingMachines} from '../../design/arrays.ts';
-import {isInSubnet, subnetOf} from '../subnet.ts';
+import {isInSubnet, parseAddress, subnetOf} from '../subnet.ts';
 import type {DiskPath, StackEnd} from '../workload.types.ts';
 import {
 	isKnown,
@@ -19,6 +20,8 @@ type WrittenPaths = {
 	readonly path: DocumentPath;
 	readonly target: string | readonly string[];
 	readonly targetKey: string;
+	/** The target's address, if the design names it. Then `over` only names the hosts' interfaces. */
+	readonly address?: string | undefined;
 	readonly hosts: readonly string[];
 	readonly hostsKey: string;
 	readonly over: OverSpec | OverSpec[];
@@ -126,6 +129,9 @@ function pathsTo(
 ): readonly DiskPath[] {
 	const {compilation, devices, written} = context;
 	const {over, isOnly, hosts} = fabric;
+	if (written.address !== undefined) {
+		return endAt(context, controller, written.address).map(target => ({target, initiators: hosts}));
+	}
 	const findsPorts =
 		written.usesHbas || arrayWithController(compilation.spec, controller.id) !== undefined;
 	if (findsPorts && (typeof over === 'string' || entryAt(over, controller.id) === undefined)) {
@@ -148,6 +154,33 @@ function pathsTo(
 	}
 	const targets = isOnly || hasNamedPort ? endsOn(context, fabric, [controller]) : [];
 	return targets.map(target => ({target, initiators: hosts}));
+}
+
+/** Returns the server's end that has this address, or reports that it has none. */
+function endAt(
+	{compilation, written}: Context,
+	{id, ports}: DraftServer,
+	text: string,
+): readonly StackEnd[] {
+	const ends = ports.flatMap(({name, addresses}) =>
+		addresses.map(({address}) => ({device: id, port: name, address})),
+	);
+	const isOfArray = arrayWithController(compilation.spec, id) !== undefined;
+	const end = ends.find(({address}) => address === parseAddress(text, 'host')?.address);
+	if (end !== undefined && !isOfArray) return [end];
+	const path = [...written.path, 'address'];
+	if (![path, ['servers', id]].some(part => isAlreadyReported(compilation, part))) {
+		reportMistake(compilation, path, {
+			code: 'no-address-for-stack',
+			message: isOfArray
+				? 'An array’s share has the address of its first port in the clients’ subnet.'
+				: `\`${id}\` does not have the address ${text}.`,
+			remedy: isOfArray
+				? 'Remove `address`.'
+				: `Add it to the \`moreAddresses\` of an interface of \`${id}\`, or write one that it has: ${listed(ends.map(({address}) => address))}.`,
+		});
+	}
+	return [];
 }
 
 function sharesSubnet(devices: DraftDevices, host: StackEnd, target: StackEnd): boolean {

@@ -95,7 +95,11 @@ function staticRoute(
 			'Name the next hop’s address. If that is a provider’s router, add an uplink from this network to a routed provider.',
 		);
 	}
-	checkForwards(compilation, {gateway, owners, path});
+	// A server takes packets for any of its own addresses without forwarding them.
+	const [first = ''] = subnet.split('/');
+	if (subnet !== `${first}/${addressBits(first)}` || owners.get(first) !== owner) {
+		checkForwards(compilation, {gateway, owners, path});
+	}
 	const route = {subnet, gateway, port: port.name};
 	return isOffSubnet(gateway, port.addresses) ? {...route, isOffSubnet: true} : route;
 }

@@ -187,6 +187,7 @@ function shares(
 			path,
 			target: spec.server,
 			targetKey: 'server',
+			address: spec.address,
 			hosts: spec.clients,
 			hostsKey: 'clients',
 			over: spec.over,
