@@ -76,8 +76,8 @@ export async function streamLines(
 }
 
 /** A terminal's colours and titles, byte order marks, characters without width, and DOS's end of file. Before a zero, each is part of a binary number. */
-// oxlint-disable-next-line no-control-regex -- these characters are what is removed
 const HIDDEN =
+	// oxlint-disable-next-line no-control-regex -- these characters are what is removed
 	/\u001B(?:\[[\d;?]{0,40}[A-Za-z]|\][^\u0007\u001B]*\u0007)|[\u001A\u00AD\u200B\u2060\uFEFF](?!\0)/g;
 
 export const ODD_SPACE = /[\u00A0\u2000-\u200A\u202F\u3000]/g;
@@ -110,25 +110,27 @@ export const NO_JSON = 'It is not JSON, or has too many lists or levels.';
 
 /** Returns `undefined` if the text is not JSON, or is beyond `JSON_LIMITS`. */
 export function readJson(text: string): unknown {
-	let collectionsLeft = Math.max(JSON_LIMITS.collections, text.length / JSON_LIMITS.charactersEach);
-	let [depth, isInText] = [0, false];
-	for (let index = 0; index < text.length; index += 1) {
-		const character = text[index];
-		if (character === '"') {
-			isInText = !isInText;
-		} else if (character === '\\') {
-			index += 1;
-		} else if (!isInText && (character === '{' || character === '[')) {
-			depth += 1;
-			collectionsLeft -= 1;
-			if (depth > JSON_LIMITS.depth || collectionsLeft < 0) return undefined;
-		} else if (!isInText && (character === '}' || character === ']')) {
-			depth -= 1;
-		}
-	}
 	try {
-		return JSON.parse(text);
+		return isWithinLimits(text) ? JSON.parse(text) : undefined;
 	} catch {
 		return undefined;
 	}
+}
+
+function isWithinLimits(json: string): boolean {
+	let collectionsLeft = Math.max(JSON_LIMITS.collections, json.length / JSON_LIMITS.charactersEach);
+	let [depth, isInText] = [0, false];
+	for (let index = 0; index < json.length; index += 1) {
+		const character = json.charAt(index);
+		if (character === '"') isInText = !isInText;
+		if (character === '\\') index += 1;
+		if (isInText) continue;
+		if (character === '}' || character === ']') depth -= 1;
+		if (character === '{' || character === '[') {
+			depth += 1;
+			collectionsLeft -= 1;
+			if (depth > JSON_LIMITS.depth || collectionsLeft < 0) return false;
+		}
+	}
+	return true;
 }

@@ -4,7 +4,7 @@ import {check} from '../../app/check/check.ts';
 import type {Design} from '../../app/design/design.ts';
 import {mapCollectingProblems} from '../../engines/scenario/plan.ts';
 import {checkPlacement, checkScenario, sortedPaths} from './check-scenario.ts';
-import {readDesign, showDesignNotes} from '../runs/read-design.ts';
+import {readDesign, withNotesShown} from '../runs/read-design.ts';
 import {eachDesign} from '../several-designs.ts';
 import {showReading} from '../text/progress.ts';
 import {printJson, printResult} from '../text/print-result.ts';
@@ -29,8 +29,7 @@ export async function checkAll(
 		designFiles,
 		async file => {
 			showReading(file, terminal, quiet);
-			const design = await readDesign(file, maxRtt);
-			showDesignNotes(design, terminal);
+			const design = withNotesShown(await readDesign(file, maxRtt), terminal);
 			designs.push(design);
 			const {result} = check(design);
 			if (!json) {

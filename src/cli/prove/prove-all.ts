@@ -14,7 +14,7 @@ import {interruptible} from '../interruption.ts';
 import {COUNT_LIMITS} from '../runs/limits.ts';
 import {createProgress, showReading} from '../text/progress.ts';
 import {proveDesign, type Proved} from './prove-design.ts';
-import {readDesign, showDesignNotes} from '../runs/read-design.ts';
+import {readDesign, withNotesShown} from '../runs/read-design.ts';
 import {baselineFor, readBaseline} from '../runs/read-result.ts';
 import {eachDesign} from '../several-designs.ts';
 import {printJson, printResult} from '../text/print-result.ts';
@@ -42,8 +42,7 @@ export async function proveAll(
 			files,
 			async file => {
 				showReading(file, terminal, quiet);
-				const design = await readDesign(file, flags.maxRtt);
-				showDesignNotes(design, terminal);
+				const design = withNotesShown(await readDesign(file, flags.maxRtt), terminal);
 				const baseline =
 					flags.baseline === undefined
 						? undefined

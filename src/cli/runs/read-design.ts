@@ -28,9 +28,11 @@ export async function readDesign(path: string, maxRttMs?: number): Promise<Desig
 	}
 }
 
-/** Says how the design's doubtful values were read. */
-export function showDesignNotes({file, text}: Design, terminal: Terminal): void {
+/** Says how the design's doubtful values were read, and returns the design. */
+export function withNotesShown(design: Design, terminal: Terminal): Design {
+	const {file, text} = design;
 	for (const [line, note] of readYaml(text, file).notes) {
 		terminal.err(visibleLine(`${file}:${line}: note: ${note}`));
 	}
+	return design;
 }

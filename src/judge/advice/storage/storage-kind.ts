@@ -4,6 +4,7 @@ import {drop, entryOf} from '../../../model/edit/spec.ts';
 import {addCeph, dropStore, ADDED_OSDS_PER_NODE} from '../../../model/edit/storage.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
+import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
@@ -91,13 +92,14 @@ const guestsOf = ({workload}: Network, stores: readonly Store[]) =>
 const namesOf = (stores: readonly Store[]): string =>
 	formatNamesBriefly(stores.map(({name}) => storeText(name)));
 
-/** The interface that all nodes have, and that these stores use. */
+/** The interface that all nodes have, and that these stores use. One that leads only to a NAS does not count. */
 function storagePort(design: DesignAsWritten, stores: readonly Store[]): string | undefined {
 	const nodes = memberIds(design.network);
 	const ends = stores.flatMap(store => store.networks.flat());
-	return commonPorts(design).find(port =>
-		ends.some(end => end.port === port && nodes.includes(end.device)),
-	);
+	return commonPorts(design).find(port => {
+		const [first, ...others] = ends.filter(end => end.port === port && nodes.includes(end.device));
+		return first && others.every(other => areEndsJoined(design.network, [first, other]));
+	});
 }
 
 function toReplication(design: DesignAsWritten, stores: readonly Store[]): Repair {

@@ -16,7 +16,7 @@ import {buildImportedNodes} from './nodes.ts';
 import {withOutsiders, type Outsider} from './outsiders.ts';
 import {splitRented, type RentedVlan} from './rented.ts';
 import {withProviderRoutes} from './routed-private.ts';
-import {addressesOfNode, holderOf, interfaceOn} from './stack.ts';
+import {addressesOfNode, holderOf, interfaceOn, nextHopTo} from './stack.ts';
 import {importStores, type Stores} from './stores.ts';
 import {joinTunnels, type ImportedTunnel} from './tunnels.ts';
 import {nicNamesBelow} from './networks.ts';
@@ -117,12 +117,15 @@ function needsOf(
 		),
 	);
 	const toServers = servers.flatMap(to => {
-		const server = nodes.find(node => holderOf(node, to) !== undefined)?.name ?? '';
+		const server = nodes.find(node => holderOf(node, to) !== undefined);
+		const isNeighbour = (node: ImportedNode): boolean =>
+			interfaceOn(node, to) !== undefined ||
+			(server !== undefined && holderOf(server, nextHopTo(node, to)) !== undefined);
 		return nodes
-			.filter(node => node.role === 'member' && interfaceOn(node, to) === undefined)
+			.filter(node => node.role === 'member' && !isNeighbour(node))
 			.flatMap(node => [
 				{node: node.name, to},
-				{node: server, to: addressesOfNode(node)[0] ?? to},
+				{node: server?.name ?? '', to: addressesOfNode(node)[0] ?? to},
 			]);
 	});
 	return [...amongMembers, ...toServers];

@@ -31,6 +31,8 @@ export type ImportedNode = {
 	readonly guestBridges?: readonly string[];
 	/** How the node routes. It is set only if the node has a report, and a loopback address for the others. */
 	readonly spoken?: LoopbackRouting;
+	/** The routes of a node without files, in the way of those that another node has. */
+	readonly assumedRoutes?: readonly SubnetRoute[];
 	/** The routes into a provider's routed private network, each with the NIC that has a /32 in it. */
 	readonly providerRoutes?: readonly (SubnetRoute & {readonly nic: string; readonly mtu: number})[];
 	/** The node's section in corosync.conf, or `null` if it has none. */

@@ -12,6 +12,7 @@ import {
 	heldAddresses,
 	holderOf,
 	interfaceOn,
+	nextHopTo,
 	takenAddresses,
 	wireTag,
 } from './stack.ts';
@@ -134,7 +135,7 @@ function isBeyond(node: ImportedNode, {to}: NeededRoute, nodes: readonly Importe
 }
 
 function hopTo(node: ImportedNode, to: string): Hop | undefined {
-	const route = node.facts?.subnetRoutes.find(({value}) => isOnLink(to, value.subnet))?.value.via;
+	const route = nextHopTo(node, to);
 	const via =
 		route ??
 		node.interfaces

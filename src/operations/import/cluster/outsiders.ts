@@ -5,8 +5,10 @@ import type {Interface, Origin} from '../facts.types.ts';
 import {emptyInterface} from '../formats/_interface.ts';
 import {comment, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
 import type {ImportedNode} from './cluster.types.ts';
+import {directNicsOf, withDirectCables} from './direct-share.ts';
 import {serverNameOfHost} from './names.ts';
 import {addressesOfNode, holderOf, takenAddresses} from './stack.ts';
+import type {ImportedStore} from './stores.ts';
 
 export type Outsider = {
 	readonly name: string;
@@ -15,6 +17,8 @@ export type Outsider = {
 	readonly hosts: readonly string[];
 	/** No file names a server: `hosts` only tells it from others. */
 	readonly isStandIn?: boolean;
+	/** The kind of its store. Only a share can have an address that is not its NIC's own. */
+	readonly kind?: ImportedStore['kind'];
 	readonly from: Origin;
 };
 
@@ -24,7 +28,10 @@ export function withOutsiders(
 	wanted: readonly Outsider[],
 	notes: Notes,
 ): {readonly nodes: readonly ImportedNode[]; readonly addresses: ReadonlyMap<string, string>} {
-	const nodes = [...given];
+	const shares = wanted.filter(({kind}) => kind === 'nfs' || kind === 'smb');
+	const nodes = [
+		...shares.flatMap(({hosts}) => canonical(hosts[0] ?? '') ?? []).reduce(withDirectCables, given),
+	];
 	const addresses = new Map<string, string>();
 	const taken = new Set([...takenAddresses(given), ...wanted.flatMap(({hosts}) => hosts)]);
 	for (const outsider of given.length === 0 ? [] : wanted) {
@@ -39,25 +46,43 @@ export function withOutsiders(
 		const missing = hostAddresses.filter(address =>
 			nodes.every(node => holderOf(node, address) === undefined),
 		);
-		// Two addresses in one subnet are two controllers.
-		const controllers: Interface[][] = [];
-		for (const address of missing) {
-			const free =
-				controllers.find(nics => !nics.some(nic => isOnLink(address, nic.addresses[0] ?? ''))) ??
-				[];
-			if (free.length === 0) controllers.push(free);
-			free.push({
-				...emptyInterface(`eth${free.length}`, outsider.from),
-				...placeOf(address, given, taken),
-			});
-		}
+		const [first] = shares.includes(outsider) ? missing : [];
+		const direct = first === undefined ? [] : directNicsOf(first, nodes, outsider.from);
+		const controllers =
+			direct.length > 0 ? [direct] : controllersFor(missing, {outsider, nodes: given, taken});
 		for (const interfaces of controllers) {
 			const node = outsideNode({name: outsider.name, role: outsider.role, interfaces}, nodes);
 			comment(notes, ['servers', node.name], `from ${formatOrigin(outsider.from)}`);
 			nodes.push(node);
+			if (direct.length > 0) {
+				notes.questions.push({
+					weight: 72,
+					text: `Does each node have a cable of its own to ${node.name}? That is assumed, as its route to ${first ?? ''} leads over a subnet with two addresses. If a router is at the far end, add it.`,
+					path: ['servers', node.name],
+					failures: ['cable:*'],
+				});
+			}
 		}
 	}
 	return {nodes, addresses};
+}
+
+/** Returns the NICs of each machine. Two addresses in one subnet are two controllers. */
+function controllersFor(
+	addresses: readonly string[],
+	{outsider, nodes, taken}: PlaceholderContext,
+): readonly (readonly Interface[])[] {
+	const controllers: Interface[][] = [];
+	for (const address of addresses) {
+		const free =
+			controllers.find(nics => !nics.some(nic => isOnLink(address, nic.addresses[0] ?? ''))) ?? [];
+		if (free.length === 0) controllers.push(free);
+		free.push({
+			...emptyInterface(`eth${free.length}`, outsider.from),
+			...placeOf(address, nodes, taken),
+		});
+	}
+	return controllers;
 }
 
 export function outsideNode(

@@ -18,6 +18,12 @@ export const interfaceOn = ({interfaces}: ImportedNode, target: string): Interfa
 export const isNear = (held: string, target: string): boolean =>
 	target.includes('/') ? isOnLink(held, target) : isOnLink(target, held);
 
+/** The next hop of the node's static route to this address. */
+export const nextHopTo = (node: ImportedNode, address: string): string | undefined =>
+	(node.assumedRoutes ?? node.facts?.subnetRoutes.map(({value}) => value))?.find(({subnet}) =>
+		isOnLink(address, subnet),
+	)?.via;
+
 export const addressesOfNode = ({interfaces}: ImportedNode): readonly string[] =>
 	interfaces.flatMap(({addresses}) => addresses.map(withoutPrefixLength));
 

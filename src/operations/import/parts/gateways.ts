@@ -1,6 +1,8 @@
 /** Machines that route for others, such as firewalls with a tunnel between them, where their files are among those read. */
+import {addressBits} from '../../../core/address-family.ts';
 import type {ServerSpec} from '../../../model/design/design.types.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
+import type {SubnetRoute} from '../routing.types.ts';
 import {withoutPrefixLength} from '../addresses.ts';
 import {comment, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
 import {addressesOfNode} from '../cluster/stack.ts';
@@ -19,10 +21,16 @@ export function gatewaysAmong(
 		(facts?.subnetRoutes ?? []).filter(
 			({value}) => known.has(value.via) && !meshed.has(withoutPrefixLength(value.subnet)),
 		);
+	const isToNextHop = ({subnet, via}: SubnetRoute): boolean =>
+		nodes.some(node => {
+			const own = addressesOfNode(node);
+			return own.includes(via) && own.some(held => subnet === `${held}/${addressBits(held)}`);
+		});
 	const nextHops = new Set(
 		nodes.flatMap(node => [
 			...node.interfaces.map(({gateway}) => gateway),
-			...routesOf(node).map(({value}) => value.via),
+			// A machine takes packets for its own addresses without forwarding them.
+			...routesOf(node).flatMap(({value}) => (isToNextHop(value) ? [] : value.via)),
 		]),
 	);
 	return node => {
@@ -30,7 +38,11 @@ export function gatewaysAmong(
 		const [first] = routes;
 		if (first !== undefined)
 			comment(notes, ['servers', node.name, 'routes'], formatOrigin(first.from));
-		const all = [...routes.map(({value}) => value), ...(node.providerRoutes ?? [])];
+		const all = [
+			...routes.map(({value}) => value),
+			...(node.providerRoutes ?? []),
+			...(node.assumedRoutes ?? []),
+		];
 		return {
 			...(addressesOfNode(node).some(address => nextHops.has(address)) && {forwards: true}),
 			...(all.length > 0 && {

@@ -1,10 +1,10 @@
 /** Imports storage on other servers. NFS and SMB keep their kind, and everything else becomes an iSCSI disk. */
 import {withoutEmpty} from '../../../core/merge-patch.ts';
 import type {StackSpec} from '../../../model/design/design.types.ts';
-import {isOnLink} from '../addresses.ts';
+import {withoutPrefixLength} from '../addresses.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
 import type {ImportedNode} from '../cluster/cluster.types.ts';
-import {holderOf, interfaceOn} from '../cluster/stack.ts';
+import {holderOf, interfaceOn, nextHopTo} from '../cluster/stack.ts';
 import type {MachineFacts} from '../facts.types.ts';
 import {countOf} from '../formats/_options.ts';
 import {comment, formatOrigin, type Notes} from '../../../model/draft/import-notes.ts';
@@ -34,12 +34,16 @@ export function importSharedDisks(
 				...(hosts.length > 1 && {multipath: multipathOf(facts, name, notes)}),
 			};
 		} else {
-			disks[kind][name] = {server, clients: names, over};
+			const [address] = hosts;
+			const [first] = servers.flatMap(node => holderOf(node, address)?.addresses ?? []);
+			const isFirst = first === undefined || withoutPrefixLength(first) === address;
+			disks[kind][name] = {server, ...(!isFirst && {address}), clients: names, over};
 		}
 	}
 	for (const {name} of nodes.filter(
 		node =>
 			node.isAssumed &&
+			node.interfaces.length === 1 &&
 			stores.remote.some(({hosts}) => hosts.length === 1 && holderOf(node, hosts[0]) !== undefined),
 	)) {
 		notes.questions.push({
@@ -72,8 +76,7 @@ function pathsTo(
 
 /** Returns the interface in the server's subnet, else that of a route to it, else the one with the default gateway. */
 function interfaceTowards(host: string, node: ImportedNode): string {
-	const via =
-		node.facts?.subnetRoutes.find(({value}) => isOnLink(host, value.subnet))?.value.via ?? host;
+	const via = nextHopTo(node, host) ?? host;
 	const addressed = node.interfaces.filter(({addresses}) => addresses.length > 0);
 	return (
 		(interfaceOn(node, via) ?? addressed.find(({gateway}) => gateway !== null) ?? addressed[0])
