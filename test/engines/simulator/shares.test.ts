@@ -4,6 +4,8 @@ import {cableId, deviceId} from '../../../src/core/ids.ts';
 import type {Effect} from '../../../src/engines/interface/effect.types.ts';
 import type {StoreState} from '../../../src/engines/interface/history.types.ts';
 import type {Simulator} from '../../../src/engines/simulator/simulator.ts';
+import {storageGaps} from '../../../src/model/workload/storage-gaps.ts';
+import {networkOf, problemsOf} from '../../_support/networks.ts';
 import {shareDesign} from '../../_support/workload-designs.ts';
 import {storageUp} from './_support/storage.ts';
 
@@ -70,4 +72,64 @@ test('SMB fails what waits after three minutes, and can be used again later', as
 	await sim.heal('gone');
 	await sim.pass(40 * SECOND);
 	t.is(writerReports(sim, goneMs).at(-1)?.[0], 'available');
+});
+
+/** Each node has its own cable to the NAS. `holder` is the NIC that also has the share's address. */
+const directDesign = (holder: 'eth1' | 'eth2'): string => `schemaVersion: 2
+name: direct
+title: A cable from each node to the NAS
+servers:
+  a:
+    interfaces: {eth0: {address: 10.0.0.1/24}, eth1: {address: 10.7.1.2/30}}
+    routes: {10.7.9.9/32: 10.7.1.1}
+  b:
+    interfaces: {eth0: {address: 10.0.0.2/24}, eth1: {address: 10.7.2.2/30}}
+    routes: {10.7.9.9/32: 10.7.2.1}
+  nas:
+    role: bystander
+    interfaces:
+      eth1: {address: 10.7.1.1/30${holder === 'eth1' ? ', moreAddresses: [10.7.9.9/32]' : ''}}
+      eth2: {address: 10.7.2.1/30${holder === 'eth2' ? ', moreAddresses: [10.7.9.9/32]' : ''}}
+cables:
+  lan: {ends: [a.eth0, b.eth0]}
+  a-nas: {ends: [a.eth1, nas.eth1]}
+  b-nas: {ends: [b.eth1, nas.eth2]}
+stack:
+  preset: corosync-3
+  corosync: {links: [{over: eth0}]}
+  nfs: {vms: {server: nas, address: 10.7.9.9, clients: [a, b], over: eth1}}
+`;
+
+test('a node reaches a share’s own address over its own cable, whichever NIC has that address', async t => {
+	for (const holder of ['eth1', 'eth2'] as const) {
+		for (const cable of ['a-nas', 'b-nas']) {
+			const sim = await storageUp(directDesign(holder));
+			const cutMs = sim.nowMs();
+			await sim.apply('cut', [
+				{kind: 'cut', cable: cableId(cable), direction: 'both', mode: 'no-carrier'},
+			]);
+			await sim.pass(30 * SECOND);
+			t.deepEqual(
+				writerReports(sim, cutMs).map(([state]) => state),
+				cable === 'a-nas' ? ['blocked'] : [],
+				`${cable} is pulled, and ${holder} has the address`,
+			);
+		}
+	}
+});
+
+test('the forecast misses a route to that address, and an address that the server lacks is refused', t => {
+	const text = directDesign('eth1');
+	const cutOff = (design: string) =>
+		storageGaps(networkOf(design)).flatMap(({pairs}) => pairs.map(([{device}]) => device));
+	t.deepEqual(cutOff(text), []);
+	t.deepEqual(cutOff(text.replace('routes: {10.7.9.9/32: 10.7.2.1}', '')), [deviceId('b')]);
+	const codesOf = (design: string) => problemsOf(design).map(({code}) => code);
+	t.deepEqual(codesOf(text.replace('address: 10.7.9.9,', 'address: 10.7.9.8,')), [
+		'no-address-for-stack',
+	]);
+	// Only a route to another machine needs the NAS to forward.
+	t.deepEqual(codesOf(text.replace('10.7.9.9/32: 10.7.1.1', '10.7.2.2/32: 10.7.1.1')), [
+		'gateway-is-a-server',
+	]);
 });

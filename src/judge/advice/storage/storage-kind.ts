@@ -98,7 +98,9 @@ function storagePort(design: DesignAsWritten, stores: readonly Store[]): string 
 	const ends = stores.flatMap(store => store.networks.flat());
 	return commonPorts(design).find(port => {
 		const [first, ...others] = ends.filter(end => end.port === port && nodes.includes(end.device));
-		return first && others.every(other => areEndsJoined(design.network, [first, other]));
+		return (
+			first !== undefined && others.every(other => areEndsJoined(design.network, [first, other]))
+		);
 	});
 }
 

@@ -312,7 +312,8 @@ export const shareSchema = z
 				'which moves to the next when that port or its controller fails.',
 		}),
 		address: address(
-			'The address that the clients mount, if it is not the server’s first on `over`. It may be any address of the server, such as one that they reach by `routes`.',
+			'The address that the clients mount, if it is not the server’s first on `over`. ' +
+				'It may be any address of the server, such as one that they reach by `routes`.',
 		).optional(),
 		clients: servers('The servers that mount it.'),
 		over: over('What the server and its clients communicate over'),

@@ -45,7 +45,7 @@ export function compilePaths(
 	devices: DraftDevices,
 	written: WrittenPaths,
 ): readonly DiskPath[] {
-	const {path, over} = written;
+	const {path, over, address} = written;
 	const context = {compilation, devices, written};
 	const controllers = controllersOf(context);
 	const hosts = resolveServers(compilation, devices, {
@@ -61,7 +61,11 @@ export function compilePaths(
 		return {...fabric, hosts: endsOn(context, fabric, named)};
 	});
 	const paths = controllers.flatMap(controller =>
-		used.flatMap(fabric => pathsTo(context, controller, fabric)),
+		used.flatMap(fabric =>
+			address === undefined
+				? pathsTo(context, controller, fabric)
+				: endAt(context, controller, address).map(target => ({target, initiators: fabric.hosts})),
+		),
 	);
 	checkEverybodyOnAPath(context, paths, {controllers, hosts});
 	return zoned(compilation, paths, written);
@@ -129,9 +133,6 @@ function pathsTo(
 ): readonly DiskPath[] {
 	const {compilation, devices, written} = context;
 	const {over, isOnly, hosts} = fabric;
-	if (written.address !== undefined) {
-		return endAt(context, controller, written.address).map(target => ({target, initiators: hosts}));
-	}
 	const findsPorts =
 		written.usesHbas || arrayWithController(compilation.spec, controller.id) !== undefined;
 	if (findsPorts && (typeof over === 'string' || entryAt(over, controller.id) === undefined)) {

@@ -57,7 +57,9 @@ export function withOutsiders(
 			if (direct.length > 0) {
 				notes.questions.push({
 					weight: 72,
-					text: `Does each node have a cable of its own to ${node.name}? That is assumed, as its route to ${first ?? ''} leads over a subnet with two addresses. If a router is at the far end, add it.`,
+					text:
+						`Does each node have a cable of its own to ${node.name}? That is assumed, ` +
+						`as its route to ${first ?? ''} leads over a subnet with two addresses. If a router is at the far end, add it.`,
 					path: ['servers', node.name],
 					failures: ['cable:*'],
 				});
