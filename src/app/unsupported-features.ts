@@ -1,5 +1,6 @@
 /** Reports the features of a design that an engine does not support: as an error if it cannot run the design, or else as a note beside the result. */
 import {EXIT, RingproofError} from '../core/errors.ts';
+import {joined} from '../core/text.ts';
 import type {Engine, EngineKind, Lack} from '../engines/interface/engine.types.ts';
 import {STACK_PRESETS} from '../model/design/presets/stacks.ts';
 import type {Network} from '../model/network/network.types.ts';
@@ -44,6 +45,10 @@ export async function requireAble(engine: AskedEngine): Promise<readonly LeftOut
 		note: `The ${name} leaves out ${what}: ${why} ${remedy}`,
 	}));
 }
+
+/** Returns the sentence with which a lab that is driven by hand starts, if it leaves anything out. */
+export const describeLeftOut = (parts: readonly LeftOutPart[]): readonly string[] =>
+	parts.length === 0 ? [] : [`The live lab leaves out ${joined(parts.map(({what}) => what))}.`];
 
 const preventsRun = ({isPartial}: Lack): boolean => isPartial !== true;
 

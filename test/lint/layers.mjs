@@ -46,7 +46,7 @@ const MAY_IMPORT = {
 	interface: 'network workload',
 	simulator: 'overlays network cluster workload interface',
 	logs: 'overlays',
-	docker: 'files overlays network workload interface logs',
+	docker: 'files overlays network cluster workload interface logs',
 	faults: 'overlays network workload interface',
 	outcome: 'network workload interface',
 	scenario: 'overlays network cluster workload interface outcome faults',

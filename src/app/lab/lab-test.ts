@@ -17,6 +17,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {warn} from '../arguments.ts';
 import type {Design} from '../design/design.ts';
+import {checkedByReplay} from '../prove/compare-runs.ts';
 import {conclude} from '../prove/conclude.ts';
 import {shellLine} from '../shell-line.ts';
 
@@ -36,12 +37,13 @@ export type LabTest = {
 };
 
 /** Returns the run up to now. It first records the host's load, so that the checks can allow for a busy host. */
-export function snapshotRun(
-	{engine, scenario}: LabTest,
+export async function snapshotRun(
+	{engine, scenario, design, notes}: LabTest,
 	options?: {readonly goesOn: boolean},
 ): Promise<ScenarioRun> {
 	engine.noteHostLoad();
-	return scenario.runSoFar(options);
+	const run = await scenario.runSoFar(options);
+	return notes.length === 0 ? run : checkedByReplay(design.network, run);
 }
 
 /** @throws RingproofError if the expectation has failed (1), or if any part of it could not be judged (2) */

@@ -16,7 +16,7 @@ import {
 } from '../arguments.ts';
 import {platformClock} from '../clock.ts';
 import {type Design, openDesign} from '../design/design.ts';
-import {requireAble} from '../unsupported-features.ts';
+import {describeLeftOut, requireAble} from '../unsupported-features.ts';
 import type {OnProgress} from '../progress.types.ts';
 import {runningLab} from './running-lab.ts';
 import type {RunningLab} from './running-lab.types.ts';
@@ -30,6 +30,8 @@ export type StartLabOptions = {
 	readonly failOnHarm?: boolean;
 	/** As in a scenario: 2 chooses the three rules of time. The default is 1. */
 	readonly schemaVersion?: 1 | 2;
+	/** Whether an emulated watchdog resets a node with HA guests after a minute without quorum. By default the lab only warns then. */
+	readonly resetsNodes?: boolean;
 	readonly onProgress?: OnProgress;
 };
 
@@ -40,6 +42,7 @@ const OPTIONS = z.object({
 	seed: z.number(),
 	failOnHarm: z.boolean(),
 	schemaVersion: z.literal([1, 2]),
+	resetsNodes: z.boolean(),
 	onProgress: callback,
 } satisfies OptionSchemas<StartLabOptions>);
 
@@ -59,14 +62,17 @@ async function startLabOn(
 ): Promise<RunningLab> {
 	const design = openDesign(source, given.file);
 	const {network} = design;
-	const {seed = 1, failOnHarm, schemaVersion, onProgress} = given;
+	const {seed = 1, failOnHarm, schemaVersion, resetsNodes = false, onProgress} = given;
 	const startedAtMs = platformClock();
 	const engine = makeEngine({
 		network,
 		seed,
 		onProgress: text => onProgress?.({kind: 'waiting', text}),
+		resetsNodes,
+		onMissedReset: text => warn(`${text} \`startLab\` takes the option \`resetsNodes: true\`.`),
 	});
-	const notes = (await requireAble(engine)).map(({note}) => note);
+	const leftOut = await requireAble(engine);
+	describeLeftOut(leftOut).forEach(warn);
 	await engine.up();
 	try {
 		const scenario = await openScenario(engine, {
@@ -85,7 +91,7 @@ async function startLabOn(
 			seed,
 			startedAtMs,
 			versions,
-			notes,
+			notes: [...leftOut.map(({note}) => note), ...(engine.notes?.() ?? [])],
 			watched: [],
 			thrown: new Set(),
 		});

@@ -9,6 +9,13 @@ import {measuresRoundTrips} from '../../engines/scenario/measuring.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';
 import {isBlindToGuests, writtenId} from '../../judge/scoring/tests/assess-run.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {
+	checkedByReplay,
+	departuresWithClaims,
+	listDisagreements,
+	withTestFields,
+} from './compare-runs.ts';
 import {quickPlans, withSiteSplit} from './quick-plans.ts';
 import type {PlannedWork} from './run-planned.ts';
 import {simulate} from './simulate.ts';
@@ -22,6 +29,7 @@ type Request = {
 	/** The named scenarios, if their tests are to be tried with several seeds. */
 	readonly unseeded?: readonly Scenario[] | undefined;
 	readonly quick?: boolean;
+	readonly fillIn?: boolean;
 };
 
 type Share = {
@@ -97,41 +105,53 @@ const asFillIn = (run: ScenarioRun): ScenarioRun => ({
 	title: `${run.title} (simulated)`,
 });
 
-/** Adds simulated runs to the tests that the lab could not judge in full, and replaces those that it could not run. */
+/** Simulates the lab's tests too. The simulator answers what the lab left out, and with `fillIn` replaces the runs that it could not do. */
 export async function fillInTests(
 	measured: readonly ScenarioRun[],
 	work: PlannedWork,
 	request: Request,
 ): Promise<readonly ScenarioRun[]> {
 	const {network} = work;
-	const openClaims = (run: ScenarioRun): readonly string[] =>
-		judgeExpectations(network, run)
-			.filter(({needsSimulator}) => needsSimulator === true)
-			.map(({moment, asked: {key = ''}}) => writtenId({moment, key}));
-	const hasGap = (run: ScenarioRun): boolean =>
-		run.status === 'not-applicable' || isBlindToGuests(network, run) || openClaims(run).length > 0;
+	const {fillIn = false} = request;
 	const plans = work.plans.filter(
-		({id, test, compose, refusal}) =>
-			test !== undefined &&
-			compose === undefined &&
-			refusal === null &&
-			measured.some(run => run.id === id && hasGap(run)),
+		({test, compose, refusal}) => test !== undefined && compose === undefined && refusal === null,
 	);
-	const runs = await simulateAsOneStep(
-		{...work, plans},
-		{...request, what: 'what the lab cannot judge'},
-	);
-	return measured.flatMap(run => {
-		const other = runs.find(({id, status}) => id === run.id && status === 'completed');
-		if (other === undefined || run.status === 'not-applicable') {
-			return other ?? run;
+	const runs = await simulateAsOneStep({...work, plans}, {...request, what: 'the same tests'});
+	const filled = measured.map(async run => {
+		const simulated = runs.find(({id, status}) => id === run.id && status === 'completed');
+		if (run.status === 'not-applicable') {
+			return [fillIn ? (simulated ?? run) : run];
 		}
-		const fromSimulator = [...new Set(openClaims(run))];
-		return [run, asFillIn(other)].map(part => ({
-			...part,
-			test: part.test && {...part.test, fromSimulator},
-		}));
+		return simulated === undefined
+			? [await checkedByReplay(network, run)]
+			: shareClaims(network, [run, simulated], fillIn);
 	});
+	return (await Promise.all(filled)).flat();
+}
+
+function shareClaims(
+	network: Network,
+	[bare, simulated]: readonly [ScenarioRun, ScenarioRun],
+	fillIn: boolean,
+): readonly ScenarioRun[] {
+	const departures =
+		bare.status === 'completed' ? departuresWithClaims(network, bare, simulated) : [];
+	const live = withTestFields(bare, {
+		departures,
+		disagreements: listDisagreements(network, bare, simulated),
+		...(!fillIn && {isOnlyCorrected: true}),
+	});
+	const ofLabAlone = judgeExpectations(network, bare);
+	const open = judgeExpectations(network, live).filter(
+		({status, needsSimulator}, index) =>
+			status !== ofLabAlone[index]?.status || (fillIn && needsSimulator === true),
+	);
+	const fromSimulator = [
+		...new Set(open.map(({moment, asked: {key = ''}}) => writtenId({moment, key}))),
+	];
+	return open.length + departures.length > 0 || (fillIn && isBlindToGuests(network, live))
+		? [live, asFillIn(simulated)].map(run => withTestFields(run, {fromSimulator}))
+		: [live];
 }
 
 /** Runs the plans in the simulator, as one step of the progress. It returns no runs if the simulator cannot run the design. */

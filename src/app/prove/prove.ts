@@ -60,7 +60,7 @@ export type ProveOptions = WorkOptions & {
 	readonly hasRoom?: LabsRequest['hasRoom'];
 	/** Whether a live lab runs only the few scenarios that matter most in this design. The rest of the suite is simulated. */
 	readonly quick?: boolean;
-	/** Whether the simulator answers the expectations of named tests that a live lab cannot judge. */
+	/** Whether the simulator answers the expectations of named tests that a live lab cannot judge. It always corrects those that the lab would get wrong. */
 	readonly fillIn?: boolean;
 	/** Whether runs that host load has skewed are measured once more. */
 	readonly retryBusy?: boolean;
@@ -124,9 +124,9 @@ export async function proveWith(
 	onProgress({kind: 'plan', scenarios: plans.length});
 	const waiting = (text: string): void => onProgress({kind: 'waiting', text});
 	const engineWith = async (chosen: number): Promise<Engine> =>
-		makeEngine({network, seed: chosen, onProgress: waiting});
+		makeEngine({network, seed: chosen, onProgress: waiting, resetsNodes: true});
 	const nextEngine = async (): Promise<Engine> =>
-		makeEngine({network, seed, onProgress: waiting, captures});
+		makeEngine({network, seed, onProgress: waiting, captures, resetsNodes: true});
 	const engine = await nextEngine();
 	const leftOut = await requireAble(engine);
 	const composeFileNotes = await composeNotes(engine, plans);
@@ -220,7 +220,7 @@ async function inLab(engine: Engine, all: PlannedWork, request: Request): Promis
 			ofLab: result => labResults(runs, work, result),
 		};
 	}
-	return {...common, runs: request.fillIn === true ? await fillInTests(runs, work, request) : runs};
+	return {...common, runs: await fillInTests(runs, work, request)};
 }
 
 async function measure(

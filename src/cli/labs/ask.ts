@@ -1,7 +1,8 @@
 /** Sends requests to the keeper of a lab that `up` started. */
 import {usage} from '../../core/errors.ts';
 import {askKeeper} from '../../engines/docker/mailbox.ts';
-import {type KeeperService, type KeeperOutcome, unwrapOutcome} from './keeper-messages.ts';
+import type {Terminal} from '../text/terminal.ts';
+import {type KeeperAnswer, type KeeperService, unwrapOutcome} from './keeper-messages.ts';
 import {chosenLab, openLabs} from './labs.ts';
 
 type Answer<Kind extends keyof KeeperService> = Awaited<ReturnType<KeeperService[Kind]>>;
@@ -11,7 +12,7 @@ type Answer<Kind extends keyof KeeperService> = Awaited<ReturnType<KeeperService
  * never broken by hand.
  */
 export async function askLab<Kind extends keyof KeeperService>(
-	run: string | undefined,
+	{run, terminal}: {readonly run: string | undefined; readonly terminal: Pick<Terminal, 'err'>},
 	kind: Kind,
 	argument: Parameters<KeeperService[Kind]>[0],
 ): Promise<Answer<Kind>> {
@@ -23,7 +24,7 @@ export async function askLab<Kind extends keyof KeeperService>(
 		const message = `The lab ${lab.run} belongs to a proof or a test.`;
 		throw usage('lab-in-use', message, 'Start one for manual work with `ringproof up DESIGN`.');
 	}
-	return unwrapOutcome(
-		(await askKeeper(client, lab.run, [kind, argument])) as KeeperOutcome<Answer<Kind>>,
-	);
+	const answer = (await askKeeper(client, lab.run, [kind, argument])) as KeeperAnswer<Answer<Kind>>;
+	answer.notes?.forEach(note => terminal.err(note));
+	return unwrapOutcome(answer);
 }

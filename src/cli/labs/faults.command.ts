@@ -18,7 +18,7 @@ export const faultsCommand: CliCommand = (program, terminal) => {
 		.run(async ({run, json}: {readonly run?: string; readonly json?: true}) => {
 			const {askLab} = await import('./ask.ts');
 			const {faultsText} = await import('./fault-text.ts');
-			const active = await askLab(run, 'faults', null);
+			const active = await askLab({run, terminal}, 'faults', null);
 			terminal.out(json ? stableJson(active, 2) : faultsText(active));
 			return EXIT.ready;
 		});

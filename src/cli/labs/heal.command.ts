@@ -17,7 +17,7 @@ export const healCommand: CliCommand = (program, terminal) => {
 		.run(async (ids: readonly string[], {run}: {readonly run?: string}) => {
 			const {askLab} = await import('./ask.ts');
 			const {endedText} = await import('./fault-text.ts');
-			terminal.out(endedText(await askLab(run, 'heal', ids)));
+			terminal.out(endedText(await askLab({run, terminal}, 'heal', ids)));
 			return EXIT.ready;
 		});
 };

@@ -27,7 +27,7 @@ export const injectCommand: CliCommand = (program, terminal) => {
 			const {askLab} = await import('./ask.ts');
 			const {faultStep} = await import('./fault-step.ts');
 			const {startedText} = await import('./fault-text.ts');
-			const fault = await askLab(run, 'inject', faultStep(kind, words));
+			const fault = await askLab({run, terminal}, 'inject', faultStep(kind, words));
 			terminal.out(json ? stableJson(fault, 2) : startedText(fault, run));
 			return EXIT.ready;
 		});

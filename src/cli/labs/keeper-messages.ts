@@ -13,12 +13,13 @@ export type KeeperOrder = {
 	readonly seed: number;
 	/** Whether corosync is started on every member. */
 	readonly cluster: boolean;
+	readonly resetsNodes: boolean;
 };
 
 /** What the keeper reports while it builds the lab. The outcome's value is the run's name. */
 export type KeeperNews =
 	| {readonly kind: 'listening'}
-	| {readonly kind: 'begin' | 'waiting'; readonly text: string}
+	| {readonly kind: 'begin' | 'waiting' | 'note'; readonly text: string}
 	| {readonly kind: 'end'}
 	| {readonly kind: 'outcome'; readonly outcome: KeeperOutcome<string>};
 
@@ -34,6 +35,9 @@ export type KeeperService = {
 export type KeeperOutcome<Value> =
 	| {readonly value: Value}
 	| {readonly exitCode: ExitCode; readonly problems: readonly Problem[]};
+
+/** The answer to a request, with what has happened in the lab since the last one. Keepers of earlier releases send no notes. */
+export type KeeperAnswer<Value> = KeeperOutcome<Value> & {readonly notes?: readonly string[]};
 
 export async function captureOutcome<Value>(
 	work: () => Promise<Value>,

@@ -5,7 +5,7 @@
 import {once} from 'node:events';
 import {openDesign} from '../../app/design/design.ts';
 import {readLog} from '../../app/lab/logs.ts';
-import {requireAble} from '../../app/unsupported-features.ts';
+import {describeLeftOut, requireAble} from '../../app/unsupported-features.ts';
 import {bug, EXIT, invalidInput, usage} from '../../core/errors.ts';
 import {suggest} from '../../core/nearest.ts';
 import {connectDocker} from '../../engines/docker/client.ts';
@@ -38,10 +38,19 @@ export async function keepLab(terminal: Terminal): Promise<number> {
 		const outcome = await captureOutcome(async () => {
 			const {network} = openDesign(order.text, order.file);
 			const onProgress = (text: string): void => void sendNews({kind: 'waiting', text});
-			const engine = createDockerEngine({network, seed: order.seed, onProgress});
-			await requireAble(engine);
+			const {seed, resetsNodes} = order;
+			const notes: string[] = [];
+			const onMissedReset = (text: string): void => {
+				notes.push(
+					`${new Date().toTimeString().slice(0, 8)}: ${text} \`up --reset-nodes\` resets it.`,
+				);
+			};
+			const engine = createDockerEngine({network, seed, onProgress, resetsNodes, onMissedReset});
+			for (const text of describeLeftOut(await requireAble(engine))) {
+				await sendNews({kind: 'note', text});
+			}
 			guard.onInterrupt(engine.down);
-			({closed} = await build(engine, network, order));
+			({closed} = await build(engine, network, {...order, notes}));
 			return engine.run;
 		});
 		process.off('disconnect', giveUp);
@@ -54,7 +63,11 @@ export async function keepLab(terminal: Terminal): Promise<number> {
 	return exitCode;
 }
 
-async function build(engine: DockerEngine, network: Network, order: KeeperOrder): Promise<Mailbox> {
+async function build(
+	engine: DockerEngine,
+	network: Network,
+	order: KeeperOrder & {readonly notes: string[]},
+): Promise<Mailbox> {
 	const inStep = async (text: string, work: () => Promise<void>): Promise<void> => {
 		await sendNews({kind: 'begin', text});
 		await work();
@@ -80,7 +93,7 @@ async function build(engine: DockerEngine, network: Network, order: KeeperOrder)
 			captureOutcome<unknown>(() => {
 				const [kind, argument] = request as [keyof KeeperService, never];
 				return service[kind](argument);
-			}),
+			}).then(outcome => ({...outcome, notes: order.notes.splice(0)})),
 		);
 		await engine.detach();
 		return mailbox;

@@ -19,7 +19,7 @@ export const logsCommand: CliCommand = (program, terminal) => {
 		.addHelpText('after', EXAMPLES)
 		.run(async (device: string, daemon: string | undefined, {run}: {readonly run?: string}) => {
 			const {askLab} = await import('./ask.ts');
-			terminal.out((await askLab(run, 'logs', {device, daemon})).trimEnd());
+			terminal.out((await askLab({run, terminal}, 'logs', {device, daemon})).trimEnd());
 			return EXIT.ready;
 		});
 };

@@ -4,7 +4,12 @@ import type {CliCommand} from '../command.types.ts';
 import {designArgument} from '../options/design.ts';
 import {DEFAULT_SEED, parseSeed} from '../options/seed.ts';
 
-type Options = {readonly cluster: boolean; readonly seed: number; readonly quiet?: boolean};
+type Options = {
+	readonly cluster: boolean;
+	readonly seed: number;
+	readonly resetNodes?: boolean;
+	readonly quiet?: boolean;
+};
 
 const EXAMPLES = `
 Examples with a live lab:
@@ -24,10 +29,11 @@ export const upCommand: CliCommand = (program, terminal) => {
 		.description('start a lab for manual work')
 		.addArgument(designArgument())
 		.option('--no-cluster', 'start only the network and its tunnels, no corosync')
+		.option('--reset-nodes', 'let an emulated watchdog reset nodes with HA guests that lose quorum')
 		.option('--seed <number>', 'random seed for the cables', parseSeed, DEFAULT_SEED)
 		.option('--quiet', 'print only the lab name')
 		.addHelpText('after', EXAMPLES)
-		.run(async (file: string, {cluster, seed, quiet = false}: Options) => {
+		.run(async (file: string, {cluster, seed, resetNodes = false, quiet = false}: Options) => {
 			const {IS_KEEPER} = await import('./keeper-messages.ts');
 			if (process.env[IS_KEEPER] !== undefined && process.connected) {
 				return (await import('./keeper.ts')).keepLab(terminal);
@@ -41,7 +47,10 @@ export const upCommand: CliCommand = (program, terminal) => {
 			loadNetwork(text, file);
 			const progress = createProgress(terminal, {quiet});
 			return interruptible(terminal, async guard => {
-				const run = await bringUpByHand({file, text, seed, cluster}, {progress, guard});
+				const run = await bringUpByHand(
+					{file, text, seed, cluster, resetsNodes: resetNodes},
+					{progress, guard},
+				);
 				progress.note(OWN_DELAY);
 				terminal.out(
 					quiet ? run : `The lab ${run} is up and stays until \`ringproof down ${run}\`.`,

@@ -1,9 +1,11 @@
 /** The live engine: a lab of containers with the real daemons, wired by the patch panel. */
 import {bug, unavailable} from '../../core/errors.ts';
+import type {DeviceId} from '../../core/ids.ts';
 import type {CorosyncFiles} from '../interface/corosync-files.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {EngineOptions, LabEngine} from '../interface/engine.types.ts';
 import type {Happening} from '../interface/history.types.ts';
+import {EMULATED_WATCHDOG} from '../interface/stored-words.ts';
 import {attachTo, closeAttached} from './attached/attach.ts';
 import {liveContainers} from './attached/containers.ts';
 import {untilReady} from './attached/ready.ts';
@@ -14,6 +16,7 @@ import {liveCorosyncFiles} from './corosync/corosync-files.ts';
 import {startLabCluster, stopLabCluster} from './corosync/corosync-process.ts';
 import {daemonsOf} from './daemons.ts';
 import {enact} from './effects.ts';
+import {followGuestMachines, stopGuestMachines} from './guest-machines.ts';
 import {openLiveJournal, type LiveJournal} from './live-journal.ts';
 import {newRunId, ownerName} from './labels.ts';
 import {runningNode} from './lab.ts';
@@ -26,6 +29,7 @@ import {execute} from './processes/exec.ts';
 import {beginStartUp, endStartUp} from './processes/start-up.ts';
 import {resetDevice} from './reset-device.ts';
 import {labVersions} from './versions.ts';
+import {followWatchdogs, resetsNodes, WATCHDOG_NOTE} from './watchdog.ts';
 import {timeMs} from '../../model/network/times.ts';
 
 export type DockerEngine = LabEngine &
@@ -45,17 +49,7 @@ export function createDockerEngine(
 	run = newRunId(),
 	journal = openLiveJournal(options.network.cluster),
 ): DockerEngine {
-	const session: Session = {
-		options: {...options, network: labNetwork(options.network)},
-		client: connectDocker(),
-		run,
-		journal,
-		faults: new Map(),
-		live: null,
-		reaper: null,
-		realTimeRefusal: null,
-		isStarted: false,
-	};
+	const session = openSession(options, run, journal);
 	const {client, faults} = session;
 	const lab = (): LiveLab => liveLab(session);
 	/** Awaits the work and then reads the panel's lateness, so that it is up to date when a scenario ends. */
@@ -86,9 +80,9 @@ export function createDockerEngine(
 			if (faults.has(id)) {
 				throw new Error(`The fault ${id} is in force already`);
 			}
-			return measured(changeFaults(session, () => faults.set(id, effects)));
+			return measured(changeAsAsked(session, () => faults.set(id, effects)));
 		},
-		heal: id => measured(changeFaults(session, () => faults.delete(id))),
+		heal: id => measured(changeAsAsked(session, () => faults.delete(id))),
 		waitFor: (condition, limitMs) => measured(journal.waitFor(condition, limitMs)),
 		pass: durationMs => measured(journal.pass(durationMs)),
 		// A quorum probe reads the lateness first, so that its result is recorded without delay.
@@ -107,7 +101,11 @@ export function createDockerEngine(
 		daemons: device => daemonsOf(session.options.network, device),
 		detach: () => detach(session),
 		realTimeRefusal: () => session.realTimeRefusal,
-		notes: () => (session.realTimeRefusal === null ? [] : [WITHOUT_REAL_TIME]),
+		...(resetsNodes(options) && {isResetComing: () => session.lookAtWatchdogs()}),
+		notes: () => [
+			...(session.realTimeRefusal === null ? [] : [WITHOUT_REAL_TIME]),
+			...(resetsNodes(options) ? [WATCHDOG_NOTE] : []),
+		],
 		down: () => down(session),
 		[Symbol.asyncDispose]: () => down(session),
 	};
@@ -126,7 +124,28 @@ type Session = {
 	realTimeRefusal: string | null;
 	/** Whether the first scenario has been brought up. A daemon that ends after that is a result. */
 	isStarted: boolean;
+	lookAtWatchdogs: () => boolean;
+	/** The changes of faults that are under way. The lab's own, such as a reset, take turns with those that were asked for. */
+	askedChanges: Promise<unknown>;
+	ownChanges: Promise<unknown>;
 };
+
+function openSession(options: EngineOptions, run: string, journal: LiveJournal): Session {
+	return {
+		options: {...options, network: labNetwork(options.network)},
+		client: connectDocker(),
+		run,
+		journal,
+		faults: new Map(),
+		live: null,
+		reaper: null,
+		realTimeRefusal: null,
+		isStarted: false,
+		lookAtWatchdogs: () => false,
+		askedChanges: Promise.resolve(),
+		ownChanges: Promise.resolve(),
+	};
+}
 
 const activeEffects = ({faults}: Session): readonly Effect[] => [...faults.values()].flat();
 
@@ -151,21 +170,45 @@ async function up(session: Session): Promise<void> {
 			run,
 			owner,
 			captures,
-			reset: device =>
-				resetDevice(
-					{
-						...session,
-						resetMs: timeMs(session.options.network, 'reset-time'),
-						change: edit => changeIfUp(session, edit),
-					},
-					device,
-				),
+			reset: device => reset(session, device, changeIfUp),
 		});
 		session.realTimeRefusal = session.live.realTime.refusal();
+		actOut(session, session.live);
 	} catch (error) {
 		await downAfter(session);
 		throw error;
 	}
+}
+
+function reset(session: Session, device: DeviceId, change: typeof changeIfUp): Promise<void> {
+	const resetMs = timeMs(session.options.network, 'reset-time');
+	return resetDevice({...session, resetMs, change: edit => change(session, edit)}, device);
+}
+
+const ACT_OUT_MS = 250;
+
+/** Does what a cluster does by itself and no daemon of the lab: resets nodes, and starts the servers that are guests. */
+function actOut(session: Session, lab: LiveLab): void {
+	const {options, journal, faults} = session;
+	session.lookAtWatchdogs = followWatchdogs(lab, node => {
+		if (resetsNodes(options)) {
+			reset(session, node, changeByItself).catch(journal.fail);
+		} else {
+			options.onMissedReset?.(`A watchdog would have reset ${node}, which the lab leaves running.`);
+		}
+	});
+	const startable = followGuestMachines(lab, faults);
+	const start = (): void => startable().forEach(id => faults.delete(id));
+	const timer = setInterval(() => {
+		if (session.live === null) {
+			clearInterval(timer);
+			return;
+		}
+		session.lookAtWatchdogs();
+		if (startable().length > 0) {
+			changeByItself(session, start).catch(journal.fail);
+		}
+	}, ACT_OUT_MS).unref();
 }
 
 async function detach(session: Session): Promise<void> {
@@ -200,14 +243,28 @@ async function downAfter(session: Session): Promise<void> {
 }
 
 async function changeFaults(session: Session, edit: () => void): Promise<void> {
+	const lab = liveLab(session);
 	const before = activeEffects(session);
 	edit();
+	stopGuestMachines(lab, session.faults);
 	const after = activeEffects(session);
-	const lab = liveLab(session);
 	// A fault would silence a path that is still being checked.
 	await lab.pathsWork;
 	lab.endCapacityWatch();
 	await enact(lab, {before, after});
+}
+
+function changeAsAsked(session: Session, edit: () => void): Promise<void> {
+	const change = session.ownChanges.then(() => changeFaults(session, edit));
+	session.askedChanges = Promise.allSettled([session.askedChanges, change]).then(() => null);
+	return change;
+}
+
+function changeByItself(session: Session, edit: () => void): Promise<void> {
+	const earlier = Promise.all([session.askedChanges, session.ownChanges]);
+	const change = earlier.then(() => changeIfUp(session, edit));
+	session.ownChanges = change.catch(() => null);
+	return change;
 }
 
 /** Changes the faults unless the lab has ended. A reset server may finish its boot after that. */
@@ -232,6 +289,9 @@ function record(session: Session, happening: Happening): void {
 		followBringUp(session, happening.state);
 	}
 	if (edge === 'begin' && live !== null) {
+		if (resetsNodes(session.options)) {
+			journal.record({kind: 'note', topic: EMULATED_WATCHDOG, text: WATCHDOG_NOTE, values: {}});
+		}
 		restartLogs(live);
 		live.load.restart(journal.nowMs());
 		live.lateness.restart().catch(journal.fail);

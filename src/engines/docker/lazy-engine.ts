@@ -6,6 +6,7 @@ import type {DockerEngine} from './engine.ts';
 import {labNetwork} from './lab-network.ts';
 import {newRunId} from './labels.ts';
 import {openLiveJournal} from './live-journal.ts';
+import {resetsNodes} from './watchdog.ts';
 
 export function lazyDockerEngine(options: EngineOptions): DockerEngine {
 	const [run, journal] = [newRunId(), openLiveJournal(options.network.cluster)];
@@ -64,6 +65,7 @@ export function lazyDockerEngine(options: EngineOptions): DockerEngine {
 		daemons: device => real?.daemons(device) ?? daemonsOf(labNetwork(options.network), device),
 		detach: later(engine => engine.detach),
 		realTimeRefusal: () => real?.realTimeRefusal() ?? null,
+		...(resetsNodes(options) && {isResetComing: () => real?.isResetComing?.() === true}),
 		notes: () => real?.notes?.() ?? [],
 		down: later(engine => engine.down),
 		[Symbol.asyncDispose]: later(engine => engine.down),

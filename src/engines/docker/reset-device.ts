@@ -1,4 +1,4 @@
-/** Resets a server during a run, as its BMC would. */
+/** Resets a server during a run, as its BMC or its watchdog would. */
 import type {DeviceId} from '../../core/ids.ts';
 import {effectiveDevice} from '../interface/effective.ts';
 import type {Effect} from '../interface/effect.types.ts';

@@ -8,6 +8,7 @@ import {neededDaemons, runsPacemaker} from '../../model/network/queries/needed-d
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {leasedDisk} from '../../model/network/queries/leases.ts';
 import {overlayKindOf, findTunnelFlaw} from '../../model/overlays/index.ts';
+import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {type DockerClient, requireDocker} from './client.ts';
 import {FUSE, TUN} from './containers.ts';
 import {listUnsupportedByKernel, missingFeatures} from './layer2/kernel-features.ts';
@@ -24,7 +25,7 @@ import {listTooSmallNeighbourTables} from './neighbour-table-size.ts';
 import {surveyMachine} from './survey.ts';
 
 const SIMULATED = {
-	remedy: 'The default suite takes it from the simulator, and marks those results as simulated.',
+	remedy: 'What depends on it is simulated and marked so, or has no answer.',
 	isPartial: true,
 	isSimulated: true,
 } as const;
@@ -109,6 +110,11 @@ export function listUnsupportedInAnyLab(network: Network): readonly Lack[] {
 		...listUnsupportedWorkload(network),
 		...unsupportedFailover(network),
 		...unsupportedReplication(network),
+		...guestMachines(network).map(({machine}) => ({
+			what: `the moves and the disk of ${machine}`,
+			why: 'that server is a guest, and in the lab it only stops and starts with its own host.',
+			...SIMULATED,
+		})),
 	];
 }
 
@@ -134,7 +140,7 @@ function unsupportedFailover(network: Network): readonly Lack[] {
 					why:
 						haManagerOf(network) === 'pacemaker'
 							? 'sbd needs a watchdog device, which containers lack, and Pacemaker counts on it only where it runs.'
-							: 'Debian has no pve-ha-manager, and a container has no watchdog of its own.',
+							: 'Debian has no pve-ha-manager.',
 					...SIMULATED,
 				},
 			];
@@ -160,8 +166,7 @@ function unsupportedInitiators({workload: {sharedDisks}}: Network): readonly Lac
 		.map(({name}): Lack => ({
 			what: `the kernel’s NFS client for the share ${name}`,
 			why: 'it needs a module; the lab mounts with libnfs, from a real NFS server.',
-			remedy: 'Take what comes after 3 minutes without the server from the simulator.',
-			isPartial: true,
+			...SIMULATED,
 		}));
 	return [...shares, ...unsupportedIscsi(sharedDisks)];
 }
@@ -178,8 +183,7 @@ function unsupportedOpenIscsi({name}: SharedDisk): Lack {
 	return {
 		what: `open-iscsi for the disk ${name}`,
 		why: 'the kernel’s initiator cannot run in containers; the lab logs in with libiscsi, whose requests wait forever.',
-		remedy: 'Take what comes after the replacement timeout from the simulator.',
-		isPartial: true,
+		...SIMULATED,
 	};
 }
 
@@ -187,9 +191,7 @@ function unsupportedMultipath({name}: SharedDisk): Lack {
 	return {
 		what: `dm-multipath for the disk ${name}`,
 		why: 'it and open-iscsi belong to the kernel, which all containers share; the lab logs in over every path with libiscsi and writes over each by itself.',
-		remedy:
-			'It shows which paths are left. The simulator shows how long guests stall when one fails.',
-		isPartial: true,
+		...SIMULATED,
 	};
 }
 
@@ -200,8 +202,7 @@ function unsupportedLeaseWatchdog({workload}: Network): readonly Lack[] {
 				{
 					what: 'the watchdog beneath sanlock’s leases',
 					why: 'a container has no watchdog device; a server whose guests do not end is not reset.',
-					remedy: 'Take what the watchdog does from the simulator.',
-					isPartial: true,
+					...SIMULATED,
 				},
 			]
 		: [];

@@ -21,6 +21,10 @@ export type EngineOptions = {
 	readonly onProgress: (text: string) => void;
 	/** The cables whose packets are captured. By default, none are. */
 	readonly captures?: readonly CableId[];
+	/** Whether a live lab resets a node whose emulated watchdog runs out. By default it only calls `onMissedReset`. */
+	readonly resetsNodes?: boolean;
+	/** Called with a sentence about a reset that a live lab has left out. */
+	readonly onMissedReset?: (text: string) => void;
 };
 
 /** The packets of a cable as they left it, as a pcap file with nanoseconds. */
@@ -67,6 +71,8 @@ export type Engine = {
 	readonly limitJoins?: (count: number) => void;
 	/** Whether Proxmox VE's HA manager has yet to act on something, which no event shows. Only the simulator runs it. */
 	readonly isHaAtWork?: () => boolean;
+	/** Whether an emulated watchdog is no longer fed. Only a live lab that resets nodes has this. */
+	readonly isResetComing?: () => boolean;
 	/** Returns the versions of the daemons, the kernel and the image. */
 	readonly versions: () => Promise<Readonly<Record<string, string>>>;
 	/** Returns caveats for the reader of the result that became known only while the lab ran. */

@@ -28,3 +28,6 @@ export const MOMENTS = {
 
 /** The name and source of the shipped test that gathers the partitions. It has no file. */
 export const SPLIT_BRAIN_TEST = 'split-brain';
+
+/** The topic of the note with which a lab opens each run in which its watchdog resets nodes. */
+export const EMULATED_WATCHDOG = 'emulated-watchdog';

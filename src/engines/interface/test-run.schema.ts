@@ -27,6 +27,21 @@ export const testRunSchema = z.object({
 	seeds: z.object({tried: z.array(z.number()), passed: z.array(z.number())}).optional(),
 	/** The written claims that the simulator judges in place of the lab, as `MOMENT KEY`. The runs of both engines have the list. */
 	fromSimulator: z.array(z.string()).optional(),
+	/** Set if the simulator was not asked to answer for the lab. It then only corrects it. */
+	isOnlyCorrected: z.literal(true).optional(),
+	/** What the simulator's run did and the lab's did not act out, each with the claims after it as `MOMENT KEY`. */
+	departures: z
+		.array(
+			z.object({
+				text: z.string(),
+				touches: z.string(),
+				misleads: z.boolean().optional(),
+				claims: z.array(z.string()),
+			}),
+		)
+		.optional(),
+	/** A sentence for each claim that holds in one engine and fails in the other. */
+	disagreements: z.array(z.string()).optional(),
 	/** The command that repeats the scenario with this seed. */
 	command: z.string().optional(),
 });

@@ -10,8 +10,8 @@ import {
 	isMomentary,
 	isRunStep,
 } from '../outcome/expectations/claims.ts';
-import {isObservable} from '../outcome/expectations/judge-expectations.ts';
 import {isReset} from '../outcome/harm/incidents.ts';
+import {needsHaManager} from '../outcome/left-out/gaps.ts';
 import {followSituation} from '../outcome/situation.ts';
 import type {Temporary} from './agenda.ts';
 import {awaitCommands} from './commands/await-commands.ts';
@@ -307,14 +307,14 @@ function whetherReset({claims}: Expectation): Holds {
 }
 
 function whetherAllHold(
-	{network, movesGuests, unwatched}: ScenarioLab,
+	{engine, network, movesGuests, unwatched}: ScenarioLab,
 	expectation: Expectation,
 ): Holds {
 	const {claims} = expectation;
-	const areReset = movesGuests ? whetherReset(expectation) : () => true;
+	const areReset = movesGuests || engine.isResetComing ? whetherReset(expectation) : () => true;
 	const asked = claims
 		.filter(isMomentary)
-		.filter(claim => isObservable(network, claim, movesGuests))
+		.filter(claim => movesGuests || !needsHaManager(network, claim))
 		.filter(claim => claim.kind !== 'storage' || !unwatched.includes(claim.name));
 	const situation = followSituation(network);
 	return history => {

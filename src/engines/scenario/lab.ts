@@ -93,6 +93,7 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 	const movesGuests = runsHaManager(engine, members);
 	const unwatched = storesLeftOut(engine, network);
 	const isAllHealthy = (history: readonly HistoryEvent[]): boolean =>
+		engine.isResetComing?.() !== true &&
 		(network.cluster === null || isClusterHealthy(listedOnly(lab, beliefs.read(history)))) &&
 		isWorkloadHealthy(network, workload.read(history), unwatched) &&
 		(!movesGuests || areGuestsHome(network, workload.read(history)));
@@ -123,20 +124,17 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 		movesGuests,
 		unwatched,
 		hasState: participants(network).length > 0,
-		probe: async probe => {
-			const result = await engine.probe(probe);
-			engine.record({kind: 'probe', result});
-			return result;
-		},
+		probe: probe => recordProbe(engine, probe),
 		retellWorkload: () => {
 			for (const happening of retell(workload.read(engine.history()))) {
 				engine.record(happening);
 			}
 		},
 		waitForHealthy: async (limitMs, isWritten = false) => {
-			const title = healthyWaitTitle(lab);
-			const wait = () => agenda.waitFor({title, holds: isAllHealthy}, limitMs);
-			return waited(title, await (isWritten ? wait() : migrations.outlast(wait)));
+			const healthy = {title: healthyWaitTitle(lab), holds: isAllHealthy};
+			const wait = () => waitBeyondBoots({engine, agenda, boots}, healthy, limitMs);
+			const outcome = isWritten ? agenda.waitFor(healthy, limitMs) : migrations.outlast(wait);
+			return waited(healthy.title, await outcome);
 		},
 		isAsDesigned: () =>
 			!movesGuests || areGuestsAsDesigned(network, workload.read(engine.history())),
@@ -154,6 +152,34 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 		isQuiet: async quietness => (await untilSettled(quiet, quietness, 0)) === 'met',
 	};
 	return lab;
+}
+
+async function recordProbe(engine: Engine, probe: Probe): Promise<ProbeResult> {
+	const result = await engine.probe(probe);
+	engine.record({kind: 'probe', result});
+	return result;
+}
+
+/** A lab's limits have no room for its emulated watchdog, so they count from the boot of a node that it has reset. */
+async function waitBeyondBoots(
+	{
+		engine,
+		agenda,
+		boots,
+	}: {
+		readonly engine: Engine;
+		readonly agenda: Agenda;
+		readonly boots: ReturnType<typeof watchBoots>;
+	},
+	condition: Condition,
+	limitMs: number,
+): Promise<'met' | 'limit'> {
+	const bootMs = boots(engine.history());
+	const outcome = await agenda.waitFor(condition, limitMs);
+	const leftMs = Math.max(bootMs, boots(engine.history())) + limitMs - engine.nowMs();
+	return outcome === 'limit' && engine.isResetComing && leftMs > 0
+		? agenda.waitFor(condition, leftMs)
+		: outcome;
 }
 
 const watchesOf = (engine: Engine, agenda: Agenda, network: Network) => ({

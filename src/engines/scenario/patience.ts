@@ -80,7 +80,7 @@ export function patienceFor(
 	const quietAfterMs = (noticedMs: number): number =>
 		Math.max(
 			noticedMs + reformMs + qdeviceMs,
-			longestSilenceMs(network),
+			longestSilenceMs(network, movesGuests),
 			corosyncSilenceMs(cluster),
 		) + MARGIN_MS;
 	const quietMs = quietAfterMs(meshRoutesMs(network));
@@ -171,10 +171,11 @@ function pathsBackMs({workload}: Network): number {
  * Returns the longest gap between two reports of storage and addresses. A guest that others mount may return while a
  * fault lasts.
  */
-function longestSilenceMs(network: Network): number {
+function longestSilenceMs(network: Network, movesGuests: boolean): number {
+	const mayReturn = movesGuests || sharedStores(network).length > 0;
 	return Math.max(
 		holderReactionMs(network),
-		guestMachines(network).length > 0 ? MOUNTS_MS : 0,
+		mayReturn && guestMachines(network).length > 0 ? MOUNTS_MS : 0,
 		...sharedStores(network).map(({silenceMs}) => silenceMs),
 	);
 }

@@ -1,7 +1,14 @@
-/** Combines all evidence on the cost of one failure. For each subject, a measurement outranks a simulation, which outranks the forecast. */
+/**
+ * Combines all evidence on the cost of one failure. For each subject, a measurement outranks a simulation, which outranks the forecast.
+ * A subject that the lab's run cannot answer for, because it left something out, counts as simulated.
+ */
 import {keyJoiner} from '../../core/key-joiner.ts';
 import {maxOf} from '../../core/lists.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
+import {fillInOf} from '../../engines/interface/fill-in.ts';
+import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {findDepartures} from '../../engines/outcome/left-out/departures.ts';
+import {EVERYTHING, type Gap} from '../../engines/outcome/left-out/gaps.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {guestNamed} from '../../model/network/queries/moved-guests.ts';
 import {lacksPathToDisk} from '../../model/workload/storage-gaps.ts';
@@ -36,8 +43,11 @@ const bySubject = (losses: readonly Loss[]) => new Map(losses.map(loss => [keyOf
 export function combineEvidence(
 	network: Network,
 	forecast: Forecast,
-	seen: readonly ObservedFault[],
+	all: readonly ObservedFault[],
 ): FailureCost {
+	const seen = all.filter(
+		({run}) => !departuresAmong(network, run, all).some(({misleads}) => misleads === true),
+	);
 	const subjectEvidence = evidenceBySubject(network, seen);
 	const predicted = bySubject(forecast.losses);
 	// A simulated loss is dropped if the lab has measured its subject, unless it damages data.
@@ -85,8 +95,21 @@ export function combineEvidence(
 				),
 			]),
 		),
-		runs: seen.map(({run}) => run.id),
+		runs: all.map(({run}) => run.id),
 	};
+}
+
+function departuresAmong(network: Network, run: ScenarioRun, all: readonly ObservedFault[]) {
+	const simulated = fillInOf(
+		run,
+		all.map(observation => observation.run),
+	);
+	return simulated ? findDepartures(network, run, simulated) : [];
+}
+
+function isTouched(network: Network, key: string, {touches}: Gap): boolean {
+	const subject = key.slice(key.indexOf(':') + 1);
+	return [EVERYTHING, subject, guestNamed(network, subject)?.storage].includes(touches);
 }
 
 /** No failure is to blame for a guest whose node has no path to its disk in the first place. */
@@ -103,8 +126,11 @@ function evidenceBySubject(
 ): ReadonlyMap<string, Evidence> {
 	const evidence = new Map<string, Evidence>();
 	for (const {run} of seen.filter(({lasted}) => lasted)) {
+		const departures = departuresAmong(network, run, seen);
 		for (const key of listObservedSubjects(network, run)) {
-			evidence.set(key, evidence.get(key) === 'measured' ? 'measured' : run.evidence);
+			if (!departures.some(departure => isTouched(network, key, departure))) {
+				evidence.set(key, evidence.get(key) === 'measured' ? 'measured' : run.evidence);
+			}
 		}
 	}
 	return evidence;

@@ -1,20 +1,22 @@
 /** Evaluates one check on the runs that count for it. */
 import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
 import {memoize, memoizeByList} from '../../core/memoize.ts';
-import {isFillIn} from '../../engines/interface/fill-in.ts';
+import {fillInOf, isFillIn} from '../../engines/interface/fill-in.ts';
+import {findDepartures} from '../../engines/outcome/left-out/departures.ts';
+import {type Gap, HA_GUESTS} from '../../engines/outcome/left-out/gaps.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {readOutcomeFlags} from '../checks/_flags.ts';
 
 type Runs = CheckInput['runs'];
 
 /**
- * Evaluates a check. A proof in the live lab can have simulated runs too. Where a scenario ran in both engines, the measured run answers if it can,
- * but a split brain counts whichever engine showed it. A scenario that was only simulated, as most are in a quick proof, always counts.
+ * Evaluates a check. A proof in the live lab can have simulated runs too. Where a scenario ran in both engines, the measured run answers for what it
+ * acted out, but a split brain counts whichever engine showed it. A scenario that was only simulated always counts.
  */
 export function evaluateCheck(check: Check, {network, runs}: CheckInput): CheckOutcome {
 	const ask = (asked: Runs): CheckOutcome => cachedOutcomes(network)(asked)(check);
-	const {measured, simulated, eachScenarioOnce} = byEngine(runs);
-	if (check.readsTable === true || measured.length === 0 || simulated.length === 0) {
+	const {measured, simulated, eachScenarioOnce, corrected} = byEngine(network)(runs);
+	if (check.readsTable === true || simulated.length === 0 || simulated.length === runs.length) {
 		return ask(runs);
 	}
 	const [live, ofSimulator] = [ask(measured), ask(simulated)];
@@ -25,7 +27,8 @@ export function evaluateCheck(check: Check, {network, runs}: CheckInput): CheckO
 		return ofSimulator;
 	}
 	const overAllScenarios = eachScenarioOnce.length > measured.length ? ask(eachScenarioOnce) : live;
-	return isMoreInformative(check, overAllScenarios, live) ? overAllScenarios : live;
+	const outcome = isMoreInformative(check, overAllScenarios, live) ? overAllScenarios : live;
+	return severityOf(check, ask(corrected)) > severityOf(check, outcome) ? ask(corrected) : outcome;
 }
 
 /**
@@ -53,11 +56,25 @@ export function failsGate(check: Check, input: CheckInput): boolean {
 	return status === 'fail' && gate;
 }
 
-const byEngine = memoize((runs: Runs) => ({
-	measured: runs.filter(({evidence}) => evidence === 'measured'),
-	simulated: runs.filter(({evidence}) => evidence !== 'measured'),
-	eachScenarioOnce: runs.filter(run => !isFillIn(run)),
-}));
+/** In `corrected`, the simulator's run replaces each one in which the lab left out more than HA guests. One that misleads counts nowhere. */
+const byEngine = memoize((network: Network) =>
+	memoize((runs: Runs) => {
+		const onceEach = (isLeftOut: (gap: Gap) => boolean): Runs =>
+			runs
+				.filter(run => !isFillIn(run))
+				.map(run => {
+					const fillIn = run.evidence === 'measured' ? fillInOf(run, runs) : undefined;
+					return fillIn && findDepartures(network, run, fillIn).some(isLeftOut) ? fillIn : run;
+				});
+		const eachScenarioOnce = onceEach(({misleads}) => misleads === true);
+		return {
+			measured: eachScenarioOnce.filter(({evidence}) => evidence === 'measured'),
+			simulated: runs.filter(({evidence}) => evidence !== 'measured'),
+			eachScenarioOnce,
+			corrected: onceEach(({touches}) => touches !== HA_GUESTS),
+		};
+	}),
+);
 
 /** Caches each outcome by network, list of runs and check. */
 const cachedOutcomes = memoize((network: Network) =>

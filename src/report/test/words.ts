@@ -140,6 +140,7 @@ export function leadingFacts({
 	harm,
 	seeds,
 	worstRun,
+	disagreements = [],
 }: TestResult): readonly TestFact[] {
 	const texts = harm.map(({text}) => text).join('; ');
 	const lead = claims.some(({key}) => key === REQUIREMENTS_KEY)
@@ -150,6 +151,7 @@ export function leadingFacts({
 	return [
 		...(reason === null ? [] : [[outcome === 'skipped' ? 'Skipped' : 'Not run', reason] as const]),
 		...(outcome === 'failed' ? [...causes, ...harms] : [...harms, ...causes]),
+		...disagreements.map(text => ['Engines', text] as const),
 		...(seeds === undefined
 			? []
 			: [['Seeds', seedsText(seeds) + (isFillIn({id: worstRun}) ? ' (simulated)' : '')] as const]),

@@ -3,10 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
-import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import {guestsOn} from '../../../model/workload/storage/kind.ts';
-import type {Effect} from '../../interface/effect.types.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {type BlindSpot, blindSpots} from '../ceph/blind-spots.ts';
@@ -115,42 +112,6 @@ export function unwatchedStall(
 		? null
 		: {found: blindSpotWords(spot)};
 }
-
-/** The live lab's writers report a write only once it has waited this long (lab/observers). */
-const SEEN_IN_LAB_MS = 2000;
-
-/** In the live lab, a tighter limit on stalls holds only if no fault came near the guests' storage. */
-export function unlessStallIsTooShort(
-	answer: ClaimAnswer,
-	claim: Claim,
-	context: Case,
-): ClaimAnswer {
-	const {network, run, events} = context;
-	const isTight = claim.kind === 'stall' && claim.durationMsMax < SEEN_IN_LAB_MS;
-	if (!isTight || answer.status !== 'pass' || run.evidence !== 'measured') {
-		return answer;
-	}
-	const needed = storesBehind(network, claim, answer);
-	const paths = storagePaths(network).filter(({store = ''}) => needed.includes(store));
-	const isOnPath = (effect: Effect): boolean =>
-		paths.some(({path}) =>
-			'cable' in effect
-				? cablesOf(path).includes(effect.cable)
-				: 'servers' in effect
-					? effect.servers.every(server => path.devices.includes(server))
-					: 'device' in effect && !isOfCorosync(effect) && path.devices.includes(effect.device),
-		);
-	return events.some(event => event.kind === 'fault' && event.effects.some(isOnPath))
-		? {
-				status: 'unknown',
-				found: `the lab sees no stall of less than ${formatDurationMs(SEEN_IN_LAB_MS)}; use \`--engine simulator\``,
-				needsSimulator: true,
-			}
-		: answer;
-}
-
-const isOfCorosync = (effect: Effect): boolean =>
-	effect.kind === 'daemon' && effect.daemon.startsWith('corosync');
 
 /** The simulator's bricks keep running where glusterd would stop them for want of a majority of servers. */
 export function unlessServerQuorumIsLost(

@@ -3,10 +3,8 @@ import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim, Expectation} from '../../interface/expectation.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {recordsGuests} from '../../interface/guest-spans.ts';
 import {inTimeOrder} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {movedGuests, guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {ClaimAnswer, Case, JudgedClaim, Mark} from './answer.types.ts';
 import {claimWords, isCountedClaim, isMomentary, type MomentaryClaim} from './claims.ts';
 import {withComingRebuild} from '../doubts/coming-rebuild.ts';
@@ -18,32 +16,21 @@ import {judgeLimitClaim} from './limit-answers.ts';
 import {isMeasured, judgeMeasuredClaimInTime} from './measured-answers.ts';
 import {coveredSpan} from './span.ts';
 import {judgeStateClaims} from './state-answers.ts';
-import {unlessStoreIsLeftOut} from '../doubts/left-out-stores.ts';
+import {unlessLeftOut} from '../left-out/gaps.ts';
 import {withUnpartedStores} from '../faults/partition-sides.ts';
 import {unlessRetransmitting} from '../doubts/retransmits.ts';
-import {
-	unlessCephIsUnwatched,
-	unlessServerQuorumIsLost,
-	unlessStallIsTooShort,
-} from '../doubts/unwatched-storage.ts';
+import {unlessCephIsUnwatched, unlessServerQuorumIsLost} from '../doubts/unwatched-storage.ts';
 
 const NOT_REACHED: ClaimAnswer = {status: 'unknown', found: 'the scenario did not get that far'};
 
-const NO_HA_MANAGER: ClaimAnswer = {
-	status: 'unknown',
-	found: 'this engine has no HA manager; use `--engine simulator`',
-	needsSimulator: true,
-};
-
 /** Each of these checks that the run has evidence for a pass. It may revoke the pass, or add a caveat on what the run does not show. */
 const RESERVATIONS = [
-	unlessStoreIsLeftOut,
+	unlessLeftOut,
 	unlessCommandIsMissing,
 	unlessStorageIsImpaired,
 	unlessCephIsUnwatched,
 	unlessCephFlaps,
 	unlessServerQuorumIsLost,
-	unlessStallIsTooShort,
 	unlessRetransmitting,
 	unlessMigrationIsUnproven,
 	withUnpartedStores,
@@ -67,12 +54,8 @@ function judgeOne(
 ): readonly JudgedClaim[] {
 	const {moment, place, claims} = expectation;
 	const reachedCase = caseOf(network, run, expectation);
-	const hasHaManager = recordsGuests(run);
 	const states = reachedCase && judgeStateClaims(claims.filter(isMomentary), reachedCase);
 	const judged = (claim: Claim, context: Case): Pick<JudgedClaim, 'mark'> & ClaimAnswer => {
-		if (!isObservable(network, claim, hasHaManager)) {
-			return {mark: context.mark, ...NO_HA_MANAGER};
-		}
 		const answer = isMomentary(claim)
 			? (states?.get(claim) ?? NOT_REACHED)
 			: answerOf(claim, context);
@@ -133,14 +116,4 @@ export function withinWords({withinMs}: Expectation, claim: Claim): string {
 	return withinMs === null || !(isMomentary(claim) || isMeasured(claim))
 		? ''
 		: `, within ${formatDurationMs(withinMs)}`;
-}
-
-/** Whether the run can answer a claim. A lab without an HA manager moves no guests and resets no nodes. */
-export function isObservable(network: Network, claim: Claim, hasHaManager: boolean): boolean {
-	if (hasHaManager || movedGuests(network).length === 0) {
-		return true;
-	}
-	return claim.kind === 'service' || claim.kind === 'users'
-		? guestNamed(network, claim.name)?.highlyAvailable !== true
-		: !['reset', 'downtime', 'stall'].includes(claim.kind);
 }

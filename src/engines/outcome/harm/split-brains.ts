@@ -2,8 +2,6 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
-import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
-import {recordsGuests} from '../../interface/guest-spans.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {clip, lengthOf, longestMsOf} from '../../interface/spans.ts';
@@ -105,17 +103,7 @@ export function judgeSplitBrainClaim(
 	if (found.length > 0) {
 		return splitBrainFailure(found);
 	}
-	const {cluster} = network;
-	const lacksHaManager = movedGuests(network).length > 0 && !recordsGuests(run);
-	// With fencing, a guest runs twice only if two partitions have quorum, which every engine shows.
-	return lacksHaManager && cluster?.haFencing !== true && !isFencedFirst(cluster)
-		? {
-				status: 'unknown',
-				found:
-					'a guest may run twice without fencing, and this engine has no HA manager; use `--engine simulator`',
-				needsSimulator: true,
-			}
-		: {status: 'pass', found: noSplitWords(longestMsOf(twoSidedQuorums(network, run, within)))};
+	return {status: 'pass', found: noSplitWords(longestMsOf(twoSidedQuorums(network, run, within)))};
 }
 
 const noSplitWords = (overlapMs: number): string =>

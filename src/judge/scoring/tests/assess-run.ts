@@ -2,7 +2,7 @@
  * Assesses one run as a test: which of its claims hold, whether a busy host makes that unreliable, and any harm that no claim mentions. A fill-in
  * is the simulator's repeat of a lab's run, for the claims that no lab can judge. Both runs list those claims in `test.fromSimulator`.
  */
-import {counted} from '../../../core/text.ts';
+import {capital, counted} from '../../../core/text.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {
@@ -20,9 +20,7 @@ import {
 	withRealTail,
 } from '../../../engines/interface/round-trip-bounds.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {recordsGuests} from '../../../engines/interface/guest-spans.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {JudgedClaim} from '../../../engines/outcome/expectations/answer.types.ts';
 import {type ClaimRow, claimRows} from '../../../engines/outcome/expectations/claim-rows.ts';
 import {checksAfterRepair} from '../../../engines/outcome/containers/container-health.ts';
@@ -35,6 +33,7 @@ import {
 	splitBrainFailure,
 	splitBrainsIn,
 } from '../../../engines/outcome/harm/split-brains.ts';
+import {claimId, lacksHaManager} from '../../../engines/outcome/left-out/gaps.ts';
 import {loadDoubts, unlessLoadResets} from '../../checks/latency/_resetting-load.ts';
 import type {ScenarioResult} from '../result.types.ts';
 import {demandedRoundTrips, judgeByRequirements} from './by-requirements.ts';
@@ -54,7 +53,7 @@ export type AssessedRun = {
 };
 
 const UNWATCHED =
-	'The live lab has no HA manager, so it cannot show whether HA guests stop or nodes are reset. `--engine simulator` does.';
+	'The live lab has no HA manager, so it cannot show whether HA guests stop. `--engine simulator` does.';
 
 /** Whether a run is a test. In runs of older releases, only their expectations show that. */
 export const isTest = ({test, expectations = []}: ScenarioRun): boolean =>
@@ -69,20 +68,23 @@ const cachedAssessments = memoize((network: Network) =>
 			return {run, expectations: [], rows: [], harm: [], unwatched: null};
 		}
 		const claims = unlessQueueIsHidden(network, run, judgeAllowingForBusyHost(network, run));
-		const unmentioned = findUnmentionedHarm(network, run, claims);
+		const isMisled = isMisleading(run);
+		const unmentioned = findUnmentionedHarm(network, run, claims).filter(
+			({kind}) => !isMisled || kind === 'data',
+		);
 		const judged =
-			run.test?.isByRequirements === true
+			run.test?.isByRequirements === true && !isMisled
 				? judgeByRequirements(network, run, unmentioned)
 				: {rows: demandedRoundTrips(network, run), harm: unmentioned};
 		const harm = judged.harm.map(found => ({...found, text: markIfSimulated(run, found.text)}));
 		const doubts = loadDoubts(network, run);
 		const doubt =
-			doubts.find(({affects}) => affects('quorate')) ?? unwatchedStall(network, run, claims);
+			doubts.find(({affects}) => affects('quorate')) ??
+			unwatchedStall(network, run, claims) ??
+			leftOutOfRun(run, HARM_KEY);
 		const answers = unlessLoadResets(claims, doubts).filter(claim =>
 			isAnsweredByThisRun(run, claim),
 		);
-		const cannotSeeGuests = isBlindToGuests(network, run);
-		const hasFillIn = run.test?.fromSimulator !== undefined && !isFillIn(run);
 		const furtherRows = [
 			...[...findBrokenPremises(network, run), ...judged.rows].map(row =>
 				runRow({...row, found: markIfSimulated(run, row.found), place: null}),
@@ -90,7 +92,9 @@ const cachedAssessments = memoize((network: Network) =>
 			...splitBrainRows(network, run, answers),
 			...(run.test?.failsOnHarm === true
 				? harmRow(run, harm, {
-						cannotSeeGuests: cannotSeeGuests && !hasFillIn,
+						cannotSeeGuests:
+							isBlindToGuests(network, run) &&
+							(!hasFillIn(run) || run.test.isOnlyCorrected === true),
 						doubt,
 						stall: stallOf(network, run),
 					})
@@ -107,7 +111,7 @@ const cachedAssessments = memoize((network: Network) =>
 			],
 			rows: [...rowsOfThisEngine(run, claimRows(network, run, answers)), ...furtherRows],
 			harm,
-			unwatched: cannotSeeGuests && !hasFillIn ? UNWATCHED : null,
+			unwatched: describeLeftOut(network, run),
 		};
 	}),
 );
@@ -130,10 +134,21 @@ const guestOf = ({asked}: JudgedClaim): Pick<ExpectationResult, 'guest'> =>
 
 /** Whether a lab ran the scenario without the HA manager that the design's guests have. */
 export const isBlindToGuests = (network: Network, run: ScenarioRun): boolean =>
-	run.evidence === 'measured' &&
-	run.status === 'completed' &&
-	movedGuests(network).length > 0 &&
-	!recordsGuests(run);
+	run.evidence === 'measured' && run.status === 'completed' && lacksHaManager(network, run);
+
+const hasFillIn = (run: ScenarioRun): boolean =>
+	run.test?.fromSimulator !== undefined && !isFillIn(run);
+
+/** Whether the lab's harm is its own doing, so that only the simulator's counts. */
+const isMisleading = (run: ScenarioRun): boolean =>
+	hasFillIn(run) && run.test?.departures?.some(({misleads}) => misleads === true) === true;
+
+/** Says what a lab has left out, unless the simulator answers for it. */
+function describeLeftOut(network: Network, run: ScenarioRun): string | null {
+	const [departure] = run.test?.departures ?? [];
+	const text = departure && `${capital(departure.text)}.`;
+	return hasFillIn(run) ? null : (text ?? (isBlindToGuests(network, run) ? UNWATCHED : null));
+}
 
 /** Identifies a claim as the scenario writes it, across all its runs and targets: a moment such as `step 2 for node1` loses its target. */
 export const writtenId = ({moment, key}: Pick<ClaimRow, 'moment' | 'key'>): string =>
@@ -266,6 +281,14 @@ const runRow = (
 	...fields,
 });
 
+/** Says why a row about the whole run has no answer, if a replay in the simulator fails it after something that the lab left out. */
+function leftOutOfRun({test}: ScenarioRun, key: string): {readonly found: string} | null {
+	const departure = test?.departures?.find(({claims}) =>
+		claims.includes(claimId(RUN_WIDE_MOMENT, key)),
+	);
+	return departure ? {found: `this fails in the simulator, and ${departure.text}`} : null;
+}
+
 /** A split brain fails a test even if no claim asks about it, unless the test allows it. There is a row only if one occurred. */
 function splitBrainRows(
 	network: Network,
@@ -276,12 +299,16 @@ function splitBrainRows(
 	const hasRow = answers.some(
 		({asked, status}) => asked.kind === 'split-brain' && status === 'fail',
 	);
-	if (splits.length === 0 || hasRow || run.test?.allowsSplitBrain === true) {
+	if (hasRow || run.test?.allowsSplitBrain === true) {
 		return [];
+	}
+	const row = {key: SPLIT_BRAIN_KEY, claim: 'no split brain', place: null};
+	if (splits.length === 0) {
+		const doubt = leftOutOfRun(run, SPLIT_BRAIN_KEY);
+		return doubt === null ? [] : [runRow({...row, status: 'unknown', ...doubt})];
 	}
 	const {found, isCertain} = splitBrainFailure(splits);
 	const stall = isCertain ? null : stallOf(network, run);
-	const row = {key: SPLIT_BRAIN_KEY, claim: 'no split brain', place: null};
 	return [
 		stall === null
 			? runRow({...row, status: 'fail', found: markIfSimulated(run, found)})

@@ -1,6 +1,6 @@
 /** Judges each scenario that is a test. Its runs for all targets and seeds become one result, in which every claim shows the run where it fared worst. */
 import {groupBy} from '../../../core/group-by.ts';
-import {counted} from '../../../core/text.ts';
+import {capital, counted} from '../../../core/text.ts';
 import {isFillIn} from '../../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -64,6 +64,7 @@ function judgeTest(network: Network, all: readonly [AssessedRun, ...AssessedRun[
 	const faults = all.flatMap(assessed =>
 		faultLinesOf(network, assessed.run).map(line => ({run: assessed.run.id, ...line})),
 	);
+	const disagreements = all.flatMap(assessed => disagreementsIn(assessed.run));
 	return {
 		name: run.scenario,
 		title,
@@ -76,6 +77,7 @@ function judgeTest(network: Network, all: readonly [AssessedRun, ...AssessedRun[
 			? {harm: [], unwatched: null}
 			: {harm: listWorstHarms(all), unwatched}),
 		...versionNoteOf(network, all),
+		...(disagreements.length > 0 && {disagreements}),
 		runs: all.map(assessed => assessed.run.id),
 		worstRun: run.id,
 		happened: happenedIn(network, run, faults),
@@ -85,6 +87,17 @@ function judgeTest(network: Network, all: readonly [AssessedRun, ...AssessedRun[
 		...(isRepeated === true && {seeds: seedsOf(all)}),
 		command,
 	};
+}
+
+function disagreementsIn(run: ScenarioRun): readonly string[] {
+	const {disagreements = [], departures = []} = run.test ?? {};
+	const [leftOut] = departures;
+	const why = leftOut
+		? `${capital(leftOut.text)}.`
+		: 'The lab ran all of it, so its answer counts.';
+	return disagreements.length === 0
+		? []
+		: [labelled(labelOf(run), [...disagreements, why].join(' '))];
 }
 
 function versionNoteOf(

@@ -66,6 +66,10 @@ const testSchema = z.object({
 	claims: z.array(claimSchema).describe('One for each expectation as it is written.'),
 	harm: z.array(harmSchema).describe('What no expectation mentions, the most severe first.'),
 	unwatched: z.string().nullable().describe('Harm that this engine cannot show.'),
+	disagreements: z
+		.array(z.string())
+		.optional()
+		.describe('Where the live lab and the simulator disagree, and what the lab left out.'),
 	versionNote: z
 		.string()
 		.optional()

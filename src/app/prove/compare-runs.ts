@@ -1,0 +1,94 @@
+/** Holds a test's run in the lab against the simulator's, and records in it what the lab left out and where the two disagree. */
+import type {ScenarioRun, TestRun} from '../../engines/interface/run.types.ts';
+import type {JudgedClaim} from '../../engines/outcome/expectations/answer.types.ts';
+import type {ClaimRow} from '../../engines/outcome/expectations/claim-rows.ts';
+import {isMomentary} from '../../engines/outcome/expectations/claims.ts';
+import {judgeExpectations} from '../../engines/outcome/expectations/judge-expectations.ts';
+import {findDepartures} from '../../engines/outcome/left-out/departures.ts';
+import {claimId, type Gap} from '../../engines/outcome/left-out/gaps.ts';
+import {assessRun, RUN_WIDE_MOMENT} from '../../judge/scoring/tests/assess-run.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {replayRun} from './replay-run.ts';
+
+export const withTestFields = (run: ScenarioRun, fields: Partial<TestRun>): ScenarioRun => ({
+	...run,
+	test: run.test && {...run.test, ...fields},
+});
+
+/** Lists the departures, each with those of the simulator's claims that were decided after it. */
+export function departuresWithClaims(
+	network: Network,
+	live: ScenarioRun,
+	simulated: ScenarioRun,
+): NonNullable<TestRun['departures']> {
+	return findDepartures(network, live, simulated).map(({atMs, ...gap}) => {
+		const later = judgeExpectations(network, simulated).filter(
+			claim => decidedAtMs(claim, gap) + 1 >= atMs,
+		);
+		return {
+			...gap,
+			claims: [...new Set(later.map(({moment, asked}) => claimId(moment, asked.key)))],
+		};
+	});
+}
+
+/**
+ * A state that holds in the simulator was decided when it came true. The lab may still show that, and its own failure stands, unless it
+ * misleads. Every other answer depends on all that was watched.
+ */
+function decidedAtMs(claim: JudgedClaim, {misleads = false}: Gap): number {
+	const {asked, status, mark, measured, failedAtMs = 0, heldUntilMs = 0} = claim;
+	const tookMs = asked.kind === 'split-brain' ? 0 : isMomentary(asked) ? measured : undefined;
+	return status === 'pass' && !misleads && mark !== null && tookMs !== undefined
+		? mark.sinceMs + tookMs
+		: Math.max(mark?.atMs ?? Infinity, failedAtMs, heldUntilMs);
+}
+
+const rowId = ({moment, turn, key}: ClaimRow): string =>
+	claimId(turn === null ? moment : `${moment} for ${turn}`, key);
+
+/** Pairs the simulator's rows with the lab's, where their statuses differ. A row that only a failure gets is missing from a run that passes. */
+function differingRows(network: Network, live: ScenarioRun, simulated: ScenarioRun) {
+	const inLab = new Map(assessRun(network, live).rows.map(row => [rowId(row), row]));
+	return assessRun(network, simulated)
+		.rows.map(row => ({row, labStatus: inLab.get(rowId(row))?.status ?? 'pass'}))
+		.filter(({row, labStatus}) => row.status !== labStatus);
+}
+
+/** Returns a sentence for each claim that holds in one engine and fails in the other. */
+export function listDisagreements(
+	network: Network,
+	live: ScenarioRun,
+	simulated: ScenarioRun,
+): readonly string[] {
+	const verbs: Partial<Record<ClaimRow['status'], string>> = {pass: 'holds', fail: 'fails'};
+	return differingRows(network, live, simulated).flatMap(({row, labStatus}) => {
+		const [inLab, inSimulator] = [verbs[labStatus], verbs[row.status]];
+		return inLab === undefined || inSimulator === undefined
+			? []
+			: `\`${row.claim}\` (${row.moment}) ${inLab} in the lab and ${inSimulator} in the simulator: ${row.found}.`;
+	});
+}
+
+/**
+ * Applies the rule to a run that the simulator can only replay. A replay does not wait for its own cluster, so it answers nothing. It
+ * takes away each answer after a departure that it does not share.
+ */
+export async function checkedByReplay(network: Network, live: ScenarioRun): Promise<ScenarioRun> {
+	const hasFault = live.events.some(({kind}) => kind === 'fault');
+	const isAsked = hasFault && live.evidence === 'measured' && live.test !== undefined;
+	const replay = isAsked ? await replayRun(network, live) : null;
+	if (replay === null) {
+		return live;
+	}
+	const differing = differingRows(network, live, replay).map(({row}) => row);
+	const ids = differing.map(rowId);
+	const ofWholeRun = differing
+		.filter(({moment, status}) => moment === RUN_WIDE_MOMENT && status === 'fail')
+		.map(rowId);
+	const departures = departuresWithClaims(network, live, replay).map(departure => ({
+		...departure,
+		claims: [...departure.claims.filter(id => ids.includes(id)), ...ofWholeRun],
+	}));
+	return withTestFields(live, {departures});
+}

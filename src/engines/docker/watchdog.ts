@@ -1,0 +1,96 @@
+/**
+ * Emulates the watchdog of Proxmox VE's HA manager, with the simulator's model of watchdog-mux on real corosync's quorum. A node with HA
+ * guests is armed once it has quorum, and renews its lock for as long as its ring works. That is the latest at which a real one can be reset.
+ */
+import type {DeviceId} from '../../core/ids.ts';
+import {
+	closeWatchdog,
+	createWatchdog,
+	feedWatchdog,
+	resetDueMs,
+	type Watchdog,
+} from '../../model/cluster/ha/watchdog.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
+import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
+import {followBeliefs, isQuorate} from '../interface/beliefs.ts';
+import type {Effect} from '../interface/effect.types.ts';
+import {effectiveDevice} from '../interface/effective.ts';
+import type {EngineOptions} from '../interface/engine.types.ts';
+import type {Lab} from './lab.ts';
+
+const hasWatchdog = (network: Network): boolean =>
+	network.cluster?.haFencing === true &&
+	haManagerOf(network) === 'pve-ha-manager' &&
+	movedGuests(network).length > 0;
+
+export const resetsNodes = (options: EngineOptions): boolean =>
+	options.resetsNodes === true && hasWatchdog(options.network);
+
+export const WATCHDOG_NOTE =
+	'The lab’s watchdog is emulated: it resets a node with HA guests after a minute without quorum.';
+
+/**
+ * Returns a function that has to be called several times a second. It calls `onDue` for each watchdog that has run out, and returns
+ * whether any is no longer fed.
+ */
+export function followWatchdogs(lab: Lab, onDue: (node: DeviceId) => void): () => boolean {
+	const {network, journal} = lab;
+	const members = hasWatchdog(network) ? memberIds(network) : [];
+	const homes = new Set(movedGuests(network).map(({server}) => server));
+	const watchdogs = new Map(members.map(node => [node, createWatchdog()]));
+	const beliefs = followBeliefs(members);
+	const lookAt = (node: DeviceId): boolean => {
+		const [nowMs, active] = [journal.nowMs(), lab.active()];
+		const isFrozen = effectiveDevice(node, active) === 'frozen';
+		const watchdog = watchdogs.get(node) ?? createWatchdog();
+		if (!runsHaManager(lab, node)) {
+			watchdogs.set(node, createWatchdog());
+			return false;
+		}
+		watchdog.frozenMs = isFrozen ? (watchdog.frozenMs ?? nowMs) : null;
+		const hasQuorum = isQuorate(beliefs.read(journal.history()).get(node));
+		if (hasQuorum && homes.has(node)) {
+			(isDisarmed(node, active) ? closeWatchdog : feedWatchdog)(watchdog, 'agent', nowMs);
+		} else {
+			takeBackBlockedRenewals(lab, watchdog);
+		}
+		const dueMs = resetDueMs(watchdog);
+		if (dueMs <= nowMs) {
+			watchdogs.set(node, createWatchdog());
+			onDue(node);
+		}
+		const isFed = hasQuorum && watchdog.brokenMs === null;
+		return !isFed && dueMs !== Infinity;
+	};
+	return () => members.map(lookAt).includes(true);
+}
+
+/** A node reports quorum until its next membership, but renews nothing once the token is gone, a token timeout before corosync logs that. */
+function takeBackBlockedRenewals({network, journal}: Lab, {fedMs}: Watchdog): void {
+	const renewedMs = fedMs.get('agent');
+	if (renewedMs !== undefined && network.cluster !== null) {
+		const {effectiveTokenMs, consensusMs} = network.cluster.totem;
+		const loss = journal
+			.history()
+			.findLast(({kind, atMs}) => kind === 'token-lost' && atMs <= renewedMs);
+		if (
+			loss !== undefined &&
+			renewedMs - loss.atMs <= consensusMs &&
+			journal.nowMs() - renewedMs <= consensusMs
+		) {
+			fedMs.set('agent', loss.atMs - effectiveTokenMs);
+		}
+	}
+}
+
+/** The HA manager ends with its node's power, and when the runner stops the cluster between two scenarios. */
+const runsHaManager = ({nodes, active}: Lab, node: DeviceId): boolean =>
+	['running', 'frozen'].includes(effectiveDevice(node, active())) &&
+	nodes.get(node)?.wanted.has('corosync') === true;
+
+const isDisarmed = (node: DeviceId, active: readonly Effect[]): boolean =>
+	active.some(
+		effect =>
+			effect.kind === 'ha-disarmed' || (effect.kind === 'maintenance' && effect.device === node),
+	);
