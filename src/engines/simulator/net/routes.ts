@@ -5,6 +5,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {type HolderOf, virtualGateways} from '../../../model/network/queries/address-holders.ts';
 import type {Leg} from '../../../model/network/queries/legs.ts';
+import {passesFramesOn} from '../../../model/network/queries/flooded-ports.ts';
 import {outerAddresses, presentCourse} from '../../../model/network/queries/nat.ts';
 import {answeringPort} from '../../../model/network/queries/neighbours.ts';
 import type {PathQuestion} from '../../../model/network/queries/path.types.ts';
@@ -186,7 +187,10 @@ function toGroup(net: LayerTwo, start: PortEnd): RouteNode | null {
 	return withGate(net.gates.stack(start, BARE), route);
 }
 
-/** Returns a function that finds loops, searching from every server's NICs. A network without a loop even when unblocked is searched once. */
+/**
+ * Returns a function that finds loops, searching from every server's NICs. A network without a loop even when unblocked is searched once
+ * for each state of the bonds that could close one.
+ */
 function createLoopFinder(net: LayerTwo): () => readonly DeviceId[] {
 	const nics = [...net.fabric.plugs.keys()]
 		.map(key => net.fabric.plugs.get(key)?.far)
@@ -204,9 +208,15 @@ function createLoopFinder(net: LayerTwo): () => readonly DeviceId[] {
 		return [...new Set(loops)].sort();
 	};
 	const unblocked = {...net, fabric: {...net.fabric, blockedPorts: new Set<string>()}};
-	let mayLoop: boolean | null = null;
+	const bonds = [...new Set(net.fabric.bonds.values())].filter(({device}) =>
+		passesFramesOn(device.device),
+	);
+	const searched = new Set<string>();
+	let mayLoop = false;
 	return () => {
-		mayLoop ??= find(unblocked, walkRoutes).length > 0;
+		const state = bonds.map(({inUse}) => inUse[0]?.name).join();
+		mayLoop ||= !searched.has(state) && find(unblocked, walkRoutes).length > 0;
+		searched.add(state);
 		return mayLoop ? find(net, exploreRoutes) : [];
 	};
 }

@@ -79,7 +79,7 @@ function groundOf(
 	arrivals: Map<string, Arrival>,
 ): Ground<NetworkEnd, Arrival> {
 	const {lookup, network, removal, mlag} = view;
-	const taken = new Set<string>();
+	const taken = new Map<string, NetworkEnd>();
 	const isMute = (device: DeviceId): boolean => multicast && removal.multicastBlockedAt.has(device);
 	return {
 		lookup,
@@ -117,10 +117,10 @@ function groundOf(
 				return false;
 			}
 			const key = inVlan(bond.key, tag);
-			// Of the copies that a switch floods to the NICs of one bond, the bond takes one.
-			const isFirst = !taken.has(key);
-			taken.add(key);
-			return isFirst;
+			// Of the copies that a switch floods to the NICs of one bond, the bond takes one. Another on the same NIC has gone round a loop.
+			const first = taken.get(key) ?? nic;
+			taken.set(key, first);
+			return first === nic;
 		},
 		// A blocked port hears the frame, which is how bridges learn of each other.
 		hears: ({key}) => view.blockedPorts.has(key),

@@ -133,7 +133,7 @@ function leave<End extends AtPort<End>, Spot>(
 	const {end, tag, spot} = frame;
 	const reached = ground.cross(end, spot);
 	if (reached !== undefined) {
-		if (reached !== null) {
+		if (reached !== null && !isEcho(walk, frame, reached.end)) {
 			pending.push(tagged(reached, tag));
 		}
 		return;
@@ -150,13 +150,33 @@ function leave<End extends AtPort<End>, Spot>(
 	}
 }
 
+/**
+ * Whether a port would send the frame back into the bond that it came from. A design has no bond for a switch's side of a server's
+ * aggregate, so those ports flood one by one. Between two bonds there is no echo, and a frame that comes back has gone round a loop.
+ */
+function isEcho<End extends AtPort<End>, Spot>(
+	{ground, passed}: Walk<End, Spot>,
+	{end: out, tag}: Frame<End, Spot>,
+	far: End,
+): boolean {
+	const bond = bondAbove(ground, far);
+	return bond !== null && passed.has(bondKey(bond.key, tag)) && bondAbove(ground, out) === null;
+}
+
+function bondAbove<End extends AtPort<End>, Spot>(
+	{lookup}: Ground<End, Spot>,
+	nic: End,
+): End | null {
+	const master = lookup.masters.get(nic.key);
+	return master?.over?.kind === 'bond' ? beside(nic, master.name) : null;
+}
+
 function leaveBond<End extends AtPort<End>, Spot>(
 	walk: Walk<End, Spot>,
 	{mode, ports}: BondPort,
 	{end, tag, spot}: Frame<End, Spot>,
 ): void {
 	const {ground, passed, meshes} = walk;
-	// The other end treats the bond as one port, so it never sends the frame back into it.
 	passed.add(bondKey(end.key, tag));
 	for (const nic of mode === 'broadcast'
 		? ports
@@ -235,17 +255,15 @@ function arrive<End extends AtPort<End>, Spot>(
 
 /** Passes a frame from a NIC to its bond, if it has one. Returns `null` for a copy that the bond drops. */
 function ontoBond<End extends AtPort<End>, Spot>(
-	{ground, passed}: Walk<End, Spot>,
+	{ground}: Walk<End, Spot>,
 	frame: Frame<End, Spot>,
 ): Frame<End, Spot> | null {
-	const {end, tag} = frame;
-	const master = ground.lookup.masters.get(end.key);
-	if (master?.over?.kind !== 'bond') {
+	const {end, tag, spot} = frame;
+	const bond = bondAbove(ground, end);
+	if (bond === null) {
 		return frame;
 	}
-	const bond = beside(end, master.name);
-	const isTaken = !passed.has(bondKey(bond.key, tag)) && ground.takes(bond, end, tag);
-	return isTaken ? {end: bond, tag, spot: frame.spot} : null;
+	return ground.takes(bond, end, tag) ? {end: bond, tag, spot} : null;
 }
 
 /** Passes a frame up through the server's stacked interfaces to the topmost one. */
