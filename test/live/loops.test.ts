@@ -1,7 +1,9 @@
-/** Two switches with two cables between them: a loop, with and without a spanning tree. */
+/** Two switches with two cables between them, and a ring of aggregates: loops, with and without a spanning tree. */
 import test from 'ava';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import type {Network} from '../../src/model/network/network.types.ts';
+import {broadcastLoops} from '../../src/model/network/queries/path.ts';
+import {graphDesign, ringOf} from '../_support/bonded-ring.ts';
 import {openLab} from './_support/lab.ts';
 import {onDevice, pings, receivedFrames} from './_support/on-device.ts';
 
@@ -35,14 +37,17 @@ requirements: {profile: none}
 }
 
 /** How many frames n2 gets in a second, long after n1 has asked for one hardware address. */
-async function framesPerSecond(network: Network): Promise<number> {
+async function framesPerSecond(
+	network: Network,
+	{address, port} = {address: '10.9.0.77', port: 'eth0'},
+): Promise<number> {
 	await using lab = await openLab(network);
-	await pings(lab, 'n1', '10.9.0.77');
+	await pings(lab, 'n1', address);
 	await lab.engine.pass(1000);
-	const before = await receivedFrames(lab, 'n2', 'eth0');
+	const before = await receivedFrames(lab, 'n2', port);
 	const beginMs = lab.engine.nowMs();
 	await lab.engine.pass(2000);
-	const after = await receivedFrames(lab, 'n2', 'eth0');
+	const after = await receivedFrames(lab, 'n2', port);
 	return ((after - before) * 1000) / (lab.engine.nowMs() - beginMs);
 }
 
@@ -83,3 +88,21 @@ test.serial(
 		t.true(open > ROUNDS_PER_SECOND / 2, String(open));
 	},
 );
+
+test.serial('a ring floods over aggregates where the forecast says so', async t => {
+	const cable = `oneWayDelay: ${String(TRUNK_MS)}ms`;
+	for (const [hub, floods] of [
+		[{kind: 'switch', tree: 'none'}, true],
+		[{kind: 'switch', tree: 'rstp'}, false],
+		[{kind: 'openvswitch', tree: 'rstp'}, true],
+	] as const) {
+		const text = graphDesign([hub, hub, hub], ringOf(true))
+			.replaceAll(/^ {2}to-\w+:$/gm, `$&\n    ${cable}`)
+			.replace(/^stack:[^]*/m, 'stack: {preset: none}\n');
+		const network = loadNetwork(text, 'ring.yaml');
+		t.is(broadcastLoops(network).length > 0, floods);
+		const rate = await framesPerSecond(network, {address: '10.7.0.77', port: 'br0'});
+		t.log(`${hub.kind}, ${hub.tree}: ${rate.toFixed(1)} frames a second`);
+		t.true(floods ? rate > ROUNDS_PER_SECOND / 4 : rate < ROUNDS_PER_SECOND / 10, String(rate));
+	}
+});

@@ -9,6 +9,7 @@ export const SIDE = [
 	'live/change',
 	'live/export',
 	'live/exported-corosync',
+	'live/ifupdown2',
 	'live/import',
 	'live/rehearsal-addresses',
 	'live/rehearsal-ceph',

@@ -2,6 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {ReportInput} from '../../report/report.types.ts';
+import {describeUntestedLines} from '../../report/summary/coverage.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {RESULT_SCHEMA_VERSION} from '../../judge/scoring/result.schema.ts';
@@ -76,6 +77,7 @@ export function buildResult(
 			versions: {...engine.versions, ...serviceImages(runs)},
 			notes: [
 				...engine.notes,
+				...describeUntestedLines(network),
 				...crashNotes(runs),
 				...scaleNotes(runs),
 				...trustNotes(judgement.scenarios),

@@ -12,7 +12,7 @@ import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {type DockerClient, requireDocker} from './client.ts';
 import {FUSE, TUN} from './containers.ts';
 import {listUnsupportedByKernel, missingFeatures} from './layer2/kernel-features.ts';
-import {listUnsupportedLayer2, neededFeatures} from './layer2/unsupported.ts';
+import {listMissingFailback, listUnsupportedLayer2, neededFeatures} from './layer2/unsupported.ts';
 import {type BuiltImage, imageFor, nodeImageTag} from './image.ts';
 import {labNetwork, mountsVolumes, storesLeftOut} from './lab-network.ts';
 import {
@@ -73,6 +73,7 @@ async function unsupportedByMachine(
 		...listUnsupportedInUserNamespace(survey, network),
 		...unsupportedRelease(network, image),
 		...listUnsupportedByKernel(needs, missing),
+		...(missing.has('bonding') ? listMissingFailback(network) : []),
 		...listTooSmallNeighbourTables(labNetwork(network), family => survey.neighboursMax[family]),
 	];
 }

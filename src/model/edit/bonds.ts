@@ -1,5 +1,7 @@
 /** Turns a NIC into a bond over two switches, and back. */
 import type {DesignSpec, InterfaceSpec, ServerSpec} from '../design/design.types.ts';
+import {lacpModeOf} from '../network/bond-modes.ts';
+import {readCopiedLines} from '../network/copied/lines.ts';
 import {freeInterface, removeCable, writeLine} from './cables.ts';
 import {interfaceReferences, replaceAll} from './references.ts';
 import {
@@ -56,7 +58,8 @@ export function makeBond(
 	replaceBelow(interfaces, nic, bond);
 	interfaces[nic] = {...lower, ...(extraLines && {extraLines})};
 	interfaces[second] = {...lower};
-	const lacp = mode === '802.3ad' && ({lacpRate: 'fast'} as const);
+	const {settings} = readCopiedLines({interfaces}, bond);
+	const lacp = mode === '802.3ad' && ({mode: lacpModeOf(settings), lacpRate: 'fast'} as const);
 	interfaces[bond] = {kind: 'bond', ports: [nic, second], mode, ...lacp, ...upper};
 }
 

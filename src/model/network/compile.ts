@@ -49,6 +49,7 @@ import {compileGluster, compileSanlock} from './compile/storage.ts';
 import {compileTimes} from './compile/times.ts';
 import {compileTraffic} from './compile/traffic.ts';
 import {withWorkingPaths} from './compile/zoning.ts';
+import {withCopiedSettings} from './copied/lines.ts';
 import type {Network} from './network.types.ts';
 
 export type CompileOptions = {
@@ -70,7 +71,9 @@ export function compileDraft(
 	spec: DesignSpec,
 	options: CompileOptions,
 ): {readonly network: Network; readonly problems: readonly CompileProblem[]} {
-	const compilation = withArrayParts({refused: [], ...options, spec, problems: []});
+	const written = withArrayParts({refused: [], ...options, spec, problems: []});
+	const copied = withCopiedSettings(written.spec);
+	const compilation = {...written, spec: copied.spec};
 	const sites = compileSites(compilation);
 	const drafts = draftDevices(compilation);
 	const cables = compileLines(compilation, drafts);
@@ -105,6 +108,7 @@ export function compileDraft(
 		title: spec.title ?? spec.name,
 		assumptions: listAssumptions(spec, unconfirmed),
 		unconfirmed,
+		...(copied.untested.length > 0 && {untestedLines: copied.untested}),
 		guesses,
 		delays: compileDelays(compilation, {cables, devices, overlays, guesses}),
 		sites,

@@ -9,6 +9,7 @@ export type VlanPort = {readonly kind: 'vlan'; readonly port: string; readonly t
 /** A bond, which joins several NICs into one interface. */
 export type BondPort = {
 	readonly kind: 'bond';
+	/** Its NICs. The primary one comes first, and a bond that uses one NIC starts with the first. */
 	readonly ports: readonly string[];
 	readonly mode: BondMode;
 	/** The LACP rate, or `null` without LACP. `slow` notices a dead link after 90 s, and `fast` after 3 s. */
@@ -18,6 +19,12 @@ export type BondPort = {
 	/** The interval of link monitoring, if the design states it. 0 turns monitoring off. */
 	readonly miimonMs?: number;
 	readonly downdelayMs?: number;
+	/** Set if the bond returns to its first NIC as soon as that has a link again. */
+	readonly failsBack?: true;
+	/** Set if commands give it an ARP monitor, which counts as the usual link monitoring. */
+	readonly hasArpMonitor?: true;
+	/** Set if Open vSwitch makes the bond, because it is a port of such a bridge. */
+	readonly isOvs?: true;
 	/** The name of a switch's aggregate, which the members of an MLAG pair share. */
 	readonly lag?: string;
 };

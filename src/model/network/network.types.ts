@@ -32,6 +32,8 @@ export type Network = {
 	readonly title: string;
 	readonly assumptions: readonly string[];
 	readonly unconfirmed: readonly Unconfirmed[];
+	/** The copied lines that may change a failover and are not modelled, each with its interface. Left out where there are none. */
+	readonly untestedLines?: readonly string[];
 	readonly guesses: Guesses;
 	readonly delays: Delays;
 	readonly sites: readonly Site[];

@@ -5,18 +5,12 @@
  * So each family has a stanza, and each further address an alias such as `vmbr0:1`. ifupdown2 joins them into one interface again.
  */
 import {isIpv6} from '../../core/address-family.ts';
+import type {InterfaceLines} from '../../model/network/copied/syntax.ts';
 import {LOOPBACK} from '../../model/network/routing.types.ts';
 import {fileText, when} from '../procedures/blocks.ts';
 
 /** Linux's limit (IFNAMSIZ). ifupdown2 applies it to an alias too, and fails the reload. */
 export const IFNAME_LENGTH_MAX = 15;
-
-export type InterfaceLines = {
-	readonly name: string;
-	/** `auto` or `allow-hotplug`; `null` if nothing starts it. */
-	readonly start: string | null;
-	readonly options: readonly string[];
-};
 
 export function addressStanzas({name, start, options: lines}: InterfaceLines): string {
 	const options = withNetmasks(lines);
@@ -44,19 +38,6 @@ export function addressStanzas({name, start, options: lines}: InterfaceLines): s
 		}),
 	].join('\n');
 }
-
-/** Reads an entry of `extraStanzas`, if it is about one interface that has only fixed addresses. */
-export function interfaceLinesOf(text: string): InterfaceLines | null {
-	const lines = text.split('\n').flatMap(line => line.trim() || []);
-	const heads = lines.filter(line => /^(auto|allow-\S+|iface|mapping|source\S*)\s/.test(line));
-	const [name, ...others] = new Set(heads.map(line => FIXED_HEAD.exec(line)?.[1]));
-	if (name === undefined || others.length > 0) return null;
-	const start = heads.find(line => !line.startsWith('iface'))?.split(/\s/)[0] ?? null;
-	return {name, start, options: lines.filter(line => !heads.includes(line))};
-}
-
-const FIXED_HEAD =
-	/^(?:auto|allow-\S+|iface)\s+([\w.-]+)(?::\w+)?(?:\s+inet6?\s+(?:static|manual|loopback))?$/;
 
 export const isAddress = (line: string): boolean => /^address\s/.test(line);
 

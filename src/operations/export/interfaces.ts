@@ -2,6 +2,8 @@
 import {addressBits} from '../../core/address-family.ts';
 import type {ServerSpec} from '../../model/design/design.types.ts';
 import {USUAL_MIIMON_MS} from '../../model/network/bond-timing.ts';
+import {readCopiedLines} from '../../model/network/copied/lines.ts';
+import {interfaceLinesOf, ovsWordsOf, spelledAlike} from '../../model/network/copied/syntax.ts';
 import type {BondPort, BridgePort, PortStack, PortVlans} from '../../model/network/layer2.types.ts';
 import type {Network, Port, Server} from '../../model/network/network.types.ts';
 import {routedKernel} from '../../model/network/queries/routed-hops.ts';
@@ -9,7 +11,7 @@ import {serversWithStrictArp} from '../../model/network/queries/shared-segments.
 import {LOOPBACK} from '../../model/network/routing.types.ts';
 import {routeCommands} from '../../model/overlays/_common.ts';
 import {isProxmoxNode} from '../procedures/servers.ts';
-import {addressStanzas, interfaceLinesOf, isAddress} from './address-stanzas.ts';
+import {addressStanzas, isAddress} from './address-stanzas.ts';
 import {lastingSpelling} from './proxmox-ports.ts';
 import {mainFileStanzas} from './tunnel-stanzas.ts';
 
@@ -28,7 +30,7 @@ export function interfacesText(
 	const mainPorts = server.ports.filter(port => port.overlay === null && port !== loopback);
 	const isNode = isProxmoxNode(network, server.id);
 	const optionsOf = (port: Port): readonly string[] => [
-		...portOptions(port, mainPorts).map(option =>
+		...portOptions(asWritten(port, spec), mainPorts).map(option =>
 			isNode ? lastingSpelling(port, option) : option,
 		),
 		...routedOptions(network, server, port),
@@ -43,11 +45,9 @@ export function interfacesText(
 	}));
 	const stanzas = [...designed].map(([name, options]) => {
 		// In Proxmox VE, a second stanza of an interface would replace the address and commands of the first.
-		const extra = [
-			...(spec?.interfaces[name]?.extraLines ?? []),
-			...extras.flatMap(({read}) => (read?.name === name ? read.options : [])),
-		];
-		return addressStanzas({name, start: 'auto', options: withExtraLines(options, extra)});
+		const extra = spec === undefined ? [] : readCopiedLines(spec, name).lines;
+		const merged = withOneOvsOptions(name, withExtraLines(options, extra));
+		return addressStanzas({name, start: 'auto', options: merged});
 	});
 	const others = extras
 		.filter(({read}) => read === null || !designed.has(read.name))
@@ -59,6 +59,14 @@ export function interfacesText(
 	return [...stanzas, ...mainFileStanzas(network, server), ...new Set([...others, INCLUDE])].join(
 		'\n',
 	);
+}
+
+/** Restores the order of a bond's NICs, since ifupdown2 gives the bond the hardware address of the first. */
+function asWritten(port: Port, spec: ServerSpec | undefined): Port {
+	const ports = spec?.interfaces[port.name]?.ports;
+	return port.over?.kind === 'bond' && ports !== undefined
+		? {...port, over: {...port.over, ports}}
+		: port;
 }
 
 /** Returns the options of an interface that is part of a routed mesh, or leads to a static route's next hop. */
@@ -99,10 +107,7 @@ const DEFAULTS = /^(bond-miimon|bridge-fd|bridge-vlan-aware|bridge-vids(?= 2-409
 
 /** Normalizes spellings that mean the same to ifupdown2 and ip(8). */
 const canonical = (line: string): string =>
-	line
-		.trim()
-		.replaceAll(/\s+/g, ' ')
-		.replace(/^\S+/, key => key.replaceAll('_', '-'))
+	spelledAlike(line)
 		.replace(/^post-up /, 'up ')
 		.replace('ip route add ', 'ip route replace ');
 
@@ -141,12 +146,25 @@ function withExtraLines(options: readonly string[], extra: readonly string[]): r
 	return [...addresses, ...others.filter(line => !addresses.includes(line))];
 }
 
+/** ifupdown2 reads only the first `ovs_options` of a stanza (addons/openvswitch_port.py), so they become one. A column's last value counts. */
+function withOneOvsOptions(name: string, options: readonly string[]): readonly string[] {
+	const lines = options.filter(line => canonical(line).startsWith('ovs-options '));
+	const words = lines.flatMap(
+		line => ovsWordsOf(line, name)?.[1] ?? line.trim().split(/\s+/).slice(1),
+	);
+	const columns = new Map(
+		words.map((word, index) => [/^[^=]+=/.exec(spelledAlike(word))?.[0] ?? index, word]),
+	);
+	const merged = `ovs_options ${[...columns.values()].join(' ')}`;
+	return lines.length < 2 ? options : [...options.filter(line => !lines.includes(line)), merged];
+}
+
 /** Whether a stanza must state its MTU. An interface without one inherits the MTU of the interface below it. */
 const needsMtu = ({mtuBytes, over}: Port, all: readonly Port[]): boolean =>
 	mtuBytes !== 1500 || (over !== null && all.some(other => other.mtuBytes !== 1500));
 
 /** Returns the bridge of Open vSwitch that the port is plugged into, or that a VLAN is taken from. */
-export function ovsBridgeOf({name, over}: Port, all: readonly Port[]): string | undefined {
+function ovsBridgeOf({name, over}: Port, all: readonly Port[]): string | undefined {
 	const below = over?.kind === 'vlan' ? over.port : undefined;
 	return all.find(
 		other => isOvs(other.over) && (other.name === below || other.over.ports.includes(name)),
@@ -246,13 +264,14 @@ function ovsPortOptions({over, vlans}: Port, bridge: string): readonly string[] 
 		const options = words.length === 0 ? [] : [`ovs_options ${words.join(' ')}`];
 		return ['ovs_type OVSPort', bridged, ...options];
 	}
-	const {ports, mode, lacpRate} = over;
+	const {ports, mode, lacpRate, downdelayMs} = over;
+	const delay = downdelayMs === undefined ? [] : [`bond_downdelay=${downdelayMs}`];
 	const lacp = lacpRate === null ? [] : ['lacp=active', `other_config:lacp-time=${lacpRate}`];
 	return [
 		'ovs_type OVSBond',
 		bridged,
 		`ovs_bonds ${ports.join(' ')}`,
-		`ovs_options ${[`bond_mode=${mode}`, ...lacp, ...words].join(' ')}`,
+		`ovs_options ${[`bond_mode=${mode}`, ...lacp, ...delay, ...words].join(' ')}`,
 	];
 }
 

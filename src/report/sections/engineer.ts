@@ -22,6 +22,7 @@ export type PageParts = {
 
 export function engineersSections(input: ReportInput, page?: PageParts): Blocks {
 	const {result, runs} = input;
+	const untested = untestedOf(input);
 	return [
 		findingsSection(result, runs),
 		{...section('Expectations', ...testSections(result)), id: 'expectations'},
@@ -34,8 +35,14 @@ export function engineersSections(input: ReportInput, page?: PageParts): Blocks 
 		checksSection(result),
 		hardwareSection(input),
 		{...section('Assumed', list(listReportAssumptions(input))), id: 'assumptions'},
-		{...section('Not tested', list(untestedOf(input))), id: 'limits'},
-		{...section('Notes on this run', list(result.engine.notes)), id: 'notes'},
+		{...section('Not tested', list(untested)), id: 'limits'},
+		{
+			...section(
+				'Notes on this run',
+				list(result.engine.notes.filter(note => !untested.includes(note))),
+			),
+			id: 'notes',
+		},
 		provenanceSection(input),
 	];
 }

@@ -1,10 +1,11 @@
 /** The limits of a verdict: what it assumes, and what was not tested. */
 import {formatCommand} from '../../core/design-commands.ts';
-import {counted, oneOrMany} from '../../core/text.ts';
+import {counted, listed, oneOrMany} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {usersBasisOf} from '../../judge/impact/index.ts';
 import {failuresText, partName} from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import type {Network} from '../../model/network/network.types.ts';
 import type {ReportInput} from '../report.types.ts';
 
 /** Open questions of an import first, since they can turn the verdict. */
@@ -53,9 +54,16 @@ export function untestedOf({result, network, exploration}: ReportInput): readonl
 		...(services.length > 0 && (result.users?.basis ?? usersBasisOf(network).basis) === 'unknown'
 			? ['Whether users reach the guests: the design has no guest network.']
 			: []),
+		...describeUntestedLines(network),
 		'NIC drivers, switch firmware, the speed of disks, and traffic that the design does not describe.',
 	];
 }
+
+/** Names the copied lines that may change a failover. A result has this among its notes too, so that every screen shows it. */
+export const describeUntestedLines = ({untestedLines}: Network): readonly string[] =>
+	untestedLines === undefined
+		? []
+		: [`Copied lines that may change a failover were not tested: ${listed(untestedLines, 8)}.`];
 
 /** What this run could have tried and did not. */
 function gapsOf({consequences, scenarios}: Result): readonly string[] {

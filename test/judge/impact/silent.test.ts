@@ -66,8 +66,8 @@ test('a design that notices silent failures gets no further words', t => {
 
 test('LACP is the remedy only where a bond has one partner', t => {
 	for (const [options, kind] of [
-		[{}, 'arp-monitor'],
-		[{bond: 'mode: balance-alb'}, 'linux-bond'],
+		[{}, 'watch'],
+		[{bond: 'mode: balance-alb'}, 'watch'],
 		[{switches: 'mlag: core'}, 'lacp'],
 		[{bond: 'mode: balance-xor', switches: 'mlag: core'}, 'lacp'],
 		[{bond: 'mode: 802.3ad', switches: 'mlag: core'}, 'fast-lacp'],

@@ -47,3 +47,14 @@ for (const [title, before, after, lost = ''] of CASES) {
 		t.is(execFileSync('sh', ['-euc', script], {cwd, encoding: 'utf8'}).trim(), lost);
 	});
 }
+
+test('of `ovs_options`, only the words that the new line lacks are named', async t => {
+	const cwd = await ownFolder(t);
+	await mkdir(join(cwd, 'etc/network'), {recursive: true});
+	const bond = (words: string): string => `iface bond0 inet manual\n\tovs_options ${words}\n`;
+	await writeFile(join(cwd, 'before'), bond('lacp=active bond_updelay=500 bond_mode=balance-slb'));
+	await writeFile(join(cwd, 'after'), bond('bond_mode=balance-slb lacp=active tag=1'));
+	const script = `FILE=$PWD/before MERGED=after\n${NETWORK}\nlost_lines`;
+	const lost = execFileSync('sh', ['-euc', script], {cwd, encoding: 'utf8'});
+	t.is(lost.trim(), 'bond0: ovs-options bond_updelay=500');
+});

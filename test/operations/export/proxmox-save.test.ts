@@ -114,9 +114,9 @@ test('the runbook names what Proxmox VE refuses to save', t => {
 	const ovs = 'vmbr0: {kind: bridge, implementation: openvswitch, ports: [bond0]}';
 	t.regex(left(bond('lag'), vlan('vlan50', 'lag')), /does not accept lag /);
 	t.regex(left(bond('bond0'), ovs, vlan('vmbr0.50', 'vmbr0')), /does not accept vmbr0\.50 /);
-	t.regex(left(bond('bond0', '802.3ad'), ovs), /Open vSwitch lacks/);
+	t.regex(left(bond('bond0', '802.3ad'), ovs), /their software lacks/);
 	t.notRegex(
 		left(bond('bond0'), ovs, vlan('vlan50', 'vmbr0')),
-		/does not accept|Open vSwitch lacks/,
+		/does not accept|their software lacks/,
 	);
 });

@@ -26,7 +26,7 @@ const netplan = (parameters: string): string => `network:
 test('miimon and downdelay of an imported bond decide its failover', t => {
 	t.is(delayMsOf('interfaces', interfaces('\tbond-miimon 100')), 0);
 	t.is(delayMsOf('interfaces', interfaces('\tbond_miimon 0')), Infinity);
-	t.is(delayMsOf('interfaces', interfaces('\tbond-miimon 0\n\tbond-arp-interval 100')), 0);
+	t.is(delayMsOf('interfaces', interfaces('\tbond-miimon 0\n\tbond-arp-interval 100')), Infinity);
 	t.is(delayMsOf('interfaces', interfaces('\tbond-miimon 100\n\tbond-downdelay 5000')), 5000);
 	t.is(delayMsOf('01.yaml', netplan('')), Infinity);
 	t.is(delayMsOf('01.yaml', netplan(', mii-monitor-interval: 100, down-delay: 2s')), 2000);
@@ -80,4 +80,29 @@ test('`ip -details` shows the monitoring that runs, and the file that after the 
 	t.is(ip([0, 0, 0], configured('')), Infinity);
 	t.is(ip([0, 0, 0], configured('\tbond-miimon 200')), Infinity);
 	t.is(ip([100, 0, 0], configured('\tbond-miimon 0')), Infinity);
+});
+
+test('every format names the primary NIC, which the bond then starts with', t => {
+	const networkd = (nic: string, more = '') => ({
+		name: `ash/${nic}.network`,
+		text: `[Match]\nName=${nic}\n[Network]\nBond=bond0\n${more}`,
+	});
+	for (const files of [
+		[{name: 'interfaces', text: interfaces('\tbond_primary eno2')}],
+		[{name: '01.yaml', text: netplan(', primary: eno2')}],
+		[{name: 'ash/ip.txt', text: running('miimon 100 primary eno2 primary_reselect always')}],
+		[
+			{
+				name: 'ash/bond0.netdev',
+				text: '[NetDev]\nName=bond0\nKind=bond\n[Bond]\nMode=active-backup\n',
+			},
+			{name: 'ash/bond0.network', text: '[Match]\nName=bond0\n[Network]\nAddress=10.0.0.1/24\n'},
+			networkd('eno1'),
+			networkd('eno2', 'PrimarySlave=true\n'),
+		],
+	]) {
+		const [server] = networkOf(importFiles(files).text ?? '').devices;
+		const bond = server?.ports.find(port => port.name === 'bond0')?.over;
+		t.like(bond, {ports: ['eno2', 'eno1'], failsBack: true}, files[0]?.name);
+	}
 });

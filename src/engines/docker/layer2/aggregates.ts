@@ -40,7 +40,7 @@ function aggregatesOf(network: Network, aSwitch: Switch): readonly Aggregate[] {
 	);
 	const bonds = network.devices.flatMap(({id, ports}) =>
 		ports.flatMap(({over}) => {
-			if (over?.kind !== 'bond' || !isAggregated(over.mode)) {
+			if (over?.kind !== 'bond' || !isAggregated(over)) {
 				return [];
 			}
 			const cables = network.cables.filter(({a, b}) =>
@@ -56,7 +56,7 @@ function aggregatesOf(network: Network, aSwitch: Switch): readonly Aggregate[] {
 		.map(({over: {mode, lacpRate, switchLacpRate}, ports}, index) => ({
 			name: `lag${index + 1}`,
 			ports,
-			mode,
+			mode: lacpRate === null || mode === 'balance-tcp' ? mode : '802.3ad',
 			lacpRate: switchLacpRate ?? lacpRate,
 		}));
 }

@@ -136,7 +136,7 @@ function vlanSteps({name, vlans}: BridgedPort): readonly ToolCall[] {
 /** Creates a bond with its own MAC address. A NIC must be down when it joins (bonding.rst). */
 export function kernelBond(
 	{name, mac, mtuBytes}: Pick<BridgedPort, 'name' | 'mac' | 'mtuBytes'>,
-	{mode, lacpRate, ports}: Pick<BondPort, 'mode' | 'lacpRate' | 'ports'>,
+	{mode, lacpRate, ports, failsBack}: Pick<BondPort, 'mode' | 'lacpRate' | 'ports' | 'failsBack'>,
 ): readonly ToolCall[] {
 	return [
 		ip(
@@ -152,6 +152,7 @@ export function kernelBond(
 			'miimon',
 			LINK_CHECK_MS,
 			...(lacpRate === null ? [] : ['lacp_rate', lacpRate]),
+			...(failsBack === true ? ['primary', ...ports.slice(0, 1)] : []),
 		),
 		...ports.flatMap(nic => [
 			ip('link', 'set', nic, 'down'),

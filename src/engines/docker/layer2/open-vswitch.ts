@@ -9,7 +9,7 @@ export type OvsPort = {
 	readonly vlans: PortVlans | null;
 	readonly costs: {readonly stp: number; readonly rstp: number};
 	/** The bond's settings, or `null` if the port is a single NIC. */
-	readonly bond: Pick<BondPort, 'ports' | 'mode' | 'lacpRate'> | null;
+	readonly bond: Pick<BondPort, 'ports' | 'mode' | 'lacpRate' | 'downdelayMs' | 'failsBack'> | null;
 };
 
 /** An interface of the server itself in one VLAN of the bridge. */
@@ -85,7 +85,7 @@ function cablePort(bridge: string, {name, bond}: OvsPort): readonly ToolCall[] {
 	if (bond === null) {
 		return [ovs('add-port', bridge, name)];
 	}
-	const {ports, mode, lacpRate} = bond;
+	const {ports, mode, lacpRate, downdelayMs, failsBack} = bond;
 	return [
 		ovs(
 			'add-bond',
@@ -94,6 +94,8 @@ function cablePort(bridge: string, {name, bond}: OvsPort): readonly ToolCall[] {
 			...ports,
 			`bond_mode=${ovsMode(mode)}`,
 			...(lacpRate === null ? [] : ['lacp=active', `other_config:lacp-time=${lacpRate}`]),
+			...(downdelayMs === undefined ? [] : [`bond_downdelay=${downdelayMs}`]),
+			...(failsBack === true ? [`other_config:bond-primary=${ports[0] ?? ''}`] : []),
 		),
 	];
 }

@@ -1,6 +1,6 @@
 /** How a switch's container becomes the switch of the design. */
 import type {Network, Switch} from '../../../model/network/network.types.ts';
-import {speakingBridges} from '../../../model/network/queries/spanning-tree.ts';
+import {bridgedBondBehind, speakingBridges} from '../../../model/network/queries/spanning-tree.ts';
 import {labSwitchPorts, type SwitchPort} from './aggregates.ts';
 import type {MissingFeatures} from './kernel-features.ts';
 import {joinLinuxBridge, kernelBond, linuxBridge, type Bridging} from './linux-bridge.ts';
@@ -33,7 +33,7 @@ export function switchSteps(
 	const ports = labSwitchPorts(network, device);
 	const isOvs = device.implementation === 'openvswitch';
 	const bonds = ports.flatMap((port, index) => {
-		if (port.bond === null || (isOvs && isOvsBond(device, port))) {
+		if (port.bond === null || (isOvs && isOvsBond(network, device, port))) {
 			return [];
 		}
 		return isOvs || missing.has('bonding')
@@ -43,7 +43,7 @@ export function switchSteps(
 	const bridged = ports.map(port => ({
 		...port,
 		costs: costsOf(network, device, port),
-		bond: isOvsBond(device, port) ? port.bond : null,
+		bond: isOvsBond(network, device, port) ? port.bond : null,
 	}));
 	return [
 		...bonds,
@@ -64,15 +64,22 @@ export function switchSteps(
 const passesBpdusOn = (network: Network, {spanningTree, dropsBpdus}: Switch): boolean =>
 	spanningTree === 'none' && dropsBpdus !== true && speakingBridges(network).length > 0;
 
-/** Open vSwitch's own bonds need LACP and two ports, and stay out of the spanning tree, which one between switches must not. */
-function isOvsBond({spanningTree, ports}: Switch, {bond, nics}: SwitchPort): boolean {
+/** Open vSwitch's own bonds need LACP and two ports, and stay out of the spanning tree, which one that can close a loop must not. */
+function isOvsBond(
+	network: Network,
+	{id, spanningTree, ports}: Switch,
+	{bond, nics}: SwitchPort,
+): boolean {
 	const isBetweenSwitches = ports.some(
 		({over}) => over?.kind === 'bond' && nics.some(({name}) => over.ports.includes(name)),
+	);
+	const isBridged = nics.some(
+		({name}) => bridgedBondBehind(network, {device: id, port: name}) !== null,
 	);
 	return (
 		(bond?.lacpRate ?? null) !== null &&
 		nics.length > 1 &&
-		(spanningTree === 'none' || !isBetweenSwitches)
+		(spanningTree === 'none' || !(isBetweenSwitches || isBridged))
 	);
 }
 

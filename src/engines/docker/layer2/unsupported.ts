@@ -1,8 +1,8 @@
 /** What the live lab, or this machine's kernel, lacks for a design's switches, bridges, bonds and VLANs. */
 import type {CableId} from '../../../core/ids.ts';
 import type {Lack} from '../../interface/engine.types.ts';
+import {hasItsMode} from '../../../model/network/bond-modes.ts';
 import {carrierDelayMs} from '../../../model/network/bond-timing.ts';
-import type {BondMode} from '../../../model/network/layer2.types.ts';
 import type {Network, Server, Switch} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {logicalSwitch, switchGroups} from '../../../model/network/queries/mlag.ts';
@@ -16,10 +16,6 @@ import {isOvsBridge, ovsOwner} from './server-steps.ts';
 
 const SIMULATE = 'Use the simulator for this design, or change the device.';
 
-/** Bonds that Open vSwitch makes (ovs-vswitchd.conf.db(5), bond_mode), and those that the kernel makes. */
-const OVS_MODES: readonly BondMode[] = ['active-backup', 'balance-slb', 'balance-tcp', '802.3ad'];
-const OVS_ONLY_MODES: readonly BondMode[] = ['balance-slb', 'balance-tcp'];
-
 export function listUnsupportedLayer2(network: Network): readonly Lack[] {
 	return network.devices.flatMap(device => {
 		switch (device.kind) {
@@ -32,6 +28,21 @@ export function listUnsupportedLayer2(network: Network): readonly Lack[] {
 		}
 	});
 }
+
+/** For a kernel without bonding: the lab's own bond starts on the primary NIC, but does not return to it. */
+export const listMissingFailback = ({devices}: Network): readonly Lack[] =>
+	devices
+		.flatMap(({id, ports}) =>
+			ports
+				.filter(({over}) => over?.kind === 'bond' && over.failsBack === true && over.isOvs !== true)
+				.map(({name}): Lack => ({
+					what: `the failback to a primary NIC (such as of ${id}.${name})`,
+					why: 'the lab’s bonds in user space stay on their backup NIC.',
+					remedy: 'Use the simulator, or load the kernel’s driver: `modprobe bonding`.',
+					isPartial: true,
+				})),
+		)
+		.slice(0, 1);
 
 type Need = {readonly feature: KernelFeature; readonly who: string};
 
@@ -121,19 +132,19 @@ function unsupportedOnServer(server: Server): readonly Lack[] {
 		if (over?.kind !== 'bond') {
 			return [];
 		}
-		if (carrierDelayMs(over) > 0) {
+		const inOvs = over.isOvs === true;
+		if (carrierDelayMs(over) > 0 && !inOvs) {
 			const why = 'the lab’s bonds stop using a NIC as soon as it loses its link.';
 			return [{what: `the miimon or downdelay of ${who}`, why, remedy: SIMULATE}];
 		}
-		const inOvs = ovsOwner(server, port) !== null;
-		const isPossible = inOvs ? OVS_MODES.includes(over.mode) : !OVS_ONLY_MODES.includes(over.mode);
-		return isPossible
+		// The lab runs 802.3ad in Open vSwitch as balance-tcp.
+		return hasItsMode(over) || over.mode === '802.3ad'
 			? []
 			: [
 					{
 						what: `the mode ${over.mode} of ${who}`,
 						why: inOvs
-							? `Open vSwitch, whose bridge it belongs to, knows ${OVS_MODES.join(', ')} only.`
+							? 'Open vSwitch, whose bridge it belongs to, lacks that mode.'
 							: 'only Open vSwitch has it, and the bond belongs to no bridge of Open vSwitch.',
 						remedy: inOvs
 							? 'Use `balance-tcp` for LACP.'

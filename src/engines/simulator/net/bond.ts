@@ -2,7 +2,7 @@
  * Bonds: which NIC a frame leaves through, and which one a frame for the server comes in by.
  *
  *   one NIC        active-backup, balance-slb; balance-tlb and balance-alb too, whose spreading over peers is left out
- *   by its flow    802.3ad, balance-tcp, balance-xor: sender and switch each choose among the NICs that they believe up
+ *   by its flow    balance-xor, and all with LACP: sender and switch each choose among the NICs that they believe up
  *   all NICs       broadcast, whose cables lead directly to other servers
  *   in turn        balance-rr, which sends each frame through the next NIC; the switch chooses by flow
  */
@@ -15,7 +15,7 @@ export type FabricBond = {
 	readonly device: FabricDevice;
 	readonly stack: BondPort;
 	readonly nics: readonly BondNic[];
-	/** The NIC that carries all traffic while it is up. The bond does not fail back to a repaired NIC. */
+	/** The NIC that carries all traffic while it is up. Only a bond with a primary fails back to a repaired NIC. */
 	active: BondNic | null;
 	/** The active NIC, or the NICs of the active aggregator. */
 	inUse: readonly BondNic[];
@@ -67,10 +67,10 @@ export function createBonds(
 
 /** Chooses the NICs in use, after one has gone down or come up. */
 export function chooseActive(bond: FabricBond): void {
-	if (bond.active?.up !== true) {
+	if (bond.active?.up !== true || (bond.stack.failsBack === true && bond.nics[0]?.up === true)) {
 		bond.active = bond.nics.find(({up}) => up) ?? null;
 	}
-	bond.inUse = isAggregated(bond.stack.mode)
+	bond.inUse = isAggregated(bond.stack)
 		? activeAggregator(bond)
 		: bond.nics.filter(nic => (bond.stack.mode === 'broadcast' ? nic.up : nic === bond.active));
 }
@@ -102,7 +102,7 @@ export function sendingNics({inUse, stack}: FabricBond, flow: string): readonly 
 /** Whether a frame of the flow comes to the server through this NIC. A switch chooses among its own cables. */
 export function takesFrom({nics, inUse, stack}: FabricBond, name: string, flow: string): boolean {
 	const nic = nics.find(candidate => candidate.name === name);
-	if (nic?.meetsBond === true && isAggregated(stack.mode)) {
+	if (nic?.meetsBond === true && isAggregated(stack)) {
 		// The bond at the other end has already chosen the cable.
 		return nic.up;
 	}

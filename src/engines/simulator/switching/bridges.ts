@@ -15,7 +15,7 @@ import {
 	type SpeakingBridge,
 } from '../../../model/network/queries/spanning-tree.ts';
 import {quantised} from '../clock.ts';
-import {isLinked} from '../net/fabric.ts';
+import {isAggregateMemberUp, isLinked} from '../net/fabric.ts';
 import type {PortEnd} from '../net/fabric.types.ts';
 import {launch, type Packet} from '../net/frames.ts';
 import {noteReports} from '../net/gates.ts';
@@ -142,7 +142,10 @@ function act(world: World, {node, atMs}: Moment, action: () => void): void {
 		recordPorts(world);
 	}
 	for (const {port, bpdu} of messages) {
-		send(world, {from: node.ends[port]?.find(end => isLinked(world.fabric, end)), bpdu}, atMs);
+		const linked = node.ends[port]?.filter(end => isLinked(world.fabric, end)) ?? [];
+		const inUse =
+			linked.length > 1 ? linked.find(end => isAggregateMemberUp(world.fabric, end)) : undefined;
+		send(world, {from: inUse ?? linked[0], bpdu}, atMs);
 	}
 	wake(world, node);
 }

@@ -1,16 +1,16 @@
 /** Chooses the bond mode that suits the switches which a bond is cabled to. */
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {deviceOfEnd} from '../../../model/edit/spec.ts';
+import {lacpModeOf} from '../../../model/network/bond-modes.ts';
 import type {listWrittenBonds} from './_bond.ts';
 import {unique} from '../_repair.ts';
 
 /** Returns LACP if the switches are managed and act as one, and otherwise active-backup. Returns `null` if the present mode will do. */
 export function findBetterBondMode(
 	spec: DesignSpec,
-	{server, mode, farEnds}: ReturnType<typeof listWrittenBonds>[number],
-): '802.3ad' | 'active-backup' | null {
-	const isInOvs = hasOpenVswitch(spec, server);
-	if (mode === 'active-backup' || (isInOvs && mode === 'balance-slb')) {
+	{mode, isOvs, hasLacp, farEnds}: ReturnType<typeof listWrittenBonds>[number],
+): '802.3ad' | 'balance-tcp' | 'active-backup' | null {
+	if (mode === 'active-backup' || (isOvs && mode === 'balance-slb' && !hasLacp)) {
 		return null;
 	}
 	const farDevices = farEnds.map(deviceOfEnd);
@@ -23,10 +23,6 @@ export function findBetterBondMode(
 	if (!actsAsOneSwitch) {
 		return 'active-backup';
 	}
-	return mode === '802.3ad' || (isInOvs && mode === 'balance-tcp') ? null : '802.3ad';
+	const lacpMode = lacpModeOf({isOvs});
+	return mode === lacpMode || (isOvs && mode === 'balance-slb') ? null : lacpMode;
 }
-
-const hasOpenVswitch = ({servers}: DesignSpec, server: string): boolean =>
-	Object.values(servers[server]?.interfaces ?? {}).some(
-		({implementation}) => implementation === 'openvswitch',
-	);

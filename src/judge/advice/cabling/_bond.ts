@@ -4,6 +4,7 @@ import {nextAddress} from '../../../model/edit/addresses.ts';
 import {makeBond} from '../../../model/edit/bonds.ts';
 import {addCableLike, freeInterface, spareNics} from '../../../model/edit/cables.ts';
 import {copyOf, entryOf, nextName} from '../../../model/edit/spec.ts';
+import {readCopiedLines} from '../../../model/network/copied/lines.ts';
 import {type Lead, leadsAt} from './_cabling.ts';
 import {replug} from './_other-switch.ts';
 import {withInterfaces, rewriteOvers} from '../_over.ts';
@@ -99,14 +100,15 @@ export const bondOf = (
 
 /** Lists every bond of a design, with the far ends of its cables. */
 export const listWrittenBonds = (spec: DesignSpec) =>
-	Object.entries(spec.servers).flatMap(([server, {interfaces}]) =>
-		Object.entries(interfaces)
+	Object.entries(spec.servers).flatMap(([server, serverSpec]) =>
+		Object.entries(serverSpec.interfaces)
 			.filter(([, {kind}]) => kind === 'bond')
 			.map(([nic, {mode = 'active-backup', ports = []}]) => {
 				const farEnds = ports
 					.flatMap(port => leadsAt(spec, `${server}.${port}`))
 					.map(({far}) => far);
-				return {server, nic, mode, farEnds};
+				const {isOvs = false, hasLacp = false} = readCopiedLines(serverSpec, nic).settings;
+				return {server, nic, mode, isOvs, hasLacp, farEnds};
 			}),
 	);
 

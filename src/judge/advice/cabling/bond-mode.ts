@@ -17,11 +17,11 @@ export const bondModeRepair: RepairKind = {
 			const bonds = portsText(network, modeBonds);
 			return defineRepair({
 				id: `bond-mode:${mode}`,
-				title: `Run ${bonds} ${mode === '802.3ad' ? 'with LACP (802.3ad, fast rate), also on the switches' : 'as active-backup'}.`,
+				title: `Run ${bonds} ${mode === 'active-backup' ? 'as active-backup' : `with LACP (${mode}, fast rate), also on the switches`}.`,
 				...(mode === 'active-backup' && {weakens: 'Only one NIC of each bond carries traffic.'}),
 				change(draft) {
 					for (const {server, nic} of modeBonds) {
-						const lacpRate = mode === '802.3ad' ? 'fast' : undefined;
+						const lacpRate = mode === 'active-backup' ? undefined : 'fast';
 						Object.assign(draft.servers[server]?.interfaces[nic] ?? {}, {mode, lacpRate});
 					}
 				},

@@ -1,7 +1,9 @@
 import {joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {applySetting} from '../../../model/edit/spec.ts';
+import {slowerLacpRate} from '../../../model/network/bond-timing.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {lookupOf} from '../../../model/network/queries/lookup.ts';
 import {switchGroups} from '../../../model/network/queries/mlag.ts';
 import {listWrittenBonds} from './_bond.ts';
 import {findBetterBondMode} from './_bond-modes.ts';
@@ -13,7 +15,7 @@ import {formatNamesBriefly} from '../_repair.ts';
 export const lacpFast: RepairKind = {
 	id: 'lacp-fast',
 	propose({spec, network}) {
-		const bonds = slowBonds(spec);
+		const bonds = slowBonds(spec, network);
 		const lags = slowLags(network);
 		const parts = [
 			...(bonds.length > 0
@@ -49,16 +51,12 @@ export const lacpFast: RepairKind = {
 	},
 };
 
-/**
- * Lists the bonds with slow LACP, except those that have to give LACP up. Linux's 802.3ad is slow by default, and Open vSwitch's
- * modes use LACP only if a rate is given.
- */
-function slowBonds(spec: DesignSpec): readonly {server: string; port: string}[] {
+/** Lists the bonds with slow LACP, except those that have to give LACP up. */
+function slowBonds(spec: DesignSpec, network: Network): readonly {server: string; port: string}[] {
 	return listWrittenBonds(spec).flatMap(bond => {
-		const {server, nic, mode} = bond;
-		const {lacpRate, switchLacpRate} = spec.servers[server]?.interfaces[nic] ?? {};
-		const isSlow =
-			switchLacpRate === 'slow' || (mode === '802.3ad' ? lacpRate !== 'fast' : lacpRate === 'slow');
+		const {server, nic} = bond;
+		const over = lookupOf(network).ends.get(`${server}.${nic}`)?.port.over;
+		const isSlow = over?.kind === 'bond' && slowerLacpRate(over) === 'slow';
 		return isSlow && findBetterBondMode(spec, bond) !== 'active-backup' ? {server, port: nic} : [];
 	});
 }

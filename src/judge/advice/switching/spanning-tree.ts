@@ -1,4 +1,5 @@
-import type {DesignSpec} from '../../../model/design/design.types.ts';
+import type {DesignSpec, InterfaceSpec} from '../../../model/design/design.types.ts';
+import {lacpModeOf} from '../../../model/network/bond-modes.ts';
 import {broadcastLoops} from '../../../model/network/queries/path.ts';
 import {enableSpanningTree} from '../cabling/_cabling.ts';
 import type {RepairKind} from '../_change.ts';
@@ -10,36 +11,69 @@ export const spanningTreeRepair: RepairKind = {
 	propose({spec, network}, {cause}) {
 		const isLoop = cause === 'cluster-forms' || cause === 'broadcast-loops';
 		const loops: readonly string[] = broadcastLoops(network);
-		const names = Object.keys({...spec.switches, ...spec.servers}).filter(name =>
-			bridgesOf(spec, name).some(
-				({spanningTree: tree}) =>
-					(tree === 'stp' && !isLoop) || (tree !== 'rstp' && loops.includes(name)),
-			),
+		const devices = Object.keys({...spec.switches, ...spec.servers});
+		const names = devices.filter(name =>
+			[spec.switches?.[name] ?? [], bridgesOf(spec, name)]
+				.flat()
+				.some(
+					({spanningTree: tree}) =>
+						(tree === 'stp' && !isLoop) || (tree !== 'rstp' && loops.includes(name)),
+				),
 		);
 		const unmanaged = names.filter(name => spec.switches?.[name]?.kind === 'unmanaged');
 		const change = (draft: DesignSpec): void => {
 			for (const name of names) {
-				delete draft.switches?.[name]?.kind;
-				for (const bridge of bridgesOf(draft, name)) {
-					bridge.spanningTree = 'rstp';
-					// Linux bridges speak only the old protocol by themselves.
-					if ('ports' in bridge) {
-						bridge.implementation = 'openvswitch';
-					}
+				const settings = draft.switches?.[name];
+				if (settings !== undefined) {
+					delete settings.kind;
+					settings.spanningTree = 'rstp';
 				}
+				runOnBridges(draft, name, 'rstp');
 				enableSpanningTree(draft, name);
 			}
 		};
 		const managed =
 			unmanaged.length === 0 ? '' : `; ${formatNamesBriefly(unmanaged)} must be managed for that`;
 		const title = `Enable RSTP on ${formatNamesBriefly(names)}${managed}.`;
-		return names.length === 0 ? [] : [defineRepair({id: 'spanning-tree', title, change})];
+		// Open vSwitch runs no spanning tree on a bond, so a loop of servers' bonds needs Linux bridges.
+		const servers = loops.filter(name => bridgesOf(spec, name).length > 0);
+		const hasBonds = servers.some(name =>
+			bridgesOf(spec, name).some(bridge => bondsOf(spec, name, bridge).length > 0),
+		);
+		const withStp = defineRepair({
+			id: 'spanning-tree:stp',
+			title: `Run the bridges of ${formatNamesBriefly(servers)} in Linux with STP, which also blocks bonds.`,
+			weakens: 'STP takes 30 to 50 s to switch to another path.',
+			change: draft => servers.forEach(name => runOnBridges(draft, name, 'stp')),
+		});
+		return [
+			...(names.length === 0 ? [] : [defineRepair({id: 'spanning-tree', title, change})]),
+			...(hasBonds ? [withStp] : []),
+		];
 	},
 };
 
-/** Returns the settings of what can close a loop on a device: the switch itself, or a server's bridges with several ports. */
-function bridgesOf({switches, servers}: DesignSpec, name: string) {
-	const interfaces = Object.values(servers[name]?.interfaces ?? {});
-	const bridges = interfaces.filter(({kind, ports = []}) => kind === 'bridge' && ports.length > 1);
-	return [...(switches?.[name] === undefined ? [] : [switches[name]]), ...bridges];
+/** Linux bridges speak only STP by themselves, so RSTP means Open vSwitch. The bridge's LACP bonds move with it. */
+function runOnBridges(draft: DesignSpec, server: string, protocol: 'stp' | 'rstp'): void {
+	const isOvs = protocol === 'rstp';
+	for (const bridge of bridgesOf(draft, server)) {
+		bridge.spanningTree = protocol;
+		bridge.implementation = isOvs ? 'openvswitch' : 'linux-bridge';
+		for (const bond of bondsOf(draft, server, bridge)) {
+			if (bond.mode === lacpModeOf({isOvs: !isOvs})) {
+				bond.mode = lacpModeOf({isOvs});
+			}
+		}
+	}
 }
+
+/** Returns the bridges of a server that can close a loop, because they have several ports. */
+const bridgesOf = ({servers}: DesignSpec, server: string): readonly InterfaceSpec[] =>
+	Object.values(servers[server]?.interfaces ?? {}).filter(
+		({kind, ports = []}) => kind === 'bridge' && ports.length > 1,
+	);
+
+const bondsOf = ({servers}: DesignSpec, server: string, {ports = []}: InterfaceSpec) =>
+	ports
+		.flatMap(port => servers[server]?.interfaces[port] ?? [])
+		.filter(({kind}) => kind === 'bond');

@@ -145,7 +145,7 @@ type Aggregate = {
 function aggregatesOf(network: Network, {id, ports}: Device): readonly Aggregate[] {
 	const {plugs} = lookupOf(network);
 	return ports.flatMap(({name, over}) => {
-		if (over?.kind !== 'bond' || !isAggregated(over.mode)) {
+		if (over?.kind !== 'bond' || !isAggregated(over)) {
 			return [];
 		}
 		const far = over.ports.flatMap((port): readonly DeviceId[] => {

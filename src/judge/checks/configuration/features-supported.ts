@@ -1,5 +1,6 @@
 import {familyOf, isIpv6} from '../../../core/address-family.ts';
 import {listed} from '../../../core/text.ts';
+import {hasItsMode} from '../../../model/network/bond-modes.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Device, Network, OverlayMember} from '../../../model/network/network.types.ts';
 import {memberIds, portOf} from '../../../model/network/queries/lookup.ts';
@@ -16,6 +17,10 @@ const TEXT = {
 		reason: `Linux bonding has neither balance-slb nor balance-tcp, and no Open vSwitch bridge holds ${listed(bonds)}.`,
 		remedy:
 			'Use `mode: 802.3ad` or `active-backup`, or put the bond into a bridge with `implementation: openvswitch`.',
+	}),
+	ovsBonds: (bonds: readonly string[]) => ({
+		reason: `Open vSwitch knows only active-backup, balance-slb and balance-tcp, and refuses the mode of ${listed(bonds)}.`,
+		remedy: 'Use `mode: balance-tcp` for LACP, or else `active-backup`.',
 	}),
 	families: (transport: string) => ({
 		reason: `corosync refuses to start, because the transport ${transport} cannot mix IPv4 and IPv6.`,
@@ -42,12 +47,13 @@ export const featuresSupported: Check = {
 	},
 	category: 'configuration',
 	source:
-		'ifupdown2, addons/bond.py: the modes of Linux bonding. pve-storage 9.0.1 removed GlusterFS. corosync, exec/totemconfig.c: address families. ' +
-		'OpenVPN, helper.c and multi.c: keepalive and MAC addresses.',
+		'ifupdown2, addons/bond.py, and ovs-vswitchd.conf.db(5): the modes of bonds. pve-storage 9.0.1 removed GlusterFS. ' +
+		'corosync, exec/totemconfig.c: address families. OpenVPN, helper.c and multi.c: keepalive and MAC addresses.',
 	gate: false,
 	judge({network}) {
 		const {devices, cluster, workload} = network;
-		const bonds = devices.filter(({kind}) => kind === 'server').flatMap(strayOvsBonds);
+		const bonds = devices.flatMap(device => listRefusedBonds(device, false));
+		const ovsBonds = devices.flatMap(device => listRefusedBonds(device, true));
 		const lacksGluster = cluster?.preset === 'proxmox-ve-9' && workload.gluster.length > 0;
 		const unheld = workload.addresses.filter(
 			({kind, address}) => kind === 'ucarp' && isIpv6(address),
@@ -55,6 +61,7 @@ export const featuresSupported: Check = {
 		const blocking = [
 			...(unheld.length > 0 ? [TEXT.ucarp(unheld.map(({name}) => name))] : []),
 			...(bonds.length > 0 ? [TEXT.bonds(bonds)] : []),
+			...(ovsBonds.length > 0 ? [TEXT.ovsBonds(ovsBonds)] : []),
 			...(cluster !== null && mixesFamilies(cluster) ? [TEXT.families(cluster.transport)] : []),
 			...findRefusedTunnels(network),
 		];
@@ -81,15 +88,12 @@ function mixesFamilies({transport, rings}: Cluster): boolean {
 	return transport !== 'knet' && new Set(used.map(familyOf)).size > 1;
 }
 
-function strayOvsBonds({id, ports}: Device): readonly string[] {
-	const inOvs = ports.flatMap(({over}) =>
-		over?.kind === 'bridge' && over.implementation === 'openvswitch' ? over.ports : [],
-	);
-	return ports
-		.filter(({over}) => over?.kind === 'bond' && ['balance-slb', 'balance-tcp'].includes(over.mode))
-		.filter(({name}) => !inOvs.includes(name))
+const listRefusedBonds = ({id, ports}: Device, isOvs: boolean): readonly string[] =>
+	ports
+		.filter(
+			({over}) => over?.kind === 'bond' && (over.isOvs === true) === isOvs && !hasItsMode(over),
+		)
 		.map(({name}) => `${id}.${name}`);
-}
 
 /** Finds the tunnels whose software refuses their settings. */
 const findRefusedTunnels = ({overlays}: Network): readonly TunnelFlaw[] =>

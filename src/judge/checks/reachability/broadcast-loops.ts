@@ -1,4 +1,6 @@
-import {broadcastLoops} from '../../../model/network/queries/path.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {isOutsideTree} from '../../../model/network/queries/masters.ts';
+import {broadcastLoops, loopsBeyond} from '../../../model/network/queries/path.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {inTimeOrder} from '../../../engines/interface/timeline.ts';
@@ -11,6 +13,10 @@ const TEXT = {
 	noBridges: 'The design has no bridges or switches.',
 	loop: (devices: readonly string[]) =>
 		`No spanning tree blocks the loop through ${listed(devices)}: the first broadcast floods that network.`,
+	ovsBonds: (bonds: readonly string[]) =>
+		` Open vSwitch runs no spanning tree on a bond, such as ${listed(bonds)}.`,
+	withoutOvsBonds:
+		'Build the loop of single cables or of Linux bridges, with a spanning tree, or route over it.',
 	noLoops: 'Spanning tree blocks every loop, or there is none.',
 	reopened: (run: string, durationMs: number) =>
 		`Spanning tree broke every loop within ${formatDurationMs(durationMs)} (longest in ${run}).`,
@@ -45,12 +51,12 @@ export const broadcastLoopsKeptOpen: Check = {
 		const loops = broadcastLoops(network);
 		const {remedy} = TEXT;
 		if (loops.length > 0) {
+			const bonds = ovsBondsInLoops(network);
 			return failed(
 				'static',
-				{
-					reason: TEXT.loop(loops),
-					remedy,
-				},
+				bonds.length === 0
+					? {reason: TEXT.loop(loops), remedy}
+					: {reason: TEXT.loop(loops) + TEXT.ovsBonds(bonds), remedy: TEXT.withoutOvsBonds},
 				{devices: loops.join(', ')},
 			);
 		}
@@ -72,6 +78,22 @@ export const broadcastLoopsKeptOpen: Check = {
 				);
 	},
 };
+
+/** Lists the bonds that join a flooded network to other ports, and that no spanning tree can block. */
+const ovsBondsInLoops = (network: Network): readonly string[] =>
+	network.devices.flatMap(({id, ports}) =>
+		ports
+			.filter(
+				port =>
+					isOutsideTree(port) && loopsBeyond(network, {device: id, port: port.name}).length > 0,
+			)
+			.filter(({name}) =>
+				ports.some(
+					({over}) => over?.kind === 'bridge' && over.ports.length > 1 && over.ports.includes(name),
+				),
+			)
+			.map(({name}) => `${id}.${name}`),
+	);
 
 type Storm = {
 	readonly run: ScenarioRun;

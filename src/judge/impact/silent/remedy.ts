@@ -3,7 +3,7 @@ import type {CableId} from '../../../core/ids.ts';
 import {slowerLacpRate} from '../../../model/network/bond-timing.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
-import {mastersOf, treeAt} from '../../../model/network/queries/masters.ts';
+import {treeAt} from '../../../model/network/queries/masters.ts';
 import {logicalSwitch} from '../../../model/network/queries/mlag.ts';
 import {plugsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import type {SilentRemedy} from './silent.types.ts';
@@ -48,21 +48,15 @@ function switchesOfLag(network: Network, lag: string): string[] {
 }
 
 /**
- * Returns the remedy for one bond, or `null` if it has fast LACP already. Where LACP is not possible, it is ARP monitoring. Linux has none for
- * balance-tlb and balance-alb (bonding.h, bond_mode_uses_arp), and Open vSwitch has none at all, so the bond may have to change (`linux-bond`).
+ * Returns the remedy for one bond, or `null` if it has fast LACP already. Where its switches allow no LACP, only watching is free. An ARP
+ * monitor is not offered, because ifupdown2 drops its options and no engine runs one.
  */
 function chooseForBond(network: Network, bond: FailoverBond): SilentRemedy['kind'] | null {
 	const {settings} = bond;
 	if (settings.lacpRate !== null) {
 		return slowerLacpRate(settings) === 'slow' ? 'fast-lacp' : null;
 	}
-	if (canUseLacp(network, bond)) {
-		return 'lacp';
-	}
-	const isInOpenVswitch = mastersOf(network, bond).some(
-		({over}) => over?.kind === 'bridge' && over.implementation === 'openvswitch',
-	);
-	return settings.mode === 'active-backup' && !isInOpenVswitch ? 'arp-monitor' : 'linux-bond';
+	return canUseLacp(network, bond) ? 'lacp' : 'watch';
 }
 
 /** LACP needs one partner that the owner can configure: a server, a managed switch, an MLAG pair or a stack. */

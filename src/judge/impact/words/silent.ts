@@ -155,19 +155,23 @@ export function describeSilentGroup(
 	return `If ${failuresText(group, all)} ${describeWay(group)}, ${costs.join(', and ')}`;
 }
 
-const ARP_MONITORING = 'ARP monitoring (`arp_interval`, `arp_ip_target`)';
+const watchOrPair = (bonds: string): string =>
+	'monitor the loss on these ports, and shut a silent one down' +
+	(bonds === ''
+		? ''
+		: `, or run ${bonds} with fast LACP, which needs managed switches in one MLAG pair or stack`);
 
 const REMEDIES: Readonly<Record<SilentRemedy['kind'], (bonds: string) => string>> = {
 	lacp: bonds => `run ${bonds} with LACP at the fast rate, at both ends`,
 	'fast-lacp': bonds => `set \`lacpRate: fast\` on ${bonds}, at both ends`,
-	'arp-monitor': bonds => `give ${bonds} ${ARP_MONITORING}, which Ringproof does not simulate`,
-	'linux-bond': bonds =>
-		`run ${bonds} as active-backup in Linux with ${ARP_MONITORING}, which Ringproof does not simulate`,
+	// Only the results of earlier releases have these two.
+	'arp-monitor': watchOrPair,
+	'linux-bond': watchOrPair,
 	probe: () =>
 		'let the holders of the shared address `probe` their path, and not only track its link',
 	rstp: () => 'use RSTP on every bridge and switch of the loop',
 	routing: () => 'shorten the hello timers in `stack.routing`',
-	watch: () => 'monitor the loss on these ports, and shut a silent one down',
+	watch: watchOrPair,
 };
 
 /** A server's bond goes by its interface. A LAG has only a label on its cables, so it is named with its switches. */

@@ -79,7 +79,7 @@ export const interfaceSchema = z
 			.enum(['slow', 'fast'])
 			.meta({
 				description:
-					'`bond` with LACP: how often it sends. Default: `slow` (a dead link is noticed after 90 s).',
+					'`bond` with LACP: how often it sends. Default: `slow` (a dead link is noticed after 90 s). With `balance-slb`, a rate turns LACP on.',
 			})
 			.optional(),
 		switchLacpRate: z
@@ -90,7 +90,7 @@ export const interfaceSchema = z
 			})
 			.optional(),
 		miimon: wholeNumber(
-			'`bond`: how often it checks its links, in milliseconds. With 0 an active-backup bond never fails over. Default: 100.',
+			'`bond`: how often it checks its links, in milliseconds. With 0 an active-backup bond never fails over. Open vSwitch ignores it. Default: 100.',
 			{min: 0, max: 600_000},
 		).optional(),
 		downdelay: wholeNumber(
@@ -122,8 +122,8 @@ export const interfaceSchema = z
 			.max(500)
 			.meta({
 				description:
-					'Options of its stanza in /etc/network/interfaces that Ringproof does not model, such as `bond-primary eno1`. ' +
-					'`export` writes them unchanged. No verdict covers them, except `bond-miimon` and `bond-downdelay`.',
+					'Further options of its stanza in /etc/network/interfaces, such as `bond-primary eno1`, which `export` writes unless a key contradicts them. ' +
+					'`bond-primary` and those that have a key are modelled. The result names any other that may change a failover.',
 			})
 			.optional(),
 	})

@@ -1,7 +1,8 @@
 /** VLANs, bonds and bridges of servers: what each is made of, once NICs and tunnels are there. */
 import type {DocumentPath} from '../../../core/places.ts';
 import type {InterfaceSpec} from '../../design/design.types.ts';
-import type {PortStack, PortVlans} from '../layer2.types.ts';
+import type {InterfaceSettings} from '../copied/settings.ts';
+import type {BondPort, PortStack, PortVlans} from '../layer2.types.ts';
 import {namesBelow} from '../queries/lookup.ts';
 import {DEFAULT_VLAN} from '../vlan.ts';
 import {isKnown, reportMistake, type Compilation} from './compilation.ts';
@@ -73,27 +74,40 @@ function stackOf(compilation: Compilation, part: Part): PortStack | null {
 	return spec.kind === 'bridge' ? bridgeOf(spec, ports) : null;
 }
 
-function bondOf(spec: InterfaceSpec, ports: readonly string[]): PortStack {
-	const {mode = 'active-backup', lacpRate = 'slow', switchLacpRate} = spec;
-	const {miimon = extraValue(spec, 'miimon'), downdelay = extraValue(spec, 'downdelay')} = spec;
-	const hasLacp = LACP_MODES.includes(mode);
+function bondOf(spec: InterfaceSettings, ports: readonly string[]): PortStack {
+	const {mode = 'active-backup', lacpRate = 'slow', switchLacpRate, primary} = spec;
+	const hasLacp = spec.hasLacp === true || LACP_MODES.includes(mode);
 	return {
 		kind: 'bond',
-		ports,
+		ports: ports.toSorted((a, b) => Number(b === primary) - Number(a === primary)),
 		mode,
 		lacpRate: hasLacp ? lacpRate : null,
 		...(hasLacp && switchLacpRate !== undefined && {switchLacpRate}),
-		...(miimon !== undefined && {miimonMs: miimon}),
-		...(downdelay !== undefined && {downdelayMs: downdelay}),
+		...(primary !== undefined && spec.keepsBackup !== true && {failsBack: true}),
+		...monitoringOf(spec, hasLacp),
 	};
 }
 
-/** Reads a bond's setting from a line such as `bond-miimon 100`, as an imported design has it. With ARP monitoring, the setting is ignored. */
-function extraValue({extraLines = []}: InterfaceSpec, key: string): number | undefined {
-	const valueOf = (option: string): string | undefined =>
-		new RegExp(`^\\s*bond[-_]${option}\\s+(\\d{1,6})\\s*$`, 'm').exec(extraLines.join('\n'))?.[1];
-	const value = valueOf(key);
-	return value === undefined || Number(valueOf('arp[-_]interval')) > 0 ? undefined : Number(value);
+function monitoringOf(spec: InterfaceSettings, hasLacp: boolean): Partial<BondPort> {
+	const {isOvs = false, miimon, downdelay} = spec;
+	return {
+		// Open vSwitch watches the carrier (vswitchd/bridge.c, port_configure_bond).
+		...(isOvs ? {isOvs} : miimon !== undefined && {miimonMs: miimon}),
+		...(downdelay !== undefined && !(isOvs && hasLacp) && {downdelayMs: downdelay}),
+		...(hasArpMonitor(spec) && {hasArpMonitor: true}),
+	};
+}
+
+/**
+ * Only commands can give an active-backup bond an ARP monitor. ifupdown2 3.0 lacks `bond-arp-interval`, and later releases discard it in
+ * that mode (addons/bond.py, check_miimon_arp).
+ */
+function hasArpMonitor({extraLines = []}: InterfaceSpec): boolean {
+	const commands = extraLines.filter(line => /^\s*(post-)?up\s/.test(line)).join('\n');
+	return (
+		/ arp_interval [1-9]|echo "?[1-9]\d*"? ?> ?\S+\/arp_interval/.test(commands) &&
+		commands.includes('arp_ip_target')
+	);
 }
 
 function bridgeOf(spec: InterfaceSpec, ports: readonly string[]): PortStack {

@@ -33,7 +33,7 @@ export function membersInUse(
 			.filter(
 				nic => carrierDelayMs(over) === Infinity || isLinkUp(view, nic, over.lacpRate !== null),
 			);
-		members = isAggregated(over.mode)
+		members = isAggregated(over)
 			? largestAggregator(up, nic => logicalSwitch((farEnd(view, nic) ?? nic).device.device))
 			: up.slice(0, over.mode === 'broadcast' ? undefined : 1);
 		members = withSilentFirst(view, members);

@@ -1,6 +1,6 @@
 /** What a server's port is part of, and the spanning tree that decides its use. */
 import type {Device, Network, Port, PortRef} from '../network.types.ts';
-import {deviceOf, lookupOf, portKey} from './lookup.ts';
+import {deviceOf, lookupOf, portKey, portOf} from './lookup.ts';
 
 /** The bonds and bridges that a server's port is part of, from below. */
 export function mastersOf(network: Network, {device, port}: PortRef): readonly Port[] {
@@ -21,9 +21,19 @@ export function bridgedPorts({
 	return bonds.length === 0 ? names : names.filter(name => !bonds.includes(name));
 }
 
+/** Open vSwitch runs no spanning tree on a bond. It forwards there, and drops the BPDUs (vswitchd/bridge.c, port_configure_stp and port_configure_rstp). */
+export const isOutsideTree = ({over}: Port): boolean =>
+	over?.kind === 'bond' && over.isOvs === true && over.ports.length > 1;
+
 /** The protocol of the switch or bridge that the port belongs to; `null`: none. */
 export function treeAt(network: Network, end: PortRef): 'stp' | 'rstp' | null {
 	const device: Device = deviceOf(network, end.device);
+	if (
+		device.kind === 'server' &&
+		[portOf(network, end), ...mastersOf(network, end)].some(isOutsideTree)
+	) {
+		return null;
+	}
 	const configured =
 		device.kind === 'switch'
 			? device.spanningTree

@@ -9,7 +9,7 @@
  */
 import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
-import type {BondMode} from '../layer2.types.ts';
+import type {BondPort} from '../layer2.types.ts';
 import type {Device, Network, PortRef, Switch, SwitchUnion} from '../network.types.ts';
 import {cableOf, deviceOf, lookupOf, portKey} from './lookup.ts';
 
@@ -31,8 +31,8 @@ type Aggregate = {
 };
 
 /** Whether the other end has to aggregate the cables too. */
-export const isAggregated = (mode: BondMode): boolean =>
-	mode === '802.3ad' || mode === 'balance-tcp' || mode === 'balance-rr' || mode === 'balance-xor';
+export const isAggregated = ({mode, lacpRate}: BondPort): boolean =>
+	lacpRate !== null || mode === 'balance-rr' || mode === 'balance-xor';
 
 /** The same for all members of a group: what a bond takes for its partner. */
 export function logicalSwitch(device: Device): string {
@@ -100,9 +100,10 @@ function linksOf(network: Network, {id: device, ports}: Switch): readonly Link[]
 	});
 }
 
-function bondAt(network: Network, nic: PortRef): string | null {
+/** Returns the aggregating bond that a NIC belongs to, as `device.port`. */
+export function bondAt(network: Network, nic: PortRef): string | null {
 	const master = lookupOf(network).masters.get(portKey(nic));
-	return master?.over?.kind === 'bond' && isAggregated(master.over.mode)
+	return master?.over?.kind === 'bond' && isAggregated(master.over)
 		? portKey({device: nic.device, port: master.name})
 		: null;
 }

@@ -57,7 +57,7 @@ function bondsHit(network: Network, {cables, oneWayCuts, devices}: Removal): rea
 /** Such a bond goes on sending through a silent cable, even if no path of the intact network has it. */
 function isStaticAggregate(network: Network, nic: PortRef): boolean {
 	const over = lookupOf(network).masters.get(portKey(nic))?.over;
-	return over?.kind === 'bond' && over.lacpRate === null && isAggregated(over.mode);
+	return over?.kind === 'bond' && over.lacpRate === null && isAggregated(over);
 }
 
 /** Whether a NIC's failure may move other traffic. A bond of three or more NICs may leave a working one for a larger aggregator. */

@@ -4,12 +4,14 @@
  * rest blocks (IEEE 802.1D-2004, 17.3 and 17.6). STP and RSTP settle on the same tree. A switch that speaks neither is
  * part of the wire, unless it drops their messages.
  */
+import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network, PortRef, Switch} from '../network.types.ts';
 import {floodBy} from './flood.ts';
+import {passesFramesOn} from './flooded-ports.ts';
 import {deviceOf, lookupOf, portKey, portOf} from './lookup.ts';
-import {bridgedPorts} from './masters.ts';
-import {switchGroups} from './mlag.ts';
+import {bridgedPorts, isOutsideTree, treeAt} from './masters.ts';
+import {bondAt, switchGroups} from './mlag.ts';
 import type {View} from './view.types.ts';
 import {memoize} from '../../../core/memoize.ts';
 
@@ -23,7 +25,7 @@ export type SpeakingBridge = {
 	readonly rapid: boolean;
 	readonly priority: number;
 	readonly mac: string;
-	/** Each with its physical ports: several for an aggregate that ends on several members. */
+	/** Each with its physical ports: several for an aggregate that has no bond of its own on one switch. */
 	readonly ports: readonly (readonly PortRef[])[];
 	/** The cost of the path to the root over each of the bridge's ports. */
 	readonly costs: readonly number[];
@@ -88,7 +90,10 @@ function findSpeakingBridges(network: Network): readonly SpeakingBridge[] {
 						name,
 						mac,
 						...over,
-						ports: over.ports.map(port => [{device: device.id, port}]),
+						ports: over.ports
+							.map(port => ({device: device.id, port}))
+							.filter(port => !isOutsideTree(portOf(network, port)))
+							.map(port => [port]),
 					})
 				: [],
 		);
@@ -117,8 +122,20 @@ function switchBridge(network: Network, device: Switch): readonly SpeakingBridge
 		mac: device.ports[0]?.mac ?? '',
 		priority: device.bridgePriority,
 		spanningTree: device.spanningTree,
-		ports: [...shared, ...single.map(port => [port])],
+		ports: [
+			...shared,
+			...groupBy(single, port => bridgedBondBehind(network, port) ?? portKey(port)).values(),
+		],
 	});
+}
+
+/** Returns the aggregate at the other end of a switch's port, if a loop or a spanning tree can lead through it. Its cables are one port of the tree. */
+export function bridgedBondBehind(network: Network, port: PortRef): string | null {
+	const far = lookupOf(network).plugs.get(portKey(port))?.to;
+	return far !== undefined &&
+		(passesFramesOn(deviceOf(network, far.device)) || treeAt(network, far) !== null)
+		? bondAt(network, far)
+		: null;
 }
 
 type Settings = Pick<SpeakingBridge, 'name' | 'mac' | 'priority' | 'ports'> & {

@@ -103,6 +103,7 @@ type IgnoredKey =
 	| 'file'
 	| 'assumptions'
 	| 'unconfirmed'
+	| 'untestedLines'
 	| 'guesses'
 	| 'delays'
 	| 'power'

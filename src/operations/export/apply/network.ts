@@ -74,6 +74,10 @@ merged_interfaces() {
 lost_lines() {
 	# shellcheck disable=SC2046 # The paths are the design's, and have no spaces.
 	awk '
+		function compare(line) {
+			if (!old) kept[line] = 1
+			else if (!(line in kept)) print "  " line
+		}
 		NF == 0 || $1 ~ /^(#|auto$|allow-)/ { next }
 		{ gsub(/_/, "-", $1); $1 = $1 }
 		$1 == "iface" { name = $2; sub(/:.*/, "", name); next }
@@ -86,8 +90,9 @@ lost_lines() {
 		$1 ~ /^bond-(slaves|ports|mode|miimon|lacp-rate)$/ { next }
 		$1 ~ /^bridge-(stp|fd|bridgeprio|mcsnoop|mcquerier)$/ { next }
 		$1 ~ /^ovs-(ports|bonds|bridge|mtu)$/ { next }
-		!old { kept[what] = 1; next }
-		!(what in kept) { print "  " what }
+		# The new file has all ovs_options in one line.
+		$1 == "ovs-options" { for (i = 2; i <= NF; i++) compare(name ": " $1 " " $i); next }
+		{ compare(what) }
 	' "$MERGED" $(find etc/network -path '*.d/*' -type f) old=1 "/$FILE"
 }
 

@@ -1,4 +1,5 @@
 /** The runbook's steps that configure interfaces and host names. */
+import {hasItsMode} from '../../../model/network/bond-modes.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network, Port, Server} from '../../../model/network/network.types.ts';
 import {isHba} from '../../../model/network/queries/hbas.ts';
@@ -9,7 +10,7 @@ import {ROLLBACK_SECONDS} from '../apply/network.ts';
 import {fileText, formatNameRanges, when} from '../../procedures/blocks.ts';
 import {checkThat, runOn} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
-import {interfacesText, isVlanAware, ovsBridgeOf, hasOpenVswitchPorts} from '../interfaces.ts';
+import {interfacesText, isVlanAware, hasOpenVswitchPorts} from '../interfaces.ts';
 import {addressOfName} from '../../../model/network/queries/names.ts';
 import {
 	appliancesOf,
@@ -179,30 +180,16 @@ function unmatched(network: Network): readonly string[] {
 			over.implementation === 'linux-bridge' &&
 			over.spanningTree === 'rstp',
 	);
-	const withOvsMode = serversWith(
-		({over}, server) =>
-			over?.kind === 'bond' &&
-			/^balance-(slb|tcp)$/.test(over.mode) &&
-			!hasOpenVswitchPorts(server),
-	);
-	const withKernelMode = serversWith(
-		(port, {ports}) =>
-			port.over?.kind === 'bond' &&
-			!/^(active-backup|balance-(slb|tcp))$/.test(port.over.mode) &&
-			ovsBridgeOf(port, ports) !== undefined,
-	);
+	const withOtherMode = serversWith(({over}) => over?.kind === 'bond' && !hasItsMode(over));
 	return [
 		...when(
-			withKernelMode !== '',
-			`The bonds of ${withKernelMode} have a mode that Open vSwitch lacks, and will be refused: change the design. Its LACP mode is \`balance-tcp\`.`,
+			withOtherMode !== '',
+			`The bonds of ${withOtherMode} have a mode that their software lacks, and will be refused: change the design. ` +
+				'LACP is `802.3ad` in Linux, and `balance-tcp` in Open vSwitch.',
 		),
 		...when(
 			withRstp !== '',
 			`The Linux bridges of ${withRstp} were proven with RSTP, which needs mstpd. Without it they run STP, and take 30 to 50 s to fail over.`,
-		),
-		...when(
-			withOvsMode !== '',
-			`The bonds of ${withOvsMode} have a mode that only Open vSwitch knows, and will be refused: change the design.`,
 		),
 	];
 }

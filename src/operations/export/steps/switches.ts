@@ -185,7 +185,7 @@ function serverLag(network: Network, nic: PortRef): string {
 	}
 	const {mode, switchLacpRate} = bond.over;
 	const lacpRate = switchLacpRate ?? bond.over.lacpRate;
-	return isAggregated(mode)
+	return isAggregated(bond.over)
 		? `${nic.device}-${bond.name}: ${lacpRate === null ? 'static' : `LACP, ${lacpRate} rate`}`
 		: `none (${mode})`;
 }

@@ -48,10 +48,10 @@ export const bondModeName = (text: string): string => BOND_MODES[Number(text)] ?
 
 type Monitoring = Readonly<
 	Record<'mode' | 'miimon' | 'downdelay' | 'arpInterval', string | null | undefined>
->;
+> & {readonly primary?: string | null | undefined};
 
 /**
- * Returns the settings that delay or prevent the failover of an active-backup bond, as lines of
+ * Returns the settings that decide the failover of an active-backup bond, as lines of
  * /etc/network/interfaces. Bare numbers count in `unit`. ARP monitoring is taken to be as good as miimon.
  */
 export function monitoringLines(bond: Monitoring, unit: 'ms' | 's' = 'ms'): readonly string[] {
@@ -68,13 +68,15 @@ export function monitoringLines(bond: Monitoring, unit: 'ms' | 's' = 'ms'): read
 		bond.downdelay,
 		bond.arpInterval,
 	].map(msOf);
-	if (bondModeName(bond.mode ?? 'balance-rr') !== 'active-backup' || arpMs > 0) {
+	if (bondModeName(bond.mode ?? 'balance-rr') !== 'active-backup') {
 		return [];
 	}
-	return [
+	const delays = [
 		...(miimonMs === USUAL_MIIMON_MS ? [] : [`bond-miimon ${Math.round(miimonMs)}`]),
 		...(downdelayMs === 0 ? [] : [`bond-downdelay ${Math.round(downdelayMs)}`]),
 	];
+	const primary = /^bond-primary [\w.-]+$/.exec(`bond-primary ${bond.primary ?? ''}`) ?? [];
+	return [...primary, ...(arpMs > 0 ? [] : delays)];
 }
 
 /** Whether Proxmox VE made this port for a guest or its firewall (PVE/Network.pm), or a container runtime made it. */

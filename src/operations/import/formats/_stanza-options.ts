@@ -28,6 +28,16 @@ const isKnown = ({key, value}: StanzaOption): boolean =>
 export const unknownOptions = ({options}: Stanza): readonly Unread[] =>
 	options.filter(option => !isKnown(option)).map(({key, from}) => ({word: key, from}));
 
+/** Reports each further `ovs_options` of an interface, which ifupdown2 does not read (addons/openvswitch_port.py). */
+export const ignoredOptions = ({name, options}: Stanza): readonly Sourced<string>[] =>
+	options
+		.filter(({key}) => key === 'ovs-options')
+		.slice(1)
+		.map(({from}) => ({
+			value: `${name} has a second \`ovs_options\` line, which ifupdown2 ignores. The design has it in effect, and an export joins the two.`,
+			from,
+		}));
+
 /** wpa_supplicant also logs wired ports in (IEEE 802.1X), so on an Ethernet NIC's name only the options of a radio count. */
 export function isWireless({name, options}: Stanza): boolean {
 	const has = (pattern: RegExp): boolean =>

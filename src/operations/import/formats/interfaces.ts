@@ -7,7 +7,13 @@ import {bondModeName, emptyInterface} from './_interface.ts';
 import {readSourced} from './_lines.ts';
 import {countOf} from './_options.ts';
 import {filteredVlans, readPortVlans, withBridgeVlans} from './_port-vlans.ts';
-import {carriedLines, isWireless, unknownOptions, withheldLines} from './_stanza-options.ts';
+import {
+	carriedLines,
+	ignoredOptions,
+	isWireless,
+	unknownOptions,
+	withheldLines,
+} from './_stanza-options.ts';
 import {stanzaTunnel} from './_stanza-tunnel.ts';
 import {headOf, readStanzas, restarts, takeFrom, type Stanza, type TakeOption} from './_stanzas.ts';
 import {hostRoute, subnetRoutesIn} from './routes.ts';
@@ -67,7 +73,11 @@ export const interfaces: Format = {
 					),
 				],
 				dropped: stanzas.flatMap(withheldLines),
-				defects: [...filteredVlans(configured, byName), ...notStarted(configured, started)],
+				defects: [
+					...filteredVlans(configured, byName),
+					...notStarted(configured, started),
+					...stanzas.flatMap(ignoredOptions),
+				],
 			},
 			unread: [...others, ...hooks.unread, ...stanzas.flatMap(unknownOptions)],
 		};
@@ -185,7 +195,10 @@ function bondOf({take, ovs}: Shape, ports: readonly string[]): Partial<Interface
 	const mode = lastOf(take('bond-mode')) ?? /bond_mode=(\S+)/.exec(ovs.options)?.[1] ?? usual;
 	const rate = take('bond-lacp-rate');
 	const isFast = rate === 'fast' || rate === '1' || ovs.options.includes('lacp-time=fast');
-	return {kind: 'bond', ports, mode: bondModeName(mode), lacpRate: isFast ? 'fast' : null};
+	// In a design, a rate is what makes balance-slb run LACP.
+	const slbRate = /\blacp="?(active|passive)/.test(ovs.options) ? (isFast ? 'fast' : 'slow') : null;
+	const lacpRate = mode === 'balance-slb' ? slbRate : isFast ? 'fast' : null;
+	return {kind: 'bond', ports, mode: bondModeName(mode), lacpRate};
 }
 
 /** Recognizes a VLAN: `eno1.20`, `vlan20` with a raw device, or a tagged port of Open vSwitch. */

@@ -127,14 +127,17 @@ function shapeOf(lines: readonly SourceLine[], {name, below}: Named): Partial<In
 	const bond = found(/^bond mode (\S+)/);
 	if (bond !== null) {
 		const isFast = found(/\blacp_rate (fast|1)\b/) !== null;
-		const [miimon, downdelay, arpInterval] = ['miimon', 'downdelay', 'arp_interval'].map(
-			key => found(new RegExp(`^bond .* ${key} (\\d+)`))?.[1],
-		);
+		const [miimon, downdelay, arpInterval, primary] = [
+			'miimon',
+			'downdelay',
+			'arp_interval',
+			'primary',
+		].map(key => found(new RegExp(`^bond .* ${key} (\\S+)`))?.[1]);
 		return {
 			kind: 'bond',
 			mode: bondModeName(bond[1] ?? ''),
 			lacpRate: isFast ? 'fast' : null,
-			extraLines: monitoringLines({mode: bond[1], miimon, downdelay, arpInterval}),
+			extraLines: monitoringLines({mode: bond[1], miimon, downdelay, arpInterval, primary}),
 		};
 	}
 	if (found(/^bridge .*\bstp_state/) !== null) {

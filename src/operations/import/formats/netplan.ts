@@ -115,6 +115,7 @@ const monitoringOf = (parameters: Tree): readonly string[] =>
 		miimon: textOf(parameters['mii-monitor-interval']) ?? '0',
 		downdelay: textOf(parameters['down-delay']),
 		arpInterval: textOf(parameters['arp-interval']),
+		primary: textOf(parameters['primary']),
 	});
 
 function shapeOf(kind: Exclude<Entry['kind'], 'wifis'>, options: Tree): Partial<Interface> {

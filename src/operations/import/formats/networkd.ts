@@ -118,10 +118,12 @@ function networkOf(optionsOf: OptionsOf): Partial<Interface> {
 
 /** Returns the bond, the bridge and the VLANs that this interface's file puts on top of it. */
 function ownersOf({name, from}: Interface, network: readonly Option[]): readonly Interface[] {
+	const isPrimary = /^(yes|true|1|on)$/.test(firstOf(network, 'primaryslave') ?? '');
 	return [
 		...[...optionValuesOf(network, 'bond'), ...optionValuesOf(network, 'bridge')].map(owner => ({
 			...emptyInterface(owner, from),
 			ports: [name],
+			extraLines: isPrimary ? [`bond-primary ${name}`] : [],
 		})),
 		...optionValuesOf(network, 'vlan').map(vlan => ({...emptyInterface(vlan, from), of: name})),
 	];

@@ -69,7 +69,12 @@ function mlagPairs(cablings: readonly Cabling[], nodes: readonly ImportedNode[])
 	const plugs = cablings.flatMap(cabling => cabling.plugs);
 	const bonds = nodes.flatMap(({name: node, interfaces, facts}) =>
 		interfaces
-			.filter(({mode}) => mode === '802.3ad' || mode === 'balance-tcp')
+			.filter(
+				({mode, lacpRate}) =>
+					mode === '802.3ad' ||
+					mode === 'balance-tcp' ||
+					(mode === 'balance-slb' && lacpRate !== null),
+			)
 			.map(({name, ports}) => {
 				const bondPlugs = plugs.filter(({nic}) => nic.node === node && ports.includes(nic.name));
 				const state = facts?.lacp.find(({value}) => value.bond === name)?.value;
