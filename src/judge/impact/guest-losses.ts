@@ -1,10 +1,9 @@
 /** Forecasts what a failure costs the guests: which nodes are reset, where their guests can restart, and why some cannot. */
 import type {DeviceId} from '../../core/ids.ts';
-import {memoize} from '../../core/memoize.ts';
 import type {SurvivingState} from './forecast/surviving-state.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {ignoresQuorum} from '../../model/network/queries/fencing.ts';
-import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
+import {armedNodes, haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestFates} from '../../model/workload/placement.ts';
 import type {Fate, PlacementRefusal} from '../../model/workload/placement.types.ts';
@@ -108,7 +107,7 @@ function resetByWatchdog(
 	network: Network,
 	{powered, quorate, outcome}: SurvivingState,
 ): ReadonlySet<DeviceId> {
-	if (network.cluster?.haFencing !== true || quorate === null) {
+	if (quorate === null) {
 		return new Set();
 	}
 	return new Set(
@@ -117,10 +116,6 @@ function resetByWatchdog(
 		),
 	);
 }
-
-const armedNodes = memoize((network: Network) => [
-	...new Set(movedGuests(network).map(({server}) => server)),
-]);
 
 /** Whether exactly one node was reset while others kept quorum. It then counts as dead, so the loss of guests on its local disks is expected. */
 export function isCutOffAlone(

@@ -165,12 +165,21 @@ function exemptionForNode(network: Network, guest: Guest, removal: Removal): Los
 	const isLimitedToNode =
 		hasOnlyItsCables(network, guest.server, removal) ||
 		cutsOnlyRoutersNode(network, removal) ||
-		guestHostsOf(network).some(
-			server => server !== guest.server && whyUnreached(network, {guest, server, removal}) === null,
-		);
+		reachesOtherNodes(network, guest, removal);
 	return isLimitedToNode
 		? manualStartExemption({isManaged: movedGuests(network).includes(guest)})
 		: 'none';
+}
+
+/** Whether users would reach the guest on every other node that still runs, and on which they could before the failure. There has to be one. */
+function reachesOtherNodes(network: Network, guest: Guest, removal: Removal): boolean {
+	const isReached = (server: DeviceId, without: Removal): boolean =>
+		whyUnreached(network, {guest, server, removal: without}) === null;
+	const others = guestHostsOf(network).filter(
+		server =>
+			server !== guest.server && !removal.devices.has(server) && isReached(server, NOTHING_REMOVED),
+	);
+	return others.length > 0 && others.every(server => isReached(server, removal));
 }
 
 function hasOnlyItsCables(

@@ -1,6 +1,8 @@
 /** Failures of less than a whole server or cable: one direction of a cable, one tunnel, one daemon, multicast alone. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Cable, Network, Overlay, Tunnel} from '../../../model/network/network.types.ts';
+import {fenceAgentOf} from '../../../model/network/queries/fencing.ts';
+import {armedNodes, haManagerOf, movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {tunnelName} from '../../../model/network/queries/removal.ts';
 import {hasDaemon} from '../../../model/overlays/index.ts';
 import {virtualParts} from '../../../model/workload/guest-machines.ts';
@@ -130,10 +132,19 @@ function daemonFailure(device: DeviceId, name: string, damage: DamageParts): Fai
 	};
 }
 
-function clusterDaemons({cluster}: Network): readonly FailureDraft[] {
-	const {members = [], qdevice = null} = cluster ?? {};
+/** A node that is reset for the loss of corosync takes all that it serves with it, such as the hub of a tunnel. */
+function corosyncFailure(network: Network, device: DeviceId): FailureDraft {
+	const isReset =
+		haManagerOf(network) === 'pacemaker'
+			? fenceAgentOf(network.cluster) !== null && movedGuests(network).length > 0
+			: armedNodes(network).includes(device);
+	return daemonFailure(device, 'corosync', {corosync: [device], devices: isReset ? [device] : []});
+}
+
+function clusterDaemons(network: Network): readonly FailureDraft[] {
+	const {members = [], qdevice = null} = network.cluster ?? {};
 	return [
-		...members.map(({device}) => daemonFailure(device, 'corosync', {corosync: [device]})),
+		...members.map(({device}) => corosyncFailure(network, device)),
 		...(qdevice === null
 			? []
 			: [

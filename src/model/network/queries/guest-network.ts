@@ -7,11 +7,13 @@ import {memoize} from '../../../core/memoize.ts';
 import type {Device, Network, Port, PortRef} from '../network.types.ts';
 import type {GuestGateway} from '../workload.types.ts';
 import {deadEndAt} from './dead-ends.ts';
+import {switchesReachedFrom} from './flood.ts';
 import {deviceOf, lookupOf, type Plug, portKey, portOf, namesBelow} from './lookup.ts';
 import {isNic} from './nics.ts';
 import {hearersOf} from './path.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {isRoutedBridge} from './routed-bridge.ts';
+import {viewOf} from './view.ts';
 
 /** One way from a guest to its users. */
 export type Attachment = {
@@ -243,7 +245,7 @@ export function isWithMostHosts(network: Network, port: PortRef, removal: Remova
 		return answer;
 	}
 	const {side, apart} = sidesOf(network, port, removal);
-	const isMajority = side.length >= apart.length;
+	const isMajority = side.length >= apart.length && !isSilenced(network, port, removal);
 	// Behind a cable that works one way only, those who hear this port may not be heard themselves.
 	for (const peer of removal.oneWayCuts.size === 0 ? [port, ...side] : [port]) {
 		known.set(portKey(peer), isMajority);
@@ -251,13 +253,16 @@ export function isWithMostHosts(network: Network, port: PortRef, removal: Remova
 	return isMajority;
 }
 
-/** The guest ports of the other servers in the port's network that still have a link: those that hear it, and those that do not. */
+/** The guest ports of the other servers in the port's network that still have a working link: those that hear it, and those that do not. */
 export function sidesOf(network: Network, port: PortRef, removal: Removal) {
 	// A server that has no link beneath its tunnel is no rival for one that has.
 	const isLinked =
 		network.overlays.length > 0 && hasCarrier(network, port, removal) ? hasCarrier : hasLinkBeneath;
 	const linked = hostPortsBeside(network, port).filter(
-		peer => !removal.devices.has(peer.device) && isLinked(network, peer, removal),
+		peer =>
+			!removal.devices.has(peer.device) &&
+			isLinked(network, peer, removal) &&
+			!isSilenced(network, peer, removal),
 	);
 	const heard = hearersOf(network, port, {removal, multicast: false});
 	return {
@@ -265,6 +270,31 @@ export function sidesOf(network: Network, port: PortRef, removal: Removal) {
 		apart: linked.filter(peer => !heard.has(portKey(peer))),
 	};
 }
+
+/** Whether a port that shows a link no longer exchanges frames with any switch. It is then as lost as one without a link. */
+function isSilenced(network: Network, port: PortRef, removal: Removal): boolean {
+	const reachesSwitch = (without: Removal): boolean =>
+		[...switchesReachedFrom(viewOf(network, without), port)].some(
+			id => deviceOf(network, id).kind === 'switch',
+		);
+	return (
+		removal.silentCables.size + removal.oneWayCuts.size > 0 &&
+		!reachesSwitch(silentBothWays(removal)) &&
+		reachesSwitch(NOTHING_REMOVED)
+	);
+}
+
+/** Users need both directions of a cable, so one that works one way serves them no better than a silent one. */
+const silentBothWays = memoize((removal: Removal): Removal =>
+	removal.oneWayCuts.size === 0
+		? removal
+		: {
+				...removal,
+				cables: new Set([...removal.cables, ...removal.oneWayCuts.keys()]),
+				silentCables: new Set([...removal.silentCables, ...removal.oneWayCuts.keys()]),
+				oneWayCuts: NOTHING_REMOVED.oneWayCuts,
+			},
+);
 
 const majorities = memoize<Network, (removal: Removal) => Map<string, boolean>>(() =>
 	memoize(() => new Map()),

@@ -57,6 +57,13 @@ export function haManagerOf({cluster}: Pick<Network, 'cluster'>): 'pacemaker' | 
 export const resetterOf = (network: Pick<Network, 'cluster'>): 'fencing' | 'watchdog' =>
 	haManagerOf(network) === 'pacemaker' ? 'fencing' : 'watchdog';
 
+/** The nodes whose watchdog an HA guest of Proxmox VE has armed. */
+export const armedNodes = memoize((network: Network): readonly DeviceId[] =>
+	network.cluster?.haFencing === true
+		? [...new Set(movedGuests(network).map(({server}) => server))]
+		: [],
+);
+
 /** Returns the nodes on which a guest runs without anybody moving it: its own, and those where HA may start it. */
 export const possibleHosts = (guest: Guest): Guest['group'] =>
 	guest.highlyAvailable ? reachableHosts(guest) : [guest.server];
