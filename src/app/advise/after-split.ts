@@ -4,7 +4,6 @@
  */
 import {COST_TIERS} from '../../judge/advice/_purchase.ts';
 import {distanceAdvice} from '../../judge/checks/latency/_distance-advice.ts';
-import {designedRttMsMax} from '../../judge/checks/latency/_latency.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
 import type {Cause} from '../../judge/impact/index.ts';
@@ -22,6 +21,7 @@ import {planRepairs, type RepairPlan} from './plan-repairs.ts';
 import {resolvesFinding} from './planned-repair.ts';
 import {type RepairSearch, searchFrom, type Variant} from './search.ts';
 import {type RepairStep, makeRepairStep} from './repair-steps.ts';
+import {designedRttMsMax} from '../../judge/checks/latency/_round-trips.ts';
 
 const SETTLED_BY_SPLIT = markAsUntried(
 	'Splitting the cluster settles the loss of quorum too, so buy nothing for it. You then restore a lost site’s guests by hand.',

@@ -8,7 +8,6 @@ import {applyEditToSpec} from '../../judge/advice/_edited.ts';
 import {type ProblemToRepair, listProblemsOfFinding} from '../../judge/advice/_problems.ts';
 import {refitProposal} from '../../judge/advice/_proposal.ts';
 import {repairsFor} from '../../judge/advice/index.ts';
-import {ringBudgets} from '../../judge/checks/latency/_ranges.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
@@ -19,6 +18,7 @@ import {budgetFor} from './budget.ts';
 import {costTierOfSet, weightOfSet} from './effort.ts';
 import {firstLook} from './first-look.ts';
 import {listRemainingFindings, listSideEffects} from './repair-outcome.ts';
+import {ringBudgets} from '../../judge/checks/latency/_round-trips.ts';
 
 /** A candidate design: the changes (`proposals`) that lead to it from the user's design, and its judgement. */
 export type Variant = {

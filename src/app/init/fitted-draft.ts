@@ -1,5 +1,4 @@
 /** Drafts a design with the settings that depend on its own network: the limits of its jobs, and the profile for its round trips. */
-import {ringBudgets} from '../../judge/checks/latency/_ranges.ts';
 import {jobsFinishInTime} from '../../judge/checks/storage/jobs-finish-in-time.ts';
 import type {Answers} from '../../model/draft/answers.types.ts';
 import type {Draft, DraftSettings} from '../../model/draft/draft.ts';
@@ -11,6 +10,7 @@ import {mayMissTarget} from '../../model/network/two-ms.ts';
 import {fittingLimits} from '../../model/workload/traffic/fitting-limits.ts';
 import {unlimitedOnEveryLink} from '../../model/workload/traffic/unlimited.ts';
 import {loadNetwork} from '../design/load-network.ts';
+import {ringBudgets} from '../../judge/checks/latency/_round-trips.ts';
 
 export function fittedDraft(
 	answers: Answers,

@@ -6,32 +6,35 @@ import {maxOf, sum} from '../../core/lists.ts';
 import {memoize} from '../../core/memoize.ts';
 import {capital} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {type DelayBudget, budgetOf} from '../../model/network/delays/budget.ts';
 import type {DelayPart} from '../../model/network/delays/delays.types.ts';
 import {WIRED} from '../../model/network/delays/table.ts';
 import type {Network, Requirement} from '../../model/network/network.types.ts';
-import {judgedRingDetours} from '../checks/latency/_fallback.ts';
 import {isOwnersLimit, isRttGate} from '../../model/network/rtt-gate.ts';
 import {roundTripInUse} from '../../model/workload/traffic/round-trips.ts';
 import {isMet, requirementsFor} from '../checks/_requirements.ts';
-import {awaitedBudgets, storageBudgets, storageLimits} from '../checks/_storage-limit.ts';
-import {designedRttMsMax} from '../checks/latency/_latency.ts';
+import {storageLimits} from '../checks/_storage-limit.ts';
 import {missesUnderLoad} from '../checks/latency/_loaded.ts';
 import {
 	findWidestPart,
 	describeWidestPart,
 	highEndMs,
 	largest,
-	type PairBudget,
 	formatDelayRange,
-	ringBudgets,
 	describeHowToMeasure,
+	leavesOpen,
 } from '../checks/latency/_ranges.ts';
-import {distinctStorageDetours} from '../../model/workload/storage-paths.ts';
 import {findBlamedDistance} from '../checks/latency/_distance-advice.ts';
 import {ifTooSlow} from '../checks/latency/_speed-advice.ts';
 import type {AssumptionThreshold} from './assumed.schema.ts';
 import {askWithWayOut} from '../checks/_request.ts';
+import {
+	type PairBudget,
+	ringBudgets,
+	designedRttMsMax,
+	storageBudgets,
+	detourBudgets,
+	storageDetourBudgets,
+} from '../checks/latency/_round-trips.ts';
 
 export type DelayAssumptionId = 'cable-delay' | 'line-delay' | 'tunnel-delay';
 
@@ -117,16 +120,17 @@ const findOpenClaim = memoize((network: Network): OpenClaim | null => {
 	);
 });
 
-/** Returns the pair whose range reaches furthest beyond a limit that its low end meets. Stated jitter alone leaves nothing open. */
-function findStraddlingBudget(budgets: readonly PairBudget[], meets: (ms: number) => boolean) {
-	const isOpen = (budget: DelayBudget): boolean => findWidestPart(budget)?.basis !== 'stated';
-	const widest = largest(budgets.filter(isOpen), highEndMs);
-	const isMissedAnyway = budgets.some(({lowMs}) => !meets(lowMs));
-	return widest === undefined || isMissedAnyway || meets(highEndMs(widest)) ? null : widest;
-}
+/** Returns the pair whose range reaches furthest beyond a limit that every low end meets. */
+const findStraddlingBudget = (budgets: readonly PairBudget[], limit: Requirement) =>
+	budgets.every(({lowMs}) => isMet(limit, lowMs))
+		? (largest(
+				budgets.filter(budget => leavesOpen(budget, limit)),
+				highEndMs,
+			) ?? null)
+		: null;
 
 function idleClaim(network: Network, limit: Requirement): OpenClaim | null {
-	const budget = findStraddlingBudget(ringBudgets(network), ms => isMet(limit, ms));
+	const budget = findStraddlingBudget(ringBudgets(network), limit);
 	return (
 		budget && {
 			check: 'ring-latency',
@@ -158,13 +162,8 @@ function loadedClaim(network: Network, limit: Requirement): OpenClaim | null {
 			};
 }
 
-/** The budgets of the paths that corosync takes after a single failure. */
-export const detourBudgets = memoize((network: Network): readonly PairBudget[] =>
-	judgedRingDetours(network).map(way => ({...way, ...budgetOf(network, way.path)})),
-);
-
 function detourClaim(network: Network, limit: Requirement): OpenClaim | null {
-	const budget = findStraddlingBudget(detourBudgets(network), ms => isMet(limit, ms));
+	const budget = findStraddlingBudget(detourBudgets(network), limit);
 	const holdsAtRest = ringBudgets(network).every(ringBudget => isMet(limit, highEndMs(ringBudget)));
 	return budget === null || !holdsAtRest
 		? null
@@ -179,10 +178,9 @@ function detourClaim(network: Network, limit: Requirement): OpenClaim | null {
 }
 
 function storageClaim(network: Network, limit: Requirement): OpenClaim | null {
-	const meets = (ms: number): boolean => isMet(limit, ms);
-	const idle = findStraddlingBudget(storageBudgets(network), meets);
-	const detours = isRttGate(limit) ? distinctStorageDetours(network) : [];
-	const budget = idle ?? findStraddlingBudget(awaitedBudgets(network, detours), meets);
+	const idle = findStraddlingBudget(storageBudgets(network), limit);
+	const detours = isRttGate(limit) ? storageDetourBudgets(network) : [];
+	const budget = idle ?? findStraddlingBudget(detours, limit);
 	return (
 		budget && {
 			check: idle === null ? 'figures-after-failure' : 'storage-latency',

@@ -1,12 +1,7 @@
-/** The storage's round trips, and the limits on them. */
-import {memoize} from '../../core/memoize.ts';
-import {budgetOf} from '../../model/network/delays/budget.ts';
+/** The limits on the storage's round trips. */
 import type {Network, Requirement} from '../../model/network/network.types.ts';
-import type {StoragePath} from '../../model/network/queries/storage-paths.ts';
 import {isRttGate} from '../../model/network/rtt-gate.ts';
-import {storagePaths} from '../../model/workload/storage-paths.ts';
 import {requirementsFor} from './_requirements.ts';
-import type {PairBudget} from './latency/_ranges.ts';
 
 export const USUAL_STORAGE_LIMIT: Requirement = {
 	metric: 'storage-rtt',
@@ -27,16 +22,3 @@ export function storageLimits(network: Network): readonly Requirement[] {
 		(a, b) => a.value - b.value,
 	);
 }
-
-/** Returns the delay budget, which is the range of the round trip, of each path that a write waits for. Asynchronous replication is left out. */
-export const awaitedBudgets = (
-	network: Network,
-	routes: readonly StoragePath[],
-): readonly PairBudget[] =>
-	routes
-		.filter(({isAsynchronous}) => isAsynchronous !== true)
-		.map(route => ({...route, ...budgetOf(network, route.path)}));
-
-export const storageBudgets = memoize((network: Network) =>
-	awaitedBudgets(network, storagePaths(network)),
-);

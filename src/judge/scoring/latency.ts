@@ -2,9 +2,7 @@
 import {maxOf} from '../../core/lists.ts';
 import {hopsOf} from '../../model/network/delays/crossings.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {detourBudgets} from '../assumptions/delays.ts';
 import {roundedMs} from '../checks/_words.ts';
-import {designedRttMsMax} from '../checks/latency/_latency.ts';
 import {
 	withoutTinyExcess,
 	describeWidestPart,
@@ -12,10 +10,7 @@ import {
 	highEndMs,
 	isStated,
 	largest,
-	linkBudgets,
-	type PairBudget,
 	idleRttRange,
-	ringBudgets,
 	describeHowToMeasure,
 	isOwnPing,
 	isFullyPinged,
@@ -27,6 +22,13 @@ import {readCheckFigures, findCheckFigures} from '../checks/_figures.ts';
 import {formatRoundTrips} from '../../core/quantity-text.ts';
 import {fallbackLinks} from '../checks/latency/_fallback.ts';
 import {exceedsForecast, forecastRttMs} from '../checks/latency/_forecast.ts';
+import {
+	linkBudgets,
+	type PairBudget,
+	ringBudgets,
+	designedRttMsMax,
+	detourBudgets,
+} from '../checks/latency/_round-trips.ts';
 
 const nullIfUnbounded = (ms: number): number | null => (ms === Infinity ? null : roundedMs(ms));
 

@@ -7,18 +7,18 @@ import {idleLimitsOf} from '../../model/network/default-limit.ts';
 import {lacksLinkInUse} from '../../model/network/delays/open-path.ts';
 import type {Network, Requirement} from '../../model/network/network.types.ts';
 import {unjoinedByAll} from '../../model/network/queries/unjoined-pairs.ts';
-import {detourBudgets} from '../assumptions/delays.ts';
-import {isMet, requirementsFor} from '../checks/_requirements.ts';
-import {storageBudgets, storageLimits} from '../checks/_storage-limit.ts';
+import {requirementsFor} from '../checks/_requirements.ts';
+import {storageLimits} from '../checks/_storage-limit.ts';
 import {readOutcomeFlags} from '../checks/_flags.ts';
-import {
-	findWidestPart,
-	highEndMs,
-	type PairBudget,
-	ringBudgets,
-} from '../checks/latency/_ranges.ts';
+import {leavesOpen} from '../checks/latency/_ranges.ts';
 import type {CheckResult} from './result.types.ts';
 import {untested} from '../checks/_outcome.ts';
+import {
+	type PairBudget,
+	ringBudgets,
+	storageBudgets,
+	detourBudgets,
+} from '../checks/latency/_round-trips.ts';
 
 type Facts = {
 	readonly network: Network;
@@ -57,11 +57,7 @@ function withinLimits(
 	budgets: readonly PairBudget[],
 	limits: readonly Requirement[],
 ): string | null {
-	const open = budgets.find(
-		budget =>
-			limits.some(limit => !isMet(limit, highEndMs(budget))) &&
-			findWidestPart(budget)?.basis !== 'stated',
-	);
+	const open = budgets.find(budget => limits.some(limit => leavesOpen(budget, limit)));
 	return open === undefined
 		? null
 		: `idle round trips between ${open.from.device} and ${open.to.device} may exceed the limit`;

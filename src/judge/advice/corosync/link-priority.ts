@@ -1,12 +1,12 @@
 import {maxOf} from '../../../core/lists.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import {healthyRoundTrips, linksInUse} from '../../../model/workload/traffic/round-trips.ts';
-import {linkBudgets} from '../../checks/latency/_ranges.ts';
 import type {RepairKind} from '../_change.ts';
 import {preferLink} from './_knet.ts';
 import {defineRepair} from '../_repair.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {carriesStorage} from '../traffic/_loaded-link.ts';
+import {linkBudgets} from '../../checks/latency/_round-trips.ts';
 
 /** Gives the fastest link without storage the highest priority. Passive kronosnet stays on a saturated link even if another is free. */
 export const linkPriority: RepairKind = {

@@ -11,7 +11,6 @@ import {isRented} from '../../../model/network/queries/rented.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {isMet} from '../../checks/_requirements.ts';
-import {ringBudgets} from '../../checks/latency/_ranges.ts';
 import {cableAdvice, copyingAdvice, slowMediumOf} from '../../checks/latency/_distance-advice.ts';
 import {asksToSurviveSite} from '../../checks/latency/_rented-apart.ts';
 import type {RepairKind} from '../_change.ts';
@@ -19,6 +18,7 @@ import {cablesOn, ringPathsBetween, RTT_MS_MAX} from '../cabling/_lines.ts';
 import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {findNodesToRentNearby} from './_rental-move.ts';
 import {COST_TIERS} from '../_purchase.ts';
+import {ringBudgets} from '../../checks/latency/_round-trips.ts';
 
 /**
  * Takes a distant minority of nodes out of the cluster, because no line can shorten the distance. One of them can become the

@@ -11,7 +11,6 @@ import {crossesInternet, type CableHop, hopsOf} from '../../../model/network/del
 import {lightMsOn} from '../../../model/network/delays/distance-parts.ts';
 import {MEDIUM_DELAYS} from '../../../model/network/delays/table.ts';
 import type {Cable, Network} from '../../../model/network/network.types.ts';
-import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Path} from '../../../model/network/queries/path.types.ts';
@@ -19,8 +18,9 @@ import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import {TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {requirementsFor} from '../_requirements.ts';
 import {fasterNetworks} from './_faster-networks.ts';
-import {largest, ringBudgets} from './_ranges.ts';
+import {largest} from './_ranges.ts';
 import {findRentedApart, adviseRenting} from './_rented-apart.ts';
+import {ringBudgets} from './_round-trips.ts';
 
 /** The media that people use where they have not laid a cable. */
 const SLOW_MEDIA = ['wifi', 'powerline', 'moca'] as const;
@@ -145,7 +145,7 @@ export const slowMediumOf = ({delays}: Network, {id, kind}: Cable) =>
 
 /** The path with the longest delay between two nodes, on the links that corosync uses. */
 const slowestPath = (network: Network): Path | undefined =>
-	largest(ringBudgets(network), ({path}) => pathFigures(network, path).oneWayDelayMs)?.path;
+	largest(ringBudgets(network), ({rttMs}) => rttMs)?.path;
 
 const delayMsOf = ({cable: {impairment}}: CableHop): number =>
 	(impairment.aToB.oneWayDelayMs + impairment.bToA.oneWayDelayMs) / 2;

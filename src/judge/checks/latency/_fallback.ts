@@ -14,9 +14,6 @@ import {
 	type LoadedRoundTrip,
 } from '../../../model/workload/traffic/round-trips.ts';
 import {largest} from './_ranges.ts';
-import {type Detour, distinctRingDetours} from '../../../model/network/queries/detours.ts';
-import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
-import {requirementsFor} from '../_requirements.ts';
 
 export type LoadedFallback = {readonly ring: Ring; readonly trip: LoadedRoundTrip};
 
@@ -37,15 +34,6 @@ export const fallbackLinks = memoize((network: Network): readonly Ring[] => {
 		(ring, index) =>
 			index === 0 || takesOver(network, ring, [...linksInUse(network), ...spare.slice(0, index)]),
 	);
-});
-
-/** The detours that corosync's links take after single failures. Those of spare links are included only if the owner has set a limit on round trips. */
-export const judgedRingDetours = memoize((network: Network): readonly Detour[] => {
-	const addresses = new Set(
-		linksInUse(network).flatMap(ring => ring.addresses.map(end => end.address)),
-	);
-	const countsSpare = requirementsFor(network, 'rtt').some(isOwnersLimit);
-	return distinctRingDetours(network).filter(({to}) => countsSpare || addresses.has(to.address));
 });
 
 /** Returns the fallback link that bulk traffic delays the most. */

@@ -2,10 +2,11 @@
 import {maxOf, sum} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
-import {impairmentsOn, overlaysOn, pathFigures} from '../../../model/network/queries/figures.ts';
+import {impairmentsOn, overlaysOn} from '../../../model/network/queries/figures.ts';
 import type {Path} from '../../../model/network/queries/path.types.ts';
 import {roundedMs} from '../_words.ts';
-import {EXCESS_MS_MIN, isFullyPinged, type LinkBudget, ringBudgets} from './_ranges.ts';
+import {EXCESS_MS_MIN, isFullyPinged} from './_ranges.ts';
+import {ringBudgets, type PairBudget} from './_round-trips.ts';
 
 /** A probe's 64 bytes with their UDP, IP and Ethernet headers. */
 const FRAME_BYTES = 106;
@@ -25,11 +26,12 @@ export function forecastRttMs(
 ): number {
 	const deviations = DEVIATIONS[statistic];
 	const figures = budgets.map(budget => {
-		const {delayMs, jitterMsMax, deviationMs, wireMs} = roundTripParts(network)(budget);
+		const {rttMs, jitterMs: jitterMsMax} = budget;
+		const {deviationMs, wireMs} = roundTripParts(network)(budget);
 		// On a pinged path, the jitter represents the ping's slow replies and counts in full. A ping also includes the time to send the frame (`wireMs`).
 		const isSpread = deviations !== undefined && budget.pings.length === 0;
 		const jitterMs = isSpread ? Math.min(jitterMsMax, deviations * deviationMs) : jitterMsMax;
-		return delayMs + jitterMs + (wireMs < EXCESS_MS_MIN || isFullyPinged(budget) ? 0 : wireMs);
+		return rttMs + jitterMs + (wireMs < EXCESS_MS_MIN || isFullyPinged(budget) ? 0 : wireMs);
 	});
 	return roundedMs(maxOf(figures, 0));
 }
@@ -44,22 +46,20 @@ export function exceedsForecast(
 	budgets = ringBudgets(network),
 ): boolean {
 	return budgets.every(budget => {
-		const {delayMs, jitterMsMax, wireMs, cableCount} = roundTripParts(network)(budget);
+		const {wireMs, cableCount} = roundTripParts(network)(budget);
 		const slackMs = wireMs + cableCount * FORWARDING_MS_MAX + EXCESS_MS_MIN;
-		return rttMs >= delayMs + jitterMsMax + wireMs + slackMs;
+		return rttMs >= budget.rttMsMax + wireMs + slackMs;
 	});
 }
 
 const roundTripParts = memoize((network: Network) =>
-	memoize(({path, back}: LinkBudget) => {
+	memoize(({path, back}: PairBudget) => {
 		const directions = [path, back];
 		const jittersMs = directions
 			.flatMap(direction => impairmentsOn(network, direction))
 			.map(({jitterMs}) => jitterMs);
 		return {
-			delayMs: sum(directions.map(direction => pathFigures(network, direction).oneWayDelayMs)),
 			cableCount: jittersMs.length,
-			jitterMsMax: sum(jittersMs),
 			// Each cable's jitter is uniform.
 			deviationMs: Math.hypot(...jittersMs) / Math.sqrt(3),
 			wireMs: sum(directions.map(direction => calculateWireMs(network, direction))),

@@ -1,6 +1,4 @@
 /** The effects of latency on corosync, based on measurements over delayed cables. */
-import {maxOf, unorderedPairs} from '../../../core/lists.ts';
-import {memoize} from '../../../core/memoize.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {areSkewed} from '../../../engines/interface/busyness.ts';
 import {pathEnds} from '../../../engines/interface/probe-ends.ts';
@@ -9,15 +7,14 @@ import {atLeast} from '../../../engines/interface/round-trip-bounds.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {isOpenVswitch} from '../../../model/network/queries/needed-daemons.ts';
-import {ringPath, type RingEnd, ringPaths} from '../../../model/network/queries/reach.ts';
+import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {tunnelCost, type TunnelCost} from '../../../model/network/queries/tunnel-cost.ts';
 import {unjoinedPairs} from '../../../model/network/queries/unjoined-pairs.ts';
 import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import type {CheckInput} from '../check.types.ts';
 import {listFaultFreeProbes} from '../_probes.ts';
-import {roundedMs} from '../_words.ts';
+import type {PairBudget} from './_round-trips.ts';
 
 export type TokenTiming = {
 	/** The time of one token rotation: the one-way delay times the number of nodes. It omits 0.3 to 1 ms of processing for each hop. */
@@ -48,32 +45,6 @@ export function calculateTokenTiming({cluster}: Network, rttMs: number): TokenTi
 		// What the retransmit timeout leaves after an idle ring has held the token, which it does for 80 % of that timeout less 10 ms.
 		resendsAboveRotationMs: 0.2 * Math.floor(effectiveTokenMs / RETRANSMITS) + 10,
 	};
-}
-
-export type SlowestPair = {
-	readonly from: RingEnd;
-	readonly to: RingEnd;
-	readonly rttMs: number;
-	readonly jitterMs: number;
-};
-
-/** The slowest pair of nodes on each link in use, according to the design. A link on which no pair has a path is left out. */
-export const slowestPairs = memoize((network: Network): readonly SlowestPair[] =>
-	linksInUse(network).flatMap(({addresses}) => slowestAmong(network, addresses) ?? []),
-);
-
-function slowestAmong(network: Network, ends: readonly RingEnd[]): SlowestPair | null {
-	const pairs = unorderedPairs(ends).flatMap(([from, to]) => {
-		const there = ringPath(network, {from, to});
-		const back = ringPath(network, {from: to, to: from});
-		if (there === null || back === null) {
-			return [];
-		}
-		const [out, home] = [pathFigures(network, there), pathFigures(network, back)];
-		const rttMs = out.oneWayDelayMs + home.oneWayDelayMs;
-		return [{from, to, rttMs, jitterMs: out.jitterMs + home.jitterMs}];
-	});
-	return pairs.sort((a, b) => b.rttMs - a.rttMs)[0] ?? null;
 }
 
 /**
@@ -130,16 +101,8 @@ export const certainP99Ms = ({run, pair}: IdlePair): number =>
 /** The delay that tunnels add between two nodes, or `null` if they add none. */
 export function tunnelsBetween(
 	network: Network,
-	ends: {readonly from: RingEnd; readonly to: RingEnd},
+	ends: Pick<PairBudget, 'from' | 'to'>,
 ): TunnelCost | null {
 	const cost = tunnelCost(network, ends);
 	return cost.tunnelMsMax === 0 ? null : cost;
-}
-
-/** The longest round trip that the cables and tunnels of a link in use allow, jitter included; `null` where no pair has a path. */
-export function designedRttMsMax(network: Network): number | null {
-	const pairs = slowestPairs(network);
-	return pairs.length === 0
-		? null
-		: roundedMs(maxOf(pairs.map(({rttMs, jitterMs}) => rttMs + jitterMs)));
 }

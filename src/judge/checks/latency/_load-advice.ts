@@ -12,7 +12,7 @@ import {
 import {isMet} from '../_requirements.ts';
 import {linkUse} from './_fallback.ts';
 import {missesUnderLoad} from './_loaded.ts';
-import {linkBudgets} from './_ranges.ts';
+import {linkBudgets} from './_round-trips.ts';
 
 const TEXT = {
 	prefer: ({linkNumber}: Ring) => `Give link ${linkNumber} the highest \`knet_link_priority\`.`,

@@ -17,7 +17,7 @@ import type {CheckInput, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown, withOutcomeTitle} from '../_outcome.ts';
 import {isMet, formatRequirementLimit, requirementsFor} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
-import {certainP99Ms, designedRttMsMax, idlePairs} from './_latency.ts';
+import {certainP99Ms, idlePairs} from './_latency.ts';
 import {
 	describeLoadCause,
 	missesUnderLoad,
@@ -25,7 +25,6 @@ import {
 	unlessHostWasBusy,
 	type LoadedAnswer,
 } from './_loaded.ts';
-import {ringBudgets} from './_ranges.ts';
 import {crossesSlowMedium} from './_slow-medium.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {capital} from '../../../core/text.ts';
@@ -34,6 +33,7 @@ import {outcomeFlags} from '../_flags.ts';
 import {findFreeLink, adviseOnLoad, trafficRemedy, unlimitedRemedy} from './_load-advice.ts';
 import {findSustainedTrip, type LoadFigures} from './_load-figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
+import {ringBudgets, designedRttMsMax} from './_round-trips.ts';
 
 /** Formats the p99 that is forecast for typical switch buffers, or that of a run if it is higher. The result's answer on latency gives the range. */
 const formatTypicalRtt = ({rttMs}: LoadedRoundTrip, seenMs = 0): string =>

@@ -9,9 +9,9 @@ import {isMet, lowestLimit} from '../_requirements.ts';
 import {roundLimitMs} from '../_words.ts';
 import type {CheckOutcome} from '../check.types.ts';
 import {fallbackLinks} from './_fallback.ts';
-import {linkBudgets, ringBudgets} from './_ranges.ts';
 import {hasTolerance, isBlockingMiss, type RttMiss, TOLERATED} from './_tolerance.ts';
 import {slowPathAdvice} from './_speed-advice.ts';
+import {linkBudgets, ringBudgets} from './_round-trips.ts';
 
 export function judgeMissedLimit(
 	network: Network,

@@ -1,51 +1,23 @@
 /**
- * The range in which the idle round trip between two nodes lies. A budget splits a path into parts, such as cables, switches and tunnels, each
+ * Reads the ranges in the table of round trips. A budget splits a path into parts, such as cables, switches and tunnels, each
  * with a low, a typical and a high delay. Where a limit lies inside the range, this file names the most uncertain part, and how to measure it.
  */
-import {maxOf, sum, unorderedPairs} from '../../../core/lists.ts';
-import {memoize} from '../../../core/memoize.ts';
+import {maxOf, sum} from '../../../core/lists.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {capital, counted} from '../../../core/text.ts';
-import type {Ring} from '../../../model/network/cluster.types.ts';
-import {type DelayBudget, budgetOf, pingTailMs} from '../../../model/network/delays/budget.ts';
+import {type DelayBudget, pingTailMs} from '../../../model/network/delays/budget.ts';
 import type {DelayPart, DelayRange, Ping} from '../../../model/network/delays/delays.types.ts';
 import {ADD_THE_LINK} from '../_words.ts';
-import {MISSING_LINK, withOpenPath} from '../../../model/network/delays/open-path.ts';
+import {MISSING_LINK} from '../../../model/network/delays/open-path.ts';
 import {crossingsOn} from '../../../model/network/delays/crossings.ts';
 import {type SettlingPing, settlingPingOf} from '../../../model/network/delays/settling-ping.ts';
-import type {Network} from '../../../model/network/network.types.ts';
+import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import type {Path} from '../../../model/network/queries/path.types.ts';
-import {type RingEnd, ringPath} from '../../../model/network/queries/reach.ts';
-import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import {roundedMs} from '../_words.ts';
-import {designedRttMsMax} from './_latency.ts';
 import {spansTarget} from '../../../model/network/two-ms.ts';
-
-export type PairBudget = DelayBudget & {
-	readonly from: Pick<RingEnd, 'device'>;
-	readonly to: Pick<RingEnd, 'device' | 'address'>;
-	readonly path: Path;
-};
-
-export type LinkBudget = PairBudget & {readonly back: Path};
-
-/** The budget of each pair of nodes on one link. */
-export const linkBudgets = memoize((network: Network) =>
-	memoize(({addresses}: Ring): readonly LinkBudget[] =>
-		unorderedPairs(addresses).flatMap(([from, to]) => {
-			const path = ringPath(network, {from, to});
-			const back = ringPath(network, {from: to, to: from});
-			const budget = path && back && withOpenPath(network, path, budgetOf(network, path, back));
-			return budget ? [{...budget, from, to, path, back}] : [];
-		}),
-	),
-);
-
-/** The budgets of all pairs of nodes on the links that corosync uses. */
-export const ringBudgets = memoize((network: Network): readonly LinkBudget[] =>
-	linksInUse(network).flatMap(ring => linkBudgets(network)(ring)),
-);
+import {type PairBudget, linkBudgets, ringBudgets, designedRttMsMax} from './_round-trips.ts';
+import {isMet} from '../_requirements.ts';
 
 /** The high end of a range. A `highMs` of `null` means that there is no upper bound. */
 export const highEndMs = ({highMs}: Pick<DelayRange, 'highMs'>): number => highMs ?? Infinity;
@@ -135,9 +107,18 @@ export function isOwnPing(network: Network, {from, to, pings}: PairBudget): bool
 	return pings.some(ping => isNamed(ping, from) && isNamed(ping, to));
 }
 
-/** Returns the part whose range is the widest. */
-export const findWidestPart = ({parts}: DelayBudget): DelayPart | undefined =>
+const widestOf = (parts: readonly DelayPart[]) =>
 	largest(parts, part => highEndMs(part) - part.lowMs);
+
+/** Returns the most uncertain part. What the design states, such as jitter, has a range too, but no measurement would narrow it. */
+export const findWidestPart = ({parts}: DelayBudget): DelayPart | undefined =>
+	widestOf(parts.filter(({basis}) => basis !== 'stated')) ?? widestOf(parts);
+
+/** Whether a path's range reaches beyond a limit because of an estimate. If stated jitter takes it there, the checks have judged that already. */
+export const leavesOpen = (budget: PairBudget, limit: Requirement): boolean =>
+	!isMet(limit, highEndMs(budget)) &&
+	!isStated(budget) &&
+	(isMet(limit, budget.rttMsMax) || widestOf(budget.parts)?.basis !== 'stated');
 
 export const formatDelayRange = ({lowMs, highMs}: DelayRange): string =>
 	formatRoundTrips(lowMs, highMs);

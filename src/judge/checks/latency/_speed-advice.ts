@@ -12,9 +12,10 @@ import {
 	formatRttGoal,
 } from './_distance-advice.ts';
 import {fasterNetworks} from './_faster-networks.ts';
-import {largest, type PairBudget, ringBudgets} from './_ranges.ts';
+import {largest} from './_ranges.ts';
 import {isAtHoster} from './_rented-apart.ts';
 import {mayStayStretched} from './_tolerance.ts';
+import {type PairBudget, ringBudgets} from './_round-trips.ts';
 
 /** Advice, either as a clause that still needs an opening such as "To meet 2 ms,", or as complete sentences. */
 type SpeedUp = {readonly clause: string} | {readonly sentences: string};

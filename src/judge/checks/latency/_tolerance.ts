@@ -4,8 +4,7 @@ import {isDefaultLimit} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import {isMet, requirementsFor} from '../_requirements.ts';
-import {designedRttMsMax} from './_latency.ts';
-import {ringBudgets} from './_ranges.ts';
+import {ringBudgets, designedRttMsMax} from './_round-trips.ts';
 
 export type RttMiss = {readonly limit: Requirement; readonly rttMs: number};
 

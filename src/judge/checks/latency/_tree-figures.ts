@@ -2,12 +2,10 @@
 import {maxOf, minOf, sum} from '../../../core/lists.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {formatRateBps, formatRoundTrips} from '../../../core/quantity-text.ts';
-import {budgetOf} from '../../../model/network/delays/budget.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {otherTrees, rootAmong, type RootChoice} from '../../../model/network/queries/tree-roots.ts';
-import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import {lanesOf} from '../../../model/workload/traffic/channels.ts';
 import {flowsOf} from '../../../model/workload/traffic/flows.ts';
 import {healthyRoundTrips, linksInUse} from '../../../model/workload/traffic/round-trips.ts';
@@ -15,8 +13,9 @@ import {LOSS_RATIO_MAX} from '../_loss.ts';
 import {isMet, requirementsFor} from '../_requirements.ts';
 import {storageLimits} from '../_storage-limit.ts';
 import {percent} from '../_words.ts';
-import {highEndMs, linkBudgets} from './_ranges.ts';
+import {highEndMs} from './_ranges.ts';
 import {TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
+import {linkBudgets, storageBudgets} from './_round-trips.ts';
 
 /** One figure of a tree. A higher `rank` is worse, and trees of equal rank give the same answer. */
 export type TreeFigure = {
@@ -89,7 +88,7 @@ function listTreeFigures(network: Network): readonly TreeFigure[] {
 
 function bulkFigures(network: Network): readonly TreeFigure[] {
 	const storageMs = maxOf(
-		storagePaths(network).map(({path}) => budgetOf(network, path).typicalMs),
+		storageBudgets(network).map(({typicalMs}) => typicalMs),
 		0,
 	);
 	const [lane] = lanesOf(network, NOTHING_REMOVED);

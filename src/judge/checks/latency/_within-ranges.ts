@@ -11,10 +11,8 @@ import {
 	highEndMs,
 	isStated,
 	largest,
-	type PairBudget,
 	formatDelayRange,
 	idleRttRange,
-	ringBudgets,
 	describeHowToMeasure,
 	isFullyPinged,
 } from './_ranges.ts';
@@ -22,6 +20,7 @@ import {ifNotBelowTwoMs, ifTooSlow} from './_speed-advice.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {askWithWayOut} from '../_request.ts';
+import {type PairBudget, ringBudgets} from './_round-trips.ts';
 
 const TEXT = {
 	range: (budget: PairBudget, limit: Requirement) =>

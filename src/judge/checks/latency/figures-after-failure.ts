@@ -3,9 +3,6 @@ import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {counted} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
-import type {Detour} from '../../../model/network/queries/detours.ts';
-import {distinctStorageDetours} from '../../../model/workload/storage-paths.ts';
-import {pathFigures} from '../../../model/network/queries/figures.ts';
 import type {Caveat, Check, CheckOutcome} from '../check.types.ts';
 import {withEquivalentFailures} from '../_caveats.ts';
 import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
@@ -15,11 +12,17 @@ import {percent, roundedMs} from '../_words.ts';
 import {storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
 import {calculateTokenTiming} from './_latency.ts';
 import {isRttGate} from '../../../model/network/rtt-gate.ts';
-import {judgedRingDetours} from './_fallback.ts';
 import {outcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 import {sum} from '../../../core/lists.ts';
 import {pathLoss} from '../../../model/network/delays/path-loss.ts';
+import {largest} from './_ranges.ts';
+import {
+	type DetourBudget,
+	detourBudgets,
+	judgedRttMs,
+	storageDetourBudgets,
+} from './_round-trips.ts';
 
 const TEXT = {
 	noDetours: 'No failure leaves another path that is slower or loses packets.',
@@ -32,9 +35,11 @@ const TEXT = {
 				? []
 				: [`storage keeps its limit for latency on ${counted(storage, 'detour')}`]),
 		].join(', and ')}.`,
-	slow: ({failure, title, from, to, rttMs}: BackupPath, limit: string) =>
+	slow: ({failure, title, from, to, rttMs}: BackupPath, limit: string, withJitter = '') =>
 		`After ${failure.title} fails, ${title} typically has a round trip of ${formatRoundTrips(roundedMs(rttMs))} ` +
-		`between ${from.device} and ${to.device}; ${limit}.`,
+		`between ${from.device} and ${to.device}${withJitter}; ${limit}.`,
+	jitter: ({rttMsMax}: BackupPath) =>
+		`, and up to ${formatRoundTrips(roundedMs(rttMsMax))} with jitter`,
 	lossy: ({failure, title, from, to, lossRatio}: BackupPath) =>
 		`After ${failure.title} fails, ${title} loses ${percent(lossRatio)} of its packets ` +
 		`between ${from.device} and ${to.device}; limit: below ${percent(LOSS_RATIO_MAX)}.`,
@@ -46,11 +51,7 @@ const TEXT = {
 		'Give the backup path the quality of the first one, or plan for a slow cluster until the repair.',
 };
 
-type BackupPath = Detour & {
-	readonly rttMs: number;
-	readonly rttMsMax: number;
-	readonly lossRatio: number;
-};
+type BackupPath = DetourBudget & {readonly lossRatio: number};
 
 /** Checks the backup paths, which keep the cluster together only if their latency and loss are low enough. */
 export const figuresAfterFailure: Check = {
@@ -68,10 +69,10 @@ export const figuresAfterFailure: Check = {
 		if (!isImpaired(network)) {
 			return notApplicable(TEXT.noDetours);
 		}
-		const ring = listWorseDetours(network, judgedRingDetours(network));
-		const storage = listWorseDetours(network, distinctStorageDetours(network));
+		const ring = listWorseDetours(network, detourBudgets(network));
+		const storage = listWorseDetours(network, storageDetourBudgets(network));
 		const [worst] = [...ringProblems(network, ring), ...storageProblems(network, storage)].sort(
-			(a, b) => Number(b.breaks) - Number(a.breaks),
+			blockingFirst,
 		);
 		if (worst === undefined) {
 			const count = countPaths([...ring, ...storage]);
@@ -106,8 +107,8 @@ const countPaths = (backups: readonly BackupPath[]): number =>
 /** The check's reason names only the worst failure. These caveats mark every failure whose backup path misses a limit. */
 function listCaveats(network: Network): readonly Caveat[] {
 	const kinds = [
-		['management', judgedRingDetours(network), ringProblems, 'holds;'],
-		['storage', distinctStorageDetours(network), storageProblems, 'storage'],
+		['management', detourBudgets(network), ringProblems, 'holds;'],
+		['storage', storageDetourBudgets(network), storageProblems, 'storage'],
 	] as const;
 	return kinds.flatMap(([aspect, detours, problemsOf, opening]) =>
 		[...groupBy(listWorseDetours(network, detours), ({failure}) => failure.id)].flatMap(
@@ -126,9 +127,9 @@ function listCaveats(network: Network): readonly Caveat[] {
 
 /** The slowest path that corosync is left with after one failure. */
 function ringValues(backups: readonly BackupPath[]): CheckOutcome['values'] {
-	const slowest = worstBy(backups, ({rttMsMax}) => rttMsMax);
+	const slowest = largest(backups, ({rttMsMax}) => rttMsMax);
 	return {
-		...figures({ringRttMsMax: slowest === null ? null : roundedMs(slowest.rttMsMax)}),
+		...figures({ringRttMsMax: slowest === undefined ? null : roundedMs(slowest.rttMsMax)}),
 		ringFailure: slowest?.failure.title ?? null,
 	};
 }
@@ -151,73 +152,49 @@ function isImpaired({cables}: Network): boolean {
 	);
 }
 
-/** Returns the detours that are worse than the usual path. Both directions count as equal, since their difference is small beside the limits. */
-function listWorseDetours(network: Network, detours: readonly Detour[]): readonly BackupPath[] {
-	return detours.flatMap(detour => {
-		const {oneWayDelayMs, jitterMs, lossRatio} = pathFigures(network, detour.path);
-		const usual = pathFigures(network, detour.usual);
-		return oneWayDelayMs > usual.oneWayDelayMs || lossRatio > usual.lossRatio
-			? [
-					{
-						...detour,
-						rttMs: 2 * oneWayDelayMs,
-						rttMsMax: 2 * (oneWayDelayMs + jitterMs),
-						lossRatio: pathLoss(network, detour.path).ratio,
-					},
-				]
-			: [];
+/** A detour that is no worse than the usual path is judged with that. */
+const listWorseDetours = (
+	network: Network,
+	detours: readonly DetourBudget[],
+): readonly BackupPath[] =>
+	detours
+		.filter(({isWorse}) => isWorse)
+		.map(detour => ({...detour, lossRatio: pathLoss(network, detour.path).ratio}));
+
+/** Returns a problem for each limit that any of these paths misses, with the path that misses it most. */
+function missedLimits(
+	backups: readonly BackupPath[],
+	limits: readonly Requirement[],
+): readonly Problem[] {
+	return limits.flatMap(limit => {
+		const backup = largest(backups, path => judgedRttMs(path, limit));
+		if (backup === undefined || isMet(limit, judgedRttMs(backup, limit))) {
+			return [];
+		}
+		const required = limit === USUAL_STORAGE_LIMIT ? TEXT.storage : TEXT.required(limit);
+		const withJitter = isMet(limit, backup.rttMs) ? TEXT.jitter(backup) : '';
+		return {backup, reason: TEXT.slow(backup, required, withJitter), breaks: isRttGate(limit)};
 	});
 }
 
-/** A mandatory limit has to hold with the jitter too. */
-const misses = ({rttMs, rttMsMax}: BackupPath, limit: Requirement): boolean =>
-	!isMet(limit, isRttGate(limit) ? rttMsMax : rttMs);
-
 function ringProblems(network: Network, backups: readonly BackupPath[]): readonly Problem[] {
-	const limits = requirementsFor(network, 'rtt');
 	const breaksAtMs = calculateTokenTiming(network, 0)?.breaksAtRttMs ?? Infinity;
-	const slowest = worstBy(backups, ({rttMs}) => rttMs);
-	const missed = limits.find(limit => slowest !== null && misses(slowest, limit));
-	return [
-		...(slowest === null || (missed === undefined && slowest.rttMs < breaksAtMs)
-			? []
-			: [
-					{
-						backup: slowest,
-						reason: TEXT.slow(
-							slowest,
-							slowest.rttMs >= breaksAtMs || missed === undefined
-								? TEXT.breaks(breaksAtMs)
-								: TEXT.required(missed),
-						),
-						breaks: slowest.rttMs >= breaksAtMs || (missed !== undefined && isRttGate(missed)),
-					},
-				]),
-		...lossProblems(backups),
-	];
+	const slowest = largest(backups, ({rttMs}) => rttMs);
+	const tooSlow =
+		slowest !== undefined && slowest.rttMs >= breaksAtMs
+			? [{backup: slowest, reason: TEXT.slow(slowest, TEXT.breaks(breaksAtMs)), breaks: true}]
+			: missedLimits(backups, requirementsFor(network, 'rtt')).toSorted(blockingFirst).slice(0, 1);
+	return [...tooSlow, ...lossProblems(backups)];
 }
 
-function storageProblems(network: Network, backups: readonly BackupPath[]): readonly Problem[] {
-	const awaited = backups.filter(({isAsynchronous}) => isAsynchronous !== true);
-	const slowest = worstBy(awaited, ({rttMs}) => rttMs);
-	if (slowest === null) {
-		return [];
-	}
-	return storageLimits(network)
-		.filter(limit => misses(slowest, limit))
-		.map(limit => ({
-			backup: slowest,
-			reason: TEXT.slow(
-				slowest,
-				limit === USUAL_STORAGE_LIMIT ? TEXT.storage : TEXT.required(limit),
-			),
-			breaks: isRttGate(limit),
-		}));
-}
+const storageProblems = (network: Network, backups: readonly BackupPath[]): readonly Problem[] =>
+	missedLimits(backups, storageLimits(network));
+
+const blockingFirst = (a: Problem, b: Problem): number => Number(b.breaks) - Number(a.breaks);
 
 function lossProblems(backups: readonly BackupPath[]): readonly Problem[] {
-	const worst = worstBy(backups, ({lossRatio}) => lossRatio);
-	return worst === null || worst.lossRatio < LOSS_RATIO_MAX
+	const worst = largest(backups, ({lossRatio}) => lossRatio);
+	return worst === undefined || worst.lossRatio < LOSS_RATIO_MAX
 		? []
 		: [
 				{
@@ -227,11 +204,4 @@ function lossProblems(backups: readonly BackupPath[]): readonly Problem[] {
 					isLoss: true,
 				},
 			];
-}
-
-function worstBy(
-	backups: readonly BackupPath[],
-	figure: (backup: BackupPath) => number,
-): BackupPath | null {
-	return [...backups].sort((a, b) => figure(b) - figure(a))[0] ?? null;
 }

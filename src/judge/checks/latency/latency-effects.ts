@@ -2,15 +2,7 @@ import {maxOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Check, CheckInput} from '../check.types.ts';
-import {
-	designedRttMsMax,
-	idlePairs,
-	calculateTokenTiming,
-	type TokenTiming,
-	type SlowestPair,
-	slowestPairs,
-	tunnelsBetween,
-} from './_latency.ts';
+import {idlePairs, calculateTokenTiming, type TokenTiming, tunnelsBetween} from './_latency.ts';
 import {evidenceOf, failed, NO_CLUSTER, NO_PATH, passed} from '../_outcome.ts';
 import {
 	describeDelayRamp,
@@ -21,6 +13,8 @@ import {
 } from './_ramps.ts';
 import {roundedMs} from '../_words.ts';
 import {figures} from '../_figures.ts';
+import {designedRttMsMax, ringBudgets} from './_round-trips.ts';
+import {largest} from './_ranges.ts';
 
 const TEXT = {
 	figures: (rttMs: number, {rotationMs, orderedWriteMs}: TokenTiming) =>
@@ -90,7 +84,7 @@ function findSlowestRoundTrip(input: CheckInput) {
 	const hostWasBusy = answered.some(({isSkewed}) => isSkewed);
 	const [slowest] = answered.toSorted((a, b) => (b.pair.p99Ms ?? 0) - (a.pair.p99Ms ?? 0));
 	if (slowest === undefined || hostWasBusy) {
-		const designed = slowestDesignedPair(input.network);
+		const designed = largest(ringBudgets(input.network), ({rttMs}) => rttMs) ?? null;
 		return (
 			designed && {
 				rttMs: designed.rttMs,
@@ -108,10 +102,6 @@ function findSlowestRoundTrip(input: CheckInput) {
 		tunnels: slowest.tunnels,
 		hostWasBusy,
 	};
-}
-
-function slowestDesignedPair(network: Network): SlowestPair | null {
-	return slowestPairs(network).toSorted((a, b) => b.rttMs - a.rttMs)[0] ?? null;
 }
 
 function rampValues(ramp: readonly RampStep[]): Readonly<Record<string, number | null>> {

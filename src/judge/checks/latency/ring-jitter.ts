@@ -11,7 +11,7 @@ import {isMet, formatRequirementLimit, requirementsFor} from '../_requirements.t
 import {roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
 import {fallbackLinks} from './_fallback.ts';
 import {type IdlePair, idlePairs} from './_latency.ts';
-import {linkBudgets} from './_ranges.ts';
+import {linkBudgets} from './_round-trips.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no jitter.',

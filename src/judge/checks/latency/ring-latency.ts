@@ -8,13 +8,7 @@ import type {TunnelCost} from '../../../model/network/queries/tunnel-cost.ts';
 import {idleLimitsOf} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
-import {
-	type IdlePair,
-	idlePairs,
-	slowestPairs,
-	tunnelsBetween,
-	userspaceSwitches,
-} from './_latency.ts';
+import {type IdlePair, idlePairs, tunnelsBetween, userspaceSwitches} from './_latency.ts';
 import {judgeMissedLimit} from './_missed-limit.ts';
 import {findCertainMiss, unlessUncertain} from './_within-ranges.ts';
 import {evidenceOf, NO_PATH, notApplicable, passed, unknown} from '../_outcome.ts';
@@ -22,10 +16,11 @@ import {isMet, formatRequirementLimit} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
 import {listed, counted} from '../../../core/text.ts';
 import {figures, readCheckFigures} from '../_figures.ts';
-import {highEndMs, isFullyPinged, largest, ringBudgets} from './_ranges.ts';
+import {highEndMs, isFullyPinged, largest} from './_ranges.ts';
 import type {Ping} from '../../../model/network/delays/delays.types.ts';
 import {describePingEnds} from '../../../model/network/delays/pinged.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
+import {ringBudgets} from './_round-trips.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no round trips between nodes.',
@@ -149,21 +144,18 @@ function correctByRanges(
 
 /** Judges the latency from the delays of cables and tunnels only, without queues and the switches' processing. */
 function judgeDesign(network: Network, requirements: readonly Requirement[]): CheckOutcome {
-	const slowest = slowestPairs(network).toSorted(
-		(a, b) => b.rttMs + b.jitterMs - (a.rttMs + a.jitterMs),
-	)[0];
+	const slowest = largest(ringBudgets(network), ({rttMsMax}) => rttMsMax);
 	if (slowest === undefined) {
 		return NO_PATH;
 	}
-	const {from, to, rttMs, jitterMs} = slowest;
-	const worstMs = roundedMs(rttMs + jitterMs);
+	const {from, to, rttMs, rttMsMax} = slowest;
 	const missed = requirements.find(
 		requirement => !isMet(requirement, forecastRttMs(network, requirement.statistic)),
 	);
 	const statistic = (missed ?? requirements[0])?.statistic ?? 'p99';
 	const forecastMs = forecastRttMs(network, statistic);
 	const values = {
-		...figures({rttMs: roundedMs(rttMs), rttMsMax: worstMs}),
+		...figures({rttMs: roundedMs(rttMs), rttMsMax: roundedMs(rttMsMax)}),
 		pair: `${from.device} – ${to.device}`,
 	};
 	const figure = TEXT.byCables(

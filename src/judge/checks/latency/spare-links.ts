@@ -13,15 +13,15 @@ import {
 	describeWidestPart,
 	highEndMs,
 	largest,
-	linkBudgets,
-	type PairBudget,
 	formatDelayRange,
 	describeHowToMeasure,
+	isStated,
 } from './_ranges.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
 import {figures} from '../_figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
+import {linkBudgets, type PairBudget} from './_round-trips.ts';
 
 const nameOf = ({linkNumber, over}: Ring): string => `link ${linkNumber} (${over})`;
 
@@ -144,7 +144,6 @@ function judgeSlowLink(input: CheckInput, ring: Ring): CheckOutcome | null {
 
 function judgeCertainMiss(input: CheckInput, ring: Ring, limit: Requirement): CheckOutcome | null {
 	const budgets = linkBudgets(input.network)(ring);
-	const isStated = ({parts}: PairBudget): boolean => parts.every(({basis}) => basis === 'stated');
 	// Stated jitter is certain to occur in the slowest round trips.
 	const leastMs = (pair: PairBudget): number => (isStated(pair) ? highEndMs(pair) : pair.lowMs);
 	const budget = largest(budgets, leastMs);

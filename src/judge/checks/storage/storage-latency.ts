@@ -1,19 +1,16 @@
-import {sum} from '../../../core/lists.ts';
 import {capital} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {budgetOf, certainMs} from '../../../model/network/delays/budget.ts';
+import {certainMs} from '../../../model/network/delays/budget.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
-import {pathFigures} from '../../../model/network/queries/figures.ts';
-import {pathTo} from '../../../model/network/queries/path.ts';
 import type {StoragePath} from '../../../model/network/queries/storage-paths.ts';
 import {isRttGate} from '../../../model/network/rtt-gate.ts';
-import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, formatRequirementLimit} from '../_requirements.ts';
-import {storageBudgets, storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
+import {storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
 import {roundLimitMs, roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
-import {findWidestPart, highEndMs, describeHowToMeasure} from '../latency/_ranges.ts';
+import {highEndMs, describeHowToMeasure, largest, leavesOpen} from '../latency/_ranges.ts';
+import {storageBudgets, judgedRttMs, type PairBudget} from '../latency/_round-trips.ts';
 
 const TEXT = {
 	noStorage: 'No write waits for the network.',
@@ -59,8 +56,7 @@ function judgeLimit(network: Network, limit: Requirement, slowest: TimedPath): C
 		return passed('static', isRttGate(limit) ? `${reason} ${TEXT.idle}` : reason, values);
 	}
 	if (isRttGate(limit) && slowReplies === null && isMissOnlyEstimated(network, limit)) {
-		const budget = {...slowest, ...budgetOf(network, slowest.path)};
-		return {...unknown(TEXT.typical(rttMs), describeHowToMeasure(network, budget)), values};
+		return {...unknown(TEXT.typical(rttMs), describeHowToMeasure(network, slowest)), values};
 	}
 	return failed(
 		'static',
@@ -76,28 +72,21 @@ function judgeLimit(network: Network, limit: Requirement, slowest: TimedPath): C
 /** Whether every path keeps the limit, or may keep it at the low end of a range that the design does not state. */
 const isMissOnlyEstimated = (network: Network, limit: Requirement): boolean =>
 	storageBudgets(network).every(budget =>
-		isMet(limit, findWidestPart(budget)?.basis === 'stated' ? highEndMs(budget) : budget.lowMs),
+		isMet(limit, leavesOpen(budget, limit) ? budget.lowMs : highEndMs(budget)),
 	);
 
-/** A storage path with its round trip. `slowReplies` is a sentence on a ping's slow replies if they cause that figure, and otherwise `null`. */
-type TimedPath = StoragePath & {readonly rttMs: number; readonly slowReplies: string | null};
+/** A storage path whose `rttMs` is the figure that is judged. `slowReplies` is a sentence on a ping's slow replies if they cause that figure, and otherwise `null`. */
+type TimedPath = StoragePath & PairBudget;
 
-/** Returns the slowest path that a write waits for. Jitter counts only against a mandatory limit, and a ping's figure wherever it is higher. */
+/** Returns the slowest path that a write waits for. A ping's figure counts wherever it is higher. */
 function slowestPair(network: Network, limit: Requirement): TimedPath | null {
-	const pairs = storagePaths(network)
-		.filter(({isAsynchronous}) => isAsynchronous !== true)
-		.flatMap((way): readonly TimedPath[] => {
-			const back = pathTo(network, {from: way.to.device, address: way.from.address});
-			if (back === null) {
-				return [];
-			}
-			const delays = [way.path, back].map(path => pathFigures(network, path));
-			const usualMs = sum(delays.map(({oneWayDelayMs}) => oneWayDelayMs));
-			const spreadMs = isRttGate(limit) ? sum(delays.map(({jitterMs}) => jitterMs)) : 0;
-			const budget = network.delays.pings.length === 0 ? null : budgetOf(network, way.path, back);
-			const pingedMs = budget === null ? 0 : certainMs(budget, limit.statistic);
-			const slowReplies = budget !== null && pingedMs > 2 * usualMs ? budget.slowReplies : null;
-			return [{...way, rttMs: roundedMs(Math.max(usualMs + spreadMs, pingedMs)), slowReplies}];
-		});
-	return pairs.sort((a, b) => b.rttMs - a.rttMs)[0] ?? null;
+	const pairs = storageBudgets(network).map((budget): TimedPath => {
+		const pingedMs = network.delays.pings.length === 0 ? 0 : certainMs(budget, limit.statistic);
+		return {
+			...budget,
+			rttMs: roundedMs(Math.max(judgedRttMs(budget, limit), pingedMs)),
+			slowReplies: pingedMs > 2 * budget.rttMs ? budget.slowReplies : null,
+		};
+	});
+	return largest(pairs, ({rttMs}) => rttMs) ?? null;
 }

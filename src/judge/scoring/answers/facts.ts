@@ -2,7 +2,6 @@
 import {maxOf, sum} from '../../../core/lists.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import {idleLimitsOf} from '../../../model/network/default-limit.ts';
-import {budgetOf} from '../../../model/network/delays/budget.ts';
 import type {DelayRange} from '../../../model/network/delays/delays.types.ts';
 import {MEDIUM_DELAYS} from '../../../model/network/delays/table.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -27,7 +26,7 @@ import {withSlowestTunnels} from '../../assumptions/tunnel-rate.ts';
 import {roundedMs} from '../../checks/_words.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
 import {slowMediumOf} from '../../checks/latency/_distance-advice.ts';
-import {fallbackLinks, judgedRingDetours, linkUse} from '../../checks/latency/_fallback.ts';
+import {fallbackLinks, linkUse} from '../../checks/latency/_fallback.ts';
 import {
 	hasHa,
 	describeLoadCause,
@@ -38,11 +37,8 @@ import {
 	findUsualReply,
 	highEndMs,
 	largest,
-	linkBudgets,
-	ringBudgets,
 	isOwnPing,
 	isFullyPinged,
-	type PairBudget,
 } from '../../checks/latency/_ranges.ts';
 import type {Latency} from '../latency.schema.ts';
 import type {AnswerFacts, LoadedRange, AnswerRoundTrips} from './answers.types.ts';
@@ -51,8 +47,14 @@ import {hasRttGate} from '../../../model/network/rtt-gate.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import {isBelowTarget} from '../../../model/network/two-ms.ts';
 import {toStoredLoadedRange} from './latency.ts';
-import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {exceedsForecast} from '../../checks/latency/_forecast.ts';
+import {
+	linkBudgets,
+	ringBudgets,
+	type PairBudget,
+	detourBudgets,
+	isOnLinks,
+} from '../../checks/latency/_round-trips.ts';
 
 export function collectAnswerFacts(input: CheckInput, latency: Latency | undefined): AnswerFacts {
 	return {
@@ -120,25 +122,18 @@ export function combineSlowestRange(ranges: readonly (DelayRange | Range)[]): Ra
 	};
 }
 
-/** The paths that single failures leave on these links. */
-function detoursOn(network: Network, links: readonly Ring[]) {
-	const addresses = new Set(links.flatMap(ring => ring.addresses.map(({address}) => address)));
-	return judgedRingDetours(network)
-		.filter(({to}) => addresses.has(to.address))
-		.map(({path, failure}) => ({...budgetOf(network, path), failure}));
-}
-
 /**
  * Lists the detours, which are the paths that remain after a single failure, on the links in use and on the fallback links. One failure can take the
  * active link and a part of a fallback link at once. A fallback link's detour counts only if it is slower than that link usually is.
  */
 export function listJudgedDetours(network: Network) {
+	const detoursOn = (links: readonly Ring[]) => detourBudgets(network).filter(isOnLinks(links));
 	const isSlowerThanItsLink = (ring: Ring) => {
 		const usualMs = maxOf(linkBudgets(network)(ring).map(highEndMs));
-		return detoursOn(network, [ring]).filter(detour => highEndMs(detour) > usualMs);
+		return detoursOn([ring]).filter(detour => highEndMs(detour) > usualMs);
 	};
 	return [
-		...detoursOn(network, linksInUse(network)),
+		...detoursOn(linksInUse(network)),
 		...fallbackLinks(network).flatMap(isSlowerThanItsLink),
 	];
 }
@@ -184,8 +179,7 @@ function withEnginesDelay(network: Network, range: Range, budgets: readonly Pair
 	if (network.delays.pings.length === 0) {
 		return range;
 	}
-	const figures = budgets.map(({path}) => pathFigures(network, path));
-	const ms = maxOf(figures.map(({oneWayDelayMs, jitterMs}) => 2 * (oneWayDelayMs + jitterMs)));
+	const ms = maxOf(budgets.map(({rttMsMax}) => rttMsMax));
 	return {...range, typicalMs: roundedMs(Math.min(highEndMs(range), Math.max(range.lowMs, ms)))};
 }
 

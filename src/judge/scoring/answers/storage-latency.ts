@@ -4,13 +4,12 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import {mayMissTarget, missesTarget} from '../../../model/network/two-ms.ts';
 import {hasCheck} from '../../../model/network/check-ids.ts';
-import {storageBudgets, storageLimits} from '../../checks/_storage-limit.ts';
+import {storageLimits} from '../../checks/_storage-limit.ts';
 import {
 	highEndMs,
 	isFullyPinged,
 	isStated,
 	largest,
-	type PairBudget,
 	formatDelayRange,
 	describeHowToMeasure,
 } from '../../checks/latency/_ranges.ts';
@@ -18,6 +17,7 @@ import type {WithFindings} from '../findings/read.ts';
 import {describeMargin, TARGET_TEXT} from './latency-case.ts';
 import type {StorageLatency} from './schema.ts';
 import {decideStateAndMark, addAnswerText} from './state-and-mark.ts';
+import {type PairBudget, storageBudgets} from '../../checks/latency/_round-trips.ts';
 
 const NOTHING_WAITS = 'No limit applies: there is no corosync, and no write waits for the network.';
 

@@ -8,8 +8,8 @@ import {placeSuggestedBy} from '../../../model/network/places/read-place.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {LOSS_RATIO_MAX} from '../../checks/_loss.ts';
 import {percent} from '../../checks/_words.ts';
-import {ringBudgets} from '../../checks/latency/_ranges.ts';
 import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
+import {ringBudgets} from '../../checks/latency/_round-trips.ts';
 
 export const delayDrafts = (network: Network): readonly FindingDraft[] => [
 	...setAsideDrafts(network),

@@ -2,10 +2,10 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import {hasCheck} from '../../../model/network/check-ids.ts';
 import {isVersionGuessed} from '../../../model/network/queries/guessed-version.ts';
-import {ringBudgets} from '../../checks/latency/_ranges.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 import {markAsUntried} from './untried.ts';
+import {ringBudgets} from '../../checks/latency/_round-trips.ts';
 
 const NEEDS_MULTICAST: FindingDraft = {
 	...DRAFT_DEFAULTS,

@@ -10,15 +10,15 @@ import {
 } from '../../../model/network/two-ms.ts';
 import {requirementsFor} from '../../checks/_requirements.ts';
 import {roundLimitMs} from '../../checks/_words.ts';
-import {designedRttMsMax} from '../../checks/latency/_latency.ts';
 import {withPlatformWarning} from '../../checks/latency/_missed-limit.ts';
-import {findUsualReply, ringBudgets} from '../../checks/latency/_ranges.ts';
+import {findUsualReply} from '../../checks/latency/_ranges.ts';
 import {adviceForTwoMs, ifNotBelowTwoMs} from '../../checks/latency/_speed-advice.ts';
 import type {Latency} from '../latency.schema.ts';
 import {entryOfCheck} from './accepted-checks.ts';
 import {type FindingDraft, DRAFT_DEFAULTS} from './draft.ts';
 import {otherPairsClause, pairRange} from '../slowest-pair.ts';
 import {askWithWayOut} from '../../checks/_request.ts';
+import {ringBudgets, designedRttMsMax} from '../../checks/latency/_round-trips.ts';
 
 const TARGET = `${TARGET_RTT_MS} ms`;
 

@@ -8,7 +8,6 @@ import {listWorseChanges} from '../../../../src/app/compare/changes.ts';
 import {withProposals} from '../../../../src/app/design/changed-design.ts';
 import {type Design, openDesign} from '../../../../src/app/design/design.ts';
 import type {Proposal} from '../../../../src/judge/advice/_change.ts';
-import {ringBudgets} from '../../../../src/judge/checks/latency/_ranges.ts';
 import {proveNetwork} from '../../../../src/judge/explore/run/prove-network.ts';
 import {isUnformed} from '../../../../src/judge/scoring/answers/state-and-mark.ts';
 import {isFatal} from '../../../../src/judge/scoring/findings/draft.ts';
@@ -19,6 +18,7 @@ import {specOf} from '../../../../src/model/design/load-design.ts';
 import {sharesSlowPing} from '../../../../src/model/network/delays/budget.ts';
 import type {Network} from '../../../../src/model/network/network.types.ts';
 import {falseCures} from './worth-laws.ts';
+import {ringBudgets} from '../../../../src/judge/checks/latency/_round-trips.ts';
 
 /** Returns the steps of a design, and one line for each law that they break. */
 export async function provenSteps(text: string, {withRecommended = false} = {}) {
