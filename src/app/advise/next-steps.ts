@@ -31,19 +31,20 @@ import {isMadeFor, resolvesFinding} from './planned-repair.ts';
 import type {RepairStep} from './repair-steps.ts';
 import {
 	isGone,
-	isOpenLatency,
 	isStillTrue,
 	listRemainingFindings,
 	needsManualStep,
 	listSideEffects,
 	findCounterpartFinding,
 	findTwoMsFinding,
+	leavesAnswerOpen,
 } from './repair-outcome.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {isGuess} from '../../report/summary/findings.ts';
 import {readOutcomeFlags} from '../../judge/checks/_flags.ts';
 import {describeStepDrawbacks} from './drawbacks.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {asksForRoundTrip} from '../../report/summary/steps.ts';
 
 type Need = NextStep['need'];
 
@@ -171,8 +172,9 @@ const splitFirst = (steps: readonly NextStep[], {id}: Finding): readonly NextSte
 ];
 
 /**
- * Chooses and orders the recommended steps: corrections of misconfigurations, free advice and questions, the other tried steps, and then the other
- * advice. No tried step is dropped, since `advise` applies them all. Advice fills the remaining places, first that on how to meet 2 ms.
+ * Chooses and orders the recommended steps: the questions that settle an answer, corrections of misconfigurations, free advice and other questions,
+ * the other tried steps, and then the other advice. No tried step is dropped, since `advise` applies them all. Advice fills the remaining places,
+ * first that on how to meet 2 ms, and then those questions.
  */
 function chooseRecommended(
 	advised: readonly NextStep[],
@@ -181,14 +183,24 @@ function chooseRecommended(
 ): readonly NextStep[] {
 	const miss = findTwoMsFinding(judgement);
 	const isOfMiss = ({reasonOf}: NextStep): number => Number(reasonOf === miss?.id);
-	const best = advised
-		.toSorted((a, b) => isOfMiss(b) - isOfMiss(a) || Number(b.isFree) - Number(a.isFree))
+	const settlesAnswer = ({reasonOf, kind}: NextStep): boolean =>
+		kind === 'question' &&
+		judgement.findings.some(
+			finding => finding.id === reasonOf && leavesAnswerOpen(finding, judgement),
+		);
+	const questions = advised
+		.filter(settlesAnswer)
+		.toSorted((a, b) => Number(asksForRoundTrip(b)) - Number(asksForRoundTrip(a)));
+	const others = advised.filter(step => !questions.includes(step));
+	const best = [...questions, ...others.toSorted((a, b) => Number(b.isFree) - Number(a.isFree))]
+		.toSorted((a, b) => isOfMiss(b) - isOfMiss(a))
 		.slice(0, Math.max(0, RECOMMENDED_MAX - tried.length));
-	const chosen = advised.filter(step => best.includes(step));
+	const chosen = others.filter(step => best.includes(step));
 	const corrections = tried.filter(
 		({change = ''}) => change.split(':')[0] === correctMisconfiguration.id,
 	);
 	return [
+		...questions.filter(step => best.includes(step)),
 		...corrections,
 		...chosen.filter(step => step.isFree),
 		...tried.filter(step => !corrections.includes(step)),
@@ -201,7 +213,7 @@ function isWorthAStep(finding: Finding, judgement: Judgement): boolean {
 	const {state, harm, unanswered} = finding;
 	if (unanswered === true) {
 		return (
-			isOpenLatency(finding, judgement) ||
+			leavesAnswerOpen(finding, judgement) ||
 			(state === 'to-decide' && !isGuess(finding, judgement.assumed))
 		);
 	}

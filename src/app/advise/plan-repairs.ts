@@ -15,12 +15,12 @@ import {findRepair} from './find-repair.ts';
 import {hasToSplit, findNeededSteps, withUnblockingSteps} from './needed-steps.ts';
 import {
 	acceptedIn,
-	isOpenLatency,
 	isRepaired,
 	listRemainingFindings,
 	needsManualStep,
 	findCounterpartFinding,
 	wantsRepair,
+	leavesAnswerOpen,
 } from './repair-outcome.ts';
 import {addedTo, type RepairSearch, searchFrom, type Variant} from './search.ts';
 import {findCorrectionSteps} from './correction-steps.ts';
@@ -78,11 +78,11 @@ export function planAfter(
 	return {needed, recommended, unblocked, final: recommended.at(-1)?.after ?? unblocked};
 }
 
-/** Whether the short list of recommended steps has to keep a place for a manual takeover, or for the ping that would answer the latency question. */
+/** Whether the short list of recommended steps has to keep a place for a manual takeover, or for what would settle an unknown answer. */
 const needsPlaceForAdvice = (judgement: Judgement): boolean =>
 	listOpenFindings(judgement).some(
-		finding => needsManualStep(finding, judgement) || isOpenLatency(finding, judgement),
-	) || judgement.answers.latency?.mark === 'unknown';
+		finding => needsManualStep(finding, judgement) || leavesAnswerOpen(finding, judgement),
+	);
 
 /** Counts the recommended steps to keep free for untried advice: a manual takeover, a ping, or how to meet 2 ms, which includes the ping. */
 function countReservedPlaces(judgement: Judgement, unblocked: Judgement): number {

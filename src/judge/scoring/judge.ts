@@ -32,6 +32,7 @@ import {discountBusyHost} from './trust.ts';
 import {withOpenQuestions} from './unconfirmed.ts';
 import {readOutcomeFlags} from '../checks/_flags.ts';
 import {withoutUntestedPasses} from './premises.ts';
+import {withUnknownsAsRisks} from './findings/unknown-answers.ts';
 
 /** The part of a result that can be recalculated from the saved histories. */
 export type Judgement = Pick<
@@ -89,8 +90,10 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 	const yearlyDowntime = isBrokenAsBuilt(results)
 		? undefined
 		: estimateYearlyDowntime(network, runs);
+	const scoreOf = (drafts: typeof findings) =>
+		calculateScore(drafts, results, hasNothingToJudge(network));
 	const judged = {
-		...calculateScore(findings, results, hasNothingToJudge(network)),
+		...scoreOf(findings),
 		consequences: withSilentCosts(network, consequences, {
 			runs,
 			slowFailovers: listSlowFailovers(network, results),
@@ -111,11 +114,15 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 	};
 	const facts = collectAnswerFacts(input, latency);
 	const answers = decideAnswers({...judged, requirements: network.requirements}, facts);
-	return {
+	const answered = {
 		...judged,
-		consequences: withCaveats(network, {...judged, answers}, checks),
 		answers,
 		...(network.cluster === null && {storageLatency: decideStorageLatencyAnswer(network, judged)}),
+	};
+	return {
+		...answered,
+		...scoreOf(withUnknownsAsRisks(findings, answered)),
+		consequences: withCaveats(network, answered, checks),
 	};
 }
 

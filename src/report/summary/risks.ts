@@ -9,6 +9,7 @@ import {
 } from '../../judge/scoring/findings/read.ts';
 import type {NextStep} from '../../judge/scoring/next-steps.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 
 /** The findings that are to decide. The checks without an answer count only where they alone make the verdict "with risks". */
 export function countedRisks(result: WithFindings): readonly Finding[] {
@@ -31,12 +32,21 @@ export const listUnreportedRisks = (result: Result): readonly Finding[] =>
 export const reasonOf = ({reasonOf: id, findings}: NextStep): string | null =>
 	id === undefined ? (findings[0] ?? null) : id;
 
-/** Whether a finding is about failures, which have their lines in the table, or is what the answer on latency is about. */
-export function isReportedAbove(finding: Finding, {answers: {latency}}: Result): boolean {
+/** Whether a finding is about failures, which have their lines in the table, or is what an answer says to be unknown or too slow. */
+export function isReportedAbove(finding: Finding, {answers: {latency, guests}}: Result): boolean {
 	// Earlier releases did not store `about`.
 	const about = latency?.about === undefined ? latency?.findings[0] : latency.about;
 	const isOfLatency = finding.id === about || finding.missesTwoMs === true;
-	return isOfLatency || (!isOfCheck(finding) && finding.failures.length > 0);
+	const isOfAnswer =
+		[latency, guests].some(
+			answer => answer?.mark === 'unknown' && answer.findings.includes(finding.id),
+		) ||
+		(finding.id === 'gap:guest-network' && guests?.isAccessUnchecked === true);
+	return (
+		isOfLatency ||
+		(isGap(finding) && isOfAnswer) ||
+		(!isOfCheck(finding) && finding.failures.length > 0)
+	);
 }
 
 /** A risk's line. The sizes of buffers are left to the details. */

@@ -6,6 +6,7 @@ import {
 	isOpenFinding,
 	mainText,
 	listOpenFindings,
+	foundNoFlaw,
 } from '../../judge/scoring/findings/read.ts';
 import {type NextStep, NOT_SIMULATED} from '../../judge/scoring/next-steps.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -17,6 +18,7 @@ import {countedRisks, isReportedAbove, reasonOf, riskText, listUnreportedRisks} 
 import {losesQuorum, type Row} from '../../judge/impact/index.ts';
 import {partsText} from '../../judge/impact/words/index.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
+import {hasUnknownAnswer} from '../../judge/scoring/answers/state-and-mark.ts';
 
 export type ShownStep = {
 	readonly number: number;
@@ -63,7 +65,10 @@ export function shownSteps(result: Result): ShownSteps {
 		isSettled &&
 		result.named !== true &&
 		steps.every(({isFree}) => isFree) &&
-		closingText(countedRisks(result).filter(risk => removerOf(risk) === undefined));
+		closingText(
+			result,
+			countedRisks(result).filter(risk => removerOf(risk) === undefined),
+		);
 	return {
 		otherRisks: unreported
 			.filter(risk => removerOf(risk) === undefined)
@@ -106,10 +111,15 @@ function witnessText({findings, consequences, nextSteps}: Result): string | null
 		: null;
 }
 
-const closingText = (risksLeft: readonly Finding[]): string =>
-	risksLeft.length === 0
+/** A missing answer can still call for a purchase, so only a result with every answer rules that out. */
+function closingText(result: Result, risksLeft: readonly Finding[]): string | null {
+	if (hasUnknownAnswer(result)) {
+		return foundNoFlaw(result) ? 'The forecast finds nothing to buy.' : null;
+	}
+	return risksLeft.length === 0
 		? 'Nothing more to buy.'
 		: `No further purchase is needed. Decide on the remaining ${oneOrMany(risksLeft, 'risk', 'risks')}.`;
+}
 
 /** Several risks can open with the same question. Returns what follows it if one of the steps asks it already, and otherwise `null`. */
 function afterAskedQuestion(

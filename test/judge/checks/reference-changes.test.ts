@@ -10,6 +10,7 @@ import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
 import {judge, type Judgement} from '../../../src/judge/scoring/judge.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {networkOf, shippedText} from '../../_support/networks.ts';
+import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 
 const SEED = 1;
 const REFERENCE = shippedText('reference-three-node');
@@ -160,20 +161,24 @@ const CHANGES: readonly Change[] = [
 
 const reference = judged(networkOf(REFERENCE));
 
+const openIds = (result: Parameters<typeof listOpenFindings>[0]) =>
+	listOpenFindings(result).map(({id}) => id);
+
 test('the reference passes every check that applies to it', async t => {
-	const {verdict, score, checks} = await reference;
-	t.is(verdict, 'ready');
-	// It has no guest network, which counts as one point of risk.
+	const {verdict, score, checks, findings} = await reference;
+	// It has no guest network, which is its only risk, and counts as one point.
+	t.is(verdict, 'ready-with-risks');
+	t.deepEqual(openIds({findings}), ['gap:guest-network']);
 	t.is(score, 92.5);
 	t.deepEqual(worseThanPass(checks), []);
 });
 
 for (const {what, edits, turns} of CHANGES) {
 	test(`${what}: exactly what it concerns turns`, async t => {
-		const {verdict, score, checks} = await judged(networkOf(changed(edits)));
+		const {findings, score, checks} = await judged(networkOf(changed(edits)));
 		const summary = checks.map(({id, status, reason}) => `${id}: ${status}, ${reason}`).join('\n');
 		t.deepEqual(worseThanPass(checks), turns.toSorted(), summary);
-		t.not(verdict, 'ready');
+		t.true(openIds({findings}).some(id => id !== 'gap:guest-network'));
 		t.true(score < (await reference).score);
 	});
 }

@@ -101,7 +101,6 @@ test('nothing blocks in the forecast of a sound design, and its verdict stays op
 });
 
 test('an open question costs at least one point', t => {
-	const {network} = check(design({}));
 	const note = {
 		...DRAFT_DEFAULTS,
 		id: 'some:note',
@@ -111,10 +110,9 @@ test('an open question costs at least one point', t => {
 	} as const;
 	const score = (...asked: Parameters<typeof withCostOfOpenQuestions>) =>
 		calculateScore(withCostOfOpenQuestions(...asked), []).score;
-	t.is(score(network, [note]), 100);
-	t.is(score(network, [{...note, unanswered: true}]), 99);
-	t.is(score(network, [{...note, state: 'to-decide', riskPoints: 0.01}]), 99);
-	t.is(score({...network, workload: {...network.workload, services: []}}, []), 99);
+	t.is(score([note]), 100);
+	t.is(score([{...note, unanswered: true}]), 99);
+	t.is(score([{...note, state: 'to-decide', riskPoints: 0.01}]), 99);
 });
 
 const REBOOT = "fault: node-restart, target: 'node:n3'";

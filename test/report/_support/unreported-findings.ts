@@ -32,6 +32,9 @@ export function findUnreportedFindings(shown: string, result: Result): readonly 
 				rows.some(({id}) => finding.failures.includes(id)) && cells.every(hasWords),
 		) ||
 		(result.answers.latency?.about === finding.id && says(latency?.text ?? '')) ||
+		(finding.id === 'gap:guests' && says('Unknown: the design has no guests')) ||
+		(finding.id === 'gap:guest-network' && says('the design has no guest network')) ||
+		(finding.id === 'gap:latency' && latency?.tone === 'unknown' && says(latency.text)) ||
 		(finding.missesTwoMs === true && says('Not below 2 ms')) ||
 		(finding.id === 'ring-under-load' && says('Round trips may exceed the limit when')) ||
 		partsOf(finding).every(says);

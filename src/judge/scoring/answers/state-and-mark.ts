@@ -47,6 +47,15 @@ export const isLatencyUnknown = ({
 }: Partial<Pick<Result, 'answers' | 'storageLatency'>>): boolean =>
 	(answers?.latency ?? storageLatency)?.state === 'unknown';
 
+/** Whether an answer is unknown, or leaves open whether users reach the guests. In a forecast, that includes what only a run can show. */
+export const hasUnknownAnswer = ({
+	answers,
+	storageLatency,
+}: Pick<Result, 'answers' | 'storageLatency'>): boolean =>
+	[answers.latency, answers.quorum, answers.guests, storageLatency].some(
+		answer => answer?.mark === 'unknown',
+	) || answers.guests?.isAccessUnchecked === true;
+
 /**
  * Decides an answer by the first line that applies. `state` is what its figures and failures give by themselves.
  *

@@ -78,7 +78,7 @@ export function listFindings(
 			endangersData(b) - endangersData(a) ||
 			losesSite(b) - losesSite(a),
 	);
-	return withCostOfOpenQuestions(network, drafts);
+	return withCostOfOpenQuestions(drafts);
 }
 
 const NOTHING_SHOWN: FindingDraft = {

@@ -1,4 +1,4 @@
-/** Reports what the design leaves out, so that no engine can judge it. Leaving it out must not gain a full score. */
+/** Reports what the design leaves out, so that no engine can judge it. Each gap ends as a risk (`unknown-answers.ts`). */
 import type {Network} from '../../../model/network/network.types.ts';
 import {lacksLinkInUse} from '../../../model/network/delays/open-path.ts';
 import {ADD_THE_LINK} from '../../checks/_words.ts';
@@ -23,7 +23,15 @@ export const LINK_GAP: FindingDraft = {
 export function gapDrafts(network: Network, rows: readonly Row[]): readonly FindingDraft[] {
 	const gap = {...DRAFT_DEFAULTS, state: 'note', unanswered: true} as const;
 	const drafts: FindingDraft[] = lacksLinkInUse(network) ? [LINK_GAP] : [];
-	if (network.workload.services.length > 0 && usersBasisOf(network).basis === 'unknown') {
+	if (network.workload.services.length === 0) {
+		drafts.push({
+			...gap,
+			id: 'gap:guests',
+			title: 'what failures do to guests',
+			text: 'What a failure does to guests is not known, because the design has none.',
+			remedy: 'List the guests under `services`.',
+		});
+	} else if (usersBasisOf(network).basis === 'unknown') {
 		drafts.push({
 			...gap,
 			id: 'gap:guest-network',
