@@ -16,7 +16,8 @@ function partlyBonded(single: number): string {
 	const node = (n: number) =>
 		n <= single
 			? `  n${n}: {interfaces: {eth0: {}, vmbr0: {kind: bridge, ports: [eth0], address: 10.0.0.${n}/24}}}`
-			: `  n${n}: {interfaces: {eth0..1: {}, bond0: {kind: bond, mode: active-backup, ports: [eth0, eth1]}, vmbr0: {kind: bridge, ports: [bond0], address: 10.0.0.${n}/24}}}`;
+			: `  n${n}: {interfaces: {eth0..1: {}, bond0: {kind: bond, mode: active-backup, ports: [eth0, eth1]}, ` +
+				`vmbr0: {kind: bridge, ports: [bond0], address: 10.0.0.${n}/24}}}`;
 	const cables = (n: number) =>
 		`  n${n}-left: {ends: [n${n}.eth0, left]}${n <= single ? '' : `\n  n${n}-right: {ends: [n${n}.eth1, right]}`}`;
 	return `schemaVersion: 2

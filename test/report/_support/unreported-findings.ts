@@ -21,6 +21,16 @@ export function findUnreportedFindings(shown: string, result: Result): readonly 
 		candidate.unanswered === true
 			? gistOf(candidate, result).split(/(?<=[.?]) /)
 			: [gistOf(candidate, result)];
+	const otherWords = new Map([
+		['gap:guests', 'Unknown: the design has no guests'],
+		['gap:guest-network', 'the design has no guest network'],
+		['gap:latency', latency?.tone === 'unknown' ? latency.text : undefined],
+		['ring-under-load', 'Round trips may exceed the limit when'],
+	]);
+	const saysInOtherWords = ({id}: Finding): boolean => {
+		const words = otherWords.get(id);
+		return words !== undefined && says(words);
+	};
 	const isReported = (finding: Finding): boolean =>
 		result.nextSteps.some(
 			({findings, reasonOf, text, why}) =>
@@ -32,11 +42,8 @@ export function findUnreportedFindings(shown: string, result: Result): readonly 
 				rows.some(({id}) => finding.failures.includes(id)) && cells.every(hasWords),
 		) ||
 		(result.answers.latency?.about === finding.id && says(latency?.text ?? '')) ||
-		(finding.id === 'gap:guests' && says('Unknown: the design has no guests')) ||
-		(finding.id === 'gap:guest-network' && says('the design has no guest network')) ||
-		(finding.id === 'gap:latency' && latency?.tone === 'unknown' && says(latency.text)) ||
 		(finding.missesTwoMs === true && says('Not below 2 ms')) ||
-		(finding.id === 'ring-under-load' && says('Round trips may exceed the limit when')) ||
+		saysInOtherWords(finding) ||
 		partsOf(finding).every(says);
 	return listOpenFindings(result)
 		.filter(candidate => candidate.waitsFor === undefined && !isReported(candidate))

@@ -75,7 +75,7 @@ const isMissOnlyEstimated = (network: Network, limit: Requirement): boolean =>
 		isMet(limit, leavesOpen(budget, limit) ? budget.lowMs : highEndMs(budget)),
 	);
 
-/** A storage path whose `rttMs` is the figure that is judged. `slowReplies` is a sentence on a ping's slow replies if they cause that figure, and otherwise `null`. */
+/** A storage path whose `rttMs` is the figure that is judged. It keeps `slowReplies` only if a ping's slow replies cause that figure. */
 type TimedPath = StoragePath & PairBudget;
 
 /** Returns the slowest path that a write waits for. A ping's figure counts wherever it is higher. */
