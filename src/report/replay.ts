@@ -10,7 +10,8 @@ import type {Effect} from '../engines/interface/effect.types.ts';
 import {effectiveCable, touchedCables, type WireState} from '../engines/interface/effective.ts';
 import type {HistoryEvent} from '../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../engines/interface/run.types.ts';
-import {inTimeOrder, runTimeline} from '../engines/interface/timeline.ts';
+import {inTimeOrder, runTimeline, type Span} from '../engines/interface/timeline.ts';
+import {failingSplits} from '../engines/outcome/harm/splits.ts';
 import type {Cable, Network} from '../model/network/network.types.ts';
 import {type ContainerBand, containerBands} from './drawing/container-bands.ts';
 
@@ -42,6 +43,8 @@ export type Moment = {
 	/** The states of the devices, in the network's order. `down` means without power. */
 	readonly devices: readonly ('running' | 'frozen' | 'down')[];
 	readonly faults: readonly string[];
+	/** Set while two partitions have quorum. */
+	readonly isSplit?: true;
 	/** What the user's containers do on each device, in the network's order. */
 	readonly containers?: readonly ContainersView[];
 };
@@ -91,6 +94,7 @@ export function buildReplay(
 	const {fromMs, toMs, steps} = timeline;
 	const bands = containerBands(run, timeline);
 	const sliceMs = events.length > momentsMax ? (toMs - fromMs) / momentsMax : 0;
+	const splits = failingSplits(network, run);
 	const follower = followRun(network, run);
 	const moments: Moment[] = [];
 	for (const [index, event] of events.entries()) {
@@ -100,6 +104,7 @@ export function buildReplay(
 		}
 		const moment = {
 			...follower.moment(event.atMs - first.atMs),
+			...splitAt(splits, event),
 			...(bands.length > 0 && {containers: containersAt(network, bands, event.atMs)}),
 		};
 		const last = moments.at(-1);
@@ -116,6 +121,9 @@ export function buildReplay(
 		moments,
 	};
 }
+
+const splitAt = (splits: readonly Span[], {atMs}: HistoryEvent): Pick<Moment, 'isSplit'> =>
+	splits.some(({fromMs, toMs}) => fromMs <= atMs && atMs < toMs) ? {isSplit: true} : {};
 
 function containersAt(
 	{devices}: Network,

@@ -2,6 +2,7 @@
 import {mkdir, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import test from 'ava';
+import {report} from '../../src/app/report/report.ts';
 import {createPrng, type Prng} from '../../src/core/prng.ts';
 import type {QuorumConfig} from '../../src/model/cluster/votequorum/config.types.ts';
 import {quorumConfigOf} from '../../src/model/cluster/votequorum/section.ts';
@@ -10,9 +11,10 @@ import {findPossibleSplit} from '../../src/judge/checks/_possible-split.ts';
 import {chaosTest} from '../_support/chaos.ts';
 import {ringproof} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
-import {networkOf} from '../_support/networks.ts';
+import {DRBD_DESIGN, withStore} from '../_support/left-out-designs.ts';
+import {networkOf, shippedText} from '../_support/networks.ts';
 import {haGuest, smallCluster, TWO_NODE, withQdevice} from '../_support/small-clusters.ts';
-import {withoutAdvice} from '../_support/without-advice.ts';
+import {proveWithoutAdvice, withoutAdvice} from '../_support/without-advice.ts';
 import {
 	exchange,
 	expire,
@@ -155,4 +157,42 @@ test('a user’s own file or folder `split-brain` goes before the shipped test',
 	await mkdir(join(cwd, 'split-brain'));
 	await write('split-brain/test.yaml', 'From a folder');
 	t.regex((await run()).stdout, /From a folder/);
+});
+
+test('`split-brain` fails wherever `check` says that copies can diverge, with its remedy', async t => {
+	const designs = [
+		DRBD_DESIGN,
+		DRBD_DESIGN.replace('over: eth1}}', 'diskless: [pve3], quorum: majority, over: eth1}}'),
+		withStore('gluster: {over: eth1, volumes: {v: {bricks: [pve2, pve3]}}}', 'gluster:v').replace(
+			'proxmox-ve-9',
+			'proxmox-ve-8',
+		),
+		shippedText('dedibox-gluster'),
+		shippedText('gallery/gluster-pair-arbiter'),
+	];
+	const statuses = new Set<boolean>();
+	for (const design of designs) {
+		const check = withoutAdvice(design).checks.find(({id}) => id === 'storage-split-brain-never');
+		const {outcome, remedy = ''} = await chaosTest(design, 'split-brain');
+		const mayDiverge = check?.status === 'fail';
+		statuses.add(mayDiverge);
+		t.is(outcome, mayDiverge ? 'failed' : 'passed', design);
+		t.is(remedy.includes(check?.remedy ?? 'no remedy'), mayDiverge, design);
+	}
+	t.is(statuses.size, 2);
+});
+
+test('the report draws a split brain as a failure, and a sound partition not', async t => {
+	for (const [design, isSplit] of [
+		[smallCluster({nodes: 2, corosync: TWO_NODE}), true],
+		[DRBD_DESIGN, true],
+		[withQdevice(2), false],
+	] as const) {
+		const page = await report(
+			await proveWithoutAdvice(design, {seed: 1, scenario: 'split-brain'}),
+			'html',
+		);
+		t.is(/<(rect|path) class="twice" [xd]=/.test(page), isSplit);
+		t.is(page.includes(': split brain&quot;'), isSplit && design !== DRBD_DESIGN);
+	}
 });

@@ -29,5 +29,8 @@ export const MOMENTS = {
 /** The name and source of the shipped test that gathers the partitions. It has no file. */
 export const SPLIT_BRAIN_TEST = 'split-brain';
 
+/** The part of the id of that test's runs which cut a server off from its storage too. */
+export const STORAGE_APART = 'storage-apart';
+
 /** The topic of the note with which a lab opens each run in which its watchdog resets nodes. */
 export const EMULATED_WATCHDOG = 'emulated-watchdog';

@@ -5,8 +5,10 @@ import {memberIds} from '../../model/network/queries/lookup.ts';
 import {pathTo} from '../../model/network/queries/path.ts';
 import {cablesOf} from '../../model/network/queries/storage-paths.ts';
 import {removal} from '../../model/network/queries/removal.ts';
+import {sharedStores} from '../../model/workload/storage/index.ts';
+import {guestsOn} from '../../model/workload/storage/kind.ts';
 import {findHalf, findSharedCable} from '../faults/_roles.ts';
-import {SPLIT_BRAIN_TEST} from '../interface/stored-words.ts';
+import {SPLIT_BRAIN_TEST, STORAGE_APART} from '../interface/stored-words.ts';
 import type {PlannedRun} from './plan.types.ts';
 import type {Scenario, Step} from './scenario.types.ts';
 import {findShippedScenario, SHARED_CABLE_RUN, SPLIT_BRAIN_PARTITIONS} from './suite.ts';
@@ -40,16 +42,37 @@ export function planShipped(scenario: Scenario, planner: Planner): readonly Plan
 
 /** Each partition that fits the design becomes a run of the test, and ends with the test's expectation. */
 function planPartitions(test: Scenario, planner: Planner): readonly PlannedRun[] {
-	const runs = SPLIT_BRAIN_PARTITIONS.map(findShippedScenario)
-		.map(partition => ({
-			...partition,
-			steps: [...partition.steps, ...test.steps],
-			placeOf: test.placeOf,
-		}))
-		.flatMap(partition => planShipped(partition, planner))
-		.map(run => ({...run, id: `${test.name}:${run.id}`, scenario: test.name}));
+	const asTest = (name: string): Scenario => {
+		const partition = findShippedScenario(name);
+		return {...partition, steps: [...partition.steps, ...test.steps], placeOf: test.placeOf};
+	};
+	const runs = [
+		...SPLIT_BRAIN_PARTITIONS.flatMap(name => planShipped(asTest(name), planner)),
+		...planStoresApart(asTest('servers-apart'), planner),
+	].map(run => ({...run, id: `${test.name}:${run.id}`, scenario: test.name}));
 	const fitting = runs.filter(({refusal}) => refusal === null);
 	return fitting.length > 0 ? fitting : runs.slice(0, 1);
+}
+
+/** The shipped partitions part only corosync's networks. So a server that writes to each store with several copies is also cut off from all. */
+function planStoresApart(partition: Scenario, {network, plan}: Planner): readonly PlannedRun[] {
+	const writers = sharedStores(network).flatMap(({name, splitBrain, serverDaemons}) => {
+		const guests = guestsOn(network.workload, name);
+		const guest = guests.find(({highlyAvailable}) => highlyAvailable) ?? guests[0];
+		return splitBrain === null ? [] : (guest?.server ?? serverDaemons[0]?.device ?? []);
+	});
+	return [...new Set(writers)].flatMap(server =>
+		plan(
+			changeFaults(partition, ({params}) => ({
+				targets: [`node:${server}`],
+				params: {...params, networks: 'all'},
+			})),
+		).map(run => ({
+			...run,
+			id: `${STORAGE_APART}:${server}`,
+			title: `Partition between ${server} and all others, on every network`,
+		})),
+	);
 }
 
 /**

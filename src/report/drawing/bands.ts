@@ -2,8 +2,8 @@
 import {counted} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
-import type {Belief} from '../../engines/interface/beliefs.ts';
-import {clip} from '../../engines/interface/spans.ts';
+import {type Belief, isQuorate} from '../../engines/interface/beliefs.ts';
+import {clip, complement} from '../../engines/interface/spans.ts';
 import type {NodeTimeline, Span} from '../../engines/interface/timeline.ts';
 import type {GuestHistory, GuestSpan} from '../replay-guests.ts';
 import type {Band, BandLook, BandStretch} from './bands.types.ts';
@@ -11,14 +11,38 @@ import type {Band, BandLook, BandStretch} from './bands.types.ts';
 /** With more member ids than this, only their number is shown. */
 const IDS_MAX = 6;
 
-export function nodeBands(nodes: readonly NodeTimeline[]): readonly Band[] {
+/** A node that has quorum during one of the `splits` is drawn as a failure. */
+export function nodeBands(
+	nodes: readonly NodeTimeline[],
+	splits: readonly Span[],
+): readonly Band[] {
 	return nodes.map(({node, nodeid, spans}) => ({
 		kind: 'node',
 		host: node,
 		label: node,
 		nodeid,
-		stretches: spans.map(span => ({fromMs: span.fromMs, toMs: span.toMs, ...beliefLook(span)})),
+		stretches: spans.flatMap(span =>
+			withSplitBrains(
+				{fromMs: span.fromMs, toMs: span.toMs, ...beliefLook(span)},
+				isQuorate(span) ? splits : [],
+			),
+		),
 	}));
+}
+
+function withSplitBrains(stretch: BandStretch, splits: readonly Span[]): readonly BandStretch[] {
+	const look = {
+		state: 'twice',
+		text: 'split brain',
+		sentence: `split brain: ${stretch.sentence}`,
+	} as const;
+	const inside = clip(splits, stretch);
+	return inside.length === 0
+		? [stretch]
+		: [
+				...complement(inside, stretch).map(({fromMs, toMs}) => ({...stretch, fromMs, toMs})),
+				...inside.map(({fromMs, toMs}) => ({fromMs, toMs, ...look})),
+			].sort((a, b) => a.fromMs - b.fromMs);
 }
 
 function beliefLook({state, quorum, members}: Belief): BandLook {
@@ -55,13 +79,18 @@ export function guestBands(
 		}));
 }
 
-export type StoreOutages = {readonly name: string; readonly away: readonly Span[]};
+export type StoreOutages = {
+	readonly name: string;
+	readonly away: readonly Span[];
+	readonly divergedMs?: number | undefined;
+};
 
 /** Returns a band for each store, since running guests stall while no node can use their storage. */
 export function storageBands(stores: readonly StoreOutages[], period: Span): readonly Band[] {
 	const usable = {state: 'quorate', text: 'usable', sentence: 'usable'} as const;
 	const stalled = {state: 'inquorate', text: 'stalled', sentence: 'no node can use it'} as const;
-	return stores.map(({name, away}) => {
+	return stores.map(({name, away, divergedMs}) => {
+		const diverged = divergedMs === undefined ? [] : [{fromMs: divergedMs, toMs: period.toMs}];
 		const gaps = clip(away, period);
 		const stretches = gaps.flatMap((gap, index) => [
 			{fromMs: gaps[index - 1]?.toMs ?? period.fromMs, toMs: gap.fromMs, ...usable},
@@ -73,7 +102,7 @@ export function storageBands(stores: readonly StoreOutages[], period: Span): rea
 			host: name,
 			label: name,
 			nodeid: null,
-			stretches: [...stretches, last],
+			stretches: [...stretches, last].flatMap(stretch => withSplitBrains(stretch, diverged)),
 		};
 	});
 }

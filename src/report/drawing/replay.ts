@@ -3,6 +3,7 @@
  * crossed out, and what each node believes. The replay's script changes the classes and words of this very drawing.
  */
 import {memoize} from '../../core/memoize.ts';
+import {isQuorate} from '../../engines/interface/beliefs.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type Markup, markup} from '../markup.ts';
@@ -52,7 +53,7 @@ export function looksOf(network: Network, moment: Moment): readonly PartLook[] {
 			const look =
 				view === undefined || power === 'down'
 					? hardwareLook(power, trouble === '' ? roleWords(network, device) : trouble)
-					: memberLook(view);
+					: (moment.isSplit === true && isQuorate(view) ? splitLook : memberLook)(view);
 			return containers === '' ? look : {...look, sentence: `${look.sentence}; ${containers}`};
 		}),
 		...moment.cables.map((state, index) =>
@@ -84,6 +85,11 @@ const memberLook = memoize((view: NodeView): PartLook => {
 			? `${part}${wordOf(view)}, ${String(view.members.length)} nodes`
 			: belief;
 	return {classes: classesOf(view), word: shortenLabel(word, 28), sentence};
+});
+
+const splitLook = memoize((view: NodeView): PartLook => {
+	const look = memberLook(view);
+	return {...look, classes: `${look.classes} split`, sentence: `${look.sentence}: split brain`};
 });
 
 function wordOf({quorum}: NodeView): string {

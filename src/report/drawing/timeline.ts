@@ -41,6 +41,8 @@ type History = RunTimeline & {
 	readonly services: readonly GuestHistory[];
 	/** Each guest's own host; not given: where it first ran. */
 	readonly hosts?: ReadonlyMap<string, string>;
+	/** The times of a split brain of quorum. */
+	readonly splits?: readonly Span[];
 	readonly stores?: readonly StoreOutages[];
 	readonly containers?: readonly Band[];
 };
@@ -52,7 +54,7 @@ export function timelineDrawing(timeline: History, label: string, id: string): M
 		GUTTER + ((atMs - fromMs) / Math.max(1, toMs - fromMs)) * TIME_AXIS.width;
 	const top = AXIS_HEIGHT + faults.length * FAULT_HEIGHT + (faults.length > 0 ? 8 : 0);
 	const rows = [
-		nodeBands(timeline.nodes),
+		nodeBands(timeline.nodes, timeline.splits ?? []),
 		storageBands(timeline.stores ?? [], timeline),
 		guestBands(timeline.services, timeline.hosts),
 		timeline.containers ?? [],

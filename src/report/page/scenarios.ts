@@ -6,6 +6,8 @@ import {runTimeline} from '../../engines/interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {resetterOf} from '../../model/network/queries/moved-guests.ts';
 import {downtimeOf} from '../../engines/outcome/harm/downtime.ts';
+import {divergedStores} from '../../engines/outcome/harm/incidents.ts';
+import {failingSplits} from '../../engines/outcome/harm/splits.ts';
 import type {NodeSummary, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {containerBands} from '../drawing/container-bands.ts';
 import {commandMark, hatching, timelineDrawing} from '../drawing/timeline.ts';
@@ -110,12 +112,17 @@ function timelineFigure(network: Network, run: ScenarioRun, id: string): Markup 
 		...timeline,
 		services: guestHistories(network, run, timeline),
 		hosts: new Map(network.workload.services.map(({name, server}) => [name, server])),
-		stores: downtimeOf(network, run).stores,
+		splits: failingSplits(network, run),
+		stores: downtimeOf(network, run).stores.map(store => ({
+			...store,
+			divergedMs: run.events.find(event => divergedStores([event]).includes(store.name))?.atMs,
+		})),
 		containers: containerBands(run, timeline),
 	};
 	const key = legend(`${id}-key`, {
 		hasCluster: timeline.nodes.length + history.services.length + history.stores.length > 0,
 		hasContainers: history.containers.length > 0,
+		hasSplit: history.splits.length + divergedStores(run.events).length > 0,
 	});
 	const chart = timelineDrawing(history, `Timeline of ${run.title}`, id);
 	return markup`<figure tabindex="0" role="group" aria-label="${run.title}">${chart}</figure>${key}`;
@@ -123,7 +130,11 @@ function timelineFigure(network: Network, run: ScenarioRun, id: string): Markup 
 
 function legend(
 	id: string,
-	{hasCluster, hasContainers}: {readonly hasCluster: boolean; readonly hasContainers: boolean},
+	{
+		hasCluster,
+		hasContainers,
+		hasSplit,
+	}: Readonly<Record<'hasCluster' | 'hasContainers' | 'hasSplit', boolean>>,
 ): Markup {
 	const item = (shape: Markup, words: string): Markup =>
 		markup`<li><svg width="22" height="12" class="timeline-key" aria-hidden="true">${shape}</svg>${words}</li>`;
@@ -134,6 +145,7 @@ function legend(
 		item(box('quorate'), 'quorate with these node IDs; guests run'),
 		item(markup`${hatching(id)}${hatched}`, 'no quorum; stalled or unreachable'),
 		item(box('counting'), 'forming a membership'),
+		...(hasSplit ? [item(box('twice'), 'split brain')] : []),
 	];
 	const ofContainers = [
 		item(box('quorate'), 'container runs'),

@@ -133,7 +133,7 @@ ${PICTURE_STYLE}
 .replay .shade { display: none; fill: url(#replay-hatch); } .stripe { fill: var(--stripe); }
 .replay .p0 .box { fill: var(--p0); } .replay .p1 .box { fill: var(--p1); } .replay .p2 .box { fill: var(--p2); }
 .replay .p3 .box { fill: var(--p3); } .replay .p4 .box { fill: var(--p4); } .replay .p5 .box { fill: var(--p5); }
-.replay .quorate .box { stroke: var(--pass); stroke-width: 2.4; }
+.replay .quorate .box { stroke: var(--pass); stroke-width: 2.4; } .replay .split .box { fill: var(--fail); fill-opacity: .35; stroke: var(--fail); }
 .replay .inquorate .shade { display: inline; } .replay .inquorate .box { stroke: var(--fail); stroke-width: 2; }
 .replay .frozen .box { stroke-dasharray: 2 3; } .replay .down .box { fill: none; stroke: var(--faint); stroke-dasharray: 5 4; }
 .replay .word { paint-order: stroke; stroke: var(--halo); stroke-width: 3px; stroke-linejoin: round; }
@@ -158,7 +158,7 @@ ${PICTURE_STYLE}
 .player > figure svg { width: auto; max-height: max(18rem, 100vh - 10rem); margin: 0 auto; }
 .replay :is(.link.dark, .bus.down) { opacity: .6; } .replay :is(.link.dark, .bus.down) .wire { stroke: var(--faint); stroke-dasharray: 2 5; }
 .beliefs { max-width: 40rem; } .beliefs caption { text-align: left; color: var(--soft); font-size: 12.5px; padding: .3rem 0; }
-.beliefs .inquorate td { color: var(--fail); } .beliefs .down td { color: var(--soft); } .beliefs .quorate td { color: var(--pass); }
+.beliefs .inquorate td { color: var(--fail); } .beliefs .down td { color: var(--soft); } .beliefs .quorate td { color: var(--pass); } .beliefs .split td { color: var(--fail); }
 .matrix { overflow-x: auto; margin: 0 0 .6rem; } .matrix table { width: auto; font-size: 12px; }
 .matrix th, .matrix td { padding: .12rem .3rem; border: 1px solid var(--line); } .matrix td, .matrix thead th { text-align: center; min-width: 1.5rem; }
 .matrix thead th:first-child { text-align: left; } .matrix thead th:first-child, .matrix tbody th { position: sticky; left: 0; background: var(--paper); }

@@ -80,7 +80,7 @@ export function testSection(test: TestResult, chart?: Markup): SectionBlock {
 			factsOf(closingFacts(test)),
 			section(timelineTitle(test), factsOf(timelineRows(test)), drawing(chart)),
 			...lastLinesSections(test),
-			section('Replay', commands(replay === null ? [] : [replay])),
+			section('Run it again', commands(replay === null ? [] : [replay])),
 		),
 		tone,
 		aside: word.toLowerCase(),

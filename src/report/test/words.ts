@@ -140,6 +140,7 @@ export function leadingFacts({
 	harm,
 	seeds,
 	worstRun,
+	remedy,
 	disagreements = [],
 }: TestResult): readonly TestFact[] {
 	const texts = harm.map(({text}) => text).join('; ');
@@ -151,6 +152,7 @@ export function leadingFacts({
 	return [
 		...(reason === null ? [] : [[outcome === 'skipped' ? 'Skipped' : 'Not run', reason] as const]),
 		...(outcome === 'failed' ? [...causes, ...harms] : [...harms, ...causes]),
+		...(remedy === undefined ? [] : [['Remedy', remedy] as const]),
 		...disagreements.map(text => ['Engines', text] as const),
 		...(seeds === undefined
 			? []

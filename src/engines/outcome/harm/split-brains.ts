@@ -9,7 +9,7 @@ import type {Span} from '../../interface/timeline.ts';
 import type {ClaimAnswer} from '../expectations/answer.types.ts';
 import {downtimeOf} from './downtime.ts';
 import {divergedStores} from './incidents.ts';
-import {describeTwoQuorums, lastingSplits, twoSidedQuorums} from './splits.ts';
+import {describeTwoQuorums, failingSplits, twoSidedQuorums} from './splits.ts';
 import {guestsText, formatNameList} from '../words.ts';
 
 /** The key of the expectation, and of the row that a test without it gets. */
@@ -36,8 +36,7 @@ export function splitBrainsIn(
 
 function twoQuorums(network: Network, run: ScenarioRun, within: Span): SplitBrain | null {
 	const {cluster} = network;
-	// Corosync tells its clients at once that they have quorum. Only Pacemaker, with fencing, waits before it acts on that.
-	const splits = (isFencedFirst(cluster) ? lastingSplits : twoSidedQuorums)(network, run, within);
+	const splits = failingSplits(network, run, within);
 	const [longest] = splits.toSorted((a, b) => lengthOf(b) - lengthOf(a));
 	const text = describeTwoQuorums(network, run, splits);
 	return longest === undefined || text === null

@@ -37,6 +37,14 @@ export const twoSidedQuorums = (
 ): readonly Overlap[] =>
 	overlapsWithin(network, run, within).filter(span => lengthOf(span) >= HARM_MS.outage);
 
+/** The split brains that fail a test. Corosync tells its clients at once that they have quorum. Only Pacemaker, with fencing, waits before it acts on that. */
+export const failingSplits = (
+	network: Network,
+	run: ScenarioRun,
+	within: Span = runTimeline(network, run),
+): readonly Overlap[] =>
+	(isFencedFirst(network.cluster) ? lastingSplits : twoSidedQuorums)(network, run, within);
+
 /** Whether a split brain lasted until its faults had ended. It then has no length of its own, because the scenario chose that moment. */
 export function endsWithFault(network: Network, run: ScenarioRun, split: Span): boolean {
 	const causes = runTimeline(network, run).faults.filter(

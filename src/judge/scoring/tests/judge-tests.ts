@@ -8,10 +8,14 @@ import type {ClaimRow} from '../../../engines/outcome/expectations/claim-rows.ts
 import {versionNote} from '../../../engines/outcome/expectations/version-note.ts';
 import {faultLinesOf} from '../../../engines/outcome/faults/fault-lines.ts';
 import {describeRunStory} from '../../../engines/outcome/story/story.ts';
+import {SPLIT_BRAIN_KEY} from '../../../engines/outcome/harm/split-brains.ts';
+import {CHECKS} from '../../checks/index.ts';
+import {evaluateCheck} from '../evaluate-check.ts';
 import type {Result} from '../result.types.ts';
 import {type AssessedRun, assessRun, isTest, writtenId} from './assess-run.ts';
 import {explainTestRun} from './explained.ts';
 import {overallOutcome, worstOutcome} from './outcome.ts';
+import {STORAGE_SETTINGS_KEY} from './premises.ts';
 import type {ClaimResult, TestResult} from './schema.ts';
 
 /** Returns nothing if no scenario was a test. There is no overall `outcome` if other scenarios ran as well, because the verdict then decides. */
@@ -82,11 +86,23 @@ function judgeTest(network: Network, all: readonly [AssessedRun, ...AssessedRun[
 		worstRun: run.id,
 		happened: happenedIn(network, run, faults),
 		...explainTestRun(network, worst),
+		...remedyOf(network, all),
 		...(run.logs?.lastLines && {lastLines: run.logs.lastLines}),
 		...(seeds && {seeds}),
 		...(isRepeated === true && {seeds: seedsOf(all)}),
 		command,
 	};
+}
+
+/** Gives a test that fails for a split brain the remedies of the checks that its runs fail. */
+function remedyOf(network: Network, all: readonly AssessedRun[]): Pick<TestResult, 'remedy'> {
+	const isSplit = ({key, status}: ClaimRow): boolean =>
+		status === 'fail' && [SPLIT_BRAIN_KEY, STORAGE_SETTINGS_KEY].includes(key);
+	const runs = all.filter(({rows}) => rows.some(isSplit)).map(({run}) => run);
+	const remedies = CHECKS.filter(({category}) => category === 'split-brain' && runs.length > 0)
+		.map(check => evaluateCheck(check, {network, runs}))
+		.flatMap(({status, remedy}) => (status === 'fail' ? (remedy ?? []) : []));
+	return remedies.length === 0 ? {} : {remedy: [...new Set(remedies)].join(' ')};
 }
 
 function disagreementsIn(run: ScenarioRun): readonly string[] {

@@ -8,7 +8,7 @@ import {stallOf} from '../../../engines/interface/busyness.ts';
 import type {FaultEvent, HistoryEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {aroundPhase, inTimeOrder} from '../../../engines/interface/timeline.ts';
-import {SPLIT_BRAIN_TEST, WAITED} from '../../../engines/interface/stored-words.ts';
+import {SPLIT_BRAIN_TEST, STORAGE_APART, WAITED} from '../../../engines/interface/stored-words.ts';
 import {missedFaults} from '../../../engines/outcome/containers/container-life.ts';
 import {endsProcess, firstStepMs, stepIdOf} from '../../../engines/outcome/faults/fault-words.ts';
 import {isRecoveryCutShort} from '../../../engines/outcome/doubts/recovery.ts';
@@ -17,6 +17,10 @@ import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {ClaimResult} from './schema.ts';
 import {findRefusedOrder} from '../../../engines/outcome/faults/refused-orders.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
+import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
+import {reportedStores} from '../../../engines/outcome/left-out/gaps.ts';
+import {sharedStores} from '../../../model/workload/storage/index.ts';
+import {storageSplitBrainNever} from '../../checks/split-brain/storage-split-brain-never.ts';
 import {findPossibleSplit} from '../../checks/_possible-split.ts';
 
 type Premise = Pick<ClaimResult, 'key' | 'claim' | 'found'> & {readonly status: 'fail' | 'unknown'};
@@ -28,6 +32,7 @@ export function findBrokenPremises(network: Network, run: ScenarioRun): readonly
 		findInstantFault(run),
 		findIgnoredOrder(network, run),
 		findUntriedSplit(network, run),
+		findUnshownDivergence(network, run),
 	].filter(premise => premise !== null);
 }
 
@@ -44,6 +49,26 @@ function findUntriedSplit({cluster}: Network, {test, status}: ScenarioRun): Prem
 				status: 'unknown',
 				found: `${split.reason} This test does not try that.`,
 			};
+}
+
+export const STORAGE_SETTINGS_KEY = 'storage-settings';
+
+/** Copies diverge only if both sides write the same data, which a run's writers need not do. Settings that allow it fail the shipped test anyway. */
+function findUnshownDivergence(network: Network, run: ScenarioRun): Premise | null {
+	const isAsked =
+		run.id.startsWith(`${SPLIT_BRAIN_TEST}:${STORAGE_APART}:`) && run.status === 'completed';
+	const unshown = (isAsked ? sharedStores(network) : []).some(
+		({name, mayDiverge}) =>
+			mayDiverge && reportedStores(run).has(name) && divergedStores(run.events).length === 0,
+	);
+	return unshown
+		? {
+				key: STORAGE_SETTINGS_KEY,
+				claim: 'the storage settings allow no split brain',
+				status: 'fail',
+				found: `${storageSplitBrainNever.judge({network, runs: []}).reason} That is a forecast.`,
+			}
+		: null;
 }
 
 /** Finds a step that the cluster refused to carry out. It is not reported if the test says on which node a guest has to run, because that claim shows it. */
