@@ -30,7 +30,7 @@ tell_changes() {
 		before=$target/$(realpath --no-symlinks --relative-to=. -- "$design")
 		printf '```text\n'
 		if [ ! -f "$before" ] || [ "$before" -ef "$design" ]; then
-			echo "$design is new."
+			echo "$design is new or renamed."
 		elif cmp -s -- "$before" "$design"; then
 			echo "$design has not changed."
 		else

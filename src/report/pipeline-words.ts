@@ -28,6 +28,9 @@ export function removedTestsText(result: Result): string | null {
 		: `The baseline has ${counted(removedTests.length, 'test')} that this run lacks: ${removedTests.join(', ')}.`;
 }
 
+/** The title of `notCompared` in every format. */
+export const NOT_COMPARED = 'Not compared with the baseline';
+
 export const passesByAcceptance = ({pipeline}: Result): boolean =>
 	pipeline?.exitCode === 0 && (pipeline.accepted ?? []).length > 0;
 
@@ -35,24 +38,54 @@ export const passesByAcceptance = ({pipeline}: Result): boolean =>
 export function describeAcceptances({pipeline}: Result) {
 	const {accepted = [], unusedEntries = []} = pipeline ?? {};
 	return [
-		...accepted.map(({id, reason, because}) => ({
-			id,
-			text: `\`${id}\` is accepted (“${because}”): ${reason}`,
-		})),
-		...unusedEntries.map(({id, isInBaseline}) => {
-			const why = isInBaseline
-				? 'is in the baseline already, so it accepts nothing. Remove it, or give a new reason'
-				: 'matches no regression';
-			return {id, text: `\`${id}\` under \`acceptRegressions\` ${why}.`};
+		...accepted.map(({id, reason, because, covers}) => {
+			const extent =
+				covers === undefined ? '' : ` The entry sets no limit, and has covered \`${covers}\`.`;
+			return {id, text: `\`${id}\` is accepted (“${because}”): ${reason}${extent}`};
 		}),
+		...unusedEntries.map(entry => ({
+			id: entry.id,
+			text: `\`${entry.id}\` under \`acceptRegressions\` ${explainUnused(entry)}.`,
+		})),
 	];
+}
+
+function explainUnused({
+	isInBaseline,
+	lacksReason,
+	isExceeded,
+}: NonNullable<Pipeline['unusedEntries']>[number]): string {
+	if (lacksReason) {
+		return `accepts nothing. Replace ${REASON_PLACEHOLDER} with why it is acceptable`;
+	}
+	if (isInBaseline) {
+		return 'is in the baseline already, so it accepts nothing. Remove it, or give a new reason';
+	}
+	return isExceeded
+		? 'covers less than what got worse. Replace it with the new line'
+		: 'matches no regression';
 }
 
 /** Why something that failed does not fail a comparison. */
 export const describeTolerated = ({accepted = []}: Pipeline): string =>
 	`No worse than in the baseline${accepted.length > 0 ? ', or accepted' : ''}`;
 
-export const formatLinesToAccept = (ids: readonly string[] = []): readonly string[] =>
-	ids.length === 0
+export const REASON_PLACEHOLDER = 'YOUR REASON';
+
+export const formatLinesToAccept = (keys: readonly string[] = []): readonly string[] =>
+	keys.length === 0
 		? []
-		: ['acceptRegressions:', ...ids.map(id => `  ${JSON.stringify(id)}: YOUR REASON`)];
+		: ['acceptRegressions:', ...keys.map(key => `  ${JSON.stringify(key)}: ${REASON_PLACEHOLDER}`)];
+
+export const HOW_TO_ACCEPT = 'To accept it, add this to the design, with your reason';
+
+/** Says how to accept these blockers of a comparison, on several lines. It is `null` if they cannot be accepted. */
+export function describeHowToAcceptBlockers(
+	{causes = []}: Pipeline,
+	isMeant: (id: string) => boolean,
+): string | null {
+	const keys = causes.flatMap(({blockers, key}) =>
+		blockers.some(({id}) => isMeant(id)) ? key : [],
+	);
+	return keys.length === 0 ? null : [`${HOW_TO_ACCEPT}:`, ...formatLinesToAccept(keys)].join('\n');
+}

@@ -55,8 +55,11 @@ const notJudgedText = (result: Result): string =>
 export function terminalSummary(result: Result, options: TerminalOptions): string {
 	return pipelineOf(result).rule === 'baseline'
 		? baselineScreen(result, options)
-		: resultScreen(result, options);
+		: notComparedText(result, options) + resultScreen(result, options);
 }
+
+const notComparedText = ({notCompared}: Result, options: TerminalOptions): string =>
+	notCompared ? blocksText(notCompared.map(note => hanging('', note, screenOf(options)))) : '';
 
 /** The comparison decides the exit code, so it comes first, and again at the end of a long screen. */
 function baselineScreen(result: Result, options: TerminalOptions): string {

@@ -1,4 +1,8 @@
 /** One small cluster, and edits of it as pull requests would make them. */
+import {decideByBaseline} from '../../src/app/compare/baseline.ts';
+import {openDesign} from '../../src/app/design/design.ts';
+import {formatLinesToAccept, REASON_PLACEHOLDER} from '../../src/report/pipeline-words.ts';
+import {withoutAdvice} from './without-advice.ts';
 
 const guest = (name: string, server: string, more = ''): string =>
 	`  ${name}: {server: ${server}, memory: 32GiB, disk: 80GiB, highlyAvailable: true, replication: {to: [n1, n2, n3]}${more}}`;
@@ -58,3 +62,29 @@ export const HARMLESS_EDITS = {
 	'emptied-node': [['dns2: {server: n3', 'dns2: {server: n2']],
 	'new-guest': [[TILL, `${TILL}\n${guest('wiki', 'n2')}`]],
 } as const;
+
+function forecastAnew(designText: string) {
+	const design = openDesign(designText);
+	return {...design, result: withoutAdvice(design), runs: [], designText, exploration: null};
+}
+
+const forecasts = new Map<string, ReturnType<typeof forecastAnew>>();
+
+export function forecast(designText: string) {
+	const known = forecasts.get(designText) ?? forecastAnew(designText);
+	forecasts.set(designText, known);
+	return known;
+}
+
+/** What a pipeline answers, by the forecasts of both designs. */
+export function gate(before: string, after: string) {
+	const earlier = forecast(before);
+	return decideByBaseline(forecast(after), {baseline: earlier.result, earlier});
+}
+
+/** Adds printed lines to a design, each with a reason. */
+export const withLines = (design: string, lines: readonly string[]): string =>
+	`${design}\n${lines.join('\n').replaceAll(REASON_PLACEHOLDER, 'We have agreed on it.')}\n`;
+
+export const accepting = (design: string, keys: readonly string[] | undefined): string =>
+	withLines(design, formatLinesToAccept(keys));

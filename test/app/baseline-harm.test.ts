@@ -73,7 +73,7 @@ test('advice names that failover as the link’s drawback', async t => {
 		advice.improving[0]?.lostFailover ?? '',
 		/Unidirectional.*vm2 and vm5 are cut off from Ceph/,
 	);
-	t.true(advice.improving[0]?.regressions?.includes('harm:ring-cable-one-way:storage'));
+	t.regex(advice.improving[0]?.regressions?.join() ?? '', /^(?:silent|harm):.* => .*: down/);
 });
 
 test('a store’s pause is no worse than an outage of all guests, but worse than one of some', async t => {

@@ -3,7 +3,6 @@ import test from 'ava';
 import {advise} from '../../src/app/advise/advise.ts';
 import {compareWithBaseline, decideByBaseline} from '../../src/app/compare/baseline.ts';
 import {rankDesigns, rankProofs} from '../../src/app/compare/rank.ts';
-import {openDesign} from '../../src/app/design/design.ts';
 import {findShippedScenario} from '../../src/engines/scenario/suite.ts';
 import {conclusionOf} from '../../src/report/comparison/conclusion.ts';
 import {github} from '../../src/report/formats/github.ts';
@@ -11,20 +10,17 @@ import {html} from '../../src/report/formats/html.ts';
 import {junit} from '../../src/report/formats/junit.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
 import {sarif} from '../../src/report/formats/sarif.ts';
-import {formatLinesToAccept} from '../../src/report/pipeline-words.ts';
 import {ACTIVE_BACKUP_OFFICE, LACP_OFFICE} from '../_support/office.ts';
-import {edited, HARMFUL_EDITS, HARMLESS_EDITS, TARGET_BRANCH} from '../_support/pull-requests.ts';
-import {proveWithoutAdvice, withoutAdvice} from '../_support/without-advice.ts';
-
-function forecast(designText: string) {
-	const design = openDesign(designText);
-	return {...design, result: withoutAdvice(design), runs: [], designText, exploration: null};
-}
-
-function gate(before: string, after: string) {
-	const earlier = forecast(before);
-	return decideByBaseline(forecast(after), {baseline: earlier.result, earlier});
-}
+import {
+	accepting,
+	edited,
+	forecast,
+	gate,
+	HARMFUL_EDITS,
+	HARMLESS_EDITS,
+	TARGET_BRANCH,
+} from '../_support/pull-requests.ts';
+import {proveWithoutAdvice} from '../_support/without-advice.ts';
 
 async function provenGate(before: string, after: string, options = {}) {
 	const earlier = await proveWithoutAdvice(before, options);
@@ -32,9 +28,6 @@ async function provenGate(before: string, after: string, options = {}) {
 	return (await compareWithBaseline(proof, {baseline: earlier.result, earlier}, options)).result
 		.pipeline;
 }
-
-const accepting = (design: string, ids: readonly string[] | undefined): string =>
-	`${design}\n${formatLinesToAccept(ids).join('\n')}\n`;
 
 const CHEAPER = ['700 EUR', '600 EUR'] as const;
 
@@ -48,13 +41,10 @@ for (const [name, edits] of Object.entries(HARMFUL_EDITS)) {
 		t.not(rankDesigns([second, first]).better, 0);
 	});
 
-	test(`${name} passes with all printed lines, but not with fewer or with old ones`, t => {
+	test(`${name} passes with its one printed line, but not with an old one`, t => {
 		const {acceptable = []} = gate(TARGET_BRANCH, after);
 		t.like(gate(TARGET_BRANCH, accepting(after, acceptable)), {exitCode: 0, unusedEntries: []});
-		t.deepEqual(
-			gate(TARGET_BRANCH, accepting(after, acceptable.slice(1))).acceptable,
-			acceptable.slice(0, 1),
-		);
+		t.is(acceptable.length, 1);
 		const later = gate(accepting(TARGET_BRANCH, acceptable), accepting(after, acceptable));
 		t.not(later.exitCode, 0);
 		t.deepEqual(
@@ -110,11 +100,11 @@ test('a guest that moves to a node with a risk that it did not have is worse off
 
 test('a failure that is accepted hides no other', t => {
 	const after = edited(TARGET_BRANCH, ['n3]}', 'n3], every: 12h}']);
-	const {exitCode, acceptable = []} = gate(TARGET_BRANCH, accepting(after, ['failure:server:n1']));
+	const {exitCode, blockers} = gate(TARGET_BRANCH, accepting(after, ['failure:server:n1']));
 	t.is(exitCode, 1);
 	t.deepEqual(
-		acceptable.filter(id => id.includes('server')),
-		['failure:server:n3'],
+		blockers[0]?.reason.match(/\b(?:node|server) n\d/g)?.map(part => part.slice(-2)),
+		['n3'],
 	);
 });
 
@@ -138,7 +128,7 @@ test('a failed expectation is accepted as it is written', async t => {
 steps: [{fault: node-kill, target: 'node:n1'}, {expect: {services: running, within: 10min}}]`;
 	const after = edited(TARGET_BRANCH, ...HARMFUL_EDITS['no-ha']);
 	const {acceptable} = await provenGate(TARGET_BRANCH, after, {scenario, seed: 1});
-	t.regex(acceptable?.[0] ?? '', /step 2/);
+	t.regex(acceptable?.join() ?? '', /till: never met/);
 	t.like(await provenGate(TARGET_BRANCH, accepting(after, acceptable), {scenario, seed: 1}), {
 		exitCode: 0,
 	});

@@ -155,6 +155,20 @@ for (const [change, before, after, exitCode, rule] of [
 		2,
 		'baseline',
 	],
+	[
+		'a renamed design that is worse',
+		{'old/c.yml': NEAR},
+		{'d.yaml': FAR, ...IN_TIME},
+		1,
+		'baseline',
+	],
+	[
+		'a copy of a design that stays',
+		{'c.yaml': NEAR},
+		{'c.yaml': NEAR, 'd.yaml': NEAR, ...IN_TIME},
+		0,
+		undefined,
+	],
 	['a new design', {}, {'d.yaml': NEAR, ...LATE}, 1, undefined],
 	['a repaired file', {'d.yaml': 'servers: ['}, {'d.yaml': NEAR, ...IN_TIME}, 0, undefined],
 ] as const) {
@@ -167,6 +181,15 @@ for (const [change, before, after, exitCode, rule] of [
 		t.is(/<(failure|error) /.test(saved('junit.xml')), exitCode !== 0);
 		t.is(/^::error /m.test(saved('annotations.txt')), exitCode !== 0);
 		t.is((JSON.parse(ran.stdout) as Result).pipeline?.rule, rule);
+		for (const name of [
+			'junit.xml',
+			'annotations.txt',
+			'design.sarif',
+			'report.md',
+			'report.html',
+		]) {
+			t.is(saved(name).includes('Nothing was compared'), rule === undefined, name);
+		}
 	});
 }
 

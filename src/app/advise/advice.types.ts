@@ -43,7 +43,7 @@ export type TriedSet = {
 	readonly lostFailover?: string;
 	/** The other failures that cost more with these changes, and the risks that they add. */
 	readonly harm?: string;
-	/** The ids that a pull request with this suggestion has to list under `acceptRegressions`. */
+	/** The keys that a pull request with this suggestion has to list under `acceptRegressions`. */
 	readonly regressions?: readonly string[];
 	/** Why the yearly downtime is higher with these changes. It is missing unless the downtime rises. */
 	readonly downtimeReason?: string;

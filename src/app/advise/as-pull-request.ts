@@ -12,7 +12,7 @@ import type {Candidate} from './prove-repairs.ts';
 import {describeTriedSet} from './tried-set.ts';
 
 /**
- * Describes a set of changes, and adds the drawbacks that the impact table does not show and the ids for `acceptRegressions`. These are left out if the
+ * Describes a set of changes, and adds the drawbacks that the impact table does not show and the keys for `acceptRegressions`. These are left out if the
  * unchanged design was not simulated (`base.text` is `null`).
  */
 export async function judgeAsPullRequest(

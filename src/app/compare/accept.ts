@@ -1,61 +1,118 @@
 /** Applies a design's `acceptRegressions`. An entry counts only if it is new or reworded since the baseline, so that it cannot cover a later edit. */
-import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
-import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/findings/of-failures.ts';
-import type {Blocker} from '../../judge/scoring/pipeline.ts';
+import {type Blocker, blockerIdOf, type Pipeline} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {regressionsOf} from '../../report/summary/regressions.ts';
-import {failureBlockers, joinFailures, NAMED_FAILURES_MAX} from './blockers.ts';
+import {REASON_PLACEHOLDER} from '../../report/pipeline-words.ts';
+import {type Acceptance, type KeyLists, readKey, writeKey} from './acceptance-keys.ts';
+import {joinFailures} from './blockers.ts';
+import {type Acceptable, groupByCause, listAcceptable, type Worse} from './causes.ts';
 
-export type Worse = {
-	readonly blockers: readonly Blocker[];
-	readonly changes: readonly DesignChange[];
-};
+type Decision = Pick<Pipeline, 'blockers' | 'acceptable' | 'causes' | 'accepted' | 'unusedEntries'>;
 
-/**
- * Returns the blockers that no entry accepts (`left`), the ids that an entry could still accept (`acceptable`), what the entries have accepted
- * (`accepted`), and the entries that accept nothing (`unusedEntries`).
- */
-export function acceptRegressions({blockers, changes}: Worse, baseline: Result, result: Result) {
-	const [earlier, entries] = [readEntries(baseline), readEntries(result)];
-	const isAdded = (id: string): boolean => entries.has(id) && entries.get(id) !== earlier.get(id);
-	// A test without an answer may hide anything, so nobody can accept it.
-	const candidates = regressionsOf(result, blockers).filter(
-		({id, status}) =>
-			status === 'fail' ||
-			id === REQUIRED_FAILURES_CHECK ||
-			changes.some(change => change.id === id),
-	);
-	const chosen = candidates.filter(({id}) => isAdded(id));
-	// One blocker stands for all failures that cost more, and each of them can be accepted alone.
-	const failures = failureBlockers(changes);
-	const open = failures.filter(({id}) => !isAdded(id));
-	const left = blockers
-		.filter(blocker => !chosen.some(({parts}) => parts.includes(blocker)))
-		.flatMap(blocker =>
-			blocker.id === REQUIRED_FAILURES_CHECK && open.length < failures.length
-				? joinFailures(open)
-				: blocker,
+/** Returns the blockers that no entry accepts, the keys that would accept them, and what each entry has done. */
+export function acceptRegressions(worse: Worse, baseline: Result, result: Result): Decision {
+	const all = listAcceptable(worse, result);
+	const lists: KeyLists = new Map();
+	const groups = groupByCause(all, result).map(members => ({
+		members,
+		key: writeKey(members, lists),
+	}));
+	const earlier = readReasons(baseline);
+	const entries = [...readReasons(result)].map(([id, because]) => ({
+		id,
+		because,
+		isInBaseline: because === earlier.get(id),
+		lacksReason: because.toUpperCase().replace(/\.$/, '') === REASON_PLACEHOLDER,
+		...readKey(id, lists),
+	}));
+	const valid = entries.filter(({isInBaseline, lacksReason}) => !isInBaseline && !lacksReason);
+	const isOpen = (regression: Acceptable): boolean =>
+		!regression.costs.every(cost =>
+			valid.some(entry => isAbout(entry, regression) && entry.covers?.(cost) !== false),
 		);
-	const isListed = failures.length > 0 && open.length <= NAMED_FAILURES_MAX;
-	const acceptable = candidates
-		.filter(({id}) => !isAdded(id))
-		.flatMap(({id}) =>
-			id === REQUIRED_FAILURES_CHECK && isListed ? open.map(failure => failure.id) : id,
+	const open = new Set(all.filter(isOpen));
+	const blockersOf = (some: readonly Acceptable[]) =>
+		rebuildBlockers(
+			some.filter(one => open.has(one)),
+			all,
+			worse,
 		);
-	const accepted = [...chosen, ...failures].flatMap(({id, status, reason}) =>
-		isAdded(id) ? {id, status, reason, because: entries.get(id) ?? ''} : [],
+	const causes = groups.flatMap(({members, key}) =>
+		members.some(member => open.has(member)) ? {blockers: blockersOf(members), key} : [],
 	);
-	const unusedEntries = [...entries.keys()]
-		.filter(key => accepted.every(({id}) => id !== key))
-		.map(id => ({id, isInBaseline: !isAdded(id)}));
+	const accepted = valid.flatMap(entry => {
+		const {id, because, covers} = entry;
+		const covered = all.filter(
+			regression =>
+				!open.has(regression) &&
+				isAbout(entry, regression) &&
+				regression.costs.some(covers ?? Boolean),
+		);
+		const [first] = rebuildBlockers(covered, all, worse);
+		const {status, reason} = (covered.length === 1 ? covered[0] : first) ?? {};
+		return status && reason !== undefined
+			? {id, status, reason, because, ...(!covers && {covers: writeKey(covered, lists)})}
+			: [];
+	});
+	const unusedEntries = entries
+		.filter(({id}) => accepted.every(entry => entry.id !== id))
+		.map(entry => ({
+			id: entry.id,
+			isInBaseline: entry.isInBaseline,
+			...(entry.lacksReason && {lacksReason: true as const}),
+			...(valid.includes(entry) &&
+				[...open].some(one => isAbout(entry, one)) && {isExceeded: true as const}),
+		}));
+	const left = new Map(blockersOf(all).map(blocker => [blocker.id, blocker]));
+	const acceptableIds = new Set(all.flatMap(({blockerIds}) => blockerIds));
 	return {
-		left,
-		...(acceptable.length > 0 && {acceptable: [...new Set(acceptable)]}),
-		...(entries.size > 0 && {accepted, unusedEntries}),
+		blockers: worse.blockers.flatMap(({id, status, reason}) =>
+			acceptableIds.has(id) ? (left.get(id) ?? []) : {id, status, reason},
+		),
+		...(causes.length > 0 && {causes, acceptable: causes.map(({key}) => key)}),
+		...(entries.length > 0 && {accepted, unusedEntries}),
 	};
 }
 
-const readEntries = ({requirements}: Result): ReadonlyMap<string, string> =>
+const readReasons = ({requirements}: Result): ReadonlyMap<string, string> =>
 	new Map(
 		Object.entries(requirements?.acceptRegressions ?? {}).map(([id, why]) => [id, why.trim()]),
 	);
+
+/** A key that is only an id may also name the blocker that stands for all failures. */
+const isAbout = ({ids, covers}: Acceptance, {id, change, blockerIds}: Acceptable): boolean =>
+	ids.includes(id) ||
+	(!covers && change !== undefined && blockerIds.some(joined => ids.includes(joined)));
+
+/** Returns the blockers that report some of all regressions. One that stands for further failures is worded anew. */
+function rebuildBlockers(
+	some: readonly Acceptable[],
+	all: readonly Acceptable[],
+	{blockers}: Worse,
+): readonly Blocker[] {
+	return blockers.flatMap(({id, status, reason}) => {
+		const isIn = ({blockerIds}: Acceptable): boolean => blockerIds.includes(id);
+		const chosen = some.filter(isIn);
+		return chosen.length > 0 && chosen.length === all.filter(isIn).length
+			? {id, status, reason}
+			: joinFailures(id, chosen);
+	});
+}
+
+/** `requirements.accept` makes a design ready, but does not accept a regression. So what got worse no longer recommends it. */
+export function withoutOtherAcceptance(result: Result, {blockers}: Pipeline): Result {
+	const ids = new Set(blockers.map(({id}) => id));
+	return {
+		...result,
+		findings: result.findings.map(finding => {
+			const {acceptance: _, ...rest} = finding;
+			return [...finding.checks, blockerIdOf(finding)].some(id => ids.has(id)) ? rest : finding;
+		}),
+		checks: result.checks.map(check => {
+			const {acceptance, remedy, ...rest} = check;
+			const repair = remedy?.replace(acceptance ?? '', '').trim() ?? '';
+			return acceptance !== undefined && ids.has(check.id)
+				? {...rest, remedy: repair === '' ? null : repair}
+				: check;
+		}),
+	};
+}

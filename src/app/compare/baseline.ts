@@ -1,8 +1,8 @@
 /** Decides whether a pipeline passes, by what got worse since a baseline. `--baseline` and `--against` differ only in where the baseline comes from. */
 import {EXIT, isFailure} from '../../core/errors.ts';
-import {unpairedNotes} from '../../judge/impact/changes/index.ts';
-import {hasGrown} from '../../judge/scoring/changes/of-checks.ts';
+import {findLargerFigures} from '../../judge/scoring/changes/of-checks.ts';
 import {
+	findBrokenRuns,
 	findLostTests,
 	blockIfNothingRan,
 	testsOnlyIn,
@@ -20,10 +20,12 @@ import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {TestResult} from '../../judge/scoring/tests/schema.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import type {ReportInput} from '../../report/report.types.ts';
-import {acceptRegressions, type Worse} from './accept.ts';
+import {acceptRegressions, withoutOtherAcceptance} from './accept.ts';
 import {addOtherBlockers, checkBlockers, listBlockingChanges} from './blockers.ts';
 import {compareBySeeds, type EarlierDesign} from './by-seeds.ts';
+import type {Worse} from './causes.ts';
 import type {JudgedDesign} from './changes.ts';
+import {listNotCompared} from './not-compared.ts';
 import type {SamplingOptions} from './seed-trials.ts';
 
 export type BaselineOptions = {
@@ -51,10 +53,20 @@ export async function compareWithBaseline(
 	const {result, network} = proof;
 	const bySeeds =
 		earlier && (await unlessUnavailable(() => compareBySeeds(proof, earlier, sampling)));
-	const notes = [...(bySeeds?.notes ?? []), ...(earlier ? unpairedNotes(earlier, result) : [])];
+	const notes = bySeeds?.notes ?? [];
+	const notCompared = listNotCompared(result, options, bySeeds);
 	const engine = {...result.engine, notes: [...result.engine.notes, ...notes]};
 	const pipeline = decideByBaseline({result, network, bySeeds}, options);
-	return {result: {...result, engine, pipeline}, notes, bySeeds};
+	return {
+		result: {
+			...withoutOtherAcceptance(result, pipeline),
+			engine,
+			pipeline,
+			...(notCompared.length > 0 && {notCompared}),
+		},
+		notes: [...notes, ...notCompared],
+		bySeeds,
+	};
 }
 
 /** Returns `undefined` if the file is missing, or today's scenarios do not fit the earlier design. */
@@ -79,7 +91,7 @@ export function decideByBaseline(changed: Changed, options: BaselineOptions): Pi
 	const {worse, ...newKnowledgeField} = isOutdated
 		? separateNewKnowledge(changed, options)
 		: {worse: findWorse(changed, options)};
-	const {left, ...acceptance} = acceptRegressions(worse, baseline, result);
+	const {blockers: left, ...acceptance} = acceptRegressions(worse, baseline, result);
 	// What did not run fails a comparison, whatever the baseline says of it.
 	const notRun = [...unfinishedTests(result), ...blockIfNothingRan(result)].filter(test =>
 		left.every(({id}) => id !== test.id),
@@ -103,6 +115,7 @@ function findWorse(changed: Changed, options: BaselineOptions): Worse {
 		...findWorseExpectations(baseline, result, bySeeds?.isWorse),
 		...checkBlockers(changes, result),
 		...findLostTests(baseline, result),
+		...findBrokenRuns(baseline, result),
 	];
 	const blockers = [...addOtherBlockers(found, changes, result), ...(bySeeds?.blockers ?? [])];
 	return {blockers, changes};
@@ -155,7 +168,7 @@ const REVISED_CHECKS: ReadonlySet<string> = new Set<CheckId>([
 /** Without the earlier design, the effect of a stricter rule looks like that of an edit. Figures and the table of failures are still compared. */
 function isDueToNewRule(id: string, baseline: Result, result: Result): boolean {
 	const [old, now] = [baseline, result].map(({checks}) => checks.find(check => check.id === id));
-	const isLarger = old !== undefined && now !== undefined && hasGrown(old, now);
+	const isLarger = now !== undefined && findLargerFigures(old, now).length > 0;
 	return baseline.inputs === undefined && REVISED_CHECKS.has(id) && !isLarger;
 }
 

@@ -1,9 +1,14 @@
 /** Decides which changes since a baseline stop a pipeline. An answer that is unknown only because fewer scenarios ran does not. */
-import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
+import type {ChangeKind, DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/findings/of-failures.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Compared} from '../../judge/scoring/judge.ts';
-import {type Blocker, blockerIdOf, scenarioOfRun} from '../../judge/scoring/pipeline.ts';
+import {
+	type Blocker,
+	blockerIdOf,
+	scenarioOfRun,
+	SILENT_FAILURES,
+} from '../../judge/scoring/pipeline.ts';
 import type {CheckResult} from '../../judge/scoring/result.types.ts';
 import {describeChange} from '../../report/comparison/change-text.ts';
 import {type JudgedDesign, listChanges} from './changes.ts';
@@ -24,7 +29,7 @@ export function listBlockingChanges(
 			return consequences.length > 0 && !(mayBeUntried && hasLostRun(change.old, change.row));
 		}
 		const isComparable = !mayBeUntried && hasRebuiltFindings !== true && change.status !== 'slight';
-		return isComparable || change.kind === 'harm' || change.kind === 'protection';
+		return isComparable || ['harm', 'protection', 'silent'].includes(change.kind);
 	});
 }
 
@@ -42,9 +47,7 @@ export function checkBlockers(
 			const change = changes.find(other => other.kind === 'check' && other.id === id);
 			return change
 				? toBlocker(change)
-				: id === REQUIRED_FAILURES_CHECK
-					? joinFailures(failureBlockers(changes))
-					: [];
+				: joinFailures(id, changesJoinedIn(id, changes).map(toBlocker));
 		});
 }
 
@@ -54,7 +57,8 @@ export function addOtherBlockers(
 	changes: readonly DesignChange[],
 	result: Compared,
 ): readonly Blocker[] {
-	const blockers = [...found];
+	const silent = changesJoinedIn(SILENT_FAILURES, changes).map(toBlocker);
+	const blockers = [...found, ...joinFailures(SILENT_FAILURES, silent)];
 	const has = (id: string): boolean => blockers.some(blocker => blocker.id === id);
 	const rows = new Set(changes.flatMap(change => (change.kind === 'failure' ? change.row.id : [])));
 	const isReported = (finding: Finding): boolean =>
@@ -73,7 +77,10 @@ export function addOtherBlockers(
 			const asCertain = blockers.filter(({status}) => ['fail', change.status].includes(status));
 			return asCertain.some(({id}) => ['ring-latency', 'finding:ring-latency'].includes(id));
 		}
-		return change.kind === 'failure' || (change.kind === 'verdict' && blockers.length > 0);
+		return (
+			['failure', 'silent'].includes(change.kind) ||
+			(change.kind === 'verdict' && blockers.length > 0)
+		);
 	};
 	for (const change of changes) {
 		if (!has(change.id) && !isRepeat(change)) {
@@ -83,14 +90,17 @@ export function addOtherBlockers(
 	return blockers;
 }
 
-const toBlocker = (change: DesignChange): Blocker => ({
+export const toBlocker = (change: DesignChange): Blocker => ({
 	id: change.id,
 	status: change.status === 'fail' ? 'fail' : 'unknown',
 	reason: describeChange(change),
 });
 
 /** Whether the result is of named scenarios, and the baseline ran others besides. */
-function leavesOutScenarios({scenarios: old}: Compared, {named, scenarios}: Compared): boolean {
+export function leavesOutScenarios(
+	{scenarios: old}: Compared,
+	{named, scenarios}: Compared,
+): boolean {
 	const ran = new Set(scenarios.map(({id}) => scenarioOfRun(id)));
 	return (
 		named === true &&
@@ -104,18 +114,26 @@ type WithEvidence = Pick<CheckResult, 'evidence'>;
 const hasLostRun = (old: WithEvidence | undefined, now: WithEvidence): boolean =>
 	(old?.evidence ?? 'static') !== 'static' && now.evidence === 'static';
 
-export const failureBlockers = (changes: readonly DesignChange[]): readonly Blocker[] =>
-	changes.filter(({kind}) => kind === 'failure').map(toBlocker);
+/** The blockers that stand for many failures: the kind of those changes, and the words before their list. */
+const JOINED: ReadonlyMap<string, readonly [ChangeKind, string]> = new Map([
+	[REQUIRED_FAILURES_CHECK, ['failure', 'Failures that cost more']],
+	[SILENT_FAILURES, ['silent', 'Parts that cost more if they fail with their links up']],
+]);
 
-export const NAMED_FAILURES_MAX = 10;
+export const changesJoinedIn = (
+	id: string,
+	changes: readonly DesignChange[],
+): readonly DesignChange[] => changes.filter(({kind}) => kind === JOINED.get(id)?.[0]);
 
-export function joinFailures(failures: readonly Blocker[]): readonly Blocker[] {
+const NAMED_FAILURES_MAX = 10;
+
+export function joinFailures(id: string, failures: readonly Blocker[]): readonly Blocker[] {
 	const named = failures.slice(0, NAMED_FAILURES_MAX).map(({reason}) => reason);
 	const more =
 		failures.length > NAMED_FAILURES_MAX
 			? `; and ${failures.length - NAMED_FAILURES_MAX} more`
 			: '';
-	const reason = `Failures that cost more: ${named.join('; ')}${more}.`;
+	const reason = `${JOINED.get(id)?.[1] ?? ''}: ${named.join('; ')}${more}.`;
 	const status = failures.some(failure => failure.status === 'fail') ? 'fail' : 'unknown';
-	return failures.length === 0 ? [] : [{id: REQUIRED_FAILURES_CHECK, status, reason}];
+	return failures.length === 0 ? [] : [{id, status, reason}];
 }

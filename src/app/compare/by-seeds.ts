@@ -7,10 +7,15 @@ import {memoize} from '../../core/memoize.ts';
 import {listed} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {earlierGuests} from '../../judge/impact/changes/index.ts';
-import {lookUpBaselineStatus} from '../../judge/scoring/changes/of-tests.ts';
+import {
+	type Expectation,
+	listExpectationCosts,
+	lookUpInBaseline,
+	missesByMore,
+} from '../../judge/scoring/changes/of-tests.ts';
 import {judge} from '../../judge/scoring/judge.ts';
-import {type Blocker, expectationId, listRunExpectations} from '../../judge/scoring/pipeline.ts';
-import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
+import {expectationId, listRunExpectations} from '../../judge/scoring/pipeline.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
 import {checksOfSeeds} from '../../judge/scoring/seeds.ts';
 import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
 import {explainFailedGate} from '../../judge/scoring/timing-risks.ts';
@@ -37,10 +42,12 @@ export type EarlierDesign = {
 
 type Changed = Pick<Proof, 'network' | 'runs' | 'result'>;
 
-type JudgedExpectation = ScenarioResult['expectations'][number];
-
 /** A failure of a run, with the expectation that it missed as `part`. A failure in the default suite has no expectation. */
-type Miss = RunFailure & {readonly part?: JudgedExpectation};
+type Miss = RunFailure & {
+	readonly part?: Expectation;
+	/** Whether another run has it only if it misses the expectation by about as much. */
+	readonly isByAmount?: boolean;
+};
 
 type Found = Decided<Miss> & {readonly run: ScenarioRun; readonly isInResult: boolean};
 
@@ -70,13 +77,14 @@ export async function compareBySeeds(
 		isInResult && part !== undefined ? [[expectationId(run.id, part), isWorse] as const] : [],
 	);
 	return {
-		isWorse: new Map(shown),
+		// An expectation is worse if it fails more often, or by more.
+		isWorse: new Map([...shown, ...shown.filter(([, isWorse]) => isWorse)]),
 		steady:
 			passing.size === 0
 				? result
 				: {...result, ...judge({network, runs: runs.map(run => passing.get(run) ?? run)})},
 		blockers: findBlockersInOtherSeeds(found),
-		harm: await findWorseHarm(changed, earlier.result, samplers),
+		...(await findWorseHarm(changed, earlier.result, samplers)),
 		notes: [...new Set([...groupBy(found, ({run}) => run).values()].flatMap(tallyNotes))],
 	};
 }
@@ -87,11 +95,14 @@ function tallyNotes(ofOneRun: readonly Found[]): readonly string[] {
 		[before, after].some(count => count > 0 && count < seeds),
 	);
 	const verdict = worse.length > 0 ? 'which is worse' : 'so chance can explain it';
-	return deciding ? [`“${deciding.title}” failed ${describeTally(deciding)}, ${verdict}.`] : [];
+	const how = deciding?.isByAmount === true ? ' that badly' : '';
+	return deciding
+		? [`“${deciding.title}” failed${how} ${describeTally(deciding)}, ${verdict}.`]
+		: [];
 }
 
 /** One blocker for each written expectation that is worse, although the result's own run meets it. */
-function findBlockersInOtherSeeds(found: readonly Found[]): readonly Blocker[] {
+function findBlockersInOtherSeeds(found: readonly Found[]): BySeeds['blockers'] {
 	const worse = found.flatMap(({part, ...miss}) => (miss.isWorse && part ? {...miss, part} : []));
 	const written = groupBy(
 		worse,
@@ -106,9 +117,15 @@ function findBlockersInOtherSeeds(found: readonly Found[]): readonly Blocker[] {
 		}
 		const {title, part, seed} = first;
 		const claims = listed([...new Set(withStatus.map(miss => `“${miss.part.claim}”`))], 2);
-		const how = status === 'fail' ? 'fails' : 'is not confirmed';
+		const how =
+			status === 'fail'
+				? `fails${first.isByAmount === true ? ' that badly' : ''}`
+				: 'is not confirmed';
 		const reason = `In “${title}”, \`${part.key ?? part.claim}\` ${how} ${describeTally(first)} (${claims}). \`--seed ${seed}\` shows it.`;
-		return {id: `seeds:${id}`, status, reason};
+		const costs = withStatus.flatMap(miss =>
+			listExpectationCosts(miss.part, miss.part.guest ?? miss.run.id),
+		);
+		return {id: `seeds:${id}`, status, reason, costs};
 	});
 }
 
@@ -118,16 +135,16 @@ type RunToRepeat = {
 };
 
 function listRunsToRepeat(changed: Changed, earlier: EarlierDesign): readonly RunToRepeat[] {
-	const statusBefore = lookUpBaselineStatus(earlier.result, changed.result);
+	const findEarlier = lookUpInBaseline(earlier.result, changed.result);
 	const isSameDesign = earlier.result.design.sha256 === changed.result.design.sha256;
 	const unmet = listRunExpectations(changed.result).filter(
 		expectation =>
 			expectation.status !== 'pass' &&
 			// If the design is unchanged, an expectation that the baseline lacks is new, and its failure always counts.
-			!(isSameDesign && statusBefore(expectation) === undefined) &&
+			!(isSameDesign && findEarlier(expectation) === undefined) &&
 			// An open question that both have, or a failure of the very same design, leaves nothing to find out.
 			!(
-				statusBefore(expectation) === expectation.status &&
+				findEarlier(expectation)?.status === expectation.status &&
 				(isSameDesign || expectation.status === 'unknown')
 			),
 	);
@@ -162,31 +179,45 @@ function harmInSomeSeeds(run: ScenarioRun, changed: Changed): readonly RunToRepe
 	return [{run, failuresIn: () => [{key: run.id, isIn, isForbidden: true}]}];
 }
 
-const keyOf = ({moment, key, claim}: JudgedExpectation, guest: string | undefined): string =>
+const keyOf = ({moment, key, claim}: Expectation, guest: string | undefined): string =>
 	[moment, key, guest ?? claim].join();
+
+const listExpectations = (network: Network, run: ScenarioRun): readonly Expectation[] =>
+	assessRun(network, run).expectations.map(part => ({...part, evidence: run.evidence}));
 
 const expectationsIn = memoize((network: Network) =>
 	memoize((run: ScenarioRun) =>
-		groupBy(assessRun(network, run).expectations, part => keyOf(part, part.guest)),
+		groupBy(listExpectations(network, run), part => keyOf(part, part.guest)),
 	),
 );
 
-/** Returns a function that finds every expectation that a run does not meet. */
+/** Returns a function that finds every expectation that a run does not meet. One that fails counts twice: that it fails, and that it fails so badly. */
 function makeMissFinder(
 	{network, result}: Changed,
 	earlier: EarlierDesign,
 ): RunToRepeat['failuresIn'] {
-	const missOf = (part: JudgedExpectation): Miss => {
-		const {guest, status} = part;
+	const missOf = (part: Expectation, isByAmount: boolean): Miss => {
+		const {guest, status, measured, hit} = part;
 		const oldGuest = earlierGuests(earlier.result, result).get(guest ?? '')?.name ?? guest;
+		const isAsBad = (other: Expectation): boolean =>
+			(other.status === 'fail' || other.status === status) &&
+			!(isByAmount && missesByMore(part, other));
 		const isIn: RunFailure['isIn'] = (other, side) =>
 			(
 				expectationsIn(side)(other).get(keyOf(part, side === network ? guest : oldGuest)) ?? []
-			).some(expectation => expectation.status === 'fail' || expectation.status === status);
-		return {key: `${status} ${keyOf(part, guest)}`, isIn, isForbidden: true, part};
+			).some(isAsBad);
+		const amount = isByAmount ? [measured === null, hit?.length] : [];
+		return {
+			key: [status, keyOf(part, guest), ...amount].join(),
+			isIn,
+			isForbidden: true,
+			part,
+			isByAmount,
+		};
 	};
 	return run =>
-		assessRun(network, run)
-			.expectations.filter(({status}) => status !== 'pass')
-			.map(missOf);
+		listExpectations(network, run).flatMap(part => [
+			...(part.status === 'pass' ? [] : [missOf(part, false)]),
+			...(part.status === 'fail' ? [missOf(part, true)] : []),
+		]);
 }

@@ -1,8 +1,14 @@
-/** Lists what got worse or better between two designs. A pipeline blocks on this list, `compare` ranks by it, and advice takes its drawbacks from it. */
+/**
+ * Lists what got worse or better between two designs, each with its costs by subject and amount. A pipeline blocks on this list and an acceptance is
+ * held against it, `compare` ranks by it, and advice takes its drawbacks from it.
+ */
 import {memoize} from '../../core/memoize.ts';
 import {
+	type Cost,
 	findCostlierFailures,
+	findCostlierSilentFailures,
 	type IdentifiedChange,
+	type WithNetwork,
 	withRenamedParts,
 } from '../../judge/impact/changes/index.ts';
 import type {
@@ -23,7 +29,7 @@ import type {Network} from '../../model/network/network.types.ts';
 
 export type JudgedDesign = {
 	readonly result: Compared;
-	/** Protections are compared only if both designs have it. */
+	/** Protections and silent failures are compared only if both designs have it. */
 	readonly network?: Network | undefined;
 	/** What repeating its runs in both designs has shown. */
 	readonly bySeeds?: BySeeds | undefined;
@@ -36,8 +42,10 @@ export type BySeeds = {
 	/** The result with a passing run in place of each that failed by chance. Its checks and findings are compared. */
 	readonly steady: Result;
 	/** What is worse with other seeds than the result's. */
-	readonly blockers: readonly Blocker[];
+	readonly blockers: readonly (Blocker & {readonly costs: readonly Cost[]})[];
 	readonly harm: readonly IdentifiedChange<WorseHarm>[];
+	/** The runs that did harm, and that the earlier design cannot repeat. */
+	readonly notRepeated: readonly string[];
 	/** How often each design failed, where that depends on the seed. */
 	readonly notes: readonly string[];
 };
@@ -86,12 +94,19 @@ function onResults<Facts>(rule: Rule<Facts, Compared>): Rule<Facts> {
 	return (before, after) => known(before.result)(after.bySeeds?.steady ?? after.result);
 }
 
+/** Adapts a rule that needs both designs. */
+const onDesigns =
+	<Facts>(rule: Rule<Facts, WithNetwork>): Rule<Facts> =>
+	({network: old, result: baseline}, {network, result}) =>
+		old && network ? rule({network: old, result: baseline}, {network, result}) : [];
+
 /** The verdicts, from the readiest to the least ready. */
 const READINESS: readonly Verdict[] = ['ready', 'ready-with-risks', 'inconclusive', 'not-ready'];
 
 const RULES: {readonly [Kind in ChangeKind]: Rule<ChangeFacts[Kind]>} = {
 	check: onResults(findWorseChecks),
 	failure: onResults(findCostlierFailures),
+	silent: onDesigns(findCostlierSilentFailures),
 	finding: onResults(findWorseFindings),
 	answer: onResults(findWorseAnswers),
 	link: onResults(findSlowerLinks),
@@ -101,6 +116,5 @@ const RULES: {readonly [Kind in ChangeKind]: Rule<ChangeFacts[Kind]>} = {
 		return isWorse ? [{id: 'verdict', status, before, after}] : [];
 	}),
 	harm: (_, {bySeeds}) => bySeeds?.harm ?? [],
-	protection: ({network: old, result: baseline}, {network, result}) =>
-		old && network ? findLostProtections({network: old, result: baseline}, {network, result}) : [],
+	protection: onDesigns(findLostProtections),
 };

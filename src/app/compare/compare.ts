@@ -232,7 +232,8 @@ function changeBetween(first: Status | null, second: Status | null): CheckCompar
 	}
 	const before = first && RANKS[first];
 	const after = second && RANKS[second];
-	if (before === null || after === null) {
+	// A failure that has become unknown was not shown to be gone.
+	if (before === null || after === null || (first === 'fail' && second === 'unknown')) {
 		return 'other';
 	}
 	return after > before ? 'better' : 'worse';

@@ -4,6 +4,7 @@
  */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {
+	costOfLoss,
 	explainFaultBackground,
 	doesAsMuchHarm,
 	findLostResets,
@@ -18,6 +19,7 @@ import type {WorseHarm} from '../../judge/scoring/changes/change.types.ts';
 import type {Compared} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Proof} from '../prove/prove.ts';
+import type {BySeeds} from './changes.ts';
 import {aimAtSameCut, holdAsLong} from './same-fault.ts';
 import {type RunFailure, plannedId, type Samplers, seedOfRun, tryInBoth} from './seed-trials.ts';
 
@@ -25,10 +27,10 @@ export async function findWorseHarm(
 	after: Pick<Proof, 'network' | 'runs' | 'result'>,
 	baseline: Result,
 	samplers: Samplers,
-): Promise<readonly IdentifiedChange<WorseHarm>[]> {
+): Promise<Pick<BySeeds, 'harm' | 'notRepeated'>> {
 	const {runs, result} = after;
 	if (baseline.design.sha256 === result.design.sha256) {
-		return [];
+		return {harm: [], notRepeated: []};
 	}
 	const before = {network: samplers.before.network, result: baseline};
 	const inTable = new Set(result.consequences.flatMap(row => row.runs));
@@ -39,6 +41,7 @@ export async function findWorseHarm(
 		)
 		.filter(run => findSevereLossGroups(run, before, after).length > 0);
 	const found: IdentifiedChange<WorseHarm>[] = [];
+	const notRepeated: string[] = [];
 	for (const [id, seen] of new Map(harmful.map(run => [plannedId(run), run]))) {
 		const run =
 			seen.evidence === 'measured'
@@ -47,13 +50,18 @@ export async function findWorseHarm(
 		if (run === undefined || findSevereLossGroups(run, before, after).length === 0) {
 			found.push(...newHarmInLab(baseline, result).filter(harm => harm.id === `harm:${id}`));
 		} else {
-			found.push(...(await confirmWorseHarm(run, {before, after}, samplers)));
+			const harm = await confirmWorseHarm(run, {before, after}, samplers);
+			found.push(...(harm ?? []));
+			notRepeated.push(...(harm ? [] : [id]));
 		}
 	}
-	return found;
+	return {harm: found, notRepeated};
 }
 
-/** Runs the scenario in the earlier design too, and returns its harm as one change if further seeds show that the changed design has it more often. */
+/**
+ * Runs the scenario in the earlier design too, and returns its harm as one change if further seeds show that the changed design has it more often.
+ * It returns `null` if the earlier design lacks what the scenario breaks, or never forms.
+ */
 async function confirmWorseHarm(
 	run: ScenarioRun,
 	{
@@ -61,14 +69,13 @@ async function confirmWorseHarm(
 		after,
 	}: {readonly before: WithNetwork; readonly after: Pick<Proof, 'network' | 'result'>},
 	samplers: Samplers,
-): Promise<readonly IdentifiedChange<WorseHarm>[]> {
+): Promise<readonly IdentifiedChange<WorseHarm>[] | null> {
 	const seed = seedOfRun(run, after.result);
 	const hold = holdAsLong(run, after.network);
 	const held = samplers.before.aimed(hold);
 	const old = await samplers.before.repeat(run, seed);
-	// The earlier design may lack what the scenario breaks, or never have formed.
 	if (old === undefined || observationsOf(before.network, [old]).length === 0) {
-		return [];
+		return null;
 	}
 	const aim = aimAtSameCut(run, before.network, after.network);
 	const ofSameCut = aim && (await samplers.before.aimed(plan => hold(aim(plan))).repeat(run, seed));
@@ -102,6 +109,7 @@ async function confirmWorseHarm(
 		// No remedy is given for a partition: making it rarer would not undo the edit.
 		helps: run.tags.includes('partition') ? null : explainFaultBackground(after.network, run).helps,
 		tally,
+		costs: losses.map(costOfLoss),
 	}));
 }
 

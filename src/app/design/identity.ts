@@ -6,5 +6,7 @@ import type {Design} from './design.ts';
 /** Gives the name and the checksum by which a result refers to its design. */
 export function identityOf({file, text, network}: Design): Result['design'] {
 	const {name, title, assumptions} = network;
-	return {name, title, file, sha256: bytesToHex(sha256(utf8ToBytes(text))), assumptions};
+	return {name, title, file, sha256: digestOf(text), assumptions};
 }
+
+export const digestOf = (text: string): string => bytesToHex(sha256(utf8ToBytes(text)));

@@ -1,11 +1,11 @@
 /** Handles `--against`: makes a baseline from the same files in another folder, such as a checkout of the target branch. */
-import {join, relative} from 'node:path';
+import {basename, join, relative} from 'node:path';
 import {type BaselineOptions, unlessUnavailable} from '../../app/compare/baseline.ts';
 import type {Design} from '../../app/design/design.ts';
 import {designFor} from '../../app/prove/patched-design.ts';
 import {EXIT, isFailure, usage} from '../../core/errors.ts';
 import {realPlace} from '../../core/files/place.ts';
-import {readPathKind} from '../../core/files/read.ts';
+import {filesAt, readPathKind} from '../../core/files/read.ts';
 import type {ComparedSide} from '../../engines/interface/containers.ts';
 import {composeOf} from '../../engines/scenario/plan.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
@@ -42,15 +42,20 @@ export async function requireOtherFolder(folder: string): Promise<void> {
 	}
 }
 
-/** Returns no baseline if the folder has no design that can be proved. The run is then judged by itself. */
+/** Stands for a baseline if the folder has no design that can be proved. The run is then judged by itself. */
+export type NoBaseline = {readonly why: string};
+
 export async function baselineIn(
 	against: Against,
 	change: ProvedChange,
-): Promise<BaselineOptions | undefined> {
-	const file = await counterpart(against.folder, change.design.file);
+): Promise<BaselineOptions | NoBaseline> {
+	const none = (why: string) => ({
+		why: `Nothing was compared, because ${why}. The design is judged by itself.`,
+	});
+	const file =
+		(await counterpart(against.folder, change.design.file)) ?? (await findRenamed(against, change));
 	if (file === null) {
-		change.note(`${change.design.file} is new, so it is judged by itself.`);
-		return undefined;
+		return none(`${change.design.file} is new, and no removed file has its \`name\``);
 	}
 	const design = await unlessRefused(readDesign(file, against.maxRttMs));
 	const copies = await copiesIn(against.folder, change);
@@ -58,10 +63,7 @@ export async function baselineIn(
 		design === null ? [] : await pairsOf({design, folder: against.folder, copies}, change);
 	const result = design && (await proveEarlier(design, pairs, change));
 	if (design === null || result === null) {
-		change.note(
-			`The earlier ${change.design.file} cannot be proved, so this one is judged by itself.`,
-		);
-		return undefined;
+		return none(`the earlier ${relative(against.folder, file)} cannot be proved`);
 	}
 	const patched = await unlessUnavailable(() => designFor(design, change.scenarios));
 	const edited = new Set(pairs.flatMap(({changed, excuses}) => (excuses ? [] : changed.name)));
@@ -78,6 +80,35 @@ async function counterpart(folder: string, path: string): Promise<string | null>
 	const other = join(folder, relative('.', path));
 	const kind = await unlessRefused(readPathKind(other));
 	return kind === 'missing' || (kind !== null && (await isSamePlace(other, path))) ? null : other;
+}
+
+/** Finds a design with the same `name` whose file is gone from the working folder. Of several, the same text or file name decides. */
+async function findRenamed(
+	{folder}: Against,
+	{design, note}: ProvedChange,
+): Promise<string | null> {
+	const found: Design[] = [];
+	// A folder that cannot be read holds no design that could be proved.
+	for (const file of await filesAt(folder, () => undefined)) {
+		const isGone =
+			/\.(ya?ml|json)$/i.test(file) &&
+			(await unlessRefused(readPathKind(relative(folder, file)))) === 'missing';
+		const old = isGone ? await unlessRefused(readDesign(file)) : null;
+		if (old?.network.name === design.network.name) {
+			found.push(old);
+		}
+	}
+	const {file = null} =
+		found.find(({text}) => text === design.text) ??
+		found.find(old => basename(old.file) === basename(design.file)) ??
+		found[0] ??
+		{};
+	if (file !== null) {
+		note(
+			`${design.file} is compared with the removed ${relative(folder, file)}, which has the same name.`,
+		);
+	}
+	return file;
 }
 
 const isSamePlace = async (a: string, b: string): Promise<boolean> =>

@@ -1,10 +1,10 @@
 /** Handles `--baseline`: distinguishes a changed design from an update of Ringproof, and prints the differences on standard error. */
-import {createHash} from 'node:crypto';
 import {dirname, join} from 'node:path';
 import {type BaselineOptions, unlessUnavailable} from '../../app/compare/baseline.ts';
 import {designFor} from '../../app/prove/patched-design.ts';
 import {shellLine} from '../../app/shell-line.ts';
 import {type Design, openDesign} from '../../app/design/design.ts';
+import {digestOf} from '../../app/design/identity.ts';
 import {buildDigest} from '../../core/files/own.ts';
 import {readInput} from '../../core/files/read.ts';
 import {pipelineOf, scenarioOfRun} from '../../judge/scoring/pipeline.ts';
@@ -25,14 +25,12 @@ import type {ProvedChange} from './against.ts';
 
 export type Baseline = {readonly file: string; readonly result: Result};
 
-const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
-
 export function inputsOf(
 	{text: design}: Design,
 	scenarios: readonly ReadScenario[] = [],
 ): NonNullable<Result['inputs']> {
 	const digests = scenarios.flatMap(({name, text}) =>
-		text === undefined ? [] : [[name, sha256(text)] as const],
+		text === undefined ? [] : [[name, digestOf(text)] as const],
 	);
 	return {build: buildDigest(), design, scenarios: Object.fromEntries(digests)};
 }
@@ -103,7 +101,7 @@ async function designTextOf({file, result}: Baseline): Promise<string | null> {
 		return result.inputs.design;
 	}
 	const text = await readInput(join(dirname(file), 'design.yaml'), 'design');
-	return sha256(text) === result.design.sha256 ? text : null;
+	return digestOf(text) === result.design.sha256 ? text : null;
 }
 
 /** Prints the regressions on standard error, for scripts and for `--quiet` and `--json`, which have no screen that shows them. */

@@ -17,7 +17,7 @@ import {canLink} from '../../core/files/link.ts';
 import {requireWritable} from '../../core/files/write.ts';
 import {withPipeline} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {type Against, baselineIn, onSide} from './against.ts';
+import {type Against, baselineIn, type NoBaseline, onSide} from './against.ts';
 import {type Baseline, inputsOf, openBaseline} from './baseline.ts';
 import {brokenJudge} from './broken-run.ts';
 import {estimateText, forecastText, simulateFirst} from './first-answer.ts';
@@ -253,10 +253,14 @@ async function proveAndKeep(
 		progress.note(`The capture of ${cable} was full: ${missedFrames} frames more.`);
 	}
 	const found = {...run.result, inputs: inputsOf(design, options.scenarios)};
-	const comparison = await comparisonFor({design, result: found}, options, wanted);
+	const other = await comparisonFor({design, result: found}, options, wanted);
+	const [comparison, notCompared] = other && 'why' in other ? [undefined, [other.why]] : [other];
 	const {result, notes} = comparison
 		? await compareWithBaseline({...run, result: found}, comparison, options)
-		: {result: withPipeline(found, {strict}), notes: []};
+		: {
+				result: withPipeline({...found, ...(notCompared && {notCompared})}, {strict}),
+				notes: notCompared ?? [],
+			};
 	notes.forEach(note => progress.note(note));
 	progress.begin('writing the reports');
 	const folder = await keepRun({...run, result}, out, {
@@ -272,7 +276,7 @@ async function comparisonFor(
 	proved: {readonly design: Design; readonly result: Result},
 	{scenarios = [], ...options}: ProveOptions,
 	{baseline, against, scenarios: names, progress: {note}}: DesignProof,
-): Promise<BaselineOptions | undefined> {
+): Promise<BaselineOptions | NoBaseline | undefined> {
 	const proveWithSameOptions = async (earlier: Design, chosen = scenarios): Promise<Result> => {
 		const named = chosen.length === 0 ? {} : {scenarios: chosen};
 		return (await proveForVerdict(earlier, {...options, ...named, captures: []})).result;

@@ -6,7 +6,8 @@ const findingSchema = z.object({
 	id: z
 		.string()
 		.describe(
-			'A check’s id, an expectation’s name, `finding:ID`, `failure:ID`, `answer:QUESTION`, `harm:RUN`, `protection:KIND`, `seeds:EXPECTATION` or `verdict`.',
+			'A check’s id, an expectation’s name, `finding:ID`, `failure:ID`, `silent:failures`, `run:ID`, `answer:QUESTION`, ' +
+				'`harm:RUN`, `protection:KIND`, `seeds:EXPECTATION` or `verdict`.',
 		),
 	status: z.enum(['fail', 'unknown']),
 	reason: z.string(),
@@ -21,13 +22,42 @@ export const pipelineSchema = z.object({
 	acceptable: z
 		.array(z.string())
 		.optional()
-		.describe('The ids by which `acceptRegressions` can accept the blockers.'),
-	accepted: z
-		.array(findingSchema.extend({because: z.string()}))
+		.describe('The keys by which `acceptRegressions` can accept the blockers, one for each cause.'),
+	causes: z
+		.array(
+			z.object({
+				blockers: z.array(findingSchema),
+				key: z.string().describe('The key of `acceptable` that accepts them all.'),
+			}),
+		)
 		.optional()
-		.describe('The regressions that the design accepts. They fail nothing.'),
+		.describe('The blockers that can be accepted, grouped by their cause.'),
+	accepted: z
+		.array(
+			findingSchema.extend({
+				because: z.string(),
+				covers: z
+					.string()
+					.optional()
+					.describe('Of an entry that is only an id: the key for what it has accepted.'),
+			}),
+		)
+		.optional()
+		.describe(
+			'The entries of `acceptRegressions` that accept something, each with its key as `id`. That fails nothing.',
+		),
 	unusedEntries: z
-		.array(z.object({id: z.string(), isInBaseline: z.boolean()}))
+		.array(
+			z.object({
+				id: z.string(),
+				isInBaseline: z.boolean(),
+				lacksReason: z.literal(true).optional().describe('It still has the placeholder.'),
+				isExceeded: z
+					.literal(true)
+					.optional()
+					.describe('Its regression has further subjects or a larger amount.'),
+			}),
+		)
 		.optional()
 		.describe('The entries of `acceptRegressions` that accept nothing.'),
 	newKnowledge: z

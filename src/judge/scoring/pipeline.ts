@@ -19,7 +19,10 @@ export const withPipeline = ({pipeline: _, ...result}: Result, {strict = false})
 
 /** Whether a blocker is about the judgement itself, such as the verdict or a worse answer, and not about one check or expectation. */
 export const isOfJudgement = ({id}: Pick<Blocker, 'id'>): boolean =>
-	/^(?:verdict$|(?:finding|answer|harm|protection|seeds):)/.test(id);
+	/^(?:verdict$|(?:finding|answer|harm|protection|run|seeds|silent):)/.test(id);
+
+/** The id of the blocker that stands for all cables and switches that cost more if they fail with their links up. */
+export const SILENT_FAILURES = 'silent:failures';
 
 export const blockerIdOf = ({id}: {readonly id: string}): string => `finding:${id}`;
 
@@ -33,9 +36,10 @@ export const expectationId = (
 
 /** Returns every expectation of every scenario, with the id that it would have as a blocker. */
 export const listRunExpectations = ({scenarios}: Pick<Result, 'scenarios'>) =>
-	scenarios.flatMap(({id, expectations}) =>
+	scenarios.flatMap(({id, evidence, expectations}) =>
 		expectations.map(expectation => ({
 			...expectation,
+			evidence,
 			run: id,
 			id: expectationId(id, expectation),
 		})),

@@ -81,6 +81,15 @@ const expectationSchema = z.object({
 	guest: z.string().optional().describe('The guest that it is about.'),
 	status: z.enum(['pass', 'fail', 'unknown']),
 	found: z.string().describe('What was the case.'),
+	measured: z
+		.number()
+		.nullable()
+		.optional()
+		.describe('If it fails: its figure, as in `tests`. null: no figure, or never true.'),
+	hit: z
+		.array(z.string())
+		.optional()
+		.describe('If a limit on all guests or nodes fails: those that miss it.'),
 	place: z
 		.object({file: z.string(), line: z.int(), column: z.int()})
 		.nullable()
@@ -176,6 +185,10 @@ export const resultSchema = z
 		pipeline: pipelineSchema
 			.optional()
 			.describe('With `--strict` or `--baseline`: the exit code and its reasons.'),
+		notCompared: z
+			.array(z.string())
+			.optional()
+			.describe('With `--baseline` or `--against`: what could not be compared, and why.'),
 		inputs: inputsSchema
 			.optional()
 			.describe('Lets `--baseline` tell a changed design from an update of Ringproof.'),

@@ -112,7 +112,8 @@ const EXAMPLES = new Map(
 		'traffic.migration': '{over: eno2}',
 		'traffic.replication': '{over: eno2}',
 		'requirements.accept': '{"switch:sw1": A spare is on the shelf.}',
-		acceptRegressions: '{"protection:backup": Another team backs these guests up.}',
+		acceptRegressions:
+			'{"protection:backup => interval: endless": Another team backs these guests up.}',
 		'requirements.survive': '{cold-start: accept}',
 	}),
 );

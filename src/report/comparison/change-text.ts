@@ -13,8 +13,9 @@ import {SHUTDOWN_LIMIT_MS} from '../../model/workload/traffic/jobs.ts';
 export function describeChange(change: DesignChange): string {
 	switch (change.kind) {
 		case 'check':
-			return `${change.check.reason}${change.isLarger ? ` In the baseline: ${change.old?.reason ?? ''}` : ''}`;
+			return describeCheck(change);
 		case 'failure':
+		case 'silent':
 			return `${withoutRepeatedKind(change.row)} (${change.how})`;
 		case 'finding':
 			return change.finding.text;
@@ -33,13 +34,15 @@ export function describeChange(change: DesignChange): string {
 
 /** The same change as a merit of the other design, worded to follow its name. */
 export function describeMerit(
-	change: DesignChange<'protection' | 'failure' | 'harm' | 'link' | 'check'>,
+	change: DesignChange<'protection' | 'failure' | 'silent' | 'harm' | 'link' | 'check'>,
 ): string {
 	switch (change.kind) {
 		case 'protection':
 			return describeProtection(change)[1];
 		case 'failure':
 			return `loses less if ${withoutRepeatedKind(change.row)} fails`;
+		case 'silent':
+			return `loses less if ${withoutRepeatedKind(change.row)} fails with its links up`;
 		case 'harm':
 			return `suffers less in the test “${change.title}”`;
 		case 'link':
@@ -48,6 +51,9 @@ export function describeMerit(
 			return `does better in the check “${change.old?.title ?? change.check.title}”`;
 	}
 }
+
+const describeCheck = ({check, old, isLarger}: DesignChange<'check'>): string =>
+	isLarger && old ? `${check.reason} In the baseline: ${old.reason}` : check.reason;
 
 function describeLink({spare, before, after, missedMs, status}: DesignChange<'link'>): string {
 	const which = spare ? `On the spare link ${spare.link} (${spare.over}),` : 'Idle';
@@ -106,7 +112,7 @@ const PROTECTION_WORDS: {
 			`A node that reboots or shuts down now stops its HA guests${now === 'freeze' ? ' until it is back' : ''}.`,
 		`${old === 'migrate' ? 'migrates' : 'restarts'} the HA guests of a node that shuts down`,
 	],
-	evacuation: ({node, durationMs}) => [
+	evacuation: ([{node, durationMs}]) => [
 		`Evacuating ${node} takes at least ${formatDurationMs(durationMs)} by the forecast. ` +
 			`Its shutdown is forced after ${formatDurationMs(SHUTDOWN_LIMIT_MS)}, which stops the guests that have not left.`,
 		`evacuates the guests of ${node} before a shutdown is forced`,
@@ -118,10 +124,13 @@ const PROTECTION_WORDS: {
 				`and the job runs every ${formatDurationMs(everyMs)}. Set \`traffic.changedPerDay\` to have that judged.`,
 		'leaves less doubt whether its replicas catch up',
 	],
-	replicas: names => [
-		`Fewer nodes hold a replica of ${formatNameList(names)} (\`replication.to\`).`,
-		`keeps more replicas of ${formatNameList(names)}`,
-	],
+	replicas(guests) {
+		const names = formatNameList(guests.map(({name}) => name));
+		return [
+			`Fewer nodes hold a replica of ${names} (\`replication.to\`).`,
+			`keeps more replicas of ${names}`,
+		];
+	},
 	'ceph-copies': ({old, now}) => [
 		`Ceph keeps fewer copies: \`size\` was ${old}, and is ${now}.`,
 		`keeps ${old} copies in Ceph instead of ${now}`,

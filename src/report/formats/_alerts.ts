@@ -12,12 +12,13 @@ import {
 	listRunExpectations,
 	isBlocking,
 	isOfJudgement,
+	partsOfClaim,
 	pipelineOf,
 } from '../../judge/scoring/pipeline.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
-import {testsOf} from '../../judge/scoring/tests/outcome.ts';
+import {testOutcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {TestResult} from '../../judge/scoring/tests/schema.ts';
-import {describeAcceptances} from '../pipeline-words.ts';
+import {describeAcceptances, describeHowToAcceptBlockers, NOT_COMPARED} from '../pipeline-words.ts';
 import {placesIn} from '../places.ts';
 import {checkTitle} from '../words.ts';
 import type {ReportInput} from '../report.types.ts';
@@ -35,43 +36,47 @@ export type Alert = Pick<CheckResult, 'title' | 'reason' | 'remedy' | 'evidence'
 
 export function alertsOf(input: ReportInput): readonly Alert[] {
 	const {result} = input;
-	const {blockers, rule} = pipelineOf(result);
-
+	const pipeline = pipelineOf(result);
 	const place = {file: result.design.file, line: 1, column: 1};
 	const common = {remedy: null, evidence: result.engine.evidence, place, related: []};
 	const expectations = testsOf(result).flatMap(test =>
 		testAlerts(result, test).map(alert => ({...common, ...alert, place: alert.place ?? place})),
 	);
-	// A run of tests says nothing about the design, so its findings raise no alerts.
-	const findings = rule === 'test' ? [] : findingAlerts(input);
+	// A run of tests says nothing about the design, so its findings raise alerts only if they are regressions.
+	const findings = (pipeline.rule === 'test' ? [] : findingAlerts(input)).filter(
+		({level}) => level === 'error' || testOutcomeOf(result) === null,
+	);
 	const shown = new Set([
 		...listRunExpectations(result).map(({id}) => id),
 		...findings.flatMap(alert =>
 			alert.level === 'error' ? [...alert.checks, blockerIdOf(alert)] : [],
 		),
 	]);
-	const others = blockers
+	const others = pipeline.blockers
 		.filter(({id}) => !shown.has(id))
-		.map(blocker => {
+		.map((blocker): Alert => {
 			const isTest = testsOf(result).some(({name}) => name === blocker.id);
-			const ruleId = isTest ? 'expectation' : isOfJudgement(blocker) ? 'verdict' : blocker.id;
-			return {...common, ...blocker, rule: ruleId, title: blocker.id, level: 'error' as const};
+			return {
+				...common,
+				...blocker,
+				rule: isTest ? 'expectation' : isOfJudgement(blocker) ? 'verdict' : blocker.id,
+				title: blocker.id,
+				remedy: describeHowToAcceptBlockers(pipeline, id => id === blocker.id),
+				level: 'error',
+			};
 		});
-	const accepted = describeAcceptances(result).map(({id, text: reason}): Alert => ({
-		...common,
-		id,
-		rule: 'verdict',
-		title: id,
-		reason,
-		level: 'warning',
-	}));
-	return [...expectations, ...findings, ...others, ...accepted];
+	const remarks = [
+		...describeAcceptances(result).map(({id, text}) => ({id, title: id, reason: text})),
+		...(result.notCompared ?? []).map(reason => ({id: reason, title: NOT_COMPARED, reason})),
+	].map((remark): Alert => ({...common, ...remark, rule: 'verdict', level: 'warning'}));
+	return [...expectations, ...findings, ...others, ...remarks];
 }
 
 /** What blocks or is to decide, and the checks that did not pass and that no finding speaks of. */
 function findingAlerts(input: ReportInput): readonly (Alert & Pick<Finding, 'checks'>)[] {
 	const {result} = input;
-	const {blockers, rule} = pipelineOf(result);
+	const pipeline = pipelineOf(result);
+	const {blockers, rule} = pipeline;
 	const placesOf = placesIn(input);
 	const listed = result.findings.filter(({id}) => id !== UNTESTED);
 	const covered = new Set(listed.flatMap(({checks}) => checks));
@@ -83,16 +88,19 @@ function findingAlerts(input: ReportInput): readonly (Alert & Pick<Finding, 'che
 	);
 	return [...open, ...uncovered].map(finding => {
 		const {id, state, checks, title, text, acceptance, unanswered, evidence} = finding;
+		const isOwn = (blocker: string): boolean =>
+			checks.includes(blocker) || blocker === blockerIdOf(finding);
 		const fails =
-			(state === 'blocks' || rule !== 'verdict') &&
-			blockers.some(blocker => checks.includes(blocker.id) || blocker.id === blockerIdOf(finding));
+			(state === 'blocks' || rule !== 'verdict') && blockers.some(blocker => isOwn(blocker.id));
+		const toAccept =
+			fails && rule === 'baseline' ? describeHowToAcceptBlockers(pipeline, isOwn) : acceptance;
 		return {
 			id,
 			checks,
 			rule: checks[0] ?? 'finding',
 			title: id.startsWith('failures:') ? `The loss of ${title}` : title,
 			reason: text,
-			remedy: [formatRemedyWithDrawback(finding), acceptance].filter(Boolean).join(' ') || null,
+			remedy: [formatRemedyWithDrawback(finding), toAccept].filter(Boolean).join(' ') || null,
 			evidence,
 			level: fails ? 'error' : unanswered === true ? 'open' : 'warning',
 			...placesOf(finding),
@@ -102,6 +110,7 @@ function findingAlerts(input: ReportInput): readonly (Alert & Pick<Finding, 'che
 
 type TestAlert = Pick<Alert, 'id' | 'rule' | 'title' | 'reason' | 'level'> & {
 	readonly place: Place | null;
+	readonly remedy?: string | null;
 };
 
 /** One for each unmet expectation as it is written, and one for the harm that none mentions. */
@@ -111,8 +120,10 @@ function testAlerts(result: Result, test: TestResult): readonly TestAlert[] {
 		.map((claim): TestAlert => {
 			const id = `${test.name}, ${claim.moment}: ${claim.claim}`;
 			const otherwise = claim.status === 'fail' ? 'warning' : 'open';
+			const parts = new Set(partsOfClaim(result, test, claim).map(part => part.id));
 			return {
 				id,
+				remedy: describeHowToAcceptBlockers(pipelineOf(result), part => parts.has(part)),
 				rule: 'expectation',
 				title: id,
 				reason: `Expected ${claim.claim}, but ${claim.found}.\n${failureText(test)}`.trim(),

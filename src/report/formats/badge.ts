@@ -18,7 +18,11 @@ export const badge: ReportFormat = {
 		// A score right after "2 ms" would read as a part of that figure.
 		const gap = verdict === VERDICT_WORDS[result.verdict] ? ' ' : ', ';
 		const words = pipelineWords(result) ?? [verdict, shownScore(result) ?? []].flat().join(gap);
-		return drawn(words.toLowerCase() + evidence, colourOf(result));
+		const gaps = pipelineOf(result).rule === 'baseline' ? ', partly compared' : ', not compared';
+		return drawn(
+			words.toLowerCase() + (result.notCompared ? gaps : '') + evidence,
+			colourOf(result),
+		);
 	},
 };
 

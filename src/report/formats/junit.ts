@@ -19,7 +19,12 @@ import {
 import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {testOutcomeOf} from '../../judge/scoring/tests/outcome.ts';
 import {type Markup, markup} from '../markup.ts';
-import {describeAcceptances, describeTolerated} from '../pipeline-words.ts';
+import {
+	describeAcceptances,
+	describeHowToAcceptBlockers,
+	describeTolerated,
+	NOT_COMPARED,
+} from '../pipeline-words.ts';
 import {CATEGORY_WORDS, checkTitle, EVIDENCE_TAGS, valueEntries} from '../words.ts';
 import type {JunitCase, Suite} from './junit.types.ts';
 import type {ReportFormat} from '../report.types.ts';
@@ -41,6 +46,7 @@ function render(result: Result): string {
 	const suites = [
 		...testSuites(result),
 		removedSuite(result),
+		notComparedSuite(result),
 		acceptedSuite(result),
 		...mainSuites,
 	].filter(({cases}) => cases.length > 0);
@@ -55,10 +61,14 @@ ${suites.map(suite => suiteElement(suite, result))}</testsuites>
 /** Against a baseline, a test also fails on checks that got worse. */
 function regressionSuite(result: Result): Suite {
 	const checks = new Set<string>(result.checks.map(({id}) => id));
-	const worse = pipelineOf(result).blockers.filter(
+	const pipeline = pipelineOf(result);
+	const worse = pipeline.blockers.filter(
 		blocker => checks.has(blocker.id) || isOfJudgement(blocker),
 	);
-	return {name: 'Worse than the baseline', cases: worse.map(blockerCase)};
+	return {
+		name: 'Worse than the baseline',
+		cases: worse.map(blocker => blockerCase(blocker, pipeline)),
+	};
 }
 
 const acceptedSuite = (result: Result): Suite => ({
@@ -68,6 +78,11 @@ const acceptedSuite = (result: Result): Suite => ({
 		outcome: 'skipped',
 		message: text,
 	})),
+});
+
+const notComparedSuite = ({notCompared = []}: Result): Suite => ({
+	name: NOT_COMPARED,
+	cases: notCompared.map(message => ({name: message, outcome: 'skipped', message})),
 });
 
 function removedSuite(result: Result): Suite {
@@ -94,9 +109,9 @@ function designSuites(result: Result): readonly Suite[] {
 			name: 'Findings',
 			cases: result.findings.filter(({id}) => id !== UNTESTED).map(findingCase),
 		},
-		...categories.map(category => gated(categorySuite(category, result.checks))),
+		...categories.map(category => gated(categorySuite(category, result))),
 		pipeline.exitCode === 0 ? gated(scenarios) : scenarios,
-		{name: 'Verdict', cases: verdict.map(blockerCase)},
+		{name: 'Verdict', cases: verdict.map(blocker => blockerCase(blocker, pipeline))},
 	];
 }
 
@@ -114,7 +129,7 @@ function gatedCase(testCase: JunitCase, pipeline: Pipeline): JunitCase {
 	if (blocker !== undefined) {
 		const reasons = [...new Set(caseBlockers.map(({reason}) => reason))].join(' ');
 		const message = testCase.reason === reasons ? testCase.message : reasons;
-		return {...testCase, outcome: blockerCase(blocker).outcome, message};
+		return {...testCase, outcome: JUNIT_OUTCOMES[blocker.status], message};
 	}
 	return testCase.outcome === 'failure' || testCase.outcome === 'error'
 		? {...testCase, outcome: 'skipped', message: `${why}. ${testCase.message}`}
@@ -138,21 +153,24 @@ function findingCase(finding: Finding): JunitCase {
 	return {name: id, outcome: 'skipped', message};
 }
 
-function blockerCase({id, status, reason}: Blocker): JunitCase {
-	return {name: id, outcome: JUNIT_OUTCOMES[status], message: reason};
+function blockerCase({id, status, reason}: Blocker, pipeline: Pipeline): JunitCase {
+	const details = describeHowToAcceptBlockers(pipeline, other => other === id) ?? '';
+	return {name: id, outcome: JUNIT_OUTCOMES[status], message: reason, details};
 }
 
-function categorySuite(category: Category, checks: readonly CheckResult[]): Suite {
+function categorySuite(category: Category, result: Result): Suite {
+	const checks = result.checks.filter(check => check.category === category);
 	return {
 		name: CATEGORY_WORDS[category],
-		cases: checks.filter(check => check.category === category).map(checkCase),
+		cases: checks.map(check => checkCase(check, pipelineOf(result))),
 	};
 }
 
-function checkCase(check: CheckResult): JunitCase {
+function checkCase(check: CheckResult, pipeline: Pipeline): JunitCase {
 	const values = valueEntries(check.values).map(([name, value]) => `${name}: ${value}`);
 	const details = [
 		check.remedy === null ? '' : `Remedy: ${shownRemedy(check.remedy)}`,
+		describeHowToAcceptBlockers(pipeline, id => id === check.id) ?? '',
 		`Evidence: ${EVIDENCE_TAGS[check.evidence]}`,
 		`Source: ${check.source}`,
 		...values,

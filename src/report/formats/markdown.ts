@@ -30,6 +30,9 @@ function documentOf(input: ReportInput): Document {
 	if (comparison === null) {
 		return complete;
 	}
+	if (pipelineOf(result).rule !== 'baseline') {
+		return {...complete, blocks: [comparison, section('This design', answer, ...rest)]};
+	}
 	if (pipelineOf(result).exitCode === 0 || isTestReport(input)) {
 		return {...complete, blocks: [answer, comparison, section('This design', ...rest)]};
 	}

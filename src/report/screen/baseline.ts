@@ -1,12 +1,18 @@
 /** The opening of a run with a baseline: that nothing got worse, or what did, grouped by cause. */
-import {groupBy} from '../../core/group-by.ts';
+import {firstOfEach, groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
+import {describeSilentRemedies, groupSilentRows} from '../../judge/impact/words/index.ts';
 import {
 	type Finding,
 	listOpenFindings,
 	formatRemedyWithDrawback,
 } from '../../judge/scoring/findings/read.ts';
-import {blockerIdOf, isOfJudgement, pipelineOf} from '../../judge/scoring/pipeline.ts';
+import {
+	blockerIdOf,
+	isOfJudgement,
+	pipelineOf,
+	SILENT_FAILURES,
+} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, commands, list, section, text} from '../document/blocks.ts';
 import type {Blocks, ListItem, SectionBlock} from '../document/document.types.ts';
@@ -14,6 +20,8 @@ import {blockLines} from '../document/terminal.ts';
 import {
 	describeAcceptances,
 	formatLinesToAccept,
+	HOW_TO_ACCEPT,
+	NOT_COMPARED,
 	passesByAcceptance,
 	removedTestsText,
 } from '../pipeline-words.ts';
@@ -27,18 +35,26 @@ const HEADLINES = [
 	['unknown', 'Could not tell if anything got worse'],
 ] as const;
 
-const headlineOf = (result: Result) =>
-	passesByAcceptance(result)
+function headlineOf(result: Result) {
+	const [tone, words] = passesByAcceptance(result)
 		? (['pass', 'Only what the design accepts got worse'] as const)
 		: (HEADLINES.at(pipelineOf(result).exitCode) ?? HEADLINES[1]);
+	const isPartial = tone === 'pass' && result.notCompared !== undefined;
+	return [tone, isPartial ? `${words}, as far as it could be compared` : words] as const;
+}
 
-/** The same opening for a document. It is `null` without a baseline. */
+/** The same opening for a document. It is `null` if no comparison was asked for. */
 export function baselineSection(result: Result): SectionBlock | null {
 	const {rule, blockers} = pipelineOf(result);
 	const [, words] = headlineOf(result);
 	const known = blockers.length === 0 ? text('What follows does not fail this run.') : null;
-	return rule === 'baseline' ? section(words, known, ...changesSince(result)) : null;
+	return rule === 'baseline'
+		? section(words, known, ...changesSince(result))
+		: notComparedSection(result);
 }
+
+export const notComparedSection = ({notCompared}: Result): SectionBlock | null =>
+	notCompared ? section(NOT_COMPARED, ...notCompared.map(text)) : null;
 
 export const acceptedSection = (result: Result): SectionBlock =>
 	section('Accepted regressions', list(describeAcceptances(result)));
@@ -52,26 +68,48 @@ export const regressionBlocks = (result: Result, screen: Screen): readonly Lines
 	blockLines(changesSince(result), screen);
 
 function changesSince(result: Result): Blocks {
-	const isOfDesign = result.outcome === 'passed' && pipelineOf(result).exitCode === 1;
+	const {exitCode, causes, acceptable} = pipelineOf(result);
+	const isOfDesign = result.outcome === 'passed' && exitCode === 1;
+	const staysRed =
+		passesByAcceptance(result) && result.outcome === undefined && result.verdict === 'not-ready';
 	return [
 		...(isOfDesign ? [text('The tests pass, but the design itself got worse.')] : []),
 		...regressionsByCause(result),
 		list(describeAcceptances(result)),
+		text(staysRed ? 'The design is not ready, so a proof without a baseline still fails.' : null),
+		// A result of an earlier release does not say which line accepts what.
 		section(
 			'To accept a regression, add its line to the design',
-			commands(formatLinesToAccept(result.pipeline?.acceptable)),
+			commands(formatLinesToAccept(causes ? [] : acceptable)),
 		),
 		text(removedTestsText(result)),
+		...(result.notCompared ?? []).map(text),
 	];
 }
 
+/** Each cause is followed by the line that accepts it. Only the first has the key `acceptRegressions`, so that all can be pasted together. */
 function regressionsByCause(result: Result): Blocks {
+	const {blockers, causes = []} = pipelineOf(result);
+	const grouped = new Set(causes.flatMap(cause => cause.blockers.map(({id}) => id)));
+	const others = blockers.filter(({id}) => !grouped.has(id));
+	return [
+		...causes.flatMap((cause, index) => [
+			...describeRegressions(regressionsOf(result, cause.blockers), result),
+			section(
+				index === 0 ? HOW_TO_ACCEPT : 'To accept it, add this under `acceptRegressions`',
+				commands(formatLinesToAccept([cause.key]).slice(Math.min(index, 1))),
+			),
+		]),
+		...describeRegressions(regressionsOf(result, others), result),
+	];
+}
+
+function describeRegressions(regressions: readonly Regression[], result: Result): Blocks {
 	// Several checks can report the same finding. The first of them stands for the others.
-	const byFinding = groupBy(
-		regressionsOf(result, pipelineOf(result).blockers),
+	const representatives = firstOfEach(
+		regressions,
 		regression => findingOf(regression, result) ?? regression,
 	);
-	const representatives = [...byFinding.values()].map(([first]) => first);
 	const sameFlaw = groupBy(representatives, regression => {
 		const finding = findingOf(regression, result);
 		// Findings have the same cause if one repair removes them.
@@ -79,7 +117,7 @@ function regressionsByCause(result: Result): Blocks {
 	});
 	const byCause = groupBy(sameFlaw.values(), ([{cause}]) => cause);
 	return [...byCause].map(([cause, flaws]) => {
-		const items = list(flaws.map(regressions => itemOf(regressions, result)));
+		const items = list(flaws.map(same => itemOf(same, result)));
 		const [[{command}]] = flaws;
 		return cause === null
 			? items
@@ -102,7 +140,11 @@ function itemOf(
 	const {id, status, reason} = first;
 	const check = result.checks.find(candidate => candidate.id === id);
 	if (isOfJudgement(first)) {
-		const remedy = formatRemedyWithDrawback(findingOf(first, result) ?? {remedy: null});
+		const silent = id === SILENT_FAILURES ? groupSilentRows(result.consequences).flat() : [];
+		const remedy =
+			silent.length > 0
+				? describeSilentRemedies(silent)
+				: formatRemedyWithDrawback(findingOf(first, result) ?? {remedy: null});
 		const details = remedy === null ? [] : [text(`→ ${remedy}`)];
 		return {tone: status, text: reason, details};
 	}

@@ -4,7 +4,7 @@ import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import {testOutcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {REQUIREMENTS_KEY} from '../../judge/scoring/tests/schema.ts';
 import {pipelineWords, removedTestsText} from '../pipeline-words.ts';
-import {acceptedSection} from '../screen/baseline.ts';
+import {acceptedSection, notComparedSection} from '../screen/baseline.ts';
 import {dayAndMinute} from '../words.ts';
 import {aside, section} from '../document/blocks.ts';
 import type {Document} from '../document/document.types.ts';
@@ -42,6 +42,7 @@ export function testDocument(input: ReportInput, isPage: boolean): Document {
 		blocks: [
 			{kind: 'answer', tone, word, text: `${summary}.${baseline}`},
 			isPage ? aside(removedTestsText(result)) : null,
+			isPage ? notComparedSection(result) : null,
 			isPage ? acceptedSection(result) : null,
 			aside(ONLY_A_TEST),
 			...tests.map(test => testSection(test, charts.get(test.worstRun))),

@@ -282,16 +282,12 @@ test('stretch mode without a third site, or with OSDs at it, is refused', t => {
 	}
 });
 
-test('a note says what to do and costs no points, but a new one stops a pipeline, as a risk does', t => {
+test('a note says what to do and costs no points, and only as a risk does it stop a pipeline', t => {
 	const sound = judged(book(AT_HOME));
 	const noted = judged(book(AT_HOME, UNEVEN));
 	t.truthy(noted.findings.find(({id}) => id === 'ceph-osds-even')?.remedy);
 	t.is(noted.score, sound.score);
-	t.deepEqual(
-		blockingChecks(sound, noted).map(({id, status}) => [id, status]),
-		[['ceph-osds-even', 'fail']],
-	);
-	t.deepEqual(blockingChecks(noted, noted), []);
+	t.deepEqual(blockingChecks(sound, noted), []);
 	t.true(blockingChecks(noted, judged(book(UNEVEN))).some(worse => worse.id === 'ceph-osds-even'));
 });
 

@@ -10,6 +10,8 @@ export type ClaimAnswer = {
 	readonly found: string;
 	/** The measured time in milliseconds, or a count of memberships. It is absent if the claim never came true or has no figure. */
 	readonly measured?: number;
+	/** The guests or nodes that miss a limit on all of them. */
+	readonly hit?: readonly string[];
 	/** Whether the claim is true now, but was false at some time after the first fault. */
 	readonly wasInterrupted?: boolean;
 	/** Whether the claim was true at its moment, and false later. */

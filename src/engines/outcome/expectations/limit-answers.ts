@@ -95,6 +95,7 @@ function resetAnswer(wanted: readonly DeviceId[], covered: Covered): ClaimAnswer
 	const answer = {
 		status: statusOf(!isMissing && unwanted.length === 0),
 		found: `${formatNameList(nodes)} ${nodes.length > 1 ? 'were' : 'was'} reset${isLate ? ', but too late' : ''}`,
+		...(unwanted.length > 0 && {hit: listResetNodes(unwanted)}),
 		failedAtMs: (unwanted[0] ?? covered.mark).atMs,
 	};
 	const arrivals = (recordsDeadline(covered) ? wanted : []).map(node => {
@@ -223,15 +224,17 @@ function guestsAnswer(
 		return `${guestsText(network, names)} ${what} ${lengthText(some)}`;
 	};
 	const open = outages.filter(({span}) => span.toMs === watched.toMs);
+	const tooLong = outages.filter(({longestMs}) => longestMs > durationMsMax);
+	const hit = [...new Set([...open, ...tooLong].map(({name}) => name))];
 	if (open[0] !== undefined) {
 		const isCutShort = endedUnsettled(covered) && longest.longestMs <= durationMsMax;
 		return {
 			status: isCutShort ? 'unknown' : 'fail',
 			found: `${describeOutages(open)} and had not come back`,
+			hit,
 			failedAtMs: openAtMs(open[0].span, covered),
 		};
 	}
-	const tooLong = outages.filter(({longestMs}) => longestMs > durationMsMax);
 	const shown = tooLong.length > 0 ? tooLong : outages;
 	const isBootLeftOut =
 		longest.hasStopped &&
@@ -241,6 +244,7 @@ function guestsAnswer(
 		status: statusOf(tooLong.length === 0),
 		found: `${describeOutages(shown)}${isBootLeftOut ? ' plus the guest’s own boot' : ''}`,
 		measured: longest.longestMs,
+		hit,
 		failedAtMs: middleOf(longest.span),
 	};
 	const limited = outages.map(({name, span, longestMs}) => ({

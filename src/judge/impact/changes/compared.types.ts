@@ -1,6 +1,7 @@
 /** What each rule of a comparison takes and returns. */
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Row, Subjects} from '../consequence.types.ts';
+import type {Cost} from './costs.ts';
 
 export type WithTable = {
 	readonly consequences: readonly Row[];
@@ -13,4 +14,9 @@ export type WithNetwork = {readonly network: Network; readonly result: WithTable
 export type IdentifiedChange<Facts> = Facts & {
 	readonly id: string;
 	readonly status: 'fail' | 'unknown' | 'slight';
+	/** What it costs more than before, by subject and amount. It is missing if the status is all that is known. */
+	readonly costs?: readonly Cost[];
 };
+
+/** A cost that has risen, with the words for that, such as `was interrupted, now down`. */
+export type Rise = Cost & {readonly how: string};

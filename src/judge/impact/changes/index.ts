@@ -1,8 +1,24 @@
 /** Comparing the impact tables of two designs. */
 export {explainFaultBackground} from './beyond-required.ts';
 export type {IdentifiedChange, WithNetwork} from './compared.types.ts';
+export {
+	type Cost,
+	findRises,
+	formatAmount,
+	isClearlyMore,
+	isWithinAmount,
+	type Measure,
+	statusCost,
+} from './costs.ts';
 export {type CostlierFailure, findCostlierFailures, findKnownRisks} from './of-failures.ts';
-export {doesAsMuchHarm, findLostResets, lossesIn, findSevereLossGroups} from './of-other-harm.ts';
+export {
+	costOfLoss,
+	doesAsMuchHarm,
+	findLostResets,
+	lossesIn,
+	findSevereLossGroups,
+} from './of-other-harm.ts';
 export {describeHigherCost, hidesCost, losesRecovery} from './of-rows.ts';
+export {findCostlierSilentFailures} from './of-silent-failures.ts';
 export {withRenamedParts} from './renamed.ts';
 export {earlierGuests, pairSameGuests, unpairedNotes} from './same-guests.ts';

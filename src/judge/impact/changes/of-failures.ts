@@ -1,14 +1,16 @@
 /** Finds the failures that cost more than they did. Each guest is compared with itself, so that no other guest can hide its loss. */
 import {groupBy} from '../../../core/group-by.ts';
 import {formatNameList} from '../../../engines/outcome/words.ts';
-import type {IdentifiedChange, WithTable} from './compared.types.ts';
-import {describeRowRegression, describeWorseCell, describeWorseStatus} from './of-rows.ts';
+import type {IdentifiedChange, Rise, WithTable} from './compared.types.ts';
+import {statusCost} from './costs.ts';
+import {compareCells, compareRows, compareStatus} from './of-rows.ts';
 import type {ImpactAspect, Row} from '../consequence.types.ts';
 import {partName} from '../words/failure-names.ts';
 import {earlierGuests, listComparedGuests, staysPut} from './same-guests.ts';
 import {
-	didCostAsMuch,
-	describeCostIncrease,
+	findSubjectRises,
+	listSubjectCosts,
+	risesSince,
 	shareOf,
 	type ComparedSubject,
 	indexTable,
@@ -30,23 +32,23 @@ export function findCostlierFailures(
 	return after.consequences.flatMap(row => {
 		const old = rows.get(row.id);
 		// Whole rows are compared if a result is too old to have `subjects`, and for a cold start, which keeps every guest down.
-		const how =
+		const costs =
 			pairs === undefined || row.class === 'cold-start'
-				? describeRowRegression(old, row)
-				: describeWorseRow({old, row}, pairs, () => findKnownRisks(row, before, after).length > 0);
+				? compareRows(old, row)
+				: compareBySubject({old, row}, pairs, () => findKnownRisks(row, before, after).length > 0);
 		const status = row.status === 'unclear' ? 'unknown' : 'fail';
-		return how === null ? [] : {id: `failure:${row.id}`, status, row, old, how};
+		return costs[0] ? {id: `failure:${row.id}`, status, row, old, how: costs[0].how, costs} : [];
 	});
 }
 
 /** A guest, store or address in the earlier design and in the present one. It has no `old` if it is new. */
-type SubjectPair = {
+export type SubjectPair = {
 	readonly aspect: ImpactAspect;
 	readonly old: ComparedSubject | undefined;
 	readonly now: ComparedSubject;
 };
 
-function pairSubjects(before: WithTable, after: WithTable): readonly SubjectPair[] {
+export function pairSubjects(before: WithTable, after: WithTable): readonly SubjectPair[] {
 	const earlier = earlierGuests(before, after);
 	const guests = listComparedGuests(after);
 	return [
@@ -74,8 +76,8 @@ export function findKnownRisks(row: Row, before: WithTable, after: WithTable): r
 		earlier =>
 			earlier.id !== row.id &&
 			earlier.cause === row.cause &&
-			describeWorseStatus(earlier, row) === null &&
-			describeWorseCell(earlier, row, SHARED_ASPECTS) === null,
+			compareStatus(earlier, row).length === 0 &&
+			compareCells(earlier, row, SHARED_ASPECTS).length === 0,
 	);
 	const hit = (ofSameKind.length > 0 && before.subjects ? pairSubjects(before, after) : []).filter(
 		({aspect, now}) => shareOf(row, aspect, now.name) !== undefined,
@@ -96,7 +98,8 @@ export function findKnownRisks(row: Row, before: WithTable, after: WithTable): r
 				? ofSameKind
 				: ofSamePart;
 		return (
-			old === undefined || rows.some(earlier => didCostAsMuch(old, now, {row, aspect, earlier}))
+			old === undefined ||
+			rows.some(earlier => risesSince(old, now, {row, aspect, earlier}).length === 0)
 		);
 	};
 	return hit.some(hasArrived) && hit.every(isKnown) ? ofSameKind : [];
@@ -104,50 +107,70 @@ export function findKnownRisks(row: Row, before: WithTable, after: WithTable): r
 
 const SHARED_ASPECTS = ['storage', 'addresses', 'management'] as const;
 
-function describeWorseRow(
+function compareBySubject(
 	{old, row}: Omit<CostlierFailure, 'how'>,
 	pairs: readonly SubjectPair[],
 	isKnown: () => boolean,
-): string | null {
+): readonly Rise[] {
 	const hit = pairs.filter(({aspect, now}) => shareOf(row, aspect, now.name) !== undefined);
-	// A new guest may suffer a failure that the owner accepts. `describeWorseSubjects` still reports any other guest that is worse off.
+	// A new guest may suffer a failure that the owner accepts. Any other guest that is worse off still counts.
 	const isAcceptedForNewGuest =
 		row.status === 'accepted' &&
 		old?.demand === 'accept' &&
 		hit.some(pair => pair.old === undefined);
-	const status = describeWorseStatus(old, row);
-	return (
-		(status === null || isAcceptedForNewGuest || isKnown() ? null : status) ??
-		describeWorseSubjects(row, hit) ??
-		describeWorseCell(old, row, SHARED_ASPECTS)
+	const status = compareStatus(old, row);
+	const isWorse = status.length > 0 && !isAcceptedForNewGuest && !isKnown();
+	const ofSubjects = describeSubjects(hit, pair =>
+		isWorse && old === undefined
+			? listSubjectCosts(pair.now, {row, aspect: pair.aspect})
+			: compareSubject(row, pair),
 	);
+	// A store or an address that has its own cost is not counted again with its cell.
+	const ofCells = compareCells(old, row, SHARED_ASPECTS).filter(({subject}) =>
+		ofSubjects.every(({aspect}) => aspect !== subject),
+	);
+	return [...(isWorse ? status : []), ...ofSubjects, ...ofCells];
 }
 
-/** Names the subjects that are worse off in the first way that is found, and counts the others. */
-function describeWorseSubjects(row: Row, hit: readonly SubjectPair[]): string | null {
-	const worse = hit.flatMap(pair => {
-		const how = describeWorseSubject(row, pair);
-		return how === null ? [] : {...pair, how};
-	});
-	const [firstGroup] = groupBy(worse, ({aspect, how}) => `${aspect} ${how}`).values();
+/** Lists the subjects' rises. The first gets words for all: it names the subjects that are worse off in its way, and counts the others. */
+export function describeSubjects(
+	pairs: readonly SubjectPair[],
+	compare: (pair: SubjectPair) => readonly Rise[],
+): readonly (Rise & Pick<SubjectPair, 'aspect'>)[] {
+	const worse = pairs.flatMap(pair => compare(pair).map(rise => ({pair, rise})));
+	const [firstGroup] = groupBy(worse, ({pair, rise}) => `${pair.aspect} ${rise.how}`).values();
 	if (firstGroup === undefined) {
-		return null;
+		return [];
 	}
-	const [{aspect, how}] = firstGroup;
-	const names = firstGroup.map(({old, now}) =>
+	const [first] = firstGroup;
+	const names = firstGroup.map(({pair: {old, now}}) =>
 		old === undefined || old.name === now.name ? now.name : `${now.name} in place of ${old.name}`,
 	);
-	const more = new Set(worse.map(({now}) => now.name)).size - firstGroup.length;
-	return `${aspect === 'users' ? 'users of ' : ''}${formatNameList(names)}: ${how}${more > 0 ? `, and ${more} more worse off` : ''}`;
+	const more = new Set(worse.map(({pair}) => pair.now.name)).size - firstGroup.length;
+	const how = `${first.pair.aspect === 'users' ? 'users of ' : ''}${formatNameList(names)}: ${first.rise.how}${more > 0 ? `, and ${more} more worse off` : ''}`;
+	return worse.map(({pair: {aspect}, rise}, index) => ({
+		...rise,
+		aspect,
+		...(index === 0 && {how}),
+	}));
 }
 
 /** A new guest had no cost to compare with. It counts only where the requirements do not allow its loss. */
-function describeWorseSubject(row: Row, {aspect, old, now}: SubjectPair): string | null {
+function compareSubject(row: Row, {aspect, old, now}: SubjectPair): readonly Rise[] {
 	if (old !== undefined) {
-		const how = describeCostIncrease(old, now, {row, aspect});
 		const hasLostHa = old.highlyAvailable === true && now.highlyAvailable === false;
-		return how !== null && hasLostHa ? `${how}, without \`highlyAvailable: true\`` : how;
+		return findSubjectRises(old, now, {row, aspect}).map(rise =>
+			hasLostHa ? {...rise, how: `${rise.how}, without \`highlyAvailable: true\``} : rise,
+		);
 	}
 	const share = shareOf(row, aspect, now.name);
-	return share?.violates === true ? `new, and ${share.consequence}, which is not allowed` : null;
+	if (share?.violates !== true) {
+		return [];
+	}
+	const how = `new, and ${share.consequence}, which is not allowed`;
+	const costs = listSubjectCosts(now, {row, aspect});
+	return (costs.length > 0 ? costs : [statusCost('violated', now.name)]).map(cost => ({
+		...cost,
+		how,
+	}));
 }

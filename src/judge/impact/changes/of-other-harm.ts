@@ -6,7 +6,8 @@ import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {isAboutGuest, isRestart, severityOf} from '../consequence.ts';
-import {describeLongerOutage} from './of-rows.ts';
+import type {Cost} from './costs.ts';
+import {lastsLonger} from './subject-costs.ts';
 import type {Loss} from '../consequence.types.ts';
 import {observedLosses} from '../observed/cost.ts';
 import {observationsOf} from '../observed/fault.ts';
@@ -84,6 +85,13 @@ export function doesAsMuchHarm(
 	});
 }
 
+export function costOfLoss(loss: Loss): Cost {
+	const {subject, consequence, lastsMs, evidence} = loss;
+	return consequence === 'interrupted' && lastsMs !== null
+		? {subject, measure: 'outage', amount: lastsMs, evidence}
+		: {subject, measure: 'state', amount: severityOf(loss)};
+}
+
 /** Lists the nodes that were reset in the old run and now keep their guests down. With a better cluster network no node is reset, so no guest fails over. */
 export function findLostResets(
 	network: Network,
@@ -103,9 +111,7 @@ function isAsBad(other: Loss, loss: Loss): boolean {
 		return isSevere(other) && !isFailover(other);
 	}
 	const isAsSevere = severityOf(other) >= severityOf(loss) || loss.consequence === 'interrupted';
-	return (
-		victimOf(other) === victimOf(loss) && isAsSevere && describeLongerOutage(other, loss) === null
-	);
+	return victimOf(other) === victimOf(loss) && isAsSevere && !lastsLonger(other, loss);
 }
 
 const isSevere = ({consequence, exemption, lastsMs}: Loss): boolean =>

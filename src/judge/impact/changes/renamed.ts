@@ -1,6 +1,6 @@
 /** A failure's id holds the name of its part, so a part that was only renamed would count as a new failure. */
 import type {WithTable} from './compared.types.ts';
-import {describeRowRegression} from './of-rows.ts';
+import {compareRows} from './of-rows.ts';
 import type {Row} from '../consequence.types.ts';
 import {partName} from '../words/failure-names.ts';
 
@@ -44,7 +44,7 @@ const costsTheSame = (old: Row, row: Row): boolean =>
 	old.status === row.status &&
 	old.cause === row.cause &&
 	lastingHarmKey(old) === lastingHarmKey(row) &&
-	describeRowRegression(old, row) === null;
+	compareRows(old, row).length === 0;
 
 const hitsTheSame = (old: Row, row: Row): boolean =>
 	costsTheSame(old, row) && victimsKey(old) === victimsKey(row);
@@ -57,7 +57,7 @@ const victimsKey = ({cells}: Row): string =>
 		.sort()
 		.join();
 
-/** Leaves out interruptions, because a short pause differs from run to run. `describeRowRegression` compares those. */
+/** Leaves out interruptions, because a short pause differs from run to run. `compareRows` compares those. */
 const lastingHarmKey = ({cells}: Row): string =>
 	cells
 		.filter(({consequence}) => consequence !== 'unnoticed' && consequence !== 'interrupted')

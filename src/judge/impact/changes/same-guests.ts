@@ -3,7 +3,7 @@ import {memoize} from '../../../core/memoize.ts';
 import {formatNameList} from '../../../engines/outcome/words.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {WithNetwork, WithTable} from './compared.types.ts';
-import {describeCostIncrease, type ComparedSubject, indexTable} from './subject-costs.ts';
+import {findSubjectRises, type ComparedSubject, indexTable} from './subject-costs.ts';
 
 /** Maps the name of each present guest to its counterpart in the earlier result. A new guest has no entry. */
 export const earlierGuests = (
@@ -39,7 +39,7 @@ type Match = (old: ComparedSubject, now: ComparedSubject) => boolean;
 const isNoWorse: Match = (old, now) =>
 	[...now.table.rows.values()].every(row =>
 		(['guests', 'users'] as const).every(
-			aspect => describeCostIncrease(old, now, {row, aspect}) === null,
+			aspect => findSubjectRises(old, now, {row, aspect}).length === 0,
 		),
 	);
 

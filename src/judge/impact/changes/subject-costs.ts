@@ -2,9 +2,10 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {dataLostMsOf, describeLongerOutage, hasUnknownPauses} from './of-rows.ts';
+import type {Rise} from './compared.types.ts';
+import {isClearlyMore, statusCost} from './costs.ts';
 import {severityOf} from '../consequence.ts';
-import type {ImpactAspect, Row, CostShare, Subjects} from '../consequence.types.ts';
+import type {Cell, ImpactAspect, Row, CostShare, Subjects} from '../consequence.types.ts';
 import {partName} from '../words/failure-names.ts';
 import {dataLostText} from '../words/amounts.ts';
 
@@ -40,65 +41,68 @@ export const shareOf = (row: Row, aspect: ImpactAspect, name: string): CostShare
 type TablePosition = {readonly row: Row; readonly aspect: ImpactAspect};
 
 /**
- * Says how a failure costs a subject more than it did, or returns `null`. If vm1 has moved from pve1 to pve2, the failure of pve2 may
+ * Lists what a failure costs a subject more than it did. If vm1 has moved from pve1 to pve2, the failure of pve2 may
  * cost it as much as that of pve1 did. In the same way, a new part may cost as much as the part of its kind that it replaces.
  */
-export function describeCostIncrease(
+export function findSubjectRises(
 	old: ComparedSubject,
 	now: ComparedSubject,
 	{row, aspect}: TablePosition,
-): string | null {
+): readonly Rise[] {
 	if (
 		shareOf(row, aspect, now.name) === undefined ||
 		(aspect === 'users' && old.isReached !== true)
 	) {
-		return null;
+		return [];
 	}
-	const compareWith = (earlier: Row): string | null =>
-		describeIncrease(
-			readSubjectCost(old, {row: earlier, aspect}),
-			readSubjectCost(now, {row, aspect}),
-		);
+	const compareWith = (earlier: Row) => risesSince(old, now, {row, aspect, earlier});
 	const same = old.table.rows.get(row.id);
-	// It is `undefined` if the part is new, and `null` if its failure costs no more than it did.
-	const how = same && compareWith(same);
-	if (how === null || (same !== undefined && onlyChangedVictim(old, now, {row, aspect, same}))) {
-		return null;
+	if (
+		same &&
+		(compareWith(same).length === 0 || onlyChangedVictim(old, now, {row, aspect, same}))
+	) {
+		return [];
 	}
 	const hasMoved = old.server !== now.server;
 	// Whether the subject has shed the cost of this earlier failure: the part was replaced, or the subject has moved and now loses less by it.
 	const isLeftBehind = (earlier: Row): boolean => {
 		const later = now.table.rows.get(earlier.id);
-		if (later === undefined) {
-			return hasMoved || same === undefined;
-		}
-		return (
-			hasMoved &&
-			describeIncrease(
-				readSubjectCost(now, {row: later, aspect}),
-				readSubjectCost(old, {row: earlier, aspect}),
-			) !== null
-		);
+		return later === undefined
+			? hasMoved || same === undefined
+			: hasMoved && risesSince(now, old, {row: earlier, aspect, earlier: later}).length > 0;
 	};
 	const others = (old.table.byKind.get(partName(row)) ?? []).filter(isLeftBehind);
-	const [costliest] = [...(same === undefined ? [] : [same]), ...others]
-		.map(earlier => readSubjectCost(old, {row: earlier, aspect}))
-		.sort(costlierFirst);
-	return costliest === undefined || others.map(compareWith).includes(null)
-		? null
-		: compareWith(costliest.row);
+	return risesSinceAll(old, now, {row, aspect, earlier: same ? [same, ...others] : others});
 }
 
-/** Whether an earlier failure cost the subject at least as much. */
-export const didCostAsMuch = (
+/** Compares with the costliest of several earlier failures. Nothing has risen if any of them cost as much, or if there is none. */
+export function risesSinceAll(
+	old: ComparedSubject,
+	now: ComparedSubject,
+	{earlier, ...place}: TablePosition & {readonly earlier: readonly Row[]},
+): readonly Rise[] {
+	const rises = earlier
+		.map(row => readSubjectCost(old, {...place, row}))
+		.sort(costlierFirst)
+		.map(cost => compareSubjectCosts(cost, readSubjectCost(now, place)));
+	return rises.some(({length}) => length === 0) ? [] : (rises[0] ?? []);
+}
+
+export const risesSince = (
 	old: ComparedSubject,
 	now: ComparedSubject,
 	place: TablePosition & {readonly earlier: Row},
-): boolean =>
-	describeIncrease(
+): readonly Rise[] =>
+	compareSubjectCosts(
 		readSubjectCost(old, {...place, row: place.earlier}),
 		readSubjectCost(now, place),
-	) === null;
+	);
+
+/** All that a new failure costs a subject, or that a failure costs a new subject. */
+export function listSubjectCosts(now: ComparedSubject, place: TablePosition): readonly Rise[] {
+	const cost = readSubjectCost(now, place);
+	return compareLosses(UNAFFECTED, cost, {subject: now.name, hasData: true, hasTimes: true});
+}
 
 const costlierFirst = (a: SubjectCost, b: SubjectCost): number =>
 	severityOf(b) - severityOf(a) ||
@@ -123,13 +127,15 @@ function onlyChangedVictim(
 		cell.aspect === aspect || cell.aspect === 'guests' ? (cell.shares ?? []) : [],
 	);
 	return shares.some(share => {
-		const other = {...share, row: same, disks: is.disks};
+		const other = {...share, name: now.name, row: same, disks: is.disks};
 		const isSpared = (name: string): boolean => isPause(readSubjectCost({...now, name}, place));
 		// Whether the harm of this share has passed on to this guest: it newly pauses as others did, or it stops while one of those no longer does.
 		const hasPassedOn = isPause(is)
 			? was.consequence === 'unnoticed' && share.consequence === 'interrupted'
 			: share.names.some(isSpared);
-		return share.evidence !== 'static' && hasPassedOn && describeIncrease(other, is) === null;
+		return (
+			share.evidence !== 'static' && hasPassedOn && compareSubjectCosts(other, is).length === 0
+		);
 	});
 }
 
@@ -138,6 +144,7 @@ const isPause = ({consequence, restarts}: SubjectCost): boolean =>
 	consequence === 'unnoticed' || (consequence === 'interrupted' && restarts !== true);
 
 type SubjectCost = Omit<CostShare, 'names'> & {
+	readonly name: string;
 	readonly row: Row;
 	readonly disks: ComparedSubject['disks'];
 };
@@ -149,40 +156,79 @@ function readSubjectCost(
 	const share =
 		shareOf(row, aspect, name) ?? (aspect === 'users' ? shareOf(row, 'guests', name) : undefined);
 	const {names: _, ...cost} = share ?? {...UNAFFECTED, evidence: row.evidence};
-	return {...cost, row, disks: aspect === 'guests' ? disks : undefined};
+	return {...cost, name, row, disks: aspect === 'guests' ? disks : undefined};
 }
 
 const UNAFFECTED = {names: [], consequence: 'unnoticed', lastsMs: null} as const;
 
-function describeIncrease(old: SubjectCost, now: SubjectCost): string | null {
-	if (severityOf(now) > severityOf(old) && now.consequence !== 'interrupted') {
-		const was = old.consequence === 'unnoticed' ? 'unaffected' : old.consequence;
-		return `was ${was}, now ${now.consequence}`;
+function compareSubjectCosts(old: SubjectCost, now: SubjectCost): readonly Rise[] {
+	const subject = now.name;
+	const hadCopy = hasCopy(old);
+	const rises = compareLosses(old, now, {
+		subject,
+		hasData: hadCopy && hasCopy(now) && !wasNotStarted(old),
+		// A forecast knows no failover pauses.
+		hasTimes:
+			(old.evidence === now.evidence || old.row.evidence === now.row.evidence) &&
+			!hasUnknownPauses(old.row.cells),
+	});
+	if (hadCopy && now.disks === 'local' && now.consequence !== 'unnoticed') {
+		const how = 'no copy on another node any more';
+		return [...rises, {subject, measure: 'data', amount: Infinity, was: dataLostMsOf(old), how}];
 	}
-	const isNewViolation =
-		now.violates === true && old.violates !== true && severityOf(now) >= severityOf(old);
-	// A forecast knows no failover pauses.
-	const areTimesComparable =
-		(old.evidence === now.evidence || old.row.evidence === now.row.evidence) &&
-		!hasUnknownPauses(old.row.cells);
+	return rises.length === 0 && isNewViolation(old, now)
+		? [{...statusCost('violated', subject), how: `${now.consequence}, which is no longer allowed`}]
+		: rises;
+}
+
+const hasCopy = ({disks}: SubjectCost): boolean => disks !== undefined && disks !== 'local';
+
+/** A replica that could not be started lost no data, and one that starts now is no worse for it. */
+const wasNotStarted = (old: SubjectCost): boolean =>
+	old.disks === 'replicated' && old.consequence === 'down' && dataLostMsOf(old) === 0;
+
+const isNewViolation = (old: SubjectCost, now: SubjectCost): boolean =>
+	now.violates === true && old.violates !== true && severityOf(now) >= severityOf(old);
+
+type Lost = Pick<Cell, 'consequence' | 'lastsMs' | 'dataLostMs' | 'dataLostUnbounded' | 'evidence'>;
+
+/** Which of two losses' amounts can be compared, besides their consequences. */
+type Comparable = {readonly subject: string; readonly hasData: boolean; readonly hasTimes: boolean};
+
+/** Compares the three amounts of a loss: its consequence, its lost data and its length. An interruption counts only by its length. */
+export function compareLosses(
+	old: Lost,
+	now: Lost,
+	{subject, hasData, hasTimes}: Comparable,
+): readonly Rise[] {
+	const rises: Rise[] = [];
+	if (severityOf(now) > severityOf(old) && now.consequence !== 'interrupted') {
+		const how = `was ${old.consequence === 'unnoticed' ? 'unaffected' : old.consequence}, now ${now.consequence}`;
+		rises.push({subject, measure: 'state', amount: severityOf(now), was: severityOf(old), how});
+	}
+	if (hasData && isClearlyMore({measure: 'data', amount: dataLostMsOf(now)}, dataLostMsOf(old))) {
+		const how = `${dataLostText(now) ?? ''} lost, was ${formatDurationMs(dataLostMsOf(old))}`;
+		rises.push({subject, measure: 'data', amount: dataLostMsOf(now), was: dataLostMsOf(old), how});
+	}
+	if (hasTimes && lastsLonger(old, now)) {
+		const [amount, was] = [now.lastsMs ?? 0, old.lastsMs ?? 0];
+		const how = `out for ${formatDurationMs(amount)}, was ${formatDurationMs(was)}`;
+		rises.push({subject, measure: 'outage', amount, was, evidence: now.evidence, how});
+	}
+	return rises;
+}
+
+export function lastsLonger(old: Lost, now: Lost): boolean {
+	const wasMs = old.lastsMs ?? (old.consequence === 'unnoticed' ? 0 : Infinity);
 	return (
-		describeMoreDataLost(old, now) ??
-		(areTimesComparable ? describeLongerOutage(old, now) : null) ??
-		(isNewViolation ? `${now.consequence}, which is no longer allowed` : null)
+		severityOf(now) >= severityOf(old) &&
+		isClearlyMore({measure: 'outage', amount: now.lastsMs ?? 0}, wasMs)
 	);
 }
 
-function describeMoreDataLost(old: SubjectCost, now: SubjectCost): string | null {
-	if (old.disks === undefined || old.disks === 'local') {
-		return null;
-	}
-	if (now.disks === 'local') {
-		return now.consequence === 'unnoticed' ? null : 'no copy on another node any more';
-	}
-	// A replica that could not be started lost no data, and one that starts now is no worse for it.
-	const wasNotStarted =
-		old.disks === 'replicated' && old.consequence === 'down' && dataLostMsOf(old) === 0;
-	return !wasNotStarted && dataLostMsOf(now) > dataLostMsOf(old)
-		? `${dataLostText(now) ?? ''} lost, was ${formatDurationMs(dataLostMsOf(old))}`
-		: null;
-}
+export const dataLostMsOf = ({dataLostMs = 0, dataLostUnbounded}: Lost): number =>
+	dataLostUnbounded === true ? Infinity : dataLostMs;
+
+/** Whether a row does not know how long its storage pauses. */
+export const hasUnknownPauses = (cells: readonly Cell[]): boolean =>
+	cells.some(({aspect, unknown}) => aspect === 'storage' && unknown === true);

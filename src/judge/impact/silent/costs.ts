@@ -130,7 +130,7 @@ function resetEveryNode(network: Network): SilentHarm {
 }
 
 /** Forecasts the silent failures that the network does not react to. Any other ends as it does with a lost link, and needs no second forecast. */
-const forecastSilently = memoize((network: Network): ReadonlyMap<string, Forecast> => {
+export const forecastSilently = memoize((network: Network): ReadonlyMap<string, Forecast> => {
 	const unnoticed = tableFailuresOf(network)
 		.filter(failure => listSilentCables(network, failure).some(id => goesUnnoticed(network, id)))
 		.map(failure => keepLinksUp(network, failure));

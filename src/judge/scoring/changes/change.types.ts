@@ -25,6 +25,7 @@ export type WorseHarm = {
 export type ChangeFacts = {
 	check: WorseCheck;
 	failure: CostlierFailure;
+	silent: CostlierFailure;
 	finding: WorseFinding;
 	answer: AnswerChange;
 	link: SlowerLink;

@@ -11,6 +11,7 @@ import {
 	SHUTDOWN_LIMIT_MS,
 } from '../../../model/workload/traffic/jobs.ts';
 import {
+	type Cost,
 	type IdentifiedChange,
 	pairSameGuests,
 	type WithNetwork,
@@ -57,11 +58,38 @@ export function findLostProtections(
 		const lost = find({before: before.network, after: after.network, guests});
 		const status = find === replicationTime ? 'unknown' : 'fail';
 		const facts = {protection, lost} as LostProtection;
-		return lost === null ? [] : {...facts, id: `protection:${protection}`, status};
+		return lost === null
+			? []
+			: {...facts, id: `protection:${protection}`, status, costs: costsOf(facts)};
 	});
 }
 
-const unlessEmpty = <Item>(items: readonly Item[]) => (items.length === 0 ? null : items);
+const costsOf = <Kind extends Protection>({protection, lost}: LostProtection<Kind>) =>
+	COSTS[protection](lost);
+
+const lostFor = (subject: string): Cost => ({subject, measure: 'protection', amount: 1});
+
+const COSTS: {
+	readonly [Kind in Protection]: (lost: LostProtection<Kind>['lost']) => readonly Cost[];
+} = {
+	'anti-affinity': pairs => pairs.map(pair => lostFor(pair.toSorted().join('/'))),
+	backup: ({wasMs, isMs = Infinity}) => [
+		{subject: 'interval', measure: 'time', amount: isMs, was: wasMs},
+	],
+	'shutdown-policy': ({old, now}) => (now === 'freeze' ? [old, 'restart'] : [old]).map(lostFor),
+	evacuation: nodes =>
+		nodes.map(({node, durationMs}) => ({subject: node, measure: 'estimate', amount: durationMs})),
+	replicas: guests =>
+		guests.map(({name, fewer}) => ({subject: name, measure: 'count', amount: fewer})),
+	'replication-time': ({fullMs}) => [{subject: 'full copy', measure: 'estimate', amount: fullMs}],
+	'ceph-copies': ({old, now}) => [{subject: 'fewer copies', measure: 'count', amount: old - now}],
+	'start-retries': names => names.map(lostFor),
+	encryption: parts =>
+		Object.entries(parts).flatMap(([part, isLost]) => (isLost ? lostFor(part) : [])),
+};
+
+const unlessEmpty = <Item>([first, ...others]: readonly Item[]) =>
+	first === undefined ? null : ([first, ...others] as const);
 
 /** Lists the pairs of guests that were kept apart and may now share a node. Guests that have no node in common need no rule. */
 function antiAffinity({guests}: Edit) {
@@ -107,11 +135,11 @@ function evacuation({before, after, guests}: Edit) {
 	const exposed = guests.filter(
 		({old}) => old.highlyAvailable && !slowBefore.some(({node}) => node === old.server),
 	);
-	return (
-		slowNow.find(
+	return unlessEmpty(
+		slowNow.filter(
 			({node}) =>
 				slowBefore.length < slowNow.length || exposed.some(({now}) => now.server === node),
-		) ?? null
+		),
 	);
 }
 
@@ -145,10 +173,11 @@ function replicas({after, guests}: Edit) {
 	const copiesOf = ({server, replication}: Guest): number =>
 		new Set([server, ...(replication?.devices ?? [])]).size;
 	const nodeCount = after.cluster?.members.length ?? Infinity;
-	const names = guests.flatMap(({old, now}) =>
-		now.replication !== null && copiesOf(now) < Math.min(copiesOf(old), nodeCount) ? now.name : [],
-	);
-	return unlessEmpty(names);
+	const weaker = guests.flatMap(({old, now}) => {
+		const fewer = Math.min(copiesOf(old), nodeCount) - copiesOf(now);
+		return now.replication !== null && fewer > 0 ? {name: now.name, fewer} : [];
+	});
+	return unlessEmpty(weaker);
 }
 
 function cephCopies({before, after}: Edit) {

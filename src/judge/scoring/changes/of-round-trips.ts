@@ -6,7 +6,7 @@ import {sumDelayRanges} from '../../../model/network/delays/ranges.ts';
 import {rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 import {isBelowTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {isMet} from '../../checks/_requirements.ts';
-import type {IdentifiedChange} from '../../impact/changes/index.ts';
+import {type Cost, type IdentifiedChange, isClearlyMore} from '../../impact/changes/index.ts';
 import type {LinkFigures, Range} from '../answers/schema.ts';
 import type {Compared} from '../judge.ts';
 
@@ -19,11 +19,12 @@ export type SlowerLink = {
 	readonly missedMs: number;
 };
 
-/** Two pings of one path can differ by less than this factor. It is a guess. */
-const CLEAR_GROWTH = 1.25;
-
-const hasGrown = (before: Range, after: Range): boolean =>
-	after.typicalMs > CLEAR_GROWTH * before.typicalMs;
+const costOf = (subject: string, before: Range, after: Range): Cost => ({
+	subject,
+	measure: 'estimate',
+	amount: after.typicalMs,
+	was: before.typicalMs,
+});
 
 export const findSlowerLinks = (
 	before: Compared,
@@ -39,8 +40,19 @@ function slowerInUse(earlier: Compared, later: Compared): readonly IdentifiedCha
 		return [];
 	}
 	const status = isBelowTarget(after.lowMs) ? 'unknown' : 'fail';
-	return hasGrown(before, after)
-		? [{id: 'answer:latency', status, spare: null, before, after, missedMs: TARGET_RTT_MS}]
+	const cost = costOf('round trip', before, after);
+	return isClearlyMore(cost, before.typicalMs)
+		? [
+				{
+					id: 'answer:latency',
+					status,
+					spare: null,
+					before,
+					after,
+					missedMs: TARGET_RTT_MS,
+					costs: [cost],
+				},
+			]
 		: [];
 }
 
@@ -62,8 +74,9 @@ function slowerSpares(earlier: Compared, later: Compared): readonly IdentifiedCh
 			return [];
 		}
 		const status = isMet(limit, after.lowMs) ? 'unknown' : 'fail';
-		return isMet(limit, before.typicalMs) || hasGrown(before, after)
-			? {id: 'spare-links', status, spare, before, after, missedMs: limit.value}
+		const cost = costOf(spare.over, before, after);
+		return isMet(limit, before.typicalMs) || isClearlyMore(cost, before.typicalMs)
+			? {id: 'spare-links', status, spare, before, after, missedMs: limit.value, costs: [cost]}
 			: [];
 	});
 }

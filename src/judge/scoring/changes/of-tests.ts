@@ -1,29 +1,40 @@
 /** Finds the expectations that are worse than in a baseline, and the tests that are no longer judged. */
 import {joined} from '../../../core/text.ts';
-import {earlierGuests} from '../../impact/changes/index.ts';
+import {
+	type Cost,
+	earlierGuests,
+	findRises,
+	type Measure,
+	statusCost,
+} from '../../impact/changes/index.ts';
 import {type Blocker, blockerOf, listRunExpectations} from '../pipeline.ts';
-import type {Result} from '../result.types.ts';
+import type {Result, ScenarioResult} from '../result.types.ts';
 import {testOutcomeOf, testsOf} from '../tests/outcome.ts';
 import {type ClaimResult, REQUIREMENTS_KEY, type TestResult} from '../tests/schema.ts';
 
 /**
  * Lists the expectations that do not pass, except those that are no worse than in the baseline. `bySeeds` says for an expectation's id whether
- * further seeds have shown it to be worse. Without an entry there, the two statuses are compared.
+ * further seeds have shown it to be worse. Without an entry there, the two statuses and amounts are compared.
  */
 export function findWorseExpectations(
 	baseline: Result,
 	result: Result,
 	bySeeds?: ReadonlyMap<string, boolean>,
 ): readonly Blocker[] {
-	const statusBefore = lookUpBaselineStatus(baseline, result);
+	const findEarlier = lookUpInBaseline(baseline, result);
+	// Two simulations of one design differ only by their seeds.
+	const isRepeat =
+		baseline.design.sha256 === result.design.sha256 && result.engine.kind === 'simulator';
 	const ran = new Set(
 		result.scenarios.flatMap(({id, status}) => (status === 'completed' ? id : [])),
 	);
 	const withAnswers = runsWithAnswers(result);
 	const isNoWorse = (expectation: RunExpectation): boolean => {
 		const isWorse = bySeeds?.get(expectation.id);
-		const was = statusBefore(expectation);
-		const isKnown = isWorse === undefined ? was === 'fail' || was === expectation.status : !isWorse;
+		const old = findEarlier(expectation);
+		const wasUnmet = old?.status === 'fail' || old?.status === expectation.status;
+		const isKnown =
+			isWorse === undefined ? wasUnmet && (isRepeat || !missesByMore(expectation, old)) : !isWorse;
 		return (
 			isKnown &&
 			(expectation.status === 'fail' ||
@@ -44,17 +55,50 @@ export function findWorseExpectations(
 
 type RunExpectation = ReturnType<typeof listRunExpectations>[number];
 
-/** Returns a function that gives an expectation's status in the baseline, where its guest may have had another name. */
-export function lookUpBaselineStatus(
+export type Expectation = ScenarioResult['expectations'][number] & Pick<ScenarioResult, 'evidence'>;
+
+const MEASURES: Readonly<Record<string, Measure>> = {
+	roundTripMax: 'time',
+	membershipsMax: 'figure',
+};
+
+/** Lists what an expectation that is not met costs: its status, its figure, and each guest or node that a limit on all of them has hit. */
+export function listExpectationCosts(
+	{status, key = '', measured, hit, evidence}: Expectation,
+	subject: string,
+): readonly Cost[] {
+	if (status !== 'fail' || measured === undefined) {
+		return status === 'pass' ? [] : [statusCost(status, subject)];
+	}
+	const measure = MEASURES[key] ?? 'outage';
+	return (hit ?? [subject]).map(name => ({
+		subject: name,
+		measure,
+		amount: measured ?? Infinity,
+		evidence,
+	}));
+}
+
+/** Whether an expectation fails in both, and by a clearly larger figure or for more guests or nodes than in the other. */
+export function missesByMore(expectation: Expectation, other: Expectation | undefined): boolean {
+	const costsOf = (some: Expectation): readonly Cost[] => [
+		...listExpectationCosts({...some, hit: undefined}, ''),
+		...(some.hit ? [{subject: '', measure: 'count', amount: some.hit.length} as const] : []),
+	];
+	return other?.status === 'fail' && findRises(costsOf(other), costsOf(expectation)).length > 0;
+}
+
+/** Returns a function that finds an expectation in the baseline, where its guest may have had another name. */
+export function lookUpInBaseline(
 	baseline: Result,
 	result: Result,
-): (expectation: RunExpectation) => string | undefined {
+): (expectation: RunExpectation) => RunExpectation | undefined {
 	const earlier = listRunExpectations(baseline);
-	const byId = new Map(earlier.map(({id, status}) => [id, status]));
+	const byId = new Map(earlier.map(expectation => [expectation.id, expectation]));
 	const keyOf = ({run, moment, key}: RunExpectation, guest = ''): string =>
 		[run, moment, key, guest].join();
 	const byGuest = new Map(
-		earlier.map(expectation => [keyOf(expectation, expectation.guest), expectation.status]),
+		earlier.map(expectation => [keyOf(expectation, expectation.guest), expectation]),
 	);
 	return expectation => {
 		const old =
@@ -64,6 +108,20 @@ export function lookUpBaselineStatus(
 		const isRenamed = old !== undefined && old.name !== expectation.guest;
 		return isRenamed ? byGuest.get(keyOf(expectation, old.name)) : byId.get(expectation.id);
 	};
+}
+
+/** Returns a blocker for each run outside a test that ended in the baseline and broke off now, because it may hide anything. */
+export function findBrokenRuns(baseline: Result, result: Result): readonly Blocker[] {
+	const ofTests = new Set(testsOf(result).flatMap(({runs}) => runs));
+	const hadEnded = (id: string): boolean =>
+		baseline.scenarios.some(old => old.id === id && old.status === 'completed');
+	return result.scenarios
+		.filter(({id, status}) => status === 'failed' && !ofTests.has(id) && hadEnded(id))
+		.map(({id, title, reason}) => ({
+			id: `run:${id}`,
+			status: 'unknown',
+			reason: `“${title}” ran to its end in the baseline, and does not now. ${reason ?? ''}`.trim(),
+		}));
 }
 
 /** Returns a blocker if scenarios were named to prove the design, and none of them ran to its end. */

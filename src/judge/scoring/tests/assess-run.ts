@@ -106,6 +106,7 @@ const cachedAssessments = memoize((network: Network) =>
 				...answers.map(answer => ({
 					...toExpectationResult({...answer, key: answer.asked.key}),
 					...guestOf(answer),
+					...(answer.status === 'fail' && amountOf(answer)),
 				})),
 				...furtherRows.map(toExpectationResult),
 			],
@@ -128,6 +129,12 @@ function toExpectationResult({
 }: ExpectationResult): ExpectationResult {
 	return {moment, claim, status, found, place, ...(key !== undefined && {key})};
 }
+
+/** By how much a claim fails, which a comparison with a baseline needs. */
+const amountOf = ({measured, hit}: JudgedClaim): Pick<ExpectationResult, 'measured' | 'hit'> => ({
+	measured: measured ?? null,
+	...(hit && {hit}),
+});
 
 const guestOf = ({asked}: JudgedClaim): Pick<ExpectationResult, 'guest'> =>
 	asked.kind === 'service' || asked.kind === 'users' ? {guest: asked.name} : {};

@@ -190,7 +190,7 @@ export const designSchema = z
 				)
 				.meta({
 					description:
-						'Regressions that this edit accepts, by the id that a comparison prints. An entry counts only while the baseline lacks it.',
+						'Regressions that this edit accepts, by the lines that a comparison prints, each with a reason. An entry counts only while the baseline lacks it.',
 				}),
 		).optional(),
 	})

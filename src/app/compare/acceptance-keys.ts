@@ -1,0 +1,99 @@
+/**
+ * Writes and reads the keys of `acceptRegressions`. A key names what got worse, and then each subject with its amount:
+ *
+ *     failure:server:n1 + failure:server:n2 => db, web: down; files: loses data of 1 h
+ *
+ * A long list is folded into its first item, a count and a checksum. It then stands for exactly that list.
+ */
+import {groupBy} from '../../core/group-by.ts';
+import {type Cost, formatAmount, isWithinAmount} from '../../judge/impact/changes/index.ts';
+import {digestOf} from '../design/identity.ts';
+
+export type Costly = {readonly id: string; readonly costs: readonly Cost[]};
+
+/** The items of each list in the keys that were written, by the list's text. */
+export type KeyLists = Map<string, readonly string[]>;
+
+const [ARROW, BETWEEN_IDS, BETWEEN_TERMS, BETWEEN_SUBJECTS, BEFORE_AMOUNT] = [
+	' => ',
+	' + ',
+	'; ',
+	', ',
+	': ',
+];
+
+/** A list is folded if it is longer than this. */
+const LIST_LENGTH_MAX = 60;
+
+/** YAML allows a key 1024 characters, and an expectation's id can hold a whole command. */
+const ITEM_LENGTH_MAX = 200;
+
+const CHECKSUM_LENGTH = 6;
+
+/** Writes the key that accepts these regressions, and adds its lists to `lists`. */
+export function writeKey(regressions: readonly Costly[], lists: KeyLists): string {
+	const writeList = (items: readonly string[], separator: string): string => {
+		const text = foldList(items, separator);
+		lists.set(text, items);
+		return text;
+	};
+	const largestFirst = regressions
+		.flatMap(({costs}) => costs)
+		.sort((a, b) => b.amount - a.amount || 0);
+	const largest = groupBy(largestFirst, ({subject, measure}) => `${measure} ${subject}`);
+	const terms = [...groupBy([...largest.values()], ([cost]) => termOf(cost)).values()]
+		.map(costs => ({first: costs[0][0], subjects: costs.map(([{subject}]) => subject).sort()}))
+		.sort((a, b) => Number(a.first.subject === '') - Number(b.first.subject === ''))
+		.map(({first, subjects}) =>
+			first.subject === ''
+				? formatAmount(first)
+				: writeList(subjects, BETWEEN_SUBJECTS) + BEFORE_AMOUNT + formatAmount(first),
+		);
+	const ids = regressions.map(({id}) => id);
+	return writeList(ids, BETWEEN_IDS) + ARROW + terms.join(BETWEEN_TERMS);
+}
+
+/** Subjects with one amount share a term. No two guests restart in the same time, so outages within a factor of two share one too. */
+const termOf = ({subject, measure, amount}: Cost): string =>
+	[subject === '', measure, measure === 'outage' ? Math.floor(Math.log2(amount)) : amount].join();
+
+function foldList(items: readonly string[], separator: string): string {
+	const [whole, first = ''] = [items.join(separator), items[0]];
+	if (whole.length <= (items.length === 1 ? ITEM_LENGTH_MAX : LIST_LENGTH_MAX)) {
+		return whole;
+	}
+	const checksum = digestOf(items.toSorted().join()).slice(0, CHECKSUM_LENGTH);
+	const more = items.length === 1 ? '' : ` and ${items.length - 1} more`;
+	return `${first.slice(0, ITEM_LENGTH_MAX)}${more} (${checksum})`;
+}
+
+export type Acceptance = {
+	readonly ids: readonly string[];
+	/** It is missing in a key that is only an id, which accepts any subject and any amount. */
+	readonly covers?: (cost: Cost) => boolean;
+};
+
+export function readKey(key: string, lists: KeyLists): Acceptance {
+	const readList = (text: string, separator: string) => lists.get(text) ?? text.split(separator);
+	const [head, tail] = splitAtLast(key, ARROW);
+	if (head === '') {
+		return {ids: [key]};
+	}
+	const terms = tail.split(BETWEEN_TERMS).map(term => {
+		const [subjects, amount] = splitAtLast(term, BEFORE_AMOUNT);
+		return {subjects: readList(subjects, BETWEEN_SUBJECTS), amount};
+	});
+	return {
+		ids: readList(head, BETWEEN_IDS),
+		covers: cost =>
+			terms.some(
+				({subjects, amount}) => subjects.includes(cost.subject) && isWithinAmount(cost, amount),
+			),
+	};
+}
+
+/** The first part is empty if the text lacks the separator. */
+function splitAtLast(text: string, separator: string): readonly [string, string] {
+	const index = text.lastIndexOf(separator);
+	return index < 0 ? ['', text] : [text.slice(0, index), text.slice(index + separator.length)];
+}

@@ -1,0 +1,108 @@
+/** Says what a comparison could not look at, so that “nothing got worse” claims no more than was compared. */
+import {listed} from '../../core/text.ts';
+import {formatNameList} from '../../engines/outcome/words.ts';
+import {earlierGuests, hidesCost, unpairedNotes} from '../../judge/impact/changes/index.ts';
+import {withoutRepeatedKind} from '../../judge/impact/words/index.ts';
+import {listFigures} from '../../judge/scoring/changes/of-checks.ts';
+import {lookUpInBaseline} from '../../judge/scoring/changes/of-tests.ts';
+import {listRunExpectations} from '../../judge/scoring/pipeline.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import {REQUIREMENTS_KEY} from '../../judge/scoring/tests/schema.ts';
+import {leavesOutScenarios} from './blockers.ts';
+import type {EarlierDesign} from './by-seeds.ts';
+import type {BySeeds} from './changes.ts';
+
+/** Each gap is what was not compared, or `false` if it was, and why. */
+type Gap = readonly [what: string | false, why: string];
+
+export function listNotCompared(
+	result: Result,
+	options: {readonly baseline: Result; readonly earlier?: EarlierDesign | undefined},
+	bySeeds: BySeeds | undefined,
+): readonly string[] {
+	const {earlier} = options;
+	const baseline = earlier?.result ?? options.baseline;
+	const gaps: readonly Gap[] = [
+		[
+			!earlier && 'silent failures, protections and harm outside the failure table',
+			'the baseline’s design is missing or no longer valid',
+		],
+		[
+			!!earlier && !bySeeds && 'harm outside the failure table',
+			'the scenarios do not fit the earlier design',
+		],
+		[
+			listedIfAny(bySeeds?.notRepeated ?? [], 'the harm of '),
+			'the earlier design cannot run the same fault',
+		],
+		[baseline.hasRebuiltFindings === true && 'findings and answers', 'the baseline has none'],
+		[
+			leavesOutScenarios(baseline, result) && 'what the baseline’s other scenarios showed',
+			'this run leaves them out',
+		],
+		...tableGaps(baseline, result),
+		...(baseline.design.sha256 === result.design.sha256 ? [] : figureGaps(baseline, result)),
+	];
+	const sentences = gaps.flatMap(([what, why]) =>
+		what === false ? [] : `Not compared, because ${why}: ${what}.`,
+	);
+	return [...sentences, ...(earlier ? unpairedNotes(earlier, result) : [])];
+}
+
+const listedIfAny = (items: readonly string[], lead = ''): string | false =>
+	items.length > 0 && lead + listed([...new Set(items)]);
+
+function tableGaps(baseline: Result, result: Result): readonly Gap[] {
+	if (result.consequences.length === 0 || baseline.consequences.length === 0) {
+		const lacking = result.consequences.length === 0 ? 'this run' : 'the baseline';
+		const hasAny = result.consequences.length + baseline.consequences.length > 0;
+		return [[hasAny && 'what each failure costs', `${lacking} has no failure table`]];
+	}
+	const rows = new Map(baseline.consequences.map(row => [row.id, row]));
+	const hidden = result.consequences.filter(row => hidesCost(row, rows.get(row.id)));
+	const changedReach = (result.subjects?.guests ?? []).flatMap(({name, isReached}) => {
+		const old = earlierGuests(baseline, result).get(name);
+		return old && old.isReached !== isReached ? name : [];
+	});
+	const isOtherEngine = baseline.engine.evidence !== result.engine.evidence;
+	return [
+		[
+			!baseline.subjects && 'the cost to each guest',
+			'the baseline has only the worst guest of each failure',
+		],
+		[
+			changedReach.length > 0 && `the users of ${formatNameList(changedReach)}`,
+			'only one design says how they reach their guests',
+		],
+		[
+			listedIfAny(hidden.map(withoutRepeatedKind), 'the whole cost of '),
+			'this run cannot determine it',
+		],
+		[isOtherEngine && 'the lengths of outages', 'the baseline is from another engine'],
+	];
+}
+
+/** What fails in both and has a figure in only one may have grown unseen. */
+function figureGaps(baseline: Result, result: Result): readonly Gap[] {
+	const checks = result.checks.filter(check => {
+		const old = baseline.checks.find(({id}) => id === check.id);
+		const [was, is] = [old ? listFigures(old) : [], listFigures(check)];
+		const isKnown = is.some(cost =>
+			was.some(({subject, evidence}) => subject === cost.subject && evidence === cost.evidence),
+		);
+		return old?.status === 'fail' && is.length > 0 && !isKnown;
+	});
+	const findEarlier = lookUpInBaseline(baseline, result);
+	const expectations = listRunExpectations(result).filter(expectation => {
+		const old = findEarlier(expectation);
+		const isComparable =
+			old?.measured !== undefined &&
+			expectation.status === 'fail' &&
+			old.evidence === expectation.evidence;
+		// What the requirements do not allow is compared in the table.
+		const isUnmet = expectation.status !== 'pass' && expectation.key !== REQUIREMENTS_KEY;
+		return old?.status === 'fail' && isUnmet && !isComparable;
+	});
+	const names = [...checks.map(({id}) => id), ...expectations.map(({run}) => run)];
+	return [[listedIfAny(names, 'the known failure of '), 'a figure is missing on one side or both']];
+}

@@ -1,0 +1,147 @@
+/** An entry of `acceptRegressions` accepts what was printed and no more, and what a report says to add does turn the run green. */
+import test from 'ava';
+import {readKey, writeKey} from '../../src/app/compare/acceptance-keys.ts';
+import {compareWithBaseline} from '../../src/app/compare/baseline.ts';
+import type {Cost, Measure} from '../../src/judge/impact/changes/index.ts';
+import {github} from '../../src/report/formats/github.ts';
+import {junit} from '../../src/report/formats/junit.ts';
+import {markdown} from '../../src/report/formats/markdown.ts';
+import {describeAcceptances, formatLinesToAccept} from '../../src/report/pipeline-words.ts';
+import {terminalSummary} from '../../src/report/terminal.ts';
+import {
+	accepting,
+	edited,
+	forecast,
+	gate,
+	HARMFUL_EDITS,
+	TARGET_BRANCH,
+	withLines,
+} from '../_support/pull-requests.ts';
+
+type Edit = readonly [string, string];
+
+const guestWith = (name: string, from: string, to: string): Edit => {
+	const [line = ''] = new RegExp(`  ${name}: .*`).exec(TARGET_BRANCH) ?? [];
+	return [line, line.replace(from, to)];
+};
+
+const replicating = (name: string, every: string) => guestWith(name, 'n3]', `n3], every: ${every}`);
+const withoutHa = (name: string) => guestWith(name, 'true', 'false');
+const withDelay = (delay: string): Edit => ['10Gbit', `10Gbit, oneWayDelay: ${delay}`];
+const changed = (...edits: readonly Edit[]) => edited(TARGET_BRANCH, ...edits);
+
+const FURTHER: Readonly<
+	Record<string, readonly [accepted: readonly Edit[], further: readonly Edit[]]>
+> = {
+	'another guest of the same node': [
+		[replicating('till', '1h')],
+		[replicating('till', '1h'), replicating('dns1', '1h')],
+	],
+	'more lost data': [[replicating('till', '1h')], [replicating('till', '70min')]],
+	'another harm in the same failure': [
+		[replicating('dns1', '1h')],
+		[replicating('dns1', '1h'), withoutHa('till')],
+	],
+	'a slower link': [[withDelay('4ms')], [withDelay('5ms')]],
+	'a slower evacuation': [
+		HARMFUL_EDITS['slow-migration'],
+		[['5%', '5%, migration: {limit: 50Mbit}']],
+	],
+};
+
+for (const [name, [accepted, further]] of Object.entries(FURTHER)) {
+	test(`a printed line does not accept ${name}, and the larger line accepts the smaller edit`, t => {
+		const [smaller, larger] = [changed(...accepted), changed(...further)];
+		const exceeded = gate(
+			TARGET_BRANCH,
+			accepting(larger, gate(TARGET_BRANCH, smaller).acceptable),
+		);
+		t.like(exceeded, {exitCode: 1, unusedEntries: [{isExceeded: true}]});
+		t.is(gate(TARGET_BRANCH, accepting(smaller, exceeded.acceptable)).exitCode, 0);
+	});
+}
+
+test('the placeholder accepts nothing, and the result says so', t => {
+	const after = changed(withoutHa('till'));
+	const lines = formatLinesToAccept(gate(TARGET_BRANCH, after).acceptable);
+	t.like(gate(TARGET_BRANCH, after + lines.join('\n')), {
+		exitCode: 1,
+		unusedEntries: [{lacksReason: true}],
+	});
+});
+
+test('an entry that is only an id accepts any guest and amount, and the result lists them', t => {
+	const after = accepting(changed(replicating('dns2', '12h'), withoutHa('till')), [
+		'required-failures-survived',
+	]);
+	const pipeline = gate(TARGET_BRANCH, after);
+	t.is(pipeline.exitCode, 0);
+	const [entry] = describeAcceptances({...forecast(after).result, pipeline});
+	t.regex(entry?.text ?? '', /has covered .*dns2: loses data of 12 h; till: down/);
+});
+
+test('doing what any report says turns a comparison with two causes green', async t => {
+	const after = changed(...HARMFUL_EDITS['one-link'], ...HARMFUL_EDITS['no-encryption']);
+	const earlier = forecast(TARGET_BRANCH);
+	const {result} = await compareWithBaseline(
+		forecast(after),
+		{baseline: earlier.result, earlier},
+		{},
+	);
+	const input = {...forecast(after), result};
+	const errors = (await github.render(input))
+		.split('\n')
+		.filter(line => line.startsWith('::error'));
+	const failures = (await junit.render(input)).match(/<failure.*?<\/failure>/gs) ?? [];
+	for (const text of [...errors, ...failures]) {
+		t.regex(text, /acceptRegressions/);
+	}
+	t.regex(
+		forecast(after).result.findings[0]?.acceptance ?? '',
+		/`switch:back` under `requirements\.accept/,
+	);
+	for (const text of [
+		errors.join('%0A').replaceAll('%0A', '\n'),
+		failures.join('\n').replaceAll('&quot;', '"').replaceAll('&gt;', '>'),
+		await markdown.render(input),
+		terminalSummary(result, {width: 80, colour: false, reportPath: null}),
+	]) {
+		const lines = [...new Set(text.match(/ {2}".*": YOUR REASON/g))].sort();
+		t.is(lines.length, 2);
+		t.notRegex(text, /`switch:back` under `requirements\.accept/);
+		t.is(gate(TARGET_BRANCH, withLines(after, ['acceptRegressions:', ...lines])).exitCode, 0);
+	}
+});
+
+test('a key covers each cost that it was written for, and neither more of it nor another subject', t => {
+	const amounts: Readonly<Record<Measure, readonly number[]>> = {
+		status: [1, 2, 3],
+		state: [1, 3, 4],
+		protection: [1],
+		outage: [900, 61_400, 3_659_000, Infinity],
+		data: [60_000, 90_061_000, Infinity],
+		time: [0.0004, 0.256, 2.345, Infinity],
+		estimate: [5.555, 6_440_400_000],
+		figure: [0.00012345, 0.3],
+		size: [12_345.6],
+		count: [1, 101],
+	};
+	for (const [measure, some] of Object.entries(amounts) as [Measure, readonly number[]][]) {
+		for (const amount of some) {
+			for (const count of [1, 300]) {
+				const costs = Array.from({length: count}, (_, index): Cost => ({
+					subject: `vm${index}`,
+					measure,
+					amount,
+				}));
+				const id = `a test, step 1: run: echo ${'a + b => c; '.repeat(count)}`;
+				const lists = new Map<string, readonly string[]>();
+				const key = writeKey([{id, costs}], lists);
+				const {ids, covers = () => false} = readKey(key, lists);
+				t.true(key.length < 1000 && ids.includes(id) && costs.every(covers), key);
+				t.false(covers({subject: 'other', measure, amount}), key);
+				t.is(covers({subject: 'vm0', measure, amount: amount * 1.05}), amount === Infinity, key);
+			}
+		}
+	}
+});
