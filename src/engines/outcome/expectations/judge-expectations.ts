@@ -8,7 +8,8 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {ClaimAnswer, Case, JudgedClaim, Mark} from './answer.types.ts';
 import {claimWords, isCountedClaim, isMomentary, type MomentaryClaim} from './claims.ts';
 import {withComingRebuild} from '../doubts/coming-rebuild.ts';
-import {unlessCephFlaps} from '../doubts/flapping-ceph.ts';
+import {unlessHealIsLeftOut} from '../doubts/gluster-heal.ts';
+import {unlessStorageMayBeLater} from '../doubts/late-storage.ts';
 import {unlessStorageIsImpaired} from '../doubts/impaired-storage.ts';
 import {unlessMigrationIsUnproven} from '../doubts/migrations.ts';
 import {judgeCommandClaim, unlessCommandIsMissing} from './command-answer.ts';
@@ -29,7 +30,8 @@ const RESERVATIONS = [
 	unlessCommandIsMissing,
 	unlessStorageIsImpaired,
 	unlessCephIsUnwatched,
-	unlessCephFlaps,
+	unlessStorageMayBeLater,
+	unlessHealIsLeftOut,
 	unlessServerQuorumIsLost,
 	unlessRetransmitting,
 	unlessMigrationIsUnproven,

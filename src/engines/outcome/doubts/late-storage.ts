@@ -1,0 +1,148 @@
+/**
+ * Real storage can come back later than the simulated one. During a fault, TCP and a tunnel's daemon each pause ever longer between two
+ * attempts, and a repair is noticed only at the next. The simulator has those pauses, but an attempt that comes just after the repair
+ * in every seed can come just before it on real servers. That costs a whole pause.
+ */
+import type {DeviceId} from '../../../core/ids.ts';
+import {maxOf} from '../../../core/lists.ts';
+import {memoize} from '../../../core/memoize.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {CEPH_POOL} from '../../../model/network/queries/ceph-pool.ts';
+import {reconnectPauseMs} from '../../../model/network/queries/reconnect-pause.ts';
+import {storagePaths} from '../../../model/workload/storage-paths.ts';
+import type {Claim} from '../../interface/expectation.types.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {inTimeOrder} from '../../interface/timeline.ts';
+import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
+import {storesBehind} from './left-out-stores.ts';
+
+/** In three live labs whose cable was down for 4 s of every 8, writes waited up to 29 s longer than in the worst of five seeds. */
+const FLAPPING_MS = 30_000;
+
+/** A cable that is cut twice within this time flaps. It is a chosen limit. */
+const FLAP_MS = 60_000;
+
+/**
+ * The pause at which TCP stays once ARP has failed: 51.2 s and the timer's slack. After faults of five minutes in the live lab, NFS,
+ * Ceph and Gluster came back through tinc 14 to 51 s later than in the worst of five seeds.
+ */
+const RETRANSMIT_MS_MAX = 60_000;
+
+export function unlessStorageMayBeLater(
+	answer: ClaimAnswer,
+	claim: Claim,
+	context: Case,
+): ClaimAnswer {
+	const {run, expectation} = context;
+	if (
+		answer.status !== 'pass' ||
+		run.evidence === 'measured' ||
+		('at' in claim && claim.at === 'none')
+	) {
+		return answer;
+	}
+	const [longest] = findDelays(answer, claim, context).sort((a, b) => b.laterMs - a.laterMs);
+	if (longest === undefined) {
+		return answer;
+	}
+	const limitMs = 'durationMsMax' in claim ? claim.durationMsMax : expectation.withinMs;
+	return (answer.measured ?? 0) + longest.laterMs > (limitMs ?? Infinity)
+		? {status: 'unknown', found: `${answer.found}, but ${longest.doubt}`}
+		: {caveat: longest.doubt, ...answer};
+}
+
+function findDelays(answer: ClaimAnswer, claim: Claim, {network, run, mark, span}: Case) {
+	const needed = storesBehind(network, claim, answer);
+	const flapping = needed.includes('ceph') &&
+		flapsSinceMs(run) <= mark.atMs && {
+			laterMs: FLAPPING_MS,
+			doubt: `real Ceph has stalled up to ${formatDurationMs(FLAPPING_MS)} longer than the simulated one while a cable flapped`,
+		};
+	// A limit covers every outage in its time. A deadline counts from the last change, so only a return after that can miss it.
+	const [begin = mark] = span.before;
+	const fromMs = 'durationMsMax' in claim ? begin.atMs : mark.sinceMs;
+	const toMs = (span.watchOf(claim).at(-1) ?? mark).atMs;
+	const outagesMs = ((answer.measured ?? 0) > 0 ? tunnelledReturns(network)(run) : [])
+		.filter(({store, atMs}) => needed.includes(store) && fromMs <= atMs && atMs <= toMs)
+		.map(({outageMs}) => outageMs);
+	const laterMs = longestPauseMs(network, maxOf(outagesMs, 0));
+	const tunnelled = laterMs > 0 && {
+		laterMs,
+		doubt: `through a tunnel, real storage can return up to ${formatDurationMs(laterMs)} later than the simulated one`,
+	};
+	return [flapping, tunnelled].filter(delay => delay !== false);
+}
+
+/** The longest pause between two attempts of TCP or of a tunnel, in whole seconds. None is longer than the outage so far. */
+function longestPauseMs(network: Network, outageMs: number): number {
+	const pauseMs = Math.max(RETRANSMIT_MS_MAX, reconnectPauseMs(network, outageMs));
+	return 1000 * Math.ceil(Math.min(outageMs, pauseMs) / 1000);
+}
+
+/** The moments at which a running client got a store back through a tunnel, after it had waited for the end of a fault. */
+const tunnelledReturns = memoize((network: Network) =>
+	memoize(({events}: ScenarioRun) => {
+		const tunnelled = tunnelledStores(network);
+		const idle = new Set<DeviceId>();
+		const waiting = new Map<string, {readonly node: DeviceId; readonly sinceMs: number}>();
+		let repairMs = -Infinity;
+		return (tunnelled.size === 0 ? [] : inTimeOrder(events)).flatMap(event => {
+			if (event.kind === 'device') {
+				idle[event.state === 'running' ? 'delete' : 'add'](event.device);
+				waiting.forEach(({node}, key) => node === event.device && waiting.delete(key));
+			} else if (event.kind === 'fault' && event.action === 'heal') {
+				repairMs = event.atMs;
+			}
+			if (event.kind !== 'storage' || idle.has(event.node)) {
+				return [];
+			}
+			const {node, atMs} = event;
+			const key = `${node} ${event.store}`;
+			const {sinceMs = atMs} = waiting.get(key) ?? {};
+			if (event.state !== 'available') {
+				waiting.set(key, {node, sinceMs});
+				return [];
+			}
+			waiting.delete(key);
+			const store = storeOf(event.store);
+			return tunnelled.has(store) && sinceMs < repairMs
+				? [{store, atMs, outageMs: atMs - sinceMs}]
+				: [];
+		});
+	}),
+);
+
+const storeOf = (reported: string): string => (reported === CEPH_POOL ? 'ceph' : reported);
+
+const tunnelledStores = memoize(
+	(network: Network): ReadonlySet<string | undefined> =>
+		new Set(
+			(network.overlays.length === 0 ? [] : storagePaths(network))
+				.filter(({path}) => path.steps.some(({kind}) => kind === 'tunnel'))
+				.map(({store}) => store),
+		),
+);
+
+/** The first cut of a flapping cable during which Ceph was blocked. It is infinite if there was none. */
+const flapsSinceMs = memoize(({events}: ScenarioRun): number => {
+	const blocks = events.filter(
+		event =>
+			event.kind === 'storage' &&
+			['ceph', CEPH_POOL].includes(event.store) &&
+			event.state !== 'available',
+	);
+	const cutsMs = new Map<string, number>();
+	for (const event of events) {
+		const effects = event.kind === 'fault' && event.action === 'start' ? event.effects : [];
+		for (const {cable} of effects.filter(effect => effect.kind === 'cut')) {
+			const beforeMs = cutsMs.get(cable) ?? -Infinity;
+			const isSoon = (atMs: number): boolean => beforeMs <= atMs && atMs <= beforeMs + FLAP_MS;
+			if (event.atMs > beforeMs && isSoon(event.atMs) && blocks.some(({atMs}) => isSoon(atMs))) {
+				return beforeMs;
+			}
+			cutsMs.set(cable, event.atMs);
+		}
+	}
+	return Infinity;
+});
