@@ -53,17 +53,22 @@ export function stretchesOf(
 		0,
 		history.findIndex(event => event.kind === 'phase' && event.phase === 'faults'),
 	);
-	situation.read(history.slice(0, begin));
+	const isNews = followNews(situation.read(history.slice(0, begin)));
 	for (const [position, event] of [...history.entries()].slice(begin)) {
 		const now = situation.see(event);
+		const next = history[position + 1];
+		// The nodes' reports of one instant are looked at together.
+		const awaitsMore =
+			event.kind === 'storage' && next?.kind === 'storage' && next.atMs === event.atMs;
+		const concernsGuests = !awaitsMore && isNews(event, now);
 		const known = JSON.stringify(shortages);
 		shortages =
-			isOfGuests && (position === begin || concernsGuests(event))
+			isOfGuests && (position === begin || (concernsGuests && event.kind !== 'reach'))
 				? memoryShortages(network, now)
 				: shortages;
 		const areAllDue = position === begin || JSON.stringify(shortages) !== known;
 		for (const [claim, stretches] of all) {
-			if (areAllDue || mayChange(claim, event)) {
+			if (areAllDue || mayChange(claim, event, concernsGuests)) {
 				extend(stretches, truthOf(network, claim, {now, shortages}), [position, event.atMs]);
 			}
 		}
@@ -140,20 +145,44 @@ function stillWorks(network: Network, claim: MomentaryClaim, now: RunSituation):
 	);
 }
 
-const concernsGuests = (event: HistoryEvent): boolean =>
-	concernsWorkload(event) || ['fault', 'quorum', 'probe'].includes(event.kind);
+/** Returns whether an event concerns guests. Most reports of stores and of quorum do not change where a guest can work. */
+function followNews(first: RunSituation): (event: HistoryEvent, now: RunSituation) => boolean {
+	let known = workingPlaces(first);
+	return (event, now) => {
+		const isReport = ['storage', 'quorum', 'probe'].includes(event.kind);
+		if (!isReport && event.kind !== 'fault' && !concernsWorkload(event)) {
+			return false;
+		}
+		const before = known;
+		known = workingPlaces(now);
+		return !isReport || known !== before;
+	};
+}
+
+const workingPlaces = ({workload, awaitingQuorum, failedWrites}: RunSituation): string =>
+	[
+		...[...workload.stores].map(([store, views]) => [
+			store,
+			...[...views].map(([node, {state}]) => `${node} ${state}`),
+		]),
+		[...awaitingQuorum],
+		[...failedWrites.keys()],
+	].join('/');
 
 /** Whether an event can affect a claim. This filter avoids checking every guest after every event. */
-function mayChange(claim: MomentaryClaim, event: HistoryEvent): boolean {
+function mayChange(claim: MomentaryClaim, event: HistoryEvent, concernsGuests: boolean): boolean {
 	if (claim.kind === 'quorate') {
 		return true;
 	}
 	if (event.kind === 'bond-port' || event.kind === 'bridge-port') {
 		return claim.kind === 'users';
 	}
+	if (event.kind === 'reach') {
+		return event.service === claim.name;
+	}
 	return event.kind === 'holder' && /^(service|migration):/.test(event.of)
 		? event.of === `service:${claim.name}`
-		: concernsGuests(event);
+		: concernsGuests;
 }
 
 export type TruthGap = Pick<TruthStretch, 'from' | 'to' | 'fromMs' | 'toMs'>;
