@@ -3,12 +3,13 @@ import {joined} from '../../core/text.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import {FILL_IN_SUFFIX} from '../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {findUnwatchedHarm} from '../../engines/outcome/doubts/unwatched-harm.ts';
 import {judgeExpectations} from '../../engines/outcome/expectations/judge-expectations.ts';
 import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
 import {measuresRoundTrips} from '../../engines/scenario/measuring.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';
-import {isBlindToGuests, writtenId} from '../../judge/scoring/tests/assess-run.ts';
+import {writtenId} from '../../judge/scoring/tests/assess-run.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {
 	checkedByReplay,
@@ -149,7 +150,10 @@ function shareClaims(
 	const fromSimulator = [
 		...new Set(open.map(({moment, asked: {key = ''}}) => writtenId({moment, key}))),
 	];
-	return open.length + departures.length > 0 || (fillIn && isBlindToGuests(network, live))
+	const missesHarm =
+		live.status === 'completed' &&
+		findUnwatchedHarm(network, live, []).some(({needsSimulator}) => needsSimulator);
+	return open.length + departures.length > 0 || (fillIn && missesHarm)
 		? [live, asFillIn(simulated)].map(run => withTestFields(run, {fromSimulator}))
 		: [live];
 }

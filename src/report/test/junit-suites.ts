@@ -25,7 +25,7 @@ export const JUNIT_OUTCOMES = {
 export function testSuites(result: Result): readonly Suite[] {
 	const {blockers} = pipelineOf(result);
 	return testsOf(result).map(test => {
-		const {name, title, outcome, reason, harm} = test;
+		const {name, title, outcome, reason, harm, unwatched} = test;
 		const blocker = blockers.find(({id}) => id === name);
 		const why = blocker?.reason ?? (outcome === 'skipped' ? reason : null);
 		return {
@@ -41,6 +41,15 @@ export function testSuites(result: Result): readonly Suite[] {
 								outcome: 'skipped' as const,
 								message: harm.map(({text}) => text).join('; '),
 								details: lastLinesText(test).join('\n'),
+							},
+						]),
+				...(unwatched === null
+					? []
+					: [
+							{
+								name: `${name}: harm that was not watched`,
+								outcome: 'skipped' as const,
+								message: unwatched,
 							},
 						]),
 				...(why === null

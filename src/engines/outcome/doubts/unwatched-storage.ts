@@ -2,12 +2,9 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import type {Network} from '../../../model/network/network.types.ts';
-import {guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
-import type {ScenarioRun} from '../../interface/run.types.ts';
 import {type BlindSpot, blindSpots} from '../ceph/blind-spots.ts';
-import type {Case, ClaimAnswer, JudgedClaim} from '../expectations/answer.types.ts';
+import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
 import {guestHosts} from '../expectations/claims.ts';
 import {situationAfter} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
@@ -96,21 +93,6 @@ function blindSpotWords({kind, node, stallMsMax}: BlindSpot): string {
 	const howLong =
 		stallMsMax === Infinity ? 'until the repair' : `for up to ${formatDurationMs(stallMsMax)}`;
 	return `no engine runs the OSDs of this design, and Ceph can stall ${howLong} when it loses some`;
-}
-
-/** Says why a run may have stalled guests for long enough to be harm without showing it. A limit on stalls answers for that itself. */
-export function unwatchedStall(
-	network: Network,
-	run: ScenarioRun,
-	answers: readonly JudgedClaim[],
-): Pick<ClaimAnswer, 'found'> | null {
-	if (answers.some(({asked}) => asked.kind === 'stall')) {
-		return null;
-	}
-	const spot = blindSpots(network, run).find(({stallMsMax}) => stallMsMax > HARM_MS.diskTimeout);
-	return spot === undefined || guestsOn(network.workload, 'ceph').length === 0
-		? null
-		: {found: blindSpotWords(spot)};
 }
 
 /** The simulator's bricks keep running where glusterd would stop them for want of a majority of servers. */

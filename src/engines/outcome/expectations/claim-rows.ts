@@ -56,7 +56,7 @@ export function claimRows(
 				key,
 				claim: text + within,
 				place: writtenPlace,
-				...answerOf(network, run, {key, group}),
+				...answerOf(network, run, {key, group, expectation}),
 			};
 		});
 	});
@@ -78,10 +78,19 @@ const inFileOrder = ({place: a}: Placeable, {place: b}: Placeable): number =>
 /** Returns the written key of a claim. Runs of older releases have none, so each of their claims stands alone. */
 const keyOf = ({asked, claim}: JudgedClaim): string => asked.key ?? claim;
 
+type WrittenAnswers = {
+	readonly key: string;
+	readonly group: readonly JudgedClaim[];
+	readonly expectation: Expectation;
+};
+
+const ABOUT_NOBODY =
+	'it is about nobody: its list is empty, finds no node, or is `others` while faults hit every node';
+
 function answerOf(
 	network: Network,
 	run: ScenarioRun,
-	{key, group}: {readonly key: string; readonly group: readonly JudgedClaim[]},
+	{key, group, expectation}: WrittenAnswers,
 ): Pick<ClaimRow, 'status' | 'found' | 'cannotFail' | 'measured' | 'limit' | 'worst'> {
 	const status = (['fail', 'unknown', 'pass'] as const).find(wanted =>
 		group.some(judged => judged.status === wanted),
@@ -92,9 +101,16 @@ function answerOf(
 	const [worst] = deciding;
 	const noDanger = missingDanger(network, key);
 	if (worst === undefined) {
-		const found =
-			missingPart(network, key) ?? noDanger ?? 'it names no server that it could be about';
-		return {status: 'not-applicable', found, measured: null, limit: null, worst: null};
+		const lacking = missingPart(network, key) ?? noDanger;
+		// A claim that has no answer here is left to the other engine.
+		const isAboutNobody = lacking === null && expectation.claims.every(claim => claim.key !== key);
+		return {
+			status: isAboutNobody ? 'unknown' : 'not-applicable',
+			found: lacking ?? (isAboutNobody ? ABOUT_NOBODY : 'the other engine judges it'),
+			measured: null,
+			limit: null,
+			worst: null,
+		};
 	}
 	const limit = limitOf(worst.asked, worst.expectation);
 	const common = {status: worst.status, measured: worst.measured ?? null, limit, worst};

@@ -39,6 +39,9 @@ const RESERVATIONS = [
 	withComingRebuild,
 ];
 
+export const withReservations = (answer: ClaimAnswer, claim: Claim, context: Case): ClaimAnswer =>
+	RESERVATIONS.reduce<ClaimAnswer>((soFar, reserve) => reserve(soFar, claim, context), answer);
+
 export function judgeExpectations(network: Network, run: ScenarioRun): readonly JudgedClaim[] {
 	return memoized(network)(run);
 }
@@ -62,13 +65,7 @@ function judgeOne(
 			? (states?.get(claim) ?? NOT_REACHED)
 			: answerOf(claim, context);
 		const marked = {mark: markOf(claim, answer, context), ...answer};
-		return {
-			mark: marked.mark,
-			...RESERVATIONS.reduce<ClaimAnswer>(
-				(soFar, reserve) => reserve(soFar, claim, context),
-				marked,
-			),
-		};
+		return {mark: marked.mark, ...withReservations(marked, claim, context)};
 	};
 	return claims.map(asked => ({
 		moment,

@@ -26,7 +26,7 @@ import {type ClaimRow, claimRows} from '../../../engines/outcome/expectations/cl
 import {checksAfterRepair} from '../../../engines/outcome/containers/container-health.ts';
 import {firstStepMs} from '../../../engines/outcome/faults/fault-words.ts';
 import {fasterQuestion} from '../../../engines/outcome/doubts/faster-times.ts';
-import {unwatchedStall} from '../../../engines/outcome/doubts/unwatched-storage.ts';
+import {findUnwatchedHarm} from '../../../engines/outcome/doubts/unwatched-harm.ts';
 import {judgeExpectations} from '../../../engines/outcome/expectations/judge-expectations.ts';
 import {
 	SPLIT_BRAIN_KEY,
@@ -78,13 +78,17 @@ const cachedAssessments = memoize((network: Network) =>
 				: {rows: demandedRoundTrips(network, run), harm: unmentioned};
 		const harm = judged.harm.map(found => ({...found, text: markIfSimulated(run, found.text)}));
 		const doubts = loadDoubts(network, run);
-		const doubt =
-			doubts.find(({affects}) => affects('quorate')) ??
-			unwatchedStall(network, run, claims) ??
-			leftOutOfRun(run, HARM_KEY);
+		const isFilledIn = hasFillIn(run) && run.test?.isOnlyCorrected !== true;
+		const [unseen = null] = [
+			...doubts.filter(({affects}) => affects('quorate')),
+			...findUnwatchedHarm(network, run, claims).filter(
+				({needsSimulator}) => needsSimulator !== true || !isFilledIn,
+			),
+		];
 		const answers = unlessLoadResets(claims, doubts).filter(claim =>
 			isAnsweredByThisRun(run, claim),
 		);
+		const written = rowsOfThisEngine(run, claimRows(network, run, answers));
 		const furtherRows = [
 			...[...findBrokenPremises(network, run), ...judged.rows].map(row =>
 				runRow({...row, found: markIfSimulated(run, row.found), place: null}),
@@ -92,10 +96,7 @@ const cachedAssessments = memoize((network: Network) =>
 			...splitBrainRows(network, run, answers),
 			...(run.test?.failsOnHarm === true
 				? harmRow(run, harm, {
-						cannotSeeGuests:
-							isBlindToGuests(network, run) &&
-							(!hasFillIn(run) || run.test.isOnlyCorrected === true),
-						doubt,
+						doubt: unseen ?? leftOutOfRun(run, HARM_KEY),
 						stall: stallOf(network, run),
 					})
 				: []),
@@ -108,11 +109,12 @@ const cachedAssessments = memoize((network: Network) =>
 					...guestOf(answer),
 					...(answer.status === 'fail' && amountOf(answer)),
 				})),
-				...furtherRows.map(toExpectationResult),
+				...[...written.filter(isAboutNobody), ...furtherRows].map(toExpectationResult),
 			],
-			rows: [...rowsOfThisEngine(run, claimRows(network, run, answers)), ...furtherRows],
+			rows: [...written, ...furtherRows],
 			harm,
-			unwatched: describeLeftOut(network, run),
+			unwatched:
+				describeLeftOut(network, run) ?? (unseen && `Harm may have gone unseen: ${unseen.found}.`),
 		};
 	}),
 );
@@ -136,11 +138,15 @@ const amountOf = ({measured, hit}: JudgedClaim): Pick<ExpectationResult, 'measur
 	...(hit && {hit}),
 });
 
+/** Such a row has no answer of a guest or node behind it, and still has to decide the exit code. */
+const isAboutNobody = (row: ClaimRow): row is RunRow =>
+	row.status === 'unknown' && row.worst === null;
+
 const guestOf = ({asked}: JudgedClaim): Pick<ExpectationResult, 'guest'> =>
 	asked.kind === 'service' || asked.kind === 'users' ? {guest: asked.name} : {};
 
 /** Whether a lab ran the scenario without the HA manager that the design's guests have. */
-export const isBlindToGuests = (network: Network, run: ScenarioRun): boolean =>
+const isBlindToGuests = (network: Network, run: ScenarioRun): boolean =>
 	run.evidence === 'measured' && run.status === 'completed' && lacksHaManager(network, run);
 
 const hasFillIn = (run: ScenarioRun): boolean =>
@@ -328,11 +334,9 @@ function harmRow(
 	run: ScenarioRun,
 	harm: readonly TestHarm[],
 	{
-		cannotSeeGuests,
 		doubt,
 		stall,
 	}: {
-		readonly cannotSeeGuests: boolean;
 		readonly doubt: {readonly found: string} | null;
 		readonly stall: string | null;
 	},
@@ -366,9 +370,6 @@ function harmRow(
 	}
 	if (doubt !== null) {
 		return row('unknown', doubt.found);
-	}
-	if (cannotSeeGuests) {
-		return row('unknown', 'this engine has no HA manager; use `--engine simulator`');
 	}
 	return run.endedEarly === true
 		? row(

@@ -1,5 +1,7 @@
 /** Expectations that must neither pass nor fail: those about a part that the design lacks, and those that rest on an assumed time. */
 import test from 'ava';
+import {EXIT} from '../../../../src/core/errors.ts';
+import {pipelineOf} from '../../../../src/judge/scoring/pipeline.ts';
 import {judgeTests} from '../../../../src/judge/scoring/tests/judge-tests.ts';
 import {chaos} from '../../../_support/chaos.ts';
 
@@ -32,13 +34,7 @@ for (const [missing, text, steps, keys] of [
 		'quorate: others, membershipsMax: 0, withoutQuorumMax: 1h, ' +
 			'services: running, users: reached, storage: lost, downtimeMax: 0s, stallMax: 0s',
 	],
-	['a virtual IP or named guests', LOCAL_GUEST, '', 'addresses: free, services: {}'],
-	[
-		'nodes that no fault hits',
-		HA_GUEST,
-		"{fault: node-kill, target: 'node:n1..3'}",
-		'quorate: others, reset: others, services: {web: others}',
-	],
+	['a virtual IP', LOCAL_GUEST, '', 'addresses: free'],
 ] as const) {
 	test(`without ${missing}, no expectation about them is judged`, async t => {
 		const {outcome, claims} = await claimsOf(text, steps, `expect: {${keys}}`);
@@ -47,6 +43,20 @@ for (const [missing, text, steps, keys] of [
 			claims.map(({status}) => status),
 			keys.split(', ').map(() => 'not-applicable'),
 		);
+	});
+}
+
+for (const nobody of ['quorate: others', 'reset: others', 'services: {web: others}', 'users: {}']) {
+	test(`${nobody} has no answer if it is about nobody, and keeps the test from passing`, async t => {
+		const steps = "steps: [{fault: multicast-block, target: 'node:n1..3'}]";
+		const {result} = await chaos(`${steps}\nexpect: {${nobody}, splitBrain: none}`, {
+			design: HA_GUEST,
+		});
+		t.like(result, {
+			outcome: 'could-not-tell',
+			tests: [{claims: [{status: 'unknown'}, {status: 'pass'}]}],
+		});
+		t.is(pipelineOf(result).exitCode, EXIT.inconclusive);
 	});
 }
 
