@@ -51,8 +51,7 @@ async function inLibrary(design: string, steps: readonly Step[]) {
 		await call().catch((error: unknown) => {
 			if (!(error instanceof RingproofError)) throw error;
 			// A file names a claim or a probe that the design has nothing for, and the library throws for it.
-			if (!/nothing to measure|the design has no|names no server/.test(error.message))
-				errors.push(error.message);
+			if (!/nothing to measure|the design has no/.test(error.message)) errors.push(error.message);
 		});
 	}
 	return {errors, beginMs};

@@ -7,7 +7,9 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {accessOf} from '../../../model/network/queries/users.ts';
 import type {Effect} from '../../interface/effect.types.ts';
+import type {Claim} from '../../interface/expectation.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
+import {sharedStoresOf} from '../../interface/workload-state.ts';
 import {longestMsOf} from '../../interface/spans.ts';
 import {inTimeOrder, runTimeline} from '../../interface/timeline.ts';
 import type {Case, JudgedClaim} from '../expectations/answer.types.ts';
@@ -25,12 +27,12 @@ export function findUnwatchedHarm(
 	run: ScenarioRun,
 	answers: readonly JudgedClaim[],
 ): readonly Doubt[] {
-	return runTimeline(network, run).steps === null || network.workload.services.length === 0
+	return runTimeline(network, run).steps === null
 		? []
-		: [...unwatchedGuests(network, run, answers), ...unwatchedUsers(network, run)];
+		: [...unwatchedWorkload(network, run, answers), ...unwatchedUsers(network, run)];
 }
 
-function unwatchedGuests(
+function unwatchedWorkload(
 	network: Network,
 	run: ScenarioRun,
 	answers: readonly JudgedClaim[],
@@ -46,10 +48,14 @@ function unwatchedGuests(
 	const measured = longestMsOf(downtimeOf(network, run).guests.flatMap(({hung}) => hung));
 	const seen = {status: 'pass', found: 'no harm was seen', measured} as const;
 	const context = caseAtRepair(network, run);
-	return [
-		{kind: 'stall', durationMsMax: Math.max(HARM_MS.diskTimeout, ...allowedMs)} as const,
-		{kind: 'downtime', durationMsMax: Number.MAX_VALUE} as const,
-	]
+	const claims: readonly Claim[] =
+		network.workload.services.length === 0
+			? sharedStoresOf(network).map(({store: name}) => ({kind: 'storage', name, at: 'any'}))
+			: [
+					{kind: 'stall', durationMsMax: Math.max(HARM_MS.diskTimeout, ...allowedMs)},
+					{kind: 'downtime', durationMsMax: Number.MAX_VALUE},
+				];
+	return claims
 		.map(claim => withReservations(seen, claim, context))
 		.filter(({status}) => status === 'unknown');
 }

@@ -71,16 +71,47 @@ test('a fault that leaves the network alone needs no knowledge of the users', as
 	t.is(outcome, 'passed');
 });
 
-test('a lab that does not run the guests’ store cannot rule harm out', async t => {
-	const body = `failOnHarm: true\nsteps: [${JSON.stringify(CUT)}]\nexpect: {mtu: fits}`;
-	const {network, runs, result} = await chaos(body, {design: STATED});
-	const withoutStore = runs.map(run => ({
-		...run,
-		evidence: 'measured' as const,
-		events: run.events.filter(({kind}) => kind !== 'storage'),
-	}));
-	t.deepEqual(
-		[result.outcome, judgeTests(network, withoutStore).outcome],
-		['passed', 'could-not-tell'],
+for (const [whose, text] of [
+	['the guests’', STATED],
+	['an unused', STATED.replace(/services: .*/, '')],
+] as const) {
+	test(`a lab that does not run ${whose} store cannot rule harm out`, async t => {
+		const body = `failOnHarm: true\nsteps: [${JSON.stringify(CUT)}]\nexpect: {mtu: fits}`;
+		const {network, runs, result} = await chaos(body, {design: text});
+		const withoutStore = runs.map(run => ({
+			...run,
+			evidence: 'measured' as const,
+			events: run.events.filter(({kind}) => kind !== 'storage'),
+		}));
+		t.is(result.outcome, 'passed');
+		t.is(judgeTests(network, withoutStore).outcome, 'could-not-tell');
+	});
+}
+
+test('a deadline is not met while nobody could tell', async t => {
+	const steps = [impair('n1-lan', {loss: '30%', for: '20s'}), {wait: '40s'}];
+	const outcomeWithin = async (within: string) =>
+		(await chaosTest(STATED, {steps, expect: {users: 'reached', within}})).outcome;
+	t.is(await outcomeWithin('5s'), 'could-not-tell');
+	t.is(await outcomeWithin('30s'), 'passed');
+});
+
+test('round trips that could not be measured again have not kept holding', async t => {
+	const cluster = STATED.replace(
+		'preset: none',
+		'preset: corosync-3, corosync: {links: [{over: eth0}]}',
 	);
+	const steps = [impair('n1-lan', {extraDelay: '1ms'})];
+	const body = `steps: ${JSON.stringify(steps)}\nexpect: {roundTripMax: 20ms, within: 1s}`;
+	const {network, runs, result} = await chaos(body, {design: cluster});
+	const unanswered = runs.map(run => ({
+		...run,
+		events: run.events.map(event =>
+			event.kind === 'probe' && event.repeats !== undefined && event.result.kind === 'rtt'
+				? {...event, result: {...event.result, pairs: []}}
+				: event,
+		),
+	}));
+	t.is(result.outcome, 'passed');
+	t.is(judgeTests(network, unanswered).outcome, 'could-not-tell');
 });
