@@ -1,7 +1,9 @@
 /** `failOnHarm` finds no harm only where the expectation about that harm has an answer. */
 import test from 'ava';
+import {parseScenario} from '../../../../src/engines/scenario/load-scenario.ts';
 import {judgeTests} from '../../../../src/judge/scoring/tests/judge-tests.ts';
 import {chaos, chaosTest} from '../../../_support/chaos.ts';
+import {proveWithoutAdvice} from '../../../_support/without-advice.ts';
 
 const design = (users: string): string => `schemaVersion: 2
 name: mirrored
@@ -102,8 +104,11 @@ test('round trips that could not be measured again have not kept holding', async
 		'preset: corosync-3, corosync: {links: [{over: eth0}]}',
 	);
 	const steps = [impair('n1-lan', {extraDelay: '1ms'})];
-	const body = `steps: ${JSON.stringify(steps)}\nexpect: {roundTripMax: 20ms, within: 1s}`;
-	const {network, runs, result} = await chaos(body, {design: cluster});
+	const expect = {roundTripMax: '20ms', within: '1s'};
+	const scenarios = [
+		parseScenario(JSON.stringify({schemaVersion: 2, name: 'slow', steps, expect})),
+	];
+	const {network, runs, result} = await proveWithoutAdvice(cluster, {seed: 1, scenarios});
 	const unanswered = runs.map(run => ({
 		...run,
 		events: run.events.map(event =>
