@@ -101,16 +101,7 @@ function answerOf(
 	const [worst] = deciding;
 	const noDanger = missingDanger(network, key);
 	if (worst === undefined) {
-		const lacking = missingPart(network, key) ?? noDanger;
-		// A claim that has no answer here is left to the other engine.
-		const isAboutNobody = lacking === null && expectation.claims.every(claim => claim.key !== key);
-		return {
-			status: isAboutNobody ? 'unknown' : 'not-applicable',
-			found: lacking ?? (isAboutNobody ? ABOUT_NOBODY : 'the other engine judges it'),
-			measured: null,
-			limit: null,
-			worst: null,
-		};
+		return {...withoutAnswer(network, key, expectation), measured: null, limit: null, worst: null};
 	}
 	const limit = limitOf(worst.asked, worst.expectation);
 	const common = {status: worst.status, measured: worst.measured ?? null, limit, worst};
@@ -126,6 +117,20 @@ function answerOf(
 			: cutShortWords(worst.cutShortMs);
 	const note = caveat === undefined ? '' : `; ${caveat}`;
 	return {...common, found: findingWords(network, run, {worst, deciding, limit}) + note};
+}
+
+function withoutAnswer(
+	network: Network,
+	key: string,
+	{claims}: Expectation,
+): Pick<ClaimRow, 'status' | 'found'> {
+	const lacking = missingPart(network, key) ?? missingDanger(network, key);
+	if (lacking !== null) {
+		return {status: 'not-applicable', found: lacking};
+	}
+	return claims.some(claim => claim.key === key)
+		? {status: 'not-applicable', found: 'the other engine judges it'}
+		: {status: 'unknown', found: ABOUT_NOBODY};
 }
 
 type Finding = {

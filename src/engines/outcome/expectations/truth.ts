@@ -46,8 +46,9 @@ export function stretchesOf(
 	history: readonly HistoryEvent[],
 ): ReadonlyMap<MomentaryClaim, readonly TruthStretch[]> {
 	const situation = followSituation(network);
-	const all = new Map(claims.map(claim => [claim, [UNSEEN]]));
 	const isOfGuests = claims.some(isOfGuest);
+	const all = new Map(claims.map(claim => [claim, [UNSEEN]]));
+	const shortagesIn = (now: RunSituation) => (isOfGuests ? memoryShortages(network, now) : []);
 	let shortages: readonly MemoryShortage[] = [];
 	const begin = Math.max(
 		0,
@@ -56,16 +57,10 @@ export function stretchesOf(
 	const isNews = followNews(situation.read(history.slice(0, begin)));
 	for (const [position, event] of [...history.entries()].slice(begin)) {
 		const now = situation.see(event);
-		const next = history[position + 1];
-		// The nodes' reports of one instant are looked at together.
-		const awaitsMore =
-			event.kind === 'storage' && next?.kind === 'storage' && next.atMs === event.atMs;
-		const concernsGuests = !awaitsMore && isNews(event, now);
+		const concernsGuests = !goesOnIn(event, history[position + 1]) && isNews(event, now);
 		const known = JSON.stringify(shortages);
-		shortages =
-			isOfGuests && (position === begin || (concernsGuests && event.kind !== 'reach'))
-				? memoryShortages(network, now)
-				: shortages;
+		const mayMove = position === begin || (concernsGuests && event.kind !== 'reach');
+		shortages = mayMove ? shortagesIn(now) : shortages;
 		const areAllDue = position === begin || JSON.stringify(shortages) !== known;
 		for (const [claim, stretches] of all) {
 			if (areAllDue || mayChange(claim, event, concernsGuests)) {
@@ -144,6 +139,10 @@ function stillWorks(network: Network, claim: MomentaryClaim, now: RunSituation):
 		!expectsHealth(claim) || describeContradiction(network, {...claim, at: 'any'}, now) === null
 	);
 }
+
+/** The nodes' reports on storage of one instant are looked at together. */
+const goesOnIn = (event: HistoryEvent, next: HistoryEvent | undefined): boolean =>
+	event.kind === 'storage' && next?.kind === 'storage' && next.atMs === event.atMs;
 
 /** Returns whether an event concerns guests. Most reports of stores and of quorum do not change where a guest can work. */
 function followNews(first: RunSituation): (event: HistoryEvent, now: RunSituation) => boolean {

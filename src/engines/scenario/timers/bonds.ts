@@ -4,7 +4,7 @@ import {LACP_TIMES} from '../../../model/cluster/layer2/times.ts';
 import {carrierDelayMs, slowerLacpRate} from '../../../model/network/bond-timing.ts';
 import type {BondPort} from '../../../model/network/layer2.types.ts';
 import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
-import {byDamage, type CableCondition, cableCondition} from './damage.ts';
+import {byDamage, type CableCondition, cableCondition, removalByDamage} from './damage.ts';
 import type {Countdown, Timer} from './timer.types.ts';
 
 const {fastMs, slowMs, missed, aggregateWaitMs} = LACP_TIMES;
@@ -29,7 +29,11 @@ export const bondTimer: Timer = network => {
 		return null;
 	}
 	const conditions = byDamage(damage =>
-		timed.map(nic => ({...nic, condition: cableCondition(network, damage, nic.cable)})),
+		timed.map(nic => ({
+			...nic,
+			condition: cableCondition(network, damage, nic.cable),
+			isOneWay: removalByDamage(damage).oneWayCuts.has(nic.cable),
+		})),
 	);
 	let silentSinceMs = new Map<CableId, number>();
 	return now => {
@@ -47,10 +51,18 @@ export const bondTimer: Timer = network => {
 	};
 };
 
-type Nic = {readonly bond: BondPort; readonly cable: CableId; readonly condition: CableCondition};
+type Nic = {
+	readonly bond: BondPort;
+	readonly cable: CableId;
+	readonly condition: CableCondition;
+	readonly isOneWay: boolean;
+};
 
 /** `silentMs` is how long the cable has been silent up to now. */
-function countdownsOf({bond, cable, condition}: Nic, silentMs: number): readonly Countdown[] {
+function countdownsOf(
+	{bond, cable, condition, isOneWay}: Nic,
+	silentMs: number,
+): readonly Countdown[] {
 	const rate = slowerLacpRate(bond);
 	if (rate === null) {
 		const delayMs = carrierDelayMs(bond);
@@ -60,9 +72,11 @@ function countdownsOf({bond, cable, condition}: Nic, silentMs: number): readonly
 	}
 	// The last message before the silence may have been one period old.
 	const mayHaveTimedOut = silentMs >= (LACP_TIMEOUT_MS[rate] * (missed - 1)) / missed;
+	// An end that still hears the other learns of the timeout only when that one detaches the cable.
+	const timeoutMs = LACP_TIMEOUT_MS[rate] + (isOneWay ? LACP_TIMEOUT_MS.fast : 0);
 	const hearing: Countdown =
 		condition === 'silent'
-			? [`${cable} is silent`, LACP_TIMEOUT_MS[rate]]
+			? [`${cable} is silent`, timeoutMs]
 			: [`${cable} is not silent`, mayHaveTimedOut ? LACP_BACK_MS : 0];
 	return condition === 'unlinked' ? [hearing] : [hearing, [`${cable} has a link`, LACP_LINKED_MS]];
 }

@@ -23,6 +23,7 @@ import type {FabricPlug} from '../net/fabric.types.ts';
 import {BARE, launch, type Packet, type RouteNode} from '../net/frames.ts';
 import type {World} from '../world.ts';
 import {switchesWithOwnLacpId} from './mlag.ts';
+import {recordBond} from './record-ports.ts';
 import type {BondNode, LacpLink} from './switching.types.ts';
 import {wakeAt} from './wake.ts';
 
@@ -35,6 +36,8 @@ export function createBonding(world: World, changed: () => void): readonly BondN
 		const review = (): void => {
 			if (updateUsedNics(world, node)) {
 				changed();
+			} else if (bond.nics.some(({up}) => !up)) {
+				recordBond(world, node);
 			}
 		};
 		const node: BondNode = {

@@ -78,13 +78,8 @@ const cachedAssessments = memoize((network: Network) =>
 				: {rows: demandedRoundTrips(network, run), harm: unmentioned};
 		const harm = judged.harm.map(found => ({...found, text: markIfSimulated(run, found.text)}));
 		const doubts = loadDoubts(network, run);
-		const isFilledIn = hasFillIn(run) && run.test?.isOnlyCorrected !== true;
-		const [unseen = null] = [
-			...doubts.filter(({affects}) => affects('quorate')),
-			...findUnwatchedHarm(network, run, claims).filter(
-				({needsSimulator}) => needsSimulator !== true || !isFilledIn,
-			),
-		];
+		const unseen =
+			doubts.find(({affects}) => affects('quorate')) ?? unwatchedBy(network, run, claims);
 		const answers = unlessLoadResets(claims, doubts).filter(claim =>
 			isAnsweredByThisRun(run, claim),
 		);
@@ -113,8 +108,7 @@ const cachedAssessments = memoize((network: Network) =>
 			],
 			rows: [...written, ...furtherRows],
 			harm,
-			unwatched:
-				describeLeftOut(network, run) ?? (unseen && `Harm may have gone unseen: ${unseen.found}.`),
+			unwatched: describeLeftOut(network, run) ?? describeUnseen(unseen),
 		};
 	}),
 );
@@ -151,6 +145,17 @@ const isBlindToGuests = (network: Network, run: ScenarioRun): boolean =>
 
 const hasFillIn = (run: ScenarioRun): boolean =>
 	run.test?.fromSimulator !== undefined && !isFillIn(run);
+
+/** Says why the run may have missed harm. What only a lab misses does not count if the simulator answers for it. */
+function unwatchedBy(network: Network, run: ScenarioRun, claims: readonly JudgedClaim[]) {
+	const isFilledIn = hasFillIn(run) && run.test?.isOnlyCorrected !== true;
+	return findUnwatchedHarm(network, run, claims).find(
+		({needsSimulator}) => needsSimulator !== true || !isFilledIn,
+	);
+}
+
+const describeUnseen = (doubt: {readonly found: string} | undefined): string | null =>
+	doubt === undefined ? null : `Harm may have gone unseen: ${doubt.found}.`;
 
 /** Whether the lab's harm is its own doing, so that only the simulator's counts. */
 const isMisleading = (run: ScenarioRun): boolean =>

@@ -39,8 +39,8 @@ for (const [bond, timeoutMs] of [
 			const claim = await reach(bondedOffice(bond), fault);
 			t.is(claim?.status, timeoutMs === null ? 'fail' : 'pass', why);
 			if (timeoutMs !== null) {
-				// The last message before the fault may be one of three periods old.
-				const tookMs = claim?.measured ?? 0;
+				// The last message before the fault may be one of three periods old. An end that still hears the other gives up a fast timeout later.
+				const tookMs = (claim?.measured ?? 0) - ('direction' in fault ? LACP_TIMEOUT_MS.fast : 0);
 				t.true(tookMs >= (2 * timeoutMs) / 3 && tookMs <= timeoutMs + 1, `${tookMs} ms, ${why}`);
 			}
 			const {outcome} = await chaosTest(bondedOffice(bond), {
