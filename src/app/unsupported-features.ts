@@ -46,9 +46,20 @@ export async function requireAble(engine: AskedEngine): Promise<readonly LeftOut
 	}));
 }
 
-/** Returns the sentence with which a lab that is driven by hand starts, if it leaves anything out. */
-export const describeLeftOut = (parts: readonly LeftOutPart[]): readonly string[] =>
-	parts.length === 0 ? [] : [`The live lab leaves out ${joined(parts.map(({what}) => what))}.`];
+/** Names the parts that only the simulator runs. */
+export const simulatedParts = (lacks: readonly Lack[]): readonly string[] =>
+	lacks.filter(({isSimulated}) => isSimulated === true).map(({what}) => what);
+
+/** Does `requireAble` for a lab that is driven by hand, and tells its user about the parts that only the simulator runs. */
+export async function announceLeftOut(engine: AskedEngine, tell: (text: string) => void) {
+	const lacks = await engine.lacks();
+	const leftOut = await requireAble({kind: engine.kind, lacks: () => Promise.resolve(lacks)});
+	const parts = simulatedParts(lacks);
+	if (parts.length > 0) {
+		tell(`The live lab leaves out ${joined(parts)}.`);
+	}
+	return {notes: leftOut.map(({note}) => note), hasGaps: parts.length > 0};
+}
 
 const preventsRun = ({isPartial}: Lack): boolean => isPartial !== true;
 

@@ -26,5 +26,7 @@ test('the majority keeps quorum in the README’s example', async t => {
 		cwd: folder,
 	});
 	t.regex(stdout, /1 test passed/);
-	t.notRegex(stdout + stderr, /ringproof:/, 'nothing is warned of');
+	t.deepEqual((stdout + stderr).match(/ringproof:.*/g)?.slice(), [
+		'ringproof: The live lab leaves out HA failover.',
+	]);
 });

@@ -30,6 +30,8 @@ export type LabTest = {
 	readonly versions: Readonly<Record<string, string>>;
 	/** Notes on the parts of the design that the lab does not run. */
 	readonly notes: readonly string[];
+	/** Whether the design has parts that only the simulator runs. */
+	readonly hasGaps: boolean;
 	/** The expectations that have passed, and have yet to be judged with the time after them. */
 	watched: readonly Expectation[];
 	/** The keys of the harm that a call has thrown, and the notes that were given. A test that catches it does not get it again. */
@@ -38,12 +40,12 @@ export type LabTest = {
 
 /** Returns the run up to now. It first records the host's load, so that the checks can allow for a busy host. */
 export async function snapshotRun(
-	{engine, scenario, design, notes}: LabTest,
+	{engine, scenario, design, hasGaps}: LabTest,
 	options?: {readonly goesOn: boolean},
 ): Promise<ScenarioRun> {
 	engine.noteHostLoad();
 	const run = await scenario.runSoFar(options);
-	return notes.length === 0 ? run : checkedByReplay(design.network, run);
+	return hasGaps ? checkedByReplay(design.network, run) : run;
 }
 
 /** @throws RingproofError if the expectation has failed (1), or if any part of it could not be judged (2) */

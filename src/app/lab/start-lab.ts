@@ -16,7 +16,7 @@ import {
 } from '../arguments.ts';
 import {platformClock} from '../clock.ts';
 import {type Design, openDesign} from '../design/design.ts';
-import {describeLeftOut, requireAble} from '../unsupported-features.ts';
+import {announceLeftOut} from '../unsupported-features.ts';
 import type {OnProgress} from '../progress.types.ts';
 import {runningLab} from './running-lab.ts';
 import type {RunningLab} from './running-lab.types.ts';
@@ -71,8 +71,7 @@ async function startLabOn(
 		resetsNodes,
 		onMissedReset: text => warn(`${text} \`startLab\` takes the option \`resetsNodes: true\`.`),
 	});
-	const leftOut = await requireAble(engine);
-	describeLeftOut(leftOut).forEach(warn);
+	const {notes, hasGaps} = await announceLeftOut(engine, warn);
 	await engine.up();
 	try {
 		const scenario = await openScenario(engine, {
@@ -91,7 +90,8 @@ async function startLabOn(
 			seed,
 			startedAtMs,
 			versions,
-			notes: [...leftOut.map(({note}) => note), ...(engine.notes?.() ?? [])],
+			notes: [...notes, ...(engine.notes?.() ?? [])],
+			hasGaps,
 			watched: [],
 			thrown: new Set(),
 		});

@@ -4,8 +4,9 @@ import type {JudgedClaim} from '../../engines/outcome/expectations/answer.types.
 import type {ClaimRow} from '../../engines/outcome/expectations/claim-rows.ts';
 import {isMomentary} from '../../engines/outcome/expectations/claims.ts';
 import {judgeExpectations} from '../../engines/outcome/expectations/judge-expectations.ts';
-import {findDepartures} from '../../engines/outcome/left-out/departures.ts';
+import {type Departure, findDepartures} from '../../engines/outcome/left-out/departures.ts';
 import {claimId, type Gap} from '../../engines/outcome/left-out/gaps.ts';
+import {findStandIns} from '../../engines/outcome/left-out/stand-ins.ts';
 import {assessRun, RUN_WIDE_MOMENT} from '../../judge/scoring/tests/assess-run.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {replayRun} from './replay-run.ts';
@@ -21,15 +22,20 @@ export function departuresWithClaims(
 	live: ScenarioRun,
 	simulated: ScenarioRun,
 ): NonNullable<TestRun['departures']> {
-	return findDepartures(network, live, simulated).map(({atMs, ...gap}) => {
-		const later = judgeExpectations(network, simulated).filter(
-			claim => decidedAtMs(claim, gap) + 1 >= atMs,
-		);
-		return {
-			...gap,
-			claims: [...new Set(later.map(({moment, asked}) => claimId(moment, asked.key)))],
-		};
-	});
+	const withClaims = ({atMs, ...gap}: Departure, among?: readonly string[]) => {
+		const later = judgeExpectations(network, simulated)
+			.filter(claim => decidedAtMs(claim, gap) + 1 >= atMs)
+			.map(({moment, asked}) => claimId(moment, asked.key));
+		return {...gap, claims: [...new Set(later)].filter(id => among?.includes(id) ?? true)};
+	};
+	const doubted = differingRows(network, live, simulated)
+		.filter(({row, labStatus}) => labStatus === 'pass' && row.status === 'fail')
+		.map(({row}) => rowId(row));
+	const standIns = doubted.length === 0 ? [] : findStandIns(network, simulated);
+	return [
+		...findDepartures(network, live, simulated).map(departure => withClaims(departure)),
+		...standIns.map(standIn => withClaims(standIn, doubted)),
+	];
 }
 
 /**

@@ -20,7 +20,7 @@ import {
 import {quickPlans, withSiteSplit} from './quick-plans.ts';
 import type {PlannedWork} from './run-planned.ts';
 import {simulate} from './simulate.ts';
-import {findBlockingUnsupportedFeature} from '../unsupported-features.ts';
+import {findBlockingUnsupportedFeature, simulatedParts} from '../unsupported-features.ts';
 
 type Request = {
 	readonly seed: number;
@@ -35,7 +35,11 @@ type Request = {
 
 type Share = {
 	readonly inLab: PlannedWork['plans'];
+	/** Whether the design has parts that only the simulator runs. */
+	readonly hasGaps: boolean;
+	/** The simulated runs that count beside the lab's, and all that there were. */
 	readonly simulated: readonly ScenarioRun[];
+	readonly ofSimulator: readonly ScenarioRun[];
 	/** The evidence of the proof as a whole. A quick proof is mostly simulated, and claims no more than that. */
 	readonly evidence: Engine['evidence'];
 	/** Returns the notes on who ran what, once the lab's runs are known. */
@@ -48,17 +52,17 @@ export async function shareWork(
 	work: PlannedWork,
 	request: Request,
 ): Promise<Share> {
-	const allInLab = {inLab: work.plans, simulated: [], evidence: engine.evidence, notesOn: () => []};
-	if (engine.kind !== 'docker' || request.scenarios !== undefined) {
-		return allInLab;
-	}
 	const {network} = work;
-	const missing = (await engine.lacks()).filter(({isSimulated}) => isSimulated === true);
-	const parts = missing.map(({what}) => what);
-	const hasGaps = missing.length > 0;
+	const parts = simulatedParts(await engine.lacks());
+	const hasGaps = parts.length > 0;
+	const allInLab = {inLab: work.plans, hasGaps, evidence: engine.evidence, notesOn: () => []};
+	if (request.scenarios !== undefined) {
+		return {...allInLab, simulated: [], ofSimulator: []};
+	}
 	if (request.quick !== true) {
-		const runs = hasGaps ? await simulateAsOneStep(work, {...request, what: joined(parts)}) : [];
-		return {...allInLab, simulated: besideLab(runs, work.plans, hasGaps)};
+		const what = hasGaps ? joined(parts) : 'the same scenarios';
+		const runs = await simulateAsOneStep(work, {...request, what});
+		return {...allInLab, simulated: besideLab(runs, work.plans, hasGaps), ofSimulator: runs};
 	}
 	const plans = withSiteSplit(network, work.plans);
 	const what = joined([...parts, 'the scenarios that the lab does not run']);
@@ -66,7 +70,9 @@ export async function shareWork(
 	const inLab = quickPlans(network, plans, runs);
 	return {
 		inLab,
+		hasGaps,
 		simulated: besideLab(runs, inLab, hasGaps),
+		ofSimulator: runs,
 		evidence: 'simulated',
 		notesOn: measured => [whoRanWhat(inLab, measured)],
 	};
@@ -110,10 +116,10 @@ const asFillIn = (run: ScenarioRun): ScenarioRun => ({
 export async function fillInTests(
 	measured: readonly ScenarioRun[],
 	work: PlannedWork,
-	request: Request,
+	request: Request & Pick<Share, 'hasGaps'>,
 ): Promise<readonly ScenarioRun[]> {
 	const {network} = work;
-	const {fillIn = false} = request;
+	const {fillIn = false, hasGaps} = request;
 	const plans = work.plans.filter(
 		({test, compose, refusal}) => test !== undefined && compose === undefined && refusal === null,
 	);
@@ -124,7 +130,7 @@ export async function fillInTests(
 			return [fillIn ? (simulated ?? run) : run];
 		}
 		return simulated === undefined
-			? [await checkedByReplay(network, run)]
+			? [hasGaps ? await checkedByReplay(network, run) : run]
 			: shareClaims(network, [run, simulated], fillIn);
 	});
 	return (await Promise.all(filled)).flat();

@@ -1,5 +1,8 @@
 /** Sets the simulator's figures beside what the real corosync did in the default suite. */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import type {CheckInput} from '../../judge/checks/check.types.ts';
+import {CHECKS} from '../../judge/checks/index.ts';
+import {evaluateCheck} from '../../judge/scoring/evaluate-check.ts';
 import {buildLabRows} from '../../judge/scoring/in-lab/rows.ts';
 import {pickLabRuns} from '../../judge/scoring/in-lab/runs.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -27,4 +30,24 @@ export async function labResults(
 		request,
 	);
 	return {inLab: buildLabRows(network, inLab, {...result, simulated: counterparts})};
+}
+
+/** Adds to the result's engine each check that the lab has passed and the simulator alone fails, or the other way round. */
+export function withDisagreements(
+	{engine, checks}: Result,
+	simulated: CheckInput,
+): Result['engine'] {
+	const isDecided = ({status}: {readonly status: string}) => status === 'pass' || status === 'fail';
+	const disagreements = CHECKS.flatMap(check => {
+		const live = checks.find(({id, evidence}) => id === check.id && evidence === 'measured');
+		if (live === undefined || !isDecided(live) || simulated.runs.length === 0) {
+			return [];
+		}
+		const other = evaluateCheck(check, simulated);
+		const [inLab, inSimulator] = live.status === 'pass' ? ['passes', 'fails'] : ['fails', 'passes'];
+		return isDecided(other) && other.status !== live.status
+			? `\`${check.id}\` ${inLab} in the lab and ${inSimulator} in the simulator: ${other.reason}`
+			: [];
+	});
+	return disagreements.length === 0 ? engine : {...engine, disagreements};
 }

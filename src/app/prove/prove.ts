@@ -19,7 +19,7 @@ import {withFailedChecks} from './failed-checks.ts';
 import {fillInTests, shareWork} from './fill-in.ts';
 import {keepingFinished} from './interrupted.ts';
 import {type LabFile, separateLabFiles} from './lab-files.ts';
-import {labResults} from './lab-results.ts';
+import {labResults, withDisagreements} from './lab-results.ts';
 import type {LabsRequest} from './labs.ts';
 import {runInLabsThatFit} from './labs-that-fit.ts';
 import {estimateLive} from './live-estimate.ts';
@@ -193,7 +193,9 @@ type Request = Omit<ProveOptions, 'seed' | 'scenarios'> &
 
 type Outcome = MeasuredAgain &
 	Pick<Proof, 'labFiles'> &
-	Pick<Engine, 'evidence'> & {readonly ofLab?: (result: Result) => Promise<Pick<Result, 'inLab'>>};
+	Pick<Engine, 'evidence'> & {
+		readonly ofLab?: (result: Result) => Promise<Pick<Result, 'inLab' | 'engine'>>;
+	};
 
 async function inSimulator(engine: Engine, work: PlannedWork, request: Request): Promise<Outcome> {
 	const {seed, engineWith, workers, scenarios, unseeded} = request;
@@ -205,7 +207,8 @@ async function inSimulator(engine: Engine, work: PlannedWork, request: Request):
 
 async function inLab(engine: Engine, all: PlannedWork, request: Request): Promise<Outcome> {
 	const {seed, scenarios, captures, hasRoom, engineWith} = request;
-	const {inLab: plans, simulated, evidence, notesOn} = await shareWork(engine, all, request);
+	const share = await shareWork(engine, all, request);
+	const {inLab: plans, simulated, hasGaps, evidence, notesOn} = share;
 	const work = {...all, plans};
 	// A packet capture needs all scenarios to run in one lab.
 	const labs = captures.length > 0 ? 1 : request.labs;
@@ -217,10 +220,13 @@ async function inLab(engine: Engine, all: PlannedWork, request: Request): Promis
 		return {
 			...common,
 			runs: [...runs, ...simulated],
-			ofLab: result => labResults(runs, work, result),
+			ofLab: async result => ({
+				...(await labResults(runs, work, result)),
+				engine: withDisagreements(result, {network: work.network, runs: share.ofSimulator}),
+			}),
 		};
 	}
-	return {...common, runs: await fillInTests(runs, work, request)};
+	return {...common, runs: await fillInTests(runs, work, {...request, hasGaps})};
 }
 
 async function measure(

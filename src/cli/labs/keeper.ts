@@ -5,7 +5,7 @@
 import {once} from 'node:events';
 import {openDesign} from '../../app/design/design.ts';
 import {readLog} from '../../app/lab/logs.ts';
-import {describeLeftOut, requireAble} from '../../app/unsupported-features.ts';
+import {announceLeftOut} from '../../app/unsupported-features.ts';
 import {bug, EXIT, invalidInput, usage} from '../../core/errors.ts';
 import {suggest} from '../../core/nearest.ts';
 import {connectDocker} from '../../engines/docker/client.ts';
@@ -46,9 +46,7 @@ export async function keepLab(terminal: Terminal): Promise<number> {
 				);
 			};
 			const engine = createDockerEngine({network, seed, onProgress, resetsNodes, onMissedReset});
-			for (const text of describeLeftOut(await requireAble(engine))) {
-				await sendNews({kind: 'note', text});
-			}
+			await announceLeftOut(engine, text => void sendNews({kind: 'note', text}));
 			guard.onInterrupt(engine.down);
 			({closed} = await build(engine, network, {...order, notes}));
 			return engine.run;

@@ -111,6 +111,14 @@ function designSuites(result: Result): readonly Suite[] {
 		},
 		...categories.map(category => gated(categorySuite(category, result))),
 		pipeline.exitCode === 0 ? gated(scenarios) : scenarios,
+		{
+			name: 'Engines',
+			cases: (result.engine.disagreements ?? []).map((message, index) => ({
+				name: `disagreement ${index + 1}`,
+				outcome: 'skipped',
+				message,
+			})),
+		},
 		{name: 'Verdict', cases: verdict.map(blocker => blockerCase(blocker, pipeline))},
 	];
 }

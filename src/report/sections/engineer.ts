@@ -39,7 +39,10 @@ export function engineersSections(input: ReportInput, page?: PageParts): Blocks 
 		{
 			...section(
 				'Notes on this run',
-				list(result.engine.notes.filter(note => !untested.includes(note))),
+				list([
+					...result.engine.notes.filter(note => !untested.includes(note)),
+					...(result.engine.disagreements ?? []),
+				]),
 			),
 			id: 'notes',
 		},

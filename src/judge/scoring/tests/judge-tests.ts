@@ -107,10 +107,11 @@ function remedyOf(network: Network, all: readonly AssessedRun[]): Pick<TestResul
 
 function disagreementsIn(run: ScenarioRun): readonly string[] {
 	const {disagreements = [], departures = []} = run.test ?? {};
-	const [leftOut] = departures;
-	const why = leftOut
-		? `${capital(leftOut.text)}.`
-		: 'The lab ran all of it, so its answer counts.';
+	const leftOut = departures.slice(0, 3).map(({text}) => text);
+	const why =
+		leftOut.length === 0
+			? 'The lab ran all of it, so its answer counts.'
+			: `${capital(leftOut.join('; '))}.`;
 	return disagreements.length === 0
 		? []
 		: [labelled(labelOf(run), [...disagreements, why].join(' '))];

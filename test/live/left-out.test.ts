@@ -1,0 +1,49 @@
+/** The live lab acts out a watchdog and a guest's host, and passes nothing that it left out. */
+import test from 'ava';
+import {liveLab} from '../../src/app/node.ts';
+import {listResetNodes} from '../../src/engines/outcome/harm/incidents.ts';
+import {situationAfter} from '../../src/engines/outcome/situation.ts';
+import {chaos} from '../_support/chaos.ts';
+import {noteIfInconclusive} from '../_support/inconclusive.ts';
+import {ISCSI_ERRORS, LEFT_OUT, WATCHDOG_DESIGN} from '../_support/left-out-designs.ts';
+import {withQdevice} from '../_support/small-clusters.ts';
+
+test('without corosync’s switch, the armed node is reset and rejoins, as in the simulator', async t => {
+	const steps = `steps:
+  - {fault: switch-down, target: 'switch:ring', id: off}
+  - {wait: 80s}
+  - {heal: off}
+  - {expect: {reset: none}}`;
+	const design = WATCHDOG_DESIGN;
+	const {result, runs} = await chaos(steps, {design, engine: liveLab});
+	noteIfInconclusive(t, result);
+	const {cause} = (await chaos(steps, {design})).result.tests?.[0] ?? {};
+	t.like(result.tests, [{outcome: 'failed', cause}]);
+	t.deepEqual(listResetNodes(runs[0]?.events ?? []).map(String), ['pve1']);
+	t.true(result.scenarios[0]?.healed.every(({members}) => members.length === 3));
+});
+
+test('a server that is a guest stops with its host, and starts with it', async t => {
+	const {network, runs} = await chaos(
+		"steps: [{fault: node-kill, target: 'node:n1'}, {wait: 2s}]",
+		{
+			design: `${withQdevice(2)}services: {vm: {server: n1, machine: witness}}\n`,
+			engine: liveLab,
+		},
+	);
+	const events = runs[0]?.events ?? [];
+	const powerOn = events.findLastIndex(event => event.kind === 'fault');
+	t.deepEqual([...situationAfter(network, events.slice(0, powerOn)).idle].map(String).sort(), [
+		'n1',
+		'witness',
+	]);
+	t.is(situationAfter(network, events).idle.size, 0);
+});
+
+for (const [part, {design, steps}] of Object.entries({DRBD: LEFT_OUT.DRBD, iSCSI: ISCSI_ERRORS})) {
+	test.serial(`a test that the kernel’s ${part} would fail does not pass`, async t => {
+		const {result} = await chaos(steps, {design, engine: liveLab});
+		noteIfInconclusive(t, result);
+		t.like(result.tests, [{outcome: 'failed', disagreements: {length: 1}}]);
+	});
+}
