@@ -98,7 +98,7 @@ test('doing what any report says turns a comparison with two causes green', asyn
 	}
 	t.regex(
 		forecast(after).result.findings[0]?.acceptance ?? '',
-		/`switch:back` under `requirements\.accept/,
+		/`switch:back` a reason under `requirements\.accept/,
 	);
 	for (const text of [
 		errors.join('%0A').replaceAll('%0A', '\n'),
@@ -108,7 +108,7 @@ test('doing what any report says turns a comparison with two causes green', asyn
 	]) {
 		const lines = [...new Set(text.match(/ {2}".*": YOUR REASON/g))].sort();
 		t.is(lines.length, 2);
-		t.notRegex(text, /`switch:back` under `requirements\.accept/);
+		t.notRegex(text, /`switch:back` a reason under `requirements\.accept/);
 		t.is(gate(TARGET_BRANCH, withLines(after, ['acceptRegressions:', ...lines])).exitCode, 0);
 	}
 });

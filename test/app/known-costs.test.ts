@@ -2,6 +2,7 @@
 import test from 'ava';
 import {compareWithBaseline} from '../../src/app/compare/baseline.ts';
 import {listChanges} from '../../src/app/compare/changes.ts';
+import {compareResults} from '../../src/app/compare/compare.ts';
 import {findBrokenRuns} from '../../src/judge/scoring/changes/of-tests.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {parseScenario} from '../../src/engines/scenario/load-scenario.ts';
@@ -109,6 +110,24 @@ test('a run that no longer ends leaves a comparison open', async t => {
 	};
 	t.like(findBrokenRuns(whole, broken), [{id: 'run:steady-state', status: 'unknown'}]);
 	t.deepEqual(findBrokenRuns(broken, broken), []);
+});
+
+test('a check that failed and has no answer now is named, and is not called better', async t => {
+	const input = forecast(TARGET_BRANCH);
+	const checks = input.result.checks.map(check =>
+		check.id === 'outage-after-fault' ? {...check, status: 'fail' as const} : check,
+	);
+	const baseline = {...input.result, checks};
+	const {result} = await compareWithBaseline(
+		input,
+		{baseline, earlier: {...input, result: baseline}},
+		{},
+	);
+	t.regex(result.notCompared?.join() ?? '', /outage-after-fault/);
+	t.like(
+		compareResults(baseline, input.result).checks.find(({id}) => id === 'outage-after-fault'),
+		{status: ['fail', 'unknown'], change: 'other'},
+	);
 });
 
 test('every format says what a baseline lacks, and none says so of a whole baseline', async t => {

@@ -38,7 +38,13 @@ export async function judgeAsPullRequest(
 	// Several tests can show the same lost failover.
 	const {lostFailover = changes.filter(losesFailover).map(describeDrawback).at(-1)} = set;
 	const others = changes.filter(change => !losesFailover(change)).map(describeDrawback);
-	const harm = [set.harm, ...others].filter(Boolean).join(' ');
+	// A run that does more harm says the same, and more exactly.
+	const [silent] = changes.some(({kind}) => kind === 'harm')
+		? []
+		: listChanges(earlier, proof, {kinds: ['silent'], direction: 'worse'});
+	const ofSilent =
+		silent && `A failure with its links up then costs more: ${describeChange(silent)}.`;
+	const harm = [set.harm, ...others, ofSilent].filter(Boolean).join(' ');
 	return {
 		...set,
 		...(lostFailover !== undefined && {lostFailover}),

@@ -64,7 +64,7 @@ export async function compareWithBaseline(
 			pipeline,
 			...(notCompared.length > 0 && {notCompared}),
 		},
-		notes: [...notes, ...notCompared],
+		notes,
 		bySeeds,
 	};
 }

@@ -5,6 +5,7 @@ import {earlierGuests, hidesCost, unpairedNotes} from '../../judge/impact/change
 import {withoutRepeatedKind} from '../../judge/impact/words/index.ts';
 import {listFigures} from '../../judge/scoring/changes/of-checks.ts';
 import {lookUpInBaseline} from '../../judge/scoring/changes/of-tests.ts';
+import {isNoted} from '../../judge/scoring/findings/read.ts';
 import {listRunExpectations} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {REQUIREMENTS_KEY} from '../../judge/scoring/tests/schema.ts';
@@ -40,6 +41,7 @@ export function listNotCompared(
 			leavesOutScenarios(baseline, result) && 'what the baseline’s other scenarios showed',
 			'this run leaves them out',
 		],
+		[listedIfAny(listUnanswered(baseline, result)), 'only the baseline has an answer'],
 		...tableGaps(baseline, result),
 		...(baseline.design.sha256 === result.design.sha256 ? [] : figureGaps(baseline, result)),
 	];
@@ -51,6 +53,16 @@ export function listNotCompared(
 
 const listedIfAny = (items: readonly string[], lead = ''): string | false =>
 	items.length > 0 && lead + listed([...new Set(items)]);
+
+/** Lists the checks that have lost their answer without being worse for it, because they failed before or are only notes now. */
+function listUnanswered(baseline: Result, result: Result): readonly string[] {
+	return result.checks.flatMap(check => {
+		const was = baseline.checks.find(({id}) => id === check.id)?.status;
+		return check.status === 'unknown' && (was === 'fail' || (was === 'pass' && isNoted(check)))
+			? check.id
+			: [];
+	});
+}
 
 function tableGaps(baseline: Result, result: Result): readonly Gap[] {
 	if (result.consequences.length === 0 || baseline.consequences.length === 0) {

@@ -258,8 +258,8 @@ async function proveAndKeep(
 	const {result, notes} = comparison
 		? await compareWithBaseline({...run, result: found}, comparison, options)
 		: {
-				result: withPipeline({...found, ...(notCompared && {notCompared})}, {strict}),
-				notes: notCompared ?? [],
+				result: {...withPipeline(found, {strict}), ...(notCompared && {notCompared})},
+				notes: [],
 			};
 	notes.forEach(note => progress.note(note));
 	progress.begin('writing the reports');

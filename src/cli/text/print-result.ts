@@ -23,6 +23,9 @@ export type PrintResultOptions = {
 
 export function printResult(result: Result, {terminal, quiet, ...rest}: PrintResultOptions): void {
 	const {columns: width, outColour: colour} = terminal;
+	if (quiet) {
+		result.notCompared?.forEach(note => terminal.err(visibleText(note)));
+	}
 	terminal.out(
 		quiet
 			? `${result.design.file}: ${formatAnswerLine(result)}`

@@ -14,8 +14,10 @@ export const pipelineOf = (result: Result): Pipeline => result.pipeline ?? decid
  * Stores the pipeline's outcome if `strict` is set, so that reports rendered later agree with the exit code. Without it, `pipelineOf` can derive the
  * outcome.
  */
-export const withPipeline = ({pipeline: _, ...result}: Result, {strict = false}): Result =>
-	strict ? {...result, pipeline: decide(result, strict)} : result;
+export const withPipeline = (
+	{pipeline: _pipeline, notCompared: _notCompared, ...result}: Result,
+	{strict = false},
+): Result => (strict ? {...result, pipeline: decide(result, strict)} : result);
 
 /** Whether a blocker is about the judgement itself, such as the verdict or a worse answer, and not about one check or expectation. */
 export const isOfJudgement = ({id}: Pick<Blocker, 'id'>): boolean =>

@@ -100,7 +100,7 @@ test('following the advice to accept a failure makes it accepted', t => {
 		const text = flawed(name).replace(/^requirements:[^]*/m, '');
 		const ids =
 			finding(text)
-				.remedy.split(' list ')[1]
+				.remedy.split(/To accept \w+, give /)[1]
 				?.match(/(?<=`)[\w-]+:[\w-]+/g) ?? [];
 		const accept = ids.map(id => `'${id}': known`).join(', ');
 		t.is(finding(`${text}\nrequirements: {accept: {${accept}}}\n`).status, 'pass', name);

@@ -44,9 +44,9 @@ export function describeHowToAccept(network: Network, rows: readonly Row[]): str
 	// A single tunnel, for example, has no entry.
 	const share = rows.every(({id}) => ids.includes(coveringFailureId(id))) ? '' : 'part of ';
 	if (names.length > IDS_SHOWN_MAX) {
-		return `To accept ${share}them, list each of the ${names.length} failures under \`requirements.accept\`, such as ${names[0] ?? ''}.`;
+		return `To accept ${share}them, give each of the ${names.length} failures a reason under \`requirements.accept\`, such as ${names[0] ?? ''}.`;
 	}
 	return names.length === 0
 		? null
-		: `To accept ${share}it, list ${joined(names)} under \`requirements.accept\`.`;
+		: `To accept ${share}it, give ${joined(names)} a reason under \`requirements.accept\`.`;
 }

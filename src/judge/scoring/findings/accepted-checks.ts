@@ -24,8 +24,10 @@ export function withAcceptedChecks(
 			return draft;
 		}
 		const entry = entryOfCheck(draft.id);
-		const {acceptance = `To accept it, list \`${entry}\` under \`requirements.accept\`.`, ...rest} =
-			draft;
+		const {
+			acceptance = `To accept it, give \`${entry}\` a reason under \`requirements.accept\`.`,
+			...rest
+		} = draft;
 		return Object.hasOwn(accepted, entry)
 			? {...rest, state: 'accepted', accepted: {by: 'design', because: accepted[entry] ?? null}}
 			: {...rest, acceptance};

@@ -46,7 +46,7 @@ test('the details say how to accept a single NAS that blocks, and that works', t
 			reportPath: null,
 			verbose: true,
 		}).replaceAll(/\s+/g, ' '),
-		/Replace the storage .* To accept it, list `server:filer1` under `requirements.accept`/,
+		/Replace the storage .* To accept it, give `server:filer1` a reason under `requirements.accept`/,
 	);
 	const accepted = editDesignData(text, draft => {
 		(draft.requirements ??= {}).accept = {'server:filer1': 'A spare one is at hand.'};

@@ -54,8 +54,9 @@ export const LAWS_BY_TRIAL: Readonly<Record<string, Law>> = {
 	'a risk is accepted by the entries that it names'({designText, result}) {
 		const offers = result.findings.flatMap(finding => {
 			const [, list] =
-				/^To accept it, list ((?:`[^`]+`(?:, | and )?)+) under/.exec(finding.acceptance ?? '') ??
-				[];
+				/^To accept it, give ((?:`[^`]+`(?:, | and )?)+) a reason under/.exec(
+					finding.acceptance ?? '',
+				) ?? [];
 			return list === undefined
 				? []
 				: {finding, entries: list.split('`').filter((_, index) => index % 2 === 1)};
