@@ -231,7 +231,7 @@ const RULES: readonly (readonly [string, string, CheckId, Finding['state']])[] =
 		'stretch mode has two hosts at each site',
 		ONE_HOST_A_SITE,
 		'stretch-sites-redundant',
-		'to-decide',
+		'blocks',
 	],
 ];
 
