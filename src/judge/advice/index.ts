@@ -155,7 +155,7 @@ const BY_CAUSE: Readonly<Record<Cause, readonly RepairKind[]>> = {
 		secondSwitch,
 	],
 	monitors: [ownMachine, cephMonitors, witness, ...SPLIT_RISK, cephRule, storageKind],
-	copies: [cephRule, witness, ...SPLIT_RISK, storageKind],
+	copies: [cephRule, stretchSitesRepair, witness, ...SPLIT_RISK, storageKind],
 	'storage-host': [
 		zoning,
 		secondController,

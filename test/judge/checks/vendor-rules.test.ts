@@ -227,12 +227,7 @@ const RULES: readonly (readonly [string, string, CheckId, Finding['state']])[] =
 		'stretch-sites-redundant',
 		'blocks',
 	],
-	[
-		'stretch mode has two hosts at each site',
-		ONE_HOST_A_SITE,
-		'stretch-sites-redundant',
-		'blocks',
-	],
+	['stretch mode has two hosts at each site', ONE_HOST_A_SITE, 'stretch-sites-redundant', 'blocks'],
 ];
 
 for (const [rule, design, id, state] of RULES) {

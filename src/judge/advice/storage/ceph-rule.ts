@@ -41,7 +41,7 @@ export const cephRule: RepairKind = {
 function proposeFewerReporters({network}: DesignAsWritten): readonly Repair[] {
 	const {ceph} = network.workload;
 	const layout = copyLayout(network);
-	if (ceph === null || layout === null || ceph.minSize < 2) {
+	if (ceph === null || layout === null || ceph.minSize < 2 || layout.copies < ceph.size) {
 		return [];
 	}
 	const afterEachLoss = ceph.osdHosts.map(

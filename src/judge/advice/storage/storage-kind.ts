@@ -78,13 +78,18 @@ function isUnfit(network: Network, store: Store, {cause, losses}: ProblemToRepai
 	}
 	const controllers = network.workload.arrays.flatMap(array => array.controllers);
 	if (name === 'ceph') {
-		return Math.max(workerNodes(network).length, dataHosts.length) < CEPH_MIN.nodes;
+		return hasTooFewNodes(network, store);
 	}
 	return (
 		(dataHosts.length === 1 || failTogether(network, store, losses)) &&
 		!dataHosts.some(host => controllers.includes(host))
 	);
 }
+
+/** A stretch cluster gets a second node at each site instead. */
+const hasTooFewNodes = (network: Network, {dataHosts}: Store): boolean =>
+	network.workload.ceph?.tiebreaker === null &&
+	Math.max(workerNodes(network).length, dataHosts.length) < CEPH_MIN.nodes;
 
 const guestsOf = ({workload}: Network, stores: readonly Store[]) =>
 	stores.flatMap(({name}) => guestsOn(workload, name));

@@ -42,3 +42,9 @@ for (const [title, arbiter, disk, nodes, wait, outcome, isSaid] of CASES) {
 		t.is(JSON.stringify(tested.claims).includes('time to heal'), isSaid);
 	});
 }
+
+test('a heal that may not be over is no proof that a test did no harm', async t => {
+	const steps = [...inTurn(['n1', 'n2'], '1min'), {wait: 'settled'}];
+	const {outcome} = await chaosTest(design(true, '1TB'), {failOnHarm: true, steps});
+	t.is(outcome, 'could-not-tell');
+});
