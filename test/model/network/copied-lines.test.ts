@@ -2,6 +2,7 @@
 import test from 'ava';
 import {stringify} from 'yaml';
 import {check} from '../../../src/app/index.ts';
+import {listMissingFailback} from '../../../src/engines/docker/layer2/unsupported.ts';
 import {carrierDelayMs} from '../../../src/model/network/bond-timing.ts';
 import type {BondPort} from '../../../src/model/network/layer2.types.ts';
 import {untestedOf} from '../../../src/report/summary/coverage.ts';
@@ -218,4 +219,10 @@ test('a bond of Open vSwitch watches the carrier, and has its own modes', t => {
 test('slow LACP in Open vSwitch gets the fast rate', t => {
 	const {result} = check(design({bridge: OVS, bond: {mode: 'balance-tcp'}}));
 	t.regex(JSON.stringify(result.findings), /Set the LACP rate of bond0/);
+});
+
+test('a lab without the kernel’s bonds says that it leaves the failback out', t => {
+	const bond = {extraLines: ['bond-primary eth0']};
+	t.like(listMissingFailback(networkOf(design({bond}))), [{isPartial: true}]);
+	t.deepEqual(listMissingFailback(networkOf(design({}))), []);
 });

@@ -106,3 +106,14 @@ test('every format names the primary NIC, which the bond then starts with', t =>
 		t.like(bond, {ports: ['eno2', 'eno1'], failsBack: true}, files[0]?.name);
 	}
 });
+
+test('a second `ovs_options` line is reported, because the running node lacks it', t => {
+	const reports = (...options: string[]): boolean => {
+		const lines = options.map(words => `\tovs_options ${words}\n`).join('');
+		const text = `auto bond0\niface bond0 inet manual\n\tovs_type OVSBond\n\tovs_bridge vmbr0\n\tovs_bonds eno1 eno2\n${lines}
+auto vmbr0\niface vmbr0 inet static\n\taddress 10.0.0.1/24\n\tovs_type OVSBridge\n\tovs_ports bond0\n`;
+		return JSON.stringify(importFiles([{name: 'interfaces', text}])).includes('ifupdown2 ignores');
+	};
+	t.true(reports('bond_mode=balance-slb', 'lacp=active'));
+	t.false(reports('bond_mode=balance-slb lacp=active'));
+});
