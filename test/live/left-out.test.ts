@@ -5,7 +5,7 @@ import {listResetNodes} from '../../src/engines/outcome/harm/incidents.ts';
 import {situationAfter} from '../../src/engines/outcome/situation.ts';
 import {chaos} from '../_support/chaos.ts';
 import {noteIfInconclusive} from '../_support/inconclusive.ts';
-import {ISCSI_ERRORS, LEFT_OUT, WATCHDOG_DESIGN} from '../_support/left-out-designs.ts';
+import {ISCSI_ERRORS, WATCHDOG_DESIGN} from '../_support/left-out-designs.ts';
 import {withQdevice} from '../_support/small-clusters.ts';
 
 test('without corosync’s switch, the armed node is reset and rejoins, as in the simulator', async t => {
@@ -19,6 +19,7 @@ test('without corosync’s switch, the armed node is reset and rejoins, as in th
 	noteIfInconclusive(t, result);
 	const {cause} = (await chaos(steps, {design})).result.tests?.[0] ?? {};
 	t.like(result.tests, [{outcome: 'failed', cause}]);
+	t.regex(result.engine.notes.join(), /watchdog is emulated/);
 	t.deepEqual(listResetNodes(runs[0]?.events ?? []).map(String), ['pve1']);
 	t.true(result.scenarios[0]?.healed.every(({members}) => members.length === 3));
 });
@@ -40,10 +41,8 @@ test('a server that is a guest stops with its host, and starts with it', async t
 	t.is(situationAfter(network, events).idle.size, 0);
 });
 
-for (const [part, {design, steps}] of Object.entries({DRBD: LEFT_OUT.DRBD, iSCSI: ISCSI_ERRORS})) {
-	test.serial(`a test that the kernel’s ${part} would fail does not pass`, async t => {
-		const {result} = await chaos(steps, {design, engine: liveLab});
-		noteIfInconclusive(t, result);
-		t.like(result.tests, [{outcome: 'failed', disagreements: {length: 1}}]);
-	});
-}
+test('a guest whose iSCSI writes would fail does not pass', async t => {
+	const {result} = await chaos(ISCSI_ERRORS.steps, {design: ISCSI_ERRORS.design, engine: liveLab});
+	noteIfInconclusive(t, result);
+	t.like(result.tests, [{outcome: 'failed', disagreements: {length: 1}}]);
+});

@@ -90,7 +90,7 @@ async function startLabOn(
 			seed,
 			startedAtMs,
 			versions,
-			notes: [...notes, ...(engine.notes?.() ?? [])],
+			notes,
 			hasGaps,
 			watched: [],
 			thrown: new Set(),

@@ -1,6 +1,8 @@
 /** Builds the result from which every report is made. */
 import {groupBy} from '../../core/group-by.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {EMULATED_WATCHDOG} from '../../engines/interface/stored-words.ts';
+import {isReset} from '../../engines/outcome/harm/incidents.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {describeUntestedLines} from '../../report/summary/coverage.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
@@ -79,7 +81,7 @@ export function buildResult(
 				...engine.notes,
 				...describeUntestedLines(network),
 				...crashNotes(runs),
-				...scaleNotes(runs),
+				...emulationNotes(runs),
 				...trustNotes(judgement.scenarios),
 			],
 		},
@@ -111,13 +113,16 @@ function serviceImages(runs: readonly ScenarioRun[]): Readonly<Record<string, st
 
 const SCALE_TOPICS = new Set(['load-scale', 'tunnel-paced', 'slow-motion']);
 
-/** Returns the notes on the scale at which a live lab measured. */
-function scaleNotes(runs: readonly ScenarioRun[]): readonly string[] {
-	const texts = runs.flatMap(({events}) =>
-		events.flatMap(event =>
-			event.kind === 'note' && SCALE_TOPICS.has(event.topic) ? event.text : [],
-		),
-	);
+/** Returns the notes on the scale at which a live lab measured, and on its watchdog if that reset a node or a test relied on it. */
+function emulationNotes(runs: readonly ScenarioRun[]): readonly string[] {
+	const texts = runs.flatMap(({events, test}) => {
+		const isShown = (topic: string): boolean =>
+			SCALE_TOPICS.has(topic) ||
+			(topic === EMULATED_WATCHDOG && (test !== undefined || events.some(isReset)));
+		return events.flatMap(event =>
+			event.kind === 'note' && isShown(event.topic) ? event.text : [],
+		);
+	});
 	return [...new Set(texts)];
 }
 

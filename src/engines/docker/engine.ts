@@ -102,10 +102,7 @@ export function createDockerEngine(
 		detach: () => detach(session),
 		realTimeRefusal: () => session.realTimeRefusal,
 		...(resetsNodes(options) && {isResetComing: () => session.lookAtWatchdogs()}),
-		notes: () => [
-			...(session.realTimeRefusal === null ? [] : [WITHOUT_REAL_TIME]),
-			...(resetsNodes(options) ? [WATCHDOG_NOTE] : []),
-		],
+		notes: () => (session.realTimeRefusal === null ? [] : [WITHOUT_REAL_TIME]),
 		down: () => down(session),
 		[Symbol.asyncDispose]: () => down(session),
 	};
