@@ -229,6 +229,10 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 		),
 	'an answer tells of a failure with its links up only if a row has its cost': result =>
 		hasSilentCost(result) || storedAnswers(result).every(({text}) => !SILENT.test(text)),
+	'a design with an unknown answer is not plainly ready': result =>
+		result.verdict !== 'ready' ||
+		(storedAnswers(result).every(({mark}) => mark !== 'unknown') &&
+			result.answers.guests?.isAccessUnchecked !== true),
 	'no answer rules out a split brain in which both sides keep quorum': ({answers, consequences}) =>
 		answers.quorum?.splitBrain !== 'ruled-out' ||
 		!consequences.some(
