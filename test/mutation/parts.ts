@@ -15,6 +15,37 @@ export const PARTS: Readonly<Record<string, Part>> = {
 		tests: ['model/cluster', 'judge/checks', 'judge/scoring'],
 		sampleCount: 500,
 	},
+	impact: {
+		code: ['src/judge/impact'],
+		tests: ['judge/impact', 'judge/scoring', 'app/one-comparison'],
+		sampleCount: 50,
+	},
+	compare: {
+		code: ['src/app/compare'],
+		tests: [
+			'app/acceptances',
+			'app/baseline-harm',
+			'app/baseline-seeds',
+			'app/known-costs',
+			'app/one-comparison',
+			'judge/scoring/changes',
+			'judge/scoring/compare',
+			'judge/scoring/renamed-parts',
+			'judge/scoring/slower-than-baseline',
+			'report/comparison',
+		],
+		sampleCount: 30,
+	},
+	harm: {
+		code: ['src/engines/outcome/harm'],
+		tests: [
+			'engines/outcome',
+			'judge/scoring/address-harm',
+			'judge/scoring/earned-passes',
+			'judge/impact/splits',
+		],
+		sampleCount: 30,
+	},
 	delays: {
 		code: ['src/model/network/delays'],
 		tests: [
