@@ -4,6 +4,7 @@ import {check, prove} from '../../../src/app/index.ts';
 import {exitCodeOf} from '../../../src/judge/scoring/verdict.ts';
 import {shownSteps} from '../../../src/report/summary/steps.ts';
 import {shippedText} from '../../_support/networks.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const BRIDGED = 'eth0: {}, vmbr0: {kind: bridge, ports: [eth0], address: 10.0.0.$n/24}';
 const PLAIN = 'eth0: {address: 10.0.0.$n/24}, eth1: {address: 10.0.1.$n/24}';
@@ -54,4 +55,14 @@ test('only a proof with every answer is plainly ready, and rules out a purchase 
 	for (const [id, text] of Object.entries(GAPS)) {
 		t.deepEqual(await outcomeOf(text), ['ready-with-risks', [0, 3], null], id);
 	}
+});
+
+test('a restart on nodes of unknown memory has no answer, even if no node states any', t => {
+	const statusWith = (keys: string) => {
+		const guests = `services: {vm1..3: {server: n$n, highlyAvailable: true, replication: {to: [n1..3], every: 5min}${keys}}}`;
+		const {checks} = withoutAdvice(design({guests}));
+		return checks.find(({id}) => id === 'guests-fit-in-memory')?.status;
+	};
+	t.is(statusWith(', memory: 8GiB'), 'unknown');
+	t.is(statusWith(''), 'not-applicable');
 });

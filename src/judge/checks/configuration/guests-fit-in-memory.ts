@@ -9,7 +9,7 @@ import {
 } from '../../../model/workload/capacity.ts';
 import {guestFates} from '../../../model/workload/placement.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
-import type {Check} from '../check.types.ts';
+import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {outcomeFlags} from '../_flags.ts';
 
@@ -48,7 +48,7 @@ export const guestsFitInMemory: Check = {
 			.sort(([a], [b]) => free(a) - free(b));
 		const [tightest] = servers;
 		if (tightest === undefined) {
-			return notApplicable(TEXT.unstated);
+			return askForMemory(network) ?? notApplicable(TEXT.unstated);
 		}
 		const over = servers.map(([server]) => server).filter(server => free(server) < 0);
 		const reason = TEXT.figures(...tightest);
@@ -63,21 +63,28 @@ export const guestsFitInMemory: Check = {
 			);
 			return {...failed('static', {reason, remedy: TEXT.remedy(over)}, values), gate};
 		}
-		const unstated = failoverTargets(network).filter(server => !serverMemory(network).has(server));
 		const uncounted = services.filter(({memoryBytes}) => memoryBytes === 0).length;
 		const isComplete =
 			uncounted === 0 && services.every(({server}) => serverMemory(network).has(server));
-		return unstated.length > 0
-			? {
-					...unknown(TEXT.unknown(unstated), TEXT.addMemory),
-					values: outcomeFlags({isAfterFailure: true}),
-				}
-			: {
-					...passed('static', reason + TEXT.uncounted(uncounted), values),
-					...(!isComplete && {title: TEXT.asFarAsStated}),
-				};
+		return (
+			askForMemory(network) ?? {
+				...passed('static', reason + TEXT.uncounted(uncounted), values),
+				...(!isComplete && {title: TEXT.asFarAsStated}),
+			}
+		);
 	},
 };
+
+/** Has no answer if a guest of a known size would restart on a node of unknown memory. Otherwise it returns `null`. */
+function askForMemory(network: Network): CheckOutcome | null {
+	const unstated = failoverTargets(network).filter(server => !serverMemory(network).has(server));
+	return unstated.length === 0
+		? null
+		: {
+				...unknown(TEXT.unknown(unstated), TEXT.addMemory),
+				values: outcomeFlags({isAfterFailure: true}),
+			};
+}
 
 /** Servers that take guests of a known size when one other server fails. */
 function failoverTargets(network: Network): readonly DeviceId[] {
