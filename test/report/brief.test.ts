@@ -90,7 +90,7 @@ test('Markdown has the order of the sheet, and leaves the downtime and the guess
 	const [sheet = '', rest = ''] = (await markdown.render(check(SAN))).split('## For the engineer');
 	t.regex(
 		sheet,
-		/latency.*quorum.*guests.*## What each failure does.*nothing to buy.*## What it costs/s,
+		/latency.*quorum.*guests.*## What each failure does.*No further purchase is needed.*## What it costs/s,
 	);
 	for (const words of [/Downtime per year/, /A takeover/]) {
 		t.notRegex(sheet, words);

@@ -171,16 +171,20 @@ test('without HA, nothing is bought for a second corosync link', t => {
 });
 
 test('the screen says where to stop', t => {
-	tells(t, screenOf(owner('h06')), ['The forecast finds nothing to buy.']);
+	tells(t, screenOf(owner('h06')), ['Nothing more to buy.']);
 	tells(t, screenOf(owner('r09')), ['Then it has no fatal flaw by the forecast']);
 	tells(t, screenOf(owner('n12')), ['by the forecast, but misses 2 ms.']);
-	tells(t, screenOf(shippedText('gallery/company')), ['The forecast finds nothing to buy.']);
-	t.notRegex(screenOf(owner('h09')), /nothing to buy/);
-	t.notRegex(screenOf(owner('r05')), /nothing to buy|no fatal flaw/);
+	tells(t, screenOf(shippedText('gallery/company')), ['Nothing more to buy.']);
+	t.notRegex(screenOf(owner('h09')), /Nothing more to buy/);
+	const risky = screenOf(shippedText('gallery/two-rooms'));
+	tells(t, risky, ['No further purchase is needed', 'Decide on the remaining']);
+	t.notRegex(risky, /Nothing more to buy/);
+	t.notRegex(screenOf(owner('r05')), /Nothing more to buy|no fatal flaw/);
 });
 
 test('a forecast whose only risk is what it has not tested says so', t => {
-	const text = readFileSync('test/fixtures/reality/incidents/07-ten-nodes/design.yaml', 'utf8');
+	const design = readFileSync('test/fixtures/reality/incidents/07-ten-nodes/design.yaml', 'utf8');
+	const text = `${design}services: {app: {server: n1, network: eth0}}\n`;
 	t.is(check(text).result.verdict, 'ready-with-risks');
 	tells(t, screenOf(text), ['`ringproof prove design.yaml` tests the failures']);
 });
