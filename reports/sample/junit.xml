@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="ringproof: openvpn-two-node" tests="129" failures="2" errors="0" time="2.000">
+<testsuites name="ringproof: openvpn-two-node" tests="130" failures="2" errors="0" time="2.000">
 	<testsuite name="Questions" tests="3" failures="0" errors="0" skipped="3" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
@@ -27,7 +27,7 @@
   To find out: list the guests under `services`"/>
 		</testcase>
 	</testsuite>
-	<testsuite name="Findings" tests="7" failures="0" errors="0" skipped="7" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
+	<testsuite name="Findings" tests="8" failures="0" errors="0" skipped="8" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
 			<property name="command" value="ringproof prove topology/openvpn-two-node.yaml --engine simulator --seed 1"/>
@@ -48,14 +48,17 @@
 		<testcase classname="ringproof.Findings" name="failures:to-decide:votes" time="0.000">
 			<skipped message="To decide: If corosync on serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses."/>
 		</testcase>
+		<testcase classname="ringproof.Findings" name="gap:guests" time="0.000">
+			<skipped message="To decide: What a failure does to guests is not known, because the design has none. Remedy: List the guests under `services`."/>
+		</testcase>
+		<testcase classname="ringproof.Findings" name="gap:latency" time="0.000">
+			<skipped message="To decide: Round trips may exceed 2 ms. The ping between serveur1 and serveur2 (3 replies) has too few replies to settle that. Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses."/>
+		</testcase>
 		<testcase classname="ringproof.Findings" name="release-supported" time="0.000">
 			<skipped message="Note: Proxmox VE 5 gets no more security updates. Support for version 8 ended in August 2026, and for older ones before that. Remedy: Suggestion (not simulated): Install Proxmox VE 9 on a new cluster, and upgrade a running one."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="corosync-own-nic" time="0.000">
 			<skipped message="Note: Corosync’s link 0 (vpn) shares its NICs with guests. Proxmox VE recommends a NIC of its own. Remedy: Suggestion (not simulated): Give corosync a NIC of its own on each node, as its preferred link. 1 Gbit/s is enough."/>
-		</testcase>
-		<testcase classname="ringproof.Findings" name="gap:latency" time="0.000">
-			<skipped message="Note: Round trips may exceed 2 ms. The ping between serveur1 and serveur2 (3 replies) has too few replies to settle that. Remedy: Run `ping -c 1000 -i 0.2 10.1.0.2` on serveur1, and give its output to `ringproof ping topology/openvpn-two-node.yaml --between serveur1 serveur2 --over vpn`."/>
 		</testcase>
 	</testsuite>
 	<testsuite name="Configuration" tests="21" failures="0" errors="0" skipped="13" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
@@ -278,7 +281,7 @@ pair: from serveur1 to serveur2</system-out>
 		</properties>
 		<testcase classname="ringproof.Redundancy" name="required-failures-survived" time="0.000">
 			<failure type="requirement-missed" message="Guests do not survive every required failure: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The result is similar for a cold start without serveur1 or serveur2.">Guests do not survive every required failure: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The result is similar for a cold start without serveur1 or serveur2.
-Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses. To accept it, list `server:serveur1` and `server:serveur2` under `requirements.accept`.
+Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses. To accept it, give `server:serveur1` and `server:serveur2` a reason under `requirements.accept`.
 Evidence: simulated
 Source: The design’s requirements (`purpose`, `survive`, `accept`), or the purpose that its guests suggest.
 accepted: 
