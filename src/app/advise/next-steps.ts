@@ -45,6 +45,7 @@ import {readOutcomeFlags} from '../../judge/checks/_flags.ts';
 import {describeStepDrawbacks} from './drawbacks.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {asksForRoundTrip} from '../../report/summary/steps.ts';
+import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 
 type Need = NextStep['need'];
 
@@ -262,7 +263,10 @@ function toNextSteps(
 ): readonly NextStep[] {
 	const need = plan.needed.includes(repairStep) ? 'needed' : 'recommended';
 	const {finding, proposals, before} = repairStep;
-	const resolved = judgement.findings.filter(other => resolvesFinding(repairStep, other));
+	// A gap keeps its question, whose answer may make the repair needless.
+	const resolved = judgement.findings.filter(
+		other => !isGap(other) && resolvesFinding(repairStep, other),
+	);
 	const shown = resolved.find(other => isMadeFor(repairStep, other));
 	const reason =
 		shown === undefined

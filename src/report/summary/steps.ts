@@ -19,6 +19,7 @@ import {losesQuorum, type Row} from '../../judge/impact/index.ts';
 import {partsText} from '../../judge/impact/words/index.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import {hasUnknownAnswer} from '../../judge/scoring/answers/state-and-mark.ts';
+import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 
 export type ShownStep = {
 	readonly number: number;
@@ -114,7 +115,8 @@ function witnessText({findings, consequences, nextSteps}: Result): string | null
 /** A missing answer can still call for a purchase, so only a result with every answer rules that out. */
 function closingText(result: Result, risksLeft: readonly Finding[]): string | null {
 	if (hasUnknownAnswer(result)) {
-		return foundNoFlaw(result) ? 'The forecast finds nothing to buy.' : null;
+		const awaitsOnlyRun = foundNoFlaw(result) && !result.findings.some(isGap);
+		return awaitsOnlyRun ? 'The forecast finds nothing to buy.' : null;
 	}
 	return risksLeft.length === 0
 		? 'Nothing more to buy.'

@@ -80,7 +80,8 @@ test('a blade on the switches of its own chassis is no misconfiguration', t => {
 	t.deepEqual(correctMisconfiguration.propose(design, NO_PROBLEM), []);
 });
 
-const firstChange = (text: string) => check(text).result.nextSteps.find(({kind}) => kind !== 'question')?.change;
+const firstChange = (text: string) =>
+	check(text).result.nextSteps.find(({kind}) => kind !== 'question')?.change;
 
 test('swapped cables are swapped back although they hide another blocker', t => {
 	const oneMonitor = SOUND.replace('monitors: [node1..3]', 'monitors: [node2]');

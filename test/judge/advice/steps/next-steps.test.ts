@@ -177,7 +177,7 @@ test('the screen says where to stop', t => {
 	tells(t, screenOf(shippedText('gallery/company')), ['Nothing more to buy.']);
 	t.notRegex(screenOf(owner('h09')), /Nothing more to buy/);
 	const risky = screenOf(shippedText('gallery/two-rooms'));
-	tells(t, risky, ['No further purchase is needed', 'Decide on the remaining']);
+	tells(t, risky, ['The forecast finds nothing to buy.']);
 	t.notRegex(risky, /Nothing more to buy/);
 	t.notRegex(screenOf(owner('r05')), /Nothing more to buy|no fatal flaw/);
 });
