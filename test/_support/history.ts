@@ -2,7 +2,12 @@
 import {deviceId} from '../../src/core/ids.ts';
 import type {Effect} from '../../src/engines/interface/effect.types.ts';
 import type {Evidence} from '../../src/engines/interface/engine.types.ts';
-import type {Happening, HistoryEvent, RunPhase} from '../../src/engines/interface/history.types.ts';
+import type {
+	Happening,
+	HistoryEvent,
+	RunPhase,
+	StoreState,
+} from '../../src/engines/interface/history.types.ts';
 import type {ProbeResult, QuorumState, RttPair} from '../../src/engines/interface/probe.types.ts';
 import type {ScenarioRun} from '../../src/engines/interface/run.types.ts';
 
@@ -29,6 +34,7 @@ type Words = {
 	readonly stalled: (node: string, stallMs: number) => void;
 	readonly tokenLost: (node: string) => void;
 	readonly holds: (node: string, of: string, held: boolean) => void;
+	readonly storage: (node: string, store: string, state: StoreState) => void;
 };
 
 export function tell(
@@ -95,6 +101,9 @@ function words(add: (happening: Happening) => void): Words {
 		},
 		holds: (node, of, held) => {
 			add({kind: 'holder', node: deviceId(node), of, held});
+		},
+		storage: (node, store, state) => {
+			add({kind: 'storage', node: deviceId(node), store, state, members: []});
 		},
 		tokenLost: node => {
 			add({kind: 'token-lost', node: deviceId(node)});

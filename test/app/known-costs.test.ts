@@ -1,6 +1,6 @@
 /** A comparison sees silent failures and known failures that grow, lets notes pass, and says what it could not compare. */
 import test from 'ava';
-import {compareWithBaseline} from '../../src/app/compare/baseline.ts';
+import {compareWithBaseline, decideByBaseline} from '../../src/app/compare/baseline.ts';
 import {listChanges} from '../../src/app/compare/changes.ts';
 import {compareResults} from '../../src/app/compare/compare.ts';
 import {findBrokenRuns} from '../../src/judge/scoring/changes/of-tests.ts';
@@ -13,6 +13,7 @@ import {junit} from '../../src/report/formats/junit.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
 import {sarif} from '../../src/report/formats/sarif.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
+import {chaos} from '../_support/chaos.ts';
 import {ACTIVE_BACKUP_OFFICE, LACP_OFFICE} from '../_support/office.ts';
 import {
 	accepting,
@@ -22,6 +23,7 @@ import {
 	HARMFUL_EDITS,
 	TARGET_BRANCH,
 } from '../_support/pull-requests.ts';
+import {smallCluster} from '../_support/small-clusters.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
 
 const [LACP, ACTIVE_BACKUP] = [LACP_OFFICE.twoLinks, ACTIVE_BACKUP_OFFICE.twoLinks];
@@ -64,15 +66,40 @@ test('a sixth node passes, because its even votes are only a note', t => {
 	t.deepEqual(gate(withNodes(5), withNodes(6)).blockers, []);
 });
 
+const limited = (rate: string) =>
+	edited(TARGET_BRANCH, ['5%', `5%, replication: {limit: ${rate}}`]);
+
 test('a job that was late is worse if it gets clearly later, and not by a few per cent', t => {
-	const limited = (rate: string) =>
-		edited(TARGET_BRANCH, ['5%', `5%, replication: {limit: ${rate}}`]);
 	t.like(gate(limited('500kbit'), limited('50kbit')), {
 		exitCode: 1,
 		blockers: [{id: 'jobs-finish-in-time'}],
 	});
 	t.is(gate(limited('500kbit'), limited('480kbit')).exitCode, 0);
 	t.is(gate(limited('50kbit'), limited('500kbit')).exitCode, 0);
+});
+
+/** A baseline from a release that kept no digests of its inputs. */
+const outdated = ({inputs: _, ...baseline}: Result) => ({baseline, isOutdated: true});
+
+test('against an old baseline, a check that has become stricter still blocks if its figure grows', t => {
+	t.like(
+		decideByBaseline(forecast(limited('50kbit')), outdated(forecast(limited('500kbit')).result)),
+		{
+			exitCode: 1,
+			blockers: [{id: 'jobs-finish-in-time'}],
+		},
+	);
+});
+
+test('against an old baseline, a tightened limit blocks although the earlier design misses it too', async t => {
+	const withLimit = (limit: string) =>
+		chaos(`steps: [{expect: {roundTripMax: ${limit}}}]`, {design: smallCluster({nodes: 3})});
+	const [loose, tight] = [await withLimit('10ms'), await withLimit('0.001ms')];
+	t.deepEqual([loose.result.outcome, tight.result.outcome], ['passed', 'failed']);
+	t.like(decideByBaseline(tight, {...outdated(loose.result), earlier: tight}), {
+		exitCode: 1,
+		newKnowledge: {length: 0},
+	});
 });
 
 for (const claim of ['services: running, within: 30s', 'downtimeMax: 30s']) {
@@ -128,6 +155,22 @@ test('a check that failed and has no answer now is named, and is not called bett
 		compareResults(baseline, input.result).checks.find(({id}) => id === 'outage-after-fault'),
 		{status: ['fail', 'unknown'], change: 'other'},
 	);
+});
+
+test('single points of failure that vanish with the guests’ network are not called better', t => {
+	const {result: flawed} = forecast(
+		edited(TARGET_BRANCH, ["'switch:front': We have a spare.", '']),
+	);
+	const {result} = forecast(TARGET_BRANCH);
+	const id = 'single-points-of-failure';
+	const changeIf = (basis: 'assumed' | 'unknown') =>
+		compareResults(flawed, {
+			...result,
+			...(result.users && {users: {...result.users, basis}}),
+			checks: result.checks.map(check => (check.id === id ? {...check, status: 'pass'} : check)),
+		}).checks.find(check => check.id === id)?.change;
+	t.is(changeIf('assumed'), 'better');
+	t.is(changeIf('unknown'), 'other');
 });
 
 test('every format says what a baseline lacks, and none says so of a whole baseline', async t => {

@@ -81,6 +81,36 @@ test('of any two edits, one is called no less safe only if a pipeline would take
 	t.deepEqual([...new Set(claims)], [0]);
 });
 
+test('a lower price does not make a design with fewer guests the better one', t => {
+	const cheaper = forecast(edited(TARGET_BRANCH, CHEAPER));
+	const larger = forecast(edited(TARGET_BRANCH, ...HARMLESS_EDITS['new-guest']));
+	t.is(rankDesigns([forecast(TARGET_BRANCH), cheaper]).better, 1);
+	t.is(rankDesigns([larger, cheaper]).better, null);
+});
+
+test('a design that is not ready is not the better one, although the other has a further flaw', t => {
+	const flawed = edited(TARGET_BRANCH, ["'switch:front': We have a spare.", '']);
+	const pair = [
+		forecast(flawed),
+		forecast(edited(flawed, ['1Gbit', '1Gbit, oneWayDelay: 20ms'])),
+	] as const;
+	t.deepEqual(
+		pair.map(({result}) => result.verdict),
+		['not-ready', 'not-ready'],
+	);
+	t.is(rankDesigns(pair).better, null);
+});
+
+test('a higher score does not make a design that loses more data the better one', t => {
+	const safer = forecast(TARGET_BRANCH);
+	const lossy = forecast(edited(TARGET_BRANCH, ...HARMFUL_EDITS['rare-replication'], CHEAPER));
+	const betterWith = (lead: number) =>
+		rankDesigns([safer, {...lossy, result: {...lossy.result, score: safer.result.score + lead}}])
+			.better;
+	t.is(betterWith(0), 0);
+	t.is(betterWith(1), null);
+});
+
 test('a guest that moves to a node with a risk that it did not have is worse off', t => {
 	const before = edited(
 		TARGET_BRANCH,

@@ -1,5 +1,6 @@
 /** A guest keeps its address when HA restarts it, so it is back only where its subnet is. */
 import test from 'ava';
+import {findSevereLossGroups, lossesIn} from '../../../src/judge/impact/changes/index.ts';
 import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import {chaos} from '../../_support/chaos.ts';
 import {networkOf} from '../../_support/networks.ts';
@@ -113,4 +114,21 @@ test('in a run the guest restarts, and its guessed users are cut off', async t =
 		expectations.map(expectation => expectation.status),
 	);
 	t.deepEqual([...new Set(statuses)], ['pass']);
+});
+
+test('a run alone shows that stated users lose the guest for good, and a comparison counts that', async t => {
+	const proof = await chaos("steps: [{fault: node-crash, target: 'node:pve1'}, {wait: 5min}]", {
+		design: buildings({guest: STATED}),
+	});
+	const lost = [{subject: 'erp', consequence: 'down', detail: {kind: 'address-stays'}}];
+	const {network, runs} = proof;
+	for (const losses of [
+		runs.flatMap(run => lossesIn(network, run)),
+		runs.flatMap(run => findSevereLossGroups(run, proof, proof).flat()),
+	]) {
+		t.like(
+			losses.filter(({aspect}) => aspect === 'users'),
+			lost,
+		);
+	}
 });

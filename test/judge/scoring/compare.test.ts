@@ -45,6 +45,16 @@ test('what failed before and what got better are not worse', t => {
 	t.deepEqual(found({}, {'split-brain': 'not-applicable'}), []);
 });
 
+test('a check that a run passed and the forecast now fails is worse', t => {
+	const judgedBy = (evidence: CheckResult['evidence'], status: CheckResult['status']) => {
+		const result = withStatuses({'split-brain': status});
+		return {...result, checks: result.checks.map(check => ({...check, evidence}))};
+	};
+	t.like(blockingChecks(judgedBy('simulated', 'pass'), judgedBy('static', 'fail')), [
+		{id: 'split-brain', status: 'fail'},
+	]);
+});
+
 test('a check that is new counts unless it passes, gates come first', t => {
 	t.deepEqual(found({'single-points': null}, {}), ['single-points: new → fail']);
 	t.deepEqual(found({'split-brain': null}, {}), []);

@@ -1,6 +1,9 @@
 /** A guest whose writes have failed works again only after a restart. */
 import test from 'ava';
+import {readOnlyGuests} from '../../../../src/engines/outcome/harm/read-only.ts';
 import {chaosTest} from '../../../_support/chaos.ts';
+import {ran} from '../../../_support/history.ts';
+import {networkOf} from '../../../_support/networks.ts';
 import {diskDesign} from '../../../_support/workload-designs.ts';
 
 /** Writes fail 10 s and the replacement timeout after the cut. */
@@ -37,4 +40,20 @@ test('a timeline says that a guest runs again only if none of its writes failed'
 test('a reboot of its node restarts the guest', async t => {
 	const reboot = [{fault: 'node-kill', target: 'a', for: '5s'}, {wait: '60s'}];
 	t.deepEqual((await afterCut('40s', LIMITS, ...reboot)).failed, []);
+});
+
+test('neither a reboot of another node nor a freeze of its own restarts the guest', t => {
+	const network = networkOf(DESIGN);
+	const readOnlyAfter = (node: string, state: 'killed' | 'frozen') => {
+		const run = ran('cut', ({at}) => {
+			at(1000).storage('a', 'iscsi:lun', 'failed');
+			at(2000).device(node, state);
+			at(3000).device(node, 'running');
+			at(4000).storage('a', 'iscsi:lun', 'available');
+		});
+		return [...readOnlyGuests(network, run, Infinity)];
+	};
+	t.deepEqual(readOnlyAfter('b', 'killed'), ['vm']);
+	t.deepEqual(readOnlyAfter('a', 'frozen'), ['vm']);
+	t.deepEqual(readOnlyAfter('a', 'killed'), []);
 });

@@ -1,5 +1,6 @@
 /** The story of a run, its tests and the impact table call the same things harm. */
 import test from 'ava';
+import {describeRunOutages} from '../../../../src/engines/outcome/harm/outages.ts';
 import {splitBrainsIn} from '../../../../src/engines/outcome/harm/split-brains.ts';
 import {describeRunStory} from '../../../../src/engines/outcome/story/story.ts';
 import {observedLosses} from '../../../../src/judge/impact/observed/cost.ts';
@@ -8,7 +9,7 @@ import {findUnmentionedHarm} from '../../../../src/judge/scoring/tests/harm.ts';
 import {deviceId} from '../../../../src/core/ids.ts';
 import {ran} from '../../../_support/history.ts';
 import {networkOf} from '../../../_support/networks.ts';
-import {leasesDesign, workloadDesign} from '../../../_support/workload-designs.ts';
+import {leasesDesign, shareDesign, workloadDesign} from '../../../_support/workload-designs.ts';
 
 const ADDRESS = workloadDesign({
 	servers: ['a', 'b', 'c'],
@@ -56,4 +57,19 @@ test('an address with two holders is harm after a second', t => {
 
 test('a guest that runs twice is harm at once, also under a lease', t => {
 	t.deepEqual(whoCallsItHarm(leasesDesign(10), 'lease:vm', 50), ALL);
+});
+
+test('a stall that is over is told with its length, and one that lasts is told as an outage', t => {
+	const network = networkOf(
+		`${shareDesign('nfs')}services: {vm: {server: a, storage: 'nfs:guests'}}`,
+	);
+	const run = ran('cut', ({at}) => {
+		['a', 'b'].forEach(node => at(0).storage(node, 'nfs:guests', 'available'));
+		at(1000).storage('a', 'nfs:guests', 'blocked');
+		at(9000).storage('a', 'nfs:guests', 'available');
+		at(20_000).phase('faults', 'end');
+	});
+	const toldUntil = (toMs: number) => describeRunOutages(network, run, {fromMs: 0, toMs});
+	t.deepEqual(toldUntil(20_000), ['vm stalled for 8 s']);
+	t.deepEqual(toldUntil(5000), ['vm down until the repair']);
 });
