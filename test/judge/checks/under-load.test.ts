@@ -1,8 +1,11 @@
 import test from 'ava';
 import {prove} from '../../../src/app/prove/prove.ts';
+import {cableId} from '../../../src/core/ids.ts';
+import {loadDoubts} from '../../../src/judge/checks/latency/_resetting-load.ts';
 import {withRttGate} from '../../../src/model/network/rtt-gate.ts';
 import {latencyAnswer} from '../../_support/answers.ts';
 import {findShippedScenario} from '../../../src/engines/scenario/suite.ts';
+import {ran} from '../../_support/history.ts';
 import {outcome} from '../../_support/judged.ts';
 import {CEPH_ON_ETH0, loadedDesign, TWO_TRUNKS} from '../../_support/loaded-design.ts';
 import {networkOf} from '../../_support/networks.ts';
@@ -138,4 +141,26 @@ test('the answer has the larger of the simulated and the forecast figure', async
 test('round trips that are too slow at rest get no tick under load', t => {
 	const far = loadedDesign().replace('n$n.eth0, sw1]', 'n$n.eth0, sw1], oneWayDelay: 16ms');
 	t.is(statusOf(far), 'not-applicable');
+});
+
+test('a full queue on a fast link leaves a test open only if the design’s own traffic can fill that link', t => {
+	const run = ran('full', ({at}) => {
+		at(1000).fault('full', 'start', [
+			{
+				kind: 'impair',
+				cable: cableId('n1-fast'),
+				direction: 'both',
+				settings: {},
+				fills: {queueBytes: null},
+			},
+		]);
+		at(60_000).phase('faults', 'end');
+	});
+	const doubtsWith = (more: string) =>
+		loadDoubts(
+			networkOf(loadedDesign({links: '{over: eth1}', guest: 'highlyAvailable: true', more})),
+			run,
+		);
+	t.like(doubtsWith('traffic: {migration: {over: eth1}}'), [{sinceMs: 1000}]);
+	t.deepEqual(doubtsWith(''), []);
 });

@@ -10,6 +10,7 @@ import {specOf} from '../../../src/model/design/load-design.ts';
 import {conclusionOf} from '../../../src/report/comparison/conclusion.ts';
 import {alertsOf} from '../../../src/report/formats/_alerts.ts';
 import {junit} from '../../../src/report/formats/junit.ts';
+import {edited, forecast, TARGET_BRANCH} from '../../_support/pull-requests.ts';
 import {realisticDesign} from '../../_support/realistic/design.ts';
 import {judgedWithout, removalsOf} from './_support/one-part-less.ts';
 
@@ -68,6 +69,17 @@ test('a new finding that belongs to no check fails a comparison, once', t => {
 		alertsOf(run).flatMap(({level, id}) => (level === 'error' ? id : [])),
 		['ping-set-aside'],
 	);
+});
+
+test('a new part that blocks is new harm, unless its cause has blocked before', t => {
+	const flawed = edited(TARGET_BRANCH, ["'switch:front': We have a spare.", '']);
+	const newCausesWith = (devices: string) =>
+		listNewBlockers(
+			forecast(flawed).result,
+			forecast(`${flawed}sharedRisks: {rack: {devices: [${devices}]}}`).result,
+		).map(({cause}) => cause);
+	t.deepEqual(newCausesWith('n1, n2'), ['votes']);
+	t.deepEqual(newCausesWith('front'), []);
 });
 
 test('with a part less, a baseline passes only if verdict, findings and answers are no worse', t => {

@@ -2,6 +2,7 @@
 import test from 'ava';
 import {MANAGER_LOCK} from '../../../src/model/cluster/ha/files.ts';
 import {createManager, endManager, managerRound} from '../../../src/model/cluster/ha/manager.ts';
+import {betterNode} from '../../../src/model/cluster/ha/place.ts';
 import * as times from '../../../src/model/cluster/ha/times.ts';
 import {createWatchdog, feedWatchdog, resetDueMs} from '../../../src/model/cluster/ha/watchdog.ts';
 import {oneHaNode, owned} from './_support/one-ha-node.ts';
@@ -67,6 +68,28 @@ test('a manager that ends gives its lock back', t => {
 	t.deepEqual(haNode.take(), ['close manager']);
 	t.is(owned(haNode.files, MANAGER_LOCK), undefined);
 	t.is(manager.state, 'waiting');
+});
+
+test('a guest that leaves a node in maintenance remembers it, so that it can return', t => {
+	const {node, files, order} = oneHaNode();
+	files.nodes.set('a', 'online').set('b', 'online');
+	files.leaving.add('a');
+	order('started');
+	managerRound(createManager(node));
+	t.like(files.services.get('web'), {state: 'migrate', target: 'b', leftNode: 'a'});
+});
+
+test('under Pacemaker, an affinity rule does not send a guest without failback to its preferred node', t => {
+	const {node, files, order} = oneHaNode();
+	files.nodes.set('a', 'online').set('b', 'online');
+	order('started', {node: 'b'});
+	const [[web], entry] = [node.services, files.services.get('web')];
+	const targetWith = (failback: boolean) =>
+		web &&
+		entry &&
+		betterNode(node, files, {service: {...web, failback, apartFrom: ['mail']}, entry});
+	t.is(targetWith(true), 'a');
+	t.is(targetWith(false), null);
 });
 
 test('the watchdog fires so long after the first client that fell silent, or at once behind a dead one', t => {
