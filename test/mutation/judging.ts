@@ -1,8 +1,10 @@
 /** Whether the tests notice one mistake: those that reach it are asked, the cheapest first, until one fails. */
-import {resolve} from 'node:path';
+import {relative, resolve} from 'node:path';
 import {openBench, type Bench} from './bench.ts';
 import {filesUnder, importsOf, type PlantedMutant, type Planting} from './planting.ts';
 import {NOTHING} from './switches.ts';
+import {LONG_MARK} from '../_support/long.ts';
+import {SLOW_TITLES, titlePrefixOf} from '../rooms/slow.ts';
 
 /**
  * Tests that pass more switches than this by themselves, which takes them seconds, or fail without any mistake are not
@@ -48,8 +50,18 @@ async function open(planting: Planting, files: readonly string[], active: number
 	return openBench({files, hooks: planting.hooks, setting: {...QUIET, active, recording: true}});
 }
 
+/** Whether `npm test` runs this test of a compiled file. */
+function isQuick(file: string, title: string): boolean {
+	const path = relative(resolve('build/test'), file).replace('.test.js', '');
+	return !title.endsWith(LONG_MARK) && !SLOW_TITLES.has(titlePrefixOf(path) + title);
+}
+
 /** Runs every test of these folders, twice where it is asked: what it reaches, what it costs, whether it can be run again. */
-export async function measureTests(planting: Planting, folders: readonly string[]): Promise<Tests> {
+export async function measureTests(
+	planting: Planting,
+	folders: readonly string[],
+	{onlyQuick = false} = {},
+): Promise<Tests> {
 	const compiled = (
 		await Promise.all(folders.map(folder => filesUnder(`test/${folder}`, '.test.js')))
 	).flat();
@@ -61,6 +73,9 @@ export async function measureTests(planting: Planting, folders: readonly string[
 	const measured: MeasuredTest[] = [];
 	const skipped: string[] = [];
 	for (const [number, {file, title}] of bench.loaded.tests.entries()) {
+		if (onlyQuick && !isQuick(file, title)) {
+			continue;
+		}
 		const first = await bench.run(
 			{test: number, setting: {...QUIET, recording: true}},
 			TEST_MS_MAX,

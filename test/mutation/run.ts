@@ -2,10 +2,10 @@
  * Whether the tests notice mistakes in the code that decides: builds small ones into the compiled code of each of the
  * parts in `parts.ts`, turns them on one at a time, and runs the tests that reach them.
  *
- * `npm run task mutation [-- --part delays] [--sample N|all] [--seed S] [--under src/judge/checks/_outcome] [--tests cluster] [--width N] [--json]`
+ * `npm run task mutation [-- --part delays] [--sample N|all] [--seed S] [--under src/judge/checks/_outcome] [--tests cluster] [--quick] [--width N] [--json]`
  *
  * A part's sample is drawn at random over all mistakes that could be made in it, each as likely as any other, so that its score is an
- * estimate for all of them. A mistake that no test reaches counts as unnoticed.
+ * estimate for all of them. A mistake that no test reaches counts as unnoticed. `--quick` asks only the tests that `npm test` runs.
  */
 import {availableParallelism} from 'node:os';
 import {parseArgs} from 'node:util';
@@ -24,6 +24,7 @@ const {values: options} = parseArgs({
 		under: {type: 'string', multiple: true, default: ['src']},
 		tests: {type: 'string', multiple: true},
 		width: {type: 'string', default: String(availableParallelism())},
+		quick: {type: 'boolean', default: false},
 		json: {type: 'boolean', default: false},
 	},
 });
@@ -115,7 +116,9 @@ async function tryPart(name: string): Promise<boolean> {
 	if (wanted.length === 0) {
 		return false;
 	}
-	const tests = await measureTests(planting, options.tests ?? part.tests);
+	const tests = await measureTests(planting, options.tests ?? part.tests, {
+		onlyQuick: options.quick,
+	});
 	tell(
 		`${name}: ${tests.cheapestFirst.length} tests asked, not asked: ${tests.skipped.join('; ') || 'none'}`,
 	);
