@@ -34,7 +34,8 @@ export function judgeStateClaims(
 	const after = claims
 		.map(span.watchOf)
 		.reduce((longest, watch) => (watch.length > longest.length ? watch : longest), ranOn);
-	const all = stretchesOf(network, claims, claims.length === 0 ? [] : [...events, mark, ...after]);
+	const history = claims.length === 0 ? [] : [...events, mark, ...after];
+	const all = stretchesOf(network, claims, {history});
 	return new Map(
 		[...all].map(([claim, stretches]) => [
 			claim,

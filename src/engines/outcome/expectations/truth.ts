@@ -39,16 +39,22 @@ const UNSEEN: TruthStretch = {
 	toMs: Infinity,
 };
 
+type Replay = {
+	readonly history: readonly HistoryEvent[];
+	/** Whether a guest fails its claim on a node with too little memory. That takes a look at all guests whenever one moves. */
+	readonly countsMemory?: boolean;
+};
+
 /** Divides the history from its first step on, for each claim. The last stretch has no end. */
 export function stretchesOf(
 	network: Network,
 	claims: readonly MomentaryClaim[],
-	history: readonly HistoryEvent[],
+	{history, countsMemory = true}: Replay,
 ): ReadonlyMap<MomentaryClaim, readonly TruthStretch[]> {
 	const situation = followSituation(network);
-	const isOfGuests = claims.some(isOfGuest);
+	const needsMemory = countsMemory && claims.some(isOfGuest);
 	const all = new Map(claims.map(claim => [claim, [UNSEEN]]));
-	const shortagesIn = (now: RunSituation) => (isOfGuests ? memoryShortages(network, now) : []);
+	const shortagesIn = (now: RunSituation) => (needsMemory ? memoryShortages(network, now) : []);
 	let shortages: readonly MemoryShortage[] = [];
 	const begin = Math.max(
 		0,

@@ -23,16 +23,14 @@ const memoized = memoize((network: Network) =>
 			guest => ({guest, claim: {kind: 'users', name: guest.name, at: 'any'}}) as const,
 		);
 		const claims = asked.map(({claim}) => claim);
-		const all = stretchesOf(network, claims, claims.length === 0 ? [] : inTimeOrder(events));
+		const history = claims.length === 0 ? [] : inTimeOrder(events);
+		const all = stretchesOf(network, claims, {history, countsMemory: false});
 		return asked.map(({guest, claim}) => {
 			// The first stretch is the time before the steps.
 			const stretches = all.get(claim)?.slice(1) ?? [];
 			const cutOff = mergeSpans(
 				stretches
-					.filter(
-						({status, isDown, lacksMemory}) =>
-							status === 'false' && isDown !== true && lacksMemory !== true,
-					)
+					.filter(({status, isDown}) => status === 'false' && isDown !== true)
 					.map(({fromMs, toMs}) => ({fromMs, toMs})),
 			).filter(span => lengthOf(span) >= HARM_MS.outage);
 			return {guest, cutOff, stretches};
