@@ -43,6 +43,7 @@ import {type RepairSearch, searchFrom, type Variant} from './search.ts';
 import type {Design} from '../design/design.ts';
 import {describeRepairDrawback, withStepsDrawback} from './drawbacks.ts';
 import {isOfOnlySite} from './still-lost.ts';
+import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 
 /** With more nodes than this, each changed design takes many seconds to forecast. Only `advise` looks for repairs then. */
 const MEMBERS_MAX = 32;
@@ -197,7 +198,7 @@ function fixesOf(
 	const fixes = new Map<Finding, Fix>();
 	for (const finding of judgement.findings) {
 		const ownRepair = repairs.get(finding);
-		const needsFix = open.has(finding) || ownRepair !== undefined;
+		const needsFix = (open.has(finding) && !isGap(finding)) || ownRepair !== undefined;
 		const repaired = (needsFix ? findPlannedRepair(finding, plan, search) : undefined) ?? ownRepair;
 		if (repaired !== undefined) {
 			const isOther = ownRepair?.proposals.some(({id}) => !isIn(plan.final, id)) === true;

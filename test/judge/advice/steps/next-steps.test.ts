@@ -184,7 +184,7 @@ test('the screen says where to stop', t => {
 
 test('a forecast whose only risk is what it has not tested says so', t => {
 	const design = readFileSync('test/fixtures/reality/incidents/07-ten-nodes/design.yaml', 'utf8');
-	const text = `${design}services: {app: {server: n1, network: eth0}}\n`;
+	const text = `${design}services: {app: {server: n1, network: eth0}}\nrequirements: {purpose: home}\n`;
 	t.is(check(text).result.verdict, 'ready-with-risks');
 	tells(t, screenOf(text), ['`ringproof prove design.yaml` tests the failures']);
 });
