@@ -52,7 +52,7 @@ const listWorseCables = (cables: Cables): readonly Cables[] =>
 	Object.entries(cables)
 		.slice(-2)
 		.flatMap(([name, cable]) => {
-			const delayMs = Number.parseFloat(String(cable.oneWayDelay ?? '0.1ms'));
+			const delayMs = Number.parseFloat(cable.oneWayDelay ?? '0.1ms');
 			const changes = [
 				{oneWayDelay: `${(delayMs + 0.4).toFixed(2)}ms`},
 				{oneWayDelay: `${delayMs}ms`, jitter: `${delayMs}ms`},

@@ -60,7 +60,7 @@ function isQuick(file: string, title: string): boolean {
 export async function measureTests(
 	planting: Planting,
 	folders: readonly string[],
-	{onlyQuick = false} = {},
+	{onlyQuick}: {readonly onlyQuick: boolean},
 ): Promise<Tests> {
 	const compiled = (
 		await Promise.all(folders.map(folder => filesUnder(`test/${folder}`, '.test.js')))
@@ -72,10 +72,10 @@ export async function measureTests(
 	}
 	const measured: MeasuredTest[] = [];
 	const skipped: string[] = [];
-	for (const [number, {file, title}] of bench.loaded.tests.entries()) {
-		if (onlyQuick && !isQuick(file, title)) {
-			continue;
-		}
+	const wanted = [...bench.loaded.tests.entries()].filter(
+		([, {file, title}]) => !onlyQuick || isQuick(file, title),
+	);
+	for (const [number, {file, title}] of wanted) {
 		const first = await bench.run(
 			{test: number, setting: {...QUIET, recording: true}},
 			TEST_MS_MAX,
