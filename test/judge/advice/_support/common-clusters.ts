@@ -9,7 +9,9 @@ export const minis = ({
 }): string => `schemaVersion: 1
 name: minis
 servers:
-  m1..${nodes}: {interfaces: {eth0: {}, vmbr0: {kind: bridge, ports: [eth0], address: 192.168.7.$n/24}}}
+  m1..${nodes}:
+    resources: {memory: 64GiB}
+    interfaces: {eth0: {}, vmbr0: {kind: bridge, ports: [eth0], address: 192.168.7.$n/24}}
   vault: {role: bystander, interfaces: {eth0: {address: 192.168.7.50/24}}}
 switches: {desk: {kind: unmanaged}}
 cables:
