@@ -188,7 +188,7 @@ function assumptionText({need, assumption}: NextStep): string | null {
 
 function isReasonKnown(result: Result, step: NextStep, earlier: readonly NextStep[]): boolean {
 	const finding = result.findings.find(({id}) => id === reasonOf(step));
-	if (asksForRoundTrip(step) && result.answers.latency?.mark !== 'pass') {
+	if (isExplainedByLatency(result, step)) {
 		return true;
 	}
 	if (finding === undefined) {
@@ -202,6 +202,10 @@ function isReasonKnown(result: Result, step: NextStep, earlier: readonly NextSte
 		(isReportedAbove(finding, result) && !isOnlyDrawback)
 	);
 }
+
+/** The answer on latency says why a ping is needed. For a mere gap, `isReportedAbove` decides, since that answer may be about something worse. */
+const isExplainedByLatency = ({answers}: Result, step: NextStep): boolean =>
+	asksForRoundTrip(step) && answers.latency?.mark !== 'pass' && reasonOf(step) !== 'gap:latency';
 
 /** Whether a step asks for the figure that the answer on latency lacks. */
 export const asksForRoundTrip = ({kind, findings}: NextStep): boolean =>
