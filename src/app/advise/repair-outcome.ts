@@ -38,15 +38,13 @@ export const needsManualStep = (finding: Finding, judgement: Judgement): boolean
 	rowsOfFinding(finding, judgement)[0]?.resumesByHand === true;
 
 /** Whether a finding asks for what settles one of the answers, such as a ping or the guests' network. */
-export function leavesAnswerOpen(finding: Finding, {answers}: Judgement): boolean {
-	const {id, unanswered, questions} = finding;
-	const isBehindAnswer = [answers.latency, answers.quorum, answers.guests].some(
+export const leavesAnswerOpen = ({id, unanswered}: Finding, {answers}: Judgement): boolean =>
+	unanswered === true &&
+	[answers.latency, answers.quorum, answers.guests].some(
 		answer =>
 			answer?.findings.includes(id) === true &&
 			(answer.mark === 'unknown' || id === 'ring-latency'),
 	);
-	return unanswered === true && (isBehindAnswer || (isGap(finding) && questions.length > 0));
-}
 
 /** Returns the finding whose step says how to meet 2 ms: `ring-latency` if that is open, or else the one that reports the miss. `undefined` means no miss. */
 export function findTwoMsFinding(judgement: Judgement): Finding | undefined {

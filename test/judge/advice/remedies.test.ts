@@ -106,7 +106,9 @@ for (const [flaw, text, id] of CASES) {
 
 test('where no repair is known, the advice says that it was not tried', t => {
 	const text = withFlaw(drawn({nodes: 4, hasQdevice: true}), 'two nodes on one feed');
-	for (const {remedy, repair} of findingsOf(text)) {
+	// The remedy of an open question says how to answer it.
+	const flaws = findingsOf(text).filter(({unanswered}) => unanswered !== true);
+	for (const {remedy, repair} of flaws) {
 		t.is(remedy?.startsWith('Not tried: '), repair === undefined);
 		t.notRegex(remedy ?? '', /third vote/);
 	}
