@@ -131,7 +131,11 @@ test('a second link says which failover it gives up', t => {
 });
 
 test('a free step takes the place of a needed purchase that it makes needless', t => {
-	t.deepEqual(changesOf(flawed('c52-qdevice-with-odd-members')), ['needed witness:no-qdevice']);
+	// The question asks for what the design leaves out about its guests.
+	t.deepEqual(changesOf(flawed('c52-qdevice-with-odd-members')), [
+		'needed witness:no-qdevice',
+		'recommended question',
+	]);
 });
 
 test('a purchase is not recommended before the free step that removes its risk', t => {
