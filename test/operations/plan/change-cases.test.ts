@@ -192,7 +192,7 @@ test('under Ceph the MTU falls on the servers first and rises on the switches fi
 		clusterDesign({...THREE, ceph: true}),
 	];
 	const lower = await plan(jumbo, {to: plain});
-	t.is(lower.answer, 'yes');
+	t.is(lower.answer, 'yes', lower.reason);
 	t.deepEqual(titles(lower).slice(1), [
 		'Disarm HA',
 		'Set `knet_mtu: 1500`',
@@ -204,7 +204,7 @@ test('under Ceph the MTU falls on the servers first and rises on the switches fi
 	t.is(lower.steps[3]?.cost?.consequence, 'interrupted');
 	tells(t, lower.reason, ['step 4']);
 	const raise = await plan(plain, {to: jumbo});
-	t.is(raise.answer, 'yes');
+	t.is(raise.answer, 'yes', raise.reason);
 	t.deepEqual(titles(raise).slice(1), [
 		'Disarm HA',
 		'Raise the MTU of sw0',

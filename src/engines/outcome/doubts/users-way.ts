@@ -8,7 +8,13 @@ import {
 	guestHostsOf,
 	plugsBelow,
 } from '../../../model/network/queries/guest-network.ts';
-import {cableOf, deviceOf, lookupOf, portKey} from '../../../model/network/queries/lookup.ts';
+import {
+	cableOf,
+	deviceOf,
+	lookupOf,
+	portKey,
+	portOf,
+} from '../../../model/network/queries/lookup.ts';
 import type {Removal} from '../../../model/network/queries/removal.ts';
 import {accessOf, whyUnreached} from '../../../model/network/queries/users.ts';
 import type {Effect} from '../../interface/effect.types.ts';
@@ -17,6 +23,7 @@ import {measuredReach, type RunningGuest, visitOf} from '../harm/reach.ts';
 import {showsFailovers} from '../harm/remaining-network.ts';
 import type {RunSituation} from '../situation.ts';
 import {cripplingBy, losesAll, NEEDED_BYTES} from './crippled.ts';
+import {maxOf} from '../../../core/lists.ts';
 
 export type Doubt = Pick<ClaimAnswer, 'found' | 'needsSimulator'>;
 
@@ -51,11 +58,14 @@ export function doubtAboutUsers(
 	if (how !== undefined) {
 		return {found: `${how}, ${NOT_SENT} through`};
 	}
-	const onTheWay = unnoticed.filter(effect =>
-		'cable' in effect || 'cables' in effect
-			? ('cable' in effect ? [effect.cable] : effect.cables).some(id => isNear(id) || isFar(id))
-			: isTunnelled || ('servers' in effect && effect.servers.every(id => ends.includes(id))),
-	);
+	const sentBytes = guestMtuBytes(network, running, situation);
+	const onTheWay = unnoticed
+		.filter(effect => !carriesAll(effect, sentBytes))
+		.filter(effect =>
+			'cable' in effect || 'cables' in effect
+				? ('cable' in effect ? [effect.cable] : effect.cables).some(id => isNear(id) || isFar(id))
+				: isTunnelled || ('servers' in effect && effect.servers.every(id => ends.includes(id))),
+		);
 	if (onTheWay.length === 0) {
 		return null;
 	}
@@ -67,6 +77,28 @@ export function doubtAboutUsers(
 		? null
 		: {found: `${LINKS_UP}; use \`--engine simulator\``, needsSimulator: true};
 }
+
+/** The largest packet that a guest's ports carry now. TCP agrees on no larger one. */
+function guestMtuBytes(
+	network: Network,
+	{guest, server}: RunningGuest,
+	{broken}: RunSituation,
+): number {
+	return maxOf(
+		accessOf(network, guest, server).attachments.map(({port}) =>
+			Math.min(
+				portOf(network, port).mtuBytes,
+				...broken.effects.flatMap(effect =>
+					effect.kind === 'mtu' && portKey(effect) === portKey(port) ? effect.mtuBytes : [],
+				),
+			),
+		),
+	);
+}
+
+/** Whether an effect only lowers a cable's MTU to a size that these packets still fit. */
+const carriesAll = (effect: Effect, packetBytes: number): boolean =>
+	effect.kind === 'impair' && !losesAll(effect) && (effect.settings.mtuBytes ?? 0) >= packetBytes;
 
 /** The lab's packets are one flow. A bond that spreads its flows may lose the others in a dead cable, until it gives that up. */
 function doubtAboutHash(
