@@ -213,10 +213,7 @@ function chooseRecommended(
 function isWorthAStep(finding: Finding, judgement: Judgement): boolean {
 	const {state, harm, unanswered} = finding;
 	if (unanswered === true) {
-		return (
-			leavesAnswerOpen(finding, judgement) ||
-			(state === 'to-decide' && !isGuess(finding, judgement.assumed))
-		);
+		return leavesAnswerOpen(finding, judgement) || isWorthAsking(finding, judgement);
 	}
 	const isSevere = (harm === 'data' || harm === 'every-guest') && finding.failures.length === 0;
 	return (
@@ -227,6 +224,12 @@ function isWorthAStep(finding: Finding, judgement: Judgement): boolean {
 			needsManualStep(finding, judgement))
 	);
 }
+
+/** A guess, and a gap that bears on none of the answers, stand among the other risks instead. */
+const isWorthAsking = (finding: Finding, {assumed}: Judgement): boolean =>
+	finding.state === 'to-decide' &&
+	!isGuess(finding, assumed) &&
+	(!isGap(finding) || finding.questions.length > 0);
 
 /** A wrong name breaks migration and replication without any failure, and a line in /etc/hosts corrects it. */
 const isOfHostNames = ({id}: Finding): boolean => id === 'resolved-names';
