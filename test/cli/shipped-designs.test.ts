@@ -46,8 +46,9 @@ const EXPECTED: Readonly<
 	'openvpn-two-node-public-ring': ['not-ready', 'cluster-forms'],
 	// Two votes, of which none may go.
 	'openvpn-two-node': ['not-ready', 'quorum-through-every-single-failure'],
-	'reference-three-node': ['ready', null],
-	'reference-two-node-qdevice': ['ready', null],
+	// These two pass every check. The first names no network for its guests, and the second has none.
+	'reference-three-node': ['ready-with-risks', null],
+	'reference-two-node-qdevice': ['ready-with-risks', null],
 	// Two independent links, a bond for the guests, and a replica on every node.
 	'tap-overlay': ['ready', null],
 	// Ceph fills corosync's tunnel, as in its original. The gateway keeps one holder when node3 is cut off, as it does in the lab.

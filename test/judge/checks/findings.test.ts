@@ -7,6 +7,7 @@ import {companyDesign} from '../../_support/company-design.ts';
 import {CEPH, lanCluster, virtualFirewall} from '../../model/workload/_support/guest-designs.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
+import {isGap} from '../../../src/judge/scoring/findings/of-gaps.ts';
 
 const flawed = (name: string): string =>
 	readFileSync(`test/fixtures/reality/flawed/${name}.yaml`, 'utf8');
@@ -125,7 +126,10 @@ test('checks that fail for one cause give one reason', t => {
 		'a43-ha-on-local-disks',
 		'c35-long-sbd-default-patience',
 	]) {
-		const {reasons, checks} = withoutAdvice(flawed(name));
+		const {reasons: all, checks, findings} = withoutAdvice(flawed(name));
+		const reasons = all.filter(
+			text => !findings.some(finding => isGap(finding) && finding.text === text),
+		);
 		t.true(checks.filter(({status}) => status === 'fail').length > 1, name);
 		// Two have a second cause: corosync links in one broadcast domain, and a cold start with two_node.
 		t.is(reasons.length, /^(a01|c35)/.test(name) ? 2 : 1, name);

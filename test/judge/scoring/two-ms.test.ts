@@ -31,7 +31,7 @@ const missesIn = (text: string): readonly string[] =>
 	listOpenFindings(forecast(text)).flatMap(({id, missesTwoMs}) => (missesTwoMs === true ? id : []));
 
 test('a ready design that misses 2 ms says so everywhere, scores below 80 and fails only --strict', async t => {
-	const proof = await prove(apart(3.6));
+	const proof = await prove(`${apart(3.6)}\nservices: {vm: {server: n1}}`);
 	const {result} = proof;
 	t.is(result.verdict, 'ready-with-risks');
 	t.true(result.score >= 70 && result.score < 79.5, `${result.score}`);
@@ -44,7 +44,7 @@ test('a ready design that misses 2 ms says so everywhere, scores below 80 and fa
 		t.regex(await format.render(proof), /ready, but misses 2\sms/i, format.id);
 	}
 	t.true(
-		Math.abs(scoreGain(forecast(apart(3.6)), result)) < 1,
+		Math.abs(scoreGain(forecast(proof.designText ?? ''), result)) < 1,
 		'the lower band is no risk of its own',
 	);
 });

@@ -23,6 +23,7 @@ const ABOUT_SOME_KINDS: Readonly<Record<string, string>> = {
 	'engines/docker/bring-up.ts': 'gluster',
 	'engines/docker/unsupported.ts': 'nfs',
 	'engines/outcome/left-out/departures.ts': 'nfs',
+	'engines/outcome/doubts/gluster-heal.ts': 'gluster',
 	'engines/outcome/doubts/unwatched-storage.ts': 'gluster',
 	'judge/impact/catalogue/small-parts.ts': 'gluster',
 	'model/design/examples.ts': 'drbd fc gluster iscsi nfs nvme sas smb',
