@@ -52,7 +52,7 @@
 			<skipped message="To decide: What a failure does to guests is not known, because the design has none. Remedy: List the guests under `services`."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="gap:latency" time="0.000">
-			<skipped message="To decide: Round trips may exceed 2 ms. The ping between serveur1 and serveur2 (3 replies) has too few replies to settle that. Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses."/>
+			<skipped message="To decide: Round trips may exceed 2 ms. The ping between serveur1 and serveur2 (3 replies) has too few replies to settle that. Remedy: Run `ping -c 1000 -i 0.2 10.1.0.2` on serveur1, and give its output to `ringproof ping topology/openvpn-two-node.yaml --between serveur1 serveur2 --over vpn`."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="release-supported" time="0.000">
 			<skipped message="Note: Proxmox VE 5 gets no more security updates. Support for version 8 ended in August 2026, and for older ones before that. Remedy: Suggestion (not simulated): Install Proxmox VE 9 on a new cluster, and upgrade a running one."/>
