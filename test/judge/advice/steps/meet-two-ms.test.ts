@@ -155,9 +155,6 @@ test('corosync is moved to the tunnel that joins two homes, unless that is too s
 	const [fast] = resultOf(2, homes('mean: 1.2ms, max: 1.5ms')).nextSteps;
 	t.is(fast?.change, 'ring-over-tunnel:vpn');
 	const slow = resultOf(2, homes('mean: 15ms, max: 17ms')).nextSteps;
-	t.deepEqual(
-		slow.slice(1).map(({reasonOf}) => reasonOf),
-		['gap:guests'],
-	);
+	t.is(slow.length, 1);
 	tells(t, slow[0]?.text, ['vpn', 'separate cluster']);
 });
