@@ -44,7 +44,7 @@ test('a ready design that misses 2 ms says so everywhere, scores below 80 and fa
 		t.regex(await format.render(proof), /ready, but misses 2\sms/i, format.id);
 	}
 	t.true(
-		Math.abs(scoreGain(forecast(proof.designText ?? ''), result)) < 1,
+		Math.abs(scoreGain(forecast(proof.designText), result)) < 1,
 		'the lower band is no risk of its own',
 	);
 });
