@@ -12,6 +12,9 @@ const INTRODUCTION = `# Methods and regression cases
 [The evidence](evidence.md) scored 0.10.0, except for the samples below. A figure stays until a newer sample of its kind replaces it, even if its misses have been fixed.
 Written tests got their expected result before any run.
 
+- **After 0.11.0:** the 25 live tests and the 24 silent faults, on a busy host; three of the last 8 were repeated for that.
+  The planted mistakes in harm, comparisons and the table are from \`npm run task mutation\`, the last two with \`--quick\`.
+  The 139 of 300 are from 0.3.0.
 - **After 0.10.0:** the 12 reports. The 12 earlier ones are from 0.10.0, and 2 of them had no fault.
 - **0.9.0:** the 36 faults on storage and virtual IPs.
 - **After 0.8.0:** the 20 drafts, with \`prove --quick\` in both engines. One draft's probes overloaded the host, so the last 15 ran with slower probes.
@@ -22,7 +25,7 @@ Written tests got their expected result before any run.
 - **0.1.0:** the other logs, \`plan\`, \`audit\`, the exported designs, the guests' places, the 500 random designs (\`npm run task agreement\`), TCP load (\`npm run task fidelity-load\`), and Linux 6.1 (\`npm run record kernel\` or \`storage\`).
 
 A fault on tunnels (\`npm run task fidelity -- --tunnels short\` or \`long\`) runs once in the lab, and with five seeds in the simulator. The two agree unless
-a time of the lab lies outside the seeds' range by more than a quarter and 5 s. Robustness is from the tasks \`mutation\`, \`fuzz\` and \`soak\`, on earlier releases.
+a time of the lab lies outside the seeds' range by more than a quarter and 5 s. The rest of robustness is from the tasks \`fuzz\` and \`soak\`, on earlier releases.
 Speed is the processor time for a cluster with Ceph, from one run of \`npm run bench growth\` on two cores with Node.js 20.
 
 These times were compared singly:
