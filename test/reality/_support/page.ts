@@ -9,24 +9,19 @@ const INTRODUCTION = `# Methods and regression cases
 
 ## Methods
 
-[The evidence](evidence.md) scored 0.10.0, except for the samples below. A figure stays until a newer sample of its kind replaces it, even if its misses have been fixed.
-Written tests got their expected result before any run.
+The inputs of [the evidence](evidence.md) were not used to develop the version that they scored, and written tests got their expected result before any run.
 
-- **After 0.11.0:** the 25 live tests and the 24 silent faults, on a busy host; three of the last 8 were repeated for that.
-  The planted mistakes in harm, comparisons and the table are from \`npm run task mutation\`, the last two with \`--quick\`.
-  The 139 of 300 are from 0.3.0.
-- **After 0.10.0:** the 12 reports. The 12 earlier ones are from 0.10.0, and 2 of them had no fault.
-- **0.9.0:** the 36 faults on storage and virtual IPs.
-- **After 0.8.0:** the 20 drafts, with \`prove --quick\` in both engines. One draft's probes overloaded the host, so the last 15 ran with slower probes.
-- **0.8.0:** the 46 faults on tunnels, the 5 sets of files with the 3 pings, and the 2 newer excerpts.
-- **Up to 0.7.0:** the tests over tinc, the random scenarios (\`test/long/drawn-tests.test.ts\` with \`DRAWS=500\`), the library tests, those in version 1, and the 38 excerpts.
-- **Up to 0.5.0:** the 32 varied designs, whose screens two models read without the manual; the scripted mistakes, and those in one node's port; the 61 ready designs; and the designs on switches (\`npm run task fidelity -- --random 64\`), which have two to four nodes and no storage.
-- **Up to 0.3.0:** vpn-bench's 12 means for three nodes, none of them on OpenVPN; the published pings, of which 41 were new; the compose files, four of them on stand-in images; the 2 ms in a lab (\`npm run bench latency\`); \`plan --stop\`; and the 12 whole logs.
-- **0.1.0:** the other logs, \`plan\`, \`audit\`, the exported designs, the guests' places, the 500 random designs (\`npm run task agreement\`), TCP load (\`npm run task fidelity-load\`), and Linux 6.1 (\`npm run record kernel\` or \`storage\`).
+- The designs in the live lab ran with \`--quick\`. The 25 live tests and the 24 silent faults ran on a busy host, and three of the last 8 were repeated for that.
+- Two models read the screens of 32 designs without the manual. Of the 43 pings, 41 were new.
+- \`npm run task mutation\` planted the mistakes, with \`--quick\` except in a test's harm.
+- Speed is the processor time for a cluster with Ceph, from one run of \`npm run bench growth\` on two cores with Node.js 20.
 
-A fault on tunnels (\`npm run task fidelity -- --tunnels short\` or \`long\`) runs once in the lab, and with five seeds in the simulator. The two agree unless
-a time of the lab lies outside the seeds' range by more than a quarter and 5 s. The rest of robustness is from the tasks \`fuzz\` and \`soak\`, on earlier releases.
-Speed is the processor time for a cluster with Ceph, from one run of \`npm run bench growth\` on two cores with Node.js 20.
+The samples are small, so a better figure need not show progress. These earlier ones were worse in some way:
+
+- 0.10.0: 5 of 17 screens on public sources said something untrue, and 1 of 20 chaos tests passed falsely. Only 2 of 12 reports had no fault, in two samples, and in one of them 4 had a fault that could change a purchase.
+  The real Open vSwitch refuted the simulator's "Ready" for 1 of 12 designs.
+- ≤ 0.5.0: of 32 varied designs, 3 sound ones were blocked, and 1 passed with its flaw as a recommended step.
+- 0.3.0: the nearest tests noticed 139 of 300 mistakes in five parts of the code.
 
 These times were compared singly:
 
