@@ -18,7 +18,7 @@ The inputs of [the evidence](evidence.md) were not used to develop the version t
 
 The samples are small, so a better figure need not show progress. These earlier ones were worse in some way:
 
-- 0.10.0: 5 of 17 screens on public sources said something untrue, and 1 of 20 chaos tests passed falsely. Only 2 of 12 reports had no fault, in two samples, and in one of them 4 had a fault that could change a purchase.
+- 0.10.0: 5 of 17 screens on public sources said something untrue, 1 of 6 first steps was not sensible, and 1 of 20 chaos tests passed falsely. Only 2 of 12 reports had no fault, in two samples, and in one of them 4 had a fault that could change a purchase.
   The real Open vSwitch refuted the simulator's "Ready" for 1 of 12 designs.
 - ≤ 0.5.0: of 32 varied designs, 3 sound ones were blocked, and 1 passed with its flaw as a recommended step.
 - 0.3.0: the nearest tests noticed 139 of 300 mistakes in five parts of the code.
