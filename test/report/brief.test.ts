@@ -80,6 +80,12 @@ test('the sheet says what its answers rest on', t => {
 	const {length} = result.consequences;
 	t.regex(ranAs(), /are forecast.*Nothing was measured/);
 	t.regex(ranAs('simulated'), new RegExp(`Of ${length} failures, 1 is simulated.*only forecast`));
+	const alike = result.consequences.map((row, index) =>
+		index < 3
+			? {...row, evidence: 'simulated' as const, ...(index > 0 && {sameAs: 'another'})}
+			: row,
+	);
+	t.regex(evidenceText({...result, consequences: alike}), /1 is simulated, and 2 are identical/);
 	t.regex(
 		ranAs('measured', 'simulated'),
 		/partly run in the lab and partly simulated.*Nothing was measured/,

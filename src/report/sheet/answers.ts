@@ -67,9 +67,14 @@ function originText({consequences, checks}: Result): string {
 	if (forecast === 0) {
 		return `The answers are ${how}.`;
 	}
-	const tested = consequences.length - forecast;
+	const alike = consequences.filter(
+		row => row.evidence !== 'static' && row.sameAs !== undefined,
+	).length;
+	const tested = consequences.length - forecast - alike;
+	const identical =
+		alike === 0 ? '' : `, and ${alike} ${oneOrMany(alike, 'is', 'are')} identical to one of those`;
 	return tested === 0
 		? `The scenarios were ${how}, but the failures below are only forecast.`
-		: `Of ${consequences.length} failures, ${tested} ${oneOrMany(tested, 'is', 'are')} ${how}. ` +
+		: `Of ${consequences.length} failures, ${tested} ${oneOrMany(tested, 'is', 'are')} ${how}${identical}. ` +
 				`The ${oneOrMany(forecast, 'other is', 'others are')} only forecast.`;
 }

@@ -16,7 +16,7 @@ import type {ReportInput} from '../report.types.ts';
 import {type HardwareItem, hardwareOf, isItem} from '../summary/hardware.ts';
 import {describeStepsOnTop, isQuote, namesText, orderOf, pieceCount} from '../summary/order.ts';
 
-const STORAGE_WORDS: StorageAdapters<null, string> = {
+const STORAGE_WORDS: StorageAdapters<{readonly hasSingleCopies: boolean}, string> = {
 	ceph: () => 'Ceph',
 	gluster: () => 'Gluster',
 	iscsi: () => 'an iSCSI SAN',
@@ -24,7 +24,7 @@ const STORAGE_WORDS: StorageAdapters<null, string> = {
 	hba: () => 'a storage array',
 	nas: () => 'a NAS',
 	drbd: () => 'DRBD',
-	replicated: () => 'replicated local disks',
+	replicated: (_, {hasSingleCopies}) => `${hasSingleCopies ? 'partly ' : ''}replicated local disks`,
 };
 
 /** Describes the purchase: `A Proxmox VE 9 cluster of 4 nodes for 60 virtual machines (“guests”), with storage on Ceph.` */
@@ -41,11 +41,11 @@ export function describeClusterPurchase(network: Network): string {
 	const kinds = [...groupBy(services, ({kind}) => kind)].map(([kind, {length}]) =>
 		counted(length, kind === 'vm' ? 'virtual machine' : 'container'),
 	);
+	const local = services.filter(({storage}) => storage === 'local');
+	const singleCopies = local.filter(({replication}) => replication === null).length;
 	const stores = [
-		...applyAdapters(workload, STORAGE_WORDS, null),
-		...(services.some(({storage, replication}) => storage === 'local' && replication === null)
-			? ['local disks']
-			: []),
+		...applyAdapters(workload, STORAGE_WORDS, {hasSingleCopies: singleCopies > 0}),
+		...(singleCopies > 0 && singleCopies === local.length ? ['local disks'] : []),
 	];
 	const guests =
 		kinds.length === 0 ? '' : ` for ${joined(kinds)} (“${oneOrMany(services, 'guest', 'guests')}”)`;
