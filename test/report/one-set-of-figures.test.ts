@@ -211,7 +211,7 @@ test('a run that is slower than the forecast raises the figure of the check and 
 test('page 1 says that a load beyond the limit comes in bursts', t => {
 	const {answers} = withoutAdvice(init(DRAFTS.at(-1)).text);
 	t.is(answers.latency?.loaded?.excuse, 'bursts');
-	t.regex(crossingText(answers.latency) ?? '', /short bursts/);
+	t.regex(crossingText(answers.latency) ?? '', /rate limit.* only for moments/);
 });
 
 test('page 1 names the guess that decides the verdict, until the design answers it', t => {
@@ -223,8 +223,8 @@ test('page 1 names the guess that decides the verdict, until the design answers 
 		const result = {...withoutAdvice(design), ...known};
 		return decidingGuessText({result, network: design.network}) ?? '';
 	};
-	t.regex(textOf(answers, true), /^The verdict rests on .*two controllers/);
-	t.regex(textOf(answers, false), /^The verdict may rest on .*two controllers/);
+	t.regex(textOf(answers, true), /assumed .*two controllers.* the verdict depends on it/);
+	t.regex(textOf(answers, false), /assumed .*two controllers.* the verdict may depend on it/);
 	t.notRegex(textOf({...answers, controllers: 'two'}, false), /controllers/);
 });
 

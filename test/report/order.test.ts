@@ -44,6 +44,19 @@ function tradeOff(first: string, second: string): TradeOff {
 	return found;
 }
 
+test('a guest’s virtual cable is no part to order', t => {
+	const design = SMALL.replace(
+		'eth0: {address: 10.0.0.$n/24}}}',
+		'eth0: {}, tap: {}, br: {kind: bridge, ports: [eth0, tap], address: 10.0.0.$n/24}}}\n  fw: {interfaces: {eth0: {address: 10.0.0.9/24}}}',
+	)
+		.replace('cables: {', 'cables: {virtual: {ends: [fw.eth0, n1.tap], price: 0 EUR}, ')
+		.replace('{server: n1}', '{server: n1, machine: fw}');
+	t.deepEqual(
+		orderFor(design).lines.map(({item}) => item),
+		['Cluster node', 'Switch', 'Cable'],
+	);
+});
+
 test('the list has the array as one part, the firewall and the UPSs, and a sum for each currency', t => {
 	const {lines, total} = orderFor(SAN_DESIGN);
 	t.deepEqual(

@@ -22,7 +22,8 @@ const REACH_FACTOR = 10;
 
 const EXCUSES = {
 	undeclared: 'You did not declare that traffic, so it does not fail the design.',
-	bursts: 'That traffic comes only in short bursts, so it does not fail the design.',
+	bursts:
+		'With its rate limit, that traffic fills the link only for moments, so it does not fail the design.',
 	'no-ha': 'Without HA no node is reset, so that does not fail the design.',
 	lasting: 'That traffic is not known to reset nodes, so it does not fail the design.',
 	fallback: 'A slow fallback link is better than none, so it does not fail the design.',

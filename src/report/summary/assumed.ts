@@ -107,12 +107,9 @@ export function decidingGuessText({
 	if (texts.length === 0 || (verdict === 'not-ready' && afterNeededSteps?.blocker !== null)) {
 		return null;
 	}
-	const [guesses, them] = texts.length === 1 ? ['a guess', 'it'] : ['guesses', 'them'];
-	const lead =
-		decidingGuesses === undefined
-			? `${verdict === 'not-ready' ? 'The outcome of the steps' : 'The verdict'} may rest on ${guesses}, so confirm ${them} first`
-			: `The verdict rests on ${guesses}, so confirm ${them} first`;
-	return `${lead}: ${texts.join('; ')}.`;
+	const outcome = verdict === 'not-ready' ? 'the outcome of the steps' : 'the verdict';
+	const why = decidingGuesses === undefined ? `${outcome} may depend` : 'the verdict depends';
+	return `Ringproof assumed ${joined(texts)}. Confirm that first, since ${why} on it.`;
 }
 
 function premisesText(assumed: Assumed, blockers: Result['findings']): string | null {

@@ -45,7 +45,7 @@ export function countedText({range, unrated, covers}: YearlyDowntime): string {
 		range === undefined
 			? `It counts single failures of parts, ${room}.`
 			: range.withoutRoom === null
-				? `Single failures of parts and sites typically cause ${roughText(range.total.typical)}.`
+				? `Single failures of parts and sites typically cause ${roughText(range.total.typical)}; a power cut at several sites at once is left out.`
 				: `Outages of the whole site or its power typically cause ${roughText(range.total.typical - range.withoutRoom.typical)}, ` +
 					`and single failures of parts ${roughText(range.withoutRoom.typical)}.`;
 	const unknown =

@@ -26,6 +26,7 @@ import {
 	type WithFindings,
 } from '../../judge/scoring/findings/read.ts';
 import {compareFindingSeverity} from '../../judge/scoring/findings/draft.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
 import {findingTone, isAllowedByPurpose} from './findings.ts';
 
 /** The word for each outcome, in the order of the table's lines. */
@@ -56,6 +57,8 @@ export type FailureLine = {
 	readonly exceptions: string;
 };
 
+type WithSubjects = WithFindings & Partial<Pick<Result, 'subjects'>>;
+
 type ToneAndWord = Pick<FailureLine, 'tone' | 'outcome'>;
 
 export type FailureTable = {
@@ -69,7 +72,7 @@ export type FailureTable = {
 const FLOODED =
 	'A loop floods the network before anything fails, so failures that add no harm to that are not listed.';
 
-export function failureTable(result: WithFindings): FailureTable {
+export function failureTable(result: WithSubjects): FailureTable {
 	const {consequences: rows} = result;
 	const findings = findingsByRow(result);
 	const statusOf = (row: Row): ToneAndWord => {
@@ -82,7 +85,7 @@ export function failureTable(result: WithFindings): FailureTable {
 		aspects: rows[0]?.cells.map(({aspect}) => aspect) ?? [],
 		lines: [...groupBy(listed, row => statusOf(row).outcome).values()]
 			.flatMap(sameStatus =>
-				foldRows(sameStatus).map(folded => lineOf(folded.rows, rows, statusOf(sameStatus[0]))),
+				foldRows(sameStatus).map(folded => lineOf(folded.rows, result, statusOf(sameStatus[0]))),
 			)
 			.sort((a, b) => toneRank(a.tone) - toneRank(b.tone) || cost(b) - cost(a)),
 		omission: listed.length < rows.length ? FLOODED : null,
@@ -100,13 +103,18 @@ const cost = ({cells}: FailureLine): number => Math.max(0, ...cells.map(severity
 
 function lineOf(
 	rows: readonly [Row, ...Row[]],
-	all: readonly Row[],
+	result: WithSubjects,
 	rowStatus: ToneAndWord,
 ): FailureLine {
 	const [first] = rows;
-	const cells = worstCells(rows);
+	// A forecast cannot rule out a pause of the storage, unless the failure does not touch it.
+	const cells = worstCells(rows).map(cell =>
+		cell.aspect === 'storage' && cell.evidence === 'static' && sparesStorage(rows, result)
+			? {...cell, evidence: undefined}
+			: cell,
+	);
 	return {
-		title: failuresText(rows, all, pickExample(rows)),
+		title: failuresText(rows, result.consequences, pickExample(rows)),
 		...rowStatus,
 		rows,
 		cells,
@@ -118,6 +126,11 @@ function lineOf(
 		exceptions: exceptionsText(first, cells),
 	};
 }
+
+/** Whether these are corosync's daemons, whose loss resets at most their node, and no storage runs on the nodes. */
+const sparesStorage = (rows: readonly Row[], {subjects}: WithSubjects): boolean =>
+	rows.every(({id}) => /^daemon:.*\/corosync/.test(id)) &&
+	subjects?.storage.some(store => /^(?:ceph$|gluster:|drbd:)/.test(store)) === false;
 
 function exceptionsText({evidence: ofRow, warning}: Row, cells: readonly Cell[]): string {
 	const others = [

@@ -235,10 +235,12 @@ const OTHER_ITEMS: Readonly<Record<string, ItemName>> = {
 	providers: 'Provider’s network',
 };
 
-/** Lists the remaining parts that have a price, so that the total includes every price in the design. */
+/** Lists the remaining parts that have a price, so that the total includes every price in the design. A guest's virtual cable is no purchase. */
 function otherPricedPieces({prices = {}}: Network, listed: ReadonlySet<string>): readonly Piece[] {
 	return Object.keys(prices)
-		.filter(place => !listed.has(place))
+		.filter(
+			place => !listed.has(place) && (prices[place]?.amount !== 0 || !place.startsWith('cables.')),
+		)
 		.map(place => {
 			const [section = '', name = ''] = place.split('.');
 			return {places: [place], name, item: OTHER_ITEMS[section] ?? 'Other part'};

@@ -63,7 +63,11 @@ function guestsTwice(network: Network, run: ScenarioRun, within: Span): SplitBra
 			};
 }
 
-function divergedCopies(_: Network, run: ScenarioRun, {fromMs, toMs}: Span): SplitBrain | null {
+export function divergedCopies(
+	_: Network,
+	run: ScenarioRun,
+	{fromMs, toMs}: Span,
+): SplitBrain | null {
 	const events = run.events.filter(({atMs}) => fromMs <= atMs && atMs <= toMs);
 	const first = events.find(event => divergedStores([event]).length > 0);
 	return first === undefined

@@ -11,6 +11,7 @@ import {longestStall} from '../../interface/stalls.ts';
 import {isRecoveryCutShort} from '../doubts/recovery.ts';
 import {describeRunOutages} from '../harm/outages.ts';
 import {longestLossOfQuorum, lossesOfQuorum} from '../harm/quorum-loss.ts';
+import {divergedCopies} from '../harm/split-brains.ts';
 import {describeTwoQuorums, twoSidedQuorums} from '../harm/splits.ts';
 import {nodesText, resetText} from '../words.ts';
 import {isFlappingAt} from './node-changes.ts';
@@ -53,14 +54,11 @@ function writeStory(network: Network, run: ScenarioRun): string | null {
 	return parts.join('; ');
 }
 
-/** Describes a split brain. It counts from the first step, because memberships overlap briefly while a cluster forms. */
+/** Describes a split brain of the cluster or its storage. It counts from the first step, because memberships overlap briefly while a cluster forms. */
 function splitWords(network: Network, run: ScenarioRun, {fromMs}: Span): readonly string[] {
-	const text = describeTwoQuorums(
-		network,
-		run,
-		twoSidedQuorums(network, run, {fromMs, toMs: Infinity}),
-	);
-	return text === null ? [] : [text];
+	const within = {fromMs, toMs: Infinity};
+	const text = describeTwoQuorums(network, run, twoSidedQuorums(network, run, within));
+	return [text, divergedCopies(network, run, within)?.text].flatMap(part => part ?? []);
 }
 
 function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly string[] {

@@ -22,7 +22,7 @@ const TEXT = {
 	afterLongOutage: (id: string, ms: number) =>
 		` After a long outage, ${id} may need ${formatDurationMs(ms)} to reconnect.`,
 	inTime: (ms: number) => `holds: ${formatDurationMs(ms)} to recover`,
-	late: 'Every tunnel failure will drop nodes from the cluster.',
+	late: 'A tunnel failure can then drop nodes from the cluster.',
 	gist: (id: string) => `Corosync times out before the tunnel ${id} recovers.`,
 	remedy: (id: string) => `Shorten the timers of ${id}, or take corosync off that tunnel.`,
 };
@@ -38,7 +38,7 @@ export const tokenVsTunnelRestart: Check = {
 	},
 	category: 'recovery',
 	source:
-		'The tunnel’s own timers against corosync’s token and consensus (totemconfig.c): a tunnel that recovers later always drops nodes.',
+		'The tunnel’s own timers against corosync’s token and consensus (totemconfig.c): a tunnel that recovers later can drop nodes.',
 	gate: false,
 	followsFrom: ['switching-vs-watchdog'],
 	caveats(network) {

@@ -70,6 +70,7 @@ test('copies that diverge fail the expectation, though they show only after the 
 		`${steps}\nexpect: {splitBrain: none}`,
 	);
 	t.regex(result.tests?.[0]?.claims[0]?.found ?? '', /diverged/);
+	t.regex(result.scenarios[0]?.happened ?? '', /^the copies of .* diverged; /);
 });
 
 test('each failed step has its cause, a split brain first, and an earlier step is not blamed for it', async t => {
