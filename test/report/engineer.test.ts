@@ -3,15 +3,18 @@ import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
 import {init} from '../../src/app/init/init.ts';
 import {prove} from '../../src/app/prove/prove.ts';
+import {cellText} from '../../src/judge/impact/words/cells.ts';
 import {shownBlocks} from '../../src/report/document/blocks.ts';
 import type {Blocks} from '../../src/report/document/document.types.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
 import {checksSection} from '../../src/report/sections/checks.ts';
 import {provenanceSection} from '../../src/report/sections/provenance.ts';
+import {describeClusterPurchase} from '../../src/report/sheet/purchase.ts';
 import {scenariosSection} from '../../src/report/sections/scenarios.ts';
 import {failureTable} from '../../src/report/summary/failure-table.ts';
 import {linkRows} from '../../src/report/summary/latency-facts.ts';
 import {findWorstTestedRun, markedScenarios} from '../../src/report/summary/scenarios.ts';
+import {withoutAdvice} from '../_support/without-advice.ts';
 import {shippedText} from '../_support/networks.ts';
 
 /** Each node is alone at its site, so one run stands for the loss of both. */
@@ -103,4 +106,34 @@ test('each corosync link has a row, and so has the slowest detour', t => {
 		'Link 1 over eth1 (spare)',
 		'Active link, if cable room1-room2 fails',
 	]);
+});
+
+test('storage may pause when corosync dies only if it runs on the nodes', t => {
+	const storageCells = (name: string) =>
+		failureTable(withoutAdvice(shippedText(name)))
+			.lines.filter(({rows}) => rows.some(({id}) => id.endsWith('/corosync')))
+			.flatMap(({cells}) => cells.filter(({aspect}) => aspect === 'storage').map(cellText));
+	t.deepEqual(storageCells('gallery/company-san'), ['stays up']);
+	t.deepEqual(storageCells('gallery/full-mesh-ceph'), ['may pause', 'may pause']);
+});
+
+const HOME = `schemaVersion: 2
+name: home
+servers:
+  n1..3:
+    interfaces: {eth0: {}, vmbr0: {kind: bridge, ports: [eth0], address: 10.0.0.$n/24}}
+switches: {sw: {}}
+cables: {c1..3: {ends: [n$n.eth0, sw]}}
+stack: {preset: proxmox-ve-8, corosync: {links: [{over: vmbr0}]}}
+services:
+  web: {server: n1, replication: {to: [n2]}}
+  scratch: {server: n2}
+`;
+
+test('a note gets no advice that was not tried, and the result keeps it', async t => {
+	const input = check(HOME);
+	const note = input.result.findings.find(({id}) => id === 'release-supported');
+	t.regex(note?.remedy ?? '', /^Not tried: Install Proxmox VE 9/);
+	t.regex(await markdown.render(input), /no more security updates(?![^]*Install Proxmox VE 9)/);
+	t.regex(describeClusterPurchase(input.network), /storage on partly replicated local disks\.$/);
 });

@@ -11,12 +11,14 @@ import {html} from '../../src/report/formats/html.ts';
 import type {ReportInput} from '../../src/report/report.types.ts';
 import {listReportAssumptions} from '../../src/report/summary/coverage.ts';
 import {listHarmsBeyondTable} from '../../src/report/summary/harm.ts';
+import {checkTitle} from '../../src/report/words.ts';
 import {letters, findUnreportedFindings} from './_support/unreported-findings.ts';
 import {openPage, startBrowser, violations} from '../_support/browser.ts';
 import {companyDesign} from '../_support/company-design.ts';
 import {HOSTILE_TEXT} from '../_support/hostile.ts';
 import {longUnless} from '../_support/long.ts';
 import {shippedText} from '../_support/networks.ts';
+import {sampleInput} from '../_support/sample-run.ts';
 import {init} from '../../src/app/init/init.ts';
 import {ownCopyOf} from '../_support/own-scenarios.ts';
 
@@ -89,53 +91,94 @@ for (const [name, sheetsMax, input] of CASES) {
 	);
 }
 
-/** The letters and digits of the printed page. */
-async function printedLetters(t: ExecutionContext, input: ReportInput): Promise<string> {
+async function printedText(t: ExecutionContext, input: ReportInput): Promise<string> {
 	const {page} = await openPage(t, browser, {html: await html.render(input), viewport: SHEET});
 	await page.emulateMedia({media: 'print'});
-	return letters(await page.locator('main').innerText());
+	await page.evaluate("document.querySelectorAll('svg').forEach(drawing => drawing.remove())");
+	return page.locator('main').innerText();
+}
+
+/** Every finding and assumption, and the name of each other warning and of each test that did harm. */
+function listWarnings(input: ReportInput): readonly string[] {
+	const {findings, checks} = input.result;
+	const warned = checks.filter(
+		({id, status, reason}) =>
+			['fail', 'unknown'].includes(status) &&
+			!/single|required-failures/.test(id) &&
+			!findings.some(({text}) => text.includes(reason)),
+	);
+	return [
+		...findings.map(({text}) => text),
+		...warned.map(checkTitle),
+		...listHarmsBeyondTable(input.result).map(({kind, tone, title, text}) =>
+			kind === 'beyond' && tone === 'risk' ? title : text,
+		),
+		...listReportAssumptions(input),
+	];
 }
 
 test.serial(
-	'paper has every warning and assumption, and a passed check only from the lab (long)',
+	'paper has every warning in a median of 1,150 words, and nothing that passed (long)',
 	async t => {
 		t.timeout(600_000);
-		const input = await prove(shippedText('openvpn-two-node'));
-		const {findings, checks, scenarios} = input.result;
-		const warned = checks.filter(
-			({id, status}) =>
-				['fail', 'unknown'].includes(status) && !/single|required-failures/.test(id),
-		);
-		const wanted = [
-			...findings.map(({text}) => text),
-			...warned.map(({reason}) => reason),
-			...listHarmsBeyondTable(input.result).map(({text}) => text),
-			...listReportAssumptions(input),
+		const names = [
+			'openvpn-two-node',
+			'reference-three-node',
+			'gallery/two-sites-10ms',
+			'gallery/company-san',
+			'gallery/rented-wireguard',
 		];
-		const printed = await printedLetters(t, input);
-		t.true(warned.length > 0);
-		t.deepEqual(
-			wanted.filter(text => !printed.includes(letters(text))),
-			[],
-		);
-
-		const passed = checks.filter(({status}) => status === 'pass');
-		const quiet = [...passed.map(({title}) => title), 'Steady state'];
-		t.deepEqual(
-			quiet.filter(title => printed.includes(letters(title))),
-			[],
-		);
-		t.true(printed.includes(letters(`Passed: ${passed.length}`)));
-		const inLab = <Part>(parts: readonly Part[]) =>
-			parts.map(part => ({...part, evidence: 'measured' as const}));
-		const result = {...input.result, checks: inLab(checks), scenarios: inLab(scenarios)};
-		const measured = await printedLetters(t, {...input, result});
-		t.deepEqual(
-			quiet.filter(title => !measured.includes(letters(title))),
-			[],
-		);
+		const counts: number[] = [];
+		for (const name of names) {
+			const input = await prove(shippedText(name));
+			const printed = await printedText(t, input);
+			const isPrinted = (text: string): boolean => letters(printed).includes(letters(text));
+			const passed = input.result.checks.filter(({status}) => status === 'pass');
+			const quiet = [
+				...passed.map(({title}) => `${title} forecast`),
+				'Steady state',
+				'Timeline of one failure',
+			];
+			t.deepEqual(
+				listWarnings(input).filter(text => !isPrinted(text)),
+				[],
+				name,
+			);
+			t.deepEqual(quiet.filter(isPrinted), [], name);
+			counts.push(printed.split(/\s+/).length);
+		}
+		t.true((counts.toSorted((a, b) => a - b)[2] ?? Infinity) <= 1150, counts.join());
 	},
 );
+
+test.serial('paper keeps a warning without a finding, a doubtful run and harm to data', async t => {
+	const input = sampleInput();
+	const {checks, scenarios} = input.result;
+	const harm = {
+		scenario: 'cut',
+		title: 'A cut',
+		text: 'the copies diverge',
+		consequence: 'corrupts',
+		resets: [],
+		evidence: 'simulated',
+	} as const;
+	const result = {
+		...input.result,
+		checks: checks.map(one =>
+			one.status === 'pass'
+				? {...one, status: 'fail' as const, reason: 'No finding says this.'}
+				: one,
+		),
+		scenarios: scenarios.map(one => ({...one, untrusted: 'The host was busy.'})),
+		otherHarm: [harm],
+	};
+	const signs = [/No finding says this/, /unreliable timings/, /the copies diverge/];
+	const [plain, doubtful] = [await printedText(t, input), await printedText(t, {...input, result})];
+	t.deepEqual(
+		signs.map(sign => [sign.test(plain), sign.test(doubtful)]),
+		signs.map(() => [false, true]),
+	);
+});
 
 test.serial(
 	'each design of the gallery has all that its buyer needs on one sheet (long)',

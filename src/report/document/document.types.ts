@@ -60,6 +60,8 @@ export type Text = {
 	readonly label?: string | undefined;
 	readonly tone?: Tone | undefined;
 	readonly isAside?: boolean | undefined;
+	/** Whether a printed page leaves the aside out, as it does with what only helps to edit the design. */
+	readonly isScreenOnly?: boolean | undefined;
 };
 
 export type FactsBlock = {readonly kind: 'facts'; readonly facts: readonly Fact[]};

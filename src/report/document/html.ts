@@ -69,7 +69,7 @@ function markupOf(block: Block, place: Place): Markup {
 		case 'section':
 			return sectionMarkup(block, place);
 		case 'text':
-			return markup`<p${block.isAside === true ? markup` class="aside"` : null} dir="auto">${markOf(block.tone)}${itemWords(block)}</p>`;
+			return markup`<p${block.isAside === true ? markup` class="${block.isScreenOnly === true ? 'aside folded' : 'aside'}"` : null} dir="auto">${markOf(block.tone)}${itemWords(block)}</p>`;
 		case 'facts':
 			return markup`<dl class="facts">${block.facts.map(({label, text}) => markup`<dt>${label}</dt><dd dir="auto">${prose(text)}</dd>`)}</dl>`;
 		case 'list':

@@ -1,5 +1,5 @@
 /**
- * The HTML report on A4: one sheet to decide on, then the engineer's pages, on which what is folded is only counted.
+ * The HTML report on A4: one sheet to decide on, then the engineer's pages, which leave out what is folded.
  * The closing sections stay together, so that the last page is never nearly empty.
  * A narrow picture is usually a tall one, so its legend stands beside it.
  */
@@ -25,7 +25,7 @@ export const PRINT_STYLE = `@media print {
 	.tag { font-size: 9.5px; } code, pre, .mono { font-size: 9.5px; line-height: 1.2; }
 	.verdict-word { font-size: 24px; } .verdict { margin: 8px 0 9px; }
 	th, td { padding-top: 2.5px; padding-bottom: 2.5px; } .legend { margin-bottom: 0; gap: 3px 16px; }
-	tr, figure, .step, li, dd, .entry, #plan, #gravest, #repeat, .closing { break-inside: avoid; }
+	tr, figure, .step, li, dd, .entry, #plan, #repeat, .closing { break-inside: avoid; }
 	.scrolls + .aside, tbody tr:is(:nth-child(2), :last-child) { break-before: avoid; }
 	figure, .scrolls { overflow: visible; }
 	.sheet { display: flex; flex-direction: column; min-height: 268mm; } .gap { flex: 1; max-height: 18px; } #reasons:empty + .gap { display: none; }
@@ -42,8 +42,8 @@ export const PRINT_STYLE = `@media print {
 #plan.narrow .legend { flex: 1 1 200px; align-self: start; } #plan.narrow .legend li { flex-basis: 100%; }
 .engineer { margin: 24px 0 0; padding: 0; border: 0; line-height: 14px; } .engineer :is(table, .aside) { line-height: 13px; } .engineer table { margin-bottom: 5px; }
 	.engineer .slowest-path { margin: 4px 0; } .engineer .slowest-path :is(svg, i, .key) { display: none; } .engineer .slowest-path ul { grid-template-columns: minmax(0, auto) auto 1fr; margin: 0; }
-	#gravest .legend { column-gap: 8px; } #gravest .legend svg { width: 12px; }
 	.entry { line-height: 13px; } .entry > summary { padding: 2px 0; } .story { display: inline; } .story::before { content: "– "; }
 	.counted { display: inline-block; margin-right: 1.6em; font-size: 10px; } .counted > summary { padding: 2px 0 0; list-style: none; }
+	.engineer > .counted { display: block; margin: 4px 0 0; padding: 0; border: 0; } .engineer > .counted > summary { font-size: 11px; }
 	a { color: inherit; text-decoration: none; }
 }`;

@@ -27,7 +27,7 @@ const TIMELINE_CHARACTERS_MAX = 700_000;
 /** From this number on, scenarios with the same story share one row, which opens to show them. */
 const MERGED_MIN = 3;
 
-/** The timeline of the table's worst failure, which is the only one on paper. `ranked` has the runs with a history. */
+/** The timeline of the table's worst failure. `ranked` has the runs with a history. */
 export function timelineSection(
 	{result, network}: ReportInput,
 	ranked: readonly ScenarioRun[],
@@ -43,6 +43,7 @@ export function timelineSection(
 	return {
 		...section('Timeline of one failure', caption, chart),
 		id: 'gravest',
+		role: 'folded',
 	};
 }
 

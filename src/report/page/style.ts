@@ -80,6 +80,7 @@ th a, .items a { color: inherit; text-decoration-color: var(--line); text-underl
 td:is(.note, .risk, .fail) { color: var(--tone); } td:is(.risk, .fail) { font-weight: 600; }
 td .to-replay { margin-left: .5em; color: var(--accent); }
 .engineer { margin-top: 4rem; padding-top: 1rem; border-top: 3px solid var(--ink); } .engineer > .kicker + section > h2:first-child { margin-top: 0; border: 0; }
+.engineer > details { margin: 1.2rem 0 0; padding-top: .35rem; border-top: 1px solid var(--line); } .engineer > details > summary { font-size: 1.12rem; font-weight: 640; } summary .aside { font-weight: 400; }
 summary { cursor: pointer; padding: .35em 0; } #latency table { margin-bottom: .4em; }
 .entry { border-bottom: 1px solid var(--line); font-size: .92em; }
 .entry > summary { display: flex; list-style: none; } .entry > summary::-webkit-details-marker { display: none; }

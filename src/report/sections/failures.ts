@@ -1,4 +1,5 @@
 /** The table that the verdict rests on: each thing that can fail, and what becomes of what people use. */
+import {capital, joined} from '../../core/text.ts';
 import {safeOutageText} from '../../judge/checks/recovery/token-vs-watchdog.ts';
 import {type Cell, damagesData, isNoticed, recoversByItself} from '../../judge/impact/index.ts';
 import {ASPECT_WORDS, cellText} from '../../judge/impact/words/index.ts';
@@ -29,11 +30,19 @@ export function costsSection(result: Result): SectionBlock {
 export function failuresSection(result: Result): SectionBlock {
 	const {aspects, lines, omission} = failureTable(result);
 	const columns = ['Failure', ...aspects.map(aspect => ASPECT_WORDS[aspect]), 'Evidence'];
-	const rows = lines.map(line => rowOf(line, runOfLine(line, result)));
+	const footnotes = [...new Set(lines.map(({exceptions}) => exceptions))].filter(Boolean);
+	const signOf = (footnote: string): string => superscript(footnotes.indexOf(footnote) + 1);
+	const rows = lines.map(line =>
+		rowOf(
+			{...line, evidence: line.evidence + (line.exceptions && signOf(line.exceptions))},
+			runOfLine(line, result),
+		),
+	);
 	return {
 		...section(
 			'What each failure costs',
 			table(columns, rows),
+			aside(footnotes.map(footnote => `${signOf(footnote)} ${capital(footnote)}.`).join(' ')),
 			text(omission),
 			list(listSilentNotes(result)),
 			aside(describeTableMarks(lines)),
@@ -42,11 +51,14 @@ export function failuresSection(result: Result): SectionBlock {
 	};
 }
 
+const superscript = (number: number): string =>
+	String(number).replaceAll(/\d/g, digit => '⁰¹²³⁴⁵⁶⁷⁸⁹'.charAt(Number(digit)));
+
 function rowOf(line: FailureLine, scenario: string | undefined): TableRow {
-	const {title, tone, cells, evidence, exceptions} = line;
+	const {title, tone, cells, evidence} = line;
 	return {
 		tone,
-		cells: [title, ...cells.map(cellText), [evidence, exceptions].filter(Boolean).join('; ')],
+		cells: [title, ...cells.map(cellText), evidence],
 		colours: [...cells.map(cell => colourOf(cell, tone)), 'note'],
 		...(scenario !== undefined && {
 			link: anchor('scenario', scenario),
@@ -65,8 +77,11 @@ function colourOf(cell: Cell, tone: Tone): Tone | null {
 	return recoversByItself(cell) ? null : 'risk';
 }
 
-/** What depends on timing, and what faults beyond the required ones do to any such cluster. */
-export function harmSections(result: Result): readonly SectionBlock[] {
+/**
+ * What depends on timing, and what faults beyond the required ones do to any such cluster. With `mayFold`, the latter are only named until they are
+ * unfolded, unless one damages data.
+ */
+export function harmSections(result: Result, mayFold = false): readonly SectionBlock[] {
 	const all = harmsByScenario(result);
 	const ran = new Set(result.scenarios.map(({id}) => id));
 	return (['blocking', 'timing', 'beyond'] as const).map(kind => {
@@ -79,6 +94,10 @@ export function harmSections(result: Result): readonly SectionBlock[] {
 				text: `${words} (${evidence})`,
 				details: [aside(background === ofKind[index - 1]?.background ? null : background)],
 			}));
-		return {...section(HARM_WORDS[kind], list(items)), id: `harm-${kind}`};
+		const whole = {...section(HARM_WORDS[kind], list(items)), id: `harm-${kind}`};
+		const names = [...new Set(items.map(({label}) => `“${label}”`))];
+		return mayFold && kind === 'beyond' && items.every(({tone}) => tone === 'risk')
+			? {...whole, tone: 'risk', role: 'counted', aside: `harm in ${joined(names)}`}
+			: whole;
 	});
 }

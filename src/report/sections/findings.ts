@@ -9,8 +9,9 @@ import {
 	withDrawback,
 	withPurchase,
 } from '../../judge/scoring/findings/read.ts';
-import type {Result} from '../../judge/scoring/result.types.ts';
-import {shownScore} from '../words.ts';
+import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
+import {checkTitle, shownScore} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Block, ListItem, SectionBlock} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
@@ -68,6 +69,7 @@ function detailedItem(finding: Finding, result: Result, runs: readonly ScenarioR
 		...item,
 		text: cost === null ? item.text : `${item.text} (${cost})`,
 		details: [
+			{...aside(describeOtherWarnings(finding, result)), label: 'Also'},
 			remedyBlock(fixText(finding, result), fixLabel(finding, result)),
 			{
 				...aside(
@@ -76,17 +78,49 @@ function detailedItem(finding: Finding, result: Result, runs: readonly ScenarioR
 				),
 				label: 'Alternative',
 			},
-			aside(acceptance),
+			{...aside(acceptance), isScreenOnly: true},
 			{...aside(accepted?.because), label: 'Why'},
 			logLinks(finding, result, runs),
 		],
 	};
 }
 
-/** A remedy that consists of next steps only refers to them. They list what to buy. */
-function fixText(finding: Finding, {nextSteps}: Result): string | null {
-	const {id, remedy, toBuy, drawback, repair, riskLeft} = finding;
-	if (remedy === null) {
+/** These checks only sum up the table of failures. */
+const OF_THE_TABLE: readonly string[] = [
+	'required-failures-survived',
+	'single-points-of-failure',
+	'quorum-through-every-single-failure',
+	'storage-through-every-single-failure',
+] satisfies readonly CheckId[];
+
+/** Whether a finding has the check's words, or reports the failures that the check sums up. */
+export function isReported({id, status, reason}: CheckResult, {findings}: Result): boolean {
+	const isSum = status === 'fail' && OF_THE_TABLE.includes(id);
+	return findings.some(
+		({id: findingId, text, quotes = [], checks, failures}) =>
+			[findingId, ...quotes].includes(id) ||
+			text === reason ||
+			(isSum && checks.includes(id) && failures.length > 0),
+	);
+}
+
+/** Names the warnings that have no finding of their own, beneath the first finding that they belong to. */
+function describeOtherWarnings(finding: Finding, result: Result): string {
+	return result.checks
+		.filter(
+			check =>
+				(check.status === 'fail' || check.status === 'unknown') &&
+				result.findings.find(({checks}) => checks.includes(check.id)) === finding &&
+				!isReported(check, result),
+		)
+		.map(check => `${checkTitle(check)}.`)
+		.join(' ');
+}
+
+/** A repair that stands above, as next steps or under another finding, is only referred to. A note needs no action, so it gets no untried advice. */
+function fixText(finding: Finding, {nextSteps, findings: all}: Result): string | null {
+	const {id, state, remedy, toBuy, drawback, repair, riskLeft} = finding;
+	if (remedy === null || (state === 'note' && isUntried(remedy))) {
 		return null;
 	}
 	const steps = nextSteps.filter(
@@ -94,7 +128,11 @@ function fixText(finding: Finding, {nextSteps}: Result): string | null {
 			findings.includes(id) && (repair === undefined ? kind === 'advice' : repair.includes(change)),
 	);
 	if (steps.length === 0 || steps.length < (repair?.length ?? 0)) {
-		return withDrawback(withPurchase(remedy, toBuy), {drawback});
+		const first =
+			all.find(other => other.repair !== undefined && other.remedy === remedy) ?? finding;
+		return first === finding
+			? withDrawback(withPurchase(remedy, toBuy), {drawback})
+			: `The same as for “${first.title}”.`;
 	}
 	const places = steps.map(step => `step ${nextSteps.indexOf(step) + 1} (${step.need})`);
 	const rest = riskLeft === undefined ? '' : ` ${riskLeftText(riskLeft)}`;

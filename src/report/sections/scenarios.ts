@@ -12,7 +12,10 @@ export type ScenarioItems = (scenarios: readonly MarkedScenario[]) => readonly L
 
 type Place = 'listed' | 'reported' | 'routine' | 'uneventful';
 
-/** Lists the unusual scenarios that no other section reports, and those of a live lab. The others are counted, and unfold. */
+/**
+ * Lists the unusual scenarios that no other section reports, and those of a live lab. The others are counted, and unfold. The section itself is
+ * folded, unless the scenarios were named or one cannot be trusted.
+ */
 export function scenariosSection(
 	result: Result,
 	itemsOf: ScenarioItems = some => some.map(scenario => scenarioItem(scenario, result)),
@@ -26,6 +29,7 @@ export function scenariosSection(
 	const skipped = result.scenarios
 		.filter(({status}) => status === 'not-applicable')
 		.map(({title, reason}) => ({label: title, text: reason ?? ''}));
+	const isOpen = result.named === true || listed.some(isDoubtful);
 	return {
 		...section(
 			'Scenarios',
@@ -36,8 +40,12 @@ export function scenariosSection(
 			counter('Not applicable', skipped.length, list(skipped)),
 		),
 		id: 'scenarios',
+		role: isOpen ? undefined : 'folded',
 	};
 }
+
+const isDoubtful = ({status, untrusted}: MarkedScenario): boolean =>
+	status !== 'completed' || untrusted !== null;
 
 /** Most proofs have these. One that does more harm than the loss of a node has a mark, and is listed with that harm. */
 const ROUTINE_SCENARIOS = new Set([
@@ -57,8 +65,8 @@ const isRoutine = (scenario: MarkedScenario): boolean =>
 
 /** A scenario is uneventful if it went like one without a fault, and left every node quorate. */
 function placeOf(scenario: MarkedScenario, {scenarios, named}: Result): Place {
-	const {tone, status, evidence, untrusted, happened, settled} = scenario;
-	if (evidence === 'measured' || status !== 'completed' || untrusted !== null) {
+	const {tone, evidence, happened, settled} = scenario;
+	if (evidence === 'measured' || isDoubtful(scenario)) {
 		return 'listed';
 	}
 	if (tone !== null) {

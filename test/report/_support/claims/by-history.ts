@@ -158,7 +158,10 @@ export const LAWS_BY_HISTORY: Readonly<Record<string, Law>> = {
 		testMatches(
 			readSection(text, 'Blocks'),
 			/test “(.+?)”/g,
-			title => !readSection(text, 'Beyond the required failures').includes(`**${title}:**`),
+			title =>
+				/Beyond the required failures[^]*?(?:<\/details>|\n#)/
+					.exec(text)?.[0]
+					.includes(`**${title}:**`) !== true,
 		),
 
 	'a bond is blamed only for a cable that is in one': ({network, runs, result}) =>
