@@ -99,7 +99,7 @@ test('a measured row names the columns that were only simulated', async t => {
 		})),
 	}));
 	for (const text of await texts({...proof, result: {...proof.result, consequences}})) {
-		t.regex(text, /in the lab;.* guests .*simulated/);
+		t.regex(text, /in the lab¹.* ¹ [^.]*guests [^.]*simulated/i);
 	}
 });
 
