@@ -27,6 +27,7 @@ import type {
 	SectionBlock,
 	TableBlock,
 	TableRow,
+	Text,
 } from './document.types.ts';
 
 type Place = {readonly level: number; readonly isWayBack: boolean};
@@ -69,7 +70,7 @@ function markupOf(block: Block, place: Place): Markup {
 		case 'section':
 			return sectionMarkup(block, place);
 		case 'text':
-			return markup`<p${block.isAside === true ? markup` class="${block.isScreenOnly === true ? 'aside folded' : 'aside'}"` : null} dir="auto">${markOf(block.tone)}${itemWords(block)}</p>`;
+			return textMarkup(block);
 		case 'facts':
 			return markup`<dl class="facts">${block.facts.map(({label, text}) => markup`<dt>${label}</dt><dd dir="auto">${prose(text)}</dd>`)}</dl>`;
 		case 'list':
@@ -83,6 +84,11 @@ function markupOf(block: Block, place: Place): Markup {
 		case 'drawing':
 			return block.markup;
 	}
+}
+
+function textMarkup(block: Text): Markup {
+	const style = block.isScreenOnly === true ? 'aside folded' : 'aside';
+	return markup`<p${block.isAside === true ? markup` class="${style}"` : null} dir="auto">${markOf(block.tone)}${itemWords(block)}</p>`;
 }
 
 /** What a screen reader says for a mark. */

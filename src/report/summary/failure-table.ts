@@ -14,6 +14,7 @@ import {
 	ASPECT_WORDS,
 	explainCellWords,
 	failuresText,
+	withoutImpossiblePause,
 	withoutRepeatedKind,
 } from '../../judge/impact/words/index.ts';
 import {EVIDENCE_TAGS, TONE_MARKS} from '../words.ts';
@@ -107,12 +108,7 @@ function lineOf(
 	rowStatus: ToneAndWord,
 ): FailureLine {
 	const [first] = rows;
-	// A forecast cannot rule out a pause of the storage, unless the failure does not touch it.
-	const cells = worstCells(rows).map(cell =>
-		cell.aspect === 'storage' && cell.evidence === 'static' && sparesStorage(rows, result)
-			? {...cell, evidence: undefined}
-			: cell,
-	);
+	const cells = withoutImpossiblePause(worstCells(rows), rows, result.subjects?.storage);
 	return {
 		title: failuresText(rows, result.consequences, pickExample(rows)),
 		...rowStatus,
@@ -126,11 +122,6 @@ function lineOf(
 		exceptions: exceptionsText(first, cells),
 	};
 }
-
-/** Whether these are corosync's daemons, whose loss resets at most their node, and no storage runs on the nodes. */
-const sparesStorage = (rows: readonly Row[], {subjects}: WithSubjects): boolean =>
-	rows.every(({id}) => /^daemon:.*\/corosync/.test(id)) &&
-	subjects?.storage.some(store => /^(?:ceph$|gluster:|drbd:)/.test(store)) === false;
 
 function exceptionsText({evidence: ofRow, warning}: Row, cells: readonly Cell[]): string {
 	const others = [

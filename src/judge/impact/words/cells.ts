@@ -65,6 +65,22 @@ function harmlessText({aspect, lastsMs, unknown, evidence}: Cell): string {
 	return aspect === 'storage' && evidence === 'static' ? 'may pause' : CONSEQUENCE_WORDS.unnoticed;
 }
 
+/** A forecast cannot rule out that storage pauses. But corosync's daemons reset at most their node, which cannot pause a SAN or a NAS. */
+export function withoutImpossiblePause(
+	cells: readonly Cell[],
+	rows: readonly Row[],
+	stores: readonly string[] | undefined,
+): readonly Cell[] {
+	const isSpared =
+		rows.every(({id}) => /^daemon:.*\/corosync/.test(id)) &&
+		stores?.some(store => /^(?:ceph$|gluster:|drbd:)/.test(store)) === false;
+	return cells.map(cell =>
+		isSpared && cell.aspect === 'storage' && cell.evidence === 'static'
+			? {...cell, evidence: undefined}
+			: cell,
+	);
+}
+
 /** Explains the words that these cells use. */
 export function explainCellWords(cells: readonly Cell[]): string {
 	const used = new Set<string>(cells.map(cell => cell.consequence));

@@ -9,6 +9,7 @@ export {
 	describeUnreachable,
 	explainCellWords,
 	cellsWorthShowing,
+	withoutImpossiblePause,
 } from './cells.ts';
 export {
 	alternatives,
