@@ -11,6 +11,8 @@ export type UserEntryPoint = {
 	readonly switches: readonly DeviceId[];
 	/** Whether the design names these switches. Otherwise the users are taken to be at each switch that the port is cabled to. */
 	readonly isStated: boolean;
+	/** Whether guests are known to be on this port at all. */
+	readonly isKnown: boolean;
 };
 
 export function listUserEntryPoints(network: Network): readonly UserEntryPoint[] {
@@ -20,7 +22,7 @@ export function listUserEntryPoints(network: Network): readonly UserEntryPoint[]
 			const isAtPort = gateway === null && at.length === 0;
 			const places = isAtPort ? plugsBelow(network, port).map(({to}) => to.device) : at;
 			const switches = [...new Set(places)].filter(id => deviceOf(network, id).kind === 'switch');
-			return {port, switches, isStated: basis === 'stated'};
+			return {port, switches, isStated: basis === 'stated', isKnown: basis !== 'unknown'};
 		});
 	});
 }
