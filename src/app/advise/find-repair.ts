@@ -18,6 +18,7 @@ import {
 } from './search.ts';
 import {findChallengeTerms} from './benefit.ts';
 import {isOfOnlySite} from './still-lost.ts';
+import {trimRepair} from './trim.ts';
 
 /**
  * Checks that always need a repair of their own, because another finding's repair would only hide the problem: a second link beside a dead link or a
@@ -77,8 +78,14 @@ type RepairRequest = {
 	readonly isUrgent: boolean;
 };
 
-/** Returns the cheapest repair of a finding. For a blocker, it may return a more expensive one that is worth more to the owner. */
+/** Returns the repair that is offered for a finding, trimmed. */
 export function findRepair(search: RepairSearch, wanted: RepairRequest): Variant | undefined {
+	const after = findBestRepair(search, wanted);
+	return after && trimRepair(search, wanted.finding, after);
+}
+
+/** Returns the cheapest repair of a finding. For a blocker, it may return a more expensive one that is worth more to the owner. */
+function findBestRepair(search: RepairSearch, wanted: RepairRequest): Variant | undefined {
 	const {base} = search;
 	const {finding} = wanted;
 	const after = findCheapestRepair(search, wanted);

@@ -20,8 +20,8 @@ import {
 	type PlannedSteps,
 	type RepairStep,
 	makeRepairStep,
-	withoutRedundantChanges,
 } from './repair-steps.ts';
+import {trimSteps} from './trim.ts';
 
 /** A design that needs more repair steps than this should be redesigned instead. */
 const NEEDED_STEPS_MAX = 6;
@@ -124,7 +124,7 @@ export function withUnblockingSteps(
 }
 
 /**
- * Extends `first` by a step for the worst blocker that has a repair, until none is left, and drops the changes that have become redundant. Returns no
+ * Extends `first` by a step for the worst blocker that has a repair, until none is left, and trims the list. Returns no
  * steps if a blocker has no repair and the cluster has to be split.
  */
 function addRemainingSteps(
@@ -151,7 +151,7 @@ function addRemainingSteps(
 			unrepairableIds.add(finding.id);
 		}
 	}
-	return withoutRedundantChanges(search, steps, blockersOf);
+	return trimSteps(search, steps, blockersOf);
 }
 
 /** Blockers that only cut users off from running guests (the cause `users`) come last, so that the more urgent repairs get the spare ports. */

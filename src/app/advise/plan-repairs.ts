@@ -24,13 +24,8 @@ import {
 } from './repair-outcome.ts';
 import {addedTo, type RepairSearch, searchFrom, type Variant} from './search.ts';
 import {findCorrectionSteps} from './correction-steps.ts';
-import {
-	type ListBlockers,
-	type RepairStep,
-	makeRepairStep,
-	withFreeSubstitute,
-	withoutRedundantStep,
-} from './repair-steps.ts';
+import {type ListBlockers, type RepairStep, makeRepairStep} from './repair-steps.ts';
+import {trimSteps, withFreeSubstitute} from './trim.ts';
 import {isSevereRisk, isWorthMoney, smallStepTierFor} from './worth-buying.ts';
 
 export type RepairPlan = {
@@ -73,8 +68,8 @@ export function planAfter(
 	const unblocked = needed.at(-1)?.after ?? search.base;
 	const reservedPlaces = countReservedPlaces(judgement, unblocked.judgement);
 	const countMax = hasToSplit(unblocked) ? 0 : RECOMMENDED_MAX - reservedPlaces;
-	const suggested = findRecommendedSteps(searchFrom(unblocked, search), {countMax, mayBuy});
-	const recommended = withoutRedundantStep(search, suggested);
+	const further = searchFrom(unblocked, search);
+	const recommended = trimSteps(further, findRecommendedSteps(further, {countMax, mayBuy}));
 	return {needed, recommended, unblocked, final: recommended.at(-1)?.after ?? unblocked};
 }
 

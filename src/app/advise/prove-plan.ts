@@ -10,7 +10,8 @@ import {blockersBy, planAfter, type RepairPlan} from './plan-repairs.ts';
 import {isVariantReady, type Prover} from './proofs.ts';
 import {listRemainingFindings} from './repair-outcome.ts';
 import {type RepairSearch, searchFrom, type Variant} from './search.ts';
-import {type RepairStep, withoutChange} from './repair-steps.ts';
+import type {RepairStep} from './repair-steps.ts';
+import {withoutChange} from './trim.ts';
 
 type Steps = readonly RepairStep[];
 

@@ -29,6 +29,7 @@ import {type RepairSearch, searchFrom, tryRepairs, type Variant} from './search.
 import {COST_TIERS} from '../../judge/advice/_purchase.ts';
 import {planAroundSplit} from './after-split.ts';
 import {isAllowedAtHome, smallStepTierFor} from './worth-buying.ts';
+import {trimRepair} from './trim.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 
 type Request = {
@@ -110,7 +111,7 @@ async function proveUntilReady(
 	const planned = [...new Set([plan.final, plan.unblocked])].filter(
 		set => plan.needed.length > 0 && blockersOf(set).length === 0 && isAllowed(work, set),
 	);
-	const sources: Iterator<Variant>[] = [planned.values(), unblockedSets(work, start)];
+	const sources: Iterator<Variant>[] = [planned.values(), trimmedSets(work, start)];
 	const ready: Variant[] = [];
 	const seen = new Set([flawsKey(start)]);
 	while (ready.length < budget.suggestions && proven.length < budget.proofs) {
@@ -155,6 +156,14 @@ function nextSets(
 		}
 	}
 	return sets;
+}
+
+/** Yields the unblocked sets from `start`, each without what its later repairs have made needless. */
+function* trimmedSets(work: Work, start: Variant): Generator<Variant> {
+	const [blocker] = blockersOf(start);
+	for (const set of unblockedSets(work, start)) {
+		yield blocker === undefined ? set : trimRepair(searchFrom(start, work.search), blocker, set);
+	}
 }
 
 /** Yields the sets that extend this one until the forecast has nothing against them. */

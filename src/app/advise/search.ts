@@ -164,8 +164,8 @@ export function withChanges(
 	return changed && forecastOf(search, changed.design, changed.proposals);
 }
 
-/** Whether a first look shows that a set of changes leaves a problem of a blocker as it is in `before`. That saves a forecast. */
-export function leavesBlocker(
+/** Whether a first look shows that a set of changes leaves a problem of a finding as it is in `before`. That saves a forecast. */
+export function leavesProblem(
 	search: RepairSearch,
 	proposals: readonly Proposal[],
 	{finding, before}: {readonly finding: Finding; readonly before: Variant},
@@ -175,13 +175,13 @@ export function leavesBlocker(
 		design !== undefined &&
 		!search.variants.has(design) &&
 		listProblemsOfFinding(before.design.network, before.judgement, finding).some(
-			problem => firstLook({problem, isRequired: true}, design) === 'useless',
+			problem => firstLook({problem, isRequired: finding.state === 'blocks'}, design) === 'useless',
 		)
 	);
 }
 
 /** Makes the changes that the base lacks. Each is derived again for the design that it now applies to, since its title and parts may differ there. */
-function applyChanges(
+export function applyChanges(
 	search: RepairSearch,
 	proposals: readonly Proposal[],
 ): Omit<Variant, 'judgement'> | undefined {

@@ -40,8 +40,10 @@ export type Repair = {
 	readonly outsideDesign?: Purchase;
 	/** A cheaper part than usual that will do: any gigabit switch, a line of 100 Mbit/s, or a new cable on the present ports. */
 	readonly suffices?: 'small-switch' | 'slow-line' | 'cable';
-	/** Lists the same repair without each of its optional purchases, which another step may make needless. */
+	/** Lists the same repair without each of its optional purchases, or with a free edit in its place. `trim.ts` decides which are needless. */
 	readonly listLeaner?: () => readonly Repair[];
+	/** Set on a leaner form that has to do as well as the full one in every failure. Any other only has to serve the offer's purpose. */
+	readonly mustDoAsWell?: true;
 	/** The drawback, or `null` if there is none. */
 	readonly weakens: string | null;
 	/** The lowest cost tier that it counts as, however little it buys. */

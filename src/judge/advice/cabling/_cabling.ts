@@ -32,6 +32,16 @@ export const isSwitch = (spec: DesignSpec, name: string): boolean =>
 export const trunksAt = (spec: DesignSpec, name: string): readonly Lead[] =>
 	leadsAt(spec, name).filter(({far}) => isSwitch(spec, far));
 
+/** Returns the last of several cables between two switches, or `undefined` if they have only one. */
+export const findMovableLine = (
+	spec: DesignSpec,
+	[name, far]: readonly [string, string],
+): Lead | undefined =>
+	leadsAt(spec, name)
+		.filter(lead => lead.far === far)
+		.slice(1)
+		.at(-1);
+
 /** Returns the NICs that carry an interface's frames, through any bridges, bonds, VLANs and tunnels. */
 export function nicsBeneath(network: Network, ref: PortRef): readonly PortRef[] {
 	const {ports, serverPorts, overlays} = lookupOf(network);

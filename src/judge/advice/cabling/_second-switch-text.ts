@@ -5,7 +5,7 @@ import {joined, oneOrMany} from '../../../core/text.ts';
 import {parseRateBps} from '../../../core/units.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
-import {isSwitch, leadsAt} from './_cabling.ts';
+import {findMovableLine, isSwitch, leadsAt} from './_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {movesText, portsText, serversText, switchText} from '../_names.ts';
 import {formatNamesBriefly, unique} from '../_repair.ts';
@@ -23,6 +23,8 @@ export type NewPartnerSwitch = {
 type SecondSwitchWork = {
 	readonly newSwitches: readonly NewPartnerSwitch[];
 	readonly legs: readonly SecondLeg[];
+	/** The pairs of switches between which no new line is laid. */
+	readonly sparedLines: readonly (readonly [string, string])[];
 	/** Whether users come in over a cable that the design does not show, and need a second one. */
 	readonly hasUserCable: boolean;
 };
@@ -35,7 +37,7 @@ const JOINS = {
 
 export function secondSwitchText(
 	design: DesignAsWritten,
-	{newSwitches, legs, hasUserCable}: SecondSwitchWork,
+	{newSwitches, legs, sparedLines, hasUserCable}: SecondSwitchWork,
 ): string {
 	const {spec, network} = design;
 	const added = legs.filter(leg => cablesToMove(spec, leg).length === 0);
@@ -58,6 +60,7 @@ export function secondSwitchText(
 	);
 	return [
 		...(newSwitches.length === 0 ? [] : [describeNewSwitches(spec, newSwitches, legs)]),
+		...describeSparedLines(spec, sparedLines),
 		...(moves.length === 0 ? [] : [movesText(network, moves)]),
 		...[...bonds].map(([how, bondLegs]) => `Bond ${portsText(network, bondLegs)} ${how}.`),
 		...[...portals].map(([target, portalLegs]) => {
@@ -66,6 +69,21 @@ export function secondSwitchText(
 		}),
 		...(hasUserCable ? ['Connect the users’ uplink to both switches.'] : []),
 	].join(' ');
+}
+
+function describeSparedLines(
+	spec: DesignSpec,
+	pairs: SecondSwitchWork['sparedLines'],
+): readonly string[] {
+	const moved = pairs.flatMap(pair => findMovableLine(spec, pair)?.name ?? []);
+	const leftOut = pairs
+		.filter(pair => findMovableLine(spec, pair) === undefined)
+		.map(formatNamesBriefly);
+	return [
+		moved.length > 0 &&
+			`Move the present line ${formatNamesBriefly(moved)} over, instead of laying a new one.`,
+		leftOut.length > 0 && `But lay no second line between ${leftOut.join(', or between ')}.`,
+	].filter(sentence => sentence !== false);
 }
 
 function modeOf(spec: DesignSpec, {server, nic}: SecondLeg): string {

@@ -1,5 +1,5 @@
 import {firstOfEach, groupBy} from '../../../core/group-by.ts';
-import type {DesignSpec, SwitchSpec} from '../../../model/design/design.types.ts';
+import type {CableSpec, DesignSpec, SwitchSpec} from '../../../model/design/design.types.ts';
 import {addCableLike, freeLag} from '../../../model/edit/cables.ts';
 import {
 	copyOf,
@@ -11,6 +11,7 @@ import {
 	nextName,
 	writtenNodes,
 } from '../../../model/edit/spec.ts';
+import {joinsSites} from '../../../model/edit/routes.ts';
 import {joinSwitches} from '../../../model/edit/switches.ts';
 import {controllersOf, diskEnds, pathsOf} from '../../../model/network/queries/disk-paths.ts';
 import {listUserEntryPoints} from '../../../model/network/queries/entry-switches.ts';
@@ -20,6 +21,7 @@ import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
 import {
 	nicsBeneath,
 	enableSpanningTree,
+	findMovableLine,
 	isSwitch,
 	type Lead,
 	leadsAt,
@@ -62,6 +64,7 @@ function buildPlan(
 		newSwitches: new Map(),
 		legs: new Map(),
 		lost: new Set(),
+		sparedLines: [],
 		neighbourOf,
 	};
 	// Switch failures come first, so that a second cable goes to the new switch and not to the old one.
@@ -89,16 +92,26 @@ function buildRepair(design: DesignAsWritten, plan: Plan): Repair | undefined {
 	const place = oldSwitches.length > 0 ? oldSwitches : unique(legs.map(({to}) => to));
 	return defineRepair({
 		id: `second-switch:${oldSwitches.length > 0 ? '' : 'cable-to-'}${place.join('+')}`,
-		title: secondSwitchText(design, {newSwitches, legs, hasUserCable: routerCables > 0}),
+		title: secondSwitchText(design, {
+			newSwitches,
+			legs,
+			sparedLines: plan.sparedLines,
+			hasUserCable: routerCables > 0,
+		}),
 		outsideDesign: {cables: routerCables},
-		listLeaner: () => listLeanerPlans(spec, plan).flatMap(lean => buildRepair(design, lean) ?? []),
+		listLeaner: () => [
+			...listPlansWithFewerBonds(spec, plan).flatMap(lean => buildRepair(design, lean) ?? []),
+			...listPlansWithFewerLines(spec, plan)
+				.flatMap(lean => buildRepair(design, lean) ?? [])
+				.map((lean): Repair => ({...lean, mustDoAsWell: true})),
+		],
 		...(newSwitches.some(({join}) => join === 'mlag') && mlagCondition(spec)),
 		change,
 	});
 }
 
 /** Returns cheaper variants of the plan, each without one of its new bonds, which takes a NIC in every server. Cables that only move stay in all. */
-function listLeanerPlans(spec: DesignSpec, plan: Plan): readonly Plan[] {
+function listPlansWithFewerBonds(spec: DesignSpec, plan: Plan): readonly Plan[] {
 	const added = [...plan.legs.values()].filter(leg => cablesToMove(spec, leg).length === 0);
 	return [...groupBy(added, ({nic}) => nic).values()]
 		.filter(bond => bond.length < plan.legs.size)
@@ -107,6 +120,20 @@ function listLeanerPlans(spec: DesignSpec, plan: Plan): readonly Plan[] {
 			legs: new Map([...plan.legs].filter(([, leg]) => !bond.includes(leg))),
 		}));
 }
+
+/** Returns the variants of the plan that each lay one line less between sites. */
+function listPlansWithFewerLines(spec: DesignSpec, plan: Plan): readonly Plan[] {
+	const pairs = [...plan.newSwitches.keys()]
+		.flatMap(name => trunksAt(spec, name).map(({far}) => [name, far] as const))
+		.filter(pair => joinsSites(spec, pair) && !isSpared(plan, pair));
+	return firstOfEach(pairs, pair => String(pair.toSorted())).map(pair => ({
+		...plan,
+		sparedLines: [...plan.sparedLines, pair],
+	}));
+}
+
+const isSpared = ({sparedLines}: Plan, pair: readonly string[]): boolean =>
+	sparedLines.some(ends => ends.every(end => pair.includes(end)));
 
 function specifyNewSwitch(spec: DesignSpec, old: string): NewPartnerSwitch {
 	const {kind, spanningTree} = entryOf(spec.switches, old);
@@ -120,12 +147,15 @@ function specifyNewSwitch(spec: DesignSpec, old: string): NewPartnerSwitch {
 	};
 }
 
-/** Counts the switches at which users come in only after the repair. Each needs a cable to the users' router, which no design shows. */
+/**
+ * Counts the switches at which users come in only after the repair. Each needs a cable to the users' router, which no design shows. None is bought
+ * while the guests' network is unknown.
+ */
 function countRouterCables(
 	{network}: DesignAsWritten,
 	{partners, newSwitches, legs}: Plan,
 ): number {
-	const entries = listUserEntryPoints(network);
+	const entries = listUserEntryPoints(network).filter(({isKnown}) => isKnown);
 	const present: readonly string[] = entries.flatMap(({switches}) => switches);
 	const added = entries.flatMap(({port, switches, isStated}) =>
 		isStated
@@ -146,6 +176,8 @@ type Plan = {
 	readonly legs: Map<string, SecondLeg>;
 	/** The switches that fail with their entire site. A new partner goes to the site of the first server that is cabled to it. */
 	readonly lost: Set<string>;
+	/** The pairs of switches at different sites whose line is not laid again for the new switch. If they have several, one moves there. */
+	readonly sparedLines: readonly (readonly [string, string])[];
 	/** Finds a switch that is joined to this one, and that the bonds' second cables can go to. */
 	readonly neighbourOf: (name: string, loss: CausedLoss) => string | undefined;
 };
@@ -307,8 +339,11 @@ function findExistingPartner(
 	);
 }
 
-function applyPlan(draft: DesignSpec, {partners, newSwitches, legs, lost}: Plan): void {
-	const trunks = new Map([...newSwitches.keys()].map(name => [name, trunksAt(draft, name)]));
+function applyPlan(draft: DesignSpec, plan: Plan): void {
+	const {partners, newSwitches, legs, lost} = plan;
+	const trunks = [...newSwitches.keys()].flatMap(from =>
+		trunksAt(draft, from).map(lead => ({...lead, from})),
+	);
 	for (const [name, newSwitch] of newSwitches) {
 		const settings = addNewSwitch(draft, name, newSwitch);
 		const leg = [...legs.values()].find(({to}) => to === newSwitch);
@@ -316,11 +351,7 @@ function applyPlan(draft: DesignSpec, {partners, newSwitches, legs, lost}: Plan)
 			settings.site = siteOf(draft, leg.server);
 		}
 	}
-	for (const [name, newSwitch] of newSwitches) {
-		for (const trunk of trunks.get(name) ?? []) {
-			copyTrunk(draft, trunk, [newSwitch, newSwitches.get(trunk.far) ?? trunk.far]);
-		}
-	}
+	trunks.forEach(trunk => copyTrunk(draft, plan, trunk));
 	partners.forEach((partner, name) => copyUplinks(draft, name, partner));
 	addLegs(draft, [...legs.values()]);
 	// The new switch gets the same uplinks, so users who come in at the old switch come in there too.
@@ -333,16 +364,20 @@ function applyPlan(draft: DesignSpec, {partners, newSwitches, legs, lost}: Plan)
 	}
 }
 
-/** Copies a trunk to the new switch. Both trunks form a LAG if each end acts as one switch. Otherwise RSTP has to break the loop. */
-function copyTrunk(
-	draft: DesignSpec,
-	{cable, far}: Lead,
-	[newSwitch, to]: readonly [string, string],
-): void {
-	if (trunksAt(draft, newSwitch).some(lead => lead.far === to)) {
+type Trunk = Lead & {readonly from: string};
+
+/**
+ * Copies a trunk to the new switch, unless that line is spared. Both trunks form a LAG if each end acts as one switch. Otherwise RSTP has to break
+ * the loop.
+ */
+function copyTrunk(draft: DesignSpec, plan: Plan, trunk: Trunk): void {
+	const {cable, far, from} = trunk;
+	const [newSwitch = from, to = far] = [from, far].map(name => plan.newSwitches.get(name));
+	const isJoined = trunksAt(draft, newSwitch).some(lead => lead.far === to);
+	const second = isJoined ? undefined : layLine(draft, plan, {trunk, ends: [newSwitch, to]});
+	if (second === undefined) {
 		return;
 	}
-	const second = addCableLike(draft, [newSwitch, to], cable);
 	const isPaired = (id: string): boolean => draft.switches?.[id]?.mlag !== undefined;
 	const farEndTakesLag = to === far ? draft.switches?.[far]?.kind !== 'unmanaged' : isPaired(to);
 	if (isPaired(newSwitch) && farEndTakesLag) {
@@ -351,6 +386,22 @@ function copyTrunk(
 	} else {
 		enableSpanningTree(draft, newSwitch);
 	}
+}
+
+/** Returns the cable for the new switch: a new one, or for a spared line one that moves over, if any can. */
+function layLine(
+	draft: DesignSpec,
+	plan: Plan,
+	{
+		trunk: {cable, from, far},
+		ends,
+	}: {readonly trunk: Trunk; readonly ends: readonly [string, string]},
+): CableSpec | undefined {
+	if (!isSpared(plan, [from, far])) {
+		return addCableLike(draft, ends, cable);
+	}
+	const moved = findMovableLine(draft, [from, far])?.cable;
+	return moved && Object.assign(moved, {ends: [...ends]});
 }
 
 function copyUplinks(draft: DesignSpec, name: string, partner: string): void {

@@ -2,6 +2,8 @@ import {oneOrMany} from '../../../core/text.ts';
 import {writtenStores} from '../../../model/design/storage.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writtenNodes} from '../../../model/edit/spec.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {type ServerMemory, serverMemory} from '../../../model/workload/capacity.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {findStore, sharedStores} from '../../../model/workload/storage/index.ts';
 import {isProxmox} from '../../checks/_vendor-rules.ts';
@@ -120,6 +122,7 @@ function proposeReplicas(
 	{losses}: ProblemToRepair,
 ): readonly Repair[] {
 	const members = writtenNodes(spec);
+	const choosePartner = makePartnerChooser(network);
 	const plans = guests.flatMap(guest => {
 		const at = members.indexOf(guest.server);
 		const others = [...members.slice(at + 1), ...members.slice(0, at)];
@@ -140,7 +143,8 @@ function proposeReplicas(
 		const isElsewhere = (host: string): boolean =>
 			siteOf(spec, host) !== siteOf(spec, guest.server);
 		const safe = others.filter(isSafe);
-		const added = present.some(isSafe) ? [] : [...safe.filter(isElsewhere), ...safe].slice(0, 1);
+		const best = safe.some(isElsewhere) ? safe.filter(isElsewhere) : safe;
+		const added = present.some(isSafe) ? [] : choosePartner(guest, best);
 		const to = [...present, ...added];
 		const isAlreadySo =
 			added.length === 0 &&
@@ -171,6 +175,22 @@ function proposeReplicas(
 					},
 				}),
 			];
+}
+
+/** Returns a function that picks the first host with memory for a guest and for those of its node that went there before, or else the first host. */
+function makePartnerChooser(network: Network) {
+	const memory: ReadonlyMap<string, ServerMemory> = serverMemory(network);
+	const sent = new Map<string, number>();
+	return ({server, memoryBytes}: Guest, hosts: readonly string[]): readonly string[] => {
+		const bytesWith = (host: string): number => (sent.get(`${server} ${host}`) ?? 0) + memoryBytes;
+		const hasRoom = (host: string): boolean => {
+			const {totalBytes = Infinity, reservedBytes = 0, guestBytes = 0} = memory.get(host) ?? {};
+			return reservedBytes + guestBytes + bytesWith(host) <= totalBytes;
+		};
+		const chosen = [...hosts.filter(hasRoom), ...hosts].slice(0, 1);
+		chosen.forEach(host => sent.set(`${server} ${host}`, bytesWith(host)));
+		return chosen;
+	};
 }
 
 function setGroup(draft: DesignSpec, {name}: Guest, group: readonly string[]): void {

@@ -1,60 +1,91 @@
+import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import {oneOrMany} from '../../../core/text.ts';
 import {fatesAfter} from '../../impact/judging.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {serverMemory, formatGiB} from '../../../model/workload/capacity.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
+import {type ServerMemory, serverMemory, formatGiB} from '../../../model/workload/capacity.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {CausedLoss} from '../_caused-losses.ts';
-import type {RepairKind} from '../_change.ts';
+import type {Repair, RepairKind} from '../_change.ts';
 import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 
 const GIB = 2 ** 30;
 const MODULE_GIB = 32;
 const HEADROOM = 1.1;
 
-/** Gives each node enough memory for its own guests and for those that a failover brings to it. */
+/** Gives each node enough memory for its own guests and for those that a failover may bring to it. */
 export const moreMemory: RepairKind = {
 	id: 'more-memory',
 	propose({network}, {losses}) {
 		const memory = serverMemory(network);
-		const needs = [memoryBeforeFailure(network), ...memoryAfterFailures(network, losses)]
+		const totalOf = (server: DeviceId): number => memory.get(server)?.totalBytes ?? Infinity;
+		const overloads = [memoryBeforeFailure(network), ...memoryAfterFailures(network, losses)]
 			.flatMap(loads => [...loads])
-			.filter(([server, bytes]) => bytes > (memory.get(server)?.totalBytes ?? Infinity));
-		const needGiB = Math.ceil(Math.max(0, ...needs.map(([, bytes]) => bytes / GIB)));
-		const sizeGiB = orderableGiB(needGiB);
-		const need = sizeGiB > needGiB ? `; a node needs ${needGiB} GiB` : '';
-		const tooSmall = new Set(needs.map(([server]) => server));
-		const sizes = new Set([...tooSmall].map(server => memory.get(server)?.totalBytes));
-		// Nodes of the same size grow together, because the node that the HA manager picks for a guest depends on what else runs.
-		const members = new Set(memberIds(network));
-		const servers = [...memory].filter(
-			([server, {totalBytes}]) =>
-				totalBytes < sizeGiB * GIB &&
-				(tooSmall.has(server) || (members.has(server) && sizes.has(totalBytes))),
-		);
-		const [oldBytes = 0, ...otherSizes] = sizes;
-		const from = otherSizes.length === 0 ? `from ${formatGiB(oldBytes)} ` : '';
-		return needs.length === 0
-			? []
-			: [
-					defineRepair({
-						id: `more-memory:${sizeGiB}GiB`,
-						title:
-							`Raise the memory ${from}to ${sizeGiB} GiB on ` +
-							`${servers.length > 1 ? 'each of ' : ''}${formatNamesBriefly(servers.map(([server]) => server))}${need}.`,
-						change: draft =>
-							servers.forEach(([server]) =>
-								Object.assign(draft.servers[server]?.resources ?? {}, {memory: `${sizeGiB}GiB`}),
-							),
-					}),
-				];
+			.filter(([server, {bytes}]) => bytes > totalOf(server));
+		const short = [...memory].flatMap(([server, {totalBytes, guestBytes}]) => {
+			// The node that the HA manager picks depends on what else runs, so one of the same size may get the same guests.
+			const needs = overloads.flatMap(([other, {bytes, arrived}]) =>
+				other === server ||
+				(totalOf(other) === totalBytes && arrived.some(guest => canMoveTo(guest, server)))
+					? bytes
+					: [],
+			);
+			const needGiB = Math.ceil(Math.max(0, ...needs) / GIB);
+			return needGiB === 0
+				? []
+				: {server, totalBytes, guestBytes, needGiB, sizeGiB: orderableGiB(needGiB)};
+		});
+		return short.length === 0 ? [] : [raiseMemory(short)];
 	},
 };
 
-const memoryBeforeFailure = (network: Network): Map<DeviceId, number> =>
+type Shortage = Pick<ServerMemory, 'totalBytes' | 'guestBytes'> & {
+	readonly server: DeviceId;
+	readonly needGiB: number;
+	readonly sizeGiB: number;
+};
+
+/** The memory that a node needs, and the guests that have come to it from other nodes. */
+type Load = {readonly bytes: number; readonly arrived: readonly Guest[]};
+
+const canMoveTo = ({server, group, replication}: Guest, host: DeviceId): boolean =>
+	host !== server && group.includes(host) && (replication?.devices.includes(host) ?? true);
+
+function raiseMemory(short: readonly Shortage[]): Repair {
+	const alike = [
+		...groupBy(short, ({totalBytes, guestBytes}) => `${totalBytes} ${guestBytes}`).values(),
+	];
+	const sentences = [...groupBy(short, ({sizeGiB}) => sizeGiB)].map(([sizeGiB, same]) => {
+		const [{totalBytes}] = same;
+		const isAlike = same.every(other => other.totalBytes === totalBytes);
+		const from = isAlike ? `from ${formatGiB(totalBytes)} ` : '';
+		const needGiB = Math.max(...same.map(other => other.needGiB));
+		const need =
+			sizeGiB > needGiB ? `; ${oneOrMany(same, 'it', 'a node')} needs ${needGiB} GiB` : '';
+		const servers = formatNamesBriefly(same.map(({server}) => server));
+		return `Raise the memory ${from}to ${sizeGiB} GiB on ${oneOrMany(same, '', 'each of ')}${servers}${need}.`;
+	});
+	return defineRepair({
+		id: `more-memory:${Math.max(...short.map(({sizeGiB}) => sizeGiB))}GiB`,
+		title: sentences.join(' '),
+		listLeaner: () =>
+			(alike.length > 1 ? alike : []).map(spared => ({
+				...raiseMemory(short.filter(node => !spared.includes(node))),
+				mustDoAsWell: true,
+			})),
+		change: draft =>
+			short.forEach(({server, sizeGiB}) =>
+				Object.assign(draft.servers[server]?.resources ?? {}, {memory: `${sizeGiB}GiB`}),
+			),
+	});
+}
+
+const memoryBeforeFailure = (network: Network): Map<DeviceId, Load> =>
 	new Map(
 		[...serverMemory(network)].map(([server, {reservedBytes, guestBytes}]) => [
 			server,
-			reservedBytes + guestBytes,
+			{bytes: reservedBytes + guestBytes, arrived: []},
 		]),
 	);
 
@@ -65,7 +96,7 @@ const memoryBeforeFailure = (network: Network): Map<DeviceId, number> =>
 function memoryAfterFailures(
 	network: Network,
 	losses: readonly CausedLoss[],
-): readonly ReadonlyMap<DeviceId, number>[] {
+): readonly ReadonlyMap<DeviceId, Load>[] {
 	const devices = network.devices.map(device =>
 		device.kind === 'server' ? {...device, resources: null} : device,
 	);
@@ -78,7 +109,7 @@ function memoryAfterFailures(
 		.flatMap(({after}) => after ?? [])
 		.map(after => {
 			const loads = memoryBeforeFailure(network);
-			const loadOf = (server: DeviceId): number => loads.get(server) ?? 0;
+			const loadOf = (server: DeviceId): number => loads.get(server)?.bytes ?? 0;
 			for (const [guest, {kind, target}] of fatesAfter(unlimited, after)) {
 				if (target.kind === 'node') {
 					const able = [...hosts].filter(
@@ -89,7 +120,8 @@ function memoryAfterFailures(
 					);
 					const [emptiest = target.node] = able.toSorted((a, b) => loadOf(a) - loadOf(b));
 					const node = kind === 'failover' ? target.node : emptiest;
-					loads.set(node, loadOf(node) + guest.memoryBytes);
+					const arrived = [...(loads.get(node)?.arrived ?? []), guest];
+					loads.set(node, {bytes: loadOf(node) + guest.memoryBytes, arrived});
 				}
 			}
 			return loads;

@@ -2,7 +2,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {poweredDevices} from '../../../model/edit/power.ts';
 import {copyOf, deviceOfEnd, nextName} from '../../../model/edit/spec.ts';
-import type {RepairKind, Repair} from '../_change.ts';
+import type {DesignAsWritten, RepairKind, Repair} from '../_change.ts';
 import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 import {isSwitch, leadsAt} from '../cabling/_cabling.ts';
 import {feedsAt, deviceKindInSpec, plugInto, singlyFed} from './_supplies.ts';
@@ -13,55 +13,56 @@ import {feedsAt, deviceKindInSpec, plugInto, singlyFed} from './_supplies.ts';
  */
 export const secondSupply: RepairKind = {
 	id: 'second-supply',
-	propose({spec}, {losses}) {
-		const single = singlyFed(spec);
-		const failed = [...single.keys()].filter(feed =>
+	propose(design, {losses}) {
+		const {spec} = design;
+		const lost = [...singlyFed(spec).keys()].find(feed =>
 			losses.some(({id}) => id === `shared-risk:${feed}`),
 		);
-		const [lost] = failed;
-		const devices = single.get(lost ?? '') ?? [];
-		if (lost === undefined || devices.length === 0) {
-			return [];
-		}
-		const {site} = poweredDevices(spec).get(devices[0] ?? '') ?? {};
-		const isDeclared = (feed: string): boolean => Object.hasOwn(spec.power ?? {}, feed);
-		const present = feedsAt(spec, site).find(
-			feed => feed !== lost && isDeclared(feed) === isDeclared(lost),
-		);
-		const other = present ?? nextName(lost, Object.keys({...spec.power, ...spec.sharedRisks}));
-		const sides = {devices, onOther: single.get(other) ?? []};
-		const moved = pickDevicesToMove(spec, sides);
-		const plan = {lost, other, isNew: present === undefined, moved};
-		return listDualSupplyChoices(spec, sides, moved.length > 0).map(dual =>
-			rewire(spec, {...plan, dual}),
-		);
+		return lost === undefined ? [] : listPlans(spec, lost).map(plan => rewire(design, plan));
 	},
 };
+
+function listPlans(spec: DesignSpec, lost: string): readonly Plan[] {
+	const single = singlyFed(spec);
+	const devices = single.get(lost) ?? [];
+	const {site} = poweredDevices(spec).get(devices[0] ?? '') ?? {};
+	const isDeclared = (feed: string): boolean => Object.hasOwn(spec.power ?? {}, feed);
+	const nodesOn = (feed: string): readonly string[] =>
+		(single.get(feed) ?? []).filter(device => deviceKindInSpec(spec, device) === 'member');
+	const present = feedsAt(spec, site)
+		.filter(feed => feed !== lost && isDeclared(feed) === isDeclared(lost))
+		.sort((a, b) => nodesOn(a).length - nodesOn(b).length);
+	const [other = nextName(lost, Object.keys({...spec.power, ...spec.sharedRisks}))] = present;
+	const sides = {devices, onOther: single.get(other) ?? []};
+	const moved = pickDevicesToMove(spec, sides);
+	const plan = {lost, other, isNew: present.length === 0, moved, dual: []};
+	// Over three feeds, nodes can be spread so that none takes the majority.
+	const surplus = Math.floor((nodesOn(lost).length - nodesOn(other).length) / 2);
+	const spread = present.length > 1 && surplus > 0 ? nodesOn(lost).slice(-surplus) : [];
+	const dual = pickDevicesForTwoSupplies(spec, sides, moved);
+	return [
+		moved.length > 0 && plan,
+		spread.length > 0 && {...plan, moved: [...moved, ...spread]},
+		dual.length > 0 && {...plan, dual},
+	].filter(choice => choice !== false);
+}
 
 /** The devices whose only power supply is on the lost feed, and those whose only one is on the other feed. */
 type Sides = Readonly<Record<'devices' | 'onOther', readonly string[]>>;
 
-/**
- * Lists alternative sets of devices to get two supplies: the empty set if moving plugs is possible, and the servers and arrays. If neither
- * applies, it is the devices that have no standby on the other feed.
- */
-function listDualSupplyChoices(spec: DesignSpec, {devices, onOther}: Sides, canMove: boolean) {
-	const isKindAmong = (some: readonly string[], device: string): boolean =>
-		some.some(other => deviceKindInSpec(spec, other) === deviceKindInSpec(spec, device));
-	// All devices of one kind are treated the same, whichever of the two feeds they are on.
-	const allOfSameKinds = (some: readonly string[]): readonly string[] =>
-		[...devices, ...onOther].filter(device => isKindAmong(some, device));
-	const servers = allOfSameKinds(
-		devices.filter(
-			device => !['switch', 'firewall', 'arbiter'].includes(deviceKindInSpec(spec, device)),
-		),
-	);
-	const choices = [...(canMove ? [[]] : []), ...(servers.length > 0 ? [servers] : [])];
-	const alone = devices.filter(device => !isKindAmong(onOther, device));
-	return choices.length > 0 ? choices : [alone.length > 0 ? alone : allOfSameKinds(devices)];
+/** Picks the servers and arrays on either feed. Without any on the lost one, and with no plug to move, it picks the kinds that are there. */
+function pickDevicesForTwoSupplies(
+	spec: DesignSpec,
+	{devices, onOther}: Sides,
+	moved: readonly string[],
+): readonly string[] {
+	const kinds = devices.map(device => deviceKindInSpec(spec, device));
+	const ofServers = kinds.filter(kind => !['switch', 'firewall', 'arbiter'].includes(kind));
+	const wanted = ofServers.length + moved.length > 0 ? ofServers : kinds;
+	return [...devices, ...onOther].filter(device => wanted.includes(deviceKindInSpec(spec, device)));
 }
 
-/** Picks every second switch and firewall to move to the other feed, unless that feed already has one of their kind. */
+/** Picks one of each pair of switches, and every second other switch or firewall unless the other feed already has one of their kind. */
 function pickDevicesToMove(spec: DesignSpec, {devices, onOther}: Sides): readonly string[] {
 	// A router inside the cluster does not stand in for a firewall.
 	const jobOf = (device: string): string =>
@@ -69,21 +70,18 @@ function pickDevicesToMove(spec: DesignSpec, {devices, onOther}: Sides): readonl
 	const paired = devices.filter(device =>
 		['switch', 'firewall'].includes(deviceKindInSpec(spec, device)),
 	);
-	return [...groupBy(paired, jobOf)]
-		.filter(([job]) => !onOther.some(device => jobOf(device) === job))
-		.flatMap(([, peers]) => pickOneOfEachPair(spec, peers));
-}
-
-/** Takes every second device, but never both or neither of two switches that stand in for each other. */
-function pickOneOfEachPair(spec: DesignSpec, devices: readonly string[]): readonly string[] {
-	const picked = new Set(devices.filter((_, index) => index % 2 === 1));
-	for (const [first, second] of listSwitchPairs(spec, devices)) {
+	const picked = new Set(
+		[...groupBy(paired, jobOf)]
+			.filter(([job]) => !onOther.some(device => jobOf(device) === job))
+			.flatMap(([, peers]) => peers.filter((_, index) => index % 2 === 1)),
+	);
+	for (const [first, second] of listSwitchPairs(spec, paired)) {
 		if (picked.has(first) === picked.has(second)) {
 			picked.delete(first);
 			picked.add(second);
 		}
 	}
-	return devices.filter(device => picked.has(device));
+	return paired.filter(device => picked.has(device));
 }
 
 /** Two switches are a pair if a bond spans them, or else if they alone serve the same machines, as the two paths to an array do. */
@@ -118,7 +116,21 @@ type Plan = {
 	readonly dual: readonly string[];
 };
 
-function rewire(spec: DesignSpec, {lost, other, isNew, moved, dual}: Plan): Repair {
+/** For each device that runs no guest, lists the plan in which it keeps its one supply: on its present feed, or on the other. */
+function listLeanerPlans({spec, network}: DesignAsWritten, plan: Plan): readonly Plan[] {
+	const onLost = singlyFed(spec).get(plan.lost) ?? [];
+	return plan.dual
+		.filter(device => network.workload.services.every(({server}) => server !== device))
+		.flatMap(device => {
+			const stays = {...plan, dual: plan.dual.filter(other => other !== device)};
+			const moves = {...stays, moved: [...plan.moved, device]};
+			return onLost.includes(device) ? [stays, moves] : [stays];
+		});
+}
+
+function rewire(design: DesignAsWritten, plan: Plan): Repair {
+	const {spec} = design;
+	const {lost, other, isNew, moved, dual} = plan;
 	const sentences = [
 		...(isNew ? [`Add a second power feed, ${other}, beside ${lost}.`] : []),
 		...(dual.length > 0
@@ -131,6 +143,8 @@ function rewire(spec: DesignSpec, {lost, other, isNew, moved, dual}: Plan): Repa
 	return defineRepair({
 		id: `second-supply:${dual[0] ?? `move-${moved.join('+')}`}`,
 		title: sentences.join(' '),
+		listLeaner: () =>
+			listLeanerPlans(design, plan).map(lean => ({...rewire(design, lean), mustDoAsWell: true})),
 		// A feed that is a shared risk appears in the design only if some device depends on it alone. Otherwise its purchase has to be stated here.
 		outsideDesign: {
 			powerFeeds: Number(isNew && spec.power?.[lost] === undefined && moved.length === 0),

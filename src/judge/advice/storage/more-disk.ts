@@ -1,3 +1,4 @@
+import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {arrayWithController} from '../../../model/design/arrays.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -14,7 +15,7 @@ import {capacityWithOneNodeDown} from '../../checks/storage/capacity-with-one-no
 import {type RepairKind, type DesignAsWritten, isHome, type AnyRepair} from '../_change.ts';
 import {applyEditToDesign} from '../_edited.ts';
 import {type ProblemToRepair, NO_PROBLEM} from '../_problems.ts';
-import {formatNamesBriefly, defineRepair, titleOf} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair, titleOf, unique} from '../_repair.ts';
 
 const GIB = 2 ** 30;
 const STEP_GIB = 500;
@@ -31,20 +32,22 @@ export const moreDisk = {
 				return typeof bytes === 'number' ? [[device.id, bytes] as const] : [];
 			}),
 		);
-		const {servers, sizeGiB} = (NEEDS[cause] ?? sizeForCeph)(network, disks);
-		const small = servers.filter(server => (disks.get(server) ?? Infinity) < sizeGiB * GIB);
-		// The controllers of an array have one capacity.
-		const owners = new Map(
-			small.map(server => [arrayWithController(spec, server) ?? server, server]),
-		);
+		const small = (NEEDS[cause] ?? sizeForCeph)(network, disks)
+			.filter(({server, sizeGiB}) => (disks.get(server) ?? Infinity) < sizeGiB * GIB)
+			// The controllers of an array have one capacity.
+			.map(({server, sizeGiB}) => ({name: arrayWithController(spec, server) ?? server, sizeGiB}));
+		const sentences = [...groupBy(small, ({sizeGiB}) => sizeGiB)].map(([sizeGiB, same]) => {
+			const names = unique(same.map(({name}) => name));
+			return `Raise the disk space to ${sizeGiB} GiB on ${oneOrMany(names, '', 'each of ')}${formatNamesBriefly(names)}.`;
+		});
 		return small.length === 0
 			? []
 			: [
 					defineRepair({
-						id: `more-disk:${sizeGiB}GiB`,
-						title: `Raise the disk space to ${sizeGiB} GiB on ${oneOrMany(owners.size, '', 'each of ')}${formatNamesBriefly([...owners.keys()])}.`,
+						id: `more-disk:${Math.max(...small.map(({sizeGiB}) => sizeGiB))}GiB`,
+						title: sentences.join(' '),
 						change(draft) {
-							for (const name of owners.keys()) {
+							for (const {name, sizeGiB} of small) {
 								Object.assign(draft.servers[name]?.resources ?? {}, {disk: `${sizeGiB}GiB`});
 								Object.assign(draft.arrays?.[name] ?? {}, {capacity: `${sizeGiB}GiB`});
 							}
@@ -78,7 +81,7 @@ export function withRoomForCopies(design: DesignAsWritten, proposal: AnyRepair):
 			};
 }
 
-type Need = {readonly servers: readonly DeviceId[]; readonly sizeGiB: number};
+type Need = {readonly server: DeviceId; readonly sizeGiB: number};
 
 const roundedUp = (bytes: number): number =>
 	Math.ceil(bytes / FILL_RATIO / GIB / STEP_GIB) * STEP_GIB;
@@ -89,24 +92,24 @@ const NEEDS: Readonly<Partial<Record<ProblemToRepair['cause'], typeof sizeForCep
 };
 
 /** Returns the disk size for each host of the smaller site that gives both sites the same capacity. */
-function sizeForEqualSites(network: Network): Need {
+function sizeForEqualSites(network: Network): readonly Need[] {
 	const sites = cephStretchSites(network).toSorted(
 		(a, b) => (a.diskBytes ?? 0) - (b.diskBytes ?? 0),
 	);
 	const servers = sites[0]?.hosts ?? [];
-	return {servers, sizeGiB: Math.round((sites[1]?.diskBytes ?? 0) / servers.length / GIB)};
+	const sizeGiB = Math.round((sites[1]?.diskBytes ?? 0) / servers.length / GIB);
+	return servers.map(server => ({server, sizeGiB}));
 }
 
-function sizeForFullDisks(network: Network): Need {
-	const full = diskUsage(network).filter(
-		({totalBytes, localBytes, copyBytes}) => localBytes + copyBytes > (totalBytes ?? Infinity),
-	);
-	const bytes = Math.max(0, ...full.map(({localBytes, copyBytes}) => localBytes + copyBytes));
-	return {servers: full.map(({server}) => server), sizeGiB: roundedUp(bytes)};
+function sizeForFullDisks(network: Network): readonly Need[] {
+	return diskUsage(network).flatMap(({server, totalBytes, localBytes, copyBytes}) => {
+		const bytes = localBytes + copyBytes;
+		return bytes > (totalBytes ?? Infinity) ? {server, sizeGiB: roundedUp(bytes)} : [];
+	});
 }
 
 /** Returns the disk size at which equal OSD hosts would hold all the data. Usable space is proportional to that size. */
-function sizeForCeph(network: Network, disks: ReadonlyMap<DeviceId, number>): Need {
+function sizeForCeph(network: Network, disks: ReadonlyMap<DeviceId, number>): readonly Need[] {
 	const {ceph, services} = network.workload;
 	const servers = (ceph?.osdHosts ?? [])
 		.map(({device}) => device)
@@ -120,5 +123,5 @@ function sizeForCeph(network: Network, disks: ReadonlyMap<DeviceId, number>): Ne
 		const leftBytes = Math.min(usableBytes(group, ofOneGiB), withoutOsdBytes);
 		return (GIB * group.copies * dataBytes) / Math.max(1, leftBytes);
 	});
-	return {servers, sizeGiB: roundedUp(Math.max(0, ...sizes))};
+	return servers.map(server => ({server, sizeGiB: roundedUp(Math.max(0, ...sizes))}));
 }

@@ -15,7 +15,7 @@ import {listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {shippedText} from '../../../_support/networks.ts';
-import {withoutChange} from '../../../../src/app/advise/repair-steps.ts';
+import {withoutChange} from '../../../../src/app/advise/trim.ts';
 
 function searchOf(text: string) {
 	const {network} = openDesign(text);
