@@ -61,6 +61,15 @@ for (const [name, [accepted, further]] of Object.entries(FURTHER)) {
 	});
 }
 
+test('a line that still covers a check, but not the guests of its failure, is not called accepted', t => {
+	const after = changed(['256GiB', '60GiB']);
+	const key = 'failure:server:n1 + guests-fit-in-memory => till: down; overcommitted: 1; fails';
+	const pipeline = gate(TARGET_BRANCH, accepting(after, [key]));
+	t.like(pipeline, {exitCode: 1, unusedEntries: [{id: key, isExceeded: true}]});
+	t.deepEqual(pipeline.accepted, []);
+	t.is(gate(TARGET_BRANCH, accepting(after, pipeline.acceptable)).exitCode, 0);
+});
+
 test('the placeholder accepts nothing, and the result says so', t => {
 	const after = changed(withoutHa('till'));
 	const lines = formatLinesToAccept(gate(TARGET_BRANCH, after).acceptable);

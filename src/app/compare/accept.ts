@@ -24,12 +24,12 @@ export function acceptRegressions(worse: Worse, baseline: Result, result: Result
 		lacksReason: because.toUpperCase().replace(/\.$/, '') === REASON_PLACEHOLDER,
 		...readKey(id, lists),
 	}));
-	const valid = entries.filter(({isInBaseline, lacksReason}) => !isInBaseline && !lacksReason);
-	const isOpen = (regression: Acceptable): boolean =>
-		!regression.costs.every(cost =>
-			valid.some(entry => isAbout(entry, regression) && entry.covers?.(cost) !== false),
-		);
-	const open = new Set(all.filter(isOpen));
+	const usable = entries.filter(({isInBaseline, lacksReason}) => !isInBaseline && !lacksReason);
+	// An entry that is exceeded has to be replaced, so it accepts nothing meanwhile.
+	const uncovered = listOpen(all, usable);
+	const exceeded = usable.filter(entry => uncovered.some(one => isAbout(entry, one)));
+	const valid = usable.filter(entry => !exceeded.includes(entry));
+	const open = new Set(listOpen(all, valid));
 	const blockersOf = (some: readonly Acceptable[]) =>
 		rebuildBlockers(
 			some.filter(one => open.has(one)),
@@ -59,8 +59,7 @@ export function acceptRegressions(worse: Worse, baseline: Result, result: Result
 			id: entry.id,
 			isInBaseline: entry.isInBaseline,
 			...(entry.lacksReason && {lacksReason: true as const}),
-			...(valid.includes(entry) &&
-				[...open].some(one => isAbout(entry, one)) && {isExceeded: true as const}),
+			...(exceeded.includes(entry) && {isExceeded: true as const}),
 		}));
 	const left = new Map(blockersOf(all).map(blocker => [blocker.id, blocker]));
 	const acceptableIds = new Set(all.flatMap(({blockerIds}) => blockerIds));
@@ -76,6 +75,14 @@ export function acceptRegressions(worse: Worse, baseline: Result, result: Result
 const readReasons = ({requirements}: Result): ReadonlyMap<string, string> =>
 	new Map(
 		Object.entries(requirements?.acceptRegressions ?? {}).map(([id, why]) => [id, why.trim()]),
+	);
+
+const listOpen = (all: readonly Acceptable[], entries: readonly Acceptance[]) =>
+	all.filter(
+		regression =>
+			!regression.costs.every(cost =>
+				entries.some(entry => isAbout(entry, regression) && entry.covers?.(cost) !== false),
+			),
 	);
 
 /** A key that is only an id may also name the blocker that stands for all failures. */
