@@ -1,28 +1,17 @@
 /** What differs between two design files, in words. The same change to numbered parts is one line. */
-import {groupBy} from '../../core/group-by.ts';
 import {shortened} from '../../core/visible.ts';
-import {specOf} from '../../model/design/load-design.ts';
 import {namesText} from '../../report/summary/order.ts';
-import {listDesignDifferences, type KeyDifference} from '../../model/design/differences.ts';
+import {isBranch, listEdits, type KeyDifference} from '../../model/design/differences.ts';
 
-/** Returns lines such as `servers.{node1 to node4}.interfaces.eth2: added` and `stack.corosync.token: 3s → 10s`. A path's second key names the part. */
+/** Returns lines such as `servers.{node1 to node4}.interfaces.eth2: added` and `stack.corosync.token: 3s → 10s`. */
 export function designChanges(first: string, second: string): readonly string[] {
-	const differences = listDesignDifferences({before: specOf(first), after: specOf(second)});
-	const keyOf = (difference: KeyDifference): string =>
-		JSON.stringify([difference.path.with(1, ''), changeText(difference)]);
-	return [
-		...groupBy(differences, difference =>
-			difference.path.length === 1 ? difference : keyOf(difference),
-		).values(),
-	].map(same => {
+	return listEdits(first, second).map(same => {
 		const [{path}] = same;
 		const names = same.map(difference => difference.path[1] ?? '');
 		const shown = same.length === 1 ? path : path.with(1, `{${namesText(names)}}`);
 		return `${shown.join('.')}: ${changeText(same[0])}`;
 	});
 }
-
-const isBranch = (value: unknown): boolean => typeof value === 'object' && value !== null;
 
 function changeText({before, after}: KeyDifference): string {
 	if (before === undefined && isBranch(after)) {

@@ -1,6 +1,8 @@
 /** What differs between two designs, key by key. */
+import {groupBy} from '../../core/group-by.ts';
 import {isSameJson} from '../../core/merge-patch.ts';
 import {isMapping} from '../../core/ranges.ts';
+import {specOf} from './load-design.ts';
 import {designSchema} from './schema/design.ts';
 import {effectAt, type KeyEffect} from './schema/key-effects.ts';
 
@@ -34,6 +36,18 @@ export function listDesignDifferences(
 	};
 	return compare({path: [], ...designs});
 }
+
+/** Lists the edits from one design's text to another's. The same change to several parts is one edit. A path's second key names the part. */
+export function listEdits(first: string, second: string) {
+	const differences = listDesignDifferences({before: specOf(first), after: specOf(second)});
+	const keyOf = ({path, before, after}: KeyDifference): string => {
+		const isWhole = (before === undefined || after === undefined) && isBranch(before ?? after);
+		return JSON.stringify([path.with(1, ''), isWhole ? before === undefined : {before, after}]);
+	};
+	return [...groupBy(differences, one => (one.path.length === 1 ? one : keyOf(one))).values()];
+}
+
+export const isBranch = (value: unknown): boolean => typeof value === 'object' && value !== null;
 
 /** Returns the effect that is marked on a key, or `undefined` if changing the key changes the cluster. */
 export const effectOfKey = (path: readonly string[]): KeyEffect | undefined =>
