@@ -1,6 +1,6 @@
 /** An entry of `acceptRegressions` accepts what was printed and no more, and what a report says to add does turn the run green. */
 import test from 'ava';
-import {readKey, writeKey} from '../../src/app/compare/acceptance-keys.ts';
+import {joinKeys, readKey, splitKeys, writeKey} from '../../src/app/compare/acceptance-keys.ts';
 import {compareWithBaseline} from '../../src/app/compare/baseline.ts';
 import type {Cost, Measure} from '../../src/judge/impact/changes/index.ts';
 import {github} from '../../src/report/formats/github.ts';
@@ -68,6 +68,39 @@ test('a line that still covers a check, but not the guests of its failure, is no
 	t.like(pipeline, {exitCode: 1, unusedEntries: [{id: key, isExceeded: true}]});
 	t.deepEqual(pipeline.accepted, []);
 	t.is(gate(TARGET_BRANCH, accepting(after, pipeline.acceptable)).exitCode, 0);
+});
+
+const NO_CABLE: Edit = ['  n1..3-back', '  n2..3-back'];
+
+test('one edit gets one line, which joins the keys that it would get beside a harmless edit', t => {
+	const {acceptable = []} = gate(TARGET_BRANCH, changed(NO_CABLE));
+	const two = changed(NO_CABLE, ['cpuCores: 16', 'cpuCores: 32']);
+	const {acceptable: apart = []} = gate(TARGET_BRANCH, two);
+	t.true(apart.length > 1);
+	t.deepEqual(acceptable.map(splitKeys), [apart]);
+	for (const after of [changed(NO_CABLE), two]) {
+		t.like(gate(TARGET_BRANCH, accepting(after, acceptable)), {exitCode: 0, unusedEntries: []});
+	}
+	const further = changed(NO_CABLE, replicating('till', '1h'));
+	t.is(gate(TARGET_BRANCH, accepting(further, acceptable)).exitCode, 1);
+});
+
+test('a key of a joined line lends its amount to no other', t => {
+	const after = changed(NO_CABLE);
+	const [line = ''] = gate(TARGET_BRANCH, after).acceptable ?? [];
+	const less = line.replace('redundant-ring-links => fails', 'redundant-ring-links => unknown');
+	t.regex(less, /; fails AND /);
+	t.like(gate(TARGET_BRANCH, accepting(after, [less])), {
+		exitCode: 1,
+		unusedEntries: [{isExceeded: true}],
+	});
+});
+
+test('keys stay apart if their line would be too long, or if one holds the separator', t => {
+	const ofCommand = 'a test, step 1: run: select a AND b => fails';
+	t.deepEqual(splitKeys(ofCommand), [ofCommand]);
+	t.is(joinKeys([ofCommand, 'c => fails']), null);
+	t.is(joinKeys(Array.from({length: 100}, () => 'c => fails')), null);
 });
 
 test('the placeholder accepts nothing, and the result says so', t => {

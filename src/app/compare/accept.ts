@@ -1,8 +1,16 @@
 /** Applies a design's `acceptRegressions`. An entry counts only if it is new or reworded since the baseline, so that it cannot cover a later edit. */
+import type {Cost} from '../../judge/impact/changes/index.ts';
 import {type Blocker, blockerIdOf, type Pipeline} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {REASON_PLACEHOLDER} from '../../report/pipeline-words.ts';
-import {type Acceptance, type KeyLists, readKey, writeKey} from './acceptance-keys.ts';
+import {
+	type Acceptance,
+	joinKeys,
+	type KeyLists,
+	readKey,
+	splitKeys,
+	writeKey,
+} from './acceptance-keys.ts';
 import {joinFailures} from './blockers.ts';
 import {type Acceptable, groupByCause, listAcceptable, type Worse} from './causes.ts';
 
@@ -22,12 +30,14 @@ export function acceptRegressions(worse: Worse, baseline: Result, result: Result
 		because,
 		isInBaseline: because === earlier.get(id),
 		lacksReason: because.toUpperCase().replace(/\.$/, '') === REASON_PLACEHOLDER,
-		...readKey(id, lists),
+		keys: splitKeys(id).map(key => readKey(key, lists)),
 	}));
 	const usable = entries.filter(({isInBaseline, lacksReason}) => !isInBaseline && !lacksReason);
 	// An entry that is exceeded has to be replaced, so it accepts nothing meanwhile.
 	const uncovered = listOpen(all, usable);
-	const exceeded = usable.filter(entry => uncovered.some(one => isAbout(entry, one)));
+	const exceeded = usable.filter(({keys}) =>
+		keys.some(key => uncovered.some(one => isAbout(key, one))),
+	);
 	const valid = usable.filter(entry => !exceeded.includes(entry));
 	const open = new Set(listOpen(all, valid));
 	const blockersOf = (some: readonly Acceptable[]) =>
@@ -36,21 +46,22 @@ export function acceptRegressions(worse: Worse, baseline: Result, result: Result
 			all,
 			worse,
 		);
-	const causes = groups.flatMap(({members, key}) =>
-		members.some(member => open.has(member)) ? {blockers: blockersOf(members), key} : [],
-	);
-	const accepted = valid.flatMap(entry => {
-		const {id, because, covers} = entry;
+	const openGroups = groups.filter(({members}) => members.some(member => open.has(member)));
+	const line = worse.isOneEdit === true ? joinKeys(openGroups.map(({key}) => key)) : null;
+	const causes =
+		line === null
+			? openGroups.map(({members, key}) => ({blockers: blockersOf(members), key}))
+			: [{blockers: blockersOf(all), key: line}];
+	const accepted = valid.flatMap(({id, because, keys}) => {
 		const covered = all.filter(
 			regression =>
-				!open.has(regression) &&
-				isAbout(entry, regression) &&
-				regression.costs.some(covers ?? Boolean),
+				!open.has(regression) && regression.costs.some(cost => accepts(keys, regression, cost)),
 		);
+		const hasLimit = keys.every(({covers}) => covers);
 		const [first] = rebuildBlockers(covered, all, worse);
 		const {status, reason} = (covered.length === 1 ? covered[0] : first) ?? {};
 		return status && reason !== undefined
-			? {id, status, reason, because, ...(!covers && {covers: writeKey(covered, lists)})}
+			? {id, status, reason, because, ...(!hasLimit && {covers: writeKey(covered, lists)})}
 			: [];
 	});
 	const unusedEntries = entries
@@ -77,13 +88,16 @@ const readReasons = ({requirements}: Result): ReadonlyMap<string, string> =>
 		Object.entries(requirements?.acceptRegressions ?? {}).map(([id, why]) => [id, why.trim()]),
 	);
 
-const listOpen = (all: readonly Acceptable[], entries: readonly Acceptance[]) =>
-	all.filter(
-		regression =>
-			!regression.costs.every(cost =>
-				entries.some(entry => isAbout(entry, regression) && entry.covers?.(cost) !== false),
-			),
-	);
+function listOpen(
+	all: readonly Acceptable[],
+	entries: readonly {readonly keys: readonly Acceptance[]}[],
+) {
+	const keys = entries.flatMap(entry => entry.keys);
+	return all.filter(regression => !regression.costs.every(cost => accepts(keys, regression, cost)));
+}
+
+const accepts = (keys: readonly Acceptance[], regression: Acceptable, cost: Cost): boolean =>
+	keys.some(key => isAbout(key, regression) && key.covers?.(cost) !== false);
 
 /** A key that is only an id may also name the blocker that stands for all failures. */
 const isAbout = ({ids, covers}: Acceptance, {id, change, blockerIds}: Acceptable): boolean =>

@@ -4,6 +4,7 @@
  *     failure:server:n1 + failure:server:n2 => db, web: down; files: loses data of 1 h
  *
  * A long list is folded into its first item, a count and a checksum. It then stands for exactly that list.
+ * Keys that are joined by ` AND ` share a line and a reason, and each covers only what it would alone.
  */
 import {groupBy} from '../../core/group-by.ts';
 import {type Cost, formatAmount, isWithinAmount} from '../../judge/impact/changes/index.ts';
@@ -22,11 +23,15 @@ const [ARROW, BETWEEN_IDS, BETWEEN_TERMS, BETWEEN_SUBJECTS, BEFORE_AMOUNT] = [
 	': ',
 ];
 
+const BETWEEN_KEYS = ' AND ';
+
 /** A list is folded if it is longer than this. */
 const LIST_LENGTH_MAX = 60;
 
 /** YAML allows a key 1024 characters, and an expectation's id can hold a whole command. */
 const ITEM_LENGTH_MAX = 200;
+
+const KEY_LENGTH_MAX = 1000;
 
 const CHECKSUM_LENGTH = 6;
 
@@ -65,6 +70,19 @@ function foldList(items: readonly string[], separator: string): string {
 	const checksum = digestOf(items.toSorted().join()).slice(0, CHECKSUM_LENGTH);
 	const more = items.length === 1 ? '' : ` and ${items.length - 1} more`;
 	return `${first.slice(0, ITEM_LENGTH_MAX)}${more} (${checksum})`;
+}
+
+/** Returns `null` if a design could not hold the line, or if it would be read as other keys. */
+export function joinKeys(keys: readonly string[]): string | null {
+	const line = keys.join(BETWEEN_KEYS);
+	const fits = JSON.stringify(line).length <= KEY_LENGTH_MAX;
+	return fits && line.split(BETWEEN_KEYS).length === keys.length ? line : null;
+}
+
+/** An expectation's command can hold the separator too, so a line is only split into whole keys. */
+export function splitKeys(line: string): readonly string[] {
+	const keys = line.split(BETWEEN_KEYS);
+	return keys.every(key => key.includes(ARROW)) ? keys : [line];
 }
 
 export type Acceptance = {

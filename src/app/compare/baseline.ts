@@ -18,6 +18,7 @@ import {
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {TestResult} from '../../judge/scoring/tests/schema.ts';
+import {listEdits} from '../../model/design/differences.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {acceptRegressions, withoutOtherAcceptance} from './accept.ts';
@@ -45,18 +46,18 @@ export type BaselineOptions = {
  * designs.
  */
 export async function compareWithBaseline(
-	proof: Pick<ReportInput, 'network' | 'runs' | 'result'>,
+	proof: Changed & Pick<ReportInput, 'network' | 'runs'>,
 	options: BaselineOptions,
 	sampling: SamplingOptions,
 ) {
 	const {earlier} = options;
-	const {result, network} = proof;
+	const {result} = proof;
 	const bySeeds =
 		earlier && (await unlessUnavailable(() => compareBySeeds(proof, earlier, sampling)));
 	const notes = bySeeds?.notes ?? [];
 	const notCompared = listNotCompared(result, options, bySeeds);
 	const engine = {...result.engine, notes: [...result.engine.notes, ...notes]};
-	const pipeline = decideByBaseline({result, network, bySeeds}, options);
+	const pipeline = decideByBaseline({...proof, bySeeds}, options);
 	return {
 		result: {
 			...withoutOtherAcceptance(result, pipeline),
@@ -83,7 +84,7 @@ export async function unlessUnavailable<Value>(
 	}
 }
 
-type Changed = JudgedDesign & {readonly result: Result};
+type Changed = JudgedDesign & {readonly result: Result; readonly designText?: string};
 
 export function decideByBaseline(changed: Changed, options: BaselineOptions): Pipeline {
 	const {result} = changed;
@@ -118,7 +119,19 @@ function findWorse(changed: Changed, options: BaselineOptions): Worse {
 		...findBrokenRuns(baseline, result),
 	];
 	const blockers = [...addOtherBlockers(found, changes, result), ...(bySeeds?.blockers ?? [])];
-	return {blockers, changes};
+	return {blockers, changes, isOneEdit: blockers.length > 1 && isOneEdit(changed, options)};
+}
+
+/** A test that is new or edited is an edit too. */
+function isOneEdit({result, designText: after}: Changed, {earlier}: BaselineOptions): boolean {
+	const {designText: before, sameTests} = earlier ?? {};
+	const hasSameTests = testsOf(result).every(({name}) => sameTests?.has(name) !== false);
+	return (
+		hasSameTests &&
+		before !== undefined &&
+		after !== undefined &&
+		listEdits(before, after).length === 1
+	);
 }
 
 /**

@@ -36,6 +36,7 @@ import {
 export type EarlierDesign = {
 	readonly network: Network;
 	readonly result: Result;
+	readonly designText?: string;
 	/** The names of the tests that are the same in both designs. Only their failures are repeated in the earlier design. */
 	readonly sameTests?: ReadonlySet<string>;
 };

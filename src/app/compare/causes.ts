@@ -13,6 +13,8 @@ import {changesJoinedIn, toBlocker} from './blockers.ts';
 export type Worse = {
 	readonly blockers: readonly (Blocker & Partial<Costly>)[];
 	readonly changes: readonly DesignChange[];
+	/** Whether one edit of the design has caused it all. */
+	readonly isOneEdit?: boolean;
 };
 
 /** One failure, check, finding, answer, protection or written expectation that got worse. */
