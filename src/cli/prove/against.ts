@@ -71,7 +71,7 @@ export async function baselineIn(
 	return {
 		baseline: result,
 		removedTests: removedAmong(copies, against.folder, change),
-		earlier: {network: (patched ?? design).network, result, sameTests},
+		earlier: {network: (patched ?? design).network, designText: design.text, result, sameTests},
 	};
 }
 

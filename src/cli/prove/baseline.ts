@@ -61,6 +61,7 @@ export async function openBaseline(
 		const gated = {...opened, network: withRttGate(opened.network, rttGateMs(baseline))};
 		return {
 			network: designFor(gated, scenarios).network,
+			designText: text,
 			result: isCurrent ? baseline : await rejudge(gated),
 			sameTests: findSameTests(baseline, result),
 		};
