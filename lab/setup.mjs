@@ -180,7 +180,7 @@ async function start(wanted, startMs) {
 	}
 	const simulated = inSimulator(proof);
 	let simulatedExitCode;
-	if (simulated !== undefined && !(await hasNodeImage({daemons: 'tunnels'}))) {
+	if (simulated !== undefined && !(await hasNodeImage())) {
 		simulatedExitCode = await ringproof(['prove', ...simulated]);
 		if (simulatedExitCode >= EXIT_USAGE) return simulatedExitCode;
 		say('that was the simulator; next the live lab, which takes some minutes to set up once');

@@ -20,8 +20,9 @@ const DAEMONS = {
 	tunnels: `
 		corosync openssl openvpn tinc wireguard-tools wireguard-go
 		iproute2 iputils-ping iputils-arping nftables bridge-utils ethtool tcpdump iperf3`,
+	switches: 'openvswitch-switch',
 	network: `
-		corosync-qdevice corosync-qnetd libnss3-tools openvswitch-switch frr keepalived ucarp`,
+		corosync-qdevice corosync-qnetd libnss3-tools frr keepalived ucarp`,
 	// Of qemu the lab uses the storage daemon, an iSCSI initiator that needs no kernel module and shows the disk as a file;
 	// nfs-ganesha needs none either. The tests apply exported files with ifupdown2, and install further packages with apt.
 	all: `

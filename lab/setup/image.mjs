@@ -48,11 +48,11 @@ export async function provideImage(docker, {lab, install, contents}) {
 	await removeOldImages(docker);
 }
 
-/** Whether live labs that need no more than this could run at once. It asks the `docker` command, and without one says no. */
-export async function hasNodeImage(contents) {
-	const tags = await imagesWith(contents);
-	const answers = await Promise.all(tags.map(tag => run('docker', ['image', 'inspect', tag])));
-	return answers.some(({code}) => code === 0);
+/** Whether any image of this recipe is built, of whichever release. It asks the `docker` command, and without one says no. */
+export async function hasNodeImage() {
+	const {tag} = await nodeImage();
+	const {code, output} = await run('docker', ['images', '--format', '{{.Repository}}:{{.Tag}}']);
+	return code === 0 && output.includes(tag);
 }
 
 /** For each tag, whether the Docker daemon lacks it. */

@@ -8,10 +8,10 @@ import {haManagerOf, movedGuests} from './moved-guests.ts';
 export type NeededDaemons = {
 	readonly debian: Cluster['debian'];
 	/**
-	 * `tunnels`: corosync and what makes tunnels. `network`: also Open vSwitch, routing, a QDevice and addresses that move.
-	 * `all`: also storage and Pacemaker.
+	 * `tunnels`: corosync and what makes tunnels. `switches`: also Open vSwitch. `network`: also routing, a QDevice and addresses
+	 * that move. `all`: also storage and Pacemaker.
 	 */
-	readonly daemons: 'tunnels' | 'network' | 'all';
+	readonly daemons: 'tunnels' | 'switches' | 'network' | 'all';
 };
 
 type NetworkParts = Pick<Network, 'cluster' | 'devices' | 'overlays' | 'routing' | 'workload'>;
@@ -47,9 +47,10 @@ function sizeFor(network: NetworkParts): NeededDaemons['daemons'] {
 		return 'all';
 	}
 	const hasQdevice = (cluster?.qdevice ?? null) !== null;
-	return hasQdevice || workload.addresses.length > 0 || hasFrr(routing) || hasOpenVswitch(network)
-		? 'network'
-		: 'tunnels';
+	if (hasQdevice || workload.addresses.length > 0 || hasFrr(routing)) {
+		return 'network';
+	}
+	return hasOpenVswitch(network) ? 'switches' : 'tunnels';
 }
 
 const hasStorage = ({ceph, gluster, sharedDisks}: Network['workload']): boolean =>

@@ -19,6 +19,7 @@ test('a design needs the daemons of its release, and only those that it has a us
 	t.deepEqual(needed('proxmox-ve-9'), {debian: 13, daemons: 'tunnels'});
 	const size = (name: string) => neededDaemons(shippedNetwork(name)).daemons;
 	t.is(size('openvpn-two-node'), 'tunnels');
+	t.is(size('tap-overlay'), 'switches');
 	t.is(size('reference-two-node-qdevice'), 'network');
 	t.deepEqual(neededDaemons(shippedNetwork('reference-three-node')), {debian: 13, daemons: 'all'});
 });
