@@ -12,8 +12,8 @@ const INTRODUCTION = `# Methods and regression cases
 The inputs of [the evidence](evidence.md) were not used to develop the version that they scored, and written tests got their expected result before any run.
 
 - The designs in the live lab ran with \`--quick\`. The 25 live tests and the 24 silent faults ran on a busy host, and three of the last 8 were repeated for that.
-- Two models read the screens of 32 designs without the manual. Of the 43 pings, 41 were new.
-- \`npm run task mutation\` planted the mistakes, with \`--quick\` except in a test's harm.
+- The 425 edits were forecast on designs that earlier releases had seen. Two models read the screens of 32 designs without the manual. Of the 43 pings, 41 were new.
+- \`npm run task mutation\` planted the mistakes, with \`--quick\` except in a test's harm. A first run on the rules broke off after 12 unnoticed mistakes, and tests for those were added before the second.
 - Speed is the processor time for a cluster with Ceph, from one run of \`npm run bench growth\` on two cores with Node.js 20.
 
 The samples are small, so a better figure need not show progress. These earlier ones were worse in some way:
