@@ -21,14 +21,14 @@ read -r -d '' -a designs <<<"$DESIGNS"
 # The Docker daemon has to see this folder, because the earlier services may mount files of it.
 base=$(mktemp -d -p "${RUNNER_TEMP:-${TMPDIR:-/tmp}}")
 trap 'rm -rf "$base"' EXIT
+changes=
 if { read -r branch && read -r commit; } < <(node "$(dirname "${BASH_SOURCE[0]}")/base-commit.mjs"); then
-	printf '## What changes against %s\n\n' "$branch" >>"$summary"
 	if ! target=$(check_out_target "$base" "$commit"); then
 		warning='The target branch could not be fetched, so nothing is compared with it.'
 		echo "::warning title=Ringproof::$warning"
 		printf '%s\n\n' "$warning" >>"$summary"
 	else
-		tell_changes "$target" "$base/before.yaml" "${designs[@]}" >>"$summary"
+		changes=$(tell_changes "$target" "$base/before.yaml" "${designs[@]}")
 		if [ -z "$BASELINE" ] && [ "$STRICT" != true ] && [ "${COMPARE:-true}" != false ]; then
 			if [[ $(ringproof prove --help) == *--against* ]]; then
 				options+=(--against "$target")
@@ -43,11 +43,21 @@ code=0
 # A file may be called like an option.
 ringproof prove "${options[@]}" -- "${designs[@]}" || code=$?
 
+# What the job's earlier steps have told, so that this one does not repeat it.
+told=${RUNNER_TEMP:-$base}/ringproof-told
+touch "$told" "$base/annotations"
 # A run that broke off has no result, but its logs say why.
 for run in "$out"/[0-9]*/; do
-	[ ! -e "$run/annotations.txt" ] || cat "$run/annotations.txt"
+	[ ! -e "$run/annotations.txt" ] || cat "$run/annotations.txt" >>"$base/annotations"
 	[ ! -e "$run/report.md" ] || cat "$run/report.md" >>"$summary"
 done
+# Two annotations are the same if they have the same level, place and title.
+awk -F :: 'FILENAME == ARGV[1] { told[$2]; next } !($2 ~ / file=/ && $2 in told)' "$told" "$base/annotations"
+cat "$base/annotations" >>"$told"
+if [ -n "$changes" ] && digest=$(sha256sum <<<"${changes//"$base"/}") && ! grep -qxF "$digest" "$told"; then
+	printf '\n<details><summary>The forecast beside that of %s</summary>\n\n%s\n\n</details>\n\n' "$branch" "$changes" >>"$summary"
+	echo "$digest" >>"$told"
+fi
 
 # A workflow run takes each artifact's name once, and code scanning replaces the findings of a category.
 name=${NAME:-ringproof}

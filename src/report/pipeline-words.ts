@@ -1,7 +1,8 @@
 /** A run's status in a few words, where something else than the verdict decided its exit code. */
 import {counted} from '../core/text.ts';
-import {type Pipeline, pipelineOf} from '../judge/scoring/pipeline.ts';
+import {partsOfClaim, type Pipeline, pipelineOf} from '../judge/scoring/pipeline.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
+import type {ClaimResult, TestResult} from '../judge/scoring/tests/schema.ts';
 import {summariseTests} from './test/words.ts';
 
 /** The result of a comparison with a baseline, by exit code. */
@@ -88,4 +89,13 @@ export function describeHowToAcceptBlockers(
 		blockers.some(({id}) => isMeant(id)) ? key : [],
 	);
 	return keys.length === 0 ? null : [`${HOW_TO_ACCEPT}:`, ...formatLinesToAccept(keys)].join('\n');
+}
+
+export function describeHowToAcceptClaim(
+	result: Result,
+	test: TestResult,
+	claim: ClaimResult,
+): string | null {
+	const parts = new Set(partsOfClaim(result, test, claim).map(({id}) => id));
+	return describeHowToAcceptBlockers(pipelineOf(result), id => parts.has(id));
 }

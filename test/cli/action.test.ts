@@ -64,7 +64,7 @@ test('the actionâ€™s step proves, annotates, sums up and ends with the verdictâ€
 	t.regex(stdout, /^::error file=design\.yaml,line=\d+,col=\d+,title=.*::/m);
 	t.regex(stderr, /cannot be read/);
 	const summary = readFileSync(join(cwd, 'summary.md'), 'utf8');
-	t.regex(summary, /^## What changes against main\n.*\n# Not ready: /s);
+	t.regex(summary, /^# Not ready: .*<summary>The forecast beside that of main<.*Neither is ready/s);
 	const [, run = ''] = /^run=(.*)$/m.exec(readFileSync(join(cwd, 'output'), 'utf8')) ?? [];
 	const files = await readdir(run);
 	t.true(['design.sarif', 'junit.xml', 'report.html'].every(file => files.includes(file)));
@@ -78,6 +78,31 @@ test('the actionâ€™s step proves, annotates, sums up and ends with the verdictâ€
 	const kept = await readdir(join(cwd, '.git'));
 	// oxlint-disable-next-line ringproof/can-fail -- Git writes these files
 	t.false(kept.includes('shallow') || kept.includes('FETCH_HEAD'), 'the checkout is as it was');
+});
+
+test('a later step of a job leaves out the annotations of an earlier one (long)', async t => {
+	const cwd = await ownFolder(t);
+	await copyFile(DESIGN, join(cwd, 'first.yaml'));
+	await copyFile(DESIGN, join(cwd, 'second.yaml'));
+	const inputs = {ENGINE: 'simulator', SEED: '1', BASELINE: '', STRICT: '', GITHUB_BASE_REF: ''};
+	const annotatedBy = (designs: string) => {
+		const env = {
+			...process.env,
+			...inputs,
+			DESIGNS: designs,
+			RUNNER_TEMP: cwd,
+			GITHUB_OUTPUT: 'output',
+			GITHUB_STEP_SUMMARY: 'summary.md',
+		};
+		const {status, stdout} = spawnSync(PROVE, {cwd, env, encoding: 'utf8'});
+		t.is(status, 1);
+		t.regex(stdout, /^::notice title=Ringproof::Not ready/m);
+		return [...new Set(stdout.match(/(?<=^::\w+ file=)[^,]+/gm))];
+	};
+	t.deepEqual(['first.yaml', 'first.yaml second.yaml'].map(annotatedBy), [
+		['first.yaml'],
+		['second.yaml'],
+	]);
 });
 
 test('each job of a matrix runs its folder of tests, and has an artifact name of its own (long)', async t => {

@@ -286,3 +286,75 @@ test.serial('a test that only a saved baseline has is named as removed', async t
 	t.is(ran.exitCode, 0, ran.stderr);
 	t.deepEqual((JSON.parse(ran.stdout) as Result).pipeline?.removedTests, ['n2-dies']);
 });
+
+/** Compares two checkouts, and returns the reports and the part of the summary that is not folded. */
+async function review(
+	t: ExecutionContext,
+	[before, after]: readonly [Files, Files],
+	options: readonly string[] = [],
+) {
+	const {root, prove} = await checkouts(t, before, after);
+	const {exitCode} = await prove('after', [...options, '--against=../before', '--out=runs']);
+	const read = (name: string): string =>
+		readFileSync(join(root, 'after/runs/latest', name), 'utf8');
+	const [opening = '', ...folded] = read('report.md').replaceAll('\\', '').split('<details>');
+	t.true(opening.startsWith(exitCode === 0 ? '# ✓ ' : '# ✕ '), opening);
+	t.true(opening.split(/\s+/).filter(word => /\w/.test(word)).length <= 200, opening);
+	t.true(folded.at(-1)?.trimEnd().endsWith('</details>'));
+	return {exitCode, opening, folded: folded.join(''), read};
+}
+
+test.serial('a green summary begins with the edit, although the design is not ready', async t => {
+	const {exitCode, opening} = await review(t, [
+		{'d.yaml': FAR},
+		{'d.yaml': design({delay: '19ms'})},
+	]);
+	t.is(exitCode, 0);
+	t.regex(opening, /\| Verdict \| Not ready.* \| Not ready.*d\.yaml:7:.*oneWayDelay: 20ms → 19ms/s);
+});
+
+test.serial('a regression is annotated at its edit, and not at another one', async t => {
+	const guests = (web: string, db: string) => ({
+		'd.yaml': `${NEAR}services:\n  db: {server: n1, ${db}}\n  web: {server: n2, replication: {to: [n3]}, ${web}}\n`,
+	});
+	const {exitCode, read} = await review(t, [
+		guests('highlyAvailable: true', 'memory: 1GiB'),
+		guests('highlyAvailable: false', 'memory: 2GiB'),
+	]);
+	t.is(exitCode, 1);
+	t.deepEqual(
+		[...new Set(read('annotations.txt').match(/(?<=^::error file=d\.yaml,line=)\d+/gm))],
+		['12'],
+	);
+});
+
+test.serial('the summary of a large change stays within 200 words, and folds the rest', async t => {
+	const guests = (settings: string): string =>
+		Array.from(
+			{length: 12},
+			(_, index) =>
+				`  guest${index}: {server: n${1 + (index % 2)}, memory: ${index + settings.length}MiB, ${settings}}\n`,
+		).join('');
+	const {opening, folded} = await review(t, [
+		{'d.yaml': `${NEAR}services:\n${guests('highlyAvailable: true, replication: {to: [n3]}')}`},
+		{'d.yaml': `${FAR}services:\n${guests('kind: container')}`},
+	]);
+	t.regex(opening, /\| Verdict \|.*What got worse.*more, in the details/s);
+	t.regex(folded, /YOUR REASON.*guest11\.memory/s);
+});
+
+test.serial(
+	'a summary names an edited limit, and JUnit has the line that accepts a failed test',
+	async t => {
+		const {opening, read} = await review(
+			t,
+			[
+				{'d.yaml': NEAR, ...IN_TIME},
+				{'d.yaml': NEAR, ...LATE},
+			],
+			['--scenario=chaos'],
+		);
+		t.regex(opening, /chaos\/a\.yaml:\d+:.* expect\.within: 30s → 1s/);
+		t.regex(read('junit.xml'), /<failure [^<]*acceptRegressions:[^<]*n1-dies[^<]*YOUR REASON/);
+	},
+);

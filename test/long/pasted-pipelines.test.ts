@@ -36,11 +36,17 @@ for (const [change, before, after, exitCode] of [
 		const runner = await runnerWith(t, filesOf(before), filesOf(after));
 		const uses = manualSteps().filter(({engine}) => engine === 'simulator');
 		t.is(uses.length, 2);
+		const summaries: string[] = [];
 		for (const inputs of uses) {
 			const {status, summary, rule} = await runAction(runner, inputs);
 			t.deepEqual({status, rule}, {status: exitCode, rule: 'baseline'}, summary);
-			t.true(summary.startsWith('## What changes against main\n'));
+			t.true(summary.startsWith(exitCode === 0 ? '# ✓ Nothing got worse' : '# ✕ Worse than'));
+			summaries.push(summary);
 		}
+		t.deepEqual(
+			summaries.map(summary => summary.includes('The forecast beside that of main')),
+			[true, false],
+		);
 		t.is(execFileSync('git', ['status', '--porcelain'], {cwd: runner.cwd, encoding: 'utf8'}), '');
 	});
 
@@ -112,7 +118,7 @@ for (const name of ['pull_request', 'merge_group', 'pull_request with an outdate
 			}[name];
 			const {status, rule, summary} = await runAction(runner, CHAOS, event);
 			t.deepEqual({status, rule}, {status: 0, rule: 'baseline'}, summary);
-			t.regex(summary, /^## What changes against main\n.*has not changed/s);
+			t.regex(summary, /^# ✓ .*No setting has changed/s);
 		},
 	);
 }

@@ -3,14 +3,15 @@ import {shortened} from '../../core/visible.ts';
 import {namesText} from '../../report/summary/order.ts';
 import {isBranch, listEdits, type KeyDifference} from '../../model/design/differences.ts';
 
-/** Returns lines such as `servers.{node1 to node4}.interfaces.eth2: added` and `stack.corosync.token: 3s → 10s`. */
-export function designChanges(first: string, second: string): readonly string[] {
-	return listEdits(first, second).map(same => {
-		const [{path}] = same;
-		const names = same.map(difference => difference.path[1] ?? '');
-		const shown = same.length === 1 ? path : path.with(1, `{${namesText(names)}}`);
-		return `${shown.join('.')}: ${changeText(same[0])}`;
-	});
+export const designChanges = (first: string, second: string): readonly string[] =>
+	listEdits(first, second).map(describeEdit);
+
+/** Returns a line such as `servers.{node1 to node4}.interfaces.eth2: added` or `stack.corosync.token: 3s → 10s`. */
+export function describeEdit(same: readonly [KeyDifference, ...KeyDifference[]]): string {
+	const [{path}] = same;
+	const names = same.map(difference => difference.path[1] ?? '');
+	const shown = same.length === 1 ? path : path.with(1, `{${namesText(names)}}`);
+	return `${shown.join('.')}: ${changeText(same[0])}`;
 }
 
 function changeText({before, after}: KeyDifference): string {

@@ -1,6 +1,6 @@
 /** Handles `--against`: makes a baseline from the same files in another folder, such as a checkout of the target branch. */
 import {basename, join, relative} from 'node:path';
-import {type BaselineOptions, unlessUnavailable} from '../../app/compare/baseline.ts';
+import {unlessUnavailable} from '../../app/compare/baseline.ts';
 import type {Design} from '../../app/design/design.ts';
 import {designFor} from '../../app/prove/patched-design.ts';
 import {EXIT, isFailure, usage} from '../../core/errors.ts';
@@ -13,6 +13,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {readDesign} from '../runs/read-design.ts';
 import {type ReadScenario, readScenarios} from '../runs/read-scenario.ts';
+import type {Comparison} from './since-baseline.ts';
 
 export type Against = {
 	/** The folder that corresponds to the working folder. */
@@ -48,7 +49,7 @@ export type NoBaseline = {readonly why: string};
 export async function baselineIn(
 	against: Against,
 	change: ProvedChange,
-): Promise<BaselineOptions | NoBaseline> {
+): Promise<Comparison | NoBaseline> {
 	const none = (why: string) => ({
 		why: `Nothing was compared, because ${why}. The design is judged by itself.`,
 	});
@@ -72,6 +73,13 @@ export async function baselineIn(
 		baseline: result,
 		removedTests: removedAmong(copies, against.folder, change),
 		earlier: {network: (patched ?? design).network, designText: design.text, result, sameTests},
+		editedTests: change.scenarios.flatMap(scenario => {
+			const {source: file, text: after} = scenario;
+			const before = copies.find(copy => isSameFile(against.folder, copy, scenario))?.text;
+			return file === undefined || before === undefined || after === undefined
+				? []
+				: {file, before, after};
+		}),
 	};
 }
 

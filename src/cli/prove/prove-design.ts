@@ -1,6 +1,6 @@
 /** Proves one design on the requested engines, and saves each proof in its own folder. */
 import {join} from 'node:path';
-import {type BaselineOptions, compareWithBaseline} from '../../app/compare/baseline.ts';
+import {compareWithBaseline} from '../../app/compare/baseline.ts';
 import {
 	hasTests,
 	type ProveOptions,
@@ -29,6 +29,7 @@ import {
 	workersFor,
 } from '../engines.ts';
 import {dockerHostProcessors, hasRoomForLab, labsFitting} from './room-for-labs.ts';
+import {type Comparison, describeSinceBaseline} from './since-baseline.ts';
 import type {Guard} from '../interruption.ts';
 import {toolVersion} from '../version.ts';
 import {readScenarios} from '../runs/read-scenario.ts';
@@ -256,7 +257,17 @@ async function proveAndKeep(
 	const other = await comparisonFor({design, result: found}, options, wanted);
 	const [comparison, notCompared] = other && 'why' in other ? [undefined, [other.why]] : [other];
 	const {result, notes} = comparison
-		? await compareWithBaseline({...run, result: found}, comparison, options)
+		? await compareWithBaseline(
+				{
+					...run,
+					result: {
+						...found,
+						sinceBaseline: describeSinceBaseline({design, result: found}, comparison),
+					},
+				},
+				comparison,
+				options,
+			)
 		: {
 				result: {...withPipeline(found, {strict}), ...(notCompared && {notCompared})},
 				notes: [],
@@ -276,7 +287,7 @@ async function comparisonFor(
 	proved: {readonly design: Design; readonly result: Result},
 	{scenarios = [], ...options}: ProveOptions,
 	{baseline, against, scenarios: names, progress: {note}}: DesignProof,
-): Promise<BaselineOptions | NoBaseline | undefined> {
+): Promise<Comparison | NoBaseline | undefined> {
 	const proveWithSameOptions = async (earlier: Design, chosen = scenarios): Promise<Result> => {
 		const named = chosen.length === 0 ? {} : {scenarios: chosen};
 		return (await proveForVerdict(earlier, {...options, ...named, captures: []})).result;

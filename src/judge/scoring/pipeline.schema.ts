@@ -76,6 +76,24 @@ export type Pipeline = DeepReadonly<z.infer<typeof pipelineSchema>>;
 
 export type Blocker = Pipeline['blockers'][number];
 
+export const sinceBaselineSchema = z.object({
+	outcomes: z
+		.array(z.object({subject: z.string(), before: z.string(), after: z.string()}))
+		.describe('The verdict, and each answer or test that changed, in words.'),
+	edits: z
+		.array(
+			z.object({
+				text: z.string(),
+				place: z.object({file: z.string(), line: z.int(), column: z.int()}),
+				names: z.array(z.string()).describe('The parts, keys and values that it involves.'),
+			}),
+		)
+		.optional()
+		.describe(
+			'What differs in the design and its tests. Missing if the earlier design is unknown.',
+		),
+});
+
 export const inputsSchema = z.object({
 	build: z.string().describe('Identifies the build of Ringproof.'),
 	design: z.string().describe('The text of the design.'),

@@ -15,7 +15,7 @@ export const pipelineOf = (result: Result): Pipeline => result.pipeline ?? decid
  * outcome.
  */
 export const withPipeline = (
-	{pipeline: _pipeline, notCompared: _notCompared, ...result}: Result,
+	{pipeline: _pipeline, notCompared: _notCompared, sinceBaseline: _since, ...result}: Result,
 	{strict = false},
 ): Result => (strict ? {...result, pipeline: decide(result, strict)} : result);
 

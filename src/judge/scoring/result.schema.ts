@@ -9,7 +9,7 @@ import {answersSchema, storageLatencySchema} from './answers/schema.ts';
 import {inLabSchema} from './in-lab/schema.ts';
 import {nextStepFields} from './next-steps.ts';
 import {latencySchema} from './latency.schema.ts';
-import {inputsSchema, pipelineSchema} from './pipeline.schema.ts';
+import {inputsSchema, pipelineSchema, sinceBaselineSchema} from './pipeline.schema.ts';
 import {purchaseFields} from './purchase.schema.ts';
 import {testFields} from './tests/schema.ts';
 import {requestSchema} from '../checks/_request.ts';
@@ -193,6 +193,9 @@ export const resultSchema = z
 			.array(z.string())
 			.optional()
 			.describe('With `--baseline` or `--against`: what could not be compared, and why.'),
+		sinceBaseline: sinceBaselineSchema
+			.optional()
+			.describe('With `--baseline` or `--against`: what changed.'),
 		inputs: inputsSchema
 			.optional()
 			.describe('Lets `--baseline` tell a changed design from an update of Ringproof.'),

@@ -12,13 +12,17 @@ import {
 	listRunExpectations,
 	isBlocking,
 	isOfJudgement,
-	partsOfClaim,
 	pipelineOf,
 } from '../../judge/scoring/pipeline.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {testOutcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {TestResult} from '../../judge/scoring/tests/schema.ts';
-import {describeAcceptances, describeHowToAcceptBlockers, NOT_COMPARED} from '../pipeline-words.ts';
+import {
+	describeAcceptances,
+	describeHowToAcceptBlockers,
+	describeHowToAcceptClaim,
+	NOT_COMPARED,
+} from '../pipeline-words.ts';
 import {placesIn} from '../places.ts';
 import {checkTitle} from '../words.ts';
 import type {ReportInput} from '../report.types.ts';
@@ -60,7 +64,10 @@ export function alertsOf(input: ReportInput): readonly Alert[] {
 				...common,
 				...blocker,
 				rule: isTest ? 'expectation' : isOfJudgement(blocker) ? 'verdict' : blocker.id,
-				title: blocker.id,
+				title:
+					pipeline.rule === 'baseline' && !isTest
+						? `Worse than the baseline: ${blocker.id}`
+						: blocker.id,
 				remedy: describeHowToAcceptBlockers(pipeline, id => id === blocker.id),
 				level: 'error',
 			};
@@ -69,7 +76,21 @@ export function alertsOf(input: ReportInput): readonly Alert[] {
 		...describeAcceptances(result).map(({id, text}) => ({id, title: id, reason: text})),
 		...(result.notCompared ?? []).map(reason => ({id: reason, title: NOT_COMPARED, reason})),
 	].map((remark): Alert => ({...common, ...remark, rule: 'verdict', level: 'warning'}));
-	return [...expectations, ...findings, ...others, ...remarks];
+	const ofDesign = [...findings, ...others].map(alert => moveToEdit(alert, result));
+	return [...expectations, ...ofDesign, ...remarks];
+}
+
+/** Moves a regression to the edit of the design that caused it: the only one, or the one that has the most names in common with it. */
+function moveToEdit(alert: Alert, {sinceBaseline, design}: Result): Alert {
+	const edits = (sinceBaseline?.edits ?? []).filter(({place}) => place.file === design.file);
+	const words = new Set(alert.reason.split(/[^\w-]+/));
+	const [best] = edits
+		.map(({place, names}) => ({place, shared: names.filter(name => words.has(name)).length}))
+		.filter(({shared}) => shared > 0 || edits.length === 1)
+		.sort((a, b) => b.shared - a.shared);
+	return best && alert.level === 'error' && alert.rule !== 'expectation'
+		? {...alert, place: best.place}
+		: alert;
 }
 
 /** What blocks or is to decide, and the checks that did not pass and that no finding speaks of. */
@@ -120,10 +141,9 @@ function testAlerts(result: Result, test: TestResult): readonly TestAlert[] {
 		.map((claim): TestAlert => {
 			const id = `${test.name}, ${claim.moment}: ${claim.claim}`;
 			const otherwise = claim.status === 'fail' ? 'warning' : 'open';
-			const parts = new Set(partsOfClaim(result, test, claim).map(part => part.id));
 			return {
 				id,
-				remedy: describeHowToAcceptBlockers(pipelineOf(result), part => parts.has(part)),
+				remedy: describeHowToAcceptClaim(result, test, claim),
 				rule: 'expectation',
 				title: id,
 				reason: `Expected ${claim.claim}, but ${claim.found}.\n${failureText(test)}`.trim(),

@@ -1,13 +1,14 @@
 /** GitHub-flavoured Markdown for a pull request's comment or a job's summary: the first page, then the engineer's part. */
+import {EXIT} from '../../core/errors.ts';
 import {capital} from '../../core/text.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
-import {pipelineWords} from '../pipeline-words.ts';
+import {pullRequestDocument} from './_pull-request.ts';
 import {dayAndMinute, scoreWords} from '../words.ts';
 import {section} from '../document/blocks.ts';
 import type {Document} from '../document/document.types.ts';
 import {documentMarkdown} from '../document/markdown.ts';
 import type {ReportFormat, ReportInput} from '../report.types.ts';
-import {baselineSection} from '../screen/baseline.ts';
+import {notComparedSection} from '../screen/baseline.ts';
 import {engineersSections} from '../sections/engineer.ts';
 import {sheetBlocks} from '../sheet/sheet.ts';
 import {triedText} from '../summary/verdict-scope.ts';
@@ -21,30 +22,23 @@ export const markdown: ReportFormat = {
 	render: input => documentMarkdown(documentOf(input)),
 };
 
-/** A comparison with a baseline decides the job, so it follows the answer at once, and comes before it if the job fails. */
 function documentOf(input: ReportInput): Document {
 	const {result} = input;
-	const complete = isTestReport(input) ? testDocument(input, false) : verdictDocument(input);
-	const comparison = baselineSection(result);
-	const [answer = null, ...rest] = complete.blocks;
-	if (comparison === null) {
-		return complete;
+	const whole = isTestReport(input) ? testDocument(input, false) : verdictDocument(input);
+	if (pipelineOf(result).rule === 'baseline') {
+		return pullRequestDocument(result, whole);
 	}
-	if (pipelineOf(result).rule !== 'baseline') {
-		return {...complete, blocks: [comparison, section('This design', answer, ...rest)]};
-	}
-	if (pipelineOf(result).exitCode === 0 || isTestReport(input)) {
-		return {...complete, blocks: [answer, comparison, section('This design', ...rest)]};
-	}
-	const title = `${pipelineWords(result) ?? ''}: ${result.design.title}`;
-	return {...complete, title, blocks: [comparison, section('This design', answer, ...rest)]};
+	const [answer = null, ...rest] = whole.blocks;
+	return {...whole, blocks: [answer, notComparedSection(result), ...rest]};
 }
 
 function verdictDocument(input: ReportInput): Document {
 	const {result} = input;
 	const {design, startedAt} = result;
+	const strict =
+		pipelineOf(result).exitCode === EXIT.readyWithRisks ? ', which --strict does not allow' : '';
 	return {
-		title: `${verdictWords(result)}: ${design.title}`,
+		title: `${verdictWords(result)}${strict}: ${design.title}`,
 		meta: `${capital(scoreWords(result))}; ${triedText(result)}; ${dayAndMinute(startedAt)}.`,
 		blocks: [...sheetBlocks(input), section('For the engineer', ...engineersSections(input))],
 	};

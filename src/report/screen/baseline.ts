@@ -35,22 +35,12 @@ const HEADLINES = [
 	['unknown', 'Could not tell if anything got worse'],
 ] as const;
 
-function headlineOf(result: Result) {
+export function headlineOf(result: Result) {
 	const [tone, words] = passesByAcceptance(result)
 		? (['pass', 'Only what the design accepts got worse'] as const)
 		: (HEADLINES.at(pipelineOf(result).exitCode) ?? HEADLINES[1]);
 	const isPartial = tone === 'pass' && result.notCompared !== undefined;
 	return [tone, isPartial ? `${words}, as far as it could be compared` : words] as const;
-}
-
-/** The same opening for a document. It is `null` if no comparison was asked for. */
-export function baselineSection(result: Result): SectionBlock | null {
-	const {rule, blockers} = pipelineOf(result);
-	const [, words] = headlineOf(result);
-	const known = blockers.length === 0 ? text('What follows does not fail this run.') : null;
-	return rule === 'baseline'
-		? section(words, known, ...changesSince(result))
-		: notComparedSection(result);
 }
 
 export const notComparedSection = ({notCompared}: Result): SectionBlock | null =>
@@ -67,7 +57,7 @@ export function baselineHeadline(result: Result, screen: Screen): Lines {
 export const regressionBlocks = (result: Result, screen: Screen): readonly Lines[] =>
 	blockLines(changesSince(result), screen);
 
-function changesSince(result: Result): Blocks {
+export function changesSince(result: Result): Blocks {
 	const {exitCode, causes, acceptable} = pipelineOf(result);
 	const isOfDesign = result.outcome === 'passed' && exitCode === 1;
 	const staysRed =
@@ -87,20 +77,47 @@ function changesSince(result: Result): Blocks {
 	];
 }
 
-/** Each cause is followed by the line that accepts it. Only the first has the key `acceptRegressions`, so that all can be pasted together. */
-function regressionsByCause(result: Result): Blocks {
+/** The regressions of each cause with the key that accepts them, and then those that nobody can accept. */
+function groupRegressions(result: Result) {
 	const {blockers, causes = []} = pipelineOf(result);
 	const grouped = new Set(causes.flatMap(cause => cause.blockers.map(({id}) => id)));
-	const others = blockers.filter(({id}) => !grouped.has(id));
+	return {
+		causes: causes.map(cause => ({
+			key: cause.key,
+			regressions: regressionsOf(result, cause.blockers),
+		})),
+		others: regressionsOf(
+			result,
+			blockers.filter(({id}) => !grouped.has(id)),
+		),
+	};
+}
+
+/** Words each cause by its first regression. */
+export function listCauses(result: Result) {
+	const {causes, others} = groupRegressions(result);
+	const all = [...causes.flatMap(({regressions}) => regressions.slice(0, 1)), ...others];
+	return firstOfEach(all, ({id, reason, command}) => (command === null ? reason : id)).map(
+		regression => {
+			const {id, status, reason} = regression;
+			const isOfDesign = isOfJudgement(regression) || result.checks.some(check => check.id === id);
+			return {tone: status, text: isOfDesign ? reason : `${id}: ${reason}`, isOfDesign};
+		},
+	);
+}
+
+/** Each cause is followed by the line that accepts it. Only the first has the key `acceptRegressions`, so that all can be pasted together. */
+function regressionsByCause(result: Result): Blocks {
+	const {causes, others} = groupRegressions(result);
 	return [
-		...causes.flatMap((cause, index) => [
-			...describeRegressions(regressionsOf(result, cause.blockers), result),
+		...causes.flatMap(({key, regressions}, index) => [
+			...describeRegressions(regressions, result),
 			section(
 				index === 0 ? HOW_TO_ACCEPT : 'To accept it, add this under `acceptRegressions`',
-				commands(formatLinesToAccept([cause.key]).slice(Math.min(index, 1))),
+				commands(formatLinesToAccept([key]).slice(Math.min(index, 1))),
 			),
 		]),
-		...describeRegressions(regressionsOf(result, others), result),
+		...describeRegressions(others, result),
 	];
 }
 

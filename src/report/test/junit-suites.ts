@@ -5,7 +5,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {ClaimResult, TestResult} from '../../judge/scoring/tests/schema.ts';
 import type {JunitCase, Suite} from '../formats/junit.types.ts';
-import {describeTolerated} from '../pipeline-words.ts';
+import {describeHowToAcceptClaim, describeTolerated} from '../pipeline-words.ts';
 import {
 	closingFacts,
 	failureText,
@@ -93,6 +93,7 @@ function claimCase(result: Result, test: TestResult, claim: ClaimResult): JunitC
 		...new Set(test.faults?.map(({text}) => `Fault: ${text}`)),
 		...commandLines(claim),
 		...(isUnmet ? [failureText(test)] : facts),
+		describeHowToAcceptClaim(result, test, claim) ?? '',
 		place === null ? '' : `${place.file}:${place.line}`,
 	];
 	return {

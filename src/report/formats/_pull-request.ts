@@ -1,0 +1,108 @@
+/** The summary of a comparison: a title that follows the exit code, what changed in at most 200 words, and everything else folded. */
+import {pipelineOf} from '../../judge/scoring/pipeline.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import {testOutcomeOf} from '../../judge/scoring/tests/outcome.ts';
+import {aside, list, section, table} from '../document/blocks.ts';
+import type {Blocks, Document, SectionBlock} from '../document/document.types.ts';
+import {describeAcceptances, removedTestsText} from '../pipeline-words.ts';
+import {changesSince, headlineOf, listCauses} from '../screen/baseline.ts';
+import type {Tone} from '../summary/answer.types.ts';
+import {summariseTests} from '../test/words.ts';
+import {TONE_MARKS} from '../words.ts';
+
+/** The words that the title and the opening's lines share. The rest of 200 is for headings. */
+const WORDS_MAX = 170;
+
+/** A longer text is cut off, so that it does not crowd out the others. */
+const TEXT_WORDS_MAX = 40;
+
+const EDITS_MAX = 5;
+
+const wordsOf = (text: string): readonly string[] => text.split(/\s+/);
+
+function clipped(text: string): string {
+	const words = wordsOf(text);
+	return words.length > TEXT_WORDS_MAX ? `${words.slice(0, TEXT_WORDS_MAX).join(' ')} …` : text;
+}
+
+const folded = (title: string, ...blocks: Blocks): SectionBlock => ({
+	...section(title, ...blocks),
+	role: 'folded',
+});
+
+export function pullRequestDocument(result: Result, whole: Document): Document {
+	const [tone, headline] = headlineOf(result);
+	const title = `${TONE_MARKS[tone]} ${headline}: ${clipped(result.design.title)}`;
+	const {outcomes = [], edits} = result.sinceBaseline ?? {};
+	const isOfTests = testOutcomeOf(result) !== null;
+	const rows = outcomes.map(({subject, before, after}) => [subject, before, after]);
+	const allEdits = (edits ?? []).map(({text, place: {file, line}}) => ({
+		file,
+		label: `${file}:${line}`,
+		text: text.replaceAll('`', ''),
+	}));
+	// A pipeline proves the design in another step, which tells of its edits.
+	const ownEdits = allEdits.filter(({file}) => !isOfTests || file !== result.design.file);
+	const lines = listOpeningLines(result).map(line => ({...line, text: clipped(line.text)}));
+	const meta = isOfTests ? `${clipped(summariseTests(result).summary)}.` : '';
+	let wordsLeft = WORDS_MAX - wordsOf(`${title} ${meta}`).length;
+	const fits = (...texts: readonly string[]): boolean => {
+		const {length} = texts.flatMap(wordsOf);
+		const isShown = length <= wordsLeft;
+		wordsLeft -= isShown ? length : 0;
+		return isShown;
+	};
+	// The room goes first to the verdict, then to the edits, what got worse, and the answers.
+	const firstRows = rows.slice(0, 1).filter(row => fits(...row));
+	const shownEdits = ownEdits.slice(0, EDITS_MAX).filter(({label, text}) => fits(label, text));
+	const shownLines = lines.filter(({text}) => fits('✕', text));
+	const shownRows = [...firstRows, ...rows.slice(1).filter(row => fits(...row))];
+	const more =
+		[...rows, ...ownEdits, ...lines].length - [...shownRows, ...shownEdits, ...shownLines].length;
+	return {
+		title,
+		meta,
+		blocks: [
+			table(COLUMNS, shownRows),
+			section('Edits', list(shownEdits)),
+			aside(edits?.length === 0 ? 'No setting has changed.' : null),
+			section(pipelineOf(result).exitCode === 0 ? 'To know' : 'What got worse', list(shownLines)),
+			aside(more === 0 ? null : `And ${more} more, in the details.`),
+			folded(
+				`Details${pipelineOf(result).causes ? ', and the lines to accept' : ''}`,
+				table(
+					COLUMNS,
+					rows.filter(row => !shownRows.includes(row)),
+				),
+				...changesSince(result),
+				section('Other edits', list(allEdits.filter(edit => !shownEdits.includes(edit)))),
+			),
+			folded('The whole report', aside(whole.meta), ...whole.blocks),
+		],
+	};
+}
+
+const COLUMNS = ['Outcome', 'Before', 'After'];
+
+/** One line for each cause of a regression, and for each limit of the comparison. In a run of tests, one line stands for the design's own regressions. */
+function listOpeningLines(result: Result): readonly {readonly tone: Tone; readonly text: string}[] {
+	const causes = listCauses(result);
+	const ofDesign =
+		testOutcomeOf(result) === null ? [] : causes.filter(({isOfDesign}) => isOfDesign);
+	const notes = [
+		...describeAcceptances(result).map(({text}) => text),
+		removedTestsText(result) ?? [],
+		result.notCompared ?? [],
+	].flat();
+	return [
+		...causes.filter(cause => !ofDesign.includes(cause)),
+		...ofDesign.slice(0, 1).map(cause => ({
+			...cause,
+			text:
+				cause.tone === 'fail'
+					? 'The design itself got worse.'
+					: 'The design itself may have got worse.',
+		})),
+		...notes.map(text => ({tone: 'note' as const, text})),
+	];
+}
