@@ -59,7 +59,7 @@ const losesFailover = (change: DesignChange): boolean =>
 
 const describeDrawback = (change: DesignChange): string =>
 	change.kind === 'harm'
-		? `The test “${change.title}” then does more harm: ${change.now}. ${change.helps ?? ''}`.trim()
+		? `The test “${change.title}” then does more harm: ${change.now}.`
 		: describeChange(change);
 
 function toComparableProof({design: {network}, judgement, text}: Candidate, seed: number) {

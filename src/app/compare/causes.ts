@@ -120,7 +120,7 @@ function listTraitsOfKind(
 		return [change.row.id, 'silent'];
 	}
 	// A run outside the table, unless it is a partition, shows what a silent fault does.
-	return change?.kind === 'harm' && change.helps !== null ? ['silent'] : [];
+	return change?.kind === 'harm' && change.isOfPartition !== true ? ['silent'] : [];
 }
 
 const reports = (finding: Finding, {id, change}: Acceptable): boolean =>

@@ -5,7 +5,6 @@
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {
 	costOfLoss,
-	explainFaultBackground,
 	doesAsMuchHarm,
 	findLostResets,
 	type IdentifiedChange,
@@ -106,8 +105,7 @@ async function confirmWorseHarm(
 		now: describeWorstLosses(after.network, losses) ?? describeLoss(after.network, tally.harm[0]),
 		was: describeWorstLosses(before.network, lossesIn(before.network, asLong)),
 		noLongerReset: findLostResets(after.network, losses, {old: asLong, now: run}),
-		// No remedy is given for a partition: making it rarer would not undo the edit.
-		helps: run.tags.includes('partition') ? null : explainFaultBackground(after.network, run).helps,
+		isOfPartition: run.tags.includes('partition'),
 		tally,
 		costs: losses.map(costOfLoss),
 	}));

@@ -6,7 +6,7 @@ import {peakWords} from '../../engines/outcome/harm/outages.ts';
 import {resetText} from '../../engines/outcome/words.ts';
 import {listResetNodes} from '../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../engines/outcome/thresholds.ts';
-import {explainFaultBackground} from './changes/beyond-required.ts';
+import {explainFaultOrigin} from './changes/beyond-required.ts';
 import {severityOf, worseConsequence, worstConsequence} from './consequence.ts';
 import type {Cell, Loss, Row} from './consequence.types.ts';
 import {listManualStarts, findViolatingLosses} from './demands.ts';
@@ -104,7 +104,7 @@ function summariseHarm(network: Network, run: ScenarioRun, longMs: number) {
 		text: [reset, ...peak, describeWorstLosses(network, losses)]
 			.filter(part => part !== null)
 			.join('; '),
-		...explainFaultBackground(network, run),
+		how: explainFaultOrigin(network, run),
 		resets,
 		evidence: run.evidence,
 	};

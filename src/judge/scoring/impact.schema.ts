@@ -15,7 +15,7 @@ const otherHarmSchema = z.object({
 	text: z.string(),
 	resets: z.array(z.string()).describe('Nodes that fencing or their watchdog reset.'),
 	how: z.string().describe('How such a fault comes about.').optional(),
-	helps: z.string().describe('What makes it rarer or shorter.').optional(),
+	helps: z.string().describe('An untried tip, which only results up to 0.11 have.').optional(),
 	evidence: evidenceSchema,
 });
 

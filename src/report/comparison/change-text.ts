@@ -64,14 +64,7 @@ function describeLink({spare, before, after, missedMs, status}: DesignChange<'li
 export const describeTally = ({seeds, before, after}: SeedTally): string =>
 	`with ${after} of ${seeds} seeds, and in the baseline with ${before}`;
 
-function describeHarm({
-	title,
-	now,
-	was = null,
-	noLongerReset = [],
-	helps,
-	tally,
-}: WorseHarm): string {
+function describeHarm({title, now, was = null, noLongerReset = [], tally}: WorseHarm): string {
 	if (tally === undefined) {
 		return `“${title}” did harm in the lab: ${now}. The baseline’s lab saw none, and the simulator does not show it.`;
 	}
@@ -81,7 +74,6 @@ function describeHarm({
 		noLongerReset.length > 0 &&
 			`HA moved the guests of ${listed(noLongerReset)} only after a reset, which no longer happens.`,
 		`The simulator shows such harm ${describeTally(tally)}.`,
-		helps,
 	];
 	return sentences.filter(Boolean).join(' ');
 }

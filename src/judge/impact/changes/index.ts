@@ -1,5 +1,5 @@
 /** Comparing the impact tables of two designs. */
-export {explainFaultBackground} from './beyond-required.ts';
+export {explainFaultOrigin} from './beyond-required.ts';
 export type {IdentifiedChange, WithNetwork} from './compared.types.ts';
 export {
 	type Cost,

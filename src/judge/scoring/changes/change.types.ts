@@ -16,7 +16,7 @@ export type WorseHarm = {
 	readonly was?: string | null;
 	/** The nodes whose guests failed over only because the node was reset, which no longer happens. */
 	readonly noLongerReset?: readonly string[];
-	readonly helps?: string | null;
+	readonly isOfPartition?: boolean;
 	/** How often the harm occurred in each design. It is missing if only a lab saw the harm. */
 	readonly tally?: SeedTally;
 };
