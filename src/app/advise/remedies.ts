@@ -24,6 +24,7 @@ import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
 import {parseDesignDraft, specOf} from '../../model/design/load-design.ts';
+import {tryAcceptingLatency} from './accepted-latency.ts';
 import {withRemediesForSplit, planAroundSplit} from './after-split.ts';
 import {findRepairs} from './find-repair.ts';
 import {needlessHaAdvice} from './needless-ha.ts';
@@ -42,6 +43,7 @@ import {
 import {type RepairSearch, searchFrom, type Variant} from './search.ts';
 import type {Design} from '../design/design.ts';
 import {describeRepairDrawback, withStepsDrawback} from './drawbacks.ts';
+import {trySilentRemedy, wantsSilentRemedy} from './silent-remedy.ts';
 import {isOfOnlySite} from './still-lost.ts';
 import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 
@@ -52,7 +54,7 @@ const ONE_SITE = markAsUntried(
 	'Keep backups at another site. After the steps, all nodes are still at this one.',
 );
 
-type Advised = Judgement & Pick<Result, 'nextSteps'>;
+type Advised = Judgement & Pick<Result, 'nextSteps' | 'afterAcceptingLatency' | 'silentRemedy'>;
 
 /** The outcome of the search for repairs. */
 type SearchOutcome = {
@@ -110,17 +112,23 @@ function searchRepairs(
 	judgement: Judgement,
 ): SearchOutcome | null {
 	const isSmall = (network.cluster?.members.length ?? 0) <= MEMBERS_MAX;
-	const isWanted = isSmall && listFindingsToRepair(judgement).length > 0;
+	const hasWork = listFindingsToRepair(judgement).length > 0;
+	const isWanted = isSmall && (hasWork || wantsSilentRemedy(judgement));
 	// A saved run may hold a design that only an earlier version could read.
 	const spec = isWanted ? parseDesignDraft(text, 'design.yaml').spec : null;
 	if (spec === null) {
 		return null;
 	}
 	const forecast = judgement.scenarios.length === 0 ? judgement : judge({network, runs: []});
-	return searchedBy(
-		searchFrom({design: {spec, network}, proposals: [], judgement: forecast}),
-		judgement,
-	);
+	const base = {design: {spec, network}, proposals: [], judgement: forecast};
+	const search = searchFrom(base);
+	return hasWork
+		? searchedBy(search, judgement)
+		: {
+				search,
+				repairs: new Map(),
+				plan: {needed: [], recommended: [], unblocked: base, final: base},
+			};
 }
 
 const searchedBy = (search: RepairSearch, judgement: Judgement): SearchOutcome => ({
@@ -177,8 +185,14 @@ function withSearched(
 		findings: findings.map(finding => withStepsDrawback(finding, steps.nextSteps)),
 		checks: judgement.checks.map(check => withRemediesOfFindings(check, findings, plan)),
 		...steps,
+		...(searched && tryOtherOffers({...judgement, ...steps}, searched)),
 	};
 }
+
+const tryOtherOffers = (judgement: Advised, {search, plan}: SearchOutcome) => ({
+	...tryAcceptingLatency(judgement, search.base, plan),
+	...(wantsSilentRemedy(judgement) && trySilentRemedy(judgement, search)),
+});
 
 type Fix = {
 	readonly base: Variant;

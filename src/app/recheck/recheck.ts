@@ -22,14 +22,20 @@ export function recheck(kept: ReportInput): Rechecked {
 	const judgement = capScore(
 		withRemedies(design, judge({network: design.network, runs: kept.runs})),
 	);
-	const {afterNeededSteps: _after, hasRebuiltFindings: _rebuilt, ...saved} = kept.result;
+	const {
+		afterNeededSteps: _after,
+		afterAcceptingLatency: _accepted,
+		silentRemedy: _remedy,
+		hasRebuiltFindings: _rebuilt,
+		...saved
+	} = kept.result;
 	const result = withPipeline({...saved, ...judgement, ...provenSteps(kept.result, judgement)}, {});
 	return {...kept, result, differences: differences(kept.result, result, ['was', 'is'])};
 }
 
 /** A saved run has no histories of its repaired design. So steps that were simulated are kept for as long as the findings stay the same. */
 function provenSteps(saved: Result, {findings, checks}: Judgement): Partial<Result> {
-	const {nextSteps, afterNeededSteps} = saved;
+	const {nextSteps, afterNeededSteps, afterAcceptingLatency} = saved;
 	const textsOf = (all: Result['findings']): string =>
 		JSON.stringify(all.map(({id, state, text}) => [id, state, text]));
 	if (afterNeededSteps?.evidence !== 'simulated' || textsOf(saved.findings) !== textsOf(findings)) {
@@ -39,6 +45,7 @@ function provenSteps(saved: Result, {findings, checks}: Judgement): Partial<Resu
 	return {
 		nextSteps,
 		afterNeededSteps,
+		...(afterAcceptingLatency && {afterAcceptingLatency}),
 		findings: saved.findings,
 		checks: checks.map(check =>
 			check.status === 'fail' ? {...check, remedy: remedies.get(check.id) ?? check.remedy} : check,

@@ -186,7 +186,9 @@ const silentSchema = z.object({
 					.describe('The LAGs between switches to change, if there are any.'),
 			}),
 		)
-		.describe('The cheapest way to make this design notice the failure.'),
+		.describe(
+			'The cheapest way to make this design notice the failure. Only the result’s `silentRemedy` was tried.',
+		),
 });
 
 export const rowSchema = z.object({

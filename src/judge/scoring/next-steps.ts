@@ -118,6 +118,29 @@ export const nextStepFields = {
 		})
 		.describe('The design after its needed steps. It is missing unless all of them were tried.')
 		.optional(),
+	afterAcceptingLatency: z
+		.object({
+			blocker: z.string().nullable().describe('What still blocks. null: the design is ready.'),
+			risks: z.int().nonnegative(),
+			keepsSteps: z
+				.array(z.int())
+				.describe('The numbers of the steps that are still needed, from 1.'),
+		})
+		.describe(
+			'The forecast of a design that the default of 2 ms blocks, once its latency is accepted.',
+		)
+		.optional(),
+	silentRemedy: nextStepSchema
+		.pick({text: true, toBuy: true, parts: true, drawback: true})
+		.extend({
+			failures: z
+				.array(z.string())
+				.describe('The ids of the rows that then have no `silent` cost.'),
+		})
+		.describe(
+			'A repair against failures that leave the links up, if a forecast shows that it works.',
+		)
+		.optional(),
 };
 
 export type NextStep = DeepReadonly<z.infer<typeof nextStepSchema>>;

@@ -20,7 +20,6 @@ import {describeLatencyWayOut} from '../../../../src/report/summary/latency-way-
 import {describePurchase} from '../../../../src/report/summary/step-purchase.ts';
 import {applyEdit} from '../../../../src/studio/edit/apply-edit.ts';
 import {tells} from '../../../_support/tells.ts';
-import {withoutAdvice} from '../../../_support/without-advice.ts';
 import {brokenLaws} from '../_support/step-laws.ts';
 
 const readDesign = (text: string) => ({spec: specOf(text), network: openDesign(text).network});
@@ -280,7 +279,7 @@ stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}]}}
 `;
 
 test('the buyer hears of the platform’s own limit only where that is met', t => {
-	const [within, beyond] = ['0.7ms', '3ms'].map(delay => withoutAdvice(farApart(delay)));
+	const [within, beyond] = ['0.7ms', '3ms'].map(delay => check(farApart(delay)).result);
 	tells(t, (within && describeLatencyWayOut(within, 'buyer')) ?? '', ['Proxmox VE allows 5 ms']);
 	t.is(beyond && describeLatencyWayOut(beyond, 'buyer'), null);
 });

@@ -1,0 +1,64 @@
+/** Forecasts a design after its owner has accepted the latency that misses the default limit, so that the offer can say where it ends. */
+import {parse} from 'yaml';
+import {compileSpecIfValid} from '../../judge/advice/_edited.ts';
+import {type Finding, listOpenFindings, mainText} from '../../judge/scoring/findings/read.ts';
+import {judge, type Judgement} from '../../judge/scoring/judge.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import type {DesignSpec} from '../../model/design/design.types.ts';
+import type {RepairPlan} from './plan-repairs.ts';
+import {listRemainingFindings} from './repair-outcome.ts';
+import {searchFrom, type Variant, withChanges} from './search.ts';
+
+const blocks = ({state}: Finding): boolean => state === 'blocks';
+
+const isOfLatency = ({id}: Finding): boolean => id === 'ring-latency';
+
+/** Tries the acceptance alone, and then in place of the steps for the latency. `base` is the forecast of the design that `judgement` is about. */
+export function tryAcceptingLatency(
+	judgement: Judgement & Pick<Result, 'nextSteps'>,
+	base: Variant,
+	{needed}: RepairPlan,
+): Pick<Result, 'afterAcceptingLatency'> {
+	const {findings, nextSteps} = judgement;
+	const accepted = withAcceptance(base, findings.filter(blocks).find(isOfLatency));
+	if (accepted === undefined) {
+		return {};
+	}
+	const kept = needed.filter(({finding}) => !isOfLatency(finding)).flatMap(step => step.proposals);
+	const keptSteps = nextSteps.filter(({change}) => kept.some(({id}) => id === change));
+	const replacesStep = nextSteps.some(step => step.need === 'needed' && !keptSteps.includes(step));
+	// No forecast can show that a blocker is gone which only a run has found.
+	const unseen = listOpenFindings(judgement).find(
+		finding => blocks(finding) && !listRemainingFindings(finding, base.judgement).some(blocks),
+	);
+	const describe = ({judgement: after}: Variant, steps: typeof nextSteps) => {
+		const left = listOpenFindings(after);
+		const blocker = left.find(blocks);
+		return {
+			blocker: blocker ? mainText(blocker, after) : unseen ? mainText(unseen, judgement) : null,
+			risks: left.filter(({state}) => state === 'to-decide').length,
+			keepsSteps: steps.map(step => nextSteps.indexOf(step) + 1),
+		};
+	};
+	const alone = describe(accepted, []);
+	const withSteps =
+		alone.blocker !== null && replacesStep ? withChanges(searchFrom(accepted), kept) : undefined;
+	const combined = withSteps && describe(withSteps, keptSteps);
+	return {afterAcceptingLatency: combined?.blocker === null ? combined : alone};
+}
+
+/** Writes into the design the very entry that the finding offers. */
+function withAcceptance({design}: Variant, finding: Finding | undefined): Variant | undefined {
+	const {spec, network} = design;
+	const [, entry] = /`(.+?)`/.exec(finding?.acceptance ?? '') ?? [];
+	if (entry === undefined || network.requirements.defaultLimit === undefined) {
+		return undefined;
+	}
+	const added = parse(entry) as NonNullable<DesignSpec['requirements']>;
+	const lines = added.lines && {lines: [...(spec.requirements?.lines ?? []), ...added.lines]};
+	const requirements = {...spec.requirements, ...added, ...lines};
+	const changed = compileSpecIfValid({...spec, requirements});
+	return changed === null
+		? undefined
+		: {design: changed, proposals: [], judgement: judge({network: changed.network, runs: []})};
+}

@@ -1,0 +1,80 @@
+/** Tries fast LACP, with what it needs, against the cables and switches that cost more if they fail with their links up. */
+import {groupBy} from '../../core/group-by.ts';
+import type {Proposal} from '../../judge/advice/_change.ts';
+import {NO_PROBLEM} from '../../judge/advice/_problems.ts';
+import {deriveProposal, listPurchases} from '../../judge/advice/_proposal.ts';
+import {listWrittenBonds} from '../../judge/advice/cabling/_bond.ts';
+import {setBondMode} from '../../judge/advice/cabling/bond-mode.ts';
+import {lacpFast} from '../../judge/advice/cabling/lacp-fast.ts';
+import {mlagPair} from '../../judge/advice/cabling/mlag-pair.ts';
+import {proposalsOf} from '../../judge/advice/index.ts';
+import {listOpenFindings} from '../../judge/scoring/findings/read.ts';
+import type {Judgement} from '../../judge/scoring/judge.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import {lacpModeOf} from '../../model/network/bond-modes.ts';
+import {listChanges} from '../compare/changes.ts';
+import {describeRepairDrawback} from './drawbacks.ts';
+import {applyChanges, type RepairSearch, withChanges} from './search.ts';
+
+/** Whether nothing blocks, and a bond or LAG is slow to notice a silent failure, or never does. */
+export const wantsSilentRemedy = (judgement: Judgement): boolean =>
+	listOpenFindings(judgement).every(({state}) => state !== 'blocks') &&
+	listRemedies(judgement).some(({bonds, lags}) => bonds.length > 0 || lags !== undefined);
+
+const listRemedies = ({consequences}: Judgement) =>
+	consequences.flatMap(({silent}) => silent?.remedies ?? []);
+
+const listSilentIds = ({consequences}: Judgement): readonly string[] =>
+	consequences.flatMap(({id, silent}) => (silent === undefined ? [] : id));
+
+/** Returns the remedy if it removes a silent cost and brings no finding. A cost that only a run shows is left out, since no forecast can see it go. */
+export function trySilentRemedy(
+	judgement: Judgement,
+	search: RepairSearch,
+): Pick<Result, 'silentRemedy'> {
+	const {base} = search;
+	const after = withChanges(search, proposeFastLacp(search)) ?? base;
+	const [shown, left] = [listSilentIds(judgement), listSilentIds(after.judgement)];
+	const failures = listSilentIds(base.judgement).filter(
+		id => shown.includes(id) && !left.includes(id),
+	);
+	const worse = listChanges(
+		{result: base.judgement, network: base.design.network},
+		{result: after.judgement, network: after.design.network},
+		{kinds: ['finding', 'silent'], direction: 'worse'},
+	);
+	if (failures.length === 0 || worse.length > 0) {
+		return {};
+	}
+	// The switches are paired first, although only the changed bonds show which to pair.
+	const isPair = ({id}: Proposal): number => Number(id.startsWith(mlagPair.id));
+	const titles = after.proposals.toSorted((a, b) => isPair(b) - isPair(a)).map(({title}) => title);
+	const drawback = describeRepairDrawback({before: base, after}, false);
+	return {
+		silentRemedy: {text: titles.join(' '), ...listPurchases(after.proposals), failures, drawback},
+	};
+}
+
+/** Turns on LACP in the bonds that notice nothing, pairs the separate switches that those are cabled to, and speeds up the LACP that is there. */
+export function proposeFastLacp(search: RepairSearch): readonly Proposal[] {
+	const {design, judgement} = search.base;
+	const names = listRemedies(judgement).flatMap(({kind, bonds}) =>
+		kind === 'fast-lacp' ? [] : bonds,
+	);
+	const bonds = listWrittenBonds(design.spec).filter(({nic}) => names.includes(nic));
+	const modes = [...groupBy(bonds, lacpModeOf)].flatMap(
+		([mode, same]) => deriveProposal(design, setBondMode(design.network, same, mode)) ?? [],
+	);
+	return withSwitchSettings(search, modes);
+}
+
+function withSwitchSettings(search: RepairSearch, made: readonly Proposal[]): readonly Proposal[] {
+	const design = applyChanges(search, made)?.design;
+	if (design === undefined) {
+		return [];
+	}
+	const [pair] = proposalsOf(mlagPair, design, {...NO_PROBLEM, cause: 'bonds-meet-one-switch'});
+	return pair === undefined
+		? [...made, ...proposalsOf(lacpFast, design, NO_PROBLEM)]
+		: withSwitchSettings(search, [...made, pair]);
+}
