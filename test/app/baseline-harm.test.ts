@@ -60,10 +60,7 @@ test('a second corosync link is worse only by the failover that it gives up, and
 		blockers.map(({id}) => id),
 		['harm:ring-cable-one-way:storage'],
 	);
-	t.regex(
-		blockers[0]?.reason ?? '',
-		/cut off from Ceph.*guests of pve2 only after a reset.*lacpRate: fast/,
-	);
+	t.regex(blockers[0]?.reason ?? '', /cut off from Ceph.*guests of pve2 only after a reset/);
 	t.deepEqual(await worse(oneLink, LACP_OFFICE.twoLinks), []);
 });
 

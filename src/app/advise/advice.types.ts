@@ -26,6 +26,8 @@ export type TriedSet = {
 	readonly evidence: 'static' | 'simulated';
 	/** Whether the set makes a design ready that was not, even if risks remain. */
 	readonly turns: boolean;
+	/** Set if the design is ready, and `prove` does not recommend all of these changes. */
+	readonly goesFurther?: true;
 	/** The ids of the checks that pass only with these changes (`mends`), and of those that no longer pass with them (`breaks`). */
 	readonly mends: readonly string[];
 	readonly breaks: readonly string[];
@@ -78,13 +80,15 @@ export type Advice = {
 	readonly score: number;
 	/** Set if only the forecast judged the unchanged design, which happens for a large cluster that it finds not ready. */
 	readonly evidence?: 'static';
-	/** Up to three sets that make the design ready in the simulator. The result's next steps come first, unless they do harm and another set does not. */
+	/** Up to three sets that make the design ready in the simulator. The result's next steps come first. */
 	readonly turning: readonly TriedSet[];
 	/** If no set makes the design ready, the one that leaves the fewest problems, provided that any helps. */
 	readonly nearest: TriedSet | null;
 	readonly unrepaired: readonly Unrepaired[];
 	/** For a design that is ready, the sets that remove a risk in the simulator, ordered like `turning`. */
 	readonly improving: readonly TriedSet[];
+	/** For a design that is ready, the first step that `prove` recommends. It may be one that no edit makes, such as a ping. */
+	readonly nextStep?: string;
 	/** What is left to decide after the chosen set, or in a ready design for which there is none. */
 	readonly risksLeft?: readonly RiskLeft[];
 	/** Set if the design has guests but no guest network, so that no verdict here covers their users' access. */

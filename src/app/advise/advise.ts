@@ -57,14 +57,8 @@ export async function advise(
 	});
 	onProgress({kind: 'end', status: 'completed', reason: null});
 	const turning = listSetsThatMakeReady(tried);
-	const {base, candidates} = tried;
-	// For a ready design, `tried.first` has the set of the result's next steps, if there is one, and then the other repairs of its risks.
-	const improving = isVariantReady(base)
-		? harmlessFirst(
-				orderByDowntime([...tried.first.slice(0, 1), ...unbeatenFirst(tried.first.slice(1))]),
-				base,
-			)
-		: [];
+	const {base, candidates, nextSteps} = tried;
+	const improving = listSetsThatImprove(tried);
 	const {changedText, ...risks} = afterChoice([...turning, ...improving], base, options.choose);
 	const offered = [...turning, ...improving];
 	const judged = await Promise.all(offered.map(set => judgeAsPullRequest(set, base, seed)));
@@ -85,7 +79,11 @@ export async function advise(
 		...(isVariantReady(base) || turning.length > 0
 			? {nearest: null, unrepaired: []}
 			: describeUnrepaired(tried)),
-		improving: improving.map(describe),
+		improving: improving.map(set => ({
+			...describe(set),
+			...(goesFurther(set, tried) && {goesFurther: true}),
+		})),
+		...(nextSteps[0] && {nextStep: nextSteps[0].text}),
 		...risks,
 		tried: candidates.map(describe),
 		patch: changedText === null ? [] : lineDiff(text, changedText),
@@ -113,7 +111,7 @@ function commandFor({file, network}: Design, seed: number): string {
 
 /**
  * Returns the sets that make the design ready: first the result's next steps, then the others by effort. One of the others is dropped if a subset of it
- * is enough. Sets that do no harm move to the front.
+ * is enough. Of the others, those that do no harm come first.
  */
 function listSetsThatMakeReady({
 	base,
@@ -131,11 +129,24 @@ function listSetsThatMakeReady({
 				),
 		)
 		.toSorted((a, b) => byEffort(base)(a, b) || b.judgement.score - a.judgement.score);
-	const all = [
+	return [
 		...(nextStepsSet === undefined || isVariantReady(base) ? [] : [nextStepsSet]),
-		...unbeatenFirst(orderByDowntime(others)),
+		...harmlessFirst(unbeatenFirst(orderByDowntime(others)), base),
 	];
-	return harmlessFirst(all, base);
+}
+
+const goesFurther = ({proposals}: Candidate, {nextSteps}: ProvenRepairs): boolean =>
+	proposals.some(({id}) => nextSteps.every(({change}) => change !== id));
+
+/** Returns the sets that remove a ready design's risks: first the result's next steps, and then those that go further. */
+function listSetsThatImprove(tried: ProvenRepairs): readonly Candidate[] {
+	const {base, first} = tried;
+	const sets = isVariantReady(base) ? first : [];
+	const further = sets.filter(set => goesFurther(set, tried));
+	return [
+		...sets.filter(set => !further.includes(set)),
+		...harmlessFirst(unbeatenFirst(orderByDowntime(further)), base),
+	];
 }
 
 /** Reports what stays unrepaired after the set with the fewest problems, or in the design itself if no set helps. */

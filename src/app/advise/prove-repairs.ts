@@ -7,6 +7,7 @@ import type {WorkerPool} from '../../judge/explore/run/worker-pool.types.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {judge} from '../../judge/scoring/judge.ts';
+import type {NextStep} from '../../judge/scoring/next-steps.ts';
 import {isSimulated} from '../../engines/simulator/unsupported.ts';
 import {specOf} from '../../model/design/load-design.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -16,7 +17,7 @@ import {includesChanges, isOutOfProportion, isWaste} from './effort.ts';
 import {findRepair, findRepairs} from './find-repair.ts';
 import {isVariantReady, type Prover, proverFor} from './proofs.ts';
 import {provePlan} from './prove-plan.ts';
-import {findRepairsByFinding} from './remedies.ts';
+import {searchedBy, type SearchOutcome, withSearched} from './remedies.ts';
 import {
 	isRepaired,
 	isUnblocked,
@@ -52,6 +53,8 @@ export type ProvenRepairs = {
 	readonly forecast: Variant;
 	/** The proven sets that contain the next steps, beginning with the complete list. For a ready design, the other repairs of its findings follow. */
 	readonly first: readonly Candidate[];
+	/** The steps that `prove` recommends, if the design is ready. */
+	readonly nextSteps: readonly NextStep[];
 	/** All candidates, in the order in which they were tried. */
 	readonly candidates: readonly Candidate[];
 };
@@ -85,17 +88,21 @@ export async function proveRepairs(request: Request): Promise<ProvenRepairs> {
 			? candidateOf(forecast, null)
 			: candidateOf({...forecast, judgement: await simulate(network)}, text);
 	const before = base.judgement;
-	const plan = await provePlan(planAroundSplit(before, search), {before, search, prove});
+	// A ready design is searched as `prove` searches it, so that both name the same next step.
+	const searched = isVariantReady(base) ? searchedBy(search, before) : null;
+	const plan =
+		searched?.plan ?? (await provePlan(planAroundSplit(before, search), {before, search, prove}));
 	// The forecast's findings come first, since those that only runs show often follow from them.
-	const first = await (isVariantReady(base)
-		? proveRiskRepairs(work, base, plan)
-		: proveUntilReady(work, {start: isBlocked ? forecast : base, base, plan}));
+	const first = await (searched === null
+		? proveUntilReady(work, {start: isBlocked ? forecast : base, base, plan})
+		: proveRiskRepairs(work, base, searched));
 	const forecasts = [...work.search.variants.values()].filter(set => isAllowed(work, set));
 	const all = [...forecasts.map(set => candidateOf(set, null)), ...work.proven];
 	return {
 		base,
 		forecast,
 		first,
+		nextSteps: searched === null ? [] : withSearched(network, before, searched).nextSteps,
 		candidates: [...new Map(all.map(set => [keyOf(set), set])).values()],
 	};
 }
@@ -211,11 +218,10 @@ function* repairsOfFirstBlocker(
 async function proveRiskRepairs(
 	work: Work,
 	base: Candidate,
-	plan: RepairPlan,
+	{repairs, plan}: SearchOutcome,
 ): Promise<readonly Candidate[]> {
 	const {search, budget} = work;
 	const {judgement} = base;
-	const repairs = findRepairsByFinding(judgement, search);
 	const ofRuns = searchFrom(base, search);
 	const findings = [...new Set([...listOpenFindings(judgement), ...repairs.keys()])].filter(
 		finding => !needsManualStep(finding, judgement),

@@ -57,7 +57,7 @@ const ONE_SITE = markAsUntried(
 type Advised = Judgement & Pick<Result, 'nextSteps' | 'afterAcceptingLatency' | 'silentRemedy'>;
 
 /** The outcome of the search for repairs. */
-type SearchOutcome = {
+export type SearchOutcome = {
 	readonly search: RepairSearch;
 	readonly repairs: ReturnType<typeof findRepairsByFinding>;
 	readonly plan: RepairPlan;
@@ -131,13 +131,13 @@ function searchRepairs(
 			};
 }
 
-const searchedBy = (search: RepairSearch, judgement: Judgement): SearchOutcome => ({
+export const searchedBy = (search: RepairSearch, judgement: Judgement): SearchOutcome => ({
 	search,
 	repairs: findRepairsByFinding(judgement, search),
 	plan: planAroundSplit(judgement, search),
 });
 
-function withSearched(
+export function withSearched(
 	network: Network,
 	judgement: Judgement,
 	searched: SearchOutcome | null,

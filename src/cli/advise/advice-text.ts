@@ -14,7 +14,7 @@ import {REQUIRED_FAILURES_CHECK} from '../../judge/scoring/findings/of-failures.
 
 const PATCH_LINES_MAX = 60;
 
-export function adviceDocument(advice: Advice, chosen = 1): Document {
+export function adviceDocument(advice: Advice, chosen = 1, isForPullRequest?: boolean): Document {
 	const {design, turning, improving, patch, command, applied} = advice;
 	const suggestions = turning.length + improving.length;
 	const hidden = patch.length - PATCH_LINES_MAX;
@@ -26,6 +26,7 @@ export function adviceDocument(advice: Advice, chosen = 1): Document {
 		blocks: [
 			{kind: 'answer', tone, word: conclusionOf(advice)},
 			text(advice.isAccessUnchecked === true ? NO_GUEST_NETWORK : null),
+			nextStepText(advice),
 			...(turning.length > 0 ? turning.map(suggestionSection) : otherOutcomeBlocks(advice)),
 			section(
 				`Suggestion ${chosen} as a patch`,
@@ -36,11 +37,14 @@ export function adviceDocument(advice: Advice, chosen = 1): Document {
 			suggestions > 0 && applied === null
 				? section('To apply it', commands([apply]))
 				: section('To repeat this', commands([command])),
-			acceptSection([...turning, ...improving][chosen - 1]),
+			acceptSection([...turning, ...improving][chosen - 1], isForPullRequest),
 			risksSection(advice, suggestions === 0 || chosen > suggestions ? null : chosen),
 		],
 	};
 }
+
+const nextStepText = ({nextStep}: Advice) =>
+	text(nextStep === undefined ? null : `The next step, as in \`prove\`: ${nextStep}`);
 
 export const isAdviceReady = ({verdict}: Advice): boolean =>
 	verdict === 'ready' || verdict === 'ready-with-risks';
@@ -96,14 +100,17 @@ function suggestionSection(
 	index: number,
 	[first = set]: readonly TriedSet[],
 ): SectionBlock {
+	if (set.goesFurther === true) {
+		return setSection(`Suggestion ${index + 1} (beyond the recommended steps)`, set);
+	}
 	const kind = isPartOf(set, first) ? 'only the needed steps' : 'an alternative';
 	return setSection(index === 0 ? 'Suggestion 1' : `Suggestion ${index + 1} (${kind})`, set);
 }
 
-const acceptSection = (set: TriedSet | undefined): SectionBlock =>
+const acceptSection = (set: TriedSet | undefined, isWanted = false): SectionBlock =>
 	section(
 		'To accept its drawbacks in a pull request, add this to the design',
-		commands(formatLinesToAccept(set?.regressions)),
+		commands(formatLinesToAccept(isWanted ? set?.regressions : [])),
 	);
 
 function risksSection({risksLeft = []}: Advice, chosen: number | null): SectionBlock {

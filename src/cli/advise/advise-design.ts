@@ -24,6 +24,7 @@ export type AdviseFlags = {
 	readonly force?: boolean;
 	readonly choose?: number;
 	readonly alone?: boolean;
+	readonly pullRequest?: boolean;
 	readonly maxRtt?: number;
 	readonly seed: number;
 	readonly workers?: number;
@@ -71,7 +72,9 @@ export async function adviseDesign(
 	const advice = {...found, applied: isApplied ? apply : null};
 	const {columns: width, outColour: colour} = terminal;
 	terminal.out(
-		json ? stableJson(advice, 2) : documentText(adviceDocument(advice, choose), {width, colour}),
+		json
+			? stableJson(advice, 2)
+			: documentText(adviceDocument(advice, choose, flags.pullRequest), {width, colour}),
 	);
 	if (!isApplied) {
 		explainUnapplied(advice, flags, terminal);

@@ -30,6 +30,7 @@ export const adviseCommand: CliCommand = (program, terminal) => {
 			upTo(3),
 		)
 		.option('--alone', 'try single changes only')
+		.option('--pull-request', 'also print the lines that accept its drawbacks against a baseline')
 		.addOption(maxRttOption())
 		.option('--seed <number>', 'random seed', parseSeed, DEFAULT_SEED)
 		.option(
