@@ -1,7 +1,7 @@
 /** What to order, the room that it leaves, and how long large transfers take on it. */
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, section, table, text} from '../document/blocks.ts';
-import type {Blocks, SectionBlock, TableBlock} from '../document/document.types.ts';
+import type {SectionBlock, TableBlock} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {hardwareOf} from '../summary/hardware.ts';
 import {describeStepsOnTop, orderOf} from '../summary/order.ts';
@@ -27,15 +27,21 @@ export function hardwareSection(input: ReportInput): SectionBlock {
 		order,
 		text(total === null ? null : [total, ...describeStepsOnTop(input.result)].join(' ')),
 		text(workloadText(input)),
-		...transferBlocks(input.result),
+		transfersSection(input.result),
 	];
 	return {...section('Hardware', ...blocks), id: 'hardware'};
 }
 
-/** Which speed to buy: how long the network needs for each large transfer, and what limits it. */
-function transferBlocks(result: Result): Blocks {
+/** How long the network needs for each large transfer, and what limits it. It is folded, because one that takes too long is a finding. */
+function transfersSection(result: Result): SectionBlock {
 	const rows = transfersOf(result).map(row => [row.title, transferText(row), row.limitedBy]);
-	return rows.length === 0
-		? []
-		: [table(['Transfer', 'Takes at least', 'Limited by'], rows), aside(TRANSFERS_NOTE)];
+	const times = table(['Transfer', 'Takes at least', 'Limited by'], rows);
+	return {
+		...section(
+			'How long large transfers take',
+			times,
+			aside(rows.length === 0 ? null : TRANSFERS_NOTE),
+		),
+		role: 'folded',
+	};
 }
