@@ -1,6 +1,7 @@
 /** A lab's daemons have real time, but cannot take the host's processors with it. */
 import {execFile} from 'node:child_process';
 import {availableParallelism} from 'node:os';
+import {setImmediate} from 'node:timers/promises';
 import {promisify} from 'node:util';
 import test, {type ExecutionContext} from 'ava';
 import {deviceId} from '../../src/core/ids.ts';
@@ -124,6 +125,18 @@ test.serial(
 		const network = networkOf(loadedDesign());
 		const runs = await Promise.all([1, 2, 3, 4].map(() => underLoad(network)));
 		t.true(runs.every(({liveRun}) => liveRun.events.some(({kind}) => kind === 'probe')));
+	},
+);
+
+test.serial(
+	'an owner that gets no processor for a while still hears its panel’s answer',
+	async t => {
+		const lab = await bareLab(t);
+		// From this phase of the event loop, timers come before input.
+		await setImmediate();
+		const answer = lab.panel.machine();
+		Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 25_000);
+		t.true((await answer).processors > 0);
 	},
 );
 

@@ -1,6 +1,6 @@
 /**
- * Puts a timeout on every request to Docker. A stream that has been answered, such as a command's output, has no
- * timeout and lasts until it is closed.
+ * Puts a timeout on every request to Docker, and times those to the patch panel too. A stream that has been answered, such as a
+ * command's output, has no timeout and lasts until it is closed.
  */
 import {availableParallelism, loadavg} from 'node:os';
 import {Duplex, Readable} from 'node:stream';
@@ -18,20 +18,43 @@ export type Limits = {
 	readonly isHostBusy?: () => boolean;
 };
 
-const LIMITS: Limits = {answerMs: 120_000, pingMs: 10_000, isHostBusy: hasWaitingProcesses};
+export const LIMITS: Limits = {answerMs: 120_000, pingMs: 10_000, isHostBusy: hasWaitingProcesses};
 
 /**
- * Whether the Docker host is overloaded. Until a lab runs, this machine's load stands in, because the Docker daemon is
- * usually local.
+ * Whether the Docker host is overloaded. This machine's load counts too: the Docker daemon is usually local, and a panel whose answers
+ * are late cannot report a load that has just risen.
  */
 function hasWaitingProcesses(): boolean {
 	const machine = watchedDockerHost();
-	return machine === undefined
-		? (loadavg()[0] ?? 0) > availableParallelism()
-		: machine.load() > machine.processors;
+	return (
+		(loadavg()[0] ?? 0) > availableParallelism() ||
+		(machine !== undefined && machine.load() > machine.processors)
+	);
 }
 
 const TICKS_A_PING = 5;
+
+/**
+ * Calls `giveUp` when an answer is overdue, unless the returned function is called first. It counts ticks, which leaves out the time in
+ * which this process did not run, and so could not read an answer. A single timer would fire before an answer that came long ago is read.
+ */
+export function whenOverdue(
+	{answerMs, pingMs, isHostBusy}: Limits,
+	isPing: boolean,
+	giveUp: (waitedMs: number) => void,
+): () => void {
+	const tickMs = pingMs / TICKS_A_PING;
+	let waitedMs = 0;
+	const timer = setInterval(() => {
+		waitedMs += tickMs;
+		const isPingOver = isPing && waitedMs >= pingMs && isHostBusy?.() !== true;
+		if (isPingOver || waitedMs >= answerMs) {
+			clearInterval(timer);
+			giveUp(waitedMs);
+		}
+	}, tickMs);
+	return () => clearInterval(timer);
+}
 
 /** Ends all streams that are still open, as the daemon's death would. */
 export type CutStreams = () => void;
@@ -54,24 +77,18 @@ export function limitRequests(docker: Docker, limits: Limits = LIMITS): CutStrea
 	const dial = modem.dial.bind(modem);
 	const streams = new Set<Duplex | Readable>();
 	modem.dial = (request, answer) => {
-		const isPing = request.path.startsWith('/_ping');
 		const abort = new AbortController();
-		let waitedMs = 0;
-		// Counting ticks leaves out the time in which this process did not run, and so could not read an answer.
-		const tickMs = limits.pingMs / TICKS_A_PING;
-		const timer = setInterval(() => {
-			waitedMs += tickMs;
-			const isPingOver = isPing && waitedMs >= limits.pingMs && limits.isHostBusy?.() !== true;
-			if (isPingOver || waitedMs >= limits.answerMs) {
-				abort.abort();
-			}
-		}, tickMs);
+		let limitMs = 0;
+		const stopWaiting = whenOverdue(limits, request.path.startsWith('/_ping'), waitedMs => {
+			limitMs = waitedMs;
+			abort.abort();
+		});
 		dial({...request, abortSignal: abort.signal}, (error, result) => {
-			clearInterval(timer);
+			stopWaiting();
 			if (result instanceof Duplex || result instanceof Readable) {
 				keep(streams, result);
 			}
-			answer(error === null ? null : explained(error, {request, limitMs: waitedMs, abort}), result);
+			answer(error === null ? null : explained(error, {request, limitMs, abort}), result);
 			if (error !== null && request.hijack === true) {
 				// docker-modem leaves such a request open for input, and its connection would keep this process from ending.
 				abort.abort();

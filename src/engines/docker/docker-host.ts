@@ -1,5 +1,4 @@
 /** Follows the load and the wall clock of the Docker host, which may be another one than the caller's, through a lab's panel. */
-import type {PanelClient} from './panel/panel-client.ts';
 import type {PanelMachine} from './panel/panel.types.ts';
 
 const REFRESH_MS = 500;
@@ -23,7 +22,7 @@ const watched = new Set<DockerHost>();
 export const watchedDockerHost = (): DockerHost | undefined => [...watched][0];
 
 export async function watchDockerHost(
-	panel: Pick<PanelClient, 'machine'>,
+	panel: {readonly machine: () => Promise<PanelMachine>},
 	unixMs: () => number = Date.now,
 ): Promise<DockerHost> {
 	let aheadMs = 0;

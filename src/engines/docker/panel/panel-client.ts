@@ -1,6 +1,7 @@
 /** Talks to the patch panel over a stream, one JSON object a line. */
 import type {Readable, Writable} from 'node:stream';
 import {unavailable} from '../../../core/errors.ts';
+import {LIMITS, whenOverdue, type Limits} from '../deadlines.ts';
 import {lineSplitter} from '../processes/exec.ts';
 import {
 	PANEL_PROTOCOL,
@@ -60,15 +61,18 @@ export type PanelConnection = {
 	readonly carrierError?: () => Promise<Error | null>;
 };
 
-/** Requests and answers pass through the Docker daemon, which has no real-time priority. */
-const TIMEOUT_MS = 20_000;
+/** A request is timed like a ping: it costs the panel little work, but passes through Docker, which has no real-time priority. */
+const PANEL_LIMITS: Limits = {...LIMITS, pingMs: 20_000};
 
 /**
  * Checks that both sides speak the same protocol. Every request fails with exit code 69 when the panel
  * refuses it (`panel-<its code>`), does not answer in time (`panel-timeout`) or has gone (`panel-gone`).
  */
-export async function panelOver(connection: PanelConnection): Promise<PanelClient> {
-	const wire = openWire(connection);
+export async function panelOver(
+	connection: PanelConnection,
+	limits = PANEL_LIMITS,
+): Promise<PanelClient> {
+	const wire = openWire(connection, limits);
 	const {request} = wire;
 	const hello = await greet(wire);
 	return {
@@ -124,7 +128,7 @@ type Waiting = {
 	readonly command: string;
 	readonly resolve: (result: unknown) => void;
 	readonly reject: (reason: Error) => void;
-	readonly timer: NodeJS.Timeout;
+	readonly stopWaiting: () => void;
 };
 
 type Reply = {
@@ -134,7 +138,7 @@ type Reply = {
 	readonly error?: {readonly code: string; readonly message: string};
 };
 
-function openWire({requests, answers, carrierError}: PanelConnection): Wire {
+function openWire({requests, answers, carrierError}: PanelConnection, limits: Limits): Wire {
 	const waiting = new Map<number, Waiting>();
 	let lastId = 0;
 	let gone: Error | undefined;
@@ -172,16 +176,15 @@ function openWire({requests, answers, carrierError}: PanelConnection): Wire {
 				}
 				lastId += 1;
 				const id = lastId;
-				const timer = setTimeout(() => {
-					settle(waiting, id)?.reject(
-						unavailable(
-							'panel-timeout',
-							`The patch panel did not answer '${command}' within ${TIMEOUT_MS} ms.`,
-							{remedy: 'The cable emulator stalled. Run again on a less busy host.'},
-						),
-					);
-				}, TIMEOUT_MS);
-				waiting.set(id, {command, resolve: resolve as (result: unknown) => void, reject, timer});
+				const stopWaiting = whenOverdue(limits, true, waitedMs => {
+					settle(waiting, id)?.reject(timedOut(command, waitedMs, limits));
+				});
+				waiting.set(id, {
+					command,
+					resolve: resolve as (result: unknown) => void,
+					reject,
+					stopWaiting,
+				});
 				requests.write(`${JSON.stringify({id, command, ...fields})}\n`);
 			}),
 		close: () => {
@@ -190,10 +193,19 @@ function openWire({requests, answers, carrierError}: PanelConnection): Wire {
 	};
 }
 
+function timedOut(command: string, waitedMs: number, {isHostBusy}: Limits): Error {
+	const remedy =
+		isHostBusy?.() === true
+			? 'The host is overloaded. Run fewer labs or other programs at once.'
+			: 'The cable emulator stalled. Run again.';
+	const message = `The patch panel did not answer '${command}' within ${waitedMs / 1000} s.`;
+	return unavailable('panel-timeout', message, {remedy});
+}
+
 /** Removes a pending request and returns it, or `undefined` if it has already timed out. */
 function settle(waiting: Map<number, Waiting>, id: number): Waiting | undefined {
 	const pending = waiting.get(id);
-	clearTimeout(pending?.timer);
+	pending?.stopWaiting();
 	waiting.delete(id);
 	return pending;
 }

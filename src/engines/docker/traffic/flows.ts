@@ -57,9 +57,13 @@ export async function updateTraffic(lab: Lab, active: readonly Effect[]): Promis
 
 const isSilent = ({received}: FlowConnection): boolean => received().bits === 0;
 
+/** It counts its pauses and not the time that passes, since this process reads the receivers' counts only while it gets a processor. */
 async function awaitConnections({traffic, journal}: Lab): Promise<void> {
-	const limitMs = journal.nowMs() + CONNECT_MS_MAX;
-	while (traffic.connections.some(isSilent) && journal.nowMs() < limitMs) {
+	for (
+		let leftMs = CONNECT_MS_MAX;
+		leftMs > 0 && traffic.connections.some(isSilent);
+		leftMs -= ASK_AGAIN_MS
+	) {
 		await journal.pass(ASK_AGAIN_MS);
 	}
 }
