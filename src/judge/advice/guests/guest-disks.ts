@@ -193,6 +193,6 @@ function makePartnerChooser(network: Network) {
 	};
 }
 
-function setGroup(draft: DesignSpec, {name}: Guest, group: readonly string[]): void {
+export function setGroup(draft: DesignSpec, {name}: Guest, group: readonly string[]): void {
 	Object.assign(draft.services?.[name] ?? {}, {group: [...group], strict: undefined});
 }

@@ -5,12 +5,13 @@ import {fatesAfter} from '../../impact/judging.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {type ServerMemory, serverMemory, formatGiB} from '../../../model/workload/capacity.ts';
-import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {CausedLoss} from '../_caused-losses.ts';
 import type {Repair, RepairKind} from '../_change.ts';
-import {formatNamesBriefly, defineRepair} from '../_repair.ts';
+import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
+import {setGroup} from './guest-disks.ts';
 
 const GIB = 2 ** 30;
+const SURPLUS_BYTES = 2 ** 50;
 const MODULE_GIB = 32;
 const HEADROOM = 1.1;
 
@@ -36,7 +37,8 @@ export const moreMemory: RepairKind = {
 				? []
 				: {server, totalBytes, guestBytes, needGiB, sizeGiB: orderableGiB(needGiB)};
 		});
-		return short.length === 0 ? [] : [raiseMemory(short)];
+		const guests = unique(overloads.flatMap(([, {arrived}]) => arrived));
+		return short.length === 0 ? [] : [raiseMemory(short, guests)];
 	},
 };
 
@@ -52,7 +54,8 @@ type Load = {readonly bytes: number; readonly arrived: readonly Guest[]};
 const canMoveTo = ({server, group, replication}: Guest, host: DeviceId): boolean =>
 	host !== server && group.includes(host) && (replication?.devices.includes(host) ?? true);
 
-function raiseMemory(short: readonly Shortage[]): Repair {
+/** `guests` are those that a failure moves to a node without room. */
+function raiseMemory(short: readonly Shortage[], guests: readonly Guest[]): Repair {
 	const alike = [
 		...groupBy(short, ({totalBytes, guestBytes}) => `${totalBytes} ${guestBytes}`).values(),
 	];
@@ -70,15 +73,44 @@ function raiseMemory(short: readonly Shortage[]): Repair {
 		id: `more-memory:${Math.max(...short.map(({sizeGiB}) => sizeGiB))}GiB`,
 		title: sentences.join(' '),
 		listLeaner: () =>
-			(alike.length > 1 ? alike : []).map(spared => ({
-				...raiseMemory(short.filter(node => !spared.includes(node))),
-				mustDoAsWell: true,
-			})),
+			[
+				...(alike.length > 1 ? alike : []).map(spared =>
+					raiseMemory(
+						short.filter(node => !spared.includes(node)),
+						guests,
+					),
+				),
+				...listSingleTarget(short, guests),
+			].map(leaner => ({...leaner, mustDoAsWell: true})),
 		change: draft =>
 			short.forEach(({server, sizeGiB}) =>
 				Object.assign(draft.servers[server]?.resources ?? {}, {memory: `${sizeGiB}GiB`}),
 			),
 	});
+}
+
+/** If only one node's guests are too large for the others, a node rule can send them to one of those, and only that one grows. */
+function listSingleTarget(short: readonly Shortage[], guests: readonly Guest[]): readonly Repair[] {
+	const [home, ...otherHomes] = unique(guests.map(({server}) => server));
+	const [target] = short
+		.filter(({server}) => guests.every(guest => canMoveTo(guest, server)))
+		.sort((a, b) => a.guestBytes - b.guestBytes);
+	if (home === undefined || otherHomes.length > 0 || target === undefined || short.length === 1) {
+		return [];
+	}
+	const raise = raiseMemory([target], guests);
+	const names = formatNamesBriefly(guests.map(({name}) => name));
+	return [
+		{
+			...raise,
+			title: `${raise.title} Restrict ${names} to ${home} and ${target.server}, with a strict node rule.`,
+			weakens: `While one of these two nodes is down, ${names} cannot fail over.`,
+			change(draft) {
+				raise.change(draft);
+				guests.forEach(guest => setGroup(draft, guest, [home, target.server]));
+			},
+		},
+	];
 }
 
 const memoryBeforeFailure = (network: Network): Map<DeviceId, Load> =>
@@ -89,39 +121,26 @@ const memoryBeforeFailure = (network: Network): Map<DeviceId, Load> =>
 		]),
 	);
 
-/**
- * Returns the memory that each node needs after each failure. The HA manager places a guest without regard to memory, while an admin picks the
- * emptiest node.
- */
+/** Returns the memory that each node needs after each failure. All nodes get the same surplus, so that guests go where they would, and always fit. */
 function memoryAfterFailures(
 	network: Network,
 	losses: readonly CausedLoss[],
 ): readonly ReadonlyMap<DeviceId, Load>[] {
-	const devices = network.devices.map(device =>
-		device.kind === 'server' ? {...device, resources: null} : device,
-	);
+	const devices = network.devices.map(device => {
+		const resources = device.kind === 'server' ? device.resources : null;
+		return typeof resources?.memoryBytes === 'number'
+			? {...device, resources: {...resources, memoryBytes: resources.memoryBytes + SURPLUS_BYTES}}
+			: device;
+	});
 	const unlimited = {...network, devices};
-	const hosts = new Set([
-		...network.workload.services.map(({server}) => server),
-		...memberIds(network),
-	]);
 	return losses
 		.flatMap(({after}) => after ?? [])
 		.map(after => {
 			const loads = memoryBeforeFailure(network);
-			const loadOf = (server: DeviceId): number => loads.get(server)?.bytes ?? 0;
-			for (const [guest, {kind, target}] of fatesAfter(unlimited, after)) {
+			for (const [guest, {target}] of fatesAfter(unlimited, after)) {
 				if (target.kind === 'node') {
-					const able = [...hosts].filter(
-						host =>
-							host !== guest.server &&
-							after.surviving.powered.has(host) &&
-							(guest.replication?.devices.includes(host) ?? true),
-					);
-					const [emptiest = target.node] = able.toSorted((a, b) => loadOf(a) - loadOf(b));
-					const node = kind === 'failover' ? target.node : emptiest;
-					const arrived = [...(loads.get(node)?.arrived ?? []), guest];
-					loads.set(node, {bytes: loadOf(node) + guest.memoryBytes, arrived});
+					const {bytes = 0, arrived = []} = loads.get(target.node) ?? {};
+					loads.set(target.node, {bytes: bytes + guest.memoryBytes, arrived: [...arrived, guest]});
 				}
 			}
 			return loads;
