@@ -7,6 +7,7 @@ import {check} from '../../src/app/index.ts';
 import {FENCING_PAIR, minis, oneBond, twoSpeeds} from '../judge/advice/_support/common-clusters.ts';
 import {designOf} from '../judge/advice/_support/remedies-work.ts';
 import {brokenLaws} from '../judge/advice/_support/step-laws.ts';
+import {unevenDesign} from '../judge/advice/_support/uneven.ts';
 import {DRAWS} from './_draws.ts';
 
 const written = ['topology', 'topology/gallery', 'test/fixtures/reality/flawed'].flatMap(folder =>
@@ -18,6 +19,11 @@ const written = ['topology', 'topology/gallery', 'test/fixtures/reality/flawed']
 const drawn = Array.from({length: DRAWS}, (_, index) => ({
 	name: `design ${5001 + index}`,
 	text: designOf(5001 + index),
+}));
+
+const uneven = Array.from({length: DRAWS}, (_, index) => ({
+	name: `uneven design ${index + 1}`,
+	text: unevenDesign(index + 1),
 }));
 
 const common = [
@@ -32,7 +38,7 @@ const common = [
 	{name: 'a bond to a stack', text: oneBond('stack: top')},
 ];
 
-for (const {name, text} of [...written, ...common, ...drawn]) {
+for (const {name, text} of [...written, ...common, ...drawn, ...uneven]) {
 	test.serial(`the steps of ${name} keep the laws`, async t => {
 		t.timeout(600_000);
 		// AVA hears of the tests before this one only when the event loop turns.

@@ -1,0 +1,150 @@
+/** An offer has no part that its purpose does not need, was tried on the design, and says where it ends. */
+import {readFileSync} from 'node:fs';
+import test from 'ava';
+import {findRepairHarm, describeRepairHarm} from '../../../../src/app/advise/harm.ts';
+import {searchFrom} from '../../../../src/app/advise/search.ts';
+import {proposeFastLacp} from '../../../../src/app/advise/silent-remedy.ts';
+import {withProposals} from '../../../../src/app/design/changed-design.ts';
+import {advise, check, init, openDesign} from '../../../../src/app/index.ts';
+import {adviceDocument} from '../../../../src/cli/advise/advice-text.ts';
+import {specOf} from '../../../../src/model/design/load-design.ts';
+import {describeLatencyWayOut} from '../../../../src/report/summary/latency-way-out.ts';
+import {proveWithoutAdvice, withoutAdvice} from '../../../_support/without-advice.ts';
+
+const fixture = (name: string): string => readFileSync(`test/fixtures/advice/${name}.yaml`, 'utf8');
+
+const neededIn = (text: string) =>
+	check(text).result.nextSteps.filter(({need}) => need === 'needed');
+
+const cluster = (services: string, rest = 'requirements: {purpose: home-ha}'): string => `
+schemaVersion: 2
+name: sample
+servers:
+  pve1..5: {resources: {memory: 32GiB, disk: 1000GiB}, interfaces: {eno1: {address: 10.0.0.$n/24}}}
+switches: {sw: {}}
+cables: {pve1..5-lan: {ends: [pve$n.eno1, sw], rate: 10Gbit}}
+stack: {preset: proxmox-ve-9, corosync: {links: [{over: eno1}]}}
+services: {${services}}
+${rest}`;
+
+const BIG = 'big: {server: pve5, memory: 20GiB}';
+const WEB = 'server: pve4, memory: 16GiB, highlyAvailable: true';
+
+test('memory grows only where the guest can go', t => {
+	const text = cluster(`${BIG}, web: {${WEB}, group: [pve4, pve5], replication: {to: [pve5]}}`);
+	t.like(neededIn(text), [{toBuy: ['16 GiB of memory in total']}]);
+});
+
+test('a replica goes to a node that has the memory for its guest', t => {
+	const steps = neededIn(cluster(`${BIG}, web: {${WEB}}`));
+	t.is(steps[0]?.change, 'guest-disks:replicas');
+	t.true(steps.every(({toBuy}) => toBuy.length === 0));
+});
+
+test('each full disk grows by what it lacks', t => {
+	const text = cluster('a: {server: pve1, disk: 1100GiB}, b: {server: pve2, disk: 3900GiB}');
+	const {toBuy} = check(text).result.findings.find(({id}) => id === 'disks-fit') ?? {};
+	t.deepEqual(toBuy, [`${500 + 4000} GiB of disk space`]);
+});
+
+test('a node rule stands in for memory in every node that one heavy guest could go to', t => {
+	const text = readFileSync('test/fixtures/reality/flawed/a42-guest-too-large.yaml', 'utf8');
+	t.like(neededIn(text), [{toBuy: ['160 GiB of memory in total']}]);
+});
+
+test('a pair of switches on one feed moves a plug, although another switch is on the other feed', t => {
+	t.like(neededIn(fixture('pair-on-one-feed')), [{change: 'second-supply:move-tor2', toBuy: []}]);
+});
+
+test('second switches in two rooms use the present lines, and make a third corosync link needless (long)', t => {
+	const {findings} = check(fixture('two-rooms')).result;
+	t.like(
+		findings.find(({id}) => id === 'redundant-ring-links'),
+		{
+			repair: ['second-switch:sw-hall+sw-office'],
+			toBuy: ['2 switches', '2 more switches (if yours lack MLAG)', '6 cables'],
+		},
+	);
+});
+
+test('no cable is bought for users whose way in is unknown', t => {
+	const [step] = neededIn(fixture('ceph-switch'));
+	t.like(step, {change: 'second-switch:storage', toBuy: ['1 switch', '5 NIC ports', '7 cables']});
+});
+
+test('a drawback names guests only with the failure that hits them', t => {
+	const guests =
+		'vm1..3: {server: pve$n, highlyAvailable: true, replication: {to: [pve4]}, group: [pve$n, pve4]}';
+	const [before, after] = [cluster(guests), cluster('vm1..3: {server: pve$n}')].map(withoutAdvice);
+	const text = before && after && describeRepairHarm(findRepairHarm(before, after, []), after);
+	t.regex(
+		text ?? '',
+		/^A failure of (node )?pve1 then costs more: vm1 .* So does a failure of .*pve2.*pve3/,
+	);
+});
+
+const far = (nodes: string): string => `schemaVersion: 2
+name: far
+servers: {${nodes}: {interfaces: {eth0: {address: 10.20.0.$n/24}}}}
+switches: {sw1: {}}
+cables: {${nodes}-lan: {ends: [pve$n.eth0, sw1], oneWayDelay: 0.7ms}}
+stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}]}}
+`;
+
+test('accepting the latency ends as the result says', t => {
+	const {result} = check(far('pve1..3'));
+	const {findings} = check(`${far('pve1..3')}requirements: {profile: pve-current}`).result;
+	const risks = findings.filter(({state}) => state === 'to-decide').length;
+	t.deepEqual(result.afterAcceptingLatency, {blocker: null, risks, keepsSteps: []});
+});
+
+test('accepting the latency names the step that it does not replace', t => {
+	const {result} = check(`${far('pve1..2')}requirements: {purpose: company}`);
+	const witness = result.nextSteps.findIndex(({change}) => change === 'witness') + 1;
+	t.like(result.afterAcceptingLatency, {blocker: null, keepsSteps: [witness]});
+});
+
+test('the buyer is not offered to accept a latency that leaves another blocker', t => {
+	const {result} = check(fixture('openvpn-hub'));
+	t.regex(result.afterAcceptingLatency?.blocker ?? '', /srv1/);
+	t.is(describeLatencyWayOut(result, 'buyer'), null);
+	t.regex(describeLatencyWayOut(result, 'engineer') ?? '', /not enough/);
+});
+
+const TWO_SWITCHES = readFileSync('topology/gallery/drbd-pair.yaml', 'utf8');
+
+test('LACP across two switches is offered with their pairing, and works in the simulator (long)', async t => {
+	const design = openDesign(TWO_SWITCHES);
+	const {result} = check(design);
+	const silent = result.consequences.filter(row => row.silent !== undefined).map(({id}) => id);
+	t.like(result.silentRemedy, {toBuy: ['2 MLAG switches (if yours lack MLAG)'], failures: silent});
+	const written = {spec: specOf(TWO_SWITCHES), network: design.network};
+	const changes = proposeFastLacp(searchFrom({design: written, proposals: [], judgement: result}));
+	const proof = await proveWithoutAdvice(withProposals(design, changes)?.text ?? '');
+	t.is(proof.result.verdict, 'ready');
+	t.false(proof.result.consequences.some(row => row.silent !== undefined));
+});
+
+test('switches that cannot be paired get no remedy for their silent failures', t => {
+	const {result} = check(fixture('unmanaged-pair'));
+	t.true(result.consequences.some(row => row.silent !== undefined));
+	t.false(result.findings.some(({id, state}) => state === 'blocks' && id !== 'untested'));
+	t.is(result.silentRemedy, undefined);
+});
+
+test('advise begins with the step of prove, marks what goes further, and prints lines to accept only on request (long)', async t => {
+	const text = init({where: 'rented', nodes: 3, vpn: 'tinc'}).text;
+	const {advice} = await advise(text);
+	const steps = check(text).result.nextSteps;
+	t.is(advice.nextStep, steps[0]?.text);
+	t.true(advice.improving.some(({goesFurther}) => goesFurther === true));
+	for (const {changes, goesFurther = false} of advice.improving) {
+		t.is(goesFurther, !changes.every(({id}) => steps.some(({change}) => change === id)));
+	}
+	const listed = {
+		...advice,
+		improving: advice.improving.map(set => ({...set, regressions: ['x']})),
+	};
+	t.notRegex(JSON.stringify(adviceDocument(listed)), /acceptRegressions/);
+	t.regex(JSON.stringify(adviceDocument(listed, 1, true)), /acceptRegressions/);
+});
