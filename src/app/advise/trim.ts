@@ -5,7 +5,6 @@
 import {isHome, type Proposal} from '../../judge/advice/_change.ts';
 import {deriveProposal} from '../../judge/advice/_proposal.ts';
 import {purchaseWeightOf} from '../../judge/advice/_purchase.ts';
-import {severityOf} from '../../judge/impact/index.ts';
 import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
 import {listChanges} from '../compare/changes.ts';
 import {budgetFor} from './budget.ts';
@@ -209,18 +208,9 @@ function forecastWithoutBlockers(
 	return blockers.every(key => left.has(key)) ? other : undefined;
 }
 
-function isAsGood(smaller: Variant, whole: Variant): boolean {
-	const severities = new Map(whole.judgement.consequences.map(row => [row.id, severityOf(row)]));
-	const worse = listChanges(
+const isAsGood = (smaller: Variant, whole: Variant): boolean =>
+	listChanges(
 		{result: whole.judgement, network: whole.design.network},
 		{result: smaller.judgement, network: smaller.design.network},
 		{kinds: ['failure', 'silent', 'finding'], direction: 'worse'},
-	);
-	// Those changes leave out a new interruption wherever the forecast does not know how long storage pauses.
-	return (
-		worse.length === 0 &&
-		smaller.judgement.consequences.every(
-			row => severityOf(row) <= (severities.get(row.id) ?? Infinity),
-		)
-	);
-}
+	).length === 0;

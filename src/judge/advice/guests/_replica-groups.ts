@@ -1,5 +1,6 @@
 /** Chooses the nodes that hold each guest's disk under ZFS replication. */
 import type {DeviceId} from '../../../core/ids.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
@@ -62,4 +63,9 @@ export function listAntiAffinityNodes(network: Network, guest: Guest): readonly 
 			),
 		)
 		.map(({server}) => server);
+}
+
+/** Restricts a guest to these nodes, with a strict node rule. */
+export function setGroup(draft: DesignSpec, {name}: Guest, group: readonly string[]): void {
+	Object.assign(draft.services?.[name] ?? {}, {group: [...group], strict: undefined});
 }

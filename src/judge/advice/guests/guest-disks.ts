@@ -1,6 +1,5 @@
 import {oneOrMany} from '../../../core/text.ts';
 import {writtenStores} from '../../../model/design/storage.ts';
-import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {writtenNodes} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {type ServerMemory, serverMemory} from '../../../model/workload/capacity.ts';
@@ -14,7 +13,7 @@ import {withInterfaces, rewriteStorageOvers} from '../_over.ts';
 import type {ProblemToRepair} from '../_problems.ts';
 import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 import {proposeDrbdMirrors} from './_drbd-mirror.ts';
-import {listAntiAffinityNodes} from './_replica-groups.ts';
+import {listAntiAffinityNodes, setGroup} from './_replica-groups.ts';
 
 /** Gives other nodes a guest's disk so that it can fail over: by access to its store, by shared storage or by a replica. */
 export const guestDisks: RepairKind = {
@@ -191,8 +190,4 @@ function makePartnerChooser(network: Network) {
 		chosen.forEach(host => sent.set(`${server} ${host}`, bytesWith(host)));
 		return chosen;
 	};
-}
-
-export function setGroup(draft: DesignSpec, {name}: Guest, group: readonly string[]): void {
-	Object.assign(draft.services?.[name] ?? {}, {group: [...group], strict: undefined});
 }

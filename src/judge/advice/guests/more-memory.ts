@@ -8,7 +8,7 @@ import {type ServerMemory, serverMemory, formatGiB} from '../../../model/workloa
 import type {CausedLoss} from '../_caused-losses.ts';
 import type {Repair, RepairKind} from '../_change.ts';
 import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
-import {setGroup} from './guest-disks.ts';
+import {setGroup} from './_replica-groups.ts';
 
 const GIB = 2 ** 30;
 const SURPLUS_BYTES = 2 ** 50;
@@ -33,9 +33,10 @@ export const moreMemory: RepairKind = {
 					: [],
 			);
 			const needGiB = Math.ceil(Math.max(0, ...needs) / GIB);
+			const isPicked = overloads.some(([other]) => other === server);
 			return needGiB === 0
 				? []
-				: {server, totalBytes, guestBytes, needGiB, sizeGiB: orderableGiB(needGiB)};
+				: {server, totalBytes, guestBytes, isPicked, needGiB, sizeGiB: orderableGiB(needGiB)};
 		});
 		const guests = unique(overloads.flatMap(([, {arrived}]) => arrived));
 		return short.length === 0 ? [] : [raiseMemory(short, guests)];
@@ -44,6 +45,8 @@ export const moreMemory: RepairKind = {
 
 type Shortage = Pick<ServerMemory, 'totalBytes' | 'guestBytes'> & {
 	readonly server: DeviceId;
+	/** Whether the forecast overloads this very node, and not only one like it. */
+	readonly isPicked: boolean;
 	readonly needGiB: number;
 	readonly sizeGiB: number;
 };
@@ -57,7 +60,7 @@ const canMoveTo = ({server, group, replication}: Guest, host: DeviceId): boolean
 /** `guests` are those that a failure moves to a node without room. */
 function raiseMemory(short: readonly Shortage[], guests: readonly Guest[]): Repair {
 	const alike = [
-		...groupBy(short, ({totalBytes, guestBytes}) => `${totalBytes} ${guestBytes}`).values(),
+		...groupBy(short, node => String([node.totalBytes, node.guestBytes, node.isPicked])).values(),
 	];
 	const sentences = [...groupBy(short, ({sizeGiB}) => sizeGiB)].map(([sizeGiB, same]) => {
 		const [{totalBytes}] = same;

@@ -1,4 +1,5 @@
 /** The law that nothing is bought that changes nothing. It takes the parts out of the repaired design's data, with none of the code that trims offers. */
+import {includesChanges} from '../../../../src/app/advise/effort.ts';
 import {changesOfRepair} from '../../../../src/app/advise/remedies.ts';
 import {listChanges} from '../../../../src/app/compare/changes.ts';
 import {withProposals} from '../../../../src/app/design/changed-design.ts';
@@ -11,7 +12,7 @@ import {judge} from '../../../../src/judge/scoring/judge.ts';
 import type {DesignSpec} from '../../../../src/model/design/design.types.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {joinsSites} from '../../../../src/model/edit/routes.ts';
-import {copyOf} from '../../../../src/model/edit/spec.ts';
+import {copyOf, drop} from '../../../../src/model/edit/spec.ts';
 
 type Smaller = readonly [what: string, spec: DesignSpec];
 
@@ -25,8 +26,11 @@ export function findIdlePurchases(text: string) {
 	const repairs = result.findings.map(
 		({repair}) => (repair && changesOfRepair(design, repair)) ?? [],
 	);
+	// A finding may only quote some of the steps, whose parts are then bought for the steps as a whole.
+	const isOwn = (changes: readonly Proposal[]): boolean =>
+		!includesChanges(final, {proposals: changes});
 	const offers = new Map(
-		[unblocked.proposals, final.proposals, ...repairs]
+		[unblocked.proposals, final.proposals, ...repairs.filter(isOwn)]
 			.filter(changes => changes.some(({parts}) => parts.length > 0))
 			.map(changes => [changes.map(({id}) => id).join(' + '), changes]),
 	);
@@ -61,11 +65,7 @@ function forecast(spec: DesignSpec) {
 
 type Forecast = NonNullable<ReturnType<typeof forecast>>;
 
-const listNoticed = ({result}: Forecast): readonly string[] =>
-	result.consequences.flatMap(({id, consequence}) => (consequence === 'unnoticed' ? [] : id));
-
 const doesAsWell = (smaller: Forecast, whole: Forecast): boolean =>
-	listNoticed(smaller).every(id => listNoticed(whole).includes(id)) &&
 	listChanges(whole, smaller, {kinds: ['failure', 'silent', 'finding'], direction: 'worse'})
 		.length === 0;
 
@@ -105,7 +105,7 @@ function listSmaller(old: DesignSpec, repaired: DesignSpec): readonly Smaller[] 
 		.filter(([name, {ends}]) => old.cables?.[name] === undefined && joinsSites(repaired, ends))
 		.map(([name]): Smaller => [
 			`without the line ${name}`,
-			edited(repaired, ({cables = {}}) => delete cables[name]),
+			edited(repaired, ({cables}) => drop(cables, name)),
 		]);
 	return [...capacity, ...supplies, ...lines];
 }

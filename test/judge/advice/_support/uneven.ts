@@ -89,7 +89,10 @@ function oneRoom(prng: Prng, layout: Layout) {
 			...Object.fromEntries(lan.map(name => [name, {...pair, ...plug()}])),
 			oob: {...plug()},
 		},
-		cables: {...cables, ...(pair && {'peer1..2': {ends: lan, rate: '25Gbit', lag: 'peer'}})},
+		cables: {
+			...cables,
+			...(lan.length > 1 && {'peer1..2': {ends: lan, rate: '25Gbit', lag: 'peer'}}),
+		},
 	};
 }
 
