@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="ringproof: openvpn-two-node" tests="130" failures="2" errors="0" time="2.000">
-	<testsuite name="Questions" tests="3" failures="0" errors="0" skipped="3" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
+<testsuites name="ringproof: openvpn-two-node" tests="131" failures="2" errors="0" time="2.000">
+	<testsuite name="Questions" tests="4" failures="0" errors="0" skipped="3" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
 			<property name="command" value="ringproof prove topology/openvpn-two-node.yaml --engine simulator --seed 1"/>
@@ -10,20 +10,23 @@
 			<property name="score" value="14.5"/>
 		</properties>
 		<testcase classname="ringproof.Questions" name="Is latency below 2 ms?" time="0.000">
-			<skipped message="Is latency below 2 ms? Unknown: 0.62 to 2.44 ms between serveur1 and serveur2. Your ping, typically 0.79 ms, had too few replies to rule out spikes.
+			<skipped message="Is latency below 2 ms? Latency is unknown: 0.62 to 2.44 ms idle between serveur1 and serveur2 (partly pinged). Your ping had too few replies to rule out spikes.
   Idle: 0.62 to 2.44 ms, typically 0.79 ms
   One failure: no remaining path is slower
   Under load: not tested: the design has no traffic
   Required: p99 below 2 ms (Proxmox VE, until 2022)"/>
 		</testcase>
 		<testcase classname="ringproof.Questions" name="Does quorum hold?" time="0.000">
-			<skipped message="Does quorum hold? Lost if either node fails: the other has no majority alone, and can start no guest. No split brain.
+			<skipped message="Does quorum hold? Quorum is lost if node serveur1 or serveur2 fails. One node of two has no majority, and can start no guest.
   Lost with: any one node, uplink, provider, tunnel server, tunnel, daemon or cold start
-  Split brain: ruled out by the design and the runs (simulated)
   Evidence: 6 failures simulated, 5 forecast"/>
 		</testcase>
+		<testcase classname="ringproof.Questions" name="Is split brain ruled out?" time="0.000">
+			<system-out>Is split brain ruled out? There is no split brain.
+  Evidence: simulated</system-out>
+		</testcase>
 		<testcase classname="ringproof.Questions" name="Do the guests stay available?" time="0.000">
-			<skipped message="Do the guests stay available? Unknown: the design has no guests.
+			<skipped message="Do the guests stay available? The guests’ availability is unknown: the design has no guests.
   To find out: list the guests under `services`"/>
 		</testcase>
 	</testsuite>
@@ -40,7 +43,7 @@
 			<skipped message="Blocks: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The result is similar for a cold start without serveur1 or serveur2. Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="token-vs-tunnel-restart" time="0.000">
-			<skipped message="Blocks: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. Every tunnel failure will drop nodes from the cluster. After a long outage, vpn may need 5 min 30 s to reconnect. In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s. Remedy: Let the tunnels of vpn notice a lost session within 5 s (keepalive 1 5). Set `transport: udpu`, which needs no multicast, and restart corosync on all nodes together. With that, raise the token to 10 s. Drawback: An outage of a few seconds now restarts the tunnels, where they used to wait. The loss of a node then stalls the cluster for 22 s instead of 2 s."/>
+			<skipped message="Blocks: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. A tunnel failure can then drop nodes from the cluster. After a long outage, vpn may need 5 min 30 s to reconnect. In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s. Remedy: Let the tunnels of vpn notice a lost session within 5 s (keepalive 1 5). Set `transport: udpu`, which needs no multicast, and restart corosync on all nodes together. With that, raise the token to 10 s. Drawback: An outage of a few seconds now restarts the tunnels, where they used to wait. The loss of a node then stalls the cluster for 22 s instead of 2 s."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="failures:to-decide:partition" time="0.000">
 			<skipped message="To decide: If uplink1 or uplink2 fails, no partition has quorum (corosync connects no two nodes), so no guest can be started, moved or changed. The result is similar for the provider network “hoster”, openvpn server of vpn on serveur1 and tunnel serveur1–serveur2 of “vpn”."/>
@@ -468,7 +471,7 @@ repairs: 9
 slowestMs: 121000</system-out>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="token-vs-tunnel-restart" time="0.000">
-			<skipped message="A risk that does not decide the verdict. Corosync times out before tunnels recover: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. Every tunnel failure will drop nodes from the cluster. After a long outage, vpn may need 5 min 30 s to reconnect."/>
+			<skipped message="A risk that does not decide the verdict. Corosync times out before tunnels recover: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. A tunnel failure can then drop nodes from the cluster. After a long outage, vpn may need 5 min 30 s to reconnect."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="address-vs-tunnel" time="0.000">
 			<skipped message="Tunnels recover before a standby takes the address: No address is advertised by multicast through a tinc mesh."/>

@@ -3,6 +3,7 @@ import {assumptionsPage} from './assumptions-page.ts';
 import {checksPage} from './checks-page.ts';
 import {SECURITY_PAGE, securityPage} from './container-rights.ts';
 import {designReference} from './design-reference.ts';
+import {formsPage} from './forms-page.ts';
 import {galleryPage} from './gallery-page.ts';
 import {licencesPage} from './licences-page.ts';
 import {limitsPage} from './limits-page.ts';
@@ -20,6 +21,7 @@ export const GENERATED: readonly GeneratedFile[] = [
 	{path: 'topology/design.schema.json', render: () => jsonSchemaOf('design')},
 	{path: 'scenarios/scenario.schema.json', render: () => jsonSchemaOf('scenario')},
 	{path: 'reports/result.schema.json', render: () => jsonSchemaOf('result')},
+	{path: 'reports/forms.txt', render: formsPage},
 	{path: 'docs/licences.md', render: licencesPage},
 	{path: 'docs/reference/input-limits.md', render: limitsPage},
 	{path: 'docs/reference/assumptions.md', render: assumptionsPage},

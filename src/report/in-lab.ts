@@ -1,4 +1,4 @@
-/** The lab's own results, under the three answers in the terminal and on page 1. */
+/** The lab's own results, under the answers in the terminal and on page 1. */
 import type {LabRow} from '../judge/scoring/in-lab/schema.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
 import {facts, section} from './document/blocks.ts';

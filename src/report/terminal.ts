@@ -1,5 +1,5 @@
 /**
- * Renders the verdict for a terminal: the three answers, the table of failures, the next steps, and where to read more.
+ * Renders the verdict for a terminal: the four answers, the table of failures, the next steps, and where to read more.
  * Colour is optional, and no line is wider than the terminal.
  */
 import {formatCommand} from '../core/design-commands.ts';
@@ -7,12 +7,13 @@ import {capital} from '../core/text.ts';
 import {foundNoFlaw, listOpenFindings} from '../judge/scoring/findings/read.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
 import {testOutcomeOf} from '../judge/scoring/tests/outcome.ts';
-import {EVIDENCE_TAGS, shownScore, TONE_MARKS, VERDICT_TONES} from './words.ts';
+import {EVIDENCE_TAGS, shownScore, VERDICT_TONES} from './words.ts';
 import {pipelineOf} from '../judge/scoring/pipeline.ts';
 import {baselineHeadline, regressionBlocks} from './screen/baseline.ts';
 import {detailBlocks, verdictScopeLines} from './screen/details.ts';
 import {briefEngineNotes} from './screen/engine-notes.ts';
-import {failureLines, stepLines} from './screen/steps.ts';
+import {answerLines, failureBlocks} from './screen/answers.ts';
+import {stepLines} from './screen/steps.ts';
 import {
 	blocksText,
 	clipped,
@@ -25,10 +26,10 @@ import {
 	scrolls,
 	tinted,
 } from './screen/lines.ts';
-import {answersOf} from './summary/answers.ts';
+import {leadingAnswersOf} from './summary/answers.ts';
 import {dependenceText} from './summary/assumed.ts';
 import {verdictText} from './summary/findings.ts';
-import {otherPingsText, pingRequest} from './summary/pings.ts';
+import {pingRequest} from './summary/pings.ts';
 import {purposeText, readyForText, triedText} from './summary/verdict-scope.ts';
 import {testBlocks, testHeadline, testOverview, testScreen} from './test/terminal.ts';
 import {inLabLines} from './in-lab.ts';
@@ -82,7 +83,11 @@ function afterComparison(result: Result, options: TerminalOptions): string {
 	}
 	return pipelineOf(result).blockers.length === 0 || result.named === true
 		? resultScreen(result, options)
-		: blocksText([headline(result, screen), answerLines(result, screen), closing]);
+		: blocksText([
+				headline(result, screen),
+				answerLines(leadingAnswersOf(result), screen),
+				closing,
+			]);
 }
 
 function resultScreen(result: Result, options: TerminalOptions): string {
@@ -130,19 +135,19 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 		...scoreCapLines(result, screen),
 		...guessLines(result, screen),
 	];
-	// The three answers cover all failures, so a run of named scenarios leaves them out.
+	// The answers cover all failures, so a run of named scenarios leaves them out.
 	const answers =
 		result.named === true
 			? namedScenarios
 			: [
-					...answerLines(result, screen),
+					...answerLines(leadingAnswersOf(result), screen),
 					...pingLines(result, screen),
 					...dependenceLines(result, screen),
 				];
 	const upper =
 		result.named === true
 			? [...tests, namedScenarios, head]
-			: [head, ...tests, answers, inLabLines(result, screen), failureLines(result, screen)];
+			: [head, ...tests, answers, inLabLines(result, screen), ...failureBlocks(result, screen)];
 	const blocks = [...upper, stepLines(result, screen), noteLines(result, screen)];
 	const text = blocksText([...blocks, closing]);
 	return scrolls(text) ? blocksText([...blocks, [...reminder(result, screen), ...closing]]) : text;
@@ -194,15 +199,8 @@ function guessLines(result: Result, screen: Screen): Lines {
 		: dimmed(`${purposeText(result) ?? ''} ${other ?? ''}`.trim(), screen);
 }
 
-function answerLines(result: Result, screen: Screen): Lines {
-	return answersOf(result).flatMap(({tone, label, text}) => {
-		const [first = '', ...rest] = hanging(`  ${label.padEnd(9)}`, text, screen);
-		return [tinted(tone, screen)(TONE_MARKS[tone]) + first.slice(1), ...rest];
-	});
-}
-
 const pingLines = (result: Result, screen: Screen): Lines =>
-	[otherPingsText(result), pingRequest(result)].flatMap(text => dimmed(text ?? '', screen));
+	dimmed(pingRequest(result) ?? '', screen);
 
 /** Names the guesses that can turn the verdict, unless a step or a risk does, and the assumption that a blocker rests on. */
 function dependenceLines(result: Result, screen: Screen): Lines {
@@ -215,9 +213,8 @@ function dependenceLines(result: Result, screen: Screen): Lines {
 	return isShown ? dimmed(dependenceText(result, 'The verdict') ?? '', screen) : [];
 }
 
-/** Says what a live lab left out or could not measure. */
-const noteLines = ({engine}: Result, screen: Screen): Lines =>
-	briefEngineNotes(engine).flatMap(note => dimmed(`Note: ${note}`, screen));
+const noteLines = (result: Result, screen: Screen): Lines =>
+	briefEngineNotes(result).flatMap(note => dimmed(note, screen));
 
 const repeatLines = ({command}: Result, reportPath: string | null, {paint}: Screen): Lines => [
 	...(reportPath === null ? [] : [`${paint.dim('Report:')} ${plain(reportPath)}`]),

@@ -174,7 +174,20 @@ export const TONE_MARKS = {
 	risk: '!',
 	fail: '✕',
 	unknown: '?',
+	rare: '~',
 } as const;
+
+export const BUYER_STATUS_WORDS = {
+	fail: 'Must be fixed',
+	unknown: 'Not known',
+	risk: 'To decide',
+	accepted: 'Accepted',
+	note: 'For information',
+	pass: 'Within the goal',
+	rare: 'Not in the verdict',
+} as const;
+
+export const SILENT_HEADING = 'Rarer, and not in the verdict: a part fails with its links still up';
 
 export const VERDICT_TONES = {
 	ready: 'pass',

@@ -21,7 +21,7 @@ test('what was explored joins the report of the same design, and no other', asyn
 	const found = join(out, 'latest-exploration');
 	const {exitCode, stdout, stderr} = await ringproof([...html, '--exploration', found]);
 	t.is(exitCode, 0, stderr);
-	const section = /<section id="failures">.*?<section id="checks">/s.exec(stdout)?.[0] ?? '';
+	const section = /<section id="failures">.*? id="checks"/s.exec(stdout)?.[0] ?? '';
 	const {elements, weakPoints} = JSON.parse(
 		await readFile(join(found, 'exploration.json'), 'utf8'),
 	) as {elements: object[]; weakPoints: {title: string}[]};

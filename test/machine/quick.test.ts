@@ -19,7 +19,8 @@ test('a quick proof measures four scenarios, simulates the others, says which, a
 		' ',
 	);
 	t.regex(report, /partly in the lab/);
-	t.regex(report, /Latency Below 2 ms, idle or under load: [^(]*\(estimated/);
+	t.regex(report, /Latency below 2 ms [^(]*\(estimated/);
+	t.regex(report, /Real daemons: 4 scenarios\. Simulated: \d+ more/);
 	const whole = JSON.parse(
 		(await ringproofHere([...args, '--engine', 'simulator'])).stdout,
 	) as Result;

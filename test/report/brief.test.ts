@@ -1,42 +1,26 @@
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
-import {effectText} from '../../src/judge/impact/words/long.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
-import type {ReportInput} from '../../src/report/report.types.ts';
 import {costsSection} from '../../src/report/sections/failures.ts';
 import {answerList, evidenceText} from '../../src/report/sheet/answers.ts';
 import {briefOf} from '../../src/report/sheet/brief.ts';
 import {priceSection, describeClusterPurchase} from '../../src/report/sheet/purchase.ts';
-import {listTableGaps, whatIfTable} from '../../src/report/sheet/what-if.ts';
+import {whatIfTable} from '../../src/report/sheet/what-if.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';
 import {shippedText} from '../_support/networks.ts';
 
 const SAN = shippedText('gallery/company-san');
 
-/** As a proof that bears the forecast out. */
-function ready(input: ReportInput): ReportInput {
-	const findings = input.result.findings.filter(({state}) => state !== 'blocks');
-	return {...input, result: {...input.result, verdict: 'ready-with-risks', findings}};
-}
-
-test('only kinds of parts whose every loss is survived are named, and a forecast promises none', t => {
-	const {meaning} = briefOf(ready(check(SAN)));
-	t.regex(meaning, /^The cluster survives the loss of any one node, controller, switch/);
-	t.regex(
-		meaning,
-		/Some other failures cause an outage\. A part that fails with its link up can do more harm\.$/,
-	);
-	t.notRegex(meaning, /firewall|uplink/);
-	t.notRegex(briefOf(check(SAN)).meaning, /survives/);
-});
-
-test('the headline names every part that takes all guests, and not only the first', t => {
+test('the headline names the answers that fail, and the table every part that takes all guests', t => {
 	const unaccepted = SAN.replace(/^requirements:[^]*/m, 'requirements: {purpose: company-ha}');
-	const {meaning} = briefOf(check(unaccepted.replace('power: ups$n', 'power: ups1')));
+	const run = check(unaccepted.replace('power: ups$n', 'power: ups1'));
+	t.regex(briefOf(run).meaning, /misses its goal for .*guests\.$/);
+	const rows = whatIfTable(run.result).rows.filter(({cells}) =>
+		/all 45 (stop|are)/.test(cells.join()),
+	);
 	for (const part of [/firewall/, /uplink/, /storage array/, /ups1/]) {
-		t.regex(meaning, part);
+		t.regex(rows.map(({cells: [name]}) => name).join(), part);
 	}
-	t.notRegex(meaning, /ups2|node|switch/);
 });
 
 test('price and downtime say what they leave out', t => {
@@ -118,60 +102,18 @@ test('the sheet names the platform and the guests, and keeps an accepted risk wi
 		rows.join('\n'),
 	);
 	t.regex(rows.join('\n'), /^any node \| holds \| 15 restart/m);
-	t.deepEqual(listTableGaps(input.result), []);
 });
 
-test('a design that fails is headed by the reason', t => {
-	t.regex(
-		briefOf(check(shippedText('gallery/two-sites-10ms'))).meaning,
-		/^Round trips .* too slow/,
-	);
+test('a design that fails is headed by the answer that says why', t => {
+	t.regex(briefOf(check(shippedText('gallery/two-sites-10ms'))).meaning, /its goal for latency/);
 });
 
-test('a lasting loss is reported before guests that restart by themselves', t => {
-	const node = check(SAN).result.consequences.find(({part}) => part === 'node');
-	const beside = (aspect: 'addresses' | 'storage', text: string): string => {
-		const lost = {aspect, consequence: 'down', text, lastsMs: null} as const;
-		const others = node?.cells.filter(cell => cell.aspect !== aspect) ?? [];
-		return effectText(node === undefined ? [] : [{...node, cells: [...others, lost]}], 45);
-	};
-	t.regex(
-		beside('addresses', 'fw1 and fw2 both answer for 10.0.0.1'),
-		/^A shared address fails: fw1 and fw2 both answer for 10\.0\.0\.1\. 15 of 45 guests will restart/,
-	);
-	t.regex(beside('storage', ''), /^The shared storage stops\. 15 of 45 guests will restart/);
+test('no line has a tick where the storage’s pause is not known', t => {
+	const {rows} = whatIfTable(check(shippedText('gallery/stretched-ceph')).result);
+	t.deepEqual([...new Set(rows.map(({tone}) => tone))], ['unknown']);
 });
 
-test('an address that makes a failure block is named, also beside guests that stay down', t => {
-	const firewall = check(SAN).result.consequences.find(({id}) => id.endsWith(':fw1'));
-	const text = 'two servers answer for 10.0.0.1 for 5 min';
-	const twice = {aspect: 'addresses', consequence: 'interrupted', text, lastsMs: 300_000} as const;
-	const effectIf = (status: 'violated' | 'accepted'): string =>
-		effectText(
-			firewall ? [{...firewall, status, cause: 'address', cells: [...firewall.cells, twice]}] : [],
-			45,
-		);
-	t.regex(effectIf('violated'), /two servers answer.* Users cannot reach/);
-	t.regex(effectIf('accepted'), /^Users cannot reach/);
-});
-
-test('the sheet says so where the storage’s pause is not known', t => {
-	t.regex(
-		listTableGaps(check(shippedText('gallery/stretched-ceph')).result).join(),
-		/how long the storage pauses/,
-	);
-});
-
-test('data at risk heads the sheet before an outage does', t => {
-	const input = check(shippedText('campus-san'));
-	t.is(briefOf(input).meaning, 'As planned, the cluster does not meet its goal.');
-	t.regex(input.result.answers.guests?.text ?? '', /^Not assured: nodes can overwrite each other/);
-});
-
-test('the headline promises no more for a cable than its line in the table', t => {
-	const findMeaning = (design: string): string => briefOf(ready(check(design))).meaning;
-	const withLacp = shippedText('gallery/company');
-	const withoutLacp = withLacp.replaceAll('802.3ad, lacpRate: fast', 'active-backup');
-	t.regex(findMeaning(withoutLacp), /any one .*cable.* fails with its link up can do more harm\.$/);
-	t.notRegex(findMeaning(withLacp), /link up/);
+test('data at risk heads the answer on guests before an outage does', t => {
+	const {answers} = check(shippedText('campus-san')).result;
+	t.regex(answers.guests?.text ?? '', /^Guests are at risk: nodes can overwrite.* other failures/);
 });

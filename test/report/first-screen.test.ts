@@ -87,13 +87,11 @@ test('the nodes’ cables are named by their role', t => {
 	t.true(parts.includes('a node’s Ceph cable'), String(parts));
 });
 
-test('the mark of what is allowed comes with a key, unless an answer explains it', t => {
+test('the key has each mark of the screen, and says who allows a failure', t => {
 	const withoutHa = init({network: 'redundant', purpose: 'company'}).text;
-	t.regex(screenOf(check(withoutHa).result), /Key: ○/);
-	const explained = screenOf(check(cephDesign('home-ha')).result);
-	t.regex(explained, /○ Quorum .* \(allowed\)/);
-	t.notRegex(explained, /Key: /);
-	t.notRegex(screenOf(blocked), /Key: /);
+	t.regex(screenOf(check(withoutHa).result), /Key: .*○ allowed by the purpose “company”/);
+	t.regex(screenOf(check(cephDesign('home-ha')).result), /○ Quorum +lost \(allowed\)/);
+	t.regex(screenOf(blocked), /Key: ✕ must be fixed/);
 });
 
 test('page 1 marks what is only noted like what is allowed', t => {

@@ -1,6 +1,6 @@
 import test from 'ava';
 import type {LatencyAnswer, Range} from '../../src/judge/scoring/answers/schema.ts';
-import {crossingText, latencyBars} from '../../src/report/drawing/latency-bars.ts';
+import {latencyBars} from '../../src/report/drawing/latency-bars.ts';
 
 const ANSWER: LatencyAnswer = {
 	state: 'yes',
@@ -65,14 +65,8 @@ test('a range without an end is solid up to its low end and goes on, and an answ
 	t.is(latencyBars(ANSWER), null);
 });
 
-test('a bar that crosses 2 ms has a sentence with its typical figure, and a loaded fallback link has no bar', t => {
+test('a loaded fallback link has no bar', t => {
 	const [idle, loaded] = [range(0.5, 1), {...range(3, 22), cause: 'a backup runs'}];
 	const links = [{link: 1, over: 'vmbr0', use: 'spare', isFallback: true, idle, loaded}] as const;
-	t.regex(
-		crossingText({...ANSWER, mark: 'accepted', idle, loaded}) ?? '',
-		/3 ms when a backup runs.*allows/,
-	);
-	t.notRegex(crossingText({...ANSWER, mark: 'risk', idle, loaded}) ?? '', /allows/);
 	t.deepEqual(drawn({idle, links}), [['Idle', 0.5, 1]]);
-	t.is(crossingText({...ANSWER, idle, links}), null);
 });

@@ -31,7 +31,7 @@ test('a round trip in the lab is not called measured, and what the lab saw beyon
 		p99Ms: 1.7,
 		slowMotion: {factor: 50, labMs: 0.4, tunnelMs: 0.2, atLeast},
 	});
-	tells(t, answer.text, ['1.7 ms', 'stated', 'slower in the lab']);
+	tells(t, answer.text, ['1.7 ms', 'stated', 'The lab saw more delay']);
 	t.notRegex(JSON.stringify(answer), /measured/);
 	t.false(latency?.isMeasuredOnHardware);
 	// The design has four cables of 0.25 ms with 0.02 ms of jitter, and a tunnel of 0.2 ms.

@@ -10,7 +10,6 @@ import type {Result} from '../../src/judge/scoring/result.types.ts';
 import type {Answers} from '../../src/model/draft/answers.types.ts';
 import {weightyGuesses} from '../../src/model/network/compile/answered.ts';
 import {columnWidths} from '../../src/report/document/column-widths.ts';
-import {crossingText} from '../../src/report/drawing/latency-bars.ts';
 import {findingsSection} from '../../src/report/sections/findings.ts';
 import {decidingGuessText} from '../../src/report/summary/assumed.ts';
 import {markedScenarios} from '../../src/report/summary/scenarios.ts';
@@ -208,10 +207,12 @@ test('a run that is slower than the forecast raises the figure of the check and 
 	t.deepEqual(latencyBreaches(result), []);
 });
 
-test('page 1 says that a load beyond the limit comes in bursts', t => {
-	const {answers} = withoutAdvice(init(DRAFTS.at(-1)).text);
+test('the answer says that a load beyond the limit comes in bursts', t => {
+	const {answers} = withoutAdvice(
+		init({where: 'rented', purpose: 'company-ha', storage: 'zfs'}).text,
+	);
 	t.is(answers.latency?.loaded?.excuse, 'bursts');
-	t.regex(crossingText(answers.latency) ?? '', /rate limit.* only for moments/);
+	t.regex(answers.latency?.text ?? '', /rate limit leaves only bursts/);
 });
 
 test('page 1 names the guess that decides the verdict, until the design answers it', t => {

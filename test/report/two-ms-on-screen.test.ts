@@ -35,11 +35,11 @@ test('a round trip that is known needs no doubt in the headline', t => {
 	t.notRegex(screenOf(withoutAdvice(rented('wireguard'))), /not shown/);
 });
 
-test('a ping is named although another pair is slower', async t => {
+test('the answer names the slower pair that a ping has missed', async t => {
 	const ping =
 		'pings: [{between: [n2, n3], over: mesh, sent: 1000, received: 1000, min: 0.4ms, mean: 0.5ms, max: 0.9ms}]';
 	const pinged = check(rented('wireguard', ping));
-	tells(t, screenOf(pinged.result), ['ping between n2 and n3', '0.5 ms']);
+	tells(t, pinged.result.answers.latency?.text, ['No ping of yours covers n1 and n2']);
 	t.notRegex(await report(pinged, 'markdown'), /Nothing was measured/);
 	t.regex(await report(check(rented('wireguard')), 'markdown'), /Nothing was measured/);
 });
@@ -56,7 +56,7 @@ requirements: {purpose: home, ${requirements}}`;
 test('a cluster without corosync has its latency line, with the limit that applied', t => {
 	const lineOf = (text: string) =>
 		/. Latency .*?(?= . Guests)/.exec(screenOf(withoutAdvice(text)).replaceAll(/\s+/g, ' '))?.[0];
-	tells(t, lineOf(gluster('rate: 10Gbit')), ['Below 2 ms', '10 ms']);
-	tells(t, lineOf(gluster('oneWayDelay: 1ms')), ['○', 'Not below 2 ms', '4 ms', '10 ms']);
+	tells(t, lineOf(gluster('rate: 10Gbit')), ['below 2 ms', 'not modelled']);
+	tells(t, lineOf(gluster('oneWayDelay: 1ms')), ['○', 'not below 2 ms', '4 ms', '10 ms']);
 	tells(t, lineOf(gluster('oneWayDelay: 1ms', 'maxRtt: 3ms')), ['✕', 'Your limit is 3 ms']);
 });

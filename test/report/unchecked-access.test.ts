@@ -2,10 +2,10 @@
 import test from 'ava';
 import {advise, check, report} from '../../src/app/index.ts';
 import {adviceDocument} from '../../src/cli/advise/advice-text.ts';
-import {ACCESS_UNCHECKED} from '../../src/judge/scoring/answers/unchecked-access.ts';
 import {upgradeResult} from '../../src/judge/scoring/older/up-to-date.ts';
 import {documentMarkdown} from '../../src/report/document/markdown.ts';
 import {differingFormats} from '../judge/scoring/_support/same-answers.ts';
+import {shortTable} from '../../src/report/summary/short-table.ts';
 
 const design = (nodes: number, purpose: string, guest: string): string => `
 schemaVersion: 2
@@ -48,10 +48,19 @@ test('an answer of an earlier release has the caveat once, whether it was stored
 	const {result} = check(design(3, 'home', ''));
 	const {isAccessUnchecked, ...guests} = result.answers.guests ?? t.fail();
 	t.true(isAccessUnchecked);
-	for (const text of ['Some stop.', `Some stop. ${ACCESS_UNCHECKED}`]) {
+	for (const text of ['Some stop.', 'Some stop. The design has no guest network.']) {
 		const {answers} = upgradeResult({...result, answers: {guests: {...guests, text}}});
-		t.is(answers.guests?.text, `Some stop. ${ACCESS_UNCHECKED}`);
+		t.is(answers.guests?.text, result.answers.guests?.text);
 	}
+});
+
+test('no switch or cable has a tick while nothing shows which of them the users need', t => {
+	const ticked = (guest: string): readonly string[] =>
+		shortTable(check(design(3, 'home', guest)).result)
+			.lines.flatMap(({tone, rows}) => (tone === 'pass' ? rows : []))
+			.flatMap(({id}) => (id.startsWith('server:') ? [] : id));
+	t.deepEqual(ticked(''), []);
+	t.notDeepEqual(ticked(', network: eno1'), []);
 });
 
 test('advise has the caveat (long)', async t => {

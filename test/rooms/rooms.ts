@@ -66,6 +66,7 @@ export const ROOMS = {
 		'report/findings',
 		'report/first-screen',
 		'report/formats',
+		'report/forms',
 		'report/forwarded',
 		'report/guest-bands',
 		'report/html',

@@ -70,6 +70,14 @@ export type RiskLeft = {
 	readonly settlement: string;
 };
 
+/** One of the four answers, as the first screen shows it. */
+export type ShownAnswer = {
+	readonly label: string;
+	readonly tone: NonNullable<Result['answers']['latency']>['mark'];
+	readonly word: string;
+	readonly cause: string;
+};
+
 export type Advice = {
 	readonly schemaVersion: typeof ADVICE_SCHEMA_VERSION;
 	readonly design: {readonly name: string; readonly title: string; readonly file: string};
@@ -80,6 +88,9 @@ export type Advice = {
 	readonly score: number;
 	/** Set if only the forecast judged the unchanged design, which happens for a large cluster that it finds not ready. */
 	readonly evidence?: 'static';
+	/** The answers for the design as it is, and with the chosen set. */
+	readonly answers?: readonly ShownAnswer[];
+	readonly answersAfter?: readonly ShownAnswer[];
 	/** Up to three sets that make the design ready in the simulator. The result's next steps come first. */
 	readonly turning: readonly TriedSet[];
 	/** If no set makes the design ready, the one that leaves the fewest problems, provided that any helps. */

@@ -6,7 +6,7 @@ import {workAlone} from '../../judge/explore/run/alone.ts';
 import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts';
 import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
-import {type Advice, ADVICE_SCHEMA_VERSION} from './advice.types.ts';
+import {type Advice, ADVICE_SCHEMA_VERSION, type ShownAnswer} from './advice.types.ts';
 import {judgeAsPullRequest} from './as-pull-request.ts';
 import {orderByDowntime} from './benefit.ts';
 import {byEffort, harmlessFirst, includesChanges, unbeatenFirst} from './effort.ts';
@@ -20,6 +20,7 @@ import {listSpoiledAnswers} from './repair-outcome.ts';
 import {hasToSplit} from './needed-steps.ts';
 import type {WorkOptions} from '../work-options.types.ts';
 import {capScore} from '../../judge/scoring/score.ts';
+import {leadingAnswersOf} from '../../report/summary/answers.ts';
 
 export type AdviseOptions = WorkOptions & {
 	readonly seed?: number;
@@ -98,10 +99,17 @@ function afterChoice(sets: readonly Candidate[], base: Candidate, choose = 1) {
 	const chosen = sets[choose - 1];
 	return {
 		changedText: chosen?.text ?? null,
+		answers: listShownAnswers(base),
+		...(chosen && {answersAfter: listShownAnswers(chosen)}),
 		risksLeft: risksLeftIn(chosen ?? base),
 		...(isAccessUnchecked(base.judgement) && {isAccessUnchecked: true as const}),
 	};
 }
+
+const listShownAnswers = ({judgement, design}: Candidate): readonly ShownAnswer[] =>
+	leadingAnswersOf({...judgement, requirements: design.network.requirements}).map(
+		({label, tone, word, cause}) => ({label, tone, word, cause}),
+	);
 
 function commandFor({file, network}: Design, seed: number): string {
 	const maxRttMs = rttGateMs(network);

@@ -84,6 +84,7 @@ export function buildResult(
 				...emulationNotes(runs),
 				...trustNotes(judgement.scenarios),
 			],
+			...(engine.methodNotes && {methodNotes: [...engine.methodNotes, ...emulationNotes(runs)]}),
 		},
 		startedAt: new Date(startedAtMs).toISOString(),
 		...capScore(judgement),

@@ -42,7 +42,7 @@ type Share = {
 	readonly ofSimulator: readonly ScenarioRun[];
 	/** The evidence of the proof as a whole. A quick proof is mostly simulated, and claims no more than that. */
 	readonly evidence: Engine['evidence'];
-	/** Returns the notes on who ran what, once the lab's runs are known. */
+	/** Once the lab's runs are known, returns a note on who ran what, and then a warning if the lab could not run some. */
 	readonly notesOn: (measured: readonly ScenarioRun[]) => readonly string[];
 };
 
@@ -74,21 +74,20 @@ export async function shareWork(
 		simulated: besideLab(runs, inLab, hasGaps),
 		ofSimulator: runs,
 		evidence: 'simulated',
-		notesOn: measured => [whoRanWhat(inLab, measured)],
+		notesOn: measured => whoRanWhat(inLab, measured),
 	};
 }
 
-function whoRanWhat(plans: PlannedWork['plans'], measured: readonly ScenarioRun[]): string {
+function whoRanWhat(plans: PlannedWork['plans'], measured: readonly ScenarioRun[]): string[] {
 	const planned = plans.filter(({refusal}) => refusal === null).map(({id}) => id);
 	const ran = planned.filter(id =>
 		measured.some(run => run.id === id && run.status === 'completed'),
 	);
 	const missed = planned.filter(id => !ran.includes(id));
 	return [
-		`The real daemons ran ${ran.length === 0 ? 'no scenario to its end' : joined(ran)}.`,
+		`The real daemons ran ${ran.length === 0 ? 'no scenario to its end' : joined(ran)}. The other scenarios were simulated.`,
 		...(missed.length === 0 ? [] : [`The lab could not run ${joined(missed)}.`]),
-		'The other scenarios were simulated.',
-	].join(' ');
+	];
 }
 
 /** Keeps the simulated runs that add to the lab's: of other plans, or of parts that the lab lacks (`hasGaps`). Measured runs still take precedence. */

@@ -130,13 +130,8 @@ export async function proveWith(
 	const engine = await nextEngine();
 	const leftOut = await requireAble(engine);
 	const composeFileNotes = await composeNotes(engine, plans);
-	const notes = [
-		...(options.notes ?? []),
-		...leftOut.map(({note}) => note),
-		...refusal,
-		...composeFileNotes,
-		...standInNotes(engine, network),
-	];
+	const methodNotes = [...leftOut.map(({note}) => note), ...standInNotes(engine, network)];
+	const notes = [...(options.notes ?? []), ...methodNotes, ...refusal, ...composeFileNotes];
 	const onBroken = async (broken: Broken): Promise<void> => {
 		// There will be no result with these notes, and they may explain why a service did not start.
 		composeFileNotes.forEach(text => onProgress({kind: 'note', text}));
@@ -160,7 +155,7 @@ export async function proveWith(
 			evidence: ran.evidence,
 			versions: {...options.versions, ...ran.versions},
 			notes: [...notes, ...(engine.notes?.() ?? []), ...ran.notes],
-			...(kind === 'docker' && {leftOut}),
+			...(kind === 'docker' && {leftOut, methodNotes: methodNotes.concat(ran.methodNotes ?? [])}),
 		},
 		...(scenarios !== undefined && {named: true}),
 		seed,
@@ -194,6 +189,7 @@ type Request = Omit<ProveOptions, 'seed' | 'scenarios'> &
 type Outcome = MeasuredAgain &
 	Pick<Proof, 'labFiles'> &
 	Pick<Engine, 'evidence'> & {
+		readonly methodNotes?: readonly string[];
 		readonly ofLab?: (result: Result) => Promise<Pick<Result, 'inLab' | 'engine'>>;
 	};
 
@@ -215,7 +211,9 @@ async function inLab(engine: Engine, all: PlannedWork, request: Request): Promis
 	const freshEngine = (): Promise<Engine> => engineWith(seed);
 	const ran = await measure(engine, {work, labs, freshEngine, hasRoom}, request);
 	const {runs, labFiles} = separateLabFiles(ran.runs);
-	const common = {...ran, labFiles, evidence, notes: [...notesOn(runs), ...ran.notes]};
+	const shares = notesOn(runs);
+	const notes = [...shares, ...ran.notes];
+	const common = {...ran, labFiles, evidence, notes, methodNotes: shares.slice(0, 1)};
 	if (scenarios === undefined) {
 		return {
 			...common,

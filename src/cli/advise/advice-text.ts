@@ -1,11 +1,10 @@
 /** Renders advice as text: the sets of repairs that make the design ready (`turning`) or remove a ready design's risks (`improving`), or why none do. */
 import {counted, oneOrMany} from '../../core/text.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
-import {NO_GUEST_NETWORK} from '../../judge/impact/index.ts';
 import {titleAsClause} from '../../judge/scoring/findings/read.ts';
 import {formatLinesToAccept} from '../../report/pipeline-words.ts';
 import {scoreText, describeVerdict, VERDICT_TONES} from '../../report/words.ts';
-import {aside, commands, list, section, text} from '../../report/document/blocks.ts';
+import {aside, commands, list, section, table, text} from '../../report/document/blocks.ts';
 import type {Blocks, Document, SectionBlock} from '../../report/document/document.types.ts';
 import {describePurchase} from '../../report/summary/step-purchase.ts';
 import {repairTradeOffTexts} from '../../report/summary/trade-off.ts';
@@ -25,9 +24,10 @@ export function adviceDocument(advice: Advice, chosen = 1, isForPullRequest?: bo
 		meta: `Currently: ${describeStatus(advice)}.`,
 		blocks: [
 			{kind: 'answer', tone, word: conclusionOf(advice)},
-			text(advice.isAccessUnchecked === true ? NO_GUEST_NETWORK : null),
+			section('As it is', answersTable(advice.answers)),
 			nextStepText(advice),
 			...(turning.length > 0 ? turning.map(suggestionSection) : otherOutcomeBlocks(advice)),
+			section(`With suggestion ${chosen}`, answersTable(advice.answersAfter)),
 			section(
 				`Suggestion ${chosen} as a patch`,
 				commands(patch.slice(0, PATCH_LINES_MAX)),
@@ -42,6 +42,12 @@ export function adviceDocument(advice: Advice, chosen = 1, isForPullRequest?: bo
 		],
 	};
 }
+
+const answersTable = (answers: Advice['answers'] = []) =>
+	table(
+		['', '', ''],
+		answers.map(({tone, label, word, cause}) => ({tone, cells: [label, word, cause]})),
+	);
 
 const nextStepText = ({nextStep}: Advice) =>
 	text(nextStep === undefined ? null : `The next step, as in \`prove\`: ${nextStep}`);

@@ -5,8 +5,9 @@ import {plugsBelow} from '../../model/network/queries/guest-network.ts';
 import type {Caveat} from './check.types.ts';
 import type {StoragePause} from '../../model/workload/storage-pauses.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
+import {FORMS} from '../impact/words/index.ts';
 
-const RESET = 'nodes may be reset';
+const RESET = FORMS.cellWarning('reset');
 
 export const RESET_CELLS: Caveat['cells'] = {guests: RESET, users: RESET};
 

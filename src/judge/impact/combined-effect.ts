@@ -21,7 +21,7 @@ export type CombinedEffect = {
 	readonly effects: readonly FailureEffect[];
 	/** They are down until somebody acts. Those that run twice are not among them. */
 	readonly stopped: GuestCount | null;
-	/** The running guests that users cannot reach, together with the stopped ones of the same failure. */
+	/** They run, but their users cannot reach them. */
 	readonly unreachable: GuestCount | null;
 	/** The guests that only the users of the failed switch lose. */
 	readonly lostToOwnUsers: GuestCount | null;
@@ -29,7 +29,6 @@ export type CombinedEffect = {
 	readonly paused: CombinedGroup | null;
 	/** How long the guests that keep running wait in the failures that stop or restart others. */
 	readonly othersPause: GuestInterruption | null;
-	readonly dataLost: DataLost;
 };
 
 /** `total` is the number of guests in the design. */
@@ -40,9 +39,7 @@ export function combineEffects(rows: readonly Row[], total: number): CombinedEff
 	return {
 		effects,
 		stopped: count(countStopped),
-		unreachable: count(({guests}) =>
-			guests.unreachable === null ? null : countIn([guests.unreachable, guests.stopped]),
-		),
+		unreachable: count(({guests}) => guests.unreachable?.count ?? null),
 		lostToOwnUsers: count(({usersOutage: outage}) =>
 			outage?.isOwnSwitch === true && outage.kind === 'unreachable' && outage.count !== 'all'
 				? outage.count
@@ -51,18 +48,8 @@ export function combineEffects(rows: readonly Row[], total: number): CombinedEff
 		restarted: combineGroups(effects.map(({guests}) => guests.restarted)),
 		paused: combineGroups(effects.map(({guests}) => guests.paused)),
 		othersPause: findLongest(effects.flatMap(effect => listOthersPauses(effect, total))),
-		dataLost: dataLostOf(effects.map(({dataLost}) => dataLost)),
 	};
 }
-
-/** The guests that restart, or else those that pause. Where others are lost, a pause is described by `othersPause` instead. */
-export const pickInterrupted = ({
-	stopped,
-	unreachable,
-	restarted,
-	paused,
-}: CombinedEffect): CombinedGroup | null =>
-	restarted ?? ((stopped ?? unreachable) === null ? paused : null);
 
 /** `counts` has one entry for each failure, which is `null` if it hits none. */
 function combineCounts(counts: readonly (number | null)[]): GuestCount | null {

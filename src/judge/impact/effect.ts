@@ -50,6 +50,14 @@ export const waitsForFence = (row: Row): boolean =>
 export const takesGuests = (row: Row): boolean =>
 	readEffect(row).usersOutage?.isOwnSwitch === false;
 
+/** Whether a node takes only its own guests down, and nobody promised to restart them. */
+export const isWithoutHa = (row: Row): boolean =>
+	row.part === 'node' &&
+	row.status !== 'violated' &&
+	(row.cause ?? 'not-restarted') === 'not-restarted' &&
+	readEffect(row).usersOutage?.guestsRun === false &&
+	!losesQuorum(row);
+
 /** Counts the guests that users lose for too long, of the `total` that the design has. */
 export function countLostGuests(row: Row, total: number): number {
 	const count = readEffect(row).usersOutage?.count ?? 0;

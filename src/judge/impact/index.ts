@@ -26,12 +26,14 @@ export {
 	countLostGuests,
 	countMostHit,
 	guestInterruptionMs,
+	isWithoutHa,
 	readEffect,
 	splitsQuorum,
 	takesEveryGuest,
 	takesGuests,
 	waitsForFence,
 } from './effect.ts';
+export {countSilentlyLostGuests, isSilentOutage, silentlyTakesQuorum} from './silent/harm.ts';
 export {foldRows, pickExample, worstCells} from './fold.ts';
 export {
 	IMPACT_ASPECTS,

@@ -162,6 +162,7 @@ const silentSchema = z.object({
 		.array(z.enum(['quorum', 'nodes', 'guests', 'pause', 'storage']))
 		.describe('What loses more than if the links went down.'),
 	evidence: evidenceSchema,
+	run: z.string().describe('The scenario that showed it.').optional(),
 	dependsOnChance: z
 		.literal(true)
 		.describe('The cost may be another, by a bond’s hash or the moment of the failure.')
@@ -245,6 +246,12 @@ export const rowSchema = z.object({
 	silent: silentSchema
 		.describe(
 			'What it costs if this cable or switch fails with its links up, where that is more. It has no bearing on `status`.',
+		)
+		.optional(),
+	stopCause: z
+		.enum(['storage-path', 'not-restarted'])
+		.describe(
+			'Guests stop because they lose their disks, or stay down because none of them has HA.',
 		)
 		.optional(),
 	cause: z.enum(ROOT_CAUSES).describe('What its harm comes down to.').optional(),

@@ -3,7 +3,13 @@ import {ignoresQuorum} from '../../model/network/queries/fencing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {whyNoOsds} from '../../model/network/queries/ceph-pool.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
-import {dataLostOf, stopsMoreThanGuests, worstConsequence} from './consequence.ts';
+import {
+	dataLostOf,
+	isGuestLoss,
+	staysDown,
+	stopsMoreThanGuests,
+	worstConsequence,
+} from './consequence.ts';
 import type {ImpactAspect, Cell, Loss, Row, RowStatus} from './consequence.types.ts';
 import {
 	allowedInterruptionMs,
@@ -22,6 +28,7 @@ import {usersBasisOf} from './users-summary.ts';
 import {partOf} from './catalogue/classes.ts';
 import {maxOf} from '../../core/lists.ts';
 import {formatDurationMs} from '../../core/units.ts';
+import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 
 export function judgeRow(
 	network: Network,
@@ -54,6 +61,7 @@ export function judgeRow(
 		...(cost.sameAs !== undefined && {sameAs: cost.sameAs}),
 		reason: reasonOf(network, status, judged),
 		...flagsOf(cost),
+		...findStopCause(network, found),
 		...(ignoresQuorum(network.cluster) && {isQuorumIgnored: true}),
 		...(isManualTakeover && {resumesByHand: true}),
 		...(cause && {cause}),
@@ -68,6 +76,21 @@ const flagsOf = ({
 	...(forecast.losses.some(hasTooFewReporters) && {lacksReporters: true}),
 	...(losses.some(({losesLease}) => losesLease) && {losesLeases: true}),
 });
+
+/** A row has no `cause` for guests that the requirements let stay down, although its line has to name one. */
+function findStopCause(network: Network, losses: readonly Loss[]): Pick<Row, 'stopCause'> {
+	const stopped = losses.filter(loss => isGuestLoss(loss) && staysDown(loss));
+	if (stopped.length === 0) {
+		return {};
+	}
+	if (
+		stopped.some(({detail}) => detail.kind === 'cut-off-from-disk' || detail.kind === 'writes-fail')
+	) {
+		return {stopCause: 'storage-path'};
+	}
+	const managed = new Set(movedGuests(network).map(({name}) => name));
+	return stopped.some(({subject}) => managed.has(subject)) ? {} : {stopCause: 'not-restarted'};
+}
 
 const hasTooFewReporters = ({detail}: Loss): boolean =>
 	detail.kind === 'store-shortage' && detail.shortage.missing === 'reporters';

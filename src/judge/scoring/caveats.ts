@@ -4,7 +4,6 @@
  * caveat changes neither a row's status nor a finding.
  */
 import {groupBy} from '../../core/group-by.ts';
-import {formatRoundTrips} from '../../core/quantity-text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {mayMissTarget} from '../../model/network/two-ms.ts';
 import {withEquivalentFailures} from '../checks/_caveats.ts';
@@ -23,6 +22,7 @@ import {timingOutFailures} from './findings/of-disk-timeout.ts';
 import {LINK_GAP} from './findings/of-gaps.ts';
 import {FINDING_STATES} from './findings/schema.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
+import {FORMS} from '../impact/words/index.ts';
 
 type CaveatWithFinding = Caveat & {readonly finding: Finding | undefined};
 
@@ -98,7 +98,7 @@ function caveatsOfDetours(
 	return [...groupBy(listJudgedDetours(network), ({failure}) => failure.id)].flatMap(
 		([id, detours]) => {
 			const range = combineSlowestRange([idle, ...detours]);
-			const management = `holds; round trips ${formatRoundTrips(range.lowMs, range.highMs)}`;
+			const management = FORMS.slowDetour({of: 'holds;', ...range});
 			return mayMissTarget(range)
 				? {failures: withEquivalentFailures(network, id), cells: {management}, finding}
 				: [];
@@ -113,7 +113,7 @@ function caveatsOfDiskTimeout(
 	const finding = findings.find(
 		candidate => candidate.id === DISK_TIMEOUT && isOpenFinding(candidate),
 	);
-	const cells = {storage: 'disks may time out'};
+	const cells = {storage: FORMS.cellWarning('disk-timeout')};
 	return finding === undefined
 		? []
 		: [{failures: timingOutFailures(network, consequences), cells, finding}];
@@ -127,7 +127,9 @@ function caveatsOfFormation({findings, consequences}: Judged): readonly CaveatWi
 	);
 	const finding = missing ?? unformed;
 	const management =
-		missing === undefined && unformed?.unanswered !== true ? 'no full cluster' : 'unknown';
+		missing === undefined && unformed?.unanswered !== true
+			? FORMS.cellWarning('unformed')
+			: FORMS.quorum('unknown');
 	return finding === undefined
 		? []
 		: [

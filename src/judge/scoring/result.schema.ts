@@ -152,6 +152,10 @@ export const resultSchema = z
 			evidence: evidenceSchema,
 			versions: z.record(z.string(), z.string()),
 			notes: z.array(z.string()).describe('What a reader of the figures must know.'),
+			methodNotes: z
+				.array(z.string())
+				.describe('Those of `notes` that say how the live lab works, and warn of nothing.')
+				.optional(),
 			disagreements: z
 				.array(z.string())
 				.describe('The checks that pass in the live lab and fail in the simulator, or the reverse.')

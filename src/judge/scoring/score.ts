@@ -4,15 +4,22 @@
  *   verdict        = not ready if a finding blocks, inconclusive if only open ones do, with risks if one is to decide
  *   score          = the top of the verdict's band without any risk, and halfway down it at three points of risk;
  *                    the band of a ready design that misses 2 ms, or has latency or quorum in doubt, ends at 79
+ *                    a score ends at 95 if a part that fails with its links up takes quorum or every guest
  *   category score = passed / (passed + failed + unknown), since unknown never counts as a pass
  */
 import {sum} from '../../core/lists.ts';
 import type {Status} from '../checks/check.types.ts';
-import {type FindingDraft, compareFindingSeverity, isFatal} from './findings/draft.ts';
+import {
+	DRAFT_DEFAULTS,
+	type FindingDraft,
+	compareFindingSeverity,
+	isFatal,
+} from './findings/draft.ts';
 import {UNTESTED} from './findings/read.ts';
 import type {Finding} from './findings/schema.ts';
 import type {CategoryScore, CheckResult, Result, Verdict} from './result.types.ts';
 import {CATEGORY_WEIGHTS} from './weights.ts';
+import {isSilentOutage} from '../impact/index.ts';
 
 type Score = Pick<Result, 'verdict' | 'score' | 'categories' | 'reasons'> & {
 	readonly findings: readonly Finding[];
@@ -98,11 +105,35 @@ export function findDoubtedAnswers({answers, storageLatency}: Answered) {
 	);
 }
 
-/**
- * Caps the score of a ready design whose latency or quorum is in doubt, by scaling 70–100 down to 70–79. Call this only on a result that is shown:
- * the search for repairs compares scores, and would otherwise buy parts just to lift the cap.
- */
-export function capScore<Judged extends Scored & Answered>(judged: Judged): Judged {
+/** Applies the caps. Call this only on a result that is shown: the search for repairs compares scores, and would otherwise buy parts just to lift one. */
+export const capScore = <Judged extends Scored & Answered & Pick<Result, 'consequences' | 'users'>>(
+	judged: Judged,
+): Judged => capForSilentOutage(capForDoubt(judged));
+
+const SILENT_SCORE_MAX = 95;
+
+/** A note bears the points that this takes, so that the findings still cost what the score lacks. */
+function capForSilentOutage<Judged extends Scored & Pick<Result, 'consequences' | 'users'>>(
+	judged: Judged,
+): Judged {
+	const {score, findings, consequences, users} = judged;
+	if (score <= SILENT_SCORE_MAX || !consequences.some(row => isSilentOutage(row, users?.guests))) {
+		return judged;
+	}
+	const {riskPoints: _, ...defaults} = DRAFT_DEFAULTS;
+	const note: Finding = {
+		...defaults,
+		id: 'silent:outage',
+		state: 'note',
+		title: 'A part can fail with its links up',
+		text: 'A switch or cable that fails with its links up takes quorum or every guest. No requirement covers that.',
+		scoreCost: rounded(score - SILENT_SCORE_MAX),
+	};
+	return {...judged, score: SILENT_SCORE_MAX, findings: [...findings, note]};
+}
+
+/** Caps the score of a ready design whose latency or quorum is in doubt, by scaling 70–100 down to 70–79. */
+function capForDoubt<Judged extends Scored & Answered>(judged: Judged): Judged {
 	const {findings, verdict, score} = judged;
 	const [lowest, top] = BANDS[verdict];
 	const doubted = findDoubtedAnswers(judged);

@@ -6,7 +6,7 @@ import {losesQuorum, staysDown} from '../../judge/impact/index.ts';
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import {type Finding, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {ReportInput} from '../report.types.ts';
-import {groupFindingsByRepair, findingText} from '../sheet/decisions.ts';
+import {groupFindingsByRepair, describeFinding} from '../sheet/decisions.ts';
 import {plainPartText} from '../sheet/part-names.ts';
 import {comparedDowntime} from '../summary/downtime.ts';
 import {describeMerit} from './change-text.ts';
@@ -126,7 +126,8 @@ function findingAdvantage(findings: readonly Finding[], other: ReportInput): rea
 	const which =
 		length === 1 ? `${nounOf(first, 1)} (${what})` : `${nounOf(first, length)} (such as ${what})`;
 	const details = groupFindingsByRepair(findings).map(
-		([finding]) => `Avoids ${nounOf(finding, 1)} of the other: ${findingText(finding, other)}`,
+		([finding]) =>
+			`Avoids ${nounOf(finding, 1)} of the other: ${describeFinding(finding, other.result)}`,
 	);
 	return [{weight: 'severe', text: `avoids ${which}`, details}];
 }

@@ -1,10 +1,9 @@
 /** Words a change for the worse. */
-import {formatRoundTrips} from '../../core/quantity-text.ts';
 import {capital, listed} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {formatNameList} from '../../engines/outcome/words.ts';
 import {withoutRepeatedKind} from '../../judge/impact/words/index.ts';
-import {formatLatencyRange} from '../../judge/scoring/answers/latency-case.ts';
+import {formatRoundTrips} from '../../core/quantity-text.ts';
 import type {SeedTally} from '../../judge/scoring/changes/by-chance.ts';
 import type {DesignChange, WorseHarm} from '../../judge/scoring/changes/change.types.ts';
 import type {LostProtection, Protection} from '../../judge/scoring/changes/of-protections.ts';
@@ -58,7 +57,8 @@ const describeCheck = ({check, old, isLarger}: DesignChange<'check'>): string =>
 function describeLink({spare, before, after, missedMs, status}: DesignChange<'link'>): string {
 	const which = spare ? `On the spare link ${spare.link} (${spare.over}),` : 'Idle';
 	const miss = `${status === 'fail' ? 'miss' : 'probably miss'} ${formatRoundTrips(missedMs)}`;
-	return `${which} round trips take ${formatLatencyRange(after)}, and ${miss}. In the baseline: ${formatLatencyRange(before)}.`;
+	const [now, earlier] = [after, before].map(({lowMs, highMs}) => formatRoundTrips(lowMs, highMs));
+	return `${which} round trips take ${now}, and ${miss}. In the baseline: ${earlier}.`;
 }
 
 export const describeTally = ({seeds, before, after}: SeedTally): string =>

@@ -1,16 +1,22 @@
 /** What the failure of each kind of part does in two designs. Two quotes seldom name their parts alike, so they are matched by kind. */
 import {groupBy} from '../../core/group-by.ts';
-import {capital} from '../../core/text.ts';
-import {isQuorumLoss, type Row} from '../../judge/impact/index.ts';
-import {effectText} from '../../judge/impact/words/index.ts';
+import {type Row} from '../../judge/impact/index.ts';
+import {
+	chooseEffectColumn,
+	FORMS,
+	quorumCell,
+	workloadCell,
+} from '../../judge/impact/words/index.ts';
 import type {ReportInput} from '../report.types.ts';
 import {kindText} from '../sheet/part-names.ts';
-import {BUYER_STATUS_WORDS} from '../sheet/what-if.ts';
-import {isHardware} from '../summary/short-table.ts';
+import {BUYER_STATUS_WORDS} from '../words.ts';
+import {isHardware} from '../summary/line-names.ts';
 import type {Tone} from '../summary/answer.types.ts';
-import {findingsByRow, isFlooded, toneOf, toneRank} from '../summary/failure-table.ts';
+import {findingsByRow, toneOf, toneRank} from '../summary/failure-table.ts';
 import type {Side} from './comparison.types.ts';
 import {isAllowedByPurpose} from '../summary/findings.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import {listLeadingStatements} from '../summary/answers.ts';
 
 type Outcome = {
 	readonly tone: Tone;
@@ -39,19 +45,22 @@ export function failureKindsOf([first, second]: Side<ReportInput>): readonly Com
 		.sort((a, b) => worstRank(a) - worstRank(b));
 }
 
-/** What a result warns of beyond a failure's lasting effect, in the words of its own table. */
-function caveatText({warning, cells}: Row): string {
-	const texts = cells.flatMap(cell =>
-		cell.caveat === undefined ? [] : `${isQuorumLoss(cell) ? 'Quorum: ' : ''}${cell.caveat}.`,
-	);
-	return warning === undefined ? '' : [...new Set(texts)].toReversed().map(capital).join(' ');
+/** The cells of the short table in one text. Quorum is named only where it does not simply hold. */
+function describeCells(rows: readonly Row[], {consequences, users}: Result): string {
+	const column = chooseEffectColumn(consequences, users?.guests ?? 0);
+	const quorum = quorumCell(rows).filter(text => column === null || text !== FORMS.quorum('holds'));
+	return [
+		...(quorum.length === 0 ? [] : [`Quorum: ${quorum.join('; ')}.`]),
+		...(column === null ? [] : [`${column.title}: ${workloadCell(rows, column).join('; ')}.`]),
+	].join(' ');
 }
 
 function outcomesOf({result, network}: ReportInput): ReadonlyMap<string, Outcome> {
 	const findings = findingsByRow(result);
+	const isBroken = listLeadingStatements(result).some(statement => statement.isBroken === true);
 	const toneOfRow = (row: Row): Tone => {
 		const tone = toneOf(row, findings.get(row.id));
-		return tone === 'pass' && isFlooded(result) ? 'unknown' : tone;
+		return tone === 'pass' && isBroken ? 'unknown' : tone;
 	};
 	const rated = result.consequences
 		.filter(isHardware)
@@ -61,9 +70,7 @@ function outcomesOf({result, network}: ReportInput): ReadonlyMap<string, Outcome
 		[...groupBy(rated, ({row}) => kindText(row, network))].map(([part, ofKind]) => {
 			const [{tone, row: worst}] = ofKind;
 			const rows = ofKind.map(({row}) => row);
-			const effect = [effectText(rows, network.workload.services.length), caveatText(worst)]
-				.filter(Boolean)
-				.join(' ');
+			const effect = describeCells(rows, result);
 			const isAllowed = isAllowedByPurpose(findings.get(worst.id));
 			const status = isAllowed || tone === 'note' ? 'Allowed' : BUYER_STATUS_WORDS[tone];
 			return [part, {tone, effect, status, isOfNode: worst.part === 'node'}];

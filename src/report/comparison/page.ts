@@ -7,7 +7,7 @@ import type {ReportInput} from '../report.types.ts';
 import {evidenceText, termsText} from '../sheet/answers.ts';
 import {briefOf} from '../sheet/brief.ts';
 import {describeClusterPurchase} from '../sheet/purchase.ts';
-import {listTableGaps} from '../sheet/what-if.ts';
+import {describeTableGap} from '../summary/short-table.ts';
 import type {Tone} from '../summary/answer.types.ts';
 import {answersOf} from '../summary/answers.ts';
 import {shortTone} from '../summary/findings.ts';
@@ -181,7 +181,7 @@ const failureTable = (kinds: readonly ComparedFailureKind[]): TableBlock =>
 
 /** What the table of failures does not cover. If that is the same for both designs, it is said once. */
 function gapsText(pair: Pair): string {
-	const gaps = pair.map(({result}) => listTableGaps(result).join(' '));
+	const gaps = pair.map(({result}) => describeTableGap(result) ?? '');
 	const labelled = gaps.flatMap((words, side) => (words === '' ? [] : `${SIDES[side]}: ${words}`));
 	return gaps[0] === gaps[1] ? (gaps[0] ?? '') : labelled.join(' ');
 }

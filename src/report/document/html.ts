@@ -96,6 +96,7 @@ const MARK_WORDS: Readonly<Record<string, string>> = {
 	pass: 'fine',
 	fail: 'failed',
 	accepted: 'allowed or accepted',
+	rare: 'not in the verdict',
 };
 
 function markOf(tone: Tone | null | undefined): Markup | null {

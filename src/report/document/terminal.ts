@@ -156,7 +156,9 @@ function tableLines({columns, rows, figures = []}: Plain<'table'>, place: Place)
 	const widths = columnWidths(cells, room);
 	if (widths === null) {
 		return rows.flatMap(({tone, cells: [label = '', ...others]}) => {
-			const named = others.flatMap((cell, index) => (cell ? `${columns[index + 1]}: ${cell}` : []));
+			const named = others.flatMap((cell, index) =>
+				cell ? [columns[index + 1], cell].filter(Boolean).join(': ') : [],
+			);
 			return marked({text: [label, ...named].join('; '), tone}, place, '- ');
 		});
 	}

@@ -7,7 +7,6 @@
  *               0       2 ms
  */
 import {formatRoundTrips} from '../../core/quantity-text.ts';
-import {joined} from '../../core/text.ts';
 import type {LatencyAnswer, Range} from '../../judge/scoring/answers/schema.ts';
 import {type Markup, markup} from '../markup.ts';
 import {slowerFallback} from '../summary/latency-facts.ts';
@@ -20,22 +19,7 @@ const MARGIN_FACTOR = 1.1;
 /** A bar is cut off at this multiple of the target or of the typical figures. Otherwise Wi-Fi's high end would squeeze all else into a corner. */
 const REACH_FACTOR = 10;
 
-const EXCUSES = {
-	undeclared: 'You did not declare that traffic, so it does not fail the design.',
-	bursts:
-		'With its rate limit, that traffic fills the link only for moments, so it does not fail the design.',
-	'no-ha': 'Without HA no node is reset, so that does not fail the design.',
-	lasting: 'That traffic is not known to reset nodes, so it does not fail the design.',
-	fallback: 'A slow fallback link is better than none, so it does not fail the design.',
-};
-
-type Bar = Range & {
-	readonly label: string;
-	/** It is `null` for the idle range, which the answer's own text describes. */
-	readonly when: string | null;
-	/** Why it may lie beyond the limit. */
-	readonly excuse?: string;
-};
+type Bar = Range & {readonly label: string};
 
 const highOf = ({highMs}: Range): number => highMs ?? Infinity;
 
@@ -61,31 +45,6 @@ export function latencyBars(answer: LatencyAnswer | undefined): Markup | null {
 	return markup`<ul class="latency-bars">${rows}<li aria-hidden="true"><span></span><svg><text x="${target}" y="11" text-anchor="middle">${formatRoundTrips(TARGET_RTT_MS)}</text></svg><span class="key">${key}</span></li></ul>`;
 }
 
-/** Says what the bars that cross the target mean, or returns `null` if none does. */
-export function crossingText(answer: LatencyAnswer | undefined): string | null {
-	const crossing = (answer === undefined ? [] : barsOf(answer)).filter(
-		bar => bar.when !== null && (bar.highMs ?? bar.lowMs) >= TARGET_RTT_MS,
-	);
-	if (answer === undefined || crossing.length === 0) {
-		return null;
-	}
-	const figures = crossing.map(
-		({lowMs, typicalMs, usualMs = typicalMs, highMs, when}) =>
-			`${highMs === null ? formatRoundTrips(lowMs, null) : formatRoundTrips(usualMs)} ${when}`,
-	);
-	return [`Typically ${joined(figures)}.`, ...allowanceSentences(answer, crossing)].join(' ');
-}
-
-/** Says why a typical figure beyond the limit does not block, or else that the goal allows a miss of the target. */
-function allowanceSentences({mark, limitMs}: LatencyAnswer, bars: readonly Bar[]): string[] {
-	const beyond = bars.filter(({typicalMs}) => typicalMs >= (limitMs ?? Infinity));
-	const excuses = mark === 'fail' ? [] : beyond.flatMap(({excuse}) => excuse ?? []);
-	const isAllowed = mark === 'pass' || mark === 'accepted';
-	return excuses.length === 0 && isAllowed
-		? [`The goal allows more than ${TARGET_RTT_MS} ms there.`]
-		: excuses;
-}
-
 /**
  * Lists the bars. Idle and loaded are always drawn. The path after a failure is added if it is slower than both or misses the target, and so is the
  * idle fallback link if it misses the target.
@@ -99,29 +58,11 @@ function barsOf(answer: LatencyAnswer): readonly Bar[] {
 	const isDetourSlower = afterFailure !== null && highOf(afterFailure) > shownMs;
 	const fallback = slowerFallback(answer);
 	return [
-		{...idle, label: 'Idle', when: null},
-		...(loaded === null
-			? []
-			: [
-					{
-						...loaded,
-						label: 'Under load',
-						when: loaded.cause === null ? 'under load' : `when ${loaded.cause}`,
-						excuse: EXCUSES[loaded.excuse ?? 'lasting'],
-					},
-				]),
-		...(isDetourSlower
-			? [{...afterFailure, label: 'After a failure', when: 'after a failure'}]
-			: []),
+		{...idle, label: 'Idle'},
+		...(loaded === null ? [] : [{...loaded, label: 'Under load'}]),
+		...(isDetourSlower ? [{...afterFailure, label: 'After a failure'}] : []),
 		...(fallback === undefined || highOf(fallback) < TARGET_RTT_MS
 			? []
-			: [
-					{
-						...fallback,
-						label: 'Fallback link',
-						when: 'on the fallback link',
-						excuse: EXCUSES.fallback,
-					},
-				]),
+			: [{...fallback, label: 'Fallback link'}]),
 	];
 }

@@ -41,7 +41,7 @@ pre { background: var(--panel); border: 1px solid var(--line); border-radius: 4p
 .skip:focus { left: 1rem; top: 1rem; background: var(--paper); padding: .5rem; }
 
 .kicker { margin: 0 0 .3rem; color: var(--soft); font-size: .8em; font-weight: 600; letter-spacing: .08em; text-transform: uppercase; }
-.pass { --tone: var(--pass); } .fail { --tone: var(--fail); } .risk { --tone: var(--risk); } .unknown { --tone: var(--unknown); } .accepted, .note { --tone: var(--soft); }
+.pass { --tone: var(--pass); } .fail { --tone: var(--fail); } .risk { --tone: var(--risk); } .unknown { --tone: var(--unknown); } .accepted, .note, .rare { --tone: var(--soft); }
 .mark { display: inline-block; flex: none; width: 1.4em; color: var(--tone); font-weight: 700; text-indent: 0; }
 .verdict { display: flex; align-items: center; gap: .6em 2em; margin: 1.1em 0 1em; padding: .9em 1.2em; background: var(--panel); border-left: 6px solid var(--tone); }
 .verdict > :first-child { flex: none; max-width: 56%; } .verdict p { margin: 0; }

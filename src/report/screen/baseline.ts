@@ -1,7 +1,6 @@
 /** The opening of a run with a baseline: that nothing got worse, or what did, grouped by cause. */
 import {firstOfEach, groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
-import {describeSilentRemedies, groupSilentRows} from '../../judge/impact/words/index.ts';
 import {
 	type Finding,
 	listOpenFindings,
@@ -27,6 +26,7 @@ import {
 } from '../pipeline-words.ts';
 import {type Regression, regressionsOf} from '../summary/regressions.ts';
 import {type Lines, type Screen, tinted} from './lines.ts';
+import {silentRemedyText} from '../summary/steps.ts';
 
 /** The headlines for the exit codes 0, 1 and 2. */
 const HEADLINES = [
@@ -157,10 +157,9 @@ function itemOf(
 	const {id, status, reason} = first;
 	const check = result.checks.find(candidate => candidate.id === id);
 	if (isOfJudgement(first)) {
-		const silent = id === SILENT_FAILURES ? groupSilentRows(result.consequences).flat() : [];
 		const remedy =
-			silent.length > 0
-				? describeSilentRemedies(silent)
+			id === SILENT_FAILURES
+				? silentRemedyText(result, true)
 				: formatRemedyWithDrawback(findingOf(first, result) ?? {remedy: null});
 		const details = remedy === null ? [] : [text(`→ ${remedy}`)];
 		return {tone: status, text: reason, details};

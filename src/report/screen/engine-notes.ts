@@ -1,13 +1,22 @@
-import {joined} from '../../core/text.ts';
+import {counted, joined} from '../../core/text.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {isFillIn} from '../../engines/interface/fill-in.ts';
 
-/** Returns the engine's notes for the short screen, where one sentence names all the parts that a live lab left out. */
-export function briefEngineNotes({notes, leftOut = []}: Result['engine']): readonly string[] {
-	if (leftOut.length < 2) {
-		return notes;
+/** The engine's notes for the short screen. One line on what ran for real takes the place of those on how a lab works. Every warning stays. */
+export function briefEngineNotes({engine, scenarios}: Result): readonly string[] {
+	const {notes, leftOut = [], methodNotes = leftOut.map(({note}) => note)} = engine;
+	const warnings = notes.filter(note => !methodNotes.includes(note)).map(note => `Note: ${note}`);
+	if (warnings.length === notes.length) {
+		return warnings;
 	}
-	return [
-		...notes.filter(text => leftOut.every(({note}) => note !== text)),
-		`The live lab leaves out ${joined(leftOut.map(({what}) => what))}. The report explains why, and what replaces each.`,
-	];
+	const completed = scenarios.filter(({status}) => status === 'completed');
+	const real = completed.filter(({evidence}) => evidence === 'measured').length;
+	const simulated = completed.filter(run => run.evidence !== 'measured' && !isFillIn(run)).length;
+	const parts = leftOut.map(({what}) => what);
+	// A lab that had no simulated run beside it has only left its parts out.
+	const isFilledIn = completed.length > real;
+	const rest = [...(simulated === 0 ? [] : [`${simulated} more`]), ...parts];
+	const others = `${isFilledIn ? 'Simulated' : 'Left out'}: ${joined(rest)}.`;
+	const line = `Real daemons: ${counted(real, 'scenario')}.${rest.length === 0 ? '' : ` ${others}`}`;
+	return [line, ...warnings];
 }

@@ -36,7 +36,7 @@ export function blocksText(blocks: readonly Lines[]): string {
 
 export function tinted(tone: Tone, {paint}: Screen): ChalkInstance {
 	const {green: pass, yellow: risk, red: fail, magenta: unknown} = paint;
-	return {pass, note: paint, accepted: paint, risk, fail, unknown}[tone];
+	return {pass, note: paint, accepted: paint, rare: paint, risk, fail, unknown}[tone];
 }
 
 /** Wraps a text after a prefix, with a hanging indent. */

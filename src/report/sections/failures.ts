@@ -5,14 +5,16 @@ import {type Cell, damagesData, isNoticed, recoversByItself} from '../../judge/i
 import {ASPECT_WORDS, cellText} from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, list, section, table, text} from '../document/blocks.ts';
-import type {SectionBlock, TableRow} from '../document/document.types.ts';
+import type {Blocks, SectionBlock, TableRow} from '../document/document.types.ts';
 import {anchor, replayLink} from '../page/parts.ts';
 import type {Tone} from '../summary/answer.types.ts';
 import {countedText, downtimeText} from '../summary/downtime.ts';
 import {type FailureLine, failureTable, describeTableMarks} from '../summary/failure-table.ts';
 import {HARM_WORDS, harmsByScenario} from '../summary/harm.ts';
 import {runOfLine} from '../summary/scenarios.ts';
-import {listSilentNotes} from '../summary/silent-failures.ts';
+import {shortTable} from '../summary/short-table.ts';
+import {EVIDENCE_TAGS, SILENT_HEADING} from '../words.ts';
+import {silentRemedyText} from '../summary/steps.ts';
 
 /** The table, and beneath it what follows for a restart of the switches and for a whole year. */
 export function costsSection(result: Result): SectionBlock {
@@ -44,8 +46,8 @@ export function failuresSection(result: Result): SectionBlock {
 			table(columns, rows),
 			aside(footnotes.map(footnote => `${signOf(footnote)} ${capital(footnote)}.`).join(' ')),
 			text(omission),
-			list(listSilentNotes(result)),
 			aside(describeTableMarks(lines)),
+			...silentBlocks(result),
 		),
 		id: 'costs',
 	};
@@ -53,6 +55,25 @@ export function failuresSection(result: Result): SectionBlock {
 
 const superscript = (number: number): string =>
 	String(number).replaceAll(/\d/g, digit => '⁰¹²³⁴⁵⁶⁷⁸⁹'.charAt(Number(digit)));
+
+function silentBlocks(result: Result): Blocks {
+	const {columns, silentLines} = shortTable(result);
+	const rows = silentLines.map(({tone, cells, rows: failures}) => {
+		const evidence = new Set(
+			failures.map(({silent}) => EVIDENCE_TAGS[silent?.evidence ?? 'static']),
+		);
+		return {tone, cells: [...cells, [...evidence].join(', ')]};
+	});
+	// Page 1 has the remedy if it is against an outage.
+	const remedy = silentRemedyText(result) === null ? silentRemedyText(result, true) : null;
+	return rows.length === 0
+		? []
+		: [
+				text(`${SILENT_HEADING}.`),
+				table(['Failure', ...columns.slice(1), 'Evidence'], rows),
+				text(remedy),
+			];
+}
 
 function rowOf(line: FailureLine, scenario: string | undefined): TableRow {
 	const {title, tone, cells, evidence} = line;

@@ -1,24 +1,23 @@
-/** The three answers for the buyer, and what they rest on. */
+/** The four answers for the buyer, and what they rest on. */
 import {oneOrMany} from '../../core/text.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {aside, drawing, list} from '../document/blocks.ts';
+import {drawing, list} from '../document/blocks.ts';
 import type {List} from '../document/document.types.ts';
-import {crossingText, latencyBars} from '../drawing/latency-bars.ts';
+import {latencyBars} from '../drawing/latency-bars.ts';
 import type {QuestionAnswer} from '../summary/answer.types.ts';
-import {answersOf} from '../summary/answers.ts';
-import {otherPingsText} from '../summary/pings.ts';
+import {leadingAnswersOf} from '../summary/answers.ts';
 import {EVIDENCE_WORDS} from '../words.ts';
 
 export function answerList(result: Result): List {
 	const bar = drawing(latencyBars(result.answers.latency));
 	return list(
-		answersOf(result).map(({id, tone, question, text}) => ({
+		leadingAnswersOf(result).map(({id, tone, question, text}) => ({
 			tone,
 			label: question,
 			link: sectionOf(id, result),
 			text,
-			details: id === 'latency' ? [bar, aside(crossingText(result.answers.latency))] : [],
+			details: id === 'latency' ? [bar] : [],
 		})),
 	);
 }
@@ -33,7 +32,7 @@ function sectionOf(id: QuestionAnswer['id'], {answers, consequences}: Result): s
 
 /** Explains the terms of the quorum question, or returns `null` if it is not asked. */
 export const termsText = (result: Result): string | null =>
-	answersOf(result).some(({id}) => id === 'quorum')
+	result.answers.quorum !== undefined
 		? 'Quorum is the majority that a cluster needs to work. In a split brain, two parts of it each act as the cluster. Corosync keeps the nodes in contact.'
 		: null;
 
@@ -44,12 +43,9 @@ export function evidenceText(result: Result): string {
 		latency?.otherPings !== undefined ||
 		latency?.parts.some(({basis}) => basis === 'pinged') === true ||
 		storageLatency?.isPinged === true;
-	const hardware = [
-		isPinged ? 'Only the ping was measured on hardware.' : 'Nothing was measured on hardware.',
-		otherPingsText(result),
-	]
-		.filter(Boolean)
-		.join(' ');
+	const hardware = isPinged
+		? 'Only the ping was measured on hardware.'
+		: 'Nothing was measured on hardware.';
 	return `${originText(result)} ${hardware}`;
 }
 

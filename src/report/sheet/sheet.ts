@@ -1,4 +1,4 @@
-/** The report's first page, for the buyer: the verdict with the three answers, what each failure does, the next steps, and what it costs. */
+/** The report's first page, for the buyer: the verdict with the four answers, what each failure does, the next steps, and what it costs. */
 import {joined, oneOrMany} from '../../core/text.ts';
 import {gistOf} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -13,7 +13,6 @@ import {pictureSection} from '../page/picture.ts';
 import type {ReportInput} from '../report.types.ts';
 import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
 import {explainScoreCap} from '../summary/score-cap.ts';
-import {listSilentPointers} from '../summary/silent-failures.ts';
 import {describeGoalForBuyer, triedText} from '../summary/verdict-scope.ts';
 import {shownSteps} from '../summary/steps.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
@@ -21,7 +20,8 @@ import {answerList, evidenceText, termsText} from './answers.ts';
 import {briefOf} from './brief.ts';
 import {priceSection, describeClusterPurchase} from './purchase.ts';
 import {buyersStepBlocks} from './steps.ts';
-import {listTableGaps, whatIfTable} from './what-if.ts';
+import {describeSilentLines, whatIfTable} from './what-if.ts';
+import {describeTableGap} from '../summary/short-table.ts';
 
 /** On paper, the gaps share out some of the room that the content leaves. */
 const GAP = markup`<div class="gap"></div>`;
@@ -79,12 +79,8 @@ const basisText = (result: Result): Block =>
 
 const whatIfBlocks = (result: Result): Blocks => [
 	whatIfTable(result),
-	list([
-		...shownSteps(result).otherRisks,
-		...listSilentPointers(result),
-		...listTableGaps(result).map(gap => ({tone: 'unknown' as const, text: gap})),
-		...endedSupport(result),
-	]),
+	aside([describeSilentLines(result), describeTableGap(result)].filter(Boolean).join(' ')),
+	list([...shownSteps(result).otherRisks, ...endedSupport(result)]),
 ];
 
 /** Ended support is only a note, but nobody should buy a cluster without knowing of it. */

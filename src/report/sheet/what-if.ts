@@ -1,29 +1,19 @@
 /** The sheet's short table of failures and their effects. An accepted risk is listed with the owner's reason. */
-import {readEffect} from '../../judge/impact/index.ts';
-import {type Finding, listOpenFindings} from '../../judge/scoring/findings/read.ts';
+import {type Finding} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {table} from '../document/blocks.ts';
 import type {TableBlock} from '../document/document.types.ts';
-import type {Tone} from '../summary/answer.types.ts';
-import {shortTable} from '../summary/short-table.ts';
+import {listWorstSilentLines, shortTable} from '../summary/short-table.ts';
 import {shortTone} from '../summary/findings.ts';
+import {BUYER_STATUS_WORDS, SILENT_HEADING, TONE_MARKS} from '../words.ts';
 
 const ALLOWED = 'Allowed by the goal';
 
-export const BUYER_STATUS_WORDS: Readonly<Record<Tone, string>> = {
-	fail: 'Must be fixed',
-	unknown: 'Not known',
-	risk: 'To decide',
-	accepted: 'Accepted',
-	note: 'For information',
-	pass: 'Within the goal',
-};
-
 export function whatIfTable(result: Result): TableBlock {
-	const {columns, lines} = shortTable(result);
+	const short = shortTable(result);
 	return table(
-		[...columns, 'Status'],
-		lines.map(({tone, cells, finding}) => ({
+		[...short.columns, 'Status'],
+		[...short.lines, ...listWorstSilentLines(short)].map(({tone, cells, finding}) => ({
 			tone: shortTone(tone),
 			cells: [...cells, acceptanceText(finding) ?? BUYER_STATUS_WORDS[tone]],
 		})),
@@ -42,19 +32,6 @@ function acceptanceText(finding: Finding | undefined): string | null {
 	return by === 'purpose' ? ALLOWED : 'Accepted, with no reason given';
 }
 
-/** Sentences on what the table does not cover. */
-export function listTableGaps(result: Result): readonly string[] {
-	const {consequences} = result;
-	const hasOtherFlaw = listOpenFindings(result).some(
-		({state, failures, unanswered}) =>
-			state === 'blocks' && failures.length === 0 && unanswered !== true,
-	);
-	const isStorageOpen = consequences.some(row => readEffect(row).storage?.isPauseUnknown === true);
-	return [
-		hasOtherFlaw &&
-			consequences.length > 0 &&
-			'Until its flaws are fixed, the cluster can do worse than this table shows.',
-		isStorageOpen &&
-			'It is not known how long the storage pauses after a failure, so guests may wait longer than this.',
-	].filter(sentence => sentence !== false);
-}
+/** Explains the lines with the mark `~`, if there are any. */
+export const describeSilentLines = (result: Result): string | null =>
+	shortTable(result).silentLines.length === 0 ? null : `${TONE_MARKS.rare} ${SILENT_HEADING}.`;

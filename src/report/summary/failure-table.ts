@@ -29,6 +29,7 @@ import {
 import {compareFindingSeverity} from '../../judge/scoring/findings/draft.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {findingTone, isAllowedByPurpose} from './findings.ts';
+import {findFlood} from '../../judge/scoring/answers/statements/broken.ts';
 
 /** The word for each outcome, in the order of the table's lines. */
 export const OUTCOME_WORDS: Readonly<Record<Tone, string>> = {
@@ -38,6 +39,7 @@ export const OUTCOME_WORDS: Readonly<Record<Tone, string>> = {
 	accepted: 'accepted',
 	note: 'noted',
 	pass: 'survived',
+	rare: 'not in the verdict',
 };
 
 export const toneRank = (tone: Tone): number => Object.keys(OUTCOME_WORDS).indexOf(tone);
@@ -81,7 +83,8 @@ export function failureTable(result: WithSubjects): FailureTable {
 		const tone = toneOf(row, finding);
 		return {tone, outcome: isAllowedByPurpose(finding) ? 'allowed' : OUTCOME_WORDS[tone]};
 	};
-	const listed = isFlooded(result) ? rows.filter(row => statusOf(row).tone !== 'pass') : rows;
+	const listed =
+		findFlood(result) === undefined ? rows : rows.filter(row => statusOf(row).tone !== 'pass');
 	return {
 		aspects: rows[0]?.cells.map(({aspect}) => aspect) ?? [],
 		lines: [...groupBy(listed, row => statusOf(row).outcome).values()]
@@ -92,13 +95,6 @@ export function failureTable(result: WithSubjects): FailureTable {
 		omission: listed.length < rows.length ? FLOODED : null,
 	};
 }
-
-/** A loop takes the network before anything fails. A failure that adds nothing to that leaves no guest running, so no table may tick it. */
-export const isFlooded = ({checks}: Pick<WithFindings, 'checks'>): boolean =>
-	checks.some(
-		({id, status, evidence}) =>
-			id === 'broadcast-loops' && status === 'fail' && evidence === 'static',
-	);
 
 const cost = ({cells}: FailureLine): number => Math.max(0, ...cells.map(severityOf));
 

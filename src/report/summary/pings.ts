@@ -1,24 +1,8 @@
-/** What the first screen and page 1 say about pings beside the answer on latency. */
-import {formatRoundTrips} from '../../core/quantity-text.ts';
+/** Asks for the ping that the answer on latency lacks. */
 import {isLatencyUnknown} from '../../judge/scoring/answers/state-and-mark.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import {asksForRoundTrip} from './steps.ts';
-
-/** Names the pings that were used although the answer is about another pair, or returns `null` if there are none. */
-export function otherPingsText({latency}: Result): string | null {
-	const [first, ...others] = latency?.otherPings ?? [];
-	if (latency === undefined || first === undefined) {
-		return null;
-	}
-	const [from, to] = first.between;
-	const where = from === to ? `within ${from}` : `between ${from} and ${to}`;
-	const used =
-		others.length === 0
-			? `Your ping ${where} (usually ${formatRoundTrips(first.usualMs)}) was used`
-			: `Your ${others.length + 1} pings were used`;
-	return `${used}, but none covers ${latency.from} and ${latency.to}.`;
-}
 
 /** Says how to settle an unknown latency, unless something blocks or a step says it already. */
 export function pingRequest(result: Result): string | null {

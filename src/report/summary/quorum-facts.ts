@@ -15,10 +15,9 @@ export function quorumFacts(
 	{checks, consequences}: JudgedWithAnswers,
 	answer: QuorumAnswer,
 ): readonly Fact[] {
-	const split = {label: 'Split brain', text: splitText(checks, answer)};
 	const formation = checks.find(({id, status}) => id === 'cluster-forms' && status === 'fail');
 	if (formation !== undefined || consequences.length === 0) {
-		return [{label: 'Healthy', text: formation?.reason ?? ''}, split];
+		return [{label: 'Healthy', text: formation?.reason ?? ''}];
 	}
 	const lost = consequences.filter(({id}) => answer.exceptions.includes(id));
 	const gone = lost.filter(row => !splitsQuorum(row));
@@ -39,7 +38,6 @@ export function quorumFacts(
 		{label: 'Split by', text: listed(lost.filter(splitsQuorum))},
 		{label: 'At risk with', text: listed(atRisk)},
 		{label: 'Unclear', text: listed(unclear)},
-		split,
 		{label: 'Whole network', text: safeOutageText(checks)},
 		{label: 'Evidence', text: evidenceCounts(consequences)},
 	];
@@ -73,18 +71,11 @@ function kindsText(rows: readonly Row[], all: readonly Row[]): string {
 }
 
 /** Says what the answer about split brain rests on. */
-function splitText(checks: readonly CheckResult[], {splitBrain}: QuorumAnswer): string {
-	const failed = findFailedSplitBrainCheck(checks);
-	if (failed !== undefined) {
-		return `possible. ${failed.title} (${EVIDENCE_TAGS[failed.evidence]})`;
-	}
-	const quorum = checks.find(({id}) => id === 'split-brain-never');
-	if (quorum === undefined || splitBrain === 'not-tested') {
-		return 'not ruled out by this run';
-	}
-	const tag = EVIDENCE_TAGS[quorum.evidence];
-	if (checks.some(({category, status}) => category === 'split-brain' && status === 'unknown')) {
-		return `ruled out for quorum (${tag}), not yet for the workload`;
-	}
-	return `ruled out${quorum.evidence === 'static' ? '' : ' by the design and the runs'} (${tag})`;
+export function splitBrainFacts({checks}: JudgedWithAnswers): readonly Fact[] {
+	const deciding =
+		findFailedSplitBrainCheck(checks) ??
+		checks.find(({id, status}) => id === 'split-brain-never' && status === 'pass');
+	return deciding === undefined
+		? []
+		: [{label: 'Evidence', text: EVIDENCE_TAGS[deciding.evidence]}];
 }

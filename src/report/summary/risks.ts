@@ -10,6 +10,10 @@ import {
 import type {NextStep} from '../../judge/scoring/next-steps.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
+import {listLeadingStatements} from './answers.ts';
+import {shortTable} from './short-table.ts';
+import type {StoredAnswer} from '../../judge/scoring/answers/schema.ts';
+import type {Statement} from '../../judge/scoring/answers/statements/statement.ts';
 
 /** The findings that are to decide. The checks without an answer count only where they alone make the verdict "with risks". */
 export function countedRisks(result: WithFindings): readonly Finding[] {
@@ -24,6 +28,7 @@ export const listUnreportedRisks = (result: Result): readonly Finding[] =>
 	countedRisks(result).filter(
 		risk =>
 			risk.waitsFor === undefined &&
+			!isOfFailures(risk) &&
 			!isReportedAbove(risk, result) &&
 			!result.nextSteps.some(step => reasonOf(step) === risk.id),
 	);
@@ -32,21 +37,32 @@ export const listUnreportedRisks = (result: Result): readonly Finding[] =>
 export const reasonOf = ({reasonOf: id, findings}: NextStep): string | null =>
 	id === undefined ? (findings[0] ?? null) : id;
 
-/** Whether a finding is about failures, which have their lines in the table, or is what an answer says to be unknown or too slow. */
-export function isReportedAbove(finding: Finding, {answers: {latency, guests}}: Result): boolean {
-	// Earlier releases did not store `about`.
-	const about = latency?.about === undefined ? latency?.findings[0] : latency.about;
-	const isOfLatency = finding.id === about || finding.missesTwoMs === true;
-	const isOfAnswer =
-		[latency, guests].some(
-			answer => answer?.mark === 'unknown' && answer.findings.includes(finding.id),
-		) ||
-		(finding.id === 'gap:guest-network' && guests?.isAccessUnchecked === true);
-	return (
-		isOfLatency ||
-		(isGap(finding) && isOfAnswer) ||
-		(!isOfCheck(finding) && finding.failures.length > 0)
+/** Such a risk has its lines in the table, or means nothing yet because the cluster is broken before anything fails. */
+const isOfFailures = (finding: Finding): boolean =>
+	!isOfCheck(finding) && finding.failures.length > 0;
+
+/** Whether a finding has its lines in the table, or is what an answer says to be broken, unknown or too slow. */
+export function isReportedAbove(finding: Finding, result: Result): boolean {
+	const {failures} = finding;
+	const isInAnswer = listLeadingStatements(result).some(statement =>
+		tells(statement, finding, result),
 	);
+	const hasLine = shortTable(result).lines.some(({rows}) =>
+		rows.some(row => failures.includes(row.id)),
+	);
+	return isInAnswer || (isOfFailures(finding) && hasLine);
+}
+
+function tells(statement: Statement, finding: Finding, {answers}: Result): boolean {
+	const {question, mark, isBroken} = statement;
+	const isReason = statement.finding?.id === finding.id;
+	const isUnknownFor = (answer: Pick<StoredAnswer, 'findings'> | undefined): boolean =>
+		isGap(finding) && mark === 'unknown' && answer?.findings.includes(finding.id) === true;
+	if (question === 'latency') {
+		return isReason || finding.missesTwoMs === true || isUnknownFor(answers.latency);
+	}
+	const isGapOfGuests = finding.id === 'gap:guest-network' || isUnknownFor(answers.guests);
+	return (isBroken === true && isReason) || (question === 'users' && isGapOfGuests);
 }
 
 /** A risk's line. The sizes of buffers are left to the details. */

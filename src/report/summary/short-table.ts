@@ -1,6 +1,6 @@
-/** The short table of failures and their effects, which the first screen and page 1 share. */
+/** The short table of failures and their effects, which the first screen, page 1 and the studio share. */
 import {groupBy} from '../../core/group-by.ts';
-import {joined} from '../../core/text.ts';
+import {memoize} from '../../core/memoize.ts';
 import {
 	countMostHit,
 	damagesData,
@@ -10,26 +10,30 @@ import {
 	type Row,
 } from '../../judge/impact/index.ts';
 import {
-	alternatives,
-	failuresPhrase,
-	kindName,
-	partName,
-	type Phrase,
-	plainPhrase,
-	quorumEffect,
-	rolePhrase,
-	statesWorseHarm,
-	type EffectColumn,
 	chooseEffectColumn,
+	type EffectColumn,
+	findShownCause,
+	FORMS,
+	groupSilentRows,
+	nameSilentGroup,
+	partName,
+	quorumCell,
+	type ShortCell,
+	type SilentGroup,
+	silentQuorumCell,
+	silentWorkloadCell,
 	withoutRedundantDaemons,
-	workloadEffect,
+	workloadCell,
 } from '../../judge/impact/words/index.ts';
-import {failureKind, nameInId, coveringFailureId} from '../../model/network/failure-ids.ts';
-import type {Finding, WithFindings} from '../../judge/scoring/findings/read.ts';
+import {findFlood} from '../../judge/scoring/answers/statements/broken.ts';
+import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts';
+import {isFatal} from '../../judge/scoring/findings/draft.ts';
+import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Tone} from './answer.types.ts';
-import {findingsByRow, isFlooded, toneOf, toneRank} from './failure-table.ts';
-import {withSilentClauses} from './silent-failures.ts';
+import {listLeadingStatements} from './answers.ts';
+import {findingsByRow, toneOf, toneRank} from './failure-table.ts';
+import {isHardware, nameLine} from './line-names.ts';
 
 export type ShortLine = {
 	readonly tone: Tone;
@@ -42,68 +46,97 @@ export type ShortLine = {
 export type ShortTable = {
 	readonly columns: readonly string[];
 	readonly lines: readonly ShortLine[];
+	/** The parts that cost more if they fail with their links up, the worst first. Those that block are among `lines` instead. */
+	readonly silentLines: readonly ShortLine[];
 };
 
-type Judged = WithFindings & Pick<Result, 'users'>;
+/** The columns that follow the names of the parts. */
+type Layout = {readonly hasQuorum: boolean; readonly effect: EffectColumn | null};
 
-/** Beyond this many lines, only what is open or warned of, costs quorum, is a node's failure or does more harm than the other lines is shown. */
-const LINES_MAX = 6;
-
-type Group = Omit<ShortLine, 'cells'> & {
-	readonly part: PartName;
-	readonly effects: readonly string[];
-};
-
-/** `isEvery`: the text is a kind of part, such as `switch`, and the line stands for all of that kind. */
-type PartName = Phrase & {readonly isEvery: boolean; readonly isSeveral: boolean};
-
-export function shortTable(result: Judged): ShortTable {
-	const {consequences: all} = result;
-	const hasQuorum = all.some(row => readEffect(row).quorum !== null);
-	const subject = chooseEffectColumn(all, result.users?.guests ?? 0);
-	const effectsOf = (rows: readonly Row[]): readonly string[] => [
-		...(hasQuorum ? [quorumEffect(rows)] : []),
-		...(subject === null ? [] : [workloadEffect(rows, subject)]),
-	];
-	const lines = mergedLines(groupsOf(result, subject, effectsOf), all)
-		.filter(({tone}) => tone !== 'pass' || !isFlooded(result))
-		.map(line => withSilentClauses(line, {all, hasQuorum, subject}))
-		.toSorted(
-			(a, b) =>
-				toneRank(a.tone) - toneRank(b.tone) ||
-				countMostHit(b.rows) - countMostHit(a.rows) ||
-				onlyCutsOff(a) - onlyCutsOff(b) ||
-				Number(hasCaveat(b)) - Number(hasCaveat(a)),
-		);
-	const shown = shortened(lines, subject?.guests ?? 0);
+/** No line says what a failure does to a cluster that does not form, or to guests that are down already. */
+export const shortTable = memoize((result: Result): ShortTable => {
+	const {consequences: all, users} = result;
+	const broken = listLeadingStatements(result).find(({isBroken}) => isBroken === true)?.question;
+	if (broken === 'quorum' || findFlood(result) !== undefined) {
+		return {columns: [], lines: [], silentLines: []};
+	}
+	const layout = {
+		hasQuorum: all.some(row => readEffect(row).quorum !== null),
+		effect: broken === 'users' ? null : chooseEffectColumn(all, users?.guests ?? 0),
+	};
+	const silent = groupSilentRows(all.filter(row => addsSilentCost(row, layout))).map(group =>
+		toSilentLine(result, group, layout),
+	);
+	const lines = listLines(result, layout).filter(
+		({rows}) => broken === undefined || rows.some(losesQuorum),
+	);
 	return {
 		columns: [
 			'If this fails',
-			...(hasQuorum ? ['Quorum'] : []),
-			...(subject === null ? [] : [subject.title]),
+			...(layout.hasQuorum ? ['Quorum'] : []),
+			...(layout.effect === null ? [] : [layout.effect.title]),
 		],
-		lines: shown.length === lines.length ? withShortEnd(lines) : shown,
+		lines: withShortEnd(
+			[...lines, ...silent.filter(({tone}) => tone !== 'rare')].sort(gravestFirst),
+		),
+		silentLines: silent.filter(({tone}) => tone === 'rare'),
+	};
+});
+
+/** A failover that is too slow for corosync is in the verdict, and in the row's own warning. */
+const addsSilentCost = ({silent, warning}: Row, {effect}: Layout): boolean =>
+	!(warning?.cutsOffNodes === true && silent?.dependsOnChance === true) &&
+	(effect !== null ||
+		silent?.worseFor.some(topic => topic === 'quorum' || topic === 'nodes') === true);
+
+/** The worst switch and the worst cable among the silent lines. */
+export const listWorstSilentLines = ({silentLines}: ShortTable): readonly ShortLine[] =>
+	[...groupBy(silentLines, ({rows}) => rows[0]?.silent?.way === 'hung-switch').values()].map(
+		([worst]) => worst,
+	);
+
+/** Warns of a blocking flaw that is no failure, and so has no line. Returns `null` if there is none. */
+export const describeTableGap = (result: Result): string | null =>
+	shortTable(result).lines.length > 0 &&
+	result.findings.some(
+		finding => isFatal(finding) && finding.failures.length === 0 && finding.questions.length > 0,
+	)
+		? 'Until its flaws are fixed, the cluster can do worse than this table shows.'
+		: null;
+
+const toCells = (...cells: readonly (ShortCell | false | null)[]): readonly string[] =>
+	cells.flatMap(cell => (cell === false || cell === null ? [] : cell.join('; ')));
+
+/** A silent failure blocks if its run fails a mandatory check by itself, or damages data. */
+function toSilentLine(result: Result, group: SilentGroup, {hasQuorum, effect}: Layout): ShortLine {
+	const {consequences, scenarios, otherHarm = [], findings} = result;
+	const runs = new Set(group.map(({silent}) => silent.run));
+	const gates = scenarios.flatMap(({id, failedGates = []}) => (runs.has(id) ? failedGates : []));
+	const isDamaging = otherHarm.some(harm => runs.has(harm.scenario) && damagesData(harm));
+	const finding = findings.find(
+		candidate => isFatal(candidate) && candidate.checks.some(id => gates.includes(id)),
+	);
+	const damage = isDamaging ? [FORMS.dataAtRisk({})] : [];
+	return {
+		tone: finding !== undefined || (isDamaging && result.verdict === 'not-ready') ? 'fail' : 'rare',
+		cells: toCells(
+			[nameSilentGroup(group, consequences)],
+			hasQuorum && silentQuorumCell(group),
+			effect && [...damage, ...silentWorkloadCell(group, effect)],
+		),
+		rows: group,
+		finding,
 	};
 }
 
-/** Leaves out lines from the end, but none whose harm the remaining lines would understate. */
-function shortened(lines: readonly ShortLine[], guests: number): readonly ShortLine[] {
-	let shown = lines;
-	for (const line of lines.toReversed()) {
-		const others = shown.filter(other => other !== line);
-		const otherRows = others.map(({rows}) => rows);
-		if (
-			shown.length > LINES_MAX &&
-			!isNeeded(line) &&
-			!statesWorseHarm(line.rows, otherRows, guests)
-		) {
-			shown = others;
-		}
-	}
-	return shown;
-}
+const gravestFirst = (a: ShortLine, b: ShortLine): number =>
+	toneRank(a.tone) - toneRank(b.tone) ||
+	countMostHit(b.rows) - countMostHit(a.rows) ||
+	Number(b.rows.some(losesQuorum)) - Number(a.rows.some(losesQuorum)) ||
+	onlyCutsOff(a) - onlyCutsOff(b) ||
+	Number(hasCaveat(b)) - Number(hasCaveat(a));
 
-/** Replaces a long list of names in a harmless last line by "any other part". That is true only if no line was left out of the table. */
+/** Replaces a long list of names in a harmless last line by "any other part". */
 function withShortEnd(lines: readonly ShortLine[]): readonly ShortLine[] {
 	const last = lines.at(-1);
 	if (last?.tone !== 'pass' || hasCaveat(last)) {
@@ -126,23 +159,12 @@ const hasCaveat = ({rows}: ShortLine): boolean =>
 
 export const hasNode = ({rows}: ShortLine): boolean => rows.some(({part}) => part === 'node');
 
-const isNeeded = (line: ShortLine): boolean =>
-	['fail', 'unknown', 'risk'].includes(line.tone) ||
-	line.finding?.harm !== undefined ||
-	line.rows.some(
-		row =>
-			row.warning !== undefined ||
-			row.silent !== undefined ||
-			(row.class !== 'cold-start' && losesQuorum(row)),
-	) ||
-	hasNode(line);
-
-/** Parts of one kind share a line if they do the same, whether to seven guests or to eight. What is survived shares a line with its worst case. */
-function groupsOf(
-	result: Judged,
-	subject: EffectColumn | null,
-	effectsOf: (rows: readonly Row[]) => readonly string[],
-): readonly Group[] {
+/**
+ * Parts of one kind share a line if they do the same, whether to seven guests or to eight. What is survived shares a line with its worst case. Kinds
+ * of parts then share a line only if it reads the same for each.
+ */
+function listLines(result: Result, {hasQuorum, effect}: Layout): readonly ShortLine[] {
+	const {consequences: all} = result;
 	const findings = findingsByRow(result);
 	const toneOfRow = (row: Row): Tone => {
 		const tone = toneOf(row, findings.get(row.id));
@@ -150,37 +172,56 @@ function groupsOf(
 		const isRestart = recoversByItself(row) && row.warning === undefined;
 		return tone === 'note' && isRestart ? 'pass' : tone;
 	};
-	const shown = [...groupBy(result.consequences, toneOfRow)].flatMap(([tone, rows]) =>
+	const shown = [...groupBy(all, toneOfRow)].flatMap(([tone, rows]) =>
 		withoutRedundantDaemons(rows).filter(
-			row => isHardware(row) || (tone !== 'pass' && !repeatsNodeLoss(row, result)),
+			row => isHardware(row) || (tone !== 'pass' && !repeatsNodeLoss(row, all)),
 		),
 	);
-	const keyOf = (row: Row): string => {
-		const shape = toneOfRow(row) === 'pass' ? null : shapeOf(row, subject);
-		const takesAll = countMostHit([row]) === subject?.guests && toneOfRow(row) !== 'pass';
-		return JSON.stringify([
+	const keyOf = (row: Row): string =>
+		JSON.stringify([
 			toneOfRow(row),
 			partName(row),
-			shape,
-			takesAll,
+			toneOfRow(row) !== 'pass' && [shapeOf(row, effect), countMostHit([row]) === effect?.guests],
 			row.cells.map(({caveat}) => caveat),
 			findings.get(row.id)?.accepted,
 		]);
-	};
-	return [...groupBy(shown, keyOf).values()].map(rows => ({
-		tone: toneOfRow(rows[0]),
-		rows,
-		finding: findings.get(rows[0].id),
-		part: partText(rows, result.consequences, toneOfRow(rows[0])),
-		effects: effectsOf(rows),
-	}));
+	const kinds = [...groupBy(shown, keyOf).values()].map(rows => {
+		const isSurvived = toneOfRow(rows[0]) === 'pass';
+		// Without a guest network, nothing shows which switches and cables the users need.
+		const isAccessOpen = isSurvived && rows[0].part !== 'node' && isAccessUnchecked(result);
+		const isPauseOpen =
+			isSurvived && rows.some(row => readEffect(row).storage?.isPauseUnknown === true);
+		const doubt = isAccessOpen ? [FORMS.effect('access-unknown')] : [];
+		return {
+			tone: isAccessOpen || isPauseOpen ? 'unknown' : toneOfRow(rows[0]),
+			rows,
+			finding: findings.get(rows[0].id),
+			effects: toCells(
+				hasQuorum && quorumCell(rows),
+				effect && [...workloadCell(rows, effect), ...doubt],
+			),
+		};
+	});
+	return [
+		...groupBy(kinds, ({tone, effects, finding}) =>
+			JSON.stringify([tone, effects, finding?.accepted]),
+		).values(),
+	].map(group => {
+		const [{tone, effects, finding, rows}] = group;
+		const name = nameLine(
+			group.map(kind => kind.rows),
+			all,
+			toneOfRow(rows[0]),
+		);
+		return {tone, cells: [name, ...effects], rows: group.flatMap(kind => kind.rows), finding};
+	});
 }
 
 /** What a failure does, without its counts and times. */
-function shapeOf(row: Row, subject: EffectColumn | null): readonly unknown[] {
+function shapeOf(row: Row, effect: EffectColumn | null): readonly unknown[] {
 	const {quorum, guests, usersOutage, storage, addresses} = readEffect(row);
-	const {consequence, status, cause, resumesByHand, losesLeases, lacksReporters} = row;
-	const isCauseShown = (subject?.guests ?? 0) === 0 || usersOutage !== null || damagesData(row);
+	const {consequence, status} = row;
+	const isCauseShown = (effect?.guests ?? 0) === 0 || usersOutage !== null || damagesData(row);
 	const isStorageDown = storage?.state === 'down';
 	const groups = [
 		guests.stopped,
@@ -191,91 +232,10 @@ function shapeOf(row: Row, subject: EffectColumn | null): readonly unknown[] {
 	return [
 		[quorum?.state, quorum?.resetsNodes, isStorageDown, addresses?.state],
 		[...groups.map(group => group !== null), usersOutage?.isOwnSwitch],
-		[
-			consequence,
-			status === 'unclear',
-			isCauseShown && cause,
-			resumesByHand,
-			losesLeases,
-			lacksReporters,
-		],
+		[consequence, status === 'unclear', isCauseShown && findShownCause(row)],
 	];
 }
-
-export const isHardware = (row: Row): boolean =>
-	!['daemon', 'cold-start'].includes(failureKind(row));
 
 /** A cold start without a node adds nothing where the loss of that node costs quorum too. */
-const repeatsNodeLoss = (row: Row, {consequences}: Judged): boolean =>
-	row.class === 'cold-start' &&
-	consequences.some(({part, cause}) => part === 'node' && cause === row.cause);
-
-/** Kinds of parts share a line only if it reads the same for each. */
-const mergedLines = (groups: readonly Group[], all: readonly Row[]): readonly ShortLine[] =>
-	[
-		...groupBy(groups, ({tone, effects, finding}) =>
-			JSON.stringify([tone, effects, finding?.accepted]),
-		).values(),
-	].map(group => ({
-		tone: group[0].tone,
-		cells: [partsText(namedGroups(group, all).map(({part}) => part)), ...group[0].effects],
-		rows: group.flatMap(({rows}) => rows),
-		finding:
-			group.map(({finding}) => finding).find(finding => finding?.harm !== undefined) ??
-			group[0].finding,
-	}));
-
-/** A daemon is not named beside hardware whose failure does the same, unless it costs quorum and its server does not. */
-function namedGroups(groups: readonly Group[], all: readonly Row[]): readonly Group[] {
-	const keepsQuorum = (id: string): boolean => all.some(row => row.id === id && !losesQuorum(row));
-	const isNamed = (row: Row): boolean =>
-		isHardware(row) || (losesQuorum(row) && keepsQuorum(coveringFailureId(row.id)));
-	const named = groups.filter(({rows}) => rows.some(isNamed));
-	return named.length > 0 ? named : groups;
-}
-
-/** Writes `any switch or cable` in place of `any switch or any cable`. */
-function partsText(parts: readonly PartName[]): string {
-	const kinds = parts.filter(({isEvery}) => isEvery).map(({text}) => text);
-	const named = parts.filter(({isEvery}) => !isEvery);
-	const all = [
-		...named,
-		...(kinds.length === 0 ? [] : [{text: `any ${joined(kinds, 'or')}`, hasOr: kinds.length > 1}]),
-	];
-	const hasInnerList = kinds.length > 1 || named.some(({isSeveral}) => isSeveral);
-	return all.length > 2 && hasInnerList
-		? all.map(({text}) => text).join('; ')
-		: alternatives(all).text;
-}
-
-/** These words say too little to stand for a part without its name. */
-const VAGUE_KINDS: ReadonlySet<string> = new Set([
-	'server',
-	'shared-risk',
-	'array',
-	'daemon',
-	'cold-start',
-	'together',
-]);
-
-function partText(rows: readonly [Row, ...Row[]], all: readonly Row[], tone: Tone): PartName {
-	const kind = partName(rows[0]);
-	const count = all.filter(row => partName(row) === kind).length;
-	if (rows.length > 1 && !VAGUE_KINDS.has(kind)) {
-		if (rows.length === count) {
-			return {...plainPhrase(kindName(kind, 1)), isEvery: true, isSeveral: true};
-		}
-		// What is survived has one line for each kind, and comes last.
-		if (rows.length > 2 && tone === 'pass') {
-			return {...plainPhrase(`any other ${kindName(kind, 1)}`), isEvery: false, isSeveral: false};
-		}
-	}
-	const [first, ...others] = rows;
-	const phrase =
-		rolePhrase(rows, all) ??
-		failuresPhrase([withShortTitle(first), ...others.map(withShortTitle)], all);
-	return {...phrase, isEvery: false, isSeveral: rows.length > 1};
-}
-
-const withShortTitle = (row: Row): Row =>
-	failureKind(row) === 'provider' ? {...row, title: `network ${nameInId(row)}`} : row;
+const repeatsNodeLoss = (row: Row, all: readonly Row[]): boolean =>
+	row.class === 'cold-start' && all.some(({part, cause}) => part === 'node' && cause === row.cause);

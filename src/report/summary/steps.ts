@@ -7,6 +7,7 @@ import {
 	mainText,
 	listOpenFindings,
 	foundNoFlaw,
+	withDrawback,
 } from '../../judge/scoring/findings/read.ts';
 import {type NextStep, NOT_SIMULATED} from '../../judge/scoring/next-steps.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -15,7 +16,7 @@ import type {Tone} from './answer.types.ts';
 import {findingTone} from './findings.ts';
 import {describePurchase} from './step-purchase.ts';
 import {countedRisks, isReportedAbove, reasonOf, riskText, listUnreportedRisks} from './risks.ts';
-import {losesQuorum, type Row} from '../../judge/impact/index.ts';
+import {isSilentOutage, losesQuorum, type Row} from '../../judge/impact/index.ts';
 import {partsText} from '../../judge/impact/words/index.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import {hasUnknownAnswer} from '../../judge/scoring/answers/state-and-mark.ts';
@@ -38,7 +39,7 @@ export type ShownSteps = {
 	/** The blockers that have no step, what the design is after the needed steps, and what can be done without them. */
 	readonly outcome: readonly string[];
 	readonly recommended: readonly ShownStep[];
-	/** Says that nothing has to be bought, and what a witness would add, or is `null`. After needed steps, `outcome` says where to stop. */
+	/** Says that nothing has to be bought, and what a witness or a remedy for silent failures would add. After needed steps, `outcome` says where to stop. */
 	readonly closing: string | null;
 };
 
@@ -85,7 +86,9 @@ export function shownSteps(result: Result): ShownSteps {
 			...steps.flatMap(({need, workaround}) => (need === 'needed' ? (workaround ?? []) : [])),
 		],
 		recommended: shown.filter((_, index) => steps[index]?.need === 'recommended'),
-		closing: [purchaseNote, witnessText(result)].filter(Boolean).join(' ') || null,
+		closing:
+			[purchaseNote, witnessText(result), silentRemedyText(result)].filter(Boolean).join(' ') ||
+			null,
 	};
 }
 
@@ -112,14 +115,36 @@ function witnessText({findings, consequences, nextSteps}: Result): string | null
 		: null;
 }
 
+/** Names the tried remedy for a part that takes quorum or every guest if it fails with its links up. It is no step, since no requirement asks for it. */
+export function silentRemedyText(result: Result, isForAnyCost = false): string | null {
+	const {silentRemedy: remedy, consequences, users} = result;
+	const mended = consequences.filter(
+		row =>
+			remedy?.failures.includes(row.id) === true &&
+			(isForAnyCost || isSilentOutage(row, users?.guests)),
+	);
+	if (remedy === undefined || mended.length === 0) {
+		return null;
+	}
+	const part = mended.some(({silent}) => silent?.way === 'hung-switch')
+		? 'a hung switch'
+		: 'a silent cable';
+	const price = remedy.toBuy.length === 0 ? 'Free.' : `To buy: ${describePurchase(remedy)}.`;
+	return withDrawback(`Optional, against ${part}: ${remedy.text} ${price}`, {
+		drawback: remedy.drawback ?? undefined,
+	});
+}
+
 /** A missing answer can still call for a purchase, so only a result with every answer rules that out. */
 function closingText(result: Result, risksLeft: readonly Finding[]): string | null {
 	if (hasUnknownAnswer(result)) {
 		const awaitsOnlyRun = foundNoFlaw(result) && !result.findings.some(isGap);
 		return awaitsOnlyRun ? 'The forecast finds nothing to buy.' : null;
 	}
+	const nothing =
+		silentRemedyText(result) === null ? 'Nothing more to buy.' : 'Nothing more is needed.';
 	return risksLeft.length === 0
-		? 'Nothing more to buy.'
+		? nothing
 		: `No further purchase is needed. Decide on the remaining ${oneOrMany(risksLeft, 'risk', 'risks')}.`;
 }
 

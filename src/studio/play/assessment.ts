@@ -3,7 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {latencyBars} from '../../report/drawing/latency-bars.ts';
 import {stateHeading} from '../../report/sections/findings.ts';
 import type {QuestionAnswer} from '../../report/summary/answer.types.ts';
-import {answersOf} from '../../report/summary/answers.ts';
+import {leadingAnswersOf} from '../../report/summary/answers.ts';
 import {slowestPathDrawing} from '../../report/drawing/slowest-path.ts';
 import {VERDICT_MEANINGS} from '../../report/words.ts';
 import {
@@ -16,10 +16,12 @@ import {verdictText} from '../../report/summary/findings.ts';
 import {type ShownSteps, shownSteps} from '../../report/summary/steps.ts';
 import {purposeText, readyForText} from '../../report/summary/verdict-scope.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {type ShortTable, shortTable} from '../../report/summary/short-table.ts';
 
 export type ResultForPage = {
 	readonly result: Result;
 	readonly answers: readonly QuestionAnswer[];
+	readonly table: ShortTable;
 	/** The latency answer's bars and the slowest path, as HTML. It is empty if no two nodes have a path. */
 	readonly latencyDrawings: string;
 	readonly steps: ShownSteps;
@@ -42,7 +44,8 @@ export function prepareResultForPage(result: Result): ResultForPage {
 	];
 	return {
 		result,
-		answers: answersOf(result),
+		answers: leadingAnswersOf(result),
+		table: shortTable(result),
 		steps: shownSteps(result),
 		latencyDrawings: drawings.map(drawing => drawing?.markup ?? '').join(''),
 		findings: [

@@ -65,7 +65,11 @@ test('a quick proof fails a limit that only its simulated scenarios miss (long)'
 	t.is(simulated.result.verdict, 'not-ready');
 	t.is(quick.result.verdict, 'not-ready');
 	t.deepEqual(failed(quick), failed(simulated));
-	const leftOut = briefEngineNotes(quick.result.engine).filter(note => note.includes('leaves out'));
-	t.is(leftOut.length, 1);
-	t.regex(leftOut.join(''), /HA failover and the replication/);
+	const [line = '', ...warnings] = briefEngineNotes(quick.result);
+	t.regex(
+		line,
+		/^Real daemons: \d scenarios\. Simulated: \d+ more, .*HA failover and the replication/,
+	);
+	t.deepEqual(warnings, []);
+	t.true(quick.result.engine.notes.length > 2);
 });

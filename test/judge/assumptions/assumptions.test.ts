@@ -183,12 +183,12 @@ test('the answer has a tick only where 2 ms holds on any guess', t => {
 	const answerOf = (text: string) => latencyAnswer(withoutAdvice(text));
 	const text = loadedDesign();
 	t.is(answerOf(text).tone, 'accepted');
-	tells(t, answerOf(text).text, ['when idle', 'shares the link']);
+	tells(t, answerOf(text).text, ['can exceed 2 ms', 'fills the link']);
 	const queued = text.replaceAll('sw1]', 'sw1], serverQueue: 128kB');
 	t.is(answerOf(queued).tone, 'accepted', 'slow NICs and that queue add up to 2.3 ms');
 	const stated = answerOf(queued.replaceAll('sw1]', 'sw1], oneWayDelay: 0.1ms'));
 	t.is(stated.tone, 'pass');
-	tells(t, stated.text, ['0.4 to 1.42 ms']);
+	tells(t, stated.text, ['0.4 ms idle', 'at most 1.42 ms']);
 });
 
 test('a limit that holds only with a fast tunnel is unanswered until the design states the tunnel’s cost', t => {

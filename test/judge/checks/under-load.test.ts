@@ -73,7 +73,7 @@ test('a home is not judged by a migration that nobody declared, unless it demand
 	t.true(['idleMs', 'bufferBytes', 'cause'].every(key => key in judged(slow('home')).values));
 	const {tone, text} = latencyAnswer(withoutAdvice(slow('home')));
 	t.is(tone, 'accepted');
-	tells(t, text, ['when idle', 'shares the link']);
+	tells(t, text, ['if a migration fills the link', 'plans no such load']);
 	t.is(statusOf(slow('home'), 2), 'not ready');
 });
 
@@ -134,7 +134,7 @@ test('the answer has the larger of the simulated and the forecast figure', async
 	const {mark, text = '', loaded} = result.answers.latency ?? {};
 	const seenMs = Number(result.checks.find(({id}) => id === 'ring-under-load')?.values['p99Ms']);
 	t.is(mark, 'fail');
-	tells(t, text, ['when idle', 'Ceph can fill the link']);
+	tells(t, text, ['ms idle', 'if Ceph fills the link']);
 	t.true(seenMs > 3 && seenMs <= (loaded?.typicalMs ?? 0));
 });
 

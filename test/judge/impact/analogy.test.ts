@@ -1,7 +1,7 @@
 /** Of interchangeable nodes only one is broken in a run, and the others take their result from it. */
 import test from 'ava';
 import {init} from '../../../src/app/init/init.ts';
-import {effectText} from '../../../src/judge/impact/words/long.ts';
+import {workloadCell} from '../../../src/judge/impact/words/short-cells.ts';
 import {proveWithoutAdvice} from '../../_support/without-advice.ts';
 
 test('an untested node interrupts its own guests, and not those of the tested node too (long)', async t => {
@@ -31,5 +31,6 @@ test('when a Ceph node fails, only its own guests are reported to restart', asyn
 	});
 	const {consequences} = (await proveWithoutAdvice(text)).result;
 	const nodes = consequences.filter(({id}) => id.startsWith('server:node'));
-	t.regex(effectText(nodes, 6), /^2 of 6 guests will restart .* Other guests pause for \d+ s\.$/);
+	const cell = workloadCell(nodes, {aspect: 'guests', title: 'Guests', guests: 6});
+	t.regex(cell.join('; '), /^2 restart .*; others pause for \d+ s$/);
 });

@@ -134,7 +134,7 @@ test('without a guest network, users are unknown, and the terminal says so', t =
 	t.like(rowOf(result, 'server:pve1')?.cells[0], {consequence: 'interrupted', origin: 'guests'});
 	t.like(answersOf(result).at(-1), {id: 'users', tone: 'unknown'});
 	const text = terminalSummary(result, {width: 200, colour: false, reportPath: null});
-	t.regex(text, /\? Guests +Unknown whether users reach them.*no guest network/s);
+	t.regex(text, /\? Guests +unknown +the design has no guest network/);
 });
 
 test('every format asks the third question, and says who accepted what stops the guests (long)', async t => {

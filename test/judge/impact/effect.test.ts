@@ -1,7 +1,6 @@
 /** A row accounts for every guest that goes down, and times its outage from the fault. */
 import test from 'ava';
 import {readEffect} from '../../../src/judge/impact/effect.ts';
-import {effectText} from '../../../src/judge/impact/words/long.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 
@@ -19,7 +18,7 @@ services:
 requirements: {purpose: home-ha}
 `;
 
-test('both forms of a row count the guests that stop and those that restart', t => {
+test('a line counts the guests that stop and those that restart', t => {
 	for (const [withHa, withoutHa] of [
 		[2, 3],
 		[5, 2],
@@ -31,9 +30,10 @@ test('both forms of a row count the guests that stop and those that restart', t 
 			[{stopped: {count: withoutHa}, restarted: {count: withHa}, unreachable: null, paused: null}],
 		);
 		const line = shortTable(result).lines.find(shown => shown.rows.some(row => rows.includes(row)));
-		t.regex(line?.cells.at(-1) ?? '', new RegExp(`^${withoutHa} stop.*; ${withHa} restart`));
-		const total = withHa + withoutHa + 1;
-		t.regex(effectText(rows, total), new RegExp(`${withHa} of ${total} guests will restart`));
+		t.regex(
+			line?.cells.at(-1) ?? '',
+			new RegExp(`^${withoutHa} stay down \\(no HA\\); ${withHa} restart`),
+		);
 	}
 });
 

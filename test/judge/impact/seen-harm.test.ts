@@ -57,7 +57,10 @@ test('a pause beyond the disk timeout marks its rows and the answer, beside gues
 	const {result} = await crashes(leasedDesign({hasLeases: false}));
 	t.is(result.consequences.find(({id}) => id === 'server:kvm1')?.warning?.finding, DISKS);
 	t.true(result.answers.guests?.findings.includes(DISKS));
-	t.regex(shortTable(result).lines[0]?.cells.at(-1) ?? '', /^2 stop; others pause for .*time out$/);
+	t.regex(
+		shortTable(result).lines[0]?.cells.at(-1) ?? '',
+		/^2 stay down \(no HA\); others pause for .*time out$/,
+	);
 	t.regex(
 		result.findings.find(({id}) => id === DISKS)?.remedy ?? '',
 		/over 14 s can then fail writes/,

@@ -4,7 +4,6 @@ import {HARM_MS} from '../../../src/engines/outcome/thresholds.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {chooseRemedies} from '../../../src/judge/impact/silent/remedy.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
-import {listSilentNotes} from '../../../src/report/summary/silent-failures.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 
 /** Ceph has a bond of its own, so corosync does not notice its cables. */
@@ -56,7 +55,7 @@ const silentCostOf = ({consequences}: Result, id: string) =>
 
 const guestsCellOf = (result: Result, id: string): string =>
 	shortTable(result)
-		.lines.find(({rows}) => rows.some(row => row.id === id))
+		.silentLines.find(({rows}) => rows.some(row => row.id === id))
 		?.cells.at(-1) ?? '';
 
 test('a run shows how long a one-way cable under slow LACP stalls the disks', async t => {
@@ -70,12 +69,7 @@ test('a run shows how long a one-way cable under slow LACP stalls the disks', as
 		remedies: [{kind: 'fast-lacp', bonds: ['bond1']}],
 	});
 	t.true((silent?.pause?.lastsMs ?? 0) > HARM_MS.diskTimeout);
-	t.regex(guestsCellOf(result, CABLE), /all 3 may pause for 2 min if a cable .*keeps its link/);
-	t.regex(
-		result.answers.guests?.text ?? '',
-		/all 3 guests may pause for 2 min if a cable .*keeps its link/i,
-	);
-	t.regex(listSilentNotes(result).at(-1)?.text ?? '', /`lacpRate: fast` on bond1/);
+	t.is(guestsCellOf(result, CABLE), 'all 3 may pause for 2 min');
 });
 
 test('the forecast says that guests may pause, and judges as it does with fast LACP', t => {
@@ -91,9 +85,8 @@ test('the forecast says that guests may pause, and judges as it does with fast L
 
 test('a more severe silent failure of another cable does not hide the pause', t => {
 	const result = withoutAdvice(cephOnLacp('slow', 'active-backup'));
-	for (const text of [guestsCellOf(result, CABLE), result.answers.guests?.text ?? '']) {
-		t.regex(text, /unreachable if .*; all 3 may pause/);
-	}
+	t.regex(guestsCellOf(result, 'cable:pve1-lan1'), /unreachable/);
+	t.regex(guestsCellOf(result, CABLE), /all 3 may pause/);
 });
 
 test('with fast LACP, no row tells of a silent failure', async t => {

@@ -3,10 +3,11 @@ import {withSilentCosts} from '../../../src/judge/impact/silent/costs.ts';
 import {buildImpactTable} from '../../../src/judge/impact/table.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
-import {listSilentNotes, listSilentPointers} from '../../../src/report/summary/silent-failures.ts';
 import {networkOf, shippedText} from '../../_support/networks.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 import {twoBonds} from './_support/two-bonds.ts';
+import {terminalSummary} from '../../../src/report/terminal.ts';
+import {capScore} from '../../../src/judge/scoring/score.ts';
 
 const silentCostOf = ({consequences}: Pick<Result, 'consequences'>, id: string) =>
 	consequences.find(row => row.id === id)?.silent;
@@ -15,7 +16,7 @@ const listSilentIds = ({consequences}: Result): readonly string[] =>
 	consequences.flatMap(({id, silent}) => (silent === undefined ? [] : id)).sort();
 
 const firstScreen = (result: Result): string =>
-	JSON.stringify([result.answers, shortTable(result).lines.map(({cells}) => cells)]);
+	terminalSummary(result, {width: 80, colour: false, reportPath: null});
 
 const FAST_LACP = {bond: 'mode: 802.3ad, lacpRate: fast', switches: 'mlag: core'};
 
@@ -41,27 +42,37 @@ test('active-backup bonds stay on a hung switch and on a silent cable', t => {
 	});
 });
 
-test('the answers and the row name the hang, and keep their marks', t => {
+test('a hang has a line of its own, and the answers say “outright” and keep their marks', t => {
 	const result = withoutAdvice(twoBonds());
 	for (const answer of [result.answers.quorum, result.answers.guests]) {
 		t.like(answer, {state: 'partly', mark: 'pass', exceptions: [], findings: []});
-		t.regex(answer?.text ?? '', /switch1 hangs/);
+		t.regex(answer?.text ?? '', /fails outright/);
 	}
-	const line = shortTable(result).lines.find(({rows}) =>
-		rows.some(({id}) => id === 'switch:switch1'),
-	);
-	t.is(line?.tone, 'pass');
-	t.regex(line?.cells[1] ?? '', /lost if switch1 hangs/);
-	t.regex(line?.cells[2] ?? '', /all 3 stop if switch1 hangs; 1 is unreachable if a cable/);
+	const {lines, silentLines} = shortTable(result);
+	t.notRegex(JSON.stringify(lines.map(({cells}) => cells)), /hangs|stop|unreachable/);
+	t.like(silentLines, [
+		{tone: 'rare', cells: ['switch1 hangs', 'lost', 'all 3 stop']},
+		{tone: 'rare', cells: ['one of 3 cables goes silent', 'holds', '1 is unreachable']},
+	]);
 });
 
 test('a design that notices silent failures gets no further words', t => {
-	const words = /hangs|keeps its link/;
+	const words = /hangs|outright|links still up/;
 	const result = withoutAdvice(twoBonds(FAST_LACP));
 	t.deepEqual(listSilentIds(result), []);
-	t.deepEqual([...listSilentNotes(result), ...listSilentPointers(result)], []);
 	t.notRegex(firstScreen(result), words);
 	t.regex(firstScreen(withoutAdvice(twoBonds())), words);
+});
+
+test('a hang that takes quorum caps the score at 95, and a note bears those points', t => {
+	const flawless = (design: string) =>
+		capScore({...withoutAdvice(design), answers: {}, verdict: 'ready', score: 100, findings: []});
+	t.like(flawless(twoBonds()), {
+		score: 95,
+		verdict: 'ready',
+		findings: [{state: 'note', scoreCost: 5}],
+	});
+	t.is(flawless(twoBonds(FAST_LACP)).score, 100);
 });
 
 test('LACP is the remedy only where a bond has one partner', t => {
@@ -78,7 +89,6 @@ test('LACP is the remedy only where a bond has one partner', t => {
 			[{kind, bonds: ['bond0', 'bond1']}],
 			kind,
 		);
-		t.is(listSilentPointers(result).length, 1);
 	}
 });
 

@@ -3,8 +3,7 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import fc from 'fast-check';
 import type {Cell, Row, CostShare} from '../../../src/judge/impact/consequence.types.ts';
-import {effectText} from '../../../src/judge/impact/words/long.ts';
-import {workloadEffect} from '../../../src/judge/impact/words/short.ts';
+import {workloadCell} from '../../../src/judge/impact/words/short-cells.ts';
 import {proveWithoutAdvice} from '../../_support/without-advice.ts';
 
 /** Each group has a size that no other has, and that is no sum of others or a duration. */
@@ -60,23 +59,19 @@ function rowWith(groups: readonly Group[], isStorageDown: boolean): Row {
 	};
 }
 
-test('both forms count every group that is down, whatever else happens in the failure', t => {
+test('a cell counts every group that is down, whatever else happens in the failure', t => {
 	const someGroups = fc.subarray(Object.keys(SIZES) as Group[], {minLength: 1});
 	fc.assert(
 		fc.property(someGroups, fc.boolean(), (groups, isStorageDown) => {
 			const rows = [rowWith(groups, isStorageDown)];
 			const size = (group: Group): number => (groups.includes(group) ? SIZES[group] : 0);
-			const counts = [
-				size('stopped'),
-				size('restarted'),
-				size('unreachable') && size('unreachable') + size('stopped') + size('twice'),
-			].filter(count => count > 0);
-			const short = workloadEffect(rows, {aspect: 'guests', title: 'Guests', guests: TOTAL});
-			for (const text of [short, effectText(rows, TOTAL)]) {
-				counts.forEach(count => t.regex(text, new RegExp(`\\b${count}\\b`)));
-				t.is(/data at risk|Data can be damaged/.test(text), groups.includes('twice'), text);
-				t.notRegex(text, /keep running/);
-			}
+			const counts = [size('stopped'), size('restarted'), size('unreachable')].filter(Boolean);
+			const text = workloadCell(rows, {aspect: 'guests', title: 'Guests', guests: TOTAL}).join(
+				'; ',
+			);
+			counts.forEach(count => t.regex(text, new RegExp(`\\b${count}\\b`)));
+			t.is(text.includes('data at risk'), groups.includes('twice'), text);
+			t.notRegex(text, /keep running/);
 		}),
 		{seed: 1, numRuns: 300},
 	);

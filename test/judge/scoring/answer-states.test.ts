@@ -1,6 +1,6 @@
 /** Which figures give which answer. Most have no finding behind them, so that the figures alone have to prevent a yes. */
 import test from 'ava';
-import {takesGuests} from '../../../src/judge/impact/effect.ts';
+import {isWithoutHa, takesGuests} from '../../../src/judge/impact/effect.ts';
 import type {
 	AnswerInput,
 	AnswerRoundTrips,
@@ -13,7 +13,6 @@ import {
 	findDenyingFinding,
 	keepWorstRows,
 } from '../../../src/judge/scoring/answers/state-and-mark.ts';
-import {isWithoutHa} from '../../../src/judge/scoring/answers/stopped-guests.ts';
 import type {Finding} from '../../../src/judge/scoring/findings/read.ts';
 import {CEPH_ON_ETH0, loadedDesign} from '../../_support/loaded-design.ts';
 import {TARGET_RTT_MS} from '../../../src/model/network/two-ms.ts';
@@ -46,9 +45,6 @@ const answering =
 			afterFailure: null,
 			loaded: null,
 			links: [],
-			slowReplies: null,
-			beyondPlatform: null,
-			storage: 'Storage',
 		};
 		const {belowTarget, state} = decideLatencyAnswer(judged, {...trips, ...overrides});
 		return [belowTarget, state];
@@ -90,15 +86,15 @@ test('a cluster that does not form has no quorum, whatever its failures do', t =
 	const checks = judged.checks.map(check =>
 		check.id === 'cluster-forms' ? ({...check, status: 'fail'} as const) : check,
 	);
-	t.not(decideQuorumAnswer(judged, {}).state, 'no');
-	t.is(decideQuorumAnswer({...judged, checks}, {}).state, 'no');
+	t.not(decideQuorumAnswer(judged).state, 'no');
+	t.is(decideQuorumAnswer({...judged, checks}).state, 'no');
 });
 
 test('guests that stay down with their node are no yes', t => {
 	const judged = withoutFindings();
 	const users = {...judged.users, basis: 'stated', guests: 6} as NonNullable<AnswerInput['users']>;
 	const stateWith = (consequences: AnswerInput['consequences']) =>
-		decideGuestsAnswer({...judged, consequences}, {users, guestsWithoutHa: users.guests}, {}).state;
+		decideGuestsAnswer({...judged, consequences}, {users, guestsWithoutHa: users.guests}).state;
 	const harmless = judged.consequences.filter(row => !takesGuests(row));
 	t.is(stateWith(harmless), 'yes');
 	t.is(stateWith([...harmless, ...judged.consequences.filter(isWithoutHa)]), 'partly');

@@ -20,7 +20,7 @@ test('the answer promises the longest restart, and not the shortest', async t =>
 		);
 	t.true(Math.min(...restartsMs) < Math.max(...restartsMs) - 1000);
 	t.is(result.answers.guests?.restartWithinS, Math.ceil(Math.max(...restartsMs) / 1000));
-	t.regex(result.answers.guests?.text ?? '', /^Restart within 4 min/);
+	t.regex(result.answers.guests?.text ?? '', /^Guests restart within 4 min/);
 });
 
 test('a restart that can lose any amount of data puts data at risk', t => {
@@ -60,7 +60,7 @@ test('a cluster that cannot start gets a no, and not a doubt with a cross', t =>
 		readFileSync('test/fixtures/reality/flawed/c07-two-node-and-qdevice.yaml', 'utf8'),
 	);
 	t.like(result.answers.quorum, {state: 'no', mark: 'fail'});
-	t.regex(result.answers.quorum?.text ?? '', /^Not assured/);
+	t.regex(result.answers.quorum?.text ?? '', /is at risk|are at risk/);
 	t.deepEqual(contradictionsIn(result), []);
 });
 

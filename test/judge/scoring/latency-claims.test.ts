@@ -84,7 +84,7 @@ test('an idle round trip within a tenth of the limit is called close', t => {
 	const answerAt = (rttMs: number, more = '') =>
 		withoutAdvice(twoLinks({first: `oneWayDelay: ${rttMs / 4}ms`, more})).answers.latency?.text ??
 		'';
-	t.regex(answerAt(1.996), /1\.996 ms \(stated; close to the limit\)/);
+	t.regex(answerAt(1.996), /1\.996 ms idle .*\(stated\).* close to the limit/);
 	t.regex(answerAt(1.8), /close/);
 	t.notRegex(answerAt(1.76), /close/);
 	t.regex(answerAt(4.6, 'requirements: {profile: pve-current}'), /close to the limit/);

@@ -68,7 +68,7 @@ test('a slow spare link is a note, and blocks only against a demanded limit', t 
 test('a spare link above 2 ms is an exception in the answer, but no finding', t => {
 	const {answers, findings} = twoLinks({third: 'oneWayDelay: 1.2ms'});
 	t.like(answers.latency, {state: 'partly', mark: 'accepted', belowTarget: 'no'});
-	tells(t, answers.latency?.text, ['fallback link']);
+	tells(t, answers.latency?.text, ['on the spare link']);
 	t.false(findings.some(({id}) => id === 'spare-links'));
 });
 

@@ -29,5 +29,5 @@ requirements: {purpose: company}`;
 test('Ceph on the only link is said to delay corosync, and not only after a failure', t => {
 	const {latency} = judge({network: loadNetwork(ON_ONE_BOND, 'design.yaml'), runs: []}).answers;
 	t.is(latency?.mark, 'accepted');
-	t.regex(latency?.text ?? '', /Ceph shares the link, and can delay corosync/);
+	t.regex(latency?.text ?? '', /if Ceph fills the link \(/);
 });

@@ -3,7 +3,6 @@ import test from 'ava';
 import {openDesign} from '../../../src/app/design/design.ts';
 import {cephReserveBytes} from '../../../src/judge/checks/storage/capacity-with-one-node-down.ts';
 import type {CheckResult, Result} from '../../../src/judge/scoring/result.types.ts';
-import {crossingText} from '../../../src/report/drawing/latency-bars.ts';
 import {decidingGuessText} from '../../../src/report/summary/assumed.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
 import {networkOf} from '../../_support/networks.ts';
@@ -75,7 +74,7 @@ test('a loss is reported for the pair whose ping lost it, with that ping’s fig
 		const loss = named(result, 'packet-loss');
 		t.like(loss, {status: 'fail', values: {pair: 'n1 and n3'}});
 		t.true(Math.abs(Number(loss?.values['lossRatio']) - 3 / 400) < 1e-9);
-		t.regex(latencyText(result), /25\.2 to 25\.4 ms between n1 and n3 \(pinged\)\./);
+		t.regex(latencyText(result), /25\.2 to 25\.4 ms idle between n1 and n3 \(pinged\)\./);
 	}
 });
 
@@ -91,7 +90,7 @@ test('a pinged range leaves out the estimate for another pair', t => {
 	t.deepEqual(result.latency?.own, {lowMs: 25.2, highMs: 25.4});
 	t.regex(
 		latencyText(result),
-		/25\.2 to 25\.4 ms between n1 and n3 \(pinged\); other pairs may take up to 5\d/,
+		/25\.2 to 25\.4 ms idle between n1 and n3 \(pinged\)\. Other pairs may take up to 5\d/,
 	);
 });
 
@@ -107,11 +106,11 @@ test('a short ping gives a bound, which is about its slow replies if it lies abo
 	const textOf = (entry: object) => latencyText(withoutAdvice(rented(PLACES, [entry])));
 	t.regex(
 		textOf({...short, p99AtLeast: '78ms'}),
-		/slow replies take at least 78 ms between n1 and n3 \(pinged\)/,
+		/usually 71 ms between n1 and n3, but slow replies take 78 ms or more/,
 	);
 	t.regex(
 		textOf({...short, mean: '33ms', max: '34ms'}),
-		/: at least 33 ms between n1 and n3 \(pinged\)/,
+		/: 33 ms or more idle between n1 and n3 \(partly pinged\)/,
 	);
 });
 
@@ -145,7 +144,7 @@ test('without a distance, nothing about round trips passes and none is typical',
 	const unknown = apart({});
 	t.deepEqual(statuses(unknown, ids), ['unknown', 'not-applicable', 'not-applicable']);
 	t.not(named(unknown, 'ring-under-load')?.status, 'pass');
-	t.is(crossingText(unknown.answers.latency), null);
+	t.regex(unknown.answers.latency?.text ?? '', /^Latency is unknown: [\d.]+ ms or more idle/);
 });
 
 test('in a cluster that does not form, no failure is ticked and no owner’s limit is called unused', t => {
@@ -169,7 +168,7 @@ test('a missing querier is named before the failure of the switch', t => {
 			requirements: {purpose: 'company'},
 		}),
 	);
-	t.regex(answers.quorum?.text ?? '', /^Not assured: multicast/);
+	t.regex(answers.quorum?.text ?? '', /^Quorum is at risk: multicast/);
 });
 
 const pair = (quorum: object, fencing?: object): Result =>
@@ -219,7 +218,7 @@ test('a fallback link that misses 2 ms is an exception to the answer on latency'
 test('the answer names the owner’s limit beside a stricter one of the platform', t => {
 	const cables = {'c1..3': {ends: ['n$n.eth0', 'sw'], oneWayDelay: '0.7ms'}};
 	const result = withoutAdvice(lan({cables, requirements: {purpose: 'home', maxRtt: '10ms'}}));
-	t.regex(latencyText(result), /Your limit is 10 ms, and Proxmox VE allows 5 ms/);
+	t.regex(latencyText(result), /Your limit is 10 ms\. Proxmox VE allows 5 ms/);
 });
 
 test('resets that the purpose allows are not said to have left a cluster', async t => {

@@ -56,13 +56,13 @@ test('quorum is unknown if the first link has addresses that no node has', t => 
 		);
 		t.is(verdict, 'inconclusive');
 		t.like(answers.quorum, {state: 'unknown', mark: 'unknown'});
-		t.notRegex(answers.quorum?.text ?? '', /Survives/);
+		t.regex(answers.quorum?.text ?? '', /^Quorum is unknown/);
 		t.like(
 			consequences.find(({id}) => id === 'server:n1'),
 			{warning: {finding: 'gap:corosync-link'}},
 		);
 	}
-	t.regex(withoutAdvice(designOf({})).answers.quorum?.text ?? '', /Survives/);
+	t.regex(withoutAdvice(designOf({})).answers.quorum?.text ?? '', /^Quorum is lost if switch1/);
 	t.is(withoutAdvice(designOf({votes: [3, 1, 1], links: {0: '10.9.0.1'}})).verdict, 'not-ready');
 });
 
@@ -70,7 +70,7 @@ test('the answer on guests names that doubt too', t => {
 	const design = `${designOf({links: {0: '10.9.0.1'}})}\nservices: {vm: {server: n1}}\n`;
 	t.regex(
 		withoutAdvice(design).answers.guests?.text ?? '',
-		/^Unknown whether the nodes have quorum\./,
+		/unknown: the design does not state the link that corosync uses/,
 	);
 });
 

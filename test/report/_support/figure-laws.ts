@@ -1,26 +1,23 @@
 /** What has to hold for every result, so that its report has one set of figures. Each law returns its breaches. */
 import type {Design} from '../../../src/app/design/design.ts';
-import {sum} from '../../../src/core/lists.ts';
 import {formatRoundTrips} from '../../../src/core/quantity-text.ts';
 import {formatDurationMs} from '../../../src/core/units.ts';
 import {findCheckFigures, readCheckFigures} from '../../../src/judge/checks/_figures.ts';
 import {readOutcomeFlags} from '../../../src/judge/checks/_flags.ts';
 import {highEndMs} from '../../../src/judge/checks/latency/_ranges.ts';
 import {losesQuorum} from '../../../src/judge/impact/consequence.ts';
-import {readEffect} from '../../../src/judge/impact/effect.ts';
-import type {GuestGroup, GuestGroups} from '../../../src/judge/impact/effect.types.ts';
-import {statedMs} from '../../../src/judge/impact/words/interruption.ts';
 import type {LatencyAnswer, Range} from '../../../src/judge/scoring/answers/schema.ts';
 import {listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {failureKind, coveringFailureId} from '../../../src/model/network/failure-ids.ts';
 import {withRttGate} from '../../../src/model/network/rtt-gate.ts';
 import {mayMissTarget} from '../../../src/model/network/two-ms.ts';
-import {crossingText} from '../../../src/report/drawing/latency-bars.ts';
 import {failureTable} from '../../../src/report/summary/failure-table.ts';
 import {latencyFacts} from '../../../src/report/summary/latency-facts.ts';
-import {isHardware, shortTable} from '../../../src/report/summary/short-table.ts';
+import {shortTable} from '../../../src/report/summary/short-table.ts';
 import {isUnformed} from '../../../src/judge/scoring/answers/state-and-mark.ts';
+import {listLeadingStatements} from '../../../src/report/summary/answers.ts';
+import {isHardware} from '../../../src/report/summary/line-names.ts';
 
 const breaches = (laws: Record<string, boolean>): string[] =>
 	Object.keys(laws).filter(law => laws[law] !== true);
@@ -50,23 +47,25 @@ function rangeBreaches(result: Result, answer: LatencyAnswer, idle: Range): stri
 }
 
 function loadBreaches({checks}: Result, answer: LatencyAnswer): string[] {
-	const {loaded, limitMs, mark} = answer;
+	const {loaded, mark, text} = answer;
 	const check = checks.find(({id}) => id === 'ring-under-load');
 	if (loaded === null || check === undefined) {
 		return [];
 	}
 	const [, stated] = /trips between \S+ and \S+ typically reach (\S+ ms)/.exec(check.reason) ?? [];
 	const isSameLoad = stated !== undefined && check.values['cause'] === loaded.cause;
-	const isBeyondLimit = loaded.typicalMs >= Math.max(2, limitMs ?? Infinity) && mark !== 'fail';
 	return breaches({
 		'the check under load has the answer’s figure':
 			!isSameLoad || stated === formatRoundTrips(loaded.typicalMs),
 		'no check has a load beyond the answer’s range':
 			(readCheckFigures(check).rttMsMax ?? 0) <= highEndMs(loaded),
-		'page 1 names the traffic whose figure it gives':
-			!isBeyondLimit || String(crossingText(answer)).includes(loaded.cause ?? ''),
-		'page 1 says why a load beyond the limit does not block':
-			!isBeyondLimit || String(crossingText(answer)).includes('does not fail the design'),
+		'an answer has a figure beyond 2 ms if the typical load does':
+			loaded.typicalMs <= 2 ||
+			mark === 'unknown' ||
+			[...text.matchAll(/([\d.]+) ms(?! idle)/g)].some(([, ms]) => Number(ms) > 2) ||
+			text.startsWith('Latency is not below'),
+		'a load that is allowed has a sentence on why':
+			mark !== 'accepted' || loaded.typicalMs <= 2 || /\)\. [A-Z].*\.$/.test(text),
 	});
 }
 
@@ -84,6 +83,7 @@ export function tableBreaches(result: Result): string[] {
 	const ticked = [...lines, ...failureTable(result).lines].flatMap(line =>
 		line.tone === 'pass' ? line.rows : [],
 	);
+	const isBroken = listLeadingStatements(result).some(statement => statement.isBroken);
 	const open = listOpenFindings(result);
 	const named = new Set([
 		...(answers.quorum?.exceptions ?? []),
@@ -103,41 +103,20 @@ export function tableBreaches(result: Result): string[] {
 		'no failure is ticked that an answer or a finding names': ticked.every(
 			({id, title}) => !named.has(id) && title !== slowDetourOf(answers.latency),
 		),
-		'every failure that costs quorum has a line': lost.every(({id}) => isShown(id)),
-		'no failure that is left out is worse than every line': !leavesOutWorse(result, shown),
+		'every failure that costs quorum has a line':
+			lines.length === 0 || lost.every(({id}) => isShown(id)),
+		'every part has a line': isBroken || rows.filter(isHardware).every(({id}) => shown.has(id)),
 		'a warning of slow recovery leaves a cable or tunnel without a tick':
 			open.every(({checks}) => !checks.some(id => SLOW_RECOVERY.has(id))) ||
 			paths.length === 0 ||
 			paths.some(row => !ticked.includes(row)),
-		'quorum holds in no line if the cluster does not form':
-			!isUnformed(result) ||
-			lines.every(({tone, cells}) => tone !== 'pass' && !cells.includes('holds')),
+		'a cluster that does not form has no table': !isUnformed(result) || lines.length === 0,
 		'a tunnel’s line shows its time to recover in a cluster that forms':
 			isUnformed(result) ||
 			tunnelMs === 0 ||
 			tunnels.length === 0 ||
 			tunnels.some(({cells}) => cells.join().includes(formatDurationMs(tunnelMs))),
 	});
-}
-
-/** Whether a part without a line hits guests in a way, in a number or for a time that no part with a line does. */
-function leavesOutWorse(result: Result, shown: ReadonlySet<string>): boolean {
-	const rows = failureTable(result).lines.flatMap(line => line.rows);
-	const stated = rows.filter(({id}) => shown.has(id)).map(row => readEffect(row).guests);
-	const leftOut = rows.filter(row => isHardware(row) && !shown.has(row.id));
-	const isAsBad = (other: GuestGroup | null, group: GuestGroup, othersHit: number): boolean =>
-		other !== null && other.count + othersHit >= group.count && statedMs(other) >= statedMs(group);
-	return leftOut.some(row =>
-		(['stopped', 'unreachable', 'restarted', 'paused'] as const).some((kind, index, kinds) => {
-			const group = readEffect(row).guests[kind];
-			// A guest is only in the worst group that fits it.
-			const countWorse = (guests: GuestGroups): number =>
-				sum(kinds.slice(0, index).map(worse => guests[worse]?.count ?? 0));
-			return (
-				group !== null && !stated.some(guests => isAsBad(guests[kind], group, countWorse(guests)))
-			);
-		}),
-	);
 }
 
 /** The failure that alone may take round trips beyond 2 ms. */

@@ -13,6 +13,7 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, counted, joined} from '../../../core/text.ts';
 import {asNote} from '../_vendor-rules.ts';
 import {readOutcomeFlags} from '../_flags.ts';
+import {FORMS} from '../../impact/words/index.ts';
 
 const TEXT = {
 	none: 'No bond needs an aggregate on the switch.',
@@ -35,7 +36,6 @@ const TEXT = {
 	split: ({members, peerCables}: SwitchGroup) =>
 		`${joined(members)} have no keepalive, so if ${listed(peerCables)} fails, both stay active. ` +
 		'What bonds do then depends on the vendor; a pair that splits into two LACP ids is not modelled.',
-	bothActive: 'both switches stay active',
 	addKeepalive: 'Give the switches a keepalive path (`keepalive: true`), or a second peer cable.',
 	addPeerLink:
 		'Add the peer link or the stacking cables under `cables`: two of them, with one `lag`.',
@@ -61,7 +61,7 @@ export const bondsMeetOneSwitch: Check = {
 			failures: splittablePairs(network).flatMap(({peerCables}) =>
 				peerCables.map(id => `cable:${id}`),
 			),
-			cells: {users: TEXT.bothActive},
+			cells: {users: FORMS.cellWarning('both-active')},
 		},
 	],
 	judge({network}) {

@@ -7,13 +7,13 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 import {cableFailuresAt} from '../_caveats.ts';
 import {outcomeFlags, readOutcomeFlags} from '../_flags.ts';
+import {FORMS} from '../../impact/words/index.ts';
 
 const TEXT = {
 	noBond: 'No corosync link runs over a bond.',
 	safe: 'No bond under corosync has a mode that Proxmox VE advises against.',
 	balancing: (mode: string, bonds: readonly string[]) =>
 		`The mode of ${listed(bonds)} is ${mode}. If a NIC stops sending but keeps its link, nodes reach different subsets of each other there`,
-	ifSilent: 'may be lost if it fails with its link up',
 	onlyLink: ', and with no other link the whole cluster can lose quorum and fence itself.',
 	remedy:
 		'Give corosync a dedicated NIC, or use `mode: active-backup`, or `802.3ad` with `lacpRate: fast`.',
@@ -43,7 +43,7 @@ export const corosyncBondMode: Check = {
 			.flatMap(end => bondsUnder(network, end))
 			.filter(({mode}) => DISCOURAGED.includes(mode))
 			.flatMap(({port}) => cableFailuresAt(network, port));
-		return [{failures, cells: {management: TEXT.ifSilent}, cutsOffNodes: true}];
+		return [{failures, cells: {management: FORMS.cellWarning('silent-loss')}, cutsOffNodes: true}];
 	},
 	judge({network}) {
 		const links = workingLinks(network).map(({addresses}) =>

@@ -23,6 +23,7 @@ import {
 	judgedRttMs,
 	storageDetourBudgets,
 } from './_round-trips.ts';
+import {FORMS} from '../../impact/words/index.ts';
 
 const TEXT = {
 	noDetours: 'No failure leaves another path that is slower or loses packets.',
@@ -110,15 +111,15 @@ function listCaveats(network: Network): readonly Caveat[] {
 		['management', detourBudgets(network), ringProblems, 'holds;'],
 		['storage', storageDetourBudgets(network), storageProblems, 'storage'],
 	] as const;
-	return kinds.flatMap(([aspect, detours, problemsOf, opening]) =>
+	return kinds.flatMap(([aspect, detours, problemsOf, of]) =>
 		[...groupBy(listWorseDetours(network, detours), ({failure}) => failure.id)].flatMap(
 			([id, failureBackups]) =>
 				problemsOf(network, failureBackups).map(({backup, isLoss}) => {
-					const effect =
+					const ms = roundedMs(backup.rttMs);
+					const text =
 						isLoss === true
-							? `packet loss ${percent(backup.lossRatio)}`
-							: `round trips about ${formatRoundTrips(roundedMs(backup.rttMs))}`;
-					const text = `${opening} ${effect}`;
+							? FORMS.lossyDetour({of, loss: percent(backup.lossRatio)})
+							: FORMS.slowDetour({of, lowMs: ms, highMs: ms});
 					return {failures: withEquivalentFailures(network, id), cells: {[aspect]: text}};
 				}),
 		),

@@ -24,6 +24,7 @@ import {
 	resetsNodes,
 	unlessHostWasBusy,
 } from './_loaded.ts';
+import {FORMS} from '../../impact/words/index.ts';
 
 const TEXT = {
 	noTraffic: 'The design has no guests or storage whose traffic crosses a cable.',
@@ -129,7 +130,7 @@ function unlimitedWarning(network: Network, reported: NamedTrips | undefined): s
 	return unlimited === null ? '' : ` ${RESET_TEXT.unlimited(unlimited)}`;
 }
 
-const LOAD_WARNING = 'at risk: load can fill the link';
+const LOAD_WARNING = FORMS.cellWarning('load');
 
 /** Warns of the failures that bring bulk traffic onto a corosync link which is fast enough until then. */
 function listLoadCaveats(

@@ -1,6 +1,5 @@
 /** The failures after which corosync has no path for a while, although one is left, and the warnings on them in the impact table. */
 import {groupBy} from '../../../core/group-by.ts';
-import {formatDurationMs} from '../../../core/units.ts';
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import {broadcastRelays} from '../../../model/network/queries/broadcast-relays.ts';
 import {distinctRingDetours} from '../../../model/network/queries/detours.ts';
@@ -17,6 +16,7 @@ import {
 import {overlayBeneath} from '../_reach-causes.ts';
 import type {FailoverMechanism} from './_failover-mechanisms.ts';
 import {listUncoveredFailovers} from './_uncovered.ts';
+import {FORMS} from '../../impact/words/index.ts';
 
 type Gap = {
 	readonly failures: readonly string[];
@@ -27,7 +27,7 @@ type Gap = {
 };
 
 export function gapCaveat({failures, ms, isSilent}: Gap, resetsNodes = false): Caveat {
-	const management = `at risk for ${formatDurationMs(ms)}${isSilent ? ' if it fails with its link up' : ''}`;
+	const management = FORMS.atRiskFor({ms, isSilent});
 	return {failures, cells: {management, ...(resetsNodes && RESET_CELLS)}, cutsOffNodes: true};
 }
 

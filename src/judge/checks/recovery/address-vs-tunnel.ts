@@ -10,6 +10,7 @@ import type {FloatingAddress} from '../../../model/network/workload.types.ts';
 import type {Check} from '../check.types.ts';
 import {silencingFailures} from '../_caveats.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
+import {FORMS} from '../../impact/words/index.ts';
 
 const TEXT = {
 	noRelay: 'No address is advertised by multicast through a tinc mesh.',
@@ -20,7 +21,6 @@ const TEXT = {
 		`The tinc mesh ${overlay.id} may send the advertisements through a third member until its pings time out.`,
 	remedy: ({address, overlay}: Exposure) =>
 		`Set PingInterval and PingTimeout of ${overlay.id} to 1 s${address.intervalMs < 1000 ? `, and advertise ${address.address} once a second` : ''}.`,
-	cell: ({silentMs}: Exposure) => `may have two holders for ${formatDurationMs(silentMs)}`,
 };
 
 type Exposure = BroadcastRelays & {
@@ -44,7 +44,7 @@ export const addressVsTunnel: Check = {
 			.filter(isTooLong)
 			.map(exposure => ({
 				failures: exposure.relays.flatMap(port => silencingFailures(network, port)),
-				cells: {addresses: TEXT.cell(exposure)},
+				cells: {addresses: FORMS.twoHolders({ms: exposure.silentMs})},
 			})),
 	judge({network}) {
 		const exposures = exposuresOf(network);

@@ -21,6 +21,7 @@ import {
 } from '../../../model/workload/storage-pauses.ts';
 import {pausingFailures} from '../_caveats.ts';
 import {outcomeFlags} from '../_flags.ts';
+import {FORMS} from '../../impact/words/index.ts';
 
 const TEXT = {
 	noLeases: 'No watchdog guards leases on a shared disk.',
@@ -69,7 +70,12 @@ export const hungStorageVsWatchdog: Check = {
 		const pause = pauseBeyondLeases(network);
 		return pause === undefined
 			? []
-			: [{failures: pausingFailures(network, pause), cells: {storage: 'sanlock may kill all'}}];
+			: [
+					{
+						failures: pausingFailures(network, pause),
+						cells: {storage: FORMS.cellWarning('leases')},
+					},
+				];
 	},
 };
 

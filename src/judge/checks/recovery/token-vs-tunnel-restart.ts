@@ -8,6 +8,7 @@ import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {gapCaveat, tunnelGaps} from './_gaps.ts';
 import {reformMsOf} from './_reform.ts';
 import {figures} from '../_figures.ts';
+import {FORMS} from '../../impact/words/index.ts';
 
 const recoveryText = (ms: number): string =>
 	ms === 0
@@ -21,7 +22,6 @@ const TEXT = {
 		`The ${kind} tunnel ${id} ${recoveryText(ms)}; corosync times out after ${formatDurationMs(reformMs)}`,
 	afterLongOutage: (id: string, ms: number) =>
 		` After a long outage, ${id} may need ${formatDurationMs(ms)} to reconnect.`,
-	inTime: (ms: number) => `holds: ${formatDurationMs(ms)} to recover`,
 	late: 'A tunnel failure can then drop nodes from the cluster.',
 	gist: (id: string) => `Corosync times out before the tunnel ${id} recovers.`,
 	remedy: (id: string) => `Shorten the timers of ${id}, or take corosync off that tunnel.`,
@@ -48,7 +48,7 @@ export const tokenVsTunnelRestart: Check = {
 			.map(gap =>
 				gap.ms > limitMs
 					? gapCaveat(gap)
-					: {failures: gap.failures, cells: {management: TEXT.inTime(gap.ms)}, isHarmless: true},
+					: {failures: gap.failures, cells: {management: FORMS.recoversIn(gap)}, isHarmless: true},
 			);
 	},
 	judge({network}) {

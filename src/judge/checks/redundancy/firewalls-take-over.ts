@@ -7,13 +7,13 @@ import type {Check, CheckOutcome} from '../check.types.ts';
 import {cableFailuresAt} from '../_caveats.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
+import {FORMS} from '../../impact/words/index.ts';
 
 const TEXT = {
 	noPair: 'No guest relies on a pair of firewalls.',
 	fine: 'Firewalls on one line share an outside address, and those on their own lines ping them, unless the loss of the line is accepted.',
 	silent: (names: string, address: string) =>
 		`If a line dies behind its modem, the link stays up and its firewall keeps ${address}: users are cut off, although ${names} each have a line.`,
-	ifSilent: 'users are cut off if it fails with its link up',
 	probe: (name: string, port: string) =>
 		`Have keepalived ping the line: set \`track: ${port}\` and \`probe: true\` under \`addresses.${name}\`.`,
 	noOutside: (names: string) =>
@@ -47,7 +47,7 @@ export const firewallsTakeOver: Check = {
 				failures: outside
 					.filter(({device}) => device === rankedHolders(inside)[0]?.device)
 					.flatMap(end => cableFailuresAt(network, end)),
-				cells: {users: TEXT.ifSilent},
+				cells: {users: FORMS.cellWarning('silent-cut')},
 			})),
 	judge({network}) {
 		const pairs = firewallPairs(network);

@@ -4,6 +4,7 @@ import {missingPathOutcome, missingPathsOf} from '../_missing-path.ts';
 import type {MissingPath} from '../_missing-path.types.ts';
 import {notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
+import {figures} from '../_figures.ts';
 
 const TEXT = {
 	none: 'The design has no shared storage.',
@@ -34,6 +35,7 @@ export const storageReachable: Check = {
 		const values = {
 			unjoinedPairs: storageGaps(network).flatMap(({pairs}) => pairs).length,
 			strandedGuests: new Set(paths.flatMap(({guests}) => guests)).size,
+			...figures({guestsWithoutDisk: new Set(paths.flatMap(listGuestsWithoutDisk)).size}),
 		};
 		return {
 			...outcome,
@@ -42,6 +44,9 @@ export const storageReachable: Check = {
 		};
 	},
 };
+
+const listGuestsWithoutDisk = ({use, port, guests}: MissingPath) =>
+	guests.filter(({server}) => use === 'storage' && (port === null || server === port.device));
 
 /** The first screen may show nothing but the title, so it names both ends. */
 function titleOf({use, port, peer}: MissingPath): {readonly title?: string} {

@@ -71,6 +71,20 @@ const countPaused = ({pause}: SilentHarm): number => pause?.guests ?? 0;
 export const countHarmedGuests = ({guests}: SilentHarm): number =>
 	guests.stopped + guests.unreachable + guests.restarted;
 
+/** Whether a part takes quorum only if it fails with its links up. */
+export const silentlyTakesQuorum = ({silent}: Row): boolean =>
+	silent?.worseFor.includes('quorum') === true;
+
+/** Counts the guests that a part takes from their users if it fails with its links up, where that is worse than a lost link. */
+export const countSilentlyLostGuests = ({silent}: Row): number =>
+	silent?.worseFor.includes('guests') === true
+		? silent.guests.stopped + silent.guests.unreachable
+		: 0;
+
+/** Whether it takes quorum, or all of the design's guests. */
+export const isSilentOutage = (row: Row, guests = 0): boolean =>
+	silentlyTakesQuorum(row) || (guests > 0 && countSilentlyLostGuests(row) === guests);
+
 /** A pause is no worse for a guest that a lost link would stop. */
 const pausesMore = (harm: SilentHarm, usual: SilentHarm): boolean =>
 	countPaused(harm) > countPaused(usual) &&

@@ -12,7 +12,7 @@ import {judgeRow} from '../row.ts';
 import {signatureOfDomain, signatureOfEffects} from '../single-failures.ts';
 import {type SilentHarm, readHarm} from './harm.ts';
 
-export type ObservedHarm = SilentHarm & {readonly isOneWay?: boolean};
+export type ObservedHarm = SilentHarm & {readonly isOneWay?: boolean; readonly run?: string};
 
 /** Groups these runs by the id of the part's row. A run that is evidence for a row already is left out. */
 export function findSilentRuns(
@@ -61,7 +61,8 @@ export function observeHarm(
 	silentRuns: ReadonlyMap<string, readonly ObservedFault[]>,
 	{findForecast, isWorse}: RowLookup,
 ): ReadonlyMap<string, readonly ObservedHarm[]> {
-	const read = (cost: FailureCost, {quorate, fault}: ObservedFault): ObservedHarm => ({
+	const read = (cost: FailureCost, {quorate, fault, run}: ObservedFault): ObservedHarm => ({
+		run: run.id,
 		...readHarm(judgeRow(network, cost), memberIds(network).length - quorate.length),
 		isOneWay: fault.effects.some(effect => effect.kind === 'cut' && effect.direction !== 'both'),
 	});

@@ -1,5 +1,5 @@
 /** The words of the full table, which has a column for each aspect. */
-import {findCell, isQuorumLoss, restartsBeside, staysDown} from '../consequence.ts';
+import {findCell, restartsBeside, staysDown} from '../consequence.ts';
 import type {ImpactAspect, Cell, Consequence, Row} from '../consequence.types.ts';
 import {readEffect} from '../effect.ts';
 import {dataLostText} from './amounts.ts';
@@ -107,19 +107,6 @@ export const describeUnreachable = (row: Row): string | null =>
 	readEffect(row).usersOutage?.kind === 'unreachable'
 		? (findCell(row, 'users')?.text ?? null)
 		: null;
-
-export function describeAddressLoss(row: Row): string {
-	const {gravest: worstText, text = ''} = findCell(row, 'addresses') ?? {};
-	return worstText ?? text;
-}
-
-/** Lists what checks know of these failures beyond their effect, either on quorum or on everything else. */
-export function listCaveats(rows: readonly Row[], about: 'quorum' | 'workload'): readonly string[] {
-	const cells = rows
-		.flatMap(row => row.cells)
-		.filter(cell => isQuorumLoss(cell) === (about === 'quorum'));
-	return [...new Set(cells.flatMap(({caveat}) => caveat ?? []))];
-}
 
 export const describeLastingLoss = ({cells}: Row): string | null =>
 	cells.find(staysDown)?.text ?? null;

@@ -26,22 +26,25 @@ export {
 	withoutRedundantDaemons,
 	withoutRepeatedKind,
 } from './failure-names.ts';
+export {ANSWER_WORDS, type Reason, type Remark, TRAFFIC, type Traffic} from './form-values.ts';
+export {type Basis, type Culprit, FORMS, type FormText} from './forms.ts';
 export {interruptionText} from './interruption.ts';
-export {effectText} from './long.ts';
 export {describeLoss} from './loss.ts';
 export {describeWorstLosses} from './losses.ts';
 export {acceptableIds, describeHowToAccept, remedyText} from './remedies.ts';
 export {rolePhrase} from './role-names.ts';
-export {quorumEffect, type EffectColumn, chooseEffectColumn, workloadEffect} from './short.ts';
 export {
-	describeSilentCause,
-	describeSilentGroup,
-	describeSilentQuorum,
-	describeSilentRemedies,
-	describeSilentWorkload,
-	explainSilentCause,
+	chooseEffectColumn,
+	type EffectColumn,
+	findShownCause,
+	quorumCell,
+	type ShortCell,
+	workloadCell,
+} from './short-cells.ts';
+export {
 	groupSilentRows,
-	onlyPauses,
+	nameSilentGroup,
 	type SilentGroup,
+	silentQuorumCell,
+	silentWorkloadCell,
 } from './silent.ts';
-export {statesWorseHarm} from './stated-harm.ts';

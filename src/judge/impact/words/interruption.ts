@@ -24,7 +24,7 @@ function roughMs(ms: number): number {
 export const roughTime = (ms: number): string => formatDurationMs(roughMs(ms));
 
 /** The time that the words give for an interruption. It is infinite if that has no known end. */
-export function statedMs({lastsMs, restarts, unknown, evidence}: GuestInterruption): number {
+function statedMs({lastsMs, restarts, unknown, evidence}: GuestInterruption): number {
 	if (lastsMs === null) {
 		return Infinity;
 	}
@@ -36,27 +36,29 @@ export function statedMs({lastsMs, restarts, unknown, evidence}: GuestInterrupti
 	return roughMs(lastsMs + (isUpperBound && lastsMs >= LOCK_LIFETIME_MS ? RESTART_SLACK_MS : 0));
 }
 
-/** Describes an interruption, such as `restart within 4 min` or `pause for 30 s`. A forecast knows only its shortest length. */
+/** Describes an interruption, such as `restart within 4 min` or `pause for 30 s`. */
 export function interruptionText(interruption: GuestInterruption, guestCount = Infinity): string {
 	const {lastsMs, restarts, unknown, evidence} = interruption;
+	// Results of earlier releases do not tell a restart from a pause.
+	if (restarts === undefined && lastsMs !== null && unknown !== true && evidence !== 'static') {
+		return `back within ${formatDurationMs(statedMs(interruption))}`;
+	}
 	const verb =
 		restarts === true
 			? oneOrMany(guestCount, 'restarts', 'restart')
 			: oneOrMany(guestCount, 'pauses', 'pause');
+	return lastsMs === null ? verb : `${verb} ${interruptionTime(interruption)}`;
+}
+
+/** The time of an interruption, to follow its verb: `within 4 min` or `for 30 s`. A forecast knows only its shortest length. */
+export function interruptionTime(interruption: GuestInterruption): string {
+	const {lastsMs, restarts, unknown, evidence} = interruption;
 	if (lastsMs === null) {
-		return verb;
+		return `${restarts === true ? 'after' : 'for'} an unknown time`;
 	}
 	const time = formatDurationMs(statedMs(interruption));
 	if (unknown === true || evidence === 'static') {
-		return `${verb} ${restarts === true ? 'in' : 'for'} ${time} or more`;
+		return `${restarts === true ? 'in' : 'for'} ${time} or more`;
 	}
-	// Results of earlier releases do not tell the two apart.
-	if (restarts === undefined) {
-		return `back within ${time}`;
-	}
-	return `${verb} ${restarts ? 'within' : 'for'} ${time}`;
+	return `${restarts === true ? 'within' : 'for'} ${time}`;
 }
-
-/** Describes how long the guests that keep running wait while others stop or restart. */
-export const describeOthersPause = (pause: GuestInterruption): string =>
-	pause.unknown === true ? 'pause for an unknown time' : interruptionText(pause);

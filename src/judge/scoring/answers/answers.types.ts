@@ -1,49 +1,28 @@
-/** The inputs of a result's three answers: whether latency is below 2 ms, whether quorum holds, and whether guests stay available. */
+/** The inputs of a result's answers: whether latency is below 2 ms, whether quorum holds, and whether guests stay available. */
 import type {WithFindings} from '../findings/read.ts';
 import type {Result} from '../result.types.ts';
-import type {LatencyAnswer, LinkFigures, Range} from './schema.ts';
-import type {Ping} from '../../../model/network/delays/delays.types.ts';
+import type {GuestsAnswer, LatencyAnswer, QuorumAnswer, Range} from './schema.ts';
 
 /** A result, or a judgement with its network's requirements. */
 export type AnswerInput = WithFindings &
-	Pick<Result, 'users' | 'assumed' | 'latency'> & {
+	Pick<Result, 'users' | 'assumed' | 'latency' | 'hasRebuiltFindings'> & {
 		readonly requirements: Pick<NonNullable<Result['requirements']>, 'profile' | 'lines'> | null;
 	};
 
-type Sender = {readonly name: string; readonly isPlural?: true};
+/** An answer whose state and mark are decided. Its text follows from that and the rest of the result. */
+export type Unworded<Answer> = Omit<Answer, 'text' | 'deniedBy'>;
 
-export type LoadedRange = NonNullable<LatencyAnswer['loaded']> & {
-	/** The traffic that shares the link, as the subject of a sentence, such as `Backups`. */
-	readonly sender: Sender;
-	/** Whether the slowest round trip under load occurs after a failure, and not in the healthy network. */
-	readonly isAfterFailure: boolean;
-	/** The traffic that shares the link even while nothing has failed. It is only looked for if `isAfterFailure` is set. */
-	readonly healthySender?: Sender;
-	/** The cable or tunnel that the traffic fills, or `null` if that is not known. */
-	readonly place: string | null;
-	/** Whether guessed buffers widen the range. */
-	readonly dependsOnBuffers: boolean;
+export type UnwordedAnswers = {
+	readonly latency?: Unworded<LatencyAnswer> | undefined;
+	readonly quorum?: Unworded<QuorumAnswer> | undefined;
+	readonly guests?: Unworded<GuestsAnswer> | undefined;
 };
 
 /** The round trips between nodes. All but `links` are about the links that corosync uses. */
-export type AnswerRoundTrips = {
-	readonly idle: Range;
-	readonly afterFailure: LatencyAnswer['afterFailure'];
-	readonly loaded: LoadedRange | null;
-	readonly links: readonly LinkFigures[];
-	/** What the storage is called in a sentence, such as `Ceph`. */
-	readonly storage: string;
-	/** A sentence about slow replies in a ping, if there were any. */
-	readonly slowReplies: string | null;
-	/** A clause that names the platform's own limit, if the design's limits allow idle round trips that may be beyond it. */
-	readonly beyondPlatform: string | null;
-	/** What is known of the ping of the slowest pair, if one measured its whole path. */
-	readonly ping?: Pick<Ping, 'minMs' | 'usualMs'> & {
-		/** Whether the ping was taken between this very pair. Otherwise another pair's ping stands in for it. */
-		readonly isOwn: boolean;
-		readonly coversAllPairs: boolean;
-	};
-};
+export type AnswerRoundTrips = {readonly idle: Range} & Pick<
+	LatencyAnswer,
+	'afterFailure' | 'loaded' | 'decidingLoad' | 'links' | 'pinged' | 'beyondPlatform'
+>;
 
 /** What the answers need beyond the other fields of a result. */
 export type AnswerFacts = {

@@ -1,16 +1,13 @@
-/** Collects the figures for the three answers from the network and its runs: round trips when idle, after a failure and under load. */
-import {maxOf, sum} from '../../../core/lists.ts';
+/** Collects the figures for the answers from the network and its runs: round trips when idle, after a failure and under load. */
+import {maxOf} from '../../../core/lists.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import {idleLimitsOf} from '../../../model/network/default-limit.ts';
 import type {DelayRange} from '../../../model/network/delays/delays.types.ts';
-import {MEDIUM_DELAYS} from '../../../model/network/delays/table.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {beyondPlatformText} from '../../../model/network/platform-limit.ts';
-import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {restartedGuests} from '../../../model/network/queries/moved-guests.ts';
-import {judgedLoadsOf, type Load, listTrafficLoads} from '../../../model/workload/traffic/loads.ts';
+import {judgedLoadsOf, listTrafficLoads} from '../../../model/workload/traffic/loads.ts';
 import {
-	fullestTitle,
 	healthyRoundTrips,
 	isBurst,
 	linksInUse,
@@ -25,7 +22,6 @@ import {extremeSizes} from '../../assumptions/queues.ts';
 import {withSlowestTunnels} from '../../assumptions/tunnel-rate.ts';
 import {roundedMs} from '../../checks/_words.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
-import {slowMediumOf} from '../../checks/latency/_distance-advice.ts';
 import {fallbackLinks, linkUse} from '../../checks/latency/_fallback.ts';
 import {
 	hasHa,
@@ -41,12 +37,11 @@ import {
 	isFullyPinged,
 } from '../../checks/latency/_ranges.ts';
 import type {Latency} from '../latency.schema.ts';
-import type {AnswerFacts, LoadedRange, AnswerRoundTrips} from './answers.types.ts';
-import type {LinkFigures, Range} from './schema.ts';
+import type {AnswerFacts, AnswerRoundTrips} from './answers.types.ts';
+import type {DecidingLoad, LinkFigures, Range} from './schema.ts';
 import {hasRttGate} from '../../../model/network/rtt-gate.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import {isBelowTarget} from '../../../model/network/two-ms.ts';
-import {toStoredLoadedRange} from './latency.ts';
 import {exceedsForecast} from '../../checks/latency/_forecast.ts';
 import {
 	linkBudgets,
@@ -71,45 +66,36 @@ function roundTripsOf(
 	const excessMs = parts.find(({kind}) => kind === 'run')?.typicalMs;
 	const idle = {lowMs, typicalMs, highMs, ...findUsualReply(ringBudgets(network), excessMs)};
 	const afterFailure = afterFailureOf(network, idle);
-	const loaded = loadedRangeInUse(input, {idle, afterFailure});
+	const {loaded, decidingLoad} = loadsInUse(input, {idle, afterFailure});
 	const budget = ringBudgets(network).find(
 		pair => pair.from.device === from && pair.to.device === to,
 	);
-	const isUsuallyFast = budget?.pings.every(({usualMs}) => isBelowTarget(usualMs)) === true;
 	const limitsMs = idleLimitsOf(network.requirements).map(({value}) => value);
+	const beyondPlatform = beyondPlatformText(network, Math.min(highMs ?? typicalMs, ...limitsMs));
 	const isOnlyLinkInUse = (ring: Ring): boolean =>
 		linksInUse(network).every(other => other === ring);
 	return {
 		idle,
 		afterFailure,
 		loaded,
+		...(decidingLoad && {decidingLoad}),
 		links: (network.cluster?.rings ?? []).map(ring => ({
 			link: ring.linkNumber,
 			over: ring.over,
 			use: linkUse(network, ring),
 			isFallback: fallbackLinks(network).includes(ring),
-			...(isOnlyLinkInUse(ring)
-				? {idle, loaded: toStoredLoadedRange(loaded)}
-				: figuresOf(network, ring)),
+			...(isOnlyLinkInUse(ring) ? {idle, loaded} : figuresOf(network, ring)),
 		})),
-		storage: storageName(network),
-		slowReplies: isUsuallyFast ? budget.slowReplies : null,
-		beyondPlatform: beyondPlatformText(network, Math.min(highMs ?? typicalMs, ...limitsMs)),
-		...(budget && pingFacts(network, budget)),
+		...(beyondPlatform !== null && {beyondPlatform}),
+		...(budget && isFullyPinged(budget) && {pinged: findWhosePing(network, budget)}),
 	};
 }
 
-function pingFacts(network: Network, budget: PairBudget): Pick<AnswerRoundTrips, 'ping'> {
-	if (!isFullyPinged(budget)) {
-		return {};
+function findWhosePing(network: Network, budget: PairBudget): AnswerRoundTrips['pinged'] {
+	if (!isOwnPing(network, budget)) {
+		return 'similar-pair';
 	}
-	const ping = {
-		minMs: sum(budget.pings.map(({minMs}) => minMs)),
-		usualMs: sum(budget.pings.map(({usualMs}) => usualMs)),
-		isOwn: isOwnPing(network, budget),
-		coversAllPairs: ringBudgets(network).every(isFullyPinged),
-	};
-	return {ping};
+	return ringBudgets(network).every(isFullyPinged) ? 'every-pair' : 'slowest-pair';
 }
 
 /** Combines the ranges of several paths into the worst one, by taking the largest low end, typical value and high end. */
@@ -167,7 +153,7 @@ function figuresOf(network: Network, ring: Ring): Pick<LinkFigures, 'idle' | 'lo
 	const trips = {typical: typicalTripOn(network, ring), deepest: worstCaseTripOn(network, ring)};
 	return {
 		idle,
-		loaded: toStoredLoadedRange(loadedRange(network, {idle, afterFailure: idle}, trips)),
+		loaded: loadedRange(network, {idle, afterFailure: idle}, trips),
 	};
 }
 
@@ -202,34 +188,87 @@ function worstCaseTripOn(network: Network, ring: Ring): LoadedRoundTrip | null {
 	return worstRoundTrip(slow, {ring, loads: listTrafficLoads(slow), failure: null, sizeOf});
 }
 
-/** The range under load on the links in use. Traffic that the design declares also counts after each failure that these links survive. */
-function loadedRangeInUse({network, runs}: CheckInput, idle: IdleRanges): LoadedRange | null {
-	const judged = roundTripInUse(network);
+/** The ranges under load on the links in use. Traffic that the design declares also counts after each failure that these links survive. */
+function loadsInUse(
+	{network, runs}: CheckInput,
+	idle: IdleRanges,
+): Pick<AnswerRoundTrips, 'loaded' | 'decidingLoad'> {
+	const typical = roundTripInUse(network);
 	const slow = withSlowestTunnels(network);
 	// `slow` is the network itself unless bulk traffic crosses a tunnel with a guessed rate or queue.
-	const mayQueue = judged !== null || slow !== network;
+	const mayQueue = typical !== null || slow !== network;
+	const judged = {
+		typical,
+		deepest: mayQueue ? worstWithSizes(slow)(extremeSizes(slow).largest) : null,
+	};
 	const undeclared = hasUndeclaredLoads(network) ? linksInUse(network) : [];
-	const worst = loadedRange(network, idle, {
-		typical: slowest([judged, ...undeclared.map(ring => typicalTripOn(network, ring))]),
-		deepest: slowest([
-			mayQueue ? worstWithSizes(slow)(extremeSizes(slow).largest) : null,
-			...undeclared.map(ring => worstCaseTripOn(network, ring)),
-		]),
-	});
-	// The answer names the traffic that the verdict rests on, even if undeclared traffic would be slower.
-	const decidingTrip = hasRttGate(network) ? null : (unlimitedOnEveryLink(network) ?? judged);
-	const range =
-		worst === null || decidingTrip === null
-			? worst
-			: {
-					...worst,
-					sender: senderOf(network, decidingTrip.load.kind),
-					isAfterFailure: decidingTrip.failure !== null,
-				};
+	const worst = {
+		typical: slowest([judged.typical, ...undeclared.map(ring => typicalTripOn(network, ring))]),
+		deepest: slowest([judged.deepest, ...undeclared.map(ring => worstCaseTripOn(network, ring))]),
+	};
 	// A run can only raise the forecast. It tries no failure, and a bond's hash may happen to keep the load off corosync's cable.
 	const seenMs = seenUnderLoadMs({network, runs});
-	const raised = range === null || seenMs <= range.typicalMs ? range : raisedTo(seenMs, range);
-	return withHealthySender(network, raised);
+	const rangeOf = (trips: LoadedTrips): LoadedRange | null => {
+		const range = loadedRange(network, idle, trips);
+		return range === null || seenMs <= range.typicalMs ? range : raisedTo(seenMs, range);
+	};
+	const deciding = chooseDecidingTrips(network, judged, worst);
+	const [trip, range] = [deciding.typical ?? deciding.deepest, rangeOf(deciding)];
+	const load = trip && {
+		traffic: trafficOf(network, trip),
+		isAfterFailure: needsFailure(network, trip),
+	};
+	return {loaded: rangeOf(worst), ...(load && range && {decidingLoad: {...range, ...load}})};
+}
+
+/** The verdict rests on declared traffic, and first on any that fills every link. Other traffic decides only if none of that misses the target. */
+function chooseDecidingTrips(
+	network: Network,
+	judged: LoadedTrips,
+	worst: LoadedTrips,
+): LoadedTrips {
+	const unlimited = hasRttGate(network) ? null : unlimitedOnEveryLink(network);
+	if (unlimited !== null) {
+		return withDeepest(network, unlimited);
+	}
+	const missing = [judged, worst].find(({typical}) => !isBelowTarget(typical?.rttMs ?? 0));
+	return missing ?? findStorageTrips(network) ?? worst;
+}
+
+const withDeepest = (network: Network, typical: LoadedRoundTrip): LoadedTrips => ({
+	typical,
+	deepest: resized(typical, extremeSizes(network).largest),
+});
+
+/** Storage on corosync's link keeps the answer from a yes, however fast that link is. */
+function findStorageTrips(network: Network): LoadedTrips | null {
+	const loads = judgedLoadsOf(network).filter(({kind}) => kind === 'disks' || kind === 'rebuild');
+	const trip = slowest(
+		linksInUse(network).map(ring => worstRoundTrip(network, {ring, loads, failure: null})),
+	);
+	return trip && withDeepest(network, trip);
+}
+
+/** Whether this traffic meets corosync only once something has failed. */
+function needsFailure(network: Network, trip: LoadedRoundTrip): boolean {
+	const traffic = trafficOf(network, trip);
+	const loads = listTrafficLoads(network).filter(load => trafficOf(network, {load}) === traffic);
+	return (
+		trip.failure !== null &&
+		linksInUse(network).every(
+			ring => worstRoundTrip(network, {ring, loads, failure: null}) === null,
+		)
+	);
+}
+
+function trafficOf(
+	{workload}: Network,
+	{load: {kind}}: Pick<LoadedRoundTrip, 'load'>,
+): DecidingLoad['traffic'] {
+	if (kind === 'disks' || kind === 'rebuild') {
+		return workload.ceph === null ? 'storage' : 'ceph';
+	}
+	return kind === 'limited' ? 'bulk' : kind;
 }
 
 /** The p99 of a run under load, or 0. A simulation that is no slower than when idle shows nothing beyond the forecast. */
@@ -238,23 +277,6 @@ function seenUnderLoadMs({network, runs}: CheckInput): number {
 	const repeatsForecast =
 		seen?.run.evidence === 'simulated' && !exceedsForecast(network, seen.p99Ms);
 	return repeatsForecast ? 0 : (seen?.p99Ms ?? 0);
-}
-
-/**
- * If the slowest case needs a failure, adds the traffic that shares the link even in the healthy network. For example, backups may be worst after a
- * cable fails, while Ceph is on the link all the time. The sender of the slowest case is preferred if it shares the healthy link too.
- */
-function withHealthySender(network: Network, range: LoadedRange | null): LoadedRange | null {
-	if (range?.isAfterFailure !== true) {
-		return range;
-	}
-	const slowestTripUnder = (loads: readonly Load[]) =>
-		slowest(linksInUse(network).map(ring => worstRoundTrip(network, {ring, loads, failure: null})));
-	const isSame = ({kind}: Load): boolean => senderOf(network, kind).name === range.sender.name;
-	const trip =
-		slowestTripUnder(listTrafficLoads(network).filter(isSame)) ??
-		slowestTripUnder(listTrafficLoads(network));
-	return trip === null ? range : {...range, healthySender: senderOf(network, trip.load.kind)};
 }
 
 /** Raises a range to what a run saw. The typical figure stays if no traffic delays corosync (`cause` is `null`) and the run is within the range. */
@@ -267,18 +289,7 @@ function raisedTo(seenMs: number, range: LoadedRange): LoadedRange {
 	};
 }
 
-const storageName = ({workload}: Network): string => (workload.ceph === null ? 'Storage' : 'Ceph');
-
-const SENDERS: Readonly<Partial<Record<Load['kind'], LoadedRange['sender']>>> = {
-	migration: {name: 'Migration'},
-	backup: {name: 'Backups', isPlural: true},
-	replication: {name: 'Replication'},
-	guests: {name: 'Guests', isPlural: true},
-	limited: {name: 'Bulk traffic'},
-};
-
-const senderOf = (network: Network, kind: Load['kind']): LoadedRange['sender'] =>
-	SENDERS[kind] ?? {name: storageName(network)};
+type LoadedRange = NonNullable<AnswerRoundTrips['loaded']>;
 
 /** The slowest round trip under load with typical queues, and with the largest plausible ones. Each is `null` if corosync waits in none. */
 type LoadedTrips = Readonly<Record<'typical' | 'deepest', LoadedRoundTrip | null>>;
@@ -296,9 +307,7 @@ function loadedRange(
 ): LoadedRange | null {
 	const trip = typical ?? deepest;
 	if (trip === null) {
-		const unnamed = {cause: null, sender: senderOf(network, 'limited'), place: null};
-		const unqueued = {...idle, ...unnamed, isAfterFailure: false, dependsOnBuffers: false};
-		return listTrafficLoads(network).length === 0 ? null : unqueued;
+		return listTrafficLoads(network).length === 0 ? null : {...idle, cause: null};
 	}
 	const highEndOf = (loadedTrip: LoadedRoundTrip | null): number =>
 		highEndMs(loadedTrip?.failure ? afterFailure : idle) + queuedMs(loadedTrip);
@@ -316,10 +325,6 @@ function loadedRange(
 		}),
 		cause: describeLoadCause(trip),
 		...findExemption(network, trip),
-		sender: senderOf(network, trip.load.kind),
-		isAfterFailure: trip.failure !== null,
-		place: describeFullestQueue(network, trip),
-		dependsOnBuffers: queuedMs(deepest) > queuedMs(typical),
 	};
 }
 
@@ -335,13 +340,4 @@ function findExemption(network: Network, trip: LoadedRoundTrip): Pick<LoadedRang
 		return {excuse: 'bursts'};
 	}
 	return hasHa(network) ? {} : {excuse: 'no-ha'};
-}
-
-/** Names the queue in which corosync waits longest. A radio or a power line is named as such, because it is the cause. */
-function describeFullestQueue(network: Network, trip: LoadedRoundTrip): string {
-	const cable = trip.queues[0]?.cable ?? null;
-	const medium = cable === null ? undefined : slowMediumOf(network, cableOf(network, cable));
-	return medium === undefined
-		? fullestTitle(trip)
-		: `the ${MEDIUM_DELAYS[medium].title} link ${cable ?? ''}`;
 }

@@ -4,13 +4,11 @@
  */
 import {type CheckId, hasCheck} from '../../../model/network/check-ids.ts';
 import {isFatal} from '../findings/draft.ts';
-import {type Finding, isOpenFinding, UNTESTED} from '../findings/read.ts';
+import {type Finding, UNTESTED} from '../findings/read.ts';
 import type {CheckResult, Result} from '../result.types.ts';
-import type {AnswerInput, AnswerRoundTrips} from './answers.types.ts';
-import {type LatencyCase, sharesWithStorage, type LatencySituation} from './latency-case.ts';
-import {latencySentences} from './latency-words.ts';
+import type {AnswerInput, AnswerRoundTrips, Unworded} from './answers.types.ts';
 import type {LatencyAnswer, Range} from './schema.ts';
-import {isUnformed, decideStateAndMark, type AnswerState, addAnswerText} from './state-and-mark.ts';
+import {isOpenForAnswers, decideStateAndMark, type AnswerState} from './state-and-mark.ts';
 import {readOutcomeFlags} from '../../checks/_flags.ts';
 import {
 	isBelowTarget,
@@ -22,62 +20,70 @@ import {readCheckFigures} from '../../checks/_figures.ts';
 import type {Requirement} from '../../../model/network/network.types.ts';
 import {allRttLimitsIn, rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 
+/**
+ * The situation that keeps the answer from a yes: round trips when idle, under load, after a failure, on the fallback link, or on the fallback link
+ * under load. `none`: nothing does. `other`: a finding that is about none of these figures.
+ */
+export type LatencySituation =
+	| 'none'
+	| 'idle'
+	| 'load'
+	| 'failure'
+	| 'fallback'
+	| 'loaded-fallback'
+	| 'other';
+
+export type LatencySubject = {
+	readonly situation: LatencySituation;
+	/** The finding about that situation, if one blocks or is to decide. */
+	readonly finding: Finding | undefined;
+};
+
 export function decideLatencyAnswer(
 	judged: AnswerInput,
 	trips: AnswerRoundTrips | null,
-): LatencyAnswer {
-	const idleLimit = strictest(allRttLimitsIn(judged));
-	const limitMs = idleLimit?.value ?? null;
-	const behind = findingsBehind(judged);
+): Unworded<LatencyAnswer> {
+	const limitMs = strictest(allRttLimitsIn(judged))?.value ?? null;
 	if (trips === null) {
-		const why = isUnformed(judged)
-			? 'the nodes do not reach each other'
-			: 'no round trip was timed';
 		const noFigures = {idle: null, afterFailure: null, loaded: null, links: []};
-		const answer = addAnswerText(decideStateAndMark('unknown', []), [`Unknown: ${why}.`]);
-		return {...answer, belowTarget: 'unknown', limitMs, ...noFigures};
+		return {...decideStateAndMark('unknown', []), belowTarget: 'unknown', limitMs, ...noFigures};
 	}
-	const {idle, afterFailure, links} = trips;
+	const behind = findingsBehind(judged);
 	const belowTarget = belowTargetOf(trips);
-	const {situation, finding} = chooseSubject(judged, trips, behind);
+	const {situation, finding} = chooseLatencySubject(judged, trips);
 	const state = stateOf(trips, situation, finding);
-	const figures = {limitMs, idle, afterFailure, loaded: toStoredLoadedRange(trips.loaded), links};
 	// If some nodes have no path, the other pairs can show that the target is missed, but not that it is met.
 	if (state !== 'no' && hasUnreachablePair(judged)) {
 		return {
-			...addAnswerText(decideStateAndMark('unknown', behind), [
-				'Unknown: not all nodes reach each other.',
-			]),
+			...decideStateAndMark('unknown', behind),
 			about: null,
 			belowTarget: belowTarget === 'no' ? 'no' : 'unknown',
-			...figures,
+			limitMs,
+			...trips,
 		};
 	}
-	const limit = situation === 'idle' ? idleLimit : strictest(rttLimitsIn(judged));
-	const sentences = latencySentences({judged, trips, situation, limit, finding});
-	const answer = addAnswerText(decideStateAndMark(state, behind), sentences);
-	return {...answer, about: finding?.id ?? null, belowTarget, ...figures};
+	const about = finding?.id ?? null;
+	return {...decideStateAndMark(state, behind), about, belowTarget, limitMs, ...trips};
 }
 
-const strictest = (limits: readonly Requirement[]): Requirement | undefined =>
+export const strictest = (limits: readonly Requirement[]): Requirement | undefined =>
 	limits.toSorted((a, b) => a.value - b.value)[0];
 
-const hasUnreachablePair = ({checks}: AnswerInput): boolean =>
+/** Whether storage traffic crosses the cables of the link in use. A full queue drops packets, however short it is. */
+export const sharesWithStorage = ({checks}: Pick<AnswerInput, 'checks'>): boolean =>
+	checks.some(
+		check =>
+			check.id === 'ring-and-storage' &&
+			check.status === 'fail' &&
+			readOutcomeFlags(check).isOneSegment !== true,
+	);
+
+export const hasUnreachablePair = ({checks}: AnswerInput): boolean =>
 	checks.some(
 		({id, values: {cause}}) =>
 			id === 'cluster-forms' &&
 			(cause === 'no-path' || cause === 'no-client-to-client' || cause === 'loop'),
 	);
-
-export const rangeOf = ({lowMs, typicalMs, highMs}: Range): Range => ({lowMs, typicalMs, highMs});
-
-export const toStoredLoadedRange = (loaded: AnswerRoundTrips['loaded']): LatencyAnswer['loaded'] =>
-	loaded && {
-		...rangeOf(loaded),
-		...(loaded.usualMs !== undefined && {usualMs: loaded.usualMs}),
-		cause: loaded.cause,
-		...(loaded.excuse && {excuse: loaded.excuse}),
-	};
 
 /** The checks about round trips, with the situation that each judges. */
 const SITUATIONS: readonly (readonly [CheckId, LatencySituation])[] = [
@@ -138,13 +144,10 @@ function belowTargetOf(trips: AnswerRoundTrips): LatencyAnswer['belowTarget'] {
  * Chooses the situation that the answer begins with, which is that of the most severe open finding. If that finding is only a risk and the idle
  * range may miss the target, the idle range comes first.
  */
-function chooseSubject(
-	judged: AnswerInput,
-	trips: AnswerRoundTrips,
-	behind: readonly Finding[],
-): Pick<LatencyCase, 'situation' | 'finding'> {
+export function chooseLatencySubject(judged: AnswerInput, trips: AnswerRoundTrips): LatencySubject {
+	const behind = findingsBehind(judged);
 	const subjects = behind
-		.filter(isOpenFinding)
+		.filter(isOpenForAnswers)
 		.map(finding => ({finding, situation: situationOfFinding(judged, finding)}));
 	const [worst] = subjects;
 	if (worst !== undefined && (worst.finding.state === 'blocks' || !mayMiss(trips.idle))) {

@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import type {DeepReadonly} from '../../../core/deep-readonly.types.ts';
 import {rangeFields} from '../latency.schema.ts';
+import {TRAFFIC, type Traffic} from '../../impact/words/index.ts';
 
 /** The states of an answer, the best first. */
 const ANSWER_STATES = ['yes', 'partly', 'unknown', 'no'] as const;
@@ -16,7 +17,7 @@ const answer = {
 			'What the answer does to the verdict. `pass`: it holds in every required failure. `accepted`: its exceptions are accepted or allowed. ' +
 				'`risk`: one is to decide. `fail`: one blocks.',
 		),
-	text: z.string().describe('The answer as every format shows it.'),
+	text: z.string().describe('The answer as a sentence that stands alone.'),
 	deniedBy: z
 		.string()
 		.describe('The id of the failed check that the text gives as its reason.')
@@ -47,6 +48,16 @@ const loadedSchema = rangeSchema
 	.nullable()
 	.describe(
 		'Under the worst load, from the smallest to the largest plausible buffers. null: there is no traffic, or no figure.',
+	);
+
+const decidingLoadSchema = loadedSchema
+	.unwrap()
+	.extend({
+		traffic: z.enum(Object.keys(TRAFFIC) as Traffic[]),
+		isAfterFailure: z.boolean(),
+	})
+	.describe(
+		'The load that the mark rests on. `loaded` can be worse, by traffic that the design does not declare.',
 	);
 
 const linkSchema = z.object({
@@ -84,6 +95,15 @@ const latencySchema = z.object({
 		.nullable()
 		.describe('Idle, on the slowest path of the active link that a single failure leaves.'),
 	loaded: loadedSchema,
+	decidingLoad: decidingLoadSchema.optional(),
+	pinged: z
+		.enum(['every-pair', 'slowest-pair', 'similar-pair'])
+		.describe('Whose ping covers the whole path of the slowest pair, if any does.')
+		.optional(),
+	beyondPlatform: z
+		.string()
+		.describe('Names the platform’s own limit, if the design allows round trips beyond it.')
+		.optional(),
 	links: z
 		.array(linkSchema)
 		.describe('Results of 0.2.0 and earlier list only a loaded fallback link.'),
@@ -124,6 +144,18 @@ export const answersSchema = z
 export const storageLatencySchema = z
 	.object({
 		...answer,
+		idle: z
+			.object({
+				...rangeFields,
+				from: z.string(),
+				to: z.string(),
+				basis: z.enum(['estimated', 'stated', 'pinged']),
+				limitMs: z.number(),
+				isOwnersLimit: z.boolean(),
+			})
+			.nullable()
+			.describe('The slowest pair’s round trip, with its limit. null: there is no such pair.')
+			.optional(),
 		isPinged: z.literal(true).describe('A ping was used for one of its paths.').optional(),
 		settling: z
 			.string()
@@ -138,5 +170,6 @@ export type LatencyAnswer = NonNullable<Answers['latency']>;
 export type QuorumAnswer = NonNullable<Answers['quorum']>;
 export type GuestsAnswer = NonNullable<Answers['guests']>;
 export type StoredAnswer = Pick<LatencyAnswer, keyof typeof answer>;
+export type DecidingLoad = NonNullable<LatencyAnswer['decidingLoad']>;
 export type Range = NonNullable<LatencyAnswer['idle']>;
 export type LinkFigures = LatencyAnswer['links'][number];

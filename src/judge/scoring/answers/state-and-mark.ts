@@ -1,18 +1,15 @@
 /**
  * Derives an answer's state (yes, partly, unknown, no) and its mark (what it does to the verdict) from the findings that bear on it. Those findings
- * are called `behind` throughout, and come with the most severe first. The sentences that all three answers share are here too.
+ * are called `behind` throughout, and come with the most severe first.
  */
 import type {Row} from '../../impact/index.ts';
 import {isFatal} from '../findings/draft.ts';
 import {isGap} from '../findings/of-gaps.ts';
 import {
-	DISK_TIMEOUT,
-	doubtTitle,
 	type Finding,
 	findingsByFailure,
 	isOfCheck,
 	isOpenFinding,
-	titleAsClause,
 	type WithFindings,
 } from '../findings/read.ts';
 import {FINDING_STATES} from '../findings/schema.ts';
@@ -23,15 +20,7 @@ type Question = Finding['questions'][number];
 
 export type AnswerState = StoredAnswer['state'];
 
-export type UnwordedAnswer = Omit<StoredAnswer, 'text'>;
-
-/** A sentence that gives a failed check as the reason keeps its id, so that a later answer need not repeat it. */
-export type AnswerSentence = string | {readonly text: string; readonly deniedBy: string};
-
-export type AnswerSentences = readonly (AnswerSentence | null)[];
-
-/** The answers that the reader has seen already, by their question. */
-export type EarlierAnswers = Readonly<Record<string, StoredAnswer | undefined>>;
+type UnwordedAnswer = Omit<StoredAnswer, 'text'>;
 
 /** The findings that bear on a question, the most severe first. */
 export const findingsOn = (judged: WithFindings, question: Question): readonly Finding[] =>
@@ -73,71 +62,29 @@ export function decideStateAndMark(state: AnswerState, behind: readonly Finding[
 	if (state === 'unknown' || behind.some(finding => finding.state === 'blocks')) {
 		return {state: state === 'no' ? state : 'unknown', mark: 'unknown', findings};
 	}
-	if (state === 'yes' && !behind.some(isOpenFinding)) {
+	if (state === 'yes' && !behind.some(isOpenForAnswers)) {
 		return {state, mark: 'pass', findings: []};
 	}
 	return {
 		state: state === 'no' ? state : 'partly',
-		mark: behind.some(isOpenFinding) ? 'risk' : 'accepted',
+		mark: behind.some(isOpenForAnswers) ? 'risk' : 'accepted',
 		findings,
 	};
 }
 
-/** The failed check that these sentences give as their reason. */
-export const findDenial = (sentences: AnswerSentences): string | undefined =>
-	sentences.find(sentence => sentence !== null && typeof sentence !== 'string')?.deniedBy;
+/** Turns a yes into `partly` if a part that fails with its links up refutes it. The mark stays, because the verdict is not affected. */
+export const qualifyYes = (answer: UnwordedAnswer, isRefuted: boolean): UnwordedAnswer =>
+	answer.state === 'yes' && isRefuted ? {...answer, state: 'partly'} : answer;
 
-/**
- * Adds the text to an answer whose state is decided, so that the two cannot contradict each other. If the first sentence blames a check that an
- * earlier answer has blamed already, it is shortened: `Not assured, for the same reason as quorum.`
- */
-export function addAnswerText(
-	unworded: UnwordedAnswer,
-	sentences: AnswerSentences,
-	earlier: EarlierAnswers = {},
-): StoredAnswer {
-	const present = sentences.filter(sentence => sentence !== null);
-	const deniedBy = findDenial(sentences);
-	const texts = present.map((sentence, index) => {
-		if (typeof sentence === 'string') {
-			return sentence;
-		}
-		const question = Object.keys(earlier).find(
-			name => earlier[name]?.deniedBy === sentence.deniedBy,
-		);
-		return index === 0 && question !== undefined
-			? `Not assured, for the same reason as ${question}.`
-			: sentence.text;
-	});
-	return {...unworded, text: texts.join(' '), ...(deniedBy !== undefined && {deniedBy})};
-}
+/** Whether a finding is open when the answers are decided. A gap in the design is only raised to a risk afterwards, so that known flaws come first. */
+export const isOpenForAnswers = (finding: Finding): boolean =>
+	isOpenFinding(finding) && (finding.state === 'blocks' || !isGap(finding));
 
 /** Finds the most severe open finding in which a failed check denies an answer, whatever the impact table shows. */
 export const findDenyingFinding = (behind: readonly Finding[]): Finding | undefined =>
 	behind.find(
 		finding => isOpenFinding(finding) && isOfCheck(finding) && finding.unanswered !== true,
 	);
-
-export function describeNotAssured(finding: Finding): AnswerSentence {
-	const text = `Not assured: ${titleAsClause(finding)}.`;
-	if (isOfCheck(finding)) {
-		return {text, deniedBy: finding.id};
-	}
-	return finding.id === DISK_TIMEOUT ? text : `Not assured if ${finding.title} fails.`;
-}
-
-/** The sentence for a finding without an answer. It says what is unknown. */
-export function describeUnconfirmed(finding: Finding): string {
-	if (finding.id === DISK_TIMEOUT) {
-		return `Unknown: ${titleAsClause(finding)}.`;
-	}
-	if (isGap(finding)) {
-		return `Unknown ${finding.title}.`;
-	}
-	return isOfCheck(finding)
-		? `${doubtTitle(finding.title)}.`
-		: `Unknown if ${finding.title} fails.`;
-}
 
 /** Keeps those rows whose findings have the most severe state. For example, if one row blocks, the rows that are only to decide are dropped. */
 export function keepWorstRows(judged: WithFindings, rows: readonly Row[]): readonly Row[] {
@@ -147,45 +94,8 @@ export function keepWorstRows(judged: WithFindings, rows: readonly Row[]): reado
 	return rows.filter(row => rankOf(row) === rank);
 }
 
-/** Returns ` (accepted)` if the owner has accepted all these failures, ` (allowed)` if none is left to decide, and otherwise `null`. */
-export function toleratedText(judged: WithFindings, ...rows: readonly Row[]): string | null {
-	const byFailure = findingsByFailure(judged);
-	const findings = rows.map(({id}) => byFailure.get(id));
-	if (!findings.every(finding => finding?.state === 'accepted' || finding?.state === 'note')) {
-		return null;
-	}
-	return findings.every(finding => finding?.accepted?.by === 'design')
-		? ' (accepted)'
-		: ' (allowed)';
-}
-
 /** The unanswered finding that an answer begins with. Returns `undefined` if a known flaw is at least as severe. */
 export function findLeadingQuestion(behind: readonly Finding[]): Finding | undefined {
-	const [worst] = behind.filter(isOpenFinding);
+	const [worst] = behind.filter(isOpenForAnswers);
 	return worst?.unanswered === true && !behind.some(isFatal) ? worst : undefined;
-}
-
-/** The answer for a design without a table of failures. A flaw that keeps the cluster from starting is a no. */
-export function answerWithoutTable(behind: readonly Finding[]): AnswerSentence {
-	const flaw = behind.find(isFatal);
-	return flaw === undefined ? 'Unknown: no failure was judged.' : describeNotAssured(flaw);
-}
-
-/** Words the most severe open finding, for an answer that is not a yes although no failure in the table speaks against it. */
-export function describeWorstFinding(behind: readonly Finding[]): AnswerSentence | null {
-	const worst = behind.find(isOpenFinding);
-	if (worst === undefined) {
-		return null;
-	}
-	return worst.unanswered === true ? describeUnconfirmed(worst) : describeNotAssured(worst);
-}
-
-/** Whether an answer should leave these failures unmentioned: they are accepted or allowed, and another flaw blocks the design. */
-export function isOutweighed(
-	judged: WithFindings,
-	rows: readonly Row[],
-	behind: readonly Finding[],
-): boolean {
-	const [worst] = keepWorstRows(judged, rows);
-	return worst !== undefined && toleratedText(judged, worst) !== null && behind.some(isFatal);
 }

@@ -1,5 +1,4 @@
 /** Is latency below 2 ms in a cluster without corosync? There it is the round trip that the storage's writes wait for. */
-import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import {mayMissTarget, missesTarget} from '../../../model/network/two-ms.ts';
@@ -10,55 +9,56 @@ import {
 	isFullyPinged,
 	isStated,
 	largest,
-	formatDelayRange,
 	describeHowToMeasure,
 } from '../../checks/latency/_ranges.ts';
 import type {WithFindings} from '../findings/read.ts';
-import {describeMargin, TARGET_TEXT} from './latency-case.ts';
+import type {Unworded} from './answers.types.ts';
+import {toSentence} from './statements/statement.ts';
+import {stateStorageLatency} from './statements/latency.ts';
 import type {StorageLatency} from './schema.ts';
-import {decideStateAndMark, addAnswerText} from './state-and-mark.ts';
+import {type AnswerState, decideStateAndMark} from './state-and-mark.ts';
 import {type PairBudget, storageBudgets} from '../../checks/latency/_round-trips.ts';
+import {combineSlowestRange} from './facts.ts';
 
-const NOTHING_WAITS = 'No limit applies: there is no corosync, and no write waits for the network.';
+export function decideStorageLatencyAnswer(network: Network, judged: WithFindings): StorageLatency {
+	const answer = decideState(network, judged);
+	return {...answer, text: toSentence(stateStorageLatency(answer))};
+}
 
-export function decideStorageLatencyAnswer(
-	network: Network,
-	{findings}: WithFindings,
-): StorageLatency {
+function decideState(network: Network, {findings}: WithFindings): Unworded<StorageLatency> {
 	const budgets = storageBudgets(network);
 	const slowest = largest(budgets.filter(missesTarget), highEndMs) ?? largest(budgets, highEndMs);
 	const [limit] = storageLimits(network);
 	if (slowest === undefined || limit === undefined) {
 		const isCutOff = findings.some(({checks}) => hasCheck(checks, 'storage-reachable'));
-		return isCutOff
-			? addAnswerText(decideStateAndMark('unknown', []), ['Unknown: the storage is not reached.'])
-			: addAnswerText(decideStateAndMark('partly', []), [NOTHING_WAITS]);
+		return {...decideStateAndMark(isCutOff ? 'unknown' : 'partly', []), idle: null};
 	}
 	const behind = findings.filter(({checks}) => hasCheck(checks, 'storage-latency'));
-	const {state, lead} = judgeIdleBudget(slowest);
-	const {from, to} = slowest;
-	const answer = addAnswerText(decideStateAndMark(state, behind), [
-		`${lead}: ${formatDelayRange(slowest)} between ${from.device} and ${to.device} (${basisOf(slowest)}${describeMargin(slowest, limit.value)}).`,
-		`${isOwnersLimit(limit) ? 'Your limit' : 'Without corosync, the storage’s limit'} is ${formatRoundTrips(limit.value)}.`,
-	]);
+	const state = stateOf(slowest);
 	return {
-		...answer,
+		...decideStateAndMark(state, behind),
+		idle: {
+			...combineSlowestRange([slowest]),
+			from: slowest.from.device,
+			to: slowest.to.device,
+			basis: basisOf(slowest),
+			limitMs: limit.value,
+			isOwnersLimit: isOwnersLimit(limit),
+		},
 		...(budgets.some(({pings}) => pings.length > 0) && {isPinged: true}),
 		...(state === 'unknown' && {settling: describeHowToMeasure(network, slowest)}),
 	};
 }
 
 /** The storage's round trips under load are not modelled, so the best answer is about the idle ones. */
-function judgeIdleBudget(budget: PairBudget) {
+function stateOf(budget: PairBudget): AnswerState {
 	if (missesTarget(budget)) {
-		return {state: 'no', lead: `Not below ${TARGET_TEXT}`} as const;
+		return 'no';
 	}
-	return mayMissTarget(budget)
-		? ({state: 'unknown', lead: 'Unknown'} as const)
-		: ({state: 'partly', lead: `Below ${TARGET_TEXT} when idle`} as const);
+	return mayMissTarget(budget) ? 'unknown' : 'partly';
 }
 
-function basisOf(budget: PairBudget): string {
+function basisOf(budget: PairBudget) {
 	if (isFullyPinged(budget)) {
 		return 'pinged';
 	}

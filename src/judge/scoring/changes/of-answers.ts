@@ -1,10 +1,9 @@
 /** How the three answers differ between two judgements. */
 import {maxOf, sum} from '../../../core/lists.ts';
 import type {IdentifiedChange} from '../../impact/changes/index.ts';
-import {countLostGuests} from '../../impact/index.ts';
+import {countLostGuests, isWithoutHa} from '../../impact/index.ts';
 import {findFailedSplitBrainCheck} from '../answers/quorum.ts';
 import type {StoredAnswer, Answers} from '../answers/schema.ts';
-import {isWithoutHa} from '../answers/stopped-guests.ts';
 import type {Result} from '../result.types.ts';
 
 export type AnswerKey = keyof Answers;

@@ -2,16 +2,9 @@
 import {sum} from '../../../core/lists.ts';
 import {type AssumptionId, ASSUMPTIONS} from '../../../model/network/assumptions.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
-import {readEffect} from '../../impact/index.ts';
-import type {
-	AnswerFacts,
-	AnswerInput,
-	LoadedRange,
-	AnswerRoundTrips,
-} from '../answers/answers.types.ts';
+import {isWithoutHa, readEffect} from '../../impact/index.ts';
+import type {AnswerFacts, AnswerInput, AnswerRoundTrips} from '../answers/answers.types.ts';
 import type {LinkFigures, Range} from '../answers/schema.ts';
-import {isWithoutHa} from '../answers/stopped-guests.ts';
-import {rangeOf} from '../answers/latency.ts';
 
 export function factsOfOlderResult(result: AnswerInput): AnswerFacts {
 	const stopped = result.consequences
@@ -29,16 +22,16 @@ function figureOf(result: AnswerInput, check: CheckId, name: string): number | n
 }
 
 function roundTripsOf(result: AnswerInput): AnswerRoundTrips | null {
-	const idle = result.latency ? rangeOf(result.latency) : null;
+	const {latency} = result;
+	const idle = latency
+		? {lowMs: latency.lowMs, typicalMs: latency.typicalMs, highMs: latency.highMs}
+		: null;
 	return (
 		idle && {
 			idle,
 			afterFailure: afterFailureOf(result, idle),
 			loaded: loadedOf(result, idle),
 			links: fallbackOf(result, idle),
-			storage: 'Storage',
-			slowReplies: null,
-			beyondPlatform: null,
 		}
 	);
 }
@@ -55,7 +48,7 @@ function afterFailureOf(result: AnswerInput, idle: Range): AnswerRoundTrips['aft
 	};
 }
 
-function loadedOf(result: AnswerInput, idle: Range): LoadedRange | null {
+function loadedOf(result: AnswerInput, idle: Range): AnswerRoundTrips['loaded'] {
 	const values = valuesOf(result, 'ring-under-load');
 	if (!('rttMsMax' in values)) {
 		return null;
@@ -71,11 +64,6 @@ function loadedOf(result: AnswerInput, idle: Range): LoadedRange | null {
 	return {
 		...underLoad(idle, ms, factor),
 		cause: typeof values['cause'] === 'string' ? values['cause'] : null,
-		sender: {name: 'Bulk traffic'},
-		isAfterFailure: false,
-		place: null,
-
-		dependsOnBuffers: factor > 1,
 	};
 }
 

@@ -2,14 +2,9 @@
 import {losesQuorum, type Row} from '../../impact/index.ts';
 import type {AnswerInput} from '../answers/answers.types.ts';
 import {decideAnswers} from '../answers/decide.ts';
-import type {StoredAnswer, Answers} from '../answers/schema.ts';
-import {
-	findingsOn,
-	isUnformed,
-	decideStateAndMark,
-	addAnswerText,
-} from '../answers/state-and-mark.ts';
-import {ACCESS_UNCHECKED, isAccessUnchecked} from '../answers/unchecked-access.ts';
+import type {Answers} from '../answers/schema.ts';
+import {findingsOn, isUnformed, decideStateAndMark} from '../answers/state-and-mark.ts';
+import {isAccessUnchecked} from '../answers/unchecked-access.ts';
 import {compareFindingSeverity, DRAFT_DEFAULTS} from '../findings/draft.ts';
 import {
 	type Finding,
@@ -23,6 +18,7 @@ import {shownRemedy} from '../findings/untried.ts';
 import type {NextStep} from '../next-steps.ts';
 import type {CheckResult, Result, StoredResult} from '../result.types.ts';
 import {factsOfOlderResult} from './figures.ts';
+import {addAnswerTexts} from '../answers/statements/index.ts';
 
 export function upgradeResult(stored: StoredResult): Result {
 	const found = {
@@ -36,7 +32,7 @@ export function upgradeResult(stored: StoredResult): Result {
 		answers:
 			stored.answers === undefined
 				? rebuiltAnswers(found)
-				: withAccessCaveat(stored.answers, stored),
+				: withAccessCaveat(stored.answers, found),
 		nextSteps: stored.nextSteps ?? stepsFromRemedies(found),
 	};
 }
@@ -123,33 +119,20 @@ function rebuiltAnswers(result: AnswerInput): Answers {
 	const {latency, quorum} = answers;
 	const isFirstVersion = result.latency === undefined && !isUnformed(result);
 	const lacksTable = isFirstVersion && result.consequences.length === 0;
-	return {
+	// A flaw that the run found still counts.
+	const notJudged = (question: 'latency' | 'quorum') =>
+		decideStateAndMark('unknown', findingsOn(result, question));
+	return addAnswerTexts(result, {
 		...answers,
-		...(latency && isFirstVersion && {latency: {...latency, ...notJudged(result, 'latency')}}),
-		...(quorum && lacksTable && {quorum: {...quorum, ...notJudged(result, 'quorum')}}),
-	};
+		...(latency && isFirstVersion && {latency: {...latency, ...notJudged('latency')}}),
+		...(quorum && lacksTable && {quorum: {...quorum, ...notJudged('quorum')}}),
+	});
 }
 
-/** The answer to a question that the old version did not judge. A flaw that the run found still counts, but its title, worded as a pass, cannot be quoted. */
-function notJudged(result: AnswerInput, question: 'latency' | 'quorum'): StoredAnswer {
-	const unworded = decideStateAndMark('unknown', findingsOn(result, question));
-	const opening =
-		unworded.state === 'no'
-			? 'Not assured: this run found a flaw that blocks.'
-			: 'Unknown: the version that saved this run did not judge it.';
-	return addAnswerText(unworded, [opening, 'Run `ringproof recheck`.']);
-}
-
-/** Results of 0.10.0 have this text in place of `isAccessUnchecked`, and earlier ones may lack both. */
-const OLDER_ACCESS_TEXT = 'Unknown whether users reach them: the design has no guest network.';
-
-function withAccessCaveat(answers: Answers, result: Pick<AnswerInput, 'users'>): Answers {
+/** Results before 0.11.0 lack `isAccessUnchecked`, and their text may not say so either. */
+function withAccessCaveat(answers: Answers, result: AnswerInput): Answers {
 	const {guests} = answers;
-	if (guests === undefined || guests.isAccessUnchecked === true || !isAccessUnchecked(result)) {
-		return answers;
-	}
-	const text = guests.text.includes(OLDER_ACCESS_TEXT)
-		? guests.text
-		: `${guests.text} ${ACCESS_UNCHECKED}`;
-	return {...answers, guests: {...guests, text, isAccessUnchecked: true}};
+	return guests === undefined || guests.isAccessUnchecked === true || !isAccessUnchecked(result)
+		? answers
+		: {...answers, ...addAnswerTexts(result, {guests: {...guests, isAccessUnchecked: true}})};
 }

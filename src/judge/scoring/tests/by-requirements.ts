@@ -7,7 +7,12 @@ import type {ClaimRow} from '../../../engines/outcome/expectations/claim-rows.ts
 import {describeRunStory} from '../../../engines/outcome/story/story.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {hasRttGate, rttGateMs} from '../../../model/network/rtt-gate.ts';
-import {mayMissTarget, missesTarget, spansTarget} from '../../../model/network/two-ms.ts';
+import {
+	mayMissTarget,
+	missesTarget,
+	spansTarget,
+	TARGET_RTT_MS,
+} from '../../../model/network/two-ms.ts';
 import {listUsedAssumptions} from '../../assumptions/index.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import {readOutcomeFlags} from '../../checks/_flags.ts';
@@ -27,7 +32,6 @@ import {latencyOf} from '../latency.ts';
 import {rampText} from '../ramp-text.ts';
 import type {CheckResult} from '../result.types.ts';
 import {discountBusyHost} from '../trust.ts';
-import {TARGET_TEXT} from '../answers/latency-case.ts';
 import type {TestHarm} from './harm.ts';
 import {REQUIREMENTS_KEY, ROUND_TRIP_KEY} from './schema.ts';
 
@@ -224,7 +228,7 @@ export function demandedRoundTrips(network: Network, run: ScenarioRun): Requirem
 
 function againstTarget(range: Parameters<typeof spansTarget>[0]): string {
 	const verb = spansTarget(range) ? 'may not be' : missesTarget(range) ? 'are not' : 'are';
-	return `idle round trips ${verb} below ${TARGET_TEXT}: ${formatRoundTrips(range.lowMs, range.highMs)}`;
+	return `idle round trips ${verb} below ${TARGET_RTT_MS} ms: ${formatRoundTrips(range.lowMs, range.highMs)}`;
 }
 
 const ONLY_A_RISK = ' For this cluster that is a risk, and does not block.';

@@ -1,4 +1,4 @@
-/** Above the picture: the verdict, the way to the report, and the three answers. */
+/** Above the picture: the verdict, the way to the report, and the four answers. */
 import {TONE_MARKS, VERDICT_TONES} from '../../../report/words.ts';
 import type {Tone} from '../../../report/summary/answer.types.ts';
 import type {ResultForPage} from '../../play/assessment.ts';
@@ -25,8 +25,8 @@ export function VerdictBar() {
 				<TestButtons />
 			</section>
 			<section class="answers" aria-label="Answers">
-				{now?.answers.map(({id, tone, question, text}) => (
-					<Tile key={id} tone={tone} label={question} text={text} />
+				{now?.answers.map(({id, tone, label, word, cause}) => (
+					<Tile key={id} tone={tone} label={`${label}: ${word}`} text={cause} />
 				))}
 			</section>
 		</div>

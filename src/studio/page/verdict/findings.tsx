@@ -1,4 +1,4 @@
-/** The panel that explains the verdict: the next steps, the findings with their remedies, the three questions, and each failure. */
+/** The panel that explains the verdict: the next steps, the findings with their remedies, the four questions, and each failure. */
 import {Fragment} from 'preact';
 import {useState} from 'preact/hooks';
 import {type Finding, formatRemedyWithDrawback} from '../../../judge/scoring/findings/read.ts';
@@ -73,7 +73,7 @@ export function Findings({network}: DrawnDesign) {
 	if (assessment.value === null) {
 		return <p class="hint">Checking …</p>;
 	}
-	const {result, answers, latencyDrawings, steps, findings, verdictMeaning, toActOn} =
+	const {result, answers, table, latencyDrawings, steps, findings, verdictMeaning, toActOn} =
 		assessment.value;
 	return (
 		<>
@@ -96,7 +96,7 @@ export function Findings({network}: DrawnDesign) {
 					{answer.id === 'latency' && <SlowestPath drawing={latencyDrawings} />}
 				</Fragment>
 			))}
-			<Matrix result={result} />
+			<Matrix {...table} />
 			<Assumed {...network} />
 		</>
 	);

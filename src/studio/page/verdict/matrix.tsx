@@ -1,35 +1,20 @@
 /** What can fail, and what that costs whom. A click on a line plays that failure in the picture. */
-import {ASPECT_WORDS, cellText, cellsWorthShowing} from '../../../judge/impact/words/index.ts';
-import type {Result} from '../../../judge/scoring/result.types.ts';
-import {TONE_MARKS} from '../../../report/words.ts';
+import {shortTone} from '../../../report/summary/findings.ts';
+import type {ShortLine, ShortTable} from '../../../report/summary/short-table.ts';
 import {
-	type FailureLine,
-	failureTable,
-	describeTableMarks,
-} from '../../../report/summary/failure-table.ts';
-import {listSilentNotes} from '../../../report/summary/silent-failures.ts';
+	BUYER_STATUS_WORDS,
+	EVIDENCE_TAGS,
+	SILENT_HEADING,
+	TONE_MARKS,
+} from '../../../report/words.ts';
 import {listStepsOfFailure} from '../../play/failure-modes.ts';
 import {playAlone} from '../visitor-actions.ts';
-import {Prose} from '../prose.tsx';
 import {stage} from '../store.ts';
 
-export function Matrix({result}: {readonly result: Result}) {
-	const {lines, omission} = failureTable(result);
-	const heading = <h2>If this fails</h2>;
-	const omissionNote = omission === null ? null : <p>{omission}</p>;
-	if (lines.length === 0) {
-		return (
-			omissionNote && (
-				<section>
-					{heading}
-					{omissionNote}
-				</section>
-			)
-		);
-	}
-	return (
+export function Matrix({columns, lines, silentLines}: ShortTable) {
+	return lines.length === 0 ? null : (
 		<section>
-			{heading}
+			<h2>If this fails</h2>
 			<table class="matrix">
 				<thead class="hidden">
 					<tr>
@@ -38,28 +23,26 @@ export function Matrix({result}: {readonly result: Result}) {
 					</tr>
 				</thead>
 				<tbody>
-					{lines.map(line => (
-						<Line key={line.rows[0]?.id} {...line} />
+					{[...lines, ...silentLines].map(line => (
+						<Line key={line.cells[0]} columns={columns} {...line} />
 					))}
 				</tbody>
 			</table>
-			{omissionNote}
-			{listSilentNotes(result).map(({text}) => (
-				<p key={text}>
-					<Prose text={text} />
-				</p>
-			))}
-			<p class="hint">Click a failure to see it happen. {describeTableMarks(lines)}</p>
+			<p class="hint">
+				Click a failure to see it happen.
+				{silentLines.length > 0 && ` ${TONE_MARKS.rare} ${SILENT_HEADING}.`}
+			</p>
 		</section>
 	);
 }
 
-function Line({title, tone, outcome, rows, cells, evidence}: FailureLine) {
+function Line({columns, tone, rows, cells}: ShortLine & Pick<ShortTable, 'columns'>) {
 	const network = stage.value?.network;
-	const harms = network === undefined ? [] : listStepsOfFailure(network, rows[0]?.id ?? '');
-	const costs = cellsWorthShowing(cells).map(
-		cell => `${ASPECT_WORDS[cell.aspect]}: ${cellText(cell)}.`,
-	);
+	const isSilent = tone === 'rare';
+	const harms =
+		network === undefined || isSilent ? [] : listStepsOfFailure(network, rows[0]?.id ?? '');
+	const [title, ...costs] = cells;
+	const evidence = rows.map(row => EVIDENCE_TAGS[(isSilent ? (row.silent ?? row) : row).evidence]);
 	return (
 		<tr>
 			<th scope="row">
@@ -71,13 +54,15 @@ function Line({title, tone, outcome, rows, cells, evidence}: FailureLine) {
 				>
 					{title}
 				</button>
-				<p class="hint">{costs.join(' ') || 'Everything keeps running.'}</p>
+				<p class="hint">
+					{costs.map((cost, index) => `${columns[index + 1]}: ${cost}.`).join(' ')}
+				</p>
 			</th>
 			<td>
-				<strong class={tone}>
-					{TONE_MARKS[tone]} {outcome}
+				<strong class={shortTone(tone)}>
+					{TONE_MARKS[shortTone(tone)]} {BUYER_STATUS_WORDS[tone]}
 				</strong>
-				<p class="hint">{evidence}</p>
+				<p class="hint">{[...new Set(evidence)].join(', ')}</p>
 			</td>
 		</tr>
 	);

@@ -5,7 +5,6 @@ import {isRepaired} from '../../../../src/app/advise/repair-outcome.ts';
 
 import {findingsByFailure, listOpenFindings} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
-import {describeStoppedGuests} from '../../../../src/judge/scoring/answers/stopped-guests.ts';
 import {applyEdit} from '../../../../src/studio/edit/apply-edit.ts';
 
 const forecastOf = (text: string) => judge({network: openDesign(text).network, runs: []});
@@ -51,8 +50,7 @@ test('the same pair over a short line gets a third vote', t => {
 
 test('the answer about guests names a node that takes fewer of them as well', t => {
 	const {result} = check(pairOver('20ms'));
-	const rows = result.consequences.filter(({id}) => id.startsWith('server:'));
-	t.regex(describeStoppedGuests(result, rows, 3) ?? '', /\ba or b\b/);
+	t.regex(result.answers.guests?.text ?? '', /\ba or b\b/);
 });
 
 const WITH_FILER = `

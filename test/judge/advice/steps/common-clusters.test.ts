@@ -47,10 +47,10 @@ test('the failover that a second link gives up is stated on the first screen too
 
 test('a local disk is called local, and a rule a rule', t => {
 	const local = minis({guest: 'highlyAvailable: true'});
-	tells(t, screenOf(local), ['2 stop: local disk']);
+	tells(t, screenOf(local), ['2 stop (local disk)']);
 	tells(t, screenOf(local, true), ['disks are local']);
 	const ruled = twoSpeeds({}).replace('server: c1..4', 'server: c1, group: [c1]');
-	tells(t, screenOf(ruled), ['stop: no other node allowed']);
+	tells(t, screenOf(ruled), ['stop (no other node allowed)']);
 });
 
 test('Ceph on two hosts lacks copies only below its min_size', t => {
@@ -80,7 +80,7 @@ test('a NAS on corosync’s only link gets no tick, however fast the link is', t
 		.replace('{eth0: {address', '{eth0: {}, vmbr0: {kind: bridge, ports: [eth0], address');
 	const {latency} = check(text).result.answers;
 	t.is(latency?.mark, 'accepted');
-	tells(t, latency?.text, ['Storage shares the link, and can delay corosync']);
+	tells(t, latency?.text, ['at risk', 'if storage traffic fills the link', 'Without HA']);
 });
 
 test('a bond that has to give LACP up is not tuned first', t => {

@@ -66,10 +66,10 @@ function compareWithForecast(...results: readonly [Result, Result]): Refutations
 function refuteBelowTwoMs(proof: Proof): Refutations {
 	const text = proof.result.answers.latency?.text ?? '';
 	const [link] = rankLinks(proof);
-	if (!text.startsWith('Below 2 ms') || link === undefined) {
+	if (!text.startsWith('Latency is below 2 ms') || link === undefined) {
 		return [];
 	}
-	const runs = proof.runs.slice(0, text.includes('idle or under load') ? 2 : 1);
+	const runs = proof.runs.slice(0, text.includes('no traffic') ? 1 : 2);
 	const ms = findSlowestMs(
 		runs.flatMap(({events}) => events),
 		link,

@@ -14,6 +14,8 @@ import {answersOf} from '../../../../src/report/summary/answers.ts';
 import {failureTable} from '../../../../src/report/summary/failure-table.ts';
 import {findUnreportedFindings} from '../../../report/_support/unreported-findings.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
+import {findShownCause} from '../../../../src/judge/impact/words/short-cells.ts';
+import {shortTable} from '../../../../src/report/summary/short-table.ts';
 
 /** The names of the properties that do not hold. */
 export function contradictionsIn(result: Result): readonly string[] {
@@ -66,13 +68,13 @@ function counts(result: Result, id: 'quorum' | 'guests', isLost: (row: Row) => b
 const storedAnswers = ({answers}: Result) =>
 	Object.values(answers).filter(answer => answer !== undefined);
 
-const sentencesOf = (text: string): readonly string[] => text.split(/(?<=\.) (?=[A-Z\d])/);
+/** The words that may stand beside a tick. Any other has another mark. */
+const GOOD_WORDS = ['below 2 ms', 'holds', 'none', 'keep running', 'pause', 'restart'];
 
-/** The words with which a sentence restricts or denies. */
-const EXCEPTION =
-	/\b(not|but|only|except|exceed|unknown|too|lost|stops?|down|unreachable|possible|both sides|when idle)\b/i;
+const MARKS = ['pass', 'accepted', 'unknown', 'risk', 'fail'];
 
-const SILENT = /with its links up|keeps its link/;
+const screenOf = (result: Result): string =>
+	terminalSummary(result, {width: 80, colour: false, reportPath: null});
 
 const hasSilentCost = ({consequences}: Result): boolean =>
 	consequences.some(({silent}) => silent !== undefined);
@@ -165,7 +167,8 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 				tone !== 'pass' ||
 				listOpenFindings(result).every(
 					({questions, unanswered, state, failures}) =>
-						!questions.includes(id) ||
+						!(questions as readonly string[]).includes(id) ||
+						(id === 'quorum' && answerTo(result, 'split-brain')?.tone !== 'pass') ||
 						unanswered === true ||
 						(state !== 'blocks' && failures.length > 0),
 				),
@@ -175,7 +178,7 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 		const blocking = result.findings.filter(isFatal);
 		return (
 			blocking.every(({id}) => id === 'ring-on-public-network') ||
-			answers.length < 3 ||
+			answers.length < 4 ||
 			answers.some(({tone}) => tone === 'fail' || tone === 'unknown')
 		);
 	},
@@ -198,10 +201,7 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 		].every(isApart => !isApart);
 	},
 	'the screen tells every blocker and every risk': result =>
-		findUnreportedFindings(
-			terminalSummary(result, {width: 80, colour: false, reportPath: null}),
-			result,
-		).length === 0,
+		findUnreportedFindings(screenOf(result), result).length === 0,
 	'no finding names a scenario by its id, a seed or knet': result => {
 		const ids = result.scenarios.map(({id}) => id).filter(id => id.includes('-'));
 		return listOpenFindings(result).every(
@@ -210,7 +210,7 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 	},
 	'a restart is promised only if the loss of every node ends in one': result =>
 		!/\brestart (within|in)\b/i.test(result.answers.guests?.text ?? '') ||
-		result.answers.guests?.text.includes('without HA') === true ||
+		result.answers.guests?.text.includes('(no HA)') === true ||
 		result.consequences.every(row => row.part !== 'node' || !has(row, 'users', 'down', 'corrupts')),
 	'latency has a tick only if every range of the active link ends below 2 ms': ({answers}) => {
 		const {mark, idle, loaded, afterFailure} = answers.latency ?? {};
@@ -219,16 +219,45 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 			[idle, loaded, afterFailure].every(range => !range || (range.highMs ?? Infinity) < 2)
 		);
 	},
-	'only a yes has a tick, and every other answer has its exception in its first sentence': result =>
+	'only a yes has a tick, unless a part does worse with its links up': result =>
 		storedAnswers(result).every(({state, mark, text}) =>
-			// A failure with its links up is not required, so it takes no tick away.
 			state === 'partly' && mark === 'pass'
-				? hasSilentCost(result) && SILENT.test(text)
-				: (state === 'yes') === (mark === 'pass') &&
-					EXCEPTION.test(sentencesOf(text)[0] ?? '') === (state !== 'yes'),
+				? hasSilentCost(result) && text.includes('outright')
+				: (state === 'yes') === (mark === 'pass'),
 		),
-	'an answer tells of a failure with its links up only if a row has its cost': result =>
-		hasSilentCost(result) || storedAnswers(result).every(({text}) => !SILENT.test(text)),
+	'no word contradicts its mark': result =>
+		answersOf(result).every(
+			({id, tone, word}) =>
+				(GOOD_WORDS.includes(word) === (tone === 'pass') ||
+					(id === 'latency' && result.storageLatency?.state === 'partly')) &&
+				(word !== 'unknown' || tone === 'unknown') &&
+				/\((allowed|accepted)\)/.test(word) === (tone === 'accepted' && id !== 'latency'),
+		),
+	'the stored texts are those that a saved run shows': result => {
+		const shown = answersOf(result).map(({text}) => text);
+		return storedAnswers(result).every(({text}) => shown.join(' ').includes(text));
+	},
+	'quorum and split brain together are no better than the stored answer': result =>
+		Math.max(
+			...['quorum', 'split-brain'].map(id => MARKS.indexOf(answerTo(result, id)?.tone ?? '')),
+		) >= MARKS.indexOf(result.answers.quorum?.mark ?? ''),
+	'a tick stands beside no loss': result =>
+		shortTable(result).lines.every(
+			({tone, cells}) =>
+				tone !== 'pass' ||
+				!/\b(stops?|down|unreachable|lost|unknown|risk)\b/.test(cells.slice(1).join()),
+		),
+	'only guests without HA are said to have none': result =>
+		result.consequences
+			.filter(row => findShownCause(row) === 'not-restarted')
+			.flatMap(({cells}) => cells.find(({aspect}) => aspect === 'guests')?.shares ?? [])
+			.flatMap(({consequence, names}) => (consequence === 'down' ? names : []))
+			.every(
+				name =>
+					result.subjects?.guests.find(guest => guest.name === name)?.highlyAvailable !== true,
+			),
+	'an answer says “outright” only if a row has a cost with its links up': result =>
+		hasSilentCost(result) || storedAnswers(result).every(({text}) => !text.includes('outright')),
 	'a design with an unknown answer is not plainly ready': result =>
 		result.verdict !== 'ready' ||
 		(storedAnswers(result).every(({mark}) => mark !== 'unknown') &&
@@ -244,20 +273,10 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 	}) =>
 		(answers.guests?.text ?? '').includes('no guest network') ===
 		findings.some(({id}) => id === 'gap:guest-network'),
-	'an answer has at most three sentences beside one on a silent failure, and no command': result =>
-		storedAnswers(result).every(
-			({text}) =>
-				sentencesOf(text).filter(sentence => !SILENT.test(sentence)).length <= 3 &&
-				!/ringproof |ping -/.test(text),
-		),
-	'an answer with a question mark says that something is unknown': result =>
-		storedAnswers(result).every(
-			({mark, text}) =>
-				mark !== 'unknown' || /unknown|not tested/i.test(sentencesOf(text)[0] ?? ''),
-		),
-	'an answer that begins with a doubt has a question mark': result =>
-		storedAnswers(result).every(
-			({mark, text}) => !text.startsWith('Unknown') || mark === 'unknown',
+	'an answer has a cause and no command': result =>
+		answersOf(result).every(
+			({word, cause}) =>
+				(cause !== '' || word === 'none') && !/ringproof |ping -|undefined|null/.test(cause),
 		),
 	'an answer names only findings that the result has, and one if it blocks or is to decide':
 		result =>

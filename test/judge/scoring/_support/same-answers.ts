@@ -1,9 +1,10 @@
-/** Every format shows the stored answers, word for word, and the details show the findings behind them. */
+/** Every format shows the same answers, word for word, and the details show the findings behind them. */
 import {report} from '../../../../src/app/index.ts';
 import type {ReportInput} from '../../../../src/report/report.types.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
 import {TONE_MARKS} from '../../../../src/report/words.ts';
 import {prepareResultForPage} from '../../../../src/studio/play/assessment.ts';
+import {leadingAnswersOf} from '../../../../src/report/summary/answers.ts';
 
 /** Leaves the letters and digits, which no format wraps, escapes or marks up. */
 const bare = (text: string): string =>
@@ -34,16 +35,21 @@ export async function differingFormats(run: ReportInput): Promise<readonly strin
 		answer === undefined ? [] : {name, ...answer},
 	);
 	const findings = result.findings.filter(({id}) => id !== 'untested');
-	return answers.flatMap(({name, text, mark, findings: ids}) => [
+	const differing = leadingAnswersOf(result).flatMap(({label, tone, word, cause, text}) => [
 		...Object.entries(formats).flatMap(([format, shown]) =>
-			bare(shown).includes(bare(text)) ? [] : `${format} lacks the answer on ${name}: ${text}`,
+			bare(shown).includes(bare(format === 'screen' ? label + word + cause : text))
+				? []
+				: `${format} lacks the answer on ${label}: ${text}`,
 		),
-		...(new RegExp(`[${TONE_MARKS[mark]}] ${name}`, 'i').test(screen)
+		...(screen.includes(`${TONE_MARKS[tone]} ${label}`)
 			? []
-			: [`the screen has another mark for ${name}`]),
-		...findings
+			: [`the screen has another mark for ${label}`]),
+	]);
+	const hidden = answers.flatMap(({name, findings: ids}) =>
+		findings
 			.filter(({id, state}) => ids.includes(id) && state !== 'accepted')
 			.filter(finding => !bare(verbose).includes(bare(finding.text)))
 			.map(({id}) => `the details hide ${id}, which is behind ${name}`),
-	]);
+	);
+	return [...differing, ...hidden];
 }

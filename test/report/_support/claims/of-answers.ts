@@ -56,13 +56,13 @@ const hasTwoQuorums = ({runs}: Reported): boolean =>
 export const LAWS_OF_ANSWERS: Readonly<Record<string, Law>> = {
 	'quorum that survives any single failure survives each run of one': answerLaw(
 		QUORUM,
-		/Survives any single failure[.,]/g,
+		/Quorum holds if any one part fails/g,
 		report => listAftermaths(report).every(({hasQuorum}) => hasQuorum),
 	),
 
 	'without split brain, no run leaves two sides with quorum': answerLaw(
-		QUORUM,
-		/No split brain\./g,
+		'Is split brain ruled out?',
+		/There is no split brain/g,
 		report => !hasTwoQuorums(report),
 	),
 
@@ -77,17 +77,18 @@ export const LAWS_OF_ANSWERS: Readonly<Record<string, Law>> = {
 			),
 	),
 
-	'a promise of restarts counts the guests without HA': answerLaw(
+	'no node leaves more guests without HA down than the answer says': answerLaw(
 		GUESTS,
-		/[Rr]estart within (?:.*?(\d+) without HA)?/g,
-		(report, count = '0') =>
-			new Set(listNodeFates(report).flatMap(fate => (fate.state === 'stopped' ? fate.guest : [])))
-				.size <= Number(count),
+		/stay down: (?:up to |all )?(\d+)[^,]*\(no HA\)/g,
+		(report, count) =>
+			listAftermaths(report, 'node').every(
+				({guests}) => guests.filter(({state}) => state === 'stopped').length <= Number(count),
+			),
 	),
 
 	'a promise of restarts names the data that they lose': answerLaw(
 		GUESTS,
-		/[Rr]estart within (?:.*?loses? (any amount|up to .+?) of data)?/g,
+		/[Rr]estart within (?:.*?losing (any amount|up to .+?) of data)?/g,
 		(report, amount = '') =>
 			amount === 'any amount' ||
 			listNodeFates(report).every(
@@ -101,21 +102,9 @@ export const LAWS_OF_ANSWERS: Readonly<Record<string, Law>> = {
 			listAftermaths(report).every(({guests}) => guests.every(({state}) => state !== 'stopped')),
 		),
 
-	'where the cluster survives the loss of a kind of part, quorum and HA guests do': report =>
-		testMatches(report.text, /survives the loss of any one (.+?)(?:, and of|[;.])/g, (kinds = '') =>
-			kinds
-				.split(/, | or /)
-				.flatMap(kind => listAftermaths(report, kind))
-				.every(
-					({hasQuorum, guests}) =>
-						(hasQuorum || report.network.cluster === null) &&
-						!guests.some(fate => isDown(fate) && fate.guest.highlyAvailable),
-				),
-		),
-
 	'where all guests stop, some run takes them all': answerLaw(
 		GUESTS,
-		/^All (\d+) stop if/g,
+		/^Guests stop: all (\d+)/g,
 		(report, count) =>
 			listAftermaths(report).some(({guests}) => guests.filter(isDown).length === Number(count)),
 	),

@@ -54,8 +54,7 @@ const cellLaw =
 	(table: Table, column: string, holds: (cell: string, line: Line) => boolean | null): Law =>
 	report =>
 		readLines(report, table).flatMap((line): readonly Claim[] => {
-			// A clause with a condition is about another way of failing than these runs.
-			const cell = line.cells[column]?.replaceAll(/; [^;]* if [^;]*/g, '');
+			const cell = line.cells[column];
 			const isTrue = cell === undefined || line.aftermaths.length === 0 ? null : holds(cell, line);
 			return isTrue === null ? [] : [{words: `${line.title}: ${cell}`, isTrue}];
 		});
@@ -73,10 +72,12 @@ function readCount(cell: string, verb: string): number {
 	return words === undefined ? 0 : ({both: 2, 'the only one': 1}[words] ?? Number(words));
 }
 
+const STOP = '(?:stop|stays? down)';
+
 const saysNothingOfGuests = (cell: string): boolean => /^(?:data at risk|unknown)/.test(cell);
 
 function accountsForGuests(cell: string, line: Line): boolean | null {
-	const down = Math.max(readCount(cell, 'stop'), readCount(cell, '(?:is|are) unreachable'));
+	const down = readCount(cell, STOP) + readCount(cell, '(?:is|are) unreachable');
 	const cutOff = cell.includes('its own users are cut off') ? Infinity : down;
 	return saysNothingOfGuests(cell)
 		? null
@@ -112,7 +113,7 @@ const timeLaw = (table: Table, pattern: RegExp, state: GuestFate['state']): Law 
 	});
 
 const RESTART = new RegExp(`restarts? within ${TIME}`);
-const PAUSE = new RegExp(`pauses? for (?:up to )?${TIME}(?=$|[;:])`);
+const PAUSE = new RegExp(`pauses? for (?:up to )?${TIME}(?=$|[;(])`);
 
 const keepsRunning = (line: Line): boolean =>
 	listFates(line).every(
@@ -140,7 +141,7 @@ export const LAWS_OF_ROWS: Readonly<Record<string, Law>> = {
 
 	'a line accounts for every guest that is down': cellLaw('short', 'Guests', accountsForGuests),
 
-	'as many guests stop as a line says': countLaw('stop', ({state}) => state === 'stopped'),
+	'as many guests stop as a line says': countLaw(STOP, ({state}) => state === 'stopped'),
 
 	'as many guests restart as a line says': countLaw('restart', ({state, hasRestarted}, cell) =>
 		cell.includes('its own users') ? hasRestarted : state === 'restarted',
@@ -159,7 +160,7 @@ export const LAWS_OF_ROWS: Readonly<Record<string, Law>> = {
 	),
 
 	'guests that keep running neither stop nor wait': cellLaw('short', 'Guests', (cell, line) =>
-		/^keep running(?:$|;|, but its)/.test(cell) ? keepsRunning(line) : null,
+		/^keep running(?:$|;)/.test(cell) ? keepsRunning(line) : null,
 	),
 
 	'a cluster that stays up in the full table has quorum': cellLaw('full', 'Cluster', (cell, line) =>

@@ -14,7 +14,8 @@ export const writeReport = async (proof: ReportInput): Promise<Reported> => ({
 	lineKeys: {
 		short: shortTable(proof.result).lines.map(({cells: [title = ''], rows}) => ({
 			title,
-			failures: listIds(rows),
+			// The runs of a row are those of a lost link.
+			failures: /(hangs|goes silent|works one way)$/.test(title) ? [] : listIds(rows),
 		})),
 		full: failureTable(proof.result).lines.map(({title, rows}) => ({
 			title,

@@ -1,0 +1,223 @@
+/**
+ * Every form in which the answers and the cells of the first screen say something. A form takes typed facts, and nothing edits or extends its text.
+ * `reports/forms.txt` has each with an example.
+ */
+import {formatRoundTrips} from '../../../core/quantity-text.ts';
+import {capital, counted, joined, oneOrMany} from '../../../core/text.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import type {DataLost} from '../consequence.types.ts';
+import type {GuestInterruption} from '../effect.types.ts';
+import {countGuests, dataLostText} from './amounts.ts';
+import {
+	CAUSES,
+	PLAIN_EFFECTS,
+	QUORUM_STATES,
+	type Reason,
+	REASONS,
+	type Remark,
+	REMARKS,
+	type ShownCause,
+	SILENT_WAYS,
+	type Traffic,
+	TRAFFIC,
+	WARNINGS,
+} from './form-values.ts';
+import {interruptionText, interruptionTime, roughTime} from './interruption.ts';
+
+/** A text that a form has written. Joining it with another gives a plain string, which no answer or cell takes. */
+export type FormText = string & {readonly isFormText: true};
+
+const form = <Facts>(write: (facts: Facts) => string) => write as (facts: Facts) => FormText;
+
+type Range = {readonly lowMs: number; readonly highMs: number | null};
+
+/** What kind of figure a round trip is. Only a ping is a measurement. */
+export type Basis = 'estimated' | 'stated' | 'pinged' | 'partly stated' | 'partly pinged';
+
+type Figure = Range & {readonly basis: Basis};
+
+/** The idle round trip, and the slower one that decides the answer. */
+type Figures = {readonly idle: Figure; readonly slower: Figure};
+
+type Pair = {readonly from: string; readonly to: string};
+
+/** The most guests that one failure hits, of the design's `total`. `isSame`: each failure hits as many. */
+export type Count = {readonly most: number; readonly isSame: boolean; readonly total: number};
+
+type Group = {
+	readonly count: Count;
+	readonly cause?: ShownCause | undefined;
+	readonly dependsOnChance?: boolean | undefined;
+};
+
+/** The failures that decide an answer. A cold start is no failure of a part, and has its own title. */
+export type Culprit = {readonly name: string; readonly isColdStart: boolean};
+
+type LimitOwner = 'Your limit is' | 'The limit is' | 'The storage’s limit is' | 'Proxmox VE allows';
+
+type Scope = {readonly isOutright: boolean};
+
+const range = ({lowMs, highMs}: Range): string => formatRoundTrips(lowMs, highMs);
+
+const upTo = (figure: Range): string =>
+	figure.highMs === null ? range(figure) : `up to ${formatRoundTrips(figure.highMs)}`;
+
+/** The basis stands once if both figures have the same. */
+const besideIdle = ({idle, slower}: Figures, text: string): string =>
+	`${range(idle)} idle${idle.basis === slower.basis ? '' : ` (${idle.basis})`}, ${text} (${slower.basis})`;
+
+const between = ({from, to}: Pair): string => `between ${from} and ${to}`;
+
+const ifFails = ({name, isColdStart}: Culprit): string =>
+	isColdStart ? `in a ${name}` : `if ${name} fails`;
+
+const ifAnyFails = ({isOutright}: Scope): string =>
+	`if any one part fails${isOutright ? ' outright' : ''}`;
+
+const guests = (count: Count): string => countGuests(count, count.total, 'short');
+
+const because = (cause: ShownCause | undefined): string =>
+	cause === undefined ? '' : ` (${CAUSES[cause]})`;
+
+const losing = (lost: DataLost): string =>
+	dataLostText(lost) === null ? '' : `, losing ${dataLostText(lost)}`;
+
+const group = (verbs: readonly [single: string, plural: string, uncertain: string]) =>
+	form(
+		({count, cause, dependsOnChance}: Group) =>
+			`${guests(count)} ${dependsOnChance === true ? verbs[2] : oneOrMany(count.most, verbs[0], verbs[1])}${because(cause)}`,
+	);
+
+export const FORMS = {
+	// The latency answer
+	idleAndWorst: form((figures: Figures) =>
+		besideIdle(figures, `at most ${formatRoundTrips(figures.slower.highMs ?? Infinity)}`),
+	),
+	underLoad: form(
+		(
+			facts: Figures & {
+				traffic: Traffic;
+				link: 'the link' | 'the spare link';
+				isAfterFailure: boolean;
+			},
+		) =>
+			besideIdle(
+				facts,
+				`${upTo(facts.slower)} if ${TRAFFIC[facts.traffic]} ${facts.link}${facts.isAfterFailure ? ' after a failure' : ''}`,
+			),
+	),
+	afterFailure: form((facts: Figures & {part: string}) =>
+		besideIdle(facts, `${range(facts.slower)} if ${facts.part} fails`),
+	),
+	onSpareLink: form((figures: Figures) =>
+		besideIdle(figures, `${range(figures.slower)} on the spare link`),
+	),
+	idleAlone: form(
+		(idle: Figure & {when: 'idle' | 'idle or under load'}) =>
+			`${range(idle)} ${idle.when} (${idle.basis})`,
+	),
+	idleOfPair: form((idle: Figure & Pair) => `${range(idle)} idle ${between(idle)} (${idle.basis})`),
+	slowReplies: form(
+		(idle: Figure & Pair & {usualMs: number}) =>
+			`usually ${formatRoundTrips(idle.usualMs)} ${between(idle)}, but slow replies take ${range(idle)} (${idle.basis})`,
+	),
+
+	// The other answers
+	anyPart: form(ifAnyFails),
+	culprit: form(ifFails),
+	guestsLost: form(
+		({count, cause, culprit}: Group & {culprit: Culprit}) =>
+			`${guests(count)}${[0, count.total].includes(count.most) ? '' : ` of ${count.total}`}${because(cause)}, ${ifFails(culprit)}`,
+	),
+	restartWithPart: form(
+		(restart: GuestInterruption & DataLost & {part: 'node' | 'node or site'}) =>
+			`${interruptionTime(restart)} if their ${restart.part} fails${losing(restart)}`,
+	),
+	worstPause: form(
+		(pause: GuestInterruption & Scope) =>
+			`${interruptionTime(pause)} in the worst ${pause.isOutright ? 'outright' : 'single'} failure`,
+	),
+	fullLink: form(
+		({traffic}: {traffic: Traffic}) => `nodes can be reset when ${TRAFFIC[traffic]} the link`,
+	),
+	reason: form((reason: Reason) => REASONS[reason]),
+	unsettled: form(({question}: {question: string}) => `nothing shows ${question}`),
+	/** The words of a check, which are listed with it, or those that an earlier release has saved. */
+	quoted: form(({text}: {text: string}) => text),
+
+	// The sentences that may follow an answer
+	remark: form((remark: Remark) => REMARKS[remark]),
+	limit: form(
+		({whose, limitMs}: {whose: LimitOwner; limitMs: number}) =>
+			`${whose} ${formatRoundTrips(limitMs)}.`,
+	),
+	toleratedLimit: form(
+		({limitMs, toleratedMs}: {limitMs: number; toleratedMs: number}) =>
+			`Proxmox VE asks for ${formatRoundTrips(limitMs)}, and tolerates about ${formatRoundTrips(toleratedMs)} in a cluster this small.`,
+	),
+	withinLimit: form(
+		({typicalMs, limitMs}: {typicalMs: number; limitMs: number}) =>
+			`Typically ${formatRoundTrips(typicalMs)}, within the limit of ${formatRoundTrips(limitMs)}.`,
+	),
+	slowestPart: form(({part}: {part: string}) => `Most of that comes from ${part}.`),
+	openParts: form(
+		({parts}: {parts: readonly string[]}) =>
+			`It depends on ${joined(parts)}, which a ping would settle.`,
+	),
+	unstated: form(({what}: {what: string}) => `The design does not state ${what}.`),
+	otherPairs: form((others: Range) => `Other pairs may take ${upTo(others)}.`),
+	spareLink: form((spare: Range) => `The spare link takes ${range(spare)}.`),
+	missedPair: form((pair: Pair) => `No ping of yours covers ${pair.from} and ${pair.to}.`),
+	warning: form(({text}: {text: string}) => `${capital(text)}.`),
+	othersRestart: form(
+		(restart: GuestInterruption & DataLost) =>
+			`Those with HA ${interruptionText(restart)}${losing(restart)}.`,
+	),
+	moreFailures: form(
+		({count}: {count: number}) =>
+			`${counted(count, 'other failure')} also ${oneOrMany(count, 'takes', 'take')} guests.`,
+	),
+
+	// The cells of the table
+	silentPart: form(
+		({part, way}: {part: string; way: keyof typeof SILENT_WAYS}) => `${part} ${SILENT_WAYS[way]}`,
+	),
+	quorum: form((state: keyof typeof QUORUM_STATES) => QUORUM_STATES[state]),
+	nodesDropOut: form(
+		({nodes, dependsOnChance}: {nodes: number; dependsOnChance: boolean}) =>
+			`${oneOrMany(nodes, 'a node', `${nodes} nodes`)} ${dependsOnChance ? 'may drop' : oneOrMany(nodes, 'drops', 'drop')} out`,
+	),
+	dataAtRisk: form(({cause}: Pick<Group, 'cause'>) => `data at risk${because(cause)}`),
+	stop: group(['stops', 'stop', 'may stop']),
+	stayDown: group(['stays down', 'stay down', 'may stay down']),
+	unreachable: group(['is unreachable', 'are unreachable', 'may be unreachable']),
+	interrupted: form(
+		({count, cause, dependsOnChance, ...facts}: Group & GuestInterruption & DataLost) =>
+			`${guests(count)} ${dependsOnChance === true ? `may ${interruptionText(facts)}` : interruptionText(facts, count.most)}${because(cause)}${losing(facts)}`,
+	),
+	othersPause: form(
+		(pause: GuestInterruption) =>
+			`others ${pause.unknown === true ? 'pause for an unknown time' : interruptionText(pause)}`,
+	),
+	briefPause: form(
+		({verb, lastsMs}: {verb: 'pause' | 'pauses'; lastsMs: number | null}) =>
+			`${verb} for ${lastsMs === null ? 'an unknown time' : `up to ${roughTime(lastsMs)}`}`,
+	),
+	serviceStops: form(({cause}: Pick<Group, 'cause'>) => `stops${because(cause)}`),
+	effect: form((effect: keyof typeof PLAIN_EFFECTS) => PLAIN_EFFECTS[effect]),
+
+	// What checks add to a cell
+	cellWarning: form((warning: keyof typeof WARNINGS) => WARNINGS[warning]),
+	atRiskFor: form(
+		({ms, isSilent}: {ms: number; isSilent: boolean}) =>
+			`at risk for ${formatDurationMs(ms)}${isSilent ? ' if it fails with its link up' : ''}`,
+	),
+	recoversIn: form(({ms}: {ms: number}) => `holds: ${formatDurationMs(ms)} to recover`),
+	slowDetour: form(
+		(detour: Range & {of: 'holds;' | 'storage'}) => `${detour.of} round trips ${range(detour)}`,
+	),
+	lossyDetour: form(
+		({of, loss}: {of: 'holds;' | 'storage'; loss: string}) => `${of} packet loss ${loss}`,
+	),
+	twoHolders: form(({ms}: {ms: number}) => `may have two holders for ${formatDurationMs(ms)}`),
+};

@@ -1,0 +1,67 @@
+/** What a result's answers say. This reads only what a result stores, so a saved run of any release gets today's words. */
+import {FORMS} from '../../../impact/words/index.ts';
+import {isOfCheck} from '../../findings/read.ts';
+import type {AnswerInput, UnwordedAnswers} from '../answers.types.ts';
+import type {Answers, StorageLatency} from '../schema.ts';
+import {findGuestsDown, findUnformedCluster} from './broken.ts';
+import {stateGuests} from './guests.ts';
+import {stateLatency, stateStorageLatency} from './latency.ts';
+import {stateQuorum, stateSplitBrain} from './quorum.ts';
+import {type Statement, type StatementOn, toSentence} from './statement.ts';
+
+/** Lists the statements in the order of their questions: latency, quorum, split brain and guests. */
+export function listStatements(
+	judged: AnswerInput,
+	{latency, quorum, guests}: UnwordedAnswers,
+	storageLatency?: StorageLatency,
+): readonly Statement[] {
+	const unformed = findUnformedCluster(judged);
+	const ofQuorum: StatementOn<'quorum'> | undefined =
+		quorum &&
+		(unformed === undefined
+			? stateQuorum(judged, quorum, latency)
+			: {question: 'quorum', mark: quorum.mark, word: 'never complete', ...unformed});
+	return [
+		latency && stateLatency(judged, latency),
+		storageLatency && stateStorageLatency(storageLatency),
+		ofQuorum,
+		quorum && stateSplitBrain(judged, quorum),
+		guests && stateGuestsAfter(judged, {latency, guests}, ofQuorum),
+	].filter(statement => statement !== undefined);
+}
+
+function stateGuestsAfter(
+	judged: AnswerInput,
+	{latency, guests}: UnwordedAnswers & {readonly guests: object},
+	ofQuorum: StatementOn<'quorum'> | undefined,
+): StatementOn<'users'> {
+	const base = {question: 'users', mark: guests.mark} as const;
+	const access = guests.isAccessUnchecked === true ? [FORMS.remark('access-unknown')] : [];
+	if (ofQuorum?.isBroken === true) {
+		const cause = FORMS.reason('no-cluster');
+		return {...base, word: 'at risk', cause, remarks: access, finding: ofQuorum.finding};
+	}
+	const down = judged.users?.guests === 0 ? undefined : findGuestsDown(judged);
+	return down === undefined || guests.mark === 'pass'
+		? stateGuests(judged, guests, {latency, ofQuorum: ofQuorum?.finding})
+		: {...base, word: 'unavailable', ...down, remarks: [...down.remarks, ...access]};
+}
+
+/** Gives each answer its text, which follows from its decided mark and so cannot contradict it. */
+export function addAnswerTexts(judged: AnswerInput, answers: UnwordedAnswers): Answers {
+	const statements = listStatements(judged, answers);
+	const wordsOf = (...questions: readonly Statement['question'][]) => {
+		const said = statements.filter(({question}) => questions.includes(question));
+		const reason = said
+			.flatMap(({finding}) => finding ?? [])
+			.find(finding => isOfCheck(finding) && finding.unanswered !== true);
+		return {text: said.map(toSentence).join(' '), ...(reason && {deniedBy: reason.id})};
+	};
+	const {latency, quorum, guests} = answers;
+	const {text} = wordsOf('latency');
+	return {
+		...(latency && {latency: {...latency, text}}),
+		...(quorum && {quorum: {...quorum, ...wordsOf('quorum', 'split-brain')}}),
+		...(guests && {guests: {...guests, ...wordsOf('users')}}),
+	};
+}

@@ -1,0 +1,162 @@
+/** States whether quorum holds, and whether split brain is possible. A result stores both as one answer, with the worse of their marks. */
+import {hasCheck} from '../../../../model/network/check-ids.ts';
+import {
+	damagesData,
+	losesQuorum,
+	type Row,
+	silentlyTakesQuorum,
+	splitsQuorum,
+	waitsForFence,
+} from '../../../impact/index.ts';
+import {FORMS, type Remark} from '../../../impact/words/index.ts';
+import {
+	type Finding,
+	findingOfCheck,
+	isNoted,
+	titleAsClause,
+	UNTESTED,
+} from '../../findings/read.ts';
+import type {AnswerInput, UnwordedAnswers} from '../answers.types.ts';
+import {findFailedSplitBrainCheck, stateOfQuorumAlone} from '../quorum.ts';
+import {decideStateAndMark, keepWorstRows} from '../state-and-mark.ts';
+import {findTolerance, listRowsWithMark, nameCulprit} from './culprit.ts';
+import {explainUnknown, quoteFinding, quoteFlaw} from './reasons.ts';
+import {listBehind, type Mark, markOf, type StatementOn} from './statement.ts';
+import type {CheckResult} from '../../result.types.ts';
+
+type Quorum = NonNullable<UnwordedAnswers['quorum']>;
+
+type Said = Omit<StatementOn<'quorum'>, 'question' | 'mark'>;
+
+export function stateQuorum(
+	judged: AnswerInput,
+	answer: Quorum,
+	latency: UnwordedAnswers['latency'],
+): StatementOn<'quorum'> {
+	const all = listBehind(judged, answer);
+	const behind = all.filter(finding => !isOnlyOfSplitBrain(judged, finding));
+	const {mark} =
+		answer.splitBrain === 'ruled-out' || judged.consequences.length === 0
+			? answer
+			: decideStateAndMark(stateOfQuorumAlone(judged, behind), behind);
+	return {question: 'quorum', mark, ...chooseWords(judged, {mark, behind, latency})};
+}
+
+const categoryOf = ({checks}: AnswerInput, {id}: Finding) =>
+	checks.find(check => check.id === id)?.category;
+
+const isOnlyOfSplitBrain = (judged: AnswerInput, finding: Finding): boolean =>
+	finding.id === UNTESTED ||
+	(categoryOf(judged, finding) === 'split-brain' &&
+		!judged.consequences.some(row => losesQuorum(row) && finding.failures.includes(row.id)));
+
+type Facts = {
+	readonly mark: Mark;
+	readonly behind: readonly Finding[];
+	readonly latency: UnwordedAnswers['latency'];
+};
+
+function chooseWords(judged: AnswerInput, {mark, behind, latency}: Facts): Said {
+	const {consequences} = judged;
+	if (mark === 'pass') {
+		const isOutright = consequences.some(silentlyTakesQuorum);
+		return {word: 'holds', cause: FORMS.anyPart({isOutright})};
+	}
+	if (mark === 'unknown') {
+		return {word: 'unknown', ...explainUnknown(judged, behind)};
+	}
+	const lost = consequences.filter(losesQuorum);
+	const flaws = behind.filter(finding => markOf(finding) === mark);
+	// What is wrong before anything fails comes before any failure.
+	const unreached = flaws.find(finding => categoryOf(judged, finding) === 'reachability');
+	const [finding] = unreached === undefined ? flaws : [unreached];
+	const rows = unreached === undefined ? listRowsWithMark(judged, lost, mark) : [];
+	const [first, ...others] = finding === undefined ? keepWorstRows(judged, lost) : rows;
+	if (first !== undefined) {
+		return stateLoss(judged, [first, ...others], mark);
+	}
+	return {word: 'at risk', cause: finding && quoteFlaw(judged, finding, latency), finding};
+}
+
+function stateLoss(judged: AnswerInput, rows: readonly [Row, ...Row[]], mark: Mark): Said {
+	const {consequences: all} = judged;
+	const isSplit = (row: Row): boolean => splitsQuorum(row) || waitsForFence(row);
+	const [first = rows[0], ...others] = rows.filter(row => !isSplit(row));
+	const named = rows.every(isSplit) ? rows : ([first, ...others] as const);
+	const remark = explainLoss(named, all);
+	return {
+		word: isSplit(named[0]) ? 'splits' : 'lost',
+		cause: FORMS.culprit(nameCulprit(named, all)),
+		remarks: remark === undefined ? [] : [FORMS.remark(remark)],
+		tolerance: findTolerance(judged, named, mark),
+	};
+}
+
+function explainLoss(rows: readonly Row[], all: readonly Row[]): Remark | undefined {
+	if (rows.every(waitsForFence)) {
+		return 'no-fence';
+	}
+	if (rows.every(row => row.isQuorumIgnored === true && !splitsQuorum(row))) {
+		return 'ignored';
+	}
+	const nodes = all.filter(({part}) => part === 'node');
+	const isPair =
+		nodes.length === 2 && nodes.every(row => rows.includes(row) && row.cause === 'votes');
+	return isPair ? 'no-majority' : undefined;
+}
+
+type SaidOfSplit = Omit<StatementOn<'split-brain'>, 'question'>;
+
+export function stateSplitBrain(judged: AnswerInput, answer: Quorum): StatementOn<'split-brain'> {
+	const failed = findFailedSplitBrainCheck(judged.checks);
+	const splitting = judged.consequences.filter(row => splitsQuorum(row) || damagesData(row));
+	const said =
+		failed === undefined
+			? (stateSplittingRows(judged, splitting) ?? stateNoSplit(judged, answer))
+			: stateFailedCheck(judged, failed);
+	return {question: 'split-brain', ...said};
+}
+
+function stateFailedCheck({findings}: AnswerInput, check: CheckResult): SaidOfSplit {
+	const finding = findings.find(({checks}) => hasCheck(checks, check.id)) ?? findingOfCheck(check);
+	const mark = check.gate ? 'fail' : markOf(finding);
+	const tolerance = finding.accepted?.by === 'design' ? 'accepted' : 'allowed';
+	return {
+		mark,
+		word: 'possible',
+		cause: FORMS.quoted({text: titleAsClause(check)}),
+		tolerance: mark === 'accepted' ? tolerance : undefined,
+		finding: findingOfCheck(check),
+	};
+}
+
+function stateSplittingRows(judged: AnswerInput, rows: readonly Row[]): SaidOfSplit | undefined {
+	return (['fail', 'risk', 'unknown', 'accepted'] as const).flatMap(mark => {
+		const [first, ...others] = listRowsWithMark(judged, rows, mark);
+		return first === undefined
+			? []
+			: {
+					mark,
+					word: 'possible' as const,
+					cause: FORMS.culprit(nameCulprit([first, ...others], judged.consequences)),
+					tolerance: findTolerance(judged, [first, ...others], mark),
+				};
+	})[0];
+}
+
+/** Storage, guests and addresses can split while quorum does not, so each of their checks needs an answer too. */
+function stateNoSplit({checks, consequences}: AnswerInput, {splitBrain}: Quorum): SaidOfSplit {
+	const open = checks.find(
+		check => check.category === 'split-brain' && check.status === 'unknown' && !isNoted(check),
+	);
+	if (splitBrain !== 'ruled-out') {
+		return {mark: 'unknown', word: 'unknown', cause: FORMS.reason('not-run')};
+	}
+	if (open !== undefined) {
+		const cause =
+			open.awaits === 'run' ? FORMS.reason('workload-not-run') : quoteFinding(findingOfCheck(open));
+		return {mark: 'unknown', word: 'unknown', cause};
+	}
+	const isOutright = consequences.some(({silent}) => silent?.quorum === 'split');
+	return {mark: 'pass', word: 'none', cause: isOutright ? FORMS.anyPart({isOutright}) : undefined};
+}

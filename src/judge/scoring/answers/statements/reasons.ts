@@ -1,0 +1,72 @@
+/** Chooses the form for a cause that is no failure: a flaw that a check has found, or an open question. */
+import {hasCheck} from '../../../../model/network/check-ids.ts';
+import {readOutcomeFlags} from '../../../checks/_flags.ts';
+import {FORMS, type FormText, type Traffic} from '../../../impact/words/index.ts';
+import {isGap, LINK_GAP} from '../../findings/of-gaps.ts';
+import {doubtTitle, type Finding, isOfCheck, titleAsClause, UNTESTED} from '../../findings/read.ts';
+import type {AnswerInput, UnwordedAnswers} from '../answers.types.ts';
+import type {Statement} from './statement.ts';
+
+type Latency = UnwordedAnswers['latency'];
+
+/** Why an answer on quorum or guests is unknown. */
+export function explainUnknown(
+	{consequences, hasRebuiltFindings}: AnswerInput,
+	behind: readonly Finding[],
+): Pick<Statement, 'cause' | 'finding'> {
+	const finding = behind.find(({unanswered}) => unanswered === true);
+	if (finding?.id === LINK_GAP.id) {
+		return {cause: FORMS.reason('no-link'), finding};
+	}
+	if (consequences.length === 0) {
+		return {cause: FORMS.reason(hasRebuiltFindings === true ? 'older-version' : 'no-failures')};
+	}
+	return finding === undefined || finding.id === UNTESTED
+		? {cause: FORMS.reason('not-run')}
+		: {cause: quoteFinding(finding), finding};
+}
+
+export function readFlagsOf({checks}: AnswerInput, finding: Finding | undefined) {
+	return readOutcomeFlags(checks.find(({id}) => id === finding?.id) ?? {values: {}});
+}
+
+/** A finding as the cause of an answer. Load that can reset nodes is named by its traffic. */
+export function quoteFlaw(judged: AnswerInput, finding: Finding, latency?: Latency): FormText {
+	// The first release stored each check under the title that it has when it passes.
+	if (judged.hasRebuiltFindings === true && judged.consequences.length === 0) {
+		return FORMS.reason('older-flaw');
+	}
+	const {isOneSegment, resetsNodes} = readFlagsOf(judged, finding);
+	if (isOneSegment === true) {
+		return FORMS.reason('one-segment');
+	}
+	const isOfLoad =
+		finding.id === 'ring-and-storage'
+			? finding.state === 'blocks'
+			: finding.id === 'ring-under-load' && resetsNodes === true;
+	return isOfLoad
+		? FORMS.fullLink({traffic: findDecidingTraffic(latency, finding)})
+		: quoteFinding(finding);
+}
+
+/** A finding about failures has only their names as its title. */
+export function quoteFinding(finding: Finding): FormText {
+	const {id, title, unanswered} = finding;
+	if (id.startsWith('failures:')) {
+		const culprit = FORMS.culprit({name: title, isColdStart: false});
+		return unanswered === true ? FORMS.unsettled({question: `what happens ${culprit}`}) : culprit;
+	}
+	if (unanswered === true && (isGap(finding) || isOfCheck(finding))) {
+		const question = isGap(finding) ? title : doubtTitle(title).replace('Unknown ', '');
+		return FORMS.unsettled({question});
+	}
+	return FORMS.quoted({text: titleAsClause(finding)});
+}
+
+/** The traffic that a finding about load is about. Results before 0.12.0 do not say which it is. */
+export function findDecidingTraffic(latency: Latency, finding: Finding | undefined): Traffic {
+	const traffic = latency?.decidingLoad?.traffic ?? 'bulk';
+	return hasCheck(finding?.checks ?? [], 'ring-and-storage') && traffic !== 'ceph'
+		? 'storage'
+		: traffic;
+}

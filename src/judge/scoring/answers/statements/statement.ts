@@ -1,0 +1,60 @@
+/** What an answer says: a mark, a word from a closed list, and a cause in one of the forms. */
+import {ANSWER_WORDS, FORMS, type FormText} from '../../../impact/words/index.ts';
+import {type Finding, type WithFindings} from '../../findings/read.ts';
+import type {StoredAnswer} from '../schema.ts';
+
+export type Question = keyof typeof ANSWER_WORDS;
+
+export type Mark = StoredAnswer['mark'];
+
+export type StatementOn<Asked extends Question> = {
+	readonly question: Asked;
+	readonly mark: Mark;
+	readonly word: keyof (typeof ANSWER_WORDS)[Asked];
+	/** It is missing where the word says all. */
+	readonly cause?: FormText | undefined;
+	/** Whole sentences that follow the cause. */
+	readonly remarks?: readonly FormText[];
+	/** Why failures with the mark `accepted` are no flaw: the design accepts them, or its purpose allows them. */
+	readonly tolerance?: 'accepted' | 'allowed' | undefined;
+	/** The finding that it gives as its reason, unless that is a failure. */
+	readonly finding?: Finding | undefined;
+	/** Whether the answer on quorum has the same cause, which a column then does not repeat. */
+	readonly repeatsQuorum?: boolean;
+	/** Whether this is broken before anything fails. Its remarks then have the finding's own words. */
+	readonly isBroken?: true;
+};
+
+export type Statement = {[Asked in Question]: StatementOn<Asked>}[Question];
+
+/** The word as a column shows it. */
+export const toWord = ({word, tolerance}: Statement): string =>
+	tolerance === undefined ? word : `${word} (${tolerance})`;
+
+/** What a column shows beside the word. */
+export function toCause({cause, remarks = [], repeatsQuorum}: Statement): string {
+	const first = repeatsQuorum === true ? FORMS.reason('as-quorum') : cause;
+	return [first, remarks.join(' ')].filter(Boolean).join('. ');
+}
+
+export function toSentence({question, word, cause, tolerance, remarks = []}: Statement): string {
+	const openings: Readonly<Record<string, string>> = ANSWER_WORDS[question];
+	const first = [openings[word], cause, tolerance && `(${tolerance})`].filter(Boolean).join(' ');
+	return [first.replace(/[.:]?$/, '.'), ...remarks].join(' ');
+}
+
+export function markOf({state, unanswered}: Finding): Mark {
+	const marks = {
+		blocks: 'fail',
+		'to-decide': 'risk',
+		accepted: 'accepted',
+		note: 'accepted',
+	} as const;
+	return unanswered === true ? 'unknown' : marks[state];
+}
+
+/** The findings behind an answer, the most severe first. */
+export const listBehind = (
+	{findings}: WithFindings,
+	{findings: ids}: Pick<StoredAnswer, 'findings'>,
+): readonly Finding[] => ids.flatMap(id => findings.find(finding => finding.id === id) ?? []);

@@ -1,0 +1,89 @@
+/** The answers, the table of failures and the key to their marks at a terminal. */
+import {maxOf} from '../../core/lists.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import {table} from '../document/blocks.ts';
+import {blockLines} from '../document/terminal.ts';
+import type {QuestionAnswer, Tone} from '../summary/answer.types.ts';
+import {leadingAnswersOf} from '../summary/answers.ts';
+import {shortTone} from '../summary/findings.ts';
+import {
+	describeTableGap,
+	hasNode,
+	listWorstSilentLines,
+	type ShortLine,
+	shortTable,
+} from '../summary/short-table.ts';
+import {shownSteps} from '../summary/steps.ts';
+import {SILENT_HEADING, TONE_MARKS} from '../words.ts';
+import {hanging, type Lines, marked, type Screen, tinted} from './lines.ts';
+
+/** A narrower column of causes goes beneath the words. */
+const CAUSE_WIDTH_MIN = 30;
+
+export function answerLines(
+	answers: readonly Pick<QuestionAnswer, 'tone' | 'label' | 'word' | 'cause'>[],
+	screen: Screen,
+): Lines {
+	const labelWidth = maxOf(answers.map(({label}) => label.length)) + 2;
+	const wordWidth = maxOf(answers.map(({word}) => word.length)) + 2;
+	const hasColumns = screen.width - 2 - labelWidth - wordWidth >= CAUSE_WIDTH_MIN;
+	return answers.flatMap(({tone, label, word, cause}) => {
+		const start = `  ${label.padEnd(labelWidth)}${word}`;
+		const [first = start, ...rest] = hasColumns
+			? hanging(start.padEnd(2 + labelWidth + wordWidth), cause, screen)
+			: [start, ...hanging('    ', cause, screen)];
+		return [tinted(tone, screen)(TONE_MARKS[tone]) + first.slice(1).trimEnd(), ...rest];
+	});
+}
+
+/** The table, the risks that are no failures and have no step, and the key. Then come the parts that fail with their links up. */
+export function failureBlocks(result: Result, screen: Screen): readonly Lines[] {
+	const short = shortTable(result);
+	// Beside a failure that blocks, the harmless ones are left to the details. The loss of a node is always shown.
+	const hasBlocker = short.lines.some(({tone}) => tone === 'fail');
+	const lines = short.lines
+		.filter(line => !hasBlocker || line.tone !== 'pass' || hasNode(line))
+		.map(line => ({...line, tone: shortTone(line.tone)}));
+	// Both parts are laid out as one table, so that they have the same columns.
+	const rows = [...lines, ...listWorstSilentLines(short)];
+	const printed = blockLines([table(short.columns, rows)], screen).flat();
+	const rareAt = printed.findIndex(line => line.startsWith(TONE_MARKS.rare));
+	const rare = rareAt === -1 ? [] : printed.slice(rareAt);
+	const dim = (line: string): string => screen.paint.dim(line);
+	const {otherRisks} = shownSteps(result);
+	const tones = [...leadingAnswersOf(result), ...lines, ...otherRisks].map(({tone}) => tone);
+	return [
+		[
+			...printed.slice(0, printed.length - rare.length),
+			...hanging('  ', hasBlocker ? '' : (describeTableGap(result) ?? ''), screen),
+			...otherRisks.flatMap(({tone, text}) => marked(tone, text, screen)),
+			...hanging('Key: ', describeKey(tones, nameWhoAllows(result, lines)), screen).map(dim),
+		],
+		rare.length === 0 ? [] : [...hanging('  ', SILENT_HEADING, screen).map(dim), ...rare],
+	];
+}
+
+function describeKey(tones: readonly Tone[], accepted: string): string {
+	const meanings = [
+		['fail', 'must be fixed'],
+		['risk', 'to decide'],
+		['unknown', 'not known'],
+		['accepted', accepted],
+	] as const;
+	return meanings
+		.flatMap(([tone, meaning]) => (tones.includes(tone) ? `${TONE_MARKS[tone]} ${meaning}` : []))
+		.join(' · ');
+}
+
+function nameWhoAllows({requirements}: Result, lines: readonly ShortLine[]): string {
+	const purpose = requirements?.purpose?.name;
+	const allowed = purpose === undefined ? 'allowed' : `allowed by the purpose “${purpose}”`;
+	const accepted = 'accepted in the design';
+	const byDesign = lines
+		.filter(({tone}) => tone === 'accepted')
+		.map(({finding}) => finding?.accepted?.by === 'design');
+	if (!byDesign.includes(true)) {
+		return byDesign.length === 0 ? 'allowed' : allowed;
+	}
+	return byDesign.includes(false) ? `${allowed}, or ${accepted}` : accepted;
+}
