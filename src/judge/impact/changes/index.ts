@@ -1,5 +1,4 @@
 /** Comparing the impact tables of two designs. */
-export {explainFaultOrigin} from './beyond-required.ts';
 export type {IdentifiedChange, WithNetwork} from './compared.types.ts';
 export {
 	type Cost,

@@ -93,15 +93,6 @@ export function explainCellWords(cells: readonly Cell[]): string {
 	].join(' ');
 }
 
-/** Returns the cells that show harm or are unknown. The users' cell is left out if it only repeats the guests' loss. */
-export function cellsWorthShowing(cells: readonly Cell[]): readonly Cell[] {
-	return cells.filter(
-		({consequence, origin, unknown, caveat}) =>
-			origin !== 'guests' &&
-			(consequence !== 'unnoticed' || unknown === true || caveat !== undefined),
-	);
-}
-
 /** Describes why users cannot reach guests that are still running, or returns `null` if they can. */
 export const describeUnreachable = (row: Row): string | null =>
 	readEffect(row).usersOutage?.kind === 'unreachable'

@@ -1,5 +1,5 @@
 /** The words for failures and for what they cost. */
-export {countGuests, dataLostText} from './amounts.ts';
+export {countGuests} from './amounts.ts';
 export {
 	ASPECT_WORDS,
 	cellText,
@@ -8,7 +8,6 @@ export {
 	describeRow,
 	describeUnreachable,
 	explainCellWords,
-	cellsWorthShowing,
 	withoutImpossiblePause,
 } from './cells.ts';
 export {

@@ -70,7 +70,7 @@ export const strictest = (limits: readonly Requirement[]): Requirement | undefin
 	limits.toSorted((a, b) => a.value - b.value)[0];
 
 /** Whether storage traffic crosses the cables of the link in use. A full queue drops packets, however short it is. */
-export const sharesWithStorage = ({checks}: Pick<AnswerInput, 'checks'>): boolean =>
+const sharesWithStorage = ({checks}: Pick<AnswerInput, 'checks'>): boolean =>
 	checks.some(
 		check =>
 			check.id === 'ring-and-storage' &&
