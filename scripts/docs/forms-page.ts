@@ -41,6 +41,7 @@ const EXAMPLES: {readonly [Name in keyof typeof FORMS]: Parameters<(typeof FORMS
 	openParts: {parts: ['the provider’s network', 'the tunnel vpn']},
 	unstated: {what: 'the distance between north and south'},
 	otherPairs: {lowMs: 25, highMs: 56},
+	otherLoad: {lowMs: 1, highMs: 14},
 	spareLink: {lowMs: 2, highMs: 7.3},
 	missedPair: pair,
 	warning: {text: 'Proxmox VE 9 needs less than 5 ms to run stably'},

@@ -57,7 +57,7 @@ test('latency is given healthy and after the worst failure, against 2 ms and the
 	t.like(answersOf(check(strict).result)[0], {
 		tone: 'fail',
 		question: 'Is latency below 2 ms?',
-		text: 'Too slow if cable n1-0 fails: 3.4 ms. Otherwise, round trips take 0.4 ms when idle (stated). Your limit is 2 ms.',
+		text: 'Latency can exceed 2 ms: 0.4 ms idle, 3.4 ms if cable n1-0 fails (stated). Your limit is 2 ms.',
 	});
 	t.is(fact(latency, 'Idle'), '0.4 ms');
 	t.regex(fact(latency, 'One failure'), /^3.4 ms, if cable n\d-0/);

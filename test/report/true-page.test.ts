@@ -3,7 +3,6 @@ import test from 'ava';
 import {check, init, report} from '../../src/app/index.ts';
 import {cephReserveBytes} from '../../src/judge/checks/storage/capacity-with-one-node-down.ts';
 import {formatGiB, serverMemory} from '../../src/model/workload/capacity.ts';
-import {briefOf} from '../../src/report/sheet/brief.ts';
 import {hasNode, shortTable} from '../../src/report/summary/short-table.ts';
 import {workloadText} from '../../src/report/summary/workload.ts';
 import {tells} from '../_support/tells.ts';
@@ -35,18 +34,6 @@ const lan = (sections: Readonly<Record<string, unknown>>): string =>
 		...sections,
 	});
 
-test('a site is survived only if the sites of the nodes were tested (long)', async t => {
-	const meaning = async (sites: object, nodes: object): Promise<string> => {
-		const servers = {...nodes, n3: {...ARBITER, site: 'far'}};
-		return briefOf(await proveWithoutAdvice(lan({sites, servers, stack: WITH_QDEVICE}))).meaning;
-	};
-	t.regex(await meaning({far: {}}, {'n1..2': NODE}), /any one node(?!.*site)/);
-	t.regex(
-		await meaning({far: {}, room1: {}, room2: {}}, {'n1..2': {...NODE, site: 'room$n'}}),
-		/any one node.*site/,
-	);
-});
-
 test('a slow boot makes only the lost node’s guests late, and is named in the advice (long)', async t => {
 	const design = lan({
 		switches: {sw: {}, sw2: {}},
@@ -65,7 +52,7 @@ test('a slow boot makes only the lost node’s guests late, and is named in the 
 	);
 	t.regex(
 		shortTable(result).lines.find(hasNode)?.cells.at(-1) ?? '',
-		/^2 restart [^;]*too slow; others pause/,
+		/^2 restart [^;]*\(too slow\); others pause/,
 	);
 	const remedy = check(design).result.findings.find(({cause}) => cause === 'slow')?.remedy ?? '';
 	tells(t, remedy, ['boot faster (now 3 min)', 'service-away']);

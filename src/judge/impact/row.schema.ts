@@ -254,5 +254,9 @@ export const rowSchema = z.object({
 			'Guests stop because they lose their disks, or stay down because none of them has HA.',
 		)
 		.optional(),
+	isForSomeUsers: z
+		.literal(true)
+		.describe('The guests run, and users who come in at another place still reach them.')
+		.optional(),
 	cause: z.enum(ROOT_CAUSES).describe('What its harm comes down to.').optional(),
 });

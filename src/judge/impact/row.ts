@@ -62,6 +62,7 @@ export function judgeRow(
 		reason: reasonOf(network, status, judged),
 		...flagsOf(cost),
 		...findStopCause(network, found),
+		...(isForSomeUsers(found) && {isForSomeUsers: true}),
 		...(ignoresQuorum(network.cluster) && {isQuorumIgnored: true}),
 		...(isManualTakeover && {resumesByHand: true}),
 		...(cause && {cause}),
@@ -90,6 +91,14 @@ function findStopCause(network: Network, losses: readonly Loss[]): Pick<Row, 'st
 	}
 	const managed = new Set(movedGuests(network).map(({name}) => name));
 	return stopped.some(({subject}) => managed.has(subject)) ? {} : {stopCause: 'not-restarted'};
+}
+
+function isForSomeUsers(losses: readonly Loss[]): boolean {
+	const lasting = withGuestLosses(losses).filter(staysDown);
+	return (
+		lasting.length > 0 &&
+		lasting.every(({detail}) => detail.kind === 'unreachable' && !detail.isForAll)
+	);
 }
 
 const hasTooFewReporters = ({detail}: Loss): boolean =>

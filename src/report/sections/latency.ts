@@ -30,9 +30,12 @@ function linkBlocks(result: Result): Blocks {
 	}
 	const isSettled = answer?.mark === 'pass' || answer?.mark === 'accepted';
 	const limits = isSettled ? '' : ` Required: ${limitsText(result)}.`;
+	const spare = answer?.links.some(({isFallback}) => isFallback)
+		? ' A spare link’s assume no failure.'
+		: '';
 	return [
 		table(['Corosync link', 'Idle', 'Under load'], rows),
-		aside(`The slowest pair’s round trips, ${sourceText(result.latency)}.${limits}`),
+		aside(`The slowest pair’s round trips, ${sourceText(result.latency)}.${spare}${limits}`),
 	];
 }
 

@@ -30,6 +30,7 @@ import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {failureKind} from '../../model/network/failure-ids.ts';
 import type {Tone} from './answer.types.ts';
 import {listLeadingStatements} from './answers.ts';
 import {findingsByRow, toneOf, toneRank} from './failure-table.ts';
@@ -146,8 +147,13 @@ function withShortEnd(lines: readonly ShortLine[]): readonly ShortLine[] {
 	const earlier = lines.slice(0, -1);
 	const isList = parts.length > 24;
 	const namesFirstNode = hasNode(last) && !earlier.some(hasNode);
+	// Daemons that do no harm have no line, so next to one that has, "any other part" would claim too much.
+	const hasDaemon = earlier.some(({rows}) => rows.some(row => failureKind(row) === 'daemon'));
 	return isList && earlier.length > 0 && !namesFirstNode
-		? [...earlier, {...last, cells: ['any other part', ...effects]}]
+		? [
+				...earlier,
+				{...last, cells: [hasDaemon ? 'any other hardware' : 'any other part', ...effects]},
+			]
 		: lines;
 }
 

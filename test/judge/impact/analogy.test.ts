@@ -32,5 +32,5 @@ test('when a Ceph node fails, only its own guests are reported to restart', asyn
 	const {consequences} = (await proveWithoutAdvice(text)).result;
 	const nodes = consequences.filter(({id}) => id.startsWith('server:node'));
 	const cell = workloadCell(nodes, {aspect: 'guests', title: 'Guests', guests: 6});
-	t.regex(cell.join('; '), /^2 restart .*; others pause for \d+ s$/);
+	t.regex(cell.join('; '), /^2 restart .*; others pause for up to \d+ s$/);
 });

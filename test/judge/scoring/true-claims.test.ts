@@ -110,7 +110,7 @@ test('a short ping gives a bound, which is about its slow replies if it lies abo
 	);
 	t.regex(
 		textOf({...short, mean: '33ms', max: '34ms'}),
-		/: 33 ms or more idle between n1 and n3 \(partly pinged\)/,
+		/: 33 to 50\.1 ms idle between n1 and n3 \(partly pinged\)/,
 	);
 });
 

@@ -68,7 +68,8 @@ function listTreeFigures(network: Network): readonly TreeFigure[] {
 		const link = `corosync link ${ring.linkNumber}`;
 		const idleMs = maxOf(budgets.map(highEndMs), 0);
 		const trip = healthyRoundTrips(network).get(ring);
-		const loaded = roundTrip(`${link} under load`, idleMs + (trip ? trip.rttMs - trip.idleMs : 0));
+		const loadedMs = idleMs + (trip ? trip.rttMs - trip.idleMs : 0);
+		const loaded = roundTrip(`${link}, under a typical load and without a failure,`, loadedMs);
 		const lossRatio = maxOf(
 			budgets.map(({path}) => pathFigures(network, path).lossRatio),
 			0,

@@ -76,6 +76,7 @@ export const CAUSES = {
 	'not-restarted': 'no HA',
 	'by-hand': 'until started by hand',
 	memory: 'too little memory',
+	'some-users': 'for some users',
 	subnet: 'wrong subnet',
 	address: 'the shared address fails',
 	circular: 'circular dependency',

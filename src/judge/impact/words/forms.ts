@@ -166,6 +166,7 @@ export const FORMS = {
 	),
 	unstated: form(({what}: {what: string}) => `The design does not state ${what}.`),
 	otherPairs: form((others: Range) => `Other pairs may take ${upTo(others)}.`),
+	otherLoad: form((load: Range) => `Other traffic can take it ${upTo(load)}.`),
 	spareLink: form((spare: Range) => `The spare link takes ${range(spare)}.`),
 	missedPair: form((pair: Pair) => `No ping of yours covers ${pair.from} and ${pair.to}.`),
 	warning: form(({text}: {text: string}) => `${capital(text)}.`),
@@ -197,11 +198,10 @@ export const FORMS = {
 	),
 	othersPause: form(
 		(pause: GuestInterruption) =>
-			`others ${pause.unknown === true ? 'pause for an unknown time' : interruptionText(pause)}`,
+			`others pause ${pause.unknown === true ? 'for an unknown time' : interruptionTime(pause, 'for up to')}`,
 	),
-	briefPause: form(
-		({verb, lastsMs}: {verb: 'pause' | 'pauses'; lastsMs: number | null}) =>
-			`${verb} for ${lastsMs === null ? 'an unknown time' : `up to ${roughTime(lastsMs)}`}`,
+	briefPause: form(({verb, lastsMs}: {verb: 'pause' | 'pauses'; lastsMs: number | null}) =>
+		lastsMs === null ? 'may pause for an unknown time' : `${verb} for up to ${roughTime(lastsMs)}`,
 	),
 	serviceStops: form(({cause}: Pick<Group, 'cause'>) => `stops${because(cause)}`),
 	effect: form((effect: keyof typeof PLAIN_EFFECTS) => PLAIN_EFFECTS[effect]),

@@ -51,7 +51,10 @@ export function interruptionText(interruption: GuestInterruption, guestCount = I
 }
 
 /** The time of an interruption, to follow its verb: `within 4 min` or `for 30 s`. A forecast knows only its shortest length. */
-export function interruptionTime(interruption: GuestInterruption): string {
+export function interruptionTime(
+	interruption: GuestInterruption,
+	pauses: 'for' | 'for up to' = 'for',
+): string {
 	const {lastsMs, restarts, unknown, evidence} = interruption;
 	if (lastsMs === null) {
 		return `${restarts === true ? 'after' : 'for'} an unknown time`;
@@ -60,5 +63,5 @@ export function interruptionTime(interruption: GuestInterruption): string {
 	if (unknown === true || evidence === 'static') {
 		return `${restarts === true ? 'in' : 'for'} ${time} or more`;
 	}
-	return `${restarts === true ? 'within' : 'for'} ${time}`;
+	return `${restarts === true ? 'within' : pauses} ${time}`;
 }

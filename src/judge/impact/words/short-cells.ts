@@ -105,7 +105,8 @@ export function findShownCause(row: Row): ShownCause | undefined {
 /** Lost quorum explains itself. Results before 0.12.0 have no `stopCause`. */
 function findStopCause(row: Row): ShownCause | undefined {
 	const older = isWithoutHa(row) ? 'not-restarted' : undefined;
-	return losesQuorum(row) ? undefined : (row.stopCause ?? older);
+	const reach = row.isForSomeUsers === true ? 'some-users' : undefined;
+	return losesQuorum(row) ? undefined : (row.stopCause ?? reach ?? older);
 }
 
 const isShownCause = (cause: string | undefined): cause is ShownCause =>

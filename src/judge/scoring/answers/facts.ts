@@ -212,7 +212,9 @@ function loadsInUse(
 		const range = loadedRange(network, idle, trips);
 		return range === null || seenMs <= range.typicalMs ? range : raisedTo(seenMs, range);
 	};
-	const deciding = chooseDecidingTrips(network, judged, worst);
+	const chosen = chooseDecidingTrips(network, judged, worst);
+	// The figure of a kind of traffic is its worst one, which may need a failure.
+	const deciding = trafficIn(network, chosen) === trafficIn(network, worst) ? worst : chosen;
 	const [trip, range] = [deciding.typical ?? deciding.deepest, rangeOf(deciding)];
 	const load = trip && {
 		traffic: trafficOf(network, trip),
@@ -259,6 +261,11 @@ function needsFailure(network: Network, trip: LoadedRoundTrip): boolean {
 			ring => worstRoundTrip(network, {ring, loads, failure: null}) === null,
 		)
 	);
+}
+
+function trafficIn(network: Network, {typical, deepest}: LoadedTrips) {
+	const trip = typical ?? deepest;
+	return trip && trafficOf(network, trip);
 }
 
 function trafficOf(

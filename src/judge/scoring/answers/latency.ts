@@ -149,7 +149,9 @@ export function chooseLatencySubject(judged: AnswerInput, trips: AnswerRoundTrip
 	const subjects = behind
 		.filter(isOpenForAnswers)
 		.map(finding => ({finding, situation: situationOfFinding(judged, finding)}));
-	const [worst] = subjects;
+	// Among findings that weigh the same, one that has a figure says more.
+	const gravest = subjects.filter(({finding}) => finding.state === subjects[0]?.finding.state);
+	const worst = gravest.find(subject => subject.situation !== 'other') ?? gravest[0];
 	if (worst !== undefined && (worst.finding.state === 'blocks' || !mayMiss(trips.idle))) {
 		return worst;
 	}

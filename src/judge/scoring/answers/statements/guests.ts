@@ -64,7 +64,7 @@ function chooseWords(judged: AnswerInput, facts: Facts): Said {
 	if (mark === 'unknown') {
 		return {word: 'unknown', ...explainUnknown(judged, behind.filter(isOpenForAnswers))};
 	}
-	const stopping = withoutRedundantDaemons(judged.consequences.filter(takesGuests));
+	const stopping = listOutages(judged);
 	const rows = listRowsWithMark(judged, stopping, mark);
 	const flaws = behind.filter(finding => markOf(finding) === mark);
 	// The answer on quorum has told its reason, so any other comes first.
@@ -74,11 +74,11 @@ function chooseWords(judged: AnswerInput, facts: Facts): Said {
 		first === undefined
 			? stateFlaw(judged, finding, facts)
 			: stateLoss(judged, [first, ...others], facts);
-	return stateDataAtRisk(judged, rows, facts) ?? outage;
+	return stateDataAtRisk(judged, facts) ?? outage;
 }
 
-/** Data at risk comes before any outage. `rows` are the outages that have the answer's mark. */
-function stateDataAtRisk(judged: AnswerInput, rows: readonly Row[], facts: Facts): Said | null {
+/** Data at risk comes before any outage. */
+function stateDataAtRisk(judged: AnswerInput, facts: Facts): Said | null {
 	const {
 		mark,
 		behind: [gravest],
@@ -87,7 +87,7 @@ function stateDataAtRisk(judged: AnswerInput, rows: readonly Row[], facts: Facts
 		return {word: 'at risk', cause: FORMS.reason('split-brain')};
 	}
 	return gravest?.harm === 'data' && isOfCheck(gravest) && markOf(gravest) === mark
-		? {...stateFlaw(judged, gravest, facts), remarks: countMore(rows, mark)}
+		? {...stateFlaw(judged, gravest, facts), remarks: countMore(judged, [], mark)}
 		: null;
 }
 
@@ -134,6 +134,10 @@ function stateLoss(judged: AnswerInput, rows: readonly [Row, ...Row[]], facts: F
 		(countOf(row) === most ||
 			(most < total && row.part === worst.part && failureKind(row) === failureKind(worst)));
 	const named = [worst, ...rows.filter(row => row !== worst && isAlike(row))] as const;
+	// A cause explains why guests stop, and so not those that run out of their users' reach.
+	const hasCause = (row: Row): boolean =>
+		findShownCause(row) === cause &&
+		(word !== 'unreachable' || readEffect(row).guests.stopped === null);
 	const recovery = word === 'stay down' ? findRecovery(judged, behind) : null;
 	return {
 		word,
@@ -143,24 +147,28 @@ function stateLoss(judged: AnswerInput, rows: readonly [Row, ...Row[]], facts: F
 				isSame: named.every(row => countOf(row) === most),
 				total,
 			},
-			cause: named.every(row => findShownCause(row) === cause) ? cause : undefined,
+			cause: named.every(hasCause) ? cause : undefined,
 			culprit: nameCulprit(named, judged.consequences),
 		}),
 		remarks: [
-			...countMore(
-				rows.filter(row => !named.includes(row)),
-				mark,
-			),
+			...countMore(judged, named, mark),
 			...(recovery?.restarts === true ? [FORMS.othersRestart(recovery)] : []),
 		],
 		tolerance: findTolerance(judged, named, mark),
 	};
 }
 
-/** Counts the failures that the answer does not name, if they need a decision or a repair. */
-function countMore(rows: readonly Row[], mark: Mark): readonly FormText[] {
-	const count = rows.filter(row => row.class !== 'cold-start').length;
-	return count === 0 || mark === 'accepted' ? [] : [FORMS.moreFailures({count})];
+const listOutages = ({consequences}: AnswerInput): readonly Row[] =>
+	withoutRedundantDaemons(consequences.filter(takesGuests));
+
+/** Counts all failures that the answer does not name, if some of them need the same decision or repair. */
+function countMore(judged: AnswerInput, named: readonly Row[], mark: Mark): readonly FormText[] {
+	const others = listOutages(judged).filter(
+		row => row.class !== 'cold-start' && !named.includes(row),
+	);
+	return mark === 'accepted' || listRowsWithMark(judged, others, mark).length === 0
+		? []
+		: [FORMS.moreFailures({count: others.length})];
 }
 
 /** The worst that a failure does where every guest comes back by itself. */

@@ -83,8 +83,16 @@ export function listRemarks(latencyCase: LatencyCase, range: Range): readonly Fo
 		...explainMark(latencyCase, range),
 		isCloseToLimit(answer) && FORMS.remark('close'),
 		answer.beyondPlatform !== undefined && FORMS.warning({text: answer.beyondPlatform}),
+		...warnOfOtherLoad(latencyCase, range),
 		...warnOfSpare(latencyCase),
 	].filter(remark => remark !== false);
+}
+
+/** The traffic that decides the answer need not be the one that delays corosync most. */
+function warnOfOtherLoad({answer, situation}: LatencyCase, range: Range): readonly FormText[] {
+	const loaded = situation === 'load' ? answer.loaded : null;
+	const isSlower = loaded !== null && CLOSE_SHARE * highEndMs(loaded) > highEndMs(range);
+	return isSlower && mayMissTarget(loaded) ? [FORMS.otherLoad(loaded)] : [];
 }
 
 /** An owner who counts on a spare link has to know that it is slow. */

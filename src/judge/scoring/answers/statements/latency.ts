@@ -1,9 +1,9 @@
 /** States the idle round trip, and the figure that decides the mark of the latency answer. */
-import {hasCheck} from '../../../../model/network/check-ids.ts';
 import {mayMissTarget, missesTarget, TARGET_RTT_MS} from '../../../../model/network/two-ms.ts';
 import {findCheckFigures} from '../../../checks/_figures.ts';
 import {highEndMs, largest} from '../../../checks/latency/_ranges.ts';
 import {type Basis, FORMS, type FormText, type Reason} from '../../../impact/words/index.ts';
+import type {Finding} from '../../findings/read.ts';
 import {pairRange} from '../../slowest-pair.ts';
 import type {AnswerInput, Unworded} from '../answers.types.ts';
 import {chooseLatencySubject, hasUnreachablePair} from '../latency.ts';
@@ -34,8 +34,14 @@ export function stateLatency(
 	const subject = chooseLatencySubject(judged, {...answer, idle});
 	const latencyCase = {judged, answer: {...answer, idle}, ...subject};
 	const said = subject.situation === 'idle' ? stateIdle(latencyCase) : stateSlower(latencyCase);
-	return {question: 'latency', mark, ...said, finding: subject.finding};
+	const finding = isOfOtherTraffic(answer, subject.finding) ? undefined : subject.finding;
+	return {question: 'latency', mark, ...said, finding};
 }
+
+/** Whether the figure is that of other traffic than the finding's, which then needs a line of its own. */
+const isOfOtherTraffic = (answer: Unworded<LatencyAnswer>, finding: Finding | undefined): boolean =>
+	answer.decidingLoad !== undefined &&
+	answer.decidingLoad.traffic !== findDecidingTraffic(answer, finding);
 
 function explainNoFigure(judged: AnswerInput, mark: LatencyAnswer['mark']): Reason {
 	if (isUnformed(judged)) {
@@ -178,12 +184,8 @@ function findLoad({judged, answer, finding}: LatencyCase): Slower | undefined {
 	if (typeof loaded?.cause !== 'string' || readFlagsOf(judged, finding).isOneSegment === true) {
 		return undefined;
 	}
-	const load = {
-		traffic: findDecidingTraffic(answer, finding),
-		link: 'the link',
-		isAfterFailure:
-			decidingLoad?.isAfterFailure === true && !hasCheck(finding?.checks ?? [], 'ring-and-storage'),
-	} as const;
+	const {traffic = 'bulk', isAfterFailure = false} = decidingLoad ?? {};
+	const load = {traffic, link: 'the link', isAfterFailure} as const;
 	const form: Slower['form'] = facts => FORMS.underLoad({...facts, ...load});
 	return {range: decidingLoad ?? loaded, form, isIdle: false};
 }

@@ -1,0 +1,72 @@
+/** An answer or a line gives each figure with its own cause, and claims nothing of what it leaves out. */
+import {readFileSync} from 'node:fs';
+import test from 'ava';
+import {init} from '../../../src/app/init/init.ts';
+import {shortTable} from '../../../src/report/summary/short-table.ts';
+import {tells} from '../../_support/tells.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
+
+const forecast = (name: string) =>
+	withoutAdvice(readFileSync(`test/fixtures/statements/${name}.yaml`, 'utf8'));
+
+test('a round trip under load is named with the traffic that causes it', t => {
+	const {latency} = forecast('school').answers;
+	t.like(latency, {about: 'ring-and-storage', decidingLoad: {traffic: 'guests'}});
+	tells(t, latency?.text, ['if guests fill the link']);
+});
+
+test('the round trip of a kind of traffic is its worst, which may be on a spare line', t => {
+	const {latency} = forecast('stretched').answers;
+	t.is(latency?.decidingLoad?.highMs, latency?.loaded?.highMs);
+	tells(t, latency?.text, ['up to 8.75 ms if Ceph fills']);
+});
+
+test('of two risks to latency, the answer gives the one with a figure', t => {
+	const {latency} = forecast('two-rooms').answers;
+	t.true(latency?.findings.includes('spanning-tree-root'));
+	t.is(latency?.about, 'ring-and-storage');
+});
+
+test('the cause for which some guests stop is not given for those that run', t => {
+	const result = forecast('school');
+	tells(t, shortTable(result).lines[0]?.cells.at(-1), ['3 stop (no path to storage)']);
+	tells(t, result.answers.guests?.text, ['unreachable: all 5, if']);
+});
+
+test('guests that other users still reach are unreachable only for some', t => {
+	const result = forecast('gluster');
+	const flagged = result.consequences.filter(({isForSomeUsers}) => isForSomeUsers);
+	t.true(flagged.some(({id}) => id === 'cable:trunk'));
+	tells(t, result.answers.guests?.text, ['all 8 (for some users)']);
+	t.false(forecast('school').consequences.some(({isForSomeUsers}) => isForSomeUsers));
+});
+
+test('beside a daemon’s line, the last line does not speak for the other daemons', t => {
+	const names = shortTable(forecast('gluster')).lines.map(({cells}) => cells[0]);
+	t.deepEqual(names.slice(-2), ['corosync on hv3', 'any other hardware']);
+});
+
+test('the other failures that take guests are all counted, whatever their marks', t => {
+	tells(t, forecast('uneven-san').answers.guests?.text, ['6 other failures']);
+});
+
+test('a site counts as survived only if guests restart when it fails', t => {
+	tells(t, forecast('stretched').answers.guests?.text, ['if their node or site fails']);
+	const {text} = init({
+		nodes: 2,
+		guests: 4,
+		network: 'redundant',
+		storage: 'zfs',
+		purpose: 'company-ha',
+	});
+	const withFarQDevice = `${text.replace('role: arbiter', 'role: arbiter\n    site: far')}\nsites: {far: {}}\n`;
+	const result = withoutAdvice(withFarQDevice);
+	t.true(result.consequences.some(({id}) => id === 'site:far'));
+	tells(t, result.answers.guests?.text, ['if their node fails']);
+});
+
+test('slower traffic than the one that decides the mark is not kept quiet', t => {
+	const {latency} = withoutAdvice(readFileSync('topology/gallery/vswitch.yaml', 'utf8')).answers;
+	tells(t, latency?.text, ['up to 11.7 ms if a migration', 'Other traffic can take it up to 22.1']);
+	t.notRegex(forecast('stretched').answers.latency?.text ?? '', /Other traffic/);
+});
