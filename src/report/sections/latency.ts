@@ -30,9 +30,8 @@ function linkBlocks(result: Result): Blocks {
 	}
 	const isSettled = answer?.mark === 'pass' || answer?.mark === 'accepted';
 	const limits = isSettled ? '' : ` Required: ${limitsText(result)}.`;
-	const spare = answer?.links.some(({isFallback}) => isFallback)
-		? ' A spare link’s assume no failure.'
-		: '';
+	const hasSpare = answer?.links.some(({isFallback}) => isFallback) === true;
+	const spare = hasSpare ? ' A spare link’s figures assume no failure.' : '';
 	return [
 		table(['Corosync link', 'Idle', 'Under load'], rows),
 		aside(`The slowest pair’s round trips, ${sourceText(result.latency)}.${spare}${limits}`),
