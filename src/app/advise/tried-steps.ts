@@ -1,0 +1,127 @@
+/** Words the steps of a repair plan, with one entry for each change, and says where the needed ones end. */
+import {formerIdsOf} from '../../judge/advice/_change.ts';
+import {listPurchases} from '../../judge/advice/_proposal.ts';
+import {isLatencyUnknown} from '../../judge/scoring/answers/state-and-mark.ts';
+import {isFatal} from '../../judge/scoring/findings/draft.ts';
+import {
+	type Finding,
+	mainText,
+	missesTwoMs,
+	listOpenFindings,
+} from '../../judge/scoring/findings/read.ts';
+import type {Judgement} from '../../judge/scoring/judge.ts';
+import type {NextStep} from '../../judge/scoring/next-steps.ts';
+import {isFree} from './effort.ts';
+import type {RepairPlan} from './plan-repairs.ts';
+import {isMadeFor, resolvesFinding} from './planned-repair.ts';
+import type {RepairStep} from './repair-steps.ts';
+import {isGone, isStillTrue, listRemainingFindings, listSideEffects} from './repair-outcome.ts';
+import {describeStepDrawbacks} from './drawbacks.ts';
+import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
+import {describeReason} from './step-reason.ts';
+
+export function toNextSteps(
+	repairStep: RepairStep,
+	plan: RepairPlan,
+	judgement: Judgement,
+): readonly NextStep[] {
+	const need = plan.needed.includes(repairStep) ? 'needed' : 'recommended';
+	const {finding, proposals, before} = repairStep;
+	// A gap keeps its question, whose answer may make the repair needless.
+	const resolved = judgement.findings.filter(
+		other => !isGap(other) && resolvesFinding(repairStep, other),
+	);
+	const shown = resolved.find(other => isMadeFor(repairStep, other));
+	const reason =
+		shown === undefined
+			? {why: describeReason(finding, before.judgement), reasonOf: null, laterRisk: finding.id}
+			: {why: describeReason(shown, judgement), reasonOf: shown.id};
+	const isRemovedBy = (index: number, target: Finding): boolean =>
+		[...repairStep.between, repairStep.after].findIndex(
+			next =>
+				next !== undefined &&
+				isGone(target, next.judgement) &&
+				!isStillTrue(target, judgement, next.judgement),
+		) === index;
+	return proposals.map((proposal, index) => ({
+		need,
+		text: proposal.title,
+		...(sideEffectReason(repairStep, index) ?? reason),
+		...listPurchases([proposal]),
+		isFree: isFree({proposals: [proposal]}),
+		...describeStepDrawbacks(proposal, repairStep, plan),
+		findings: resolved.map(({id}) => id),
+		removes: resolved.filter(other => isRemovedBy(index, other)).map(({id}) => id),
+		kind: 'repair',
+		change: proposal.id,
+		...formerIdsOf([proposal]),
+	}));
+}
+
+/** A further change of a repair may only undo a side effect of those before it. That is then its reason. */
+function sideEffectReason(
+	{finding, before, between, after}: RepairStep,
+	index: number,
+): Pick<NextStep, 'why' | 'reasonOf' | 'laterRisk'> | null {
+	const {judgement} = between[index - 1] ?? {};
+	if (
+		judgement === undefined ||
+		listRemainingFindings(finding, judgement).some(({cause}) => cause === finding.cause)
+	) {
+		return null;
+	}
+	const harms = listSideEffects(before.judgement, judgement);
+	const next = (between[index] ?? after).judgement;
+	const harm =
+		harms.find(effect => !listRemainingFindings(effect, next).some(({id}) => id === effect.id)) ??
+		harms[0];
+	return harm === undefined
+		? null
+		: {why: describeReason(harm, judgement), reasonOf: null, laterRisk: harm.id};
+}
+
+/** The forecast does not know a blocker that only runs show. If the simulation of the needed steps no longer has it, the last step gets the credit. */
+export function withProvenRemovals(
+	needed: readonly NextStep[],
+	judgement: Judgement,
+	proof: Judgement | undefined,
+): readonly NextStep[] {
+	const blocks = ({state}: Finding): boolean => state === 'blocks';
+	const removedIds = listOpenFindings(judgement)
+		.filter(
+			finding =>
+				proof !== undefined &&
+				blocks(finding) &&
+				!listRemainingFindings(finding, proof).some(blocks),
+		)
+		.filter(({id}) => needed.every(({findings}) => !findings.includes(id)))
+		.map(({id}) => id);
+	return needed.map(step =>
+		step === needed.at(-1) ? {...step, findings: [...step.findings, ...removedIds]} : step,
+	);
+}
+
+export function describeAfterNeeded(
+	judgement: Judgement,
+	{unblocked, proof}: RepairPlan,
+	covered: ReadonlySet<string>,
+): Pick<Judgement, 'afterNeededSteps'> {
+	const after = proof?.after ?? unblocked.judgement;
+	const left = listOpenFindings(after);
+	const unrepaired = listOpenFindings(judgement).find(
+		finding => finding.state === 'blocks' && !covered.has(finding.id),
+	);
+	// That nothing was run blocks a proof, but no forecast.
+	const open = [...left, ...(proof === undefined ? [] : after.findings)];
+	const blocker = unrepaired ?? open.find(({state}) => state === 'blocks');
+	return {
+		afterNeededSteps: {
+			blocker: blocker === undefined ? null : mainText(blocker, unrepaired ? judgement : after),
+			...(blocker !== undefined && !isFatal(blocker) && {isUncertain: true}),
+			risks: left.filter(({state}) => state === 'to-decide').length,
+			...(missesTwoMs(after) && {missesTwoMs: true}),
+			...(isLatencyUnknown(after) && {isLatencyUnknown: true}),
+			evidence: proof === undefined ? 'static' : 'simulated',
+		},
+	};
+}
