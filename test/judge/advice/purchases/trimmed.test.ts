@@ -2,6 +2,7 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {findRepairHarm, describeRepairHarm} from '../../../../src/app/advise/harm.ts';
+import {changesOfRepair} from '../../../../src/app/advise/remedies.ts';
 import {searchFrom} from '../../../../src/app/advise/search.ts';
 import {proposeFastLacp} from '../../../../src/app/advise/silent-remedy.ts';
 import {withProposals} from '../../../../src/app/design/changed-design.ts';
@@ -65,6 +66,21 @@ test('second switches in two rooms use the present lines, and make a third coros
 			toBuy: ['2 switches', '2 more switches (if yours lack MLAG)', '6 cables'],
 		},
 	);
+});
+
+test('a second switch gets a cable from every node, and not only from the one that has a bond', t => {
+	const text = fixture('one-bonded-node');
+	const design = openDesign(text);
+	t.like(neededIn(text), [{change: 'second-switch:sw'}]);
+	const repaired = withProposals(design, changesOfRepair(design, ['second-switch:sw']) ?? []);
+	const cables = Object.values(specOf(repaired?.text ?? '').cables ?? {});
+	const reached = cables.flatMap(({ends}) => (ends.includes('sw2') ? ends : []));
+	for (const node of ['pve1', 'pve2', 'pve3', 'pve4']) {
+		t.true(
+			reached.some(end => end.startsWith(`${node}.`)),
+			node,
+		);
+	}
 });
 
 test('no cable is bought for users whose way in is unknown', t => {
