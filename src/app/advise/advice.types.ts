@@ -98,7 +98,7 @@ export type Advice = {
 	readonly unrepaired: readonly Unrepaired[];
 	/** For a design that is ready, the sets that remove a risk in the simulator, ordered like `turning`. */
 	readonly improving: readonly TriedSet[];
-	/** For a design that is ready, the first step that `prove` recommends. It may be one that no edit makes, such as a ping. */
+	/** The first step of `prove`, which may be one that no edit makes, such as a ping. A design that is not ready has it only for a ping before a purchase. */
 	readonly nextStep?: string;
 	/** What is left to decide after the chosen set, or in a ready design for which there is none. */
 	readonly risksLeft?: readonly RiskLeft[];

@@ -21,6 +21,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {asksForRoundTrip} from '../../report/summary/steps.ts';
 import {describeAfterNeeded, toNextSteps, withProvenRemovals} from './tried-steps.ts';
 import {
+	askBeforeBuying,
 	describeUnplanned,
 	findRepresentative,
 	isWorthAStep,
@@ -69,6 +70,7 @@ export function buildNextSteps(
 		split === undefined ? isWorthAStep(finding, judgement) : isSplitStep(finding, 'recommended'),
 	);
 	const steps = withoutRepeats([
+		...(plan === null ? [] : askBeforeBuying({network, judgement}, plan)),
 		...(split === undefined
 			? [...needed, ...untriedNeeded]
 			: splitFirst([...needed, ...untriedNeeded], split.finding)),

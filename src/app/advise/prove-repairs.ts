@@ -31,6 +31,7 @@ import {COST_TIERS} from '../../judge/advice/_purchase.ts';
 import {planAroundSplit} from './after-split.ts';
 import {isAllowedAtHome, smallStepTierFor} from './worth-buying.ts';
 import {trimRepair} from './trim.ts';
+import {askBeforeBuying} from './untried-steps.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 
 type Request = {
@@ -53,7 +54,7 @@ export type ProvenRepairs = {
 	readonly forecast: Variant;
 	/** The proven sets that contain the next steps, beginning with the complete list. For a ready design, the other repairs of its findings follow. */
 	readonly first: readonly Candidate[];
-	/** The steps that `prove` recommends, if the design is ready. */
+	/** The steps that `prove` gives a ready design. For another, only a question that goes before its repairs. */
 	readonly nextSteps: readonly NextStep[];
 	/** All candidates, in the order in which they were tried. */
 	readonly candidates: readonly Candidate[];
@@ -102,7 +103,10 @@ export async function proveRepairs(request: Request): Promise<ProvenRepairs> {
 		base,
 		forecast,
 		first,
-		nextSteps: searched === null ? [] : withSearched(network, before, searched).nextSteps,
+		nextSteps:
+			searched === null
+				? askBeforeBuying({network, judgement: before}, plan)
+				: withSearched(network, before, searched).nextSteps,
 		candidates: [...new Map(all.map(set => [keyOf(set), set])).values()],
 	};
 }

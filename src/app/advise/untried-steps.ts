@@ -2,6 +2,7 @@
 import type {Proposal} from '../../judge/advice/_change.ts';
 import {describeManualTakeover} from '../../judge/advice/general/_general-advice.ts';
 import {listPurchases} from '../../judge/advice/_proposal.ts';
+import {findBlamedDistance} from '../../judge/checks/latency/_distance-advice.ts';
 import {adviceForTwoMs} from '../../judge/checks/latency/_speed-advice.ts';
 import {type Finding, rowsOfFinding} from '../../judge/scoring/findings/read.ts';
 import {adviceIn} from '../../judge/scoring/findings/untried.ts';
@@ -130,3 +131,32 @@ const isWorthAsking = (finding: Finding, {assumed}: Judgement): boolean =>
 
 /** A wrong name breaks migration and replication without any failure, and a line in /etc/hosts corrects it. */
 const isOfHostNames = ({id}: Finding): boolean => id === 'resolved-names';
+
+/**
+ * Returns the ping to make before the needed steps buy anything, since its answer may be to split the cluster. A design that fails for another reason
+ * has no finding for that question, so it is taken from the check, provided that it blocks once those steps are done.
+ */
+export function askBeforeBuying(
+	{network, judgement}: Judged,
+	{unblocked}: RepairPlan,
+): readonly NextStep[] {
+	const id = 'ring-latency';
+	const {
+		status,
+		reason = '',
+		remedy = null,
+		request = null,
+	} = judgement.checks.find(check => check.id === id) ?? {};
+	const isHidden = status === 'unknown' && judgement.findings.every(finding => finding.id !== id);
+	const blocksLater = unblocked.judgement.findings.some(
+		finding => finding.id === id && finding.state === 'blocks',
+	);
+	if (!isHidden || !blocksLater || remedy === null || isFree(unblocked)) {
+		return [];
+	}
+	const step = {need: 'needed', kind: 'question', text: remedy, request, why: reason} as const;
+	const price = {toBuy: [], isFree: true, drawback: null};
+	return findBlamedDistance(network) === null
+		? []
+		: [{...step, ...price, reasonOf: null, laterRisk: id, findings: []}];
+}

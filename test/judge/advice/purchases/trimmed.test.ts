@@ -127,6 +127,17 @@ test('the buyer is not offered to accept a latency that leaves another blocker',
 	t.regex(describeLatencyWayOut(result, 'engineer') ?? '', /not enough/);
 });
 
+test('a ping that may split the cluster comes before a purchase, in check and in advise (long)', async t => {
+	const text = fixture('rack-and-cellar');
+	const steps = neededIn(text);
+	t.like(steps, [
+		{kind: 'question', laterRisk: 'ring-latency'},
+		{change: 'second-switch:rack-switch'},
+	]);
+	const {advice} = await advise(text);
+	t.is(advice.nextStep, steps[0]?.text);
+});
+
 const TWO_SWITCHES = readFileSync('topology/gallery/drbd-pair.yaml', 'utf8');
 
 test('LACP across two switches is offered with their pairing, and works in the simulator (long)', async t => {
