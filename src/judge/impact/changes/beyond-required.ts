@@ -26,8 +26,6 @@ export function explainFaultOrigin(network: Network, {events}: ScenarioRun): str
 			'partition',
 			`This takes a cut duct, a switching loop or a wrong VLAN that separates running nodes${allLinks}.`,
 		],
-		['cable-cut', silentCable],
-		['impairment', silentCable],
 		['switch-hang', SILENT_SWITCH],
 		['broadcast-storm', SILENT_SWITCH],
 		['node-freeze', HUNG_NODE],
@@ -35,9 +33,20 @@ export function explainFaultOrigin(network: Network, {events}: ScenarioRun): str
 	]);
 	return (
 		origins.get(fault?.fault ?? '') ??
+		(dropsSilently(fault) ? silentCable : null) ??
 		`The scenario injects it: ${fault?.title ?? 'see its steps'}.`
 	);
 }
+
+const dropsSilently = (fault: FaultEvent | undefined): boolean =>
+	(fault?.fault === 'cable-cut' || fault?.fault === 'impairment') &&
+	fault.effects.some(effect =>
+		effect.kind === 'impair'
+			? Boolean(
+					effect.settings.lossRatio ?? effect.settings.burstLoss ?? effect.settings.corruptRatio,
+				)
+			: effect.kind === 'cut' && effect.mode === 'silent',
+	);
 
 const isOfUplinks = (network: Network, fault: FaultEvent | undefined): boolean =>
 	fault?.effects.every(
