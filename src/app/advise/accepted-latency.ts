@@ -17,16 +17,21 @@ const isOfLatency = ({id}: Finding): boolean => id === 'ring-latency';
 export function tryAcceptingLatency(
 	judgement: Judgement & Pick<Result, 'nextSteps'>,
 	base: Variant,
-	{needed}: RepairPlan,
+	{needed, recommended}: RepairPlan,
 ): Pick<Result, 'afterAcceptingLatency'> {
 	const {findings, nextSteps} = judgement;
 	const accepted = withAcceptance(base, findings.filter(blocks).find(isOfLatency));
 	if (accepted === undefined) {
 		return {};
 	}
-	const kept = needed.filter(({finding}) => !isOfLatency(finding)).flatMap(step => step.proposals);
-	const keptSteps = nextSteps.filter(({change}) => kept.some(({id}) => id === change));
-	const replacesStep = nextSteps.some(step => step.need === 'needed' && !keptSteps.includes(step));
+	const stepsOf = (repairs: typeof needed) =>
+		nextSteps.filter(({change}) =>
+			repairs.some(({proposals}) => proposals.some(({id}) => id === change)),
+		);
+	const kept = needed.filter(({finding}) => !isOfLatency(finding));
+	const replacesStep = nextSteps.some(
+		step => step.need === 'needed' && !stepsOf(kept).includes(step),
+	);
 	// No forecast can show that a blocker is gone which only a run has found.
 	const unseen = listOpenFindings(judgement).find(
 		finding => blocks(finding) && !listRemainingFindings(finding, base.judgement).some(blocks),
@@ -41,9 +46,20 @@ export function tryAcceptingLatency(
 		};
 	};
 	const alone = describe(accepted, []);
-	const withSteps =
-		alone.blocker !== null && replacesStep ? withChanges(searchFrom(accepted), kept) : undefined;
-	const combined = withSteps && describe(withSteps, keptSteps);
+	const apply = (repairs: typeof needed) =>
+		withChanges(
+			searchFrom(accepted),
+			repairs.flatMap(({proposals}) => proposals),
+		);
+	const withKept = alone.blocker !== null && replacesStep ? apply(kept) : undefined;
+	// The replaced step may have lifted another block too. A step that was only recommended for it is needed then.
+	const left = withKept?.judgement.findings.filter(blocks) ?? [];
+	const all = [
+		...kept,
+		...recommended.filter(({finding}) => left.some(({id}) => id === finding.id)),
+	];
+	const withSteps = all.length > kept.length ? apply(all) : withKept;
+	const combined = withSteps && describe(withSteps, stepsOf(all));
 	return {afterAcceptingLatency: combined?.blocker === null ? combined : alone};
 }
 

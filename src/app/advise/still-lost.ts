@@ -7,6 +7,7 @@ import {maxOf} from '../../core/lists.ts';
 import {oneOrMany} from '../../core/text.ts';
 import {failuresOf} from '../../judge/impact/catalogue/index.ts';
 import {losesQuorum, type Row} from '../../judge/impact/index.ts';
+import {isOnlySite} from '../../judge/impact/judging.ts';
 import {partsText} from '../../judge/impact/words/index.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
@@ -57,13 +58,16 @@ export const savesNoGuests = ({failures}: Finding, before: Variant, after: Varia
 		row => failures.includes(row.id) && losesAsManyGuests(row),
 	);
 
-/** Whether a risk is gone only because the whole cluster is now at the site that fails. The loss of a cluster's only site is never judged. */
-export const isOfOnlySite = ({state, failures}: Finding, {design}: Variant): boolean =>
+/** Whether a risk is gone only because the whole cluster is now at the site that fails. The loss of a cluster's only site is at most a note. */
+export const isOfOnlySite = ({state, failures}: Finding, {design, judgement}: Variant): boolean =>
 	state !== 'blocks' &&
 	failures.some(id => isOfKind(id, 'site')) &&
-	failuresOf(design.network).some(
-		({id, judgedBy}) => judgedBy === 'never' && failures.includes(id),
-	);
+	(judgement.consequences.some(
+		row => failures.includes(row.id) && isOnlySite(design.network, row),
+	) ||
+		failuresOf(design.network).some(
+			({id, judgedBy}) => judgedBy === 'never' && failures.includes(id),
+		));
 
 /** Returns sentences such as "If switch1 fails, quorum then holds, but 4 guests are still unreachable.", or `null` without rows. */
 export function describeStillLost(rows: readonly ChangedRow[], after: Judgement): string | null {

@@ -16,6 +16,7 @@ import {aside, list, section, text} from '../document/blocks.ts';
 import type {Block, ListItem, SectionBlock} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
 import {findingTone, fixLabel, isGuess, scoreCostText, stateWords} from '../summary/findings.ts';
+import {describeLatencyWayOut} from '../summary/latency-way-out.ts';
 import {purposeText, readyForText} from '../summary/verdict-scope.ts';
 import {isUntried, shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {logLinks} from './logs.ts';
@@ -64,6 +65,7 @@ export function findingItem(finding: Finding, assumed?: Result['assumed']): List
 function detailedItem(finding: Finding, result: Result, runs: readonly ScenarioRun[]): ListItem {
 	const {alternative, acceptance, accepted} = finding;
 	const item = findingItem(finding, result.assumed);
+	const wayOut = finding.id === 'ring-latency' ? describeLatencyWayOut(result, 'engineer') : null;
 	const cost = shownScore(result) === null ? null : scoreCostText(finding, result);
 	return {
 		...item,
@@ -78,7 +80,7 @@ function detailedItem(finding: Finding, result: Result, runs: readonly ScenarioR
 				),
 				label: 'Alternative',
 			},
-			{...aside(acceptance), isScreenOnly: true},
+			{...aside(wayOut ?? acceptance), isScreenOnly: true},
 			{...aside(accepted?.because), label: 'Why'},
 			logLinks(finding, result, runs),
 		],
@@ -134,7 +136,12 @@ function fixText(finding: Finding, {nextSteps, findings: all}: Result): string |
 			? withDrawback(withPurchase(remedy, toBuy), {drawback})
 			: `The same as for “${first.title}”.`;
 	}
-	const places = steps.map(step => `step ${nextSteps.indexOf(step) + 1} (${step.need})`);
+	// A repair may only lift the block, and leave it to a later step to remove the finding.
+	const places = nextSteps.flatMap((step, index) =>
+		steps.includes(step) || (riskLeft === undefined && step.removes?.includes(id) === true)
+			? `step ${index + 1} (${step.need})`
+			: [],
+	);
 	const rest = riskLeft === undefined ? '' : ` ${riskLeftText(riskLeft)}`;
 	return `See ${joined(places)} above.${rest}`;
 }

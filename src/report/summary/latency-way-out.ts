@@ -37,7 +37,7 @@ function describeEnding({
 	keepsSteps,
 }: NonNullable<Result['afterAcceptingLatency']>): string {
 	if (blocker !== null) {
-		return `That alone is not enough: ${blocker}`;
+		return 'That alone is not enough.';
 	}
 	const steps = `${oneOrMany(keepsSteps, 'step', 'steps')} ${joined(keepsSteps.map(String))}`;
 	const start = keepsSteps.length === 0 ? 'Then' : `With that and ${steps},`;

@@ -196,6 +196,10 @@ function reasonAfter(step: NextStep, earlier: readonly NextStep[], result: Resul
 	if (adder !== -1) {
 		return `This is for the risk that step ${adder + 1} adds.`;
 	}
+	// This reason is about the design after the earlier steps, and would pass for the outcome of this one.
+	if (step.laterRisk !== undefined) {
+		return `Without this step: ${step.why}`;
+	}
 	return (
 		(step.kind === 'advice' ? null : afterAskedQuestion(reasonOf(step), earlier, result)) ??
 		step.why
