@@ -82,7 +82,9 @@ test('the list has the array as one part, the firewall and the UPSs, and a sum f
 test('the workload is stated with what it leaves free on the array', t => {
 	const text = workloadText(check(SAN_DESIGN.replace('highlyAvailable: true', '$&, disk: 1TB')));
 	t.true(
-		text?.includes(`Reserve on san1 and san2: ${formatGiB(12e12 - 8e12)} of disk space.`),
+		text?.includes(
+			`Reserve on san1 and san2: ${formatGiB(12e12 - 8e12)} of disk space, not counting backups`,
+		),
 		text ?? '',
 	);
 });

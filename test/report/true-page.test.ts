@@ -1,6 +1,6 @@
 /** The report claims only what was tested, and counts only the guests and the room that a failure really takes. */
 import test from 'ava';
-import {check, init, report} from '../../src/app/index.ts';
+import {check, findScenario, init, openDesign, report} from '../../src/app/index.ts';
 import {cephReserveBytes} from '../../src/judge/checks/storage/capacity-with-one-node-down.ts';
 import {formatGiB, serverMemory} from '../../src/model/workload/capacity.ts';
 import {hasNode, shortTable} from '../../src/report/summary/short-table.ts';
@@ -87,7 +87,7 @@ for (const tunnel of [{kind: 'vxlan', vni: 10}, {kind: 'tinc'}]) {
 }
 
 test('two sites get their reserve with one down, and Ceph’s space on all three other hosts', t => {
-	const {network, result} = check(
+	const {network} = check(
 		init({
 			nodes: 4,
 			where: 'rooms',
@@ -101,10 +101,65 @@ test('two sites get their reserve with one down, and Ceph’s space on all three
 		}).text,
 	);
 	const [{totalBytes = 0, reservedBytes = 0} = {}] = serverMemory(network).values();
-	const left = (nodes: number): string =>
-		formatGiB(nodes * (totalBytes - reservedBytes) - 4 * 8 * GIB);
-	tells(t, workloadText({network, result}), [`site down: ${left(2)}`, `node down: ${left(3)}`]);
+	const left = formatGiB(totalBytes - reservedBytes - 2 * 8 * GIB);
+	tells(t, workloadText({network}), [`node down: ${left}`, 'site down: ']);
 	t.is(Math.round((cephReserveBytes(network) ?? 0) / GIB), 3 * (950 - 400));
+});
+
+const reserveWith = (memory: string): string | null => {
+	const services = {
+		moves: {...REPLICATED, group: ['n1', 'n2'], memory},
+		stays: {server: 'n1', memory: '20GiB'},
+		there: {server: 'n2', memory: '60GiB'},
+	};
+	const servers = {'n1..3': {...NODE, resources: {memory: '128GiB', hostMemory: '8GiB'}}};
+	return workloadText(openDesign(lan({servers, services})));
+};
+
+test('the reserve of memory is that of the node where guests restart, without those that cannot move', t => {
+	t.regex(reserveWith('50GiB') ?? '', /node down: 10 GiB .* n2\./);
+	t.regex(reserveWith('70GiB') ?? '', /node down: none, .* another 10 GiB .* n2\./);
+});
+
+test('a check that no repair can answer keeps its own remedy in a design that is not ready', t => {
+	const servers = {'n1..1': NODE, 'n2..3': {interfaces: NODE.interfaces}};
+	const services = {vm: {...REPLICATED, group: ['n1', 'n2'], memory: '8GiB'}};
+	const {verdict, findings, checks} = withoutAdvice(
+		lan({servers, services, requirements: {purpose: 'company-ha'}}),
+	);
+	const memory = checks.find(({id}) => id === 'guests-fit-in-memory');
+	t.like({verdict, status: memory?.status}, {verdict: 'not-ready', status: 'unknown'});
+	tells(t, findings.find(({id}) => id === 'untested')?.remedy ?? '', [
+		memory?.remedy ?? 'a remedy',
+	]);
+});
+
+test('a power feed that a test only stands for counts as identical', async t => {
+	const {result} = await proveWithoutAdvice(
+		lan({power: {a: {}, b: {}}, servers: {'n1..3': {...NODE, power: ['a', 'b']}}}),
+	);
+	const copied = result.consequences.filter(({sameAs}) => sameAs !== undefined);
+	t.like(
+		copied.find(({id}) => id === 'shared-risk:b'),
+		{sameAs: 'shared-risk:a'},
+	);
+	t.is(copied.length, new Set(result.scenarios.flatMap(({standsFor}) => standsFor)).size);
+});
+
+test('resets in vain belong to the failure that costs quorum, whatever else it costs', async t => {
+	const nas = {role: 'bystander', interfaces: {eth0: {address: '10.0.0.4/24'}}};
+	const {result} = await proveWithoutAdvice(
+		lan({
+			servers: {'n1..3': NODE, n4: nas},
+			cables: {'c1..4': {ends: ['n$n.eth0', 'sw']}},
+			stack: {...STACK, nfs: {vms: {server: 'n4', clients: ['n1..3'], over: 'eth0'}}},
+			services: {vm: {server: 'n1', highlyAvailable: true, storage: 'nfs:vms'}},
+			requirements: {purpose: 'company'},
+		}),
+		{scenarios: [findScenario('switch-down')]},
+	);
+	const finding = result.findings.find(({checks}) => checks.includes('resets-leave-a-cluster'));
+	t.like(finding, {cause: 'storage-path', failures: ['switch:sw']});
 });
 
 test('page 1 tells of a release without support', async t => {

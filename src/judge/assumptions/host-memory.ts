@@ -13,8 +13,7 @@ import {
 	serverMemory,
 	typicalHostBytes,
 } from '../../model/workload/capacity.ts';
-import {guestFates} from '../../model/workload/placement.ts';
-import {findStore} from '../../model/workload/storage/index.ts';
+import {fatesWithout} from '../../model/workload/placement.ts';
 import {guestsFitInMemory} from '../checks/configuration/guests-fit-in-memory.ts';
 import {tableFailuresOf} from '../impact/catalogue/index.ts';
 import {buildImpactTable, combineEvidence, forecastFailures, judgeRow} from '../impact/judging.ts';
@@ -172,15 +171,11 @@ function judgedLosses(network: Network): readonly (readonly DeviceId[])[] {
  */
 function countShortages(network: Network, losses: readonly (readonly DeviceId[])[]): number {
 	const overcommitted = network.devices.filter(({id}) => freeMemoryBytes(network, id) < 0);
-	const withoutMemory = losses.filter(lost => {
-		const fates = guestFates(network, {
-			isUp: server => !lost.includes(server),
-			isQuorate: () => true,
-			isFenced: () => true,
-			canUse: (store, server) => findStore(network, store)?.clients?.includes(server) ?? true,
-		});
-		return [...fates.values()].some(({target}) => ['too-large', 'no-memory'].includes(target.kind));
-	});
+	const withoutMemory = losses.filter(lost =>
+		[...fatesWithout(network, lost).values()].some(({target}) =>
+			['too-large', 'no-memory'].includes(target.kind),
+		),
+	);
 	return overcommitted.length + withoutMemory.length;
 }
 

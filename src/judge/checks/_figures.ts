@@ -45,6 +45,8 @@ export type Figures = {
 	/** The ids of the failures that cut every corosync link, and of those that do harm because of this check's flaw. Read both with `splitFailureIds`. */
 	readonly shared?: string;
 	readonly harmfulFailures?: string;
+	/** The ids of the failures whose runs showed the check's flaw. */
+	readonly seenIn?: string;
 	/** How many guests cannot reach their disks from their own node, before anything fails. */
 	readonly guestsWithoutDisk?: number;
 	/** The raw space that Ceph needs, and what it has after the worst loss of a node whose copies it rebuilds. */

@@ -102,6 +102,10 @@ const cachedRow = memoize((network: Network) =>
 	),
 );
 
+/** A run that stands for a part is not that part's own, even if both failures remove the same. */
+const isRunOf = (id: string, {failures, run}: ObservedFault): boolean =>
+	failures.includes(id) && run.standsFor?.some(name => id.endsWith(`:${name}`)) !== true;
+
 /** Combines each forecast with its runs. Of interchangeable parts, such as identical nodes, only one is broken in a run, and the others go by that run. */
 function computeCosts(
 	network: Network,
@@ -117,7 +121,7 @@ function computeCosts(
 			const {id} = forecast.failure;
 			return [
 				id,
-				cachedCost(network)(forecast)(observations.filter(({failures}) => failures.includes(id))),
+				cachedCost(network)(forecast)(observations.filter(observation => isRunOf(id, observation))),
 			];
 		}),
 	);

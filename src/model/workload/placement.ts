@@ -15,6 +15,7 @@ import {freeMemoryBytes} from './capacity.ts';
 import {cpuFit} from './cpus.ts';
 import {type HaGuest, haGuests, largestFirst, startObstacle, unmanagedLoad} from './ha-rules.ts';
 import type {PlacementState, Fate, PlacementRefusal, PlacementTarget} from './placement.types.ts';
+import {findStore} from './storage/index.ts';
 import {copyKey} from './storage/kind.ts';
 
 /** Returns what happens to each guest that does not simply keep running. */
@@ -43,6 +44,15 @@ export function guestFates(network: Network, state: PlacementState): ReadonlyMap
 	}
 	return fates;
 }
+
+/** The fates if these servers are lost and nothing else goes wrong: the others keep quorum, fence them and reach their storage. */
+export const fatesWithout = (network: Network, lost: readonly DeviceId[]) =>
+	guestFates(network, {
+		isUp: server => !lost.includes(server),
+		isQuorate: () => true,
+		isFenced: () => true,
+		canUse: (store, server) => findStore(network, store)?.clients?.includes(server) ?? true,
+	});
 
 /** Whether the guest runs once the cluster has done what it does by itself. */
 export function isRunningAfter(fate: Fate | undefined): boolean {

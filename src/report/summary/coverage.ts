@@ -71,7 +71,7 @@ function gapsOf({consequences, scenarios}: Result): readonly string[] {
 		consequences.filter(({evidence}) => evidence === 'static'),
 		partName,
 	);
-	const identicalCount = new Set(scenarios.flatMap(({standsFor}) => standsFor)).size;
+	const identicalCount = consequences.filter(({sameAs}) => sameAs !== undefined).length;
 	const broken = scenarios.filter(({status}) => status === 'failed');
 	return [
 		broken.length > 0 &&

@@ -2,14 +2,14 @@
 import {counted, joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {maxOf, sum} from '../../core/lists.ts';
-import {isOfKind} from '../../model/network/failure-ids.ts';
+import {sum} from '../../core/lists.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {arraysOf, arraysServing} from '../../model/network/queries/arrays.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
 import {guestHostsOf} from '../../model/network/queries/guest-network.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
-import {formatGiB, serverMemory} from '../../model/workload/capacity.ts';
+import {formatGiB, freeMemoryBytes, serverMemory} from '../../model/workload/capacity.ts';
+import {fatesWithout} from '../../model/workload/placement.ts';
 import type {ReportInput} from '../report.types.ts';
 import {
 	cephReserveBytes,
@@ -17,8 +17,7 @@ import {
 } from '../../judge/checks/storage/capacity-with-one-node-down.ts';
 
 /** Describes the guests and their total size, or returns `null` if the design has none. */
-export function workloadText(input: Pick<ReportInput, 'network' | 'result'>): string | null {
-	const {network} = input;
+export function workloadText({network}: Pick<ReportInput, 'network'>): string | null {
 	const {services} = network.workload;
 	if (services.length === 0) {
 		return null;
@@ -33,57 +32,52 @@ export function workloadText(input: Pick<ReportInput, 'network' | 'result'>): st
 	];
 	const hosts = guestHostsOf(network);
 	const sites = [...groupBy(hosts, host => deviceOf(network, host).site).values()];
-	const ofSite =
-		sites.length > 1 ? memoryReserve(input, memoryBytes, {kind: 'site', groups: sites}) : [];
+	const ofSite = sites.length > 1 ? memoryReserve(network, sites) : [];
 	const nodes = hosts.map(host => [host]);
-	const reserves = [
-		...memoryReserve(input, memoryBytes, {kind: 'server', groups: nodes}),
-		...cephReserve(network),
-	];
+	const reserves = [...memoryReserve(network, nodes), ...cephReserve(network)];
 	const onArrays = arrayReserves(network);
 	return [
 		`Workload: ${counted(services.length, 'guest')}${sizes.length === 0 ? '' : ` with ${joined(sizes)}`}.`,
-		...ofSite.map(reserve => `Reserve with the largest site down: ${reserve}.`),
-		...(reserves.length === 0
+		...ofSite.map(reserve => `Reserve with any one site down: ${reserve}.`),
+		...(reserves.length === 0 ? [] : [`Reserve with any one node down: ${reserves.join('; ')}.`]),
+		...(onArrays.length === 0
 			? []
-			: [`Reserve with the largest node down: ${reserves.join('; ')}.`]),
-		...(onArrays.length === 0 ? [] : [`Reserve on ${onArrays.join('; on ')}.`]),
+			: [`Reserve on ${onArrays.join('; on ')}, not counting backups or snapshots.`]),
 		...(reserves.length + onArrays.length === 0
 			? ['The design gives too few sizes to calculate the reserve.']
 			: []),
 	].join(' ');
 }
 
-/** The memory that is left when the largest of these groups of hosts is down. */
+/** The least memory that any host has left once one of these groups is down, and its guests are where they restart. */
 function memoryReserve(
-	{network, result}: Pick<ReportInput, 'network' | 'result'>,
-	neededBytes: number,
-	{
-		kind,
-		groups,
-	}: {readonly kind: 'server' | 'site'; readonly groups: readonly (readonly DeviceId[])[]},
+	network: Network,
+	groups: readonly (readonly DeviceId[])[],
 ): readonly string[] {
-	const memory = serverMemory(network);
-	const usable = groups.map(hosts =>
-		sum(
-			hosts
-				.flatMap(host => memory.get(host) ?? [])
-				.map(({totalBytes, reservedBytes}) => totalBytes - reservedBytes),
-		),
-	);
-	if (neededBytes === 0 || !groups.flat().every(host => memory.has(host))) {
+	const hosts = groups.flat();
+	const isSized = network.workload.services.some(({memoryBytes}) => memoryBytes > 0);
+	if (!isSized || !hosts.every(host => serverMemory(network).has(host))) {
 		return [];
 	}
-	const freeBytes = sum(usable) - maxOf(usable) - neededBytes;
-	// A guest has to fit on one node, and its replicas or the HA manager decide which.
-	const isMisplaced =
-		freeBytes >= 0 &&
-		result.consequences.some(({id, cause}) => cause === 'memory' && isOfKind(id, kind));
+	const [fullest] = groups
+		.flatMap(lost => {
+			const arrivals = groupBy([...fatesWithout(network, lost)], ([, {target}]) =>
+				target.kind === 'node' || target.kind === 'no-memory' || target.kind === 'too-large'
+					? target.node
+					: null,
+			);
+			return hosts
+				.filter(host => !lost.includes(host))
+				.map(host => ({
+					host,
+					bytes:
+						freeMemoryBytes(network, host) -
+						sum(arrivals.get(host)?.map(([guest]) => guest.memoryBytes) ?? []),
+				}));
+		})
+		.sort((a, b) => a.bytes - b.bytes);
 	return [
-		reserveText(
-			freeBytes,
-			isMisplaced ? 'of memory in total, but too little where the guests restart' : 'of memory',
-		),
+		fullest ? reserveText(fullest.bytes, `of memory on the fullest node, ${fullest.host}`) : 'none',
 	];
 }
 

@@ -7,8 +7,7 @@ import {
 	type ServerMemory,
 	serverMemory,
 } from '../../../model/workload/capacity.ts';
-import {guestFates} from '../../../model/workload/placement.ts';
-import {findStore} from '../../../model/workload/storage/index.ts';
+import {fatesWithout} from '../../../model/workload/placement.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {outcomeFlags} from '../_flags.ts';
@@ -89,16 +88,10 @@ function askForMemory(network: Network): CheckOutcome | null {
 /** Servers that take guests of a known size when one other server fails. */
 function failoverTargets(network: Network): readonly DeviceId[] {
 	const homes = new Set(network.workload.services.map(({server}) => server));
-	const targets = [...homes].flatMap(lost => {
-		const fates = guestFates(network, {
-			isUp: server => server !== lost,
-			isQuorate: () => true,
-			isFenced: () => true,
-			canUse: (store, server) => findStore(network, store)?.clients?.includes(server) ?? true,
-		});
-		return [...fates].flatMap(([{memoryBytes}, {target}]) =>
+	const targets = [...homes].flatMap(lost =>
+		[...fatesWithout(network, [lost])].flatMap(([{memoryBytes}, {target}]) =>
 			memoryBytes > 0 && target.kind === 'node' ? [target.node] : [],
-		);
-	});
+		),
+	);
 	return [...new Set(targets)];
 }

@@ -13,6 +13,7 @@ import {
 import type {Network} from '../../../model/network/network.types.ts';
 import {nodesText} from '../../../engines/outcome/words.ts';
 import {listed} from '../../../core/text.ts';
+import {figures} from '../_figures.ts';
 import {describeWorstRun} from '../_words.ts';
 
 const TEXT = {
@@ -65,6 +66,7 @@ export const resetsLeaveACluster: Check = {
 			inVain: useless.length,
 			nodes: labelResets(useless).join(', '),
 		};
+		const seenIn = rows.filter(row => useless.some(({run}) => row.runs.includes(run.id)));
 		return useless.length === 0
 			? {...describePass(network, all), evidence: evidenceOf(guestRuns), values}
 			: failed(
@@ -73,7 +75,7 @@ export const resetsLeaveACluster: Check = {
 						reason: describeResets(network, useless, TEXT.useless),
 						remedy: remedyFor(network),
 					},
-					values,
+					{...values, ...figures({seenIn: seenIn.map(({id}) => id).join(', ')})},
 				);
 	},
 };

@@ -189,7 +189,9 @@ function belongsByRule(draft: FindingDraft, check: CheckResult, rule: Rule): boo
 }
 
 const isAbout = (draft: FindingDraft, check: CheckResult, rule: Rule): boolean =>
-	sharesCause(draft, rule) || acceptsSharedParts(draft, check);
+	sharesCause(draft, rule) ||
+	acceptsSharedParts(draft, check) ||
+	splitFailureIds(readCheckFigures(check).seenIn).some(id => draft.failures.includes(id));
 
 /** Whether this finding accepts the loss of every part that all corosync links share. The failed check `redundant-ring-links` then adds nothing. */
 const acceptsSharedParts = ({state, failures}: FindingDraft, {id, values}: CheckResult): boolean =>
@@ -202,7 +204,7 @@ const sharesCause = ({cause}: FindingDraft, {finds = []}: Rule): boolean =>
 
 /**
  * Adds the checks without an answer. Those that wait for a run become one finding. In a failed design they all do,
- * because the failure is usually why they have none.
+ * because its blockers come first.
  */
 function withUnanswered(
 	drafts: readonly FindingDraft[],
@@ -250,16 +252,16 @@ function draftUntested(
 	const state = checks.some(({gate}) => gate) ? 'blocks' : 'to-decide';
 	const hasOthers = others.some(draft => draft.unanswered === true && draft.checks.length > 0);
 	const open = `${counted(checks.length, 'check')} without an answer`;
-	const isWaiting = checks.every(awaitsRun);
+	const remedies = checks.flatMap(check =>
+		awaitsRun(check) ? askForRun({file}) : (check.remedy ?? []),
+	);
 	return {
 		...DRAFT_DEFAULTS,
 		id: UNTESTED,
 		state: others.some(isFatal) ? 'note' : state,
 		unanswered: true,
-		title: isWaiting ? 'The failures are not tested yet' : open,
-		remedy: isWaiting
-			? askForRun({file})
-			: `Fix the blocking findings, then run \`${formatCommand('prove', {file})}\` again.`,
+		title: checks.every(awaitsRun) ? 'The failures are not tested yet' : open,
+		remedy: [...new Set(remedies)].join(' '),
 		text: has('blocks')
 			? `The result ${hasOthers ? 'also ' : ''}has ${open}.`
 			: `No ${has('to-decide') ? 'fatal ' : ''}flaw found so far. \`${formatCommand('prove', {file})}\` tests the failures.`,

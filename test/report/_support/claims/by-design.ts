@@ -61,20 +61,20 @@ export const LAWS_BY_DESIGN: Readonly<Record<string, Law>> = {
 				0.1,
 		),
 
-	'a reserve of memory is there without the largest node': ({text, network: {devices, workload}}) =>
-		testMatches(text, /largest node down: ([\d.]+) GiB of memory[.;]/g, size => {
-			const sizes = devices.map(device =>
-				device.kind === 'server' &&
-				(device.role === 'member' ||
-					workload.services.some(({server, group}) => [server, ...group].includes(device.id)))
-					? (device.resources?.memoryBytes ?? 0)
-					: 0,
-			);
-			return (
-				Number(size) * GIB <=
-				sum(sizes) - Math.max(...sizes) - sum(workload.services.map(({memoryBytes}) => memoryBytes))
-			);
-		}),
+	'a reserve of memory is there beside the node’s own guests': ({
+		text,
+		network: {devices, workload},
+	}) =>
+		testMatches(
+			text,
+			/node down: ([\d.]+) GiB of memory on the fullest node, ([\w-]+)/g,
+			(size, name) => {
+				const node = devices.find(({id}) => id === name);
+				const own = workload.services.filter(({server}) => server === name);
+				const totalBytes = node?.kind === 'server' ? (node.resources?.memoryBytes ?? 0) : 0;
+				return Number(size) * GIB <= totalBytes - sum(own.map(({memoryBytes}) => memoryBytes));
+			},
+		),
 
 	'a Ceph with a reserve is not too full': ({text}) =>
 		testMatches(

@@ -148,11 +148,7 @@ export const LAWS_BY_HISTORY: Readonly<Record<string, Law>> = {
 		),
 
 	'with a reserve of memory, the guests of a lost node fit where they restart': report =>
-		testMatches(
-			report.text,
-			/largest node down: [\d.]+ GiB of memory[.;]/g,
-			() => !overfillsNode(report),
-		),
+		testMatches(report.text, /node down: [\d.]+ GiB of memory/g, () => !overfillsNode(report)),
 
 	'a test that a blocker quotes is not beyond the requirements': ({text}) =>
 		testMatches(
