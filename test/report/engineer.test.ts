@@ -88,7 +88,10 @@ test('an answer, a step and the weight of the guesses are each said once (long)'
 		const {answers, nextSteps} = input.result;
 		const page = (await markdown.render(input)).replaceAll('\\', '');
 		const sentences = [
-			...Object.values(answers).flatMap(answer => answer?.text ?? []),
+			// The stored answer on quorum includes that on split brain, which has a line of its own.
+			...Object.values(answers).flatMap(
+				answer => answer?.text.split(/ (?=There is no split)/) ?? [],
+			),
 			...nextSteps.filter(({kind}) => kind === 'repair').map(({text}) => text),
 		];
 		t.deepEqual(

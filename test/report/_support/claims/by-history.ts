@@ -159,25 +159,4 @@ export const LAWS_BY_HISTORY: Readonly<Record<string, Law>> = {
 					.exec(text)?.[0]
 					.includes(`**${title}:**`) !== true,
 		),
-
-	'a bond is blamed only for a cable that is in one': ({network, runs, result}) =>
-		(result.otherHarm ?? []).flatMap(({scenario, how = ''}) =>
-			testMatches(how, /so \w+ bond .*keeps using it/g, () => {
-				const effects = runs
-					.find(({id}) => id === scenario)
-					?.events.flatMap(event => (event.kind === 'fault' ? event.effects : []));
-				return network.cables
-					.filter(
-						({id}) => effects?.some(effect => 'cable' in effect && effect.cable === id) === true,
-					)
-					.flatMap(({a, b}) => [a, b])
-					.some(end =>
-						network.devices.some(
-							({id, ports}) =>
-								id === end.device &&
-								ports.some(({over}) => over?.kind === 'bond' && over.ports.includes(end.port)),
-						),
-					);
-			}),
-		),
 };

@@ -1,4 +1,5 @@
 /** Small designs about which a report can easily claim too much. */
+import {init} from '../../../../src/app/index.ts';
 
 const BRIDGE = {kind: 'bridge', ports: ['eth0'], address: '10.0.0.$n/24'};
 const STACK = {preset: 'proxmox-ve-9', corosync: {links: [{over: 'vmbr0'}]}};
@@ -42,6 +43,13 @@ const writeCephDesign = (disk: string): string =>
 	});
 
 export const AWKWARD_DESIGNS: Readonly<Record<string, string>> = {
+	'a redundant network under guests without HA': init({
+		nodes: 3,
+		guests: 4,
+		network: 'redundant',
+		storage: 'local',
+		purpose: 'company',
+	}).text,
 	'a home whose Ceph has no bonds': writeCephDesign('50GiB'),
 	'a Ceph with free space, but too little for a failed disk': writeCephDesign('200GiB'),
 	'free memory on the node without a replica': writeDesign({
