@@ -9,6 +9,7 @@ import type {CausedLoss} from '../_caused-losses.ts';
 import type {Repair, RepairKind} from '../_change.ts';
 import {formatNamesBriefly, defineRepair, unique} from '../_repair.ts';
 import {setGroup} from './_replica-groups.ts';
+import {type Overflow, steerGuests} from './_steered-guests.ts';
 
 const GIB = 2 ** 30;
 const SURPLUS_BYTES = 2 ** 50;
@@ -19,29 +20,70 @@ const HEADROOM = 1.1;
 export const moreMemory: RepairKind = {
 	id: 'more-memory',
 	propose({network}, {losses}) {
-		const memory = serverMemory(network);
-		const totalOf = (server: DeviceId): number => memory.get(server)?.totalBytes ?? Infinity;
-		const overloads = [memoryBeforeFailure(network), ...memoryAfterFailures(network, losses)]
-			.flatMap(loads => [...loads])
-			.filter(([server, {bytes}]) => bytes > totalOf(server));
-		const short = [...memory].flatMap(([server, {totalBytes, guestBytes}]) => {
-			// The node that the HA manager picks depends on what else runs, so one of the same size may get the same guests.
-			const needs = overloads.flatMap(([other, {bytes, arrived}]) =>
-				other === server ||
-				(totalOf(other) === totalBytes && arrived.some(guest => canMoveTo(guest, server)))
-					? bytes
-					: [],
-			);
-			const needGiB = Math.ceil(Math.max(0, ...needs) / GIB);
-			const isPicked = overloads.some(([other]) => other === server);
-			return needGiB === 0
-				? []
-				: {server, totalBytes, guestBytes, isPicked, needGiB, sizeGiB: orderableGiB(needGiB)};
-		});
-		const guests = unique(overloads.flatMap(([, {arrived}]) => arrived));
-		return short.length === 0 ? [] : [raiseMemory(short, guests)];
+		const [atRest, failures] = [memoryBeforeFailure(network), memoryAfterFailures(network, losses)];
+		const whole = buyMemory(network, [atRest, ...failures]);
+		const steerable = failures.filter(loads => hasRoomElsewhere(network, loads));
+		if (whole === undefined || steerable.length === 0) {
+			return whole === undefined ? [] : [whole];
+		}
+		const listLeaner = () => [
+			steerGuests(
+				steerable.map(loads => findOverflow(network, loads)),
+				buyMemory(network, [atRest, ...failures.filter(loads => !steerable.includes(loads))]),
+			),
+			...(whole.listLeaner?.() ?? []),
+		];
+		return [{...whole, listLeaner}];
 	},
 };
+
+type Loads = ReadonlyMap<DeviceId, Load>;
+
+const memoryOf = (network: Network, server: DeviceId): number =>
+	serverMemory(network).get(server)?.totalBytes ?? Infinity;
+
+const findOverflow = (network: Network, loads: Loads): Overflow => ({
+	guests: [...loads.values()].flatMap(({arrived}) => arrived),
+	full: [...loads].flatMap(([server, {bytes}]) =>
+		bytes > memoryOf(network, server) ? server : [],
+	),
+});
+
+/** Whether a failure overloads some nodes, although each of the guests that go there would fit on another. */
+function hasRoomElsewhere(network: Network, loads: Loads): boolean {
+	const {full} = findOverflow(network, loads);
+	const crowded = full.flatMap(server => loads.get(server)?.arrived ?? []);
+	const fits = (guest: Guest): boolean =>
+		[...loads].some(
+			([server, {bytes}]) =>
+				canMoveTo(guest, server) && bytes + guest.memoryBytes <= memoryOf(network, server),
+		);
+	return crowded.length > 0 && crowded.every(fits);
+}
+
+/** Returns `undefined` if no node is short of memory in these situations. */
+function buyMemory(network: Network, situations: readonly Loads[]): Repair | undefined {
+	const memory = serverMemory(network);
+	const overloads = situations
+		.flatMap(loads => [...loads])
+		.filter(([server, {bytes}]) => bytes > memoryOf(network, server));
+	const short = [...memory].flatMap(([server, {totalBytes, guestBytes}]) => {
+		// The node that the HA manager picks depends on what else runs, so one of the same size may get the same guests.
+		const needs = overloads.flatMap(([other, {bytes, arrived}]) =>
+			other === server ||
+			(memoryOf(network, other) === totalBytes && arrived.some(guest => canMoveTo(guest, server)))
+				? bytes
+				: [],
+		);
+		const needGiB = Math.ceil(Math.max(0, ...needs) / GIB);
+		const isPicked = overloads.some(([other]) => other === server);
+		return needGiB === 0
+			? []
+			: {server, totalBytes, guestBytes, isPicked, needGiB, sizeGiB: orderableGiB(needGiB)};
+	});
+	const guests = unique(overloads.flatMap(([, {arrived}]) => arrived));
+	return short.length === 0 ? undefined : raiseMemory(short, guests);
+}
 
 type Shortage = Pick<ServerMemory, 'totalBytes' | 'guestBytes'> & {
 	readonly server: DeviceId;
@@ -125,10 +167,7 @@ const memoryBeforeFailure = (network: Network): Map<DeviceId, Load> =>
 	);
 
 /** Returns the memory that each node needs after each failure. All nodes get the same surplus, so that guests go where they would, and always fit. */
-function memoryAfterFailures(
-	network: Network,
-	losses: readonly CausedLoss[],
-): readonly ReadonlyMap<DeviceId, Load>[] {
+function memoryAfterFailures(network: Network, losses: readonly CausedLoss[]): readonly Loads[] {
 	const devices = network.devices.map(device => {
 		const resources = device.kind === 'server' ? device.resources : null;
 		return typeof resources?.memoryBytes === 'number'

@@ -15,6 +15,7 @@ import {formatNamesBriefly, defineRepair} from '../_repair.ts';
 import {deviceKindInSpec} from '../shared-risks/_supplies.ts';
 import {asName} from '../../../core/text.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {isRented} from '../../../model/network/queries/rented.ts';
 import {type GuestMachine, guestMachines} from '../../../model/workload/guest-machines.ts';
 
 /** Adds a standby firewall with its own uplink, if users are cut off when a firewall, its cable or its uplink fails. */
@@ -67,7 +68,7 @@ function describeStandby(after: DesignSpec, first: string): string {
 	);
 }
 
-/** A firewall that is a guest gets a standby on another node, which needs no hardware. */
+/** A firewall that is a guest gets a standby on another node. */
 function secondGuest(
 	{spec, network}: DesignAsWritten,
 	guest: GuestMachine,
@@ -89,16 +90,21 @@ function secondGuest(
 			!device.carriesMulticast &&
 			uplinks.some(({ends}) => ends.includes(device.id)),
 	);
+	// The standby gets a copy of the first one's uplinks. A rented node has its own; elsewhere, surviving their loss takes a second line.
+	const needsLine =
+		!isRented(network) && uplinks.some(line => losses.some(loss => isCut(loss, line.name)));
 	return [
 		defineRepair({
 			id: `second-firewall:${machine}`,
 			sparesGuests: true,
 			title:
-				`Run a second firewall guest on ${asName(host)}, which takes the gateway address over from ${asName(name)} ` +
+				`Run a second firewall guest on ${asName(host)}${needsLine ? ' with a line of its own' : ''}, which takes the gateway address over from ${asName(name)} ` +
 				`by ${needsUnicast ? 'unicast ' : ''}CARP or VRRP.${vpnNote(spec, machine)}`,
-			...(uplinks.length > 0 && {
-				weakens: `The line to the provider has to reach ${asName(host)} too, and give both firewalls an address.`,
-			}),
+			outsideDesign: {uplinks: needsLine ? uplinks.length : 0},
+			...(uplinks.length > 0 &&
+				!needsLine && {
+					weakens: `The line to the provider has to reach ${asName(host)} too, and give both firewalls an address.`,
+				}),
 			change(draft) {
 				addSecondFirewall(draft, machine);
 				for (const address of Object.values(draft.addresses ?? {})) {

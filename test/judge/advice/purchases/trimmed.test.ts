@@ -36,6 +36,22 @@ test('memory grows only where the guest can go', t => {
 	t.like(neededIn(text), [{toBuy: ['16 GiB of memory in total']}]);
 });
 
+const readDesign = (name: string): string =>
+	readFileSync(`test/fixtures/statements/${name}.yaml`, 'utf8');
+
+test('no memory is bought where a node rule sends the guests to nodes with room', t => {
+	const [first] = neededIn(readDesign('uneven-san'));
+	t.like(first, {change: 'more-memory:node-rules', isFree: true});
+	t.regex(first?.text ?? '', /rds1 and rds3 off mid4/);
+});
+
+test('one heavy guest grows one node, and a firewall’s second line is not free (long)', t => {
+	t.deepEqual(
+		neededIn(readDesign('heavy-guest')).flatMap(({toBuy}) => toBuy),
+		['64 GiB of memory in total', '1 line to a provider'],
+	);
+});
+
 test('a replica goes to a node that has the memory for its guest', t => {
 	const steps = neededIn(cluster(`${BIG}, web: {${WEB}}`));
 	t.is(steps[0]?.change, 'guest-disks:replicas');
