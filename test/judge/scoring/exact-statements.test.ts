@@ -70,3 +70,18 @@ test('slower traffic than the one that decides the mark is not kept quiet', t =>
 	tells(t, latency?.text, ['up to 11.7 ms if a migration', 'Other traffic can take it up to 22.1']);
 	t.notRegex(forecast('stretched').answers.latency?.text ?? '', /Other traffic/);
 });
+
+test('a survivor that ignores its lost quorum is not said to start no guest', t => {
+	const {quorum} = withoutAdvice(`
+schemaVersion: 2
+name: unfenced
+servers: {n1..2: {interfaces: {eth0: {address: 10.9.0.$n/24}}}}
+cables: {direct: {ends: [n1.eth0, n2.eth0]}}
+stack:
+  preset: corosync-2
+  fencing: {stonith-enabled: false, no-quorum-policy: ignore}
+  drbd: {data: {nodes: [n1, n2], over: eth0}}
+services: {vm: {server: n1, storage: "drbd:data", highlyAvailable: true}}
+`).answers;
+	tells(t, quorum?.text, ['Pacemaker is set to ignore that']);
+});

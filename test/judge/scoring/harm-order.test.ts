@@ -30,7 +30,7 @@ test('two nodes that fence each other are never hidden', t => {
 	);
 	const race = listOpenFindings(result).find(({checks}) => checks.includes('fencing-race'));
 	t.truthy(race?.harm);
-	tells(t, screenOf(result), ['fence each other', 'split, no takeover']);
+	tells(t, screenOf(result), ['fence each other', 'Neither side can fence the other']);
 });
 
 test('a cluster that needs multicast gets a note, and udpu ends that (long)', t => {

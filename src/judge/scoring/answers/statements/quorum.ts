@@ -96,7 +96,7 @@ function explainLoss(rows: readonly Row[], all: readonly Row[]): Remark | undefi
 	if (rows.every(waitsForFence)) {
 		return 'no-fence';
 	}
-	if (rows.every(row => row.isQuorumIgnored === true && !splitsQuorum(row))) {
+	if (rows.some(row => row.isQuorumIgnored === true && !splitsQuorum(row))) {
 		return 'ignored';
 	}
 	const nodes = all.filter(({part}) => part === 'node');
