@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="ringproof: openvpn-two-node" tests="131" failures="2" errors="0" time="2.000">
+<testsuites name="ringproof: openvpn-two-node" tests="130" failures="2" errors="0" time="2.000">
 	<testsuite name="Questions" tests="4" failures="0" errors="0" skipped="3" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
@@ -30,7 +30,7 @@
   To find out: list the guests under `services`"/>
 		</testcase>
 	</testsuite>
-	<testsuite name="Findings" tests="8" failures="0" errors="0" skipped="8" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
+	<testsuite name="Findings" tests="7" failures="0" errors="0" skipped="7" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
 			<property name="command" value="ringproof prove topology/openvpn-two-node.yaml --engine simulator --seed 1"/>
@@ -53,9 +53,6 @@
 		</testcase>
 		<testcase classname="ringproof.Findings" name="gap:guests" time="0.000">
 			<skipped message="To decide: What a failure does to guests is not known, because the design has none. Remedy: List the guests under `services`."/>
-		</testcase>
-		<testcase classname="ringproof.Findings" name="gap:latency" time="0.000">
-			<skipped message="To decide: Round trips may exceed 2 ms. The ping between serveur1 and serveur2 (3 replies) has too few replies to settle that. Remedy: Run `ping -c 1000 -i 0.2 10.1.0.2` on serveur1, and give its output to `ringproof ping topology/openvpn-two-node.yaml --between serveur1 serveur2 --over vpn`."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="release-supported" time="0.000">
 			<skipped message="Note: Proxmox VE 5 gets no more security updates. Support for version 8 ended in August 2026, and for older ones before that. Remedy: Suggestion (not simulated): Install Proxmox VE 9 on a new cluster, and upgrade a running one."/>
