@@ -57,9 +57,7 @@ export async function addPingToFile(
 	}
 	const blocks = [
 		...pingedBlocks(pinged),
-		answer === undefined
-			? null
-			: ({kind: 'text', tone: answer.tone, label: answer.label, text: answer.text} as const),
+		answer === undefined ? null : ({kind: 'text', tone: answer.tone, text: answer.text} as const),
 	];
 	const {columns: width, outColour: colour} = terminal;
 	terminal.out(documentText({title: `Written to ${file}`, blocks}, {width, colour}));

@@ -85,3 +85,22 @@ services: {vm: {server: n1, storage: "drbd:data", highlyAvailable: true}}
 `).answers;
 	tells(t, quorum?.text, ['Pacemaker is set to ignore that']);
 });
+
+test('a spare line of unknown length gets no tick, and no typical figure', t => {
+	const latencyWith = (spare: string) =>
+		withoutAdvice(`
+schemaVersion: 2
+name: pair
+sites: {plant: {}, depot: {}}
+servers:
+  db1: {site: plant, interfaces: {eth0: {address: 10.7.0.1/24}, eth1: {address: 10.8.0.1/24}}}
+  db2: {site: depot, interfaces: {eth0: {address: 10.7.0.2/24}, eth1: {address: 10.8.0.2/24}}}
+cables:
+  fibre: {ends: [db1.eth0, db2.eth0], length: 2km}
+  leased: {ends: [db1.eth1, db2.eth1]${spare}}
+stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}, {over: eth1}]}}
+`).answers.latency;
+	t.is(latencyWith(', length: 3km')?.mark, 'pass');
+	t.is(latencyWith('')?.mark, 'accepted');
+	t.regex(latencyWith('')?.text ?? '', /or more on the spare link(?!.*Typically)/);
+});

@@ -175,9 +175,11 @@ function situationOfFigures(judged: AnswerInput, trips: AnswerRoundTrips): Laten
 	return situation;
 }
 
-/** Whether a fallback link typically misses the target. One failure brings corosync onto it, so it is an exception to a yes even without a finding. */
+/** Whether a fallback link typically misses the target, or has no known bound. One failure brings corosync onto it, so it is an exception to a yes even without a finding. */
 const hasSlowFallback = ({links}: AnswerRoundTrips): boolean =>
-	links.some(({isFallback, idle}) => isFallback && typicallyMisses(idle));
+	links.some(
+		({isFallback, idle}) => isFallback && (typicallyMisses(idle) || idle?.highMs === null),
+	);
 
 /** Whether the answer is a yes, or its only exception is a spare link that meets the limit but not the 2 ms. A slow spare link is better than none. */
 export function isFastButForSpare(judged: Pick<Result, 'answers' | 'checks'>): boolean {

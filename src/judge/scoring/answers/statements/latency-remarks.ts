@@ -144,7 +144,7 @@ function explainTolerance({judged, answer, situation}: LatencyCase, range: Range
 	if (situation === 'load' && excuse !== undefined) {
 		return FORMS.remark(excuse);
 	}
-	if (range.typicalMs < limitMs) {
+	if (range.highMs !== null && range.typicalMs < limitMs) {
 		return FORMS.withinLimit({typicalMs: range.typicalMs, limitMs});
 	}
 	return FORMS.remark(situation.endsWith('fallback') ? 'spare' : 'lasting');
