@@ -25,6 +25,10 @@ export type Lab = AsyncDisposable & {
  */
 const SETTLE_MS_MAX = 120_000;
 
+/** For tests that run ifupdown2 or other tools of the full image. A newer stack would take the small image that `npm start` builds. */
+export const openLabWithTools = (network: Network): Promise<Lab> =>
+	openLab({...network, cluster: network.cluster && {...network.cluster, debian: 12}});
+
 export async function openLab(network: Network): Promise<Lab> {
 	const engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
 	// What the engine leaves out beside the network, such as HA failover, is not what these tests are about.
