@@ -5,7 +5,13 @@
 import type {Network} from '../../model/network/network.types.ts';
 import {compareCables} from './cables.ts';
 import {withoutKept} from './kept.ts';
-import {addInterfaces, addStrictArp, addSwitchRate} from './machines.ts';
+import {
+	addInterfaces,
+	addPrimaryNics,
+	addStrictArp,
+	addSwitchRate,
+	sortedList,
+} from './machines.ts';
 import {PARTS} from './parts.ts';
 import type {Amount, Difference, AuditedPart, Weight} from './traits.types.ts';
 import type {Imported} from '../import/import.ts';
@@ -47,7 +53,10 @@ export function compareWithRunning(
 		.map(({device}) => device)
 		.filter(device => !reported.includes(device));
 	const hasNames = formats.includes('hosts') && proven.names.length > 0;
-	const ofMachines: AuditedPart['addTraits'] = ({devices, names}, add) => {
+	const ofMachines: AuditedPart['addTraits'] = ({devices, names, untestedLines = []}, add) => {
+		// These are not listed by machine, so every node has to be read.
+		if (unreadMachines.length === 0 && untestedLines.length > 0)
+			add('minor', 'untested lines that may change a failover', sortedList(untestedLines));
 		for (const device of devices.filter(({id}) => reported.includes(id))) {
 			const {id, ports: all} = device;
 			const {ports, kept} = withoutKept(
@@ -56,6 +65,7 @@ export function compareWithRunning(
 			);
 			addInterfaces({id, ports}, add);
 			addSwitchRate(device, found, add);
+			addPrimaryNics(device, add);
 			if (formats.includes('sysctl.conf')) addStrictArp(device, proven, add);
 			if (hasNames)
 				add(

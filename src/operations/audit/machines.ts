@@ -107,6 +107,14 @@ export function addStrictArp(device: Device, proven: Network, add: Add): void {
 		add('minor', `arp_ignore of ${device.id}`, isStrict(device));
 }
 
+/** Adds the NICs that bonds return to. It is minor, because the same NIC can have another name on another machine. */
+export function addPrimaryNics({id, ports}: Device, add: Add): void {
+	const primaries = ports.flatMap(({over}) =>
+		over?.kind === 'bond' && over.failsBack === true ? over.ports.slice(0, 1) : [],
+	);
+	if (primaries.length > 0) add('minor', `primary NICs of ${id}`, sortedList(primaries));
+}
+
 export function addRouting({routing}: Network, add: Add): void {
 	if (routing !== null)
 		add(
