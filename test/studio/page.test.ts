@@ -282,7 +282,7 @@ test.serial(
 		await press(page, 'Use three mini PCs');
 		await sees(page, /^Simulated, \d+ of 100 Ready/);
 		const answers = page.getByRole('region', {name: 'Answers'}).getByRole('button');
-		t.is(await answers.filter({visible: true}).count(), 3);
+		t.is(await answers.filter({visible: true}).count(), 4);
 		t.is(await page.getByRole('tab', {selected: true}).innerText(), 'Events');
 		await showTab(page, 'Findings');
 		const box = await page.getByRole('tabpanel').boundingBox();
