@@ -36,11 +36,10 @@ test('two nodes without a third vote get no rolling update', async t => {
 });
 
 test('the second switch of an MLAG pair waits until the first carries its ports again', async t => {
-	const unknown = await plan(three, {rolling: 'switches'});
+	const unknown = await plan(three.replace(', network: bond0', ''), {rolling: 'switches'});
 	t.is(unknown.answer, 'cannot-tell');
 	t.regex(unknown.reason, /which network the guests are on/);
-	const named = three.replace('storage: ceph,', '$& network: bond0,');
-	const planned = await plan(named, {rolling: 'switches'});
+	const planned = await plan(three, {rolling: 'switches'});
 	t.is(planned.answer, 'yes', planned.reason);
 	t.is(titlesOf(planned).filter(title => title === 'Disarm HA').length, 1);
 	// The expectation after that wait has to go too, because it waits for the ports by itself.
@@ -50,7 +49,7 @@ test('the second switch of an MLAG pair waits until the first carries its ports 
 			'{"wait":"1min"}',
 		),
 	) as Plan;
-	t.regex((await proved(named, hasty)).why, /stalled for/);
+	t.regex((await proved(three, hasty)).why, /stalled for/);
 });
 
 test('two of three nodes that reboot in maintenance take the third along', async t => {

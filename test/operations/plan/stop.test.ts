@@ -69,8 +69,17 @@ test('a node’s only cable needs the node emptied first, and then the answer is
 	t.like(await plan(design, {stop: ['pve2', 'pve2-switch1'], simulate: true}), {answer: 'yes'});
 });
 
+test('no switch may stop while nobody knows which network the guests are on', async t => {
+	const unknown = three.replace(', network: bond0', '');
+	t.like(await forecast(three, {stop: 'switch1'}), {answer: 'yes'});
+	t.like(await forecast(unknown, {stop: 'switch1'}), {answer: 'cannot-tell'});
+	t.like(await forecast(unknown, {rolling: 'switches'}), {answer: 'cannot-tell'});
+	t.like(await forecast(unknown, {stop: 'node1'}), {answer: 'yes'});
+});
+
 test('a power feed may stop while every device has another', async t => {
 	const design = five
+		.replace(', network: bond0', '')
 		.replace('    resources:', '    power: [ups1, ups2]\n    resources:')
 		.replaceAll('{mlag: core}', '{mlag: core, power: [ups1, ups2]}')
 		.concat('power: {ups1: {}, ups2: {}}\n');

@@ -1,7 +1,7 @@
 /** Plans a stop, and answers whether it is safe now. */
 import {capital, oneOrMany} from '../../../core/text.ts';
 import type {Failure} from '../../../judge/impact/catalogue/index.ts';
-import {isHarm, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
+import {isHarm, isQuorumLoss, isStorageLoss, usersBasisOf} from '../../../judge/impact/index.ts';
 import {describeWorstLosses} from '../../../judge/impact/words/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import {isServer, formatPartNames} from '../parts.ts';
@@ -85,11 +85,15 @@ export function verdictOn(assessment: StopAssessment): StopAnswer {
 	};
 }
 
+/** A server's guests move away first, and a power feed takes nothing with it while every device has another. */
+const mayCutUsersOff = (part: Failure): boolean =>
+	!isServer(part) && (part.dead.size > 0 || [...(part.damage.cables ?? [])].length > 0);
+
 /**
  * Lists the guesses that prevent a yes: what an import guessed or dropped, and harm that depends on where the users
  * are assumed to be.
  */
-function guesses({network, losses, halted, failure}: StopAssessment): readonly string[] {
+function guesses({network, losses, halted, failure, parts}: StopAssessment): readonly string[] {
 	const users = describeWorstLosses(
 		network,
 		losses.filter(loss => isHarm(loss) && loss.assumed === true),
@@ -97,11 +101,18 @@ function guesses({network, losses, halted, failure}: StopAssessment): readonly s
 	const open = network.unconfirmed.filter(({confirmed, worstCase}) => !confirmed && !worstCase);
 	const isCephOpen =
 		network.workload.ceph?.osdHosts.length === 0 && halted.length > 0 && failure.dead.size > 1;
+	const isUsersWayOpen =
+		network.workload.services.length > 0 &&
+		usersBasisOf(network).basis === 'unknown' &&
+		parts.some(mayCutUsersOff);
 	return [
 		...(isCephOpen
 			? [
 					'the design does not say where Ceph’s OSDs are, so nobody knows how many copies would remain; add `stack.ceph.osds`',
 				]
+			: []),
+		...(isUsersWayOpen
+			? ['the design does not say which network the guests are on; give them `users`']
 			: []),
 		...(users === null
 			? []

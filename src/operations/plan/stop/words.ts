@@ -4,7 +4,6 @@ import {groupBy} from '../../../core/group-by.ts';
 import {capital, joined, oneOrMany} from '../../../core/text.ts';
 import {
 	addedLosses,
-	usersBasisOf,
 	type Consequence,
 	isQuorumLoss,
 	isStorageLoss,
@@ -19,7 +18,7 @@ import {serverMemory} from '../../../model/workload/capacity.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {guestWords} from '../../procedures/stop-or-migrate-guests.ts';
 import {restartsToMove, whyStuck, withHaDisarmed} from '../evacuation.ts';
-import {isServer, formatPartNames} from '../parts.ts';
+import {formatPartNames} from '../parts.ts';
 import type {StepCost} from '../../procedures/step.types.ts';
 import {sentence} from '../render/words.ts';
 import type {Live} from '../state/live.types.ts';
@@ -246,10 +245,6 @@ export function listStopAssumptions(
 	const {design, network, down} = start;
 	const targets = new Set(assessments.flatMap(({moves}) => [...moves.values()]));
 	const unsized = [...targets].filter(node => !serverMemory(design).has(node));
-	const isUsersWayOpen =
-		design.workload.services.length > 0 &&
-		usersBasisOf(design).basis === 'unknown' &&
-		assessments.some(({parts}) => !parts.every(isServer));
 	const lostHosts = (network.workload.ceph?.osdHosts ?? [])
 		.map(({device}) => device)
 		.filter(host => down.some(({dead}) => dead.has(host)));
@@ -264,9 +259,6 @@ export function listStopAssumptions(
 		...(design.workload.ceph?.osdHosts.length === 0 &&
 		assessments.some(({halted}) => halted.length > 0)
 			? ['Ceph’s data survives the loss of one server. The design does not say where the OSDs are.']
-			: []),
-		...(isUsersWayOpen
-			? ['Users still reach the guests. The design has no guest network to check that on.']
 			: []),
 		...(unsized.length === 0
 			? []

@@ -19,7 +19,7 @@ type Shape = {
 export function cluster(shape: Shape): string {
 	const {nodes, hasCeph = true, memory = '64GB', release = 9, more = ''} = shape;
 	const {
-		services = `{vm1..${nodes}: {server: node1..${nodes}, storage: ceph, highlyAvailable: true, memory: 4GB}}`,
+		services = `{vm1..${nodes}: {server: node1..${nodes}, storage: ceph, highlyAvailable: true, memory: 4GB, network: bond0}}`,
 	} = shape;
 	return `schemaVersion: 1
 name: cluster

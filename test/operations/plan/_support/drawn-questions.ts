@@ -1,6 +1,7 @@
 /** Questions about drawn designs and states, each asked as people ask it and then put to the simulator. */
 import {openDesign} from '../../../../src/app/design/design.ts';
 import {plan, type PlanOptions} from '../../../../src/app/plan/plan.ts';
+import {usersBasisOf} from '../../../../src/judge/impact/index.ts';
 import type {Network} from '../../../../src/model/network/network.types.ts';
 import {createPrng} from '../../../../src/core/prng.ts';
 import {drawnPair} from './drawn-changes.ts';
@@ -27,6 +28,14 @@ export async function trialOf(seed: number, kind: Kind = 'stop'): Promise<Trial>
 		return {question, outcome: 'not-yes', reason: forecast.reason};
 	}
 	const {answer, reason} = await plan(design, {...options, simulate: true});
+	// A change is simulated unless the caller forbids it, and only that run asks for the guests' network.
+	if (
+		kind === 'change' &&
+		usersBasisOf(design.network).basis === 'unknown' &&
+		answer === 'cannot-tell'
+	) {
+		return {question, outcome: 'not-yes', reason};
+	}
 	return {question, outcome: answer === 'yes' ? 'confirmed' : 'contradicted', reason};
 }
 
