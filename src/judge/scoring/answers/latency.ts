@@ -175,7 +175,10 @@ function situationOfFigures(judged: AnswerInput, trips: AnswerRoundTrips): Laten
 	return situation;
 }
 
-/** Whether a fallback link typically misses the target, or has no known bound. One failure brings corosync onto it, so it is an exception to a yes even without a finding. */
+/**
+ * Whether a fallback link typically misses the target, or has no known bound. One failure brings corosync onto it, so it is an exception to a yes
+ * even without a finding.
+ */
 const hasSlowFallback = ({links}: AnswerRoundTrips): boolean =>
 	links.some(
 		({isFallback, idle}) => isFallback && (typicallyMisses(idle) || idle?.highMs === null),
