@@ -4,6 +4,7 @@ import {check} from '../../../src/app/check/check.ts';
 import {findingsByFailure, listOpenFindings} from '../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 
+import {shortTable} from '../../../src/report/summary/short-table.ts';
 import {terminalSummary} from '../../../src/report/terminal.ts';
 import {wrapAtSpaces} from '../../../src/report/wrap.ts';
 import {shippedText} from '../../_support/networks.ts';
@@ -31,6 +32,7 @@ test('two nodes that fence each other are never hidden', t => {
 	const race = listOpenFindings(result).find(({checks}) => checks.includes('fencing-race'));
 	t.truthy(race?.harm);
 	tells(t, screenOf(result), ['fence each other', 'Neither side can fence the other']);
+	tells(t, shortTable(result).lines[0]?.cells[1], ['split, no takeover']);
 });
 
 test('a cluster that needs multicast gets a note, and udpu ends that (long)', t => {
